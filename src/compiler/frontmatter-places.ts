@@ -1,4 +1,5 @@
 import { ArticleError } from './diagnostics.ts'
+import { mailHead } from './mail.ts'
 
 /** Where an article's front matter stands, lines counted from 1. */
 export interface Fence {
@@ -8,6 +9,8 @@ export interface Fence {
   bodyLine: number
   /** The line of the opening fence, where some of the article stands above it. */
   opens?: number
+  /** Lines further down, from 0, that belong to it: the signature of a mail. */
+  unread?: number[]
 }
 
 const RE_TOML_LINE = /^\s*(?:[\w-]+(?:\.[\w-]+)*\s*=|\[|#|$)/
@@ -53,7 +56,7 @@ export function findFence(lines: string[], file: string): Fence | undefined {
     return { kind: 'YAML', raw: lines.slice(first, brace + 1).join('\n'), firstLine: first + 1, bodyLine: brace + 2 }
   if (RE_BARE_TOML.test(opening))
     return bareToml(lines, first)
-  return titleBlock(lines, first) ?? plainKeys(lines, first) ?? belowTitle(lines, first)
+  return titleBlock(lines, first) ?? mailHead(lines, first) ?? plainKeys(lines, first) ?? belowTitle(lines, first)
 }
 
 /** Pandoc's title block: up to three paragraphs, each after a %, for the title, the authors and the date. */

@@ -61,6 +61,7 @@ export function splitFrontMatter(source: string, file: string): SplitArticle {
     return { meta: { authors: [], tags: [], draft: false }, body: source, bodyLine: 1 }
   const meta = readMeta(read.data, fence, file)
   meta.refused?.unshift(...read.quoted.map(line => ({ line, message: 'front matter: this text is read as it stands: put it between quotes' })))
+  fence.unread?.forEach(at => lines[at] = '')
   return {
     meta,
     ...(fence.opens === undefined

@@ -48,7 +48,7 @@ const content = computed(() => {
 <template>
   <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- a drawing of our own, made from our own source -->
   <svg v-if="drawing" v-bind="drawing.attributes" :class="size" v-html="content" />
-  <p v-if="part" class="part-number">
+  <p v-if="part && part !== '1/1'" class="part-number">
     <bdi dir="ltr">{{ part.replace('/', ' / ') }}</bdi>
   </p>
 </template>

@@ -27,7 +27,7 @@ function introductionIn(block: RootContent | undefined, { language }: SlideConte
   if (!block || !isParagraph(block) || isMarked(block) || !/[:：]\s*$/.test(flatten(block.children)))
     return undefined
   const key = isShort(block.children) ? undefined : sentencesOf(flatten(block.children), language).at(-1)?.start
-  return key === undefined ? block : { ...block, data: { ...block.data, key, introduces: true } }
+  return key === undefined ? block : { ...block, data: { ...block.data, keys: [key], introduces: true } }
 }
 
 /**
@@ -53,7 +53,7 @@ export function leadOf(words: RootContent[], context: SlideContext, plan: SlideP
 
 /** Whether the author has marked a sentence of a paragraph as the one that matters. */
 function isMarked({ data }: Paragraph): boolean {
-  return data?.key !== undefined
+  return data?.keys !== undefined
 }
 
 /**
@@ -80,8 +80,12 @@ export function excerpt(paragraphs: Paragraph[], { language }: SlideContext): Sh
     }
     else {
       const isChosen = isMarked(block) && !block.data?.introduces
-      const key = paragraph(keySentence(block.children, language, isChosen ? CHOSEN_CAP : undefined, block.data?.key), block, true)
-      shown.push(isChosen ? { ...key, data: { ...key.data, key: 0 } } : shown.length > 0 ? key : standingAlone(key, language))
+      const words = keySentence(block.children, language, isChosen ? CHOSEN_CAP : undefined, block.data?.keys)
+      const key = paragraph(words, block, true)
+      if (isChosen)
+        shown.push({ ...key, data: { ...key.data, keys: [0] } })
+      else
+        shown.push(shown.length > 0 ? key : standingAlone(key, language))
       notes.push(block)
     }
   }

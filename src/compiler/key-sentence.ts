@@ -2,7 +2,7 @@ import type { Nodes, PhrasingContent } from 'mdast'
 import type { Sentence } from './sentences.ts'
 import { speaksOfAnother } from './leaning.ts'
 import { flatten, sentencesOf, slice } from './sentences.ts'
-import { text } from './tree.ts'
+import { joinTexts, text } from './tree.ts'
 import { anyOf } from './words/any-of.ts'
 import * as words from './words/of-sentences.ts'
 
@@ -75,15 +75,24 @@ export function isShort(children: PhrasingContent[], cap = 140): boolean {
 }
 
 /**
- * The sentence that stands for a paragraph on its slide: the one that its author marked, at `marked` in the flat text; else one with
- * emphasis, strong or code, else the first, as far as it says something by itself. It is whole, unless it is longer than the cap.
+ * What stands for a paragraph on its slide: the sentences that its author marked, at `marked` in the flat text; else
+ * one with emphasis, strong or code, else the first, as far as it says something by itself. It is whole, unless it is
+ * longer than the cap.
  */
-export function keySentence(children: PhrasingContent[], language: string, cap = KEY_SENTENCE_CAP, marked?: number): PhrasingContent[] {
+export function keySentence(
+  children: PhrasingContent[],
+  language: string,
+  cap = KEY_SENTENCE_CAP,
+  marked: number[] = [],
+): PhrasingContent[] {
   const flat = flatten(children)
   const sentences = sentencesOf(flat.length > 20_000 ? flat.slice(0, 20_000) : flat, language)
-  const wanted = marked === undefined ? undefined : sentences.find(({ end }) => end > marked)
-  if (wanted)
-    return shorten(slice(children, Math.max(wanted.start, marked!), wanted.end), cap)
+  const wanted = sentences.flatMap(({ start, end }, i) => {
+    const mark = marked.find(at => at < end && at >= (sentences[i - 1]?.end ?? 0))
+    return mark === undefined ? [] : [shorten(slice(children, Math.max(start, mark), end), cap)]
+  })
+  if (wanted.length > 0)
+    return wanted.reduce((all, sentence) => joinTexts([...all, ...spaceAfter(all), ...sentence]))
   const parts = sentences.map(({ start, end }) => slice(children, start, end))
   // "They let …" is of no use without the sentence that says who.
   const isAboutOther = sentences.map(({ start, end }, i) => i > 0 && speaksOfAnother(flat.slice(start, end)))
@@ -106,6 +115,11 @@ export function keySentence(children: PhrasingContent[], language: string, cap =
     return flatten(only.children).trim().split(/\s+/).length <= RUN_IN && next ? shorten(slice(children, sentences[at]!.start, next.end), cap) : shorten([...only.children, ...others], cap)
   }
   return shorten(chosen, cap)
+}
+
+/** Chinese and Japanese full stops bring their own. */
+function spaceAfter(sentence: PhrasingContent[]): PhrasingContent[] {
+  return /[。！？]$/.test(flatten(sentence)) ? [] : [text(' ')]
 }
 
 /** A rule with the advice that follows it, where one of the two would be shown alone. */

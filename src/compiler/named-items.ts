@@ -66,7 +66,7 @@ export function namesSlides(section: Section, words: RootContent[], items: Named
     const from = item.item.children[0] as RootContent
     const words = paragraph(item.description, from)
     // What a name stands for is said first.
-    const description = isShort(item.description) || (from as Paragraph).data?.key !== undefined ? words : { ...words, data: { ...words.data, key: 0 } }
+    const description = isShort(item.description) || (from as Paragraph).data?.keys !== undefined ? words : { ...words, data: { ...words.data, keys: [0] } }
     const { shown, notes } = excerpt(item.description.length > 0 ? [description] : [], context)
     const illustration = context.illustrations.get(id)
     const rest = item.rest.map(block => ({ ...block, data: { ...block.data, order: 1 } }) as RootContent)

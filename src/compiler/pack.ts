@@ -48,7 +48,7 @@ function withoutLeads(slides: Slide[]): Slide[] {
       return [{ ...slide, body: [...slide.body.slice(0, -1), { ...end, children: end.children.slice(0, -1) }], notes: inOrder([...slide.notes, ...whole(end.children.at(-1)!.children)]) }, ...out]
     const last = end
     const leads = last && (/[:：]$/.test(plainText(last)) || (slide.body.length > 1 && next && blocksOf(next)[0]?.type === 'math' && isOpen(last)))
-    if (!last || !leads || slide.slots.length > 0 || !isFree(slide) || !isParagraph(last) || last.data?.key !== undefined || isLabel(last))
+    if (!last || !leads || slide.slots.length > 0 || !isFree(slide) || !isParagraph(last) || last.data?.keys !== undefined || isLabel(last))
       return [slide, ...out]
     const body = slide.body.slice(0, -1)
     const said = whole([last])

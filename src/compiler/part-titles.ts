@@ -101,7 +101,7 @@ export function echoes(words: string, title: PhrasingContent[]): boolean {
 /** A slide whose first sentence doesn't say its title once more, where it says anything else. */
 function withoutEcho(slide: Slide, language: string): Slide {
   const [first, ...others] = slide.body
-  if (!first || !isParagraph(first) || isPicture(first) || first.data?.key !== undefined)
+  if (!first || !isParagraph(first) || isPicture(first) || first.data?.keys !== undefined)
     return slide
   const flat = flatten(first.children)
   const label = /^[^:–—]{3,80}?(?::|\s[–—])\s+/.exec(flat)?.[0]
@@ -140,7 +140,7 @@ function titled(slide: Slide, language: string): Slide | undefined {
   const bullets = first?.type === 'list' && !first.position ? first : undefined
   const words = slide.hasWordsBehind ? [] : first && isParagraph(first) ? [first] : bullets ? bullets.children.flatMap(({ children: [head] }) => head?.type === 'paragraph' ? [head] : []) : []
   // What its author wants on the slide stays there.
-  for (const block of words.filter(block => block.data?.key === undefined && !isTypedFormula(plainText(block)))) {
+  for (const block of words.filter(block => block.data?.keys === undefined && !isTypedFormula(plainText(block)))) {
     const found = titleOf(block, language)
     if (!found)
       continue

@@ -51,7 +51,7 @@ export function toldApart(slides: Slide[], language: string, hasRoom: (slide: Sl
 function isSaid({ body }: Slide, title: PhrasingContent[]): boolean {
   const words = plainText(title).toLowerCase()
   const isClause = words.length > LONGEST_NAME / 2
-  return body.some(block => isParagraph(block) && block.data?.key !== undefined && isClause && plainText(block).toLowerCase().includes(words)) || body.flatMap(block => block.type === 'list' ? block.children : [block]).some(block => block.type !== 'code' && echoes(plainText(block), title))
+  return body.some(block => isParagraph(block) && block.data?.keys !== undefined && isClause && plainText(block).toLowerCase().includes(words)) || body.flatMap(block => block.type === 'list' ? block.children : [block]).some(block => block.type !== 'code' && echoes(plainText(block), title))
 }
 
 function candidates(slide: Slide, language: string): PhrasingContent[][] {

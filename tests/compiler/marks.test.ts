@@ -131,6 +131,10 @@ describe('a comment that begins with slide:', () => {
     expect(shown('## A\n\nMore.\n\n<!-- slide: key -->\nFirst matters. Second.')).toEqual(['First matters.'])
     expect(shown('## A\n\n<!-- slide: key -->First `matters`. Second.\nThird.')).toEqual(['First matters.'])
     expect(notes('## A\n\nFirst. <!-- slide: key -->Second.')[1]).toBe('First. Second.')
+    const key = '<!-- slide: key -->'
+    expect(shown(`## A\n\n${key}One *runs*. Two. ${key}Three run. Four.`)).toEqual(['One runs. Three run.'])
+    expect(shown(`## A\n\nOne. ${key}Two\nrun.\n${key}Three ${key}run.\nFour.`)).toEqual(['Two run. Three run.'])
+    expect(shown(`## A\n\n${key}一つ目。二つ目。${key}三つ目。`)).toEqual(['一つ目。三つ目。'])
     const two = '<!-- slide: key -->One runs.\n\n<!-- slide: key -->Two run.'
     expect(shown(`## A\n\n${two}\n\nMore.\n\n- a\n- b`)).toEqual(['One runs.Two run.a b'])
   })

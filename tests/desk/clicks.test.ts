@@ -1,6 +1,6 @@
 import type { Click } from '../../src/desk/mend/clicks.ts'
 import { describe, expect, it } from 'vitest'
-import { clicksOn, leave, show } from '../../src/desk/mend/clicks.ts'
+import { add, clicksOn, pick } from '../../src/desk/mend/clicks.ts'
 import { unmark } from '../../src/desk/mend/marks.ts'
 import { deckOf, outcomeOf } from './clicks.ts'
 
@@ -41,7 +41,7 @@ describe('a click on a slide', () => {
   it('puts another sentence of the paragraph before the room', () => {
     const deck = deckOf(article)
     const passage = deck.passages.find(({ sentences }) => sentences.length === 2)!
-    const click = show(article, passage, passage.sentences[1]!)
+    const click = pick(article, { passage, sentences: passage.sentences.slice(0, 1) }, passage.sentences[1]!, [])
     const shown = deckOf(click.text)
     expect(click.isRight(deck, shown)).toBe(true)
     expect(click.isRight(deck, deck)).toBe(false)
@@ -53,14 +53,30 @@ describe('a click on a slide', () => {
     const text = article.replace('\n\nAt 230', `\n\n${stones}\n\nAt 230`)
     const deck = deckOf(text)
     const [stone, steam] = [deck.passages.at(-2)!, deck.passages.at(-1)!]
-    const others = [{ passage: steam, sentence: steam.sentences[0]! }]
+    const others = [{ passage: steam, sentences: steam.sentences }]
+    const seen = { passage: stone, sentences: stone.sentences.slice(0, 1) }
     const words = (click: Click) => deckOf(click.text).slides[3]!.parts.default
-    const chosen = show(text, stone, stone.sentences[1]!, others)
-    expect(words(chosen)).toMatch(/Leave it in the oven\.[\s\S]*At 230 degrees/)
+    const chosen = pick(text, seen, stone.sentences[1]!, others)
+    expect(words(chosen)).toMatch(/Leave it in the oven\.[\s\S]*At 230 degrees\. Steam makes/)
     expect(outcomeOf(chosen, deck)).toBe('right')
-    const left = leave(text, stone, stone.sentences[0]!, others)
+    const left = pick(text, seen, stone.sentences[0]!, others)
     expect(words(left)).toContain('At 230 degrees')
     expect(outcomeOf(left, deck)).toBe('right')
+  })
+
+  it('shows one more sentence of a paragraph, and takes either off again', () => {
+    const sentenceOf = (text: string) => {
+      const deck = deckOf(text)
+      const passage = deck.passages.find(({ sentences }) => sentences.length === 2)!
+      return { deck, passage, sentences: passage.sentences }
+    }
+    const one = sentenceOf(article)
+    const both = add(article, { ...one, sentences: one.sentences.slice(0, 1) }, one.sentences[1]!, [])
+    expect(outcomeOf(both, one.deck)).toBe('right')
+    const two = sentenceOf(both.text)
+    expect(two.deck.slides[1]!.parts.default).toMatch(/Ten minutes .* spelt\. Wet hands .* table\./)
+    const left = two.sentences.map(sentence => deckOf(pick(both.text, two, sentence, []).text).slides[1]!.parts.default)
+    expect(left.map(words => words!.match(/Ten minutes|Wet hands/g))).toEqual([['Wet hands'], ['Ten minutes']])
   })
 
   it('is refused where the deck would be another one than it says', () => {

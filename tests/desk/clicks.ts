@@ -65,7 +65,10 @@ export async function tryClicks(path: string, most = Infinity): Promise<Tried[]>
       ask: clicks?.ask('Who knows why?'),
       // Nobody takes the cover or the last slide away.
       ...(isOwn && { tell: clicks?.tell?.(), hide: clicks?.hide?.(), join: clicks?.join?.() }),
-      ...(isOwn && passage && { sentence: show(source, passage, passage.sentences.at(-1)!) }),
+      ...(isOwn && passage && {
+        sentence: show(source, { passage, sentences: passage.sentences.slice(-1) }),
+        add: show(source, { passage, sentences: [0, -1].map(i => passage.sentences.at(i)!) }),
+      }),
     }
     return Object.entries(all).map(([kind, click]): Tried =>
       ({ article: basename(path), slide: at + 1, kind, outcome: click ? outcomeOf(click, deck) : 'refused' }))

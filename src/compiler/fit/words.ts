@@ -141,7 +141,7 @@ function shortened(block: RootContent, cap: number, language: string): RootConte
 
 /** A paragraph's excerpt of at most so many characters. */
 export function shortParagraph(block: Paragraph, cap: number, language: string): Paragraph {
-  return paragraph(shorten(keySentence(block.children, language, cap, block.data?.key), cap), block, true)
+  return paragraph(shorten(keySentence(block.children, language, cap, block.data?.keys), cap), block, true)
 }
 
 function shortList(list: List, cap: number, language: string): List {

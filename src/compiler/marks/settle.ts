@@ -8,8 +8,8 @@ import { KEY, OPENER, PAUSED } from './signs.ts'
 
 declare module 'mdast' {
   interface ParagraphData {
-    /** Where in the paragraph's flat text the sentence begins that the author wants on the slide. */
-    key?: number
+    /** Where in the paragraph's flat text each sentence begins that the author wants on the slide. */
+    keys?: number[]
     /** It comes after a pause, on the same slide as what stands before it. */
     paused?: boolean
   }
@@ -56,8 +56,9 @@ function place<T extends Nodes>(node: T): T {
   if (!('children' in node))
     return node
   const flat = node.type === 'paragraph' ? flatten((node as Paragraph).children).replaceAll(OPENER, '') : ''
-  const key = flat.replaceAll(PAUSED, '').indexOf(KEY)
+  let at = 0
+  const keys = flat.replaceAll(PAUSED, '').split(KEY).slice(0, -1).map(({ length }) => at += length)
   const children = (node.children as Nodes[]).map(place)
-  const data = { ...node.data, ...(key >= 0 && { key }), ...(flat.startsWith(PAUSED) && { paused: true }) }
+  const data = { ...node.data, ...(keys.length > 0 && { keys }), ...(flat.startsWith(PAUSED) && { paused: true }) }
   return { ...node, children, ...(Object.keys(data).length > 0 && { data }) }
 }

@@ -3,7 +3,7 @@ import type { Passage, Stretch } from '../../compiler/passages.ts'
 import type { ShownDeck } from '../worker/shown.ts'
 import type { Check } from './checks.ts'
 import { isAsked, isBroken, isGone, isJoined, isShown, isTitled } from './checks.ts'
-import { breakAt, key, mark } from './marks.ts'
+import { breakAt, countKeys, key, mark } from './marks.ts'
 
 /** What a click writes, and how one knows that it did what it said. */
 export interface Click { text: string, isRight: Check }
@@ -48,32 +48,49 @@ function askedAtEnd(text: string, place: MarkPlace, words: string): string {
   return mark(ended, { ...place, at: ended.indexOf('-->', place.at) + 3 }, 'question', words)
 }
 
-/** A paragraph, and its sentence that the room sees. */
-export interface Choice { passage: Passage, sentence?: Stretch }
+/** A paragraph, and its sentences that the room sees. */
+export interface Choice { passage: Passage, sentences: Stretch[] }
 
-/** Marks a sentence in each paragraph. The last comes first: a mark moves what stands below it. */
-function choose(text: string, choices: Choice[]): string {
-  return choices
-    .toSorted((one, other) => other.passage.start - one.passage.start)
-    .reduce((text, { passage, sentence }) => key(text, passage, sentence), text)
+/**
+ * Lets the room see just some sentences of a paragraph.
+ * @param text the article
+ * @param choice what it is to see: none, if it sees others
+ * @param others what the slide shows of other paragraphs: where one has a mark, only those with marks are shown
+ * @param gone what it is to see no more
+ */
+export function show(text: string, choice: Choice, others: Choice[] = [], gone?: Stretch): Click {
+  const isThere = ({ start, end }: Stretch) => isShown(text.slice(start, end))
+  return {
+    // The last comes first: a mark moves what stands below it.
+    text: [choice, ...others]
+      .toSorted((one, other) => other.passage.start - one.passage.start)
+      .reduce((text, { passage, sentences }) => key(text, passage, sentences), text),
+    isRight: (...decks) =>
+      choice.sentences.every(sentence => isThere(sentence)(...decks)) && !(gone && isThere(gone)(...decks)),
+  }
 }
 
 /**
- * Shows another sentence of a paragraph.
+ * A click on a sentence: the room sees that one of its paragraph. One that was chosen before is taken off, as long as
+ * the slide has other words.
  * @param text the article
- * @param passage the paragraph
- * @param sentence in it
- * @param others what the slide shows of other paragraphs: where one has a mark, only those with marks are shown
+ * @param seen what the room sees of its paragraph
+ * @param sentence the one that was clicked
+ * @param others as for `show`
  */
-export function show(text: string, passage: Passage, sentence: Stretch, others: Choice[] = []): Click {
-  const isRight = isShown(text.slice(sentence.start, sentence.end))
-  return { text: choose(text, [{ passage, sentence }, ...others]), isRight }
+export function pick(text: string, seen: Choice, sentence: Stretch, others: Choice[]): Click {
+  const { passage, sentences } = seen
+  const left = sentences.filter(one => one !== sentence)
+  const wasChosen = sentences.includes(sentence) && (left.length > 0 ? countKeys(text, passage) > 1 : others.length > 0)
+  return wasChosen
+    ? show(text, { passage, sentences: left }, others, sentence)
+    : show(text, { passage, sentences: [sentence] }, others)
 }
 
-/** Takes a sentence off a slide that shows others too: they are its `others`, as for `show`. */
-export function leave(text: string, passage: Passage, sentence: Stretch, others: Choice[]): Click {
-  const isThere = isShown(text.slice(sentence.start, sentence.end))
-  return { text: choose(text, [{ passage }, ...others]), isRight: (before, after) => !isThere(before, after) }
+/** Shows a sentence together with those that the room sees of its paragraph; else as `pick`. */
+export function add(text: string, { passage, sentences }: Choice, sentence: Stretch, others: Choice[]): Click {
+  const all = passage.sentences.filter(one => one === sentence || sentences.includes(one))
+  return show(text, { passage, sentences: all }, others)
 }
 
 /** Begins a slide at a passage. */

@@ -29,14 +29,25 @@ export function mark(text: string, place: MarkPlace, word: string, value = ''): 
   return splice(text, at, at, { below: `\n\n${said}`, above: `${said}\n\n`, behind: ` ${said}` }[side])
 }
 
-/** Puts another sentence of a paragraph onto its slide; without one, none is marked. */
-export function key(text: string, { start, end }: Passage, sentence?: Stretch): string {
-  const without = (part: string) => part.replaceAll(/<!--\s*slide:\s*key\s*-->/g, '')
-  // What was chosen before stands within the paragraph, or right before it.
-  const from = /<!--\s*slide:\s*key\s*-->[ \t]*$/.exec(text.slice(0, start))?.index ?? start
-  const at = sentence?.start ?? end
-  const said = sentence ? '<!-- slide: key -->' : ''
-  return text.slice(0, from) + without(text.slice(from, at)) + said + without(text.slice(at, end)) + text.slice(end)
+const RE_KEY = /<!--\s*slide:\s*key\s*-->/g
+
+/** A paragraph with the mark that stands right before it. */
+function withMark(text: string, { start, end }: Passage): Stretch {
+  return { start: /<!--\s*slide:\s*key\s*-->[ \t]*$/.exec(text.slice(0, start))?.index ?? start, end }
+}
+
+/** How many sentences of a paragraph its author has chosen. */
+export function countKeys(text: string, passage: Passage): number {
+  const { start, end } = withMark(text, passage)
+  return text.slice(start, end).match(RE_KEY)?.length ?? 0
+}
+
+/** Puts these sentences of a paragraph onto its slide, and no others; they come in the paragraph's order. */
+export function key(text: string, passage: Passage, sentences: Stretch[]): string {
+  const { start, end } = withMark(text, passage)
+  const cuts = [start, ...sentences.map(sentence => sentence.start), end]
+  const parts = cuts.slice(1).map((cut, i) => text.slice(cuts[i], cut).replaceAll(RE_KEY, ''))
+  return splice(text, start, end, parts.join('<!-- slide: key -->'))
 }
 
 /** Begins a slide at a passage. */

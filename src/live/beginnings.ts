@@ -4,9 +4,6 @@ import type { State } from './snapshot.ts'
 import { inflateSync, strFromU8 } from 'fflate'
 import { apply } from './difference.ts'
 
-/** The talk's cluster at rest, with three pods. */
-export const atRest = 'the-board/2'
-
 /** Each step is told by how it differs from the one before. The file is loaded only for a link. */
 async function load(): Promise<{ bytes: Uint8Array, steps: Readonly<Record<string, Difference>> }> {
   const { default: { packed } } = await import('./beginnings.json', { with: { type: 'json' } })

@@ -1,10 +1,10 @@
 import type { PageTask } from '../tasks/pageTask.ts'
 import type { LiveCluster } from './clusterClient.ts'
 import type { Answer, Look } from './protocol.ts'
+import { atRest } from '../../scenes/at-rest.ts'
 import { beginningOf } from './beginningOf.ts'
 import { clusterClient } from './clusterClient.ts'
 import { isServed } from './hostOf.ts'
-import { atRest } from './page/placeOf.ts'
 
 /** `begun` gives what is wrong with the link or the task that it was to open. */
 export interface Ready<Wrong = Answer<'open'>> { cluster: LiveCluster, step: string, begun: Promise<Wrong | void> }

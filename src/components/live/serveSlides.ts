@@ -8,6 +8,7 @@ import { lineTo } from '../../live/server/driven.ts'
 import { invite } from '../../live/server/kubeconfig.ts'
 import { serve } from '../../live/server/serve.ts'
 import { readMessages } from '../../locales/read.ts'
+import { atRest } from '../../scenes/at-rest.ts'
 import { running } from '../../scenes/our-cluster.ts'
 import { hostCluster } from './host.ts'
 
@@ -27,8 +28,8 @@ function advice(slides: readonly number[]): string {
 export async function serveSlides(kubeconfig: string, tellAll: (message: FromHost) => void, slidesWithScene: () => readonly number[]) {
   const host = hostCluster(view => tellAll({ view }), async language => readMessages(language))
   // It tells kubectl what kinds there are. Its objects aren't shown: nobody would see what is done to them.
-  const atRest = drive(running(), 'the-board/2', undefined, () => {})
-  const line = lineTo(() => host.driver() ?? atRest)
+  const resting = drive(running(), atRest, undefined, () => {})
+  const line = lineTo(() => host.driver() ?? resting)
   const open: Line['open'] = (request, listener) => {
     if (host.driver() || !requestInfo(request).isResource)
       return line.open(request, listener)
@@ -43,7 +44,7 @@ export async function serveSlides(kubeconfig: string, tellAll: (message: FromHos
     invitation: `A kubectl in another terminal works on the cluster of the scene that was taken over (key t):\n\n${invite(kubeconfig, served)}\n`,
     async close() {
       host.driver()?.end()
-      atRest.end()
+      resting.end()
       await served.close()
     },
   }

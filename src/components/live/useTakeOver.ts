@@ -1,20 +1,21 @@
 import type { Ref } from 'vue'
 import type { Look, Shell, Shown } from './protocol.ts'
 import { onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
+import { atRest } from '../../scenes/at-rest.ts'
 import { isYours } from './hostOf.ts'
 import { loadLive } from './takeOver.ts'
 
 /** A step that was taken over. `shown`: what the window that leads shows of it; `shell`: what stands in another's command line. `isRest`: the step has no cluster of its own. */
 export interface Taken { beginning: string, isRest?: boolean, shown?: Shown, shell?: Shell }
 
-/** The talk's cluster at rest, for scenes that look inside one program alone. */
-const rest = 'the-board/2'
-
 /** What windows of one talk tell each other. */
 type Told = { left: string } | { shown: Shown } | { shell: Shell, of: string } | { /** Whoever comes later asks what stands in the command line. */ joins: string }
 
 /** ms that a step is looked at before its cluster is made ready. */
 const calm = 1_000
+
+/** ms that nobody notices: to say that a cluster is starting would only flash, and delay it. */
+const unnoticed = 100
 
 /** What is taken over, where it isn't a scene's step: how to load what shows it, and to make its cluster ready. */
 interface Other { load: () => Promise<unknown>, prepare: (look: Look) => Promise<void> }
@@ -50,13 +51,16 @@ export function useTakeOver(
   let channel: BroadcastChannel | undefined
   const tell = (told: Told) => channel?.postMessage(told)
 
-  const beginning = () => may.value ? here() ?? rest : undefined
+  const beginning = () => may.value ? here() ?? atRest : undefined
 
   async function take() {
     // The film's picture stands until there is something to show in its place.
     if (beginning() && !taken.value) {
-      isStarting.value = true
-      await load(look()).finally(() => isStarting.value = false)
+      const waiting = setTimeout(() => isStarting.value = true, unnoticed)
+      await load(look()).finally(() => {
+        clearTimeout(waiting)
+        isStarting.value = false
+      })
     }
     const now = beginning()
     if (now && !taken.value)
@@ -87,7 +91,7 @@ export function useTakeOver(
     }
     const { beginning } = data.shown.moment.history
     const isRest = here() === undefined
-    if (may.value && (isRest ? beginning === rest : sceneOf(beginning) === sceneOf(here()))) {
+    if (may.value && (isRest ? beginning === atRest : sceneOf(beginning) === sceneOf(here()))) {
       if (!taken.value)
         tell({ joins: scene })
       taken.value = { ...taken.value, beginning, isRest, shown: data.shown }

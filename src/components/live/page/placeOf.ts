@@ -1,3 +1,5 @@
+import { atRest } from '../../../scenes/at-rest.ts'
+
 /** What a page for running clusters shows: `practice` is a task's id, or `tasks` and `sheet` for all of them. */
 export interface Place { practice?: string, /** A step of a scene. */ beginning: string, /** A link's text, or nothing. */ link: string }
 
@@ -10,9 +12,6 @@ function decoded(text: string): string {
     return text
   }
 }
-
-/** Without a link: the cluster of the talk at rest, with three pods. */
-export const atRest = 'the-board/2'
 
 /** A step of a scene, `#node-lost/3`, opens its cluster; whatever else an address names is a link's text (`src/live/link.ts`), which never has a slash. */
 export async function placeOf(hash: string): Promise<Place> {

@@ -5,21 +5,23 @@ import { accessibleControls } from '../src/slidev/accessible-controls.ts'
 import { articleLines } from '../src/slidev/article-lines.ts'
 import { deckFonts } from '../src/slidev/deck-fonts.ts'
 import { deckMessage } from '../src/slidev/deck-message.ts'
+import { fewFiles, withoutMaps } from '../src/slidev/few-files.ts'
 import { guard } from '../src/slidev/guard/plugin.ts'
 import { knownPackages } from '../src/slidev/known-packages.ts'
 import { leanSite } from '../src/slidev/lean-site.ts'
 import { lightStyles } from '../src/slidev/light-styles.ts'
 import { links } from '../src/slidev/links.ts'
 import { ownLook } from '../src/slidev/own-look.ts'
+import { packedHost } from '../src/slidev/packed-host.ts'
 import { playedScenes } from '../src/slidev/played-scenes.ts'
 import { runningScenes } from '../src/slidev/running-scenes.ts'
+import { runningOn } from '../src/slidev/scene-imports.ts'
 import { servedCluster } from '../src/slidev/served-cluster.ts'
 import { siteTasks } from '../src/slidev/site-tasks.ts'
 import { steady } from '../src/slidev/steady/plugin.ts'
 import { quietStyles } from '../src/slidev/steady/quiet-styles.ts'
 import { talkPlace } from '../src/slidev/talk/server.ts'
 import { warmUp } from '../src/slidev/warm-up.ts'
-import { wholeCluster } from '../src/slidev/whole-cluster.ts'
 import { wholePrint } from '../src/slidev/whole-print.ts'
 import { yamlMessages } from '../src/slidev/yaml-messages.ts'
 import { yourCluster } from '../src/slidev/your-cluster.ts'
@@ -45,7 +47,8 @@ export default defineVitePluginsSetup((options) => {
     talkPlace(options),
     yamlMessages(),
     playedScenes(),
-    runningScenes(),
+    // While slides are shown, their author may add any scene.
+    runningScenes(options.mode === 'build' ? () => runningOn(options.data.slides) : undefined),
     siteTasks(),
     servedCluster(options),
     yourCluster(),
@@ -53,7 +56,9 @@ export default defineVitePluginsSetup((options) => {
     articleLines(options),
     links(),
     knownPackages(options),
-    wholeCluster(),
+    fewFiles(options),
+    withoutMaps(),
+    packedHost(),
     leanSite(options),
     lightStyles(),
     deckFonts(options),

@@ -16,12 +16,3 @@ export async function completeLine(line: string, switches: readonly Switch[], ap
     return command === 'curl' ? fits(await complete('get services ', api), last) : complete(line, api)
   return more.length ? [] : fits(switches.map(({ id }) => id), last)
 }
-
-/** A line with its last word gone on as far as all that it may become have in common; a word that is whole is followed by a space. */
-export function completed(line: string, words: readonly string[]): string {
-  let common = words[0] ?? ''
-  while (words.some(word => !word.startsWith(common)))
-    common = common.slice(0, -1)
-  const before = line.replace(/\S*$/, '')
-  return common ? `${before}${common}${words.length === 1 && /[^=/]$/.test(common) ? ' ' : ''}` : line
-}

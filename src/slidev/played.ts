@@ -1,11 +1,11 @@
 import type { RunnableDevEnvironment } from 'vite'
-import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import process from 'node:process'
 import { createRunnableDevEnvironment, resolveConfig } from 'vite'
 import { cache, fileOf, projectRoot } from '../files.ts'
+import { hashOf, stateOf } from './file-state.ts'
 
 const folder = join(cache, 'played')
 /** What every scene is played with beside its own modules: the packages, and the captions, which are read as files. */
@@ -18,12 +18,6 @@ export interface Played<T> {
   value: T
   /** Files that it was made from. */
   dependencies: string[]
-}
-
-const hashOf = (text: string) => createHash('sha256').update(text).digest('hex').slice(0, 16)
-
-async function stateOf(files: string[]): Promise<string> {
-  return hashOf((await Promise.all(files.map(file => readFile(file, 'utf8').catch(() => '')))).join('\0'))
 }
 
 let last: Promise<unknown> = Promise.resolve()
@@ -44,7 +38,7 @@ let graph: Graph | undefined
 
 /** Scenes share most of their modules, which are loaded once as long as they say the same. */
 async function currentGraph(): Promise<Graph> {
-  if (graph && graph.state === await stateOf(graph.files))
+  if (graph && graph.state === stateOf(graph.files))
     return graph
   await graph?.environment.close()
   const config = await resolveConfig({
@@ -61,7 +55,7 @@ async function currentGraph(): Promise<Graph> {
   }, 'serve')
   const environment = createRunnableDevEnvironment('played', config, { runnerOptions: { hmr: { logger: false } }, hot: false })
   await environment.init()
-  return graph = { environment, files: [], state: await stateOf([]) }
+  return graph = { environment, files: [], state: stateOf([]) }
 }
 
 /** Runs a module. @returns its default export, and the files that it was made from */
@@ -79,7 +73,7 @@ async function run<T>(code: string): Promise<{ value: T, files: string[] }> {
   // Packages change with package.json.
   const filesOf = (ids: Iterable<string>) => [...ids].map(id => modules.get(id)!).filter(({ file, meta }) => existsSync(file) && !(meta && 'externalize' in meta)).map(({ file }) => file)
   graph.files = filesOf(modules.keys())
-  graph.state = await stateOf(graph.files)
+  graph.state = stateOf(graph.files)
   return { value, files: filesOf(imported) }
 }
 
@@ -91,11 +85,11 @@ async function run<T>(code: string): Promise<{ value: T, files: string[] }> {
 export async function played<T>(code: string): Promise<Played<T>> {
   const file = join(folder, `${hashOf(code)}.json`)
   const kept = await readFile(file, 'utf8').then(text => JSON.parse(text) as Played<T> & { state: string }, () => undefined)
-  if (kept && kept.state === await stateOf(kept.dependencies))
+  if (kept && kept.state === stateOf(kept.dependencies))
     return kept
   const { value, files } = await inTurn(() => run<T>(code))
   const dependencies = [...files, ...always]
-  const text = JSON.stringify({ value, dependencies, state: await stateOf(dependencies) })
+  const text = JSON.stringify({ value, dependencies, state: stateOf(dependencies) })
   // Two builds may write at once, and either can be killed.
   const aside = `${file}.${process.pid}`
   await mkdir(folder, { recursive: true }).then(() => writeFile(aside, text)).then(() => rename(aside, file)).catch(() => {})

@@ -5,6 +5,7 @@ import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
 import process from 'node:process'
 import { parseSync } from '@slidev/parser'
+import { cache } from '../files.ts'
 import { brokenSlides, slidesNamedIn } from './broken-slides.ts'
 
 /** The program that `npx slidev` runs. */
@@ -18,10 +19,17 @@ function sourcesIn(deck: string): string[] {
   return parseSync(deck, 'slides.md').slides.map(({ frontmatter }) => String(frontmatter.source ?? ''))
 }
 
+/** Lets Node keep what it has compiled of Slidev: each later start takes a second less. */
+const compiled = { NODE_COMPILE_CACHE: join(cache, 'node') }
+
+interface Surroundings { cwd: string, env?: Record<string, string>, stdio: StdioOptions }
+
 /** Starts Slidev in a process of its own, which ends with this one however this one ends. */
-export function startSlidev(args: string[], { cwd, env, stdio }: { cwd: string, env?: Record<string, string>, stdio: StdioOptions }): ChildProcess {
-  const first = ['../../bin/node-20.js', './leave-with-parent.js'].flatMap(file => ['--import', new URL(file, import.meta.url).href])
-  return spawn(process.execPath, [...first, slidevBin, ...args], { cwd, env: { ...process.env, ...env }, stdio })
+export function startSlidev(args: string[], { cwd, env, stdio }: Surroundings): ChildProcess {
+  const first = ['../../bin/node-20.js', './leave-with-parent.js']
+    .flatMap(file => ['--import', new URL(file, import.meta.url).href])
+  const variables = { ...compiled, ...process.env, ...env }
+  return spawn(process.execPath, [...first, slidevBin, ...args], { cwd, env: variables, stdio })
 }
 
 /**

@@ -7,6 +7,9 @@ import { played } from './played.ts'
 
 const prefix = 'virtual:podium/running'
 
+/** The module with the steps of a scene that can be taken over. */
+export const runningModule = (name: string): string => `${prefix}/${name}`
+
 /** What is played of a scene so that it can be taken over: its steps, and the cluster of each, packed as text. */
 export interface RunningScene { frames: readonly BoardFrame[], clusters: readonly (string | null)[] }
 
@@ -21,8 +24,9 @@ export default { frames, clusters: clusters.map(text => text ? gzipSync(text, { 
 /**
  * Offers each step of the scenes as a cluster that goes on running: `virtual:podium/running` knows the scenes by their names, each scene
  * its steps, and a step's cluster is a file of its own, about 60 kB. None of it is fetched before somebody takes a step over.
+ * @param offered names the scenes; all, where it is left out
  */
-export function runningScenes(): Plugin {
+export function runningScenes(offered: () => string[] = sceneNames): Plugin {
   const scenes = new Map<string, ReturnType<typeof playScene>>()
   const sceneOf = (name: string) => {
     const scene = scenes.get(name) ?? playScene(name)
@@ -45,7 +49,7 @@ export function runningScenes(): Plugin {
         const lazily = (key: string | number, path: string) => `${JSON.stringify(key)}: () => import(${JSON.stringify(`${prefix}/${path}`)})`
         // Which of them have a cluster is known once they are played.
         if (!name)
-          return `export const scenes = { ${sceneNames().map(scene => lazily(scene, scene)).join(', ')} }`
+          return `export const scenes = { ${offered().map(scene => lazily(scene, scene)).join(', ')} }`
         const { value: { frames, clusters }, dependencies } = await sceneOf(name)
         dependencies.forEach(file => this.addWatchFile(file))
         if (step)

@@ -1,4 +1,8 @@
 import type { Brought } from './brought.ts'
+import type { WantedScene } from './played-scenes.ts'
+import { atRest } from '../scenes/at-rest.ts'
+import { chaptersOf } from '../scenes/chapters.ts'
+import { sceneNames } from '../scenes/files.ts'
 import { sceneModule } from './played-scenes.ts'
 
 const sceneTag = /<Scene\s([^>]*?)\/?>/g
@@ -9,15 +13,27 @@ function attribute(tag: string, name: string): string | undefined {
   return (value?.[1] ?? value?.[2])?.replaceAll('&lt;', '<').replaceAll('&#39;', '\'').replaceAll('&quot;', '"').replaceAll('&amp;', '&')
 }
 
+/** The scenes that a slide shows, as its tags ask for them. */
+function scenesOn(markup: string, deckLanguage = 'en'): WantedScene[] {
+  return [...markup.matchAll(sceneTag)].flatMap(({ 1: tag = '' }) => {
+    const name = attribute(tag, 'name')
+    return name ? [{ name, input: attribute(tag, 'input'), language: attribute(tag, 'lang') ?? deckLanguage }] : []
+  })
+}
+
+/** The scenes that can be taken over on some slides, the cluster at rest among them. */
+export function runningOn(slides: readonly { content: string }[]): string[] {
+  const shown = slides.flatMap(({ content }) => scenesOn(content))
+  const names = new Set(shown.flatMap(({ name }) => chaptersOf(name)))
+  return sceneNames().filter(name => names.has(name) || atRest.startsWith(`${name}/`))
+}
+
 /**
  * Lets a slide show a scene with one line, `<Scene name="scheduler-decision" />`: the slide imports what the build made of that scene,
  * so that its own chunk holds it and no other slide loads it. A tag inside a code fence adds an import that nothing uses.
  */
 export const importScenes: Brought = ({ s, options }) => {
-  const deckLanguage = (options.data.config.htmlAttrs as Record<string, string> | undefined)?.lang ?? 'en'
-  const modules = new Set([...s.toString().matchAll(sceneTag)].flatMap(({ 1: tag = '' }) => {
-    const name = attribute(tag, 'name')
-    return name ? [sceneModule({ name, input: attribute(tag, 'input'), language: attribute(tag, 'lang') ?? deckLanguage })] : []
-  }))
+  const deckLanguage = (options.data.config.htmlAttrs as Record<string, string> | undefined)?.lang
+  const modules = new Set(scenesOn(s.toString(), deckLanguage).map(sceneModule))
   return [...modules].map(id => `import ${JSON.stringify(id)}`)
 }

@@ -1,7 +1,8 @@
 import type { Switch } from '../../src/live/switches.ts'
 import { expect, it } from 'vitest'
 import { connect } from '../../cluster/connection.ts'
-import { completed, completeLine } from '../../src/live/complete-line.ts'
+import { completeLine } from '../../src/live/complete-line.ts'
+import { completed } from '../../src/live/completed.ts'
 import { eagerApi, newCluster } from './kubectl-session.ts'
 
 const cluster = newCluster()

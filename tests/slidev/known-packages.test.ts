@@ -1,8 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { fileOf } from '../../src/files.ts'
-import { packages, preparedPackages } from '../../src/slidev/known-packages.ts'
+import { packages } from '../../src/slidev/known-packages.ts'
+import { claimPrepared } from '../../src/slidev/prepared-packages.ts'
 
 /** What a module imports of packages; nothing for one that a browser can't load. */
 function importedBy(file: string): string[] {
@@ -16,9 +18,14 @@ it('packages that slides and running clusters import are prepared before somebod
   expect([...imported].sort()).toEqual([...packages].sort())
 })
 
-it('an export leaves what a talk reads where it is, and so does another deck', () => {
-  const decks = [['dev', '.'], ['export', '.'], ['export', 'tests/fixtures/scenes']] as const
-  const folders = decks.map(([mode, folder]) => preparedPackages({ mode, userRoot: fileOf(folder) }))
-  expect(new Set(folders).size).toBe(3)
-  expect(preparedPackages({ mode: 'dev', userRoot: '/tmp/talk' })).toBeUndefined()
+it('an export leaves what a talk reads where it is, and so does another deck, until that talk’s is gone', () => {
+  const [one, other] = [mkdtempSync(join(tmpdir(), 'deck-')), mkdtempSync(join(tmpdir(), 'deck-'))]
+  const decks = [['dev', one], ['export', one], ['dev', other], ['dev', fileOf('.')]] as const
+  const folders = decks.map(([mode, userRoot]) => claimPrepared({ mode, userRoot }))
+  expect(new Set(folders).size).toBe(4)
+  expect(folders.map(existsSync)).toEqual([true, true, true, true])
+  rmSync(one, { recursive: true })
+  expect(claimPrepared({ mode: 'dev', userRoot: other })).toBe(folders[2])
+  expect(folders.map(existsSync)).toEqual([false, false, true, true])
+  rmSync(other, { recursive: true })
 })

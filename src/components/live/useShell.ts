@@ -1,7 +1,7 @@
 import type { LiveCluster } from './clusterClient.ts'
 import type { Shell } from './protocol.ts'
 import { ref } from 'vue'
-import { completed } from '../../live/complete-line.ts'
+import { completed } from '../../live/completed.ts'
 
 /** A manifest that was pasted without a command. */
 const manifest = /^(?:---|apiVersion:|kind:)/

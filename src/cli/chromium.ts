@@ -10,6 +10,29 @@ import { isProgram } from './is-program.ts'
 
 const MEND = 'install Chromium or Chrome, or set PODIUM_CHROMIUM to the path of one'
 
+/** What Playwright switches off. A browser heeds one list alone, the last: ours must name these again. */
+const OFF_IN_PLAYWRIGHT = [
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'msEdgeUpdateLaunchServicesPreferredVersion',
+  'msForceBrowserSignIn',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'PreconnectToSearch',
+  'TcpPortRandomizationWin',
+  'ThirdPartyStoragePartitioning',
+]
+
+/** Each window would load the lists below its address bar, which nobody sees: more work than a small deck is. */
+const ADDRESS_BAR = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup']
+
 function isDebianAsRoot(): boolean {
   return process.getuid?.() === 0
     && existsSync('/etc/os-release')
@@ -64,6 +87,7 @@ export async function launchChromium(options: LaunchOptions = {}): Promise<Brows
       '--disable-background-networking',
       '--disable-component-update',
       '--disable-domain-reliability',
+      `--disable-features=${[...OFF_IN_PLAYWRIGHT, ...ADDRESS_BAR]}`,
       '--disable-sync',
       '--no-first-run',
       '--no-pings',

@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process'
-import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { launchChromium } from '../../src/cli/chromium.ts'
 import { projectRoot } from '../../src/cli/command.ts'
 
 let folder: string
@@ -60,4 +61,13 @@ describe.skipIf(process.platform === 'win32')('finding a browser', () => {
     expect(code).toBe(1)
     expect(error).toBe('No Chromium or Chrome found, and none could be installed: install Chromium or Chrome, or set PODIUM_CHROMIUM to the path of one')
   })
+})
+
+it.skipIf(process.platform === 'win32')('switches nothing on again that Playwright switches off', async () => {
+  const executablePath = join(folder, 'browser')
+  await writeFile(executablePath, `#!/bin/sh\necho "$@" > ${join(folder, 'words')}\n`, { mode: 0o755 })
+  await expect(launchChromium({ executablePath })).rejects.toThrow()
+  const lists = (await readFile(join(folder, 'words'), 'utf8')).match(/(?<=--disable-features=)\S+/g)!
+  expect(lists).toHaveLength(2)
+  expect(lists[1]!.split(',')).toEqual(expect.arrayContaining(lists[0]!.split(',')))
 })

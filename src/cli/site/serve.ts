@@ -48,6 +48,14 @@ export interface FileServer {
  * @param base path under which it is served, with a slash at both ends
  */
 export async function serveFolder(folder: string, base = '/'): Promise<FileServer> {
+  /** Files as they were packed, by their path and when they were written. */
+  const packed = new Map<string, Uint8Array>()
+  async function pack(file: string) {
+    const name = `${(await stat(file)).mtimeMs} ${file}`
+    if (!packed.has(name))
+      packed.set(name, gzipSync(await readFile(file)))
+    return packed.get(name)
+  }
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url!, 'http://localhost')
     const file = fileAt(folder, base, pathname)
@@ -58,8 +66,8 @@ export async function serveFolder(folder: string, base = '/'): Promise<FileServe
     }
     const type = TYPES[extname(file)] ?? 'application/octet-stream'
     const isPacked = /text|json|svg/.test(type) && /\bgzip\b/.test(String(request.headers['accept-encoding']))
-    const content = await readFile(file)
-    response.writeHead(200, { 'content-type': type, ...(isPacked ? { 'content-encoding': 'gzip' } : {}) }).end(isPacked ? gzipSync(content) : content)
+    const content = await (isPacked ? pack(file) : readFile(file))
+    response.writeHead(200, { 'content-type': type, ...isPacked && { 'content-encoding': 'gzip' } }).end(content)
   })
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   const address = server.address()

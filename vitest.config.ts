@@ -1,5 +1,4 @@
 import type { TestSpecification } from 'vitest/node'
-import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import process from 'node:process'
 import vue from '@vitejs/plugin-vue'
@@ -9,15 +8,16 @@ import { yamlMessages } from './src/slidev/yaml-messages.ts'
 import './src/cli/develop/typescript.js'
 
 /**
- * Begins with one of the files that look at the built site: it builds it while those run that need none. That is the walk through all
- * slides, which takes longest: at the end the other core would wait for it.
+ * Browser tests in this order, all others after them. The first builds the site, which plays the talk's scenes once for
+ * all; those that need neither run meanwhile. Then the long ones: at the end the other core would wait for them.
  */
+const ORDER = ['decks', 'present', 'guard', 'hostile', 'your-cluster', 'live', 'slidev', 'tasks', 'desk', 'offline']
+
 class SiteFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files)
-    const onSite = sorted.filter(({ moduleId }) => readFileSync(moduleId, 'utf8').includes('/built-site.ts'))
-    const first = onSite.find(({ moduleId }) => moduleId.endsWith('/decks.test.ts')) ?? onSite[0]
-    return [...(first ? [first] : []), ...sorted.filter(file => !onSite.includes(file)), ...onSite.filter(file => file !== first)]
+    const first = ORDER.flatMap(name => sorted.filter(({ moduleId }) => moduleId.endsWith(`/deck/${name}.test.ts`)))
+    return [...new Set([...first, ...sorted])]
   }
 }
 
@@ -50,6 +50,7 @@ export default defineConfig({
           name: 'components',
           include: ['tests/components/**/*.test.ts'],
           environment: 'happy-dom',
+          isolate: false,
         },
       },
       {
@@ -68,6 +69,7 @@ export default defineConfig({
           testTimeout: 300_000,
           // A site with its PDFs takes some minutes to build, on a busy machine a quarter of an hour.
           hookTimeout: 1_200_000,
+          isolate: false,
           // Each file has a browser and a server besides.
           maxWorkers: 2,
           sequence: { groupOrder: 1 },

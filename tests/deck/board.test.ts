@@ -2,13 +2,13 @@ import type { Browser, Page } from 'playwright-chromium'
 import type { Drawing } from '../../src/components/board/draw/drawing.ts'
 import axe from 'axe-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
 import { scenePage } from '../../src/cli/develop/scene-sheet.ts'
 import { film } from '../../src/components/board/draw/film.ts'
 import { readMessages } from '../../src/locales/read.ts'
 import { languages, translator } from '../../src/locales/translate.ts'
 import { play } from '../../src/scenes/play.ts'
 import { everyScene } from '../scenes/every-scene.ts'
+import { launchBrowser } from './browser.ts'
 import { weakContrast } from './contrast.ts'
 import { checkSlideGeometry } from './geometry.ts'
 import { checkLines } from './lines.ts'
@@ -19,7 +19,7 @@ let browser: Browser
 let page: Page
 
 beforeAll(async () => {
-  browser = await launchChromium()
+  browser = await launchBrowser()
   page = await browser.newPage()
 })
 afterAll(() => browser?.close())

@@ -7,10 +7,10 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
 import { projectRoot } from '../../src/cli/command.ts'
 import { buildSite } from '../../src/cli/site/site.ts'
 import { isAlive } from '../../src/cli/temporary-folder.ts'
+import { launchBrowser } from './browser.ts'
 import { command } from './command.ts'
 import { serveFolder } from './serve.ts'
 
@@ -73,7 +73,7 @@ export const builtSite = (): Promise<string> => once('site', out => command('nod
 export const sceneDeck = join(projectRoot, 'tests/fixtures/scenes/slides.md')
 
 /** The folder of that deck's site, with the presenter's notes. */
-export const sceneSite = (): Promise<string> => once('scenes', out => buildSite({ decks: [{ entry: sceneDeck, language: 'en', title: 'Scenes' }], out, base: 'https://example.org/talks/', notes: true, pdf: false }))
+export const sceneSite = (): Promise<string> => once('scenes', out => buildSite({ decks: [{ entry: sceneDeck, language: 'en', title: 'Scenes' }], out, base: 'https://example.org/talks/', notes: true }))
 
 /** The site of both decks, served under a path of a teacher's own, for the tests of a file. */
 export interface SiteInBrowser {
@@ -93,7 +93,7 @@ export function builtSiteInBrowser(): SiteInBrowser {
   beforeAll(async () => {
     folder = await builtSite()
     server = await serveFolder(folder, '/~teacher/k8s/')
-    browser = await launchChromium()
+    browser = await launchBrowser()
   })
   afterAll(async () => {
     await browser?.close()

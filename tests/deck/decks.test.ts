@@ -3,12 +3,12 @@ import type { FileServer } from './serve.ts'
 import type { SourceSlide } from './source.ts'
 import type { Complaints, Step } from './walk.ts'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
 import { complaintsOfAxe } from './axe.ts'
+import { launchBrowser } from './browser.ts'
 import { builtSite } from './built-site.ts'
 import { settle } from './geometry.ts'
 import { serveFolder } from './serve.ts'
-import { decks, sourceSlides } from './source.ts'
+import { decks, decksToTry, sourceSlides } from './source.ts'
 import { listen, walk } from './walk.ts'
 
 /** The first slide of each layout. */
@@ -22,14 +22,14 @@ let server: FileServer
 
 beforeAll(async () => {
   server = await serveFolder(await builtSite(), '/any/path/')
-  browser = await launchChromium()
+  browser = await launchBrowser()
 })
 afterAll(async () => {
   await browser?.close()
   await server?.close()
 })
 
-describe.each(decks)('the deck in $language, walked step by step in a browser', ({ language, entry }) => {
+describe.each(decksToTry)('the deck in $language, walked step by step in a browser', ({ language, entry }) => {
   let steps: Step[]
   let complaints: Complaints
 

@@ -9,7 +9,6 @@ import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseSync } from '@slidev/parser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
 import { compileArticle } from '../../src/cli/deck/deck.ts'
 import { compile } from '../../src/compiler/compile.ts'
 import { requestsOf } from '../../src/compiler/requests.ts'
@@ -17,6 +16,7 @@ import { deskFile } from '../../src/desk/packed.ts'
 import { fileOf } from '../../src/files.ts'
 import { coverArt } from '../../src/slidev/cover-art.ts'
 import { styleOf } from '../../src/slidev/own-look.ts'
+import { launchBrowser } from './browser.ts'
 import { builtSite } from './built-site.ts'
 import { articlesIn } from './hostile.ts'
 import { serveFolder } from './serve.ts'
@@ -55,7 +55,7 @@ let site: string
 beforeAll(async () => {
   site = await builtSite()
   server = await serveFolder(site)
-  browser = await launchChromium()
+  browser = await launchBrowser()
 })
 afterAll(async () => {
   await browser?.close()
@@ -121,7 +121,13 @@ describe('the desk', () => {
   it('has the unsaved work again when the page is loaded anew, with its pictures', async () => {
     const page = await browser.newPage({ viewport: { width: 1280, height: 900 } })
     await page.goto(`${server.url}desk/?lang=en`)
-    await drop(page, { 'garden.md': lesson, 'bee.svg': svg('gold'), 'bowl.svg': svg('navy') })
+    // The longest text is taken for the lesson: this one, once that has been cut.
+    const notes = { 'notes.md': '# Notes\n\n'.padEnd(lesson.length - 1, 'x') }
+    await drop(page, { 'garden.md': lesson, 'bee.svg': svg('gold'), 'bowl.svg': svg('navy'), ...notes })
+    await page.getByRole('button', { name: 'Edit the text' }).click()
+    const cut = lesson.replace(' A stone in the water lets them stand.', '')
+    await page.getByRole('textbox', { name: 'The article' }).fill(cut)
+    await expect.poll(() => page.locator('.thumb').nth(4).textContent()).not.toContain('A stone')
     await page.getByRole('button', { name: /^Slide 3:/ }).click()
     await page.getByRole('button', { name: 'Hide', exact: true }).click()
     const left = ['The school garden', 'Why bees come', 'When they sleep', 'Where they drink', 'Questions?']
@@ -149,7 +155,14 @@ describe('the desk', () => {
     // Three slides are mended: another sentence, another title, and one is hidden.
     await page.getByRole('button', { name: /^Slide 2:/ }).click()
     await page.getByRole('button', { name: 'Colours tell them' }).click()
-    await expect.poll(() => page.locator('.thumb').nth(1).textContent()).toContain('Colours tell them')
+    const second = () => page.locator('.thumb').nth(1).textContent()
+    await expect.poll(second).not.toContain('Bees look for food')
+    expect(await second()).toContain('Colours tell them')
+    // The first sentence joins it, and leaves again.
+    await page.getByRole('button', { name: 'Show this sentence too' }).click()
+    await expect.poll(second).toMatch(/Bees look for food.*Colours tell them/)
+    await page.getByRole('button', { name: 'Bees look for food' }).click()
+    await expect.poll(second).not.toContain('Bees look for food')
     await page.getByRole('button', { name: /^Slide 3:/ }).click()
     await page.getByRole('textbox', { name: 'Title' }).fill('Pollen travels')
     await page.getByRole('textbox', { name: 'Title' }).press('Enter')

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
+import { launchBrowser } from './browser.ts'
 import { builtSite } from './built-site.ts'
 import { settle } from './geometry.ts'
 import { serveFolder } from './serve.ts'
@@ -18,7 +18,7 @@ let site: string
 beforeAll(async () => {
   site = await builtSite()
   server = await serveFolder(site)
-  browser = await launchChromium()
+  browser = await launchBrowser()
 })
 afterAll(async () => {
   await browser?.close()

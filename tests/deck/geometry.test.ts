@@ -2,7 +2,7 @@ import type { Browser, Page } from 'playwright-chromium'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
+import { launchBrowser } from './browser.ts'
 import { weakContrast } from './contrast.ts'
 import { checkSlideGeometry } from './geometry.ts'
 
@@ -13,7 +13,7 @@ let browser: Browser
 let page: Page
 
 beforeAll(async () => {
-  browser = await launchChromium()
+  browser = await launchBrowser()
   page = await browser.newPage({ viewport: { width: 1470, height: 828 } })
 })
 afterAll(() => browser.close())

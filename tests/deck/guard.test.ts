@@ -6,8 +6,8 @@ import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
 import { compileArticle } from '../../src/cli/deck/deck.ts'
+import { launchBrowser } from './browser.ts'
 import { settle } from './geometry.ts'
 import { openPage } from './on-stage.ts'
 import { PATIENCE, startTalk } from './talk.ts'
@@ -37,7 +37,7 @@ beforeAll(async () => {
   await new Promise<void>(resolve => elsewhere.listen(0, resolve))
   port = (elsewhere.address() as { port: number }).port
   // A name whose owner lets it lead to this machine once the page is loaded.
-  browser = await launchChromium({ args: ['--host-resolver-rules=MAP rebound.example 127.0.0.1'] })
+  browser = await launchBrowser({ args: ['--host-resolver-rules=MAP rebound.example 127.0.0.1'] })
 })
 afterAll(async () => {
   await browser?.close()

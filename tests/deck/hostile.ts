@@ -4,10 +4,10 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
-import { launchChromium } from '../../src/cli/chromium.ts'
 import { compileArticle } from '../../src/cli/deck/deck.ts'
 import { ArticleError } from '../../src/compiler/diagnostics.ts'
 import { buildSlides } from '../../src/slidev/run.ts'
+import { launchBrowser } from './browser.ts'
 import { checkSlideGeometry } from './geometry.ts'
 import { serveFolder } from './serve.ts'
 import { listen } from './walk.ts'
@@ -77,7 +77,7 @@ async function joinDecks(articles: string[], folder: string): Promise<{ text: st
 async function walkSite(site: string, entry: string): Promise<Omit<Seen, 'refused'>> {
   const { slides } = parseSync(readFileSync(entry, 'utf8'), entry)
   const server = await serveFolder(site)
-  const browser = await launchChromium()
+  const browser = await launchBrowser()
   try {
     const page = await browser.newPage({ viewport: { width: 980, height: 552 }, reducedMotion: 'reduce' })
     const complaints = await listen(page, server.url)

@@ -2,7 +2,7 @@ import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playw
 import type { ExpectStatic, TestContext } from 'vitest'
 import type { FileServer } from './serve.ts'
 import { afterAll, beforeAll, describe, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
+import { launchBrowser } from './browser.ts'
 import { sceneSite } from './built-site.ts'
 import { serveFolder } from './serve.ts'
 
@@ -60,7 +60,7 @@ describe.concurrent('a scene that is taken over', () => {
   let browser: Browser
   beforeAll(async () => {
     site = await serveFolder(await sceneSite())
-    browser = await launchChromium()
+    browser = await launchBrowser()
   })
   afterAll(async () => {
     await browser?.close()
@@ -69,7 +69,8 @@ describe.concurrent('a scene that is taken over', () => {
 
   /** Clusters that go on running would take the processor from the next ones. */
   async function contextFor({ onTestFinished }: TestContext, options?: BrowserContextOptions): Promise<BrowserContext> {
-    const context = await browser.newContext(options)
+    // To keep the site for reading offline is the matter of offline.test.ts.
+    const context = await browser.newContext({ reducedMotion: 'reduce', ...options, serviceWorkers: 'block' })
     onTestFinished(() => context.close())
     return context
   }
@@ -86,7 +87,7 @@ describe.concurrent('a scene that is taken over', () => {
 
   it('is done by keyboard alone: started again, scaled, gone back, shared with a fresh browser, and left', async (test) => {
     const { expect } = test
-    const page = await slide(await contextFor(test))
+    const page = await slide(await contextFor(test, { reducedMotion: 'no-preference' }))
     const film = await seen(page)
     await page.keyboard.press('t')
     await live(page)

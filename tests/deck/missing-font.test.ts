@@ -1,15 +1,15 @@
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
 import { missingFont } from '../../src/slidev/missing-font.ts'
 import { styleOf } from '../../src/slidev/own-look.ts'
+import { launchBrowser } from './browser.ts'
 
 /** Whatever is installed, the page has this one. */
 const inter = await readFile(createRequire(import.meta.url).resolve('@fontsource-variable/inter/files/inter-latin-wght-normal.woff2'), 'base64')
 
 it('names the font of the front matter that a machine doesn’t have, and none that it has', async () => {
-  const browser = await launchChromium()
+  const browser = await launchBrowser()
   try {
     const page = await browser.newPage()
     const tell = async (font: string) => {

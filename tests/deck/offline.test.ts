@@ -1,7 +1,7 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
 import { readdir } from 'node:fs/promises'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
+import { launchBrowser } from './browser.ts'
 import { builtSite } from './built-site.ts'
 import { settle } from './geometry.ts'
 import { serveCleanly, serveFolder } from './serve.ts'
@@ -12,7 +12,7 @@ let folder: string
 
 beforeAll(async () => {
   folder = await builtSite()
-  browser = await launchChromium()
+  browser = await launchBrowser()
 })
 afterAll(() => browser?.close())
 

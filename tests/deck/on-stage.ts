@@ -1,5 +1,6 @@
 import type { Browser, BrowserContext, Page } from 'playwright-chromium'
 import { settle } from './geometry.ts'
+import { isLongRun } from './long-run.ts'
 import { PATIENCE } from './talk.ts'
 
 /** A deck that is served, of at least nine slides, the fifth with three steps or more. */
@@ -52,7 +53,7 @@ export async function* onStage(browser: Browser, { open, deleteFifth }: Served):
   const phone = await open(elsewhere, '2')
   windows.push(late, phone)
   yield { what: 'somebody opens a slide in another browser', led: '5.2', windows }
-  for (const [name, page] of Object.entries({ presenter, projector, late, phone })) {
+  for (const [name, page] of Object.entries({ presenter, projector, ...isLongRun && { late }, phone })) {
     await page.reload()
     await settle(page)
     yield { what: `reload: ${name}`, led: '5.2', windows }

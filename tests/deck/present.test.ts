@@ -3,7 +3,7 @@ import type { PresentedArticle } from './presented.ts'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
+import { launchBrowser } from './browser.ts'
 import { filmFile } from './film.ts'
 import { settle } from './geometry.ts'
 import { onStage, placeOf } from './on-stage.ts'
@@ -19,7 +19,7 @@ const save = (text: string) => talk.save(text)
 
 beforeAll(async () => {
   talk = await presentArticle(article('First version'), 3913)
-  browser = await launchChromium()
+  browser = await launchBrowser()
 })
 afterAll(async () => {
   await browser?.close()
@@ -176,6 +176,8 @@ it('counts a step on the slide on which it was taken, even if that is still load
   await expect.poll(() => placeOf(projector), { timeout: 10_000 }).toBe('5.2')
 })
 
+/** The cover stays as it is, and so no window is loaded anew: the second slide tells the versions apart. */
+const version = (title: string) => article('Second version', [title, ...WORDS.slice(1)])
 const heading = () => projector.locator('#slide-content h1:visible').first().textContent({ timeout: 10_000 })
 
 it('shows the new slides soon after the article is saved', async () => {
@@ -183,6 +185,7 @@ it('shows the new slides soon after the article is saved', async () => {
     await presenter.keyboard.press('ArrowUp')
   await save(article('Second version'))
   await expect.poll(heading, { timeout: 30_000 }).toBe('Second version')
+  await settle(presenter)
 })
 
 it('keeps the last good slides while the article is bad, and says why in the terminal and to the presenter, not to the room', async () => {
@@ -201,18 +204,20 @@ it('keeps the last good slides while the article is bad, and says why in the ter
 })
 
 it('takes the message away when the article is good again', async () => {
-  await save(article('Fourth version'))
+  await settle(presenter)
+  await save(version('Fourth version'))
   await presenter.locator('#deck-message').waitFor({ state: 'detached', timeout: 30_000 })
+  await presenter.keyboard.press('ArrowDown')
   await expect.poll(heading, { timeout: 30_000 }).toBe('Fourth version')
 })
 
 it('says once in the terminal, and for a while to the presenter, what it noticed', async () => {
-  await save(`${article('Fifth version')}\n[elsewhere](#nowhere)\n`)
+  await save(`${version('Fifth version')}\n[elsewhere](#nowhere)\n`)
   const message = presenter.locator('#deck-message[role=status]')
   await message.waitFor({ timeout: 30_000 })
   expect(await message.textContent()).toMatch(/^\S*article\.md:\d+: link to #nowhere /)
   expect(await projector.locator('#deck-message').count()).toBe(0)
-  await save(`${article('Sixth version')}\n[elsewhere](#nowhere)\n`)
+  await save(`${version('Sixth version')}\n[elsewhere](#nowhere)\n`)
   await expect.poll(heading, { timeout: 30_000 }).toBe('Sixth version')
   expect(talk.output().split('link to #nowhere')).toHaveLength(2)
   await message.waitFor({ state: 'detached', timeout: 30_000 })
@@ -220,7 +225,7 @@ it('says once in the terminal, and for a while to the presenter, what it noticed
 
 it('is where the talk was when an article gets its first formula, for which Slidev starts its server again', async () => {
   const place = () => placeOf(presenter).catch(() => 'loading')
-  await expect.poll(place, { timeout: 60_000 }).not.toBe('loading')
+  await settle(presenter)
   await presenter.bringToFront()
   for (let at = Number.parseInt(await place()); at < 4; at++)
     await presenter.keyboard.press('ArrowDown')
@@ -236,13 +241,13 @@ it('is where the talk was when an article gets its first formula, for which Slid
 })
 
 it('plays a film in the room when it is started in the presenter’s view', async () => {
-  const context = await browser.newContext()
-  const here = await open(context, 'presenter/1')
+  const [here, there] = [presenter, projector]
   await writeFile(join(talk.folder, 'square.webm'), await filmFile(here))
   await save(`${article('With a film', ['Two'])}\n## A film\n\n![A square](square.webm)\n`)
-  const there = await open(context, '')
   const filmOf = (page: Page) => page.locator('#slide-content [data-slidev-no="3"] video')
-  await Promise.all([here, there].map(page => filmOf(page).waitFor({ state: 'attached', timeout: 60_000 })))
+  await expect.poll(() => Promise.all([here, there].map(page => page.title())), { timeout: 60_000 })
+    .toEqual([expect.stringContaining('With a film'), 'With a film'])
+  await settle(here)
   await here.bringToFront()
   for (let at = Number.parseInt(await placeOf(here)); at < 3; at++)
     await here.keyboard.press('ArrowDown')

@@ -4,8 +4,8 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
 import { complaintsOfAxe } from './axe.ts'
+import { launchBrowser } from './browser.ts'
 import { builtSite } from './built-site.ts'
 import { serveFolder } from './serve.ts'
 import { decksToTry } from './source.ts'
@@ -18,7 +18,7 @@ let folder: string
 beforeAll(async () => {
   folder = await builtSite()
   server = await serveFolder(folder, '/')
-  browser = await launchChromium()
+  browser = await launchBrowser()
 })
 afterAll(async () => {
   await browser?.close()

@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
 import { exportPdf } from '../../src/cli/pdf/pdf.ts'
 import { lettersOf, readPdf } from '../../src/cli/pdf/read-pdf.ts'
 import { sceneCues } from '../../src/scenes/cues.ts'
+import { launchBrowser } from './browser.ts'
 import { sceneDeck, sceneSite } from './built-site.ts'
 import { serveFolder } from './serve.ts'
 
@@ -25,7 +25,7 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'scene-slides-'))
   site = await sceneSite()
   server = await serveFolder(site)
-  browser = await launchChromium()
+  browser = await launchBrowser()
 })
 
 afterAll(async () => {
@@ -179,7 +179,8 @@ describe('a scene on a slide', () => {
   it('has a page a step on paper, if that is asked for', async () => {
     const clicks = join(folder, 'clicks.pdf')
     const captions = await sceneCues('scheduler-decision', undefined, 'en')
-    expect(await exportPdf({ entry: sceneDeck, out: clicks, withClicks: true })).toBeGreaterThan(14 + captions.length)
+    const pages = await exportPdf({ entry: sceneDeck, out: clicks, withClicks: true, site })
+    expect(pages).toBeGreaterThan(14 + captions.length)
     const stepped = await readPdf(await readFile(clicks))
     captions.forEach((caption, index) => {
       const page = stepped.pages[stepped.labels.indexOf(`3.${index + 1}`)]!

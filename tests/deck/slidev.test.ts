@@ -4,11 +4,12 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { parseSync, stringify } from '@slidev/parser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
 import { projectRoot } from '../../src/cli/command.ts'
 import { readPdf } from '../../src/cli/pdf/read-pdf.ts'
+import { launchBrowser } from './browser.ts'
 import { command } from './command.ts'
 import { settle } from './geometry.ts'
+import { isLongRun } from './long-run.ts'
 import { differentSources } from './served-sources.ts'
 import { sourceSlides } from './source.ts'
 import { PATIENCE, startTalk } from './talk.ts'
@@ -16,6 +17,8 @@ import { listen } from './walk.ts'
 
 /** Beside `slides.md`, as Slidev's own files there are taken; git ignores the name. */
 const few = `slides.${process.pid}.short.md`
+/** The whole talk is served once here, and by plain Slidev as well in the long run. */
+const plain = isLongRun ? 'slides.md' : few
 let folder: string
 
 /** Four slides of the talk: its cover, a diagram, a scene, and its last. */
@@ -47,18 +50,20 @@ describe('the plain commands that every Slidev user knows', () => {
   })
 
   it.each([
-    ['slidev', ['slides.md', '--port', '3911']],
-    ['node', ['src/cli/podium.ts', 'present', '--no-open', '--port', '3912']],
-  ])('%s serves the deck and the presenter’s view', async (program, args) => {
+    ['slidev', [plain, '--port', '3911'], plain],
+    ['node', ['src/cli/podium.ts', 'present', '--no-open', '--port', '3912'], 'slides.md'],
+  ])('%s serves the deck and the presenter’s view', async (program, args, entry) => {
     const { child, url, end } = await startTalk(program, args)
-    const browser = await launchChromium()
+    const browser = await launchBrowser()
     try {
       const page = await browser.newPage()
+      // A browser without windows grants it to nobody by itself.
+      await page.context().grantPermissions(['screen-wake-lock'])
       page.setDefaultNavigationTimeout(PATIENCE)
       const complaints = await listen(page, url)
       await page.goto(`${url}2`)
       await settle(page)
-      const [, second] = await sourceSlides(join(projectRoot, 'slides.md'))
+      const [, second] = await sourceSlides(join(projectRoot, entry))
       expect(await page.locator('#slide-content h1:visible').textContent()).toBe(second!.title)
       await page.goto(`${url}presenter/2`)
       await page.waitForSelector('#slide-content .slidev-page:visible')

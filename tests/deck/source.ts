@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import process from 'node:process'
 import { parseSync } from '@slidev/parser'
 import config from '../../deck.config.ts'
 import { projectRoot } from '../../src/cli/command.ts'
 import { stepsOf } from '../../src/cli/read/pictures.ts'
+import { isLongRun } from './long-run.ts'
 
 /** A slide as its Markdown has it. */
 export interface SourceSlide {
@@ -28,7 +28,7 @@ export interface SourceSlide {
 export const decks: { language: string, entry: string }[] = config.decks.map(({ language, output }) => ({ language, entry: join(projectRoot, output) }))
 
 /** Those that are tried where the language makes no difference to the code: the long run takes all of them. */
-export const decksToTry = process.env.FC_RUNS === undefined ? decks.slice(0, 1) : decks
+export const decksToTry = isLongRun ? decks : decks.slice(0, 1)
 
 /** Letters and digits of a Markdown text, word by word, as a reader sees them. */
 function wordsOf(markdown: string): string[] {

@@ -2,14 +2,14 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
 import { stillFilms } from '../../src/cli/pdf/still-films.ts'
 import { serveFolder } from '../../src/cli/site/serve.ts'
+import { launchBrowser } from './browser.ts'
 import { filmFile } from './film.ts'
 
 it('paper shows a frame of a film without its buttons, and the words of one that can\'t be played', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-films-'))
-  const [browser, server] = [await launchChromium(), await serveFolder(folder)]
+  const [browser, server] = [await launchBrowser(), await serveFolder(folder)]
   try {
     const page = await browser.newPage()
     await writeFile(join(folder, 'film.webm'), await filmFile(page))

@@ -7,10 +7,10 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { promisify, stripVTControlCharacters } from 'node:util'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
 import { projectRoot } from '../../src/cli/command.ts'
 import { readPdf } from '../../src/cli/pdf/read-pdf.ts'
 import { hasKubectlSince } from '../live/real-kubectl.ts'
+import { launchBrowser } from './browser.ts'
 import { serveFolder } from './serve.ts'
 
 const hasKubectl = hasKubectlSince(24)
@@ -27,7 +27,7 @@ beforeAll(async () => {
   home = await mkdtemp(join(tmpdir(), 'podium-yours-'))
   // Never the machine's own kubeconfig. What Podium has played and kept is taken as it is: to play scenes anew takes minutes on a busy machine.
   env = { ...process.env, KUBECONFIG: join(home, 'config') }
-  browser = await launchChromium()
+  browser = await launchBrowser()
 })
 afterAll(async () => {
   started.forEach(child => child.kill())

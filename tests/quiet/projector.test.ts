@@ -2,7 +2,7 @@ import type { Page } from 'playwright-chromium'
 import { spawn } from 'node:child_process'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
+import { launchBrowser } from '../deck/browser.ts'
 import { placeOf } from '../deck/on-stage.ts'
 import { article, presentArticle } from '../deck/presented.ts'
 
@@ -49,7 +49,7 @@ async function delaysOfSteps(speaker: Page, room: Page): Promise<number[]> {
 
 it('keeps the projector with the speaker on a machine that two other programs keep busy', async () => {
   const talk = await presentArticle(article('On a busy machine'), 3914)
-  const browser = await launchChromium()
+  const browser = await launchBrowser()
   const context = await browser.newContext()
   const [speaker, room] = [await talk.open(context, 'presenter/1'), await talk.open(context, '')]
   // Before an audience, the talk has loaded.

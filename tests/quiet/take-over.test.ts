@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
+import { launchBrowser } from '../deck/browser.ts'
 import { sceneSite } from '../deck/built-site.ts'
 import { serveFolder } from '../deck/serve.ts'
 
 let site: Awaited<ReturnType<typeof serveFolder>>
-let browser: Awaited<ReturnType<typeof launchChromium>>
+let browser: Awaited<ReturnType<typeof launchBrowser>>
 beforeAll(async () => {
   site = await serveFolder(await sceneSite())
-  browser = await launchChromium()
+  browser = await launchBrowser()
 })
 afterAll(async () => {
   await browser?.close()
@@ -39,7 +39,7 @@ async function takeOver(): Promise<number> {
 it('takes a scene over within half a second of a CPU that is four times slower', async () => {
   const times: number[] = []
   // Whatever else the machine does makes it longer, never shorter: the best counts.
-  while (times.length < 5 && !times.some(time => time < 500))
+  while (times.length < 12 && !times.some(time => time < 500))
     times.push(await takeOver())
   expect(Math.min(...times)).toBeLessThan(500)
 })

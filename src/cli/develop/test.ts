@@ -1,28 +1,38 @@
 import { spawn } from 'node:child_process'
+import { constants, setPriority } from 'node:os'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { stripVTControlCharacters } from 'node:util'
+import { cache } from '../../files.ts'
 import { ensureChromium } from '../chromium.ts'
 import { commandLine, projectRoot, run } from '../command.ts'
 import { canLint } from './can-lint.ts'
 
 /** One thing that must hold: a name, and the command that says whether it does. */
-interface Stage { name: string, command: string[] }
+interface Stage {
+  name: string
+  command: string[]
+  /** It takes the processor only while the others of its row wait. */
+  yields?: boolean
+}
 
 interface Result { name: string, seconds: number, isGood: boolean, closing: string[] }
 
 const vitest = (...projects: string[]) => ['vitest', 'run', ...projects.flatMap(project => ['--project', project])]
 
-/** Those that use one core each run at the same time. */
+const LINT = ['eslint', '.', '--pass-on-unpruned-suppressions']
+
+/** Those of a row run at the same time. */
 const STAGES: Stage[][] = [
   [
-    ...canLint ? [{ name: 'lint', command: ['eslint', '.', '--pass-on-unpruned-suppressions'] }] : [],
+    { name: 'parts and recordings', command: vitest('unit', 'components', 'recordings') },
     { name: 'typecheck', command: ['vue-tsc', '--noEmit'] },
-    { name: 'decks are fresh', command: ['node', 'src/cli/podium.ts', 'deck', '--check'] },
-    { name: 'recordings', command: vitest('recordings') },
   ],
-  [{ name: 'unit and components', command: vitest('unit', 'components') }],
-  [{ name: 'talk, site and PDF in a browser', command: vitest('deck', 'quiet') }],
+  [
+    { name: 'talk, site and PDF in a browser', command: vitest('deck') },
+    ...canLint ? [{ name: 'lint', command: LINT, yields: true }] : [],
+  ],
+  [{ name: 'what measures time', command: vitest('quiet') }],
 ]
 
 const FULL: Stage[][] = [
@@ -36,10 +46,13 @@ function closingLines(output: string): string[] {
   return output.split('\n').filter(line => /^\s*(?:Test Files|Tests|Duration)\s{2}/.test(stripVTControlCharacters(line)))
 }
 
-async function pass({ name, command: [program, ...args] }: Stage, environment: NodeJS.ProcessEnv): Promise<Result> {
-  console.log(`\n── ${name}: ${[program, ...args].join(' ')}`)
+async function pass({ name, command, yields }: Stage, environment: NodeJS.ProcessEnv): Promise<Result> {
+  const [program, ...args] = command
+  console.log(`\n── ${name}: ${command.join(' ')}`)
   const start = performance.now()
   const child = spawn(program!, args, { cwd: projectRoot, env: environment, stdio: ['ignore', 'pipe', 'pipe'], shell: process.platform === 'win32' })
+  if (yields && child.pid !== undefined)
+    setPriority(child.pid, constants.priority.PRIORITY_LOW)
   let output = ''
   child.stdout.on('data', (chunk) => {
     process.stdout.write(chunk)
@@ -68,6 +81,8 @@ await run(async () => {
   const environment = {
     ...process.env,
     PATH: [join(projectRoot, 'node_modules', '.bin'), process.env.PATH].join(delimiter),
+    // Tests start the same programs a hundred times.
+    NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? join(cache, 'node'),
     PODIUM_CHROMIUM: await ensureChromium(),
     ...(process.stdout.isTTY ? { FORCE_COLOR: '1' } : {}),
     ...(values.full ? { FC_RUNS: process.env.FC_RUNS ?? '2000' } : {}),

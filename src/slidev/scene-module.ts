@@ -4,6 +4,7 @@ import type { Scene } from '../scenes/scene.ts'
 import type { WantedScene } from './played-scenes.ts'
 import { film } from '../components/board/draw/film.ts'
 import { wordsOf } from '../components/board/playerWords.ts'
+import { sharedParts } from '../components/board/shared-parts.ts'
 import { addressOf, fileOf } from '../files.ts'
 import { readMessages } from '../locales/read.ts'
 import { languages, translator } from '../locales/translate.ts'
@@ -47,14 +48,8 @@ function running(scene: Scene): (string | null)[] {
  * glance what changed.
  */
 function shared(drawings: readonly Drawing[]): string {
-  const all = new Map<string, number>()
-  const steps = drawings.map(drawing => ({
-    ...drawing,
-    parts: drawing.parts.map((part) => {
-      const text = JSON.stringify(part)
-      all.set(text, all.get(text) ?? all.size)
-      return all.get(text)
-    }),
-  }))
-  return `((all, steps) => steps.map(step => ({ ...step, parts: step.parts.map(at => all[at]) })))(...JSON.parse(${JSON.stringify(JSON.stringify([[...all.keys()].map(text => JSON.parse(text)), steps]))}))`
+  const { all, ofSteps } = sharedParts(drawings)
+  const data = JSON.stringify([all, drawings.map((drawing, at) => ({ ...drawing, parts: ofSteps[at] }))])
+  const unpack = '(all, steps) => steps.map(step => ({ ...step, parts: step.parts.map(at => all[at]) }))'
+  return `(${unpack})(...JSON.parse(${JSON.stringify(data)}))`
 }

@@ -6,6 +6,7 @@ import type { Scene } from '../../scenes/scene.ts'
 import { film } from '../../components/board/draw/film.ts'
 import { size } from '../../components/board/draw/size.ts'
 import { uprightFilm } from '../../components/board/draw/upright/uprightScene.ts'
+import { sharedParts } from '../../components/board/shared-parts.ts'
 import { readMessages } from '../../locales/read.ts'
 import { knownLanguage, translator } from '../../locales/translate.ts'
 import { isOwnPart } from '../../scenes/chapters.ts'
@@ -22,18 +23,9 @@ export interface ReadableScene {
   upright: Film
 }
 
-/** What stays the same from step to step is written once. */
 function shared(drawings: readonly Drawing[], [width, height]: Film['size']): Film {
-  const all = new Map<string, number>()
-  const steps = drawings.map(({ parts, lines }) => ({
-    parts: parts.map((part) => {
-      const text = JSON.stringify(part)
-      all.set(text, all.get(text) ?? all.size)
-      return all.get(text)!
-    }),
-    lines,
-  }))
-  return { size: [width, height], all: [...all.keys()].map(text => JSON.parse(text)), steps }
+  const { all, ofSteps } = sharedParts(drawings)
+  return { size: [width, height], all, steps: drawings.map(({ lines }, at) => ({ parts: ofSteps[at]!, lines })) }
 }
 
 function uprightShared(films: readonly (readonly BoardFrame[])[], translate: Translate): Film {

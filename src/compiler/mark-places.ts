@@ -14,6 +14,8 @@ export interface MarkPlace {
   nth: number
 }
 
+const RE_OPENS = /^\s*(?:<[A-Z]|:::|\{[{%])/i
+
 /**
  * Says for each slide where its marks stand in the article.
  * @param source the whole file
@@ -52,7 +54,15 @@ export function markPlacesOf(source: string, passages: Passage[], deck: Pick<Dec
     const passage = passages.find(({ last }) => last >= first)
     if (passage?.first === first && others.has(first))
       return { at: startOfLine(source, first), side: 'above', of: 'one', nth: 1 }
-    const line = source.slice(startOfLine(source, first), startOfLine(source, first + 1)).trimEnd()
-    return !passage || passage.kind === 'code' ? undefined : { at: startOfLine(source, first) + line.length, side: 'behind', of: 'one', nth: 1 }
+    // Between the tags of a site, code looks like any text.
+    const isInCode = !isLater && split && split.nth > 1 && layout === 'code'
+    if (!passage || passage.kind === 'code' || isInCode)
+      return undefined
+    const start = startOfLine(source, first)
+    const line = source.slice(start, startOfLine(source, first + 1)).trimEnd()
+    // The line that opens a tab, a box or code may hold nothing else.
+    if (RE_OPENS.test(line))
+      return { at: start, side: 'above', of: 'one', nth: 1 }
+    return { at: start + line.length, side: 'behind', of: 'one', nth: 1 }
   }
 }

@@ -1,4 +1,4 @@
-import type { Code, Emphasis, Image, InlineCode, Link, Parents, PhrasingContent, RootContent, Strong, Table, Text } from 'mdast'
+import type { Code, Emphasis, Heading, Image, InlineCode, Link, Parents, PhrasingContent, RootContent, Strong, Table, Text } from 'mdast'
 import type { Handle, Info, State } from 'mdast-util-to-markdown'
 import type { InlineMath, Math } from './formulas/settle.ts'
 import type { Place } from './inert.ts'
@@ -46,6 +46,7 @@ function optionsFor(place: Place) {
       delete: marked('~~', 'del'),
       inlineCode: inlineCode(place),
       break: () => '<br>',
+      heading,
       link,
       image,
       inlineMath: ({ value }: InlineMath, _: Parents | undefined, __: State, { after }: Info) => `$${dollarSafe(value)}$${/^[\p{L}\p{N}$]/u.test(after) ? '<span></span>' : ''}`,
@@ -57,6 +58,12 @@ function optionsFor(place: Place) {
       footnoteReference: (node: { label?: string | null, identifier: string }) => `<sup class="footnote">${inertHtml(node.label ?? node.identifier)}</sup>`,
     } as unknown as Record<string, Handle>,
   } as const
+}
+
+/** On one line: one of two lines would be underlined with dashes, which end a slide. */
+function heading(node: Heading, _: Parents | undefined, state: State, info: Info): string {
+  const words = state.containerPhrasing(node, { ...info, before: '# ', after: '\n' })
+  return `${'#'.repeat(node.depth)} ${words.replaceAll(/\n */g, ' ')}`.trimEnd()
 }
 
 function textHandler(place: Place): Handle {

@@ -122,7 +122,7 @@ export async function mend(click: Click): Promise<void> {
   // Somebody may have typed meanwhile.
   if (article.text !== before)
     return
-  article.refusal = isGood ? undefined : say('refused')
+  article.refusal = isGood ? undefined : say(click.refusal ?? 'refused')
   if (isGood)
     change(click.text)
 }

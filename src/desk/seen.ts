@@ -1,18 +1,19 @@
 import type { Passage, Stretch } from '../compiler/passages.ts'
 import { computed } from 'vue'
+import { anyOf } from '../compiler/words/any-of.ts'
+import { torn } from '../compiler/words/of-sentences.ts'
 import { article, undrawable } from './article.ts'
 import { deck } from './client.ts'
+import { lettersOf, piecesOf } from './letters.ts'
 import { fontNotHere } from './own-look.ts'
 import { say } from './words.ts'
 
 const RE_COMMENT = /<!--[\s\S]*?-->/g
 
-/** Letters alone, to compare words on a slide with those of the article. */
-const lettersOf = (text: string) => text.replaceAll(/\]\([^)]*\)/g, '').replaceAll(/[^\p{L}\p{N}]/gu, '').toLowerCase()
-
 function wordsOf(html: string): string {
   const template = document.createElement('template')
   template.innerHTML = html.replaceAll(/<annotation[\s\S]*?<\/annotation>/g, '')
+  template.content.querySelectorAll('sup.footnote').forEach(number => number.remove())
   return template.content.textContent ?? ''
 }
 
@@ -22,23 +23,19 @@ const said = computed(() => (deck.value?.slides ?? []).map(({ parts, frontmatter
   letters: lettersOf([title ?? '', ...Object.values(parts).map(wordsOf)].join(' ')),
 })))
 
-/** Whether the room sees some words of a passage. A formula looks otherwise than it is written: the words around it tell. */
+/** Whether the room sees some words of a passage. */
 export function isSaid({ first, last }: Pick<Passage, 'first' | 'last'>, text: string): boolean {
-  const pieces = text.split(/\$\$?[^$]+\$\$?/).map(lettersOf).filter(Boolean)
+  const pieces = piecesOf(text)
   return pieces.length > 0 && said.value.some(({ lines: [from, to], letters }) =>
     from <= last && to >= first && pieces.every(piece => letters.includes(piece)))
 }
 
 /** Whether the room sees a sentence of a passage. */
 export function isSeen(passage: Passage, { start, end }: Stretch): boolean {
-  return isSaid(passage, article.text.slice(start, end).replaceAll(RE_COMMENT, ''))
+  return isSaid(passage, article.text.slice(start, end))
 }
 
-/** Words by which a sentence goes on from the one before it. */
-const RE_LEANS = new RegExp(`^(${[
-  'But|However|Therefore|Instead|Furthermore|Moreover|Second|Third|Finally|Thus|These',
-  'Dagegen|Außerdem|Deshalb|Cependant|Ensuite',
-].join('|')})\\b`)
+const RE_LEANS = new RegExp(`^(${anyOf(torn)})(?!\\p{L})`, 'iu')
 
 /** Sentences on slides that go on from one which isn't there: only who has the article and the slides can tell. */
 const leaning = computed(() => {

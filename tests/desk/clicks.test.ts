@@ -79,6 +79,43 @@ describe('a click on a slide', () => {
     expect(left.map(words => words!.match(/Ten minutes|Wet hands/g))).toEqual([['Wet hands'], ['Ten minutes']])
   })
 
+  const code = Array.from({ length: 40 }, (_, i) => `bake(loaf${i}, 230)`).join('\n')
+  const pickLast = (text: string) => {
+    const deck = deckOf(text)
+    const passage = deck.passages.find(({ sentences }) => sentences.length > 1)!
+    return outcomeOf(pick(text, { passage, sentences: [] }, passage.sentences.at(-1)!, []), deck)
+  }
+
+  it('shows a sentence with a link by name and a footnote, and one above long code', () => {
+    const linked = 'Knead it. Ask [the baker][shop] &amp; wait[^1].\n\n[shop]: https://example.org\n\n[^1]: Long.'
+    expect(pickLast(`## Bread\n\n${linked}`)).toBe('right')
+    for (const lines of [10, 12, 14, 16, 40]) {
+      const some = code.split('\n').slice(0, lines).map(line => `${line} // ${'hot '.repeat(12)}`).join('\n')
+      const text = `## Bread\n\nHeat it. Then bake each loaf.\n\n\`\`\`js\n${some}\n\`\`\``
+      expect(pickLast(text), `${lines} lines`).toBe('right')
+    }
+  })
+
+  const tab = (name: string) => `<TabItem value="${name}">\n\n\`\`\`js\n${code.slice(0, 250)}\n\`\`\`\n\n</TabItem>`
+  const highlighted = `{{< highlight js >}}\n${code.replaceAll('0,', '0,\n\n')}\n{{< /highlight >}}`
+
+  it.each([
+    ['a tag of Hugo', `<div markdown="1">\n${highlighted}\n</div>`],
+    ['tabs', `Choose.\n\n<Tabs>\n${tab('Gas')}\n${tab('Wood')}\n</Tabs>\n\nDone.`],
+  ])('writes no mark into code or behind a tag: %s', (_, body) => {
+    const text = `## Bread\n\n${body}\n`
+    const deck = deckOf(text)
+    const outcomes = deck.slides.map((_, at) => outcomeOf(clicksOn(text, deck, at)!.title('Crust'), deck))
+    expect(outcomes.length).toBeGreaterThan(3)
+    expect(new Set(outcomes)).toEqual(new Set(['right']))
+  })
+
+  it('joins a slide with one whose title had two lines', () => {
+    const text = '## Knead\n\nFold it.\n\nWait a\nlong time\n---\n\nIt rises.\n'
+    const { text: joined } = clicksOn(text, deckOf(text), 1)!.join!()
+    expect(deckOf(joined).slides[1]!.parts.default).toContain('## Wait a long time')
+  })
+
   it('is refused where the deck would be another one than it says', () => {
     const deck = deckOf(article)
     const { isRight } = clicksOn(article, deck, 1)!.hide!()

@@ -5,12 +5,15 @@ import { expect, it } from 'vitest'
 import { articlesIn } from '../deck/hostile.ts'
 import { tryClicks } from '../desk/clicks.ts'
 
+/** A file beside the articles may say where they are from. */
+const isArticle = (path: string) => /\.mdx?$/.test(path) && path !== 'SOURCES.md'
+
 /** `ARTICLES=folder` tries the articles of that folder, `SLIDES=9` so many slides of each. */
 async function articles(): Promise<string[]> {
   const { ARTICLES: folder } = process.env
   return folder === undefined
     ? articlesIn('articles')
-    : (await readdir(folder, { recursive: true })).filter(path => /\.mdx?$/.test(path)).map(path => join(folder, path))
+    : (await readdir(folder, { recursive: true })).filter(isArticle).map(path => join(folder, path))
 }
 
 it('95 of 100 clicks that the desk offers do what they say', async () => {

@@ -58,7 +58,9 @@ export function fitCode(slide: Slide, context: FitContext): Slide[] {
     if (table)
       return table
   }
-  const isSaid = lead.height > 0 && lead.shown.every(({ type }) => type === 'paragraph')
+  // A sentence that its author has chosen stays, whatever room the code could use.
+  const isChosen = slide.body.some(block => block.type === 'paragraph' && block.data?.keys)
+  const isSaid = !isChosen && lead.height > 0 && lead.shown.every(({ type }) => type === 'paragraph')
   const leads = isSaid ? [lead, { shown: [], moved: [...wholeOf(lead.shown), ...lead.moved], height: 0 }] : [lead]
   const texts = [linesOf(code), withShortRemarks(linesOf(code).lines, code.lang ?? '')]
   const ways = texts.flatMap((text, isShort) => leads.map((lead, isSaid): Way => {

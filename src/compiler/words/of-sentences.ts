@@ -130,3 +130,11 @@ export const leaning = {
   fr: 'c\'est, cela, ceci, il, ils, elle, elles, mais, donc',
   de: 'das, dies~, es, sie, aber',
 }
+
+/** They open a sentence that the room can't follow without the one before it: the desk points such a slide out. */
+export const torn = {
+  en: 'but, however, therefore, instead, furthermore, moreover, second, third, finally, thus, these',
+  fr: `mais, cependant, pourtant, toutefois, en revanche, au contraire, c'est pourquoi, ensuite, deuxièmement`,
+  de: 'aber, dagegen, außerdem, deshalb, stattdessen, zweitens',
+  es: 'pero, sin embargo, en cambio, además, por lo tanto',
+}

@@ -3,13 +3,12 @@
  * keeps a text only if the deck that comes of it is the one that was wanted.
  */
 import type { ShownDeck, ShownSlide } from '../worker/shown.ts'
+import { lettersOf, piecesOf } from '../letters.ts'
 
 export type Check = (before: ShownDeck, after: ShownDeck) => boolean
 
 const wordsOf = (text: unknown) => String(text ?? '').toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, ' ').trim()
-/** Without spaces: an article may have a line's end where a slide has none. */
-const lettersOf = (text: string) => wordsOf(text).replaceAll(' ', '')
-const RE_SILENT = /<h1\b[\s\S]*?<\/h1>|<sup class="footnote">[\s\S]*?<\/sup>|<[^>]*>/g
+const RE_SILENT = /<h1\b[\s\S]*?<\/h1>|<sup class="footnote">[\s\S]*?<\/sup>|<[^>]*>|&#?\w+;/g
 /** What HTML says, without the slide's title and the numbers of footnotes. */
 const plain = (html: string) => wordsOf(html.replaceAll(RE_SILENT, ' '))
 /** What a slide says. A picture says nothing, and comes and goes with the art of the cover. */
@@ -60,14 +59,10 @@ export function isJoined(at: number): Check {
   }
 }
 
-/** Comments, addresses of links, tags of a site's templates. */
-const RE_TAG = /<!--[\s\S]*?-->|\]\([^)]*\)|\{\{[\s\S]*?\}\}|\{%[\s\S]*?%\}/g
-const RE_FORMULA = /\$\$?[^$]+\$\$?|\\{1,2}\([\s\S]*?\\{1,2}\)/
-
-/** Some slide shows these words of the article now. A formula looks otherwise than it is written: the words around it tell. */
+/** Some slide shows these words of the article now. */
 export function isShown(text: string): Check {
   return (_, after) => {
-    const pieces = text.replaceAll(RE_TAG, '').split(RE_FORMULA).map(lettersOf).filter(Boolean)
+    const pieces = piecesOf(text)
     return after.slides.some((slide) => {
       const shown = lettersOf(`${titleOf(slide)} ${bodyOf(slide)}`)
       return pieces.every(piece => shown.includes(piece))

@@ -6,7 +6,12 @@ import { isAsked, isBroken, isGone, isJoined, isShown, isTitled } from './checks
 import { breakAt, countKeys, key, mark } from './marks.ts'
 
 /** What a click writes, and how one knows that it did what it said. */
-export interface Click { text: string, isRight: Check }
+export interface Click {
+  text: string
+  isRight: Check
+  /** what to say where it didn't, if the usual words would mislead */
+  refusal?: 'not-whole'
+}
 
 /** The clicks that a slide has; nothing for what no mark can say of it. */
 export interface Clicks {
@@ -67,6 +72,7 @@ export function show(text: string, choice: Choice, others: Choice[] = [], gone?:
       .reduce((text, { passage, sentences }) => key(text, passage, sentences), text),
     isRight: (...decks) =>
       choice.sentences.every(sentence => isThere(sentence)(...decks)) && !(gone && isThere(gone)(...decks)),
+    ...!gone && { refusal: 'not-whole' },
   }
 }
 

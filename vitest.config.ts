@@ -50,7 +50,6 @@ export default defineConfig({
           name: 'components',
           include: ['tests/components/**/*.test.ts'],
           environment: 'happy-dom',
-          isolate: false,
         },
       },
       {

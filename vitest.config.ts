@@ -36,6 +36,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['tests/{compiler,desk,cluster,scenes,live,cli,slidev,house}/**/*.test.ts'],
+          setupFiles: ['tests/seed.ts'],
           // Loading the sources anew for each file took a third of the processor's time.
           isolate: false,
           // A long sweep tries a property some thousand times.

@@ -4,12 +4,17 @@ import type { Plugin } from 'vite'
 import { join, relative } from 'node:path'
 import { normalizePath } from 'vite'
 
-/** Packages of Slidev's client that come in many files: 130 together. */
+/**
+ * Packages of Slidev's client that come in many files: 130 together. Of those that Slidev leaves as they are, they
+ * import Vue alone: from the cache of an installed Podium, no other would be found.
+ */
 const SCATTERED = [
   '@slidev/rough-notation',
   '@unhead/vue',
   '@unhead/vue/client',
-  '@vueuse/motion',
+  '@vueuse/motion > framesync',
+  '@vueuse/motion > popmotion',
+  '@vueuse/motion > style-value-types',
   'drauu',
   'floating-vue',
   'vue-router',

@@ -1,8 +1,9 @@
 import type { Browser, BrowserContext, Page } from 'playwright-chromium'
 import type { PresentedArticle } from './presented.ts'
-import { readFile, writeFile } from 'node:fs/promises'
+import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { claimPrepared } from '../../src/slidev/prepared-packages.ts'
 import { launchBrowser } from './browser.ts'
 import { filmFile } from './film.ts'
 import { settle } from './geometry.ts'
@@ -62,6 +63,13 @@ it('shows every slide in a browser that drops the first request for each file', 
   // The scene's cluster comes in one piece.
   expect([...asked].filter(address => /\/cluster\/.*\.ts/.test(address))).toEqual([])
   await context.close()
+})
+
+it('has prepared packages that need no others but Vue: installed, they lie where none is found', async () => {
+  const folder = join(claimPrepared({ mode: 'dev', userRoot: join(talk.folder, 'deck') }), 'deps')
+  const files = (await readdir(folder)).filter(name => name.endsWith('.js'))
+  const code = (await Promise.all(files.map(name => readFile(join(folder, name), 'utf8')))).join('\n')
+  expect(new Set(code.match(/(?<=^(?:import|export) .* from ")[^."][^"]*/gm))).toEqual(new Set(['vue']))
 })
 
 /** It makes each load take twice as long: only a page of which something was dropped has one. */

@@ -11,9 +11,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { launchChromium } from '../../src/cli/chromium.ts'
 import { projectRoot } from '../../src/files.ts'
 
+/** What the tests' own run has set. The certificates that a machine trusts are not among it. */
+const RE_OF_TESTS = /^(?:npm_|NODE_(?!EXTRA_CA_CERTS$)|VITE|PODIUM_CACHE)/
+
 /** The machine's own Node and npm, not those that the project brings. */
 const environment: NodeJS.ProcessEnv = {
-  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:npm_|NODE_|VITE|PODIUM_CACHE)/.test(name))),
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !RE_OF_TESTS.test(name))),
   PATH: (process.env.PATH ?? '').split(delimiter).filter(folder => !folder.includes('node_modules')).join(delimiter),
 }
 const run = promisify(execFile)

@@ -39,7 +39,7 @@ async function takeOver(): Promise<number> {
 it('takes a scene over within half a second of a CPU that is four times slower', async () => {
   const times: number[] = []
   // Whatever else the machine does makes it longer, never shorter: the best counts.
-  while (times.length < 12 && !times.some(time => time < 500))
+  while (times.length < 5 && !times.some(time => time < 500))
     times.push(await takeOver())
   expect(Math.min(...times)).toBeLessThan(500)
 })

@@ -6,6 +6,7 @@ import { articleLines } from '../src/slidev/article-lines.ts'
 import { deckFonts } from '../src/slidev/deck-fonts.ts'
 import { deckMessage } from '../src/slidev/deck-message.ts'
 import { fewFiles, withoutMaps } from '../src/slidev/few-files.ts'
+import { freshSlides } from '../src/slidev/fresh-slides.ts'
 import { guard } from '../src/slidev/guard/plugin.ts'
 import { knownPackages } from '../src/slidev/known-packages.ts'
 import { leanSite } from '../src/slidev/lean-site.ts'
@@ -54,6 +55,7 @@ export default defineVitePluginsSetup((options) => {
     yourCluster(),
     deckMessage(),
     articleLines(options),
+    freshSlides(options),
     links(),
     knownPackages(options),
     fewFiles(options),

@@ -78,7 +78,9 @@ export function keepTogether({ join, tell, listen }: Line, stepped: () => void):
     else if (to.name === 'presenter' && isReloaded)
       resumeClock()
     isLed = false
-    const place = names().includes(own.slide) && !may('Receive', to) ? own : talk
+    // The server may be a save ahead of this window, which follows once it has that slide.
+    const stays = names().includes(own.slide) && (!may('Receive', to) || !names().includes(talk.slide))
+    const place = stays ? own : talk
     return isSame(place, asked) || addressOf(place, to)
   }
 

@@ -1,8 +1,10 @@
 import type { Page } from 'playwright-chromium'
+import { readFileSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
+import { projectRoot } from '../../src/cli/command.ts'
 import { complaintsOfAxe } from './axe.ts'
 import { builtSiteInBrowser } from './built-site.ts'
 import { settle } from './geometry.ts'
@@ -161,6 +163,15 @@ it('names no other host in anything that a browser would fetch', async () => {
 it('holds no notes, no server’s own files and, but for the desk, no library for drawing diagrams', async () => {
   const names = await readdir(site.folder(), { recursive: true })
   expect(names.filter(name => !name.startsWith('desk/') && /404\.html|_redirects|mermaid|monaco|katex/.test(name))).toEqual([])
+})
+
+it('holds no path of the machine that built it, and no Vue that is meant for developers', async () => {
+  const names = (await readdir(site.folder(), { recursive: true })).filter(name => /\.(?:js|html|css)$/.test(name))
+  const found = names.filter((name) => {
+    const text = readFileSync(join(site.folder(), name), 'utf8')
+    return text.includes(join(projectRoot, 'src')) || text.includes('[Vue warn]')
+  })
+  expect(found).toEqual([])
 })
 
 it('has the licences of the fonts and packages that are in it, beside each page', async () => {

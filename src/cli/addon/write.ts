@@ -2,7 +2,7 @@ import type { PackedScene } from '../../components/addon/podiumScene.ts'
 import type { AddonScene } from './scenes.ts'
 import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { build } from 'vite'
+import { buildForReaders } from '../build-for-readers.ts'
 import { projectRoot } from '../command.ts'
 import { writeScenes } from './scenes.ts'
 import { sceneFont, sceneStyle } from './style.ts'
@@ -32,7 +32,7 @@ function manifest({ version, license }: { version: string, license: string }) {
 
 /** The component with what it needs of Podium's sources, as one file. */
 async function bundle(outDir: string): Promise<void> {
-  await build({
+  await buildForReaders({
     root: projectRoot,
     configFile: false,
     publicDir: false,

@@ -5,8 +5,9 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { deflateRawSync } from 'node:zlib'
 import { bundledLanguages, bundledLanguagesInfo } from 'shiki/langs'
-import { build, mergeConfig, minifySync } from 'vite'
+import { mergeConfig, minifySync } from 'vite'
 import { deskFile, openPacked, unpack } from '../../desk/packed.ts'
+import { buildForReaders } from '../build-for-readers.ts'
 import { projectRoot } from '../command.ts'
 import { deskConfig } from './desk-page.ts'
 
@@ -48,7 +49,7 @@ const fromPacked: Plugin = {
 
 /** One of the desk's programs with all that it needs in it, and its styles. */
 async function programOf(entry: string, format: 'es' | 'iife'): Promise<{ code: string, style: string }> {
-  const { output } = await build(mergeConfig(await deskConfig(), {
+  const { output } = await buildForReaders(mergeConfig(await deskConfig(), {
     plugins: [fromPacked],
     build: {
       write: false,

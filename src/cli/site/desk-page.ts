@@ -3,8 +3,9 @@ import type { InlineConfig, Plugin, PluginOption } from 'vite'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { build, mergeConfig } from 'vite'
+import { mergeConfig } from 'vite'
 import { licenses } from '../../slidev/lean-site.ts'
+import { buildForReaders } from '../build-for-readers.ts'
 import { projectRoot } from '../command.ts'
 import { pageConfig } from './play-page.ts'
 import { writeServiceWorker } from './service-worker.ts'
@@ -74,7 +75,8 @@ export async function deskConfig(): Promise<InlineConfig> {
  */
 export async function buildDesk(out: string): Promise<void> {
   const folder = join(out, deskFolder)
-  await build(mergeConfig(await deskConfig(), { build: { license: { fileName: licenses }, outDir: folder, emptyOutDir: true } }))
+  const build = { license: { fileName: licenses }, outDir: folder, emptyOutDir: true }
+  await buildForReaders(mergeConfig(await deskConfig(), { build }))
   // Most are the grammars of languages that no lesson at hand has.
   await writeServiceWorker(folder, { asked: /^assets\// })
 }

@@ -18,8 +18,10 @@ type Files = Map<string, string | Uint8Array>
 /** @returns the desk's page by the names of its files; it knows from its address that it is served with an article */
 async function buildPage(): Promise<Files> {
   // Vite takes a second to load, and who only presents doesn't need it.
-  const [{ build, mergeConfig }, { deskConfig }] = await Promise.all([import('vite'), import('./desk-page.ts')])
-  const { output } = await build(mergeConfig(await deskConfig(), { build: { write: false } })) as Rolldown.RolldownOutput
+  const { buildForReaders } = await import('../build-for-readers.ts')
+  const config = await (await import('./desk-page.ts')).deskConfig()
+  const build = { ...config.build, write: false }
+  const { output } = await buildForReaders({ ...config, build }) as Rolldown.RolldownOutput
   return new Map(output.map(file => [file.fileName, file.type === 'chunk' ? file.code : file.source]))
 }
 

@@ -5,13 +5,13 @@ import type { Task } from '../../tasks/task.ts'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import vue from '@vitejs/plugin-vue'
-import { build } from 'vite'
 import { readMessages } from '../../locales/read.ts'
 import { languages, translator } from '../../locales/translate.ts'
 import { licenses } from '../../slidev/lean-site.ts'
 import { runningScenes } from '../../slidev/running-scenes.ts'
 import { siteTasks, tasksOfSite } from '../../slidev/site-tasks.ts'
 import { yamlMessages } from '../../slidev/yaml-messages.ts'
+import { buildForReaders } from '../build-for-readers.ts'
 import { projectRoot } from '../command.ts'
 import { escape, sharedTags } from '../shared-tags.ts'
 import { writeServiceWorker } from './service-worker.ts'
@@ -62,7 +62,7 @@ function inLanguage(html: string, language: Language, address: string, tasks: Ta
 export async function buildPlayPage(out: string, first: Language, address?: string, tasks: TasksByLanguage = {}): Promise<void> {
   const folder = join(out, playFolder)
   const { build: options, define, ...config } = pageConfig('src/components/live/page', [yamlMessages(), runningScenes(), siteTasks(tasks)])
-  await build({
+  await buildForReaders({
     ...config,
     define: { ...define, 'import.meta.env.VITE_PODIUM_PLAY': '"./"' },
     build: { ...options, license: { fileName: licenses }, outDir: folder, emptyOutDir: true },

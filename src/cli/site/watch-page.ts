@@ -5,15 +5,16 @@ import type { Rolldown } from 'vite'
 import { randomBytes } from 'node:crypto'
 import { createServer } from 'node:http'
 import { extname } from 'node:path'
-import { build } from 'vite'
 import { stepsPath } from '../../components/live/yours/yourSteps.ts'
+import { buildForReaders } from '../build-for-readers.ts'
 import { pageConfig } from './play-page.ts'
 import { TYPES } from './serve.ts'
 
 /** @returns its files by their names */
 async function buildWatchPage(): Promise<Map<string, string | Uint8Array>> {
-  const { build: options, ...config } = pageConfig('src/components/live/yours/page')
-  const { output } = await build({ ...config, build: { ...options, write: false } }) as Rolldown.RolldownOutput
+  const config = pageConfig('src/components/live/yours/page')
+  const build = { ...config.build, write: false }
+  const { output } = await buildForReaders({ ...config, build }) as Rolldown.RolldownOutput
   return new Map(output.map(file => [file.fileName, file.type === 'chunk' ? file.code : file.source]))
 }
 

@@ -1,3 +1,5 @@
+import type { Chapter } from './chapter.ts'
+
 /**
  * Stories that several scenes tell, one after the other. In earlier releases one name told the whole: whoever shows that name alone still
  * gets it from the start. In a deck that shows another of the scenes too, each tells its own part.
@@ -27,4 +29,9 @@ export function chaptersOf(scene: string, input?: unknown): readonly string[] {
 export function besides<Plan extends { scene?: string, input?: unknown }>(plan: Plan, deck: Iterable<{ scene?: string }>): Plan {
   const others = storyOf(plan.scene ?? '').filter(scene => scene !== plan.scene)
   return plan.input === undefined && [...deck].some(({ scene = '' }) => others.includes(scene)) ? { ...plan, input: ownPart } : plan
+}
+
+/** Which cluster each step of a scene can be taken over as, `node-lost/3`. */
+export function clusterNames({ name, frames, isOwn }: Chapter): (string | null)[] {
+  return frames.map(({ runs, index }) => runs && isOwn ? `${name}/${index}` : null)
 }

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { build, normalizePath } from 'vite'
 import { cache, fileOf } from '../files.ts'
-import { stateOf } from './file-state.ts'
+import { stateOf } from '../kept.ts'
 
 /** What runs a cluster in a page, and the worker that imports it. */
 const host = fileOf('src/components/live/host.ts')

@@ -1,8 +1,8 @@
 import type { Plugin } from 'vite'
+import type { Chapter } from '../scenes/chapter.ts'
 import type { Played } from './played.ts'
 import { fileOf } from '../files.ts'
-import { chaptersOf } from '../scenes/chapters.ts'
-import { sceneFile } from '../scenes/files.ts'
+import { playedStory } from './played-chapter.ts'
 import { played } from './played.ts'
 
 /** A scene as a slide asks for it. `input`: JSON; left out, the scene's own example. */
@@ -44,21 +44,23 @@ export function playedScenes(): Plugin {
   }
 }
 
-/** What isn't JSON is told where it is played. */
-function readInput(input: string): unknown {
+/** The scenes of a slide, or why its input can't be read. */
+async function storyOf({ name, input }: WantedScene): Promise<Played<Chapter[]>> {
+  let given: unknown
   try {
-    return JSON.parse(input)
+    given = input ? JSON.parse(input) : undefined
   }
-  catch {
-    return input
+  catch (error) {
+    return { value: [{ name, frames: [], isOwn: false, problem: (error as Error).message }], dependencies: [] }
   }
+  return playedStory(name, given)
 }
 
 /** The code of a scene's module, and the files that it was made from. */
-function moduleOf({ name, input, language }: WantedScene): Promise<Played<string>> {
-  const files = chaptersOf(name, input ? readInput(input) : undefined).map(sceneFile)
-  const hasScene = files.every(file => file !== undefined)
-  return played(`import { moduleOf } from ${JSON.stringify(fileOf('src/slidev/scene-module.ts'))}
-${hasScene ? files.map((file, at) => `import scene${at} from ${JSON.stringify(file)}`).join('\n') : ''}
-export default moduleOf([${hasScene ? files.map((_, at) => `scene${at}`).join(', ') : ''}], ${JSON.stringify({ name, input, language })})`)
+async function moduleOf(wanted: WantedScene): Promise<Played<string>> {
+  const story = await storyOf(wanted)
+  const code = `import { moduleOf } from ${JSON.stringify(fileOf('src/slidev/scene-module.ts'))}
+export default story => moduleOf(story, ${JSON.stringify(wanted)})`
+  const { value, dependencies } = await played<string>(code, story.value)
+  return { value, dependencies: [...new Set([...story.dependencies, ...dependencies])] }
 }

@@ -1,13 +1,9 @@
 import type { RunnableDevEnvironment } from 'vite'
 import { existsSync } from 'node:fs'
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
-import process from 'node:process'
 import { createRunnableDevEnvironment, resolveConfig } from 'vite'
-import { cache, fileOf, projectRoot } from '../files.ts'
-import { hashOf, stateOf } from './file-state.ts'
+import { fileOf, projectRoot } from '../files.ts'
+import { hashOf, keep, recall, stateOf } from '../kept.ts'
 
-const folder = join(cache, 'played')
 /** What every scene is played with beside its own modules: the packages, and the captions, which are read as files. */
 const always = [
   'package.json',
@@ -59,13 +55,13 @@ async function currentGraph(): Promise<Graph> {
 }
 
 /** Runs a module. @returns its default export, and the files that it was made from */
-async function run<T>(code: string): Promise<{ value: T, files: string[] }> {
+async function run(code: string): Promise<{ value: unknown, files: string[] }> {
   const graph = await currentGraph()
   const { runner } = graph.environment
   const id = entry + encodeURIComponent(code)
   // A module that fails is not asked again: the next one begins anew.
   graph.state = ''
-  const { default: value } = await runner.import<{ default: T }>(id)
+  const { default: value } = await runner.import<{ default: unknown }>(id)
   const modules = runner.evaluatedModules.idToModuleMap
   const imported = new Set([id])
   for (const one of imported)
@@ -81,17 +77,17 @@ async function run<T>(code: string): Promise<{ value: T, files: string[] }> {
  * The default export of a module, which must be JSON, run by what its files say now. As long as none of its files has changed, later builds are given what the first one got.
  *
  * @param code the module; it imports by whole paths
+ * @param given JSON: the default export is a function of it then, and runs again when this changes
  */
-export async function played<T>(code: string): Promise<Played<T>> {
-  const file = join(folder, `${hashOf(code)}.json`)
-  const kept = await readFile(file, 'utf8').then(text => JSON.parse(text) as Played<T> & { state: string }, () => undefined)
-  if (kept && kept.state === stateOf(kept.dependencies))
+export async function played<T>(code: string, given?: unknown): Promise<Played<T>> {
+  const name = `played/${hashOf(code)}.json`
+  const stateWith = ({ dependencies }: Played<T>) => stateOf(dependencies) + hashOf(JSON.stringify(given) ?? '')
+  const kept = recall(name, stateWith)
+  if (kept)
     return kept
-  const { value, files } = await inTurn(() => run<T>(code))
-  const dependencies = [...files, ...always]
-  const text = JSON.stringify({ value, dependencies, state: stateOf(dependencies) })
-  // Two builds may write at once, and either can be killed.
-  const aside = `${file}.${process.pid}`
-  await mkdir(folder, { recursive: true }).then(() => writeFile(aside, text)).then(() => rename(aside, file)).catch(() => {})
-  return JSON.parse(text)
+  const { value, files } = await inTurn(() => run(code))
+  const text = JSON.stringify(typeof value === 'function' ? value(given) : value)
+  const made = { value: JSON.parse(text) as T, dependencies: [...files, ...always] }
+  keep(name, stateWith(made), made)
+  return made
 }

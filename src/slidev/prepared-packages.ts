@@ -2,7 +2,7 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { cache } from '../files.ts'
-import { hashOf } from './file-state.ts'
+import { hashOf } from '../kept.ts'
 
 const folders = join(cache, 'prepared')
 /** The file that names the folder of the deck for which they were prepared. */

@@ -1,25 +1,11 @@
 import type { Plugin } from 'vite'
-import type { BoardFrame } from '../scenes/board.ts'
-import type { Played } from './played.ts'
-import { fileOf } from '../files.ts'
-import { sceneFile, sceneNames } from '../scenes/files.ts'
-import { played } from './played.ts'
+import { sceneNames } from '../scenes/files.ts'
+import { playedChapter } from './played-chapter.ts'
 
 const prefix = 'virtual:podium/running'
 
 /** The module with the steps of a scene that can be taken over. */
 export const runningModule = (name: string): string => `${prefix}/${name}`
-
-/** What is played of a scene so that it can be taken over: its steps, and the cluster of each, packed as text. */
-export interface RunningScene { frames: readonly BoardFrame[], clusters: readonly (string | null)[] }
-
-function playScene(name: string): Promise<Played<RunningScene>> {
-  return played(`import { gzipSync } from 'node:zlib'
-import { playRunning } from ${JSON.stringify(fileOf('src/scenes/play.ts'))}
-import scene from ${JSON.stringify(sceneFile(name))}
-const { frames, clusters } = playRunning(scene)
-export default { frames, clusters: clusters.map(text => text ? gzipSync(text, { level: 9 }).toString('base64') : null) }`)
-}
 
 /**
  * Offers each step of the scenes as a cluster that goes on running: `virtual:podium/running` knows the scenes by their names, each scene
@@ -27,9 +13,9 @@ export default { frames, clusters: clusters.map(text => text ? gzipSync(text, { 
  * @param offered names the scenes; all, where it is left out
  */
 export function runningScenes(offered: () => string[] = sceneNames): Plugin {
-  const scenes = new Map<string, ReturnType<typeof playScene>>()
+  const scenes = new Map<string, ReturnType<typeof playedChapter>>()
   const sceneOf = (name: string) => {
-    const scene = scenes.get(name) ?? playScene(name)
+    const scene = scenes.get(name) ?? playedChapter(name)
     scenes.set(name, scene)
     return scene
   }
@@ -50,7 +36,7 @@ export function runningScenes(offered: () => string[] = sceneNames): Plugin {
         // Which of them have a cluster is known once they are played.
         if (!name)
           return `export const scenes = { ${offered().map(scene => lazily(scene, scene)).join(', ')} }`
-        const { value: { frames, clusters }, dependencies } = await sceneOf(name)
+        const { value: { chapter: { frames }, clusters }, dependencies } = await sceneOf(name)
         dependencies.forEach(file => this.addWatchFile(file))
         if (step)
           return `export default ${JSON.stringify(clusters[Number(step.replace('cluster-', ''))])}`

@@ -1,6 +1,6 @@
 import type { Drawing } from '../components/board/draw/drawing.ts'
 import type { SceneProblem } from '../components/scenes.ts'
-import type { Scene } from '../scenes/scene.ts'
+import type { Chapter } from '../scenes/chapter.ts'
 import type { WantedScene } from './played-scenes.ts'
 import { film } from '../components/board/draw/film.ts'
 import { wordsOf } from '../components/board/playerWords.ts'
@@ -8,39 +8,32 @@ import { sharedParts } from '../components/board/shared-parts.ts'
 import { addressOf, fileOf } from '../files.ts'
 import { readMessages } from '../locales/read.ts'
 import { languages, translator } from '../locales/translate.ts'
-import { play } from '../scenes/play.ts'
-import { givenTo } from '../scenes/released.ts'
-import { SceneInputError } from '../scenes/scene.ts'
+import { clusterNames } from '../scenes/chapters.ts'
 
 const moduleAt = (path: string) => JSON.stringify(addressOf(fileOf(path)))
 
-/** Plays scenes that tell one story and writes the module that brings it to a slide. A comment at its beginning is for whoever wrote the slide. */
-export function moduleOf(scenes: readonly Scene[], { name, input, language }: WantedScene): string {
+/**
+ * Draws scenes that tell one story and writes the module that brings it to a slide. A comment at its beginning is for
+ * whoever wrote the slide.
+ */
+export function moduleOf(story: readonly Chapter[], { name, input, language }: WantedScene): string {
   const known = languages.find(one => one === language) ?? 'en'
   const translate = translator(known, readMessages(known))
   const add = (imports: string, made: string) => `import { addScene } from ${moduleAt('src/components/scenes.ts')}
 ${imports}
 addScene(${JSON.stringify(name)}, ${input || 'undefined'}, ${made})`
-  const fail = (problem: string) => add('', JSON.stringify({ title: translate({ key: 'scene.problem', params: { name } }), problem } satisfies SceneProblem))
-  const scene = scenes.find(each => each.name === name)
-  if (!scene)
-    return fail(`talk/scenes/${name}.ts?`)
-  try {
-    const { input: given, notice } = givenTo(scene, input ? JSON.parse(input) : undefined)
-    const drawings = scenes.flatMap(each => film(play(each, given), translate)).map((drawing, index) => ({ ...drawing, index }))
-    const data = [shared(drawings), JSON.stringify(wordsOf(translate)), JSON.stringify(given === undefined ? scenes.flatMap(running) : [])]
-    return (notice ? `/* ${notice.replaceAll('*/', '')} */\n` : '') + add(`import { played } from ${moduleAt('src/components/board/onBoard.ts')}`, `played(${data.join(', ')})`)
+  const problem = story.find(({ problem }) => problem !== undefined)?.problem
+  if (problem !== undefined) {
+    const title = translate({ key: 'scene.problem', params: { name } })
+    return add('', JSON.stringify({ title, problem } satisfies SceneProblem))
   }
-  catch (error) {
-    if (error instanceof SceneInputError || error instanceof SyntaxError)
-      return fail(error.message)
-    throw error
-  }
-}
-
-/** Which cluster each step can be taken over as, `node-lost/3`: scenes/NAME.ts as it is, without a slide's own input. */
-function running(scene: Scene): (string | null)[] {
-  return play(scene).map(({ runs, index }) => runs ? `${scene.name}/${index}` : null)
+  const drawings = story.flatMap(({ frames }) => film(frames, translate)).map((one, index) => ({ ...one, index }))
+  const runs = story.every(({ isOwn }) => isOwn) ? story.flatMap(clusterNames) : []
+  const data = [shared(drawings), JSON.stringify(wordsOf(translate)), JSON.stringify(runs)]
+  const notice = story.find(({ notice }) => notice)?.notice
+  const comment = notice ? `/* ${notice.replaceAll('*/', '')} */\n` : ''
+  const imports = `import { played } from ${moduleAt('src/components/board/onBoard.ts')}`
+  return comment + add(imports, `played(${data.join(', ')})`)
 }
 
 /**

@@ -8,6 +8,7 @@ import { readableScene } from '../../src/cli/read/film.ts'
 import { buildSite } from '../../src/cli/site/site.ts'
 import { startPage, writeStartPage } from '../../src/cli/site/start-page.ts'
 import { fileOf } from '../../src/files.ts'
+import { playChapter } from '../../src/scenes/chapter.ts'
 import nodeLost from '../../talk/scenes/node-lost.ts'
 
 const decks = [
@@ -27,7 +28,7 @@ it('offers each deck in its own language, with titles as text', () => {
 })
 
 it('shows the machine that was lost beside the way to the cluster, whatever its scene is given', () => {
-  const scene = readableScene([nodeLost as Scene], { language: 'en' })
+  const scene = readableScene([playChapter(nodeLost as Scene).chapter], 'en')
   const reading = { around: { scenes: new Map([['node-lost', { file: 'node-lost-with-input', isQuestion: false, scene }]]) }, reading: { passages: [], meta: {} } } as unknown as DeckReading
   const [, picture] = startPage(decks.slice(0, 1), [reading]).split('href="play/en.html#tasks"')
   expect(picture!.split('</a>')[0]).toMatch(/<svg[^>]*viewBox="360 230 508 136"[\s\S]*node-2/)

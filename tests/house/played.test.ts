@@ -25,3 +25,11 @@ export default { said, played: Math.random() }`
   await writeFile(file, 'export default "two"')
   expect((await play()).value.said).toBe('two')
 })
+
+it('runs a function again only when it is given something else', async () => {
+  const code = `// ${folder}\nexport default given => [given, Math.random()]`
+  const play = async (given: string) => (await played<[string, number]>(code, given)).value
+  const first = await play('one')
+  expect(await play('one')).toEqual(first)
+  expect([first[0], (await play('two'))[0]]).toEqual(['one', 'two'])
+})

@@ -3,7 +3,7 @@ import type { Language } from '../../locales/translate.ts'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { languages } from '../../locales/translate.ts'
-import { loadStory } from '../../scenes/cues.ts'
+import { playedStory } from '../../slidev/played-chapter.ts'
 import { readableScene } from '../read/film.ts'
 
 /** A scene and how it looks in each language. */
@@ -18,9 +18,9 @@ function withAnswer({ captions, told, film }: PackedScene, answer: string): Pack
 export async function packedScenes(names: readonly string[]): Promise<AddonScene[]> {
   const result: AddonScene[] = []
   for (const name of names) {
-    const scenes = await loadStory(name)
+    const { value: story } = await playedStory(name)
     const packed = Object.fromEntries(languages.map((language): [string, PackedScene] => {
-      const { steps, wide, answer } = readableScene(scenes, { language })
+      const { steps, wide, answer } = readableScene(story, language)
       const packed = { captions: steps.map(({ caption }) => caption), told: steps.map(({ told }) => told), film: wide }
       return [language, answer ? withAnswer(packed, answer) : packed]
     })) as AddonScene['packed']

@@ -1,6 +1,6 @@
 import type { Language } from '../../locales/translate.ts'
 import { fileOf } from '../../files.ts'
-import { keep, recall, stateOf } from './state.ts'
+import { filesIn, keep, recall, stateOf } from '../../kept.ts'
 
 /** What a scene is played with. */
 const SOURCES = ['talk/scenes', 'scenes', 'src/scenes', 'cluster', 'src/locales', 'talk/locales', 'package.json', 'package-lock.json'].map(fileOf)
@@ -10,7 +10,7 @@ let kept: { state: string, cues: Record<string, string[]> } | undefined
 /** As `presenterCues` of src/scenes/cues.ts, but a scene is played for them only if one of its sources has changed since the last time. */
 export async function cuesOf(scene: string, input: unknown, language: Language): Promise<string[]> {
   if (!kept) {
-    const state = stateOf(SOURCES)
+    const state = stateOf(filesIn(SOURCES))
     kept = { state, cues: recall('cues.json', state) ?? {} }
   }
   const key = `${language} ${scene} ${JSON.stringify(input) ?? ''}`

@@ -3,8 +3,8 @@ import type { Compile } from '../present.ts'
 import { basename, dirname } from 'node:path'
 import config from '../../../deck.config.ts'
 import { fileOf } from '../../files.ts'
+import { filesIn, keep, recall, stateOf } from '../../kept.ts'
 import { wholeArticles } from './half-saved.ts'
-import { keep, recall, stateOf } from './state.ts'
 import { articleOf, SOURCES, talkFile } from './talk.ts'
 import { warmCompiler } from './warm-compiler.ts'
 
@@ -25,7 +25,10 @@ export function talkCompiler(shown: string, short: boolean, outDir: string): Com
   const outcomes = new Map<DeckPlan, string[] | Error>()
 
   const outputOf = (plan: DeckPlan) => talkFile(plan, { short, outDir })
-  const sourcesOf = (plan: DeckPlan) => stateOf([...SOURCES, ...TOOLS, dirname(articleOf(plan))], articles.filter(article => article !== articleOf(plan)))
+  function sourcesOf(plan: DeckPlan): string {
+    const own = articleOf(plan)
+    return stateOf(filesIn([...SOURCES, ...TOOLS, dirname(own)]).filter(file => file === own || !articles.includes(file)))
+  }
   const nameOf = (plan: DeckPlan) => `decks/${basename(outputOf(plan))}.json`
 
   /** The warnings of a deck that is as its sources would make it; undefined if it isn't. */

@@ -2,15 +2,14 @@ import type { Drawing } from '../../components/board/draw/drawing.ts'
 import type { Film, Step } from '../../components/reading/sceneFilm.ts'
 import type { Translate } from '../../locales/translate.ts'
 import type { BoardFrame } from '../../scenes/board.ts'
-import type { Scene } from '../../scenes/scene.ts'
+import type { Chapter } from '../../scenes/chapter.ts'
 import { film } from '../../components/board/draw/film.ts'
 import { size } from '../../components/board/draw/size.ts'
 import { uprightFilm } from '../../components/board/draw/upright/uprightScene.ts'
 import { sharedParts } from '../../components/board/shared-parts.ts'
 import { readMessages } from '../../locales/read.ts'
 import { knownLanguage, translator } from '../../locales/translate.ts'
-import { isOwnPart } from '../../scenes/chapters.ts'
-import { play } from '../../scenes/play.ts'
+import { clusterNames } from '../../scenes/chapters.ts'
 
 /** A scene as the reading page shows it: what is said, and the pictures for a wide screen and for a phone held upright. */
 export interface ReadableScene {
@@ -34,15 +33,16 @@ function uprightShared(films: readonly (readonly BoardFrame[])[], translate: Tra
   return shared(all.flatMap(({ drawings }) => drawings), [largest(0), largest(1)])
 }
 
-/** Plays scenes that tell one story, and draws them for readers. @throws SceneInputError as `play` does */
-export function readableScene(scenes: readonly Scene[], { input, language }: { input?: string, language: string }): ReadableScene {
+/** Draws scenes that tell one story, for readers. @throws Error with the problem of one that could not be played */
+export function readableScene(story: readonly Chapter[], language: string): ReadableScene {
+  const problem = story.find(({ problem }) => problem !== undefined)?.problem
+  if (problem !== undefined)
+    throw new Error(problem)
   const known = knownLanguage(language)
   const translate = translator(known, readMessages(known))
-  const given = input ? JSON.parse(input) : undefined
-  const films = scenes.map(scene => play(scene, given))
+  const films = story.map(({ frames }) => frames)
   const drawings = films.flatMap(frames => film(frames, translate))
-  const isOwn = !input || scenes.some(({ name }) => isOwnPart(name, given))
-  const runs = scenes.flatMap(({ name }, at) => films[at]!.map(({ runs, index }) => runs && isOwn ? `${name}/${index}` : undefined))
+  const runs = story.flatMap(clusterNames)
   const last = drawings.at(-1)!
   return {
     steps: drawings.map(({ caption, told, onPaper }, at) => ({ caption, told, ...(onPaper && { onPaper }), ...(runs[at] && { runs: runs[at] }) })),

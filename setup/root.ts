@@ -15,9 +15,9 @@ import { presenterMessage } from '../src/slidev/presenter-message.ts'
 import { fetchAhead } from '../src/slidev/steady/ahead.ts'
 import { noticeDropped } from '../src/slidev/steady/dropped.ts'
 import { keepLastSlide } from '../src/slidev/still.ts'
-import { browserFilms, playFilmsTogether, serverFilms } from '../src/slidev/talk/films.ts'
+import { playFilmsTogether } from '../src/slidev/talk/films.ts'
 import { browserLine, serverLine } from '../src/slidev/talk/line.ts'
-import { browserRoom, serverRoom, showRoom } from '../src/slidev/talk/room.ts'
+import { showRoom } from '../src/slidev/talk/room.ts'
 import { keepTogether } from '../src/slidev/talk/window.ts'
 
 const words = {
@@ -54,9 +54,11 @@ export default defineRootSetup(() => {
   offerClient({ configs, useIsSlideActive, useNav, useSlideContext })
   takeLines(useNav().slides)
   mendAddress()
-  if (__SLIDEV_FEATURE_PRESENTER__)
-    keepTogether(import.meta.hot ? serverLine(import.meta.hot) : browserLine(), showRoom(import.meta.hot ? serverRoom(import.meta.hot) : browserRoom(), presenterMessage(useNav().router, 'black-screen'), language()))
-  playFilmsTogether(import.meta.hot ? serverFilms(import.meta.hot) : browserFilms())
+  if (__SLIDEV_FEATURE_PRESENTER__) {
+    const stepped = showRoom(presenterMessage(useNav().router, 'black-screen'), language())
+    keepTogether(import.meta.hot ? serverLine(import.meta.hot) : browserLine(), stepped)
+  }
+  playFilmsTogether()
   keepLoadingSteps()
   // Slides with a scene are those that Slidev isn't to mount ahead.
   const isLoaded = fetchAhead(slides => slides.some(({ meta }) => (meta.slide as SlideInfo).frontmatter.preload === false) && void loadAhead())

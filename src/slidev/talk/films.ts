@@ -1,7 +1,7 @@
-import type { ViteHotContext } from 'vite/types/hot.d.ts'
-import { slidesTitle, useNav } from '@slidev/client'
+import { useNav } from '@slidev/client'
 import { watch } from 'vue'
 import { slideAt } from '../private.ts'
+import { isAtHome, wire } from './wire.ts'
 
 /** What somebody did with a film in the presenter's view. */
 export interface FilmAct {
@@ -16,38 +16,14 @@ export interface FilmAct {
   isHeard: boolean
 }
 
-/** How windows tell each other what a film does. */
-interface FilmLine {
-  /** Whether this window is on the speaker's own machine, whose loudspeakers the room hears. */
-  isHome: boolean
-  tell: (act: FilmAct) => void
-  listen: (hear: (act: FilmAct) => void) => void
-}
-
-/** Through the development server, as the steps of a talk go (`server.ts`). */
-export function serverFilms(hot: ViteHotContext): FilmLine {
-  return {
-    isHome: ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname),
-    tell: act => hot.send('podium:film', act),
-    listen: hear => hot.on('podium:film', hear),
-  }
-}
-
-/** Between the windows of one browser, for a built site. */
-export function browserFilms(): FilmLine {
-  const channel = new BroadcastChannel(`podium films ${slidesTitle}`)
-  return {
-    isHome: true,
-    tell: act => channel.postMessage(act),
-    listen: hear => channel.onmessage = ({ data }: MessageEvent<FilmAct>) => hear(data),
-  }
-}
-
 const slideOf = (film: Element) => film.closest<HTMLElement>('[data-slidev-no]')
 const filmsOn = (slide: Element | null) => [...slide?.querySelectorAll('video') ?? []]
 
 /** A film that is started, stopped or moved in the presenter's view does the same in the room's window. None goes on once its slide has gone. */
-export function playFilmsTogether({ isHome, tell, listen }: FilmLine): void {
+export function playFilmsTogether(): void {
+  const { tell, listen } = wire<FilmAct>('film')
+  // The room hears the loudspeakers of the speaker's own machine. A built site's windows are all on one.
+  const isHome = isAtHome || !import.meta.hot
   const { currentSlideNo, isPresenter } = useNav()
 
   function lead({ type, target: film }: Event) {

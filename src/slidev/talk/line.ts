@@ -21,16 +21,18 @@ const PATIENCE = 5000
 export function serverLine(hot: ViteHotContext): Line {
   let hear: (told: Told) => void = () => {}
   let answer: typeof hear | undefined
+  let impatient: ReturnType<typeof setTimeout> | undefined
   let isLost = false
   hot.on('vite:ws:disconnect', () => isLost = true)
   hot.on('podium:joined', (talk: Told) => (answer ?? hear)(talk))
   return {
     join: own => new Promise((resolve) => {
+      clearTimeout(impatient)
       answer = (talk) => {
         answer = undefined
         resolve(talk)
       }
-      setTimeout(() => answer?.({ ...own, isPresented: own.isPresenter }), PATIENCE)
+      impatient = setTimeout(() => answer?.({ ...own, isPresented: own.isPresenter }), PATIENCE)
       hot.send('podium:join', own)
     }),
     tell(told) {

@@ -1,33 +1,10 @@
-import type { ViteHotContext } from 'vite/types/hot.d.ts'
 import type { DeckMessage } from '../deck-message.ts'
 import type { Look } from './place.ts'
-import { slidesTitle, useNav } from '@slidev/client'
+import { useNav } from '@slidev/client'
 import { watch } from 'vue'
 import { selectors } from '../private.ts'
 import { leadsRoom } from './window.ts'
-
-/** How windows tell each other what the room sees of the slide at hand. */
-interface RoomLine {
-  tell: (look: Look) => void
-  listen: (hear: (look: Look) => void) => void
-}
-
-/** Through the development server, as the steps of a talk go (`server.ts`). */
-export function serverRoom(hot: ViteHotContext): RoomLine {
-  return {
-    tell: look => hot.send('podium:look', look),
-    listen: hear => hot.on('podium:look', hear),
-  }
-}
-
-/** Between the windows of one browser, for a built site. */
-export function browserRoom(): RoomLine {
-  const channel = new BroadcastChannel(`podium room ${slidesTitle}`)
-  return {
-    tell: look => channel.postMessage(look),
-    listen: hear => channel.onmessage = ({ data }: MessageEvent<Look>) => hear(data),
-  }
-}
+import { wire } from './wire.ts'
 
 const words = {
   en: 'The room’s screen is black: b, or any step, brings the slide back',
@@ -40,7 +17,8 @@ const words = {
  * The presenter's view keeps the slide, and says so in a message.
  * @returns what to call at each step of a person
  */
-export function showRoom({ tell, listen }: RoomLine, message: (message: DeckMessage) => void, language: 'en' | 'fr'): () => void {
+export function showRoom(message: (message: DeckMessage) => void, language: 'en' | 'fr'): () => void {
+  const { tell, listen } = wire<Look>('look')
   const { isPlaying, isPrintMode, router } = useNav()
   const { classList, style } = document.documentElement
   let look: Look = {}

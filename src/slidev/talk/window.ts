@@ -10,15 +10,13 @@ import { keepClock, resetClock, resumeClock, startClock } from './clock.ts'
 import { AHEAD } from './line.ts'
 import { isSame, placeAfterEdit } from './place.ts'
 import { share } from './share.ts'
+import { isAtHome } from './wire.ts'
 
 /** What a tab keeps once it has heard where the talk is. */
 const JOINED = 'podium:joined'
 
 /** The name of the slide that a tab shows: where one was written before it, its number means another. */
 const SHOWN = 'podium:slide'
-
-/** Viewers lead only on the speaker's own machine; from elsewhere, the presenter's view does. */
-const isAtHome = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
 
 /** The address at which a window shows a place, in the view that it has. */
 function addressOf({ slide, steps }: Place, { name, query }: Address) {
@@ -30,7 +28,7 @@ function may(way: 'Send' | 'Receive', { name }: Address): boolean {
   return syncDirections.value[`${name === 'presenter' ? 'presenter' : 'viewer'}${way}` as keyof SyncDirections]
 }
 
-/** Whether what a person does in this window is done for everybody. */
+/** Whether what a person does in this window is done for everybody: from elsewhere, only in the presenter's view. */
 export function leadsRoom(here: Address): boolean {
   return may('Send', here) && (isAtHome || here.name === 'presenter')
 }

@@ -13,6 +13,17 @@ const optical = 1.045
 /** Type on an edge, as a share of the type in nodes. */
 export const edgeType = 0.9
 
+/** What Mermaid is told for every kind of diagram that it lays out. */
+export const settings = {
+  startOnLoad: false,
+  layout: 'elk',
+  look: 'classic',
+  theme: 'base',
+  htmlLabels: false,
+  fontFamily: '\'Inter Variable\'',
+  themeVariables: { fontFamily: '\'Inter Variable\'', fontSize: `${layoutType}px` },
+}
+
 /** Stands before a label while Mermaid measures, where the drawing will have the symbol. */
 const symbolRoom = 'MMi'
 
@@ -33,18 +44,12 @@ function withSymbolRoom(source: string, hasSymbol: (name: string) => boolean): s
  * @throws Error with Mermaid's own message if the source is wrong
  */
 export async function layOut(page: Page, source: string, widest?: number): Promise<Layout | undefined> {
-  const layout = await page.evaluate(async ({ source, size, room, share, optical, widest, shapes }) => {
+  const layout = await page.evaluate(async ({ source, settings, size, room, share, optical, widest, shapes }) => {
     const { mermaid, measured } = globalThis as any
     SVGTextContentElement.prototype.getComputedTextLength = widest === undefined ? () => 0 : measured
     mermaid.initialize({
-      startOnLoad: false,
-      layout: 'elk',
-      look: 'classic',
-      theme: 'base',
-      htmlLabels: false,
-      fontFamily: '\'Inter Variable\'',
+      ...settings,
       themeCSS: `.node text { font-weight: 560 } .cluster-label text { font-weight: 600 } .edgeLabel text { font-weight: 500; font-size: ${size * share}px }`,
-      themeVariables: { fontFamily: '\'Inter Variable\'', fontSize: `${size}px` },
       flowchart: { htmlLabels: false, wrappingWidth: widest === undefined ? 900 : widest * size, padding: 20, nodeSpacing: 30, rankSpacing: 40 },
       elk: { mergeEdges: widest === undefined, nodePlacementStrategy: 'BRANDES_KOEPF' },
     })
@@ -123,7 +128,7 @@ export async function layOut(page: Page, source: string, widest?: number): Promi
       groups,
       edges,
     }
-  }, { source: withSymbolRoom(source, name => name in symbols), size: layoutType, room: symbolRoom, share: edgeType, optical, widest, shapes })
+  }, { source: withSymbolRoom(source, name => name in symbols), settings, size: layoutType, room: symbolRoom, share: edgeType, optical, widest, shapes })
   const { nodes } = layout
   return nodes.every((node): node is LaidNode => node.shape !== undefined) ? amend({ ...layout, nodes }, readAmendments(source)) : undefined
 }

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core'
 import type { Head, LaidEdge, LaidNode, Layout } from './laid.ts'
 import type { Drawing } from './svg.ts'
 import { draw } from './draw.ts'
-import { edgeType, layoutType } from './layout.ts'
+import { edgeType, layoutType, settings } from './layout.ts'
 import { frame, smallestType } from './svg.ts'
 
 /** Diagrams whose parts are tables: classes, entities, requirements. */
@@ -49,21 +49,15 @@ export async function drawTables(page: Page, source: string, hash: string): Prom
 /** Has Mermaid lay tables out, and reads back where everything stands. */
 async function layOutTables(page: Page, source: string): Promise<Layout> {
   const roomy = /^\s*erDiagram/m.test(source) ? source.replace(RE_SAYS_NOTHING, '\u2800') : source
-  return page.evaluate(async ({ source, size, share, heads }): Promise<Layout> => {
+  return page.evaluate(async ({ source, settings, size, share, heads }): Promise<Layout> => {
     const { mermaid } = globalThis as any
     // No line breaks where its author didn't.
     SVGTextContentElement.prototype.getComputedTextLength = () => 0
     mermaid.initialize({
-      startOnLoad: false,
-      layout: 'elk',
-      look: 'classic',
-      theme: 'base',
-      htmlLabels: false,
-      fontFamily: '\'Inter Variable\'',
+      ...settings,
       // Measured as wide as it gets, and wider, since the font's smaller sizes are.
       themeCSS: `.node text, .node tspan { font-weight: 680 !important; letter-spacing: 0.02em }
         .edgeLabel text { font-weight: 560; font-size: ${size * share}px }`,
-      themeVariables: { fontFamily: '\'Inter Variable\'', fontSize: `${size}px` },
       class: { htmlLabels: false, hideEmptyMembersBox: true, padding: 14 },
       er: { minEntityWidth: 20, minEntityHeight: 20, entityPadding: 16 },
     })
@@ -171,5 +165,5 @@ async function layOutTables(page: Page, source: string): Promise<Layout> {
       groups,
       edges: ways,
     }
-  }, { source: roomy, size: layoutType, share: edgeType, heads })
+  }, { source: roomy, settings, size: layoutType, share: edgeType, heads })
 }

@@ -2,6 +2,7 @@ import type { TestSpecification } from 'vitest/node'
 import { availableParallelism } from 'node:os'
 import process from 'node:process'
 import vue from '@vitejs/plugin-vue'
+import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer } from 'vitest/node'
 import { yamlMessages } from './src/slidev/yaml-messages.ts'
@@ -24,12 +25,22 @@ class SiteFirst extends BaseSequencer {
 /** A page does at once what it is asked for, but a machine that has other work may let it wait. */
 const expect = { poll: { timeout: 20_000 } }
 
+/** Sources that Node runs as they are. `replace.ts` is tested with another file system. */
+const PLAIN = /^(?:cluster|talk|src\/(?:cli|compiler|live|locales|scenes|tasks))\/.*(?<!\/replace)\.ts$/
+
+/** Node loads them in half the time that Vitest takes. A watch would not see them change, so only a run has it so. */
+function plainSources(): RegExp[] {
+  const root = normalizePath(import.meta.dirname).replaceAll(/[^\w/]/g, '\\$&')
+  return process.argv.includes('run') ? [new RegExp(`${root}/${PLAIN.source.slice(1)}`)] : []
+}
+
 export default defineConfig({
   plugins: [vue(), yamlMessages()],
   test: {
     // Vitest itself would leave one core idle, which is half of a small machine.
     maxWorkers: availableParallelism(),
     sequence: { sequencer: SiteFirst },
+    server: { deps: { external: plainSources() } },
     projects: [
       {
         extends: true,

@@ -35,7 +35,7 @@ const folder = await mkdtemp(join(tmpdir(), 'scene-bench-'))
 const entry = join(import.meta.dirname, 'scenes/slides.md')
 /** On a slide each, after four plain ones. */
 const scenes = [...(await readFile(entry, 'utf8')).matchAll(/<Scene name="([\w-]+)"/g)].map(([, name]) => name!)
-await buildSite({ decks: [{ entry, language: 'en', title: 'Scenes' }], out: folder, pdf: false })
+await buildSite({ decks: [{ entry, language: 'en', title: 'Scenes', pdf: false }], out: folder })
 const server = await serveFolder(folder)
 const browser = await launchChromium()
 const page = await browser.newPage({ viewport: { width: 980, height: 552 } })

@@ -39,7 +39,9 @@ try {
   await copyFile(template, join(folder, 'slides.md'))
   await writeFile(join(folder, 'package.json'), '{ "name": "starter", "private": true, "type": "module" }\n')
   await buildSlides(join(folder, 'slides.md'), join(folder, 'starter'), ['--theme', 'default'])
-  await buildSite({ decks: [{ entry: join(projectRoot, 'slides.md'), language: 'en', title: 'Podium', article: 'talk/article/introducing-kubernetes-architecture.en.md' }], out: join(folder, 'podium'), pdf: false })
+  const article = 'talk/article/introducing-kubernetes-architecture.en.md'
+  const deck = { entry: join(projectRoot, 'slides.md'), language: 'en', title: 'Podium', article, pdf: false }
+  await buildSite({ decks: [deck], out: join(folder, 'podium') })
   const loads: Record<'starter' | 'podium', FirstLoad[]> = { starter: [], podium: [] }
   for (let run = 0; run < RUNS; run++) {
     for (const name of ['starter', 'podium'] as const)

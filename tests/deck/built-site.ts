@@ -12,6 +12,7 @@ import { buildSite } from '../../src/cli/site/site.ts'
 import { isAlive } from '../../src/cli/temporary-folder.ts'
 import { launchBrowser } from './browser.ts'
 import { command } from './command.ts'
+import { isLongRun } from './long-run.ts'
 import { serveFolder } from './serve.ts'
 
 const SOURCES = ['cluster', 'components', 'deck.config.ts', 'package-lock.json', 'public', 'setup', 'snippets', 'src', 'talk', 'tests/fixtures/scenes']
@@ -66,8 +67,12 @@ async function once(name: string, build: (out: string) => Promise<unknown>): Pro
   return site
 }
 
-/** The folder of the site of both decks. */
-export const builtSite = (): Promise<string> => once('site', out => command('node', ['src/cli/podium.ts', 'build', '--out', out]))
+/** The folder of the site of both decks. Only the long run prints the second: the same code would do the same again. */
+export function builtSite(): Promise<string> {
+  return isLongRun
+    ? once('whole-site', out => command('node', ['src/cli/podium.ts', 'build', '--out', out]))
+    : once('site', out => command('node', ['tests/deck/build-site.ts', out]))
+}
 
 /** Slides that show a scene each in a way of its own; the order of its slides stands in `scene-slides.test.ts`. */
 export const sceneDeck = join(projectRoot, 'tests/fixtures/scenes/slides.md')

@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { lettersOf, readPdf } from '../../src/cli/pdf/read-pdf.ts'
 import { builtSite } from './built-site.ts'
 import { command } from './command.ts'
-import { decks, sourceSlides } from './source.ts'
+import { decksToTry, sourceSlides } from './source.ts'
 
 /** A CSS pixel in points. */
 const PT_PER_PX = 0.75
@@ -39,7 +39,7 @@ it('of an article stands beside it', async () => {
   }
 })
 
-describe.each(decks)('the PDF in $language', ({ language, entry }) => {
+describe.each(decksToTry)('the PDF in $language', ({ language, entry }) => {
   let pdf: PdfContent
   beforeAll(async () => {
     pdf = await readPdf(await readFile(join(await builtSite(), language, 'slides.pdf')))

@@ -90,7 +90,7 @@ async function main(): Promise<void> {
   const browser = await launchChromium()
   try {
     if (built)
-      await buildSite({ decks: decks.map(deck => ({ ...deck, article: undefined })), out: site, pdf: false })
+      await buildSite({ decks: decks.map(deck => ({ ...deck, article: undefined, pdf: false })), out: site })
     for (const deck of decks)
       await sheetsOf(browser, deck, built && decks.length === 1 ? site : join(site, deck.language), schemes)
     await writeFile(join(out, 'index.html'), `<!doctype html><meta charset="utf-8"><title>Contact sheets</title>${decks.flatMap(({ language }) => schemes.map(scheme => `<h2>${language}, ${scheme}</h2><img style="width:100%" src="${language}.${scheme}.png" alt="All slides: ${language}, ${scheme}">`)).join('')}`)

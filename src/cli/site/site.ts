@@ -22,6 +22,8 @@ export interface Deck extends Listed {
   entry: string
   /** path of the article that it was made from; without it the site has no page to read */
   article?: string
+  /** false to leave out what is printed of it: `slides.pdf` and the hand-outs */
+  pdf?: boolean
 }
 
 export interface Site {
@@ -32,8 +34,6 @@ export interface Site {
   base?: string
   /** true to let the site show the presenter's notes */
   notes?: boolean
-  /** false to leave out the PDF that each deck links to, `slides.pdf` */
-  pdf?: boolean
 }
 
 /**
@@ -50,11 +50,23 @@ function addressOf(base: string): string | undefined {
 /** A deck's PDF, beside its page. */
 const PDF = 'slides.pdf'
 
-async function buildDeck(deck: Deck, out: string, address: string | undefined, { notes, pdf }: { notes: boolean, pdf: boolean }, decks: Listed[]): Promise<DeckReading | undefined> {
+/** What a deck knows of the site around it. */
+interface Around { address: string | undefined, notes: boolean, decks: Listed[] }
+
+async function buildDeck(deck: Deck, out: string, { address, notes, decks }: Around): Promise<DeckReading | undefined> {
+  const { pdf = true } = deck
   const languages = decks.length > 1 ? decks.map(({ language }) => language) : []
-  // Whatever the shell around has in NODE_ENV: a site is for its readers.
   console.error(`${deck.title}: building, which takes a minute or so`)
-  const variables = { NODE_ENV: 'production', VITE_PODIUM_LANGUAGES: languages.join(','), VITE_PODIUM_OFFLINE: 'yes', ...(deck.article === undefined ? {} : { VITE_PODIUM_READ: `./${readFolder}` }), VITE_PODIUM_PLAY: `${languages.length ? '../' : './'}${playFolder}/`, ...(notes ? {} : { VITE_PODIUM_READERS: 'only' }), ...(pdf ? { VITE_PODIUM_PDF: PDF } : {}) }
+  const variables = {
+    // Whatever the shell around has: a site is for its readers.
+    NODE_ENV: 'production',
+    VITE_PODIUM_LANGUAGES: languages.join(','),
+    VITE_PODIUM_OFFLINE: 'yes',
+    VITE_PODIUM_PLAY: `${languages.length ? '../' : './'}${playFolder}/`,
+    ...deck.article !== undefined && { VITE_PODIUM_READ: `./${readFolder}` },
+    ...!notes && { VITE_PODIUM_READERS: 'only' },
+    ...pdf && { VITE_PODIUM_PDF: PDF },
+  }
   await buildSlides(resolve(deck.entry), out, notes ? [] : ['--without-notes'], variables)
   if (pdf)
     await exportPdf({ entry: deck.entry, out: join(out, PDF), site: out })
@@ -77,18 +89,20 @@ async function tasksOf(decks: readonly Deck[]): Promise<TasksByLanguage> {
  * that opens the reader's own. The folder is replaced only when all of it is built.
  * @throws Error with Slidev's own words if a deck does not build.
  */
-export async function buildSite({ decks, out, base = './', notes = false, pdf = true }: Site): Promise<void> {
+export async function buildSite({ decks, out, base = './', notes = false }: Site): Promise<void> {
   const address = addressOf(base)
   const tasks = await tasksOf(decks)
   await replace(resolve(out), async (aside) => {
     if (decks.length === 1) {
-      await buildDeck(decks[0]!, aside, address, { notes, pdf }, decks)
+      await buildDeck(decks[0]!, aside, { address, notes, decks })
       await buildPlayPage(aside, knownLanguage(decks[0]!.language), address, tasks)
       return writeSharePictures(aside, decks)
     }
     const readings: (DeckReading | undefined)[] = []
-    for (const deck of decks)
-      readings.push(await buildDeck(deck, join(aside, deck.language), address && `${address}${deck.language}/`, { notes, pdf }, decks))
+    for (const deck of decks) {
+      const around = { address: address && `${address}${deck.language}/`, notes, decks }
+      readings.push(await buildDeck(deck, join(aside, deck.language), around))
+    }
     await buildPlayPage(aside, knownLanguage(decks[0]!.language), address, tasks)
     await buildDesk(aside)
     await buildDeskFile(aside)

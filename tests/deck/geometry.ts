@@ -115,12 +115,15 @@ export async function checkSlideGeometry(page: Page, options: GeometryOptions = 
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       const text = node.textContent!.replaceAll(/\s+/g, ' ').trim()
       const element = node.parentElement!
-      if (text === '' || element.closest('style, script, title, desc, .slidev-vclick-hidden') || (ignore && element.closest(ignore)) || isForScreenReaders(element))
+      // Most text is that of other slides.
+      if (text === '' || !element.checkVisibility({ visibilityProperty: true }))
+        continue
+      if (element.closest('style, script, title, desc, .slidev-vclick-hidden') || (ignore && element.closest(ignore)))
         continue
       const range = document.createRange()
       range.selectNodeContents(node)
       const rects = [...range.getClientRects()].filter(rect => rect.width > 0 && rect.height > 0)
-      if (rects.length === 0 || !element.checkVisibility({ visibilityProperty: true }))
+      if (rects.length === 0 || isForScreenReaders(element))
         continue
       let opacity = 1
       for (let at: Element | null = element; at && at !== canvas; at = at.parentElement)

@@ -112,12 +112,15 @@ describe('plain slidev, with another site open in the speaker’s browser', () =
     await talk?.end()
   })
 
-  it.each(['localhost', '127.0.0.1', 'rebound.example'])('a page of %s reads nothing and changes nothing, and the talk goes on', async (host) => {
-    const page = await context.newPage()
-    await page.goto(`http://${host}:${port}/`)
+  it('a page of any other address reads nothing and changes nothing, and the talk goes on', async () => {
     const at = await slideOf(hall)
-    expect(await Promise.all([talk.url, talk.url.replace('localhost', '127.0.0.1')].map(url => attack(page, url)))).toEqual([[], []])
-    await page.close()
+    const urls = [talk.url, talk.url.replace('localhost', '127.0.0.1')]
+    await Promise.all(['localhost', '127.0.0.1', 'rebound.example'].map(async (host) => {
+      const page = await context.newPage()
+      await page.goto(`http://${host}:${port}/`)
+      expect(await Promise.all(urls.map(url => attack(page, url))), host).toEqual([[], []])
+      await page.close()
+    }))
     expect(await readFile(deck, 'utf8')).toBe(written)
     expect(existsSync(marker)).toBe(false)
     expect([await slideOf(hall), await slideOf(speaker)]).toEqual([at, at])

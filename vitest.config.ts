@@ -82,8 +82,8 @@ export default defineConfig({
           // A site with its PDFs takes some minutes to build, on a busy machine a quarter of an hour.
           hookTimeout: 1_200_000,
           isolate: false,
-          // Each file has a browser and a server besides, but waits for a clock much of the time.
-          maxWorkers: 3,
+          // Each file has a browser and a server besides: on two cores, three at a time are no faster.
+          maxWorkers: 2,
           sequence: { groupOrder: 1 },
           expect,
         },

@@ -7,7 +7,7 @@ import { raw } from 'hast-util-raw'
 import { defaultSchema, sanitize } from 'hast-util-sanitize'
 import { toMdast } from 'hast-util-to-mdast'
 import { toHast } from 'mdast-util-to-hast'
-import { isFilm } from './film.ts'
+import { isFilm } from './pictures/film.ts'
 import { isPhrasing, joinTexts, lineOf, placeAt, plainText, text } from './tree.ts'
 
 /** Elements that have a Markdown equal, or whose text is shown. */

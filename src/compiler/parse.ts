@@ -2,7 +2,7 @@ import type { Root } from 'mdast'
 import remarkGfm from 'remark-gfm'
 import remarkParse from 'remark-parse'
 import { unified } from 'unified'
-import { codeInHtml } from './code-in-html.ts'
+import { codeInHtml } from './code/in-html.ts'
 import { openLines } from './marks/signs.ts'
 
 const markdown = unified().use(remarkParse).use(remarkGfm).use(codeInHtml).freeze()

@@ -1,9 +1,9 @@
 import type { Nodes } from 'mdast'
 import type { Deck } from './compile.ts'
 import { blankPages } from './dialects/pdf/pdf.ts'
-import { splitFrontMatter } from './frontmatter.ts'
+import { splitFrontMatter } from './frontmatter/frontmatter.ts'
 import { parse } from './parse.ts'
-import { sentencesOf } from './sentences.ts'
+import { sentencesOf } from './prose/sentences.ts'
 
 /** A place in the article's text, its end excluded. */
 export interface Stretch { start: number, end: number }

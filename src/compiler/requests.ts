@@ -2,10 +2,10 @@ import type { TextLookup } from './includes/inclusion.ts'
 import type { SlidePlan } from './plan.ts'
 import { readArticle } from './article.ts'
 import { kindOf } from './blocks.ts'
-import { diagramsIn } from './diagrams.ts'
 import { keyOfMark } from './illustration.ts'
 import { takeMarks } from './marks/take.ts'
 import { chaptersOf } from './outline.ts'
+import { diagramsIn } from './pictures/diagrams.ts'
 import { lineOf, plainText } from './tree.ts'
 
 /** Something that an article wants drawn on a slide, which only others can do: the compiler knows no scenes. */

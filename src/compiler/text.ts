@@ -1,12 +1,12 @@
 import type { Json } from './plan.ts'
 import type { Slide } from './slide.ts'
 import type { Moment } from './time.ts'
-import { columns, kicker } from './geometry.ts'
-import { inertTitle } from './inert.ts'
-import { shorten } from './key-sentence.ts'
-import { markdownOf, phrasingOf } from './markdown.ts'
-import { extentOf, runsOf } from './measure.ts'
-import { inLanguage, notesOf } from './notes.ts'
+import { columns, kicker } from './measure/geometry.ts'
+import { extentOf, runsOf } from './measure/measure.ts'
+import { shorten } from './prose/key-sentence.ts'
+import { inertTitle } from './text/inert.ts'
+import { markdownOf, phrasingOf } from './text/markdown.ts'
+import { inLanguage, notesOf } from './text/notes.ts'
 import { plainText } from './tree.ts'
 
 /** A slide as Slidev's parser will read it back. */

@@ -1,5 +1,5 @@
 import type { Nodes, Parent, PhrasingContent, Text } from 'mdast'
-import { lowered, raised } from './raised.ts'
+import { lowered, raised } from './prose/raised.ts'
 
 /** Words above or below the line: the 9 of 10⁹, the 2 of H₂O. */
 export interface Script extends Parent { type: 'superscript' | 'subscript', children: PhrasingContent[] }

@@ -1,5 +1,5 @@
-import { faceFor } from '../compiler/fonts.ts'
-import { charWidth } from '../compiler/measure.ts'
+import { faceFor } from '../compiler/measure/fonts.ts'
+import { charWidth } from '../compiler/measure/measure.ts'
 
 /** Weights that the style sheet gives to a drawing's words. */
 export const weights = { box: 560, words: 500 } as const

@@ -19,7 +19,7 @@ markdown.inline.ruler.after('escape', 'formula', (state, silent) => {
 /**
  * What the article itself says in a slide's notes, as HTML; nothing of what is for the speaker.
  * @param note whole
- * @param lines the first and the last of each passage, from 1: `articleNotes` in a slide's front matter (src/compiler/notes.ts)
+ * @param lines the first and the last of each passage, from 1: `articleNotes` in a slide's front matter (src/compiler/text/notes.ts)
  */
 export function articleText(note: string, lines: readonly (readonly [first: number, last: number])[]): string {
   const html = markdown.render(lines.map(([first, last]) => note.split('\n').slice(first - 1, last).join('\n')).join('\n\n'))

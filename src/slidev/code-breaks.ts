@@ -1,6 +1,6 @@
 import type { ElementContent } from 'hast'
 import type { ShikiTransformer } from 'shiki'
-import { hangOf } from '../compiler/hang.ts'
+import { hangOf } from '../compiler/code/hang.ts'
 
 /** Paths so short stay whole: they fit on a line of their own. */
 const LONG = 24

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { siteOf } from '../../src/cli/deck/site-files.ts'
 import { findTexts } from '../../src/cli/deck/texts.ts'
-import { svgSize } from '../../src/compiler/svg-size.ts'
+import { svgSize } from '../../src/compiler/pictures/svg-size.ts'
 
 /** A project with these files, empty all of them. */
 function project(...files: string[]): string {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { cueOf } from '../../src/compiler/cue-words.ts'
+import { cueOf } from '../../src/compiler/prose/cue-words.ts'
 
 it.each([
   ['before what only explains it', 'The answer is in the control plane: API server, etcd, scheduler, and the controllers.', 'The answer is in the control plane'],

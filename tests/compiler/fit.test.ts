@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { measureFamily } from '../../src/cli/develop/measure-fonts.ts'
 import { compile } from '../../src/compiler/compile.ts'
 import { balanced } from '../../src/compiler/fit/list.ts'
-import { faceFor } from '../../src/compiler/fonts.ts'
-import { charWidth, countLines, runsOf } from '../../src/compiler/measure.ts'
+import { faceFor } from '../../src/compiler/measure/fonts.ts'
+import { charWidth, countLines, runsOf } from '../../src/compiler/measure/measure.ts'
+import table from '../../src/compiler/measure/widths.json' with { type: 'json' }
 import { plainText } from '../../src/compiler/tree.ts'
-import table from '../../src/compiler/widths.json' with { type: 'json' }
 
 function slides(markdown: string) {
   return compile(markdown, { file: 'a.md' }).slides.slice(1, -1)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { ArticleError, formatDiagnostic } from '../../src/compiler/diagnostics.ts'
-import { splitFrontMatter } from '../../src/compiler/frontmatter.ts'
+import { splitFrontMatter } from '../../src/compiler/frontmatter/frontmatter.ts'
 
 function refusal(source: string): string {
   try {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { compile } from '../../src/compiler/compile.ts'
-import { splitFrontMatter } from '../../src/compiler/frontmatter.ts'
+import { splitFrontMatter } from '../../src/compiler/frontmatter/frontmatter.ts'
 import { clicksOn } from '../../src/desk/mend/clicks.ts'
 import { deckOf, outcomeOf } from '../desk/clicks.ts'
 

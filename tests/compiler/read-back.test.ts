@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { assertReadsBack } from '../../src/compiler/read-back.ts'
 import { textOfDeck } from '../../src/compiler/text.ts'
+import { assertReadsBack } from '../../src/compiler/text/read-back.ts'
 
 const slide = { frontmatter: { layout: 'statement', title: 'a -- b --- c', routeAlias: 'a' }, content: '# A\n\ntext', note: 'a note', line: 7 }
 

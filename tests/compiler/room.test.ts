@@ -1,4 +1,4 @@
-import type { ImageLookup } from '../../src/compiler/image-lookup.ts'
+import type { ImageLookup } from '../../src/compiler/pictures/image-lookup.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../../src/compiler/compile.ts'
 import { codeParts } from '../../src/compiler/fit/code-parts.ts'

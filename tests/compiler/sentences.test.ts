@@ -2,9 +2,9 @@ import type { Paragraph, PhrasingContent } from 'mdast'
 import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import { describe, expect, it } from 'vitest'
-import { keySentence, shorten } from '../../src/compiler/key-sentence.ts'
-import { speaksOfAnother } from '../../src/compiler/leaning.ts'
-import { flatten, sentencesOf } from '../../src/compiler/sentences.ts'
+import { keySentence, shorten } from '../../src/compiler/prose/key-sentence.ts'
+import { speaksOfAnother } from '../../src/compiler/prose/leaning.ts'
+import { flatten, sentencesOf } from '../../src/compiler/prose/sentences.ts'
 import { plainText } from '../../src/compiler/tree.ts'
 
 function split(text: string, language = 'en'): string[] {

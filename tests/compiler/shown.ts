@@ -3,7 +3,7 @@ import { raw } from 'hast-util-raw'
 import { createMarkdownExit } from 'markdown-exit'
 import { parse } from 'vue/compiler-sfc'
 import { setFormula } from '../../src/compiler/formulas/tex.ts'
-import { lowered, raised } from '../../src/compiler/raised.ts'
+import { lowered, raised } from '../../src/compiler/prose/raised.ts'
 
 /** Slidev's own Markdown settings for slides and for notes. */
 const slideMarkdown = createMarkdownExit({ html: true, xhtmlOut: true, linkify: true, typographer: true, quotes: '""\'\'' })

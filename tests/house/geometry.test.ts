@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { RE_BY } from '../../src/compiler/fit/quote.ts'
-import { bands, body, bodyGap, code, columns, comparison, gaps, lead, margin, padding, panel, poster, posterQuote, quote, statement, table, title } from '../../src/compiler/geometry.ts'
-import * as measure from '../../src/compiler/measure.ts'
+import { bands, body, bodyGap, code, columns, comparison, gaps, lead, margin, padding, panel, poster, posterQuote, quote, statement, table, title } from '../../src/compiler/measure/geometry.ts'
+import * as measure from '../../src/compiler/measure/measure.ts'
 import * as quotation from '../../src/components/reader/quotation.ts'
 import * as layouts from '../../src/components/reader/wholeWords.ts'
 

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
-import { columns, title as type } from '../../src/compiler/geometry.ts'
-import { countLines, runsOf, weights } from '../../src/compiler/measure.ts'
+import { columns, title as type } from '../../src/compiler/measure/geometry.ts'
+import { countLines, runsOf, weights } from '../../src/compiler/measure/measure.ts'
 
 const root = join(import.meta.dirname, '../..')
 

@@ -1,11 +1,11 @@
-import type { FoundImage, ImageLookup } from '../../compiler/image-lookup.ts'
+import type { FoundImage, ImageLookup } from '../../compiler/pictures/image-lookup.ts'
 import { Buffer } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, extname, join, sep } from 'node:path'
 import { imageSize } from 'image-size'
-import { isFilm } from '../../compiler/film.ts'
-import { svgSize } from '../../compiler/svg-size.ts'
+import { isFilm } from '../../compiler/pictures/film.ts'
+import { svgSize } from '../../compiler/pictures/svg-size.ts'
 import { siteOf } from './site-files.ts'
 
 /** What a lookup found, to be written beside the deck: absolute path → bytes. */

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, extname, join } from 'node:path'
 import * as fontkit from 'fontkit'
-import { familyOf } from '../../compiler/font-family.ts'
+import { familyOf } from '../../compiler/measure/font-family.ts'
 import { siteOf } from './site-files.ts'
 
 /** A file as a font, if it is one. */

@@ -1,4 +1,4 @@
-import type { SlideLookup } from '../../compiler/own-slides.ts'
+import type { SlideLookup } from '../../compiler/slides/own-slides.ts'
 import { Buffer } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'

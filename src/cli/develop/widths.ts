@@ -1,5 +1,5 @@
 /**
- * Writes src/compiler/widths.json, how wide the letters of the deck's own fonts are: `node src/cli/develop/widths.ts`. To be run
+ * Writes src/compiler/measure/widths.json, how wide the letters of the deck's own fonts are: `node src/cli/develop/widths.ts`. To be run
  * again when a font's package changes. The compiler needs neither the fonts' files nor Node then.
  */
 import { writeFile } from 'node:fs/promises'
@@ -8,4 +8,4 @@ import { projectRoot } from '../../files.ts'
 import { measureFamily } from './measure-fonts.ts'
 
 const widths = { sans: measureFamily('sans'), mono: measureFamily('mono') }
-await writeFile(join(projectRoot, 'src/compiler/widths.json'), `${JSON.stringify(widths)}\n`)
+await writeFile(join(projectRoot, 'src/compiler/measure/widths.json'), `${JSON.stringify(widths)}\n`)

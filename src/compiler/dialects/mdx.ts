@@ -1,7 +1,7 @@
 import type { Dialect } from './dialect.ts'
 import type { Edit, Gathered } from './parts/gathered.ts'
 import { defaultSchema } from 'hast-util-sanitize'
-import { codeRegions } from '../code-regions.ts'
+import { codeRegions } from '../code/regions.ts'
 import { parse } from '../parse.ts'
 import { itemsOf, pictureOf, readArguments, textsOf, titleOf, wordIn } from './parts/arguments.ts'
 import { lineFinder, withInclusion } from './parts/gathered.ts'

@@ -1,6 +1,6 @@
 import type { CodeAt, FoundMark, IsCode } from './dialect.ts'
 import type { Edit, Gathered } from './parts/gathered.ts'
-import { codeRegions, regionsOfNoText } from '../code-regions.ts'
+import { codeRegions, regionsOfNoText } from '../code/regions.ts'
 import { parse } from '../parse.ts'
 import { dialects } from './dialects.ts'
 import { edited, lineFinder } from './parts/gathered.ts'

@@ -1,8 +1,8 @@
 import type { Slide } from '../slide.ts'
 import type { Range } from './code-parts.ts'
 import type { Shown } from './remarks.ts'
-import { codeSizes, code as codeType, columns } from '../geometry.ts'
-import { codeHeight, codeLineLength, codeRows } from '../heights.ts'
+import { codeSizes, code as codeType, columns } from '../measure/geometry.ts'
+import { codeHeight, codeLineLength, codeRows } from '../measure/heights.ts'
 import { codeParts, isRemark, PART } from './code-parts.ts'
 import { SPARE } from './words.ts'
 

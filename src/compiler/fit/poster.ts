@@ -1,7 +1,7 @@
 import type { Paragraph, RootContent } from 'mdast'
 import type { Slide } from '../slide.ts'
-import { poster } from '../geometry.ts'
-import { countLines, extentOf, runsOf, weights } from '../measure.ts'
+import { poster } from '../measure/geometry.ts'
+import { countLines, extentOf, runsOf, weights } from '../measure/measure.ts'
 import { isParagraph } from '../slide.ts'
 import { plainText } from '../tree.ts'
 

@@ -1,4 +1,4 @@
-import { sentencesOf } from '../sentences.ts'
+import { sentencesOf } from '../prose/sentences.ts'
 
 /** Lines of some code, and for each its place in the whole. */
 export interface Shown { lines: string[], places: number[] }

@@ -1,9 +1,9 @@
 import type { Slide } from '../slide.ts'
 import type { FitContext } from './context.ts'
-import { bodyHeight, columns, title } from '../geometry.ts'
-import { wordsHeight } from '../heights.ts'
-import { shorten } from '../key-sentence.ts'
-import { countLines, runsOf, weights } from '../measure.ts'
+import { bodyHeight, columns, title } from '../measure/geometry.ts'
+import { wordsHeight } from '../measure/heights.ts'
+import { countLines, runsOf, weights } from '../measure/measure.ts'
+import { shorten } from '../prose/key-sentence.ts'
 import { paragraph } from '../slide.ts'
 import { plainText, text } from '../tree.ts'
 

@@ -2,7 +2,7 @@ import type { Nodes } from 'hast'
 import type { FoundFormula } from './find.ts'
 import { raw } from 'hast-util-raw'
 import katex from 'katex'
-import { grouped, lowered, raised } from '../raised.ts'
+import { grouped, lowered, raised } from '../prose/raised.ts'
 import { extentOfFormula } from './extent.ts'
 import 'katex/contrib/mhchem'
 

@@ -1,4 +1,4 @@
-import { languageOfCode } from '../code-language.ts'
+import { languageOfCode } from '../code/language.ts'
 
 /** A file, or a part of one, that an article brings in where it stands. */
 export interface Inclusion {

@@ -2,7 +2,7 @@
 import type { Reporter } from '../diagnostics.ts'
 import type { Slide } from '../slide.ts'
 import type { PlacedMark } from './words.ts'
-import { wordsOf } from '../length.ts'
+import { wordsOf } from '../fit/length.ts'
 import { plainText, text } from '../tree.ts'
 import { oneOf } from './together.ts'
 

@@ -2,7 +2,7 @@ import type { Nodes, Paragraph, RootContent } from 'mdast'
 import type { Article } from '../article.ts'
 import type { PlacedMark } from './words.ts'
 import { isLeadIn, linksIn } from '../blocks.ts'
-import { flatten } from '../sentences.ts'
+import { flatten } from '../prose/sentences.ts'
 import { lineOf, plainText } from '../tree.ts'
 import { KEY, OPENER, PAUSED } from './signs.ts'
 

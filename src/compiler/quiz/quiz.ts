@@ -2,7 +2,7 @@ import type { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent }
 import type { Article } from '../article.ts'
 import type { PlacedMark } from '../marks/words.ts'
 import { isLabel } from '../blocks.ts'
-import { flatten, slice } from '../sentences.ts'
+import { flatten, slice } from '../prose/sentences.ts'
 import { lineOf, plainText, text } from '../tree.ts'
 import { RE_ANSWER, RE_BEHIND, RE_LETTER } from './words.ts'
 

@@ -5,8 +5,8 @@ import type { InlineMath, Math } from '../formulas/settle.ts'
 import { toHtml } from 'hast-util-to-html'
 import katex from 'katex'
 import { defaultHandlers, toHast } from 'mdast-util-to-hast'
-import { isFilm } from '../film.ts'
-import { webAddress } from '../links.ts'
+import { isFilm } from '../pictures/film.ts'
+import { webAddress } from '../slides/links.ts'
 
 /** What a page brings to an article's words: how code looks, and the drawings of its diagrams. */
 export interface Means {

@@ -1,14 +1,14 @@
 import type { create } from 'fontkit'
-import type { FoundImage, ImageLookup } from '../../compiler/image-lookup.ts'
 import type { FontLookup } from '../../compiler/look.ts'
+import type { FoundImage, ImageLookup } from '../../compiler/pictures/image-lookup.ts'
 import type { Given } from './shown.ts'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { imageSize } from 'image-size'
-import { isFilm } from '../../compiler/film.ts'
-import { familyOf } from '../../compiler/font-family.ts'
 import { isFontFile } from '../../compiler/look.ts'
-import { svgSize } from '../../compiler/svg-size.ts'
+import { familyOf } from '../../compiler/measure/font-family.ts'
+import { isFilm } from '../../compiler/pictures/film.ts'
+import { svgSize } from '../../compiler/pictures/svg-size.ts'
 
 /** How large a film is isn't read: its frame is that of most, and it keeps its own shape within. */
 const film = { width: 1280, height: 720 }

@@ -5,7 +5,7 @@ import type { ShownPassage } from './shown.ts'
 import { hideFormulas } from '../../compiler/formulas/find.ts'
 import { setFormula } from '../../compiler/formulas/tex.ts'
 import { parse } from '../../compiler/parse.ts'
-import { lowered, raised } from '../../compiler/raised.ts'
+import { lowered, raised } from '../../compiler/prose/raised.ts'
 import { plainText } from '../../compiler/tree.ts'
 
 const RE_COMMENT = /<!--[\s\S]*?-->/g

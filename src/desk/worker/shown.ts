@@ -1,6 +1,6 @@
-import type { DrawnDiagram } from '../../compiler/diagrams.ts'
 import type { MarkPlace } from '../../compiler/mark-places.ts'
 import type { Passage } from '../../compiler/passages.ts'
+import type { DrawnDiagram } from '../../compiler/pictures/diagrams.ts'
 
 /** What stands on a slide, ready to be shown. */
 export interface ShownSlide {

@@ -1,0 +1,131 @@
+import { ArticleError } from '../diagnostics.ts'
+import { mailHead } from './mail.ts'
+
+/** Where an article's front matter stands, lines counted from 1. */
+export interface Fence {
+  kind: 'TOML' | 'YAML'
+  raw: string
+  firstLine: number
+  bodyLine: number
+  /** The line of the opening fence, where some of the article stands above it. */
+  opens?: number
+  /** Lines further down, from 0, that belong to it: the signature of a mail. */
+  unread?: number[]
+}
+
+const RE_TOML_LINE = /^\s*(?:[\w-]+(?:\.[\w-]+)*\s*=|\[|#|$)/
+const RE_YAML_FIRST = /^(?:["']?[\p{L}_][\p{L}\p{N}_-]*(?: [\p{L}\p{N}_-]+)*["']?[ \t]*:(?:\s|$)|#|\{)/u
+const RE_BARE_TOML = /^(?:title|description|date|updated|draft|slug|weight|template|path|aliases|authors|in_search_index)\s*=\s*\S/
+/** Settings of Deckset, which stand at the top of a file as they are. */
+const RE_DECKSET_KEY = /^(?:footer|header|slidenumbers|slidecount|slide-(?:transition|dividers)|build-lists|autoscale|theme|presenter-notes|code-language|background-(?:color|image)|(?:header|text|link|quote|table|list|footer)-[\w-]+)\s*:\s*\S/i
+const RE_PLAIN_KEY = /^(?:title|author|authors|date|slug|category|tags|summary|lang|language)\s*:\s*\S/i
+/** What says something of an article, and nothing of a single slide. */
+const RE_ARTICLE_KEY = /^(?:lang|language|date|updated|author|authors|description|tags|categories|draft|slug|weight|permalink)\s*[:=]/
+
+/**
+ * Finds an article's front matter.
+ * @throws {ArticleError} where it is opened and never closed
+ */
+export function findFence(lines: string[], file: string): Fence | undefined {
+  const first = lines.findIndex(line => line.trim() !== '')
+  if (first < 0)
+    return undefined
+  const opening = lines[first]!.trim()
+  const next = lines[first + 1] ?? ''
+  if (opening === '+++') {
+    const close = lines.findIndex((line, i) => i > first && line.trimEnd() === '+++')
+    if (close > 0)
+      return { kind: 'TOML', raw: lines.slice(first + 1, close).join('\n'), firstLine: first + 2, bodyLine: close + 2 }
+    if (next.trim() === '' || !RE_TOML_LINE.test(next))
+      return undefined
+    throw new ArticleError(file, first + 1, 'the front matter opened by +++ is never closed: add a line +++ after it')
+  }
+  if (/^---\s*$/.test(lines[first]!)) {
+    const close = lines.findIndex((line, i) => i > first && /^(?:---|\.\.\.)\s*$/.test(line))
+    const firstKey = lines.slice(first + 1).find(line => line.trim() !== '') ?? ''
+    const empty = close === first + 1 && lines.slice(close + 1).some(line => line.trim() !== '')
+    if (!RE_YAML_FIRST.test(firstKey) && !empty)
+      return undefined
+    if (close > 0)
+      return { kind: 'YAML', raw: lines.slice(first + 1, close).join('\n'), firstLine: first + 2, bodyLine: close + 2 }
+    throw new ArticleError(file, first + 1, 'the front matter opened by --- is never closed: add a line --- after it')
+  }
+  // JSON is YAML too.
+  const brace = opening === '{' && /^\s*"[\w-]+"\s*:/.test(next) ? lines.findIndex((line, i) => i > first && line.trimEnd() === '}') : -1
+  if (brace > 0)
+    return { kind: 'YAML', raw: lines.slice(first, brace + 1).join('\n'), firstLine: first + 1, bodyLine: brace + 2 }
+  if (RE_BARE_TOML.test(opening))
+    return bareToml(lines, first)
+  return titleBlock(lines, first) ?? mailHead(lines, first) ?? plainKeys(lines, first) ?? belowTitle(lines, first)
+}
+
+/** Pandoc's title block: up to three paragraphs, each after a %, for the title, the authors and the date. */
+function titleBlock(lines: string[], first: number): Fence | undefined {
+  const values: string[] = []
+  const raw: string[] = []
+  let end = first
+  for (; end < lines.length && /^(?:%(?:[^%{]|$)|[ \t]+\S)/.test(lines[end]!); end++) {
+    const [, opens, words = ''] = /^(%?)(.*)$/s.exec(lines[end]!)!
+    if (opens && values.length === 3)
+      return undefined
+    values.splice(opens ? values.length : -1, opens ? 0 : 1, opens ? words.trim() : `${values.at(-1)} ${words.trim()}`)
+    raw.push('')
+  }
+  if (!lines[first]!.startsWith('%') || (lines[end] ?? '').trim() !== '')
+    return undefined
+  const [title = '', authors = '', date = ''] = values.map(value => value.replace(/\*\*|__|[*`]/g, '').trim())
+  const keys = { title, authors: authors.split(/\s*;\s*/).filter(Boolean), date }
+  raw[0] = JSON.stringify(Object.fromEntries(Object.entries(keys).filter(([, value]) => value.length > 0)))
+  return { kind: 'YAML', raw: raw.join('\n'), firstLine: first + 1, bodyLine: end + 1 }
+}
+
+/** `Title: …` and more such lines at the very top, without any fence, as Pelican and MultiMarkdown have them. */
+function plainKeys(lines: string[], first: number): Fence | undefined {
+  const isDeckset = RE_DECKSET_KEY.test(lines[first]!)
+  if (!RE_PLAIN_KEY.test(lines[first]!) && !isDeckset)
+    return undefined
+  const length = lines.slice(first).findIndex(line => !/^[A-Z][\w -]{0,24}:(?:\s|$)/i.test(line))
+  const own = lines.slice(first, length < 0 ? undefined : first + length)
+  if ((own.length < 2 && !/^(?:slide|build|auto)/i.test(own[0]!)) || (length >= 0 && lines[first + length]!.trim() !== ''))
+    return undefined
+  const raw = own.map((line) => {
+    const [, key = '', value = ''] = /^([^:]+):(.*)$/s.exec(line)!
+    return `${key.trim().toLowerCase()}: ${/^tags$|^authors$/i.test(key) ? JSON.stringify(value.split(',').map(one => one.trim())) : JSON.stringify(value.trim())}`
+  })
+  return { kind: 'YAML', raw: raw.join('\n'), firstLine: first + 1, bodyLine: first + own.length + 1 }
+}
+
+/** Front matter that stands below the article's title, or below a comment: a site would show it as text. */
+function belowTitle(lines: string[], first: number): Fence | undefined {
+  let opens = first
+  for (let isTitled = false; opens < Math.min(lines.length, first + 60); opens++) {
+    const line = lines[opens]!
+    if (/^(?:---|\+\+\+)\s*$/.test(line))
+      break
+    if (/^\s*<!--/.test(line)) {
+      while (opens < lines.length - 1 && !lines[opens]!.includes('-->'))
+        opens++
+    }
+    else if (line.trim() !== '') {
+      if (isTitled || !/^#\s/.test(line))
+        return undefined
+      isTitled = true
+    }
+  }
+  const close = lines.findIndex((line, at) => at > opens && line.trimEnd() === lines[opens]!.trimEnd())
+  const own = lines.slice(opens + 1, close)
+  // A single slide of Slidev's has a head of its own, which says nothing of the article.
+  const saysMore = own.some(line => RE_ARTICLE_KEY.test(line))
+  if (opens === first || close < 0 || !saysMore || own.some(line => line.trim() === '' || /^#{1,6}\s/.test(line)))
+    return undefined
+  return { kind: lines[opens]!.startsWith('+') ? 'TOML' : 'YAML', raw: own.join('\n'), firstLine: opens + 2, bodyLine: close + 2, opens: opens + 1 }
+}
+
+/** TOML without its opening fence: up to a line `+++`, else as far as the lines look like TOML. */
+function bareToml(lines: string[], first: number): Fence {
+  let end = first
+  while (end < lines.length && lines[end]!.trimEnd() !== '+++' && RE_TOML_LINE.test(lines[end]!))
+    end++
+  const closed = lines[end]?.trimEnd() === '+++'
+  return { kind: 'TOML', raw: lines.slice(first, end).join('\n'), firstLine: first + 1, bodyLine: closed ? end + 2 : end + 1 }
+}

@@ -1,0 +1,73 @@
+import type { PhrasingContent } from 'mdast'
+import type { Article } from '../article.ts'
+import type { Illustration } from '../illustration.ts'
+import type { Outline } from '../outline.ts'
+import type { DeckPlan, Json, SlidePlan } from '../plan.ts'
+import type { Slide } from '../slide.ts'
+import { text } from '../tree.ts'
+
+/** Words that the compiler itself puts on a slide. */
+const closing: Record<string, string> = {
+  ar: 'أسئلة؟',
+  de: 'Fragen?',
+  en: 'Questions?',
+  es: '¿Preguntas?',
+  fa: 'پرسش‌ها؟',
+  fr: 'Des questions\u202F?',
+  he: 'שאלות?',
+  it: 'Domande?',
+  ja: 'ご質問は？',
+  ko: '질문 있으신가요?',
+  nl: 'Vragen?',
+  pl: 'Pytania?',
+  pt: 'Perguntas?',
+  ru: 'Вопросы?',
+  sv: 'Frågor?',
+  tr: 'Sorular?',
+  uk: 'Запитання?',
+  zh: '有问题吗？',
+}
+
+/** The first slide: what the article says of itself. */
+export function coverOf(article: Article, outline: Outline, plan: DeckPlan | undefined, illustrations: ReadonlyMap<string, Illustration>): Slide {
+  const { meta } = article
+  const props: { [key: string]: Json } = {}
+  if (meta.description)
+    props.subtitle = meta.description
+  if (meta.authors.length > 0)
+    props.authors = meta.authors
+  if (meta.date)
+    props.date = meta.date
+  if (meta.updated && meta.updated !== meta.date)
+    props.updated = meta.updated
+  if (meta.draft)
+    props.draft = true
+  const title = outline.ends.cover.title === undefined ? outline.heading ?? [text(outline.title)] : [text(outline.ends.cover.title)]
+  return { ...endSlide('cover', title, { first: 1, last: Math.max(1, article.bodyLine - 1) }, outline, plan, illustrations), props }
+}
+
+/** The closing slide: the last one, unless an appendix follows. */
+export function closingOf(article: Article, outline: Outline, language: string, plan: DeckPlan | undefined, illustrations: ReadonlyMap<string, Illustration>): Slide {
+  const words = outline.ends.end.title ?? closing[language.split('-')[0]!.toLowerCase()] ?? outline.title
+  return endSlide('end', [text(words)], { first: article.lines, last: article.lines }, outline, plan, illustrations)
+}
+
+function endSlide(id: 'cover' | 'end', title: PhrasingContent[], source: Slide['source'], outline: Outline, plan: DeckPlan | undefined, illustrations: ReadonlyMap<string, Illustration>): Slide {
+  const own: SlidePlan = { ...(plan?.slides && Object.hasOwn(plan.slides, id) ? plan.slides[id]! : {}), ...outline.ends[id].plan }
+  const illustration = illustrations.get(id)
+  return {
+    layout: id,
+    title,
+    section: [],
+    id,
+    alias: id,
+    source,
+    body: [],
+    slots: illustration ? [{ name: 'picture', nodes: [], markup: illustration.markup }] : [],
+    notes: [],
+    // A diagram stands below the title, and so does what the plan calls wide; any other picture fills the slide.
+    props: own.diagram === undefined && !own.wide ? {} : { framed: true },
+    plan: own,
+    cues: illustration?.cues ?? [],
+  }
+}

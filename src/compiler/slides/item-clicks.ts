@@ -1,0 +1,26 @@
+import type { List } from 'mdast'
+import type { Article } from '../article.ts'
+import type { Slide } from '../slide.ts'
+
+/** Layouts that show a list as such. */
+const layouts = new Set<Slide['layout']>(['bullets', 'names', 'links', 'question'])
+
+/**
+ * Tells the slides whose list comes item by item how many clicks that takes: those that a mark names, or all of the deck. Warns
+ * of a mark where there is no list.
+ */
+export function withItemClicks(slides: Slide[], { meta, report }: Pick<Article, 'meta' | 'report'>): Slide[] {
+  const itemsOf = ({ layout, body }: Slide) =>
+    layouts.has(layout) ? body.find((block): block is List => block.type === 'list')?.children.length : undefined
+  const withList = new Set(slides.flatMap(slide => itemsOf(slide) ? [slide.id] : []))
+  const told = new Set<string>()
+  return slides.map((slide) => {
+    const { plan: { incremental = meta.incremental }, id, source, props } = slide
+    if (slide.plan.incremental && !withList.has(id) && !told.has(id)) {
+      told.add(id)
+      report.warn(source.first, 'slide: incremental has no effect: there is no list here whose items could come click by click')
+    }
+    const items = itemsOf(slide)
+    return incremental && items ? { ...slide, props: { ...props, itemClicks: items } } : slide
+  })
+}

@@ -99,12 +99,13 @@ async function presented(files: Files, count: number): Promise<Awaited<ReturnTyp
   const talk = await startTalk('node', command)
   try {
     const shown = []
+    await page.goto(`${talk.url}1`)
     for (let no = 1; no <= count; no++) {
-      await page.goto(`${talk.url}${no}`)
       const slide = page.locator(`#slide-content .slidev-page-${no}`)
       await slide.locator('h1').first().waitFor({ timeout: 120_000 })
       await page.waitForFunction(() => [...document.images].every(({ complete }) => complete))
       shown.push(...await slidesOn(slide))
+      await page.keyboard.press('ArrowDown')
     }
     return shown
   }
@@ -118,6 +119,25 @@ async function presented(files: Files, count: number): Promise<Awaited<ReturnTyp
 const titles = (page: Page) => page.locator('.thumb h1').allTextContents()
 
 describe('the desk', () => {
+  it('adds a sentence to a slide by the button behind it, which no phone puts on a line by itself', async () => {
+    const page = await browser.newPage({ viewport: { width: 390, height: 844 } })
+    await page.goto(`${server.url}desk/?lang=en`)
+    const story = 'They have done so since long before there were any gardens, or anybody to look after them.'
+    await drop(page, { 'garden.md': lesson.replace('Colours tell them where it is.', `$& ${story} ${story}`) })
+    await page.getByRole('button', { name: /^Slide 2:/ }).click()
+    const add = page.getByRole('button', { name: 'Show this sentence too' })
+    await add.first().waitFor()
+    const isAlone = (button: Element) =>
+      button.getBoundingClientRect().left < [...button.previousElementSibling!.getClientRects()].at(-1)!.right - 1
+    for (let width = 320; width <= 420; width += 20) {
+      await page.setViewportSize({ width, height: 844 })
+      expect(await add.first().evaluate(isAlone), `${width} px`).toBe(false)
+    }
+    await add.first().click()
+    await expect.poll(() => page.locator('.thumb').nth(1).textContent()).toMatch(/every flower\.\s+Colours tell/)
+    await page.close()
+  })
+
   it('has the unsaved work again when the page is loaded anew, with its pictures', async () => {
     const page = await browser.newPage({ viewport: { width: 1280, height: 900 } })
     await page.goto(`${server.url}desk/?lang=en`)

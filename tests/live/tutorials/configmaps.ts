@@ -20,7 +20,9 @@ export const configMaps: Tutorial = {
   files: { 'configmap/game.properties': game, 'configmap/ui.properties': 'color.good=purple\nhow.nice=fair\n', 'game.env': '# A comment\nenemies=aliens\nlives=3\n' },
   steps: [
     ['create configmap game-config --from-file=configmap/', /^configmap\/game-config created$/m],
-    ['describe configmaps game-config', /Name: +game-config\n[\s\S]*game.properties:\n----\nenemies=aliens\n[\s\S]*ui.properties:\n----\ncolor.good=purple\n/],
+    // kubectl 1.32 prints the files in the order of a Go map, which is by chance.
+    ['describe configmaps game-config', /Name: +game-config\n[\s\S]*game.properties:\n----\nenemies=aliens\n/],
+    ['describe configmaps game-config', /Name: +game-config\n[\s\S]*ui.properties:\n----\ncolor.good=purple\n/],
     ['get configmaps game-config -o yaml', /^ {2}game.properties: \|\n {4}enemies=aliens\n[\s\S]*^ {2}name: game-config$/m],
     ['create configmap game-2 --from-file=configmap/game.properties', /created/],
     ['create configmap game-env --from-env-file=game.env', /created/],

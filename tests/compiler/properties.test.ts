@@ -179,6 +179,10 @@ describe('any text as an article', () => {
         expect(squeeze(onSlide.text)).toBe(squeeze(plainText(body)))
         expect(squeeze(inNotes.text)).toBe(squeeze(plainText(slide.notes)))
       }
-    }), { numRuns: Number(process.env.FC_RUNS ?? 400), seed: Number(process.env.FC_SEED ?? anySeed) })
+    }), {
+      numRuns: Number(process.env.FC_RUNS ?? 400),
+      seed: Number(process.env.FC_SEED ?? anySeed),
+      examples: [['Words.\n\n<aside class="notes">\n\n### A heading in a note\n\n##\n\n</aside>']],
+    })
   })
 })

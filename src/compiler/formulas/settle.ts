@@ -105,7 +105,8 @@ function splitAtDisplays(block: Paragraph): RootContent[] {
       continue
     }
     close()
-    out.push({ ...child, type: 'math' } as Math)
+    // One in a speaker's note stays the speaker's.
+    out.push({ ...child, type: 'math', data: { ...child.data, ...block.data?.told && { told: true } } } as Math)
   }
   close()
   return out

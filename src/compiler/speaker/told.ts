@@ -10,12 +10,17 @@ export function toldAt(tree: Root, start: Point): RootContent[] {
   return placeAt(children, { start, end: start }).map(told)
 }
 
-/** A note's pictures and diagrams are words: their files would lie in the site. */
+/** A note's pictures and diagrams are words: their files would lie in the site. Its headings are bold words. */
 function inWords<T extends Nodes>(node: T): T {
   if (node.type === 'image' || node.type === 'imageReference')
     return text(node.alt ?? '') as Nodes as T
   if (node.type === 'code')
     return { ...node, lang: null }
+  if (node.type === 'heading') {
+    const bold = { type: 'strong', children: node.children.map(inWords) } as const
+    const children = node.children.length > 0 ? [bold] : []
+    return { type: 'paragraph', children, position: node.position } as Nodes as T
+  }
   return 'children' in node ? { ...node, children: (node.children as Nodes[]).map(inWords) } : node
 }
 

@@ -51,9 +51,9 @@ function openFirstLine(block: RootContent): RootContent[] {
   ]
 }
 
-/** Each block that is read, and the one below it. Marks may stand between them. */
+/** Each block that is read, and the one below it. Marks and the speaker's notes may stand between them. */
 function nextOf(blocks: RootContent[]): Map<RootContent, RootContent | undefined> {
-  const read = blocks.filter(({ type }) => type !== 'html')
+  const read = blocks.filter(({ type, data }) => type !== 'html' && !data?.told)
   return new Map(read.map((block, at) => [block, read[at + 1]]))
 }
 
@@ -90,7 +90,8 @@ export function findHeadings(given: RootContent[], hasTitle: boolean): RootConte
   if (headings.length > 0)
     return given
   const below = nextOf(given)
-  const blocks = given.map(block => withoutNumber(block, below.get(block))).flatMap(openFirstLine)
+  const opened = (block: RootContent) => openFirstLine(withoutNumber(block, below.get(block)))
+  const blocks = given.flatMap(block => block.data?.told ? block : opened(block))
   const next = nextOf(blocks)
   const read = [...next.keys()]
   const isAboveText = (block: RootContent | undefined) => {

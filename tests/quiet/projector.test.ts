@@ -3,7 +3,6 @@ import { spawn } from 'node:child_process'
 import process from 'node:process'
 import { expect, it } from 'vitest'
 import { launchBrowser } from '../deck/browser.ts'
-import { isLongRun } from '../deck/long-run.ts'
 import { placeOf } from '../deck/on-stage.ts'
 import { article, presentArticle } from '../deck/presented.ts'
 
@@ -22,13 +21,12 @@ async function follow(page: Page): Promise<() => Promise<[time: number, place: s
   return () => page.evaluate(() => (globalThis as unknown as { moved: [number, string][] }).moved)
 }
 
-/** Leads a talk through 12 steps (long run: 30). @returns how long after the speaker the room was at each, in ms */
+/** Leads a talk through 30 steps. @returns how long after the speaker the room was at each, in ms */
 async function delaysOfSteps(speaker: Page, room: Page): Promise<number[]> {
   const [led, followed] = [await follow(speaker), await follow(room)]
   await speaker.bringToFront()
   const times = (count: number, key: string) => Array.from<string>({ length: count }).fill(key)
-  const [on, back, again] = isLongRun ? [11, 8, 11] : [8, 3, 1]
-  for (const key of [...times(on, 'ArrowRight'), ...times(back, 'ArrowLeft'), ...times(again, 'ArrowRight')]) {
+  for (const key of [...times(11, 'ArrowRight'), ...times(8, 'ArrowLeft'), ...times(11, 'ArrowRight')]) {
     const { length } = await led()
     await speaker.keyboard.press(key)
     // A busy page writes a place down late: none may be left out.

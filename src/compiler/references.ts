@@ -19,6 +19,9 @@ export function resolveReferences<T extends Pick<Article, 'tree'>>(article: T): 
   const notes = collectFootnotes(article.tree)
   const numbers = new Map<string, number>()
   const placed = new Set<string>()
+  // A footnote that is written in a speaker's note is the speaker's too.
+  const told = new Map(article.tree.children.filter(({ data }) => data?.told)
+    .flatMap(block => [...collectFootnotes(block).keys()].map(identifier => [identifier, block.data] as const)))
 
   const resolve = (node: Nodes): Nodes[] => {
     if (node.type === 'definition')
@@ -44,18 +47,20 @@ export function resolveReferences<T extends Pick<Article, 'tree'>>(article: T): 
     return [{ ...node, children } as Nodes]
   }
 
+  const blocksOf = ({ identifier, children }: FootnoteDefinition) => (children as Nodes[]).flatMap(resolve).map(block => ({ ...block, data: { ...block.data, ...told.get(identifier) } }) as RootContent)
+
   const footnotesFrom = (node: Nodes): RootContent[] => referencesIn(node).flatMap((identifier) => {
     const definition = notes.get(identifier)
     if (!definition || placed.has(identifier))
       return []
     placed.add(identifier)
-    const blocks = (definition.children as Nodes[]).flatMap(resolve) as RootContent[]
+    const blocks = blocksOf(definition)
     return [...numberFootnote(blocks, numbers.get(identifier) ?? 0), ...blocks.flatMap(footnotesFrom)]
   })
 
   const children = article.tree.children.flatMap((block) => {
     if (block.type === 'footnoteDefinition' && !isReferenced(article.tree, block.identifier))
-      return numberFootnote((block.children as Nodes[]).flatMap(resolve) as RootContent[], 0, block.label ?? block.identifier)
+      return numberFootnote(blocksOf(block), 0, block.label ?? block.identifier)
     const resolved = resolve(block) as RootContent[]
     return [...resolved, ...resolved.flatMap(footnotesFrom)]
   })
@@ -84,12 +89,14 @@ function isReferenced(tree: Nodes, identifier: string): boolean {
   return known.has(identifier)
 }
 
+const toldAs = (block?: RootContent): Paragraph['data'] => block?.data?.told ? { told: true } : {}
+
 /** Puts "[1] " before a footnote's first words and marks its blocks as one for the notes. */
 function numberFootnote(blocks: RootContent[], number: number, label = String(number)): RootContent[] {
   const mark = text(`[${label}] `)
   const [first, ...rest] = blocks
   const opened: RootContent[] = first?.type === 'paragraph'
     ? [{ ...first, children: [mark, ...first.children] }]
-    : [{ type: 'paragraph', children: [mark], position: first?.position } as Paragraph, ...(first ? [first] : [])]
+    : [{ type: 'paragraph', children: [mark], position: first?.position, data: toldAs(first) }, ...blocks.slice(0, 1)]
   return [...opened, ...rest].map(block => ({ ...block, data: { ...block.data, footnote: number || 1 } }) as RootContent)
 }

@@ -74,7 +74,10 @@ function candidates(slide: Slide, language: string): PhrasingContent[][] {
     ...blocks.flatMap(block => block.type === 'blockquote' ? block.children as RootContent[] : [block]).filter(isParagraph).filter(block => !isPicture(block)).flatMap(block => titlesOfWords(block, language)),
     ...blocks.flatMap(leftSide).flatMap(sign => [[...slide.title, text(': '), ...sign], sign]),
     ...(slide.hasWordsBehind ? more(after(': ', namesOfSides(slide))) : []),
-    ...slide.notes.filter(isParagraph).filter(({ data }) => !data?.missing).flatMap(block => titlesOfWords(block, language)),
+    // The article's own words; never what is for the speaker alone.
+    ...slide.notes.filter(isParagraph)
+      .filter(({ data }) => !data?.missing && !data?.told)
+      .flatMap(block => titlesOfWords(block, language)),
     ...(slide.layout === 'comparison' ? more(after(': ', wordsOfSide(slide))) : []),
     ...(isPictured(slide) ? more(pictureWord[language.split('-')[0]!]) : []),
     ...(goesOn ? more(`, ${linesWord[language.split('-')[0]!] ?? ''}${part.first}–${part.last}`) : []),

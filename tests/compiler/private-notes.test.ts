@@ -41,15 +41,25 @@ const shapes = [
   '<b>X</b>',
   '![X](x.png)',
   '[X](https://example.org)',
+  'X[^X]\n\n[^X]: X',
+  '[^X]: X',
+  'X[^X]\n\n> [^X]: X',
 ]
+const ways = fc.constantFrom('<aside class="notes">\n\nX\n\n</aside>', '<!-- note:\nX\n-->', '::: notes\nX\n:::')
 function blocks(word: string) {
   return fc.array(fc.constantFrom(...shapes), { minLength: 1, maxLength: 4 })
     .map(all => all.join('\n\n').replaceAll('X', word))
 }
 
+it('takes no title from a note, where a slide needs one of its own', () => {
+  const source = `${'Bees\nBees\nBees\n\n'.repeat(4)}<aside class="notes">\n\nTable: Secret\n\n</aside>\n\nHoney\n`
+  const { slides } = compile(source, { file: 'bees.md', language: 'en' })
+  expect(slides.map(({ title }) => plainText(title)).join()).not.toContain('Secret')
+})
+
 it('publishes no note, whatever it and the text around it look like', () => {
-  fc.assert(fc.property(blocks('Bees'), blocks('Secret'), blocks('Honey'), (above, note, below) => {
-    const source = `${above}\n\n<aside class="notes">\n\n${note}\n\n</aside>\n\n${below}\n`
+  fc.assert(fc.property(blocks('Bees'), ways, blocks('Secret'), blocks('Honey'), (above, way, note, below) => {
+    const source = `${above}\n\n${way.replace('X', () => note)}\n\n${below}\n`
     const options = { file: 'bees.md', language: 'en' }
     const shown = compile(source, options).slides.map(({ title, body, slots, props }) => [title, body, slots, props])
     expect(JSON.stringify(shown)).not.toContain('Secret')

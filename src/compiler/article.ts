@@ -1,4 +1,4 @@
-import type { Nodes as Node, Root } from 'mdast'
+import type { Nodes as Node, Root, RootContent } from 'mdast'
 import type { Reporter } from './diagnostics.ts'
 import type { IsPlanned } from './dialects/lines.ts'
 import type { FoundFormula, HiddenFormulas } from './formulas/find.ts'
@@ -27,7 +27,7 @@ import { clean, openLines, withoutSigns } from './marks/signs.ts'
 import { parse, parseMarkdown } from './parse.ts'
 import { startsOf } from './speaker/lines.ts'
 import { withoutSpeakerNotes } from './speaker/take-out.ts'
-import { toldAt, withTold } from './speaker/told.ts'
+import { sealed, withNotes } from './speaker/told.ts'
 
 /** An article as it was read: its own words about itself, and its Markdown as a tree whose lines are those of the file. */
 export interface Article {
@@ -48,6 +48,8 @@ export interface Article {
   marks: PlacedMark[]
   /** What they say of single slides; `line`: that of the words which such a slide shows. */
   marksOfOne: PlacedMark[]
+  /** Notes and answers, each block at the place where it stood. They are no part of `tree`. */
+  told: RootContent[]
 }
 
 /** The largest article, in bytes: parsing slows down beyond it. */
@@ -112,7 +114,8 @@ export function readArticle(given: string, file: string, findText: TextLookup = 
     throw new ArticleError(file, bodyLine, `lists and quotes are nested more than ${MAX_DEPTH} levels deep: flatten them`)
   meta.refused?.forEach(({ line, message }) => report.warn(line, message))
   unclosedFences(tree, text.split('\n')).forEach(line => report.warn(line + bodyLine - 1, 'the code that begins here is never closed: write ``` on a line after it'))
-  return { file, meta, text, tree, bodyLine, lines: source.split('\n').length, report, marks: [], marksOfOne: [], formulas }
+  const lines = source.split('\n').length
+  return { file, meta, text, tree, bodyLine, lines, report, marks: [], marksOfOne: [], told: [], formulas }
 }
 
 // eslint-disable-next-line no-control-regex
@@ -172,13 +175,13 @@ function readBody(body: string, reading: Reading): { text: string, tree: Root } 
   })
   const shown = withTableCaptions(settleSides(openTables(isIncomplete ? children.map(withoutReferences) : children)))
   const starts = notes.length > 0 ? startsOf(text.split('\n')) : []
-  const told = notes.flatMap(({ text: words, line }) => {
+  const told = notes.map(({ text: words, line }) => {
     const { tree } = readBody(words, { ...reading, bodyLine: bodyLine + line, isNote: true })
-    return toldAt(tree, { line: line + 1, column: 1, offset: starts[line]! })
+    return sealed(tree, { line: line + 1, column: 1, offset: starts[line]! })
   })
   if (doubtful.length > 0)
     warn(doubtful[0]!, forEverybody(doubtful.slice(1).map(line => line + bodyLine)))
-  return { text, tree: { ...tree, children: withTold(shown, told) } }
+  return { text, tree: { ...tree, children: withNotes(shown, told) } }
 }
 
 /** "Note:" in an article may be meant for its readers or for the speaker. `others`: more such lines. */

@@ -10,18 +10,12 @@ import type { Slide } from './slide.ts'
 import type { SlideLookup } from './slides/own-slides.ts'
 import { readArticle } from './article.ts'
 import { fitSlides } from './fit.ts'
-import { settleFormulas } from './formulas/settle.ts'
-import { replaceHtml } from './html.ts'
 import { lookOf } from './look.ts'
 import { joinedWithNext } from './marks/one-slide.ts'
-import { settleMarks } from './marks/settle.ts'
-import { takeMarks } from './marks/take.ts'
 import { tell } from './marks/tell.ts'
 import { outlineOf } from './outline.ts'
-import { showDiagrams } from './pictures/diagrams.ts'
-import { resolveImages } from './pictures/images.ts'
 import { guessLanguage } from './prose/guess-language.ts'
-import { resolveReferences } from './references.ts'
+import { settle } from './settle.ts'
 import { slidesOf } from './slides.ts'
 import { anchorsOf, nameSlides } from './slides/aliases.ts'
 import { withChapters, withPartArt } from './slides/chapters.ts'
@@ -92,7 +86,7 @@ export function compile(source: string, options: CompileOptions): Deck {
   const guessed = given === undefined ? guessLanguage(wordsOf(read.tree.children)) : undefined
   const language = given ?? guessed ?? 'en'
 
-  const article = settleMarks(settleFormulas(showDiagrams(resolveImages(replaceHtml(resolveReferences(takeMarks(read))), language, findImage), diagrams)))
+  const article = settle(read, { language, findImage, diagrams })
   const outline = outlineOf(article)
   const body = slidesOf(outline, { article, language, plan, illustrations })
   const isBehind = ({ source: { first } }: Slide) => first >= (outline.appendix ?? Infinity)
@@ -121,7 +115,8 @@ export function compile(source: string, options: CompileOptions): Deck {
 
 /** An article's words, code aside: its first blocks tell enough. */
 function wordsOf(blocks: RootContent[]): string {
-  return plainText(blocks.slice(0, 200).filter(({ type }) => type !== 'code'))
+  const words = blocks.slice(0, 200).flatMap(block => (block.type === 'html' && block.data?.note) || block)
+  return plainText(words.filter(({ type }) => type !== 'code'))
 }
 
 /** An overview of names points at the addresses of their slides. */

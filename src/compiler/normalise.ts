@@ -1,6 +1,7 @@
 import type { Blockquote, Image, Link, List, ListItem, Nodes, Paragraph, PhrasingContent, RootContent, Table } from 'mdast'
 import type { Picture } from './blocks.ts'
 import { isAside, isCaption, isCredit, isPicture } from './blocks.ts'
+import { withoutImages } from './pictures/images.ts'
 import { joinTexts, plainText, text } from './tree.ts'
 
 /**
@@ -90,14 +91,6 @@ function dropImages<T extends Nodes>(node: T): T {
   if (!('children' in node))
     return node
   const children = (node.children as Nodes[]).filter(child => child.type !== 'image').map(dropImages)
-  return { ...node, children }
-}
-
-/** Images replaced by their alternative texts. */
-function withoutImages<T extends Nodes>(node: T): T {
-  if (!('children' in node))
-    return node
-  const children = (node.children as Nodes[]).map(child => child.type === 'image' ? text(child.alt ?? '') : withoutImages(child))
   return { ...node, children }
 }
 

@@ -1,4 +1,4 @@
-import type { FootnoteDefinition, Nodes, Paragraph, RootContent } from 'mdast'
+import type { FootnoteDefinition, Nodes, RootContent } from 'mdast'
 import type { Article } from './article.ts'
 import { definitions } from 'mdast-util-definitions'
 import { text } from './tree.ts'
@@ -19,9 +19,6 @@ export function resolveReferences<T extends Pick<Article, 'tree'>>(article: T): 
   const notes = collectFootnotes(article.tree)
   const numbers = new Map<string, number>()
   const placed = new Set<string>()
-  // A footnote that is written in a speaker's note is the speaker's too.
-  const told = new Map(article.tree.children.filter(({ data }) => data?.told)
-    .flatMap(block => [...collectFootnotes(block).keys()].map(identifier => [identifier, block.data] as const)))
 
   const resolve = (node: Nodes): Nodes[] => {
     if (node.type === 'definition')
@@ -47,20 +44,26 @@ export function resolveReferences<T extends Pick<Article, 'tree'>>(article: T): 
     return [{ ...node, children } as Nodes]
   }
 
-  const blocksOf = ({ identifier, children }: FootnoteDefinition) => (children as Nodes[]).flatMap(resolve).map(block => ({ ...block, data: { ...block.data, ...told.get(identifier) } }) as RootContent)
+  const blocksOf = ({ children }: FootnoteDefinition) => (children as Nodes[]).flatMap(resolve) as RootContent[]
+
+  // A footnote is the presenter's if nothing else refers to it.
+  const open = new Set(article.tree.children.filter(({ data }) => !data?.private).flatMap(referencesIn))
+  const footnoteOf = (definition: FootnoteDefinition, isPrivate: boolean, number: number, label?: string) =>
+    numberFootnote(blocksOf(definition), number, label)
+      .map(block => isPrivate ? { ...block, data: { ...block.data, private: true } } as RootContent : block)
 
   const footnotesFrom = (node: Nodes): RootContent[] => referencesIn(node).flatMap((identifier) => {
     const definition = notes.get(identifier)
     if (!definition || placed.has(identifier))
       return []
     placed.add(identifier)
-    const blocks = blocksOf(definition)
-    return [...numberFootnote(blocks, numbers.get(identifier) ?? 0), ...blocks.flatMap(footnotesFrom)]
+    const blocks = footnoteOf(definition, !open.has(identifier), numbers.get(identifier) ?? 0)
+    return [...blocks, ...blocks.flatMap(footnotesFrom)]
   })
 
   const children = article.tree.children.flatMap((block) => {
     if (block.type === 'footnoteDefinition' && !isReferenced(article.tree, block.identifier))
-      return numberFootnote(blocksOf(block), 0, block.label ?? block.identifier)
+      return footnoteOf(block, block.data?.private === true, 0, block.label ?? block.identifier)
     const resolved = resolve(block) as RootContent[]
     return [...resolved, ...resolved.flatMap(footnotesFrom)]
   })
@@ -75,7 +78,8 @@ function collectFootnotes(node: Nodes, found = new Map<string, FootnoteDefinitio
   return found
 }
 
-function referencesIn(node: Nodes): string[] {
+/** The identifiers of the footnotes to which a node refers. */
+export function referencesIn(node: Nodes): string[] {
   if (node.type === 'footnoteReference')
     return [node.identifier]
   return 'children' in node ? (node.children as Nodes[]).flatMap(referencesIn) : []
@@ -89,14 +93,12 @@ function isReferenced(tree: Nodes, identifier: string): boolean {
   return known.has(identifier)
 }
 
-const toldAs = (block?: RootContent): Paragraph['data'] => block?.data?.told ? { told: true } : {}
-
 /** Puts "[1] " before a footnote's first words and marks its blocks as one for the notes. */
 function numberFootnote(blocks: RootContent[], number: number, label = String(number)): RootContent[] {
   const mark = text(`[${label}] `)
   const [first, ...rest] = blocks
   const opened: RootContent[] = first?.type === 'paragraph'
     ? [{ ...first, children: [mark, ...first.children] }]
-    : [{ type: 'paragraph', children: [mark], position: first?.position, data: toldAs(first) }, ...blocks.slice(0, 1)]
+    : [{ type: 'paragraph', children: [mark], position: first?.position }, ...blocks.slice(0, 1)]
   return [...opened, ...rest].map(block => ({ ...block, data: { ...block.data, footnote: number || 1 } }) as RootContent)
 }

@@ -15,7 +15,7 @@ const isTask = (node: RootContent): node is Code => node.type === 'code' && /^(?
 /** The tasks of an article. Each has an id of its own for its address: that which it gives itself, else its title or goal. */
 export function tasksIn(article: Article): TaskFence[] {
   const slugger = new GithubSlugger()
-  return article.tree.children.filter(isTask).map((node) => {
+  return article.tree.children.filter(isTask).filter(({ data }) => !data?.private).map((node) => {
     const line = lineOf(node, article)
     try {
       const task = readTask(node.value)
@@ -38,6 +38,7 @@ export function withTasks(article: Article): Article {
   if (fences.size === 0)
     return article
   const marks: PlacedMark[] = []
+  const told = [...article.told]
   let above: Heading | undefined
   let isBehind = false
   const children = article.tree.children.flatMap((block): RootContent[] => {
@@ -48,9 +49,10 @@ export function withTasks(article: Article): Article {
       marks.push({ plan: { task }, line, offset: block.position?.start.offset ?? 0 })
       isBehind = true
       const words = [story, title ? `**${goal}**` : ''].filter(Boolean).join('\n\n')
-      const told = solution.length ? [{ type: 'code', lang: 'sh', value: solution.join('\n'), position: block.position, data: { told: true } } as RootContent] : []
+      if (solution.length > 0)
+        told.push({ type: 'code', lang: 'sh', value: solution.join('\n'), position: block.position })
       const heading: Heading = { type: 'heading', depth: Math.min(6, (above?.depth ?? 1) + 1) as Heading['depth'], children: [{ type: 'text', value: title || goal }], position: block.position }
-      return [heading, ...placeAt(parseMarkdown(words).children, block.position), ...told]
+      return [heading, ...placeAt(parseMarkdown(words).children, block.position)]
     }
     if (fence?.problem)
       article.report.warn(fence.line, fence.problem)
@@ -59,9 +61,10 @@ export function withTasks(article: Article): Article {
       isBehind = false
     }
     // What follows the task isn't a part of it.
-    const again = isBehind && above && !block.data?.told && block.type !== 'html' ? [{ ...above, position: block.position }] : []
-    isBehind &&= block.data?.told === true || block.type === 'html'
+    const again = isBehind && above && block.type !== 'html' ? [{ ...above, position: block.position }] : []
+    isBehind &&= block.type === 'html'
     return [...again, block]
   })
-  return { ...article, marks: [...article.marks, ...marks].toSorted((a, b) => a.offset - b.offset), tree: { ...article.tree, children } }
+  const all = [...article.marks, ...marks].toSorted((a, b) => a.offset - b.offset)
+  return { ...article, marks: all, told, tree: { ...article.tree, children } }
 }

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { tasksOfArticle } from '../../src/cli/tasks/of-article.ts'
+import { publicTasksOf, tasksOfArticle } from '../../src/cli/tasks/of-article.ts'
 import { playTasks } from '../../src/cli/tasks/play.ts'
 
 it('plays each task of an article, and says with its line what is wrong', async () => {
@@ -23,4 +23,17 @@ it('plays each task of an article, and says with its line what is wrong', async 
     '13 task: solvd: did you mean solved?',
     expect.stringMatching(/^18 task: begin: "kubectl craete" fails: .*unknown command/),
   ])
+})
+
+it('offers on a site no task that is hidden, or kept to the presenter', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'podium-tasks-'))
+  const task = (goal: string) => `\`\`\`task\ngoal: ${goal}\nsolved: 5 pods\n\`\`\``
+  await writeFile(join(folder, 'my.md'), [
+    ['## Today', task('Shown'), '<!-- slide: task scale -->'],
+    ['## The exam', task('Hidden'), '<!-- slide: hide -->'],
+    ['## If there is time', '<!-- slide: skip -->', task('Skipped')],
+  ].flat().join('\n\n'))
+  const tasks = await publicTasksOf(join(folder, 'my.md'))
+  await rm(folder, { recursive: true })
+  expect(tasks.map(({ goal }) => goal)).toEqual(['Shown'])
 })

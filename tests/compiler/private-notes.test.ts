@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { compile } from '../../src/compiler/compile.ts'
 import { readingOf } from '../../src/compiler/reading/reading.ts'
+import { requestsOf } from '../../src/compiler/requests.ts'
 import { plainText } from '../../src/compiler/tree.ts'
 
 const SAID = 'Ask the back row first, since they have not said a word all week.'
@@ -39,13 +40,20 @@ const shapes = [
   '```sh\n$ X\n```',
   '$$X$$',
   '<b>X</b>',
-  '![X](x.png)',
+  '![X](X.png)',
   '[X](https://example.org)',
   'X[^X]\n\n[^X]: X',
   '[^X]: X',
   'X[^X]\n\n> [^X]: X',
+  '<img src="X.png" alt="X">',
+  '```mermaid\ngraph LR\n  X --- B\n```',
+  'Is it X?\n\n- [x] X\n- [ ] no',
+  '```task\ngoal: X\nsolved:\n- 3 pods -l app=shop ready\n```',
 ]
-const ways = fc.constantFrom('<aside class="notes">\n\nX\n\n</aside>', '<!-- note:\nX\n-->', '::: notes\nX\n:::')
+const WAYS = ['<aside class="notes">\n\nX\n\n</aside>', '<!-- note:\nX\n-->', '::: notes\nX\n:::']
+/** Where a note stands: in the article, or in a file that it brings in. */
+const PLACES = ['X', '{{#include note.md}}', '- Wax\n\n  {{#include note.md}}']
+
 function blocks(word: string) {
   return fc.array(fc.constantFrom(...shapes), { minLength: 1, maxLength: 4 })
     .map(all => all.join('\n\n').replaceAll('X', word))
@@ -57,12 +65,57 @@ it('takes no title from a note, where a slide needs one of its own', () => {
   expect(slides.map(({ title }) => plainText(title)).join()).not.toContain('Secret')
 })
 
+/** All that others get of an article: slides, the page to read, what is drawn for it, and the files that are copied. */
+function published(source: string, brought = ''): string {
+  const files: string[] = []
+  const findImage = (url: string) => {
+    files.push(url)
+    return { url, width: 400, height: 300 }
+  }
+  const findText = () => brought
+  const wanted = requestsOf(source, 'bees.md', findText)
+  const drawn = (title: string) => [{ name: 'diagram', width: 400, height: 300, title }]
+  const diagrams = new Map(wanted.diagrams.map(({ source }) => [source, drawn(source)]))
+  const options = { file: 'bees.md', language: 'en', findImage, findText, diagrams }
+  const shown = compile(source, options).slides.map(({ title, body, slots, props }) => [title, body, slots, props])
+  return JSON.stringify([shown, readingOf(source, options), wanted, files])
+}
+
+it.each(shapes)('publishes no note that looks like %j', (shape) => {
+  for (const way of WAYS) {
+    const note = way.replace('X', () => shape.replaceAll('X', 'Secret'))
+    for (const place of PLACES)
+      expect(published(`## Bees\n\nThey fly.\n\n${place.replace('X', () => note)}\n`, note)).not.toContain('Secret')
+  }
+})
+
 it('publishes no note, whatever it and the text around it look like', () => {
-  fc.assert(fc.property(blocks('Bees'), ways, blocks('Secret'), blocks('Honey'), (above, way, note, below) => {
-    const source = `${above}\n\n${way.replace('X', () => note)}\n\n${below}\n`
-    const options = { file: 'bees.md', language: 'en' }
-    const shown = compile(source, options).slides.map(({ title, body, slots, props }) => [title, body, slots, props])
-    expect(JSON.stringify(shown)).not.toContain('Secret')
-    expect(JSON.stringify(readingOf(source, options))).not.toContain('Secret')
-  }), { numRuns: Number(process.env.FC_RUNS ?? 200) })
+  const [ways, places] = [fc.constantFrom(...WAYS), fc.constantFrom(...PLACES)]
+  const parts = fc.tuple(blocks('Bees'), ways, places, blocks('Secret'), blocks('Honey'))
+  fc.assert(fc.property(parts, ([above, way, place, words, below]) => {
+    const note = way.replace('X', () => words)
+    expect(published(`${above}\n\n${place.replace('X', () => note)}\n\n${below}\n`, note)).not.toContain('Secret')
+  }), { numRuns: Number(process.env.FC_RUNS ?? 100) })
+})
+
+it('publishes nothing that `slide: skip` keeps to the presenter', () => {
+  const kept = blocks('Secret').filter(words => !words.includes('## '))
+  fc.assert(fc.property(blocks('Bees'), kept, blocks('Honey'), (above, words, below) => {
+    const source = `## Bees\n\n${above}\n\n<!-- slide: skip -->\n\n${words}\n\n## Honey\n\n${below}\n`
+    expect(published(source)).not.toContain('Secret')
+  }), { numRuns: Number(process.env.FC_RUNS ?? 100) })
+})
+
+it.each(['skip', 'hide'])('publishes no footnote of words that `slide: %s` takes away', (mark) => {
+  const source = `## Bees\n\nThey fly.\n\n## Wax\n\n<!-- slide: ${mark} -->\n\nSoft.[^1]\n\n## Honey\n\nSweet.[^2]\n\n`
+  const all = published(`${source}[^1]: Secret\n\n[^2]: For years.\n`)
+  expect(all).not.toContain('Secret')
+  expect(all).toContain('For years.')
+})
+
+it('gives readers all of an answer, and the slide none of it', () => {
+  const source = '## Bees\n\nHow many?\n\n<!-- answer: Twice as many:\n\n$$2n$$\n-->\n'
+  const options = { file: 'bees.md', language: 'en' }
+  expect(readingOf(source, options).passages[0]!.answerHtml).toMatch(/Twice as many[\s\S]*2n/)
+  expect(JSON.stringify(compile(source, options).slides.map(({ body }) => body))).not.toMatch(/Twice|2n/)
 })

@@ -6,7 +6,7 @@ import { knownLanguage } from '../../locales/translate.ts'
 import { buildSlides } from '../../slidev/run.ts'
 import { exportPdf } from '../pdf/pdf.ts'
 import { replace } from '../replace.ts'
-import { tasksOfArticle } from '../tasks/of-article.ts'
+import { publicTasksOf } from '../tasks/of-article.ts'
 import { buildDeskFile } from './desk-file.ts'
 import { buildDesk } from './desk-page.ts'
 import { writeFirstPage } from './first-page.ts'
@@ -78,8 +78,8 @@ async function buildDeck(deck: Deck, out: string, { address, notes, decks }: Aro
 /** The tasks that the decks' articles hold, by language; without a part of their own they stand below the article's title. */
 async function tasksOf(decks: readonly Deck[]): Promise<TasksByLanguage> {
   const all = await Promise.all(decks.map(async ({ article, language, title }) => {
-    const fences = article === undefined ? [] : await tasksOfArticle(article)
-    return [knownLanguage(language), fences.flatMap(({ task }) => task ? [{ ...task, part: task.part || title }] : [])] as const
+    const tasks = article === undefined ? [] : await publicTasksOf(article)
+    return [knownLanguage(language), tasks.map(task => ({ ...task, part: task.part || title }))] as const
   }))
   return Object.fromEntries(all.filter(([, tasks]) => tasks.length))
 }

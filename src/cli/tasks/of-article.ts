@@ -1,15 +1,34 @@
+import type { Article } from '../../compiler/article.ts'
 import type { TaskFence } from '../../compiler/tasks.ts'
+import type { Task } from '../../tasks/task.ts'
 import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import config from '../../../deck.config.ts'
 import { decodeArticle, readArticle } from '../../compiler/article.ts'
+import { takeMarks } from '../../compiler/marks/take.ts'
 import { tasksIn } from '../../compiler/tasks.ts'
 import { articleOf } from '../deck/talk.ts'
 import { findTexts } from '../deck/texts.ts'
 
-/** The tasks of an article, or of one of the talk's. @throws {ArticleError} for an article that can't be read */
-export async function tasksOfArticle(article: string): Promise<TaskFence[]> {
+async function read(article: string): Promise<Article> {
   const plan = config.decks.find(deck => deck.article === article)
   const path = plan ? articleOf(plan) : resolve(article)
-  return tasksIn(readArticle(decodeArticle(await readFile(path), article), article, findTexts(path)))
+  return readArticle(decodeArticle(await readFile(path), article), article, findTexts(path))
+}
+
+/**
+ * All tasks of an article, or of one of the talk's.
+ * @throws {ArticleError} for an article that can't be read
+ */
+export async function tasksOfArticle(article: string): Promise<TaskFence[]> {
+  return tasksIn(await read(article))
+}
+
+/**
+ * Those that a site offers: none that a mark hides, or keeps to the presenter.
+ * @throws {ArticleError} for an article that can't be read
+ */
+export async function publicTasksOf(article: string): Promise<Task[]> {
+  const { marks } = takeMarks(await read(article))
+  return marks.flatMap(({ plan: { task } }) => typeof task === 'object' ? [task] : [])
 }

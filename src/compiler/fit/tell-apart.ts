@@ -76,7 +76,7 @@ function candidates(slide: Slide, language: string): PhrasingContent[][] {
     ...(slide.hasWordsBehind ? more(after(': ', namesOfSides(slide))) : []),
     // The article's own words; never what is for the speaker alone.
     ...slide.notes.filter(isParagraph)
-      .filter(({ data }) => !data?.missing && !data?.told)
+      .filter(({ data }) => !data?.missing && !data?.told && !data?.private)
       .flatMap(block => titlesOfWords(block, language)),
     ...(slide.layout === 'comparison' ? more(after(': ', wordsOfSide(slide))) : []),
     ...(isPictured(slide) ? more(pictureWord[language.split('-')[0]!]) : []),

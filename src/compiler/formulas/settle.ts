@@ -105,8 +105,10 @@ function splitAtDisplays(block: Paragraph): RootContent[] {
       continue
     }
     close()
-    // One in a speaker's note stays the speaker's.
-    out.push({ ...child, type: 'math', data: { ...child.data, ...block.data?.told && { told: true } } } as Math)
+    // One in a footnote, an answer or the presenter's words stays a part of them.
+    const { anchors, ...whose } = block.data ?? {}
+    const data = { ...whose, ...child.data }
+    out.push({ ...child, type: 'math', data, position: child.position ?? block.position } as Math)
   }
   close()
   return out

@@ -1,4 +1,5 @@
 import type { Article } from '../article.ts'
+import { referencesIn } from '../references.ts'
 import { plainText } from '../tree.ts'
 
 /** Takes out what `slide: hide` stands in, a heading with its words and marks up to the next heading: nobody gets it, until the mark is gone. */
@@ -19,9 +20,16 @@ export function withoutHidden(article: Article): Article {
   })
   if (hidden.length === 0)
     return article
+  const isLeft = (offset = 0) => !hidden.some(({ start, end }) => offset >= start && offset < end)
+  const left = tree.children.filter((_, at) => !hidden.some(({ from, to }) => at >= from && at < to))
+  // A footnote goes with the last words that refer to it.
+  const [before, after] = [new Set(referencesIn(tree)), new Set(left.flatMap(referencesIn))]
+  const children = left.filter(block =>
+    block.type !== 'footnoteDefinition' || after.has(block.identifier) || !before.has(block.identifier))
   return {
     ...article,
-    marks: marks.filter(({ offset }) => !hidden.some(({ start, end }) => offset >= start && offset < end)),
-    tree: { ...tree, children: tree.children.filter((_, at) => !hidden.some(({ from, to }) => at >= from && at < to)) },
+    marks: marks.filter(({ offset }) => isLeft(offset)),
+    told: article.told.filter(({ position }) => isLeft(position?.start.offset)),
+    tree: { ...tree, children },
   }
 }

@@ -21,13 +21,13 @@ export function titleOf(marks: PlacedMark[]): string | undefined {
 }
 
 /** The mark that keeps a block off the slides, or the one that ends that. */
-function keptOff({ position }: RootContent, marks: PlacedMark[]): PlacedMark | undefined {
+export function keptOff({ position }: RootContent, marks: PlacedMark[]): PlacedMark | undefined {
   return marks.findLast(({ offset, skip, text, break: breaks }) => (skip || text || breaks) && offset < (position?.start.offset ?? 0))
 }
 
 /** Whether a mark of its section keeps a block to the presenter. */
 export function isPrivate(block: RootContent, marks: PlacedMark[]): boolean {
-  return keptOff(block, marks)?.skip === true
+  return block.data?.private === true || keptOff(block, marks)?.skip === true
 }
 
 /** Cuts a section where marks begin a new slide, and gives each part what the marks in it say. */

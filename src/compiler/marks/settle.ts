@@ -20,8 +20,13 @@ declare module 'mdast' {
  * paragraphs, and the presenter's notes join the other marks.
  */
 export function settleMarks(article: Article): Article {
-  const [told, shown] = [true, false].map(isTold => article.tree.children.filter(block => (block.data?.told ?? false) === isTold)) as [RootContent[], RootContent[]]
-  const notes = told.map((block): PlacedMark => ({ plan: {}, notes: [place(block)], line: lineOf(block, article), offset: block.position?.start.offset ?? 0 }))
+  const shown = article.tree.children
+  const notes = article.told.map((block): PlacedMark => ({
+    plan: {},
+    notes: [place({ ...block, data: { ...block.data, told: true } } as RootContent)],
+    line: lineOf(block, article),
+    offset: block.position?.start.offset ?? 0,
+  }))
   const marks = [...article.marks, ...notes].toSorted((a, b) => a.offset - b.offset)
   const blocks = shown.map(place).map(withoutContents)
   // "Table of contents:" goes with its list.
@@ -31,7 +36,7 @@ export function settleMarks(article: Article): Article {
     const isItsHeading = block.type === 'heading' && (blocks[i + 2]?.type ?? 'heading') === 'heading'
     return isContents(i + 1) && (isLeadIn(block) || isItsHeading) ? { type: 'paragraph', children: isItsHeading || block.type === 'paragraph' ? block.children : [], position: block.position, data: { ...block.data, skipped: true } } : block
   })
-  return { ...article, marks, tree: { ...article.tree, children } }
+  return { ...article, marks, told: [], tree: { ...article.tree, children } }
 }
 
 const RE_TO_TOP = /^\W*(?:back to (?:the )?top|to the top|top|nach oben|haut de (?:la )?page|retour en haut|volver arriba)\W*$/i

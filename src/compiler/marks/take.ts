@@ -4,9 +4,12 @@ import type { PlacedMark } from './words.ts'
 import { isPicture } from '../blocks.ts'
 import { parseMarkdown } from '../parse.ts'
 import { withQuizzes } from '../quiz/quiz.ts'
+import { resolveReferences } from '../references.ts'
+import { asAnswer } from '../speaker/told.ts'
 import { withTasks } from '../tasks.ts'
 import { lineOf, placeAt, text } from '../tree.ts'
 import { withoutHidden } from './hidden.ts'
+import { withPrivate } from './private.ts'
 import { KEY } from './signs.ts'
 import { readMark } from './words.ts'
 
@@ -25,16 +28,25 @@ const RE_COMMENT = /<!--([\s\S]*?)-->/g
 const RE_MARK = /^\s*(slide|note|answer):([\s\S]*)$/
 
 /**
- * Takes the comments that steer the slides out of an article's tree: `<!-- slide: … -->` into `marks`, `<!-- note: … -->` and
- * `<!-- answer: … -->` as blocks for the presenter. Every other comment is the author's own.
+ * Takes the comments that steer the slides out of an article's tree: `<!-- slide: … -->` into `marks`, the speaker's
+ * notes and `<!-- answer: … -->` into `told`. Every other comment is the author's own.
  */
 export function takeMarks(article: Article): Article {
   const marks: PlacedMark[] = []
   const marksOfOne: PlacedMark[] = []
-  let notes: RootContent[] = []
+  const told: RootContent[] = []
   let isKeyNext = false
 
+  /** A note refers to nothing outside of it. */
+  const blocksOf = (children: RootContent[], { position }: Html) =>
+    placeAt(resolveReferences({ tree: { type: 'root', children } }).tree.children, position)
+
   const takeFrom = (node: Html, isBlock: boolean): Nodes[] => {
+    if (node.data?.note) {
+      for (const block of blocksOf(node.data.note, node))
+        told.push(...take(block, true) as RootContent[])
+      return []
+    }
     let isKey = false
     const start = node.position?.start
     const rest = node.value.replace(RE_COMMENT, (comment, inner: string, at: number) => {
@@ -43,8 +55,8 @@ export function takeMarks(article: Article): Article {
         return comment
       const line = lineOf(node, article) + node.value.slice(0, at).split('\n').length - 1
       if (kind !== 'slide') {
-        const blocks = placeAt(parseMarkdown(words.trim()).children, node.position)
-        notes.push(...blocks.map((block, at) => ({ ...block, data: { ...block.data, told: true, ...(kind === 'answer' && { answer: true, ...(at > 0 && { goesOn: true }) }) } }) as RootContent))
+        const blocks = blocksOf(parseMarkdown(words.trim()).children, node)
+        told.push(...kind === 'answer' ? asAnswer(blocks) : blocks)
         return ''
       }
       const { mark, problems } = readMark(words)
@@ -65,7 +77,7 @@ export function takeMarks(article: Article): Article {
     return isKey && !isBlock ? [text(KEY), ...left] : left
   }
 
-  const take = (node: Nodes, isBlock: boolean): Nodes[] => {
+  function take(node: Nodes, isBlock: boolean): Nodes[] {
     if (node.type === 'html')
       return takeFrom(node, isBlock)
     if (!('children' in node))
@@ -86,15 +98,14 @@ export function takeMarks(article: Article): Article {
     return next && next.type !== 'heading' ? lineOf(next, article) : undefined
   }
   const children = blocks.flatMap((block, i) => {
-    notes = []
     // A rule below a heading, or above the next, parts nothing.
     const isBetween = [i - 1, i + 1].every(at => blocks[at] && blocks[at].type !== 'heading')
     if (isBetween && isSlideBreak(block, article))
       marks.push({ break: true, plan: {}, line: lineOf(block, article), offset: block.position!.start.offset! })
-    const taken = take(block, true) as RootContent[]
-    return [...taken, ...notes]
+    return take(block, true) as RootContent[]
   })
-  return withoutHidden(withTasks(withQuizzes({ ...article, marks, marksOfOne, tree: { ...article.tree, children } })))
+  const marked = { ...article, marks, marksOfOne, told, tree: { ...article.tree, children } }
+  return withoutHidden(withTasks(withQuizzes(withPrivate(marked))))
 }
 
 /** In a deck, a picture between the line that begins a slide and its heading is the heading's: `![bg](pond.png)` in Marp and Deckset. */

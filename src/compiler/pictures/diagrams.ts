@@ -29,7 +29,11 @@ declare module 'mdast' {
 
 /** The Mermaid diagrams of an article, each with the line on which its source begins. */
 export function diagramsIn(article: Article): { source: string, line: number }[] {
-  const find = (node: Nodes): Code[] => isDiagram(node) ? [node] : 'children' in node ? (node.children as Nodes[]).flatMap(find) : []
+  const find = (node: Nodes): Code[] => {
+    if (node.data?.private)
+      return []
+    return isDiagram(node) ? [node] : 'children' in node ? (node.children as Nodes[]).flatMap(find) : []
+  }
   return find(article.tree).map(node => ({ source: sourceOf(node), line: lineOf(node, article) + 1 }))
 }
 
@@ -38,6 +42,8 @@ export function showDiagrams(article: Article, drawn: DrawnDiagrams): Article {
   if (drawn.size === 0)
     return article
   const show = (node: Nodes): Nodes[] => {
+    if (node.data?.private)
+      return [node]
     const drawings = isDiagram(node) ? drawn.get(sourceOf(node)) : undefined
     if (drawings)
       return [...drawings.map(drawing => pictureOf(drawing, node as Code)), { ...node, data: { ...node.data, drawn: true, skipped: true } } as Code]

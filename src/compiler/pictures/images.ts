@@ -48,6 +48,8 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
   }
   const isOnWeb = ({ url }: Image) => RE_REMOTE.test(url) && !inProject(url, locate)
   const resolve = (node: Nodes, linked: boolean): Nodes[] => {
+    if (node.data?.private)
+      return [withoutImages(node)]
     if (find && isMissingPicture(node, find))
       return placeholder(node, replaceImage(node.children[0], false), language)
     // The link to a picture on the web says no more on a slide than that the picture isn't there.
@@ -139,4 +141,13 @@ function nameOf(url: string): string {
 function brief(url: string): string {
   const line = url.replace(/\s+/g, ' ')
   return line.length > 80 ? `${line.slice(0, 79)}…` : line
+}
+
+/** Images replaced by their alternative texts. */
+export function withoutImages<T extends Nodes>(node: T): T {
+  if (!('children' in node))
+    return node
+  const children = (node.children as Nodes[])
+    .map(child => child.type === 'image' ? text(child.alt ?? '') : withoutImages(child))
+  return { ...node, children }
 }

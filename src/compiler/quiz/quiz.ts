@@ -3,6 +3,7 @@ import type { Article } from '../article.ts'
 import type { PlacedMark } from '../marks/words.ts'
 import { isLabel } from '../blocks.ts'
 import { flatten, slice } from '../prose/sentences.ts'
+import { asAnswer } from '../speaker/told.ts'
 import { lineOf, plainText, text } from '../tree.ts'
 import { RE_ANSWER, RE_BEHIND, RE_LETTER } from './words.ts'
 
@@ -23,10 +24,11 @@ const LONGEST = 200
  */
 export function withQuizzes(article: Article): Article {
   const { children } = article.tree
-  const groups = children.map((_, at) => questionsAt(children, at))
+  const groups = children.map(({ data }, at) => data?.private ? undefined : questionsAt(children, at))
   if (groups.every(group => group === undefined))
     return article
   const marks: PlacedMark[] = []
+  const told = [...article.told]
   const mark = (block: RootContent, plan: PlacedMark['plan']) =>
     marks.push({ plan, line: lineOf(block, article), offset: block.position?.start.offset ?? 0 })
   /** The heading above, and whether a quiz stands between it and here. */
@@ -44,12 +46,13 @@ export function withQuizzes(article: Article): Article {
     else if (group) {
       for (const { asked, options, answer } of group.questions) {
         mark(asked, { layout: 'question' })
-        blocks.push(headingOf(asked, depth + 1), options, ...answer.map(toldAsAnswer))
+        blocks.push(headingOf(asked, depth + 1), options)
+        told.push(...asAnswer(answer))
       }
       isBehind = true
       at += group.length - 1
     }
-    else if (isLabel(block) && groups[at + 1]) {
+    else if (isLabel(block) && !block.data?.private && groups[at + 1]) {
       // A name above some questions only stands above their slides.
       depth = (above?.depth ?? 1) + 1
       mark(block, { slide: false })
@@ -57,23 +60,20 @@ export function withQuizzes(article: Article): Article {
     }
     else {
       // What follows the last question isn't a part of it.
-      if (isBehind && above && !block.data?.told && block.type !== 'html')
+      if (isBehind && above && block.type !== 'html')
         blocks.push({ ...above, position: block.position })
-      isBehind &&= block.data?.told === true || block.type === 'html'
+      isBehind &&= block.type === 'html'
       blocks.push(block)
     }
   }
-  return { ...article, marks: [...article.marks, ...marks].toSorted((a, b) => a.offset - b.offset), tree: { ...article.tree, children: blocks } }
+  const all = [...article.marks, ...marks].toSorted((a, b) => a.offset - b.offset)
+  return { ...article, marks: all, told, tree: { ...article.tree, children: blocks } }
 }
 
 function headingOf({ children, position }: Paragraph, depth: number): Heading {
   const [only, ...rest] = children
   const words = only?.type === 'strong' && rest.every(node => node.type === 'text' && node.value.trim() === '') ? only.children : children
   return { type: 'heading', depth: Math.min(6, depth) as Heading['depth'], children: words, position }
-}
-
-function toldAsAnswer(block: RootContent, at: number): RootContent {
-  return { ...block, data: { ...block.data, told: true, answer: true, ...(at > 0 && { goesOn: true }) } } as RootContent
 }
 
 /** The questions that a block begins: a list of them, or one in a paragraph with its answers in the blocks below. `length`: of how many blocks. */

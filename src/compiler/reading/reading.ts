@@ -11,15 +11,9 @@ import type { Section } from '../section.ts'
 import type { Means } from './html.ts'
 import { readArticle } from '../article.ts'
 import { compile } from '../compile.ts'
-import { settleFormulas } from '../formulas/settle.ts'
-import { replaceHtml } from '../html.ts'
 import { isPrivate } from '../marks/parts.ts'
-import { settleMarks } from '../marks/settle.ts'
-import { takeMarks } from '../marks/take.ts'
 import { chaptersOf } from '../outline.ts'
-import { showDiagrams } from '../pictures/diagrams.ts'
-import { resolveImages } from '../pictures/images.ts'
-import { resolveReferences } from '../references.ts'
+import { settle } from '../settle.ts'
 import { isChoice } from '../slides/layout.ts'
 import { inLanguage } from '../text/notes.ts'
 import { lastLineOf, lineOf, plainText } from '../tree.ts'
@@ -74,7 +68,7 @@ export interface ReadingOptions extends Omit<Means, 'idOf'> {
 export function readingOf(source: string, { file, plan, findImage, findText, diagrams = new Map(), language: given, ...means }: ReadingOptions): Reading {
   const read = readArticle(source, file, findText, plan?.slides)
   const language = plan?.language ?? read.meta.language ?? given ?? 'en'
-  const article = settleMarks(settleFormulas(showDiagrams(resolveImages(resolveReferences(replaceHtml(takeMarks(read))), language, findImage), diagrams)))
+  const article = settle(read, { language, findImage, diagrams })
   const { title, sections, coverAnchors } = chaptersOf(article)
   const ids = new Map([...coverAnchors.map(anchor => [anchor, 'top'] as const), ...sections.flatMap(({ id, anchors }) => anchors.map(anchor => [anchor, id] as const))])
   const levels = [...new Set(sections.filter(({ level }) => level > 0).map(({ level }) => level))].sort()

@@ -1,13 +1,17 @@
-import type { Nodes, Root, RootContent } from 'mdast'
+import type { Html, Nodes, Root, RootContent } from 'mdast'
 import type { Point } from 'unist'
-import { resolveReferences } from '../references.ts'
-import { placeAt, text } from '../tree.ts'
+import { text } from '../tree.ts'
 
-/** The blocks of a note, as a `note:` comment at that place would give them. */
-export function toldAt(tree: Root, start: Point): RootContent[] {
-  const { children } = resolveReferences({ tree: { ...tree, children: tree.children.map(inWords) } }).tree
-  const told = (block: RootContent) => ({ ...block, data: { ...block.data, told: true } }) as RootContent
-  return placeAt(children, { start, end: start }).map(told)
+declare module 'mdast' {
+  interface HtmlData {
+    /** What a speaker's note says. It has no place among the children, where a pass over the tree would find it. */
+    note?: RootContent[]
+  }
+}
+
+/** What stands in the tree where a note stood, until the marks are taken: a comment without words. */
+export function sealed({ children }: Root, start: Point): Html {
+  return { type: 'html', value: '<!-- -->', position: { start, end: start }, data: { note: children.map(inWords) } }
 }
 
 /** A note's pictures and diagrams are words: their files would lie in the site. Its headings are bold words. */
@@ -25,12 +29,17 @@ function inWords<T extends Nodes>(node: T): T {
 }
 
 /** Puts notes between the blocks beside which they stood. */
-export function withTold(shown: RootContent[], told: RootContent[]): RootContent[] {
+export function withNotes(shown: RootContent[], notes: Html[]): RootContent[] {
   const placeOf = ({ position }: RootContent) => position?.start.offset ?? -1
-  const left = [...told]
+  const left = [...notes]
   const blocks = shown.flatMap((block) => {
     const next = left.findIndex(note => placeOf(note) >= placeOf(block))
     return [...left.splice(0, next < 0 ? left.length : next), block]
   })
   return [...blocks, ...left]
+}
+
+/** The blocks of an answer, which is told to the presenter and to readers who ask for it. */
+export function asAnswer(blocks: RootContent[]): RootContent[] {
+  return blocks.map((block, at) => ({ ...block, data: { ...block.data, answer: true, goesOn: at > 0 } }) as RootContent)
 }

@@ -53,7 +53,7 @@ function openFirstLine(block: RootContent): RootContent[] {
 
 /** Each block that is read, and the one below it. Marks and the speaker's notes may stand between them. */
 function nextOf(blocks: RootContent[]): Map<RootContent, RootContent | undefined> {
-  const read = blocks.filter(({ type, data }) => type !== 'html' && !data?.told)
+  const read = blocks.filter(({ type }) => type !== 'html')
   return new Map(read.map((block, at) => [block, read[at + 1]]))
 }
 
@@ -90,8 +90,7 @@ export function findHeadings(given: RootContent[], hasTitle: boolean): RootConte
   if (headings.length > 0)
     return given
   const below = nextOf(given)
-  const opened = (block: RootContent) => openFirstLine(withoutNumber(block, below.get(block)))
-  const blocks = given.flatMap(block => block.data?.told ? block : opened(block))
+  const blocks = given.flatMap(block => openFirstLine(withoutNumber(block, below.get(block))))
   const next = nextOf(blocks)
   const read = [...next.keys()]
   const isAboveText = (block: RootContent | undefined) => {

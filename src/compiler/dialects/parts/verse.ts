@@ -38,8 +38,7 @@ function isVerse(lines: string[], room: number): boolean {
 export function keepVerse(blocks: RootContent[], text: string): RootContent[] {
   const room = Math.max(USUAL, ...text.split('\n').map(({ length }) => length))
   return blocks.map((block) => {
-    // A speaker's note may look like one, and is for no slide.
-    const lines = block.type === 'paragraph' && !block.data?.told ? linesOf(block) : []
+    const lines = block.type === 'paragraph' ? linesOf(block) : []
     if (block.type !== 'paragraph' || !isVerse(lines.map(line => plainText(line)), room))
       return block
     const children = lines.flatMap((line, at) => at === 0 ? line : [{ type: 'break' } as const, ...line])

@@ -4,24 +4,42 @@ import type { StreetView } from './src/components/street/moments.ts'
 import { defineDecks } from './src/compiler/plan.ts'
 import { movedSlides } from './talk/article/moved-slides.ts'
 
-/** The strand from the prompt to the visitor, from afar on the cover and the end, and nearer to its part on each section. */
+/**
+ * The strand from the prompt to the visitor, from afar on the cover and the end, and nearer to its part on each
+ * section.
+ */
 function strand(view: ViewName): SlidePlan {
-  return { component: 'ClusterStrand', props: { view }, ...(view !== 'whole' && view !== 'night' && view !== 'silent' && { layout: 'section' }) }
+  return {
+    component: 'ClusterStrand',
+    props: { view },
+    ...(view !== 'whole' && view !== 'night' && view !== 'silent' && { layout: 'section' }),
+  }
 }
 
 /** The street of the talk's night, by night, lit, or in the morning, with a step a click. */
 function street(view: StreetView, clicks: number): SlidePlan {
-  return { component: 'Street', props: { view }, steps: Array.from({ length: clicks }, () => []), wide: true, lead: false }
+  return {
+    component: 'Street',
+    props: { view },
+    steps: Array.from({ length: clicks }, () => []),
+    wide: true,
+    lead: false,
+  }
 }
 
-/** A question to the room, below the first step of a scene: that scene knows the answer, and the next slide tells who was right. */
+/**
+ * A question to the room, below the first step of a scene:
+ * that scene knows the answer, and the next slide tells who was right.
+ */
 function question(scene: string): SlidePlan {
   return { layout: 'question', scene }
 }
 
 /**
- * What the English and the French talk share, by the headings' ids, in the talk's order; questions, notes and titles stand in the articles.
- * `minutes` add up to the whole talk, 44, so that an hour has room for questions and a workshop; those marked `short` to the path of 22.
+ * What the English and the French talk share, by the headings' ids, in the talk's order;
+ * questions, notes and titles stand in the articles.
+ * `minutes` add up to the whole talk, 44, so that an hour has room for questions and a workshop;
+ * those marked `short` to the path of 22.
  * Below `end` stands what is shown only if somebody asks.
  */
 const slides: Record<string, SlidePlan> = {
@@ -42,7 +60,10 @@ const slides: Record<string, SlidePlan> = {
       ],
       answer: {
         actor: 'kube-scheduler',
-        words: { en: 'No line here does: the scheduler chooses, pod by pod.', fr: 'Aucune ici : c’est le scheduler qui choisit, pod par pod.' },
+        words: {
+          en: 'No line here does: the scheduler chooses, pod by pod.',
+          fr: 'Aucune ici : c’est le scheduler qui choisit, pod par pod.',
+        },
         says: { en: 'where', fr: 'où' },
       },
     },
@@ -60,8 +81,22 @@ const slides: Record<string, SlidePlan> = {
   'control-plane-components': { ...strand('board'), minutes: 0.5 },
   'api-request': { component: 'FiveChecks', wide: true, lead: false, actor: 'kube-apiserver', minutes: 2 },
   'etcd-watch': { scene: 'etcd-watch', wide: true, actor: 'etcd', minutes: 2 },
-  'which-node': { component: 'NodeJars', props: { tells: 'question' }, wide: true, lead: false, actor: 'kube-scheduler', short: true, minutes: 1 },
-  'scheduler-decision': { scene: 'scheduler-decision', input: { points: false }, actor: 'kube-scheduler', short: true, minutes: 2 },
+  'which-node': {
+    component: 'NodeJars',
+    props: { tells: 'question' },
+    wide: true,
+    lead: false,
+    actor: 'kube-scheduler',
+    short: true,
+    minutes: 1,
+  },
+  'scheduler-decision': {
+    scene: 'scheduler-decision',
+    input: { points: false },
+    actor: 'kube-scheduler',
+    short: true,
+    minutes: 2,
+  },
   'kubelet': { scene: 'pod-starts', wide: true, actor: 'kubelet', minutes: 2 },
 
   'worker-node': { ...strand('nodes'), minutes: 0.5 },
@@ -70,12 +105,33 @@ const slides: Record<string, SlidePlan> = {
   'proxy-stops': { ...question('proxy-stops'), minutes: 0.5 },
   'old-rules': { scene: 'without-kube-proxy', wide: true, actor: 'kube-proxy', minutes: 1 },
 
-  'scheduler-unschedulable': { component: 'NodeJars', props: { tells: 'no-room' }, wide: true, lead: false, actor: 'kube-scheduler', minutes: 2.5 },
+  'scheduler-unschedulable': {
+    component: 'NodeJars',
+    props: { tells: 'no-room' },
+    wide: true,
+    lead: false,
+    actor: 'kube-scheduler',
+    minutes: 2.5,
+  },
 
   'when-something-breaks': { ...strand('lost'), night: true, minutes: 0.5 },
-  'node-silent': { scene: 'node-silent', wide: true, actor: 'kube-controller-manager', night: true, short: true, minutes: 1.5 },
+  'node-silent': {
+    scene: 'node-silent',
+    wide: true,
+    actor: 'kube-controller-manager',
+    night: true,
+    short: true,
+    minutes: 1.5,
+  },
   'node-dies': { ...question('pod-lost'), night: true, short: true, minutes: 0.5 },
-  'node-lost': { scene: 'node-lost', wide: true, actor: 'kube-controller-manager', night: true, short: true, minutes: 2 },
+  'node-lost': {
+    scene: 'node-lost',
+    wide: true,
+    actor: 'kube-controller-manager',
+    night: true,
+    short: true,
+    minutes: 2,
+  },
   'who-got-up': { ...street('answer', 8), night: [0, 8], short: true, minutes: 1.5 },
 
   'who-runs-what': {
@@ -94,7 +150,14 @@ const slides: Record<string, SlidePlan> = {
   'lab-image': { component: 'TerminalSession', props: { of: 'bad-image' }, wide: true, lead: false, minutes: 2 },
   'lab-mend': { component: 'TerminalSession', props: { of: 'mend-image' }, wide: true, lead: false, minutes: 1.5 },
   'lab-drain': { component: 'TerminalSession', props: { of: 'drain-node' }, wide: true, lead: false, minutes: 2 },
-  'lab-cluster': { component: 'TerminalSession', props: { of: 'cluster-info' }, wide: true, lead: false, actor: 'kubectl', minutes: 1 },
+  'lab-cluster': {
+    component: 'TerminalSession',
+    props: { of: 'cluster-info' },
+    wide: true,
+    lead: false,
+    actor: 'kubectl',
+    minutes: 1,
+  },
 
   'more': { ...strand('silent'), layout: 'section', minutes: 0.5 },
   'as-it-was': { wide: true, minutes: 2 },
@@ -112,19 +175,38 @@ const slides: Record<string, SlidePlan> = {
   'etcd-raft': { scene: 'etcd-raft', actor: 'etcd', minutes: 2.5 },
   'api-conflict': { scene: 'api-conflict', wide: true, actor: 'kube-apiserver', minutes: 2 },
   'layers': { diagram: 'component-layers', wide: true, minutes: 1 },
-  'two-doors': { diagram: 'macro-architecture', steps: [['kubectl', 'kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager', 'kubelet'], ['visitors', 'kube-proxy', 'rules', 'pods']], wide: true, minutes: 1 },
+  'two-doors': {
+    diagram: 'macro-architecture',
+    steps: [
+      ['kubectl', 'kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager', 'kubelet'],
+      ['visitors', 'kube-proxy', 'rules', 'pods'],
+    ],
+    wide: true,
+    minutes: 1,
+  },
   'apply-to-ready': { diagram: 'apply-to-ready', wide: true, minutes: 1.5 },
   'cloud-tasks': { diagram: 'cloud-controllers', wide: true, minutes: 1 },
   'inside-a-node': { diagram: 'worker-node', wide: true, minutes: 1.5 },
   'ovh-kaas': {
     diagram: 'ovh-kaas',
-    steps: [['provider', 'a', 'api-a', 'loops-a', 'b', 'api-b', 'loops-b', 'etcd'], ['openstack', 'node-a1', 'node-a2', 'node-b1'], ['api-a', 'node-a1', 'node-a2', 'api-b', 'node-b1']],
+    steps: [
+      ['provider', 'a', 'api-a', 'loops-a', 'b', 'api-b', 'loops-b', 'etcd'],
+      ['openstack', 'node-a1', 'node-a2', 'node-b1'],
+      ['api-a', 'node-a1', 'node-a2', 'api-b', 'node-b1'],
+    ],
     wide: true,
     minutes: 1,
   },
   'landscape': {
     component: 'LandscapeLayers',
-    steps: [['infrastructure'], ['provisioning'], ['runtime'], ['orchestration'], ['application'], ['platforms', 'observability']],
+    steps: [
+      ['infrastructure'],
+      ['provisioning'],
+      ['runtime'],
+      ['orchestration'],
+      ['application'],
+      ['platforms', 'observability'],
+    ],
     wide: true,
     minutes: 1,
   },
@@ -140,7 +222,10 @@ const slides: Record<string, SlidePlan> = {
 
 type Time = [clock: string | string[], en?: string, fr?: string]
 
-/** When it is, on the slides of the main part: the evening, the night and the morning of pod B. A word says why time doesn't just go on. */
+/**
+ * When it is, on the slides of the main part:
+ * the evening, the night and the morning of pod B. A word says why time doesn't just go on.
+ */
 const times: Record<string, Time> = {
   'who-gets-up': [['3:06', '3:07', '3:13']],
   'desired-state': [['18:00', '3:07', '3:13'], 'the evening before', 'la veille au soir'],
@@ -179,10 +264,16 @@ for (const [id, [clock, en, fr]] of Object.entries(times))
   Object.assign(slides[id]!, { clock, ...(en && fr && { clockSays: { en, fr } }) })
 
 /**
- * Readers are told what the field's words mean (talk/locales/glossary.yaml), and addresses of earlier releases lead to where their content is now; a pod is missing
- * from one time of the story to another. Its one accent is ink: a colour means one of Kubernetes' programs.
+ * Readers are told what the field's words mean (talk/locales/glossary.yaml), and addresses of earlier releases lead to
+ * where their content is now; a pod is missing from one time of the story to another. Its one accent is ink: a colour
+ * means one of Kubernetes' programs.
  */
-const headmatter = { glossary: true, moved: movedSlides, missing: ['3:07', '3:13'], look: { colours: ['#1a1c20', '#ecebe6'] } }
+const headmatter = {
+  glossary: true,
+  moved: movedSlides,
+  missing: ['3:07', '3:13'],
+  look: { colours: ['#1a1c20', '#ecebe6'] },
+}
 
 export default defineDecks({
   decks: [

@@ -6,24 +6,37 @@ const clients = ['scheduler', 'controllers', 'cloud', 'kubelet', 'kube-proxy']
 const outside = ['src', 'talk', 'components']
 
 /**
- * The house's layers, lowest first (see docs/house.md). A file may import from its own layer's folder and from what stands
- * lower; `forbidden` names the folders that stand higher or beside.
+ * The house's layers, lowest first (see docs/house.md). A file may import from its own layer's folder and from what
+ * stands lower; `forbidden` names the folders that stand higher or beside.
  */
 const layers: { files: string[], forbidden: string[], ignores?: string[] }[] = [
-  { files: ['cluster/*.ts'], ignores: ['cluster/{index,cluster,connection,follow-log,descriptions}.ts'], forbidden: ['etcd', 'apiserver', 'informer', 'kubectl', ...clients, ...outside] },
+  {
+    files: ['cluster/*.ts'],
+    ignores: ['cluster/{index,cluster,connection,follow-log,descriptions}.ts'],
+    forbidden: ['etcd', 'apiserver', 'informer', 'kubectl', ...clients, ...outside],
+  },
   { files: ['cluster/etcd/**'], forbidden: ['apiserver', 'informer', 'kubectl', ...clients, ...outside] },
   { files: ['cluster/apiserver/**'], forbidden: ['informer', 'kubectl', ...clients, ...outside] },
   { files: ['cluster/informer/**'], forbidden: ['etcd', 'kubectl', ...clients, ...outside] },
   { files: clients.map(folder => `cluster/${folder}/**`), forbidden: ['etcd', 'kubectl', ...outside] },
-  { files: ['cluster/{index,cluster,connection,follow-log,descriptions}.ts', 'cluster/kubectl/**'], forbidden: outside },
-  { files: ['src/compiler/**'], forbidden: ['cluster', 'scenes', 'live', 'components', 'layouts', 'cli', 'slidev', 'talk'] },
+  {
+    files: ['cluster/{index,cluster,connection,follow-log,descriptions}.ts', 'cluster/kubectl/**'],
+    forbidden: outside,
+  },
+  {
+    files: ['src/compiler/**'],
+    forbidden: ['cluster', 'scenes', 'live', 'components', 'layouts', 'cli', 'slidev', 'talk'],
+  },
   { files: ['src/scenes/**'], forbidden: ['live', 'components', 'compiler', 'cli', 'slidev', 'talk'] },
   { files: ['src/live/**'], forbidden: ['components', 'compiler', 'cli', 'slidev', 'talk'] },
   { files: ['src/tasks/**'], forbidden: ['components', 'compiler', 'cli', 'slidev', 'talk'] },
   { files: ['src/components/**', 'src/slidev/layouts/**'], forbidden: ['compiler', 'cli', 'slidev'] },
   { files: ['src/desk/**'], forbidden: ['cli'] },
   { files: ['src/slidev/*.ts', 'src/slidev/{guard,talk}/**', 'setup/**'], forbidden: ['cli'] },
-  { files: ['src/unfold/**'], forbidden: ['cluster', 'scenes', 'live', 'compiler', 'cli', 'slidev', 'diagrams', 'talk'] },
+  {
+    files: ['src/unfold/**'],
+    forbidden: ['cluster', 'scenes', 'live', 'compiler', 'cli', 'slidev', 'diagrams', 'talk'],
+  },
   { files: ['talk/**'], forbidden: ['live', 'compiler', 'cli', 'slidev', 'components'] },
   { files: ['components/**'], forbidden: ['compiler', 'cli', 'slidev'] },
 ]
@@ -36,7 +49,10 @@ const clockless = [
 
 function importsOnly(forbidden: string[]): ['error', object] {
   const regex = `(^|/)(${forbidden.join('|')})(/|\\.ts$)`
-  return ['error', { patterns: [{ regex, message: 'What stands higher imports only what stands lower: see docs/house.md.' }] }]
+  return [
+    'error',
+    { patterns: [{ regex, message: 'What stands higher imports only what stands lower: see docs/house.md.' }] },
+  ]
 }
 
 export default antfu(
@@ -69,7 +85,8 @@ export default antfu(
     },
   },
   {
-    // A line holds one thought. Older ones are counted in eslint-suppressions.json: a file may have fewer of them, never more.
+    // A line holds one thought. Older ones are counted in eslint-suppressions.json:
+    // a file may have fewer of them, never more.
     files: ['**/*.{ts,js,vue}'],
     rules: { 'style/max-len': ['error', { code: 120, ignoreUrls: true }] },
   },
@@ -82,7 +99,15 @@ export default antfu(
     files: ['cluster/**', 'src/scenes/**', 'talk/scenes/**'],
     rules: {
       'no-restricted-properties': ['error', ...clockless],
-      'no-restricted-globals': ['error', 'setTimeout', 'setInterval', 'queueMicrotask', 'requestAnimationFrame', 'document', 'window'],
+      'no-restricted-globals': [
+        'error',
+        'setTimeout',
+        'setInterval',
+        'queueMicrotask',
+        'requestAnimationFrame',
+        'document',
+        'window',
+      ],
     },
   },
 )

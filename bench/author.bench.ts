@@ -26,7 +26,11 @@ try {
   await copyFile(entry, deck)
 
   const programs = {
-    podium: { program: 'node', args: ['src/cli/podium.ts', 'present', article, '--no-open', '--port', '3931'], file: article },
+    podium: {
+      program: 'node',
+      args: ['src/cli/podium.ts', 'present', article, '--no-open', '--port', '3931'],
+      file: article,
+    },
     slidev: { program: 'slidev', args: [deck, '--port', '3932'], file: deck },
   }
   const firsts: Record<keyof typeof programs, number[]> = { podium: [], slidev: [] }
@@ -56,7 +60,10 @@ try {
 
   const first = median(firsts.podium) / median(firsts.slidev)
   const more = median(saves.podium) - median(saves.slidev)
-  console.log(`author: the first slide takes ${first.toFixed(2)} times Slidev's own time; a save ${more.toFixed(2)} s more than Slidev's`)
+  console.log(
+    `author: the first slide takes ${first.toFixed(2)} times Slidev's own time; `
+    + `a save ${more.toFixed(2)} s more than Slidev's`,
+  )
   if (first > MOST_FOR_FIRST || more > MOST_FOR_SAVE)
     process.exitCode = 1
 }

@@ -19,7 +19,10 @@ export interface Shown {
 const PATIENCE = 120_000
 
 async function showsText(page: Page, text: string): Promise<void> {
-  await page.waitForFunction(text => document.querySelector('#slide-content')?.textContent?.includes(text), text, { polling: 10, timeout: PATIENCE })
+  await page.waitForFunction(text => document.querySelector('#slide-content')?.textContent?.includes(text), text, {
+    polling: 10,
+    timeout: PATIENCE,
+  })
 }
 
 /** Seconds from the command to its first slide, in a browser that is open already. */
@@ -30,7 +33,11 @@ export async function firstSlide({ program, args }: Pick<Shown, 'program' | 'arg
   const talk = await startTalk(program, args)
   try {
     await page.goto(talk.url, { waitUntil: 'commit', timeout: PATIENCE })
-    await page.waitForFunction(() => [...document.querySelectorAll('#slide-content .slidev-layout')].some(slide => slide.checkVisibility()), undefined, { polling: 10, timeout: PATIENCE })
+    await page.waitForFunction(
+      () => [...document.querySelectorAll('#slide-content .slidev-layout')].some(slide => slide.checkVisibility()),
+      undefined,
+      { polling: 10, timeout: PATIENCE },
+    )
     return (performance.now() - start) / 1000
   }
   finally {

@@ -6,8 +6,9 @@ import { create, list, pass, startCluster } from '../cluster/cluster.ts'
 import watchFanout from '../talk/scenes/watch-fanout.ts'
 
 /**
- * What a cluster costs: processor time of its thread, beside plain work done in the same seconds. On a shared machine the milliseconds
- * double; the ratio stays. The unit is a thousand objects written as JSON and read again: 10 ms of a calm core.
+ * What a cluster costs: processor time of its thread, beside plain work done in the same seconds.
+ * On a shared machine the milliseconds double; the ratio stays.
+ * The unit is a thousand objects written as JSON and read again: 10 ms of a calm core.
  */
 const unit = 10
 const nodes = 100
@@ -62,7 +63,10 @@ function measure<T>(what: string, work: () => T, times = 5): { ratio: number, ma
   return { ratio, made: made! }
 }
 
-/** Checkpoints, and the text in which a cluster is kept. Gives the ratio of the longer pause: for a checkpoint, or the return to it. */
+/**
+ * Checkpoints, and the text in which a cluster is kept. Gives the ratio of the longer pause:
+ * for a checkpoint, or the return to it.
+ */
 function copies(name: string, cluster: Simulation): number {
   const { ratio: there, made } = measure(`${name}: a checkpoint`, () => checkpoint(cluster))
   const { ratio: back } = measure(`${name}: back to it, and on`, () => {
@@ -94,6 +98,9 @@ const { ratio, made: large } = measure(`${nodes} nodes: ${replicas} pods, from n
 const pause = copies(`${nodes} nodes`, large)
 measure(`${nodes} nodes: an idle minute`, () => pass(large, 60_000), 1)
 
-console.log(`${replicas} pods: ${ratio.toFixed(0)} units (at most ${most}); the pause for a checkpoint of them, or back to it: ${pause.toFixed(1)} (at most ${mostPause})`)
+console.log(
+  `${replicas} pods: ${ratio.toFixed(0)} units (at most ${most}); `
+  + `the pause for a checkpoint of them, or back to it: ${pause.toFixed(1)} (at most ${mostPause})`,
+)
 if (ratio > most || pause > mostPause)
   process.exitCode = 1

@@ -10,7 +10,10 @@ import { compile } from '../src/compiler/compile.ts'
 /** The peer: parses the same Markdown and writes it again, which is the least that any compiler of it does. */
 const remark = unified().use(remarkParse).use(remarkGfm).use(remarkStringify).freeze()
 
-const article = readFileSync(new URL('../talk/article/introducing-kubernetes-architecture.en.md', import.meta.url), 'utf8')
+const article = readFileSync(
+  new URL('../talk/article/introducing-kubernetes-architecture.en.md', import.meta.url),
+  'utf8',
+)
 const [, front = '', body = ''] = /^(\+\+\+[\s\S]*?\n\+\+\+\n)([\s\S]*)$/.exec(article) ?? []
 
 /** An article of about so many bytes: the talk's own, its sections over and over. */
@@ -20,8 +23,8 @@ function articleOf(bytes: number): string {
 }
 
 /**
- * Seconds of processor time for an article that is read for the first time: the compiler keeps what it has parsed. What else the machine
- * does then counts less.
+ * Seconds of processor time for an article that is read for the first time: the compiler keeps what it has parsed.
+ * What else the machine does then counts less.
  */
 function seconds(work: (text: string) => unknown, text: string, rounds: number): number {
   const times = Array.from({ length: rounds }, (_, round) => {
@@ -40,7 +43,10 @@ remark.processSync(small)
 
 const one = seconds(text => compile(text, { file: 'article.md' }), small, 5)
 const peer = seconds(text => remark.processSync(text), small, 5)
-console.log(`compiler: ${(1 / one).toFixed(1)} articles/s of ${(small.length / 1000).toFixed(0)} kB; ${(one / peer).toFixed(2)} times remark's parse and stringify (${(1 / peer).toFixed(1)}/s)`)
+console.log(
+  `compiler: ${(1 / one).toFixed(1)} articles/s of ${(small.length / 1000).toFixed(0)} kB; `
+  + `${(one / peer).toFixed(2)} times remark's parse and stringify (${(1 / peer).toFixed(1)}/s)`,
+)
 
 const sizes = [0.125, 0.25, 0.5, 0.98].map(share => share * MAX_ARTICLE_BYTES)
 const rates = sizes.map((size) => {
@@ -48,11 +54,16 @@ const rates = sizes.map((size) => {
   const took = seconds(text => compile(text, { file: 'article.md' }), text, size > 400_000 ? 1 : 2)
   const remarkTook = seconds(text => remark.processSync(text), text, 1)
   const rate = text.length / 1e6 / took
-  console.log(`compiler: ${(text.length / 1e6).toFixed(2)} MB in ${took.toFixed(2)} s, ${rate.toFixed(2)} MB/s; ${(took / remarkTook).toFixed(2)} times remark`)
+  console.log(
+    `compiler: ${(text.length / 1e6).toFixed(2)} MB in ${took.toFixed(2)} s, ${rate.toFixed(2)} MB/s; `
+    + `${(took / remarkTook).toFixed(2)} times remark`,
+  )
   return rate
 })
 const growth = rates[0]! / rates.at(-1)!
-console.log(`compiler: a byte of the largest takes ${growth.toFixed(2)} times what one of the smallest takes (1 = linear)`)
+console.log(
+  `compiler: a byte of the largest takes ${growth.toFixed(2)} times what one of the smallest takes (1 = linear)`,
+)
 if (!(growth < 2)) {
   console.error('compiler: time grows faster than the article')
   process.exitCode = 1

@@ -6,7 +6,10 @@ import { projectRoot } from '../src/cli/command.ts'
 import { buildDesk } from '../src/cli/site/desk-page.ts'
 import { serveFolder } from '../src/cli/site/serve.ts'
 
-/** What the desk asks of a teacher: the size of a first visit up to the slides, from a drop to the slides, and from a click to the changed slide. */
+/**
+ * What the desk asks of a teacher:
+ * the size of a first visit up to the slides, from a drop to the slides, and from a click to the changed slide.
+ */
 const RUNS = 5
 const lesson = await readFile(join(projectRoot, 'src/desk/example/sky.en.md'), 'utf8')
 const median = (values: number[]) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)]!
@@ -17,7 +20,9 @@ async function drop(page: Page): Promise<number> {
     const dataTransfer = new DataTransfer()
     dataTransfer.items.add(new File([lesson], 'lesson.md'))
     const start = performance.now()
-    document.querySelector('.desk')!.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
+    document
+      .querySelector('.desk')!
+      .dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
     while (document.querySelectorAll('.thumb h1').length < 5)
       await new Promise(requestAnimationFrame)
     return performance.now() - start
@@ -50,7 +55,13 @@ try {
     const page = await context.newPage()
     const sizes: Promise<number>[] = []
     // The worker's files are the context's.
-    context.on('requestfinished', request => sizes.push(request.sizes().then(({ responseBodySize }) => responseBodySize, () => 0)))
+    context.on('requestfinished', request =>
+      sizes.push(
+        request.sizes().then(
+          ({ responseBodySize }) => responseBodySize,
+          () => 0,
+        ),
+      ))
     await page.goto(`${server.url}desk/?lang=en`, { waitUntil: 'networkidle' })
     const slides = await drop(page)
     await page.waitForLoadState('networkidle')
@@ -59,7 +70,10 @@ try {
     await context.close()
   }
   const of = (name: keyof typeof runs[number]) => median(runs.map(run => run[name]))
-  console.log(`First visit up to the slides: ${Math.round(of('bytes') / 1000)} kB; from the drop to the slides ${Math.round(of('slides'))} ms, from a click to the slide ${Math.round(of('click'))} ms; medians of ${RUNS}`)
+  console.log(
+    `First visit up to the slides: ${Math.round(of('bytes') / 1000)} kB; from the drop to the slides `
+    + `${Math.round(of('slides'))} ms, from a click to the slide ${Math.round(of('click'))} ms; medians of ${RUNS}`,
+  )
 }
 finally {
   await browser.close()

@@ -25,7 +25,11 @@ const LINE = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, uplo
 const SLOWER = 4
 
 /** Opens a page as a reader on a slow line does, with nothing kept from before, and looks at it. */
-async function visit<T>(url: string, look: (page: Page, load: Pick<FirstLoad, 'foreign' | 'files'>) => Promise<T>, path = ''): Promise<T> {
+async function visit<T>(
+  url: string,
+  look: (page: Page, load: Pick<FirstLoad, 'foreign' | 'files'>) => Promise<T>,
+  path = '',
+): Promise<T> {
   const browser = await launchChromium()
   try {
     const page = await browser.newPage({ viewport: { width: 980, height: 552 }, serviceWorkers: 'block' })
@@ -46,8 +50,13 @@ async function visit<T>(url: string, look: (page: Page, load: Pick<FirstLoad, 'f
     })
     session.on('Network.loadingFinished', ({ requestId, encodedDataLength, timestamp }) => {
       const name = names.get(requestId) ?? ''
-      if (name.startsWith(url))
-        load.files.push({ name: name.slice(url.length), bytes: encodedDataLength, time: Math.round((timestamp - start) * 1000) })
+      if (name.startsWith(url)) {
+        load.files.push({
+          name: name.slice(url.length),
+          bytes: encodedDataLength,
+          time: Math.round((timestamp - start) * 1000),
+        })
+      }
     })
     await page.goto(url + path, { waitUntil: 'commit' })
     return await look(page, load)
@@ -58,8 +67,16 @@ async function visit<T>(url: string, look: (page: Page, load: Pick<FirstLoad, 'f
 }
 
 const isPainted = () => performance.getEntriesByName('first-contentful-paint').length > 0 && performance.now()
-const isSecond = () => [...document.querySelectorAll('.slidev-page[data-slidev-no="2"] .slidev-layout')].some(slide => slide.checkVisibility({ visibilityProperty: true })) && performance.now()
-const isSlidev = () => [...document.querySelectorAll('#slide-content .slidev-page .slidev-layout')].some(slide => slide.checkVisibility()) && performance.now()
+function isSecond() {
+  return [...document.querySelectorAll('.slidev-page[data-slidev-no="2"] .slidev-layout')].some(slide =>
+    slide.checkVisibility({ visibilityProperty: true })) && performance.now()
+}
+function isSlidev() {
+  return (
+    [...document.querySelectorAll('#slide-content .slidev-page .slidev-layout')].some(slide =>
+      slide.checkVisibility()) && performance.now()
+  )
+}
 
 /** The time at which the page first answers with one. */
 async function when(page: Page, time: () => number | false): Promise<number> {
@@ -75,8 +92,13 @@ function paintsOf(page: Page): Promise<Pick<FirstLoad, 'firstPaint' | 'largestPa
   }))
 }
 
-/** When the first screen of a page stands, and what had come by then; fonts apart, which come later and change no line. */
-export async function firstScreen(folder: string, path: string): Promise<Pick<FirstLoad, 'firstPaint' | 'largestPaint' | 'bytes'>> {
+/**
+ * When the first screen of a page stands, and what had come by then; fonts apart, which come later and change no line.
+ */
+export async function firstScreen(
+  folder: string,
+  path: string,
+): Promise<Pick<FirstLoad, 'firstPaint' | 'largestPaint' | 'bytes'>> {
   const server = await serveFolder(folder)
   try {
     return await visit(server.url, async (page, load) => {

@@ -12,7 +12,10 @@ export interface ModelSize {
   minified: number
   /** bytes of that, gzipped as file servers do */
   gzipped: number
-  /** the same when it is spread over the chunks into which the site splits it, so that no slide loads what it doesn't need */
+  /**
+   * the same when it is spread over the chunks into which the site splits it, so that no slide loads what it doesn't
+   * need
+   */
   gzippedInChunks: number
   /** bytes of each folder before minification, without types */
   parts: Record<string, number>
@@ -21,14 +24,21 @@ export interface ModelSize {
 const modelFolder = join(projectRoot, 'cluster')
 
 /** Bundles scenes as the site's build does; `groups` say which modules are kept together. */
-async function bundle(scenes: string[], groups: { name: string, test: (id: string) => boolean }[] = []): Promise<Rollup.OutputChunk[]> {
+async function bundle(
+  scenes: string[],
+  groups: { name: string, test: (id: string) => boolean }[] = [],
+): Promise<Rollup.OutputChunk[]> {
   const { output } = await build({
     root: projectRoot,
     configFile: false,
     logLevel: 'error',
     build: {
       write: false,
-      rollupOptions: { input: scenes, preserveEntrySignatures: 'strict', ...(groups.length > 0 && { output: { codeSplitting: { groups } } }) },
+      rollupOptions: {
+        input: scenes,
+        preserveEntrySignatures: 'strict',
+        ...(groups.length > 0 && { output: { codeSplitting: { groups } } }),
+      },
     },
   }) as Rollup.RollupOutput
   return output.filter(each => each.type === 'chunk')
@@ -36,7 +46,10 @@ async function bundle(scenes: string[], groups: { name: string, test: (id: strin
 
 /** A chunk's gzipped bytes, as much of them as its modules are of the model or of libraries. */
 function modelShare({ code, modules }: Rollup.OutputChunk): number {
-  const lengths = Object.entries(modules).map(([file, { renderedLength }]) => ({ ofModel: file.startsWith(modelFolder) || file.includes('/node_modules/'), renderedLength }))
+  const lengths = Object.entries(modules).map(([file, { renderedLength }]) => ({
+    ofModel: file.startsWith(modelFolder) || file.includes('/node_modules/'),
+    renderedLength,
+  }))
   const sum = (all: typeof lengths) => all.reduce((total, each) => total + each.renderedLength, 0)
   return gzipSync(code).length * sum(lengths.filter(each => each.ofModel)) / (sum(lengths) || 1)
 }
@@ -47,11 +60,14 @@ export async function modelSize(): Promise<ModelSize> {
   const files = (await readdir(folder)).filter(name => name.endsWith('.ts')).map(name => join(folder, name))
   const texts = await Promise.all(files.map(file => readFile(file, 'utf8')))
   const scenes = files.filter((_, index) => texts[index]!.includes('export default defineScene'))
-  const chunk = (await bundle(scenes, [{ name: 'model', test: id => id.startsWith(modelFolder) }])).find(({ name }) => name === 'model')!
+  const chunk = (await bundle(scenes, [{ name: 'model', test: id => id.startsWith(modelFolder) }])).find(
+    ({ name }) => name === 'model',
+  )!
   const inChunks = (await bundle(scenes)).reduce((sum, each) => sum + modelShare(each), 0)
   const parts: Record<string, number> = {}
   for (const [file, { renderedLength }] of Object.entries(chunk.modules)) {
-    const part = /\/model\/(etcd|apiserver|scheduler)\//.exec(file)?.[1] ?? (file.includes('/node_modules/') ? 'libraries' : 'simulation and objects')
+    const part = /\/model\/(etcd|apiserver|scheduler)\//.exec(file)?.[1]
+      ?? (file.includes('/node_modules/') ? 'libraries' : 'simulation and objects')
     parts[part] = (parts[part] ?? 0) + renderedLength
   }
   return {

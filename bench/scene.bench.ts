@@ -9,23 +9,31 @@ import { serveFolder } from '../src/cli/site/serve.ts'
 import { buildSite } from '../src/cli/site/site.ts'
 
 /**
- * What scenes cost: milliseconds of the main thread's own time for the busiest step of each scene, beside Slidev's own change between
- * two plain slides, one after the other in the same page; and the bytes that a scene's slide adds to the site. The browser is four
- * times slower than this machine.
+ * What scenes cost: milliseconds of the main thread's own time for the busiest step of each scene, beside Slidev's own
+ * change between two plain slides, one after the other in the same page; and the bytes that a scene's slide adds to the
+ * site. The browser is four times slower than this machine.
  *
- * It says that data is to be saved, so that no cluster gets ready meanwhile to take a step over; and rubbish is cleared before each
- * figure, as one step would pay for others.
+ * It says that data is to be saved, so that no cluster gets ready meanwhile to take a step over;
+ * and rubbish is cleared before each figure, as one step would pay for others.
  */
 const slowdown = 4
 const runs = 7
-/** A step that isn't clearly cheaper than this, of a plain change, is measured so often, and judged by all its figures: luck must not let one pass. */
+/**
+ * A step that isn't clearly cheaper than this, of a plain change, is measured so often, and judged by all its figures:
+ * luck must not let one pass.
+ */
 const clear = 0.85
 const series = 3
 /** Of a plain change: the busiest step. */
 const mostRatio = 1
-/** What a slide with a scene on the board may load more than one without, with what is fetched ahead for the next slides. */
+/**
+ * What a slide with a scene on the board may load more than one without, with what is fetched ahead for the next
+ * slides.
+ */
 const mostBytes = 30_000
-/** Long enough for every animation of a step or of a change of slides to end; and for a slide that was called to stand. */
+/**
+ * Long enough for every animation of a step or of a change of slides to end; and for a slide that was called to stand.
+ */
 const quiet = 1700
 const standing = 900
 
@@ -46,7 +54,10 @@ await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { 
 await devtools.send('Performance.enable', { timeDomain: 'threadTicks' })
 
 async function costs(page: Page, act: () => Promise<void>): Promise<Cost> {
-  const read = async () => Object.fromEntries((await devtools.send('Performance.getMetrics')).metrics.map(({ name, value }) => [name, value])) as Record<string, number>
+  const read = async () =>
+    Object.fromEntries(
+      (await devtools.send('Performance.getMetrics')).metrics.map(({ name, value }) => [name, value]),
+    ) as Record<string, number>
   await devtools.send('HeapProfiler.collectGarbage')
   await page.waitForTimeout(100)
   const before = await read()
@@ -91,7 +102,9 @@ for (const [at, name] of scenes.entries()) {
   const slide = at + 5
   await page.goto(`${server.url}#/${slide}`)
   await page.waitForTimeout(quiet)
-  const frames = Number((await page.locator('.slidev-page:not([style*="display: none"]) .position').last().textContent())!.split('/')[1])
+  const frames = Number(
+    (await page.locator('.slidev-page:not([style*="display: none"]) .position').last().textContent())!.split('/')[1],
+  )
   const first = places.length
   places.push(...Array.from({ length: frames }, (_, step) => `${slide}?clicks=${step}`))
   const steps: { step: number, task: number }[] = []
@@ -110,7 +123,11 @@ for (const [at, name] of scenes.entries()) {
     }
     ratio = of(again, 'task') / of(plain, 'task')
   }
-  console.log(`${name}: ${of(again, 'task').toFixed(1)} ms for its busiest step, to ${step + 1} of ${frames} (script ${of(again, 'script').toFixed(1)} ms, ${of(again, 'layouts').toFixed(0)} layouts), ${ratio.toFixed(2)} of a plain change's ${of(plain, 'task').toFixed(1)} ms`)
+  console.log(
+    `${name}: ${of(again, 'task').toFixed(1)} ms for its busiest step, to ${step + 1} of ${frames} `
+    + `(script ${of(again, 'script').toFixed(1)} ms, ${of(again, 'layouts').toFixed(0)} layouts), `
+    + `${ratio.toFixed(2)} of a plain change's ${of(plain, 'task').toFixed(1)} ms`,
+  )
   if (ratio > worst.ratio)
     worst = { name, step, ratio }
   // The first one loads what all of them need.
@@ -128,7 +145,10 @@ await browser.close()
 await server.close()
 await rm(folder, { recursive: true, force: true })
 
-console.log(`busiest step: ${worst.name} to ${worst.step + 1}, ${worst.ratio.toFixed(2)} of a plain change (at most ${mostRatio}; main thread, CPU ${slowdown}× slower)`)
+console.log(
+  `busiest step: ${worst.name} to ${worst.step + 1}, `
+  + `${worst.ratio.toFixed(2)} of a plain change (at most ${mostRatio}; main thread, CPU ${slowdown}× slower)`,
+)
 if (worst.ratio > mostRatio)
   process.exitCode = 1
 console.log(`a slide with a scene: ${bytes} bytes gzipped more than one without (at most ${mostBytes})`)

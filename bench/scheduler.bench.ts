@@ -11,7 +11,10 @@ import { clusterSnapshot } from '../cluster/scheduler/snapshot.ts'
 interface Workload { nodes: Node[], pods: Pod[] }
 
 /** Places the pods in order on an empty cluster; reading nodes isn't timed, reading each pod is. */
-function run({ nodes, pods }: Workload, profile: Profile): { placements: (string | undefined)[], milliseconds: number } {
+function run(
+  { nodes, pods }: Workload,
+  profile: Profile,
+): { placements: (string | undefined)[], milliseconds: number } {
   const snapshot = clusterSnapshot({ nodes })
   let start = 0
   const began = performance.now()
@@ -47,7 +50,11 @@ const real: Record<string, number> = {
   'mixed-5000 0': 490,
 }
 
-const row = (...cells: (string | number)[]) => console.log(cells.map((cell, index) => index < 2 ? String(cell).padEnd(14) : String(cell).padStart(15)).join(''))
+function row(...cells: (string | number)[]) {
+  return console.log(
+    cells.map((cell, index) => (index < 2 ? String(cell).padEnd(14) : String(cell).padStart(15))).join(''),
+  )
+}
 
 row('workload', 'nodes scored', 'pods/s', 'real pods/s', 'ratio')
 for (const size of [100, 1000, 5000]) {

@@ -9,9 +9,10 @@ import { buildSlides } from '../src/slidev/run.ts'
 import { firstLoad, firstScreen } from './first-load.ts'
 
 /**
- * How soon a student on a train sees the first slide and can go on, beside the deck that Slidev itself starts people with (its
- * template, on the same theme), built in the same run. Fails when the first slide comes later than in half the starter's time, or the second
- * one on an arrow key does, or when more than the limits is fetched until then; and when the page to read stands later than the slides.
+ * How soon a student on a train sees the first slide and can go on, beside the deck that Slidev itself starts people
+ * with (its template, on the same theme), built in the same run. Fails when the first slide comes later than in half
+ * the starter's time, or the second one on an arrow key does, or when more than the limits is fetched until then; and
+ * when the page to read stands later than the slides.
  */
 const RUNS = 5
 const LIMIT = { share: 0.5, bytes: 200_000, requests: 20, readBytes: 60_000 }
@@ -26,12 +27,24 @@ type Figures = Pick<FirstLoad, 'firstPaint' | 'largestPaint' | 'secondSlide' | '
 
 function medians(loads: FirstLoad[]): Figures {
   const of = (name: keyof Figures) => median(loads.map(load => load[name]))
-  return { firstPaint: of('firstPaint'), largestPaint: of('largestPaint'), secondSlide: of('secondSlide'), slidev: of('slidev'), bytes: of('bytes'), requests: of('requests') }
+  return {
+    firstPaint: of('firstPaint'),
+    largestPaint: of('largestPaint'),
+    secondSlide: of('secondSlide'),
+    slidev: of('slidev'),
+    bytes: of('bytes'),
+    requests: of('requests'),
+  }
 }
 
 function line(name: string, { firstPaint, largestPaint, secondSlide, slidev, bytes, requests }: Figures): string {
-  const [first, largest, second, all] = [firstPaint, largestPaint, secondSlide, slidev].map(time => `${(time / 1000).toFixed(2)} s`)
-  return `${name}: first paint after ${first}, largest after ${largest}, second slide on an arrow key after ${second}, ${(bytes / 1000).toFixed(0)} kB and ${requests} requests; Slidev itself stands after ${all}`
+  const [first, largest, second, all] = [firstPaint, largestPaint, secondSlide, slidev].map(
+    time => `${(time / 1000).toFixed(2)} s`,
+  )
+  return (
+    `${name}: first paint after ${first}, largest after ${largest}, second slide on an arrow key after ${second}, `
+    + `${(bytes / 1000).toFixed(0)} kB and ${requests} requests; Slidev itself stands after ${all}`
+  )
 }
 
 try {
@@ -56,15 +69,24 @@ try {
     for (const path of ['read/', ''] as const)
       screens[path].push(await firstScreen(join(folder, 'podium'), path))
   }
-  const [read, slides] = [screens['read/'], screens['']].map(loads => median(loads.map(({ largestPaint }) => largestPaint)))
+  const [read, slides] = [screens['read/'], screens['']].map(loads =>
+    median(loads.map(({ largestPaint }) => largestPaint)))
   const readBytes = median(screens['read/'].map(({ bytes }) => bytes))
-  console.log(`The page to read: its first screen stands after ${(read! / 1000).toFixed(2)} s, the slides' after ${(slides! / 1000).toFixed(2)} s; ${(readBytes / 1000).toFixed(0)} kB without fonts`)
+  console.log(
+    `The page to read: its first screen stands after ${(read! / 1000).toFixed(2)} s, `
+    + `the slides' after ${(slides! / 1000).toFixed(2)} s; ${(readBytes / 1000).toFixed(0)} kB without fonts`,
+  )
   if (process.argv.includes('--files'))
     console.table(loads.podium[0]!.files)
 
-  const late = (['firstPaint', 'largestPaint', 'secondSlide'] as const).filter(name => podium[name] > LIMIT.share * starter[name === 'secondSlide' ? 'largestPaint' : name])
+  const late = (['firstPaint', 'largestPaint', 'secondSlide'] as const).filter(
+    name => podium[name] > LIMIT.share * starter[name === 'secondSlide' ? 'largestPaint' : name],
+  )
   const large = (['bytes', 'requests'] as const).filter(name => podium[name] > LIMIT[name])
-  const slow = [...(read! > slides! ? ['the page to read comes later than the slides'] : []), ...(readBytes > LIMIT.readBytes ? ['bytes of the page to read'] : [])]
+  const slow = [
+    ...(read! > slides! ? ['the page to read comes later than the slides'] : []),
+    ...(readBytes > LIMIT.readBytes ? ['bytes of the page to read'] : []),
+  ]
   if (late.length + large.length + slow.length > 0) {
     console.error(`Over its bound: ${[...late, ...large, ...slow].join(', ')}`)
     process.exitCode = 1

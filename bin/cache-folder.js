@@ -1,5 +1,15 @@
 import { createHash } from 'node:crypto'
-import { accessSync, constants, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
@@ -9,7 +19,9 @@ function userCaches() {
   const { XDG_CACHE_HOME, LOCALAPPDATA } = process.env
   if (process.platform === 'win32' && LOCALAPPDATA)
     return LOCALAPPDATA
-  return process.platform === 'darwin' ? join(homedir(), 'Library', 'Caches') : XDG_CACHE_HOME || join(homedir(), '.cache')
+  return process.platform === 'darwin'
+    ? join(homedir(), 'Library', 'Caches')
+    : XDG_CACHE_HOME || join(homedir(), '.cache')
 }
 
 function isWritable(folder) {
@@ -23,8 +35,9 @@ function isWritable(folder) {
 }
 
 /**
- * The folder in which an installed Podium keeps what it need not make twice: the user's own, since the package may belong to somebody else
- * or lie where nothing can be written. Another version begins with an empty one. Undefined in a checkout, which has `node_modules/.cache`.
+ * The folder in which an installed Podium keeps what it need not make twice:
+ * the user's own, since the package may belong to somebody else or lie where nothing can be written.
+ * Another version begins with an empty one. Undefined in a checkout, which has `node_modules/.cache`.
  * @param {string} root folder of the package
  * @returns {string | undefined} its path
  */

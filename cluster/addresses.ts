@@ -1,6 +1,9 @@
 /** Where a cluster's machines and pods are, so that no two share an address however many there are. */
 
-/** The nth address (from 1) of a network that begins at `start`; each 256 have one for the network and one for all, which no machine gets. */
+/**
+ * The nth address (from 1) of a network that begins at `start`;
+ * each 256 have one for the network and one for all, which no machine gets.
+ */
 function hostAt([a, b, c]: readonly [number, number, number], n: number): string {
   const block = b * 256 + c + Math.floor((n - 1) / 254)
   return [a, Math.floor(block / 256), block % 256, (n - 1) % 254 + 1].join('.')

@@ -1,7 +1,8 @@
 /**
  * The whole cluster, wired: etcd, API server, controllers, scheduler, and nodes. This is the one way to start one.
  *
- * What is done to it afterwards goes through the API server (`kubectl`, `apply`), or is an operation of the simulation (`operate`):
+ * What is done to it afterwards goes through the API server (`kubectl`, `apply`), or is an operation of the simulation
+ * (`operate`):
  * stop a program, cut a node off. Only the API server writes to etcd.
  */
 import type { Drawn } from './apiserver/drawn.ts'
@@ -41,7 +42,10 @@ export interface ClusterOptions {
   epoch?: number
   controllers?: Settings
   scheduler?: SchedulerConfig
-  /** Whether the nodes are rented machines: then a cloud and a cloud-controller-manager are there, and Services get load balancers. */
+  /**
+   * Whether the nodes are rented machines:
+   * then a cloud and a cloud-controller-manager are there, and Services get load balancers.
+   */
   cloud?: boolean | Partial<Machine>
   /**
    * Whether Services get load balancers though the nodes are no rented machines.
@@ -53,7 +57,15 @@ export interface ClusterOptions {
 }
 
 /** Behaviour of everything in a cluster. */
-export const clusterHandlers: Handlers = { ...etcdHandlers, ...apiServerHandlers, ...kubeControllerManagerHandlers, ...schedulerHandlers, ...nodeHandlers, ...cloudHandlers, visitor: handleVisitor }
+export const clusterHandlers: Handlers = {
+  ...etcdHandlers,
+  ...apiServerHandlers,
+  ...kubeControllerManagerHandlers,
+  ...schedulerHandlers,
+  ...nodeHandlers,
+  ...cloudHandlers,
+  visitor: handleVisitor,
+}
 
 const defaultEpoch = 1_795_359_600_000
 
@@ -63,8 +75,11 @@ function nodeOptions(n: number, epoch: number, given: Partial<NodeOptions> = {})
 }
 
 function isSettled(node: Node) {
-  return !node.spec?.taints?.some(({ key }) => key === 'node.kubernetes.io/not-ready' || key === 'node.cloudprovider.kubernetes.io/uninitialized')
-    && node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
+  return (
+    !node.spec?.taints?.some(
+      ({ key }) => key === 'node.kubernetes.io/not-ready' || key === 'node.cloudprovider.kubernetes.io/uninitialized',
+    ) && node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
+  )
 }
 
 /** Whether all nodes have registered, are Ready, and may be given pods. */
@@ -74,7 +89,18 @@ function nodesReady(cluster: Simulation, count: number): boolean {
 }
 
 /** Starts a cluster and lets it settle: some seconds of its own time. */
-export function startCluster({ nodes = 3, etcdMembers = 1, seed = 1, drawn = {}, epoch = defaultEpoch, controllers = {}, scheduler = {}, cloud = false, balancers = false, apiServer = {} }: ClusterOptions = {}): Simulation {
+export function startCluster({
+  nodes = 3,
+  etcdMembers = 1,
+  seed = 1,
+  drawn = {},
+  epoch = defaultEpoch,
+  controllers = {},
+  scheduler = {},
+  cloud = false,
+  balancers = false,
+  apiServer = {},
+}: ClusterOptions = {}): Simulation {
   const cluster = createSimulation({ seed })
   const endpoints = addCluster(cluster, { members: etcdMembers, leader: 'etcd-1' })
   awaitLeader(cluster, clusterHandlers)
@@ -83,11 +109,24 @@ export function startCluster({ nodes = 3, etcdMembers = 1, seed = 1, drawn = {},
   addApiClient(cluster, 'kubectl')
   const each = typeof nodes === 'number' ? Array.from<undefined>({ length: nodes }) : nodes
   const network = each.length > 255 ? widePodNetwork : undefined
-  addKubeControllerManager(cluster, { epoch, settings: { ...(network && { 'cluster-cidr': network }), ...controllers } })
+  addKubeControllerManager(cluster, {
+    epoch,
+    settings: { ...(network && { 'cluster-cidr': network }), ...controllers },
+  })
   addKubeScheduler(cluster, { epoch, config: scheduler })
-  const all = each.map((given, index) => nodeOptions(index + 1, epoch, { ...(network && { clusterCIDR: network }), ...(cloud && { cloudProvider: 'external' }), ...given }))
+  const all = each.map((given, index) =>
+    nodeOptions(index + 1, epoch, {
+      ...(network && { clusterCIDR: network }),
+      ...(cloud && { cloudProvider: 'external' }),
+      ...given,
+    }))
   if (cloud) {
-    addCloud(cluster, Object.fromEntries(all.map(({ node, address }, index) => [node, machine(index + 1, { address, ...(cloud !== true && cloud) })])))
+    addCloud(
+      cluster,
+      Object.fromEntries(
+        all.map(({ node, address }, index) => [node, machine(index + 1, { address, ...(cloud !== true && cloud) })]),
+      ),
+    )
     addCloudControllerManager(cluster, { epoch })
   }
   else if (balancers) {
@@ -100,7 +139,10 @@ export function startCluster({ nodes = 3, etcdMembers = 1, seed = 1, drawn = {},
   return cluster
 }
 
-/** One more node joins, named after the last `node-N`; it is Ready some moments later. Whatever isn't given is as for `startCluster`. */
+/**
+ * One more node joins, named after the last `node-N`; it is Ready some moments later.
+ * Whatever isn't given is as for `startCluster`.
+ */
 export function joinNode(cluster: Simulation, given: Partial<NodeOptions> = {}): void {
   const count = Object.keys(cluster.actors).filter(name => name.startsWith('kubelet/node-')).length
   addNode(cluster, nodeOptions(count + 1, apiServerOf(cluster).epoch, given))
@@ -133,9 +175,17 @@ export function list<O extends KubernetesObject>(cluster: Simulation, resource: 
   return [...apiServerOf(cluster).server.caches[resource]?.objects.values() ?? []] as unknown as O[]
 }
 
-/** The path that an object of that kind is asked under. @throws {RefusedError} for a kind that the API server doesn't have */
-export function pathOfObject({ apiVersion, kind, metadata: { name, namespace = 'default' } }: KubernetesObject): { all: string, one: string } {
-  const type = resourceTypes.find(each => each.kind === kind && [each.group, each.version].filter(Boolean).join('/') === apiVersion)
+/**
+ * The path that an object of that kind is asked under.
+ * @throws {RefusedError} for a kind that the API server doesn't have
+ */
+export function pathOfObject({ apiVersion, kind, metadata: { name, namespace = 'default' } }: KubernetesObject): {
+  all: string
+  one: string
+} {
+  const type = resourceTypes.find(
+    each => each.kind === kind && [each.group, each.version].filter(Boolean).join('/') === apiVersion,
+  )
   if (!type)
     throw new RefusedError(`no matches for kind "${kind}" in version "${apiVersion}"`)
   const place = type.namespaced ? namespace : undefined

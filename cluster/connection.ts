@@ -1,4 +1,7 @@
-/** The way into a running cluster from outside: a page's command line, a real kubectl. Requests go through the actor `kubectl`, so the trace tells of them. */
+/**
+ * The way into a running cluster from outside: a page's command line, a real kubectl.
+ * Requests go through the actor `kubectl`, so the trace tells of them.
+ */
 import type { ApiRequest } from './apiserver/requests.ts'
 import type { ApiResponse } from './apiserver/status.ts'
 import type { WatchEvent } from './apiserver/watchers.ts'

@@ -14,12 +14,23 @@ function valuesIn(text = ''): string[] {
 
 function describeField(schema: Doc, description: string | undefined): Doc {
   const values = valuesIn(description)
-  return { ...schema, ...(description && { description }), ...(values.length && schema.type === 'string' && { enum: values }) }
+  return {
+    ...schema,
+    ...(description && { description }),
+    ...(values.length && schema.type === 'string' && { enum: values }),
+  }
 }
 
 function describeType(schema: Doc, texts: Texts, common: Texts): Doc {
-  const properties = Object.entries<Doc>(schema.properties ?? {}).map(([name, field]) => [name, describeField(field, texts[name] ?? common[name])])
-  return { ...schema, ...(texts[''] && { description: texts[''] }), ...(schema.properties && { properties: Object.fromEntries(properties) }) }
+  const properties = Object.entries<Doc>(schema.properties ?? {}).map(([name, field]) => [
+    name,
+    describeField(field, texts[name] ?? common[name]),
+  ])
+  return {
+    ...schema,
+    ...(texts[''] && { description: texts[''] }),
+    ...(schema.properties && { properties: Object.fromEntries(properties) }),
+  }
 }
 
 /** Loads the texts, which are long: only for whoever asks for them. */
@@ -28,7 +39,10 @@ export async function loadDescriptions(): Promise<Describe> {
   const texts = file.texts as unknown as Readonly<Record<string, Texts>>
   return (path, document) => {
     const group = /^\/openapi\/v3\/([^?]*)/.exec(path)?.[1]
-    const schemas = Object.entries<Doc>(document.components.schemas).map(([name, schema]) => [name, describeType(schema, texts[`${group}/${name}`] ?? texts[name] ?? {}, texts['']!)])
+    const schemas = Object.entries<Doc>(document.components.schemas).map(([name, schema]) => [
+      name,
+      describeType(schema, texts[`${group}/${name}`] ?? texts[name] ?? {}, texts['']!),
+    ])
     return { ...document, components: { ...document.components, schemas: Object.fromEntries(schemas) } }
   }
 }

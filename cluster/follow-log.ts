@@ -14,11 +14,16 @@ function isOver({ status, body }: ApiResponse, container: string | null): boolea
 }
 
 /**
- * The lines of a log, and then those that come, until its container has ended. `path` is that of the log, with its parameters.
+ * The lines of a log, and then those that come, until its container has ended.
+ * `path` is that of the log, with its parameters.
  *
  * @returns the refusal, if there is one
  */
-export async function* followLog(ask: (request: ApiRequest) => Promise<ApiResponse>, path: string, pause: () => Promise<void>): AsyncGenerator<string[], ApiResponse | undefined> {
+export async function* followLog(
+  ask: (request: ApiRequest) => Promise<ApiResponse>,
+  path: string,
+  pause: () => Promise<void>,
+): AsyncGenerator<string[], ApiResponse | undefined> {
   const [place = '', search = ''] = path.split('?')
   const parameters = new URLSearchParams(search)
   const tail = parameters.get('tailLines')
@@ -36,7 +41,11 @@ export async function* followLog(ask: (request: ApiRequest) => Promise<ApiRespon
       return told === undefined ? log : undefined
     const lines = linesOf(log.body as string)
     // A container that was started again begins its log anew.
-    const from = recent ? Math.max(0, lines.length - Math.min(linesOf(recent.body as string).length, Number(tail ?? Infinity))) : told! > lines.length ? 0 : told!
+    const from = recent
+      ? Math.max(0, lines.length - Math.min(linesOf(recent.body as string).length, Number(tail ?? Infinity)))
+      : told! > lines.length
+        ? 0
+        : told!
     if (lines.length > from)
       yield lines.slice(from)
     told = lines.length

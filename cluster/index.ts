@@ -91,9 +91,13 @@ function offer(cluster: Simulation): Cluster {
     },
     async kubectl(line, manifest) {
       const printed = { output: '', errors: '' }
-      const code = await run(manifest === undefined ? line : `${line}\n${manifest}`, apiOf(cluster), (text, isError) => {
-        printed[isError ? 'errors' : 'output'] += `${text}\n`
-      })
+      const code = await run(
+        manifest === undefined ? line : `${line}\n${manifest}`,
+        apiOf(cluster),
+        (text, isError) => {
+          printed[isError ? 'errors' : 'output'] += `${text}\n`
+        },
+      )
       return { ...printed, code }
     },
     list: resource => structuredClone(list(cluster, resource)) as unknown as KubernetesObject[],

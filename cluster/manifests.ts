@@ -30,8 +30,11 @@ export function readManifests(text: string): Manifest[] {
   return [...documents].flatMap((document) => {
     const line = lineCounter.linePos(document.contents?.range?.[0] ?? document.range?.[0] ?? 0).line
     const [error] = document.errors
-    if (error)
-      throw new ManifestError(`line ${error.linePos?.[0].line ?? line}: ${error.message.split('\n')[0]!.replace(/ at line \d.*$/, '')}`)
+    if (error) {
+      throw new ManifestError(
+        `line ${error.linePos?.[0].line ?? line}: ${error.message.split('\n')[0]!.replace(/ at line \d.*$/, '')}`,
+      )
+    }
     const object = document.toJS() as Manifest | null
     if (object === null)
       return []

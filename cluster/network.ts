@@ -6,7 +6,10 @@ import { traceLost, traceSent } from './trace.ts'
 
 type Undated<T> = T extends unknown ? Omit<T, 'at' | 'id'> : never
 
-/** Puts an event on the calendar, at a time in ms; gives its id. It is frozen, with what it carries: all copies of the simulation share it. */
+/**
+ * Puts an event on the calendar, at a time in ms; gives its id. It is frozen, with what it carries:
+ * all copies of the simulation share it.
+ */
 export function schedule(simulation: Simulation, at: number, event: Undated<SimulationEvent>): number {
   const id = simulation.nextEvent++
   enqueue(simulation.queue, Object.freeze({ ...event, at, id }) as SimulationEvent)
@@ -44,7 +47,14 @@ export function lose({ trace, cuts, now }: Simulation, id: number, link: string)
 }
 
 /** Sends a message over a link; it is lost at once if the link is cut. */
-export function send(simulation: Simulation, from: string, to: string, kind: string, payload: unknown, summary: Summary = {}): void {
+export function send(
+  simulation: Simulation,
+  from: string,
+  to: string,
+  kind: string,
+  payload: unknown,
+  summary: Summary = {},
+): void {
   const { now, trace } = simulation
   const link = `${from}>${to}`
   const id = traceSent(trace, { from, to, kind, summary, sent: now })

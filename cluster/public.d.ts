@@ -27,7 +27,8 @@ export interface Cluster {
   /** ms of the cluster's own time: none passes unless you let it */
   readonly now: number
   /**
-   * Runs a command line: `get pods`, `scale deployment web --replicas=5`. Time passes for as long as it waits, at most ten minutes.
+   * Runs a command line: `get pods`, `scale deployment web --replicas=5`.
+   * Time passes for as long as it waits, at most ten minutes.
    * @param line with or without `kubectl`
    * @param manifest what `-f -` reads
    */
@@ -38,7 +39,10 @@ export interface Cluster {
   pass: (ms: number) => void
   /** Goes on to the next message that arrives, and returns it. */
   step: () => Message
-  /** Stops a machine or a program: `node-2`, `kube-scheduler`, `kubelet/node-1`. @throws Error for one that isn't there */
+  /**
+   * Stops a machine or a program: `node-2`, `kube-scheduler`, `kubelet/node-1`.
+   * @throws Error for one that isn't there
+   */
   stop: (name: string) => void
   /** Starts it again. @throws Error for one that isn't there */
   start: (name: string) => void

@@ -20,7 +20,18 @@ const MAX_INT64 = 2n ** 63n - 1n
 /** Beyond this the number would only serve to exhaust memory. */
 const MAX_EXPONENT = 1000
 
-const decimalExponents: Record<string, number> = { 'n': -9, 'u': -6, 'm': -3, '': 0, 'k': 3, 'M': 6, 'G': 9, 'T': 12, 'P': 15, 'E': 18 }
+const decimalExponents: Record<string, number> = {
+  'n': -9,
+  'u': -6,
+  'm': -3,
+  '': 0,
+  'k': 3,
+  'M': 6,
+  'G': 9,
+  'T': 12,
+  'P': 15,
+  'E': 18,
+}
 const binaryExponents: Record<string, number> = { Ki: 10, Mi: 20, Gi: 30, Ti: 40, Pi: 50, Ei: 60 }
 
 const wrongFormat = `quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'`
@@ -98,12 +109,20 @@ export function parseQuantity(source: string | number, path = ''): Quantity {
 }
 
 /** Upstream's shortcut: a text that looks canonical is printed again as it is, and so some that aren't quite. */
-function keepsItsText(format: QuantityFormat, exponent: number, whole: string, fraction: string, digits: bigint): boolean {
+function keepsItsText(
+  format: QuantityFormat,
+  exponent: number,
+  whole: string,
+  fraction: string,
+  digits: bigint,
+): boolean {
   const shifted = whole + fraction
   if (format === 'BinarySI')
     return !fraction && 14 - whole.length - Math.trunc(exponent * 3 / 10) >= 0 && (digits & 7n) !== 0n
   const scale = exponent - fraction.length
-  return shifted.length <= 18 && scale >= -NANO && scale % 3 === 0 && !shifted.endsWith('000') && !shifted.startsWith('0')
+  return (
+    shifted.length <= 18 && scale >= -NANO && scale % 3 === 0 && !shifted.endsWith('000') && !shifted.startsWith('0')
+  )
 }
 
 /** Prints a quantity as the API server does: whole digits, the largest suffix that loses nothing. */

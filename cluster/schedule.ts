@@ -1,8 +1,22 @@
 /** The schedule of a CronJob, `30 8 * * 1-5`, in UTC. Models github.com/robfig/cron/v3 (ParseStandard, Next) */
 
-const macros: Readonly<Record<string, string>> = { '@yearly': '0 0 1 1 *', '@annually': '0 0 1 1 *', '@monthly': '0 0 1 * *', '@weekly': '0 0 * * 0', '@daily': '0 0 * * *', '@midnight': '0 0 * * *', '@hourly': '0 * * * *' }
+const macros: Readonly<Record<string, string>> = {
+  '@yearly': '0 0 1 1 *',
+  '@annually': '0 0 1 1 *',
+  '@monthly': '0 0 1 * *',
+  '@weekly': '0 0 * * 0',
+  '@daily': '0 0 * * *',
+  '@midnight': '0 0 * * *',
+  '@hourly': '0 * * * *',
+}
 const bounds = [[0, 59], [0, 23], [1, 31], [1, 12], [0, 6]] as const
-const names = [[], [], [], ['', 'jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'], ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat']]
+const names = [
+  [],
+  [],
+  [],
+  ['', 'jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'],
+  ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'],
+]
 
 /** The values of each field, and whether day of month and day of week are left open. */
 export interface Schedule { values: ReadonlySet<number>[], open: boolean }
@@ -17,7 +31,9 @@ function valuesOf(field: string, index: number): number[] | undefined {
     const first = open ? least : numberOf(from)
     const last = open || (step && to === undefined) ? most : to === undefined ? first : numberOf(to)
     const every = Number(step ?? 1)
-    return range && every > 0 && first >= least && last <= most && first <= last ? Array.from({ length: Math.floor((last - first) / every) + 1 }, (_, n) => first + n * every) : undefined
+    return range && every > 0 && first >= least && last <= most && first <= last
+      ? Array.from({ length: Math.floor((last - first) / every) + 1 }, (_, n) => first + n * every)
+      : undefined
   })
   return all.includes(undefined) ? undefined : all.flatMap(each => each!)
 }
@@ -30,17 +46,22 @@ function fieldProblem(field: string, index: number): string | undefined {
     const [range = '', step, ...more] = part.split('/')
     const ends = range.split('-')
     const isOpen = ends[0] === '*' || ends[0] === '?'
-    const named = ends.map(end => names[index]!.includes(end.toLowerCase()) && end ? names[index]!.indexOf(end.toLowerCase()) : numberFrom(end))
+    const named = ends.map(end =>
+      names[index]!.includes(end.toLowerCase()) && end ? names[index]!.indexOf(end.toLowerCase()) : numberFrom(end))
     const unread = isOpen ? -1 : named.indexOf(undefined)
-    if (unread >= 0)
-      return `failed to parse int from ${ends[unread]}: strconv.Atoi: parsing ${JSON.stringify(ends[unread])}: invalid syntax`
+    if (unread >= 0) {
+      return `failed to parse int from ${ends[unread]}: strconv.Atoi: `
+        + `parsing ${JSON.stringify(ends[unread])}: invalid syntax`
+    }
     if (!isOpen && ends.length > 2)
       return `too many hyphens: ${part}`
     if (more.length)
       return `too many slashes: ${part}`
     if (step !== undefined && numberFrom(step) === undefined)
       return `failed to parse int from ${step}: strconv.Atoi: parsing ${JSON.stringify(step)}: invalid syntax`
-    const [from, to] = isOpen ? [least, most] : [named[0]!, ends.length > 1 ? named[1]! : step === undefined ? named[0]! : most]
+    const [from, to] = isOpen
+      ? [least, most]
+      : [named[0]!, ends.length > 1 ? named[1]! : step === undefined ? named[0]! : most]
     if (from < least)
       return `beginning of range (${from}) below minimum (${least}): ${part}`
     if (to > most)
@@ -75,7 +96,10 @@ export function readSchedule(text: string): Schedule | undefined {
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000]
 
 /** The next time after `after` (ms since 1970); undefined: none within five years, as on 30 February. */
-export function nextTime({ values: [minutes, hours, days, months, weekdays], open }: Schedule, after: number): number | undefined {
+export function nextTime(
+  { values: [minutes, hours, days, months, weekdays], open }: Schedule,
+  after: number,
+): number | undefined {
   const isDay = (date: Date) => {
     const [ofMonth, ofWeek] = [days!.has(date.getUTCDate()), weekdays!.has(date.getUTCDay())]
     return months!.has(date.getUTCMonth() + 1) && (open ? ofMonth && ofWeek : ofMonth || ofWeek)

@@ -1,7 +1,8 @@
 /**
  * Label selectors: the object form (`{ matchLabels, matchExpressions }`), made ready once and matched many times.
  *
- * Models staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/helpers.go (LabelSelectorAsSelector) and pkg/labels/selector.go
+ * Models staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/helpers.go (LabelSelectorAsSelector) and
+ * pkg/labels/selector.go
  */
 import type { Labels, LabelSelector, LabelSelectorRequirement } from './objects.ts'
 
@@ -48,16 +49,27 @@ function requirement({ key, operator, values = [] }: LabelSelectorRequirement, p
   switch (operator) {
     case 'In':
     case 'NotIn':
-      if (!values.length)
-        throw new SelectorError(`${path}.values`, `Required value: must be specified when \`operator\` is 'In' or 'NotIn'`)
+      if (!values.length) {
+        throw new SelectorError(
+          `${path}.values`,
+          `Required value: must be specified when \`operator\` is 'In' or 'NotIn'`,
+        )
+      }
       break
     case 'Exists':
     case 'DoesNotExist':
-      if (values.length)
-        throw new SelectorError(`${path}.values`, `Forbidden: may not be specified when \`operator\` is 'Exists' or 'DoesNotExist'`)
+      if (values.length) {
+        throw new SelectorError(
+          `${path}.values`,
+          `Forbidden: may not be specified when \`operator\` is 'Exists' or 'DoesNotExist'`,
+        )
+      }
       break
     default:
-      throw new SelectorError(`${path}.operator`, `Invalid value: ${JSON.stringify(operator)}: not a valid selector operator`)
+      throw new SelectorError(
+        `${path}.operator`,
+        `Invalid value: ${JSON.stringify(operator)}: not a valid selector operator`,
+      )
   }
   return { key, operator: operator as Requirement['operator'], values }
 }
@@ -70,7 +82,9 @@ function integer(text: string | undefined): bigint | undefined {
   return BigInt.asIntN(64, number) === number ? number : undefined
 }
 
-/** Whether one requirement holds. NotIn and DoesNotExist hold where the key is missing; Gt and Lt need whole numbers. */
+/**
+ * Whether one requirement holds. NotIn and DoesNotExist hold where the key is missing; Gt and Lt need whole numbers.
+ */
 export function requirementHolds({ key, operator, values }: Requirement, labels: Labels | undefined): boolean {
   const value = labels && Object.hasOwn(labels, key) ? labels[key] : undefined
   switch (operator) {

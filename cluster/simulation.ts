@@ -11,7 +11,20 @@ export type * from './state.ts'
 
 /** An empty simulation. `latency` and `jitter` in ms. */
 export function createSimulation({ seed = 1, latency = 1, jitter = 0 } = {}): Simulation {
-  return { now: 0, random: seed | 0, events: 0, nextEvent: 1, queue: [], actors: {}, latency, jitter, links: {}, arrivals: {}, cuts: {}, trace: [] }
+  return {
+    now: 0,
+    random: seed | 0,
+    events: 0,
+    nextEvent: 1,
+    queue: [],
+    actors: {},
+    latency,
+    jitter,
+    links: {},
+    arrivals: {},
+    cuts: {},
+    trace: [],
+  }
 }
 
 /** Adds an actor; it starts with the next step. */
@@ -92,8 +105,16 @@ export function runTo(simulation: Simulation, handlers: Handlers, time: number):
   simulation.now = Math.max(simulation.now, time)
 }
 
-/** Lets things happen until `done` says so, looked at after each event, or `limit` (ms from now) is over; whether it did. */
-export function runUntil(simulation: Simulation, handlers: Handlers, done: (simulation: Simulation) => boolean, limit = 60_000): boolean {
+/**
+ * Lets things happen until `done` says so, looked at after each event, or `limit` (ms from now) is over;
+ * whether it did.
+ */
+export function runUntil(
+  simulation: Simulation,
+  handlers: Handlers,
+  done: (simulation: Simulation) => boolean,
+  limit = 60_000,
+): boolean {
   const end = simulation.now + limit
   while (!done(simulation)) {
     if (simulation.queue.length === 0 || simulation.queue[0]!.at > end)

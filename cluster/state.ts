@@ -1,7 +1,10 @@
 import type { Due } from './queue.ts'
 import type { Summary, Trace } from './trace.ts'
 
-/** A message between two actors. The payload is plain data, frozen by the sending: nothing in it may be changed afterwards. */
+/**
+ * A message between two actors. The payload is plain data, frozen by the sending:
+ * nothing in it may be changed afterwards.
+ */
 export interface Message<P = unknown> {
   /** Its id in the trace. */
   id: number
@@ -11,14 +14,17 @@ export interface Message<P = unknown> {
   payload: P
 }
 
-/** What happens to an actor. `start` comes when it is added and whenever it is started again: what only memory held is gone. */
+/**
+ * What happens to an actor. `start` comes when it is added and whenever it is started again:
+ * what only memory held is gone.
+ */
 export type Input
   = | { type: 'start' }
     | { type: 'message', message: Message<any> }
     | { type: 'timer', name: string, payload: any }
   /**
-   * The connection to a peer broke: it was stopped, or what was sent to it found it down. A cut link tells nothing until it is
-   * healed: then both ends hear it, if something was lost between them.
+   * The connection to a peer broke: it was stopped, or what was sent to it found it down.
+   * A cut link tells nothing until it is healed: then both ends hear it, if something was lost between them.
    */
     | { type: 'reset', peer: string }
 
@@ -38,7 +44,10 @@ export interface Context {
   exit: () => void
 }
 
-/** How actors of one kind behave: changes the state (plain data) in place and acts through the context. Keeps nothing itself. */
+/**
+ * How actors of one kind behave: changes the state (plain data) in place and acts through the context.
+ * Keeps nothing itself.
+ */
 export type Handler<S = any> = (state: S, input: Input, context: Context) => void
 
 /** The behaviour of each kind of actor. Not part of the state. */
@@ -58,7 +67,9 @@ export type Change = 'stop' | 'start' | 'pause' | 'resume'
 
 /** What is done to the simulation from outside, as data, so that a run can be played again. */
 export type Operation
-  /** Kill it: what is under way to it is lost, its timers are gone. `start` brings it back. Pause it: it stands still. */
+  /**
+   * Kill it: what is under way to it is lost, its timers are gone. `start` brings it back. Pause it: it stands still.
+   */
   = | { op: Change, actor: string }
   /** Lose everything between two actors, in both directions, until healed. */
     | { op: 'cut' | 'heal', between: [string, string] }

@@ -45,7 +45,9 @@ export function traceLost(trace: Trace, id: number, now: number): void {
   note(trace, id, { lost: now })
 }
 
-/** Forgets all but the newest messages: a cluster that runs for hours needs no more. One is always kept, for its number. */
+/**
+ * Forgets all but the newest messages: a cluster that runs for hours needs no more. One is always kept, for its number.
+ */
 export function forgetTrace(trace: Trace, keep = 1): void {
   trace.splice(0, trace.length - Math.max(keep, 1))
 }

@@ -41,7 +41,12 @@ const places = computed(() => Object.values(actors).map(({ id, name, place, widt
   name,
   ...(props.mini
     ? { x: afar[id][0], y: afar[id][1], width: afar[id][2], height: afar[id][3] }
-    : { x: place.x * spread.value - width / 2 - slack.value, y: place.y - height.value / 2, width: width + 2 * slack.value, height: height.value }),
+    : {
+        x: place.x * spread.value - width / 2 - slack.value,
+        y: place.y - height.value / 2,
+        width: width + 2 * slack.value,
+        height: height.value,
+      }),
   centre: { x: place.x * spread.value, y: place.y },
   here: id === props.at,
   link: linkTo(id),
@@ -49,7 +54,8 @@ const places = computed(() => Object.values(actors).map(({ id, name, place, widt
 
 /** From the API server (or whoever is the first of two) down or up a common trunk, then across. */
 function trunk(from: ActorName, to: ActorName) {
-  const [start, end] = to === 'kube-apiserver' ? [actors[to].place, actors[from].place] : [actors[from].place, actors[to].place]
+  const [start, end]
+    = to === 'kube-apiserver' ? [actors[to].place, actors[from].place] : [actors[from].place, actors[to].place]
   return `M${start.x * spread.value} ${start.y}V${end.y}H${end.x * spread.value}`
 }
 
@@ -75,7 +81,12 @@ const viewBox = computed(() => {
   const margin = props.mini ? 14 : 3
   const left = Math.min(...places.value.map(({ x }) => x)) - margin
   const top = Math.min(...places.value.map(({ y }) => y)) - margin
-  return [left, top, node.value.x + node.value.width + margin - left, node.value.y + node.value.height + margin - top].join(' ')
+  return [
+    left,
+    top,
+    node.value.x + node.value.width + margin - left,
+    node.value.y + node.value.height + margin - top,
+  ].join(' ')
 })
 </script>
 
@@ -88,14 +99,16 @@ const viewBox = computed(() => {
     <text v-if="!mini" class="node-name" :x="node.x + 14" :y="node.y + 24">{{ words.node }}</text>
     <path v-for="line of lines" :key="line.key" class="way" :class="{ here: line.here }" :d="line.path" />
     <component
-      :is="place.link ? 'a' : 'g'" v-for="place of places" :key="place.id"
-      class="place" :class="{ here: place.here }" :style="{ '--hue': `var(--actor-${place.id})`, '--tint': `var(--actor-${place.id}-soft)`, '--on': `var(--actor-${place.id}-ink)` }"
+      :is="place.link ? 'a' : 'g'" v-for="place of places" :key="place.id" class="place" :class="{ here: place.here }"
+      :style="{ '--hue': `var(--actor-${place.id})`, '--tint': `var(--actor-${place.id}-soft)`, '--on': `var(--actor-${place.id}-ink)` }"
       v-bind="place.link ? { 'href': place.link.href, 'aria-label': `${place.name}: ${place.link.title}`, 'aria-current': place.here ? 'location' : undefined } : {}"
       @click="place.link?.go($event)"
     >
       <rect class="sign" :x="place.x" :y="place.y" :width="place.width" :height="place.height" :rx="mini ? 14 : 6" />
       <template v-if="!mini">
-        <ActorSymbol as="g" :name="place.id" :plain="place.here" :x="place.x + 11" :y="place.centre.y - 11" :size="22" />
+        <ActorSymbol
+          as="g" :name="place.id" :plain="place.here" :x="place.x + 11" :y="place.centre.y - 11" :size="22"
+        />
         <text :x="place.x + 41" :y="place.centre.y + 6.5">{{ place.name }}</text>
       </template>
     </component>

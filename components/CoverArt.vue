@@ -30,8 +30,14 @@ function ownPieces(drawn: string, part: string): [from: number, to: number] {
   const [number = 1, of = 1] = part.split('/').map(Number)
   const [first = 0, last] = (props.lines ?? '').split('-').map(Number)
   const [from, to] = starts.length > 0
-    ? [Math.max(0, starts.findLastIndex(line => line <= first)), starts.filter(line => line <= (last || Infinity)).length]
-    : [Math.floor((number - 1) * pieces / of), Math.floor(number * pieces / of)]
+    ? [
+        Math.max(
+          0,
+          starts.findLastIndex(line => line <= first),
+        ),
+        starts.filter(line => line <= (last || Infinity)).length,
+      ]
+    : [Math.floor(((number - 1) * pieces) / of), Math.floor((number * pieces) / of)]
   return [from, Math.max(from + 1, to)]
 }
 
@@ -46,7 +52,7 @@ const content = computed(() => {
 </script>
 
 <template>
-  <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- a drawing of our own, made from our own source -->
+  <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- a drawing of our own -->
   <svg v-if="drawing" v-bind="drawing.attributes" :class="size" v-html="content" />
   <p v-if="part && part !== '1/1'" class="part-number">
     <bdi dir="ltr">{{ part.replace('/', ' / ') }}</bdi>

@@ -40,8 +40,13 @@ const isWhole = useWholePage()
 const asks = computed(() => props.numbered && step.value === 0 && !isWhole.value)
 const lit = computed(() => new Set(isWhole.value ? [] : steps[step.value - 1]))
 
-const content = computed(() => drawing && contentWith(asks.value ? 'numbers' : 'names', drawing.content).replaceAll('{id}', id))
-const attributes = computed(() => Object.fromEntries(Object.entries(drawing?.attributes ?? {}).map(([key, value]) => [key, value.replaceAll('{id}', id)])))
+const content = computed(
+  () => drawing && contentWith(asks.value ? 'numbers' : 'names', drawing.content).replaceAll('{id}', id),
+)
+const attributes = computed(() =>
+  Object.fromEntries(
+    Object.entries(drawing?.attributes ?? {}).map(([key, value]) => [key, value.replaceAll('{id}', id)]),
+  ))
 const telling = computed((): Telling | undefined => {
   if (!tellings)
     return undefined
@@ -54,7 +59,11 @@ const { $renderContext } = useSlideContext()
 const { isPrintMode } = useNav()
 const isActive = useIsSlideActive()
 /** A phone held upright has no room for words on a slide. */
-const isBelow = usePortrait(computed(() => telling.value !== undefined && !isPrintMode.value && isActive.value && $renderContext.value === 'slide'))
+const isBelow = usePortrait(
+  computed(
+    () => telling.value !== undefined && !isPrintMode.value && isActive.value && $renderContext.value === 'slide',
+  ),
+)
 
 function link() {
   for (const anchor of root.value?.querySelectorAll<SVGAElement>('a[data-actor]') ?? []) {
@@ -77,11 +86,13 @@ onMounted(() => {
 })
 watch(lit, show)
 watch(content, link, { flush: 'post' })
+
+const classes = computed(() => ({ 'numbered': asks.value, 'takes-height': tellings, 'unfolds': film }))
 </script>
 
 <template>
-  <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- a drawing of our own, made from our own source -->
-  <svg v-if="drawing" ref="root" v-bind="attributes" :class="{ 'numbered': asks, 'takes-height': tellings, 'unfolds': film }" v-html="content" />
+  <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- a drawing of our own -->
+  <svg v-if="drawing" ref="root" v-bind="attributes" :class="classes" v-html="content" />
   <p v-else role="alert">
     No drawing named {{ name }}: run <code>npm run diagrams</code>
   </p>

@@ -11,7 +11,10 @@ interface Words {
 const english: Words = {
   layers: [
     ['Application definition and development', 'databases, messaging, source code, image builds, CI/CD'],
-    ['Orchestration and management', 'Kubernetes, Docker Swarm, Mesos, Nomad; etcd, Consul, ZooKeeper; Envoy, gRPC, Linkerd'],
+    [
+      'Orchestration and management',
+      'Kubernetes, Docker Swarm, Mesos, Nomad; etcd, Consul, ZooKeeper; Envoy, gRPC, Linkerd',
+    ],
     ['Runtime', 'what runs containers, keeps their data, joins their networks'],
     ['Provisioning', 'what prepares machines and images'],
     ['Infrastructure', 'the machines themselves, rented or your own'],
@@ -23,12 +26,18 @@ const english: Words = {
 const french: Words = {
   layers: [
     ['Définition et développement d’applications', 'bases de données, messages, code source, images, CI/CD'],
-    ['Orchestration et gestion', 'Kubernetes, Docker Swarm, Mesos, Nomad ; etcd, Consul, ZooKeeper ; Envoy, gRPC, Linkerd'],
+    [
+      'Orchestration et gestion',
+      'Kubernetes, Docker Swarm, Mesos, Nomad ; etcd, Consul, ZooKeeper ; Envoy, gRPC, Linkerd',
+    ],
     ['Exécution', 'lance les conteneurs, garde leurs données, relie leurs réseaux'],
     ['Provisionnement', 'ce qui prépare machines et images'],
     ['Infrastructure', 'les machines elles-mêmes, louées ou à vous'],
   ],
-  columns: [['Plateformes', 'toutes les couches, chez un seul fournisseur'], ['Observabilité et analyse', 'voit dans toutes les couches']],
+  columns: [
+    ['Plateformes', 'toutes les couches, chez un seul fournisseur'],
+    ['Observabilité et analyse', 'voit dans toutes les couches'],
+  ],
   here: 'Nous sommes ici',
 }
 
@@ -45,7 +54,10 @@ function now(layer: number) {
 
 <template>
   <div class="landscape-layers">
-    <section v-for="([name, holds], index) of words.layers" :key="name" class="layer" :class="{ now: now(index), home: index === orchestration }">
+    <section
+      v-for="([name, holds], index) of words.layers" :key="name" class="layer"
+      :class="{ now: now(index), home: index === orchestration }"
+    >
       <h2>{{ name }} <b v-if="index === orchestration">{{ words.here }}</b></h2>
       <p>{{ holds }}</p>
     </section>

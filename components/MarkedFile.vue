@@ -11,7 +11,10 @@ import ActorSymbol from '../src/components/symbols/ActorSymbol.vue'
 /** Words in the deck's languages; English stands in for a missing one. */
 type Words = Record<string, string>
 
-/** A file on which each click marks the line that matters and says what it says; the last one may tell what no line says. */
+/**
+ * A file on which each click marks the line that matters and says what it says;
+ * the last one may tell what no line says.
+ */
 const props = defineProps<{
   /** A file of snippets/. */
   of: string
@@ -46,8 +49,13 @@ const lines = computed(() => file.trimEnd().split('\n').map((text) => {
       v-for="({ at, pieces, says }, index) of lines" :key="index" class="line"
       :class="{ now: at >= 0 && at + 1 === step, past: at >= 0 && at + 1 < step }"
     ><template v-for="(piece, nth) of pieces" :key="nth"><b v-if="nth % 2">{{ piece }}</b><template v-else>{{ piece }}</template></template>{{ '\n' }}<i v-if="says" class="says" :aria-hidden="at >= step">{{ says }}</i></span></code></pre>
-    <p v-if="answer" class="answer" :class="{ ahead: step <= marks.length }" :style="{ '--hue': `var(--actor-${answer.actor})`, '--on': `var(--actor-${answer.actor}-ink)` }">
-      <ActorSymbol :name="answer.actor" plain :size="24" /> <span>{{ said(answer.words) }}</span> <b>{{ said(answer.says) }}</b>
+    <p
+      v-if="answer" class="answer" :class="{ ahead: step <= marks.length }"
+      :style="{ '--hue': `var(--actor-${answer.actor})`, '--on': `var(--actor-${answer.actor}-ink)` }"
+    >
+      <ActorSymbol
+        :name="answer.actor" plain :size="24"
+      /> <span>{{ said(answer.words) }}</span> <b>{{ said(answer.says) }}</b>
     </p>
   </div>
 </template>

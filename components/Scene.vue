@@ -16,7 +16,10 @@ import { useIsSlideActive, useNav, useSlideContext } from '../src/components/sli
 import { language as deckLanguage } from '../src/components/slide/language.ts'
 import { paperSteps } from '../src/components/slide/paperSteps.ts'
 
-/** A scene on a slide: `<Scene name="scheduler-decision" />`. It was played when the deck was built (`src/slidev/played-scenes.ts`). */
+/**
+ * A scene on a slide: `<Scene name="scheduler-decision" />`.
+ * It was played when the deck was built (`src/slidev/played-scenes.ts`).
+ */
 const props = defineProps<{
   /** A file of `scenes/`, without its ending. */
   name: string
@@ -33,7 +36,10 @@ const scene = found && 'player' in found ? found : undefined
 const problem = found && 'problem' in found ? found : { title: props.name, problem: 'input: JSON?' }
 
 const { $frontmatter, $page, $renderContext } = useSlideContext()
-/** A question stands at its first step, with the answers in place of the caption; that step's cluster knows which is right. */
+/**
+ * A question stands at its first step, with the answers in place of the caption;
+ * that step's cluster knows which is right.
+ */
 const asks = $frontmatter.layout === 'question'
 const [first] = (scene?.props.drawings ?? []) as Drawing[]
 if (asks && first?.answer)
@@ -48,7 +54,9 @@ const isActive = useIsSlideActive()
 
 const language = computed(() => props.lang ?? deckLanguage())
 const { step, go } = useSceneSteps(asks ? 1 : scene?.count ?? 1, props.at)
-const live = computed(() => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value))
+const live = computed(
+  () => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value),
+)
 const controls = computed(() => live.value && $renderContext.value === 'slide' && !asks)
 /** On paper, with one page a slide, a few steps tell the scene again: the slide's own page shows the first of them. */
 const isWhole = computed(() => isPrintMode.value && !isPrintWithClicks.value && !asks)
@@ -58,15 +66,32 @@ if (isWhole.value && scene?.onPaper)
 /** A phone held upright has no room for a slide's cluster: it gets a page of its own. */
 const isUpright = usePortrait(controls)
 const spoken = computed(() => language.value.startsWith('fr') ? 'fr' : 'en')
-const { taken, isStarting, take, leave, show, showShell } = useTakeOver(live, props.name, () => scene?.running?.[step.value] ?? undefined, () => ({ language: spoken.value, isTall: isUpright.value }))
+const { taken, isStarting, take, leave, show, showShell } = useTakeOver(
+  live,
+  props.name,
+  () => scene?.running?.[step.value] ?? undefined,
+  () => ({ language: spoken.value, isTall: isUpright.value }),
+)
 </script>
 
 <template>
-  <div v-if="scene" ref="box" class="scene-box" :style="{ maxWidth: `${size.width}px`, maxHeight: `${size.height}px`, aspectRatio: size.width / size.height }">
+  <div
+    v-if="scene" ref="box" class="scene-box"
+    :style="{ maxWidth: `${size.width}px`, maxHeight: `${size.height}px`, aspectRatio: size.width / size.height }"
+  >
     <div class="fitted" :style="{ zoom: scale }">
-      <PhoneCluster v-if="taken && isUpright" :key="taken.beginning" v-bind="taken" :language="language" @back="leave" @show="show" @shell="showShell" />
-      <LiveCluster v-else-if="taken" :key="taken.beginning" v-bind="taken" :drawing="(scene.props.drawings as Drawing[])[step]" :language="language" @back="leave" @show="show" @shell="showShell" />
-      <component :is="scene.player" v-else v-bind="scene.props" :step="shown" :language="language" :live="live" :controls="controls" :paper="isPrintMode" @go="go" @take="take">
+      <PhoneCluster
+        v-if="taken && isUpright" :key="taken.beginning" v-bind="taken" :language="language" @back="leave" @show="show"
+        @shell="showShell"
+      />
+      <LiveCluster
+        v-else-if="taken" :key="taken.beginning" v-bind="taken" :drawing="(scene.props.drawings as Drawing[])[step]"
+        :language="language" @back="leave" @show="show" @shell="showShell"
+      />
+      <component
+        :is="scene.player" v-else v-bind="scene.props" :step="shown" :language="language" :live="live"
+        :controls="controls" :paper="isPrintMode" @go="go" @take="take"
+      >
         <!-- Where a phone shows the caption below the slide, the footer is too small to read. -->
         <ReaderAnswer />
       </component>

@@ -29,7 +29,9 @@ if (isAnswer)
   paperSteps.set($page.value, neighbours.length)
 const { isPrintMode } = useNav()
 const isActive = useIsSlideActive()
-const isLive = computed(() => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value))
+const isLive = computed(
+  () => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value),
+)
 /** A phone held upright has no room for words on a slide. */
 const isBelow = usePortrait(computed(() => isLive.value && $renderContext.value === 'slide'))
 

@@ -8,7 +8,9 @@ import { language } from '../src/components/slide/language.ts'
 import { useSteps } from '../src/components/slide/useSteps.ts'
 import { useWholePage } from '../src/components/slide/useWholePage.ts'
 
-/** Commands to try: the first stands there alone until a click runs it, so that the room can say first what it expects. */
+/**
+ * Commands to try: the first stands there alone until a click runs it, so that the room can say first what it expects.
+ */
 const props = defineProps<{
   /** A file of snippets/, without its ending `.console`. */
   of: string
@@ -19,14 +21,18 @@ const files = import.meta.glob<string>('../snippets/*.console', { query: '?raw',
 interface Exchange { command: string, answer: string[] }
 
 /** Lines that begin with a dollar are typed; what follows is the answer. */
-const exchanges = computed(() => (files[`../snippets/${props.of}.console`] ?? '').trimEnd().split('\n').reduce<Exchange[]>((found, line) => {
-  const last = found.at(-1)
-  if (line.startsWith('$ ') || !last)
-    found.push({ command: line.replace(/^\$ /, ''), answer: [] })
-  else
-    last.answer.push(line)
-  return found
-}, []))
+const exchanges = computed(() =>
+  (files[`../snippets/${props.of}.console`] ?? '')
+    .trimEnd()
+    .split('\n')
+    .reduce<Exchange[]>((found, line) => {
+      const last = found.at(-1)
+      if (line.startsWith('$ ') || !last)
+        found.push({ command: line.replace(/^\$ /, ''), answer: [] })
+      else
+        last.answer.push(line)
+      return found
+    }, []))
 
 const session = computed(() => sessions[props.of])
 const ran = useSteps(exchanges.value.length)
@@ -37,7 +43,10 @@ const shown = computed(() => isWhole.value ? exchanges.value : exchanges.value.s
 /** Who presents with a cluster of their own types the commands there. */
 const OverSlide = isYours ? defineAsyncComponent(() => import('../src/components/live/yours/OverSlide.vue')) : undefined
 const acts = computed(() => session.value?.acts[now.value - 1])
-/** Until the first answer was talked about; paper keeps them below an output that leaves room, with the right one ticked. */
+/**
+ * Until the first answer was talked about;
+ * paper keeps them below an output that leaves room, with the right one ticked.
+ */
 const lines = computed(() => exchanges.value.reduce((sum, { answer }) => sum + 1 + answer.length, 0))
 const hasChoices = computed(() => isWhole.value ? lines.value <= 12 : ran.value < 2)
 const isTold = computed(() => isWhole.value || ran.value > 0)
@@ -53,7 +62,10 @@ const isTold = computed(() => isWhole.value || ran.value > 0)
       </template>
     </div>
     <ol v-if="session && hasChoices" class="lab-choices">
-      <li v-for="(choice, at) of session.choices[language()]" :key="choice" :class="{ right: isTold && at === session.right }">
+      <li
+        v-for="(choice, at) of session.choices[language()]" :key="choice"
+        :class="{ right: isTold && at === session.right }"
+      >
         {{ choice }}<span v-if="isTold && at === session.right" aria-hidden="true"> ✓</span>
       </li>
     </ol>

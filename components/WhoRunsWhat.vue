@@ -17,7 +17,12 @@ interface Words {
 const english: Words = {
   caption: 'Who gets up for which part of a cluster, by kind of offer',
   part: 'Part',
-  offers: [['Hosted', 'GKE, EKS, AKS'], ['Distribution', 'OpenShift, k3s'], ['Installer', 'Kubespray, kOps'], ['Bare metal', 'without a cloud']],
+  offers: [
+    ['Hosted', 'GKE, EKS, AKS'],
+    ['Distribution', 'OpenShift, k3s'],
+    ['Installer', 'Kubespray, kOps'],
+    ['Bare metal', 'without a cloud'],
+  ],
   rows: [
     ['The board', [['other', 'provider'], ['you', 'you'], ['you', 'you'], ['you', 'you']]],
     ['Nodes', [['both', 'both'], ['you', 'you'], ['you', 'you'], ['you', 'you']]],
@@ -29,7 +34,12 @@ const english: Words = {
 const french: Words = {
   caption: 'Qui se lève pour quelle partie d’un cluster, selon l’offre',
   part: 'Partie',
-  offers: [['Hébergé', 'GKE, EKS, AKS'], ['Distribution', 'OpenShift, k3s'], ['Installateur', 'Kubespray, kOps'], ['Bare metal', 'sans cloud']],
+  offers: [
+    ['Hébergé', 'GKE, EKS, AKS'],
+    ['Distribution', 'OpenShift, k3s'],
+    ['Installateur', 'Kubespray, kOps'],
+    ['Bare metal', 'sans cloud'],
+  ],
   rows: [
     ['Le tableau', [['other', 'fournisseur'], ['you', 'vous'], ['you', 'vous'], ['you', 'vous']]],
     ['Nœuds', [['both', 'à deux'], ['you', 'vous'], ['you', 'vous'], ['you', 'vous']]],
@@ -50,7 +60,10 @@ const step = useSteps(words.offers.length)
           <th scope="col">
             <span class="sr-only">{{ words.part }}</span>
           </th>
-          <th v-for="([offer, examples], column) of words.offers" :key="offer" scope="col" :class="{ now: step === column + 1 }">
+          <th
+            v-for="([offer, examples], column) of words.offers" :key="offer" scope="col"
+            :class="{ now: step === column + 1 }"
+          >
             {{ offer }}<small>{{ examples }}</small>
           </th>
         </tr>
@@ -66,7 +79,11 @@ const step = useSteps(words.offers.length)
             </template>
             <template v-else>
               <span class="sr-only">{{ who }}</span>
-              <svg v-if="runner === 'you'" viewBox="-24 -2 80 60" aria-hidden="true"><rect x="1" width="30" height="54" rx="5" /><rect class="screen" x="5.5" y="7" width="21" height="34" rx="1.5" /><path d="M44 2q11 25 0 50M-12 2q-11 25 0 50" /></svg>
+              <svg v-if="runner === 'you'" viewBox="-24 -2 80 60" aria-hidden="true">
+                <rect x="1" width="30" height="54" rx="5" />
+                <rect class="screen" x="5.5" y="7" width="21" height="34" rx="1.5" />
+                <path d="M44 2q11 25 0 50M-12 2q-11 25 0 50" />
+              </svg>
               <b v-else aria-hidden="true">z z z</b>
             </template>
           </td>

@@ -10,8 +10,10 @@ import { selectors } from '../src/slidev/private.ts'
 
 /** The page loads itself anew as soon as the program answers again. */
 const lost = {
-  en: 'The program that shows these slides doesn’t answer: the projector stays where it is. Start it again, and it goes on here.',
-  fr: 'Le programme qui montre ces diapositives ne répond plus : le projecteur reste où il est. Relancez-le, et la suite se fait ici.',
+  en: 'The program that shows these slides doesn’t answer: the projector stays where it is. '
+    + 'Start it again, and it goes on here.',
+  fr: 'Le programme qui montre ces diapositives ne répond plus : le projecteur reste où il est. '
+    + 'Relancez-le, et la suite se fait ici.',
 }
 
 export default defineAppSetup(({ app, router }) => {

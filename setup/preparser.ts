@@ -2,12 +2,15 @@ import process from 'node:process'
 import { definePreparserSetup } from '@slidev/types'
 import { withoutLines } from '../src/slidev/article-lines.ts'
 
-/** How long Slidev waits for a page of its print, in ms; its own half minute is too short for a machine that has other work. */
+/**
+ * How long Slidev waits for a page of its print, in ms;
+ * its own half minute is too short for a machine that has other work.
+ */
 const PATIENCE = 600_000
 
 /**
- * What Slidev is told of a deck beside its headmatter. A plain `slidev export` uses the browser that the machine has, where Playwright's own
- * was never downloaded; a site without notes has no presenter's view, nor its
+ * What Slidev is told of a deck beside its headmatter. A plain `slidev export` uses the browser that the machine has,
+ * where Playwright's own was never downloaded; a site without notes has no presenter's view, nor its
  * buttons, and one with a PDF beside it a button for that.
  */
 export default definePreparserSetup(async ({ mode }) => {

@@ -25,28 +25,40 @@ const words = {
   fr: (name: string) => `Cet exposé n’a pas, ou plus, de diapositive « ${name} » : voici la première.`,
 }
 
-/** Leads from an address of an earlier version to the slide that has its content now. Whoever asks for one that nobody knows is told so, and gets the first. */
+/**
+ * Leads from an address of an earlier version to the slide that has its content now.
+ * Whoever asks for one that nobody knows is told so, and gets the first.
+ */
 function mendAddress() {
   const { router, slides } = useNav()
-  const isSlide = (name: string) => slides.value.some(({ no, meta }) => String(no) === name || (meta.slide as SlideInfo | undefined)?.frontmatter.routeAlias === name)
+  const isSlide = (name: string) =>
+    slides.value.some(
+      ({ no, meta }) => String(no) === name || (meta.slide as SlideInfo | undefined)?.frontmatter.routeAlias === name,
+    )
   watch(() => router.currentRoute.value, ({ name, params, query }) => {
     const wanted = String(params.no)
     if ((name !== 'play' && name !== 'presenter') || isSlide(wanted))
       return
     const { moved = {} } = configs as typeof configs & { moved?: Moved }
     const place = oldAddress(wanted, moved, isSlide)
-    void router.replace({ name, params: { no: place?.slide ?? '1' }, query: { ...query, clicks: place ? place.clicks ?? query.clicks : undefined } }).then(() => {
-      if (place)
-        return
-      showFootLine('no-such-slide', words[language()](wanted))
-      // Until somebody goes on.
-      const stop = router.afterEach(({ params }) => {
-        if (params.no === '1')
-          return
-        showFootLine('no-such-slide', '')
-        stop()
+    void router
+      .replace({
+        name,
+        params: { no: place?.slide ?? '1' },
+        query: { ...query, clicks: place ? (place.clicks ?? query.clicks) : undefined },
       })
-    })
+      .then(() => {
+        if (place)
+          return
+        showFootLine('no-such-slide', words[language()](wanted))
+        // Until somebody goes on.
+        const stop = router.afterEach(({ params }) => {
+          if (params.no === '1')
+            return
+          showFootLine('no-such-slide', '')
+          stop()
+        })
+      })
   }, { immediate: true })
 }
 
@@ -61,7 +73,9 @@ export default defineRootSetup(() => {
   playFilmsTogether()
   keepLoadingSteps()
   // Slides with a scene are those that Slidev isn't to mount ahead.
-  const isLoaded = fetchAhead(slides => slides.some(({ meta }) => (meta.slide as SlideInfo).frontmatter.preload === false) && void loadAhead())
+  const isLoaded = fetchAhead(
+    slides => slides.some(({ meta }) => (meta.slide as SlideInfo).frontmatter.preload === false) && void loadAhead(),
+  )
   if (__DEV__) {
     noticeDropped()
     keepLastSlide(isLoaded)

@@ -17,10 +17,30 @@ function theme(name: string, type: 'light' | 'dark', shades: Shades): ThemeRegis
     colors: { 'editor.background': '#00000000', 'editor.foreground': shades.ink },
     settings: [
       { settings: { foreground: shades.ink } },
-      { scope: ['comment', 'punctuation.definition.comment'], settings: { foreground: shades.quiet, fontStyle: 'italic' } },
-      { scope: ['punctuation', 'keyword.operator', 'meta.brace', 'punctuation.separator.prompt'], settings: { foreground: shades.quiet } },
-      { scope: ['entity.name.tag', 'support.type.property-name', 'keyword', 'storage', 'entity.name.function', 'support.function', 'entity.name.command'], settings: { foreground: shades.strong, fontStyle: 'bold' } },
-      { scope: ['string', 'punctuation.definition.string', 'constant', 'support.constant'], settings: { foreground: shades.literal } },
+      {
+        scope: ['comment', 'punctuation.definition.comment'],
+        settings: { foreground: shades.quiet, fontStyle: 'italic' },
+      },
+      {
+        scope: ['punctuation', 'keyword.operator', 'meta.brace', 'punctuation.separator.prompt'],
+        settings: { foreground: shades.quiet },
+      },
+      {
+        scope: [
+          'entity.name.tag',
+          'support.type.property-name',
+          'keyword',
+          'storage',
+          'entity.name.function',
+          'support.function',
+          'entity.name.command',
+        ],
+        settings: { foreground: shades.strong, fontStyle: 'bold' },
+      },
+      {
+        scope: ['string', 'punctuation.definition.string', 'constant', 'support.constant'],
+        settings: { foreground: shades.literal },
+      },
       { scope: ['markup.inserted', 'markup.bold'], settings: { foreground: shades.strong, fontStyle: 'bold' } },
       { scope: ['meta.output', 'markup.deleted'], settings: { foreground: shades.quiet } },
     ],

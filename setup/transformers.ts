@@ -8,7 +8,9 @@ import { importScenes } from '../src/slidev/scene-imports.ts'
 /** A slide has one script: where its author wrote one, the lines go there. */
 function bring(context: MarkdownTransformContext): void {
   const { s } = context
-  const lines = [importDrawings, importScenes, importArticleText, tellReleased].flatMap(linesOf => linesOf(context)).join('\n')
+  const lines = [importDrawings, importScenes, importArticleText, tellReleased]
+    .flatMap(linesOf => linesOf(context))
+    .join('\n')
   if (!lines)
     return
   const code = /^(`{3}|~{3})[\s\S]+?^\1/gm

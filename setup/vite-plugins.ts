@@ -28,8 +28,9 @@ import { yamlMessages } from '../src/slidev/yaml-messages.ts'
 import { yourCluster } from '../src/slidev/your-cluster.ts'
 
 /**
- * Layouts, styles and what lies on every slide are in `src/slidev/`, a folder as Slidev's addons have them. It is added here, since a deck
- * of an earlier release names only Podium's own folder as its addon, and Slidev finds an addon's addon by no path that all clones share.
+ * Layouts, styles and what lies on every slide are in `src/slidev/`, a folder as Slidev's addons have them.
+ * It is added here, since a deck of an earlier release names only Podium's own folder as its addon, and Slidev finds an
+ * addon's addon by no path that all clones share.
  */
 function addLayouts({ roots }: ResolvedSlidevOptions): void {
   const folder = fileOf('src/slidev')

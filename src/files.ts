@@ -10,8 +10,8 @@ export const projectRoot: string = path.resolve(fileURLToPath(new URL('..', impo
 export const fileOf = (name: string): string => path.join(projectRoot, name)
 
 /**
- * The whole path of a file of the talk: `diagrams/drawn/hub.en.svg`. Earlier releases had `talk/`'s folders beside `package.json`;
- * what somebody keeps there is still found.
+ * The whole path of a file of the talk: `diagrams/drawn/hub.en.svg`.
+ * Earlier releases had `talk/`'s folders beside `package.json`; what somebody keeps there is still found.
  */
 export function talkPath(name: string): string {
   const [own, before] = [fileOf(`talk/${name}`), fileOf(name)]
@@ -33,8 +33,15 @@ export function isWithin(folder: string, file: string, { relative, isAbsolute }:
   return !/^\.\.(?:[\\/]|$)/.test(way) && !isAbsolute(way)
 }
 
-/** How a deck names the folder of an addon: from the folder above its own, and with a slash, since Slidev takes a plain name for a package. */
-export function addonPath(deckFolder: string, addon: string, { relative, dirname, isAbsolute, sep }: typeof path = path): string {
+/**
+ * How a deck names the folder of an addon:
+ * from the folder above its own, and with a slash, since Slidev takes a plain name for a package.
+ */
+export function addonPath(
+  deckFolder: string,
+  addon: string,
+  { relative, dirname, isAbsolute, sep }: typeof path = path,
+): string {
   const way = relative(dirname(deckFolder), addon)
   return `${isAbsolute(way) || way.startsWith('..') ? '' : './'}${way}`.replaceAll(sep, '/')
 }

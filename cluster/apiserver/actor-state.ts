@@ -11,7 +11,8 @@ import type { WatchEvent } from './watchers.ts'
 import { createState } from './state.ts'
 
 /**
- * Messages to the server: `Request` (answered by `Response`, and for a watch by `WatchEvent`s until `WatchClosed`), `CloseWatch`.
+ * Messages to the server:
+ * `Request` (answered by `Response`, and for a watch by `WatchEvent`s until `WatchClosed`), `CloseWatch`.
  * `id` is the client's own.
  */
 /** `by`: who in the client asks, where that is only a part of it: `deployment-controller`. The trace tells it. */
@@ -38,7 +39,9 @@ export interface InFlight {
   log: Answer[]
   stage?: Stage
   /** What it waits for from etcd, and from which member. */
-  asked?: { call: 'Range' | 'Txn', request: RangeRequest | TxnRequest, endpoint: string, number: number } | { call: 'kubelet', endpoint: string, number: number }
+  asked?:
+    | { call: 'Range' | 'Txn', request: RangeRequest | TxnRequest, endpoint: string, number: number }
+    | { call: 'kubelet', endpoint: string, number: number }
   /** The revision of a cache that it waits for. */
   fresh?: { resource: string, revision: number }
 }
@@ -91,8 +94,34 @@ export interface ApiServerActor {
 }
 
 /** A server that talks to these etcd members. */
-export function createActor(endpoints: string[], options: Partial<ApiServerConfig>, users: Record<string, User>, epoch: number, drawn: Drawn = {}): ApiServerActor {
-  return { endpoints, endpoint: 0, epoch, options, users, server: createState(options, 1, drawn), flights: {}, calls: {}, waiting: {}, feeds: {}, bootstrap: 0, serving: false, early: [], clients: {}, numbers: 0, stages: true, deadline: Infinity, watchersDue: Infinity, compactTo: 0 }
+export function createActor(
+  endpoints: string[],
+  options: Partial<ApiServerConfig>,
+  users: Record<string, User>,
+  epoch: number,
+  drawn: Drawn = {},
+): ApiServerActor {
+  return {
+    endpoints,
+    endpoint: 0,
+    epoch,
+    options,
+    users,
+    server: createState(options, 1, drawn),
+    flights: {},
+    calls: {},
+    waiting: {},
+    feeds: {},
+    bootstrap: 0,
+    serving: false,
+    early: [],
+    clients: {},
+    numbers: 0,
+    stages: true,
+    deadline: Infinity,
+    watchersDue: Infinity,
+    compactTo: 0,
+  }
 }
 
 /** The member that is asked now. */
@@ -112,5 +141,7 @@ export function certificateOf(actor: ApiServerActor, client: string): User {
     return known
   if (component === 'kubelet')
     return { name: `system:node:${node ?? ''}`, groups: ['system:nodes', ...groups] }
-  return /^(?:kube-|cloud-)/.test(component) ? { name: `system:${component}`, groups } : { name: 'kubernetes-admin', groups: ['system:masters', ...groups] }
+  return /^(?:kube-|cloud-)/.test(component)
+    ? { name: `system:${component}`, groups }
+    : { name: 'kubernetes-admin', groups: ['system:masters', ...groups] }
 }

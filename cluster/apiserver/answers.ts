@@ -16,13 +16,20 @@ export function stopWaiting(actor: ApiServerActor, key: string, context: Context
     resume(actor, key, { value: cache.revision }, context)
 }
 
-/** Reads are tried again until the request's own time is over, and so are creates; an update is answered with etcd's error. */
+/**
+ * Reads are tried again until the request's own time is over, and so are creates;
+ * an update is answered with etcd's error.
+ */
 function retries(flight: InFlight): boolean {
   return flight.asked?.call === 'Range' || flight.request.method === 'POST'
 }
 
 /** etcd's answer to a call of a request. @returns whether it was one */
-export function takeAnswer(actor: ApiServerActor, { id, response, error }: { id: number, response?: unknown, error?: { message: string } }, context: Context): boolean {
+export function takeAnswer(
+  actor: ApiServerActor,
+  { id, response, error }: { id: number, response?: unknown, error?: { message: string } },
+  context: Context,
+): boolean {
   const flight = actor.flights[actor.calls[id] ?? '']
   if (!flight)
     return false
@@ -36,7 +43,11 @@ export function takeAnswer(actor: ApiServerActor, { id, response, error }: { id:
 }
 
 /** A kubelet answers. */
-export function takeKubelet(actor: ApiServerActor, { id, status, body }: KubeletAnswer & { id: number }, context: Context): void {
+export function takeKubelet(
+  actor: ApiServerActor,
+  { id, status, body }: KubeletAnswer & { id: number },
+  context: Context,
+): void {
   resume(actor, actor.calls[id] ?? '', { value: { status, body } satisfies KubeletAnswer }, context)
 }
 
@@ -61,9 +72,16 @@ export function memberGone(actor: ApiServerActor, peer: string, context: Context
   if (memberOf(actor) === peer)
     nextMember(actor)
   for (const flight of Object.values(actor.flights).filter(({ asked }) => asked?.endpoint === peer)) {
-    if (retries(flight))
+    if (retries(flight)) {
       context.setTimer(`retry ${flight.key}`, retryInterval, flight.key)
-    else
-      resume(actor, flight.key, { error: 'rpc error: code = Unavailable desc = error reading from server: EOF' }, context)
+    }
+    else {
+      resume(
+        actor,
+        flight.key,
+        { error: 'rpc error: code = Unavailable desc = error reading from server: EOF' },
+        context,
+      )
+    }
   }
 }

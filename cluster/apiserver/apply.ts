@@ -1,8 +1,9 @@
 /**
- * Server-side apply: a manifest says which fields its manager wants, and what it no longer says is taken away, unless somebody else
- * wants it too. Fields of others are only changed by force.
+ * Server-side apply: a manifest says which fields its manager wants, and what it no longer says is taken away, unless
+ * somebody else wants it too. Fields of others are only changed by force.
  *
- * Models sigs.k8s.io/structured-merge-diff/v6/merge/update.go (Apply) and staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/conflict.go
+ * Models sigs.k8s.io/structured-merge-diff/v6/merge/update.go (Apply) and
+ * staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/conflict.go
  */
 import type { Target } from './context.ts'
 import type { Flow } from './flow.ts'
@@ -21,7 +22,10 @@ import { isTrue } from './requests.ts'
 import { badRequest, failure, invalid, notModelled, Refusal } from './status.ts'
 import { change, expectName, finish, patch, patched } from './update.ts'
 
-const nameOf = ({ manager, subresource, operation, apiVersion }: Doc) => `${JSON.stringify(manager)}${subresource ? ` with subresource ${JSON.stringify(subresource)}` : ''}${operation === 'Update' ? ` using ${apiVersion}` : ''}`
+function nameOf({ manager, subresource, operation, apiVersion }: Doc) {
+  return `${JSON.stringify(manager)}${subresource ? ` with subresource ${JSON.stringify(subresource)}` : ''}`
+    + `${operation === 'Update' ? ` using ${apiVersion}` : ''}`
+}
 
 /** @throws 409 */
 function refuseConflicts(conflicts: readonly Manager[]): void {
@@ -30,8 +34,16 @@ function refuseConflicts(conflicts: readonly Manager[]): void {
     return
   const message = all.length === 1
     ? `Apply failed with 1 conflict: conflict with ${all[0]!.by}: ${all[0]!.field}`
-    : `Apply failed with ${all.length} conflicts: ${conflicts.filter(({ paths }) => paths.length).map(({ entry, paths }) => `conflicts with ${nameOf(entry)}:\n${paths.map(path => `- ${pathText(path)}`).join('\n')}`).join('\n')}`
-  throw failure(409, message, 'Conflict', { causes: all.map(({ by, field }) => ({ reason: 'FieldManagerConflict', message: `conflict with ${by}`, field })) })
+    : `Apply failed with ${all.length} conflicts: ${conflicts
+      .filter(({ paths }) => paths.length)
+      .map(
+        ({ entry, paths }) =>
+          `conflicts with ${nameOf(entry)}:\n${paths.map(path => `- ${pathText(path)}`).join('\n')}`,
+      )
+      .join('\n')}`
+  throw failure(409, message, 'Conflict', {
+    causes: all.map(({ by, field }) => ({ reason: 'FieldManagerConflict', message: `conflict with ${by}`, field })),
+  })
 }
 
 function readManifest({ body }: Target['request']): Doc {
@@ -68,11 +80,19 @@ function* apply(target: Target): Flow<ApiResponse> {
       const managers = managersOf(old)
       const own = managers.find(each => each.entry.manager === entry.manager && each.entry.operation === 'Apply')
       const others = managers.filter(each => each !== own)
-      const conflicts = others.map(each => ({ ...each, paths: without(each.paths, without(each.paths, wantedPaths)).filter(path => !same(valueAt(wanted, path), valueAt(old, path))) }))
+      const conflicts = others.map(each => ({
+        ...each,
+        paths: without(each.paths, without(each.paths, wantedPaths)).filter(
+          path => !same(valueAt(wanted, path), valueAt(old, path)),
+        ),
+      }))
       if (!isTrue(force))
         refuseConflicts(conflicts)
       const left = others.map((each, index) => ({ ...each, paths: without(each.paths, conflicts[index]!.paths) }))
-      without(without(own?.paths ?? [], wantedPaths), left.flatMap(({ paths }) => paths)).forEach(path => removeAt(wanted, path))
+      without(
+        without(own?.paths ?? [], wantedPaths),
+        left.flatMap(({ paths }) => paths),
+      ).forEach(path => removeAt(wanted, path))
       const isSame = own && !without(own.paths, wantedPaths).length && !without(wantedPaths, own.paths).length
       options.managed = [...left, { entry: isSame ? own.entry : entry, paths: wantedPaths }].map(write)
       if (!manifest.metadata?.resourceVersion)
@@ -85,8 +105,15 @@ function* apply(target: Target): Flow<ApiResponse> {
       throw error
   }
   const { 'content-type': _, ...headers } = request.headers ?? {}
-  return yield* create({ ...target, info: { ...info, query }, request: { ...request, method: 'POST', headers, body: manifest } }, [write({ entry, paths: wantedPaths })])
+  return yield* create(
+    { ...target, info: { ...info, query }, request: { ...request, method: 'POST', headers, body: manifest } },
+    [write({ entry, paths: wantedPaths })],
+  )
 }
 
 /** PATCH of whatever type. */
-export const patchOrApply = (target: Target): Flow<ApiResponse> => target.request.headers?.['content-type']?.startsWith('application/apply-patch+yaml') ? apply(target) : patch(target)
+export function patchOrApply(target: Target): Flow<ApiResponse> {
+  return target.request.headers?.['content-type']?.startsWith('application/apply-patch+yaml')
+    ? apply(target)
+    : patch(target)
+}

@@ -35,11 +35,19 @@ export function* authenticate({ headers = {} }: ApiRequest, config: ApiServerCon
 }
 
 /** Who the request is made as: somebody else, if its headers say so and the user may. @throws 403 */
-export function* impersonate(user: User, { headers = {} }: ApiRequest, asked: Asked, config: ApiServerConfig): Flow<User> {
+export function* impersonate(
+  user: User,
+  { headers = {} }: ApiRequest,
+  asked: Asked,
+  config: ApiServerConfig,
+): Flow<User> {
   const name = headers['impersonate-user']
   const groups = (headers['impersonate-group'] ?? '').split(',').map(each => each.trim()).filter(Boolean)
-  if (name === undefined)
-    return groups.length || Object.keys(headers).some(each => each.startsWith('impersonate-')) ? notModelled('impersonation without a user') : user
+  if (name === undefined) {
+    return groups.length || Object.keys(headers).some(each => each.startsWith('impersonate-'))
+      ? notModelled('impersonation without a user')
+      : user
+  }
   const subject = { ...asked, isResource: true, verb: 'impersonate', group: '', subresource: '', namespace: '' }
   const wanted = [['users', name], ...groups.map(group => ['groups', group])] as const
   for (const [resource, each] of wanted) {

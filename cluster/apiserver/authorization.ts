@@ -23,17 +23,28 @@ export function* decide(user: User, asked: Asked, { authorization }: ApiServerCo
   const own = rules.find(({ rule }) => ruleAllows(rule, asked))
   if (own)
     return { allowed: true, reason: own.because }
-  return { allowed: false, reason: missing.length ? `RBAC: ${missing.length > 1 ? `[${missing.join(', ')}]` : missing[0]}` : '' }
+  return {
+    allowed: false,
+    reason: missing.length ? `RBAC: ${missing.length > 1 ? `[${missing.join(', ')}]` : missing[0]}` : '',
+  }
 }
 
 /** The refusal, in the words that every client knows. */
-export function refuse(user: User, { isResource, verb, group, resource, subresource, namespace, name, path }: Asked, why = ''): Error {
+export function refuse(
+  user: User,
+  { isResource, verb, group, resource, subresource, namespace, name, path }: Asked,
+  why = '',
+): Error {
   const reason = why && `: ${why}`
   if (!isResource)
     return failure(403, `forbidden: User "${user.name}" cannot ${verb} path "${path}"${reason}`, 'Forbidden', {})
   const what = subresource ? `${resource}/${subresource}` : resource
   const where = namespace ? `in the namespace "${namespace}"` : 'at the cluster scope'
-  return forbidden({ resource, group, kind: '' }, name, `User "${user.name}" cannot ${verb} resource "${what}" in API group "${group}" ${where}${reason}`)
+  return forbidden(
+    { resource, group, kind: '' },
+    name,
+    `User "${user.name}" cannot ${verb} resource "${what}" in API group "${group}" ${where}${reason}`,
+  )
 }
 
 /** What a request asks the authorizer. */

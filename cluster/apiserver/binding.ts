@@ -21,12 +21,22 @@ const topology = ['topology.kubernetes.io/region', 'topology.kubernetes.io/zone'
 function expectBinding({ info }: Target, binding: Doc): string {
   const { metadata, target } = binding
   const name = info.name || metadata.name
-  if (!metadata.name || (metadata.namespace && metadata.namespace !== info.namespace) || metadata.labels || metadata.annotations || metadata.resourceVersion)
+  if (
+    !metadata.name
+    || (metadata.namespace && metadata.namespace !== info.namespace)
+    || metadata.labels
+    || metadata.annotations
+    || metadata.resourceVersion
+  ) {
     notModelled('this binding')
+  }
   if (metadata.name !== name)
     throw badRequest('name in URL does not match name in Binding object')
-  if (target.kind && target.kind !== 'Node')
-    throw internal(`target.kind: Unsupported value: ${JSON.stringify(target.kind)}: supported values: "Node", "<empty>"`)
+  if (target.kind && target.kind !== 'Node') {
+    throw internal(
+      `target.kind: Unsupported value: ${JSON.stringify(target.kind)}: supported values: "Node", "<empty>"`,
+    )
+  }
   if (!target.name)
     throw internal('target.name: Required value')
   return name
@@ -46,8 +56,15 @@ export function* bind(target: Target): Flow<ApiResponse> {
   yield* enter('storage')
   yield* guaranteedUpdate(type, info.namespace, name, function* (pod) {
     const { uid } = binding.metadata
-    if (uid && uid !== pod.metadata.uid)
-      throw conflict(type, name, `StorageError: invalid object, Code: 4, Key: ${keyOf(type, info.namespace, name)}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${uid}, UID in object meta: ${pod.metadata.uid}`)
+    if (uid && uid !== pod.metadata.uid) {
+      throw conflict(
+        type,
+        name,
+        'StorageError: invalid object, Code: 4, Key: '
+        + `${keyOf(type, info.namespace, name)}, ResourceVersion: 0, AdditionalErrorMsg: `
+        + `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${pod.metadata.uid}`,
+      )
+    }
     const refused = (why: string) => conflict({ ...type, resource: 'pods/binding' }, name, why)
     if (pod.metadata.deletionTimestamp)
       throw refused(`pod ${name} is being deleted, cannot be assigned to a host`)

@@ -35,13 +35,19 @@ export function strictWarnings(problems: readonly string[], mode: FieldValidatio
 function summary(text: string): string {
   const most = 30
   const bytes = new TextEncoder().encode(text)
-  const start = text[0] === '{' ? text.slice(0, most) : [...bytes.slice(0, most)].map(byte => byte.toString(16).padStart(2, '0')).join('')
+  const start = text[0] === '{'
+    ? text.slice(0, most)
+    : [...bytes.slice(0, most)].map(byte => byte.toString(16).padStart(2, '0')).join('')
   return text ? `${start}${bytes.length > most ? ' ...' : ''}` : '<empty>'
 }
 
 /** The value that a body says, and its fields that stand twice. @throws 400 */
 function parsed(body: unknown, type: string, { kind }: Expected): { value: unknown, duplicates: string[] } {
-  const unrecognized = (why: string, shown: string) => badRequest(`the object provided is unrecognized (must be of type ${kind}): couldn't get version/kind; json parse error: ${why} (${shown})`)
+  const unrecognized = (why: string, shown: string) =>
+    badRequest(
+      `the object provided is unrecognized (must be of type ${kind}): couldn't get version/kind; `
+      + `json parse error: ${why} (${shown})`,
+    )
   if (typeof body !== 'string' && type !== protobuf)
     return { value: body, duplicates: [] }
   try {
@@ -50,7 +56,9 @@ function parsed(body: unknown, type: string, { kind }: Expected): { value: unkno
     return type === 'application/yaml' ? { value: parse(body as string), duplicates: [] } : parseJson(body as string)
   }
   catch (error) {
-    throw error instanceof JsonError ? unrecognized(error.message, summary(body as string)) : notModelled(`a body that is no ${type}`)
+    throw error instanceof JsonError
+      ? unrecognized(error.message, summary(body as string))
+      : notModelled(`a body that is no ${type}`)
   }
 }
 
@@ -58,10 +66,20 @@ function parsed(body: unknown, type: string, { kind }: Expected): { value: unkno
 const mostBytes = 3 * 1024 * 1024
 
 /** Reads a body. @throws 400, 413, 415, 501 */
-export function readBody(request: ApiRequest, expected: Expected, mode: FieldValidation, read: NonNullable<ResourceType['read']> = decode): Body {
+export function readBody(
+  request: ApiRequest,
+  expected: Expected,
+  mode: FieldValidation,
+  read: NonNullable<ResourceType['read']> = decode,
+): Body {
   const type = (request.headers?.['content-type'] ?? 'application/json').split(';')[0]!
-  if (!accepted.includes(type))
-    throw failure(415, `the body of the request was in an unknown format - accepted media types include: ${accepted.join(', ')}`, 'UnsupportedMediaType')
+  if (!accepted.includes(type)) {
+    throw failure(
+      415,
+      `the body of the request was in an unknown format - accepted media types include: ${accepted.join(', ')}`,
+      'UnsupportedMediaType',
+    )
+  }
   if (typeof request.body === 'string' && request.body.length > mostBytes)
     throw failure(413, `Request entity too large: limit is ${mostBytes}`, 'RequestEntityTooLarge')
   const { value, duplicates } = parsed(request.body, type, expected)
@@ -71,16 +89,34 @@ export function readBody(request: ApiRequest, expected: Expected, mode: FieldVal
   const { kind = expected.kind, apiVersion = expected.apiVersion } = given
   if (typeof kind !== 'string' || typeof apiVersion !== 'string')
     notModelled('kind or apiVersion that is no text')
-  const refused = (why: string) => badRequest(`${kind} in version "${apiVersion.split('/').at(-1)}" cannot be handled as a ${expected.kind}: ${why}`)
+  const refused = (why: string) =>
+    badRequest(`${kind} in version "${apiVersion.split('/').at(-1)}" cannot be handled as a ${expected.kind}: ${why}`)
   if (apiVersion !== expected.apiVersion) {
     // Only a version of the core group that never was is sure to be unknown.
     if (expected.apiVersion !== 'v1' || kind !== expected.kind || !/^v\d+$/.test(apiVersion))
       notModelled(`the apiVersion ${apiVersion}`)
-    throw refused(`no kind "${kind}" is registered for version "${apiVersion}" in scheme "k8s.io/kubernetes/pkg/api/legacyscheme/scheme.go:30"`)
+    throw refused(
+      `no kind "${kind}" is registered for version "${apiVersion}" `
+      + 'in scheme "k8s.io/kubernetes/pkg/api/legacyscheme/scheme.go:30"',
+    )
   }
   if (kind !== expected.kind) {
-    if (expected.apiVersion !== 'v1' || !['Pod', 'ConfigMap', 'Service', 'Node', 'Namespace', 'Secret', 'ServiceAccount', 'Endpoints', 'Event'].includes(kind))
+    if (
+      expected.apiVersion !== 'v1'
+      || ![
+        'Pod',
+        'ConfigMap',
+        'Service',
+        'Node',
+        'Namespace',
+        'Secret',
+        'ServiceAccount',
+        'Endpoints',
+        'Event',
+      ].includes(kind)
+    ) {
       notModelled(`the kind ${kind}`)
+    }
     throw refused(`converting (v1.${kind}) to (core.${expected.kind}): unknown conversion`)
   }
   try {

@@ -1,6 +1,6 @@
 /**
- * The ClusterRoles and their bindings that every cluster starts with: those for people, and for the components that the model has. The controllers
- * are one user here, so the roles of each of them are left out.
+ * The ClusterRoles and their bindings that every cluster starts with: those for people, and for the components that the
+ * model has. The controllers are one user here, so the roles of each of them are left out.
  *
  * Models plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go
  */
@@ -8,11 +8,17 @@ import type { Doc } from './status.ts'
 
 const read = ['get', 'list', 'watch']
 const write = ['create', 'delete', 'deletecollection', 'patch', 'update']
-const verbsNamed: Record<string, readonly string[]> = { read, write, all: [...write, ...read], record: ['create', 'patch', 'update'], change: [...read, 'patch', 'update'] }
+const verbsNamed: Record<string, readonly string[]> = {
+  read,
+  write,
+  all: [...write, ...read],
+  record: ['create', 'patch', 'update'],
+  change: [...read, 'patch', 'update'],
+}
 
 /**
- * Rules, a line each: verbs, groups (`core` for the one without a name) and resources, of which one may be named: `leases=kube-scheduler`; or verbs
- * and paths.
+ * Rules, a line each: verbs, groups (`core` for the one without a name) and resources, of which one may be named:
+ * `leases=kube-scheduler`; or verbs and paths.
  */
 function readRules(text: string): Doc[] {
   return text.trim().split('\n').map((line) => {
@@ -22,7 +28,12 @@ function readRules(text: string): Doc[] {
       return { verbs, nonResourceURLs: rest.map(path => path === '/*' ? '*' : path) }
     const [groups = '', ...resources] = rest
     const resourceNames = resources.flatMap(each => each.split('=')[1] ?? [])
-    return { verbs, apiGroups: groups.split(',').map(group => group === 'core' ? '' : group), resources: resources.map(each => each.split('=')[0]).sort(), ...(resourceNames.length && { resourceNames }) }
+    return {
+      verbs,
+      apiGroups: groups.split(',').map(group => (group === 'core' ? '' : group)),
+      resources: resources.map(each => each.split('=')[0]).sort(),
+      ...(resourceNames.length && { resourceNames }),
+    }
   })
 }
 
@@ -186,7 +197,9 @@ function readBinding(line: string): Doc {
   const [name = '', role = name] = names.split('=')
   const subjectOf = (text: string) => {
     const [kind = '', ...rest] = text.split(':')
-    return kind === 'ServiceAccount' ? { kind, name: rest[0], namespace: 'kube-system' } : { kind, apiGroup: group, name: rest.join(':') }
+    return kind === 'ServiceAccount'
+      ? { kind, name: rest[0], namespace: 'kube-system' }
+      : { kind, apiGroup: group, name: rest.join(':') }
   }
   return {
     kind: 'ClusterRoleBinding',

@@ -12,7 +12,18 @@ const uidOf = (index: number) => `00000000-0000-4000-a000-${String(index).padSta
 
 /** Keys and objects, in the order in which they are written. */
 export function bootstrapObjects(creationTimestamp: string): { key: string, object: Doc }[] {
-  const classes = [['system-node-critical', 2000001000, 'Used for system critical pods that must not be moved from their current node.'], ['system-cluster-critical', 2000000000, 'Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.']] as const
+  const classes = [
+    [
+      'system-node-critical',
+      2000001000,
+      'Used for system critical pods that must not be moved from their current node.',
+    ],
+    [
+      'system-cluster-critical',
+      2000000000,
+      'Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.',
+    ],
+  ] as const
   const objects: Doc[] = [
     ...systemNamespaces.map((name, index) => ({
       kind: 'Namespace',
@@ -32,7 +43,13 @@ export function bootstrapObjects(creationTimestamp: string): { key: string, obje
     {
       kind: 'Service',
       apiVersion: 'v1',
-      metadata: { name: 'kubernetes', namespace: 'default', uid: uidOf(21), creationTimestamp, labels: { component: 'apiserver', provider: 'kubernetes' } },
+      metadata: {
+        name: 'kubernetes',
+        namespace: 'default',
+        uid: uidOf(21),
+        creationTimestamp,
+        labels: { component: 'apiserver', provider: 'kubernetes' },
+      },
       spec: {
         ports: [{ name: 'https', protocol: 'TCP', port: 443, targetPort: 6443 }],
         clusterIP: '10.96.0.1',
@@ -46,20 +63,52 @@ export function bootstrapObjects(creationTimestamp: string): { key: string, obje
       status: { loadBalancer: {} },
     },
   ]
-  const resources: Record<string, string> = { Namespace: 'namespaces', PriorityClass: 'priorityclasses', Service: 'services' }
-  const taken = { key: '/registry/ipaddresses/10.96.0.1', object: { kind: 'IPAddress', apiVersion: 'networking.k8s.io/v1', metadata: { name: '10.96.0.1', uid: uidOf(22), creationTimestamp }, spec: { parentRef: { resource: 'services', namespace: 'default', name: 'kubernetes' } } } }
-  return [taken, ...objects.map(object => ({ key: keyOf(resourceNamed(resources[object.kind]!), object.metadata.namespace ?? '', object.metadata.name), object }))]
+  const resources: Record<string, string> = {
+    Namespace: 'namespaces',
+    PriorityClass: 'priorityclasses',
+    Service: 'services',
+  }
+  const taken = {
+    key: '/registry/ipaddresses/10.96.0.1',
+    object: {
+      kind: 'IPAddress',
+      apiVersion: 'networking.k8s.io/v1',
+      metadata: { name: '10.96.0.1', uid: uidOf(22), creationTimestamp },
+      spec: { parentRef: { resource: 'services', namespace: 'default', name: 'kubernetes' } },
+    },
+  }
+  return [
+    taken,
+    ...objects.map(object => ({
+      key: keyOf(resourceNamed(resources[object.kind]!), object.metadata.namespace ?? '', object.metadata.name),
+      object,
+    })),
+  ]
 }
 
 /**
- * Objects that the server knows without having written them: the roles that every cluster starts with. A real one writes them, which would be most of
- * what a small etcd holds. Their revision is 0 until somebody changes them.
+ * Objects that the server knows without having written them: the roles that every cluster starts with. A real one
+ * writes them, which would be most of what a small etcd holds. Their revision is 0 until somebody changes them.
  */
-export function unwrittenObjects(resource: string, { authorization }: ApiServerConfig, creationTimestamp: string): CachedObject[] {
-  const known: Record<string, Iterable<Doc>> = { clusterroles: startingRoles.values(), clusterrolebindings: startingBindings }
+export function unwrittenObjects(
+  resource: string,
+  { authorization }: ApiServerConfig,
+  creationTimestamp: string,
+): CachedObject[] {
+  const known: Record<string, Iterable<Doc>> = {
+    clusterroles: startingRoles.values(),
+    clusterrolebindings: startingBindings,
+  }
   return [...authorization === 'RBAC' ? known[resource] ?? [] : []].map((object, index) => {
-    const metadata = { ...object.metadata, uid: uidOf((resource === 'clusterroles' ? 101 : 201) + index), creationTimestamp }
-    return { key: keyOf(resourceNamed(resource), '', metadata.name), object: Object.freeze(atRevision({ ...object, metadata }, 0)) }
+    const metadata = {
+      ...object.metadata,
+      uid: uidOf((resource === 'clusterroles' ? 101 : 201) + index),
+      creationTimestamp,
+    }
+    return {
+      key: keyOf(resourceNamed(resource), '', metadata.name),
+      object: Object.freeze(atRevision({ ...object, metadata }, 0)),
+    }
   })
 }
 
@@ -85,7 +134,12 @@ export function ownEndpoints(creationTimestamp: string): { key: string, object: 
       object: {
         kind: 'EndpointSlice',
         apiVersion: 'discovery.k8s.io/v1',
-        metadata: { ...metadata, uid: uidOf(24), generation: 1, labels: { 'kubernetes.io/service-name': 'kubernetes' } },
+        metadata: {
+          ...metadata,
+          uid: uidOf(24),
+          generation: 1,
+          labels: { 'kubernetes.io/service-name': 'kubernetes' },
+        },
         addressType: 'IPv4',
         endpoints: [{ addresses: [ownAddress], conditions: { ready: true } }],
         ports: [{ name: 'https', protocol: 'TCP', port: ownPort }],

@@ -1,6 +1,7 @@
 /**
- * Each watch cache is filled by one list and fed by one watch of etcd. A watch that breaks goes on at another member from where
- * it was; when that doesn't succeed for half a minute, or its past is compacted, the cache is filled anew and its watchers end.
+ * Each watch cache is filled by one list and fed by one watch of etcd.
+ * A watch that breaks goes on at another member from where it was;
+ * when that doesn't succeed for half a minute, or its past is compacted, the cache is filled anew and its watchers end.
  *
  * Models staging/src/k8s.io/client-go/tools/cache/reflector.go as the cacher uses it
  */
@@ -35,7 +36,11 @@ export function listFromEtcd(actor: ApiServerActor, resource: string, context: C
 }
 
 /** etcd's answer to such a list. @returns whether it was one */
-export function takeList(actor: ApiServerActor, { id, response, error }: { id: unknown, response?: RangeResponse, error?: object }, context: Context): boolean {
+export function takeList(
+  actor: ApiServerActor,
+  { id, response, error }: { id: unknown, response?: RangeResponse, error?: object },
+  context: Context,
+): boolean {
   const [kind, resource = '', number] = String(id).split(' ')
   if (kind !== 'list')
     return false
@@ -49,7 +54,12 @@ export function takeList(actor: ApiServerActor, { id, response, error }: { id: u
   }
   const known = unwrittenObjects(resource, actor.server.config, timestamp(actor.epoch))
   const objects = [...known, ...response!.kvs.map(kv => ({ key: kv.key, object: objectOf(kv) }))]
-  actor.server.caches[resource] = createWatchCache(resource, response!.header.revision!, actor.server.config.cacheCapacity, objects)
+  actor.server.caches[resource] = createWatchCache(
+    resource,
+    response!.header.revision!,
+    actor.server.config.cacheCapacity,
+    objects,
+  )
   watchEtcd(actor, resource, context)
   return true
 }
@@ -57,9 +67,20 @@ export function takeList(actor: ApiServerActor, { id, response, error }: { id: u
 function watchEtcd(actor: ApiServerActor, resource: string, context: Context): void {
   const { prefix } = resourceNamed(resource)
   const { lostAt } = actor.feeds[resource] ?? {}
-  const feed: Feed = { phase: 'watching', number: ++actor.numbers, endpoint: memberOf(actor), ...(lostAt !== undefined && { lostAt }) }
+  const feed: Feed = {
+    phase: 'watching',
+    number: ++actor.numbers,
+    endpoint: memberOf(actor),
+    ...(lostAt !== undefined && { lostAt }),
+  }
   actor.feeds[resource] = feed
-  const create = { key: prefix, rangeEnd: prefixEnd(prefix), startRevision: actor.server.caches[resource]!.revision + 1, prevKv: true, progressNotify: true }
+  const create = {
+    key: prefix,
+    rangeEnd: prefixEnd(prefix),
+    startRevision: actor.server.caches[resource]!.revision + 1,
+    prevKv: true,
+    progressNotify: true,
+  }
   const payload = { stream: streamOf(resource, feed), create, requireLeader: true }
   context.send(feed.endpoint, 'Watch', payload, { watch: prefix, startRevision: create.startRevision })
 }
@@ -92,7 +113,11 @@ export function retryFeed(actor: ApiServerActor, resource: string, context: Cont
 }
 
 /** What etcd tells a watch: events into the cache and on to the watchers, progress, or the end. */
-export function takeWatchResponse(actor: ApiServerActor, { stream, response, error }: { stream: string, response?: WatchResponse, error?: object }, context: Context): void {
+export function takeWatchResponse(
+  actor: ApiServerActor,
+  { stream, response, error }: { stream: string, response?: WatchResponse, error?: object },
+  context: Context,
+): void {
   const [resource = ''] = stream.split(' ')
   const feed = actor.feeds[resource]
   const cache = actor.server.caches[resource]

@@ -1,4 +1,7 @@
-/** A client of the API server, as an actor: sends what it is told to, keeps the answers and the events. For kubectl and for tests. */
+/**
+ * A client of the API server, as an actor: sends what it is told to, keeps the answers and the events.
+ * For kubectl and for tests.
+ */
 import type { Handler, Handlers, Simulation } from '../simulation.ts'
 import type { ResponseMessage, WatchEventMessage } from './actor-state.ts'
 import type { ApiRequest } from './requests.ts'
@@ -51,7 +54,13 @@ export function apiClientOf(simulation: Simulation, name: string): ApiClient {
 }
 
 /** Sends a request and runs until it is answered (or `limit` ms are over); gives the answer. */
-export function askAndWait(simulation: Simulation, handlers: Handlers, client: string, request: ApiRequest, limit = 70_000): ApiResponse | undefined {
+export function askAndWait(
+  simulation: Simulation,
+  handlers: Handlers,
+  client: string,
+  request: ApiRequest,
+  limit = 70_000,
+): ApiResponse | undefined {
   const own = ask(simulation, client, request)
   const answer = () => apiClientOf(simulation, client).exchanges.find(({ id }) => id === own)?.response
   runUntil(simulation, handlers, () => answer() !== undefined, limit)
@@ -74,7 +83,12 @@ function handleApiClient(): Handler<ApiClient> {
       const { id } = input.message
       state.exchanges.push({ id, request, sent: context.now, events: [] })
       const { verb, resource, namespace, name } = requestInfo(request)
-      context.send(state.server, 'Request', { id, request }, { verb, resource, ...(namespace && { namespace }), ...(name && { name }) })
+      context.send(
+        state.server,
+        'Request',
+        { id, request },
+        { verb, resource, ...(namespace && { namespace }), ...(name && { name }) },
+      )
     }
     else if (kind === 'hang up' && exchange) {
       state.exchanges.splice(state.exchanges.indexOf(exchange), 1)

@@ -6,7 +6,10 @@ const tokenVersion = 'meta.k8s.io/v1'
 
 /** Go's escapes in JSON: NUL as \u0000, as JavaScript does too. */
 export function encodeContinue(revision: number, start: string): string {
-  return btoa(JSON.stringify({ v: tokenVersion, rv: revision, start })).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')
+  return btoa(JSON.stringify({ v: tokenVersion, rv: revision, start }))
+    .replaceAll('+', '-')
+    .replaceAll('/', '_')
+    .replace(/=+$/, '')
 }
 
 /** Where a list goes on: at this revision (-1: at the present one), from this key under the prefix. */
@@ -30,7 +33,10 @@ export function decodeContinue(token: string): ContinueToken {
     // Only a first character that no JSON begins with has an error that is sure.
     if (!/[\u00A1-\u00AC\u00AE-\u00FF]/.test(first))
       notModelled('a continue token that is no JSON')
-    throw badRequest(`invalid continue token: continue key is not valid: invalid character '${first}' looking for beginning of value`)
+    throw badRequest(
+      'invalid continue token: continue key is not valid: '
+      + `invalid character '${first}' looking for beginning of value`,
+    )
   }
   const { v, rv, start } = value ?? {}
   if (v !== tokenVersion || !Number.isInteger(rv) || rv === 0 || typeof start !== 'string' || start.includes('..'))
@@ -40,5 +46,12 @@ export function decodeContinue(token: string): ContinueToken {
 
 /** The state that a token stands for is gone; a new one goes on from the present state. */
 export function continueTooOld(start: string): Refusal {
-  return expired('The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter, or use the continue token in this response to retrieve the remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted between the time the first chunk was returned and now may show up in the list.', encodeContinue(-1, start))
+  return expired(
+    'The provided continue parameter is too old to display a consistent list result. '
+    + 'You can start a new list without the continue parameter, '
+    + 'or use the continue token in this response to retrieve the remainder of the results. '
+    + 'Continuing with the provided token results in an inconsistent list - objects that were created, '
+    + 'modified, or deleted between the time the first chunk was returned and now may show up in the list.',
+    encodeContinue(-1, start),
+  )
 }

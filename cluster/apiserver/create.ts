@@ -1,7 +1,8 @@
 /**
  * POST: a new object.
  *
- * Models staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go and pkg/registry/generic/registry/store.go (Create)
+ * Models staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go and pkg/registry/generic/registry/store.go
+ * (Create)
  */
 import type { Target } from './context.ts'
 import type { Flow } from './flow.ts'
@@ -28,7 +29,8 @@ function* systemFields({ type, info, now }: Target, object: Doc): Flow<void> {
   delete metadata.deletionTimestamp
   delete metadata.deletionGracePeriodSeconds
   delete metadata.generation
-  metadata.uid = (yield* givenFor('uids', [type.resource, metadata.namespace, metadata.name].filter(Boolean).join('/'))) ?? (yield* uuid())
+  metadata.uid = (yield* givenFor('uids', [type.resource, metadata.namespace, metadata.name].filter(Boolean).join('/')))
+    ?? (yield* uuid())
   metadata.creationTimestamp = timestamp(now)
   if (type.generationOf)
     metadata.generation = 1
@@ -38,9 +40,17 @@ function* systemFields({ type, info, now }: Target, object: Doc): Flow<void> {
 export function* create(target: Target, managed?: Doc[]): Flow<ApiResponse> {
   const { type, info, request } = target
   const options = { ...writeOptions(request, info.query, 'CreateOptions'), ...(managed && { managed }) }
-  const { object: given, warnings } = readBody(request, { kind: type.kind, apiVersion: apiVersionOf(type) }, options.fieldValidation, type.read)
-  if (given.metadata.namespace && given.metadata.namespace !== (type.namespaced ? info.namespace : ''))
-    throw type.namespaced ? badRequest('the namespace of the provided object does not match the namespace sent on the request') : notModelled('a namespace where there is none')
+  const { object: given, warnings } = readBody(
+    request,
+    { kind: type.kind, apiVersion: apiVersionOf(type) },
+    options.fieldValidation,
+    type.read,
+  )
+  if (given.metadata.namespace && given.metadata.namespace !== (type.namespaced ? info.namespace : '')) {
+    throw type.namespaced
+      ? badRequest('the namespace of the provided object does not match the namespace sent on the request')
+      : notModelled('a namespace where there is none')
+  }
   const wantedRevision = given.metadata.resourceVersion
   if (given.metadata.managedFields || (given.metadata.generation && !type.generationOf))
     notModelled('managedFields or generation in a new object')

@@ -24,20 +24,43 @@ const foreground = 'foregroundDeletion'
 const orphan = 'orphan'
 
 /** @throws 409 when the object isn't the one that the client means */
-export function expectPreconditions({ type }: Target, { uid, resourceVersion }: DeleteOptions['preconditions'], { metadata }: Doc): void {
+export function expectPreconditions(
+  { type }: Target,
+  { uid, resourceVersion }: DeleteOptions['preconditions'],
+  { metadata }: Doc,
+): void {
   const named = { ...type, resource: type.kind }
-  if (uid !== undefined && uid !== metadata.uid)
-    throw conflict(named, metadata.name, `the UID in the precondition (${uid}) does not match the UID in record (${metadata.uid}). The object might have been deleted and then recreated`)
-  if (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion)
-    throw conflict(named, metadata.name, `the ResourceVersion in the precondition (${resourceVersion}) does not match the ResourceVersion in record (${metadata.resourceVersion}). The object might have been modified`)
+  if (uid !== undefined && uid !== metadata.uid) {
+    throw conflict(
+      named,
+      metadata.name,
+      `the UID in the precondition (${uid}) does not match the UID in record (${metadata.uid}). `
+      + 'The object might have been deleted and then recreated',
+    )
+  }
+  if (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion) {
+    throw conflict(
+      named,
+      metadata.name,
+      `the ResourceVersion in the precondition (${resourceVersion}) does not match the `
+      + `ResourceVersion in record (${metadata.resourceVersion}). The object might have been modified`,
+    )
+  }
 }
 
 /** The finalizers after this delete: who looks after the dependents depends on the propagation policy. */
-function finalizersAfter(finalizers: string[] = [], { propagationPolicy: policy, orphanDependents }: DeleteOptions): string[] {
+function finalizersAfter(
+  finalizers: string[] = [],
+  { propagationPolicy: policy, orphanDependents }: DeleteOptions,
+): string[] {
   if (!policy && orphanDependents === undefined)
     return finalizers
   const kept = finalizers.filter(each => each !== foreground && each !== orphan)
-  return policy === 'Foreground' ? [...kept, foreground] : policy === 'Orphan' || orphanDependents ? [...kept, orphan] : kept
+  return policy === 'Foreground'
+    ? [...kept, foreground]
+    : policy === 'Orphan' || orphanDependents
+      ? [...kept, orphan]
+      : kept
 }
 
 function withFinalizers(object: Doc, finalizers: readonly string[]): Doc {
@@ -55,7 +78,9 @@ function markAsDeleting({ metadata }: Doc, now: number): void {
     metadata.generation += 1
 }
 
-/** How the first step of a delete ended: something holds the object, or it can go. `object`: as it is after that step. */
+/**
+ * How the first step of a delete ended: something holds the object, or it can go. `object`: as it is after that step.
+ */
 interface Step { held: boolean, object: Doc }
 
 /** The update before the deletion itself, if one is due: grace, finalizers. */
@@ -106,10 +131,21 @@ export function* deleteOne(target: Target, name: string, options: DeleteOptions)
 /** A namespace ends in two steps: first it is Terminating, and goes when its finalizer is taken away. */
 function* endNamespace({ type, now }: Target, old: Doc, options: DeleteOptions): Flow<{ object: Doc, gone: boolean }> {
   const { uid, resourceVersion } = options.preconditions
-  if (uid !== undefined && uid !== old.metadata.uid)
-    throw conflict(type, old.metadata.name, `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${old.metadata.uid}`)
-  if (resourceVersion !== undefined && resourceVersion !== old.metadata.resourceVersion)
-    throw conflict(type, old.metadata.name, `Precondition failed: ResourceVersion in precondition: ${resourceVersion}, ResourceVersion in object meta: ${old.metadata.resourceVersion}`)
+  if (uid !== undefined && uid !== old.metadata.uid) {
+    throw conflict(
+      type,
+      old.metadata.name,
+      `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${old.metadata.uid}`,
+    )
+  }
+  if (resourceVersion !== undefined && resourceVersion !== old.metadata.resourceVersion) {
+    throw conflict(
+      type,
+      old.metadata.name,
+      'Precondition failed: ResourceVersion in precondition: '
+      + `${resourceVersion}, ResourceVersion in object meta: ${old.metadata.resourceVersion}`,
+    )
+  }
   if (old.metadata.deletionTimestamp)
     return { object: old, gone: false }
   const { object } = yield* guaranteedUpdate(type, '', old.metadata.name, function* (namespace) {
@@ -141,7 +177,11 @@ export function* removeCollection(target: Target): Flow<ApiResponse> {
   const { selected, body } = yield* listAll(target, info.query)
   for (const { object } of selected) {
     try {
-      yield* deleteOne({ ...target, info: { ...info, namespace: object.metadata.namespace ?? '' } }, object.metadata.name, options)
+      yield* deleteOne(
+        { ...target, info: { ...info, namespace: object.metadata.namespace ?? '' } },
+        object.metadata.name,
+        options,
+      )
     }
     catch (error) {
       if (!(error instanceof Refusal) || error.response.status !== 404)

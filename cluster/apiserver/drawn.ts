@@ -1,6 +1,6 @@
 /**
- * What upstream draws by chance, given as an input instead, so that pod fvqk5 is pod fvqk5 in every scene. Plain data; whatever isn't
- * given is drawn from the simulation's seed.
+ * What upstream draws by chance, given as an input instead, so that pod fvqk5 is pod fvqk5 in every scene. Plain data;
+ * whatever isn't given is drawn from the simulation's seed.
  *
  *     addApiServer(simulation, { endpoints, drawn: {
  *       names: { 'web-5cc9cc9585-': ['fvqk5', 'bhr6v', '8xgrh'] },

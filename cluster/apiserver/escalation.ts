@@ -1,7 +1,8 @@
 /**
  * Nobody may grant what he hasn't: who writes a role must have all that it allows, who binds one too.
  *
- * Models pkg/registry/rbac/{role,rolebinding}/policybased/storage.go and pkg/registry/rbac/validation/{rule,policy_compact}.go
+ * Models pkg/registry/rbac/{role,rolebinding}/policybased/storage.go and
+ * pkg/registry/rbac/validation/{rule,policy_compact}.go
  */
 import type { Target, User } from './context.ts'
 import type { Flow } from './flow.ts'
@@ -17,9 +18,20 @@ const rbacGroup = 'rbac.authorization.k8s.io'
 /** A rule's smallest parts: one verb on one resource (of one name), or on one path. */
 function partsOf({ verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] }: Doc): Doc[] {
   const names: (string | undefined)[] = resourceNames.length ? resourceNames : [undefined]
-  const onResources = apiGroups.flatMap((group: string) => resources.flatMap((resource: string) => names.flatMap(name => verbs.map((verb: string) =>
-    ({ apiGroups: [group], resources: [resource], ...(name !== undefined && { resourceNames: [name] }), verbs: [verb] })))))
-  return [...onResources, ...nonResourceURLs.flatMap((url: string) => verbs.map((verb: string) => ({ nonResourceURLs: [url], verbs: [verb] })))]
+  const onResources = apiGroups.flatMap((group: string) =>
+    resources.flatMap((resource: string) =>
+      names.flatMap(name =>
+        verbs.map((verb: string) => ({
+          apiGroups: [group],
+          resources: [resource],
+          ...(name !== undefined && { resourceNames: [name] }),
+          verbs: [verb],
+        })))))
+  return [
+    ...onResources,
+    ...nonResourceURLs.flatMap((url: string) =>
+      verbs.map((verb: string) => ({ nonResourceURLs: [url], verbs: [verb] }))),
+  ]
 }
 
 const covers = (own: string[] = [], wanted: string) => own.includes('*') || own.includes(wanted)
@@ -27,8 +39,16 @@ const covers = (own: string[] = [], wanted: string) => own.includes('*') || own.
 function ruleCovers(own: Doc, part: Doc): boolean {
   if (!covers(own.verbs, part.verbs[0]))
     return false
-  if (part.nonResourceURLs)
-    return Boolean(own.nonResourceURLs?.some((url: string) => url === '*' || url === part.nonResourceURLs[0] || (url.endsWith('*') && part.nonResourceURLs[0].startsWith(url.slice(0, -1)))))
+  if (part.nonResourceURLs) {
+    return Boolean(
+      own.nonResourceURLs?.some(
+        (url: string) =>
+          url === '*'
+          || url === part.nonResourceURLs[0]
+          || (url.endsWith('*') && part.nonResourceURLs[0].startsWith(url.slice(0, -1))),
+      ),
+    )
+  }
   const [resource] = part.resources
   const subresource = resource.split('/')[1]
   return covers(own.apiGroups, part.apiGroups[0])
@@ -36,7 +56,9 @@ function ruleCovers(own: Doc, part: Doc): boolean {
     && (!own.resourceNames?.length || Boolean(part.resourceNames && own.resourceNames.includes(part.resourceNames[0])))
 }
 
-const list = (name: string, values?: string[]) => values?.length ? [`${name}:[${values.map(each => JSON.stringify(each)).join(' ')}]`] : []
+function list(name: string, values?: string[]) {
+  return values?.length ? [`${name}:[${values.map(each => JSON.stringify(each)).join(' ')}]`] : []
+}
 
 function shown({ apiGroups, resources, nonResourceURLs, resourceNames, verbs }: Doc): string {
   return `{${[...list('APIGroups', apiGroups), ...list('Resources', resources), ...list('NonResourceURLs', nonResourceURLs), ...list('ResourceNames', resourceNames), ...list('Verbs', verbs)].join(', ')}}`
@@ -74,6 +96,12 @@ export function* refuseEscalation(target: Target, object: Doc, old?: Doc): Flow<
   const granted: Doc[] = roleRef ? (yield* rulesOf(object, info.namespace)) ?? [] : object.rules ?? []
   const { rules } = yield* rulesFor(user, info.namespace)
   const missing = granted.flatMap(partsOf).filter(part => !rules.some(({ rule }) => ruleCovers(rule, part)))
-  if (missing.length)
-    throw forbidden(type, object.metadata.name ?? '', `user ${JSON.stringify(user.name)} (groups=[${user.groups.map(group => JSON.stringify(group)).join(' ')}]) is attempting to grant RBAC permissions not currently held:\n${compact(missing).join('\n')}`)
+  if (missing.length) {
+    throw forbidden(
+      type,
+      object.metadata.name ?? '',
+      `user ${JSON.stringify(user.name)} (groups=[${user.groups.map(group => JSON.stringify(group)).join(' ')}]) `
+      + `is attempting to grant RBAC permissions not currently held:\n${compact(missing).join('\n')}`,
+    )
+  }
 }

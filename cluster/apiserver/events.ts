@@ -24,7 +24,9 @@ const renamed: Record<string, string> = {
 const back = Object.fromEntries(Object.entries(renamed).map(([own, core]) => [core, own]))
 const needed = ['eventTime', 'reportingController', 'reportingInstance', 'action', 'reason', 'regarding', 'type']
 
-const rename = (event: Doc, names: Record<string, string>) => Object.fromEntries(Object.entries(event).map(([key, value]) => [names[key] ?? key, value]))
+function rename(event: Doc, names: Record<string, string>) {
+  return Object.fromEntries(Object.entries(event).map(([key, value]) => [names[key] ?? key, value]))
+}
 
 /** A stored event in the group's words. */
 export function inEventsGroup({ kind: _kind, apiVersion: _version, ...event }: Doc): Doc {
@@ -37,8 +39,14 @@ export function asCoreRequest({ request, info }: Context): Pick<Context, 'reques
   const core = { ...info, group: '' }
   if (method !== 'POST' && method !== 'PUT' && method !== 'PATCH')
     return { request, info: core }
-  if (typeof body !== 'object' || body === null || Array.isArray(body) || (method === 'POST' && needed.some(field => !(body as Doc)[field])))
+  if (
+    typeof body !== 'object'
+    || body === null
+    || Array.isArray(body)
+    || (method === 'POST' && needed.some(field => !(body as Doc)[field]))
+  ) {
     notModelled('this event')
+  }
   const { kind: _kind, apiVersion: _version, ...event } = body as Doc
   return { request: { ...request, body: rename(event, renamed) }, info: core }
 }

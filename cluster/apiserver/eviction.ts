@@ -27,15 +27,38 @@ function* spend(budget: Doc, pod: string, { now, info }: Target, dryRun: boolean
   const cause = (message: string) => [{ reason: 'DisruptionBudget', message }]
   yield* guaranteedUpdate(resourceNamed('poddisruptionbudgets'), info.namespace, name, function* (current) {
     const { status, metadata } = current
-    if ((status.observedGeneration ?? 0) < metadata.generation)
-      throw retryLater(429, refused, 'TooManyRequests', 10, cause(`The disruption budget ${name} is still being processed by the server.`))
-    if (status.disruptionsAllowed <= 0)
-      throw failure(429, refused, 'TooManyRequests', { causes: cause(`The disruption budget ${name} needs ${status.desiredHealthy} healthy pods and has ${status.currentHealthy} currently`) })
+    if ((status.observedGeneration ?? 0) < metadata.generation) {
+      throw retryLater(
+        429,
+        refused,
+        'TooManyRequests',
+        10,
+        cause(`The disruption budget ${name} is still being processed by the server.`),
+      )
+    }
+    if (status.disruptionsAllowed <= 0) {
+      throw failure(429, refused, 'TooManyRequests', {
+        causes: cause(
+          `The disruption budget ${name} needs ${status.desiredHealthy} `
+          + `healthy pods and has ${status.currentHealthy} currently`,
+        ),
+      })
+    }
     status.disruptionsAllowed -= 1
     status.disruptedPods = { ...status.disruptedPods, [pod]: timestamp(now) }
     if (status.disruptionsAllowed === 0) {
       const others = (status.conditions ?? []).filter((each: Doc) => each.type !== 'DisruptionAllowed')
-      status.conditions = [...others, { type: 'DisruptionAllowed', status: 'False', observedGeneration: status.observedGeneration, lastTransitionTime: timestamp(now), reason: 'InsufficientPods', message: '' }]
+      status.conditions = [
+        ...others,
+        {
+          type: 'DisruptionAllowed',
+          status: 'False',
+          observedGeneration: status.observedGeneration,
+          lastTransitionTime: timestamp(now),
+          reason: 'InsufficientPods',
+          message: '',
+        },
+      ]
     }
     return normalise(current)
   }, dryRun)
@@ -49,7 +72,8 @@ function ignoresBudget({ status, metadata }: Doc): boolean {
 /** Whether a pod that isn't ready may go without asking: always, or as long as enough others are healthy. */
 function isFree({ status }: Doc, { spec, status: { currentHealthy, desiredHealthy } }: Doc): boolean {
   const ready = (status.conditions ?? []).some((each: Doc) => each.type === 'Ready' && each.status === 'True')
-  return !ready && (spec.unhealthyPodEvictionPolicy === 'AlwaysAllow' || (desiredHealthy > 0 && currentHealthy >= desiredHealthy))
+  return !ready
+    && (spec.unhealthyPodEvictionPolicy === 'AlwaysAllow' || (desiredHealthy > 0 && currentHealthy >= desiredHealthy))
 }
 
 /** Evicts a pod. @throws 429, 404 */
@@ -68,7 +92,9 @@ export function* evict(target: Target): Flow<ApiResponse> {
   if (!pod)
     throw notFound(type, name)
   const budgets: CachedObject[] = yield* cachedList('poddisruptionbudgets', info.namespace)
-  const matching = budgets.map(({ object }) => object).filter(({ spec }) => selectorMatches(labelSelector(spec.selector), pod.metadata.labels))
+  const matching = budgets
+    .map(({ object }) => object)
+    .filter(({ spec }) => selectorMatches(labelSelector(spec.selector), pod.metadata.labels))
   const [budget, second] = ignoresBudget(pod) ? [] : matching
   if (second)
     throw internal('This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.')
@@ -78,7 +104,11 @@ export function* evict(target: Target): Flow<ApiResponse> {
     return created()
   yield* guaranteedUpdate(type, info.namespace, name, function* (current) {
     expectPreconditions(target, deletion.preconditions, current)
-    setCondition(current, { type: 'DisruptionTarget', status: 'True', reason: 'EvictionByEvictionAPI', message: 'Eviction API: evicting' }, timestamp(now))
+    setCondition(
+      current,
+      { type: 'DisruptionTarget', status: 'True', reason: 'EvictionByEvictionAPI', message: 'Eviction API: evicting' },
+      timestamp(now),
+    )
     return normalise(current)
   })
   yield* deleteOne(target, name, deletion)

@@ -1,6 +1,7 @@
 /**
- * POST pods/NAME/exec: a command beside a container's program. A real server answers with a connection on which both sides speak; here the
- * command is told with all that it reads, and the answer is all that it says. Who has the connection makes one of the other.
+ * POST pods/NAME/exec: a command beside a container's program. A real server answers with a connection on which both
+ * sides speak; here the command is told with all that it reads, and the answer is all that it says. Who has the
+ * connection makes one of the other.
  *
  * Models pkg/registry/core/pod/strategy.go (ExecLocation)
  */
@@ -30,6 +31,19 @@ export function* exec({ type, info, request }: Target): Flow<ApiResponse> {
   if (!pod.spec.nodeName)
     throw badRequest(`pod ${name} does not have a host assigned`)
   const { input, state, attached } = (request.body ?? {}) as Doc
-  const answer: KubeletAnswer = yield { ask: 'kubelet', call: 'Exec', node: pod.spec.nodeName, request: { namespace, name, container, command, ...(input && { input }), ...(state && { state }), ...(attached && { attached: true }) } }
+  const answer: KubeletAnswer = yield {
+    ask: 'kubelet',
+    call: 'Exec',
+    node: pod.spec.nodeName,
+    request: {
+      namespace,
+      name,
+      container,
+      command,
+      ...(input && { input }),
+      ...(state && { state }),
+      ...(attached && { attached: true }),
+    },
+  }
   return { status: answer.status, body: answer.body }
 }

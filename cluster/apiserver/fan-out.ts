@@ -7,12 +7,28 @@ import { concerned, removeWatcher } from './watcher-index.ts'
 import { eventFor, inShape, watcherDue } from './watchers.ts'
 
 /** Sends events to the client that opened the watch. */
-export function sendEvents(actor: ApiServerActor, watcher: Watcher, events: readonly WatchEvent[], context: Context): void {
+export function sendEvents(
+  actor: ApiServerActor,
+  watcher: Watcher,
+  events: readonly WatchEvent[],
+  context: Context,
+): void {
   const { client, id } = actor.clients[watcher.id]!
   for (const raw of events) {
     const { name, resourceVersion } = raw.object.metadata ?? {}
     const event = inShape(watcher, raw, actor.epoch + context.now)
-    context.send(client, 'WatchEvent', { id, event }, { type: event.type, resource: watcher.resource, ...(name && { name }), ...(resourceVersion && { resourceVersion }), ...(event.object.code && { code: event.object.code }) })
+    context.send(
+      client,
+      'WatchEvent',
+      { id, event },
+      {
+        type: event.type,
+        resource: watcher.resource,
+        ...(name && { name }),
+        ...(resourceVersion && { resourceVersion }),
+        ...(event.object.code && { code: event.object.code }),
+      },
+    )
   }
   if (watcher.closed)
     endWatch(actor, watcher.id, context)

@@ -16,12 +16,46 @@ function shown(value: unknown): string {
   return value === undefined ? 'null' : JSON.stringify(value)
 }
 
-export const requiredValue = (field: string, detail = ''): FieldError => ({ field, reason: 'FieldValueRequired', text: `Required value${detail && `: ${detail}`}` })
-export const invalidValue = (field: string, value: unknown, detail: string): FieldError => ({ field, reason: 'FieldValueInvalid', text: `Invalid value: ${shown(value)}: ${detail}` })
-export const forbiddenField = (field: string, detail: string): FieldError => ({ field, reason: 'FieldValueForbidden', text: `Forbidden: ${detail}` })
-export const duplicateValue = (field: string, value: unknown, detail = ''): FieldError => ({ field, reason: 'FieldValueDuplicate', text: `Duplicate value: ${shown(value)}${detail && `: ${detail}`}` })
-export const missingValue = (field: string, value: unknown): FieldError => ({ field, reason: 'FieldValueNotFound', text: `Not found: ${shown(value)}` })
+export function requiredValue(field: string, detail = ''): FieldError {
+  return {
+    field,
+    reason: 'FieldValueRequired',
+    text: `Required value${detail && `: ${detail}`}`,
+  }
+}
+export function invalidValue(field: string, value: unknown, detail: string): FieldError {
+  return {
+    field,
+    reason: 'FieldValueInvalid',
+    text: `Invalid value: ${shown(value)}: ${detail}`,
+  }
+}
+export function forbiddenField(field: string, detail: string): FieldError {
+  return {
+    field,
+    reason: 'FieldValueForbidden',
+    text: `Forbidden: ${detail}`,
+  }
+}
+export function duplicateValue(field: string, value: unknown, detail = ''): FieldError {
+  return {
+    field,
+    reason: 'FieldValueDuplicate',
+    text: `Duplicate value: ${shown(value)}${detail && `: ${detail}`}`,
+  }
+}
+export function missingValue(field: string, value: unknown): FieldError {
+  return {
+    field,
+    reason: 'FieldValueNotFound',
+    text: `Not found: ${shown(value)}`,
+  }
+}
 
 export function unsupportedValue(field: string, value: unknown, supported: readonly string[]): FieldError {
-  return { field, reason: 'FieldValueNotSupported', text: `Unsupported value: ${shown(value)}: supported values: ${supported.map(each => `"${each}"`).join(', ')}` }
+  return {
+    field,
+    reason: 'FieldValueNotSupported',
+    text: `Unsupported value: ${shown(value)}: supported values: ${supported.map(each => `"${each}"`).join(', ')}`,
+  }
 }

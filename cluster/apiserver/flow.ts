@@ -1,5 +1,6 @@
 /**
- * A request's way through the server, written as one straight function that asks for what it needs by yielding plain data.
+ * A request's way through the server, written as one straight function that asks for what it needs by yielding plain
+ * data.
  * Whoever runs it answers: at once from a store at hand, or by a message to etcd (server.ts). A request in flight
  * is then the list of answers so far: running the function again over that list brings it to where it stood.
  */
@@ -11,7 +12,8 @@ import type { Doc } from './status.ts'
 import type { Form } from './tables/table.ts'
 
 /** The stages that a request passes, in their order. */
-export type Stage = 'authentication' | 'authorization' | 'mutating-admission' | 'validation' | 'validating-admission' | 'storage'
+export type Stage
+  = 'authentication' | 'authorization' | 'mutating-admission' | 'validation' | 'validating-admission' | 'storage'
 
 /** What the server has found out about a request so far. */
 export interface Known {
@@ -51,9 +53,27 @@ export type Effect
     | { ask: 'random', length: number, hex?: boolean }
 
 /** What a kubelet is asked for, as `Logs`. */
-interface LogsRequest { namespace: string, name: string, container: string, previous?: boolean, tailLines?: number, timestamps?: boolean, since?: number }
-/** A command in a container, as `Exec`: with all that it reads, and what an earlier command of the same shell has left. */
-interface ExecRequest { namespace: string, name: string, container: string, command: readonly string[], input?: string, state?: Doc, attached?: true }
+interface LogsRequest {
+  namespace: string
+  name: string
+  container: string
+  previous?: boolean
+  tailLines?: number
+  timestamps?: boolean
+  since?: number
+}
+/**
+ * A command in a container, as `Exec`: with all that it reads, and what an earlier command of the same shell has left.
+ */
+interface ExecRequest {
+  namespace: string
+  name: string
+  container: string
+  command: readonly string[]
+  input?: string
+  state?: Doc
+  attached?: true
+}
 /** HTTP to a port of a pod, as `PortForward`. Answered with a Reply. */
 export interface PortForwardRequest { namespace: string, name: string, port: number, http: HttpRequest }
 /** What it answers, as `LogsResponse` or `ExecResponse`: a text, a Status, or what the command came to. */

@@ -61,22 +61,40 @@ function handlerOf(target: Target): Handler {
   const { name, subresource, verb } = info
   if (subresource && !type.subresources.includes(subresource))
     refuseSubresource(info)
-  if (name && type.namespaced !== Boolean(info.namespace) && type.resource !== 'namespaces' && verb !== 'list' && verb !== 'watch')
+  if (
+    name
+    && type.namespaced !== Boolean(info.namespace)
+    && type.resource !== 'namespaces'
+    && verb !== 'list'
+    && verb !== 'watch'
+  ) {
     throw noSuchResource()
+  }
   if (!type.namespaced && info.namespace && type.resource !== 'namespaces')
     throw noSuchResource()
   const named = name && verb !== 'list' && verb !== 'watch'
   const handlers = subresource ? ofSubresource[subresource]! : named ? ofOne : ofMany
   const handler = verb === 'watch' ? openWatch : handlers[request.method]
-  if (!handler || (handler === removeCollection && !type.deleteCollection) || (!named && type.namespaced && !info.namespace && request.method !== 'GET'))
+  if (
+    !handler
+    || (handler === removeCollection && !type.deleteCollection)
+    || (!named && type.namespaced && !info.namespace && request.method !== 'GET')
+  ) {
     throw methodNotAllowed()
+  }
   return handler
 }
 
 /** The kind of definitions, or one that somebody has defined: their objects are cached from now on. */
 function* definedType(info: Context['info']): Flow<ResourceType | undefined> {
-  const isDefinition = info.group === definitions.group && info.resource === definitions.resource && info.version === definitions.version
-  const type = isDefinition ? definitions : customType(info, (yield* cachedList(storeOf(definitions))).map(({ object }) => object))
+  const isDefinition
+    = info.group === definitions.group && info.resource === definitions.resource && info.version === definitions.version
+  const type = isDefinition
+    ? definitions
+    : customType(
+        info,
+        (yield* cachedList(storeOf(definitions))).map(({ object }) => object),
+      )
   if (type)
     yield* serve(storeOf(type))
   return type
@@ -112,7 +130,12 @@ function* ofResource(context: Context): Flow<ApiResponse> {
 }
 
 function* ownPrinter(info: Context['info']): Flow<Printer | undefined> {
-  return findResource(info) ? undefined : customType(info, (yield* cachedList(storeOf(definitions))).map(({ object }) => object))?.printer
+  return findResource(info)
+    ? undefined
+    : customType(
+      info,
+      (yield* cachedList(storeOf(definitions))).map(({ object }) => object),
+    )?.printer
 }
 
 function* dispatch({ request, info, config, now }: Omit<Context, 'user'>): Flow<ApiResponse> {
@@ -132,7 +155,9 @@ function* dispatch({ request, info, config, now }: Omit<Context, 'user'>): Flow<
   const form = formOf(request, info.query)
   const newer = info.group === eventsGroup && info.resource === 'events'
   const older = isOlderScaler(info)
-  const answer = yield* ofResource(newer ? { ...context, ...asCoreRequest(context) } : older ? { ...context, ...asNewerRequest(context) } : context)
+  const answer = yield* ofResource(
+    newer ? { ...context, ...asCoreRequest(context) } : older ? { ...context, ...asNewerRequest(context) } : context,
+  )
   if (form && typeof answer.body !== 'string')
     return { ...answer, body: inForm(answer.body, info.resource, form, now, (yield* ownPrinter(info))) }
   return newer ? inEventsGroupAnswer(answer) : older ? inOlderAnswer(answer) : answer

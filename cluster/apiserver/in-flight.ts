@@ -23,16 +23,35 @@ const freshTimeout = 3_000
 
 function describe(request: ApiRequest): Summary {
   const { verb, resource, subresource, namespace, name, path } = requestInfo(request)
-  return { verb, ...(resource ? { resource: subresource ? `${resource}/${subresource}` : resource } : { path }), ...(namespace && { namespace }), ...(name && { name }) }
+  return {
+    verb,
+    ...(resource ? { resource: subresource ? `${resource}/${subresource}` : resource } : { path }),
+    ...(namespace && { namespace }),
+    ...(name && { name }),
+  }
 }
 
 /** A request arrives. */
-export function accept(actor: ApiServerActor, client: string, { id, request, by }: RequestMessage, context: Context): void {
+export function accept(
+  actor: ApiServerActor,
+  client: string,
+  { id, request, by }: RequestMessage,
+  context: Context,
+): void {
   const key = `request-${++actor.numbers}`
   // A client's name goes with what it writes, unless it says otherwise.
   const signed = withHeaders(request, { 'user-agent': client, ...request.headers })
   const deadline = context.now + (request.method === 'GET' ? readTimeout : writeTimeout)
-  const flight: InFlight = { key, client, id, request: signed, summary: { ...describe(signed), ...(by && { by }) }, arrived: context.now, deadline, log: [] }
+  const flight: InFlight = {
+    key,
+    client,
+    id,
+    request: signed,
+    summary: { ...describe(signed), ...(by && { by }) },
+    arrived: context.now,
+    deadline,
+    log: [],
+  }
   actor.flights[key] = flight
   if (deadline < actor.deadline)
     awaitDeadline(actor, deadline, context)
@@ -47,7 +66,12 @@ function answer(actor: ApiServerActor, flight: InFlight, response: ApiResponse, 
   const { body } = response
   const { reason, metadata: { name, resourceVersion } = {} as Doc } = typeof body === 'string' ? {} as Doc : body
   const told = { ...(reason && { reason }), ...(name && { name }), ...(resourceVersion && { resourceVersion }) }
-  context.send(flight.client, 'Response', { id: flight.id, response }, { ...flight.summary, status: response.status, ...told })
+  context.send(
+    flight.client,
+    'Response',
+    { id: flight.id, response },
+    { ...flight.summary, status: response.status, ...told },
+  )
 }
 
 /** One timer for all requests: set to the earliest deadline. */
@@ -58,8 +82,19 @@ function awaitDeadline(actor: ApiServerActor, deadline: number, context: Context
 
 /** Requests that took too long are given up. */
 export function giveUp(actor: ApiServerActor, context: Context): void {
-  for (const flight of Object.values(actor.flights).filter(({ deadline }) => deadline <= context.now))
-    answer(actor, flight, failure(504, 'Timeout: request did not complete within requested timeout - context deadline exceeded', 'Timeout', {}).response, context)
+  for (const flight of Object.values(actor.flights).filter(({ deadline }) => deadline <= context.now)) {
+    answer(
+      actor,
+      flight,
+      failure(
+        504,
+        'Timeout: request did not complete within requested timeout - context deadline exceeded',
+        'Timeout',
+        {},
+      ).response,
+      context,
+    )
+  }
   const next = Math.min(...Object.values(actor.flights).map(({ deadline }) => deadline))
   actor.deadline = Infinity
   if (next < Infinity)
@@ -73,7 +108,10 @@ interface Run {
   step: IteratorResult<Effect, ApiResponse>
 }
 
-/** Flows that stand where their flights stand, so that they needn't be run again from the start. Not state: a flight without one is run over its log. */
+/**
+ * Flows that stand where their flights stand, so that they needn't be run again from the start. Not state:
+ * a flight without one is run over its log.
+ */
 const runs = new WeakMap<InFlight, Run>()
 
 function begin(actor: ApiServerActor, { client, request, arrived }: InFlight): Run {
@@ -136,10 +174,16 @@ function drive(actor: ApiServerActor, flight: InFlight, context: Context): void 
         give(run, flight)
         continue
       }
-      const local = answerLocally(actor.server, effect, actor.epoch + context.now, context.random, (watcher, events) => {
-        actor.clients[watcher.id] = { client: flight.client, id: flight.id }
-        opened.push({ watcher, events })
-      })
+      const local = answerLocally(
+        actor.server,
+        effect,
+        actor.epoch + context.now,
+        context.random,
+        (watcher, events) => {
+          actor.clients[watcher.id] = { client: flight.client, id: flight.id }
+          opened.push({ watcher, events })
+        },
+      )
       if (!local)
         return wait(actor, flight, effect, context)
       flight.log.push({ value: local.answer })
@@ -157,7 +201,12 @@ function drive(actor: ApiServerActor, flight: InFlight, context: Context): void 
 function wait(actor: ApiServerActor, flight: InFlight, effect: Effect, context: Context): void {
   if (effect.ask === 'stage') {
     flight.stage = effect.stage
-    context.send(context.name, 'Stage', { key: flight.key }, { stage: effect.stage, client: flight.client, ...flight.summary })
+    context.send(
+      context.name,
+      'Stage',
+      { key: flight.key },
+      { stage: effect.stage, client: flight.client, ...flight.summary },
+    )
   }
   else if (effect.ask === 'range' || effect.ask === 'txn') {
     ask(actor, flight, effect.ask === 'range' ? 'Range' : 'Txn', effect.request, context)
@@ -165,13 +214,29 @@ function wait(actor: ApiServerActor, flight: InFlight, effect: Effect, context: 
   else if (effect.ask === 'kubelet') {
     const { number } = flight.asked = { call: 'kubelet', endpoint: `kubelet/${effect.node}`, number: ++actor.numbers }
     actor.calls[number] = flight.key
-    context.send(flight.asked.endpoint, effect.call, { id: number, ...effect.request }, { name: effect.request.name, ...('container' in effect.request && { container: effect.request.container }) })
+    context.send(
+      flight.asked.endpoint,
+      effect.call,
+      { id: number, ...effect.request },
+      { name: effect.request.name, ...('container' in effect.request && { container: effect.request.container }) },
+    )
   }
   else if (effect.ask === 'pod') {
     const { node, address, port, http } = effect
     const { number, endpoint } = flight.asked = { call: 'kubelet', endpoint: `kernel/${node}`, number: ++actor.numbers }
     actor.calls[number] = flight.key
-    context.send(endpoint, 'Ask', { id: number, client: context.name, source: '192.0.2.1', namespace: '', question: { host: address, port, http } } satisfies AskMessage, { host: address })
+    context.send(
+      endpoint,
+      'Ask',
+      {
+        id: number,
+        client: context.name,
+        source: '192.0.2.1',
+        namespace: '',
+        question: { host: address, port, http },
+      } satisfies AskMessage,
+      { host: address },
+    )
   }
   else if (effect.ask === 'serve') {
     context.send(context.name, 'Serve', { key: flight.key, resource: effect.resource }, { resource: effect.resource })
@@ -182,14 +247,26 @@ function wait(actor: ApiServerActor, flight: InFlight, effect: Effect, context: 
     if ((actor.server.caches[effect.resource]?.revision ?? 0) >= effect.revision)
       return wakeFresh(actor, effect.resource, context)
     const feed = actor.feeds[effect.resource]
-    if (feed?.phase === 'watching')
-      context.send(feed.endpoint, 'Watch', { stream: `${effect.resource} ${feed.number}`, progress: true }, { progress: effect.resource })
+    if (feed?.phase === 'watching') {
+      context.send(
+        feed.endpoint,
+        'Watch',
+        { stream: `${effect.resource} ${feed.number}`, progress: true },
+        { progress: effect.resource },
+      )
+    }
     context.setTimer(`fresh ${flight.key}`, freshTimeout, flight.key)
   }
 }
 
 /** Asks the present member for something. */
-export function ask(actor: ApiServerActor, flight: InFlight, call: 'Range' | 'Txn', request: object, context: Context): void {
+export function ask(
+  actor: ApiServerActor,
+  flight: InFlight,
+  call: 'Range' | 'Txn',
+  request: object,
+  context: Context,
+): void {
   const number = ++actor.numbers
   const endpoint = memberOf(actor)
   flight.asked = { call, request: request as never, endpoint, number }

@@ -14,7 +14,16 @@ export interface JsonText {
 }
 
 const literals = { t: ['true', true], f: ['false', false], n: ['null', null] } as const
-const escapes: Record<string, string> = { 'b': '\b', 'f': '\f', 'n': '\n', 'r': '\r', 't': '\t', '"': '"', '\\': '\\', '/': '/' }
+const escapes: Record<string, string> = {
+  'b': '\b',
+  'f': '\f',
+  'n': '\n',
+  'r': '\r',
+  't': '\t',
+  '"': '"',
+  '\\': '\\',
+  '/': '/',
+}
 
 /** Reads a whole text. @throws {JsonError} */
 export function parseJson(text: string): JsonText {

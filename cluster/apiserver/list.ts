@@ -24,7 +24,9 @@ type Query = Record<string, string>
 const parseError = (text: string) => `strconv.ParseUint: parsing ${JSON.stringify(text)}: invalid syntax`
 /** Beyond 64 bits upstream's text is another. */
 const revisionDigits = 18
-export const badRevision = (text: string) => `resourceVersion: Invalid value: ${JSON.stringify(text)}: ${parseError(text)}`
+export function badRevision(text: string) {
+  return `resourceVersion: Invalid value: ${JSON.stringify(text)}: ${parseError(text)}`
+}
 
 /** Whether a text is a revision, or none. */
 export function isRevision(text = ''): boolean {
@@ -45,19 +47,41 @@ export function refuseOptions(errors: FieldError[]): void {
 }
 
 export const matchField = 'resourceVersionMatch'
-export const noMatchWithContinue = forbiddenField(matchField, 'resourceVersionMatch is forbidden when continue is provided')
+export const noMatchWithContinue = forbiddenField(
+  matchField,
+  'resourceVersionMatch is forbidden when continue is provided',
+)
 
-/** Models ValidateListOptions in staging/src/k8s.io/apimachinery/pkg/apis/meta/internalversion/validation/validation.go */
-function checkListOptions({ resourceVersion = '', resourceVersionMatch: match, continue: token, sendInitialEvents }: Query): void {
+/**
+ * Models ValidateListOptions in staging/src/k8s.io/apimachinery/pkg/apis/meta/internalversion/validation/validation.go
+ */
+function checkListOptions({
+  resourceVersion = '',
+  resourceVersionMatch: match,
+  continue: token,
+  sendInitialEvents,
+}: Query): void {
   const checks: [holds: boolean, error: FieldError][] = !match
     ? []
     : [
-        [!resourceVersion, forbiddenField(matchField, 'resourceVersionMatch is forbidden unless resourceVersion is provided')],
+        [
+          !resourceVersion,
+          forbiddenField(matchField, 'resourceVersionMatch is forbidden unless resourceVersion is provided'),
+        ],
         [Boolean(token), noMatchWithContinue],
-        [!['Exact', 'NotOlderThan'].includes(match), unsupportedValue(matchField, match, ['Exact', 'NotOlderThan', ''])],
-        [match === 'Exact' && resourceVersion === '0', forbiddenField(matchField, 'resourceVersionMatch "exact" is forbidden for resourceVersion "0"')],
+        [
+          !['Exact', 'NotOlderThan'].includes(match),
+          unsupportedValue(matchField, match, ['Exact', 'NotOlderThan', '']),
+        ],
+        [
+          match === 'Exact' && resourceVersion === '0',
+          forbiddenField(matchField, 'resourceVersionMatch "exact" is forbidden for resourceVersion "0"'),
+        ],
       ]
-  checks.push([sendInitialEvents !== undefined, forbiddenField('sendInitialEvents', 'sendInitialEvents is forbidden for list')])
+  checks.push([
+    sendInitialEvents !== undefined,
+    forbiddenField('sendInitialEvents', 'sendInitialEvents is forbidden for list'),
+  ])
   refuseOptions(checks.filter(([holds]) => holds).map(([, error]) => error))
 }
 
@@ -110,7 +134,13 @@ export function numberOf(text = ''): number {
   return Math.max(0, Number(text))
 }
 
-function* sourceOf(target: Target, query: Query, start: string | undefined, tokenRevision: number | undefined, limit: number): Flow<Source> {
+function* sourceOf(
+  target: Target,
+  query: Query,
+  start: string | undefined,
+  tokenRevision: number | undefined,
+  limit: number,
+): Flow<Source> {
   const { resourceVersion: text = '', resourceVersionMatch: match } = query
   if (tokenRevision !== undefined && tokenRevision > 0)
     return yield* at(target, tokenRevision, () => continueTooOld(start!))
@@ -138,19 +168,31 @@ export function* listAll(target: Target, query: Query): Flow<{ selected: CachedO
   checkListOptions(query)
   const { resourceVersion = '', continue: token } = query
   const continued = token ? decodeContinue(token) : undefined
-  if ((continued && resourceVersion === '0') || (limitAsked && query.resourceVersionMatch === 'NotOlderThan' && resourceVersion))
+  if (
+    (continued && resourceVersion === '0')
+    || (limitAsked && query.resourceVersionMatch === 'NotOlderThan' && resourceVersion)
+  ) {
     notModelled('a page of this revision')
+  }
   if (continued && resourceVersion && resourceVersion !== '0')
     throw badRequest('specifying resource version is not allowed when using continue')
   if (!isRevision(resourceVersion))
     throw badRequest(`invalid resource version: ${badRevision(resourceVersion)}`)
   // A list at 0 comes whole from the cache, whatever the limit.
   const limit = resourceVersion === '0' && !continued ? 0 : limitAsked
-  const { objects, revision, fromCache: cached } = yield* sourceOf(target, query, continued?.start, continued?.revision, limit)
+  const {
+    objects,
+    revision,
+    fromCache: cached,
+  } = yield* sourceOf(target, query, continued?.start, continued?.revision, limit)
   const prefix = prefixOf(target)
   // Where one name makes the key, that key alone is read: nothing is left for a next page.
   const single = !continued && (namespace || !type.namespaced) && selectedName(query)
-  const candidates = single ? objects.filter(({ key }) => key === prefix + single) : continued ? objects.filter(({ key }) => key >= prefix + continued.start) : objects
+  const candidates = single
+    ? objects.filter(({ key }) => key === prefix + single)
+    : continued
+      ? objects.filter(({ key }) => key >= prefix + continued.start)
+      : objects
   const selected: CachedObject[] = []
   let seen = 0
   for (const each of candidates) {
@@ -164,7 +206,9 @@ export function* listAll(target: Target, query: Query): Flow<{ selected: CachedO
   const plain = !query.labelSelector && !query.fieldSelector
   const metadata = {
     resourceVersion: String(revision),
-    ...(more && { continue: encodeContinue(revision, `${cached ? '/' : ''}${selected.at(-1)!.key.slice(prefix.length)}\0`) }),
+    ...(more && {
+      continue: encodeContinue(revision, `${cached ? '/' : ''}${selected.at(-1)!.key.slice(prefix.length)}\0`),
+    }),
     ...(more && plain && { remainingItemCount: candidates.length - selected.length }),
   }
   // Items don't repeat what the list's kind says.
@@ -187,7 +231,12 @@ export function* get(target: Target): Flow<ApiResponse> {
   let object: Doc | undefined
   if (text) {
     yield* waitForCache(target, Number(text))
-    const found: CachedObject[] = yield { ask: 'cached', resource: storeOf(type), namespace: info.namespace, name: info.name }
+    const found: CachedObject[] = yield {
+      ask: 'cached',
+      resource: storeOf(type),
+      namespace: info.namespace,
+      name: info.name,
+    }
     object = found[0]?.object
   }
   else {

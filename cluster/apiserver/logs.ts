@@ -18,7 +18,9 @@ export function containerOf({ spec, metadata }: Doc, asked: string | undefined):
   const names = [...spec.initContainers ?? [], ...spec.containers].map((each: Doc) => each.name)
   if (asked)
     return names.includes(asked) ? asked : badlyAsked(`container ${asked} is not valid for pod ${metadata.name}`)
-  return names.length === 1 ? names[0] : badlyAsked(`a container name must be specified for pod ${metadata.name}, choose one of: [${names.join(' ')}]`)
+  return names.length === 1
+    ? names[0]
+    : badlyAsked(`a container name must be specified for pod ${metadata.name}, choose one of: [${names.join(' ')}]`)
 }
 
 function badlyAsked(why: string): never {
@@ -48,7 +50,15 @@ export function* logs({ type, info, now }: Target): Flow<ApiResponse> {
     ask: 'kubelet',
     call: 'Logs',
     node: pod.spec.nodeName,
-    request: { namespace, name, container, ...(isTrue(query.previous) && { previous: true }), ...(isTrue(query.timestamps) && { timestamps: true }), ...(since !== undefined && { since }), ...(query.tailLines && { tailLines: Number(query.tailLines) }) },
+    request: {
+      namespace,
+      name,
+      container,
+      ...(isTrue(query.previous) && { previous: true }),
+      ...(isTrue(query.timestamps) && { timestamps: true }),
+      ...(since !== undefined && { since }),
+      ...(query.tailLines && { tailLines: Number(query.tailLines) }),
+    },
   }
   return typeof answer.body === 'string' ? text(answer.body) : { status: answer.status, body: answer.body }
 }

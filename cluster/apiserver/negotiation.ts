@@ -14,7 +14,10 @@ function clausesOf(accept: string): { type: string, parameters: Record<string, s
   })
 }
 
-/** The form that is wanted of objects; undefined: as they are. The first clause that can be served wins. @throws 406, 501 */
+/**
+ * The form that is wanted of objects; undefined: as they are. The first clause that can be served wins.
+ * @throws 406, 501
+ */
 export function formOf({ headers = {} }: ApiRequest, query: Record<string, string>): Form | undefined {
   const { accept } = headers
   if (!accept || accept === 'application/json' || accept === '*/*')
@@ -40,5 +43,7 @@ export function formOf({ headers = {} }: ApiRequest, query: Record<string, strin
 /** Whether the aggregated form of discovery is wanted. */
 export function wantsAggregated({ headers = {} }: ApiRequest): boolean {
   const clauses = clausesOf(headers.accept ?? '')
-  return clauses.some(({ parameters: { g, v, as } }) => g === 'apidiscovery.k8s.io' && v === 'v2' && as === 'APIGroupDiscoveryList')
+  return clauses.some(
+    ({ parameters: { g, v, as } }) => g === 'apidiscovery.k8s.io' && v === 'v2' && as === 'APIGroupDiscoveryList',
+  )
 }

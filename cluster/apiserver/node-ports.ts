@@ -1,7 +1,8 @@
 /**
  * Node ports: all that are taken are one bitmap in etcd.
  *
- * Models pkg/registry/core/service/{allocator,portallocator} and updateNodePorts in pkg/registry/core/service/storage/alloc.go
+ * Models pkg/registry/core/service/{allocator,portallocator} and updateNodePorts in
+ * pkg/registry/core/service/storage/alloc.go
  */
 import type { Flow } from './flow.ts'
 import type { Doc } from './status.ts'
@@ -38,7 +39,8 @@ function* choose(service: Doc, taken: Set<number>, dryRun: boolean): Flow<Doc[]>
   const ports: Doc[] = (spec.ports ?? []).map((port: Doc) => ({ ...port }))
   const asked = new Set<number>()
   for (const [index, port] of ports.entries()) {
-    const refuse = (why: string) => invalid('Service', '', metadata.name, [invalidValue(`spec.ports[${index}].nodePort`, port.nodePort, why)])
+    const refuse = (why: string) =>
+      invalid('Service', '', metadata.name, [invalidValue(`spec.ports[${index}].nodePort`, port.nodePort, why)])
     if (port.nodePort) {
       if (port.nodePort < firstPort || port.nodePort > lastPort)
         throw refuse(`provided port is not in the valid range. The range of valid ports is ${firstPort}-${lastPort}`)
@@ -51,8 +53,10 @@ function* choose(service: Doc, taken: Set<number>, dryRun: boolean): Flow<Doc[]>
       port.nodePort = dummyPort
     }
     else {
-      do
-        port.nodePort = Number(yield* given('nodePorts', `${metadata.namespace}/${metadata.name}`)) || firstPort + Number.parseInt(yield* random(8, true), 16) % (lastPort - firstPort + 1)
+      do {
+        port.nodePort = Number(yield* given('nodePorts', `${metadata.namespace}/${metadata.name}`))
+          || firstPort + (Number.parseInt(yield* random(8, true), 16) % (lastPort - firstPort + 1))
+      }
       while (taken.has(port.nodePort))
     }
     taken.add(port.nodePort)
@@ -60,7 +64,10 @@ function* choose(service: Doc, taken: Set<number>, dryRun: boolean): Flow<Doc[]>
   return ports
 }
 
-/** Gives a service its node ports, and back those (`before`) that it had and has no more. Changes the service in place. @throws 422 */
+/**
+ * Gives a service its node ports, and back those (`before`) that it had and has no more. Changes the service in place.
+ * @throws 422
+ */
 export function* changePorts(service: Doc, needed: boolean, before: readonly number[], dryRun: boolean): Flow<void> {
   for (;;) {
     const { used, revision } = yield* usedPorts()

@@ -8,18 +8,39 @@ import type { Flow } from './flow.ts'
 import type { ApiResponse } from './status.ts'
 import { eventsGroup } from './events.ts'
 import { forbiddenField, unsupportedValue } from './field-error.ts'
-import { badRevision, currentRevision, isRevision, matchField, noMatchWithContinue, numberOf, refuseOptions, selection } from './list.ts'
+import {
+  badRevision,
+  currentRevision,
+  isRevision,
+  matchField,
+  noMatchWithContinue,
+  numberOf,
+  refuseOptions,
+  selection,
+} from './list.ts'
 import { formOf } from './negotiation.ts'
 import { storeOf } from './registry/resource-type.ts'
 import { isTrue } from './requests.ts'
 import { internal, notModelled } from './status.ts'
 
-/** Models validateWatchOptions in staging/src/k8s.io/apimachinery/pkg/apis/meta/internalversion/validation/validation.go */
-function checkWatchOptions({ resourceVersionMatch: match = '', sendInitialEvents, continue: token }: Record<string, string>): void {
+/**
+ * Models validateWatchOptions in staging/src/k8s.io/apimachinery/pkg/apis/meta/internalversion/validation/validation.go
+ */
+function checkWatchOptions({
+  resourceVersionMatch: match = '',
+  sendInitialEvents,
+  continue: token,
+}: Record<string, string>): void {
   const wanted = 'NotOlderThan'
   const checks = [
-    [sendInitialEvents !== undefined && match !== wanted, forbiddenField(matchField, `sendInitialEvents requires setting resourceVersionMatch to ${wanted}`)],
-    [match && sendInitialEvents === undefined, forbiddenField(matchField, 'resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided')],
+    [
+      sendInitialEvents !== undefined && match !== wanted,
+      forbiddenField(matchField, `sendInitialEvents requires setting resourceVersionMatch to ${wanted}`),
+    ],
+    [
+      match && sendInitialEvents === undefined,
+      forbiddenField(matchField, 'resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided'),
+    ],
     [match && match !== wanted, unsupportedValue(matchField, match, [wanted])],
     [match && token, noMatchWithContinue],
   ] as const
@@ -49,7 +70,13 @@ export function* openWatch(target: Target): Flow<ApiResponse> {
   }
   const anywhere = !resourceVersion || resourceVersion === '0'
   // Who wants no initial events and names no revision hears what comes from now on.
-  const after = initial ? undefined : !anywhere ? Number(resourceVersion) : sendInitialEvents === undefined ? undefined : yield* currentRevision(target)
+  const after = initial
+    ? undefined
+    : !anywhere
+        ? Number(resourceVersion)
+        : sendInitialEvents === undefined
+          ? undefined
+          : yield* currentRevision(target)
   const id: string = yield {
     ask: 'watch',
     watch: {

@@ -34,24 +34,40 @@ function dryRunErrors(value: string | undefined): FieldError[] {
   return value === undefined || value === 'All' ? [] : [unsupportedValue('dryRun', [value], ['All'])]
 }
 
-/** The name under which a client's writes are known: `fieldManager`, or what comes before the slash in its User-Agent. */
+/**
+ * The name under which a client's writes are known: `fieldManager`, or what comes before the slash in its User-Agent.
+ */
 function managerOf({ headers = {} }: ApiRequest, query: Query): string {
   return query.fieldManager || (headers['user-agent'] ?? 'unknown').split('/')[0]!
 }
 
 /** Options of create, update and patch. @throws 422 naming CreateOptions, UpdateOptions or PatchOptions */
-export function writeOptions(request: ApiRequest, query: Query, kind: 'CreateOptions' | 'UpdateOptions' | 'PatchOptions'): WriteOptions {
+export function writeOptions(
+  request: ApiRequest,
+  query: Query,
+  kind: 'CreateOptions' | 'UpdateOptions' | 'PatchOptions',
+): WriteOptions {
   const { dryRun, fieldValidation = '', fieldManager = '', force } = query
   if (fieldManager.length > 128)
     notModelled('a long field manager')
   const errors = [
-    ...(force === undefined || kind !== 'PatchOptions' ? [] : [forbiddenField('force', 'may not be specified for non-apply patch')]),
+    ...(force === undefined || kind !== 'PatchOptions'
+      ? []
+      : [forbiddenField('force', 'may not be specified for non-apply patch')]),
     ...dryRunErrors(dryRun),
-    ...(['', 'Ignore', 'Strict', 'Warn'].includes(fieldValidation) ? [] : [unsupportedValue('fieldValidation', fieldValidation, ['', 'Ignore', 'Strict', 'Warn'])]),
+    ...(['', 'Ignore', 'Strict', 'Warn'].includes(fieldValidation)
+      ? []
+      : [unsupportedValue('fieldValidation', fieldValidation, ['', 'Ignore', 'Strict', 'Warn'])]),
   ]
   if (errors.length)
     throw invalid(kind, 'meta.k8s.io', '', errors)
-  return { dryRun: dryRun === 'All', fieldValidation: (fieldValidation || 'Warn') as FieldValidation, manager: managerOf(request, query), held: [], doubts: [] }
+  return {
+    dryRun: dryRun === 'All',
+    fieldValidation: (fieldValidation || 'Warn') as FieldValidation,
+    manager: managerOf(request, query),
+    held: [],
+    doubts: [],
+  }
 }
 
 export interface DeleteOptions {
@@ -105,22 +121,42 @@ export function deleteOptions({ body, headers }: ApiRequest, query: Query): Dele
   const hasBody = body !== undefined && body !== null && body !== ''
   if (hasBody && [grace, propagationPolicy, dryRun].some(each => each !== undefined))
     notModelled('delete options in body and query')
-  if ((hasBody && !/^application\/(?:json|vnd\.kubernetes\.protobuf)\b/.test(headers?.['content-type'] ?? 'application/json')) || propagationPolicy === '')
+  if (
+    (hasBody
+      && !/^application\/(?:json|vnd\.kubernetes\.protobuf)\b/.test(headers?.['content-type'] ?? 'application/json'))
+    || propagationPolicy === ''
+  ) {
     notModelled('delete options of this form')
+  }
   if (grace !== undefined && !/^-?\d+$/.test(grace))
     notModelled('a grace period that is no number')
   const options = hasBody
     ? deleteBody(body)
-    : { ...(grace !== undefined && { gracePeriodSeconds: Number(grace) }), ...(propagationPolicy && { propagationPolicy }), ...(orphanDependents !== undefined && { orphanDependents: isTrue(orphanDependents) }), ...(dryRun !== undefined && { dryRun: [dryRun] }) } as Doc
+    : ({
+        ...(grace !== undefined && { gracePeriodSeconds: Number(grace) }),
+        ...(propagationPolicy && { propagationPolicy }),
+        ...(orphanDependents !== undefined && { orphanDependents: isTrue(orphanDependents) }),
+        ...(dryRun !== undefined && { dryRun: [dryRun] }),
+      } as Doc)
   const policy = options.propagationPolicy
   const errors = [
-    ...(policy && options.orphanDependents !== undefined ? [invalidValue('propagationPolicy', policy, 'orphanDependents and deletionPropagation cannot be both set')] : []),
-    ...(policy && !policies.includes(policy) ? [unsupportedValue('propagationPolicy', policy, [...policies, 'nil'])] : []),
+    ...(policy && options.orphanDependents !== undefined
+      ? [invalidValue('propagationPolicy', policy, 'orphanDependents and deletionPropagation cannot be both set')]
+      : []),
+    ...(policy && !policies.includes(policy)
+      ? [unsupportedValue('propagationPolicy', policy, [...policies, 'nil'])]
+      : []),
     ...dryRunErrors(options.dryRun?.[0]),
   ]
   if (errors.length)
     throw invalid('DeleteOptions', 'meta.k8s.io', '', errors)
   if ((options.dryRun?.length ?? 0) > 1)
     notModelled('several dry runs')
-  return { dryRun: options.dryRun?.[0] === 'All', preconditions: options.preconditions ?? {}, ...(options.gracePeriodSeconds !== undefined && { gracePeriodSeconds: options.gracePeriodSeconds }), ...(policy && { propagationPolicy: policy }), ...(options.orphanDependents !== undefined && { orphanDependents: options.orphanDependents }) }
+  return {
+    dryRun: options.dryRun?.[0] === 'All',
+    preconditions: options.preconditions ?? {},
+    ...(options.gracePeriodSeconds !== undefined && { gracePeriodSeconds: options.gracePeriodSeconds }),
+    ...(policy && { propagationPolicy: policy }),
+    ...(options.orphanDependents !== undefined && { orphanDependents: options.orphanDependents }),
+  }
 }

@@ -14,7 +14,13 @@ import { cachedList } from './flow.ts'
 import { wantsAggregated } from './negotiation.ts'
 import { methodNotAllowed, notModelled } from './status.ts'
 
-const text = (status: number, body: string, type = 'text/plain; charset=utf-8'): ApiResponse => ({ status, body, headers: { 'content-type': type } })
+function text(status: number, body: string, type = 'text/plain; charset=utf-8'): ApiResponse {
+  return {
+    status,
+    body,
+    headers: { 'content-type': type },
+  }
+}
 const nothing = () => text(404, '404 page not found\n')
 
 /** Checks that every probe makes, and may be asked alone. */

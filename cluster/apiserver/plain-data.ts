@@ -1,4 +1,7 @@
-/** Plain data, as JSON has it: copied and compared. Both are on the way of every write, and much faster than by way of a text. */
+/**
+ * Plain data, as JSON has it: copied and compared.
+ * Both are on the way of every write, and much faster than by way of a text.
+ */
 
 /** A copy that shares nothing with the original. */
 export function copy<T>(value: T): T {
@@ -16,8 +19,15 @@ export function copy<T>(value: T): T {
 export function same(a: unknown, b: unknown): boolean {
   if (a === b)
     return true
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null || Array.isArray(a) !== Array.isArray(b))
+  if (
+    typeof a !== 'object'
+    || typeof b !== 'object'
+    || a === null
+    || b === null
+    || Array.isArray(a) !== Array.isArray(b)
+  ) {
     return false
+  }
   if (Array.isArray(a))
     return a.length === (b as unknown[]).length && a.every((each, index) => same(each, (b as unknown[])[index]))
   const [left, right] = [a, b] as Record<string, unknown>[]

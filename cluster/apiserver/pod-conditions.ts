@@ -7,6 +7,12 @@ export function setCondition(pod: Doc, condition: Doc, time: string): void {
   const index = conditions.findIndex(each => each.type === condition.type)
   const before = conditions[index]
   const { type, status, ...words } = condition
-  const next = { type, status, lastProbeTime: null, lastTransitionTime: before?.status === status ? before!.lastTransitionTime : time, ...words }
+  const next = {
+    type,
+    status,
+    lastProbeTime: null,
+    lastTransitionTime: before?.status === status ? before!.lastTransitionTime : time,
+    ...words,
+  }
   pod.status.conditions = index < 0 ? [...conditions, next] : conditions.with(index, next)
 }

@@ -1,8 +1,9 @@
 /**
- * HTTP to a program in a pod, by way of the API server: `kubectl proxy` leads to `pods/NAME:PORT/proxy/PATH` and `services/NAME:PORT/proxy/PATH`,
- * `kubectl port-forward` to `pods/NAME/portforward`.
+ * HTTP to a program in a pod, by way of the API server: `kubectl proxy` leads to `pods/NAME:PORT/proxy/PATH` and
+ * `services/NAME:PORT/proxy/PATH`, `kubectl port-forward` to `pods/NAME/portforward`.
  *
- * Models pkg/registry/core/{pod,service}/rest and ResourceLocation in pkg/registry/core/{pod/strategy,service/storage/storage}.go
+ * Models pkg/registry/core/{pod,service}/rest and ResourceLocation in
+ * pkg/registry/core/{pod/strategy,service/storage/storage}.go
  */
 import type { HttpRequest, Reply } from '../http.ts'
 import type { Target } from './context.ts'
@@ -45,13 +46,19 @@ function* placeOfService(namespace: string, name: string, port: string): Flow<Pl
   if (!service)
     throw notFound(type, name)
   const ports: Doc[] = service.spec.ports ?? []
-  const wanted = port ? ports.find(each => each.name === port || String(each.port) === port) : ports.length === 1 ? ports[0] : undefined
+  const wanted = port
+    ? ports.find(each => each.name === port || String(each.port) === port)
+    : ports.length === 1
+      ? ports[0]
+      : undefined
   if (!wanted && (port || ports.length))
     throw unavailable(`no service port ${JSON.stringify(port)} found for service ${JSON.stringify(name)}`)
   const endpoints = yield* cachedOne('endpoints', namespace, name)
   const found: Place[] = (endpoints?.subsets ?? []).flatMap((subset: Doc) => {
     const own = subset.ports?.find((each: Doc) => (each.name ?? '') === (wanted?.name ?? ''))
-    return own ? (subset.addresses ?? []).map((each: Doc) => ({ node: each.nodeName, address: each.ip, port: own.port })) : []
+    return own
+      ? (subset.addresses ?? []).map((each: Doc) => ({ node: each.nodeName, address: each.ip, port: own.port }))
+      : []
   })
   if (!found.length)
     throw unavailable(`no endpoints available for service ${JSON.stringify(name)}`)
@@ -62,15 +69,31 @@ function* placeOfService(namespace: string, name: string, port: string): Flow<Pl
 export function* proxy({ type, info, request }: Target): Flow<ApiResponse> {
   const [address = '', query] = request.path.split('?')
   const path = address.slice(address.indexOf('/proxy') + '/proxy'.length)
-  if (!path && request.method === 'GET')
-    return { status: 301, headers: { 'location': `${address}/${query ? `?${query}` : ''}`, 'content-type': 'text/html; charset=utf-8' }, body: `<a href="${address}/">Moved Permanently</a>.\n\n` }
+  if (!path && request.method === 'GET') {
+    return {
+      status: 301,
+      headers: { 'location': `${address}/${query ? `?${query}` : ''}`, 'content-type': 'text/html; charset=utf-8' },
+      body: `<a href="${address}/">Moved Permanently</a>.\n\n`,
+    }
+  }
   const { name, port } = partsOf(info.name)
   yield* enter('storage')
-  const place = yield* type.resource === 'pods' ? placeOfPod(info.namespace, name, port) : placeOfService(info.namespace, name, port)
-  const http: HttpRequest = { method: request.method, path: `${path || '/'}${query ? `?${query}` : ''}`, host: `${place.address}:${place.port}`, ...(typeof request.body === 'string' && { body: request.body }) }
+  const place = yield* type.resource === 'pods'
+    ? placeOfPod(info.namespace, name, port)
+    : placeOfService(info.namespace, name, port)
+  const http: HttpRequest = {
+    method: request.method,
+    path: `${path || '/'}${query ? `?${query}` : ''}`,
+    host: `${place.address}:${place.port}`,
+    ...(typeof request.body === 'string' && { body: request.body }),
+  }
   const reply: Reply = yield { ask: 'pod', ...place, http }
-  if (reply.outcome !== 'answered')
-    throw unavailable(`error trying to reach service: dial tcp ${http.host}: connect: ${reply.outcome === 'refused' ? 'connection refused' : 'no route to host'}`)
+  if (reply.outcome !== 'answered') {
+    throw unavailable(
+      `error trying to reach service: dial tcp ${http.host}: connect: `
+      + `${reply.outcome === 'refused' ? 'connection refused' : 'no route to host'}`,
+    )
+  }
   const { status, type: text = 'text/html', server, body } = reply.http!
   return { status, body, headers: { 'content-type': text, ...(server && { server }) } }
 }
@@ -86,6 +109,11 @@ export function* portForward({ type, info: { namespace, name }, request }: Targe
   if (!pod.spec.nodeName)
     throw badRequest(`pod ${name} does not have a host assigned`)
   const { port, http } = request.body as { port: number, http: HttpRequest }
-  const answer: KubeletAnswer = yield { ask: 'kubelet', call: 'PortForward', node: pod.spec.nodeName, request: { namespace, name, port, http } }
+  const answer: KubeletAnswer = yield {
+    ask: 'kubelet',
+    call: 'PortForward',
+    node: pod.spec.nodeName,
+    request: { namespace, name, port, http },
+  }
   return { status: answer.status, body: answer.body }
 }

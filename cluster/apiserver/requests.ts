@@ -114,7 +114,18 @@ function readRequest({ method, path: full }: ApiRequest): RequestInfo {
   const [path = '', search = ''] = full.split('?')
   const query = queryOf(search)
   const parts = path.split('/').filter(Boolean).map(decoded)
-  const info: RequestInfo = { isResource: false, verb: verbs[method]?.[0] ?? 'get', path, query, group: '', version: '', resource: '', subresource: '', namespace: '', name: '' }
+  const info: RequestInfo = {
+    isResource: false,
+    verb: verbs[method]?.[0] ?? 'get',
+    path,
+    query,
+    group: '',
+    version: '',
+    resource: '',
+    subresource: '',
+    namespace: '',
+    name: '',
+  }
   if (!isWellFormed(full))
     info.odd = 'an ill-formed escape'
   const core = parts[0] === 'api'

@@ -1,7 +1,8 @@
 /**
  * Questions about rights and identity: asked by a POST, answered, and not kept.
  *
- * Models pkg/registry/authorization/{selfsubjectaccessreview,selfsubjectrulesreview,subjectaccessreview}/rest.go and pkg/registry/authentication/selfsubjectreview/rest.go
+ * Models pkg/registry/authorization/{selfsubjectaccessreview,selfsubjectrulesreview,subjectaccessreview}/rest.go and
+ * pkg/registry/authentication/selfsubjectreview/rest.go
  */
 import type { Context, User } from './context.ts'
 import type { Flow } from './flow.ts'
@@ -18,15 +19,30 @@ import { badRequest, invalid, methodNotAllowed, notModelled } from './status.ts'
 const authorization = 'authorization.k8s.io'
 
 function* review({ request, info, config }: Context, kind: string, userOf: (spec: Doc) => User): Flow<Doc> {
-  const { object } = readBody(request, { kind, apiVersion: `${authorization}/v1` }, writeOptions(request, info.query, 'CreateOptions').fieldValidation)
+  const { object } = readBody(
+    request,
+    { kind, apiVersion: `${authorization}/v1` },
+    writeOptions(request, info.query, 'CreateOptions').fieldValidation,
+  )
   const { spec } = object
   const { resourceAttributes: on, nonResourceAttributes: path } = spec
-  if (!on === !path)
-    throw invalid(kind, authorization, '', [invalidValue('spec.resourceAttributes', path ?? null, 'exactly one of nonResourceAttributes or resourceAttributes must be specified')])
+  if (!on === !path) {
+    throw invalid(kind, authorization, '', [
+      invalidValue(
+        'spec.resourceAttributes',
+        path ?? null,
+        'exactly one of nonResourceAttributes or resourceAttributes must be specified',
+      ),
+    ])
+  }
   if (on?.fieldSelector || on?.labelSelector)
     notModelled('a review of a selection')
   const { verb = '', group = '', resource = '', subresource = '', namespace = '', name = '' } = on ?? path
-  const { allowed, reason } = yield* decide(userOf(spec), { isResource: Boolean(on), verb, group, resource, subresource, namespace, name, path: path?.path ?? '' }, config)
+  const { allowed, reason } = yield* decide(
+    userOf(spec),
+    { isResource: Boolean(on), verb, group, resource, subresource, namespace, name, path: path?.path ?? '' },
+    config,
+  )
   return { ...object, status: { allowed, ...(reason && { reason }) } }
 }
 
@@ -36,11 +52,16 @@ const everything = { verbs: ['*'], apiGroups: ['*'], resources: ['*'] }
 
 /** All that the user may do in a namespace: `kubectl auth can-i --list`. */
 function* listRights({ request, user, config }: Context): Flow<Doc> {
-  const { object: { spec, ...review } } = readBody(request, { kind: 'SelfSubjectRulesReview', apiVersion: `${authorization}/v1` }, 'Ignore')
+  const {
+    object: { spec, ...review },
+  } = readBody(request, { kind: 'SelfSubjectRulesReview', apiVersion: `${authorization}/v1` }, 'Ignore')
   if (!spec.namespace)
     throw badRequest('no namespace on request')
-  const rules = config.authorization === 'AlwaysAllow' ? [everything, { verbs: ['*'], nonResourceURLs: ['*'] }] : (yield* rulesFor(user, spec.namespace)).rules.map(({ rule }) => rule)
-  const [nonResourceRules, resourceRules] = [true, false].map(isPath => rules.filter(rule => 'nonResourceURLs' in rule === isPath))
+  const rules = config.authorization === 'AlwaysAllow'
+    ? [everything, { verbs: ['*'], nonResourceURLs: ['*'] }]
+    : (yield* rulesFor(user, spec.namespace)).rules.map(({ rule }) => rule)
+  const [nonResourceRules, resourceRules] = [true, false].map(isPath =>
+    rules.filter(rule => 'nonResourceURLs' in rule === isPath))
   return { ...review, spec: {}, status: { resourceRules, nonResourceRules, incomplete: false } }
 }
 
@@ -51,9 +72,17 @@ const reviews: Record<string, (context: Context) => Flow<Doc>> = {
   localsubjectaccessreviews: context => review(context, 'LocalSubjectAccessReview', named),
   selfsubjectrulesreviews: listRights,
   * selfsubjectreviews({ request, user, now }) {
-    const { object } = readBody(request, { kind: 'SelfSubjectReview', apiVersion: 'authentication.k8s.io/v1' }, 'Ignore')
+    const { object } = readBody(
+      request,
+      { kind: 'SelfSubjectReview', apiVersion: 'authentication.k8s.io/v1' },
+      'Ignore',
+    )
     const { name: username, uid, groups } = user
-    return { ...object, metadata: { creationTimestamp: timestamp(now) }, status: { userInfo: { username, ...(uid && { uid }), groups } } }
+    return {
+      ...object,
+      metadata: { creationTimestamp: timestamp(now) },
+      status: { userInfo: { username, ...(uid && { uid }), groups } },
+    }
   },
 }
 

@@ -12,7 +12,10 @@ import { cachedList, cachedOne } from './flow.ts'
 
 const has = (list: string[] = [], value: string) => list.includes('*') || list.includes(value)
 
-const pathMatches = (path: string) => (each: string) => each === '*' || each === path || (each.endsWith('*') && path.startsWith(each.slice(0, -1)))
+function pathMatches(path: string) {
+  return (each: string) =>
+    each === '*' || each === path || (each.endsWith('*') && path.startsWith(each.slice(0, -1)))
+}
 
 /** Whether a rule allows what is asked. */
 export function ruleAllows(rule: Doc, { isResource, verb, group, resource, subresource, name, path }: Asked): boolean {
@@ -37,18 +40,23 @@ function subjectIn({ subjects = [], metadata }: Doc, user: User): string | undef
 
 /** The rules of the role that a binding names; undefined: there is none. */
 export function* rulesOf({ roleRef: { kind, name } }: Doc, namespace: string): Flow<Doc[] | undefined> {
-  const role: Doc | undefined = kind === 'Role' ? yield* cachedOne('roles', namespace, name) : yield* cachedOne('clusterroles', '', name)
+  const role: Doc | undefined
+    = kind === 'Role' ? yield* cachedOne('roles', namespace, name) : yield* cachedOne('clusterroles', '', name)
   return role ? role.rules ?? [] : kind === 'ClusterRole' ? startingRoles.get(name)?.rules : undefined
 }
 
 function reason({ kind, metadata: { name, namespace }, roleRef }: Doc, subject: string): string {
-  return `RBAC: allowed by ${kind} "${name}${namespace ? `/${namespace}` : ''}" of ${roleRef.kind} "${roleRef.name}" to ${subject}`
+  return `RBAC: allowed by ${kind} "${name}${namespace ? `/${namespace}` : ''}" `
+    + `of ${roleRef.kind} "${roleRef.name}" to ${subject}`
 }
 
 /** The programs of the control plane whose controllers have roles of their own upstream, and are one user here. */
 const managers = new Set(['system:kube-controller-manager', 'system:cloud-controller-manager'])
 
-/** By which of the roles that every cluster starts with this is allowed; undefined: by none. Components are asked about so often that no cache is read. */
+/**
+ * By which of the roles that every cluster starts with this is allowed; undefined: by none.
+ * Components are asked about so often that no cache is read.
+ */
 export function startingReason(user: User, asked: Asked): string | undefined {
   if (managers.has(user.name))
     return `RBAC: allowed by ClusterRoleBinding "${user.name}" of ClusterRole "${user.name}" to User "${user.name}"`

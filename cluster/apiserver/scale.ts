@@ -28,7 +28,12 @@ function scaleOf({ metadata, spec, status }: Doc): Doc {
   if (spec.selector.matchExpressions)
     notModelled('the text of a selector with expressions')
   const selector = Object.keys(labels).sort().map(key => `${key}=${labels[key]}`).join(',')
-  return normalise({ ...scaleKind, metadata: { name, namespace, uid, resourceVersion, creationTimestamp }, spec: { replicas: spec.replicas }, status: { replicas: status.replicas ?? 0, selector } })
+  return normalise({
+    ...scaleKind,
+    metadata: { name, namespace, uid, resourceVersion, creationTimestamp },
+    spec: { replicas: spec.replicas },
+    status: { replicas: status.replicas ?? 0, selector },
+  })
 }
 
 /** GET scale. */
@@ -48,8 +53,11 @@ function* scaleTo(target: Target, wish: (current: Doc) => Doc, options: WriteOpt
       throw badRequest(`the name of the object (${name}) does not match the name on the URL (${info.name})`)
     yield* enter('validation')
     const { replicas = 0 } = scale.spec
-    if (replicas < 0)
-      throw invalid('Scale', 'autoscaling', info.name, [invalidValue('spec.replicas', replicas, 'must be greater than or equal to 0')])
+    if (replicas < 0) {
+      throw invalid('Scale', 'autoscaling', info.name, [
+        invalidValue('spec.replicas', replicas, 'must be greater than or equal to 0'),
+      ])
+    }
     yield* expectRevision(type, info.name, resourceVersion, old)
     const next = copy(old)
     next.spec.replicas = replicas

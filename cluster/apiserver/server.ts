@@ -38,7 +38,18 @@ export interface ApiServerOptions {
 const defaultEpoch = 1_795_359_600_000
 
 /** Adds the server. It is ready when it has filled its caches (see isReady); requests that come before wait. */
-export function addApiServer(simulation: Simulation, { name = 'kube-apiserver', endpoints, config = {}, users = {}, epoch = defaultEpoch, drawn = {}, stageTime = 1 }: ApiServerOptions): string {
+export function addApiServer(
+  simulation: Simulation,
+  {
+    name = 'kube-apiserver',
+    endpoints,
+    config = {},
+    users = {},
+    epoch = defaultEpoch,
+    drawn = {},
+    stageTime = 1,
+  }: ApiServerOptions,
+): string {
   const actor = createActor(endpoints, { authorization: 'RBAC', anonymous: true, ...config }, users, epoch, drawn)
   addActor(simulation, name, 'apiserver', { ...actor, stages: stageTime > 0 })
   setLatency(simulation, [name, name], stageTime)
@@ -47,7 +58,9 @@ export function addApiServer(simulation: Simulation, { name = 'kube-apiserver', 
 
 /** Whether every cache is filled. */
 export function isReady({ server, bootstrap, feeds }: ApiServerActor): boolean {
-  return bootstrap === 0 && Object.keys(feeds).length > 0 && resourceTypes.every(({ resource }) => server.caches[resource])
+  return (
+    bootstrap === 0 && Object.keys(feeds).length > 0 && resourceTypes.every(({ resource }) => server.caches[resource])
+  )
 }
 
 /** The server's state in a simulation. */
@@ -62,7 +75,10 @@ const startingObjects = (time: string) => [...bootstrapObjects(time), ...ownEndp
 function start(actor: ApiServerActor, context: Context): void {
   const { endpoints, options, users, epoch, stages, server: { drawn } } = actor
   const demanded = Object.keys(actor.feeds).filter(resource => resourceNamed(resource).store)
-  Object.assign(actor, createActor(endpoints, options, users, epoch, drawn), { stages, ...(demanded.length && { demanded }) })
+  Object.assign(actor, createActor(endpoints, options, users, epoch, drawn), {
+    stages,
+    ...(demanded.length && { demanded }),
+  })
   actor.server.caches = {}
   const objects = startingObjects(timestamp(epoch + context.now))
   actor.bootstrap = objects.length
@@ -72,12 +88,19 @@ function start(actor: ApiServerActor, context: Context): void {
 
 function writeBootstrap(actor: ApiServerActor, index: number, context: Context): void {
   const { key, object } = startingObjects(timestamp(actor.epoch + context.now))[index]!
-  const request = { compare: [{ key, target: 'MOD', result: 'EQUAL', modRevision: 0 }], success: [{ put: { key, value: object } }] }
+  const request = {
+    compare: [{ key, target: 'MOD', result: 'EQUAL', modRevision: 0 }],
+    success: [{ put: { key, value: object } }],
+  }
   context.send(memberOf(actor), 'Txn', { id: `bootstrap ${index}`, request }, { put: key })
 }
 
 /** @returns whether the answer belonged to a bootstrap write */
-function takeBootstrap(actor: ApiServerActor, { id, error }: { id: unknown, error?: object }, context: Context): boolean {
+function takeBootstrap(
+  actor: ApiServerActor,
+  { id, error }: { id: unknown, error?: object },
+  context: Context,
+): boolean {
   const [kind, index] = String(id).split(' ')
   if (kind !== 'bootstrap')
     return false
@@ -86,15 +109,22 @@ function takeBootstrap(actor: ApiServerActor, { id, error }: { id: unknown, erro
     return true
   }
   actor.bootstrap -= 1
-  if (actor.bootstrap === 0)
-    [...resourceTypes.map(({ resource }) => resource), ...actor.demanded ?? []].forEach(resource => listFromEtcd(actor, resource, context))
+  if (actor.bootstrap === 0) {
+    [...resourceTypes.map(({ resource }) => resource), ...(actor.demanded ?? [])].forEach(resource =>
+      listFromEtcd(actor, resource, context))
+  }
   return true
 }
 
 /** Models staging/src/k8s.io/apiserver/pkg/storage/etcd3/compact.go: what was there one interval ago is compacted. */
 function compaction(actor: ApiServerActor, context: Context): void {
   const revision = actor.compactTo
-  context.send(memberOf(actor), 'Put', { id: 'compaction', request: { key: 'compact_rev_key', value: String(revision) } }, { key: 'compact_rev_key' })
+  context.send(
+    memberOf(actor),
+    'Put',
+    { id: 'compaction', request: { key: 'compact_rev_key', value: String(revision) } },
+    { key: 'compact_rev_key' },
+  )
   if (revision > 0) {
     context.send(memberOf(actor), 'Compaction', { id: 'compacted', request: { revision } }, { revision })
     for (const cache of Object.values(actor.server.caches))
@@ -112,7 +142,9 @@ function takeMessage(actor: ApiServerActor, { message }: Input & { type: 'messag
       actor.early.push({ client: from, message: payload as RequestMessage })
       return
     case 'CloseWatch': {
-      const own = Object.entries(actor.clients).find(([, { client, id }]) => client === from && id === (payload as WatchEndMessage).id)
+      const own = Object.entries(actor.clients).find(
+        ([, { client, id }]) => client === from && id === (payload as WatchEndMessage).id,
+      )
       return own && forgetWatch(actor, own[0])
     }
     case 'Serve':

@@ -1,5 +1,6 @@
 /**
- * Cluster IPs and node ports of services: each IP is an object of its own (IPAddress), for node ports see node-ports.ts.
+ * Cluster IPs and node ports of services:
+ * each IP is an object of its own (IPAddress), for node ports see node-ports.ts.
  *
  * Models pkg/registry/core/service/storage/alloc.go and pkg/registry/core/service/ipallocator
  */
@@ -27,7 +28,17 @@ function* reserveIP(address: string, service: Doc): Flow<boolean> {
   const { namespace, name } = service.metadata
   const answer = yield* txn({
     compare: [{ key, target: 'MOD', result: 'EQUAL', modRevision: 0 }],
-    success: [{ put: { key, value: { kind: 'IPAddress', apiVersion: 'networking.k8s.io/v1', metadata: { name: address }, spec: { parentRef: { resource: 'services', namespace, name } } } } }],
+    success: [{
+      put: {
+        key,
+        value: {
+          kind: 'IPAddress',
+          apiVersion: 'networking.k8s.io/v1',
+          metadata: { name: address },
+          spec: { parentRef: { resource: 'services', namespace, name } },
+        },
+      },
+    }],
   })
   return answer.succeeded
 }
@@ -40,7 +51,10 @@ function* giveIP(service: Doc, dryRun: boolean): Flow<void> {
   const { spec, metadata } = service
   const wanted = spec.clusterIP
   if (wanted) {
-    const refuse = (why: string) => invalid('Service', '', metadata.name, [invalidValue('spec.clusterIPs', [wanted], `failed to allocate IP ${wanted}: ${why}`)])
+    const refuse = (why: string) =>
+      invalid('Service', '', metadata.name, [
+        invalidValue('spec.clusterIPs', [wanted], `failed to allocate IP ${wanted}: ${why}`),
+      ])
     if (/\.(?:0\.0|255\.255)$/.test(wanted))
       notModelled('the first and the last address')
     if (!wanted.startsWith('10.96.'))
@@ -100,7 +114,10 @@ export function* allocate({ type }: Target, object: Doc, dryRun: boolean): Flow<
   }
 }
 
-/** An update may change what a service needs: addresses are given, and given back. `held`: ports that this request took when it was tried before. */
+/**
+ * An update may change what a service needs: addresses are given, and given back. `held`:
+ * ports that this request took when it was tried before.
+ */
 export function* reallocate({ type }: Target, service: Doc, old: Doc, dryRun: boolean, held: number[]): Flow<void> {
   if (type.resource !== 'services')
     return
@@ -110,7 +127,12 @@ export function* reallocate({ type }: Target, service: Doc, old: Doc, dryRun: bo
   if (hasClusterIP(old.spec) && !hasClusterIP(spec) && !dryRun)
     yield* releaseIP(old.spec.clusterIP)
   if (hasNodePorts(old.spec) || hasNodePorts(spec)) {
-    yield* changePorts(service, hasNodePorts(spec), [...hasNodePorts(old.spec) ? nodePortsOf(old.spec) : [], ...held], dryRun)
+    yield* changePorts(
+      service,
+      hasNodePorts(spec),
+      [...(hasNodePorts(old.spec) ? nodePortsOf(old.spec) : []), ...held],
+      dryRun,
+    )
     held.splice(0, Infinity, ...nodePortsOf(spec))
   }
 }

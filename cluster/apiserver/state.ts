@@ -37,7 +37,9 @@ export function createState(config: Partial<ApiServerConfig> = {}, revision = 1,
   const full = { ...defaultConfig, ...config }
   return {
     config: full,
-    caches: Object.fromEntries(resourceTypes.map(({ resource }) => [resource, createWatchCache(resource, revision, full.cacheCapacity)])),
+    caches: Object.fromEntries(
+      resourceTypes.map(({ resource }) => [resource, createWatchCache(resource, revision, full.cacheCapacity)]),
+    ),
     watchers: {},
     watches: 0,
     drawn: structuredClone(drawn),
@@ -51,8 +53,16 @@ function objectNamed({ objects }: WatchCache, key: string): CachedObject[] {
 
 const letters = 'bcdfghjklmnpqrstvwxz2456789'
 
-/** What a flow asks of the server itself, answered at once; undefined: it asks for etcd, for time, or passes a stage. */
-export function answerLocally(state: ApiServerState, effect: Effect, now: number, draw: () => number, opened: (watcher: Watcher, events: WatchEvent[]) => void): { answer: unknown } | undefined {
+/**
+ * What a flow asks of the server itself, answered at once; undefined: it asks for etcd, for time, or passes a stage.
+ */
+export function answerLocally(
+  state: ApiServerState,
+  effect: Effect,
+  now: number,
+  draw: () => number,
+  opened: (watcher: Watcher, events: WatchEvent[]) => void,
+): { answer: unknown } | undefined {
   switch (effect.ask) {
     case 'cached': {
       const { namespace, name } = effect
@@ -70,7 +80,9 @@ export function answerLocally(state: ApiServerState, effect: Effect, now: number
       return { answer: snapshotAt(state.caches[effect.resource]!, effect.revision) }
     case 'random': {
       const alphabet = effect.hex ? '0123456789abcdef' : letters
-      return { answer: Array.from({ length: effect.length }, () => alphabet[Math.floor(draw() * alphabet.length)]).join('') }
+      return {
+        answer: Array.from({ length: effect.length }, () => alphabet[Math.floor(draw() * alphabet.length)]).join(''),
+      }
     }
     case 'given':
       return { answer: take(state.drawn, effect.kind, effect.key) }

@@ -40,7 +40,16 @@ export class Refusal extends Error {
 export function failure(code: number, message: string, reason?: string, details?: Doc, metadata: Doc = {}): Refusal {
   return new Refusal({
     status: code,
-    body: { kind: 'Status', apiVersion: 'v1', metadata, status: 'Failure', message, ...(reason && { reason }), ...(details && { details }), code },
+    body: {
+      kind: 'Status',
+      apiVersion: 'v1',
+      metadata,
+      status: 'Failure',
+      message,
+      ...(reason && { reason }),
+      ...(details && { details }),
+      code,
+    },
   })
 }
 
@@ -64,41 +73,79 @@ export const internal = (message: string) => failure(500, message)
 export const unauthorized = () => failure(401, 'Unauthorized', 'Unauthorized')
 
 /** The answer where the model itself fails: it ends that request alone. */
-export const fault = (error: unknown) => failure(500, `a fault in the simulated API server: ${error instanceof Error ? error.message : String(error)}`, 'InternalError')
+export function fault(error: unknown) {
+  return failure(
+    500,
+    `a fault in the simulated API server: ${error instanceof Error ? error.message : String(error)}`,
+    'InternalError',
+  )
+}
 
 export function notFound(named: Named, name: string): Refusal {
   return failure(404, `${qualified(named)} "${name}" not found`, 'NotFound', about(named, name))
 }
 
 export function alreadyExists(named: Named, name: string, beingDeleted = false): Refusal {
-  return failure(409, `${beingDeleted ? 'object is being deleted: ' : ''}${qualified(named)} "${name}" already exists`, 'AlreadyExists', about(named, name))
+  return failure(
+    409,
+    `${beingDeleted ? 'object is being deleted: ' : ''}${qualified(named)} "${name}" already exists`,
+    'AlreadyExists',
+    about(named, name),
+  )
 }
 
 export function conflict(named: Named, name: string, why: string): Refusal {
-  return failure(409, `Operation cannot be fulfilled on ${qualified(named)} "${name}": ${why}`, 'Conflict', about(named, name))
+  return failure(
+    409,
+    `Operation cannot be fulfilled on ${qualified(named)} "${name}": ${why}`,
+    'Conflict',
+    about(named, name),
+  )
 }
 
 export const modified = 'the object has been modified; please apply your changes to the latest version and try again'
 
 export function forbidden(named: Named, name: string, why: string, causes?: Doc[]): Refusal {
   const subject = name ? `${qualified(named)} "${name}"` : qualified(named)
-  return failure(403, `${subject} is forbidden: ${why}`, 'Forbidden', { ...about(named, name), ...(causes && { causes }) })
+  return failure(403, `${subject} is forbidden: ${why}`, 'Forbidden', {
+    ...about(named, name),
+    ...(causes && { causes }),
+  })
 }
 
-/** 422 with a cause per field error; equal texts stand once in the message. `kind` may be an options type of meta.k8s.io. */
+/**
+ * 422 with a cause per field error; equal texts stand once in the message.
+ * `kind` may be an options type of meta.k8s.io.
+ */
 export function invalid(kind: string, group: string, name: string, errors: readonly FieldError[]): Refusal {
   const texts = [...new Set(errors.map(error => `${error.field}: ${error.text}`))]
   const message = texts.length === 1 ? texts[0] : `[${texts.join(', ')}]`
   const causes = errors.map(({ reason, text, field }) => ({ reason, message: text, field }))
-  return failure(422, `${group ? `${kind}.${group}` : kind} "${name}" is invalid: ${message}`, 'Invalid', { ...(name && { name }), ...(group && { group }), ...(kind && { kind }), causes })
+  return failure(422, `${group ? `${kind}.${group}` : kind} "${name}" is invalid: ${message}`, 'Invalid', {
+    ...(name && { name }),
+    ...(group && { group }),
+    ...(kind && { kind }),
+    causes,
+  })
 }
 
-export const methodNotAllowed = () => failure(405, 'the server does not allow this method on the requested resource', 'MethodNotAllowed', {})
+export function methodNotAllowed() {
+  return failure(405, 'the server does not allow this method on the requested resource', 'MethodNotAllowed', {})
+}
 export const noSuchResource = () => failure(404, 'the server could not find the requested resource', 'NotFound', {})
 
 /** The answer to a delete of an object that is gone at once. */
 export function deleted(named: Named, name: string, uid: string): ApiResponse {
-  return { status: 200, body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details: { ...about(named, name), uid } } }
+  return {
+    status: 200,
+    body: {
+      kind: 'Status',
+      apiVersion: 'v1',
+      metadata: {},
+      status: 'Success',
+      details: { ...about(named, name), uid },
+    },
+  }
 }
 
 /** The answer of binding and eviction. */
@@ -115,7 +162,9 @@ export function retryLater(code: number, message: string, reason: string, second
 
 /** A revision from the future: refused after three seconds of waiting for the cache to reach it. */
 export function tooLarge(asked: string, current: number): Refusal {
-  return retryLater(504, `Timeout: Too large resource version: ${asked}, current: ${current}`, 'Timeout', 1, [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }])
+  return retryLater(504, `Timeout: Too large resource version: ${asked}, current: ${current}`, 'Timeout', 1, [
+    { reason: 'ResourceVersionTooLarge', message: 'Too large resource version' },
+  ])
 }
 
 /** 410 as an HTTP answer. */

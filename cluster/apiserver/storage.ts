@@ -47,7 +47,9 @@ export function* readLive(key: string): Flow<Doc | undefined> {
 
 /** A role that every cluster starts with, or a binding, that nobody has written (see unwrittenObjects). */
 export function* readUnwritten({ resource }: ResourceType, name: string): Flow<Doc | undefined> {
-  const known = resource === 'clusterroles' || resource === 'clusterrolebindings' ? yield* cachedOne(resource, '', name) : undefined
+  const known = resource === 'clusterroles' || resource === 'clusterrolebindings'
+    ? yield* cachedOne(resource, '', name)
+    : undefined
   return known && revisionOf(known) === 0 ? known : undefined
 }
 
@@ -77,18 +79,31 @@ function existsError(type: ResourceType, name: string, response: ResponseOp | un
 function essence(object: Doc): Doc {
   const { managedFields = [], resourceVersion: _revision, ...metadata } = object.metadata
   const owned = (managedFields as Doc[]).filter(({ fieldsV1 }) => fieldsV1 && Object.keys(fieldsV1).length)
-  return { ...object, metadata, owners: owned.map(({ manager, operation, subresource, fieldsV1 }) => JSON.stringify([manager, operation, subresource, fieldsV1])).sort() }
+  return {
+    ...object,
+    metadata,
+    owners: owned
+      .map(({ manager, operation, subresource, fieldsV1 }) =>
+        JSON.stringify([manager, operation, subresource, fieldsV1]))
+      .sort(),
+  }
 }
 
 /** How an update ended: `unchanged` wrote nothing. */
 export interface Updated { object: Doc, unchanged: boolean }
 
 /**
- * Reads, changes, writes if nobody wrote in between, else begins again with what is there now. The first try goes by the watch
- * cache; a refusal on grounds of a cache that lags is not final.
+ * Reads, changes, writes if nobody wrote in between, else begins again with what is there now.
+ * The first try goes by the watch cache; a refusal on grounds of a cache that lags is not final.
  * @throws 404, and whatever `change` refuses
  */
-export function* guaranteedUpdate(type: ResourceType, namespace: string, name: string, change: (old: Doc) => Flow<Doc>, dryRun = false): Flow<Updated> {
+export function* guaranteedUpdate(
+  type: ResourceType,
+  namespace: string,
+  name: string,
+  change: (old: Doc) => Flow<Doc>,
+  dryRun = false,
+): Flow<Updated> {
   const key = keyOf(type, namespace, name)
   let current = yield* cachedOne(storeOf(type), namespace, name)
   let live = false
@@ -106,7 +121,8 @@ export function* guaranteedUpdate(type: ResourceType, namespace: string, name: s
       next = yield* change(copy(current))
     }
     catch (error) {
-      const again: Doc | undefined = live || !(error instanceof Refusal) ? current : yield* readObject(type, namespace, name)
+      const again: Doc | undefined
+        = live || !(error instanceof Refusal) ? current : yield* readObject(type, namespace, name)
       if (again && revisionOf(again) === revisionOf(current))
         throw error
       current = again
@@ -137,7 +153,10 @@ export function* guaranteedUpdate(type: ResourceType, namespace: string, name: s
   }
 }
 
-/** Deletes the key at this object's revision; answers with the object at the revision of its deletion, or what is there instead. */
+/**
+ * Deletes the key at this object's revision;
+ * answers with the object at the revision of its deletion, or what is there instead.
+ */
 function* deleteKey(key: string, object: Doc): Flow<{ deleted?: Doc, present?: Doc }> {
   const answer = yield* txn({
     compare: [{ key, target: 'MOD', result: 'EQUAL', modRevision: revisionOf(object) }],
@@ -167,7 +186,10 @@ export function* deleteObject(type: ResourceType, namespace: string, object: Doc
   }
 }
 
-/** Compares resourceVersions inside the update, after admission has changed the object and before anything validates it. @throws 409 when the object isn't at the revision that the client wants to change */
+/**
+ * Compares resourceVersions inside the update, after admission has changed the object and before anything validates it.
+ * @throws 409 when the object isn't at the revision that the client wants to change
+ */
 export function* expectRevision(type: ResourceType, name: string, wanted: string | undefined, old: Doc): Flow<void> {
   if (wanted && wanted !== '0' && wanted !== old.metadata.resourceVersion) {
     yield* enter('storage')

@@ -1,7 +1,8 @@
 /**
  * PUT and PATCH: of an object, its status, a namespace's finalizers.
  *
- * Models staging/src/k8s.io/apiserver/pkg/endpoints/handlers/{update,patch}.go and pkg/registry/generic/registry/store.go (Update)
+ * Models staging/src/k8s.io/apiserver/pkg/endpoints/handlers/{update,patch}.go and
+ * pkg/registry/generic/registry/store.go (Update)
  */
 import type { Target } from './context.ts'
 import type { Flow } from './flow.ts'
@@ -44,8 +45,12 @@ export function expectName({ type, info }: Target, { metadata }: Doc): void {
     throw badRequest(`the name of the object (${info.name} based on URL) was undeterminable: name must be provided`)
   if (metadata.name !== info.name)
     throw badRequest(`the name of the object (${metadata.name}) does not match the name on the URL (${info.name})`)
-  if (type.namespaced && metadata.namespace && metadata.namespace !== info.namespace)
-    throw badRequest(`the namespace of the object (${metadata.namespace}) does not match the namespace on the URL (${info.namespace})`)
+  if (type.namespaced && metadata.namespace && metadata.namespace !== info.namespace) {
+    throw badRequest(
+      `the namespace of the object (${metadata.namespace}) does `
+      + `not match the namespace on the URL (${info.namespace})`,
+    )
+  }
   if (type.namespaced)
     metadata.namespace = info.namespace
 }
@@ -53,16 +58,30 @@ export function expectName({ type, info }: Target, { metadata }: Doc): void {
 function* expectUid({ type, info }: Target, uid: string | undefined, old: Doc): Flow<void> {
   if (uid && uid !== old.metadata.uid) {
     yield* enter('storage')
-    throw conflict(type, info.name, `StorageError: invalid object, Code: 4, Key: ${type.prefix}${type.namespaced ? `${info.namespace}/` : ''}${info.name}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${uid}, UID in object meta: ${old.metadata.uid}`)
+    throw conflict(
+      type,
+      info.name,
+      `StorageError: invalid object, Code: 4, Key: ${type.prefix}${type.namespaced ? `${info.namespace}/` : ''}`
+      + `${info.name}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: `
+      + `UID in precondition: ${uid}, UID in object meta: ${old.metadata.uid}`,
+    )
   }
 }
 
-/** Times that the server sets are not the client's to change; upstream treats a changed one in ways that aren't imitated. */
+/**
+ * Times that the server sets are not the client's to change;
+ * upstream treats a changed one in ways that aren't imitated.
+ */
 function expectOwnTimes({ metadata }: Doc, old: Doc): void {
   if (metadata.creationTimestamp && metadata.creationTimestamp !== old.metadata.creationTimestamp)
     notModelled('another creationTimestamp')
-  if (metadata.deletionTimestamp && metadata.deletionTimestamp !== old.metadata.deletionTimestamp && !old.metadata.deletionTimestamp)
+  if (
+    metadata.deletionTimestamp
+    && metadata.deletionTimestamp !== old.metadata.deletionTimestamp
+    && !old.metadata.deletionTimestamp
+  ) {
     notModelled('a deletionTimestamp of one\'s own')
+  }
 }
 
 /** From what the client wants, decoded, to what is stored. */
@@ -73,11 +92,17 @@ export function* change(target: Target, wanted: Doc, old: Doc, options: WriteOpt
   type.defaults?.(next)
   yield* mutateOnUpdate(target, next)
   yield* refuseEscalation(target, next, old)
-  if (resourceVersion && resourceVersion !== '0' && !/^\d+$/.test(resourceVersion))
-    throw /^[a-z]+$/i.test(resourceVersion) ? internal(`strconv.ParseUint: parsing ${JSON.stringify(resourceVersion)}: invalid syntax`) : notModelled('this resourceVersion')
+  if (resourceVersion && resourceVersion !== '0' && !/^\d+$/.test(resourceVersion)) {
+    throw /^[a-z]+$/i.test(resourceVersion)
+      ? internal(`strconv.ParseUint: parsing ${JSON.stringify(resourceVersion)}: invalid syntax`)
+      : notModelled('this resourceVersion')
+  }
   yield* expectRevision(type, info.name, resourceVersion, old)
-  if ((!resourceVersion || resourceVersion === '0') && !type.unconditionalUpdate)
-    throw invalid(type.resource, type.group, info.name, [invalidValue('metadata.resourceVersion', 0, 'must be specified for an update')])
+  if ((!resourceVersion || resourceVersion === '0') && !type.unconditionalUpdate) {
+    throw invalid(type.resource, type.group, info.name, [
+      invalidValue('metadata.resourceVersion', 0, 'must be specified for an update'),
+    ])
+  }
   expectOwnTimes(next, old)
   yield* enter('validation')
   const { finalizers } = next.spec ?? {}
@@ -89,13 +114,28 @@ export function* change(target: Target, wanted: Doc, old: Doc, options: WriteOpt
   yield* enter('storage')
   yield* reallocate(target, object, old, options.dryRun, options.held)
   const signed = sign(object, target, options, old)
-  const released = info.subresource === 'finalize' && old.metadata.deletionTimestamp && !object.spec.finalizers?.length && !object.metadata.finalizers?.length
-  if (released || (old.metadata.deletionTimestamp && old.metadata.deletionGracePeriodSeconds === 0 && !object.metadata.finalizers?.length && !options.dryRun))
+  const released = info.subresource === 'finalize'
+    && old.metadata.deletionTimestamp
+    && !object.spec.finalizers?.length
+    && !object.metadata.finalizers?.length
+  if (
+    released
+    || (old.metadata.deletionTimestamp
+      && old.metadata.deletionGracePeriodSeconds === 0
+      && !object.metadata.finalizers?.length
+      && !options.dryRun)
+  ) {
     throw new Finalized(signed, old)
+  }
   return signed
 }
 
-export function* finish(target: Target, make: (old: Doc) => Flow<Doc>, options: WriteOptions, warnings: string[]): Flow<ApiResponse> {
+export function* finish(
+  target: Target,
+  make: (old: Doc) => Flow<Doc>,
+  options: WriteOptions,
+  warnings: string[],
+): Flow<ApiResponse> {
   const { type, info } = target
   const headers = () => {
     const warning = [...warnings, ...options.doubts.map(asWarning)]
@@ -110,7 +150,11 @@ export function* finish(target: Target, make: (old: Doc) => Flow<Doc>, options: 
       throw error
     yield* releaseAddresses(target, yield* deleteObject(type, info.namespace, error.old))
     const { metadata, ...rest } = error.object
-    return { status: 200, body: { ...rest, metadata: { ...metadata, resourceVersion: error.old.metadata.resourceVersion } }, ...headers() }
+    return {
+      status: 200,
+      body: { ...rest, metadata: { ...metadata, resourceVersion: error.old.metadata.resourceVersion } },
+      ...headers(),
+    }
   }
 }
 
@@ -118,7 +162,12 @@ export function* finish(target: Target, make: (old: Doc) => Flow<Doc>, options: 
 export function* update(target: Target): Flow<ApiResponse> {
   const { type, info, request } = target
   const options = writeOptions(request, info.query, 'UpdateOptions')
-  const { object, warnings } = readBody(request, { kind: type.kind, apiVersion: apiVersionOf(type) }, options.fieldValidation, type.read)
+  const { object, warnings } = readBody(
+    request,
+    { kind: type.kind, apiVersion: apiVersionOf(type) },
+    options.fieldValidation,
+    type.read,
+  )
   expectName(target, object)
   const uid = object.metadata.uid
   try {
@@ -151,7 +200,13 @@ export function patched({ type }: Target, old: Doc, patch: Patch, options: Write
       // Other patches are quoted as the whole object that they make, with all who ever wrote it.
       if (patch.type !== 'strategic')
         notModelled('the text for a patch with unknown fields')
-      throw invalid('', '', '', [invalidValue('patch', goValue(patch.document), `strict decoding error: ${unknown.sort().map(unknownField).join(', ')}`)])
+      throw invalid('', '', '', [
+        invalidValue(
+          'patch',
+          goValue(patch.document),
+          `strict decoding error: ${unknown.sort().map(unknownField).join(', ')}`,
+        ),
+      ])
     }
     warnings.splice(0, Infinity, ...strictWarnings(unknown.map(unknownField), options.fieldValidation))
     return object
@@ -165,11 +220,18 @@ export function patched({ type }: Target, old: Doc, patch: Patch, options: Write
   }
 }
 
-/** What kubectl writes when an object that it applied itself goes over to server-side apply. @throws 501 for any other patch of managedFields */
+/**
+ * What kubectl writes when an object that it applied itself goes over to server-side apply.
+ * @throws 501 for any other patch of managedFields
+ */
 function takeManagedFields(given: Patch): { managed: Doc[], rest: Patch } {
-  const operation = given.type === 'json' && given.operations.find(({ op, path }) => op === 'replace' && path === '/metadata/managedFields')
+  const operation = given.type === 'json'
+    && given.operations.find(({ op, path }) => op === 'replace' && path === '/metadata/managedFields')
   return operation && areManagers(operation.value)
-    ? { managed: operation.value, rest: { type: 'json', operations: given.operations.filter(each => each !== operation) } }
+    ? {
+        managed: operation.value,
+        rest: { type: 'json', operations: given.operations.filter(each => each !== operation) },
+      }
     : notModelled('a patch of managedFields')
 }
 

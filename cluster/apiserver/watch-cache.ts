@@ -35,9 +35,23 @@ export interface WatchCache {
 }
 
 /** An empty cache, or one filled with the listed objects at a revision. */
-export function createWatchCache(resource: string, revision: number, capacity: number, objects: readonly CachedObject[] = []): WatchCache {
+export function createWatchCache(
+  resource: string,
+  revision: number,
+  capacity: number,
+  objects: readonly CachedObject[] = [],
+): WatchCache {
   const map = new Map(objects.map(({ key, object }) => [key, object]))
-  return { resource, revision, baseRevision: revision, base: map, objects: new Map(map), events: [], capacity, compacted: 0 }
+  return {
+    resource,
+    revision,
+    baseRevision: revision,
+    base: map,
+    objects: new Map(map),
+    events: [],
+    capacity,
+    compacted: 0,
+  }
 }
 
 function applyTo(objects: Map<string, Doc>, { type, key, object }: CacheEvent): void {
@@ -53,7 +67,13 @@ export function receive(cache: WatchCache, { type, kv }: Event): CacheEvent {
   const previous = cache.objects.get(key)
   // Frozen, it is shared by all copies of the simulation.
   const object = Object.freeze(type === 'DELETE' ? atRevision(previous!, revision) : objectOf(kv))
-  const event: CacheEvent = Object.freeze({ type: type === 'DELETE' ? 'DELETED' : previous ? 'MODIFIED' : 'ADDED', key, revision, object, ...(previous && { previous }) })
+  const event: CacheEvent = Object.freeze({
+    type: type === 'DELETE' ? 'DELETED' : previous ? 'MODIFIED' : 'ADDED',
+    key,
+    revision,
+    object,
+    ...(previous && { previous }),
+  })
   applyTo(cache.objects, event)
   cache.events.push(event)
   cache.revision = Math.max(cache.revision, revision)
@@ -90,5 +110,7 @@ export function snapshotAt(cache: WatchCache, revision: number): CachedObject[] 
 
 /** The events after a revision, or the oldest revision that may be asked for when that is too old. */
 export function eventsAfter(cache: WatchCache, revision: number): CacheEvent[] | { oldest: number } {
-  return revision < cache.baseRevision ? { oldest: cache.baseRevision } : cache.events.filter(event => event.revision > revision)
+  return revision < cache.baseRevision
+    ? { oldest: cache.baseRevision }
+    : cache.events.filter(event => event.revision > revision)
 }

@@ -1,6 +1,6 @@
 /**
- * Which watchers a change may concern, found without asking all of them: by resource, and pods by their node, as most watches of
- * pods are kubelets'.
+ * Which watchers a change may concern, found without asking all of them:
+ * by resource, and pods by their node, as most watches of pods are kubelets'.
  *
  * Models the trigger index in staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go
  */

@@ -59,7 +59,10 @@ function selects(watcher: Watcher, object: Doc): boolean {
 }
 
 /** What a change of the cache is to this watcher: entering its selection is ADDED, leaving it is DELETED. */
-export function eventFor(watcher: Watcher, { type, key, revision, object, previous }: CacheEvent): WatchEvent | undefined {
+export function eventFor(
+  watcher: Watcher,
+  { type, key, revision, object, previous }: CacheEvent,
+): WatchEvent | undefined {
   if (watcher.closed || revision <= watcher.from || !key.startsWith(watcher.prefix))
     return undefined
   const before = previous !== undefined && selects(watcher, previous)
@@ -72,7 +75,9 @@ export function eventFor(watcher: Watcher, { type, key, revision, object, previo
   return { type: before ? 'MODIFIED' : 'ADDED', object }
 }
 
-/** An event as the watcher's client asked for it: in the words of the newer group, as a Table. `now` in ms since 1970. */
+/**
+ * An event as the watcher's client asked for it: in the words of the newer group, as a Table. `now` in ms since 1970.
+ */
 export function inShape(watcher: Watcher, event: WatchEvent, now: number): WatchEvent {
   const { form, newerGroup, resource } = watcher
   if (!form && !newerGroup)
@@ -80,7 +85,14 @@ export function inShape(watcher: Watcher, event: WatchEvent, now: number): Watch
   const { type, object } = event
   const first = !watcher.told
   watcher.told = true
-  return { type, object: form ? eventInForm(object, type, resource, form, now, first) : type === 'ERROR' ? object : inEventsGroup(object) }
+  return {
+    type,
+    object: form
+      ? eventInForm(object, type, resource, form, now, first)
+      : type === 'ERROR'
+        ? object
+        : inEventsGroup(object),
+  }
 }
 
 /** A bookmark: an otherwise empty object that tells a revision. */
@@ -102,7 +114,12 @@ function nextBookmark(watcher: Watcher, now: number): void {
 }
 
 /** Opens a watch on a cache: the watcher, and the events that it gets at once. */
-export function openWatcher(id: string, request: WatchRequest, cache: WatchCache, now: number): { watcher: Watcher, events: WatchEvent[] } {
+export function openWatcher(
+  id: string,
+  request: WatchRequest,
+  cache: WatchCache,
+  now: number,
+): { watcher: Watcher, events: WatchEvent[] } {
   const { resource, namespace, after, timeoutSeconds, initialEventsEnd } = request
   const prefix = keyOf(resourceNamed(resource), namespace, '').replace(/\/\/$/, '/')
   const watcher: Watcher = {
@@ -116,7 +133,9 @@ export function openWatcher(id: string, request: WatchRequest, cache: WatchCache
   }
   nextBookmark(watcher, now)
   if (after === undefined) {
-    const present = objectsUnder(cache, prefix).filter(({ object }) => selects(watcher, object)).map(({ object }): WatchEvent => ({ type: 'ADDED', object }))
+    const present = objectsUnder(cache, prefix)
+      .filter(({ object }) => selects(watcher, object))
+      .map(({ object }): WatchEvent => ({ type: 'ADDED', object }))
     return { watcher, events: [...present, ...(initialEventsEnd ? [bookmark(watcher, cache.revision, true)] : [])] }
   }
   const history = eventsAfter(cache, after)

@@ -32,15 +32,32 @@ export function sign(object: Doc, { type, now, info }: Target, { manager, manage
   if (managed)
     return { ...object, metadata: { ...object.metadata, managedFields: managed } }
   const subresource = info.subresource || undefined
-  const others: Doc[] = (old?.metadata.managedFields ?? []).filter((entry: Doc) => entry.manager !== manager || entry.subresource !== subresource)
-  const entry = { manager, operation: 'Update', apiVersion: apiVersionOf(type), time: timestamp(now), ...(subresource && { subresource }) }
-  return { ...object, metadata: { ...object.metadata, managedFields: old && isApplied(old) ? managersAfterUpdate(object, old, entry) : [...others, entry] } }
+  const others: Doc[] = (old?.metadata.managedFields ?? []).filter(
+    (entry: Doc) => entry.manager !== manager || entry.subresource !== subresource,
+  )
+  const entry = {
+    manager,
+    operation: 'Update',
+    apiVersion: apiVersionOf(type),
+    time: timestamp(now),
+    ...(subresource && { subresource }),
+  }
+  return {
+    ...object,
+    metadata: {
+      ...object.metadata,
+      managedFields: old && isApplied(old) ? managersAfterUpdate(object, old, entry) : [...others, entry],
+    },
+  }
 }
 
 /** @throws 422 for a new object that isn't right */
 export function validateNew(target: Target, object: Doc): void {
   const { type } = target
-  refuseInvalid(target, object.metadata.name ?? '', [...metadataErrors(object.metadata, type.nameRule), ...type.validate?.(object) ?? []])
+  refuseInvalid(target, object.metadata.name ?? '', [
+    ...metadataErrors(object.metadata, type.nameRule),
+    ...(type.validate?.(object) ?? []),
+  ])
 }
 
 /** @throws 422 for a change that isn't allowed, or whose outcome isn't right */
@@ -70,7 +87,13 @@ export function keepSystemFields({ type, info }: Target, object: Doc, old: Doc):
   else
     type.prepareForUpdate?.(object, old)
   const next = type.read ? object : normalise(object)
-  if (type.generationOf && before.generation && !info.subresource && !same(type.generationOf(next), type.generationOf(old)))
+  if (
+    type.generationOf
+    && before.generation
+    && !info.subresource
+    && !same(type.generationOf(next), type.generationOf(old))
+  ) {
     next.metadata.generation += 1
+  }
   return next
 }

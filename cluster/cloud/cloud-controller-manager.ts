@@ -1,4 +1,7 @@
-/** cloud-controller-manager: the program that speaks with the cloud. Models cmd/cloud-controller-manager and staging/src/k8s.io/cloud-provider/app */
+/**
+ * cloud-controller-manager: the program that speaks with the cloud.
+ * Models cmd/cloud-controller-manager and staging/src/k8s.io/cloud-provider/app
+ */
 import type { ManagerOptions } from '../controllers/manager-state.ts'
 import type { Handlers, Simulation } from '../simulation.ts'
 import type { Machine } from './cloud.ts'
@@ -21,7 +24,11 @@ export const cloudHandlers: Handlers = {
 }
 
 /** Adds the program to a simulation; the cloud is another actor, see addCloud. */
-export function addCloudControllerManager(simulation: Simulation, options: Partial<ManagerOptions> = {}, name = kind): void {
+export function addCloudControllerManager(
+  simulation: Simulation,
+  options: Partial<ManagerOptions> = {},
+  name = kind,
+): void {
   addManager(simulation, name, kind, { server: 'kube-apiserver', epoch: 1_795_359_600_000, ...options })
 }
 

@@ -1,5 +1,6 @@
 /**
- * A small pretend cloud as an actor: machines, load balancers, routes. No part of Kubernetes; the cloud-controller-manager asks it.
+ * A small pretend cloud as an actor: machines, load balancers, routes. No part of Kubernetes;
+ * the cloud-controller-manager asks it.
  * It can be made slow, and to refuse.
  *
  * Models what staging/src/k8s.io/cloud-provider/cloud.go expects of one
@@ -61,13 +62,25 @@ export interface Cloud {
 }
 
 /** ms; a load balancer takes its time. */
-const usual: Record<CloudCall, number> = { GetInstance: 100, EnsureLoadBalancer: 20_000, UpdateLoadBalancer: 2_000, DeleteLoadBalancer: 10_000, ListRoutes: 100, CreateRoute: 1_000, DeleteRoute: 1_000 }
+const usual: Record<CloudCall, number> = {
+  GetInstance: 100,
+  EnsureLoadBalancer: 20_000,
+  UpdateLoadBalancer: 2_000,
+  DeleteLoadBalancer: 10_000,
+  ListRoutes: 100,
+  CreateRoute: 1_000,
+  DeleteRoute: 1_000,
+}
 /** How soon it refuses, ms. */
 const refusal = 500
 /** How long a machine that didn't answer is passed over, ms. */
 const avoided = 10_000
 
-export function addCloud(simulation: Simulation, machines: Readonly<Record<string, Machine>> = {}, { takes = {}, refuses = {}, address }: Behaviour = {}): void {
+export function addCloud(
+  simulation: Simulation,
+  machines: Readonly<Record<string, Machine>> = {},
+  { takes = {}, refuses = {}, address }: Behaviour = {},
+): void {
   const cloud: Cloud = { machines: { ...machines }, balancers: {}, routes: {}, takes, refuses, given: 0, silent: {} }
   addActor(simulation, 'cloud', 'cloud', address ? { ...cloud, address } : cloud)
 }
@@ -77,11 +90,30 @@ export function cloudOf(simulation: Simulation): Cloud {
 }
 
 /** The machine that a node runs on, by its number: in one of three zones. */
-export function machine(number: number, { address = machineAddress(number), ...others }: Partial<Machine> = {}): Machine {
-  return { id: `i-${String(number).padStart(4, '0')}`, type: 'standard-4', region: 'europe-1', zone: `europe-1${'abc'[(number - 1) % 3]}`, address, ...others }
+export function machine(
+  number: number,
+  { address = machineAddress(number), ...others }: Partial<Machine> = {},
+): Machine {
+  return {
+    id: `i-${String(number).padStart(4, '0')}`,
+    type: 'standard-4',
+    region: 'europe-1',
+    zone: `europe-1${'abc'[(number - 1) % 3]}`,
+    address,
+    ...others,
+  }
 }
 
-const order = (kind: string, payload: object, summary = {}): Operation => ({ op: 'send', from: 'operator', to: 'cloud', kind, payload, summary })
+function order(kind: string, payload: object, summary = {}): Operation {
+  return {
+    op: 'send',
+    from: 'operator',
+    to: 'cloud',
+    kind,
+    payload,
+    summary,
+  }
+}
 
 /** Changes how the cloud behaves; a refusal of null ends it. */
 export const behave = (behaviour: Behaviour): Operation => order('Behave', behaviour)
@@ -121,14 +153,30 @@ function carryOut(cloud: Cloud, call: CloudCall, payload: any): Answer {
 }
 
 /** A visitor has called a load balancer: he is sent to the node port of one of its machines. */
-function balance(cloud: Cloud, from: string, { id, address, port, source, client = from }: ConnectMessage, context: Context): void {
-  const { ports, nodes } = Object.values(cloud.balancers).find(({ ip, ports }) => ip === address && ports[port]) ?? { ports: {} as Record<number, number>, nodes: [] }
-  const up = nodes.filter(node => cloud.machines[node] && !cloud.machines[node].off && context.now - (cloud.silent[node] ?? -avoided) >= avoided)
+function balance(
+  cloud: Cloud,
+  from: string,
+  { id, address, port, source, client = from }: ConnectMessage,
+  context: Context,
+): void {
+  const { ports, nodes } = Object.values(cloud.balancers).find(({ ip, ports }) => ip === address && ports[port]) ?? {
+    ports: {} as Record<number, number>,
+    nodes: [],
+  }
+  const up = nodes.filter(
+    node =>
+      cloud.machines[node] && !cloud.machines[node].off && context.now - (cloud.silent[node] ?? -avoided) >= avoided,
+  )
   const node = up[Math.floor(context.random() * up.length)]
   if (!node || !ports[port])
     return context.send(client, 'Refused', { id, to: `${address}:${port}` })
   const { address: host } = cloud.machines[node]!
-  context.send(kernelName(node), 'Connect', { id, client, source, address: host, port: ports[port] } satisfies ConnectMessage, { address: host, port: ports[port] })
+  context.send(
+    kernelName(node),
+    'Connect',
+    { id, client, source, address: host, port: ports[port] } satisfies ConnectMessage,
+    { address: host, port: ports[port] },
+  )
 }
 
 /** A call has come: what it asks is done, or refused, after a while. */
@@ -145,19 +193,32 @@ export const handleCloud: Handler<Cloud> = (cloud, input, context) => {
   else if (input.type === 'timer') {
     const { to, call, payload } = input.payload
     const error = cloud.refuses[call as CloudCall]
-    context.send(to, `${call}Response`, { id: payload.id, response: error ? { error } : carryOut(cloud, call, payload) }, error ? { error } : {})
+    context.send(
+      to,
+      `${call}Response`,
+      { id: payload.id, response: error ? { error } : carryOut(cloud, call, payload) },
+      error ? { error } : {},
+    )
   }
   else if (input.type === 'message') {
     const { kind, from, payload } = input.message
-    if (kind === 'Behave')
-      Object.assign(cloud, { takes: { ...cloud.takes, ...payload.takes }, refuses: { ...cloud.refuses, ...payload.refuses } })
-    else if (kind === 'SwitchMachine')
+    if (kind === 'Behave') {
+      Object.assign(cloud, {
+        takes: { ...cloud.takes, ...payload.takes },
+        refuses: { ...cloud.refuses, ...payload.refuses },
+      })
+    }
+    else if (kind === 'SwitchMachine') {
       Object.assign(cloud.machines[payload.node] ?? {}, { off: payload.off })
-    else if (kind === 'DeleteMachine')
+    }
+    else if (kind === 'DeleteMachine') {
       delete cloud.machines[payload.node]
-    else if (kind === 'Connect')
+    }
+    else if (kind === 'Connect') {
       balance(cloud, from, payload, context)
-    else
+    }
+    else {
       take(cloud, kind as CloudCall, from, payload, context)
+    }
   }
 }

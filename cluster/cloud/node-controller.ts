@@ -27,7 +27,12 @@ function* initialize(node: Node): Sync {
   if (!machine)
     throw new RequestError({ message: `failed to get instance metadata for node ${name}: instance not found` })
   const { id, type, region, zone } = machine
-  const labels = { ...node.metadata.labels, 'node.kubernetes.io/instance-type': type, 'topology.kubernetes.io/region': region, 'topology.kubernetes.io/zone': zone }
+  const labels = {
+    ...node.metadata.labels,
+    'node.kubernetes.io/instance-type': type,
+    'topology.kubernetes.io/region': region,
+    'topology.kubernetes.io/zone': zone,
+  }
   const taints = node.spec!.taints!.filter(({ key }) => key !== uninitialized)
   const written = yield* send<Node>(updating('nodes', { ...node, metadata: { ...node.metadata, labels }, spec: { ...node.spec, providerID: `pretend:///${zone}/${id}`, taints } } as Node))
   yield* writeAddresses(written, machine)

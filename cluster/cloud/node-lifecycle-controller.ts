@@ -27,7 +27,12 @@ function* lookAt(node: Node): Sync {
   const { machine } = yield* askCloud('GetInstance', { node: name })
   if (machine)
     return yield* setShutdown(node, machine.off === true)
-  yield* event({ ...node, apiVersion: 'v1', kind: 'Node' }, 'Normal', 'DeletingNode', `Deleting node ${name} because it does not exist in the cloud provider`)
+  yield* event(
+    { ...node, apiVersion: 'v1', kind: 'Node' },
+    'Normal',
+    'DeletingNode',
+    `Deleting node ${name} because it does not exist in the cloud provider`,
+  )
   yield* send(deleting('nodes', node))
 }
 

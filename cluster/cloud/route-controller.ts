@@ -15,8 +15,17 @@ function* tellNetwork(node: Node, created: boolean): Sync {
   if (before?.status === status)
     return
   const time = timestamp(yield* now())
-  const [reason, message] = created ? ['RouteCreated', 'RouteController created a route'] : ['NoRouteCreated', 'RouteController failed to create a route']
-  const condition = { type: 'NetworkUnavailable', status, reason, message, lastHeartbeatTime: time, lastTransitionTime: time }
+  const [reason, message] = created
+    ? ['RouteCreated', 'RouteController created a route']
+    : ['NoRouteCreated', 'RouteController failed to create a route']
+  const condition = {
+    type: 'NetworkUnavailable',
+    status,
+    reason,
+    message,
+    lastHeartbeatTime: time,
+    lastTransitionTime: time,
+  }
   yield* send(patching('nodes', node, { status: { conditions: [condition] } }, 'status'))
 }
 

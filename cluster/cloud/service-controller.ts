@@ -13,17 +13,32 @@ import { isInitialized } from './node-controller.ts'
 const finalizer = 'service.kubernetes.io/load-balancer-cleanup'
 const excluded = 'node.kubernetes.io/exclude-from-external-load-balancers'
 
-const wantsBalancer = ({ metadata, spec }: Service) => spec?.type === 'LoadBalancer' && !spec.loadBalancerClass && !metadata.deletionTimestamp
+function wantsBalancer({ metadata, spec }: Service) {
+  return spec?.type === 'LoadBalancer' && !spec.loadBalancerClass && !metadata.deletionTimestamp
+}
 const isHeld = ({ metadata }: Service) => metadata.finalizers?.includes(finalizer) === true
 /** Nodes that a load balancer may send visitors to. Whether they are ready doesn't matter: it finds that out itself. */
-const isTarget = (node: Node) => isInitialized(node) && node.metadata.labels?.[excluded] === undefined && !node.metadata.deletionTimestamp
+function isTarget(node: Node) {
+  return isInitialized(node) && node.metadata.labels?.[excluded] === undefined && !node.metadata.deletionTimestamp
+}
 
-const tell = (service: Service, reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal') => event({ ...service, apiVersion: 'v1', kind: 'Service' }, type, reason, message)
+function tell(service: Service, reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal') {
+  return event({ ...service, apiVersion: 'v1', kind: 'Service' }, type, reason, message)
+}
 
 function* setFinalizer(service: Service, held: boolean): Sync {
   const others = (service.metadata.finalizers ?? []).filter(each => each !== finalizer)
-  if (held !== isHeld(service))
-    yield* send(patching('services', service, { metadata: { finalizers: held ? [...others, finalizer] : others } }, '', 'merge-patch'))
+  if (held !== isHeld(service)) {
+    yield* send(
+      patching(
+        'services',
+        service,
+        { metadata: { finalizers: held ? [...others, finalizer] : others } },
+        '',
+        'merge-patch',
+      ),
+    )
+  }
 }
 
 function* remove(key: string, service: Service): Sync {
@@ -41,8 +56,17 @@ function* ensure(key: string, service: Service, spec: BalancerSpec): Sync {
   yield* setFinalizer(service, true)
   const { ip } = yield* askCloud('EnsureLoadBalancer', { name: service.metadata.uid!, spec })
   yield* tell(service, 'EnsuredLoadBalancer', 'Ensured load balancer')
-  if (service.status?.loadBalancer?.ingress?.[0]?.ip !== ip)
-    yield* send(patching('services', service, { status: { loadBalancer: { ingress: [{ ip, ipMode: 'VIP' }] } } }, 'status', 'merge-patch'))
+  if (service.status?.loadBalancer?.ingress?.[0]?.ip !== ip) {
+    yield* send(
+      patching(
+        'services',
+        service,
+        { status: { loadBalancer: { ingress: [{ ip, ipMode: 'VIP' }] } } },
+        'status',
+        'merge-patch',
+      ),
+    )
+  }
   yield* remember(key, spec)
 }
 
@@ -50,7 +74,12 @@ const same = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 
 /** Whether a change is more than what this controller writes itself. */
 function isChanged(before: Service, now: Service): boolean {
-  const told = ({ metadata: { annotations, deletionTimestamp, uid }, spec }: Service) => [annotations, deletionTimestamp, uid, spec]
+  const told = ({ metadata: { annotations, deletionTimestamp, uid }, spec }: Service) => [
+    annotations,
+    deletionTimestamp,
+    uid,
+    spec,
+  ]
   return !same(told(before), told(now))
 }
 
@@ -79,7 +108,9 @@ export const serviceController: Controller = {
     if (resource === 'services')
       return !before || !object || isChanged(before as Service, object as Service) ? [key] : []
     const [was, is] = [before, object].map(node => node !== undefined && isTarget(node as Node))
-    return was === is ? [] : [...stores('services').objects].filter(([, service]) => wantsBalancer(service as Service)).map(([each]) => each)
+    return was === is
+      ? []
+      : [...stores('services').objects].filter(([, service]) => wantsBalancer(service as Service)).map(([each]) => each)
   },
   retries: { first: 5_000, most: 300_000 },
   * sync(key) {
@@ -92,7 +123,12 @@ export const serviceController: Controller = {
     catch (error) {
       if (error instanceof RequestError) {
         const what = wantsBalancer(service) ? 'ensure' : 'delete'
-        yield* tell(service, 'SyncLoadBalancerFailed', `Error syncing load balancer: failed to ${what} load balancer: ${error.message}`, 'Warning')
+        yield* tell(
+          service,
+          'SyncLoadBalancerFailed',
+          `Error syncing load balancer: failed to ${what} load balancer: ${error.message}`,
+          'Warning',
+        )
       }
       throw error
     }

@@ -1,11 +1,11 @@
 /**
- * What a controller is: it watches some resources, names the keys that a change concerns, and brings one key at a time to what it
- * should be.
+ * What a controller is:
+ * it watches some resources, names the keys that a change concerns, and brings one key at a time to what it should be.
  *
- * A sync is written as one straight function that asks for what it needs by yielding plain data, as a request's flow in the API
- * server is (apiserver/flow.ts). A sync under way is then the list of answers so far: running it again over that list brings it
- * to where it stood, so that a copy of the simulation goes on exactly as the original does. For that it may depend on nothing but
- * its key and those answers.
+ * A sync is written as one straight function that asks for what it needs by yielding plain data, as a request's flow in
+ * the API server is (apiserver/flow.ts). A sync under way is then the list of answers so far: running it again over
+ * that list brings it to where it stood, so that a copy of the simulation goes on exactly as the original does. For
+ * that it may depend on nothing but its key and those answers.
  */
 import type { ApiRequest } from '../apiserver/requests.ts'
 import type { Doc } from '../apiserver/status.ts'
@@ -57,7 +57,10 @@ export interface Controller {
   sync: (key: string) => Sync
   /** ms between a change and the look at its keys: none, by default. */
   delay?: number
-  /** Keys looked at from time to time, whatever happens: each every so many ms, first when the caches are full. The settings may say how many. */
+  /**
+   * Keys looked at from time to time, whatever happens: each every so many ms, first when the caches are full.
+   * The settings may say how many.
+   */
   every?: Readonly<Record<string, number | ((settings: Settings) => number)>>
   /** How many keys it works on at a time: 5. */
   workers?: number
@@ -73,7 +76,17 @@ export class RequestError extends Error {
   readonly reason: string
   /** The reasons of its causes: `NamespaceTerminating`. */
   readonly causes: readonly string[]
-  constructor({ code = 0, reason = '', message = '', details }: { code?: number, reason?: string, message?: string, details?: { causes?: { reason?: string }[] } }) {
+  constructor({
+    code = 0,
+    reason = '',
+    message = '',
+    details,
+  }: {
+    code?: number
+    reason?: string
+    message?: string
+    details?: { causes?: { reason?: string }[] }
+  }) {
     super(message)
     this.status = code
     this.reason = reason
@@ -92,7 +105,10 @@ export function* get<O extends KubernetesObject>(resource: string, key: string):
 }
 
 /** The same for many keys. */
-export function* getAll<O extends KubernetesObject>(resource: string, keys: readonly string[]): Sync<(O | undefined)[]> {
+export function* getAll<O extends KubernetesObject>(
+  resource: string,
+  keys: readonly string[],
+): Sync<(O | undefined)[]> {
   return yield { ask: 'getAll', resource, keys }
 }
 
@@ -102,7 +118,8 @@ export type Outcome<O = Doc> = { object: O, error?: undefined } | { object?: und
 /** Sends requests together; never throws. */
 export function* sendAll<O = Doc>(requests: readonly ApiRequest[]): Sync<Outcome<O>[]> {
   const answers: { status: number, body: Doc }[] = yield { ask: 'requests', requests }
-  return answers.map(({ status, body }) => status < 300 && status > 0 ? { object: body as O } : { error: new RequestError(body) })
+  return answers.map(({ status, body }) =>
+    status < 300 && status > 0 ? { object: body as O } : { error: new RequestError(body) })
 }
 
 /** Sends a request. @throws RequestError when it is refused */
@@ -125,13 +142,28 @@ export function creating(resource: string, object: KubernetesObject): ApiRequest
 
 /** The request that puts an object in the place of the one of its version; `status` for the subresource. */
 export function updating(resource: string, object: KubernetesObject, subresource = ''): ApiRequest {
-  return { method: 'PUT', path: pathOf(resource, object.metadata.namespace, object.metadata.name, subresource), body: object }
+  return {
+    method: 'PUT',
+    path: pathOf(resource, object.metadata.namespace, object.metadata.name, subresource),
+    body: object,
+  }
 }
 
 export type PatchType = 'strategic-merge-patch' | 'merge-patch' | 'json-patch'
 
-export function patching(resource: string, { metadata }: KubernetesObject, patch: object, subresource = '', type: PatchType = 'strategic-merge-patch'): ApiRequest {
-  return { method: 'PATCH', path: pathOf(resource, metadata.namespace, metadata.name, subresource), headers: { 'content-type': `application/${type}+json` }, body: patch }
+export function patching(
+  resource: string,
+  { metadata }: KubernetesObject,
+  patch: object,
+  subresource = '',
+  type: PatchType = 'strategic-merge-patch',
+): ApiRequest {
+  return {
+    method: 'PATCH',
+    path: pathOf(resource, metadata.namespace, metadata.name, subresource),
+    headers: { 'content-type': `application/${type}+json` },
+    body: patch,
+  }
 }
 
 /** The request that deletes an object, if it is still the one of that uid. */

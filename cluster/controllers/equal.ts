@@ -1,4 +1,6 @@
-/** Whether two plain JSON values say the same, whatever the order of their keys; an undefined field is an absent one. */
+/**
+ * Whether two plain JSON values say the same, whatever the order of their keys; an undefined field is an absent one.
+ */
 export function isEqual(a: unknown, b: unknown): boolean {
   if (a === b)
     return true

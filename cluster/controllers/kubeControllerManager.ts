@@ -1,4 +1,7 @@
-/** kube-controller-manager: the program with all controllers that a cluster needs, cloud or not. Models cmd/kube-controller-manager/app */
+/**
+ * kube-controller-manager: the program with all controllers that a cluster needs, cloud or not.
+ * Models cmd/kube-controller-manager/app
+ */
 import type { Handlers, Simulation } from '../simulation.ts'
 import type { Controller } from './controller.ts'
 import type { ManagerOptions } from './manager-state.ts'
@@ -60,9 +63,14 @@ export const kubeControllers: readonly Controller[] = [
 export const kubeControllerManagerHandlers: Handlers = { [kind]: managerHandler(kubeControllers) }
 
 /**
- * Adds the program to a simulation. Its state is `managerOf(simulation, name)`. Its settings are named like upstream's flags:
+ * Adds the program to a simulation. Its state is `managerOf(simulation, name)`.
+ * Its settings are named like upstream's flags:
  * `node-monitor-period` and `node-monitor-grace-period` (ms), `cluster-cidr`, `allocate-node-cidrs`.
  */
-export function addKubeControllerManager(simulation: Simulation, options: Partial<ManagerOptions> = {}, name = kind): void {
+export function addKubeControllerManager(
+  simulation: Simulation,
+  options: Partial<ManagerOptions> = {},
+  name = kind,
+): void {
   addManager(simulation, name, kind, { server: 'kube-apiserver', epoch: 1_795_359_600_000, ...options })
 }

@@ -1,5 +1,6 @@
 /**
- * A program that runs controllers over shared informers: kube-controller-manager is one, cloud-controller-manager another.
+ * A program that runs controllers over shared informers:
+ * kube-controller-manager is one, cloud-controller-manager another.
  *
  * Models cmd/kube-controller-manager/app/controllermanager.go: one informer a resource, one work queue a controller
  */
@@ -31,14 +32,25 @@ export function managerOf(simulation: Simulation, name = 'kube-controller-manage
 function start(manager: Manager, controllers: readonly Controller[], context: Context): void {
   Object.assign(manager, fresh(manager.options))
   for (const { name, watches } of controllers) {
-    manager.controllers[name] = { queue: newWorkQueue(), recorder: newEventRecorder(name, manager.options.epoch), memory: {}, written: {}, working: false }
+    manager.controllers[name] = {
+      queue: newWorkQueue(),
+      recorder: newEventRecorder(name, manager.options.epoch),
+      memory: {},
+      written: {},
+      working: false,
+    }
     for (const resource of watches)
       manager.informers[resource] ??= newInformer(resource)
   }
   Object.values(manager.informers).forEach(informer => openInformer(informer, manager.connection, context))
 }
 
-function takeChanges(manager: Manager, controllers: readonly Controller[], changes: readonly Change[], now: number): void {
+function takeChanges(
+  manager: Manager,
+  controllers: readonly Controller[],
+  changes: readonly Change[],
+  now: number,
+): void {
   const stores = (resource: string) => manager.informers[resource]!.store
   for (const change of changes) {
     for (const { name, watches, keysOf, delay } of controllers) {
@@ -50,10 +62,18 @@ function takeChanges(manager: Manager, controllers: readonly Controller[], chang
 }
 
 /** Keys that are looked at from time to time come again. */
-function takeTurn({ controllers, options }: Manager, { name, every = {} }: Controller, key: string, context: Context): void {
+function takeTurn(
+  { controllers, options }: Manager,
+  { name, every = {} }: Controller,
+  key: string,
+  context: Context,
+): void {
   add(controllers[name]!.queue, key)
   const period = every[key]!
-  context.setTimer(`every ${name} ${key}`, typeof period === 'number' ? period : period(options.settings ?? {}), { controller: name, key })
+  context.setTimer(`every ${name} ${key}`, typeof period === 'number' ? period : period(options.settings ?? {}), {
+    controller: name,
+    key,
+  })
 }
 
 /** Begins every sync that can begin, and sets the clock for keys that come later. */
@@ -68,7 +88,8 @@ function work(manager: Manager, controllers: readonly Controller[], context: Con
       Object.keys(controller.every ?? {}).forEach(key => takeTurn(manager, controller, key, context))
     }
     const { queue, written } = state
-    const canStart = (key: string) => !written[key] || written[key].every(write => isSeen(write, manager.informers, context.now))
+    const canStart = (key: string) =>
+      !written[key] || written[key].every(write => isSeen(write, manager.informers, context.now))
     next = Math.min(next, addDue(queue, context.now) ?? Infinity)
     while (queue.processing.size < (controller.workers ?? 5)) {
       const key = take(queue, canStart)

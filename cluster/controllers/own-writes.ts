@@ -1,6 +1,6 @@
 /**
- * A key is looked at again only when the informers show what was last written for it: otherwise a controller that has just made
- * a pod would find none and make another.
+ * A key is looked at again only when the informers show what was last written for it:
+ * otherwise a controller that has just made a pod would find none and make another.
  *
  * Models pkg/controller/controller_utils.go (expectations) and pkg/controller/util/consistency (since v1.36)
  */

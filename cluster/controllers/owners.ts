@@ -1,6 +1,6 @@
 /**
- * Who belongs to whom: an object belongs to a controller when its reference says so; controllers take in what nobody controls and
- * their selector matches, and let go what it matches no longer.
+ * Who belongs to whom: an object belongs to a controller when its reference says so;
+ * controllers take in what nobody controls and their selector matches, and let go what it matches no longer.
  *
  * Models pkg/controller/controller_ref_manager.go
  */
@@ -23,12 +23,14 @@ export function controllerReference({ apiVersion, kind, metadata: { name, uid } 
 type Selecting = KubernetesObject & { spec?: { selector?: LabelSelector } }
 
 /**
- * The keys of the owners of a kind whose object changed: the one that controls it, the one that did, and for an object that nobody
- * controls all that might take it in.
+ * The keys of the owners of a kind whose object changed:
+ * the one that controls it, the one that did, and for an object that nobody controls all that might take it in.
  */
 export function keysOfOwners({ before, object }: Change, kind: string, resource: string, stores: Stores): string[] {
   const refs = [object, before].flatMap(each => each ? [controllerOf(each)] : [])
-  const keys = refs.filter(ref => ref?.kind === kind).map(ref => keyOf({ metadata: { name: ref!.name, namespace: (object ?? before)!.metadata.namespace } }))
+  const keys = refs
+    .filter(ref => ref?.kind === kind)
+    .map(ref => keyOf({ metadata: { name: ref!.name, namespace: (object ?? before)!.metadata.namespace } }))
   if (object && !refs[0] && !object.metadata.deletionTimestamp) {
     for (const owner of listed<Selecting>(stores(resource), 'namespace', object.metadata.namespace)) {
       if (owner.spec?.selector && selectorMatches(labelSelector(owner.spec.selector), object.metadata.labels))
@@ -38,8 +40,15 @@ export function keysOfOwners({ before, object }: Change, kind: string, resource:
   return [...new Set(keys)]
 }
 
-/** The objects of a resource that an owner controls, after taking in and letting go. @throws RequestError if that is refused */
-export function* claim<O extends KubernetesObject>(resource: string, ownerResource: string, owner: Selecting): Sync<O[]> {
+/**
+ * The objects of a resource that an owner controls, after taking in and letting go.
+ * @throws RequestError if that is refused
+ */
+export function* claim<O extends KubernetesObject>(
+  resource: string,
+  ownerResource: string,
+  owner: Selecting,
+): Sync<O[]> {
   const { uid, namespace, deletionTimestamp } = owner.metadata
   const selector = labelSelector(owner.spec?.selector)
   const matches = ({ metadata: { labels } }: O) => selectorMatches(selector, labels)
@@ -47,14 +56,23 @@ export function* claim<O extends KubernetesObject>(resource: string, ownerResour
   if (deletionTimestamp)
     return own
   const lost = own.filter(each => !matches(each))
-  const orphans = (yield* list<O>(resource, 'uncontrolled', namespace)).filter(each => matches(each) && !each.metadata.deletionTimestamp)
+  const orphans = (yield* list<O>(resource, 'uncontrolled', namespace)).filter(
+    each => matches(each) && !each.metadata.deletionTimestamp,
+  )
   // Gone already, or another one by now: nothing to let go.
-  yield* sendAll(lost.map(each => patching(resource, each, { metadata: { uid: each.metadata.uid, ownerReferences: [{ $patch: 'delete', uid }] } })))
+  yield* sendAll(
+    lost.map(each =>
+      patching(resource, each, { metadata: { uid: each.metadata.uid, ownerReferences: [{ $patch: 'delete', uid }] } })),
+  )
   if (orphans.length) {
     const fresh = yield* send<KubernetesObject>(getting(ownerResource, owner))
     if (fresh.metadata.uid !== uid || fresh.metadata.deletionTimestamp)
       return own.filter(matches)
   }
-  const adopted = yield* sendAll<O>(orphans.map(each => patching(resource, each, { metadata: { uid: each.metadata.uid, ownerReferences: [controllerReference(owner)] } })))
+  const adopted = yield* sendAll<O>(
+    orphans.map(each =>
+      patching(resource, each, { metadata: { uid: each.metadata.uid, ownerReferences: [controllerReference(owner)] } }),
+    ),
+  )
   return [...own.filter(matches), ...adopted.flatMap(({ object }) => object ? [object] : [])]
 }

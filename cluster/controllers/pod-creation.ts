@@ -1,4 +1,7 @@
-/** Pods made from a template, few at first. Models pkg/controller/controller_utils.go (RealPodControl) and slowStartBatch of replica_set.go */
+/**
+ * Pods made from a template, few at first.
+ * Models pkg/controller/controller_utils.go (RealPodControl) and slowStartBatch of replica_set.go
+ */
 import type { KubernetesObject, Pod, PodTemplateSpec } from '../objects.ts'
 import type { RequestError, Sync } from './controller.ts'
 import { creating, event, sendAll } from './controller.ts'
@@ -11,7 +14,14 @@ export function podFrom(owner: KubernetesObject, { metadata = {}, spec }: PodTem
   return {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { generateName: `${name}-`, namespace, ...(labels && { labels }), ...(annotations && { annotations }), ...(finalizers && { finalizers }), ownerReferences: [controllerReference(owner)] },
+    metadata: {
+      generateName: `${name}-`,
+      namespace,
+      ...(labels && { labels }),
+      ...(annotations && { annotations }),
+      ...(finalizers && { finalizers }),
+      ownerReferences: [controllerReference(owner)],
+    },
     spec,
   }
 }
@@ -33,7 +43,10 @@ function* createTogether(owner: KubernetesObject, pods: readonly Pod[]): Sync<Re
   return failed
 }
 
-/** Creates pods 1, 2, 4, … at a time, so that what can't succeed isn't tried a thousand times; gives the error that ended it. */
+/**
+ * Creates pods 1, 2, 4, … at a time, so that what can't succeed isn't tried a thousand times;
+ * gives the error that ended it.
+ */
 export function* createInBatches(owner: KubernetesObject, pods: readonly Pod[]): Sync<RequestError | undefined> {
   for (let start = 0, size = 1; start < pods.length; start += size, size *= 2) {
     const error = yield* createTogether(owner, pods.slice(start, start + size))
@@ -43,6 +56,10 @@ export function* createInBatches(owner: KubernetesObject, pods: readonly Pod[]):
   return undefined
 }
 
-export function createPods(owner: KubernetesObject, template: PodTemplateSpec, count: number): Sync<RequestError | undefined> {
+export function createPods(
+  owner: KubernetesObject,
+  template: PodTemplateSpec,
+  count: number,
+): Sync<RequestError | undefined> {
   return createInBatches(owner, Array.from({ length: count }, () => podFrom(owner, template)))
 }

@@ -36,7 +36,12 @@ export function startSync(manager: Manager, controller: Controller, key: string,
 }
 
 /** Answers what needs no message; undefined for all else. */
-function answerHere(manager: Manager, running: RunningSync, effect: Effect, context: Context): { answer?: unknown } | undefined {
+function answerHere(
+  manager: Manager,
+  running: RunningSync,
+  effect: Effect,
+  context: Context,
+): { answer?: unknown } | undefined {
   const { controller } = running
   const { memory, queue, recorder } = manager.controllers[controller]!
   switch (effect.ask) {
@@ -83,7 +88,11 @@ function answerHere(manager: Manager, running: RunningSync, effect: Effect, cont
 function ask({ connection }: Manager, running: RunningSync, effect: Effect, context: Context): void {
   const by = running.controller
   if (effect.ask === 'requests') {
-    running.waiting = effect.requests.map(request => ({ id: sendRequest(connection, request, context, by), to: connection.server, request }))
+    running.waiting = effect.requests.map(request => ({
+      id: sendRequest(connection, request, context, by),
+      to: connection.server,
+      request,
+    }))
   }
   else if (effect.ask === 'call') {
     const id = ++connection.sent
@@ -125,8 +134,8 @@ function goOn(manager: Manager, controller: Controller, running: RunningSync, co
 const pace = 0.1
 
 /**
- * The key may be worked on again. Where there was much to look through that took its time: what changed meanwhile is then dealt with
- * in one go, so that a thousand pods that become ready one by one aren't counted a thousand times.
+ * The key may be worked on again. Where there was much to look through that took its time: what changed meanwhile is
+ * then dealt with in one go, so that a thousand pods that become ready one by one aren't counted a thousand times.
  */
 function finish(manager: Manager, { controller, key, looked }: RunningSync, context: Context): void {
   if (looked * pace < 1)
@@ -136,14 +145,27 @@ function finish(manager: Manager, { controller, key, looked }: RunningSync, cont
 }
 
 /** Remembers a write that was taken, until the informers show it. */
-function noteWrite({ informers, controllers }: Manager, { controller, key }: RunningSync, request: ApiRequest, { status, body }: { status: number, body: Doc }, context: Context): void {
+function noteWrite(
+  { informers, controllers }: Manager,
+  { controller, key }: RunningSync,
+  request: ApiRequest,
+  { status, body }: { status: number, body: Doc },
+  context: Context,
+): void {
   const write = status >= 200 && status < 300 && ownWrite(request, body, informers, context.now)
   const { written } = controllers[controller]!
   if (write)
     written[key] = [...written[key] ?? [], write]
 }
 
-function take(manager: Manager, controllers: readonly Controller[], running: RunningSync, place: Waiting, answer: unknown, context: Context): void {
+function take(
+  manager: Manager,
+  controllers: readonly Controller[],
+  running: RunningSync,
+  place: Waiting,
+  answer: unknown,
+  context: Context,
+): void {
   place.answer = answer
   if (place.request)
     noteWrite(manager, running, place.request, answer as { status: number, body: Doc }, context)
@@ -156,7 +178,13 @@ function take(manager: Manager, controllers: readonly Controller[], running: Run
 }
 
 /** Gives the answer to a message to the sync that waits for it, if one does. */
-export function answerSync(manager: Manager, controllers: readonly Controller[], id: number, answer: unknown, context: Context): void {
+export function answerSync(
+  manager: Manager,
+  controllers: readonly Controller[],
+  id: number,
+  answer: unknown,
+  context: Context,
+): void {
   for (const running of Object.values(manager.syncs)) {
     const place = running.waiting.find(waiting => waiting.id === id)
     if (place)
@@ -167,7 +195,15 @@ export function answerSync(manager: Manager, controllers: readonly Controller[],
 /** Whoever was asked is gone: what he hasn't answered is answered by the broken connection, with status 0. */
 export function breakSyncs(manager: Manager, controllers: readonly Controller[], peer: string, context: Context): void {
   for (const running of Object.values(manager.syncs)) {
-    for (const place of running.waiting.filter(({ to, answer }) => to === peer && answer === undefined))
-      take(manager, controllers, running, place, { status: 0, body: { message: `connection to ${peer} is broken` } }, context)
+    for (const place of running.waiting.filter(({ to, answer }) => to === peer && answer === undefined)) {
+      take(
+        manager,
+        controllers,
+        running,
+        place,
+        { status: 0, body: { message: `connection to ${peer} is broken` } },
+        context,
+      )
+    }
   }
 }

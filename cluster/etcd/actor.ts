@@ -8,7 +8,17 @@ import { promoteLeases } from './lease.ts'
 import { electionTimeout } from './member.ts'
 import { compactLog, entriesFrom, termAt, tickInterval } from './raft/state.ts'
 import { propose, receive, recover, tick, transferLeadership, unreachable } from './raft/step.ts'
-import { answerReads, endReads, finish, flushWaiting, giveUp, handleClient, handleForward, retryReads, startReads } from './requests.ts'
+import {
+  answerReads,
+  endReads,
+  finish,
+  flushWaiting,
+  giveUp,
+  handleClient,
+  handleForward,
+  retryReads,
+  startReads,
+} from './requests.ts'
 import { applyRequest, expiredLeases } from './server.ts'
 import { closeStreamsOf, endLeaderlessStreams, sendResponses } from './streams.ts'
 import { summarise } from './summary.ts'
@@ -34,7 +44,16 @@ function start(member: Member, context: Context): void {
   const { server, raft } = member
   recover(raft, context.random)
   server.streams.clear()
-  Object.assign(member, { pending: {}, proposals: [], reads: { context: '', round: [], next: [] }, streams: {}, knownLead: '', electedAt: -1, leaderless: 0, terminating: false })
+  Object.assign(member, {
+    pending: {},
+    proposals: [],
+    reads: { context: '', round: [], next: [] },
+    streams: {},
+    knownLead: '',
+    electedAt: -1,
+    leaderless: 0,
+    terminating: false,
+  })
   member.connectedSince = Object.fromEntries(raft.members.map(peer => [peer, context.now]))
   context.setTimer('tick', tickInterval * context.random())
   context.setTimer('election', electionTimeout)
@@ -76,8 +95,12 @@ function handleTimer(member: Member, timer: Input & { type: 'timer' }, context: 
 function revokeExpired(member: Member, context: Context): void {
   if (member.raft.role !== 'leader')
     return
-  for (const id of expiredLeases(member.server, context.now))
-    propose(member.raft, Object.freeze({ id: `${context.name}/expired ${id}`, request: { leaseRevoke: { id } } } satisfies Proposal))
+  for (const id of expiredLeases(member.server, context.now)) {
+    propose(
+      member.raft,
+      Object.freeze({ id: `${context.name}/expired ${id}`, request: { leaseRevoke: { id } } } satisfies Proposal),
+    )
+  }
 }
 
 function handleMessage(member: Member, { message }: Input & { type: 'message' }, context: Context): void {
@@ -184,7 +207,11 @@ function takeSnapshot(member: Member): void {
   const { raft, applied } = member
   if (applied - (raft.snapshot?.index ?? 0) < member.snapshotCount)
     return
-  raft.snapshot = Object.freeze({ index: applied, term: termAt(raft, applied), store: Object.freeze(copyOf(member.server.store)) })
+  raft.snapshot = Object.freeze({
+    index: applied,
+    term: termAt(raft, applied),
+    store: Object.freeze(copyOf(member.server.store)),
+  })
   compactLog(raft, applied - member.keepEntries)
 }
 

@@ -30,7 +30,9 @@ export function checkKey(request: DeleteRangeRequest | Compare): void {
     throw etcdError('emptyKey')
 }
 
-/** @throws EtcdError tooManyOps, emptyKey, keyNotFound (an empty operation), duplicateKey and those of its operations */
+/**
+ * @throws EtcdError tooManyOps, emptyKey, keyNotFound (an empty operation), duplicateKey and those of its operations
+ */
 export function checkTxn(request: TxnRequest): void {
   checkTxnOps(request, maxTxnOps)
   checkIntervals(request.success ?? [])
@@ -61,8 +63,8 @@ function checkOp(op: RequestOp, max: number): void {
 }
 
 /**
- * Refuses a key put twice, or put and deleted, by operations that may run together. `rangeEnd` '\0' counts as that very key
- * here, so a deletion "from a key on" hides nothing: etcd lets it pass.
+ * Refuses a key put twice, or put and deleted, by operations that may run together.
+ * `rangeEnd` '\0' counts as that very key here, so a deletion "from a key on" hides nothing: etcd lets it pass.
  * @throws EtcdError duplicateKey
  */
 function checkIntervals(ops: RequestOp[]): { puts: Set<string>, deletions: KeyRange[] } {

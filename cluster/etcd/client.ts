@@ -46,13 +46,19 @@ export interface Client {
   watches: Record<string, ClientWatch>
 }
 
-/** A message that has the client do something: make a call (and give it up after `timeout` ms), or open (close) a watch of a name of its own. */
+/**
+ * A message that has the client do something:
+ * make a call (and give it up after `timeout` ms), or open (close) a watch of a name of its own.
+ */
 export type ClientOrder
   = | { call: string, request: object, endpoint?: string, requireLeader?: boolean, timeout?: number }
     | { watch: string, create: WatchCreateRequest, endpoint?: string, requireLeader?: boolean }
     | { close: string }
 
-/** Before a broken watch is opened anew, ms: at first, and after the first, second, … attempt that failed (as gRPC backs off). */
+/**
+ * Before a broken watch is opened anew, ms:
+ * at first, and after the first, second, … attempt that failed (as gRPC backs off).
+ */
 const [firstRetry, laterRetry, retryGrowth, lastRetry] = [100, 1000, 1.6, 120_000]
 
 export function createClient(endpoints: string[]): Client {
@@ -84,7 +90,13 @@ export const handleClientActor: Handler<Client> = (client, input, context) => {
 function carryOut(client: Client, order: ClientOrder, context: Context): void {
   if ('call' in order) {
     const id = ++client.calls
-    const { call, request, requireLeader = false, timeout, endpoint = client.endpoints[id % client.endpoints.length]! } = order
+    const {
+      call,
+      request,
+      requireLeader = false,
+      timeout,
+      endpoint = client.endpoints[id % client.endpoints.length]!,
+    } = order
     client.outcomes.push({ id, kind: call, request, endpoint, sent: context.now })
     const payload = { id, request, requireLeader }
     context.send(endpoint, call, payload, summarise(call, payload))
@@ -93,7 +105,15 @@ function carryOut(client: Client, order: ClientOrder, context: Context): void {
   }
   else if ('watch' in order) {
     const { watch, create, requireLeader = false, endpoint = client.endpoints[0]! } = order
-    client.watches[watch] = { create, endpoint, opened: 0, failures: 0, nextRevision: create.startRevision ?? 0, events: [], requireLeader }
+    client.watches[watch] = {
+      create,
+      endpoint,
+      opened: 0,
+      failures: 0,
+      nextRevision: create.startRevision ?? 0,
+      events: [],
+      requireLeader,
+    }
     open(client, watch, context)
   }
   else {
@@ -136,7 +156,8 @@ function isOver(watch: ClientWatch): boolean {
 /** Opens a watch anew, at the next member. */
 function move(client: Client, name: string, watch: ClientWatch, context: Context): void {
   watch.endpoint = client.endpoints[(client.endpoints.indexOf(watch.endpoint) + 1) % client.endpoints.length]!
-  const delay = watch.failures === 0 ? firstRetry : Math.min(laterRetry * retryGrowth ** (watch.failures - 1), lastRetry)
+  const delay
+    = watch.failures === 0 ? firstRetry : Math.min(laterRetry * retryGrowth ** (watch.failures - 1), lastRetry)
   watch.failures += 1
   context.setTimer(`watch ${name}`, delay, name)
 }
@@ -160,7 +181,11 @@ function giveUp(client: Client, id: number, context: Context): void {
 }
 
 function takeWatchResponse(client: Client, { message }: Input & { type: 'message' }): void {
-  const { stream, response, error } = message.payload as { stream: string, response?: WatchResponse, error?: { message: string } }
+  const { stream, response, error } = message.payload as {
+    stream: string
+    response?: WatchResponse
+    error?: { message: string }
+  }
   const [name, watch] = Object.entries(client.watches).find(([name, watch]) => streamOf(name, watch) === stream) ?? []
   if (!name || !watch || message.from !== watch.endpoint)
     return

@@ -23,11 +23,14 @@ export interface ClusterOptions {
 
 /**
  * Adds the members of an etcd cluster; gives their names. A member takes, from whoever is not a member:
- * - `Range`, `Put`, `DeleteRange`, `Txn`, `Compaction`, `LeaseGrant`, `LeaseRevoke`, `LeaseKeepAlive`, `LeaseTimeToLive`, `LeaseLeases`,
- *   `Status`, `MoveLeader` ({ target }): `{ id, request, requireLeader? }`, answered with `…Response` `{ id, response }` or
+ * - `Range`, `Put`, `DeleteRange`, `Txn`, `Compaction`, `LeaseGrant`, `LeaseRevoke`, `LeaseKeepAlive`,
+ *   `LeaseTimeToLive`, `LeaseLeases`,
+ *   `Status`, `MoveLeader` ({ target }):
+ *   `{ id, request, requireLeader? }`, answered with `…Response` `{ id, response }` or
  *   `{ id, error: { code, message } }`;
  * - `Watch`: a WatchMessage (streams.ts), answered with `WatchResponse` `{ stream, response }` or `{ stream, error }`;
- * - `Terminate`: it stops, after handing the leadership over; `Campaign`: it acts as if its leader had been silent for too long.
+ * - `Terminate`: it stops, after handing the leadership over; `Campaign`:
+ *   it acts as if its leader had been silent for too long.
  */
 export function addCluster(simulation: Simulation, options: ClusterOptions = {}): string[] {
   const { members = 3, leader } = options
@@ -57,26 +60,45 @@ export function clientOf(simulation: Simulation, name: string): Client {
   return simulation.actors[name]!.state as Client
 }
 
-/** The member that leads: of several that think so, the one of the latest term; undefined if there is none that is up. */
+/**
+ * The member that leads: of several that think so, the one of the latest term; undefined if there is none that is up.
+ */
 export function leaderOf(simulation: Simulation): string | undefined {
-  const leaders = Object.entries(simulation.actors).filter(([, { kind, condition, state }]) => kind === 'etcd' && condition !== 'down' && (state as Member).raft.role === 'leader')
+  const leaders = Object.entries(simulation.actors).filter(
+    ([, { kind, condition, state }]) =>
+      kind === 'etcd' && condition !== 'down' && (state as Member).raft.role === 'leader',
+  )
   return leaders.sort(([, a], [, b]) => (b.state as Member).raft.term - (a.state as Member).raft.term)[0]?.[0]
 }
 
-/** Runs until every member that is up follows (or is) one leader that has committed in its term; whether it came to that within `limit` ms. */
+/**
+ * Runs until every member that is up follows (or is) one leader that has committed in its term;
+ * whether it came to that within `limit` ms.
+ */
 export function awaitLeader(simulation: Simulation, handlers: Handlers, limit = 10_000): boolean {
   return runUntil(simulation, handlers, ({ actors }) => {
     const leader = leaderOf(simulation)
     if (!leader || actors[leader]!.condition !== 'up')
       return false
     const { raft } = memberOf(simulation, leader)
-    const up = Object.values(actors).filter(({ kind, condition }) => kind === 'etcd' && condition === 'up').map(({ state }) => state as Member)
-    return committedInTerm(raft) && up.every(member => member.raft.lead === leader && member.raft.commit === raft.commit)
+    const up = Object.values(actors)
+      .filter(({ kind, condition }) => kind === 'etcd' && condition === 'up')
+      .map(({ state }) => state as Member)
+    return (
+      committedInTerm(raft) && up.every(member => member.raft.lead === leader && member.raft.commit === raft.commit)
+    )
   }, limit)
 }
 
 /** Has a client make a call and runs until it is answered, or its connection broke; gives the outcome. */
-export function callAndWait(simulation: Simulation, handlers: Handlers, client: string, call: string, request: object, endpoint?: string): Outcome {
+export function callAndWait(
+  simulation: Simulation,
+  handlers: Handlers,
+  client: string,
+  call: string,
+  request: object,
+  endpoint?: string,
+): Outcome {
   const { calls } = clientOf(simulation, client)
   order(simulation, client, endpoint ? { call, request, endpoint } : { call, request })
   runUntil(simulation, handlers, () => clientOf(simulation, client).outcomes[calls]?.answered !== undefined, 20_000)

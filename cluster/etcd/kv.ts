@@ -1,14 +1,14 @@
 // Models api/mvccpb/kv.proto and api/etcdserverpb/rpc.proto (the key-value part)
 
 /**
- * What a key holds. The store never looks inside but to compare and to sort. An object is kept by reference, must never be
- * changed afterwards, and counts as its JSON text wherever bytes are asked for.
+ * What a key holds. The store never looks inside but to compare and to sort. An object is kept by reference, must never
+ * be changed afterwards, and counts as its JSON text wherever bytes are asked for.
  */
 export type Value = string | object
 
 /**
- * One version of a key. A key (and a string value) is a string of bytes: one character a byte, compared in that order; plain
- * ASCII names are simply themselves. A deletion is a version with `version` 0 and `createRevision` 0.
+ * One version of a key. A key (and a string value) is a string of bytes: one character a byte, compared in that order;
+ * plain ASCII names are simply themselves. A deletion is a version with `version` 0 and `createRevision` 0.
  */
 export interface KeyValue {
   readonly key: string
@@ -27,8 +27,8 @@ type SortOrder = 'NONE' | 'ASCEND' | 'DESCEND'
 type SortTarget = 'KEY' | 'VERSION' | 'CREATE' | 'MOD' | 'VALUE'
 
 /**
- * The keys from `key` up to `rangeEnd`, that one left out. Without `rangeEnd` (or ''): the one key. `rangeEnd` '\0': every key
- * from `key` on; with `key` '\0' too: all keys.
+ * The keys from `key` up to `rangeEnd`, that one left out. Without `rangeEnd` (or ''): the one key.
+ * `rangeEnd` '\0': every key from `key` on; with `key` '\0' too: all keys.
  */
 export interface KeyRange {
   key: string

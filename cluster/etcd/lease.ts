@@ -9,7 +9,13 @@ export interface LeaseGrantResponse { header: ResponseHeader, id: string, ttl: n
 export interface LeaseRevokeResponse { header: ResponseHeader }
 export interface LeaseKeepAliveResponse { header: ResponseHeader, id: string, ttl: number }
 export interface LeaseTimeToLiveRequest { id?: string, keys?: boolean }
-export interface LeaseTimeToLiveResponse { header: ResponseHeader, id: string, ttl: number, grantedTTL: number, keys: string[] }
+export interface LeaseTimeToLiveResponse {
+  header: ResponseHeader
+  id: string
+  ttl: number
+  grantedTTL: number
+  keys: string[]
+}
 export interface LeaseLeasesResponse { header: ResponseHeader, leases: { id: string }[] }
 
 /** The shortest time to live in seconds: one and a half election time-outs (of 1 s), rounded up. */
@@ -71,7 +77,9 @@ export function leasesByExpiry(store: Store): Lease[] {
   return [...store.leases.values()].sort((a, b) => a.expiry - b.expiry)
 }
 
-/** A new leader doesn't know when the others last heard from the holders: every lease begins anew, `extra` ms longer. */
+/**
+ * A new leader doesn't know when the others last heard from the holders: every lease begins anew, `extra` ms longer.
+ */
 export function promoteLeases(store: Store, now: number, extra: number): void {
   for (const lease of store.leases.values())
     lease.expiry = now + lease.ttl * 1000 + extra

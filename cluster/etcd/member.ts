@@ -17,7 +17,10 @@ export interface Pending {
   request: any
   /** When it came, ms. */
   start: number
-  /** What it waits for: a leader to be known, its entry to be applied, its read to be confirmed, the leader's answer, the hand-over. */
+  /**
+   * What it waits for:
+   * a leader to be known, its entry to be applied, its read to be confirmed, the leader's answer, the hand-over.
+   */
   waits: 'leader' | 'apply' | 'read' | 'forward' | 'transfer'
   /** The entry that must be applied before a confirmed read is answered. */
   index?: number
@@ -57,7 +60,11 @@ export interface Member {
 }
 
 /** A member at its first start. */
-export function createMember(name: string, members: string[], options: { snapshotCount?: number, keepEntries?: number } = {}): Member {
+export function createMember(
+  name: string,
+  members: string[],
+  options: { snapshotCount?: number, keepEntries?: number } = {},
+): Member {
   const { snapshotCount = 100_000, keepEntries = 5000 } = options
   const memberId = String(members.indexOf(name) + 1)
   const server = createServer({ memberId, raftTerm: 1 })

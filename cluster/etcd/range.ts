@@ -30,8 +30,8 @@ const sortKeys: Record<typeof targets[number], (kv: KeyValue) => string | number
 }
 
 /**
- * Answers a range request. `current` is the revision that the reader sees as the present one. With a sort or a filter on
- * revisions the limit cuts last; `sortTarget` alone sorts (ascending) what the limit has left.
+ * Answers a range request. `current` is the revision that the reader sees as the present one. With a sort or a filter
+ * on revisions the limit cuts last; `sortTarget` alone sorts (ascending) what the limit has left.
  * @throws EtcdError compacted or futureRevision
  */
 export function readRange(store: Store, request: RangeRequest, current = store.revision): RangeResponse {

@@ -8,7 +8,15 @@ import { EtcdError, etcdError } from './errors.ts'
 import { fill } from './header.ts'
 import { electionTimeout, requestTimeout } from './member.ts'
 import { propose, readIndex, transferLeadership } from './raft/step.ts'
-import { applyRequest, checkRequest, leaseKeepAlive, leaseLeases, leaseTimeToLive, range, withLeaseId } from './server.ts'
+import {
+  applyRequest,
+  checkRequest,
+  leaseKeepAlive,
+  leaseLeases,
+  leaseTimeToLive,
+  range,
+  withLeaseId,
+} from './server.ts'
 import { handleStream } from './streams.ts'
 import { summarise } from './summary.ts'
 
@@ -81,7 +89,9 @@ function begin(member: Member, pending: Pending, context: Context): void {
   }
   if (kind === 'Txn' && everyOp(request, Boolean)) {
     checkTxn(request)
-    return everyOp(request, range => range!.serializable === true) ? answerRead(member, pending, context) : wait(member, pending, 'read', context)
+    return everyOp(request, range => range!.serializable === true)
+      ? answerRead(member, pending, context)
+      : wait(member, pending, 'read', context)
   }
   if (kind === 'Status')
     return tell(context, pending, member, { response: status(member) })
@@ -106,7 +116,13 @@ function moveLeader(member: Member, pending: Pending, context: Context): void {
   wait(member, pending, 'transfer', context, electionTimeout)
 }
 
-function wait(member: Member, pending: Pending, waits: Pending['waits'], context: Context, timeout = requestTimeout): void {
+function wait(
+  member: Member,
+  pending: Pending,
+  waits: Pending['waits'],
+  context: Context,
+  timeout = requestTimeout,
+): void {
   const id = `${context.name}/${++member.counter}`
   member.pending[id] = { ...pending, waits }
   context.setTimer(`request ${id}`, timeout, id)
@@ -115,7 +131,12 @@ function wait(member: Member, pending: Pending, waits: Pending['waits'], context
 }
 
 /** Answers a request and forgets it. */
-export function finish(member: Member, id: string, outcome: { response?: object, error?: unknown }, context: Context): void {
+export function finish(
+  member: Member,
+  id: string,
+  outcome: { response?: object, error?: unknown },
+  context: Context,
+): void {
   const pending = member.pending[id]
   if (!pending)
     return
@@ -124,25 +145,41 @@ export function finish(member: Member, id: string, outcome: { response?: object,
   tell(context, pending, member, outcome)
 }
 
-function tell(context: Context, pending: Pending, member: Member, outcome: { response?: object, error?: unknown }): void {
+function tell(
+  context: Context,
+  pending: Pending,
+  member: Member,
+  outcome: { response?: object, error?: unknown },
+): void {
   const { client, id, kind } = pending
   const { error } = outcome
   if (error !== undefined && !(error instanceof EtcdError))
     throw error
-  const payload = error ? { id, error: { code: error.code, message: error.message } } : { id, response: fill(member, outcome.response!) }
+  const payload = error
+    ? { id, error: { code: error.code, message: error.message } }
+    : { id, response: fill(member, outcome.response!) }
   context.send(client, `${kind}Response`, payload, summarise(`${kind}Response`, payload))
 }
 
 function status(member: Member): object {
   const { raft, server, applied } = member
-  return { header: { revision: server.store.revision }, leader: raft.lead, raftIndex: raft.commit, raftTerm: raft.term, raftAppliedIndex: applied, errors: raft.lead ? [] : ['etcdserver: no leader'] }
+  return {
+    header: { revision: server.store.revision },
+    leader: raft.lead,
+    raftIndex: raft.commit,
+    raftTerm: raft.term,
+    raftAppliedIndex: applied,
+    errors: raft.lead ? [] : ['etcdserver: no leader'],
+  }
 }
 
 /** Answers a read from this member's own store. */
 function answerRead(member: Member, pending: Pending, context: Context): void {
   try {
     const { server } = member
-    const response = pending.kind === 'Range' ? range(server, pending.request) : applyRequest(server, { txn: pending.request }, context.now)
+    const response = pending.kind === 'Range'
+      ? range(server, pending.request)
+      : applyRequest(server, { txn: pending.request }, context.now)
     tell(context, pending, member, { response })
   }
   catch (error) {
@@ -176,10 +213,17 @@ export function flushWaiting(member: Member, context: Context): void {
 /** Answers for the leader's clock, on behalf of a client of another member; or takes such an answer. */
 export function handleForward(member: Member, message: Message<any>, context: Context): void {
   const { from, kind, payload } = message
-  if (kind === 'LeaseForwardResponse')
+  if (kind === 'LeaseForwardResponse') {
     finish(member, payload.id, { response: payload.response }, context)
-  else if (member.raft.role === 'leader')
-    context.send(from, 'LeaseForwardResponse', { id: payload.id, response: leaseCalls[payload.kind]!(member, payload.request, context.now) }, {})
+  }
+  else if (member.raft.role === 'leader') {
+    context.send(
+      from,
+      'LeaseForwardResponse',
+      { id: payload.id, response: leaseCalls[payload.kind]!(member, payload.request, context.now) },
+      {},
+    )
+  }
 }
 
 /** Begins the next round of linearizable reads, if none is under way. */
@@ -251,6 +295,8 @@ function timeoutOf(member: Member, pending: Pending, now: number): EtcdError {
   if (electedAt >= 0 && pending.start > electedAt - 2 * electionTimeout && pending.start < electedAt)
     return etcdError('timeoutDueToLeaderFail')
   const since = (peer: string) => peer === raft.id || (member.connectedSince[peer] ?? now) <= pending.start
-  const connected = raft.role === 'leader' ? raft.members.filter(since).length > raft.members.length / 2 : !raft.lead || since(raft.lead)
+  const connected = raft.role === 'leader'
+    ? raft.members.filter(since).length > raft.members.length / 2
+    : !raft.lead || since(raft.lead)
   return etcdError(connected ? 'timeout' : 'timeoutDueToConnectionLost')
 }

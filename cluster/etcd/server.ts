@@ -1,6 +1,26 @@
 // Models server/etcdserver/v3_server.go and apply.go: what one member does with a request
-import type { CompactionRequest, DeleteRangeRequest, DeleteRangeResponse, KeyValue, PutRequest, PutResponse, RangeRequest, RangeResponse, ResponseHeader, TxnRequest, TxnResponse } from './kv.ts'
-import type { LeaseGrantRequest, LeaseGrantResponse, LeaseKeepAliveResponse, LeaseLeasesResponse, LeaseRevokeResponse, LeaseTimeToLiveRequest, LeaseTimeToLiveResponse } from './lease.ts'
+import type {
+  CompactionRequest,
+  DeleteRangeRequest,
+  DeleteRangeResponse,
+  KeyValue,
+  PutRequest,
+  PutResponse,
+  RangeRequest,
+  RangeResponse,
+  ResponseHeader,
+  TxnRequest,
+  TxnResponse,
+} from './kv.ts'
+import type {
+  LeaseGrantRequest,
+  LeaseGrantResponse,
+  LeaseKeepAliveResponse,
+  LeaseLeasesResponse,
+  LeaseRevokeResponse,
+  LeaseTimeToLiveRequest,
+  LeaseTimeToLiveResponse,
+} from './lease.ts'
 import type { Store } from './store.ts'
 import type { WatchCreateRequest, WatchResponse, WatchStream } from './watch.ts'
 import { checkKey, checkPut, checkRange, checkTxn } from './checks.ts'
@@ -41,7 +61,15 @@ const maxRequestBytes = 1.5 * 1024 * 1024
 /** A member with an empty store. Ids are 64-bit numbers in decimal. */
 export function createServer(ids: { clusterId?: string, memberId?: string, raftTerm?: number } = {}): Server {
   const { clusterId = '1', memberId = '1', raftTerm = 2 } = ids
-  return { store: createStore(), streams: new Map(), clusterId, memberId, raftTerm, raftIndex: 4, nextLeaseId: 1_000_001 }
+  return {
+    store: createStore(),
+    streams: new Map(),
+    clusterId,
+    memberId,
+    raftTerm,
+    raftIndex: 4,
+    nextLeaseId: 1_000_001,
+  }
 }
 
 /** About what a request takes on the wire, in bytes. */
@@ -50,8 +78,12 @@ function sizeOf(request: unknown): number {
     return request.length + 2
   if (Array.isArray(request))
     return request.reduce((sum: number, item) => sum + sizeOf(item), 0)
-  if (request && typeof request === 'object')
-    return Object.entries(request).reduce((sum, [name, value]) => sum + (name === 'value' ? bytesOf(value as string).length + 4 : sizeOf(value) + 2), 0)
+  if (request && typeof request === 'object') {
+    return Object.entries(request).reduce(
+      (sum, [name, value]) => sum + (name === 'value' ? bytesOf(value as string).length + 4 : sizeOf(value) + 2),
+      0,
+    )
+  }
   return 2
 }
 

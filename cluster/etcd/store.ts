@@ -74,8 +74,8 @@ function versionAt(store: Store, key: string, revision: number): KeyValue | unde
 }
 
 /**
- * The present versions of a range's keys at `revision`, in the keys' order. `revision` 0 or less is `current`, the revision
- * that the reader sees as the present one.
+ * The present versions of a range's keys at `revision`, in the keys' order.
+ * `revision` 0 or less is `current`, the revision that the reader sees as the present one.
  * @throws EtcdError compacted or futureRevision
  */
 export function rangeAt(store: Store, range: KeyRange, revision = 0, current = store.revision): KeyValue[] {
@@ -149,7 +149,14 @@ export function deleteIn(txn: WriteTxn, range: KeyRange): number {
   for (const before of found) {
     if (before.lease !== '0')
       store.leases.get(before.lease)?.keys.delete(before.key)
-    append(txn, { key: before.key, value: '', createRevision: 0, modRevision: store.revision + 1, version: 0, lease: '0' })
+    append(txn, {
+      key: before.key,
+      value: '',
+      createRevision: 0,
+      modRevision: store.revision + 1,
+      version: 0,
+      lease: '0',
+    })
   }
   return found.length
 }
@@ -161,7 +168,8 @@ export function endWrite(txn: WriteTxn): void {
 }
 
 /**
- * Forgets what can only be read below `revision`: of each key the version that was present there stays, and all later ones.
+ * Forgets what can only be read below `revision`:
+ * of each key the version that was present there stays, and all later ones.
  * A deletion stays only if it is later, or of that very revision.
  * @throws EtcdError compacted or futureRevision
  */

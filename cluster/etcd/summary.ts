@@ -5,8 +5,14 @@ export function summarise(kind: string, payload: any): Summary {
   const { request, response, error } = payload
   if (error)
     return { error: error.message }
-  if (kind === 'MsgApp')
-    return { term: payload.term, index: payload.index + payload.entries.length, entries: payload.entries.length, commit: payload.commit }
+  if (kind === 'MsgApp') {
+    return {
+      term: payload.term,
+      index: payload.index + payload.entries.length,
+      entries: payload.entries.length,
+      commit: payload.commit,
+    }
+  }
   if (kind === 'WatchResponse') {
     const { header, watchId, created, canceled, compactRevision, events } = response
     return {
@@ -23,7 +29,17 @@ export function summarise(kind: string, payload: any): Summary {
   if (response)
     return pick({ ...response, ...response.header }, ['revision', 'count', 'deleted', 'succeeded', 'ttl', 'leader'])
   const named = request ?? payload.create ?? {}
-  return pick({ ...named, ...named.compare?.[0] }, ['key', 'rangeEnd', 'revision', 'startRevision', 'modRevision', 'id', 'ttl', 'serializable', 'target'])
+  return pick({ ...named, ...named.compare?.[0] }, [
+    'key',
+    'rangeEnd',
+    'revision',
+    'startRevision',
+    'modRevision',
+    'id',
+    'ttl',
+    'serializable',
+    'target',
+  ])
 }
 
 function pick(from: Record<string, unknown>, names: string[]): Summary {

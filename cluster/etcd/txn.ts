@@ -1,5 +1,16 @@
 // Models server/etcdserver/apply.go (Put, DeleteRange, Txn)
-import type { Compare, DeleteRangeRequest, DeleteRangeResponse, KeyValue, PutRequest, PutResponse, RequestOp, ResponseOp, TxnRequest, TxnResponse } from './kv.ts'
+import type {
+  Compare,
+  DeleteRangeRequest,
+  DeleteRangeResponse,
+  KeyValue,
+  PutRequest,
+  PutResponse,
+  RequestOp,
+  ResponseOp,
+  TxnRequest,
+  TxnResponse,
+} from './kv.ts'
 import type { Store, WriteTxn } from './store.ts'
 import { etcdError } from './errors.ts'
 import { bytesOf } from './kv.ts'
@@ -64,7 +75,9 @@ function holdsFor(compare: Compare, kv: KeyValue): boolean {
   }
 }
 
-/** Whether a comparison holds for every key of its range. A missing key has zeroes, and no value that equals anything. */
+/**
+ * Whether a comparison holds for every key of its range. A missing key has zeroes, and no value that equals anything.
+ */
 function holds(store: Store, compare: Compare): boolean {
   const found = rangeAt(store, compare)
   if (found.length === 0)
@@ -72,7 +85,9 @@ function holds(store: Store, compare: Compare): boolean {
   return found.every(kv => holdsFor(compare, kv))
 }
 
-/** The branches that a transaction takes, itself first, then its nested ones: all decided before anything is written. */
+/**
+ * The branches that a transaction takes, itself first, then its nested ones: all decided before anything is written.
+ */
 export interface TxnPath { succeeded: boolean, ops: RequestOp[], nested: TxnPath[] }
 
 export function choosePath(store: Store, request: TxnRequest): TxnPath {

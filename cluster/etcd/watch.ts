@@ -66,7 +66,14 @@ export function createWatchStream(now: number): WatchStream {
 /** Adds a watch to a stream; what it asked for of the past follows its `created` at once. */
 export function createWatch(store: Store, stream: WatchStream, request: WatchCreateRequest): void {
   const refuse = (cancelReason: string) => {
-    stream.responses.push({ header: { revision: store.revision }, watchId: -1, created: true, canceled: true, cancelReason, events: [] })
+    stream.responses.push({
+      header: { revision: store.revision },
+      watchId: -1,
+      created: true,
+      canceled: true,
+      cancelReason,
+      events: [],
+    })
   }
   const { startRevision = 0, rangeEnd = '', filters = [] } = request
   const key = request.key || '\0'
@@ -107,7 +114,13 @@ function catchUp(store: Store, stream: WatchStream, watcher: Watcher): void {
     return
   if (watcher.minRevision < store.compactRevision) {
     watcher.compacted = true
-    stream.responses.push({ header: {}, watchId: watcher.id, canceled: true, compactRevision: store.compactRevision, events: [] })
+    stream.responses.push({
+      header: {},
+      watchId: watcher.id,
+      canceled: true,
+      compactRevision: store.compactRevision,
+      events: [],
+    })
     return
   }
   let batch: KeyValue[] = []
@@ -181,7 +194,10 @@ export function requestProgress(store: Store, stream: WatchStream): void {
     stream.responses.push({ header: { revision: store.revision }, watchId: -1, events: [] })
 }
 
-/** Tells the present revision to each watch that asked for it and had no event since the last time. Call it as time goes by. */
+/**
+ * Tells the present revision to each watch that asked for it and had no event since the last time.
+ * Call it as time goes by.
+ */
 export function tickProgress(store: Store, stream: WatchStream, now: number): void {
   while (now >= stream.progressAt) {
     stream.progressAt += progressInterval

@@ -1,6 +1,6 @@
 /**
- * Events as scheduler and kube-proxy record them, through events.k8s.io: one that comes again while it is remembered becomes a
- * series, whose count is written when the series begins, each half an hour, and when it is over.
+ * Events as scheduler and kube-proxy record them, through events.k8s.io: one that comes again while it is remembered
+ * becomes a series, whose count is written when the series begins, each half an hour, and when it is over.
  *
  * Models staging/src/k8s.io/client-go/tools/events/event_broadcaster.go
  */
@@ -43,7 +43,11 @@ export function newSeriesRecorder(controller: string, epoch: number): SeriesReco
   return { controller, epoch, recorded: 0, remembered: new Map() }
 }
 
-function reference({ apiVersion = 'v1', kind, metadata: { namespace, name, uid, resourceVersion } }: KubernetesObject): ObjectReference {
+function reference({
+  apiVersion = 'v1',
+  kind,
+  metadata: { namespace, name, uid, resourceVersion },
+}: KubernetesObject): ObjectReference {
   return { kind, ...(namespace && { namespace }), name, uid, apiVersion, ...(resourceVersion && { resourceVersion }) }
 }
 
@@ -51,11 +55,20 @@ const microseconds = (time: number) => new Date(time).toISOString().replace('Z',
 
 function seriesPatch({ epoch }: SeriesRecorder, { path, count, at }: Remembered): ApiRequest {
   const series = { count, lastObservedTime: microseconds(epoch + at) }
-  return { method: 'PATCH', path, headers: { 'content-type': 'application/strategic-merge-patch+json' }, body: { series } }
+  return {
+    method: 'PATCH',
+    path,
+    headers: { 'content-type': 'application/strategic-merge-patch+json' },
+    body: { series },
+  }
 }
 
 /** Records what happened at `now` (ms of the virtual clock). @returns the request that tells of it, if one does */
-export function recordSeries(recorder: SeriesRecorder, { regarding, related, type, reason, action, note }: Happening, now: number): ApiRequest | undefined {
+export function recordSeries(
+  recorder: SeriesRecorder,
+  { regarding, related, type, reason, action, note }: Happening,
+  now: number,
+): ApiRequest | undefined {
   const { controller, epoch, remembered } = recorder
   const about = reference(regarding)
   const other = related && reference(related)

@@ -1,6 +1,6 @@
 /**
- * Events as kubelet and controllers record them: the same one again is counted, many that differ only in their message are
- * combined, and who records too many about one object is throttled.
+ * Events as kubelet and controllers record them: the same one again is counted, many that differ only in their message
+ * are combined, and who records too many about one object is throttled.
  *
  * Models staging/src/k8s.io/client-go/tools/record (event.go, events_cache.go)
  */
@@ -40,7 +40,15 @@ const forgetAfter = 600_000
 const allowed = { burst: 25, every: 300_000 }
 
 export function newEventRecorder(component: string, epoch: number, host?: string): EventRecorder {
-  return { component, ...(host && { host }), epoch, recorded: 0, similar: new Map(), logged: new Map(), allowance: new Map() }
+  return {
+    component,
+    ...(host && { host }),
+    epoch,
+    recorded: 0,
+    similar: new Map(),
+    logged: new Map(),
+    allowance: new Map(),
+  }
 }
 
 function isAllowed({ allowance }: EventRecorder, about: string, now: number): boolean {
@@ -61,7 +69,12 @@ function isCombined({ similar }: EventRecorder, about: string, message: string, 
 
 function patch(event: Logged, namespace: string, message: string | undefined, now: string): ApiRequest {
   const body = { count: event.count, lastTimestamp: now, ...(message && { message }) }
-  return { method: 'PATCH', path: pathOf('events', namespace, event.name), headers: { 'content-type': 'application/strategic-merge-patch+json' }, body }
+  return {
+    method: 'PATCH',
+    path: pathOf('events', namespace, event.name),
+    headers: { 'content-type': 'application/strategic-merge-patch+json' },
+    body,
+  }
 }
 
 /**
@@ -69,7 +82,11 @@ function patch(event: Logged, namespace: string, message: string | undefined, no
  *
  * @returns the request that tells the API server; undefined where nothing is told
  */
-export function record(recorder: EventRecorder, { object, type, reason, message, fieldPath }: Occurrence, now: number): ApiRequest | undefined {
+export function record(
+  recorder: EventRecorder,
+  { object, type, reason, message, fieldPath }: Occurrence,
+  now: number,
+): ApiRequest | undefined {
   const { component, host, epoch, logged } = recorder
   const { apiVersion, kind, metadata: { name = '', namespace, uid, resourceVersion } } = object
   const place = namespace ?? 'default'
@@ -94,7 +111,15 @@ export function record(recorder: EventRecorder, { object, type, reason, message,
     apiVersion: 'v1',
     kind: 'Event',
     metadata: { name: `${name}.${id}`, namespace: place },
-    involvedObject: { apiVersion, kind, ...(namespace && { namespace }), name, uid, resourceVersion, ...(fieldPath && { fieldPath }) },
+    involvedObject: {
+      apiVersion,
+      kind,
+      ...(namespace && { namespace }),
+      name,
+      uid,
+      resourceVersion,
+      ...(fieldPath && { fieldPath }),
+    },
     reason,
     message: text,
     source: { component, ...(host && { host }) },

@@ -1,8 +1,9 @@
 /**
- * One list and watch of the API server, and what it has told so far. Every component that works with objects stands on this.
+ * One list and watch of the API server, and what it has told so far.
+ * Every component that works with objects stands on this.
  *
- * Models staging/src/k8s.io/client-go/tools/cache (reflector.go, shared_informer.go): one watch that begins with everything there is
- * (`sendInitialEvents`), and goes on from the last version known when it ends.
+ * Models staging/src/k8s.io/client-go/tools/cache (reflector.go, shared_informer.go): one watch that begins with
+ * everything there is (`sendInitialEvents`), and goes on from the last version known when it ends.
  */
 import type { WatchEvent } from '../apiserver/watchers.ts'
 import type { KubernetesObject } from '../objects.ts'
@@ -44,8 +45,20 @@ export interface Informer {
 /** Informers by their resource. */
 export type Informers = Record<string, Informer>
 
-export function newInformer(resource: string, { selection = '', resync }: { selection?: string, resync?: number } = {}): Informer {
-  return { resource, selection, ...(resync && { resync }), store: newStore(), version: 0, synced: false, failures: 0, failedAt: 0 }
+export function newInformer(
+  resource: string,
+  { selection = '', resync }: { selection?: string, resync?: number } = {},
+): Informer {
+  return {
+    resource,
+    selection,
+    ...(resync && { resync }),
+    store: newStore(),
+    version: 0,
+    synced: false,
+    failures: 0,
+    failedAt: 0,
+  }
 }
 
 /** ms: the first and the longest wait after a failure, and the quiet time after which counting begins anew. */
@@ -67,10 +80,16 @@ export function openInformer(informer: Informer, connection: Connection, context
     informer.initial = new Map()
   else
     delete informer.initial
-  informer.watch = sendRequest(connection, { method: 'GET', path: `${pathOf(informer.resource)}?${query.filter(Boolean).join('&')}` }, context)
+  informer.watch = sendRequest(
+    connection,
+    { method: 'GET', path: `${pathOf(informer.resource)}?${query.filter(Boolean).join('&')}` },
+    context,
+  )
 }
 
-/** The watch ended with an error: it is opened again after a while that doubles, and is up to doubled again by chance. */
+/**
+ * The watch ended with an error: it is opened again after a while that doubles, and is up to doubled again by chance.
+ */
 function fail(informer: Informer, context: Context): void {
   delete informer.watch
   if (context.now - informer.failedAt > backOff.forgottenAfter)
@@ -131,7 +150,12 @@ function takeEvent(informer: Informer, { type, object }: WatchEvent, context: Co
  *
  * @returns what changed, in order; undefined if the input is somebody else's
  */
-export function takeInformerInput(informers: Informers, connection: Connection, input: Input, context: Context): Change[] | undefined {
+export function takeInformerInput(
+  informers: Informers,
+  connection: Connection,
+  input: Input,
+  context: Context,
+): Change[] | undefined {
   if (input.type === 'timer' && input.name.startsWith('informer ')) {
     openInformer(informers[input.payload]!, connection, context)
     return []

@@ -18,13 +18,19 @@ export function newConnection(server = 'kube-apiserver'): Connection {
 
 /**
  * Sends a request; its answer comes as a `Response` with the same number.
- * `by` is who in the component asks, where that isn't the component itself: `deployment-controller`. The trace tells it.
+ * `by` is who in the component asks, where that isn't the component itself: `deployment-controller`.
+ * The trace tells it.
  */
 export function sendRequest(connection: Connection, request: ApiRequest, context: Context, by?: string): number {
   const id = ++connection.sent
   const { verb, resource, subresource, namespace, name, path } = requestInfo(request)
   const what: Summary = resource ? { resource: subresource ? `${resource}/${subresource}` : resource } : { path }
-  context.send(connection.server, 'Request', { id, request, ...(by && { by }) }, { verb, ...what, ...(namespace && { namespace }), ...(name && { name }), ...(by && { by }) })
+  context.send(
+    connection.server,
+    'Request',
+    { id, request, ...(by && { by }) },
+    { verb, ...what, ...(namespace && { namespace }), ...(name && { name }), ...(by && { by }) },
+  )
   return id
 }
 
@@ -52,6 +58,12 @@ const groups: Readonly<Record<string, string>> = {
 /** The path of a resource, of one object in it or of an object's subresource. A namespace of '' leaves it out. */
 export function pathOf(resource: string, namespace = '', name = '', subresource = ''): string {
   const group = groups[resource]
-  const parts = [group ? `/apis/${group}` : '/api/v1', namespace && `namespaces/${namespace}`, resource, name, subresource]
+  const parts = [
+    group ? `/apis/${group}` : '/api/v1',
+    namespace && `namespaces/${namespace}`,
+    resource,
+    name,
+    subresource,
+  ]
   return parts.filter(Boolean).join('/')
 }

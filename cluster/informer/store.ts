@@ -13,7 +13,8 @@ const indexers = {
   /** uids of all its owners. */
   owner: ({ metadata }: KubernetesObject) => metadata.ownerReferences?.map(({ uid }) => uid),
   /** The namespace, if nobody controls the object. */
-  uncontrolled: ({ metadata }: KubernetesObject) => metadata.ownerReferences?.some(({ controller }) => controller) ? undefined : metadata.namespace,
+  uncontrolled: ({ metadata }: KubernetesObject) =>
+    metadata.ownerReferences?.some(({ controller }) => controller) ? undefined : metadata.namespace,
   /** Of a pod: the node that it is bound to. */
   node: (object: KubernetesObject) => (object as { spec?: { nodeName?: string } }).spec?.nodeName,
 }
@@ -28,7 +29,10 @@ export interface Store {
 }
 
 export function newStore(): Store {
-  return { objects: new Map(), indexes: Object.fromEntries(indexNames.map(name => [name, new Map()])) as Store['indexes'] }
+  return {
+    objects: new Map(),
+    indexes: Object.fromEntries(indexNames.map(name => [name, new Map()])) as Store['indexes'],
+  }
 }
 
 /** `namespace/name`, or the name alone of an object that lies in no namespace. */
@@ -43,7 +47,11 @@ function valuesOf(value: Value): readonly string[] {
 }
 
 /** Puts an object in, or takes it out where there is none; gives the one that was there. */
-export function replace({ objects, indexes }: Store, key: string, object?: KubernetesObject): KubernetesObject | undefined {
+export function replace(
+  { objects, indexes }: Store,
+  key: string,
+  object?: KubernetesObject,
+): KubernetesObject | undefined {
   const before = objects.get(key)
   for (const name of indexNames) {
     const index = indexes[name]

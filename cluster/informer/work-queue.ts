@@ -1,5 +1,6 @@
 /**
- * A rate-limited queue of keys: a key waits only once, is never worked on twice at a time, and comes again if it was added meanwhile.
+ * A rate-limited queue of keys:
+ * a key waits only once, is never worked on twice at a time, and comes again if it was added meanwhile.
  *
  * Models staging/src/k8s.io/client-go/util/workqueue (queue.go, delaying_queue.go, default_rate_limiters.go)
  */
@@ -29,7 +30,14 @@ const rate = 10
 const burst = 100
 
 export function newWorkQueue(): WorkQueue {
-  return { ready: [], dirty: new Set(), processing: new Set(), waiting: new Map(), failures: new Map(), bucket: { tokens: burst, at: 0 } }
+  return {
+    ready: [],
+    dirty: new Set(),
+    processing: new Set(),
+    waiting: new Map(),
+    failures: new Map(),
+    bucket: { tokens: burst, at: 0 },
+  }
 }
 
 export function add(queue: WorkQueue, key: string): void {
@@ -46,7 +54,12 @@ export function addAt(queue: WorkQueue, key: string, at: number): void {
 }
 
 /** The longer of the key's own delay and of what the shared bucket allows. */
-export function addRateLimited(queue: WorkQueue, key: string, now: number, { first, most }: RetryLimits = defaultRetries): void {
+export function addRateLimited(
+  queue: WorkQueue,
+  key: string,
+  now: number,
+  { first, most }: RetryLimits = defaultRetries,
+): void {
   const failures = queue.failures.get(key) ?? 0
   queue.failures.set(key, failures + 1)
   const { bucket } = queue

@@ -5,17 +5,32 @@
  */
 import type { EndpointSlice, Service } from '../objects.ts'
 
-/** What DNS says of a Service. Where it has no address of its own, its pods have; those with a host name can be called by it. */
+/**
+ * What DNS says of a Service. Where it has no address of its own, its pods have;
+ * those with a host name can be called by it.
+ */
 export interface Records { addresses: readonly string[], pods?: Readonly<Record<string, string>>, alias?: string }
 
 export function recordsOf({ spec = {}, metadata }: Service, slices: readonly EndpointSlice[]): Records {
   if (spec.type === 'ExternalName')
     return { addresses: [], alias: String(spec.externalName) }
   const all = (spec as { publishNotReadyAddresses?: boolean }).publishNotReadyAddresses === true
-  const endpoints = slices.flatMap(each => each.endpoints ?? []).filter(({ conditions: { ready = true } = {} }) => ready || all)
-  const pods = Object.fromEntries(endpoints.flatMap(({ addresses: [address], hostname }: { addresses: string[], hostname?: string }) => hostname ? [[hostname, address!]] : []))
+  const endpoints = slices
+    .flatMap(each => each.endpoints ?? [])
+    .filter(({ conditions: { ready = true } = {} }) => ready || all)
+  const pods = Object.fromEntries(
+    endpoints.flatMap(({ addresses: [address], hostname }: { addresses: string[], hostname?: string }) =>
+      hostname ? [[hostname, address!]] : []),
+  )
   const isHeadless = spec.clusterIP === 'None'
-  return { addresses: isHeadless ? endpoints.map(({ addresses: [address] }) => address!).sort() : spec.clusterIP ? [spec.clusterIP] : [], ...(metadata.name && Object.keys(pods).length && { pods }) }
+  return {
+    addresses: isHeadless
+      ? endpoints.map(({ addresses: [address] }) => address!).sort()
+      : spec.clusterIP
+        ? [spec.clusterIP]
+        : [],
+    ...(metadata.name && Object.keys(pods).length && { pods }),
+  }
 }
 
 const zone = 'cluster.local'
@@ -23,8 +38,15 @@ const zone = 'cluster.local'
 const publicEnding = /\.(?:com|org|net|dev|edu|gov|info|app|cloud|[a-z]{2})\.?$/
 const isAddress = (host: string) => /^\d+\.\d+\.\d+\.\d+$/.test(host)
 
-/** What a name means to a pod of `namespace`: undefined where there is no such name, no addresses where it lies outside of the cluster. */
-export function resolve(services: Readonly<Record<string, { records?: Records }>>, host: string, namespace: string): { name: string, addresses: readonly string[], isOutside?: true } | undefined {
+/**
+ * What a name means to a pod of `namespace`:
+ * undefined where there is no such name, no addresses where it lies outside of the cluster.
+ */
+export function resolve(
+  services: Readonly<Record<string, { records?: Records }>>,
+  host: string,
+  namespace: string,
+): { name: string, addresses: readonly string[], isOutside?: true } | undefined {
   if (isAddress(host))
     return { name: host, addresses: [host] }
   const parts = host.replace(/\.$/, '').split('.')
@@ -37,7 +59,11 @@ export function resolve(services: Readonly<Record<string, { records?: Records }>
   /** The pods' search list: own namespace first. */
   const readings: (readonly [service: string, namespace: string, pod?: string])[] = two === undefined
     ? [[one, namespace]]
-    : three === undefined ? [...isFull ? [] : [[two, namespace, one] as const], [one, two]] : more.length ? [] : [[two, three, one]]
+    : three === undefined
+      ? [...(isFull ? [] : [[two, namespace, one] as const]), [one, two]]
+      : more.length
+        ? []
+        : [[two, three, one]]
   for (const [service, space, hostname] of readings) {
     const records = services[`${space}/${service}`]?.records
     if (records?.alias)

@@ -1,6 +1,6 @@
 /**
- * A node's kernel as an actor, `kernel/NODE`: it is up while the machine is. It has the packet rules, which kube-proxy only writes,
- * and the ports that programs listen on.
+ * A node's kernel as an actor, `kernel/NODE`: it is up while the machine is.
+ * It has the packet rules, which kube-proxy only writes, and the ports that programs listen on.
  */
 import type { AskMessage, Question, Reply, ReplyMessage } from '../http.ts'
 import type { Context, Handler, Simulation } from '../simulation.ts'
@@ -28,7 +28,14 @@ export interface Kernel extends Filter {
 export const kernelName = (node: string) => `kernel/${node}`
 
 export function addKernel(simulation: Simulation, node: string, address: string): void {
-  addActor(simulation, kernelName(node), 'kernel', { node, address, boot: 0, services: {}, seen: {}, sockets: {} } satisfies Kernel)
+  addActor(simulation, kernelName(node), 'kernel', {
+    node,
+    address,
+    boot: 0,
+    services: {},
+    seen: {},
+    sockets: {},
+  } satisfies Kernel)
 }
 
 export function kernelOf(simulation: Simulation, node: string): Kernel {
@@ -36,8 +43,8 @@ export function kernelOf(simulation: Simulation, node: string): Kernel {
 }
 
 /**
- * Somebody wants to connect: sent to the kernel of the node that he calls. `client` is the actor that hears what comes of it, as
- * `Connected` or `Refused`, or nothing; the sender, by default.
+ * Somebody wants to connect: sent to the kernel of the node that he calls.
+ * `client` is the actor that hears what comes of it, as `Connected` or `Refused`, or nothing; the sender, by default.
  */
 export interface ConnectMessage extends Packet { id: number, client?: string }
 /** The same on its way to the pod's node. */
@@ -45,7 +52,12 @@ interface ForwardMessage { id: number, client: string, to: string }
 export interface ConnectedMessage { id: number, pod: string, node: string, to: string }
 interface RefusedMessage { id: number, to: string }
 
-function connect(kernel: Kernel, from: string, { id, client = from, ...packet }: ConnectMessage, context: Context): void {
+function connect(
+  kernel: Kernel,
+  from: string,
+  { id, client = from, ...packet }: ConnectMessage,
+  context: Context,
+): void {
   const { verdict, to, node, remember } = filterPacket(kernel, packet, context.now, context.random())
   if (remember)
     (kernel.seen[remember] ??= {})[packet.source] = context.now
@@ -71,10 +83,18 @@ function listen({ sockets }: Kernel, { pod, address, ports }: ListenMessage): vo
 }
 
 /** The same on its way to the node where `to` (`ADDRESS:PORT`) lies. */
-export interface AskedMessage { id: number | string, client: string, to: string, question: Question, name: string, addresses: readonly string[] }
+export interface AskedMessage {
+  id: number | string
+  client: string
+  to: string
+  question: Question
+  name: string
+  addresses: readonly string[]
+}
 
 function ask(kernel: Kernel, { id, client, source, namespace, question }: AskMessage, context: Context): void {
-  const tell = (reply: Reply) => context.send(client, 'Reply', { id, reply } satisfies ReplyMessage, { outcome: reply.outcome })
+  const tell = (reply: Reply) =>
+    context.send(client, 'Reply', { id, reply } satisfies ReplyMessage, { outcome: reply.outcome })
   const { host, port } = question
   if (question.services)
     return tell({ outcome: 'answered', services: Object.values(kernel.services).flatMap(({ known }) => known ?? []) })
@@ -103,10 +123,15 @@ function ask(kernel: Kernel, { id, client, source, namespace, question }: AskMes
 
 function deliver(kernel: Kernel, { id, client, to }: ForwardMessage, context: Context): void {
   const pod = listener(kernel, to, context.now)
-  if (pod)
-    context.send(client, 'Connected', { id, pod, node: kernel.node, to } satisfies ConnectedMessage, { pod, node: kernel.node })
-  else
+  if (pod) {
+    context.send(client, 'Connected', { id, pod, node: kernel.node, to } satisfies ConnectedMessage, {
+      pod,
+      node: kernel.node,
+    })
+  }
+  else {
     context.send(client, 'Refused', { id, to } satisfies RefusedMessage, { to })
+  }
 }
 
 /** Behaves as a kernel. */

@@ -1,6 +1,6 @@
 /**
- * kube-proxy as an actor, `kube-proxy/NODE`: writes its node's packet rules from Services and EndpointSlices. No packet ever passes
- * through it, so the rules go on working while it is stopped.
+ * kube-proxy as an actor, `kube-proxy/NODE`: writes its node's packet rules from Services and EndpointSlices.
+ * No packet ever passes through it, so the rules go on working while it is stopped.
  *
  * Models pkg/proxy/iptables/proxier.go (syncProxyRules) and pkg/proxy/runner/bounded_frequency_runner.go
  */
@@ -61,7 +61,9 @@ function serviceOf({ resource, key, object, before }: Change): string {
 
 function slicesOf({ informers }: KubeProxy, service: Service): EndpointSlice[] {
   const { namespace, name } = service.metadata
-  const slices = [...informers.endpointslices!.store.indexes.namespace.get(namespace!)?.values() ?? []] as EndpointSlice[]
+  const slices = [
+    ...(informers.endpointslices!.store.indexes.namespace.get(namespace!)?.values() ?? []),
+  ] as EndpointSlice[]
   return slices.filter(({ metadata: { labels } }) => labels?.['kubernetes.io/service-name'] === name)
 }
 
@@ -80,7 +82,12 @@ function syncProxyRules(proxy: KubeProxy, context: Context): void {
   if (all)
     proxy.allAt = context.now
   context.setTimer('all', proxy.allAt! + periods.all - context.now)
-  context.send(kernelName(node), 'iptables-restore', { services, ...(all && { all }) }, { services: Object.keys(services).join(' ') })
+  context.send(
+    kernelName(node),
+    'iptables-restore',
+    { services, ...(all && { all }) },
+    { services: Object.keys(services).join(' ') },
+  )
 }
 
 /** Behaves as a kube-proxy. */

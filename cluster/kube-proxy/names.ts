@@ -14,7 +14,9 @@ function hashOf(text: string): string {
   const before = known.get(text)
   if (before)
     return before
-  const bits = [...sha256(new TextEncoder().encode(text)).slice(0, 10)].map(byte => byte.toString(2).padStart(8, '0')).join('')
+  const bits = [...sha256(new TextEncoder().encode(text)).slice(0, 10)]
+    .map(byte => byte.toString(2).padStart(8, '0'))
+    .join('')
   const hash = bits.match(/.{5}/g)!.map(five => letters[Number.parseInt(five, 2)]).join('')
   known.set(text, hash)
   return hash
@@ -25,7 +27,10 @@ export function servicePortName(namespace: string, name: string, port = ''): str
   return `${namespace}/${name}${port && `:${port}`}`
 }
 
-/** Chains of a service's port: SVC for all endpoints, SVL for those of the node, EXT for traffic from outside, FW for its firewall. */
+/**
+ * Chains of a service's port:
+ * SVC for all endpoints, SVL for those of the node, EXT for traffic from outside, FW for its firewall.
+ */
 export function serviceChain(kind: 'SVC' | 'SVL' | 'EXT' | 'FW', portName: string, protocol: string): string {
   return `KUBE-${kind}-${hashOf(portName + protocol)}`
 }

@@ -24,7 +24,10 @@ export interface Packet {
 
 /** What the rules do with a packet. */
 export interface Verdict {
-  /** Let through, with another destination if a rule names one; refused, which the sender hears; or dropped, which he doesn't. */
+  /**
+   * Let through, with another destination if a rule names one; refused, which the sender hears;
+   * or dropped, which he doesn't.
+   */
   verdict: 'ACCEPT' | 'REJECT' | 'DROP'
   to: string
   /** The node where that address lies, if a rule says so. */
@@ -39,7 +42,10 @@ export interface Verdict {
 
 interface Walk { kernel: Filter, packet: Packet, now: number, chance: number, masqueraded: boolean, rules: string[] }
 
-function matches({ protocol, destination, port, source, not, local, recent, jump }: Rule, { kernel, packet, now }: Walk): boolean {
+function matches(
+  { protocol, destination, port, source, not, local, recent, jump }: Rule,
+  { kernel, packet, now }: Walk,
+): boolean {
   const isLocal = (address: string) => address === kernel.address || address.startsWith('127.')
   return (!protocol || protocol === (packet.protocol ?? 'tcp'))
     && (!destination || destination === packet.address)
@@ -82,9 +88,15 @@ const nodePortsComment = 'kubernetes service nodeports; NOTE: this must be the l
 /** A chain of the nat table: a service's own, or one that all share. */
 function chainOf({ services }: Filter, chain: string): readonly Rule[] {
   const all = Object.keys(services).sort().map(key => services[key]!)
-  if (chain === 'KUBE-SERVICES')
-    return [...all.flatMap(each => each.services), { comment: nodePortsComment, local: 'destination', jump: 'KUBE-NODEPORTS' }]
-  return chain === 'KUBE-NODEPORTS' ? all.flatMap(each => each.nodePorts) : all.find(({ chains }) => chains[chain])?.chains[chain] ?? []
+  if (chain === 'KUBE-SERVICES') {
+    return [
+      ...all.flatMap(each => each.services),
+      { comment: nodePortsComment, local: 'destination', jump: 'KUBE-NODEPORTS' },
+    ]
+  }
+  return chain === 'KUBE-NODEPORTS'
+    ? all.flatMap(each => each.nodePorts)
+    : (all.find(({ chains }) => chains[chain])?.chains[chain] ?? [])
 }
 
 /** What a node's rules do with a packet at `now` (ms). `chance`, from 0 to 1, decides where they choose by chance. */
@@ -94,9 +106,31 @@ export function filterPacket(kernel: Filter, packet: Packet, now: number, chance
   const { masqueraded, rules } = walk
   if (sent) {
     const { to = '', node, remember } = sent.rule
-    return { verdict: 'ACCEPT', to, ...(node && { node }), masqueraded, rules, ...(remember && { remember: sent.chain }) }
+    return {
+      verdict: 'ACCEPT',
+      to,
+      ...(node && { node }),
+      masqueraded,
+      rules,
+      ...(remember && { remember: sent.chain }),
+    }
   }
   const all = Object.values(kernel.services)
-  const refused = walkChain('KUBE-EXTERNAL-SERVICES', all.flatMap(each => each.refusedOutside), walk) ?? walkChain('KUBE-SERVICES', all.flatMap(each => each.refused), walk)
-  return { verdict: (refused?.rule.jump ?? 'ACCEPT') as Verdict['verdict'], to: `${packet.address}:${packet.port}`, masqueraded, rules }
+  const refused
+    = walkChain(
+      'KUBE-EXTERNAL-SERVICES',
+      all.flatMap(each => each.refusedOutside),
+      walk,
+    )
+    ?? walkChain(
+      'KUBE-SERVICES',
+      all.flatMap(each => each.refused),
+      walk,
+    )
+  return {
+    verdict: (refused?.rule.jump ?? 'ACCEPT') as Verdict['verdict'],
+    to: `${packet.address}:${packet.port}`,
+    masqueraded,
+    rules,
+  }
 }

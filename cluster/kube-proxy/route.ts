@@ -1,11 +1,17 @@
-/** Which pod a packet reaches, and by which rules: asked from outside, as one would read `iptables-save`. Nothing changes by it. */
+/**
+ * Which pod a packet reaches, and by which rules: asked from outside, as one would read `iptables-save`.
+ * Nothing changes by it.
+ */
 import type { Simulation } from '../simulation.ts'
 import type { Packet, Verdict } from './packets.ts'
 import { kernelName, listener } from './kernel.ts'
 import { filterPacket } from './packets.ts'
 import { nodeOf } from './router.ts'
 
-/** What becomes of a connection: a pod answers it; it is refused at once; or nobody answers, and the client gives up after a while. */
+/**
+ * What becomes of a connection: a pod answers it; it is refused at once;
+ * or nobody answers, and the client gives up after a while.
+ */
 export interface Route extends Omit<Verdict, 'verdict' | 'remember'> {
   outcome: 'reached' | 'refused' | 'unanswered'
   /** `namespace/name` of the pod that answers. */
@@ -16,11 +22,21 @@ export interface Route extends Omit<Verdict, 'verdict' | 'remember'> {
  * Follows a packet that meets `node`'s kernel, from a client outside (203.0.113.7) unless its source says otherwise.
  * `chance`, from 0 (included) to 1 (excluded), stands for the kernel's dice: each endpoint has an equal part of it.
  */
-export function route({ actors, now }: Simulation, node: string, address: string, port: number, { source = '203.0.113.7', protocol, chance = 0 }: Partial<Packet> & { chance?: number } = {}): Route {
+export function route(
+  { actors, now }: Simulation,
+  node: string,
+  address: string,
+  port: number,
+  { source = '203.0.113.7', protocol, chance = 0 }: Partial<Packet> & { chance?: number } = {},
+): Route {
   const actor = actors[kernelName(node)]
   if (actor?.condition !== 'up')
     return { outcome: 'unanswered', to: `${address}:${port}`, masqueraded: false, rules: [] }
-  const { verdict, remember: _, ...way } = filterPacket(actor.state, { source, address, port, ...(protocol && { protocol }) }, now, chance)
+  const {
+    verdict,
+    remember: _,
+    ...way
+  } = filterPacket(actor.state, { source, address, port, ...(protocol && { protocol }) }, now, chance)
   if (verdict !== 'ACCEPT')
     return { ...way, outcome: verdict === 'REJECT' ? 'refused' : 'unanswered' }
   // Where no rule names another, the packet goes to whoever has its address, if anybody has.

@@ -1,4 +1,7 @@
-/** The network between the nodes, as an actor: it knows on which node an address lies. Where nobody has it, a packet is lost. */
+/**
+ * The network between the nodes, as an actor: it knows on which node an address lies.
+ * Where nobody has it, a packet is lost.
+ */
 import type { Handler, Simulation } from '../simulation.ts'
 import { isWithin } from './rules.ts'
 
@@ -10,8 +13,15 @@ interface Router { nodes: Record<string, { address: string, podCIDR: string }> }
 /** Tells the network of a node. */
 export function addRoute(simulation: Simulation, node: string, address: string, podCIDR: string): void {
   // It needs no start, so that it changes nothing in a cluster that nobody calls by an address.
-  simulation.actors[routerName] ??= { kind: 'router', state: { nodes: {} } satisfies Router, condition: 'up', timers: {}, backlog: [] };
-  (simulation.actors[routerName].state as Router).nodes[node] = { address, podCIDR }
+  simulation.actors[routerName] ??= {
+    kind: 'router',
+    state: { nodes: {} } satisfies Router,
+    condition: 'up',
+    timers: {},
+    backlog: [],
+  }
+  const { nodes } = simulation.actors[routerName].state as Router
+  nodes[node] = { address, podCIDR }
 }
 
 /** The node where an address lies. */

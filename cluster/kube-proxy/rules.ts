@@ -23,7 +23,9 @@ export interface Rule {
   remember?: true
   /** Another chain, or DNAT, REJECT, DROP. */
   jump: string
-  /** Of DNAT: `ADDRESS:PORT`, and the node where that address lies. A real kernel looks that up in its routing table. */
+  /**
+   * Of DNAT: `ADDRESS:PORT`, and the node where that address lies. A real kernel looks that up in its routing table.
+   */
   to?: string
   node?: string
 }

@@ -38,7 +38,10 @@ export const handleVisitor: Handler<Visitor> = (visitor, input, context) => {
     const { to, address, port } = payload
     const id = visitor.visits.length + 1
     visitor.visits.push({ id, sent: context.now })
-    context.send(to, 'Connect', { id, source: visitor.address, address, port } satisfies ConnectMessage, { address, port })
+    context.send(to, 'Connect', { id, source: visitor.address, address, port } satisfies ConnectMessage, {
+      address,
+      port,
+    })
     return
   }
   const found = visitor.visits.find(({ id }) => id === payload.id)

@@ -22,7 +22,10 @@ export const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 function withNote(object: Doc): Doc {
   const { [lastApplied]: _, ...annotations } = object.metadata?.annotations ?? {}
   const plain = { ...object, metadata: { ...object.metadata, annotations } }
-  return { ...plain, metadata: { ...plain.metadata, annotations: { ...annotations, [lastApplied]: `${goJson(plain)}\n` } } }
+  return {
+    ...plain,
+    metadata: { ...plain.metadata, annotations: { ...annotations, [lastApplied]: `${goJson(plain)}\n` } },
+  }
 }
 
 const strict = 'fieldValidation=Strict'
@@ -33,24 +36,39 @@ async function applyOne(call: Call, { resource, object, source }: Manifest): Pro
   const wanted = withNote(object)
   let current: Doc
   try {
-    current = await ask(call, 'GET', path, { what: `error when retrieving current configuration of:\nResource: "${resource.group && `${resource.group}/`}${resource.version}, Resource=${resource.resource}"` })
+    current = await ask(call, 'GET', path, {
+      what: 'error when retrieving current configuration of:\n'
+        + `Resource: "${resource.group && `${resource.group}/`}${resource.version}, Resource=${resource.resource}"`,
+    })
   }
   catch (error) {
     if (!isNotFound(error))
       throw error
-    await ask(call, 'POST', `${pathOf(resource, namespace)}?fieldManager=kubectl-client-side-apply&${strict}`, { body: wanted, what: `error when creating ${JSON.stringify(source)}` })
+    await ask(call, 'POST', `${pathOf(resource, namespace)}?fieldManager=kubectl-client-side-apply&${strict}`, {
+      body: wanted,
+      what: `error when creating ${JSON.stringify(source)}`,
+    })
     return 'created'
   }
   const last = current.metadata.annotations?.[lastApplied]
-  if (!last)
-    call.warn(`Warning: resource ${resource.resource}/${name} is missing the ${lastApplied} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`)
+  if (!last) {
+    call.warn(
+      `Warning: resource ${resource.resource}/${name} is missing the ${lastApplied} annotation which is `
+      + 'required by kubectl apply. kubectl apply should only be used on resources created declaratively by either '
+      + 'kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.',
+    )
+  }
   const patch = threeWayPatch(last ? JSON.parse(last) : {}, wanted, current, resource.kind)
   if (!Object.keys(patch).length)
     return 'unchanged'
   await ask(call, 'PATCH', `${path}?fieldManager=kubectl-client-side-apply&${strict}`, {
     type: 'application/strategic-merge-patch+json',
     body: patch,
-    what: `error when applying patch:\n${goJson(patch)}\nto:\nResource: "${resource.group && `${resource.group}/`}${resource.version}, Resource=${resource.resource}", GroupVersionKind: "${resource.group && `${resource.group}/`}${resource.version}, Kind=${resource.kind}"\nName: ${JSON.stringify(name)}, Namespace: ${JSON.stringify(namespace ?? '')}\nfor: ${JSON.stringify(source)}: error when patching ${JSON.stringify(source)}`,
+    what: `error when applying patch:\n${goJson(patch)}\nto:\n`
+      + `Resource: "${resource.group && `${resource.group}/`}${resource.version}, Resource=${resource.resource}", `
+      + `GroupVersionKind: "${resource.group && `${resource.group}/`}${resource.version}, Kind=${resource.kind}"\n`
+      + `Name: ${JSON.stringify(name)}, Namespace: ${JSON.stringify(namespace ?? '')}\n`
+      + `for: ${JSON.stringify(source)}: error when patching ${JSON.stringify(source)}`,
   })
   return 'configured'
 }
@@ -83,7 +101,10 @@ export async function apply(call: Call): Promise<void> {
 
 export async function createFromFile(call: Call): Promise<void> {
   await withEach(call, async ({ resource, object, source }) => {
-    await ask(call, 'POST', `${pathOf(resource, object.metadata.namespace)}?fieldManager=kubectl-create&${strict}`, { body: object, what: `error when creating ${JSON.stringify(source)}` })
+    await ask(call, 'POST', `${pathOf(resource, object.metadata.namespace)}?fieldManager=kubectl-create&${strict}`, {
+      body: object,
+      what: `error when creating ${JSON.stringify(source)}`,
+    })
     return 'created'
   })
 }

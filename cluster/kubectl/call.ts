@@ -38,7 +38,12 @@ export interface Asked {
 }
 
 /** Asks the API server; its warnings are printed. @throws {Refused} */
-export async function ask(call: Call, method: Method, path: string, { body, type, accept, what }: Asked = {}): Promise<Doc> {
+export async function ask(
+  call: Call,
+  method: Method,
+  path: string,
+  { body, type, accept, what }: Asked = {},
+): Promise<Doc> {
   const headers = { ...(type && { 'content-type': type }), ...(accept && { accept }) }
   const request: ApiRequest = { method, path, headers, ...(body !== undefined && { body }) }
   const response = await call.api.ask(request)
@@ -60,7 +65,10 @@ export async function* follow(call: Call, path: string, fieldSelector: string): 
   for (const object of listed.items)
     yield { type: 'ADDED', object }
   // The watch begins where the list ended, so nothing is missed and nothing comes twice.
-  yield* call.api.watch({ method: 'GET', path: `${selected}&resourceVersion=${listed.metadata.resourceVersion}&watch=true` }, call.signal)
+  yield* call.api.watch(
+    { method: 'GET', path: `${selected}&resourceVersion=${listed.metadata.resourceVersion}&watch=true` },
+    call.signal,
+  )
 }
 
 /** Query parameters that have a value, as a text that begins with `?`. */

@@ -35,12 +35,16 @@ export class Refused extends Error {
   }
 }
 
-export const isNotFound = (error: unknown): error is Refused => error instanceof Refused && error.status.reason === 'NotFound'
+export function isNotFound(error: unknown): error is Refused {
+  return error instanceof Refused && error.status.reason === 'NotFound'
+}
 
 /** One error stands in the line, several below each other. */
 function withCauses(start: string, causes: readonly string[]): string {
   const different = [...new Set(causes)]
-  return different.length === 1 ? `${start}${different[0]}` : [start, ...different.map(cause => `* ${cause}`)].join('\n')
+  return different.length === 1
+    ? `${start}${different[0]}`
+    : [start, ...different.map(cause => `* ${cause}`)].join('\n')
 }
 
 /** An error as kubectl prints it. */
@@ -52,8 +56,15 @@ export function wordsOf(error: unknown): string {
   const { status: { reason, details, message }, what } = error
   if (reason === 'Invalid') {
     // A patch may be wrong before there is an object with a name.
-    const start = details?.kind || details?.name ? `The ${details.kind} ${JSON.stringify(details.name ?? '')} is invalid` : 'The request is invalid'
-    return details?.causes?.length ? withCauses(`${start}: `, details.causes.map((cause: Doc) => `${cause.field}: ${cause.message}`)) : start
+    const start = details?.kind || details?.name
+      ? `The ${details.kind} ${JSON.stringify(details.name ?? '')} is invalid`
+      : 'The request is invalid'
+    return details?.causes?.length
+      ? withCauses(
+          `${start}: `,
+          details.causes.map((cause: Doc) => `${cause.field}: ${cause.message}`),
+        )
+      : start
   }
   if (reason === 'Unauthorized')
     return `error: You must be logged in to the server (${message})`

@@ -8,7 +8,14 @@ import { pathOf, resourceNamed, resourcesOf } from './resources.ts'
 import { commands } from './run.ts'
 
 /** Commands that are about objects of one kind, which isn't said. */
-const implied: Readonly<Record<string, string>> = { 'logs': 'pods', 'cordon': 'nodes', 'uncordon': 'nodes', 'drain': 'nodes', 'exec': 'pods', 'port-forward': 'pods' }
+const implied: Readonly<Record<string, string>> = {
+  'logs': 'pods',
+  'cordon': 'nodes',
+  'uncordon': 'nodes',
+  'drain': 'nodes',
+  'exec': 'pods',
+  'port-forward': 'pods',
+}
 /** Commands that are about nothing that is there. */
 const makesNew = /^(?:create|run|apply|explain|events|version|api-resources|cluster-info)/
 
@@ -24,13 +31,26 @@ async function typesOf(call: Call): Promise<string[]> {
 
 async function candidates(words: readonly string[], last: string, api: Api): Promise<string[]> {
   const name = [3, 2, 1].map(length => words.slice(0, length).join(' ')).find(each => commands[each])
-  if (!name || !commands[name])
-    return Object.keys(commands).filter(each => each.startsWith([...words, ''].join(' '))).map(each => each.split(' ')[words.length]!)
+  if (!name || !commands[name]) {
+    return Object.keys(commands)
+      .filter(each => each.startsWith([...words, ''].join(' ')))
+      .map(each => each.split(' ')[words.length]!)
+  }
   const { flags: known } = commands[name]
   if (last.startsWith('-'))
     return flagNames(known)
   const { flags, args } = readFlags(words.slice(name.split(' ').length), known)
-  const call: Call = { api, args, flags, after: [], namespace: flags.text('namespace') ?? 'default', print: () => {}, warn: () => {}, signal: new AbortController().signal, warned: new Set() }
+  const call: Call = {
+    api,
+    args,
+    flags,
+    after: [],
+    namespace: flags.text('namespace') ?? 'default',
+    print: () => {},
+    warn: () => {},
+    signal: new AbortController().signal,
+    warned: new Set(),
+  }
   const [type, inName] = last.split('/')
   if (inName !== undefined)
     return (await namesOf(call, type!)).map(each => `${type}/${each}`)
@@ -42,8 +62,8 @@ async function candidates(words: readonly string[], last: string, api: Api): Pro
 }
 
 /**
- * The words that the last one may become, in order; none where nothing fits. `get po` → pods, poddisruptionbudgets; after a space all that may
- * follow.
+ * The words that the last one may become, in order; none where nothing fits. `get po` → pods, poddisruptionbudgets;
+ * after a space all that may follow.
  */
 export async function complete(line: string, api: Api): Promise<string[]> {
   const words = line.trimStart().replace(/^(?:kubectl|k)\s+/, '').split(/\s+/)

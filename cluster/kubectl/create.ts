@@ -21,7 +21,14 @@ async function make(call: Call, object: Doc, done = 'created'): Promise<void> {
   const dry = flags.text('dry-run') ?? 'none'
   if (!['none', 'client', 'server'].includes(dry))
     throw new Complaint(`Invalid dry-run value (${dry}). Must be "none", "server", or "client".`)
-  const made = dry === 'client' ? object : await ask(call, 'POST', `${pathOf(resource, namespace)}?fieldManager=kubectl-create&fieldValidation=Strict${dry === 'server' ? '&dryRun=All' : ''}`, { body: object })
+  const made = dry === 'client'
+    ? object
+    : await ask(
+        call,
+        'POST',
+        `${pathOf(resource, namespace)}?fieldManager=kubectl-create&fieldValidation=Strict${dry === 'server' ? '&dryRun=All' : ''}`,
+        { body: object },
+      )
   const format = flags.text('output')
   if (format === 'yaml' || format === 'json')
     print(format === 'yaml' ? asYaml(made) : asJson(made))
@@ -57,12 +64,39 @@ const deployment: Maker = (call, name) => {
   const images = flags.all('image').length ? flags.all('image') : [required(call, 'image')]
   const port = flags.number('port')
   const labels = { app: name }
-  const containers = images.map(image => ({ name: nameOfImage(image), image, resources: {}, ...(port && { ports: [{ containerPort: port }] }), ...(after.length && { command: after }) }))
-  return { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name, labels }, spec: { replicas: flags.number('replicas') ?? 1, selector: { matchLabels: labels }, strategy: {}, template: { metadata: { labels }, spec: { containers } } }, status: {} }
+  const containers = images.map(image => ({
+    name: nameOfImage(image),
+    image,
+    resources: {},
+    ...(port && { ports: [{ containerPort: port }] }),
+    ...(after.length && { command: after }),
+  }))
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name, labels },
+    spec: {
+      replicas: flags.number('replicas') ?? 1,
+      selector: { matchLabels: labels },
+      strategy: {},
+      template: { metadata: { labels }, spec: { containers } },
+    },
+    status: {},
+  }
 }
 
 function jobSpec(call: Call, name: string, restartPolicy: string): Doc {
-  return { template: { metadata: {}, spec: { containers: [{ name, image: required(call, 'image'), resources: {}, ...(call.after.length && { command: call.after }) }], restartPolicy } } }
+  return {
+    template: {
+      metadata: {},
+      spec: {
+        containers: [
+          { name, image: required(call, 'image'), resources: {}, ...(call.after.length && { command: call.after }) },
+        ],
+        restartPolicy,
+      },
+    },
+  }
 }
 
 const bytesAsText = (text: string) => btoa(String.fromCharCode(...new TextEncoder().encode(text)))
@@ -72,7 +106,12 @@ function servicePort(text: string): Doc {
   const [port = '', target = port] = text.split(':')
   if (!/^\d+$/.test(port))
     fail(`invalid port ${JSON.stringify(text)}`)
-  return { name: text.replace(':', '-'), port: Number(port), protocol: 'TCP', targetPort: /^\d+$/.test(target) ? Number(target) : target }
+  return {
+    name: text.replace(':', '-'),
+    port: Number(port),
+    protocol: 'TCP',
+    targetPort: /^\d+$/.test(target) ? Number(target) : target,
+  }
 }
 
 function service(type: string): Maker {
@@ -81,24 +120,85 @@ function service(type: string): Maker {
     if (!ports.length)
       fail('at least one tcp port specifier must be provided')
     const labels = { app: name }
-    return { apiVersion: 'v1', kind: 'Service', metadata: { name, labels }, spec: { type, selector: labels, ports }, status: { loadBalancer: {} } }
+    return {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name, labels },
+      spec: { type, selector: labels, ports },
+      status: { loadBalancer: {} },
+    }
   }
 }
 
 const makers: Record<string, { flags: string, make: Maker }> = {
   'deployment': { flags: 'image= port= replicas/r=', make: deployment },
-  'namespace': { flags: '', make: (_, name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name }, spec: {}, status: {} }) },
-  'configmap': { flags: 'from-literal=', make: (call, name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: literals(call, 'from-literal') }) },
-  'secret generic': { flags: 'from-literal= type=', make: (call, name) => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name }, data: Object.fromEntries(Object.entries(literals(call, 'from-literal')).map(([key, value]) => [key, bytesAsText(value)])), ...(call.flags.text('type') && { type: call.flags.text('type') }) }) },
-  'serviceaccount': { flags: '', make: (_, name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } }) },
-  'job': { flags: 'image=', make: (call, name) => ({ apiVersion: 'batch/v1', kind: 'Job', metadata: { name }, spec: jobSpec(call, name, 'Never'), status: {} }) },
-  'cronjob': { flags: 'image= schedule= restart=', make: (call, name) => ({ apiVersion: 'batch/v1', kind: 'CronJob', metadata: { name }, spec: { schedule: required(call, 'schedule'), jobTemplate: { metadata: { name }, spec: jobSpec(call, name, call.flags.text('restart') ?? 'OnFailure') } }, status: {} }) },
+  'namespace': {
+    flags: '',
+    make: (_, name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name }, spec: {}, status: {} }),
+  },
+  'configmap': {
+    flags: 'from-literal=',
+    make: (call, name) => ({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name },
+      data: literals(call, 'from-literal'),
+    }),
+  },
+  'secret generic': {
+    flags: 'from-literal= type=',
+    make: (call, name) => ({
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name },
+      data: Object.fromEntries(
+        Object.entries(literals(call, 'from-literal')).map(([key, value]) => [key, bytesAsText(value)]),
+      ),
+      ...(call.flags.text('type') && { type: call.flags.text('type') }),
+    }),
+  },
+  'serviceaccount': {
+    flags: '',
+    make: (_, name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } }),
+  },
+  'job': {
+    flags: 'image=',
+    make: (call, name) => ({
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: { name },
+      spec: jobSpec(call, name, 'Never'),
+      status: {},
+    }),
+  },
+  'cronjob': {
+    flags: 'image= schedule= restart=',
+    make: (call, name) => ({
+      apiVersion: 'batch/v1',
+      kind: 'CronJob',
+      metadata: { name },
+      spec: {
+        schedule: required(call, 'schedule'),
+        jobTemplate: { metadata: { name }, spec: jobSpec(call, name, call.flags.text('restart') ?? 'OnFailure') },
+      },
+      status: {},
+    }),
+  },
   'service clusterip': { flags: 'tcp=', make: service('ClusterIP') },
   'service nodeport': { flags: 'tcp=', make: service('NodePort') },
   'service loadbalancer': { flags: 'tcp=', make: service('LoadBalancer') },
 }
 
-const aliases: Record<string, string> = { 'deploy': 'deployment', 'ns': 'namespace', 'cm': 'configmap', 'sa': 'serviceaccount', 'cj': 'cronjob', 'svc clusterip': 'service clusterip', 'svc nodeport': 'service nodeport', 'svc loadbalancer': 'service loadbalancer' }
+const aliases: Record<string, string> = {
+  'deploy': 'deployment',
+  'ns': 'namespace',
+  'cm': 'configmap',
+  'sa': 'serviceaccount',
+  'cj': 'cronjob',
+  'svc clusterip': 'service clusterip',
+  'svc nodeport': 'service nodeport',
+  'svc loadbalancer': 'service loadbalancer',
+}
 
 async function createNamed(call: Call, { make: maker }: { make: Maker }): Promise<void> {
   const [name, ...more] = call.args
@@ -111,7 +211,10 @@ async function createNamed(call: Call, { make: maker }: { make: Maker }): Promis
   catch (error) {
     if (!(error instanceof Refused) || object.kind === 'Namespace')
       throw error
-    throw new Complaint(`failed to create ${object.kind === 'Service' ? `${object.spec.type} service` : object.kind.toLowerCase()}: ${error.message}`)
+    throw new Complaint(
+      `failed to create ${object.kind === 'Service' ? `${object.spec.type} service` : object.kind.toLowerCase()}: `
+      + `${error.message}`,
+    )
   }
 }
 
@@ -124,8 +227,14 @@ export const createCommands = Object.fromEntries([...Object.keys(makers), ...Obj
 export const createFlags = 'filename/f= validate==strict'
 
 export async function create(call: Call): Promise<void> {
-  if (call.flags.text('filename') === undefined)
-    throw new Complaint(call.args.length ? `a ${call.args[0]} can't be created by flags here: ${Object.keys(makers).join(', ')}; or write a manifest below create -f -` : 'must specify one of -f and -k')
+  if (call.flags.text('filename') === undefined) {
+    throw new Complaint(
+      call.args.length
+        ? `a ${call.args[0]} can't be created by flags here: ${Object.keys(makers).join(', ')}; `
+        + 'or write a manifest below create -f -'
+        : 'must specify one of -f and -k',
+    )
+  }
   await createFromFile(call)
 }
 
@@ -135,7 +244,8 @@ export const runFlags = `image= port= env= labels/l= restart= command overrides=
 function merged(object: unknown, patch: unknown): unknown {
   if (typeof patch !== 'object' || patch === null || Array.isArray(patch))
     return patch
-  const result = typeof object === 'object' && object !== null && !Array.isArray(object) ? { ...object as Doc } : {} as Doc
+  const result
+    = typeof object === 'object' && object !== null && !Array.isArray(object) ? { ...(object as Doc) } : ({} as Doc)
   for (const [key, value] of Object.entries(patch)) {
     if (value === null)
       delete result[key]
@@ -150,7 +260,14 @@ export async function runPod(call: Call): Promise<void> {
   if (!name)
     throw new Complaint('NAME is required for run')
   const words = [...args, ...after]
-  const labels = flags.text('labels') ? Object.fromEntries(flags.text('labels')!.split(',').map(each => each.split('='))) : { run: name }
+  const labels = flags.text('labels')
+    ? Object.fromEntries(
+        flags
+          .text('labels')!
+          .split(',')
+          .map(each => each.split('=')),
+      )
+    : { run: name }
   const port = flags.number('port')
   const env = flags.all('env').map(each => ({ name: each.split('=')[0], value: each.slice(each.indexOf('=') + 1) }))
   const container = {
@@ -162,12 +279,24 @@ export async function runPod(call: Call): Promise<void> {
     ...(env.length && { env }),
     ...(words.length && (flags.isOn('command') ? { command: words } : { args: words })),
   }
-  const pod: Doc = { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels }, spec: { containers: [container], dnsPolicy: 'ClusterFirst', restartPolicy: flags.text('restart') ?? 'Always' }, status: {} }
+  const pod: Doc = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, labels },
+    spec: { containers: [container], dnsPolicy: 'ClusterFirst', restartPolicy: flags.text('restart') ?? 'Always' },
+    status: {},
+  }
   const overrides = flags.text('overrides')
   if (flags.isOn('expose')) {
     if (!port)
       throw new Complaint('--port must be set when exposing a service')
-    await make(call, { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec: { ports: [{ port, protocol: 'TCP', targetPort: port }], selector: labels }, status: { loadBalancer: {} } })
+    await make(call, {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name },
+      spec: { ports: [{ port, protocol: 'TCP', targetPort: port }], selector: labels },
+      status: { loadBalancer: {} },
+    })
   }
   await make(call, overrides ? merged(pod, parseJson(overrides)) as Doc : pod)
 }
@@ -187,16 +316,29 @@ export async function expose(call: Call): Promise<void> {
   const { flags } = call
   for (const { object: { kind, metadata, spec } } of await objectsOf(call)) {
     const selector = kind === 'Pod' ? metadata.labels : spec.selector?.matchLabels ?? spec.selector
-    if (!selector)
-      throw new Complaint(`couldn't retrieve selectors via --selector flag or introspection: the ${kind.toLowerCase()} has no labels and cannot be exposed`)
+    if (!selector) {
+      throw new Complaint(
+        `couldn't retrieve selectors via --selector flag or introspection: `
+        + `the ${kind.toLowerCase()} has no labels and cannot be exposed`,
+      )
+    }
     const declared: Doc[] = (spec.template?.spec ?? spec).containers?.flatMap((each: Doc) => each.ports ?? []) ?? []
     const asked = flags.number('port')
-    const ports = asked ? [{ port: asked }] : declared.map(({ containerPort }, index) => ({ port: containerPort, ...(declared.length > 1 && { name: `port-${index + 1}` }) }))
+    const ports = asked
+      ? [{ port: asked }]
+      : declared.map(({ containerPort }, index) => ({
+          port: containerPort,
+          ...(declared.length > 1 && { name: `port-${index + 1}` }),
+        }))
     if (!ports.length)
       throw new Complaint('couldn\'t find port via --port flag or introspection')
     const target = flags.text('target-port')
     const protocol = flags.text('protocol') ?? 'TCP'
-    const full = ports.map(each => ({ ...each, protocol, targetPort: target ? /^\d+$/.test(target) ? Number(target) : target : each.port }))
+    const full = ports.map(each => ({
+      ...each,
+      protocol,
+      targetPort: target ? (/^\d+$/.test(target) ? Number(target) : target) : each.port,
+    }))
     await make(call, {
       apiVersion: 'v1',
       kind: 'Service',

@@ -11,20 +11,30 @@ import { Complaint, isNotFound, Refused, wordsOf } from './complaint.ts'
 import { manifestsOf } from './manifest.ts'
 import { objectsOf, pathOf, qualifiedKind, targetsOf } from './resources.ts'
 
-export const deleteFlags = 'selector/l= all all-namespaces/A filename/f= cascade==background grace-period= now force wait ignore-not-found output/o= timeout='
+export const deleteFlags = 'selector/l= all all-namespaces/A filename/f= cascade==background '
+  + 'grace-period= now force wait ignore-not-found output/o= timeout='
 
 interface Doomed { resource: Resource, name: string, namespace: string }
 
 async function doomed(call: Call): Promise<Doomed[]> {
   const { flags, namespace } = call
-  if (flags.text('filename') !== undefined)
-    return (await manifestsOf(call)).map(({ resource, object }) => ({ resource, name: object.metadata.name, namespace: object.metadata.namespace ?? namespace }))
+  if (flags.text('filename') !== undefined) {
+    return (await manifestsOf(call)).map(({ resource, object }) => ({
+      resource,
+      name: object.metadata.name,
+      namespace: object.metadata.namespace ?? namespace,
+    }))
+  }
   if (!call.args.length)
     throw new Complaint('you must provide one or more resources by argument or filename.')
   const targets = await targetsOf(call)
   if (targets.every(({ name }) => name !== undefined))
     return targets.map(({ resource, name }) => ({ resource, name: name!, namespace }))
-  return (await objectsOf(call)).map(({ resource, object: { metadata } }) => ({ resource, name: metadata.name, namespace: metadata.namespace ?? namespace }))
+  return (await objectsOf(call)).map(({ resource, object: { metadata } }) => ({
+    resource,
+    name: metadata.name,
+    namespace: metadata.namespace ?? namespace,
+  }))
 }
 
 /** Waits until that very object is gone. */
@@ -59,17 +69,32 @@ export async function remove(call: Call): Promise<void> {
     throw new Complaint(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`)
   const force = flags.isOn('force')
   const grace = flags.isOn('now') ? 1 : flags.number('grace-period') ?? (force ? 0 : undefined)
-  if (force && grace === 0)
-    warn('Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.')
+  if (force && grace === 0) {
+    warn(
+      'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. '
+      + 'The resource may continue to run on the cluster indefinitely.',
+    )
+  }
   const all = await doomed(call)
   const waiting: [Doomed, uid: string][] = []
   const errors: unknown[] = []
   for (const each of all) {
     const { resource, name, namespace } = each
     try {
-      const { details, metadata } = await ask(call, 'DELETE', pathOf(resource, namespace, name), { body: { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: policy, ...(grace !== undefined && { gracePeriodSeconds: grace }) } })
+      const { details, metadata } = await ask(call, 'DELETE', pathOf(resource, namespace, name), {
+        body: {
+          kind: 'DeleteOptions',
+          apiVersion: 'v1',
+          propagationPolicy: policy,
+          ...(grace !== undefined && { gracePeriodSeconds: grace }),
+        },
+      })
       const where = resource.namespaced ? ` from ${namespace} namespace` : ''
-      print(flags.text('output') === 'name' ? `${qualifiedKind(resource)}/${name}` : `${qualifiedKind(resource)} ${JSON.stringify(name)} ${force ? 'force ' : ''}deleted${where}`)
+      print(
+        flags.text('output') === 'name'
+          ? `${qualifiedKind(resource)}/${name}`
+          : `${qualifiedKind(resource)} ${JSON.stringify(name)} ${force ? 'force ' : ''}deleted${where}`,
+      )
       waiting.push([each, details?.uid ?? metadata?.uid])
     }
     catch (error) {

@@ -39,7 +39,12 @@ async function objectsToDescribe(call: Call, resource: Resource, name?: string):
   const { flags, namespace } = call
   const selector = flags.text('selector')
   const listAll = async (): Promise<Doc[]> => {
-    const { items } = await ask(call, 'GET', `${pathOf(resource, flags.isOn('all-namespaces') ? '' : namespace)}${selector ? `?labelSelector=${encodeURIComponent(selector)}` : ''}`)
+    const { items } = await ask(
+      call,
+      'GET',
+      `${pathOf(resource, flags.isOn('all-namespaces') ? '' : namespace)}`
+      + `${selector ? `?labelSelector=${encodeURIComponent(selector)}` : ''}`,
+    )
     return items
   }
   if (name === undefined)
@@ -57,23 +62,50 @@ async function objectsToDescribe(call: Call, resource: Resource, name?: string):
 
 export async function describe(call: Call): Promise<void> {
   const { args, flags, api, print, warn, namespace } = call
-  if (!args.length)
-    throw new Complaint('You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.')
+  if (!args.length) {
+    throw new Complaint(
+      'You must specify the type of resource to describe. '
+      + 'Use "kubectl api-resources" for a complete list of supported resources.',
+    )
+  }
   const targets = await targetsOf(call)
   const unknown = targets.find(({ resource: { kind } }) => !describers[kind])
-  if (unknown)
-    throw new Complaint(`${unknown.resource.resource} can't be described here: kubectl get ${unknown.resource.resource} -o yaml tells all`)
+  if (unknown) {
+    throw new Complaint(
+      `${unknown.resource.resource} can't be described here: `
+      + `kubectl get ${unknown.resource.resource} -o yaml tells all`,
+    )
+  }
   const found: { resource: Resource, object: Doc }[] = []
-  for (const { resource, name } of targets)
-    found.push(...(await objectsToDescribe(call, resource, name)).map(object => ({ resource, object: { kind: resource.kind, ...object } })))
-  if (!found.length)
-    return warn(targets.some(({ resource }) => resource.namespaced) && !flags.isOn('all-namespaces') ? `No resources found in ${namespace} namespace.` : 'No resources found')
+  for (const { resource, name } of targets) {
+    found.push(
+      ...(await objectsToDescribe(call, resource, name)).map(object => ({
+        resource,
+        object: { kind: resource.kind, ...object },
+      })),
+    )
+  }
+  if (!found.length) {
+    return warn(
+      targets.some(({ resource }) => resource.namespaced) && !flags.isOn('all-namespaces')
+        ? `No resources found in ${namespace} namespace.`
+        : 'No resources found',
+    )
+  }
   const texts: string[] = []
   for (const { object } of found) {
     const page = await describers[object.kind]!(object, call)
     // The kubelet and the controllers name a node differently in their events.
-    if (!silent.has(object.kind) && flags.isOn('show-events', found.length === 1))
-      events(page, [...await eventsOf(call, object), ...object.kind === 'Node' ? await eventsOf(call, object, object.metadata.name) : []], api.now())
+    if (!silent.has(object.kind) && flags.isOn('show-events', found.length === 1)) {
+      events(
+        page,
+        [
+          ...(await eventsOf(call, object)),
+          ...(object.kind === 'Node' ? await eventsOf(call, object, object.metadata.name) : []),
+        ],
+        api.now(),
+      )
+    }
     texts.push(String(page))
   }
   print(texts.join('\n\n').replace(/\n$/, ''))

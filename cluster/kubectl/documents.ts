@@ -12,11 +12,22 @@ function sorted(value: unknown): unknown {
     return value.map(sorted)
   if (typeof value !== 'object' || value === null)
     return value
-  return Object.fromEntries(Object.entries(value).filter(([, item]) => item !== undefined).sort(([a], [b]) => a < b ? -1 : 1).map(([key, item]) => [key, sorted(item)]))
+  return Object.fromEntries(
+    Object.entries(value)
+      .filter(([, item]) => item !== undefined)
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([key, item]) => [key, sorted(item)]),
+  )
 }
 
 /** JSON as Go writes it: what could end a script in a page is escaped. */
-const goEscapes: Record<string, string> = { '<': '\\u003c', '>': '\\u003e', '&': '\\u0026', '\u2028': '\\u2028', '\u2029': '\\u2029' }
+const goEscapes: Record<string, string> = {
+  '<': '\\u003c',
+  '>': '\\u003e',
+  '&': '\\u0026',
+  '\u2028': '\\u2028',
+  '\u2029': '\\u2029',
+}
 export function goJson(value: unknown, indent = 0): string {
   return JSON.stringify(sorted(value), null, indent).replaceAll(/[<>&\u2028\u2029]/g, char => goEscapes[char]!)
 }
@@ -35,8 +46,13 @@ export function asYaml(object: Doc): string {
   const document = new Document(sorted(object), { version: '1.1', aliasDuplicateObjects: false })
   visit(document, {
     Scalar(_, node) {
-      if (isScalar(node) && typeof node.value === 'string')
-        node.type = node.value.includes('\n') ? 'BLOCK_LITERAL' : otherThanText.test(node.value) ? 'QUOTE_DOUBLE' : undefined
+      if (isScalar(node) && typeof node.value === 'string') {
+        node.type = node.value.includes('\n')
+          ? 'BLOCK_LITERAL'
+          : otherThanText.test(node.value)
+            ? 'QUOTE_DOUBLE'
+            : undefined
+      }
     },
   })
   return document.toString({ indentSeq: false, singleQuote: true, lineWidth: 80 }).trimEnd()

@@ -12,7 +12,8 @@ import { untilGone } from './delete.ts'
 import { objectsOf, pathOf, qualifiedKind, resourceNamed } from './resources.ts'
 
 export const cordonFlags = 'selector/l='
-export const drainFlags = 'selector/l= ignore-daemonsets delete-emptydir-data force grace-period= disable-eviction timeout= pod-selector='
+export const drainFlags
+  = 'selector/l= ignore-daemonsets delete-emptydir-data force grace-period= disable-eviction timeout= pod-selector='
 
 /** The nodes that are named; `node` need not be said. */
 async function nodesOf(call: Call): Promise<{ resource: Resource, object: Doc }[]> {
@@ -21,12 +22,20 @@ async function nodesOf(call: Call): Promise<{ resource: Resource, object: Doc }[
   return objectsOf(call, call.args.some(arg => arg.includes('/')) ? call.args : ['nodes', ...call.args])
 }
 
-async function setUnschedulable(call: Call, unschedulable: boolean, nodes: { resource: Resource, object: Doc }[]): Promise<void> {
+async function setUnschedulable(
+  call: Call,
+  unschedulable: boolean,
+  nodes: { resource: Resource, object: Doc }[],
+): Promise<void> {
   const done = unschedulable ? 'cordoned' : 'uncordoned'
   for (const { resource, object: { metadata, spec } } of nodes) {
     const already = (spec.unschedulable ?? false) === unschedulable
-    if (!already)
-      await ask(call, 'PATCH', pathOf(resource, '', metadata.name), { type: 'application/strategic-merge-patch+json', body: { spec: { unschedulable: unschedulable || null } } })
+    if (!already) {
+      await ask(call, 'PATCH', pathOf(resource, '', metadata.name), {
+        type: 'application/strategic-merge-patch+json',
+        body: { spec: { unschedulable: unschedulable || null } },
+      })
+    }
     call.print(`${qualifiedKind(resource)}/${metadata.name} ${already ? 'already ' : ''}${done}`)
   }
 }
@@ -69,9 +78,16 @@ function podsToEvict({ flags, warn }: Call, node: string, pods: readonly Doc[]):
       (warnings['deleting Pods that declare no controller'] ??= []).push(nameOf(pod))
     leave.push(pod)
   }
-  const whys = (Object.keys(hindrances) as (keyof typeof hindrances)[]).filter(key => refused[key].length).map(key => `cannot delete ${hindrances[key]}: ${refused[key].join(', ')}`)
-  if (whys.length)
-    throw new Complaint(`unable to drain node ${JSON.stringify(node)} due to error: ${whys.length > 1 ? `[${whys.join(', ')}]` : whys[0]}, continuing command...\nThere are pending nodes to be drained:\n ${node}\n${whys.join('\n')}`)
+  const whys = (Object.keys(hindrances) as (keyof typeof hindrances)[])
+    .filter(key => refused[key].length)
+    .map(key => `cannot delete ${hindrances[key]}: ${refused[key].join(', ')}`)
+  if (whys.length) {
+    throw new Complaint(
+      `unable to drain node ${JSON.stringify(node)} due to error: `
+      + `${whys.length > 1 ? `[${whys.join(', ')}]` : whys[0]}, continuing command...\n`
+      + `There are pending nodes to be drained:\n ${node}\n${whys.join('\n')}`,
+    )
+  }
   const told = Object.entries(warnings).map(([what, names]) => `${what}: ${names.join(', ')}`)
   if (told.length)
     warn(`Warning: ${told.join('; ')}`)
@@ -85,7 +101,14 @@ async function evict(call: Call, resource: Resource, pod: Doc): Promise<void> {
   while (!call.signal.aborted) {
     call.print(`evicting pod ${namespace}/${name}`)
     try {
-      await ask(call, 'POST', pathOf(resource, namespace, name, 'eviction'), { body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace }, ...(grace !== undefined && { deleteOptions: { gracePeriodSeconds: grace } }) } })
+      await ask(call, 'POST', pathOf(resource, namespace, name, 'eviction'), {
+        body: {
+          apiVersion: 'policy/v1',
+          kind: 'Eviction',
+          metadata: { name, namespace },
+          ...(grace !== undefined && { deleteOptions: { gracePeriodSeconds: grace } }),
+        },
+      })
       break
     }
     catch (error) {
@@ -93,7 +116,10 @@ async function evict(call: Call, resource: Resource, pod: Doc): Promise<void> {
         return
       if (!(error instanceof Refused) || error.status.code !== 429)
         throw error
-      call.warn(`error when evicting pods/${JSON.stringify(name)} -n ${JSON.stringify(namespace)} (will retry after 5s): ${error.message}`)
+      call.warn(
+        `error when evicting pods/${JSON.stringify(name)} -n ${JSON.stringify(namespace)} (will retry after 5s): `
+        + `${error.message}`,
+      )
       await call.api.sleep(5_000)
     }
   }
@@ -106,7 +132,11 @@ export async function drain(call: Call): Promise<void> {
   const pods = await resourceNamed(call, 'pods')
   await setUnschedulable(call, true, nodes)
   for (const { resource, object: { metadata } } of nodes) {
-    const { items } = await ask(call, 'GET', `${pathOf(pods)}${query({ fieldSelector: `spec.nodeName=${metadata.name}`, labelSelector: call.flags.text('pod-selector'), limit: 500 })}`)
+    const { items } = await ask(
+      call,
+      'GET',
+      `${pathOf(pods)}${query({ fieldSelector: `spec.nodeName=${metadata.name}`, labelSelector: call.flags.text('pod-selector'), limit: 500 })}`,
+    )
     await Promise.all(podsToEvict(call, metadata.name, items).map(pod => evict(call, pods, pod)))
     call.print(`${qualifiedKind(resource)}/${metadata.name} drained`)
   }

@@ -21,17 +21,36 @@ export async function exec(call: Call): Promise<void> {
   const [pod] = await podsOf(call)
   const { metadata: { namespace, name }, spec } = pod!
   const names: string[] = spec.containers.map((each: Doc) => each.name)
-  if (names.length > 1 && !flags.text('container'))
-    warn(`Defaulted container ${JSON.stringify(names[0])} out of: ${[...names, ...(spec.initContainers ?? []).map((each: Doc) => `${each.name} (init)`)].join(', ')}`)
+  if (names.length > 1 && !flags.text('container')) {
+    warn(
+      `Defaulted container ${JSON.stringify(names[0])} out of: `
+      + `${[...names, ...(spec.initContainers ?? []).map((each: Doc) => `${each.name} (init)`)].join(', ')}`,
+    )
+  }
   const words = command.map(word => `&command=${encodeURIComponent(word)}`).join('')
-  const response = await api.ask({ method: 'POST', path: `/api/v1/namespaces/${namespace}/pods/${name}/exec${query({ container: flags.text('container') ?? names[0] })}${words}`, headers: { [execForm]: '1' }, ...(input && { body: { input } }) })
+  const response = await api.ask({
+    method: 'POST',
+    path:
+      `/api/v1/namespaces/${namespace}/pods/${name}/exec${query({ container: flags.text('container') ?? names[0] })}`
+      + `${words}`,
+    headers: { [execForm]: '1' },
+    ...(input && { body: { input } }),
+  })
   if (response.status >= 300)
     throw new Refused(response)
-  const { says, code, error } = response.body as { says: { text: string, isError?: boolean }[], code?: number, error?: string }
+  const { says, code, error } = response.body as {
+    says: { text: string, isError?: boolean }[]
+    code?: number
+    error?: string
+  }
   if (error)
     throw new Complaint(`Internal error occurred: error executing command in container: ${error}`)
   for (const isError of [false, true]) {
-    const text = says.filter(each => Boolean(each.isError) === isError).map(each => each.text).join('').replace(/\n$/, '')
+    const text = says
+      .filter(each => Boolean(each.isError) === isError)
+      .map(each => each.text)
+      .join('')
+      .replace(/\n$/, '')
     if (text)
       (isError ? warn : print)(text)
   }

@@ -72,16 +72,26 @@ function fieldLines(type: Doc, { schemas, recursive, level = 1, above = [] }: Li
 
 export async function explain(call: Call): Promise<void> {
   const [path = '', ...more] = call.args
-  if (!path || more.length)
-    throw new Complaint('You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.')
+  if (!path || more.length) {
+    throw new Complaint(
+      'You must specify the type of resource to explain. '
+      + 'Use "kubectl api-resources" for a complete list of supported resources.',
+    )
+  }
   const [word = '', ...fields] = path.split('.')
   const asked = call.flags.text('api-version')
-  const { group, version, kind } = await resourceNamed(call, asked ? [word, ...asked.split('/').reverse()].join('.') : word)
+  const { group, version, kind } = await resourceNamed(
+    call,
+    asked ? [word, ...asked.split('/').reverse()].join('.') : word,
+  )
   const { paths } = await ask(call, 'GET', '/openapi/v3')
   const address = paths[group ? `apis/${group}/${version}` : `api/${version}`].serverRelativeURL
   const describe = await loadDescriptions()
   const { components: { schemas } } = describe(address, await ask(call, 'GET', address))
-  let type: Doc = Object.values<Doc>(schemas).find(each => each['x-kubernetes-group-version-kind']?.some((mark: Doc) => mark.kind === kind)) ?? fail(`no schema of ${kind}`)
+  let type: Doc
+    = Object.values<Doc>(schemas).find(each =>
+      each['x-kubernetes-group-version-kind']?.some((mark: Doc) => mark.kind === kind),
+    ) ?? fail(`no schema of ${kind}`)
   call.print([...group ? [`GROUP:      ${group}`] : [], `KIND:       ${kind}`, `VERSION:    ${version}`, ''].join('\n'))
   let field: Doc | undefined
   for (const name of fields) {

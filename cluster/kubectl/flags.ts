@@ -31,15 +31,22 @@ export class Flags {
   /** @throws {Complaint} for what is no whole number */
   number(name: string): number | undefined {
     const value = this.text(name)
-    if (value !== undefined && !/^[+-]?\d+$/.test(value))
-      throw new Complaint(`invalid argument ${JSON.stringify(value)} for "--${name}" flag: strconv.ParseInt: parsing ${JSON.stringify(value)}: invalid syntax`)
+    if (value !== undefined && !/^[+-]?\d+$/.test(value)) {
+      throw new Complaint(
+        `invalid argument ${JSON.stringify(value)} for "--${name}" flag: `
+        + `strconv.ParseInt: parsing ${JSON.stringify(value)}: invalid syntax`,
+      )
+    }
     return value === undefined ? undefined : Number(value)
   }
 }
 
 interface Known { name: string, short?: string, value: boolean, bare?: string }
 
-/** `output/o= all-namespaces/A dry-run=none`: names, short forms, `=` for one that takes a value; `==x` for one that needn't. */
+/**
+ * `output/o= all-namespaces/A dry-run=none`: names, short forms, `=` for one that takes a value;
+ * `==x` for one that needn't.
+ */
 function knownFlags(text: string): Known[] {
   return text.split(/\s+/).filter(Boolean).map((each) => {
     const [, name = '', short, value, bare] = /^([\w-]+)(?:\/(\w))?(=)?(?:=([\w-]+))?$/.exec(each)!
@@ -53,7 +60,9 @@ const common = 'namespace/n= help/h'
 const idle = 'context= kubeconfig= request-timeout= v='
 
 /** The names of the flags that do something, for help and completion. */
-export const flagNames = (text: string) => knownFlags(`${text} ${common}`).map(({ name, value, bare }) => `--${name}${value && !bare ? '=' : ''}`)
+export function flagNames(text: string) {
+  return knownFlags(`${text} ${common}`).map(({ name, value, bare }) => `--${name}${value && !bare ? '=' : ''}`)
+}
 
 /** Tells flags from other words; after `--` there are none. @throws {Complaint} for flags that aren't known */
 export function readFlags(words: readonly string[], text: string): { flags: Flags, args: string[], after: string[] } {
@@ -66,7 +75,9 @@ export function readFlags(words: readonly string[], text: string): { flags: Flag
       return given
     if (!value || bare)
       return bare ?? 'true'
-    return rest.shift() ?? complain(`flag needs an argument: ${shown === `--${name}` ? shown : `'${shown[1]}' in ${shown}`}`)
+    return (
+      rest.shift() ?? complain(`flag needs an argument: ${shown === `--${name}` ? shown : `'${shown[1]}' in ${shown}`}`)
+    )
   }
   while (rest.length) {
     const word = rest.shift()!
@@ -79,7 +90,8 @@ export function readFlags(words: readonly string[], text: string): { flags: Flag
     }
     else if (/^-./.test(word)) {
       for (let letters = word.slice(1); letters;) {
-        const flag = known.find(({ short }) => short === letters[0]) ?? complain(`unknown shorthand flag: '${letters[0]}' in ${word}`)
+        const flag = known.find(({ short }) => short === letters[0])
+          ?? complain(`unknown shorthand flag: '${letters[0]}' in ${word}`)
         const given = flag.value && letters.length > 1 ? letters.slice(1).replace(/^=/, '') : undefined
         flags.add(flag.name, valueOf(flag, given, word))
         letters = flag.value ? '' : letters.slice(1)

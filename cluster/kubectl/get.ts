@@ -13,27 +13,44 @@ import { asJson, asYaml, withoutManagedFields } from './documents.ts'
 import { pathOf, qualifiedKind, targetsOf } from './resources.ts'
 import { tableAccept, tableLines, tableText } from './table.ts'
 
-export const getFlags = 'output/o= selector/l= field-selector= all-namespaces/A watch/w watch-only no-headers show-labels label-columns/L= show-kind ignore-not-found sort-by= show-managed-fields chunk-size='
+export const getFlags = 'output/o= selector/l= field-selector= all-namespaces/A watch/w watch-only no-headers '
+  + 'show-labels label-columns/L= show-kind ignore-not-found sort-by= show-managed-fields chunk-size='
 
 /** Objects per answer: long lists come in pieces. */
 const chunk = 500
 
 interface Answer extends Target { body: Doc }
 
-function pathFor({ flags, namespace }: Call, { resource, name }: Target): { path: string, selectors: Record<string, string | undefined> } {
+function pathFor(
+  { flags, namespace }: Call,
+  { resource, name }: Target,
+): { path: string, selectors: Record<string, string | undefined> } {
   const place = flags.isOn('all-namespaces') ? '' : namespace
-  return { path: pathOf(resource, place, name), selectors: name ? {} : { labelSelector: flags.text('selector'), fieldSelector: flags.text('field-selector') } }
+  return {
+    path: pathOf(resource, place, name),
+    selectors: name ? {} : { labelSelector: flags.text('selector'), fieldSelector: flags.text('field-selector') },
+  }
 }
 
 /** One target's answer; the pieces of a long list are put together. @throws {Refused} */
 async function fetch(call: Call, target: Target, accept?: string): Promise<Doc> {
   const { path, selectors } = pathFor(call, target)
   const includeObject = accept && call.flags.text('sort-by') ? 'Object' : undefined
-  const first = await ask(call, 'GET', `${path}${query({ ...selectors, includeObject, limit: target.name ? undefined : chunk })}`, { accept })
+  const first = await ask(
+    call,
+    'GET',
+    `${path}${query({ ...selectors, includeObject, limit: target.name ? undefined : chunk })}`,
+    { accept },
+  )
   const part = first.rows ? 'rows' : 'items'
   const all = { ...first }
   for (let next = first.metadata?.continue; next;) {
-    const more = await ask(call, 'GET', `${path}${query({ ...selectors, includeObject, continue: next, limit: chunk })}`, { accept })
+    const more = await ask(
+      call,
+      'GET',
+      `${path}${query({ ...selectors, includeObject, continue: next, limit: chunk })}`,
+      { accept },
+    )
     all[part] = [...all[part], ...more[part]]
     next = more.metadata.continue
   }
@@ -41,7 +58,11 @@ async function fetch(call: Call, target: Target, accept?: string): Promise<Doc> 
 }
 
 /** What was found, and the errors about the rest. */
-async function fetchAll(call: Call, targets: readonly Target[], accept?: string): Promise<{ answers: Answer[], errors: unknown[] }> {
+async function fetchAll(
+  call: Call,
+  targets: readonly Target[],
+  accept?: string,
+): Promise<{ answers: Answer[], errors: unknown[] }> {
   const answers: Answer[] = []
   const errors: unknown[] = []
   for (const target of targets) {
@@ -60,15 +81,22 @@ async function fetchAll(call: Call, targets: readonly Target[], accept?: string)
 
 /** The objects that answers hold, each with its kind. */
 function objectsIn(answers: readonly Answer[]): Doc[] {
-  return answers.flatMap(({ body, resource, name }) => name ? [body] : body.items.map((item: Doc) => ({ apiVersion: body.apiVersion, kind: resource.kind, ...item })))
+  return answers.flatMap(({ body, resource, name }) =>
+    name ? [body] : body.items.map((item: Doc) => ({ apiVersion: body.apiVersion, kind: resource.kind, ...item })))
 }
 
 function printObjects(call: Call, answers: readonly Answer[], output: string): void {
-  const objects = objectsIn(answers).map(object => call.flags.isOn('show-managed-fields') ? object : withoutManagedFields(object))
+  const objects = objectsIn(answers).map(object =>
+    call.flags.isOn('show-managed-fields') ? object : withoutManagedFields(object))
   const alone = answers.length === 1 && answers[0]!.name !== undefined
-  if (output === 'name')
-    return answers.forEach(({ resource, ...answer }) => objectsIn([{ resource, ...answer }]).forEach(({ metadata }) => call.print(`${qualifiedKind(resource)}/${metadata.name}`)))
-  const document = alone ? objects[0]! : { apiVersion: 'v1', items: objects, kind: 'List', metadata: { resourceVersion: '' } }
+  if (output === 'name') {
+    return answers.forEach(({ resource, ...answer }) =>
+      objectsIn([{ resource, ...answer }]).forEach(({ metadata }) =>
+        call.print(`${qualifiedKind(resource)}/${metadata.name}`)))
+  }
+  const document = alone
+    ? objects[0]!
+    : { apiVersion: 'v1', items: objects, kind: 'List', metadata: { resourceVersion: '' } }
   if (alone || answers.length)
     call.print(output === 'json' ? asJson(document) : asYaml(document))
 }
@@ -105,7 +133,10 @@ function printTables(call: Call, answers: readonly Answer[], options: TableOptio
     const last = tables.at(-1)
     // Objects asked for by their names are rows of one table.
     const goesOn = last?.resource === resource
-    const lines = tableLines(order ? { ...body, rows: sortRows(body.rows, order) } : body, resource, { ...options, noHeaders: options.noHeaders || goesOn })
+    const lines = tableLines(order ? { ...body, rows: sortRows(body.rows, order) } : body, resource, {
+      ...options,
+      noHeaders: options.noHeaders || goesOn,
+    })
     if (goesOn)
       last.lines.push(...lines)
     else
@@ -133,7 +164,11 @@ async function watch(call: Call, target: Target): Promise<void> {
   }
   if (!flags.isOn('watch-only'))
     print(listed)
-  const request = { method: 'GET', path: `${path}${query({ ...only, resourceVersion: listed.metadata.resourceVersion, watch: 'true' })}`, headers: { accept: tableAccept } }
+  const request = {
+    method: 'GET',
+    path: `${path}${query({ ...only, resourceVersion: listed.metadata.resourceVersion, watch: 'true' })}`,
+    headers: { accept: tableAccept },
+  }
   for await (const { type, object } of api.watch(request, signal)) {
     if (type === 'ERROR')
       throw new Refused({ status: object.code, body: object })
@@ -160,10 +195,20 @@ export async function get(call: Call): Promise<void> {
   const asTable = output === '' || output === 'wide'
   const { answers, errors } = await fetchAll(call, targets, asTable ? tableAccept : undefined)
   const kinds = new Set(targets.map(({ resource }) => resource)).size
-  if (!asTable)
+  if (!asTable) {
     printObjects(call, answers, output)
-  else if (!printTables(call, answers, tableOptions(call, kinds)) && !errors.length && !flags.isOn('ignore-not-found'))
-    warn(flags.isOn('all-namespaces') || !targets.every(({ resource }) => resource.namespaced) ? 'No resources found' : `No resources found in ${call.namespace} namespace.`)
+  }
+  else if (
+    !printTables(call, answers, tableOptions(call, kinds))
+    && !errors.length
+    && !flags.isOn('ignore-not-found')
+  ) {
+    warn(
+      flags.isOn('all-namespaces') || !targets.every(({ resource }) => resource.namespaced)
+        ? 'No resources found'
+        : `No resources found in ${call.namespace} namespace.`,
+    )
+  }
   if (errors.length)
     throw new AggregateError(errors, errors.map(wordsOf).join('\n'))
 }

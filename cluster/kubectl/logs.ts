@@ -15,7 +15,9 @@ import { tableText } from './table.ts'
 
 export const logsFlags = 'container/c= follow/f previous/p tail= timestamps all-containers selector/l= prefix since='
 
-const creationOrder = (a: Doc, b: Doc) => Date.parse(a.metadata.creationTimestamp) - Date.parse(b.metadata.creationTimestamp)
+function creationOrder(a: Doc, b: Doc) {
+  return Date.parse(a.metadata.creationTimestamp) - Date.parse(b.metadata.creationTimestamp)
+}
 
 /** The pods whose logs are meant; of a workload one is enough. */
 export async function podsOf(call: Call): Promise<Doc[]> {
@@ -23,16 +25,26 @@ export async function podsOf(call: Call): Promise<Doc[]> {
   if (flags.text('selector') !== undefined)
     return (await objectsOf(call, ['pods'])).map(({ object }) => object)
   const [target = '', container] = args
-  if (!target)
-    throw new Complaint('expected \'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]\'.\nPOD or TYPE/NAME is a required argument for the logs command')
+  if (!target) {
+    throw new Complaint(
+      'expected \'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]\'.\n'
+      + 'POD or TYPE/NAME is a required argument for the logs command',
+    )
+  }
   if (container)
     flags.add('container', container)
   const { object } = (await objectsOf(call, [target.includes('/') ? target : `pods/${target}`]).catch((error) => {
-    throw isNotFound(error) ? new Complaint(`error from server (NotFound): ${error.message} in namespace ${JSON.stringify(namespace)}`) : error
+    throw isNotFound(error)
+      ? new Complaint(`error from server (NotFound): ${error.message} in namespace ${JSON.stringify(namespace)}`)
+      : error
   }))[0]!
   if (object.kind === 'Pod')
     return [object]
-  const { items } = await ask(call, 'GET', `/api/v1/namespaces/${namespace}/pods${query({ labelSelector: selectorText(object.spec.selector) })}`)
+  const { items } = await ask(
+    call,
+    'GET',
+    `/api/v1/namespaces/${namespace}/pods${query({ labelSelector: selectorText(object.spec.selector) })}`,
+  )
   const pods = (items as Doc[]).sort(creationOrder)
   const [first] = pods
   if (!first)
@@ -44,9 +56,18 @@ export async function podsOf(call: Call): Promise<Doc[]> {
 
 /** Whole seconds of `90s`, `1h30m`. @throws {Complaint} */
 function secondsOf(duration: string): number {
-  if (!/^(?:[\d.]+[hms])+$/.test(duration))
-    throw new Complaint(`invalid argument ${JSON.stringify(duration)} for "--since" flag: time: invalid duration ${JSON.stringify(duration)}`)
-  return Math.ceil([...duration.matchAll(/([\d.]+)([hms])/g)].reduce((sum, [, amount, unit]) => sum + Number(amount) * { h: 3600, m: 60, s: 1 }[unit as 'h' | 'm' | 's'], 0))
+  if (!/^(?:[\d.]+[hms])+$/.test(duration)) {
+    throw new Complaint(
+      `invalid argument ${JSON.stringify(duration)} for "--since" flag: `
+      + `time: invalid duration ${JSON.stringify(duration)}`,
+    )
+  }
+  return Math.ceil(
+    [...duration.matchAll(/([\d.]+)([hms])/g)].reduce(
+      (sum, [, amount, unit]) => sum + Number(amount) * { h: 3600, m: 60, s: 1 }[unit as 'h' | 'm' | 's'],
+      0,
+    ),
+  )
 }
 
 /** One container's log, once or as it goes on. */
@@ -56,7 +77,11 @@ async function printLog(call: Call, { metadata }: Doc, container: string): Promi
   const tail = flags.number('tail') ?? -1
   const since = flags.text('since')
   const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}/log${query({ container, previous: isSet('previous'), timestamps: isSet('timestamps'), tailLines: tail < 0 ? undefined : tail, sinceSeconds: since && secondsOf(since) })}`
-  const show = (lines: readonly string[]) => lines.length && print(lines.map(line => flags.isOn('prefix') ? `[pod/${metadata.name}/${container}] ${line}` : line).join('\n'))
+  const show = (lines: readonly string[]) =>
+    lines.length
+    && print(
+      lines.map(line => (flags.isOn('prefix') ? `[pod/${metadata.name}/${container}] ${line}` : line)).join('\n'),
+    )
   if (!flags.isOn('follow')) {
     const text = await ask(call, 'GET', path) as unknown as string
     show(text.split('\n').slice(0, -1))
@@ -76,12 +101,21 @@ export async function logs(call: Call): Promise<void> {
   const { flags, warn } = call
   const jobs: (() => Promise<void>)[] = []
   for (const pod of await podsOf(call)) {
-    const [names, before] = [pod.spec.containers, pod.spec.initContainers ?? []].map(list => list.map(({ name }: Doc) => name)) as [string[], string[]]
+    const [names, before] = [pod.spec.containers, pod.spec.initContainers ?? []].map(list =>
+      list.map(({ name }: Doc) => name),
+    ) as [string[], string[]]
     const isChosen = flags.text('container') !== undefined || flags.isOn('all-containers')
-    if (!isChosen && names.length + before.length > 1)
-      warn(`Defaulted container ${JSON.stringify(names[0])} out of: ${[...names, ...before.map(name => `${name} (init)`)].join(', ')}`)
-    for (const container of flags.isOn('all-containers') ? [...before, ...names] : [flags.text('container') ?? names[0]!])
+    if (!isChosen && names.length + before.length > 1) {
+      warn(
+        `Defaulted container ${JSON.stringify(names[0])} out of: `
+        + `${[...names, ...before.map(name => `${name} (init)`)].join(', ')}`,
+      )
+    }
+    for (const container of flags.isOn('all-containers')
+      ? [...before, ...names]
+      : [flags.text('container') ?? names[0]!]) {
       jobs.push(() => printLog(call, pod, container))
+    }
   }
   if (flags.isOn('follow')) {
     await Promise.all(jobs.map(job => job()))
@@ -100,8 +134,14 @@ export async function events(call: Call): Promise<void> {
   const [target] = about ? await targetsOf(call, [about]) : []
   const types = flags.all('types').flatMap(each => each.split(',')).map(each => each.toLowerCase())
   const fieldSelector = target && `involvedObject.kind=${target.resource.kind},involvedObject.name=${target.name}`
-  const { items } = await ask(call, 'GET', `/api/v1/${everywhere ? '' : `namespaces/${namespace}/`}events${query({ fieldSelector, limit: 500 })}`)
-  const shown = (items as Doc[]).filter(({ type }) => !types.length || types.includes(type.toLowerCase())).sort((a, b) => lastSeen(a) - lastSeen(b))
+  const { items } = await ask(
+    call,
+    'GET',
+    `/api/v1/${everywhere ? '' : `namespaces/${namespace}/`}events${query({ fieldSelector, limit: 500 })}`,
+  )
+  const shown = (items as Doc[])
+    .filter(({ type }) => !types.length || types.includes(type.toLowerCase()))
+    .sort((a, b) => lastSeen(a) - lastSeen(b))
   if (!shown.length)
     return warn(everywhere ? 'No events found.' : `No events found in ${namespace} namespace.`)
   const rows = shown.map(event => [

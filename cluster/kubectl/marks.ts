@@ -51,17 +51,33 @@ async function mark(call: Call, field: 'labels' | 'annotations'): Promise<void> 
     }
     const taken = Object.keys(set).filter(key => key in present && (!isLabel || present[key] !== set[key]))
     if (taken.length && !flags.isOn('overwrite')) {
-      throw new Complaint(isLabel
-        ? taken.map(key => `'${key}' already has a value (${present[key]}), and --overwrite is false`).join('; ')
-        : `--overwrite is false but found the following declared annotation(s): ${taken.map(key => `'${key}' already has a value (${present[key]})`).join('; ')}`)
+      throw new Complaint(
+        isLabel
+          ? taken.map(key => `'${key}' already has a value (${present[key]}), and --overwrite is false`).join('; ')
+          : '--overwrite is false but found the following declared annotation(s): '
+            + `${taken.map(key => `'${key}' already has a value (${present[key]})`).join('; ')}`,
+      )
     }
     for (const key of isLabel ? gone.filter(each => !(each in present)) : [])
       print(`label ${JSON.stringify(key)} not found.`)
-    const changed: Doc = { ...Object.fromEntries(gone.filter(key => key in present).map(key => [key, null])), ...Object.fromEntries(Object.entries(set).filter(([key, value]) => present[key] !== value)) }
-    if (Object.keys(changed).length)
-      await ask(call, 'PATCH', pathOf(resource, metadata.namespace, metadata.name), { type: mergePatch, body: { metadata: { [field]: changed } } })
+    const changed: Doc = {
+      ...Object.fromEntries(gone.filter(key => key in present).map(key => [key, null])),
+      ...Object.fromEntries(Object.entries(set).filter(([key, value]) => present[key] !== value)),
+    }
+    if (Object.keys(changed).length) {
+      await ask(call, 'PATCH', pathOf(resource, metadata.namespace, metadata.name), {
+        type: mergePatch,
+        body: { metadata: { [field]: changed } },
+      })
+    }
     const isLess = Object.values(changed).every(value => value === null)
-    const done = !isLabel ? 'annotated' : !Object.keys(changed).length ? 'not labeled' : isLess ? 'unlabeled' : 'labeled'
+    const done = !isLabel
+      ? 'annotated'
+      : !Object.keys(changed).length
+          ? 'not labeled'
+          : isLess
+            ? 'unlabeled'
+            : 'labeled'
     print(`${qualifiedKind(resource)}/${metadata.name} ${done}`)
   }
 }
@@ -104,14 +120,23 @@ export async function taint(call: Call): Promise<void> {
       const found = taints.some(each => same(each, wanted))
       if (gone && !found)
         missing.push(`taint ${JSON.stringify(`${rest.key}${effect && `:${effect}`}`)} not found`)
-      if (!gone && found && !flags.isOn('overwrite'))
-        throw new Complaint(`node ${metadata.name} already has ${rest.key} taint(s) with same effect(s) and --overwrite is false`)
+      if (!gone && found && !flags.isOn('overwrite')) {
+        throw new Complaint(
+          `node ${metadata.name} already has ${rest.key} taint(s) with same effect(s) and --overwrite is false`,
+        )
+      }
       overwritten ||= found && !gone
       taints = [...taints.filter(each => !same(each, wanted)), ...gone ? [] : [wanted]]
     }
     if (missing.length)
       throw new Complaint(missing.join('\n'))
-    await ask(call, 'PATCH', pathOf(resource, '', metadata.name), { type: mergePatch, body: { spec: { taints: taints.length ? taints : null } } })
-    print(`${qualifiedKind(resource)}/${metadata.name} ${all.every(({ gone }) => gone) ? 'untainted' : overwritten ? 'modified' : 'tainted'}`)
+    await ask(call, 'PATCH', pathOf(resource, '', metadata.name), {
+      type: mergePatch,
+      body: { spec: { taints: taints.length ? taints : null } },
+    })
+    print(
+      `${qualifiedKind(resource)}/${metadata.name} `
+      + `${all.every(({ gone }) => gone) ? 'untainted' : overwritten ? 'modified' : 'tainted'}`,
+    )
   }
 }

@@ -9,11 +9,20 @@ import { tableText } from './table.ts'
 
 /** Models staging/src/k8s.io/kubectl/pkg/cmd/patch/patch.go */
 async function patch(call: Call): Promise<void> {
-  const types: Record<string, string> = { strategic: 'application/strategic-merge-patch+json', merge: 'application/merge-patch+json', json: 'application/json-patch+json' }
+  const types: Record<string, string> = {
+    strategic: 'application/strategic-merge-patch+json',
+    merge: 'application/merge-patch+json',
+    json: 'application/json-patch+json',
+  }
   const type = types[call.flags.text('type') ?? 'strategic']
   const text = call.flags.text('patch')
-  if (!type || text === undefined)
-    throw new Complaint(type ? 'must specify --patch or --patch-file containing the contents of the patch' : `--type must be one of [json merge strategic], not ${JSON.stringify(call.flags.text('type'))}`)
+  if (!type || text === undefined) {
+    throw new Complaint(
+      type
+        ? 'must specify --patch or --patch-file containing the contents of the patch'
+        : `--type must be one of [json merge strategic], not ${JSON.stringify(call.flags.text('type'))}`,
+    )
+  }
   for (const { resource, object: { metadata } } of await objectsOf(call)) {
     const patched = await ask(call, 'PATCH', pathOf(resource, metadata.namespace, metadata.name), { type, body: text })
     const isChanged = patched.metadata.resourceVersion !== metadata.resourceVersion
@@ -33,7 +42,11 @@ async function wait(call: Call): Promise<void> {
       await untilGone(call, { resource, name: own, namespace }, uid)
     }
     else {
-      const isMet = ({ status }: Doc) => status?.conditions?.some((each: Doc) => each.type.toLowerCase() === name.toLowerCase() && each.status.toLowerCase() === value.toLowerCase())
+      const isMet = ({ status }: Doc) =>
+        status?.conditions?.some(
+          (each: Doc) =>
+            each.type.toLowerCase() === name.toLowerCase() && each.status.toLowerCase() === value.toLowerCase(),
+        )
       for await (const { type, object } of follow(call, pathOf(resource, namespace), `metadata.name=${own}`)) {
         if (type === 'DELETED')
           throw new Complaint(`${resource.resource} ${JSON.stringify(own)} was deleted`)
@@ -46,12 +59,17 @@ async function wait(call: Call): Promise<void> {
 }
 
 async function apiResources(call: Call): Promise<void> {
-  const all = [...await resourcesOf(call)].sort((a, b) => a.group === b.group ? a.resource < b.resource ? -1 : 1 : a.group < b.group ? -1 : 1)
-  const rows = all.map(({ resource, shortNames, group, version, namespaced, kind }) => [resource, shortNames.join(','), [group, version].filter(Boolean).join('/'), namespaced, kind].join('\t'))
+  const all = [...(await resourcesOf(call))].sort((a, b) =>
+    a.group === b.group ? (a.resource < b.resource ? -1 : 1) : a.group < b.group ? -1 : 1)
+  const rows = all.map(({ resource, shortNames, group, version, namespaced, kind }) =>
+    [resource, shortNames.join(','), [group, version].filter(Boolean).join('/'), namespaced, kind].join('\t'))
   call.print(tableText(['NAME\tSHORTNAMES\tAPIVERSION\tNAMESPACED\tKIND', ...rows]))
 }
 
-/** Models staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo/clusterinfo.go, with the address that the API server has inside the cluster. */
+/**
+ * Models staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo/clusterinfo.go, with the address that the API server has inside
+ * the cluster.
+ */
 async function clusterInfo(call: Call): Promise<void> {
   const { spec } = await ask(call, 'GET', '/api/v1/namespaces/default/services/kubernetes')
   call.print(`Kubernetes control plane is running at https://${spec.clusterIP}:${spec.ports[0].port}`)

@@ -12,8 +12,13 @@ import { goJson } from './documents.ts'
 export const revisionKey = 'deployment.kubernetes.io/revision'
 
 export async function replicaSetsOf(call: Call, { metadata, spec }: Doc): Promise<Doc[]> {
-  const { items } = await ask(call, 'GET', `/apis/apps/v1/namespaces/${metadata.namespace}/replicasets${query({ labelSelector: selectorText(spec.selector), limit: 500 })}`)
-  return items.filter((set: Doc) => set.metadata.ownerReferences?.some(({ controller, uid }: Doc) => controller && uid === metadata.uid))
+  const { items } = await ask(
+    call,
+    'GET',
+    `/apis/apps/v1/namespaces/${metadata.namespace}/replicasets${query({ labelSelector: selectorText(spec.selector), limit: 500 })}`,
+  )
+  return items.filter((set: Doc) =>
+    set.metadata.ownerReferences?.some(({ controller, uid }: Doc) => controller && uid === metadata.uid))
 }
 
 export const revisionOf = ({ metadata }: Doc): number => Number(metadata.annotations?.[revisionKey] ?? 0)
@@ -32,5 +37,7 @@ function templateText(object: Doc) {
 /** The one whose pods are as the Deployment wants them: the oldest, should there be several. */
 export function newestReplicaSet(deployment: Doc, sets: readonly Doc[]): Doc | undefined {
   const wanted = templateText(deployment)
-  return [...sets].sort((a, b) => Date.parse(a.metadata.creationTimestamp) - Date.parse(b.metadata.creationTimestamp)).find(set => templateText(set) === wanted)
+  return [...sets]
+    .sort((a, b) => Date.parse(a.metadata.creationTimestamp) - Date.parse(b.metadata.creationTimestamp))
+    .find(set => templateText(set) === wanted)
 }

@@ -25,25 +25,28 @@ const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscovery
 const known = new WeakMap<Api, Promise<Resource[]>>()
 
 function read({ items }: Doc): Resource[] {
-  return items.flatMap(({ metadata, versions }: Doc) => versions.slice(0, 1).flatMap(({ version, resources }: Doc) => resources
-    .filter((each: Doc) => each.verbs.includes('get'))
-    .map((each: Doc): Resource => ({
-      group: metadata.name ?? '',
-      version,
-      resource: each.resource,
-      singular: each.singularResource,
-      kind: each.responseKind.kind,
-      namespaced: each.scope === 'Namespaced',
-      shortNames: each.shortNames ?? [],
-      categories: each.categories ?? [],
-    }))))
+  return items.flatMap(({ metadata, versions }: Doc) =>
+    versions.slice(0, 1).flatMap(({ version, resources }: Doc) =>
+      resources
+        .filter((each: Doc) => each.verbs.includes('get'))
+        .map((each: Doc): Resource => ({
+          group: metadata.name ?? '',
+          version,
+          resource: each.resource,
+          singular: each.singularResource,
+          kind: each.responseKind.kind,
+          namespaced: each.scope === 'Namespaced',
+          shortNames: each.shortNames ?? [],
+          categories: each.categories ?? [],
+        }))))
 }
 
 /** All kinds, the core group first. They are asked for once. */
 export function resourcesOf(call: Call): Promise<Resource[]> {
   let all = known.get(call.api)
   if (!all) {
-    all = Promise.all(['/api', '/apis'].map(path => ask(call, 'GET', path, { accept }))).then(groups => groups.flatMap(read))
+    all = Promise.all(['/api', '/apis'].map(path => ask(call, 'GET', path, { accept }))).then(groups =>
+      groups.flatMap(read))
     all.catch(() => known.delete(call.api))
     known.set(call.api, all)
   }
@@ -56,9 +59,16 @@ export const qualifiedKind = ({ kind, group }: Resource) => `${kind.toLowerCase(
 export const qualifiedResource = ({ resource, group }: Resource) => `${resource}${group && `.${group}`}`
 
 /** The path of a resource, or of one object. */
-export function pathOf({ group, version, resource, namespaced }: Resource, namespace = '', name = '', subresource = ''): string {
+export function pathOf(
+  { group, version, resource, namespaced }: Resource,
+  namespace = '',
+  name = '',
+  subresource = '',
+): string {
   const root = group ? `/apis/${group}/${version}` : `/api/${version}`
-  return [root, ...namespaced && namespace ? ['namespaces', namespace] : [], resource, name, subresource].filter(Boolean).join('/')
+  return [root, ...(namespaced && namespace ? ['namespaces', namespace] : []), resource, name, subresource]
+    .filter(Boolean)
+    .join('/')
 }
 
 /** The kind that a word means. @throws {Complaint} */
@@ -66,8 +76,15 @@ export async function resourceNamed(call: Call, word: string): Promise<Resource>
   const [name = '', ...rest] = word.toLowerCase().split('.')
   const group = rest.join('.')
   const all = await resourcesOf(call)
-  const fits = all.filter(each => !group || each.group === group || `${each.version}.${each.group}` === group || (!each.group && each.version === group))
-  const found = fits.find(({ resource, singular, kind }) => [resource, singular, kind.toLowerCase()].includes(name)) ?? fits.find(({ shortNames }) => shortNames.includes(name))
+  const fits = all.filter(
+    each =>
+      !group
+      || each.group === group
+      || `${each.version}.${each.group}` === group
+      || (!each.group && each.version === group),
+  )
+  const found = fits.find(({ resource, singular, kind }) => [resource, singular, kind.toLowerCase()].includes(name))
+    ?? fits.find(({ shortNames }) => shortNames.includes(name))
   if (!found)
     throw new Complaint(`the server doesn't have a resource type ${JSON.stringify(word)}`)
   return found
@@ -76,9 +93,16 @@ export async function resourceNamed(call: Call, word: string): Promise<Resource>
 /** The kind of an object. @throws {Complaint} */
 export async function resourceOf(call: Call, { apiVersion, kind, metadata }: Doc, source: string): Promise<Resource> {
   const all = await resourcesOf(call)
-  const found = all.find(each => each.kind === kind && [each.group, each.version].filter(Boolean).join('/') === apiVersion)
-  if (!found)
-    throw new Complaint(`resource mapping not found for name: ${JSON.stringify(metadata?.name ?? '')} namespace: ${JSON.stringify(metadata?.namespace ?? '')} from ${JSON.stringify(source)}: no matches for kind ${JSON.stringify(kind)} in version ${JSON.stringify(apiVersion)}\nensure CRDs are installed first`)
+  const found = all.find(
+    each => each.kind === kind && [each.group, each.version].filter(Boolean).join('/') === apiVersion,
+  )
+  if (!found) {
+    throw new Complaint(
+      `resource mapping not found for name: ${JSON.stringify(metadata?.name ?? '')} namespace: `
+      + `${JSON.stringify(metadata?.namespace ?? '')} from ${JSON.stringify(source)}: no matches for kind `
+      + `${JSON.stringify(kind)} in version ${JSON.stringify(apiVersion)}\nensure CRDs are installed first`,
+    )
+  }
   return found
 }
 
@@ -102,8 +126,13 @@ export async function targetsOf(call: Call, args = call.args): Promise<Target[]>
     const targets: Target[] = []
     for (const arg of args) {
       const [type, name, ...more] = arg.split('/')
-      if (!arg.includes('/'))
-        throw new Complaint(`there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'`)
+      if (!arg.includes('/')) {
+        throw new Complaint(
+          'there is no need to specify a resource type as a separate '
+          + 'argument when passing arguments in resource/name form (e.g. '
+          + `'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'`,
+        )
+      }
       if (!type || !name || more.length)
         throw new Complaint(`arguments in resource/name form must have a single resource and name`)
       targets.push({ resource: await resourceNamed(call, type), name })
@@ -111,7 +140,9 @@ export async function targetsOf(call: Call, args = call.args): Promise<Target[]>
     return targets
   }
   const resources = await resourcesNamed(call, types)
-  return names.length ? resources.flatMap(resource => names.map(name => ({ resource, name }))) : resources.map(resource => ({ resource }))
+  return names.length
+    ? resources.flatMap(resource => names.map(name => ({ resource, name })))
+    : resources.map(resource => ({ resource }))
 }
 
 /** The objects that arguments and `-l`, `--all` name, each as it is now. @throws {Refused | Complaint} */
@@ -126,8 +157,18 @@ export async function objectsOf(call: Call, args = call.args): Promise<{ resourc
     }
     if (labelSelector === undefined && !flags.isOn('all'))
       throw new Complaint('resource(s) were provided, but no name was specified')
-    const list = await ask(call, 'GET', `${pathOf(resource, flags.isOn('all-namespaces') ? '' : namespace)}${labelSelector ? `?labelSelector=${encodeURIComponent(labelSelector)}` : ''}`)
-    found.push(...list.items.map((object: Doc) => ({ resource, object: { apiVersion: list.apiVersion, kind: resource.kind, ...object } })))
+    const list = await ask(
+      call,
+      'GET',
+      `${pathOf(resource, flags.isOn('all-namespaces') ? '' : namespace)}`
+      + `${labelSelector ? `?labelSelector=${encodeURIComponent(labelSelector)}` : ''}`,
+    )
+    found.push(
+      ...list.items.map((object: Doc) => ({
+        resource,
+        object: { apiVersion: list.apiVersion, kind: resource.kind, ...object },
+      })),
+    )
   }
   return found
 }

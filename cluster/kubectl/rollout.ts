@@ -27,15 +27,21 @@ async function workloads(call: Call, kinds: readonly string[] = rolledOut): Prom
     throw new Complaint('required resource not specified')
   const found = await objectsOf(call)
   const other = found.find(({ resource }) => !kinds.includes(resource.kind))
-  if (other)
-    throw new Complaint(`no ${kinds.length === 1 ? 'history' : 'rollouts'} of ${qualifiedResource(other.resource)} here`)
+  if (other) {
+    throw new Complaint(
+      `no ${kinds.length === 1 ? 'history' : 'rollouts'} of ${qualifiedResource(other.resource)} here`,
+    )
+  }
   return found
 }
 
 /** How far a Deployment is. Models rollout_status.go */
 function deploymentStatus({ metadata, spec, status }: Doc): { text: string, done: boolean } {
   const { updatedReplicas = 0, replicas = 0, availableReplicas = 0, conditions = [] } = status
-  const waiting = (what: string) => ({ text: `Waiting for deployment "${metadata.name}" rollout to finish: ${what}...`, done: false })
+  const waiting = (what: string) => ({
+    text: `Waiting for deployment "${metadata.name}" rollout to finish: ${what}...`,
+    done: false,
+  })
   if (metadata.generation > (status.observedGeneration ?? 0))
     return { text: 'Waiting for deployment spec update to be observed...', done: false }
   if (conditions.some(({ type, reason }: Doc) => type === 'Progressing' && reason === 'ProgressDeadlineExceeded'))
@@ -50,19 +56,33 @@ function deploymentStatus({ metadata, spec, status }: Doc): { text: string, done
 }
 
 function daemonSetStatus({ metadata, status }: Doc): { text: string, done: boolean } {
-  const { updatedNumberScheduled: updated = 0, desiredNumberScheduled: desired = 0, numberAvailable: available = 0 } = status
-  const waiting = (what: string) => ({ text: `Waiting for daemon set "${metadata.name}" rollout to finish: ${what}...`, done: false })
+  const {
+    updatedNumberScheduled: updated = 0,
+    desiredNumberScheduled: desired = 0,
+    numberAvailable: available = 0,
+  } = status
+  const waiting = (what: string) => ({
+    text: `Waiting for daemon set "${metadata.name}" rollout to finish: ${what}...`,
+    done: false,
+  })
   if (metadata.generation > (status.observedGeneration ?? 0))
     return { text: 'Waiting for daemon set spec update to be observed...', done: false }
   if (updated < desired)
     return waiting(`${updated} out of ${desired} new pods have been updated`)
-  return available < desired ? waiting(`${available} of ${desired} updated pods are available`) : { text: `daemon set "${metadata.name}" successfully rolled out`, done: true }
+  return available < desired
+    ? waiting(`${available} of ${desired} updated pods are available`)
+    : { text: `daemon set "${metadata.name}" successfully rolled out`, done: true }
 }
 
 async function status(call: Call): Promise<void> {
   for (const { resource, object: { metadata } } of await workloads(call, ['Deployment', 'DaemonSet'])) {
     const look = resource.kind === 'Deployment' ? deploymentStatus : daemonSetStatus
-    for await (const { type, object } of follow(call, pathOf(resource, metadata.namespace), `metadata.name=${metadata.name}`)) {
+    const changes = follow(
+      call,
+      pathOf(resource, metadata.namespace),
+      `metadata.name=${metadata.name}`,
+    )
+    for await (const { type, object } of changes) {
       if (type === 'DELETED')
         throw new Complaint('object has been deleted')
       const { text, done } = look(object)
@@ -85,7 +105,9 @@ async function history(call: Call): Promise<void> {
       call.print(`${title} with revision #${revision}\n${page.withTabs()}`)
       continue
     }
-    const rows = sets.map(set => `${revisionOf(set)}\t${set.metadata.annotations?.['kubernetes.io/change-cause'] || '<none>'}`)
+    const rows = sets.map(
+      set => `${revisionOf(set)}\t${set.metadata.annotations?.['kubernetes.io/change-cause'] || '<none>'}`,
+    )
     call.print(`${title} \n${align(['REVISION\tCHANGE-CAUSE', ...rows].join('\n'), describeLayout)}\n`)
   }
 }
@@ -95,31 +117,55 @@ function fail(why: string): never {
 }
 
 /** Annotations that belong to a ReplicaSet or to its Deployment alone. */
-const ownAnnotations = [lastApplied, revisionKey, 'deployment.kubernetes.io/revision-history', 'deployment.kubernetes.io/desired-replicas', 'deployment.kubernetes.io/max-replicas']
+const ownAnnotations = [
+  lastApplied,
+  revisionKey,
+  'deployment.kubernetes.io/revision-history',
+  'deployment.kubernetes.io/desired-replicas',
+  'deployment.kubernetes.io/max-replicas',
+]
 
 async function undo(call: Call): Promise<void> {
   const asked = call.flags.number('to-revision') ?? 0
   for (const { resource, object } of await workloads(call, ['Deployment'])) {
     const { metadata, spec } = object
-    if (metadata.annotations?.[lastApplied])
-      call.warn(`Warning: resource ${resource.resource}/${metadata.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastApplied} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`)
+    if (metadata.annotations?.[lastApplied]) {
+      call.warn(
+        `Warning: resource ${resource.resource}/${metadata.name} was previously managed with 'kubectl apply'. `
+        + `Rolling back will not update the ${lastApplied} annotation, `
+        + `which may cause unexpected behavior on future 'kubectl apply' operations. `
+        + `Consider using 'kubectl apply' with your previous configuration file instead.`,
+      )
+    }
     const sets = (await replicaSetsOf(call, object)).sort((a, b) => revisionOf(b) - revisionOf(a))
     const set = asked ? sets.find(each => revisionOf(each) === asked) : sets[1]
-    if (!set)
-      throw new Complaint(asked ? `unable to find specified revision ${asked} in history` : `no rollout history found for deployment ${JSON.stringify(metadata.name)}`)
-    if (spec.paused)
-      throw new Complaint('you cannot rollback a paused deployment; resume it first with \'kubectl rollout resume\' and try again')
+    if (!set) {
+      throw new Complaint(
+        asked
+          ? `unable to find specified revision ${asked} in history`
+          : `no rollout history found for deployment ${JSON.stringify(metadata.name)}`,
+      )
+    }
+    if (spec.paused) {
+      throw new Complaint(
+        'you cannot rollback a paused deployment; resume it first with \'kubectl rollout resume\' and try again',
+      )
+    }
     const template = templateOf(set)
     const title = `${qualifiedKind(resource)}/${metadata.name}`
     if (goJson(template) === goJson(templateOf(object))) {
       call.print(`${title} skipped rollback (current template already matches revision ${asked})`)
       continue
     }
-    const pick = (from: Doc = {}, own: boolean) => Object.fromEntries(Object.entries(from).filter(([key]) => ownAnnotations.includes(key) === own))
+    const pick = (from: Doc = {}, own: boolean) =>
+      Object.fromEntries(Object.entries(from).filter(([key]) => ownAnnotations.includes(key) === own))
     const annotations = { ...pick(metadata.annotations, true), ...pick(set.metadata.annotations, false) }
     await ask(call, 'PATCH', pathOf(resource, metadata.namespace, metadata.name), {
       type: 'application/json-patch+json',
-      body: [{ op: 'replace', path: '/spec/template', value: template }, { op: 'replace', path: '/metadata/annotations', value: annotations }],
+      body: [
+        { op: 'replace', path: '/spec/template', value: template },
+        { op: 'replace', path: '/metadata/annotations', value: annotations },
+      ],
     })
     call.print(`${title} rolled back`)
   }
@@ -129,9 +175,16 @@ async function restart(call: Call): Promise<void> {
   // kubectl writes the time without its fractions.
   const restartedAt = new Date(call.api.now()).toISOString().replace(/\.\d+/, '')
   for (const { resource, object: { metadata, spec } } of await workloads(call)) {
-    if (spec.paused)
-      throw new Complaint(`${qualifiedResource(resource)} ${JSON.stringify(metadata.name)} can't restart paused deployment (run rollout resume first)`)
-    await ask(call, 'PATCH', pathOf(resource, metadata.namespace, metadata.name), { type: strategic, body: { spec: { template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': restartedAt } } } } } })
+    if (spec.paused) {
+      throw new Complaint(
+        `${qualifiedResource(resource)} ${JSON.stringify(metadata.name)} `
+        + `can't restart paused deployment (run rollout resume first)`,
+      )
+    }
+    await ask(call, 'PATCH', pathOf(resource, metadata.namespace, metadata.name), {
+      type: strategic,
+      body: { spec: { template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': restartedAt } } } } },
+    })
     call.print(`${qualifiedKind(resource)}/${metadata.name} restarted`)
   }
 }
@@ -139,9 +192,15 @@ async function restart(call: Call): Promise<void> {
 function setPaused(paused: boolean) {
   return async (call: Call): Promise<void> => {
     for (const { resource, object: { metadata, spec } } of await workloads(call, ['Deployment'])) {
-      if ((spec.paused ?? false) === paused)
-        throw new Complaint(`${qualifiedResource(resource)} ${JSON.stringify(metadata.name)} is ${paused ? 'already' : 'not'} paused`)
-      await ask(call, 'PATCH', pathOf(resource, metadata.namespace, metadata.name), { type: strategic, body: { spec: { paused: paused || null } } })
+      if ((spec.paused ?? false) === paused) {
+        throw new Complaint(
+          `${qualifiedResource(resource)} ${JSON.stringify(metadata.name)} is ${paused ? 'already' : 'not'} paused`,
+        )
+      }
+      await ask(call, 'PATCH', pathOf(resource, metadata.namespace, metadata.name), {
+        type: strategic,
+        body: { spec: { paused: paused || null } },
+      })
       call.print(`${qualifiedKind(resource)}/${metadata.name} ${paused ? 'paused' : 'resumed'}`)
     }
   }
@@ -162,7 +221,9 @@ export const setImageFlags = 'selector/l= all'
 
 export async function setImage(call: Call): Promise<void> {
   const at = call.args.findIndex(arg => arg.includes('='))
-  const changes = at < 0 ? [] : call.args.slice(at).map(each => [each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1)] as const)
+  const changes = at < 0
+    ? []
+    : call.args.slice(at).map(each => [each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1)] as const)
   // Who names no such object hears that first, as of the real one.
   const found = await objectsOf(call, at < 0 ? call.args : call.args.slice(0, at))
   if (!changes.length)
@@ -187,7 +248,10 @@ export async function setImage(call: Call): Promise<void> {
     }
     if (!Object.keys(body).length)
       continue
-    await ask(call, 'PATCH', pathOf(resource, metadata.namespace, metadata.name), { type: strategic, body: { spec: spec.template ? { template: { spec: body } } : body } })
+    await ask(call, 'PATCH', pathOf(resource, metadata.namespace, metadata.name), {
+      type: strategic,
+      body: { spec: spec.template ? { template: { spec: body } } : body },
+    })
     call.print(`${qualifiedKind(resource)}/${metadata.name} image updated`)
   }
 }

@@ -4,9 +4,9 @@
  *     const stop = new AbortController()                       // Ctrl-C: stop.abort()
  *     const code = await run('kubectl get pods -w', api, (text, isError) => show(text), stop.signal)
  *
- * `api` reaches a cluster: `apiOf` of ../api.ts for one that runs in the page. Each text is one or several whole lines, without
- * the last line break. A manifest stands below the command: `run('apply -f -\n' + manifest, …)`. The page keeps the history;
- * `complete(line, api)` of completion.ts knows how a word may go on.
+ * `api` reaches a cluster: `apiOf` of ../api.ts for one that runs in the page. Each text is one or several whole lines,
+ * without the last line break. A manifest stands below the command: `run('apply -f -\n' + manifest, …)`. The page keeps
+ * the history; `complete(line, api)` of completion.ts knows how a word may go on.
  */
 import type { Api } from './api.ts'
 import type { Command } from './call.ts'
@@ -61,7 +61,18 @@ export const commands: Readonly<Record<string, Command>> = {
 
 /** Commands of the real one that this one doesn't have. */
 const others = [
-  ...['alpha', 'api-versions', 'attach', 'auth', 'autoscale', 'certificate', 'cluster-info', 'completion', 'config', 'cp'],
+  ...[
+    'alpha',
+    'api-versions',
+    'attach',
+    'auth',
+    'autoscale',
+    'certificate',
+    'cluster-info',
+    'completion',
+    'config',
+    'cp',
+  ],
   ...['debug', 'diff', 'exec', 'kustomize', 'options', 'plugin', 'port-forward', 'proxy', 'replace', 'top', 'wait'],
 ].filter(name => !Object.keys(commands).some(own => own.split(' ')[0] === name))
 
@@ -100,11 +111,21 @@ function commandOf(words: readonly string[]): { name: string, command: Command, 
   if (others.includes(first))
     throw new Complaint(`unknown command ${JSON.stringify(first)} for "kubectl": this one knows ${known.join(', ')}`)
   const meant = commandsMeant(first)
-  throw new Complaint([`unknown command ${JSON.stringify(first)} for "kubectl"`, ...(meant.length ? ['', 'Did you mean this?', ...meant.map(name => `\t${name}`)] : [])].join('\n'))
+  throw new Complaint(
+    [
+      `unknown command ${JSON.stringify(first)} for "kubectl"`,
+      ...(meant.length ? ['', 'Did you mean this?', ...meant.map(name => `\t${name}`)] : []),
+    ].join('\n'),
+  )
 }
 
 /** Runs what was typed; the exit code, as a shell has it. Never throws for what a person may have done wrong. */
-export async function run(line: string, api: Api, print: (text: string, isError: boolean) => void, signal = new AbortController().signal): Promise<number> {
+export async function run(
+  line: string,
+  api: Api,
+  print: (text: string, isError: boolean) => void,
+  signal = new AbortController().signal,
+): Promise<number> {
   const warn = (text: string) => print(text, true)
   try {
     const { words: typed, input } = readLine(line)
@@ -124,7 +145,18 @@ export async function run(line: string, api: Api, print: (text: string, isError:
       print(helpFor(name, command.flags), false)
       return 0
     }
-    await command.run({ api, args, flags, after, input, namespace: flags.text('namespace') ?? 'default', print: text => print(text, false), warn, signal, warned: new Set() })
+    await command.run({
+      api,
+      args,
+      flags,
+      after,
+      input,
+      namespace: flags.text('namespace') ?? 'default',
+      print: text => print(text, false),
+      warn,
+      signal,
+      warned: new Set(),
+    })
     return 0
   }
   catch (error) {

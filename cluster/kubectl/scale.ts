@@ -24,7 +24,10 @@ export async function scale(call: Call): Promise<void> {
       const { spec, metadata: { resourceVersion } } = await ask(call, 'GET', path)
       if ((spec.replicas ?? 0) !== expected)
         throw new Complaint(`Expected replicas to be ${expected}, was ${spec.replicas ?? 0}`)
-      await ask(call, 'PATCH', path, { type: 'application/merge-patch+json', body: { metadata: { resourceVersion }, spec: { replicas } } })
+      await ask(call, 'PATCH', path, {
+        type: 'application/merge-patch+json',
+        body: { metadata: { resourceVersion }, spec: { replicas } },
+      })
     }
     else {
       await ask(call, 'PATCH', path, { type: 'application/merge-patch+json', body: { spec: { replicas } } })

@@ -8,7 +8,10 @@ import type { Resource } from './resources.ts'
 import { qualifiedKind } from './resources.ts'
 import { align, tableLayout } from './tabwriter.ts'
 
-export const tableAccept = ['v1', 'v1beta1'].map(version => `application/json;as=Table;v=${version};g=meta.k8s.io`).concat('application/json').join(',')
+export const tableAccept = ['v1', 'v1beta1']
+  .map(version => `application/json;as=Table;v=${version};g=meta.k8s.io`)
+  .concat('application/json')
+  .join(',')
 
 export interface TableOptions {
   wide: boolean
@@ -29,13 +32,25 @@ function cellText(cell: unknown): string {
   return end < 0 ? text : `${text.slice(0, end)}...`
 }
 
-const labelsText = (labels: Doc = {}) => Object.keys(labels).sort().map(key => `${key}=${labels[key]}`).join(',') || '<none>'
+function labelsText(labels: Doc = {}) {
+  return Object.keys(labels)
+    .sort()
+    .map(key => `${key}=${labels[key]}`)
+    .join(',') || '<none>'
+}
 
 /** The lines of a table, cells parted by tabs. `columns`: of an earlier table where this one has none. */
-export function tableLines({ columnDefinitions, rows }: Doc, resource: Resource, options: TableOptions, columns: Doc[] = columnDefinitions): string[] {
+export function tableLines(
+  { columnDefinitions, rows }: Doc,
+  resource: Resource,
+  options: TableOptions,
+  columns: Doc[] = columnDefinitions,
+): string[] {
   const { wide, withNamespace, withKind, noHeaders, showLabels, labelColumns } = options
   const namespaces = withNamespace && resource.namespaced
-  const shown = columns.map((column, index) => ({ ...column, index } as Doc)).filter(({ priority }) => wide || !priority)
+  const shown = columns
+    .map((column, index) => ({ ...column, index }) as Doc)
+    .filter(({ priority }) => wide || !priority)
   const headers = [
     ...namespaces ? ['NAMESPACE'] : [],
     ...shown.map(({ name }) => name.toUpperCase()),
@@ -44,11 +59,16 @@ export function tableLines({ columnDefinitions, rows }: Doc, resource: Resource,
   ]
   const lines = rows.map(({ cells, object }: Doc) => [
     ...namespaces ? [object.metadata.namespace ?? ''] : [],
-    ...shown.map(({ index, format }) => `${withKind && format === 'name' ? `${qualifiedKind(resource)}/` : ''}${cellText(cells[index])}`),
+    ...shown.map(
+      ({ index, format }) =>
+        `${withKind && format === 'name' ? `${qualifiedKind(resource)}/` : ''}${cellText(cells[index])}`,
+    ),
     ...labelColumns.map(label => object.metadata.labels?.[label] ?? ''),
     ...showLabels ? [labelsText(object.metadata.labels)] : [],
   ].join('\t'))
   return noHeaders || !rows.length ? lines : [headers.join('\t'), ...lines]
 }
 
-export const tableText = (lines: readonly string[], remembered?: number[]): string => align(lines.join('\n'), tableLayout, remembered)
+export function tableText(lines: readonly string[], remembered?: number[]): string {
+  return align(lines.join('\n'), tableLayout, remembered)
+}

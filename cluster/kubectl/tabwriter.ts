@@ -18,8 +18,13 @@ export function align(text: string, { minWidth, padding }: Layout, remembered?: 
   const lines = text.split('\n').map(line => line.split('\t'))
   const output: string[] = []
   const write = (from: number, to: number, widths: readonly number[]) => {
-    for (const cells of lines.slice(from, to))
-      output.push(cells.map((cell, column) => column < widths.length ? cell + ' '.repeat(widths[column]! - widthOf(cell)) : cell).join(''))
+    for (const cells of lines.slice(from, to)) {
+      output.push(
+        cells
+          .map((cell, column) => (column < widths.length ? cell + ' '.repeat(widths[column]! - widthOf(cell)) : cell))
+          .join(''),
+      )
+    }
   }
   const format = (from: number, to: number, widths: readonly number[]) => {
     const column = widths.length

@@ -1,6 +1,6 @@
 /**
- * The patch of `kubectl apply`: what differs between the object as it is and the manifest, and what the last manifest had and
- * this one hasn't. What others have set stays.
+ * The patch of `kubectl apply`: what differs between the object as it is and the manifest, and what the last manifest
+ * had and this one hasn't. What others have set stays.
  *
  * Models staging/src/k8s.io/apimachinery/pkg/util/strategicpatch/patch.go (CreateThreeWayMergePatch)
  */
@@ -25,12 +25,17 @@ function diffItems(key: string, from: Doc[], to: Doc[], mergeKey: string, type: 
     const diff = diffObjects(old, item, type, counts)
     return Object.keys(diff).length ? [{ ...diff, [mergeKey]: item[mergeKey] }] : []
   })
-  const gone = counts === 'deletions' ? from.filter(item => !same(to, item)).map(item => ({ $patch: 'delete', [mergeKey]: item[mergeKey] })) : []
+  const gone = counts === 'deletions'
+    ? from.filter(item => !same(to, item)).map(item => ({ $patch: 'delete', [mergeKey]: item[mergeKey] }))
+    : []
   const kept = (list: Doc[], other: Doc[]) => list.filter(item => same(other, item)).map(item => item[mergeKey])
   const items = [...changes, ...gone]
   if (!items.length && (counts === 'deletions' || isEqual(kept(from, to), kept(to, from))))
     return {}
-  return { [`$setElementOrder/${key}`]: to.map(item => ({ [mergeKey]: item[mergeKey] })), ...(items.length && { [key]: items }) }
+  return {
+    [`$setElementOrder/${key}`]: to.map(item => ({ [mergeKey]: item[mergeKey] })),
+    ...(items.length && { [key]: items }),
+  }
 }
 
 /** A list of words that merges as a set. */
@@ -39,18 +44,32 @@ function diffWords(key: string, from: unknown[], to: unknown[], counts: Counts):
   const gone = counts === 'deletions' ? from.filter(item => !to.includes(item)) : []
   if (!added.length && !gone.length)
     return {}
-  return { [`$setElementOrder/${key}`]: to, ...(added.length && { [key]: added }), ...(gone.length && { [`$deleteFromPrimitiveList/${key}`]: gone }) }
+  return {
+    [`$setElementOrder/${key}`]: to,
+    ...(added.length && { [key]: added }),
+    ...(gone.length && { [`$deleteFromPrimitiveList/${key}`]: gone }),
+  }
 }
 
-function diffField(key: string, from: unknown, to: unknown, field: Field | undefined, type: FieldType | undefined, counts: Counts): Doc {
+function diffField(
+  key: string,
+  from: unknown,
+  to: unknown,
+  field: Field | undefined,
+  type: FieldType | undefined,
+  counts: Counts,
+): Doc {
   if (isObject(from) && isObject(to)) {
     const diff = diffObjects(from, to, type, counts)
     if (!Object.keys(diff).length)
       return {}
     return { [key]: field?.retainKeys ? { $retainKeys: Object.keys(to).sort(), ...diff } : diff }
   }
-  if (Array.isArray(from) && Array.isArray(to) && field?.mergeKey !== undefined)
-    return field.mergeKey ? diffItems(key, from, to, field.mergeKey, (field.type as { of: FieldType }).of, counts) : diffWords(key, from, to, counts)
+  if (Array.isArray(from) && Array.isArray(to) && field?.mergeKey !== undefined) {
+    return field.mergeKey
+      ? diffItems(key, from, to, field.mergeKey, (field.type as { of: FieldType }).of, counts)
+      : diffWords(key, from, to, counts)
+  }
   return counts === 'changes' && !isEqual(from, to) ? { [key]: to } : {}
 }
 
@@ -59,10 +78,15 @@ function diffObjects(from: Doc, to: Doc, type: FieldType | undefined, counts: Co
   const patch: Doc = {}
   for (const key of Object.keys(to)) {
     const field = struct?.byName.get(key)
-    if (!(key in from))
+    if (!(key in from)) {
       Object.assign(patch, counts === 'changes' && { [key]: to[key] })
-    else
-      Object.assign(patch, diffField(key, from[key], to[key], field, field?.type ?? (type?.is === 'map' ? type.of : undefined), counts))
+    }
+    else {
+      Object.assign(
+        patch,
+        diffField(key, from[key], to[key], field, field?.type ?? (type?.is === 'map' ? type.of : undefined), counts),
+      )
+    }
   }
   for (const key of counts === 'deletions' ? Object.keys(from).filter(each => !(each in to)) : [])
     patch[key] = null
@@ -88,7 +112,8 @@ function together(one: Doc, other: Doc): Doc {
 function mergeItems(one: unknown[], other: unknown[], mergeKey: string): unknown[] {
   if (!mergeKey)
     return [...new Set([...one, ...other])]
-  const of = (list: unknown[], item: unknown) => (list as Doc[]).find(each => each[mergeKey] === (item as Doc)[mergeKey])
+  const of = (list: unknown[], item: unknown) =>
+    (list as Doc[]).find(each => each[mergeKey] === (item as Doc)[mergeKey])
   const changed = (other as Doc[]).map(item => of(one, item) ? together(of(one, item)!, item) : item)
   return [...changed, ...one.filter(item => !of(other, item))]
 }

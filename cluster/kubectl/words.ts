@@ -18,7 +18,12 @@ export function splitWords(line: string): string[] {
       quote = quote ? '' : char
       word ??= ''
     }
-    else if (char === '\\' && quote !== '\'' && index + 1 < line.length && (!quote || '"\\'.includes(line[index + 1]!))) {
+    else if (
+      char === '\\'
+      && quote !== '\''
+      && index + 1 < line.length
+      && (!quote || '"\\'.includes(line[index + 1]!))
+    ) {
       word = `${word ?? ''}${line[++index]}`
     }
     else if (!quote && /\s/.test(char)) {
@@ -35,7 +40,10 @@ export function splitWords(line: string): string[] {
   return word === undefined ? words : [...words, word]
 }
 
-/** What somebody typed or pasted: the command, and below it what it is to read. `cat <<EOF | kubectl …` is understood too. */
+/**
+ * What somebody typed or pasted: the command, and below it what it is to read.
+ * `cat <<EOF | kubectl …` is understood too.
+ */
 export function readLine(text: string): Line {
   const [first = '', ...below] = text.trim().replaceAll(/\\\n\s*/g, '').split('\n')
   const mark = /<<-?\s*(['"]?)(\w+)\1/.exec(first)
@@ -43,5 +51,8 @@ export function readLine(text: string): Line {
   const rest = (end < 0 ? below : below.slice(0, end)).join('\n')
   const command = (mark ? first.replace(mark[0], '') : first).replace(/^\s*cat\s*\|/, '').replace(/^\s*\$\s+/, '')
   const words = splitWords(command)
-  return { words: words[0] === 'kubectl' || words[0] === 'k' ? words.slice(1) : words, ...(rest.trim() && { input: `${rest}\n` }) }
+  return {
+    words: words[0] === 'kubectl' || words[0] === 'k' ? words.slice(1) : words,
+    ...(rest.trim() && { input: `${rest}\n` }),
+  }
 }

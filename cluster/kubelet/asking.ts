@@ -10,7 +10,9 @@ import { runCommand } from './run-command.ts'
 import { serve } from './serve.ts'
 import { serviceVariables } from './service-variables.ts'
 
-/** Answers after which a program's last loop goes on from its present round: else each answer would run all rounds anew. */
+/**
+ * Answers after which a program's last loop goes on from its present round: else each answer would run all rounds anew.
+ */
 const manyReplies = 20
 
 /** A question will be asked in so many ms. A key has one question at a time. */
@@ -23,10 +25,24 @@ export function askLater(runtime: Containerd, key: string, asking: Asking, after
 export function askFor(runtime: Containerd, container: RuntimeContainer, context: Context, after = 0): void {
   const { awaits, asks } = programIn(runtime, container)
   const { id, startedAt = context.now } = container
-  if (asks)
-    askLater(runtime, id, { container: id, question: asks.question, patience: asks.patience }, startedAt + asks.at - context.now, context)
-  else if (awaits)
-    askLater(runtime, id, { container: id, question: awaits.question, patience: Math.max(awaits.every, 1_000), every: awaits.every }, after, context)
+  if (asks) {
+    askLater(
+      runtime,
+      id,
+      { container: id, question: asks.question, patience: asks.patience },
+      startedAt + asks.at - context.now,
+      context,
+    )
+  }
+  else if (awaits) {
+    askLater(
+      runtime,
+      id,
+      { container: id, question: awaits.question, patience: Math.max(awaits.every, 1_000), every: awaits.every },
+      after,
+      context,
+    )
+  }
 }
 
 /** It is time to ask. What a pod asks itself never leaves it. */
@@ -39,14 +55,28 @@ export function ask(runtime: Containerd, key: string, context: Context): void {
   const { pod: { name, namespace }, ip } = runtime.sandboxes[container.sandbox]!
   const isOwn = ['localhost', '127.0.0.1', '0.0.0.0', name, ip].includes(question.host)
   context.setTimer(`patience ${key}`, patience, key)
-  if (isOwn)
-    return takeReply(runtime, { id: key, reply: question.port === undefined ? { outcome: 'answered', name: question.host, addresses: [ip] } : serve(runtime, `${ip}:${question.port}`, question, context.now) }, context)
+  if (isOwn) {
+    return takeReply(
+      runtime,
+      {
+        id: key,
+        reply: question.port === undefined
+          ? { outcome: 'answered', name: question.host, addresses: [ip] }
+          : serve(runtime, `${ip}:${question.port}`, question, context.now),
+      },
+      context,
+    )
+  }
   const message: AskMessage = { id: key, client: context.name, source: ip, namespace, question }
   context.send(kernelName(runtime.options.node), 'Ask', message, { host: question.host })
 }
 
 /** The network has answered, or nobody has: the program goes on, or looks again. */
-export function takeReply(runtime: Containerd, { id, reply: { services, ...answer } }: ReplyMessage, context: Context): void {
+export function takeReply(
+  runtime: Containerd,
+  { id, reply: { services, ...answer } }: ReplyMessage,
+  context: Context,
+): void {
   const key = String(id)
   const asking = runtime.asking?.[key]
   const container = asking && runtime.containers[asking.container]
@@ -58,9 +88,24 @@ export function takeReply(runtime: Containerd, { id, reply: { services, ...answe
     return
   const passed = context.now - container.startedAt!
   const { namespace } = runtime.sandboxes[container.sandbox]!.pod
-  const reply = services ? { ...answer, variables: serviceVariables(services, namespace, (runtime.options.epoch ?? 0) + container.startedAt!, container.config.serviceLinks) } : answer
-  if (asking.command)
-    return runCommand(runtime, { ...asking.command, replies: [...asking.command.replies, { ...reply, at: passed }] }, context)
+  const reply = services
+    ? {
+        ...answer,
+        variables: serviceVariables(
+          services,
+          namespace,
+          (runtime.options.epoch ?? 0) + container.startedAt!,
+          container.config.serviceLinks,
+        ),
+      }
+    : answer
+  if (asking.command) {
+    return runCommand(
+      runtime,
+      { ...asking.command, replies: [...asking.command.replies, { ...reply, at: passed }] },
+      context,
+    )
+  }
   if (asking.every !== undefined && !isGood(reply))
     return askFor(runtime, container, context, asking.every)
   const { round } = programIn(runtime, container)
@@ -69,13 +114,17 @@ export function takeReply(runtime: Containerd, { id, reply: { services, ...answe
     runtime.containers[container.id] = Object.freeze({ ...container, replies, round: { ...round, asked: 0 } })
     return reconsider(runtime, container.sandbox, context)
   }
-  const told = asking.every === undefined ? { replies: [...container.replies ?? [], { ...reply, at: passed }] } : { services: [...container.services ?? [], passed] }
+  const told = asking.every === undefined
+    ? { replies: [...(container.replies ?? []), { ...reply, at: passed }] }
+    : { services: [...(container.services ?? []), passed] }
   runtime.containers[container.id] = Object.freeze({ ...container, ...told })
   reconsider(runtime, container.sandbox, context)
 }
 
 /** Nobody has answered in time. */
-export const giveUp = (runtime: Containerd, key: string, context: Context): void => takeReply(runtime, { id: key, reply: unanswered(runtime, key) }, context)
+export function giveUp(runtime: Containerd, key: string, context: Context): void {
+  return takeReply(runtime, { id: key, reply: unanswered(runtime, key) }, context)
+}
 
 function unanswered(runtime: Containerd, key: string): Reply {
   const { host = '' } = runtime.asking?.[key]?.question ?? {}

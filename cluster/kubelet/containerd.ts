@@ -1,6 +1,6 @@
 /**
- * A node's container runtime as an actor, `containerd/NODE`. What it knows lies on the node's disk: containers run on while it, or
- * the kubelet, is stopped. When the machine itself was off they have all ended.
+ * A node's container runtime as an actor, `containerd/NODE`. What it knows lies on the node's disk:
+ * containers run on while it, or the kubelet, is stopped. When the machine itself was off they have all ended.
  *
  * Models containerd's plugin internal/cri/server
  */
@@ -38,8 +38,15 @@ export function containerdOf(simulation: Simulation, node: string): Containerd {
 
 interface Kill { pod: string, container?: string, exitCode: number, times: number }
 
-/** Makes a program of a pod (`namespace/name`; its first container by default) fail: now, and at its next `times` − 1 starts. */
-export function killProgram(node: string, pod: string, { container, exitCode = 1, times = 1 }: Partial<Omit<Kill, 'pod'>> = {}): Operation {
+/**
+ * Makes a program of a pod (`namespace/name`; its first container by default) fail:
+ * now, and at its next `times` − 1 starts.
+ */
+export function killProgram(
+  node: string,
+  pod: string,
+  { container, exitCode = 1, times = 1 }: Partial<Omit<Kill, 'pod'>> = {},
+): Operation {
   const payload: Kill = { pod, ...(container && { container }), exitCode, times }
   return { op: 'send', from: 'operator', to: containerdName(node), kind: 'Kill', payload, summary: { pod, exitCode } }
 }
@@ -63,10 +70,18 @@ function begin(runtime: Containerd, boot: number, context: Context): void {
   for (const sandbox of rebooted ? Object.values(runtime.sandboxes) : [])
     runtime.sandboxes[sandbox.id] = Object.freeze({ ...sandbox, ready: false })
   for (const container of Object.values(runtime.containers).filter(({ state }) => state === 'running')) {
-    if (rebooted)
-      runtime.containers[container.id] = Object.freeze({ ...container, state: 'exited', exitCode: 255, reason: 'Unknown', finishedAt: context.now })
-    else
+    if (rebooted) {
+      runtime.containers[container.id] = Object.freeze({
+        ...container,
+        state: 'exited',
+        exitCode: 255,
+        reason: 'Unknown',
+        finishedAt: context.now,
+      })
+    }
+    else {
       awaitExit(runtime, container, context)
+    }
   }
   const early = runtime.early ?? []
   delete runtime.early
@@ -78,9 +93,16 @@ function begin(runtime: Containerd, boot: number, context: Context): void {
 const unreachableAfter = 3_000
 
 /** Somebody asks a pod of this node over the network. */
-function answer(runtime: Containerd, { id, client, to, question, name, addresses }: AskedMessage, context: Context): void {
+function answer(
+  runtime: Containerd,
+  { id, client, to, question, name, addresses }: AskedMessage,
+  context: Context,
+): void {
   const reply = { ...serve(runtime, to, question, context.now), name, addresses }
-  context.setTimer(`reply ${client} ${id}`, reply.outcome === 'unreachable' ? unreachableAfter : 1, { client, reply: { id, reply } satisfies ReplyMessage })
+  context.setTimer(`reply ${client} ${id}`, reply.outcome === 'unreachable' ? unreachableAfter : 1, {
+    client,
+    reply: { id, reply } satisfies ReplyMessage,
+  })
 }
 
 /** Behaves as a container runtime. */

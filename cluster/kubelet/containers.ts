@@ -29,7 +29,20 @@ function around(runtime: Containerd, container: RuntimeContainer): Surroundings 
   const { config, sandbox, services = [], replies, round } = container
   const { memory, user, workingDir = imageOf(runtime, container).workingDir, image, stdin } = config
   const { pod, ip } = runtime.sandboxes[sandbox] ?? {}
-  return { host: pod?.name ?? '', namespace: pod?.namespace ?? 'default', address: ip ?? '', image, ...(stdin && { stdin }), found: services, ...(replies && { replies }), ...(round && { round }), files: firstFiles(runtime, container), ...(memory && { memory }), ...(user !== undefined && { user }), ...(workingDir && { cwd: workingDir }) }
+  return {
+    host: pod?.name ?? '',
+    namespace: pod?.namespace ?? 'default',
+    address: ip ?? '',
+    image,
+    ...(stdin && { stdin }),
+    found: services,
+    ...(replies && { replies }),
+    ...(round && { round }),
+    files: firstFiles(runtime, container),
+    ...(memory && { memory }),
+    ...(user !== undefined && { user }),
+    ...(workingDir && { cwd: workingDir }),
+  }
 }
 
 function imageOf({ options }: Containerd, { config }: RuntimeContainer): Image {
@@ -38,7 +51,11 @@ function imageOf({ options }: Containerd, { config }: RuntimeContainer): Image {
 }
 
 /** Where a file of a shared volume lies in another container; undefined: nowhere. */
-function pathIn(path: string, from: Readonly<Record<string, string>> = {}, to: Readonly<Record<string, string>> = {}): string | undefined {
+function pathIn(
+  path: string,
+  from: Readonly<Record<string, string>> = {},
+  to: Readonly<Record<string, string>> = {},
+): string | undefined {
   const [folder, volume] = Object.entries(from).find(([each]) => path.startsWith(`${each}/`)) ?? []
   const other = volume && Object.keys(to).find(each => to[each] === volume)
   return other && other + path.slice(folder!.length)
@@ -47,14 +64,35 @@ function pathIn(path: string, from: Readonly<Record<string, string>> = {}, to: R
 /** What others write into a container's files, in order of time: those of its pod, and who runs commands in it. */
 function editsOf(runtime: Containerd, container: RuntimeContainer): Edit[] {
   const { config: { volumes }, sandbox, startedAt = 0, edits = [] } = container
-  const shares = (other: RuntimeContainer) => other.sandbox === sandbox || Object.values(other.config.volumes ?? {}).some(place => place.startsWith('/') && Object.values(volumes!).includes(place))
-  const others = volumes ? Object.values(runtime.containers).filter(each => shares(each) && each.id !== container.id && each.config.volumes && each.startedAt !== undefined) : []
+  const shares = (other: RuntimeContainer) =>
+    other.sandbox === sandbox
+    || Object.values(other.config.volumes ?? {}).some(
+      place => place.startsWith('/') && Object.values(volumes!).includes(place),
+    )
+  const others = volumes
+    ? Object.values(runtime.containers).filter(
+        each => shares(each) && each.id !== container.id && each.config.volumes && each.startedAt !== undefined,
+      )
+    : []
   const theirs = others.flatMap((other) => {
-    const own = programOf(imageOf(runtime, other), other.config, { ...around(runtime, other), ...(other.edits && { edits: other.edits }) })
-    return [...own.wrote, ...other.edits ?? []].filter(({ at }) => other.startedAt! + at <= (other.finishedAt ?? Infinity)).flatMap(({ at, path, text }) => {
-      const here = pathIn(path, other.config.volumes, volumes)
-      return here ? [{ at: Math.max(0, other.startedAt! + at - startedAt), path: here, ...(text !== undefined && { text: timesFrom(text, other.startedAt! - startedAt) }) }] : []
+    const own = programOf(imageOf(runtime, other), other.config, {
+      ...around(runtime, other),
+      ...(other.edits && { edits: other.edits }),
     })
+    return [...own.wrote, ...(other.edits ?? [])]
+      .filter(({ at }) => other.startedAt! + at <= (other.finishedAt ?? Infinity))
+      .flatMap(({ at, path, text }) => {
+        const here = pathIn(path, other.config.volumes, volumes)
+        return here
+          ? [
+              {
+                at: Math.max(0, other.startedAt! + at - startedAt),
+                path: here,
+                ...(text !== undefined && { text: timesFrom(text, other.startedAt! - startedAt) }),
+              },
+            ]
+          : []
+      })
   })
   return [...theirs, ...edits].sort((a, b) => a.at - b.at)
 }
@@ -67,7 +105,10 @@ export function programIn(runtime: Containerd, container: RuntimeContainer): Pro
   const before = known.get(container)
   if (before)
     return before
-  const program = programOf(imageOf(runtime, container), container.config, { ...around(runtime, container), edits: editsOf(runtime, container) })
+  const program = programOf(imageOf(runtime, container), container.config, {
+    ...around(runtime, container),
+    edits: editsOf(runtime, container),
+  })
   if (!container.config.volumes)
     known.set(container, program)
   return program
@@ -76,7 +117,10 @@ export function programIn(runtime: Containerd, container: RuntimeContainer): Pro
 /** A container's files so many ms after its start. */
 export function filesAt(runtime: Containerd, container: RuntimeContainer, passed: number): Record<string, string> {
   const files: Record<string, string> = firstFiles(runtime, container)
-  for (const { path, text, at } of [...programIn(runtime, container).wrote, ...editsOf(runtime, container)].sort((a, b) => a.at - b.at)) {
+  const writes = [...programIn(runtime, container).wrote, ...editsOf(runtime, container)].sort(
+    (a, b) => a.at - b.at,
+  )
+  for (const { path, text, at } of writes) {
     if (at > passed)
       break
     if (text === undefined)
@@ -87,8 +131,17 @@ export function filesAt(runtime: Containerd, container: RuntimeContainer, passed
   return files
 }
 
-/** Runs a command in a container, beside its program: what it says, and what it writes. Times in it count from the container's start. */
-export function runBeside(runtime: Containerd, container: RuntimeContainer, command: readonly string[], now: number, { input = '', state, replies = [] }: Pick<ExecRequest, 'input' | 'state'> & { replies?: readonly Answered[] } = {}): Outcome & { error?: string } {
+/**
+ * Runs a command in a container, beside its program: what it says, and what it writes.
+ * Times in it count from the container's start.
+ */
+export function runBeside(
+  runtime: Containerd,
+  container: RuntimeContainer,
+  command: readonly string[],
+  now: number,
+  { input = '', state, replies = [] }: Pick<ExecRequest, 'input' | 'state'> & { replies?: readonly Answered[] } = {},
+): Outcome & { error?: string } {
   const { config, startedAt = now } = container
   const image = imageOf(runtime, container)
   const problem = problemOf(image, command)
@@ -97,7 +150,21 @@ export function runBeside(runtime: Containerd, container: RuntimeContainer, comm
   const variables = Object.fromEntries((config.env ?? []).map(({ name, value = '' }) => [name, value]))
   const first = [...config.command ?? [], ...config.args ?? []].join(' ') || (image.runs?.[0] ?? 'sh')
   const passed = now - startedAt
-  return execute(command, { ...around(runtime, container), round: undefined, variables, first, replies, ...state, files: filesAt(runtime, container, passed), from: passed, runs: words => isOwn(image, words) }, { input, raw: true })
+  return execute(
+    command,
+    {
+      ...around(runtime, container),
+      round: undefined,
+      variables,
+      first,
+      replies,
+      ...state,
+      files: filesAt(runtime, container, passed),
+      from: passed,
+      runs: words => isOwn(image, words),
+    },
+    { input, raw: true },
+  )
 }
 
 /** Keeps what a command has written; programs that read it go on otherwise. */
@@ -111,7 +178,10 @@ export function keepEdits(runtime: Containerd, id: string, edits: readonly Edit[
 
 /** Sets the clocks anew of a pod's programs: what they find has changed. */
 export function reconsider(runtime: Containerd, sandbox: string, context: Context, except?: string): void {
-  for (const each of Object.values(runtime.containers).filter(each => each.sandbox === sandbox && each.state === 'running' && each.id !== except)) {
+  const neighbours = Object.values(runtime.containers).filter(
+    each => each.sandbox === sandbox && each.state === 'running' && each.id !== except,
+  )
+  for (const each of neighbours) {
     context.clearTimer(`exit ${each.id}`)
     awaitExit(runtime, each, context)
   }
@@ -125,11 +195,22 @@ export function tellSockets(runtime: Containerd, sandbox: string, context: Conte
     const { listens, startsAfter } = programIn(runtime, each)
     return listens.map(port => [port, each.startedAt! + startsAfter])
   }))
-  context.send(kernelName(runtime.options.node), 'Listen', { pod: `${pod.namespace}/${pod.name}`, address: ip, ports } satisfies ListenMessage)
+  context.send(kernelName(runtime.options.node), 'Listen', {
+    pod: `${pod.namespace}/${pod.name}`,
+    address: ip,
+    ports,
+  } satisfies ListenMessage)
 }
 
 /** A container has ended at `at`: whoever waits for that is answered, else the kubelet is told. */
-export function endContainer(runtime: Containerd, id: string, exitCode: number, at: number, context: Context, reason = exitCode === 0 ? 'Completed' : 'Error'): void {
+export function endContainer(
+  runtime: Containerd,
+  id: string,
+  exitCode: number,
+  at: number,
+  context: Context,
+  reason = exitCode === 0 ? 'Completed' : 'Error',
+): void {
   const before = runtime.containers[id]!
   if (before.state === 'exited')
     return
@@ -150,7 +231,12 @@ export function endContainer(runtime: Containerd, id: string, exitCode: number, 
 
 function exitAt(container: RuntimeContainer, after: number, exitCode: number, context: Context, reason?: string): void {
   const at = container.startedAt! + after
-  context.setTimer(`exit ${container.id}`, Math.max(0, at - context.now), { container: container.id, exitCode, at, ...(reason && { reason }) })
+  context.setTimer(`exit ${container.id}`, Math.max(0, at - context.now), {
+    container: container.id,
+    exitCode,
+    at,
+    ...(reason && { reason }),
+  })
 }
 
 /** Sets the clock for a program that ends by itself. */
@@ -172,7 +258,11 @@ export function awaitExit(runtime: Containerd, container: RuntimeContainer, cont
 export function askToEnd(runtime: Containerd, container: RuntimeContainer, timeout: number, context: Context): void {
   const { endsAfter = Infinity, time, code } = programIn(runtime, container)
   const passed = context.now - container.startedAt!
-  const ways = [[passed + endsAfter, 0], [code === undefined || time < passed ? Infinity : time, code ?? 0], [passed + timeout, 137]] as const
+  const ways = [
+    [passed + endsAfter, 0],
+    [code === undefined || time < passed ? Infinity : time, code ?? 0],
+    [passed + timeout, 137],
+  ] as const
   const [after, exitCode] = ways.reduce((first, way) => way[0] < first[0] ? way : first)
   exitAt(container, after, exitCode, context)
 }

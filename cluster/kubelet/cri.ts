@@ -1,7 +1,7 @@
 import type { HttpRequest, Reply } from '../http.ts'
 /**
- * What kubelet and container runtime say to each other. A call has an `id`; its answer is called `…Response`, repeats the id and
- * has a `result`, or an `error` in words. Times are ms of the virtual clock.
+ * What kubelet and container runtime say to each other. A call has an `id`; its answer is called `…Response`, repeats
+ * the id and has a `result`, or an `error` in words. Times are ms of the virtual clock.
  *
  * Models staging/src/k8s.io/cri-api/pkg/apis/runtime/v1/api.proto, in fewer fields
  */
@@ -41,7 +41,12 @@ export interface ExecRequest {
   /** It is typed into the container's own shell, and is its last command. */
   attached?: true
 }
-export interface ExecResult { says: { text: string, isError?: boolean }[], code?: number, error?: string, state: ShellState }
+export interface ExecResult {
+  says: { text: string, isError?: boolean }[]
+  code?: number
+  error?: string
+  state: ShellState
+}
 export interface ShellState { cwd: string, variables: Readonly<Record<string, string>> }
 
 export type Call = keyof Calls

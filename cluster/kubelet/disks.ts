@@ -5,7 +5,9 @@ import { filesAt } from './containers.ts'
 import { timesFrom } from './shell/text.ts'
 
 /** Folders of a container whose files outlive it, and the place of each on the node. */
-const lasting = ({ volumes = {} }: RuntimeContainer['config']) => Object.entries(volumes).filter(([, place]) => place.startsWith('/'))
+function lasting({ volumes = {} }: RuntimeContainer['config']) {
+  return Object.entries(volumes).filter(([, place]) => place.startsWith('/'))
+}
 
 /** Keeps what a container leaves at `now` (ms). */
 export function keepFiles(runtime: Containerd, container: RuntimeContainer, now: number): void {
@@ -13,12 +15,22 @@ export function keepFiles(runtime: Containerd, container: RuntimeContainer, now:
   const folders = lasting(config)
   const files = folders.length ? Object.entries(filesAt(runtime, container, now - startedAt)) : []
   for (const [folder, place] of folders) {
-    const own = files.filter(([path]) => path.startsWith(`${folder}/`)).map(([path, text]) => [path.slice(folder.length), timesFrom(text, startedAt)]);
-    (runtime.disks ??= {})[place] = Object.fromEntries(own)
+    const own = files
+      .filter(([path]) => path.startsWith(`${folder}/`))
+      .map(([path, text]) => [path.slice(folder.length), timesFrom(text, startedAt)])
+    runtime.disks ??= {}
+    runtime.disks[place] = Object.fromEntries(own)
   }
 }
 
 /** The files that a new container finds in such folders at `now`. */
-export function filesKept({ disks = {} }: Containerd, config: RuntimeContainer['config'], now: number): Record<string, string> {
-  return Object.fromEntries(lasting(config).flatMap(([folder, place]) => Object.entries(disks[place] ?? {}).map(([path, text]) => [folder + path, timesFrom(text, -now)])))
+export function filesKept(
+  { disks = {} }: Containerd,
+  config: RuntimeContainer['config'],
+  now: number,
+): Record<string, string> {
+  return Object.fromEntries(
+    lasting(config).flatMap(([folder, place]) =>
+      Object.entries(disks[place] ?? {}).map(([path, text]) => [folder + path, timesFrom(text, -now)])),
+  )
 }

@@ -1,8 +1,9 @@
 /**
- * Ends a pod with grace: all its containers at the same time, then its sidecars, the last one first; then its place is given back,
- * and the API server may forget it.
+ * Ends a pod with grace: all its containers at the same time, then its sidecars, the last one first;
+ * then its place is given back, and the API server may forget it.
  *
- * Models pkg/kubelet/kubelet.go (SyncTerminatingPod, SyncTerminatedPod) and killContainer in pkg/kubelet/kuberuntime/kuberuntime_container.go
+ * Models pkg/kubelet/kubelet.go (SyncTerminatingPod, SyncTerminatedPod) and killContainer in
+ * pkg/kubelet/kuberuntime/kuberuntime_container.go
  */
 import type { Container } from '../objects.ts'
 import type { Context } from '../simulation.ts'
@@ -32,10 +33,17 @@ function stop(kubelet: Kubelet, worker: PodWorker, container: Container, context
   const grace = graceOf(worker)
   const hook = Math.min(preStopTime(container), grace)
   recordEvent(kubelet, worker.pod, 'Normal', 'Killing', `Stopping container ${container.name}`, context, container.name)
-  if (hook > 0)
-    context.setTimer(`term ${id}`, hook, { uid: worker.uid, container: container.name, id, timeout: Math.max(grace - hook, shortest) })
-  else
+  if (hook > 0) {
+    context.setTimer(`term ${id}`, hook, {
+      uid: worker.uid,
+      container: container.name,
+      id,
+      timeout: Math.max(grace - hook, shortest),
+    })
+  }
+  else {
     askToStop(kubelet, { uid: worker.uid, container: container.name, id, timeout: grace }, context)
+  }
 }
 
 export interface Term { uid: string, container: string, id: string, timeout: number }

@@ -46,12 +46,21 @@ the error log for details.</p>
 `
 
 const byProgram: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  nginx: { '/usr/share/nginx/html': folder, '/usr/share/nginx/html/index.html': welcome, '/usr/share/nginx/html/50x.html': error },
-  httpd: { '/usr/local/apache2/htdocs': folder, '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n' },
+  nginx: {
+    '/usr/share/nginx/html': folder,
+    '/usr/share/nginx/html/index.html': welcome,
+    '/usr/share/nginx/html/50x.html': error,
+  },
+  httpd: {
+    '/usr/local/apache2/htdocs': folder,
+    '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n',
+  },
 }
 
 /** The files of an image whose web server is this one. What lies under a volume isn't seen. */
 export function imageFiles(site: string | undefined, volumes: readonly string[]): Record<string, string> {
   const own = Object.entries(byProgram[site ?? ''] ?? {})
-  return Object.fromEntries(own.filter(([path]) => !volumes.some(volume => path === volume || path.startsWith(`${volume}/`))))
+  return Object.fromEntries(
+    own.filter(([path]) => !volumes.some(volume => path === volume || path.startsWith(`${volume}/`))),
+  )
 }

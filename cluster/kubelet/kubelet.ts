@@ -1,5 +1,6 @@
 /**
- * The kubelet as an actor, `kubelet/NODE`: brings its node's pods to what their specs say, and tells how they and the node are.
+ * The kubelet as an actor, `kubelet/NODE`:
+ * brings its node's pods to what their specs say, and tells how they and the node are.
  *
  * Models cmd/kubelet/app/server.go and syncLoop in pkg/kubelet/kubelet.go
  */
@@ -26,11 +27,16 @@ import { goOn, syncPod } from './sync-pod.ts'
 export const kubeletName = (node: string) => `kubelet/${node}`
 
 function fresh(options: KubeletOptions, now: number): Kubelet {
-  const selecting = (selector: string) => ({ selection: `fieldSelector=${encodeURIComponent(`${selector}=${options.node}`)}` })
+  const selecting = (selector: string) => ({
+    selection: `fieldSelector=${encodeURIComponent(`${selector}=${options.node}`)}`,
+  })
   return {
     options,
     connection: newConnection(options.server),
-    informers: { nodes: newInformer('nodes', selecting('metadata.name')), pods: newInformer('pods', selecting('spec.nodeName')) },
+    informers: {
+      nodes: newInformer('nodes', selecting('metadata.name')),
+      pods: newInformer('pods', selecting('spec.nodeName')),
+    },
     recorder: newEventRecorder('kubelet', options.epoch, options.node),
     workers: {},
     calls: {},
@@ -70,7 +76,8 @@ function takePod(kubelet: Kubelet, { before, object }: Change, context: Context)
     syncPod(kubelet, kubelet.workers[uid] = newWorker(kubelet, pod, context), context)
     return
   }
-  // Compared with what the watch told before: the answer to a status may have told the worker already, and a sync is due all the same.
+  // Compared with what the watch told before:
+  // the answer to a status may have told the worker already, and a sync is due all the same.
   const wanted = (each?: KubernetesObject) => `${each?.metadata.generation} ${each?.metadata.deletionTimestamp}`
   const changed = wanted(before) !== wanted(pod)
   hear(known, pod)
@@ -89,7 +96,12 @@ function begin(kubelet: Kubelet, context: Context): void {
   Object.values(kubelet.workers).forEach(worker => syncPod(kubelet, worker, context))
 }
 
-function takeAnswer(kubelet: Kubelet, id: number, answer: { status: number, body: unknown } | undefined, context: Context): void {
+function takeAnswer(
+  kubelet: Kubelet,
+  id: number,
+  answer: { status: number, body: unknown } | undefined,
+  context: Context,
+): void {
   const { about = '', at = 0 } = kubelet.requests[id] ?? {}
   delete kubelet.requests[id]
   const [what, uid = '', place = ''] = about.split(' ')

@@ -1,8 +1,8 @@
 /**
  * `kubectl logs`: the API server asks the kubelet of the pod's node.
  *
- * It sends `Logs` (LogsRequest) to `kubelet/NODE`, and relays the answer, `LogsResponse`: its status, and its body as text/plain, or a
- * Status object where it isn't 200.
+ * It sends `Logs` (LogsRequest) to `kubelet/NODE`, and relays the answer, `LogsResponse`:
+ * its status, and its body as text/plain, or a Status object where it isn't 200.
  *
  * Models GetKubeletContainerLogs in pkg/kubelet/kubelet_pods.go
  */
@@ -14,16 +14,38 @@ import { containersOf } from './pods.ts'
 import { withTimes } from './shell/text.ts'
 
 /** `id` is the asker's own. `previous`: of the run before. `since`: ms since 1970. */
-export interface LogsRequest { id: number | string, namespace: string, name: string, container?: string, previous?: boolean, tailLines?: number, timestamps?: boolean, since?: number }
+export interface LogsRequest {
+  id: number | string
+  namespace: string
+  name: string
+  container?: string
+  previous?: boolean
+  tailLines?: number
+  timestamps?: boolean
+  since?: number
+}
 interface LogsResponse { id: number | string, status: number, body: string | object }
 
 function refuse(to: string, id: number | string, message: string, context: Context, kind = 'LogsResponse'): void {
-  const body = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason: 'BadRequest', code: 400 }
+  const body = {
+    kind: 'Status',
+    apiVersion: 'v1',
+    metadata: {},
+    status: 'Failure',
+    message,
+    reason: 'BadRequest',
+    code: 400,
+  }
   context.send(to, kind, { id, status: 400, body } satisfies LogsResponse, { status: 400 })
 }
 
 /** Some reasons are told in other words. Models validateContainerLogStatus in pkg/kubelet/kubelet_pods.go */
-const whyWaiting = (reason: string) => ({ ErrImagePull: 'image can\'t be pulled', ImagePullBackOff: 'trying and failing to pull image' })[reason] ?? reason
+function whyWaiting(reason: string) {
+  return (
+    { ErrImagePull: 'image can\'t be pulled', ImagePullBackOff: 'trying and failing to pull image' }[reason]
+    ?? reason
+  )
+}
 
 /** Answers from the runtime's files, or says at once why there is nothing. */
 export function readLogs(kubelet: Kubelet, from: string, request: LogsRequest, context: Context): void {
@@ -44,24 +66,60 @@ export function readLogs(kubelet: Kubelet, from: string, request: LogsRequest, c
     const { state } = [...containerStatuses, ...initContainerStatuses].find(each => each.name === container) ?? {}
     const first = worker.pod.spec.initContainers?.length ? 'PodInitializing' : 'ContainerCreating'
     const reason = (state?.waiting as { reason?: string } | undefined)?.reason ?? first
-    return refuse(from, id, `container "${container}" in pod "${name}" is waiting to start: ${whyWaiting(reason)}`, context)
+    return refuse(
+      from,
+      id,
+      `container "${container}" in pod "${name}" is waiting to start: ${whyWaiting(reason)}`,
+      context,
+    )
   }
-  call(kubelet, 'ReadLog', { container: run.id, ...(tailLines !== undefined && { most: tailLines }) }, { uid: worker.uid, logs: { to: from, id, ...(timestamps && { timestamps }), ...(since !== undefined && { since }) } }, context)
+  call(
+    kubelet,
+    'ReadLog',
+    { container: run.id, ...(tailLines !== undefined && { most: tailLines }) },
+    {
+      uid: worker.uid,
+      logs: { to: from, id, ...(timestamps && { timestamps }), ...(since !== undefined && { since }) },
+    },
+    context,
+  )
 }
 
 /** Runs a command beside a container's program. Models GetExec in pkg/kubelet/kubelet_pods.go */
-export function runCommand(kubelet: Kubelet, from: string, { id, namespace, name, container, ...command }: ExecMessage, context: Context): void {
+export function runCommand(
+  kubelet: Kubelet,
+  from: string,
+  { id, namespace, name, container, ...command }: ExecMessage,
+  context: Context,
+): void {
   const worker = Object.values(kubelet.workers).find(({ key, gone }) => !gone && key === `${namespace}/${name}`)
   const run = worker?.containers[container]?.current
-  if (!worker || run?.state !== 'running')
-    return refuse(from, id, `unable to upgrade connection: container not found ("${container}")`, context, 'ExecResponse')
+  if (!worker || run?.state !== 'running') {
+    return refuse(
+      from,
+      id,
+      `unable to upgrade connection: container not found ("${container}")`,
+      context,
+      'ExecResponse',
+    )
+  }
   call(kubelet, 'Exec', { ...command, container: run.id }, { uid: worker.uid, exec: { to: from, id } }, context)
 }
 
-export interface ExecMessage extends Omit<ExecRequest, 'container'> { id: number | string, namespace: string, name: string, container: string }
+export interface ExecMessage extends Omit<ExecRequest, 'container'> {
+  id: number | string
+  namespace: string
+  name: string
+  container: string
+}
 
 /** The command has ended, or will go on until somebody leaves it. */
-export function commandEnded({ options: { epoch } }: Kubelet, { to, id }: NonNullable<PendingCall['exec']>, { result, error }: { result?: ExecResult, error?: string }, context: Context): void {
+export function commandEnded(
+  { options: { epoch } }: Kubelet,
+  { to, id }: NonNullable<PendingCall['exec']>,
+  { result, error }: { result?: ExecResult, error?: string },
+  context: Context,
+): void {
   if (!result)
     return refuse(to, id, error ?? 'the container runtime is gone', context, 'ExecResponse')
   const body = { ...result, says: result.says.map(each => ({ ...each, text: withTimes(each.text, epoch) })) }
@@ -69,8 +127,22 @@ export function commandEnded({ options: { epoch } }: Kubelet, { to, id }: NonNul
 }
 
 /** The runtime has read the file. */
-export function logsRead({ options: { epoch } }: Kubelet, { to, id, timestamps, since = 0 }: NonNullable<PendingCall['logs']>, { lines }: Calls['ReadLog'][1], context: Context): void {
+export function logsRead(
+  { options: { epoch } }: Kubelet,
+  { to, id, timestamps, since = 0 }: NonNullable<PendingCall['logs']>,
+  { lines }: Calls['ReadLog'][1],
+  context: Context,
+): void {
   const told = lines.filter(({ at }) => epoch + at >= since)
-  const body = told.map(({ at, text }) => `${timestamps ? `${new Date(epoch + at).toISOString().replace('Z', '000000Z')} ` : ''}${withTimes(text, epoch)}\n`).join('')
-  context.send(to, 'LogsResponse', { id, status: 200, body } satisfies LogsResponse, { status: 200, lines: told.length })
+  const body = told
+    .map(
+      ({ at, text }) =>
+        `${timestamps ? `${new Date(epoch + at).toISOString().replace('Z', '000000Z')} ` : ''}`
+        + `${withTimes(text, epoch)}\n`,
+    )
+    .join('')
+  context.send(to, 'LogsResponse', { id, status: 200, body } satisfies LogsResponse, {
+    status: 200,
+    lines: told.length,
+  })
 }

@@ -1,5 +1,6 @@
 /**
- * What a container finds in its folders: files of ConfigMaps, Secrets and the pod's own fields, and volumes that it shares.
+ * What a container finds in its folders:
+ * files of ConfigMaps, Secrets and the pod's own fields, and volumes that it shares.
  *
  * Models pkg/volume/{configmap,secret,downwardapi,projected,emptydir}
  */
@@ -9,45 +10,88 @@ import { parseQuantity, wholeValue } from '../quantity.ts'
 import { fieldOf } from './references.ts'
 import { folder as emptyFolder } from './shell/machine.ts'
 
-interface Item { key?: string, path: string, fieldRef?: { fieldPath: string }, resourceFieldRef?: { containerName?: string, resource: string } }
+interface Item {
+  key?: string
+  path: string
+  fieldRef?: { fieldPath: string }
+  resourceFieldRef?: { containerName?: string, resource: string }
+}
 interface Source { name?: string, secretName?: string, items?: Item[], path?: string }
 type Sources = Partial<Record<'configMap' | 'secret' | 'downwardAPI' | 'serviceAccountToken', Source>>
-interface Volume extends Sources { name: string, projected?: { sources?: Sources[] }, emptyDir?: object, hostPath?: { path: string }, persistentVolumeClaim?: { claimName: string } }
+interface Volume extends Sources {
+  name: string
+  projected?: { sources?: Sources[] }
+  emptyDir?: object
+  hostPath?: { path: string }
+  persistentVolumeClaim?: { claimName: string }
+}
 
 /** The files of a source, by their names in the volume. */
-function filesOf(worker: PodWorker, { configMap, secret, downwardAPI, serviceAccountToken }: Sources): [name: string, text: string][] {
+function filesOf(
+  worker: PodWorker,
+  { configMap, secret, downwardAPI, serviceAccountToken }: Sources,
+): [name: string, text: string][] {
   const [resource, source] = configMap ? ['configmaps', configMap] as const : ['secrets', secret] as const
   if (source) {
     const { name, secretName, items } = source
-    const data = worker.sync?.found?.[`${resource}/${name ?? secretName}`] ?? (name === 'kube-root-ca.crt' ? { 'ca.crt': 'not modelled: the cluster\'s certificate\n' } : {})
-    return items ? items.flatMap(({ key = '', path }) => data[key] === undefined ? [] : [[path, data[key]]]) : Object.entries(data)
+    const data = worker.sync?.found?.[`${resource}/${name ?? secretName}`]
+      ?? (name === 'kube-root-ca.crt' ? { 'ca.crt': 'not modelled: the cluster\'s certificate\n' } : {})
+    return items
+      ? items.flatMap(({ key = '', path }) => (data[key] === undefined ? [] : [[path, data[key]]]))
+      : Object.entries(data)
   }
   if (serviceAccountToken)
     return [[serviceAccountToken.path ?? 'token', 'not modelled: a token that opens something']]
-  return (downwardAPI?.items ?? []).map(({ path, fieldRef, resourceFieldRef }) => [path, fieldRef ? fieldOf(worker, fieldRef.fieldPath) ?? '' : resourceOf(worker, resourceFieldRef!)])
+  return (downwardAPI?.items ?? []).map(({ path, fieldRef, resourceFieldRef }) => [
+    path,
+    fieldRef ? (fieldOf(worker, fieldRef.fieldPath) ?? '') : resourceOf(worker, resourceFieldRef!),
+  ])
 }
 
 /** What a container may use or asks for, in whole units. */
-export function resourceOf({ pod }: PodWorker, { containerName, resource }: { containerName?: string, resource: string }, own?: Container): string {
+export function resourceOf(
+  { pod }: PodWorker,
+  { containerName, resource }: { containerName?: string, resource: string },
+  own?: Container,
+): string {
   const container = pod.spec.containers.find(({ name }) => name === containerName) ?? own ?? pod.spec.containers[0]!
   const [kind, name = ''] = resource.split('.') as ['limits' | 'requests', string?]
   const amount = container.resources?.[kind]?.[name]
   return amount === undefined ? '0' : String(wholeValue(parseQuantity(String(amount))))
 }
 
-/** What a volume of files is called in the runtime: a pod's own by its name, and one that outlives the pod by its place, which begins with a slash. */
+/**
+ * What a volume of files is called in the runtime:
+ * a pod's own by its name, and one that outlives the pod by its place, which begins with a slash.
+ */
 function placeOf({ pod }: PodWorker, { name, emptyDir, hostPath, persistentVolumeClaim }: Volume): string | undefined {
-  return emptyDir ? name : hostPath ? hostPath.path.replace(/(?!^)\/+$/, '') : persistentVolumeClaim && `/claims/${pod.metadata.namespace}/${persistentVolumeClaim.claimName}`
+  return emptyDir
+    ? name
+    : hostPath
+      ? hostPath.path.replace(/(?!^)\/+$/, '')
+      : persistentVolumeClaim && `/claims/${pod.metadata.namespace}/${persistentVolumeClaim.claimName}`
 }
 
-interface Mounts { files?: Record<string, string>, volumes?: Record<string, string>, memory?: number, user?: number, workingDir?: string, serviceLinks?: false, stdin?: true }
+interface Mounts {
+  files?: Record<string, string>
+  volumes?: Record<string, string>
+  memory?: number
+  user?: number
+  workingDir?: string
+  serviceLinks?: false
+  stdin?: true
+}
 
 /** What a container's folders hold when it starts, and what else its programs depend on. */
 export function surroundingsOf(worker: PodWorker, container: Container): Mounts {
   const files: Record<string, string> = {}
   const volumes: Record<string, string> = {}
   const all = (worker.pod.spec.volumes ?? []) as unknown as Volume[]
-  for (const { name, mountPath, subPath } of (container.volumeMounts ?? []) as { name: string, mountPath: string, subPath?: string }[]) {
+  for (const { name, mountPath, subPath } of (container.volumeMounts ?? []) as {
+    name: string
+    mountPath: string
+    subPath?: string
+  }[]) {
     const volume = all.find(each => each.name === name)
     const folder = mountPath.replace(/\/+$/, '')
     if (!volume)
@@ -60,12 +104,18 @@ export function surroundingsOf(worker: PodWorker, container: Container): Mounts 
       volumes[folder] = subPath ? `${place}/${subPath}` : place
       continue
     }
-    for (const [file, text] of [volume, ...volume.projected?.sources ?? []].flatMap(source => filesOf(worker, source))) {
+    const mounted = [volume, ...(volume.projected?.sources ?? [])].flatMap(source =>
+      filesOf(worker, source),
+    )
+    for (const [file, text] of mounted) {
       if (!subPath || subPath === file)
         files[subPath ? folder : `${folder}/${file}`] = text
     }
   }
-  const { runAsUser } = { ...(worker.pod.spec as { securityContext?: { runAsUser?: number } }).securityContext, ...(container as { securityContext?: { runAsUser?: number } }).securityContext }
+  const { runAsUser } = {
+    ...(worker.pod.spec as { securityContext?: { runAsUser?: number } }).securityContext,
+    ...(container as { securityContext?: { runAsUser?: number } }).securityContext,
+  }
   const memory = container.resources?.limits?.memory
   const { workingDir } = container as { workingDir?: string }
   return {

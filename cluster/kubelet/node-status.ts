@@ -11,10 +11,22 @@ import { record } from '../informer/events.ts'
 import { pathOf, sendRequest } from '../informer/requests.ts'
 
 const version = 'v1.36.2'
-/** ms. A status that hasn't changed is written again after `report`; without `runtime` for so long the node isn't ready. */
-const periods = { look: 10_000, whileStarting: 100, report: 300_000, runtime: 30_000, retry: { first: 100, most: 7_000 } }
+/**
+ * ms. A status that hasn't changed is written again after `report`; without `runtime` for so long the node isn't ready.
+ */
+const periods = {
+  look: 10_000,
+  whileStarting: 100,
+  report: 300_000,
+  runtime: 30_000,
+  retry: { first: 100, most: 7_000 },
+}
 
-const uninitialized = { key: 'node.cloudprovider.kubernetes.io/uninitialized', value: 'true', effect: 'NoSchedule' as const }
+const uninitialized = {
+  key: 'node.cloudprovider.kubernetes.io/uninitialized',
+  value: 'true',
+  effect: 'NoSchedule' as const,
+}
 
 const wellReasons = [
   ['MemoryPressure', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'],
@@ -23,22 +35,53 @@ const wellReasons = [
 ] as const
 
 /** The conditions as they are now; what hasn't changed keeps its time. */
-function conditions({ runtimeKnown, runtimeLost = Infinity, options: { epoch } }: Kubelet, before: readonly Condition[], now: number): Condition[] {
+function conditions(
+  { runtimeKnown, runtimeLost = Infinity, options: { epoch } }: Kubelet,
+  before: readonly Condition[],
+  now: number,
+): Condition[] {
   const time = timestamp(epoch + now)
   const isReady = runtimeKnown && now - runtimeLost < periods.runtime
-  const why = runtimeKnown ? 'container runtime is down' : '[container runtime status check may not have completed yet, PLEG is not healthy: pleg has yet to be successful]'
-  const ready = isReady ? ['Ready', 'KubeletReady', 'kubelet is posting ready status'] as const : ['Ready', 'KubeletNotReady', why] as const
+  const why = runtimeKnown
+    ? 'container runtime is down'
+    : '[container runtime status check may not have completed yet, PLEG is not healthy: '
+      + 'pleg has yet to be successful]'
+  const ready = isReady
+    ? (['Ready', 'KubeletReady', 'kubelet is posting ready status'] as const)
+    : (['Ready', 'KubeletNotReady', why] as const)
   return [...wellReasons, ready].map(([type, reason, message]) => {
     const status = type === 'Ready' && isReady ? 'True' : 'False'
     const old = before.find(each => each.type === type)
-    return { type, status, lastHeartbeatTime: time, lastTransitionTime: old?.status === status ? old.lastTransitionTime! : time, reason, message }
+    return {
+      type,
+      status,
+      lastHeartbeatTime: time,
+      lastTransitionTime: old?.status === status ? old.lastTransitionTime! : time,
+      reason,
+      message,
+    }
   })
 }
 
 function newNode(kubelet: Kubelet, now: number): Node {
-  const { node, address, capacity = { cpu: '4', memory: '8Gi', pods: '110' }, allocatable = capacity, labels = {}, taints = [], cloudProvider, podCIDR } = kubelet.options
+  const {
+    node,
+    address,
+    capacity = { cpu: '4', memory: '8Gi', pods: '110' },
+    allocatable = capacity,
+    labels = {},
+    taints = [],
+    cloudProvider,
+    podCIDR,
+  } = kubelet.options
   const allTaints = [...taints, ...(cloudProvider ? [uninitialized] : [])]
-  const platform = { 'beta.kubernetes.io/arch': 'amd64', 'beta.kubernetes.io/os': 'linux', 'kubernetes.io/arch': 'amd64', 'kubernetes.io/hostname': node, 'kubernetes.io/os': 'linux' }
+  const platform = {
+    'beta.kubernetes.io/arch': 'amd64',
+    'beta.kubernetes.io/os': 'linux',
+    'kubernetes.io/arch': 'amd64',
+    'kubernetes.io/hostname': node,
+    'kubernetes.io/os': 'linux',
+  }
   return {
     apiVersion: 'v1',
     kind: 'Node',
@@ -54,7 +97,14 @@ function newNode(kubelet: Kubelet, now: number): Node {
   }
 }
 
-function ask(kubelet: Kubelet, about: string, method: string, path: string, body: object | undefined, context: Context): void {
+function ask(
+  kubelet: Kubelet,
+  about: string,
+  method: string,
+  path: string,
+  body: object | undefined,
+  context: Context,
+): void {
   const headers = method === 'PATCH' ? { headers: { 'content-type': 'application/strategic-merge-patch+json' } } : {}
   const id = sendRequest(kubelet.connection, { method, path, ...headers, ...(body && { body }) }, context)
   kubelet.requests[id] = { about, at: context.now }
@@ -79,12 +129,21 @@ export function nodeRegistered(kubelet: Kubelet, status: number, context: Contex
 
 function tellNode(kubelet: Kubelet, reason: string, message: string, context: Context): void {
   const { node } = kubelet.options
-  const request = record(kubelet.recorder, { object: { kind: 'Node', metadata: { name: node, uid: node } }, type: 'Normal', reason, message }, context.now)
+  const request = record(
+    kubelet.recorder,
+    { object: { kind: 'Node', metadata: { name: node, uid: node } }, type: 'Normal', reason, message },
+    context.now,
+  )
   if (request)
     sendRequest(kubelet.connection, request, context)
 }
 
-const told: Readonly<Record<string, string>> = { MemoryPressure: 'NodeHasSufficientMemory', DiskPressure: 'NodeHasNoDiskPressure', PIDPressure: 'NodeHasSufficientPID', Ready: 'NodeReady' }
+const told: Readonly<Record<string, string>> = {
+  MemoryPressure: 'NodeHasSufficientMemory',
+  DiskPressure: 'NodeHasNoDiskPressure',
+  PIDPressure: 'NodeHasSufficientPID',
+  Ready: 'NodeReady',
+}
 
 /** Looks at the node, and writes its status if that changed or wasn't written for long. */
 export function updateNode(kubelet: Kubelet, context: Context): void {
@@ -92,7 +151,10 @@ export function updateNode(kubelet: Kubelet, context: Context): void {
   const known = informers.nodes!.store.objects.get(node) as Node | undefined
   const before = known?.status?.conditions ?? []
   const now = conditions(kubelet, before, context.now)
-  const changed = now.filter(({ type, status, reason }) => !before.some(each => each.type === type && each.status === status && each.reason === reason))
+  const changed = now.filter(
+    ({ type, status, reason }) =>
+      !before.some(each => each.type === type && each.status === status && each.reason === reason),
+  )
   context.setTimer('node', known && kubelet.runtimeKnown ? periods.look : periods.whileStarting)
   if (!known || !kubelet.runtimeKnown || (!changed.length && context.now - state.writtenAt < periods.report))
     return
@@ -115,11 +177,25 @@ export function renewLease(kubelet: Kubelet, context: Context): void {
   const namespace = 'kube-node-lease'
   const { lease } = kubelet
   if (lease) {
-    return ask(kubelet, 'lease', 'PUT', pathOf('leases', namespace, node), { ...lease, spec: { ...lease.spec, renewTime } }, context)
+    return ask(
+      kubelet,
+      'lease',
+      'PUT',
+      pathOf('leases', namespace, node),
+      { ...lease, spec: { ...lease.spec, renewTime } },
+      context,
+    )
   }
   const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name: node, uid: owner.metadata.uid! }]
   const spec = { holderIdentity: node, leaseDurationSeconds: 40, renewTime }
-  ask(kubelet, 'lease', 'POST', pathOf('leases', namespace), { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name: node, namespace, ownerReferences }, spec }, context)
+  ask(
+    kubelet,
+    'lease',
+    'POST',
+    pathOf('leases', namespace),
+    { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name: node, namespace, ownerReferences }, spec },
+    context,
+  )
 }
 
 /** Takes what came of a renewal. One that another version stands in the way of is read first. */

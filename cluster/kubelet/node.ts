@@ -13,16 +13,33 @@ import { addKubelet, handleKubelet, kubeletName } from './kubelet.ts'
 export type NodeOptions = KubeletOptions & ContainerdOptions & Pick<KubeProxyOptions, 'clusterCIDR'>
 
 /** Behaviour of a node's actors. */
-export const nodeHandlers: Handlers = { 'kernel': handleKernel, 'containerd': handleContainerd, 'kubelet': handleKubelet, 'kube-proxy': handleKubeProxy, 'router': handleRouter }
+export const nodeHandlers: Handlers = {
+  'kernel': handleKernel,
+  'containerd': handleContainerd,
+  'kubelet': handleKubelet,
+  'kube-proxy': handleKubeProxy,
+  'router': handleRouter,
+}
 
 /** Adds a node; it registers itself and is Ready after some 0.1 s. */
 export function addNode(simulation: Simulation, options: NodeOptions): void {
   const { node, podCIDR, address, images, bandwidth, clusterCIDR, ...kubelet } = options
   addKernel(simulation, node, address)
   addRoute(simulation, node, address, podCIDR)
-  addContainerd(simulation, { node, podCIDR, address, epoch: kubelet.epoch, ...(images && { images }), ...(bandwidth && { bandwidth }) })
+  addContainerd(simulation, {
+    node,
+    podCIDR,
+    address,
+    epoch: kubelet.epoch,
+    ...(images && { images }),
+    ...(bandwidth && { bandwidth }),
+  })
   addKubelet(simulation, { node, address, podCIDR, ...kubelet })
-  addKubeProxy(simulation, { node, ...(kubelet.server && { server: kubelet.server }), ...(clusterCIDR && { clusterCIDR }) })
+  addKubeProxy(simulation, {
+    node,
+    ...(kubelet.server && { server: kubelet.server }),
+    ...(clusterCIDR && { clusterCIDR }),
+  })
 }
 
 /** What runs on a node, the kernel first: it is up when the others start. */
@@ -30,12 +47,23 @@ export function actorsOf({ actors }: Simulation, node: string): string[] {
   return [kernelName(node), containerdName(node), kubeletName(node), kubeProxyName(node)].filter(name => actors[name])
 }
 
-/** Switches a machine off, or on again: all that runs on it stops and starts, and the cloud that it is rented from knows. */
+/**
+ * Switches a machine off, or on again:
+ * all that runs on it stops and starts, and the cloud that it is rented from knows.
+ */
 export function switchNode(simulation: Simulation, node: string, op: 'stop' | 'start'): Operation[] {
-  return [...actorsOf(simulation, node).map(actor => ({ op, actor })), ...(simulation.actors.cloud ? [switchMachine(node, op === 'stop')] : [])]
+  return [
+    ...actorsOf(simulation, node).map(actor => ({ op, actor })),
+    ...(simulation.actors.cloud ? [switchMachine(node, op === 'stop')] : []),
+  ]
 }
 
 /** Cuts a node's programs off from the API server, or lets them reach it again; what runs there runs on. */
-export function cutNode(simulation: Simulation, node: string, op: 'cut' | 'heal', server = 'kube-apiserver'): Operation[] {
+export function cutNode(
+  simulation: Simulation,
+  node: string,
+  op: 'cut' | 'heal',
+  server = 'kube-apiserver',
+): Operation[] {
   return actorsOf(simulation, node).slice(2).map(actor => ({ op, between: [actor, server] }))
 }

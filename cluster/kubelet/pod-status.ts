@@ -9,17 +9,37 @@ import type { ContainerRecord, PodWorker } from './state.ts'
 import { timestamp } from '../apiserver/context.ts'
 import { isInitDone, isInitialized, isSidecar, restarts } from './pods.ts'
 
-function terminated({ exitCode = 0, reason = '', message, startedAt = 0, finishedAt = 0, id }: RuntimeContainer, epoch: number): object {
+function terminated(
+  { exitCode = 0, reason = '', message, startedAt = 0, finishedAt = 0, id }: RuntimeContainer,
+  epoch: number,
+): object {
   return { exitCode, reason, ...(message && { message }), startedAt: timestamp(epoch + startedAt), finishedAt: timestamp(epoch + finishedAt), containerID: `containerd://${id}` }
 }
 
-function containerStatus(pod: Pod, container: Container, record: ContainerRecord | undefined, first: string, epoch: number): ContainerStatus {
+function containerStatus(
+  pod: Pod,
+  container: Container,
+  record: ContainerRecord | undefined,
+  first: string,
+  epoch: number,
+): ContainerStatus {
   const { name, image = '' } = container
   const { current, last, restarts: restartCount = 0, ready = false, started = false } = record ?? {}
   // Nothing is waited for where it won't be started again.
-  const waiting = current?.state === 'exited' && !restarts(pod, container, current.exitCode!) ? undefined : record?.waiting
-  if (!current || current.state === 'created')
-    return { name, state: { waiting: waiting ?? { reason: first } }, lastState: last ? { terminated: terminated(last, epoch) } : {}, ready: false, restartCount, image, imageID: '', started: false }
+  const waiting
+    = current?.state === 'exited' && !restarts(pod, container, current.exitCode!) ? undefined : record?.waiting
+  if (!current || current.state === 'created') {
+    return {
+      name,
+      state: { waiting: waiting ?? { reason: first } },
+      lastState: last ? { terminated: terminated(last, epoch) } : {},
+      ready: false,
+      restartCount,
+      image,
+      imageID: '',
+      started: false,
+    }
+  }
   const state = current.state === 'running'
     ? { running: { startedAt: timestamp(epoch + current.startedAt!) } }
     : waiting ? { waiting } : { terminated: terminated(current, epoch) }
@@ -35,7 +55,13 @@ function containerStatus(pod: Pod, container: Container, record: ContainerRecord
     containerID: `containerd://${current.id}`,
     started: started && current.state === 'running',
     resources: container.resources ?? {},
-    ...(container.volumeMounts?.length && { volumeMounts: container.volumeMounts.map(({ name, mountPath, readOnly }) => ({ name, mountPath, ...(readOnly && { readOnly, recursiveReadOnly: 'Disabled' }) })) }),
+    ...(container.volumeMounts?.length && {
+      volumeMounts: container.volumeMounts.map(({ name, mountPath, readOnly }) => ({
+        name,
+        mountPath,
+        ...(readOnly && { readOnly, recursiveReadOnly: 'Disabled' }),
+      })),
+    }),
   }
 }
 
@@ -54,7 +80,9 @@ function phaseOfWork(worker: PodWorker): PodStatus['phase'] {
   const runs = spec.containers.map(each => ({ each, current: containers[each.name]?.current }))
   if (runs.some(({ current }) => !current || current.state === 'created'))
     return worker.ending === 'over' ? 'Failed' : 'Pending'
-  const goesOn = runs.some(({ each, current }) => current!.state === 'running' || (!worker.ending && restarts(pod, each, current!.exitCode!)))
+  const goesOn = runs.some(
+    ({ each, current }) => current!.state === 'running' || (!worker.ending && restarts(pod, each, current!.exitCode!)),
+  )
   if (goesOn)
     return 'Running'
   return runs.every(({ current }) => current!.exitCode === 0) ? 'Succeeded' : 'Failed'
@@ -65,7 +93,9 @@ export const isOver = (worker: PodWorker) => ['Succeeded', 'Failed'].includes(ph
 
 /** The phase; a pod whose sidecars still run isn't over. */
 function phaseOf(worker: PodWorker): PodStatus['phase'] {
-  const sidecarsRun = worker.pod.spec.initContainers?.some(({ name }) => worker.containers[name]?.current?.state === 'running')
+  const sidecarsRun = worker.pod.spec.initContainers?.some(
+    ({ name }) => worker.containers[name]?.current?.state === 'running',
+  )
   return sidecarsRun && isOver(worker) ? 'Running' : phaseOfWork(worker)
 }
 
@@ -74,22 +104,36 @@ interface Reason { reason?: string, message?: string }
 const namesOf = (statuses: readonly { name: string }[]) => `[${statuses.map(({ name }) => name).join(' ')}]`
 
 /** Why the containers aren't ready; undefined if they are. */
-function unready({ spec }: Pod, phase: PodStatus['phase'], statuses: readonly ContainerStatus[], sidecars: readonly ContainerStatus[]): Reason | undefined {
+function unready(
+  { spec }: Pod,
+  phase: PodStatus['phase'],
+  statuses: readonly ContainerStatus[],
+  sidecars: readonly ContainerStatus[],
+): Reason | undefined {
   if (phase === 'Succeeded')
     return { reason: 'PodCompleted' }
   if (phase === 'Failed')
     return { reason: 'PodFailed' }
   const not = [...sidecars, ...statuses].filter(({ ready }) => !ready)
-  return not.length || !spec.containers.length ? { reason: 'ContainersNotReady', message: `containers with unready status: ${namesOf(not)}` } : undefined
+  return not.length || !spec.containers.length
+    ? { reason: 'ContainersNotReady', message: `containers with unready status: ${namesOf(not)}` }
+    : undefined
 }
 
 /** The status that a pod should have at `now` (ms of the virtual clock). */
-export function podStatus(worker: PodWorker, address: string, epoch: number, now: number): PodStatus & { hostIPs: { ip: string }[], observedGeneration?: number, resources: object } {
+export function podStatus(
+  worker: PodWorker,
+  address: string,
+  epoch: number,
+  now: number,
+): PodStatus & { hostIPs: { ip: string }[], observedGeneration?: number, resources: object } {
   const { pod, containers, ip, sandbox, startTime } = worker
   const { spec, metadata: { generation } } = pod
   const inits = spec.initContainers ?? []
   const first = inits.length ? 'PodInitializing' : 'ContainerCreating'
-  const statuses = spec.containers.map(each => containerStatus(pod, each, containers[each.name], first, epoch)).sort((a, b) => a.name < b.name ? -1 : 1)
+  const statuses = spec.containers
+    .map(each => containerStatus(pod, each, containers[each.name], first, epoch))
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
   const initStatuses = inits.map((each) => {
     const status = containerStatus(pod, each, containers[each.name], 'PodInitializing', epoch)
     return isSidecar(each) ? status : { ...status, ready: isInitDone(each, containers[each.name]) }
@@ -97,15 +141,29 @@ export function podStatus(worker: PodWorker, address: string, epoch: number, now
   const phase = phaseOf(worker)
   const initialized = isInitialized(worker)
   const why = unready(pod, phase, statuses, initStatuses.filter((_, index) => isSidecar(inits[index]!)))
-  const gate = (spec.readinessGates as { conditionType: string }[] | undefined)?.find(({ conditionType }) => !pod.status?.conditions?.some(({ type, status }) => type === conditionType && status === 'True'))
-  const notReady = why ?? (gate && { reason: 'ReadinessGatesNotReady', message: `corresponding condition of pod readiness gate "${gate.conditionType}" does not exist.` })
+  const gate = (spec.readinessGates as { conditionType: string }[] | undefined)?.find(
+    ({ conditionType }) =>
+      !pod.status?.conditions?.some(({ type, status }) => type === conditionType && status === 'True'),
+  )
+  const notReady = why
+    ?? (gate && {
+      reason: 'ReadinessGatesNotReady',
+      message: `corresponding condition of pod readiness gate "${gate.conditionType}" does not exist.`,
+    })
   const incomplete = inits.filter(each => !isInitDone(each, containers[each.name]))
 
   const condition = (type: string, holds: boolean, because: Reason = {}): Condition => {
     const status = holds ? 'True' : 'False'
     const before = pod.status?.conditions?.find(each => each.type === type)
     const lastTransitionTime = before?.status === status ? before.lastTransitionTime : timestamp(epoch + now)
-    return { type, status, ...because, lastProbeTime: null, lastTransitionTime, ...(generation && { observedGeneration: generation }) }
+    return {
+      type,
+      status,
+      ...because,
+      lastProbeTime: null,
+      lastTransitionTime,
+      ...(generation && { observedGeneration: generation }),
+    }
   }
   return {
     ...(generation && { observedGeneration: generation }),
@@ -116,7 +174,16 @@ export function podStatus(worker: PodWorker, address: string, epoch: number, now
     ...(ip && { podIP: ip, podIPs: [{ ip }] }),
     conditions: [
       condition('PodReadyToStartContainers', sandbox?.ready === true),
-      condition('Initialized', initialized || phase === 'Succeeded', initialized ? {} : { reason: 'ContainersNotInitialized', message: `containers with incomplete status: ${namesOf(incomplete)}` }),
+      condition(
+        'Initialized',
+        initialized || phase === 'Succeeded',
+        initialized
+          ? {}
+          : {
+              reason: 'ContainersNotInitialized',
+              message: `containers with incomplete status: ${namesOf(incomplete)}`,
+            },
+      ),
       condition('Ready', !notReady, notReady),
       condition('ContainersReady', !why, why),
       condition('PodScheduled', true),

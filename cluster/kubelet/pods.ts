@@ -18,12 +18,15 @@ export const hasOtherImage = ({ image }: Container, { config }: RuntimeContainer
 
 /** Whether a container that ended with this code is started again. Its own rules come before the pod's. */
 export function restarts({ spec }: Pod, container: Container, exitCode: number): boolean {
-  const rule = container.restartPolicyRules?.find(({ exitCodes: { operator, values = [] } = { operator: '' } }) => operator === 'In' ? values.includes(exitCode) : operator === 'NotIn' && !values.includes(exitCode))
+  const rule = container.restartPolicyRules?.find(({ exitCodes: { operator, values = [] } = { operator: '' } }) =>
+    operator === 'In' ? values.includes(exitCode) : operator === 'NotIn' && !values.includes(exitCode))
   if (rule)
     return rule.action === 'Restart'
   const isInit = spec.initContainers?.includes(container)
   const policy = container.restartPolicy ?? spec.restartPolicy ?? 'Always'
-  return policy === 'Always' ? !isInit || isSidecar(container) || exitCode !== 0 : policy === 'OnFailure' && exitCode !== 0
+  return policy === 'Always'
+    ? !isInit || isSidecar(container) || exitCode !== 0
+    : policy === 'OnFailure' && exitCode !== 0
 }
 
 /** Whether an init container has done its part: ended well or, as a sidecar, started. */

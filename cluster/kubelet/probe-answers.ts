@@ -6,8 +6,16 @@ import { programIn, runBeside } from './containers.ts'
 import { serve } from './serve.ts'
 import { unknownOutput } from './shell/programs/program.ts'
 
-/** A command beside a container's program. A client of that program (`redis-cli ping`) finds it well once it has started. */
-function check(runtime: Containerd, container: RuntimeContainer, command: readonly string[], now: number): Calls['Probe'][1] {
+/**
+ * A command beside a container's program.
+ * A client of that program (`redis-cli ping`) finds it well once it has started.
+ */
+function check(
+  runtime: Containerd,
+  container: RuntimeContainer,
+  command: readonly string[],
+  now: number,
+): Calls['Probe'][1] {
   const { says, code, error } = runBeside(runtime, container, command, now)
   const output = error ?? says.map(({ text }) => text).join('').trim()
   const isClient = error !== undefined || code === undefined || code === 127 || output.startsWith(unknownOutput)
@@ -37,5 +45,7 @@ export function probe(runtime: Containerd, request: Calls['Probe'][0], now: numb
     const refused = `dial tcp ${address}: connect: connection refused`
     return { ok: false, output: http ? `Get "http://${address}${http.path}": ${refused}` : refused }
   }
-  return isGood(reply) ? { ok: true, output: '' } : { ok: false, output: `HTTP probe failed with statuscode: ${reply.http!.status}` }
+  return isGood(reply)
+    ? { ok: true, output: '' }
+    : { ok: false, output: `HTTP probe failed with statuscode: ${reply.http!.status}` }
 }

@@ -42,8 +42,13 @@ export function probeContainer(worker: PodWorker, container: Container, context:
   const { id, startedAt = context.now } = record.current!
   for (const kind of kinds) {
     const { initialDelaySeconds = 0 } = probeOf(container, kind) ?? {}
-    if (probeOf(container, kind))
-      schedule({ uid: worker.uid, container: container.name, id, kind }, Math.max(0, startedAt + initialDelaySeconds * 1000 - context.now), context)
+    if (probeOf(container, kind)) {
+      schedule(
+        { uid: worker.uid, container: container.name, id, kind },
+        Math.max(0, startedAt + initialDelaySeconds * 1000 - context.now),
+        context,
+      )
+    }
   }
 }
 
@@ -71,13 +76,25 @@ export function takeProbeTurn(kubelet: Kubelet, turn: ProbeTurn, context: Contex
   const over = kind === 'startup' ? record.started || worker.ending : kind === 'liveness' && worker.ending
   if (over)
     return
-  if (kind === 'startup' || record.started)
-    call(kubelet, 'Probe', requestOf(turn.id, container, probe), { uid: turn.uid, container: turn.container, probe: kind }, context)
+  if (kind === 'startup' || record.started) {
+    call(
+      kubelet,
+      'Probe',
+      requestOf(turn.id, container, probe),
+      { uid: turn.uid, container: turn.container, probe: kind },
+      context,
+    )
+  }
   schedule(turn, (probe.periodSeconds ?? 10) * 1000, context)
 }
 
 /** Counts a result; gives what the container now is by this probe, once that is clear. */
-function count({ probes }: ContainerRecord, kind: ProbeKind, ok: boolean, { successThreshold = 1, failureThreshold = 3 }: Probe): boolean | undefined {
+function count(
+  { probes }: ContainerRecord,
+  kind: ProbeKind,
+  ok: boolean,
+  { successThreshold = 1, failureThreshold = 3 }: Probe,
+): boolean | undefined {
   const before = probes[kind]
   const times = before?.ok === ok ? before.times + 1 : 1
   probes[kind] = { ok, times }
@@ -88,11 +105,27 @@ function count({ probes }: ContainerRecord, kind: ProbeKind, ok: boolean, { succ
 export type Consequence = 'status' | 'sync' | undefined
 
 /** Takes a probe's answer. */
-export function takeProbeResult(kubelet: Kubelet, worker: PodWorker, name: string, kind: ProbeKind, { ok, output }: { ok: boolean, output: string }, context: Context): Consequence {
+export function takeProbeResult(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  name: string,
+  kind: ProbeKind,
+  { ok, output }: { ok: boolean, output: string },
+  context: Context,
+): Consequence {
   const container = containersOf(worker.pod).find(each => each.name === name)!
   const record = recordOf(worker, name)
-  if (!ok)
-    recordEvent(kubelet, worker.pod, 'Warning', 'Unhealthy', `${kind[0]!.toUpperCase()}${kind.slice(1)} probe failed: ${output}`, context, name)
+  if (!ok) {
+    recordEvent(
+      kubelet,
+      worker.pod,
+      'Warning',
+      'Unhealthy',
+      `${kind[0]!.toUpperCase()}${kind.slice(1)} probe failed: ${output}`,
+      context,
+      name,
+    )
+  }
   const verdict = count(record, kind, ok, probeOf(container, kind)!)
   if (verdict === undefined)
     return undefined

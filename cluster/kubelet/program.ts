@@ -66,12 +66,23 @@ function ownProgram(image: Image, config: Config): Program {
   const { startsAfter = 0, paths, says = [], exits, endsAfter, site, needs, shell, runs } = image
   const { env = [], command = [], args = [], stdin } = config
   const listens = portsOf(image, config)
-  const lines = (texts: readonly string[]) => texts.map(text => ({ at: Math.min(startsAfter, exits?.after ?? Infinity), text }))
+  const lines = (texts: readonly string[]) =>
+    texts.map(text => ({ at: Math.min(startsAfter, exits?.after ?? Infinity), text }))
   if (needs && !env.some(({ name }) => needs.variables.includes(name)))
     return { ...none, says: lines(needs.says).map(line => ({ ...line, at: 200 })), time: 250, code: 1 }
   // A shell that nobody types into is over at once.
   const end = exits ?? (shell && !runs && !listens.length && !stdin ? { after: 10, code: 0 } : undefined)
-  return { ...none, listens, startsAfter, ...(paths && { paths }), ...(site && { site, words: [...command, ...args] }), ...(endsAfter !== undefined && { endsAfter }), says: lines(says), time: end?.after ?? 0, ...(end && { code: end.code }) }
+  return {
+    ...none,
+    listens,
+    startsAfter,
+    ...(paths && { paths }),
+    ...(site && { site, words: [...command, ...args] }),
+    ...(endsAfter !== undefined && { endsAfter }),
+    says: lines(says),
+    time: end?.after ?? 0,
+    ...(end && { code: end.code }),
+  }
 }
 
 /** busybox' own web server. */
@@ -92,7 +103,9 @@ export function isOwn({ runs, listens, shell }: Image, words: readonly string[])
 export function isShell({ image = '', command, args = [] }: Pick<Container, 'image' | 'command' | 'args'>): boolean {
   const words = [...command ?? [], ...args]
   const found = findImage(image)
-  return words.length ? /^(?:sh|bash|ash|dash)$/.test(nameOf(words)) && words.slice(1).every(word => /^-[il]+$/.test(word)) : 'image' in found && Boolean(found.image.shell && !found.image.runs && !found.image.listens)
+  return words.length
+    ? /^(?:sh|bash|ash|dash)$/.test(nameOf(words)) && words.slice(1).every(word => /^-[il]+$/.test(word))
+    : 'image' in found && Boolean(found.image.shell && !found.image.runs && !found.image.listens)
 }
 
 /** Why a runtime can't start these words; undefined: it can. */
@@ -106,10 +119,23 @@ export function problemOf(image: Image, words: readonly string[]): string | unde
 function continued({ becomes, ...outcome }: Outcome, image: Image, config: Config): Program {
   if (!becomes)
     return { ...none, ...outcome }
-  const port = nameOf(becomes) === 'httpd' && !image.runs?.includes('httpd') ? Number(becomes[becomes.indexOf('-p') + 1]) || 80 : undefined
-  const { says, time, startsAfter, ...own } = ownProgram(port ? { ...webServer, listens: [port] } : image, { ...config, command: [...becomes], args: [] })
+  const port = nameOf(becomes) === 'httpd' && !image.runs?.includes('httpd')
+    ? Number(becomes[becomes.indexOf('-p') + 1]) || 80
+    : undefined
+  const { says, time, startsAfter, ...own } = ownProgram(port ? { ...webServer, listens: [port] } : image, {
+    ...config,
+    command: [...becomes],
+    args: [],
+  })
   const later = outcome.time
-  return { ...own, ...outcome, startsAfter: later + startsAfter, time: later + time, says: [...outcome.says, ...says.map(line => ({ ...line, at: line.at + later }))], ...(own.code !== undefined && { code: own.code }) }
+  return {
+    ...own,
+    ...outcome,
+    startsAfter: later + startsAfter,
+    time: later + time,
+    says: [...outcome.says, ...says.map(line => ({ ...line, at: line.at + later }))],
+    ...(own.code !== undefined && { code: own.code }),
+  }
 }
 
 /** The program of a container of this image; `around` is what it finds there. */
@@ -117,40 +143,67 @@ export function programOf(image: Image, config: Config, around: Surroundings = {
   const { env = [] } = config
   const own = Object.fromEntries(env.map(({ name, value = '' }) => [name, value]))
   // Some names only the node knows: what it has answered comes first.
-  const namesServices = [...config.command ?? [], ...config.args ?? [], ...Object.values(own)].some(text => [...text.matchAll(/\$\(([^()]+)\)/g)].some(([, name = '']) => isServiceVariable(name) && !(name in own)))
+  const namesServices = [...(config.command ?? []), ...(config.args ?? []), ...Object.values(own)].some(text =>
+    [...text.matchAll(/\$\(([^()]+)\)/g)].some(([, name = '']) => isServiceVariable(name) && !(name in own)))
   const [known, ...replies] = around.replies ?? []
   if (namesServices && !known)
     return { ...none, says: [], time: 0, asks: { question: { host: '', services: true }, at: 0, patience: 5_000 } }
-  const variables = namesServices ? Object.fromEntries(Object.entries(own).map(([name, value]) => [name, expandReferences(value, known!.variables ?? {})])) : own
-  const [command = [], args = []] = [config.command, config.args].map(words => words?.map(word => expandReferences(word, namesServices ? { ...known!.variables, ...variables } : variables)))
-  const words = image.entry && !command.length && !isSmall(nameOf(args)) ? [image.entry, ...args] : [...command, ...args]
+  const variables = namesServices
+    ? Object.fromEntries(
+        Object.entries(own).map(([name, value]) => [name, expandReferences(value, known!.variables ?? {})]),
+      )
+    : own
+  const [command = [], args = []] = [config.command, config.args].map(words =>
+    words?.map(word => expandReferences(word, namesServices ? { ...known!.variables, ...variables } : variables)))
+  const words
+    = image.entry && !command.length && !isSmall(nameOf(args)) ? [image.entry, ...args] : [...command, ...args]
   const mode = image.modes && words.find(word => !word.startsWith('-') && Object.hasOwn(image.modes!, word))
   if (mode)
     return ownProgram(image.modes![mode]!, config)
   const name = nameOf(words)
   const runs = (given: readonly string[]) => isOwn(image, given)
   // What follows an image's own program are its arguments.
-  if (!words.length || runs(words) || (!command.length && (name.startsWith('-') || !image.shell)))
-    return name === 'httpd' ? continued({ says: [], time: 0, wrote: [], becomes: words }, image, config) : ownProgram(image, config)
+  if (!words.length || runs(words) || (!command.length && (name.startsWith('-') || !image.shell))) {
+    return name === 'httpd'
+      ? continued({ says: [], time: 0, wrote: [], becomes: words }, image, config)
+      : ownProgram(image, config)
+  }
   const error = problemOf(image, words)
   if (error)
     return { ...none, says: [], time: 0, error }
-  return continued(execute(words, { ...around, ...(namesServices && { replies }), variables, runs, first: words.join(' ') }), image, config)
+  return continued(
+    execute(words, { ...around, ...(namesServices && { replies }), variables, runs, first: words.join(' ') }),
+    image,
+    config,
+  )
 }
 
-/** `$(NAME)` in arguments and variables; what isn't known stays as it is, and so does `$$(NAME)`, with one sign less. Models third_party/forked/golang/expansion/expand.go */
+/**
+ * `$(NAME)` in arguments and variables; what isn't known stays as it is, and so does `$$(NAME)`, with one sign less.
+ * Models third_party/forked/golang/expansion/expand.go
+ */
 export function expandReferences(text: string, variables: Readonly<Record<string, string>>): string {
-  return text.replaceAll(/\$\$|\$\(([^()]+)\)/g, (whole, name?: string) => whole === '$$' ? '$' : variables[name!] ?? whole)
+  return text.replaceAll(/\$\$|\$\(([^()]+)\)/g, (whole, name?: string) =>
+    whole === '$$' ? '$' : (variables[name!] ?? whole))
 }
 
 /** What a program has said, ms after its start: the last `most` lines. */
-export function saidBy({ says, repeats }: Pick<Program, 'says' | 'repeats'>, passed: number, most = 1_000): { at: number, text: string }[] {
+export function saidBy(
+  { says, repeats }: Pick<Program, 'says' | 'repeats'>,
+  passed: number,
+  most = 1_000,
+): { at: number, text: string }[] {
   const lines: { at: number, text: string }[] = says.filter(({ at }) => at <= passed)
   if (!repeats || passed < repeats.from)
     return lines.slice(-most)
   const rounds = Math.floor((passed - repeats.from) / repeats.every)
   const first = Math.max(0, rounds - Math.ceil(most / Math.max(1, repeats.says.length)))
-  for (let round = first; repeats.says.length && round <= rounds; round++)
-    lines.push(...repeats.says.map(({ at, text }) => ({ at: at + repeats.from + round * repeats.every, text: inRound(text, round) })).filter(({ at }) => at <= passed))
+  for (let round = first; repeats.says.length && round <= rounds; round++) {
+    lines.push(
+      ...repeats.says
+        .map(({ at, text }) => ({ at: at + repeats.from + round * repeats.every, text: inRound(text, round) }))
+        .filter(({ at }) => at <= passed),
+    )
+  }
   return lines.slice(-most)
 }

@@ -13,7 +13,13 @@ import { probeContainer } from './prober.ts'
 
 export function newWorker({ options }: Kubelet, pod: Pod, context: Context): PodWorker {
   const { uid = '', namespace, name } = pod.metadata
-  return { uid, key: `${namespace}/${name}`, pod, startTime: pod.status?.startTime ?? timestamp(options.epoch + context.now), containers: {} }
+  return {
+    uid,
+    key: `${namespace}/${name}`,
+    pod,
+    startTime: pod.status?.startTime ?? timestamp(options.epoch + context.now),
+    containers: {},
+  }
 }
 
 /** A pod that only the runtime still knows. */

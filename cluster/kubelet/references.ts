@@ -1,5 +1,6 @@
 /**
- * ConfigMaps, Secrets and claims that a pod refers to. The kubelet asks for them before it starts something, and starts nothing without.
+ * ConfigMaps, Secrets and claims that a pod refers to.
+ * The kubelet asks for them before it starts something, and starts nothing without.
  *
  * Models pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables), pkg/volume/{configmap,secret}/… (SetUpAt) and
  * pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
@@ -16,9 +17,20 @@ import { expandReferences } from './program.ts'
 type Resource = 'configmaps' | 'secrets' | 'persistentvolumeclaims'
 
 interface Reference { resource: Resource, name: string, keys?: string[], optional?: boolean }
-interface Named { name?: string, secretName?: string, claimName?: string, key?: string, optional?: boolean, items?: { key: string }[] }
+interface Named {
+  name?: string
+  secretName?: string
+  claimName?: string
+  key?: string
+  optional?: boolean
+  items?: { key: string }[]
+}
 
-const words = { configmaps: ['configmap', 'ConfigMap', 'config'], secrets: ['secret', 'Secret', 'secret'], persistentvolumeclaims: ['persistentvolumeclaim', '', ''] } as const
+const words = {
+  configmaps: ['configmap', 'ConfigMap', 'config'],
+  secrets: ['secret', 'Secret', 'secret'],
+  persistentvolumeclaims: ['persistentvolumeclaim', '', ''],
+} as const
 
 function reference(resource: Resource, { name, secretName, claimName, key, items, optional }: Named): Reference {
   const keys = key === undefined ? items?.map(item => item.key) : [key]
@@ -27,23 +39,46 @@ function reference(resource: Resource, { name, secretName, claimName, key, items
 
 /** By volume. The token that each pod has is left out: what it needs is in every namespace. */
 function ofVolumes({ spec }: Pod): { volume: string, reference: Reference }[] {
-  return (spec.volumes ?? []).filter(({ name }) => !name.startsWith('kube-api-access-')).flatMap(({ name: volume, ...source }) => {
-    const { configMap, secret, persistentVolumeClaim, projected } = source as Record<string, Named & { sources?: Record<string, Named>[] }>
-    const sources = [{ configMap, secret }, ...projected?.sources ?? []]
-    return [
-      ...sources.flatMap(each => [...each.configMap ? [reference('configmaps', each.configMap)] : [], ...each.secret ? [reference('secrets', each.secret)] : []]),
-      ...persistentVolumeClaim ? [reference('persistentvolumeclaims', persistentVolumeClaim)] : [],
-    ].map(each => ({ volume, reference: each }))
-  })
+  return (spec.volumes ?? [])
+    .filter(({ name }) => !name.startsWith('kube-api-access-'))
+    .flatMap(({ name: volume, ...source }) => {
+      const { configMap, secret, persistentVolumeClaim, projected } = source as Record<
+        string,
+      Named & { sources?: Record<string, Named>[] }
+      >
+      const sources = [{ configMap, secret }, ...projected?.sources ?? []]
+      return [
+        ...sources.flatMap(each => [
+          ...(each.configMap ? [reference('configmaps', each.configMap)] : []),
+          ...(each.secret ? [reference('secrets', each.secret)] : []),
+        ]),
+        ...persistentVolumeClaim ? [reference('persistentvolumeclaims', persistentVolumeClaim)] : [],
+      ].map(each => ({ volume, reference: each }))
+    })
 }
 
-interface Variable { name: string, value?: string, valueFrom?: { configMapKeyRef?: Named, secretKeyRef?: Named, fieldRef?: { fieldPath: string }, resourceFieldRef?: { containerName?: string, resource: string } } }
+interface Variable {
+  name: string
+  value?: string
+  valueFrom?: {
+    configMapKeyRef?: Named
+    secretKeyRef?: Named
+    fieldRef?: { fieldPath: string }
+    resourceFieldRef?: { containerName?: string, resource: string }
+  }
+}
 
 /** Those of a container's environment, in the order in which upstream reads them. */
 function ofEnvironment({ env = [], envFrom = [] }: Container): Reference[] {
   return [
-    ...(envFrom as { configMapRef?: Named, secretRef?: Named }[]).map(({ configMapRef, secretRef }) => configMapRef ? reference('configmaps', configMapRef) : reference('secrets', secretRef ?? {})),
-    ...(env as Variable[]).flatMap(({ valueFrom: { configMapKeyRef, secretKeyRef } = {} }) => configMapKeyRef ? [reference('configmaps', configMapKeyRef)] : secretKeyRef ? [reference('secrets', secretKeyRef)] : []),
+    ...(envFrom as { configMapRef?: Named, secretRef?: Named }[]).map(({ configMapRef, secretRef }) =>
+      configMapRef ? reference('configmaps', configMapRef) : reference('secrets', secretRef ?? {})),
+    ...(env as Variable[]).flatMap(({ valueFrom: { configMapKeyRef, secretKeyRef } = {} }) =>
+      configMapKeyRef
+        ? [reference('configmaps', configMapKeyRef)]
+        : secretKeyRef
+          ? [reference('secrets', secretKeyRef)]
+          : []),
   ]
 }
 
@@ -52,25 +87,51 @@ const placeOf = ({ resource, name }: Reference) => `${resource}/${name}`
 /** Asks for all that a pod refers to; whether there is anything to wait for. */
 export function lookUp(kubelet: Kubelet, worker: PodWorker, context: Context): boolean {
   const { pod, uid } = worker
-  const places = new Set([...ofVolumes(pod).map(each => each.reference), ...containersOf(pod).flatMap(ofEnvironment)].map(placeOf))
+  const places = new Set(
+    [...ofVolumes(pod).map(each => each.reference), ...containersOf(pod).flatMap(ofEnvironment)].map(placeOf),
+  )
   worker.sync!.found = {}
   worker.sync!.asked = places.size
   for (const place of places) {
     const [resource = '', name] = place.split('/')
-    const request = sendRequest(kubelet.connection, { method: 'GET', path: pathOf(resource, pod.metadata.namespace, name) }, context)
+    const request = sendRequest(
+      kubelet.connection,
+      { method: 'GET', path: pathOf(resource, pod.metadata.namespace, name) },
+      context,
+    )
     kubelet.requests[request] = { about: `reference ${uid} ${place}`, at: context.now }
   }
   return places.size > 0
 }
 
-/** Takes an answer; whether it was the last one that the pod waits for. Without an answer the thing counts as missing until the next sync. */
-export function takeReference({ sync }: PodWorker, place: string, answer: { status: number, body: unknown } | undefined): boolean {
+/**
+ * Takes an answer; whether it was the last one that the pod waits for.
+ * Without an answer the thing counts as missing until the next sync.
+ */
+export function takeReference(
+  { sync }: PodWorker,
+  place: string,
+  answer: { status: number, body: unknown } | undefined,
+): boolean {
   if (!sync?.found || place in sync.found)
     return false
-  const { data = {}, binaryData = {}, status } = (answer?.status === 200 ? answer.body : {}) as { data?: Record<string, string>, binaryData?: Record<string, string>, status?: { phase?: string } }
+  const {
+    data = {},
+    binaryData = {},
+    status,
+  } = (answer?.status === 200 ? answer.body : {}) as {
+    data?: Record<string, string>
+    binaryData?: Record<string, string>
+    status?: { phase?: string }
+  }
   const isThere = answer?.status === 200 && (!place.startsWith('persistentvolumeclaims/') || status?.phase === 'Bound')
   const isSecret = place.startsWith('secrets/')
-  sync.found[place] = isThere ? { ...Object.fromEntries(Object.entries(data).map(([key, value]) => [key, isSecret ? atob(value) : value])), ...binaryData } : null
+  sync.found[place] = isThere
+    ? {
+        ...Object.fromEntries(Object.entries(data).map(([key, value]) => [key, isSecret ? atob(value) : value])),
+        ...binaryData,
+      }
+    : null
   return Object.keys(sync.found).length === sync.asked
 }
 
@@ -80,10 +141,16 @@ export function mountProblem({ pod, sync }: PodWorker): string | undefined {
     const { resource, name, keys = [], optional } = each
     const found = sync?.found?.[placeOf(each)]
     const [kind] = words[resource]
-    if (resource === 'persistentvolumeclaims' && !found)
-      return `Unable to attach or mount volumes: unmounted volumes=[${volume}], unattached volumes=[], failed to process volumes=[${volume}]: error processing PVC ${pod.metadata.namespace}/${name}: PVC is not bound`
+    if (resource === 'persistentvolumeclaims' && !found) {
+      return `Unable to attach or mount volumes: unmounted volumes=[${volume}], unattached volumes=[], failed to `
+        + `process volumes=[${volume}]: error processing PVC ${pod.metadata.namespace}/${name}: PVC is not bound`
+    }
     const missing = found && keys.find(key => !(key in found))
-    const why = !found ? `${kind} "${name}" not found` : missing !== undefined ? `${resource === 'configmaps' ? 'configmap references non-existent config key' : 'references non-existent secret key'}: ${missing}` : undefined
+    const why = !found
+      ? `${kind} "${name}" not found`
+      : missing !== undefined
+        ? `${resource === 'configmaps' ? 'configmap references non-existent config key' : 'references non-existent secret key'}: ${missing}`
+        : undefined
     if (why && !optional)
       return `MountVolume.SetUp failed for volume "${volume}" : ${why}`
   }
@@ -117,32 +184,56 @@ export function userProblem({ pod: { spec, metadata } }: PodWorker, container: C
   // Of an unknown image nobody knows the user; the known ones start as root.
   const isRoot = runAsUser === undefined ? 'image' in found && !found.image.plain : runAsUser === 0
   const where = `(pod: "${metadata.name}_${metadata.namespace}(${metadata.uid})", container: ${container.name})`
-  return runAsNonRoot && isRoot ? `${runAsUser === undefined ? 'container has runAsNonRoot and image will run as root' : 'container\'s runAsUser breaks non-root policy'} ${where}` : undefined
+  return runAsNonRoot && isRoot
+    ? `${runAsUser === undefined ? 'container has runAsNonRoot and image will run as root' : 'container\'s runAsUser breaks non-root policy'} ${where}`
+    : undefined
 }
 
-/** A field of a pod, by its path: those are known that it has before it runs, and labels and annotations, a line each where all are meant. */
+/**
+ * A field of a pod, by its path:
+ * those are known that it has before it runs, and labels and annotations, a line each where all are meant.
+ */
 export function fieldOf({ pod, sandbox }: PodWorker, fieldPath: string): string | undefined {
   if (fieldPath === 'status.podIP')
     return sandbox?.ip
   // `metadata.labels['example.org/room']`: a key may have dots.
-  const value = fieldPath.match(/(?<=\[')[^']+|[^.['\]]+/g)?.reduce<unknown>((part, name) => (part as Record<string, unknown> | undefined)?.[name], pod)
-  return typeof value === 'object' && value ? Object.entries(value).map(([key, text]) => `${key}=${JSON.stringify(text)}`).sort().join('\n') : typeof value === 'string' ? value : undefined
+  const value = fieldPath
+    .match(/(?<=\[')[^']+|[^.['\]]+/g)
+    ?.reduce<unknown>((part, name) => (part as Record<string, unknown> | undefined)?.[name], pod)
+  return typeof value === 'object' && value
+    ? Object.entries(value)
+        .map(([key, text]) => `${key}=${JSON.stringify(text)}`)
+        .sort()
+        .join('\n')
+    : typeof value === 'string'
+      ? value
+      : undefined
 }
 
 /** The value of a variable that is taken from elsewhere. */
-function valueOf(worker: PodWorker, container: Container, { configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef }: NonNullable<Variable['valueFrom']>): string | undefined {
+function valueOf(
+  worker: PodWorker,
+  container: Container,
+  { configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef }: NonNullable<Variable['valueFrom']>,
+): string | undefined {
   const { sync } = worker
   const kept = configMapKeyRef ?? secretKeyRef
   if (kept)
     return sync?.found?.[`${configMapKeyRef ? 'configmaps' : 'secrets'}/${kept.name}`]?.[kept.key ?? '']
-  return resourceFieldRef ? resourceOf(worker, resourceFieldRef, container) : fieldRef && fieldOf(worker, fieldRef.fieldPath)
+  return resourceFieldRef
+    ? resourceOf(worker, resourceFieldRef, container)
+    : fieldRef && fieldOf(worker, fieldRef.fieldPath)
 }
 
 /** The variables that a container is given, those of whole ConfigMaps and Secrets too. */
 export function environmentOf(worker: PodWorker, container: Container): Container['env'] {
   const { env, envFrom = [] } = container
-  const all = (envFrom as { prefix?: string, configMapRef?: Named, secretRef?: Named }[]).flatMap(({ prefix = '', configMapRef, secretRef }) =>
-    Object.entries(worker.sync?.found?.[configMapRef ? `configmaps/${configMapRef.name}` : `secrets/${secretRef?.name}`] ?? {}).map(([key, value]) => ({ name: prefix + key, value })))
+  const all = (envFrom as { prefix?: string, configMapRef?: Named, secretRef?: Named }[]).flatMap(
+    ({ prefix = '', configMapRef, secretRef }) =>
+      Object.entries(
+        worker.sync?.found?.[configMapRef ? `configmaps/${configMapRef.name}` : `secrets/${secretRef?.name}`] ?? {},
+      ).map(([key, value]) => ({ name: prefix + key, value })),
+  )
   const own = (env as Variable[] | undefined)?.map(({ valueFrom, ...variable }) => {
     const value = valueFrom && valueOf(worker, container, valueFrom)
     return value === undefined ? variable : { ...variable, value }
@@ -152,7 +243,9 @@ export function environmentOf(worker: PodWorker, container: Container): Containe
   // Each may name those before it.
   const known: Record<string, string> = Object.fromEntries(all.map(({ name, value }) => [name, value]))
   return [...all, ...(own ?? []).map((variable, at) => {
-    const value = variable.value === undefined || (env as Variable[])[at]!.valueFrom ? variable.value : expandReferences(variable.value, known)
+    const value = variable.value === undefined || (env as Variable[])[at]!.valueFrom
+      ? variable.value
+      : expandReferences(variable.value, known)
     if (value !== undefined)
       known[variable.name] = value
     return value === undefined ? variable : { ...variable, value }

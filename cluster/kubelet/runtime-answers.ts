@@ -35,20 +35,32 @@ function stopped(kubelet: Kubelet, worker: PodWorker, name: string, container: a
 }
 
 /** One step of a sync is done; the sync goes on where it can. */
-function takeStep(kubelet: Kubelet, worker: PodWorker, { call: what, container = '' }: PendingCall, answer: any, context: Context): void {
+function takeStep(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  { call: what, container = '' }: PendingCall,
+  answer: any,
+  context: Context,
+): void {
   delete worker.call
   if (what === 'RunPodSandbox') {
     sandboxMade(worker, answer.result)
     writeStatus(kubelet, worker, context)
     return goOn(kubelet, worker, context)
   }
-  const step = what === 'CreateContainer' ? created(kubelet, worker, answer.result, context) : started(kubelet, worker, container, answer, context)
+  const step = what === 'CreateContainer'
+    ? created(kubelet, worker, answer.result, context)
+    : started(kubelet, worker, container, answer, context)
   if (step === 'goes on')
     goOn(kubelet, worker, context)
 }
 
 /** Takes an answer of the runtime: a `result`, or an `error`. */
-export function takeRuntimeAnswer(kubelet: Kubelet, { id, ...answer }: { id: number, result?: any, error?: string }, context: Context): void {
+export function takeRuntimeAnswer(
+  kubelet: Kubelet,
+  { id, ...answer }: { id: number, result?: any, error?: string },
+  context: Context,
+): void {
   const pending = kubelet.calls[id]
   if (!pending)
     return
@@ -97,7 +109,9 @@ export function takeRuntimeAnswer(kubelet: Kubelet, { id, ...answer }: { id: num
 /** Looks at the runtime: containers that ended by themselves are seen now. */
 export function seeEnded(kubelet: Kubelet, context: Context): void {
   for (const container of kubelet.ended.splice(0)) {
-    const worker = Object.values(kubelet.workers).find(({ containers }) => containers[container.config.name]?.current?.id === container.id)
+    const worker = Object.values(kubelet.workers).find(
+      ({ containers }) => containers[container.config.name]?.current?.id === container.id,
+    )
     if (!worker)
       continue
     Object.assign(recordOf(worker, container.config.name), { current: container, ready: false, started: false })

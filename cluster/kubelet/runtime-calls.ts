@@ -1,7 +1,8 @@
 /**
  * What the container runtime does when the kubelet asks, and how long it takes.
  *
- * Models containerd's internal/cri/server (sandbox_run.go, image_pull.go, container_create.go, container_start.go, container_stop.go)
+ * Models containerd's internal/cri/server (sandbox_run.go, image_pull.go, container_create.go, container_start.go,
+ * container_stop.go)
  */
 import type { Context } from '../simulation.ts'
 import type { Containerd } from './containerd-state.ts'
@@ -53,11 +54,24 @@ function start(runtime: Containerd, id: string, context: Context): Outcome<'Star
   const container = runtime.containers[id]!
   const { error, listens } = programIn(runtime, container)
   if (error) {
-    const message = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ${error}`
-    runtime.containers[id] = Object.freeze({ ...container, state: 'exited', exitCode: 128, reason: 'StartError', message, startedAt: context.now, finishedAt: context.now })
+    const message = 'failed to create containerd task: failed to create shim task: OCI runtime create failed: '
+      + `runc create failed: unable to start container process: error during container init: ${error}`
+    runtime.containers[id] = Object.freeze({
+      ...container,
+      state: 'exited',
+      exitCode: 128,
+      reason: 'StartError',
+      message,
+      startedAt: context.now,
+      finishedAt: context.now,
+    })
     return { error: message, after: takes.start }
   }
-  const result: RuntimeContainer = Object.freeze({ ...container, state: 'running', startedAt: context.now + takes.start })
+  const result: RuntimeContainer = Object.freeze({
+    ...container,
+    state: 'running',
+    startedAt: context.now + takes.start,
+  })
   runtime.containers[id] = result
   awaitExit(runtime, result, context)
   if (container.config.volumes)
@@ -67,7 +81,12 @@ function start(runtime: Containerd, id: string, context: Context): Outcome<'Star
   return { result, after: takes.start }
 }
 
-function stop(runtime: Containerd, asked: Asked, { container: id, timeout }: Calls['StopContainer'][0], context: Context): Outcome<'StopContainer'> {
+function stop(
+  runtime: Containerd,
+  asked: Asked,
+  { container: id, timeout }: Calls['StopContainer'][0],
+  context: Context,
+): Outcome<'StopContainer'> {
   const container = runtime.containers[id]!
   if (container.state !== 'running')
     return { result: container }
@@ -76,9 +95,19 @@ function stop(runtime: Containerd, asked: Asked, { container: id, timeout }: Cal
   return undefined
 }
 
-function runSandbox(runtime: Containerd, { pod, hostNetwork }: Calls['RunPodSandbox'][0], context: Context): Outcome<'RunPodSandbox'> {
+function runSandbox(
+  runtime: Containerd,
+  { pod, hostNetwork }: Calls['RunPodSandbox'][0],
+  context: Context,
+): Outcome<'RunPodSandbox'> {
   const id = nextId(runtime)
-  const result: Sandbox = Object.freeze({ id, pod, ip: hostNetwork ? runtime.options.address : nextAddress(runtime), ready: true, createdAt: context.now })
+  const result: Sandbox = Object.freeze({
+    id,
+    pod,
+    ip: hostNetwork ? runtime.options.address : nextAddress(runtime),
+    ready: true,
+    createdAt: context.now,
+  })
   runtime.sandboxes[id] = result
   return { result, after: takes.sandbox }
 }
@@ -99,15 +128,28 @@ function remove(runtime: Containerd, uid: string): Outcome<'RemovePod'> {
   return { result: {} }
 }
 
-function create(runtime: Containerd, { sandbox, attempt, config: given }: Calls['CreateContainer'][0], now: number): Outcome<'CreateContainer'> {
+function create(
+  runtime: Containerd,
+  { sandbox, attempt, config: given }: Calls['CreateContainer'][0],
+  now: number,
+): Outcome<'CreateContainer'> {
   const kept = filesKept(runtime, given, now)
   const config = Object.keys(kept).length ? { ...given, files: { ...given.files, ...kept } } : given
   const id = nextId(runtime)
   const found = findImage(config.image, runtime.options.images)
-  const result: RuntimeContainer = Object.freeze({ id, sandbox, attempt, config, imageId: 'id' in found ? found.id : '', state: 'created' })
+  const result: RuntimeContainer = Object.freeze({
+    id,
+    sandbox,
+    attempt,
+    config,
+    imageId: 'id' in found ? found.id : '',
+    state: 'created',
+  })
   runtime.containers[id] = result
   // Only the last run's container is kept beside the new one, as its log can still be read.
-  const older = Object.values(runtime.containers).filter(each => each.sandbox === sandbox && each.config.name === config.name && each.attempt < attempt - 1)
+  const older = Object.values(runtime.containers).filter(
+    each => each.sandbox === sandbox && each.config.name === config.name && each.attempt < attempt - 1,
+  )
   older.forEach(each => delete runtime.containers[each.id])
   return { result, after: takes.create }
 }
@@ -115,7 +157,13 @@ function create(runtime: Containerd, { sandbox, attempt, config: given }: Calls[
 function outcome(runtime: Containerd, call: Call, asked: Asked, payload: any, context: Context): Outcome<Call> {
   switch (call) {
     case 'List':
-      return { result: { sandboxes: Object.values(runtime.sandboxes), containers: Object.values(runtime.containers), images: Object.values(runtime.images) } }
+      return {
+        result: {
+          sandboxes: Object.values(runtime.sandboxes),
+          containers: Object.values(runtime.containers),
+          images: Object.values(runtime.images),
+        },
+      }
     case 'PullImage':
       return pull(runtime, payload.image)
     case 'RunPodSandbox':
@@ -133,18 +181,36 @@ function outcome(runtime: Containerd, call: Call, asked: Asked, payload: any, co
     case 'Probe':
       return { result: probe(runtime, payload, context.now), after: 2 }
     case 'Exec':
-      runCommand(runtime, { from: asked.from, id: asked.id, began: context.now, request: payload, replies: [] }, context)
+      runCommand(
+        runtime,
+        { from: asked.from, id: asked.id, began: context.now, request: payload, replies: [] },
+        context,
+      )
       return undefined
     case 'PortForward': {
       const { ip = '' } = runtime.sandboxes[payload.sandbox] ?? {}
-      return { result: serve(runtime, `${ip}:${payload.port}`, { host: 'localhost', http: payload.http }, context.now), after: 1 }
+      return {
+        result: serve(runtime, `${ip}:${payload.port}`, { host: 'localhost', http: payload.http }, context.now),
+        after: 1,
+      }
     }
     case 'ReadLog': {
       const container = runtime.containers[payload.container]
       if (!container?.startedAt)
         return { result: { lines: [] } }
-      const lines = saidBy(programIn(runtime, container), (container.finishedAt ?? context.now) - container.startedAt, payload.most)
-      return { result: { lines: lines.map(({ at, text }) => ({ at: at + container.startedAt!, text: timesFrom(text, container.startedAt!) })) } }
+      const lines = saidBy(
+        programIn(runtime, container),
+        (container.finishedAt ?? context.now) - container.startedAt,
+        payload.most,
+      )
+      return {
+        result: {
+          lines: lines.map(({ at, text }) => ({
+            at: at + container.startedAt!,
+            text: timesFrom(text, container.startedAt!),
+          })),
+        },
+      }
     }
   }
 }

@@ -16,12 +16,18 @@ function variablesOf({ name, address, ports }: KnownService): [string, string][]
   return [
     [`${prefix}_SERVICE_HOST`, address],
     [`${prefix}_SERVICE_PORT`, String(first.port)],
-    ...ports.flatMap(({ name: own, port }): [string, string][] => own ? [[`${prefix}_SERVICE_PORT_${inCapitals(own)}`, String(port)]] : []),
+    ...ports.flatMap(({ name: own, port }): [string, string][] =>
+      own ? [[`${prefix}_SERVICE_PORT_${inCapitals(own)}`, String(port)]] : []),
     [`${prefix}_PORT`, urlOf(first)],
     ...ports.flatMap((each): [string, string][] => {
       const { port, protocol = 'TCP' } = each
       const place = `${prefix}_PORT_${port}_${protocol}`
-      return [[place, urlOf(each)], [`${place}_PROTO`, protocol.toLowerCase()], [`${place}_PORT`, String(port)], [`${place}_ADDR`, address]]
+      return [
+        [place, urlOf(each)],
+        [`${place}_PROTO`, protocol.toLowerCase()],
+        [`${place}_PORT`, String(port)],
+        [`${place}_ADDR`, address],
+      ]
     }),
   ]
 }
@@ -30,10 +36,20 @@ function variablesOf({ name, address, ports }: KnownService): [string, string][]
 export const isServiceVariable = (name: string): boolean => /_SERVICE_(?:HOST|PORT)|_PORT(?:$|_\d)/.test(name)
 
 /**
- * The variables of a container that started at `started` (ms since 1970), in this namespace. Without `links` it is only told of the API server.
+ * The variables of a container that started at `started` (ms since 1970), in this namespace.
+ * Without `links` it is only told of the API server.
  */
-export function serviceVariables(services: readonly KnownService[], namespace: string, started: number, links = true): Record<string, string> {
+export function serviceVariables(
+  services: readonly KnownService[],
+  namespace: string,
+  started: number,
+  links = true,
+): Record<string, string> {
   const isServer = ({ name, namespace: own }: KnownService) => name === 'kubernetes' && own === 'default'
-  const told = services.filter(each => each.created <= started && (isServer(each) || (links && each.namespace === namespace)))
-  return Object.fromEntries(told.sort((a, b) => Number(isServer(b)) - Number(isServer(a)) || (a.name < b.name ? -1 : 1)).flatMap(variablesOf))
+  const told = services.filter(
+    each => each.created <= started && (isServer(each) || (links && each.namespace === namespace)),
+  )
+  return Object.fromEntries(
+    told.sort((a, b) => Number(isServer(b)) - Number(isServer(a)) || (a.name < b.name ? -1 : 1)).flatMap(variablesOf),
+  )
 }

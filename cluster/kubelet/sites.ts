@@ -24,9 +24,18 @@ export interface Place {
 type Site = (request: HttpRequest, place: Place) => HttpAnswer | undefined
 
 const plain = (body: string, status = 200): HttpAnswer => ({ status, type: 'text/plain; charset=utf-8', body })
-const page = (title: string, server: string) => `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n<hr><center>${server}</center>\r\n</body>\r\n</html>\r\n`
+function page(title: string, server: string) {
+  return `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n`
+    + `<center><h1>${title}</h1></center>\r\n<hr><center>${server}</center>\r\n</body>\r\n</html>\r\n`
+}
 
-const types: Readonly<Record<string, string>> = { html: 'text/html', txt: 'text/plain', css: 'text/css', js: 'application/javascript', json: 'application/json' }
+const types: Readonly<Record<string, string>> = {
+  html: 'text/html',
+  txt: 'text/plain',
+  css: 'text/css',
+  js: 'application/javascript',
+  json: 'application/json',
+}
 
 /** Files of a folder. */
 function files(root: string, server: string, refuse: (status: number) => string): Site {
@@ -49,14 +58,27 @@ const nginx: Site = (request, place) => {
   return files('/usr/share/nginx/html', server, status => page(statusText(status), server))(request, place)
 }
 
-const httpd: Site = (request, place) => place.isChanged('/usr/local/apache2/conf')
-  ? undefined
-  : files('/usr/local/apache2/htdocs', 'Apache', status => `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${statusText(status)}</title>\n</head><body>\n<h1>${statusText(status).slice(4)}</h1>\n</body></html>\n`)(request, place)
+const httpd: Site = (request, place) =>
+  place.isChanged('/usr/local/apache2/conf')
+    ? undefined
+    : files(
+        '/usr/local/apache2/htdocs',
+        'Apache',
+        status =>
+          `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${statusText(status)}</title>\n`
+          + `</head><body>\n<h1>${statusText(status).slice(4)}</h1>\n</body></html>\n`,
+      )(request, place)
 
 /** busybox' web server: `httpd -h FOLDER`, or the folder where it was started. */
 const busybox: Site = (request, place) => {
   const at = place.args.indexOf('-h') + 1
-  return files(at ? place.args[at]!.replace(/\/$/, '') : '', '', status => `<HTML><HEAD><TITLE>${statusText(status)}</TITLE></HEAD>\n<BODY><H1>${statusText(status)}</H1>\nThe requested URL was not found\n</BODY></HTML>\n`)(request, place)
+  return files(
+    at ? place.args[at]!.replace(/\/$/, '') : '',
+    '',
+    status =>
+      `<HTML><HEAD><TITLE>${statusText(status)}</TITLE></HEAD>\n`
+      + `<BODY><H1>${statusText(status)}</H1>\nThe requested URL was not found\n</BODY></HTML>\n`,
+  )(request, place)
 }
 
 const queryOf = (path: string) => new URLSearchParams(path.split('?')[1] ?? '')
@@ -74,10 +96,13 @@ export const sites: Readonly<Record<string, Site>> = {
   httpd,
   busybox,
   netexec,
-  'bootcamp': (_, { pod, tag }) => plain(`Hello Kubernetes bootcamp! | Running on: ${pod} | v=${tag === 'v2' ? 2 : 1}\n`),
+  'bootcamp': (_, { pod, tag }) =>
+    plain(`Hello Kubernetes bootcamp! | Running on: ${pod} | v=${tag === 'v2' ? 2 : 1}\n`),
   'hello-app': (_, { pod, tag }) => plain(`Hello, world!\nVersion: ${tag}.0\nHostname: ${pod}\n`),
   'http-echo': (_, { args }) => {
-    const text = args.flatMap((arg, at) => /^--?text=([\s\S]*)$/.exec(arg)?.[1] ?? (/^--?text$/.test(arg) ? args[at + 1]! : []))[0]
+    const text = args.flatMap(
+      (arg, at) => /^--?text=([\s\S]*)$/.exec(arg)?.[1] ?? (/^--?text$/.test(arg) ? args[at + 1]! : []),
+    )[0]
     return text === undefined ? undefined : plain(`${text}\n`)
   },
   'hostname': (_, { pod }) => plain(pod),
@@ -91,7 +116,9 @@ export const sites: Readonly<Record<string, Site>> = {
     `IP: ${address}`,
     `${method} ${path} HTTP/1.1`,
     `Host: ${host}`,
-    ...Object.entries(headers).map(([name, value]) => `${name.replaceAll(/(?:^|-)[a-z]/g, letter => letter.toUpperCase())}: ${value}`),
+    ...Object.entries(headers).map(
+      ([name, value]) => `${name.replaceAll(/(?:^|-)[a-z]/g, letter => letter.toUpperCase())}: ${value}`,
+    ),
     '',
     '',
   ].join('\n')),

@@ -29,7 +29,12 @@ const wanted = (worker: PodWorker, name: string) => containersOf(worker.pod).fin
 export type Step = 'waits' | 'goes on'
 
 /** This container can't start now; the others are tried all the same. */
-function fail(worker: PodWorker, record: ContainerRecord, waiting: { reason: string, message?: string }, retry: number): Step {
+function fail(
+  worker: PodWorker,
+  record: ContainerRecord,
+  waiting: { reason: string, message?: string },
+  retry: number,
+): Step {
   record.waiting = waiting
   worker.sync!.retry = Math.min(worker.sync!.retry ?? Infinity, retry)
   return 'goes on'
@@ -44,8 +49,24 @@ export function startContainer(kubelet: Kubelet, worker: PodWorker, container: C
   const { current, unhealthy } = record
   if (current?.state === 'running') {
     record.changed = hasOtherImage(container, current)
-    recordEvent(kubelet, worker.pod, 'Normal', 'Killing', `Container ${container.name} ${record.changed ? 'definition changed' : `failed ${unhealthy} probe`}, will be restarted`, context, container.name)
-    return callRuntime(kubelet, worker, 'StopContainer', { container: current.id, timeout: graceOf(worker) }, context, container.name)
+    recordEvent(
+      kubelet,
+      worker.pod,
+      'Normal',
+      'Killing',
+      `Container ${container.name} ${record.changed ? 'definition changed' : `failed ${unhealthy} probe`}, `
+      + 'will be restarted',
+      context,
+      container.name,
+    )
+    return callRuntime(
+      kubelet,
+      worker,
+      'StopContainer',
+      { container: current.id, timeout: graceOf(worker) },
+      context,
+      container.name,
+    )
   }
   // After a failed liveness probe upstream still goes by the exit before.
   const exited = unhealthy ? record.last : current
@@ -54,29 +75,54 @@ export function startContainer(kubelet: Kubelet, worker: PodWorker, container: C
     delete record.backOff
   }
   else if (exited?.state === 'exited') {
-    const { delay = 0 } = record.backOff && exited.finishedAt! - record.backOff.at <= backOff.forget ? record.backOff : {}
+    const { delay = 0 }
+      = record.backOff && exited.finishedAt! - record.backOff.at <= backOff.forget ? record.backOff : {}
     const left = exited.finishedAt! + delay - context.now
     const { namespace, name, uid } = worker.pod.metadata
     if (left > 0) {
-      recordEvent(kubelet, worker.pod, 'Warning', 'BackOff', `Back-off restarting failed container ${container.name} in pod ${name}_${namespace}(${uid})`, context, container.name)
+      recordEvent(
+        kubelet,
+        worker.pod,
+        'Warning',
+        'BackOff',
+        `Back-off restarting failed container ${container.name} in pod ${name}_${namespace}(${uid})`,
+        context,
+        container.name,
+      )
       const text = delay < 60_000 ? `${delay / 1000}s` : `${Math.floor(delay / 60_000)}m${delay % 60_000 / 1000}s`
-      return fail(worker, record, { reason: 'CrashLoopBackOff', message: `back-off ${text} restarting failed container=${container.name} pod=${name}_${namespace}(${uid})` }, left)
+      return fail(
+        worker,
+        record,
+        {
+          reason: 'CrashLoopBackOff',
+          message: `back-off ${text} restarting failed container=${container.name} pod=${name}_${namespace}(${uid})`,
+        },
+        left,
+      )
     }
     record.backOff = next(record.backOff, context.now)
   }
   return ensureImage(kubelet, worker, container, record, context)
 }
 
-function ensureImage(kubelet: Kubelet, worker: PodWorker, container: Container, record: ContainerRecord, context: Context): Step {
+function ensureImage(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  container: Container,
+  record: ContainerRecord,
+  context: Context,
+): Step {
   const { name, image = '', imagePullPolicy } = container
-  const tell = (type: 'Normal' | 'Warning', reason: string, message: string) => recordEvent(kubelet, worker.pod, type, reason, message, context, name)
+  const tell = (type: 'Normal' | 'Warning', reason: string, message: string) =>
+    recordEvent(kubelet, worker.pod, type, reason, message, context, name)
   const refuse = (reason: string, message: string, retry = retryAfter) => {
     tell('Warning', 'Failed', `Error: ${reason}`)
     return fail(worker, record, { reason, message }, retry)
   }
   const reference = readReference(image)
   if (!reference) {
-    const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": invalid reference format`
+    const message = `Failed to apply default image tag "${image}": `
+      + `couldn't parse image name "${image}": invalid reference format`
     tell('Warning', 'InspectFailed', message)
     return refuse('InvalidImageName', message)
   }
@@ -120,7 +166,13 @@ function pullNext(kubelet: Kubelet, context: Context): void {
 const seconds = (ms: number) => ms < 1000 ? `${Math.round(ms)}ms` : `${Math.round(ms) / 1000}s`
 
 /** A pull has ended. */
-export function pulled(kubelet: Kubelet, uid: string, name: string, { result, error }: { result?: PulledImage, error?: string }, context: Context): Step {
+export function pulled(
+  kubelet: Kubelet,
+  uid: string,
+  name: string,
+  { result, error }: { result?: PulledImage, error?: string },
+  context: Context,
+): Step {
   const { asked, started = asked } = kubelet.pulls.shift()!
   if (result)
     kubelet.images[result.name] = result.size
@@ -131,19 +183,35 @@ export function pulled(kubelet: Kubelet, uid: string, name: string, { result, er
     return 'waits'
   const { image } = container
   const record = recordOf(worker, name)
-  const tell = (type: 'Normal' | 'Warning', reason: string, message: string) => recordEvent(kubelet, worker.pod, type, reason, message, context, name)
+  const tell = (type: 'Normal' | 'Warning', reason: string, message: string) =>
+    recordEvent(kubelet, worker.pod, type, reason, message, context, name)
   if (result) {
     delete record.pullBackOff
-    tell('Normal', 'Pulled', `Successfully pulled image "${image}" in ${seconds(context.now - started)} (${seconds(context.now - asked)} including waiting). Image size: ${result.size} bytes.`)
+    tell(
+      'Normal',
+      'Pulled',
+      `Successfully pulled image "${image}" in ${seconds(context.now - started)} `
+      + `(${seconds(context.now - asked)} including waiting). Image size: ${result.size} bytes.`,
+    )
     return create(kubelet, worker, container, record, context)
   }
-  record.pullBackOff = { ...next(record.pullBackOff?.image === image ? record.pullBackOff : undefined, context.now), image: image!, error: error! }
+  record.pullBackOff = {
+    ...next(record.pullBackOff?.image === image ? record.pullBackOff : undefined, context.now),
+    image: image!,
+    error: error!,
+  }
   tell('Warning', 'Failed', `Failed to pull image "${image}": ${error}`)
   tell('Warning', 'Failed', 'Error: ErrImagePull')
   return fail(worker, record, { reason: 'ErrImagePull', message: error! }, retryAfter)
 }
 
-function create(kubelet: Kubelet, worker: PodWorker, container: Container, record: ContainerRecord, context: Context): Step {
+function create(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  container: Container,
+  record: ContainerRecord,
+  context: Context,
+): Step {
   const { name, image = '', command, args, ports } = container
   const problem = environmentProblem(worker, container) ?? userProblem(worker, container)
   if (problem) {
@@ -153,7 +221,26 @@ function create(kubelet: Kubelet, worker: PodWorker, container: Container, recor
   const env = environmentOf(worker, container)
   const before = record.current?.state === 'created' ? undefined : record.current ?? record.last
   const attempt = record.restarts + (before ? 1 : 0)
-  return callRuntime(kubelet, worker, 'CreateContainer', { sandbox: worker.sandbox!.id, attempt, config: { name, image, ...(command && { command }), ...(args && { args }), ...(env && { env }), ...(ports?.length && { ports }), ...surroundingsOf(worker, container) } }, context, name)
+  return callRuntime(
+    kubelet,
+    worker,
+    'CreateContainer',
+    {
+      sandbox: worker.sandbox!.id,
+      attempt,
+      config: {
+        name,
+        image,
+        ...(command && { command }),
+        ...(args && { args }),
+        ...(env && { env }),
+        ...(ports?.length && { ports }),
+        ...surroundingsOf(worker, container),
+      },
+    },
+    context,
+    name,
+  )
 }
 
 /** The container is there: it is started. */
@@ -169,7 +256,13 @@ export function created(kubelet: Kubelet, worker: PodWorker, container: RuntimeC
 }
 
 /** The container runs, or couldn't. */
-export function started(kubelet: Kubelet, worker: PodWorker, name: string, { result, error }: { result?: RuntimeContainer, error?: string }, context: Context): Step {
+export function started(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  name: string,
+  { result, error }: { result?: RuntimeContainer, error?: string },
+  context: Context,
+): Step {
   const record = recordOf(worker, name)
   record.probes = {}
   delete record.unhealthy
@@ -183,6 +276,14 @@ export function started(kubelet: Kubelet, worker: PodWorker, name: string, { res
     return 'goes on'
   }
   recordEvent(kubelet, worker.pod, 'Warning', 'Failed', `Error: ${error}`, context, name)
-  record.current = Object.freeze({ ...record.current!, state: 'exited', exitCode: 128, reason: 'StartError', message: error!, startedAt: 0, finishedAt: context.now })
+  record.current = Object.freeze({
+    ...record.current!,
+    state: 'exited',
+    exitCode: 128,
+    reason: 'StartError',
+    message: error!,
+    startedAt: 0,
+    finishedAt: context.now,
+  })
   return fail(worker, record, { reason: 'RunContainerError', message: error! }, 0)
 }

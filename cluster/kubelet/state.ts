@@ -97,7 +97,16 @@ export interface PodWorker {
 }
 
 /** A call that the runtime has not answered. */
-export interface PendingCall { call: Call, uid: string, container?: string, at: number, probe?: 'startup' | 'readiness' | 'liveness', exec?: { to: string, id: number | string }, forward?: { to: string, id: number }, logs?: { to: string, id: number | string, timestamps?: boolean, since?: number } }
+export interface PendingCall {
+  call: Call
+  uid: string
+  container?: string
+  at: number
+  probe?: 'startup' | 'readiness' | 'liveness'
+  exec?: { to: string, id: number | string }
+  forward?: { to: string, id: number }
+  logs?: { to: string, id: number | string, timestamps?: boolean, since?: number }
+}
 
 /** Plain data. */
 export interface Kubelet {

@@ -1,5 +1,6 @@
 /**
- * Tells the API server how pods are: what changed, as a patch. One patch of a pod is under way at a time; changes meanwhile merge.
+ * Tells the API server how pods are: what changed, as a patch. One patch of a pod is under way at a time;
+ * changes meanwhile merge.
  *
  * Models pkg/kubelet/status/status_manager.go
  */
@@ -14,18 +15,53 @@ const same = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 /** Fields in one order, so that equal conditions have equal texts; what is gone is null, as a patch says it. */
 function changed(now: Condition, before?: Condition): Condition | undefined {
   const { type, status, reason, message, observedGeneration, lastTransitionTime } = now
-  const equal = before && before.status === status && (before.reason ?? '') === (reason ?? '') && (before.message ?? '') === (message ?? '') && before.observedGeneration === observedGeneration
+  const equal = before
+    && before.status === status
+    && (before.reason ?? '') === (reason ?? '')
+    && (before.message ?? '') === (message ?? '')
+    && before.observedGeneration === observedGeneration
   if (equal)
     return undefined
-  const gone = { ...(before?.reason && !reason && { reason: null }), ...(before?.message && !message && { message: null }) }
-  return { type, status, lastProbeTime: null, lastTransitionTime, ...(reason && { reason }), ...(message && { message }), ...(observedGeneration && { observedGeneration }), ...gone } as Condition
+  const gone = {
+    ...(before?.reason && !reason && { reason: null }),
+    ...(before?.message && !message && { message: null }),
+  }
+  return {
+    type,
+    status,
+    lastProbeTime: null,
+    lastTransitionTime,
+    ...(reason && { reason }),
+    ...(message && { message }),
+    ...(observedGeneration && { observedGeneration }),
+    ...gone,
+  } as Condition
 }
 
 /** Container statuses as the API server gives them back: in another order of fields, without what is empty. */
 function comparable(statuses: readonly object[] = []): object[] {
   return statuses.map((status) => {
-    const { name, ready, restartCount, imageID, containerID = '', started = false, state, lastState = {} } = status as Record<string, any>
-    const one = (value: Record<string, any>) => Object.entries(value).filter(([, of]) => of).map(([kind, of]) => [kind, of.reason ?? '', of.message ?? '', of.exitCode ?? 0, of.startedAt ?? '', of.finishedAt ?? ''])
+    const {
+      name,
+      ready,
+      restartCount,
+      imageID,
+      containerID = '',
+      started = false,
+      state,
+      lastState = {},
+    } = status as Record<string, any>
+    const one = (value: Record<string, any>) =>
+      Object.entries(value)
+        .filter(([, of]) => of)
+        .map(([kind, of]) => [
+          kind,
+          of.reason ?? '',
+          of.message ?? '',
+          of.exitCode ?? 0,
+          of.startedAt ?? '',
+          of.finishedAt ?? '',
+        ])
     return [name, ready, restartCount, imageID, containerID, started, one(state), one(lastState)]
   })
 }
@@ -39,12 +75,22 @@ function statusPatch({ metadata: { uid }, status: before = {} }: Pod, now: PodSt
     if (same(value, old))
       continue
     // Lists of addresses are merged: an address that is no more must be taken out.
-    const gone = Array.isArray(value) && Array.isArray(old) ? old.filter(({ ip }) => !value.some(each => each.ip === ip)) : []
+    const gone
+      = Array.isArray(value) && Array.isArray(old) ? old.filter(({ ip }) => !value.some(each => each.ip === ip)) : []
     changes[field] = gone.length ? [...value as object[], ...gone.map(({ ip }) => ({ $patch: 'delete', ip }))] : value
   }
-  const news = conditions.flatMap(condition => changed(condition, before.conditions?.find(({ type }) => type === condition.type)) ?? [])
+  const news = conditions.flatMap(
+    condition =>
+      changed(
+        condition,
+        before.conditions?.find(({ type }) => type === condition.type),
+      ) ?? [],
+  )
   if (news.length) {
-    changes['$setElementOrder/conditions'] = [...conditions, ...(before.conditions ?? []).filter(({ type }) => !conditions.some(each => each.type === type))].map(({ type }) => ({ type }))
+    changes['$setElementOrder/conditions'] = [
+      ...conditions,
+      ...(before.conditions ?? []).filter(({ type }) => !conditions.some(each => each.type === type)),
+    ].map(({ type }) => ({ type }))
     changes.conditions = news
   }
   if (!same(comparable(containerStatuses), comparable(before.containerStatuses)))
@@ -62,7 +108,9 @@ export function writeStatus(kubelet: Kubelet, worker: PodWorker, context: Contex
 }
 
 /** Whether the API has another status than the one last worked out: somebody else wrote there, or a patch failed. */
-export const isToldOtherwise = ({ pod, status, patching }: PodWorker) => !patching && status !== undefined && statusPatch(pod, status) !== undefined
+export function isToldOtherwise({ pod, status, patching }: PodWorker) {
+  return !patching && status !== undefined && statusPatch(pod, status) !== undefined
+}
 
 /** Writes the status that was last worked out. */
 export function sendStatus(kubelet: Kubelet, worker: PodWorker, context: Context): void {
@@ -88,7 +136,12 @@ export function sendStatus(kubelet: Kubelet, worker: PodWorker, context: Context
 export const reconcilePeriod = 10_000
 
 /** The patch was answered, or will never be; what came meanwhile goes out now. */
-export function statusWritten(kubelet: Kubelet, uid: string, answer: { status: number, body: unknown } | undefined, context: Context): void {
+export function statusWritten(
+  kubelet: Kubelet,
+  uid: string,
+  answer: { status: number, body: unknown } | undefined,
+  context: Context,
+): void {
   const worker = kubelet.workers[uid]
   if (!worker)
     return

@@ -1,5 +1,6 @@
 /**
- * Brings a pod one sync nearer to its spec: tells how it is, then makes its sandbox and starts what should run, one after another.
+ * Brings a pod one sync nearer to its spec:
+ * tells how it is, then makes its sandbox and starts what should run, one after another.
  *
  * Models pkg/kubelet/kubelet.go (SyncPod), pkg/kubelet/kuberuntime/kuberuntime_manager.go (computePodActions, SyncPod)
  */
@@ -18,7 +19,9 @@ import { writeStatus } from './status-manager.ts'
 const longest = 60_000
 
 /** Whether a pod is on its way out. */
-const ends = ({ gone, ending, pod }: PodWorker) => gone || ending !== undefined || pod.metadata.deletionTimestamp !== undefined
+function ends({ gone, ending, pod }: PodWorker) {
+  return gone || ending !== undefined || pod.metadata.deletionTimestamp !== undefined
+}
 
 /** Begins a sync, unless one is under way: that one's successor will see what changed. */
 export function syncPod(kubelet: Kubelet, worker: PodWorker, context: Context): void {
@@ -43,10 +46,15 @@ export function syncPod(kubelet: Kubelet, worker: PodWorker, context: Context): 
 function isDue(pod: Pod, container: Container, { current, unhealthy, changed }: ContainerRecord): boolean {
   if (!current || current.state === 'created' || changed)
     return true
-  return current.state === 'running' ? unhealthy !== undefined || hasOtherImage(container, current) : restarts(pod, container, current.exitCode!)
+  return current.state === 'running'
+    ? unhealthy !== undefined || hasOtherImage(container, current)
+    : restarts(pod, container, current.exitCode!)
 }
 
-/** What is to be started, in order. Init containers come one by one: the first that hasn't done its part holds up the rest. */
+/**
+ * What is to be started, in order. Init containers come one by one:
+ * the first that hasn't done its part holds up the rest.
+ */
 function dueContainers(worker: PodWorker): Container[] {
   const { pod } = worker
   const { initContainers = [], containers } = pod.spec
@@ -74,9 +82,23 @@ function mount(kubelet: Kubelet, worker: PodWorker, context: Context): void {
 
 function runSandbox(kubelet: Kubelet, worker: PodWorker, context: Context): void {
   const { spec, metadata: { namespace = 'default', name = '', uid = '' } } = worker.pod
-  if (worker.sandbox)
-    recordEvent(kubelet, worker.pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.', context)
-  callRuntime(kubelet, worker, 'RunPodSandbox', { pod: { namespace, name, uid }, ...(spec.hostNetwork && { hostNetwork: true }) }, context)
+  if (worker.sandbox) {
+    recordEvent(
+      kubelet,
+      worker.pod,
+      'Normal',
+      'SandboxChanged',
+      'Pod sandbox changed, it will be killed and re-created.',
+      context,
+    )
+  }
+  callRuntime(
+    kubelet,
+    worker,
+    'RunPodSandbox',
+    { pod: { namespace, name, uid }, ...(spec.hostNetwork && { hostNetwork: true }) },
+    context,
+  )
 }
 
 /** Does what is left to do in this sync, up to where it must wait for the runtime. */
@@ -114,6 +136,11 @@ function finish(kubelet: Kubelet, worker: PodWorker, context: Context): void {
   if (Object.values(worker.containers).some(({ waiting }) => waiting?.reason === 'CrashLoopBackOff'))
     context.setTimer(`waits ${worker.uid}`, 1_000, worker.uid)
   // A new sandbox, or the end of a container, is noticed within a second, which brings a sync of its own.
-  if (retry !== undefined)
-    context.setTimer(`sync ${worker.uid}`, noticed ? 1_000 : Math.min(retry, longest) * (1 + context.random() / 2), worker.uid)
+  if (retry !== undefined) {
+    context.setTimer(
+      `sync ${worker.uid}`,
+      noticed ? 1_000 : Math.min(retry, longest) * (1 + context.random() / 2),
+      worker.uid,
+    )
+  }
 }

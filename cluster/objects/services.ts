@@ -43,7 +43,11 @@ export interface EndpointSlice extends KubernetesObject {
 
 export interface EndpointAddress { ip: string, hostname?: string, nodeName?: string, targetRef?: ObjectReference }
 
-export interface EndpointSubset { addresses?: EndpointAddress[], notReadyAddresses?: EndpointAddress[], ports?: EndpointPort[] }
+export interface EndpointSubset {
+  addresses?: EndpointAddress[]
+  notReadyAddresses?: EndpointAddress[]
+  ports?: EndpointPort[]
+}
 
 /** What came before EndpointSlices, and is still kept up to date. */
 export interface Endpoints extends KubernetesObject { subsets?: EndpointSubset[] }

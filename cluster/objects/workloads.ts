@@ -25,7 +25,10 @@ export interface Deployment extends KubernetesObject {
     replicas?: number
     selector: LabelSelector
     template: PodTemplateSpec
-    strategy?: { type?: 'RollingUpdate' | 'Recreate', rollingUpdate?: { maxSurge?: number | string, maxUnavailable?: number | string } }
+    strategy?: {
+      type?: 'RollingUpdate' | 'Recreate'
+      rollingUpdate?: { maxSurge?: number | string, maxUnavailable?: number | string }
+    }
     minReadySeconds?: number
     revisionHistoryLimit?: number
     progressDeadlineSeconds?: number

@@ -46,15 +46,26 @@ export function affinityTerms(pod: Pod, kind: 'podAffinity' | 'podAntiAffinity')
   return {
     required: (affinity.requiredDuringSchedulingIgnoredDuringExecution ?? []).map((term, index) =>
       ready(term, namespace, `${path}.requiredDuringSchedulingIgnoredDuringExecution[${index}]`)),
-    preferred: (affinity.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ weight = 0, podAffinityTerm }, index) => ({
-      weight,
-      term: ready(podAffinityTerm, namespace, `${path}.preferredDuringSchedulingIgnoredDuringExecution[${index}].podAffinityTerm`),
-    })),
+    preferred: (affinity.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
+      ({ weight = 0, podAffinityTerm }, index) => ({
+        weight,
+        term: ready(
+          podAffinityTerm,
+          namespace,
+          `${path}.preferredDuringSchedulingIgnoredDuringExecution[${index}].podAffinityTerm`,
+        ),
+      }),
+    ),
   }
 }
 
 /** Whether a pod with these labels, in this namespace, is one that the term speaks of. */
-export function termMatches(term: AffinityTerm, namespace: string, labels: Labels, namespaceLabels: Labels = {}): boolean {
+export function termMatches(
+  term: AffinityTerm,
+  namespace: string,
+  labels: Labels,
+  namespaceLabels: Labels = {},
+): boolean {
   return (term.namespaces.includes(namespace) || selectorMatches(term.namespaceSelector, namespaceLabels))
     && selectorMatches(term.selector, labels)
 }
@@ -66,6 +77,8 @@ export function termMatches(term: AffinityTerm, namespace: string, labels: Label
 export function withNamespacesNamed(term: AffinityTerm, namespaces: Map<string, Labels>): AffinityTerm {
   if (!term.namespaceSelector?.length)
     return term
-  const selected = [...namespaces].filter(([, labels]) => selectorMatches(term.namespaceSelector, labels)).map(([name]) => name)
+  const selected = [...namespaces]
+    .filter(([, labels]) => selectorMatches(term.namespaceSelector, labels))
+    .map(([name]) => name)
   return { ...term, namespaces: [...term.namespaces, ...selected], namespaceSelector: undefined }
 }

@@ -1,6 +1,7 @@
 import type { Node, Pod } from '../objects.ts'
 /**
- * What the scheduler knows of the cluster from its watches, with the pods that it has placed itself and not yet seen bound.
+ * What the scheduler knows of the cluster from its watches, with the pods that it has placed itself and not yet seen
+ * bound.
  *
  * Models pkg/scheduler/backend/cache/cache.go
  */
@@ -21,7 +22,14 @@ export interface ClusterState {
 }
 
 export function newClusterState(): ClusterState {
-  const others = { services: {}, replicaSets: {}, statefulSets: {}, replicationControllers: {}, podDisruptionBudgets: {}, namespaces: {} }
+  const others = {
+    services: {},
+    replicaSets: {},
+    statefulSets: {},
+    replicationControllers: {},
+    podDisruptionBudgets: {},
+    namespaces: {},
+  }
   return { pods: {}, nodes: {}, others, assumed: {}, nominated: {} }
 }
 
@@ -43,7 +51,9 @@ function nodeOf(state: ClusterState, key: string): string | undefined {
 }
 
 function derive(state: ClusterState): Derived {
-  const values = Object.fromEntries(Object.entries(state.others).map(([resource, objects]) => [resource, Object.values(objects)]))
+  const values = Object.fromEntries(
+    Object.entries(state.others).map(([resource, objects]) => [resource, Object.values(objects)]),
+  )
   const snapshot = snapshotOf(Object.values(state.nodes).map(nodeInfo), surroundings(values as Partial<Surroundings>))
   const derived: Derived = { snapshot, counted: new Map() }
   for (const key in state.pods)

@@ -57,10 +57,15 @@ function runFilters(cycle: Cycle, plugins: Plugin[], node: NodeInfo): Rejection 
 }
 
 /**
- * Filters twice where pods of the same or higher priority are nominated for the node: once as if they ran there already,
- * for the room they take, and once without, for what they might be wanted for.
+ * Filters twice where pods of the same or higher priority are nominated for the node:
+ * once as if they ran there already, for the room they take, and once without, for what they might be wanted for.
  */
-export function filterWithNominated(cycle: Cycle, filters: Plugin[], plugins: Plugin[], node: NodeInfo): Rejection | undefined {
+export function filterWithNominated(
+  cycle: Cycle,
+  filters: Plugin[],
+  plugins: Plugin[],
+  node: NodeInfo,
+): Rejection | undefined {
   const waiting = cycle.snapshot.nominated.get(node.name)
     ?.filter(({ priority, key }) => priority >= cycle.pod.priority && key !== cycle.pod.key)
   if (waiting?.length) {
@@ -101,7 +106,11 @@ export interface Search {
  * PreFilter and Filter, from a place in the list on, until enough feasible nodes are found. The node that the pod is
  * nominated for is tried first, and is enough.
  */
-export function findFeasibleNodes(cycle: Cycle, { at, plugins, percentageOfNodesToScore }: Profile, start: number): Search {
+export function findFeasibleNodes(
+  cycle: Cycle,
+  { at, plugins, percentageOfNodesToScore }: Profile,
+  start: number,
+): Search {
   const preFiltered = runPreFilter(cycle, at.preFilter)
   const filters = at.filter.filter(({ name }) => !preFiltered.skipped.has(name))
   const { onlyNodes, rejected } = preFiltered
@@ -137,8 +146,16 @@ export interface Scores {
 
 /** Scores the feasible nodes. */
 export function runScores(cycle: Cycle, profile: Profile, nodes: NodeInfo[]): Scores {
-  const skipped = profile.at.preScore.filter(plugin => plugin.preScore!(cycle, nodes) === 'Skip').map(({ name }) => name)
-  const scores: Scores = { skipped, raw: new Map(), normalized: new Map(), weighted: new Map(), totals: nodes.map(() => 0) }
+  const skipped = profile.at.preScore
+    .filter(plugin => plugin.preScore!(cycle, nodes) === 'Skip')
+    .map(({ name }) => name)
+  const scores: Scores = {
+    skipped,
+    raw: new Map(),
+    normalized: new Map(),
+    weighted: new Map(),
+    totals: nodes.map(() => 0),
+  }
   if (!profile.at.score.length)
     scores.totals.fill(1)
   for (const plugin of profile.at.score) {

@@ -26,7 +26,12 @@ import { heapRoot } from './selectHost.ts'
  * @param start where in the snapshot's node list the search begins: the scheduler goes on from where it stopped
  * @throws {QuantityError | SelectorError} with the path of the field that is wrong
  */
-export function decide(pod: Pod | PodInfo, snapshot: Snapshot, profile: Profile | ProfileConfig = {}, start = 0): Decision {
+export function decide(
+  pod: Pod | PodInfo,
+  snapshot: Snapshot,
+  profile: Profile | ProfileConfig = {},
+  start = 0,
+): Decision {
   const ready = 'at' in profile ? profile : schedulerProfile(profile)
   const cycle = newCycle('requests' in pod ? pod : podInfo(pod), snapshot)
   const { preFiltered, filters, feasible, statuses, wanted } = findFeasibleNodes(cycle, ready, start)
@@ -70,7 +75,12 @@ export function decide(pod: Pod | PodInfo, snapshot: Snapshot, profile: Profile 
     preScoreSkipped: [...scores?.skipped ?? []].sort(),
     scoringSkipped: feasible.length < 2,
     nodes: listed.map(verdict),
-    best: scores ? listed.filter(node => scores.totals[places.get(node)!] === bestScore).map(({ name }) => name).sort() : [],
+    best: scores
+      ? listed
+          .filter(node => scores.totals[places.get(node)!] === bestScore)
+          .map(({ name }) => name)
+          .sort()
+      : [],
     ...scores && { bestScore },
     ...scores && (onlyNodes?.size ?? 1) === 1 && { chosen: feasible[heapRoot(scores.totals)]!.name },
     ...!scores && failure(cycle, ready, filters, statuses, absent, rejected),
@@ -83,21 +93,35 @@ export function decide(pod: Pod | PodInfo, snapshot: Snapshot, profile: Profile 
   }
 }
 
-function scoresAt({ raw, normalized, weighted, totals }: Scores, place: number): Pick<NodeVerdict, 'raw' | 'normalized' | 'weighted' | 'total'> {
+function scoresAt(
+  { raw, normalized, weighted, totals }: Scores,
+  place: number,
+): Pick<NodeVerdict, 'raw' | 'normalized' | 'weighted' | 'total'> {
   const at = (scores: Map<string, number[]>) =>
     Object.fromEntries([...scores].map(([plugin, each]) => [plugin, each[place]!]))
   return { raw: at(raw), normalized: at(normalized), weighted: at(weighted), total: totals[place]! }
 }
 
 /** What follows when no node is feasible: PostFilter, and the message. */
-function failure(cycle: Cycle, { at, plugins }: Profile, filters: Plugin[], statuses: Map<string, Rejection>, absent?: Rejection, rejected?: Rejection): Partial<Decision> {
+function failure(
+  cycle: Cycle,
+  { at, plugins }: Profile,
+  filters: Plugin[],
+  statuses: Map<string, Rejection>,
+  absent?: Rejection,
+  rejected?: Rejection,
+): Partial<Decision> {
   const nodes = cycle.snapshot.nodes.length
   if (!nodes)
     return { message: 'no nodes available to schedule pods' }
   let result: PostFilterAnswer = { code: 'Unschedulable', reason: '' }
   const reasons: string[] = []
   for (const plugin of at.postFilter) {
-    result = plugin.postFilter!(cycle, { statuses, plugins, filter: (trial, node) => filterWithNominated(trial, filters, plugins, node) })
+    result = plugin.postFilter!(cycle, {
+      statuses,
+      plugins,
+      filter: (trial, node) => filterWithNominated(trial, filters, plugins, node),
+    })
     if (result.code !== 'Unschedulable') {
       reasons.splice(0, reasons.length, result.reason)
       break

@@ -1,5 +1,6 @@
 /**
- * What a scheduling decision says about itself: plain data, JSON-serialisable, drawn by scenes and compared with recordings.
+ * What a scheduling decision says about itself:
+ * plain data, JSON-serialisable, drawn by scenes and compared with recordings.
  *
  * Models pkg/scheduler/framework/types.go (Diagnosis, FitError) and pkg/scheduler/schedule_one.go
  */

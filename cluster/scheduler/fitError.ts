@@ -14,7 +14,8 @@ import type { Rejection } from './explanation.ts'
  */
 export function fitError(nodes: number, statuses: Map<string, Rejection>, absent?: Rejection): string {
   const counts = new Map<string, number>()
-  const add = (reasons: string[], by: number) => reasons.forEach(reason => counts.set(reason, (counts.get(reason) ?? 0) + by))
+  const add = (reasons: string[], by: number) =>
+    reasons.forEach(reason => counts.set(reason, (counts.get(reason) ?? 0) + by))
   for (const { reasons } of statuses.values())
     add(reasons, 1)
   if (absent && statuses.size < nodes)

@@ -1,6 +1,6 @@
 /**
- * kube-scheduler as an actor of the simulation: a client of the API server like any other. It watches, decides and writes;
- * nobody calls it.
+ * kube-scheduler as an actor of the simulation: a client of the API server like any other.
+ * It watches, decides and writes; nobody calls it.
  *
  * Models cmd/kube-scheduler/app/server.go and pkg/scheduler/schedule_one.go
  */
@@ -18,7 +18,15 @@ import { addActor } from '../simulation.ts'
 import { claimsOf } from './plugins/VolumeBinding.ts'
 import { nextFlush } from './queue.ts'
 import { bindingFailed, newScheduler, observe, scheduleOne } from './scheduler.ts'
-import { bind, deleteVictim, disruptionStatus, failedSchedulingEvent, preemptedEvent, scheduledEvent, unschedulableStatus } from './writes.ts'
+import {
+  bind,
+  deleteVictim,
+  disruptionStatus,
+  failedSchedulingEvent,
+  preemptedEvent,
+  scheduledEvent,
+  unschedulableStatus,
+} from './writes.ts'
 
 export interface KubeSchedulerOptions {
   config?: SchedulerConfig
@@ -58,7 +66,11 @@ const claims = 'persistentvolumeclaims'
 const seriesEvery = 360_000
 
 /** Adds the scheduler to a simulation; its state is `kubeSchedulerOf`. */
-export function addKubeScheduler(simulation: Simulation, options: KubeSchedulerOptions = {}, name = 'kube-scheduler'): void {
+export function addKubeScheduler(
+  simulation: Simulation,
+  options: KubeSchedulerOptions = {},
+  name = 'kube-scheduler',
+): void {
   const { config = {}, server = 'kube-apiserver', epoch = 1_795_359_600_000, cycleTime = 1 } = options
   const settings = { config, server, epoch, cycleTime }
   addActor(simulation, name, 'scheduler', { ...settings, ...fresh(settings) } satisfies KubeSchedulerActor)
@@ -69,9 +81,20 @@ export function kubeSchedulerOf(simulation: Simulation, name = 'kube-scheduler')
 }
 
 /** What is only in memory. */
-function fresh({ config, server, epoch }: Required<KubeSchedulerOptions>): Omit<KubeSchedulerActor, keyof KubeSchedulerOptions> {
+function fresh({
+  config,
+  server,
+  epoch,
+}: Required<KubeSchedulerOptions>): Omit<KubeSchedulerActor, keyof KubeSchedulerOptions> {
   const informers = Object.fromEntries(Object.keys(watched).map(resource => [resource, newInformer(resource)]))
-  return { scheduler: newScheduler(config), connection: newConnection(server), informers, bindings: {}, events: newSeriesRecorder(config.schedulerName ?? 'default-scheduler', epoch), cycling: false }
+  return {
+    scheduler: newScheduler(config),
+    connection: newConnection(server),
+    informers,
+    bindings: {},
+    events: newSeriesRecorder(config.schedulerName ?? 'default-scheduler', epoch),
+    cycling: false,
+  }
 }
 
 function tell(actor: KubeSchedulerActor, happening: Happening, context: Context): void {
@@ -81,11 +104,22 @@ function tell(actor: KubeSchedulerActor, happening: Happening, context: Context)
 }
 
 function take(actor: KubeSchedulerActor, { resource, before, object }: Change, { now }: Context): void {
-  observe(actor.scheduler, resource === claims ? 'claims' : watched[resource]!, !object ? 'DELETED' : before ? 'MODIFIED' : 'ADDED', (object ?? before)!, now)
+  observe(
+    actor.scheduler,
+    resource === claims ? 'claims' : watched[resource]!,
+    !object ? 'DELETED' : before ? 'MODIFIED' : 'ADDED',
+    (object ?? before)!,
+    now,
+  )
 }
 
 /** What became of a binding. */
-function bound(actor: KubeSchedulerActor, id: number, { status, body }: { status: number, body?: unknown }, context: Context): void {
+function bound(
+  actor: KubeSchedulerActor,
+  id: number,
+  { status, body }: { status: number, body?: unknown },
+  context: Context,
+): void {
   const { pod, node } = actor.bindings[id] ?? {}
   delete actor.bindings[id]
   if (!pod || !node)
@@ -159,7 +193,10 @@ const handleKubeScheduler: Handler<KubeSchedulerActor> = (actor, input, context)
   const changes = takeInformerInput(actor.informers, actor.connection, input, context)
   if (changes) {
     changes.forEach(change => take(actor, change, context))
-    if (!actor.informers[claims] && changes.some(({ resource, object }) => resource === 'pods' && object && claimsOf(object as Pod).length)) {
+    if (
+      !actor.informers[claims]
+      && changes.some(({ resource, object }) => resource === 'pods' && object && claimsOf(object as Pod).length)
+    ) {
       actor.informers[claims] = newInformer(claims)
       openInformer(actor.informers[claims], actor.connection, context)
     }

@@ -52,11 +52,14 @@ function keyOf({ metadata }: Pod): string {
 /** The ports that a pod takes on its node itself, sidecars included. */
 function hostPorts(pod: Pod): HostPort[] {
   const sidecars = pod.spec.initContainers?.filter(container => container.restartPolicy === 'Always') ?? []
-  return [...pod.spec.containers, ...sidecars].flatMap(({ ports = [] }) => ports).map(({ hostIP, protocol, hostPort, containerPort }) => ({
-    ip: hostIP || '0.0.0.0',
-    protocol: protocol || 'TCP',
-    port: hostPort || (pod.spec.hostNetwork && containerPort) || 0,
-  })).filter(({ port }) => port > 0)
+  return [...pod.spec.containers, ...sidecars]
+    .flatMap(({ ports = [] }) => ports)
+    .map(({ hostIP, protocol, hostPort, containerPort }) => ({
+      ip: hostIP || '0.0.0.0',
+      protocol: protocol || 'TCP',
+      port: hostPort || (pod.spec.hostNetwork && containerPort) || 0,
+    }))
+    .filter(({ port }) => port > 0)
 }
 
 /**
@@ -111,7 +114,9 @@ function count(node: NodeInfo, { requests }: PodInfo, sign: 1 | -1): void {
 }
 
 function without(ports: HostPort[], gone: HostPort[]): HostPort[] {
-  return ports.filter(port => !gone.some(other => other.ip === port.ip && other.protocol === port.protocol && other.port === port.port))
+  return ports.filter(
+    port => !gone.some(other => other.ip === port.ip && other.protocol === port.protocol && other.port === port.port),
+  )
 }
 
 /** Counts the pod on the node. */
@@ -138,5 +143,11 @@ export function removePod(node: NodeInfo, key: string): void {
 
 /** A copy whose pods can be taken away without the original noticing. */
 export function cloneNode(node: NodeInfo): NodeInfo {
-  return { ...node, requested: { ...node.requested }, nonZeroRequested: { ...node.nonZeroRequested }, pods: [...node.pods], podsWithAffinity: [...node.podsWithAffinity] }
+  return {
+    ...node,
+    requested: { ...node.requested },
+    nonZeroRequested: { ...node.nonZeroRequested },
+    pods: [...node.pods],
+    podsWithAffinity: [...node.podsWithAffinity],
+  }
 }

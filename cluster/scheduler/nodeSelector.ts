@@ -13,7 +13,10 @@ const operators = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt']
 const labelKey = /^(?:[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?\/)?[A-Za-z0-9](?:[\w.-]{0,61}[A-Za-z0-9])?$/
 const labelValue = /^(?:[A-Z0-9](?:[\w.-]{0,61}[A-Z0-9])?)?$/i
 
-/** Whether a requirement is one that upstream can read; a term with one that isn't matches nothing: `Gt` of `-1`, no label's value. */
+/**
+ * Whether a requirement is one that upstream can read; a term with one that isn't matches nothing:
+ * `Gt` of `-1`, no label's value.
+ */
 function readable({ key, operator, values = [] }: NodeSelectorRequirement, ofField: boolean): boolean {
   if (ofField)
     return (operator === 'In' || operator === 'NotIn') && values.length === 1
@@ -33,7 +36,10 @@ function holds({ key, operator, values = [] }: NodeSelectorRequirement, labels: 
 }
 
 /** Whether the node satisfies every requirement of the term. An empty term matches nothing. */
-export function nodeSelectorTermMatches({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm, node: NodeInfo): boolean {
+export function nodeSelectorTermMatches(
+  { matchExpressions = [], matchFields = [] }: NodeSelectorTerm,
+  node: NodeInfo,
+): boolean {
   if (!matchExpressions.length && !matchFields.length)
     return false
   return matchExpressions.every(each => readable(each, false) && holds(each, node.labels))
@@ -49,5 +55,6 @@ export function nodeSelectorMatches({ nodeSelectorTerms }: NodeSelector, node: N
 export function requiredNodes({ spec }: Pod): (node: NodeInfo) => boolean {
   const selector = selectorFromLabels(spec.nodeSelector)
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
-  return node => selector.every(each => requirementHolds(each, node.labels)) && (!required || nodeSelectorMatches(required, node))
+  return node =>
+    selector.every(each => requirementHolds(each, node.labels)) && (!required || nodeSelectorMatches(required, node))
 }

@@ -110,7 +110,10 @@ export interface PodRequests {
   real: Amounts
   /** What the pod counts on its node in scores by allocation: an unspecified cpu or memory is 100m or 200Mi. */
   nonZero: Amounts
-  /** What the pod counts in those scores while it is the one to be placed: resources set for the pod as a whole are passed over. */
+  /**
+   * What the pod counts in those scores while it is the one to be placed:
+   * resources set for the pod as a whole are passed over.
+   */
   incoming: Amounts
 }
 

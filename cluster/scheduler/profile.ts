@@ -1,7 +1,8 @@
 /**
  * A scheduler profile: which plugins run at which extension point, with which weights and arguments.
  *
- * Models pkg/scheduler/apis/config/v1/default_plugins.go (mergePluginSet) and pkg/scheduler/framework/runtime/framework.go (expandMultiPointPlugins)
+ * Models pkg/scheduler/apis/config/v1/default_plugins.go (mergePluginSet) and
+ * pkg/scheduler/framework/runtime/framework.go (expandMultiPointPlugins)
  */
 import type { Plugin } from './framework.ts'
 import type { ScoringStrategy } from './plugins/resourceScorers.ts'
@@ -18,7 +19,18 @@ interface PluginSet {
   disabled?: { name: string }[]
 }
 
-type ExtensionPoint = 'preFilter' | 'filter' | 'postFilter' | 'preScore' | 'score' | 'reserve' | 'permit' | 'preBind' | 'bind' | 'queueSort' | 'preEnqueue'
+type ExtensionPoint
+  = | 'preFilter'
+    | 'filter'
+    | 'postFilter'
+    | 'preScore'
+    | 'score'
+    | 'reserve'
+    | 'permit'
+    | 'preBind'
+    | 'bind'
+    | 'queueSort'
+    | 'preEnqueue'
 
 /** A KubeSchedulerProfile as in a scheduler's configuration file, with one shorthand. */
 export interface ProfileConfig {
@@ -43,7 +55,19 @@ export interface Profile {
 }
 
 /** Every extension point. */
-const points: ExtensionPoint[] = ['preEnqueue', 'queueSort', 'preFilter', 'filter', 'postFilter', 'preScore', 'score', 'reserve', 'permit', 'preBind', 'bind']
+const points: ExtensionPoint[] = [
+  'preEnqueue',
+  'queueSort',
+  'preFilter',
+  'filter',
+  'postFilter',
+  'preScore',
+  'score',
+  'reserve',
+  'permit',
+  'preBind',
+  'bind',
+]
 
 /** What is enabled once a custom set is laid over a default one. */
 function merge(defaults: PluginChoice[], custom: PluginSet = {}): PluginChoice[] {
@@ -61,7 +85,10 @@ function merge(defaults: PluginChoice[], custom: PluginSet = {}): PluginChoice[]
   return [...merged, ...enabled.filter(choice => !used.has(choice))]
 }
 
-/** The order at one point: overrides of multi-point plugins, then the other multi-point plugins, then what only this point has. */
+/**
+ * The order at one point:
+ * overrides of multi-point plugins, then the other multi-point plugins, then what only this point has.
+ */
 function expand(multiPoint: PluginChoice[], set: PluginSet = {}, has: (name: string) => boolean): PluginChoice[] {
   const specific = set.enabled ?? []
   const disabled = new Set(set.disabled?.map(({ name }) => name))
@@ -95,7 +122,9 @@ export function schedulerProfile(config: ProfileConfig = {}): Profile {
   const sets = config.plugins ?? {}
   const multiPoint = merge(defaultMultiPoint, sets.multiPoint)
   const names = new Set([multiPoint, ...points.map(point => sets[point]?.enabled ?? [])].flat().map(({ name }) => name))
-  const plugins = new Map([...names].map(name => [name, { ...registry[name]!(args.get(name)), args: args.get(name) ?? {} }]))
+  const plugins = new Map(
+    [...names].map(name => [name, { ...registry[name]!(args.get(name)), args: args.get(name) ?? {} }]),
+  )
 
   const weights = new Map<string, number>()
   const at = {} as Profile['at']

@@ -1,5 +1,6 @@
 /**
- * The scheduling queue: pods to be tried now, pods that were tried too often of late, and pods that wait for something to change.
+ * The scheduling queue:
+ * pods to be tried now, pods that were tried too often of late, and pods that wait for something to change.
  *
  * Models pkg/scheduler/backend/queue/scheduling_queue.go, active_queue.go and backoff_queue.go
  */
@@ -48,7 +49,11 @@ function insert(pods: QueuedPod[], pod: QueuedPod, before: (a: QueuedPod, b: Que
 }
 
 function activate({ active }: SchedulingQueue, pod: QueuedPod, now: number): void {
-  insert(active, { ...pod, since: now }, (a, b) => a.priority > b.priority || (a.priority === b.priority && a.since < b.since))
+  insert(
+    active,
+    { ...pod, since: now },
+    (a, b) => a.priority > b.priority || (a.priority === b.priority && a.since < b.since),
+  )
 }
 
 function requeue(queue: SchedulingQueue, pod: QueuedPod, now: number): void {
@@ -83,7 +88,13 @@ export function nextPod(queue: SchedulingQueue, now: number): QueuedPod | undefi
 
 /** Puts back a pod that no node would take: it waits for an event that its plugins care about. */
 export function waitForChange(queue: SchedulingQueue, pod: QueuedPod, plugins: string[], now: number): void {
-  queue.unschedulable.push({ ...pod, plugins, since: now, failed: false, backoffUntil: now + backoffAfter(pod.attempts) })
+  queue.unschedulable.push({
+    ...pod,
+    plugins,
+    since: now,
+    failed: false,
+    backoffUntil: now + backoffAfter(pod.attempts),
+  })
 }
 
 /** Puts back a pod whose binding failed: it is tried again after its back-off. */
@@ -107,6 +118,9 @@ export function flush(queue: SchedulingQueue, now: number): void {
 
 /** When the next pod's time comes, in ms of the virtual clock. */
 export function nextFlush({ backoff, unschedulable }: SchedulingQueue): number | undefined {
-  const times = [...backoff.map(({ backoffUntil }) => backoffUntil), ...unschedulable.map(({ since }) => since + LONGEST_WAIT)]
+  const times = [
+    ...backoff.map(({ backoffUntil }) => backoffUntil),
+    ...unschedulable.map(({ since }) => since + LONGEST_WAIT),
+  ]
   return times.length ? Math.min(...times) : undefined
 }

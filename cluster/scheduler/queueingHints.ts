@@ -39,19 +39,28 @@ function hint(plugin: Plugin, pod: PodInfo, event: ClusterEvent): boolean {
   switch (event.kind) {
     case 'node': {
       const { node, before } = event
-      if (looksAtOthers(plugin))
-        return !before || JSON.stringify([node.metadata.labels, node.spec?.taints]) !== JSON.stringify([before.metadata.labels, before.spec?.taints])
+      if (looksAtOthers(plugin)) {
+        return !before
+          || JSON.stringify([node.metadata.labels, node.spec?.taints])
+          !== JSON.stringify([before.metadata.labels, before.spec?.taints])
+      }
       return passes(plugin, pod, node)
         && (!before || !passes(plugin, pod, before) || (plugin.name === 'NodeResourcesFit' && hasGrown(node, before)))
     }
-    case 'nodeDeleted': return plugin.name === 'PodTopologySpread'
-    case 'assignedPod': return looksAtOthers(plugin) && (!event.before
-      || JSON.stringify(event.pod.metadata.labels) !== JSON.stringify(event.before.metadata.labels))
-    case 'assignedPodDeleted': return looksAtOthers(plugin) || plugin.name === 'NodeResourcesFit' || plugin.name === 'NodePorts'
+    case 'nodeDeleted':
+      return plugin.name === 'PodTopologySpread'
+    case 'assignedPod':
+      return looksAtOthers(plugin)
+        && (!event.before || JSON.stringify(event.pod.metadata.labels) !== JSON.stringify(event.before.metadata.labels))
+    case 'assignedPodDeleted':
+      return looksAtOthers(plugin) || plugin.name === 'NodeResourcesFit' || plugin.name === 'NodePorts'
   }
 }
 
-/** Whether one of the plugins that refused the pod may now think otherwise. A pod that none refused is tried after any change. */
+/**
+ * Whether one of the plugins that refused the pod may now think otherwise.
+ * A pod that none refused is tried after any change.
+ */
 export function worthTrying(pod: PodInfo, refusedBy: Plugin[], event: ClusterEvent): boolean {
   return !refusedBy.length || refusedBy.some(plugin => hint(plugin, pod, event))
 }

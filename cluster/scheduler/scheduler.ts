@@ -57,7 +57,13 @@ function profileOf({ config }: SchedulerState): Profile {
 export type WatchedResource = 'pods' | 'nodes' | keyof Surroundings
 
 /** Takes in one event of a watch (or one object of a list, as ADDED), at a time in ms. */
-export function observe(state: SchedulerState, resource: WatchedResource, type: 'ADDED' | 'MODIFIED' | 'DELETED', object: KubernetesObject, now: number): void {
+export function observe(
+  state: SchedulerState,
+  resource: WatchedResource,
+  type: 'ADDED' | 'MODIFIED' | 'DELETED',
+  object: KubernetesObject,
+  now: number,
+): void {
   if (resource === 'pods') {
     observePod(state, type, object as Pod, now)
   }
@@ -86,7 +92,14 @@ function move(state: SchedulerState, event: ClusterEvent, now: number): void {
 
 /** What matters of a node; a heartbeat changes none of it. */
 function matters({ metadata, spec, status }: Node): string {
-  return JSON.stringify([metadata.labels, spec?.taints, spec?.unschedulable, status?.allocatable, status?.images, status?.declaredFeatures])
+  return JSON.stringify([
+    metadata.labels,
+    spec?.taints,
+    spec?.unschedulable,
+    status?.allocatable,
+    status?.images,
+    status?.declaredFeatures,
+  ])
 }
 
 function observeNode(state: SchedulerState, type: string, node: Node, now: number): void {
@@ -131,11 +144,21 @@ function observePod(state: SchedulerState, type: string, pod: Pod, now: number):
     observePending(state, pod, before, now)
 }
 
-/** A pod without a node: new ones are queued, changed ones tried again, those of other schedulers and gated ones left alone. */
-function observePending({ queue, config, binding }: SchedulerState, pod: Pod, before: Pod | undefined, now: number): void {
+/**
+ * A pod without a node:
+ * new ones are queued, changed ones tried again, those of other schedulers and gated ones left alone.
+ */
+function observePending(
+  { queue, config, binding }: SchedulerState,
+  pod: Pod,
+  before: Pod | undefined,
+  now: number,
+): void {
   const key = keyOf(pod)
   const ours = (pod.spec.schedulerName ?? 'default-scheduler') === (config.schedulerName ?? 'default-scheduler')
-  const changed = before && JSON.stringify([before.spec, before.metadata.labels]) !== JSON.stringify([pod.spec, pod.metadata.labels])
+  const changed = before
+    && JSON.stringify([before.spec, before.metadata.labels])
+    !== JSON.stringify([pod.spec, pod.metadata.labels])
   if (!ours || pod.spec.schedulingGates?.length || pod.metadata.deletionTimestamp || binding[key]) {
     dequeuePod(queue, key)
     return
@@ -153,7 +176,12 @@ export type Outcome
     | { kind: 'unschedulable', pod: Pod, decision: Decision, victims: Pod[], nominated?: string }
 
 /** The same choice without its explanation: the node's name, if there is one. */
-function choose(pod: PodInfo, cluster: ClusterState, profile: Profile, start: number): { node?: string, tried: number } {
+function choose(
+  pod: PodInfo,
+  cluster: ClusterState,
+  profile: Profile,
+  start: number,
+): { node?: string, tried: number } {
   const cycle = newCycle(pod, snapshotFrom(cluster))
   const { feasible, statuses } = findFeasibleNodes(cycle, profile, start)
   const node = feasible.length > 1 ? feasible[heapRoot(runScores(cycle, profile, feasible).totals)] : feasible[0]
@@ -199,7 +227,13 @@ export function scheduleOne(state: SchedulerState, now: number): Outcome | undef
   return fail(state, queued, pod, decision, now)
 }
 
-function fail({ cluster, queue }: SchedulerState, queued: QueuedPod, pod: Pod, decision: Decision, now: number): Outcome {
+function fail(
+  { cluster, queue }: SchedulerState,
+  queued: QueuedPod,
+  pod: Pod,
+  decision: Decision,
+  now: number,
+): Outcome {
   const plugins = new Set(decision.nodes.map(({ firstFailure }) => firstFailure?.plugin).filter(name => name))
   decision.preFilter.onlyNodesBy?.forEach(name => plugins.add(name))
   waitForChange(queue, queued, [...plugins] as string[], now)

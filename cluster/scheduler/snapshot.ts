@@ -1,4 +1,15 @@
-import type { KubernetesObject, Labels, Namespace, Node, Pod, PodDisruptionBudget, ReplicaSet, ReplicationController, Service, StatefulSet } from '../objects.ts'
+import type {
+  KubernetesObject,
+  Labels,
+  Namespace,
+  Node,
+  Pod,
+  PodDisruptionBudget,
+  ReplicaSet,
+  ReplicationController,
+  Service,
+  StatefulSet,
+} from '../objects.ts'
 /**
  * The cluster at one moment, as the plugins see it.
  *
@@ -47,7 +58,8 @@ export function takesRoom(pod: Pod): boolean {
 
 /** What surrounds nodes and pods, with nothing left out; Go writes an empty list as null. */
 export function surroundings(given: Partial<Surroundings>): Surroundings {
-  const { services, replicaSets, statefulSets, replicationControllers, podDisruptionBudgets, namespaces, claims } = given
+  const { services, replicaSets, statefulSets, replicationControllers, podDisruptionBudgets, namespaces, claims }
+    = given
   return {
     services: services ?? [],
     replicaSets: replicaSets ?? [],
@@ -59,12 +71,24 @@ export function surroundings(given: Partial<Surroundings>): Surroundings {
   }
 }
 
-const labelsOf = (namespaces: Namespace[]) => new Map(namespaces.map(({ metadata }) => [metadata.name ?? '', metadata.labels ?? {}]))
+function labelsOf(namespaces: Namespace[]) {
+  return new Map(namespaces.map(({ metadata }) => [metadata.name ?? '', metadata.labels ?? {}]))
+}
 
 /** A snapshot of nodes already read. */
-export function snapshotOf(nodes: Iterable<NodeInfo>, others: Surroundings, nominated = new Map<string, PodInfo[]>()): Snapshot {
+export function snapshotOf(
+  nodes: Iterable<NodeInfo>,
+  others: Surroundings,
+  nominated = new Map<string, PodInfo[]>(),
+): Snapshot {
   const byName = new Map([...nodes].map(node => [node.name, node]))
-  return { ...others, nodes: inTreeOrder(byName.values()), byName, namespaceLabels: labelsOf(others.namespaces), nominated }
+  return {
+    ...others,
+    nodes: inTreeOrder(byName.values()),
+    byName,
+    namespaceLabels: labelsOf(others.namespaces),
+    nominated,
+  }
 }
 
 /** Gives a snapshot other surroundings. */

@@ -1,7 +1,8 @@
 /**
  * Taints and tolerations.
  *
- * Models staging/src/k8s.io/component-helpers/scheduling/corev1/helpers.go and staging/src/k8s.io/api/core/v1/toleration.go
+ * Models staging/src/k8s.io/component-helpers/scheduling/corev1/helpers.go and
+ * staging/src/k8s.io/api/core/v1/toleration.go
  */
 import type { Taint, TaintEffect, Toleration } from '../objects.ts'
 
@@ -18,7 +19,9 @@ export function tolerates({ key, operator, value = '', effect }: Toleration, tai
 
 /** The taints of these effects that no toleration covers, in the node's order. */
 export function untolerated(taints: Taint[] = [], tolerations: Toleration[] = [], effects: TaintEffect[]): Taint[] {
-  return taints.filter(taint => effects.includes(taint.effect) && !tolerations.some(toleration => tolerates(toleration, taint)))
+  return taints.filter(
+    taint => effects.includes(taint.effect) && !tolerations.some(toleration => tolerates(toleration, taint)),
+  )
 }
 
 /** The effects that keep a pod away for certain. */

@@ -1,7 +1,8 @@
 /**
  * What the scheduler writes, each as a request to the API server.
  *
- * Models pkg/scheduler/framework/plugins/defaultbinder/default_binder.go, pkg/scheduler/schedule_one.go and pkg/scheduler/framework/preemption/executor.go
+ * Models pkg/scheduler/framework/plugins/defaultbinder/default_binder.go, pkg/scheduler/schedule_one.go and
+ * pkg/scheduler/framework/preemption/executor.go
  */
 import type { ApiRequest } from '../apiserver/requests.ts'
 import type { Happening } from '../informer/event-series.ts'
@@ -10,7 +11,9 @@ import { pathOf } from '../informer/requests.ts'
 
 const SCHEDULER = 'default-scheduler'
 
-const podPath = ({ metadata: { namespace = 'default', name } }: Pod, subresource = '') => pathOf('pods', namespace, name, subresource)
+function podPath({ metadata: { namespace = 'default', name } }: Pod, subresource = '') {
+  return pathOf('pods', namespace, name, subresource)
+}
 
 /** Seconds, as objects have it. */
 function timestamp(now: number): string {
@@ -23,13 +26,24 @@ export function bind(pod: Pod, node: string): ApiRequest {
   return {
     method: 'POST',
     path: podPath(pod, 'binding'),
-    body: { apiVersion: 'v1', kind: 'Binding', metadata: { namespace, name, ...uid && { uid } }, target: { kind: 'Node', name: node } },
+    body: {
+      apiVersion: 'v1',
+      kind: 'Binding',
+      metadata: { namespace, name, ...(uid && { uid }) },
+      target: { kind: 'Node', name: node },
+    },
   }
 }
 
 export function scheduledEvent(pod: Pod, node: string): Happening {
   const { namespace = 'default', name } = pod.metadata
-  return { regarding: pod, type: 'Normal', reason: 'Scheduled', action: 'Binding', note: `Successfully assigned ${namespace}/${name} to ${node}` }
+  return {
+    regarding: pod,
+    type: 'Normal',
+    reason: 'Scheduled',
+    action: 'Binding',
+    note: `Successfully assigned ${namespace}/${name} to ${node}`,
+  }
 }
 
 export function failedSchedulingEvent(pod: Pod, note: string): Happening {
@@ -37,7 +51,14 @@ export function failedSchedulingEvent(pod: Pod, note: string): Happening {
 }
 
 export function preemptedEvent(victim: Pod, preemptor: Pod, node: string): Happening {
-  return { regarding: victim, related: preemptor, type: 'Normal', reason: 'Preempted', action: 'Preempting', note: `Preempted by pod ${preemptor.metadata.uid} on node ${node}` }
+  return {
+    regarding: victim,
+    related: preemptor,
+    type: 'Normal',
+    reason: 'Preempted',
+    action: 'Preempting',
+    note: `Preempted by pod ${preemptor.metadata.uid} on node ${node}`,
+  }
 }
 
 function patchStatus(pod: Pod, status: object): ApiRequest {
@@ -57,7 +78,8 @@ function condition(pod: Pod, now: number, given: Omit<Condition, 'lastTransition
     ...generation && { observedGeneration: generation },
     ...given,
     lastProbeTime: null,
-    lastTransitionTime: before?.status === given.status && before.lastTransitionTime ? before.lastTransitionTime : timestamp(now),
+    lastTransitionTime:
+      before?.status === given.status && before.lastTransitionTime ? before.lastTransitionTime : timestamp(now),
   }
 }
 
@@ -65,7 +87,12 @@ function condition(pod: Pod, now: number, given: Omit<Condition, 'lastTransition
  * Says on the pod why it has no node, and which one it is nominated for. Undefined where the pod says so already.
  * No node takes a nomination back.
  */
-export function unschedulableStatus(pod: Pod, message: string, nominated: string | undefined, now: number): ApiRequest | undefined {
+export function unschedulableStatus(
+  pod: Pod,
+  message: string,
+  nominated: string | undefined,
+  now: number,
+): ApiRequest | undefined {
   const before = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled')
   const nomination = pod.status?.nominatedNodeName || undefined
   if (before?.status === 'False' && before.message === message && nominated === nomination)
@@ -80,7 +107,9 @@ export function unschedulableStatus(pod: Pod, message: string, nominated: string
 export function disruptionStatus(victim: Pod, now: number): ApiRequest {
   const message = `${SCHEDULER}: preempting to accommodate a higher priority pod`
   return patchStatus(victim, {
-    conditions: [condition(victim, now, { type: 'DisruptionTarget', status: 'True', reason: 'PreemptionByScheduler', message })],
+    conditions: [
+      condition(victim, now, { type: 'DisruptionTarget', status: 'True', reason: 'PreemptionByScheduler', message }),
+    ],
   })
 }
 

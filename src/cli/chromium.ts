@@ -42,7 +42,11 @@ function isDebianAsRoot(): boolean {
 
 function runs(command: string, args: string[], environment: Record<string, string> = {}): boolean {
   // Standard output may be a file that a script writes; progress belongs on standard error.
-  const result = spawnSync(command, args, { stdio: ['ignore', 2, 2], env: { ...process.env, ...environment }, timeout: 600_000 })
+  const result = spawnSync(command, args, {
+    stdio: ['ignore', 2, 2],
+    env: { ...process.env, ...environment },
+    timeout: 600_000,
+  })
   return result.status === 0
 }
 
@@ -58,8 +62,8 @@ function installWithPlaywright(): boolean {
 }
 
 /**
- * As {@link findChromium}, but installs a browser where there is none: on Debian as root from the distribution, else, or if that
- * fails, the one that Playwright downloads.
+ * As {@link findChromium}, but installs a browser where there is none:
+ * on Debian as root from the distribution, else, or if that fails, the one that Playwright downloads.
  * @throws Error of one line that says what to do, if that fails too.
  */
 export async function ensureChromium(): Promise<string> {
@@ -75,8 +79,8 @@ export async function ensureChromium(): Promise<string> {
 }
 
 /**
- * Starts a headless browser that asks nobody anything: no component updates, no field trials, no first-run pages. Playwright's
- * default leaves the sandbox off, which root and containers need.
+ * Starts a headless browser that asks nobody anything: no component updates, no field trials, no first-run pages.
+ * Playwright's default leaves the sandbox off, which root and containers need.
  */
 export async function launchChromium(options: LaunchOptions = {}): Promise<Browser> {
   const executablePath = options.executablePath ?? await ensureChromium()

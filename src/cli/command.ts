@@ -16,7 +16,9 @@ export function explain(error: unknown): string {
   return error.constructor === Error ? error.message : error.stack ?? error.message
 }
 
-/** Runs a command's main function; an error becomes its {@link explain explanation} on standard error and exit code 1. */
+/**
+ * Runs a command's main function; an error becomes its {@link explain explanation} on standard error and exit code 1.
+ */
 export async function run(main: () => Promise<void>): Promise<void> {
   try {
     await main()

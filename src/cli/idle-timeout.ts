@@ -6,7 +6,8 @@ const LIMIT = 180_000
 const SIGNS = ['request', 'requestfinished', 'console', 'domcontentloaded', 'load'] as const
 
 /**
- * Waits for work on a page, however long it takes on a busy machine, as long as the page loads something or says something.
+ * Waits for work on a page, however long it takes on a busy machine, as long as the page loads something or says
+ * something.
  * @throws Error of one line when it has been idle for {@link LIMIT}
  */
 export async function withIdleTimeout<T>(page: Page, work: () => Promise<T>, limit = LIMIT): Promise<T> {
@@ -14,7 +15,15 @@ export async function withIdleTimeout<T>(page: Page, work: () => Promise<T>, lim
   let timer: NodeJS.Timeout | undefined
   const restart = () => {
     clearTimeout(timer)
-    timer = setTimeout(() => reject(new Error(`The browser has done nothing for ${limit / 1000} seconds: try again when the machine is less busy`)), limit)
+    timer = setTimeout(
+      () =>
+        reject(
+          new Error(
+            `The browser has done nothing for ${limit / 1000} seconds: try again when the machine is less busy`,
+          ),
+        ),
+      limit,
+    )
   }
   restart()
   SIGNS.forEach(sign => page.on(sign as 'load', restart))

@@ -45,7 +45,9 @@ const silence: DeckMessage = { text: '', isFailure: false }
 export function hasScreen(env: NodeJS.ProcessEnv = process.env, platform: string = process.platform): boolean {
   if (env.CI)
     return false
-  return platform === 'darwin' || platform === 'win32' || Boolean(env.DISPLAY || env.WAYLAND_DISPLAY || env.WSL_DISTRO_NAME)
+  return (
+    platform === 'darwin' || platform === 'win32' || Boolean(env.DISPLAY || env.WAYLAND_DISPLAY || env.WSL_DISTRO_NAME)
+  )
 }
 
 /** @throws Error of one line if nothing can listen on a port of this machine */
@@ -53,14 +55,16 @@ async function assertFree(port: string): Promise<void> {
   if (!/^\d+$/.test(port) || Number(port) < 1 || Number(port) > 65_535)
     throw new Error(`--port ${port}: give a number from 1 to 65535`)
   const server = createServer()
-  const problem = await new Promise<NodeJS.ErrnoException | undefined>(resolve => server.once('error', resolve).listen(Number(port), 'localhost', () => resolve(undefined)))
+  const problem = await new Promise<NodeJS.ErrnoException | undefined>(resolve =>
+    server.once('error', resolve).listen(Number(port), 'localhost', () => resolve(undefined)))
   server.close()
   if (problem)
     throw new Error(`--port ${port}: ${problem.code === 'EADDRINUSE' ? 'another program listens there' : `nothing can listen there (${problem.code})`}: choose another one`)
 }
 
 /**
- * Calls a function for each change, never twice at a time: changes that come while it runs lead to one more run at its end.
+ * Calls a function for each change, never twice at a time:
+ * changes that come while it runs lead to one more run at its end.
  * @param action must not throw
  */
 export function oneAtATime(action: () => Promise<void>): () => Promise<void> {
@@ -81,12 +85,22 @@ export function oneAtATime(action: () => Promise<void>): () => Promise<void> {
 }
 
 /**
- * Compiles the deck and shows it with Slidev until it is quit; compiles again when a watched file changes. While an article is bad
- * the last good deck stays, and the terminal and the slides say what is wrong; a new warning is in the terminal, and on the slides for a while.
+ * Compiles the deck and shows it with Slidev until it is quit; compiles again when a watched file changes.
+ * While an article is bad the last good deck stays, and the terminal and the slides say what is wrong;
+ * a new warning is in the terminal, and on the slides for a while.
  * @returns when Slidev has ended, with its exit code; 0 if it was asked to
  * @throws Error of one line if the first compilation fails and there is no older deck to show
  */
-export async function present({ entry, compile, watch: watched, port, remote, kubeconfig, target, open = true }: Talk): Promise<number> {
+export async function present({
+  entry,
+  compile,
+  watch: watched,
+  port,
+  remote,
+  kubeconfig,
+  target,
+  open = true,
+}: Talk): Promise<number> {
   const path = resolve(entry)
   if (port !== undefined)
     await assertFree(port)
@@ -108,12 +122,23 @@ export async function present({ entry, compile, watch: watched, port, remote, ku
 
   // The first browser would be asked for the password: whoever wants one takes the address that holds it.
   const isOpened = open && remote === undefined && hasScreen()
-  const options = [...(isOpened ? ['--open'] : []), ...(port === undefined ? [] : ['--port', port]), ...(remote === undefined ? [] : ['--remote', remote])]
+  const options = [
+    ...(isOpened ? ['--open'] : []),
+    ...(port === undefined ? [] : ['--port', port]),
+    ...(remote === undefined ? [] : ['--remote', remote]),
+  ]
   const env = {
     ...(kubeconfig !== undefined && { VITE_PODIUM_SERVED: kubeconfig }),
-    ...(target && { VITE_PODIUM_CONTEXT: target.context, ...(target.namespace !== undefined && { PODIUM_NAMESPACE: target.namespace }) }),
+    ...(target && {
+      VITE_PODIUM_CONTEXT: target.context,
+      ...(target.namespace !== undefined && { PODIUM_NAMESPACE: target.namespace }),
+    }),
   }
-  const slidev = startSlidev([path, ...options], { cwd: dirname(path), env, stdio: ['inherit', 'inherit', 'inherit', 'ipc'] })
+  const slidev = startSlidev([path, ...options], {
+    cwd: dirname(path),
+    env,
+    stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
+  })
   let fading: NodeJS.Timeout | undefined
   const tell = () => {
     clearTimeout(fading)
@@ -122,7 +147,10 @@ export async function present({ entry, compile, watch: watched, port, remote, ku
     if (!message.isFailure && message.text !== '')
       fading = setTimeout(() => slidev.connected && slidev.send(message = silence), HINT_MS)
   }
-  const watcher = watch(watched, { ignoreInitial: true, awaitWriteFinish: { stabilityThreshold: 40, pollInterval: 10 } })
+  const watcher = watch(watched, {
+    ignoreInitial: true,
+    awaitWriteFinish: { stabilityThreshold: 40, pollInterval: 10 },
+  })
   let updating: Promise<void> | undefined
   const loop = oneAtATime(async () => {
     const next = await recompile()
@@ -143,8 +171,8 @@ export async function present({ entry, compile, watch: watched, port, remote, ku
   slidev.on('spawn', tell)
   // The first slides are ready (src/slidev/warm-up.ts): from now on the machine has time for the compiler.
   slidev.once('message', () => void update())
-  // A terminal sends Ctrl-C to both processes. Otherwise Slidev ends when nobody is connected to it (src/slidev/leave-with-parent.js), and
-  // clears its files away: on Windows a signal would kill it at once.
+  // A terminal sends Ctrl-C to both processes. Otherwise Slidev ends when nobody is connected to it
+  // (src/slidev/leave-with-parent.js), and clears its files away: on Windows a signal would kill it at once.
   let killing: NodeJS.Timeout | undefined
   const forget = whenEnded(() => {
     if (slidev.connected)

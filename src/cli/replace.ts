@@ -19,7 +19,8 @@ async function move(from: string, to: string, path: string): Promise<void> {
 }
 
 /**
- * Makes a file or folder aside and moves it into place when it is whole, so that a failure leaves what stood there before.
+ * Makes a file or folder aside and moves it into place when it is whole, so that a failure leaves what stood there
+ * before.
  * @param path where the result belongs; its parent folders are made
  * @param make writes the result at the path that it is given, a sibling on the same disk
  * @throws Error of one line if another program keeps the old one open

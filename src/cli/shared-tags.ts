@@ -26,5 +26,7 @@ export function sharedTags({ title, description, author, picture, type = 'websit
     ['property', 'og:image:height', '690'],
     ['name', 'twitter:card', 'summary_large_image'],
   ]
-  return tags.flatMap(([kind, name, content]) => content ? [`<meta ${kind}="${name}" content="${escape(content)}">`] : []).join('\n')
+  return tags
+    .flatMap(([kind, name, content]) => (content ? [`<meta ${kind}="${name}" content="${escape(content)}">`] : []))
+    .join('\n')
 }

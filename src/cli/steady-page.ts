@@ -1,6 +1,6 @@
 /**
- * A browser drops all that it is loading when the network of its machine changes, from this machine too: a container that starts would
- * end a build, or keep it waiting for ever.
+ * A browser drops all that it is loading when the network of its machine changes, from this machine too:
+ * a container that starts would end a build, or keep it waiting for ever.
  */
 import type { Page } from 'playwright-core'
 import { DROPPED } from '../slidev/steady/load.ts'

@@ -9,8 +9,8 @@ import { closestMatch } from 'leven'
 const FORMER: Record<string, string> = { '--language': '--lang', '--out-dir': '--out' }
 
 /**
- * The command line as citty takes it: `--remote` may stand without a password, before an article too, and options go by their
- * names of today.
+ * The command line as citty takes it:
+ * `--remote` may stand without a password, before an article too, and options go by their names of today.
  */
 export function readable(words: string[]): string[] {
   return words.flatMap((word, at) => {
@@ -30,13 +30,30 @@ function assertKnown(words: string[], args: ArgsDef, articles: number): void {
   const dashed = words.find(word => /^-[^-].*\.\w+$/.test(word))
   if (dashed)
     throw new Error(`${dashed}: to name a file that begins with a dash, write ./${dashed}`)
-  const options = Object.fromEntries(Object.entries(args).flatMap(([name, arg]) => arg.type === 'positional'
-    ? []
-    : [[name, { type: arg.type === 'boolean' ? 'boolean' as const : 'string' as const, ...('alias' in arg && typeof arg.alias === 'string' ? { short: arg.alias } : {}) }]]))
-  const unknown = words.slice(0, words.indexOf('--') + 1 || undefined).map(word => /^--(?:no-)?([^=]+)/.exec(word)?.[1]).find(name => name && !Object.hasOwn(options, name))
+  const options = Object.fromEntries(
+    Object.entries(args).flatMap(([name, arg]) =>
+      arg.type === 'positional'
+        ? []
+        : [
+            [
+              name,
+              {
+                type: arg.type === 'boolean' ? ('boolean' as const) : ('string' as const),
+                ...('alias' in arg && typeof arg.alias === 'string' ? { short: arg.alias } : {}),
+              },
+            ],
+          ]),
+  )
+  const unknown = words
+    .slice(0, words.indexOf('--') + 1 || undefined)
+    .map(word => /^--(?:no-)?([^=]+)/.exec(word)?.[1])
+    .find(name => name && !Object.hasOwn(options, name))
   const near = unknown && closestMatch(unknown, Object.keys(options), { maxDistance: 2 })
-  if (unknown)
-    throw new Error(`--${unknown}: there is no such option; ${near ? `did you mean --${near}?` : '--help tells which there are'}`)
+  if (unknown) {
+    throw new Error(
+      `--${unknown}: there is no such option; ${near ? `did you mean --${near}?` : '--help tells which there are'}`,
+    )
+  }
   const { positionals } = parseArgs({ args: words, options, allowPositionals: true, allowNegative: true })
   if (positionals.length > articles)
     throw new Error(`${positionals[articles]}: one article at a time`)
@@ -46,7 +63,9 @@ function assertKnown(words: string[], args: ArgsDef, articles: number): void {
 function assertWholeLine(args: ArgsDef): void {
   const { npm_lifecycle_event: script, ...environment } = process.env
   // npm reads --lang as four letters of its own: -l, its long answers, is the first.
-  const kept = Object.keys(args).find(name => environment[`npm_config_${name === 'lang' ? 'long' : name.replaceAll('-', '_')}`] !== undefined)
+  const kept = Object.keys(args).find(
+    name => environment[`npm_config_${name === 'lang' ? 'long' : name.replaceAll('-', '_')}`] !== undefined,
+  )
   if (script && kept)
     throw new Error(`--${kept} went to npm: write npm run ${script} -- --${kept}`)
 }
@@ -65,7 +84,14 @@ export interface Subcommand<T extends ArgsDef> {
 }
 
 /** Gives citty a command that refuses what it doesn't know. */
-export function subcommand<const T extends ArgsDef>({ name, description, notes, args, articles = 1, run }: Subcommand<T>): CommandDef<T> & { notes?: string } {
+export function subcommand<const T extends ArgsDef>({
+  name,
+  description,
+  notes,
+  args,
+  articles = 1,
+  run,
+}: Subcommand<T>): CommandDef<T> & { notes?: string } {
   const command = defineCommand({
     meta: { name, description },
     args,
@@ -80,16 +106,37 @@ export function subcommand<const T extends ArgsDef>({ name, description, notes, 
 
 /** Options that several commands have. */
 export const shared = {
-  article: { type: 'positional', required: false, description: 'An article in Markdown; without one, the talk of this project' },
-  lang: { type: 'string', valueHint: 'CODE', description: 'Language, such as fr: which deck, or that of an article which doesn\'t say it' },
+  article: {
+    type: 'positional',
+    required: false,
+    description: 'An article in Markdown; without one, the talk of this project',
+  },
+  lang: {
+    type: 'string',
+    valueHint: 'CODE',
+    description: 'Language, such as fr: which deck, or that of an article which doesn\'t say it',
+  },
   short: { type: 'boolean', description: 'The short path instead of the whole talk' },
-  minutes: { type: 'string', valueHint: 'NUMBER', description: 'How long the talk may be, for an article: details go into the notes' },
+  minutes: {
+    type: 'string',
+    valueHint: 'NUMBER',
+    description: 'How long the talk may be, for an article: details go into the notes',
+  },
   strict: { type: 'boolean', description: 'Warnings are failures' },
 } as const satisfies ArgsDef
 
 /** Which real cluster is shown, and what of it. */
 export const ownCluster = {
-  'context': { type: 'string', valueHint: 'NAME', description: 'Which cluster of your kubeconfig; the current one by default' },
-  'namespace': { type: 'string', alias: 'n', valueHint: 'NAME', description: 'Which namespace; the context\'s own by default' },
+  'context': {
+    type: 'string',
+    valueHint: 'NAME',
+    description: 'Which cluster of your kubeconfig; the current one by default',
+  },
+  'namespace': {
+    type: 'string',
+    alias: 'n',
+    valueHint: 'NAME',
+    description: 'Which namespace; the context\'s own by default',
+  },
   'all-namespaces': { type: 'boolean', alias: 'A', description: 'All namespaces' },
 } as const satisfies ArgsDef

@@ -4,7 +4,10 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 
-/** Folders of work in progress, by the process that works there: `.making-4711-x8Yz`, or `podium-4711-x8Yz` among temporary files. */
+/**
+ * Folders of work in progress, by the process that works there:
+ * `.making-4711-x8Yz`, or `podium-4711-x8Yz` among temporary files.
+ */
 const RE_NAME = /^(?:\.making|podium)-(\d+)-/
 const open = new Set<string>()
 
@@ -19,8 +22,13 @@ export async function makeFolder(path: string): Promise<void> {
     await makeFolder(dirname(path))
     problem = await attempt()
   }
-  if (problem === 'EEXIST' ? !statSync(path).isDirectory() : problem !== undefined)
-    throw new Error(`${path}: no folder can be made there (${problem === 'EEXIST' || problem === 'ENOTDIR' ? 'a file is in the way' : problem}): choose another place with --out`)
+  if (problem === 'EEXIST' ? !statSync(path).isDirectory() : problem !== undefined) {
+    throw new Error(
+      `${path}: no folder can be made there `
+      + `(${problem === 'EEXIST' || problem === 'ENOTDIR' ? 'a file is in the way' : problem}): `
+      + 'choose another place with --out',
+    )
+  }
 }
 
 /** Whether a process runs, anybody's. */
@@ -33,7 +41,10 @@ export function isAlive(pid: number): boolean {
   }
 }
 
-/** Takes away what killed runs have left in a folder; what such a run had moved aside, and not yet replaced, goes back to its place. */
+/**
+ * Takes away what killed runs have left in a folder;
+ * what such a run had moved aside, and not yet replaced, goes back to its place.
+ */
 async function sweep(parent: string): Promise<void> {
   for (const name of await readdir(parent)) {
     const pid = RE_NAME.exec(name)?.[1]
@@ -60,8 +71,8 @@ function leave(signal: NodeJS.Signals, number: number): void {
 }
 
 /**
- * Works in a folder of its own, of which nothing is left: not when the work fails, nor when it is interrupted; and if it is killed,
- * the next work in the same place clears it away.
+ * Works in a folder of its own, of which nothing is left: not when the work fails, nor when it is interrupted;
+ * and if it is killed, the next work in the same place clears it away.
  * @param parent where the folder stands; made if need be
  */
 export async function inTemporaryFolder<T>(parent: string, work: (folder: string) => Promise<T>): Promise<T> {
@@ -70,7 +81,9 @@ export async function inTemporaryFolder<T>(parent: string, work: (folder: string
   if (open.size === 0)
     process.once('exit', clear).on('SIGINT', leave).on('SIGTERM', leave).on('SIGHUP', leave)
   // The temporary folder of macOS is a link, which Vite would follow on its own.
-  const folder = await mkdtemp(join(await realpath(parent), `${parent === tmpdir() ? 'podium' : '.making'}-${process.pid}-`))
+  const folder = await mkdtemp(
+    join(await realpath(parent), `${parent === tmpdir() ? 'podium' : '.making'}-${process.pid}-`),
+  )
   open.add(folder)
   try {
     return await work(folder)
@@ -84,8 +97,8 @@ export async function inTemporaryFolder<T>(parent: string, work: (folder: string
 }
 
 /**
- * Works with a folder of its own for temporary files. Browsers keep their profiles there: what a killed run leaves of them too is
- * cleared away by the next.
+ * Works with a folder of its own for temporary files. Browsers keep their profiles there:
+ * what a killed run leaves of them too is cleared away by the next.
  */
 export async function withTemporaryFiles<T>(work: () => Promise<T>): Promise<T> {
   const before = { TMPDIR: process.env.TMPDIR, JITI_FS_CACHE: process.env.JITI_FS_CACHE }

@@ -1,4 +1,7 @@
-/** Whoever starts a server ends it too, in whatever way: by a signal, by closing the terminal, or by ending npm, which may not be able to say so. */
+/**
+ * Whoever starts a server ends it too, in whatever way:
+ * by a signal, by closing the terminal, or by ending npm, which may not be able to say so.
+ */
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import process from 'node:process'

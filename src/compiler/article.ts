@@ -29,7 +29,9 @@ import { startsOf } from './speaker/lines.ts'
 import { withoutSpeakerNotes } from './speaker/take-out.ts'
 import { sealed, withNotes } from './speaker/told.ts'
 
-/** An article as it was read: its own words about itself, and its Markdown as a tree whose lines are those of the file. */
+/**
+ * An article as it was read: its own words about itself, and its Markdown as a tree whose lines are those of the file.
+ */
 export interface Article {
   /** As it was named by the caller; `source` lines of slides and diagnostics begin with it. */
   file: string
@@ -69,8 +71,13 @@ const MAX_DEPTH = 200
 export function decodeArticle(bytes: Uint8Array, file: string): string {
   if (PACKED.every((byte, at) => bytes[at] === byte))
     throw new ArticleError(file, 1, HOW_TO_UNPACK)
-  if (bytes.length > MAX_ARTICLE_BYTES)
-    throw new ArticleError(file, 1, `the article has ${bytes.length} bytes, more than ${MAX_ARTICLE_BYTES}: split it into several articles`)
+  if (bytes.length > MAX_ARTICLE_BYTES) {
+    throw new ArticleError(
+      file,
+      1,
+      `the article has ${bytes.length} bytes, more than ${MAX_ARTICLE_BYTES}: split it into several articles`,
+    )
+  }
   if (bytes[0] === 0xFF && bytes[1] === 0xFE)
     return decode('utf-16le', bytes, file)
   if (bytes[0] === 0xFE && bytes[1] === 0xFF)
@@ -100,7 +107,12 @@ function lineOfBrokenByte(bytes: Uint8Array): number {
  * @param plan what is planned for its headings, by their ids
  * @throws {ArticleError} for front matter that can't be read.
  */
-export function readArticle(given: string, file: string, findText: TextLookup = () => undefined, plan: DeckPlan['slides'] = {}): Article {
+export function readArticle(
+  given: string,
+  file: string,
+  findText: TextLookup = () => undefined,
+  plan: DeckPlan['slides'] = {},
+): Article {
   const source = asTyped(given)
   const { meta, body, bodyLine } = splitFrontMatter(source, file)
   if (body.trim() === '')
@@ -108,12 +120,26 @@ export function readArticle(given: string, file: string, findText: TextLookup = 
   const report = createReporter(file)
   const formulas: FoundFormula[] = []
   const planned = new Set(Object.keys(plan).map(key => key.split('/')[0]!))
-  const { text, tree: read } = readBody(body, { file, report, bodyLine, findText, isPlanned: id => planned.has(id), formulas, depth: 0 })
+  const { text, tree: read } = readBody(body, {
+    file,
+    report,
+    bodyLine,
+    findText,
+    isPlanned: id => planned.has(id),
+    formulas,
+    depth: 0,
+  })
   const tree = { ...read, children: findHeadings(keepVerse(read.children, text), meta.title !== undefined) }
-  if (depthOf(tree) > MAX_DEPTH)
-    throw new ArticleError(file, bodyLine, `lists and quotes are nested more than ${MAX_DEPTH} levels deep: flatten them`)
+  if (depthOf(tree) > MAX_DEPTH) {
+    throw new ArticleError(
+      file,
+      bodyLine,
+      `lists and quotes are nested more than ${MAX_DEPTH} levels deep: flatten them`,
+    )
+  }
   meta.refused?.forEach(({ line, message }) => report.warn(line, message))
-  unclosedFences(tree, text.split('\n')).forEach(line => report.warn(line + bodyLine - 1, 'the code that begins here is never closed: write ``` on a line after it'))
+  unclosedFences(tree, text.split('\n')).forEach(line =>
+    report.warn(line + bodyLine - 1, 'the code that begins here is never closed: write ``` on a line after it'))
   const lines = source.split('\n').length
   return { file, meta, text, tree, bodyLine, lines, report, marks: [], marksOfOne: [], told: [], formulas }
 }
@@ -121,9 +147,18 @@ export function readArticle(given: string, file: string, findText: TextLookup = 
 // eslint-disable-next-line no-control-regex
 const RE_COLOURS = /\u001B\[[\d;]*[a-z]/gi
 
-/** A text without what programs and systems leave in files: marks of byte order, carriage returns, colours of a terminal, letters taken apart. */
+/**
+ * A text without what programs and systems leave in files:
+ * marks of byte order, carriage returns, colours of a terminal, letters taken apart.
+ */
 function asTyped(text: string): string {
-  return text.toWellFormed().normalize('NFC').replace(/^\uFEFF+/, '').replace(/\r\n?/g, '\n').replace(RE_COLOURS, '').replace(/\0/g, '')
+  return text
+    .toWellFormed()
+    .normalize('NFC')
+    .replace(/^\uFEFF+/, '')
+    .replace(/\r\n?/g, '\n')
+    .replace(RE_COLOURS, '')
+    .replace(/\0/g, '')
 }
 
 interface Reading {
@@ -152,8 +187,13 @@ function readBody(body: string, reading: Reading): { text: string, tree: Root } 
   const { text: open, notes, doubtful } = reading.isNote
     ? { text: written, notes: [], doubtful: [] }
     : withoutSpeakerNotes(written, text => codeRegions(parse(text)))
-  const { text: hidden, formulas: found } = withoutFormulas(openLines(readLines(readTags(open, gathered), gathered, reading.isPlanned)), formulas.length)
-  formulas.push(...found.map(formula => ({ ...formula, tex: withoutSigns(formula.tex), source: withoutSigns(formula.source) })))
+  const { text: hidden, formulas: found } = withoutFormulas(
+    openLines(readLines(readTags(open, gathered), gathered, reading.isPlanned)),
+    formulas.length,
+  )
+  formulas.push(
+    ...found.map(formula => ({ ...formula, tex: withoutSigns(formula.tex), source: withoutSigns(formula.source) })),
+  )
   const withMarks = (markdown: string) => readMarks(markdown, gathered)
   const marked = withMarks(hidden)
   // A footnote in the middle of a sentence has such marks of its own.
@@ -162,15 +202,20 @@ function readBody(body: string, reading: Reading): { text: string, tree: Root } 
   const text = openLines(marked + gathered.footnotes.map((note, i) => `\n\n[^note-${i + 1}]: ${note}`).join(''))
   const tree = joinLines(withoutDirectives(withoutFences(parseMarkdown(text), text)))
   const warn = (line: number, message: string) => report.warn(depth === 0 ? line + bodyLine : bodyLine, message)
-  gathered.leftOut.forEach(({ tag, line }) => warn(line, `${brief(tag)} is left out: what it shows is known to its site alone`))
+  gathered.leftOut.forEach(({ tag, line }) =>
+    warn(line, `${brief(tag)} is left out: what it shows is known to its site alone`))
   let isIncomplete = gathered.leftOut.length > 0
   const children = bringIn(tree.children, {
     inclusions: gathered.inclusions,
     findText: address => depth < MAX_INCLUSIONS ? findText(address) : undefined,
-    blocksOf: markdown => readBody(splitFrontMatter(markdown, file).body, { ...reading, depth: depth + 1 }).tree.children,
+    blocksOf: markdown =>
+      readBody(splitFrontMatter(markdown, file).body, { ...reading, depth: depth + 1 }).tree.children,
     leaveOut({ tag, address, line }) {
       isIncomplete = true
-      warn(line, `${brief(tag)} is left out: there is no ${address} in the article's folder or its site that could be read`)
+      warn(
+        line,
+        `${brief(tag)} is left out: there is no ${address} in the article's folder or its site that could be read`,
+      )
     },
   })
   const shown = withTableCaptions(settleSides(openTables(isIncomplete ? children.map(withoutReferences) : children)))
@@ -186,14 +231,22 @@ function readBody(body: string, reading: Reading): { text: string, tree: Root } 
 
 /** "Note:" in an article may be meant for its readers or for the speaker. `others`: more such lines. */
 function forEverybody(others: number[]): string {
-  const more = others.length === 0 ? '' : `, and on line ${others.slice(0, 3).join(', ')}${others.length > 3 ? '…' : ''}`
+  const more
+    = others.length === 0 ? '' : `, and on line ${others.slice(0, 3).join(', ')}${others.length > 3 ? '…' : ''}`
   return `“Note:” is for everybody here${more}: what is for the speaker alone is written <!-- note: … -->`
 }
 
 /** `[words][name]` and `[words][]` → words: the addresses of such links stood in a file that isn't there. */
 function withoutReferences<T extends Node>(node: T): T {
-  if (node.type === 'text')
-    return { ...node, value: node.value.replace(/(?<![\p{L}\p{N}\])])\[([^[\]]+)\]\[([^[\]]*)\]/gu, (all, words: string, name: string) => /\p{L}/u.test(name || words) ? words : all) }
+  if (node.type === 'text') {
+    return {
+      ...node,
+      value: node.value.replace(
+        /(?<![\p{L}\p{N}\])])\[([^[\]]+)\]\[([^[\]]*)\]/gu,
+        (all, words: string, name: string) => (/\p{L}/u.test(name || words) ? words : all),
+      ),
+    }
+  }
   return 'children' in node ? { ...node, children: (node.children as Node[]).map(withoutReferences) } : node
 }
 
@@ -204,7 +257,9 @@ function brief(tag: string): string {
 
 /** Parses twice where there may be formulas: only Markdown knows what is code. `first`: the number of the first one. */
 function withoutFormulas(body: string, first: number): HiddenFormulas {
-  return /\$|\\[([]|\\begin\{/.test(body) ? hideFormulas(body, codeRegions(parse(body)), first) : { text: body, formulas: [] }
+  return /\$|\\[([]|\\begin\{/.test(body)
+    ? hideFormulas(body, codeRegions(parse(body)), first)
+    : { text: body, formulas: [] }
 }
 
 /** Lines of the fences that open code and don't end: the rest of what they stand in counts as code. */
@@ -213,7 +268,9 @@ function unclosedFences(node: Node, lines: string[]): number[] {
     return 'children' in node ? (node.children as Node[]).flatMap(child => unclosedFences(child, lines)) : []
   const { start, end } = node.position
   const opening = /^(?:`{3,}|~{3,})/.exec(lines[start.line - 1]!.slice(start.column - 1))?.[0]
-  return opening && !(end.line > start.line && lines[end.line - 1]!.replace(/^[\s>]*/, '').startsWith(opening)) ? [start.line] : []
+  return opening && !(end.line > start.line && lines[end.line - 1]!.replace(/^[\s>]*/, '').startsWith(opening))
+    ? [start.line]
+    : []
 }
 
 /** Depth of a tree, without recursion: a hostile article may nest deeper than the stack. */

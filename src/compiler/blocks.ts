@@ -8,7 +8,12 @@ export type Kind = 'prose' | 'aside' | 'list' | 'table' | 'code' | 'quote' | 'pi
 export interface Picture extends Paragraph { children: [Image] }
 
 /** A list item of the shape "name - description". */
-export interface NamedItem { name: PhrasingContent[], description: PhrasingContent[], rest: RootContent[], item: ListItem }
+export interface NamedItem {
+  name: PhrasingContent[]
+  description: PhrasingContent[]
+  rest: RootContent[]
+  item: ListItem
+}
 
 const RE_NAME_END = /^\s*(?:[–—-]\s|:\s|\s[–—])\s*/
 const RE_PLAIN_NAME = /^(\S(?:.{0,38}\S)?)\s*(?:\s[–—-]\s+|(?<=\S)\s?:\s+)/
@@ -72,12 +77,22 @@ function namedItem(item: ListItem): NamedItem | undefined {
     const match = inside ? /^\s+/.exec(second.value) : RE_NAME_END.exec(second.value)
     if (!match)
       return undefined
-    return { name: [first], description: trimStart(second.value.slice(match[0].length), head.children.slice(2)), rest, item }
+    return {
+      name: [first],
+      description: trimStart(second.value.slice(match[0].length), head.children.slice(2)),
+      rest,
+      item,
+    }
   }
   const match = first.type === 'text' ? RE_PLAIN_NAME.exec(first.value) : null
   if (!match || first.type !== 'text' || match[1]!.split(/\s+/).length > MAX_NAME_WORDS)
     return undefined
-  return { name: [text(match[1]!)], description: trimStart(first.value.slice(match[0].length), head.children.slice(1)), rest, item }
+  return {
+    name: [text(match[1]!)],
+    description: trimStart(first.value.slice(match[0].length), head.children.slice(1)),
+    rest,
+    item,
+  }
 }
 
 function trimStart(value: string, others: PhrasingContent[]): PhrasingContent[] {
@@ -95,14 +110,19 @@ export function isLinkList(list: List): boolean {
 
 const RE_READING = /^(?:read|to read|further reading|à lire|lire)\s*:/i
 
-/** Whether a paragraph says what to read: "Read:", then links to the web and nothing else but what stands between them. */
+/**
+ * Whether a paragraph says what to read: "Read:", then links to the web and nothing else but what stands between them.
+ */
 export function isReading(block: RootContent): block is Paragraph {
   if (block.type !== 'paragraph' || !RE_READING.test(plainText(block)))
     return false
   const links = linksIn(block)
   const words = block.children.filter(child => child.type !== 'link')
-  return links.length > 0 && links.every(({ url }) => /^https?:\/\//i.test(url))
-    && words.every(child => child.type === 'text' && /^[\s,;.·|–—-]*(?:(?:and|et)\s)?$/i.test(child.value.replace(RE_READING, '')))
+  return links.length > 0
+    && links.every(({ url }) => /^https?:\/\//i.test(url))
+    && words.every(
+      child => child.type === 'text' && /^[\s,;.·|–—-]*(?:(?:and|et)\s)?$/i.test(child.value.replace(RE_READING, '')),
+    )
 }
 
 /** The links of a block. */
@@ -116,7 +136,11 @@ export function linksIn(node: Nodes): Link[] {
 export function isNavigation(block: RootContent): boolean {
   const children = block.type === 'paragraph' ? block.children : []
   const links = children.filter(child => child.type === 'link')
-  return links.length > 1 && links.every(({ url }) => !/^[a-z]+:/i.test(url)) && children.every(child => child.type === 'link' || (child.type === 'text' && /^[\s|·•/←→«»<>-]*$/.test(child.value)))
+  return links.length > 1
+    && links.every(({ url }) => !/^[a-z]+:/i.test(url))
+    && children.every(
+      child => child.type === 'link' || (child.type === 'text' && /^[\s|·•/←→«»<>-]*$/.test(child.value)),
+    )
 }
 
 /** Characters of words that name what stands below them. */
@@ -124,7 +148,9 @@ const LONGEST_LABEL = 80
 
 /** Whether a paragraph is a name set in bold, as people write a heading below the headings: "**On the server**". */
 export function isLabel(block: RootContent): block is Paragraph {
-  const [only, ...rest] = block.type === 'paragraph' ? block.children.filter(child => child.type !== 'text' || !/^[\s:：]*$/.test(child.value)) : []
+  const [only, ...rest] = block.type === 'paragraph'
+    ? block.children.filter(child => child.type !== 'text' || !/^[\s:：]*$/.test(child.value))
+    : []
   const words = only?.type === 'strong' && rest.length === 0 ? plainText(only) : ''
   return words !== '' && words.length <= LONGEST_LABEL && !/[.!…。！]$/.test(words)
 }
@@ -135,7 +161,10 @@ const RE_CREDIT = /^(?:header |cover |title )?(?:photo|photograph|image|picture|
 /** Whether a paragraph that stands under a picture speaks of it: it is numbered, set apart, or the page has it so. */
 export function isCaption(block: RootContent): block is Paragraph {
   const [only, ...rest] = block.type === 'paragraph' ? block.children : []
-  return block.type === 'paragraph' && (block.data?.caption === true || (only?.type === 'emphasis' && rest.length === 0) || RE_FIGURE.test(plainText(block)))
+  return block.type === 'paragraph'
+    && (block.data?.caption === true
+      || (only?.type === 'emphasis' && rest.length === 0)
+      || RE_FIGURE.test(plainText(block)))
 }
 
 /** Whether a paragraph, set apart, only says who made a picture. */

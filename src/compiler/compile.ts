@@ -97,20 +97,55 @@ export function compile(source: string, options: CompileOptions): Deck {
     ...body.filter(isBehind),
   ]
   const hidden: Deck['hidden'] = []
-  const fitted = fitSlides(joinedWithNext(made, article.marksOfOne, article.report), { language, report: article.report, minutes: options.minutes, marksOfOne: article.marksOfOne, hidden })
+  const fitted = fitSlides(joinedWithNext(made, article.marksOfOne, article.report), {
+    language,
+    report: article.report,
+    minutes: options.minutes,
+    marksOfOne: article.marksOfOne,
+    hidden,
+  })
   const stepped = withItemClicks(fitted, article)
   const chosen = options.short ? shortPath(stepped) : stepped
-  const named = nameSlides(withChapters(withPartArt(options.short ? chosen : withOwnSlides(chosen, article, options.findSlide), illustrations.get('cover'))))
+  const named = nameSlides(
+    withChapters(
+      withPartArt(
+        options.short ? chosen : withOwnSlides(chosen, article, options.findSlide),
+        illustrations.get('cover'),
+      ),
+    ),
+  )
   const slides = resolveLinks(pointNames(named), anchorsOf(named, outline), article)
 
   const minutes = minutesOf(slides)
-  const headmatter = { ...headmatterOf(article.meta, language), ...lookOf(article.meta.look, options, article.report.warn), ...plan?.headmatter, ...options.headmatter, duration: `${minutes}min`, slides: slides.length, totalMinutes: minutes }
+  const headmatter = {
+    ...headmatterOf(article.meta, language),
+    ...lookOf(article.meta.look, options, article.report.warn),
+    ...plan?.headmatter,
+    ...options.headmatter,
+    duration: `${minutes}min`,
+    slides: slides.length,
+    totalMinutes: minutes,
+  }
   const moments = momentsOf(slides)
-  const texts = slides.map((slide, i) => textOfSlide(slide, file, language, i === 0 ? headmatter : undefined, moments[i]))
+  const texts = slides.map((slide, i) =>
+    textOfSlide(slide, file, language, i === 0 ? headmatter : undefined, moments[i]))
   const text = textOfDeck(texts)
   assertReadsBack(text, texts, file)
-  const blocks = article.tree.children.map(block => ({ line: lineOf(block, article), isHeading: block.type === 'heading' }))
-  return { text, title: outline.title, language, isLanguageGuessed: given === undefined && guessed === undefined, slides, blocks, hidden, minutes, warnings: [...unmatchedEntries(plan, outline, made), ...article.report.warnings] }
+  const blocks = article.tree.children.map(block => ({
+    line: lineOf(block, article),
+    isHeading: block.type === 'heading',
+  }))
+  return {
+    text,
+    title: outline.title,
+    language,
+    isLanguageGuessed: given === undefined && guessed === undefined,
+    slides,
+    blocks,
+    hidden,
+    minutes,
+    warnings: [...unmatchedEntries(plan, outline, made), ...article.report.warnings],
+  }
 }
 
 /** An article's words, code aside: its first blocks tell enough. */

@@ -20,7 +20,9 @@ export class ArticleError extends Error {
   }
 }
 
-/** `article.md:12: message`, the form that editors turn into a link; `deck.config.ts: message` where there is no line. */
+/**
+ * `article.md:12: message`, the form that editors turn into a link; `deck.config.ts: message` where there is no line.
+ */
 export function formatDiagnostic({ file, line, message }: Diagnostic): string {
   return `${file}${line === undefined ? '' : `:${line}`}: ${message}`
 }

@@ -39,23 +39,40 @@ const fitters: Record<LayoutName, Fitter> = {
 }
 
 /**
- * Fits every slide; then slides that share a heading say which part they are. Only they need room for that in their titles, so
- * which ones they are is found out first.
+ * Fits every slide; then slides that share a heading say which part they are.
+ * Only they need room for that in their titles, so which ones they are is found out first.
  */
 export function fitSlides(given: Slide[], context: FitContext): Slide[] {
-  const slides = toldApart(given.map(slide => ({ ...slide, counted: nameOf(slide) })), context.language, (slide, title) => titleLines({ ...slide, title }) <= titleType.maxLines)
+  const slides = toldApart(
+    given.map(slide => ({ ...slide, counted: nameOf(slide) })),
+    context.language,
+    (slide, title) => titleLines({ ...slide, title }) <= titleType.maxLines,
+  )
   const silent: FitContext = { ...context, report: { warnings: [], warn() {} } }
   const totals = totalsOf(slides.flatMap(slide => fitSlide(slide, silent)))
   const { language, marksOfOne = [] } = context
-  const fitted = withOwnMarks(slides.flatMap(slide => fitSlide({ ...slide, isPart: totals.get(nameOf(slide))! > 1 }, context)
-    .map((part, i, [first]) => ({ ...part, split: { nth: i + 1, line: first!.source.first } }))), marksOfOne, context.report)
+  const fitted = withOwnMarks(
+    slides.flatMap(slide =>
+      fitSlide({ ...slide, isPart: totals.get(nameOf(slide))! > 1 }, context).map((part, i, [first]) => ({
+        ...part,
+        split: { nth: i + 1, line: first!.source.first },
+      }))),
+    marksOfOne,
+    context.report,
+  )
   context.hidden?.push(...fitted.filter(({ own }) => own?.some(({ hide }) => hide)).map(({ source }) => source))
-  const numbered = numberParts(context.minutes === undefined ? fitted : ofLength(fitted, context.minutes, some => minutesOf(numberParts(some, language))), language)
+  const numbered = numberParts(
+    context.minutes === undefined
+      ? fitted
+      : ofLength(fitted, context.minutes, some => minutesOf(numberParts(some, language))),
+    language,
+  )
   if (marksOfOne.length === 0)
     return numbered.map(finished)
   // A title of more lines leaves less room.
   return saidOfOne(numbered, language)
-    .flatMap((slide, i) => titleLines(slide) > titleLines(numbered[i]!) ? fitSlide({ ...slide, isPart: false }, context) : [slide])
+    .flatMap((slide, i) =>
+      titleLines(slide) > titleLines(numbered[i]!) ? fitSlide({ ...slide, isPart: false }, context) : [slide])
     .map(finished)
 }
 
@@ -82,7 +99,13 @@ function totalsOf(slides: Slide[]): Map<string, number> {
 
 /** Slides that are called alike get titles that tell them apart or, where there are none, numbers. */
 function numberParts(slides: Slide[], language: string): Slide[] {
-  const apart = withoutSilenced(toldApart(withAliases(slides), language, (slide, title) => titleLines({ ...slide, title, isPart: false }) <= titleLines(slide)))
+  const apart = withoutSilenced(
+    toldApart(
+      withAliases(slides),
+      language,
+      (slide, title) => titleLines({ ...slide, title, isPart: false }) <= titleLines(slide),
+    ),
+  )
   const totals = totalsOf(apart)
   const seen = new Map<string, number>()
   return apart.map((slide) => {
@@ -97,7 +120,10 @@ function numberParts(slides: Slide[], language: string): Slide[] {
   })
 }
 
-/** The parts of a section have addresses that count them, whatever they are called; a question and its answer are said once. */
+/**
+ * The parts of a section have addresses that count them, whatever they are called;
+ * a question and its answer are said once.
+ */
 function withAliases(slides: Slide[]): Slide[] {
   const seen = new Map<string, number>()
   return slides.map((slide) => {

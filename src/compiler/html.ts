@@ -1,6 +1,17 @@
 import type { Element, Text } from 'hast'
 import type { State } from 'hast-util-to-mdast'
-import type { BlockContent, DefinitionContent, FootnoteReference, Html, Nodes, Paragraph, Parents, PhrasingContent, Root, RootContent } from 'mdast'
+import type {
+  BlockContent,
+  DefinitionContent,
+  FootnoteReference,
+  Html,
+  Nodes,
+  Paragraph,
+  Parents,
+  PhrasingContent,
+  Root,
+  RootContent,
+} from 'mdast'
 import type { Article } from './article.ts'
 import type { Script } from './tree.ts'
 import { raw } from 'hast-util-raw'
@@ -12,12 +23,62 @@ import { isPhrasing, joinTexts, lineOf, placeAt, plainText, text } from './tree.
 
 /** Elements that have a Markdown equal, or whose text is shown. */
 const HARMLESS = new Set(defaultSchema.tagNames)
-for (const name of ['abbr', 'address', 'article', 'aside', 'bdi', 'bdo', 'button', 'caption', 'center', 'cite', 'col', 'colgroup', 'dfn', 'figcaption', 'figure', 'font', 'footer', 'form', 'header', 'hgroup', 'label', 'legend', 'main', 'mark', 'nav', 'option', 'small', 'time', 'u', 'wbr'])
+for (const name of [
+  'abbr',
+  'address',
+  'article',
+  'aside',
+  'bdi',
+  'bdo',
+  'button',
+  'caption',
+  'center',
+  'cite',
+  'col',
+  'colgroup',
+  'dfn',
+  'figcaption',
+  'figure',
+  'font',
+  'footer',
+  'form',
+  'header',
+  'hgroup',
+  'label',
+  'legend',
+  'main',
+  'mark',
+  'nav',
+  'option',
+  'small',
+  'time',
+  'u',
+  'wbr',
+]) {
   HARMLESS.add(name)
+}
 
 /** Elements that are left out with everything in them. */
-const LEFT_OUT = 'script|style|template|svg|math|iframe|object|noscript|title|head|select|video|audio|canvas|xmp|plaintext'
-const LEFT_OUT_NAMES = new Set([...LEFT_OUT.split('|'), 'embed', 'base', 'link', 'meta', 'html', 'body', 'input', 'source', 'track', 'param', 'noembed', 'noframes', 'frame', 'frameset', 'applet'])
+const LEFT_OUT
+  = 'script|style|template|svg|math|iframe|object|noscript|title|head|select|video|audio|canvas|xmp|plaintext'
+const LEFT_OUT_NAMES = new Set([
+  ...LEFT_OUT.split('|'),
+  'embed',
+  'base',
+  'link',
+  'meta',
+  'html',
+  'body',
+  'input',
+  'source',
+  'track',
+  'param',
+  'noembed',
+  'noframes',
+  'frame',
+  'frameset',
+  'applet',
+])
 const RE_LEFT_OUT = new RegExp(`<(${LEFT_OUT})\\b[^>]*>[\\s\\S]*?</\\1\\s*>`, 'gi')
 /** A film, its address in the tag or in one of its own; within a line its end is a piece of its own. */
 const RE_FILM = /<video\b([^>]*)>(?:([\s\S]*?)<\/video\s*>)?|<\/video\s*>/gi
@@ -41,12 +102,14 @@ declare module 'mdast' {
 }
 
 /**
- * Replaces raw HTML: harmless elements by their Markdown equals, unknown tags (`Vec<String>`, `<your-token>`) by literal
- * text; scripts, styles and the like are left out with a warning, comments without one. Works block by block, so that an
- * unclosed tag can't swallow what follows.
+ * Replaces raw HTML: harmless elements by their Markdown equals, unknown tags (`Vec<String>`, `<your-token>`) by
+ * literal text; scripts, styles and the like are left out with a warning, comments without one. Works block by block,
+ * so that an unclosed tag can't swallow what follows.
  */
 export function replaceHtml(article: Article): Article {
-  const closed = new Set(htmlIn(article.tree).flatMap(({ value }) => [...value.matchAll(RE_CLOSING)].map(([, name]) => name!.toLowerCase())))
+  const closed = new Set(
+    htmlIn(article.tree).flatMap(({ value }) => [...value.matchAll(RE_CLOSING)].map(([, name]) => name!.toLowerCase())),
+  )
   const children = article.tree.children.flatMap(block => replaceInBlock(block, article, closed))
   return { ...article, tree: { ...article.tree, children } }
 }
@@ -76,7 +139,10 @@ function withoutTargets<T extends Nodes>(node: T): T {
   const children = node.children as Nodes[]
   const isTarget = (at: number) => {
     const [opening, closing] = [children[at], children[at + 1]]
-    return opening?.type === 'html' && closing?.type === 'html' && /^<a\s(?!.*\shref)/i.test(opening.value) && /^<\/a\s*>$/i.test(closing.value)
+    return opening?.type === 'html'
+      && closing?.type === 'html'
+      && /^<a\s(?!.*\shref)/i.test(opening.value)
+      && /^<\/a\s*>$/i.test(closing.value)
   }
   return { ...node, children: children.filter((_, at) => !isTarget(at) && !isTarget(at - 1)).map(withoutTargets) }
 }
@@ -89,15 +155,24 @@ function warn(article: Article, node: Nodes, what: string) {
 function toBlocks(blocks: RootContent[]): RootContent[] {
   if (blocks.length === 0)
     return []
-  const hast = toHast({ type: 'root', children: blocks }, { allowDangerousHtml: true, handlers: { footnoteReference: signOfNote } })
+  const hast = toHast(
+    { type: 'root', children: blocks },
+    { allowDangerousHtml: true, handlers: { footnoteReference: signOfNote } },
+  )
   const safe = sanitize(raw(hast), schema)
-  const mdast = toMdast(safe, { nodeHandlers: { comment: () => undefined }, handlers: { sup: scripted, sub: scripted, figcaption: captionOf } }) as Root
-  return legalise(mdast).children.map(node => isPhrasing(node) ? { type: 'paragraph', children: [node] } as Paragraph : node)
+  const mdast = toMdast(safe, {
+    nodeHandlers: { comment: () => undefined },
+    handlers: { sup: scripted, sub: scripted, figcaption: captionOf },
+  }) as Root
+  return legalise(mdast).children.map(node =>
+    isPhrasing(node) ? ({ type: 'paragraph', children: [node] } as Paragraph) : node)
 }
 
 declare module 'mdast' {
   interface EmphasisData {
-    /** Emphasis in name only: HTML's `<sup>` or `<sub>`, which Markdown doesn't have, on its way through the conversion. */
+    /**
+     * Emphasis in name only: HTML's `<sup>` or `<sub>`, which Markdown doesn't have, on its way through the conversion.
+     */
     script?: Script['type']
   }
 }
@@ -115,7 +190,9 @@ function scripted(state: State, element: Element): Nodes[] {
   const children = state.all(element) as PhrasingContent[]
   const words = plainText(children)
   const isPrint = words.length > LONGEST_SCRIPT || /\p{L}{2,}\s+\p{L}{2,}/u.test(words)
-  return isPrint || words === '' ? children : [{ type: 'emphasis', children, data: { script: element.tagName === 'sup' ? 'superscript' : 'subscript' } }]
+  return isPrint || words === ''
+    ? children
+    : [{ type: 'emphasis', children, data: { script: element.tagName === 'sup' ? 'superscript' : 'subscript' } }]
 }
 
 /** A footnote's number on its way through HTML, which would make a link of it. */
@@ -127,16 +204,30 @@ function signOfNote(_: unknown, { label, identifier }: FootnoteReference): Text 
 }
 
 function notesIn(words: string): PhrasingContent[] {
-  return words.split(RE_NOTE).flatMap((part, i): PhrasingContent[] => i % 2 === 1 ? [{ type: 'footnoteReference', identifier: part, label: part }] : part === '' ? [] : [text(part)])
+  return words
+    .split(RE_NOTE)
+    .flatMap((part, i): PhrasingContent[] =>
+      i % 2 === 1 ? [{ type: 'footnoteReference', identifier: part, label: part }] : part === '' ? [] : [text(part)])
 }
 
-const WORDS_ONLY = new Set(['paragraph', 'heading', 'tableCell', 'emphasis', 'strong', 'delete', 'link', 'superscript', 'subscript'])
+const WORDS_ONLY = new Set([
+  'paragraph',
+  'heading',
+  'tableCell',
+  'emphasis',
+  'strong',
+  'delete',
+  'link',
+  'superscript',
+  'subscript',
+])
 
 /** HTML may put blocks where Markdown has words alone: there they become words, and code becomes code in the line. */
 function legalise<T extends Nodes>(node: T): T {
   if (!('children' in node))
     return node
-  const children: Nodes[] = (node.children as Nodes[]).flatMap((child): Nodes[] => child.type === 'text' ? notesIn(child.value) : [legalise(child)])
+  const children: Nodes[] = (node.children as Nodes[]).flatMap((child): Nodes[] =>
+    child.type === 'text' ? notesIn(child.value) : [legalise(child)])
   if (node.type === 'emphasis' && node.data?.script)
     return { type: node.data.script, children: joinTexts(children.flatMap(wordsOf)) } as Nodes as T
   return { ...node, children: WORDS_ONLY.has(node.type) ? joinTexts(children.flatMap(wordsOf)) : children } as T
@@ -151,7 +242,9 @@ function wordsOf(node: Nodes): PhrasingContent[] {
 }
 
 function withPosition(blocks: RootContent[], from: RootContent, anchors: string[]): RootContent[] {
-  const placed = placeAt(blocks, from.position).map(block => ({ ...block, data: { ...block.data, ...from.data } }) as RootContent)
+  const placed = placeAt(blocks, from.position).map(
+    block => ({ ...block, data: { ...block.data, ...from.data } }) as RootContent,
+  )
   if (anchors.length === 0)
     return placed
   const [first = { type: 'paragraph', children: [], position: from.position } satisfies Paragraph, ...rest] = placed
@@ -180,7 +273,8 @@ function removeNodes<T extends Nodes>(node: T, remove: Set<Nodes>): T[] {
 function mapHtml<T extends Nodes>(node: T, map: (html: Html) => Nodes[]): T {
   if (!('children' in node))
     return node
-  const children = (node.children as Nodes[]).flatMap(child => child.type === 'html' ? map(child) : [mapHtml(child, map)])
+  const children = (node.children as Nodes[]).flatMap(child =>
+    child.type === 'html' ? map(child) : [mapHtml(child, map)])
   return { ...node, children } as T & Parents
 }
 
@@ -191,13 +285,21 @@ function defuseInline(node: Html, article: Article, closed: Set<string>): Nodes[
 
 /** A film is written as a picture is; one that names no file is left to be told of. */
 function filmAsPicture(tag: string, given = '', inner = ''): string {
-  const value = (name: string) => new RegExp(`\\s${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`, 'i').exec(`${given} ${inner}`)?.slice(1).find(Boolean) ?? ''
+  const value = (name: string) =>
+    new RegExp(`\\s${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`, 'i').exec(`${given} ${inner}`)?.slice(1).find(Boolean)
+      ?? ''
   if (tag.startsWith('</'))
     return ''
-  return isFilm(value('src')) ? `<img src="${value('src').replaceAll('"', '&quot;')}" alt="${(value('aria-label') || value('title')).replaceAll('"', '&quot;')}">` : tag
+  return isFilm(value('src'))
+    ? `<img src="${value('src').replaceAll('"', '&quot;')}" `
+    + `alt="${(value('aria-label') || value('title')).replaceAll('"', '&quot;')}">`
+    : tag
 }
 
-/** HTML without what may not be shown; unknown tags become text, and so do those that a sentence speaks of: nothing closes them. */
+/**
+ * HTML without what may not be shown; unknown tags become text, and so do those that a sentence speaks of:
+ * nothing closes them.
+ */
 function defuse(html: string, closed: Set<string>, report: (what: string) => void): string {
   const shown = html
     .replace(RE_FILM, filmAsPicture)

@@ -19,7 +19,9 @@ export interface Illustration {
 /** A part of the deck: the how manyth of how many, from 1, and the article's lines up to the next one. */
 export interface PartOfDeck { number: number, of: number, first: number, last: number }
 
-/** Under which a scene or a task that an article names is found among the illustrations; undefined where it names none. */
+/**
+ * Under which a scene or a task that an article names is found among the illustrations; undefined where it names none.
+ */
 export function keyOfMark({ scene, input, task }: SlidePlan): string | undefined {
   if (task !== undefined)
     return `task ${typeof task === 'string' ? task : JSON.stringify([task.id])}`

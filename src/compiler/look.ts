@@ -11,7 +11,10 @@ export interface Look {
   font?: { name: string, line: number }
 }
 
-/** Finds a font by one of its files: where each lies, from the deck's folder, and which weights it has, or what is wrong with it. */
+/**
+ * Finds a font by one of its files:
+ * where each lies, from the deck's folder, and which weights it has, or what is wrong with it.
+ */
 export type FontLookup = (address: string) => { file: string, weight: string, isItalic?: true }[] | { problem: string }
 
 export const isFontFile = (name: string): boolean => /\.(?:woff2?|ttf|otf)$/i.test(name)
@@ -25,7 +28,9 @@ const channels = (colour: string) => [1, 3, 5].map(at => Number.parseInt(colour.
 
 /** Relative luminance as WCAG 2.2 defines it. */
 function luminance(colour: string): number {
-  const [red, green, blue] = channels(colour).map(value => value / 255).map(value => value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4) as [number, number, number]
+  const [red, green, blue] = channels(colour)
+    .map(value => value / 255)
+    .map(value => (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4)) as [number, number, number]
   return 0.2126 * red + 0.7152 * green + 0.0722 * blue
 }
 
@@ -34,10 +39,18 @@ export function contrast(one: string, other: string): number {
   return (light + 0.05) / (dark + 0.05)
 }
 
-/** A colour as text on paper: itself or, where it would be hard to read there, as much darker or lighter as it takes. */
+/**
+ * A colour as text on paper: itself or, where it would be hard to read there, as much darker or lighter as it takes.
+ */
 export function readable(colour: string, paper: string): string {
   const end = luminance(paper) > 0.5 ? 0 : 255
-  const mixed = (part: number) => `#${channels(colour).map(value => Math.round(value + (end - value) * part).toString(16).padStart(2, '0')).join('')}`
+  const mixed = (part: number) =>
+    `#${channels(colour)
+      .map(value =>
+        Math.round(value + (end - value) * part)
+          .toString(16)
+          .padStart(2, '0'))
+      .join('')}`
   return Array.from({ length: 21 }, (_, step) => mixed(step / 20)).find(one => contrast(one, paper) >= leastContrast)!
 }
 
@@ -48,9 +61,14 @@ export function colourOf(written: string): string | undefined {
 }
 
 /**
- * The headmatter that src/slidev/own-look.ts makes styles of; nothing for a deck that has Podium's look. Warns of a logo or font that can't be shown.
+ * The headmatter that src/slidev/own-look.ts makes styles of; nothing for a deck that has Podium's look.
+ * Warns of a logo or font that can't be shown.
  */
-export function lookOf({ logo, colour, font }: Look = {}, { findImage, findFont }: { findImage?: ImageLookup, findFont?: FontLookup }, warn: (line: number, message: string) => void): { look?: Json } {
+export function lookOf(
+  { logo, colour, font }: Look = {},
+  { findImage, findFont }: { findImage?: ImageLookup, findFont?: FontLookup },
+  warn: (line: number, message: string) => void,
+): { look?: Json } {
   const found = logo && findImage?.(logo.address)
   if (logo && found && 'problem' in found)
     warn(logo.line, `front matter: logo ${logo.address} ${found.problem}`)

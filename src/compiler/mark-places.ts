@@ -6,9 +6,15 @@ import { startOfBody, startOfLine } from './passages.ts'
 export interface MarkPlace {
   /** in the article's text */
   at: number
-  /** Marks have lines of their own `below` a heading or `above` the slide's words; `behind` words of a list they share their line. */
+  /**
+   * Marks have lines of their own `below` a heading or `above` the slide's words;
+   * `behind` words of a list they share their line.
+   */
   side: 'below' | 'above' | 'behind'
-  /** Cover and closing slide have marks of their own; `heading`: the slide is all that comes of one; `one`: others do too. */
+  /**
+   * Cover and closing slide have marks of their own; `heading`: the slide is all that comes of one; `one`:
+   * others do too.
+   */
   of: 'cover' | 'end' | 'heading' | 'one'
   /** Which of the slides that go on with what stands there, from 1: no mark can stand within code or a table. */
   nth: number
@@ -23,9 +29,14 @@ const RE_OPENS = /^\s*(?:<[A-Z]|:::|\{[{%])/i
  * @param deck what came of it
  * @returns nothing for a slide that no mark can speak of
  */
-export function markPlacesOf(source: string, passages: Passage[], deck: Pick<Deck, 'slides' | 'blocks'>): (MarkPlace | undefined)[] {
+export function markPlacesOf(
+  source: string,
+  passages: Passage[],
+  deck: Pick<Deck, 'slides' | 'blocks'>,
+): (MarkPlace | undefined)[] {
   const { slides, blocks } = deck
-  const linesOf = (isHeading: boolean) => new Set(blocks.filter(block => block.isHeading === isHeading).map(({ line }) => line))
+  const linesOf = (isHeading: boolean) =>
+    new Set(blocks.filter(block => block.isHeading === isHeading).map(({ line }) => line))
   const [headings, others] = [linesOf(true), linesOf(false)]
   const end = /<!--\s*slide:\s*end\b/.exec(source)?.index ?? source.trimEnd().length
   return slides.map(({ split, source }, i) => {
@@ -44,11 +55,20 @@ export function markPlacesOf(source: string, passages: Passage[], deck: Pick<Dec
     if (layout === 'end')
       return { at: end, side: 'below', of: 'end', nth: 1 }
     const before = slides[i - 1]
-    if (!isLater && ((split && split.nth > 1 && split.line === first) || (before && before.layout !== 'cover' && before.source.first === first)))
+    if (
+      !isLater
+      && ((split && split.nth > 1 && split.line === first)
+        || (before && before.layout !== 'cover' && before.source.first === first))
+    ) {
       return undefined
+    }
     const heading = passages.findLast(passage => headings.has(passage.first) && passage.first <= first)
-    const isOwn = heading !== undefined && !slides.some(({ source }, at) => at !== i && source.first >= heading.first && source.first < first)
-    const isAlone = !holds && !isLater && split?.nth === 1 && slides.every((slide, at) => at === i || (slide.id !== id && !slide.id.startsWith(`${id}/`)))
+    const isOwn = heading !== undefined
+      && !slides.some(({ source }, at) => at !== i && source.first >= heading.first && source.first < first)
+    const isAlone = !holds
+      && !isLater
+      && split?.nth === 1
+      && slides.every((slide, at) => at === i || (slide.id !== id && !slide.id.startsWith(`${id}/`)))
     if (isOwn && (isAlone || heading.first === first))
       return { at: heading.end, side: 'below', of: isAlone ? 'heading' : 'one', nth: 1 }
     const passage = passages.find(({ last }) => last >= first)

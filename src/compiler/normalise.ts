@@ -1,23 +1,39 @@
-import type { Blockquote, Image, Link, List, ListItem, Nodes, Paragraph, PhrasingContent, RootContent, Table } from 'mdast'
+import type {
+  Blockquote,
+  Image,
+  Link,
+  List,
+  ListItem,
+  Nodes,
+  Paragraph,
+  PhrasingContent,
+  RootContent,
+  Table,
+} from 'mdast'
 import type { Picture } from './blocks.ts'
 import { isAside, isCaption, isCredit, isPicture } from './blocks.ts'
 import { withoutImages } from './pictures/images.ts'
 import { joinTexts, plainText, text } from './tree.ts'
 
 /**
- * Brings a section's blocks to the shapes that slides are made of: images stand alone, quotes that hold more than prose are
- * opened, list items that hold code or tables end their list, thematic breaks and empty paragraphs go.
+ * Brings a section's blocks to the shapes that slides are made of: images stand alone, quotes that hold more than prose
+ * are opened, list items that hold code or tables end their list, thematic breaks and empty paragraphs go.
  */
 export function normaliseBlocks(blocks: RootContent[]): RootContent[] {
-  return withCaptions(blocks.flatMap(normaliseBlock))
-    .map((block, order) => ({ ...block, data: { ...block.data, order, ...(isCredit(block) ? { skipped: true } : {}) } }) as RootContent)
+  return withCaptions(blocks.flatMap(normaliseBlock)).map(
+    (block, order) =>
+      ({ ...block, data: { ...block.data, order, ...(isCredit(block) ? { skipped: true } : {}) } }) as RootContent,
+  )
 }
 
 /** What stands under a picture or a table leads to it: on its slide, and not on the next one. */
 function withCaptions(blocks: RootContent[]): RootContent[] {
   const isUnder = (at: number) => {
     const [above, block] = [blocks[at - 1], blocks[at]]
-    return above !== undefined && block !== undefined && isCaption(block) && (isPicture(above) || (above.type === 'table' && block.data?.caption === true))
+    return above !== undefined
+      && block !== undefined
+      && isCaption(block)
+      && (isPicture(above) || (above.type === 'table' && block.data?.caption === true))
   }
   return blocks.flatMap((block, at) => isUnder(at) ? [] : isUnder(at + 1) ? [blocks[at + 1]!, block] : [block])
 }
@@ -43,15 +59,26 @@ function normaliseBlock(block: RootContent): RootContent[] {
     return [withoutImages(block), ...imagesIn(block).map(image => pictureOf(image, block))]
   if (block.type === 'code' || block.type === 'math')
     return [block]
-  return plainText(block) === '' ? [] : [{ type: 'paragraph', children: [text(plainText(block))], position: block.position }]
+  return plainText(block) === ''
+    ? []
+    : [{ type: 'paragraph', children: [text(plainText(block))], position: block.position }]
 }
 
 /** The two pictures of a table that has nothing else but a name above each: they are to be seen side by side. */
-export function picturePair({ children: [names, pictures, ...more] }: Table): { name: PhrasingContent[], picture: Picture }[] | undefined {
+export function picturePair({
+  children: [names, pictures, ...more],
+}: Table): { name: PhrasingContent[], picture: Picture }[] | undefined {
   const cells = pictures?.children ?? []
   const pair = cells.flatMap(({ children, position }, i) => {
     const [image, ...rest] = children.filter(child => child.type !== 'text' || child.value.trim() !== '')
-    return image?.type === 'image' && rest.length === 0 ? [{ name: names!.children[i]?.children ?? [], picture: { type: 'paragraph', children: [image], position } satisfies Picture }] : []
+    return image?.type === 'image' && rest.length === 0
+      ? [
+          {
+            name: names!.children[i]?.children ?? [],
+            picture: { type: 'paragraph', children: [image], position } satisfies Picture,
+          },
+        ]
+      : []
   })
   return more.length === 0 && cells.length === 2 && pair.length === 2 ? pair : undefined
 }
@@ -108,8 +135,15 @@ function openList(list: List): RootContent[] {
   let number = list.start ?? 1
   let first = number
   const close = (leads: boolean) => {
-    if (items.length > 0)
-      out.push({ ...list, start: list.ordered ? first : undefined, children: items, position: spanOf(items, list), data: { ...list.data, leads, of: list } })
+    if (items.length > 0) {
+      out.push({
+        ...list,
+        start: list.ordered ? first : undefined,
+        children: items,
+        position: spanOf(items, list),
+        data: { ...list.data, leads, of: list },
+      })
+    }
     items = []
     first = number
   }
@@ -154,7 +188,11 @@ function withBox<T extends Nodes>(node: T): T {
   if (node.type !== 'listItem' || typeof node.checked !== 'boolean' || head?.type !== 'paragraph')
     return { ...node, children }
   const box = text(node.checked ? '☑ ' : '☐ ')
-  return { ...node, checked: null, children: [{ ...head, children: joinTexts([box, ...head.children]) }, ...children.slice(1)] }
+  return {
+    ...node,
+    checked: null,
+    children: [{ ...head, children: joinTexts([box, ...head.children]) }, ...children.slice(1)],
+  }
 }
 
 /** Paragraphs and lists of paragraphs. */

@@ -34,7 +34,9 @@ export function outlineOf(article: Article): Outline {
 }
 
 /** Whether a piece of Markdown has more than comments, and the footnotes that the article's reader puts at its end. */
-const isFilled = (markdown: string): boolean => markdown.replace(/<!--[\s\S]*?(?:-->|$)|\n\n\[\^note-\d+\]: [\s\S]*$/g, '').trim() !== ''
+function isFilled(markdown: string): boolean {
+  return markdown.replace(/<!--[\s\S]*?(?:-->|$)|\n\n\[\^note-\d+\]: [\s\S]*$/g, '').trim() !== ''
+}
 
 /** Cuts an article at its headings: all that it says, in its order. */
 export function chaptersOf(article: Article): Chapters {
@@ -43,9 +45,18 @@ export function chaptersOf(article: Article): Chapters {
   const raw = cutAtHeadings(article)
   const lone = loneTopHeading(raw)
   const words = lone && plainText(withoutId(lone.heading!).title)
-  const title = (hasWords(article.meta.title ?? '') && article.meta.title) || words || titleOfNote(article.file) || firstHeading(raw) || nameOf(article.file)
+  const title = (hasWords(article.meta.title ?? '') && article.meta.title)
+    || words
+    || titleOfNote(article.file)
+    || firstHeading(raw)
+    || nameOf(article.file)
   const isTitle = (section: RawSection) => section === lone && words === title
-  const slideLevel = Math.min(6, ...raw.filter(section => section.heading && !isTitle(section) && section.blocks.length > 0).map(section => section.heading!.depth))
+  const slideLevel = Math.min(
+    6,
+    ...raw
+      .filter(section => section.heading && !isTitle(section) && section.blocks.length > 0)
+      .map(section => section.heading!.depth),
+  )
   const coverAnchors: string[] = []
   const sections: Section[] = []
   const path: { level: number, text: string }[] = []
@@ -59,11 +70,21 @@ export function chaptersOf(article: Article): Chapters {
     while (path.length > 0 && path.at(-1)!.level >= level)
       path.pop()
     const slug = uniqueSlug(slugger, id ?? plainText(own), id)
-    if (id !== undefined && slug !== id)
-      article.report.warn(firstLine, `id ${id} is taken by line ${takenBy.get(id)}, so this heading has ${slug}: give one of the two another id`)
+    if (id !== undefined && slug !== id) {
+      article.report.warn(
+        firstLine,
+        `id ${id} is taken by line ${takenBy.get(id)}, so this heading has ${slug}: give one of the two another id`,
+      )
+    }
     takenBy.set(slug, firstLine)
     const next = raw[i + 1]?.heading
-    const anchors = [...new Set([slug, ...(heading ? otherSlugs(plainText(own)) : []), ...blocks.flatMap(block => block.data?.anchors ?? [])])]
+    const anchors = [
+      ...new Set([
+        slug,
+        ...(heading ? otherSlugs(plainText(own)) : []),
+        ...blocks.flatMap(block => block.data?.anchors ?? []),
+      ]),
+    ]
     const asTitle = isTitle(section)
     if (asTitle)
       coverAnchors.push(...anchors)
@@ -76,7 +97,11 @@ export function chaptersOf(article: Article): Chapters {
         blocks,
         above: path.map(({ text }) => text),
         hasChildren: !asTitle && next !== undefined && next.depth > level,
-        ...(blocks.length === 0 && heading && isFilled(article.text.slice(heading.position!.end.offset, next?.position?.start.offset)) && { isEmptied: true }),
+        ...(blocks.length === 0
+          && heading
+          && isFilled(article.text.slice(heading.position!.end.offset, next?.position?.start.offset)) && {
+          isEmptied: true,
+        }),
         firstLine,
         lastLine: lastLineOf(blocks.at(-1) ?? heading!, article),
         plan: {},
@@ -90,12 +115,16 @@ export function chaptersOf(article: Article): Chapters {
   return { title, heading, slideLevel, coverAnchors, sections }
 }
 
-/** Gives each section what the marks between its heading and the next one say; those above all of them speak of the cover. */
+/**
+ * Gives each section what the marks between its heading and the next one say;
+ * those above all of them speak of the cover.
+ */
 function steered(all: Section[], { marks }: Article): Pick<Outline, 'sections' | 'ends' | 'appendix'> {
   const closing = marks.findIndex(({ end }) => end)
   const appendix = closing < 0 ? undefined : all.find(({ firstLine }) => firstLine > marks[closing]!.line)?.firstLine
   const { sections, words } = closing < 0 ? { sections: all, words: [] } : withoutClosing(all, marks[closing]!)
-  const isOfClosing = ({ line }: PlacedMark, at: number) => closing >= 0 && at >= closing && line < (appendix ?? Infinity)
+  const isOfClosing = ({ line }: PlacedMark, at: number) =>
+    closing >= 0 && at >= closing && line < (appendix ?? Infinity)
   const own = marks.filter((mark, at) => !isOfClosing(mark, at))
   const ends = {
     cover: own.filter(({ line }) => line < (sections[0]?.firstLine ?? Infinity)),
@@ -105,7 +134,11 @@ function steered(all: Section[], { marks }: Article): Pick<Outline, 'sections' |
     cover: { ...steeringOf(ends.cover), title: titleOf(ends.cover) },
     end: { ...steeringOf(ends.end), title: titleOf(ends.end) },
   }
-  const parts = sections.flatMap((section, i) => partsOf(section, own.filter(({ line }) => line >= section.firstLine && line < (sections[i + 1]?.firstLine ?? Infinity))))
+  const parts = sections.flatMap((section, i) =>
+    partsOf(
+      section,
+      own.filter(({ line }) => line >= section.firstLine && line < (sections[i + 1]?.firstLine ?? Infinity)),
+    ))
   if (words.length > 0)
     steering.end.told.unshift({ plan: {}, notes: words, line: marks[closing]!.line, offset: 0 })
   return { sections: withoutSkipped(parts, steering.cover), ends: steering, appendix }
@@ -122,7 +155,11 @@ function withoutClosing(sections: Section[], mark: PlacedMark): { sections: Sect
   if (!owner || words.length === 0)
     return { sections, words }
   const left = { ...owner, blocks: owner.blocks.filter(block => !isBelow(block)) }
-  return { sections: sections.flatMap(section => section !== owner ? [section] : left.blocks.length > 0 || left.hasChildren ? [left] : []), words }
+  return {
+    sections: sections.flatMap(section =>
+      section !== owner ? [section] : left.blocks.length > 0 || left.hasChildren ? [left] : []),
+    words,
+  }
 }
 
 interface RawSection { heading?: Heading, blocks: RootContent[] }
@@ -139,7 +176,10 @@ function cutAtHeadings({ tree }: Article): RawSection[] {
   return sections
 }
 
-/** The first heading, when nothing stands above it and no other is as high; or when nothing stands below it up to the next such one, as on a title slide. */
+/**
+ * The first heading, when nothing stands above it and no other is as high;
+ * or when nothing stands below it up to the next such one, as on a title slide.
+ */
 function loneTopHeading(sections: RawSection[]): RawSection | undefined {
   const withHeading = sections.filter(section => section.heading)
   const [first, ...rest] = withHeading
@@ -176,7 +216,12 @@ function withoutId(heading: Heading): { title: PhrasingContent[], id?: string } 
   const { title: all, id } = cutId(heading)
   const words = withoutRepeated(all.filter(node => !isLogo(node)))
   const isBreak = (node: PhrasingContent) => node.type === 'break' || (node.type === 'text' && node.value.trim() === '')
-  const title = hasWords(plainText(words)) ? words.slice(words.findIndex(node => !isBreak(node)), words.findLastIndex(node => !isBreak(node)) + 1) : all
+  const title = hasWords(plainText(words))
+    ? words.slice(
+        words.findIndex(node => !isBreak(node)),
+        words.findLastIndex(node => !isBreak(node)) + 1,
+      )
+    : all
   return { title: hasWords(plainText(title)) ? title : [], id }
 }
 
@@ -213,5 +258,11 @@ function uniqueSlug(slugger: GithubSlugger, text: string, id?: string): string {
 /** The slugs that other site generators would give: without accents, and with the case kept. */
 function otherSlugs(text: string): string[] {
   const plain = text.normalize('NFD').replace(/\p{M}/gu, '')
-  return [plain.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, ''), text.replace(/\s+/g, '-')].filter(Boolean)
+  return [
+    plain
+      .toLowerCase()
+      .replace(/[^a-z0-9]+/g, '-')
+      .replace(/^-|-$/g, ''),
+    text.replace(/\s+/g, '-'),
+  ].filter(Boolean)
 }

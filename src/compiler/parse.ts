@@ -13,8 +13,8 @@ const kept = new Map<string, Root>()
 let length = 0
 
 /**
- * A tree that is only read. Each pass over an article begins with the same text, and a save changes few of its notes: parsing takes most of
- * the compiler's time, so no text is parsed twice.
+ * A tree that is only read. Each pass over an article begins with the same text, and a save changes few of its notes:
+ * parsing takes most of the compiler's time, so no text is parsed twice.
  */
 export function parse(text: string): Root {
   const tree = kept.get(text) ?? markdown.parse(text)

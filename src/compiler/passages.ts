@@ -78,7 +78,8 @@ export function startOfLine(text: string, line: number): number {
 export const startOfBody = (source: string): number => startOfLine(source, splitFrontMatter(source, '').bodyLine)
 
 /**
- * Cuts an article's text without changing a place in it: the tree that slides are made of no longer has the file's text.
+ * Cuts an article's text without changing a place in it:
+ * the tree that slides are made of no longer has the file's text.
  * @param source the whole file
  * @param deck what came of it: its language tells where sentences end
  * @throws {ArticleError} for front matter that can't be read

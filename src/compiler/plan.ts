@@ -11,7 +11,9 @@ export type LayoutName
 /** A text in one or more languages, keyed by language code. */
 export type Translated = Record<string, string>
 
-/** What the plan says of one slide, found by its heading's id, or by `id/name` for an item of a name–description list. */
+/**
+ * What the plan says of one slide, found by its heading's id, or by `id/name` for an item of a name–description list.
+ */
 export interface SlidePlan {
   /** Name of a diagram of diagrams/. */
   diagram?: string
@@ -37,7 +39,10 @@ export interface SlidePlan {
   ask?: Translated
   /** Whether the slide belongs to the short path through the deck. */
   short?: boolean
-  /** `true`: the illustration stands alone and the section's other figures go to the notes; `false`: it stands beside the text. */
+  /**
+   * `true`: the illustration stands alone and the section's other figures go to the notes; `false`:
+   * it stands beside the text.
+   */
   wide?: boolean
   /** How the article's own picture stands: beside the words and the list around it, or without any. */
   picture?: 'beside' | 'alone'
@@ -51,11 +56,17 @@ export interface SlidePlan {
   slide?: false
   /** `false`: a name–description list stays one overview slide, without a slide an item. */
   items?: false
-  /** Whether the slide is dark whatever the room's colour scheme is: always, from a click on, or from one click up to another. */
+  /**
+   * Whether the slide is dark whatever the room's colour scheme is:
+   * always, from a click on, or from one click up to another.
+   */
   night?: boolean | number | [from: number, until: number]
   /** Whether the items of its list, or the answers to its question, come click by click. */
   incremental?: boolean
-  /** What time it is in the talk's story, `18:00`, or a time a click: the foot of the slide shows the story's day in place of the chapters. */
+  /**
+   * What time it is in the talk's story, `18:00`, or a time a click:
+   * the foot of the slide shows the story's day in place of the chapters.
+   */
   clock?: string | string[]
   /** Why the first of them isn't the time that one expects: a memory, slow motion. */
   clockSays?: Translated
@@ -75,7 +86,10 @@ export interface DeckPlan {
   language: string
   /** Path of the compiled deck, from the project's root. */
   output: string
-  /** What a heading without content of its own becomes when headings stand below it: a slide (the default) or the kicker only. */
+  /**
+   * What a heading without content of its own becomes when headings stand below it:
+   * a slide (the default) or the kicker only.
+   */
   bareHeadings?: 'section' | 'kicker'
   /** More of Slidev's headmatter, over the compiler's own. */
   headmatter?: { [key: string]: Json }

@@ -32,14 +32,20 @@ export function resolveReferences<T extends Pick<Article, 'tree'>>(article: T): 
     }
     if (node.type === 'imageReference') {
       const found = define(node.identifier)
-      return [found ? { type: 'image', url: found.url, title: found.title, alt: node.alt, position: node.position } : text(node.alt ?? '')]
+      return [
+        found
+          ? { type: 'image', url: found.url, title: found.title, alt: node.alt, position: node.position }
+          : text(node.alt ?? ''),
+      ]
     }
     if (!('children' in node))
       return [node]
     const children = (node.children as Nodes[]).flatMap(resolve)
     if (node.type === 'linkReference') {
       const found = define(node.identifier)
-      return found ? [{ type: 'link', url: found.url, title: found.title, children, position: node.position } as Nodes] : children
+      return found
+        ? [{ type: 'link', url: found.url, title: found.title, children, position: node.position } as Nodes]
+        : children
     }
     return [{ ...node, children } as Nodes]
   }
@@ -100,5 +106,7 @@ function numberFootnote(blocks: RootContent[], number: number, label = String(nu
   const opened: RootContent[] = first?.type === 'paragraph'
     ? [{ ...first, children: [mark, ...first.children] }]
     : [{ type: 'paragraph', children: [mark], position: first?.position }, ...blocks.slice(0, 1)]
-  return [...opened, ...rest].map(block => ({ ...block, data: { ...block.data, footnote: number || 1 } }) as RootContent)
+  return [...opened, ...rest].map(
+    block => ({ ...block, data: { ...block.data, footnote: number || 1 } }) as RootContent,
+  )
 }

@@ -44,7 +44,11 @@ export function requestsOf(source: string, file: string, findText?: TextLookup):
     const key = keyOfMark(plan)
     return key === undefined ? [] : [{ key, line, plan }]
   })
-  const headed = chaptersOf(article).sections.map(({ firstLine, level, blocks }) => ({ line: firstLine, level, length: plainText(blocks).length }))
+  const headed = chaptersOf(article).sections.map(({ firstLine, level, blocks }) => ({
+    line: firstLine,
+    level,
+    length: plainText(blocks).length,
+  }))
   // An article of few headings is built of its paragraphs.
   const blocks = article.tree.children.filter(({ type }) => type !== 'heading')
   const passages = headed.length >= FEW

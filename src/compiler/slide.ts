@@ -50,7 +50,9 @@ export interface Slide {
   counted?: string
   /** The words on it stand behind its figure in the article: they don't name it. */
   hasWordsBehind?: boolean
-  /** Which one it is, from 1, of those that one became for want of room, and the line on which the first of them begins. */
+  /**
+   * Which one it is, from 1, of those that one became for want of room, and the line on which the first of them begins.
+   */
   split?: { nth: number, line: number }
   /** What marks say of it alone. */
   own?: PlacedMark[]
@@ -60,7 +62,12 @@ export interface Slide {
 
 /** A paragraph of the given words, in place of `from`. */
 export function paragraph(children: PhrasingContent[], from?: RootContent, excerpt = false): Paragraph {
-  return { type: 'paragraph', children, position: from?.position, data: { order: from?.data?.order, ...(excerpt ? { excerpt } : {}) } }
+  return {
+    type: 'paragraph',
+    children,
+    position: from?.position,
+    data: { order: from?.data?.order, ...(excerpt ? { excerpt } : {}) },
+  }
 }
 
 /** Whether a block is a paragraph. */
@@ -90,7 +97,12 @@ export function partsOf(slide: Slide, bodies: RootContent[][]): Slide[] {
   const above = linesAbove(slide)
   return bodies.map((body, i): Slide => {
     const places = placesOf(body)
-    const source = places.length > 0 ? { first: Math.min(...places.map(({ start }) => start.line)) + above, last: Math.max(...places.map(({ end }) => end.line)) + above } : slide.source
+    const source = places.length > 0
+      ? {
+          first: Math.min(...places.map(({ start }) => start.line)) + above,
+          last: Math.max(...places.map(({ end }) => end.line)) + above,
+        }
+      : slide.source
     return { ...slide, body, source, notes: i === 0 ? slide.notes : [] }
   })
 }

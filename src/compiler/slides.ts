@@ -58,10 +58,18 @@ function slidesOfSection(section: Section, outline: Parts, context: SlideContext
   return [{ ...first, props: { ...first.props, read }, notes: inOrder([...first.notes, reading]) }, ...rest]
 }
 
-/** What says nothing on a slide is for the notes: a mere anchor and, where there is anything else, the place of a missing picture. */
+/**
+ * What says nothing on a slide is for the notes:
+ * a mere anchor and, where there is anything else, the place of a missing picture.
+ */
 function withoutSilent(blocks: RootContent[]): RootContent[] {
-  const isSilent = (block: RootContent) => block.data?.missing || isNavigation(block) || (isParagraph(block) && plainText(block) === '' && !isPicture(block))
-  return blocks.every(isSilent) ? blocks : blocks.map(block => isSilent(block) ? { ...block, data: { ...block.data, skipped: true } } as RootContent : block)
+  const isSilent = (block: RootContent) =>
+    block.data?.missing || isNavigation(block) || (isParagraph(block) && plainText(block) === '' && !isPicture(block))
+  return blocks.every(isSilent)
+    ? blocks
+    : blocks.map(block =>
+        isSilent(block) ? ({ ...block, data: { ...block.data, skipped: true } } as RootContent) : block,
+      )
 }
 
 function slidesOfBlocks(
@@ -75,8 +83,11 @@ function slidesOfBlocks(
   // What a question without answers to choose from is followed by would answer it: that is for the presenter.
   if (!illustration && plan.layout === 'question' && blocks.every(block => ['prose', 'aside'].includes(kindOf(block))))
     return [makeSlide(section, plan, { layout: 'question', notes: blocks }, section)]
-  if (blocks.length === 0 && !illustration)
-    return bare(section, plan, context) || isForNobody(section, plan) ? [] : [makeSlide(section, plan, { layout: 'section' }, section)]
+  if (blocks.length === 0 && !illustration) {
+    return bare(section, plan, context) || isForNobody(section, plan)
+      ? []
+      : [makeSlide(section, plan, { layout: 'section' }, section)]
+  }
   if (!illustration && (plan.layout === 'section' || (outline.hasParts && opensPart(section, blocks, outline))))
     return [openingSlide(section, plan, blocks, context)]
   const asked = illustration ? undefined : askedSlide(section, plan, blocks, context)
@@ -86,10 +97,14 @@ function slidesOfBlocks(
   if (pair)
     return [pair]
   const stretches = illustration || plan.layout ? [{ blocks }] : stretchesOf(section, plan, blocks, context)
-  const made = stretches.flatMap(({ blocks, beside }) => beside
-    ? [beside]
-    : groupsOf(inOneLanguage(blocks), illustration ? plan.steps?.length ?? -1 : undefined, plan.wide === true || plan.layout === 'question').flatMap((group, i) =>
-        slidesOfGroup(section, plan, group, i === 0 ? illustration : undefined, context)))
+  const made = stretches.flatMap(({ blocks, beside }) =>
+    beside
+      ? [beside]
+      : groupsOf(
+          inOneLanguage(blocks),
+          illustration ? (plan.steps?.length ?? -1) : undefined,
+          plan.wide === true || plan.layout === 'question',
+        ).flatMap((group, i) => slidesOfGroup(section, plan, group, i === 0 ? illustration : undefined, context)))
   // What stands above the first part would be called as the cover before it.
   const isIntroduction = section.level === 0 && outline.sections.length > 1
   return withOwnTitles(packed(made), context.language, (section.isContinued || isIntroduction) && !section.isNamed)
@@ -116,23 +131,47 @@ function twoCodes(section: Section, plan: SlidePlan, blocks: RootContent[], cont
   const [first, second] = at
   if (first === undefined || second === undefined || at.length > 2 || second - first !== 2)
     return undefined
-  if (plan.columns === 1)
-    return makeSlide(section, plan, { layout: 'code', body: blocks.filter((block, i) => i <= second && kindOf(block) !== 'aside'), notes: blocks.filter((block, i) => i > second || kindOf(block) === 'aside') }, spanOf(blocks, section, context))
+  if (plan.columns === 1) {
+    return makeSlide(
+      section,
+      plan,
+      {
+        layout: 'code',
+        body: blocks.filter((block, i) => i <= second && kindOf(block) !== 'aside'),
+        notes: blocks.filter((block, i) => i > second || kindOf(block) === 'aside'),
+      },
+      spanOf(blocks, section, context),
+    )
+  }
   const slots = [first, second].map((i): Slot => {
     const caption = blocks[i - 1]
-    const words = caption && isParagraph(caption) ? [{ type: 'heading', depth: 2, children: bareName(caption.children) } as Heading] : []
+    const words = caption && isParagraph(caption)
+      ? [{ type: 'heading', depth: 2, children: bareName(caption.children) } as Heading]
+      : []
     return { name: i === first ? 'left' : 'right', nodes: [...words, blocks[i]!] }
   })
   const shown = new Set([first - 1, first, second - 1, second])
   const lead = leadOf(blocks.filter((_, i) => !shown.has(i)), context, plan)
-  return makeSlide(section, plan, { layout: 'comparison', body: lead.shown, slots, notes: lead.notes, props: plan.kind ? { kind: plan.kind } : {} }, spanOf(blocks, section, context))
+  return makeSlide(
+    section,
+    plan,
+    { layout: 'comparison', body: lead.shown, slots, notes: lead.notes, props: plan.kind ? { kind: plan.kind } : {} },
+    spanOf(blocks, section, context),
+  )
 }
 
-function slidesOfGroup(section: Section, plan: SlidePlan, group: Group, illustration: Illustration | undefined, context: SlideContext): Slide[] {
+function slidesOfGroup(
+  section: Section,
+  plan: SlidePlan,
+  group: Group,
+  illustration: Illustration | undefined,
+  context: SlideContext,
+): Slide[] {
   const words = [...group.prose, ...group.after]
   const span = spanOf([...words, ...(group.figure ? [group.figure] : [])], section, context)
   const isBehind = ([first]: RootContent[] = []) => (first?.data?.order ?? 0) > (group.figure?.data?.order ?? Infinity)
-  const make = (part: Partial<Slide>): Slide => makeSlide(section, plan, { ...part, ...(isBehind(part.body) && { hasWordsBehind: true }) }, span)
+  const make = (part: Partial<Slide>): Slide =>
+    makeSlide(section, plan, { ...part, ...(isBehind(part.body) && { hasWordsBehind: true }) }, span)
   if (illustration)
     return [illustrated(section, plan, words, illustration, context, span)]
   const { figure } = group
@@ -141,13 +180,22 @@ function slidesOfGroup(section: Section, plan: SlidePlan, group: Group, illustra
   const pictures = figure.type === 'table' ? picturePair(figure) : undefined
   if (pictures) {
     const lead = leadOf(words, context, plan)
-    const slots = pictures.map(({ name, picture }, i): Slot => ({ name: i === 0 ? 'left' : 'right', nodes: [{ type: 'heading', depth: 2, children: name, position: picture.position }, picture] }))
+    const slots = pictures.map(({ name, picture }, i): Slot => ({
+      name: i === 0 ? 'left' : 'right',
+      nodes: [{ type: 'heading', depth: 2, children: name, position: picture.position }, picture],
+    }))
     return [make({ layout: 'comparison', body: lead.shown, slots, notes: lead.notes })]
   }
   // What its signs mean is said after a formula, and belongs to it.
   if (figure.type === 'math' && !plan.layout && group.after.length > 0) {
     const [before, after] = [group.prose, group.after].map(some => leadOf(some, context, plan)) as [Shared, Shared]
-    return [make({ layout: 'stack', body: [...before.shown, figure, ...after.shown], notes: inOrder([...before.notes, ...after.notes]) })]
+    return [
+      make({
+        layout: 'stack',
+        body: [...before.shown, figure, ...after.shown],
+        notes: inOrder([...before.notes, ...after.notes]),
+      }),
+    ]
   }
   const items = figure.type === 'list' ? namedItems(figure) : undefined
   if (items && figure.type === 'list' && items.length >= 2 && !plan.layout) {
@@ -160,19 +208,36 @@ function slidesOfGroup(section: Section, plan: SlidePlan, group: Group, illustra
       return [make({ layout: 'names', body: [...lead.shown, figure], notes: lead.notes })]
     }
   }
-  const lead = leadOf(isPicture(figure) ? aboutFirst(words, figure) : words, context, plan.picture === 'alone' && isPicture(figure) ? { lead: false } : plan, group.prose.at(-1))
+  const lead = leadOf(
+    isPicture(figure) ? aboutFirst(words, figure) : words,
+    context,
+    plan.picture === 'alone' && isPicture(figure) ? { lead: false } : plan,
+    group.prose.at(-1),
+  )
   const asked = plan.layout === 'question' && !isChoice(figure) ? undefined : plan.layout
   const layout = asked ?? layoutOf({ figure, lead: lead.shown })
-  const beside = layout === 'picture-text' || layout === 'picture' ? 'picture' : layout === 'code-text' ? 'code' : undefined
+  const beside
+    = layout === 'picture-text' || layout === 'picture' ? 'picture' : layout === 'code-text' ? 'code' : undefined
   // A name that stands for itself above some code, as a tab or a file has it, is its own.
   const label = group.prose.at(-1)
-  if (!plan.layout && figure.type === 'code' && label && isLabel(label) && lead.notes.includes(label))
-    return [make({ layout: 'stack', body: [...lead.shown, label, figure], notes: lead.notes.filter(block => block !== label) })]
+  if (!plan.layout && figure.type === 'code' && label && isLabel(label) && lead.notes.includes(label)) {
+    return [
+      make({
+        layout: 'stack',
+        body: [...lead.shown, label, figure],
+        notes: lead.notes.filter(block => block !== label),
+      }),
+    ]
+  }
   // Words behind a figure stay there.
   if (!beside && !plan.layout && lead.shown.some(({ data }) => (data?.order ?? 0) > (figure.data?.order ?? Infinity))) {
     // A list that stands there by its key sentences has no words behind it.
     const isLong = figure.type === 'list' && figure.children.some(item => plainText(item).length > KEY_SENTENCE_CAP)
-    return [isLong ? make({ layout, body: [figure], notes: words }) : make({ layout: 'stack', body: [figure, ...lead.shown], notes: lead.notes })]
+    return [
+      isLong
+        ? make({ layout, body: [figure], notes: words })
+        : make({ layout: 'stack', body: [figure, ...lead.shown], notes: lead.notes }),
+    ]
   }
   return [make(beside
     ? { layout, body: lead.shown, slots: [{ name: beside, nodes: [figure] }], notes: lead.notes }
@@ -184,13 +249,24 @@ function proseSlide(blocks: RootContent[], context: SlideContext, make: (part: P
   const others = blocks.filter(block => !prose.includes(block as Paragraph))
   const label = prose.length > 1 && isLabel(prose[0]!) ? prose.slice(0, 1) : []
   const { shown, notes } = excerpt(prose.slice(label.length), context)
-  if (shown.length <= 1)
-    return make({ layout: label.length > 0 ? 'stack' : 'statement', body: [...label, ...shown], notes: inOrder([...notes, ...others]) })
+  if (shown.length <= 1) {
+    return make({
+      layout: label.length > 0 ? 'stack' : 'statement',
+      body: [...label, ...shown],
+      notes: inOrder([...notes, ...others]),
+    })
+  }
   const list: List = {
     type: 'list',
     ordered: false,
     spread: false,
-    children: shown.map(block => ({ type: 'listItem', spread: false, children: [block as Paragraph], position: block.position, data: block.data })),
+    children: shown.map(block => ({
+      type: 'listItem',
+      spread: false,
+      children: [block as Paragraph],
+      position: block.position,
+      data: block.data,
+    })),
     data: { order: shown[0]!.data?.order },
   }
   return make({ layout: 'bullets', body: [...label, list], notes: inOrder([...notes, ...others]) })

@@ -8,18 +8,33 @@ import { parseMarkdown } from './parse.ts'
 import { lineOf, placeAt } from './tree.ts'
 
 /** A fence with a task on the running cluster: the task, or what is wrong with it. */
-export interface TaskFence { node: Code, /** Line of the file, of the fence or of what is wrong. */ line: number, task?: Task, problem?: string }
+export interface TaskFence {
+  node: Code
+  /** Line of the file, of the fence or of what is wrong. */
+  line: number
+  task?: Task
+  problem?: string
+}
 
-const isTask = (node: RootContent): node is Code => node.type === 'code' && /^(?:task|\{\.?task\})$/i.test(node.lang ?? '')
+function isTask(node: RootContent): node is Code {
+  return node.type === 'code' && /^(?:task|\{\.?task\})$/i.test(node.lang ?? '')
+}
 
-/** The tasks of an article. Each has an id of its own for its address: that which it gives itself, else its title or goal. */
+/**
+ * The tasks of an article. Each has an id of its own for its address:
+ * that which it gives itself, else its title or goal.
+ */
 export function tasksIn(article: Article): TaskFence[] {
   const slugger = new GithubSlugger()
   return article.tree.children.filter(isTask).filter(({ data }) => !data?.private).map((node) => {
     const line = lineOf(node, article)
     try {
       const task = readTask(node.value)
-      return { node, line, task: { ...task, id: slugger.slug(task.id || task.title || task.goal) || slugger.slug('task') } }
+      return {
+        node,
+        line,
+        task: { ...task, id: slugger.slug(task.id || task.title || task.goal) || slugger.slug('task') },
+      }
     }
     catch (error) {
       if (!(error instanceof TaskError))
@@ -30,8 +45,9 @@ export function tasksIn(article: Article): TaskFence[] {
 }
 
 /**
- * Gives each task a slide and a passage of its own, as if its author had written a heading and a mark: what has happened and what to reach are
- * words of the article, how to solve it is for the presenter. One that can't be read stays code, and its author is told.
+ * Gives each task a slide and a passage of its own, as if its author had written a heading and a mark:
+ * what has happened and what to reach are words of the article, how to solve it is for the presenter.
+ * One that can't be read stays code, and its author is told.
  */
 export function withTasks(article: Article): Article {
   const fences = new Map(tasksIn(article).map(fence => [fence.node as RootContent, fence]))
@@ -51,7 +67,12 @@ export function withTasks(article: Article): Article {
       const words = [story, title ? `**${goal}**` : ''].filter(Boolean).join('\n\n')
       if (solution.length > 0)
         told.push({ type: 'code', lang: 'sh', value: solution.join('\n'), position: block.position })
-      const heading: Heading = { type: 'heading', depth: Math.min(6, (above?.depth ?? 1) + 1) as Heading['depth'], children: [{ type: 'text', value: title || goal }], position: block.position }
+      const heading: Heading = {
+        type: 'heading',
+        depth: Math.min(6, (above?.depth ?? 1) + 1) as Heading['depth'],
+        children: [{ type: 'text', value: title || goal }],
+        position: block.position,
+      }
       return [heading, ...placeAt(parseMarkdown(words).children, block.position)]
     }
     if (fence?.problem)

@@ -23,11 +23,30 @@ const CHAPTER_WIDTH = 300
 const footerSize = 14
 const KICKER_WIDTH = columns.titleWithMap
 
-/** The text of a slide: front matter, body and notes, all of them inert. `moment`: its time in the talk, for the notes. */
-export function textOfSlide(slide: Slide, file: string, language: string, headmatter: { [key: string]: Json } = {}, moment?: Moment): SlideText {
+/**
+ * The text of a slide: front matter, body and notes, all of them inert. `moment`: its time in the talk, for the notes.
+ */
+export function textOfSlide(
+  slide: Slide,
+  file: string,
+  language: string,
+  headmatter: { [key: string]: Json } = {},
+  moment?: Moment,
+): SlideText {
   const { plan, source } = slide
-  if (slide.file !== undefined)
-    return { frontmatter: { src: slide.file, routeAlias: slide.alias, section: pathOf(slide.section), source: `${file}:${source.first}` }, content: '', note: '', line: source.first }
+  if (slide.file !== undefined) {
+    return {
+      frontmatter: {
+        src: slide.file,
+        routeAlias: slide.alias,
+        section: pathOf(slide.section),
+        source: `${file}:${source.first}`,
+      },
+      content: '',
+      note: '',
+      line: source.first,
+    }
+  }
   const ask = inLanguage(plan.ask, language)
   const { note, article } = notesOf(slide, language, moment)
   const frontmatter: { [key: string]: Json } = {
@@ -35,7 +54,9 @@ export function textOfSlide(slide: Slide, file: string, language: string, headma
     layout: slide.layout,
     title: inertTitle(plainText(slide.title)),
     section: pathOf(slide.section),
-    ...(slide.layout === 'section' ? { chapter: inertTitle(cutToWidth(plainText(slide.title), CHAPTER_WIDTH, footerSize)) } : {}),
+    ...(slide.layout === 'section'
+      ? { chapter: inertTitle(cutToWidth(plainText(slide.title), CHAPTER_WIDTH, footerSize)) }
+      : {}),
     routeAlias: slide.alias,
     source: source.first === source.last ? `${file}:${source.first}` : `${file}:${source.first}-${source.last}`,
     ...slide.props,
@@ -92,5 +113,7 @@ function textOf({ frontmatter, content, note }: SlideText): string {
 
 /** JSON is YAML; three dashes in a value would end the front matter for Slidev, and line separators a line. */
 function yamlOf(value: Json): string {
-  return JSON.stringify(value).replace(/--/g, '\\u002d\\u002d').replace(/[\u007F-\u009F\u2028\u2029\uFEFF]/g, char => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
+  return JSON.stringify(value)
+    .replace(/--/g, '\\u002d\\u002d')
+    .replace(/[\u007F-\u009F\u2028\u2029\uFEFF]/g, char => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }

@@ -4,7 +4,8 @@ import type { Slide } from './slide.ts'
 const DEFAULTS: Partial<Record<Slide['layout'], number>> = { cover: 0.5, section: 0.5, end: 0.5 }
 
 /**
- * When a slide is told, in minutes to the half: how long, what the presenter's timer shows at its end (nothing, in an appendix), and what it shows at the talk's.
+ * When a slide is told, in minutes to the half:
+ * how long, what the presenter's timer shows at its end (nothing, in an appendix), and what it shows at the talk's.
  * The timer starts with the first step: the first slide doesn't count.
  */
 export interface Moment { minutes: number, until?: number, total: number }
@@ -24,7 +25,11 @@ export function momentsOf(slides: Slide[]): (Moment | undefined)[] {
   if (slides.every(({ plan }) => plan.minutes === undefined))
     return slides.map(() => undefined)
   const total = minutesOf(slides.slice(1))
-  return slides.map((slide, at) => ({ minutes: toHalf(timeOf(slide)), until: isInAppendix(slides, at) ? undefined : minutesOf(slides.slice(1, at + 1)), total }))
+  return slides.map((slide, at) => ({
+    minutes: toHalf(timeOf(slide)),
+    until: isInAppendix(slides, at) ? undefined : minutesOf(slides.slice(1, at + 1)),
+    total,
+  }))
 }
 
 function timeOf({ plan, layout }: Slide): number {
@@ -37,7 +42,8 @@ function toHalf(minutes: number): number {
 
 /** The short path: the marked slides, the sections that they stand under, the cover and the end. */
 export function shortPath(slides: Slide[]): Slide[] {
-  const keep = (slide: Slide): boolean => slide.plan.short === true || slide.layout === 'cover' || slide.layout === 'end'
+  const keep = (slide: Slide): boolean =>
+    slide.plan.short === true || slide.layout === 'cover' || slide.layout === 'end'
   const isNeeded = (slide: Slide, i: number): boolean => {
     if (slide.layout !== 'section')
       return false

@@ -19,14 +19,20 @@ export function lastLineOf(node: Nodes, { bodyLine }: { bodyLine: number }): num
   return (node.position?.end.line ?? 1) + bodyLine - 1
 }
 
-/** The text of a node as a reader sees it, one space for any white space that may break; images count by their alternative text. */
+/**
+ * The text of a node as a reader sees it, one space for any white space that may break;
+ * images count by their alternative text.
+ */
 export function plainText(node: Nodes | Nodes[]): string {
   return textOf(node).replace(/[ \t\n\f\r]+/g, ' ').replace(/^ | $/g, '')
 }
 
 const RE_VISIBLE = /[^\s\p{Default_Ignorable_Code_Point}\p{Cc}\p{Cf}\p{Cs}]/u
 
-/** Whether a text has a character that is seen: not white space, a byte-order mark, a joiner or a control character alone. */
+/**
+ * Whether a text has a character that is seen:
+ * not white space, a byte-order mark, a joiner or a control character alone.
+ */
 export function hasWords(text: string): boolean {
   return RE_VISIBLE.test(text)
 }
@@ -52,7 +58,23 @@ function textOf(node: Nodes | Nodes[]): string {
   return (node.children as Nodes[]).map(textOf).join(between)
 }
 
-const INLINE = new Set(['text', 'emphasis', 'strong', 'delete', 'inlineCode', 'break', 'link', 'image', 'html', 'linkReference', 'imageReference', 'footnoteReference', 'inlineMath', 'superscript', 'subscript'])
+const INLINE = new Set([
+  'text',
+  'emphasis',
+  'strong',
+  'delete',
+  'inlineCode',
+  'break',
+  'link',
+  'image',
+  'html',
+  'linkReference',
+  'imageReference',
+  'footnoteReference',
+  'inlineMath',
+  'superscript',
+  'subscript',
+])
 
 function isInline(children: Nodes[]): boolean {
   return children.every(child => INLINE.has(child.type))

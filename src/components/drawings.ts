@@ -40,5 +40,11 @@ export function readDrawing(svg: string): ShownDrawing | undefined {
   const attributes = Object.fromEntries([...head.matchAll(/([\w-]+)="([^"]*)"/g)].map(([, key, value]) =>
     [key!, value!.replace(/&(?:quot|lt|gt|amp);/g, entity => entities[entity]!)]))
   const { 'data-steps': steps = '[]', 'data-tellings': tellings, 'data-film': film, ...own } = attributes
-  return { attributes: own, content, steps: JSON.parse(steps) as string[][], ...film ? { film: JSON.parse(film) as Film } : {}, ...tellings ? { tellings: JSON.parse(tellings) as ShownDrawing['tellings'] & object } : {} }
+  return {
+    attributes: own,
+    content,
+    steps: JSON.parse(steps) as string[][],
+    ...(film ? { film: JSON.parse(film) as Film } : {}),
+    ...(tellings ? { tellings: JSON.parse(tellings) as ShownDrawing['tellings'] & object } : {}),
+  }
 }

@@ -113,8 +113,8 @@ export function change(text: string): void {
 }
 
 /**
- * Puts another text in the place of the article's if the deck that comes of it is the one that was wanted; else says that it can't
- * be had, and leaves all as it was.
+ * Puts another text in the place of the article's if the deck that comes of it is the one that was wanted;
+ * else says that it can't be had, and leaves all as it was.
  */
 export async function mend(click: Click): Promise<void> {
   const before = article.text
@@ -174,7 +174,10 @@ export async function take(handed: Given[], from?: Home): Promise<void> {
   const hasPlainText = plain.some(({ path }) => isArticle(path))
   const [text] = (hasPlainText ? plain : found)
     .filter(({ path }) => isArticle(path))
-    .sort((one, other) => Number(isOwn(other)) - Number(isOwn(one)) || depth(one) - depth(other) || other.bytes.length - one.bytes.length)
+    .sort(
+      (one, other) =>
+        Number(isOwn(other)) - Number(isOwn(one)) || depth(one) - depth(other) || other.bytes.length - one.bytes.length,
+    )
   if (given.length === 0 || (!text && !isOpen.value)) {
     article.problem = { message: say('no-text') }
     return

@@ -25,7 +25,9 @@ async function packedPage({ drawer }: Packed): Promise<string> {
   return `<!doctype html><style>${fonts.join('\n')}</style><script type="module">${await drawer()}</script>`
 }
 
-/** A page of its own, since Mermaid changes what it measures with; it is fetched when the first article has a diagram. */
+/**
+ * A page of its own, since Mermaid changes what it measures with; it is fetched when the first article has a diagram.
+ */
 let drawer: Promise<Window> | undefined
 async function openDrawer(): Promise<Window> {
   const frame = document.createElement('iframe')

@@ -1,4 +1,7 @@
-/** The article that `podium present` serves with the desk: each save goes into its file, and a change of the file shows here. */
+/**
+ * The article that `podium present` serves with the desk:
+ * each save goes into its file, and a change of the file shows here.
+ */
 import type { Unwritten } from './served-article.ts'
 import type { Given } from './worker/shown.ts'
 import { article, isChanged, take } from './article.ts'
@@ -17,8 +20,13 @@ async function bytesOf(name: string): Promise<Uint8Array> {
 }
 
 async function write(text: string): Promise<void> {
-  const response = await fetch(servedArticle.text, { method: 'PUT', headers: { 'if-match': version ?? '' }, body: text })
-    .catch(() => { throw new Error(say('not-saved')) })
+  const response = await fetch(servedArticle.text, {
+    method: 'PUT',
+    headers: { 'if-match': version ?? '' },
+    body: text,
+  }).catch(() => {
+    throw new Error(say('not-saved'))
+  })
   if (response.status === 409)
     throw new Error(say(`unwritten-${await response.text() as Unwritten}`, { name: article.name }))
   if (!response.ok)
@@ -37,8 +45,13 @@ async function read(): Promise<void> {
     return
   }
   const text = new Uint8Array(await response.arrayBuffer())
-  const { article: name, names } = await (await fetch(servedArticle.files)).json() as { article: string, names: string[] }
-  const files = await Promise.all(names.map(async (path, i): Promise<Given> => ({ path, bytes: await bytesOf(`${servedArticle.files}/${i}`) })))
+  const { article: name, names } = (await (await fetch(servedArticle.files)).json()) as {
+    article: string
+    names: string[]
+  }
+  const files = await Promise.all(
+    names.map(async (path, i): Promise<Given> => ({ path, bytes: await bytesOf(`${servedArticle.files}/${i}`) })),
+  )
   version = now
   await take([...files, { path: name, bytes: text }], { name, write })
 }

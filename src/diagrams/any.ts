@@ -32,8 +32,9 @@ export function asChart(source: string): string {
 }
 
 /**
- * Draws whatever Mermaid knows: what has arrows as the talk's own, everything else as Mermaid does. A long sequence
- * becomes several drawings; a flowchart that would be too small is laid out the other way. All of these unfold click by click.
+ * Draws whatever Mermaid knows: what has arrows as the talk's own, everything else as Mermaid does.
+ * A long sequence becomes several drawings; a flowchart that would be too small is laid out the other way.
+ * All of these unfold click by click.
  * @throws Error with Mermaid's own message if the source is wrong
  */
 export async function drawAny(page: Page, source: string, hash: string): Promise<Drawing[]> {
@@ -75,7 +76,12 @@ export function asOurs(layout: Layout): Layout {
       return { ...label, isWrapped: true }
     // A diamond has little room for one long line.
     const text = label.lines.join(' ')
-    const lines = inLines(text, layoutType, weights.box, Math.sqrt(3 * layoutType * widthOf(text, layoutType, weights.box)))
+    const lines = inLines(
+      text,
+      layoutType,
+      weights.box,
+      Math.sqrt(3 * layoutType * widthOf(text, layoutType, weights.box)),
+    )
     return { lines, width: Math.max(0, ...lines.map(line => widthOf(line, layoutType, weights.box))), isWrapped: true }
   }
   return withBars({

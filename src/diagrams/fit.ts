@@ -24,7 +24,10 @@ export function contentWidth({ classes, label }: LaidNode, scale: number): numbe
   return (symbolOf(classes) ? layoutType * (symbolSize + symbolGap) : 0) * scale + label.width * scale
 }
 
-/** How a layout comes onto the slide: lengths along x and y are scaled apart; type and, at most so much further, boxes by `scale`. */
+/**
+ * How a layout comes onto the slide: lengths along x and y are scaled apart;
+ * type and, at most so much further, boxes by `scale`.
+ */
 export interface Fit { x: number, y: number, left: number, top: number, scale: number }
 
 /** A point or a box in its place on the slide. */
@@ -37,7 +40,10 @@ export function fitted<T extends Point & { width?: number, height?: number }>(th
   }
 }
 
-/** A drawing with room to spare is stretched up to this along x and y, so that it fills more of its box; its boxes only so far. */
+/**
+ * A drawing with room to spare is stretched up to this along x and y, so that it fills more of its box;
+ * its boxes only so far.
+ */
 export const stretch = { x: 1.6, y: 2, boxWidth: 1.2, boxHeight: 1.35 }
 
 /** Least space at either side of what stands in a box, in widths of an em. */
@@ -66,17 +72,29 @@ export function fittedWay({ from, to, points }: LaidEdge, nodes: LaidNode[], fit
   for (const [id, end, next] of [[from, 0, 1], [to, points.length - 1, points.length - 2]] as const) {
     const node = nodes.find(node => node.id === id)
     const [point, before] = [points[end], points[next]]
-    if (node && point && before)
-      way[end] = endOn(fittedNode(node, fit), way[end]!, { x: (point.x - node.x) / node.width, y: (point.y - node.y) / node.height }, Math.abs(point.x - before.x) < 1)
+    if (node && point && before) {
+      way[end] = endOn(
+        fittedNode(node, fit),
+        way[end]!,
+        { x: (point.x - node.x) / node.width, y: (point.y - node.y) / node.height },
+        Math.abs(point.x - before.x) < 1,
+      )
+    }
   }
   return way
 }
 
-/** Where a line that stands or lies ends on a shape. `from`: where it ended, in widths and heights of the shape from its middle. */
+/**
+ * Where a line that stands or lies ends on a shape. `from`:
+ * where it ended, in widths and heights of the shape from its middle.
+ */
 function endOn({ shape, x, y, width, height }: LaidNode, at: Point, from: Point, isUpright: boolean): Point {
   const isCurved = shape === 'ellipse'
-  if (!isCurved && shape !== 'diamond')
-    return Math.abs(from.x) > Math.abs(from.y) ? { x: x + Math.sign(from.x) * width / 2, y: at.y } : { x: at.x, y: y + Math.sign(from.y) * height / 2 }
+  if (!isCurved && shape !== 'diamond') {
+    return Math.abs(from.x) > Math.abs(from.y)
+      ? { x: x + (Math.sign(from.x) * width) / 2, y: at.y }
+      : { x: at.x, y: y + (Math.sign(from.y) * height) / 2 }
+  }
   // How far from the middle the outline is, for a share of the other half axis.
   const reach = (share: number) => isCurved ? Math.sqrt(1 - Math.min(1, share ** 2)) : 1 - Math.min(1, share)
   return isUpright

@@ -16,5 +16,7 @@ import { frame } from './svg.ts'
 export function drawFlowchart(layout: Layout, source: string, hash: string, hasWordsAbove = false): Drawing {
   const told = { hash, steps: readSteps(source), tellings: readTellings(source, layout.nodes) }
   const rows = readRows(source)
-  return rows.length ? drawRows(layout, rows, told, told.tellings && !hasWordsAbove ? frame.toldHeight : frame.rowsHeight) : draw(layout, told)
+  return rows.length
+    ? drawRows(layout, rows, told, told.tellings && !hasWordsAbove ? frame.toldHeight : frame.rowsHeight)
+    : draw(layout, told)
 }

@@ -2,10 +2,24 @@ import type { Page } from 'playwright-core'
 import type { Drawing } from './svg.ts'
 import { escape, frame, number, smallestType } from './svg.ts'
 
-/** Colours in which Mermaid draws, by scheme: those of src/styles/tokens.css, which a drawing of its own can't ask for. */
+/**
+ * Colours in which Mermaid draws, by scheme: those of src/styles/tokens.css, which a drawing of its own can't ask for.
+ */
 const schemes = {
-  light: { paper: '#fbfaf7', raised: '#f2f0ea', line: '#85817a', ink: '#1a1c20', tints: ['#e3eaf8', '#dff1e9', '#fbecd3', '#fae7f0', '#dff0f8', '#ece7f9', '#f1efcf', '#f5e7e0'] },
-  dark: { paper: '#111417', raised: '#1b2025', line: '#7d868f', ink: '#ecebe6', tints: ['#1b2a43', '#17352c', '#332814', '#38202f', '#0f333d', '#272347', '#34321a', '#3d271b'] },
+  light: {
+    paper: '#fbfaf7',
+    raised: '#f2f0ea',
+    line: '#85817a',
+    ink: '#1a1c20',
+    tints: ['#e3eaf8', '#dff1e9', '#fbecd3', '#fae7f0', '#dff0f8', '#ece7f9', '#f1efcf', '#f5e7e0'],
+  },
+  dark: {
+    paper: '#111417',
+    raised: '#1b2025',
+    line: '#7d868f',
+    ink: '#ecebe6',
+    tints: ['#1b2a43', '#17352c', '#332814', '#38202f', '#0f333d', '#272347', '#34321a', '#3d271b'],
+  },
 } as const
 
 /** What Mermaid's `base` theme asks for, so that it derives no colours of its own. */
@@ -57,7 +71,8 @@ function themeOf(scheme: keyof typeof schemes, pieType: number): Record<string, 
 const RE_TURNS = /^\s*(?:erDiagram|classDiagram|stateDiagram)(?:-v2)?[ \t]*$/m
 
 /**
- * Mermaid's own drawing, for kinds of diagram and shapes that we don't draw: once for each colour scheme, of which the style sheet shows one.
+ * Mermaid's own drawing, for kinds of diagram and shapes that we don't draw:
+ * once for each colour scheme, of which the style sheet shows one.
  * Nothing in it leads out of the deck.
  * @param page as `preparePage` leaves it
  * @param source in Mermaid's language
@@ -74,14 +89,20 @@ export async function drawForeign(page: Page, source: string, hash: string, widt
   return lying.type > upright.type ? lying : upright
 }
 
-async function drawOnce(page: Page, source: string, hash: string, room: { width: number, height: number, type: number }): Promise<Drawing> {
+async function drawOnce(
+  page: Page,
+  source: string,
+  hash: string,
+  room: { width: number, height: number, type: number },
+): Promise<Drawing> {
   const drawn = []
   for (const scheme of ['light', 'dark'] as const)
     drawn.push({ scheme, ...await render(page, source, `podium-${scheme}`, themeOf(scheme, room === frame ? 16 : 18)) })
   const [{ width, height, type, title, description }] = drawn as [typeof drawn[number]]
   const scale = Math.min(room.width / width, room.height / height, room.type / Math.max(type, 1))
   const [shownWidth, shownHeight] = [number(width * scale), number(height * scale)]
-  const inner = drawn.map(({ scheme, svg }) => svg.replace(/^<svg /, `<svg class="scheme-${scheme}" `).replaceAll(`podium-${scheme}`, `{id}${scheme}`))
+  const inner = drawn.map(({ scheme, svg }) =>
+    svg.replace(/^<svg /, `<svg class="scheme-${scheme}" `).replaceAll(`podium-${scheme}`, `{id}${scheme}`))
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" class="foreign-diagram" viewBox="0 0 ${shownWidth} ${shownHeight}" width="${shownWidth}" height="${shownHeight}" role="img" aria-labelledby="{id}t" data-source="${hash}">
 <title id="{id}t">${escape([title, description].filter(Boolean).join('. '))}</title>
 ${inner.join('\n')}
@@ -101,7 +122,21 @@ async function render(page: Page, source: string, id: string, themeVariables: ob
       securityLevel: 'strict',
       suppressErrorRendering: true,
       // A deck's colours and type are its own, and its style sheet nobody's but ours.
-      secure: ['secure', 'securityLevel', 'startOnLoad', 'maxTextSize', 'suppressErrorRendering', 'theme', 'themeVariables', 'themeCSS', 'fontFamily', 'altFontFamily', 'htmlLabels', 'darkMode', 'look'],
+      secure: [
+        'secure',
+        'securityLevel',
+        'startOnLoad',
+        'maxTextSize',
+        'suppressErrorRendering',
+        'theme',
+        'themeVariables',
+        'themeCSS',
+        'fontFamily',
+        'altFontFamily',
+        'htmlLabels',
+        'darkMode',
+        'look',
+      ],
       theme: 'base',
       look: 'classic',
       themeCSS: '.tick text { font-size: 14px }',
@@ -116,7 +151,9 @@ async function render(page: Page, source: string, id: string, themeVariables: ob
     main.innerHTML = (await mermaid.render(id, source)).svg
     const svg = main.querySelector('svg')!
     const [title, description] = ['title', 'desc'].map(name => svg.querySelector(`:scope > ${name}`)?.textContent ?? '')
-    svg.querySelectorAll(':scope > title, :scope > desc, script, a, image, foreignObject iframe').forEach(element => element.tagName === 'a' ? element.replaceWith(...element.childNodes) : element.remove())
+    svg
+      .querySelectorAll(':scope > title, :scope > desc, script, a, image, foreignObject iframe')
+      .forEach(element => (element.tagName === 'a' ? element.replaceWith(...element.childNodes) : element.remove()))
     for (const element of svg.querySelectorAll('*')) {
       for (const { name, value } of [...element.attributes]) {
         if (/^on|href$/i.test(name) && !value.startsWith('#'))
@@ -125,20 +162,43 @@ async function render(page: Page, source: string, id: string, themeVariables: ob
           element.setAttribute(name, value.replace(/url\([^)]*\)/gi, 'none'))
       }
     }
-    for (const style of svg.querySelectorAll('style'))
-      style.textContent = style.textContent.replace(/@import[^;]*;?/gi, '').replace(/url\(\s*["']?(?!["'#\s])[^)]*\)/gi, 'none')
+    for (const style of svg.querySelectorAll('style')) {
+      style.textContent = style.textContent
+        .replace(/@import[^;]*;?/gi, '')
+        .replace(/url\(\s*["']?(?!["'#\s])[^)]*\)/gi, 'none')
+    }
     // The names of states stand at the left of boxes made for centred ones.
     for (const label of svg.querySelectorAll<SVGGElement>('.statediagram-state > .label')) {
-      const [words, outline] = [label.getBoundingClientRect(), label.parentElement!.querySelector('rect, path')!.getBoundingClientRect()]
+      const [words, outline] = [
+        label.getBoundingClientRect(),
+        label.parentElement!.querySelector('rect, path')!.getBoundingClientRect(),
+      ]
       label.style.translate = `${(outline.left + outline.right - words.left - words.right) / 2 / svg.getScreenCTM()!.a}px`
     }
     // Mermaid leaves much air around some kinds, and draws today far beyond the edge of others.
     const [frame, box] = [svg.viewBox.baseVal, svg.getBBox()]
     const [x, y] = [Math.max(frame.x, Math.floor(box.x) - 4), Math.max(frame.y, Math.floor(box.y) - 4)]
-    const [width, height] = [Math.min(frame.x + frame.width, Math.ceil(box.x + box.width) + 4) - x, Math.min(frame.y + frame.height, Math.ceil(box.y + box.height) + 4) - y]
-    const type = Math.min(...[...svg.querySelectorAll('text, foreignObject span, foreignObject p')].filter(element => element.textContent!.trim()).map(element => Number.parseFloat(getComputedStyle(element).fontSize)))
-    for (const name of ['style', 'width', 'height', 'class', 'role', 'aria-roledescription', 'aria-labelledby', 'aria-describedby'])
+    const [width, height] = [
+      Math.min(frame.x + frame.width, Math.ceil(box.x + box.width) + 4) - x,
+      Math.min(frame.y + frame.height, Math.ceil(box.y + box.height) + 4) - y,
+    ]
+    const type = Math.min(
+      ...[...svg.querySelectorAll('text, foreignObject span, foreignObject p')]
+        .filter(element => element.textContent!.trim())
+        .map(element => Number.parseFloat(getComputedStyle(element).fontSize)),
+    )
+    for (const name of [
+      'style',
+      'width',
+      'height',
+      'class',
+      'role',
+      'aria-roledescription',
+      'aria-labelledby',
+      'aria-describedby',
+    ]) {
       svg.removeAttribute(name)
+    }
     svg.setAttribute('viewBox', `${x} ${y} ${width} ${height}`)
     // Tags and attributes as HTML reads them, since the page puts the drawing into HTML.
     return { svg: svg.outerHTML, width, height, type: Number.isFinite(type) ? type : 16, title, description }

@@ -1,5 +1,18 @@
 /** The shapes that we draw (`shapes.ts`). */
-export type Shape = 'box' | 'pill' | 'ellipse' | 'cylinder' | 'double' | 'diamond' | 'hexagon' | 'pod' | 'flag' | 'leaning' | 'leaning-back' | 'trapezoid' | 'hopper'
+export type Shape
+  = | 'box'
+    | 'pill'
+    | 'ellipse'
+    | 'cylinder'
+    | 'double'
+    | 'diamond'
+    | 'hexagon'
+    | 'pod'
+    | 'flag'
+    | 'leaning'
+    | 'leaning-back'
+    | 'trapezoid'
+    | 'hopper'
 
 /** What stands at an end of a line. */
 export type Head = 'none' | 'arrow' | 'circle' | 'cross' | TableHead

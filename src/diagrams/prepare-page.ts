@@ -10,7 +10,8 @@ function fontFace(): string {
   const folder = join(dirname(require.resolve('@fontsource-variable/inter/package.json')), 'files')
   return ['latin', 'latin-ext'].map((subset) => {
     const data = readFileSync(join(folder, `inter-${subset}-opsz-normal.woff2`)).toString('base64')
-    return `@font-face { font-family: 'Inter Variable'; font-weight: 100 900; src: url(data:font/woff2;base64,${data}) format('woff2') }`
+    return `@font-face { font-family: 'Inter Variable'; font-weight: 100 900; `
+      + `src: url(data:font/woff2;base64,${data}) format('woff2') }`
   }).join('\n')
 }
 

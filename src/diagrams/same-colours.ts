@@ -13,7 +13,15 @@ interface Part { id: string, name: string, colour?: number }
 const RE_NODE = /<g class="node[^"]*"(?: style="([^"]*)")? data-node="([^"]*)">(.*)/g
 const RE_COLOURED = /<g class="(?:node|edge)[^"]*" style="[^"]*" data-(?:node|from)="([^"]*)"/g
 
-const nameOf = (words: string) => words.replace(/<\/text>/g, ' ').replace(/<[^>]*>/g, '').replace(/&\w+;/g, ' ').replace(/\s+/g, ' ').trim().toLowerCase()
+function nameOf(words: string) {
+  return words
+    .replace(/<\/text>/g, ' ')
+    .replace(/<[^>]*>/g, '')
+    .replace(/&\w+;/g, ' ')
+    .replace(/\s+/g, ' ')
+    .trim()
+    .toLowerCase()
+}
 
 /** "app 2" is one of the apps. */
 const kindOf = (name: string) => name.replace(/[\s_-]*\d+$/, '')
@@ -42,18 +50,27 @@ export function styleOf(colour: number): string {
 
 /** A drawing whose parts have no colours yet, with those that the deck's diagrams have given them. */
 export function inColours(svg: string, colours: PartColours): string {
-  const known = new Map(partsIn(svg).flatMap(({ id, name }): [string, number][] => Object.hasOwn(colours, name) ? [[id, colours[name]!]] : []))
+  const known = new Map(
+    partsIn(svg).flatMap(({ id, name }): [string, number][] =>
+      Object.hasOwn(colours, name) ? [[id, colours[name]!]] : []),
+  )
   return svg.replace(/<g class="(?:node|edge)[^"]*"(?= data-(?:node|from)="([^"]*)")/g, (tag, id: string) =>
     known.has(id) ? `${tag} style="${styleOf(known.get(id)!)}"` : tag)
 }
 
-/** Who takes part in a sequence keeps the colour that it had before; who is new gets one that nobody has or, if need be, nobody here. */
+/**
+ * Who takes part in a sequence keeps the colour that it had before;
+ * who is new gets one that nobody has or, if need be, nobody here.
+ */
 function castOf(parts: readonly Part[], known: PartColours): Map<string, number> {
   const taken = new Set(Object.values(known))
   const here = new Set(parts.flatMap(({ name }) => known[name] ?? []))
   return new Map(parts.filter(({ colour }) => colour !== undefined).map(({ id, name, colour }) => {
     const free = [colour!, ...Array.from({ length: hues }, (_, i) => i)]
-    const own = known[name] ?? free.find(one => !taken.has(one) && !here.has(one)) ?? free.find(one => !here.has(one)) ?? colour!
+    const own = known[name]
+      ?? free.find(one => !taken.has(one) && !here.has(one))
+      ?? free.find(one => !here.has(one))
+      ?? colour!
     known[name] ??= own
     taken.add(own)
     here.add(own)
@@ -61,7 +78,10 @@ function castOf(parts: readonly Part[], known: PartColours): Map<string, number>
   }))
 }
 
-/** In other diagrams those whom a sequence has shown keep their colours; the others have none that belongs to one of them. */
+/**
+ * In other diagrams those whom a sequence has shown keep their colours;
+ * the others have none that belongs to one of them.
+ */
 function metBefore(parts: readonly Part[], known: PartColours): Map<string, number | undefined> {
   const colourOf = ({ name }: Part) => known[name] ?? known[kindOf(name)]
   if (!parts.some(part => colourOf(part) !== undefined))
@@ -74,13 +94,19 @@ function metBefore(parts: readonly Part[], known: PartColours): Map<string, numb
 }
 
 /**
- * A part has the same colour in all diagrams of a deck. Those who speak in a sequence decide: there, each has a colour of its own.
+ * A part has the same colour in all diagrams of a deck. Those who speak in a sequence decide:
+ * there, each has a colour of its own.
  * @param drawings of the deck in its order, by any key
  * @returns the drawings with these colours, and whose they are
  */
-export function withSameColours<Key>(drawings: ReadonlyMap<Key, string>): { drawings: Map<Key, string>, colours: PartColours } {
+export function withSameColours<Key>(drawings: ReadonlyMap<Key, string>): {
+  drawings: Map<Key, string>
+  colours: PartColours
+} {
   const colours: PartColours = {}
-  const films = new Map<Key, Film['kind'] | undefined>([...drawings].map(([key, svg]) => [key, readDrawing(svg)?.film?.kind]))
+  const films = new Map<Key, Film['kind'] | undefined>(
+    [...drawings].map(([key, svg]) => [key, readDrawing(svg)?.film?.kind]),
+  )
   const result = new Map(drawings)
   for (const isCast of [true, false]) {
     for (const [key, svg] of drawings) {

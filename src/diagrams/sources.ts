@@ -8,7 +8,21 @@ const folder = fileURLToPath(new URL('../../talk/diagrams/', import.meta.url))
 const drawnFolder = `${folder}drawn/`
 
 /** The files that decide how a source becomes a drawing: a change in one of them makes every drawing stale. */
-const machinery = ['layout.ts', 'prepare-page.ts', 'flowchart.ts', 'draw.ts', 'fit.ts', 'shapes.ts', 'words.ts', 'svg.ts', 'steps.ts', ...['any', 'rows', 'sequence', 'size', 'stack', 'lanes', 'told'].map(name => `upright/${name}.ts`), ...['read', 'place', 'ways', 'draw'].map(name => `rows/${name}.ts`), ...['read', 'columns', 'parts', 'rows', 'draw', 'told'].map(name => `sequence/${name}.ts`), '../components/symbols/symbols.ts']
+const machinery = [
+  'layout.ts',
+  'prepare-page.ts',
+  'flowchart.ts',
+  'draw.ts',
+  'fit.ts',
+  'shapes.ts',
+  'words.ts',
+  'svg.ts',
+  'steps.ts',
+  ...['any', 'rows', 'sequence', 'size', 'stack', 'lanes', 'told'].map(name => `upright/${name}.ts`),
+  ...['read', 'place', 'ways', 'draw'].map(name => `rows/${name}.ts`),
+  ...['read', 'columns', 'parts', 'rows', 'draw', 'told'].map(name => `sequence/${name}.ts`),
+  '../components/symbols/symbols.ts',
+]
 
 /** One diagram in one language, and its drawing. */
 export interface DiagramSource {
@@ -36,12 +50,22 @@ function read(path: string): string {
 /** All diagrams of diagrams/, in the order of their names, each for a slide and for a phone. */
 export function diagramSources(): DiagramSource[] {
   const way = [mermaidVersion, ...machinery.map(file => read(`${here}${file}`))]
-  const source = (name: string, text: string): DiagramSource =>
-    ({ name, text, hash: createHash('sha256').update([...way, text].join('\0')).digest('hex').slice(0, 16), drawing: `${drawnFolder}${name}.svg` })
+  const source = (name: string, text: string): DiagramSource => ({
+    name,
+    text,
+    hash: createHash('sha256')
+      .update([...way, text].join('\0'))
+      .digest('hex')
+      .slice(0, 16),
+    drawing: `${drawnFolder}${name}.svg`,
+  })
   return readdirSync(folder).filter(file => file.endsWith('.mmd')).sort().flatMap((file) => {
     const text = read(`${folder}${file}`)
     const name = file.replace(/\.mmd$/, '')
-    return [source(name, text), { ...source(name.replace(/(?=\.\w+$)/, '.upright'), text.replace(forSlides, '')), isUpright: true }]
+    return [
+      source(name, text),
+      { ...source(name.replace(/(?=\.\w+$)/, '.upright'), text.replace(forSlides, '')), isUpright: true },
+    ]
   })
 }
 
@@ -53,5 +77,9 @@ export function isStale({ drawing, hash }: DiagramSource): boolean {
 /** Drawings without a source. */
 export function orphans(): string[] {
   const drawings = new Set(diagramSources().map(({ drawing }) => drawing))
-  return existsSync(drawnFolder) ? readdirSync(drawnFolder).map(file => `${drawnFolder}${file}`).filter(file => !drawings.has(file)) : []
+  return existsSync(drawnFolder)
+    ? readdirSync(drawnFolder)
+        .map(file => `${drawnFolder}${file}`)
+        .filter(file => !drawings.has(file))
+    : []
 }

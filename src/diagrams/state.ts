@@ -17,7 +17,8 @@ const RE_NOTE = new RegExp(`^note (?:left|right) of (${name})(?: ?: ?(.+))?$`, '
 const RE_CLASS = new RegExp(`^class (${name}(?: ?, ?${name})*) ([\\w-]+)$`, 'u')
 
 /**
- * Ids of where it begins and ends, of notes, and of bars, where ways part or meet; no state of an author's can have them.
+ * Ids of where it begins and ends, of notes, and of bars, where ways part or meet;
+ * no state of an author's can have them.
  * src/styles/diagram.css draws them.
  */
 const ids = { start: 'state-start', end: 'state-end', note: 'state-note', bar: 'state-bar' } as const
@@ -61,7 +62,8 @@ function partedAt(lines: readonly string[]): Set<number> {
 }
 
 /**
- * A state diagram as a flowchart, which we draw and unfold ourselves: line by line, so that the lines that a fence names stay the same.
+ * A state diagram as a flowchart, which we draw and unfold ourselves:
+ * line by line, so that the lines that a fence names stay the same.
  * @param source in Mermaid's language
  * @returns nothing for one that says what a flowchart can't
  */
@@ -157,7 +159,10 @@ export function withBars(layout: Layout): Layout {
   }
 }
 
-/** A drawing of such a flowchart: where it begins and ends is a round dot in the colour of the states, not a part of another kind. */
+/**
+ * A drawing of such a flowchart:
+ * where it begins and ends is a round dot in the colour of the states, not a part of another kind.
+ */
 export function withDots(svg: string): string {
   return svg
     .replaceAll('--part-4', '--part-0')

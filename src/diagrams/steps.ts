@@ -25,7 +25,10 @@ export function readSteps(source: string): Steps {
   return [...source.matchAll(RE_STEP)].map(([, ids]) => ids!.trim().split(/\s+/))
 }
 
-/** What a source says below its drawing: the words of its steps, `%% words …`, `%% question …` and `%% answer …`. Nothing where no step has words. */
+/**
+ * What a source says below its drawing: the words of its steps, `%% words …`, `%% question …` and `%% answer …`.
+ * Nothing where no step has words.
+ */
 export function readTellings(source: string, nodes: LaidNode[]): Tellings | undefined {
   const said = [...source.matchAll(RE_STEP)]
   if (!said.some(([, , words]) => words))

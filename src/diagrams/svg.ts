@@ -3,7 +3,10 @@ import type { Head, TableHead } from './laid.ts'
 import type { Steps, Tellings } from './steps.ts'
 import { symbols } from '../components/symbols/symbols.ts'
 
-/** The box that a drawing has on its slide, in CSS px, and the largest type that it may use there; `rowsHeight` where parts stand in rows, `toldHeight` where no other words stand on the slide than those below it. */
+/**
+ * The box that a drawing has on its slide, in CSS px, and the largest type that it may use there;
+ * `rowsHeight` where parts stand in rows, `toldHeight` where no other words stand on the slide than those below it.
+ */
 export const frame = { width: 868, height: 336, type: 20, rowsHeight: 352, toldHeight: 380 } as const
 
 /** What a drawing carries beside its parts. */
@@ -42,7 +45,13 @@ export function drawSymbol(name: SymbolName, x: number, y: number, size: number)
 }
 
 /** Lines of text around the middle y; of several centred lines the first is a heading. */
-export function drawLines(lines: string[], x: number, y: number, type: number, anchor: 'start' | 'middle' | 'end'): string {
+export function drawLines(
+  lines: string[],
+  x: number,
+  y: number,
+  type: number,
+  anchor: 'start' | 'middle' | 'end',
+): string {
   const first = y - (lines.length - 1) * type * 0.6 + type * 0.36
   return lines.map((line, index) =>
     `<text x="${number(x)}" y="${number(first + index * type * 1.2)}"${anchor === 'start' ? '' : ` text-anchor="${anchor}"`}>${escape(line)}</text>`).join('')
@@ -72,14 +81,20 @@ export function drawHead(head: Head, tip: { x: number, y: number }, from: { x: n
   }
   return head === 'cross'
     ? `<path class="line" ${place} d="M-12 -5l10 10m0 -10l-10 10"/>`
-    : `<path class="head" ${place} d="${head === 'arrow' ? 'M0 0L-8.5 -4.5V4.5Z' : 'M0 0a4.5 4.5 0 1 1 -9 0a4.5 4.5 0 1 1 9 0z'}"/>`
+    : `<path class="head" ${place} `
+      + `d="${head === 'arrow' ? 'M0 0L-8.5 -4.5V4.5Z' : 'M0 0a4.5 4.5 0 1 1 -9 0a4.5 4.5 0 1 1 9 0z'}"/>`
 }
 
 /**
- * The whole drawing: colours only by class, so that a style sheet decides them in either scheme; ids as `{id}…`, for the page
- * to fill in, so that a drawing can stand twice in one document.
+ * The whole drawing: colours only by class, so that a style sheet decides them in either scheme;
+ * ids as `{id}…`, for the page to fill in, so that a drawing can stand twice in one document.
  */
-export function drawing({ title, description }: { title: string, description: string }, size: { width: number, height: number, type: number }, { hash, steps, tellings }: Told, parts: string[]): string {
+export function drawing(
+  { title, description }: { title: string, description: string },
+  size: { width: number, height: number, type: number },
+  { hash, steps, tellings }: Told,
+  parts: string[],
+): string {
   const [width, height] = [number(size.width), number(size.height)]
   return `<svg xmlns="http://www.w3.org/2000/svg" class="diagram" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" font-size="${number(size.type)}" role="group" aria-labelledby="{id}t" aria-describedby="{id}d" data-source="${hash}"${steps.length ? ` data-steps="${escape(JSON.stringify(steps))}"` : ''}${tellings ? ` data-tellings="${escape(JSON.stringify(tellings))}"` : ''}>
 <title id="{id}t">${escape(title)}</title>
@@ -89,8 +104,17 @@ ${parts.join('\n')}
 `
 }
 
-/** A node's group: a link to the slide of its actor, if it is one (the page fills in where that is). `colour`: #rrggbb, or none of its own. */
-export function nodeGroup(classes: string[], id: string, actor: string | undefined, content: string, colour?: string): string {
+/**
+ * A node's group: a link to the slide of its actor, if it is one (the page fills in where that is).
+ * `colour`: #rrggbb, or none of its own.
+ */
+export function nodeGroup(
+  classes: string[],
+  id: string,
+  actor: string | undefined,
+  content: string,
+  colour?: string,
+): string {
   const own = colour ? ` style="--hue:${colour};--tint:color-mix(in oklab,${colour} 18%,var(--paper))"` : ''
   const group = `<g class="${classes.join(' ')}"${own} data-node="${escape(id)}">${content}</g>`
   return actor ? `<a data-actor="${escape(actor)}">${group}</a>` : group

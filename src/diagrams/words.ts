@@ -10,10 +10,15 @@ export function widthOf(line: string, size: number, weight: number): number {
   return [...line].reduce((sum, char) => sum + charWidth(face, char.codePointAt(0)!), 0) * size * 1.01
 }
 
-/** Where a line may end: after spaces, after what joins the parts of a name, and between the words of a `camelCase` one. */
+/**
+ * Where a line may end: after spaces, after what joins the parts of a name, and between the words of a `camelCase` one.
+ */
 const RE_PIECES = /\s+|[^\s\-/._:]+?(?=\p{Lu}\p{Ll})|[^\s\-/._:]*[\-/._:]+|[^\s\-/._:]+/gu
 
-/** A text in lines no wider than `width` px; a piece that is wider by itself stands alone. The text's own breaks hold: `<br>` and line ends. */
+/**
+ * A text in lines no wider than `width` px; a piece that is wider by itself stands alone. The text's own breaks hold:
+ * `<br>` and line ends.
+ */
 export function inLines(text: string, size: number, weight: number, width: number): string[] {
   return text.split(/<br[ \t]*\/?>|\n/i).flatMap((part) => {
     const lines: string[] = []

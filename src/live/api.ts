@@ -28,7 +28,11 @@ export function apiOf(driver: Driver, name: string): Api {
       const connection = connect(cluster)
       const events: WatchEvent[] = []
       let isOver = false
-      const hangUp = connection.open(request, { answer: ({ watch }) => isOver = !watch, event: event => events.push(event), end: () => isOver = true })
+      const hangUp = connection.open(request, {
+        answer: ({ watch }) => (isOver = !watch),
+        event: event => events.push(event),
+        end: () => (isOver = true),
+      })
       // Whoever goes to another moment leaves this one's watches behind.
       while (!signal.aborted && driver.run.cluster === cluster) {
         connection.deliver()

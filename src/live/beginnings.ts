@@ -1,4 +1,7 @@
-/** The steps of the scenes of commit 61ca5fd that could be taken over, as its model has played them: where old links begin, and what new ones are told from. */
+/**
+ * The steps of the scenes of commit 61ca5fd that could be taken over, as its model has played them:
+ * where old links begin, and what new ones are told from.
+ */
 import type { Difference } from './difference.ts'
 import type { State } from './snapshot.ts'
 import { inflateSync, strFromU8 } from 'fflate'

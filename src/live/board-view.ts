@@ -36,22 +36,36 @@ export interface Sight {
 }
 
 const textOf = (value: unknown) => JSON.stringify(value) ?? ''
-const nodesOf = ({ actors }: Simulation) => Object.keys(actors).flatMap(name => name.startsWith('kubelet/') ? [name.slice('kubelet/'.length)] : [])
+function nodesOf({ actors }: Simulation) {
+  return Object.keys(actors).flatMap(name => (name.startsWith('kubelet/') ? [name.slice('kubelet/'.length)] : []))
+}
 
 /** Whether a pod waits for an image that its node can't fetch. */
 function lacksImage({ kind, status }: KubernetesObject & { status?: Pod['status'] }): boolean {
-  return kind === 'Pod' && (status?.containerStatuses?.some(({ state }) => /ImagePull|InvalidImageName/.test(String((state?.waiting as { reason?: string } | undefined)?.reason))) ?? false)
+  return kind === 'Pod'
+    && (status?.containerStatuses?.some(({ state }) =>
+      /ImagePull|InvalidImageName/.test(String((state?.waiting as { reason?: string } | undefined)?.reason)))
+    ?? false)
 }
 
 /** All cards, by the names that a command line knows; before a pod's stands what it is called in the talk. */
 function cardsOf(cluster: Simulation, letters: Map<string, string>): { known: Map<Id, Card>, names: Map<string, Id> } {
   const objects = objectsOf(cluster, kinds.map(kind => `${kind}/*`))
-  const isDrawn = (object: KubernetesObject) => object.kind === 'Pod' && (object.metadata.ownerReferences?.length || object.metadata.generateName || heard(shortName(object)) !== shortName(object))
+  const isDrawn = (object: KubernetesObject) =>
+    object.kind === 'Pod'
+    && (object.metadata.ownerReferences?.length
+      || object.metadata.generateName
+      || heard(shortName(object)) !== shortName(object))
   const bornAt = ({ metadata }: KubernetesObject) => String(metadata.creationTimestamp)
   giveLetters(objects.filter(isDrawn).toSorted((a, b) => bornAt(a).localeCompare(bornAt(b))).map(shortName), letters)
   const all = objects.map((object) => {
     const [card, name] = [cardOf(object, lacksImage(object) ? says('no-image') : undefined), shortName(object)]
-    return { object, card: object.kind === 'Pod' && letters.has(name) ? { ...card, name: `${letters.get(name)} ${name}` } : { ...card, name } }
+    return {
+      object,
+      card: object.kind === 'Pod' && letters.has(name)
+        ? { ...card, name: `${letters.get(name)} ${name}` }
+        : { ...card, name },
+    }
   })
   return {
     known: new Map(all.map(({ card }) => [card.id, card])),
@@ -60,12 +74,19 @@ function cardsOf(cluster: Simulation, letters: Map<string, string>): { known: Ma
 }
 
 function boardOf(cluster: Simulation, { shown, said, actors, known, letters }: Omit<Sight, 'board'>): LiveBoard {
-  const { actors: who = [], nodes = [] } = lookAt(cluster, { actors: (Object.keys(writers) as Writer[]).filter(id => actors.has(id)), cards: [], nodes: nodesOf(cluster) })
+  const { actors: who = [], nodes = [] } = lookAt(cluster, {
+    actors: (Object.keys(writers) as Writer[]).filter(id => actors.has(id)),
+    cards: [],
+    nodes: nodesOf(cluster),
+  })
   const cards = [...shown].flatMap((id): Card[] => {
     const [card, before] = [known.get(id), said.get(id)]
     return card ? [before?.was === textOf(card) ? { ...before.card, name: card.name } : card] : []
   })
-  const machines = nodes.map(node => ({ ...node, pods: node.pods?.map(pod => ({ ...pod, name: letters.get(pod.id) ?? pod.name })) ?? [] }))
+  const machines = nodes.map(node => ({
+    ...node,
+    pods: node.pods?.map(pod => ({ ...pod, name: letters.get(pod.id) ?? pod.name })) ?? [],
+  }))
   return { actors: who, nodes: machines, cards, messages: [] }
 }
 
@@ -75,7 +96,10 @@ function boardOf(cluster: Simulation, { shown, said, actors, known, letters }: O
  * @param cluster as it is now
  * @param frame the step that was taken over; nothing on it moves before it changes
  */
-export function look(cluster: Simulation, frame: Partial<Pick<BoardFrame, 'cards' | 'actors' | 'nodes' | 'inside'>> = {}): Sight {
+export function look(
+  cluster: Simulation,
+  frame: Partial<Pick<BoardFrame, 'cards' | 'actors' | 'nodes' | 'inside'>> = {},
+): Sight {
   const letters = new Map<string, string>()
   const { known, names } = cardsOf(cluster, letters)
   const cards = (frame.cards ?? []).filter(({ id }) => known.has(id))
@@ -85,7 +109,11 @@ export function look(cluster: Simulation, frame: Partial<Pick<BoardFrame, 'cards
     names,
     letters,
     // An object that the scene had laid open is a card like the others now.
-    shown: new Set([...cards.map(({ id }) => id), ...frame.inside?.program === 'copies' ? [frame.inside.paper.id] : [], ...[...known.keys()].filter(isNeeded)]),
+    shown: new Set([
+      ...cards.map(({ id }) => id),
+      ...(frame.inside?.program === 'copies' ? [frame.inside.paper.id] : []),
+      ...[...known.keys()].filter(isNeeded),
+    ]),
     actors: new Set<Writer>(['kubectl', ...(frame.actors ?? []).map(({ id }) => id), 'kube-scheduler']),
     told: cluster.trace.at(-1)?.id ?? 0,
     // Its pods are in the nodes now, and what it asks for is seen there.
@@ -111,8 +139,11 @@ export function lookAgain(cluster: Simulation, sight: Sight): boolean {
   changed.forEach(id => sight.shown.add(id))
   by.forEach(writer => writer in writers && sight.actors.add(writer as Writer))
   // One sign for all controllers says no more once some have their own.
-  if ([...sight.actors].some(actor => actor !== 'kube-controller-manager' && writers[actor] === 'kube-controller-manager'))
+  if (
+    [...sight.actors].some(actor => actor !== 'kube-controller-manager' && writers[actor] === 'kube-controller-manager')
+  ) {
     sight.actors.delete('kube-controller-manager')
+  }
   sight.known = known
   const board = boardOf(cluster, sight)
   const told = (card: Card): Card => {
@@ -125,7 +156,10 @@ export function lookAgain(cluster: Simulation, sight: Sight): boolean {
   if (isNew) {
     sight.board = {
       ...board,
-      cards: [...board.cards, ...gone.map((card): Card => ({ ...card, field: says('deleted'), state: 'deleting' }))].map(told),
+      cards: [
+        ...board.cards,
+        ...gone.map((card): Card => ({ ...card, field: says('deleted'), state: 'deleting' })),
+      ].map(told),
       messages: messages.length ? messages : woken,
     }
     gone.forEach(({ id }) => sight.shown.delete(id))

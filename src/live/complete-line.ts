@@ -1,4 +1,6 @@
-/** The page's command line knows more than kubectl: programs and nodes are switched by a word, and Services are called. */
+/**
+ * The page's command line knows more than kubectl: programs and nodes are switched by a word, and Services are called.
+ */
 import type { Api } from '../../cluster/kubectl/api.ts'
 import type { Switch } from './switches.ts'
 import { complete } from '../../cluster/kubectl/completion.ts'
@@ -6,10 +8,14 @@ import { verbs } from './switches.ts'
 
 const own = [...verbs, 'clear', 'curl', 'help', 'kubectl']
 
-/** The words that a line's last one may become, in order: `sto` → stop, `stop n` → node-1, node-2, and whatever kubectl would offer. */
+/**
+ * The words that a line's last one may become, in order:
+ * `sto` → stop, `stop n` → node-1, node-2, and whatever kubectl would offer.
+ */
 export async function completeLine(line: string, switches: readonly Switch[], api: Api): Promise<string[]> {
   const [command = '', last, ...more] = line.trimStart().split(/\s+/)
-  const fits = (words: readonly string[], begun: string) => words.filter(word => word.startsWith(begun) && word !== begun)
+  const fits = (words: readonly string[], begun: string) =>
+    words.filter(word => word.startsWith(begun) && word !== begun)
   if (last === undefined)
     return [...fits(own, command), ...command ? await complete(line, api) : []].sort()
   if (!(verbs as readonly string[]).includes(command))

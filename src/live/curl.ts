@@ -1,4 +1,7 @@
-/** `curl web`, `curl -v 10.0.0.11:30080`: who answers in the cluster, by which of the kernel's rules, and with what. Nothing changes by it. */
+/**
+ * `curl web`, `curl -v 10.0.0.11:30080`: who answers in the cluster, by which of the kernel's rules, and with what.
+ * Nothing changes by it.
+ */
 import type { Reply } from '../../cluster/http.ts'
 import type { Kernel } from '../../cluster/kube-proxy/kernel.ts'
 import type { Simulation } from '../../cluster/simulation.ts'
@@ -13,16 +16,22 @@ import { readCurl } from '../../cluster/kubelet/shell/programs/http.ts'
 
 export interface Answer { lines: string[], isError: boolean }
 
-/** The kernel that the packet meets first: a node's own address leads there, any other is asked for on the first node that runs. */
+/**
+ * The kernel that the packet meets first:
+ * a node's own address leads there, any other is asked for on the first node that runs.
+ */
 function kernelFor({ actors }: Simulation, address: string): Kernel | undefined {
-  const kernels = Object.entries(actors).filter(([name, { condition }]) => name.startsWith(kernelName('')) && condition === 'up').map(([, { state }]) => state as Kernel)
+  const kernels = Object.entries(actors)
+    .filter(([name, { condition }]) => name.startsWith(kernelName('')) && condition === 'up')
+    .map(([, { state }]) => state as Kernel)
   return kernels.find(kernel => kernel.address === address) ?? kernels[0]
 }
 
 const linesOf = (text = '') => text ? text.replace(/\n$/, '').split('\n').map(line => line.replace(/\r$/, '')) : []
 
 /**
- * Answers a line that begins with `curl`, in curl's words; undefined for any other line. Before the answer stands who gives it.
+ * Answers a line that begins with `curl`, in curl's words; undefined for any other line.
+ * Before the answer stands who gives it.
  *
  * @param cluster as it is now
  * @param line as typed
@@ -36,7 +45,8 @@ export function curl(cluster: Simulation, line: string, chance: number): Answer 
     return { lines: ['curl: give a Service or an address: curl web, curl -v 10.0.0.11:30080'], isError: true }
   const call = readCurl(words)
   const tell = (reply: Reply, way: readonly string[] = []): Answer => {
-    const { out, err, code } = 'question' in call ? call.tell(reply, new Date(apiServerOf(cluster).epoch + cluster.now).toUTCString()) : call
+    const { out, err, code }
+      = 'question' in call ? call.tell(reply, new Date(apiServerOf(cluster).epoch + cluster.now).toUTCString()) : call
     return { lines: [...way, ...linesOf(err), ...linesOf(out)], isError: code !== 0 }
   }
   if (!('question' in call))
@@ -51,8 +61,13 @@ export function curl(cluster: Simulation, line: string, chance: number): Answer 
   const way = words.some(word => /^-\w*v/.test(word)) ? rules.map(rule => `* ${kernel.node}: ${rule}`) : []
   if (outcome !== 'reached')
     return tell({ outcome: outcome === 'refused' ? 'refused' : 'unanswered', addresses: [address] }, way)
-  const node = Object.keys(cluster.actors).find(name => name.startsWith(kernelName('')) && (cluster.actors[name]!.state as Kernel).sockets[to])!.slice(kernelName('').length)
+  const node = Object.keys(cluster.actors)
+    .find(name => name.startsWith(kernelName('')) && (cluster.actors[name]!.state as Kernel).sockets[to])!
+    .slice(kernelName('').length)
   const reply = serve(containerdOf(cluster, node), to, { host, port, http: http! }, cluster.now)
   const isQuiet = words.some(word => /^-\w*[sow]/.test(word))
-  return tell({ ...reply, addresses: [address] }, [...way, ...isQuiet ? [] : [`${pod!.split('/')[1]} answers, at ${to}`]])
+  return tell({ ...reply, addresses: [address] }, [
+    ...way,
+    ...(isQuiet ? [] : [`${pod!.split('/')[1]} answers, at ${to}`]),
+  ])
 }

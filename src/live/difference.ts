@@ -1,7 +1,8 @@
 /**
  * Plain JSON told by how it differs from other JSON, which is short where the two are alike:
  * - a text, a number, a boolean, null: itself
- * - `{ name: … }`: what differs of an object or a list, by name or place. Something new is told by how it differs from the one before it in
+ * - `{ name: … }`: what differs of an object or a list, by name or place.
+ *   Something new is told by how it differs from the one before it in
  *   the order of names, if that is of its kind
  * - `[]`: it is gone; `[value]`: another value altogether
  */
@@ -31,7 +32,10 @@ export function differenceOf(before: unknown, after: unknown): Difference | unde
   return Object.keys(news).length ? news : undefined
 }
 
-/** What a difference makes of `before`. Neither is changed; the result may share parts of both. The order of names may be another. */
+/**
+ * What a difference makes of `before`. Neither is changed; the result may share parts of both.
+ * The order of names may be another.
+ */
 export function apply(before: unknown, difference: Difference | undefined): unknown {
   if (difference === undefined)
     return before
@@ -48,5 +52,7 @@ export function apply(before: unknown, difference: Difference | undefined): unkn
     last = apply(Object.hasOwn(old, name) ? old[name] : last, difference[name])
     made.set(name, last)
   }
-  return Array.isArray(before) ? names.map(name => made.get(name)) : Object.fromEntries(names.map(name => [name, made.get(name)]))
+  return Array.isArray(before)
+    ? names.map(name => made.get(name))
+    : Object.fromEntries(names.map(name => [name, made.get(name)]))
 }

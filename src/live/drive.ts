@@ -1,4 +1,7 @@
-/** Lets a cluster run by the wall clock as long as its worker lives, and shows what happens in it at a pace that people can follow. */
+/**
+ * Lets a cluster run by the wall clock as long as its worker lives, and shows what happens in it at a pace that people
+ * can follow.
+ */
 import type { ApiRequest } from '../../cluster/apiserver/requests.ts'
 import type { ApiResponse } from '../../cluster/apiserver/status.ts'
 import type { Simulation } from '../../cluster/simulation.ts'
@@ -40,7 +43,10 @@ export interface Driver extends Driven {
   /** To a time, ms of the cluster's clock; there it stands until something is done. */
   goTo: (time: number) => void
   setPace: (pace: Pace) => void
-  /** Goes on to the next thing that is seen to happen, as fast as the machine can; at the latest for an hour of the cluster's time. */
+  /**
+   * Goes on to the next thing that is seen to happen, as fast as the machine can;
+   * at the latest for an hour of the cluster's time.
+   */
   leap: () => void
   /** Shows what another window shows, and is led by it. */
   follow: (moment: Moment, pace: Pace) => void
@@ -56,7 +62,12 @@ export interface Driver extends Driven {
  * @param frame what was shown of it until now
  * @param changed called when there is something new to be seen (`isNews`), or time has passed
  */
-export function drive(cluster: Simulation, beginning: string, frame: BoardFrame | undefined, changed: (driven: Driven, isNews: boolean) => void): Driver {
+export function drive(
+  cluster: Simulation,
+  beginning: string,
+  frame: BoardFrame | undefined,
+  changed: (driven: Driven, isNews: boolean) => void,
+): Driver {
   const driven: Driven = { run: begin(beginning, cluster), sight: look(cluster, frame), pace: 0, isLed: false }
   const { run, sight } = driven
   let before = performance.now()
@@ -92,7 +103,11 @@ export function drive(cluster: Simulation, beginning: string, frame: BoardFrame 
     if (driven.isLed || (!isLeaping && (!passed || now < restsUntil)))
       return
     let isNews = false
-    runOn(run, isLeaping ? goal : run.cluster.now + passed, () => (isNews = lookAgain(run.cluster, sight)) || performance.now() > now + stretch)
+    runOn(
+      run,
+      isLeaping ? goal : run.cluster.now + passed,
+      () => (isNews = lookAgain(run.cluster, sight)) || performance.now() > now + stretch,
+    )
     if (isNews)
       goal = 0
     if (isNews || run.cluster.now - told >= 1_000)

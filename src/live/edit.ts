@@ -26,7 +26,12 @@ export function editable(cluster: Simulation, card: Id): Partial<Record<Field, s
     return {}
   const { replicas } = (object as Deployment).spec!
   const { cpu, memory } = container.resources?.requests ?? {}
-  return { ...(replicas !== undefined && { replicas: String(replicas) }), image: container.image ?? '', cpu: String(cpu ?? ''), memory: String(memory ?? '') }
+  return {
+    ...(replicas !== undefined && { replicas: String(replicas) }),
+    image: container.image ?? '',
+    cpu: String(cpu ?? ''),
+    memory: String(memory ?? ''),
+  }
 }
 
 /** Whether a field takes a text. The API server refuses an amount too, and quotes the whole patch. */

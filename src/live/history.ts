@@ -1,6 +1,7 @@
 /**
- * A running cluster is its beginning and the list of what was done to it, with times. From this one list come the way back, a new branch,
- * the link that opens the same cluster elsewhere, and what one window tells another: the model is deterministic, so each replays it.
+ * A running cluster is its beginning and the list of what was done to it, with times. From this one list come the way
+ * back, a new branch, the link that opens the same cluster elsewhere, and what one window tells another: the model is
+ * deterministic, so each replays it.
  */
 import type { ApiRequest } from '../../cluster/apiserver/requests.ts'
 import type { Turn } from './switches.ts'

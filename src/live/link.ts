@@ -1,11 +1,14 @@
 /**
  * A running cluster as a text short enough for a link. Links are kept, so `open-link.ts` reads each format for good:
  *
- * 1. Since commit 61ca5fd: a `FirstLink` as JSON, packed. It names the step of a scene where the cluster began. What those steps were then is
+ * 1. Since commit 61ca5fd: a `FirstLink` as JSON, packed. It names the step of a scene where the cluster began.
+ * What those steps were then is
  *    kept in `beginnings.json`; what was done afterwards is done again.
- * 2. `2.`, four signs to check the rest by, and a `Link` as JSON, packed. It tells the cluster itself, by how it differs from one of those steps.
+ * 2. `2.`, four signs to check the rest by, and a `Link` as JSON, packed.
+ * It tells the cluster itself, by how it differs from one of those steps.
  *
- * So that both hold: `beginnings.json`, `difference.ts`, `packing.ts` and what a `Snapshot` says are never changed, only followed by a format 3.
+ * So that both hold: `beginnings.json`, `difference.ts`, `packing.ts` and what a `Snapshot` says are never changed,
+ * only followed by a format 3.
  */
 import type { Difference } from './difference.ts'
 import type { Action } from './history.ts'
@@ -46,7 +49,11 @@ export function withoutEvents({ cluster, seen }: State): State {
   return { cluster: { ...cluster, etcd: { ...cluster.etcd, keys } }, seen }
 }
 
-async function tell({ history: { beginning, actions }, done, kept, cluster }: Run, seen: Seen, extent: Extent): Promise<string> {
+async function tell(
+  { history: { beginning, actions }, done, kept, cluster }: Run,
+  seen: Seen,
+  extent: Extent,
+): Promise<string> {
   const from = await isKept(beginning) ? beginning : atRest
   const stateOf = (one: typeof cluster): State => {
     const state = plain({ cluster: snapshotOf(one), seen })

@@ -27,8 +27,9 @@ interface FirstLink { history: { beginning: string, deeds: readonly Action[] }, 
 interface Opened { run: Run, seen: Seen }
 
 /**
- * Old links: their beginning is as it was, object for object. What was done since is done again by today's model: the same requests to the
- * same objects. How long things take, which names chance gives, and what a mended rule decides may differ from then.
+ * Old links: their beginning is as it was, object for object. What was done since is done again by today's model:
+ * the same requests to the same objects.
+ * How long things take, which names chance gives, and what a mended rule decides may differ from then.
  */
 async function openFirst({ history: { beginning, deeds }, now }: FirstLink): Promise<Opened> {
   const { cluster, seen } = await beginningOf(beginning)
@@ -39,8 +40,18 @@ async function openFirst({ history: { beginning, deeds }, now }: FirstLink): Pro
   return { run, seen }
 }
 
-/** The cluster stands as it stood. Only who goes back, and on from there, sees today's model at work on what was done. */
-async function openSecond({ from, began, beginning = from, deeds: actions = [], done = 0, now, isQuiet }: Link): Promise<Opened> {
+/**
+ * The cluster stands as it stood. Only who goes back, and on from there, sees today's model at work on what was done.
+ */
+async function openSecond({
+  from,
+  began,
+  beginning = from,
+  deeds: actions = [],
+  done = 0,
+  now,
+  isQuiet,
+}: Link): Promise<Opened> {
   const base = await beginningOf(from)
   const before = apply(isQuiet ? withoutEvents(base) : base, began) as State
   const run = begin(beginning, restore(before.cluster))
@@ -72,7 +83,9 @@ export async function openLink(text: string): Promise<{ run: Run, frame: BoardFr
     return 'later'
   await isKept(atRest)
   try {
-    const { run, seen } = version ? await openSecond(JSON.parse(await unpack(text.slice(2)))) : await openFirst(JSON.parse(await unpackFirst(text)))
+    const { run, seen } = version
+      ? await openSecond(JSON.parse(await unpack(text.slice(2))))
+      : await openFirst(JSON.parse(await unpackFirst(text)))
     return { run, frame: frameOf(run.cluster, seen) }
   }
   catch {

@@ -5,7 +5,12 @@ import { dictionary } from './beginnings.ts'
 /** Letters of a text to be unpacked: a longer one isn't ours, and could become very large. */
 const most = 50_000
 
-const toLetters = (bytes: Uint8Array) => btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join('')).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+function toLetters(bytes: Uint8Array) {
+  return btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''))
+    .replaceAll('+', '-')
+    .replaceAll('/', '_')
+    .replaceAll('=', '')
+}
 
 function fromLetters(text: string): Uint8Array {
   if (text.length > most)

@@ -1,4 +1,7 @@
-/** What people put behind a command: `kubectl get pods | grep web`, `| wc -l`. The programs do what they are mostly asked for. */
+/**
+ * What people put behind a command: `kubectl get pods | grep web`, `| wc -l`.
+ * The programs do what they are mostly asked for.
+ */
 
 /** A program that reads lines and gives lines. */
 type Filter = (lines: readonly string[]) => string[]
@@ -20,13 +23,19 @@ function partsOf(line: string): string[] {
   return (line.match(/(?:"[^"]*"|'[^']*'|[^|"'])+/g) ?? []).map(part => part.trim())
 }
 
-const wordsOf = (part: string) => (part.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []).map(word => word.replaceAll(/["']/g, ''))
+function wordsOf(part: string) {
+  return (part.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []).map(word => word.replaceAll(/["']/g, ''))
+}
 
 /** @throws Error in one line for a pattern that isn't one */
 function grep(options: string, pattern: string | undefined): Filter {
   if (pattern === undefined)
     throw new Error('grep: what shall it look for? kubectl get pods | grep web')
-  const plain = options.includes('F') ? pattern.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&') : options.includes('E') ? pattern : pattern.replaceAll(/\\?([|+?(){}])/g, (found, sign: string) => found.startsWith('\\') ? sign : `\\${sign}`)
+  const plain = options.includes('F')
+    ? pattern.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+    : options.includes('E')
+      ? pattern
+      : pattern.replaceAll(/\\?([|+?(){}])/g, (found, sign: string) => (found.startsWith('\\') ? sign : `\\${sign}`))
   let search: RegExp
   try {
     search = new RegExp(options.includes('w') ? `\\b(?:${plain})\\b` : plain, options.includes('i') ? 'i' : '')
@@ -51,8 +60,13 @@ function filterOf(part: string): Filter {
     grep: () => grep(options, first),
     head: () => lines => lines.slice(0, count),
     // `+2`: from the second on.
-    tail: () => lines => words.some(word => word.includes('+')) ? lines.slice(count - 1) : count ? lines.slice(-count) : [],
-    wc: () => lines => [options.includes('l') ? String(lines.length) : `${lines.length} ${lines.join(' ').split(/\s+/).filter(Boolean).length} ${lines.join('\n').length + 1}`],
+    tail: () => lines =>
+      words.some(word => word.includes('+')) ? lines.slice(count - 1) : count ? lines.slice(-count) : [],
+    wc: () => lines => [
+      options.includes('l')
+        ? String(lines.length)
+        : `${lines.length} ${lines.join(' ').split(/\s+/).filter(Boolean).length} ${lines.join('\n').length + 1}`,
+    ],
     sort: () => lines => options.includes('r') ? lines.toSorted().reverse() : lines.toSorted(),
     uniq: () => lines => lines.filter((line, at) => line !== lines[at - 1]),
     cat: () => lines => [...lines],
@@ -91,7 +105,11 @@ type Print = (text: string, isError: boolean) => void
  * @param run runs a command without bars; the exit code, as a shell has it
  * @param print is given one or several whole lines
  */
-export async function runPiped(typed: string, run: (command: string, print: Print) => Promise<number>, print: Print): Promise<number> {
+export async function runPiped(
+  typed: string,
+  run: (command: string, print: Print) => Promise<number>,
+  print: Print,
+): Promise<number> {
   let pipe: Piped | undefined
   try {
     pipe = pipeOf(typed)

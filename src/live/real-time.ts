@@ -6,14 +6,18 @@ import { runTo, step } from '../../cluster/simulation.ts'
 import { forgetTrace } from '../../cluster/trace.ts'
 import { steadyHandlers } from './steady-handlers.ts'
 
-/** ms that the cluster has the processor in one go. Where much happens at once, requests come in between, and its clock catches up later. */
+/**
+ * ms that the cluster has the processor in one go.
+ * Where much happens at once, requests come in between, and its clock catches up later.
+ */
 const longest = 20
 
 /** Messages that are kept. */
 const kept = 1_000
 
 /**
- * Lets a cluster run along with the wall clock, and tells the connection of what comes back. It sleeps until something is due.
+ * Lets a cluster run along with the wall clock, and tells the connection of what comes back.
+ * It sleeps until something is due.
  * `wake` is to be called after something was sent; `stop` ends it.
  */
 export function followWallClock(cluster: Simulation, connection: Connection): { wake: () => void, stop: () => void } {

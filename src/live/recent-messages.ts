@@ -1,4 +1,7 @@
-/** What was sent lately, as the board's lines: who has written on which card, and what woke them. Read from the trace, as scenes are. */
+/**
+ * What was sent lately, as the board's lines: who has written on which card, and what woke them.
+ * Read from the trace, as scenes are.
+ */
 import type { Doc } from '../../cluster/apiserver/status.ts'
 import type { KubernetesObject } from '../../cluster/objects.ts'
 import type { Simulation } from '../../cluster/simulation.ts'
@@ -25,7 +28,9 @@ export interface Told {
 /** ms: whoever writes this long after hearing something has done so for another reason. */
 const reaction = 1_000
 
-const cardIn = ({ summary }: TracedMessage, names: Names) => names.get(`${String(summary.resource).split('/')[0]} ${summary.name}`)
+function cardIn({ summary }: TracedMessage, names: Names) {
+  return names.get(`${String(summary.resource).split('/')[0]} ${summary.name}`)
+}
 
 /** Who sent a request, as the board names them: a loop of the controllers, the scheduler, kubectl, or a node. */
 function writerOf({ to, summary }: TracedMessage): Id {
@@ -41,7 +46,8 @@ function keysOf(cluster: Simulation, loop: string, { summary }: TracedMessage): 
   const resource = String(summary.resource).split('/')[0]!
   const { objects, events } = apiServerOf(cluster).server.caches[resource]!
   const isMeant = ({ metadata }: Doc) => metadata.name === summary.name
-  const object = ([...objects.values()].find(isMeant) ?? events.findLast(each => isMeant(each.object))?.object) as KubernetesObject | undefined
+  const object = ([...objects.values()].find(isMeant) ?? events.findLast(each => isMeant(each.object))?.object) as
+    KubernetesObject | undefined
   if (!object || !controller?.watches.includes(resource))
     return []
   const { informers } = managerOf(cluster)
@@ -49,10 +55,18 @@ function keysOf(cluster: Simulation, loop: string, { summary }: TracedMessage): 
 }
 
 /**
- * Whether a change that somebody heard of made them write: a controller looks at the same key for both, the scheduler and the kubelet
- * write on the very pod. A kubelet mostly tells what its pods do; only to take one away it has to be told.
+ * Whether a change that somebody heard of made them write:
+ * a controller looks at the same key for both, the scheduler and the kubelet write on the very pod.
+ * A kubelet mostly tells what its pods do; only to take one away it has to be told.
  */
-function hasWoken(cluster: Simulation, event: TracedMessage, { to, summary }: TracedMessage, card: Id, cards: readonly Id[], names: Names): boolean {
+function hasWoken(
+  cluster: Simulation,
+  event: TracedMessage,
+  { to, summary }: TracedMessage,
+  card: Id,
+  cards: readonly Id[],
+  names: Names,
+): boolean {
   if (to !== 'kube-controller-manager')
     return (to === 'kube-scheduler' || summary.verb === 'delete') && cardIn(event, names) === card
   const loop = String(summary.by)
@@ -62,8 +76,16 @@ function hasWoken(cluster: Simulation, event: TracedMessage, { to, summary }: Tr
 
 /** What woke whoever got this answer, as far as it was heard of lately. */
 function causeOf(cluster: Simulation, answer: TracedMessage, card: Id, cards: readonly Id[], names: Names): Message[] {
-  const heard = cluster.trace.findLast(event => event.id < answer.id && event.kind === 'WatchEvent' && event.to === answer.to && event.received !== undefined
-    && event.sent > answer.sent - reaction && cardIn(event, names) && hasWoken(cluster, event, answer, card, cards, names))
+  const heard = cluster.trace.findLast(
+    event =>
+      event.id < answer.id
+      && event.kind === 'WatchEvent'
+      && event.to === answer.to
+      && event.received !== undefined
+      && event.sent > answer.sent - reaction
+      && cardIn(event, names)
+      && hasWoken(cluster, event, answer, card, cards, names),
+  )
   return heard ? [{ id: `m${heard.id}`, kind: 'wakes', from: cardIn(heard, names)!, to: writerOf(answer) }] : []
 }
 
@@ -76,8 +98,11 @@ function causeOf(cluster: Simulation, answer: TracedMessage, card: Id, cards: re
  * @param names of all cards, gone ones too
  */
 export function writesSince(cluster: Simulation, since: number, changed: ReadonlySet<Id>, names: Names): Told {
-  const writes = cluster.trace.slice(cluster.trace.findLastIndex(({ id }) => id <= since) + 1)
-    .filter(({ kind, summary }) => kind === 'Response' && writing.has(String(summary.verb)) && Number(summary.status) < 300)
+  const writes = cluster.trace
+    .slice(cluster.trace.findLastIndex(({ id }) => id <= since) + 1)
+    .filter(
+      ({ kind, summary }) => kind === 'Response' && writing.has(String(summary.verb)) && Number(summary.status) < 300,
+    )
     .map(answer => ({ answer, card: cardIn(answer, names), writer: writerOf(answer) }))
     .filter(({ card }) => card && changed.has(card))
   // What a person did comes first; the others' turn comes.
@@ -90,21 +115,40 @@ export function writesSince(cluster: Simulation, since: number, changed: Readonl
     by: new Map(cards.map(card => [card, writer])),
     messages: [
       ...causeOf(cluster, answer, card!, cards, names),
-      { id: `m${answer.id}`, kind: 'writes', from: writer, to: cards.length === 1 ? cards[0]! : cards, ...(answer.summary.verb === 'delete' && { word: { key: 'scene.verb.deletes' } }) },
+      {
+        id: `m${answer.id}`,
+        kind: 'writes',
+        from: writer,
+        to: cards.length === 1 ? cards[0]! : cards,
+        ...(answer.summary.verb === 'delete' && { word: { key: 'scene.verb.deletes' } }),
+      },
     ],
   }
 }
 
 /** The pods' cards that made nodes begin something. */
-export function wokenNodes({ trace }: Simulation, before: readonly Node[], now: readonly Node[], names: Names): Message[] {
+export function wokenNodes(
+  { trace }: Simulation,
+  before: readonly Node[],
+  now: readonly Node[],
+  names: Names,
+): Message[] {
   const known = new Set(before.flatMap(({ pods = [] }) => pods.map(({ id }) => id)))
-  const begun = now.flatMap(({ id, pods = [] }) => pods.filter(pod => !known.has(pod.id)).map(pod => ({ node: id, card: `Pod/${pod.id}` })))
+  const begun = now.flatMap(({ id, pods = [] }) =>
+    pods.filter(pod => !known.has(pod.id)).map(pod => ({ node: id, card: `Pod/${pod.id}` })))
   const heard = begun.flatMap(({ node, card }) => {
-    const event = trace.findLast(message => message.kind === 'WatchEvent' && message.to === `kubelet/${node}` && cardIn(message, names) === card)
+    const event = trace.findLast(
+      message => message.kind === 'WatchEvent' && message.to === `kubelet/${node}` && cardIn(message, names) === card,
+    )
     return event ? [{ node, card, id: event.id }] : []
   })
   if (!heard.length)
     return []
   const one = (ids: Id[]) => ids.length === 1 ? ids[0]! : ids
-  return [{ id: `m${Math.max(...heard.map(({ id }) => id))}`, kind: 'wakes', from: one(heard.map(({ card }) => card)), to: one(heard.map(({ node }) => node)) }]
+  return [{
+    id: `m${Math.max(...heard.map(({ id }) => id))}`,
+    kind: 'wakes',
+    from: one(heard.map(({ card }) => card)),
+    to: one(heard.map(({ node }) => node)),
+  }]
 }

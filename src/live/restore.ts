@@ -22,18 +22,24 @@ import { createSimulation, operate, runTo, runUntil } from '../../cluster/simula
 import { forgetTrace } from '../../cluster/trace.ts'
 import { eventPrefix } from './snapshot.ts'
 
-/** ms before the snapshot's time at which etcd and the API server start, and then all others: by that time they know what there is. */
+/**
+ * ms before the snapshot's time at which etcd and the API server start, and then all others:
+ * by that time they know what there is.
+ */
 const early = { server: 1_000, others: 200 }
 
 /** Whether an event tells what everybody knows: a program that starts again tells once more how it finds things. */
 function isKnown({ server }: ApiServerActor, { involvedObject, regarding, reason }: Doc): boolean {
   const { kind, name } = involvedObject ?? regarding
-  return kind === 'Node' || [...server.caches.events!.objects.values()].some(event => event.reason === reason && event.involvedObject.name === name)
+  return kind === 'Node'
+    || [...server.caches.events!.objects.values()].some(
+      event => event.reason === reason && event.involvedObject.name === name,
+    )
 }
 
 /**
- * Behaviour of a cluster whose programs start and only look: what they want to write, or to have done by a container runtime, waits in
- * `held`. That a node registers, and events that are known, are answered, and go no further.
+ * Behaviour of a cluster whose programs start and only look: what they want to write, or to have done by a container
+ * runtime, waits in `held`. That a node registers, and events that are known, are answered, and go no further.
  */
 function looking(held: Message[]): Handlers {
   const { apiserver, containerd } = clusterHandlers
@@ -46,10 +52,21 @@ function looking(held: Message[]): Handlers {
         containerd!(state, input, context)
     },
     apiserver(state: ApiServerActor, input, context) {
-      if (input.type !== 'message' || input.message.kind !== 'Request' || input.message.payload.request.method === 'GET')
+      if (
+        input.type !== 'message'
+        || input.message.kind !== 'Request'
+        || input.message.payload.request.method === 'GET'
+      ) {
         return apiserver!(state, input, context)
+      }
       const { from, payload: { id, request: { method, path, body } } } = input.message as Message<RequestMessage>
-      const status = method !== 'POST' ? undefined : path === '/api/v1/nodes' ? 409 : path.endsWith('/events') && isKnown(state, body as Doc) ? 201 : undefined
+      const status = method !== 'POST'
+        ? undefined
+        : path === '/api/v1/nodes'
+          ? 409
+          : path.endsWith('/events') && isKnown(state, body as Doc)
+            ? 201
+            : undefined
       if (status)
         context.send(from, 'Response', { id, response: { status, body } })
       else
@@ -65,13 +82,21 @@ function valueOf(key: string, value: string | object): string | object {
   const event = value as Doc
   const { apiVersion, reportingComponent: manager, metadata } = event
   const uid = digestOf(key).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5')
-  return { ...event, metadata: { ...metadata, uid, managedFields: [{ manager, operation: 'Update', apiVersion, time: metadata.creationTimestamp }] } }
+  return {
+    ...event,
+    metadata: {
+      ...metadata,
+      uid,
+      managedFields: [{ manager, operation: 'Update', apiVersion, time: metadata.creationTimestamp }],
+    },
+  }
 }
 
 function startServer(cluster: Simulation, { epoch, etcd, api }: Snapshot): void {
   const endpoints = addCluster(cluster, { members: etcd.members, leader: 'etcd-1' })
   awaitLeader(cluster, clusterHandlers)
-  const present = Object.entries(etcd.keys).map(([key, [createRevision, modRevision, version, value]]): KeyValue => Object.freeze({ key, value: valueOf(key, value), createRevision, modRevision, version, lease: '0' }))
+  const present = Object.entries(etcd.keys).map(([key, [createRevision, modRevision, version, value]]): KeyValue =>
+    Object.freeze({ key, value: valueOf(key, value), createRevision, modRevision, version, lease: '0' }))
   for (const name of endpoints) {
     Object.assign(memberOf(cluster, name).server.store, {
       revision: etcd.revision,
@@ -81,7 +106,14 @@ function startServer(cluster: Simulation, { epoch, etcd, api }: Snapshot): void 
       log: [...present].sort((a, b) => a.modRevision - b.modRevision),
     })
   }
-  addApiServer(cluster, { endpoints, epoch, users: api.users as never, config: api.config, drawn: api.drawn, stageTime: api.stages ? 1 : 0 })
+  addApiServer(cluster, {
+    endpoints,
+    epoch,
+    users: api.users as never,
+    config: api.config,
+    drawn: api.drawn,
+    stageTime: api.stages ? 1 : 0,
+  })
   runUntil(cluster, clusterHandlers, () => isReady(apiServerOf(cluster)))
 }
 
@@ -106,9 +138,9 @@ function startOthers(cluster: Simulation, { epoch, controllers, scheduler, nodes
 }
 
 /**
- * The cluster of a snapshot, at its time: the same objects, the same containers. All programs have just been started again, so that
- * whatever was under way is begun anew, and what only their memory had is gone: since when a node is silent, how long to wait before a
- * pull is tried again.
+ * The cluster of a snapshot, at its time: the same objects, the same containers. All programs have just been started
+ * again, so that whatever was under way is begun anew, and what only their memory had is gone: since when a node is
+ * silent, how long to wait before a pull is tried again.
  */
 export function restore(given: Snapshot): Simulation {
   const snapshot = structuredClone(given)

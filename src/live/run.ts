@@ -45,7 +45,9 @@ function keep(run: Run): void {
     run.kept = kept.filter((_, at) => at % 2 === 0 || at > most / 2)
 }
 
-/** Does the next action of the history. All that was due by then has happened, so that each replay has the same order. */
+/**
+ * Does the next action of the history. All that was due by then has happened, so that each replay has the same order.
+ */
 function doNext(run: Run): void {
   const { at, does } = run.history.actions[run.done]!
   runTo(run.cluster, steadyHandlers, at)
@@ -58,7 +60,10 @@ function doNext(run: Run): void {
   run.done += 1
 }
 
-/** Runs on to a time (ms of the cluster's clock), and does what the history says on the way; or until `isEnough`, asked after each moment in which something happened. */
+/**
+ * Runs on to a time (ms of the cluster's clock), and does what the history says on the way;
+ * or until `isEnough`, asked after each moment in which something happened.
+ */
 export function runOn(run: Run, to: number, isEnough: () => boolean = () => false): void {
   const { cluster, history } = run
   const nextAction = () => history.actions[run.done]?.at ?? Infinity
@@ -102,8 +107,8 @@ export function act(run: Run, action: Omit<Action, 'at'>): void {
 }
 
 /**
- * Sends a request as kubectl and runs until it is answered. A copy is asked first: what only reads, and what is refused, leaves the cluster
- * as it is, and its history too.
+ * Sends a request as kubectl and runs until it is answered. A copy is asked first:
+ * what only reads, and what is refused, leaves the cluster as it is, and its history too.
  *
  * @returns undefined when nobody answers
  */
@@ -121,7 +126,9 @@ export function request(run: Run, request: ApiRequest, name?: string): ApiRespon
 /** Shows what another window shows. */
 export function follow(run: Run, { history, now }: Moment): void {
   const { actions } = run.history
-  const differs = [...history.actions.length > actions.length ? history.actions : actions].findIndex((_, at) => JSON.stringify(actions[at]) !== JSON.stringify(history.actions[at]))
+  const differs = [...(history.actions.length > actions.length ? history.actions : actions)].findIndex(
+    (_, at) => JSON.stringify(actions[at]) !== JSON.stringify(history.actions[at]),
+  )
   if (differs >= 0) {
     const until = Math.min(...[actions, history.actions].map(each => each[differs]?.at ?? Infinity)) - 1
     if (until < run.cluster.now)

@@ -43,5 +43,10 @@ export function silenceOf(clock: Clock | undefined, began: number, moment: Momen
     else if (isSilent && !reasons.size)
       until = at
   }
-  return { node: params.node, seconds: Math.round(((until ?? now) - since) / 1000), isOver: until !== undefined, marks: clock.marks }
+  return {
+    node: params.node,
+    seconds: Math.round(((until ?? now) - since) / 1000),
+    isOver: until !== undefined,
+    marks: clock.marks,
+  }
 }

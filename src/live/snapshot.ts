@@ -1,6 +1,7 @@
 /**
- * What outlives the programs of a cluster, as a link keeps it: what etcd and the nodes have on their disks, what the cloud has, and how each
- * program was started. What programs only remember is left out, so that a later model opens it too: it starts its own programs on it.
+ * What outlives the programs of a cluster, as a link keeps it:
+ * what etcd and the nodes have on their disks, what the cloud has, and how each program was started.
+ * What programs only remember is left out, so that a later model opens it too: it starts its own programs on it.
  */
 import type { ApiRequest } from '../../cluster/apiserver/requests.ts'
 import type { Doc } from '../../cluster/apiserver/status.ts'
@@ -23,7 +24,10 @@ import { kubeSchedulerOf } from '../../cluster/scheduler/kubeScheduler.ts'
 
 export const eventPrefix = '/registry/events/'
 
-/** What a key of etcd holds: the revision of its creation, that of its last write, how many writes there were, and the value. */
+/**
+ * What a key of etcd holds:
+ * the revision of its creation, that of its last write, how many writes there were, and the value.
+ */
 export type Kept = readonly [created: number, modified: number, version: number, value: string | object]
 
 /** A node's disk, and what its kernel knows while the machine is up. Times in ms of the cluster's clock. */
@@ -79,14 +83,33 @@ function valueOf(key: string, value: string | object): string | object {
 }
 
 /** Fractions of a millisecond say nothing and take room. */
-const whole = <T extends object>(timed: T): T => Object.fromEntries(Object.entries(timed).map(([name, value]) => [name, typeof value === 'number' ? Math.floor(value) : value])) as T
-const eachOf = <T extends object>(timed: Readonly<Record<string, T>>) => Object.fromEntries(Object.entries(timed).map(([name, value]) => [name, whole(value)]))
+function whole<T extends object>(timed: T): T {
+  return Object.fromEntries(
+    Object.entries(timed).map(([name, value]) => [name, typeof value === 'number' ? Math.floor(value) : value]),
+  ) as T
+}
+function eachOf<T extends object>(timed: Readonly<Record<string, T>>) {
+  return Object.fromEntries(Object.entries(timed).map(([name, value]) => [name, whole(value)]))
+}
 
 function diskOf(cluster: Simulation, node: string): NodeDisk {
-  const { options: { images: own, bandwidth, podCIDR }, images, sandboxes, containers, made, lastAddress, faults } = containerdOf(cluster, node)
+  const {
+    options: { images: own, bandwidth, podCIDR },
+    images,
+    sandboxes,
+    containers,
+    made,
+    lastAddress,
+    faults,
+  } = containerdOf(cluster, node)
   const { boot, sockets } = kernelOf(cluster, node)
   return {
-    options: { ...kubeletOf(cluster, node).options, podCIDR, ...(own && { images: own }), ...(bandwidth && { bandwidth }) },
+    options: {
+      ...kubeletOf(cluster, node).options,
+      podCIDR,
+      ...(own && { images: own }),
+      ...(bandwidth && { bandwidth }),
+    },
     boot,
     sockets: eachOf(sockets),
     images,
@@ -118,9 +141,19 @@ export function snapshotOf(cluster: Simulation): Snapshot {
     api: { users, config, stages, drawn },
     controllers: managerOf(cluster).options.settings ?? {},
     scheduler: kubeSchedulerOf(cluster).config,
-    nodes: Object.fromEntries(Object.keys(actors).filter(name => name.startsWith('kubelet/')).map(name => name.slice('kubelet/'.length)).map(node => [node, diskOf(cluster, node)])),
+    nodes: Object.fromEntries(
+      Object.keys(actors)
+        .filter(name => name.startsWith('kubelet/'))
+        .map(name => name.slice('kubelet/'.length))
+        .map(node => [node, diskOf(cluster, node)]),
+    ),
     ...(actors.cloud && { cloud: { machines, balancers, routes, takes, refuses, given } }),
-    asked: apiClientOf(cluster, 'kubectl').exchanges.filter(({ answered, closed, request }) => answered === undefined && closed === undefined && request.method !== 'GET').map(({ request }) => request),
+    asked: apiClientOf(cluster, 'kubectl')
+      .exchanges
+      .filter(
+        ({ answered, closed, request }) => answered === undefined && closed === undefined && request.method !== 'GET',
+      )
+      .map(({ request }) => request),
     ...(actors.visitor && { visitor: visitorOf(cluster).address }),
     down: Object.keys(actors).filter(name => actors[name]!.condition === 'down'),
     cuts: Object.keys(cuts),

@@ -1,4 +1,7 @@
-/** How a cluster behaves that people work on: where a part of the model fails, that part has missed one message, and all else goes on. */
+/**
+ * How a cluster behaves that people work on:
+ * where a part of the model fails, that part has missed one message, and all else goes on.
+ */
 import type { Handler } from '../../cluster/simulation.ts'
 import { clusterHandlers } from '../../cluster/cluster.ts'
 
@@ -19,4 +22,6 @@ function steady(handler: Handler): Handler {
   }
 }
 
-export const steadyHandlers = Object.fromEntries(Object.entries(clusterHandlers).map(([kind, handler]) => [kind, steady(handler)]))
+export const steadyHandlers = Object.fromEntries(
+  Object.entries(clusterHandlers).map(([kind, handler]) => [kind, steady(handler)]),
+)

@@ -16,18 +16,32 @@ export interface Switch {
 }
 
 /** Programs by the names that their signs have on the board. All controllers are one. */
-const programs: Readonly<Record<string, string>> = { 'controllers': 'kube-controller-manager', 'scheduler': 'kube-scheduler', 'api-server': 'kube-apiserver' }
+const programs: Readonly<Record<string, string>> = {
+  'controllers': 'kube-controller-manager',
+  'scheduler': 'kube-scheduler',
+  'api-server': 'kube-apiserver',
+}
 
 /** What is switched under a name: a program may be called by its own, `kube-scheduler`. */
 export const switchNamed = (name: string): string => Object.keys(programs).find(id => programs[id] === name) ?? name
 
-const nodesOf = ({ actors }: Simulation) => Object.keys(actors).flatMap(name => name.startsWith('kubelet/') ? [name.slice('kubelet/'.length)] : [])
+function nodesOf({ actors }: Simulation) {
+  return Object.keys(actors).flatMap(name => (name.startsWith('kubelet/') ? [name.slice('kubelet/'.length)] : []))
+}
 
 export function switchesOf(cluster: Simulation): Switch[] {
   const isDown = (actor: string) => cluster.actors[actor]?.condition === 'down'
   return [
-    ...Object.entries(programs).map(([id, actor]): Switch => ({ id, isNode: false, state: isDown(actor) ? 'off' : 'on' })),
-    ...nodesOf(cluster).map((id): Switch => ({ id, isNode: true, state: isDown(actorsOf(cluster, id)[0]!) ? 'off' : cluster.cuts[`kubelet/${id}>kube-apiserver`] ? 'cut' : 'on' })),
+    ...Object.entries(programs).map(([id, actor]): Switch => ({
+      id,
+      isNode: false,
+      state: isDown(actor) ? 'off' : 'on',
+    })),
+    ...nodesOf(cluster).map((id): Switch => ({
+      id,
+      isNode: true,
+      state: isDown(actorsOf(cluster, id)[0]!) ? 'off' : cluster.cuts[`kubelet/${id}>kube-apiserver`] ? 'cut' : 'on',
+    })),
   ]
 }
 

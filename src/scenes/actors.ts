@@ -30,16 +30,26 @@ export interface Actor {
 }
 
 /**
- * The table of places, shared by scenes and the map. It reads from left to right as the control plane works: who asks and
- * what is stored, the API server in the middle of everything, the controllers, the node.
+ * The table of places, shared by scenes and the map. It reads from left to right as the control plane works:
+ * who asks and what is stored, the API server in the middle of everything, the controllers, the node.
  */
 export const actors: Readonly<Record<ActorId, Actor>> = {
   'kubectl': { id: 'kubectl', name: 'kubectl', place: { x: 75, y: 20 }, width: 112 },
   'etcd': { id: 'etcd', name: 'etcd', place: { x: 75, y: 284 }, width: 112 },
   'kube-apiserver': { id: 'kube-apiserver', name: 'kube-apiserver', place: { x: 305, y: 20 }, width: 170 },
   'kube-scheduler': { id: 'kube-scheduler', name: 'kube-scheduler', place: { x: 575, y: 20 }, width: 170 },
-  'kube-controller-manager': { id: 'kube-controller-manager', name: 'kube-controller-manager', place: { x: 575, y: 130 }, width: 240 },
-  'cloud-controller-manager': { id: 'cloud-controller-manager', name: 'cloud-controller-manager', place: { x: 575, y: 230 }, width: 240 },
+  'kube-controller-manager': {
+    id: 'kube-controller-manager',
+    name: 'kube-controller-manager',
+    place: { x: 575, y: 130 },
+    width: 240,
+  },
+  'cloud-controller-manager': {
+    id: 'cloud-controller-manager',
+    name: 'cloud-controller-manager',
+    place: { x: 575, y: 230 },
+    width: 240,
+  },
   'kubelet': { id: 'kubelet', name: 'kubelet', place: { x: 785, y: 92 }, width: 150 },
   'container-runtime': { id: 'container-runtime', name: 'container runtime', place: { x: 780, y: 182 }, width: 170 },
   'kube-proxy': { id: 'kube-proxy', name: 'kube-proxy', place: { x: 785, y: 284 }, width: 150 },

@@ -1,6 +1,7 @@
 /**
- * The board: one picture of the cluster. Above, who works; in the middle the API server, on which every object is a card; below,
- * the nodes, where pods are processes. A script (or a running cluster) says what there is and what was sent. It never says where:
+ * The board: one picture of the cluster. Above, who works;
+ * in the middle the API server, on which every object is a card; below, the nodes, where pods are processes.
+ * A script (or a running cluster) says what there is and what was sent. It never says where:
  * the picture finds the places, and keeps them from step to step.
  */
 import type { Card, Id, Node } from './board-parts.ts'
@@ -51,8 +52,8 @@ export interface Board {
   /** The scheduler's points for the nodes that are left. */
   points?: Points
   /**
-   * Of a question to the room: what is right, in the words of one of the answers that its slide offers. It must come from the cluster,
-   * which is played on (in a copy) until it has answered.
+   * Of a question to the room: what is right, in the words of one of the answers that its slide offers.
+   * It must come from the cluster, which is played on (in a copy) until it has answered.
    */
   answer?: Text
   /** Looks inside one program or machine, in place of the cards and the nodes. */
@@ -61,15 +62,18 @@ export interface Board {
 
 export interface Actor {
   id: Writer
-  /** Whether it writes, or wrote earlier in the same step, is seen from the messages. `works`: it is busy, and sends nothing. */
+  /**
+   * Whether it writes, or wrote earlier in the same step, is seen from the messages. `works`:
+   * it is busy, and sends nothing.
+   */
   state?: 'works' | 'stopped'
   /** What it does in this step, in its own words, below its name: “I give B up”. */
   says?: Text
 }
 
 /**
- * Something that was sent, drawn as a line with its word on it. Lines are drawn in the list's order, each after the one before has
- * arrived; those with the same `turn` go together.
+ * Something that was sent, drawn as a line with its word on it.
+ * Lines are drawn in the list's order, each after the one before has arrived; those with the same `turn` go together.
  * - `wakes`: the API server tells a watcher of a card's change (dotted, the API server's blue); from a card
  * - `writes`: whoever woke writes on a card (solid, its own colour); to a card. Also kube-proxy into its kernel
  * - `delivers`: a watch carries a copy of a change

@@ -1,5 +1,13 @@
 /** The API server's objects as cards of the board. */
-import type { Deployment, EndpointSlice, KubernetesObject, Node, Pod, ReplicaSet, Service } from '../../cluster/objects.ts'
+import type {
+  Deployment,
+  EndpointSlice,
+  KubernetesObject,
+  Node,
+  Pod,
+  ReplicaSet,
+  Service,
+} from '../../cluster/objects.ts'
 import type { Simulation } from '../../cluster/simulation.ts'
 import type { Card, Id } from './board-parts.ts'
 import type { Text } from './text.ts'
@@ -11,18 +19,26 @@ import { heard } from './letters.ts'
 export const says = (key: string, params: Record<string, number> = {}): Text => ({ key: `scene.card.${key}`, params })
 
 /** A Service's list: the addresses to which visitors are sent, and how many there are. */
-export const addresses = (count: number, all: number): Text => count && count < all ? says('addresses-of', { count, all }) : says('addresses', { count })
+export function addresses(count: number, all: number): Text {
+  return count && count < all ? says('addresses-of', { count, all }) : says('addresses', { count })
+}
 
-/** An object's name without what it has from its owner: fvqk5 of web-5cc9cc9585, which is 5cc9cc9585 of web. A pod that was let go keeps it. */
-export function shortName({ kind, metadata: { name = '', generateName, ownerReferences = [] } }: KubernetesObject): string {
+/**
+ * An object's name without what it has from its owner: fvqk5 of web-5cc9cc9585, which is 5cc9cc9585 of web.
+ * A pod that was let go keeps it.
+ */
+export function shortName({
+  kind,
+  metadata: { name = '', generateName, ownerReferences = [] },
+}: KubernetesObject): string {
   const owner = ownerReferences.find(({ controller }) => controller)?.name
   const before = owner ? `${owner}-` : kind === 'Pod' ? generateName : undefined
   return before && kind !== 'EndpointSlice' && name.startsWith(before) ? name.slice(before.length) : name
 }
 
 /**
- * What an object is called on the board, so that it can be said aloud: a pod by its letter, a ReplicaSet by the version that it keeps (its
- * Deployment's revision), a list of addresses by its Service.
+ * What an object is called on the board, so that it can be said aloud: a pod by its letter, a ReplicaSet by the version
+ * that it keeps (its Deployment's revision), a list of addresses by its Service.
  */
 export function spokenName(object: KubernetesObject): string {
   const { annotations, labels } = object.metadata
@@ -30,20 +46,28 @@ export function spokenName(object: KubernetesObject): string {
   const revision = annotations?.['deployment.kubernetes.io/revision']
   if (object.kind === 'ReplicaSet' && revision)
     return `version ${revision}`
-  return object.kind === 'Pod' ? heard(name) : object.kind === 'EndpointSlice' ? labels?.['kubernetes.io/service-name'] ?? name : name
+  return object.kind === 'Pod'
+    ? heard(name)
+    : object.kind === 'EndpointSlice'
+      ? (labels?.['kubernetes.io/service-name'] ?? name)
+      : name
 }
 
 /** How a frame names the object: `Pod/fvqk5`. */
 export const cardId = (object: KubernetesObject): Id => `${object.kind}/${shortName(object)}`
 
-const isTrue = ({ status }: Node | Pod, condition: string) => status?.conditions?.find(({ type }) => type === condition)?.status
+function isTrue({ status }: Node | Pod, condition: string) {
+  return status?.conditions?.find(({ type }) => type === condition)?.status
+}
 
 /** Fields by kind: the one thing that matters of an object now. */
 const fields: Readonly<Record<string, (object: any) => Text | undefined>> = {
   Deployment: ({ spec, status }: Deployment) => {
     const { replicas: wanted = 1 } = spec ?? {}
     const ready = status?.readyReplicas ?? 0
-    return wanted > 0 && ready === wanted && status?.updatedReplicas === wanted ? says('ready-of', { ready, wanted }) : says('wants', { count: wanted })
+    return wanted > 0 && ready === wanted && status?.updatedReplicas === wanted
+      ? says('ready-of', { ready, wanted })
+      : says('wants', { count: wanted })
   },
   ReplicaSet: ({ spec, status }: ReplicaSet) => {
     const { replicas: count = 1 } = spec ?? {}
@@ -55,13 +79,17 @@ const fields: Readonly<Record<string, (object: any) => Text | undefined>> = {
     if (isTrue(pod, 'Ready') === 'True')
       return 'Ready'
     // It was ready once, so that its node is no news any more.
-    const started = pod.status?.containerStatuses?.some(({ state, lastState }) => state?.running || state?.terminated || lastState?.terminated)
+    const started = pod.status?.containerStatuses?.some(
+      ({ state, lastState }) => state?.running || state?.terminated || lastState?.terminated,
+    )
     return started ? says('not-ready') : pod.spec.nodeName
   },
-  EndpointSlice: ({ endpoints }: EndpointSlice) => addresses(endpoints?.filter(({ conditions }) => conditions?.ready).length ?? 0, endpoints?.length ?? 0),
+  EndpointSlice: ({ endpoints }: EndpointSlice) =>
+    addresses(endpoints?.filter(({ conditions }) => conditions?.ready).length ?? 0, endpoints?.length ?? 0),
   Node: (node: Node) => isTrue(node, 'Ready') === 'True' ? 'Ready' : 'NotReady',
   Service: ({ spec }: Service) => spec?.clusterIP,
-  ConfigMap: ({ data }: { data?: Record<string, string> }) => Object.entries(data ?? {}).map(([name, value]) => `${name} ${value}`)[0],
+  ConfigMap: ({ data }: { data?: Record<string, string> }) =>
+    Object.entries(data ?? {}).map(([name, value]) => `${name} ${value}`)[0],
 }
 
 /** An object as a card; `field` in place of what the kind shows otherwise. */
@@ -87,7 +115,9 @@ export function resourceOf(card: Id): string {
 /** The objects that the API server has, for cards given by their ids; `Pod/*` stands for all of a kind. */
 export function objectsOf(cluster: Simulation, cards: readonly Id[]): KubernetesObject[] {
   return cards.flatMap((card) => {
-    const objects = list(cluster, resourceOf(card)).filter(({ metadata }) => metadata.namespace === undefined || metadata.namespace === 'default')
+    const objects = list(cluster, resourceOf(card)).filter(
+      ({ metadata }) => metadata.namespace === undefined || metadata.namespace === 'default',
+    )
     return objects.filter(object => card.endsWith('/*') || cardId(object) === card)
   })
 }

@@ -21,8 +21,8 @@ export async function sceneCues(name: string, input: unknown, language: Language
 }
 
 /**
- * What the presenter does meanwhile, frame by frame: where to point, what to ask; at the end, what the picture leaves out. Empty where
- * nothing was thought of. Else as `sceneCues`.
+ * What the presenter does meanwhile, frame by frame: where to point, what to ask;
+ * at the end, what the picture leaves out. Empty where nothing was thought of. Else as `sceneCues`.
  */
 export async function presenterCues(name: string, input: unknown, language: Language): Promise<string[]> {
   const lines = readPresenter(language)
@@ -30,7 +30,9 @@ export async function presenterCues(name: string, input: unknown, language: Lang
   const translateScene = translator(language, readMessages(language))
   return (await loadStory(name, input)).flatMap(scene => play(scene, input).map(({ caption, simplified }) => {
     const step = caption.key.split('.').at(-1)!
-    const cue = lines[scene.name]?.[step] === undefined ? '' : translate({ key: `${scene.name}.${step}`, params: caption.params ?? {} })
+    const cue = lines[scene.name]?.[step] === undefined
+      ? ''
+      : translate({ key: `${scene.name}.${step}`, params: caption.params ?? {} })
     return [cue, simplified ? translateScene(simplified) : ''].filter(Boolean).join(' ')
   }))
 }

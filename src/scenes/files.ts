@@ -11,11 +11,15 @@ const movedTo: Record<string, string[]> = {
 
 const isName = (name: string) => /^[a-z]+(?:-[a-z]+)*$/.test(name)
 
-/** The names of all scenes: of the talk's own, and of those that somebody keeps in `scenes/`, as earlier releases said. */
+/**
+ * The names of all scenes: of the talk's own, and of those that somebody keeps in `scenes/`, as earlier releases said.
+ */
 export function sceneNames(): string[] {
   const folders = [fileOf('talk/scenes'), fileOf('scenes')].filter(existsSync)
   const files = folders.flatMap(folder => readdirSync(folder).map(file => join(folder, file)))
-  const scenes = files.filter(file => file.endsWith('.ts') && /^export default defineScene/m.test(readFileSync(file, 'utf8')))
+  const scenes = files.filter(
+    file => file.endsWith('.ts') && /^export default defineScene/m.test(readFileSync(file, 'utf8')),
+  )
   return [...new Set(scenes.map(file => basename(file, '.ts')))].sort()
 }
 
@@ -43,8 +47,8 @@ const copyOf = (file: string) => fileOf(`.podium/${relative(projectRoot, file).r
 const imports = /(?<=\b(?:from|import)\s*['"])\.{1,2}\/[^'"]+/g
 
 /**
- * A script written for an earlier release imports from folders that have moved since: a copy that finds them is made. One that finds all it
- * imports is taken as it is.
+ * A script written for an earlier release imports from folders that have moved since: a copy that finds them is made.
+ * One that finds all it imports is taken as it is.
  */
 function withTodaysImports(file: string, trail: string[] = []): string {
   const text = readFileSync(file, 'utf8')

@@ -25,8 +25,12 @@ export function fieldsOf<Name extends string>(given: Given, names: readonly Name
   const unknown = Object.keys(value).find(name => !(names as readonly string[]).includes(name))
   if (unknown !== undefined)
     throw wrong({ value, path: path ? `${path}.${unknown}` : unknown }, `no such field; there are ${names.join(', ')}`)
-  return Object.fromEntries(names.map(name =>
-    [name, { value: (value as Record<string, unknown>)[name], path: path ? `${path}.${name}` : name }])) as Record<Name, Given>
+  return Object.fromEntries(
+    names.map(name => [
+      name,
+      { value: (value as Record<string, unknown>)[name], path: path ? `${path}.${name}` : name },
+    ]),
+  ) as Record<Name, Given>
 }
 
 /** For scenes that play one story: a slide may give them nothing. @throws SceneInputError */

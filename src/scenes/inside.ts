@@ -2,7 +2,10 @@ import type { Card, Id, Node, Pod } from './board-parts.ts'
 import type { Phrase, Text } from './text.ts'
 import type { Writer } from './writers.ts'
 
-/** What the board shows of the inside of one program. Ids of its parts are said at each of them; `api` is the API server itself. */
+/**
+ * What the board shows of the inside of one program. Ids of its parts are said at each of them;
+ * `api` is the API server itself.
+ */
 
 /** An object laid open: all the lines that matter. */
 export interface Paper {
@@ -10,7 +13,10 @@ export interface Paper {
   id: Id
   kind: string
   name?: string
-  /** A line that nobody has read yet has no text; `by` changed it in this step; `wrong` is why it is refused; `kept`: somebody's earlier change is still there. */
+  /**
+   * A line that nobody has read yet has no text; `by` changed it in this step; `wrong` is why it is refused; `kept`:
+   * somebody's earlier change is still there.
+   */
   lines: readonly { id: Id, text?: Text, by?: Writer | 'user', wrong?: boolean, kept?: boolean }[]
   /** The number of the change that it comes from. */
   version?: number
@@ -39,8 +45,8 @@ export interface Tape {
 }
 
 /**
- * A change on its way: from who writes it into etcd, and from there to whoever watches. Ids: the card's, `etcd/75`, `api`, who writes it, the
- * watchers', and `api/node-2`, where the watch of one of them begins.
+ * A change on its way: from who writes it into etcd, and from there to whoever watches. Ids:
+ * the card's, `etcd/75`, `api`, who writes it, the watchers', and `api/node-2`, where the watch of one of them begins.
  */
 export interface News {
   program: 'news'
@@ -50,12 +56,18 @@ export interface News {
   changes: readonly (Change & { says?: Text })[]
   /** Who writes the object first. */
   writer: Writer
-  /** Who watches, and the numbers that they have heard of: the scheduler, and nodes for their kubelets. `wakes`: it has something to do now. */
+  /**
+   * Who watches, and the numbers that they have heard of: the scheduler, and nodes for their kubelets. `wakes`:
+   * it has something to do now.
+   */
   watchers: readonly { id: Id, heard: readonly number[], wakes?: boolean }[]
   nodes: readonly Node[]
 }
 
-/** One entry of a member's log. `noted`: it isn't written yet, and has no number that counts. `new`: numbered in this step. */
+/**
+ * One entry of a member's log. `noted`: it isn't written yet, and has no number that counts. `new`:
+ * numbered in this step.
+ */
 export interface Entry { number: number, name: string, state?: 'noted' | 'new' }
 
 /** etcd's members, each with its copy of the log (Raft). Ids: `etcd-1`, and `etcd-1/212` for an entry. */
@@ -74,10 +86,19 @@ export interface Members {
   told: readonly { name: string, answer: 'written' | 'unknown', now?: boolean }[]
 }
 
-/** The API server's gates, and the object on its way through them. Ids: `gate/authorization`, `api`, `etcd`, and the paper's own. */
+/**
+ * The API server's gates, and the object on its way through them. Ids:
+ * `gate/authorization`, `api`, `etcd`, and the paper's own.
+ */
 export interface Gates {
   program: 'gates'
-  gates: readonly { id: Id, name: Phrase | string, state: 'ahead' | 'now' | 'passed' | 'refuses', /** What it has found. */ finds?: Text }[]
+  gates: readonly {
+    id: Id
+    name: Phrase | string
+    state: 'ahead' | 'now' | 'passed' | 'refuses'
+    /** What it has found. */
+    finds?: Text
+  }[]
   paper: Paper
   /** What the gate at hand did to the object, where that can't be seen on it. */
   outcome?: Text
@@ -105,8 +126,8 @@ export interface Fanout {
 }
 
 /**
- * One node from near: the kubelet, the container runtime that it asks, and what that makes. Ids: the node's for its kubelet,
- * `node-2/containerd`, the card's, and `registry`, where images come from.
+ * One node from near: the kubelet, the container runtime that it asks, and what that makes. Ids:
+ * the node's for its kubelet, `node-2/containerd`, the card's, and `registry`, where images come from.
  */
 export interface Machine {
   program: 'machine'
@@ -123,5 +144,12 @@ export interface Points {
   nodes: readonly Id[]
   /** Who would do as well and isn't compared: `node-4 fits too`. */
   others?: Text
-  rows: readonly { id: Id, rule: Text, points: readonly number[], /** The row of this step. */ now?: boolean, sum?: boolean }[]
+  rows: readonly {
+    id: Id
+    rule: Text
+    points: readonly number[]
+    /** The row of this step. */
+    now?: boolean
+    sum?: boolean
+  }[]
 }

@@ -1,9 +1,24 @@
 /**
- * Pods by ear. Upstream calls them `web-5cc9cc9585-fvqk5`; whoever listens follows A, B and C. A pod has the same letter in every scene:
- * the talk's first three as they stand from left to right, the others in the order in which they are written, those of its other Deployment
- * from S on.
+ * Pods by ear. Upstream calls them `web-5cc9cc9585-fvqk5`;
+ * whoever listens follows A, B and C. A pod has the same letter in every scene:
+ * the talk's first three as they stand from left to right, the others in the order in which they are written, those of
+ * its other Deployment from S on.
  */
-export const webPods = ['fvqk5', '8xgrh', 'bhr6v', 'n4r6l', 'mkhjv', 'f5nfc', 'qrh58', 'w795p', 'xtncs', 'pf4ks', 'k7qlt', 'bgbh2', 'x7w2d']
+export const webPods = [
+  'fvqk5',
+  '8xgrh',
+  'bhr6v',
+  'n4r6l',
+  'mkhjv',
+  'f5nfc',
+  'qrh58',
+  'w795p',
+  'xtncs',
+  'pf4ks',
+  'k7qlt',
+  'bgbh2',
+  'x7w2d',
+]
 export const shopPods = ['gk9dl', 'b4kzt', 'tq2zx', '6qq95', 'lfd4w', 'j7mrh', '84t6m']
 /** The new pod that takes the place of one whose node is lost. */
 export const fresh = 'h6znr'
@@ -15,7 +30,9 @@ const letters: ReadonlyMap<string, string> = new Map([
   ...shopPods.map((name, at): [string, string] => [name, letterAt(at + 18)]),
 ])
 
-/** What a pod is called in the talk, by the end of its name: `B` for `fvqk5`. One that isn't the talk's keeps its name. */
+/**
+ * What a pod is called in the talk, by the end of its name: `B` for `fvqk5`. One that isn't the talk's keeps its name.
+ */
 export function heard(name: string): string {
   return letters.get(name) ?? name
 }

@@ -6,8 +6,9 @@ import { setLatency } from '../../cluster/simulation.ts'
 import { webPods } from './letters.ts'
 
 /**
- * The nodes of every scene; nothing runs on them but what a scene starts. The first four are as on the cluster whose recordings the
- * model is tested with. The last one is kept for other work: none of our pods may go there, however empty it is.
+ * The nodes of every scene; nothing runs on them but what a scene starts.
+ * The first four are as on the cluster whose recordings the model is tested with. The last one is kept for other work:
+ * none of our pods may go there, however empty it is.
  */
 export const ourNodes = [
   { node: 'node-1', capacity: { cpu: '4', memory: '8Gi', pods: '110' } },
@@ -15,7 +16,13 @@ export const ourNodes = [
   { node: 'node-3', capacity: { cpu: '2', memory: '4Gi', pods: '110' } },
   { node: 'node-4', capacity: { cpu: '4', memory: '16Gi', pods: '110' } },
   // Its address leaves room for node-5, which joins in some scenes.
-  { node: 'gpu-1', address: '10.0.0.31', podCIDR: '10.244.31.0/24', capacity: { cpu: '4', memory: '16Gi', pods: '110' }, taints: [{ key: 'gpu', effect: 'NoSchedule' as const }] },
+  {
+    node: 'gpu-1',
+    address: '10.0.0.31',
+    podCIDR: '10.244.31.0/24',
+    capacity: { cpu: '4', memory: '16Gi', pods: '110' },
+    taints: [{ key: 'gpu', effect: 'NoSchedule' as const }],
+  },
 ]
 
 /** What upstream draws by chance: the pods' names. */
@@ -23,7 +30,10 @@ const ours = {
   names: { 'web-': ['rwwm2'], 'web-5cc9cc9585-': [...webPods] },
 }
 
-/** In front of the pods: with an address of its own inside the cluster, and on request with a port on every node or a load balancer. */
+/**
+ * In front of the pods:
+ * with an address of its own inside the cluster, and on request with a port on every node or a load balancer.
+ */
 export function service(type = 'ClusterIP') {
   return `
 apiVersion: v1
@@ -54,12 +64,16 @@ spec:
         resources: { requests: { cpu: 2, memory: 1Gi } }
 `
 
-export interface OurOptions extends ClusterOptions { /** 'none': there is no Service yet. */ serviceType?: 'ClusterIP' | 'NodePort' | 'none' }
+export interface OurOptions extends ClusterOptions {
+  /** 'none': there is no Service yet. */
+  serviceType?: 'ClusterIP' | 'NodePort' | 'none'
+}
 
 /** Our nodes and the Service; the Deployment isn't there yet. */
 export function ourCluster({ serviceType, ...options }: OurOptions = {}): Simulation {
   const cluster = startCluster({ nodes: ourNodes, drawn: ours, ...options })
-  // As recorded: the controllers are heard later than the scheduler, so that the first pod has its node before the others are there.
+  // As recorded:
+  // the controllers are heard later than the scheduler, so that the first pod has its node before the others are there.
   setLatency(cluster, ['kube-controller-manager', 'kube-apiserver'], 20)
   if (serviceType !== 'none')
     create(cluster, service(serviceType))

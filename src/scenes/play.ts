@@ -36,7 +36,11 @@ export function playRunning<Input>(scene: Scene<Input>, given?: unknown): Runnin
   return { frames: perform(scene, scene.read(given), cluster => clusters.push(cluster && toText(cluster))), clusters }
 }
 
-function perform<Input>(scene: Scene<Input>, input: Input, keep?: (cluster: Simulation | undefined) => void): readonly BoardFrame[] {
+function perform<Input>(
+  scene: Scene<Input>,
+  input: Input,
+  keep?: (cluster: Simulation | undefined) => void,
+): readonly BoardFrame[] {
   const frames: BoardFrame[] = []
   scene.script(input, (caption, params, { time = 0, cluster, ...board }) => {
     keep?.(cluster)

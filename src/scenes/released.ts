@@ -1,6 +1,7 @@
 /**
- * Inputs that scenes took in earlier releases. A scene that has been told anew takes others, or none: what is no use any more is left out,
- * with a word for whoever wrote the slide. Scenes know nothing of this; one that takes an old input again is simply given it.
+ * Inputs that scenes took in earlier releases. A scene that has been told anew takes others, or none:
+ * what is no use any more is left out, with a word for whoever wrote the slide. Scenes know nothing of this;
+ * one that takes an old input again is simply given it.
  */
 import type { Scene } from './scene.ts'
 import { isOwnPart } from './chapters.ts'
@@ -16,7 +17,10 @@ const ownStory = 'the scene has been told anew, and plays its own example'
 /** By scene, the fields that were released; a function where some of them still work. */
 const released: Readonly<Record<string, { fields: readonly string[], nearest?: (given: Fields) => Nearest }>> = {
   'api-request': { fields: ['name', 'replicas'] },
-  'etcd-raft': { fields: ['members'], nearest: () => ({ instead: 'it shows three members, of which two are enough to write' }) },
+  'etcd-raft': {
+    fields: ['members'],
+    nearest: () => ({ instead: 'it shows three members, of which two are enough to write' }),
+  },
   'etcd-watch': { fields: ['deployment', 'pods'] },
   'watch-fanout': { fields: ['cache'] },
   'scheduler-unschedulable': { fields: ['pod', 'replicas', 'nodes'] },
@@ -25,7 +29,10 @@ const released: Readonly<Record<string, { fields: readonly string[], nearest?: (
     nearest({ pod, nodes }) {
       const { name: _, priority: __, ...asks } = (pod ?? {}) as Fields
       return {
-        input: { ...(pod !== undefined && { pod: asks }), ...(nodes !== undefined && { nodes: Array.isArray(nodes) ? nodes.slice(0, 5) : nodes }) },
+        input: {
+          ...(pod !== undefined && { pod: asks }),
+          ...(nodes !== undefined && { nodes: Array.isArray(nodes) ? nodes.slice(0, 5) : nodes }),
+        },
         instead: 'the pod has a name of its own and no priority, and at most five nodes are compared',
       }
     },
@@ -48,12 +55,20 @@ export function givenTo(scene: Pick<Scene, 'name' | 'read'>, input: unknown): Gi
     return { input }
   }
   catch (error) {
-    const { fields = [], nearest = (): Nearest => ({ instead: ownStory }) } = Object.hasOwn(released, scene.name) ? released[scene.name]! : {}
-    const isOld = typeof input === 'object' && input !== null && !Array.isArray(input) && Object.keys(input).every(field => fields.includes(field))
+    const { fields = [], nearest = (): Nearest => ({ instead: ownStory }) } = Object.hasOwn(released, scene.name)
+      ? released[scene.name]!
+      : {}
+    const isOld = typeof input === 'object'
+      && input !== null
+      && !Array.isArray(input)
+      && Object.keys(input).every(field => fields.includes(field))
     if (!(error instanceof SceneInputError) || !isOld)
       throw error
     const { input: today, instead } = nearest(input as Fields)
     scene.read(today)
-    return { input: today, notice: `the scene ${scene.name} takes ${Object.keys(input).join(', ')} no more as it did: ${instead}` }
+    return {
+      input: today,
+      notice: `the scene ${scene.name} takes ${Object.keys(input).join(', ')} no more as it did: ${instead}`,
+    }
   }
 }

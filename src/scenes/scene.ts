@@ -13,17 +13,25 @@ export interface Scene<Input = unknown> {
    * @throws SceneInputError that says what is wrong, to the person who wrote the slide
    */
   read: (given: unknown) => Input
-  /** Captions of the steps that tell the scene again on paper, each understood from those before it; without them, four are taken evenly. */
+  /**
+   * Captions of the steps that tell the scene again on paper, each understood from those before it;
+   * without them, four are taken evenly.
+   */
   onPaper?: readonly string[]
   script: (input: Input, show: Show) => void
 }
 
 /**
- * Adds a step: the key of its caption, the caption's parameters, what there is and what was sent. `time`: ms of the simulation's clock.
- * `cluster`: what the step shows; with it, the step can be taken over and goes on running. Keys of phrases are the scene's own: `play`
- * puts `scenes.<scene>.` before them, and `captions.` before a caption's.
+ * Adds a step: the key of its caption, the caption's parameters, what there is and what was sent. `time`:
+ * ms of the simulation's clock.
+ * `cluster`: what the step shows; with it, the step can be taken over and goes on running.
+ * Keys of phrases are the scene's own: `play` puts `scenes.<scene>.` before them, and `captions.` before a caption's.
  */
-export type Show = (caption: string, params: NonNullable<Phrase['params']>, board: Board & { time?: number, cluster?: Simulation }) => void
+export type Show = (
+  caption: string,
+  params: NonNullable<Phrase['params']>,
+  board: Board & { time?: number, cluster?: Simulation },
+) => void
 
 /** What a slide gave a scene cannot be played. `message` is for the person who wrote the slide. */
 export class SceneInputError extends Error {

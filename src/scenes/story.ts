@@ -1,9 +1,10 @@
 /**
- * A story told on a running cluster. A step names what must be sent; the cluster runs until it has been, and the board shows what has
- * been told by then. What never happens can't be told: the script fails and says so.
+ * A story told on a running cluster. A step names what must be sent; the cluster runs until it has been, and the board
+ * shows what has been told by then. What never happens can't be told: the script fails and says so.
  *
- * Much happens at once in a cluster, and a slide tells one thing after another. So a card changes on the board when its change is told,
- * even if it was written a moment earlier; each message is a real one, and none is told before what caused it.
+ * Much happens at once in a cluster, and a slide tells one thing after another.
+ * So a card changes on the board when its change is told, even if it was written a moment earlier;
+ * each message is a real one, and none is told before what caused it.
  */
 import type { KubernetesObject } from '../../cluster/objects.ts'
 import type { Simulation } from '../../cluster/simulation.ts'
@@ -41,11 +42,15 @@ export interface Story {
    * Lets the cluster run until these lines have happened, in their order; gives the board as it is then.
    *
    * @param lines `Deployment/web wakes deployment-controller`, `deployment-controller writes ReplicaSet/5cc9cc9585`
-   * @param until what cards must say then, by their ids: a status is often written several times. undefined: the card is gone
+   * @param until what cards must say then, by their ids: a status is often written several times. undefined:
+   * the card is gone
    * @throws Error naming the lines when they don't happen within ten minutes
    */
   step: (lines: readonly Line[], until?: Readonly<Record<Id, Text | undefined>>) => Moment
-  /** The same for lines that were sent before the story began. A `step` never tells those: what has happened once would pass for news. */
+  /**
+   * The same for lines that were sent before the story began. A `step` never tells those:
+   * what has happened once would pass for news.
+   */
   recall: (lines: readonly Line[]) => Moment
 }
 
@@ -91,10 +96,16 @@ export function tell(cluster: Simulation, view: View): Story {
   function isSaid(until: Readonly<Record<Id, Text | undefined>>): boolean {
     const wanted = Object.entries(until)
     const { cards } = lookAt(cluster, { ...view, cards: wanted.map(([id]) => id), nodes: [] })
-    return wanted.every(([id, text]) => JSON.stringify(cards.find(card => card.id === id)?.field) === JSON.stringify(text))
+    return wanted.every(
+      ([id, text]) => JSON.stringify(cards.find(card => card.id === id)?.field) === JSON.stringify(text),
+    )
   }
 
-  function stepSince(since: number, lines: readonly Line[], until: Readonly<Record<Id, Text | undefined>> = {}): Moment {
+  function stepSince(
+    since: number,
+    lines: readonly Line[],
+    until: Readonly<Record<Id, Text | undefined>> = {},
+  ): Moment {
     let messages: Message[] | undefined
     let news = { sent: 0, at: 0 }
     const happened = () => {
@@ -107,32 +118,53 @@ export function tell(cluster: Simulation, view: View): Story {
       messages = isSaid(until) ? findSent(cluster, lines, told, since) : undefined
       return messages !== undefined
     }
-    if (!runUntil(cluster, clusterHandlers, happened, patience))
-      throw new Error(`This did not happen within ten minutes: ${lines.map(line => typeof line === 'string' ? line : line[0]).join('; ')}`)
+    if (!runUntil(cluster, clusterHandlers, happened, patience)) {
+      throw new Error(
+        'This did not happen within ten minutes: '
+        + `${lines.map(line => (typeof line === 'string' ? line : line[0])).join('; ')}`,
+      )
+    }
     const changed = changes(messages!)
     changed.forEach((_, id) => told.set(id, last()))
-    messages!.filter(({ kind }) => kind !== 'writes').forEach(message => told.set(wayOf(message), Number(message.id.slice(1))))
+    messages!
+      .filter(({ kind }) => kind !== 'writes')
+      .forEach(message => told.set(wayOf(message), Number(message.id.slice(1))))
     const board = lookAt(cluster, view)
     const present = new Map(board.cards.map(card => [card.id, card]))
     const cards = [...new Set([...present.keys(), ...shown.keys()])].flatMap((id): Card[] => {
       const by = changed.get(id)
       const before = shown.get(id)
       const now = present.get(id)
-      if (by || id in until)
-        return now ? [{ ...now, ...(by && { by }) }] : [{ ...before!, field: says('deleted'), state: 'deleting', ...(by && { by }) }]
+      if (by || id in until) {
+        return now
+          ? [{ ...now, ...(by && { by }) }]
+          : [{ ...before!, field: says('deleted'), state: 'deleting', ...(by && { by }) }]
+      }
       // What isn't told yet stands as it was; a card whose end was told is gone.
       return before && !removed.has(id) ? [{ ...before, by: undefined }] : []
     })
     cards.filter(({ id }) => !present.has(id) && changed.has(id)).forEach(({ id }) => removed.add(id))
     shown = new Map(cards.map(card => [card.id, card]))
     // What a kubelet has just ended is seen to leave in the step that tells of it.
-    const isLeaving = ({ id }: Process) => cards.some(card => card.id === `Pod/${id}` && card.by && !present.has(card.id))
+    const isLeaving = ({ id }: Process) =>
+      cards.some(card => card.id === `Pod/${id}` && card.by && !present.has(card.id))
     const nodes = board.nodes.map((node) => {
-      const left = machines.find(({ id }) => id === node.id)?.pods?.filter(pod => isLeaving(pod) && !node.pods?.some(({ id }) => id === pod.id)) ?? []
-      return left.length ? { ...node, pods: [...node.pods ?? [], ...left.map(pod => ({ ...pod, state: 'leaving' as const }))] } : node
+      const left
+        = machines
+          .find(({ id }) => id === node.id)
+          ?.pods
+          ?.filter(pod => isLeaving(pod) && !node.pods?.some(({ id }) => id === pod.id)) ?? []
+      return left.length
+        ? { ...node, pods: [...(node.pods ?? []), ...left.map(pod => ({ ...pod, state: 'leaving' as const }))] }
+        : node
     })
     machines = board.nodes
-    return { ...board, cards: cards.filter(({ id }) => told.has(id) || !view.fromFirstWrite?.includes(id)), nodes, messages: messages! }
+    return {
+      ...board,
+      cards: cards.filter(({ id }) => told.has(id) || !view.fromFirstWrite?.includes(id)),
+      nodes,
+      messages: messages!,
+    }
   }
 
   return { cluster, step: (lines, until) => stepSince(begun, lines, until), recall: lines => stepSince(0, lines) }

@@ -1,4 +1,7 @@
-/** Something readable: literal text (names, numbers, what the components say), or a message of `talk/locales/` with its parameters. */
+/**
+ * Something readable:
+ * literal text (names, numbers, what the components say), or a message of `talk/locales/` with its parameters.
+ */
 export type Text = string | Phrase
 
 /** A message of `talk/locales/*.yaml`, under `scenes.<scene>.<key>` once it stands in a frame. */

@@ -1,4 +1,7 @@
-/** The cluster's machines as nodes of the board, with the pods that really run there: what the container runtime has, whatever the API says. */
+/**
+ * The cluster's machines as nodes of the board, with the pods that really run there:
+ * what the container runtime has, whatever the API says.
+ */
 import type { PodWorker } from '../../cluster/kubelet/state.ts'
 import type { Simulation } from '../../cluster/simulation.ts'
 import type { Node, Pod } from './board-parts.ts'
@@ -30,7 +33,9 @@ export function nodeOf(cluster: Simulation, name: string): Node {
   const known = new Map(list(cluster, 'pods').map(pod => [pod.metadata.uid, pod]))
   const pods = Object.values(kubeletOf(cluster, name).workers).flatMap((worker): Pod[] => {
     const { sandboxes, containers } = containerdOf(cluster, name)
-    const runs = Object.values(containers).some(({ sandbox, state }) => state === 'running' && sandboxes[sandbox]?.pod.uid === worker.uid)
+    const runs = Object.values(containers).some(
+      ({ sandbox, state }) => state === 'running' && sandboxes[sandbox]?.pod.uid === worker.uid,
+    )
     const pod = known.get(worker.uid)
     const short = shortName(pod ?? worker.pod)
     return pod || runs ? [{ id: short, name: heard(short), state: stateOf(cluster, name, worker) }] : []

@@ -1,8 +1,8 @@
 import type { ActorId } from './actors.ts'
 
 /**
- * Who works on the board, in the order in which they stand above it. Controllers go by their upstream names; all but the last two
- * rows' first are loops of one program, which lends them its colour and symbol.
+ * Who works on the board, in the order in which they stand above it. Controllers go by their upstream names;
+ * all but the last two rows' first are loops of one program, which lends them its colour and symbol.
  */
 export const writers = {
   'kubectl': 'kubectl',

@@ -5,14 +5,20 @@ import type { Ref } from 'vue'
 const RE_SOURCE = /^source: (".+")$/m
 const RE_LINES = /:\d+(?:-\d+)?$/
 
-/** A slide's `source` without its lines: a new line in an article would change the front matter of all slides below, and a page would fetch each. */
+/**
+ * A slide's `source` without its lines:
+ * a new line in an article would change the front matter of all slides below, and a page would fetch each.
+ */
 export function withoutLines(source: unknown): unknown {
   return typeof source === 'string' ? source.replace(RE_LINES, '') : source
 }
 
 /** Tells the pages of a talk, which get front matter without them, on which lines of the article each slide stands. */
 export function articleLines({ data }: ResolvedSlidevOptions): Plugin {
-  const sources = () => data.slides.map(({ frontmatterRaw }) => JSON.parse(RE_SOURCE.exec(frontmatterRaw ?? '')?.[1] ?? 'null') as string | null)
+  const sources = () =>
+    data.slides.map(
+      ({ frontmatterRaw }) => JSON.parse(RE_SOURCE.exec(frontmatterRaw ?? '')?.[1] ?? 'null') as string | null,
+    )
   return {
     name: 'podium:article-lines',
     apply: 'serve',

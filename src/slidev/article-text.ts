@@ -10,8 +10,12 @@ markdown.inline.ruler.after('escape', 'formula', (state, silent) => {
   const [all, display, inline] = /^\$\$ (.+?) \$\$|^\$((?:\\.|[^\\$])+)\$/.exec(state.src.slice(state.pos)) ?? []
   if (!all)
     return false
-  if (!silent)
-    state.push('html_inline', '', 0).content = katex.renderToString(display ?? inline!, { displayMode: display !== undefined, throwOnError: false })
+  if (!silent) {
+    state.push('html_inline', '', 0).content = katex.renderToString(display ?? inline!, {
+      displayMode: display !== undefined,
+      throwOnError: false,
+    })
+  }
   state.pos += all.length
   return true
 })
@@ -19,10 +23,19 @@ markdown.inline.ruler.after('escape', 'formula', (state, silent) => {
 /**
  * What the article itself says in a slide's notes, as HTML; nothing of what is for the speaker.
  * @param note whole
- * @param lines the first and the last of each passage, from 1: `articleNotes` in a slide's front matter (src/compiler/text/notes.ts)
+ * @param lines the first and the last of each passage, from 1: `articleNotes` in a slide's front matter
+ * (src/compiler/text/notes.ts)
  */
 export function articleText(note: string, lines: readonly (readonly [first: number, last: number])[]): string {
-  const html = markdown.render(lines.map(([first, last]) => note.split('\n').slice(first - 1, last).join('\n')).join('\n\n'))
+  const html = markdown.render(
+    lines
+      .map(([first, last]) =>
+        note
+          .split('\n')
+          .slice(first - 1, last)
+          .join('\n'))
+      .join('\n\n'),
+  )
   // Long lines are scrolled by key as well.
   return html.replaceAll('<pre', '<pre tabindex="0"')
 }
@@ -33,5 +46,10 @@ export const importArticleText: Brought = ({ slide, options }) => {
   const text = options.mode === 'build' && note && articleNotes ? articleText(note, articleNotes) : ''
   // No tag may end the script in which it stands.
   const written = JSON.stringify(text).replaceAll('<', '\\u003C')
-  return text ? [`import { addText } from ${JSON.stringify(addressOf(fileOf('src/components/reader/articleTexts.ts')))}`, `addText(${slide.index + 1}, ${written})`] : []
+  return text
+    ? [
+        `import { addText } from ${JSON.stringify(addressOf(fileOf('src/components/reader/articleTexts.ts')))}`,
+        `addText(${slide.index + 1}, ${written})`,
+      ]
+    : []
 }

@@ -11,7 +11,8 @@ export function brokenSlides(numbers: number[], sources: string[], errors: strin
     return undefined
   const place = (sources[first - 1] ?? '').replace(/-\d+$/, '')
   const others = more.length === 0 ? '' : `, nor can ${more.length} more`
-  return `${place ? `${place}: ` : ''}slide ${first} can't be shown${others}: ${reasonIn(errors) ?? 'Slidev says no more'}`
+  return `${place ? `${place}: ` : ''}slide ${first} can't be shown${others}: `
+    + `${reasonIn(errors) ?? 'Slidev says no more'}`
 }
 
 /** Numbers of the slides that messages speak of. */
@@ -21,7 +22,9 @@ export function slidesNamedIn(output: string): number[] {
 
 /** The first line that says something, without colours and the names of programs. */
 function reasonIn(errors: string[]): string | undefined {
-  // eslint-disable-next-line no-control-regex
-  const lines = errors.flatMap(error => error.replace(/\u001B\[[\d;]*m/g, '').split('\n')).map(line => line.replace(/^.*?(?:\[plugin[^\]]*\]|Internal server error:|Error:)\s*/, '').trim())
+  const lines = errors
+    // eslint-disable-next-line no-control-regex
+    .flatMap(error => error.replace(/\u001B\[[\d;]*m/g, '').split('\n'))
+    .map(line => line.replace(/^.*?(?:\[plugin[^\]]*\]|Internal server error:|Error:)\s*/, '').trim())
   return lines.find(line => /\p{L}{3}/u.test(line) && !/^(?:at |Plugin:|File:|error during build)/.test(line))
 }

@@ -18,15 +18,21 @@ export const keepOptions: ShikiTransformer = {
       // What is found stands at every second place.
       return child.value.split(RE_OPTION).flatMap((value, i): ElementContent[] => {
         const text = { type: 'text' as const, value }
-        return value === '' ? [] : [i % 2 ? { type: 'element', tagName: 'span', properties: { style: 'white-space: nowrap' }, children: [text] } : text]
+        return value === ''
+          ? []
+          : [
+              i % 2
+                ? { type: 'element', tagName: 'span', properties: { style: 'white-space: nowrap' }, children: [text] }
+                : text,
+            ]
       })
     })
   },
 }
 
 /**
- * Lets a long path or address in code break after its slashes rather than in the middle of a word. What breaks a line is an empty
- * element: whoever copies the code gets the path as it is.
+ * Lets a long path or address in code break after its slashes rather than in the middle of a word.
+ * What breaks a line is an empty element: whoever copies the code gets the path as it is.
  */
 export const breakPaths: ShikiTransformer = {
   name: 'podium:break-paths',

@@ -10,7 +10,12 @@ const words = { en: 'Read the article', fr: 'Lire l’article' }[language()]
 
 <template>
   <a v-if="page" class="slidev-icon-btn" :href="page" :title="words" :aria-label="words">
-    <svg viewBox="0 0 24 24" width="24" height="24" fill="none" stroke="currentColor" stroke-width="2" stroke-linecap="round" aria-hidden="true"><path d="M5 6h14M5 12h14M5 18h9" /></svg>
+    <svg
+      viewBox="0 0 24 24" width="24" height="24" fill="none" stroke="currentColor" stroke-width="2"
+      stroke-linecap="round" aria-hidden="true"
+    >
+      <path d="M5 6h14M5 12h14M5 18h9" />
+    </svg>
   </a>
   <a
     v-for="other of others" :key="other.language" class="slidev-icon-btn nav-language"

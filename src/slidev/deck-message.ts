@@ -10,7 +10,8 @@ export interface DeckMessage {
 }
 
 /**
- * Shows on the slides what the command that started this server has to say about them: that an article could not be compiled, say.
+ * Shows on the slides what the command that started this server has to say about them:
+ * that an article could not be compiled, say.
  * The command sends a message over the channel between the two processes, or an empty one to take it away.
  */
 export function deckMessage(): Plugin {

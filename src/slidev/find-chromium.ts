@@ -1,4 +1,7 @@
-/** Where a machine keeps its Chromium or Chrome: for Slidev's own export, and for all that the command line prints and looks at. */
+/**
+ * Where a machine keeps its Chromium or Chrome:
+ * for Slidev's own export, and for all that the command line prints and looks at.
+ */
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
@@ -11,16 +14,24 @@ const COMMANDS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrom
 
 /** Where the browsers of macOS and Windows live, relative to the folders that applications are installed into. */
 const APPLICATIONS: Record<string, string[]> = {
-  darwin: ['Chromium.app/Contents/MacOS/Chromium', 'Google Chrome.app/Contents/MacOS/Google Chrome', 'Microsoft Edge.app/Contents/MacOS/Microsoft Edge'],
-  win32: ['Chromium\\Application\\chrome.exe', 'Google\\Chrome\\Application\\chrome.exe', 'Microsoft\\Edge\\Application\\msedge.exe'],
+  darwin: [
+    'Chromium.app/Contents/MacOS/Chromium',
+    'Google Chrome.app/Contents/MacOS/Google Chrome',
+    'Microsoft Edge.app/Contents/MacOS/Microsoft Edge',
+  ],
+  win32: [
+    'Chromium\\Application\\chrome.exe',
+    'Google\\Chrome\\Application\\chrome.exe',
+    'Microsoft\\Edge\\Application\\msedge.exe',
+  ],
 }
 
 let found: string | undefined
 
 /**
- * True if the file is a browser that starts. `--version` also finds what mere existence hides: a launcher whose browser is not
- * installed (Ubuntu's chromium-browser), or a download that lacks system libraries. Windows opens a window for it, so there the
- * file is enough.
+ * True if the file is a browser that starts. `--version` also finds what mere existence hides:
+ * a launcher whose browser is not installed (Ubuntu's chromium-browser), or a download that lacks system libraries.
+ * Windows opens a window for it, so there the file is enough.
  */
 function starts(path: string): boolean {
   if (!existsSync(path))
@@ -41,12 +52,16 @@ function candidates(): string[] {
     ? applicationFolders().flatMap(folder => APPLICATIONS[process.platform]!.map(path => join(folder, path)))
     : []
   const onPath = (process.env.PATH ?? '').split(delimiter).filter(folder => folder !== '')
-  return [chromium.executablePath(), ...COMMANDS.flatMap(command => onPath.map(folder => join(folder, command))), ...system]
+  return [
+    chromium.executablePath(),
+    ...COMMANDS.flatMap(command => onPath.map(folder => join(folder, command))),
+    ...system,
+  ]
 }
 
 /**
- * The path of a browser that starts: the one that PODIUM_CHROMIUM names, else Playwright's own, else one of the system; undefined
- * if there is none.
+ * The path of a browser that starts: the one that PODIUM_CHROMIUM names, else Playwright's own, else one of the system;
+ * undefined if there is none.
  * @throws Error of one line if PODIUM_CHROMIUM names something else.
  */
 export function findChromium(): string | undefined {

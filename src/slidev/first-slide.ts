@@ -1,8 +1,8 @@
 import { selectors } from './private.ts'
 
 /**
- * The slide that stands on the screen, whole: alone, with its code, fonts and pictures loaded. Needs nothing around it, so that
- * the build can run it in its browser too.
+ * The slide that stands on the screen, whole: alone, with its code, fonts and pictures loaded.
+ * Needs nothing around it, so that the build can run it in its browser too.
  */
 export function standingSlide({ page: selector }: Pick<typeof selectors, 'page'>): HTMLElement | undefined {
   const shown = [...document.querySelectorAll<HTMLElement>(selector)].filter(page => page.offsetWidth > 0)
@@ -26,7 +26,10 @@ async function slideStands(): Promise<void> {
 
 let standing: Promise<void> | undefined
 
-/** Resolves once a slide stands for the first time and has been painted. The page's timeline keeps the moment, as the mark `first-slide`. */
+/**
+ * Resolves once a slide stands for the first time and has been painted.
+ * The page's timeline keeps the moment, as the mark `first-slide`.
+ */
 export function firstSlideStands(): Promise<void> {
   standing ??= (async () => {
     await slideStands()
@@ -50,8 +53,9 @@ export async function whenCalm(): Promise<void> {
 }
 
 /**
- * Takes away the picture of the first slide that a built page was delivered with, as soon as the slide itself stands beneath it: both
- * look the same. Then it makes the steps that the reader asked for meanwhile (src/cli/site/before-slidev.ts).
+ * Takes away the picture of the first slide that a built page was delivered with, as soon as the slide itself stands
+ * beneath it:
+ * both look the same. Then it makes the steps that the reader asked for meanwhile (src/cli/site/before-slidev.ts).
  */
 export async function takeOver({ next, prev }: Record<'next' | 'prev', () => Promise<void>>): Promise<void> {
   const picture = document.getElementById('prerendered')
@@ -63,7 +67,8 @@ export async function takeOver({ next, prev }: Record<'next' | 'prev', () => Pro
     // Slidev would leave out a scene whose clicks it doesn't know yet.
     await slideStands()
     await (step === '+' ? next() : prev())
-    // Slidev writes a step within a slide into the address a moment later: until then the next one would begin where this one did.
+    // Slidev writes a step within a slide into the address a moment later:
+    // until then the next one would begin where this one did.
     await nextFrame()
   }
 }

@@ -11,12 +11,22 @@ const MOST_PIXELS = 10_000_000
 
 /** What a PNG takes for a pixel's value if only those at its left, above and between them are known. */
 function paeth(left: number, above: number, between: number): number {
-  const [toLeft, toAbove, toBetween] = [Math.abs(above - between), Math.abs(left - between), Math.abs(left + above - 2 * between)]
+  const [toLeft, toAbove, toBetween] = [
+    Math.abs(above - between),
+    Math.abs(left - between),
+    Math.abs(left + above - 2 * between),
+  ]
   return toLeft <= toAbove && toLeft <= toBetween ? left : toAbove <= toBetween ? above : between
 }
 
 /** A PNG writes of each value how far it is from a guess. */
-const guesses: ((left: number, above: number, between: number) => number)[] = [() => 0, left => left, (_, above) => above, (left, above) => (left + above) >> 1, paeth]
+const guesses: ((left: number, above: number, between: number) => number)[] = [
+  () => 0,
+  left => left,
+  (_, above) => above,
+  (left, above) => (left + above) >> 1,
+  paeth,
+]
 
 /** A PNG of 8 bits a value, as programs save it. */
 export interface Png {
@@ -89,5 +99,7 @@ export function inkOf({ width, height, type, palette, clear }: Png, rows: Uint8A
       last--
     ;[left, right, top, bottom] = [Math.min(left, first), Math.max(right, last + 1), Math.min(top, y), y + 1]
   }
-  return right === 0 ? undefined : { left: left / width, top: top / height, width: (right - left) / width, height: (bottom - top) / height }
+  return right === 0
+    ? undefined
+    : { left: left / width, top: top / height, width: (right - left) / width, height: (bottom - top) / height }
 }

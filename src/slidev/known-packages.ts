@@ -8,7 +8,16 @@ import { claimPrepared } from './prepared-packages.ts'
 
 const require = createRequire(import.meta.url)
 
-export const packages: string[] = ['intl-messageformat', 'devalue', 'yaml', 'fast-json-patch', '@noble/hashes/sha2.js', 'uqr', 'fflate', 'leven']
+export const packages: string[] = [
+  'intl-messageformat',
+  'devalue',
+  'yaml',
+  'fast-json-patch',
+  '@noble/hashes/sha2.js',
+  'uqr',
+  'fflate',
+  'leven',
+]
 const fonts = ['@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono']
 
 /** Where a package stands. For its folder Vite takes what browsers get: Node's own entry may be another file. */
@@ -19,14 +28,17 @@ function placeOf(name: string): string {
 }
 
 /**
- * The packages that slides and running clusters import by themselves. Vite would find them only when such a slide is first asked for, prepare
- * them and reload every page, in the middle of a talk. A deck in another folder
+ * The packages that slides and running clusters import by themselves. Vite would find them only when such a slide is
+ * first asked for, prepare them and reload every page, in the middle of a talk. A deck in another folder
  * doesn't see them: it is told where they are, as Slidev does with its own.
  *
- * Installed, Podium stands beside its packages: Vite is told that it may serve the fonts, and to keep what it prepares in the user's cache.
+ * Installed, Podium stands beside its packages:
+ * Vite is told that it may serve the fonts, and to keep what it prepares in the user's cache.
  */
 export function knownPackages(options: Pick<ResolvedSlidevOptions, 'userRoot' | 'mode'>): Plugin {
-  const alias = isWithin(projectRoot, options.userRoot) ? [] : packages.map(find => ({ find, replacement: placeOf(find) }))
+  const alias = isWithin(projectRoot, options.userRoot)
+    ? []
+    : packages.map(find => ({ find, replacement: placeOf(find) }))
   const cacheDir = claimPrepared(options)
   const allow = [...fonts.map(font => dirname(require.resolve(`${font}/package.json`))), cacheDir]
   return {

@@ -27,28 +27,48 @@ export default defineAsyncComponent(() => whenCalm().then(() => import(${JSON.st
 function dispensable({ data }: Pick<ResolvedSlidevOptions, 'data'>): Part[] {
   const written = data.slides.map(({ content }) => content).join('\n')
   const directive = (name: string, create: string): Part[] =>
-    new RegExp(`v-?${name}`, 'i').test(written) ? [] : [{ module: new RegExp(`/modules/v-${name}$`), text: `export const ${create} = () => ({ install() {} })` }]
+    new RegExp(`v-?${name}`, 'i').test(written)
+      ? []
+      : [{ module: new RegExp(`/modules/v-${name}$`), text: `export const ${create} = () => ({ install() {} })` }]
   const isDrawn = [true, 'build'].includes(data.config.drawings.enabled as string | boolean)
   const hasTypes = data.config.twoslash !== false
   return [
-    // Vue's template compiler: the site's content security policy forbids what it does; every component here is compiled ahead.
+    // Vue's template compiler: the site's content security policy forbids what it does;
+    // every component here is compiled ahead.
     { module: /\/vue\.esm-bundler\.js$/, path: require.resolve('vue/dist/vue.runtime.esm-bundler.js') },
-    // The YAML library: the client takes one function from the parser, which another of the parser's files offers without it.
+    // The YAML library:
+    // the client takes one function from the parser, which another of the parser's files offers without it.
     { module: /^@slidev\/parser\/core$/, path: '@slidev/parser/utils' },
     ...directive('mark', 'createVMarkDirective'),
     ...directive('motion', 'createVMotionDirectives'),
     ...directive('drag', 'createVDragDirective'),
     ...(/v-?drag/i.test(written) ? [] : [{ module: /\/DragControl\.vue$/, text: 'export default {}' }]),
-    ...(isDrawn ? [] : [{ module: /^drauu$/, text: 'export const createDrauu = () => ({ on() {}, load() {}, clear() {}, dump: () => "", canUndo: () => false, canRedo: () => false })' }]),
+    ...(isDrawn
+      ? []
+      : [
+          {
+            module: /^drauu$/,
+            text: 'export const createDrauu = () => ({ on() {}, load() {}, clear() {}, dump: '
+              + '() => "", canUndo: () => false, canRedo: () => false })',
+          },
+        ]),
     // Types that show on code: no slide has a pop-up to move.
     ...(hasTypes
       ? []
       : [
           { module: /^@shikijs\/vitepress-twoslash\/client$/, text: 'export default { install() {} }' },
-          { module: /^floating-vue$/, importer: /\/(?:SlidesShow|SlideContainer|VSwitch|print)\.(?:vue|ts)/, text: 'export const recomputeAllPoppers = () => {}' },
+          {
+            module: /^floating-vue$/,
+            importer: /\/(?:SlidesShow|SlideContainer|VSwitch|print)\.(?:vue|ts)/,
+            text: 'export const recomputeAllPoppers = () => {}',
+          },
         ]),
     { module: /\/internals\/Controls\.vue$/, importer: /\/pages\/play\.vue/, text: later('internals/Controls.vue') },
-    { module: /\/internals\/NavControls\.vue$/, importer: /\/pages\/play\.vue/, text: later('internals/NavControls.vue') },
+    {
+      module: /\/internals\/NavControls\.vue$/,
+      importer: /\/pages\/play\.vue/,
+      text: later('internals/NavControls.vue'),
+    },
   ]
 }
 

@@ -1,8 +1,8 @@
 import type { Plugin } from 'vite'
 
 /**
- * Leaves out the theme's colours for Prism, a highlighter that no slide uses: one of its rules makes a browser look at every element of
- * the page when any class changes, as some do on each click.
+ * Leaves out the theme's colours for Prism, a highlighter that no slide uses:
+ * one of its rules makes a browser look at every element of the page when any class changes, as some do on each click.
  */
 export function lightStyles(): Plugin {
   return {

@@ -6,9 +6,10 @@ import { watch } from 'vue'
 const LAST = 999_999
 
 /**
- * Lets a step count on the slide on which it was taken. As long as a slide is loading nobody knows how many steps it has: Slidev takes them for none,
- * so that Space leads past the whole scene, and the way back to its first step. Here they are unknown, and what was pressed meanwhile is
- * done once the slide is there: the same keys lead to the same place on a slow machine and on a fast one.
+ * Lets a step count on the slide on which it was taken. As long as a slide is loading nobody knows how many steps it
+ * has: Slidev takes them for none, so that Space leads past the whole scene, and the way back to its first step. Here
+ * they are unknown, and what was pressed meanwhile is done once the slide is there: the same keys lead to the same
+ * place on a slow machine and on a fast one.
  */
 export function keepLoadingSteps(): void {
   const { clicksContext, currentSlideNo, getPrimaryClicks, go, queryClicks, router, slides } = useNav()
@@ -27,7 +28,10 @@ export function keepLoadingSteps(): void {
   /** Steps that were taken on a slide that isn't there yet. */
   let waiting = 0
   let isGoingOn = false
-  /** An address may name more steps than its slide has, such as one of an earlier talk: it leads to the last, not to the next slide. */
+  /**
+   * An address may name more steps than its slide has, such as one of an earlier talk:
+   * it leads to the last, not to the next slide.
+   */
   let isOpen = false
   void router.isReady().then(() => isOpen = true)
   watch([currentSlideNo, queryClicks], ([no, step], [before, last]) => {
@@ -46,8 +50,13 @@ export function keepLoadingSteps(): void {
       return
     let [no, steps] = [currentSlideNo.value, queryClicks.value]
     waiting = 0
-    for (let context = contextOf(no); context.isMounted && steps > context.total && no < slides.value.length; context = contextOf(++no))
+    for (
+      let context = contextOf(no);
+      context.isMounted && steps > context.total && no < slides.value.length;
+      context = contextOf(++no)
+    ) {
       steps -= context.total + 1
+    }
     if (no === currentSlideNo.value)
       return
     // After Slidev has cut the number of steps to those that there are.

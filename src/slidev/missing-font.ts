@@ -1,9 +1,14 @@
 /**
- * The font that the author named in the front matter, if this machine doesn't have it: browsers put another in its place and say nothing.
- * A font that isn't there leaves a text as wide as whatever stands behind it in the list. Runs in a page, also as text: it uses nothing from outside.
+ * The font that the author named in the front matter, if this machine doesn't have it:
+ * browsers put another in its place and say nothing.
+ * A font that isn't there leaves a text as wide as whatever stands behind it in the list. Runs in a page, also as text:
+ * it uses nothing from outside.
  */
 export function missingFont(): string | undefined {
-  const name = getComputedStyle(document.documentElement).getPropertyValue('--own-font').trim().replace(/^['"]|['"]$/g, '')
+  const name = getComputedStyle(document.documentElement)
+    .getPropertyValue('--own-font')
+    .trim()
+    .replace(/^['"]|['"]$/g, '')
   const pen = document.createElement('canvas').getContext('2d')
   if (!name || !pen)
     return undefined

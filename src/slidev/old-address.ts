@@ -7,7 +7,10 @@ export interface Place { slide: string, clicks?: string }
 /** Slides of one heading that are looked for at most: a number in an address may be any. */
 const most = 200
 
-/** A heading's further slides are called `heading-2`, `heading-3`; where one is gone, the text that it had stands before. */
+/**
+ * A heading's further slides are called `heading-2`, `heading-3`;
+ * where one is gone, the text that it had stands before.
+ */
 function sameHeading(name: string, isSlide: (name: string) => boolean): Place | undefined {
   const [, heading = '', number] = /^(.+)-(\d+)$/.exec(name) ?? []
   if (!isSlide(heading) || /^\d+$/.test(heading))

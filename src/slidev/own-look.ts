@@ -31,7 +31,10 @@ export function styleOf({ logo, logoShape = 1, ...look }: Look, folder: string):
   })
 }
 
-/** Gives a deck the logo, colour and font that its author wants: as src/styles/own-look.css, and anew when the deck changes. */
+/**
+ * Gives a deck the logo, colour and font that its author wants:
+ * as src/styles/own-look.css, and anew when the deck changes.
+ */
 export function ownLook({ entry }: Pick<ResolvedSlidevOptions, 'entry'>): Plugin {
   const read = () => {
     const look = parseSync(readFileSync(entry, 'utf8'), entry).slides[0]?.frontmatter.look as Look | undefined

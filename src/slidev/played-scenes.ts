@@ -23,8 +23,8 @@ function wantedBy(id: string): WantedScene | undefined {
 }
 
 /**
- * Plays scenes when the deck is built, so that slides get plain pictures and no model. In `dev`, a scene plays again as soon as its
- * script, the model, the captions or the way it is drawn change.
+ * Plays scenes when the deck is built, so that slides get plain pictures and no model.
+ * In `dev`, a scene plays again as soon as its script, the model, the captions or the way it is drawn change.
  */
 export function playedScenes(): Plugin {
   return {

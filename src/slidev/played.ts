@@ -49,7 +49,10 @@ async function currentGraph(): Promise<Graph> {
       load: id => id.startsWith(entry) ? decodeURIComponent(id.slice(entry.length)) : undefined,
     }],
   }, 'serve')
-  const environment = createRunnableDevEnvironment('played', config, { runnerOptions: { hmr: { logger: false } }, hot: false })
+  const environment = createRunnableDevEnvironment('played', config, {
+    runnerOptions: { hmr: { logger: false } },
+    hot: false,
+  })
   await environment.init()
   return graph = { environment, files: [], state: stateOf([]) }
 }
@@ -67,14 +70,19 @@ async function run(code: string): Promise<{ value: unknown, files: string[] }> {
   for (const one of imported)
     modules.get(one)?.imports.forEach(other => imported.add(other))
   // Packages change with package.json.
-  const filesOf = (ids: Iterable<string>) => [...ids].map(id => modules.get(id)!).filter(({ file, meta }) => existsSync(file) && !(meta && 'externalize' in meta)).map(({ file }) => file)
+  const filesOf = (ids: Iterable<string>) =>
+    [...ids]
+      .map(id => modules.get(id)!)
+      .filter(({ file, meta }) => existsSync(file) && !(meta && 'externalize' in meta))
+      .map(({ file }) => file)
   graph.files = filesOf(modules.keys())
   graph.state = stateOf(graph.files)
   return { value, files: filesOf(imported) }
 }
 
 /**
- * The default export of a module, which must be JSON, run by what its files say now. As long as none of its files has changed, later builds are given what the first one got.
+ * The default export of a module, which must be JSON, run by what its files say now.
+ * As long as none of its files has changed, later builds are given what the first one got.
  *
  * @param code the module; it imports by whole paths
  * @param given JSON: the default export is a function of it then, and runs again when this changes

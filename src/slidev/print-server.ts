@@ -25,8 +25,8 @@ export interface PrintServer extends PrintedDeck {
 
 /** A deck as Slidev reads it, its imported files too. */
 async function resolve(entry: string, mode: 'build' | 'export'): Promise<ResolvedSlidevOptions> {
-  // Slidev looks for themes and its own parts beside the program that was started: for a deck in a folder of its own that is the
-  // only place where they are.
+  // Slidev looks for themes and its own parts beside the program that was started:
+  // for a deck in a folder of its own that is the only place where they are.
   process.argv[1] = slidevBin
   const { resolveOptions } = await import('@slidev/cli')
   return resolveOptions({ entry }, mode)
@@ -35,7 +35,10 @@ async function resolve(entry: string, mode: 'build' | 'export'): Promise<Resolve
 function printed({ data: { config, slides } }: ResolvedSlidevOptions): PrintedDeck {
   return {
     facts: { author: config.author, subject: typeof config.info === 'string' ? config.info : undefined },
-    aliases: Object.fromEntries(slides.flatMap(({ frontmatter }, index) => frontmatter.routeAlias ? [[String(frontmatter.routeAlias), index + 1]] : [])),
+    aliases: Object.fromEntries(
+      slides.flatMap(({ frontmatter }, index) =>
+        frontmatter.routeAlias ? [[String(frontmatter.routeAlias), index + 1]] : []),
+    ),
     slides: slides.length,
     sources: slides.map(({ frontmatter }) => String(frontmatter.source ?? '')),
   }
@@ -54,12 +57,18 @@ export async function serveForPrint(entry: string): Promise<PrintServer> {
   const customLogger = createLogger('error')
   // What fails on a slide is told with the article's line, not with Vite's own frame around it.
   customLogger.error = message => void errors.push(message)
-  const server = await createServer(options, { server: { host: '127.0.0.1', port: 0 }, clearScreen: false, customLogger })
+  const server = await createServer(options, {
+    server: { host: '127.0.0.1', port: 0 },
+    clearScreen: false,
+    customLogger,
+  })
   await server.listen()
   const address = server.httpServer!.address()
   if (address === null || typeof address === 'string')
     throw new Error('The print server has no port')
-  const path = options.data.config.routerMode === 'hash' ? (query: string) => `?${query}#/print` : (query: string) => `print?${query}`
+  const path = options.data.config.routerMode === 'hash'
+    ? (query: string) => `?${query}#/print`
+    : (query: string) => `print?${query}`
   return {
     ...printed(options),
     errors,

@@ -1,6 +1,9 @@
 import type { Brought } from './brought.ts'
 
-/** Components of earlier releases that are gone, and what comes nearest. `components/NAME.vue` shows it where a slide names them itself. */
+/**
+ * Components of earlier releases that are gone, and what comes nearest.
+ * `components/NAME.vue` shows it where a slide names them itself.
+ */
 export const releasedComponents: Readonly<Record<string, { component: string, props?: Record<string, string> }>> = {
   ClusterStar: { component: 'ClusterStrand', props: { view: 'whole' } },
   Landscape: { component: 'LandscapeLayers' },
@@ -8,7 +11,9 @@ export const releasedComponents: Readonly<Record<string, { component: string, pr
 
 /** What whoever wrote a slide should know of a component that it names; undefined where all is well. */
 export function noticeOf(name: string): string | undefined {
-  return Object.hasOwn(releasedComponents, name) ? `there is no ${name} any more: ${releasedComponents[name]!.component} is shown` : undefined
+  return Object.hasOwn(releasedComponents, name)
+    ? `there is no ${name} any more: ${releasedComponents[name]!.component} is shown`
+    : undefined
 }
 
 const told = new Set<string>()

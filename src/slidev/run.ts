@@ -9,7 +9,11 @@ import { cache } from '../files.ts'
 import { brokenSlides, slidesNamedIn } from './broken-slides.ts'
 
 /** The program that `npx slidev` runs. */
-export const slidevBin: string = join(dirname(createRequire(import.meta.url).resolve('@slidev/cli/package.json')), 'bin', 'slidev.mjs')
+export const slidevBin: string = join(
+  dirname(createRequire(import.meta.url).resolve('@slidev/cli/package.json')),
+  'bin',
+  'slidev.mjs',
+)
 
 /** What Slidev reports while it goes on, or leaves out of its exit code, and yet spoils a deck. */
 const SPOILED = /^.*(?:Unknown layout|Imported markdown file not found|does not exist in|Error when loading slide).*$/m
@@ -33,16 +37,25 @@ export function startSlidev(args: string[], { cwd, env, stdio }: Surroundings): 
 }
 
 /**
- * Lets Slidev build a deck into a site that any file server can serve, under any path, in a process of its own (it keeps its folders for
- * the life of a process); says nothing while all is well.
+ * Lets Slidev build a deck into a site that any file server can serve, under any path, in a process of its own (it
+ * keeps its folders for the life of a process); says nothing while all is well.
  * @param entry path of the deck
  * @param out folder for the site
  * @param options more of `slidev build`
  * @param variables of its environment; those named VITE_… can be read on the slides
  * @throws Error with what Slidev said, if it fails or reports that a part of the deck is missing.
  */
-export async function buildSlides(entry: string, out: string, options: string[] = [], variables: Record<string, string> = {}): Promise<void> {
-  const child = startSlidev(['build', entry, '--out', out, '--base', './', '--router-mode', 'hash', ...options], { cwd: dirname(entry), env: variables, stdio: ['ignore', 'pipe', 'pipe', 'ipc'] })
+export async function buildSlides(
+  entry: string,
+  out: string,
+  options: string[] = [],
+  variables: Record<string, string> = {},
+): Promise<void> {
+  const child = startSlidev(['build', entry, '--out', out, '--base', './', '--router-mode', 'hash', ...options], {
+    cwd: dirname(entry),
+    env: variables,
+    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+  })
   let output = ''
   child.stdout!.on('data', chunk => output += chunk)
   child.stderr!.on('data', chunk => output += chunk)
@@ -59,7 +72,9 @@ export async function buildSlides(entry: string, out: string, options: string[] 
   const spoiled = SPOILED.exec(output)
   if (spoiled)
     throw new Error(`${basename(entry)}: ${spoiled[0].trim()}`)
-  // With the slide in the fragment, a server needs neither of the first two. The last has what addons offer, each file under its whole path on
-  // this machine, and nothing refers to it.
-  await Promise.all(['404.html', '_redirects', 'theme'].map(name => rm(join(out, name), { force: true, recursive: true })))
+  // With the slide in the fragment, a server needs neither of the first two.
+  // The last has what addons offer, each file under its whole path on this machine, and nothing refers to it.
+  await Promise.all(
+    ['404.html', '_redirects', 'theme'].map(name => rm(join(out, name), { force: true, recursive: true })),
+  )
 }

@@ -8,8 +8,9 @@ const prefix = 'virtual:podium/running'
 export const runningModule = (name: string): string => `${prefix}/${name}`
 
 /**
- * Offers each step of the scenes as a cluster that goes on running: `virtual:podium/running` knows the scenes by their names, each scene
- * its steps, and a step's cluster is a file of its own, about 60 kB. None of it is fetched before somebody takes a step over.
+ * Offers each step of the scenes as a cluster that goes on running:
+ * `virtual:podium/running` knows the scenes by their names, each scene its steps, and a step's cluster is a file of its
+ * own, about 60 kB. None of it is fetched before somebody takes a step over.
  * @param offered names the scenes; all, where it is left out
  */
 export function runningScenes(offered: () => string[] = sceneNames): Plugin {
@@ -32,7 +33,8 @@ export function runningScenes(offered: () => string[] = sceneNames): Plugin {
       filter: { id: /^\0virtual:podium\/running(?:\/|$)/ },
       async handler(id) {
         const [name, step] = id.slice(prefix.length + 2).split('/')
-        const lazily = (key: string | number, path: string) => `${JSON.stringify(key)}: () => import(${JSON.stringify(`${prefix}/${path}`)})`
+        const lazily = (key: string | number, path: string) =>
+          `${JSON.stringify(key)}: () => import(${JSON.stringify(`${prefix}/${path}`)})`
         // Which of them have a cluster is known once they are played.
         if (!name)
           return `export const scenes = { ${offered().map(scene => lazily(scene, scene)).join(', ')} }`

@@ -10,7 +10,11 @@ const sceneTag = /<Scene\s([^>]*?)\/?>/g
 /** An attribute's value as it was meant, not as it stands in the markup. */
 function attribute(tag: string, name: string): string | undefined {
   const value = new RegExp(`(?:^|\\s):?${name}=(?:"([^"]*)"|'([^']*)')`).exec(tag)
-  return (value?.[1] ?? value?.[2])?.replaceAll('&lt;', '<').replaceAll('&#39;', '\'').replaceAll('&quot;', '"').replaceAll('&amp;', '&')
+  return (value?.[1] ?? value?.[2])
+    ?.replaceAll('&lt;', '<')
+    .replaceAll('&#39;', '\'')
+    .replaceAll('&quot;', '"')
+    .replaceAll('&amp;', '&')
 }
 
 /** The scenes that a slide shows, as its tags ask for them. */
@@ -29,8 +33,9 @@ export function runningOn(slides: readonly { content: string }[]): string[] {
 }
 
 /**
- * Lets a slide show a scene with one line, `<Scene name="scheduler-decision" />`: the slide imports what the build made of that scene,
- * so that its own chunk holds it and no other slide loads it. A tag inside a code fence adds an import that nothing uses.
+ * Lets a slide show a scene with one line, `<Scene name="scheduler-decision" />`:
+ * the slide imports what the build made of that scene, so that its own chunk holds it and no other slide loads it.
+ * A tag inside a code fence adds an import that nothing uses.
  */
 export const importScenes: Brought = ({ s, options }) => {
   const deckLanguage = (options.data.config.htmlAttrs as Record<string, string> | undefined)?.lang

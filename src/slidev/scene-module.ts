@@ -37,8 +37,8 @@ addScene(${JSON.stringify(name)}, ${input || 'undefined'}, ${made})`
 }
 
 /**
- * A film as code in which what stays the same from step to step is written once, and is the same object in each: the picture sees at a
- * glance what changed.
+ * A film as code in which what stays the same from step to step is written once, and is the same object in each:
+ * the picture sees at a glance what changed.
  */
 function shared(drawings: readonly Drawing[]): string {
   const { all, ofSteps } = sharedParts(drawings)

@@ -5,8 +5,8 @@ import process from 'node:process'
 import { channel } from '../components/live/protocol.ts'
 
 /**
- * `dev --cluster`: the cluster that the slides show runs here, and a real kubectl reaches it. The pages talk to it over Vite's own
- * socket, which the guard (`guard/plugin.ts`) opens to the talk's pages alone.
+ * `dev --cluster`: the cluster that the slides show runs here, and a real kubectl reaches it.
+ * The pages talk to it over Vite's own socket, which the guard (`guard/plugin.ts`) opens to the talk's pages alone.
  */
 export function servedCluster({ data }: Pick<ResolvedSlidevOptions, 'data'>): Plugin {
   const kubeconfig = process.env.VITE_PODIUM_SERVED
@@ -18,7 +18,11 @@ export function servedCluster({ data }: Pick<ResolvedSlidevOptions, 'data'>): Pl
         return
       // The whole model, which no other talk needs here.
       const { serveSlides } = await import('../components/live/serveSlides.ts')
-      const { answer, invitation, close } = await serveSlides(kubeconfig, message => ws.send(channel, message), () => data.slides.flatMap(({ content }, at) => /<(?:Scene|PracticeTask)\b/.test(content) ? [at + 1] : []))
+      const { answer, invitation, close } = await serveSlides(
+        kubeconfig,
+        message => ws.send(channel, message),
+        () => data.slides.flatMap(({ content }, at) => (/<(?:Scene|PracticeTask)\b/.test(content) ? [at + 1] : [])),
+      )
       ws.on(channel, (asked: ToHost, client) => {
         // What goes wrong in the cluster doesn't end the talk.
         answer(asked, message => client.send(channel, message)).catch(error => console.error(error))

@@ -23,8 +23,8 @@ export function tasksOfSite(language: string, ofArticles: TasksByLanguage = {}):
 }
 
 /**
- * Offers tasks to the page for running clusters: `virtual:podium/tasks` knows how many there are, and fetches those of a language when
- * somebody wants to practise.
+ * Offers tasks to the page for running clusters:
+ * `virtual:podium/tasks` knows how many there are, and fetches those of a language when somebody wants to practise.
  */
 export function siteTasks(ofArticles: TasksByLanguage = {}): Plugin {
   // How to solve them is for who wrote them.

@@ -6,13 +6,18 @@ import { STILL } from './steady/load.ts'
 
 /** A slide that is there, and isn't what stands for one that can't be shown. */
 function isWhole(page: Element | null): boolean {
-  return page?.querySelector('.slidev-layout') != null && [...page.querySelectorAll('img')].every(image => image.complete)
+  return (
+    page?.querySelector('.slidev-layout') != null && [...page.querySelectorAll('img')].every(image => image.complete)
+  )
 }
 
 /** The slide that stands on the screen, as a picture that can be laid over its place. */
 function picture(): HTMLElement | undefined {
-  const [content, around] = [selectors.canvas, selectors.around].map(selector => document.querySelector<HTMLElement>(selector))
-  const shown = [...document.querySelectorAll<HTMLElement>(selectors.page)].filter(page => page.offsetWidth > 0 && isWhole(page))
+  const [content, around] = [selectors.canvas, selectors.around].map(selector =>
+    document.querySelector<HTMLElement>(selector))
+  const shown = [...document.querySelectorAll<HTMLElement>(selectors.page)].filter(
+    page => page.offsetWidth > 0 && isWhole(page),
+  )
   const page = shown.find(({ className }) => !className.includes('-leave-')) ?? shown[0]
   if (!content || !around || !page)
     return undefined
@@ -31,8 +36,8 @@ function picture(): HTMLElement | undefined {
 }
 
 /**
- * The last good slide stays on the screen until the next one stands: while that is still being loaded, while all slides are exchanged because
- * one was written or deleted, and while this window loads its page anew.
+ * The last good slide stays on the screen until the next one stands: while that is still being loaded, while all slides
+ * are exchanged because one was written or deleted, and while this window loads its page anew.
  * @param isLoaded whether a slide will be there as soon as it is asked for
  */
 export function keepLastSlide(isLoaded: (route: SlideRoute) => boolean): void {
@@ -41,8 +46,12 @@ export function keepLastSlide(isLoaded: (route: SlideRoute) => boolean): void {
   let still = document.querySelector<HTMLElement>('.last-slide') ?? undefined
 
   function release() {
-    if (hasPrimarySlide.value && !isWhole(document.querySelector(`${selectors.canvas} ${slideAt(currentSlideNo.value)}`)))
+    if (
+      hasPrimarySlide.value
+      && !isWhole(document.querySelector(`${selectors.canvas} ${slideAt(currentSlideNo.value)}`))
+    ) {
       return void setTimeout(release, 16)
+    }
     still?.remove()
     still = undefined
   }
@@ -65,9 +74,15 @@ export function keepLastSlide(isLoaded: (route: SlideRoute) => boolean): void {
     const shown = still ?? picture()
     if (!shown)
       return
-    const style = [...document.querySelectorAll('style')].map(({ textContent }) => textContent).join('\n').replaceAll(/font-display:\s*swap/g, 'font-display: block')
+    const style = [...document.querySelectorAll('style')]
+      .map(({ textContent }) => textContent)
+      .join('\n')
+      .replaceAll(/font-display:\s*swap/g, 'font-display: block')
     try {
-      sessionStorage.setItem(STILL, JSON.stringify({ scheme: document.documentElement.className, style, picture: shown.outerHTML }))
+      sessionStorage.setItem(
+        STILL,
+        JSON.stringify({ scheme: document.documentElement.className, style, picture: shown.outerHTML }),
+      )
     }
     catch {
       // Larger than a browser keeps: the window is empty for a moment.

@@ -4,7 +4,10 @@ import process from 'node:process'
 
 const HOLD = '/__podium/print'
 
-/** Runs in the page to be printed: keeps a request open until every slide is there and nothing is added any more. It can use nothing from around it. */
+/**
+ * Runs in the page to be printed: keeps a request open until every slide is there and nothing is added any more.
+ * It can use nothing from around it.
+ */
 function holdPrint(address: string): void {
   if (!new URLSearchParams(location.search).has('print'))
     return
@@ -22,8 +25,9 @@ function holdPrint(address: string): void {
 }
 
 /**
- * A plain `slidev export` prints as soon as the network has been quiet for half a second. On a busy machine, and whenever Vite has to prepare
- * its packages first, that is before the slides have been drawn, and its pages are white: a request that stays open keeps it waiting.
+ * A plain `slidev export` prints as soon as the network has been quiet for half a second. On a busy machine, and
+ * whenever Vite has to prepare its packages first, that is before the slides have been drawn, and its pages are white:
+ * a request that stays open keeps it waiting.
  */
 export function wholePrint({ mode, utils }: ResolvedSlidevOptions): Plugin {
   // A site that offers a PDF has the print view too: it is what is printed.
@@ -36,7 +40,10 @@ export function wholePrint({ mode, utils }: ResolvedSlidevOptions): Plugin {
       // Nobody answers: the page lets go.
       middlewares.use(HOLD, () => {})
       // Slidev serves this text as it is, without asking plugins.
-      utils.indexHtml = utils.indexHtml.replace('<head>', () => `<head><script>(${holdPrint})(${JSON.stringify(HOLD)})</script>`)
+      utils.indexHtml = utils.indexHtml.replace(
+        '<head>',
+        () => `<head><script>(${holdPrint})(${JSON.stringify(HOLD)})</script>`,
+      )
     },
   }
 }

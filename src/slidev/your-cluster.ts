@@ -3,8 +3,8 @@ import process from 'node:process'
 import { stepsPath } from '../components/live/yours/yourSteps.ts'
 
 /**
- * `dev --context`: scenes that are taken over show a real cluster. It is read here, and told to the talk's pages alone: the guard
- * (`guard/plugin.ts`) stands before all that this server answers.
+ * `dev --context`: scenes that are taken over show a real cluster. It is read here, and told to the talk's pages alone:
+ * the guard (`guard/plugin.ts`) stands before all that this server answers.
  */
 export function yourCluster(): Plugin {
   const { VITE_PODIUM_CONTEXT: context, PODIUM_NAMESPACE: namespace } = process.env
@@ -15,11 +15,21 @@ export function yourCluster(): Plugin {
       if (context === undefined || !httpServer)
         return
       const { followCluster } = await import('../components/live/yours/follow.ts')
-      const { answer, ended, end } = followCluster({ context, ...(namespace !== undefined && { namespace }) }, line => console.error(line))
+      const { answer, ended, end } = followCluster({ context, ...(namespace !== undefined && { namespace }) }, line =>
+        console.error(line))
       // The talk goes on without it.
       ended.catch((error: Error) => console.error(error.message))
       middlewares.use(`/${stepsPath}`, answer)
-      httpServer.once('listening', () => setTimeout(() => console.log(`\nScenes that are taken over (key t) show ${context}, ${namespace === undefined ? 'all namespaces' : `namespace ${namespace}`}. It is only read: type in another terminal\n`), 1_500))
+      httpServer.once('listening', () =>
+        setTimeout(
+          () =>
+            console.log(
+              `\nScenes that are taken over (key t) show ${context}, `
+              + `${namespace === undefined ? 'all namespaces' : `namespace ${namespace}`}. `
+              + 'It is only read: type in another terminal\n',
+            ),
+          1_500,
+        ))
       httpServer.once('close', end)
     },
   }

@@ -16,13 +16,18 @@ const wanted = ['Deployment/*', 'DaemonSet/*', 'Job/*', 'ReplicaSet/*', 'Pod/*']
 const besides = ['Service/*', 'ConfigMap/*']
 
 /** Begins a task on a cluster, which stays as it is. @throws {TaskError} */
-export async function practise(task: PlayedTask & { solved: readonly string[] }, from: Simulation): Promise<{ cluster: Simulation, frame: BoardFrame, isDone: (cluster: Simulation) => boolean }> {
+export async function practise(
+  task: PlayedTask & { solved: readonly string[] },
+  from: Simulation,
+): Promise<{ cluster: Simulation, frame: BoardFrame, isDone: (cluster: Simulation) => boolean }> {
   const { cluster } = await beginTask(task, from)
   // What can't be read is told now.
   isSolved(cluster, task.solved)
   const before = new Set(objectsOf(from, besides).map(cardId))
   const cards = [
-    ...objectsOf(cluster, wanted).filter(({ kind, metadata }) => kind !== 'ReplicaSet' || !metadata.ownerReferences?.length),
+    ...objectsOf(cluster, wanted).filter(
+      ({ kind, metadata }) => kind !== 'ReplicaSet' || !metadata.ownerReferences?.length,
+    ),
     ...objectsOf(cluster, besides).filter(object => !before.has(cardId(object))),
   ].map(cardId)
   let since = Infinity

@@ -45,7 +45,11 @@ function apiOf(run: Run, stop: AbortController): Api {
       const connection = connect(run.cluster)
       const events: WatchEvent[] = []
       let isOver = false
-      const hangUp = connection.open(asked, { answer: ({ watch }) => isOver = !watch, event: event => events.push(event), end: () => isOver = true })
+      const hangUp = connection.open(asked, {
+        answer: ({ watch }) => (isOver = !watch),
+        event: event => events.push(event),
+        end: () => (isOver = true),
+      })
       while (!signal.aborted) {
         connection.deliver()
         yield* events.splice(0)
@@ -81,14 +85,16 @@ export async function typeLine(run: Run, typed: string): Promise<{ printed: stri
   }
   else {
     const stop = new AbortController()
-    isError = await kubectl(line, apiOf(run, stop), text => printed.push(text), stop.signal) !== 0 && !stop.signal.aborted
+    isError
+      = (await kubectl(line, apiOf(run, stop), text => printed.push(text), stop.signal)) !== 0 && !stop.signal.aborted
   }
   pass(run, pause)
   return { printed: printed.join('\n'), isError }
 }
 
 /**
- * The cluster of a task as its learner finds it, with nothing done in it yet. `from`, on which `begin` is typed, stays as it is.
+ * The cluster of a task as its learner finds it, with nothing done in it yet.
+ * `from`, on which `begin` is typed, stays as it is.
  *
  * @throws {TaskError} where a line of `begin` fails, or its link doesn't open
  */
@@ -97,8 +103,14 @@ export async function beginTask({ id, begin: typed, seconds }: PlayedTask, from:
   if (typeof typed === 'string') {
     const { openLink } = await import('../live/open-link.ts')
     const opened = await openLink(typed.replace(/^.*#/, ''))
-    if (typeof opened === 'string')
-      throw new TaskError(opened === 'later' ? 'begin: a later version has made this link' : 'begin: this link isn\'t whole; copy it again', 'begin')
+    if (typeof opened === 'string') {
+      throw new TaskError(
+        opened === 'later'
+          ? 'begin: a later version has made this link'
+          : 'begin: this link isn\'t whole; copy it again',
+        'begin',
+      )
+    }
     return begin(name, opened.run.cluster)
   }
   const run = begin(name, checkpoint(from))
@@ -118,7 +130,11 @@ export async function beginTask({ id, begin: typed, seconds }: PlayedTask, from:
  * @returns after how many seconds of the cluster's time it is solved
  * @throws {TaskError} that says what is wrong with it
  */
-export async function tryTask(task: Task, from: Simulation, tell: (line: string, printed: string) => void = () => {}): Promise<number> {
+export async function tryTask(
+  task: Task,
+  from: Simulation,
+  tell: (line: string, printed: string) => void = () => {},
+): Promise<number> {
   const run = await beginTask(task, from)
   const began = run.cluster.now
   if (isSolved(run.cluster, task.solved))
@@ -135,7 +151,12 @@ export async function tryTask(task: Task, from: Simulation, tell: (line: string,
   while (!isSolved(run.cluster, task.solved) && seconds() < longest)
     pass(run, 1_000)
   const left = missing(run.cluster, task.solved)
-  if (left.length)
-    throw new TaskError(`its solution doesn't solve it: ${left.map(line => `"${line}"`).join(' and ')} ${left.length > 1 ? 'aren\'t' : 'isn\'t'} so${failed}`, 'solution')
+  if (left.length) {
+    throw new TaskError(
+      `its solution doesn't solve it: `
+      + `${left.map(line => `"${line}"`).join(' and ')} ${left.length > 1 ? 'aren\'t' : 'isn\'t'} so${failed}`,
+      'solution',
+    )
+  }
   return seconds()
 }

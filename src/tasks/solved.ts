@@ -1,5 +1,6 @@
 /**
- * Whether a task is solved: a question to the objects of a cluster, whoever changed them and however. A condition a line, in kubectl's words:
+ * Whether a task is solved: a question to the objects of a cluster, whoever changed them and however.
+ * A condition a line, in kubectl's words:
  *
  *     deployment/web status.availableReplicas=5      it exists, and says so
  *     3 pods -l app=web ready                        so many; `3+`: at least; `no`: none; nothing: one or more
@@ -8,7 +9,8 @@
  *     job/one status.conditions.Complete.status=True in a list, a step picks by name, type or place
  *     pod/helper !metadata.ownerReferences           a path alone: it is there; with `!`: it isn't
  *
- * Between path and value stands `=`, `!=`, `>=` or `<=`. A dot within a name has a backslash before it, as in kubectl's own paths.
+ * Between path and value stands `=`, `!=`, `>=` or `<=`.
+ * A dot within a name has a backslash before it, as in kubectl's own paths.
  */
 import type { ResourceType } from '../../cluster/apiserver/registry/resource-type.ts'
 import type { Simulation } from '../../cluster/simulation.ts'
@@ -18,7 +20,10 @@ import { list } from '../../cluster/cluster.ts'
 import { compareQuantities, parseQuantity } from '../../cluster/quantity.ts'
 import { TaskError } from './task.ts'
 
-interface Thing { kind?: string, metadata: { name: string, namespace?: string, labels?: Readonly<Record<string, string>> } }
+interface Thing {
+  kind?: string
+  metadata: { name: string, namespace?: string, labels?: Readonly<Record<string, string>> }
+}
 type Test = (object: Thing) => boolean
 interface Condition { type: ResourceType, namespace: string, tests: readonly Test[], isMet: (count: number) => boolean }
 
@@ -27,11 +32,15 @@ function at(object: unknown, path: string): unknown {
   return steps.reduce<unknown>((value, step) => {
     if (Array.isArray(value))
       return value.find((each, index) => each?.name === step || each?.type === step || String(index) === step)
-    return typeof value === 'object' && value !== null && Object.hasOwn(value, step) ? (value as Record<string, unknown>)[step] : undefined
+    return typeof value === 'object' && value !== null && Object.hasOwn(value, step)
+      ? (value as Record<string, unknown>)[step]
+      : undefined
   }, object)
 }
 
-/** A set of pods is ready when it has as many as it wants, all of them today's; anything else when it says so itself. */
+/**
+ * A set of pods is ready when it has as many as it wants, all of them today's; anything else when it says so itself.
+ */
 function isReady(object: Thing): boolean {
   const [spec, status] = [at(object, 'spec'), at(object, 'status')] as Record<string, unknown>[]
   if (object.kind === 'Job')
@@ -58,10 +67,18 @@ function compare(a: unknown, b: string): number {
 /** What one word of a condition asks. @throws {TaskError} */
 function testOf(word: string): Test {
   const [, not, path, sign, given = ''] = /^(!?)((?:[\w/-]|\\?\.)+)(?:(!=|>=|<=|=)(.*))?$/.exec(word) ?? []
-  if (!path)
-    throw new TaskError(`solved: "${word}" can't be read; write ready, or a path and its value, such as status.readyReplicas=3`, 'solved')
-  if (!sign && path !== 'ready' && !path.includes('.'))
-    throw new TaskError(`solved: "${word}" says nothing; write ready, or a path such as metadata.labels.${path}`, 'solved')
+  if (!path) {
+    throw new TaskError(
+      `solved: "${word}" can't be read; write ready, or a path and its value, such as status.readyReplicas=3`,
+      'solved',
+    )
+  }
+  if (!sign && path !== 'ready' && !path.includes('.')) {
+    throw new TaskError(
+      `solved: "${word}" says nothing; write ready, or a path such as metadata.labels.${path}`,
+      'solved',
+    )
+  }
   const wanted = given.replace(/^"(.*)"$/, '$1')
   const test: Test = {
     '=': (object: Thing) => String(at(object, path)) === wanted,
@@ -78,7 +95,11 @@ function typeOf(word: string): ResourceType {
   const found = resourceTypes.find(type => namesOf(type).includes(word.toLowerCase()))
   if (!found) {
     const near = closestMatch(word, resourceTypes.flatMap(namesOf), { maxDistance: 2 })
-    throw new TaskError(`solved: nobody knows "${word}"; ${near ? `did you mean ${near}?` : 'begin with a kind, such as 2 pods or deployment/web'}`, 'solved')
+    throw new TaskError(
+      `solved: nobody knows "${word}"; `
+      + `${near ? `did you mean ${near}?` : 'begin with a kind, such as 2 pods or deployment/web'}`,
+      'solved',
+    )
   }
   return found
 }
@@ -119,7 +140,8 @@ export function conditionOf(line: string): Condition {
       tests.push(flag ? labelTest(value!) : testOf(word))
   }
   const number = Number.parseInt(count ?? '1')
-  const isMet = (found: number) => count === 'no' ? found === 0 : !count || count.endsWith('+') ? found >= number : found === number
+  const isMet = (found: number) =>
+    count === 'no' ? found === 0 : !count || count.endsWith('+') ? found >= number : found === number
   const condition = { type, namespace, tests, isMet }
   known.set(line, condition)
   return condition
@@ -130,7 +152,11 @@ export function missing(cluster: Simulation, solved: readonly string[]): string[
   return solved.filter((line) => {
     const { type, namespace, tests, isMet } = conditionOf(line)
     const all = list(cluster, type.resource) as unknown as Thing[]
-    return !isMet(all.filter(object => (!type.namespaced || object.metadata.namespace === namespace) && tests.every(test => test(object))).length)
+    return !isMet(
+      all.filter(
+        object => (!type.namespaced || object.metadata.namespace === namespace) && tests.every(test => test(object)),
+      ).length,
+    )
   })
 }
 

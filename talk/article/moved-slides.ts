@@ -1,6 +1,6 @@
 /**
- * Slides of earlier releases that are gone, by their ids, and the slide that has their content now. Their old addresses lead there; the
- * step at hand stays, unless the new address names one: `who-runs-what?clicks=4`.
+ * Slides of earlier releases that are gone, by their ids, and the slide that has their content now.
+ * Their old addresses lead there; the step at hand stays, unless the new address names one: `who-runs-what?clicks=4`.
  */
 export const movedSlides: Record<string, string> = {
   'apiserver-role': 'api-request?clicks=0',

@@ -41,7 +41,9 @@ export default defineScene<null>({
 
     /** A new Deployment on its way; `step` shows how far it has come. */
     function submit(client: 'kubectl' | 'alice', name: string, replicas = 3) {
-      const body = readManifests(deployment.replaceAll('web', name).replace('replicas: 3', `replicas: ${replicas}`))[0] as Doc
+      const body = readManifests(
+        deployment.replaceAll('web', name).replace('replicas: 3', `replicas: ${replicas}`),
+      )[0] as Doc
       const id = `Deployment/${name}`
       const request: Followed = follow(cluster, client, { method: 'POST', path, body })
       /** How many gates were open in the step before, and what stood on the card then. */
@@ -53,14 +55,21 @@ export default defineScene<null>({
           ? request.sent('Request', { kind, from: 'kubectl', to: id, word, ...more })
           : request.sent('Response', { kind, from: id, to: 'kubectl', word, ...more }),
         stored: () => request.sent('Txn', { kind: 'writes', from: id, to: 'etcd' }),
-        /** `object`: what the card says by now; without it, nobody has read it yet. `refuses`: the request ends here. */
-        step(messages: Message[], object?: Doc, { refuses = false, wrong = '', ...paper }: Partial<Paper> & { refuses?: boolean, wrong?: string } = {}): Parameters<typeof show>[2] {
+        /**
+         * `object`: what the card says by now; without it, nobody has read it yet. `refuses`: the request ends here.
+         */
+        step(
+          messages: Message[],
+          object?: Doc,
+          { refuses = false, wrong = '', ...paper }: Partial<Paper> & { refuses?: boolean, wrong?: string } = {},
+        ): Parameters<typeof show>[2] {
           const entered = request.entered().filter(stage => stage !== 'storage')
           const open = refuses || !request.entered().includes('storage') ? entered.length - 1 : entered.length
           const states = gates.map((gate, at): Gates['gates'][number] => ({
             id: `gate/${gate}`,
             name: gate.replace('-', ' '),
-            state: refuses && at === open ? 'refuses' : at >= open ? 'ahead' : at >= passed && !refuses ? 'now' : 'passed',
+            state:
+              refuses && at === open ? 'refuses' : at >= open ? 'ahead' : at >= passed && !refuses ? 'now' : 'passed',
           }))
           const lines = object && linesOf(object)
           const own: Paper = {
@@ -68,13 +77,22 @@ export default defineScene<null>({
             kind: 'Deployment',
             ...(lines && { name }),
             lines: lines
-              ? lines.map(line => ({ ...line, ...(!refuses && !before.some(({ text }) => text === line.text) && { by: 'kube-apiserver' as const }), ...(line.id === wrong && { wrong: true }) }))
+              ? lines.map(line => ({
+                  ...line,
+                  ...(!refuses && !before.some(({ text }) => text === line.text) && { by: 'kube-apiserver' as const }),
+                  ...(line.id === wrong && { wrong: true }),
+                }))
               : before.map(({ id }) => ({ id })),
             ...paper,
           }
           passed = open
           before = lines ?? before
-          return { cluster, time: Math.round(cluster.now), inside: { program: 'gates', gates: states, paper: own }, messages }
+          return {
+            cluster,
+            time: Math.round(cluster.now),
+            inside: { program: 'gates', gates: states, paper: own },
+            messages,
+          }
         },
       }
     }
@@ -86,18 +104,46 @@ export default defineScene<null>({
     const mutated = own.request.reach('validation').object
     const isSame = JSON.stringify(mutated) === JSON.stringify(admitted.object)
     const { inside, ...moment } = own.step([], mutated)
-    show('mutating', {}, { ...moment, inside: { ...inside as Gates, ...(isSame && { outcome: { key: 'unchanged' } }) } })
+    show(
+      'mutating',
+      {},
+      { ...moment, inside: { ...(inside as Gates), ...(isSame && { outcome: { key: 'unchanged' } }) } },
+    )
     const looked = own.step([], own.request.reach('storage').object)
-    const finds: Record<string, Text> = { 'gate/validation': { key: 'sound' }, 'gate/validating-admission': { key: 'no-objection' } }
+    const finds: Record<string, Text> = {
+      'gate/validation': { key: 'sound' },
+      'gate/validating-admission': { key: 'no-objection' },
+    }
     const { gates: all, ...checked } = looked.inside as Gates
-    show('looks', {}, { ...looked, inside: { ...checked, gates: all.map(gate => ({ ...gate, ...(finds[gate.id] && { finds: finds[gate.id]! }) })) } })
+    show(
+      'looks',
+      {},
+      {
+        ...looked,
+        inside: {
+          ...checked,
+          gates: all.map(gate => ({ ...gate, ...(finds[gate.id] && { finds: finds[gate.id]! }) })),
+        },
+      },
+    )
     const { body } = own.request.answer()
-    show('stored', {}, own.step([own.stored(), own.says('answers', 'created')], body, { version: Number(body.metadata.resourceVersion), state: 'new' }))
+    show(
+      'stored',
+      {},
+      own.step([own.stored(), own.says('answers', 'created')], body, {
+        version: Number(body.metadata.resourceVersion),
+        state: 'new',
+      }),
+    )
 
     const hers = submit('alice', 'blog')
     const forbidden = hers.request.answer()
     show('forbidden', {}, {
-      ...hers.step([hers.says('asks', alice.name), hers.says('answers', String(forbidden.status), { failed: true })], undefined, { refuses: true }),
+      ...hers.step(
+        [hers.says('asks', alice.name), hers.says('answers', String(forbidden.status), { failed: true })],
+        undefined,
+        { refuses: true },
+      ),
       refusal: refusalOf(forbidden, 52),
     })
 
@@ -106,7 +152,14 @@ export default defineScene<null>({
     const invalid = negative.request.answer()
     const [{ field }] = invalid.body.details.causes
     show('invalid', {}, {
-      ...negative.step([negative.says('asks', admitted.user!.name), negative.says('answers', String(invalid.status), { failed: true })], object, { refuses: true, wrong: field.split('.').at(-1) }),
+      ...negative.step(
+        [
+          negative.says('asks', admitted.user!.name),
+          negative.says('answers', String(invalid.status), { failed: true }),
+        ],
+        object,
+        { refuses: true, wrong: field.split('.').at(-1) },
+      ),
       refusal: refusalOf(invalid, 70),
     })
   },

@@ -26,6 +26,25 @@ export default defineScene<null>({
       return list<Pod>(later, 'pods').find(({ metadata }) => pod?.endsWith(metadata.name!))?.spec.containers[0]!.image
     })
     const served = seen.filter(Boolean)
-    show('asked', {}, { ...asked, figures: [], answer: { key: 'see', params: { what: !served.length ? 'error' : served.length < seen.length ? 'errors' : served.includes(missing) ? 'new' : 'old' } } })
+    show(
+      'asked',
+      {},
+      {
+        ...asked,
+        figures: [],
+        answer: {
+          key: 'see',
+          params: {
+            what: !served.length
+              ? 'error'
+              : served.length < seen.length
+                ? 'errors'
+                : served.includes(missing)
+                  ? 'new'
+                  : 'old',
+          },
+        },
+      },
+    )
   },
 })

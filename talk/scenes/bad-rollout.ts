@@ -22,11 +22,25 @@ export default defineScene<null>({
 
     setImage(cluster, missing)
     show('bad', {}, drawn(step([`kubectl writes ${shop}`])))
-    const stuck = step([`${shop} wakes deployment-controller`, `deployment-controller writes ${set(bad)}`, pod(bad, broken, 'more')])
-    runUntil(cluster, clusterHandlers, () => list<Pod>(cluster, 'pods').some(each => reasonOf(each) === 'ImagePullBackOff'))
+    const stuck = step([
+      `${shop} wakes deployment-controller`,
+      `deployment-controller writes ${set(bad)}`,
+      pod(bad, broken, 'more'),
+    ])
+    runUntil(cluster, clusterHandlers, () =>
+      list<Pod>(cluster, 'pods').some(each => reasonOf(each) === 'ImagePullBackOff'))
     show('stuck', { pod: heard(broken) }, drawn(stuck))
     setImage(cluster, 'nginx:1.27')
     show('undo', {}, drawn(step([`kubectl writes ${shop}`])))
-    show('undone', { pod: heard(broken) }, drawn(step([`${shop} wakes deployment-controller`, `deployment-controller writes ${set(bad)}`, pod(bad, broken, 'less')], { [set(bad)]: says('wants', { count: 0 }) })))
+    show(
+      'undone',
+      { pod: heard(broken) },
+      drawn(
+        step(
+          [`${shop} wakes deployment-controller`, `deployment-controller writes ${set(bad)}`, pod(bad, broken, 'less')],
+          { [set(bad)]: says('wants', { count: 0 }) },
+        ),
+      ),
+    )
   },
 })

@@ -11,7 +11,8 @@ export interface ClusterInput {
 }
 
 /**
- * Reads nodes from their short form: `{ name, cpu, memory, used: { cpu, memory }, taints: ['key=value:NoSchedule'], labels }`.
+ * Reads nodes from their short form:
+ * `{ name, cpu, memory, used: { cpu, memory }, taints: ['key=value:NoSchedule'], labels }`.
  * `used` is the sum of the requests of what runs there.
  * @throws SceneInputError
  */
@@ -25,7 +26,14 @@ export function nodesOf(given: Given, most: number): Pick<ClusterInput, 'nodes' 
 }
 
 function nodeOf(given: Given): { node: Node, pod?: Pod } {
-  const { name, cpu, memory, used, taints, labels } = fieldsOf(given, ['name', 'cpu', 'memory', 'used', 'taints', 'labels'])
+  const { name, cpu, memory, used, taints, labels } = fieldsOf(given, [
+    'name',
+    'cpu',
+    'memory',
+    'used',
+    'taints',
+    'labels',
+  ])
   const nodeName = textOf(name)
   const node: Node = {
     apiVersion: 'v1',
@@ -47,7 +55,8 @@ function nodeOf(given: Given): { node: Node, pod?: Pod } {
 export function podGiven(given: Given): Pod {
   const { cpu, memory, tolerations } = fieldsOf(given, ['cpu', 'memory', 'tolerations'])
   return podOf('web', quantityOf(cpu), quantityOf(memory), {
-    tolerations: tolerations.value === undefined ? [] : itemsOf(tolerations, 0, 4).map(({ value }) => value as Toleration),
+    tolerations:
+      tolerations.value === undefined ? [] : itemsOf(tolerations, 0, 4).map(({ value }) => value as Toleration),
   })
 }
 
@@ -72,7 +81,12 @@ function taintOf(given: Given): Taint {
 function labelsOf(given: Given): Record<string, string> {
   if (given.value === undefined)
     return {}
-  if (typeof given.value !== 'object' || given.value === null || !Object.values(given.value).every(value => typeof value === 'string'))
+  if (
+    typeof given.value !== 'object'
+    || given.value === null
+    || !Object.values(given.value).every(value => typeof value === 'string')
+  ) {
     throw wrong(given, 'expected labels, as in { "zone": "a" }')
+  }
   return given.value as Record<string, string>
 }

@@ -22,7 +22,9 @@ export const scheduler = 'kube-scheduler'
 export const [three, next] = [webPods.slice(9, 12), webPods[12]!]
 
 /** Why the scheduler found no node for a pod, in its own words on the pod's card. */
-export const reasonOf = ({ status }: Pod) => status?.conditions?.find(({ type, status }) => type === 'PodScheduled' && status === 'False')?.message
+export function reasonOf({ status }: Pod) {
+  return status?.conditions?.find(({ type, status }) => type === 'PodScheduled' && status === 'False')?.message
+}
 
 /** What matters here: how many are wanted, where a pod is or why it is nowhere, whether a node has a lid. */
 function fieldOf(object: KubernetesObject): Text {
@@ -41,7 +43,10 @@ function fieldOf(object: KubernetesObject): Text {
     return { key: 'scene.card.nominated', params: { node: status.nominatedNodeName } }
   // As its message begins: 0/4 nodes are available.
   const reason = reasonOf(object as Pod)?.split(' ').slice(0, 2).join(' ')
-  return reason ?? (spec.priorityClassName ? { key: 'scene.card.class', params: { name: spec.priorityClassName } } : says('no-node'))
+  return reason
+    ?? (spec.priorityClassName
+      ? { key: 'scene.card.class', params: { name: spec.priorityClassName } }
+      : says('no-node'))
 }
 
 /** A node with its pods as blocks: those that run there, and those that the scheduler has only just promised it. */
@@ -77,22 +82,38 @@ export function together(first: Moment, second: Moment): Moment {
   }
 }
 
-export interface Crowded extends Story { /** The cards that a step is about, and all nodes. */ drawn: (moment: Moment, cards: readonly Id[], more?: Partial<Board>) => Moment }
+export interface Crowded extends Story {
+  /** The cards that a step is about, and all nodes. */
+  drawn: (
+    moment: Moment,
+    cards: readonly Id[],
+    more?: Partial<Board>,
+  ) => Moment
+}
 
 /** Nine pods run on our nodes and fill them; kubectl asks for three more. */
 export function outgrown(): Crowded {
   const cluster = ourCluster()
   create(cluster, deployment.replace('replicas: 3', 'replicas: 9'))
   pass(cluster, 60_000)
-  // The replicaset controller writes pods one after the other; here the scheduler hears of the first when all are there.
+  // The replicaset controller writes pods one after the other;
+  // here the scheduler hears of the first when all are there.
   setLatency(cluster, ['kube-apiserver', scheduler], 80)
   const story = watching(cluster)
-  ask(cluster, 'kubectl', { method: 'PATCH', path: '/apis/apps/v1/namespaces/default/deployments/web', headers: { 'content-type': 'application/merge-patch+json' }, body: { spec: { replicas: 12 } } })
+  ask(cluster, 'kubectl', {
+    method: 'PATCH',
+    path: '/apis/apps/v1/namespaces/default/deployments/web',
+    headers: { 'content-type': 'application/merge-patch+json' },
+    body: { spec: { replicas: 12 } },
+  })
   return story
 }
 
 /** Begins a story of the Deployment web and the nodes' room. */
-export function watching(cluster: Simulation, actors: readonly Writer[] = ['kubectl', 'replicaset-controller', 'node-lifecycle-controller', scheduler]): Crowded {
+export function watching(
+  cluster: Simulation,
+  actors: readonly Writer[] = ['kubectl', 'replicaset-controller', 'node-lifecycle-controller', scheduler],
+): Crowded {
   const story = tell(cluster, { actors, cards: ['Deployment/web', 'Pod/*', 'Node/node-5'], nodes: [], field: fieldOf })
   return {
     ...story,

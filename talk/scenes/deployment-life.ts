@@ -25,9 +25,21 @@ export default defineScene<null>({
     ask(cluster, 'kubectl', { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body: wish })
 
     show('wish', { count: 3 }, step(['kubectl writes Deployment/web']))
-    show('replicaset', { count: 3 }, step(['Deployment/web wakes deployment-controller', 'deployment-controller writes ReplicaSet/5cc9cc9585']))
-    show('first-pod', { pod: heard('fvqk5') }, step(['ReplicaSet/5cc9cc9585 wakes replicaset-controller', 'replicaset-controller writes Pod/fvqk5']))
-    show('bound', {}, step(['Pod/fvqk5 wakes kube-scheduler', 'kube-scheduler writes Pod/fvqk5', 'Pod/fvqk5 wakes node-2']))
+    show(
+      'replicaset',
+      { count: 3 },
+      step(['Deployment/web wakes deployment-controller', 'deployment-controller writes ReplicaSet/5cc9cc9585']),
+    )
+    show(
+      'first-pod',
+      { pod: heard('fvqk5') },
+      step(['ReplicaSet/5cc9cc9585 wakes replicaset-controller', 'replicaset-controller writes Pod/fvqk5']),
+    )
+    show(
+      'bound',
+      {},
+      step(['Pod/fvqk5 wakes kube-scheduler', 'kube-scheduler writes Pod/fvqk5', 'Pod/fvqk5 wakes node-2']),
+    )
     // It writes on only when it has been told that the first was taken.
     const { messages: [, more] = [], ...others } = step([
       'Pod/fvqk5 answers replicaset-controller',
@@ -39,9 +51,29 @@ export default defineScene<null>({
       'kube-scheduler writes Pod/bhr6v,Pod/8xgrh',
       'Pod/bhr6v,Pod/8xgrh wakes node-1,node-4',
     ]))
-    show('ready', {}, step(['node-1,node-2,node-4 writes Pod/bhr6v,Pod/fvqk5,Pod/8xgrh'], { 'Pod/bhr6v': 'Ready', 'Pod/fvqk5': 'Ready', 'Pod/8xgrh': 'Ready' }))
+    show(
+      'ready',
+      {},
+      step(['node-1,node-2,node-4 writes Pod/bhr6v,Pod/fvqk5,Pod/8xgrh'], {
+        'Pod/bhr6v': 'Ready',
+        'Pod/fvqk5': 'Ready',
+        'Pod/8xgrh': 'Ready',
+      }),
+    )
     // The same controller as before: it counts them, and so wakes the one before it.
-    step(['Pod/bhr6v,Pod/fvqk5,Pod/8xgrh wakes replicaset-controller', 'replicaset-controller writes ReplicaSet/5cc9cc9585'], { 'ReplicaSet/5cc9cc9585': says('ready', { count: 3 }) })
-    show('done', { count: 3 }, step(['ReplicaSet/5cc9cc9585 wakes deployment-controller', 'deployment-controller writes Deployment/web'], { 'Deployment/web': says('ready-of', { ready: 3, wanted: 3 }) }))
+    step(
+      [
+        'Pod/bhr6v,Pod/fvqk5,Pod/8xgrh wakes replicaset-controller',
+        'replicaset-controller writes ReplicaSet/5cc9cc9585',
+      ],
+      { 'ReplicaSet/5cc9cc9585': says('ready', { count: 3 }) },
+    )
+    show(
+      'done',
+      { count: 3 },
+      step(['ReplicaSet/5cc9cc9585 wakes deployment-controller', 'deployment-controller writes Deployment/web'], {
+        'Deployment/web': says('ready-of', { ready: 3, wanted: 3 }),
+      }),
+    )
   },
 })

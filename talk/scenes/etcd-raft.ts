@@ -3,7 +3,16 @@ import type { Id } from '../../src/scenes/board-parts.ts'
 import type { Board, Message } from '../../src/scenes/board.ts'
 import type { Entry, Members } from '../../src/scenes/inside.ts'
 import type { Text } from '../../src/scenes/text.ts'
-import { addClient, addCluster, awaitLeader, clientOf, etcdHandlers, leaderOf, memberOf, order } from '../../cluster/etcd/cluster.ts'
+import {
+  addClient,
+  addCluster,
+  awaitLeader,
+  clientOf,
+  etcdHandlers,
+  leaderOf,
+  memberOf,
+  order,
+} from '../../cluster/etcd/cluster.ts'
 import { tickInterval } from '../../cluster/etcd/raft/state.ts'
 import { createSimulation, operate, runTo, runUntil, setLatency } from '../../cluster/simulation.ts'
 import { noInput } from '../../src/scenes/input.ts'
@@ -37,7 +46,12 @@ export default defineScene<null>({
     setLatency(etcd, ['etcd-1', 'etcd-3'], 20)
     const settle = () => runTo(etcd, etcdHandlers, etcd.now + 100)
     const until = (done: () => boolean) => runUntil(etcd, etcdHandlers, done, 20_000)
-    const write = (name: string) => order(etcd, server, { call: 'Put', request: { key: `/registry/${name}`, value: '' }, endpoint: leaderOf(etcd) ?? 'etcd-2' })
+    const write = (name: string) =>
+      order(etcd, server, {
+        call: 'Put',
+        request: { key: `/registry/${name}`, value: '' },
+        endpoint: leaderOf(etcd) ?? 'etcd-2',
+      })
     const outcomes = () => clientOf(etcd, server).outcomes.filter(({ request }) => !request.key.includes('leases'))
 
     while (memberOf(etcd, 'etcd-1').server.store.revision < first - 1) {
@@ -54,23 +68,43 @@ export default defineScene<null>({
     const logOf = (id: string): Entry[] => {
       const { log, commit } = memberOf(etcd, id).raft
       const written = log.filter(nameOf)
-      return written.slice(first - 2).map((entry, at) => ({ number: first + at, name: nameOf(entry)!, ...(entry.index > commit && { state: 'noted' as const }) }))
+      return written
+        .slice(first - 2)
+        .map((entry, at) => ({
+          number: first + at,
+          name: nameOf(entry)!,
+          ...(entry.index > commit && { state: 'noted' as const }),
+        }))
     }
     let shown: Record<string, Entry[]> = Object.fromEntries(members.map(id => [id, logOf(id)]))
     let known = old
 
     /** Whether a member has learnt since the step before that an entry is written. */
-    const isNews = (id: string, { state }: Entry, at: number) => !state && etcd.actors[id]!.condition === 'up' && (!shown[id]![at] || shown[id]![at].state !== undefined)
+    const isNews = (id: string, { state }: Entry, at: number) =>
+      !state && etcd.actors[id]!.condition === 'up' && (!shown[id]![at] || shown[id]![at].state !== undefined)
 
     /** A message that was really sent, the latest of its kind between two actors. @throws Error if there is none */
     const sent = (kind: Message['kind'], [from, to]: [Id, Id], trace: string, word: Text): Message => {
       const actor = (id: Id) => id === 'api' ? server : id.split('/')[0]
-      const found = etcd.trace.findLast(message => message.kind === trace && message.from === actor(from) && message.to === actor(to) && message.received !== undefined)
+      const found = etcd.trace.findLast(
+        message =>
+          message.kind === trace
+          && message.from === actor(from)
+          && message.to === actor(to)
+          && message.received !== undefined,
+      )
       if (!found)
         throw new Error(`no ${trace} went from ${from} to ${to}`)
       return { id: `m${found.id}`, kind, from, to, word }
     }
-    const step = (caption: string, params: Record<string, string | number>, messages: Message[] = [], count?: Members['count'], waits: Record<string, { seconds: number, of: number }> = {}, board: Board = {}) => {
+    const step = (
+      caption: string,
+      params: Record<string, string | number>,
+      messages: Message[] = [],
+      count?: Members['count'],
+      waits: Record<string, { seconds: number, of: number }> = {},
+      board: Board = {},
+    ) => {
       const leader = leaderOf(etcd)
       const logs = Object.fromEntries(members.map(id => [id, logOf(id)]))
       const told = outcomes().slice(old).filter(({ answered }) => answered !== undefined)
@@ -81,11 +115,21 @@ export default defineScene<null>({
           program: 'members',
           members: members.map(id => ({
             id,
-            role: etcd.actors[id]!.condition === 'down' ? 'stopped' : id === leader ? 'leads' : count?.of === 'entry' && !leader ? 'alone' : 'follows',
+            role: etcd.actors[id]!.condition === 'down'
+              ? 'stopped'
+              : id === leader
+                ? 'leads'
+                : count?.of === 'entry' && !leader
+                  ? 'alone'
+                  : 'follows',
             log: logs[id]!.map((entry, at) => isNews(id, entry, at) ? { ...entry, state: 'new' as const } : entry),
             ...(waits[id] && { waits: waits[id] }),
           })),
-          told: told.map(({ request, error }, at) => ({ name: request.key.split('/').at(-1)!, answer: error ? 'unknown' : 'written', ...(at + old >= known && { now: true }) })),
+          told: told.map(({ request, error }, at) => ({
+            name: request.key.split('/').at(-1)!,
+            answer: error ? 'unknown' : 'written',
+            ...(at + old >= known && { now: true }),
+          })),
           ...(count && { count }),
         },
         ...board,
@@ -94,7 +138,8 @@ export default defineScene<null>({
       known = old + told.length
     }
     const has = (id: string, name: string) => logOf(id).some(entry => entry.name === name)
-    const isAnswered = (name: string) => outcomes().some(({ request, answered }) => request.key.endsWith(name) && answered !== undefined)
+    const isAnswered = (name: string) =>
+      outcomes().some(({ request, answered }) => request.key.endsWith(name) && answered !== undefined)
 
     step('three', {})
     write('pods/8xgrh')
@@ -113,18 +158,45 @@ export default defineScene<null>({
     operate(etcd, { op: 'stop', actor: 'etcd-1' })
     const stopped = etcd.now
     const others = members.slice(1)
-    const timeouts = Object.fromEntries(others.map(id => [id, memberOf(etcd, id).raft.electionTimeout * tickInterval / 1000]))
+    const timeouts = Object.fromEntries(
+      others.map(id => [id, (memberOf(etcd, id).raft.electionTimeout * tickInterval) / 1000]),
+    )
     until(() => others.some(id => memberOf(etcd, id).raft.role !== 'follower'))
     const other = others.find(id => memberOf(etcd, id).raft.role !== 'follower')!
     const voter = others.find(id => id !== other)!
     const waited = tenths((etcd.now - stopped) / 1000)
-    step('stopped', { other }, [], undefined, Object.fromEntries(others.map(id => [id, { seconds: Math.min(waited, timeouts[id]!), of: id === other ? waited : timeouts[id]! }])))
+    step(
+      'stopped',
+      { other },
+      [],
+      undefined,
+      Object.fromEntries(
+        others.map(id => [id, { seconds: Math.min(waited, timeouts[id]!), of: id === other ? waited : timeouts[id]! }]),
+      ),
+    )
     until(() => leaderOf(etcd) === other)
-    step('votes', { other, voter }, [sent('asks', [other, voter], 'MsgVote', { key: 'vote' }), sent('answers', [voter, other], 'MsgVoteResp', { key: 'yes' })], { of: 'votes', have: 2 })
+    step(
+      'votes',
+      { other, voter },
+      [
+        sent('asks', [other, voter], 'MsgVote', { key: 'vote' }),
+        sent('answers', [voter, other], 'MsgVoteResp', { key: 'yes' }),
+      ],
+      { of: 'votes', have: 2 },
+    )
     settle()
     write('pods/bhr6v')
     until(() => isAnswered('bhr6v'))
-    step('goes-on', {}, [sent('asks', ['api', `${other}/213`], 'Put', 'bhr6v'), sent('asks', [`${other}/213`, `${voter}/213`], 'MsgApp', { key: 'copy' }), sent('answers', [`${other}/213`, 'api'], 'PutResponse', { key: 'done' })], { of: 'entry', number: 213, have: 2 })
+    step(
+      'goes-on',
+      {},
+      [
+        sent('asks', ['api', `${other}/213`], 'Put', 'bhr6v'),
+        sent('asks', [`${other}/213`, `${voter}/213`], 'MsgApp', { key: 'copy' }),
+        sent('answers', [`${other}/213`, 'api'], 'PutResponse', { key: 'done' }),
+      ],
+      { of: 'entry', number: 213, have: 2 },
+    )
     settle()
 
     // A second one stops: the leader is alone, and soon is none.
@@ -132,12 +204,27 @@ export default defineScene<null>({
     write('deployments/web')
     until(() => outcomes().length > old + 2 && outcomes().at(-1)!.answered !== undefined)
     const { sent: asked, answered } = outcomes().at(-1)!
-    step('alone', { leader: other }, [sent('answers', [`${other}/214`, 'api'], 'PutResponse', { key: 'late', params: { seconds: Math.round((answered! - asked) / 1000) } })], { of: 'entry', number: 214, have: 1 })
+    step(
+      'alone',
+      { leader: other },
+      [
+        sent('answers', [`${other}/214`, 'api'], 'PutResponse', {
+          key: 'late',
+          params: { seconds: Math.round((answered! - asked) / 1000) },
+        }),
+      ],
+      { of: 'entry', number: 214, have: 1 },
+    )
 
     operate(etcd, { op: 'start', actor: 'etcd-1' })
     awaitLeader(etcd, etcdHandlers)
     settle()
     const leader = leaderOf(etcd)!
-    step('back', { back: 'etcd-1', leader }, [sent('asks', [`${leader}/214`, 'etcd-1/214'], 'MsgApp', { key: 'copy' })], { of: 'entry', number: 214, have: 2 })
+    step(
+      'back',
+      { back: 'etcd-1', leader },
+      [sent('asks', [`${leader}/214`, 'etcd-1/214'], 'MsgApp', { key: 'copy' })],
+      { of: 'entry', number: 214, have: 2 },
+    )
   },
 })

@@ -14,12 +14,20 @@ import { deployment, ourCluster } from '../../src/scenes/our-cluster.ts'
 import { defineScene } from '../../src/scenes/registry.ts'
 import { nodeOf } from '../../src/scenes/vessels.ts'
 
-const [name, server, writer, scheduler] = ['fvqk5', 'kube-apiserver', 'replicaset-controller', 'kube-scheduler'] as const
+const [name, server, writer, scheduler] = [
+  'fvqk5',
+  'kube-apiserver',
+  'replicaset-controller',
+  'kube-scheduler',
+] as const
 const card: Id = `Pod/${name}`
 
 const fieldOf = ({ spec }: Pod) => spec.nodeName ?? says('no-node')
 
-/** etcd's watch notifications: something is written and numbered, whoever watches is told, and only they; the next one wakes. */
+/**
+ * etcd's watch notifications: something is written and numbered, whoever watches is told, and only they;
+ * the next one wakes.
+ */
 export default defineScene<null>({
   name: 'etcd-watch',
   example: null,
@@ -36,21 +44,58 @@ export default defineScene<null>({
     let pod!: Pod
 
     /** Lets the cluster run until such a message has arrived. */
-    const sent = (from: string, to: string, kind: string, isMeant: (summary: TracedMessage['summary']) => boolean): TracedMessage => {
-      const find = () => cluster.trace.find(each => each.id > before && each.received !== undefined && each.from === from && each.to === to && each.kind === kind && isMeant(each.summary))
+    const sent = (
+      from: string,
+      to: string,
+      kind: string,
+      isMeant: (summary: TracedMessage['summary']) => boolean,
+    ): TracedMessage => {
+      const find = () =>
+        cluster.trace.find(
+          each =>
+            each.id > before
+            && each.received !== undefined
+            && each.from === from
+            && each.to === to
+            && each.kind === kind
+            && isMeant(each.summary),
+        )
       if (!runUntil(cluster, clusterHandlers, () => find() !== undefined, 10_000))
         throw new Error(`${from} never sent ${to} the ${kind} of this story`)
       return find()!
     }
     /** The object as the API server has it by now. */
     const stored = () => list<Pod>(cluster, 'pods').find(pod => shortName(pod) === name)
-    const step = (caption: string, messages: Message[], { by, wakes, ...params }: { by?: typeof writer | typeof scheduler, wakes?: Id, node?: string, other?: string, number?: string, pod?: string } = {}) => {
+    const step = (
+      caption: string,
+      messages: Message[],
+      {
+        by,
+        wakes,
+        ...params
+      }: {
+        by?: typeof writer | typeof scheduler
+        wakes?: Id
+        node?: string
+        other?: string
+        number?: string
+        pod?: string
+      } = {},
+    ) => {
       const inside: News = {
         program: 'news',
         card: { ...cardOf(pod, fieldOf(pod)), ...(by && { by }) },
-        changes: changes.map(change => ({ name: '', ...change, ...(messages.some(({ to }) => to === `etcd/${change.number}`) && { state: 'new' as const }) })),
+        changes: changes.map(change => ({
+          name: '',
+          ...change,
+          ...(messages.some(({ to }) => to === `etcd/${change.number}`) && { state: 'new' as const }),
+        })),
         writer,
-        watchers: Object.entries(heard).map(([id, numbers]) => ({ id, heard: [...numbers], ...(id === wakes && { wakes: true }) })),
+        watchers: Object.entries(heard).map(([id, numbers]) => ({
+          id,
+          heard: [...numbers],
+          ...(id === wakes && { wakes: true }),
+        })),
         nodes: ['node-1', 'node-2'].map(id => ({ id, pods: nodeOf(cluster, id).pods! })),
       }
       show(caption, params, { cluster, time: Math.round(cluster.now), messages, inside })
@@ -74,29 +119,51 @@ export default defineScene<null>({
       const isNews = ({ resourceVersion }: TracedMessage['summary']) => resourceVersion === word
       sent(server, scheduler, 'WatchEvent', isNews)
       const told = Object.keys(heard).flatMap((id) => {
-        const message = cluster.trace.find(each => each.kind === 'WatchEvent' && each.to === (id === scheduler ? id : `kubelet/${id}`) && isNews(each.summary))
+        const message = cluster.trace.find(
+          each =>
+            each.kind === 'WatchEvent' && each.to === (id === scheduler ? id : `kubelet/${id}`) && isNews(each.summary),
+        )
         return message ? [{ id, message }] : []
       })
       told.forEach(({ id }) => heard[id]!.push(number))
       return [
         { id: `m${news.id}`, kind: 'delivers', from: `etcd/${number}`, to: 'api', word, turn: 1 },
-        ...told.map(({ id, message }): Message => ({ id: `m${message.id}`, kind: 'delivers', from: `api/${id}`, to: id, word, turn: 2 })),
+        ...told.map(({ id, message }): Message => ({
+          id: `m${message.id}`,
+          kind: 'delivers',
+          from: `api/${id}`,
+          to: id,
+          word,
+          turn: 2,
+        })),
       ]
     }
 
     const [wish] = readManifests(deployment) as any[]
     wish.spec.replicas = 1
     ask(cluster, 'kubectl', { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body: wish })
-    const request = sent('kube-controller-manager', server, 'Request', ({ verb, resource }) => verb === 'create' && resource === 'pods')
+    const request = sent(
+      'kube-controller-manager',
+      server,
+      'Request',
+      ({ verb, resource }) => verb === 'create' && resource === 'pods',
+    )
     const written = write(({ spec }) => !spec.nodeName)
     const { number, says: field } = changes.pop()!
-    step('wish', [{ id: `m${request.id}`, kind: 'writes', from: writer, to: card, word: '' }], { by: writer, pod: letterOf(name) })
+    step('wish', [{ id: `m${request.id}`, kind: 'writes', from: writer, to: card, word: '' }], {
+      by: writer,
+      pod: letterOf(name),
+    })
     changes.push({ number, says: field! })
     step('numbered', [written])
     step('told', tell(), { wakes: scheduler })
     const binding = sent(scheduler, server, 'Request', ({ resource }) => resource === 'pods/binding')
     const bound = write(({ spec }) => spec.nodeName !== undefined)
-    step('woken', [{ id: `m${binding.id}`, kind: 'writes', from: scheduler, to: card }, bound], { by: scheduler, node: pod.spec.nodeName!, number: String(changes.at(-1)!.number) })
+    step('woken', [{ id: `m${binding.id}`, kind: 'writes', from: scheduler, to: card }, bound], {
+      by: scheduler,
+      node: pod.spec.nodeName!,
+      number: String(changes.at(-1)!.number),
+    })
     const next = tell()
     runUntil(cluster, clusterHandlers, () => nodeOf(cluster, 'node-2').pods?.[0]?.state === 'running', 60_000)
     step('next', next, { wakes: pod.spec.nodeName!, node: pod.spec.nodeName!, other: 'node-1' })

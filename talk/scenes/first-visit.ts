@@ -13,7 +13,9 @@ import { callAcross, choices } from './visits.ts'
 
 const each = (part: string) => nodes.map(node => `${node}/${part}`).join(',')
 
-/** How a visitor from outside reaches one of three pods: by a rule in the kernel, and through no program of Kubernetes. */
+/**
+ * How a visitor from outside reaches one of three pods: by a rule in the kernel, and through no program of Kubernetes.
+ */
 export default defineScene<null>({
   name: 'first-visit',
   example: null,
@@ -25,19 +27,46 @@ export default defineScene<null>({
     const { step, recall, drawn, visited } = visiting(cluster)
 
     const listed = drawn(recall([`endpointslice-controller writes ${slice}`]))
-    show('list', { count: 3 }, { ...listed, nodes: listed.nodes!.map(node => ({ ...node, kernel: { rule: '', to: [] } })) })
-    show('rule', {}, drawn(recall([`Service/web,${slice} wakes ${each('kube-proxy')}`, `${each('kube-proxy')} writes ${each('kernel')}`])))
+    show(
+      'list',
+      { count: 3 },
+      { ...listed, nodes: listed.nodes!.map(node => ({ ...node, kernel: { rule: '', to: [] } })) },
+    )
+    show(
+      'rule',
+      {},
+      drawn(
+        recall([`Service/web,${slice} wakes ${each('kube-proxy')}`, `${each('kube-proxy')} writes ${each('kernel')}`]),
+      ),
+    )
     const first = callAcross(nodes, cluster, 'kernel/node-1', '10.0.0.11', port)
     show('picks', { node: 'node-1', port: String(port), pod: heard(first.pod), other: first.node }, visited(first))
 
     const lost = () => list<Pod>(cluster, 'pods').find(pod => shortName(pod) === '8xgrh')!
-    const reason = () => (lost().status!.containerStatuses![0]!.state!.waiting as { reason: string } | undefined)?.reason
+    const reason = () =>
+      (lost().status!.containerStatuses![0]!.state!.waiting as { reason: string } | undefined)?.reason
     operate(cluster, killProgram('node-4', `default/${lost().metadata.name}`, { times: 10 }))
-    const [crash, two] = [{ 'Pod/8xgrh': says('not-ready'), [slice]: addresses(2, 3) }, `${slice} wakes ${each('kube-proxy')}`]
-    const crashed = drawn(step(['node-4 writes Pod/8xgrh', 'Pod/8xgrh wakes endpointslice-controller', `endpointslice-controller writes ${slice}`], crash))
+    const [crash, two] = [
+      { 'Pod/8xgrh': says('not-ready'), [slice]: addresses(2, 3) },
+      `${slice} wakes ${each('kube-proxy')}`,
+    ]
+    const crashed = drawn(
+      step(
+        [
+          'node-4 writes Pod/8xgrh',
+          'Pod/8xgrh wakes endpointslice-controller',
+          `endpointslice-controller writes ${slice}`,
+        ],
+        crash,
+      ),
+    )
     runUntil(cluster, clusterHandlers, () => reason() !== undefined)
     const why = (pod: Process) => pod.id === '8xgrh' ? { ...pod, reason: reason()! } : pod
-    show('crash', { pod: heard('8xgrh') }, { ...crashed, nodes: crashed.nodes!.map(node => ({ ...node, pods: node.pods!.map(why) })) })
+    show(
+      'crash',
+      { pod: heard('8xgrh') },
+      { ...crashed, nodes: crashed.nodes!.map(node => ({ ...node, pods: node.pods!.map(why) })) },
+    )
     // It was ready again for a moment: rules follow a little later.
     runUntil(cluster, clusterHandlers, () => nodes.every(node => choices(cluster, node).length === 2))
     show('new-rule', {}, drawn(step([two, `${each('kube-proxy')} writes ${each('kernel')}`])))

@@ -37,15 +37,27 @@ export default defineScene<null>({
       actors: ['kubectl', 'node-lifecycle-controller', manager],
       cards: ['Service/web', 'Node/node-1', 'Node/node-2', 'Node/node-4'],
       nodes,
-      field: object => object.kind === 'Service' ? (object as Service).status?.loadBalancer?.ingress?.[0]?.ip ?? { key: 'no-address' } : undefined,
+      field: object =>
+        object.kind === 'Service'
+          ? ((object as Service).status?.loadBalancer?.ingress?.[0]?.ip ?? { key: 'no-address' })
+          : undefined,
     })
-    const isGone = ({ cards }: Moment, node: Id) => cards.some(({ id, state }) => id === `Node/${node}` && state === 'deleting')
-    /** With the cloud and what it has made, and without the machine that it has deleted; the node controller needs its place only while it writes. */
+    const isGone = ({ cards }: Moment, node: Id) =>
+      cards.some(({ id, state }) => id === `Node/${node}` && state === 'deleting')
+    /**
+     * With the cloud and what it has made, and without the machine that it has deleted;
+     * the node controller needs its place only while it writes.
+     */
     const drawn = (moment: Moment, more: Partial<Board> = {}): Board => ({
       ...moment,
-      actors: moment.actors!.filter(({ id }) => id !== 'node-lifecycle-controller' || moment.messages!.some(({ from }) => from === id)),
+      actors: moment.actors!.filter(
+        ({ id }) => id !== 'node-lifecycle-controller' || moment.messages!.some(({ from }) => from === id),
+      ),
       nodes: moment.nodes.filter(({ id }) => !isGone(moment, id)).map(node => ({ ...node, kernel: { rule: '' } })),
-      cloud: { name: { key: 'cloud' }, ...(address() && { balancer: { name: { key: 'balancer' }, address: address()! } }) },
+      cloud: {
+        name: { key: 'cloud' },
+        ...(address() && { balancer: { name: { key: 'balancer' }, address: address()! } }),
+      },
       ...more,
     })
     /** One program asks another and is answered: the only place where that happens. */
@@ -57,15 +69,54 @@ export default defineScene<null>({
     ask(cluster, 'kubectl', { method: 'POST', path: '/api/v1/namespaces/default/services', body: service })
     show('wish', {}, drawn(step(['kubectl writes Service/web'])))
     const asked = step([`Service/web wakes ${manager}`, ...asks('EnsureLoadBalancer', { key: 'asks-address' }, '')])
-    show('asks', {}, drawn({ ...asked, messages: asked.messages!.map(message => message.kind === 'answers' ? { ...message, word: address()! } : message) }))
+    show(
+      'asks',
+      {},
+      drawn({
+        ...asked,
+        messages: asked.messages!.map(message =>
+          message.kind === 'answers' ? { ...message, word: address()! } : message),
+      }),
+    )
     show('tells', {}, drawn(step([`${manager} writes Service/web`], { 'Service/web': address()! })))
     const { pod, via } = callAcross(['node-1'], cluster, 'cloud', address()!, 80)
-    show('visit', {}, drawn(step([['visitor visits load-balancer', { word: '' }], [`load-balancer visits ${via}/kernel`, { word: '' }], [`${via}/kernel visits ${pod}`, { word: '' }]]), { visitor: { name: { key: 'scene.board.visitor' } } }))
+    show(
+      'visit',
+      {},
+      drawn(
+        step([
+          ['visitor visits load-balancer', { word: '' }],
+          [`load-balancer visits ${via}/kernel`, { word: '' }],
+          [`${via}/kernel visits ${pod}`, { word: '' }],
+        ]),
+        { visitor: { name: { key: 'scene.board.visitor' } } },
+      ),
+    )
 
     operate(cluster, deleteMachine('node-4'))
     switchNode(cluster, 'node-4', 'stop').forEach(operation => operate(cluster, operation))
-    show('silent', { node: 'node-4', seconds: 50 }, drawn(step([['node-lifecycle-controller writes Node/node-4', { word: { key: 'silent', params: { seconds: 50 } } }]], { 'Node/node-4': 'NotReady' })))
-    show('asks-about', { seconds: nodeMonitorPeriod / 1000 }, drawn(step(asks('GetInstance', { key: 'asks-node', params: { node: 'node-4' } }, { key: 'deleted' }))))
-    show('forgets', {}, drawn(step([[`${manager} writes Node/node-4`, { word: { key: 'scene.verb.deletes' } }]], { 'Node/node-4': undefined })))
+    show(
+      'silent',
+      { node: 'node-4', seconds: 50 },
+      drawn(
+        step([['node-lifecycle-controller writes Node/node-4', { word: { key: 'silent', params: { seconds: 50 } } }]], {
+          'Node/node-4': 'NotReady',
+        }),
+      ),
+    )
+    show(
+      'asks-about',
+      { seconds: nodeMonitorPeriod / 1000 },
+      drawn(step(asks('GetInstance', { key: 'asks-node', params: { node: 'node-4' } }, { key: 'deleted' }))),
+    )
+    show(
+      'forgets',
+      {},
+      drawn(
+        step([[`${manager} writes Node/node-4`, { word: { key: 'scene.verb.deletes' } }]], {
+          'Node/node-4': undefined,
+        }),
+      ),
+    )
   },
 })

@@ -9,7 +9,9 @@ import { running } from '../../src/scenes/our-cluster.ts'
 import { defineScene } from '../../src/scenes/registry.ts'
 import { lookAt } from '../../src/scenes/story.ts'
 
-/** A question: a node loses power. When does its pod run elsewhere? The cluster is played on until another one is ready. */
+/**
+ * A question: a node loses power. When does its pod run elsewhere? The cluster is played on until another one is ready.
+ */
 export default defineScene<null>({
   name: 'node-dies',
   example: null,
@@ -24,7 +26,8 @@ export default defineScene<null>({
     pass(cluster, 1)
 
     const later = checkpoint(cluster)
-    const isReady = ({ metadata, status }: Pod) => !old.has(metadata.name) && status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
+    const isReady = ({ metadata, status }: Pod) =>
+      !old.has(metadata.name) && status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
     runUntil(later, clusterHandlers, () => list<Pod>(later, 'pods').some(isReady), 3_600_000)
     show('asked', { node: 'node-2', pod: heard('fvqk5') }, {
       ...lookAt(cluster, {

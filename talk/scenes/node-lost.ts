@@ -13,6 +13,10 @@ export default defineScene<null>({
   onPaper: ['evicted', 'replaced', 'bound', 'ready', 'cleaned'],
 
   script(_, show) {
-    tellOfNode((step, params, board) => steps.includes(step) && show(step, params, { ...board, actors: board.actors!.filter(({ id }) => awake.includes(id)) }))
+    tellOfNode(
+      (step, params, board) =>
+        steps.includes(step)
+        && show(step, params, { ...board, actors: board.actors!.filter(({ id }) => awake.includes(id)) }),
+    )
   },
 })

@@ -12,6 +12,10 @@ export default defineScene<null>({
   read: noInput,
 
   script(_, show) {
-    tellOfNode((step, params, board) => steps.includes(step) && show(step, params, { ...board, actors: board.actors!.filter(({ id }) => awake.includes(id)) }))
+    tellOfNode(
+      (step, params, board) =>
+        steps.includes(step)
+        && show(step, params, { ...board, actors: board.actors!.filter(({ id }) => awake.includes(id)) }),
+    )
   },
 })

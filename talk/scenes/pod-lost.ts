@@ -9,7 +9,9 @@ import { running } from '../../src/scenes/our-cluster.ts'
 import { defineScene } from '../../src/scenes/registry.ts'
 import { lookAt } from '../../src/scenes/story.ts'
 
-/** A question: a node stays silent. What becomes of its pod? The cluster is played on until three pods are ready again. */
+/**
+ * A question: a node stays silent. What becomes of its pod? The cluster is played on until three pods are ready again.
+ */
 export default defineScene<null>({
   name: 'pod-lost',
   example: null,
@@ -23,7 +25,9 @@ export default defineScene<null>({
     pass(cluster, 60_000)
 
     const later = checkpoint(cluster)
-    const ready = () => list<Pod>(later, 'pods').filter(({ status }) => status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'))
+    const ready = () =>
+      list<Pod>(later, 'pods').filter(({ status }) =>
+        status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'))
     const isBack = runUntil(later, clusterHandlers, () => ready().length === 3, 3_600_000)
     const isSame = ready().some(({ metadata }) => metadata.name!.endsWith('fvqk5'))
     show('asked', { node: 'node-2', pod: heard('fvqk5') }, {

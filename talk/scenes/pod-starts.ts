@@ -43,11 +43,22 @@ export default defineScene<null>({
         program: 'machine',
         node,
         card: cards[0]!,
-        ...(sandbox && { pod: { name: heard(pod), address: sandbox.ip, ...(container && { container: { name: container.config.name, state: nodeOf(cluster, node).pods![0]!.state } }) } }),
+        ...(sandbox && {
+          pod: {
+            name: heard(pod),
+            address: sandbox.ip,
+            ...(container && {
+              container: { name: container.config.name, state: nodeOf(cluster, node).pods![0]!.state },
+            }),
+          },
+        }),
       }
       return { cluster, time, messages, inside }
     }
-    const asks = (call: string, word: string, params = {}): Line => [`${node} asks ${runtime}`, { sentAs: call, word: { key: word, params } }]
+    const asks = (call: string, word: string, params = {}): Line => [
+      `${node} asks ${runtime}`,
+      { sentAs: call, word: { key: word, params } },
+    ]
     /** The kubelet asks the runtime for something; the cluster runs until that is done, and what came of it is seen. */
     const done = (call: string, line: Line) => {
       const { messages, ...moment } = step([line, [`${runtime} answers ${node}`, { sentAs: `${call}Response` }]])
@@ -60,13 +71,33 @@ export default defineScene<null>({
     // The registry is a part of the runtime's model: what it sent is known from what the runtime has now.
     const pulled = done('PullImage', asks('PullImage', 'image', { name: 'nginx' }))
     const [image] = Object.values(containerdOf(cluster, node).images)
-    show('image', {}, { ...pulled, messages: [...pulled.messages, { id: image!.id, kind: 'answers', from: 'registry', to: runtime, word: `${Math.round(image!.size / 1e6)} MB` }] })
+    show(
+      'image',
+      {},
+      {
+        ...pulled,
+        messages: [
+          ...pulled.messages,
+          {
+            id: image!.id,
+            kind: 'answers',
+            from: 'registry',
+            to: runtime,
+            word: `${Math.round(image!.size / 1e6)} MB`,
+          },
+        ],
+      },
+    )
     const start = asks('StartContainer', 'start', { name: 'nginx' })
     show('starts', { pod: heard(pod) }, done('StartContainer', start))
     show('ready', {}, drawn(step([`${node} writes ${card}`], { [card]: 'Ready' })))
 
     operate(cluster, killProgram(node, `default/web-5cc9cc9585-${pod}`))
-    const { inside, ...crash } = drawn(step([[`${runtime} answers ${node}`, { sentAs: 'ContainerEvent', word: { key: 'ended', params: { name: 'nginx' } } }]]))
+    const { inside, ...crash } = drawn(
+      step([
+        [`${runtime} answers ${node}`, { sentAs: 'ContainerEvent', word: { key: 'ended', params: { name: 'nginx' } } }],
+      ]),
+    )
     show('crash', {}, { ...crash, inside: { ...inside, habit: { key: 'looks' } } })
     show('again', {}, drawn(step([start, `${node} writes ${card}`], { [card]: restarted(1) })))
   },

@@ -54,11 +54,38 @@ export default defineScene<null>({
     runUntil(cluster, clusterHandlers, () => marked() !== undefined)
     const pod = shortName(marked()!)
     const victim = `Pod/${pod}`
-    const deletes = step([`${urgent} wakes ${scheduler}`, [`${scheduler} writes ${victim}`, { word: { key: 'scene.verb.deletes' } }]])
+    const deletes = step([
+      `${urgent} wakes ${scheduler}`,
+      [`${scheduler} writes ${victim}`, { word: { key: 'scene.verb.deletes' } }],
+    ])
     show('victim', {}, drawn(together(deletes, step([`${scheduler} writes ${urgent}`])), [victim, urgent]))
 
     const replaced = `Pod/${next}`
-    show('leaves', { pod: heard(pod), next: heard(next) }, drawn(together(step([`${victim} wakes node-5`]), step([`${victim} wakes replicaset-controller`, `replicaset-controller writes ${replaced}`])), [replaced, victim, urgent]))
-    show('takes', { pod: heard(pod), next: heard(next) }, drawn(step([[`node-5 writes ${victim}`, { word: { key: 'scene.verb.deletes' } }], `${victim} wakes ${scheduler}`, `${scheduler} writes ${urgent}`], { [victim]: undefined, [urgent]: 'node-5' }), [replaced, victim, urgent]))
+    show(
+      'leaves',
+      { pod: heard(pod), next: heard(next) },
+      drawn(
+        together(
+          step([`${victim} wakes node-5`]),
+          step([`${victim} wakes replicaset-controller`, `replicaset-controller writes ${replaced}`]),
+        ),
+        [replaced, victim, urgent],
+      ),
+    )
+    show(
+      'takes',
+      { pod: heard(pod), next: heard(next) },
+      drawn(
+        step(
+          [
+            [`node-5 writes ${victim}`, { word: { key: 'scene.verb.deletes' } }],
+            `${victim} wakes ${scheduler}`,
+            `${scheduler} writes ${urgent}`,
+          ],
+          { [victim]: undefined, [urgent]: 'node-5' },
+        ),
+        [replaced, victim, urgent],
+      ),
+    )
   },
 })

@@ -10,7 +10,10 @@ import { knock } from './visits.ts'
 
 const visit = ['kernel/node-1', '10.0.0.11', 30080] as const
 
-/** A question: kube-proxy has stopped on a node. What does the next visitor get there? One of them tries, again and again if need be. */
+/**
+ * A question: kube-proxy has stopped on a node.
+ * What does the next visitor get there? One of them tries, again and again if need be.
+ */
 export default defineScene<null>({
   name: 'proxy-stops',
   example: null,
@@ -19,7 +22,12 @@ export default defineScene<null>({
   script(_, show) {
     const cluster = running({ serviceType: 'NodePort' })
     operate(cluster, { op: 'stop', actor: 'kube-proxy/node-1' })
-    const { step } = tell(cluster, { actors: [], cards: ['Service/web'], nodes: ['node-1', 'node-2', 'node-4'], field: object => `port ${(object as Service).spec!.ports![0]!.nodePort}` })
+    const { step } = tell(cluster, {
+      actors: [],
+      cards: ['Service/web'],
+      nodes: ['node-1', 'node-2', 'node-4'],
+      field: object => `port ${(object as Service).spec!.ports![0]!.nodePort}`,
+    })
 
     const later = checkpoint(cluster)
     let tries = 1

@@ -1,4 +1,7 @@
-/** Single requests to the API server, for scenes that follow one on its way: what was sent, how far it has come, and what it was answered. */
+/**
+ * Single requests to the API server, for scenes that follow one on its way:
+ * what was sent, how far it has come, and what it was answered.
+ */
 import type { Known, Stage } from '../../cluster/apiserver/flow.ts'
 import type { ApiRequest } from '../../cluster/apiserver/requests.ts'
 import type { Doc } from '../../cluster/apiserver/status.ts'
@@ -15,13 +18,19 @@ import { runUntil } from '../../cluster/simulation.ts'
 const patience = 10_000
 
 export interface Followed {
-  /** Lets the cluster run until the request has come to a stage and waits there; gives what the API server knows of it by then. */
+  /**
+   * Lets the cluster run until the request has come to a stage and waits there;
+   * gives what the API server knows of it by then.
+   */
   reach: (stage: Stage) => Known
   /** Lets the cluster run until it is answered: the object, or the Status of a refusal. */
   answer: () => { status: number, body: Doc }
   /** The stages that it has entered, in their order: all but the last are passed. */
   entered: () => Stage[]
-  /** A message of the picture for one of its messages: `Request` and `Response`, or `Txn`, the write to etcd. @throws Error when it wasn't sent */
+  /**
+   * A message of the picture for one of its messages: `Request` and `Response`, or `Txn`, the write to etcd.
+   * @throws Error when it wasn't sent
+   */
   sent: (sentAs: 'Request' | 'Txn' | 'Response', message: Omit<Message, 'id'>) => Message
 }
 
@@ -30,14 +39,18 @@ export function follow(cluster: Simulation, client: string, request: ApiRequest)
   const order = ask(cluster, client, request)
   const response = () => apiClientOf(cluster, client).exchanges.find(({ id }) => id === order)?.response
 
-  const own = () => cluster.trace.filter(({ id, from, to, summary }) => id >= order && [from, to, summary.client].includes(client))
+  const own = () =>
+    cluster.trace.filter(({ id, from, to, summary }) => id >= order && [from, to, summary.client].includes(client))
   const entered = () => own().flatMap(({ kind, summary }) => kind === 'Stage' ? summary.stage as Stage : [])
   const runTo = (what: string, done: () => boolean) => {
     if (!runUntil(cluster, clusterHandlers, done, patience))
       throw new Error(`the request ${request.method} ${request.path} of ${client} ${what}`)
   }
   /** Between the stage `storage` and the answer nobody else writes what this request writes. */
-  const written = () => cluster.trace.find(({ id, kind }) => id > own().find(({ summary }) => summary.stage === 'storage')!.id && kind === 'Txn')
+  const written = () =>
+    cluster.trace.find(
+      ({ id, kind }) => id > own().find(({ summary }) => summary.stage === 'storage')!.id && kind === 'Txn',
+    )
   return {
     entered,
     reach(stage) {
@@ -58,8 +71,14 @@ export function follow(cluster: Simulation, client: string, request: ApiRequest)
   }
 }
 
-/** A refusal in the API server's own words, without the object's name before them; what goes beyond so many letters is left out. */
-export function refusalOf({ status, body }: { status: number, body: Doc }, letters: number): NonNullable<Board['refusal']> {
+/**
+ * A refusal in the API server's own words, without the object's name before them;
+ * what goes beyond so many letters is left out.
+ */
+export function refusalOf(
+  { status, body }: { status: number, body: Doc },
+  letters: number,
+): NonNullable<Board['refusal']> {
   const words: string = body.message.slice(body.message.indexOf(': ') + 2)
   const cut = words.length <= letters ? words : `${words.slice(0, words.lastIndexOf(' ', letters - 2))} …`
   return { code: `${status} ${body.reason}`, words: cut }

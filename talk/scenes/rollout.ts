@@ -1,4 +1,7 @@
-/** What scenes of a rollout have in common: the Deployment shop with its ReplicaSets, their images, and the pods that hang under them. */
+/**
+ * What scenes of a rollout have in common:
+ * the Deployment shop with its ReplicaSets, their images, and the pods that hang under them.
+ */
 import type { Deployment, KubernetesObject, Pod, ReplicaSet } from '../../cluster/objects.ts'
 import type { Simulation } from '../../cluster/simulation.ts'
 import type { Card, Id, Pod as Process } from '../../src/scenes/board-parts.ts'
@@ -16,7 +19,9 @@ export const set = (hash: string): Id => `ReplicaSet/${hash}`
 
 const imageOf = (template: { spec: Pod['spec'] }) => template.spec.containers[0]!.image!
 
-const isReady = ({ status }: Pod) => status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
+function isReady({ status }: Pod) {
+  return status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
+}
 
 /** What only the kubelet knows of a pod that doesn't run. */
 export function reasonOf({ status }: Pod): string | undefined {
@@ -26,7 +31,12 @@ export function reasonOf({ status }: Pod): string | undefined {
 
 /** A ReplicaSet's pods, wherever they run. */
 function processes(cluster: Simulation, { metadata: { uid } }: KubernetesObject): Process[] {
-  const running = new Map(Object.keys(cluster.actors).filter(name => name.startsWith('kubelet/')).flatMap(name => nodeOf(cluster, name.slice('kubelet/'.length)).pods ?? []).map(pod => [pod.id, pod]))
+  const running = new Map(
+    Object.keys(cluster.actors)
+      .filter(name => name.startsWith('kubelet/'))
+      .flatMap(name => nodeOf(cluster, name.slice('kubelet/'.length)).pods ?? [])
+      .map(pod => [pod.id, pod]),
+  )
   return list<Pod>(cluster, 'pods').filter(({ metadata }) => metadata.ownerReferences?.[0]?.uid === uid).map((pod) => {
     const name = shortName(pod)
     const process = { id: name, name: heard(name) }
@@ -36,7 +46,9 @@ function processes(cluster: Simulation, { metadata: { uid } }: KubernetesObject)
       return { ...process, state: 'leaving' }
     if (reason)
       return { ...process, state: 'dead', reason }
-    return state === 'running' && !isReady(pod) ? { ...process, state: 'unready', reason: says('not-ready') } : { ...process, state }
+    return state === 'running' && !isReady(pod)
+      ? { ...process, state: 'unready', reason: says('not-ready') }
+      : { ...process, state }
   })
 }
 
@@ -57,12 +69,25 @@ function figures(cluster: Simulation): Figure[] {
   const ready = list<Pod>(cluster, 'pods').filter(pod => !pod.metadata.deletionTimestamp && isReady(pod))
   const wanted = list<ReplicaSet>(cluster, 'replicasets').reduce((sum, { spec }) => sum + spec!.replicas!, 0)
   return [
-    { id: 'ready', label: { key: 'scene.board.ready' }, value: ready.length, bound: { key: 'scene.board.at-least', params: { count: 3 } } },
-    { id: 'wanted', label: { key: 'scene.board.wanted' }, value: wanted, bound: { key: 'scene.board.at-most', params: { count: 4 } } },
+    {
+      id: 'ready',
+      label: { key: 'scene.board.ready' },
+      value: ready.length,
+      bound: { key: 'scene.board.at-least', params: { count: 3 } },
+    },
+    {
+      id: 'wanted',
+      label: { key: 'scene.board.wanted' },
+      value: wanted,
+      bound: { key: 'scene.board.at-most', params: { count: 4 } },
+    },
   ]
 }
 
-export interface Rollout extends Story { /** With images, pods and the two numbers that hold the rule. */ drawn: (moment: Moment) => Moment }
+export interface Rollout extends Story {
+  /** With images, pods and the two numbers that hold the rule. */
+  drawn: (moment: Moment) => Moment
+}
 
 /** Begins a story of the Deployment shop. */
 export function rollout(cluster: Simulation): Rollout {
@@ -71,12 +96,19 @@ export function rollout(cluster: Simulation): Rollout {
     cards: [shop, 'ReplicaSet/*'],
     nodes: [],
     // Images stand beside; a ReplicaSet says how many pods it wants, ready or not.
-    field: object => object.kind === 'Deployment' ? '' : says('wants', { count: (object as ReplicaSet).spec!.replicas! }),
+    field: object =>
+      object.kind === 'Deployment' ? '' : says('wants', { count: (object as ReplicaSet).spec!.replicas! }),
   })
-  return { ...story, drawn: moment => ({ ...moment, cards: withImages(cluster, moment.cards), figures: figures(cluster) }) }
+  return {
+    ...story,
+    drawn: moment => ({ ...moment, cards: withImages(cluster, moment.cards), figures: figures(cluster) }),
+  }
 }
 
 /** The replicaset controller makes or ends a pod; the picture shows it as the way from the card to the pod. */
 export function pod(hash: string, name: string, word: 'more' | 'less'): Line {
-  return [`replicaset-controller writes Pod/${name}`, { kind: 'wakes', from: set(hash), to: name, word: { key: `scene.verb.${word}` } }]
+  return [
+    `replicaset-controller writes Pod/${name}`,
+    { kind: 'wakes', from: set(hash), to: name, word: { key: `scene.verb.${word}` } },
+  ]
 }

@@ -21,10 +21,16 @@ import { nodesOf, podGiven } from './cluster-input.ts'
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments'
 
-/** `points`: the nodes' points stand in a table; without it, the room that stays free tells the choice, where it alone decides. */
+/**
+ * `points`: the nodes' points stand in a table;
+ * without it, the room that stays free tells the choice, where it alone decides.
+ */
 interface Input extends ClusterInput { points: boolean }
 
-/** What a slide may give; where it gives nothing, each of our nodes but the one with a taint has promised 2 CPUs to the neighbours. */
+/**
+ * What a slide may give;
+ * where it gives nothing, each of our nodes but the one with a taint has promised 2 CPUs to the neighbours.
+ */
 function readInput(given: unknown): Input {
   const { pod, nodes, points } = fieldsOf({ value: given, path: '' }, ['pod', 'nodes', 'points'])
   const ours = ourNodes.map(({ node, capacity: { cpu, memory }, taints = [] }) => ({
@@ -46,7 +52,12 @@ function start({ nodes, pods, pod }: ClusterInput) {
   const cluster = ourCluster({
     scheduler: { explain: 'all' },
     drawn: { names: { 'web-': ['rwwm2'], 'web-5cc9cc9585-': webPods } },
-    nodes: nodes.map(({ metadata, spec, status }) => ({ node: metadata.name!, capacity: status!.allocatable!, labels: metadata.labels!, taints: spec!.taints! })),
+    nodes: nodes.map(({ metadata, spec, status }) => ({
+      node: metadata.name!,
+      capacity: status!.allocatable!,
+      labels: metadata.labels!,
+      taints: spec!.taints!,
+    })),
   })
   pods.forEach(body => kubectl(cluster, { method: 'POST', path: '/api/v1/namespaces/default/pods', body }))
   const [wish] = readManifests(deployment) as any[]
@@ -70,9 +81,19 @@ export default defineScene<Input>({
 
   script(input, show) {
     const cluster = start(input)
-    const { step } = tell(cluster, { actors: ['kube-scheduler'], cards: ['Pod/*'], nodes: [], field: object => (object as Pod).spec.nodeName ?? says('no-node') })
+    const { step } = tell(cluster, {
+      actors: ['kube-scheduler'],
+      cards: ['Pod/*'],
+      nodes: [],
+      field: object => (object as Pod).spec.nodeName ?? says('no-node'),
+    })
     const before = new Set(list(cluster, 'pods').map(({ metadata }) => metadata.name))
-    kubectl(cluster, { method: 'PATCH', path: `${deployments}/web`, headers: { 'content-type': 'application/merge-patch+json' }, body: { spec: { replicas: 1 } } })
+    kubectl(cluster, {
+      method: 'PATCH',
+      path: `${deployments}/web`,
+      headers: { 'content-type': 'application/merge-patch+json' },
+      body: { spec: { replicas: 1 } },
+    })
     const own = () => list<Pod>(cluster, 'pods').find(({ metadata }) => !before.has(metadata.name))
     runUntil(cluster, clusterHandlers, () => own() !== undefined)
     const [name, key] = [shortName(own()!), `default/${own()!.metadata.name}`]
@@ -103,12 +124,19 @@ export default defineScene<Input>({
     }
     const atRest = (node: NodeVerdict) => {
       const [taint] = kubeNodes.get(node.name)?.spec?.taints ?? []
-      return vessel(node, undefined, { note: { text: taint ? `taint: ${taint.key}` : { key: 'free', params: { count: free(node) } } } })
+      return vessel(node, undefined, {
+        note: { text: taint ? `taint: ${taint.key}` : { key: 'free', params: { count: free(node) } } },
+      })
     }
     const explained = (node: Node): Node => ({ ...node, capacity: { ...node.capacity!, usedAs: { key: 'promised' } } })
     const drawn = (moment: Moment, nodes: Node[], more: Partial<Board> = {}): Board & { time: number } => ({
       ...moment,
-      actors: [{ id: 'kube-scheduler', ...(moment.cards.some(({ id, field }) => id === card && typeof field === 'object') && { state: 'works' as const }) }],
+      actors: [{
+        id: 'kube-scheduler',
+        ...(moment.cards.some(({ id, field }) => id === card && typeof field === 'object') && {
+          state: 'works' as const,
+        }),
+      }],
       cards: moment.cards.filter(({ id }) => id === card).map((one): Card => ({ ...one, asks })),
       nodes,
       ...more,
@@ -118,20 +146,56 @@ export default defineScene<Input>({
     // Filter: a node that fails one rule isn't asked the next.
     const byTaint = out.filter(({ firstFailure }) => firstFailure!.plugin === 'TaintToleration')
     const byRoom = out.filter(node => !byTaint.includes(node))
-    const told = (node: NodeVerdict) => ({ text: node.firstFailure!.reasons[0]!.replace('node(s) had ', '').replace('(s)', '') })
+    const told = (node: NodeVerdict) => ({
+      text: node.firstFailure!.reasons[0]!.replace('node(s) had ', '').replace('(s)', ''),
+    })
     const [kept] = byTaint
-    show(kept ? 'question' : 'question-open', { ...(kept && { node: kept.name, taint: kubeNodes.get(kept.name)!.spec!.taints![0]!.key }) }, drawn(woken, ranked.map(atRest).map(explained), { answer: chosen }))
-    if (kept)
-      show('taints', { node: kept.name, count: byTaint.length }, drawn(thinking, ranked.map(node => byTaint.includes(node) ? vessel(node, 'kept-out', { note: { ...told(node), state: 'bad' } }) : atRest(node))))
+    show(
+      kept ? 'question' : 'question-open',
+      { ...(kept && { node: kept.name, taint: kubeNodes.get(kept.name)!.spec!.taints![0]!.key }) },
+      drawn(woken, ranked.map(atRest).map(explained), { answer: chosen }),
+    )
+    if (kept) {
+      show(
+        'taints',
+        { node: kept.name, count: byTaint.length },
+        drawn(
+          thinking,
+          ranked.map(node =>
+            byTaint.includes(node) ? vessel(node, 'kept-out', { note: { ...told(node), state: 'bad' } }) : atRest(node),
+          ),
+        ),
+      )
+    }
     const short = byRoom.find(({ firstFailure }) => firstFailure!.reasons.includes('Insufficient cpu'))
-    show(short ? 'room' : byRoom.length ? 'memory' : 'all-fit', { left: fits.length, ...(byRoom[0] && { node: (short ?? byRoom[0]).name, cpu: asks.cpu, free: free(short ?? byRoom[0]) }) }, drawn(thinking, ranked.map((node) => {
-      if (node.feasible)
-        return vessel(node, 'tried', { note: { text: { key: 'fits' }, state: 'good' } })
-      return byTaint.includes(node) ? vessel(node, undefined, { state: 'out', note: told(node) }) : vessel(node, 'over', { note: { ...told(node), state: 'bad' } })
-    })))
+    show(
+      short ? 'room' : byRoom.length ? 'memory' : 'all-fit',
+      {
+        left: fits.length,
+        ...(byRoom[0] && { node: (short ?? byRoom[0]).name, cpu: asks.cpu, free: free(short ?? byRoom[0]) }),
+      },
+      drawn(
+        thinking,
+        ranked.map((node) => {
+          if (node.feasible)
+            return vessel(node, 'tried', { note: { text: { key: 'fits' }, state: 'good' } })
+          return byTaint.includes(node)
+            ? vessel(node, undefined, { state: 'out', note: told(node) })
+            : vessel(node, 'over', { note: { ...told(node), state: 'bad' } })
+        }),
+      ),
+    )
     if (!chosen) {
       const told = step([`kube-scheduler writes ${card}`])
-      return show('nothing-fits', {}, drawn(told, ranked.map(node => vessel(node, undefined, { state: 'out' })), { message: { cards: [card], by: 'kube-scheduler', words: decision.message! } }))
+      return show(
+        'nothing-fits',
+        {},
+        drawn(
+          told,
+          ranked.map(node => vessel(node, undefined, { state: 'out' })),
+          { message: { cards: [card], by: 'kube-scheduler', words: decision.message! } },
+        ),
+      )
     }
 
     // Score: the rules that tell the nodes apart, one after the other.
@@ -139,26 +203,63 @@ export default defineScene<Input>({
     const roomIn = (node: NodeVerdict) => free(node) - asks.cpu
     const most = fits.filter(node => roomIn(node) === Math.max(...fits.map(roomIn)))
     if (!input.points && fits.length > 1 && most.length === 1 && most[0]!.name === chosen) {
-      show('most-room', { node: chosen }, drawn(thinking, ranked.map(node => node.feasible
-        ? vessel(node, 'tried', { note: { text: { key: 'free', params: { count: roomIn(node) } }, ...(node.name === chosen && { state: 'good' }) } })
-        : vessel(node, undefined, { state: 'out' }))))
+      show(
+        'most-room',
+        { node: chosen },
+        drawn(
+          thinking,
+          ranked.map(node =>
+            node.feasible
+              ? vessel(node, 'tried', {
+                  note: {
+                    text: { key: 'free', params: { count: roomIn(node) } },
+                    ...(node.name === chosen && { state: 'good' }),
+                  },
+                })
+              : vessel(node, undefined, { state: 'out' })),
+        ),
+      )
     }
     else if (first && second) {
-      const weighed = (shows: 'memory' | 'change') => [first, second].map(node => vessel(node, 'tried')).map(node => ({ ...node, capacity: { ...node.capacity!, shows } }))
+      const weighed = (shows: 'memory' | 'change') =>
+        [first, second]
+          .map(node => vessel(node, 'tried'))
+          .map(node => ({ ...node, capacity: { ...node.capacity!, shows } }))
       const also = fits.filter(node => !compared.includes(node))
-      const fitToo: Text | undefined = also.length ? { key: 'fit-too', params: { count: also.length, node: also[0]!.name } } : undefined
+      const fitToo: Text | undefined = also.length
+        ? { key: 'fit-too', params: { count: also.length, node: also[0]!.name } }
+        : undefined
       const rows = pointsOf([first, second])
-      const points = (count: number): Partial<Board> => ({ points: { nodes: [first.name, second.name], ...(count === 1 && fitToo && { others: fitToo }), rows: rows.slice(0, count).map((row, nth) => nth === count - 1 ? { ...row, now: true } : row) } })
+      const points = (count: number): Partial<Board> => ({
+        points: {
+          nodes: [first.name, second.name],
+          ...(count === 1 && fitToo && { others: fitToo }),
+          rows: rows.slice(0, count).map((row, nth) => (nth === count - 1 ? { ...row, now: true } : row)),
+        },
+      })
       const [, balance, others] = rows.map(({ points: [a = 0, b = 0] }) => a - b)
       show('free', { count: fits.length }, drawn(thinking, weighed('memory'), points(1)))
       const [more, less] = balance! > 0 ? [second, first] : [first, second]
-      show(balance ? 'balance' : 'balance-same', { node: more.name, other: less.name }, drawn(thinking, weighed('change'), points(2)))
-      show(decision.best.length > 1 ? 'tied' : others ? 'total-other' : 'total', { node: chosen }, drawn(thinking, weighed('memory'), points(4)))
+      show(
+        balance ? 'balance' : 'balance-same',
+        { node: more.name, other: less.name },
+        drawn(thinking, weighed('change'), points(2)),
+      )
+      show(
+        decision.best.length > 1 ? 'tied' : others ? 'total-other' : 'total',
+        { node: chosen },
+        drawn(thinking, weighed('memory'), points(4)),
+      )
     }
 
     // Bind: one write, which wakes the node's kubelet.
-    const placed = (state: Process['state']) => ranked.map(node => node.name === chosen ? vessel(node, state) : vessel(node, undefined, { state: 'out' }))
-    show('bound', { count: fits.length, node: chosen }, drawn(step([`kube-scheduler writes ${card}`]), placed('promised')))
+    const placed = (state: Process['state']) =>
+      ranked.map(node => (node.name === chosen ? vessel(node, state) : vessel(node, undefined, { state: 'out' })))
+    show(
+      'bound',
+      { count: fits.length, node: chosen },
+      drawn(step([`kube-scheduler writes ${card}`]), placed('promised')),
+    )
     const started = step([`${card} wakes ${chosen}`])
     const process = () => nodeOf(cluster, chosen).pods?.find(({ id }) => id === name)
     runUntil(cluster, clusterHandlers, () => process()?.state === 'running')
@@ -167,22 +268,36 @@ export default defineScene<Input>({
 })
 
 /**
- * The nodes as they are drawn: in the order in which they were given, but the two that are compared stand first if there are more. They
- * are the chosen one and, of those that would do as well, one with as many points or else the one beside it.
+ * The nodes as they are drawn:
+ * in the order in which they were given, but the two that are compared stand first if there are more.
+ * They are the chosen one and, of those that would do as well, one with as many points or else the one beside it.
  */
-function sorted({ nodes, best }: Decision, given: readonly KubeNode[], chosen?: string): Record<'ranked' | 'fits' | 'out' | 'compared', NodeVerdict[]> {
+function sorted(
+  { nodes, best }: Decision,
+  given: readonly KubeNode[],
+  chosen?: string,
+): Record<'ranked' | 'fits' | 'out' | 'compared', NodeVerdict[]> {
   const all = given.map(({ metadata }) => nodes.find(({ name }) => name === metadata.name)!)
   const fits = all.filter(({ feasible }) => feasible)
   const at = fits.findIndex(({ name }) => name === chosen)
   const other = fits.find(({ name }) => name !== chosen && best.includes(name)) ?? fits[at - 1] ?? fits[at + 1]
   const compared = fits.filter(node => node.name === chosen || node === other)
-  return { ranked: [...compared, ...all.filter(node => !compared.includes(node))], fits, out: all.filter(({ feasible }) => !feasible), compared }
+  return {
+    ranked: [...compared, ...all.filter(node => !compared.includes(node))],
+    fits,
+    out: all.filter(({ feasible }) => !feasible),
+    compared,
+  }
 }
 
 /** What stays free, how the pod changes the balance of CPU and memory, all other rules together, and the sum. */
 function pointsOf(nodes: readonly NodeVerdict[]): Points['rows'][number][] {
   const of = (plugin: string) => nodes.map(({ weighted }) => weighted?.[plugin] ?? 0)
-  const [free, balance, sum] = [of('NodeResourcesFit'), of('NodeResourcesBalancedAllocation'), nodes.map(({ total = 0 }) => total)]
+  const [free, balance, sum] = [
+    of('NodeResourcesFit'),
+    of('NodeResourcesBalancedAllocation'),
+    nodes.map(({ total = 0 }) => total),
+  ]
   return [
     { id: 'free', rule: { key: 'rule-free' }, points: free },
     { id: 'balance', rule: { key: 'rule-balance' }, points: balance },

@@ -26,7 +26,10 @@ export default defineScene<null>({
     const full = drawn(refused, waiting)
     show('why', {}, {
       ...full,
-      nodes: full.nodes.map(node => ({ ...node, refuses: nodes.some(({ name, feasible }) => name === node.id && !feasible) })),
+      nodes: full.nodes.map(node => ({
+        ...node,
+        refuses: nodes.some(({ name, feasible }) => name === node.id && !feasible),
+      })),
       message: { cards: waiting, by: scheduler, words: `${words} …`, important: words.split(': ')[1]! },
     })
 
@@ -38,6 +41,16 @@ export default defineScene<null>({
       'Node/node-5 wakes node-lifecycle-controller',
       'node-lifecycle-controller writes Node/node-5',
     ], { 'Node/node-5': says('no-taint') }), [...waiting, 'Node/node-5']))
-    show('fits', {}, drawn(step([`Node/node-5 wakes ${scheduler}`, `${scheduler} writes ${waiting.join(',')}`], Object.fromEntries(waiting.map(id => [id, 'node-5']))), [...waiting, 'Node/node-5']))
+    show(
+      'fits',
+      {},
+      drawn(
+        step(
+          [`Node/node-5 wakes ${scheduler}`, `${scheduler} writes ${waiting.join(',')}`],
+          Object.fromEntries(waiting.map(id => [id, 'node-5'])),
+        ),
+        [...waiting, 'Node/node-5'],
+      ),
+    )
   },
 })

@@ -22,7 +22,10 @@ const names = {
 export function shopCluster(): Simulation {
   const cluster = ourCluster({ serviceType: 'none', drawn: { names } })
   // A pod is ready once it answers for a page.
-  const probed = deployment.replace('        resources:', '        readinessProbe: { httpGet: { path: /, port: 80 }, initialDelaySeconds: 2 }\n        resources:')
+  const probed = deployment.replace(
+    '        resources:',
+    '        readinessProbe: { httpGet: { path: /, port: 80 }, initialDelaySeconds: 2 }\n        resources:',
+  )
   for (const manifest of [service('NodePort'), probed])
     create(cluster, manifest.replaceAll('web', 'shop'))
   pass(cluster, 60_000)

@@ -36,7 +36,16 @@ export default defineScene<null>({
     const { messages: run = [] } = board(['Pod/fvqk5 wakes node-2', 'node-2 writes Pod/fvqk5'])
 
     show('cards', {}, above)
-    show('writers', {}, { ...above, messages: decided, actors: still.actors!.map(actor => decided.some(({ from }) => from === actor.id) ? { ...actor, state: 'works' } : actor) })
+    show(
+      'writers',
+      {},
+      {
+        ...above,
+        messages: decided,
+        actors: still.actors!.map(actor =>
+          decided.some(({ from }) => from === actor.id) ? { ...actor, state: 'works' } : actor),
+      },
+    )
     show('nodes', {}, { ...rest, programs: ['kubelet', 'kube-proxy', 'container-runtime'], messages: run })
   },
 })

@@ -23,14 +23,19 @@ export function visiting(cluster: Simulation): Visiting {
     actors: ['endpointslice-controller'],
     cards: ['Service/web', slice, 'Pod/8xgrh'],
     nodes,
-    field: object => object.kind === 'Service' ? { key: 'scene.board.port', params: { port: String((object as Service).spec!.ports![0]!.nodePort) } } : undefined,
+    field: object =>
+      object.kind === 'Service'
+        ? { key: 'scene.board.port', params: { port: String((object as Service).spec!.ports![0]!.nodePort) } }
+        : undefined,
   })
   /** With each kernel's rule as it is now; the pod's card lies on the board once it has something to say. */
   const drawn = (board: Board, { visitor = false } = {}): Board => ({
     ...board,
     cards: board.cards!.filter(({ kind, field }) => kind !== 'Pod' || field !== 'Ready'),
     nodes: board.nodes!.map((node) => {
-      const to = choices(cluster, node.id).map(id => ({ id, name: heard(id) })).sort((a, b) => a.name.localeCompare(b.name))
+      const to = choices(cluster, node.id)
+        .map(id => ({ id, name: heard(id) }))
+        .sort((a, b) => a.name.localeCompare(b.name))
       return { ...node, kernel: { rule: { key: 'scene.board.rule', params: { count: to.length } }, to } }
     }),
     ...(visitor && { visitor: { name: { key: 'scene.board.visitor' } } }),

@@ -11,7 +11,10 @@ import { shortName } from '../../src/scenes/cards.ts'
 /** Who answered: the pod as on its card, `8xgrh`, and the node whose kernel picked it, `via`. */
 export interface Answer { pod: string, node: string, address: string, via: string }
 
-/** A visitor calls `address:port` by way of an actor (`kernel/node-1`, `cloud`), and waits for ten seconds. Gives the pod that answers, if one does. */
+/**
+ * A visitor calls `address:port` by way of an actor (`kernel/node-1`, `cloud`), and waits for ten seconds.
+ * Gives the pod that answers, if one does.
+ */
 export function knock(cluster: Simulation, to: string, address: string, port: number): { pod?: string, node?: string } {
   if (!cluster.actors.visitor)
     addVisitor(cluster)
@@ -28,10 +31,17 @@ export function call(cluster: Simulation, to: string, address: string, port: num
   if (!pod || !node)
     throw new Error(`nobody answered the visitor of ${address}:${port}`)
   const { from, summary } = cluster.trace.findLast(({ kind }) => kind === 'Forward')!
-  return { pod: pod.split('-').at(-1)!, node, address: String(summary.to).split(':')[0]!, via: from.replace('kernel/', '') }
+  return {
+    pod: pod.split('-').at(-1)!,
+    node,
+    address: String(summary.to).split(':')[0]!,
+    via: from.replace('kernel/', ''),
+  }
 }
 
-/** Calls until the kernel of one of these nodes picks a pod on another of them: the visitor that is worth telling of. */
+/**
+ * Calls until the kernel of one of these nodes picks a pod on another of them: the visitor that is worth telling of.
+ */
 export function callAcross(nodes: readonly string[], ...visit: Parameters<typeof call>): Answer {
   for (;;) {
     const answer = call(...visit)
@@ -53,7 +63,9 @@ export function callInVain(cluster: Simulation, ...visit: [to: string, address: 
 /** The pods from which a node's kernel chooses, as its rules have it now, by their short names. */
 export function choices(cluster: Simulation, node: string, service = 'default/web'): string[] {
   const { chains } = kernelOf(cluster, node).services[service]!
-  const all = Object.entries(chains).find(([name]) => name.startsWith('KUBE-SVC-'))![1].filter(({ jump }) => jump.startsWith('KUBE-SEP-'))
+  const all = Object.entries(chains)
+    .find(([name]) => name.startsWith('KUBE-SVC-'))![1]
+    .filter(({ jump }) => jump.startsWith('KUBE-SEP-'))
   const addresses = all.map(({ jump }) => chains[jump]!.find(rule => rule.jump === 'DNAT')!.to!.split(':')[0])
   return list<Pod>(cluster, 'pods').filter(({ status }) => addresses.includes(status?.podIP)).map(shortName)
 }

@@ -1,6 +1,14 @@
 import type { Board, Message } from '../../src/scenes/board.ts'
 import type { Change, Tape } from '../../src/scenes/inside.ts'
-import { addClient, addCluster, awaitLeader, clientOf, etcdHandlers, memberOf, order } from '../../cluster/etcd/cluster.ts'
+import {
+  addClient,
+  addCluster,
+  awaitLeader,
+  clientOf,
+  etcdHandlers,
+  memberOf,
+  order,
+} from '../../cluster/etcd/cluster.ts'
 import { etcdError } from '../../cluster/etcd/errors.ts'
 import { prefixEnd } from '../../cluster/etcd/kv.ts'
 import { createSimulation, runTo } from '../../cluster/simulation.ts'
@@ -8,8 +16,21 @@ import { noInput } from '../../src/scenes/input.ts'
 import { heard } from '../../src/scenes/letters.ts'
 import { defineScene } from '../../src/scenes/registry.ts'
 
-/** What is written for one Deployment and its pods: the first five as a real control plane did, then what becomes of them. */
-const writes = ['pods/fvqk5', 'deployments/web', 'pods/fvqk5', 'pods/8xgrh', 'pods/bhr6v', 'pods/fvqk5', 'deployments/web', 'pods/fvqk5', 'pods/8xgrh'] as const
+/**
+ * What is written for one Deployment and its pods:
+ * the first five as a real control plane did, then what becomes of them.
+ */
+const writes = [
+  'pods/fvqk5',
+  'deployments/web',
+  'pods/fvqk5',
+  'pods/8xgrh',
+  'pods/bhr6v',
+  'pods/fvqk5',
+  'deployments/web',
+  'pods/fvqk5',
+  'pods/8xgrh',
+] as const
 /** As short as kubectl's short names. */
 const kinds: Record<string, string> = { pods: 'pod', deployments: 'deploy' }
 const resources = ['deployments', 'pods'] as const
@@ -44,7 +65,10 @@ export default defineScene<null>({
     /** The next `count` of the writes above. */
     const write = (count: number) => writes.slice(written, written += count).forEach(put)
     const watch = (resource: string, after: number) => {
-      order(etcd, server, { watch: resource, create: { key: prefix(resource), rangeEnd: prefixEnd(prefix(resource)), startRevision: after + 1 } })
+      order(etcd, server, {
+        watch: resource,
+        create: { key: prefix(resource), rangeEnd: prefixEnd(prefix(resource)), startRevision: after + 1 },
+      })
       settle()
     }
 
@@ -58,7 +82,12 @@ export default defineScene<null>({
       return writes.slice(0, written).map((key, at) => {
         const [resource = '', name = ''] = key.split('/')
         const number = writtenBefore + 1 + at
-        return { number, kind: kinds[resource]!, name: heard(name), ...(!left.has(number) ? { state: 'erased' as const } : number > shown.revision && { state: 'new' as const }) }
+        return {
+          number,
+          kind: kinds[resource]!,
+          name: heard(name),
+          ...(!left.has(number) ? { state: 'erased' as const } : number > shown.revision && { state: 'new' as const }),
+        }
       })
     }
     const watches = (): Tape['watches'] => resources.map(resource => ({
@@ -71,25 +100,55 @@ export default defineScene<null>({
 
     let sent = 0
     /** A message as the tape's picture names it; `word` is what it says. */
-    const message = (kind: Message['kind'], from: Message['from'], to: Message['to'], more: Partial<Message> = {}): Message => ({ id: `m${++sent}`, kind, from, to, ...more })
+    const message = (
+      kind: Message['kind'],
+      from: Message['from'],
+      to: Message['to'],
+      more: Partial<Message> = {},
+    ): Message => ({ id: `m${++sent}`, kind, from, to, ...more })
     const news = () => tape().filter(({ state }) => state === 'new').map(({ number }) => `etcd/${number}`)
     /** What the watches received since the step before, a message each. */
-    const deliveries = () => watches().flatMap(({ id, got = [] }) => got.map(number => ({ number, id }))).sort((a, b) => a.number - b.number).map(({ number, id }) => message('delivers', `etcd/${number}`, `${id}/${number}`))
+    const deliveries = () =>
+      watches()
+        .flatMap(({ id, got = [] }) => got.map(number => ({ number, id })))
+        .sort((a, b) => a.number - b.number)
+        .map(({ number, id }) => message('delivers', `etcd/${number}`, `${id}/${number}`))
 
-    const step = (caption: string, params: Record<string, string>, messages: Message[], more: Partial<Tape> = {}, board: Board = {}) => {
-      show(caption, params, { time: etcd.now, messages, inside: { program: 'tape', changes: tape(), watches: watches(), ...more }, ...board })
+    const step = (
+      caption: string,
+      params: Record<string, string>,
+      messages: Message[],
+      more: Partial<Tape> = {},
+      board: Board = {},
+    ) => {
+      show(caption, params, {
+        time: etcd.now,
+        messages,
+        inside: { program: 'tape', changes: tape(), watches: watches(), ...more },
+        ...board,
+      })
       shown = { revision: store().revision, has: structuredClone(has) }
     }
     /** The client takes what has come on its watches. */
     const receive = () => {
-      for (const resource of resources)
-        has[resource]!.push(...clientOf(etcd, server).watches[resource]?.events.splice(0).map(({ kv }) => kv.modRevision) ?? [])
+      for (const resource of resources) {
+        has[resource]!.push(
+          ...(clientOf(etcd, server)
+            .watches[resource]
+            ?.events
+            .splice(0)
+            .map(({ kv }) => kv.modRevision) ?? []),
+        )
+      }
     }
     const last = () => has.pods!.at(-1)!
 
     write(3)
     shown.revision = store().revision - 1
-    step('tape', {}, [message('writes', 'Pod/fvqk5', `etcd/${store().revision}`)], { watches: [], card: { id: 'Pod/fvqk5', kind: 'Pod', name: heard('fvqk5'), field: 'node-2', number: store().revision } })
+    step('tape', {}, [message('writes', 'Pod/fvqk5', `etcd/${store().revision}`)], {
+      watches: [],
+      card: { id: 'Pod/fvqk5', kind: 'Pod', name: heard('fvqk5'), field: 'node-2', number: store().revision },
+    })
     resources.forEach(resource => watch(resource, writtenBefore))
     receive()
     step('watches', {}, deliveries())
@@ -103,7 +162,12 @@ export default defineScene<null>({
     isBroken = false
     watch('pods', missed)
     receive()
-    step('after', {}, [message('asks', `watch/pods/${missed}`, `etcd/${missed}`, { word: { key: 'after', params: { number: String(missed) } } }), ...deliveries()])
+    step('after', {}, [
+      message('asks', `watch/pods/${missed}`, `etcd/${missed}`, {
+        word: { key: 'after', params: { number: String(missed) } },
+      }),
+      ...deliveries(),
+    ])
 
     order(etcd, server, { close: 'pods' })
     settle()
@@ -116,7 +180,14 @@ export default defineScene<null>({
     order(etcd, server, { call: 'Compaction', request: { revision: store().revision - 1 } })
     settle()
     const erased = tape().filter(({ state }) => state === 'erased').map(({ number }) => number)
-    step('compacted', {}, [message('writes', 'api', erased.map(number => `etcd/${number}`), { word: { key: 'clear' } })])
+    step('compacted', {}, [
+      message(
+        'writes',
+        'api',
+        erased.map(number => `etcd/${number}`),
+        { word: { key: 'clear' } },
+      ),
+    ])
 
     const tooOld = last()
     watch('pods', tooOld)
@@ -124,12 +195,25 @@ export default defineScene<null>({
     if (!compactRevision)
       throw new Error('etcd did not refuse to watch from a compacted revision')
     const gone = erased.find(number => number > tooOld)!
-    step('refused', { number: String(tooOld), gone: String(gone) }, [message('asks', `watch/pods/${tooOld}`, `etcd/${gone}`, { word: { key: 'after', params: { number: String(tooOld) } }, failed: true })], {}, { refusal: { words: etcdError('compacted').message.split(': ').at(-1)! } })
+    step(
+      'refused',
+      { number: String(tooOld), gone: String(gone) },
+      [
+        message('asks', `watch/pods/${tooOld}`, `etcd/${gone}`, {
+          word: { key: 'after', params: { number: String(tooOld) } },
+          failed: true,
+        }),
+      ],
+      {},
+      { refusal: { words: etcdError('compacted').message.split(': ').at(-1)! } },
+    )
 
     order(etcd, server, { call: 'Range', request: { key: prefix('pods'), rangeEnd: prefixEnd(prefix('pods')) } })
     settle()
     const { response } = clientOf(etcd, server).outcomes.at(-1)!
-    has.pods = response.kvs.map(({ modRevision }: { modRevision: number }) => modRevision).sort((a: number, b: number) => a - b)
+    has.pods = response.kvs
+      .map(({ modRevision }: { modRevision: number }) => modRevision)
+      .sort((a: number, b: number) => a - b)
     shown.has.pods = []
     isBroken = false
     const all = has.pods!

@@ -30,9 +30,13 @@ export default defineScene<null>({
     runUntil(cluster, handlers, () => isReady(apiServerOf(cluster)))
     const settle = () => runTo(cluster, handlers, cluster.now + 50)
     const cache = () => apiServerOf(cluster).server.caches.services!
-    const watch = (client: string, from: string) => ask(cluster, client, { method: 'GET', path: `/api/v1/services?watch=1&${from}` })
+    const watch = (client: string, from: string) =>
+      ask(cluster, client, { method: 'GET', path: `/api/v1/services?watch=1&${from}` })
 
-    const nodes = Array.from({ length: count }, (_, at) => [`kubelet/node-${at + 1}`, `kube-proxy/node-${at + 1}`]).flat()
+    const nodes = Array.from({ length: count }, (_, at) => [
+      `kubelet/node-${at + 1}`,
+      `kube-proxy/node-${at + 1}`,
+    ]).flat()
     for (const client of ['kubectl', ...watchers, ...nodes])
       addApiClient(cluster, client)
     for (const client of [...watchers, ...nodes])
@@ -40,43 +44,79 @@ export default defineScene<null>({
     settle()
 
     const write = (name: string) => {
-      askAndWait(cluster, handlers, 'kubectl', { method: 'POST', path: services, body: { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec: { ports: [{ port: 80 }] } } })
+      askAndWait(cluster, handlers, 'kubectl', {
+        method: 'POST',
+        path: services,
+        body: { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec: { ports: [{ port: 80 }] } },
+      })
       settle()
       return cache().events.at(-1)!.revision
     }
     /** The Services of the story; the cluster's own is as old as the cluster. */
-    const changes = (isNew: (revision: number) => boolean) => cache().events.map(({ revision: number, object }): Change => ({ number, name: object.metadata.name!, ...(isNew(number) && { state: 'new' }) }))
+    const changes = (isNew: (revision: number) => boolean) =>
+      cache().events.map(({ revision: number, object }): Change => ({
+        number,
+        name: object.metadata.name!,
+        ...(isNew(number) && { state: 'new' }),
+      }))
     /** How many watchers heard of a change, by the messages that the API server sent. */
-    const told = (number: number) => ({ number, times: cluster.trace.filter(({ kind, summary }) => kind === 'WatchEvent' && summary.resourceVersion === String(number)).length })
+    const told = (number: number) => ({
+      number,
+      times: cluster.trace.filter(
+        ({ kind, summary }) => kind === 'WatchEvent' && summary.resourceVersion === String(number),
+      ).length,
+    })
 
     let sent = 0
-    const step = (caption: string, params: Record<string, string>, messages: Omit<Message, 'id'>[], inside: Pick<Fanout, 'near'> & Partial<Fanout>) => {
+    const step = (
+      caption: string,
+      params: Record<string, string>,
+      messages: Omit<Message, 'id'>[],
+      inside: Pick<Fanout, 'near'> & Partial<Fanout>,
+    ) => {
       const nodes = inside.near.id === newcomer ? count + 1 : count
       show(caption, params, {
         time: cluster.now,
         messages: messages.map(message => ({ id: `m${++sent}`, ...message })),
-        inside: { program: 'fanout', watchers, crowd: { count: nodes, who: { key: 'who', params: { count: nodes } } }, cache: changes(() => false), ...inside },
+        inside: {
+          program: 'fanout',
+          watchers,
+          crowd: { count: nodes, who: { key: 'who', params: { count: nodes } } },
+          cache: changes(() => false),
+          ...inside,
+        },
       })
     }
     const once = { kind: 'delivers', from: 'etcd', to: 'api', word: { key: 'once' } } as const
 
     const first = write('web')
     step('once', {}, [once], { cache: changes(() => true), near: { id: near } })
-    step('all', {}, [{ kind: 'delivers', from: 'api', to: near }], { near: { id: near, has: changes(() => true) }, told: told(first) })
+    step('all', {}, [{ kind: 'delivers', from: 'api', to: near }], {
+      near: { id: near, has: changes(() => true) },
+      told: told(first),
+    })
 
     const last = ['db', 'api', 'shop'].map(write).at(-1)!
-    step('more', {}, [once], { cache: changes(number => number === last), near: { id: near, has: changes(number => number === last) }, told: told(last) })
+    step('more', {}, [once], {
+      cache: changes(number => number === last),
+      near: { id: near, has: changes(number => number === last) },
+      told: told(last),
+    })
 
     // As each client begins: one watch, which starts with all that there is.
     const kubelet = `kubelet/${newcomer}`
     const before = cluster.trace.length
     addApiClient(cluster, kubelet)
     watch(kubelet, 'sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true')
-    step('joins', { node: newcomer }, [{ kind: 'asks', from: newcomer, to: 'api', word: { key: 'all-services' } }], { near: { id: newcomer } })
+    step('joins', { node: newcomer }, [{ kind: 'asks', from: newcomer, to: 'api', word: { key: 'all-services' } }], {
+      near: { id: newcomer },
+    })
     settle()
     const asked = cluster.trace.slice(before)
     const number = String(asked.find(({ kind }) => kind === 'RangeResponse')!.summary.revision)
-    const received = new Set(asked.filter(({ kind, to }) => kind === 'WatchEvent' && to === kubelet).map(({ summary }) => summary.name))
+    const received = new Set(
+      asked.filter(({ kind, to }) => kind === 'WatchEvent' && to === kubelet).map(({ summary }) => summary.name),
+    )
     step('served', {}, [
       { kind: 'asks', from: 'api', to: 'etcd', word: { key: 'newest' } },
       { kind: 'answers', from: 'etcd', to: 'api', word: number },

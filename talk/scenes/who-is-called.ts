@@ -5,7 +5,10 @@ import { deployment, ourCluster } from '../../src/scenes/our-cluster.ts'
 import { defineScene } from '../../src/scenes/registry.ts'
 import { tell } from '../../src/scenes/story.ts'
 
-/** A question: the first card is written, and whom does the API server call now? The cluster is played on until all pods are ready. */
+/**
+ * A question:
+ * the first card is written, and whom does the API server call now? The cluster is played on until all pods are ready.
+ */
 export default defineScene<null>({
   name: 'who-is-called',
   example: null,
@@ -14,7 +17,13 @@ export default defineScene<null>({
   script(_, show) {
     const cluster = ourCluster()
     const { step } = tell(cluster, {
-      actors: ['kubectl', 'deployment-controller', 'replicaset-controller', 'endpointslice-controller', 'kube-scheduler'],
+      actors: [
+        'kubectl',
+        'deployment-controller',
+        'replicaset-controller',
+        'endpointslice-controller',
+        'kube-scheduler',
+      ],
       cards: ['Deployment/web'],
       nodes: ['node-1', 'node-2', 'node-4'],
     })
@@ -24,7 +33,17 @@ export default defineScene<null>({
     const later = checkpoint(cluster)
     pass(later, 60_000)
     // It stores in etcd, answers who asks, and tells who watches; anything else would be a call.
-    const called = later.trace.find(({ kind, from, to }) => from === 'kube-apiserver' && !to.startsWith('etcd') && kind !== 'Response' && kind !== 'WatchEvent')
-    show('asked', {}, { ...asked, answer: { key: 'called', params: { who: called ? called.to.split('/')[0]!.replace('kube-', '') : 'nobody' } } })
+    const called = later.trace.find(
+      ({ kind, from, to }) =>
+        from === 'kube-apiserver' && !to.startsWith('etcd') && kind !== 'Response' && kind !== 'WatchEvent',
+    )
+    show(
+      'asked',
+      {},
+      {
+        ...asked,
+        answer: { key: 'called', params: { who: called ? called.to.split('/')[0]!.replace('kube-', '') : 'nobody' } },
+      },
+    )
   },
 })

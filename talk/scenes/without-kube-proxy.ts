@@ -25,13 +25,32 @@ export default defineScene<null>({
     operate(cluster, { op: 'stop', actor: `kube-proxy/${via}` })
     show('stopped', { node: via }, visited(callAcross(nodes, cluster, `kernel/${via}`, address, port)))
 
-    operate(cluster, killProgram('node-4', `default/${list(cluster, 'pods').find(pod => shortName(pod) === lost)!.metadata.name}`, { times: 30 }))
+    operate(
+      cluster,
+      killProgram('node-4', `default/${list(cluster, 'pods').find(pod => shortName(pod) === lost)!.metadata.name}`, {
+        times: 30,
+      }),
+    )
     step([`endpointslice-controller writes ${slice}`], { [`Pod/${lost}`]: says('not-ready'), [slice]: addresses(2, 3) })
-    show('changed', { pod: heard(lost), node: via }, drawn(step([`${slice} wakes ${others('kube-proxy')}`, `${others('kube-proxy')} writes ${others('kernel')}`])))
+    show(
+      'changed',
+      { pod: heard(lost), node: via },
+      drawn(step([`${slice} wakes ${others('kube-proxy')}`, `${others('kube-proxy')} writes ${others('kernel')}`])),
+    )
 
     // The old rule still picks one of three: sooner or later the one that is gone.
     const refused = callInVain(cluster, `kernel/${via}`, address, port)
     const asked = visited()
-    show('old-rule', { pod: heard(lost), node: via }, { ...asked, messages: [...asked.messages!, { id: `m${refused.id}`, kind: 'visits', from: `${via}/kernel`, to: lost, word: '', failed: true }] })
+    show(
+      'old-rule',
+      { pod: heard(lost), node: via },
+      {
+        ...asked,
+        messages: [
+          ...asked.messages!,
+          { id: `m${refused.id}`, kind: 'visits', from: `${via}/kernel`, to: lost, word: '', failed: true },
+        ],
+      },
+    )
   },
 })

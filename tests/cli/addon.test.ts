@@ -14,7 +14,14 @@ afterAll(() => rm(folder, { recursive: true, force: true }))
 
 it('gives a deck one tag, and nothing that Slidev would take for its layouts, styles or settings', async () => {
   expect(await readdir(join(folder, 'components'))).toEqual(['Scene.js'])
-  expect((await readdir(folder)).sort()).toEqual(['LICENSE', 'README.md', 'components', 'lib', 'package.json', 'scenes'])
+  expect((await readdir(folder)).sort()).toEqual([
+    'LICENSE',
+    'README.md',
+    'components',
+    'lib',
+    'package.json',
+    'scenes',
+  ])
 })
 
 it('holds pictures and their words, and neither cluster nor compiler', async () => {
@@ -28,7 +35,9 @@ it('holds pictures and their words, and neither cluster nor compiler', async () 
 
 it('styles the scene alone', async () => {
   const style = await readFile(join(folder, 'lib/scene.css'), 'utf8')
-  const selectors = [...style.replace(/\/\*.*?\*\//gs, '').matchAll(/^([^\s@{}][^{}]*)\{/gm)].flatMap(([, list]) => list!.split(/,(?![^(]*\))/)).map(one => one.trim())
+  const selectors = [...style.replace(/\/\*.*?\*\//gs, '').matchAll(/^([^\s@{}][^{}]*)\{/gm)]
+    .flatMap(([, list]) => list!.split(/,(?![^(]*\))/))
+    .map(one => one.trim())
   expect(selectors.length).toBeGreaterThan(5)
   expect(selectors.filter(selector => !/\.(?:podium-|board-)/.test(selector))).toEqual([])
 })

@@ -42,7 +42,9 @@ describe.skipIf(process.platform === 'win32')('finding a browser', () => {
     await program('chromium', 0)
     const { code, error } = find({ PODIUM_CHROMIUM: join(folder, 'typo') })
     expect(code).toBe(1)
-    expect(error).toBe(`PODIUM_CHROMIUM: ${join(folder, 'typo')} is not a browser that starts: correct the path or unset it`)
+    expect(error).toBe(
+      `PODIUM_CHROMIUM: ${join(folder, 'typo')} is not a browser that starts: correct the path or unset it`,
+    )
   })
 
   it('passes over one that does not start', async () => {
@@ -59,7 +61,10 @@ describe.skipIf(process.platform === 'win32')('finding a browser', () => {
   it.skipIf(process.platform === 'darwin')('says what to do where there is none and none can be installed', () => {
     const { code, error } = find({})
     expect(code).toBe(1)
-    expect(error).toBe('No Chromium or Chrome found, and none could be installed: install Chromium or Chrome, or set PODIUM_CHROMIUM to the path of one')
+    expect(error).toBe(
+      'No Chromium or Chrome found, and none could be installed: '
+      + 'install Chromium or Chrome, or set PODIUM_CHROMIUM to the path of one',
+    )
   })
 })
 

@@ -14,7 +14,9 @@ function thrown(action: () => void): unknown {
 }
 
 it('says of a mistake on the command line what is wrong, in a sentence', () => {
-  expect(explain(thrown(() => parseArgs({ args: ['--langue', 'fr'], options: {} })))).toBe('Unknown option \'--langue\'')
+  expect(explain(thrown(() => parseArgs({ args: ['--langue', 'fr'], options: {} })))).toBe(
+    'Unknown option \'--langue\'',
+  )
 })
 
 it('says what a person can mend in a line, and shows where an error of the program comes from', () => {

@@ -20,10 +20,22 @@ async function session(outcomes: (string[] | Error)[]): Promise<{ terminal: stri
 }
 
 it('a warning is said once, not again when it stands a line lower, and its end is said', async () => {
-  expect(await session([['a.md:7: picture'], ['a.md:8: picture'], ['a.md:3: link', 'a.md:8: picture', 'a.md:9: link'], ['a.md:3: link'], [], []])).toEqual([
+  expect(
+    await session([
+      ['a.md:7: picture'],
+      ['a.md:8: picture'],
+      ['a.md:3: link', 'a.md:8: picture', 'a.md:9: link'],
+      ['a.md:3: link'],
+      [],
+      [],
+    ]),
+  ).toEqual([
     { terminal: ['a.md:7: picture'], slides: ['quiet', 'a.md:7: picture'] },
     { terminal: [], slides: [] },
-    { terminal: ['a.md:3: link\na.md:8: picture\na.md:9: link'], slides: ['quiet', 'a.md:3: link\nand 1 more in the terminal'] },
+    {
+      terminal: ['a.md:3: link\na.md:8: picture\na.md:9: link'],
+      slides: ['quiet', 'a.md:3: link\nand 1 more in the terminal'],
+    },
     { terminal: [], slides: [] },
     { terminal: ['No warnings any more.'], slides: [] },
     { terminal: [], slides: [] },

@@ -12,7 +12,11 @@ it('keeps the decks of articles that have the same name in different folders, ho
   const write = (name: string) => {
     mkdirSync(join(folder, name), { recursive: true })
     writeFileSync(join(folder, name, 'index.md'), `# About ${name}\n\n## A heading\n\nWords.\n`)
-    const { stdout } = spawnSync(process.execPath, [join(projectRoot, 'src/cli/podium.ts'), 'deck', join(name, 'index.md'), '--lang', 'en', '--out', 'decks'], { cwd: folder, encoding: 'utf8' })
+    const { stdout } = spawnSync(
+      process.execPath,
+      [join(projectRoot, 'src/cli/podium.ts'), 'deck', join(name, 'index.md'), '--lang', 'en', '--out', 'decks'],
+      { cwd: folder, encoding: 'utf8' },
+    )
     return stdout.split(':')[0]!
   }
   const [birds, fish] = [write('birds'), write('fish')]

@@ -25,10 +25,19 @@ const states = 'stateDiagram-v2\n  [*] --> Open\n  Open --> Closed: push'
 const stepped = `${flowchart}\n  %% step ask`
 
 it('draws an article\'s diagrams, says where one is broken, and lets none lead out of the deck', async () => {
-  const wanted = [{ source: broken, line: 10 }, { source: classes, line: 20 }, { source: flowchart, line: 30 }, { source: 'no diagram', line: 40 }, ...[long, marked, stepped, states, pie].map(source => ({ source, line: 50 }))]
+  const wanted = [
+    { source: broken, line: 10 },
+    { source: classes, line: 20 },
+    { source: flowchart, line: 30 },
+    { source: 'no diagram', line: 40 },
+    ...[long, marked, stepped, states, pie].map(source => ({ source, line: 50 })),
+  ]
   const drawn = await drawDiagrams(wanted, 'a.md', '/deck/a.md')
   const { diagrams, files, problems } = drawn
-  expect(problems).toEqual([expect.stringMatching(/^a\.md:14: Mermaid can't read .*"read -->"/), expect.stringMatching(/^a\.md:40: Mermaid knows no such kind/)])
+  expect(problems).toEqual([
+    expect.stringMatching(/^a\.md:14: Mermaid can't read .*"read -->"/),
+    expect.stringMatching(/^a\.md:40: Mermaid knows no such kind/),
+  ])
   expect([...diagrams.keys()]).toEqual([classes, flowchart, long, marked, stepped, states, pie])
   const svgs = [...files.values()].map(String)
   for (const svg of svgs) {
@@ -40,8 +49,10 @@ it('draws an article\'s diagrams, says where one is broken, and lets none lead o
   expect(svgs[1]).toContain('>Done<')
   expect(svgs[1]).not.toContain('<style')
 
-  // Each line is a click, on all slides that a long sequence takes, unless the fence names other lines or the source other steps.
-  const stepsOf = (source: string) => diagrams.get(source)!.map(({ name }) => readDrawing(String(files.get(`/deck/images/${name}.svg`)))!.film?.steps)
+  // Each line is a click, on all slides that a long sequence takes, unless the fence names other lines or the source
+  // other steps.
+  const stepsOf = (source: string) =>
+    diagrams.get(source)!.map(({ name }) => readDrawing(String(files.get(`/deck/images/${name}.svg`)))!.film?.steps)
   expect(stepsOf(flowchart)).toEqual([[[], [0], [1, 2]]])
   expect(stepsOf(long).length).toBeGreaterThan(1)
   expect(stepsOf(long).map(steps => steps![0])).toEqual(stepsOf(long).map(() => []))

@@ -5,7 +5,12 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { wholeArticles } from '../../src/cli/deck/half-saved.ts'
 
-const article = (word: string) => Array.from({ length: 300 }, (_, i) => `Line ${i} of an article about ${i === 7 ? word : 'clusters'}.\n`).join('')
+function article(word: string) {
+  return Array.from(
+    { length: 300 },
+    (_, i) => `Line ${i} of an article about ${i === 7 ? word : 'clusters'}.\n`,
+  ).join('')
+}
 
 let folder: string
 let path: string
@@ -37,7 +42,12 @@ it('refuses what stays without its larger half once, and takes it when it is sav
 })
 
 it('takes other edits at once: a word, a new end, another article', async () => {
-  for (const text of [article('nodes'), `${article('nodes')}A new end`, article('nodes').slice(0, 9000), '# Another article\n\nOf two lines.\n']) {
+  for (const text of [
+    article('nodes'),
+    `${article('nodes')}A new end`,
+    article('nodes').slice(0, 9000),
+    '# Another article\n\nOf two lines.\n',
+  ]) {
     await writeFile(path, text)
     await assertWhole(path)
   }

@@ -12,7 +12,9 @@ it('accepts pages that hold every title and word, however they are spaced', () =
 })
 
 it('finds a page too many', () => {
-  expect(missing(slides, ['Two layers The control plane decides; nodes carry out.', 'etcd', ''])).toEqual(['3 pages instead of 2'])
+  expect(missing(slides, ['Two layers The control plane decides; nodes carry out.', 'etcd', ''])).toEqual([
+    '3 pages instead of 2',
+  ])
 })
 
 it('finds an empty page and a page without its words', () => {
@@ -25,7 +27,9 @@ it('finds an empty page and a page without its words', () => {
 it('reads pages from right to left, whose letters come as they are drawn', () => {
   const hebrew = [{ slide: 1, title: 'מי עונה', isChapter: false, text: 'מי עונה השרת' }]
   expect(missing(hebrew, ['הנוע ימ תרשה'])).toEqual([])
-  expect(missing(hebrew, ['2 / 4'])).toEqual(['this machine has no font with Hebrew letters: install one, such as Noto Sans Hebrew'])
+  expect(missing(hebrew, ['2 / 4'])).toEqual([
+    'this machine has no font with Hebrew letters: install one, such as Noto Sans Hebrew',
+  ])
 })
 
 it('prints the slides of a range, each once and in order', () => {

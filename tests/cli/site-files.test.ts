@@ -51,7 +51,12 @@ describe('a text that an article brings in', () => {
     write(join(top, 'other.txt'), 'other')
     write(join(top, 'talk', 'code', 'a.py'), 'print(1)')
     const alone = findTexts(write(join(top, 'talk', 'a.md'), ''))
-    expect([alone('code/a.py'), alone('@/a.py'), alone('../other.txt'), alone(join(top, 'other.txt'))]).toEqual(['print(1)', 'print(1)', undefined, undefined])
+    expect([alone('code/a.py'), alone('@/a.py'), alone('../other.txt'), alone(join(top, 'other.txt'))]).toEqual([
+      'print(1)',
+      'print(1)',
+      undefined,
+      undefined,
+    ])
     write(join(top, 'mkdocs.yml'), '')
     expect(findTexts(join(top, 'talk', 'a.md'))('../other.txt')).toBe('other')
   })
@@ -63,13 +68,20 @@ describe('a text that an article brings in', () => {
     write(join(top, 'talk', 'server.pem'), 'x')
     write(join(top, 'outside.txt'), 'x')
     symlinkSync(join(top, 'outside.txt'), join(top, 'talk', 'link.txt'))
-    expect(['.env', 'server.pem', 'link.txt', 'none.txt'].map(findTexts(article))).toEqual([undefined, undefined, undefined, undefined])
+    expect(['.env', 'server.pem', 'link.txt', 'none.txt'].map(findTexts(article))).toEqual([
+      undefined,
+      undefined,
+      undefined,
+      undefined,
+    ])
   })
 })
 
 describe('the size of an SVG', () => {
   it('is in its opening tag, however long that is', () => {
-    expect(svgSize(`<?xml version="1.0"?><svg content="${'&lt;mxfile&gt;'.repeat(1000)}" width="321px" height='123px'>`)).toEqual({ width: 321, height: 123 })
+    expect(
+      svgSize(`<?xml version="1.0"?><svg content="${'&lt;mxfile&gt;'.repeat(1000)}" width="321px" height='123px'>`),
+    ).toEqual({ width: 321, height: 123 })
     expect(svgSize('<svg width="100%" viewBox="0 0 300 200"></svg>')).toEqual({ width: 300, height: 200 })
     expect(svgSize('<svg height="100" viewBox="0 0 300 200"></svg>')).toEqual({ width: 150, height: 100 })
     expect(svgSize('<svg></svg>')).toBeUndefined()

@@ -24,12 +24,20 @@ it('offers each deck in its own language, with titles as text', () => {
   const page = startPage(decks)
   expect(page).toContain('<h1>Kubernetes &lt;architecture&gt;</h1>')
   expect(page).toContain('<h1>L’architecture &amp; Kubernetes</h1>')
-  expect(page.match(/href="(?:en|fr|play)\/[^"]*"/g)).toEqual(['href="en/"', 'href="play/en.html#tasks"', 'href="fr/"', 'href="play/fr.html#tasks"'])
+  expect(page.match(/href="(?:en|fr|play)\/[^"]*"/g)).toEqual([
+    'href="en/"',
+    'href="play/en.html#tasks"',
+    'href="fr/"',
+    'href="play/fr.html#tasks"',
+  ])
 })
 
 it('shows the machine that was lost beside the way to the cluster, whatever its scene is given', () => {
   const scene = readableScene([playChapter(nodeLost as Scene).chapter], 'en')
-  const reading = { around: { scenes: new Map([['node-lost', { file: 'node-lost-with-input', isQuestion: false, scene }]]) }, reading: { passages: [], meta: {} } } as unknown as DeckReading
+  const reading = {
+    around: { scenes: new Map([['node-lost', { file: 'node-lost-with-input', isQuestion: false, scene }]]) },
+    reading: { passages: [], meta: {} },
+  } as unknown as DeckReading
   const [, picture] = startPage(decks.slice(0, 1), [reading]).split('href="play/en.html#tasks"')
   expect(picture!.split('</a>')[0]).toMatch(/<svg[^>]*viewBox="360 230 508 136"[\s\S]*node-2/)
 })

@@ -23,13 +23,19 @@ describe('an audit log', () => {
   })
 
   it('that has nothing to tell says so in one line', async () => {
-    await expect(storyOfLog(log, 'day')).rejects.toThrow(/^--from-audit .*: nothing was written in namespace day; name another with -n: night$/)
+    await expect(storyOfLog(log, 'day')).rejects.toThrow(
+      /^--from-audit .*: nothing was written in namespace day; name another with -n: night$/,
+    )
     await expect(storyOfLog(join(folder, 'none'))).rejects.toThrow(/^--from-audit .*none: there is no such file$/)
     writeFileSync(join(folder, 'cut.gz'), readFileSync(log).subarray(0, 5_000))
-    await expect(storyOfLog(join(folder, 'cut.gz'), 'night')).rejects.toThrow(/^--from-audit .*cut\.gz: unexpected end of file$/)
+    await expect(storyOfLog(join(folder, 'cut.gz'), 'night')).rejects.toThrow(
+      /^--from-audit .*cut\.gz: unexpected end of file$/,
+    )
     const other = join(folder, 'other.log')
     writeFileSync(other, 'GET / 200\n{"a":1}\n')
-    await expect(storyOfLog(other)).rejects.toThrow(/: this is no audit log of an API server, or nothing was written in it$/)
+    await expect(storyOfLog(other)).rejects.toThrow(
+      /: this is no audit log of an API server, or nothing was written in it$/,
+    )
   })
 })
 
@@ -37,9 +43,26 @@ describe('a story in an article', () => {
   const mark = 'story rollout.story without EndpointSlice kube-system/\n9 Three pods run.\n10 One word: “1.26”.\n'
 
   it('names its file, what is left out, and a sentence a line', () => {
-    expect(readMark(mark)).toEqual({ mark: { plan: { scene: 'cluster-story', input: { file: 'rollout.story', without: ['EndpointSlice', 'kube-system/'], cues: [[9, 'Three pods run.'], [10, 'One word: “1.26”.']] } } }, problems: [] })
+    expect(readMark(mark)).toEqual({
+      mark: {
+        plan: {
+          scene: 'cluster-story',
+          input: {
+            file: 'rollout.story',
+            without: ['EndpointSlice', 'kube-system/'],
+            cues: [
+              [9, 'Three pods run.'],
+              [10, 'One word: “1.26”.'],
+            ],
+          },
+        },
+      },
+      problems: [],
+    })
     expect(readMark('story').problems).toEqual(['story needs a file after it, such as story rollout.story'])
-    expect(readMark('story a.story\nthen this').problems).toEqual(['story needs a line\'s number before "then this": podium story a.story lists them'])
+    expect(readMark('story a.story\nthen this').problems).toEqual([
+      'story needs a line\'s number before "then this": podium story a.story lists them',
+    ])
   })
 
   it('stands in the deck, and nothing from before or after', () => {

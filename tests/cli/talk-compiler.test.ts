@@ -28,8 +28,12 @@ afterAll(async () => {
 })
 
 it('starts no whole compile for a saved article: the same thread writes that deck alone', async () => {
-  const [english, french] = ['slides.short.md', 'slides.fr.short.md'].map(name => join(folder, name)) as [string, string]
-  const [englishArticle, frenchArticle] = ['en', 'fr'].map(language => articleOf(config.decks.find(deck => deck.language === language)!)) as [string, string]
+  const [english, french] = ['slides.short.md', 'slides.fr.short.md'].map(name => join(folder, name)) as [
+    string,
+    string,
+  ]
+  const [englishArticle, frenchArticle] = ['en', 'fr'].map(language =>
+    articleOf(config.decks.find(deck => deck.language === language)!)) as [string, string]
   const again = vi.fn()
   const compile = talkCompiler('en', true, folder)
 

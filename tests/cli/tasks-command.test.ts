@@ -15,7 +15,8 @@ it('plays each task of an article, and says with its line what is wrong', async 
     fence('goal: Begin', 'solved: 4 pods', 'begin:', '- kubectl craete', 'solution: kubectl get pods'),
   ].join(''))
   const told: string[] = []
-  await playTasks(await tasksOfArticle(join(folder, 'my.md')), ({ line, problem = 'solved' }) => told.push(`${line} ${problem}`))
+  await playTasks(await tasksOfArticle(join(folder, 'my.md')), ({ line, problem = 'solved' }) =>
+    told.push(`${line} ${problem}`))
   await rm(folder, { recursive: true })
   expect(told).toEqual([
     '1 solved',

@@ -36,7 +36,14 @@ const login = `sequenceDiagram
   Note over Browser,App: done`
 
 it('takes each line that draws an arrow or a note for a click', async () => {
-  expect(await clicks(login)).toEqual([[], ['Browser>App'], ['App>App'], ['App>Browser'], ['App>Browser'], ['Browser>App']])
+  expect(await clicks(login)).toEqual([
+    [],
+    ['Browser>App'],
+    ['App>App'],
+    ['App>Browser'],
+    ['App>Browser'],
+    ['Browser>App'],
+  ])
   expect(await clicks(`flowchart LR
   subgraph back [Back]
     lb{Load balancer} --> a1 & a2
@@ -85,7 +92,11 @@ it('finds what happens at once in a state, and what requirements ask for', async
 })
 
 it('takes other lines as Slidev reads those of code', async () => {
-  expect(await clicks(login, '6,9-11|all|13')).toEqual([['Browser>App', 'App>App', 'App>Browser'], 'all', ['App>Browser']])
+  expect(await clicks(login, '6,9-11|all|13')).toEqual([
+    ['Browser>App', 'App>App', 'App>Browser'],
+    'all',
+    ['App>Browser'],
+  ])
   expect(await clicks(login, 'none|1-5|99|9-')).toEqual([[], [], [], []])
 })
 
@@ -97,7 +108,8 @@ it('leaves alone what has nothing to unfold, or a mistake', async () => {
 
 it('lets arrows of one click set out when their beginnings are reached, and messages one after the other', () => {
   const moves = [['a', 'b'], ['b', 'c'], ['b', 'd']].map(([from, to], i) => ({ id: `${i}`, from: from!, to: to! }))
-  const of = (kind: Film['kind'], step: number | 'whole') => momentOf({ kind, moves, parts: [], steps: [[], [0, 1, 2], 'all'] }, step)
+  const of = (kind: Film['kind'], step: number | 'whole') =>
+    momentOf({ kind, moves, parts: [], steps: [[], [0, 1, 2], 'all'] }, step)
   expect([...of('flowchart', 1).beats.values()]).toEqual([0, 1, 1])
   expect([...of('sequence', 1).beats.values()]).toEqual([0, 1, 2])
   expect(of('sequence', 0)).toMatchObject({ now: new Set(), past: new Set() })

@@ -22,8 +22,13 @@ function isTaken(port: number) {
 /** As npm does it: a process, a shell below it, and the command below that. */
 function start() {
   const command = `${JSON.stringify(process.execPath)} bin/podium.js cluster --kubeconfig ${join(folder, 'config')}; true`
-  const npm = `require('node:child_process').spawn('sh', ['-c', ${JSON.stringify(command)}], { stdio: 'inherit' }).on('close', () => process.exit())`
-  const child = spawn(process.execPath, ['-e', npm], { cwd: projectRoot, env: { ...process.env, npm_execpath: 'npm' }, stdio: ['ignore', 'pipe', 'inherit'] })
+  const npm = `require('node:child_process').spawn('sh', ['-c', ${JSON.stringify(command)}], { stdio: `
+    + `'inherit' }).on('close', () => process.exit())`
+  const child = spawn(process.execPath, ['-e', npm], {
+    cwd: projectRoot,
+    env: { ...process.env, npm_execpath: 'npm' },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
   return new Promise<{ kill: () => void, port: number }>((resolve, reject) => {
     let output = ''
     child.stdout.on('data', (chunk) => {
@@ -36,9 +41,12 @@ function start() {
   })
 }
 
-it.skipIf(process.platform === 'win32')('a server ends when npm is killed, though the shell between them stays', async () => {
-  const { kill, port } = await start()
-  expect(await isTaken(port)).toBe(true)
-  kill()
-  await expect.poll(() => isTaken(port), { timeout: 10_000 }).toBe(false)
-})
+it.skipIf(process.platform === 'win32')(
+  'a server ends when npm is killed, though the shell between them stays',
+  async () => {
+    const { kill, port } = await start()
+    expect(await isTaken(port)).toBe(true)
+    kill()
+    await expect.poll(() => isTaken(port), { timeout: 10_000 }).toBe(false)
+  },
+)

@@ -27,8 +27,18 @@ it('draws any flowchart as narrow as a phone, with all its words in letters that
   expect(Number(/width="([\d.]+)"/.exec(svg)![1])).toBe(width)
   expect(type).toBeGreaterThanOrEqual(leastType)
   const words = svg.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
-  for (const name of ['Somebody asks', 'Store in the north', 'Store in the south', 'Store in the east', 'Store in the west', 'Far away', 'sends it on', 'Post'])
+  for (const name of [
+    'Somebody asks',
+    'Store in the north',
+    'Store in the south',
+    'Store in the east',
+    'Store in the west',
+    'Far away',
+    'sends it on',
+    'Post',
+  ]) {
     expect(words).toContain(name)
+  }
 })
 
 it('draws nothing where letters would be too small', async () => {

@@ -24,7 +24,9 @@ spec:
     metadata: { labels: { app: web } }
     spec: { containers: [{ name: web, image: nginx }] }
 `
-const ready = (cluster: ReturnType<typeof startCluster>) => list<Deployment>(cluster, 'deployments')[0]?.status?.readyReplicas ?? 0
+function ready(cluster: ReturnType<typeof startCluster>) {
+  return list<Deployment>(cluster, 'deployments')[0]?.status?.readyReplicas ?? 0
+}
 
 describe('a whole cluster', () => {
   it('brings a Deployment from a manifest to ready pods', () => {
@@ -52,7 +54,11 @@ describe('a whole cluster', () => {
 
   it('has an address for each of its nodes, and a range for their pods, however many there are', () => {
     const numbers = Array.from({ length: 1_000 }, (_, index) => index + 1)
-    for (const addresses of [numbers.map(machineAddress), numbers.map(n => podRange(n).replace('.0/24', '.1')), numbers.map(balancerAddress)]) {
+    for (const addresses of [
+      numbers.map(machineAddress),
+      numbers.map(n => podRange(n).replace('.0/24', '.1')),
+      numbers.map(balancerAddress),
+    ]) {
       expect(addresses.filter(isIPv4)).toHaveLength(1_000)
       expect(new Set(addresses).size).toBe(1_000)
     }
@@ -61,7 +67,9 @@ describe('a whole cluster', () => {
 
   it('refuses in the API server\'s words', () => {
     const cluster = startCluster({ nodes: 1 })
-    expect(() => kubectl(cluster, { method: 'GET', path: '/api/v1/namespaces/default/pods/web' })).toThrow('pods "web" not found')
+    expect(() => kubectl(cluster, { method: 'GET', path: '/api/v1/namespaces/default/pods/web' })).toThrow(
+      'pods "web" not found',
+    )
     expect(() => create(cluster, 'kind: Pod')).toThrow('line 1: apiVersion is missing')
   })
 })

@@ -31,6 +31,8 @@ describe('podium-slides/cluster', () => {
     const { from, to, at } = cluster.step()
     expect([from, to].join(' ')).toMatch(/kube|etcd/)
     expect(at).toBe(cluster.now)
-    expect(() => cluster.stop('node-9')).toThrow(/^node-9: there is no such node or program; there are .*kube-scheduler/)
+    expect(() => cluster.stop('node-9')).toThrow(
+      /^node-9: there is no such node or program; there are .*kube-scheduler/,
+    )
   })
 })

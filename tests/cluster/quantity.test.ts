@@ -1,6 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { addQuantities, compareQuantities, formatQuantity, milliValue, parseQuantity, QuantityError, wholeValue } from '../../cluster/quantity.ts'
+import {
+  addQuantities,
+  compareQuantities,
+  formatQuantity,
+  milliValue,
+  parseQuantity,
+  QuantityError,
+  wholeValue,
+} from '../../cluster/quantity.ts'
 
 describe('parseQuantity and formatQuantity', () => {
   it.each([
@@ -61,11 +69,32 @@ describe('parseQuantity and formatQuantity', () => {
     ['1e99999999', `unable to parse quantity's suffix`],
   ])('refuses %j, naming the field', (text, reason) => {
     expect(() => parseQuantity(text, 'spec.containers[0].resources.requests.cpu')).toThrow(QuantityError)
-    expect(() => parseQuantity(text, 'spec.containers[0].resources.requests.cpu')).toThrow(`spec.containers[0].resources.requests.cpu: Invalid value: ${JSON.stringify(text)}: ${reason}`)
+    expect(() => parseQuantity(text, 'spec.containers[0].resources.requests.cpu')).toThrow(
+      `spec.containers[0].resources.requests.cpu: Invalid value: ${JSON.stringify(text)}: ${reason}`,
+    )
   })
 
   it('prints every canonical text as it came, and keeps the amount of any', () => {
-    const suffix = fc.constantFrom('', 'n', 'u', 'm', 'k', 'M', 'G', 'T', 'P', 'E', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'e3', 'e-6', 'E+2')
+    const suffix = fc.constantFrom(
+      '',
+      'n',
+      'u',
+      'm',
+      'k',
+      'M',
+      'G',
+      'T',
+      'P',
+      'E',
+      'Ki',
+      'Mi',
+      'Gi',
+      'Ti',
+      'Pi',
+      'e3',
+      'e-6',
+      'E+2',
+    )
     const text = fc.tuple(fc.constantFrom('', '-', '+'), fc.nat(99999), fc.option(fc.nat(999)), suffix)
       .map(([sign, whole, fraction, end]) => `${sign}${whole}${fraction === null ? '' : `.${fraction}`}${end}`)
     fc.assert(fc.property(text, (given) => {

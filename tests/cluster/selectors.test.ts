@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { labelSelector, requirementHolds, SelectorError, selectorFromLabels, selectorMatches } from '../../cluster/selectors.ts'
+import {
+  labelSelector,
+  requirementHolds,
+  SelectorError,
+  selectorFromLabels,
+  selectorMatches,
+} from '../../cluster/selectors.ts'
 
 describe('labelSelector', () => {
   it('matches nothing when absent, everything when empty', () => {
@@ -10,7 +16,10 @@ describe('labelSelector', () => {
   })
 
   it('needs every label and every expression', () => {
-    const selector = labelSelector({ matchLabels: { app: 'web' }, matchExpressions: [{ key: 'tier', operator: 'NotIn', values: ['back'] }] })
+    const selector = labelSelector({
+      matchLabels: { app: 'web' },
+      matchExpressions: [{ key: 'tier', operator: 'NotIn', values: ['back'] }],
+    })
     expect(selectorMatches(selector, { app: 'web' })).toBe(true)
     expect(selectorMatches(selector, { app: 'web', tier: 'front' })).toBe(true)
     expect(selectorMatches(selector, { app: 'web', tier: 'back' })).toBe(false)
@@ -18,7 +27,9 @@ describe('labelSelector', () => {
   })
 
   it('does not take what every object inherits for a label', () => {
-    expect(selectorMatches(labelSelector({ matchExpressions: [{ key: 'constructor', operator: 'Exists' }] }), {})).toBe(false)
+    expect(selectorMatches(labelSelector({ matchExpressions: [{ key: 'constructor', operator: 'Exists' }] }), {})).toBe(
+      false,
+    )
   })
 
   it.each([

@@ -36,16 +36,28 @@ const names = ['a', 'b', 'c']
 
 function createNodes(seed: number): Simulation {
   const simulation = createSimulation({ seed, latency: 1, jitter: 5 })
-  for (const name of names)
-    addActor(simulation, name, 'node', { peers: names.filter(peer => peer !== name), starts: 0, got: [], beats: 0, resets: [] } satisfies Node)
+  for (const name of names) {
+    addActor(simulation, name, 'node', {
+      peers: names.filter(peer => peer !== name),
+      starts: 0,
+      got: [],
+      beats: 0,
+      resets: [],
+    } satisfies Node)
+  }
   return simulation
 }
 
 const operations: fc.Arbitrary<Operation> = fc.oneof(
   fc.record({ op: fc.constantFrom('stop', 'start', 'pause', 'resume'), actor: fc.constantFrom(...names) }),
-  fc.record({ op: fc.constantFrom('cut', 'heal'), between: fc.constantFrom<[string, string]>(['a', 'b'], ['b', 'c'], ['c', 'a']) }),
+  fc.record({
+    op: fc.constantFrom('cut', 'heal'),
+    between: fc.constantFrom<[string, string]>(['a', 'b'], ['b', 'c'], ['c', 'a']),
+  }),
 )
-const faults = fc.array(fc.record({ operation: operations, after: fc.integer({ min: 1, max: 300 }) }), { maxLength: 12 })
+const faults = fc.array(fc.record({ operation: operations, after: fc.integer({ min: 1, max: 300 }) }), {
+  maxLength: 12,
+})
 
 describe('event queue', () => {
   it('gives what is due first, and of equal times what was made first', () => {
@@ -103,8 +115,12 @@ describe('simulation', () => {
     runTo(simulation, handlers, 500)
     for (const from of names) {
       for (const to of names) {
-        const arrived = simulation.trace.filter(message => message.received !== undefined && message.from === from && message.to === to)
-        expect(arrived.map(({ received }) => received)).toEqual(arrived.map(({ received }) => received!).sort((a, b) => a - b))
+        const arrived = simulation.trace.filter(
+          message => message.received !== undefined && message.from === from && message.to === to,
+        )
+        expect(arrived.map(({ received }) => received)).toEqual(
+          arrived.map(({ received }) => received!).sort((a, b) => a - b),
+        )
       }
     }
   })
@@ -149,7 +165,9 @@ describe('simulation', () => {
     const { beats } = simulation.actors.b!.state as Node
     runTo(simulation, handlers, 200)
     expect(simulation.actors.b!.state.beats).toBe(beats)
-    expect(simulation.trace.filter(({ to, sent }) => to === 'b' && sent > 100 && sent < 180).every(({ lost }) => lost)).toBe(true)
+    expect(
+      simulation.trace.filter(({ to, sent }) => to === 'b' && sent > 100 && sent < 180).every(({ lost }) => lost),
+    ).toBe(true)
     expect(simulation.actors.a!.state.resets[0]).toMatch(/^b 10/)
     expect(simulation.actors.a!.state.resets.length).toBeGreaterThan(3)
     operate(simulation, { op: 'start', actor: 'b' })

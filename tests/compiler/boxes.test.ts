@@ -15,7 +15,9 @@ describe('boxes', () => {
   })
 
   it('may hold code and other boxes, and are code where they are shown as code', () => {
-    const deck = text('````warn header="`lock` comes first"\nTwice:\n\n```js run\n*!*lock*/!*()\n\n*!*\nlock()\n*/!*\n```\n````')
+    const deck = text(
+      '````warn header="`lock` comes first"\nTwice:\n\n```js run\n*!*lock*/!*()\n\n*!*\nlock()\n*/!*\n```\n````',
+    )
     expect(deck).toContain('```js\nlock()\n\nlock()\n```')
     expect(text('````md\n```admonish\nIt is wet.\n```\n````')).toContain('````md\n```admonish\nIt is wet.\n```\n````')
     expect(said('````{note}\n```{tip}\nOne.\n```\nTwo.\n````')).toBe('One. Two.')
@@ -64,8 +66,14 @@ $$ (width)`, { file: 'a.md' })
 })
 
 describe('a heading in a box', () => {
-  const article = (heading: string) => `# Bread\n\n## Knead\n\nTen minutes, see [hands](#wet-hands).\n\n::: callout\n${heading}\n\nThey keep the dough off.\n:::\n\n## Rise\n\nAn hour.`
-  const titles = (markdown: string, options = {}) => compile(markdown, { file: 'a.md', ...options }).slides.slice(1, -1).map(({ title }) => plainText(title))
+  const article = (heading: string) =>
+    '# Bread\n\n## Knead\n\nTen minutes, see [hands](#wet-hands).\n\n::: callout\n'
+    + `${heading}\n\nThey keep the dough off.\n:::\n\n## Rise\n\nAn hour.`
+  const titles = (markdown: string, options = {}) =>
+    compile(markdown, { file: 'a.md', ...options })
+      .slides
+      .slice(1, -1)
+      .map(({ title }) => plainText(title))
 
   it('is the box\'s own, and links find it', () => {
     expect(titles(article('## Wet hands'))).toEqual(['Knead', 'Rise'])
@@ -75,7 +83,11 @@ describe('a heading in a box', () => {
   it.each([
     ['an id', '## Wet hands {#hands}', {}],
     ['a mark', '## Wet hands\n\n<!-- slide: minutes 2 -->', {}],
-    ['an entry of the plan', '## Wet hands', { plan: { article: 'a.md', output: 'a.md', language: 'en', slides: { 'wet-hands': { minutes: 2 } } } }],
+    [
+      'an entry of the plan',
+      '## Wet hands',
+      { plan: { article: 'a.md', output: 'a.md', language: 'en', slides: { 'wet-hands': { minutes: 2 } } } },
+    ],
   ])('has a slide of its own where its author gives it %s', (_, heading, options) => {
     const { slides, warnings } = compile(article(heading), { file: 'a.md', ...options })
     expect(titles(article(heading), options)).toEqual(['Knead', 'Wet hands', 'Rise'])

@@ -9,12 +9,16 @@ const findImage = (url: string) => ({ url: `./images/${url}`, width: 400, height
 /** What teachers bring that was written for other tools, and went wrong once. */
 describe('a directive that holds another fence', () => {
   it('is a picture with its caption, and what else it holds stands below', () => {
-    expect(text('::::{figure} a.png\nThe mill,\nin June\n\n```{note}\nIt is *wet*.\n```\n::::')).toContain('alt="The mill, in June"')
+    expect(text('::::{figure} a.png\nThe mill,\nin June\n\n```{note}\nIt is *wet*.\n```\n::::')).toContain(
+      'alt="The mill, in June"',
+    )
     expect(said('````{figure} a.png\n```js\nrun()\n```\n````')).toContain('run()')
   })
 
   it('is a table with its code', () => {
-    expect(text('````{list-table}\n* - Written\n  * ```yaml\n    a: 1\n    b: 2\n    ```\n* -\n  - none | two\n````')).toContain('| Written | `a: 1`<br>`b: 2` |\n| --- | --- |\n|  | none \\| two |')
+    expect(
+      text('````{list-table}\n* - Written\n  * ```yaml\n    a: 1\n    b: 2\n    ```\n* -\n  - none | two\n````'),
+    ).toContain('| Written | `a: 1`<br>`b: 2` |\n| --- | --- |\n|  | none \\| two |')
   })
 })
 
@@ -39,16 +43,27 @@ describe('a file that an article brings in', () => {
   })
 
   it('is told of where only a site knows what it is', () => {
-    expect(warned('::gauge{level=3}')).toEqual(['::gauge{level=3} is left out: what it shows is known to its site alone'])
-    expect(said('::youtube[The mill]{#abc123}\n\nAn :abbr[HTML]{title="x"} page, at 10:30[2].')).toBe('The mill An HTML page, at 10:30[2].')
+    expect(warned('::gauge{level=3}')).toEqual([
+      '::gauge{level=3} is left out: what it shows is known to its site alone',
+    ])
+    expect(said('::youtube[The mill]{#abc123}\n\nAn :abbr[HTML]{title="x"} page, at 10:30[2].')).toBe(
+      'The mill An HTML page, at 10:30[2].',
+    )
   })
 })
 
 describe('what a table is called', () => {
-  it.each([': Its *depth* {#tbl-depth}', 'Table: Its *depth*', 'Tableau\u00A0: Its *depth* {.striped}'])('leads to it without its marks: %s', (caption) => {
-    for (const markdown of [`| a | b |\n|---|---|\n| 1 | 2 |\n\n${caption}`, `${caption}\n\n| a | b |\n|---|---|\n| 1 | 2 |`])
-      expect(text(markdown)).toContain('Its *depth*\n\n| a | b |')
-  })
+  it.each([': Its *depth* {#tbl-depth}', 'Table: Its *depth*', 'Tableau\u00A0: Its *depth* {.striped}'])(
+    'leads to it without its marks: %s',
+    (caption) => {
+      for (const markdown of [
+        `| a | b |\n|---|---|\n| 1 | 2 |\n\n${caption}`,
+        `${caption}\n\n| a | b |\n|---|---|\n| 1 | 2 |`,
+      ]) {
+        expect(text(markdown)).toContain('Its *depth*\n\n| a | b |')
+      }
+    },
+  )
 
   it('is a definition where no table stands beside it', () => {
     expect(said('Mill\n\n: Its depth')).toBe('Mill – Its depth')
@@ -84,7 +99,10 @@ describe('the authors on the cover', () => {
     ['Zoé Le Gall et [Lin Okafor](x) (hôte)', ['Zoé Le Gall', 'Lin Okafor']],
     ['Ada Moreau <ada@example.org>', ['Ada Moreau']],
   ])('are names: %s', (author, names) => {
-    const { slides } = compile(`---\ntitle: The <em>small</em> pond\nauthor: ${JSON.stringify(author)}\n---\n\n## A\n\nOne.`, { file: 'a.md' })
+    const { slides } = compile(
+      `---\ntitle: The <em>small</em> pond\nauthor: ${JSON.stringify(author)}\n---\n\n## A\n\nOne.`,
+      { file: 'a.md' },
+    )
     expect(slides[0]!.props.authors).toEqual(names)
     expect(plainText(slides[0]!.title)).toBe('The small pond')
   })
@@ -92,8 +110,15 @@ describe('the authors on the cover', () => {
 
 describe('a pause of Pandoc\'s', () => {
   it('is nothing, and leaves what follows on its slide', () => {
-    expect(readingOf('## Tides\n\nThe moon pulls.\n\n. . .\n\nThe far side rises.', { file: 'a.md' } as never).passages[0]!.bodyHtml).toBe('<p>The moon pulls.</p>\n<p>The far side rises.</p>')
-    expect(compile('## Tides\n\nThe moon pulls.\n\n. . .\n\nThe far side rises.', { file: 'a.md' }).slides[1]!.body.map(block => plainText(block))).toEqual(['The moon pulls. The far side rises.'])
+    expect(
+      readingOf('## Tides\n\nThe moon pulls.\n\n. . .\n\nThe far side rises.', { file: 'a.md' } as never).passages[0]!
+        .bodyHtml,
+    ).toBe('<p>The moon pulls.</p>\n<p>The far side rises.</p>')
+    expect(
+      compile('## Tides\n\nThe moon pulls.\n\n. . .\n\nThe far side rises.', { file: 'a.md' }).slides[1]!.body.map(
+        block => plainText(block),
+      ),
+    ).toEqual(['The moon pulls. The far side rises.'])
     const listed = text('The moon pulls.\n\n. . .\n\nThe far side rises.\n\n- twice a day\n- later each day')
     expect(listed).toContain('# A\n\nThe moon pulls.\n\nThe far side rises.\n\n- twice a day')
   })

@@ -28,9 +28,20 @@ describe('an article compiled into a folder', () => {
     const path = await article('## Good\n\ntext')
     const { entry } = await compileArticle(path, { outDir })
     const good = await readFile(entry, 'utf8')
-    for (const bad of ['+++\ntitle = 1 2\n+++\n', '---\ntitle: x\n', ' ', 'x'.repeat(1_000_001), new Uint8Array([35, 32, 0xFF, 0xFE, 0x80]), new Uint8Array([0xFF, 0xFE, 0x80])]) {
+    for (const bad of [
+      '+++\ntitle = 1 2\n+++\n',
+      '---\ntitle: x\n',
+      ' ',
+      'x'.repeat(1_000_001),
+      new Uint8Array([35, 32, 0xFF, 0xFE, 0x80]),
+      new Uint8Array([0xFF, 0xFE, 0x80]),
+    ]) {
       await article(bad)
-      await expect(compileArticle(path, { outDir })).rejects.toMatchObject({ name: 'ArticleError', file: path, message: expect.stringMatching(/^[^\n]+$/) })
+      await expect(compileArticle(path, { outDir })).rejects.toMatchObject({
+        name: 'ArticleError',
+        file: path,
+        message: expect.stringMatching(/^[^\n]+$/),
+      })
     }
     await expect(compileArticle(join(folder, 'none.md'), { outDir })).rejects.toThrow('there is no such file')
     expect(await readFile(entry, 'utf8')).toBe(good)
@@ -40,8 +51,16 @@ describe('an article compiled into a folder', () => {
   it('leaves the deck of another article alone that has the same name', async () => {
     await article('## One\n\ntext', 'talk.md')
     await article('## Two\n\ntext', 'talk.mdx')
-    const made = await run(process.execPath, [podium, 'deck', 'talk.md', 'talk.mdx', '--lang', 'en'], { cwd: folder }).then(() => 'none', ({ code, stderr }) => `${code} ${stderr.trim().split('\n').at(-1)}`)
-    expect(made).toBe(`1 talk.mdx: ${join('decks', 'talk.md')} is the deck of talk.md: choose another folder with --out, or rename one of the two`)
+    const made = await run(process.execPath, [podium, 'deck', 'talk.md', 'talk.mdx', '--lang', 'en'], {
+      cwd: folder,
+    }).then(
+      () => 'none',
+      ({ code, stderr }) => `${code} ${stderr.trim().split('\n').at(-1)}`,
+    )
+    expect(made).toBe(
+      `1 talk.mdx: ${join('decks', 'talk.md')} is the deck of talk.md: `
+      + 'choose another folder with --out, or rename one of the two',
+    )
     expect(await readFile(join(folder, 'decks', 'talk.md'), 'utf8')).toContain('# One')
   }, 120_000)
 
@@ -56,13 +75,18 @@ describe('an article compiled into a folder', () => {
     const path = await article(`## A\n\n![a](red.png)\n\n## B\n\n![b](link.png) ![c](../${red}) ![d](${red})`)
     const { entry, warnings } = await compileArticle(path, { outDir })
     const deck = await readFile(entry, 'utf8')
-    expect(deck.match(/<img [^>]*>/g)).toEqual([expect.stringMatching(/^<img src="\.\/images\/red-[0-9a-f]{8}\.png" alt="a" width="640" height="360">$/)])
+    expect(deck.match(/<img [^>]*>/g)).toEqual([
+      expect.stringMatching(/^<img src="\.\/images\/red-[0-9a-f]{8}\.png" alt="a" width="640" height="360">$/),
+    ])
     expect(await readdir(join(outDir, 'images'))).toHaveLength(1)
     expect(warnings).toHaveLength(3)
   })
 
   it('says where a picture should be that is not there, and what mends it', async () => {
-    const path = await article('## A\n\n![A cat](gibt-es-nicht.png)\n\n## B\n\nWords and ![an icon](no.svg) between.\n\n## C\n\n![](notes.txt)')
+    const path = await article(
+      '## A\n\n![A cat](gibt-es-nicht.png)\n\n## B\n\n'
+      + 'Words and ![an icon](no.svg) between.\n\n## C\n\n![](notes.txt)',
+    )
     const { entry, warnings } = await compileArticle(path, { outDir: join(folder, 'out') })
     const textIn = async (path: string) => (await readFile(path, 'utf8')).replaceAll('\\.', '.')
     const deck = await textIn(entry)
@@ -72,7 +96,8 @@ describe('an article compiled into a folder', () => {
     expect(warnings).toEqual([
       `${path}:3: image gibt-es-nicht.png is missing: put it there, or mend the path`,
       `${path}:7: image no.svg is missing: put it there, or mend the path`,
-      `${path}:11: image notes.txt is no picture or film for a browser: a deck can hold PNG, JPEG, GIF, SVG, WebP, AVIF, MP4 and WebM`,
+      `${path}:11: image notes.txt is no picture or film for a browser: `
+      + 'a deck can hold PNG, JPEG, GIF, SVG, WebP, AVIF, MP4 and WebM',
     ])
     const french = await compileArticle(path, { outDir: join(folder, 'fr'), language: 'fr' })
     expect(await textIn(french.entry)).toContain('Image manquante\u202F: gibt-es-nicht.png')
@@ -80,8 +105,12 @@ describe('an article compiled into a folder', () => {
 
   it('reads UTF-16 with its mark, and a UTF-8 mark before the front matter', async () => {
     const text = '+++\ntitle = "Été"\n+++\n\n## A\n\ntext'
-    for (const bytes of [Buffer.from(`\uFEFF${text}`, 'utf16le'), Buffer.from(`\uFEFF${text}`)])
-      expect(await compileArticle(await article(bytes), { outDir: join(folder, 'out') })).toMatchObject({ title: 'Été', slides: 3 })
+    for (const bytes of [Buffer.from(`\uFEFF${text}`, 'utf16le'), Buffer.from(`\uFEFF${text}`)]) {
+      expect(await compileArticle(await article(bytes), { outDir: join(folder, 'out') })).toMatchObject({
+        title: 'Été',
+        slides: 3,
+      })
+    }
   })
 })
 
@@ -108,12 +137,23 @@ describe('podium', () => {
       return (await run(process.execPath, [podium, 'deck', 'mine.md', ...options], { cwd: folder })).stderr
     }
     const said = 'mine.md:1: the article doesn\'t say its language by a code, so it counts as English:'
-    expect(await warnings('## A\n\nText')).toBe(`${said} begin it with three lines, ---, lang: de and ---, or give --lang de\n`)
+    expect(await warnings('## A\n\nText')).toBe(
+      `${said} begin it with three lines, ---, lang: de and ---, or give --lang de\n`,
+    )
     expect(await warnings('---\nlang: de\n---\n## A\n\nText')).toBe('')
     expect(await warnings('## A\n\nText', '--lang', 'de')).toBe('')
-    expect(missingLanguage('mine.md', '+++\ntitle = "x"\n+++\nText')).toEqual([`${said} write lang = "de" into the front matter, or give --lang de`])
-    expect(missingLanguage('mine.md', '---\ntitle: x\n---\nText')).toEqual([`${said} write lang: de into the front matter, or give --lang de`])
-    expect(missingLanguage('mine.md', '## Pods\n\nA pod has an address when it starts, and the containers in it share that.')).toEqual([])
+    expect(missingLanguage('mine.md', '+++\ntitle = "x"\n+++\nText')).toEqual([
+      `${said} write lang = "de" into the front matter, or give --lang de`,
+    ])
+    expect(missingLanguage('mine.md', '---\ntitle: x\n---\nText')).toEqual([
+      `${said} write lang: de into the front matter, or give --lang de`,
+    ])
+    expect(
+      missingLanguage(
+        'mine.md',
+        '## Pods\n\nA pod has an address when it starts, and the containers in it share that.',
+      ),
+    ).toEqual([])
   })
 
   it.each<[args: string[], said: string | RegExp, env?: NodeJS.ProcessEnv]>([
@@ -123,12 +163,19 @@ describe('podium', () => {
     [['mine.md'], '1 podium mine.md: there is no such command: to present the article, write podium present mine.md\n'],
     [['deck', 'mine.md', '--lang', 'xx'], '1 --lang xx: no language has this code: write one such as fr or pt-BR\n'],
     [['deck', 'none.md', '--minuts=20'], '1 --minuts: there is no such option; did you mean --minutes?\n'],
-    [['build'], '1 --short went to npm: write npm run build -- --short\n', { npm_lifecycle_event: 'build', npm_config_short: 'true' }],
+    [
+      ['build'],
+      '1 --short went to npm: write npm run build -- --short\n',
+      { npm_lifecycle_event: 'build', npm_config_short: 'true' },
+    ],
     [['deck', 'dead.md', '--strict', '--lang', 'en'], /^1 dead\.md:1: link to #nope [^\n]*\ndead\.md: 1 warning\n$/],
   ])('says in one line what is wrong: %j', async (args, said, env = {}) => {
     await article('[x](#nope)', 'dead.md')
     const options = { cwd: folder, env: { ...process.env, ...env } }
-    const failure = await run(process.execPath, [podium, ...args], options).then(() => 'none', ({ code, stderr }) => `${code} ${stderr}`)
+    const failure = await run(process.execPath, [podium, ...args], options).then(
+      () => 'none',
+      ({ code, stderr }) => `${code} ${stderr}`,
+    )
     expect(failure).toEqual(typeof said === 'string' ? said : expect.stringMatching(said))
   })
 })

@@ -30,7 +30,9 @@ describe('a Mermaid diagram of an article', () => {
   })
 
   it('stands on its slide as a drawing, under the words before it; its source is in the notes alone', () => {
-    const { slides: [, slide] } = parseSync(compile(article, { file: 'a.md', diagrams: new Map([[source, [drawing]]]) }).text, 'slides.md')
+    const {
+      slides: [, slide],
+    } = parseSync(compile(article, { file: 'a.md', diagrams: new Map([[source, [drawing]]]) }).text, 'slides.md')
     expect(slide!.content).toContain('Two people read it.')
     expect(slide!.content).toContain('<Diagram name="diagram-1" />')
     expect(slide!.content).not.toContain('flowchart')
@@ -39,8 +41,14 @@ describe('a Mermaid diagram of an article', () => {
 
   it('of several parts takes a slide for each', () => {
     const parts = [drawing, { ...drawing, name: 'diagram-1-2' }]
-    const { slides } = parseSync(compile(article, { file: 'a.md', diagrams: new Map([[source, parts]]) }).text, 'slides.md')
-    expect(slides.map(({ content }) => /<Diagram name="(.*?)"/.exec(content)?.[1]).filter(Boolean)).toEqual(['diagram-1', 'diagram-1-2'])
+    const { slides } = parseSync(
+      compile(article, { file: 'a.md', diagrams: new Map([[source, parts]]) }).text,
+      'slides.md',
+    )
+    expect(slides.map(({ content }) => /<Diagram name="(.*?)"/.exec(content)?.[1]).filter(Boolean)).toEqual([
+      'diagram-1',
+      'diagram-1-2',
+    ])
   })
 
   it('keeps its name on the slides on which it goes on, in front of what is new there', () => {

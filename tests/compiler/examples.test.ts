@@ -16,7 +16,9 @@ const outdated = [649, 650]
 
 const examples: Example[] = [
   ...commonmark.map(({ markdown, html }, i) => ({ name: `CommonMark ${i + 1}`, markdown, html })),
-  ...gfm.testCases.filter(({ example }) => !outdated.includes(example)).map(({ markdown, html, example }) => ({ name: `GFM ${example}`, markdown, html })),
+  ...gfm.testCases
+    .filter(({ example }) => !outdated.includes(example))
+    .map(({ markdown, html, example }) => ({ name: `GFM ${example}`, markdown, html })),
 ]
 
 /** What a deck shows otherwise than a CommonMark renderer, on purpose, and the examples that have it. */
@@ -25,16 +27,34 @@ const transformations: Record<string, string[]> = {
     ...[150, 156, 157, 158, 163, 524, 536, 613, 614, 615, 617, 623].map(n => `CommonMark ${n}`),
     ...[120, 126, 127, 128, 133, 533, 545, 636, 637, 638, 640, 646].map(n => `GFM ${n}`),
   ],
-  'processing instructions are left out with what is in them': ['CommonMark 180', 'CommonMark 629', 'GFM 149', 'GFM 653'],
+  'processing instructions are left out with what is in them': [
+    'CommonMark 180',
+    'CommonMark 629',
+    'GFM 149',
+    'GFM 653',
+  ],
   'what follows a style that never ends is kept': ['CommonMark 173', 'GFM 142'],
   'a fence below a tag opens code': ['CommonMark 161', 'GFM 131'],
   'an image that is not there becomes its words, or the name of its file': [
     ...[475, 581].map(n => `CommonMark ${n}`),
     ...[484, 590].map(n => `GFM ${n}`),
   ],
-  'raw HTML that a browser would take for a tag is shown where CommonMark calls it text': ['CommonMark 201', 'CommonMark 491', 'GFM 170', 'GFM 501'],
-  'between elements that only wrap, Markdown is Markdown': [...[151, 155, 186, 189].map(n => `CommonMark ${n}`), ...[121, 125, 155, 158].map(n => `GFM ${n}`)],
-  'a product keeps its stars, and a no-break space after a mark is a plain one': ['CommonMark 353', 'CommonMark 356', 'GFM 363', 'GFM 365'],
+  'raw HTML that a browser would take for a tag is shown where CommonMark calls it text': [
+    'CommonMark 201',
+    'CommonMark 491',
+    'GFM 170',
+    'GFM 501',
+  ],
+  'between elements that only wrap, Markdown is Markdown': [
+    ...[151, 155, 186, 189].map(n => `CommonMark ${n}`),
+    ...[121, 125, 155, 158].map(n => `GFM ${n}`),
+  ],
+  'a product keeps its stars, and a no-break space after a mark is a plain one': [
+    'CommonMark 353',
+    'CommonMark 356',
+    'GFM 363',
+    'GFM 365',
+  ],
   'a name between double brackets is a note of Obsidian\'s': ['CommonMark 590', 'GFM 599'],
   'cells beyond the header of a table are kept': ['GFM 204'],
 }
@@ -75,8 +95,14 @@ describe('the examples of CommonMark and GFM, each as an article', () => {
         const body: Nodes[] = [...slide.title, ...slide.body, ...slide.slots.flatMap(slot => slot.nodes)]
         const onSlide = await shownOnSlide(content)
         const inNotes = shownInNotes(note ?? '')
-        if (onSlide.live.length + inNotes.live.length > 0 || onSlide.slots.length !== slide.slots.length || squeeze(onSlide.text) !== squeeze(plainText(body)) || squeeze(inNotes.text) !== squeeze(plainText(slide.notes)))
+        if (
+          onSlide.live.length + inNotes.live.length > 0
+          || onSlide.slots.length !== slide.slots.length
+          || squeeze(onSlide.text) !== squeeze(plainText(body))
+          || squeeze(inNotes.text) !== squeeze(plainText(slide.notes))
+        ) {
           wrong.push(name)
+        }
       }
     }
     expect(wrong).toEqual([])

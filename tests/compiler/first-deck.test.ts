@@ -24,14 +24,22 @@ describe('the first sentence on a slide', () => {
   })
 
   it('comes with the one that says of whom it speaks', () => {
-    const [, slide] = compile('## Mills\n\nMillers have always waited for the rain to come down from the hills, in spring and in autumn, and in many other months. It rains. Millers know the weather. They keep **two locks** for that.', { file: 'a.md' }).slides
+    const [, slide] = compile(
+      '## Mills\n\nMillers have always waited for the rain to come down from the hills, in spring and in autumn, '
+      + 'and in many other months. It rains. Millers know the weather. They keep **two locks** for that.',
+      { file: 'a.md' },
+    ).slides
     expect(shown(slide!)).toBe('Millers know the weather. They keep two locks for that.')
   })
 })
 
 describe('a title', () => {
   it('isn\'t said again by what stands below it', () => {
-    const { slides } = compile('## Mills\n\n- wood\n- stone\n\n<!-- slide: break -->\n\n- wheel\n- axle\n\n## Locks\n\nLocks: they keep the water.\n\n## Frogs\n\nFrogs. There are many.', { file: 'a.md' })
+    const { slides } = compile(
+      '## Mills\n\n- wood\n- stone\n\n<!-- slide: break -->\n\n- wheel\n- axle\n\n'
+      + '## Locks\n\nLocks: they keep the water.\n\n## Frogs\n\nFrogs. There are many.',
+      { file: 'a.md' },
+    )
     expect(titles(slides)).not.toContain('wheel')
     expect(shown(slides.find(({ id }) => id === 'locks')!)).toBe('They keep the water.')
     expect(shown(slides.find(({ id }) => id === 'frogs')!)).toBe('There are many.')
@@ -40,7 +48,8 @@ describe('a title', () => {
 
 describe('a picture by its address on the web', () => {
   const files = ['/docs/img/mill.png', '/img/lock.png', '/frog.png']
-  const findImage = (url: string) => files.includes(url) ? { url: `./images${url}`, width: 400, height: 300 } : { problem: 'is missing' }
+  const findImage = (url: string) =>
+    files.includes(url) ? { url: `./images${url}`, width: 400, height: 300 } : { problem: 'is missing' }
 
   it.each([
     ['https://raw.githubusercontent.com/ann/ponds/main/docs/img/mill.png', true],
@@ -55,12 +64,34 @@ describe('a picture by its address on the web', () => {
 })
 
 describe('a short talk', () => {
-  const part = (name: string, level = '##') => `${level} ${name}\n\nThe ${name} has something to say that nobody wants to miss.\n`
-  const article = ['# Ponds\n', ...['Depth', 'Width', 'Fish'].map(name => part(name)), '## Rarely\n', part('Ice', '###'), part('References'), part('Licence')].join('\n')
+  const part = (name: string, level = '##') =>
+    `${level} ${name}\n\nThe ${name} has something to say that nobody wants to miss.\n`
+  const article = [
+    '# Ponds\n',
+    ...['Depth', 'Width', 'Fish'].map(name => part(name)),
+    '## Rarely\n',
+    part('Ice', '###'),
+    part('References'),
+    part('Licence'),
+  ].join('\n')
 
   it('keeps what it is about, and no part without its slides', () => {
-    expect(titles(compile(article, { file: 'a.md', minutes: 6 }).slides)).toEqual(['Ponds', 'Depth', 'Width', 'Fish', 'Rarely', 'Ice', 'Questions?'])
-    expect(titles(compile(article, { file: 'a.md', minutes: 4 }).slides)).toEqual(['Ponds', 'Depth', 'Width', 'Fish', 'Questions?'])
+    expect(titles(compile(article, { file: 'a.md', minutes: 6 }).slides)).toEqual([
+      'Ponds',
+      'Depth',
+      'Width',
+      'Fish',
+      'Rarely',
+      'Ice',
+      'Questions?',
+    ])
+    expect(titles(compile(article, { file: 'a.md', minutes: 4 }).slides)).toEqual([
+      'Ponds',
+      'Depth',
+      'Width',
+      'Fish',
+      'Questions?',
+    ])
   })
 })
 
@@ -70,7 +101,8 @@ describe('warnings', () => {
     const { warnings } = compile(`## Mills\n\n${links}\n\n![The mill](mill.png)`, { file: 'a.md' })
     expect(warnings.map(({ line, message }) => `${line}: ${message}`)).toEqual([
       '5: image mill.png can\'t be found',
-      '3: links to ../page-0.md, ../page-1.md, ../page-2.md and 6 others lead out of the deck: only their words are kept',
+      '3: links to ../page-0.md, ../page-1.md, ../page-2.md and 6 others lead out of the deck: '
+      + 'only their words are kept',
     ])
   })
 })

@@ -32,7 +32,10 @@ describe('parts', () => {
   it('of code break where it pauses and carry the line numbers on', () => {
     const lines = Array.from({ length: 60 }, (_, i) => i % 10 === 9 ? '' : `line ${i}`)
     const parts = slides(`## A\n\n\`\`\`go\n${lines.join('\n')}\n\`\`\``)
-    const shown = parts.flatMap(({ body: [code] }) => code!.type === 'code' ? code!.value.split('\n').map((line, i) => [code!.data!.startLine! + i, line] as const) : [])
+    const shown = parts.flatMap(({ body: [code] }) =>
+      code!.type === 'code'
+        ? code!.value.split('\n').map((line, i) => [code!.data!.startLine! + i, line] as const)
+        : [])
     expect(shown.every(([number, line]) => lines[number - 1] === line)).toBe(true)
     // Only blank lines between two parts are on neither.
     expect(lines.every((line, i) => line === '' || shown.some(([number]) => number === i + 1))).toBe(true)
@@ -41,12 +44,18 @@ describe('parts', () => {
 
   it('of a wide table keep its first column, of a long one its header', () => {
     const row = (cell: (i: number) => string) => `| ${Array.from({ length: 12 }, (_, i) => cell(i)).join(' | ')} |`
-    const parts = slides(`## A\n\n${row(i => `h${i}`)}\n${row(() => '-')}\n${Array.from({ length: 60 }, (_, r) => row(i => `c${r}.${i}`)).join('\n')}`)
+    const parts = slides(
+      `## A\n\n${row(i => `h${i}`)}\n${row(() => '-')}\n`
+      + `${Array.from({ length: 60 }, (_, r) => row(i => `c${r}.${i}`)).join('\n')}`,
+    )
     for (const { body: [table] } of parts) {
       expect(table!.type === 'table' && plainText(table.children[0]!.children[0]!)).toBe('h0')
       expect(table!.type === 'table' && table.children[0]!.children.length).toBeLessThanOrEqual(7)
     }
-    const cells = new Set(parts.flatMap(({ body: [table] }) => table!.type === 'table' ? table.children.flatMap(({ children }) => children.map(cell => plainText(cell))) : []))
+    const cells = new Set(
+      parts.flatMap(({ body: [table] }) =>
+        table!.type === 'table' ? table.children.flatMap(({ children }) => children.map(cell => plainText(cell))) : []),
+    )
     expect(cells.size).toBe(12 * 61)
   })
 })
@@ -77,7 +86,8 @@ describe('size', () => {
   })
 
   it('of short code is roomy, of longer code what holds every line whole', () => {
-    const code = (lines: number, width: number) => shape(`\`\`\`\n${Array.from({ length: lines }, () => 'x'.repeat(width)).join('\n')}\n\`\`\``)
+    const code = (lines: number, width: number) =>
+      shape(`\`\`\`\n${Array.from({ length: lines }, () => 'x'.repeat(width)).join('\n')}\n\`\`\``)
     expect(code(4, 30)).toMatchObject({ size: 'large', codeSize: 36 })
     expect(code(4, 60)).toMatchObject({ size: 'large', codeSize: 22 })
     expect(code(4, 70)).toMatchObject({ size: undefined, codeSize: 19 })
@@ -106,7 +116,10 @@ describe('measuring', () => {
 
 describe('what does not fit', () => {
   it('goes to the notes with a warning, and the title is cut', () => {
-    const { slides: [, slide], warnings } = compile(`## ${'A very long heading '.repeat(20)}\n\n${'word '.repeat(10_000)}`, { file: 'a.md' })
+    const {
+      slides: [, slide],
+      warnings,
+    } = compile(`## ${'A very long heading '.repeat(20)}\n\n${'word '.repeat(10_000)}`, { file: 'a.md' })
     expect(plainText(slide!.title).length).toBeLessThan(150)
     expect(plainText(slide!.notes).split(' ').length).toBeGreaterThan(10_000)
     expect(warnings[0]).toMatchObject({ file: 'a.md', line: 1 })

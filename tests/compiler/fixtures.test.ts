@@ -16,7 +16,10 @@ const original = new URL('../../../shared/article/introducing-kubernetes-archite
 
 /** Refused, each for its reason. */
 const REFUSED = ['09-unclosed-toml.md', '11-yaml-bomb.md', '35-only-front-matter.md']
-/** Not in the article's order, on purpose: columns dealt out, footnotes moved to where they are referred to, cells of HTML. */
+/**
+ * Not in the article's order, on purpose:
+ * columns dealt out, footnotes moved to where they are referred to, cells of HTML.
+ */
 const REORDERED = ['15-table-60x12.md', 'footnotes.md', 'tables.md', '41-reference-links.md']
 
 function wordsOf(text: string): string[] {
@@ -25,7 +28,11 @@ function wordsOf(text: string): string[] {
 
 /** The words of an article's Markdown, raw HTML aside. */
 function wordsOfArticle(source: string, file: string): string[] {
-  return settleFormulas(readArticle(source, file)).tree.children.filter(({ type }) => type !== 'html' && type !== 'definition' && type !== 'footnoteDefinition').flatMap(block => wordsOf(plainText(block).replace(/\{#[^}]*\}$/, '')))
+  return settleFormulas(readArticle(source, file))
+    .tree
+    .children
+    .filter(({ type }) => type !== 'html' && type !== 'definition' && type !== 'footnoteDefinition')
+    .flatMap(block => wordsOf(plainText(block).replace(/\{#[^}]*\}$/, '')))
 }
 
 describe.each(files.map(file => [basename(file), file]))('%s', (name, file) => {
@@ -71,13 +78,24 @@ describe.each(files.map(file => [basename(file), file]))('%s', (name, file) => {
 })
 
 describe('the original article', () => {
-  it.skipIf(!readdirSafely(original))('compiles into a deck of its headings and its five components (skipped where it does not lie beside the project)', () => {
-    const { slides, warnings } = compile(readFileSync(original, 'utf8'), { file: 'article.md' })
-    const titles = slides.map(({ title }) => plainText(title))
-    for (const title of ['Kubernetes Architecture', 'CNCF Landscape', 'Le cas Bare-metal', 'cluster etcd', 'kube-apiserver', 'kube-scheduler'])
-      expect(titles).toContain(title)
-    expect(warnings.every(({ message }) => message.startsWith('remote image'))).toBe(true)
-  })
+  it.skipIf(!readdirSafely(original))(
+    'compiles into a deck of its headings and its five components (skipped where it does not lie beside the project)',
+    () => {
+      const { slides, warnings } = compile(readFileSync(original, 'utf8'), { file: 'article.md' })
+      const titles = slides.map(({ title }) => plainText(title))
+      for (const title of [
+        'Kubernetes Architecture',
+        'CNCF Landscape',
+        'Le cas Bare-metal',
+        'cluster etcd',
+        'kube-apiserver',
+        'kube-scheduler',
+      ]) {
+        expect(titles).toContain(title)
+      }
+      expect(warnings.every(({ message }) => message.startsWith('remote image'))).toBe(true)
+    },
+  )
 })
 
 function readdirSafely(file: string): boolean {

@@ -10,11 +10,14 @@ function deck(markdown: string) {
 /** The TeX of all formulas on the slides and in the notes, in a sentence and alone. */
 function formulas(markdown: string): { inline: string[], display: string[] } {
   const found = { inline: [] as string[], display: [] as string[] }
-  JSON.stringify(deck(markdown).slides.flatMap(({ title, body, notes }) => [...title, ...body, ...notes]), (_, node: InlineMath | Formula | undefined) => {
-    if (node?.type === 'inlineMath' || node?.type === 'math')
-      found[node.type === 'math' ? 'display' : 'inline'].push(node.value)
-    return node
-  })
+  JSON.stringify(
+    deck(markdown).slides.flatMap(({ title, body, notes }) => [...title, ...body, ...notes]),
+    (_, node: InlineMath | Formula | undefined) => {
+      if (node?.type === 'inlineMath' || node?.type === 'math')
+        found[node.type === 'math' ? 'display' : 'inline'].push(node.value)
+      return node
+    },
+  )
   return found
 }
 
@@ -48,7 +51,9 @@ describe('formulas', () => {
   })
 
   it('are written so that Slidev gives them to KaTeX', () => {
-    const { text } = deck('## A\n\nIf \\(x_i<0\\)2 then:\n\n$$\nf(x) = \\begin{cases}\n1 & x > 0 \\\\ % one\n0\n\\end{cases}\n$$')
+    const { text } = deck(
+      '## A\n\nIf \\(x_i<0\\)2 then:\n\n$$\nf(x) = \\begin{cases}\n1 & x > 0 \\\\ % one\n0\n\\end{cases}\n$$',
+    )
     expect(text).toContain('If $x_i<0$<span></span>2 then:')
     expect(text).toContain('\n$$ f(x) = \\begin{cases} 1 & x > 0 \\\\ 0 \\end{cases} $$')
   })
@@ -74,13 +79,21 @@ describe('formulas', () => {
   })
 
   it('know the article\'s own commands, and show those of its site by their name', () => {
-    expect(deck('## A\n\n$$\\newcommand{\\R}[1]{\\mathbb{R}^{#1}}$$\n\nLet $x \\in \\R{n}$ and $\\sinc x$.').warnings).toEqual([])
-    expect(plainText(deck('## A\n\n$$\\newcommand{\\R}[1]{\\mathbb{R}^{#1}}$$\n\nLet $x \\in \\R{n}$, $\\foo x$.').slides[1]!.body)).toBe('Let x∈Rⁿ, foo⁡x.')
+    expect(
+      deck('## A\n\n$$\\newcommand{\\R}[1]{\\mathbb{R}^{#1}}$$\n\nLet $x \\in \\R{n}$ and $\\sinc x$.').warnings,
+    ).toEqual([])
+    expect(
+      plainText(
+        deck('## A\n\n$$\\newcommand{\\R}[1]{\\mathbb{R}^{#1}}$$\n\nLet $x \\in \\R{n}$, $\\foo x$.').slides[1]!.body,
+      ),
+    ).toBe('Let x∈Rⁿ, foo⁡x.')
   })
 
   it('stand as code where KaTeX can\'t set them, with a warning', () => {
     const { warnings, text } = deck('## A\n\nSo $\\frac{a}$ it is.')
-    expect(warnings).toEqual([{ file: 'a.md', line: 3, message: 'KaTeX can\'t set the formula \\frac{a}: it is shown as code' }])
+    expect(warnings).toEqual([
+      { file: 'a.md', line: 3, message: 'KaTeX can\'t set the formula \\frac{a}: it is shown as code' },
+    ])
     expect(text).toContain('`\\frac{a}`')
   })
 

@@ -5,7 +5,10 @@ import { plainText } from '../../src/compiler/tree.ts'
 /** A piece of the article, and where the deck put it. */
 export interface Entry { text: string, at: number, place: 'title' | 'slide' | 'notes' }
 
-/** What of the article stands where, slide after slide, in the article's order on each: excerpts and repeats not counted. */
+/**
+ * What of the article stands where, slide after slide, in the article's order on each:
+ * excerpts and repeats not counted.
+ */
 export function ledgerOf(slides: Slide[]): Entry[][] {
   const titled = new Set<number | string>()
   return slides.map((slide) => {
@@ -25,10 +28,14 @@ export function ledgerOf(slides: Slide[]): Entry[][] {
 function entriesOf(block: RootContent, place: Entry['place']): Entry[] {
   if (block.data?.excerpt)
     return []
-  if (block.type === 'list')
-    return block.children.flatMap(item => item.data?.excerpt ? [] : item.children.flatMap(child => entriesOf(child as RootContent, place)))
-  if (block.type === 'table')
-    return block.children.flatMap(row => row.data?.excerpt ? [] : row.children.flatMap(cell => cell.data?.excerpt ? [] : [entry(cell, place)]))
+  if (block.type === 'list') {
+    return block.children.flatMap(item =>
+      item.data?.excerpt ? [] : item.children.flatMap(child => entriesOf(child as RootContent, place)))
+  }
+  if (block.type === 'table') {
+    return block.children.flatMap(row =>
+      row.data?.excerpt ? [] : row.children.flatMap(cell => (cell.data?.excerpt ? [] : [entry(cell, place)])))
+  }
   if (block.type === 'blockquote')
     return block.children.flatMap(child => entriesOf(child, place))
   return [entry(block, place)]

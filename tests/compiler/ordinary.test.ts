@@ -7,12 +7,17 @@ import { plainText } from '../../src/compiler/tree.ts'
 const folder = new URL('../fixtures/ordinary/', import.meta.url)
 
 function deckOf(name: string, files: Record<string, string> = {}) {
-  return compile(readFileSync(new URL(`${name}.md`, folder), 'utf8'), { file: `${name}.md`, findText: address => files[address] })
+  return compile(readFileSync(new URL(`${name}.md`, folder), 'utf8'), {
+    file: `${name}.md`,
+    findText: address => files[address],
+  })
 }
 
 /** What the room sees of a slide, below its title. */
 function shown({ body, slots }: Slide): string {
-  return [...body, ...slots.flatMap(({ nodes }) => nodes)].map(block => block.type === 'code' ? block.value : plainText(block)).join(' / ')
+  return [...body, ...slots.flatMap(({ nodes }) => nodes)]
+    .map(block => (block.type === 'code' ? block.value : plainText(block)))
+    .join(' / ')
 }
 
 function read(slides: Slide[]): [title: string, words: string][] {
@@ -22,14 +27,23 @@ function read(slides: Slide[]): [title: string, words: string][] {
 describe('an ordinary file', () => {
   it('has its text between backticks, and an option its hyphens', () => {
     const { slides, text } = deckOf('between-backticks')
-    expect(read(slides)).toEqual([['Each has its own', 'A remark is {/* for us */} in JSX, %% for us %% in a notebook and {{/* for us */}} in a template; a class is {: .wide }. Start it with (--watch), or src/--quiet, and wait -- a moment -- for 1..5 and (c).']])
+    expect(read(slides)).toEqual([
+      [
+        'Each has its own',
+        'A remark is {/* for us */} in JSX, %% for us %% in a notebook and {{/* for us */}} in a template; '
+        + 'a class is {: .wide }. Start it with (--watch), or src/--quiet, and wait -- a moment -- for 1..5 and (c).',
+      ],
+    ])
     expect(text).toContain('(-\\-watch)')
   })
 
   it('has boxes that end at their fence, with headings of their own', () => {
     const { slides } = deckOf('box-with-a-heading')
     expect(read(slides)).toEqual([
-      ['Knead the dough', 'Ten minutes are enough. / Wet hands / They keep the dough from sticking. Cover the bowl with a cloth.'],
+      [
+        'Knead the dough',
+        'Ten minutes are enough. / Wet hands / They keep the dough from sticking. Cover the bowl with a cloth.',
+      ],
       ['Let it rise', 'It doubles in an hour.'],
     ])
   })
@@ -41,7 +55,9 @@ describe('an ordinary file', () => {
 
   it('has code where a fence begins right below a tag, and beside each other what its table has so', () => {
     const { slides } = deckOf('code-in-html')
-    const code = slides.flatMap(({ body, slots }) => [...body, ...slots.flatMap(({ nodes }) => nodes)]).flatMap(block => block.type === 'code' ? [[block.lang, block.value]] : [])
+    const code = slides
+      .flatMap(({ body, slots }) => [...body, ...slots.flatMap(({ nodes }) => nodes)])
+      .flatMap(block => (block.type === 'code' ? [[block.lang, block.value]] : []))
     expect(code).toEqual([
       ['js', 'const hours = [6]\n\nif (a < b && b > c) water(hours)'],
       ['yaml', 'open: 6\n\nclose: 7'],
@@ -51,7 +67,10 @@ describe('an ordinary file', () => {
       ['sh', 'valve open'],
     ])
     const table = slides.find(({ title }) => plainText(title) === 'Both ways')!
-    expect(table.slots.map(({ name, nodes }) => [name, plainText(nodes[0]!)])).toEqual([['left', 'With the timer'], ['right', 'By hand']])
+    expect(table.slots.map(({ name, nodes }) => [name, plainText(nodes[0]!)])).toEqual([
+      ['left', 'With the timer'],
+      ['right', 'By hand'],
+    ])
     expect(shown(slides.at(-2)!)).toBe('Its <title> names the garden, and a word about the weather can be changed.')
   })
 
@@ -73,7 +92,9 @@ describe('an ordinary file', () => {
       ['Fit', 'summary(cars)'],
       ['Configure', 'retries: 3\nport: 80 / Why 80? Browsers ask there.'],
     ])
-    expect(slides.find(({ title }) => plainText(title) === 'Fit')!.notes.map(node => node.type === 'code' && node.value)).toEqual(['library(knitr)'])
+    expect(
+      slides.find(({ title }) => plainText(title) === 'Fit')!.notes.map(node => node.type === 'code' && node.value),
+    ).toEqual(['library(knitr)'])
   })
 
   it('is AsciiDoc that was saved as Markdown, or has what MyST adds to it', () => {
@@ -83,7 +104,9 @@ describe('an ordinary file', () => {
     ])
     const { slides } = deckOf('myst')
     expect(read(slides)).toEqual([['Threads', 'Set it once. / threads = n ** 2']])
-    expect(plainText(slides.find(({ title }) => plainText(title) === 'Threads')!.notes)).toBe('Be careful More is not faster.See Tuning and intro.')
+    expect(plainText(slides.find(({ title }) => plainText(title) === 'Threads')!.notes)).toBe(
+      'Be careful More is not faster.See Tuning and intro.',
+    )
   })
 
   it('is Org that was saved as Markdown', () => {
@@ -122,30 +145,51 @@ describe('an ordinary file', () => {
 
   it('keeps the words of its tags, and says once what they would have brought in', () => {
     const { slides, warnings } = deckOf('left-out-by-a-tag')
-    expect(read(slides)).toEqual([['In code', 'This is the whole of it: It asks the kernel for the time. Rust writes {{ x }} or vec! { $($x:expr),* => {{ 1 }} } in a sentence.']])
+    expect(read(slides)).toEqual([
+      [
+        'In code',
+        'This is the whole of it: It asks the kernel for the time. '
+        + 'Rust writes {{ x }} or vec! { $($x:expr),* => {{ 1 }} } in a sentence.',
+      ],
+    ])
     expect(warnings.map(({ line, message }) => `${line} ${message}`)).toEqual([
       '15 {{ gallery "clocks" }} is left out: what it shows is known to its site alone',
-      '11 {{< readfile file="clock.py" >}} is left out: there is no clock.py in the article\'s folder or its site that could be read',
+      '11 {{< readfile file="clock.py" >}} is left out: '
+      + 'there is no clock.py in the article\'s folder or its site that could be read',
     ])
-    expect(read(deckOf('left-out-by-a-tag', { 'clock.py': 'tick()\n' }).slides)[0]).toEqual(['In code', 'This is the whole of it: / tick()'])
+    expect(read(deckOf('left-out-by-a-tag', { 'clock.py': 'tick()\n' }).slides)[0]).toEqual([
+      'In code',
+      'This is the whole of it: / tick()',
+    ])
   })
 
   it('has marks of Obsidian and Pandoc, each as it is meant', () => {
     const { slides, text } = deckOf('private-marks')
-    expect(read(slides)).toEqual([['What I saw', 'A heron, see the long one and owls. That was rare. The pond is 10² m wide and full of O₂.']])
+    expect(read(slides)).toEqual([
+      ['What I saw', 'A heron, see the long one and owls. That was rare. The pond is 10² m wide and full of O₂.'],
+    ])
     expect(text).not.toContain('check the date')
     expect(plainText(slides[1]!.notes)).toBe('[1] Twice a year.')
   })
 
   it('never has another number for one with something raised or lowered', () => {
     const { slides, text } = deckOf('raised-and-lowered')
-    expect(read(slides)).toEqual([['How large', 'There are 10⁸⁰ atoms, and x₀ is where it starts. A filter errs in (1 - e^(-kn/m))^k cases, and 3*4*5 is 60. / name value kilo 10³ kibi 2¹⁰']])
+    expect(read(slides)).toEqual([
+      [
+        'How large',
+        'There are 10⁸⁰ atoms, and x₀ is where it starts. '
+        + 'A filter errs in (1 - e^(-kn/m))^k cases, and 3*4*5 is 60. / name value kilo 10³ kibi 2¹⁰',
+      ],
+    ])
     expect(text).toContain('10<sup>80</sup>')
   })
 
   it('has pictures with the words under them, and nothing on its slides that only a page needs', () => {
     const findImage = (url: string) => ({ url: `./images/${url}`, width: 900, height: 600 })
-    const { slides, title } = compile(readFileSync(new URL('pictures-and-what-they-show.md', folder), 'utf8'), { file: 'a.md', findImage })
+    const { slides, title } = compile(readFileSync(new URL('pictures-and-what-they-show.md', folder), 'utf8'), {
+      file: 'a.md',
+      findImage,
+    })
     expect(title).toBe('The garden')
     expect(slides.slice(1, -1).map(({ title, layout }) => [plainText(title), layout])).toEqual([
       ['Beds', 'picture-text'],
@@ -167,14 +211,20 @@ describe('an ordinary file', () => {
   it('tells its language by its small words', () => {
     const languageOf = (text: string) => compile(text, { file: 'a.md' }).language
     expect(languageOf('Das Beet ist klein, und die Erde ist nicht trocken. Wir gießen es mit dem Schlauch.')).toBe('de')
-    expect(languageOf('Le jardin est petit, mais la terre n’est pas sèche : nous arrosons les plantes avec un tuyau, et il pleut.')).toBe('fr')
+    expect(
+      languageOf(
+        'Le jardin est petit, mais la terre n’est pas sèche : nous arrosons les plantes avec un tuyau, et il pleut.',
+      ),
+    ).toBe('fr')
     expect(languageOf('The garden is small, and the soil is not dry. We water it with a hose.')).toBe('en')
     expect(languageOf('Valve, hose, bed.')).toBe('en')
   })
 
   it('shows no name of a file in place of what it holds', () => {
-    const article = 'The valve:\n\n```python hl_lines="3"\n{!../../src/valve.py!}\n```\n\nIt is written so:\n\n```md\n{!../../src/valve.py!}\n```'
-    const shownOf = (files: Record<string, string>) => compile(article, { file: 'a.md', findText: address => files[address] })
+    const article = 'The valve:\n\n```python hl_lines="3"\n{!../../src/valve.py!}\n'
+      + '```\n\nIt is written so:\n\n```md\n{!../../src/valve.py!}\n```'
+    const shownOf = (files: Record<string, string>) =>
+      compile(article, { file: 'a.md', findText: address => files[address] })
     expect(shownOf({ '../../src/valve.py': 'open()' }).text).toContain('open()')
     const { text, warnings } = shownOf({})
     expect(text.match(/^\{!/gm)).toHaveLength(1)
@@ -187,7 +237,9 @@ describe('an ordinary file', () => {
     expect(first).toMatch(/^Put two letters into it, and look at what comes out: \/ /)
     expect(second).toBe('Whoever comes late finds the queue empty again')
     expect(slides.slice(1, -1).map(shown).join()).not.toContain('See the manual')
-    expect(plainText(slides.flatMap(({ notes }) => notes))).toContain('The sign "empty!" may flicker for a while. See the manual for more details.')
+    expect(plainText(slides.flatMap(({ notes }) => notes))).toContain(
+      'The sign "empty!" may flicker for a while. See the manual for more details.',
+    )
   })
 
   it('may have been typed with no-break spaces after its marks', () => {

@@ -10,14 +10,21 @@ import { contrast, readable } from '../../src/compiler/look.ts'
 import { fileOf } from '../../src/files.ts'
 import { ownLook } from '../../src/slidev/own-look.ts'
 
-const article = (front: string, body = '## One\n\nFirst.\n\n## Two\n\nSecond.') => `---\nlang: en\n${front}\n---\n\n# T\n\n${body}\n`
-const warningsOf = (front: string) => compile(article(front), { file: 'a.md' }).warnings.map(({ line, message }) => `${line}: ${message}`)
+function article(front: string, body = '## One\n\nFirst.\n\n## Two\n\nSecond.') {
+  return `---\nlang: en\n${front}\n---\n\n# T\n\n${body}\n`
+}
+function warningsOf(front: string) {
+  return compile(article(front), { file: 'a.md' }).warnings.map(({ line, message }) => `${line}: ${message}`)
+}
 
 let folder: string
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-look-'))
   await writeFile(join(folder, 'school.svg'), '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="20"><rect width="40" height="20"/></svg>')
-  await writeFile(join(folder, 'welcome.slide.md'), '---\nlayout: center\n---\n\n# Welcome\n\n<b v-click>{{ 1 + 1 }}</b>\n')
+  await writeFile(
+    join(folder, 'welcome.slide.md'),
+    '---\nlayout: center\n---\n\n# Welcome\n\n<b v-click>{{ 1 + 1 }}</b>\n',
+  )
   await writeFile(join(folder, 'two.slide.md'), '# A\n\n---\n\n# B\n')
   await writeFile(join(folder, 'hidden.slide.md'), '---\nhide: true\n---\n\n# A\n')
   await writeFile(join(folder, 'A film.webm'), 'film')
@@ -28,7 +35,18 @@ afterAll(() => rm(folder, { recursive: true, force: true }))
 /** The look as Vite puts it into a page. */
 async function styleIn(entry: string): Promise<string> {
   const out = join(folder, 'style')
-  await build({ root: folder, configFile: false, logLevel: 'error', plugins: [ownLook({ entry })], build: { outDir: out, emptyOutDir: true, minify: false, rolldownOptions: { input: fileOf('src/styles/own-look.css') } } })
+  await build({
+    root: folder,
+    configFile: false,
+    logLevel: 'error',
+    plugins: [ownLook({ entry })],
+    build: {
+      outDir: out,
+      emptyOutDir: true,
+      minify: false,
+      rolldownOptions: { input: fileOf('src/styles/own-look.css') },
+    },
+  })
   const [sheet] = (await readdir(join(out, 'assets'))).filter(name => name.endsWith('.css'))
   return readFile(join(out, 'assets', sheet!), 'utf8')
 }
@@ -45,25 +63,38 @@ describe('an author\'s own look', () => {
     const { entry, warnings } = await compiled(article('logo: school.svg\ncolour: "#f80"\nfont: Georgia'))
     expect(warnings).toEqual([])
     const style = await styleIn(entry)
-    expect(style).toContain(`data:image/svg+xml;base64,${(await readFile(join(folder, 'school.svg'))).toString('base64')}`)
+    expect(style).toContain(
+      `data:image/svg+xml;base64,${(await readFile(join(folder, 'school.svg'))).toString('base64')}`,
+    )
     expect(style).toMatch(/font-family: ['"]?Georgia/)
     expect(style).toMatch(/html\.dark \{\s*--part-0: #ff8800/)
   })
 
   it('has the font of a file, which travels with the deck', async () => {
-    await copyFile(fileOf('node_modules/@fontsource-variable/inter/files/inter-greek-ext-wght-normal.woff2'), join(folder, 'School font.woff2'))
+    await copyFile(
+      fileOf('node_modules/@fontsource-variable/inter/files/inter-greek-ext-wght-normal.woff2'),
+      join(folder, 'School font.woff2'),
+    )
     const { entry, warnings } = await compiled(article('font: School font.woff2'))
     expect(warnings).toEqual([])
     expect(await styleIn(entry)).toMatch(/@font-face \{[^}]*font-weight: 100 900[^}]*src: url\(/)
     await writeFile(join(folder, 'bad.ttf'), 'no font')
-    expect((await compiled(article('font: bad.ttf'))).warnings.map(line => line.replace(/^.*talk\.md:/, ''))).toEqual(['3: front matter: font bad.ttf is no font that can be read: save it anew, as WOFF2, TTF or OTF'])
+    expect((await compiled(article('font: bad.ttf'))).warnings.map(line => line.replace(/^.*talk\.md:/, ''))).toEqual([
+      '3: front matter: font bad.ttf is no font that can be read: save it anew, as WOFF2, TTF or OTF',
+    ])
   })
 
   it('has the bold of its font too, if that lies beside it', async () => {
-    for (const weight of [400, 700])
-      await copyFile(fileOf(`node_modules/katex/dist/fonts/KaTeX_Main-${weight === 400 ? 'Regular' : 'Bold'}.ttf`), join(folder, `Main ${weight}.ttf`))
+    for (const weight of [400, 700]) {
+      await copyFile(
+        fileOf(`node_modules/katex/dist/fonts/KaTeX_Main-${weight === 400 ? 'Regular' : 'Bold'}.ttf`),
+        join(folder, `Main ${weight}.ttf`),
+      )
+    }
     const { entry } = await compiled(article('font: Main 400.ttf'))
-    expect([...(await styleIn(entry)).matchAll(/@font-face \{[^}]*font-weight: (\w+)/g)].map(([, weight]) => weight)).toEqual(['400', '700'])
+    expect(
+      [...(await styleIn(entry)).matchAll(/@font-face \{[^}]*font-weight: (\w+)/g)].map(([, weight]) => weight),
+    ).toEqual(['400', '700'])
   })
 
   it('has a colour that was written without quotes', () => {
@@ -80,14 +111,19 @@ describe('an author\'s own look', () => {
 
   it('is left out where it can\'t be read, with what mends it', () => {
     expect(warningsOf('colour: reddish')).toEqual(['3: front matter: colour is left out: write it as "#a4123f"'])
-    expect(warningsOf('font: "x\'; } body { display: none"')).toEqual(['3: front matter: font is left out: write the name of one font that this machine has, such as Georgia, or of a font\'s file'])
+    expect(warningsOf('font: "x\'; } body { display: none"')).toEqual([
+      '3: front matter: font is left out: '
+      + 'write the name of one font that this machine has, such as Georgia, or of a font\'s file',
+    ])
     expect(compile(article('title: x'), { file: 'a.md' }).text).not.toContain('\nlook:')
   })
 })
 
 describe('a slide written by hand', () => {
   it('stands after the slide that names it, as its author wrote it', async () => {
-    const { data, warnings, slides } = await compiled(article('title: T', '## One\n\nFirst.\n\n<!-- slide: file welcome.slide.md -->\n\n## Two\n\nSecond {{ 1 + 1 }}.'))
+    const { data, warnings, slides } = await compiled(
+      article('title: T', '## One\n\nFirst.\n\n<!-- slide: file welcome.slide.md -->\n\n## Two\n\nSecond {{ 1 + 1 }}.'),
+    )
     expect(warnings).toEqual([])
     expect(data.slides.map(({ title }) => title)).toEqual(['T', 'One', 'Welcome', 'Two', 'Questions?'])
     expect(slides).toBe(5)
@@ -103,18 +139,30 @@ describe('a slide written by hand', () => {
   })
 
   it('brings what it names, wherever the deck lies; its code stays as it is', async () => {
-    await writeFile(join(folder, 'film.slide.md'), '<video src="./A film.webm" />\n\n![x](A%20film.webm)\n\n<<< ./code.ts {1}\n\n`"./A film.webm"`\n\n```html\n<video src="./A film.webm">\n```\n')
+    await writeFile(
+      join(folder, 'film.slide.md'),
+      '<video src="./A film.webm" />\n\n![x](A%20film.webm)\n\n<<< ./code.ts {1}\n\n'
+      + '`"./A film.webm"`\n\n```html\n<video src="./A film.webm">\n```\n',
+    )
     const { entry } = await compiled(article('title: T', '## One\n\nFirst.\n\n<!-- slide: file film.slide.md -->'))
     const own = join(dirname(entry), 'own')
     const copy = await readFile(join(own, 'film.slide.md'), 'utf8')
-    expect(copy.replace(/[\da-f]{8}\./g, '#.')).toBe('<video src="./#.webm" />\n\n![x](./#.webm)\n\n<<< ./#.ts {1}\n\n`"./A film.webm"`\n\n```html\n<video src="./A film.webm">\n```\n')
+    expect(copy.replace(/[\da-f]{8}\./g, '#.')).toBe(
+      '<video src="./#.webm" />\n\n![x](./#.webm)\n\n<<< ./#.ts {1}\n\n'
+      + '`"./A film.webm"`\n\n```html\n<video src="./A film.webm">\n```\n',
+    )
     expect(await readFile(join(own, /[\da-f]{8}\.webm/.exec(copy)![0]), 'utf8')).toBe('film')
   })
 
   it('has the picture that its front matter names, where every page of the deck finds it', async () => {
     await writeFile(join(folder, 'Our shelf.png'), 'shelf')
-    await writeFile(join(folder, 'shelf.slide.md'), '---\nlayout: image-right\nimage: "Our shelf.png"\n---\n\n# Shelf\n')
-    const { entry, data } = await compiled(article('title: T', '## One\n\nFirst.\n\n<!-- slide: file shelf.slide.md -->'))
+    await writeFile(
+      join(folder, 'shelf.slide.md'),
+      '---\nlayout: image-right\nimage: "Our shelf.png"\n---\n\n# Shelf\n',
+    )
+    const { entry, data } = await compiled(
+      article('title: T', '## One\n\nFirst.\n\n<!-- slide: file shelf.slide.md -->'),
+    )
     const { image } = data.slides[2]!.frontmatter as { image: string }
     expect(image).toMatch(/^\/own\/[\da-f]{8}\.png$/)
     expect(await readFile(join(dirname(entry), 'public', image), 'utf8')).toBe('shelf')
@@ -122,7 +170,9 @@ describe('a slide written by hand', () => {
 
   it('is told of in one line where there is none', async () => {
     const marked = (file: string) => compiled(article('title: T', `## One\n\nFirst.\n\n<!-- slide: file ${file} -->`))
-    const said = [await marked('no.slide.md'), await marked('talk.md'), await marked('hidden.slide.md')].flatMap(({ warnings }) => warnings)
+    const said = [await marked('no.slide.md'), await marked('talk.md'), await marked('hidden.slide.md')].flatMap(
+      ({ warnings }) => warnings,
+    )
     expect(said.map(line => line.replace(/^.*talk\.md:/, ''))).toEqual([
       '12: slide: file no.slide.md is missing: put it beside the article, or mend the path',
       '12: slide: file talk.md is no slide of its own: give it a name that ends in .slide.md',
@@ -133,13 +183,21 @@ describe('a slide written by hand', () => {
 
 describe('a film', () => {
   it('may be written as in HTML', async () => {
-    const { warnings, data } = await compiled(article('title: T', '## One\n\n<video src="A film.webm" controls title="Cells"></video>\n\n## Two\n\n<video controls>\n  <source src="A film.webm" type="video/webm">\n</video>'))
+    const { warnings, data } = await compiled(
+      article(
+        'title: T',
+        '## One\n\n<video src="A film.webm" controls title="Cells"></video>\n\n## Two\n\n'
+        + '<video controls>\n  <source src="A film.webm" type="video/webm">\n</video>',
+      ),
+    )
     expect(warnings).toEqual([])
     for (const slide of data.slides.slice(1, 3))
       expect(slide.content).toMatch(/<video src="\.\/images\/a-film-[\da-f]{8}\.webm"/)
   })
 
   it('of a phone is told of with what mends it', async () => {
-    expect((await compiled(article('title: T', '## One\n\n![Cells](cells.MOV)'))).warnings[0]).toMatch(/image cells\.MOV is a film that browsers don't play: save it as MP4$/)
+    expect((await compiled(article('title: T', '## One\n\n![Cells](cells.MOV)'))).warnings[0]).toMatch(
+      /image cells\.MOV is a film that browsers don't play: save it as MP4$/,
+    )
   })
 })

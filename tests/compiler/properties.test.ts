@@ -149,7 +149,9 @@ const openings = fc.constantFrom(
 const article = fc.oneof(
   fc.array(openings, { maxLength: 30 }).map(lines => lines.join('\n')),
   fc.array(pieces, { maxLength: 40 }).map(parts => parts.join('')),
-  fc.array(fc.oneof(pieces, fc.string({ unit: 'binary', maxLength: 12 })), { maxLength: 30 }).map(parts => parts.join(' ')),
+  fc
+    .array(fc.oneof(pieces, fc.string({ unit: 'binary', maxLength: 12 })), { maxLength: 30 })
+    .map(parts => parts.join(' ')),
   fc.array(pieces, { maxLength: 30 }).map(parts => parts.join('\n')),
   fc.string({ unit: 'binary', maxLength: 200 }),
 )

@@ -5,7 +5,14 @@ import { plainText } from '../../src/compiler/tree.ts'
 
 function shown(markdown: string) {
   const { slides } = compile(`# Review\n\n## Questions\n\n${markdown}`, { file: 'a.md' })
-  return slides.slice(1, -1).map(({ layout, title, body, notes }) => [layout, plainText(title), body.map(block => plainText(block)).join(), notes.map(block => plainText(block)).join()])
+  return slides
+    .slice(1, -1)
+    .map(({ layout, title, body, notes }) => [
+      layout,
+      plainText(title),
+      body.map(block => plainText(block)).join(),
+      notes.map(block => plainText(block)).join(),
+    ])
 }
 
 describe('the questions of a quiz', () => {
@@ -14,32 +21,63 @@ describe('the questions of a quiz', () => {
   it.each([
     ['in a list', '1. **Who sailed first?**\n   - A. Columbus\n   - B. Magellan\n   - **Correct answer:** B'],
     ['each in a paragraph', '**Who sailed first?**\n\n- A. Columbus\n- B. Magellan\n\n*Answer:* B.'],
-    ['with their answer in a box that opens', 'Who sailed first?\n\n- A. Columbus\n- B. Magellan\n\n<details>\n<summary>Answer</summary>\n\nB. Magellan\n\n</details>'],
+    [
+      'with their answer in a box that opens',
+      'Who sailed first?\n\n- A. Columbus\n- B. Magellan\n\n<details>\n'
+      + '<summary>Answer</summary>\n\nB. Magellan\n\n</details>',
+    ],
     ['with boxes that are ticked', '1. Who sailed first?\n   - [ ] A. Columbus\n   - [x] B. Magellan'],
-    ['in French', '1. Who sailed first?\n   - A. Columbus\n   - B. Magellan\n   - **Bonne réponse\u00A0:** B. Magellan'],
+    [
+      'in French',
+      '1. Who sailed first?\n   - A. Columbus\n   - B. Magellan\n   - **Bonne réponse\u00A0:** B. Magellan',
+    ],
   ])('have a slide each, without the right answer: %s', (_, markdown) => {
     expect(shown(markdown).at(-1)).toEqual(expected)
   })
 
   it('keep their answer and its reason for readers who have thought about it', () => {
-    const { passages } = readingOf('## Sails\n\n1. Who sailed first?\n   - (A) Columbus\n   - (B) Magellan\n   - Correct answer: (B)\n\n     Explanation: he *did*.\n\nMore of sails.', { file: 'a.md' } as never)
+    const { passages } = readingOf(
+      '## Sails\n\n1. Who sailed first?\n   - (A) Columbus\n   - (B) Magellan\n'
+      + '   - Correct answer: (B)\n\n     Explanation: he *did*.\n\nMore of sails.',
+      { file: 'a.md' } as never,
+    )
     expect(passages.map(({ title, choices, answerHtml, bodyHtml }) => [title, choices, answerHtml, bodyHtml])).toEqual([
       ['Sails', [], '', ''],
-      ['Who sailed first?', ['(A) Columbus', '(B) Magellan'], '<p>(B) Magellan</p>\n<p>Explanation: he <em>did</em>.</p>', ''],
+      [
+        'Who sailed first?',
+        ['(A) Columbus', '(B) Magellan'],
+        '<p>(B) Magellan</p>\n<p>Explanation: he <em>did</em>.</p>',
+        '',
+      ],
       ['Sails', [], '', '<p>More of sails.</p>'],
     ])
   })
 
   it('are none where letters only count, or boxes are things to do', () => {
-    for (const markdown of ['1. The parties agree\n   - (a) to pay\n   - (b) to leave', '- This week\n  - [x] sails\n  - [ ] maps'])
+    for (const markdown of [
+      '1. The parties agree\n   - (a) to pay\n   - (b) to leave',
+      '- This week\n  - [x] sails\n  - [ ] maps',
+    ]) {
       expect(shown(markdown).some(([layout]) => layout === 'question')).toBe(false)
+    }
   })
 })
 
 describe('a letter in brackets', () => {
   it('stays one, and a sign stays before a year and a name', () => {
-    const { text } = compile('## (C) as a heading\n\n(C) opens it, (TM) too.\n\n- (a) 1490\n- (b) 1491\n- (c) 1492 Columbus\n\n## Sign\n\n(c) 2024 Ann Lee\n\n## More\n\nPodium(TM), copyright (c) 2024 Ann Lee', { file: 'a.md' })
-    for (const line of ['# \\(C) as a heading', '\\(C) opens it, \\(TM) too.', '- \\(c) 1492 Columbus', '\n(c) 2024 Ann Lee', 'Podium(TM), copyright (c) 2024 Ann Lee'])
+    const { text } = compile(
+      '## (C) as a heading\n\n(C) opens it, (TM) too.\n\n- (a) 1490\n- (b) 1491\n- (c) 1492 Columbus\n\n'
+      + '## Sign\n\n(c) 2024 Ann Lee\n\n## More\n\nPodium(TM), copyright (c) 2024 Ann Lee',
+      { file: 'a.md' },
+    )
+    for (const line of [
+      '# \\(C) as a heading',
+      '\\(C) opens it, \\(TM) too.',
+      '- \\(c) 1492 Columbus',
+      '\n(c) 2024 Ann Lee',
+      'Podium(TM), copyright (c) 2024 Ann Lee',
+    ]) {
       expect(text).toContain(line)
+    }
   })
 })

@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { textOfDeck } from '../../src/compiler/text.ts'
 import { assertReadsBack } from '../../src/compiler/text/read-back.ts'
 
-const slide = { frontmatter: { layout: 'statement', title: 'a -- b --- c', routeAlias: 'a' }, content: '# A\n\ntext', note: 'a note', line: 7 }
+const slide = {
+  frontmatter: { layout: 'statement', title: 'a -- b --- c', routeAlias: 'a' },
+  content: '# A\n\ntext',
+  note: 'a note',
+  line: 7,
+}
 
 describe('the gate', () => {
   it('lets through what reads back as it was written', () => {
@@ -10,9 +15,16 @@ describe('the gate', () => {
   })
 
   it('stops a slide that Slidev would read otherwise, and names the article\'s line', () => {
-    for (const changed of [{ content: '# A\n\n---\n\ntext' }, { content: '# A\n\n<!-- x' }, { note: 'a --> b' }, { content: '' }]) {
+    for (const changed of [
+      { content: '# A\n\n---\n\ntext' },
+      { content: '# A\n\n<!-- x' },
+      { note: 'a --> b' },
+      { content: '' },
+    ]) {
       const bad = { ...slide, ...changed }
-      expect(() => assertReadsBack(textOfDeck([bad, slide]), [bad, { ...slide, content: '# B' }], 'a.md')).toThrow(expect.objectContaining({ file: 'a.md', line: 7 }))
+      expect(() => assertReadsBack(textOfDeck([bad, slide]), [bad, { ...slide, content: '# B' }], 'a.md')).toThrow(
+        expect.objectContaining({ file: 'a.md', line: 7 }),
+      )
     }
   })
 })

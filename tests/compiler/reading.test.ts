@@ -14,7 +14,11 @@ const root = join(import.meta.dirname, '../..')
 function textOf(node: Nodes): string {
   if ('value' in node)
     return node.type === 'html' || node.type === 'yaml' || (node.type as string) === 'toml' ? ' ' : node.value
-  return 'children' in node ? (node.children as Nodes[]).map(textOf).join(['paragraph', 'heading', 'strong', 'emphasis', 'link'].includes(node.type) ? '' : ' ') : ' '
+  return 'children' in node
+    ? (node.children as Nodes[])
+        .map(textOf)
+        .join(['paragraph', 'heading', 'strong', 'emphasis', 'link'].includes(node.type) ? '' : ' ')
+    : ' '
 }
 
 /** The words of a text in their order, whatever stands between them. */
@@ -22,17 +26,35 @@ const wordsOf = (text: string) => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ??
 
 /** What the article says by itself: comments are no words of it, nor are the ids of headings. */
 function articleWords(source: string): string[] {
-  return wordsOf(textOf(unified().use(remarkParse).use(remarkGfm).use(remarkFrontmatter, ['toml', 'yaml']).parse(source.replace(/<!--[\s\S]*?-->/g, '').replace(/ \{#[\w-]+\}$/gm, ''))))
+  return wordsOf(
+    textOf(
+      unified()
+        .use(remarkParse)
+        .use(remarkGfm)
+        .use(remarkFrontmatter, ['toml', 'yaml'])
+        .parse(source.replace(/<!--[\s\S]*?-->/g, '').replace(/ \{#[\w-]+\}$/gm, '')),
+    ),
+  )
 }
 
 /** What one reads of some HTML. */
 function shown(html: string): string {
-  return html.replace(/<\/?(?:strong|em|a|code|del|sup|sub)\b[^>]*>/g, '').replace(/<[^>]*>/g, ' ').replace(/&#x([0-9A-F]+);/gi, (_, code: string) => String.fromCodePoint(Number.parseInt(code, 16)))
+  return html
+    .replace(/<\/?(?:strong|em|a|code|del|sup|sub)\b[^>]*>/g, '')
+    .replace(/<[^>]*>/g, ' ')
+    .replace(/&#x([0-9A-F]+);/gi, (_, code: string) => String.fromCodePoint(Number.parseInt(code, 16)))
 }
 
 function pageWords(source: string, options: Parameters<typeof readingOf>[1]): string[] {
   const { passages } = readingOf(source, options)
-  return wordsOf(passages.map(({ titleHtml, leadHtml, bodyHtml, choices }) => [titleHtml, leadHtml, bodyHtml].map(shown).join(' ') + choices.join(' ')).join(' '))
+  return wordsOf(
+    passages
+      .map(
+        ({ titleHtml, leadHtml, bodyHtml, choices }) =>
+          [titleHtml, leadHtml, bodyHtml].map(shown).join(' ') + choices.join(' '),
+      )
+      .join(' '),
+  )
 }
 
 /** Words that are missing, with those around them. */
@@ -49,7 +71,11 @@ function missing(wanted: string[], found: string[]): string[] {
 describe('a hidden slide', () => {
   it('is on no page either, and the rest of its heading is', () => {
     const long = (word: string) => `${word} `.repeat(70).trim()
-    const words = pageWords(`## A\n\n${long('one')}\n\n| a |\n| - |\n| b |\n\n<!-- slide: this, hide -->\n\n${long('secret')}\n\n\`\`\`js\nf()\n\`\`\``, { file: 'a.md' }).join(' ')
+    const words = pageWords(
+      `## A\n\n${long('one')}\n\n| a |\n| - |\n| b |\n\n`
+      + `<!-- slide: this, hide -->\n\n${long('secret')}\n\n\`\`\`js\nf()\n\`\`\``,
+      { file: 'a.md' },
+    ).join(' ')
     expect(words).toContain('one')
     expect(words).not.toMatch(/secret|f\(\)/)
   })
@@ -116,12 +142,20 @@ An hour.
 Nobody asks.
 `
     const page = readingOf(source, { file: 'bread.md' })
-    expect(page.passages[0]).toMatchObject({ question: 'What if it rests for a day?', answerHtml: '<p>It gets sour.</p>', bodyHtml: '<p>An hour.</p>' })
+    expect(page.passages[0]).toMatchObject({
+      question: 'What if it rests for a day?',
+      answerHtml: '<p>It gets sour.</p>',
+      bodyHtml: '<p>An hour.</p>',
+    })
     expect(JSON.stringify(page)).not.toMatch(/back row|Nobody/)
   })
 
   it('lets no markup of an article through, and no link that leads out of the page or the web', () => {
-    const { passages } = readingOf('# A\n\n<img src=x onerror=alert(1)> <script>alert(1)</script> [x](javascript:alert(1)) [y](../secret.md) [z](#b) `<b>`\n\n## B\n\nc\n', { file: 'a.md' })
+    const { passages } = readingOf(
+      '# A\n\n<img src=x onerror=alert(1)> <script>alert(1)</script> '
+      + '[x](javascript:alert(1)) [y](../secret.md) [z](#b) `<b>`\n\n## B\n\nc\n',
+      { file: 'a.md' },
+    )
     const html = passages.map(({ bodyHtml }) => bodyHtml).join('')
     expect(html).not.toMatch(/<script|onerror|javascript:|secret/)
     expect(html).toContain('<a href="#b">z</a>')
@@ -131,5 +165,7 @@ Nobody asks.
 
 it('has the words of files that an article brings in', () => {
   const source = '# Ponds\n\n## Fish\n\n{{#include more.md}}\n'
-  expect(pageWords(source, { file: 'a.md', findText: address => address === 'more.md' ? 'Carps are slow.' : undefined })).toEqual(wordsOf('Fish Carps are slow'))
+  expect(
+    pageWords(source, { file: 'a.md', findText: address => (address === 'more.md' ? 'Carps are slow.' : undefined) }),
+  ).toEqual(wordsOf('Fish Carps are slow'))
 })

@@ -43,12 +43,17 @@ describe('slides for remark', () => {
     expect(slides.map(({ title }) => plainText(title))).toEqual(['Ponds', 'How deep', 'Both of them', 'Questions?'])
     expect(slides[1]!.body.map(block => plainText(block))).toEqual(['Measured in June. Two metres.'])
     expect(slides[1]!.notes.map(block => plainText(block))).toEqual(['Ask who has been in.', 'Ann has.'])
-    expect(slides[2]!.slots.map(({ name, nodes }) => [name, ...nodes.map(node => plainText(node))])).toEqual([['left', 'The mill pond'], ['right', 'The fish pond']])
+    expect(slides[2]!.slots.map(({ name, nodes }) => [name, ...nodes.map(node => plainText(node))])).toEqual([
+      ['left', 'The mill pond'],
+      ['right', 'The fish pond'],
+    ])
   })
 
   it('are none where there are no slides, nor in code', () => {
     const words = 'The file .gitignore[2] stays.'
     expect(plainText(compile(`## A\n\n${words}`, { file: 'a.md' }).slides[1]!.body)).toBe(words)
-    expect(compile('## A\n\none\n\n---\n\ntwo\n\n```md\nclass: wide\n\n???\n\n.red[x]\n```', { file: 'a.md' }).text).toContain('class: wide\n\n???\n\n.red[x]')
+    expect(
+      compile('## A\n\none\n\n---\n\ntwo\n\n```md\nclass: wide\n\n???\n\n.red[x]\n```', { file: 'a.md' }).text,
+    ).toContain('class: wide\n\n???\n\n.red[x]')
   })
 })

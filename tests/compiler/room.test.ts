@@ -5,7 +5,11 @@ import { codeParts } from '../../src/compiler/fit/code-parts.ts'
 import { titleLines } from '../../src/compiler/fit/title.ts'
 import { plainText } from '../../src/compiler/tree.ts'
 
-const findImage: ImageLookup = url => ({ url: `./images/${url}`, width: url.startsWith('small') ? 300 : 1600, height: url.startsWith('small') ? 120 : 900 })
+const findImage: ImageLookup = url => ({
+  url: `./images/${url}`,
+  width: url.startsWith('small') ? 300 : 1600,
+  height: url.startsWith('small') ? 120 : 900,
+})
 
 function slides(markdown: string) {
   return compile(`## A\n\n${markdown}`, { file: 'a.md', findImage }).slides.slice(1, -1)
@@ -13,14 +17,18 @@ function slides(markdown: string) {
 
 describe('a slide with little on it', () => {
   it('shows a list of one item as a sentence, and a long item as large as it can', () => {
-    expect(slides('- Water the beds.')).toMatchObject([{ layout: 'statement', props: { size: 'large' }, body: [{ type: 'paragraph' }] }])
+    expect(slides('- Water the beds.')).toMatchObject([
+      { layout: 'statement', props: { size: 'large' }, body: [{ type: 'paragraph' }] },
+    ])
     expect(slides('1. Water the beds.')).toMatchObject([{ layout: 'bullets' }])
     const long = `It rained. ${'The beds were watered by hand and by the pump, which took all day. '.repeat(6)}`
     expect(slides(`- ${long}\n- ${long}`)[0]!.props.size).toBe('huge')
   })
 
   it('weighs a sentence that is bold as a whole as any other, and keeps a name in bold before one', () => {
-    const [lead, named] = ['**All of it is bold.**', '- **Pump:** waters the beds.'].map(markdown => slides(markdown)[0]!.body[0]!)
+    const [lead, named] = ['**All of it is bold.**', '- **Pump:** waters the beds.'].map(
+      markdown => slides(markdown)[0]!.body[0]!,
+    )
     expect(lead).toMatchObject({ children: [{ type: 'text' }] })
     expect(named).toMatchObject({ children: [{ type: 'strong' }, { type: 'text' }] })
   })
@@ -32,7 +40,11 @@ describe('a slide with little on it', () => {
   })
 
   it('sets a sentence and a quotation as large as their slide has room for', () => {
-    const posters = ['The app never sees **your password**.', `A sentence ${'of some length takes a smaller size and '.repeat(3)}ends.`, '> It should not require secrecy.\n>\n> — Auguste Kerckhoffs'].map(markdown => slides(markdown)[0]!.props.poster as number)
+    const posters = [
+      'The app never sees **your password**.',
+      `A sentence ${'of some length takes a smaller size and '.repeat(3)}ends.`,
+      '> It should not require secrecy.\n>\n> — Auguste Kerckhoffs',
+    ].map(markdown => slides(markdown)[0]!.props.poster as number)
     expect(posters[0]).toBeGreaterThan(70)
     expect(posters[1]).toBeLessThan(posters[0]!)
     expect(posters[2]).toBeGreaterThan(60)
@@ -40,7 +52,11 @@ describe('a slide with little on it', () => {
   })
 
   it('lets a picture fill its half of the slide, unless it is wide or the title needs the room', () => {
-    const panel = (title: string, width: number) => compile(`## ${title}\n\nOne sees it.\n\n![x](x.png)`, { file: 'a.md', findImage: url => ({ url, width, height: 900 }) }).slides[1]!.props.panel
+    const panel = (title: string, width: number) =>
+      compile(`## ${title}\n\nOne sees it.\n\n![x](x.png)`, {
+        file: 'a.md',
+        findImage: url => ({ url, width, height: 900 }),
+      }).slides[1]!.props.panel
     expect(panel('Look here', 900)).toBe(48)
     expect(panel('Look here', 1600)).toBeUndefined()
     expect(panel(`Look ${'at this address of the page '.repeat(4)}`, 900) ?? 0).toBeLessThan(48)
@@ -132,7 +148,23 @@ describe('long code', () => {
   const priceOf = (from: number, to: number) => to - from <= 8 ? 0 : Infinity
 
   it('is parted outside its blocks, and blank lines at the ends are left out', () => {
-    const lines = ['function a() {', '  one()', '  two()', '}', '', 'function b() {', '  if (x) {', '    one()', '  }', '}', '', '', '// The last', 'function c() {', '}']
+    const lines = [
+      'function a() {',
+      '  one()',
+      '  two()',
+      '}',
+      '',
+      'function b() {',
+      '  if (x) {',
+      '    one()',
+      '  }',
+      '}',
+      '',
+      '',
+      '// The last',
+      'function c() {',
+      '}',
+    ]
     expect(codeParts(lines, priceOf).parts).toEqual([[0, 4], [5, 10], [12, 15]])
   })
 
@@ -146,7 +178,8 @@ describe('long code', () => {
   })
 
   it('stands whole where only the words above it would part it', () => {
-    const words = 'This is what the file of the pump looks like, with all the beds that it has to water in the course of a day.'
+    const words = 'This is what the file of the pump looks like, '
+      + 'with all the beds that it has to water in the course of a day.'
     const [slide, ...more] = slides(`${words}\n\n\`\`\`yaml\n${'bed: 1\n'.repeat(16)}\`\`\``)
     expect(more).toEqual([])
     expect(plainText(slide!.notes)).toContain('the file of the pump')

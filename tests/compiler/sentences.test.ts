@@ -17,7 +17,9 @@ function words(markdown: string): PhrasingContent[] {
 
 describe('sentences', () => {
   it('go on after English abbreviations, initials and versions', () => {
-    expect(split('See fig. 3, e.g. the one by Dr. J. Smith, cf. p. 12. It runs v1.2.3 on Node.js. Really?! Yes.')).toEqual([
+    expect(
+      split('See fig. 3, e.g. the one by Dr. J. Smith, cf. p. 12. It runs v1.2.3 on Node.js. Really?! Yes.'),
+    ).toEqual([
       'See fig. 3, e.g. the one by Dr. J. Smith, cf. p. 12.',
       'It runs v1.2.3 on Node.js.',
       'Really?!',
@@ -26,7 +28,12 @@ describe('sentences', () => {
   })
 
   it('follow French rules: abbreviations, spaces before marks, words in guillemets', () => {
-    expect(split('M. Dupont (cf. p. 12, etc.) l’utilise : « Pourquoi ? » demanda-t-il. Mme. Durand, p. ex., répond ! Oui.', 'fr')).toEqual([
+    expect(
+      split(
+        'M. Dupont (cf. p. 12, etc.) l’utilise : « Pourquoi ? » demanda-t-il. Mme. Durand, p. ex., répond ! Oui.',
+        'fr',
+      ),
+    ).toEqual([
       'M. Dupont (cf. p. 12, etc.) l’utilise : « Pourquoi ? » demanda-t-il.',
       'Mme. Durand, p. ex., répond !',
       'Oui.',
@@ -47,12 +54,18 @@ describe('sentences', () => {
 describe('the key sentence', () => {
   it('is the first, unless another carries the stress', () => {
     expect(plainText(keySentence(words('The first one. The second one.'), 'en'))).toBe('The first one.')
-    expect(plainText(keySentence(words('The first one. The **second** one. The third one.'), 'en'))).toBe('The second one.')
+    expect(plainText(keySentence(words('The first one. The **second** one. The third one.'), 'en'))).toBe(
+      'The second one.',
+    )
     expect(plainText(keySentence(words('The first one. Run `a. B` now. The third one.'), 'en'))).toBe('Run a. B now.')
   })
 
   it('keeps its markup, and is cut at a clause or a word when it is too long', () => {
-    expect(keySentence(words('A *b c* d. E.'), 'en')).toMatchObject([{ value: 'A ' }, { type: 'emphasis' }, { value: ' d.' }])
+    expect(keySentence(words('A *b c* d. E.'), 'en')).toMatchObject([
+      { value: 'A ' },
+      { type: 'emphasis' },
+      { value: ' d.' },
+    ])
     const long = `The store ${'of many words '.repeat(9)}(and more of them, ${'again '.repeat(20)}) ends.`
     const cut = plainText(keySentence(words(long), 'en', 160))
     expect(cut.length).toBeLessThanOrEqual(160)

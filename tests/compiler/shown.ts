@@ -6,7 +6,13 @@ import { setFormula } from '../../src/compiler/formulas/tex.ts'
 import { lowered, raised } from '../../src/compiler/prose/raised.ts'
 
 /** Slidev's own Markdown settings for slides and for notes. */
-const slideMarkdown = createMarkdownExit({ html: true, xhtmlOut: true, linkify: true, typographer: true, quotes: '""\'\'' })
+const slideMarkdown = createMarkdownExit({
+  html: true,
+  xhtmlOut: true,
+  linkify: true,
+  typographer: true,
+  quotes: '""\'\'',
+})
 const noteMarkdown = createMarkdownExit({ html: true })
 
 const RE_SLOT = /^::\s*([\w.\-:]+)\s*::\s*$/
@@ -25,7 +31,10 @@ slideMarkdown.block.ruler.before('fence', 'slot', (state, line, _, silent) => {
   return true
 }, { alt: ['paragraph', 'reference', 'blockquote', 'list'] })
 
-/** Slidev's formulas, as plain characters: between dollars with no white space inside, or on a line of their own between two pairs. */
+/**
+ * Slidev's formulas, as plain characters:
+ * between dollars with no white space inside, or on a line of their own between two pairs.
+ */
 for (const markdown of [slideMarkdown, noteMarkdown]) {
   markdown.inline.ruler.after('escape', 'formula', (state, silent) => {
     const match = /^\$(?=\S)((?:\\.|[^\\$])*)(?<=\S)\$(?!\d)/.exec(state.src.slice(state.pos))
@@ -37,7 +46,9 @@ for (const markdown of [slideMarkdown, noteMarkdown]) {
     return true
   })
   markdown.block.ruler.after('blockquote', 'formula', (state, line, _, silent) => {
-    const match = /^\$\$ (.*) \$\$$/.exec(state.src.slice(state.bMarks[line]! + state.tShift[line]!, state.eMarks[line]))
+    const match = /^\$\$ (.*) \$\$$/.exec(
+      state.src.slice(state.bMarks[line]! + state.tShift[line]!, state.eMarks[line]),
+    )
     if (match && !silent) {
       state.push('formula', '', 0).content = match[1]!
       state.line = line + 1
@@ -50,10 +61,43 @@ for (const markdown of [slideMarkdown, noteMarkdown]) {
   }
 }
 
-const ELEMENTS = new Set(['p', 'h1', 'h2', 'ul', 'ol', 'li', 'blockquote', 'pre', 'code', 'table', 'thead', 'tbody', 'tr', 'th', 'td', 'em', 'strong', 'del', 's', 'a', 'br', 'sup', 'sub', 'img', 'span'])
+const ELEMENTS = new Set([
+  'p',
+  'h1',
+  'h2',
+  'ul',
+  'ol',
+  'li',
+  'blockquote',
+  'pre',
+  'code',
+  'table',
+  'thead',
+  'tbody',
+  'tr',
+  'th',
+  'td',
+  'em',
+  'strong',
+  'del',
+  's',
+  'a',
+  'br',
+  'sup',
+  'sub',
+  'img',
+  'span',
+])
 const ATTRIBUTES = new Set(['href', 'src', 'alt', 'width', 'height', 'class', 'style', 'start'])
 
-interface VueNode { type: number, tag?: string, content?: unknown, children?: VueNode[], props?: { type: number, name: string, value?: { content: string } }[], loc: { source: string } }
+interface VueNode {
+  type: number
+  tag?: string
+  content?: unknown
+  children?: VueNode[]
+  props?: { type: number, name: string, value?: { content: string } }[]
+  loc: { source: string }
+}
 
 /** What Vue makes of a slide's body: its text, and everything in it that is more than text and plain elements. */
 export async function shownOnSlide(content: string): Promise<{ text: string, live: string[], slots: string[] }> {
@@ -114,7 +158,10 @@ function escapeCode(html: string): string {
 
 /** What the presenter sees of a slide's notes, and everything in it that is more than text. */
 export function shownInNotes(note: string): { text: string, live: string[] } {
-  const tree = raw({ type: 'root', children: [{ type: 'raw', value: noteMarkdown.render(note.replace(/\[click(?::\d+)?\]/gi, '')) }] } as unknown as Hast)
+  const tree = raw({
+    type: 'root',
+    children: [{ type: 'raw', value: noteMarkdown.render(note.replace(/\[click(?::\d+)?\]/gi, '')) }],
+  } as unknown as Hast)
   return { text: textOf(tree), live: liveIn(tree) }
 }
 
@@ -152,6 +199,14 @@ export function textOf(node: Hast): string {
 
 /** Text without white space and without what only joins or breaks lines; dashes and ellipses as they are typed. */
 export function squeeze(text: string): string {
-  // eslint-disable-next-line no-control-regex
-  return text.replace(/[\s\u0000-\u001F\u007F]+/g, '').replace(/–/g, '--').replace(/—/g, '---').replace(/…/g, '...').replace(/’/g, '\'').replace(/©/g, '(c)').replace(/™/g, '(tm)').replace(/®/g, '(r)')
+  return text
+    // eslint-disable-next-line no-control-regex
+    .replace(/[\s\u0000-\u001F\u007F]+/g, '')
+    .replace(/–/g, '--')
+    .replace(/—/g, '---')
+    .replace(/…/g, '...')
+    .replace(/’/g, '\'')
+    .replace(/©/g, '(c)')
+    .replace(/™/g, '(tm)')
+    .replace(/®/g, '(r)')
 }

@@ -86,7 +86,9 @@ describe('sections', () => {
   })
 
   it('warn of dead anchors with the article\'s line', () => {
-    expect(deck('+++\ntitle = "x"\n+++\n\n## A\n\n[x](#nope)').warnings).toMatchObject([{ line: 7, message: expect.stringContaining('#nope') }])
+    expect(deck('+++\ntitle = "x"\n+++\n\n## A\n\n[x](#nope)').warnings).toMatchObject([
+      { line: 7, message: expect.stringContaining('#nope') },
+    ])
   })
 })
 
@@ -102,7 +104,9 @@ describe('the plan', () => {
   const article = '# T\n\n## A {#a}\n\n### B {#b}\n\ntext\n\n### C {#c}\n\ntext\n\n## D {#d}\n\n### E {#e}\n\ntext'
 
   it('tells the speaker the time, each sentence’s thought, the question with its answer, and below a line all words', () => {
-    const words = '**It is on the slide.** Seen from outside, a cluster has two doors, and visitors never see the first one of them. Mind `kubectl`. This one is so long that nobody who speaks would want to look for its middle.'
+    const words
+      = '**It is on the slide.** Seen from outside, a cluster has two doors, and visitors never see the first one '
+        + 'of them. Mind `kubectl`. This one is so long that nobody who speaks would want to look for its middle.'
     const { text } = deck(`# T\n\n## A\n\n${words}\n\n## B\n\nShort.`, { slides: {
       a: { minutes: 1.5, ask: { en: 'Who knows?' }, notes: { en: 'Answer: nobody.' } },
       b: { minutes: 3, ask: { fr: 'Qui le sait ?' } },
@@ -110,7 +114,8 @@ describe('the plan', () => {
     const notes = [...text.matchAll(/<!--\n(.*?)\n-->/gs)].map(([, note]) => note!.split('\n\n'))
     expect(notes.find(([time]) => time === '1.5 min, until 1:30 of 5:00')).toEqual([
       '1.5 min, until 1:30 of 5:00',
-      '- Seen from outside, a cluster has two doors\n- Mind `kubectl`.\n- This one is so long that nobody who speaks would want to look for its middle.',
+      '- Seen from outside, a cluster has two doors\n- Mind `kubectl`.\n'
+      + '- This one is so long that nobody who speaks would want to look for its middle.',
       'For the room: Who knows? Answer: nobody.',
       '***',
       words.replace(/\*\*(.*?)\*\*/, '<strong>$1</strong>'),
@@ -119,9 +124,15 @@ describe('the plan', () => {
   })
 
   it('reminds the speaker of a sentence in bold that the slide doesn’t show', () => {
-    const words = '**It is on the slide.** Seen from outside, a cluster has two doors, and visitors never see the first one of them. **This one is not.** And here is a sentence that makes the notes too long for a single glance at them while one speaks.'
+    const words = '**It is on the slide.** Seen from outside, a cluster has two doors, '
+      + 'and visitors never see the first one of them. **This one is not.** And here is a '
+      + 'sentence that makes the notes too long for a single glance at them while one speaks.'
     const { text } = deck(`# T\n\n## A\n\n${words}`, { slides: { a: { minutes: 1 } } })
-    expect(text.match(/^- .*$/gm)).toEqual(['- Seen from outside, a cluster has two doors', expect.stringContaining('This one is not.'), expect.any(String)])
+    expect(text.match(/^- .*$/gm)).toEqual([
+      '- Seen from outside, a cluster has two doors',
+      expect.stringContaining('This one is not.'),
+      expect.any(String),
+    ])
   })
 
   it('says nothing of time where no plan gives any', () => {

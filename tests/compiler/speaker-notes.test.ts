@@ -9,8 +9,13 @@ const SECRET = 'Nobody knows of the test'
 /** The lines of a deck that its readers get: slides, and of the notes what the article itself says. */
 function published({ slides, text }: Deck): string {
   const notes = text.split('<!--\n').slice(1).map(part => part.split('\n-->')[0]!.split('\n'))
-  const ranges = [...text.matchAll(/^articleNotes: (.*)$/gm)].map(([, lines]) => JSON.parse(lines!) as [number, number][])
-  const shown = slides.flatMap(({ title, body, slots }) => [plainText(title), ...[...body, ...slots.flatMap(({ nodes }) => nodes)].map(block => plainText(block))])
+  const ranges = [...text.matchAll(/^articleNotes: (.*)$/gm)].map(
+    ([, lines]) => JSON.parse(lines!) as [number, number][],
+  )
+  const shown = slides.flatMap(({ title, body, slots }) => [
+    plainText(title),
+    ...[...body, ...slots.flatMap(({ nodes }) => nodes)].map(block => plainText(block)),
+  ])
   const read = ranges.flatMap((own, at) => own.flatMap(([first, last]) => notes[at]?.slice(first - 1, last) ?? []))
   return [...shown, ...read].join('\n')
 }
@@ -18,10 +23,16 @@ function published({ slides, text }: Deck): string {
 /** `markdown` below a sentence and above another heading. */
 function decks(markdown: string, tool = '') {
   const [title, heading] = tool === 'Org' ? ['#+TITLE:', '*'] : tool === 'AsciiDoc' ? ['=', '=='] : ['#', '##']
-  const source = `${title} Volcanoes\n\n${heading} Where they stand\n\nMost stand where plates meet.\n\n${markdown}\n\n${heading} Where else\n\nOn islands.\n`
+  const source = `${title} Volcanoes\n\n${heading} Where they stand\n\n`
+    + `Most stand where plates meet.\n\n${markdown}\n\n${heading} Where else\n\nOn islands.\n`
   const deck = compile(source, { file: 'a.md' })
   const read = readingOf(source, { file: 'a.md' })
-  return { deck, page: read.passages.map(({ titleHtml, leadHtml, bodyHtml, answerHtml }) => [titleHtml, leadHtml, bodyHtml, answerHtml].join('\n')).join('\n') }
+  return {
+    deck,
+    page: read.passages
+      .map(({ titleHtml, leadHtml, bodyHtml, answerHtml }) => [titleHtml, leadHtml, bodyHtml, answerHtml].join('\n'))
+      .join('\n'),
+  }
 }
 
 const BOX = 'Show the map.\n\n- first the ring\n- Nobody knows of the test\n\n### Then\n\n```js\nmap()\n```'
@@ -38,14 +49,21 @@ describe('what another tool keeps for the speaker', () => {
     ['MyST, between backticks', `\`\`\`\`{notes}\n${BOX}\n\`\`\`\``],
     ['AsciiDoc', `[.notes]\n--\n${SECRET}.\n--`],
     ['a box in it', `::: notes\n::: {.callout-tip}\n## Mind\n${SECRET}.\n:::\nAnd more.\n:::`],
-    ['a box around it', `:::: {.columns}\n::: {.column width="40%"}\nOn land.\n\n::: notes\n${BOX}\n:::\n\n:::\n::: {.column}\nIn the sea.\n:::\n::::`],
+    [
+      'a box around it',
+      ':::: {.columns}\n::: {.column width="40%"}\nOn land.\n\n::: notes\n'
+      + `${BOX}\n:::\n\n:::\n::: {.column}\nIn the sea.\n:::\n::::`,
+    ],
     ['no end', `::: notes\nShow the map.\n\n${SECRET}.`],
     ['a quote around it', `> Said Ann.\n>\n> ::: notes\n> ${SECRET}.\n> :::`],
     ['a list around it', `- on land\n\n  ::: notes\n  ${SECRET}.\n  :::\n- in the sea`],
     ['reveal.js', `<aside class="notes">\n  ${SECRET}.\n</aside>`],
     ['reveal.js, with Markdown in it', `<aside class='notes small' data-markdown>\n\n${BOX}\n\n</aside>`],
     ['reveal.js, on one line', `<ASIDE CLASS=notes>${SECRET}, <b>none</b>.</ASIDE>`],
-    ['reveal.js, within an element', `<div class="r-stack">\n<p>On land.</p>\n<aside class="notes"><aside>a</aside>${SECRET}.</aside>\n</div>`],
+    [
+      'reveal.js, within an element',
+      `<div class="r-stack">\n<p>On land.</p>\n<aside class="notes"><aside>a</aside>${SECRET}.</aside>\n</div>`,
+    ],
     ['an element without its end', `<aside class="notes">\n${SECRET}.`],
     ['a sentence around it', `On land<span class="notes">${SECRET}</span>, too.`],
     ['a component', `<Notes>\n  ${SECRET}.\n</Notes>`],
@@ -89,7 +107,13 @@ describe('what another tool keeps for the speaker', () => {
     const deck = compile(source, { file: 'a.md' })
     expect(deck.slides.map(({ title }) => plainText(title))).toEqual(['Volcanoes', 'Where', 'How high', 'Questions?'])
     expect(published(deck)).not.toContain(SECRET)
-    expect(deck.slides.slice(0, 3).every(({ notes }) => notes.map(block => plainText(block)).join().includes(SECRET))).toBe(true)
+    expect(
+      deck.slides.slice(0, 3).every(({ notes }) =>
+        notes
+          .map(block => plainText(block))
+          .join()
+          .includes(SECRET)),
+    ).toBe(true)
     expect(deck.warnings).toEqual([])
   })
 
@@ -104,8 +128,17 @@ describe('what another tool keeps for the speaker', () => {
 
 describe('slides for Deckset', () => {
   it('are an article without what sets the page', () => {
-    const { slides, warnings } = compile('footer: School garden\nslidenumbers: true\n\n# [fit] Bees\n\n---\n\n![left fit](a.png)\n\n# Where\n\n[.column]\n\nIn gardens.\n\n---\n\n# When\n\n[.text: #fff, alignment(left)]\n\nIn summer.', { file: 'a.md', findImage: url => ({ url: `./images/${url}`, width: 640, height: 400 }) })
-    expect(slides.map(({ title, body }) => [plainText(title), ...body.map(block => plainText(block))])).toEqual([['Bees'], ['Where', 'In gardens.'], ['When', 'In summer.'], ['Questions?']])
+    const { slides, warnings } = compile(
+      'footer: School garden\nslidenumbers: true\n\n# [fit] Bees\n\n---\n\n![left fit](a.png)\n\n'
+      + '# Where\n\n[.column]\n\nIn gardens.\n\n---\n\n# When\n\n[.text: #fff, alignment(left)]\n\nIn summer.',
+      { file: 'a.md', findImage: url => ({ url: `./images/${url}`, width: 640, height: 400 }) },
+    )
+    expect(slides.map(({ title, body }) => [plainText(title), ...body.map(block => plainText(block))])).toEqual([
+      ['Bees'],
+      ['Where', 'In gardens.'],
+      ['When', 'In summer.'],
+      ['Questions?'],
+    ])
     expect(slides[1]!.slots).toHaveLength(1)
     expect(warnings).toEqual([])
   })

@@ -55,14 +55,25 @@ describe('a task in an article', () => {
     expect(warnings).toEqual([expect.objectContaining({ line: 32, message: 'task: solvd: did you mean solved?' })])
 
     const { passages } = readingOf(article, { file: 'a.md' } as never)
-    expect(passages.map(({ title, plan }) => [title, typeof plan.task === 'object' ? plan.task.id : plan.task])).toEqual(expect.arrayContaining([['Why not?', 'why-not'], ['Why not?', 'why-not-1']]))
+    expect(
+      passages.map(({ title, plan }) => [title, typeof plan.task === 'object' ? plan.task.id : plan.task]),
+    ).toEqual(
+      expect.arrayContaining([
+        ['Why not?', 'why-not'],
+        ['Why not?', 'why-not-1'],
+      ]),
+    )
     const [task] = passages.filter(({ plan }) => plan.task)
     expect(task!.bodyHtml).toContain('The shop opens soon.')
-    expect(JSON.stringify(passages.map(({ bodyHtml, answerHtml }) => [bodyHtml, answerHtml]))).not.toContain('set image')
+    expect(JSON.stringify(passages.map(({ bodyHtml, answerHtml }) => [bodyHtml, answerHtml]))).not.toContain(
+      'set image',
+    )
   })
 
   it('that nobody knows is told with the next one', async () => {
     const { requests } = requestsOf('# A\n\n<!-- slide: task tipo -->', 'a.md')
-    expect((await illustrateArticle(requests, 'a.md', 'en')).problems).toEqual(['a.md:3: slide: there is no task tipo; did you mean typo?'])
+    expect((await illustrateArticle(requests, 'a.md', 'en')).problems).toEqual([
+      'a.md:3: slide: there is no task tipo; did you mean typo?',
+    ])
   })
 })

@@ -22,7 +22,9 @@ describe('template tags', () => {
     expect(said(':::note Mind this\nOne.\n:::')).toBe('Mind this One.')
     expect(said('/// details | Mind this\n    type: warning\n\nOne.\n///')).toBe('Mind this One.')
     expect(said('!> One **two**.')).toBe('One two.')
-    expect(said('??? hint "Solution"\n    One.\n\n    === "Python"\n        ```py\n        a = 1\n        ```\n\nTwo.')).toBe('Solution One. / Python / a = 1 / Two.')
+    expect(
+      said('??? hint "Solution"\n    One.\n\n    === "Python"\n        ```py\n        a = 1\n        ```\n\nTwo.'),
+    ).toBe('Solution One. / Python / a = 1 / Two.')
   })
 
   it.each([
@@ -50,7 +52,11 @@ describe('template tags', () => {
     ['VitePress and Slidev', '<<< @/a.rs#main {2}'],
     ['MkDocs', '--8<-- "a.rs"'],
   ])('of %s bring in the file that they name', (_, tag) => {
-    const { text, warnings } = compile(`## A\n\n${tag}`, { file: 'a.md', findText: address => /^(?:@\/)?a\.rs$/.test(address) ? '// #region main\nfn main() {}\n// #endregion main\n' : undefined })
+    const { text, warnings } = compile(`## A\n\n${tag}`, {
+      file: 'a.md',
+      findText: address =>
+        /^(?:@\/)?a\.rs$/.test(address) ? '// #region main\nfn main() {}\n// #endregion main\n' : undefined,
+    })
     expect(text).toMatch(/```(?:rust|rs)\nfn main\(\) \{\}\n```/)
     expect(warnings).toEqual([])
   })
@@ -63,28 +69,48 @@ describe('template tags', () => {
 
   it.each([
     ['MkDocs', '=== "npm"\n\n    npm i\n\n=== "yarn"\n\n    yarn add'],
-    ['Docusaurus', '<Tabs>\n<TabItem value="npm">\n\nnpm i\n\n</TabItem>\n<TabItem value="yarn">\n\nyarn add\n\n</TabItem>\n</Tabs>'],
-    ['Hugo', '{{< tabs >}}\n{{% tab "npm" %}}\nnpm i\n{{% /tab %}}\n{{% tab "yarn" %}}\nyarn add\n{{% /tab %}}\n{{< /tabs >}}'],
+    [
+      'Docusaurus',
+      '<Tabs>\n<TabItem value="npm">\n\nnpm i\n\n</TabItem>\n'
+      + '<TabItem value="yarn">\n\nyarn add\n\n</TabItem>\n</Tabs>',
+    ],
+    [
+      'Hugo',
+      '{{< tabs >}}\n{{% tab "npm" %}}\nnpm i\n{{% /tab %}}\n'
+      + '{{% tab "yarn" %}}\nyarn add\n{{% /tab %}}\n{{< /tabs >}}',
+    ],
     ['newer MkDocs', '/// tab | npm\nnpm i\n///\n\n/// tab | yarn\nyarn add\n///'],
     ['Pandoc', ':::: columns\n::: column\n### npm\n\nnpm i\n:::\n::: column\n### yarn\n\nyarn add\n:::\n::::'],
   ])('that stand beside each other in %s do so on a slide', (_, markdown) => {
     const [slide, ...more] = compile(`## A\n\n${markdown}`, { file: 'a.md' }).slides.slice(1, -1)
     expect(more).toEqual([])
-    expect(slide!.slots.map(({ name, nodes }) => [name, ...nodes.map(node => plainText(node))])).toEqual([['left', 'npm', 'npm i'], ['right', 'yarn', 'yarn add']])
+    expect(slide!.slots.map(({ name, nodes }) => [name, ...nodes.map(node => plainText(node))])).toEqual([
+      ['left', 'npm', 'npm i'],
+      ['right', 'yarn', 'yarn add'],
+    ])
   })
 
   it('and terms with what they mean are a list of names', () => {
-    expect(compile('## A\n\nPod\n: Runs containers.\n\nNode\n:   Runs pods.', { file: 'a.md' }).slides[1]).toMatchObject({ layout: 'comparison' })
+    expect(
+      compile('## A\n\nPod\n: Runs containers.\n\nNode\n:   Runs pods.', { file: 'a.md' }).slides[1],
+    ).toMatchObject({ layout: 'comparison' })
   })
 
   it('in the middle of a sentence are a footnote, or an address', () => {
-    expect(said('One{% include sidenote.html id="x" note="Said by the way." %} two.')).toBe('One two. / [1] Said by the way.')
+    expect(said('One{% include sidenote.html id="x" note="Said by the way." %} two.')).toBe(
+      'One two. / [1] Said by the way.',
+    )
     expect(text('![x]({{ site.baseurl }}/a.png)')).toContain('/a.png" alt="x"')
     expect(said('[one]({{< ref "two.md" >}}) {{/* not this */}}{% comment %}nor this{% endcomment %}')).toBe('one')
   })
 
   it('are named where they stand for a value that only the site knows, but not in an address or as a title', () => {
-    expect(warned('Version {{ site.version }} of {{< param "name" >}} has [news]({{ site.baseurl }}/news/).\n\n### {{ page.title }}\n\nOne.')).toEqual([
+    expect(
+      warned(
+        'Version {{ site.version }} of {{< param "name" >}} has [news]({{ site.baseurl }}/news/).\n\n'
+        + '### {{ page.title }}\n\nOne.',
+      ),
+    ).toEqual([
       '{{ site.version }} is left out: what it shows is known to its site alone',
       '{{< param "name" >}} is left out: what it shows is known to its site alone',
       'link to /news/ leads out of the deck: only its words are kept',
@@ -97,7 +123,12 @@ describe('template tags', () => {
   })
 
   it('say nothing of how they look, and run no script', () => {
-    expect(said('{{< style "color: red; b { top: 0 }" >}}\nOne.\n{{< /style >}}\n\n{% callout "warn" %}\nTwo.\n{% endcallout %}\n\n{{< script >}}\nalert(1)\n{{< /script >}}')).toBe('One. Two.')
+    expect(
+      said(
+        '{{< style "color: red; b { top: 0 }" >}}\nOne.\n{{< /style >}}\n\n{% callout "warn" %}\n'
+        + 'Two.\n{% endcallout %}\n\n{{< script >}}\nalert(1)\n{{< /script >}}',
+      ),
+    ).toBe('One. Two.')
   })
 
   it('lead to the page that they would show', () => {
@@ -106,16 +137,28 @@ describe('template tags', () => {
   })
 
   it('show pictures within HTML too', () => {
-    expect(text('<div class="row">\n  <div>\n    {% include figure.html path="a.png" class="wide round" %}\n  </div>\n</div>')).toMatch(/<img src="[^"]*a.png" alt=""/)
+    expect(
+      text(
+        '<div class="row">\n  <div>\n    {% include figure.html path="a.png" class="wide round" %}\n  </div>\n</div>',
+      ),
+    ).toMatch(/<img src="[^"]*a.png" alt=""/)
   })
 
   it('of HTML that hold a note beside the text are a footnote', () => {
-    for (const note of ['<d-footnote>By the way.</d-footnote>', '<Sidenote>By the way.</Sidenote>', '<label for="a" class="margin-toggle"></label><input type="checkbox" id="a"/><span class="sidenote">By the way.</span>'])
+    for (const note of [
+      '<d-footnote>By the way.</d-footnote>',
+      '<Sidenote>By the way.</Sidenote>',
+      '<label for="a" class="margin-toggle"></label>'
+      + '<input type="checkbox" id="a"/><span class="sidenote">By the way.</span>',
+    ]) {
       expect(said(`One${note} two.`)).toBe('One two. / [1] By the way.')
+    }
   })
 
   it('stay in code, but for the marks that keep them there', () => {
-    expect(text('{% raw %}\n```html\n{{ page.title }} {% if x %}\n```\n{% endraw %}')).toContain('```html\n{{ page.title }} {% if x %}\n```')
+    expect(text('{% raw %}\n```html\n{{ page.title }} {% if x %}\n```\n{% endraw %}')).toContain(
+      '```html\n{{ page.title }} {% if x %}\n```',
+    )
     expect(said('`{{< figure >}}` and {{ msg }}')).toBe('{{< figure >}} and {{ msg }}')
   })
 
@@ -126,6 +169,8 @@ describe('template tags', () => {
 
   it('and attributes of kramdown and Pandoc are no words', () => {
     expect(said('One.\n{: .lead #x}\n\n- two{:.wide}\n- ![x](a.png){width=50%}')).not.toMatch(/[{}]/)
-    expect(compile('## A {.unnumbered}\n\none', { file: 'a.md' }).slides.map(({ title }) => plainText(title))).toContain('A')
+    expect(
+      compile('## A {.unnumbered}\n\none', { file: 'a.md' }).slides.map(({ title }) => plainText(title)),
+    ).toContain('A')
   })
 })

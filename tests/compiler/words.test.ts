@@ -5,8 +5,16 @@ import { compile } from '../../src/compiler/compile.ts'
 
 /** Words are numbered when the article is put together, so that each is there once. */
 const WORD = '\u0001'
-const words = (least: number, most: number) => fc.integer({ min: least, max: most }).map(count => Array.from({ length: count }).fill(WORD).join(' '))
-const sentence = fc.tuple(fc.constantFrom('', 'Do not ', 'Use ', 'See ', 'For more details read ', 'Let us look at ', 'where '), words(2, 30), fc.constantFrom('.', '.', ':', '!', '?', ' "so!" he said.')).map(parts => parts.join(''))
+function words(least: number, most: number) {
+  return fc.integer({ min: least, max: most }).map(count => Array.from({ length: count }).fill(WORD).join(' '))
+}
+const sentence = fc
+  .tuple(
+    fc.constantFrom('', 'Do not ', 'Use ', 'See ', 'For more details read ', 'Let us look at ', 'where '),
+    words(2, 30),
+    fc.constantFrom('.', '.', ':', '!', '?', ' "so!" he said.'),
+  )
+  .map(parts => parts.join(''))
 const prose = fc.array(sentence, { minLength: 1, maxLength: 7 }).map(sentences => sentences.join(' '))
 const item = fc.oneof(sentence, fc.tuple(words(1, 3), sentence).map(([name, text]) => `**${name}**: ${text}`))
 const indented = (text: string) => text.replace(/^(?=.)/gm, '    ')
@@ -19,8 +27,18 @@ const simple = fc.oneof(
     const row = (cell: string) => `| ${Array.from({ length: columns }).fill(cell).join(' | ')} |`
     return [row(WORD), row('---'), ...Array.from({ length: rows }, () => row(`${WORD} ${WORD}`))].join('\n')
   }),
-  fc.integer({ min: 1, max: 60 }).map(lines => `\`\`\`js\n${Array.from({ length: lines }, (_, i) => `${i % 9 === 0 ? `// ${WORD} ${WORD}` : `call(${WORD})`}`).join('\n')}\n\`\`\``),
-  fc.integer({ min: 2, max: 30 }).map(lines => `\`\`\`console\n${Array.from({ length: lines }, () => Array.from({ length: 9 }).fill(`${WORD}-${WORD}`).join('     ')).join('\n')}\n\`\`\``),
+  fc
+    .integer({ min: 1, max: 60 })
+    .map(
+      lines =>
+        `\`\`\`js\n${Array.from({ length: lines }, (_, i) => `${i % 9 === 0 ? `// ${WORD} ${WORD}` : `call(${WORD})`}`).join('\n')}\n\`\`\``,
+    ),
+  fc
+    .integer({ min: 2, max: 30 })
+    .map(
+      lines =>
+        `\`\`\`console\n${Array.from({ length: lines }, () => Array.from({ length: 9 }).fill(`${WORD}-${WORD}`).join('     ')).join('\n')}\n\`\`\``,
+    ),
   prose.map(text => `> ${text}`),
   fc.tuple(words(1, 3), sentence).map(([term, text]) => `${term}\n: ${text}`),
 )
@@ -28,9 +46,13 @@ const block = fc.oneof(
   { weight: 4, arbitrary: simple },
   fc.tuple(words(1, 4), simple).map(([title, text]) => `::: tip\n## ${title}\n\n${text}\n:::`),
   fc.tuple(words(1, 4), simple).map(([title, text]) => `!!! Übung "${title}"\n${indented(text)}`),
-  fc.array(fc.tuple(words(1, 2), simple), { minLength: 2, maxLength: 3 }).map(tabs => tabs.map(([title, text]) => `=== "${title}"\n\n${indented(text)}`).join('\n\n')),
+  fc
+    .array(fc.tuple(words(1, 2), simple), { minLength: 2, maxLength: 3 })
+    .map(tabs => tabs.map(([title, text]) => `=== "${title}"\n\n${indented(text)}`).join('\n\n')),
   fc.tuple(words(1, 3), simple).map(([title, text]) => `<Card title="${title}">\n\n${text}\n\n</Card>`),
-  fc.tuple(sentence, sentence).map(([text, note]) => `${text}^[${note}] ==${WORD}== and [[page|${WORD}]] 10<sup>${WORD}</sup>`),
+  fc
+    .tuple(sentence, sentence)
+    .map(([text, note]) => `${text}^[${note}] ==${WORD}== and [[page|${WORD}]] 10<sup>${WORD}</sup>`),
   fc.tuple(fc.constantFrom('##', '###', '##'), words(1, 14)).map(([mark, title]) => `${mark} ${title}`),
 )
 

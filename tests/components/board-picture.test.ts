@@ -7,24 +7,46 @@ import { partOf, piece } from '../../src/components/board/draw/drawing.ts'
 import { words } from '../../src/components/board/draw/shapes.ts'
 
 function drawingOf(things: ReadonlyMap<string, string>): Drawing {
-  const parts = [...things].map(([id, text], at) => partOf(piece(id, { x: at, y: 0, w: 10, h: 10 }, [words(0, 0, text)]), 0))
+  const parts = [...things].map(([id, text], at) =>
+    partOf(piece(id, { x: at, y: 0, w: 10, h: 10 }, [words(0, 0, text)]), 0))
   return { index: 0, caption: '', told: '', onPaper: false, parts, lines: [] }
 }
 
-const typed = fc.oneof(fc.string(), fc.constantFrom('<img src="x" onerror="alert(1)">', '</svg><script>alert(1)</script>', '&lt;b&gt;', '" onload="alert(1)'))
-const things = fc.uniqueArray(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f/"g"'), typed), { selector: ([id]) => id }).map(pairs => new Map(pairs))
+const typed = fc.oneof(
+  fc.string(),
+  fc.constantFrom(
+    '<img src="x" onerror="alert(1)">',
+    '</svg><script>alert(1)</script>',
+    '&lt;b&gt;',
+    '" onload="alert(1)',
+  ),
+)
+const things = fc
+  .uniqueArray(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f/"g"'), typed), { selector: ([id]) => id })
+  .map(pairs => new Map(pairs))
 
 it('shows what people type as they typed it, in order, whatever stood there before and stands there for later', async () => {
-  await fc.assert(fc.asyncProperty(fc.array(things, { minLength: 1, maxLength: 5 }), fc.array(fc.nat(4), { minLength: 1, maxLength: 6 }), fc.boolean(), async (steps, visits, isFilm) => {
-    const drawings = steps.map(drawingOf)
-    const [first, ...next] = visits.map(visit => visit % steps.length)
-    const wrapper = mount(BoardPicture, { props: { drawing: drawings[first!]!, ...(isFilm && { film: drawings }) } })
-    for (const step of [first!, ...next]) {
-      await wrapper.setProps({ drawing: drawings[step]! })
-      const shown = [...(wrapper.element as HTMLElement).querySelectorAll<HTMLElement>('[data-part]:not([data-away])')].map(part => [part.dataset.part, part.textContent])
-      expect(shown).toEqual([...steps[step]!])
-      expect(wrapper.element.querySelector(':not(div, svg, text)')).toBeNull()
-    }
-    wrapper.unmount()
-  }))
+  await fc.assert(
+    fc.asyncProperty(
+      fc.array(things, { minLength: 1, maxLength: 5 }),
+      fc.array(fc.nat(4), { minLength: 1, maxLength: 6 }),
+      fc.boolean(),
+      async (steps, visits, isFilm) => {
+        const drawings = steps.map(drawingOf)
+        const [first, ...next] = visits.map(visit => visit % steps.length)
+        const wrapper = mount(BoardPicture, {
+          props: { drawing: drawings[first!]!, ...(isFilm && { film: drawings }) },
+        })
+        for (const step of [first!, ...next]) {
+          await wrapper.setProps({ drawing: drawings[step]! })
+          const shown = [
+            ...(wrapper.element as HTMLElement).querySelectorAll<HTMLElement>('[data-part]:not([data-away])'),
+          ].map(part => [part.dataset.part, part.textContent])
+          expect(shown).toEqual([...steps[step]!])
+          expect(wrapper.element.querySelector(':not(div, svg, text)')).toBeNull()
+        }
+        wrapper.unmount()
+      },
+    ),
+  )
 })

@@ -17,14 +17,27 @@ const count = drawings.length
 
 function player(props: object = {}) {
   const wrapper = mount(BoardPlayer, {
-    props: { drawings, words, step: 0, language: 'en', live: true, controls: true, onGo: (step: number) => wrapper.setProps({ step }), ...props },
+    props: {
+      drawings,
+      words,
+      step: 0,
+      language: 'en',
+      live: true,
+      controls: true,
+      onGo: (step: number) => wrapper.setProps({ step }),
+      ...props,
+    },
     attachTo: document.body,
   })
   return wrapper
 }
 
 // Motion is for a real browser (tests/deck).
-vi.stubGlobal('matchMedia', (query: string) => ({ matches: query.includes('reduced-motion'), addEventListener() {}, removeEventListener() {} }))
+vi.stubGlobal('matchMedia', (query: string) => ({
+  matches: query.includes('reduced-motion'),
+  addEventListener() {},
+  removeEventListener() {},
+}))
 
 enableAutoUnmount(afterEach)
 afterEach(() => {
@@ -64,7 +77,8 @@ describe('the player', () => {
 
   it('shows the same picture for a step forwards, backwards, by a jump and on paper', async () => {
     const wrapper = player()
-    const shownIn = (player: typeof wrapper) => player.findAll('.board-picture > :not([data-away])').map(look => look.html())
+    const shownIn = (player: typeof wrapper) =>
+      player.findAll('.board-picture > :not([data-away])').map(look => look.html())
     const picture = () => shownIn(wrapper)
     const forwards = [picture()]
     for (let step = 1; step < count; step++) {
@@ -76,7 +90,8 @@ describe('the player', () => {
       await wrapper.setProps({ step })
       expect(picture()).toEqual(forwards[step])
     }
-    forwards.forEach((expected, step) => expect(shownIn(mount(BoardPlayer, { props: { drawings, words, step, paper: true } }))).toEqual(expected))
+    forwards.forEach((expected, step) =>
+      expect(shownIn(mount(BoardPlayer, { props: { drawings, words, step, paper: true } }))).toEqual(expected))
   })
 
   it('keeps the keys on its controls from the page around, and no others', () => {

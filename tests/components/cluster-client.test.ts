@@ -3,7 +3,9 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { clusterClient } from '../../src/components/live/clusterClient.ts'
 
 let arrive: (beginning: unknown) => void
-vi.mock('../../src/components/live/beginningOf.ts', () => ({ beginningOf: () => new Promise(resolve => arrive = resolve) }))
+vi.mock('../../src/components/live/beginningOf.ts', () => ({
+  beginningOf: () => new Promise(resolve => (arrive = resolve)),
+}))
 
 afterEach(() => vi.unstubAllGlobals())
 

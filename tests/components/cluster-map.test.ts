@@ -8,7 +8,13 @@ import { actorIds } from '../../src/scenes/actors.ts'
 const went = vi.fn()
 vi.mock('../../src/components/slide/client.ts', () => ({
   configs: () => ({}),
-  useNav: () => ({ slides: ref([{ no: 3, meta: { slide: { frontmatter: { title: 'The kubelet makes a pod real', actor: 'kubelet' } } } }]), go: went, router: { resolve: ({ path }: { path: string }) => ({ href: `#${path}` }) } }),
+  useNav: () => ({
+    slides: ref([
+      { no: 3, meta: { slide: { frontmatter: { title: 'The kubelet makes a pod real', actor: 'kubelet' } } } },
+    ]),
+    go: went,
+    router: { resolve: ({ path }: { path: string }) => ({ href: `#${path}` }) },
+  }),
 }))
 
 describe('map of the cluster', () => {

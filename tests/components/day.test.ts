@@ -2,7 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { minutesOf, nightOf, placeInDay, timeAt } from '../../src/components/slide/day.ts'
 
 /** A night that is shown first, the evening before it, the night again and the morning. */
-const story = [{ clock: ['3:06', '3:13'], night: true }, { clock: ['18:00', '3:07'], night: 1 }, { clock: '18:00' }, { clock: '3:07', night: true }, { clock: '3:13', night: true }, { clock: '8:00' }]
+const story = [
+  { clock: ['3:06', '3:13'], night: true },
+  { clock: ['18:00', '3:07'], night: 1 },
+  { clock: '18:00' },
+  { clock: '3:07', night: true },
+  { clock: '3:13', night: true },
+  { clock: '8:00' },
+]
 
 describe('the day at the foot of the slides', () => {
   it('goes on past midnight', () => {
@@ -16,7 +23,9 @@ describe('the day at the foot of the slides', () => {
   it('puts what runs ahead of the story where the story gets to it', () => {
     expect(placeInDay(story, 0, '3:06')).toBe(3.5 / 6)
     expect(placeInDay(story, 0, '3:13')).toBe(4.5 / 6)
-    expect(story.slice(1).map(({ clock }, at) => placeInDay(story, at + 1, timeAt(clock, 0)))).toEqual([1.5, 2.5, 3.5, 4.5, 5.5].map(place => place / 6))
+    expect(story.slice(1).map(({ clock }, at) => placeInDay(story, at + 1, timeAt(clock, 0)))).toEqual(
+      [1.5, 2.5, 3.5, 4.5, 5.5].map(place => place / 6),
+    )
   })
 
   it('is dark where it is night, not where night is only remembered', () => {

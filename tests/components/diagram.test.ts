@@ -16,7 +16,9 @@ vi.mock('../../src/components/slide/client.ts', () => ({
   useNav: () => ({
     isPrintMode: ref(false),
     isPrintWithClicks: ref(false),
-    slides: ref([{ no: 7, meta: { slide: { frontmatter: { title: 'etcd remembers', actor: 'etcd', layout: 'picture' } } } }]),
+    slides: ref([
+      { no: 7, meta: { slide: { frontmatter: { title: 'etcd remembers', actor: 'etcd', layout: 'picture' } } } },
+    ]),
     go: went,
     router: { resolve: ({ path }: { path: string }) => ({ href: `#${path}` }) },
   }),
@@ -44,8 +46,15 @@ describe('diagram', () => {
     const picture = mount(Diagram, { props: { name: 'two' } })
     offset.value = 0
     await nextTick()
-    expect(picture.findAll('.lit').map(part => part.attributes('data-node') ?? part.attributes('data-from'))).toEqual(['a', 'a'])
-    expect(picture.findAll('.dim').map(part => part.attributes('data-node') ?? part.attributes('data-from'))).toEqual(['b', 'b', 'hub'])
+    expect(picture.findAll('.lit').map(part => part.attributes('data-node') ?? part.attributes('data-from'))).toEqual([
+      'a',
+      'a',
+    ])
+    expect(picture.findAll('.dim').map(part => part.attributes('data-node') ?? part.attributes('data-from'))).toEqual([
+      'b',
+      'b',
+      'hub',
+    ])
     offset.value = 1
     await nextTick()
     expect(picture.get('[data-node=a]').classes()).toContain('dim')
@@ -60,7 +69,8 @@ describe('diagram', () => {
     const film = JSON.stringify({ kind: 'flowchart', moves, parts: [], steps: [[], [0], [1]] })
     addDrawing('unfolding', `<svg class="diagram" data-film="${film.replaceAll('"', '&quot;')}">${moves.map(({ from, to }) => `<g class="edge" data-from="${from}" data-to="${to}"><path class="line"/></g>`).join('')}${['a', 'b', 'c'].map(id => `<g class="node" data-node="${id}"/>`).join('')}</svg>`)
     const picture = mount(Diagram, { props: { name: 'unfolding' } })
-    const states = () => picture.findAll('.line, .node').map(part => ['now', 'next'].find(state => part.classes(state)) ?? 'there')
+    const states = () =>
+      picture.findAll('.line, .node').map(part => ['now', 'next'].find(state => part.classes(state)) ?? 'there')
     expect(states()).toEqual(['next', 'next', 'there', 'next', 'next'])
     offset.value = 1
     await nextTick()
@@ -71,7 +81,18 @@ describe('diagram', () => {
   })
 
   it('says below itself who acts and what it does, at each click', async () => {
-    const told = svg.replace('data-steps', `data-tellings="${JSON.stringify({ first: 'Two parts.', steps: [{ actor: 'etcd', name: 'etcd', words: 'remembers' }, { actor: 'kubelet', name: 'kubelet', words: 'looks after pods' }], question: 'Who?', answer: 'These two.' }).replaceAll('"', '&quot;')}" data-steps`)
+    const told = svg.replace(
+      'data-steps',
+      `data-tellings="${JSON.stringify({
+        first: 'Two parts.',
+        steps: [
+          { actor: 'etcd', name: 'etcd', words: 'remembers' },
+          { actor: 'kubelet', name: 'kubelet', words: 'looks after pods' },
+        ],
+        question: 'Who?',
+        answer: 'These two.',
+      }).replaceAll('"', '&quot;')}" data-steps`,
+    )
     addDrawing('told', told)
     const picture = mount(Diagram, { props: { name: 'told' } })
     const caption = () => picture.get('.diagram-caption').text()
@@ -85,7 +106,13 @@ describe('diagram', () => {
   })
 
   it('asks for its names with numbers, and gives them at the next click', async () => {
-    addDrawing('told', svg.replace('data-steps', `data-tellings="${JSON.stringify({ steps: [], question: 'Who?', answer: 'These two.' }).replaceAll('"', '&quot;')}" data-steps`))
+    addDrawing(
+      'told',
+      svg.replace(
+        'data-steps',
+        `data-tellings="${JSON.stringify({ steps: [], question: 'Who?', answer: 'These two.' }).replaceAll('"', '&quot;')}" data-steps`,
+      ),
+    )
     const picture = mount(Diagram, { props: { name: 'told', numbered: true } })
     expect(picture.get('svg').classes()).toContain('numbered')
     expect(picture.get('.diagram-caption').text()).toBe('Who?')

@@ -5,13 +5,16 @@ describe('a reader\'s hand on a slide', () => {
   let turns: string[]
   let left: AbortController
   const at = (selector: string) => document.querySelector(selector)!
-  const finger = (type: string, isPrimary = true) => at('p').dispatchEvent(new PointerEvent(type, { pointerType: 'touch', isPrimary, bubbles: true }))
-  const click = (selector: string, options = {}) => at(selector).dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true, ...options }))
+  const finger = (type: string, isPrimary = true) =>
+    at('p').dispatchEvent(new PointerEvent(type, { pointerType: 'touch', isPrimary, bubbles: true }))
+  const click = (selector: string, options = {}) =>
+    at(selector).dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true, ...options }))
 
   beforeEach(() => {
     turns = []
     left = new AbortController()
-    document.body.innerHTML = '<main><div class="slide"><p>Text</p><a href="#x"><b>Link</b></a><button><i>Play</i></button></div><aside>Beside</aside></main>'
+    document.body.innerHTML = '<main><div class="slide"><p>Text</p><a href="#x"><b>Link</b></a>'
+      + '<button><i>Play</i></button></div><aside>Beside</aside></main>'
     // As Slidev does: the end of a touch may be a swipe.
     for (const end of ['pointerup', 'pointercancel'])
       at('main').addEventListener(end, () => turns.push(end))

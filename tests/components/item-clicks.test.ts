@@ -10,19 +10,39 @@ const isPrintMode = ref(false)
 vi.mock('../../src/components/slide/client.ts', () => ({
   configs: () => ({}),
   useIsSlideActive: () => ({ value: true }),
-  useNav: () => ({ slides: { value: [] }, isPrintMode, isPrintWithClicks: { value: false }, router: { resolve: () => ({ href: '' }) } }),
+  useNav: () => ({
+    slides: { value: [] },
+    isPrintMode,
+    isPrintWithClicks: { value: false },
+    router: { resolve: () => ({ href: '' }) },
+  }),
   useSlideContext: () => ({
     $page: { value: 4 },
     $frontmatter: frontmatter,
     $renderContext: { value: 'slide' },
-    $clicksContext: { calculateSince: () => ({ currentOffset: { get value() { return clicks.value - 1 } } }), register: vi.fn(), unregister: vi.fn() },
+    $clicksContext: {
+      calculateSince: () => ({
+        currentOffset: {
+          get value() {
+            return clicks.value - 1
+          },
+        },
+      }),
+      register: vi.fn(),
+      unregister: vi.fn(),
+    },
   }),
 }))
 
 const slots = { default: () => [h('h1', 'Who?'), h('ul', [h('li', 'Ada'), h('li', 'Bob')])] }
-const waiting = (slide: ReturnType<typeof mount>) => slide.findAll('li.waiting').map(item => item.text().replace(/^\d/, ''))
+function waiting(slide: ReturnType<typeof mount>) {
+  return slide.findAll('li.waiting').map(item => item.text().replace(/^\d/, ''))
+}
 
-it.each([['a list', Bullets], ['the answers to a question', Question]])('%s: each item comes with a click, and all stand on paper', async (_, layout) => {
+it.each([
+  ['a list', Bullets],
+  ['the answers to a question', Question],
+])('%s: each item comes with a click, and all stand on paper', async (_, layout) => {
   clicks.value = 0
   expect(waiting(mount(layout, { slots }))).toEqual([])
   frontmatter.itemClicks = 2

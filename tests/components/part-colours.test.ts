@@ -9,7 +9,11 @@ it('gives a column, a row and a word of code the colour of the part that they na
   </table><p><code>app</code> <code>apple</code> <b>app</b></p>
   <pre><code><span class="line"><span>app</span><span>.get</span></span><span class="line slidev-code-dishonored"><span>app</span></span></code></pre>`
   colourParts(document.body, { 'app': 1, 'identity provider': 2 })
-  const coloured = [...document.querySelectorAll<HTMLElement>('[class*=part]')].map(one => [one.localName, one.textContent!.trim(), one.style.getPropertyValue('--hue')])
+  const coloured = [...document.querySelectorAll<HTMLElement>('[class*=part]')].map(one => [
+    one.localName,
+    one.textContent!.trim(),
+    one.style.getPropertyValue('--hue'),
+  ])
   expect(coloured).toEqual([
     ['th', 'App', 'var(--part-1)'],
     ['th', 'Identity  provider', 'var(--part-2)'],
@@ -23,7 +27,8 @@ it('gives a column, a row and a word of code the colour of the part that they na
 })
 
 it('leaves a column of sentences in the colour of text, and whatever has a name of JavaScript\'s own', () => {
-  document.body.innerHTML = '<table><tr><th></th><th>App</th></tr><tr><td>constructor</td><td>keeps it in memory until you sign out</td></tr></table>'
+  document.body.innerHTML = '<table><tr><th></th><th>App</th></tr><tr><td>constructor</td>'
+    + '<td>keeps it in memory until you sign out</td></tr></table>'
   colourParts(document.body, { app: 0 })
   expect([...document.querySelectorAll('.part, .of-part')].map(one => one.textContent)).toEqual(['App'])
 })

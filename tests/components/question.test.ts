@@ -9,16 +9,25 @@ const page = vi.hoisted(() => ({ value: 4 }))
 vi.mock('../../src/components/slide/client.ts', () => ({
   configs: () => ({}),
   useIsSlideActive: () => ({ value: true }),
-  useNav: () => ({ slides: { value: [] }, isPrintMode: { value: false }, go: vi.fn(), router: { resolve: () => ({ href: '' }) } }),
+  useNav: () => ({
+    slides: { value: [] },
+    isPrintMode: { value: false },
+    go: vi.fn(),
+    router: { resolve: () => ({ href: '' }) },
+  }),
   useSlideContext: () => ({ $page: page, $frontmatter: {}, $renderContext: { value: 'slide' } }),
 }))
 
 /** A reader taps an answer on slide 4, and goes on. */
 async function answer(number: number): Promise<string> {
   page.value = 4
-  const slide = mount(Question, { slots: { default: () => [h('h1', 'Who?'), h('ul', [h('li', 'Ada'), h('li', 'Bob')])] } })
+  const slide = mount(Question, {
+    slots: { default: () => [h('h1', 'Who?'), h('ul', [h('li', 'Ada'), h('li', 'Bob')])] },
+  })
   await slide.findAll('button').find(button => button.text().startsWith(String(number)))!.trigger('click')
-  expect(slide.findAll('[aria-pressed=true]').map(button => button.text())).toEqual([expect.stringMatching(`^${number}`)])
+  expect(slide.findAll('[aria-pressed=true]').map(button => button.text())).toEqual([
+    expect.stringMatching(`^${number}`),
+  ])
   page.value = 5
   return mount(ReaderAnswer).text().replaceAll(/\s+/g, ' ')
 }

@@ -7,7 +7,10 @@ import CommandLine from '../../src/components/live/CommandLine.vue'
 import { ownCommand } from '../../src/components/live/ownCommands.ts'
 import { wordsIn } from '../../src/components/live/words.ts'
 
-/** A command line beside a cluster that answers when it is told to, and the page's own keys: the browser adds a letter unless the page took it. */
+/**
+ * A command line beside a cluster that answers when it is told to, and the page's own keys:
+ * the browser adds a letter unless the page took it.
+ */
 function commandLine(props: object = {}) {
   const done: string[] = []
   const printed = ref<{ text: string, isError: boolean }[]>([])
@@ -16,14 +19,20 @@ function commandLine(props: object = {}) {
     done.push(given ?? name)
     return new Promise(resolve => waiting.push(resolve))
   }
-  const wrapper = mount(CommandLine, { props: { cluster: { ask, printed, view: ref() } as never, greeting: '', say: word => word, ...props }, attachTo: document.body })
+  const wrapper = mount(CommandLine, {
+    props: { cluster: { ask, printed, view: ref() } as never, greeting: '', say: word => word, ...props },
+    attachTo: document.body,
+  })
   const input = wrapper.get('textarea')
   return {
     done,
     printed,
     wrapper,
     async type(...keys: string[]) {
-      for (const key of keys.flatMap(each => each.length > 1 && !['Tab', 'Enter', 'Backspace', 'ArrowUp'].includes(each) ? [...each] : each)) {
+      const pressed = keys.flatMap(each =>
+        each.length > 1 && !['Tab', 'Enter', 'Backspace', 'ArrowUp'].includes(each) ? [...each] : each,
+      )
+      for (const key of pressed) {
         const event = new KeyboardEvent('keydown', { key, cancelable: true, bubbles: true })
         input.element.dispatchEvent(event)
         if (!event.defaultPrevented && key.length === 1)
@@ -139,7 +148,11 @@ describe('the command line of a running cluster', () => {
 })
 
 describe('the page\'s own commands', () => {
-  const switches = [{ id: 'scheduler', isNode: false, state: 'on' }, { id: 'node-1', isNode: true, state: 'on' }, { id: 'node-2', isNode: true, state: 'off' }] as const
+  const switches = [
+    { id: 'scheduler', isNode: false, state: 'on' },
+    { id: 'node-1', isNode: true, state: 'on' },
+    { id: 'node-2', isNode: true, state: 'off' },
+  ] as const
 
   it.each([
     ['stop node-1', 'Stopped: node-1, as by a power cut. “start node-1” ends it.', 'stop node-1'],
@@ -180,7 +193,14 @@ describe('the editor of a card', () => {
       return asked.length === 1 ? 'must not be negative' : undefined
     }
     const card = 'Deployment/web'
-    const wrapper = mount(CardEditor, { props: { parts: new Map([[card, { id: card, x: 0, y: 0, w: 100, h: 50 }]]) as never, width: 868, say: wordsIn('en'), ask: ask as never } })
+    const wrapper = mount(CardEditor, {
+      props: {
+        parts: new Map([[card, { id: card, x: 0, y: 0, w: 100, h: 50 }]]) as never,
+        width: 868,
+        say: wordsIn('en'),
+        ask: ask as never,
+      },
+    })
     await wrapper.get('.card-button').trigger('click')
     await flushPromises()
     for (const value of ['-1', '4']) {

@@ -11,7 +11,16 @@ import { controlLoop } from '../../src/components/picture/control-loop.ts'
 import { firstCard } from '../../src/components/picture/first-card.ts'
 import { facts as checks, fiveChecks } from '../../src/components/picture/five-checks.ts'
 import { fourWords } from '../../src/components/picture/four-words.ts'
-import { asks, chooseNode, chosen, jars, noRoom, roomAtNight, shop, whichNode } from '../../src/components/picture/node-jars.ts'
+import {
+  asks,
+  chooseNode,
+  chosen,
+  jars,
+  noRoom,
+  roomAtNight,
+  shop,
+  whichNode,
+} from '../../src/components/picture/node-jars.ts'
 import { orderOrGoal } from '../../src/components/picture/order-or-goal.ts'
 import { facts as doors, sameDoor } from '../../src/components/picture/same-door.ts'
 import { sixPictures } from '../../src/components/picture/six-pictures.ts'
@@ -42,11 +51,15 @@ const pictures: Record<string, (language: 'en' | 'fr') => Frame[]> = {
 describe.each(Object.entries(pictures))('the picture %s', (_, draw) => {
   it.each(['en', 'fr'] as const)('can be read from the last row, and heard (%s)', (language) => {
     const frames = draw(language)
-    const small = frames.flatMap(({ parts }) => parts.filter(({ typed }) => !typed).flatMap(({ shapes }) => shapes.flat()))
-      .flatMap(shape => shape.is === 'text' && (shape.size ?? 18) < 18 ? [shape.text] : [])
+    const small = frames
+      .flatMap(({ parts }) => parts.filter(({ typed }) => !typed).flatMap(({ shapes }) => shapes.flat()))
+      .flatMap(shape => (shape.is === 'text' && (shape.size ?? 18) < 18 ? [shape.text] : []))
     expect(small).toEqual([])
     expect(frames.filter(({ says, told }) => !says && !told)).toEqual([])
-    expect(frames.flatMap(({ says = '' }) => says.split(/\s+/).filter(word => /[\p{L}\p{N}]/u.test(word)).length > 12 ? [says] : [])).toEqual([])
+    expect(
+      frames.flatMap(({ says = '' }) =>
+        says.split(/\s+/).filter(word => /[\p{L}\p{N}]/u.test(word)).length > 12 ? [says] : []),
+    ).toEqual([])
   })
 
   it('has each part once a step', () => {
@@ -63,11 +76,28 @@ function placesOf(cluster: ReturnType<typeof ourCluster>, name: string) {
 }
 
 it('jars: the cluster places the pods, refuses the shop and saves the night as they are drawn', () => {
-  expect(jars.map(({ name, cpu, lid = false }) => [name, cpu, lid])).toEqual(ourNodes.map(({ node, capacity, taints = [] }) => [node, Number(capacity.cpu), taints.length > 0]))
+  expect(jars.map(({ name, cpu, lid = false }) => [name, cpu, lid])).toEqual(
+    ourNodes.map(({ node, capacity, taints = [] }) => [node, Number(capacity.cpu), taints.length > 0]),
+  )
   const cluster = ourCluster({ serviceType: 'NodePort' })
   // Two CPUs are promised on each of four nodes; those of node-2 to the neighbours' shop.
-  for (const { name, promised } of jars.filter(({ name, promised }) => promised && name !== chosen))
-    kubectl(cluster, { method: 'POST', path: '/api/v1/namespaces/default/pods', body: { apiVersion: 'v1', kind: 'Pod', metadata: { name: `other-${name}` }, spec: { nodeName: name, containers: [{ name: 'other', image: 'nginx', resources: { requests: { cpu: String(promised), memory: '1Gi' } } }] } } })
+  for (const { name, promised } of jars.filter(({ name, promised }) => promised && name !== chosen)) {
+    kubectl(cluster, {
+      method: 'POST',
+      path: '/api/v1/namespaces/default/pods',
+      body: {
+        apiVersion: 'v1',
+        kind: 'Pod',
+        metadata: { name: `other-${name}` },
+        spec: {
+          nodeName: name,
+          containers: [
+            { name: 'other', image: 'nginx', resources: { requests: { cpu: String(promised), memory: '1Gi' } } },
+          ],
+        },
+      },
+    })
+  }
   pass(cluster, 20_000)
   create(cluster, deployment.replaceAll('web', 'shop').replace('replicas: 3', 'replicas: 1'))
   pass(cluster, 20_000)
@@ -76,8 +106,13 @@ it('jars: the cluster places the pods, refuses the shop and saves the night as t
   expect(Object.values(placesOf(cluster, 'shop'))).toEqual([chosen])
   expect(placesOf(cluster, 'web')).toEqual({ A: 'node-1', B: chosen, C: 'node-4' })
 
-  const wish = structuredClone(list<Deployment>(cluster, 'deployments').find(({ metadata }) => metadata.name === 'shop')!)
-  Object.assign(wish.spec!.template.spec!.containers[0]!, { image: 'nginx:1.27', resources: { requests: { cpu: String(shop.asks), memory: '1Gi' } } })
+  const wish = structuredClone(
+    list<Deployment>(cluster, 'deployments').find(({ metadata }) => metadata.name === 'shop')!,
+  )
+  Object.assign(wish.spec!.template.spec!.containers[0]!, {
+    image: 'nginx:1.27',
+    resources: { requests: { cpu: String(shop.asks), memory: '1Gi' } },
+  })
   kubectl(cluster, { method: 'PUT', path: '/apis/apps/v1/namespaces/default/deployments/shop', body: wish as never })
   pass(cluster, 10_000)
   const waiting = list<Pod>(cluster, 'pods').find(({ spec }) => !spec.nodeName)!
@@ -95,16 +130,24 @@ it('jars: the cluster places the pods, refuses the shop and saves the night as t
 
 it('checks: the API server refuses, adds and numbers as it is drawn', () => {
   const cluster = running()
-  expect(() => create(cluster, deployment.replaceAll('web', 'shop').replace('replicas: 3', 'replicas: -1'))).toThrow(checks.refusal)
+  expect(() => create(cluster, deployment.replaceAll('web', 'shop').replace('replicas: 3', 'replicas: -1'))).toThrow(
+    checks.refusal,
+  )
   const [pod] = list<Pod>(cluster, 'pods')
-  expect(pod!.spec.tolerations!.map(({ tolerationSeconds }) => tolerationSeconds)).toEqual([checks.seconds, checks.seconds])
+  expect(pod!.spec.tolerations!.map(({ tolerationSeconds }) => tolerationSeconds)).toEqual([
+    checks.seconds,
+    checks.seconds,
+  ])
   // The next slide goes on with this number.
   expect((play(watch)[1]!.inside as News).changes.at(-1)!.number).toBe(checks.number)
 })
 
 it('doors: the pods have these addresses, and the Service this port', () => {
   const cluster = running({ serviceType: 'NodePort' })
-  const pods = list<Pod>(cluster, 'pods').map(({ metadata, status }) => [heard(metadata.name!.split('-').at(-1)!), status!.podIP])
+  const pods = list<Pod>(cluster, 'pods').map(({ metadata, status }) => [
+    heard(metadata.name!.split('-').at(-1)!),
+    status!.podIP,
+  ])
   expect(pods.sort()).toEqual(doors.pods.map(pod => [...pod]))
   expect(JSON.stringify(list(cluster, 'services'))).toContain(`"nodePort":${doors.port}`)
 })

@@ -9,10 +9,14 @@ function shown(...children: Parameters<typeof h>[2][]) {
 
 describe('short words with a hyphen', () => {
   it('stay on one line, the words around them as they were', () => {
-    expect(shown('It asks CRI-O, not kube-proxy.')).toBe('<p class="text">It asks <span class="whole">CRI-O</span>, not kube-proxy.</p>')
+    expect(shown('It asks CRI-O, not kube-proxy.')).toBe(
+      '<p class="text">It asks <span class="whole">CRI-O</span>, not kube-proxy.</p>',
+    )
   })
 
   it('are found in what is emphasised, and left alone in code', () => {
-    expect(shown(h('em', 'through CRI-O'), h('code', 'cri-o'))).toBe('<p class="text"><em>through <span class="whole">CRI-O</span></em><code>cri-o</code></p>')
+    expect(shown(h('em', 'through CRI-O'), h('code', 'cri-o'))).toBe(
+      '<p class="text"><em>through <span class="whole">CRI-O</span></em><code>cri-o</code></p>',
+    )
   })
 })

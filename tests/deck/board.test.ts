@@ -24,7 +24,9 @@ beforeAll(async () => {
 })
 afterAll(() => browser?.close())
 
-/** Lays out all steps of a scene at once, in a window that holds them: what lies outside can't be asked what covers it. */
+/**
+ * Lays out all steps of a scene at once, in a window that holds them: what lies outside can't be asked what covers it.
+ */
 async function layOut(drawings: readonly Drawing[], language: string, title: string): Promise<void> {
   await page.setViewportSize({ width: 1976, height: 16 + 568 * Math.ceil(drawings.length / 2) })
   await page.setContent(await scenePage(drawings, { language, title }))
@@ -34,32 +36,46 @@ async function layOut(drawings: readonly Drawing[], language: string, title: str
 describe.each(scenes)('every step of %s', (title, scene) => {
   const frames = play(scene)
 
-  it.each(languages)('can be read from the back row, each word on its own line, in both schemes (%s)', async (language) => {
-    const drawings = film(frames, translator(language, readMessages(language)))
-    await layOut(drawings, language, title)
-    const findings: string[] = []
-    for (const { index } of drawings) {
-      const step = `[data-step="${index + 1}"]`
-      const words = await checkSlideGeometry(page, { root: step, minimum: 18, ignore: 'footer' })
-      const captions = await page.locator(`${step} .board-caption`).evaluate(caption => ({ size: Number.parseFloat(getComputedStyle(caption).fontSize), lines: caption.getBoundingClientRect().height / 30 }))
-      findings.push(
-        ...words.map(({ kind, text, detail }) => `${index + 1}: ${kind} “${text}” ${detail}`),
-        ...(await checkLines(page, step)).map(({ detail }) => `${index + 1}: ${detail}`),
-        ...(captions.size < 22 || captions.lines > 2.1 ? [`${index + 1}: a caption of ${captions.size} px in ${Math.round(captions.lines)} lines`] : []),
-      )
-    }
-    expect(findings).toEqual([])
-    // Colours don't depend on the language.
-    if (language === 'en')
-      expect(await weakContrast(page, 'section', ['', 'dark'])).toEqual([])
-  })
+  it.each(languages)(
+    'can be read from the back row, each word on its own line, in both schemes (%s)',
+    async (language) => {
+      const drawings = film(frames, translator(language, readMessages(language)))
+      await layOut(drawings, language, title)
+      const findings: string[] = []
+      for (const { index } of drawings) {
+        const step = `[data-step="${index + 1}"]`
+        const words = await checkSlideGeometry(page, { root: step, minimum: 18, ignore: 'footer' })
+        const captions = await page
+          .locator(`${step} .board-caption`)
+          .evaluate(caption => ({
+            size: Number.parseFloat(getComputedStyle(caption).fontSize),
+            lines: caption.getBoundingClientRect().height / 30,
+          }))
+        findings.push(
+          ...words.map(({ kind, text, detail }) => `${index + 1}: ${kind} “${text}” ${detail}`),
+          ...(await checkLines(page, step)).map(({ detail }) => `${index + 1}: ${detail}`),
+          ...(captions.size < 22 || captions.lines > 2.1
+            ? [`${index + 1}: a caption of ${captions.size} px in ${Math.round(captions.lines)} lines`]
+            : []),
+        )
+      }
+      expect(findings).toEqual([])
+      // Colours don't depend on the language.
+      if (language === 'en')
+        expect(await weakContrast(page, 'section', ['', 'dark'])).toEqual([])
+    },
+  )
 })
 
 it('axe finds nothing in the scene with the most pieces', async () => {
-  const drawings = film(play(everyScene.find(({ name }) => name === 'deployment-life')!), translator('en', readMessages('en')))
+  const drawings = film(
+    play(everyScene.find(({ name }) => name === 'deployment-life')!),
+    translator('en', readMessages('en')),
+  )
   await layOut(drawings, 'en', 'deployment-life')
   await page.evaluate(axe.source)
-  const { violations } = await page.evaluate(() => (window as unknown as { axe: typeof axe }).axe.run('section', { runOnly: ['wcag2a', 'wcag2aa'] }))
+  const { violations } = await page.evaluate(() =>
+    (window as unknown as { axe: typeof axe }).axe.run('section', { runOnly: ['wcag2a', 'wcag2aa'] }))
   expect(violations.flatMap(({ id, nodes }) => nodes.map(({ target }) => `${id}: ${target.join(' ')}`))).toEqual([])
 })
 
@@ -70,14 +86,24 @@ describe.each(scenes)('what happens in %s', (_, scene) => {
   it('has its cause before it: whoever is woken writes afterwards', () => {
     const early = frames.flatMap(({ index, messages = [] }) => {
       const sent = messages.map((message, at) => ({ ...message, turn: message.turn ?? at + 1 }))
-      return sent.filter(({ kind, from, turn }) => kind === 'writes' && sent.some(wake => wake.kind === 'wakes' && ids(wake.to).some(id => ids(from).includes(id)) && wake.turn >= turn)).map(({ from, to }) => `${index + 1}: ${from} writes ${to}`)
+      return sent
+        .filter(
+          ({ kind, from, turn }) =>
+            kind === 'writes'
+            && sent.some(
+              wake => wake.kind === 'wakes' && ids(wake.to).some(id => ids(from).includes(id)) && wake.turn >= turn,
+            ),
+        )
+        .map(({ from, to }) => `${index + 1}: ${from} writes ${to}`)
     })
     expect(early).toEqual([])
   })
 
   it('can be seen: a line leads to each card that changed', () => {
     const silent = frames.flatMap(({ index, cards = [], messages = [] }) =>
-      cards.filter(({ id, by }) => by && !messages.some(({ to }) => ids(to).includes(id))).map(({ id }) => `${index + 1}: ${id}`))
+      cards
+        .filter(({ id, by }) => by && !messages.some(({ to }) => ids(to).includes(id)))
+        .map(({ id }) => `${index + 1}: ${id}`))
     expect(silent).toEqual([])
   })
 })

@@ -15,7 +15,18 @@ import { command } from './command.ts'
 import { isLongRun } from './long-run.ts'
 import { serveFolder } from './serve.ts'
 
-const SOURCES = ['cluster', 'components', 'deck.config.ts', 'package-lock.json', 'public', 'setup', 'snippets', 'src', 'talk', 'tests/fixtures/scenes']
+const SOURCES = [
+  'cluster',
+  'components',
+  'deck.config.ts',
+  'package-lock.json',
+  'public',
+  'setup',
+  'snippets',
+  'src',
+  'talk',
+  'tests/fixtures/scenes',
+]
 
 async function filesOf(path: string): Promise<string[]> {
   const entries = await readdir(path, { recursive: true, withFileTypes: true }).catch(() => undefined)
@@ -47,7 +58,8 @@ async function inTurn(lock: string, work: () => Promise<unknown>): Promise<void>
 }
 
 /**
- * The folder of a site, built from today's sources: once for all tests that look at it, and again only when a source changes.
+ * The folder of a site, built from today's sources:
+ * once for all tests that look at it, and again only when a source changes.
  * @param name what its folder is called
  * @param build writes the site into a folder
  */

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-chromium'
 
 /**
- * Text that doesn't stand out enough from what lies below it, as WCAG 2.2 reckons it (1.4.3, AA): 4.5, or 3 for large type. Each colour is
- * what the browser painted, with all that shines through.
+ * Text that doesn't stand out enough from what lies below it, as WCAG 2.2 reckons it (1.4.3, AA): 4.5, or 3 for large
+ * type. Each colour is what the browser painted, with all that shines through.
  *
  * @param page which shows the texts, all of them inside its window
  * @param root selects what they stand in
@@ -23,9 +23,17 @@ export async function weakContrast(page: Page, root: string, schemes: readonly s
       }
       return known.get(css)!
     }
-    const over = ([r, g, b, a]: Colour, [R, G, B]: Colour): Colour => [r * a + R * (1 - a), g * a + G * (1 - a), b * a + B * (1 - a), 1]
+    const over = ([r, g, b, a]: Colour, [R, G, B]: Colour): Colour => [
+      r * a + R * (1 - a),
+      g * a + G * (1 - a),
+      b * a + B * (1 - a),
+      1,
+    ]
     const luminance = (colour: Colour) => {
-      const [r, g, b] = colour.slice(0, 3).map(part => part / 255).map(part => part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4)
+      const [r, g, b] = colour
+        .slice(0, 3)
+        .map(part => part / 255)
+        .map(part => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4))
       return 0.2126 * r! + 0.7152 * g! + 0.0722 * b!
     }
     const opacityOf = (element: Element) => {
@@ -48,8 +56,13 @@ export async function weakContrast(page: Page, root: string, schemes: readonly s
       for (let node = walker.nextNode(); node; node = walker.nextNode()) {
         const element = node.parentElement!
         const text = node.textContent!.trim()
-        if (!text || element.closest('style, script, title, desc') || !element.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
+        if (
+          !text
+          || element.closest('style, script, title, desc')
+          || !element.checkVisibility({ visibilityProperty: true, opacityProperty: true })
+        ) {
           continue
+        }
         const range = document.createRange()
         range.selectNodeContents(node)
         const { x, y, width, height } = range.getBoundingClientRect()
@@ -63,7 +76,9 @@ export async function weakContrast(page: Page, root: string, schemes: readonly s
       document.documentElement.className = scheme
       return texts.flatMap(({ element, below, text }) => {
         const style = getComputedStyle(element)
-        const ground = below.toReversed().reduce<Colour>((colour, each) => over(paintOf(each), colour), [255, 255, 255, 1])
+        const ground = below
+          .toReversed()
+          .reduce<Colour>((colour, each) => over(paintOf(each), colour), [255, 255, 255, 1])
         const [r, g, b, a] = read(element instanceof SVGElement ? style.fill : style.color)
         const ink = over([r, g, b, a * opacityOf(element)], ground)
         const [bright, dim] = [luminance(ink), luminance(ground)].sort((one, other) => other - one)

@@ -38,7 +38,8 @@ describe.each(decksToTry)('the deck in $language, walked step by step in a brows
     const url = `${server.url}${language}/`
     complaints = await listen(page, url)
     await page.goto(url)
-    // `board.test.ts` looks at each step of a scene; the others are as in the first language, and `npm run test:full` sees them all.
+    // `board.test.ts` looks at each step of a scene;
+    // the others are as in the first language, and `npm run test:full` sees them all.
     const pass = language === decks[0]!.language ? 'within scenes' : 'all but the last'
     steps = await walk(page, (await sourceSlides(entry)).map(({ alias }) => alias), { pass })
     await page.close()
@@ -54,7 +55,10 @@ describe.each(decksToTry)('the deck in $language, walked step by step in a brows
   })
 
   it('keeps all text inside the canvas, whole, uncovered and at 14 px or more, what the article says at 18', () => {
-    const wrong = new Set(steps.flatMap(({ slide, findings }) => findings.map(({ kind, text, where, detail }) => `slide ${slide}, ${kind}: "${text}" ${detail} (${where})`)))
+    const wrong = new Set(
+      steps.flatMap(({ slide, findings }) =>
+        findings.map(({ kind, text, where, detail }) => `slide ${slide}, ${kind}: "${text}" ${detail} (${where})`)),
+    )
     expect([...wrong]).toEqual([])
   })
 
@@ -70,17 +74,29 @@ describe.each(decksToTry)('the deck in $language, walked step by step in a brows
 describe('a slide of each layout', () => {
   const { language, entry } = decks[0]!
 
-  it.each(['light', 'dark'] as const)('leaves nothing for axe to complain of on a slide of each layout, %s', async (colorScheme) => {
-    const context = await browser.newContext({ viewport: { width: 980, height: 552 }, reducedMotion: 'reduce', colorScheme })
-    const page = await context.newPage()
-    const found: string[] = []
-    for (const { number, alias } of await oneOfEachLayout(entry)) {
-      await page.goto(`${server.url}${language}/#/${alias}?clicks=99`)
-      await page.waitForFunction(number => document.querySelector('#slide-content .slidev-page:not([style*="none"])')?.getAttribute('data-slidev-no') === number, String(number))
-      await settle(page)
-      found.push(...(await complaintsOfAxe(page)).map(what => `${alias}, ${what}`))
-    }
-    await context.close()
-    expect(found).toEqual([])
-  })
+  it.each(['light', 'dark'] as const)(
+    'leaves nothing for axe to complain of on a slide of each layout, %s',
+    async (colorScheme) => {
+      const context = await browser.newContext({
+        viewport: { width: 980, height: 552 },
+        reducedMotion: 'reduce',
+        colorScheme,
+      })
+      const page = await context.newPage()
+      const found: string[] = []
+      for (const { number, alias } of await oneOfEachLayout(entry)) {
+        await page.goto(`${server.url}${language}/#/${alias}?clicks=99`)
+        await page.waitForFunction(
+          number =>
+            document.querySelector('#slide-content .slidev-page:not([style*="none"])')?.getAttribute('data-slidev-no')
+            === number,
+          String(number),
+        )
+        await settle(page)
+        found.push(...(await complaintsOfAxe(page)).map(what => `${alias}, ${what}`))
+      }
+      await context.close()
+      expect(found).toEqual([])
+    },
+  )
 })

@@ -66,7 +66,9 @@ type Files = Record<string, string | Uint8Array>
 
 /** Lets files fall onto the page, as from a folder window. */
 async function drop(page: Page, files: Files): Promise<void> {
-  const packed = Object.entries(files).map(([name, content]) => [name, Buffer.from(content).toString('base64')] as const)
+  const packed = Object.entries(files).map(
+    ([name, content]) => [name, Buffer.from(content).toString('base64')] as const,
+  )
   const data = await page.evaluateHandle((files) => {
     const data = new DataTransfer()
     for (const [name, content] of files)
@@ -169,7 +171,14 @@ describe('the desk', () => {
     await page.goto(`${server.url}desk/?lang=en`)
     const pictures = { 'bee.svg': svg('gold'), 'bowl.svg': svg('navy') }
     await drop(page, { 'garden.md': lesson, ...pictures })
-    const first = ['The school garden', 'Why bees come', 'What they carry', 'When they sleep', 'Where they drink', 'Questions?']
+    const first = [
+      'The school garden',
+      'Why bees come',
+      'What they carry',
+      'When they sleep',
+      'Where they drink',
+      'Questions?',
+    ]
     await expect.poll(() => titles(page), { timeout: 60_000 }).toEqual(first)
 
     // Three slides are mended: another sentence, another title, and one is hidden.
@@ -297,7 +306,10 @@ describe('the desk', () => {
     await page.goto(`${file}?lang=en`)
     const flowchart = '```mermaid\nflowchart LR\n  Sun --> Leaf\n```\n'
     const sequence = '```mermaid\nsequenceDiagram\n  Leaf->>Root: Water?\n```\n'
-    await drop(page, { 'plant.md': `# Plants\n\n![A leaf](leaf.svg)\n\n${flowchart}\n${sequence}`, 'leaf.svg': svg('green') })
+    await drop(page, {
+      'plant.md': `# Plants\n\n![A leaf](leaf.svg)\n\n${flowchart}\n${sequence}`,
+      'leaf.svg': svg('green'),
+    })
     const drawn = page.locator('.thumb svg:has([data-node])')
     await expect.poll(() => drawn.count(), { timeout: 60_000 }).toBe(2)
     await page.getByRole('button', { name: 'Present' }).click()
@@ -319,7 +331,14 @@ describe('the desk', () => {
       const worker = new Worker(`./assets/${name}`, { type: 'module' })
       const texts: (string | undefined)[] = []
       for (const [id, source] of articles.entries()) {
-        worker.postMessage({ id, kind: 'deck', source, file: 'a.md', missing: 'is missing', notHere: 'runs' } satisfies Request)
+        worker.postMessage({
+          id,
+          kind: 'deck',
+          source,
+          file: 'a.md',
+          missing: 'is missing',
+          notHere: 'runs',
+        } satisfies Request)
         const { data } = await new Promise<MessageEvent<{ result?: ShownDeck }>>(resolve => worker.onmessage = resolve)
         texts.push(data.result?.text)
       }
@@ -330,7 +349,8 @@ describe('the desk', () => {
     const textOf = (source: string) => {
       const art = coverArt([], source, requestsOf(source, 'a.md', findText).passages)
       const illustrations = new Map(art && [['cover', art.cover]])
-      return compile(source, { file: 'a.md', illustrations, findImage: findNothing, findText, diagrams: new Map() }).text
+      return compile(source, { file: 'a.md', illustrations, findImage: findNothing, findText, diagrams: new Map() })
+        .text
     }
     expect(made).toEqual(articles.map(textOf))
     await page.close()

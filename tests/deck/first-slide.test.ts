@@ -26,8 +26,19 @@ afterAll(async () => {
 })
 
 /** Opens a page of the site; files whose names match `missing` come when `late` has resolved, if ever. */
-async function open<T>(path: string, options: BrowserContextOptions, look: (page: Page) => Promise<T>, missing?: RegExp, late = new Promise<void>(() => {})): Promise<T> {
-  const context = await browser.newContext({ viewport: { width: 980, height: 620 }, reducedMotion: 'reduce', serviceWorkers: 'block', ...options })
+async function open<T>(
+  path: string,
+  options: BrowserContextOptions,
+  look: (page: Page) => Promise<T>,
+  missing?: RegExp,
+  late = new Promise<void>(() => {}),
+): Promise<T> {
+  const context = await browser.newContext({
+    viewport: { width: 980, height: 620 },
+    reducedMotion: 'reduce',
+    serviceWorkers: 'block',
+    ...options,
+  })
   try {
     const page = await context.newPage()
     if (missing)
@@ -53,11 +64,16 @@ it('says why there is no second one where the site was opened from the disk, and
   await page.getByText('going on needs a web server').waitFor()
   await page.keyboard.press('ArrowRight')
   expect(await title(page).isVisible()).toBe(true)
-  expect(existsSync(new URL((await page.locator('#prerendered a', { hasText: 'PDF' }).getAttribute('href'))!, page.url()))).toBe(true)
+  expect(
+    existsSync(new URL((await page.locator('#prerendered a', { hasText: 'PDF' }).getAttribute('href'))!, page.url())),
+  ).toBe(true)
   await page.close()
 })
 
-/** How many of two pictures' points differ by more than an eighth of their brightness: fewer are the edge of a letter or two. */
+/**
+ * How many of two pictures' points differ by more than an eighth of their brightness:
+ * fewer are the edge of a letter or two.
+ */
 async function differentPoints(one: Buffer, other: Buffer): Promise<number> {
   const page = await browser.newPage()
   try {
@@ -87,20 +103,23 @@ describe.each(decksToTry)('the first slide in $language', ({ language, entry }) 
     ['dark', 'a laptop', {}],
     ['light', 'a phone', phone],
     ['dark', 'a phone', phone],
-  ] as const)('stands before any other file has come, %s on %s, and stays as it is when Slidev comes', async (colorScheme, _, device) => {
-    const [cover] = await sourceSlides(entry)
-    const before = await open(`${language}/`, { colorScheme, ...device }, async (page) => {
-      await title(page).waitFor()
-      expect(await title(page).textContent()).toBe(cover!.title)
-      await page.evaluate(() => document.fonts.ready)
-      return page.screenshot()
-    }, OTHERS)
-    const after = await open(`${language}/`, { colorScheme, ...device }, async (page) => {
-      await settle(page)
-      return page.screenshot()
-    })
-    expect(await differentPoints(before, after)).toBeLessThan(300)
-  })
+  ] as const)(
+    'stands before any other file has come, %s on %s, and stays as it is when Slidev comes',
+    async (colorScheme, _, device) => {
+      const [cover] = await sourceSlides(entry)
+      const before = await open(`${language}/`, { colorScheme, ...device }, async (page) => {
+        await title(page).waitFor()
+        expect(await title(page).textContent()).toBe(cover!.title)
+        await page.evaluate(() => document.fonts.ready)
+        return page.screenshot()
+      }, OTHERS)
+      const after = await open(`${language}/`, { colorScheme, ...device }, async (page) => {
+        await settle(page)
+        return page.screenshot()
+      })
+      expect(await differentPoints(before, after)).toBeLessThan(300)
+    },
+  )
 
   it('stays until Slidev is there, which then makes the steps that were asked for', async () => {
     const [cover, second] = await sourceSlides(entry)
@@ -116,7 +135,9 @@ describe.each(decksToTry)('the first slide in $language', ({ language, entry }) 
       // The second slide has steps of its own.
       await page.waitForURL(url => url.hash === `#/${second!.alias}?clicks=1`)
       // The slide before it may still be fading.
-      await expect.poll(() => page.locator('#slide-content h1:visible').allTextContents(), { timeout: 10_000 }).toEqual([second!.title])
+      await expect
+        .poll(() => page.locator('#slide-content h1:visible').allTextContents(), { timeout: 10_000 })
+        .toEqual([second!.title])
       expect(mistakes).toEqual([])
     }, SCRIPTS, late)
   })
@@ -128,7 +149,8 @@ describe.each(decksToTry)('the first slide in $language', ({ language, entry }) 
       const seen = await page.evaluate(() => new Promise<string[]>((resolve) => {
         const titles = new Set<string>()
         const look = () => {
-          const shown = [...document.querySelectorAll('h1')].filter(title => title.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
+          const shown = [...document.querySelectorAll('h1')].filter(title =>
+            title.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
           shown.forEach(({ textContent }) => titles.add(textContent))
           if (document.querySelector('#slide-content h1') && !document.getElementById('prerendered'))
             resolve([...titles])
@@ -173,7 +195,12 @@ describe.each(decksToTry)('the first slide in $language', ({ language, entry }) 
   it('is what others see of a link to it, in plain words', async () => {
     await open(`${language}/`, {}, async (page) => {
       await settle(page)
-      const told = Object.fromEntries(await page.locator('head meta[content]').evaluateAll(tags => tags.map(tag => [tag.getAttribute('name') ?? tag.getAttribute('property'), tag.getAttribute('content')!])))
+      const told = Object.fromEntries(
+        await page
+          .locator('head meta[content]')
+          .evaluateAll(tags =>
+            tags.map(tag => [tag.getAttribute('name') ?? tag.getAttribute('property'), tag.getAttribute('content')!])),
+      )
       expect(told['og:title']).toBe(await page.title())
       expect(told['og:description']).toBe(told.description)
       for (const text of [told.description, told.author])

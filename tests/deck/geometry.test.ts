@@ -7,7 +7,10 @@ import { weakContrast } from './contrast.ts'
 import { checkSlideGeometry } from './geometry.ts'
 
 /** The deck's own font: how high letters stand differs from machine to machine otherwise. */
-const inter = await readFile(createRequire(import.meta.url).resolve('@fontsource-variable/inter/files/inter-latin-wght-normal.woff2'), 'base64')
+const inter = await readFile(
+  createRequire(import.meta.url).resolve('@fontsource-variable/inter/files/inter-latin-wght-normal.woff2'),
+  'base64',
+)
 
 let browser: Browser
 let page: Page
@@ -32,12 +35,27 @@ it.each([
   ['plain text', '<p>All is well with <b>this</b> line.</p>'],
   ['a line as tall as its letters', '<p style="line-height: 1; overflow: hidden">Tall glyphs: Égypte</p>'],
   ['text that waits for its click', '<p class="slidev-vclick-hidden at" style="top: 900px">later</p>'],
-  ['text for screen readers', '<p class="at" style="width: 1px; height: 1px; overflow: hidden; white-space: nowrap">Only read aloud</p>'],
-  ['SVG text that is drawn larger', '<svg width="800" height="400" viewBox="0 0 400 200"><text x="10" y="50" font-size="8">eight, drawn as sixteen</text></svg>'],
+  [
+    'text for screen readers',
+    '<p class="at" style="width: 1px; height: 1px; overflow: hidden; white-space: nowrap">Only read aloud</p>',
+  ],
+  [
+    'SVG text that is drawn larger',
+    '<svg width="800" height="400" viewBox="0 0 400 200">'
+    + '<text x="10" y="50" font-size="8">eight, drawn as sixteen</text></svg>',
+  ],
   ['text on a box', '<div style="background: #eee"><p>on a box</p></div>'],
   ['a word that is longer than any line', `<p style="width: 100px; overflow-wrap: anywhere">${'long'.repeat(20)}</p>`],
-  ['a caption of fourteen', '<figure style="font-size: 14px">a label</figure><div class="slide-text"><code style="font-size: 14px">kubectl</code></div>'],
-  ['text under a frame that is not filled', '<p>framed</p><svg class="at" style="inset: 0" width="900" height="500"><rect width="900" height="500" fill="none" stroke="red"/></svg>'],
+  [
+    'a caption of fourteen',
+    '<figure style="font-size: 14px">a label</figure><div class="slide-text">'
+    + '<code style="font-size: 14px">kubectl</code></div>',
+  ],
+  [
+    'text under a frame that is not filled',
+    '<p>framed</p><svg class="at" style="inset: 0" width="900" height="500">'
+    + '<rect width="900" height="500" fill="none" stroke="red"/></svg>',
+  ],
 ])('%s is fine', async (_, body) => {
   expect(await kinds(body)).toEqual([])
 })
@@ -50,11 +68,23 @@ it.each([
   ['small', '<p style="font-size: 13px">thirteen</p>'],
   ['small', '<div class="slide-text"><p style="font-size: 17px">running text of seventeen</p></div>'],
   ['small', '<div style="transform: scale(.6); transform-origin: 0 0">twelve in effect</div>'],
-  ['small', '<svg width="200" height="100" viewBox="0 0 400 200"><text x="10" y="50" font-size="20">ten in effect</text></svg>'],
+  [
+    'small',
+    '<svg width="200" height="100" viewBox="0 0 400 200">'
+    + '<text x="10" y="50" font-size="20">ten in effect</text></svg>',
+  ],
   ['small', '<svg width="200" height="100" viewBox="0 0 400 200"><foreignObject width="400" height="200"><p xmlns="http://www.w3.org/1999/xhtml">ten in effect</p></foreignObject></svg>'],
   ['covered', '<p>behind</p><div class="at" style="inset: 0; background: white"></div>'],
-  ['covered', '<svg width="400" height="100"><text x="10" y="50">behind</text><rect width="400" height="100" fill="white"/></svg>'],
-  ['covered', '<button class="at" style="inset: 0 auto auto 0; width: 300px; height: 60px; background: none"></button><p class="at">on a button that has grown</p>'],
+  [
+    'covered',
+    '<svg width="400" height="100"><text x="10" y="50">behind</text>'
+    + '<rect width="400" height="100" fill="white"/></svg>',
+  ],
+  [
+    'covered',
+    '<button class="at" style="inset: 0 auto auto 0; width: 300px; height: 60px; '
+    + 'background: none"></button><p class="at">on a button that has grown</p>',
+  ],
   ['overlap', '<p class="at" style="top: 50px">one line</p><p class="at" style="top: 55px">another</p>'],
   ['transparent', '<p style="opacity: 0">nothing to see</p>'],
 ])('%s is found', async (kind, body) => {
@@ -72,5 +102,14 @@ it('text that hardly stands out is found, in the scheme where it does', async ()
     box('font-size: 30px; color: #888', 'large'),
   ].join('')}<svg width="400" height="60"><rect width="400" height="60" fill="#036"/><text x="10" y="40" fill="#147">drawn</text></svg>`)
   const weak = await weakContrast(page, 'body', ['', 'dark'])
-  expect(weak.map(text => text.replace(/ \d.*?(?= |$)/, ''))).toEqual(['“pale on white”', '“faded”', '“through a veil”', '“drawn”', '“fine on white, and grey on black” dark', '“faded” dark', '“through a veil” dark', '“drawn” dark'])
+  expect(weak.map(text => text.replace(/ \d.*?(?= |$)/, ''))).toEqual([
+    '“pale on white”',
+    '“faded”',
+    '“through a veil”',
+    '“drawn”',
+    '“fine on white, and grey on black” dark',
+    '“faded” dark',
+    '“through a veil” dark',
+    '“drawn” dark',
+  ])
 })

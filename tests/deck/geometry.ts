@@ -4,8 +4,9 @@ import { PATIENCE } from './talk.ts'
 /** A piece of text that a reader in the room would not see as it is meant. */
 export interface Finding {
   /**
-   * `outside` the canvas; `clipped` by an element that hides or scrolls its overflow; `small` under the smallest size, which is
-   * larger for running text than for captions, code and labels; `covered` by something opaque; `overlap` with other text; `broken`: two lines in the middle of a word; `transparent`: there, but with no opacity
+   * `outside` the canvas; `clipped` by an element that hides or scrolls its overflow; `small` under the smallest size,
+   * which is larger for running text than for captions, code and labels; `covered` by something opaque; `overlap` with
+   * other text; `broken`: two lines in the middle of a word; `transparent`: there, but with no opacity
    */
   kind: 'outside' | 'clipped' | 'small' | 'covered' | 'overlap' | 'broken' | 'transparent'
   /** the text, shortened */
@@ -26,7 +27,11 @@ export interface GeometryOptions {
 }
 
 /** Smallest running text in px of the canvas: what an article says, in the layouts' own places for it. */
-const running = { minimum: 18, within: '.slide-text, .side, .cover-text, .section-text, .end-text', but: 'code, pre, kbd, sup, sub, svg, .scene' }
+const running = {
+  minimum: 18,
+  within: '.slide-text, .side, .cover-text, .section-text, .end-text',
+  but: 'code, pre, kbd, sup, sub, svg, .scene',
+}
 
 /** The slide that Slidev shows now. */
 export const shownSlide = '#slide-content'
@@ -35,7 +40,14 @@ export const shownSlide = '#slide-content'
  * Waits until a slide stands still: loaded, fonts there, every finite animation at its end.
  */
 export async function settle(page: Page): Promise<void> {
-  await page.waitForFunction(() => document.querySelector('#slide-content .slidev-page') !== null && document.getElementById('prerendered') === null && document.querySelector('.slidev-slide-loading') === null, undefined, { timeout: PATIENCE })
+  await page.waitForFunction(
+    () =>
+      document.querySelector('#slide-content .slidev-page') !== null
+      && document.getElementById('prerendered') === null
+      && document.querySelector('.slidev-slide-loading') === null,
+    undefined,
+    { timeout: PATIENCE },
+  )
   await page.evaluate(async () => {
     await document.fonts.ready
     const isFinite = (animation: Animation) => Number.isFinite(animation.effect?.getComputedTiming().endTime)
@@ -45,9 +57,9 @@ export async function settle(page: Page): Promise<void> {
 }
 
 /**
- * Looks at every text node of a slide as the browser laid it out, through transforms, SVG and foreign objects, and returns what is
- * wrong; an empty list means that all text lies inside the canvas, unclipped, uncovered, and large enough. Text for screen readers
- * alone (a box of one pixel) and text that waits for its click are left out.
+ * Looks at every text node of a slide as the browser laid it out, through transforms, SVG and foreign objects, and
+ * returns what is wrong; an empty list means that all text lies inside the canvas, unclipped, uncovered, and large
+ * enough. Text for screen readers alone (a box of one pixel) and text that waits for its click are left out.
  */
 export async function checkSlideGeometry(page: Page, options: GeometryOptions = {}): Promise<Finding[]> {
   const { root = shownSlide, minimum = 14, ignore = '' } = options
@@ -78,23 +90,43 @@ export async function checkSlideGeometry(page: Page, options: GeometryOptions = 
     }
     const where = (element: Element): string => {
       const names: string[] = []
-      for (let at: Element | null = element; at && at !== canvas && names.length < 5; at = at.parentElement)
-        names.unshift(at.localName + (at.id ? `#${at.id}` : '') + [...at.classList].slice(0, 2).map(name => `.${name}`).join(''))
+      for (let at: Element | null = element; at && at !== canvas && names.length < 5; at = at.parentElement) {
+        names.unshift(
+          at.localName
+          + (at.id ? `#${at.id}` : '')
+          + [...at.classList]
+            .slice(0, 2)
+            .map(name => `.${name}`)
+            .join(''),
+        )
+      }
       return names.join(' > ')
     }
     const isForScreenReaders = (element: Element): boolean => {
       for (let at: Element | null = element; at && at !== canvas; at = at.parentElement) {
-        if (at instanceof HTMLElement && at.offsetWidth <= 1 && at.offsetHeight <= 1 && getComputedStyle(at).overflow !== 'visible')
+        if (
+          at instanceof HTMLElement
+          && at.offsetWidth <= 1
+          && at.offsetHeight <= 1
+          && getComputedStyle(at).overflow !== 'visible'
+        ) {
           return true
+        }
       }
       return false
     }
     const isOpaque = (element: Element): boolean => {
       const style = getComputedStyle(element)
-      if (element instanceof HTMLImageElement || element instanceof HTMLVideoElement || element instanceof HTMLCanvasElement)
+      if (
+        element instanceof HTMLImageElement
+        || element instanceof HTMLVideoElement
+        || element instanceof HTMLCanvasElement
+      ) {
         return true
+      }
       const paint = element instanceof SVGGeometryElement ? style.fill : style.backgroundColor
-      const alpha = paint === 'none' ? 0 : Number(/(?:,|\/)\s*([\d.]+)\)$/.exec(paint.startsWith('rgb(') ? '' : paint)?.[1] ?? 1)
+      const alpha
+        = paint === 'none' ? 0 : Number(/(?:,|\/)\s*([\d.]+)\)$/.exec(paint.startsWith('rgb(') ? '' : paint)?.[1] ?? 1)
       const fillOpacity = element instanceof SVGGeometryElement ? Number(style.fillOpacity) : 1
       return alpha * fillOpacity * Number(style.opacity) > 0.5
     }
@@ -133,7 +165,9 @@ export async function checkSlideGeometry(page: Page, options: GeometryOptions = 
         continue
       }
       const size = Number.parseFloat(getComputedStyle(element).fontSize) * scaleOf(element) / unit
-      const least = element.closest(running.within) && !element.closest(running.but) ? Math.max(minimum, running.minimum) : minimum
+      const least = element.closest(running.within) && !element.closest(running.but)
+        ? Math.max(minimum, running.minimum)
+        : minimum
       if (size < least - 0.05)
         report('small', text, element, `${Math.round(size * 10) / 10} px`)
 
@@ -145,7 +179,8 @@ export async function checkSlideGeometry(page: Page, options: GeometryOptions = 
           range.setEnd(node, index + word.length)
           const lines = [...range.getClientRects()].filter(rect => rect.width > 0)
           // A word that is longer than any line must break.
-          return lines.some(line => line.top > lines[0]!.bottom - 1) && lines.reduce((sum, line) => sum + line.width, 0) <= lineWidth(element)
+          return lines.some(line => line.top > lines[0]!.bottom - 1)
+            && lines.reduce((sum, line) => sum + line.width, 0) <= lineWidth(element)
         })
         if (isBroken)
           report('broken', text, element, `in "${isBroken[0]}"`)
@@ -155,7 +190,8 @@ export async function checkSlideGeometry(page: Page, options: GeometryOptions = 
       const slack = 0.14 * size * unit
       for (const rect of rects) {
         const ink = new DOMRect(rect.x, rect.y + slack, rect.width, Math.max(1, rect.height - 2 * slack))
-        const past = (box: DOMRect) => Math.max(box.left - ink.left, ink.right - box.right, box.top - ink.top, ink.bottom - box.bottom)
+        const past = (box: DOMRect) =>
+          Math.max(box.left - ink.left, ink.right - box.right, box.top - ink.top, ink.bottom - box.bottom)
         if (past(frame) > unit) {
           report('outside', text, element, `${round(past(frame))} px past the edge`)
           break
@@ -180,7 +216,9 @@ export async function checkSlideGeometry(page: Page, options: GeometryOptions = 
         const coverAt = (x: number, y: number) => {
           const all = document.elementsFromPoint(x, y)
           // A button below words that aren't its own has grown into them.
-          const below = all.find(each => each instanceof HTMLButtonElement && !each.contains(element) && canvas.contains(each))
+          const below = all.find(
+            each => each instanceof HTMLButtonElement && !each.contains(element) && canvas.contains(each),
+          )
           if (below)
             return below
           for (const above of all) {
@@ -196,12 +234,16 @@ export async function checkSlideGeometry(page: Page, options: GeometryOptions = 
         // A turned text doesn't fill the upright box around it: there, points are found in its own.
         const drawn: Element = element
         const matrix = drawn instanceof SVGTextElement ? drawn.getScreenCTM() : null
-        const own = drawn instanceof SVGTextElement && matrix && Math.abs(matrix.b) > 0.001 ? drawn.getBBox() : undefined
+        const own
+          = drawn instanceof SVGTextElement && matrix && Math.abs(matrix.b) > 0.001 ? drawn.getBBox() : undefined
         const pointAt = (x: number, y: number) => {
-          const { x: left, y: top } = own ? new DOMPoint(own.x + own.width * x, own.y + own.height * y).matrixTransform(matrix!) : { x: ink.x + 2 + (ink.width - 4) * x, y: ink.y + ink.height * y }
+          const { x: left, y: top } = own
+            ? new DOMPoint(own.x + own.width * x, own.y + own.height * y).matrixTransform(matrix!)
+            : { x: ink.x + 2 + (ink.width - 4) * x, y: ink.y + ink.height * y }
           return [left, top] as const
         }
-        const points = Array.from({ length: across + 1 }, (_, at) => at / across).flatMap(x => [0.3, 0.7].map(y => pointAt(own ? 0.02 + 0.96 * x : x, y)))
+        const points = Array.from({ length: across + 1 }, (_, at) => at / across).flatMap(x =>
+          [0.3, 0.7].map(y => pointAt(own ? 0.02 + 0.96 * x : x, y)))
         const cover = points.reduce<Element | undefined>((found, [x, y]) => found ?? coverAt(x, y), undefined)
         if (cover) {
           report('covered', text, element, `by ${where(cover)}`)

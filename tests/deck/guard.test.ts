@@ -15,7 +15,17 @@ import { PATIENCE, startTalk } from './talk.ts'
 const ARTICLE = `---\nlang: en\n---\n\n# A talk\n\n${['One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven'].map(word => `## ${word}\n\n${word} sentence.\n`).join('\n')}`
 
 /** A step that Slidev's own client would send. */
-const STEP = { source: 'stranger', timestamp: 9_999_999_999_999, data: { page: 7, clicks: 0, clicksTotal: 0, timer: { status: 'stopped', slides: {}, startedAt: 0, pausedAt: 0 }, lastUpdate: { id: 'stranger', type: 'presenter', time: 1 } } }
+const STEP = {
+  source: 'stranger',
+  timestamp: 9_999_999_999_999,
+  data: {
+    page: 7,
+    clicks: 0,
+    clicksTotal: 0,
+    timer: { status: 'stopped', slides: {}, startedAt: 0, pausedAt: 0 },
+    lastUpdate: { id: 'stranger', type: 'presenter', time: 1 },
+  },
+}
 
 let folder: string
 let deck: string
@@ -23,7 +33,8 @@ let marker: string
 let editor: string
 let browser: Browser
 /** Another site that the speaker has open: same machine, another port. */
-const elsewhere = createServer((_, response) => response.writeHead(200, { 'content-type': 'text/html' }).end('<!doctype html><title>Elsewhere</title>'))
+const elsewhere = createServer((_, response) =>
+  response.writeHead(200, { 'content-type': 'text/html' }).end('<!doctype html><title>Elsewhere</title>'))
 let port: number
 
 beforeAll(async () => {
@@ -45,17 +56,31 @@ afterAll(async () => {
   await rm(folder, { recursive: true })
 })
 
-/** What a hostile page tries against a talk, from within the speaker's browser; gives the answers that it could read. */
+/**
+ * What a hostile page tries against a talk, from within the speaker's browser; gives the answers that it could read.
+ */
 async function attack(page: Page, url: string): Promise<string[]> {
   return page.evaluate(async ({ url, step }) => {
     const read: string[] = []
-    const post = (path: string, body: unknown) => fetch(url + path, { method: 'POST', mode: 'no-cors', credentials: 'include', headers: { 'content-type': 'text/plain' }, body: JSON.stringify(body) }).catch(() => {})
+    const post = (path: string, body: unknown) =>
+      fetch(url + path, {
+        method: 'POST',
+        mode: 'no-cors',
+        credentials: 'include',
+        headers: { 'content-type': 'text/plain' },
+        body: JSON.stringify(body),
+      }).catch(() => {})
     await post('__slidev/slides/4.json', { content: '# Taken over\n\n<img src=x onerror="document.title = 1">' })
     await post('@server-reactive/nav', step)
     await post('@server-reactive/nav', { source: 'x', timestamp: 1, data: { page: 7, clicks: 0 } })
     await post('__mcp', { jsonrpc: '2.0', id: 1, method: 'tools/list' })
-    for (const path of ['@vite/client', '@slidev/configs', '__slidev/slides/1.json'])
-      read.push(...await fetch(url + path, { credentials: 'include' }).then(async answer => answer.ok ? [await answer.text()] : []).catch(() => []))
+    for (const path of ['@vite/client', '@slidev/configs', '__slidev/slides/1.json']) {
+      read.push(
+        ...(await fetch(url + path, { credentials: 'include' })
+          .then(async answer => (answer.ok ? [await answer.text()] : []))
+          .catch(() => [])),
+      )
+    }
     const image = new Image()
     await new Promise((resolve) => {
       image.onerror = image.onload = resolve
@@ -82,7 +107,11 @@ async function attack(page: Page, url: string): Promise<string[]> {
   }, { url, step: STEP })
 }
 
-const slideOf = async (page: Page) => page.evaluate(() => (globalThis as unknown as { __slidev__: { nav: { currentSlideNo: number } } }).__slidev__.nav.currentSlideNo)
+async function slideOf(page: Page) {
+  return page.evaluate(
+    () => (globalThis as unknown as { __slidev__: { nav: { currentSlideNo: number } } }).__slidev__.nav.currentSlideNo,
+  )
+}
 
 /** The speaker steps on, and the hall follows. */
 async function speaks(speaker: Page, hall: Page): Promise<void> {
@@ -133,7 +162,10 @@ describe('plain slidev, with another site open in the speaker’s browser', () =
     const page = await context.newPage()
     const answer = await page.goto(talk.url.replace('localhost', 'rebound.example'))
     expect(answer!.status()).toBe(403)
-    const status = await page.evaluate(async step => (await fetch('/@server-reactive/nav', { method: 'POST', body: JSON.stringify(step) })).status, STEP)
+    const status = await page.evaluate(
+      async step => (await fetch('/@server-reactive/nav', { method: 'POST', body: JSON.stringify(step) })).status,
+      STEP,
+    )
     expect(status).toBe(403)
     await page.close()
   })
@@ -156,13 +188,23 @@ describe('plain slidev, with another site open in the speaker’s browser', () =
 
   it('takes from its own pages what keeps the talk whole, and nothing else', async () => {
     const at = await slideOf(hall)
-    const post = (path: string, body: unknown) => hall.evaluate(async ({ path, body }) => (await fetch(path, { method: 'POST', body })).status, { path, body: JSON.stringify(body) })
+    const post = (path: string, body: unknown) =>
+      hall.evaluate(async ({ path, body }) => (await fetch(path, { method: 'POST', body })).status, {
+        path,
+        body: JSON.stringify(body),
+      })
     const state = (data: unknown) => post('/@server-reactive/nav', { ...STEP, data })
     expect(await state({ page: 3, clicks: 0 })).toBe(403)
     expect(await state({ ...STEP.data, page: 99 })).toBe(403)
     expect(await state({ ...STEP.data, timer: null })).toBe(403)
     expect(await post('/@server-reactive/__proto__', { ...STEP, data: { page: 1 } })).toBe(403)
-    expect(await post('/@server-reactive/drawings', { source: 'x', timestamp: 1, patch: { 1: '<image href="x" onerror="alert(1)"/>' } })).toBe(403)
+    expect(
+      await post('/@server-reactive/drawings', {
+        source: 'x',
+        timestamp: 1,
+        patch: { 1: '<image href="x" onerror="alert(1)"/>' },
+      }),
+    ).toBe(403)
     expect(await post('/__slidev/slides/4.json', { content: 'Written from a page' })).toBe(403)
     expect(await readFile(deck, 'utf8')).toBe(written)
     expect(await slideOf(hall)).toBe(at)
@@ -196,19 +238,42 @@ describe('slidev --remote, with a stranger on the same network', () => {
   it('answers whoever doesn’t know the password with the question for it, and with nothing else', async () => {
     const context = await browser.newContext()
     const page = await context.newPage()
-    const paths = ['', '7', 'presenter/1', 'entry', 'overview', 'print', '?password=guess', '@slidev/configs', '@vite/client', '@fs/etc/passwd', 'package.json', '__slidev/slides/1.json', '__mcp']
+    const paths = [
+      '',
+      '7',
+      'presenter/1',
+      'entry',
+      'overview',
+      'print',
+      '?password=guess',
+      '@slidev/configs',
+      '@vite/client',
+      '@fs/etc/passwd',
+      'package.json',
+      '__slidev/slides/1.json',
+      '__mcp',
+    ]
     for (const path of paths) {
       const answer = (await page.goto(talk.url + path))!
-      expect([path, answer.status(), await page.locator('body').textContent()]).toEqual([path, 401, expect.stringMatching(/^\s*Password of this talk\s*Open\s*$/)])
+      expect([path, answer.status(), await page.locator('body').textContent()]).toEqual([
+        path,
+        401,
+        expect.stringMatching(/^\s*Password of this talk\s*Open\s*$/),
+      ])
     }
     const tried = await page.evaluate(async (step) => {
-      const post = (path: string, body: unknown) => fetch(path, { method: 'POST', body: JSON.stringify(body) }).then(({ status }) => status)
+      const post = (path: string, body: unknown) =>
+        fetch(path, { method: 'POST', body: JSON.stringify(body) }).then(({ status }) => status)
       const socket = new WebSocket(`${location.origin.replace('http', 'ws')}/`, 'vite-hmr')
       const opened = new Promise((resolve) => {
         socket.onopen = () => resolve('opened')
         socket.onerror = () => resolve('refused')
       })
-      return [await post('/__slidev/slides/4.json', { content: 'Taken over' }), await post('/@server-reactive/nav', step), await opened]
+      return [
+        await post('/__slidev/slides/4.json', { content: 'Taken over' }),
+        await post('/@server-reactive/nav', step),
+        await opened,
+      ]
     }, STEP)
     expect(tried).toEqual([401, 401, 'refused'])
     expect(await readFile(deck, 'utf8')).toBe(written)

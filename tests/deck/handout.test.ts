@@ -15,10 +15,15 @@ beforeAll(async () => {
 
 const handouts = decksToTry.flatMap(deck => ['handout.pdf', 'handout-letter.pdf'].map(file => ({ ...deck, file })))
 
-it.each(handouts)('the hand-out $file in $language names every slide, in type of its own size', async ({ language, entry, file }) => {
-  const { outline, smallestType } = await readPdf(await readFile(join(site, language, file)))
-  // A heading that was moved to the next page stands twice in Chromium's outline.
-  const named = outline.map(({ title }) => lettersOf(title)).join('\n')
-  expect((await sourceSlides(entry)).map(({ title }) => title).filter(title => !named.includes(lettersOf(title)))).toEqual([])
-  expect(smallestType).toBeGreaterThanOrEqual(SMALLEST)
-})
+it.each(handouts)(
+  'the hand-out $file in $language names every slide, in type of its own size',
+  async ({ language, entry, file }) => {
+    const { outline, smallestType } = await readPdf(await readFile(join(site, language, file)))
+    // A heading that was moved to the next page stands twice in Chromium's outline.
+    const named = outline.map(({ title }) => lettersOf(title)).join('\n')
+    expect(
+      (await sourceSlides(entry)).map(({ title }) => title).filter(title => !named.includes(lettersOf(title))),
+    ).toEqual([])
+    expect(smallestType).toBeGreaterThanOrEqual(SMALLEST)
+  },
+)

@@ -30,7 +30,8 @@ export interface Seen {
   text: string
 }
 
-const FORBIDDEN = 'iframe, object, embed, video, audio, form, input, select, textarea, script, link, canvas, .mermaid, .monaco-editor, .plantuml, [onerror], [onclick], [style*="fixed"]'
+const FORBIDDEN = 'iframe, object, embed, video, audio, form, input, select, textarea, script, link, '
+  + 'canvas, .mermaid, .monaco-editor, .plantuml, [onerror], [onclick], [style*="fixed"]'
 
 /** The articles of a folder of tests/fixtures. */
 export async function articlesIn(folder: string): Promise<string[]> {
@@ -81,7 +82,15 @@ async function walkSite(site: string, entry: string): Promise<Omit<Seen, 'refuse
   try {
     const page = await browser.newPage({ viewport: { width: 980, height: 552 }, reducedMotion: 'reduce' })
     const complaints = await listen(page, server.url)
-    const seen: Omit<Seen, 'refused'> = { slides: slides.length, dialogs: [], traces: [], elements: [], findings: [], text: '', ...complaints }
+    const seen: Omit<Seen, 'refused'> = {
+      slides: slides.length,
+      dialogs: [],
+      traces: [],
+      elements: [],
+      findings: [],
+      text: '',
+      ...complaints,
+    }
     page.on('dialog', (dialog) => {
       seen.dialogs.push(dialog.message())
       void dialog.dismiss()
@@ -90,16 +99,28 @@ async function walkSite(site: string, entry: string): Promise<Omit<Seen, 'refuse
     for (const [i, { frontmatter }] of slides.entries()) {
       await page.evaluate(number => location.hash = `#/${number}`, i + 1)
       await page.waitForFunction((number) => {
-        const shown = [...document.querySelectorAll<HTMLElement>('#slide-content .slidev-page')].filter(element => element.checkVisibility())
-        return shown.length === 1 && shown[0]!.dataset.slidevNo === String(number) && !document.querySelector('.slidev-slide-loading')
+        const shown = [...document.querySelectorAll<HTMLElement>('#slide-content .slidev-page')].filter(element =>
+          element.checkVisibility())
+        return shown.length === 1
+          && shown[0]!.dataset.slidevNo === String(number)
+          && !document.querySelector('.slidev-slide-loading')
       }, i + 1, { polling: 20, timeout: 60_000 })
       const { elements, text } = await page.evaluate((forbidden) => {
-        const [slide] = [...document.querySelectorAll<HTMLElement>('#slide-content .slidev-page')].filter(element => element.checkVisibility())
-        return { elements: [...slide!.querySelectorAll(forbidden)].map(element => element.outerHTML.slice(0, 100)), text: slide!.textContent }
+        const [slide] = [...document.querySelectorAll<HTMLElement>('#slide-content .slidev-page')].filter(element =>
+          element.checkVisibility())
+        return {
+          elements: [...slide!.querySelectorAll(forbidden)].map(element => element.outerHTML.slice(0, 100)),
+          text: slide!.textContent,
+        }
       }, FORBIDDEN)
       seen.elements.push(...elements)
       seen.text += `${text}\n`
-      seen.findings.push(...(await checkSlideGeometry(page)).map(finding => ({ ...finding, source: `slide ${i + 1}: ${frontmatter.source}` })))
+      seen.findings.push(
+        ...(await checkSlideGeometry(page)).map(finding => ({
+          ...finding,
+          source: `slide ${i + 1}: ${frontmatter.source}`,
+        })),
+      )
     }
     seen.traces.push(...await page.evaluate(() => Object.keys(globalThis).filter(name => /pwned|evil/i.test(name))))
     return seen

@@ -9,8 +9,13 @@ import { serveFolder } from './serve.ts'
 /** Other programs may take the CPU meanwhile. */
 const patience = { timeout: 30_000 }
 
-/** What somebody sees on the board: cards and nodes, by their words. Who stands above it depends on who was seen at work. */
-const seen = async (page: Page) => (await page.locator(':is([data-part*="/"], [data-part^="node-"]) text:visible').allTextContents()).sort()
+/**
+ * What somebody sees on the board: cards and nodes, by their words.
+ * Who stands above it depends on who was seen at work.
+ */
+async function seen(page: Page) {
+  return (await page.locator(':is([data-part*="/"], [data-part^="node-"]) text:visible').allTextContents()).sort()
+}
 
 /** Waits until a card says something. Its earlier looks may still stand in the page, unseen. */
 async function says(page: Page, card: string, words: string | RegExp) {
@@ -37,11 +42,17 @@ async function clusterOf(page: Page, expect: ExpectStatic) {
 
 /** Two windows in which node-2 was started and then web scaled to 4 have the same cluster at each of these moments. */
 async function haveSamePast(windows: Page[], expect: ExpectStatic) {
-  for (const [key, moment, replicas] of [['Home', 'film', 'wants 3'], ['ArrowRight', 'start node-2', 'wants 3'], ['ArrowRight', 'scale deployment web --replicas=4', 'wants 4']] as const) {
+  for (const [key, moment, replicas] of [
+    ['Home', 'film', 'wants 3'],
+    ['ArrowRight', 'start node-2', 'wants 3'],
+    ['ArrowRight', 'scale deployment web --replicas=4', 'wants 4'],
+  ] as const) {
     for (const page of windows) {
       const line = page.getByRole('slider', { name: 'What was done' })
       await line.press(key)
-      await expect.poll(async () => await line.getAttribute('aria-valuetext'), patience).toMatch(new RegExp(`, ${moment}$`))
+      await expect
+        .poll(async () => await line.getAttribute('aria-valuetext'), patience)
+        .toMatch(new RegExp(`, ${moment}$`))
       await says(page, 'Deployment/web', replicas)
     }
     const [one, other] = await Promise.all(windows.map(page => clusterOf(page, expect)))
@@ -92,7 +103,9 @@ describe.concurrent('a scene that is taken over', () => {
     await page.keyboard.press('t')
     await live(page)
     const cards = await seen(page)
-    expect(cards.filter(text => film.includes(text))).toEqual(expect.arrayContaining(['Terminating', '2 of 3 addresses']))
+    expect(cards.filter(text => film.includes(text))).toEqual(
+      expect.arrayContaining(['Terminating', '2 of 3 addresses']),
+    )
     // The pods of this step, by their letters and by what a command line knows them by.
     expect(cards.filter(text => /^[A-Z] [a-z0-9]{5}$/.test(text))).toEqual(['B fvqk5', 'N h6znr'])
     await page.keyboard.type('sta')
@@ -137,7 +150,8 @@ describe.concurrent('a scene that is taken over', () => {
     await type(presenter, 'kubectl set image deploy/shop ngnix=nginx')
     for (const page of [presenter, projector])
       await page.getByText('Solved:').waitFor(patience)
-    const gone = () => Promise.all([presenter, projector].map(page => page.locator('.live-cluster').waitFor({ state: 'detached' })))
+    const gone = () =>
+      Promise.all([presenter, projector].map(page => page.locator('.live-cluster').waitFor({ state: 'detached' })))
     await presenter.keyboard.press('t')
     await gone()
     await presenter.keyboard.press('t')
@@ -173,7 +187,9 @@ describe.concurrent('a scene that is taken over', () => {
     const replicas = page.getByRole('textbox', { name: 'replicas' })
     await replicas.fill('-1')
     await replicas.press('Enter')
-    await expect.poll(async () => await page.getByRole('alert').textContent(), patience).toContain('spec.replicas: Invalid value: -1: must be greater than or equal to 0')
+    await expect
+      .poll(async () => await page.getByRole('alert').textContent(), patience)
+      .toContain('spec.replicas: Invalid value: -1: must be greater than or equal to 0')
     expect(await replicas.inputValue()).toBe('-1')
     await replicas.fill('3')
     await replicas.press('Enter')
@@ -197,9 +213,13 @@ describe.concurrent('a scene that is taken over', () => {
     await presenter.getByRole('button', { name: 'Start node-2 again' }).click()
     await says(presenter, 'Node/node-2', 'Ready')
     await presenter.keyboard.type('kubectl get no ')
-    await expect.poll(async () => await projector.getByLabel('Command line').inputValue(), patience).toBe('kubectl get no ')
+    await expect
+      .poll(async () => await projector.getByLabel('Command line').inputValue(), patience)
+      .toBe('kubectl get no ')
     await type(presenter, '-o name')
-    await expect.poll(async () => await projector.getByRole('log').textContent(), patience).toMatch(/kubectl get no -o name.*node\/node-5/s)
+    await expect
+      .poll(async () => await projector.getByRole('log').textContent(), patience)
+      .toMatch(/kubectl get no -o name.*node\/node-5/s)
     expect(await presenter.getByRole('button', { name: 'Stop node-2' }).count()).toBe(1)
     await presenter.getByRole('button', { name: 'Let time stand' }).click()
     await expect.poll(async () => await seen(projector), patience).toEqual(await seen(presenter))
@@ -218,7 +238,9 @@ describe.concurrent('a scene that is taken over', () => {
     await type(page, 'kubectl scale deployment web --replicas=4')
     await says(page, 'Deployment/web', '4 of 4 ready')
     // Nothing is wider than the phone.
-    expect(await page.locator('.phone-cluster').evaluate(sheet => sheet.scrollWidth - sheet.clientWidth)).toBeLessThanOrEqual(0)
+    expect(
+      await page.locator('.phone-cluster').evaluate(sheet => sheet.scrollWidth - sheet.clientWidth),
+    ).toBeLessThanOrEqual(0)
     await page.getByRole('button', { name: 'Link' }).tap()
     const address = await page.getByRole('dialog', { name: /link/ }).getByRole('textbox').inputValue()
     await page.getByRole('button', { name: 'Close' }).tap()

@@ -6,14 +6,20 @@ import { styleOf } from '../../src/slidev/own-look.ts'
 import { launchBrowser } from './browser.ts'
 
 /** Whatever is installed, the page has this one. */
-const inter = await readFile(createRequire(import.meta.url).resolve('@fontsource-variable/inter/files/inter-latin-wght-normal.woff2'), 'base64')
+const inter = await readFile(
+  createRequire(import.meta.url).resolve('@fontsource-variable/inter/files/inter-latin-wght-normal.woff2'),
+  'base64',
+)
 
 it('names the font of the front matter that a machine doesn’t have, and none that it has', async () => {
   const browser = await launchBrowser()
   try {
     const page = await browser.newPage()
     const tell = async (font: string) => {
-      await page.setContent(`<style>@font-face { font-family: 'School Sans'; src: url(data:font/woff2;base64,${inter}) } ${styleOf({ font }, '.')}</style>`)
+      await page.setContent(
+        `<style>@font-face { font-family: 'School Sans'; `
+        + `src: url(data:font/woff2;base64,${inter}) } ${styleOf({ font }, '.')}</style>`,
+      )
       await page.evaluate(() => document.fonts.load('72px "School Sans"'))
       return page.evaluate(missingFont)
     }

@@ -17,7 +17,12 @@ beforeAll(async () => {
 afterAll(() => browser?.close())
 
 /** Visits a site with a network, then looks at it without one. */
-async function visitThenLose(options: BrowserContextOptions, visit: (page: Page, url: string) => Promise<void>, look: (page: Page, url: string) => Promise<void>, serve = serveFolder): Promise<void> {
+async function visitThenLose(
+  options: BrowserContextOptions,
+  visit: (page: Page, url: string) => Promise<void>,
+  look: (page: Page, url: string) => Promise<void>,
+  serve = serveFolder,
+): Promise<void> {
   const own = await serve(folder, '/~teacher/k8s/')
   const context = await browser.newContext({ reducedMotion: 'reduce', ...options })
   try {
@@ -36,7 +41,13 @@ it('can be read to its end once the network has gone, from its start page on and
   await visitThenLose({ locale: 'fr' }, async (page, url) => {
     await page.goto(`${url}en/`)
     await settle(page)
-    const files = (await readdir(folder, { recursive: true })).filter(name => /\.\w+$/.test(name) && !/^play\/|^desk(?:\/|\.html$)|(?:^|\/)(?:sw\.js|cover\.png|share(?:\.\w+)?\.png|(?:slides|handout|handout-letter)\.pdf|scenes\/.*\.svg|assets\/(?:cluster-\d+|worker|beginnings)-.*)$/.test(name)).length
+    const files = (await readdir(folder, { recursive: true })).filter(
+      name =>
+        /\.\w+$/.test(name)
+        && !/^play\/|^desk(?:\/|\.html$)|(?:^|\/)(?:sw\.js|cover\.png|share(?:\.\w+)?\.png|(?:slides|handout|handout-letter)\.pdf|scenes\/.*\.svg|assets\/(?:cluster-\d+|worker|beginnings)-.*)$/.test(
+          name,
+        ),
+    ).length
     await expect.poll(() => page.evaluate(async () => {
       const kept = (await caches.keys()).map(async name => (await (await caches.open(name)).keys()).length)
       return (await Promise.all(kept)).reduce((sum, count) => sum + count, 0)
@@ -63,7 +74,9 @@ it('keeps what was looked at in a visit of a few seconds', async () => {
     await page.goto('about:blank')
     await page.goto(`${url}fr/`)
     await settle(page)
-    expect(await page.locator('#slide-content h1:visible').textContent()).toBe((await sourceSlides(decks.find(({ language }) => language === 'fr')!.entry))[0]!.title)
+    expect(await page.locator('#slide-content h1:visible').textContent()).toBe(
+      (await sourceSlides(decks.find(({ language }) => language === 'fr')!.entry))[0]!.title,
+    )
   })
 })
 
@@ -75,8 +88,16 @@ it('opens a running cluster again, and without a network, where the host calls i
   }
   await visitThenLose({}, async (page, url) => {
     await opens(page, `${url}play/en.html`)
-    const isKept = () => page.evaluate(async () => (await Promise.all((await caches.keys()).map(async name => (await (await caches.open(name)).keys()).map(({ url }) => url)))).flat())
-    await expect.poll(async () => (await isKept()).filter(name => /\/(?:worker|cluster)-/.test(name)).length, { timeout: 30_000 }).toBe(2)
+    const isKept = () =>
+      page.evaluate(async () =>
+        (
+          await Promise.all(
+            (await caches.keys()).map(async name => (await (await caches.open(name)).keys()).map(({ url }) => url)),
+          )
+        ).flat())
+    await expect
+      .poll(async () => (await isKept()).filter(name => /\/(?:worker|cluster)-/.test(name)).length, { timeout: 30_000 })
+      .toBe(2)
     await page.waitForTimeout(9000)
     await opens(page, `${url}play/en.html`)
   }, async (page, url) => {

@@ -17,7 +17,9 @@ interface Happening { what: string, led: string, windows: Page[] }
 /** Where a window is: slide and step. */
 export async function placeOf(page: Page): Promise<string> {
   return page.evaluate(() => {
-    const { currentSlideNo, clicks } = (globalThis as unknown as { __slidev__: { nav: { currentSlideNo: number, clicks: number } } }).__slidev__.nav
+    const { currentSlideNo, clicks } = (
+      globalThis as unknown as { __slidev__: { nav: { currentSlideNo: number, clicks: number } } }
+    ).__slidev__.nav
     return `${currentSlideNo}.${clicks}`
   })
 }
@@ -38,7 +40,10 @@ async function press(page: Page, ...keys: string[]): Promise<void> {
 
 /** What happens to the windows of a talk: a presenter's, a projector's, people who come late, a phone. */
 export async function* onStage(browser: Browser, { open, deleteFifth }: Served): AsyncGenerator<Happening> {
-  const [laptop, elsewhere] = [await browser.newContext(), await browser.newContext({ viewport: { width: 390, height: 800 }, hasTouch: true })]
+  const [laptop, elsewhere] = [
+    await browser.newContext(),
+    await browser.newContext({ viewport: { width: 390, height: 800 }, hasTouch: true }),
+  ]
   const presenter = await open(laptop, 'presenter/1')
   const projector = await open(laptop, '')
   const windows = [presenter, projector]

@@ -16,14 +16,20 @@ const PT_PER_PX = 0.75
 /** How each font of a PDF is kept: `TrueType`, or `Type3` for drawings of letters. */
 async function fontKinds(bytes: Uint8Array): Promise<string[]> {
   const objects = (await PDFDocument.load(bytes)).context.enumerateIndirectObjects().map(([, object]) => object)
-  const fonts = objects.filter(object => object instanceof PDFDict && object.get(PDFName.of('Type')) === PDFName.of('Font')) as PDFDict[]
+  const fonts = objects.filter(
+    object => object instanceof PDFDict && object.get(PDFName.of('Type')) === PDFName.of('Font'),
+  ) as PDFDict[]
   return fonts.map(font => font.lookup(PDFName.of('Subtype'), PDFName).decodeText())
 }
 
 it('of an article stands beside it', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-pdf-'))
   try {
-    await writeFile(join(folder, 'pods.md'), '---\nlang: en\nlogo: school.svg\n---\n\n# What a pod is\n\n## One address\n\n1. Containers of a pod share *one* network address, `10.0.0.7`.\n\n<!-- slide: file turn.slide.md -->\n')
+    await writeFile(
+      join(folder, 'pods.md'),
+      '---\nlang: en\nlogo: school.svg\n---\n\n# What a pod is\n\n## One address\n\n'
+      + '1. Containers of a pod share *one* network address, `10.0.0.7`.\n\n<!-- slide: file turn.slide.md -->\n',
+    )
     await writeFile(join(folder, 'school.svg'), '<svg xmlns="http://www.w3.org/2000/svg" width="80" height="20"><text y="16">Ashdown</text></svg>')
     await writeFile(join(folder, 'turn.slide.md'), '# Your turn\n\n{{ 20 + 3 }} minutes, by hand.\n')
     await command('node', ['src/cli/podium.ts', 'export', join(folder, 'pods.md')])
@@ -46,7 +52,8 @@ describe.each(decksToTry)('the PDF in $language', ({ language, entry }) => {
   })
 
   /** The slide's own page; a scene's is followed by pages that tell the scene. */
-  const pageOf = ({ number }: SourceSlide) => pdf.labels.findIndex(label => label === `${number}` || label === `${number}.1`)
+  const pageOf = ({ number }: SourceSlide) =>
+    pdf.labels.findIndex(label => label === `${number}` || label === `${number}.1`)
 
   it('has a page a slide, with the slide’s title on it, and pages more for what a scene tells', async () => {
     const slides = await sourceSlides(entry)
@@ -54,7 +61,10 @@ describe.each(decksToTry)('the PDF in $language', ({ language, entry }) => {
     const more = pdf.labels.filter(label => /\.(?:[2-9]|\d\d)$/.test(label)).map(Number.parseFloat).map(Math.floor)
     expect([...new Set(more)]).toEqual(slides.filter(({ hasPages }) => hasPages).map(({ number }) => number))
     expect(pdf.pages).toHaveLength(slides.length + more.length)
-    const untitled = pdf.pages.flatMap((text, page) => lettersOf(text).includes(lettersOf(slideOf.get(Number.parseInt(pdf.labels[page]!))!.title)) ? [] : [pdf.labels[page]])
+    const untitled = pdf.pages.flatMap((text, page) =>
+      lettersOf(text).includes(lettersOf(slideOf.get(Number.parseInt(pdf.labels[page]!))!.title))
+        ? []
+        : [pdf.labels[page]])
     expect(untitled).toEqual([])
   })
 
@@ -73,7 +83,9 @@ describe.each(decksToTry)('the PDF in $language', ({ language, entry }) => {
 
   it('says on every page but the cover which slide it is', async () => {
     const slides = await sourceSlides(entry)
-    const silent = pdf.labels.slice(1).filter((label, index) => !pdf.pages[index + 1]!.endsWith(`${Number.parseInt(label)} / ${slides.length}`))
+    const silent = pdf.labels
+      .slice(1)
+      .filter((label, index) => !pdf.pages[index + 1]!.endsWith(`${Number.parseInt(label)} / ${slides.length}`))
     expect(silent).toEqual([])
   })
 
@@ -96,11 +108,13 @@ describe.each(decksToTry)('the PDF in $language', ({ language, entry }) => {
   it('has an outline of every slide, by chapters', async () => {
     const slides = await sourceSlides(entry)
     const firstChapter = slides.findIndex(({ layout }) => layout === 'section')
-    expect(pdf.outline.map(({ title, level, page }) => ({ title: lettersOf(title), level, page }))).toEqual(slides.map((slide, index) => ({
-      title: lettersOf(slide.title),
-      level: index < firstChapter || slide.layout === 'section' ? 0 : 1,
-      page: pageOf(slide),
-    })))
+    expect(pdf.outline.map(({ title, level, page }) => ({ title: lettersOf(title), level, page }))).toEqual(
+      slides.map((slide, index) => ({
+        title: lettersOf(slide.title),
+        level: index < firstChapter || slide.layout === 'section' ? 0 : 1,
+        page: pageOf(slide),
+      })),
+    )
   })
 
   it('has links between pages that arrive, and says of every link and figure what it is', () => {

@@ -39,4 +39,6 @@ export async function type(page: Page, lines: readonly string[]): Promise<void> 
 }
 
 /** Waits until the page says that a task is solved. */
-export const solved = (page: Page, { title }: Pick<Task, 'title'>) => page.getByRole('heading', { name: `Solved: ${title}` }).waitFor(patience)
+export function solved(page: Page, { title }: Pick<Task, 'title'>) {
+  return page.getByRole('heading', { name: `Solved: ${title}` }).waitFor(patience)
+}

@@ -56,7 +56,9 @@ it('shows every slide in a browser that drops the first request for each file', 
   await page.waitForURL('chrome-error://**')
   await page.goto(address)
   for (const title of ['First version', ...WORDS]) {
-    await expect.poll(() => page.locator('#slide-content h1:visible').allTextContents(), { timeout: 60_000 }).toEqual([title])
+    await expect
+      .poll(() => page.locator('#slide-content h1:visible').allTextContents(), { timeout: 60_000 })
+      .toEqual([title])
     await page.keyboard.press('ArrowDown')
   }
   expect(dropped).toBeGreaterThan(100)
@@ -95,7 +97,9 @@ it('shows the room where the speaker points, a part enlarged, a black screen, an
   const context = await browser.newContext()
   const [speaker, room] = [await open(context, 'presenter/1'), await open(context, '')]
   await room.setViewportSize({ width: 1024, height: 768 })
-  await expect.poll(() => room.locator('nav').evaluate(({ parentElement }) => getComputedStyle(parentElement!).opacity)).toBe('0')
+  await expect
+    .poll(() => room.locator('nav').evaluate(({ parentElement }) => getComputedStyle(parentElement!).opacity))
+    .toBe('0')
   await speaker.bringToFront()
   await speaker.mouse.move(300, 250)
   await room.locator('.pointer-dot').waitFor()
@@ -111,7 +115,8 @@ it('shows the room where the speaker points, a part enlarged, a black screen, an
   await seesEnlarged('none')
   await speaker.mouse.move(0, 0)
   await room.locator('.pointer-dot').waitFor({ state: 'detached' })
-  const colour = async () => (await room.screenshot({ clip: { x: 600, y: 300, width: 1, height: 1 } })).toString('base64')
+  const colour = async () =>
+    (await room.screenshot({ clip: { x: 600, y: 300, width: 1, height: 1 } })).toString('base64')
   const light = await colour()
   await speaker.keyboard.press('b')
   await speaker.getByText('The room’s screen is black').waitFor()
@@ -129,9 +134,14 @@ it('leaves the screen empty for no more than a frame while another slide is writ
   const empty = room.evaluate(() => new Promise<number>((resolve) => {
     let [empty, wasThere] = [0, false]
     const look = () => {
-      const isThere = document.querySelector('.last-slide') !== null || [...document.querySelectorAll<HTMLElement>('#slide-content .slidev-layout')].some(slide => slide.offsetWidth > 0)
+      const isThere = document.querySelector('.last-slide') !== null
+        || [...document.querySelectorAll<HTMLElement>('#slide-content .slidev-layout')].some(
+          slide => slide.offsetWidth > 0,
+        )
       empty += Number(!isThere)
-      wasThere ||= document.querySelector('[data-slidev-no="10"]') !== null || (globalThis as unknown as { __slidev__: { nav: { total: number } } }).__slidev__.nav.total === 10
+      wasThere
+        ||= document.querySelector('[data-slidev-no="10"]') !== null
+          || (globalThis as unknown as { __slidev__: { nav: { total: number } } }).__slidev__.nav.total === 10
       if (wasThere && document.querySelector('.last-slide') === null)
         resolve(empty)
       else
@@ -149,7 +159,11 @@ it('leaves the screen empty for no more than a frame while another slide is writ
 })
 
 /** The presenter's clock, as this tab keeps it. */
-const clock = () => presenter.evaluate(() => JSON.parse(sessionStorage.getItem('podium:clock') ?? '{}') as { status?: string, startedAt?: number })
+function clock() {
+  return presenter.evaluate(
+    () => JSON.parse(sessionStorage.getItem('podium:clock') ?? '{}') as { status?: string, startedAt?: number },
+  )
+}
 
 it('begins anew when all windows were closed, and starts the clock with the first step', async () => {
   await save(article('First version'))
@@ -241,7 +255,12 @@ it('is where the talk was when an article gets its first formula, for which Slid
   const { startedAt } = await clock()
   expect(startedAt).toBeGreaterThan(0)
   // The slide at hand goes with the same save: only who knows the deck as it was finds the one before it.
-  await save(`${article('Seventh version', WORDS.filter(word => word !== 'Four'))}\n## Last\n\nAnd $x^2$ is a formula.\n`)
+  await save(
+    `${article(
+      'Seventh version',
+      WORDS.filter(word => word !== 'Four'),
+    )}\n## Last\n\nAnd $x^2$ is a formula.\n`,
+  )
   await expect.poll(heading, { timeout: 120_000 }).toBe('Three')
   for (const window of [presenter, projector])
     await expect.poll(() => placeOf(window).catch(() => 'loading'), { timeout: 120_000 }).toBe('3.0')
@@ -260,7 +279,9 @@ it('plays a film in the room when it is started in the presenter’s view', asyn
   for (let at = Number.parseInt(await placeOf(here)); at < 3; at++)
     await here.keyboard.press('ArrowDown')
   await filmOf(there).waitFor()
-  const played = filmOf(there).evaluate(film => new Promise(resolve => film.addEventListener('playing', () => resolve('playing'), { once: true })))
+  const played = filmOf(there).evaluate(
+    film => new Promise(resolve => film.addEventListener('playing', () => resolve('playing'), { once: true })),
+  )
   await filmOf(here).evaluate((film: HTMLVideoElement) => film.play())
   expect(await played).toBe('playing')
 })

@@ -44,7 +44,11 @@ const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile:
 
 describe.each(decksToTry)('the article to read in $language', ({ language }) => {
   it('needs little before its first screen stands', async () => {
-    const sizes = await Promise.all(['index.html', 'read.js'].map(async name => gzipSync(await readFile(join(folder, language, 'read', name))).length))
+    const sizes = await Promise.all(
+      ['index.html', 'read.js'].map(
+        async name => gzipSync(await readFile(join(folder, language, 'read', name))).length,
+      ),
+    )
     expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(60_000)
   })
 
@@ -63,7 +67,9 @@ describe.each(decksToTry)('the article to read in $language', ({ language }) => 
       await expect.poll(now).toBe(first + 1)
       const box = await scene.locator('.picture').boundingBox()
       expect(box!.height).toBeGreaterThan(box!.width * 0.6)
-      expect(await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth)).toBe(0)
+      expect(
+        await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth),
+      ).toBe(0)
     })
   })
 
@@ -75,11 +81,15 @@ describe.each(decksToTry)('the article to read in $language', ({ language }) => 
         await figure.scrollIntoViewIfNeeded()
         await figure.locator('svg').first().waitFor()
         const { id, sideways, type } = await figure.evaluate((element) => {
-          const texts = [...element.querySelectorAll<SVGTextElement>('text')].filter(text => text.getClientRects()[0]?.width)
+          const texts = [...element.querySelectorAll<SVGTextElement>('text')].filter(
+            text => text.getClientRects()[0]?.width,
+          )
           return {
             id: element.closest('.passage')!.querySelector('[id]')!.id,
             sideways: element.scrollWidth - element.clientWidth,
-            type: Math.min(...texts.map(text => Number.parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM()!.a)),
+            type: Math.min(
+              ...texts.map(text => Number.parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM()!.a),
+            ),
           }
         })
         expect(sideways, id).toBe(0)
@@ -93,7 +103,9 @@ describe.each(decksToTry)('the article to read in $language', ({ language }) => 
       const scene = page.locator('.passage:has(#deployment-life) .scene')
       await scene.evaluate(figure => figure.scrollIntoView())
       await page.keyboard.press('ArrowRight')
-      await expect.poll(() => scene.locator('.try').getAttribute('href')).toBe(`${server.url}play/${language}.html#deployment-life/1`)
+      await expect
+        .poll(() => scene.locator('.try').getAttribute('href'))
+        .toBe(`${server.url}play/${language}.html#deployment-life/1`)
       await scene.locator('.try').click()
       await page.locator('.live-cluster[data-ready]').waitFor({ timeout: 30_000 })
       expect(await page.locator('.live-cluster').getAttribute('aria-label')).toContain('2')
@@ -120,7 +132,9 @@ describe.each(decksToTry)('the article to read in $language', ({ language }) => 
       await page.locator('.passage:has(#the-service) .ask button').click()
       expect(await page.locator(answer).isVisible()).toBe(true)
     })
-    expect(await open(`${language}/read/`, { javaScriptEnabled: false }, page => page.locator(answer).isVisible())).toBe(true)
+    expect(
+      await open(`${language}/read/`, { javaScriptEnabled: false }, page => page.locator(answer).isVisible()),
+    ).toBe(true)
   })
 
   it.each(['light', 'dark'] as const)('has nothing in %s that keeps anybody out', async (colorScheme) => {
@@ -135,7 +149,13 @@ it('gives each page a title, a description and a picture of its own, in its lang
     const content = (name: string) => new RegExp(`<meta (?:name|property)="${name}" content="([^"]+)"`).exec(html)?.[1]
     const picture = content('og:image')!
     const { length } = await readFile(join(folder, path.replace(/[^/]*$/, ''), picture))
-    return { title: /<title>([^<]+)/.exec(html)?.[1], description: content('description'), picture: path.replace(/[^/]*$/, '') + picture, isPicture: length > 10_000, language: /<html[^>]* lang="(\w+)/.exec(html)?.[1] }
+    return {
+      title: /<title>([^<]+)/.exec(html)?.[1],
+      description: content('description'),
+      picture: path.replace(/[^/]*$/, '') + picture,
+      isPicture: length > 10_000,
+      language: /<html[^>]* lang="(\w+)/.exec(html)?.[1],
+    }
   }))
   expect(told.every(({ title, description, isPicture }) => title && description && isPicture)).toBe(true)
   for (const key of ['title', 'description', 'picture'] as const)

@@ -15,7 +15,10 @@ import { serveFolder } from './serve.ts'
 /** What a page does once it has settled, on a busy machine too. */
 const soon = <T>(look: () => T) => expect.poll(look, { timeout: 15_000 })
 
-/** Slides of tests/fixtures/scenes: 1 cover, 2 none, 3 a scene, 4 a scene with another input after a v-click, 5 a wrong input, 6 a scene with little room, 7 to 11 none, 12 and 14 scenes that `live.test.ts` takes over, and 15 a task. */
+/**
+ * Slides of tests/fixtures/scenes: 1 cover, 2 none, 3 a scene, 4 a scene with another input after a v-click, 5 a wrong
+ * input, 6 a scene with little room, 7 to 11 none, 12 and 14 scenes that `live.test.ts` takes over, and 15 a task.
+ */
 let browser: Browser
 let server: FileServer
 let folder: string
@@ -119,7 +122,9 @@ describe('a scene on a slide', () => {
 
   it('says what is wrong with its input', async () => {
     const page = await open('/5')
-    await soon(() => page.locator('[role=alert]').textContent()).toContain('nodes[0].cpu: "four" is not a quantity such as 2, 500m or 1Gi')
+    await soon(() => page.locator('[role=alert]').textContent()).toContain(
+      'nodes[0].cpu: "four" is not a quantity such as 2, 500m or 1Gi',
+    )
     await page.close()
   })
 
@@ -128,8 +133,16 @@ describe('a scene on a slide', () => {
     await soon(() => step(page)).toBe(0)
     await page.locator(shown).waitFor()
     const widths = async () => {
-      const [box, scene] = await Promise.all([page.locator('.scene-box:has(.scene)').filter({ visible: true }).boundingBox(), page.locator(shown).boundingBox()])
-      return box && scene && { isWide: scene.width > 400, isInBox: scene.width <= box.width + 1, isOnSlide: scene.x + scene.width <= 980 }
+      const [box, scene] = await Promise.all([
+        page.locator('.scene-box:has(.scene)').filter({ visible: true }).boundingBox(),
+        page.locator(shown).boundingBox(),
+      ])
+      return box
+        && scene && {
+        isWide: scene.width > 400,
+        isInBox: scene.width <= box.width + 1,
+        isOnSlide: scene.x + scene.width <= 980,
+      }
     }
     await soon(widths).toEqual({ isWide: true, isInBox: true, isOnSlide: true })
     await page.close()
@@ -137,7 +150,9 @@ describe('a scene on a slide', () => {
 
   it('shows the presenter its next frame, still', async () => {
     const page = await open('/presenter/3?clicks=2')
-    await soon(() => page.locator('.scene').evaluateAll(scenes => scenes.map(scene => (scene as HTMLElement).dataset.step))).toEqual(['2', '3'])
+    await soon(() =>
+      page.locator('.scene').evaluateAll(scenes => scenes.map(scene => (scene as HTMLElement).dataset.step)),
+    ).toEqual(['2', '3'])
     expect(await page.locator('.scene [aria-live]').count()).toBe(1)
     expect(await page.locator('.scene .board-controls').count()).toBe(0)
     await page.close()
@@ -150,7 +165,12 @@ describe('a scene on a slide', () => {
     const thumbnails = page.locator('.z-modal .scene')
     await soon(() => thumbnails.count()).toBeGreaterThan(0)
     expect(await thumbnails.locator('.board-controls, [aria-live]').count()).toBe(0)
-    expect(await page.evaluate(() => document.getAnimations().filter(({ effect }) => (effect as KeyframeEffect).target?.closest('.scene')).length)).toBe(0)
+    expect(
+      await page.evaluate(
+        () =>
+          document.getAnimations().filter(({ effect }) => (effect as KeyframeEffect).target?.closest('.scene')).length,
+      ),
+    ).toBe(0)
     await page.close()
   })
 
@@ -159,7 +179,10 @@ describe('a scene on a slide', () => {
     const devtools = await page.context().newCDPSession(page)
     const events: { name: string, ts: number, args: { elementCount?: number } }[] = []
     devtools.on('Tracing.dataCollected', ({ value }) => events.push(...value as unknown as typeof events))
-    await devtools.send('Tracing.start', { transferMode: 'ReportEvents', traceConfig: { includedCategories: ['devtools.timeline'] } })
+    await devtools.send('Tracing.start', {
+      transferMode: 'ReportEvents',
+      traceConfig: { includedCategories: ['devtools.timeline'] },
+    })
     await page.evaluate(() => {
       const look = () => getComputedStyle(document.querySelector('.board-picture text')!).fill
       look()
@@ -171,7 +194,9 @@ describe('a scene on a slide', () => {
     await devtools.send('Tracing.end')
     await ended
     const changed = events.find(({ name }) => name === 'TimeStamp')!.ts
-    const [looked] = events.filter(({ name, ts }) => name === 'UpdateLayoutTree' && ts > changed).sort((a, b) => a.ts - b.ts)
+    const [looked] = events
+      .filter(({ name, ts }) => name === 'UpdateLayoutTree' && ts > changed)
+      .sort((a, b) => a.ts - b.ts)
     expect(looked!.args.elementCount).toBeLessThan(10)
     await page.close()
   })
@@ -203,7 +228,9 @@ describe('a scene on a slide', () => {
     const bytes = await Promise.all(after.map(async path => gzipSync(await readFile(join(site, path))).length))
     expect(after.length).toBeGreaterThan(0)
     expect(bytes.reduce((sum, size) => sum + size, 0)).toBeLessThan(150_000)
-    const early = await Promise.all([...before].filter(path => path.endsWith('.js')).map(path => readFile(join(site, path), 'utf8')))
+    const early = await Promise.all(
+      [...before].filter(path => path.endsWith('.js')).map(path => readFile(join(site, path), 'utf8')),
+    )
     expect(early.some(code => code.includes('Taints are checked first'))).toBe(false)
     await page.close()
   })

@@ -6,7 +6,10 @@ import { serveFolder } from '../../src/cli/site/serve.ts'
 export type { FileServer }
 export { serveFolder }
 
-/** Serves a folder as hosts with "clean" addresses do (`npx serve`, Cloudflare Pages, Vercel): `en.html` is redirected to `en`, which answers with it. */
+/**
+ * Serves a folder as hosts with "clean" addresses do (`npx serve`, Cloudflare Pages, Vercel):
+ * `en.html` is redirected to `en`, which answers with it.
+ */
 export async function serveCleanly(folder: string, base = '/'): Promise<FileServer> {
   const plain = await serveFolder(folder, base)
   const server = createServer(async ({ url = '/' }, response) => {
@@ -15,7 +18,9 @@ export async function serveCleanly(folder: string, base = '/'): Promise<FileServ
       return
     }
     const answer = await fetch(new URL(/\/$|\.\w+$/.test(url) ? url : `${url}.html`, plain.url))
-    response.writeHead(answer.status, { 'content-type': answer.headers.get('content-type')! }).end(new Uint8Array(await answer.arrayBuffer()))
+    response
+      .writeHead(answer.status, { 'content-type': answer.headers.get('content-type')! })
+      .end(new Uint8Array(await answer.arrayBuffer()))
   })
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   const { port } = server.address() as AddressInfo

@@ -5,7 +5,14 @@ import { parseSync } from 'vite'
 import { projectRoot } from '../../src/cli/command.ts'
 
 /** Parts of a syntax tree that a browser never gets. */
-const types = new Set(['typeAnnotation', 'typeParameters', 'typeArguments', 'returnType', 'superTypeArguments', 'implements'])
+const types = new Set([
+  'typeAnnotation',
+  'typeParameters',
+  'typeArguments',
+  'returnType',
+  'superTypeArguments',
+  'implements',
+])
 
 /** The texts and patterns of a module, without its types and the paths that it names. */
 function literals(name: string, code: string): string[] {
@@ -17,8 +24,12 @@ function literals(name: string, code: string): string[] {
       return
     const { type, value, regex, source, ...parts } = node as Record<string, any>
     // What a glob names is replaced by the modules that it finds.
-    if (/^TS(?:Interface|TypeAlias|Declare)/.test(type) || (type === 'CallExpression' && parts.callee?.property?.name === 'glob'))
+    if (
+      /^TS(?:Interface|TypeAlias|Declare)/.test(type)
+      || (type === 'CallExpression' && parts.callee?.property?.name === 'glob')
+    ) {
       return
+    }
     if (type === 'Literal' && (regex || typeof value === 'string'))
       found.push(regex ? regex.pattern : value)
     else if (type === 'TemplateElement')
@@ -34,10 +45,16 @@ function literals(name: string, code: string): string[] {
   return found.filter(text => !/^\.{1,2}\//.test(text))
 }
 
-/** What our sources say, and the server leaves out or says otherwise: `cluster/kubectl/flags.ts: [+-]?\d+`. @param url the server's root, with a slash at its end */
+/**
+ * What our sources say, and the server leaves out or says otherwise: `cluster/kubectl/flags.ts: [+-]?\d+`.
+ * @param url the server's root, with a slash at its end
+ */
 export async function differentSources(url: string): Promise<string[]> {
   // Pages beside the slides are built by themselves.
-  const files = globSync('{cluster,components,src/{components,live,locales,scenes,slidev/layouts},talk/scenes}/**/*.{ts,vue}', { cwd: projectRoot }).filter(file => !/\.d\.ts$|\/page\//.test(file))
+  const files = globSync(
+    '{cluster,components,src/{components,live,locales,scenes,slidev/layouts},talk/scenes}/**/*.{ts,vue}',
+    { cwd: projectRoot },
+  ).filter(file => !/\.d\.ts$|\/page\//.test(file))
   const differences: string[] = []
   for (const file of files) {
     const code = readFileSync(join(projectRoot, file), 'utf8')
@@ -45,7 +62,9 @@ export async function differentSources(url: string): Promise<string[]> {
     if (/from '(?:node:|selfsigned)/.test(code))
       continue
     const own = file.endsWith('.vue') ? /<script setup[^>]*>([\s\S]*?)<\/script>/.exec(code)?.[1] ?? '' : code
-    const served = new Set(literals('served.js', await (await fetch(`${url}${file}`, { headers: { accept: '*/*' } })).text()))
+    const served = new Set(
+      literals('served.js', await (await fetch(`${url}${file}`, { headers: { accept: '*/*' } })).text()),
+    )
     differences.push(...literals('own.ts', own).filter(text => !served.has(text)).map(text => `${file}: ${text}`))
   }
   return differences

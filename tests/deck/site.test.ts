@@ -13,9 +13,15 @@ import { decksToTry, longScene, sourceSlides } from './source.ts'
 const site = builtSiteInBrowser()
 
 describe('the start page', () => {
-  const ways = (page: Page) => page.locator('main:visible a').evaluateAll(links => links.map(link => link.getAttribute('href')))
+  const ways = (page: Page) =>
+    page.locator('main:visible a').evaluateAll(links => links.map(link => link.getAttribute('href')))
 
-  const waysIn = (language: string) => [`${language}/read/`, `${language}/`, `play/${language}.html#tasks`, `desk/?lang=${language}`]
+  const waysIn = (language: string) => [
+    `${language}/read/`,
+    `${language}/`,
+    `play/${language}.html#tasks`,
+    `desk/?lang=${language}`,
+  ]
 
   it.each([
     ['fr-CA', 'fr'],
@@ -110,16 +116,28 @@ describe.each(decksToTry)('the site in $language', ({ language, entry }) => {
       await expect.poll(async () => (await box(page, '#slide-content')).width).toBeGreaterThan(canvas.width)
     })
     const scripts = await readdir(join(site.folder(), language, 'assets'))
-    const written = await Promise.all(scripts.filter(name => name.endsWith('.js')).map(name => readFile(join(site.folder(), language, 'assets', name), 'utf8')))
+    const written = await Promise.all(
+      scripts
+        .filter(name => name.endsWith('.js'))
+        .map(name => readFile(join(site.folder(), language, 'assets', name), 'utf8')),
+    )
     expect(written.some(text => text.includes(said!))).toBe(true)
     expect(written.filter(text => /For the room|À la salle/.test(text))).toEqual([])
   })
 
   it('leaves nothing for axe to complain of on a whole page, by mouse or thumb', async () => {
     const scene = longScene(await sourceSlides(entry))
-    for (const [at, options] of [[`${language}/#/${scene.number}`, {}], [`${language}/#/${scene.number}`, phone], ['play/', {}], ['play/', phone]] as const) {
+    for (const [at, options] of [
+      [`${language}/#/${scene.number}`, {}],
+      [`${language}/#/${scene.number}`, phone],
+      ['play/', {}],
+      ['play/', phone],
+    ] as const) {
       await site.open(at, { ...options, locale: language, reducedMotion: 'reduce' }, async (page) => {
-        await page.locator(at === 'play/' ? '.live-cluster[data-ready]' : '#page-root nav [title]').first().waitFor({ state: 'attached' })
+        await page
+          .locator(at === 'play/' ? '.live-cluster[data-ready]' : '#page-root nav [title]')
+          .first()
+          .waitFor({ state: 'attached' })
         expect(await complaintsOfAxe(page, true), at).toEqual([])
       })
     }
@@ -127,15 +145,19 @@ describe.each(decksToTry)('the site in $language', ({ language, entry }) => {
 
   it('goes on by a click, and shows a mouse the way', async () => {
     const scene = longScene(await sourceSlides(entry))
-    await site.open(`${language}/#/${scene.number}`, { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' }, async (page) => {
-      await settle(page)
-      await page.locator('#slide-content h1:visible').click()
-      await page.waitForURL(url => url.hash.endsWith('clicks=1'))
-      await page.locator('.reader-edges button').last().click()
-      await page.waitForURL(url => url.hash.endsWith('clicks=2'))
-      await page.locator('.reader-edges button').first().click()
-      await page.waitForURL(url => url.hash.endsWith('clicks=1'))
-    })
+    await site.open(
+      `${language}/#/${scene.number}`,
+      { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' },
+      async (page) => {
+        await settle(page)
+        await page.locator('#slide-content h1:visible').click()
+        await page.waitForURL(url => url.hash.endsWith('clicks=1'))
+        await page.locator('.reader-edges button').last().click()
+        await page.waitForURL(url => url.hash.endsWith('clicks=2'))
+        await page.locator('.reader-edges button').first().click()
+        await page.waitForURL(url => url.hash.endsWith('clicks=1'))
+      },
+    )
   })
 
   it('offers a mouse the other language among Slidev’s own controls', async () => {
@@ -156,13 +178,18 @@ it('names no other host in anything that a browser would fetch', async () => {
   for (const name of files) {
     // Links are followed, not fetched.
     const text = (await readFile(join(site.folder(), name), 'utf8')).replace(/<a [^>]*>/g, '')
-    expect(text.match(/(?:src|href)="(?:https?:)?\/\/[^"]*|url\(["']?(?:https?:)?\/\/[^)]*|@import[^;]*\/\/[^;]*/g) ?? [], name).toEqual([])
+    expect(
+      text.match(/(?:src|href)="(?:https?:)?\/\/[^"]*|url\(["']?(?:https?:)?\/\/[^)]*|@import[^;]*\/\/[^;]*/g) ?? [],
+      name,
+    ).toEqual([])
   }
 })
 
 it('holds no notes, no server’s own files and, but for the desk, no library for drawing diagrams', async () => {
   const names = await readdir(site.folder(), { recursive: true })
-  expect(names.filter(name => !name.startsWith('desk/') && /404\.html|_redirects|mermaid|monaco|katex/.test(name))).toEqual([])
+  expect(
+    names.filter(name => !name.startsWith('desk/') && /404\.html|_redirects|mermaid|monaco|katex/.test(name)),
+  ).toEqual([])
 })
 
 it('holds no path of the machine that built it, and no Vue that is meant for developers', async () => {

@@ -25,7 +25,10 @@ export interface SourceSlide {
 }
 
 /** The decks that the project carries. */
-export const decks: { language: string, entry: string }[] = config.decks.map(({ language, output }) => ({ language, entry: join(projectRoot, output) }))
+export const decks: { language: string, entry: string }[] = config.decks.map(({ language, output }) => ({
+  language,
+  entry: join(projectRoot, output),
+}))
 
 /** Those that are tried where the language makes no difference to the code: the long run takes all of them. */
 export const decksToTry = isLongRun ? decks : decks.slice(0, 1)
@@ -53,11 +56,14 @@ function hasTellings(content: string): boolean {
 /** Whether a slide's picture tells more on paper than one page holds. */
 function hasFurtherPictures(content: string): boolean {
   const [, component = '', tells] = /<([A-Z]\w+)(?: tells="([\w-]+)")? \/>/.exec(content) ?? []
-  return content.includes(' :answer=') || (stepsOf(component, { tells }, 'en') ?? []).filter(({ onPaper }) => onPaper).length > 1
+  return content.includes(' :answer=')
+    || (stepsOf(component, { tells }, 'en') ?? []).filter(({ onPaper }) => onPaper).length > 1
 }
 
 /** A slide whose scene has more steps than a test takes. */
-export const longScene = (slides: SourceSlide[]): SourceSlide => slides.find(({ alias }) => alias === 'deployment-life')!
+export function longScene(slides: SourceSlide[]): SourceSlide {
+  return slides.find(({ alias }) => alias === 'deployment-life')!
+}
 
 /** The slides of a deck, read with Slidev's own parser. */
 export async function sourceSlides(entry: string): Promise<SourceSlide[]> {
@@ -70,7 +76,9 @@ export async function sourceSlides(entry: string): Promise<SourceSlide[]> {
     layout: String(frontmatter.layout),
     hasScene: content.includes('<Scene '),
     // A question stands over its scene's first picture alone.
-    hasPages: (content.includes('<Scene ') && frontmatter.layout !== 'question') || hasTellings(content) || hasFurtherPictures(content),
+    hasPages: (content.includes('<Scene ') && frontmatter.layout !== 'question')
+      || hasTellings(content)
+      || hasFurtherPictures(content),
     clock: Array.isArray(frontmatter.clock) ? frontmatter.clock : [],
     words: wordsOf(content),
   }))

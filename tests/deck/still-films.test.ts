@@ -14,11 +14,17 @@ it('paper shows a frame of a film without its buttons, and the words of one that
     const page = await browser.newPage()
     await writeFile(join(folder, 'film.webm'), await filmFile(page))
     await writeFile(join(folder, 'broken.webm'), 'no film')
-    await writeFile(join(folder, 'index.html'), '<video src="film.webm" aria-label="A square" controls></video><video src="broken.webm" aria-label="Another" controls></video>')
+    await writeFile(
+      join(folder, 'index.html'),
+      '<video src="film.webm" aria-label="A square" controls></video>'
+      + '<video src="broken.webm" aria-label="Another" controls></video>',
+    )
     await page.goto(server.url)
     await stillFilms(page)
     expect(await page.locator('video').count()).toBe(0)
-    expect(await page.getByRole('img', { name: 'A square' }).evaluate((picture: HTMLImageElement) => picture.naturalWidth)).toBe(300)
+    expect(
+      await page.getByRole('img', { name: 'A square' }).evaluate((picture: HTMLImageElement) => picture.naturalWidth),
+    ).toBe(300)
     expect(await page.locator('p').textContent()).toBe('Another')
   }
   finally {

@@ -4,7 +4,9 @@ import { stripVTControlCharacters } from 'node:util'
 import { projectRoot } from '../../src/cli/command.ts'
 import { npmEnvironment } from './command.ts'
 
-/** How long a page of a talk may take on a machine that has other work, in ms: its server makes it as it is asked for. */
+/**
+ * How long a page of a talk may take on a machine that has other work, in ms: its server makes it as it is asked for.
+ */
 export const PATIENCE = 240_000
 
 /** A program that shows slides. */
@@ -31,7 +33,11 @@ async function end(child: ChildProcess): Promise<void> {
  * @throws Error with all that it wrote if it ends before
  */
 export async function startTalk(program: string, args: string[], environment: NodeJS.ProcessEnv = {}): Promise<Talk> {
-  const child = spawn(program, args, { cwd: projectRoot, env: { ...npmEnvironment(), ...environment }, stdio: ['ignore', 'pipe', 'pipe'] })
+  const child = spawn(program, args, {
+    cwd: projectRoot,
+    env: { ...npmEnvironment(), ...environment },
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   let written = ''
   const output = () => stripVTControlCharacters(written)
   const url = await new Promise<string>((resolve, reject) => {

@@ -8,31 +8,32 @@ const taskOf = (id: string) => ownTasks('en').find(task => task.id === id)!
 
 // All tasks, each by its solution, are solved in tests/full/practice.test.ts.
 describe('the tasks on the cluster', () => {
-  it('lead from the start page through one to the next, and count whatever way one takes', () => site.open('', { locale: 'en-GB' }, async (page) => {
-    await page.getByRole('link', { name: /Try the cluster: 15 tasks/ }).click()
-    await page.getByRole('link', { name: 'Start', exact: true }).click()
-    await page.getByRole('heading', { name: 'Start a pod' }).waitFor()
-    // What a hint gives goes into the command line, and waits for Enter.
-    await page.getByRole('button', { name: 'Hint', exact: true }).click()
-    await page.getByRole('button', { name: 'Hint 2' }).click()
-    await page.getByRole('button', { name: 'kubectl run hello --image=nginx' }).click()
-    await page.keyboard.press('Enter')
-    await solved(page, taskOf('hello'))
-    expect(await page.getByText('The scheduler wrote one on it').count()).toBeGreaterThan(0)
+  it('lead from the start page through one to the next, and count whatever way one takes', () =>
+    site.open('', { locale: 'en-GB' }, async (page) => {
+      await page.getByRole('link', { name: /Try the cluster: 15 tasks/ }).click()
+      await page.getByRole('link', { name: 'Start', exact: true }).click()
+      await page.getByRole('heading', { name: 'Start a pod' }).waitFor()
+      // What a hint gives goes into the command line, and waits for Enter.
+      await page.getByRole('button', { name: 'Hint', exact: true }).click()
+      await page.getByRole('button', { name: 'Hint 2' }).click()
+      await page.getByRole('button', { name: 'kubectl run hello --image=nginx' }).click()
+      await page.keyboard.press('Enter')
+      await solved(page, taskOf('hello'))
+      expect(await page.getByText('The scheduler wrote one on it').count()).toBeGreaterThan(0)
 
-    await page.getByRole('button', { name: 'Next: Five instead of three' }).click()
-    await page.getByRole('button', { name: 'Edit Deployment web' }).click()
-    await page.getByRole('textbox', { name: 'replicas' }).fill('5')
-    await page.keyboard.press('Enter')
-    await solved(page, taskOf('scale'))
+      await page.getByRole('button', { name: 'Next: Five instead of three' }).click()
+      await page.getByRole('button', { name: 'Edit Deployment web' }).click()
+      await page.getByRole('textbox', { name: 'replicas' }).fill('5')
+      await page.keyboard.press('Enter')
+      await solved(page, taskOf('scale'))
 
-    await begin(page, taskOf('nobody-home'))
-    await page.getByRole('button', { name: 'Start scheduler again' }).click()
-    await solved(page, taskOf('nobody-home'))
-    await page.goto(`${site.url()}play/en.html#tasks`)
-    await page.reload()
-    await page.getByText('You were here, 3 of 15 solved').waitFor()
-  }))
+      await begin(page, taskOf('nobody-home'))
+      await page.getByRole('button', { name: 'Start scheduler again' }).click()
+      await solved(page, taskOf('nobody-home'))
+      await page.goto(`${site.url()}play/en.html#tasks`)
+      await page.reload()
+      await page.getByText('You were here, 3 of 15 solved').waitFor()
+    }))
 
   it('are solved on a phone, by words to tap', () => site.open('play/en.html#task/comes-back', phone, async (page) => {
     await page.locator('.live-cluster[data-ready]').waitFor()
@@ -43,13 +44,16 @@ describe('the tasks on the cluster', () => {
     await solved(page, taskOf('comes-back'))
     await page.getByRole('button', { name: 'Next', exact: true }).tap()
     await page.getByRole('heading', { name: 'Why doesn’t it start?' }).waitFor()
-    expect(await page.locator('.phone-cluster').evaluate(sheet => sheet.scrollWidth - sheet.clientWidth)).toBeLessThanOrEqual(0)
+    expect(
+      await page.locator('.phone-cluster').evaluate(sheet => sheet.scrollWidth - sheet.clientWidth),
+    ).toBeLessThanOrEqual(0)
     // Time is steered, and the cluster sent on, without a scroll.
     for (const name of [/^Let time/, /10×/, 'Link'])
       expect((await page.getByRole('button', { name }).boundingBox())!.y).toBeLessThan(phone.viewport.height - 30)
   }))
 
-  it('say what is wrong with an address that names none', () => site.open('play/en.html#task/nothing', {}, async (page) => {
-    await page.getByText('There is no task “nothing” here').waitFor()
-  }))
+  it('say what is wrong with an address that names none', () =>
+    site.open('play/en.html#task/nothing', {}, async (page) => {
+      await page.getByText('There is no task “nothing” here').waitFor()
+    }))
 })

@@ -8,7 +8,9 @@ export interface Step {
   slide: number
   clicks: number
   findings: Finding[]
-  /** the words that are drawn on the slide now: letters and digits, unhidden by display, visibility or a click to come */
+  /**
+   * the words that are drawn on the slide now: letters and digits, unhidden by display, visibility or a click to come
+   */
   words: string[]
   /** what else was found, by the walk's own `look` */
   found: string[]
@@ -32,12 +34,24 @@ export async function listen(page: Page, url: string): Promise<Complaints> {
   const complaints: Complaints = { console: [], failed: [], foreign: [] }
   const { origin } = new URL(url)
   const isOwn = (address: string) => address.startsWith(`${origin}/`) || /^(?:data|blob):/.test(address)
-  page.on('console', message => ['error', 'warning'].includes(message.type()) && complaints.console.push(message.text()))
+  page.on(
+    'console',
+    message => ['error', 'warning'].includes(message.type()) && complaints.console.push(message.text()),
+  )
   page.on('pageerror', error => complaints.console.push(error.message))
   // A page that is left takes its unfinished requests back: no failure.
   const isTakenBack = (error?: string) => error === 'net::ERR_ABORTED'
-  page.on('requestfailed', request => isOwn(request.url()) && !isTakenBack(request.failure()?.errorText) && complaints.failed.push(`${request.url()} ${request.failure()?.errorText}`))
-  page.on('response', response => response.status() >= 400 && complaints.failed.push(`${response.url()} ${response.status()}`))
+  page.on(
+    'requestfailed',
+    request =>
+      isOwn(request.url())
+      && !isTakenBack(request.failure()?.errorText)
+      && complaints.failed.push(`${request.url()} ${request.failure()?.errorText}`),
+  )
+  page.on(
+    'response',
+    response => response.status() >= 400 && complaints.failed.push(`${response.url()} ${response.status()}`),
+  )
   await page.route(address => !isOwn(address.href), async (route) => {
     complaints.foreign.push(route.request().url())
     await route.abort()
@@ -60,7 +74,8 @@ async function position(page: Page, names: string[]): Promise<{ slide: number, c
   const name = decodeURIComponent(path!.split('/').at(-1)!) || '1'
   const slide = names.includes(name) ? names.indexOf(name) + 1 : Number(name)
   await page.waitForFunction((slide) => {
-    const shown = [...document.querySelectorAll<HTMLElement>('#slide-content .slidev-page')].filter(element => element.checkVisibility())
+    const shown = [...document.querySelectorAll<HTMLElement>('#slide-content .slidev-page')].filter(element =>
+      element.checkVisibility())
     return shown.length === 1 && Number(shown[0]!.dataset.slidevNo) === slide
   }, slide, { polling: 20 })
   return { slide, clicks: Number(new URLSearchParams(query).get('clicks') ?? 0) }
@@ -68,7 +83,8 @@ async function position(page: Page, names: string[]): Promise<{ slide: number, c
 
 async function wordsOn(page: Page): Promise<string[]> {
   return page.evaluate(() => {
-    const [slide] = [...document.querySelectorAll<HTMLElement>('#slide-content .slidev-page')].filter(element => element.checkVisibility())
+    const [slide] = [...document.querySelectorAll<HTMLElement>('#slide-content .slidev-page')].filter(element =>
+      element.checkVisibility())
     const texts: string[] = []
     const walker = document.createTreeWalker(slide!, NodeFilter.SHOW_TEXT)
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
@@ -86,14 +102,20 @@ export interface WalkOptions {
 }
 
 /**
- * Steps through a deck as a speaker does, with the right arrow key, from its first slide to the end, and looks at every state.
+ * Steps through a deck as a speaker does, with the right arrow key, from its first slide to the end, and looks at every
+ * state.
  * @param page a page that shows the deck's first slide
  * @param names the slides' names in addresses, in order; the walk ends after the last one's last click
  * @param options how thoroughly
  * @param options.look what else to look for at every state
- * @param options.pass steps that are passed over: those of a scene between its first and its last, or all but the last of each slide
+ * @param options.pass steps that are passed over:
+ * those of a scene between its first and its last, or all but the last of each slide
  */
-export async function walk(page: Page, names: string[], { look = async () => [], pass }: WalkOptions = {}): Promise<Step[]> {
+export async function walk(
+  page: Page,
+  names: string[],
+  { look = async () => [], pass }: WalkOptions = {},
+): Promise<Step[]> {
   const steps: Step[] = []
   const toLastClick = () => page.evaluate(() => location.hash += '?clicks=99')
   for (;;) {
@@ -103,15 +125,27 @@ export async function walk(page: Page, names: string[], { look = async () => [],
       at = await position(page, names)
     }
     await settle(page)
-    steps.push({ ...at, findings: await checkSlideGeometry(page, { ignore: CONTROLS }), words: await wordsOn(page), found: await look(page) })
+    steps.push({
+      ...at,
+      findings: await checkSlideGeometry(page, { ignore: CONTROLS }),
+      words: await wordsOn(page),
+      found: await look(page),
+    })
     const before = await address(page)
     const isLast = at.slide === names.length
     if (pass === 'within scenes' && at.clicks === 0 && await page.locator('#slide-content .scene:visible').count() > 0)
       await toLastClick()
     else
       await page.keyboard.press('ArrowRight')
-    const hasMoved = await page.waitForFunction(before => (location.hash || location.pathname + location.search) !== before, before, { timeout: isLast ? 1000 : 10_000, polling: 20 })
-      .then(() => true, () => false)
+    const hasMoved = await page
+      .waitForFunction(before => (location.hash || location.pathname + location.search) !== before, before, {
+        timeout: isLast ? 1000 : 10_000,
+        polling: 20,
+      })
+      .then(
+        () => true,
+        () => false,
+      )
     if (!hasMoved && isLast)
       return steps
     if (!hasMoved)

@@ -131,15 +131,22 @@ describe('a click on a slide', () => {
   })
 
   it('speaks of its slide alone where others come of the same heading', () => {
-    const lines = (word: string) => `\`\`\`js\n${Array.from({ length: 30 }, (_, i) => `${word}(${i})`).join('\n\n')}\n\`\`\``
-    const items = Array.from({ length: 24 }, (_, i) => `- Step ${i} of a long recipe with a good many words in each line`).join('\n')
+    const lines = (word: string) =>
+      `\`\`\`js\n${Array.from({ length: 30 }, (_, i) => `${word}(${i})`).join('\n\n')}\n\`\`\``
+    const items = Array.from(
+      { length: 24 },
+      (_, i) => `- Step ${i} of a long recipe with a good many words in each line`,
+    ).join('\n')
     const long = article.replace('Steam makes the crust.', `Steam makes the crust.\n\n${lines('bake')}\n\n${items}`)
     const deck = deckOf(long)
     const places = deck.slides.map(({ place }) => place!)
-    expect(new Set(places.map(({ side, nth }) => side + Math.min(nth, 2)))).toEqual(new Set(['above1', 'below1', 'above2', 'behind1']))
+    expect(new Set(places.map(({ side, nth }) => side + Math.min(nth, 2)))).toEqual(
+      new Set(['above1', 'below1', 'above2', 'behind1']),
+    )
     const outcomes = deck.slides.slice(3, -1).flatMap((_, i) => {
       const clicks = clicksOn(long, deck, i + 3)!
-      return [clicks.title('Crust'), clicks.ask('Why?'), clicks.tell!(), clicks.hide!()].map(click => outcomeOf(click, deck))
+      return [clicks.title('Crust'), clicks.ask('Why?'), clicks.tell!(), clicks.hide!()].map(click =>
+        outcomeOf(click, deck))
     })
     expect(outcomes.length).toBeGreaterThan(16)
     expect(new Set(outcomes)).toEqual(new Set(['right']))

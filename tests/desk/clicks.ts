@@ -19,7 +19,13 @@ export function deckOf(source: string): ShownDeck {
     ...deck,
     slides: parseSync(deck.text, 'slides.md').slides.map(({ frontmatter, content, note = '' }, i) => {
       const { first, last } = deck.slides[i]!.source
-      return { frontmatter, parts: { default: content.replace(/^# .*/, '').replaceAll(/\]\([^)]*\)/g, ']') }, note, lines: [first, last], place: places[i] }
+      return {
+        frontmatter,
+        parts: { default: content.replace(/^# .*/, '').replaceAll(/\]\([^)]*\)/g, ']') },
+        note,
+        lines: [first, last],
+        place: places[i],
+      }
     }),
     passages: passages.flatMap(passage => readable(source, passage)),
     undrawn: [],
@@ -28,7 +34,10 @@ export function deckOf(source: string): ShownDeck {
   }
 }
 
-/** Whether a click did what it said; `refused`: the compiler says that there is no room for it, so the desk doesn't offer it. */
+/**
+ * Whether a click did what it said; `refused`:
+ * the compiler says that there is no room for it, so the desk doesn't offer it.
+ */
 export function outcomeOf({ text, isRight }: Click, before: ShownDeck): 'right' | 'wrong' | 'refused' {
   try {
     const after = deckOf(text)
@@ -58,7 +67,9 @@ export async function tryClicks(path: string, most = Infinity): Promise<Tried[]>
   return [...chosen].flatMap((at) => {
     const clicks = clicksOn(source, deck, at)
     const { place, lines: [first, last] } = deck.slides[at]!
-    const passage = deck.passages.find(one => one.first >= first && one.last <= last && one.isFree && one.sentences.length > 1)
+    const passage = deck.passages.find(
+      one => one.first >= first && one.last <= last && one.isFree && one.sentences.length > 1,
+    )
     const isOwn = place?.of !== 'cover' && place?.of !== 'end'
     const all: Record<string, Click | undefined> = {
       title: clicks?.title('Quite another title'),

@@ -15,7 +15,10 @@ beforeAll(async () => {
   await writeFile(path, '# Bees\n')
   await writeFile(join(folder, 'bee.svg'), '<svg/>')
   const page = new Map([['index.html', '<html lang="en">']])
-  desk = await serveDesk({ path, files: () => [path, join(folder, 'bee.svg'), join(folder, 'missing.png')] }, async () => page)
+  desk = await serveDesk(
+    { path, files: () => [path, join(folder, 'bee.svg'), join(folder, 'missing.png')] },
+    async () => page,
+  )
 })
 afterAll(async () => {
   desk.close()

@@ -21,7 +21,8 @@ const schemes = ['light', 'dark'] as const
 /** Slidev's starter deck with a slide more; its own theme isn't installed here. */
 async function starterDeck(headmatter: string, last: string): Promise<string> {
   const template = await readFile(join(projectRoot, 'node_modules/@slidev/cli/template.md'), 'utf8')
-  return `${template.replace('theme: seriph', `theme: default\n${headmatter}`).trimEnd()}\n\n---\n\n# A node is lost\n\n${last}\n`
+  return `${template.replace('theme: seriph', `theme: default\n${headmatter}`).trimEnd()}\n\n`
+    + `---\n\n# A node is lost\n\n${last}\n`
 }
 
 let folder: string
@@ -36,7 +37,10 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-/** The starter deck shows pictures and a post of other sites, which are never the same twice: a page reaches nobody but the deck's own server. */
+/**
+ * The starter deck shows pictures and a post of other sites, which are never the same twice:
+ * a page reaches nobody but the deck's own server.
+ */
 async function keepHere(page: Page): Promise<void> {
   await page.route(({ hostname }) => hostname !== 'localhost' && hostname !== '127.0.0.1', route => route.abort())
 }
@@ -56,7 +60,11 @@ async function looksOf(entry: string): Promise<Map<string, Buffer>> {
   const looks = new Map<string, Buffer>()
   try {
     for (const colorScheme of schemes) {
-      const page = await browser.newPage({ viewport: { width: 980, height: 552 }, colorScheme, reducedMotion: 'reduce' })
+      const page = await browser.newPage({
+        viewport: { width: 980, height: 552 },
+        colorScheme,
+        reducedMotion: 'reduce',
+      })
       page.setDefaultTimeout(0)
       await keepHere(page)
       await page.goto(server.url('print=true'))
@@ -83,12 +91,16 @@ describe('the addon in Slidev\'s starter deck', () => {
   let last: number
   beforeAll(async () => {
     await writeFile(join(folder, 'package.json'), '{ "private": true }')
-    const [packed] = (await readdir(join(projectRoot, 'dist'))).filter(file => /^slidev-addon-podium-.*\.tgz$/.test(file))
+    const [packed] = (await readdir(join(projectRoot, 'dist'))).filter(file =>
+      /^slidev-addon-podium-.*\.tgz$/.test(file))
     await promisify(execFile)('npm', ['install', '--offline', join(projectRoot, 'dist', packed!)], { cwd: folder })
     // On a busy machine Shiki gives up in the middle of a line, whose end then has no colours.
     await mkdir(join(folder, 'setup'))
     await writeFile(join(folder, 'setup/shiki.ts'), 'export default () => ({ tokenizeTimeLimit: 0 })\n')
-    for (const [name, headmatter, last] of [['plain', '', 'Here.'], ['scene', 'addons:\n  - podium', '<Scene name="node-lost" />']] as const) {
+    for (const [name, headmatter, last] of [
+      ['plain', '', 'Here.'],
+      ['scene', 'addons:\n  - podium', '<Scene name="node-lost" />'],
+    ] as const) {
       entries[name] = join(folder, `${name}.md`)
       await writeFile(entries[name], await starterDeck(headmatter, last))
     }
@@ -102,7 +114,8 @@ describe('the addon in Slidev\'s starter deck', () => {
   it.each(schemes)('steps forwards, backwards and by a link, %s', async (scheme) => {
     const { captions } = JSON.parse(await readFile(join(projectRoot, 'dist/addon/scenes/en/node-lost.json'), 'utf8'))
     const page = await openSlide(talk.url, `${last}`, scheme)
-    const shows = (step: number) => page.locator('.podium-scene:visible .board-caption', { hasText: captions[step] }).waitFor()
+    const shows = (step: number) =>
+      page.locator('.podium-scene:visible .board-caption', { hasText: captions[step] }).waitFor()
     await shows(0)
     await page.keyboard.press('ArrowRight')
     await shows(1)
@@ -112,7 +125,9 @@ describe('the addon in Slidev\'s starter deck', () => {
     await shows(1)
     await page.goto(`${talk.url}${last}?clicks=4`)
     await shows(4)
-    const [red, green, blue] = await page.locator('.podium-scene:visible').evaluate(scene => getComputedStyle(scene).color.match(/\d+/g)!.map(Number))
+    const [red, green, blue] = await page
+      .locator('.podium-scene:visible')
+      .evaluate(scene => getComputedStyle(scene).color.match(/\d+/g)!.map(Number))
     expect((red! + green! + blue!) / 3 > 128).toBe(scheme === 'dark')
     await page.close()
   })
@@ -130,7 +145,21 @@ describe('the addon in Slidev\'s starter deck', () => {
     let pages: string[] = []
     // Slidev prints as soon as the network is quiet, which on a busy machine is before the slides are there.
     for (const wait of ['10000', '60000', '240000']) {
-      await command('slidev', ['export', entries.scene, '--range', `${last}`, '--with-clicks', '--wait', wait, '--output', out, '--timeout', `${PATIENCE}`, '--executable-path', await ensureChromium()])
+      await command('slidev', [
+        'export',
+        entries.scene,
+        '--range',
+        `${last}`,
+        '--with-clicks',
+        '--wait',
+        wait,
+        '--output',
+        out,
+        '--timeout',
+        `${PATIENCE}`,
+        '--executable-path',
+        await ensureChromium(),
+      ])
       pages = (await readPdf(await readFile(out))).pages
       if (!pages.some(page => page.includes('Loading slide')))
         break

@@ -34,7 +34,10 @@ const small: BrowserContextOptions = { reducedMotion: 'reduce', viewport: { widt
 const rooms: [string, BrowserContextOptions][] = [
   ['in the dark scheme', { ...small, colorScheme: 'dark' }],
   ['with motion, on a large screen', { reducedMotion: 'no-preference', viewport: { width: 1920, height: 1080 } }],
-  ['on a phone held sideways', { reducedMotion: 'reduce', viewport: { width: 844, height: 390 }, deviceScaleFactor: 3 }],
+  [
+    'on a phone held sideways',
+    { reducedMotion: 'reduce', viewport: { width: 844, height: 390 }, deviceScaleFactor: 3 },
+  ],
 ]
 
 const walks = new Map<string, Step[]>()
@@ -49,7 +52,10 @@ describe.each(decks)('the deck in $language', ({ language, entry }) => {
     const steps = await walk(page, (await sourceSlides(entry)).map(({ alias }) => alias))
     await context.close()
     walks.set(language, steps)
-    const wrong = new Set(steps.flatMap(({ slide, findings }) => findings.map(({ kind, text, where, detail }) => `slide ${slide}, ${kind}: "${text}" ${detail} (${where})`)))
+    const wrong = new Set(
+      steps.flatMap(({ slide, findings }) =>
+        findings.map(({ kind, text, where, detail }) => `slide ${slide}, ${kind}: "${text}" ${detail} (${where})`)),
+    )
     expect([...wrong]).toEqual([])
     expect(complaints).toEqual({ console: [], failed: [], foreign: [] })
   })

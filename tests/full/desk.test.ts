@@ -22,11 +22,22 @@ it('95 of 100 clicks that the desk offers do what they say', async () => {
     tried.push(...await tryClicks(path, Number(process.env.SLIDES ?? Infinity)))
   const kinds = Map.groupBy(tried, ({ kind }) => kind)
   const counted = [...kinds, ['all', tried] as const].map(([kind, all]) => {
-    const [right, refused] = ['right', 'refused'].map(wanted => all.filter(({ outcome }) => outcome === wanted).length) as [number, number]
+    const [right, refused] = ['right', 'refused'].map(
+      wanted => all.filter(({ outcome }) => outcome === wanted).length,
+    ) as [number, number]
     return { kind, right, refused, offered: all.length - refused }
   })
-  console.log(counted.map(({ kind, right, offered, refused }) => `${kind}: ${right} right of ${offered} offered, ${refused} refused`).join('\n'))
-  console.log(tried.filter(({ outcome }) => outcome === 'wrong').map(({ article, slide, kind }) => `${article} ${slide} ${kind}`).join('\n'))
+  console.log(
+    counted
+      .map(({ kind, right, offered, refused }) => `${kind}: ${right} right of ${offered} offered, ${refused} refused`)
+      .join('\n'),
+  )
+  console.log(
+    tried
+      .filter(({ outcome }) => outcome === 'wrong')
+      .map(({ article, slide, kind }) => `${article} ${slide} ${kind}`)
+      .join('\n'),
+  )
   const { right, offered } = counted.at(-1)!
   expect(right / offered).toBeGreaterThan(0.95)
 })

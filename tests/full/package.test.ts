@@ -39,7 +39,11 @@ afterAll(() => rm(folder, { recursive: true, force: true }))
 
 /** The package as npm would publish it. */
 let tarball: Promise<string> | undefined
-const packed = () => tarball ??= run('npm', ['pack', '--json', '--pack-destination', folder], { cwd: projectRoot, ...limits }).then(({ stdout }) => join(folder, JSON.parse(stdout)[0].filename))
+function packed() {
+  return tarball ??= run('npm', ['pack', '--json', '--pack-destination', folder], { cwd: projectRoot, ...limits }).then(
+    ({ stdout }) => join(folder, JSON.parse(stdout)[0].filename),
+  )
+}
 const repository = `git+${pathToFileURL(projectRoot).href}`
 
 /** Installs Podium for a folder. @returns the command that a person types there */
@@ -104,7 +108,12 @@ describe.each(ways)('installed from %s', (_, name, install) => {
   }, 3_600_000)
 
   it('presents the Kubernetes talk', async () => {
-    const child: ChildProcess = spawn(podium[0]!, [...podium.slice(1), 'present', '--no-open'], { cwd: place, env: environment, stdio: ['ignore', 'pipe', 'inherit'], detached: true })
+    const child: ChildProcess = spawn(podium[0]!, [...podium.slice(1), 'present', '--no-open'], {
+      cwd: place,
+      env: environment,
+      stdio: ['ignore', 'pipe', 'inherit'],
+      detached: true,
+    })
     const ended = new Promise(resolve => child.on('close', resolve))
     const browser = await launchChromium()
     try {
@@ -132,7 +141,9 @@ describe.each(ways)('installed from %s', (_, name, install) => {
 
   it('builds the talk’s own site', async () => {
     await call('build', '--out', 'talk')
-    expect(await readdir(join(place, 'talk'))).toEqual(expect.arrayContaining(['index.html', 'en', 'fr', 'play', 'desk']))
+    expect(await readdir(join(place, 'talk'))).toEqual(
+      expect.arrayContaining(['index.html', 'en', 'fr', 'play', 'desk']),
+    )
   })
 
   it('builds a site of an article, with its scene, fonts, licences and PDF', async () => {

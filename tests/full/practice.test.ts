@@ -6,7 +6,10 @@ import { begin, hurry, phone, solved, type } from '../deck/practice.ts'
 
 const site = builtSiteInBrowser()
 
-describe.each([['a laptop', { viewport: { width: 1280, height: 800 } }], ['a phone', phone]] as const)('on %s', (_, device) => {
+describe.each([
+  ['a laptop', { viewport: { width: 1280, height: 800 } }],
+  ['a phone', phone],
+] as const)('on %s', (_, device) => {
   it('each task is solved by its solution', () => site.open('play/en.html#tasks', device, async (page) => {
     for (const task of ownTasks('en')) {
       await begin(page, task)

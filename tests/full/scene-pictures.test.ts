@@ -25,19 +25,30 @@ const shown = '#slide-content .slidev-page:not([style*="display: none"]) .board-
 async function pictureOf(page: Page, step: number): Promise<string> {
   await page.locator(`${shown}[data-step="${step}"]`).waitFor()
   await settle(page)
-  return page.locator(`${shown} .board-picture`).evaluate(picture => [...picture.querySelectorAll(':scope > :not([data-away])')].map(look => look.outerHTML).join('\n'))
+  return page
+    .locator(`${shown} .board-picture`)
+    .evaluate(picture =>
+      [...picture.querySelectorAll(':scope > :not([data-away])')].map(look => look.outerHTML).join('\n'))
 }
 
 /** Messages that set out before the one of the turn before has arrived, as the browser is about to move them. */
 async function early(page: Page, step: number): Promise<string[]> {
   await page.locator(`${shown}[data-step="${step}"]`).waitFor()
   return page.locator(`${shown} .board-picture`).evaluate((picture) => {
-    const ways = [...picture.querySelectorAll<HTMLElement>('.board-turn:not([data-away])')].flatMap(line => line.getAnimations().map(({ effect }) => {
-      const frames = (effect as KeyframeEffect).getKeyframes()
-      const total = Number(effect!.getTiming().duration)
-      return { line: line.querySelector<HTMLElement>('[data-line]')!.dataset.line!, turn: Number(line.dataset.turn), leaves: frames[1]!.computedOffset * total, arrives: frames[2]!.computedOffset * total }
-    }))
-    return ways.filter(({ turn, leaves }) => ways.some(other => other.turn < turn && other.arrives > leaves)).map(({ line }) => line)
+    const ways = [...picture.querySelectorAll<HTMLElement>('.board-turn:not([data-away])')].flatMap(line =>
+      line.getAnimations().map(({ effect }) => {
+        const frames = (effect as KeyframeEffect).getKeyframes()
+        const total = Number(effect!.getTiming().duration)
+        return {
+          line: line.querySelector<HTMLElement>('[data-line]')!.dataset.line!,
+          turn: Number(line.dataset.turn),
+          leaves: frames[1]!.computedOffset * total,
+          arrives: frames[2]!.computedOffset * total,
+        }
+      }))
+    return ways
+      .filter(({ turn, leaves }) => ways.some(other => other.turn < turn && other.arrives > leaves))
+      .map(({ line }) => line)
   })
 }
 
@@ -61,10 +72,13 @@ describe.each(decks)('scenes of the deck in $language', ({ language, entry }) =>
         if (step < count - 1) {
           await page.keyboard.press('ArrowRight')
           wrong.push(...(await early(page, step + 1)).map(line => `${alias}, step ${step + 2}: ${line} sets out early`))
-          moved += await page.locator(`${shown} .board-picture`).evaluate(picture => picture.getAnimations({ subtree: true }).length)
+          moved += await page
+            .locator(`${shown} .board-picture`)
+            .evaluate(picture => picture.getAnimations({ subtree: true }).length)
         }
       }
-      const look = (way: string, step: number, picture: string) => picture !== forwards[step] && wrong.push(`${alias}, step ${step + 1}: another picture ${way}`)
+      const look = (way: string, step: number, picture: string) =>
+        picture !== forwards[step] && wrong.push(`${alias}, step ${step + 1}: another picture ${way}`)
       for (let step = count - 1; step >= 0; step--) {
         look('backwards', step, await pictureOf(page, step))
         if (step > 0)

@@ -6,9 +6,20 @@ import { launchChromium } from '../../src/cli/chromium.ts'
 import { onStage, openPage, placeOf } from '../deck/on-stage.ts'
 import { startTalk } from '../deck/talk.ts'
 
-const plainDeck = (slides: readonly number[]) => slides.map(no => `---\nrouteAlias: slide-${no}\n---\n\n# Slide ${no}\n${no === 5 ? '\n<v-clicks>\n\n- one\n- two\n- three\n\n</v-clicks>\n' : ''}`).join('\n')
+function plainDeck(slides: readonly number[]) {
+  return slides
+    .map(
+      no =>
+        `---\nrouteAlias: slide-${no}\n---\n\n# Slide ${no}\n`
+        + `${no === 5 ? '\n<v-clicks>\n\n- one\n- two\n- three\n\n</v-clicks>\n' : ''}`,
+    )
+    .join('\n')
+}
 
-/** The same steps as in tests/deck/present.test.ts. What goes wrong is printed, to be compared; it's Slidev's own matter when it mends it. */
+/**
+ * The same steps as in tests/deck/present.test.ts. What goes wrong is printed, to be compared;
+ * it's Slidev's own matter when it mends it.
+ */
 it('shows where the windows of a plain Slidev deck end up', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-plain-'))
   const deck = join(folder, 'slides.md')

@@ -90,7 +90,9 @@ const address = (query = '') => new URL(`/1${query}`, server.url('')).href
 /** Waits until the diagram on the screen shows so many of its three arrows and notes, and how many of them lit. */
 async function shows(shown: number, lit: number): Promise<void> {
   await page.waitForFunction(([shown, lit]) => {
-    const host = [...document.querySelectorAll<HTMLElement>('.unfolding-diagram')].find(({ offsetParent }) => offsetParent)
+    const host = [...document.querySelectorAll<HTMLElement>('.unfolding-diagram')].find(
+      ({ offsetParent }) => offsetParent,
+    )
     const moves = [...host?.shadowRoot?.querySelectorAll('svg.ready :is(.line, .way[data-et=note])') ?? []]
     const having = (state: string) => moves.filter(({ classList }) => classList.contains(state)).length
     return moves.length === 3 && having('next') === 3 - shown! && having('now') === lit
@@ -101,13 +103,16 @@ async function shows(shown: number, lit: number): Promise<void> {
 it('is printed with a page for each click', async () => {
   await page.goto(server.url('print=clicks'))
   await page.waitForFunction(() => {
-    const drawn = [...document.querySelectorAll('.unfolding-diagram, .mermaid')].filter(({ shadowRoot }) => shadowRoot?.querySelector('svg'))
+    const drawn = [...document.querySelectorAll('.unfolding-diagram, .mermaid')].filter(({ shadowRoot }) =>
+      shadowRoot?.querySelector('svg'))
     return drawn.length === 4 + 3 + 3 + 1
   })
   const { pages } = await readPdf(await page.pdf({ width: 980, height: 552, printBackground: true }))
   const words = ['GET /account', '302 away', 'types']
   // A browser ends with an empty page.
-  expect(pages.slice(0, 8).map(text => words.filter(word => text.includes(word)))).toEqual([0, 1, 2, 3, 0, 0, 0, 0].map(count => words.slice(0, count)))
+  expect(pages.slice(0, 8).map(text => words.filter(word => text.includes(word)))).toEqual(
+    [0, 1, 2, 3, 0, 0, 0, 0].map(count => words.slice(0, count)),
+  )
 })
 
 it('unfolds in a stock deck: forth, back, by a link and by lines', async () => {
@@ -128,7 +133,9 @@ it('unfolds in a stock deck: forth, back, by a link and by lines', async () => {
   await shows(3, 2)
   await page.keyboard.press('ArrowRight')
   await shows(3, 0)
-  const { width, right } = await page.locator('.unfolding-diagram:visible svg').evaluate(svg => svg.getBoundingClientRect().toJSON())
+  const { width, right } = await page
+    .locator('.unfolding-diagram:visible svg')
+    .evaluate(svg => svg.getBoundingClientRect().toJSON())
   expect(width).toBeGreaterThan(300)
   expect(right).toBeLessThan(980 - 56)
 

@@ -7,14 +7,22 @@ import { oldAddress } from '../../src/slidev/old-address.ts'
 import { movedSlides } from '../../talk/article/moved-slides.ts'
 
 /** The slides that each release had, by their ids, as its addresses name them: `#/hub`. */
-const released: Record<string, string[]> = JSON.parse(readFileSync(join(import.meta.dirname, '../fixtures/released/slides.json'), 'utf8'))
+const released: Record<string, string[]> = JSON.parse(
+  readFileSync(join(import.meta.dirname, '../fixtures/released/slides.json'), 'utf8'),
+)
 
 it.each(config.decks)('every address of a slide that was released leads somewhere in $output', ({ output }) => {
   const { slides } = parseSync(readFileSync(output, 'utf8'), output)
   const today = new Set(slides.map(({ frontmatter }) => String(frontmatter.routeAlias)))
-  const lost = [...new Set(Object.values(released).flat())].filter(id => !oldAddress(id, movedSlides, name => today.has(name)))
+  const lost = [...new Set(Object.values(released).flat())].filter(
+    id => !oldAddress(id, movedSlides, name => today.has(name)),
+  )
   const needed = lost.map(id => `  '${id}': 'ID OF THE SLIDE THAT HAS ITS CONTENT NOW',`).join('\n')
-  expect(lost, `People have kept addresses of these slides. Add to talk/article/moved-slides.ts (or mend there what leads to a slide that is gone):\n${needed}\n`).toEqual([])
+  expect(
+    lost,
+    'People have kept addresses of these slides. '
+    + `Add to talk/article/moved-slides.ts (or mend there what leads to a slide that is gone):\n${needed}\n`,
+  ).toEqual([])
 })
 
 it('opens the last slide of a heading that had more of them', () => {

@@ -2,7 +2,18 @@ import type { LaidNode, Layout } from '../../src/diagrams/laid.ts'
 import { describe, expect, it } from 'vitest'
 import { amend, readAmendments } from '../../src/diagrams/amend.ts'
 
-const node = (id: string, x: number, y: number): LaidNode => ({ id, x, y, width: 100, height: 60, classes: [], shape: 'box', label: { lines: [id], width: 40 } })
+function node(id: string, x: number, y: number): LaidNode {
+  return {
+    id,
+    x,
+    y,
+    width: 100,
+    height: 60,
+    classes: [],
+    shape: 'box',
+    label: { lines: [id], width: 40 },
+  }
+}
 
 const layout: Layout = {
   title: 'A loop',
@@ -10,8 +21,30 @@ const layout: Layout = {
   nodes: [node('server', 200, 30), node('watch', 60, 200), node('act', 340, 200)],
   groups: [],
   edges: [
-    { from: 'server', to: 'watch', points: [{ x: 200, y: 60 }, { x: 200, y: 100 }, { x: 60, y: 100 }, { x: 60, y: 170 }], heads: ['none', 'arrow'], dashed: false },
-    { from: 'server', to: 'act', points: [{ x: 200, y: 60 }, { x: 200, y: 100 }, { x: 340, y: 100 }, { x: 340, y: 170 }], heads: ['none', 'arrow'], dashed: false },
+    {
+      from: 'server',
+      to: 'watch',
+      points: [
+        { x: 200, y: 60 },
+        { x: 200, y: 100 },
+        { x: 60, y: 100 },
+        { x: 60, y: 170 },
+      ],
+      heads: ['none', 'arrow'],
+      dashed: false,
+    },
+    {
+      from: 'server',
+      to: 'act',
+      points: [
+        { x: 200, y: 60 },
+        { x: 200, y: 100 },
+        { x: 340, y: 100 },
+        { x: 340, y: 170 },
+      ],
+      heads: ['none', 'arrow'],
+      dashed: false,
+    },
   ],
 }
 
@@ -19,7 +52,9 @@ const none = { rows: [], outside: [], reversed: [] }
 
 describe('what a flowchart asks for in comments', () => {
   it('are read from comments', () => {
-    expect(readAmendments('flowchart TB\n  a --> b\n  %% row a b c\n  %% reverse a b\n  %% left d a\n  %% below e b\n')).toEqual({
+    expect(
+      readAmendments('flowchart TB\n  a --> b\n  %% row a b c\n  %% reverse a b\n  %% left d a\n  %% below e b\n'),
+    ).toEqual({
       rows: [['a', 'b', 'c']],
       outside: [{ side: 'left', id: 'd', of: 'a' }, { side: 'below', id: 'e', of: 'b' }],
       reversed: [['a', 'b']],
@@ -28,7 +63,16 @@ describe('what a flowchart asks for in comments', () => {
 
   it('add arrows between neighbours of a row', () => {
     const { edges } = amend(layout, { ...none, rows: [['watch', 'act']] })
-    expect(edges.at(-1)).toEqual({ from: 'watch', to: 'act', points: [{ x: 110, y: 200 }, { x: 290, y: 200 }], heads: ['none', 'arrow'], dashed: false })
+    expect(edges.at(-1)).toEqual({
+      from: 'watch',
+      to: 'act',
+      points: [
+        { x: 110, y: 200 },
+        { x: 290, y: 200 },
+      ],
+      heads: ['none', 'arrow'],
+      dashed: false,
+    })
   })
 
   it('turn an edge round, which then ends where it began', () => {
@@ -38,7 +82,13 @@ describe('what a flowchart asks for in comments', () => {
   })
 
   it('move a node out of the groups in which its neighbour lies, and point from there to it', () => {
-    const grouped: Layout = { ...layout, nodes: [...layout.nodes, node('visitor', 900, 900)], groups: [{ id: 'loop', classes: [], x: 0, y: 140, width: 400, height: 120, label: { lines: ['Loop'], width: 60 } }] }
+    const grouped: Layout = {
+      ...layout,
+      nodes: [...layout.nodes, node('visitor', 900, 900)],
+      groups: [
+        { id: 'loop', classes: [], x: 0, y: 140, width: 400, height: 120, label: { lines: ['Loop'], width: 60 } },
+      ],
+    }
     const placed = (side: 'left' | 'below') => {
       const { nodes, edges } = amend(grouped, { ...none, outside: [{ side, id: 'visitor', of: 'watch' }] })
       return { visitor: nodes.find(({ id }) => id === 'visitor')!, arrow: edges.at(-1)! }
@@ -46,7 +96,14 @@ describe('what a flowchart asks for in comments', () => {
     const left = placed('left')
     expect(left.visitor.x + left.visitor.width / 2).toBeLessThan(0)
     expect(left.visitor.y).toBe(200)
-    expect(left.arrow).toMatchObject({ from: 'visitor', to: 'watch', points: [{ x: left.visitor.x + 50, y: 200 }, { x: 10, y: 200 }] })
+    expect(left.arrow).toMatchObject({
+      from: 'visitor',
+      to: 'watch',
+      points: [
+        { x: left.visitor.x + 50, y: 200 },
+        { x: 10, y: 200 },
+      ],
+    })
     const below = placed('below')
     expect(below.visitor.x).toBe(60)
     expect(below.visitor.y - below.visitor.height / 2).toBeGreaterThan(260)

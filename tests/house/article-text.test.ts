@@ -6,17 +6,24 @@ import { articleText } from '../../src/slidev/article-text.ts'
 
 /** What readers of the site get beside the slide "A". */
 function read(words: string, plan: SlidePlan = {}): string {
-  const { text } = compile(`# T\n\n## A\n\n${words}\n\n## B\n\nMore.`, { file: 'a.md', plan: { article: 'a.md', language: 'en', output: 'slides.md', slides: { a: plan } } })
+  const { text } = compile(`# T\n\n## A\n\n${words}\n\n## B\n\nMore.`, {
+    file: 'a.md',
+    plan: { article: 'a.md', language: 'en', output: 'slides.md', slides: { a: plan } },
+  })
   const { frontmatter, note } = parseSync(text, 'slides.md').slides.find(({ title }) => title === 'A')!
   return frontmatter.articleNotes ? articleText(note!, frontmatter.articleNotes) : ''
 }
 
-const long = 'A *pod* has one address, and that is what its containers share with each other as long as it lives. Each of them can be reached there by the others, at a port of its own. '
+const long = 'A *pod* has one address, and that is what its containers share with each other as long as it lives. '
+  + 'Each of them can be reached there by the others, at a port of its own. '
 
 describe('what the article says at a slide', () => {
   it.each([
     ['a talk without times', {}],
-    ['a talk with times, cue words and a question', { minutes: 2, ask: { en: 'Who knows?' }, notes: { en: `Answer: ${'nobody, '.repeat(30)}I think.` } }],
+    [
+      'a talk with times, cue words and a question',
+      { minutes: 2, ask: { en: 'Who knows?' }, notes: { en: `Answer: ${'nobody, '.repeat(30)}I think.` } },
+    ],
   ])('is all that the notes have of it, and nothing for the speaker, in %s', (_, plan) => {
     const html = read(`${long}\n\n<!-- note: Look at Ann. -->\n\n${long}`, plan)
     expect(html.match(/<p>A <em>pod<\/em> has one address.*?at a port of its own\.<\/p>/gs)).toHaveLength(2)
@@ -25,7 +32,10 @@ describe('what the article says at a slide', () => {
   })
 
   it('has what stands on no slide, but nothing of the presenter\'s, nor the source of a drawing', () => {
-    const html = read(`${long}\n\n\`\`\`mermaid\nflowchart LR\n  a --> b\n\`\`\`\n\n${long}\n\n<!-- slide: text -->\n\nFor the train.\n\n<!-- slide: skip -->\n\nFor the exam.`)
+    const html = read(
+      `${long}\n\n\`\`\`mermaid\nflowchart LR\n  a --> b\n\`\`\`\n\n${long}\n\n`
+      + '<!-- slide: text -->\n\nFor the train.\n\n<!-- slide: skip -->\n\nFor the exam.',
+    )
     expect(html.match(/at a port of its own/g)).toHaveLength(2)
     expect(html).toContain('For the train.')
     expect(html).not.toMatch(/flowchart|exam/)

@@ -31,16 +31,24 @@ function prose(source: string): string[] {
 function skeleton(source: string): string[] {
   const found: string[] = []
   visit(parser.parse(source), (node) => {
-    if (node.type === 'heading')
-      found.push(`${'#'.repeat(node.depth)} ${source.slice(node.position?.start.offset, node.position?.end.offset).match(/\{#[\w-]+\}$/)?.[0]}`)
-    else if (node.type === 'list')
+    if (node.type === 'heading') {
+      found.push(
+        `${'#'.repeat(node.depth)} `
+        + `${source.slice(node.position?.start.offset, node.position?.end.offset).match(/\{#[\w-]+\}$/)?.[0]}`,
+      )
+    }
+    else if (node.type === 'list') {
       found.push(`list of ${node.children.length}`)
-    else if (node.type === 'table')
+    }
+    else if (node.type === 'table') {
       found.push(`table of ${node.children.length} by ${node.children[0]?.children.length}`)
-    else if (node.type === 'code')
+    }
+    else if (node.type === 'code') {
       found.push(`${node.lang} ${node.value}`)
-    else if (node.type === 'paragraph')
+    }
+    else if (node.type === 'paragraph') {
       found.push('paragraph')
+    }
   })
   return found
 }
@@ -53,7 +61,10 @@ function fences(source: string): string[] {
   return found
 }
 
-/** Places where a text has another space than the French article: narrow before ; : ? ! and full inside guillemets, neither to be broken. */
+/**
+ * Places where a text has another space than the French article:
+ * narrow before ; : ? ! and full inside guillemets, neither to be broken.
+ */
 function misspaced(text: string): string[] {
   return text.match(/.{0,30}[ \u00A0][;:?!].{0,10}|.{0,30}«(?!\u00A0).{0,10}|.{0,10}(?<!\u00A0)».{0,10}/g) ?? []
 }
@@ -123,18 +134,30 @@ describe('french typography', () => {
   it('holds for captions and labels of scenes, as they are shown', () => {
     const messages = readMessages('fr')
     const translate = translator('fr', messages)
-    const shown = textsOf(messages).map(({ key, names }) => translate({ key, params: Object.fromEntries(names.map(name => [name, 2])) }))
+    const shown = textsOf(messages).map(({ key, names }) =>
+      translate({ key, params: Object.fromEntries(names.map(name => [name, 2])) }))
     expect(shown.length).toBeGreaterThan(100)
     expect(shown.flatMap(misspaced)).toEqual([])
     expect(shown.filter(text => /["'“”]|\d (?:%|CPU|Gio|secondes?\b)/.test(text))).toEqual([])
   })
 
   it('holds for the words of components and diagrams', () => {
-    const words = sources(['components', 'src/components', 'src/slidev/layouts', 'src/diagrams', 'talk/diagrams']).flatMap((file) => {
+    const words = sources([
+      'components',
+      'src/components',
+      'src/slidev/layouts',
+      'src/diagrams',
+      'talk/diagrams',
+    ]).flatMap((file) => {
       const text = readFileSync(file, 'utf8')
       return file.endsWith('.fr.mmd')
-        ? text.split('\n').filter(line => !/^\s*%%/.test(line)).map(line => line.replace(/^\s*\w+:|-{1,2}>>[^:]*:/, ''))
-        : /\.(?:vue|ts)$/.test(file) ? [...text.matchAll(/'([^\n'\xC0-\xFF\u0153]*[\xC0-\xFF\u0153][^\n']*)'/g)].map(([, literal]) => literal!) : []
+        ? text
+            .split('\n')
+            .filter(line => !/^\s*%%/.test(line))
+            .map(line => line.replace(/^\s*\w+:|-{1,2}>>[^:]*:/, ''))
+        : /\.(?:vue|ts)$/.test(file)
+          ? [...text.matchAll(/'([^\n'\xC0-\xFF\u0153]*[\xC0-\xFF\u0153][^\n']*)'/g)].map(([, literal]) => literal!)
+          : []
     })
     expect(words.length).toBeGreaterThan(50)
     expect(words.flatMap(misspaced)).toEqual([])
@@ -142,7 +165,10 @@ describe('french typography', () => {
 
   it('holds for the whole French deck: questions, captions and cues too', () => {
     const wrong: string[] = []
-    for (const { frontmatter, content, note = '' } of parseSync(readFileSync(join(root, 'slides.fr.md'), 'utf8'), 'slides.fr.md').slides) {
+    for (const { frontmatter, content, note = '' } of parseSync(
+      readFileSync(join(root, 'slides.fr.md'), 'utf8'),
+      'slides.fr.md',
+    ).slides) {
       const words = `${frontmatter.title}\n${frontmatter.ask ?? ''}\n${content}\n${note}`
         .replace(/```[\s\S]*?```|<pre[\s\S]*?<\/pre>|`[^`]*`|<[^>]*>|\]\([^)]*\)|^::.*::$/gm, '')
       wrong.push(...misspaced(words))

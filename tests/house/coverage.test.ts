@@ -26,16 +26,37 @@ function tables(): string[][][] {
   const source = readFileSync(join(root, 'docs/coverage.md'), 'utf8')
   const found: string[][][] = []
   visit(unified().use(remarkParse).use(remarkGfm).parse(source), 'table', ({ children: [, ...lines] }) => {
-    found.push(lines.map(row => row.children.map(cell => source.slice(cell.position?.start.offset, cell.position?.end.offset).replace(/^\|\s*|\s*\|?$/g, '').replaceAll('`', ''))))
+    found.push(
+      lines.map(row =>
+        row.children.map(cell =>
+          source
+            .slice(cell.position?.start.offset, cell.position?.end.offset)
+            .replace(/^\|\s*|\s*\|?$/g, '')
+            .replaceAll('`', ''))),
+    )
   })
   return found
 }
 
 function rows(): Row[] {
-  return (tables()[0] ?? []).map(([fact = '', slide = '', en = '', fr = '', today = '']) => ({ fact, slide, en, fr, today }))
+  return (tables()[0] ?? []).map(([fact = '', slide = '', en = '', fr = '', today = '']) => ({
+    fact,
+    slide,
+    en,
+    fr,
+    today,
+  }))
 }
 
-interface Component { name: ActorId, sentence: string, scenes: string[], mistake: string, en: string, fr: string, read: string }
+interface Component {
+  name: ActorId
+  sentence: string
+  scenes: string[]
+  mistake: string
+  en: string
+  fr: string
+  read: string
+}
 
 function components(): Component[] {
   return (tables()[1] ?? []).map(([name = '', sentence = '', scenes = '', mistake = '', en = '', fr = '', read = '']) =>
@@ -52,7 +73,10 @@ function slideTexts(deck: string): Map<string, string> {
   return texts
 }
 
-describe.each([['en', 'slides.md'], ['fr', 'slides.fr.md']] as const)('what became of the article of 2021 (%s)', (language, deck) => {
+describe.each([
+  ['en', 'slides.md'],
+  ['fr', 'slides.fr.md'],
+] as const)('what became of the article of 2021 (%s)', (language, deck) => {
   const texts = slideTexts(deck)
 
   it.each(rows().map(row => [row.fact, row] as const))('%s', (_fact, row) => {
@@ -69,37 +93,68 @@ async function clicksOf(content: string, note: string, language: 'en' | 'fr'): P
   const scene = /<Scene name="([\w-]+)"/.exec(content)?.[1]
   if (scene)
     return (await sceneCues(scene, undefined, language)).length - 1
-  const picture = { '<FiveChecks />': fiveChecks, '<NodeJars tells="no-room" />': noRoom }[/^<(?:FiveChecks|NodeJars) .*$/m.exec(content)?.[0] ?? '']
+  const picture = { '<FiveChecks />': fiveChecks, '<NodeJars tells="no-room" />': noRoom }[
+    /^<(?:FiveChecks|NodeJars) .*$/m.exec(content)?.[0] ?? ''
+  ]
   if (picture)
     return picture(language).length - 1
   return /<Diagram .*:steps=/.test(content) ? note.split('[click]').length - 1 : 0
 }
 
-describe.each([['en', 'slides.md'], ['fr', 'slides.fr.md']] as const)('what is told of each component (%s)', (language, deck) => {
-  const slides = new Map(parseSync(readFileSync(join(root, deck), 'utf8'), deck).slides.map(slide => [String(slide.frontmatter.routeAlias), slide]))
+describe.each([
+  ['en', 'slides.md'],
+  ['fr', 'slides.fr.md'],
+] as const)('what is told of each component (%s)', (language, deck) => {
+  const slides = new Map(
+    parseSync(readFileSync(join(root, deck), 'utf8'), deck).slides.map(slide => [
+      String(slide.frontmatter.routeAlias),
+      slide,
+    ]),
+  )
 
   it('leaves none out', () => {
     expect(components().map(({ name }) => name).toSorted()).toEqual([...actorIds].toSorted())
   })
 
-  it.each(components().map(component => [component.name, component] as const))('%s: one sentence, its place, its picture, the mistake, the links', async (name, component) => {
-    const role = slides.get(component.sentence)
-    // The container runtime has no lamp of its own: it is told of with its only client.
-    expect(role?.frontmatter.actor, 'its lamp on the map').toBe(name === 'container-runtime' ? 'kubelet' : name)
-    // In French it is the "runtime de conteneurs".
-    expect(`${role?.frontmatter.section} ${role?.frontmatter.title} ${role?.content} ${role?.note}`).toContain(name === 'container-runtime' ? 'runtime' : name)
-    for (const id of component.scenes) {
-      const { content = '', note = '' } = slides.get(id) ?? {}
-      expect(await clicksOf(content, note, language), id).toBeGreaterThanOrEqual(3)
-    }
-    const mistake = slides.get(component.mistake)
-    expect(plain(`${mistake?.content} ${mistake?.note}`.replace(/[`*]/g, ''))).toContain(plain(component[language]))
-    expect(slides.get(component.read)?.frontmatter.read).toEqual(expect.arrayContaining([{ text: expect.any(String), href: expect.stringMatching(/^https:/) }]))
-  })
+  it.each(components().map(component => [component.name, component] as const))(
+    '%s: one sentence, its place, its picture, the mistake, the links',
+    async (name, component) => {
+      const role = slides.get(component.sentence)
+      // The container runtime has no lamp of its own: it is told of with its only client.
+      expect(role?.frontmatter.actor, 'its lamp on the map').toBe(name === 'container-runtime' ? 'kubelet' : name)
+      // In French it is the "runtime de conteneurs".
+      expect(`${role?.frontmatter.section} ${role?.frontmatter.title} ${role?.content} ${role?.note}`).toContain(
+        name === 'container-runtime' ? 'runtime' : name,
+      )
+      for (const id of component.scenes) {
+        const { content = '', note = '' } = slides.get(id) ?? {}
+        expect(await clicksOf(content, note, language), id).toBeGreaterThanOrEqual(3)
+      }
+      const mistake = slides.get(component.mistake)
+      expect(plain(`${mistake?.content} ${mistake?.note}`.replace(/[`*]/g, ''))).toContain(plain(component[language]))
+      expect(slides.get(component.read)?.frontmatter.read).toEqual(
+        expect.arrayContaining([{ text: expect.any(String), href: expect.stringMatching(/^https:/) }]),
+      )
+    },
+  )
 })
 
 /** The headings of the article of 2021, by the ids that they have today. The talk has an order of its own. */
-const headings = ['kubernetes-architecture', 'component-layers-architecture', 'macro-architecture', 'kubernetes-solutions', 'certified-providers', 'managed-solutions', 'ovhcloud', 'bare-metal', 'cncf', 'cncf-landscape', 'certification', 'control-plane-components', 'first-cluster']
+const headings = [
+  'kubernetes-architecture',
+  'component-layers-architecture',
+  'macro-architecture',
+  'kubernetes-solutions',
+  'certified-providers',
+  'managed-solutions',
+  'ovhcloud',
+  'bare-metal',
+  'cncf',
+  'cncf-landscape',
+  'certification',
+  'control-plane-components',
+  'first-cluster',
+]
 
 it.each(['en', 'fr'])('has every heading of the article of 2021 as a section (%s)', (language) => {
   const source = readFileSync(join(root, `talk/article/introducing-kubernetes-architecture.${language}.md`), 'utf8')

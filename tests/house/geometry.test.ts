@@ -1,7 +1,25 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { RE_BY } from '../../src/compiler/fit/quote.ts'
-import { bands, body, bodyGap, code, columns, comparison, gaps, lead, margin, padding, panel, poster, posterQuote, quote, statement, table, title } from '../../src/compiler/measure/geometry.ts'
+import {
+  bands,
+  body,
+  bodyGap,
+  code,
+  columns,
+  comparison,
+  gaps,
+  lead,
+  margin,
+  padding,
+  panel,
+  poster,
+  posterQuote,
+  quote,
+  statement,
+  table,
+  title,
+} from '../../src/compiler/measure/geometry.ts'
 import * as measure from '../../src/compiler/measure/measure.ts'
 import * as quotation from '../../src/components/reader/quotation.ts'
 import * as layouts from '../../src/components/reader/wholeWords.ts'
@@ -47,7 +65,8 @@ describe('style sheets and the table that the compiler measures with', () => {
   it('agree on the bands of a short comparison', () => {
     const sheet = css('layouts/comparison')
     const rule = sheet.slice(sheet.indexOf('.slidev-layout.podium.comparison.banded {'))
-    const of = (selector: string, property: string) => new RegExp(`${selector} \\{[^}]*?\\b${property}: ([^;]+);`).exec(rule)?.[1]
+    const of = (selector: string, property: string) =>
+      new RegExp(`${selector} \\{[^}]*?\\b${property}: ([^;]+);`).exec(rule)?.[1]
     expect(of('\\.side', 'padding')).toBe(`${bands.y}px 0`)
     expect(of('\\.side h2', 'font-size')).toBe(`${bands.label}px`)
     expect(of('\\.side h2', 'padding-inline')).toBe(`${bands.x}px`)
@@ -88,7 +107,9 @@ describe('style sheets and the table that the compiler measures with', () => {
     expect(rule).toContain(`width: ${panel.text}px;\n    margin-top: ${panel.gap}px;`)
     expect(rule).toContain(`line-height: ${panel.lineHeight};`)
     expect(rule).toContain(`width: ${panel.picture.width + 80}px;\n    padding: 40px;`)
-    expect(value('layouts/beside', '.podium.code-text .slide-body:has(.slide-aside)', 'grid-template-columns')).toBe(`${columns.code}px ${columns.besideCode}px`)
+    expect(value('layouts/beside', '.podium.code-text .slide-body:has(.slide-aside)', 'grid-template-columns')).toBe(
+      `${columns.code}px ${columns.besideCode}px`,
+    )
   })
 
   it('agree on statements and quotes', () => {

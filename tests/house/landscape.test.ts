@@ -17,7 +17,9 @@ const landscape = JSON.parse(readFileSync(join(root, 'talk/article/landscape.jso
 const projects = landscape.categories.flatMap(({ subcategories }) => subcategories.flatMap(sub => sub.projects))
 
 function article(language: string): string {
-  return readFileSync(join(root, `talk/article/introducing-kubernetes-architecture.${language}.md`), 'utf8').replace(/(?<=\d)[\u202F,](?=\d{3})/g, '').replace(/[\u00A0\u202F]/g, ' ')
+  return readFileSync(join(root, `talk/article/introducing-kubernetes-architecture.${language}.md`), 'utf8')
+    .replace(/(?<=\d)[\u202F,](?=\d{3})/g, '')
+    .replace(/[\u00A0\u202F]/g, ' ')
 }
 
 /** The year in which a project graduated. */
@@ -31,8 +33,11 @@ describe('talk/article/landscape.json', () => {
   })
 
   it('has as many graduated and incubating projects as it counts', () => {
-    for (const maturity of ['graduated', 'incubating'] as const)
-      expect(new Set(projects.filter(project => project.maturity === maturity).map(({ name }) => name)).size).toBe(landscape.maturity[maturity])
+    for (const maturity of ['graduated', 'incubating'] as const) {
+      expect(new Set(projects.filter(project => project.maturity === maturity).map(({ name }) => name)).size).toBe(
+        landscape.maturity[maturity],
+      )
+    }
   })
 })
 
@@ -53,13 +58,34 @@ describe.each(['en', 'fr'])('figures of the article (%s)', (language) => {
   })
 
   it('name only offers that are certified, each in its row', () => {
-    const short: Record<string, string> = { GKE: 'Google Kubernetes Engine (GKE)', EKS: '(EKS)', AKS: '(AKS)', OpenShift: 'Red Hat OpenShift' }
+    const short: Record<string, string> = {
+      GKE: 'Google Kubernetes Engine (GKE)',
+      EKS: '(EKS)',
+      AKS: '(AKS)',
+      OpenShift: 'Red Hat OpenShift',
+    }
     const certified = [Hosted, Distribution, Installer]
     const rows = text.match(/^\| [^|]+ \| \d+ \| [^|]+ \|$/gm) ?? []
     expect(rows.length).toBe(3)
     rows.forEach((row, kind) => {
       const names = certified[kind] ?? []
-      for (const known of ['GKE', 'EKS', 'AKS', 'OVH Managed Kubernetes', 'Kapsule', 'OpenShift', 'RKE2', 'k3s', 'Canonical Kubernetes', 'Talos Linux', 'Kubespray', 'kOps', 'Gardener', 'KubeOne', 'kind']) {
+      for (const known of [
+        'GKE',
+        'EKS',
+        'AKS',
+        'OVH Managed Kubernetes',
+        'Kapsule',
+        'OpenShift',
+        'RKE2',
+        'k3s',
+        'Canonical Kubernetes',
+        'Talos Linux',
+        'Kubespray',
+        'kOps',
+        'Gardener',
+        'KubeOne',
+        'kind',
+      ]) {
         if (row.includes(known))
           expect(names.some(name => name.includes(short[known] ?? known)), `${known} in ${row}`).toBe(true)
       }
@@ -68,7 +94,9 @@ describe.each(['en', 'fr'])('figures of the article (%s)', (language) => {
 
   it('date the projects of our cluster as the data does', () => {
     expect(text).toContain(`Kubernetes ${language === 'en' ? 'itself' : 'lui-même'} (${graduated('kubernetes')})`)
-    expect(text).toMatch(new RegExp(`CoreDNS (?:and|et) containerd \\(${graduated('coredns')}\\), etcd \\(${graduated('etcd')}\\)`))
+    expect(text).toMatch(
+      new RegExp(`CoreDNS (?:and|et) containerd \\(${graduated('coredns')}\\), etcd \\(${graduated('etcd')}\\)`),
+    )
     expect(graduated('containerd')).toBe(graduated('coredns'))
     for (const name of ['kyverno', 'opentelemetry', 'kubeflow'])
       expect(graduated(name), name).toBe(2026)

@@ -7,31 +7,47 @@ import { countLines, runsOf, weights } from '../../src/compiler/measure/measure.
 
 const root = join(import.meta.dirname, '../..')
 
-interface Slide { id: string, layout: string, part: string, pictures: string[], clicks: number, minutes: number, short: boolean, title: string, ask: string, note: string }
+interface Slide {
+  id: string
+  layout: string
+  part: string
+  pictures: string[]
+  clicks: number
+  minutes: number
+  short: boolean
+  title: string
+  ask: string
+  note: string
+}
 
 function slides(deck: string): Slide[] {
-  return parseSync(readFileSync(join(root, deck), 'utf8'), deck).slides.map(({ frontmatter, content, note = '', title = '' }) => ({
-    id: String(frontmatter.routeAlias ?? ''),
-    layout: String(frontmatter.layout),
-    part: String(frontmatter.part ?? ''),
-    // A recorded story has its sentences with it, each behind the number of its line.
-    pictures: content.match(/<[A-Z]\w+\b[^>]*>/g)?.map(tag => tag.replace(/(\[\d+),"(?:[^"\\]|\\.)*"/g, '$1')) ?? [],
-    clicks: note.match(/\[click\]/g)?.length ?? 0,
-    minutes: Number(frontmatter.minutes ?? 0),
-    short: frontmatter.short === true,
-    title,
-    ask: String(frontmatter.ask ?? ''),
-    note,
-  }))
+  return parseSync(readFileSync(join(root, deck), 'utf8'), deck).slides.map(
+    ({ frontmatter, content, note = '', title = '' }) => ({
+      id: String(frontmatter.routeAlias ?? ''),
+      layout: String(frontmatter.layout),
+      part: String(frontmatter.part ?? ''),
+      // A recorded story has its sentences with it, each behind the number of its line.
+      pictures: content.match(/<[A-Z]\w+\b[^>]*>/g)?.map(tag => tag.replace(/(\[\d+),"(?:[^"\\]|\\.)*"/g, '$1')) ?? [],
+      clicks: note.match(/\[click\]/g)?.length ?? 0,
+      minutes: Number(frontmatter.minutes ?? 0),
+      short: frontmatter.short === true,
+      title,
+      ask: String(frontmatter.ask ?? ''),
+      note,
+    }),
+  )
 }
 
 const english = slides('slides.md')
 const french = slides('slides.fr.md')
 
 describe('the English and the French deck', () => {
-  it.each(['id', 'layout', 'part', 'pictures', 'clicks', 'minutes', 'short'] as const)('have the same %s, slide by slide', (key) => {
-    expect(french.map(slide => slide[key])).toEqual(english.map(slide => slide[key]))
-  })
+  it.each(['id', 'layout', 'part', 'pictures', 'clicks', 'minutes', 'short'] as const)(
+    'have the same %s, slide by slide',
+    (key) => {
+      expect(french.map(slide => slide[key])).toEqual(english.map(slide => slide[key]))
+    },
+  )
 
   it('are in two languages: no title is the same', () => {
     const same = english.filter((slide, index) => slide.title === french[index]?.title).map(slide => slide.id)
@@ -53,10 +69,17 @@ describe.each([['en', english], ['fr', french]] as const)('the talk (%s)', (_lan
   /** Up to the closing slide; what stands behind it is shown if somebody asks. */
   const deck = all.slice(0, all.findIndex(({ id }) => id === 'end') + 1)
   /** The parts of a split slide share its minutes. */
-  const sum = (chosen: readonly Slide[]): number => chosen.filter(({ part }) => part === '' || part.startsWith('1/')).reduce((minutes, slide) => minutes + slide.minutes, 0)
+  const sum = (chosen: readonly Slide[]): number =>
+    chosen
+      .filter(({ part }) => part === '' || part.startsWith('1/'))
+      .reduce((minutes, slide) => minutes + slide.minutes, 0)
 
   it('leaves a scene its full size: the title above it is one line', () => {
-    const long = all.filter(({ pictures }) => pictures.some(picture => picture.startsWith('<Scene '))).filter(({ title }) => countLines(runsOf([{ type: 'text', value: title }], type.size, weights.title), columns.full) > 1)
+    const long = all
+      .filter(({ pictures }) => pictures.some(picture => picture.startsWith('<Scene ')))
+      .filter(
+        ({ title }) => countLines(runsOf([{ type: 'text', value: title }], type.size, weights.title), columns.full) > 1,
+      )
     expect(long.map(({ title }) => title)).toEqual([])
   })
 
@@ -81,11 +104,18 @@ describe.each([['en', english], ['fr', french]] as const)('the talk (%s)', (_lan
   })
 
   it('goes on for at most four slides without a picture or a question', () => {
-    const plain = all.map(({ title, layout }) => title.endsWith('?') || ['picture', 'cover', 'end'].includes(layout) ? ' ' : 'x').join('')
+    const plain = all
+      .map(({ title, layout }) => (title.endsWith('?') || ['picture', 'cover', 'end'].includes(layout) ? ' ' : 'x'))
+      .join('')
     expect(plain).not.toMatch(/x{5}/)
   })
 
   it('has something to say on every slide between the cover and the end', () => {
-    expect(all.filter(({ layout }) => !['cover', 'end'].includes(layout)).filter(slide => slide.note.trim().length < 40).map(slide => slide.id)).toEqual([])
+    expect(
+      all
+        .filter(({ layout }) => !['cover', 'end'].includes(layout))
+        .filter(slide => slide.note.trim().length < 40)
+        .map(slide => slide.id),
+    ).toEqual([])
   })
 })

@@ -7,7 +7,14 @@ import { projectRoot } from '../../src/files.ts'
 
 const manifest = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8'))
 const lock = JSON.parse(readFileSync(join(projectRoot, 'package-lock.json'), 'utf8'))
-const [packed] = JSON.parse(execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], { cwd: projectRoot, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'], shell: process.platform === 'win32' }))
+const [packed] = JSON.parse(
+  execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
+    cwd: projectRoot,
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'ignore'],
+    shell: process.platform === 'win32',
+  }),
+)
 const files = new Set<string>(packed.files.map(({ path }: { path: string }) => path))
 
 /** What the lock says of an installed package. */
@@ -44,16 +51,25 @@ describe('the package that npm makes of this project', () => {
   })
 
   it('depends on each package that it imports, and on no other version than the tests use', () => {
-    const wanted = new Set(sources.flatMap(file => importsOf(file)).filter(name => !/^(?:\.|node:|virtual:|\/)/.test(name) && !builtinModules.includes(name)).map(packageOf))
+    const wanted = new Set(
+      sources
+        .flatMap(file => importsOf(file))
+        .filter(name => !/^(?:\.|node:|virtual:|\/)/.test(name) && !builtinModules.includes(name))
+        .map(packageOf),
+    )
     expect([...wanted].filter(name => !(name in manifest.dependencies))).toEqual([])
-    const installed = (name: string) => JSON.parse(readFileSync(join(projectRoot, 'node_modules', name, 'package.json'), 'utf8')).version
+    const installed = (name: string) =>
+      JSON.parse(readFileSync(join(projectRoot, 'node_modules', name, 'package.json'), 'utf8')).version
     expect(Object.entries(manifest.dependencies).filter(([name, version]) => installed(name) !== version)).toEqual([])
   })
 
   it('holds the talk, and no test, benchmark, picture or tool of those who work on it', () => {
     for (const file of ['bin/podium.js', 'slides.md', 'slides.fr.md', 'deck.config.ts', 'LICENSE', 'README.md'])
       expect(files).toContain(file)
-    expect([...files].filter(file => /^(?:tests|bench|docs|src\/cli\/(?:addon|develop))\/|\.(?:test|bench)\.ts$|vitest|eslint/.test(file))).toEqual([])
+    expect(
+      [...files].filter(file =>
+        /^(?:tests|bench|docs|src\/cli\/(?:addon|develop))\/|\.(?:test|bench)\.ts$|vitest|eslint/.test(file)),
+    ).toEqual([])
     expect(packed.size).toBeLessThan(2_000_000)
   })
 
@@ -78,7 +94,9 @@ describe('the package that npm makes of this project', () => {
   })
 
   it('runs nothing while it is installed, so that no browser is downloaded and no package has to be built', () => {
-    expect(Object.keys(manifest.scripts).filter(name => /^(?:pre|post)?(?:install|pack|prepare)$/.test(name))).toEqual([])
+    expect(Object.keys(manifest.scripts).filter(name => /^(?:pre|post)?(?:install|pack|prepare)$/.test(name))).toEqual(
+      [],
+    )
     expect(Object.keys(manifest.dependencies)).not.toContain('playwright-chromium')
     expect(existsSync(join(projectRoot, manifest.bin.podium))).toBe(true)
   })

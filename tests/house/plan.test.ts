@@ -6,7 +6,11 @@ import { expect, it } from 'vitest'
 const root = join(import.meta.dirname, '../..')
 
 it('the decks are fresh, and the plan names no heading, diagram or scene that is not there', () => {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['--no-warnings', join(root, 'src/cli/podium.ts'), 'deck', '--check'], { cwd: root, encoding: 'utf8' })
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    ['--no-warnings', join(root, 'src/cli/podium.ts'), 'deck', '--check'],
+    { cwd: root, encoding: 'utf8' },
+  )
   expect(stderr).toBe('')
   expect(stdout).toMatch(/^slides\.md: \d+ slides/)
   expect(status).toBe(0)

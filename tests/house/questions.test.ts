@@ -12,17 +12,26 @@ const root = join(import.meta.dirname, '../..')
 
 /** The deck's questions to the room that have a scene, with the answers that they offer. */
 function questions(deck: string) {
-  return parseSync(readFileSync(join(root, deck), 'utf8'), deck).slides.filter(({ frontmatter, content }) => frontmatter.layout === 'question' && content.includes('<Scene ')).map(({ frontmatter, content }) => ({
-    id: String(frontmatter.routeAlias),
-    scene: /<Scene name="([^"]+)"/.exec(content)![1]!,
-    choices: [...content.matchAll(/^- (.+)$/gm)].map(([, words]) => words!),
-  }))
+  return parseSync(readFileSync(join(root, deck), 'utf8'), deck)
+    .slides
+    .filter(({ frontmatter, content }) => frontmatter.layout === 'question' && content.includes('<Scene '))
+    .map(({ frontmatter, content }) => ({
+      id: String(frontmatter.routeAlias),
+      scene: /<Scene name="([^"]+)"/.exec(content)![1]!,
+      choices: [...content.matchAll(/^- (.+)$/gm)].map(([, words]) => words!),
+    }))
 }
 
-describe.each(config.decks.map(({ language, output }) => ({ language: language as 'en' | 'fr', output })))('a question to the room ($language)', ({ language, output }) => {
-  it.each(questions(output))('$id offers what the cluster of $scene has answered, in the very words', async ({ scene, choices }) => {
-    const [first] = play(await loadScene(scene))
-    const right = translator(language, readMessages(language))(first!.answer!)
-    expect(choices.filter(choice => choice === right)).toHaveLength(1)
-  })
-})
+describe.each(config.decks.map(({ language, output }) => ({ language: language as 'en' | 'fr', output })))(
+  'a question to the room ($language)',
+  ({ language, output }) => {
+    it.each(questions(output))(
+      '$id offers what the cluster of $scene has answered, in the very words',
+      async ({ scene, choices }) => {
+        const [first] = play(await loadScene(scene))
+        const right = translator(language, readMessages(language))(first!.answer!)
+        expect(choices.filter(choice => choice === right)).toHaveLength(1)
+      },
+    )
+  },
+)

@@ -8,15 +8,42 @@ import { readRows } from '../../src/diagrams/rows/read.ts'
 import { waysOf } from '../../src/diagrams/rows/ways.ts'
 import { drawUprightRows } from '../../src/diagrams/upright/rows.ts'
 
-const node = (id: string, x: number, y: number): LaidNode => ({ id, x, y, width: 100, height: 40, classes: [], shape: 'box', label: { lines: [id], width: 120 } })
-const line = (from: string, to: string) => ({ from, to, points: [], heads: ['none', 'arrow'] as ['none', 'arrow'], dashed: false })
+function node(id: string, x: number, y: number): LaidNode {
+  return {
+    id,
+    x,
+    y,
+    width: 100,
+    height: 40,
+    classes: [],
+    shape: 'box',
+    label: { lines: [id], width: 120 },
+  }
+}
+function line(from: string, to: string) {
+  return {
+    from,
+    to,
+    points: [],
+    heads: ['none', 'arrow'] as ['none', 'arrow'],
+    dashed: false,
+  }
+}
 
 /** A client, and a group with a hub above a store and a worker. */
 const layout: Layout = {
   title: 'A hub',
   description: 'Everyone talks to it.',
-  nodes: [node('client', 60, 100), node('loop', 300, 60), node('hub', 300, 120), node('store', 300, 180), node('worker', 300, 300)],
-  groups: [{ id: 'plane', classes: [], x: 200, y: 20, width: 200, height: 200, label: { lines: ['Plane'], width: 90 } }],
+  nodes: [
+    node('client', 60, 100),
+    node('loop', 300, 60),
+    node('hub', 300, 120),
+    node('store', 300, 180),
+    node('worker', 300, 300),
+  ],
+  groups: [
+    { id: 'plane', classes: [], x: 200, y: 20, width: 200, height: 200, label: { lines: ['Plane'], width: 90 } },
+  ],
   edges: [line('client', 'hub'), line('loop', 'hub'), line('hub', 'store'), line('hub', 'worker')],
 }
 const rows = readRows('flowchart TB\n  %% rows loop | client hub\n  a --> b\n  %% rows store | worker')
@@ -44,7 +71,10 @@ describe('%% rows', () => {
   })
 
   it('give each program a number that can stand for its name', () => {
-    const named = { ...layout, nodes: layout.nodes.map(one => one.id === 'hub' ? { ...one, classes: ['kube-apiserver'] } : one) }
+    const named = {
+      ...layout,
+      nodes: layout.nodes.map(one => (one.id === 'hub' ? { ...one, classes: ['kube-apiserver'] } : one)),
+    }
     const { svg } = drawFlowchart(named, 'flowchart TB\n%% rows loop | client hub | store | worker', 'hash')
     expect(contentWith('names', svg)).toContain('>hub<')
     expect(contentWith('names', svg)).not.toContain('>1<')
@@ -55,7 +85,11 @@ describe('%% rows', () => {
   })
 
   it('are others on a phone, where parts may be left out', () => {
-    const { svg } = drawUprightRows(layout, 'flowchart TB\n%% rows loop | client hub | store | worker\n%% upright client | hub | store', 'hash')
+    const { svg } = drawUprightRows(
+      layout,
+      'flowchart TB\n%% rows loop | client hub | store | worker\n%% upright client | hub | store',
+      'hash',
+    )
     expect([...svg.matchAll(/<text[^>]*>(\w+)</g)].map(match => match[1])).toEqual(['Plane', 'client', 'hub', 'store'])
     expect(Number(/width="([\d.]+)"/.exec(svg)![1])).toBeLessThan(360)
   })
@@ -69,16 +103,34 @@ describe('%% rows', () => {
   })
 
   it('keep any parts apart and inside the drawing, whatever stands in them', () => {
-    fc.assert(fc.property(fc.array(fc.array(fc.integer({ min: 10, max: 300 }), { minLength: 1, maxLength: 4 }), { minLength: 1, maxLength: 5 }), (widths) => {
-      const given = widths.map((row, r) => row.map((width, at) => ({ ...node(`n${r}-${at}`, at * 200, r * 100), label: { lines: ['x'], width } })))
-      const { nodes, height } = place({ ...layout, nodes: given.flat(), groups: [], edges: [] }, given.map(row => row.map(({ id }) => id)), size)
-      for (const [at, one] of nodes.entries()) {
-        expect(one.x - one.width / 2).toBeGreaterThanOrEqual(0)
-        expect(one.x + one.width / 2).toBeLessThanOrEqual(size.width)
-        expect(one.y + one.height / 2).toBeLessThanOrEqual(height)
-        for (const other of nodes.slice(at + 1))
-          expect(Math.abs(one.x - other.x) >= (one.width + other.width) / 2 || Math.abs(one.y - other.y) >= (one.height + other.height) / 2).toBe(true)
-      }
-    }), { numRuns: 100 })
+    fc.assert(
+      fc.property(
+        fc.array(fc.array(fc.integer({ min: 10, max: 300 }), { minLength: 1, maxLength: 4 }), {
+          minLength: 1,
+          maxLength: 5,
+        }),
+        (widths) => {
+          const given = widths.map((row, r) =>
+            row.map((width, at) => ({ ...node(`n${r}-${at}`, at * 200, r * 100), label: { lines: ['x'], width } })))
+          const { nodes, height } = place(
+            { ...layout, nodes: given.flat(), groups: [], edges: [] },
+            given.map(row => row.map(({ id }) => id)),
+            size,
+          )
+          for (const [at, one] of nodes.entries()) {
+            expect(one.x - one.width / 2).toBeGreaterThanOrEqual(0)
+            expect(one.x + one.width / 2).toBeLessThanOrEqual(size.width)
+            expect(one.y + one.height / 2).toBeLessThanOrEqual(height)
+            for (const other of nodes.slice(at + 1)) {
+              expect(
+                Math.abs(one.x - other.x) >= (one.width + other.width) / 2
+                || Math.abs(one.y - other.y) >= (one.height + other.height) / 2,
+              ).toBe(true)
+            }
+          }
+        },
+      ),
+      { numRuns: 100 },
+    )
   })
 })

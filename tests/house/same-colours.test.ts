@@ -5,10 +5,20 @@ import { inColours, withSameColours } from '../../src/diagrams/same-colours.ts'
 /** A drawing that unfolds: each part with its colour, and an arrow from the first. */
 function drawing(kind: 'sequence' | 'flowchart', parts: Record<string, number>): string {
   const style = (colour: number) => ` style="--hue:var(--part-${colour});--on:var(--paper)"`
-  const nodes = Object.entries(parts).map(([name, colour], i) => `<g class="node"${style(colour)} data-node="n${i}"><rect/><text x="1">${name.replace(' ', '</text><text>')}</text></g>`)
-  return `<svg data-film="{&quot;kind&quot;:&quot;${kind}&quot;}" class="diagram">\n<g class="edge"${style(Object.values(parts)[0]!)} data-from="n0" data-to="n1"></g>\n${nodes.join('\n')}\n</svg>`
+  const nodes = Object.entries(parts).map(
+    ([name, colour], i) =>
+      `<g class="node"${style(colour)} data-node="n${i}"><rect/>`
+      + `<text x="1">${name.replace(' ', '</text><text>')}</text></g>`,
+  )
+  return `<svg data-film="{&quot;kind&quot;:&quot;${kind}&quot;}" class="diagram">\n`
+    + `<g class="edge"${style(Object.values(parts)[0]!)} data-from="n0" data-to="n1"></g>\n`
+    + `${nodes.join('\n')}\n</svg>`
 }
-const coloursIn = (svg: string) => [...svg.matchAll(/<g class="(?:node|edge)"(?: style="--hue:var\(--part-(\d)\))?/g)].map(([, colour]) => colour ?? '-').join('')
+function coloursIn(svg: string) {
+  return [...svg.matchAll(/<g class="(?:node|edge)"(?: style="--hue:var\(--part-(\d)\))?/g)]
+    .map(([, colour]) => colour ?? '-')
+    .join('')
+}
 
 it('gives a part of a deck the same colour in all its diagrams', () => {
   const { drawings, colours } = withSameColours(new Map([
@@ -18,7 +28,8 @@ it('gives a part of a deck the same colour in all its diagrams', () => {
     ['alone', drawing('flowchart', { sun: 0, moon: 1 })],
   ]))
   expect(colours).toEqual({ 'browser': 0, 'app': 1, 'identity provider': 2, 'database': 3, 'mail': 4, 'clerk': 3 })
-  // The arrow has the colour of who sends. Whom no sequence shows has none that is somebody's; a diagram without any of them keeps its own.
+  // The arrow has the colour of who sends. Whom no sequence shows has none that is somebody's;
+  // a diagram without any of them keeps its own.
   expect([...drawings.values()].map(coloursIn)).toEqual(['00-13-', '00123', '11403', '001'])
 })
 

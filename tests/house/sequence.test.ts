@@ -4,7 +4,16 @@ import { drawSequence } from '../../src/diagrams/sequence/draw.ts'
 import { frame } from '../../src/diagrams/svg.ts'
 
 const participants = ['Browser', 'Shop', 'Bank'].map(text => ({ id: text, text }))
-const message = (text: string, from = 0, to = 1): Row => ({ kind: 'message', from, to, text, dashed: false, heads: ['none', 'arrow'] })
+function message(text: string, from = 0, to = 1): Row {
+  return {
+    kind: 'message',
+    from,
+    to,
+    text,
+    dashed: false,
+    heads: ['none', 'arrow'],
+  }
+}
 const sequence = (rows: Row[]): Sequence => ({ title: 'Paying', description: '', participants, rows })
 const wordsOf = (svg: string) => [...svg.matchAll(/<text[^>]*>([^<]*)</g)].map(([, words]) => words)
 
@@ -21,7 +30,11 @@ it('deals a long sequence out to several drawings, each with everyone who takes 
 })
 
 it('opens a frame again where a drawing had to end within it', () => {
-  const rows: Row[] = [{ kind: 'opens', name: 'loop', text: 'until it is paid' }, ...Array.from({ length: 20 }, (_, i) => message(`try ${i}`)), { kind: 'ends' }]
+  const rows: Row[] = [
+    { kind: 'opens', name: 'loop', text: 'until it is paid' },
+    ...Array.from({ length: 20 }, (_, i) => message(`try ${i}`)),
+    { kind: 'ends' },
+  ]
   const drawings = drawSequence(sequence(rows), 'hash')
   expect(drawings.length).toBeGreaterThan(1)
   for (const { svg } of drawings) {
@@ -31,7 +44,10 @@ it('opens a frame again where a drawing had to end within it', () => {
 })
 
 it('keeps a note on the drawing of the message that it is about', () => {
-  const rows = Array.from({ length: 14 }, (_, i): Row[] => [message(`ask ${i}`), { kind: 'note', from: 1, to: 1, side: 'right', text: `about ${i}` }]).flat()
+  const rows = Array.from({ length: 14 }, (_, i): Row[] => [
+    message(`ask ${i}`),
+    { kind: 'note', from: 1, to: 1, side: 'right', text: `about ${i}` },
+  ]).flat()
   for (const { svg } of drawSequence(sequence(rows), 'hash')) {
     const words = wordsOf(svg)
     const numbers = (kind: string) => words.filter(text => text!.startsWith(kind)).map(text => text!.split(' ')[1])

@@ -11,7 +11,16 @@ const root = join(import.meta.dirname, '../..')
 const recordings = join(root, 'tests/fixtures/recordings')
 
 interface Manifest { apiVersion: string, kind: string, metadata: { name: string } }
-interface Write { type: string, resource: string, name: string, by: string, verb: string, uri: string, request?: Manifest, object?: Manifest }
+interface Write {
+  type: string
+  resource: string
+  name: string
+  by: string
+  verb: string
+  uri: string
+  request?: Manifest
+  object?: Manifest
+}
 
 /** Kubernetes' own OpenAPI schemas, as the package `kubernetes-models` compiles them. */
 const validators: Record<string, (manifest: object) => void> = {
@@ -41,8 +50,9 @@ const deployed = jsonLines<Write>('cluster/deploy/writes.jsonl')
 
 /** The recorded Service, with the type and the ports of one that was recorded as a NodePort. */
 function openedOnNodes(service: Manifest): Manifest {
-  const created = jsonLines<{ method?: string, status?: number, response?: Manifest & { spec?: { type?: string } } }>('apiserver/sessions/08-services-nodes.jsonl')
-    .find(({ method, status, response }) => method === 'POST' && status === 201 && response?.spec?.type === 'NodePort')
+  const created = jsonLines<{ method?: string, status?: number, response?: Manifest & { spec?: { type?: string } } }>(
+    'apiserver/sessions/08-services-nodes.jsonl',
+  ).find(({ method, status, response }) => method === 'POST' && status === 201 && response?.spec?.type === 'NodePort')
   const { type, ports } = created?.response?.spec as { type: string, ports: object[] }
   return { ...service, spec: { ...(service as unknown as { spec: object }).spec, type, ports } } as Manifest
 }
@@ -60,11 +70,16 @@ describe.each(yamlFiles)('snippets/%s', (file) => {
 
   it('has no field that the real API server did not take', () => {
     const accepted = [
-      ...deployed.flatMap(write => write.by === 'kubectl' && write.request ? [write.request.kind === 'Service' ? openedOnNodes(write.request) : write.request] : []),
+      ...deployed.flatMap(write =>
+        write.by === 'kubectl' && write.request
+          ? [write.request.kind === 'Service' ? openedOnNodes(write.request) : write.request]
+          : []),
       ...jsonLines<{ resource: string, object: Manifest }>('cluster/deploy/initial.jsonl').map(line => line.object),
     ]
     for (const manifest of manifests(file)) {
-      const real = accepted.find(({ kind, metadata }) => kind === manifest.kind && metadata.name === manifest.metadata.name)
+      const real = accepted.find(
+        ({ kind, metadata }) => kind === manifest.kind && metadata.name === manifest.metadata.name,
+      )
       expect(real, `${manifest.kind} ${manifest.metadata.name} in the recording`).toBeDefined()
       expect(real).toMatchObject({ ...manifest })
     }
@@ -76,9 +91,13 @@ describe('the thread of the talk', () => {
     const { nodes, pod } = schedulerDecision.example as ClusterInput
     const written = manifests('nodes.yaml') as unknown as typeof nodes
     // The recorded cluster had none that is kept for others.
-    expect(nodes.filter(({ spec }) => !spec?.taints?.length).map(node => [node.metadata.name, node.status?.allocatable])).toMatchObject(written.map(node => [node.metadata.name, node.status?.allocatable]))
+    expect(
+      nodes.filter(({ spec }) => !spec?.taints?.length).map(node => [node.metadata.name, node.status?.allocatable]),
+    ).toMatchObject(written.map(node => [node.metadata.name, node.status?.allocatable]))
     const [web] = manifests('web.yaml') as unknown as { spec: { template: { spec: typeof pod.spec } } }[]
-    expect(pod.spec?.containers[0]?.resources?.requests).toEqual(web?.spec.template.spec?.containers[0]?.resources?.requests)
+    expect(pod.spec?.containers[0]?.resources?.requests).toEqual(
+      web?.spec.template.spec?.containers[0]?.resources?.requests,
+    )
   })
 })
 
@@ -101,7 +120,9 @@ describe('what the talk shows of a real control plane', () => {
 
   it('lists requests that the API server answered, in their order', () => {
     const methods: Record<string, string> = { create: 'POST', update: 'PUT', patch: 'PATCH' }
-    const answered = deployed.map(({ by, verb, uri }) => `${by} ${methods[verb]} ${uri.replace(/^\/apis?\/.*namespaces\/default\//, '\u2026/')}`)
+    const answered = deployed.map(
+      ({ by, verb, uri }) => `${by} ${methods[verb]} ${uri.replace(/^\/apis?\/.*namespaces\/default\//, '\u2026/')}`,
+    )
     const shown = read('snippets/requests.txt').trimEnd().split('\n').map(line => line.replace(/ +/g, ' '))
     const places = shown.map(request => answered.indexOf(request))
     expect(places).not.toContain(-1)

@@ -6,7 +6,9 @@ const css = readFileSync(new URL('../../src/styles/tokens.css', import.meta.url)
 const [lightBlock, darkBlock] = css.split('html.dark {')
 
 function colours(block: string): Record<string, string> {
-  return Object.fromEntries([...block.matchAll(/--([\w-]+): (#[0-9a-f]{6});/g)].map(([, name, value]) => [name!, value!]))
+  return Object.fromEntries(
+    [...block.matchAll(/--([\w-]+): (#[0-9a-f]{6});/g)].map(([, name, value]) => [name!, value!]),
+  )
 }
 
 /** Relative luminance after WCAG 2.2. */
@@ -32,7 +34,14 @@ const visions: Record<string, number[][]> = {
 function oklab(hex: string, matrix: number[][]): number[] {
   const linear = [1, 3, 5].map(start => Number.parseInt(hex.slice(start, start + 2), 16) / 255).map(value =>
     value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4)
-  const [r, g, b] = matrix.map(row => Math.min(1, Math.max(0, row.reduce((sum, share, index) => sum + share * linear[index]!, 0))))
+  const [r, g, b] = matrix.map(row =>
+    Math.min(
+      1,
+      Math.max(
+        0,
+        row.reduce((sum, share, index) => sum + share * linear[index]!, 0),
+      ),
+    ))
   const [l, m, s] = [
     0.4122214708 * r! + 0.5363325363 * g! + 0.0514459929 * b!,
     0.2119034982 * r! + 0.6806995451 * g! + 0.1073969566 * b!,
@@ -59,11 +68,14 @@ describe.each([['light', colours(lightBlock!)], ['dark', colours(darkBlock!)]])(
     }
   })
 
-  it.each([...actors.map(actor => `actor-${actor}`), 'failure'])('%s reads as text on paper, on raised and on its tint, and carries its ink (AA)', (name) => {
-    for (const ground of [tokens.paper, tokens.raised, tokens[`${name}-soft`], tokens[`${name}-ink`]])
-      expect(contrast(tokens[name]!, ground!)).toBeGreaterThanOrEqual(4.5)
-    expect(contrast(tokens.ink!, tokens[`${name}-soft`]!)).toBeGreaterThanOrEqual(7)
-  })
+  it.each([...actors.map(actor => `actor-${actor}`), 'failure'])(
+    '%s reads as text on paper, on raised and on its tint, and carries its ink (AA)',
+    (name) => {
+      for (const ground of [tokens.paper, tokens.raised, tokens[`${name}-soft`], tokens[`${name}-ink`]])
+        expect(contrast(tokens[name]!, ground!)).toBeGreaterThanOrEqual(4.5)
+      expect(contrast(tokens.ink!, tokens[`${name}-soft`]!)).toBeGreaterThanOrEqual(7)
+    },
+  )
 
   it('has inks that read on paper and on raised, and lines that are seen', () => {
     for (const ground of [tokens.paper!, tokens.raised!]) {
@@ -83,8 +95,11 @@ describe.each([['light', colours(lightBlock!)], ['dark', colours(darkBlock!)]])(
     const names = [...actors.map(actor => `actor-${actor}`), 'failure']
     for (const [kind, matrix] of Object.entries(visions)) {
       for (const [index, first] of names.entries()) {
-        for (const second of names.slice(index + 1))
-          expect(distance(tokens[first]!, tokens[second]!, matrix), `${kind}: ${first} and ${second}`).toBeGreaterThan(0.02)
+        for (const second of names.slice(index + 1)) {
+          expect(distance(tokens[first]!, tokens[second]!, matrix), `${kind}: ${first} and ${second}`).toBeGreaterThan(
+            0.02,
+          )
+        }
       }
     }
   })

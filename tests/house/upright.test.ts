@@ -6,8 +6,12 @@ import { readMessages } from '../../src/locales/read.ts'
 import { translator } from '../../src/locales/translate.ts'
 import { play } from '../../src/scenes/play.ts'
 
-const scenes = Object.entries(import.meta.glob<Record<string, unknown>>('../../talk/scenes/*.ts', { eager: true }))
-  .flatMap(([path, { default: scene }]) => scene && typeof scene === 'object' && 'script' in scene ? [[path.replace(/.*\/|\.ts$/g, ''), scene as Scene] as const] : [])
+const scenes = Object.entries(
+  import.meta.glob<Record<string, unknown>>('../../talk/scenes/*.ts', { eager: true }),
+).flatMap(([path, { default: scene }]) =>
+  scene && typeof scene === 'object' && 'script' in scene
+    ? [[path.replace(/.*\/|\.ts$/g, ''), scene as Scene] as const]
+    : [])
 
 /** From where to where each text of a picture goes, px. */
 function textsIn(marks: string) {
@@ -48,13 +52,30 @@ describe('the picture for a phone held upright', () => {
         for (const { id } of frames[index]!.messages ?? [])
           expect(lines.some(line => line.id === id || line.id.startsWith(`${id}/`)), `${where}: ${id}`).toBe(true)
         // A line's box has 12 px of air around it.
-        const outside = lines.filter(({ x, y, w, h }) => x + 12 < 0 || y + 12 < 0 || x + w - 12 > width || y + h - 12 > height)
+        const outside = lines.filter(
+          ({ x, y, w, h }) => x + 12 < 0 || y + 12 < 0 || x + w - 12 > width || y + h - 12 > height,
+        )
         expect(outside.map(({ id }) => id), where).toEqual([])
         const texts = textsIn([...parts, ...lines].map(({ marks }) => marks).join(''))
-        expect(texts.filter(({ left, right, base }) => left < -1 || right > width + 1 || base < 12 || base > height - 2), where).toEqual([])
+        expect(
+          texts.filter(({ left, right, base }) => left < -1 || right > width + 1 || base < 12 || base > height - 2),
+          where,
+        ).toEqual([])
         const names = textsIn(parts.map(({ marks }) => marks).join('')).filter(({ text }) => text)
         const pieces = piecesIn(lines.map(({ marks }) => marks).join(''))
-        expect(names.filter(name => pieces.some(piece => name.left + 2 < piece.right && name.right - 2 > piece.left && name.base - 11 < piece.bottom && name.base - 1 > piece.top)).map(({ text }) => text), where).toEqual([])
+        expect(
+          names
+            .filter(name =>
+              pieces.some(
+                piece =>
+                  name.left + 2 < piece.right
+                  && name.right - 2 > piece.left
+                  && name.base - 11 < piece.bottom
+                  && name.base - 1 > piece.top,
+              ))
+            .map(({ text }) => text),
+          where,
+        ).toEqual([])
       }
     }
   })

@@ -2,16 +2,46 @@
 import fc from 'fast-check'
 import { resourceTypes } from '../../cluster/apiserver/registry/resources.ts'
 
-export interface AnyRequest { method: string, path: string, headers: Record<string, string>, body?: string | Uint8Array }
+export interface AnyRequest {
+  method: string
+  path: string
+  headers: Record<string, string>
+  body?: string | Uint8Array
+}
 
-const template = { metadata: { labels: { app: 'x' } }, spec: { containers: [{ name: 'c', image: 'nginx', ports: [{ containerPort: 80 }], resources: { requests: { cpu: '100m' } }, env: [{ name: 'A', value: 'b' }] }] } }
-const job = { template: { ...template, spec: { ...template.spec, restartPolicy: 'Never' } }, completions: 2, parallelism: 1 }
+const template = {
+  metadata: { labels: { app: 'x' } },
+  spec: {
+    containers: [{
+      name: 'c',
+      image: 'nginx',
+      ports: [{ containerPort: 80 }],
+      resources: { requests: { cpu: '100m' } },
+      env: [{ name: 'A', value: 'b' }],
+    }],
+  },
+}
+const job = {
+  template: { ...template, spec: { ...template.spec, restartPolicy: 'Never' } },
+  completions: 2,
+  parallelism: 1,
+}
 const selector = { matchLabels: { app: 'x' } }
 
 /** What stands in a good object beside its name. */
 const good: Record<string, object> = {
-  pods: { ...template, spec: { ...template.spec, nodeSelector: {}, tolerations: [{ operator: 'Exists' }], priority: 0 } },
-  deployments: { spec: { replicas: 2, selector, template, strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: '25%' } } } },
+  pods: {
+    ...template,
+    spec: { ...template.spec, nodeSelector: {}, tolerations: [{ operator: 'Exists' }], priority: 0 },
+  },
+  deployments: {
+    spec: {
+      replicas: 2,
+      selector,
+      template,
+      strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: '25%' } },
+    },
+  },
   replicasets: { spec: { replicas: 2, selector, template } },
   daemonsets: { spec: { selector, template } },
   statefulsets: { spec: { serviceName: 'x', replicas: 2, selector, template } },
@@ -20,19 +50,32 @@ const good: Record<string, object> = {
   services: { spec: { type: 'NodePort', selector: { app: 'x' }, ports: [{ port: 80, targetPort: 80 }] } },
   configmaps: { data: { a: 'b' } },
   secrets: { type: 'Opaque', data: { a: 'Yg==' } },
-  nodes: { spec: { podCIDR: '10.1.0.0/24', taints: [{ key: 'a', effect: 'NoExecute' }] }, status: { capacity: { cpu: '4', pods: '9' } } },
+  nodes: {
+    spec: { podCIDR: '10.1.0.0/24', taints: [{ key: 'a', effect: 'NoExecute' }] },
+    status: { capacity: { cpu: '4', pods: '9' } },
+  },
   endpoints: { subsets: [{ addresses: [{ ip: '10.1.0.1' }], ports: [{ port: 80 }] }] },
-  endpointslices: { addressType: 'IPv4', endpoints: [{ addresses: ['10.1.0.1'], conditions: { ready: true } }], ports: [{ port: 80 }] },
+  endpointslices: {
+    addressType: 'IPv4',
+    endpoints: [{ addresses: ['10.1.0.1'], conditions: { ready: true } }],
+    ports: [{ port: 80 }],
+  },
   poddisruptionbudgets: { spec: { minAvailable: 1, selector } },
   resourcequotas: { spec: { hard: { pods: '10' } } },
   limitranges: { spec: { limits: [{ type: 'Container', default: { cpu: '1' } }] } },
   roles: { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }] },
-  rolebindings: { roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'x' }, subjects: [{ kind: 'User', name: 'x' }] },
+  rolebindings: {
+    roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'x' },
+    subjects: [{ kind: 'User', name: 'x' }],
+  },
   priorityclasses: { value: 5 },
   leases: { spec: { holderIdentity: 'x', leaseDurationSeconds: 5 } },
 }
 
-const odd = fc.oneof(fc.constantFrom<unknown>(null, 0, 3, -1, 1.5, 1e30, '', 'x', '1Gi', '50%', true, [], {}, [null], [{}], { a: null }), fc.jsonValue({ maxDepth: 1 }))
+const odd = fc.oneof(
+  fc.constantFrom<unknown>(null, 0, 3, -1, 1.5, 1e30, '', 'x', '1Gi', '50%', true, [], {}, [null], [{}], { a: null }),
+  fc.jsonValue({ maxDepth: 1 }),
+)
 
 /** The object with one of its values, however deep, in another's place, or one more field. */
 function bent(object: unknown, way: readonly number[], value: unknown): unknown {
@@ -45,14 +88,56 @@ function bent(object: unknown, way: readonly number[], value: unknown): unknown 
     return Array.isArray(object) ? [...object, value] : { ...object, more: value }
   const inner = (object as Record<string, unknown>)[key]
   const changed = rest.length ? bent(inner, rest, value) : value
-  return Array.isArray(object) ? object.map((each, at) => at === Number(key) ? changed : each) : { ...object, [key]: changed }
+  return Array.isArray(object)
+    ? object.map((each, at) => (at === Number(key) ? changed : each))
+    : { ...object, [key]: changed }
 }
 
 const name = fc.constantFrom('x', 'x', 'y', 'web', 'node-1', 'default', 'Upper', 'a%20b', '%zz', '__proto__', 'web:80')
-const parameter = fc.constantFrom('watch=1&timeoutSeconds=1', 'watch=true&resourceVersion=1', 'limit=1', 'limit=x', 'continue=x', 'labelSelector=app%3Dx', 'labelSelector=a+in+(b', 'fieldSelector=spec.nodeName%3Dnode-1', 'fieldSelector=none%3Dx', 'resourceVersion=x', 'resourceVersion=0', 'resourceVersion=999999', 'resourceVersionMatch=Exact&resourceVersion=1', 'dryRun=All', 'dryRun=x', 'fieldManager=x', 'fieldValidation=Strict', 'force=true', 'pretty=true', 'gracePeriodSeconds=0', 'propagationPolicy=Orphan', 'tailLines=-1', 'container=x', 'sendInitialEvents=true&resourceVersionMatch=NotOlderThan&watch=1', '__proto__=1', '=', '&&')
+const parameter = fc.constantFrom(
+  'watch=1&timeoutSeconds=1',
+  'watch=true&resourceVersion=1',
+  'limit=1',
+  'limit=x',
+  'continue=x',
+  'labelSelector=app%3Dx',
+  'labelSelector=a+in+(b',
+  'fieldSelector=spec.nodeName%3Dnode-1',
+  'fieldSelector=none%3Dx',
+  'resourceVersion=x',
+  'resourceVersion=0',
+  'resourceVersion=999999',
+  'resourceVersionMatch=Exact&resourceVersion=1',
+  'dryRun=All',
+  'dryRun=x',
+  'fieldManager=x',
+  'fieldValidation=Strict',
+  'force=true',
+  'pretty=true',
+  'gracePeriodSeconds=0',
+  'propagationPolicy=Orphan',
+  'tailLines=-1',
+  'container=x',
+  'sendInitialEvents=true&resourceVersionMatch=NotOlderThan&watch=1',
+  '__proto__=1',
+  '=',
+  '&&',
+)
 const headers = fc.record({
-  'content-type': fc.constantFrom('application/json', 'application/json', 'application/yaml', 'application/vnd.kubernetes.protobuf', 'text/plain'),
-  'accept': fc.constantFrom('*/*', 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json', 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,*/*', 'application/vnd.kubernetes.protobuf', 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'),
+  'content-type': fc.constantFrom(
+    'application/json',
+    'application/json',
+    'application/yaml',
+    'application/vnd.kubernetes.protobuf',
+    'text/plain',
+  ),
+  'accept': fc.constantFrom(
+    '*/*',
+    'application/json;as=Table;v=v1;g=meta.k8s.io,application/json',
+    'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,*/*',
+    'application/vnd.kubernetes.protobuf',
+    'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList',
+  ),
 }, { noNullPrototype: true })
 const query = fc.array(parameter, { maxLength: 2 }).map(all => all.length ? `?${all.join('&')}` : '')
 
@@ -60,44 +145,164 @@ const query = fc.array(parameter, { maxLength: 2 }).map(all => all.length ? `?${
 const usual = fc.record({
   type: fc.constantFrom(...resourceTypes),
   name,
-  part: fc.constantFrom('', '', '', '', '/', '/status', '/scale', '/log', '/exec', '/proxy/', '/proxy/a/b', '/binding', '/eviction', '/finalize', '/token', '/ephemeralcontainers', '/none'),
-  action: fc.constantFrom('create', 'create', 'create', 'create', 'get', 'list', 'update', 'patch', 'merge', 'delete', 'delete all'),
+  part: fc.constantFrom(
+    '',
+    '',
+    '',
+    '',
+    '/',
+    '/status',
+    '/scale',
+    '/log',
+    '/exec',
+    '/proxy/',
+    '/proxy/a/b',
+    '/binding',
+    '/eviction',
+    '/finalize',
+    '/token',
+    '/ephemeralcontainers',
+    '/none',
+  ),
+  action: fc.constantFrom(
+    'create',
+    'create',
+    'create',
+    'create',
+    'get',
+    'list',
+    'update',
+    'patch',
+    'merge',
+    'delete',
+    'delete all',
+  ),
   bends: fc.array(fc.tuple(fc.array(fc.nat(9), { minLength: 1, maxLength: 8 }), odd), { maxLength: 2 }),
   query: fc.oneof({ weight: 2, arbitrary: fc.constant('') }, query),
   headers,
 }).map(({ type, name, part, action, bends, query, headers }): AnyRequest => {
-  const all = `/${type.group ? `apis/${type.group}` : 'api'}/${type.version}/${type.namespaced ? 'namespaces/default/' : ''}${type.resource}`
+  const all
+    = `/${type.group ? `apis/${type.group}` : 'api'}/${type.version}/${type.namespaced ? 'namespaces/default/' : ''}`
+      + `${type.resource}`
   const one = `${all}/${name}${part}`
-  const object = bends.reduce<unknown>((whole, [way, value]) => bent(whole, way, value), { metadata: { name, labels: { app: 'x' } }, ...good[type.resource] })
+  const object = bends.reduce<unknown>((whole, [way, value]) => bent(whole, way, value), {
+    metadata: { name, labels: { app: 'x' } },
+    ...good[type.resource],
+  })
   const json = { ...headers, 'content-type': 'application/json' }
   switch (action) {
-    case 'create': return { method: 'POST', path: all + query, headers: json, body: JSON.stringify(object) }
-    case 'update': return { method: 'PUT', path: one + query, headers: json, body: JSON.stringify(object) }
-    case 'patch': return { method: 'PATCH', path: one + query, headers: { ...headers, 'content-type': 'application/strategic-merge-patch+json' }, body: JSON.stringify(object) }
-    case 'merge': return { method: 'PATCH', path: one + query, headers: { ...headers, 'content-type': 'application/merge-patch+json' }, body: JSON.stringify(object) }
-    case 'list': return { method: 'GET', path: all + query, headers }
-    case 'get': return { method: 'GET', path: one + query, headers }
-    case 'delete all': return { method: 'DELETE', path: all + query, headers }
-    default: return { method: 'DELETE', path: one + query, headers }
+    case 'create':
+      return { method: 'POST', path: all + query, headers: json, body: JSON.stringify(object) }
+    case 'update':
+      return { method: 'PUT', path: one + query, headers: json, body: JSON.stringify(object) }
+    case 'patch':
+      return {
+        method: 'PATCH',
+        path: one + query,
+        headers: { ...headers, 'content-type': 'application/strategic-merge-patch+json' },
+        body: JSON.stringify(object),
+      }
+    case 'merge':
+      return {
+        method: 'PATCH',
+        path: one + query,
+        headers: { ...headers, 'content-type': 'application/merge-patch+json' },
+        body: JSON.stringify(object),
+      }
+    case 'list':
+      return { method: 'GET', path: all + query, headers }
+    case 'get':
+      return { method: 'GET', path: one + query, headers }
+    case 'delete all':
+      return { method: 'DELETE', path: all + query, headers }
+    default:
+      return { method: 'DELETE', path: one + query, headers }
   }
 })
 
-const group = fc.constantFrom('/api/v1', '/api/v2', '/apis/apps/v1', '/apis/apps/v1beta1', '/apis/none.example/v1', '/apis/authorization.k8s.io/v1', '/apis/events.k8s.io/v1', '/apis/autoscaling/v2', '/apis/metrics.k8s.io/v1beta1')
-const resource = fc.constantFrom('pods', 'deployments', 'events', 'bindings', 'componentstatuses', 'horizontalpodautoscalers', 'pod', 'selfsubjectaccessreviews', 'tokenreviews')
+const group = fc.constantFrom(
+  '/api/v1',
+  '/api/v2',
+  '/apis/apps/v1',
+  '/apis/apps/v1beta1',
+  '/apis/none.example/v1',
+  '/apis/authorization.k8s.io/v1',
+  '/apis/events.k8s.io/v1',
+  '/apis/autoscaling/v2',
+  '/apis/metrics.k8s.io/v1beta1',
+)
+const resource = fc.constantFrom(
+  'pods',
+  'deployments',
+  'events',
+  'bindings',
+  'componentstatuses',
+  'horizontalpodautoscalers',
+  'pod',
+  'selfsubjectaccessreviews',
+  'tokenreviews',
+)
 const path = fc.oneof(
-  fc.tuple(group, fc.constantFrom('', '/watch', '/namespaces/default', '/namespaces/x', '/namespaces/'), resource, name).map(parts => parts.join('/').replaceAll(/\/+(?=\/)/g, '')),
-  fc.constantFrom('/', '/api', '/apis', '/api/', '/apis/apps', '/version', '/healthz', '/livez?verbose', '/readyz/x', '/metrics', '/openapi/v2', '/openapi/v3', '/openapi/v3/api/v1', '/openapi/v3/x', '/logs/', '/.well-known/openid-configuration', '/favicon.ico'),
+  fc
+    .tuple(group, fc.constantFrom('', '/watch', '/namespaces/default', '/namespaces/x', '/namespaces/'), resource, name)
+    .map(parts => parts.join('/').replaceAll(/\/+(?=\/)/g, '')),
+  fc.constantFrom(
+    '/',
+    '/api',
+    '/apis',
+    '/api/',
+    '/apis/apps',
+    '/version',
+    '/healthz',
+    '/livez?verbose',
+    '/readyz/x',
+    '/metrics',
+    '/openapi/v2',
+    '/openapi/v3',
+    '/openapi/v3/api/v1',
+    '/openapi/v3/x',
+    '/logs/',
+    '/.well-known/openid-configuration',
+    '/favicon.ico',
+  ),
   fc.array(name, { maxLength: 7 }).map(words => `/api/${words.join('/')}`),
 )
-const patch = fc.array(fc.record({ op: fc.constantFrom('add', 'remove', 'replace', 'test', 'move', 'none'), path: fc.constantFrom('', '/', '/spec', '/spec/replicas', '/metadata/labels/a', '/-'), value: odd }), { maxLength: 2 })
+const patch = fc.array(
+  fc.record({
+    op: fc.constantFrom('add', 'remove', 'replace', 'test', 'move', 'none'),
+    path: fc.constantFrom('', '/', '/spec', '/spec/replicas', '/metadata/labels/a', '/-'),
+    value: odd,
+  }),
+  { maxLength: 2 },
+)
 const body = fc.oneof(
   patch.map(each => JSON.stringify(each)),
-  fc.constantFrom('', '{', '[]', 'null', '"x"', 'a: b', 'a: &a [*a]', '{"kind":"DeleteOptions","apiVersion":"v1"}', '{"metadata":{"name":"x","name":"y"}}', '\0'),
+  fc.constantFrom(
+    '',
+    '{',
+    '[]',
+    'null',
+    '"x"',
+    'a: b',
+    'a: &a [*a]',
+    '{"kind":"DeleteOptions","apiVersion":"v1"}',
+    '{"metadata":{"name":"x","name":"y"}}',
+    '\0',
+  ),
   fc.uint8Array({ maxLength: 40 }).map(bytes => Uint8Array.from([0x6B, 0x38, 0x73, 0, ...bytes])),
 )
 
 /** What nobody sends on purpose. */
-const strange = fc.record({ method: fc.constantFrom('GET', 'GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'), path: fc.tuple(path, query).map(([path, query]) => path.includes('?') ? path : path + query), headers, body })
-  .map(({ body, ...request }): AnyRequest => ({ ...request, ...(!['GET', 'HEAD', 'OPTIONS'].includes(request.method) && { body }) }))
+const strange = fc
+  .record({
+    method: fc.constantFrom('GET', 'GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'),
+    path: fc.tuple(path, query).map(([path, query]) => (path.includes('?') ? path : path + query)),
+    headers,
+    body,
+  })
+  .map(({ body, ...request }): AnyRequest => ({
+    ...request,
+    ...(!['GET', 'HEAD', 'OPTIONS'].includes(request.method) && { body }),
+  }))
 
 export const anyRequest: fc.Arbitrary<AnyRequest> = fc.oneof({ weight: 3, arbitrary: usual }, strange)

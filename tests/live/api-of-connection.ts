@@ -6,10 +6,13 @@ import type { Api } from '../../cluster/kubectl/api.ts'
 import { Refused } from '../../cluster/kubectl/complaint.ts'
 
 /**
- * A connection as the command line wants it. `wake` is called after something was sent, so that the cluster runs on; `sleep` waits
- * for ms of the cluster's time.
+ * A connection as the command line wants it. `wake` is called after something was sent, so that the cluster runs on;
+ * `sleep` waits for ms of the cluster's time.
  */
-export function apiOf(connection: Connection, { now, sleep, wake = () => {} }: Pick<Api, 'now' | 'sleep'> & { wake?: () => void }): Api {
+export function apiOf(
+  connection: Connection,
+  { now, sleep, wake = () => {} }: Pick<Api, 'now' | 'sleep'> & { wake?: () => void },
+): Api {
   return {
     now,
     sleep,

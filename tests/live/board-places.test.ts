@@ -11,46 +11,65 @@ import { translator } from '../../src/locales/translate.ts'
 import { playRunning } from '../../src/scenes/play.ts'
 import nodeLost from '../../talk/scenes/node-lost.ts'
 
-it.each([400, 800, 1_200, 1_600, 2_000, 3_000, 5_000])('a node that comes back has its card on the board, whatever took its place meanwhile (%i ms)', (time) => {
-  const { frames, clusters } = playRunning(nodeLost)
-  const cluster = fromText(clusters[1]!)
-  const sight = look(cluster, frames[1])
-  const paint = painter(frames, translator('en', readMessages('en')), false)
-  let drawn = paint(sight.board, [], 0)
-  const run = (ms: number) => {
-    for (const end = cluster.now + ms; cluster.now < end;) {
-      pass(cluster, 200)
-      if (lookAgain(cluster, sight))
-        drawn = paint(sight.board, [], drawn.drawing.index + 1)
+it.each([400, 800, 1_200, 1_600, 2_000, 3_000, 5_000])(
+  'a node that comes back has its card on the board, whatever took its place meanwhile (%i ms)',
+  (time) => {
+    const { frames, clusters } = playRunning(nodeLost)
+    const cluster = fromText(clusters[1]!)
+    const sight = look(cluster, frames[1])
+    const paint = painter(frames, translator('en', readMessages('en')), false)
+    let drawn = paint(sight.board, [], 0)
+    const run = (ms: number) => {
+      for (const end = cluster.now + ms; cluster.now < end;) {
+        pass(cluster, 200)
+        if (lookAgain(cluster, sight))
+          drawn = paint(sight.board, [], drawn.drawing.index + 1)
+      }
     }
-  }
-  for (const replicas of [1, 2]) {
-    kubectl(cluster, { method: 'PATCH', path: '/apis/apps/v1/namespaces/default/deployments/web', headers: { 'content-type': 'application/merge-patch+json' }, body: { spec: { replicas } } })
-    run(time)
-  }
-  switchNode(cluster, 'node-2', 'start').forEach(each => operate(cluster, each))
-  run(20_000)
-  expect(drawn.drawing.parts.map(({ id }) => id)).toContain('Node/node-2')
-})
+    for (const replicas of [1, 2]) {
+      kubectl(cluster, {
+        method: 'PATCH',
+        path: '/apis/apps/v1/namespaces/default/deployments/web',
+        headers: { 'content-type': 'application/merge-patch+json' },
+        body: { spec: { replicas } },
+      })
+      run(time)
+    }
+    switchNode(cluster, 'node-2', 'start').forEach(each => operate(cluster, each))
+    run(20_000)
+    expect(drawn.drawing.parts.map(({ id }) => id)).toContain('Node/node-2')
+  },
+)
 
-it.each(['en', 'fr'] as const)('who works stands in the picture with a name, idle or not, also who comes later (%s)', (language) => {
-  const { frames, clusters } = playRunning(nodeLost)
-  const cluster = fromText(clusters[1]!)
-  const sight = look(cluster, frames[1])
-  const paint = painter(frames, translator(language, readMessages(language)), false)
-  kubectl(cluster, { method: 'PATCH', path: '/apis/apps/v1/namespaces/default/deployments/web', headers: { 'content-type': 'application/merge-patch+json' }, body: { spec: { replicas: 5 } } })
-  const seen = new Set<string>()
-  for (let index = 0; index < 100; index++) {
-    pass(cluster, 200)
-    if (!lookAgain(cluster, sight))
-      continue
-    const { parts } = paint(sight.board, [], index).drawing
-    for (const { id, x, w, marks } of parts.filter(({ id }) => id.endsWith('-controller') || id === 'kube-scheduler')) {
-      expect(x, id).toBeGreaterThanOrEqual(0)
-      expect(x + w, id).toBeLessThanOrEqual(picture.width)
-      expect(marks, id).toContain('<text')
-      seen.add(id)
+it.each(['en', 'fr'] as const)(
+  'who works stands in the picture with a name, idle or not, also who comes later (%s)',
+  (language) => {
+    const { frames, clusters } = playRunning(nodeLost)
+    const cluster = fromText(clusters[1]!)
+    const sight = look(cluster, frames[1])
+    const paint = painter(frames, translator(language, readMessages(language)), false)
+    kubectl(cluster, {
+      method: 'PATCH',
+      path: '/apis/apps/v1/namespaces/default/deployments/web',
+      headers: { 'content-type': 'application/merge-patch+json' },
+      body: { spec: { replicas: 5 } },
+    })
+    const seen = new Set<string>()
+    for (let index = 0; index < 100; index++) {
+      pass(cluster, 200)
+      if (!lookAgain(cluster, sight))
+        continue
+      const { parts } = paint(sight.board, [], index).drawing
+      const workers = parts.filter(
+        ({ id }) => id.endsWith('-controller') || id === 'kube-scheduler',
+      )
+      for (const { id, x, w, marks } of workers) {
+        expect(x, id).toBeGreaterThanOrEqual(0)
+        expect(x + w, id).toBeLessThanOrEqual(picture.width)
+        expect(marks, id).toContain('<text')
+        seen.add(id)
+      }
     }
-  }
-  expect([...seen]).toContain('deployment-controller')
-})
+    expect([...seen]).toContain('deployment-controller')
+  },
+)

@@ -7,7 +7,10 @@ import { eagerApi, newCluster } from './kubectl-session.ts'
 
 const cluster = newCluster()
 const { api } = eagerApi(cluster, connect(cluster))
-const switches: Switch[] = [{ id: 'scheduler', isNode: false, state: 'on' }, { id: 'node-1', isNode: true, state: 'off' }]
+const switches: Switch[] = [
+  { id: 'scheduler', isNode: false, state: 'on' },
+  { id: 'node-1', isNode: true, state: 'off' },
+]
 
 it.each([
   ['sto', 'stop '],

@@ -8,10 +8,15 @@ const documentOf = (path: string) => openApi(path)!.body as Doc
 
 it('each field of each kind that the cluster keeps says what it is for: node src/cli/develop/descriptions.ts', async () => {
   const describe = await loadDescriptions()
-  const paths = new Set(resourceTypes.map(({ group, version }) => `/openapi/v3/${group ? `apis/${group}` : 'api'}/${version}`))
+  const paths = new Set(
+    resourceTypes.map(({ group, version }) => `/openapi/v3/${group ? `apis/${group}` : 'api'}/${version}`),
+  )
   const silent = [...paths].flatMap((path) => {
     const { components: { schemas } } = describe(path, documentOf(path))
-    return Object.entries<Doc>(schemas).flatMap(([name, { properties = {} }]) => Object.entries<Doc>(properties).filter(([, { description }]) => !description).map(([field]) => `${name}.${field}`))
+    return Object.entries<Doc>(schemas).flatMap(([name, { properties = {} }]) =>
+      Object.entries<Doc>(properties)
+        .filter(([, { description }]) => !description)
+        .map(([field]) => `${name}.${field}`))
   })
   // This one has no text upstream either.
   expect(silent).toEqual(['IngressRule.http'])

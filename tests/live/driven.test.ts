@@ -24,7 +24,11 @@ function scaled(replicas: number) {
   return {
     method: 'PATCH',
     path: `${deployment}?fieldManager=kubectl`,
-    headers: { 'content-type': 'application/merge-patch+json', 'kubectl-command': 'kubectl scale', 'kubectl-session': 'x' },
+    headers: {
+      'content-type': 'application/merge-patch+json',
+      'kubectl-command': 'kubectl scale',
+      'kubectl-session': 'x',
+    },
     body: JSON.stringify({ spec: { replicas } }),
   }
 }
@@ -48,7 +52,10 @@ it('ends a watch when somebody goes back: what it told hasn’t happened', async
   const events: WatchEvent[] = []
   let isOver = false
   driver.setPace(10)
-  line.open({ method: 'GET', path: '/api/v1/namespaces/default/pods?watch=true' }, { answer: () => {}, event: event => events.push(event), end: () => isOver = true })
+  line.open(
+    { method: 'GET', path: '/api/v1/namespaces/default/pods?watch=true' },
+    { answer: () => {}, event: event => events.push(event), end: () => (isOver = true) },
+  )
   await expect.poll(() => events.length).toBeGreaterThanOrEqual(3)
   expect(isOver).toBe(false)
   driver.goTo(driver.run.history.actions[0]!.at - 1)
@@ -79,22 +86,40 @@ it('goes on at once to the next thing that happens: a node that has fallen silen
   }
 })
 
-it.skipIf(spawnSync(program, ['version', '--client']).status !== 0)('tells kubectl which slide to open as long as none shows the cluster', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'podium-slides-'))
-  const kubeconfig = join(folder, 'config')
-  const { answer, close } = await serveSlides(kubeconfig, () => {}, () => [4, 8])
-  const getNodes = () => new Promise<string>(resolve => execFile(program, ['get', 'nodes', '-o', 'name'], { env: { HOME: folder, KUBECONFIG: kubeconfig } }, (_, output, errors) => resolve(output + errors)))
-  const advice = 'Error from server (ServiceUnavailable): the slides show no cluster yet: open one with a scene or a task (4, 8) and press t there\n'
-  try {
-    expect(await getNodes()).toBe(advice)
-    const cluster = gzipSync(toText(running())).toString('base64')
-    await answer({ call: 1, name: 'begin', given: { beginning: { name: 'the-board/2', cluster, frames: [], step: 2 }, language: 'en', isTall: false } }, () => {})
-    expect(await getNodes()).toContain('node/node-1')
-    await answer({ call: 2, name: 'leave', given: 'the-board/2' }, () => {})
-    expect(await getNodes()).toBe(advice)
-  }
-  finally {
-    await close()
-    rmSync(folder, { recursive: true })
-  }
-})
+it.skipIf(spawnSync(program, ['version', '--client']).status !== 0)(
+  'tells kubectl which slide to open as long as none shows the cluster',
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'podium-slides-'))
+    const kubeconfig = join(folder, 'config')
+    const { answer, close } = await serveSlides(kubeconfig, () => {}, () => [4, 8])
+    const getNodes = () =>
+      new Promise<string>(resolve =>
+        execFile(
+          program,
+          ['get', 'nodes', '-o', 'name'],
+          { env: { HOME: folder, KUBECONFIG: kubeconfig } },
+          (_, output, errors) => resolve(output + errors),
+        ))
+    const advice = 'Error from server (ServiceUnavailable): the slides show no cluster yet: '
+      + 'open one with a scene or a task (4, 8) and press t there\n'
+    try {
+      expect(await getNodes()).toBe(advice)
+      const cluster = gzipSync(toText(running())).toString('base64')
+      await answer(
+        {
+          call: 1,
+          name: 'begin',
+          given: { beginning: { name: 'the-board/2', cluster, frames: [], step: 2 }, language: 'en', isTall: false },
+        },
+        () => {},
+      )
+      expect(await getNodes()).toContain('node/node-1')
+      await answer({ call: 2, name: 'leave', given: 'the-board/2' }, () => {})
+      expect(await getNodes()).toBe(advice)
+    }
+    finally {
+      await close()
+      rmSync(folder, { recursive: true })
+    }
+  },
+)

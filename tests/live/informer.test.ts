@@ -33,11 +33,16 @@ it.runIf(client)('shows an informer every change once', async () => {
   config.loadFromFile(join(folder, 'config'))
   const api = config.makeApiClient(CoreV1Api)
   const namespace = 'default'
-  const write = (name: string, color: string) => api.replaceNamespacedConfigMap({ name, namespace, body: { metadata: { name }, data: { color } } })
+  const write = (name: string, color: string) =>
+    api.replaceNamespacedConfigMap({ name, namespace, body: { metadata: { name }, data: { color } } })
   await api.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'before' }, data: { color: 'red' } } })
 
   const seen: string[] = []
-  const informer = makeInformer<V1ConfigMap>(config, `/api/v1/namespaces/${namespace}/configmaps`, () => api.listNamespacedConfigMap({ namespace }) as Promise<KubernetesListObject<V1ConfigMap>>)
+  const informer = makeInformer<V1ConfigMap>(
+    config,
+    `/api/v1/namespaces/${namespace}/configmaps`,
+    () => api.listNamespacedConfigMap({ namespace }) as Promise<KubernetesListObject<V1ConfigMap>>,
+  )
   for (const event of ['add', 'update', 'delete'] as const)
     informer.on(event, ({ metadata, data }) => seen.push([event, metadata!.name, data?.color].join(' ')))
   await informer.start()

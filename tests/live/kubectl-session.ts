@@ -182,14 +182,20 @@ export const session: readonly Typed[] = script.trim().split('\n').reduce<Typed[
 /** ms of the cluster's time between two commands. */
 const between = 8_000
 
-/** The time to which a cluster runs before the next command: a little after a full second, so that no age changes while it runs. */
+/**
+ * The time to which a cluster runs before the next command:
+ * a little after a full second, so that no age changes while it runs.
+ */
 export function settle(cluster: Simulation): void {
   const { epoch } = apiServerOf(cluster)
   const next = Math.ceil((epoch + cluster.now + between) / 1_000) * 1_000 + 100
   runTo(cluster, clusterHandlers, next - epoch)
 }
 
-/** Time that goes on only while somebody waits, and then without delay. Who asks again and again for longer than `patience` makes it go on too. */
+/**
+ * Time that goes on only while somebody waits, and then without delay.
+ * Who asks again and again for longer than `patience` makes it go on too.
+ */
 function eager(patience: number): Clock {
   return (cluster, connection) => {
     let timer: NodeJS.Timeout | undefined
@@ -243,7 +249,10 @@ export function eagerApi(cluster: Simulation, connection: Connection): { api: Ap
   return { api, stop }
 }
 
-/** An output without what differs from run to run: ages, times, uids, drawn names and addresses; then widths and order don't count either. */
+/**
+ * An output without what differs from run to run: ages, times, uids, drawn names and addresses;
+ * then widths and order don't count either.
+ */
 export function comparable(output: string): string {
   return output
     .replaceAll(/\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g, 'UID')

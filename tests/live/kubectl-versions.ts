@@ -1,6 +1,6 @@
 /**
- * Where kubectl 1.36 speaks otherwise than 1.34, which is what package archives have. The words are the client's own, whatever the cluster
- * answers; each is brought to what both versions have.
+ * Where kubectl 1.36 speaks otherwise than 1.34, which is what package archives have.
+ * The words are the client's own, whatever the cluster answers; each is brought to what both versions have.
  */
 const differences: readonly [words: RegExp, both: string][] = [
   // Only 1.34 says these.
@@ -25,5 +25,8 @@ const events = /^Events:.*\n(?:[ \t].*\n?)*/gm
 export function inBothVersions(text: string): string {
   // Of several objects described together only the older one tells events.
   const several = (text.match(/^Name: /gm)?.length ?? 0) > 1
-  return differences.reduce((all, [words, both]) => all.replaceAll(words, both), several ? text.replaceAll(events, '') : text)
+  return differences.reduce(
+    (all, [words, both]) => all.replaceAll(words, both),
+    several ? text.replaceAll(events, '') : text,
+  )
 }

@@ -13,7 +13,9 @@ import { comparable, eagerApi, eagerClock, newCluster, session, settle } from '.
 import { inBothVersions } from './kubectl-versions.ts'
 import { hasKubectl, kubectlFor, runWithKubectl } from './real-kubectl.ts'
 
-const recorded: Printed[] = JSON.parse(readFileSync(new URL('../fixtures/kubectl/session.json', import.meta.url), 'utf8'))
+const recorded: Printed[] = JSON.parse(
+  readFileSync(new URL('../fixtures/kubectl/session.json', import.meta.url), 'utf8'),
+)
 
 async function inPage(api: Api, { line, input }: Typed): Promise<Printed> {
   const printed = { line, output: '', errors: '', code: 0 }
@@ -23,7 +25,13 @@ async function inPage(api: Api, { line, input }: Typed): Promise<Printed> {
   return printed
 }
 
-const withoutChance = ({ output, errors, ...rest }: Printed) => ({ ...rest, output: comparable(inBothVersions(output)), errors: comparable(inBothVersions(errors)) })
+function withoutChance({ output, errors, ...rest }: Printed) {
+  return {
+    ...rest,
+    output: comparable(inBothVersions(output)),
+    errors: comparable(inBothVersions(errors)),
+  }
+}
 
 describe('the page\'s command line prints what the real kubectl printed', () => {
   const cluster = newCluster()
@@ -56,7 +64,9 @@ describe('for beginners, the page\'s command line', () => {
   it.each(['kubectl', 'kubectl help', 'k --help'])('says what it knows: %s', async (line) => {
     const { output, code } = await inPage(api, { line })
     expect(code).toBe(0)
-    const possible = Object.keys(commands).map(name => name.split(' ')[0]!).filter(name => !['exec', 'port-forward', 'top', 'edit'].includes(name))
+    const possible = Object.keys(commands)
+      .map(name => name.split(' ')[0]!)
+      .filter(name => !['exec', 'port-forward', 'top', 'edit'].includes(name))
     for (const name of possible)
       expect(output).toContain(name)
   })
@@ -143,13 +153,19 @@ describe.skipIf(!hasKubectl)('a real kubectl and the page on one cluster', () =>
     const outputs = await runWithKubectl(look)
     expect(pairs.length).toBeGreaterThan(40)
     expect(pairs.map(([page]) => page)).toEqual(pairs.map(([, real]) => real))
-    expect(outputs.map(withoutChance), 'tests/live/record-kubectl.ts writes them anew').toEqual(recorded.map(withoutChance))
+    expect(outputs.map(withoutChance), 'tests/live/record-kubectl.ts writes them anew').toEqual(
+      recorded.map(withoutChance),
+    )
   }, 300_000)
 
   it.each([
     ['auth can-i delete pods --as alice', '', /^no$/m],
     ['get things', '', /^error: the server doesn't have a resource type "things"$/m],
-    ['apply -f -', 'apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web }\nspec: { replicsa: 3 }\n', /strict decoding error: unknown field "spec.replicsa"/],
+    [
+      'apply -f -',
+      'apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web }\nspec: { replicsa: 3 }\n',
+      /strict decoding error: unknown field "spec.replicsa"/,
+    ],
   ])('%s is answered too, which the page leaves to it', async (line, input, answer) => {
     const served = await serveCluster(newCluster(), { clock: eagerClock })
     const kubectl = kubectlFor(served)

@@ -2,8 +2,9 @@ import type { Pod } from '../../cluster/objects.ts'
 import type { Simulation } from '../../cluster/simulation.ts'
 import type { TracedMessage } from '../../cluster/trace.ts'
 /**
- * The lab of the talk, typed again from its first command to its last on one cluster of three nodes: what the articles print is what it
- * answers. After a change of the session, copy what this test received into snippets/ and both articles.
+ * The lab of the talk, typed again from its first command to its last on one cluster of three nodes:
+ * what the articles print is what it answers.
+ * After a change of the session, copy what this test received into snippets/ and both articles.
  */
 import type { Acts } from '../../src/components/lab/sessions.ts'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -47,7 +48,12 @@ const file = read('snippets/web.yaml').replace(/.*\n$/, '')
 function laptop(): Simulation {
   const cluster = startCluster({
     nodes: ['minikube', 'minikube-m02', 'minikube-m03'].map(node => ({ node })),
-    drawn: { names: { 'web-7887448d46-': ['fvqk5', '8xgrh', 'bhr6v', 'n4r6l', 'mkhjv', 'w795p', 'k7qlt'], 'web-57958fdcd-': ['6tj7m'] } },
+    drawn: {
+      names: {
+        'web-7887448d46-': ['fvqk5', '8xgrh', 'bhr6v', 'n4r6l', 'mkhjv', 'w795p', 'k7qlt'],
+        'web-57958fdcd-': ['6tj7m'],
+      },
+    },
   })
   create(cluster, `
 apiVersion: v1
@@ -60,20 +66,49 @@ spec: { selector: { k8s-app: kube-dns }, ports: [{ name: dns, port: 53, protocol
 
 /** Who acted, as the cluster's own messages tell, and which pods are there now. */
 function actsOf(messages: TracedMessage[], cluster: Simulation): Acts {
-  const requests = messages.filter(({ kind, to }) => kind === 'Request' && to === 'kube-apiserver').map(({ from, summary }) => ({ from, verb: String(summary.verb), resource: String(summary.resource), name: String(summary.name) }))
-  const count = (who: string, verb: string, ...resources: string[]) => requests.filter(request => request.from.split('/')[0] === who && request.verb === verb && resources.includes(request.resource)).length
+  const requests = messages
+    .filter(({ kind, to }) => kind === 'Request' && to === 'kube-apiserver')
+    .map(({ from, summary }) => ({
+      from,
+      verb: String(summary.verb),
+      resource: String(summary.resource),
+      name: String(summary.name),
+    }))
+  const count = (who: string, verb: string, ...resources: string[]) =>
+    requests.filter(
+      request => request.from.split('/')[0] === who && request.verb === verb && resources.includes(request.resource),
+    ).length
   const [created, deleted] = [count('kubectl', 'create', 'deployments'), count('kubectl', 'delete', 'pods')]
   const changed = count('kubectl', 'patch', 'deployments', 'nodes')
   // An eviction is posted to the pod that has to go.
   const evicted = count('kubectl', 'create', 'pods')
-  const news = { Deployment: created, ReplicaSet: count('kube-controller-manager', 'create', 'replicasets'), pod: count('kube-controller-manager', 'create', 'pods') }
+  const news = {
+    Deployment: created,
+    ReplicaSet: count('kube-controller-manager', 'create', 'replicasets'),
+    pod: count('kube-controller-manager', 'create', 'pods'),
+  }
   const pods = list<Pod>(cluster, 'pods').filter(({ metadata }) => metadata.namespace === 'default')
   const isReady = (name?: string) => pods.some(pod => pod.metadata.name === name && isReadyPod(pod))
-  const placed = requests.filter(({ from, resource }) => from === 'kube-scheduler' && resource === 'pods/binding').map(({ name }) => name)
-  const kubelets = { stop: count('kubelet', 'delete', 'pods'), start: placed.filter(isReady).length, fail: placed.filter(name => !isReady(name)).length }
+  const placed = requests
+    .filter(({ from, resource }) => from === 'kube-scheduler' && resource === 'pods/binding')
+    .map(({ name }) => name)
+  const kubelets = {
+    stop: count('kubelet', 'delete', 'pods'),
+    start: placed.filter(isReady).length,
+    fail: placed.filter(name => !isReady(name)).length,
+  }
   const ready = pods.filter(({ metadata }) => isReady(metadata.name)).length
-  const some = <T extends object>(counts: T) => Object.fromEntries(Object.entries(counts).filter(([, value]) => value > 0)) as Partial<T>
-  const kubectl: Acts['kubectl'] = created ? { does: 'creates', count: created } : deleted ? { does: 'deletes', count: deleted } : evicted ? { does: 'evicts', count: evicted } : changed ? { does: 'changes', count: changed } : { does: 'asks' }
+  const some = <T extends object>(counts: T) =>
+    Object.fromEntries(Object.entries(counts).filter(([, value]) => value > 0)) as Partial<T>
+  const kubectl: Acts['kubectl'] = created
+    ? { does: 'creates', count: created }
+    : deleted
+      ? { does: 'deletes', count: deleted }
+      : evicted
+        ? { does: 'evicts', count: evicted }
+        : changed
+          ? { does: 'changes', count: changed }
+          : { does: 'asks' }
   return {
     kubectl,
     ...Object.keys(some(news)).length && { created: some(news) },
@@ -101,7 +136,8 @@ describe('the lab', () => {
     for (const { command } of typed) {
       pass(cluster, pause)
       const printed: string[] = []
-      await run(command.includes('web.yaml') ? `${command.replace('web.yaml', '-')}\n${file}` : command, api, text => printed.push(text))
+      await run(command.includes('web.yaml') ? `${command.replace('web.yaml', '-')}\n${file}` : command, api, text =>
+        printed.push(text))
       answered.push({ command, answer: printed.join('\n').trimEnd() })
     }
     stop()
@@ -114,8 +150,13 @@ describe('the lab', () => {
     const found: Acts[] = []
     for (const { command } of lab) {
       const from = cluster.trace.at(-1)!.id
-      if (command !== 'cluster-info')
-        await run(command.includes('web.yaml') ? `${command.replace('web.yaml', '-')}\n${file}` : command, api, () => {})
+      if (command !== 'cluster-info') {
+        await run(
+          command.includes('web.yaml') ? `${command.replace('web.yaml', '-')}\n${file}` : command,
+          api,
+          () => {},
+        )
+      }
       pass(cluster, pause)
       found.push(actsOf(cluster.trace.filter(({ id }) => id > from), cluster))
     }
@@ -144,7 +185,10 @@ describe('the lab', () => {
       await served.close()
     }
     // It colours its addresses, and an age may be a second more.
-    const plain = ({ command, answer }: Exchange) => ({ command, answer: inBothVersions(stripVTControlCharacters(answer)).replaceAll(/\b(?:\d+[ms]){1,2}$/gm, 'AGE') })
+    const plain = ({ command, answer }: Exchange) => ({
+      command,
+      answer: inBothVersions(stripVTControlCharacters(answer)).replaceAll(/\b(?:\d+[ms]){1,2}$/gm, 'AGE'),
+    })
     expect(answered.map(plain)).toEqual(lab.map(plain))
   }, 60_000)
 })

@@ -24,7 +24,14 @@ async function opened(text: string) {
   return found
 }
 
-const scaled = (replicas: number) => ({ method: 'PATCH', path: '/apis/apps/v1/namespaces/default/deployments/web', headers: { 'content-type': 'application/merge-patch+json' }, body: { spec: { replicas } } })
+function scaled(replicas: number) {
+  return {
+    method: 'PATCH',
+    path: '/apis/apps/v1/namespaces/default/deployments/web',
+    headers: { 'content-type': 'application/merge-patch+json' },
+    body: { spec: { replicas } },
+  }
+}
 
 /** The talk's cluster, in which somebody has stopped a node and scaled. */
 async function played(): Promise<Run> {
@@ -38,10 +45,14 @@ async function played(): Promise<Run> {
 }
 
 it('a link of the first format begins with the objects of then, and what was done is done again', async () => {
-  const { run, frame } = await opened(await readFile(join(import.meta.dirname, '../fixtures/released/61ca5fd.link.txt'), 'utf8'))
+  const { run, frame } = await opened(
+    await readFile(join(import.meta.dirname, '../fixtures/released/61ca5fd.link.txt'), 'utf8'),
+  )
   expect(run.history.actions.map(({ name }) => name)).toEqual(['start node-2', 'scale deployment web --replicas=4'])
   // The first three names were given before the link's beginning.
-  expect(pods(run)).toEqual(expect.arrayContaining(['web-5cc9cc9585-8xgrh', 'web-5cc9cc9585-bhr6v', 'web-5cc9cc9585-n4r6l']))
+  expect(pods(run)).toEqual(
+    expect.arrayContaining(['web-5cc9cc9585-8xgrh', 'web-5cc9cc9585-bhr6v', 'web-5cc9cc9585-n4r6l']),
+  )
   expect(pods(run)).toHaveLength(4)
   expect(frame.cards!.map(({ id }) => id)).toContain('Node/node-2')
   goTo(run, 0)
@@ -73,8 +84,17 @@ it('a link that would be too long leaves out events, then the past; then there i
   const run = await played()
   const add = (name: string, letters: number) => {
     // Digits of a root: nothing in them comes again, so that they can't be packed.
-    const text = Array.from({ length: letters }, (_, nth) => String.fromCharCode(97 + Math.floor(Math.sqrt(nth + 2) * 1e9) % 26)).join('')
-    request(run, { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: { text } } }, name)
+    const text = Array.from({ length: letters }, (_, nth) =>
+      String.fromCharCode(97 + (Math.floor(Math.sqrt(nth + 2) * 1e9) % 26))).join('')
+    request(
+      run,
+      {
+        method: 'POST',
+        path: '/api/v1/namespaces/default/configmaps',
+        body: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: { text } },
+      },
+      name,
+    )
   }
   const whole = await toLink(run, seen)
   add('large', Math.round((most - whole!.length) / 0.8))
@@ -89,8 +109,18 @@ it('says of a link that is cut, changed or too new what is wrong', async () => {
   const link = (await toLink(begin(atRest, restore((await beginningOf(atRest)).cluster)), seen))!
   const old = await readFile(join(import.meta.dirname, '../fixtures/released/61ca5fd.link.txt'), 'utf8')
   const other = link.at(-1) === 'A' ? 'B' : 'A'
-  for (const text of [link.slice(0, -1), link.slice(0, 20), `${link.slice(0, -1)}${other}`, old.slice(0, -9), old.slice(9), 'slide-3', '2.', btoa('{}')])
+  for (const text of [
+    link.slice(0, -1),
+    link.slice(0, 20),
+    `${link.slice(0, -1)}${other}`,
+    old.slice(0, -9),
+    old.slice(9),
+    'slide-3',
+    '2.',
+    btoa('{}'),
+  ]) {
     expect(await openLink(text), text).toBe('broken')
+  }
   expect(await openLink(`3.${link.slice(2)}`)).toBe('later')
 })
 

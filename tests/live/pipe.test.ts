@@ -20,7 +20,13 @@ it.each([
 })
 
 it('leaves a line alone that has no bar, or one that belongs to it', () => {
-  for (const line of ['kubectl get pods', 'kubectl get pods -l "a|b"', 'cat <<EOF | kubectl apply -f -\nkind: Pod\nEOF', 'kubectl apply -f -\nargs: [a | b]'])
+  for (const line of [
+    'kubectl get pods',
+    'kubectl get pods -l "a|b"',
+    'cat <<EOF | kubectl apply -f -\nkind: Pod\nEOF',
+    'kubectl apply -f -\nargs: [a | b]',
+  ]) {
     expect(pipeOf(line)).toBeUndefined()
+  }
   expect(() => pipeOf('kubectl get pods | awk 1')).toThrow('not modelled: | awk')
 })

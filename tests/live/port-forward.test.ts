@@ -1,4 +1,7 @@
-/** What a real kubectl does over connections that stay open: forwarded ports, copied files, and a program that one is attached to. */
+/**
+ * What a real kubectl does over connections that stay open:
+ * forwarded ports, copied files, and a program that one is attached to.
+ */
 import { Buffer } from 'node:buffer'
 import { spawn } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -27,15 +30,22 @@ describe.runIf(hasKubectlSince(31))('a real kubectl', () => {
   })
 
   /** Forwards a free port to one of the pod's, and asks it for these paths. */
-  async function forwarded(port: number, ...paths: string[]): Promise<{ answers: (string | undefined)[], said: string }> {
-    const child = spawn(program, ['port-forward', 'deploy/web', `:${port}`], { env: { HOME: kubectl.home, KUBECONFIG: join(kubectl.home, 'config') } })
+  async function forwarded(
+    port: number,
+    ...paths: string[]
+  ): Promise<{ answers: (string | undefined)[], said: string }> {
+    const child = spawn(program, ['port-forward', 'deploy/web', `:${port}`], {
+      env: { HOME: kubectl.home, KUBECONFIG: join(kubectl.home, 'config') },
+    })
     let said = ''
-    const local = await new Promise<string>(resolve => [child.stdout, child.stderr].forEach(stream => stream.on('data', (data: Buffer) => {
-      said += data
-      const [, found] = /Forwarding from 127.0.0.1:(\d+)/.exec(said) ?? []
-      if (found)
-        resolve(found)
-    })))
+    const local = await new Promise<string>(resolve =>
+      [child.stdout, child.stderr].forEach(stream =>
+        stream.on('data', (data: Buffer) => {
+          said += data
+          const [, found] = /Forwarding from 127.0.0.1:(\d+)/.exec(said) ?? []
+          if (found)
+            resolve(found)
+        })))
     const answers: (string | undefined)[] = []
     for (const path of paths)
       answers.push(await fetch(`http://127.0.0.1:${local}${path}`).then(async response => `${response.status} ${await response.text()}`, () => undefined))
@@ -47,7 +57,11 @@ describe.runIf(hasKubectlSince(31))('a real kubectl', () => {
 
   it('forwards a port, for one request after another', async () => {
     const { answers } = await forwarded(80, '/', '/nothing', '/index.html')
-    expect(answers.map(answer => answer?.match(/^\d+|<title>.*<\/title>/g))).toEqual([['200', '<title>Welcome to nginx!</title>'], ['404', '<title>404 Not Found</title>'], ['200', '<title>Welcome to nginx!</title>']])
+    expect(answers.map(answer => answer?.match(/^\d+|<title>.*<\/title>/g))).toEqual([
+      ['200', '<title>Welcome to nginx!</title>'],
+      ['404', '<title>404 Not Found</title>'],
+      ['200', '<title>Welcome to nginx!</title>'],
+    ])
   }, 60_000)
 
   it('says that nobody listens on a port', async () => {

@@ -30,7 +30,11 @@ export const hasKubectl: boolean = hasKubectlSince(34)
 export interface Printed { line: string, output: string, errors: string, code: number }
 
 /** Runs commands against a served cluster, with a home folder of its own. */
-export function kubectlFor(served: ServedCluster): { run: (typed: Typed, words?: string[]) => Promise<Printed>, home: string, close: () => void } {
+export function kubectlFor(served: ServedCluster): {
+  run: (typed: Typed, words?: string[]) => Promise<Printed>
+  home: string
+  close: () => void
+} {
   const home = mkdtempSync(join(tmpdir(), 'podium-kubectl-'))
   const config = join(home, 'config')
   writeKubeconfig(config, served)
@@ -47,7 +51,9 @@ export function kubectlFor(served: ServedCluster): { run: (typed: Typed, words?:
 }
 
 /** The whole session. `after` is called when a command has ended, before time goes on. */
-export async function runWithKubectl(after: (printed: Printed, cluster: Simulation) => Promise<void> = async () => {}): Promise<Printed[]> {
+export async function runWithKubectl(
+  after: (printed: Printed, cluster: Simulation) => Promise<void> = async () => {},
+): Promise<Printed[]> {
   const cluster = newCluster()
   const served = await serveCluster(cluster, { clock: eagerClock })
   const kubectl = kubectlFor(served)

@@ -19,7 +19,18 @@ it('follows the wall clock until it is stopped, and then for good', async () => 
 
 it('hears requests while so much happens that its clock is behind', async () => {
   const cluster = startCluster({ epoch: Date.now() - 60_000 })
-  kubectl(cluster, { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body: { metadata: { name: 'many' }, spec: { replicas: 300, selector: { matchLabels: { app: 'many' } }, template: { metadata: { labels: { app: 'many' } }, spec: { containers: [{ name: 'one', image: 'nginx' }] } } } } })
+  kubectl(cluster, {
+    method: 'POST',
+    path: '/apis/apps/v1/namespaces/default/deployments',
+    body: {
+      metadata: { name: 'many' },
+      spec: {
+        replicas: 300,
+        selector: { matchLabels: { app: 'many' } },
+        template: { metadata: { labels: { app: 'many' } }, spec: { containers: [{ name: 'one', image: 'nginx' }] } },
+      },
+    },
+  })
   // Each event takes a millisecond of this processor.
   let time = 0
   vi.spyOn(performance, 'now').mockImplementation(() => time += 1)

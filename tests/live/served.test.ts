@@ -35,26 +35,36 @@ interface Asking {
 }
 interface Answer { status: number, headers: Record<string, unknown>, body: string }
 
-/** Asks over HTTPS, trusting the cluster's own certificate alone. `line` is told each line as it comes, and says whether that was enough. */
-function ask(path: string, { headers = {}, method = 'GET', body, line = () => false, of = served, agent = false }: Asking = {}): Promise<Answer> {
+/**
+ * Asks over HTTPS, trusting the cluster's own certificate alone.
+ * `line` is told each line as it comes, and says whether that was enough.
+ */
+function ask(
+  path: string,
+  { headers = {}, method = 'GET', body, line = () => false, of = served, agent = false }: Asking = {},
+): Promise<Answer> {
   const text = typeof body === 'string' || body instanceof Uint8Array ? body : JSON.stringify(body)
   const length: Record<string, string> = text === undefined ? {} : { 'content-length': String(Buffer.byteLength(text)) }
   return new Promise((resolve, reject) => {
-    const sent = request(`${of.url}${path}`, { method, ca: of.certificate, headers: { ...length, ...headers }, servername: 'localhost', agent }, (response) => {
-      const answer: Answer = { status: response.statusCode!, headers: response.headers, body: '' }
-      // A watch ends when it is told to; nobody waits for it here.
-      if (agent && response.statusCode === 200 && /[?&]watch=|\/watch\//.test(path))
-        sent.destroy()
-      let rest = ''
-      response.on('data', (data) => {
-        answer.body += data
-        const lines = (rest + data).split('\n')
-        rest = lines.pop()!
-        if (lines.some(line))
+    const sent = request(
+      `${of.url}${path}`,
+      { method, ca: of.certificate, headers: { ...length, ...headers }, servername: 'localhost', agent },
+      (response) => {
+        const answer: Answer = { status: response.statusCode!, headers: response.headers, body: '' }
+        // A watch ends when it is told to; nobody waits for it here.
+        if (agent && response.statusCode === 200 && /[?&]watch=|\/watch\//.test(path))
           sent.destroy()
-      })
-      response.on('close', () => resolve(answer))
-    })
+        let rest = ''
+        response.on('data', (data) => {
+          answer.body += data
+          const lines = (rest + data).split('\n')
+          rest = lines.pop()!
+          if (lines.some(line))
+            sent.destroy()
+        })
+        response.on('close', () => resolve(answer))
+      },
+    )
     sent.on('error', error => 'code' in error && error.code === 'ECONNRESET' ? undefined : reject(error))
     sent.end(text)
   })
@@ -96,14 +106,18 @@ describe('who may ask a served cluster', () => {
     ['a link or a picture in a page', { 'sec-fetch-site': 'cross-site' }, 403],
     ['a page whose own name leads to this machine', { host: 'stranger.example' }, 403],
   ])('refuses %s', async (_, more, refused) => {
-    const { status, headers, body } = await ask('/api/v1/secrets', { headers: refused === 403 ? { ...own(), ...more } : more })
+    const { status, headers, body } = await ask('/api/v1/secrets', {
+      headers: refused === 403 ? { ...own(), ...more } : more,
+    })
     expect(status).toBe(refused)
     expect(JSON.parse(body).kind).toBe('Status')
     expect(Object.keys(headers).filter(name => name.startsWith('access-control-'))).toEqual([])
   })
 
   it('says which kubectl can be attached to a program', async () => {
-    const { status, body } = await ask('/api/v1/namespaces/default/pods/x/attach', { headers: { ...own(), connection: 'upgrade', upgrade: 'SPDY/3.1' } })
+    const { status, body } = await ask('/api/v1/namespaces/default/pods/x/attach', {
+      headers: { ...own(), connection: 'upgrade', upgrade: 'SPDY/3.1' },
+    })
     expect(status).toBe(501)
     expect(JSON.parse(body).message).toMatch(/^not modelled: attach .* kubectl 1.31/)
   })
@@ -111,11 +125,19 @@ describe('who may ask a served cluster', () => {
 
 it('runs a command in a container for whoever may ask, and nobody else', async () => {
   const container = { name: 'c', image: 'busybox', command: ['sleep', '600'] }
-  await ask('/api/v1/namespaces/default/pods', { method: 'POST', headers: own(), body: { metadata: { name: 'box' }, spec: { containers: [container] } } })
+  await ask('/api/v1/namespaces/default/pods', {
+    method: 'POST',
+    headers: own(),
+    body: { metadata: { name: 'box' }, spec: { containers: [container] } },
+  })
   settle(cluster)
   const said = (headers: Record<string, string>) => new Promise<string[]>((resolve) => {
     const parts: string[] = []
-    const socket = new WebSocket(`${served.url.replace('http', 'ws')}/api/v1/namespaces/default/pods/box/exec?command=sh&command=-c&command=${encodeURIComponent('hostname; exit 4')}&stdout=true`, 'v5.channel.k8s.io', { ca: served.certificate, headers })
+    const socket = new WebSocket(
+      `${served.url.replace('http', 'ws')}/api/v1/namespaces/default/pods/box/exec?command=sh&command=-c&command=${encodeURIComponent('hostname; exit 4')}&stdout=true`,
+      'v5.channel.k8s.io',
+      { ca: served.certificate, headers },
+    )
     socket.on('message', (data: Buffer) => parts.push(`${data[0]} ${data.subarray(1).toString()}`))
     socket.on('error', error => parts.push(error.message))
     socket.on('close', () => resolve(parts))
@@ -129,14 +151,19 @@ it('tells a watcher each change once, in order, and forgets who has hung up', as
   const path = '/api/v1/namespaces/default/configmaps'
   const { metadata } = JSON.parse((await ask(path, { headers: own() })).body)
   const seen: { type: string, object: { metadata: { name: string, resourceVersion: string } } }[] = []
-  const watching = ask(`${path}?watch=1&resourceVersion=${metadata.resourceVersion}`, { headers: own(), line: text => seen.push(JSON.parse(text)) === 6 })
+  const watching = ask(`${path}?watch=1&resourceVersion=${metadata.resourceVersion}`, {
+    headers: own(),
+    line: text => seen.push(JSON.parse(text)) === 6,
+  })
   for (const name of ['a', 'b']) {
     await ask(path, { headers: own(), method: 'POST', body: { metadata: { name } } })
     await ask(`${path}/${name}`, { headers: own(), method: 'PUT', body: { metadata: { name }, data: { a: '1' } } })
     await ask(`${path}/${name}`, { headers: own(), method: 'DELETE' })
   }
   await watching
-  expect(seen.map(({ type, object }) => `${type} ${object.metadata.name}`)).toEqual(['a', 'b'].flatMap(name => ['ADDED', 'MODIFIED', 'DELETED'].map(type => `${type} ${name}`)))
+  expect(seen.map(({ type, object }) => `${type} ${object.metadata.name}`)).toEqual(
+    ['a', 'b'].flatMap(name => ['ADDED', 'MODIFIED', 'DELETED'].map(type => `${type} ${name}`)),
+  )
   const versions = seen.map(({ object }) => Number(object.metadata.resourceVersion))
   expect(versions).toEqual([...new Set(versions)].sort((a, b) => a - b))
   await expect.poll(() => {
@@ -149,7 +176,8 @@ describe('a served cluster that follows the wall clock', () => {
   let other: ServedCluster
   // One connection for all, as client libraries have it.
   const agent = new Agent({ keepAlive: true })
-  const send = ({ path, headers, ...asked }: Omit<Asking, 'line'> & { path: string }) => ask(path, { ...asked, headers: { authorization: `Bearer ${other.token}`, ...headers }, of: other, agent })
+  const send = ({ path, headers, ...asked }: Omit<Asking, 'line'> & { path: string }) =>
+    ask(path, { ...asked, headers: { authorization: `Bearer ${other.token}`, ...headers }, of: other, agent })
   beforeAll(async () => {
     other = await serveCluster(running({ epoch: Date.now() - 60_000 }))
   })
@@ -172,20 +200,36 @@ describe('a served cluster that follows the wall clock', () => {
 
   it('leads to the program behind a Service, and says where there is none', async () => {
     const behind = (place: string) => send({ path: `/api/v1/namespaces/default/${place}` })
-    expect(await behind('services/web:80/proxy/')).toMatchObject({ status: 200, body: expect.stringContaining('<title>Welcome to nginx!</title>') })
-    expect(await behind('services/web:80/proxy/a/b/c?d=e')).toMatchObject({ status: 404, body: expect.stringContaining('nginx') })
-    expect(JSON.parse((await behind('services/web:81/proxy/')).body).message).toBe('no service port "81" found for service "web"')
+    expect(await behind('services/web:80/proxy/')).toMatchObject({
+      status: 200,
+      body: expect.stringContaining('<title>Welcome to nginx!</title>'),
+    })
+    expect(await behind('services/web:80/proxy/a/b/c?d=e')).toMatchObject({
+      status: 404,
+      body: expect.stringContaining('nginx'),
+    })
+    expect(JSON.parse((await behind('services/web:81/proxy/')).body).message).toBe(
+      'no service port "81" found for service "web"',
+    )
     expect((await behind('pods/nobody:8080/proxy/')).status).toBe(404)
   })
 
   it('warns of a field in any script', async () => {
-    const { status, headers } = await send({ method: 'POST', path: '/api/v1/namespaces/default/configmaps', body: { metadata: { name: 'scripts' }, 日本: '1' } })
+    const { status, headers } = await send({
+      method: 'POST',
+      path: '/api/v1/namespaces/default/configmaps',
+      body: { metadata: { name: 'scripts' }, 日本: '1' },
+    })
     expect(status).toBe(201)
     expect(Buffer.from(String(headers.warning), 'latin1').toString()).toContain('unknown field \\"日本\\"')
   })
 
   it('refuses what is too large with a Status', async () => {
-    const { status, body } = await send({ method: 'POST', path: '/api/v1/namespaces/default/configmaps', body: 'x'.repeat(5_000_000) })
+    const { status, body } = await send({
+      method: 'POST',
+      path: '/api/v1/namespaces/default/configmaps',
+      body: 'x'.repeat(5_000_000),
+    })
     expect([status, JSON.parse(body).reason]).toEqual([413, 'RequestEntityTooLarge'])
   })
 
@@ -211,7 +255,11 @@ describe('the kubeconfig', () => {
     const file = join(folder, 'new', 'config')
     expect(writeKubeconfig(file, served)).toBe(true)
     expect(statSync(file).mode & 0o777).toBe(0o600)
-    expect(parse(readFileSync(file, 'utf8'))).toMatchObject({ 'kind': 'Config', 'current-context': 'podium', 'users': [{ user: { token: served.token } }] })
+    expect(parse(readFileSync(file, 'utf8'))).toMatchObject({
+      'kind': 'Config',
+      'current-context': 'podium',
+      'users': [{ user: { token: served.token } }],
+    })
   })
 
   it('keeps what somebody else has in it, and stands once in it however often it is written', () => {

@@ -4,8 +4,15 @@ import { silenceOf } from '../../src/live/silence.ts'
 
 const clock = { label: { key: 'scenes.node-lost.silent', params: { node: 'node-2' } }, seconds: 50, marks: [50, 350] }
 const began = 100_000
-const turn = (at: number, verb: 'stop' | 'start' | 'cut' | 'heal', id = 'node-2'): Action => ({ at, does: { verb, id } })
-const seen = (now: number, ...actions: Action[]) => silenceOf(clock, began, { history: { beginning: 'node-lost/2', actions }, now }, actions.length)
+function turn(at: number, verb: 'stop' | 'start' | 'cut' | 'heal', id = 'node-2'): Action {
+  return {
+    at,
+    does: { verb, id },
+  }
+}
+function seen(now: number, ...actions: Action[]) {
+  return silenceOf(clock, began, { history: { beginning: 'node-lost/2', actions }, now }, actions.length)
+}
 
 it('goes on where the scene’s clock was', () => {
   expect(seen(began)).toMatchObject({ node: 'node-2', seconds: 50, isOver: false })

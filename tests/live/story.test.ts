@@ -33,13 +33,23 @@ describe('stories that people have kept', () => {
 
   it('tell a rollout in its order, one author at a time', () => {
     const said = saidIn(storyNamed('rollout.story'), ['EndpointSlice'])
-    expect(said.slice(1, 5)).toEqual(['client → Deployment/web', 'deployment-controller → ReplicaSet/777f9fc55f', 'replicaset-controller → Pod/sfchc', 'kube-scheduler → Pod/sfchc'])
+    expect(said.slice(1, 5)).toEqual([
+      'client → Deployment/web',
+      'deployment-controller → ReplicaSet/777f9fc55f',
+      'replicaset-controller → Pod/sfchc',
+      'kube-scheduler → Pod/sfchc',
+    ])
     expect(said.filter(line => line.includes(' · '))).toEqual([])
   })
 })
 
 it('reads what a later version has added, a file that ends in the middle of a line, and one that Windows has saved', () => {
-  const lines = ['{"story":1,"began":"2026-12-22T15:20:52Z","home":"shop","who":"audit","mood":"calm"}', '{"of":"Pod/shop/a","is":{"spec":{"nodeName":"n","colour":"red"}}}', '{"at":5,"by":"kubectl","of":"Moon/shop/a","is":{}}', '{"at":9,"by":"kubectl","of":"Pod/shop/a","is":null}']
+  const lines = [
+    '{"story":1,"began":"2026-12-22T15:20:52Z","home":"shop","who":"audit","mood":"calm"}',
+    '{"of":"Pod/shop/a","is":{"spec":{"nodeName":"n","colour":"red"}}}',
+    '{"at":5,"by":"kubectl","of":"Moon/shop/a","is":{}}',
+    '{"at":9,"by":"kubectl","of":"Pod/shop/a","is":null}',
+  ]
   expect(saidIn(`\uFEFF${lines.join('\r\n')}\r\n{"at":12,"o`)).toEqual(['', 'kubectl → Pod/a'])
 })
 
@@ -57,12 +67,40 @@ it('keeps nothing that no board shows', () => {
   const secret = 'hunter2'
   const pod: Doc = {
     kind: 'Pod',
-    metadata: { name: 'web', namespace: 'shop', uid: 'u', labels: { secret }, annotations: { secret }, managedFields: [{ manager: secret }] },
-    spec: { nodeName: 'node-1', containers: [{ name: secret, image: 'nginx', command: [secret], env: [{ name: 'PASSWORD', value: secret }] }], volumes: [{ secret: { secretName: secret } }] },
-    status: { podIP: secret, phase: 'Running', conditions: [{ type: 'Ready', status: 'True', message: secret }], containerStatuses: [{ image: secret, state: { terminated: { reason: 'Error', message: secret } } }] },
+    metadata: {
+      name: 'web',
+      namespace: 'shop',
+      uid: 'u',
+      labels: { secret },
+      annotations: { secret },
+      managedFields: [{ manager: secret }],
+    },
+    spec: {
+      nodeName: 'node-1',
+      containers: [{ name: secret, image: 'nginx', command: [secret], env: [{ name: 'PASSWORD', value: secret }] }],
+      volumes: [{ secret: { secretName: secret } }],
+    },
+    status: {
+      podIP: secret,
+      phase: 'Running',
+      conditions: [{ type: 'Ready', status: 'True', message: secret }],
+      containerStatuses: [{ image: secret, state: { terminated: { reason: 'Error', message: secret } } }],
+    },
   }
   const write = storyWriter()
-  const lines = [pod, { ...pod, kind: 'Secret' }, { ...pod, kind: 'ConfigMap' }, { kind: 'Event', type: 'Warning', reportingComponent: 'kubelet', metadata: { name: 'e' }, message: `Readiness probe failed: ${secret}`, involvedObject: { kind: 'Pod', name: 'web', uid: secret } }].map(object => write({ type: 'ADDED', object }))
+  const lines = [
+    pod,
+    { ...pod, kind: 'Secret' },
+    { ...pod, kind: 'ConfigMap' },
+    {
+      kind: 'Event',
+      type: 'Warning',
+      reportingComponent: 'kubelet',
+      metadata: { name: 'e' },
+      message: `Readiness probe failed: ${secret}`,
+      involvedObject: { kind: 'Pod', name: 'web', uid: secret },
+    },
+  ].map(object => write({ type: 'ADDED', object }))
   expect(lines.map(line => line !== undefined)).toEqual([true, false, false, true])
   expect(lines.join('')).not.toContain(secret)
 })
@@ -74,17 +112,30 @@ describe('a part of a story', () => {
     const { steps } = stepsOf(text)
     const [from, to] = [steps[20]!.line, steps[40]!.line]
     const part = unpackStory(packStory(betweenLines(text, from, to)))
-    const boardAt = (story: string, line: number) => stepsOf(story).at(line).board.nodes!.map(({ id, refuses, pods }) => [id, refuses, pods!.map(({ name, state }) => name.length > 1 ? name : state)])
+    const boardAt = (story: string, line: number) =>
+      stepsOf(story)
+        .at(line)
+        .board
+        .nodes!
+        .map(({ id, refuses, pods }) => [
+          id,
+          refuses,
+          pods!.map(({ name, state }) => (name.length > 1 ? name : state)),
+        ])
     for (const { line, said } of steps.slice(21, 41)) {
       expect(stepsOf(part).at(line).said).toBe(said)
-      expect(boardAt(part, line).map(([id, , pods]) => [id, (pods as string[]).length])).toEqual(boardAt(text, line).map(([id, , pods]) => [id, (pods as string[]).length]))
+      expect(boardAt(part, line).map(([id, , pods]) => [id, (pods as string[]).length])).toEqual(
+        boardAt(text, line).map(([id, , pods]) => [id, (pods as string[]).length]),
+      )
     }
     expect(readStory(part).told.filter(({ at }) => at === undefined).length).toBeLessThan(from)
     expect(readStory(part).told.at(-1)!.line).toBe(to)
   })
 
   it('begins with how things stood at a time', () => {
-    const lost = cutStory(text, Date.parse('2026-12-22T15:28:00Z'), Date.parse('2026-12-22T15:33:10Z'), ['EndpointSlice'])
+    const lost = cutStory(text, Date.parse('2026-12-22T15:28:00Z'), Date.parse('2026-12-22T15:33:10Z'), [
+      'EndpointSlice',
+    ])
     expect(saidIn(lost)[1]).toBe('node-lifecycle-controller → Node/node-2, Pod/b92zq')
     expect(lost).not.toContain('EndpointSlice')
     expect(lost.length).toBeLessThan(text.length / 3)
@@ -92,7 +143,11 @@ describe('a part of a story', () => {
 
   it('is listed by the lines of the whole file', () => {
     const story = stepsOf(text, ['EndpointSlice'])
-    const [first, second, ...others] = stepsBetween(story, Date.parse('2026-12-22T15:28:00Z'), Date.parse('2026-12-22T15:33:10Z'))
+    const [first, second, ...others] = stepsBetween(
+      story,
+      Date.parse('2026-12-22T15:28:00Z'),
+      Date.parse('2026-12-22T15:33:10Z'),
+    )
     expect([first!.said, first!.board.messages]).toEqual(['', []])
     expect(story.at(second!.line).said).toBe('node-lifecycle-controller → Node/node-2, Pod/b92zq')
     expect(others.at(-1)!.line).toBeLessThan(story.steps.at(-1)!.line)
@@ -121,16 +176,28 @@ describe('the audit log of a night', () => {
 
   it('is read as clouds wrap it', () => {
     const event = lines.find(line => changesIn(line).length)!
-    const wrapped = [JSON.stringify({ timestamp: 1, message: event }), JSON.stringify({ properties: { log: event } }), JSON.stringify({ kind: 'EventList', items: [JSON.parse(event)] })]
+    const wrapped = [
+      JSON.stringify({ timestamp: 1, message: event }),
+      JSON.stringify({ properties: { log: event } }),
+      JSON.stringify({ kind: 'EventList', items: [JSON.parse(event)] }),
+    ]
     expect(wrapped.map(line => changesIn(line))).toEqual(wrapped.map(() => changesIn(event)))
   })
 
   it('of the level Metadata says what it can\'t know, and invents nothing', async () => {
-    const blind = storyOfAudit(events.map(({ requestObject: _, responseObject: __, ...event }) => ({ ...event, level: 'Metadata' })), 'night')
+    const blind = storyOfAudit(
+      events.map(({ requestObject: _, responseObject: __, ...event }) => ({ ...event, level: 'Metadata' })),
+      'night',
+    )
     const steps = stepsOf(blind).steps.map(({ board, said }) => ({ said, cards: board.cards!, nodes: board.nodes! }))
     expect(steps.some(({ said }) => said === 'kube-scheduler → Pod/gd89z')).toBe(true)
     // No number, no image, no Ready; who is deleted is known.
-    expect([...new Set(steps.flatMap(({ cards }) => cards.flatMap(({ field, also }) => [field, also].filter(Boolean).map(each => JSON.stringify(each)))))]).toEqual(['{"key":"scene.card.deleted","params":{}}'])
+    expect([
+      ...new Set(
+        steps.flatMap(({ cards }) =>
+          cards.flatMap(({ field, also }) => [field, also].filter(Boolean).map(each => JSON.stringify(each)))),
+      ),
+    ]).toEqual(['{"key":"scene.card.deleted","params":{}}'])
     expect(steps.flatMap(({ nodes }) => nodes.filter(({ refuses }) => refuses))).toEqual([])
     const frames = play(await loadScene('cluster-story'), { story: packStory(blind), cues: [[30, 'Somebody wrote.']] })
     expect(frames.at(-1)!.simplified!.key).toBe('scenes.cluster-story.blind')

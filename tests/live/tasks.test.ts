@@ -22,15 +22,28 @@ beforeAll(() => {
 })
 
 describe('the talk’s tasks', () => {
-  it.each(tasks.map(task => [task.id, task] as const))('%s begins unsolved, and its solution solves it', async (_, task) => {
-    expect(await tryTask(task, from)).toBeGreaterThan(0)
-  })
+  it.each(tasks.map(task => [task.id, task] as const))(
+    '%s begins unsolved, and its solution solves it',
+    async (_, task) => {
+      expect(await tryTask(task, from)).toBeGreaterThan(0)
+    },
+  )
 
   it('count however the learner got there, and only then', async () => {
     const ways: Record<string, { not: string[], but: string[] }> = {
       'comes-back': { not: ['kubectl delete pod -l app=old'], but: ['kubectl scale deploy old --replicas=0'] },
-      'power-cut': { not: ['stop node-3', 'start node-3', 'stop node-2'], but: ['kubectl wait --for=condition=Ready=false node/node-2', 'kubectl delete pod B --wait=false', 'kubectl get pods -w'] },
-      'nobody-answers': { not: ['kubectl label deploy shop app=shpo --overwrite'], but: ['kubectl patch svc shop -p \'{"spec":{"selector":{"app":"shop"}}}\''] },
+      'power-cut': {
+        not: ['stop node-3', 'start node-3', 'stop node-2'],
+        but: [
+          'kubectl wait --for=condition=Ready=false node/node-2',
+          'kubectl delete pod B --wait=false',
+          'kubectl get pods -w',
+        ],
+      },
+      'nobody-answers': {
+        not: ['kubectl label deploy shop app=shpo --overwrite'],
+        but: ['kubectl patch svc shop -p \'{"spec":{"selector":{"app":"shop"}}}\''],
+      },
     }
     for (const [id, { not, but }] of Object.entries(ways)) {
       const run = await beginTask(taskOf(id), from)
@@ -48,7 +61,11 @@ describe('the talk’s tasks', () => {
     for (const [at, { title, story, goal, notice, why, hints, ...shared }] of tasks.entries()) {
       const other = french[at]!
       expect([title, story, goal, notice, why].every(Boolean)).toBe(true)
-      expect([other.title, other.story, other.goal, other.notice, other.why].every((text, nth) => text && text !== [title, story, goal, notice, why][nth])).toBe(true)
+      expect(
+        [other.title, other.story, other.goal, other.notice, other.why].every(
+          (text, nth) => text && text !== [title, story, goal, notice, why][nth],
+        ),
+      ).toBe(true)
       expect(typed(other.hints)).toEqual(typed(hints))
       expect(other).toMatchObject({ ...shared, part: expect.stringMatching(/./) })
     }
@@ -63,7 +80,9 @@ describe('the board of a task', () => {
       await typeLine(run, line)
     lookAgain(run.cluster, sight)
     expect(sight.board.cards.map(({ name }) => name)).toContain('B fvqk5')
-    expect(sight.board.nodes.flatMap(({ pods = [] }) => pods.map(({ name }) => name)).filter(name => !/^[A-Z]$/.test(name))).toEqual([])
+    expect(
+      sight.board.nodes.flatMap(({ pods = [] }) => pods.map(({ name }) => name)).filter(name => !/^[A-Z]$/.test(name)),
+    ).toEqual([])
 
     const { board } = look((await beginTask(taskOf('typo'), from)).cluster)
     expect(board.cards.filter(({ field }) => JSON.stringify(field)?.includes('no-image'))).toHaveLength(2)
@@ -73,8 +92,34 @@ describe('the board of a task', () => {
 describe('what a task asks for', () => {
   it('is said in kubectl’s words', () => {
     const holds = (line: string) => isSolved(from, [line])
-    const yes = ['3 pods -l app=web ready', '3 po', 'pods', '2+ pods', 'no pods -n shop', 'deploy/web ready', 'deployment/web status.availableReplicas=3', 'node/node-2 ready', 'nodes status.capacity.cpu>=8', 'no nodes status.capacity.memory<=1Gi', 'deploy/web metadata.labels.app!=shop', 'pods -l !tier,app', 'nodes metadata.labels.kubernetes\\.io/hostname=node-1', 'rs metadata.ownerReferences.web.kind=Deployment', 'deploy/web spec.template.spec.containers.nginx.image="nginx"']
-    const no = ['2 pods', '4+ pods', 'no pods', 'deploy/shop', 'deploy/web !ready', 'node/node-2 !ready', 'pods -l app!=web', 'pods !metadata.ownerReferences', 'nodes status.capacity.cpu>=9']
+    const yes = [
+      '3 pods -l app=web ready',
+      '3 po',
+      'pods',
+      '2+ pods',
+      'no pods -n shop',
+      'deploy/web ready',
+      'deployment/web status.availableReplicas=3',
+      'node/node-2 ready',
+      'nodes status.capacity.cpu>=8',
+      'no nodes status.capacity.memory<=1Gi',
+      'deploy/web metadata.labels.app!=shop',
+      'pods -l !tier,app',
+      'nodes metadata.labels.kubernetes\\.io/hostname=node-1',
+      'rs metadata.ownerReferences.web.kind=Deployment',
+      'deploy/web spec.template.spec.containers.nginx.image="nginx"',
+    ]
+    const no = [
+      '2 pods',
+      '4+ pods',
+      'no pods',
+      'deploy/shop',
+      'deploy/web !ready',
+      'node/node-2 !ready',
+      'pods -l app!=web',
+      'pods !metadata.ownerReferences',
+      'nodes status.capacity.cpu>=9',
+    ]
     expect(yes.filter(line => !holds(line))).toEqual([])
     expect(no.filter(holds)).toEqual([])
   })
@@ -118,13 +163,19 @@ solution:
     ['goal: &a One\nsolved: *a', 'aliases', 1],
     ['just words', 'a name and a value', 1],
   ])('is refused in one line that mends it: %s', (text, words, line) => {
-    expect(() => readTask(text)).toThrow(expect.objectContaining({ message: expect.stringMatching(words.replaceAll('?', '\\?')), line }))
+    expect(() => readTask(text)).toThrow(
+      expect.objectContaining({ message: expect.stringMatching(words.replaceAll('?', '\\?')), line }),
+    )
   })
 
   it.each([
     [{ solved: ['3 pods -l app=web ready'] }, 'solved before anything was typed'],
     [{ solution: [] }, 'no solution to try'],
-    [{ solution: ['kubectl set image deploy/shpo ngnix=nginx'] }, 'doesn\'t solve it: "3 pods -l app=shop ready" isn\'t so; "kubectl set image deploy/shpo ngnix=nginx" says: Error from server (NotFound)'],
+    [
+      { solution: ['kubectl set image deploy/shpo ngnix=nginx'] },
+      'doesn\'t solve it: "3 pods -l app=shop ready" isn\'t so; '
+      + '"kubectl set image deploy/shpo ngnix=nginx" says: Error from server (NotFound)',
+    ],
     [{ begin: ['kubectl craete deployment shop'] }, 'begin: "kubectl craete deployment shop" fails'],
     [{ begin: '2.abcdefghijklmnopqrstuvw' }, 'begin: this link isn\'t whole'],
   ])('that can’t work says why: %j', async (change, words) => {

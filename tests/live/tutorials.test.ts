@@ -7,6 +7,10 @@ import { coreConcepts } from './tutorials/core-concepts.ts'
 import { follow } from './tutorials/follow.ts'
 import { statefulSetBasics } from './tutorials/stateful-set-basics.ts'
 
-it.runIf(hasKubectlSince(32)).each([basics, statefulSetBasics, configMaps, coreConcepts])('$address is answered as by a real cluster', { timeout: 300_000 }, async (tutorial) => {
-  expect(await follow(tutorial)).toEqual([])
-})
+it.runIf(hasKubectlSince(32)).each([basics, statefulSetBasics, configMaps, coreConcepts])(
+  '$address is answered as by a real cluster',
+  { timeout: 300_000 },
+  async (tutorial) => {
+    expect(await follow(tutorial)).toEqual([])
+  },
+)

@@ -2,31 +2,64 @@ import type { Doc } from '../../cluster/apiserver/status.ts'
 import { expect, it } from 'vitest'
 import { inOrder, watched } from '../../src/live/who-wrote/watched.ts'
 
-const entry = (manager: string, subresource?: string, time = '2026-01-01T00:00:09Z'): Doc => ({ manager, operation: 'Update', time, ...(subresource && { subresource }) })
+function entry(manager: string, subresource?: string, time = '2026-01-01T00:00:09Z'): Doc {
+  return {
+    manager,
+    operation: 'Update',
+    time,
+    ...(subresource && { subresource }),
+  }
+}
 const owned = (kind: string, name: string) => ({ ownerReferences: [{ kind, name, uid: name, controller: true }] })
-const object = (name: string, more: Doc = {}): Doc => ({ spec: {}, status: {}, ...more, metadata: { name, namespace: 'default', uid: name, ...more.metadata } })
+function object(name: string, more: Doc = {}): Doc {
+  return {
+    spec: {},
+    status: {},
+    ...more,
+    metadata: { name, namespace: 'default', uid: name, ...more.metadata },
+  }
+}
 
 /** Who turned one object into another, among what else there is. */
-function by(resource: string, before: Doc | undefined, after: Doc | undefined, others: Record<string, Doc[]> = {}): string | undefined {
+function by(
+  resource: string,
+  before: Doc | undefined,
+  after: Doc | undefined,
+  others: Record<string, Doc[]> = {},
+): string | undefined {
   const cluster = watched()
-  Object.entries({ ...others, [resource]: [...others[resource] ?? [], ...before ? [before] : []] }).forEach(([name, objects]) => cluster.list(name, objects))
-  return cluster.hear({ type: before ? after ? 'MODIFIED' : 'DELETED' : 'ADDED', resource, object: (after ?? before)! }).by
+  Object.entries({ ...others, [resource]: [...(others[resource] ?? []), ...(before ? [before] : [])] }).forEach(
+    ([name, objects]) => cluster.list(name, objects),
+  )
+  return cluster.hear({
+    type: before ? (after ? 'MODIFIED' : 'DELETED') : 'ADDED',
+    resource,
+    object: (after ?? before)!,
+  }).by
 }
 
 it('names nobody where two could have written', () => {
   const web = object('web', { spec: { replicas: 1 } })
   expect(by('deployments', web, object('web', { spec: { replicas: 2 } }))).toBeUndefined()
-  expect(by('pods', object('a'), object('a', { spec: { nodeName: 'n' }, status: { phase: 'Running' } }))).toBeUndefined()
+  expect(
+    by('pods', object('a'), object('a', { spec: { nodeName: 'n' }, status: { phase: 'Running' } })),
+  ).toBeUndefined()
   expect(by('pods', object('a'), object('a', { metadata: { labels: { app: 'web' } } }))).toBeUndefined()
-  expect(by('pods', object('a'), object('a', { status: { conditions: [{ type: 'example.com/gate', status: 'True' }] } }))).toBeUndefined()
-  expect(by('services', object('a'), object('a', { status: { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } } }))).toBeUndefined()
-  const taint = (...keys: string[]) => object('n', { spec: { taints: keys.map(key => ({ key, effect: 'NoSchedule' })) } })
+  expect(
+    by('pods', object('a'), object('a', { status: { conditions: [{ type: 'example.com/gate', status: 'True' }] } })),
+  ).toBeUndefined()
+  expect(
+    by('services', object('a'), object('a', { status: { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } } })),
+  ).toBeUndefined()
+  const taint = (...keys: string[]) =>
+    object('n', { spec: { taints: keys.map(key => ({ key, effect: 'NoSchedule' })) } })
   expect(by('nodes', taint(), taint('node.kubernetes.io/not-ready', 'mine'))).toBeUndefined()
   expect(by('nodes', object('n', { spec: { providerID: 'aws:///i-1' } }), undefined)).toBeUndefined()
 })
 
 it('takes a client\'s name from managedFields, and no other\'s', () => {
-  const scaled = (fields: Doc[]) => object('web', { spec: { replicas: fields.length }, metadata: { managedFields: fields } })
+  const scaled = (fields: Doc[]) =>
+    object('web', { spec: { replicas: fields.length }, metadata: { managedFields: fields } })
   const first = entry('kubectl-create', undefined, '2026-01-01T00:00:00Z')
   const after = (...more: Doc[]) => by('deployments', scaled([first]), scaled([first, ...more]))
   expect(after(entry('kubectl', 'scale'))).toBe('kubectl')
@@ -36,19 +69,32 @@ it('takes a client\'s name from managedFields, and no other\'s', () => {
   expect(after(entry('helm'), entry('kubectl', 'scale'))).toBeUndefined()
   expect(by('deployments', undefined, scaled([entry('my-tool')]))).toBe('my-tool')
   expect(by('deployments', undefined, scaled([]))).toBe('client')
-  expect(by('pods', object('a'), object('a', { status: { phase: 'Running' }, metadata: { managedFields: [entry('k3s', 'status')] } }))).toBe('kubelet')
+  expect(
+    by(
+      'pods',
+      object('a'),
+      object('a', { status: { phase: 'Running' }, metadata: { managedFields: [entry('k3s', 'status')] } }),
+    ),
+  ).toBe('kubelet')
 })
 
 it('knows who deleted a pod only as far as its owner is known', () => {
   const pod = (kind: string, name: string) => object('a', { metadata: owned(kind, name) })
-  const set = (replicas: number, metadata: Doc = {}) => ({ replicasets: [object('web', { spec: { replicas }, metadata })] })
+  const set = (replicas: number, metadata: Doc = {}) => ({
+    replicasets: [object('web', { spec: { replicas }, metadata })],
+  })
   expect(by('pods', object('a'), undefined)).toBe('client')
   expect(by('pods', pod('ReplicaSet', 'web'), undefined)).toBeUndefined()
   expect(by('pods', pod('DaemonSet', 'web'), undefined)).toBeUndefined()
   expect(by('pods', pod('ReplicaSet', 'web'), undefined, set(1))).toBe('client')
   expect(by('pods', pod('ReplicaSet', 'web'), undefined, set(0))).toBe('replicaset-controller')
   expect(by('pods', pod('ReplicaSet', 'web'), undefined, { replicasets: [] })).toBe('garbage-collector-controller')
-  expect(by('pods', pod('ReplicaSet', 'web'), undefined, { ...set(1), namespaces: [{ metadata: { name: 'default', deletionTimestamp: 'now' } }] })).toBe('namespace-controller')
+  expect(
+    by('pods', pod('ReplicaSet', 'web'), undefined, {
+      ...set(1),
+      namespaces: [{ metadata: { name: 'default', deletionTimestamp: 'now' } }],
+    }),
+  ).toBe('namespace-controller')
 })
 
 it('says nothing of what happened while nobody listened', () => {
@@ -60,6 +106,15 @@ it('says nothing of what happened while nobody listened', () => {
 })
 
 it('orders by resourceVersion as a number of any length', () => {
-  const heard = ['100000000000000000001', '9', '10', '100000000000000000000'].map(resourceVersion => ({ type: 'ADDED' as const, resource: 'pods', object: { metadata: { resourceVersion } } }))
-  expect(heard.sort(inOrder).map(({ object }) => object.metadata.resourceVersion)).toEqual(['9', '10', '100000000000000000000', '100000000000000000001'])
+  const heard = ['100000000000000000001', '9', '10', '100000000000000000000'].map(resourceVersion => ({
+    type: 'ADDED' as const,
+    resource: 'pods',
+    object: { metadata: { resourceVersion } },
+  }))
+  expect(heard.sort(inOrder).map(({ object }) => object.metadata.resourceVersion)).toEqual([
+    '9',
+    '10',
+    '100000000000000000000',
+    '100000000000000000001',
+  ])
 })

@@ -12,8 +12,22 @@ import { boardOfCluster } from '../../src/live/your-cluster/board.ts'
 import { targetOf } from '../../src/live/your-cluster/proxy.ts'
 import { assertReadable, follow } from '../../src/live/your-cluster/read.ts'
 
-const deployment = (name: string, replicas: number, namespace = 'default'): Doc => ({ kind: 'Deployment', metadata: { name, namespace, resourceVersion: '1' }, spec: { replicas } })
-const scaled = (name: string, by?: string) => ({ type: 'MODIFIED' as const, resource: 'deployments', before: deployment(name, 1), object: deployment(name, 2), ...(by && { by }) })
+function deployment(name: string, replicas: number, namespace = 'default'): Doc {
+  return {
+    kind: 'Deployment',
+    metadata: { name, namespace, resourceVersion: '1' },
+    spec: { replicas },
+  }
+}
+function scaled(name: string, by?: string) {
+  return {
+    type: 'MODIFIED' as const,
+    resource: 'deployments',
+    before: deployment(name, 1),
+    object: deployment(name, 2),
+    ...(by && { by }),
+  }
+}
 
 const homes: string[] = []
 afterEach(() => {
@@ -26,29 +40,61 @@ it('tells one author\'s changes after another\'s, however many wait', () => {
   const board = boardOfCluster('default')
   board.list('Deployment', names.map(name => deployment(name, 1)))
   board.hear([scaled('web-0', 'client'), scaled('web-1', 'Helm'), scaled('web-2')])
-  expect(board.next()).toMatchObject({ said: 'client → Deployment/web-0', board: { messages: [{ kind: 'writes', from: 'kubectl', to: 'Deployment/web-0' }] } })
+  expect(board.next()).toMatchObject({
+    said: 'client → Deployment/web-0',
+    board: { messages: [{ kind: 'writes', from: 'kubectl', to: 'Deployment/web-0' }] },
+  })
   expect(board.next()!.said).toBe('Helm → Deployment/web-1')
   expect(board.next()).toMatchObject({ said: '? → Deployment/web-2', board: { messages: [] } })
   expect(board.next()).toBeUndefined()
   board.hear(names.slice(3).map((name, at) => scaled(name, at % 2 ? 'client' : 'deployment-controller')))
   const told = names.slice(3).map(() => board.next()!.said)
-  expect(told).toEqual(names.slice(3).map((name, at) => `${at % 2 ? 'client' : 'deployment-controller'} → Deployment/${name}`))
+  expect(told).toEqual(
+    names.slice(3).map((name, at) => `${at % 2 ? 'client' : 'deployment-controller'} → Deployment/${name}`),
+  )
   expect(board.next()).toBeUndefined()
 })
 
 it('tells what woke a writer, and who removed a pod by the event that says so', () => {
-  const pod = (change: Doc): Doc => ({ kind: 'Pod', metadata: { name: 'web-0', namespace: 'default', uid: 'p', resourceVersion: '2' }, spec: {}, ...change })
+  const pod = (change: Doc): Doc => ({
+    kind: 'Pod',
+    metadata: { name: 'web-0', namespace: 'default', uid: 'p', resourceVersion: '2' },
+    spec: {},
+    ...change,
+  })
   const board = boardOfCluster('default')
   const [waiting, bound] = [pod({}), pod({ spec: { nodeName: 'node-1' } })]
-  board.hear([{ type: 'ADDED', resource: 'pods', object: waiting, by: 'client' }, { type: 'MODIFIED', resource: 'pods', before: waiting, object: bound, by: 'kube-scheduler' }])
+  board.hear([
+    { type: 'ADDED', resource: 'pods', object: waiting, by: 'client' },
+    { type: 'MODIFIED', resource: 'pods', before: waiting, object: bound, by: 'kube-scheduler' },
+  ])
   expect(board.next()!.action).toBe('+ Pod/web-0')
-  expect(board.next()!.board.messages).toMatchObject([{ kind: 'wakes', from: 'Pod/web-0', to: 'kube-scheduler' }, { kind: 'writes', from: 'kube-scheduler', to: 'Pod/web-0' }])
-  board.hear([{ type: 'DELETED', resource: 'pods', before: bound, object: bound }, { type: 'ADDED', resource: 'events', object: { kind: 'Event', metadata: {}, reason: 'SuccessfulDelete', message: 'delete Pod web-0 in StatefulSet web successful', source: { component: 'statefulset-controller' } } }])
+  expect(board.next()!.board.messages).toMatchObject([
+    { kind: 'wakes', from: 'Pod/web-0', to: 'kube-scheduler' },
+    { kind: 'writes', from: 'kube-scheduler', to: 'Pod/web-0' },
+  ])
+  board.hear([
+    { type: 'DELETED', resource: 'pods', before: bound, object: bound },
+    {
+      type: 'ADDED',
+      resource: 'events',
+      object: {
+        kind: 'Event',
+        metadata: {},
+        reason: 'SuccessfulDelete',
+        message: 'delete Pod web-0 in StatefulSet web successful',
+        source: { component: 'statefulset-controller' },
+      },
+    },
+  ])
   expect(board.next()!.said).toBe('statefulset-controller → Pod/web-0')
 })
 
 it('waits until an author has ended, and shows the image that a command has changed', () => {
-  const [before, object] = ['nginx:1.25', 'registry.example/a/nginx:1.26'].map(image => ({ ...deployment('web', 3), spec: { replicas: 3, template: { spec: { containers: [{ image }] } } } }))
+  const [before, object] = ['nginx:1.25', 'registry.example/a/nginx:1.26'].map(image => ({
+    ...deployment('web', 3),
+    spec: { replicas: 3, template: { spec: { containers: [{ image }] } } },
+  }))
   const board = boardOfCluster('default')
   board.list('Deployment', [before!])
   board.hear([{ type: 'MODIFIED', resource: 'deployments', before: before!, object: object!, by: 'kubectl' }], 1_000)
@@ -57,10 +103,23 @@ it('waits until an author has ended, and shows the image that a command has chan
 })
 
 it('tells a warning once, word for word', () => {
-  const event = (message: string): Doc => ({ kind: 'Event', type: 'Warning', metadata: {}, message, source: { component: 'kubelet' }, involvedObject: { kind: 'Pod', name: 'a' } })
+  const event = (message: string): Doc => ({
+    kind: 'Event',
+    type: 'Warning',
+    metadata: {},
+    message,
+    source: { component: 'kubelet' },
+    involvedObject: { kind: 'Pod', name: 'a' },
+  })
   const board = boardOfCluster('default')
-  board.hear(['Back-off', 'Back-off', 'Failed'].map(message => ({ type: 'ADDED', resource: 'events', object: event(message) })))
-  expect([board.next(), board.next(), board.next()].map(step => step?.said)).toEqual(['kubelet · Pod/a · Back-off', 'kubelet · Pod/a · Failed', undefined])
+  board.hear(
+    ['Back-off', 'Back-off', 'Failed'].map(message => ({ type: 'ADDED', resource: 'events', object: event(message) })),
+  )
+  expect([board.next(), board.next(), board.next()].map(step => step?.said)).toEqual([
+    'kubelet · Pod/a · Back-off',
+    'kubelet · Pod/a · Failed',
+    undefined,
+  ])
 })
 
 it('keeps apart what has the same name in two namespaces', () => {
@@ -69,7 +128,10 @@ it('keeps apart what has the same name in two namespaces', () => {
   expect(board.now().board.cards!.map(({ id }) => id)).toEqual(['Deployment/web', 'Deployment/shop/web'])
 })
 
-/** What a person would type as a user of this kubeconfig, on a server that answers as given. Without `user` nobody logs in, and nothing is encrypted. */
+/**
+ * What a person would type as a user of this kubeconfig, on a server that answers as given.
+ * Without `user` nobody logs in, and nothing is encrypted.
+ */
 async function mockCluster(answer: RequestListener, user?: Doc) {
   const home = mkdtempSync(join(tmpdir(), 'podium-reader-'))
   homes.push(home)
@@ -108,7 +170,11 @@ it('names what may not be read, and lists anew what is too old', async () => {
   const missing: (readonly string[])[] = []
   const target = await targetOf()
   expect(target).toEqual({ context: 'mock', namespace: 'shop' })
-  const ended = follow(target, { list: () => {}, hear: () => {}, ready: names => missing.push(names), away: why => expect.fail(why) }, stop.signal)
+  const ended = follow(
+    target,
+    { list: () => {}, hear: () => {}, ready: names => missing.push(names), away: why => expect.fail(why) },
+    stop.signal,
+  )
   await vi.waitFor(() => expect(lists).toBeGreaterThan(1), 20_000)
   expect(missing).toEqual([['nodes']])
   stop.abort()
@@ -117,10 +183,17 @@ it('names what may not be read, and lists anew what is too old', async () => {
 })
 
 it('says in one line what is missing, and what to do', { timeout: 120_000 }, async () => {
-  const { home, stop } = await mockCluster(({ url = '' }, response) => url.includes('/pods') ? response.writeHead(403).end('{}') : response.end(empty))
-  await expect(targetOf({ context: 'nowhere' })).rejects.toThrow(/^--context nowhere: kubectl knows no such cluster; kubectl config get-contexts lists them$/)
-  await expect(assertReadable(await targetOf())).rejects.toThrow(/^mock: you may not list pods in namespace shop: name another with --namespace.*$/)
-  await expect(assertReadable(await targetOf({ isWhole: true }))).rejects.toThrow(/^mock: you may not list pods in all namespaces: leave out --all-namespaces.*$/)
+  const { home, stop } = await mockCluster(({ url = '' }, response) =>
+    url.includes('/pods') ? response.writeHead(403).end('{}') : response.end(empty))
+  await expect(targetOf({ context: 'nowhere' })).rejects.toThrow(
+    /^--context nowhere: kubectl knows no such cluster; kubectl config get-contexts lists them$/,
+  )
+  await expect(assertReadable(await targetOf())).rejects.toThrow(
+    /^mock: you may not list pods in namespace shop: name another with --namespace.*$/,
+  )
+  await expect(assertReadable(await targetOf({ isWhole: true }))).rejects.toThrow(
+    /^mock: you may not list pods in all namespaces: leave out --all-namespaces.*$/,
+  )
   stop()
   await expect(assertReadable(await targetOf())).rejects.toThrow(/^mock doesn't answer \(.*\): start it, .*$/)
   writeFileSync(join(home, 'none'), 'apiVersion: v1\nkind: Config\n')
@@ -130,18 +203,31 @@ it('says in one line what is missing, and what to do', { timeout: 120_000 }, asy
   await expect(targetOf()).rejects.toThrow(/^kubectl isn't on the path: .*$/)
 })
 
-it('says why somebody isn\'t let in, in the words of kubectl and of the program that logs in', { timeout: 120_000 }, async () => {
-  const login = join(mkdtempSync(join(tmpdir(), 'podium-login-')), 'login')
-  homes.push(dirname(login))
-  writeFileSync(login, '#!/bin/sh\necho "The session has expired: run login again" >&2\nexit 255\n', { mode: 0o700 })
-  const refuse: RequestListener = (_, response) => response.writeHead(401, { 'content-type': 'application/json' }).end('{"kind":"Status","message":"token has expired","code":401}')
-  const { stop } = await mockCluster(refuse, { exec: { apiVersion: 'client.authentication.k8s.io/v1', command: login, interactiveMode: 'Never' } })
-  await expect(assertReadable(await targetOf())).rejects.toThrow(/^mock can't be read \(getting credentials: .* exit code 255: The session has expired: run login again\): once "kubectl --context mock get pods" answers, so does this$/)
-  stop()
-  const { home, stop: stopOther } = await mockCluster(refuse, { token: 'old' })
-  await expect(assertReadable(await targetOf())).rejects.toThrow(/^mock can't be read \(token has expired\): once .*$/)
-  stopOther()
-  writeFileSync(join(home, 'broken'), 'clusters: [')
-  vi.stubEnv('KUBECONFIG', join(home, 'broken'))
-  await expect(targetOf()).rejects.toThrow(/^kubectl: error loading config file .*broken.*$/)
-})
+it(
+  'says why somebody isn\'t let in, in the words of kubectl and of the program that logs in',
+  { timeout: 120_000 },
+  async () => {
+    const login = join(mkdtempSync(join(tmpdir(), 'podium-login-')), 'login')
+    homes.push(dirname(login))
+    writeFileSync(login, '#!/bin/sh\necho "The session has expired: run login again" >&2\nexit 255\n', { mode: 0o700 })
+    const refuse: RequestListener = (_, response) =>
+      response
+        .writeHead(401, { 'content-type': 'application/json' })
+        .end('{"kind":"Status","message":"token has expired","code":401}')
+    const { stop } = await mockCluster(refuse, {
+      exec: { apiVersion: 'client.authentication.k8s.io/v1', command: login, interactiveMode: 'Never' },
+    })
+    await expect(assertReadable(await targetOf())).rejects.toThrow(
+      /^mock can't be read \(getting credentials: .* exit code 255: The session has expired: run login again\): once "kubectl --context mock get pods" answers, so does this$/,
+    )
+    stop()
+    const { home, stop: stopOther } = await mockCluster(refuse, { token: 'old' })
+    await expect(assertReadable(await targetOf())).rejects.toThrow(
+      /^mock can't be read \(token has expired\): once .*$/,
+    )
+    stopOther()
+    writeFileSync(join(home, 'broken'), 'clusters: [')
+    vi.stubEnv('KUBECONFIG', join(home, 'broken'))
+    await expect(targetOf()).rejects.toThrow(/^kubectl: error loading config file .*broken.*$/)
+  },
+)

@@ -29,22 +29,42 @@ export function translated<T>(chosen: Chosen, value: T): T {
 /** Takes out what a stock server doesn't have, what the recordings leave out, and the `kubernetes` Service. */
 export function stripped(value: unknown): unknown {
   if (Array.isArray(value)) {
-    return value.filter(item => item?.configMap?.name !== 'openshift-service-ca.crt' && !(item?.metadata?.name === 'kubernetes' && item.spec?.clusterIP)).map(stripped)
+    return value
+      .filter(
+        item =>
+          item?.configMap?.name !== 'openshift-service-ca.crt'
+          && !(item?.metadata?.name === 'kubernetes' && item.spec?.clusterIP),
+      )
+      .map(stripped)
   }
   if (typeof value !== 'object' || value === null)
     return value
-  return Object.fromEntries(Object.entries(value).filter(([key]) => key !== 'managedFields').map(([key, item]) => [key, stripped(item)]))
+  return Object.fromEntries(
+    Object.entries(value)
+      .filter(([key]) => key !== 'managedFields')
+      .map(([key, item]) => [key, stripped(item)]),
+  )
 }
 
 function learn(chosen: Chosen, path: string, real: unknown, own: unknown, fixed: string): boolean {
   if (typeof real === 'number' && typeof own === 'number') {
-    const free = path.endsWith('.nodePort') && real >= 30000 && own >= 30000 && !fixed.includes(`"nodePort":${real}`) && !chosen.ports.has(real)
+    const free = path.endsWith('.nodePort')
+      && real >= 30000
+      && own >= 30000
+      && !fixed.includes(`"nodePort":${real}`)
+      && !chosen.ports.has(real)
     if (free)
       chosen.ports.set(real, own)
     return free
   }
-  if (typeof real !== 'string' || typeof own !== 'string' || chosen.texts.has(real) || fixed.includes(JSON.stringify(real)))
+  if (
+    typeof real !== 'string'
+    || typeof own !== 'string'
+    || chosen.texts.has(real)
+    || fixed.includes(JSON.stringify(real))
+  ) {
     return false
+  }
   const free = (path.endsWith('uid') && uid.test(real) && uid.test(own))
     || (/\.clusterIPs?(?:\.0)?$/.test(path) && real.startsWith('10.96.') && own.startsWith('10.96.'))
     || (path.endsWith('.name') && real.match(generated)?.[0] === real && own.match(generated)?.[0] === own)
@@ -55,11 +75,15 @@ function learn(chosen: Chosen, path: string, real: unknown, own: unknown, fixed:
 }
 
 /**
- * The first difference between what was recorded and what the model said, or undefined. `fixed` is the request's body: what
- * stands there was nobody's free choice.
+ * The first difference between what was recorded and what the model said, or undefined. `fixed` is the request's body:
+ * what stands there was nobody's free choice.
  */
 export function difference(chosen: Chosen, recorded: unknown, own: unknown, fixed = '', path = ''): string | undefined {
-  const real = typeof recorded === 'string' ? translated(chosen, recorded) : typeof recorded === 'number' && path.endsWith('.nodePort') ? chosen.ports.get(recorded) ?? recorded : recorded
+  const real = typeof recorded === 'string'
+    ? translated(chosen, recorded)
+    : typeof recorded === 'number' && path.endsWith('.nodePort')
+      ? (chosen.ports.get(recorded) ?? recorded)
+      : recorded
   if (real === own || learn(chosen, path, recorded, own, fixed))
     return undefined
   const told = `${path || 'body'}: ${JSON.stringify(real)} recorded, ${JSON.stringify(own)} in the model`
@@ -70,14 +94,25 @@ export function difference(chosen: Chosen, recorded: unknown, own: unknown, fixe
       return undefined
     return told
   }
-  if (typeof real !== 'object' || typeof own !== 'object' || real === null || own === null || Array.isArray(real) !== Array.isArray(own))
+  if (
+    typeof real !== 'object'
+    || typeof own !== 'object'
+    || real === null
+    || own === null
+    || Array.isArray(real) !== Array.isArray(own)
+  ) {
     return told
+  }
   // Names first, so that what is named after them is known.
-  const keys = [...new Set([...Object.keys(real), ...Object.keys(own)])].sort((a, b) => Number(b === 'metadata') - Number(a === 'metadata'))
+  const keys = [...new Set([...Object.keys(real), ...Object.keys(own)])].sort(
+    (a, b) => Number(b === 'metadata') - Number(a === 'metadata'),
+  )
   for (const key of keys) {
     const at = path ? `${path}.${key}` : key
-    if (key in real !== key in own)
-      return `${at}: ${key in real ? JSON.stringify((real as Doc)[key]) : 'nothing'} recorded, ${key in own ? JSON.stringify((own as Doc)[key]) : 'nothing'} in the model`
+    if (key in real !== key in own) {
+      return `${at}: ${key in real ? JSON.stringify((real as Doc)[key]) : 'nothing'} recorded, `
+        + `${key in own ? JSON.stringify((own as Doc)[key]) : 'nothing'} in the model`
+    }
     const found = difference(chosen, (real as Doc)[key], (own as Doc)[key], fixed, at)
     if (found)
       return found

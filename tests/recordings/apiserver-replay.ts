@@ -29,7 +29,16 @@ function startOf(line: SessionLine | undefined, now: number, phase: number): Dir
     throw new Error(`unknown server flag ${other ?? mode}`)
   const interval = flags[0] && Number.parseFloat(flags[0].slice(compactionFlag.length)) * 1000
   const rbac = mode === 'RBAC'
-  const direct = createDirect({ authorization: rbac ? 'RBAC' : 'AlwaysAllow', anonymous, tokens: users, ...(rbac && { certificate: undefined }), ...(interval && { compactionInterval: interval }) } as object, now)
+  const direct = createDirect(
+    {
+      authorization: rbac ? 'RBAC' : 'AlwaysAllow',
+      anonymous,
+      tokens: users,
+      ...(rbac && { certificate: undefined }),
+      ...(interval && { compactionInterval: interval }),
+    } as object,
+    now,
+  )
   if (interval)
     direct.compactAt = now + interval * phase
   return direct
@@ -38,7 +47,10 @@ function startOf(line: SessionLine | undefined, now: number, phase: number): Dir
 /** The first time that the session tells. */
 function firstTime(lines: readonly SessionLine[]): number {
   for (const line of lines) {
-    const told = line.k === 'request' && line.method === 'POST' && line.status === 201 && line.response?.metadata?.creationTimestamp
+    const told = line.k === 'request'
+      && line.method === 'POST'
+      && line.status === 201
+      && line.response?.metadata?.creationTimestamp
     if (told)
       return Date.parse(told)
   }
@@ -61,13 +73,16 @@ function pull(replay: Replay): void {
   }
 }
 
-const resourceOfKind = (kind: string) => kind === 'Endpoints' ? 'endpoints' : kind.endsWith('s') ? `${kind.toLowerCase()}es` : `${kind.toLowerCase()}s`
+function resourceOfKind(kind: string) {
+  return kind === 'Endpoints' ? 'endpoints' : kind.endsWith('s') ? `${kind.toLowerCase()}es` : `${kind.toLowerCase()}s`
+}
 
 function taintedEvent(replay: Replay, object: Doc | undefined): boolean {
   if (!object?.metadata?.name)
     return false
   const { name, namespace = '' } = object.metadata
-  return isTainted(replay.taint, resourceOfKind(object.kind ?? ''), namespace, name) || (object.kind === 'Service' && name === 'kubernetes')
+  return isTainted(replay.taint, resourceOfKind(object.kind ?? ''), namespace, name)
+    || (object.kind === 'Service' && name === 'kubernetes')
 }
 
 /** A whole object sent back carries the real server's times: the model's stand in their place. */
@@ -77,20 +92,44 @@ function withOwnTimes(replay: Replay, request: ApiRequest): ApiRequest {
   if (request.method !== 'PUT' || !metadata?.creationTimestamp)
     return request
   const { resource: _resource, ...headers } = request.headers ?? {}
-  const present = handle(structuredClone(replay.direct), { method: 'GET', path: request.path.split('?')[0]!.replace(/\/(?:status|scale|finalize)$/, ''), headers }, replay.now)
+  const present = handle(
+    structuredClone(replay.direct),
+    { method: 'GET', path: request.path.split('?')[0]!.replace(/\/(?:status|scale|finalize)$/, ''), headers },
+    replay.now,
+  )
   const own = typeof present.body === 'string' ? undefined : present.body.metadata
-  const times = Object.fromEntries(['creationTimestamp', 'deletionTimestamp'].filter(key => metadata[key] && own?.[key] && Math.abs(Date.parse(metadata[key]) - Date.parse(own[key])) < 5000).map(key => [key, own![key]]))
+  const times = Object.fromEntries(
+    ['creationTimestamp', 'deletionTimestamp']
+      .filter(key => metadata[key] && own?.[key] && Math.abs(Date.parse(metadata[key]) - Date.parse(own[key])) < 5000)
+      .map(key => [key, own![key]]),
+  )
   return { ...request, body: { ...body as Doc, metadata: { ...metadata, ...times } } }
 }
 
-const lowerCase = (headers: Record<string, string | string[]> = {}) => Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), [value].flat()]))
-const notModelled = ({ status, body }: ApiResponse) => status === 501 && typeof body === 'object' && body.reason === 'NotModelled'
+function lowerCase(headers: Record<string, string | string[]> = {}) {
+  return Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), [value].flat()]))
+}
+function notModelled({ status, body }: ApiResponse) {
+  return status === 501 && typeof body === 'object' && body.reason === 'NotModelled'
+}
 
 function replayRequest(replay: Replay, line: SessionLine & { k: 'request' }, next: readonly SessionLine[]): Outcome {
   replay.now += 30
-  const request = withOwnTimes(replay, translated(replay.chosen, { method: line.method, path: line.path, headers: Object.fromEntries(Object.entries(line.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value])), ...('body' in line && { body: line.body }) }))
+  const request = withOwnTimes(
+    replay,
+    translated(replay.chosen, {
+      method: line.method,
+      path: line.path,
+      headers: Object.fromEntries(
+        Object.entries(line.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value]),
+      ),
+      ...('body' in line && { body: line.body }),
+    }),
+  )
   const info = requestInfo(request)
-  const recordedName = String(line.response?.kind === 'Status' ? line.response.details?.name ?? '' : line.response?.metadata?.name ?? '')
+  const recordedName = String(
+    line.response?.kind === 'Status' ? (line.response.details?.name ?? '') : (line.response?.metadata?.name ?? ''),
+  )
   const bodyName = String((line.body as Doc | undefined)?.metadata?.name ?? recordedName)
   const changes = line.method !== 'GET' && line.status < 300
   const setAside = () => {
@@ -108,8 +147,13 @@ function replayRequest(replay: Replay, line: SessionLine & { k: 'request' }, nex
     replay.now = Math.max(replay.now, Date.parse(line.response.metadata.creationTimestamp))
   align(replay, request, line, next)
   // Where the model doesn't know the revision, it can't say what a cache holds or how far a revision is.
-  if (replay.adrift && line.method === 'GET' && (info.query.resourceVersion || (line.status < 300 && line.response?.items)))
+  if (
+    replay.adrift
+    && line.method === 'GET'
+    && (info.query.resourceVersion || (line.status < 300 && line.response?.items))
+  ) {
     return 'left out'
+  }
   const answer = handle(replay.direct, request, replay.now)
   if (line.status === 504)
     replay.now += 3000
@@ -118,16 +162,23 @@ function replayRequest(replay: Replay, line: SessionLine & { k: 'request' }, nex
     setAside()
     return 'not modelled'
   }
-  if (answer.status !== line.status)
-    return { wrong: `status ${line.status} recorded (${JSON.stringify(line.response).slice(0, 300)}), ${answer.status} in the model (${JSON.stringify(answer.body).slice(0, 300)})` }
-  const found = difference(replay.chosen, stripped(line.response), stripped(answer.body), JSON.stringify(line.body ?? ''))
-    ?? difference(replay.chosen, lowerCase(line.response_headers), lowerCase(answer.headers), '', 'headers')
+  if (answer.status !== line.status) {
+    return {
+      wrong: `status ${line.status} recorded (${JSON.stringify(line.response).slice(0, 300)}), `
+        + `${answer.status} in the model (${JSON.stringify(answer.body).slice(0, 300)})`,
+    }
+  }
+  const found
+    = difference(replay.chosen, stripped(line.response), stripped(answer.body), JSON.stringify(line.body ?? ''))
+      ?? difference(replay.chosen, lowerCase(line.response_headers), lowerCase(answer.headers), '', 'headers')
   return found ? { wrong: found } : 'equal'
 }
 
 function replayWatch(replay: Replay, line: SessionLine & { k: 'watch' }): Outcome {
   replay.now += 30
-  const headers = Object.fromEntries(Object.entries(line.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value]))
+  const headers = Object.fromEntries(
+    Object.entries(line.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value]),
+  )
   const request = translated(replay.chosen, { method: 'GET', path: line.path, headers })
   const watch: OpenWatch = { events: [], bookmarks: [], adrift: replay.adrift, closed: false }
   replay.watches.set(line.id, watch)
@@ -166,7 +217,12 @@ function replayEvent(replay: Replay, { id, event }: SessionLine & { k: 'event' }
     return 'left out'
   if (event.type === 'BOOKMARK' && !event.object.metadata.annotations) {
     // Their number and moment differ from run to run; what they tell may not.
-    return !watch.bookmarks.length || watch.bookmarks.includes(event.object.metadata.resourceVersion) ? 'equal' : { wrong: `a bookmark at ${event.object.metadata.resourceVersion}; the model's are at ${watch.bookmarks.join(', ')}` }
+    return !watch.bookmarks.length || watch.bookmarks.includes(event.object.metadata.resourceVersion)
+      ? 'equal'
+      : {
+          wrong: `a bookmark at ${event.object.metadata.resourceVersion}; `
+            + `the model's are at ${watch.bookmarks.join(', ')}`,
+        }
   }
   watch.events = watch.events.filter(own => !taintedEvent(replay, own.object))
   const own = watch.events.shift()
@@ -206,7 +262,14 @@ function replayClosed(replay: Replay, { id, by }: SessionLine & { k: 'closed' })
 /** Replays a session line by line. `phase`: where in its interval the compactor stands at the beginning, 0 to 1. */
 export function replaySession(lines: readonly SessionLine[], phase = 0.9): { line: number, outcome: Outcome }[] {
   const now = firstTime(lines) - 100
-  const replay: Replay = { direct: startOf(lines[0], now, phase), now, chosen: { texts: new Map(), ports: new Map(), firstRevision: 0 }, taint: noTaint(), adrift: true, watches: new Map() }
+  const replay: Replay = {
+    direct: startOf(lines[0], now, phase),
+    now,
+    chosen: { texts: new Map(), ports: new Map(), firstRevision: 0 },
+    taint: noTaint(),
+    adrift: true,
+    watches: new Map(),
+  }
   const outcomes: { line: number, outcome: Outcome }[] = []
   lines.forEach((line, index) => {
     const note = (outcome: Outcome) => outcomes.push({ line: index + 1, outcome })

@@ -7,11 +7,24 @@ import { put } from '../../cluster/etcd/server.ts'
 import { handle } from '../cluster/apiserver/direct.ts'
 
 export type SessionLine
-  = | { k: 'note', sleep_s?: number, server?: { 'authorization-mode': string, 'anonymous-auth': boolean, 'extra-flags': string[] } }
-    | { k: 'request', method: string, path: string, headers?: Record<string, string>, body?: unknown, status: number, response: any, response_headers?: Record<string, string | string[]> }
-    | { k: 'watch', id: string, path: string, headers?: Record<string, string>, status: number, response?: any }
-    | { k: 'event', id: string, event: any }
-    | { k: 'closed', id: string, by: string }
+  = | {
+    k: 'note'
+    sleep_s?: number
+    server?: { 'authorization-mode': string, 'anonymous-auth': boolean, 'extra-flags': string[] }
+  }
+  | {
+    k: 'request'
+    method: string
+    path: string
+    headers?: Record<string, string>
+    body?: unknown
+    status: number
+    response: any
+    response_headers?: Record<string, string | string[]>
+  }
+  | { k: 'watch', id: string, path: string, headers?: Record<string, string>, status: number, response?: any }
+  | { k: 'event', id: string, event: any }
+  | { k: 'closed', id: string, by: string }
 
 export interface OpenWatch {
   /** The model's id; undefined: the watch is not modelled. */
@@ -40,8 +53,13 @@ function padTo(replay: Replay, revision: number): void {
 
 /** A delete or a binding is answered without a revision; a watch may tell it. */
 function alignByEvent(replay: Replay, line: SessionLine & { k: 'request' }, next: readonly SessionLine[]): void {
-  const name = line.path.split('?')[0]!.split('/').find((_, index, parts) => index === parts.length - (/\/(?:binding|status)$/.test(line.path) ? 2 : 1))
-  const told = next.find(each => each.k !== 'event' || (each.event.type !== 'BOOKMARK' && each.event.object?.metadata?.name === name))
+  const name = line.path
+    .split('?')[0]!
+    .split('/')
+    .find((_, index, parts) => index === parts.length - (/\/(?:binding|status)$/.test(line.path) ? 2 : 1))
+  const told = next.find(
+    each => each.k !== 'event' || (each.event.type !== 'BOOKMARK' && each.event.object?.metadata?.name === name),
+  )
   if (line.method === 'GET' || told?.k !== 'event' || line.path.endsWith('/eviction'))
     return
   const target = Number(told.event.object.metadata.resourceVersion) - 1
@@ -53,7 +71,12 @@ function alignByEvent(replay: Replay, line: SessionLine & { k: 'request' }, next
 }
 
 /** Lets the model's revision be the recording's before a request, where the model can't know it. */
-export function align(replay: Replay, request: ApiRequest, line: SessionLine & { k: 'request' }, next: readonly SessionLine[]): void {
+export function align(
+  replay: Replay,
+  request: ApiRequest,
+  line: SessionLine & { k: 'request' },
+  next: readonly SessionLine[],
+): void {
   const recorded = Number(line.response?.metadata?.resourceVersion)
   if (!replay.adrift || line.status >= 300)
     return
@@ -67,8 +90,14 @@ export function align(replay: Replay, request: ApiRequest, line: SessionLine & {
   let target = recorded
   if (write && !isList) {
     const trial = handle(structuredClone(replay.direct), request, replay.now)
-    if (trial.status !== line.status || typeof trial.body === 'string' || trial.body.metadata?.resourceVersion === undefined || Number(trial.body.metadata.resourceVersion) <= before)
+    if (
+      trial.status !== line.status
+      || typeof trial.body === 'string'
+      || trial.body.metadata?.resourceVersion === undefined
+      || Number(trial.body.metadata.resourceVersion) <= before
+    ) {
       return
+    }
     target = recorded - (Number(trial.body.metadata.resourceVersion) - before)
   }
   if (target < before)

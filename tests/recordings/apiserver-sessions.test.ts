@@ -24,14 +24,29 @@ const isWrong = (outcome: Outcome): outcome is { wrong: string } => typeof outco
 
 function replay(recording: Recording): number {
   const lines = sessionLines<SessionLine>(recording, ['note', 'request', 'watch', 'event', 'closed'])
-  const [best] = phases.map(phase => replaySession(lines, phase)).sort((a, b) => a.filter(({ outcome }) => isWrong(outcome)).length - b.filter(({ outcome }) => isWrong(outcome)).length)
+  const [best] = phases
+    .map(phase => replaySession(lines, phase))
+    .sort(
+      (a, b) => a.filter(({ outcome }) => isWrong(outcome)).length - b.filter(({ outcome }) => isWrong(outcome)).length,
+    )
   const count = (outcome: Outcome) => best!.filter(each => each.outcome === outcome).length
-  const wrong = best!.filter(({ outcome }) => isWrong(outcome)).map(({ line, outcome }) => `${recording.name}:${line} ${(outcome as { wrong: string }).wrong}`)
+  const wrong = best!
+    .filter(({ outcome }) => isWrong(outcome))
+    .map(({ line, outcome }) => `${recording.name}:${line} ${(outcome as { wrong: string }).wrong}`)
   const equal = count('equal')
   const percent = Math.round(equal / best!.length * 100)
-  console.log(`${recording.name}: ${equal} equal (${percent} %), ${count('not modelled')} not modelled, ${count('left out')} left out with them, ${wrong.length} wrong`)
-  if (process.env.SHOW)
-    console.log(best!.filter(({ outcome }) => outcome === 'not modelled' || outcome === 'left out').map(({ line, outcome }) => `${line} ${outcome}`).join('\n'))
+  console.log(
+    `${recording.name}: ${equal} equal (${percent} %), ${count('not modelled')} not modelled, `
+    + `${count('left out')} left out with them, ${wrong.length} wrong`,
+  )
+  if (process.env.SHOW) {
+    console.log(
+      best!
+        .filter(({ outcome }) => outcome === 'not modelled' || outcome === 'left out')
+        .map(({ line, outcome }) => `${line} ${outcome}`)
+        .join('\n'),
+    )
+  }
   expect(wrong).toEqual([])
   const share = shares[recording.title.replace(/^\d+-/, '')] ?? 0
   expect(percent, `${recording.name}: the share of equal lines`).toBeGreaterThanOrEqual(share)

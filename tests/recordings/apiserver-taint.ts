@@ -1,7 +1,8 @@
 import type { RequestInfo } from '../../cluster/apiserver/requests.ts'
 
 /**
- * What the model can no longer speak of: objects that a request made or changed which it doesn't model, and what depends on them.
+ * What the model can no longer speak of:
+ * objects that a request made or changed which it doesn't model, and what depends on them.
  */
 export interface Taint {
   /** `resource namespace name` */
@@ -13,7 +14,14 @@ export interface Taint {
   everything: boolean
 }
 
-export const noTaint = (): Taint => ({ objects: new Set(), collections: new Set(), namespaces: new Set(), everything: false })
+export function noTaint(): Taint {
+  return {
+    objects: new Set(),
+    collections: new Set(),
+    namespaces: new Set(),
+    everything: false,
+  }
+}
 
 /** Objects that decide about all requests, or about those of their namespace, of a resource. */
 const decideAll = /^(?:roles|rolebindings|clusterroles|clusterrolebindings|customresourcedefinitions|validatingadmission.*|mutating.*|validatingwebhook.*|apiservices)$/
@@ -42,7 +50,11 @@ export function taintObject(taint: Taint, { resource, namespace, subresource }: 
 /** Whether the model knows no longer what this object looks like. */
 export function isTainted(taint: Taint, resource: string, namespace: string, name: string): boolean {
   const own = resource === 'namespaces' ? '' : namespace
-  return taint.everything || taint.objects.has(`${resource} ${own} ${name}`) || taint.collections.has(`${resource} ${own}`) || taint.collections.has(`${resource} `) || (own !== '' && taint.namespaces.has(own))
+  return taint.everything
+    || taint.objects.has(`${resource} ${own} ${name}`)
+    || taint.collections.has(`${resource} ${own}`)
+    || taint.collections.has(`${resource} `)
+    || (own !== '' && taint.namespaces.has(own))
 }
 
 /** Whether the answer to a request depends on what the model doesn't know. */

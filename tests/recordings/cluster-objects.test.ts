@@ -22,11 +22,20 @@ function asModelled(object: Doc): ReturnType<typeof decode> | undefined {
   }
 }
 
-/** Every object that the recorded control plane kept or wrote: the schema takes it as it is, field by field, or says 501. */
+/**
+ * Every object that the recorded control plane kept or wrote:
+ * the schema takes it as it is, field by field, or says 501.
+ */
 function replay({ name, path }: Recording): number {
-  const lines = readdirSync(path).filter(file => file.endsWith('.jsonl')).flatMap(file => linesOf<{ object?: Doc, mark?: string, verb?: string }>(join(path, file)))
-  expect(lines.filter(({ object, mark, verb }) => !object && !mark && !verb), `${name}: lines of an unknown kind`).toEqual([])
-  const objects = lines.flatMap(({ object }) => object && kinds.has(`${object.apiVersion} ${object.kind}`) ? [object] : [])
+  const lines = readdirSync(path)
+    .filter(file => file.endsWith('.jsonl'))
+    .flatMap(file => linesOf<{ object?: Doc, mark?: string, verb?: string }>(join(path, file)))
+  expect(
+    lines.filter(({ object, mark, verb }) => !object && !mark && !verb),
+    `${name}: lines of an unknown kind`,
+  ).toEqual([])
+  const objects = lines.flatMap(({ object }) =>
+    object && kinds.has(`${object.apiVersion} ${object.kind}`) ? [object] : [])
   let equal = 0
   for (const object of objects) {
     const modelled = asModelled(object)
@@ -35,7 +44,10 @@ function replay({ name, path }: Recording): number {
     expect(modelled.unknown, `${name} ${object.metadata.name}`).toEqual([])
     // An empty map of annotations is printed by some and not by others.
     const { annotations = {}, ...metadata } = object.metadata
-    expect(modelled.object).toEqual({ ...object, metadata: { ...metadata, ...(Object.keys(annotations).length && { annotations }) } })
+    expect(modelled.object).toEqual({
+      ...object,
+      metadata: { ...metadata, ...(Object.keys(annotations).length && { annotations }) },
+    })
     equal++
   }
   console.log(`${name}: ${equal} objects equal, ${objects.length - equal} not modelled`)

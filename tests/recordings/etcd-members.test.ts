@@ -11,7 +11,10 @@ import { linesOf, root } from './source.ts'
 const path = join(root, 'etcd/three-members.jsonl')
 const failures = join(root, 'etcd/writes-around-failures.jsonl')
 
-/** After a fault so long the others no longer expect to hear from the leader, ms: then the recorded one is made to campaign. */
+/**
+ * After a fault so long the others no longer expect to hear from the leader, ms:
+ * then the recorded one is made to campaign.
+ */
 const lease = 1120
 
 /** What etcdctl takes before it sends anything, s. */
@@ -21,13 +24,24 @@ function at(simulation: Simulation, ms: number, ...operations: Operation[]): voi
   operations.forEach(operation => operate(simulation, operation, ms))
 }
 
-const campaign = (member: string): Operation => ({ op: 'send', from: 'operator', to: member, kind: 'Campaign', payload: {} })
+function campaign(member: string): Operation {
+  return {
+    op: 'send',
+    from: 'operator',
+    to: member,
+    kind: 'Campaign',
+    payload: {},
+  }
+}
 
 function withoutIds(text: string): unknown {
   return JSON.parse(text, (key, value) => ['cluster_id', 'member_id', 'raft_term'].includes(key) ? undefined : value)
 }
 
-/** The calendar of the faults in the recording, with the next recorded leader imposed after each that takes the leader away. */
+/**
+ * The calendar of the faults in the recording, with the next recorded leader imposed after each that takes the leader
+ * away.
+ */
 function imposeFaults(simulation: Simulation, lines: MemberLine[]): void {
   let leader = ''
   lines.forEach(({ t, k, member, text = '' }, index) => {
@@ -103,8 +117,11 @@ describe.skipIf(!existsSync(path))('three members, as recorded', () => {
       if (k === 'leader')
         expect(leaderOf(simulation), `at ${t} s`).toBe(`etcd-${member}`)
       for (const [name, status] of k === 'status' ? Object.entries(members) : []) {
-        if (typeof status === 'object')
-          expect(memberOf(simulation, `etcd-${name}`).server.store.revision, `member ${name} at ${t} s`).toBe(status.rev)
+        if (typeof status === 'object') {
+          expect(memberOf(simulation, `etcd-${name}`).server.store.revision, `member ${name} at ${t} s`).toBe(
+            status.rev,
+          )
+        }
       }
     }
   })
@@ -139,7 +156,17 @@ describe.skipIf(!existsSync(path))('three members, as recorded', () => {
   })
 })
 
-interface WriteLine { t: number, k: string, m: number, v: string, http: number, resp: any, took: number, serializable?: boolean, text?: string }
+interface WriteLine {
+  t: number
+  k: string
+  m: number
+  v: string
+  http: number
+  resp: any
+  took: number
+  serializable?: boolean
+  text?: string
+}
 
 describe.skipIf(!existsSync(failures))('writes around failures, as recorded', () => {
   const lines = existsSync(failures) ? linesOf<WriteLine>(failures) : []
@@ -177,9 +204,19 @@ describe.skipIf(!existsSync(failures))('writes around failures, as recorded', ()
     const simulation = createSimulation({ seed: 12, latency: 1, jitter: 1 })
     const names = addCluster(simulation, { leader: 'etcd-3' })
     addClient(simulation, 'client', names)
-    const calls = lines.filter(({ k }) => k === 'put' || k === 'get').toSorted((a, b) => (a.t - a.took) - (b.t - b.took))
-    for (const { t, took, k, m, v, serializable = false } of calls)
-      order(simulation, 'client', { call: k === 'put' ? 'Put' : 'Range', request: k === 'put' ? { key, value: v } : { key, serializable }, endpoint: `etcd-${m}` }, (t - took) * 1000)
+    const calls = lines.filter(({ k }) => k === 'put' || k === 'get').toSorted((a, b) => a.t - a.took - (b.t - b.took))
+    for (const { t, took, k, m, v, serializable = false } of calls) {
+      order(
+        simulation,
+        'client',
+        {
+          call: k === 'put' ? 'Put' : 'Range',
+          request: k === 'put' ? { key, value: v } : { key, serializable },
+          endpoint: `etcd-${m}`,
+        },
+        (t - took) * 1000,
+      )
+    }
     impose(simulation)
     runTo(simulation, etcdHandlers, 40_000)
     calls.forEach(({ k, v, t, m, http, resp, took }, index) => {
@@ -199,7 +236,10 @@ describe.skipIf(!existsSync(failures))('writes around failures, as recorded', ()
     })
     for (const { m, r } of lines.filter(({ k }) => k === 'final') as unknown as { m: number, r: any }[]) {
       const { store } = memberOf(simulation, `etcd-${m}`).server
-      expect([store.revision, store.versions.get(key)!.at(-1)!.value]).toEqual([Number(r.header.revision), atob(r.kvs[0].value)])
+      expect([store.revision, store.versions.get(key)!.at(-1)!.value]).toEqual([
+        Number(r.header.revision),
+        atob(r.kvs[0].value),
+      ])
     }
     expect(calls.length).toBeGreaterThan(60)
   })

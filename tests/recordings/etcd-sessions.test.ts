@@ -35,11 +35,26 @@ function spaced(value: unknown): string {
   return JSON.stringify(value)
 }
 
-/** What differs from run to run: ids and terms, indexes and sizes, the rest of a lease's time, the order of its keys. */
+/**
+ * What differs from run to run: ids and terms, indexes and sizes, the rest of a lease's time, the order of its keys.
+ */
 function masked(path: string, message: Message): unknown {
   return JSON.parse(JSON.stringify(message), (key, value) => {
-    if (['cluster_id', 'member_id', 'raft_term', 'leader', 'raftTerm', 'raftIndex', 'raftAppliedIndex', 'dbSize', 'dbSizeInUse'].includes(key))
+    if (
+      [
+        'cluster_id',
+        'member_id',
+        'raft_term',
+        'leader',
+        'raftTerm',
+        'raftIndex',
+        'raftAppliedIndex',
+        'dbSize',
+        'dbSizeInUse',
+      ].includes(key)
+    ) {
       return 'varies'
+    }
     if (path.endsWith('lease/timetolive') && key === 'TTL' && Number(value) >= 0)
       return 'varies'
     if (path.endsWith('lease/timetolive') && key === 'keys')

@@ -24,10 +24,26 @@ const pod = (name: string) => `/registry/pods/default/${name}`
 
 /** What the transactions were, which the recording leaves out: their effects and answers are in it. */
 const transactions = [
-  { compare: [{ key: pod('a'), target: 'MOD', modRevision: 4 }], success: [{ put: { key: pod('a'), value: 'v3' } }], failure: [{ range: { key: pod('a') } }] },
-  { compare: [{ key: pod('a'), target: 'MOD', modRevision: 4 }], success: [{ put: { key: pod('a'), value: 'v4' } }], failure: [{ range: { key: pod('a') } }] },
-  { compare: [{ key: pod('new'), target: 'CREATE', createRevision: 0 }], success: [{ put: { key: pod('new'), value: 'v1' } }, { put: { key: pod('new2'), value: 'v1' } }], failure: [{ range: { key: pod('new') } }] },
-  { compare: [{ key: pod('new'), target: 'CREATE', createRevision: 0 }], success: [{ put: { key: pod('new'), value: 'v1' } }, { put: { key: pod('new2'), value: 'v1' } }], failure: [{ range: { key: pod('new') } }] },
+  {
+    compare: [{ key: pod('a'), target: 'MOD', modRevision: 4 }],
+    success: [{ put: { key: pod('a'), value: 'v3' } }],
+    failure: [{ range: { key: pod('a') } }],
+  },
+  {
+    compare: [{ key: pod('a'), target: 'MOD', modRevision: 4 }],
+    success: [{ put: { key: pod('a'), value: 'v4' } }],
+    failure: [{ range: { key: pod('a') } }],
+  },
+  {
+    compare: [{ key: pod('new'), target: 'CREATE', createRevision: 0 }],
+    success: [{ put: { key: pod('new'), value: 'v1' } }, { put: { key: pod('new2'), value: 'v1' } }],
+    failure: [{ range: { key: pod('new') } }],
+  },
+  {
+    compare: [{ key: pod('new'), target: 'CREATE', createRevision: 0 }],
+    success: [{ put: { key: pod('new'), value: 'v1' } }, { put: { key: pod('new2'), value: 'v1' } }],
+    failure: [{ range: { key: pod('new') } }],
+  },
 ]
 
 function keyRange(words: string[]): { key: string, rangeEnd?: string } {
@@ -45,12 +61,22 @@ export function callOf(cmd: string, txn: () => number): Extract<ClientOrder, { c
   const timeout = Number.parseFloat(option(words, 'command-timeout') ?? '5') * 1000
   const revision = Number(option(words, 'rev') ?? 0)
   switch (verb) {
-    case 'put': return { call: 'Put', request: { key: words[0]!, value: words[1]! }, timeout }
-    case 'del': return { call: 'DeleteRange', request: keyRange(words), timeout }
-    case 'get': return { call: 'Range', request: { ...keyRange(words), revision, serializable: option(words, 'consistency') === 's' }, timeout }
-    case 'compact': return { call: 'Compaction', request: { revision: Number(words[0]) }, timeout }
-    case 'txn': return { call: 'Txn', request: transactions[txn()]!, timeout }
-    default: return undefined
+    case 'put':
+      return { call: 'Put', request: { key: words[0]!, value: words[1]! }, timeout }
+    case 'del':
+      return { call: 'DeleteRange', request: keyRange(words), timeout }
+    case 'get':
+      return {
+        call: 'Range',
+        request: { ...keyRange(words), revision, serializable: option(words, 'consistency') === 's' },
+        timeout,
+      }
+    case 'compact':
+      return { call: 'Compaction', request: { revision: Number(words[0]) }, timeout }
+    case 'txn':
+      return { call: 'Txn', request: transactions[txn()]!, timeout }
+    default:
+      return undefined
   }
 }
 
@@ -77,7 +103,10 @@ export function printedEvent({ type, kv }: Event): object {
 /** What a command printed, of the model's response: without ids and terms. */
 export function printedResponse(call: string, response: any): object {
   const header = { revision: response.header.revision }
-  const ranged = (range: any) => ({ ...range.kvs.length > 0 ? { kvs: range.kvs.map(printed) } : {}, ...range.count ? { count: range.count } : {} })
+  const ranged = (range: any) => ({
+    ...(range.kvs.length > 0 ? { kvs: range.kvs.map(printed) } : {}),
+    ...(range.count ? { count: range.count } : {}),
+  })
   if (call === 'Range')
     return { header, ...ranged(response) }
   if (call === 'DeleteRange')
@@ -85,7 +114,9 @@ export function printedResponse(call: string, response: any): object {
   if (call !== 'Txn')
     return { header }
   const responses = response.responses.map(({ put, range }: any) => ({
-    Response: put ? { response_put: { header: put.header } } : { response_range: { header: range.header, ...ranged(range) } },
+    Response: put
+      ? { response_put: { header: put.header } }
+      : { response_range: { header: range.header, ...ranged(range) } },
   }))
   return { header, ...response.succeeded ? { succeeded: true } : {}, responses }
 }

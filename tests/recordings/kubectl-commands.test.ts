@@ -48,7 +48,18 @@ function isJson(text: string): boolean {
 function wordsOf(mark: string): string[] {
   const words = mark.replace(/^\$ kubectl /, '').split(' ')
   for (let at = 0; at < words.length; at++) {
-    const end = /(?:^|=)[{[]/.test(words[at]!) ? words.findIndex((_, last) => last >= at && isJson(words.slice(at, last + 1).join(' ').replace(/^[^{[]*=/, ''))) : at
+    const end = /(?:^|=)[{[]/.test(words[at]!)
+      ? words.findIndex(
+          (_, last) =>
+            last >= at
+            && isJson(
+              words
+                .slice(at, last + 1)
+                .join(' ')
+                .replace(/^[^{[]*=/, ''),
+            ),
+        )
+      : at
     if (end > at)
       words.splice(at, end - at + 1, words.slice(at, end + 1).join(' '))
   }
@@ -61,11 +72,14 @@ const eventHeader = 'LAST SEEN TYPE REASON OBJECT MESSAGE'
 const combined = '(combined from similar events): '
 
 /**
- * What it printed without what differs from run to run. Events from before the recording are nowhere written down, and what the recorded
- * API server has and a stock one hasn't is left out.
+ * What it printed without what differs from run to run. Events from before the recording are nowhere written down, and
+ * what the recorded API server has and a stock one hasn't is left out.
  */
 function comparable(text: string, { writes }: Life, { t, mark }: Command): string[] {
-  const told = writes.flatMap(write => write.event && write.t <= t + 1 ? [String(write.event.message).replace(combined, '').replaceAll(/ {2,}/g, ' ')] : [])
+  const told = writes.flatMap(write =>
+    write.event && write.t <= t + 1
+      ? [String(write.event.message).replace(combined, '').replaceAll(/ {2,}/g, ' ')]
+      : [])
   const lines = inBothVersions(text)
     .replaceAll(combined, '')
     .replaceAll(/\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g, 'UID')
@@ -77,8 +91,12 @@ function comparable(text: string, { writes }: Life, { t, mark }: Command): strin
     .replaceAll(/ {2,}|-{3,}/g, ' ')
     .split('\n')
     .map(line => line.trim())
-    .filter(line => line && !line.includes('service-ca.crt') && (!isEvent(line) || told.some(message => line.includes(message))))
-  const isEmpty = mark.includes(' events') && lines.every(line => line === eventHeader || line.startsWith('No resources found'))
+    .filter(
+      line =>
+        line && !line.includes('service-ca.crt') && (!isEvent(line) || told.some(message => line.includes(message))),
+    )
+  const isEmpty
+    = mark.includes(' events') && lines.every(line => line === eventHeader || line.startsWith('No resources found'))
   return isEmpty ? [] : [...new Set(lines)].sort()
 }
 
@@ -134,8 +152,17 @@ if (hasKubectl) {
       }
       for (const { command, run } of printed) {
         const { output, errors, code } = await run
-        expect({ command: command.mark, code, out: comparable(output, life, command), err: comparable(errors, life, command) })
-          .toEqual({ command: command.mark, code: command.rc, out: comparable(command.out, life, command), err: comparable(command.err, life, command) })
+        expect({
+          command: command.mark,
+          code,
+          out: comparable(output, life, command),
+          err: comparable(errors, life, command),
+        }).toEqual({
+          command: command.mark,
+          code: command.rc,
+          out: comparable(command.out, life, command),
+          err: comparable(command.err, life, command),
+        })
       }
     }
     finally {

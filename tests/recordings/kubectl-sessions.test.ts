@@ -1,6 +1,7 @@
 /**
- * Command lines as people type them, each with the answer of a whole real cluster (v1.36.2, three kubelets with containerd): typed again
- * with a real kubectl. A session is a text: `  $ command`, continued by `  > `, below it the answer, `  [3]` for exit code 3.
+ * Command lines as people type them, each with the answer of a whole real cluster (v1.36.2, three kubelets with
+ * containerd): typed again with a real kubectl. A session is a text: `  $ command`, continued by `  > `, below it the
+ * answer, `  [3]` for exit code 3.
  */
 import type { Simulation } from '../../cluster/simulation.ts'
 import { spawn, spawnSync } from 'node:child_process'
@@ -34,7 +35,9 @@ function stepsOf(text: string): Step[] {
   return steps
 }
 
-/** What can't be the same twice, as the same words: a name by its form, ages, addresses, and on which node something is. */
+/**
+ * What can't be the same twice, as the same words: a name by its form, ages, addresses, and on which node something is.
+ */
 const byChance: readonly [RegExp, string][] = [
   [/\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g, 'UID'],
   [/\b(?:containerd:\/\/)?[\da-f]{64}\b/g, 'HEX'],
@@ -87,7 +90,8 @@ async function play(name: string): Promise<{ command: string, real: string, here
     let said = ''
     child.stdout.on('data', data => said += data)
     child.on('error', reject)
-    child.on('close', code => resolve([said.replace(/\n$/, ''), ...code ? [`[${code}]`] : []].filter(Boolean).join('\n')))
+    child.on('close', code =>
+      resolve([said.replace(/\n$/, ''), ...(code ? [`[${code}]`] : [])].filter(Boolean).join('\n')))
     child.stdin.end()
   })
   const different: Awaited<ReturnType<typeof play>> = []

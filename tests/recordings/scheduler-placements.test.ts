@@ -15,7 +15,11 @@ interface Placement {
   scores: Record<string, Record<string, number>>
 }
 
-const files = ['scheduler/cluster-placements.json', 'scheduler/cluster-placements-pods.json', 'cluster/deploy/initial.jsonl'].map(path => join(root, path))
+const files = [
+  'scheduler/cluster-placements.json',
+  'scheduler/cluster-placements-pods.json',
+  'cluster/deploy/initial.jsonl',
+].map(path => join(root, path))
 const [placementsFile, podsFile, clusterFile] = files as [string, string, string]
 
 describe.skipIf(!files.every(existsSync))('the pods of a Deployment on a live cluster', () => {
@@ -29,22 +33,32 @@ describe.skipIf(!files.every(existsSync))('the pods of a Deployment on a live cl
   /** The pods in the order of placing: those scored, those with one feasible node, the one without room. */
   function inOrder(): Pod[] {
     const scored = placements().map(({ pod }) => pods().find(({ metadata }) => metadata.name === pod)!)
-    const others = pods().filter(({ metadata }) => !placements().some(({ pod }) => pod === metadata.name)).sort((a, b) => Number(!a.spec.nodeName) - Number(!b.spec.nodeName))
+    const others = pods()
+      .filter(({ metadata }) => !placements().some(({ pod }) => pod === metadata.name))
+      .sort((a, b) => Number(!a.spec.nodeName) - Number(!b.spec.nodeName))
     return [...scored, ...others]
   }
 
   it('go where the real scheduler put them, with its scores', () => {
     const placed: Pod[] = []
     const { name = '' } = inOrder()[0]!.metadata.ownerReferences![0]!
-    const owner: ReplicaSet = { metadata: { name, namespace: 'default' }, spec: { selector: { matchLabels: inOrder()[0]!.metadata.labels } } }
+    const owner: ReplicaSet = {
+      metadata: { name, namespace: 'default' },
+      spec: { selector: { matchLabels: inOrder()[0]!.metadata.labels } },
+    }
     for (const bound of inOrder()) {
       const { nodeName, ...spec } = bound.spec
-      const decision = decide({ ...bound, spec, status: {} }, clusterSnapshot({ nodes: nodes(), pods: placed, services: [service], replicaSets: [owner] }))
+      const decision = decide(
+        { ...bound, spec, status: {} },
+        clusterSnapshot({ nodes: nodes(), pods: placed, services: [service], replicaSets: [owner] }),
+      )
       const expected = placements().find(({ pod }) => pod === bound.metadata.name)
       if (expected) {
         const feasible = decision.nodes.filter(node => node.feasible)
         expect(Object.fromEntries(feasible.map(({ name: node, total }) => [node, total]))).toEqual(expected.final)
-        expect(Object.fromEntries(feasible.map(({ name: node, weighted }) => [node, weighted]))).toEqual(expected.scores)
+        expect(Object.fromEntries(feasible.map(({ name: node, weighted }) => [node, weighted]))).toEqual(
+          expected.scores,
+        )
         expect(decision.chosen).toBe(expected.placed)
       }
       else if (nodeName) {

@@ -15,7 +15,30 @@ interface Scenario extends ClusterObjects {
 }
 
 /** Fields without which an object is none that an API server would have let pass. */
-const needed = ['name', 'metadata', 'spec', 'nodes', 'pods', 'pod', 'containers', 'operator', 'values', 'key', 'topologyKey', 'maxSkew', 'whenUnsatisfiable', 'nodeSelectorTerms', 'preference', 'podAffinityTerm', 'weight', 'type', 'requestedToCapacityRatio', 'shape', 'utilization', 'score']
+const needed = [
+  'name',
+  'metadata',
+  'spec',
+  'nodes',
+  'pods',
+  'pod',
+  'containers',
+  'operator',
+  'values',
+  'key',
+  'topologyKey',
+  'maxSkew',
+  'whenUnsatisfiable',
+  'nodeSelectorTerms',
+  'preference',
+  'podAffinityTerm',
+  'weight',
+  'type',
+  'requestedToCapacityRatio',
+  'shape',
+  'utilization',
+  'score',
+]
 
 /** The paths of all fields that may be absent. */
 function optional(value: unknown, path: (string | number)[] = []): (string | number)[][] {

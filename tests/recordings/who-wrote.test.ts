@@ -8,7 +8,12 @@ import { readLife } from './cluster/recording.ts'
 import { describeRecordings } from './source.ts'
 
 /** The recording names processes, the rules a process's loops. */
-const processOf = (author: string | undefined) => author === 'client' ? 'kubectl' : writers[author as keyof typeof writers] ?? (author?.endsWith('-controller') ? 'kube-controller-manager' : author)
+function processOf(author: string | undefined) {
+  return author === 'client'
+    ? 'kubectl'
+    : (writers[author as keyof typeof writers]
+      ?? (author?.endsWith('-controller') ? 'kube-controller-manager' : author))
+}
 
 /** The recorded writes as watches send them: whole objects without their authors, one kind before another. */
 function heardOf({ writes, versions }: Life): Heard[] {
@@ -16,7 +21,11 @@ function heardOf({ writes, versions }: Life): Heard[] {
   const heard = versions.map(({ type, resource, object }, at): Heard => {
     const { rv, namespace, name, event } = writes[at]!
     const metadata = { ...object.metadata, ...(namespace && { namespace }), name, resourceVersion: String(rv) }
-    return { type, resource, object: event ? { reason: event.reason, source: { component: event.source }, metadata } : { ...object, metadata } }
+    return {
+      type,
+      resource,
+      object: event ? { reason: event.reason, source: { component: event.source }, metadata } : { ...object, metadata },
+    }
   })
   return heard.map(each => ({ each, at: nextRandom(state) })).sort((a, b) => a.at - b.at).map(({ each }) => each)
 }
@@ -28,8 +37,14 @@ describeRecordings('cluster', ({ path }) => {
   for (const resource of ['nodes', 'pods', 'deployments', 'replicasets', 'services', 'endpointslices', 'namespaces'])
     cluster.list(resource, life.initial.filter(each => each.resource === resource).map(({ object }) => object))
   const authors = new Map(life.writes.map(({ rv, by }) => [String(rv), by]))
-  const told = heardOf(life).filter(({ resource }) => resource !== 'endpoints').sort(inOrder).map(each => cluster.hear(each))
-  const say = ({ type, resource, object }: Heard, by: string | undefined) => `${object.metadata.resourceVersion} ${type} ${resource}/${object.metadata.name}: ${by}`
-  expect(told.map(each => say(each, processOf(each.by)))).toEqual(told.map(each => say(each, authors.get(each.object.metadata.resourceVersion))))
+  const told = heardOf(life)
+    .filter(({ resource }) => resource !== 'endpoints')
+    .sort(inOrder)
+    .map(each => cluster.hear(each))
+  const say = ({ type, resource, object }: Heard, by: string | undefined) =>
+    `${object.metadata.resourceVersion} ${type} ${resource}/${object.metadata.name}: ${by}`
+  expect(told.map(each => say(each, processOf(each.by)))).toEqual(
+    told.map(each => say(each, authors.get(each.object.metadata.resourceVersion))),
+  )
   return told.length
 })

@@ -7,7 +7,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 const root = join(import.meta.dirname, '../..')
 const page = readFileSync(join(root, 'docs/adding-a-scene.md'), 'utf8')
 /** The page's code, in its order: the script, then the captions in English and in French. */
-const blocks = (language: string) => [...page.matchAll(new RegExp(`^\`\`\`${language}\n([\\s\\S]*?)^\`\`\``, 'gm'))].map(([, code]) => code!)
+function blocks(language: string) {
+  return [...page.matchAll(new RegExp(`^\`\`\`${language}\n([\\s\\S]*?)^\`\`\``, 'gm'))].map(([, code]) => code!)
+}
 const [script = ''] = blocks('ts')
 /** The same script as earlier releases described it, when folders had other names. */
 const before = script.replaceAll('../../cluster/', '../model/').replaceAll('../../src/scenes/', './')
@@ -15,8 +17,17 @@ let copy: string
 
 beforeAll(() => {
   copy = mkdtempSync(join(tmpdir(), 'adding-a-scene-'))
-  for (const path of ['cluster', 'src/files.ts', 'src/scenes', 'src/locales', 'talk/scenes', 'talk/locales', 'package.json'])
+  for (const path of [
+    'cluster',
+    'src/files.ts',
+    'src/scenes',
+    'src/locales',
+    'talk/scenes',
+    'talk/locales',
+    'package.json',
+  ]) {
     cpSync(join(root, path), join(copy, path), { recursive: true })
+  }
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'))
   for (const [at, language] of ['en', 'fr'].entries()) {
     const messages = join(copy, `talk/locales/${language}.yaml`)
@@ -42,7 +53,9 @@ describe.each([
       const { sceneNames } = await import('./src/scenes/files.ts')
       const { sceneCues } = await import('./src/scenes/cues.ts')
       console.log(JSON.stringify([sceneNames().includes('pod-deleted'), await sceneCues('pod-deleted', undefined, '${language}')]))`
-    const [isKnown, captions] = JSON.parse(execFileSync(process.execPath, ['--input-type=module', '-e', program], { cwd: copy, encoding: 'utf8' }))
+    const [isKnown, captions] = JSON.parse(
+      execFileSync(process.execPath, ['--input-type=module', '-e', program], { cwd: copy, encoding: 'utf8' }),
+    )
     rmSync(file)
     expect(isKnown).toBe(true)
     expect(captions).toHaveLength(3)

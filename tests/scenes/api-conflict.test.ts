@@ -10,7 +10,12 @@ const textsOf = ({ paper }: Copies) => paper.lines.map(({ text }) => text)
 
 describe('the scene api-conflict', () => {
   it('keeps both changes, and never shows one wiped out', () => {
-    expect(copies.map(textsOf)).toEqual([['language en', 'log info'], ['language fr', 'log info'], ['language fr', 'log info'], ['language fr', 'log debug']])
+    expect(copies.map(textsOf)).toEqual([
+      ['language en', 'log info'],
+      ['language fr', 'log info'],
+      ['language fr', 'log info'],
+      ['language fr', 'log debug'],
+    ])
   })
 
   it('refuses what is based on an older version than the board has, and nothing else', () => {

@@ -18,7 +18,11 @@ describe('the scene api-request', () => {
   })
 
   it('shows what the API server adds before any plug-in sees the card', () => {
-    expect(inside('defaults').paper.lines.filter(({ by }) => by === 'kube-apiserver').map(({ text }) => text)).toEqual(['RollingUpdate', 'restart Always'])
+    expect(
+      inside('defaults')
+        .paper.lines.filter(({ by }) => by === 'kube-apiserver')
+        .map(({ text }) => text),
+    ).toEqual(['RollingUpdate', 'restart Always'])
     expect(inside('defaults').gates.map(({ state }) => state)).toEqual(['passed', 'passed', 'ahead', 'ahead', 'ahead'])
   })
 

@@ -17,21 +17,34 @@ function misplaced({ parts }: Drawing): string[] {
   const cards = parts.filter(({ id }) => cardKinds.test(id)).sort((a, b) => a.x - b.x)
   return [
     ...parts.filter(({ x, w }) => x < -4 || x + w > picture.width + 4).map(({ id }) => `${id} sticks out`),
-    ...cards.slice(1).filter(({ x }, at) => x < cards[at]!.x + cards[at]!.w).map(({ id }) => `${id} lies on another card`),
+    ...cards
+      .slice(1)
+      .filter(({ x }, at) => x < cards[at]!.x + cards[at]!.w)
+      .map(({ id }) => `${id} lies on another card`),
   ]
 }
 
 /** How many pods the cards tell of, and how many the nodes. */
 function pods({ parts }: Drawing): [cards: number, processes: number] {
-  const textsOf = ({ marks }: Drawing['parts'][number]) => [...marks.matchAll(/<text[^>]*>([^<]*)/g)].map(([, text]) => text!)
-  const counted = parts.filter(({ id }) => id.startsWith('Pod/')).map(part => Number(textsOf(part).find(text => text.startsWith('× '))?.slice(2) ?? 1))
+  const textsOf = ({ marks }: Drawing['parts'][number]) =>
+    [...marks.matchAll(/<text[^>]*>([^<]*)/g)].map(([, text]) => text!)
+  const counted = parts
+    .filter(({ id }) => id.startsWith('Pod/'))
+    .map(part =>
+      Number(
+        textsOf(part)
+          .find(text => text.startsWith('× '))
+          ?.slice(2) ?? 1,
+      ))
   const crowds = parts.filter(({ id }) => id.endsWith('/pods')).map(part => Number(textsOf(part)[0]))
   const named = parts.filter(({ id }) => /^[a-z\d]{5}$/.test(id))
   const sum = (counts: number[]) => counts.reduce((sum, count) => sum + count, 0)
   return [sum(counted), sum(crowds) + named.length]
 }
 
-const manifest = (replicas: number) => deployment.replace('replicas: 3', `replicas: ${replicas}`).replace('cpu: 2', 'cpu: 1')
+function manifest(replicas: number) {
+  return deployment.replace('replicas: 3', `replicas: ${replicas}`).replace('cpu: 2', 'cpu: 1')
+}
 
 it('keeps the film’s nodes in their order where others join them', () => {
   const cluster = running()
@@ -41,7 +54,10 @@ it('keeps the film’s nodes in their order where others join them', () => {
   const { cluster: _, ...board } = lookAt(cluster, { actors: ['kube-scheduler'], cards: ['Pod/*'], nodes })
   const frame = { index: 0, caption: { key: 'scene.verb.wakes' }, ...board }
   const { drawing } = painter([frame], translator('en', readMessages('en')), false)(look(cluster, frame).board, [], 0)
-  const order = drawing.parts.filter(({ id }) => /^(?:node|gpu)-\d$/.test(id)).sort((a, b) => a.x - b.x).map(({ id }) => id)
+  const order = drawing.parts
+    .filter(({ id }) => /^(?:node|gpu)-\d$/.test(id))
+    .sort((a, b) => a.x - b.x)
+    .map(({ id }) => id)
   expect(order).toEqual(['gpu-1', 'node-3', ...nodes])
 })
 
@@ -49,11 +65,17 @@ describe.each(languages)('a board with more than it has room for (%s)', (languag
   const translate = translator(language, readMessages(language))
 
   it.each([[3, 5], [12, 40]])('shows %i nodes and %i pods, and none twice', (nodes, replicas) => {
-    const cluster = startCluster({ nodes: Array.from({ length: nodes }, () => ({ capacity: { cpu: '64', memory: '256Gi', pods: '110' } })) })
+    const cluster = startCluster({
+      nodes: Array.from({ length: nodes }, () => ({ capacity: { cpu: '64', memory: '256Gi', pods: '110' } })),
+    })
     create(cluster, manifest(replicas))
     pass(cluster, 20_000)
     const names = Array.from({ length: nodes }, (_, at) => `node-${at + 1}`)
-    const { cluster: _, ...board } = lookAt(cluster, { actors: ['kubectl', 'kube-scheduler'], cards: ['Deployment/*', 'ReplicaSet/*', 'Pod/*'], nodes: names })
+    const { cluster: _, ...board } = lookAt(cluster, {
+      actors: ['kubectl', 'kube-scheduler'],
+      cards: ['Deployment/*', 'ReplicaSet/*', 'Pod/*'],
+      nodes: names,
+    })
     const [drawing] = film([{ index: 0, caption: { key: 'scene.verb.wakes' }, ...board }], translate)
     expect(misplaced(drawing!)).toEqual([])
     expect(pods(drawing!)).toEqual([replicas, replicas])
@@ -63,12 +85,19 @@ describe.each(languages)('a board with more than it has room for (%s)', (languag
     const cluster = running()
     const sight = look(cluster)
     const paint = painter([], translate, false)
-    const scale = (replicas: number) => kubectl(cluster, { method: 'PATCH', path: '/apis/apps/v1/namespaces/default/deployments/web', headers: { 'content-type': 'application/merge-patch+json' }, body: { spec: { replicas } } })
+    const scale = (replicas: number) =>
+      kubectl(cluster, {
+        method: 'PATCH',
+        path: '/apis/apps/v1/namespaces/default/deployments/web',
+        headers: { 'content-type': 'application/merge-patch+json' },
+        body: { spec: { replicas } },
+      })
     const watch = (ms: number) => Array.from({ length: ms / 100 }).flatMap(() => {
       pass(cluster, 100)
       return lookAgain(cluster, sight) ? [paint(sight.board, [], 0).drawing] : []
     })
-    const placesOf = ({ parts }: Drawing) => Object.fromEntries(parts.filter(({ id }) => cardKinds.test(id)).map(({ id, x }) => [id, x]))
+    const placesOf = ({ parts }: Drawing) =>
+      Object.fromEntries(parts.filter(({ id }) => cardKinds.test(id)).map(({ id, x }) => [id, x]))
     const before = paint(sight.board, [], 0).drawing
     scale(30)
     const grown = watch(5_000)

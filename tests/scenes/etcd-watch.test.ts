@@ -22,5 +22,8 @@ it('tells whoever watches, and nobody else', () => {
 })
 
 it('starts the pod on the node whose kubelet was told', () => {
-  expect(steps.at(-1)!.nodes.map(({ id, pods }) => [id, pods!.map(({ name, state }) => `${name} ${state}`)])).toEqual([['node-1', []], ['node-2', ['B running']]])
+  expect(steps.at(-1)!.nodes.map(({ id, pods }) => [id, pods!.map(({ name, state }) => `${name} ${state}`)])).toEqual([
+    ['node-1', []],
+    ['node-2', ['B running']],
+  ])
 })

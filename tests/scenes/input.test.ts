@@ -6,10 +6,25 @@ const node = { name: 'node-1', cpu: 4, memory: '8Gi' }
 
 describe('what a slide gives a scene about nodes and pods', () => {
   it('may be written shortly', () => {
-    const { nodes, pods } = nodesOf({ value: [{ ...node, used: { cpu: '500m', memory: '1Gi' }, taints: ['dedicated=gpu:NoSchedule', 'slow:PreferNoSchedule'] }], path: 'nodes' }, 4)
+    const { nodes, pods } = nodesOf(
+      {
+        value: [{
+          ...node,
+          used: { cpu: '500m', memory: '1Gi' },
+          taints: ['dedicated=gpu:NoSchedule', 'slow:PreferNoSchedule'],
+        }],
+        path: 'nodes',
+      },
+      4,
+    )
     expect(nodes[0]?.status?.allocatable).toEqual({ cpu: '4', memory: '8Gi', pods: '110' })
-    expect(nodes[0]?.spec?.taints).toEqual([{ key: 'dedicated', value: 'gpu', effect: 'NoSchedule' }, { key: 'slow', effect: 'PreferNoSchedule' }])
-    expect(pods.map(pod => [pod.spec.nodeName, pod.spec.containers[0]?.resources?.requests])).toEqual([['node-1', { cpu: '500m', memory: '1Gi' }]])
+    expect(nodes[0]?.spec?.taints).toEqual([
+      { key: 'dedicated', value: 'gpu', effect: 'NoSchedule' },
+      { key: 'slow', effect: 'PreferNoSchedule' },
+    ])
+    expect(pods.map(pod => [pod.spec.nodeName, pod.spec.containers[0]?.resources?.requests])).toEqual([
+      ['node-1', { cpu: '500m', memory: '1Gi' }],
+    ])
   })
 
   it.each([
@@ -26,6 +41,8 @@ describe('what a slide gives a scene about nodes and pods', () => {
   })
 
   it('is answered with what is wrong about the pod', () => {
-    expect(() => podGiven({ value: { cpu: 1, memory: 'much' }, path: 'pod' })).toThrow(new SceneInputError('pod.memory: "much" is not a quantity such as 2, 500m or 1Gi'))
+    expect(() => podGiven({ value: { cpu: 1, memory: 'much' }, path: 'pod' })).toThrow(
+      new SceneInputError('pod.memory: "much" is not a quantity such as 2, 500m or 1Gi'),
+    )
   })
 })

@@ -47,7 +47,11 @@ describe('playing a scene', () => {
   })
 
   it('says what is left out on the last frame only', () => {
-    expect(play(counting()).map(frame => frame.simplified?.key)).toEqual([undefined, undefined, 'scenes.counting.simplified'])
+    expect(play(counting()).map(frame => frame.simplified?.key)).toEqual([
+      undefined,
+      undefined,
+      'scenes.counting.simplified',
+    ])
   })
 
   it('gives frames that nobody can change', () => {

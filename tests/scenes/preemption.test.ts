@@ -9,5 +9,7 @@ const podsIn = (caption: string) => of(caption).nodes!.find(({ id }) => id === '
 it('makes room for the urgent pod by one that runs on the newest node, and by no other', () => {
   const { params } = of('leaves').caption
   expect(podsIn('urgent')).toContain(params!.pod)
-  expect(podsIn('takes').toSorted()).toEqual([...podsIn('urgent').filter(name => name !== params!.pod), 'urgent'].toSorted())
+  expect(podsIn('takes').toSorted()).toEqual(
+    [...podsIn('urgent').filter(name => name !== params!.pod), 'urgent'].toSorted(),
+  )
 })

@@ -17,7 +17,10 @@ const inputs = [
   ['etcd-watch', { deployment: 'shop', pods: ['shop-1', 'shop-2'] }],
   ['watch-fanout', { cache: 4 }],
   ['scheduler-unschedulable', { pod: { name: 'web', cpu: '2', memory: '1Gi' }, replicas: 12, nodes: [node('a')] }],
-  ['scheduler-decision', { pod: { name: 'web-1', cpu: '2', memory: '1Gi', priority: 5 }, nodes: ['a', 'b', 'c', 'd', 'e', 'f'].map(node) }],
+  [
+    'scheduler-decision',
+    { pod: { name: 'web-1', cpu: '2', memory: '1Gi', priority: 5 }, nodes: ['a', 'b', 'c', 'd', 'e', 'f'].map(node) },
+  ],
 ] as const
 
 describe('a scene with the input of an earlier release', () => {
@@ -53,7 +56,9 @@ describe('a story that two scenes tell today', () => {
     ['scheduler-unschedulable', 'full', 'takes'],
     ['first-visit', 'list', 'old-rule'],
   ])('%s is told whole where it stands alone', async (name, first, last) => {
-    const steps = (await loadStory(name)).flatMap(scene => play(scene)).map(({ caption }) => caption.key.split('.').at(-1))
+    const steps = (await loadStory(name))
+      .flatMap(scene => play(scene))
+      .map(({ caption }) => caption.key.split('.').at(-1))
     expect([steps[0], steps.at(-1)]).toEqual([first, last])
     expect(await sceneCues(name, undefined, 'en')).toHaveLength(steps.length)
   })
@@ -72,7 +77,11 @@ describe('a story that two scenes tell today', () => {
 
   it('goes on where another slide of the deck ended', async () => {
     const markup = async (scenes: string[]) => {
-      const { illustrations, problems } = await illustrateArticle(scenes.map((scene, line) => ({ key: scene, line, plan: { scene } })), 'a.md', 'en')
+      const { illustrations, problems } = await illustrateArticle(
+        scenes.map((scene, line) => ({ key: scene, line, plan: { scene } })),
+        'a.md',
+        'en',
+      )
       expect(problems).toEqual([])
       return scenes.map(scene => illustrations.get(scene)!)
     }
@@ -85,6 +94,9 @@ describe('a story that two scenes tell today', () => {
 })
 
 it('a plan that names a component of an earlier release gets what comes nearest', async () => {
-  expect(await todaysPlan({ component: 'ClusterStar', minutes: 1 })).toEqual({ slide: { component: 'ClusterStrand', props: { view: 'whole' }, minutes: 1 }, notice: 'there is no ClusterStar any more: ClusterStrand is shown' })
+  expect(await todaysPlan({ component: 'ClusterStar', minutes: 1 })).toEqual({
+    slide: { component: 'ClusterStrand', props: { view: 'whole' }, minutes: 1 },
+    notice: 'there is no ClusterStar any more: ClusterStrand is shown',
+  })
   expect((await todaysPlan({ component: 'WhoRunsWhat' })).notice).toBeUndefined()
 })

@@ -12,13 +12,19 @@ const counts = { two: 2, three: 3 } as const
 /** The rules of the kernels that kube-proxy writes into or a visitor meets in a step, as they are drawn. */
 function rulesOf({ nodes = [], messages = [] }: BoardFrame): string[] {
   const met = messages.flatMap(({ to }) => idsOf(to))
-  return nodes.filter(({ id }) => met.includes(`${id}/kernel`)).flatMap(({ kernel }) => kernel ? translate(kernel.rule as never) : [])
+  return nodes
+    .filter(({ id }) => met.includes(`${id}/kernel`))
+    .flatMap(({ kernel }) => (kernel ? translate(kernel.rule as never) : []))
 }
 
-const told = everyScene.flatMap(scene => play(scene).filter(({ nodes = [] }) => nodes.some(({ kernel }) => kernel)).flatMap((frame) => {
-  const number = /one of (?:the )?(two|three)\b/.exec(translate(frame.caption))?.[1] as keyof typeof counts | undefined
-  return number ? [[`${scene.name} ${frame.index + 1}`, frame, counts[number]] as const] : []
-}))
+const told = everyScene.flatMap(scene =>
+  play(scene)
+    .filter(({ nodes = [] }) => nodes.some(({ kernel }) => kernel))
+    .flatMap((frame) => {
+      const number = /one of (?:the )?(two|three)\b/.exec(translate(frame.caption))?.[1] as
+        keyof typeof counts | undefined
+      return number ? [[`${scene.name} ${frame.index + 1}`, frame, counts[number]] as const] : []
+    }))
 
 it('captions tell of rules in several steps', () => {
   expect(told.length).toBeGreaterThan(3)

@@ -17,11 +17,25 @@ describe.each(everyScene.map(scene => [scene.name, scene] as const))('the scene 
   const drawings = films[languages.indexOf('en')]!
 
   it('can be read from the last row: no label is smaller than 18 px, and who is idle is a symbol', () => {
-    const texts = films.flat().flatMap(({ index, parts, lines }) => [...parts, ...lines].flatMap(({ id, marks }) => [...marks.matchAll(/<text([^>]*)>([^<]*)/g)]
-      .map(([, looks = '', text]) => ({ where: `${id} of step ${index + 1}: ${text}`, id, index, size: Number(/font-size="([^"]+)"/.exec(looks)?.[1] ?? 18) }))))
+    const texts = films
+      .flat()
+      .flatMap(({ index, parts, lines }) =>
+        [...parts, ...lines].flatMap(({ id, marks }) =>
+          [...marks.matchAll(/<text([^>]*)>([^<]*)/g)].map(([, looks = '', text]) => ({
+            where: `${id} of step ${index + 1}: ${text}`,
+            id,
+            index,
+            size: Number(/font-size="([^"]+)"/.exec(looks)?.[1] ?? 18),
+          }))))
     expect(texts.filter(({ size }) => size < 18).map(({ where }) => where)).toEqual([])
-    const acts = (id: string, step: number) => frames[step]!.actors?.some(actor => actor.id === id && actor.state) || frames[step]!.messages?.some(({ from, to }) => [from, to].flat().includes(id))
-    expect(texts.filter(({ id, index }) => frames[index]!.actors?.some(actor => actor.id === id) && !acts(id, index)).map(({ where }) => where)).toEqual([])
+    const acts = (id: string, step: number) =>
+      frames[step]!.actors?.some(actor => actor.id === id && actor.state)
+      || frames[step]!.messages?.some(({ from, to }) => [from, to].flat().includes(id))
+    expect(
+      texts
+        .filter(({ id, index }) => frames[index]!.actors?.some(actor => actor.id === id) && !acts(id, index))
+        .map(({ where }) => where),
+    ).toEqual([])
   })
 
   it('is data: JSON, and the same when performed again', () => {
@@ -40,19 +54,27 @@ describe.each(everyScene.map(scene => [scene.name, scene] as const))('the scene 
   })
 
   it('refuses what was asked once it has arrived, not before', () => {
-    const early = frames.filter(({ messages }, step) => inTurns(messages as Parameters<typeof inTurns>[0])
-      .some(({ kind, turn }) => kind === 'asks' && drawings[step]!.parts.some(part => part.id === 'refusal' && part.turn < turn)))
+    const early = frames.filter(({ messages }, step) =>
+      inTurns(messages as Parameters<typeof inTurns>[0]).some(
+        ({ kind, turn }) =>
+          kind === 'asks' && drawings[step]!.parts.some(part => part.id === 'refusal' && part.turn < turn),
+      ))
     expect(early).toEqual([])
   })
 
   it('shows a write as written once another member of etcd has it, not before', () => {
-    const early = frames.flatMap(({ inside, messages }, step) => inside?.program !== 'members'
-      ? []
-      : inTurns(messages as Parameters<typeof inTurns>[0]).filter(({ kind, from }) => kind === 'asks' && String(from).startsWith('etcd-')).flatMap(({ to, turn }) => inside.members
-          .flatMap(({ id, log }) => log.filter(({ state }) => state !== 'noted').map(({ number }) => `${id}/${number}`))
-          .filter(id => id.split('/')[1] === String(to).split('/')[1])
-          .filter(id => drawings[step]!.parts.some(part => part.id === id && part.turn < turn))
-          .map(id => `${id} of step ${step + 1}`)))
+    const early = frames.flatMap(({ inside, messages }, step) =>
+      inside?.program !== 'members'
+        ? []
+        : inTurns(messages as Parameters<typeof inTurns>[0])
+            .filter(({ kind, from }) => kind === 'asks' && String(from).startsWith('etcd-'))
+            .flatMap(({ to, turn }) =>
+              inside.members
+                .flatMap(({ id, log }) =>
+                  log.filter(({ state }) => state !== 'noted').map(({ number }) => `${id}/${number}`))
+                .filter(id => id.split('/')[1] === String(to).split('/')[1])
+                .filter(id => drawings[step]!.parts.some(part => part.id === id && part.turn < turn))
+                .map(id => `${id} of step ${step + 1}`)))
     expect(early).toEqual([])
   })
 
@@ -69,9 +91,12 @@ describe.each(everyScene.map(scene => [scene.name, scene] as const))('the scene 
   it('marks a pod that is called in vain with the cross of the line alone', () => {
     // A pod's own cross is a disc of this radius.
     const disc = 'a10 10 0 1 1'
-    const twice = frames.flatMap(({ messages = [] }, step) => messages.filter(({ failed }) => failed)
-      .flatMap(({ to }) => drawings[step]!.parts.filter(({ id, marks }) => idsOf(to).includes(id) && marks.includes(disc)))
-      .map(({ id }) => `${id} of step ${step + 1}`))
+    const twice = frames.flatMap(({ messages = [] }, step) =>
+      messages
+        .filter(({ failed }) => failed)
+        .flatMap(({ to }) =>
+          drawings[step]!.parts.filter(({ id, marks }) => idsOf(to).includes(id) && marks.includes(disc)))
+        .map(({ id }) => `${id} of step ${step + 1}`))
     expect(twice).toEqual([])
   })
 
@@ -80,14 +105,21 @@ describe.each(everyScene.map(scene => [scene.name, scene] as const))('the scene 
       const { parts, lines } = drawings[step]!
       const sender = parts.find(part => part.id === from)
       const own = lines.filter(line => line.id === id || line.id.startsWith(`${id}/`))
-      return sender ? own.filter(({ grows }) => 'x' in grows ? isOff(grows.x, sender.x, sender.w) : isOff(grows.y, sender.y, sender.h)).map(({ id }) => `${id} of step ${step + 1}`) : []
+      return sender
+        ? own
+            .filter(({ grows }) =>
+              'x' in grows ? isOff(grows.x, sender.x, sender.w) : isOff(grows.y, sender.y, sender.h))
+            .map(({ id }) => `${id} of step ${step + 1}`)
+        : []
     }))
     expect(astray).toEqual([])
   })
 
   it.each(languages)('is told in %s with at most twelve words a step', (language) => {
     const captions = frames.map(({ caption }) => translator(language, readMessages(language))(caption))
-    expect(captions.filter(caption => caption.split(/\s+/).filter(word => /[\p{L}\p{N}]/u.test(word)).length > 12)).toEqual([])
+    expect(
+      captions.filter(caption => caption.split(/\s+/).filter(word => /[\p{L}\p{N}]/u.test(word)).length > 12),
+    ).toEqual([])
   })
 
   it.each(languages)('can be told in %s, to the last word', (language) => {
@@ -112,13 +144,18 @@ describe('messages', () => {
   })
 
   function textsOf(messages: object, path = ''): Record<string, string> {
-    return Object.fromEntries(Object.entries(messages).flatMap(([key, value]) =>
-      typeof value === 'string' ? [[`${path}${key}`, value]] : Object.entries(textsOf(value as object, `${path}${key}.`))))
+    return Object.fromEntries(
+      Object.entries(messages).flatMap(([key, value]) =>
+        typeof value === 'string'
+          ? [[`${path}${key}`, value]]
+          : Object.entries(textsOf(value as object, `${path}${key}.`))),
+    )
   }
 
   function keysOf(messages: object, path = ''): string[] {
     return Object.entries(messages)
-      .flatMap(([key, value]) => typeof value === 'string' ? `${path}${key}` : keysOf(value as object, `${path}${key}.`))
+      .flatMap(([key, value]) =>
+        typeof value === 'string' ? `${path}${key}` : keysOf(value as object, `${path}${key}.`))
       .sort()
   }
 })

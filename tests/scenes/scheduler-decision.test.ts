@@ -15,15 +15,20 @@ function totals(frames: readonly BoardFrame[]): Record<string, number> {
 /** Where the pod is in the last step: on its card, and as a process. */
 function placed(frames: readonly BoardFrame[]) {
   const { cards, nodes } = frames.at(-1)!
-  return { card: cards![0]!.field, runs: nodes!.filter(({ pods }) => pods!.some(({ state }) => state === 'running')).map(({ id }) => id) }
+  return {
+    card: cards![0]!.field,
+    runs: nodes!.filter(({ pods }) => pods!.some(({ state }) => state === 'running')).map(({ id }) => id),
+  }
 }
 
 describe('the scheduler\'s decision', () => {
   /**
    * By hand, with the rules of Kubernetes 1.36, after the pod (2 CPU, 1 GiB) is there:
-   * node-1 (4 CPU, 8 GiB, 2 and 1 requested): free 0/4 = 0 % and 6/8 = 75 %, mean 37. Fractions used 1 and 0.25: balance 62 with,
-   * 81 without (0.5 and 0.125): 50 + (50 + 62 − 81) / 2 = 65. No PreferNoSchedule taint: 100 × 3; each has one other pod of the Service: 100 × 2.
-   * node-2 (8, 16, 2 and 1 requested): free 4/8 = 50 % and 14/16 = 87 %, mean 68. Fractions 0.5 and 0.125: 81 with; 0.25 and 0.0625:
+   * node-1 (4 CPU, 8 GiB, 2 and 1 requested):
+   * free 0/4 = 0 % and 6/8 = 75 %, mean 37. Fractions used 1 and 0.25: balance 62 with, 81 without (0.5 and 0.125): 50
+   * + (50 + 62 − 81) / 2 = 65. No PreferNoSchedule taint: 100 × 3; each has one other pod of the Service: 100 × 2.
+   * node-2 (8, 16, 2 and 1 requested):
+   * free 4/8 = 50 % and 14/16 = 87 %, mean 68. Fractions 0.5 and 0.125: 81 with; 0.25 and 0.0625:
    * 90 without: 50 + (50 + 81 − 90) / 2 = 70.
    */
   it('has the totals that the rules give by hand, and ends with the pod on the best node', () => {
@@ -41,7 +46,9 @@ describe('the scheduler\'s decision', () => {
   })
 
   it('finds the best node where it stands last, and compares it with the next', () => {
-    const frames = play(scene, { nodes: [4, 6, 16].map((cpu, at) => ({ name: `n${at}`, cpu, memory: `${2 * cpu}Gi` })) })
+    const frames = play(scene, {
+      nodes: [4, 6, 16].map((cpu, at) => ({ name: `n${at}`, cpu, memory: `${2 * cpu}Gi` })),
+    })
     expect(Object.keys(totals(frames)).toSorted()).toEqual(['n1', 'n2'])
     expect(placed(frames).card).toBe('n2')
   })
@@ -53,11 +60,15 @@ describe('the scheduler\'s decision', () => {
   })
 
   it('ends with the message when nothing fits', () => {
-    expect(play(scene, { nodes: [{ name: 'a', cpu: 1, memory: '8Gi' }] }).at(-1)!.message!.words).toMatch(/^0\/1 nodes are available: 1 Insufficient cpu\./)
+    expect(play(scene, { nodes: [{ name: 'a', cpu: 1, memory: '8Gi' }] }).at(-1)!.message!.words).toMatch(
+      /^0\/1 nodes are available: 1 Insufficient cpu\./,
+    )
   })
 
   it('lets a pod go where its toleration lets it', () => {
     const frames = play(scene, { pod: { cpu: '2', memory: '1Gi', tolerations: [{ operator: 'Exists' }] } })
-    expect(frames.flatMap(({ nodes }) => nodes!.flatMap(({ pods }) => pods!)).some(({ state }) => state === 'kept-out')).toBe(false)
+    expect(
+      frames.flatMap(({ nodes }) => nodes!.flatMap(({ pods }) => pods!)).some(({ state }) => state === 'kept-out'),
+    ).toBe(false)
   })
 })

@@ -16,8 +16,12 @@ describe('scheduler-unschedulable', () => {
 
   it('never has more on a node than it can hold', () => {
     for (const { nodes = [], index } of frames) {
-      for (const { id, capacity, pods = [] } of nodes)
-        expect(pods.reduce((sum, { asks }) => sum + asks!.cpu, 0), `${id} in step ${index + 1}`).toBeLessThanOrEqual(capacity!.cpu)
+      for (const { id, capacity, pods = [] } of nodes) {
+        expect(
+          pods.reduce((sum, { asks }) => sum + asks!.cpu, 0),
+          `${id} in step ${index + 1}`,
+        ).toBeLessThanOrEqual(capacity!.cpu)
+      }
     }
   })
 

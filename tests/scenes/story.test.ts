@@ -10,7 +10,14 @@ import deploymentLife from '../../talk/scenes/deployment-life.ts'
 
 const view = { actors: ['kubectl', 'kube-scheduler'], cards: ['Pod/*'], nodes: ['node-1'] } as const
 
-const scale = (cluster: Simulation, replicas: number) => ask(cluster, 'kubectl', { method: 'PATCH', path: '/apis/apps/v1/namespaces/default/deployments/web', headers: { 'content-type': 'application/merge-patch+json' }, body: { spec: { replicas } } })
+function scale(cluster: Simulation, replicas: number) {
+  return ask(cluster, 'kubectl', {
+    method: 'PATCH',
+    path: '/apis/apps/v1/namespaces/default/deployments/web',
+    headers: { 'content-type': 'application/merge-patch+json' },
+    body: { spec: { replicas } },
+  })
+}
 
 describe('a story', () => {
   it('tells each message after the one that caused it', () => {
@@ -24,7 +31,9 @@ describe('a story', () => {
     const cluster = ourCluster()
     const [wish] = readManifests(deployment)
     ask(cluster, 'kubectl', { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body: wish })
-    expect(() => tell(cluster, view).step(['kubectl writes Pod/fvqk5'])).toThrow('did not happen within ten minutes: kubectl writes Pod/fvqk5')
+    expect(() => tell(cluster, view).step(['kubectl writes Pod/fvqk5'])).toThrow(
+      'did not happen within ten minutes: kubectl writes Pod/fvqk5',
+    )
   })
 
   it('shows a change when it is told, and not before', () => {
@@ -33,14 +42,17 @@ describe('a story', () => {
     create(cluster, deployment)
     const { cards } = step(['Pod/fvqk5 wakes kube-scheduler'])
     expect(cards).toEqual([])
-    expect(step(['kube-scheduler writes Pod/fvqk5']).cards).toMatchObject([{ id: 'Pod/fvqk5', field: 'node-2', by: 'kube-scheduler' }])
+    expect(step(['kube-scheduler writes Pod/fvqk5']).cards).toMatchObject([
+      { id: 'Pod/fvqk5', field: 'node-2', by: 'kube-scheduler' },
+    ])
   })
 
   it('takes nothing for news that was sent before it began, unless it is recalled', () => {
     const cluster = running()
     const begun = cluster.trace.at(-1)!.id
     const { step, recall } = tell(cluster, { ...view, cards: ['ReplicaSet/*'] })
-    const written = (told: typeof step | typeof recall) => Number(told(['deployment-controller writes ReplicaSet/5cc9cc9585']).messages![0]!.id.slice(1))
+    const written = (told: typeof step | typeof recall) =>
+      Number(told(['deployment-controller writes ReplicaSet/5cc9cc9585']).messages![0]!.id.slice(1))
     expect(written(recall)).toBeLessThanOrEqual(begun)
     scale(cluster, 4)
     expect(written(step)).toBeGreaterThan(begun)

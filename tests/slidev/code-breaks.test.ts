@@ -5,7 +5,11 @@ import { breakPaths, hangLines, keepOptions } from '../../src/slidev/code-breaks
 
 it('lets a long command break between its words and after slashes, not within an option', async () => {
   const command = 'kubectl rollout status deploy/web --timeout=60s -n shop # https://example.org/a/very/long/address'
-  const html = await codeToHtml(command, { lang: 'shellsession', theme: 'min-light', transformers: [breakPaths, keepOptions] })
+  const html = await codeToHtml(command, {
+    lang: 'shellsession',
+    theme: 'min-light',
+    transformers: [breakPaths, keepOptions],
+  })
   expect([...html.matchAll(/nowrap">([^<]*)/g)].map(([, option]) => option)).toEqual(['--timeout', '-n'])
   expect(html).toContain('/<wbr>')
   expect(html.replace(/<[^>]*>/g, '')).toBe(command)

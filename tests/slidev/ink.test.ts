@@ -12,7 +12,11 @@ function png(width: number, rows: number[][]): Buffer {
     return Buffer.concat([head, data, Buffer.alloc(4)])
   }
   const header = Buffer.from([0, 0, 0, width, 0, 0, 0, rows.length, 8, 6, 0, 0, 0])
-  return Buffer.concat([Buffer.from('89504e470d0a1a0a', 'hex'), chunk('IHDR', header), chunk('IDAT', deflateSync(Buffer.from(rows.flat())))])
+  return Buffer.concat([
+    Buffer.from('89504e470d0a1a0a', 'hex'),
+    chunk('IHDR', header),
+    chunk('IDAT', deflateSync(Buffer.from(rows.flat()))),
+  ])
 }
 
 function inkIn(bytes: Buffer) {

@@ -8,13 +8,30 @@ import { claimPrepared } from '../../src/slidev/prepared-packages.ts'
 
 /** What a module imports of packages; nothing for one that a browser can't load. */
 function importedBy(file: string): string[] {
-  const names = [...readFileSync(file, 'utf8').matchAll(/^import (?!type )[^'\n]*'([^'.][^']*)'/gm)].map(([, name]) => name!)
+  const names = [...readFileSync(file, 'utf8').matchAll(/^import (?!type )[^'\n]*'([^'.][^']*)'/gm)].map(
+    ([, name]) => name!,
+  )
   return names.some(name => name.startsWith('node:')) ? [] : names
 }
 
 it('packages that slides and running clusters import are prepared before somebody needs them', () => {
-  const files = ['components', 'src/components', 'src/slidev/layouts', 'src/live', 'src/locales', 'cluster', 'src/scenes', 'talk/scenes'].flatMap(folder => readdirSync(fileOf(folder), { recursive: true, withFileTypes: true })).filter(({ name, parentPath }) => /\.(?:ts|vue)$/.test(name) && !/live\/(?:server|your-cluster)/.test(parentPath))
-  const imported = new Set(files.flatMap(({ name, parentPath }) => importedBy(join(parentPath, name))).filter(name => !/^(?:vue$|vue-router$|@slidev\/|virtual:|@fontsource)/.test(name)))
+  const files = [
+    'components',
+    'src/components',
+    'src/slidev/layouts',
+    'src/live',
+    'src/locales',
+    'cluster',
+    'src/scenes',
+    'talk/scenes',
+  ]
+    .flatMap(folder => readdirSync(fileOf(folder), { recursive: true, withFileTypes: true }))
+    .filter(({ name, parentPath }) => /\.(?:ts|vue)$/.test(name) && !/live\/(?:server|your-cluster)/.test(parentPath))
+  const imported = new Set(
+    files
+      .flatMap(({ name, parentPath }) => importedBy(join(parentPath, name)))
+      .filter(name => !/^(?:vue$|vue-router$|@slidev\/|virtual:|@fontsource)/.test(name)),
+  )
   expect([...imported].sort()).toEqual([...packages].sort())
 })
 

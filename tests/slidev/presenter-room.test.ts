@@ -3,7 +3,13 @@ import { giveNotesRoom } from '../../src/slidev/presenter-room.ts'
 
 function storage(kept: Record<string, string> = {}) {
   const store = new Map(Object.entries(kept))
-  return { store, localStorage: { getItem: (name: string) => store.get(name) ?? null, setItem: (name: string, value: string) => store.set(name, value) } as unknown as Storage }
+  return {
+    store,
+    localStorage: {
+      getItem: (name: string) => store.get(name) ?? null,
+      setItem: (name: string, value: string) => store.set(name, value),
+    } as unknown as Storage,
+  }
 }
 
 it('gives the notes a third of the width and more than half of the height', () => {

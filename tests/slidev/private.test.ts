@@ -11,7 +11,10 @@ const folderOf = (name: string) => dirname(require.resolve(`${name}/package.json
 const client = folderOf('@slidev/client')
 const cli = folderOf('@slidev/cli')
 const read = (...path: string[]) => readFileSync(join(...path), 'utf8')
-const program = readdirSync(join(cli, 'dist')).filter(name => name.endsWith('.mjs')).map(name => read(cli, 'dist', name)).join('\n')
+const program = readdirSync(join(cli, 'dist'))
+  .filter(name => name.endsWith('.mjs'))
+  .map(name => read(cli, 'dist', name))
+  .join('\n')
 
 /** What Podium uses of Slidev that nobody has promised: who uses it, where it is, and how it is written there. */
 const PARTS: [user: string, source: string, text: string | RegExp][] = [
@@ -24,13 +27,25 @@ const PARTS: [user: string, source: string, text: string | RegExp][] = [
   ['private.ts', read(client, 'setup/main.ts'), '#twoslash-container'],
   ['private.ts', read(client, 'logic/dark.ts'), 'slidev-color-schema'],
   ['slidev.css', read(client, 'pages/play.vue'), 'id="page-root"'],
-  ...amendments.map(([file, written]): [string, string, string] => ['accessible-controls.ts', read(client, file), written]),
+  ...amendments.map(([file, written]): [string, string, string] => [
+    'accessible-controls.ts',
+    read(client, file),
+    written,
+  ]),
   ['slidev.css', read(client, 'internals/NoteDisplay.vue'), 'slidev-note-click-mark'],
   ['slidev.css', read(client, 'internals/NoteDisplay.vue'), 'slidev-note-fade'],
   ['slidev.css', read(client, 'pages/presenter.vue'), 'Edit Notes'],
-  ['presenter-room.ts', read(client, 'pages/presenter.vue'), /slidev-presenter-notes-width', 360[\s\S]*slidev-presenter-notes-row-size', 280/],
+  [
+    'presenter-room.ts',
+    read(client, 'pages/presenter.vue'),
+    /slidev-presenter-notes-width', 360[\s\S]*slidev-presenter-notes-row-size', 280/,
+  ],
   ['talk/window.ts', read(client, 'state/storage.ts'), 'export const syncDirections'],
-  ['talk/server.ts', read(client, 'setup/root.ts'), /syncDirections\.value\.presenterSend[\s\S]*syncDirections\.value\.viewerReceive/],
+  [
+    'talk/server.ts',
+    read(client, 'setup/root.ts'),
+    /syncDirections\.value\.presenterSend[\s\S]*syncDirections\.value\.viewerReceive/,
+  ],
   ['loading-steps.ts', read(client, 'composables/useClicks.ts'), /get total\(\) \{\s+return clicksTotalOverrides/],
   ['loading-steps.ts', read(client, 'constants.ts'), 'CLICKS_MAX = 999999'],
   ['guard/shared-state.ts', read(client, 'state/shared.ts'), 'server-reactive:nav'],
@@ -51,7 +66,11 @@ const PARTS: [user: string, source: string, text: string | RegExp][] = [
   ['whole-print.ts', program, 'options.utils.indexHtml'],
   ['run.ts', read(cli, 'package.json'), 'bin/slidev.mjs'],
   ['run.ts', program, 'Unknown layout'],
-  ['run.ts', read(folderOf('@slidev/parser'), 'dist/fs.mjs'), /does not exist in[\s\S]*Error when loading slide[\s\S]*Imported markdown file not found/],
+  [
+    'run.ts',
+    read(folderOf('@slidev/parser'), 'dist/fs.mjs'),
+    /does not exist in[\s\S]*Error when loading slide[\s\S]*Imported markdown file not found/,
+  ],
   ['print-server.ts', program, 'process.argv[1]'],
   ['steady/plugin.ts', read(client, 'index.html'), '<script type="module" src="__ENTRY__"></script>'],
   ['steady/plugin.ts', read(folderOf('vite'), 'dist/client/client.mjs'), QUEUE],
@@ -65,9 +84,26 @@ it.each(PARTS)('slidev/%s finds what it needs in the installed version', (_, sou
 
 it('no other folder names a private part of Slidev', () => {
   const names = /#(?:slide-content|slide-container|page-root|twoslash)|print-slide-container|(?<!--)slidev-(?:page|slide|note|presenter|color)|__slidev_|@slidev\/(?:client\/|slides)|data-slidev-no|slidevNo/
-  const folders = ['components', 'setup', 'src/cli', 'src/compiler', 'src/components', 'src/diagrams', 'src/live', 'src/locales', 'src/scenes', 'src/slidev/layouts', 'src/styles', 'cluster', 'talk/scenes']
-  const files = folders.flatMap(folder => readdirSync(join(projectRoot, folder), { recursive: true, withFileTypes: true }))
+  const folders = [
+    'components',
+    'setup',
+    'src/cli',
+    'src/compiler',
+    'src/components',
+    'src/diagrams',
+    'src/live',
+    'src/locales',
+    'src/scenes',
+    'src/slidev/layouts',
+    'src/styles',
+    'cluster',
+    'talk/scenes',
+  ]
+  const files = folders
+    .flatMap(folder => readdirSync(join(projectRoot, folder), { recursive: true, withFileTypes: true }))
     .filter(entry => /\.(?:ts|vue|css)$/.test(entry.name))
     .map(entry => join(entry.parentPath, entry.name))
-  expect(files.filter(file => names.test(readFileSync(file, 'utf8'))).map(file => file.slice(projectRoot.length + 1))).toEqual([])
+  expect(
+    files.filter(file => names.test(readFileSync(file, 'utf8'))).map(file => file.slice(projectRoot.length + 1)),
+  ).toEqual([])
 })

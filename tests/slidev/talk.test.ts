@@ -14,10 +14,14 @@ async function serve(slides: string[], entry = '/talk/slides.md') {
   const ws = { on: (event: string, listener: Listener) => listeners.set(event, listener), send: () => {} }
   await (plugin.configureServer as (server: ViteDevServer) => void)({ ws } as unknown as ViteDevServer)
   return {
-    step: (slide: string, steps: number) => listeners.get('podium:step')!({ slide, steps, isPresented: true, step: 'a-1' }, { send: () => {} }),
+    step: (slide: string, steps: number) =>
+      listeners.get('podium:step')!({ slide, steps, isPresented: true, step: 'a-1' }, { send: () => {} }),
     join: (slide: string, isReloaded: boolean, isPresenter = false, isAhead = false) => {
       const told: unknown[] = []
-      listeners.get('podium:join')!({ slide, steps: 0, isPresenter, isReloaded, isAhead }, { send: (_, place) => told.push(place) })
+      listeners.get('podium:join')!(
+        { slide, steps: 0, isPresenter, isReloaded, isAhead },
+        { send: (_, place) => told.push(place) },
+      )
       return told
     },
   }

@@ -21,17 +21,22 @@ export function* applyLimits(pod: Doc, namespace: string): Flow<void> {
   const item = (yield* limitsOf(namespace)).find(({ type }) => type === 'Container')
   if (!item)
     return
-  const notes = (pod.spec.containers ?? []).flatMap((container: Doc) => (['requests', 'limits'] as const).flatMap((list) => {
-    const defaults: Amounts = (list === 'requests' ? item.defaultRequest : item.default) ?? {}
-    const given: Amounts = container.resources[list] ?? {}
-    const set = Object.keys(defaults).filter(key => !(key in given)).sort()
-    if (!set.length)
-      return []
-    container.resources[list] = { ...given, ...Object.fromEntries(set.map(key => [key, defaults[key]])) }
-    return `${set.join(', ')} ${list.slice(0, -1)} for container ${container.name}`
-  }))
-  if (notes.length)
-    pod.metadata.annotations = { ...pod.metadata.annotations, 'kubernetes.io/limit-ranger': `LimitRanger plugin set: ${notes.join('; ')}` }
+  const notes = (pod.spec.containers ?? []).flatMap((container: Doc) =>
+    (['requests', 'limits'] as const).flatMap((list) => {
+      const defaults: Amounts = (list === 'requests' ? item.defaultRequest : item.default) ?? {}
+      const given: Amounts = container.resources[list] ?? {}
+      const set = Object.keys(defaults).filter(key => !(key in given)).sort()
+      if (!set.length)
+        return []
+      container.resources[list] = { ...given, ...Object.fromEntries(set.map(key => [key, defaults[key]])) }
+      return `${set.join(', ')} ${list.slice(0, -1)} for container ${container.name}`
+    }))
+  if (notes.length) {
+    pod.metadata.annotations = {
+      ...pod.metadata.annotations,
+      'kubernetes.io/limit-ranger': `LimitRanger plugin set: ${notes.join('; ')}`,
+    }
+  }
 }
 
 const over = (a: string, b: string) => compareQuantities(parseQuantity(a), parseQuantity(b)) > 0
@@ -58,12 +63,21 @@ function ratio(type: string, key: string, bound: string, request?: string, limit
   if (!request || !limit || parseQuantity(request).nano === 0n || parseQuantity(limit).nano === 0n)
     return notModelled('a ratio of what isn\'t there')
   const provided = Number(parseQuantity(limit).nano) / Number(parseQuantity(request).nano)
-  return provided > Number(parseQuantity(bound).nano) / 1e9 ? [`${key} max limit to request ratio per ${type} is ${bound}, but provided ratio is ${provided.toFixed(6)}`] : []
+  return provided > Number(parseQuantity(bound).nano) / 1e9
+    ? [`${key} max limit to request ratio per ${type} is ${bound}, but provided ratio is ${provided.toFixed(6)}`]
+    : []
 }
 
 function against(item: Doc, { requests = {}, limits = {} }: Doc): string[] {
-  return ([['min', minimum], ['max', maximum], ['maxLimitRequestRatio', ratio]] as const).flatMap(([list, rule]) =>
-    Object.entries((item[list] ?? {}) as Amounts).flatMap(([key, bound]) => rule(item.type, key, bound, requests[key], limits[key])))
+  return (
+    [
+      ['min', minimum],
+      ['max', maximum],
+      ['maxLimitRequestRatio', ratio],
+    ] as const
+  ).flatMap(([list, rule]) =>
+    Object.entries((item[list] ?? {}) as Amounts).flatMap(([key, bound]) =>
+      rule(item.type, key, bound, requests[key], limits[key])))
 }
 
 /** A pod's sum of one list; a resource counts when any container names it. */

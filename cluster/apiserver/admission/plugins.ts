@@ -1,5 +1,6 @@
 /**
- * Admission: what may change or refuse a request after authorization; mutating plugins first, then, after validation, the others.
+ * Admission: what may change or refuse a request after authorization;
+ * mutating plugins first, then, after validation, the others.
  *
  * Models pkg/kubeapiserver/options/plugins.go
  */
@@ -22,13 +23,23 @@ export function* namespaceLifecycle({ type, info }: Target, name: string): Flow<
     return
   const namespaces = resourceNamed('namespaces')
   // A namespace that the cache hasn't seen yet is looked for in etcd.
-  const namespace = (yield* cachedOne('namespaces', '', info.namespace)) ?? (yield* readLive(`${namespaces.prefix}${info.namespace}`))
+  const namespace
+    = (yield* cachedOne('namespaces', '', info.namespace)) ?? (yield* readLive(`${namespaces.prefix}${info.namespace}`))
   if (!namespace)
     throw notFound(namespaces, info.namespace)
   if (namespace.metadata.deletionTimestamp) {
-    throw forbidden(type, name, `unable to create new content in namespace ${info.namespace} because it is being terminated`, [
-      { reason: 'NamespaceTerminating', message: `namespace ${info.namespace} is being terminated`, field: 'metadata.namespace' },
-    ])
+    throw forbidden(
+      type,
+      name,
+      `unable to create new content in namespace ${info.namespace} because it is being terminated`,
+      [
+        {
+          reason: 'NamespaceTerminating',
+          message: `namespace ${info.namespace} is being terminated`,
+          field: 'metadata.namespace',
+        },
+      ],
+    )
   }
 }
 
@@ -36,7 +47,9 @@ export function* namespaceLifecycle({ type, info }: Target, name: string): Flow<
 function tolerateLostNodes(pod: Doc): void {
   const tolerations: Doc[] = pod.spec.tolerations ?? []
   for (const key of ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable']) {
-    const tolerated = tolerations.some(each => (each.key === key || !each.key) && (each.effect === 'NoExecute' || !each.effect))
+    const tolerated = tolerations.some(
+      each => (each.key === key || !each.key) && (each.effect === 'NoExecute' || !each.effect),
+    )
     if (!tolerated)
       tolerations.push({ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 })
   }
@@ -73,7 +86,11 @@ export function* mutateOnUpdate({ type }: Target, object: Doc): Flow<void> {
     tolerateLostNodes(object)
 }
 
-/** The validating plugins on a create, in their order; the quota comes last, for it is charged. @returns warnings @throws 403 */
+/**
+ * The validating plugins on a create, in their order; the quota comes last, for it is charged.
+ * @returns warnings
+ * @throws 403
+ */
 export function* validateOnCreate(target: Target, object: Doc, dryRun: boolean): Flow<string[]> {
   yield* enter('validating-admission')
   if (target.type.resource === 'pods')
@@ -91,7 +108,10 @@ export function* validateOnUpdate(target: Target, object: Doc, old: Doc): Flow<s
   return target.type.resource === 'pods' || target.info.subresource ? [] : yield* checkPodSecurity(target, object)
 }
 
-/** NamespaceLifecycle is a mutating plugin, though all that it does is refuse. @throws 403 for the namespaces that a cluster needs */
+/**
+ * NamespaceLifecycle is a mutating plugin, though all that it does is refuse.
+ * @throws 403 for the namespaces that a cluster needs
+ */
 export function* admitDelete({ type }: Target, name: string): Flow<void> {
   yield* enter('mutating-admission')
   if (type.resource === 'namespaces' && ['default', 'kube-system', 'kube-public'].includes(name))

@@ -19,7 +19,10 @@ function policyOf(labels: Record<string, string> = {}, mode: 'enforce' | 'warn')
 
 /** Labels that name no level. */
 export function levelErrors(labels: Record<string, string> = {}): FieldError[] {
-  return ['enforce', 'audit', 'warn'].map(mode => `${prefix}${mode}`).filter(label => labels[label] !== undefined && !levels.includes(labels[label] as Level)).map(label => invalidValue(`metadata.labels[${label}]`, labels[label], `must be one of ${levels.join(', ')}`))
+  return ['enforce', 'audit', 'warn']
+    .map(mode => `${prefix}${mode}`)
+    .filter(label => labels[label] !== undefined && !levels.includes(labels[label] as Level))
+    .map(label => invalidValue(`metadata.labels[${label}]`, labels[label], `must be one of ${levels.join(', ')}`))
 }
 
 function told(spec: Doc, level: Level): string | undefined {
@@ -28,7 +31,9 @@ function told(spec: Doc, level: Level): string | undefined {
 
 /** Checks a pod, or what makes pods. @returns warnings @throws 403 for a pod that the namespace doesn't allow */
 export function* checkPodSecurity({ type, info }: Target, object: Doc): Flow<string[]> {
-  const spec = type.resource === 'pods' ? object.spec : object.spec?.template?.spec ?? object.spec?.jobTemplate?.spec.template.spec
+  const spec = type.resource === 'pods'
+    ? object.spec
+    : (object.spec?.template?.spec ?? object.spec?.jobTemplate?.spec.template.spec)
   if (!spec || !type.namespaced)
     return []
   const labels = (yield* cachedOne('namespaces', '', info.namespace))?.metadata.labels
@@ -55,6 +60,13 @@ export function* checkNamespace(namespace: Doc, old: Doc): Flow<string[]> {
   }
   if (!groups.size)
     return []
-  const lines = [...groups].map(([reasons, [first, ...others]]) => `${first}${others.length ? ` (and ${others.length} other pod${others.length > 1 ? 's' : ''})` : ''}: ${reasons}`)
-  return [`existing pods in namespace "${namespace.metadata.name}" violate the new PodSecurity enforce level "${name}"`, ...lines]
+  const lines = [...groups].map(
+    ([reasons, [first, ...others]]) =>
+      `${first}${others.length ? ` (and ${others.length} other pod${others.length > 1 ? 's' : ''})` : ''}: `
+      + `${reasons}`,
+  )
+  return [
+    `existing pods in namespace "${namespace.metadata.name}" violate the new PodSecurity enforce level "${name}"`,
+    ...lines,
+  ]
 }

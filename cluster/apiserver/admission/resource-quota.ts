@@ -1,4 +1,7 @@
-/** Models staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go and pkg/quota/v1/evaluator/core/pods.go */
+/**
+ * Models staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go and
+ * pkg/quota/v1/evaluator/core/pods.go
+ */
 import type { Quantity } from '../../quantity.ts'
 import type { Target } from '../context.ts'
 import type { CachedObject, Flow } from '../flow.ts'
@@ -18,43 +21,71 @@ function listed(amounts: readonly [string, Quantity][]): string {
 function* expectSpecified({ type }: Target, object: Doc, quota: Doc): Flow<void> {
   const missing = Object.keys(quota.status.hard).sort().flatMap((name) => {
     const compute = computeName(name)
-    const without = compute && (object.spec.containers as Doc[]).filter(container => !container.resources[compute.list]?.[compute.resource])
+    const without = compute
+      && (object.spec.containers as Doc[]).filter(container => !container.resources[compute.list]?.[compute.resource])
     return without?.length ? [`${name} for: ${without.map(container => container.name).join(',')}`] : []
   })
-  if (missing.length)
-    throw forbidden(type, object.metadata.name, `failed quota: ${quota.metadata.name}: must specify ${missing.join('; ')}`)
+  if (missing.length) {
+    throw forbidden(
+      type,
+      object.metadata.name,
+      `failed quota: ${quota.metadata.name}: must specify ${missing.join('; ')}`,
+    )
+  }
 }
 
 /** What a new object uses of a quota, by the quota's names. */
 function usageIn(quota: Doc, resource: string, object: Doc): [string, Quantity][] {
   return Object.keys(quota.status.hard ?? {}).sort().flatMap((name): [string, Quantity][] => {
     const used = usageOf(name, resource, object)
-    return used && Object.hasOwn(quota.status.used ?? {}, name) ? [[name, used]] : used ? notModelled('a quota without its use') : []
+    return used && Object.hasOwn(quota.status.used ?? {}, name)
+      ? [[name, used]]
+      : used
+        ? notModelled('a quota without its use')
+        : []
   })
 }
 
-/** Checks the namespace's quotas and counts the new object in each: in none, where one would be exceeded. @throws 403 then */
+/**
+ * Checks the namespace's quotas and counts the new object in each: in none, where one would be exceeded.
+ * @throws 403 then
+ */
 export function* chargeQuota(target: Target, object: Doc, dryRun: boolean): Flow<void> {
   const { type, info } = target
   if (!type.namespaced || type.resource === 'resourcequotas')
     return
   const cached: CachedObject[] = yield* cachedList('resourcequotas', info.namespace)
-  const quotas = cached.map(({ object: quota }) => ({ quota, usage: usageIn(quota, type.resource, object) })).filter(({ usage }) => usage.length)
+  const quotas = cached
+    .map(({ object: quota }) => ({ quota, usage: usageIn(quota, type.resource, object) }))
+    .filter(({ usage }) => usage.length)
   if (type.resource === 'pods') {
     for (const { quota } of quotas)
       yield* expectSpecified(target, object, quota)
   }
   const charged = (quota: Doc, usage: [string, Quantity][]) => {
     const { hard, used } = quota.status
-    const now = usage.map(([name, more]): [string, Quantity, Quantity] => [name, more, parseQuantity(used[name] ?? '0')])
-    const exceeded = now.filter(([name, more, before]) => compareQuantities(addQuantities(before, more), parseQuantity(hard[name])) > 0)
+    const now = usage.map(([name, more]): [string, Quantity, Quantity] => [
+      name,
+      more,
+      parseQuantity(used[name] ?? '0'),
+    ])
+    const exceeded = now.filter(
+      ([name, more, before]) => compareQuantities(addQuantities(before, more), parseQuantity(hard[name])) > 0,
+    )
     if (exceeded.length) {
       const requested = listed(exceeded.map(([name, more]) => [name, more]))
       const before = listed(exceeded.map(([name,, amount]) => [name, amount]))
       const limited = listed(exceeded.map(([name]) => [name, parseQuantity(hard[name])]))
-      throw forbidden(type, object.metadata.name, `exceeded quota: ${quota.metadata.name}, requested: ${requested}, used: ${before}, limited: ${limited}`)
+      throw forbidden(
+        type,
+        object.metadata.name,
+        `exceeded quota: ${quota.metadata.name}, requested: ${requested}, used: ${before}, limited: ${limited}`,
+      )
     }
-    return { ...used, ...Object.fromEntries(now.map(([name, more, before]) => [name, formatQuantity(addQuantities(before, more))])) }
+    return {
+      ...used,
+      ...Object.fromEntries(now.map(([name, more, before]) => [name, formatQuantity(addQuantities(before, more))])),
+    }
   }
   quotas.forEach(({ quota, usage }) => charged(quota, usage))
   for (const { quota, usage } of quotas) {

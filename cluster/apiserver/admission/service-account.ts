@@ -16,8 +16,13 @@ export function* useServiceAccount({ type, info }: Target, pod: Doc): Flow<void>
   spec.serviceAccount = name
   const key = `${resourceNamed('serviceaccounts').prefix}${info.namespace}/${name}`
   const account: Doc | undefined = (yield* cachedOne('serviceaccounts', info.namespace, name)) ?? (yield* readLive(key))
-  if (!account)
-    throw forbidden(type, pod.metadata.name ?? '', `error looking up service account ${info.namespace}/${name}: serviceaccount "${name}" not found`)
+  if (!account) {
+    throw forbidden(
+      type,
+      pod.metadata.name ?? '',
+      `error looking up service account ${info.namespace}/${name}: serviceaccount "${name}" not found`,
+    )
+  }
   if (spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true)
     yield* mountToken(pod)
 }

@@ -23,7 +23,9 @@ function tokenVolume(name: string): Doc {
 
 /** Mounts the token of a pod's service account in its containers. */
 export function* mountToken({ spec }: Doc): Flow<void> {
-  const needing: Doc[] = [...spec.initContainers ?? [], ...spec.containers ?? []].filter((container: Doc) => !container.volumeMounts?.some((mount: Doc) => mount.mountPath === mountPath))
+  const needing: Doc[] = [...(spec.initContainers ?? []), ...(spec.containers ?? [])].filter(
+    (container: Doc) => !container.volumeMounts?.some((mount: Doc) => mount.mountPath === mountPath),
+  )
   if (!needing.length)
     return
   const volume = `${prefix}${(yield* given('names', prefix)) ?? (yield* random(5))}`

@@ -1,7 +1,7 @@
 import type { ResourceType } from '../registry/resource-type.ts'
 /**
- * Kinds that somebody has defined. Their objects have a watch cache of their own from the first time that somebody asks for them; its name
- * says all that the cache must know of them.
+ * Kinds that somebody has defined. Their objects have a watch cache of their own from the first time that somebody asks
+ * for them; its name says all that the cache must know of them.
  *
  * Models staging/src/k8s.io/apiextensions-apiserver/pkg/{registry,apiserver}
  */
@@ -39,8 +39,20 @@ export const definitions: ResourceType = {
     const { metadata: { creationTimestamp: lastTransitionTime }, spec: { names, versions = [] } } = object
     object.status = {
       conditions: [
-        { type: 'NamesAccepted', status: 'True', lastTransitionTime, reason: 'NoConflicts', message: 'no conflicts found' },
-        { type: 'Established', status: 'True', lastTransitionTime, reason: 'InitialNamesAccepted', message: 'the initial names have been accepted' },
+        {
+          type: 'NamesAccepted',
+          status: 'True',
+          lastTransitionTime,
+          reason: 'NoConflicts',
+          message: 'no conflicts found',
+        },
+        {
+          type: 'Established',
+          status: 'True',
+          lastTransitionTime,
+          reason: 'InitialNamesAccepted',
+          message: 'the initial names have been accepted',
+        },
       ],
       acceptedNames: names,
       storedVersions: versions.filter((each: Doc) => each.storage).map((each: Doc) => each.name),
@@ -49,16 +61,34 @@ export const definitions: ResourceType = {
   prepareForUpdate(object, old) {
     object.status = old.status
   },
-  validate: ({ metadata, spec }) => metadata.name === `${spec.names?.plural}.${spec.group}` ? [] : [invalidValue('metadata.name', metadata.name, 'must be spec.names.plural+"."+spec.group')],
+  validate: ({ metadata, spec }) =>
+    metadata.name === `${spec.names?.plural}.${spec.group}`
+      ? []
+      : [invalidValue('metadata.name', metadata.name, 'must be spec.names.plural+"."+spec.group')],
 }
 
 /** `example.org/v1/trains/Train/true`: the last part says whether its objects lie in namespaces. */
-const storeOf = ({ spec: { group, names, scope } }: Doc, version: string) => [group, version, names.plural, names.kind, scope === 'Namespaced'].join('/')
+function storeOf({ spec: { group, names, scope } }: Doc, version: string) {
+  return [group, version, names.plural, names.kind, scope === 'Namespaced'].join('/')
+}
 
 /** What a cache's name says of its objects; undefined where it is none of these. */
 export function storedKind(store: string): ResourceType | undefined {
   const [group = '', version = '', resource = '', kind = '', namespaced] = store.split('/')
-  return namespaced === undefined ? undefined : { group, version, resource, kind, store, namespaced: namespaced === 'true', prefix: `/registry/${group}/${resource}/`, nameRule: dnsSubdomain, subresources: [], read: given => ({ object: { kind, apiVersion: `${group}/${version}`, ...given }, unknown: [] }) }
+  return namespaced === undefined
+    ? undefined
+    : {
+        group,
+        version,
+        resource,
+        kind,
+        store,
+        namespaced: namespaced === 'true',
+        prefix: `/registry/${group}/${resource}/`,
+        nameRule: dnsSubdomain,
+        subresources: [],
+        read: given => ({ object: { kind, apiVersion: `${group}/${version}`, ...given }, unknown: [] }),
+      }
 }
 
 const ownMetadata = (given: Doc) => decode({ metadata: given.metadata ?? {} }, 'ConfigMap', 'v1')
@@ -87,26 +117,52 @@ function typeOf(definition: Doc, version: Doc): ResourceType {
 /** A value at `.spec.cars` or `.status.conditions[?(@.type=="Ready")].status`. */
 function valueAt(object: Doc, path: string): unknown {
   const steps = [...path.matchAll(/\.?([\w-]+)|\[(\d+)\]|\[\?\(@\.([\w-]+)\s*==\s*["']([^"']*)["']\)\]/g)]
-  return steps.reduce<any>((value, [, name, index, key, wanted]) => key ? value?.find?.((each: Doc) => each[key] === wanted) : value?.[name ?? index!], object)
+  return steps.reduce<any>(
+    (value, [, name, index, key, wanted]) =>
+      key ? value?.find?.((each: Doc) => each[key] === wanted) : value?.[name ?? index!],
+    object,
+  )
 }
 
-function printerOf({ additionalPrinterColumns: columns = [{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' }] }: Doc): Printer {
+function printerOf({
+  additionalPrinterColumns: columns = [{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' }],
+}: Doc): Printer {
   return {
     columns: ['Name', ...columns.map(({ name, priority }: Doc) => `${priority ? '+' : ''}${name}`)],
     cells: (object, now) => [object.metadata.name, ...columns.map(({ type, jsonPath }: Doc) => {
       const value = valueAt(object, jsonPath)
-      return type === 'date' ? since(value as string, now) : value === undefined ? '' : typeof value === 'object' ? JSON.stringify(value) : value
+      return type === 'date'
+        ? since(value as string, now)
+        : value === undefined
+          ? ''
+          : typeof value === 'object'
+            ? JSON.stringify(value)
+            : value
     })],
   }
 }
 
 /** All types that definitions make, each served version its own. */
-export const customTypes = (all: readonly Doc[]): ResourceType[] => all.flatMap(definition => definition.spec.versions.filter((version: Doc) => version.served).map((version: Doc) => typeOf(definition, version)))
+export function customTypes(all: readonly Doc[]): ResourceType[] {
+  return all.flatMap(definition =>
+    definition.spec.versions
+      .filter((version: Doc) => version.served)
+      .map((version: Doc) => typeOf(definition, version)))
+}
 
-export const customType = ({ group, version, resource }: RequestInfo, all: readonly Doc[]): ResourceType | undefined => customTypes(all.filter(({ spec }) => spec.group === group && spec.names.plural === resource)).find(type => type.version === version)
+export function customType({ group, version, resource }: RequestInfo, all: readonly Doc[]): ResourceType | undefined {
+  return customTypes(all.filter(({ spec }) => spec.group === group && spec.names.plural === resource)).find(
+    type => type.version === version,
+  )
+}
 
 /** The schema of a type in the definitions, as clients read it. */
-export function schemaNamed({ group, version, resource }: Pick<ResourceType, 'group' | 'version' | 'resource'>, all: readonly Doc[]): Doc {
+export function schemaNamed(
+  { group, version, resource }: Pick<ResourceType, 'group' | 'version' | 'resource'>,
+  all: readonly Doc[],
+): Doc {
   const definition = all.find(({ spec }) => spec.group === group && spec.names.plural === resource)
-  return definition?.spec.versions.find(({ name }: Doc) => name === version)?.schema?.openAPIV3Schema ?? { type: 'object' }
+  return (
+    definition?.spec.versions.find(({ name }: Doc) => name === version)?.schema?.openAPIV3Schema ?? { type: 'object' }
+  )
 }

@@ -1,6 +1,6 @@
 /**
- * What a custom kind's schema makes of an object: fields that it doesn't know are left out, absent ones get their defaults, and the rest
- * is checked.
+ * What a custom kind's schema makes of an object:
+ * fields that it doesn't know are left out, absent ones get their defaults, and the rest is checked.
  *
  * Models staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/{schema,validation} and kube-openapi's pkg/validation
  */
@@ -19,7 +19,12 @@ export function pruned(value: unknown, schema: Doc, unknown: string[], path = ''
   const { properties = {}, additionalProperties } = schema
   const result: Doc = {}
   for (const [key, item] of Object.entries(value)) {
-    const own = properties[key] ?? (isObject(additionalProperties) ? additionalProperties : additionalProperties === true ? { 'x-kubernetes-preserve-unknown-fields': true } : undefined)
+    const own = properties[key]
+      ?? (isObject(additionalProperties)
+        ? additionalProperties
+        : additionalProperties === true
+          ? { 'x-kubernetes-preserve-unknown-fields': true }
+          : undefined)
     const place = path ? `${path}.${key}` : key
     if (own)
       result[key] = pruned(item, own, unknown, place)
@@ -34,13 +39,33 @@ export function pruned(value: unknown, schema: Doc, unknown: string[], path = ''
 }
 
 function typeOf(value: unknown): string {
-  return Array.isArray(value) ? 'array' : value === null ? 'null' : Number.isInteger(value) ? 'integer' : typeof value === 'number' ? 'number' : typeof value
+  return Array.isArray(value)
+    ? 'array'
+    : value === null
+      ? 'null'
+      : Number.isInteger(value)
+        ? 'integer'
+        : typeof value === 'number'
+          ? 'number'
+          : typeof value
 }
 
 /** A check of one value: what must hold, and what is said where it doesn't. */
-const checks: readonly [name: string, holds: (value: any, limit: any, schema: Doc) => boolean, text: (limit: any) => string][] = [
-  ['minimum', (value, limit, schema) => schema.exclusiveMinimum ? value > limit : value >= limit, limit => `should be greater than or equal to ${limit}`],
-  ['maximum', (value, limit, schema) => schema.exclusiveMaximum ? value < limit : value <= limit, limit => `should be less than or equal to ${limit}`],
+const checks: readonly [
+  name: string,
+  holds: (value: any, limit: any, schema: Doc) => boolean,
+  text: (limit: any) => string,
+][] = [
+  [
+    'minimum',
+    (value, limit, schema) => (schema.exclusiveMinimum ? value > limit : value >= limit),
+    limit => `should be greater than or equal to ${limit}`,
+  ],
+  [
+    'maximum',
+    (value, limit, schema) => (schema.exclusiveMaximum ? value < limit : value <= limit),
+    limit => `should be less than or equal to ${limit}`,
+  ],
   ['minLength', (value, limit) => [...value].length >= limit, limit => `should be at least ${limit} chars long`],
   ['maxLength', (value, limit) => [...value].length <= limit, limit => `should be at most ${limit} chars long`],
   ['minItems', (value, limit) => value.length >= limit, limit => `should have at least ${limit} items`],
@@ -59,7 +84,10 @@ export function schemaErrors(value: unknown, schema: Doc, path = ''): FieldError
     return [invalidValue(place, value, `${path} in body must be of type ${type}: ${JSON.stringify(own)}`)]
   if (values && !values.includes(value))
     return [unsupportedValue(place, value, values)]
-  const errors = checks.flatMap(([name, holds, text]) => schema[name] !== undefined && !holds(value, schema[name], schema) ? [invalidValue(place, value, `${path} in body ${text(schema[name])}`)] : [])
+  const errors = checks.flatMap(([name, holds, text]) =>
+    schema[name] !== undefined && !holds(value, schema[name], schema)
+      ? [invalidValue(place, value, `${path} in body ${text(schema[name])}`)]
+      : [])
   if (Array.isArray(value))
     return [...errors, ...value.flatMap((item, at) => schemaErrors(item, schema.items ?? {}, `${path}[${at}]`))]
   if (!isObject(value))
@@ -67,7 +95,14 @@ export function schemaErrors(value: unknown, schema: Doc, path = ''): FieldError
   const inPath = (key: string) => path ? `${path}.${key}` : key
   return [
     ...errors,
-    ...(schema.required ?? []).filter((key: string) => value[key] === undefined).map((key: string) => requiredValue(inPath(key))),
-    ...Object.entries(value).flatMap(([key, item]) => schemaErrors(item, schema.properties?.[key] ?? (isObject(schema.additionalProperties) ? schema.additionalProperties : {}), inPath(key))),
+    ...(schema.required ?? [])
+      .filter((key: string) => value[key] === undefined)
+      .map((key: string) => requiredValue(inPath(key))),
+    ...Object.entries(value).flatMap(([key, item]) =>
+      schemaErrors(
+        item,
+        schema.properties?.[key] ?? (isObject(schema.additionalProperties) ? schema.additionalProperties : {}),
+        inPath(key),
+      )),
   ]
 }

@@ -1,4 +1,7 @@
-/** Every kind that the server tells of: those that it keeps, those of which there are none, and those that are only asked. */
+/**
+ * Every kind that the server tells of:
+ * those that it keeps, those of which there are none, and those that are only asked.
+ */
 import type { ResourceType } from '../registry/resource-type.ts'
 import type { Doc } from '../status.ts'
 import { customTypes, definitions } from '../custom/kinds.ts'
@@ -43,7 +46,9 @@ const special: Record<string, ToldSubresource[]> = {
     { name: 'resize', verbs: written },
   ],
   replicationcontrollers: [scale, { name: 'status', verbs: written }],
-  serviceaccounts: [{ name: 'token', kind: 'TokenRequest', group: 'authentication.k8s.io', version: 'v1', verbs: ['create'] }],
+  serviceaccounts: [
+    { name: 'token', kind: 'TokenRequest', group: 'authentication.k8s.io', version: 'v1', verbs: ['create'] },
+  ],
   services: [{ name: 'proxy', kind: 'ServiceProxyOptions', verbs: proxied }],
   certificatesigningrequests: [{ name: 'approval', verbs: written }, { name: 'status', verbs: written }],
   resourceclaims: [{ name: 'status', verbs: written }],
@@ -51,34 +56,80 @@ const special: Record<string, ToldSubresource[]> = {
 }
 
 function subresourcesOf(resource: string, names: readonly string[]): ToldSubresource[] {
-  const own = [...names.includes('scale') ? [scale] : [], ...names.includes('status') ? [{ name: 'status', verbs: written }] : [], ...special[resource] ?? []]
+  const own = [
+    ...(names.includes('scale') ? [scale] : []),
+    ...(names.includes('status') ? [{ name: 'status', verbs: written }] : []),
+    ...(special[resource] ?? []),
+  ]
   return own.sort((a, b) => a.name < b.name ? -1 : 1)
 }
 
-const storedAs = ({ group, version, kind }: Pick<ToldKind, 'group' | 'version' | 'kind'>) => `${group && `${group}/`}${version}/${kind}`
+function storedAs({ group, version, kind }: Pick<ToldKind, 'group' | 'version' | 'kind'>) {
+  return `${group && `${group}/`}${version}/${kind}`
+}
 
 function told(type: Omit<ToldKind, 'verbs' | 'subresources'>, subresources: readonly string[], verbs = all): ToldKind {
   const { group, version, resource, kind, namespaced, shortNames, categories } = type
-  return { group, version, resource, kind, namespaced, verbs, shortNames, categories, stored: storedAs(type), subresources: subresourcesOf(resource, subresources) }
+  return {
+    group,
+    version,
+    resource,
+    kind,
+    namespaced,
+    verbs,
+    shortNames,
+    categories,
+    stored: storedAs(type),
+    subresources: subresourcesOf(resource, subresources),
+  }
 }
 
 /** Asked, and not kept. */
 function asked(group: string, kinds: string[], namespaced = false): ToldKind[] {
-  return kinds.map(kind => ({ group, version: 'v1', resource: `${kind.toLowerCase()}s`, kind, namespaced, verbs: ['create'], subresources: [] }))
+  return kinds.map(kind => ({
+    group,
+    version: 'v1',
+    resource: `${kind.toLowerCase()}s`,
+    kind,
+    namespaced,
+    verbs: ['create'],
+    subresources: [],
+  }))
 }
 
 const others: ToldKind[] = [
   ...asked('', ['Binding'], true),
-  { group: '', version: 'v1', resource: 'componentstatuses', kind: 'ComponentStatus', namespaced: false, verbs: ['get', 'list'], shortNames: ['cs'], subresources: [] },
+  {
+    group: '',
+    version: 'v1',
+    resource: 'componentstatuses',
+    kind: 'ComponentStatus',
+    namespaced: false,
+    verbs: ['get', 'list'],
+    shortNames: ['cs'],
+    subresources: [],
+  },
   ...asked('authentication.k8s.io', ['SelfSubjectReview', 'TokenReview']),
   ...asked('authorization.k8s.io', ['LocalSubjectAccessReview'], true),
   ...asked('authorization.k8s.io', ['SelfSubjectAccessReview', 'SelfSubjectRulesReview', 'SubjectAccessReview']),
-  { group: 'events.k8s.io', version: 'v1', resource: 'events', kind: 'Event', namespaced: true, verbs: all, shortNames: ['ev'], stored: 'v1/Event', subresources: [] },
+  {
+    group: 'events.k8s.io',
+    version: 'v1',
+    resource: 'events',
+    kind: 'Event',
+    namespaced: true,
+    verbs: all,
+    shortNames: ['ev'],
+    stored: 'v1/Event',
+    subresources: [],
+  },
 ]
 
 const withoutCollection = all.filter(verb => verb !== 'deletecollection')
 
-const toldType = (type: ResourceType): ToldKind => told(type, type.subresources, type.deleteCollection ? all : withoutCollection)
+function toldType(type: ResourceType): ToldKind {
+  return told(type, type.subresources, type.deleteCollection ? all : withoutCollection)
+}
 
 /** By group, version and name. */
 export const toldKinds: readonly ToldKind[] = [
@@ -121,5 +172,8 @@ export function catalogue(definitions: readonly Doc[]): Catalogue {
   const types = customTypes(definitions)
   const versions = new Map<string, Set<string>>()
   types.forEach(({ group, version }) => versions.set(group, (versions.get(group) ?? new Set()).add(version)))
-  return { kinds: [...toldKinds, ...types.map(toldType)], groups: [...groups, ...[...versions].map(([group, all]): [string, ...string[]] => [group, ...all])] }
+  return {
+    kinds: [...toldKinds, ...types.map(toldType)],
+    groups: [...groups, ...[...versions].map(([group, all]): [string, ...string[]] => [group, ...all])],
+  }
 }

@@ -6,5 +6,8 @@ export function goValue(value: unknown): string {
     return `[${value.map(goValue).join(' ')}]`
   if (typeof value !== 'object')
     return String(value)
-  return `map[${Object.entries(value).sort(([a], [b]) => a < b ? -1 : 1).map(([key, each]) => `${key}:${goValue(each)}`).join(' ')}]`
+  return `map[${Object.entries(value)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, each]) => `${key}:${goValue(each)}`)
+    .join(' ')}]`
 }

@@ -16,7 +16,10 @@ function missingMember(document: Doc, path: string): boolean {
   return typeof parent === 'object' && parent !== null && !Array.isArray(parent) && !Object.hasOwn(parent, last)
 }
 
-/** Applies the operations one after the other. @throws 422 when one can't be; 501 for paths whose treatment isn't known */
+/**
+ * Applies the operations one after the other.
+ * @throws 422 when one can't be; 501 for paths whose treatment isn't known
+ */
 export function jsonPatch(object: Doc, operations: readonly Doc[]): Doc {
   let document = structuredClone(object)
   for (const operation of operations) {
@@ -24,8 +27,16 @@ export function jsonPatch(object: Doc, operations: readonly Doc[]): Doc {
     const valued = op === 'add' || op === 'replace' || op === 'test'
     if ((valued && value === undefined) || (op === 'test' && value === null))
       notModelled('an operation without value')
-    if (typeof path !== 'string' || !path.startsWith('/') || !String(from).startsWith('/') || /\/(?:-\d|0\d)/.test(`${path}${from}`) || (`${path}${from}`.includes('/-') && op !== 'add') || /^\/metadata(?:$|\/managedFields)/.test(path))
+    if (
+      typeof path !== 'string'
+      || !path.startsWith('/')
+      || !String(from).startsWith('/')
+      || /\/(?:-\d|0\d)/.test(`${path}${from}`)
+      || (`${path}${from}`.includes('/-') && op !== 'add')
+      || /^\/metadata(?:$|\/managedFields)/.test(path)
+    ) {
       notModelled('this path of a JSON patch')
+    }
     const taken = op === 'replace' && missingMember(document, path) ? { ...operation, op: 'add' } : operation
     try {
       document = jsonpatch.applyOperation(document, structuredClone(taken) as Operation, true, true, true).newDocument

@@ -1,17 +1,23 @@
 /**
  * Whose fields are whose, as `metadata.managedFields` tells it: what server-side apply needs.
  *
- * Models sigs.k8s.io/structured-merge-diff/v6/fieldpath (serialize.go) and staging/src/k8s.io/apimachinery/pkg/util/managedfields
+ * Models sigs.k8s.io/structured-merge-diff/v6/fieldpath (serialize.go) and
+ * staging/src/k8s.io/apimachinery/pkg/util/managedfields
  */
 import type { Field, FieldType } from '../schema/language.ts'
 import type { Doc } from '../status.ts'
 import { same } from '../plain-data.ts'
 import { structNamed } from '../schema/structs.ts'
 
-/** As fieldsV1 has it: `f:NAME` a field, `k:{"name":"web"}` an item by its key, `v:"x"` an item of a set, `.` the item itself. */
+/**
+ * As fieldsV1 has it:
+ * `f:NAME` a field, `k:{"name":"web"}` an item by its key, `v:"x"` an item of a set, `.` the item itself.
+ */
 export interface Fields { [step: string]: Fields }
 
-export const isObject = (value: unknown): value is Doc => typeof value === 'object' && value !== null && !Array.isArray(value)
+export function isObject(value: unknown): value is Doc {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
 
 function fieldsOfValue(value: unknown, type: FieldType, mergeKey?: string): Fields {
   if (type.is === 'struct' && isObject(value))
@@ -37,9 +43,14 @@ function fieldsOfStruct(value: Doc, struct: string): Fields {
 /** The fields that an object sets; what the server keeps is nobody's. */
 export function fieldsOf({ apiVersion: _, kind, metadata = {}, ...rest }: Doc, withStatus = false): Fields {
   const { labels, annotations, finalizers, ownerReferences } = metadata
-  const own = Object.fromEntries(Object.entries({ labels, annotations, finalizers, ownerReferences }).filter(([, value]) => value !== undefined))
+  const own = Object.fromEntries(
+    Object.entries({ labels, annotations, finalizers, ownerReferences }).filter(([, value]) => value !== undefined),
+  )
   const { status, ...plain } = rest
-  return fieldsOfStruct({ ...Object.keys(own).length && { metadata: own }, ...plain, ...withStatus && status && { status } }, kind)
+  return fieldsOfStruct(
+    { ...(Object.keys(own).length && { metadata: own }), ...plain, ...(withStatus && status && { status }) },
+    kind,
+  )
 }
 
 /** A way through an object, step by step. */
@@ -48,7 +59,11 @@ export type Path = readonly string[]
 /** The ends of all ways. */
 export function pathsOf(fields: Fields, before: Path = []): Path[] {
   const steps = Object.entries(fields)
-  return steps.length ? steps.flatMap(([step, rest]) => pathsOf(rest, [...before, step])) : before.length ? [before] : []
+  return steps.length
+    ? steps.flatMap(([step, rest]) => pathsOf(rest, [...before, step]))
+    : before.length
+      ? [before]
+      : []
 }
 
 export function fromPaths(paths: readonly Path[]): Fields {
@@ -71,7 +86,10 @@ export function without(paths: readonly Path[], others: readonly Path[]): Path[]
 
 function indexOf(list: readonly unknown[], step: string): number {
   const wanted = JSON.parse(step.slice(2))
-  return list.findIndex(item => step.startsWith('v:') ? same(item, wanted) : isObject(item) && Object.entries(wanted).every(([key, value]) => item[key] === value))
+  return list.findIndex(item =>
+    step.startsWith('v:')
+      ? same(item, wanted)
+      : isObject(item) && Object.entries(wanted).every(([key, value]) => item[key] === value))
 }
 
 /** What stands at the end of a path; undefined: nothing. */
@@ -106,6 +124,12 @@ export function pathText(path: Path): string {
   return path.map((step) => {
     if (step.startsWith('f:'))
       return `.${step.slice(2)}`
-    return step === '.' ? '' : step.startsWith('v:') ? `[=${step.slice(2)}]` : `[${Object.entries(JSON.parse(step.slice(2))).map(([key, value]) => `${key}=${JSON.stringify(value)}`).join(',')}]`
+    return step === '.'
+      ? ''
+      : step.startsWith('v:')
+        ? `[=${step.slice(2)}]`
+        : `[${Object.entries(JSON.parse(step.slice(2)))
+          .map(([key, value]) => `${key}=${JSON.stringify(value)}`)
+          .join(',')}]`
   }).join('')
 }

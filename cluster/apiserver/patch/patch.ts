@@ -35,7 +35,10 @@ function parse(body: unknown, type: Patch['type']): unknown {
   }
 }
 
-/** Reads the type of a patch; what is returned reads its body, once the object is known to be there. @throws 415, 501; then 400, 501 */
+/**
+ * Reads the type of a patch; what is returned reads its body, once the object is known to be there.
+ * @throws 415, 501; then 400, 501
+ */
 export function readPatch({ headers = {}, body }: ApiRequest, query: Record<string, string> = {}): () => Patch {
   const contentType = (headers['content-type'] ?? '').split(';')[0]!
   if (contentType === 'application/apply-patch+yaml' && !Object.keys(query).length)
@@ -51,8 +54,11 @@ export function readPatch({ headers = {}, body }: ApiRequest, query: Record<stri
 function readDocument(type: typeof types[keyof typeof types], body: unknown): Patch {
   const value = parse(body, type)
   if (type === 'json') {
-    if (!Array.isArray(value))
-      throw typeof value === 'object' && value !== null ? badRequest('error decoding patch: json: cannot unmarshal object into Go value of type []handlers.jsonPatchOp') : failure(501, 'not modelled: this JSON patch')
+    if (!Array.isArray(value)) {
+      throw typeof value === 'object' && value !== null
+        ? badRequest('error decoding patch: json: cannot unmarshal object into Go value of type []handlers.jsonPatchOp')
+        : failure(501, 'not modelled: this JSON patch')
+    }
     return { type, operations: value }
   }
   if (value === null && type === 'merge')
@@ -82,5 +88,7 @@ function mergePatch(object: unknown, patch: unknown): unknown {
 export function applyPatch(object: Doc, patch: Patch, kind: string): Doc {
   if (patch.type === 'json')
     return jsonPatch(object, patch.operations)
-  return patch.type === 'merge' ? mergePatch(object, patch.document) as Doc : strategicMerge(object, patch.document, kind)
+  return patch.type === 'merge'
+    ? (mergePatch(object, patch.document) as Doc)
+    : strategicMerge(object, patch.document, kind)
 }

@@ -27,8 +27,16 @@ function sortedLike(items: unknown[], order: readonly unknown[], mergeKey: strin
   return [...items].sort((a, b) => indexIn(order, a, mergeKey) - indexIn(order, b, mergeKey))
 }
 
-/** Items of the patch in the patch's order, the others in the server's; where the two have no order, the patch's come first. */
-function interleave(merged: unknown[], patchOrder: readonly unknown[], serverOrder: readonly unknown[], mergeKey: string): unknown[] {
+/**
+ * Items of the patch in the patch's order, the others in the server's;
+ * where the two have no order, the patch's come first.
+ */
+function interleave(
+  merged: unknown[],
+  patchOrder: readonly unknown[],
+  serverOrder: readonly unknown[],
+  mergeKey: string,
+): unknown[] {
   const inPatch = (item: unknown) => indexIn(patchOrder, item, mergeKey) >= 0
   const right = sortedLike(merged.filter(inPatch), patchOrder, mergeKey)
   const left = sortedLike(merged.filter(item => !inPatch(item)), serverOrder, mergeKey)
@@ -40,7 +48,12 @@ function interleave(merged: unknown[], patchOrder: readonly unknown[], serverOrd
   return [...result, ...left, ...right]
 }
 
-function mergeObjects(original: Doc[], patch: Doc[], mergeKey: string, itemType: FieldType): { merged: Doc[], patchItems: Doc[] } {
+function mergeObjects(
+  original: Doc[],
+  patch: Doc[],
+  mergeKey: string,
+  itemType: FieldType,
+): { merged: Doc[], patchItems: Doc[] } {
   if (![...original, ...patch].every(isObject))
     notModelled('a list of other things than objects')
   const plain = patch.filter(item => !('$patch' in item))
@@ -85,12 +98,22 @@ function mergeList(original: unknown[], patch: unknown[], field: Field, order?: 
 
 /** Removes from a struct what a `$retainKeys` directive doesn't name. */
 function retain(original: Doc, keys: unknown, patch: Doc): Doc {
-  if (!Array.isArray(keys) || Object.keys(patch).some(key => !key.startsWith('$') && patch[key] !== null && !keys.includes(key)))
+  if (
+    !Array.isArray(keys)
+    || Object.keys(patch).some(key => !key.startsWith('$') && patch[key] !== null && !keys.includes(key))
+  ) {
     notModelled('a $retainKeys that its own patch breaks')
+  }
   return Object.fromEntries(Object.entries(original).filter(([key]) => (keys as unknown[]).includes(key)))
 }
 
-function mergeField(target: Doc, key: string, patch: Doc, field: Field | undefined, fieldType: FieldType | undefined): void {
+function mergeField(
+  target: Doc,
+  key: string,
+  patch: Doc,
+  field: Field | undefined,
+  fieldType: FieldType | undefined,
+): void {
   const value = patch[key]
   const order = patch[`${orderPrefix}${key}`]
   if (value === null) {
@@ -104,7 +127,9 @@ function mergeField(target: Doc, key: string, patch: Doc, field: Field | undefin
   }
   target[key] = isObject(value) && fieldType && fieldType.is !== 'scalar'
     ? mergeValue(isObject(current) ? current : {}, value, fieldType, { retainKeys: field?.retainKeys ?? false })
-    : Array.isArray(value) && value.some(item => isObject(item) && '$patch' in item) ? notModelled('a directive in a list that isn\'t merged') : value
+    : Array.isArray(value) && value.some(item => isObject(item) && '$patch' in item)
+      ? notModelled('a directive in a list that isn\'t merged')
+      : value
 }
 
 function mergeValue(original: Doc, patch: Doc, type: FieldType, { retainKeys = false }): unknown {
@@ -136,7 +161,10 @@ function mergeValue(original: Doc, patch: Doc, type: FieldType, { retainKeys = f
   return target
 }
 
-/** Applies a strategic merge patch to an object of the kind. @throws 500 with upstream's words, 501 where they aren't known */
+/**
+ * Applies a strategic merge patch to an object of the kind.
+ * @throws 500 with upstream's words, 501 where they aren't known
+ */
 export function strategicMerge(object: Doc, patch: Doc, kind: string): Doc {
   const { kind: ownKind, apiVersion, ...body } = object
   const { kind: patchKind = ownKind, apiVersion: patchVersion = apiVersion, ...rest } = patch

@@ -32,7 +32,15 @@ function read(lines: string, inNamespaces: boolean): AbsentKind[] {
   return lines.trim().split('\n').map((line) => {
     const [apiVersion = '', kind = '', plural, short] = line.split(' ')
     const [group, version] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion]
-    return { group: group!, version: version!, kind, resource: plural ?? `${kind.toLowerCase()}s`, namespaced: inNamespaces, ...(short && { shortNames: short.split(',') }), ...(kind === 'ReplicationController' && { categories: ['all'] }) }
+    return {
+      group: group!,
+      version: version!,
+      kind,
+      resource: plural ?? `${kind.toLowerCase()}s`,
+      namespaced: inNamespaces,
+      ...(short && { shortNames: short.split(',') }),
+      ...(kind === 'ReplicationController' && { categories: ['all'] }),
+    }
   })
 }
 

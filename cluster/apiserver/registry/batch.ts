@@ -1,4 +1,7 @@
-/** Models pkg/registry/batch/{job,cronjob}/strategy.go, pkg/apis/batch/v1/defaults.go and pkg/apis/batch/validation/validation.go */
+/**
+ * Models pkg/registry/batch/{job,cronjob}/strategy.go, pkg/apis/batch/v1/defaults.go and
+ * pkg/apis/batch/validation/validation.go
+ */
 import type { FieldError } from '../field-error.ts'
 import type { Doc } from '../status.ts'
 import type { ResourceType } from './resource-type.ts'
@@ -12,21 +15,45 @@ import { fill, fillPodSpec } from './defaults.ts'
 import { ownStatus } from './own-status.ts'
 import { atLeastZero } from './workloads.ts'
 
-const batch = { ...ownStatus, group: 'batch', version: 'v1', namespaced: true, nameRule: dnsSubdomain, unconditionalUpdate: true, deleteCollection: true, categories: ['all'] } as const
+const batch = {
+  ...ownStatus,
+  group: 'batch',
+  version: 'v1',
+  namespaced: true,
+  nameRule: dnsSubdomain,
+  unconditionalUpdate: true,
+  deleteCollection: true,
+  categories: ['all'],
+} as const
 
 function fillJobSpec(spec: Doc): void {
   if (spec.completions === undefined && spec.parallelism === undefined)
     spec.completions = 1
-  fill(spec, { parallelism: 1, completionMode: 'NonIndexed', suspend: false, podReplacementPolicy: spec.podFailurePolicy ? 'Failed' : 'TerminatingOrFailed', backoffLimit: spec.backoffLimitPerIndex === undefined ? 6 : 0x7FFFFFFF, manualSelector: false })
+  fill(spec, {
+    parallelism: 1,
+    completionMode: 'NonIndexed',
+    suspend: false,
+    podReplacementPolicy: spec.podFailurePolicy ? 'Failed' : 'TerminatingOrFailed',
+    backoffLimit: spec.backoffLimitPerIndex === undefined ? 6 : 0x7FFFFFFF,
+    manualSelector: false,
+  })
   fillPodSpec(spec.template.spec)
 }
 
 function jobSpecErrors(spec: Doc, path: string): FieldError[] {
   const { restartPolicy } = spec.template.spec
   return [
-    ...atLeastZero(spec, path, ['parallelism', 'completions', 'activeDeadlineSeconds', 'backoffLimit', 'ttlSecondsAfterFinished']),
+    ...atLeastZero(spec, path, [
+      'parallelism',
+      'completions',
+      'activeDeadlineSeconds',
+      'backoffLimit',
+      'ttlSecondsAfterFinished',
+    ]),
     ...podSpecErrors(spec.template.spec, `${path}.template.spec`),
-    ...(['OnFailure', 'Never'].includes(restartPolicy) ? [] : [requiredValue(`${path}.template.spec.restartPolicy`, 'valid values: "OnFailure", "Never"')]),
+    ...(['OnFailure', 'Never'].includes(restartPolicy)
+      ? []
+      : [requiredValue(`${path}.template.spec.restartPolicy`, 'valid values: "OnFailure", "Never"')]),
   ]
 }
 
@@ -60,7 +87,13 @@ export const jobs: ResourceType = {
     selectOwnPods(job)
   },
   validate: ({ spec }) => jobSpecErrors(spec, 'spec'),
-  validateUpdate: ({ spec }, old) => same([spec.template, spec.selector, spec.completionMode], [old.spec.template, old.spec.selector, old.spec.completionMode]) ? [] : notModelled('another template or selector of a Job'),
+  validateUpdate: ({ spec }, old) =>
+    same(
+      [spec.template, spec.selector, spec.completionMode],
+      [old.spec.template, old.spec.selector, old.spec.completionMode],
+    )
+      ? []
+      : notModelled('another template or selector of a Job'),
 }
 
 const concurrencyPolicies = ['Allow', 'Forbid', 'Replace']
@@ -85,7 +118,9 @@ export const cronjobs: ResourceType = {
     return [
       ...(spec.schedule ? [] : [requiredValue('spec.schedule')]),
       ...(problem ? [invalidValue('spec.schedule', spec.schedule, problem)] : []),
-      ...(concurrencyPolicies.includes(spec.concurrencyPolicy) ? [] : [unsupportedValue('spec.concurrencyPolicy', spec.concurrencyPolicy, concurrencyPolicies)]),
+      ...(concurrencyPolicies.includes(spec.concurrencyPolicy)
+        ? []
+        : [unsupportedValue('spec.concurrencyPolicy', spec.concurrencyPolicy, concurrencyPolicies)]),
       ...jobSpecErrors(spec.jobTemplate.spec, 'spec.jobTemplate.spec'),
     ]
   },

@@ -8,7 +8,14 @@ import { notModelled } from '../status.ts'
 import { configMapKey, dnsSubdomain } from '../validation/names.ts'
 import { fill } from './defaults.ts'
 
-const core = { group: '', version: 'v1', namespaced: true, nameRule: dnsSubdomain, subresources: [], deleteCollection: true } as const
+const core = {
+  group: '',
+  version: 'v1',
+  namespaced: true,
+  nameRule: dnsSubdomain,
+  subresources: [],
+  deleteCollection: true,
+} as const
 
 /** Keys of data are names of files. */
 export function keyErrors({ data = {}, binaryData = {} }: Doc): FieldError[] {
@@ -19,7 +26,10 @@ export function keyErrors({ data = {}, binaryData = {} }: Doc): FieldError[] {
     return problem ? [invalidValue(`${path}[${key}]`, key, problem)] : []
   }
   const errors = [
-    ...Object.keys(data).flatMap(key => [...wrong('data', key), ...(key in binaryData ? [invalidValue(`data[${key}]`, key, 'duplicate of key present in binaryData')] : [])]),
+    ...Object.keys(data).flatMap(key => [
+      ...wrong('data', key),
+      ...(key in binaryData ? [invalidValue(`data[${key}]`, key, 'duplicate of key present in binaryData')] : []),
+    ]),
     ...Object.keys(binaryData).flatMap(key => wrong('binaryData', key)),
   ]
   if (errors.length > 1)
@@ -32,7 +42,10 @@ export function frozenErrors(object: Doc, old: Doc, fields: string[]): FieldErro
   if (!old.immutable)
     return []
   const frozen = (field: string) => forbiddenField(field, 'field is immutable when `immutable` is set')
-  return [...(object.immutable ? [] : [frozen('immutable')]), ...fields.filter(field => !same(object[field], old[field])).map(frozen)]
+  return [
+    ...(object.immutable ? [] : [frozen('immutable')]),
+    ...fields.filter(field => !same(object[field], old[field])).map(frozen),
+  ]
 }
 
 export const configmaps: ResourceType = {

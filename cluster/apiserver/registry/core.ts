@@ -6,7 +6,14 @@ import { levelErrors } from '../admission/pod-security.ts'
 import { notModelled } from '../status.ts'
 import { dnsLabel, dnsSubdomain } from '../validation/names.ts'
 
-const core = { group: '', version: 'v1', namespaced: true, nameRule: dnsSubdomain, subresources: [], deleteCollection: true } as const
+const core = {
+  group: '',
+  version: 'v1',
+  namespaced: true,
+  nameRule: dnsSubdomain,
+  subresources: [],
+  deleteCollection: true,
+} as const
 
 export const serviceaccounts: ResourceType = {
   ...core,
@@ -30,7 +37,10 @@ export const namespaces: ResourceType = {
   subresources: ['status', 'finalize'],
   unconditionalUpdate: true,
   deleteCollection: false,
-  validate: ({ metadata, spec: { finalizers = [] } }) => finalizers.every((each: string) => each === 'kubernetes' || /^[\w.-]+\/[\w.-]+$/.test(each)) ? levelErrors(metadata.labels) : notModelled('these finalizers of a namespace'),
+  validate: ({ metadata, spec: { finalizers = [] } }) =>
+    finalizers.every((each: string) => each === 'kubernetes' || /^[\w.-]+\/[\w.-]+$/.test(each))
+      ? levelErrors(metadata.labels)
+      : notModelled('these finalizers of a namespace'),
   fields: { 'status.phase': ({ status }) => status.phase },
   defaults({ metadata }) {
     if (metadata.name)
@@ -51,7 +61,9 @@ export const namespaces: ResourceType = {
 }
 
 function eventErrors({ metadata, involvedObject }: Doc): FieldError[] {
-  return (involvedObject.namespace ?? 'default') === metadata.namespace ? [] : notModelled('an event about an object of another namespace')
+  return (involvedObject.namespace ?? 'default') === metadata.namespace
+    ? []
+    : notModelled('an event about an object of another namespace')
 }
 
 export const events: ResourceType = {

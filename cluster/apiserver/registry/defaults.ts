@@ -20,7 +20,11 @@ function pullPolicy(image = ''): string {
 }
 
 function fillContainer(container: Doc): void {
-  fill(container, { terminationMessagePath: '/dev/termination-log', terminationMessagePolicy: 'File', imagePullPolicy: pullPolicy(container.image) })
+  fill(container, {
+    terminationMessagePath: '/dev/termination-log',
+    terminationMessagePolicy: 'File',
+    imagePullPolicy: pullPolicy(container.image),
+  })
   for (const port of container.ports ?? [])
     fill(port, { protocol: 'TCP' })
   for (const { valueFrom } of container.env ?? []) {
@@ -53,7 +57,13 @@ function fillVolume(volume: Doc): void {
 
 /** A pod's spec, in a pod or in a template. */
 export function fillPodSpec(spec: Doc): void {
-  fill(spec, { dnsPolicy: 'ClusterFirst', restartPolicy: 'Always', securityContext: {}, terminationGracePeriodSeconds: 30, schedulerName: 'default-scheduler' })
+  fill(spec, {
+    dnsPolicy: 'ClusterFirst',
+    restartPolicy: 'Always',
+    securityContext: {},
+    terminationGracePeriodSeconds: 30,
+    schedulerName: 'default-scheduler',
+  })
   // The old name of the field is kept equal to the new one.
   const account = spec.serviceAccountName ?? spec.serviceAccount
   if (account)

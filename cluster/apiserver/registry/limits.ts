@@ -1,4 +1,7 @@
-/** Models pkg/registry/core/{limitrange,resourcequota}/strategy.go, and their parts of pkg/apis/core/validation/validation.go */
+/**
+ * Models pkg/registry/core/{limitrange,resourcequota}/strategy.go, and their parts of
+ * pkg/apis/core/validation/validation.go
+ */
 import type { FieldError } from '../field-error.ts'
 import type { Doc } from '../status.ts'
 import type { ResourceType } from './resource-type.ts'
@@ -8,23 +11,82 @@ import { invalidValue } from '../field-error.ts'
 import { notModelled } from '../status.ts'
 import { dnsSubdomain } from '../validation/names.ts'
 
-const over = (a: string | undefined, b: string | undefined) => a !== undefined && b !== undefined && compareQuantities(parseQuantity(a), parseQuantity(b)) > 0
+function over(a: string | undefined, b: string | undefined) {
+  return a !== undefined && b !== undefined && compareQuantities(parseQuantity(a), parseQuantity(b)) > 0
+}
 
 /** The bounds of one limit, each pair in its order. The value that the text quotes is upstream's choice. */
-function itemErrors({ type, max = {}, min = {}, default: limit = {}, defaultRequest: request = {}, maxLimitRequestRatio: ratio = {} }: Doc, path: string): FieldError[] {
+function itemErrors(
+  {
+    type,
+    max = {},
+    min = {},
+    default: limit = {},
+    defaultRequest: request = {},
+    maxLimitRequestRatio: ratio = {},
+  }: Doc,
+  path: string,
+): FieldError[] {
   const keys = [...new Set([max, min, limit, request, ratio].flatMap(list => Object.keys(list)))]
-  if (!['Container', 'Pod'].includes(type) || (type === 'Pod' && (Object.keys(limit).length || Object.keys(request).length)) || keys.some(key => !['cpu', 'memory'].includes(key)))
+  if (
+    !['Container', 'Pod'].includes(type)
+    || (type === 'Pod' && (Object.keys(limit).length || Object.keys(request).length))
+    || keys.some(key => !['cpu', 'memory'].includes(key))
+  ) {
     notModelled('this kind of limit')
+  }
   const amount = (text: string) => Number(parseQuantity(text).nano)
-  if (keys.some(key => key in ratio && (over('1', ratio[key]) || (key in max && key in min && amount(ratio[key]) / 1e9 > amount(max[key]) / amount(min[key])))))
+  if (
+    keys.some(
+      key =>
+        key in ratio
+        && (over('1', ratio[key])
+          || (key in max && key in min && amount(ratio[key]) / 1e9 > amount(max[key]) / amount(min[key]))),
+    )
+  ) {
     notModelled('this ratio')
+  }
   return keys.sort().flatMap(key => [
-    ...(over(min[key], max[key]) ? [invalidValue(`${path}.min[${key}]`, min[key], `min value ${min[key]} is greater than max value ${max[key]}`)] : []),
-    ...(over(min[key], request[key]) ? [invalidValue(`${path}.defaultRequest[${key}]`, request[key], `min value ${min[key]} is greater than default request value ${request[key]}`)] : []),
-    ...(over(request[key], max[key]) ? [invalidValue(`${path}.defaultRequest[${key}]`, request[key], `default request value ${request[key]} is greater than max value ${max[key]}`)] : []),
+    ...(over(min[key], max[key])
+      ? [invalidValue(`${path}.min[${key}]`, min[key], `min value ${min[key]} is greater than max value ${max[key]}`)]
+      : []),
+    ...(over(min[key], request[key])
+      ? [
+          invalidValue(
+            `${path}.defaultRequest[${key}]`,
+            request[key],
+            `min value ${min[key]} is greater than default request value ${request[key]}`,
+          ),
+        ]
+      : []),
+    ...(over(request[key], max[key])
+      ? [
+          invalidValue(
+            `${path}.defaultRequest[${key}]`,
+            request[key],
+            `default request value ${request[key]} is greater than max value ${max[key]}`,
+          ),
+        ]
+      : []),
     ...(over(request[key], limit[key]) ? notModelled('a default request above the default limit') : []),
-    ...(over(min[key], limit[key]) ? [invalidValue(`${path}.default[${key}]`, min[key], `min value ${min[key]} is greater than default value ${limit[key]}`)] : []),
-    ...(over(limit[key], max[key]) ? [invalidValue(`${path}.default[${key}]`, max[key], `default value ${limit[key]} is greater than max value ${max[key]}`)] : []),
+    ...(over(min[key], limit[key])
+      ? [
+          invalidValue(
+            `${path}.default[${key}]`,
+            min[key],
+            `min value ${min[key]} is greater than default value ${limit[key]}`,
+          ),
+        ]
+      : []),
+    ...(over(limit[key], max[key])
+      ? [
+          invalidValue(
+            `${path}.default[${key}]`,
+            max[key],
+            `default value ${limit[key]} is greater than max value ${max[key]}`,
+          ),
+        ]
+      : []),
   ])
 }
 
@@ -45,7 +107,14 @@ function quotaErrors({ spec, status }: Doc): FieldError[] {
   return []
 }
 
-const core = { group: '', version: 'v1', namespaced: true, nameRule: dnsSubdomain, subresources: [], deleteCollection: true } as const
+const core = {
+  group: '',
+  version: 'v1',
+  namespaced: true,
+  nameRule: dnsSubdomain,
+  subresources: [],
+  deleteCollection: true,
+} as const
 
 export const limitranges: ResourceType = {
   ...core,

@@ -17,8 +17,15 @@ function taintErrors(taints: Doc[] = []): FieldError[] {
       notModelled('an ill-formed taint')
     const path = `metadata.taints[${index}]`
     const errors = effects.includes(effect) ? [] : [unsupportedValue(`${path}.effect`, effect, effects)]
-    if (seen.has(`${key} ${effect}`))
-      errors.push(duplicateValue(path, { Key: key, Value: value, Effect: effect, TimeAdded: timeAdded }, 'taints must be unique by key and effect pair'))
+    if (seen.has(`${key} ${effect}`)) {
+      errors.push(
+        duplicateValue(
+          path,
+          { Key: key, Value: value, Effect: effect, TimeAdded: timeAdded },
+          'taints must be unique by key and effect pair',
+        ),
+      )
+    }
     seen.add(`${key} ${effect}`)
     return errors
   })
@@ -28,15 +35,35 @@ function nodeErrors({ spec, status }: Doc): FieldError[] {
   const { podCIDRs = [], taints } = spec
   const lists = [status.capacity ?? {}, status.allocatable ?? {}]
   const plain = new Set(['cpu', 'memory', 'pods', 'ephemeral-storage'])
-  if (podCIDRs.length > 1 || lists.some(list => Object.keys(list).some(name => !plain.has(name) && !/^[\w.-]+\/[\w.-]+$/.test(name)) || Object.values(list).some(amount => String(amount).startsWith('-'))))
+  if (
+    podCIDRs.length > 1
+    || lists.some(
+      list =>
+        Object.keys(list).some(name => !plain.has(name) && !/^[\w.-]+\/[\w.-]+$/.test(name))
+        || Object.values(list).some(amount => String(amount).startsWith('-')),
+    )
+  ) {
     notModelled('these resources or networks of a node')
+  }
   if (podCIDRs.some((each: string) => !isIPv4Network(each) && /^[\da-f.:/]*$/i.test(each)))
     notModelled('this network of a node')
-  if (new Set((status.addresses ?? []).map((each: Doc) => `${each.type} ${each.address}`)).size < (status.addresses?.length ?? 0))
+  if (
+    new Set((status.addresses ?? []).map((each: Doc) => `${each.type} ${each.address}`)).size
+      < (status.addresses?.length ?? 0)
+  ) {
     notModelled('a repeated address')
+  }
   return [
     ...taintErrors(taints),
-    ...(podCIDRs.length && !isIPv4Network(podCIDRs[0]) ? [invalidValue('spec.podCIDRs[0]', podCIDRs[0], 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)')] : []),
+    ...(podCIDRs.length && !isIPv4Network(podCIDRs[0])
+      ? [
+          invalidValue(
+            'spec.podCIDRs[0]',
+            podCIDRs[0],
+            'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)',
+          ),
+        ]
+      : []),
   ]
 }
 

@@ -7,8 +7,16 @@ import { dnsSubdomain } from '../validation/names.ts'
 import { plainSelector } from '../validation/scheduling.ts'
 import { fill } from './defaults.ts'
 
-const plain = { version: 'v1', namespaced: true, nameRule: dnsSubdomain, subresources: [], deleteCollection: true } as const
-const isCount = (value: unknown) => value === undefined || (typeof value === 'number' && value >= 0) || /^(?:\d{1,2}|100)%$/.test(String(value))
+const plain = {
+  version: 'v1',
+  namespaced: true,
+  nameRule: dnsSubdomain,
+  subresources: [],
+  deleteCollection: true,
+} as const
+function isCount(value: unknown) {
+  return value === undefined || (typeof value === 'number' && value >= 0) || /^(?:\d{1,2}|100)%$/.test(String(value))
+}
 
 export const poddisruptionbudgets: ResourceType = {
   ...plain,
@@ -29,8 +37,14 @@ export const poddisruptionbudgets: ResourceType = {
     budget.spec = old.spec
   },
   validate({ spec: { minAvailable, maxUnavailable, selector }, status }) {
-    if (!isCount(minAvailable) || !isCount(maxUnavailable) || (minAvailable === undefined) === (maxUnavailable === undefined) || !plainSelector(selector))
+    if (
+      !isCount(minAvailable)
+      || !isCount(maxUnavailable)
+      || (minAvailable === undefined) === (maxUnavailable === undefined)
+      || !plainSelector(selector)
+    ) {
       notModelled('this disruption budget')
+    }
     if (Object.values(status).some(value => typeof value === 'number' && value < 0))
       notModelled('a negative count')
     return []

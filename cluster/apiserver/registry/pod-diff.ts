@@ -1,5 +1,6 @@
 /**
- * The refusal of a changed pod quotes what would differ: both specs as the server holds them, every field of them, a line a value.
+ * The refusal of a changed pod quotes what would differ:
+ * both specs as the server holds them, every field of them, a line a value.
  *
  * Models ValidatePodUpdate in pkg/apis/core/validation/validation.go and the structs of pkg/apis/core/types.go
  */
@@ -9,8 +10,15 @@ import { structNamed } from '../schema/structs.ts'
 
 /** Where the server's own structs have other fields, or in another order, than those of the API. */
 const own: Record<string, string> = {
-  PodSpec: 'volumes initContainers containers ephemeralContainers restartPolicy terminationGracePeriodSeconds activeDeadlineSeconds dnsPolicy nodeSelector serviceAccountName automountServiceAccountToken nodeName securityContext imagePullSecrets hostname subdomain setHostnameAsFQDN affinity schedulerName tolerations hostAliases priorityClassName priority preemptionPolicy dnsConfig readinessGates runtimeClassName overhead enableServiceLinks topologySpreadConstraints os schedulingGates resourceClaims resources hostnameOverride schedulingGroup',
-  PodSecurityContext: 'hostNetwork hostPID hostIPC shareProcessNamespace hostUsers seLinuxOptions windowsOptions runAsUser runAsGroup runAsNonRoot supplementalGroups supplementalGroupsPolicy fsGroup fsGroupChangePolicy sysctls seccompProfile appArmorProfile seLinuxChangePolicy',
+  PodSpec: 'volumes initContainers containers ephemeralContainers restartPolicy terminationGracePeriodSeconds '
+    + 'activeDeadlineSeconds dnsPolicy nodeSelector serviceAccountName automountServiceAccountToken '
+    + 'nodeName securityContext imagePullSecrets hostname subdomain setHostnameAsFQDN affinity '
+    + 'schedulerName tolerations hostAliases priorityClassName priority preemptionPolicy dnsConfig '
+    + 'readinessGates runtimeClassName overhead enableServiceLinks topologySpreadConstraints '
+    + 'os schedulingGates resourceClaims resources hostnameOverride schedulingGroup',
+  PodSecurityContext: 'hostNetwork hostPID hostIPC shareProcessNamespace hostUsers seLinuxOptions windowsOptions '
+    + 'runAsUser runAsGroup runAsNonRoot supplementalGroups supplementalGroupsPolicy fsGroup '
+    + 'fsGroupChangePolicy sysctls seccompProfile appArmorProfile seLinuxChangePolicy',
 }
 
 /** Fields that the API has in a pod's spec, and the server in its security context. */
@@ -18,7 +26,8 @@ const moved = ['hostNetwork', 'hostPID', 'hostIPC', 'shareProcessNamespace', 'ho
 
 /** `dnsPolicy` is DNSPolicy in Go, `name` Name. */
 function goName(name: string): string {
-  const acronym = /^(?:api|dns|tcp|http|grpc|tty|os|ip|fs|nfs|iscsi|csi|rbd|gce|aws|se|fc)(?=[A-Z]|$)/.exec(name)?.[0] ?? name[0]!
+  const acronym
+    = /^(?:api|dns|tcp|http|grpc|tty|os|ip|fs|nfs|iscsi|csi|rbd|gce|aws|se|fc)(?=[A-Z]|$)/.exec(name)?.[0] ?? name[0]!
   return acronym.toUpperCase() + name.slice(acronym.length)
 }
 
@@ -34,8 +43,13 @@ function dumpStruct(value: Doc, struct: Struct): Doc {
 
 /** A value with all that Go prints of it. */
 function dump(value: unknown, type: FieldType, pointer: boolean): unknown {
-  if (value === undefined || value === null)
-    return type.is === 'struct' && !pointer ? dumpStruct({}, structNamed(type.of)) : type.is === 'scalar' && !pointer ? zeros[type.of] ?? null : null
+  if (value === undefined || value === null) {
+    return type.is === 'struct' && !pointer
+      ? dumpStruct({}, structNamed(type.of))
+      : type.is === 'scalar' && !pointer
+        ? (zeros[type.of] ?? null)
+        : null
+  }
   if (type.is === 'list')
     return (value as unknown[]).map(each => dump(each, type.of, false))
   return type.is === 'struct' ? dumpStruct(value as Doc, structNamed(type.of)) : value
@@ -43,7 +57,11 @@ function dump(value: unknown, type: FieldType, pointer: boolean): unknown {
 
 function linesOf(spec: Doc): string[] {
   const taken = Object.fromEntries(moved.map(name => [name, spec[name]]))
-  return JSON.stringify(dumpStruct({ ...spec, securityContext: { ...spec.securityContext, ...taken } }, structNamed('PodSpec')), undefined, 1).split('\n')
+  return JSON.stringify(
+    dumpStruct({ ...spec, securityContext: { ...spec.securityContext, ...taken } }, structNamed('PodSpec')),
+    undefined,
+    1,
+  ).split('\n')
 }
 
 /** A line of both (' '), of the old text ('-') or of the new one ('+'). */
@@ -74,7 +92,8 @@ const around = 3
 /** What differs between two specs, as a unified diff. */
 export function specDiff(old: Doc, next: Doc): string {
   const all = edits(linesOf(old), linesOf(next))
-  const near = all.map((_, index) => all.slice(Math.max(0, index - around), index + around + 1).some(([sign]) => sign !== ' '))
+  const near = all.map((_, index) =>
+    all.slice(Math.max(0, index - around), index + around + 1).some(([sign]) => sign !== ' '))
   const at = { '-': 1, '+': 1 }
   let text = ''
   for (let index = 0; index < all.length;) {
@@ -83,8 +102,11 @@ export function specDiff(old: Doc, next: Doc): string {
       end++
     const hunk = all.slice(index, end)
     const count = (sign: '-' | '+') => hunk.filter(([each]) => each === ' ' || each === sign).length
-    if (near[index])
-      text += `@@ -${at['-']},${count('-')} +${at['+']},${count('+')} @@\n${hunk.map(([sign, line]) => `${sign}${line}\n`).join('')}`
+    if (near[index]) {
+      text
+        += `@@ -${at['-']},${count('-')} +${at['+']},${count('+')} @@\n`
+          + `${hunk.map(([sign, line]) => `${sign}${line}\n`).join('')}`
+    }
     at['-'] += count('-')
     at['+'] += count('+')
     index = end

@@ -1,8 +1,14 @@
-/** Models pkg/registry/core/pod/strategy.go (CheckGracefulDelete) and staging/src/k8s.io/apiserver/pkg/registry/rest/delete.go */
+/**
+ * Models pkg/registry/core/pod/strategy.go (CheckGracefulDelete) and
+ * staging/src/k8s.io/apiserver/pkg/registry/rest/delete.go
+ */
 import type { Doc } from '../status.ts'
 import { timestamp } from '../context.ts'
 
-/** Seconds that a pod gets to end: none before it has a node, or after its containers have ended. A negative wish is one second. */
+/**
+ * Seconds that a pod gets to end: none before it has a node, or after its containers have ended.
+ * A negative wish is one second.
+ */
 function graceOf({ spec, status }: Doc, wanted: number | undefined): number {
   if (!spec.nodeName || status.phase === 'Failed' || status.phase === 'Succeeded')
     return 0

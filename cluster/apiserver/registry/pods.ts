@@ -12,12 +12,16 @@ import { fillPod } from './defaults.ts'
 import { specDiff } from './pod-diff.ts'
 import { qosClass } from './qos.ts'
 
-const changeable = '`spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)'
+const changeable
+  = '`spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` '
+    + '(only additions to existing tolerations),`spec.terminationGracePeriodSeconds` '
+    + '(allow it to be set to 1 if it was previously negative)'
 
 /** The new spec with all that may change put back. */
 function withoutChanges(spec: Doc, old: Doc): Doc {
   const { activeDeadlineSeconds: _deadline, ...rest } = spec
-  const images = (list: Doc[] | undefined, before: Doc[] = []) => list?.map((container, index) => ({ ...container, image: before[index]?.image }))
+  const images = (list: Doc[] | undefined, before: Doc[] = []) =>
+    list?.map((container, index) => ({ ...container, image: before[index]?.image }))
   const initContainers = images(spec.initContainers, old.initContainers)
   return {
     ...rest,
@@ -37,25 +41,38 @@ function specUpdateErrors(spec: Doc, old: Doc): FieldError[] {
   if (!(old.tolerations ?? []).every((each: Doc) => spec.tolerations?.some((now: Doc) => same(each, now))))
     notModelled('a toleration that a pod loses')
   const next = withoutChanges(spec, old)
-  return same(next, old) ? [] : [forbiddenField('spec', `pod updates may not change fields other than ${changeable}\n${specDiff(old, next)}`)]
+  return same(next, old)
+    ? []
+    : [forbiddenField('spec', `pod updates may not change fields other than ${changeable}\n${specDiff(old, next)}`)]
 }
 
 function expectPlainStatus({ podIP, podIPs = [], hostIP, hostIPs = [], nominatedNodeName }: Doc): void {
   const addresses = [podIP, hostIP, ...[...podIPs, ...hostIPs].map((each: Doc) => each.ip)]
-  if (addresses.some(each => each !== undefined && !isIPv4(each)) || podIPs.length > 1 || hostIPs.length > 1 || (hostIPs.length && hostIPs[0].ip !== hostIP))
+  if (
+    addresses.some(each => each !== undefined && !isIPv4(each))
+    || podIPs.length > 1
+    || hostIPs.length > 1
+    || (hostIPs.length && hostIPs[0].ip !== hostIP)
+  ) {
     notModelled('these addresses of a pod')
+  }
   if (nominatedNodeName && dnsSubdomain.problem(nominatedNodeName))
     notModelled('an ill-formed node name')
 }
 
-/** A container that has ended for good doesn't run again. Models ValidateContainerStateTransition in pkg/apis/core/validation/validation.go */
+/**
+ * A container that has ended for good doesn't run again.
+ * Models ValidateContainerStateTransition in pkg/apis/core/validation/validation.go
+ */
 function revivedErrors({ spec, status }: Doc, old: Doc): FieldError[] {
   if (spec.restartPolicy === 'Always')
     return []
   return (old.status.containerStatuses ?? []).flatMap(({ name, state }: Doc, index: number) => {
     const mayRestart = !state?.terminated || (spec.restartPolicy === 'OnFailure' && state.terminated.exitCode !== 0)
     const lives = status.containerStatuses?.some((now: Doc) => now.name === name && !now.state?.terminated)
-    return lives && !mayRestart ? [forbiddenField(`status.containerStatuses[${index}].state`, 'may not be transitioned to non-terminated state')] : []
+    return lives && !mayRestart
+      ? [forbiddenField(`status.containerStatuses[${index}].state`, 'may not be transitioned to non-terminated state')]
+      : []
   })
 }
 
@@ -101,7 +118,10 @@ export const pods: ResourceType = {
     pod.status.qosClass = old.status.qosClass
   },
   validate: pod => podSpecErrors(pod.spec, 'spec'),
-  warnings: ({ metadata, spec }) => [...hostnameWarnings(metadata.name, 'the Pod\'s hostname'), ...podWarnings(spec, 'spec')],
+  warnings: ({ metadata, spec }) => [
+    ...hostnameWarnings(metadata.name, 'the Pod\'s hostname'),
+    ...podWarnings(spec, 'spec'),
+  ],
   validateUpdate(pod, old): FieldError[] {
     if (pod.spec.containers?.some(({ image }: Doc) => !image))
       notModelled('a container that loses its image')

@@ -18,9 +18,18 @@ export const priorityclasses: ResourceType = {
   generationOf: () => '',
   defaults: object => fill(object, { preemptionPolicy: 'PreemptLowerPriority' }),
   validate({ value, globalDefault, preemptionPolicy, metadata }) {
-    if (Math.abs(value) > 1_000_000_000 || globalDefault || !['Never', 'PreemptLowerPriority'].includes(preemptionPolicy) || metadata.name?.startsWith('system-'))
+    if (
+      Math.abs(value) > 1_000_000_000
+      || globalDefault
+      || !['Never', 'PreemptLowerPriority'].includes(preemptionPolicy)
+      || metadata.name?.startsWith('system-')
+    ) {
       notModelled('this priority class')
+    }
     return []
   },
-  validateUpdate: (object, old) => object.value === old.value && object.preemptionPolicy === old.preemptionPolicy ? [] : notModelled('a changed priority'),
+  validateUpdate: (object, old) =>
+    object.value === old.value && object.preemptionPolicy === old.preemptionPolicy
+      ? []
+      : notModelled('a changed priority'),
 }

@@ -8,26 +8,41 @@ import { pathSegment } from '../validation/names.ts'
 import { fill } from './defaults.ts'
 
 const rbacGroup = 'rbac.authorization.k8s.io'
-const rbac = { group: rbacGroup, version: 'v1', nameRule: pathSegment, subresources: [], unconditionalUpdate: true, deleteCollection: true } as const
+const rbac = {
+  group: rbacGroup,
+  version: 'v1',
+  nameRule: pathSegment,
+  subresources: [],
+  unconditionalUpdate: true,
+  deleteCollection: true,
+} as const
 
 function ruleErrors({ rules }: Doc, namespaced: boolean): FieldError[] {
-  return (rules ?? []).flatMap(({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: Doc, index: number) => {
-    const path = `rules[${index}]`
-    const missing = verbs?.length ? [] : [requiredValue(`${path}.verbs`, 'verbs must contain at least one value')]
-    if (nonResourceURLs?.length) {
-      const refuse = (why: string) => invalidValue(`${path}.nonResourceURLs`, nonResourceURLs, why)
+  return (rules ?? []).flatMap(
+    ({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: Doc, index: number) => {
+      const path = `rules[${index}]`
+      const missing = verbs?.length ? [] : [requiredValue(`${path}.verbs`, 'verbs must contain at least one value')]
+      if (nonResourceURLs?.length) {
+        const refuse = (why: string) => invalidValue(`${path}.nonResourceURLs`, nonResourceURLs, why)
+        return [
+          ...missing,
+          ...(namespaced ? [refuse('namespaced rules cannot apply to non-resource URLs')] : []),
+          ...(apiGroups || resources || resourceNames
+            ? [refuse('rules cannot apply to both regular resources and non-resource URLs')]
+            : []),
+        ]
+      }
       return [
         ...missing,
-        ...(namespaced ? [refuse('namespaced rules cannot apply to non-resource URLs')] : []),
-        ...(apiGroups || resources || resourceNames ? [refuse('rules cannot apply to both regular resources and non-resource URLs')] : []),
+        ...(apiGroups?.length
+          ? []
+          : [requiredValue(`${path}.apiGroups`, 'resource rules must supply at least one api group')]),
+        ...(resources?.length
+          ? []
+          : [requiredValue(`${path}.resources`, 'resource rules must supply at least one resource')]),
       ]
-    }
-    return [
-      ...missing,
-      ...(apiGroups?.length ? [] : [requiredValue(`${path}.apiGroups`, 'resource rules must supply at least one api group')]),
-      ...(resources?.length ? [] : [requiredValue(`${path}.resources`, 'resource rules must supply at least one resource')]),
-    ]
-  })
+    },
+  )
 }
 
 const subjectKinds = ['ServiceAccount', 'User', 'Group']
@@ -36,12 +51,20 @@ function subjectErrors({ kind, apiGroup = '', name, namespace }: Doc, namespaced
   const group = kind === 'ServiceAccount' ? '' : rbacGroup
   return [
     ...(name ? [] : [requiredValue(`${path}.name`)]),
-    ...(!subjectKinds.includes(kind) ? [unsupportedValue(`${path}.kind`, kind, subjectKinds)] : apiGroup === group ? [] : [unsupportedValue(`${path}.apiGroup`, apiGroup, [group])]),
+    ...(!subjectKinds.includes(kind)
+      ? [unsupportedValue(`${path}.kind`, kind, subjectKinds)]
+      : apiGroup === group
+        ? []
+        : [unsupportedValue(`${path}.apiGroup`, apiGroup, [group])]),
     ...(kind === 'ServiceAccount' && !namespaced && !namespace ? [requiredValue(`${path}.namespace`)] : []),
   ]
 }
 
-function bindingErrors({ subjects = [], roleRef: { apiGroup, kind, name } }: Doc, namespaced: boolean, roleKinds: string[]): FieldError[] {
+function bindingErrors(
+  { subjects = [], roleRef: { apiGroup, kind, name } }: Doc,
+  namespaced: boolean,
+  roleKinds: string[],
+): FieldError[] {
   return [
     ...(apiGroup === rbacGroup ? [] : [unsupportedValue('roleRef.apiGroup', apiGroup, [rbacGroup])]),
     ...(roleKinds.includes(kind) ? [] : [unsupportedValue('roleRef.kind', kind, roleKinds)]),
@@ -88,7 +111,15 @@ function aggregationWarnings({ metadata: { labels }, aggregationRule }: Doc): st
 
 function role(kind: string, namespaced: boolean): ResourceType {
   const resource = `${kind.toLowerCase()}s`
-  return { ...rbac, resource, kind, namespaced, prefix: `/registry/${resource}/`, warnings: aggregationWarnings, validate: object => ruleErrors(object, namespaced) }
+  return {
+    ...rbac,
+    resource,
+    kind,
+    namespaced,
+    prefix: `/registry/${resource}/`,
+    warnings: aggregationWarnings,
+    validate: object => ruleErrors(object, namespaced),
+  }
 }
 
 export const roles = role('Role', true)

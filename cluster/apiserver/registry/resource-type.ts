@@ -5,8 +5,8 @@ import type { Printer } from '../tables/kinds.ts'
 import type { NameRule } from '../validation/names.ts'
 
 /**
- * One resource: names, key prefix in etcd, and what makes it differ from the others. Functions change `object` in place or
- * return field errors; `old` is the stored object. All throw 501 for what isn't modelled.
+ * One resource: names, key prefix in etcd, and what makes it differ from the others. Functions change `object` in place
+ * or return field errors; `old` is the stored object. All throw 501 for what isn't modelled.
  */
 export interface ResourceType extends Named {
   version: string
@@ -37,7 +37,9 @@ export interface ResourceType extends Named {
   generationOf?: (object: Doc) => unknown
   /** Field selectors besides metadata.name and metadata.namespace. */
   fields?: Record<string, (object: Doc) => unknown>
-  /** The words for an unknown field selector: `known` lists the two of metadata, `label` is the older text; absent: 501. */
+  /**
+   * The words for an unknown field selector: `known` lists the two of metadata, `label` is the older text; absent: 501.
+   */
   unknownField?: 'known' | 'label'
   /** DELETE answers with the object even when it is gone at once. */
   answersDeleted?: boolean

@@ -51,7 +51,15 @@ export const resourceTypes: readonly ResourceType[] = [
 const byName = new Map(resourceTypes.map(type => [type.resource, type]))
 
 /** The resource of a path, if it is served. */
-export function findResource({ group, version, resource }: { group: string, version: string, resource: string }): ResourceType | undefined {
+export function findResource({
+  group,
+  version,
+  resource,
+}: {
+  group: string
+  version: string
+  resource: string
+}): ResourceType | undefined {
   const type = byName.get(resource)
   return type?.group === group && type.version === version ? type : undefined
 }

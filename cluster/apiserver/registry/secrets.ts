@@ -23,8 +23,17 @@ export const secrets: ResourceType = {
     fill(secret, { type: 'Opaque' })
     // Written as text, read as bytes.
     const { stringData } = secret
-    if (stringData)
-      secret.data = { ...secret.data, ...Object.fromEntries(Object.entries(stringData as Record<string, string>).map(([key, text]) => [key, base64(new TextEncoder().encode(text))])) }
+    if (stringData) {
+      secret.data = {
+        ...secret.data,
+        ...Object.fromEntries(
+          Object.entries(stringData as Record<string, string>).map(([key, text]) => [
+            key,
+            base64(new TextEncoder().encode(text)),
+          ]),
+        ),
+      }
+    }
     delete secret.stringData
   },
   validate: ({ data }: Doc) => keyErrors({ data }),

@@ -29,29 +29,60 @@ function servicePortErrors(ports: Doc[] | undefined, spec: Doc): FieldError[] {
     const { name = '', protocol, targetPort } = port
     const path = `spec.ports[${index}]`
     const nameProblems = name
-      ? [...nameErrors(name, dnsLabel, `${path}.name`), ...(names.has(name) ? [duplicateValue(`${path}.name`, name)] : [])]
-      : ports.length > 1 ? [requiredValue(`${path}.name`)] : []
+      ? [
+          ...nameErrors(name, dnsLabel, `${path}.name`),
+          ...(names.has(name) ? [duplicateValue(`${path}.name`, name)] : []),
+        ]
+      : ports.length > 1
+        ? [requiredValue(`${path}.name`)]
+        : []
     names.add(name)
     return [
       ...nameProblems,
       ...portErrors(port.port, `${path}.port`),
       ...(protocols.includes(protocol) ? [] : [unsupportedValue(`${path}.protocol`, protocol, protocols)]),
-      ...(typeof targetPort === 'number' ? portErrors(targetPort, `${path}.targetPort`) : portNameErrors(targetPort, `${path}.targetPort`)),
+      ...(typeof targetPort === 'number'
+        ? portErrors(targetPort, `${path}.targetPort`)
+        : portNameErrors(targetPort, `${path}.targetPort`)),
     ]
   })
   const repeated = ports.flatMap(({ protocol, port }, index) => {
     const key = `${protocol} ${port}`
     const again = seen.has(key)
     seen.add(key)
-    return again ? [duplicateValue(`spec.ports[${index}]`, { Name: '', Protocol: protocol, AppProtocol: null, Port: port, TargetPort: 0, NodePort: 0 })] : []
+    return again
+      ? [
+          duplicateValue(`spec.ports[${index}]`, {
+            Name: '',
+            Protocol: protocol,
+            AppProtocol: null,
+            Port: port,
+            TargetPort: 0,
+            NodePort: 0,
+          }),
+        ]
+      : []
   })
   return [...own, ...repeated]
 }
 
 function serviceErrors({ spec }: Doc): FieldError[] {
-  const { type, sessionAffinity, clusterIP, externalName, selector, externalTrafficPolicy = 'Cluster', internalTrafficPolicy = 'Cluster' } = spec
-  if (![externalTrafficPolicy, internalTrafficPolicy].every(policy => ['Cluster', 'Local'].includes(policy)) || !plainSelector({ matchLabels: selector }) || (externalTrafficPolicy === 'Local' && type === 'LoadBalancer'))
+  const {
+    type,
+    sessionAffinity,
+    clusterIP,
+    externalName,
+    selector,
+    externalTrafficPolicy = 'Cluster',
+    internalTrafficPolicy = 'Cluster',
+  } = spec
+  if (
+    ![externalTrafficPolicy, internalTrafficPolicy].every(policy => ['Cluster', 'Local'].includes(policy))
+    || !plainSelector({ matchLabels: selector })
+    || (externalTrafficPolicy === 'Local' && type === 'LoadBalancer')
+  ) {
     notModelled('this traffic policy or selector')
+  }
   if (type === 'ExternalName' && (clusterIP || (externalName && dnsSubdomain.problem(externalName))))
     notModelled('this external name')
   if (type !== 'ExternalName' && externalName)
@@ -63,10 +94,20 @@ function serviceErrors({ spec }: Doc): FieldError[] {
   return [
     ...servicePortErrors(spec.ports, spec),
     ...(type === 'ExternalName' && !externalName ? [requiredValue('spec.externalName')] : []),
-    ...(clusterIP && clusterIP !== 'None' && !isIPv4(clusterIP) ? [invalidValue('spec.clusterIPs[0]', clusterIP, 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)')] : []),
-    ...(sessionAffinity === 'None' ? [] : [unsupportedValue('spec.sessionAffinity', sessionAffinity, ['ClientIP', 'None'])]),
+    ...(clusterIP && clusterIP !== 'None' && !isIPv4(clusterIP)
+      ? [invalidValue('spec.clusterIPs[0]', clusterIP, 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)')]
+      : []),
+    ...(sessionAffinity === 'None'
+      ? []
+      : [unsupportedValue('spec.sessionAffinity', sessionAffinity, ['ClientIP', 'None'])]),
     ...(types.includes(type) ? [] : [unsupportedValue('spec.type', type, types)]),
-    ...(type === 'ClusterIP' ? (spec.ports ?? []).flatMap((port: Doc, index: number) => port.nodePort ? [forbiddenField(`spec.ports[${index}].nodePort`, 'may not be used when `type` is \'ClusterIP\'')] : []) : []),
+    ...(type === 'ClusterIP'
+      ? (spec.ports ?? []).flatMap((port: Doc, index: number) =>
+          port.nodePort
+            ? [forbiddenField(`spec.ports[${index}].nodePort`, 'may not be used when `type` is \'ClusterIP\'')]
+            : [],
+        )
+      : []),
   ]
 }
 
@@ -97,7 +138,9 @@ function fillService({ spec, status }: Doc): void {
 function keepNodePorts(spec: Doc, old: Doc): void {
   const used = new Set((spec.ports ?? []).map((port: Doc) => port.nodePort).filter(Boolean))
   for (const port of spec.ports ?? []) {
-    const before = (old.ports ?? []).find((each: Doc) => each.protocol === port.protocol && each.port === port.port)?.nodePort
+    const before = (old.ports ?? []).find(
+      (each: Doc) => each.protocol === port.protocol && each.port === port.port,
+    )?.nodePort
     if (!port.nodePort && before && !used.has(before))
       port.nodePort = before
   }
@@ -106,8 +149,14 @@ function keepNodePorts(spec: Doc, old: Doc): void {
 /** What a client leaves out of an update is taken from the stored service; what another type has no use for goes. */
 function keepAllocated({ spec }: Doc, { spec: old }: Doc): void {
   const needsIP = spec.type !== 'ExternalName'
-  if (needsIP && old.type !== 'ExternalName')
-    fill(spec, { clusterIP: old.clusterIP, clusterIPs: old.clusterIPs, ipFamilies: old.ipFamilies, ipFamilyPolicy: old.ipFamilyPolicy })
+  if (needsIP && old.type !== 'ExternalName') {
+    fill(spec, {
+      clusterIP: old.clusterIP,
+      clusterIPs: old.clusterIPs,
+      ipFamilies: old.ipFamilies,
+      ipFamilyPolicy: old.ipFamilyPolicy,
+    })
+  }
   if (hasNodePorts(spec) && hasNodePorts(old))
     keepNodePorts(spec, old)
   if (!needsIP && spec.clusterIP === old.clusterIP) {
@@ -146,8 +195,13 @@ export const services: ResourceType = {
     if (service.spec.clusterIP === 'None' && !service.spec.selector)
       notModelled('a headless service without selector')
     const { clusterIP, clusterIPs = [clusterIP], ipFamilies = ['IPv4'], ipFamilyPolicy = 'SingleStack' } = service.spec
-    if (!same(clusterIPs, [clusterIP]) || !same(ipFamilies, ['IPv4']) || !['SingleStack', 'PreferDualStack'].includes(ipFamilyPolicy))
+    if (
+      !same(clusterIPs, [clusterIP])
+      || !same(ipFamilies, ['IPv4'])
+      || !['SingleStack', 'PreferDualStack'].includes(ipFamilyPolicy)
+    ) {
       notModelled('these IP families')
+    }
   },
   prepareForUpdate(service, old) {
     service.status = old.status
@@ -166,8 +220,16 @@ export const services: ResourceType = {
   },
   validateStatus({ spec, status }) {
     const { ingress = [] } = status.loadBalancer
-    if (ingress.some(({ ip, hostname, ipMode = 'VIP' }: Doc) => (ip && !isIPv4(ip)) || (hostname && dnsSubdomain.problem(hostname)) || !['VIP', 'Proxy'].includes(ipMode)))
+    if (
+      ingress.some(
+        ({ ip, hostname, ipMode = 'VIP' }: Doc) =>
+          (ip && !isIPv4(ip)) || (hostname && dnsSubdomain.problem(hostname)) || !['VIP', 'Proxy'].includes(ipMode),
+      )
+    ) {
       notModelled('this address of a load balancer')
-    return ingress.length && spec.type !== 'LoadBalancer' ? [forbiddenField('status.loadBalancer.ingress', 'may only be used when `spec.type` is \'LoadBalancer\'')] : []
+    }
+    return ingress.length && spec.type !== 'LoadBalancer'
+      ? [forbiddenField('status.loadBalancer.ingress', 'may only be used when `spec.type` is \'LoadBalancer\'')]
+      : []
   },
 }

@@ -11,7 +11,9 @@ import { apps, atLeastZero, immutableSelector, selectorErrors, templateErrors, t
 const templateGeneration = 'deprecated.daemonset.template.generation'
 
 const updateTypes = ['OnDelete', 'RollingUpdate']
-const strategyErrors = ({ updateStrategy: { type } }: Doc) => updateTypes.includes(type) ? [] : [unsupportedValue('spec.updateStrategy', type, updateTypes)]
+function strategyErrors({ updateStrategy: { type } }: Doc) {
+  return updateTypes.includes(type) ? [] : [unsupportedValue('spec.updateStrategy', type, updateTypes)]
+}
 
 export const daemonsets: ResourceType = {
   ...apps,
@@ -41,7 +43,11 @@ export const daemonsets: ResourceType = {
     set.metadata.annotations = { ...set.metadata.annotations, [templateGeneration]: String(before + Number(changed)) }
   },
   warnings: templateWarnings,
-  validate: ({ spec }) => [...selectorErrors(spec.selector, 'daemonset'), ...templateErrors(spec), ...strategyErrors(spec)],
+  validate: ({ spec }) => [
+    ...selectorErrors(spec.selector, 'daemonset'),
+    ...templateErrors(spec),
+    ...strategyErrors(spec),
+  ],
   validateUpdate: immutableSelector,
 }
 
@@ -54,7 +60,15 @@ function withClaims({ selector, template, volumeClaimTemplates: claims = [] }: D
 }
 
 /** What may change in a StatefulSet, in upstream's order. */
-const changeable = ['replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy', 'minReadySeconds']
+const changeable = [
+  'replicas',
+  'ordinals',
+  'template',
+  'updateStrategy',
+  'revisionHistoryLimit',
+  'persistentVolumeClaimRetentionPolicy',
+  'minReadySeconds',
+]
 const fixed = (spec: Doc) => Object.fromEntries(Object.entries(spec).filter(([field]) => !changeable.includes(field)))
 
 export const statefulsets: ResourceType = {
@@ -67,10 +81,19 @@ export const statefulsets: ResourceType = {
   prefix: '/registry/statefulsets/',
   defaults({ spec }) {
     fillPodSpec(spec.template.spec)
-    fill(spec, { replicas: 1, podManagementPolicy: 'OrderedReady', revisionHistoryLimit: 10, persistentVolumeClaimRetentionPolicy: {} })
+    fill(spec, {
+      replicas: 1,
+      podManagementPolicy: 'OrderedReady',
+      revisionHistoryLimit: 10,
+      persistentVolumeClaimRetentionPolicy: {},
+    })
     fill(spec.persistentVolumeClaimRetentionPolicy, { whenDeleted: 'Retain', whenScaled: 'Retain' })
-    if (!spec.updateStrategy.type)
-      Object.assign(spec.updateStrategy, { type: 'RollingUpdate', rollingUpdate: spec.updateStrategy.rollingUpdate ?? {} })
+    if (!spec.updateStrategy.type) {
+      Object.assign(spec.updateStrategy, {
+        type: 'RollingUpdate',
+        rollingUpdate: spec.updateStrategy.rollingUpdate ?? {},
+      })
+    }
     if (spec.updateStrategy.rollingUpdate)
       fill(spec.updateStrategy.rollingUpdate, { partition: 0 })
   },
@@ -78,10 +101,25 @@ export const statefulsets: ResourceType = {
   prepareForCreate(set) {
     set.status = { replicas: 0, availableReplicas: 0 }
   },
-  validate: ({ spec }) => [...atLeastZero(spec, 'spec', ['replicas']), ...selectorErrors(spec.selector, 'statefulset'), ...templateErrors(withClaims(spec)), ...strategyErrors(spec)],
-  validateUpdate: ({ spec }, old) => same(fixed(spec), fixed(old.spec))
-    ? []
-    : [forbiddenField('spec', `updates to statefulset spec for fields other than ${changeable.slice(0, -1).map(field => `'${field}'`).join(', ')} and '${changeable.at(-1)}' are forbidden`)],
+  validate: ({ spec }) => [
+    ...atLeastZero(spec, 'spec', ['replicas']),
+    ...selectorErrors(spec.selector, 'statefulset'),
+    ...templateErrors(withClaims(spec)),
+    ...strategyErrors(spec),
+  ],
+  validateUpdate: ({ spec }, old) =>
+    same(fixed(spec), fixed(old.spec))
+      ? []
+      : [
+          forbiddenField(
+            'spec',
+            'updates to statefulset spec for fields other than '
+            + `${changeable
+              .slice(0, -1)
+              .map(field => `'${field}'`)
+              .join(', ')} and '${changeable.at(-1)}' are forbidden`,
+          ),
+        ],
 }
 
 export const controllerrevisions: ResourceType = {

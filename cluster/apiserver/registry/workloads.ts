@@ -15,7 +15,9 @@ import { fill, fillPodSpec } from './defaults.ts'
 
 /** Numbers that may not be negative. */
 export function atLeastZero(object: Doc, path: string, names: readonly string[]): FieldError[] {
-  return names.filter(name => object[name] < 0).map(name => invalidValue(`${path}.${name}`, object[name], 'must be greater than or equal to 0'))
+  return names
+    .filter(name => object[name] < 0)
+    .map(name => invalidValue(`${path}.${name}`, object[name], 'must be greater than or equal to 0'))
 }
 
 /** A template whose pods run for ever. */
@@ -24,31 +26,44 @@ export function templateErrors({ selector, template }: Doc): FieldError[] {
   if (!plainSelector(selector) || labelErrors(template.metadata.labels, 'labels').length)
     notModelled('an ill-formed selector or label')
   const { labels, annotations, ...rest } = template.metadata
-  if (Object.keys(rest).some(key => !['creationTimestamp', 'name'].includes(key)) || (annotations && Object.keys(annotations).some(key => key.length > 253)))
+  if (
+    Object.keys(rest).some(key => !['creationTimestamp', 'name'].includes(key))
+    || (annotations && Object.keys(annotations).some(key => key.length > 253))
+  ) {
     notModelled('this metadata of a template')
+  }
   const matcher = labelSelector(selector)
   const matches = matcher?.length === 0 || selectorMatches(matcher, labels)
   const { restartPolicy } = template.spec
   return [
-    ...(matches ? [] : [invalidValue(`${path}.metadata.labels`, labels, '`selector` does not match template `labels`')]),
+    ...(matches
+      ? []
+      : [invalidValue(`${path}.metadata.labels`, labels, '`selector` does not match template `labels`')]),
     ...podSpecErrors(template.spec, `${path}.spec`),
     ...(restartPolicy === 'Always' ? [] : [unsupportedValue(`${path}.spec.restartPolicy`, restartPolicy, ['Always'])]),
   ]
 }
 
 export function selectorErrors(selector: Doc | null, kind: string): FieldError[] {
-  if (selector && !Object.keys(selector).length)
-    return kind === 'deployment' ? [invalidValue('spec.selector', selector, 'empty selector is invalid for deployment')] : notModelled('the empty selector of a ReplicaSet')
+  if (selector && !Object.keys(selector).length) {
+    return kind === 'deployment'
+      ? [invalidValue('spec.selector', selector, 'empty selector is invalid for deployment')]
+      : notModelled('the empty selector of a ReplicaSet')
+  }
   return selector ? [] : [requiredValue('spec.selector')]
 }
 
 const percent = /^\d{1,2}%$|^100%$/
 
 function strategyErrors({ strategy: { type, rollingUpdate } }: Doc): FieldError[] {
-  if (type === 'Recreate')
-    return rollingUpdate ? [forbiddenField('spec.strategy.rollingUpdate', `may not be specified when strategy \`type\` is 'Recreate'`)] : []
+  if (type === 'Recreate') {
+    return rollingUpdate
+      ? [forbiddenField('spec.strategy.rollingUpdate', `may not be specified when strategy \`type\` is 'Recreate'`)]
+      : []
+  }
   const { maxUnavailable, maxSurge } = rollingUpdate ?? {}
-  const wellFormed = (value: unknown) => typeof value === 'number' ? value >= 0 : typeof value === 'string' && (percent.test(value))
+  const wellFormed = (value: unknown) =>
+    typeof value === 'number' ? value >= 0 : typeof value === 'string' && percent.test(value)
   if (type !== 'RollingUpdate' || !wellFormed(maxUnavailable) || !(wellFormed(maxSurge) || /^\d+%$/.test(maxSurge)))
     notModelled('this strategy')
   return Number.parseInt(maxUnavailable) === 0 && Number.parseInt(maxSurge) === 0
@@ -63,7 +78,15 @@ function deploymentErrors({ spec }: Doc): FieldError[] {
     ...templateErrors(spec),
     ...strategyErrors(spec),
     ...atLeastZero(spec, 'spec', ['minReadySeconds', 'revisionHistoryLimit', 'progressDeadlineSeconds']),
-    ...(spec.progressDeadlineSeconds <= (spec.minReadySeconds ?? 0) ? [invalidValue('spec.progressDeadlineSeconds', spec.progressDeadlineSeconds, 'must be greater than minReadySeconds')] : []),
+    ...(spec.progressDeadlineSeconds <= (spec.minReadySeconds ?? 0)
+      ? [
+          invalidValue(
+            'spec.progressDeadlineSeconds',
+            spec.progressDeadlineSeconds,
+            'must be greater than minReadySeconds',
+          ),
+        ]
+      : []),
   ]
 }
 
@@ -76,7 +99,9 @@ function replicaSetErrors({ spec }: Doc): FieldError[] {
 }
 
 export function immutableSelector({ spec }: Doc, old: Doc): FieldError[] {
-  return same(spec.selector, old.spec.selector) ? [] : [invalidValue('spec.selector', spec.selector, 'field is immutable')]
+  return same(spec.selector, old.spec.selector)
+    ? []
+    : [invalidValue('spec.selector', spec.selector, 'field is immutable')]
 }
 
 function statusErrors({ status }: Doc, counts: readonly string[], parts: readonly string[]): FieldError[] {
@@ -84,8 +109,12 @@ function statusErrors({ status }: Doc, counts: readonly string[], parts: readonl
     return atLeastZero(status, 'status', ['observedGeneration', ...counts, 'terminatingReplicas', 'collisionCount'])
   const { replicas = 0, readyReplicas = 0, availableReplicas = 0 } = status
   return [
-    ...parts.filter(part => status[part] > replicas).map(part => invalidValue(`status.${part}`, status[part], 'cannot be greater than status.replicas')),
-    ...(availableReplicas > readyReplicas ? [invalidValue('status.availableReplicas', availableReplicas, 'cannot be greater than readyReplicas')] : []),
+    ...parts
+      .filter(part => status[part] > replicas)
+      .map(part => invalidValue(`status.${part}`, status[part], 'cannot be greater than status.replicas')),
+    ...(availableReplicas > readyReplicas
+      ? [invalidValue('status.availableReplicas', availableReplicas, 'cannot be greater than readyReplicas')]
+      : []),
   ]
 }
 
@@ -96,10 +125,24 @@ function fillTemplate(spec: Doc): void {
 }
 
 /** Warnings about what makes pods of a template. */
-export const templateWarnings = ({ metadata, spec }: Doc) => [...hostnameWarnings(metadata.name, 'Pod names and hostnames'), ...podWarnings(spec.template.spec, 'spec.template.spec')]
+export function templateWarnings({ metadata, spec }: Doc) {
+  return [
+    ...hostnameWarnings(metadata.name, 'Pod names and hostnames'),
+    ...podWarnings(spec.template.spec, 'spec.template.spec'),
+  ]
+}
 
 /** What the group's kinds share. */
-export const apps = { group: 'apps', version: 'v1', namespaced: true, nameRule: dnsSubdomain, subresources: ['status', 'scale'], unconditionalUpdate: true, deleteCollection: true, categories: ['all'] } as const
+export const apps = {
+  group: 'apps',
+  version: 'v1',
+  namespaced: true,
+  nameRule: dnsSubdomain,
+  subresources: ['status', 'scale'],
+  unconditionalUpdate: true,
+  deleteCollection: true,
+  categories: ['all'],
+} as const
 
 export const deployments: ResourceType = {
   ...apps,
@@ -131,7 +174,12 @@ export const deployments: ResourceType = {
   warnings: templateWarnings,
   validate: deploymentErrors,
   validateUpdate: immutableSelector,
-  validateStatus: object => statusErrors(object, ['replicas', 'updatedReplicas', 'readyReplicas', 'availableReplicas', 'unavailableReplicas'], ['updatedReplicas', 'readyReplicas', 'availableReplicas']),
+  validateStatus: object =>
+    statusErrors(
+      object,
+      ['replicas', 'updatedReplicas', 'readyReplicas', 'availableReplicas', 'unavailableReplicas'],
+      ['updatedReplicas', 'readyReplicas', 'availableReplicas'],
+    ),
 }
 
 export const replicasets: ResourceType = {
@@ -155,5 +203,10 @@ export const replicasets: ResourceType = {
   warnings: templateWarnings,
   validate: replicaSetErrors,
   validateUpdate: immutableSelector,
-  validateStatus: object => statusErrors(object, ['replicas', 'fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'], ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas']),
+  validateStatus: object =>
+    statusErrors(
+      object,
+      ['replicas', 'fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'],
+      ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'],
+    ),
 }

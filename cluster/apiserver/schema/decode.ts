@@ -1,6 +1,6 @@
 /**
- * JSON → object of a kind: unknown fields are reported, wrong types refused, values brought into the form in which they are
- * stored and printed (empty ones left out, quantities canonical, fields in Go's order).
+ * JSON → object of a kind: unknown fields are reported, wrong types refused, values brought into the form in which they
+ * are stored and printed (empty ones left out, quantities canonical, fields in Go's order).
  *
  * Models sigs.k8s.io/json and the round trip through the storage codec
  */
@@ -14,13 +14,29 @@ import { structNamed } from './structs.ts'
 
 /** A type in Go's words. */
 function goType(type: FieldType): string {
-  if (type.is === 'scalar')
-    return { IntOrString: 'intstr.IntOrString', Quantity: 'resource.Quantity', Time: 'v1.Time', MicroTime: 'v1.MicroTime', bytes: 'uint8' }[type.of as string] ?? type.go
-  return type.is === 'struct' ? `v1.${type.of}` : type.is === 'list' ? `[]${goType(type.of)}` : `map[string]${goType(type.of)}`
+  if (type.is === 'scalar') {
+    return (
+      {
+        IntOrString: 'intstr.IntOrString',
+        Quantity: 'resource.Quantity',
+        Time: 'v1.Time',
+        MicroTime: 'v1.MicroTime',
+        bytes: 'uint8',
+      }[type.of as string] ?? type.go
+    )
+  }
+  return type.is === 'struct'
+    ? `v1.${type.of}`
+    : type.is === 'list'
+      ? `[]${goType(type.of)}`
+      : `map[string]${goType(type.of)}`
 }
 
 function wrongType(value: unknown, type: FieldType, place: Place): never {
-  throw new DecodeError(`json: cannot unmarshal ${jsonType(value)} into Go struct field ${place.holder}.${fieldsOf(place)} of type ${goType(type)}`)
+  throw new DecodeError(
+    `json: cannot unmarshal ${jsonType(value)} into Go struct field `
+    + `${place.holder}.${fieldsOf(place)} of type ${goType(type)}`,
+  )
 }
 
 /** What decoding found besides the object: paths of fields that no such kind has, in the order of the text. */
@@ -48,7 +64,8 @@ function decodeMap(value: unknown, of: FieldType, place: Place): Doc {
       continue
     }
     place.path.push(mapKey(key))
-    map[key] = item === null ? (plain ? '' : notModelled(`${pathOf(place)}: null in a map`)) : decodeValue(item, of, place)
+    map[key]
+      = item === null ? (plain ? '' : notModelled(`${pathOf(place)}: null in a map`)) : decodeValue(item, of, place)
     place.path.pop()
   }
   return map
@@ -71,7 +88,19 @@ function decodeValue(value: unknown, type: FieldType, place: Place): unknown {
   })
 }
 
-const zeros = { string: '', int32: 0, int64: 0, bool: false, IntOrString: 0, Time: null, MicroTime: null, Quantity: '0', bytes: null, duration: '0s', raw: null }
+const zeros = {
+  string: '',
+  int32: 0,
+  int64: 0,
+  bool: false,
+  IntOrString: 0,
+  Time: null,
+  MicroTime: null,
+  Quantity: '0',
+  bytes: null,
+  duration: '0s',
+  raw: null,
+}
 
 /** The zero value of a field that is absent, or undefined where Go prints nothing. */
 function zero({ type, pointer, always }: Field): unknown {
@@ -151,16 +180,25 @@ function compare(a: readonly number[], b: readonly number[]): number {
   return at < 0 ? 0 : a[at]! - (b[at] ?? -1)
 }
 
-/** Reads a body as an object of the kind (of a struct of another name); `kind` and `apiVersion` are put in front. @throws {DecodeError} @throws 501 */
+/**
+ * Reads a body as an object of the kind (of a struct of another name); `kind` and `apiVersion` are put in front.
+ * @throws {DecodeError}
+ * @throws 501
+ */
 export function decode(body: Doc, kind: string, apiVersion: string, struct = kind): Decoded {
   const place: Place = { path: [], holder: '', unknown: [] }
   const { kind: _kind, apiVersion: _version, ...rest } = body
   const object = { kind, apiVersion, ...decodeStruct(rest, structNamed(struct), place) }
   const { unknown } = place
-  return { object, unknown: unknown.length > 1 ? unknown.sort((a, b) => compare(inText(rest, a), inText(rest, b))) : unknown }
+  return {
+    object,
+    unknown: unknown.length > 1 ? unknown.sort((a, b) => compare(inText(rest, a), inText(rest, b))) : unknown,
+  }
 }
 
-/** Brings an object into its stored form again after defaults or a patch: as decode, for what has been decoded before. */
+/**
+ * Brings an object into its stored form again after defaults or a patch: as decode, for what has been decoded before.
+ */
 export function normalise(object: Doc): Doc {
   return decode(object, object.kind, object.apiVersion).object
 }

@@ -16,7 +16,19 @@ export type FieldType
     | { is: 'list', of: FieldType }
     | { is: 'map', of: FieldType }
 
-const scalars = ['string', 'int32', 'int64', 'bool', 'Time', 'MicroTime', 'Quantity', 'IntOrString', 'bytes', 'duration', 'raw'] as const
+const scalars = [
+  'string',
+  'int32',
+  'int64',
+  'bool',
+  'Time',
+  'MicroTime',
+  'Quantity',
+  'IntOrString',
+  'bytes',
+  'duration',
+  'raw',
+] as const
 /** `raw` is any JSON. */
 export type Scalar = typeof scalars[number]
 
@@ -30,7 +42,10 @@ export interface Field {
   mergeKey?: string
 }
 
-/** A struct: its fields in order, and by their numbers in protobuf; there the fields taken from another struct are a message. */
+/**
+ * A struct: its fields in order, and by their numbers in protobuf;
+ * there the fields taken from another struct are a message.
+ */
 export interface Struct {
   name: string
   fields: Field[]

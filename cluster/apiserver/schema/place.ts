@@ -1,4 +1,7 @@
-/** Where the decoder stands: names of fields, keys of maps (after a NUL), indexes of lists; and the struct that holds the last field. */
+/**
+ * Where the decoder stands: names of fields, keys of maps (after a NUL), indexes of lists;
+ * and the struct that holds the last field.
+ */
 export interface Place { path: (string | number)[], holder: string, unknown: string[] }
 
 /** The body could not be read: `message` is what follows "cannot be handled as a Pod: ". */
@@ -11,7 +14,9 @@ export const mapKey = (key: string) => `\0${key}`
 
 /** With indexes and keys of maps, as unknown fields are told: `spec.containers[0].image`. */
 export function pathOf({ path }: Pick<Place, 'path'>): string {
-  return path.map((key, index) => typeof key === 'number' ? `[${key}]` : `${index ? '.' : ''}${key.replace('\0', '')}`).join('')
+  return path
+    .map((key, index) => (typeof key === 'number' ? `[${key}]` : `${index ? '.' : ''}${key.replace('\0', '')}`))
+    .join('')
 }
 
 /** The fields alone, as errors of type are told: `spec.containers.image`. */

@@ -1,5 +1,6 @@
 /**
- * Bodies in protobuf, as `kubectl create deployment` and typed clients send them: read into the JSON that says the same.
+ * Bodies in protobuf, as `kubectl create deployment` and typed clients send them:
+ * read into the JSON that says the same.
  *
  * Models staging/src/k8s.io/apimachinery/pkg/runtime/serializer/protobuf/protobuf.go and the types' generated.proto
  */
@@ -75,7 +76,9 @@ function readScalar(value: Entry['value'], of: string): unknown {
 function readValue(value: Entry['value'], type: FieldType): unknown {
   if (type.is === 'scalar')
     return readScalar(value, type.of)
-  return type.is === 'struct' ? readStructInto({}, value as Uint8Array, structNamed(type.of)) : readValue(value, type.of)
+  return type.is === 'struct'
+    ? readStructInto({}, value as Uint8Array, structNamed(type.of))
+    : readValue(value, type.of)
 }
 
 function readField(object: Doc, { name, type }: Field, value: Entry['value']): void {
@@ -110,5 +113,9 @@ export function fromProtobuf(bytes: Uint8Array, structOf = (kind: string) => kin
   const { 1: type, 2: raw = new Uint8Array() } = parts(bytes.subarray(magic.length))
   const { 1: apiVersion, 2: kind } = type ? parts(type) : {}
   const name = kind ? text(kind) : ''
-  return { kind: name, apiVersion: apiVersion ? text(apiVersion) : '', ...readStructInto({}, raw as Uint8Array, structNamed(structOf(name))) }
+  return {
+    kind: name,
+    apiVersion: apiVersion ? text(apiVersion) : '',
+    ...readStructInto({}, raw as Uint8Array, structNamed(structOf(name))),
+  }
 }

@@ -10,7 +10,10 @@ type ScalarType = FieldType & { is: 'scalar' }
 function wrongType(value: unknown, { of, go }: ScalarType, place: Place): never {
   if (!['string', 'int32', 'int64', 'bool'].includes(of) || (typeof value === 'object' && value !== null))
     notModelled(`${pathOf(place)}: ${jsonType(value)} where ${of} is due`)
-  throw new DecodeError(`json: cannot unmarshal ${jsonType(value)} into Go struct field ${place.holder}.${fieldsOf(place)} of type ${go}`)
+  throw new DecodeError(
+    'json: '
+    + `cannot unmarshal ${jsonType(value)} into Go struct field ${place.holder}.${fieldsOf(place)} of type ${go}`,
+  )
 }
 
 const canonical = new Map<string, string>()
@@ -61,15 +64,23 @@ export function scalar(value: unknown, type: ScalarType, place: Place): unknown 
         notModelled(`${pathOf(place)}: the number ${value}`)
       return value
     case 'IntOrString':
-      return typeof value === 'string' || Number.isInteger(value) ? value : notModelled(`${pathOf(place)}: neither number nor text`)
+      return typeof value === 'string' || Number.isInteger(value)
+        ? value
+        : notModelled(`${pathOf(place)}: neither number nor text`)
     case 'Quantity':
-      return typeof value === 'string' || typeof value === 'number' ? quantity(value) : notModelled(`${pathOf(place)}: no quantity`)
+      return typeof value === 'string' || typeof value === 'number'
+        ? quantity(value)
+        : notModelled(`${pathOf(place)}: no quantity`)
     case 'raw':
       return value
     case 'Time':
     case 'MicroTime':
-      return typeof value === 'string' && forms[of]!.test(value) ? asPrinted(value, of) : notModelled(`${pathOf(place)}: ${JSON.stringify(value)} where ${of} is due`)
+      return typeof value === 'string' && forms[of]!.test(value)
+        ? asPrinted(value, of)
+        : notModelled(`${pathOf(place)}: ${JSON.stringify(value)} where ${of} is due`)
     default:
-      return typeof value === 'string' && forms[of]!.test(value) ? value : notModelled(`${pathOf(place)}: ${JSON.stringify(value)} where ${of} is due`)
+      return typeof value === 'string' && forms[of]!.test(value)
+        ? value
+        : notModelled(`${pathOf(place)}: ${JSON.stringify(value)} where ${of} is due`)
   }
 }

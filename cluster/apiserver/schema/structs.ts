@@ -12,7 +12,10 @@ import { workloads } from './types/workloads.ts'
 const texts: Record<string, string> = { ...meta, ...pods, ...volumes, ...core, ...workloads, ...access, ...others }
 const structs = new Map<string, Struct>()
 
-/** A struct by its Go name; with its group before it (`events.Event`) where the core has one of that name. @throws when there is none: a slip in the model */
+/**
+ * A struct by its Go name; with its group before it (`events.Event`) where the core has one of that name.
+ * @throws when there is none: a slip in the model
+ */
 export function structNamed(name: string): Struct {
   const known = structs.get(name)
   if (known)

@@ -19,11 +19,17 @@ export function parseFieldSelector(text = '', type: ResourceType): FieldTerm[] {
     const [, field = '', operator = '', value = ''] = parts
     if (/[\\=]/.test(value))
       notModelled('this field selector')
-    const known = field === 'metadata.name' || (field === 'metadata.namespace' && (type.namespaced || type.unknownField === 'known')) || field in (type.fields ?? {})
+    const known = field === 'metadata.name'
+      || (field === 'metadata.namespace' && (type.namespaced || type.unknownField === 'known'))
+      || field in (type.fields ?? {})
     if (!known) {
       if (!type.unknownField || field === 'status.podIPs')
         notModelled(`the field selector ${field} of ${type.resource}`)
-      throw badRequest(type.unknownField === 'known' ? `"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"` : `field label not supported: ${field}`)
+      throw badRequest(
+        type.unknownField === 'known'
+          ? `"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"`
+          : `field label not supported: ${field}`,
+      )
     }
     return { field, equal: operator !== '!=', value }
   })

@@ -56,8 +56,12 @@ function requirement(line: Token[]): Requirement {
     case '>':
     case '<': {
       const value = oneValue(line)
-      if (!/^\d+$/.test(value))
-        refuse(`unable to parse requirement: values[0]: Invalid value: ${JSON.stringify(value)}: for 'Gt', 'Lt' operators, the value must be an integer`)
+      if (!/^\d+$/.test(value)) {
+        refuse(
+          'unable to parse requirement: values[0]: Invalid value: '
+          + `${JSON.stringify(value)}: for 'Gt', 'Lt' operators, the value must be an integer`,
+        )
+      }
       return { key, operator: next.text === '>' ? 'Gt' : 'Lt', values: [value] }
     }
     case 'in':
@@ -80,8 +84,11 @@ function oneValue(line: Token[]): string {
 
 function valueSet(line: Token[]): string[] {
   const open = line.shift()!
-  if (open.text !== '(')
-    open.kind === 'end' ? notModelled('this label selector') : refuse(`unable to parse requirement: found '${open.text}' expected: '('`)
+  if (open.text !== '(') {
+    open.kind === 'end'
+      ? notModelled('this label selector')
+      : refuse(`unable to parse requirement: found '${open.text}' expected: '('`)
+  }
   const values: string[] = []
   for (;;) {
     const token = line.shift()!
@@ -94,7 +101,10 @@ function valueSet(line: Token[]): string[] {
   }
 }
 
-/** Reads a label selector; the empty text selects everything. @throws 400 with upstream's words; 501 where they aren't known */
+/**
+ * Reads a label selector; the empty text selects everything.
+ * @throws 400 with upstream's words; 501 where they aren't known
+ */
 export function parseLabelSelector(text = ''): Requirement[] {
   const line = tokens(text)
   const requirements: Requirement[] = []

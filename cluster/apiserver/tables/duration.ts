@@ -11,7 +11,8 @@ export function shortDuration(ms: number): string {
   const hours = Math.trunc(minutes / 60)
   const days = Math.trunc(hours / 24)
   const years = Math.trunc(days / 365)
-  const two = (whole: number, unit: string, rest: number, part: string) => `${whole}${unit}${rest ? `${rest}${part}` : ''}`
+  const two = (whole: number, unit: string, rest: number, part: string) =>
+    `${whole}${unit}${rest ? `${rest}${part}` : ''}`
   if (seconds < 120)
     return `${seconds}s`
   if (minutes < 10)

@@ -2,10 +2,14 @@
 import type { Doc } from '../status.ts'
 import { since } from './duration.ts'
 
-const isTrue = (pod: Doc, type: string) => (pod.status.conditions ?? []).some((each: Doc) => each.type === type && each.status === 'True')
+function isTrue(pod: Doc, type: string) {
+  return (pod.status.conditions ?? []).some((each: Doc) => each.type === type && each.status === 'True')
+}
 
 /** How a container ended, where it has no reason of its own. */
-const ending = ({ reason, signal, exitCode = 0 }: Doc) => reason || (signal ? `Signal:${signal}` : `ExitCode:${exitCode}`)
+function ending({ reason, signal, exitCode = 0 }: Doc) {
+  return reason || (signal ? `Signal:${signal}` : `ExitCode:${exitCode}`)
+}
 
 /** What is counted over the containers: those ready, restarts, and when the last one ended. */
 interface Count { ready: number, restarts: number, ended: string }
@@ -55,7 +59,9 @@ function containersWord(pod: Doc, word: string, count: Count): string {
 
 function statusOf(pod: Doc, sidecars: Set<string>, count: Count): string {
   const { status, spec, metadata } = pod
-  const gated = (status.conditions ?? []).some((each: Doc) => each.type === 'PodScheduled' && each.reason === 'SchedulingGated')
+  const gated = (status.conditions ?? []).some(
+    (each: Doc) => each.type === 'PodScheduled' && each.reason === 'SchedulingGated',
+  )
   let word: string = gated ? 'SchedulingGated' : status.reason || status.phase || ''
   const ofSidecars: Count = { ready: 0, restarts: 0, ended: '' }
   let stopped = false
@@ -79,13 +85,19 @@ function statusOf(pod: Doc, sidecars: Set<string>, count: Count): string {
   }
   if (!metadata.deletionTimestamp)
     return word
-  return status.reason === 'NodeLost' ? 'Unknown' : ['Succeeded', 'Failed'].includes(status.phase) ? word : 'Terminating'
+  return status.reason === 'NodeLost'
+    ? 'Unknown'
+    : ['Succeeded', 'Failed'].includes(status.phase)
+        ? word
+        : 'Terminating'
 }
 
 /** The cells of a pod's row. */
 export function podCells(pod: Doc, now: number): unknown[] {
   const { spec, status, metadata } = pod
-  const sidecars = new Set<string>((spec.initContainers ?? []).filter((each: Doc) => each.restartPolicy === 'Always').map((each: Doc) => each.name))
+  const sidecars = new Set<string>(
+    (spec.initContainers ?? []).filter((each: Doc) => each.restartPolicy === 'Always').map((each: Doc) => each.name),
+  )
   const count: Count = { ready: 0, restarts: 0, ended: '' }
   const word = statusOf(pod, sidecars, count)
   const gates: Doc[] = spec.readinessGates ?? []

@@ -20,7 +20,9 @@ function externalIP({ spec, status }: Doc): string {
 /** Without the name and the age. */
 export function serviceCells(service: Doc): unknown[] {
   const { spec } = service
-  const ports = (spec.ports ?? []).map(({ port, nodePort, protocol }: Doc) => `${port}${nodePort ? `:${nodePort}` : ''}/${protocol}`)
+  const ports = (spec.ports ?? []).map(
+    ({ port, nodePort, protocol }: Doc) => `${port}${nodePort ? `:${nodePort}` : ''}/${protocol}`,
+  )
   return [spec.type, spec.clusterIP || none, externalIP(service), ports.join(',') || none, labelsText(spec.selector)]
 }
 

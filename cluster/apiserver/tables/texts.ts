@@ -9,7 +9,10 @@ export function labelsText(labels: Record<string, string> = {}): string {
 
 function expressionText({ key, operator, values = [] }: Doc): string {
   const set = `(${[...values].sort().join(',')})`
-  return { In: `${key} in ${set}`, NotIn: `${key} notin ${set}`, Exists: key, DoesNotExist: `!${key}` }[operator as string] ?? ''
+  return (
+    { In: `${key} in ${set}`, NotIn: `${key} notin ${set}`, Exists: key, DoesNotExist: `!${key}` }[operator as string]
+    ?? ''
+  )
 }
 
 /** A LabelSelector as text, by key. */
@@ -17,7 +20,10 @@ export function selectorText(selector: Doc | undefined | null): string {
   const { matchLabels, matchExpressions } = selector ?? {}
   if (!matchExpressions?.length)
     return labelsText(matchLabels)
-  const terms = [...Object.entries(matchLabels ?? {}).map(([key, value]) => [key, `${key}=${value}`]), ...matchExpressions.map((each: Doc) => [each.key, expressionText(each)])] as [string, string][]
+  const terms = [
+    ...Object.entries(matchLabels ?? {}).map(([key, value]) => [key, `${key}=${value}`]),
+    ...matchExpressions.map((each: Doc) => [each.key, expressionText(each)]),
+  ] as [string, string][]
   return terms.sort(([a], [b]) => a < b ? -1 : 1).map(([, text]) => text).join(',')
 }
 

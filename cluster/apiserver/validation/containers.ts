@@ -16,14 +16,32 @@ const plainResources = new Set(['cpu', 'memory', 'ephemeral-storage'])
 function resourceErrors({ limits = {}, requests = {} }: Doc, path: string): FieldError[] {
   for (const name of [...Object.keys(limits), ...Object.keys(requests)]) {
     const extended = !plainResources.has(name)
-    if (extended && (!name.includes('/') || !isQualifiedName(name) || name.includes('kubernetes.io/') || limits[name] !== requests[name] || !/^\d+$/.test(limits[name])))
+    if (
+      extended
+      && (!name.includes('/')
+        || !isQualifiedName(name)
+        || name.includes('kubernetes.io/')
+        || limits[name] !== requests[name]
+        || !/^\d+$/.test(limits[name]))
+    ) {
       notModelled(`the resource ${name}`)
+    }
   }
-  const negative = (list: Record<string, string>, at: string) => (name: string): FieldError[] =>
-    compareQuantities(parseQuantity(list[name]!), zero) < 0 ? [invalidValue(`${at}[${name}]`, list[name], 'must be greater than or equal to 0')] : []
+  const negative
+    = (list: Record<string, string>, at: string) =>
+      (name: string): FieldError[] =>
+        compareQuantities(parseQuantity(list[name]!), zero) < 0
+          ? [invalidValue(`${at}[${name}]`, list[name], 'must be greater than or equal to 0')]
+          : []
   const overLimit = (name: string): FieldError[] =>
     name in limits && compareQuantities(parseQuantity(requests[name]), parseQuantity(limits[name])) > 0
-      ? [invalidValue(`${path}.requests`, requests[name], `must be less than or equal to ${name} limit of ${limits[name]}`)]
+      ? [
+          invalidValue(
+            `${path}.requests`,
+            requests[name],
+            `must be less than or equal to ${name} limit of ${limits[name]}`,
+          ),
+        ]
       : []
   return [
     ...Object.keys(limits).flatMap(negative(limits, `${path}.limits`)),
@@ -34,7 +52,17 @@ function resourceErrors({ limits = {}, requests = {} }: Doc, path: string): Fiel
 const pullPolicies = ['Always', 'IfNotPresent', 'Never']
 
 function containerErrors(container: Doc, volumes: Set<string>, path: string): FieldError[] {
-  const { name, image = '', ports, env, volumeMounts, imagePullPolicy, resources, securityContext, terminationMessagePolicy } = container
+  const {
+    name,
+    image = '',
+    ports,
+    env,
+    volumeMounts,
+    imagePullPolicy,
+    resources,
+    securityContext,
+    terminationMessagePolicy,
+  } = container
   if (image !== image.trim() || !['File', 'FallbackToLogsOnError'].includes(terminationMessagePolicy))
     notModelled('this image or termination message policy')
   return [
@@ -44,9 +72,13 @@ function containerErrors(container: Doc, volumes: Set<string>, path: string): Fi
     ...envErrors(env, `${path}.env`),
     ...mountErrors(volumeMounts, volumes, `${path}.volumeMounts`),
     ...probeErrors(container, path),
-    ...(pullPolicies.includes(imagePullPolicy) ? [] : [unsupportedValue(`${path}.imagePullPolicy`, imagePullPolicy, pullPolicies)]),
+    ...(pullPolicies.includes(imagePullPolicy)
+      ? []
+      : [unsupportedValue(`${path}.imagePullPolicy`, imagePullPolicy, pullPolicies)]),
     ...resourceErrors(resources, `${path}.resources`),
-    ...(securityContext?.privileged ? [forbiddenField(`${path}.securityContext.privileged`, 'disallowed by cluster policy')] : []),
+    ...(securityContext?.privileged
+      ? [forbiddenField(`${path}.securityContext.privileged`, 'disallowed by cluster policy')]
+      : []),
   ]
 }
 
@@ -65,8 +97,16 @@ export function allContainerErrors({ containers, initContainers, volumes = [] }:
     return [
       ...containerErrors(container, mountable, at),
       ...(repeated ? [duplicateValue(`${at}.name`, container.name)] : []),
-      ...(ends ? lasting.filter(name => container[name]).map(name => forbiddenField(`${at}.${name}`, 'may not be set for init containers without restartPolicy=Always')) : []),
+      ...(ends
+        ? lasting
+            .filter(name => container[name])
+            .map(name =>
+              forbiddenField(`${at}.${name}`, 'may not be set for init containers without restartPolicy=Always'))
+        : []),
     ]
   })
-  return [...(containers?.length ? errorsOf(containers, 'containers') : [requiredValue(`${path}.containers`)]), ...errorsOf(initContainers ?? [], 'initContainers')]
+  return [
+    ...(containers?.length ? errorsOf(containers, 'containers') : [requiredValue(`${path}.containers`)]),
+    ...errorsOf(initContainers ?? [], 'initContainers'),
+  ]
 }

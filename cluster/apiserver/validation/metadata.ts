@@ -25,14 +25,24 @@ export function labelErrors(labels: Record<string, string> = {}, path: string): 
   return Object.entries(labels).flatMap(([key, value]) => {
     if (key.includes('/') && !isQualifiedName(key))
       notModelled(`the label key ${key}`)
-    return [...(key.includes('/') ? [] : nameErrors(key, labelKeyRule, path)), ...nameErrors(value, labelValueRule, path)]
+    return [
+      ...(key.includes('/') ? [] : nameErrors(key, labelKeyRule, path)),
+      ...nameErrors(value, labelValueRule, path),
+    ]
   })
 }
 
 function ownerErrors(owners: Doc[] = []): FieldError[] {
-  const empty = owners.flatMap(owner => [['apiVersion', 'version'], ['kind', 'kind'], ['name', 'name'], ['uid', 'uid']]
-    .filter(([field]) => !owner[field!])
-    .map(([field, word]) => invalidValue(`metadata.ownerReferences.${field}`, owner[field!] ?? '', `${word} must not be empty`)))
+  const empty = owners.flatMap(owner =>
+    [
+      ['apiVersion', 'version'],
+      ['kind', 'kind'],
+      ['name', 'name'],
+      ['uid', 'uid'],
+    ]
+      .filter(([field]) => !owner[field!])
+      .map(([field, word]) =>
+        invalidValue(`metadata.ownerReferences.${field}`, owner[field!] ?? '', `${word} must not be empty`)))
   if (empty.length)
     return empty
   // Upstream drops a repeated one, with a warning.
@@ -44,14 +54,29 @@ function ownerErrors(owners: Doc[] = []): FieldError[] {
   const [first, second] = controllers as [Doc, Doc]
   if (controllers.length > 2)
     notModelled('more than two controllers')
-  return [invalidValue('metadata.ownerReferences', owners, `Only one reference can have Controller set to true. Found "true" in references for ${first.kind}/${first.name} and ${second.kind}/${second.name}`)]
+  return [
+    invalidValue(
+      'metadata.ownerReferences',
+      owners,
+      'Only one reference can have Controller set to true. '
+      + `Found "true" in references for ${first.kind}/${first.name} and ${second.kind}/${second.name}`,
+    ),
+  ]
 }
 
 function finalizerErrors(finalizers: string[] = []): FieldError[] {
   return finalizers.flatMap((each, index) => {
     if (!isQualifiedName(each))
       notModelled(`the finalizer ${each}`)
-    return each.includes('/') || standardFinalizers.has(each) ? [] : [invalidValue(`metadata.finalizers[${index}]`, each, 'name is neither a standard finalizer name nor is it fully qualified')]
+    return each.includes('/') || standardFinalizers.has(each)
+      ? []
+      : [
+          invalidValue(
+            `metadata.finalizers[${index}]`,
+            each,
+            'name is neither a standard finalizer name nor is it fully qualified',
+          ),
+        ]
   })
 }
 
@@ -67,7 +92,9 @@ export function metadataErrors(metadata: Doc, rule: NameRule): FieldError[] {
   if (generateName && rule.problem(generateName.replace(/-$/, '')))
     notModelled('an ill-formed generateName')
   return [
-    ...(name ? nameErrors(name, rule, 'metadata.name') : [requiredValue('metadata.name', 'name or generateName is required')]),
+    ...(name
+      ? nameErrors(name, rule, 'metadata.name')
+      : [requiredValue('metadata.name', 'name or generateName is required')]),
     ...labelErrors(labels, 'metadata.labels'),
     ...ownerErrors(ownerReferences),
     ...finalizerErrors(finalizers),
@@ -78,8 +105,15 @@ export function metadataErrors(metadata: Doc, rule: NameRule): FieldError[] {
 export function metadataUpdateErrors(metadata: Doc, old: Doc): FieldError[] {
   const errors: FieldError[] = []
   const added = (metadata.finalizers ?? []).filter((each: string) => !old.finalizers?.includes(each))
-  if (old.deletionTimestamp && added.length)
-    errors.push(forbiddenField('metadata.finalizers', `no new finalizers can be added if the object is being deleted, found new finalizers []string{${added.map((each: string) => JSON.stringify(each)).join(', ')}}`))
+  if (old.deletionTimestamp && added.length) {
+    errors.push(
+      forbiddenField(
+        'metadata.finalizers',
+        'no new finalizers can be added if the object is being deleted, '
+        + `found new finalizers []string{${added.map((each: string) => JSON.stringify(each)).join(', ')}}`,
+      ),
+    )
+  }
   for (const field of ['uid', 'deletionTimestamp', 'deletionGracePeriodSeconds'] as const) {
     if (metadata[field] !== old[field])
       errors.push(invalidValue(`metadata.${field}`, metadata[field], 'field is immutable'))

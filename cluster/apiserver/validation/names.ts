@@ -29,41 +29,97 @@ export interface NameRule { limit: number, problem: (name: string) => string | u
 
 export const dnsLabel: NameRule = {
   limit: 63,
-  problem: name => fits(name, label) ? undefined : regexError(`a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character`, label, 'my-name', '123-abc'),
+  problem: name =>
+    fits(name, label)
+      ? undefined
+      : regexError(
+          `a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', `
+          + 'and must start and end with an alphanumeric character',
+          label,
+          'my-name',
+          '123-abc',
+        ),
 }
 
 export const dnsSubdomain: NameRule = {
   limit: 253,
-  problem: name => fits(name, subdomain) ? undefined : regexError(`a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character`, subdomain, 'example.com'),
+  problem: name =>
+    fits(name, subdomain)
+      ? undefined
+      : regexError(
+          'a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '
+          + `'-' or '.', and must start and end with an alphanumeric character`,
+          subdomain,
+          'example.com',
+        ),
 }
 
 /** RBAC's names: anything that may stand in a path. */
 export const pathSegment: NameRule = {
   limit: Infinity,
-  problem: name => name === '.' || name === '..' ? `may not be '${name}'` : [...'/%'].filter(each => name.includes(each)).map(each => `may not contain '${each}'`)[0],
+  problem: name =>
+    name === '.' || name === '..'
+      ? `may not be '${name}'`
+      : [...'/%'].filter(each => name.includes(each)).map(each => `may not contain '${each}'`)[0],
 }
 
 export const configMapKey: NameRule = {
   limit: 253,
-  problem: key => fits(key, configKey) ? /^\.$|^\.\./.test(key) ? key.length > 2 ? `must not start with '..'` : `must not be '${key}'` : undefined : regexError(`a valid config key must consist of alphanumeric characters, '-', '_' or '.'`, configKey, 'key.name', 'KEY_NAME', 'key-name'),
+  problem: key =>
+    fits(key, configKey)
+      ? /^\.$|^\.\./.test(key)
+        ? key.length > 2
+          ? `must not start with '..'`
+          : `must not be '${key}'`
+        : undefined
+      : regexError(
+          `a valid config key must consist of alphanumeric characters, '-', '_' or '.'`,
+          configKey,
+          'key.name',
+          'KEY_NAME',
+          'key-name',
+        ),
 }
 
 export const labelValueRule: NameRule = {
   limit: 63,
-  problem: value => fits(value, labelValue) ? undefined : regexError(`a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character`, labelValue, 'MyValue', 'my_value', '12345'),
+  problem: value =>
+    fits(value, labelValue)
+      ? undefined
+      : regexError(
+          'a valid label must be an empty string or consist of alphanumeric characters, '
+          + `'-', '_' or '.', and must start and end with an alphanumeric character`,
+          labelValue,
+          'MyValue',
+          'my_value',
+          '12345',
+        ),
 }
 
 /** A label's key without prefix; with one, see isQualifiedName. */
 export const labelKeyRule: NameRule = {
   limit: 63,
-  problem: name => fits(name, qualifiedPart) ? undefined : regexError(`name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character`, qualifiedPart, 'MyName', 'my.name', '123-abc'),
+  problem: name =>
+    fits(name, qualifiedPart)
+      ? undefined
+      : regexError(
+          `name part must consist of alphanumeric characters, '-', `
+          + `'_' or '.', and must start and end with an alphanumeric character`,
+          qualifiedPart,
+          'MyName',
+          'my.name',
+          '123-abc',
+        ),
 }
 
 /** Whether the key is `name` or `prefix/name`, both well-formed. */
 export function isQualifiedName(key: string): boolean {
   const parts = key.split('/')
   const [prefix, name] = parts.length === 2 ? parts as [string, string] : [undefined, key]
-  return parts.length <= 2 && name.length <= 63 && fits(name, qualifiedPart) && (prefix === undefined || (prefix.length <= 253 && fits(prefix, subdomain)))
+  return parts.length <= 2
+    && name.length <= 63
+    && fits(name, qualifiedPart)
+    && (prefix === undefined || (prefix.length <= 253 && fits(prefix, subdomain)))
 }
 
 /** An IPv4 address, as written by hand: no leading zeros. */

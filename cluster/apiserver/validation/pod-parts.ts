@@ -10,22 +10,49 @@ import { notModelled } from '../status.ts'
 import { nameErrors } from './metadata.ts'
 import { dnsLabel } from './names.ts'
 
-const fieldPaths = ['metadata.name', 'metadata.namespace', 'metadata.uid', 'spec.nodeName', 'spec.serviceAccountName', 'status.hostIP', 'status.hostIPs', 'status.podIP', 'status.podIPs']
+const fieldPaths = [
+  'metadata.name',
+  'metadata.namespace',
+  'metadata.uid',
+  'spec.nodeName',
+  'spec.serviceAccountName',
+  'status.hostIP',
+  'status.hostIPs',
+  'status.podIP',
+  'status.podIPs',
+]
 const keyRefs = ['configMapKeyRef', 'secretKeyRef']
 
 function sourceErrors({ value, valueFrom }: Doc, path: string): FieldError[] {
   const sources = Object.keys(valueFrom)
   if (value)
     return [invalidValue(path, '', 'may not be specified when `value` is not empty')]
-  if (sources.length !== 1)
-    return [invalidValue(path, '', sources.length ? 'may not have more than one field specified at a time' : 'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef`')]
+  if (sources.length !== 1) {
+    return [
+      invalidValue(
+        path,
+        '',
+        sources.length
+          ? 'may not have more than one field specified at a time'
+          : 'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef`',
+      ),
+    ]
+  }
   const [source = ''] = sources
   const { name, key, fieldPath } = valueFrom[source]
-  if (keyRefs.includes(source))
-    return [...(name ? [] : [requiredValue(`${path}.${source}.name`)]), ...(key ? [] : [requiredValue(`${path}.${source}.key`)])]
+  if (keyRefs.includes(source)) {
+    return [
+      ...(name ? [] : [requiredValue(`${path}.${source}.name`)]),
+      ...(key ? [] : [requiredValue(`${path}.${source}.key`)]),
+    ]
+  }
   if (source !== 'fieldRef' || /^metadata\.(?:labels|annotations)\['.+'\]$/.test(fieldPath))
     return []
-  return fieldPaths.includes(fieldPath) ? [] : fieldPath ? [unsupportedValue(`${path}.fieldRef.fieldPath`, fieldPath, fieldPaths)] : [requiredValue(`${path}.fieldRef.fieldPath`)]
+  return fieldPaths.includes(fieldPath)
+    ? []
+    : fieldPath
+      ? [unsupportedValue(`${path}.fieldRef.fieldPath`, fieldPath, fieldPaths)]
+      : [requiredValue(`${path}.fieldRef.fieldPath`)]
 }
 
 /** Environment variables of a container. */
@@ -34,7 +61,10 @@ export function envErrors(env: Doc[] = [], path: string): FieldError[] {
     const { name, valueFrom } = variable
     if ([...name ?? ''].some(char => char < ' ' || char > '~' || char === '='))
       notModelled('an ill-formed name of an environment variable')
-    return [...(name ? [] : [requiredValue(`${path}[${index}].name`)]), ...(valueFrom ? sourceErrors(variable, `${path}[${index}].valueFrom`) : [])]
+    return [
+      ...(name ? [] : [requiredValue(`${path}[${index}].name`)]),
+      ...(valueFrom ? sourceErrors(variable, `${path}[${index}].valueFrom`) : []),
+    ]
   })
 }
 
@@ -47,7 +77,11 @@ export function mountErrors(mounts: Doc[] = [], volumes: Set<string>, path: stri
     const again = mountPath && paths.has(mountPath)
     paths.add(mountPath)
     return [
-      ...(!name ? [requiredValue(`${path}[${index}].name`)] : volumes.has(name) ? [] : [missingValue(`${path}[${index}].name`, name)]),
+      ...(!name
+        ? [requiredValue(`${path}[${index}].name`)]
+        : volumes.has(name)
+          ? []
+          : [missingValue(`${path}[${index}].name`, name)]),
       ...(mountPath ? [] : [requiredValue(`${path}[${index}].mountPath`)]),
       ...(again ? [invalidValue(`${path}[${index}].mountPath`, mountPath, 'must be unique')] : []),
     ]
@@ -55,7 +89,12 @@ export function mountErrors(mounts: Doc[] = [], volumes: Set<string>, path: stri
 }
 
 /** What some sources of volumes can't do without. */
-const needed: Record<string, string> = { configMap: 'name', secret: 'secretName', persistentVolumeClaim: 'claimName', hostPath: 'path' }
+const needed: Record<string, string> = {
+  configMap: 'name',
+  secret: 'secretName',
+  persistentVolumeClaim: 'claimName',
+  hostPath: 'path',
+}
 
 /** Volumes of a pod. */
 export function volumeErrors(volumes: Doc[] = [], path: string): FieldError[] {
@@ -67,7 +106,9 @@ export function volumeErrors(volumes: Doc[] = [], path: string): FieldError[] {
     return [
       ...(name ? nameErrors(name, dnsLabel, `${at}.name`) : [requiredValue(`${at}.name`)]),
       ...(second ? [forbiddenField(`${at}.${second}`, 'may not specify more than 1 volume type')] : []),
-      ...(needed[source] && !sources[source][needed[source]] ? [requiredValue(`${at}.${source}.${needed[source]}`)] : []),
+      ...(needed[source] && !sources[source][needed[source]]
+        ? [requiredValue(`${at}.${source}.${needed[source]}`)]
+        : []),
     ]
   })
 }

@@ -22,13 +22,26 @@ export function podSpecErrors(spec: Doc, path: string): FieldError[] {
   if (!(spec.tolerations ?? []).every(plainToleration) || !plainSelector({ matchLabels: spec.nodeSelector }))
     notModelled('an ill-formed toleration or selector')
   expectPlainScheduling(spec)
-  if ([nodeName, serviceAccountName].some(name => name && dnsSubdomain.problem(name)) || [hostname, subdomain].some(name => name && dnsLabel.problem(name)))
+  if (
+    [nodeName, serviceAccountName].some(name => name && dnsSubdomain.problem(name))
+    || [hostname, subdomain].some(name => name && dnsLabel.problem(name))
+  ) {
     notModelled('an ill-formed name in a pod\'s spec')
+  }
   return [
     ...volumeErrors(spec.volumes, `${path}.volumes`),
     ...allContainerErrors(spec, path),
-    ...(restartPolicies.includes(restartPolicy) ? [] : [unsupportedValue(`${path}.restartPolicy`, restartPolicy, restartPolicies)]),
+    ...(restartPolicies.includes(restartPolicy)
+      ? []
+      : [unsupportedValue(`${path}.restartPolicy`, restartPolicy, restartPolicies)]),
     ...(dnsPolicies.includes(dnsPolicy) ? [] : [unsupportedValue(`${path}.dnsPolicy`, dnsPolicy, dnsPolicies)]),
-    ...(dnsPolicy === 'None' && !dnsConfig?.nameservers?.length ? [requiredValue(`${path}.dnsConfig.nameservers`, 'must provide at least one DNS nameserver when `dnsPolicy` is None')] : []),
+    ...(dnsPolicy === 'None' && !dnsConfig?.nameservers?.length
+      ? [
+          requiredValue(
+            `${path}.dnsConfig.nameservers`,
+            'must provide at least one DNS nameserver when `dnsPolicy` is None',
+          ),
+        ]
+      : []),
   ]
 }

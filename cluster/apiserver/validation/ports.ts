@@ -36,7 +36,9 @@ export function containerPortErrors(ports: Doc[] = [], path: string): FieldError
     return [
       ...(name ? portNameErrors(name, `${at}.name`) : []),
       ...(repeated ? [duplicateValue(`${at}.name`, name)] : []),
-      ...(port.containerPort === 0 ? [requiredValue(`${at}.containerPort`)] : portErrors(port.containerPort, `${at}.containerPort`)),
+      ...(port.containerPort === 0
+        ? [requiredValue(`${at}.containerPort`)]
+        : portErrors(port.containerPort, `${at}.containerPort`)),
       ...(protocols.includes(port.protocol) ? [] : [unsupportedValue(`${at}.protocol`, port.protocol, protocols)]),
     ]
   })

@@ -15,8 +15,14 @@ function handlerErrors(probe: Doc, path: string): FieldError[] {
   const { command, port, scheme } = probe[kind]
   return [
     ...(kind === 'exec' && !command?.length ? [requiredValue(`${path}.exec.command`)] : []),
-    ...(kind === 'exec' ? [] : typeof port === 'string' ? portNameErrors(port, `${path}.${kind}.port`) : portErrors(port, `${path}.${kind}.port`)),
-    ...(kind === 'httpGet' && !schemes.includes(scheme) ? [unsupportedValue(`${path}.httpGet.scheme`, scheme, schemes)] : []),
+    ...(kind === 'exec'
+      ? []
+      : typeof port === 'string'
+        ? portNameErrors(port, `${path}.${kind}.port`)
+        : portErrors(port, `${path}.${kind}.port`)),
+    ...(kind === 'httpGet' && !schemes.includes(scheme)
+      ? [unsupportedValue(`${path}.httpGet.scheme`, scheme, schemes)]
+      : []),
     ...others.map(other => forbiddenField(`${path}.${other}`, 'may not specify more than 1 handler type')),
   ]
 }
@@ -26,8 +32,12 @@ function errorsOf(probe: Doc | undefined, path: string, readiness: boolean): Fie
     return []
   return [
     ...handlerErrors(probe, path),
-    ...counts.filter(name => probe[name] < 0).map(name => invalidValue(`${path}.${name}`, probe[name], 'must be greater than or equal to 0')),
-    ...(!readiness && probe.successThreshold !== 1 ? [invalidValue(`${path}.successThreshold`, probe.successThreshold, 'must be 1')] : []),
+    ...counts
+      .filter(name => probe[name] < 0)
+      .map(name => invalidValue(`${path}.${name}`, probe[name], 'must be greater than or equal to 0')),
+    ...(!readiness && probe.successThreshold !== 1
+      ? [invalidValue(`${path}.successThreshold`, probe.successThreshold, 'must be 1')]
+      : []),
   ]
 }
 

@@ -1,7 +1,8 @@
 /**
  * Tolerations and selectors: taken when they are well-formed; an ill-formed one is not modelled.
  *
- * Models pkg/apis/core/validation/validation.go (tolerations) and staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go
+ * Models pkg/apis/core/validation/validation.go (tolerations) and
+ * staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go
  */
 import type { Doc } from '../status.ts'
 import { isQualifiedName, labelValueRule } from './names.ts'
@@ -10,7 +11,13 @@ import { isQualifiedName, labelValueRule } from './names.ts'
 export const isValue = (text: unknown) => typeof text === 'string' && text.length <= 63 && !labelValueRule.problem(text)
 
 /** Whether a toleration is well-formed. */
-export function plainToleration({ key = '', operator = 'Equal', value = '', effect = '', tolerationSeconds }: Doc): boolean {
+export function plainToleration({
+  key = '',
+  operator = 'Equal',
+  value = '',
+  effect = '',
+  tolerationSeconds,
+}: Doc): boolean {
   return (key ? isQualifiedName(key) : operator === 'Exists')
     && (operator === 'Exists' ? value === '' : operator === 'Equal' && isValue(value))
     && ['', 'NoSchedule', 'PreferNoSchedule', 'NoExecute'].includes(effect)
@@ -33,5 +40,6 @@ export function plainRequirement(nodes: boolean) {
 /** Whether a LabelSelector is well-formed; an absent one is. */
 export function plainSelector(selector: Doc | undefined | null): boolean {
   const { matchLabels = {}, matchExpressions = [] } = selector ?? {}
-  return Object.entries(matchLabels).every(([key, value]) => isQualifiedName(key) && isValue(value)) && matchExpressions.every(plainRequirement(false))
+  return Object.entries(matchLabels).every(([key, value]) => isQualifiedName(key) && isValue(value))
+    && matchExpressions.every(plainRequirement(false))
 }

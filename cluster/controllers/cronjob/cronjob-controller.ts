@@ -8,13 +8,24 @@ import { again, creating, deleting, event, get, list, now, send, sendAll, updati
 import { isEqual } from '../equal.ts'
 import { controllerReference, keysOfOwners } from '../owners.ts'
 
-const endOf = ({ status }: Job) => ['Complete', 'Failed'].find(type => conditionOf(status?.conditions, type)?.status === 'True')
+function endOf({ status }: Job) {
+  return ['Complete', 'Failed'].find(type => conditionOf(status?.conditions, type)?.status === 'True')
+}
 
 /** Old Jobs go, as many as are more than the limits. */
 function* cleanUp({ spec }: CronJob, jobs: readonly Job[]): Sync {
-  for (const [end, most] of [['Complete', spec.successfulJobsHistoryLimit ?? 3], ['Failed', spec.failedJobsHistoryLimit ?? 1]] as const) {
-    const ended = jobs.filter(job => endOf(job) === end).sort((a, b) => (a.status!.startTime ?? '') < (b.status!.startTime ?? '') ? -1 : 1)
-    yield* sendAll(ended.slice(0, Math.max(0, ended.length - most)).map(job => deleting('jobs', job, { propagationPolicy: 'Background' })))
+  for (const [end, most] of [
+    ['Complete', spec.successfulJobsHistoryLimit ?? 3],
+    ['Failed', spec.failedJobsHistoryLimit ?? 1],
+  ] as const) {
+    const ended = jobs
+      .filter(job => endOf(job) === end)
+      .sort((a, b) => ((a.status!.startTime ?? '') < (b.status!.startTime ?? '') ? -1 : 1))
+    yield* sendAll(
+      ended
+        .slice(0, Math.max(0, ended.length - most))
+        .map(job => deleting('jobs', job, { propagationPolicy: 'Background' })),
+    )
   }
 }
 
@@ -68,19 +79,41 @@ function* sync(key: string): Sync {
   const active = unfinished.filter(job => job.metadata.annotations?.[scheduled] !== undefined)
   for (const { metadata: { name } } of unfinished.filter(job => !active.includes(job)))
     yield* event(cronJob, 'Warning', 'UnexpectedJob', `Saw a job that the controller did not create or forgot: ${name}`)
-  const completed = jobs.flatMap(({ status }) => status?.completionTime ?? []).sort().at(-1) ?? status.lastSuccessfulTime
+  const completed
+    = jobs
+      .flatMap(({ status }) => status?.completionTime ?? [])
+      .sort()
+      .at(-1) ?? status.lastSuccessfulTime
   const time = yield* now()
   const due = spec.suspend ? undefined : dueTime(cronJob, time)
   const waits = due !== undefined && active.length > 0 && spec.concurrencyPolicy === 'Forbid'
-  if (waits)
-    yield* event(cronJob, 'Normal', 'JobAlreadyActive', 'Not starting job because prior execution is running and concurrency policy is Forbid')
+  if (waits) {
+    yield* event(
+      cronJob,
+      'Normal',
+      'JobAlreadyActive',
+      'Not starting job because prior execution is running and concurrency policy is Forbid',
+    )
+  }
   if (due !== undefined && !waits) {
     if (spec.concurrencyPolicy === 'Replace')
       yield* sendAll(active.map(job => deleting('jobs', job, { propagationPolicy: 'Background' })))
     yield* startJob(cronJob, due)
   }
-  const references = active.map(({ metadata: { name, namespace, uid } }) => ({ kind: 'Job', namespace, name, uid, apiVersion: 'batch/v1' }))
-  const next = { ...(references.length && { active: references }), ...(due !== undefined && !waits ? { lastScheduleTime: timestamp(due) } : status.lastScheduleTime && { lastScheduleTime: status.lastScheduleTime }), ...(completed && { lastSuccessfulTime: completed }) }
+  const references = active.map(({ metadata: { name, namespace, uid } }) => ({
+    kind: 'Job',
+    namespace,
+    name,
+    uid,
+    apiVersion: 'batch/v1',
+  }))
+  const next = {
+    ...(references.length && { active: references }),
+    ...(due !== undefined && !waits
+      ? { lastScheduleTime: timestamp(due) }
+      : status.lastScheduleTime && { lastScheduleTime: status.lastScheduleTime }),
+    ...(completed && { lastSuccessfulTime: completed }),
+  }
   if (!isEqual(next, status))
     yield* send(updating('cronjobs', { ...cronJob, status: next } as CronJob, 'status'))
   const schedule = readSchedule(spec.schedule)
@@ -92,6 +125,7 @@ function* sync(key: string): Sync {
 export const cronJobController: Controller = {
   name: 'cronjob-controller',
   watches: ['cronjobs', 'jobs'],
-  keysOf: (change, stores) => change.resource === 'cronjobs' ? [change.key] : keysOfOwners(change, 'CronJob', 'cronjobs', stores),
+  keysOf: (change, stores) =>
+    change.resource === 'cronjobs' ? [change.key] : keysOfOwners(change, 'CronJob', 'cronjobs', stores),
   sync,
 }

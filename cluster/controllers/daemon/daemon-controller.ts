@@ -23,26 +23,42 @@ function* superfluous(set: DaemonSet, { node, stay, pods }: Place): Sync<Pod[]> 
   for (const pod of present.filter(isFinished)) {
     const { name, namespace } = pod.metadata
     const isFailed = pod.status?.phase === 'Failed'
-    const what = `Found ${isFailed ? 'failed' : 'succeeded'} daemon pod ${namespace}/${name} on node ${node.metadata.name}, will try to ${isFailed ? 'kill' : 'delete'} it`
+    const what
+      = `Found ${isFailed ? 'failed' : 'succeeded'} daemon pod ${namespace}/${name} on node ${node.metadata.name}, `
+        + `will try to ${isFailed ? 'kill' : 'delete'} it`
     yield* event(set, isFailed ? 'Warning' : 'Normal', isFailed ? 'FailedDaemonPod' : 'SucceededDaemonPod', what)
   }
-  const running = present.filter(pod => !isFinished(pod)).sort((a, b) => a.metadata.creationTimestamp! < b.metadata.creationTimestamp! ? -1 : 1)
+  const running = present
+    .filter(pod => !isFinished(pod))
+    .sort((a, b) => (a.metadata.creationTimestamp! < b.metadata.creationTimestamp! ? -1 : 1))
   return [...present.filter(isFinished), ...running.slice(1)]
 }
 
 /** Old pods that may go now: those that aren't available anyway, and as many others as may be missing. */
-function outdated({ spec }: DaemonSet, places: readonly Place[], hash: string, isAvailable: (pod: Pod) => boolean): Pod[] {
+function outdated(
+  { spec }: DaemonSet,
+  places: readonly Place[],
+  hash: string,
+  isAvailable: (pod: Pod) => boolean,
+): Pod[] {
   const { type = 'RollingUpdate', rollingUpdate } = spec.updateStrategy ?? {}
   if (type === 'OnDelete')
     return []
   const wanted = places.filter(({ start }) => start)
   const most = Math.max(1, resolve(rollingUpdate?.maxUnavailable ?? 1, wanted.length, Math.ceil))
   const missing = wanted.filter(({ pods }) => !pods.some(pod => !isLeaving(pod) && isAvailable(pod))).length
-  const old = wanted.flatMap(({ pods }) => pods).filter(pod => !isLeaving(pod) && pod.metadata.labels?.[revisionLabel] !== hash)
+  const old = wanted
+    .flatMap(({ pods }) => pods)
+    .filter(pod => !isLeaving(pod) && pod.metadata.labels?.[revisionLabel] !== hash)
   return [...old.filter(pod => !isAvailable(pod)), ...old.filter(isAvailable).slice(0, Math.max(0, most - missing))]
 }
 
-function* manage(set: DaemonSet, places: readonly Place[], hash: string, isAvailable: (pod: Pod) => boolean): Sync<RequestError | undefined> {
+function* manage(
+  set: DaemonSet,
+  places: readonly Place[],
+  hash: string,
+  isAvailable: (pod: Pod) => boolean,
+): Sync<RequestError | undefined> {
   const gone = new Set<Pod>(outdated(set, places, hash, isAvailable))
   for (const place of places)
     (yield* superfluous(set, place)).forEach(pod => gone.add(pod))
@@ -52,16 +68,32 @@ function* manage(set: DaemonSet, places: readonly Place[], hash: string, isAvail
     if (!error)
       yield* event(set, 'Normal', 'SuccessfulDelete', `Deleted pod: ${chosen[index]!.metadata.name}`)
   }
-  const labels = { [revisionLabel]: hash, 'pod-template-generation': set.metadata.annotations?.['deprecated.daemonset.template.generation'] ?? '1' }
+  const labels = {
+    [revisionLabel]: hash,
+    'pod-template-generation': set.metadata.annotations?.['deprecated.daemonset.template.generation'] ?? '1',
+  }
   const missing = places.filter(({ start, pods }) => start && !pods.length)
-  return yield* createInBatches(set, missing.map(({ node }) => podFrom(set, templateFor(set, node.metadata.name!, labels))))
+  return yield* createInBatches(
+    set,
+    missing.map(({ node }) => podFrom(set, templateFor(set, node.metadata.name!, labels))),
+  )
 }
 
-function statusOf({ metadata, status }: DaemonSet, places: readonly Place[], hash: string, isAvailable: (pod: Pod) => boolean): Record<string, unknown> {
+function statusOf(
+  { metadata, status }: DaemonSet,
+  places: readonly Place[],
+  hash: string,
+  isAvailable: (pod: Pod) => boolean,
+): Record<string, unknown> {
   const wanted = places.filter(({ start }) => start)
-  const count = (holds: (pod: Pod) => boolean) => wanted.filter(({ pods }) => pods.some(pod => !isLeaving(pod) && holds(pod))).length
+  const count = (holds: (pod: Pod) => boolean) =>
+    wanted.filter(({ pods }) => pods.some(pod => !isLeaving(pod) && holds(pod))).length
   const available = count(isAvailable)
-  const others = { updatedNumberScheduled: count(pod => pod.metadata.labels?.[revisionLabel] === hash), numberAvailable: available, numberUnavailable: wanted.length - available }
+  const others = {
+    updatedNumberScheduled: count(pod => pod.metadata.labels?.[revisionLabel] === hash),
+    numberAvailable: available,
+    numberUnavailable: wanted.length - available,
+  }
   return {
     ...(status?.conditions ? { conditions: status.conditions } : {}),
     currentNumberScheduled: wanted.filter(({ pods }) => pods.length).length,
@@ -80,7 +112,11 @@ function* sync(key: string): Sync {
   const hash = yield* currentRevision(set)
   const pods = Map.groupBy(yield* claim<Pod>('pods', 'daemonsets', set), nodeOf)
   const nodes = yield* list<Node>('nodes')
-  const places = nodes.map((node): Place => ({ node, ...belongsOn(set, node), pods: pods.get(node.metadata.name!) ?? [] }))
+  const places = nodes.map((node): Place => ({
+    node,
+    ...belongsOn(set, node),
+    pods: pods.get(node.metadata.name!) ?? [],
+  }))
   const time = yield* now()
   const isAvailable = (pod: Pod) => (availableFrom(pod, set.spec.minReadySeconds) ?? Infinity) <= time
   const error = yield* manage(set, places, hash, isAvailable)

@@ -1,4 +1,7 @@
-/** What a Deployment notes on its ReplicaSets. Models the annotations of pkg/controller/deployment/util/deployment_util.go */
+/**
+ * What a Deployment notes on its ReplicaSets.
+ * Models the annotations of pkg/controller/deployment/util/deployment_util.go
+ */
 import type { Deployment, ReplicaSet } from '../../objects.ts'
 import { limits, replicasOf } from './strategy.ts'
 
@@ -7,7 +10,14 @@ export const revisionAnnotation = `${prefix}revision`
 const historyAnnotation = `${prefix}revision-history`
 const desiredAnnotation = `${prefix}desired-replicas`
 const maxAnnotation = `${prefix}max-replicas`
-const notCopied = new Set([revisionAnnotation, historyAnnotation, desiredAnnotation, maxAnnotation, 'kubectl.kubernetes.io/last-applied-configuration', 'deprecated.deployment.rollback.to'])
+const notCopied = new Set([
+  revisionAnnotation,
+  historyAnnotation,
+  desiredAnnotation,
+  maxAnnotation,
+  'kubectl.kubernetes.io/last-applied-configuration',
+  'deprecated.deployment.rollback.to',
+])
 
 type Annotations = Record<string, string>
 

@@ -1,4 +1,7 @@
-/** Brings a Deployment's ReplicaSets to what it asks for, one step a sync. Models pkg/controller/deployment/deployment_controller.go */
+/**
+ * Brings a Deployment's ReplicaSets to what it asks for, one step a sync.
+ * Models pkg/controller/deployment/deployment_controller.go
+ */
 import type { Change } from '../../informer/informer.ts'
 import type { Deployment, Pod, ReplicaSet } from '../../objects.ts'
 import type { Controller, Stores, Sync } from '../controller.ts'
@@ -18,13 +21,24 @@ import { isRolling } from './strategy.ts'
 function* notePause(deployment: Deployment): Sync<Deployment> {
   const { spec: { paused = false, progressDeadlineSeconds }, status } = deployment
   const reason = conditionOf(status?.conditions, 'Progressing')?.reason
-  if (progressDeadlineSeconds === undefined || reason === 'ProgressDeadlineExceeded' || paused === (reason === 'DeploymentPaused'))
+  if (
+    progressDeadlineSeconds === undefined
+    || reason === 'ProgressDeadlineExceeded'
+    || paused === (reason === 'DeploymentPaused')
+  ) {
     return deployment
+  }
   const time = yield* now()
   const condition = paused
     ? conditionNow('Progressing', 'Unknown', 'DeploymentPaused', 'Deployment is paused', time)
     : conditionNow('Progressing', 'Unknown', 'DeploymentResumed', 'Deployment is resumed', time)
-  return yield* send<Deployment>(updating('deployments', { ...deployment, status: { ...status, conditions: withCondition(status?.conditions, condition) } } as Deployment, 'status'))
+  return yield* send<Deployment>(
+    updating(
+      'deployments',
+      { ...deployment, status: { ...status, conditions: withCondition(status?.conditions, condition) } } as Deployment,
+      'status',
+    ),
+  )
 }
 
 function* sync(key: string): Sync {
@@ -53,8 +67,10 @@ function waitingFor({ object, before }: Change, stores: Stores): string[] {
   const owner = object ? undefined : controllerOf(before!)
   const namespace = before?.metadata.namespace
   const replicaSet = owner && stores('replicasets').objects.get(`${namespace}/${owner.name}`)
-  const deployment = replicaSet && stores('deployments').objects.get(`${namespace}/${controllerOf(replicaSet)?.name}`) as Deployment | undefined
-  const isLast = deployment && !isRolling(deployment) && listed<Pod>(stores('pods'), 'controller', owner!.uid).length === 0
+  const deployment = replicaSet
+    && (stores('deployments').objects.get(`${namespace}/${controllerOf(replicaSet)?.name}`) as Deployment | undefined)
+  const isLast
+    = deployment && !isRolling(deployment) && listed<Pod>(stores('pods'), 'controller', owner!.uid).length === 0
   return isLast ? [keyOf(deployment)] : []
 }
 
@@ -64,7 +80,9 @@ export const deploymentController: Controller = {
   keysOf(change, stores) {
     if (change.resource === 'deployments')
       return [change.key]
-    return change.resource === 'replicasets' ? keysOfOwners(change, 'Deployment', 'deployments', stores) : waitingFor(change, stores)
+    return change.resource === 'replicasets'
+      ? keysOfOwners(change, 'Deployment', 'deployments', stores)
+      : waitingFor(change, stores)
   },
   sync,
   giveUpAfter: 15,

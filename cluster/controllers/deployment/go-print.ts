@@ -9,13 +9,25 @@ import { structNamed } from '../../apiserver/schema/structs.ts'
 
 /** Words that Go writes in capitals at a name's beginning. */
 const capitals = /^(?:uid|ip|tty|dns|os|http(?=[A-Z])|tcp|grpc|fs(?=[A-Z])|se(?=Linux)|gmsa|gce|aws|nfs|iscsi|rbd|csi|fc|api|pd|url|iqn$|wwids$)/
-const names: Readonly<Record<string, string>> = { metadata: 'ObjectMeta', serviceAccount: 'DeprecatedServiceAccount', cephfs: 'CephFS', storageos: 'StorageOS', iqn: 'IQN', wwids: 'WWIDs' }
+const names: Readonly<Record<string, string>> = {
+  metadata: 'ObjectMeta',
+  serviceAccount: 'DeprecatedServiceAccount',
+  cephfs: 'CephFS',
+  storageos: 'StorageOS',
+  iqn: 'IQN',
+  wwids: 'WWIDs',
+}
 
 function goName(name: string): string {
   return names[name] ?? name.replace(capitals, word => word.toUpperCase()).replace(/^./, letter => letter.toUpperCase())
 }
 
-const packages: Readonly<Record<string, string>> = { Time: 'v1.Time', Quantity: 'resource.Quantity', IntOrString: 'intstr.IntOrString', bytes: '[]uint8' }
+const packages: Readonly<Record<string, string>> = {
+  Time: 'v1.Time',
+  Quantity: 'resource.Quantity',
+  IntOrString: 'intstr.IntOrString',
+  bytes: '[]uint8',
+}
 
 function typeName(type: FieldType): string {
   if (type.is === 'list')
@@ -33,10 +45,14 @@ function quantity(text: string): string {
   const suffix = text.slice(number.length)
   const [whole = '', part = ''] = number.replace('+', '').split('.')
   const binary = ['Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'].indexOf(suffix) + 1
-  const decimal = /^e/i.test(suffix) && suffix.length > 1 ? Number(suffix.slice(1)) : { n: -9, u: -6, m: -3, k: 3, M: 6, G: 9, T: 12, P: 15, E: 18 }[suffix] ?? 0
+  const decimal = /^e/i.test(suffix) && suffix.length > 1
+    ? Number(suffix.slice(1))
+    : ({ n: -9, u: -6, m: -3, k: 3, M: 6, G: 9, T: 12, P: 15, E: 18 }[suffix] ?? 0)
   const value = BigInt(`${whole}${part}` || '0') * 1024n ** BigInt(binary)
   const format = binary ? 'BinarySI' : /^e/i.test(suffix) && suffix.length > 1 ? 'DecimalExponent' : 'DecimalSI'
-  return `{i:(resource.int64Amount){value:(int64)${value} scale:(resource.Scale)${(binary ? 0 : decimal) - part.length}} d:(resource.infDecAmount){Dec:(*inf.Dec)<nil>} s:(string)${text} Format:(resource.Format)${format}}`
+  return `{i:(resource.int64Amount){value:(int64)${value} `
+    + `scale:(resource.Scale)${(binary ? 0 : decimal) - part.length}} `
+    + `d:(resource.infDecAmount){Dec:(*inf.Dec)<nil>} s:(string)${text} Format:(resource.Format)${format}}`
 }
 
 function scalar(of: string, value: unknown): string {
@@ -46,7 +62,9 @@ function scalar(of: string, value: unknown): string {
     case 'Quantity':
       return quantity(String(value ?? '0'))
     case 'IntOrString':
-      return typeof value === 'string' ? `{Type:(intstr.Type)1 IntVal:(int32)0 StrVal:(string)${value}}` : `{Type:(intstr.Type)0 IntVal:(int32)${value ?? 0} StrVal:(string)}`
+      return typeof value === 'string'
+        ? `{Type:(intstr.Type)1 IntVal:(int32)0 StrVal:(string)${value}}`
+        : `{Type:(intstr.Type)0 IntVal:(int32)${value ?? 0} StrVal:(string)}`
     case 'bool':
       return String(value ?? false)
     case 'int32':
@@ -60,8 +78,14 @@ function scalar(of: string, value: unknown): string {
 function valueOf(type: FieldType, value: any): string {
   if (type.is === 'list')
     return value?.length ? `[${value.map((item: unknown) => valueOf(type.of, item)).join(' ')}]` : '<nil>'
-  if (type.is === 'map')
-    return value && Object.keys(value).length ? `map[${Object.keys(value).sort().map(key => `${key}:${valueOf(type.of, value[key])}`).join(' ')}]` : '<nil>'
+  if (type.is === 'map') {
+    return value && Object.keys(value).length
+      ? `map[${Object.keys(value)
+        .sort()
+        .map(key => `${key}:${valueOf(type.of, value[key])}`)
+        .join(' ')}]`
+      : '<nil>'
+  }
   return type.is === 'struct' ? printed(structNamed(type.of), value ?? {}) : scalar(type.of, value)
 }
 

@@ -7,7 +7,10 @@ export const hashLabel = 'pod-template-hash'
 /** Pods that a ReplicaSet is asked for. */
 export const sizeOf = ({ spec }: ReplicaSet): number => spec?.replicas ?? 1
 
-export function total(replicaSets: readonly ReplicaSet[], count: (replicaSet: ReplicaSet) => number | undefined): number {
+export function total(
+  replicaSets: readonly ReplicaSet[],
+  count: (replicaSet: ReplicaSet) => number | undefined,
+): number {
   return replicaSets.reduce((sum, each) => sum + (count(each) ?? 0), 0)
 }
 
@@ -26,7 +29,10 @@ function plain({ metadata, ...template }: PodTemplateSpec): PodTemplateSpec {
 }
 
 /** Of all ReplicaSets the new one (the oldest whose template is the Deployment's), and the others, oldest first. */
-export function apart({ spec: { template } }: Deployment, replicaSets: readonly ReplicaSet[]): { current?: ReplicaSet, old: ReplicaSet[] } {
+export function apart(
+  { spec: { template } }: Deployment,
+  replicaSets: readonly ReplicaSet[],
+): { current?: ReplicaSet, old: ReplicaSet[] } {
   const sorted = [...replicaSets].sort(byAge)
   const wanted = plain(template)
   const current = sorted.find(({ spec }) => isEqual(plain(spec!.template!), wanted))

@@ -15,7 +15,12 @@ const availableOf = (replicaSet: ReplicaSet) => Math.min(replicaSet.status?.avai
 const isUpToDate = ({ metadata, status }: ReplicaSet) => (status?.observedGeneration ?? 0) >= metadata.generation!
 
 /** Takes away up to so many pods, from the first ReplicaSet on; `most` says how many of one may go. */
-function* shrink(deployment: Deployment, replicaSets: readonly ReplicaSet[], count: number, most: (replicaSet: ReplicaSet) => number): Sync<{ gone: number, left: ReplicaSet[] }> {
+function* shrink(
+  deployment: Deployment,
+  replicaSets: readonly ReplicaSet[],
+  count: number,
+  most: (replicaSet: ReplicaSet) => number,
+): Sync<{ gone: number, left: ReplicaSet[] }> {
   let gone = 0
   const left: ReplicaSet[] = []
   for (const each of replicaSets) {
@@ -29,8 +34,8 @@ function* shrink(deployment: Deployment, replicaSets: readonly ReplicaSet[], cou
 /**
  * Lets old pods go as far as enough are available without them: first those that aren't available anyway.
  *
- * Upstream counts by whatever the statuses say. Who changes the template back within the few ms in which they tell of pods that are
- * on their way out loses pods that way; here a status must be up to date before pods go by it.
+ * Upstream counts by whatever the statuses say. Who changes the template back within the few ms in which they tell of
+ * pods that are on their way out loses pods that way; here a status must be up to date before pods go by it.
  */
 function* reconcileOld({ deployment, current, old, all }: Rollout): Sync<boolean> {
   const least = replicasOf(deployment) - limits(deployment).unavailable
@@ -47,7 +52,9 @@ function* reconcileOld({ deployment, current, old, all }: Rollout): Sync<boolean
 export function* rollOut(deployment: Deployment, replicaSets: readonly ReplicaSet[]): Sync {
   const rollout = yield* revise(deployment, replicaSets, true)
   const current = rollout.current!
-  const size = sizeOf(current) > replicasOf(deployment) ? replicasOf(deployment) : newSize(deployment, rollout.old, sizeOf(current))
+  const size = sizeOf(current) > replicasOf(deployment)
+    ? replicasOf(deployment)
+    : newSize(deployment, rollout.old, sizeOf(current))
   if (size !== sizeOf(current)) {
     const resized = yield* resize(rollout.deployment, current, size)
     return yield* updateRolloutStatus(rollout.deployment, [...rollout.old, resized], resized)

@@ -1,4 +1,7 @@
-/** Changing the number of pods that ReplicaSets are asked for. Models pkg/controller/deployment/sync.go (scale, scaleReplicaSet) */
+/**
+ * Changing the number of pods that ReplicaSets are asked for.
+ * Models pkg/controller/deployment/sync.go (scale, scaleReplicaSet)
+ */
 import type { Deployment, ReplicaSet } from '../../objects.ts'
 import type { Sync } from '../controller.ts'
 import type { Rollout } from './replicasets.ts'
@@ -24,9 +27,21 @@ export function* resize(deployment: Deployment, replicaSet: ReplicaSet, size: nu
   const annotations = { ...metadata.annotations, ...sizeAnnotations(deployment) }
   if (size === before && isEqual(annotations, metadata.annotations))
     return replicaSet
-  const changed = yield* send<ReplicaSet>(updating('replicasets', { ...replicaSet, metadata: { ...metadata, annotations }, spec: { ...spec, replicas: size } } as ReplicaSet))
-  if (size !== before)
-    yield* event(deployment, 'Normal', 'ScalingReplicaSet', `Scaled ${size > before ? 'up' : 'down'} replica set ${metadata.name} from ${before} to ${size}`)
+  const changed = yield* send<ReplicaSet>(
+    updating('replicasets', {
+      ...replicaSet,
+      metadata: { ...metadata, annotations },
+      spec: { ...spec, replicas: size },
+    } as ReplicaSet),
+  )
+  if (size !== before) {
+    yield* event(
+      deployment,
+      'Normal',
+      'ScalingReplicaSet',
+      `Scaled ${size > before ? 'up' : 'down'} replica set ${metadata.name} from ${before} to ${size}`,
+    )
+  }
   return changed
 }
 
@@ -42,7 +57,9 @@ export function isScaled(deployment: Deployment, replicaSets: readonly ReplicaSe
 function share(deployment: Deployment, replicaSet: ReplicaSet, toAdd: number, added: number): number {
   const size = sizeOf(replicaSet)
   const max = noted(replicaSet).max || deployment.status?.replicas || size
-  const part = replicasOf(deployment) === 0 ? -size : Math.round(size * (replicasOf(deployment) + limits(deployment).surge) / max) - size
+  const part = replicasOf(deployment) === 0
+    ? -size
+    : Math.round((size * (replicasOf(deployment) + limits(deployment).surge)) / max) - size
   return toAdd > 0 ? Math.min(part, toAdd - added) : Math.max(part, toAdd - added)
 }
 
@@ -72,7 +89,10 @@ export function* scale({ deployment, current, old, all }: Rollout): Sync {
       yield* resize(deployment, only, replicas)
     return
   }
-  const isSaturated = current && sizeOf(current) === replicas && noted(current).desired === replicas && current.status?.availableReplicas === replicas
+  const isSaturated = current
+    && sizeOf(current) === replicas
+    && noted(current).desired === replicas
+    && current.status?.availableReplicas === replicas
   if (isSaturated) {
     for (const each of old.filter(isInUse))
       yield* resize(deployment, each, 0)

@@ -12,7 +12,13 @@ import { limits, replicasOf } from './strategy.ts'
 export type Status = NonNullable<Deployment['status']>
 
 /** A condition that begins now. `time` in ms since 1970. */
-export function conditionNow(type: string, status: Condition['status'], reason: string, message: string, time: number): Condition {
+export function conditionNow(
+  type: string,
+  status: Condition['status'],
+  reason: string,
+  message: string,
+  time: number,
+): Condition {
   const at = timestamp(time)
   return { type, status, reason, message, lastUpdateTime: at, lastTransitionTime: at }
 }
@@ -24,7 +30,12 @@ function terminating(all: readonly ReplicaSet[]): { terminatingReplicas?: number
 }
 
 /** The counts, and whether enough pods are available. */
-function countedStatus(deployment: Deployment, all: readonly ReplicaSet[], current: ReplicaSet | undefined, time: number): Status {
+function countedStatus(
+  deployment: Deployment,
+  all: readonly ReplicaSet[],
+  current: ReplicaSet | undefined,
+  time: number,
+): Status {
   const available = total(all, ({ status }) => status?.availableReplicas)
   const counts = {
     replicas: total(all, ({ status }) => status?.replicas),
@@ -36,7 +47,13 @@ function countedStatus(deployment: Deployment, all: readonly ReplicaSet[], curre
   const enough = available >= replicasOf(deployment) - limits(deployment).unavailable
   const condition = enough
     ? conditionNow('Available', 'True', 'MinimumReplicasAvailable', 'Deployment has minimum availability.', time)
-    : conditionNow('Available', 'False', 'MinimumReplicasUnavailable', 'Deployment does not have minimum availability.', time)
+    : conditionNow(
+        'Available',
+        'False',
+        'MinimumReplicasUnavailable',
+        'Deployment does not have minimum availability.',
+        time,
+      )
   const { collisionCount, conditions } = deployment.status ?? {}
   return {
     observedGeneration: deployment.metadata.generation,
@@ -49,13 +66,18 @@ function countedStatus(deployment: Deployment, all: readonly ReplicaSet[], curre
 }
 
 /** Whether all pods are new and available, and none is left of before. */
-export function isComplete(deployment: Deployment, { replicas = 0, updatedReplicas = 0, availableReplicas = 0, observedGeneration = 0 }: Status): boolean {
-  return [replicas, updatedReplicas, availableReplicas].every(count => count === replicasOf(deployment)) && observedGeneration >= deployment.metadata.generation!
+export function isComplete(
+  deployment: Deployment,
+  { replicas = 0, updatedReplicas = 0, availableReplicas = 0, observedGeneration = 0 }: Status,
+): boolean {
+  return [replicas, updatedReplicas, availableReplicas].every(count => count === replicasOf(deployment))
+    && observedGeneration >= deployment.metadata.generation!
 }
 
 function hasProgressed({ status: before = {} }: Deployment, after: Status): boolean {
   const old = ({ replicas = 0, updatedReplicas = 0 }: Status) => replicas - updatedReplicas
-  const grew = (count: 'updatedReplicas' | 'readyReplicas' | 'availableReplicas') => (after[count] ?? 0) > (before[count] ?? 0)
+  const grew = (count: 'updatedReplicas' | 'readyReplicas' | 'availableReplicas') =>
+    (after[count] ?? 0) > (before[count] ?? 0)
   return grew('updatedReplicas') || old(after) < old(before) || grew('readyReplicas') || grew('availableReplicas')
 }
 
@@ -69,36 +91,69 @@ function progress(deployment: Deployment, status: Status, current: ReplicaSet | 
   if ((status.replicas ?? 0) === (status.updatedReplicas ?? 0) && before?.reason === 'NewReplicaSetAvailable')
     return conditions
   const subject = current ? `ReplicaSet "${current.metadata.name}"` : `Deployment "${deployment.metadata.name}"`
-  if (isComplete(deployment, status))
-    return withCondition(conditions, conditionNow('Progressing', 'True', 'NewReplicaSetAvailable', `${subject} has successfully progressed.`, time))
+  if (isComplete(deployment, status)) {
+    return withCondition(
+      conditions,
+      conditionNow('Progressing', 'True', 'NewReplicaSetAvailable', `${subject} has successfully progressed.`, time),
+    )
+  }
   if (hasProgressed(deployment, status)) {
     const condition = conditionNow('Progressing', 'True', 'ReplicaSetUpdated', `${subject} is progressing.`, time)
-    return [...withoutCondition(conditions, 'Progressing'), { ...condition, ...(before?.status === 'True' && { lastTransitionTime: before.lastTransitionTime }) }]
+    return [
+      ...withoutCondition(conditions, 'Progressing'),
+      { ...condition, ...(before?.status === 'True' && { lastTransitionTime: before.lastTransitionTime }) },
+    ]
   }
-  const isLate = before && before.reason !== 'NewReplicaSetAvailable' && Date.parse(before.lastUpdateTime!) + progressDeadlineSeconds * 1000 < time
+  const isLate = before
+    && before.reason !== 'NewReplicaSetAvailable'
+    && Date.parse(before.lastUpdateTime!) + progressDeadlineSeconds * 1000 < time
   return isLate
-    ? withCondition(conditions, conditionNow('Progressing', 'False', 'ProgressDeadlineExceeded', `${subject} has timed out progressing.`, time))
+    ? withCondition(
+        conditions,
+        conditionNow('Progressing', 'False', 'ProgressDeadlineExceeded', `${subject} has timed out progressing.`, time),
+      )
     : conditions
 }
 
 /** What keeps a ReplicaSet from making its pods, the new one's before that of others. */
-function failures(conditions: readonly Condition[], all: readonly ReplicaSet[], current: ReplicaSet | undefined): Condition[] {
-  const failure = [...current ? [current] : [], ...all].map(({ status }) => conditionOf(status?.conditions, 'ReplicaFailure')).find(Boolean)
-  return failure ? withCondition(conditions, { ...failure, lastUpdateTime: failure.lastTransitionTime }) : withoutCondition(conditions, 'ReplicaFailure')
+function failures(
+  conditions: readonly Condition[],
+  all: readonly ReplicaSet[],
+  current: ReplicaSet | undefined,
+): Condition[] {
+  const failure = [...(current ? [current] : []), ...all]
+    .map(({ status }) => conditionOf(status?.conditions, 'ReplicaFailure'))
+    .find(Boolean)
+  return failure
+    ? withCondition(conditions, { ...failure, lastUpdateTime: failure.lastTransitionTime })
+    : withoutCondition(conditions, 'ReplicaFailure')
 }
 
 /** A rollout that stands still is looked at again when its time is over. */
 function* awaitDeadline(deployment: Deployment, status: Status, time: number): Sync {
   const condition = conditionOf(status.conditions, 'Progressing')
   const { progressDeadlineSeconds } = deployment.spec
-  if (!condition || progressDeadlineSeconds === undefined || condition.reason === 'ProgressDeadlineExceeded' || isComplete(deployment, status))
+  if (
+    !condition
+    || progressDeadlineSeconds === undefined
+    || condition.reason === 'ProgressDeadlineExceeded'
+    || isComplete(deployment, status)
+  ) {
     return
+  }
   const left = Date.parse(condition.lastUpdateTime!) + progressDeadlineSeconds * 1000 - time
   yield* again(keyOf(deployment), Math.max(0, left) + 1000)
 }
 
-/** Writes the status if it says something new. @throws RequestError when it is refused: the Deployment has changed meanwhile */
-export function* updateRolloutStatus(deployment: Deployment, all: readonly ReplicaSet[], current: ReplicaSet | undefined): Sync {
+/**
+ * Writes the status if it says something new.
+ * @throws RequestError when it is refused: the Deployment has changed meanwhile
+ */
+export function* updateRolloutStatus(
+  deployment: Deployment,
+  all: readonly ReplicaSet[],
+  current: ReplicaSet | undefined,
+): Sync {
   const time = yield* now()
   const counted = countedStatus(deployment, all, current, time)
   const status = { ...counted, conditions: failures(progress(deployment, counted, current, time), all, current) }
@@ -109,7 +164,11 @@ export function* updateRolloutStatus(deployment: Deployment, all: readonly Repli
 }
 
 /** The same without a word on progress: while it is scaled, paused or deleted. */
-export function* updateCountedStatus(deployment: Deployment, all: readonly ReplicaSet[], current: ReplicaSet | undefined): Sync {
+export function* updateCountedStatus(
+  deployment: Deployment,
+  all: readonly ReplicaSet[],
+  current: ReplicaSet | undefined,
+): Sync {
   const status = countedStatus(deployment, all, current, yield* now())
   if (!isEqual(status, deployment.status))
     yield* send(updating('deployments', { ...deployment, status } as Deployment, 'status'))

@@ -1,4 +1,7 @@
-/** How many pods a rollout may have too many or too few. Models ResolveFenceposts of pkg/controller/deployment/util/deployment_util.go */
+/**
+ * How many pods a rollout may have too many or too few.
+ * Models ResolveFenceposts of pkg/controller/deployment/util/deployment_util.go
+ */
 import type { Deployment } from '../../objects.ts'
 
 export const replicasOf = ({ spec: { replicas = 1 } }: Deployment): number => replicas

@@ -14,7 +14,8 @@ function fnv(bytes: Iterable<number>): number {
 const digits = '456789bcdf'
 
 /**
- * The very digits that upstream gives: a Deployment called web of plain nginx has the ReplicaSet web-5cc9cc9585 everywhere.
+ * The very digits that upstream gives:
+ * a Deployment called web of plain nginx has the ReplicaSet web-5cc9cc9585 everywhere.
  * `collisions` counts how often the name was taken.
  */
 export function templateHash(template: PodTemplateSpec, collisions?: number): string {

@@ -1,4 +1,7 @@
-/** Says how many pods a disruption budget lets go at the moment: evictions go by it. Models pkg/controller/disruption/disruption.go */
+/**
+ * Says how many pods a disruption budget lets go at the moment: evictions go by it.
+ * Models pkg/controller/disruption/disruption.go
+ */
 import type { Pod, PodDisruptionBudget, ReplicaSet } from '../../objects.ts'
 import type { Controller, Sync } from '../controller.ts'
 import { timestamp } from '../../apiserver/context.ts'
@@ -19,19 +22,26 @@ function* wantedOf(pods: readonly Pod[]): Sync<number> {
   const sizes = new Map<string, number>()
   for (const pod of pods) {
     const owner = controllerOf(pod)
-    const replicaSet = owner?.kind === 'ReplicaSet' ? yield* get<ReplicaSet>('replicasets', `${pod.metadata.namespace}/${owner.name}`) : undefined
+    const replicaSet = owner?.kind === 'ReplicaSet'
+      ? yield* get<ReplicaSet>('replicasets', `${pod.metadata.namespace}/${owner.name}`)
+      : undefined
     sizes.set(replicaSet?.metadata.uid ?? pod.metadata.uid!, replicaSet?.spec?.replicas ?? 1)
   }
   return [...sizes.values()].reduce((sum, size) => sum + size, 0)
 }
 
 /** How many pods there should be, and how many of them must stay healthy. */
-function* expectation({ spec = {} }: PodDisruptionBudget, pods: readonly Pod[]): Sync<{ expected: number, healthy: number }> {
+function* expectation(
+  { spec = {} }: PodDisruptionBudget,
+  pods: readonly Pod[],
+): Sync<{ expected: number, healthy: number }> {
   const { minAvailable, maxUnavailable } = spec
   if (typeof minAvailable === 'number')
     return { expected: pods.length, healthy: minAvailable }
   const expected = yield* wantedOf(pods)
-  const healthy = minAvailable === undefined ? expected - resolve(maxUnavailable ?? 1, expected, Math.ceil) : resolve(minAvailable, expected, Math.ceil)
+  const healthy = minAvailable === undefined
+    ? expected - resolve(maxUnavailable ?? 1, expected, Math.ceil)
+    : resolve(minAvailable, expected, Math.ceil)
   return { expected, healthy: Math.max(0, healthy) }
 }
 
@@ -41,20 +51,42 @@ function* sync(key: string): Sync {
     return
   const { metadata: { namespace, generation }, status } = budget
   const selector = labelSelector(budget.spec?.selector)
-  const pods = (yield* list<Pod>('pods', 'namespace', namespace)).filter(({ metadata }) => selectorMatches(selector, metadata.labels))
+  const pods = (yield* list<Pod>('pods', 'namespace', namespace)).filter(({ metadata }) =>
+    selectorMatches(selector, metadata.labels))
   if (!pods.length)
     yield* event(budget, 'Normal', 'NoPods', 'No matching pods found')
   const time = yield* now()
   const { expected, healthy } = yield* expectation(budget, pods)
   // Pods that the API server has let go and that aren't on their way out yet.
-  const leaving = Object.entries(status?.disruptedPods ?? {}).filter(([name, since]) => Date.parse(since) + evictionTime > time && pods.some(({ metadata }) => metadata.name === name && !metadata.deletionTimestamp))
+  const leaving = Object.entries(status?.disruptedPods ?? {}).filter(
+    ([name, since]) =>
+      Date.parse(since) + evictionTime > time
+      && pods.some(({ metadata }) => metadata.name === name && !metadata.deletionTimestamp),
+  )
   const disruptedPods = Object.fromEntries(leaving)
-  const currentHealthy = pods.filter(pod => isReady(pod) && !pod.metadata.deletionTimestamp && !disruptedPods[pod.metadata.name!]).length
+  const currentHealthy = pods.filter(
+    pod => isReady(pod) && !pod.metadata.deletionTimestamp && !disruptedPods[pod.metadata.name!],
+  ).length
   const allowed = expected > 0 ? Math.max(0, currentHealthy - healthy) : 0
   const before = conditionOf((status as { conditions?: [] } | undefined)?.conditions, 'DisruptionAllowed')
   const turn = allowed ? 'True' : 'False'
-  const condition = { type: 'DisruptionAllowed', status: turn, reason: allowed ? 'SufficientPods' : 'InsufficientPods', message: '', observedGeneration: generation, lastTransitionTime: before?.status === turn ? before.lastTransitionTime : timestamp(time) }
-  const next = { observedGeneration: generation, ...(leaving.length && { disruptedPods }), disruptionsAllowed: allowed, currentHealthy, desiredHealthy: healthy, expectedPods: expected, conditions: [condition] }
+  const condition = {
+    type: 'DisruptionAllowed',
+    status: turn,
+    reason: allowed ? 'SufficientPods' : 'InsufficientPods',
+    message: '',
+    observedGeneration: generation,
+    lastTransitionTime: before?.status === turn ? before.lastTransitionTime : timestamp(time),
+  }
+  const next = {
+    observedGeneration: generation,
+    ...(leaving.length && { disruptedPods }),
+    disruptionsAllowed: allowed,
+    currentHealthy,
+    desiredHealthy: healthy,
+    expectedPods: expected,
+    conditions: [condition],
+  }
   if (leaving.length)
     yield* again(key, evictionTime)
   if (!isEqual(next, status))
@@ -70,8 +102,15 @@ export const disruptionController: Controller = {
     if (resource !== 'pods')
       return []
     const versions = [before, object].filter(each => each !== undefined)
-    const budgets = listed<PodDisruptionBudget>(stores('poddisruptionbudgets'), 'namespace', versions[0]!.metadata.namespace)
-    return budgets.filter(({ spec }) => versions.some(({ metadata }) => selectorMatches(labelSelector(spec?.selector), metadata.labels))).map(keyOf)
+    const budgets = listed<PodDisruptionBudget>(
+      stores('poddisruptionbudgets'),
+      'namespace',
+      versions[0]!.metadata.namespace,
+    )
+    return budgets
+      .filter(({ spec }) =>
+        versions.some(({ metadata }) => selectorMatches(labelSelector(spec?.selector), metadata.labels)))
+      .map(keyOf)
   },
   sync,
 }

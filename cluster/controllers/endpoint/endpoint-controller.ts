@@ -1,4 +1,7 @@
-/** Keeps the older list of pods behind a Service, one object of its name. Models pkg/controller/endpoint/endpoints_controller.go */
+/**
+ * Keeps the older list of pods behind a Service, one object of its name.
+ * Models pkg/controller/endpoint/endpoints_controller.go
+ */
 import type { Endpoints, Pod, Service } from '../../objects.ts'
 import type { Controller, Sync } from '../controller.ts'
 import { creating, deleting, event, get, list, sendAll, updating } from '../controller.ts'
@@ -25,8 +28,15 @@ function offered(service: Service, pods: readonly Pod[]): Endpoints['subsets'] {
   return subsetsOf(behind.flatMap((pod) => {
     const { name, namespace, uid } = pod.metadata
     const ports = portsOf(service, pod)
-    const address = { ip: pod.status!.podIP!, ...hostnameOf(service, pod), nodeName: pod.spec.nodeName, targetRef: { kind: 'Pod', namespace, name, uid } }
-    return ports.length || (isHeadless && !service.spec?.ports?.length) ? [{ address, ready: always || isReady(pod), ports }] : []
+    const address = {
+      ip: pod.status!.podIP!,
+      ...hostnameOf(service, pod),
+      nodeName: pod.spec.nodeName,
+      targetRef: { kind: 'Pod', namespace, name, uid },
+    }
+    return ports.length || (isHeadless && !service.spec?.ports?.length)
+      ? [{ address, ready: always || isReady(pod), ports }]
+      : []
   }))
 }
 
@@ -40,17 +50,30 @@ function* sync(key: string): Sync {
   const pods = podsOf(service, yield* list<Pod>('pods', 'namespace', namespace))
   const time = yield* triggerTime(service, pods)
   const subsets = offered(service, pods)
-  const labels = { ...service.metadata.labels, ...(service.spec?.clusterIP === 'None' && { [headlessLabel]: '' }), [managerLabel]: 'endpoint-controller' }
+  const labels = {
+    ...service.metadata.labels,
+    ...(service.spec?.clusterIP === 'None' && { [headlessLabel]: '' }),
+    [managerLabel]: 'endpoint-controller',
+  }
   const before = yield* get<Endpoints>('endpoints', key)
   if (before && isEqual(before.subsets ?? [], subsets) && isEqual(before.metadata.labels, labels))
     return
-  const { subsets: _, ...rest }: Endpoints = before ?? { apiVersion: 'v1', kind: 'Endpoints', metadata: { name, namespace } }
-  const endpoints = withTriggerTime({ ...rest, metadata: { ...rest.metadata, labels }, ...(subsets?.length && { subsets }) }, time)
+  const { subsets: _, ...rest }: Endpoints = before ?? {
+    apiVersion: 'v1',
+    kind: 'Endpoints',
+    metadata: { name, namespace },
+  }
+  const endpoints = withTriggerTime(
+    { ...rest, metadata: { ...rest.metadata, labels }, ...(subsets?.length && { subsets }) },
+    time,
+  )
   const [outcome] = yield* sendAll([before ? updating('endpoints', endpoints) : creating('endpoints', endpoints)])
   const { error } = outcome!
   if (!error || error.causes.includes('NamespaceTerminating'))
     return
-  const [reason, what] = before ? ['FailedToUpdateEndpoint', 'update endpoint'] : ['FailedToCreateEndpoint', 'create endpoint for service']
+  const [reason, what] = before
+    ? ['FailedToUpdateEndpoint', 'update endpoint']
+    : ['FailedToCreateEndpoint', 'create endpoint for service']
   yield* event(endpoints, 'Warning', reason, `Failed to ${what} ${key}: ${error.message}`)
   throw error
 }

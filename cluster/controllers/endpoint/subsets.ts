@@ -6,7 +6,10 @@ export interface Offer { address: EndpointAddress, ready: boolean, ports: Endpoi
 
 function inOrder(offers: readonly Offer[], ready: boolean): EndpointAddress[] {
   const order = ({ ip, targetRef }: EndpointAddress) => `${ip} ${targetRef?.uid}`
-  return offers.filter(offer => offer.ready === ready).map(({ address }) => address).sort((a, b) => order(a) < order(b) ? -1 : 1)
+  return offers
+    .filter(offer => offer.ready === ready)
+    .map(({ address }) => address)
+    .sort((a, b) => (order(a) < order(b) ? -1 : 1))
 }
 
 /** First who offers each port, then which ports are offered by the same addresses. */
@@ -27,6 +30,10 @@ export function subsetsOf(offers: readonly Offer[]): EndpointSubset[] {
   }
   return [...byAddresses.values()].map(({ offers, ports }) => {
     const [addresses, notReadyAddresses] = [inOrder(offers, true), inOrder(offers, false)]
-    return { ...(addresses.length && { addresses }), ...(notReadyAddresses.length && { notReadyAddresses }), ...(ports.length && { ports }) }
+    return {
+      ...(addresses.length && { addresses }),
+      ...(notReadyAddresses.length && { notReadyAddresses }),
+      ...(ports.length && { ports }),
+    }
   })
 }

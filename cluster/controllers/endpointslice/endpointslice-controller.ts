@@ -47,7 +47,10 @@ function* groupsOf(service: Service, pods: readonly Pod[]): Sync<{ groups: Group
       continue
     }
     const { ports, endpoint } = endpointOf(service, pod, nodes[index])
-    const group = groups[ports.map(({ name, port, protocol }) => `${name} ${port} ${protocol}`).join()] ??= { ports, endpoints: [] }
+    const group = (groups[ports.map(({ name, port, protocol }) => `${name} ${port} ${protocol}`).join()] ??= {
+      ports,
+      endpoints: [],
+    })
     group.endpoints.push(endpoint)
   }
   return { groups: Object.values(groups), lost }
@@ -65,7 +68,9 @@ function* sync(key: string): Sync {
   if (!hasPods(service))
     return
   const pods = podsOf(service, yield* list<Pod>('pods', 'namespace', namespace))
-  const slices = (yield* list<EndpointSlice>('endpointslices', 'namespace', namespace)).filter(slice => isManaged(slice, name!) && !slice.metadata.deletionTimestamp)
+  const slices = (yield* list<EndpointSlice>('endpointslices', 'namespace', namespace)).filter(
+    slice => isManaged(slice, name!) && !slice.metadata.deletionTimestamp,
+  )
   const time = yield* triggerTime(service, pods)
   const { groups, lost } = yield* groupsOf(service, pods.filter(hasAddress))
   const own = slices.filter(slice => controllerOf(slice)?.uid === uid)
@@ -76,7 +81,9 @@ function* sync(key: string): Sync {
     ...update.map(slice => updating('endpointslices', withTriggerTime(slice, time))),
     ...[...remove, ...foreign].map(slice => deleting('endpointslices', slice)),
   ])
-  const failure = outcomes.find(({ error }) => error && error.status !== 404 && !error.causes.includes('NamespaceTerminating'))
+  const failure = outcomes.find(
+    ({ error }) => error && error.status !== 404 && !error.causes.includes('NamespaceTerminating'),
+  )
   if (failure)
     throw failure.error
   if (lost.length)
@@ -92,7 +99,9 @@ export const endpointSliceController: Controller = {
     if (change.resource === 'pods')
       return servicesOf(change, stores)
     const { metadata: { labels, namespace } } = (change.object ?? change.before)!
-    return change.resource === 'endpointslices' && labels?.[managerLabel] === managedBy ? [`${namespace}/${labels[serviceLabel]}`] : []
+    return change.resource === 'endpointslices' && labels?.[managerLabel] === managedBy
+      ? [`${namespace}/${labels[serviceLabel]}`]
+      : []
   },
   sync,
   retries: { first: 1000, most: 1_000_000 },

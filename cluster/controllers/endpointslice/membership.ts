@@ -1,4 +1,7 @@
-/** Which pods are behind a Service, and when that may have changed. Models staging/src/k8s.io/endpointslice/util/controller_utils.go */
+/**
+ * Which pods are behind a Service, and when that may have changed.
+ * Models staging/src/k8s.io/endpointslice/util/controller_utils.go
+ */
 import type { Change } from '../../informer/informer.ts'
 import type { EndpointPort, Pod, Service } from '../../objects.ts'
 import type { Stores } from '../controller.ts'
@@ -21,7 +24,15 @@ export function podsOf(service: Service, pods: readonly Pod[]): Pod[] {
 
 /** What a Service's endpoints say of a pod, as a text. */
 function traits(pod: Pod | undefined): string {
-  return pod ? JSON.stringify([isReady(pod), isFinished(pod), !!pod.metadata.deletionTimestamp, pod.status?.podIP, pod.metadata.labels]) : ''
+  return pod
+    ? JSON.stringify([
+        isReady(pod),
+        isFinished(pod),
+        !!pod.metadata.deletionTimestamp,
+        pod.status?.podIP,
+        pod.metadata.labels,
+      ])
+    : ''
 }
 
 /** The keys of the Services that a changed pod concerns. */
@@ -35,10 +46,17 @@ export function servicesOf({ before, object }: Change, stores: Stores): string[]
 
 export const hasAddress = (pod: Pod): boolean => !isFinished(pod) && pod.status?.podIP !== undefined
 
-/** A pod's ports for a Service: a target port may be the name of one of its containers' ports. One that it hasn't is left out. */
+/**
+ * A pod's ports for a Service: a target port may be the name of one of its containers' ports.
+ * One that it hasn't is left out.
+ */
 export function portsOf({ spec }: Service, pod: Pod): EndpointPort[] {
   return (spec?.ports ?? []).flatMap(({ name, protocol = 'TCP', port, targetPort = port }) => {
-    const named = () => pod.spec.containers.flatMap(({ ports = [] }) => ports).find(each => each.name === targetPort && (each.protocol ?? 'TCP') === protocol)?.containerPort
+    const named = () =>
+      pod.spec.containers
+        .flatMap(({ ports = [] }) => ports)
+        .find(each => each.name === targetPort && (each.protocol ?? 'TCP') === protocol)
+        ?.containerPort
     const number = typeof targetPort === 'number' ? targetPort : named()
     return number === undefined ? [] : [{ ...(name && { name }), port: number, protocol }]
   })

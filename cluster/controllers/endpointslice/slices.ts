@@ -1,4 +1,6 @@
-/** Sharing out endpoints to slices with as few writes as possible. Models staging/src/k8s.io/endpointslice/reconciler.go */
+/**
+ * Sharing out endpoints to slices with as few writes as possible. Models staging/src/k8s.io/endpointslice/reconciler.go
+ */
 import type { Endpoint, EndpointPort, EndpointSlice, Labels, Service } from '../../objects.ts'
 import { isEqual } from '../equal.ts'
 import { controllerReference } from '../owners.ts'
@@ -17,7 +19,12 @@ export interface Plan { create: EndpointSlice[], update: EndpointSlice[], remove
 
 /** The labels of a Service's slices: its own, and those by which the slices are found. */
 function labelsOf({ metadata, spec }: Service): Labels {
-  return { ...metadata.labels, ...(spec?.clusterIP === 'None' && { [headlessLabel]: '' }), [managerLabel]: managedBy, [serviceLabel]: metadata.name! }
+  return {
+    ...metadata.labels,
+    ...(spec?.clusterIP === 'None' && { [headlessLabel]: '' }),
+    [managerLabel]: managedBy,
+    [serviceLabel]: metadata.name!,
+  }
 }
 
 function newSlice(service: Service, ports: EndpointPort[] | null): EndpointSlice {
@@ -25,7 +32,12 @@ function newSlice(service: Service, ports: EndpointPort[] | null): EndpointSlice
   return {
     apiVersion: 'discovery.k8s.io/v1',
     kind: 'EndpointSlice',
-    metadata: { generateName: `${name}-`, namespace, labels: labelsOf(service), ownerReferences: [controllerReference({ ...service, apiVersion: 'v1', kind: 'Service' })] },
+    metadata: {
+      generateName: `${name}-`,
+      namespace,
+      labels: labelsOf(service),
+      ownerReferences: [controllerReference({ ...service, apiVersion: 'v1', kind: 'Service' })],
+    },
     addressType: (service.spec?.ipFamilies as string[] | undefined)?.[0] === 'IPv6' ? 'IPv6' : 'IPv4',
     endpoints: null,
     ports,
@@ -33,7 +45,9 @@ function newSlice(service: Service, ports: EndpointPort[] | null): EndpointSlice
 }
 
 const podOf = ({ targetRef, addresses }: Endpoint) => `${targetRef?.uid ?? targetRef?.name} ${addresses[0]}`
-const portsKey = (ports: EndpointPort[] | null | undefined) => JSON.stringify((ports ?? []).map(({ name = '', port, protocol }) => [name, port, protocol]).sort())
+function portsKey(ports: EndpointPort[] | null | undefined) {
+  return JSON.stringify((ports ?? []).map(({ name = '', port, protocol }) => [name, port, protocol]).sort())
+}
 const lengthOf = ({ endpoints }: EndpointSlice) => endpoints?.length ?? 0
 
 /** Puts endpoints into a slice as far as there is room, taking them from the list. */
@@ -57,7 +71,8 @@ function planGroup(service: Service, { ports, endpoints }: Group, slices: readon
       wanted.delete(podOf(endpoint))
       return now ? [now] : []
     })
-    const isSame = kept.length === lengthOf(slice) && kept.every((endpoint, index) => isEqual(endpoint, slice.endpoints![index]))
+    const isSame
+      = kept.length === lengthOf(slice) && kept.every((endpoint, index) => isEqual(endpoint, slice.endpoints![index]))
     if (kept.length === 0)
       plan.remove.push(slice)
     else if (isSame && isEqual(labels, slice.metadata.labels))
@@ -67,7 +82,9 @@ function planGroup(service: Service, { ports, endpoints }: Group, slices: readon
   }
   const left = [...wanted.values()]
   // New ones go to slices that are written anyway, the fullest first.
-  plan.update = plan.update.sort((a, b) => lengthOf(b) - lengthOf(a)).map(slice => left.length ? filled(slice, left) : slice)
+  plan.update = plan.update
+    .sort((a, b) => lengthOf(b) - lengthOf(a))
+    .map(slice => (left.length ? filled(slice, left) : slice))
   const withRoom = left.length ? roomiest(unchanged, left.length) : undefined
   if (withRoom)
     plan.update.push(filled(withRoom, left))
@@ -92,8 +109,14 @@ export function planSlices(service: Service, groups: readonly Group[], slices: r
   if (remove.length === slices.length && !create.length) {
     const empty = newSlice(service, null)
     const [only] = remove
-    if (remove.length === 1 && !lengthOf(only!) && !only!.ports?.length && isEqual(only!.metadata.labels, empty.metadata.labels))
+    if (
+      remove.length === 1
+      && !lengthOf(only!)
+      && !only!.ports?.length
+      && isEqual(only!.metadata.labels, empty.metadata.labels)
+    ) {
       return { create, update, remove: [] }
+    }
     create.push(empty)
   }
   // Rather than to delete one slice and create another, one is written over.

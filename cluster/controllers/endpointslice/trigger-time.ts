@@ -1,4 +1,7 @@
-/** When that happened which changes a Service's endpoints. Models staging/src/k8s.io/endpointslice/util/trigger_time_tracker.go */
+/**
+ * When that happened which changes a Service's endpoints.
+ * Models staging/src/k8s.io/endpointslice/util/trigger_time_tracker.go
+ */
 import type { KubernetesObject, Pod, Service } from '../../objects.ts'
 import type { Sync } from '../controller.ts'
 import { keyOf } from '../../informer/store.ts'

@@ -1,4 +1,7 @@
-/** The two finalizers by which a deletion waits for the dependents, and how they go. Models pkg/controller/garbagecollector/{operations,patch}.go */
+/**
+ * The two finalizers by which a deletion waits for the dependents, and how they go.
+ * Models pkg/controller/garbagecollector/{operations,patch}.go
+ */
 import type { KubernetesObject } from '../../objects.ts'
 import type { Sync } from '../controller.ts'
 import { getting, patching, sendAll } from '../controller.ts'
@@ -7,11 +10,17 @@ export const foreground = 'foregroundDeletion'
 export const orphan = 'orphan'
 
 /** Whether the object is on its way out and waits for this finalizer. */
-export function waitsFor({ metadata: { deletionTimestamp, finalizers = [] } }: KubernetesObject, finalizer: string): boolean {
+export function waitsFor(
+  { metadata: { deletionTimestamp, finalizers = [] } }: KubernetesObject,
+  finalizer: string,
+): boolean {
   return deletionTimestamp !== undefined && finalizers.includes(finalizer)
 }
 
-/** Takes a finalizer out of an object, of the newest version if it has changed. @throws RequestError when it is refused */
+/**
+ * Takes a finalizer out of an object, of the newest version if it has changed.
+ * @throws RequestError when it is refused
+ */
 export function* removeFinalizer(resource: string, object: KubernetesObject, finalizer: string): Sync {
   for (let version = object, tries = 0; ; tries++) {
     const { finalizers = [], resourceVersion, uid } = version.metadata

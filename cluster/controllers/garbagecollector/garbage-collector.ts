@@ -45,7 +45,9 @@ function* dependentsOf({ metadata: { uid } }: KubernetesObject): Sync<Dependent[
 }
 
 const itemOf = ({ resource, object }: Dependent) => `${resource} ${keyOf(object)}`
-const ownerKey = ({ kind, name }: OwnerReference, namespace: string | undefined) => keyOf({ metadata: { name, namespace: clusterWide.has(kind) ? undefined : namespace } })
+function ownerKey({ kind, name }: OwnerReference, namespace: string | undefined) {
+  return keyOf({ metadata: { name, namespace: clusterWide.has(kind) ? undefined : namespace } })
+}
 
 /** The owner as the caches know it, or as the API server does if they don't; undefined: there is none of that uid. */
 function* ownerOf(reference: OwnerReference, namespace: string | undefined): Sync<KubernetesObject | undefined> {
@@ -58,7 +60,11 @@ function* ownerOf(reference: OwnerReference, namespace: string | undefined): Syn
   const absent = (yield* recall<string[]>('absent')) ?? []
   if (absent.includes(uid))
     return undefined
-  const [outcome] = yield* sendAll<KubernetesObject>([getting(resource ?? `${kind.toLowerCase()}s`, { metadata: { name, namespace: clusterWide.has(kind) ? undefined : namespace } })])
+  const [outcome] = yield* sendAll<KubernetesObject>([
+    getting(resource ?? `${kind.toLowerCase()}s`, {
+      metadata: { name, namespace: clusterWide.has(kind) ? undefined : namespace },
+    }),
+  ])
   if (outcome!.error && outcome!.error.status !== 404)
     throw outcome!.error
   if (outcome!.object?.metadata.uid === uid)
@@ -70,7 +76,8 @@ function* ownerOf(reference: OwnerReference, namespace: string | undefined): Syn
 /** An owner that waits for its dependents: when none that blocks it is left, the finalizer goes. */
 function* awaitDependents(resource: string, object: KubernetesObject): Sync {
   const { uid } = object.metadata
-  const blocking = (yield* dependentsOf(object)).filter(each => each.object.metadata.ownerReferences!.some(owner => owner.uid === uid && owner.blockOwnerDeletion))
+  const blocking = (yield* dependentsOf(object)).filter(each =>
+    each.object.metadata.ownerReferences!.some(owner => owner.uid === uid && owner.blockOwnerDeletion))
   if (!blocking.length)
     return yield* removeFinalizer(resource, object, foreground)
   for (const each of blocking.filter(({ object: { metadata } }) => !metadata.deletionTimestamp))
@@ -80,7 +87,12 @@ function* awaitDependents(resource: string, object: KubernetesObject): Sync {
 function* releaseDependents(resource: string, object: KubernetesObject): Sync {
   const { uid } = object.metadata
   const dependents = yield* dependentsOf(object)
-  const outcomes = yield* sendAll(dependents.map(each => patching(each.resource, each.object, { metadata: { uid: each.object.metadata.uid, ownerReferences: [{ $patch: 'delete', uid }] } })))
+  const outcomes = yield* sendAll(
+    dependents.map(each =>
+      patching(each.resource, each.object, {
+        metadata: { uid: each.object.metadata.uid, ownerReferences: [{ $patch: 'delete', uid }] },
+      })),
+  )
   const failure = outcomes.find(({ error }) => error && error.status !== 404)
   if (failure)
     throw failure.error
@@ -104,13 +116,17 @@ function* attemptToDelete(resource: string, known: KubernetesObject): Sync {
   if (!owners.length || solid.length === owners.length)
     return
   if (solid.length) {
-    const removed = owners.filter(each => !solid.includes(each)).map(({ reference }) => ({ $patch: 'delete', uid: reference.uid }))
+    const removed = owners
+      .filter(each => !solid.includes(each))
+      .map(({ reference }) => ({ $patch: 'delete', uid: reference.uid }))
     yield* sendAll([patching(resource, object, { metadata: { uid, ownerReferences: removed } })])
     return
   }
   const inForeground = finalizers.includes(foreground) || (isAwaited && (yield* dependentsOf(object)).length > 0)
   const propagationPolicy = finalizers.includes(orphan) ? 'Orphan' : inForeground ? 'Foreground' : 'Background'
-  const [{ error } = {}] = yield* sendAll([deleting(resource, object, { preconditions: { uid, resourceVersion }, propagationPolicy })])
+  const [{ error } = {}] = yield* sendAll([
+    deleting(resource, object, { preconditions: { uid, resourceVersion }, propagationPolicy }),
+  ])
   if (error && error.status !== 404)
     throw error
 }

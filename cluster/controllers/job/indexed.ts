@@ -27,18 +27,30 @@ function indexText(indexes: Iterable<number>): string {
     else
       parts.push([index, index])
   }
-  return parts.map(([first, last]) => first === last ? String(first) : last === first + 1 ? `${first},${last}` : `${first}-${last}`).join(',')
+  return parts
+    .map(([first, last]) =>
+      first === last ? String(first) : last === first + 1 ? `${first},${last}` : `${first}-${last}`)
+    .join(',')
 }
 
 /** The indexes that are done, with those of some pods that have succeeded: how many, and as the status says them. */
-export function completedWith({ completedIndexes = '' }: NonNullable<Job['status']>, pods: readonly Pod[]): { succeeded: number, completedIndexes?: string } {
+export function completedWith(
+  { completedIndexes = '' }: NonNullable<Job['status']>,
+  pods: readonly Pod[],
+): { succeeded: number, completedIndexes?: string } {
   const done = readIndexes(completedIndexes)
   pods.forEach(pod => done.add(indexOf(pod)))
   return { succeeded: done.size, ...(done.size && { completedIndexes: indexText(done) }) }
 }
 
 /** The pods that are missing, `count` at most: those of the lowest indexes that are neither done nor at work. */
-export function missingPods(job: Job, { completedIndexes = '' }: NonNullable<Job['status']>, pods: readonly Pod[], template: PodTemplateSpec, count: number): Pod[] {
+export function missingPods(
+  job: Job,
+  { completedIndexes = '' }: NonNullable<Job['status']>,
+  pods: readonly Pod[],
+  template: PodTemplateSpec,
+  count: number,
+): Pod[] {
   const taken = readIndexes(completedIndexes)
   pods.filter(isActive).forEach(pod => taken.add(indexOf(pod)))
   const free = Array.from({ length: job.spec.completions ?? 0 }, (_, index) => index).filter(index => !taken.has(index))
@@ -46,12 +58,27 @@ export function missingPods(job: Job, { completedIndexes = '' }: NonNullable<Job
     const pod = podFrom(job, template)
     const { labels, annotations } = pod.metadata
     const name = `${job.metadata.name}-${index}`
-    const variable = { name: 'JOB_COMPLETION_INDEX', valueFrom: { fieldRef: { fieldPath: `metadata.labels['${label}']` } } }
-    const withIndex = (containers: Pod['spec']['containers'] = []) => containers.map(each => each.env?.some(({ name }) => name === variable.name) ? each : { ...each, env: [...each.env ?? [], variable] })
+    const variable = {
+      name: 'JOB_COMPLETION_INDEX',
+      valueFrom: { fieldRef: { fieldPath: `metadata.labels['${label}']` } },
+    }
+    const withIndex = (containers: Pod['spec']['containers'] = []) =>
+      containers.map(each =>
+        each.env?.some(({ name }) => name === variable.name) ? each : { ...each, env: [...(each.env ?? []), variable] })
     return {
       ...pod,
-      metadata: { ...pod.metadata, generateName: `${name}-`, labels: { ...labels, [label]: String(index) }, annotations: { ...annotations, [label]: String(index) } },
-      spec: { ...pod.spec, hostname: name, containers: withIndex(pod.spec.containers), ...(pod.spec.initContainers && { initContainers: withIndex(pod.spec.initContainers) }) },
+      metadata: {
+        ...pod.metadata,
+        generateName: `${name}-`,
+        labels: { ...labels, [label]: String(index) },
+        annotations: { ...annotations, [label]: String(index) },
+      },
+      spec: {
+        ...pod.spec,
+        hostname: name,
+        containers: withIndex(pod.spec.containers),
+        ...(pod.spec.initContainers && { initContainers: withIndex(pod.spec.initContainers) }),
+      },
     }
   })
 }

@@ -1,4 +1,6 @@
-/** Runs pods until enough of them have succeeded, or too many have failed. Models pkg/controller/job/job_controller.go */
+/**
+ * Runs pods until enough of them have succeeded, or too many have failed. Models pkg/controller/job/job_controller.go
+ */
 import type { Job, Pod } from '../../objects.ts'
 import type { Controller, Sync } from '../controller.ts'
 import type { End } from './end.ts'
@@ -17,7 +19,11 @@ import { countEnded, release, trackingFinalizer } from './tracking.ts'
 /** A Job says first what it will come to, and then that it has: when no pod of it runs any more. */
 const announced = { Complete: 'SuccessCriteriaMet', Failed: 'FailureTarget' } as const
 
-const isOver = ({ status }: Job): boolean => !!status?.conditions?.some(({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True')
+function isOver({ status }: Job): boolean {
+  return !!status?.conditions?.some(
+    ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
+  )
+}
 
 function* deleteAll(job: Job, pods: readonly Pod[]): Sync {
   const outcomes = yield* sendAll(pods.map(pod => deleting('pods', pod)))
@@ -31,9 +37,17 @@ function* deleteAll(job: Job, pods: readonly Pod[]): Sync {
 function* manage(key: string, job: Job, status: Status, active: readonly Pod[], pods: readonly Pod[]): Sync {
   const { parallelism = 1, completions, podReplacementPolicy, template } = job.spec
   const { succeeded = 0 } = status
-  const open = completions === undefined ? (succeeded ? active.length : parallelism) : Math.min(completions - succeeded, parallelism)
-  if (active.length > open)
-    return yield* deleteAll(job, [...active].sort((a, b) => Number(isReady(a)) - Number(isReady(b))).slice(0, active.length - open))
+  const open = completions === undefined
+    ? succeeded
+      ? active.length
+      : parallelism
+    : Math.min(completions - succeeded, parallelism)
+  if (active.length > open) {
+    return yield* deleteAll(
+      job,
+      [...active].sort((a, b) => Number(isReady(a)) - Number(isReady(b))).slice(0, active.length - open),
+    )
+  }
   const leaving = podReplacementPolicy === 'Failed' ? pods.filter(isTerminating).length : 0
   const missing = open - active.length - leaving
   if (missing <= 0)
@@ -42,27 +56,47 @@ function* manage(key: string, job: Job, status: Status, active: readonly Pod[], 
   if (wait > 0)
     return yield* again(key, wait)
   const tracked = { ...template, metadata: { ...template.metadata, finalizers: [trackingFinalizer] } }
-  const error = yield* isIndexed(job) ? createInBatches(job, missingPods(job, status, pods, tracked, missing)) : createPods(job, tracked, missing)
+  const error = yield* isIndexed(job)
+    ? createInBatches(job, missingPods(job, status, pods, tracked, missing))
+    : createPods(job, tracked, missing)
   if (error)
     throw error
 }
 
 function* writeStatus(job: Job, before: Job, status: Status): Sync {
-  const counted = Object.fromEntries(Object.entries(status).filter(([name, value]) => value !== 0 || name === 'ready' || name === 'terminating'))
+  const counted = Object.fromEntries(
+    Object.entries(status).filter(([name, value]) => value !== 0 || name === 'ready' || name === 'terminating'),
+  )
   if (!isEqual(counted, before.status))
     yield* send(updating('jobs', { ...job, status: counted } as Job, 'status'))
 }
 
 /** Takes the Job to its end: its pods first. */
-function* finish(job: Job, before: Job, status: Status, { type, reason, message }: End, pods: readonly Pod[], time: string): Sync {
+function* finish(
+  job: Job,
+  before: Job,
+  status: Status,
+  { type, reason, message }: End,
+  pods: readonly Pod[],
+  time: string,
+): Sync {
   const active = pods.filter(isActive)
   yield* deleteAll(job, active)
   const condition = { status: 'True' as const, reason, message, lastProbeTime: time, lastTransitionTime: time }
   const conditions = withCondition(status.conditions, { type: announced[type], ...condition })
   if (active.length || pods.some(isTerminating))
     return yield* writeStatus(job, before, { ...status, active: 0, ready: 0, conditions })
-  yield* writeStatus(job, before, { ...status, active: 0, ready: 0, terminating: 0, conditions: withCondition(conditions, { type, ...condition }), ...(type === 'Complete' && { completionTime: time }) })
-  yield* type === 'Complete' ? event(job, 'Normal', 'Completed', 'Job completed') : event(job, 'Warning', reason, message)
+  yield* writeStatus(job, before, {
+    ...status,
+    active: 0,
+    ready: 0,
+    terminating: 0,
+    conditions: withCondition(conditions, { type, ...condition }),
+    ...(type === 'Complete' && { completionTime: time }),
+  })
+  yield* type === 'Complete'
+    ? event(job, 'Normal', 'Completed', 'Job completed')
+    : event(job, 'Warning', reason, message)
 }
 
 /** Stops all pods of a Job that is to wait, and starts its clock anew when it goes on. */
@@ -73,7 +107,14 @@ function* suspend(job: Job, status: Status, time: string): Sync<Status> {
   const [reason, message] = isWanted ? ['JobSuspended', 'Job suspended'] : ['JobResumed', 'Job resumed']
   yield* event(job, 'Normal', isWanted ? 'Suspended' : 'Resumed', message)
   const { startTime: _, ...rest } = status
-  const conditions = withCondition(status.conditions, { type: 'Suspended', status: isWanted ? 'True' : 'False', reason, message, lastProbeTime: time, lastTransitionTime: time })
+  const conditions = withCondition(status.conditions, {
+    type: 'Suspended',
+    status: isWanted ? 'True' : 'False',
+    reason,
+    message,
+    lastProbeTime: time,
+    lastTransitionTime: time,
+  })
   return { ...rest, ...(!isWanted && { startTime: time }), conditions }
 }
 
@@ -98,9 +139,23 @@ function* sync(key: string): Sync {
   const active = pods.filter(isActive)
   const time = yield* now()
   const start = known.spec.suspend ? {} : { startTime: job.status?.startTime ?? timestamp(time) }
-  const status = yield* suspend(job, { ...job.status, ...start, active: active.length, ready: active.filter(isReady).length, terminating: pods.filter(isTerminating).length }, timestamp(time))
-  const told = Object.entries(announced).map(([type, target]) => ({ type: type as End['type'], condition: conditionOf(status.conditions, target) })).find(({ condition }) => condition?.status === 'True')
-  const end = told ? { type: told.type, reason: told.condition!.reason!, message: told.condition!.message! } : endOf(job, status, active, time)
+  const status = yield* suspend(
+    job,
+    {
+      ...job.status,
+      ...start,
+      active: active.length,
+      ready: active.filter(isReady).length,
+      terminating: pods.filter(isTerminating).length,
+    },
+    timestamp(time),
+  )
+  const told = Object.entries(announced)
+    .map(([type, target]) => ({ type: type as End['type'], condition: conditionOf(status.conditions, target) }))
+    .find(({ condition }) => condition?.status === 'True')
+  const end = told
+    ? { type: told.type, reason: told.condition!.reason!, message: told.condition!.message! }
+    : endOf(job, status, active, time)
   if (end)
     return yield* finish(job, known, status, end, pods, timestamp(time))
   yield* known.spec.suspend ? deleteAll(job, active) : manage(key, job, status, active, pods)

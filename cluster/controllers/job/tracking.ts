@@ -20,7 +20,23 @@ function hasFailed({ status, metadata }: Pod): boolean {
 
 /** Lets pods go. @throws RequestError for what is refused; what is gone is no matter */
 export function* release(pods: readonly Pod[]): Sync {
-  const outcomes = yield* sendAll(pods.filter(isHeld).map(pod => patching('pods', pod, { metadata: { uid: pod.metadata.uid, finalizers: pod.metadata.finalizers!.filter(each => each !== trackingFinalizer) } }, '', 'merge-patch')))
+  const outcomes = yield* sendAll(
+    pods
+      .filter(isHeld)
+      .map(pod =>
+        patching(
+          'pods',
+          pod,
+          {
+            metadata: {
+              uid: pod.metadata.uid,
+              finalizers: pod.metadata.finalizers!.filter(each => each !== trackingFinalizer),
+            },
+          },
+          '',
+          'merge-patch',
+        )),
+  )
   const refused = outcomes.find(({ error }) => error && error.status !== 404)
   if (refused)
     throw refused.error
@@ -28,7 +44,10 @@ export function* release(pods: readonly Pod[]): Sync {
 
 export type Status = NonNullable<Job['status']>
 
-/** Notes who has ended, lets them go, and gives the status with their numbers, as it is written. @throws RequestError */
+/**
+ * Notes who has ended, lets them go, and gives the status with their numbers, as it is written.
+ * @throws RequestError
+ */
 export function* countEnded(job: Job, pods: readonly Pod[]): Sync<Job> {
   const held = pods.filter(pod => isHeld(pod) && (isFinished(pod) || pod.metadata.deletionTimestamp))
   const { uncountedTerminatedPods: { succeeded = [], failed = [] } = {}, ...status } = job.status ?? {}
@@ -41,9 +60,18 @@ export function* countEnded(job: Job, pods: readonly Pod[]): Sync<Job> {
   }
   if (!uncounted.succeeded.length && !uncounted.failed.length)
     return job
-  const noted = news.length ? yield* send<Job>(updating('jobs', { ...job, status: { ...status, uncountedTerminatedPods: uncounted } } as Job, 'status')) : job
+  const noted = news.length
+    ? yield* send<Job>(
+      updating('jobs', { ...job, status: { ...status, uncountedTerminatedPods: uncounted } } as Job, 'status'),
+    )
+    : job
   yield* release(held)
   // Of an index only one pod counts.
-  const done = isIndexed(job) ? completedWith(status, pods.filter(({ metadata }) => uncounted.succeeded.includes(metadata.uid!))) : { succeeded: (status.succeeded ?? 0) + uncounted.succeeded.length }
+  const done = isIndexed(job)
+    ? completedWith(
+        status,
+        pods.filter(({ metadata }) => uncounted.succeeded.includes(metadata.uid!)),
+      )
+    : { succeeded: (status.succeeded ?? 0) + uncounted.succeeded.length }
   return { ...noted, status: { ...status, ...done, failed: (status.failed ?? 0) + uncounted.failed.length } }
 }

@@ -45,15 +45,22 @@ const finalizing = 15_000
 
 interface Emptied extends Remains { wait: number }
 
-const inAll = (method: string, resources: readonly string[], namespace: string): ApiRequest[] => resources.map(resource => ({ method, path: pathOf(resource, namespace) }))
+function inAll(method: string, resources: readonly string[], namespace: string): ApiRequest[] {
+  return resources.map(resource => ({ method, path: pathOf(resource, namespace) }))
+}
 
 /** For how many ms the pods may take to end, from the namespace's deletion on. */
 function graceOf(pods: readonly Pod[], deleted: number, time: number): number {
-  const longest = Math.max(0, ...pods.filter(pod => !isFinished(pod)).map(({ spec }) => spec.terminationGracePeriodSeconds ?? 30)) * 1000
+  const longest
+    = Math.max(0, ...pods.filter(pod => !isFinished(pod)).map(({ spec }) => spec.terminationGracePeriodSeconds ?? 30))
+      * 1000
   return time - deleted >= longest ? 0 : longest
 }
 
-/** Deletes all objects of these resources, one by one where the API server can't delete them together; gives the refusals. */
+/**
+ * Deletes all objects of these resources, one by one where the API server can't delete them together;
+ * gives the refusals.
+ */
 function* deleteAll(namespace: string, resources: readonly string[]): Sync<(RequestError | undefined)[]> {
   const together = yield* sendAll(inAll('DELETE', resources, namespace))
   const refusals: (RequestError | undefined)[] = []
@@ -74,10 +81,17 @@ function* deleteAll(namespace: string, resources: readonly string[]): Sync<(Requ
 function* empty({ metadata }: Namespace, resources: readonly string[]): Sync<Emptied> {
   const name = metadata.name!
   const time = yield* now()
-  const pods = resources.includes('pods') ? (yield* send<{ items: Pod[] }>({ method: 'GET', path: pathOf('pods', name) })).items : []
+  const pods = resources.includes('pods')
+    ? (yield* send<{ items: Pod[] }>({ method: 'GET', path: pathOf('pods', name) })).items
+    : []
   const refusals = yield* deleteAll(name, resources)
   const left = yield* sendAll<{ items: KubernetesObject[] }>(inAll('GET', resources, name))
-  const result: Emptied = { resources: {}, finalizers: {}, errors: [], wait: graceOf(pods, Date.parse(metadata.deletionTimestamp!), time) }
+  const result: Emptied = {
+    resources: {},
+    finalizers: {},
+    errors: [],
+    wait: graceOf(pods, Date.parse(metadata.deletionTimestamp!), time),
+  }
   for (const [index, resource] of resources.entries()) {
     const error = [refusals[index], left[index]!.error].find(each => each && each.status !== 404)
     if (error)
@@ -96,8 +110,15 @@ function* empty({ metadata }: Namespace, resources: readonly string[]): Sync<Emp
 function* noteRemains(namespace: Namespace, remains: Remains): Sync {
   const { status } = namespace
   const conditions = deletionConditions(status?.conditions, remains, timestamp(yield* now()))
-  if (!isEqual(conditions, status?.conditions))
-    yield* send(updating('namespaces', { ...namespace, status: { ...status, phase: 'Terminating', conditions } } as Namespace, 'status'))
+  if (!isEqual(conditions, status?.conditions)) {
+    yield* send(
+      updating(
+        'namespaces',
+        { ...namespace, status: { ...status, phase: 'Terminating', conditions } } as Namespace,
+        'status',
+      ),
+    )
+  }
 }
 
 function* sync(name: string): Sync {
@@ -116,8 +137,18 @@ function* sync(name: string): Sync {
   if (remains.errors.length || Object.keys(remains.resources).length)
     throw new RequestError({ message: `unexpected items still remain in namespace: ${name}` })
   const [{ object: newest } = {}] = yield* sendAll<Namespace>([getting('namespaces', known)])
-  if (newest)
-    yield* send(updating('namespaces', { ...newest, spec: { finalizers: newest.spec?.finalizers?.filter(each => each !== 'kubernetes') } } as Namespace, 'finalize'))
+  if (newest) {
+    yield* send(
+      updating(
+        'namespaces',
+        {
+          ...newest,
+          spec: { finalizers: newest.spec?.finalizers?.filter(each => each !== 'kubernetes') },
+        } as Namespace,
+        'finalize',
+      ),
+    )
+  }
 }
 
 export const namespaceController: Controller = {

@@ -15,8 +15,8 @@ function rangeAt(cluster: string, index: number): string {
 }
 
 /**
- * The next range, after the last one given, that no node has; all of them in turn. The first of all is that of the machine on which
- * the control plane runs.
+ * The next range, after the last one given, that no node has; all of them in turn.
+ * The first of all is that of the machine on which the control plane runs.
  */
 function* freeRange(name: string): Sync<string | undefined> {
   const cluster = yield* setting('cluster-cidr', '10.244.0.0/16')
@@ -55,6 +55,9 @@ function* sync(name: string): Sync {
 export const nodeIpamController: Controller = {
   name: 'cidrAllocator',
   watches: ['nodes'],
-  keysOf: ({ key, before, object }) => (before as Node | undefined)?.spec?.podCIDR === (object as Node | undefined)?.spec?.podCIDR && before && object ? [] : [key],
+  keysOf: ({ key, before, object }) =>
+    (before as Node | undefined)?.spec?.podCIDR === (object as Node | undefined)?.spec?.podCIDR && before && object
+      ? []
+      : [key],
   sync,
 }

@@ -38,7 +38,10 @@ function* markReachable(node: Node): Sync {
     yield* trySwapTaints(node, [], [notReady, unreachable])
 }
 
-/** A node that isn't ready gets its taint in its turn; one that is tainted for another reason gets the right taint at once. */
+/**
+ * A node that isn't ready gets its taint in its turn;
+ * one that is tainted for another reason gets the right taint at once.
+ */
 function* driveOff(node: Node): Sync {
   const [right, wrong] = readyStatus(node) === 'Unknown' ? [unreachable, notReady] : [notReady, unreachable]
   if (hasTaint(node, wrong))
@@ -115,10 +118,16 @@ function* taint(): Sync {
     if (!isDone && zone) {
       const allowed = allow(zone, yield* now())
       yield* remember('zones', { ...zones, [zoneOf(node!)]: allowed.zone })
-      if (allowed.wait)
+      if (allowed.wait) {
         next = Math.min(next, allowed.wait)
-      else
-        isDone = yield* trySwapTaints(node!, [ready === 'Unknown' ? unreachable : notReady], [ready === 'Unknown' ? notReady : unreachable])
+      }
+      else {
+        isDone = yield* trySwapTaints(
+          node!,
+          [ready === 'Unknown' ? unreachable : notReady],
+          [ready === 'Unknown' ? notReady : unreachable],
+        )
+      }
     }
     if (isDone)
       yield* wait(names => names.filter(each => each !== name))

@@ -1,4 +1,7 @@
-/** Pods of a node that nobody hears of don't count as ready. Models MarkPodsNotReady of pkg/controller/util/node/controller_utils.go */
+/**
+ * Pods of a node that nobody hears of don't count as ready.
+ * Models MarkPodsNotReady of pkg/controller/util/node/controller_utils.go
+ */
 import type { Pod } from '../../objects.ts'
 import type { Sync } from '../controller.ts'
 import { timestamp } from '../../apiserver/context.ts'
@@ -10,7 +13,8 @@ export function* markPodsNotReady(pods: readonly Pod[]): Sync<boolean> {
   const lastTransitionTime = timestamp(yield* now())
   const ready = pods.filter(isReady)
   const outcomes = yield* sendAll(ready.map((pod) => {
-    const conditions = pod.status!.conditions!.map(condition => condition.type === 'Ready' ? { ...condition, status: 'False', lastTransitionTime } : condition)
+    const conditions = pod.status!.conditions!.map(condition =>
+      condition.type === 'Ready' ? { ...condition, status: 'False', lastTransitionTime } : condition)
     return updating('pods', { ...pod, status: { ...pod.status, conditions } } as Pod, 'status')
   }))
   for (const [index, { error }] of outcomes.entries()) {

@@ -1,4 +1,7 @@
-/** Putting taints on nodes and taking them off. Models pkg/controller/util/node/controller_utils.go and pkg/util/taints/taints.go */
+/**
+ * Putting taints on nodes and taking them off.
+ * Models pkg/controller/util/node/controller_utils.go and pkg/util/taints/taints.go
+ */
 import type { Node, Taint } from '../../objects.ts'
 import type { Sync } from '../controller.ts'
 import { timestamp } from '../../apiserver/context.ts'
@@ -25,10 +28,15 @@ const taintOf: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 const unschedulable = 'node.kubernetes.io/unschedulable'
 const ofConditions = new Set([...Object.values(taintOf).flatMap(byStatus => Object.values(byStatus)), unschedulable])
 
-/** The taints that keep new pods away: as conditions and a cordon ask for, and those that are there and shouldn't be. */
+/**
+ * The taints that keep new pods away: as conditions and a cordon ask for, and those that are there and shouldn't be.
+ */
 export function schedulingTaints({ spec, status }: Node): { wanted: Taint[], unwanted: Taint[] } {
   const keys = (status?.conditions ?? []).flatMap(({ type, status }) => taintOf[type]?.[status] ?? [])
-  const wanted = [...keys, ...spec?.unschedulable ? [unschedulable] : []].map((key): Taint => ({ key, effect: 'NoSchedule' }))
+  const wanted = [...keys, ...(spec?.unschedulable ? [unschedulable] : [])].map((key): Taint => ({
+    key,
+    effect: 'NoSchedule',
+  }))
   const present = (spec?.taints ?? []).filter(({ key, effect }) => effect === 'NoSchedule' && ofConditions.has(key))
   return {
     wanted: wanted.filter(taint => !present.some(each => isSameTaint(each, taint))),
@@ -38,12 +46,20 @@ export function schedulingTaints({ spec, status }: Node): { wanted: Taint[], unw
 
 export const readyStatus = ({ status }: Node): string | undefined => conditionOf(status?.conditions, 'Ready')?.status
 
-/** Changes a node's taints in one write, if there is anything to change. @throws RequestError when it is refused twice */
+/**
+ * Changes a node's taints in one write, if there is anything to change.
+ * @throws RequestError when it is refused twice
+ */
 export function* swapTaints(node: Node, add: readonly Taint[], remove: readonly Taint[]): Sync {
   const timeAdded = timestamp(yield* now())
   const request = (version: Node) => {
-    const taints = (version.spec?.taints ?? []).filter(taint => ![...add, ...remove].some(each => isSameTaint(each, taint)))
-    return patching('nodes', version, { metadata: { resourceVersion: version.metadata.resourceVersion }, spec: { taints: [...taints, ...add.map(taint => ({ ...taint, timeAdded }))] } })
+    const taints = (version.spec?.taints ?? []).filter(
+      taint => ![...add, ...remove].some(each => isSameTaint(each, taint)),
+    )
+    return patching('nodes', version, {
+      metadata: { resourceVersion: version.metadata.resourceVersion },
+      spec: { taints: [...taints, ...add.map(taint => ({ ...taint, timeAdded }))] },
+    })
   }
   if (!add.length && !remove.some(taint => hasTaint(node, taint)))
     return

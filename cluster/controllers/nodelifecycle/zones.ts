@@ -1,7 +1,9 @@
 /**
- * How fast pods may be driven off lost nodes: when many nodes of a zone are lost at once, it is rather the network that is broken.
+ * How fast pods may be driven off lost nodes:
+ * when many nodes of a zone are lost at once, it is rather the network that is broken.
  *
- * Models handleDisruption of pkg/controller/nodelifecycle/node_lifecycle_controller.go and scheduler/rate_limited_queue.go there
+ * Models handleDisruption of pkg/controller/nodelifecycle/node_lifecycle_controller.go and
+ * scheduler/rate_limited_queue.go there
  */
 import type { Node } from '../../objects.ts'
 import { readyStatus } from './taints.ts'
@@ -54,8 +56,14 @@ function withRate(zone: Zone, state: State, rate: number, now: number): Zone {
 }
 
 /** The zones after a look at all nodes, and whether every one of them has just been lost or is so no longer. */
-export function assessZones(before: Zones, nodes: readonly Node[], now: number): { zones: Zones, turned?: 'all lost' | 'some back' } {
-  const counted = nodes.filter(({ metadata }) => !Object.hasOwn(metadata.labels ?? {}, 'node.kubernetes.io/exclude-disruption'))
+export function assessZones(
+  before: Zones,
+  nodes: readonly Node[],
+  now: number,
+): { zones: Zones, turned?: 'all lost' | 'some back' } {
+  const counted = nodes.filter(
+    ({ metadata }) => !Object.hasOwn(metadata.labels ?? {}, 'node.kubernetes.io/exclude-disruption'),
+  )
   const members = Object.entries(Object.groupBy(counted, zoneOf)) as [string, Node[]][]
   const isAllLost = members.every(([, zone]) => stateOf(zone) === 'lost')
   const wasAllLost = Object.values(before).every(({ state }) => state === 'lost') && Object.keys(before).length > 0

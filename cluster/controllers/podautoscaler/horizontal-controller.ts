@@ -1,5 +1,6 @@
 /**
- * Keeps the number of pods between an autoscaler's bounds. Nobody measures pods here, so that it never goes by a metric, and says so.
+ * Keeps the number of pods between an autoscaler's bounds.
+ * Nobody measures pods here, so that it never goes by a metric, and says so.
  *
  * Models pkg/controller/podautoscaler/horizontal.go, in a cluster without metrics
  */
@@ -13,7 +14,12 @@ import { isEqual } from '../equal.ts'
 
 interface Metric { type: string, resource?: { name: string, target: { type: string } } }
 interface Autoscaler extends KubernetesObject {
-  spec: { minReplicas?: number, maxReplicas: number, scaleTargetRef: { kind: string, name: string }, metrics?: Metric[] }
+  spec: {
+    minReplicas?: number
+    maxReplicas: number
+    scaleTargetRef: { kind: string, name: string }
+    metrics?: Metric[]
+  }
   status?: { conditions?: Condition[], currentReplicas?: number, desiredReplicas?: number, lastScaleTime?: string }
 }
 interface Scale extends KubernetesObject { spec: { replicas?: number } }
@@ -22,22 +28,36 @@ interface Scale extends KubernetesObject { spec: { replicas?: number } }
 const period = 15_000
 
 /** What can be scaled here. */
-const resources: Readonly<Record<string, string>> = { Deployment: 'deployments', ReplicaSet: 'replicasets', StatefulSet: 'statefulsets' }
+const resources: Readonly<Record<string, string>> = {
+  Deployment: 'deployments',
+  ReplicaSet: 'replicasets',
+  StatefulSet: 'statefulsets',
+}
 
 /** The words for a metric that can't be had. */
 function problemOf({ type, resource }: Metric): { reason: string, value: string, problem: string } {
   if (type !== 'Resource' || !resource)
     return { reason: `FailedGet${type}Metric`, value: type.toLowerCase(), problem: 'not modelled: this metric' }
   const what = `${resource.name} ${resource.target.type === 'Utilization' ? 'utilization' : 'resource metric value'}`
-  const why = `unable to get metrics for resource ${resource.name}: unable to fetch metrics from resource metrics API: the server could not find the requested resource (get pods.metrics.k8s.io)`
-  return { reason: 'FailedGetResourceMetric', value: `${resource.name} resource metric value`, problem: `failed to get ${what}: ${why}` }
+  const why = `unable to get metrics for resource ${resource.name}: unable to fetch metrics from resource metrics API: `
+    + 'the server could not find the requested resource (get pods.metrics.k8s.io)'
+  return {
+    reason: 'FailedGetResourceMetric',
+    value: `${resource.name} resource metric value`,
+    problem: `failed to get ${what}: ${why}`,
+  }
 }
 
 /** How many there shall be, and why; undefined: that is for the metrics to say. */
-function bounded({ minReplicas = 1, maxReplicas }: Autoscaler['spec'], current: number): { size: number, reason: string } | undefined {
+function bounded(
+  { minReplicas = 1, maxReplicas }: Autoscaler['spec'],
+  current: number,
+): { size: number, reason: string } | undefined {
   if (current > maxReplicas)
     return { size: maxReplicas, reason: 'Current number of replicas above Spec.MaxReplicas' }
-  return current < minReplicas ? { size: minReplicas, reason: 'Current number of replicas below Spec.MinReplicas' } : undefined
+  return current < minReplicas
+    ? { size: minReplicas, reason: 'Current number of replicas below Spec.MinReplicas' }
+    : undefined
 }
 
 function* reconcile(scaler: Autoscaler): Sync {
@@ -57,19 +77,34 @@ function* reconcile(scaler: Autoscaler): Sync {
   const [{ object: scale, error } = {}] = yield* sendAll<Scale>([{ method: 'GET', path }])
   if (!scale) {
     yield* event(scaler, 'Warning', 'FailedGetScale', error!.message)
-    say('AbleToScale', 'False', 'FailedGetScale', `the HPA controller was unable to get the target's current scale: ${error!.message}`)
+    say(
+      'AbleToScale',
+      'False',
+      'FailedGetScale',
+      `the HPA controller was unable to get the target's current scale: ${error!.message}`,
+    )
     return yield* write()
   }
   say('AbleToScale', 'True', 'SucceededGetScale', 'the HPA controller was able to get the target\'s current scale')
   const current = scale.spec.replicas ?? 0
   if (current === 0 && spec.minReplicas !== 0) {
-    say('ScalingActive', 'False', 'ScalingDisabled', 'scaling is disabled since the replica count of the target is zero')
+    say(
+      'ScalingActive',
+      'False',
+      'ScalingDisabled',
+      'scaling is disabled since the replica count of the target is zero',
+    )
     return yield* write({ currentReplicas: 0, desiredReplicas: 0 })
   }
   const wanted = bounded(spec, current)
   if (wanted) {
     yield* send({ method: 'PUT', path, body: { ...scale, spec: { replicas: wanted.size } } })
-    say('AbleToScale', 'True', 'SucceededRescale', `the HPA controller was able to update the target scale to ${wanted.size}`)
+    say(
+      'AbleToScale',
+      'True',
+      'SucceededRescale',
+      `the HPA controller was able to update the target scale to ${wanted.size}`,
+    )
     yield* event(scaler, 'Normal', 'SuccessfulRescale', `New size: ${wanted.size}; reason: ${wanted.reason}`)
     return yield* write({ currentReplicas: current, desiredReplicas: wanted.size, lastScaleTime: time })
   }
@@ -79,7 +114,13 @@ function* reconcile(scaler: Autoscaler): Sync {
   const [first] = metrics
   if (first) {
     say('ScalingActive', 'False', first.reason, `the HPA was unable to compute the replica count: ${first.problem}`)
-    yield* event(scaler, 'Warning', 'FailedComputeMetricsReplicas', `invalid metrics (${metrics.length} invalid out of ${metrics.length}), first error is: failed to get ${first.value}: ${first.problem}`)
+    yield* event(
+      scaler,
+      'Warning',
+      'FailedComputeMetricsReplicas',
+      `invalid metrics (${metrics.length} invalid out of ${metrics.length}), first error is: `
+      + `failed to get ${first.value}: ${first.problem}`,
+    )
   }
   yield* write({ currentReplicas: current })
 }

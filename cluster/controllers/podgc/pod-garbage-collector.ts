@@ -35,7 +35,9 @@ function* collect(): Sync {
   for (const pod of pods) {
     const { metadata: { deletionTimestamp }, spec: { nodeName } } = pod
     const node = yield* get<Node>('nodes', nodeName ?? '')
-    const isOut = node && readyStatus(node) !== 'True' && node.spec?.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service')
+    const isOut = node
+      && readyStatus(node) !== 'True'
+      && node.spec?.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service')
     if (gone.includes(nodeName ?? ''))
       yield* deletePod(pod, { reason: 'DeletionByPodGC', message: 'PodGC: node no longer exists' }, true)
     else if (deletionTimestamp && isOut)
@@ -43,7 +45,9 @@ function* collect(): Sync {
     else if (deletionTimestamp && !nodeName)
       yield* deletePod(pod, undefined, true)
   }
-  const finished = pods.filter(isFinished).sort((a, b) => a.metadata.creationTimestamp! < b.metadata.creationTimestamp! ? -1 : 1)
+  const finished = pods
+    .filter(isFinished)
+    .sort((a, b) => (a.metadata.creationTimestamp! < b.metadata.creationTimestamp! ? -1 : 1))
   for (const pod of finished.slice(0, Math.max(0, finished.length - keptFinished)))
     yield* deletePod(pod, undefined, true)
 }

@@ -5,7 +5,10 @@ import { isActive, isReady, podCondition } from '../pods.ts'
 const phases = ['Pending', 'Unknown', 'Running']
 const costAnnotation = 'controller.kubernetes.io/pod-deletion-cost'
 
-/** Ages are compared by their order of magnitude, in doublings of a nanosecond, so that it isn't always the youngest that goes. */
+/**
+ * Ages are compared by their order of magnitude, in doublings of a nanosecond, so that it isn't always the youngest
+ * that goes.
+ */
 function magnitude(time: string | undefined, now: number): number {
   const age = now - Date.parse(time!)
   return age > 0 ? Math.floor(Math.log2(age * 1e6)) : -1
@@ -18,12 +21,14 @@ function younger(a: Pod, b: Pod, timeOf: (pod: Pod) => string | undefined, now: 
   return magnitude(timeOf(a), now) - magnitude(timeOf(b), now) || (a.metadata.uid! < b.metadata.uid! ? -1 : 1)
 }
 
-const restarts = ({ status }: Pod) => Math.max(0, ...status?.containerStatuses?.map(({ restartCount }) => restartCount) ?? [])
+function restarts({ status }: Pod) {
+  return Math.max(0, ...(status?.containerStatuses?.map(({ restartCount }) => restartCount) ?? []))
+}
 const cost = ({ metadata }: Pod) => Number(metadata.annotations?.[costAnnotation] ?? 0)
 
 /**
- * The first `count` of these pods. `related` are all pods of the same Deployment: of two equal pods, the one whose node has more of
- * them goes. `now` in ms since 1970.
+ * The first `count` of these pods. `related` are all pods of the same Deployment:
+ * of two equal pods, the one whose node has more of them goes. `now` in ms since 1970.
  */
 export function podsToDelete(pods: readonly Pod[], related: readonly Pod[], count: number, now: number): Pod[] {
   if (count >= pods.length)

@@ -74,13 +74,23 @@ function* sync(key: string): Sync {
 
 /** What a ReplicaSet counts in a pod: without a change of these it has nothing to do. */
 function traits(pod: Pod | undefined): string {
-  return pod ? JSON.stringify([isFinished(pod), !!pod.metadata.deletionTimestamp, podCondition(pod, 'Ready')?.status === 'True', pod.metadata.labels, pod.metadata.ownerReferences]) : ''
+  return pod
+    ? JSON.stringify([
+        isFinished(pod),
+        !!pod.metadata.deletionTimestamp,
+        podCondition(pod, 'Ready')?.status === 'True',
+        pod.metadata.labels,
+        pod.metadata.ownerReferences,
+      ])
+    : ''
 }
 
 function keysOf(change: Change, stores: Stores): string[] {
   if (change.resource === 'replicasets')
     return [change.key]
-  return traits(change.before as Pod) === traits(change.object as Pod) ? [] : keysOfOwners(change, 'ReplicaSet', 'replicasets', stores)
+  return traits(change.before as Pod) === traits(change.object as Pod)
+    ? []
+    : keysOfOwners(change, 'ReplicaSet', 'replicasets', stores)
 }
 
 export const replicaSetController: Controller = {

@@ -10,15 +10,29 @@ import { availableFrom, isReady } from '../pods.ts'
 
 type Status = NonNullable<ReplicaSet['status']>
 
-function statusOf({ spec, status, metadata }: ReplicaSet, active: readonly Pod[], terminating: number, error: RequestError | undefined, time: number): Status {
+function statusOf(
+  { spec, status, metadata }: ReplicaSet,
+  active: readonly Pod[],
+  terminating: number,
+  error: RequestError | undefined,
+  time: number,
+): Status {
   const { template, minReadySeconds, replicas: wanted = 1 } = spec!
   const labels = labelSelector({ matchLabels: template?.metadata?.labels })
   // A count of 0 is left out, as Go prints it, but for these two.
   const count = (name: string, pods: readonly Pod[]) => pods.length ? { [name]: pods.length } : {}
   const failure = conditionOf(status?.conditions, 'ReplicaFailure')
   const conditions = error && !failure
-    ? withCondition(status?.conditions, { type: 'ReplicaFailure', status: 'True', reason: active.length < wanted ? 'FailedCreate' : 'FailedDelete', message: error.message, lastTransitionTime: timestamp(time) })
-    : error ? status!.conditions! : withoutCondition(status?.conditions, 'ReplicaFailure')
+    ? withCondition(status?.conditions, {
+        type: 'ReplicaFailure',
+        status: 'True',
+        reason: active.length < wanted ? 'FailedCreate' : 'FailedDelete',
+        message: error.message,
+        lastTransitionTime: timestamp(time),
+      })
+    : error
+      ? status!.conditions!
+      : withoutCondition(status?.conditions, 'ReplicaFailure')
   return {
     replicas: active.length,
     ...count('fullyLabeledReplicas', active.filter(pod => selectorMatches(labels, pod.metadata.labels))),
@@ -31,7 +45,12 @@ function statusOf({ spec, status, metadata }: ReplicaSet, active: readonly Pod[]
 }
 
 /** Writes the status if it says something new; a write that comes too late is made once more on the newest version. */
-export function* updateStatus(replicaSet: ReplicaSet, active: readonly Pod[], terminating: number, failure: RequestError | undefined): Sync {
+export function* updateStatus(
+  replicaSet: ReplicaSet,
+  active: readonly Pod[],
+  terminating: number,
+  failure: RequestError | undefined,
+): Sync {
   const status = statusOf(replicaSet, active, terminating, failure, yield* now())
   if (isEqual(status, replicaSet.status))
     return

@@ -1,4 +1,7 @@
-/** Counts what a namespace uses of its quota: what is created the API server adds itself. Models pkg/controller/resourcequota/resource_quota_controller.go */
+/**
+ * Counts what a namespace uses of its quota: what is created the API server adds itself.
+ * Models pkg/controller/resourcequota/resource_quota_controller.go
+ */
 import type { KubernetesObject, Pod } from '../../objects.ts'
 import type { Controller, Sync } from '../controller.ts'
 import { countedResources, usageOf } from '../../apiserver/admission/quota-usage.ts'
@@ -37,8 +40,11 @@ export const resourceQuotaController: Controller = {
   keysOf({ resource, key, before, object }, stores) {
     if (resource === 'resourcequotas')
       return before && object && isEqual((object as Quota).spec, (before as Quota).spec) ? [] : [key]
-    const isFreed = !object || (resource === 'pods' && before && isFinished(object as Pod) && !isFinished(before as Pod))
-    return isFreed ? listed(stores('resourcequotas'), 'namespace', (object ?? before)!.metadata.namespace).map(keyOf) : []
+    const isFreed
+      = !object || (resource === 'pods' && before && isFinished(object as Pod) && !isFinished(before as Pod))
+    return isFreed
+      ? listed(stores('resourcequotas'), 'namespace', (object ?? before)!.metadata.namespace).map(keyOf)
+      : []
   },
   sync,
 }

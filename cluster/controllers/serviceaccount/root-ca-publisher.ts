@@ -1,4 +1,7 @@
-/** Puts the cluster's certificate into every namespace, where pods find it. Models pkg/controller/certificates/rootcacertpublisher/publisher.go */
+/**
+ * Puts the cluster's certificate into every namespace, where pods find it.
+ * Models pkg/controller/certificates/rootcacertpublisher/publisher.go
+ */
 import type { KubernetesObject } from '../../objects.ts'
 import type { Controller, Sync } from '../controller.ts'
 import { get, send, setting, updating } from '../controller.ts'
@@ -11,12 +14,23 @@ const certificate = '-----BEGIN CERTIFICATE-----\na simulated cluster has no sec
 
 function* sync(namespace: string): Sync {
   const data = { 'ca.crt': yield* setting('root-ca', certificate) }
-  const annotations = { 'kubernetes.io/description': 'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.' }
+  const annotations = {
+    'kubernetes.io/description': 'Contains a CA bundle that can be used to verify the kube-apiserver when using '
+      + 'internal endpoints such as the internal service IP or kubernetes.default.svc. '
+      + 'No other usage is guaranteed across distributions of Kubernetes clusters.',
+  }
   const known = yield* get<KubernetesObject & { data?: object }>('configmaps', `${namespace}/${name}`)
-  if (known && !isEqual(known.data, data))
+  if (known && !isEqual(known.data, data)) {
     yield* send(updating('configmaps', { ...known, data } as KubernetesObject))
-  else
-    yield* keep('configmaps', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace, annotations }, data } as KubernetesObject)
+  }
+  else {
+    yield* keep('configmaps', {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name, namespace, annotations },
+      data,
+    } as KubernetesObject)
+  }
 }
 
 export const rootCaPublisher: Controller = {

@@ -14,9 +14,14 @@ import { deletePod } from '../pod-disruption.ts'
 /** An eviction that is due. Times in ms since 1970; `uid` is the pod's. */
 interface Eviction { uid: string, since: number, isDone?: boolean }
 
-const driving = (node: Node | undefined): Taint[] => (node?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute')
+function driving(node: Node | undefined): Taint[] {
+  return (node?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute')
+}
 
-/** For how many ms the pod stands all of these taints: the shortest that one toleration gives, Infinity where none sets an end. */
+/**
+ * For how many ms the pod stands all of these taints:
+ * the shortest that one toleration gives, Infinity where none sets an end.
+ */
 function patience({ spec: { tolerations = [] } }: Pod, taints: readonly Taint[]): number {
   const used = taints.map(taint => tolerations.find(toleration => tolerates(toleration, taint)))
   if (used.includes(undefined))

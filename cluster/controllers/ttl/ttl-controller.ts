@@ -1,4 +1,7 @@
-/** Notes on each node for how long its kubelet may keep Secrets and ConfigMaps without asking. Models pkg/controller/ttl/ttl_controller.go */
+/**
+ * Notes on each node for how long its kubelet may keep Secrets and ConfigMaps without asking.
+ * Models pkg/controller/ttl/ttl_controller.go
+ */
 import type { Node } from '../../objects.ts'
 import type { Controller, Sync } from '../controller.ts'
 import { get, list, patching, send } from '../controller.ts'
@@ -23,6 +26,7 @@ function* sync(name: string): Sync {
 export const ttlController: Controller = {
   name: 'ttl-controller',
   watches: ['nodes'],
-  keysOf: ({ key, before, object }) => before && before.metadata.annotations?.[annotation] === object?.metadata.annotations?.[annotation] ? [] : [key],
+  keysOf: ({ key, before, object }) =>
+    before && before.metadata.annotations?.[annotation] === object?.metadata.annotations?.[annotation] ? [] : [key],
   sync,
 }

@@ -10,7 +10,10 @@ import { get, list, patching, send } from '../controller.ts'
 import { isFinished } from '../pods.ts'
 
 type Volumes = { persistentVolumeClaim?: { claimName: string } }[]
-const claimsOf = ({ spec }: Pod) => ((spec.volumes ?? []) as Volumes).flatMap(({ persistentVolumeClaim: claim }) => claim ? [claim.claimName] : [])
+function claimsOf({ spec }: Pod) {
+  return ((spec.volumes ?? []) as Volumes).flatMap(({ persistentVolumeClaim: claim }) =>
+    claim ? [claim.claimName] : [])
+}
 
 function* letGo(resource: string, object: KubernetesObject, finalizer: string): Sync {
   const finalizers = object.metadata.finalizers!.filter(each => each !== finalizer)
@@ -18,12 +21,17 @@ function* letGo(resource: string, object: KubernetesObject, finalizer: string): 
 }
 
 /** Whether it only waits for this finalizer to go. */
-const isHeld = (object: KubernetesObject | undefined, finalizer: string): object is KubernetesObject => !!object?.metadata.deletionTimestamp && !!object.metadata.finalizers?.includes(finalizer)
+function isHeld(object: KubernetesObject | undefined, finalizer: string): object is KubernetesObject {
+  return !!object?.metadata.deletionTimestamp && !!object.metadata.finalizers?.includes(finalizer)
+}
 
 export const claimProtectionController: Controller = {
   name: 'pvc-protection-controller',
   watches: ['persistentvolumeclaims', 'pods'],
-  keysOf: ({ resource, key, before, object }) => resource === 'pods' ? claimsOf((object ?? before) as Pod).map(name => `${(object ?? before)!.metadata.namespace}/${name}`) : [key],
+  keysOf: ({ resource, key, before, object }) =>
+    resource === 'pods'
+      ? claimsOf((object ?? before) as Pod).map(name => `${(object ?? before)!.metadata.namespace}/${name}`)
+      : [key],
   * sync(key) {
     const claim = yield* get<KubernetesObject>('persistentvolumeclaims', key)
     if (!isHeld(claim, claimProtection))

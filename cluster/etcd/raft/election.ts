@@ -9,11 +9,27 @@ export type Random = () => number
 function reset(raft: Raft, term: number, role: Role, lead: string, random: Random): void {
   if (raft.term !== term)
     Object.assign(raft, { term, vote: '' })
-  Object.assign(raft, { role, lead, electionElapsed: 0, heartbeatElapsed: 0, transferee: '', votes: {}, reads: [], earlyReads: [] })
+  Object.assign(raft, {
+    role,
+    lead,
+    electionElapsed: 0,
+    heartbeatElapsed: 0,
+    transferee: '',
+    votes: {},
+    reads: [],
+    earlyReads: [],
+  })
   raft.electionTimeout = electionTicks + Math.floor(random() * electionTicks)
   raft.progress = {}
-  for (const member of raft.members)
-    raft.progress[member] = { match: member === raft.id ? lastIndex(raft) : 0, next: lastIndex(raft) + 1, probing: true, probeSent: false, recentActive: false }
+  for (const member of raft.members) {
+    raft.progress[member] = {
+      match: member === raft.id ? lastIndex(raft) : 0,
+      next: lastIndex(raft) + 1,
+      probing: true,
+      probeSent: false,
+      recentActive: false,
+    }
+  }
 }
 
 /** Follows `lead` ('' for nobody yet) in a term. */
@@ -41,7 +57,8 @@ export function append(raft: Raft, data: unknown): Entry {
 }
 
 /**
- * Asks for votes. First whether an election could be won (`preVote`: terms stay as they are); then in earnest, in a new term.
+ * Asks for votes. First whether an election could be won (`preVote`: terms stay as they are);
+ * then in earnest, in a new term.
  * `transfer`: the leader asked for it, so that the others vote though they hear from it.
  */
 export function campaign(raft: Raft, stage: 'preVote' | 'election' | 'transfer', random: Random): void {

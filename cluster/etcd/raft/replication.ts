@@ -149,6 +149,11 @@ export function restoreSnapshot(raft: Raft, snapshot: Snapshot): boolean {
     raft.commit = snapshot.index
     return false
   }
-  Object.assign(raft, { log: [], compacted: { index: snapshot.index, term: snapshot.term }, snapshot, commit: snapshot.index })
+  Object.assign(raft, {
+    log: [],
+    compacted: { index: snapshot.index, term: snapshot.term },
+    snapshot,
+    commit: snapshot.index,
+  })
   return true
 }

@@ -104,7 +104,8 @@ export function post(raft: Raft, to: string, body: MessageBody, term = raft.term
 
 /** A member at its first start: the cluster's members are the log's first entries, all committed. */
 export function createRaft(id: string, members: string[]): Raft {
-  const log = members.map((member, i): Entry => Object.freeze({ index: i + 1, term: 1, data: Object.freeze({ member }) }))
+  const log = members.map((member, i): Entry =>
+    Object.freeze({ index: i + 1, term: 1, data: Object.freeze({ member }) }))
   return {
     id,
     members,

@@ -2,7 +2,16 @@
 import type { Random } from './election.ts'
 import type { Raft, RaftMessage } from './state.ts'
 import { append, becomeFollower, campaign, countVote, isUpToDate, quorumActive } from './election.ts'
-import { bcastAppend, bcastHeartbeat, beginRead, handleAppend, handleAppendResponse, handleHeartbeatResponse, restoreSnapshot, sendAppend } from './replication.ts'
+import {
+  bcastAppend,
+  bcastHeartbeat,
+  beginRead,
+  handleAppend,
+  handleAppendResponse,
+  handleHeartbeatResponse,
+  restoreSnapshot,
+  sendAppend,
+} from './replication.ts'
 import { electionTicks, heartbeatTicks, lastIndex, post, termAt } from './state.ts'
 
 /** Whether this member hears from a leader: then it gives its vote to nobody. */
@@ -62,7 +71,9 @@ export function receive(raft: Raft, message: RaftMessage, random: Random): void 
 
 function answerVote(raft: Raft, message: RaftMessage & { type: 'MsgVote' | 'MsgPreVote' }): void {
   const { from, type } = message
-  const mayVote = raft.vote === from || (raft.vote === '' && raft.lead === '') || (type === 'MsgPreVote' && message.term > raft.term)
+  const mayVote = raft.vote === from
+    || (raft.vote === '' && raft.lead === '')
+    || (type === 'MsgPreVote' && message.term > raft.term)
   if (!mayVote || !isUpToDate(raft, message.index, message.logTerm)) {
     post(raft, from, { type: `${type}Resp`, reject: true })
     return
@@ -126,10 +137,18 @@ function followLeader(raft: Raft, message: RaftMessage & { type: 'MsgApp' | 'Msg
     return post(raft, message.from, { type: 'MsgHeartbeatResp', context: message.context })
   }
   const restored = restoreSnapshot(raft, message.snapshot)
-  post(raft, message.from, { type: 'MsgAppResp', index: restored ? lastIndex(raft) : raft.commit, reject: false, hint: 0 })
+  post(raft, message.from, {
+    type: 'MsgAppResp',
+    index: restored ? lastIndex(raft) : raft.commit,
+    reject: false,
+    hint: 0,
+  })
 }
 
-/** Hands data to the leader's log: as the leader, or through it; false if it is dropped. Whoever knows no leader waits instead. */
+/**
+ * Hands data to the leader's log: as the leader, or through it; false if it is dropped.
+ * Whoever knows no leader waits instead.
+ */
 export function propose(raft: Raft, data: unknown): boolean {
   if (raft.role === 'leader') {
     if (raft.transferee)

@@ -4,8 +4,19 @@ import type { Page } from './page.ts'
 import { annotations, keysOf, longTime, none, pairs, tolerations } from './page.ts'
 
 function probeText(probe: Doc): string {
-  const { initialDelaySeconds = 0, timeoutSeconds = 0, periodSeconds = 0, successThreshold = 0, failureThreshold = 0, exec, httpGet, tcpSocket, grpc } = probe
-  const times = `delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s #success=${successThreshold} #failure=${failureThreshold}`
+  const {
+    initialDelaySeconds = 0,
+    timeoutSeconds = 0,
+    periodSeconds = 0,
+    successThreshold = 0,
+    failureThreshold = 0,
+    exec,
+    httpGet,
+    tcpSocket,
+    grpc,
+  } = probe
+  const times = `delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s `
+    + `period=${periodSeconds}s #success=${successThreshold} #failure=${failureThreshold}`
   if (exec)
     return `exec [${exec.command.join(' ')}] ${times}`
   if (httpGet)
@@ -21,7 +32,11 @@ function ports(page: Page, title: string, list: Doc[] = [], field: string): void
 }
 
 function state(page: Page, title: string, { running, waiting, terminated }: Doc = {}): void {
-  const [word, details] = running ? ['Running', running] : terminated ? ['Terminated', terminated] : ['Waiting', waiting ?? {}]
+  const [word, details] = running
+    ? ['Running', running]
+    : terminated
+      ? ['Terminated', terminated]
+      : ['Waiting', waiting ?? {}]
   page.line(`${title}:\t${word}`, 2)
   const say = (name: string, value: unknown) => value && page.line(`${name}:\t${value}`, 3)
   say('Reason', details.reason)
@@ -54,32 +69,62 @@ function environment(page: Page, { env = [], envFrom = [] }: Doc, pod?: Doc): vo
     page.line('Environment Variables from:', 2)
   for (const { configMapRef, secretRef, prefix } of envFrom) {
     const from = configMapRef ?? secretRef
-    page.line(`${from.name}\t${configMapRef ? 'ConfigMap' : 'Secret'}${prefix ? ` with prefix '${prefix}'` : ''}\tOptional: ${from.optional ?? false}`, 3)
+    page.line(
+      `${from.name}\t${configMapRef ? 'ConfigMap' : 'Secret'}`
+      + `${prefix ? ` with prefix '${prefix}'` : ''}\tOptional: ${from.optional ?? false}`,
+      3,
+    )
   }
   page.line(`Environment:${env.length ? '' : `\t${none}`}`, 2)
   for (const { name, value = '', valueFrom } of env) {
     const { fieldRef, resourceFieldRef, secretKeyRef, configMapKeyRef } = valueFrom ?? {}
-    if (!valueFrom)
+    if (!valueFrom) {
       value.split('\n').forEach((line: string, index: number) => page.line(`${index ? '' : `${name}:`}\t${line}`, 3))
-    else if (fieldRef)
+    }
+    else if (fieldRef) {
       page.line(`${name}:\t${fieldValue(pod, fieldRef.fieldPath)} (${fieldRef.apiVersion}:${fieldRef.fieldPath})`, 3)
-    else if (resourceFieldRef)
+    }
+    else if (resourceFieldRef) {
       page.line(`${name}:\t (${resourceFieldRef.resource})`, 3)
-    else if (secretKeyRef)
-      page.line(`${name}:\t<set to the key '${secretKeyRef.key}' in secret '${secretKeyRef.name}'>\tOptional: ${secretKeyRef.optional ?? false}`, 3)
-    else
-      page.line(`${name}:\t<set to the key '${configMapKeyRef.key}' of config map '${configMapKeyRef.name}'>\tOptional: ${configMapKeyRef.optional ?? false}`, 3)
+    }
+    else if (secretKeyRef) {
+      page.line(
+        `${name}:\t<set to the key '${secretKeyRef.key}' in secret '${secretKeyRef.name}'>\tOptional: `
+        + `${secretKeyRef.optional ?? false}`,
+        3,
+      )
+    }
+    else {
+      page.line(
+        `${name}:\t<set to the key '${configMapKeyRef.key}' of config map '${configMapKeyRef.name}'>\tOptional: `
+        + `${configMapKeyRef.optional ?? false}`,
+        3,
+      )
+    }
   }
 }
 
 function mounts(page: Page, { volumeMounts = [] }: Doc): void {
   page.line(`Mounts:${volumeMounts.length ? '' : `\t${none}`}`, 2)
-  for (const { mountPath, name, readOnly, subPath } of [...volumeMounts].sort((a, b) => a.mountPath < b.mountPath ? -1 : 1))
-    page.line(`${mountPath} from ${name} (${[readOnly ? 'ro' : 'rw', ...subPath ? [`path=${JSON.stringify(subPath)}`] : []].join(',')})`, 3)
+  const byPath = [...volumeMounts].sort((a, b) =>
+    a.mountPath < b.mountPath ? -1 : 1,
+  )
+  for (const { mountPath, name, readOnly, subPath } of byPath) {
+    page.line(
+      `${mountPath} from ${name} `
+      + `(${[readOnly ? 'ro' : 'rw', ...(subPath ? [`path=${JSON.stringify(subPath)}`] : [])].join(',')})`,
+      3,
+    )
+  }
 }
 
 /** `statuses` are missing in a template. `indent` moves the title and, by one, the names. */
-export function containers(page: Page, title: string, list: Doc[], { statuses = [], indent = '', pod }: { statuses?: Doc[], indent?: string, pod?: Doc } = {}): void {
+export function containers(
+  page: Page,
+  title: string,
+  list: Doc[],
+  { statuses = [], indent = '', pod }: { statuses?: Doc[], indent?: string, pod?: Doc } = {},
+): void {
   page.line(`${indent}${title}:${list.length ? '' : ` ${none}`}`)
   for (const container of list) {
     const status = statuses.find(({ name }) => name === container.name)
@@ -104,7 +149,11 @@ export function containers(page: Page, title: string, list: Doc[], { statuses = 
     }
     amounts(page, 'Limits', container.resources?.limits)
     amounts(page, 'Requests', container.resources?.requests)
-    for (const [name, probe] of [['Liveness', container.livenessProbe], ['Readiness', container.readinessProbe], ['Startup', container.startupProbe]] as const) {
+    for (const [name, probe] of [
+      ['Liveness', container.livenessProbe],
+      ['Readiness', container.readinessProbe],
+      ['Startup', container.startupProbe],
+    ] as const) {
       if (probe)
         page.line(`${name}:\t${probeText(probe)}`, 2)
     }
@@ -115,18 +164,46 @@ export function containers(page: Page, title: string, list: Doc[], { statuses = 
 
 /** What a kind of volume is, and its details. */
 const volumeKinds: Record<string, (source: Doc) => [type: string, ...details: [name: string, value: unknown][]]> = {
-  hostPath: ({ path, type }) => ['HostPath (bare host directory volume)', ['Path', path], ['HostPathType', type ?? none]],
-  emptyDir: ({ medium, sizeLimit }) => ['EmptyDir (a temporary directory that shares a pod\'s lifetime)', ['Medium', medium ?? ''], ['SizeLimit', sizeLimit ?? '<unset>']],
-  secret: ({ secretName, optional }) => ['Secret (a volume populated by a Secret)', ['SecretName', secretName], ['Optional', optional ?? false]],
-  configMap: ({ name, optional }) => ['ConfigMap (a volume populated by a ConfigMap)', ['Name', name], ['Optional', optional ?? false]],
-  persistentVolumeClaim: ({ claimName, readOnly }) => ['PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)', ['ClaimName', claimName], ['ReadOnly', readOnly ?? false]],
-  projected: ({ sources = [] }) => ['Projected (a volume that contains injected data from multiple sources)', ...sources.flatMap(({ secret, downwardAPI, configMap, serviceAccountToken }: Doc) => {
-    if (secret)
-      return [['SecretName', secret.name], ['Optional', secret.optional ?? false]]
-    if (downwardAPI)
-      return [['DownwardAPI', true]]
-    return configMap ? [['ConfigMapName', configMap.name], ['Optional', configMap.optional ?? false]] : [['TokenExpirationSeconds', serviceAccountToken?.expirationSeconds]]
-  })],
+  hostPath: ({ path, type }) => [
+    'HostPath (bare host directory volume)',
+    ['Path', path],
+    ['HostPathType', type ?? none],
+  ],
+  emptyDir: ({ medium, sizeLimit }) => [
+    'EmptyDir (a temporary directory that shares a pod\'s lifetime)',
+    ['Medium', medium ?? ''],
+    ['SizeLimit', sizeLimit ?? '<unset>'],
+  ],
+  secret: ({ secretName, optional }) => [
+    'Secret (a volume populated by a Secret)',
+    ['SecretName', secretName],
+    ['Optional', optional ?? false],
+  ],
+  configMap: ({ name, optional }) => [
+    'ConfigMap (a volume populated by a ConfigMap)',
+    ['Name', name],
+    ['Optional', optional ?? false],
+  ],
+  persistentVolumeClaim: ({ claimName, readOnly }) => [
+    'PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)',
+    ['ClaimName', claimName],
+    ['ReadOnly', readOnly ?? false],
+  ],
+  projected: ({ sources = [] }) => [
+    'Projected (a volume that contains injected data from multiple sources)',
+    ...sources.flatMap(({ secret, downwardAPI, configMap, serviceAccountToken }: Doc) => {
+      if (secret)
+        return [['SecretName', secret.name], ['Optional', secret.optional ?? false]]
+      if (downwardAPI)
+        return [['DownwardAPI', true]]
+      return configMap
+        ? [
+            ['ConfigMapName', configMap.name],
+            ['Optional', configMap.optional ?? false],
+          ]
+        : [['TokenExpirationSeconds', serviceAccountToken?.expirationSeconds]]
+    }),
+  ],
 }
 
 export function volumes(page: Page, list: Doc[] = [], indent = ''): void {
@@ -146,8 +223,13 @@ export function volumes(page: Page, list: Doc[] = [], indent = ''): void {
 }
 
 export function topologySpread(page: Page, list: Doc[] = [], indent = ''): void {
-  const texts = [...list].sort((a, b) => a.topologyKey < b.topologyKey ? -1 : 1).map(({ topologyKey, whenUnsatisfiable, maxSkew, labelSelector }) =>
-    `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is exceeded${labelSelector ? ` for selector ${pairs(labelSelector.matchLabels).join(',')}` : ''}`)
+  const texts = [...list]
+    .sort((a, b) => (a.topologyKey < b.topologyKey ? -1 : 1))
+    .map(
+      ({ topologyKey, whenUnsatisfiable, maxSkew, labelSelector }) =>
+        `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is `
+        + `exceeded${labelSelector ? ` for selector ${pairs(labelSelector.matchLabels).join(',')}` : ''}`,
+    )
   if (texts.length)
     page.list('Topology Spread Constraints', texts, indent)
 }

@@ -15,14 +15,23 @@ export function eventAge({ eventTime, firstTimestamp, lastTimestamp, series, cou
 }
 
 /** When an event was seen last. */
-export const lastSeen = ({ series, lastTimestamp, eventTime }: Doc): number => Date.parse(series?.lastObservedTime ?? lastTimestamp ?? eventTime) || 0
+export function lastSeen({ series, lastTimestamp, eventTime }: Doc): number {
+  return Date.parse(series?.lastObservedTime ?? lastTimestamp ?? eventTime) || 0
+}
 
 export async function eventsOf(call: Call, { kind, metadata }: Doc, uid = metadata.uid): Promise<Doc[]> {
   const { name, namespace } = metadata
   const about = { name, namespace, kind, uid }
-  const fieldSelector = Object.entries(about).filter(([, value]) => value !== undefined).map(([field, value]) => `involvedObject.${field}=${value}`).join(',')
+  const fieldSelector = Object.entries(about)
+    .filter(([, value]) => value !== undefined)
+    .map(([field, value]) => `involvedObject.${field}=${value}`)
+    .join(',')
   // Events of what lives in no namespace are kept in `default`, and looked for everywhere.
-  const { items } = await ask(call, 'GET', `/api/v1/${namespace ? `namespaces/${namespace}/` : ''}events${query({ fieldSelector, limit: 500 })}`)
+  const { items } = await ask(
+    call,
+    'GET',
+    `/api/v1/${namespace ? `namespaces/${namespace}/` : ''}events${query({ fieldSelector, limit: 500 })}`,
+  )
   return items
 }
 
@@ -31,10 +40,17 @@ export function events(page: Page, list: readonly Doc[], now: number): void {
     page.line(`Events:\t${none}`)
     return
   }
-  page.newColumns().line('Events:').line('Type\tReason\tAge\tFrom\tMessage', 1).line('----\t------\t----\t----\t-------', 1)
+  page
+    .newColumns()
+    .line('Events:')
+    .line('Type\tReason\tAge\tFrom\tMessage', 1)
+    .line('----\t------\t----\t----\t-------', 1)
   for (const event of [...list].sort((a, b) => lastSeen(a) - lastSeen(b))) {
     const { type, reason, source, reportingComponent, message = '', involvedObject } = event
     const place = involvedObject.fieldPath ? `${involvedObject.fieldPath}: ` : ''
-    page.line([type, reason, eventAge(event, now), source?.component || reportingComponent, place + message.trim()].join('\t'), 1)
+    page.line(
+      [type, reason, eventAge(event, now), source?.component || reportingComponent, place + message.trim()].join('\t'),
+      1,
+    )
   }
 }

@@ -2,7 +2,14 @@ import type { Doc } from '../../apiserver/status.ts'
 import type { Quantity } from '../../quantity.ts'
 import type { Call } from '../call.ts'
 import { since } from '../../apiserver/tables/duration.ts'
-import { addQuantities, compareQuantities, formatQuantity, milliValue, parseQuantity, wholeValue } from '../../quantity.ts'
+import {
+  addQuantities,
+  compareQuantities,
+  formatQuantity,
+  milliValue,
+  parseQuantity,
+  wholeValue,
+} from '../../quantity.ts'
 import { ask, query } from '../call.ts'
 import { Refused } from '../complaint.ts'
 import { annotations, keysOf, longTime, none, Page, pairs } from './page.ts'
@@ -18,7 +25,10 @@ function add(to: Amounts, list: Doc | undefined, combine = addQuantities): void 
 
 const larger = (a: Quantity, b: Quantity) => compareQuantities(a, b) < 0 ? b : a
 
-/** What a pod asks for: its containers together, or the largest of those that run before them; sidecars count all the time. */
+/**
+ * What a pod asks for: its containers together, or the largest of those that run before them;
+ * sidecars count all the time.
+ */
 function podAmounts({ spec }: Doc, which: 'requests' | 'limits'): Amounts {
   const total: Amounts = {}
   spec.containers.forEach(({ resources }: Doc) => add(total, resources?.[which]))
@@ -68,22 +78,37 @@ function podsAndTotals(page: Page, pods: readonly Doc[], { status }: Doc, now: n
         totals[which][name] = totals[which][name] ? addQuantities(totals[which][name], amounts[name]!) : amounts[name]!
     }
     const shares = ['cpu', 'memory'].flatMap(name => [requests, limits].map(of => share(name, of[name], allocatable)))
-    page.line([pod.metadata.namespace, pod.metadata.name, '', ...shares, since(pod.metadata.creationTimestamp, now)].join('\t'), 1)
+    page.line(
+      [pod.metadata.namespace, pod.metadata.name, '', ...shares, since(pod.metadata.creationTimestamp, now)].join('\t'),
+      1,
+    )
   }
-  page.line('Allocated resources:').line('(Total limits may be over 100 percent, i.e., overcommitted.)', 1).line('Resource\tRequests\tLimits', 1).line('--------\t--------\t------', 1)
+  page
+    .line('Allocated resources:')
+    .line('(Total limits may be over 100 percent, i.e., overcommitted.)', 1)
+    .line('Resource\tRequests\tLimits', 1)
+    .line('--------\t--------\t------', 1)
   const { requests, limits } = totals
   const isHugePage = (name: string) => name.startsWith('hugepages-')
   for (const name of ['cpu', 'memory', 'ephemeral-storage', ...keysOf(allocatable).filter(isHugePage)])
     page.line([name, share(name, requests[name], allocatable), share(name, limits[name], allocatable)].join('\t'), 1)
-  for (const name of keysOf(allocatable).filter(each => !isHugePage(each) && !['cpu', 'memory', 'ephemeral-storage', 'pods'].includes(each)))
+  const extended = keysOf(allocatable).filter(
+    each => !isHugePage(each) && !['cpu', 'memory', 'ephemeral-storage', 'pods'].includes(each),
+  )
+  for (const name of extended) {
     page.line([name, amountText(requests[name]), amountText(limits[name])].join('\t'), 1)
+  }
 }
 
 async function lease(page: Page, { metadata: { name } }: Doc, call: Call): Promise<void> {
   try {
     const { spec } = await ask(call, 'GET', `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`)
     const time = (at?: string) => at ? longTime(at) : '<unset>'
-    page.line('Lease:').line(`HolderIdentity:\t${spec.holderIdentity ?? '<unset>'}`, 1).line(`AcquireTime:\t${time(spec.acquireTime)}`, 1).line(`RenewTime:\t${time(spec.renewTime)}`, 1)
+    page
+      .line('Lease:')
+      .line(`HolderIdentity:\t${spec.holderIdentity ?? '<unset>'}`, 1)
+      .line(`AcquireTime:\t${time(spec.acquireTime)}`, 1)
+      .line(`RenewTime:\t${time(spec.renewTime)}`, 1)
   }
   catch (error) {
     if (!(error instanceof Refused))
@@ -94,7 +119,8 @@ async function lease(page: Page, { metadata: { name } }: Doc, call: Call): Promi
 
 function rolesOf({ labels = {} }: Doc): string {
   const prefix = 'node-role.kubernetes.io/'
-  const roles = keysOf(labels).flatMap(key => key.startsWith(prefix) ? [key.slice(prefix.length)] : key === 'kubernetes.io/role' ? [labels[key]] : [])
+  const roles = keysOf(labels).flatMap(key =>
+    key.startsWith(prefix) ? [key.slice(prefix.length)] : key === 'kubernetes.io/role' ? [labels[key]] : [])
   return [...new Set(roles.filter(Boolean))].sort().join(',') || none
 }
 
@@ -103,10 +129,16 @@ const taintText = ({ key, value, effect }: Doc): string => `${key}${value ? `=${
 /** Models describeNode */
 export async function describeNode(node: Doc, call: Call): Promise<Page> {
   const { metadata, spec, status } = node
-  const page = new Page().line(`Name:\t${metadata.name}`).line(`Roles:\t${rolesOf(metadata)}`).list('Labels', pairs(metadata.labels))
+  const page = new Page()
+    .line(`Name:\t${metadata.name}`)
+    .line(`Roles:\t${rolesOf(metadata)}`)
+    .list('Labels', pairs(metadata.labels))
   annotations(page, metadata.annotations)
   const taints: Doc[] = [...spec.taints ?? []].sort((a, b) => `${a.effect},${a.key}` < `${b.effect},${b.key}` ? -1 : 1)
-  page.line(`CreationTimestamp:\t${longTime(metadata.creationTimestamp)}`).list('Taints', taints.map(taintText)).line(`Unschedulable:\t${spec.unschedulable ?? false}`)
+  page
+    .line(`CreationTimestamp:\t${longTime(metadata.creationTimestamp)}`)
+    .list('Taints', taints.map(taintText))
+    .line(`Unschedulable:\t${spec.unschedulable ?? false}`)
   await lease(page, node, call)
   if (status.conditions?.length) {
     page.line('Conditions:')
@@ -114,7 +146,11 @@ export async function describeNode(node: Doc, call: Call): Promise<Page> {
       .line('----\t------\t-----------------\t------------------\t------\t-------', 1)
   }
   status.conditions?.forEach(({ type, status, lastHeartbeatTime, lastTransitionTime, reason, message }: Doc) =>
-    page.line(`${type} \t${status} \t${longTime(lastHeartbeatTime)} \t${longTime(lastTransitionTime)} \t${reason} \t${message}`, 1))
+    page.line(
+      `${type} \t${status} \t${longTime(lastHeartbeatTime)} `
+      + `\t${longTime(lastTransitionTime)} \t${reason} \t${message}`,
+      1,
+    ))
   page.line('Addresses:')
   status.addresses?.forEach(({ type, address }: Doc) => page.line(`${type}:\t${address}`, 1))
   for (const [title, list] of [['Capacity', status.capacity], ['Allocatable', status.allocatable]] as const) {
@@ -124,13 +160,32 @@ export async function describeNode(node: Doc, call: Call): Promise<Page> {
   }
   const info = status.nodeInfo ?? {}
   page.line('System Info:')
-  for (const [title, value] of [['Machine ID', info.machineID], ['System UUID', info.systemUUID], ['Boot ID', info.bootID], ['Kernel Version', info.kernelVersion], ['OS Image', info.osImage], ['Operating System', info.operatingSystem], ['Architecture', info.architecture], ['Container Runtime Version', info.containerRuntimeVersion], ['Kubelet Version', info.kubeletVersion]])
+  for (const [title, value] of [
+    ['Machine ID', info.machineID],
+    ['System UUID', info.systemUUID],
+    ['Boot ID', info.bootID],
+    ['Kernel Version', info.kernelVersion],
+    ['OS Image', info.osImage],
+    ['Operating System', info.operatingSystem],
+    ['Architecture', info.architecture],
+    ['Container Runtime Version', info.containerRuntimeVersion],
+    ['Kubelet Version', info.kubeletVersion],
+  ]) {
     page.line(`${title}:\t${value ?? ''}`, 1)
-  for (const [title, value] of [['PodCIDR', spec.podCIDR], ['PodCIDRs', spec.podCIDRs?.join(',')], ['ProviderID', spec.providerID]]) {
+  }
+  for (const [title, value] of [
+    ['PodCIDR', spec.podCIDR],
+    ['PodCIDRs', spec.podCIDRs?.join(',')],
+    ['ProviderID', spec.providerID],
+  ]) {
     if (value)
       page.line(`${title}:\t${value}`)
   }
-  const { items } = await ask(call, 'GET', `/api/v1/pods${query({ fieldSelector: `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed`, limit: 500 })}`)
+  const { items } = await ask(
+    call,
+    'GET',
+    `/api/v1/pods${query({ fieldSelector: `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed`, limit: 500 })}`,
+  )
   podsAndTotals(page, items, node, call.api.now())
   return page
 }

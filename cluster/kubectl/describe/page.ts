@@ -73,11 +73,16 @@ export function annotations(page: Page, map: Doc | undefined, title = 'Annotatio
 }
 
 export function tolerations(list: Doc[] = []): string[] {
-  return [...list].sort((a, b) => (a.key ?? '') < (b.key ?? '') ? -1 : 1).map(({ key = '', value, effect, operator, tolerationSeconds }) => [
-    `${key}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`,
-    ...operator === 'Exists' && !value ? ['op=Exists'] : [],
-    ...tolerationSeconds === undefined ? [] : [`for ${tolerationSeconds}s`],
-  ].filter(Boolean).join(' '))
+  return [...list]
+    .sort((a, b) => ((a.key ?? '') < (b.key ?? '') ? -1 : 1))
+    .map(({ key = '', value, effect, operator, tolerationSeconds }) =>
+      [
+        `${key}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`,
+        ...operator === 'Exists' && !value ? ['op=Exists'] : [],
+        ...tolerationSeconds === undefined ? [] : [`for ${tolerationSeconds}s`],
+      ]
+        .filter(Boolean)
+        .join(' '))
 }
 
 /** A selector with its expressions: `app=web,tier in (a,b)`. */

@@ -24,10 +24,14 @@ export function describePod(pod: Doc, now: number): Page {
   maybe('Start Time', status.startTime && longTime(status.startTime))
   page.list('Labels', pairs(metadata.labels))
   annotations(page, metadata.annotations)
-  if (metadata.deletionTimestamp && !['Failed', 'Succeeded'].includes(status.phase))
-    page.line(`Status:\tTerminating (lasts ${since(metadata.deletionTimestamp, now)})`).line(`Termination Grace Period:\t${metadata.deletionGracePeriodSeconds}s`)
-  else
+  if (metadata.deletionTimestamp && !['Failed', 'Succeeded'].includes(status.phase)) {
+    page
+      .line(`Status:\tTerminating (lasts ${since(metadata.deletionTimestamp, now)})`)
+      .line(`Termination Grace Period:\t${metadata.deletionGracePeriodSeconds}s`)
+  }
+  else {
     page.line(`Status:\t${status.phase}`)
+  }
   maybe('Reason', status.reason)
   maybe('Message', status.message)
   maybe('SeccompProfile', spec.securityContext?.seccompProfile?.type)
@@ -44,13 +48,20 @@ export function describePod(pod: Doc, now: number): Page {
   containers(page, 'Containers', spec.containers, { statuses: status.containerStatuses, pod })
   if (spec.readinessGates?.length)
     page.line('Readiness Gates:').line('Type\tStatus', 1)
-  for (const { conditionType } of spec.readinessGates ?? [])
-    page.line(`${conditionType} \t${status.conditions?.find(({ type }: Doc) => type === conditionType)?.status ?? none} `, 1)
+  for (const { conditionType } of spec.readinessGates ?? []) {
+    page.line(
+      `${conditionType} \t${status.conditions?.find(({ type }: Doc) => type === conditionType)?.status ?? none} `,
+      1,
+    )
+  }
   if (status.conditions?.length)
     page.line('Conditions:').line('Type\tStatus', 1)
   status.conditions?.forEach(({ type, status }: Doc) => page.line(`${type} \t${status} `, 1))
   volumes(page, spec.volumes)
-  page.line(`QoS Class:\t${status.qosClass}`).list('Node-Selectors', pairs(spec.nodeSelector)).list('Tolerations', tolerations(spec.tolerations))
+  page
+    .line(`QoS Class:\t${status.qosClass}`)
+    .list('Node-Selectors', pairs(spec.nodeSelector))
+    .list('Tolerations', tolerations(spec.tolerations))
   topologySpread(page, spec.topologySpreadConstraints)
   return page
 }

@@ -6,22 +6,31 @@ interface Row { verbs: string[], group: string, resource: string, name: string, 
 
 function rowsOf({ verbs, apiGroups = [], resources = [], resourceNames = [''], nonResourceURLs = [] }: Doc): Row[] {
   return [
-    ...apiGroups.flatMap((group: string) => resources.flatMap((resource: string) => resourceNames.map((name: string) => ({ verbs, group, resource, name, path: '' })))),
-    ...nonResourceURLs.flatMap((path: string) => verbs.map((verb: string) => ({ verbs: [verb], group: '', resource: '', name: '', path }))),
+    ...apiGroups.flatMap((group: string) =>
+      resources.flatMap((resource: string) =>
+        resourceNames.map((name: string) => ({ verbs, group, resource, name, path: '' })))),
+    ...nonResourceURLs.flatMap((path: string) =>
+      verbs.map((verb: string) => ({ verbs: [verb], group: '', resource: '', name: '', path }))),
   ]
 }
 
-/** Rules by resource, each with all its verbs. Models staging/src/k8s.io/component-helpers/auth/rbac/validation/policy_comparator.go and kubectl's pkg/util/rbac/rbac.go */
+/**
+ * Rules by resource, each with all its verbs. Models
+ * staging/src/k8s.io/component-helpers/auth/rbac/validation/policy_comparator.go and kubectl's pkg/util/rbac/rbac.go
+ */
 function compact(rules: readonly Doc[]): Row[] {
   const rows: Row[] = []
   for (const row of rules.flatMap(rowsOf)) {
-    const same = row.path ? undefined : rows.find(({ group, resource, name }) => group === row.group && resource === row.resource && name === row.name)
+    const same = row.path
+      ? undefined
+      : rows.find(({ group, resource, name }) => group === row.group && resource === row.resource && name === row.name)
     if (same)
       same.verbs = [...new Set([...same.verbs, ...row.verbs])]
     else
       rows.push(row)
   }
-  const text = ({ verbs, group, resource, name, path }: Row) => `[${verbs.join(' ')}],[${group}],[${resource}],[${name}],[${path}]`
+  const text = ({ verbs, group, resource, name, path }: Row) =>
+    `[${verbs.join(' ')}],[${group}],[${resource}],[${name}],[${path}]`
   return rows.sort((a, b) => text(a) < text(b) ? -1 : 1)
 }
 
@@ -39,7 +48,10 @@ function begin({ metadata }: Doc): Page {
 
 /** Models describeRole and describeClusterRole */
 export function describeRole(role: Doc): Page {
-  const page = begin(role).line('PolicyRule:').line('Resources\tNon-Resource URLs\tResource Names\tVerbs', 1).line('---------\t-----------------\t--------------\t-----', 1)
+  const page = begin(role)
+    .line('PolicyRule:')
+    .line('Resources\tNon-Resource URLs\tResource Names\tVerbs', 1)
+    .line('---------\t-----------------\t--------------\t-----', 1)
   for (const row of compact(role.rules ?? []))
     page.line(`${qualified(row)}\t[${row.path}]\t[${row.name}]\t[${row.verbs.join(' ')}]`, 1)
   return page

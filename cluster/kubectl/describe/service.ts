@@ -14,24 +14,43 @@ function endpointsText(slices: readonly Doc[], portName: string): string {
     // Where no pod fits, the slice has `null` for both.
     const ready = (endpoints ?? []).filter(({ conditions }: Doc) => conditions?.ready !== false)
     const addresses: string[] = ready.map(({ addresses }: Doc) => addresses[0])
-    return ports?.length ? ports.filter(({ name = '' }: Doc) => name === portName).flatMap(({ port }: Doc) => addresses.map(address => `${address}:${port}`)) : addresses
+    return ports?.length
+      ? ports
+          .filter(({ name = '' }: Doc) => name === portName)
+          .flatMap(({ port }: Doc) => addresses.map(address => `${address}:${port}`))
+      : addresses
   })
   return `${all.slice(0, shown).join(',')}${all.length > shown ? ` + ${all.length - shown} more...` : ''}`
 }
 
 /** Models describeService */
 export async function describeService({ metadata, spec, status }: Doc, call: Call): Promise<Page> {
-  const { items: slices } = await ask(call, 'GET', `/apis/discovery.k8s.io/v1/namespaces/${metadata.namespace}/endpointslices${query({ labelSelector: `kubernetes.io/service-name=${metadata.name}` })}`)
-  const page = new Page().line(`Name:\t${metadata.name}`).line(`Namespace:\t${metadata.namespace}`).list('Labels', pairs(metadata.labels))
+  const { items: slices } = await ask(
+    call,
+    'GET',
+    `/apis/discovery.k8s.io/v1/namespaces/${metadata.namespace}/endpointslices${query({ labelSelector: `kubernetes.io/service-name=${metadata.name}` })}`,
+  )
+  const page = new Page()
+    .line(`Name:\t${metadata.name}`)
+    .line(`Namespace:\t${metadata.namespace}`)
+    .list('Labels', pairs(metadata.labels))
   annotations(page, metadata.annotations)
   const maybe = (name: string, value: unknown) => value && page.line(`${name}:\t${value}`)
   page.line(`Selector:\t${pairs(spec.selector).join(',') || none}`).line(`Type:\t${spec.type}`)
   maybe('IP Family Policy', spec.ipFamilyPolicy)
-  page.line(`IP Families:\t${spec.ipFamilies?.join(',') || none}`).line(`IP:\t${spec.clusterIP ?? ''}`).line(`IPs:\t${spec.clusterIPs?.join(',') || none}`)
+  page
+    .line(`IP Families:\t${spec.ipFamilies?.join(',') || none}`)
+    .line(`IP:\t${spec.clusterIP ?? ''}`)
+    .line(`IPs:\t${spec.clusterIPs?.join(',') || none}`)
   maybe('External IPs', spec.externalIPs?.join(','))
   maybe('Desired LoadBalancer IP', spec.loadBalancerIP)
   maybe('External Name', spec.externalName)
-  maybe('LoadBalancer Ingress', status.loadBalancer?.ingress?.map(({ ip, ipMode, hostname }: Doc) => ip ? `${ip}${ipMode ? ` (${ipMode})` : ''}` : hostname).join(', '))
+  maybe(
+    'LoadBalancer Ingress',
+    status.loadBalancer?.ingress
+      ?.map(({ ip, ipMode, hostname }: Doc) => (ip ? `${ip}${ipMode ? ` (${ipMode})` : ''}` : hostname))
+      .join(', '),
+  )
   for (const { name = '', port, protocol, targetPort, appProtocol, nodePort } of spec.ports ?? []) {
     page.line(`Port:\t${name || '<unset>'}\t${port}/${protocol}`).line(`TargetPort:\t${targetPort}/${protocol}`)
     maybe('AppProtocol', appProtocol)

@@ -17,37 +17,70 @@ export async function describeDeployment(deployment: Doc, call: Call): Promise<P
   const { metadata, spec, status } = deployment
   const { updatedReplicas = 0, replicas = 0, availableReplicas = 0, unavailableReplicas = 0 } = status
   const { rollingUpdate, type } = spec.strategy
-  const page = new Page().line(`Name:\t${metadata.name}`).line(`Namespace:\t${metadata.namespace}`).line(`CreationTimestamp:\t${longTime(metadata.creationTimestamp)}`).list('Labels', pairs(metadata.labels))
+  const page = new Page()
+    .line(`Name:\t${metadata.name}`)
+    .line(`Namespace:\t${metadata.namespace}`)
+    .line(`CreationTimestamp:\t${longTime(metadata.creationTimestamp)}`)
+    .list('Labels', pairs(metadata.labels))
   annotations(page, metadata.annotations)
-  page.line(`Selector:\t${selectorText(spec.selector)}`)
-    .line(`Replicas:\t${spec.replicas} desired | ${updatedReplicas} updated | ${replicas} total | ${availableReplicas} available | ${unavailableReplicas} unavailable`)
+  page
+    .line(`Selector:\t${selectorText(spec.selector)}`)
+    .line(
+      `Replicas:\t${spec.replicas} desired | ${updatedReplicas} updated | ${replicas} `
+      + `total | ${availableReplicas} available | ${unavailableReplicas} unavailable`,
+    )
     .line(`StrategyType:\t${type}`)
     .line(`MinReadySeconds:\t${spec.minReadySeconds ?? 0}`)
-  if (rollingUpdate)
-    page.line(`RollingUpdateStrategy:\t${rollingUpdate.maxUnavailable} max unavailable, ${rollingUpdate.maxSurge} max surge`)
+  if (rollingUpdate) {
+    page.line(
+      `RollingUpdateStrategy:\t${rollingUpdate.maxUnavailable} max unavailable, `
+      + `${rollingUpdate.maxSurge} max surge`,
+    )
+  }
   podTemplate(page, spec.template)
   conditions(page, status.conditions)
   const sets = await replicaSetsOf(call, deployment)
   const newest = newestReplicaSet(deployment, sets)
-  const text = (list: Doc[]) => list.map(({ metadata: { name }, spec, status }) => `${name} (${status.replicas ?? 0}/${spec.replicas} replicas created)`).join(', ') || none
-  if (sets.length)
-    page.line(`OldReplicaSets:\t${text(sets.filter(set => set !== newest))}`).line(`NewReplicaSet:\t${text(newest ? [newest] : [])}`)
+  const text = (list: Doc[]) =>
+    list
+      .map(
+        ({ metadata: { name }, spec, status }) => `${name} (${status.replicas ?? 0}/${spec.replicas} replicas created)`,
+      )
+      .join(', ') || none
+  if (sets.length) {
+    page
+      .line(`OldReplicaSets:\t${text(sets.filter(set => set !== newest))}`)
+      .line(`NewReplicaSet:\t${text(newest ? [newest] : [])}`)
+  }
   return page
 }
 
 /** Models describeReplicaSet */
 export async function describeReplicaSet(set: Doc, call: Call): Promise<Page> {
   const { metadata, spec, status } = set
-  const page = new Page().line(`Name:\t${metadata.name}`).line(`Namespace:\t${metadata.namespace}`).line(`Selector:\t${selectorText(spec.selector)}`).list('Labels', pairs(metadata.labels))
+  const page = new Page()
+    .line(`Name:\t${metadata.name}`)
+    .line(`Namespace:\t${metadata.namespace}`)
+    .line(`Selector:\t${selectorText(spec.selector)}`)
+    .list('Labels', pairs(metadata.labels))
   annotations(page, metadata.annotations)
   const owner = controllerText(set)
   if (owner)
     page.line(`Controlled By:\t${owner}`)
-  const { items } = await ask(call, 'GET', `/api/v1/namespaces/${metadata.namespace}/pods${query({ labelSelector: selectorText(spec.selector), limit: 500 })}`)
-  const own = items.filter((pod: Doc) => pod.metadata.ownerReferences?.some(({ controller, uid }: Doc) => controller && uid === metadata.uid))
+  const { items } = await ask(
+    call,
+    'GET',
+    `/api/v1/namespaces/${metadata.namespace}/pods${query({ labelSelector: selectorText(spec.selector), limit: 500 })}`,
+  )
+  const own = items.filter((pod: Doc) =>
+    pod.metadata.ownerReferences?.some(({ controller, uid }: Doc) => controller && uid === metadata.uid))
   const count = (phase: string) => own.filter(({ status }: Doc) => status.phase === phase).length
-  page.line(`Replicas:\t${status.replicas ?? 0} current / ${spec.replicas} desired`)
-    .line(`Pods Status:\t${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`)
+  page
+    .line(`Replicas:\t${status.replicas ?? 0} current / ${spec.replicas} desired`)
+    .line(
+      `Pods Status:\t${count('Running')} Running / ${count('Pending')} `
+      + `Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`,
+    )
   podTemplate(page, spec.template)
   conditions(page, status.conditions)
   return page

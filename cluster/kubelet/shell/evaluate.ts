@@ -43,10 +43,18 @@ export function call(shell: Shell, words: readonly string[], io: Io): number {
     const at = args.findIndex(arg => /^-\w*c$/.test(arg))
     if (machine.stdin && !io.input && args.every(arg => /^-[il]+$/.test(arg)))
       throw new RunsOn()
-    const source = at >= 0 ? args[at + 1] ?? '' : args[0] === undefined ? io.input : machine.read(machine.pathOf(args[0])) ?? ''
+    const source = at >= 0
+      ? (args[at + 1] ?? '')
+      : args[0] === undefined
+        ? io.input
+        : (machine.read(machine.pathOf(args[0])) ?? '')
     const script = parseScript(source)
     const variables = { ...machine.round?.variables ?? scope.variables }
-    return runIn({ ...shell, functions: {}, scope: { ...scope, variables, args: at >= 0 ? args.slice(at + 3) : args.slice(1) } }, machine.last ? script : fromRound(machine, script), io)
+    return runIn(
+      { ...shell, functions: {}, scope: { ...scope, variables, args: at >= 0 ? args.slice(at + 3) : args.slice(1) } },
+      machine.last ? script : fromRound(machine, script),
+      io,
+    )
   }
   if (name === 'eval')
     return run(shell, parseScript(args.join(' ')), io)
@@ -128,8 +136,14 @@ function loop(shell: Shell, node: Node & { do: 'loop' }, io: Io): number {
   for (;;) {
     starts.push({ at: machine.time, line: machine.says.length })
     // What it has written or where it stands isn't told: such a script is always run from its beginning.
-    if (node === machine.last && !machine.wrote.length && machine.cwd === '/')
-      machine.round = { at: machine.time, says: machine.says.slice(-mostLines), variables: { ...shell.scope.variables }, asked: machine.asked() }
+    if (node === machine.last && !machine.wrote.length && machine.cwd === '/') {
+      machine.round = {
+        at: machine.time,
+        says: machine.says.slice(-mostLines),
+        variables: { ...shell.scope.variables },
+        asked: machine.asked(),
+      }
+    }
     machine.waiting = true
     const holds = run(shell, condition, io) === 0
     machine.waiting = false
@@ -204,7 +218,8 @@ function step(shell: Shell, node: Node, io: Io): number {
     }
     case 'case': {
       const value = textOf(node.word, scope)
-      const branch = node.branches.find(([patterns]) => patterns.some(pattern => new RegExp(`^(?:${patternOfWord(pattern, scope)})$`).test(value)))
+      const branch = node.branches.find(([patterns]) =>
+        patterns.some(pattern => new RegExp(`^(?:${patternOfWord(pattern, scope)})$`).test(value)))
       return branch ? run(shell, branch[1], io) : 0
     }
     case 'function':
@@ -221,7 +236,11 @@ function step(shell: Shell, node: Node, io: Io): number {
       node.parts.forEach((part, index) => {
         let output = ''
         const isLast = index === node.parts.length - 1
-        code = runIn({ ...shell, scope: { ...scope, variables: { ...scope.variables } } }, part, { input, out: isLast ? io.out : text => output += text, err: io.err })
+        code = runIn({ ...shell, scope: { ...scope, variables: { ...scope.variables } } }, part, {
+          input,
+          out: isLast ? io.out : text => (output += text),
+          err: io.err,
+        })
         input = output
       })
       return code
@@ -238,11 +257,17 @@ function step(shell: Shell, node: Node, io: Io): number {
           shell.machine.allocate(value.length > 2 ** 28 ? Infinity : value.length)
           scope.variables[name] = value
         })
-        return values.length && node.variables.some(([, value]) => value.some(part => 'command' in part)) ? scope.code : 0
+        return values.length && node.variables.some(([, value]) => value.some(part => 'command' in part))
+          ? scope.code
+          : 0
       }
       if (!values.length)
         return call(shell, words, own)
-      return call({ ...shell, scope: { ...scope, variables: { ...scope.variables, ...Object.fromEntries(values) } } }, words, own)
+      return call(
+        { ...shell, scope: { ...scope, variables: { ...scope.variables, ...Object.fromEntries(values) } } },
+        words,
+        own,
+      )
     }
   }
 }

@@ -19,7 +19,13 @@ export interface Scope {
 /** A pattern of a shell as a regular expression. */
 export function patternOf(text: string, greedy = true): string {
   return text.replaceAll(/\[[^\]]+\]|[\s\S]/g, part =>
-    part === '*' ? `[\\s\\S]*${greedy ? '' : '?'}` : part === '?' ? '[\\s\\S]' : part.length > 1 ? part.replace('[!', '[^') : part.replace(/[\\^$.*+?()[\]{}|/]/, '\\$&'))
+    part === '*'
+      ? `[\\s\\S]*${greedy ? '' : '?'}`
+      : part === '?'
+        ? '[\\s\\S]'
+        : part.length > 1
+          ? part.replace('[!', '[^')
+          : part.replace(/[\\^$.*+?()[\]{}|/]/, '\\$&'))
 }
 
 const whole = (text: string) => text.replaceAll(/[\\*?[]/g, '\\$&')
@@ -30,7 +36,9 @@ export function calculate(sum: string, variables: Record<string, string>): numbe
   const [, name, operator, rest] = /^\s*(\w+)\s*(?:([-+*/%]?)=(?!=)|(?:\+\+|--)$)(.*)$/s.exec(sum) ?? []
   if (name) {
     const before = Number(variables[name] ?? 0)
-    const value = rest ? calculate(operator ? `${before}${operator}(${rest})` : rest, variables) : before + (sum.includes('++') ? 1 : -1)
+    const value = rest
+      ? calculate(operator ? `${before}${operator}(${rest})` : rest, variables)
+      : before + (sum.includes('++') ? 1 : -1)
     variables[name] = String(value)
     return rest ? value : before
   }
@@ -59,7 +67,13 @@ export function calculate(sum: string, variables: Record<string, string>): numbe
         tokens.shift()
         return value
       }
-      return token === '-' ? -read(level) : token === '+' ? read(level) : token === '!' ? Number(!read(level)) : Number(/^\d/.test(token) ? token : variables[token] ?? 0) || 0
+      return token === '-'
+        ? -read(level)
+        : token === '+'
+          ? read(level)
+          : token === '!'
+            ? Number(!read(level))
+            : Number(/^\d/.test(token) ? token : (variables[token] ?? 0)) || 0
     }
     let value = read(level + 1)
     while (levels[level]!.includes(tokens[0] ?? ''))
@@ -72,7 +86,15 @@ export function calculate(sum: string, variables: Record<string, string>): numbe
 function valueOf(name: string, { variables, args, code, unset }: Scope): string | undefined {
   if (/^\d+$/.test(name))
     return name === '0' ? 'sh' : args[Number(name) - 1]
-  return name === '@' || name === '*' ? args.join(' ') : name === '#' ? String(args.length) : name === '?' ? String(code) : name === '$' ? '1' : variables[name] ?? unset?.(name)
+  return name === '@' || name === '*'
+    ? args.join(' ')
+    : name === '#'
+      ? String(args.length)
+      : name === '?'
+        ? String(code)
+        : name === '$'
+          ? '1'
+          : (variables[name] ?? unset?.(name))
 }
 
 function parameter(name: string, operator: string | undefined, word: Word, scope: Scope): string {
@@ -92,14 +114,18 @@ function parameter(name: string, operator: string | undefined, word: Word, scope
     case '##': return (value ?? '').replace(new RegExp(`^${patternOf(other(), operator === '##')}`), '')
     default: {
       const pattern = new RegExp(`^${patternOf(other())}$`)
-      const ends = Array.from({ length: (value ?? '').length + 1 }, (_, at) => at).filter(at => pattern.test(value!.slice(at)))
+      const ends = Array.from({ length: (value ?? '').length + 1 }, (_, at) => at).filter(at =>
+        pattern.test(value!.slice(at)))
       const at = operator === '%%' ? ends[0] : ends.at(-1)
       return at === undefined ? value ?? '' : value!.slice(0, at)
     }
   }
 }
 
-/** The words that a word becomes: none, for an empty variable without quotes. A special sign that counts as itself has a backslash before it. */
+/**
+ * The words that a word becomes: none, for an empty variable without quotes.
+ * A special sign that counts as itself has a backslash before it.
+ */
 function fieldsOf(word: Word, scope: Scope): string[] {
   const fields: string[] = []
   let open: string | undefined
@@ -118,7 +144,11 @@ function fieldsOf(word: Word, scope: Scope): string[] {
       open = (open ?? '') + (part.quoted ? whole(part.text) : part.text)
       continue
     }
-    const text = 'sum' in part ? String(calculate(textOf(part.sum, scope), scope.variables)) : 'command' in part ? scope.output(part.command).replace(/\n+$/, '') : parameter(part.name, part.operator, part.word ?? [], scope)
+    const text = 'sum' in part
+      ? String(calculate(textOf(part.sum, scope), scope.variables))
+      : 'command' in part
+        ? scope.output(part.command).replace(/\n+$/, '')
+        : parameter(part.name, part.operator, part.word ?? [], scope)
     if (part.quoted) {
       open = (open ?? '') + whole(text)
       continue
@@ -142,18 +172,30 @@ function named(field: string, scope: Scope): string[] {
     return [plain(field)]
   const [, folder = '', name = ''] = /^(.*\/)?([^/]*)$/.exec(field)!
   const pattern = new RegExp(`^${patternOf(name.replaceAll(/\\(.)/g, '[$1]'))}$`)
-  const found = scope.list(plain(folder) || '.').filter(each => pattern.test(each) && (name.startsWith('.') || !each.startsWith('.'))).sort()
+  const found = scope
+    .list(plain(folder) || '.')
+    .filter(each => pattern.test(each) && (name.startsWith('.') || !each.startsWith('.')))
+    .sort()
   return found.length ? found.map(each => plain(folder) + each) : [plain(field)]
 }
 
-export const wordsOf = (words: readonly Word[], scope: Scope): string[] => words.flatMap(word => fieldsOf(word, scope)).flatMap(field => named(field, scope))
+export function wordsOf(words: readonly Word[], scope: Scope): string[] {
+  return words.flatMap(word => fieldsOf(word, scope)).flatMap(field => named(field, scope))
+}
 
 /** A word that stays one, as after `=` or `>`. */
 export function textOf(word: Word, scope: Scope): string {
-  return word.map(part => 'text' in part ? part.text : plain(fieldsOf([{ ...part, quoted: true }], scope).join(' '))).join('')
+  return word
+    .map(part => ('text' in part ? part.text : plain(fieldsOf([{ ...part, quoted: true }], scope).join(' '))))
+    .join('')
 }
 
 /** The same as a pattern: what stood in quotes counts as itself. */
 export function patternOfWord(word: Word, scope: Scope): string {
-  return word.map(part => 'text' in part && !part.quoted ? patternOf(part.text) : textOf([part], scope).replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&')).join('')
+  return word
+    .map(part =>
+      'text' in part && !part.quoted
+        ? patternOf(part.text)
+        : textOf([part], scope).replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&'))
+    .join('')
 }

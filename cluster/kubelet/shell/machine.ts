@@ -11,8 +11,8 @@ export interface Said { at: number, text: string, isError?: boolean }
 export type Answered = Reply & { at: number }
 
 /**
- * Where a script stands that ends in a loop, when a round begins: what it has said, its variables, and how many answers it has had. From
- * there it can go on without what was before.
+ * Where a script stands that ends in a loop, when a round begins:
+ * what it has said, its variables, and how many answers it has had. From there it can go on without what was before.
  */
 export interface Round { at: number, says: readonly Said[], variables: Readonly<Record<string, string>>, asked: number }
 
@@ -121,8 +121,38 @@ ${address}\t${host}
 `
 }
 
-export function newMachine({ variables = {}, host = '', user = 0, memory = Infinity, round, files = {}, edits = [], found = [], replies = [], namespace = 'default', address = '', image = '', stdin = false, runs = () => false, first = 'sh', cwd = '/', from = 0 }: Surroundings) {
-  const own = new Map(Object.entries({ '/etc/hostname': `${host}\n`, '/etc/hosts': hostsFile(host, address), '/etc/resolv.conf': `search ${namespace}.svc.cluster.local svc.cluster.local cluster.local\nnameserver ${nameServer}\noptions ndots:5\n`, '/etc/passwd': 'root:x:0:0:root:/root:/bin/sh\n', '/tmp': folder, '/root': folder, '/home': folder, ...files }))
+export function newMachine({
+  variables = {},
+  host = '',
+  user = 0,
+  memory = Infinity,
+  round,
+  files = {},
+  edits = [],
+  found = [],
+  replies = [],
+  namespace = 'default',
+  address = '',
+  image = '',
+  stdin = false,
+  runs = () => false,
+  first = 'sh',
+  cwd = '/',
+  from = 0,
+}: Surroundings) {
+  const own = new Map(
+    Object.entries({
+      '/etc/hostname': `${host}\n`,
+      '/etc/hosts': hostsFile(host, address),
+      '/etc/resolv.conf': `search ${namespace}.svc.cluster.local svc.cluster.local cluster.local\n`
+        + `nameserver ${nameServer}\noptions ndots:5\n`,
+      '/etc/passwd': 'root:x:0:0:root:/root:/bin/sh\n',
+      '/tmp': folder,
+      '/root': folder,
+      '/home': folder,
+      ...files,
+    }),
+  )
   const wrote: Edit[] = []
   const sought: Question[] = []
   let asked = 0
@@ -132,7 +162,12 @@ export function newMachine({ variables = {}, host = '', user = 0, memory = Infin
   let edited = 0
   const under = (path: string) => [...own.keys()].filter(each => each.startsWith(path === '/' ? '/' : `${path}/`))
   const machine = {
-    variables: { PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', HOSTNAME: host, ...variables, HOME: '/root' } as Record<string, string>,
+    variables: {
+      PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
+      HOSTNAME: host,
+      ...variables,
+      HOME: '/root',
+    } as Record<string, string>,
     cwd,
     host,
     user,
@@ -203,7 +238,11 @@ export function newMachine({ variables = {}, host = '', user = 0, memory = Infin
       }
       return `/${parts.join('/')}`
     },
-    isFolder: (path: string) => path === '/' || own.get(path) === folder || under(path).length > 0 || /^\/(?:bin|dev|etc|lib|opt|proc|sbin|sys|usr(?:\/\w+)?|var(?:\/\w+)?)$/.test(path),
+    isFolder: (path: string) =>
+      path === '/'
+      || own.get(path) === folder
+      || under(path).length > 0
+      || /^\/(?:bin|dev|etc|lib|opt|proc|sbin|sys|usr(?:\/\w+)?|var(?:\/\w+)?)$/.test(path),
     exists: (path: string) => own.has(path) || machine.isFolder(path),
     read: (path: string) => own.get(path) === folder ? undefined : own.get(path),
     write(path: string, text: string | undefined) {
@@ -211,7 +250,8 @@ export function newMachine({ variables = {}, host = '', user = 0, memory = Infin
       wrote.push({ at: time, path, ...(text !== undefined && { text }) })
     },
     /** The names in a folder. */
-    list: (path: string) => [...new Set(under(path).map(each => each.slice(path === '/' ? 1 : path.length + 1).split('/')[0]!))].sort(),
+    list: (path: string) =>
+      [...new Set(under(path).map(each => each.slice(path === '/' ? 1 : path.length + 1).split('/')[0]!))].sort(),
     under,
     /** Whether something is there by now that a script waits for. */
     finds(question: Question) {
@@ -223,8 +263,11 @@ export function newMachine({ variables = {}, host = '', user = 0, memory = Infin
     },
     /** What of that nobody knows yet when it will be there. */
     missing: (): Question | undefined => found.length < sought.length ? sought[found.length] : undefined,
-    /** What variables tell of the Services that were there before the container: asked for when somebody wants to know. */
-    serviceVariables: (): Readonly<Record<string, string>> => told ??= machine.ask({ host: '', services: true }).variables ?? {},
+    /**
+     * What variables tell of the Services that were there before the container: asked for when somebody wants to know.
+     */
+    serviceVariables: (): Readonly<Record<string, string>> =>
+      (told ??= machine.ask({ host: '', services: true }).variables ?? {}),
     /** How many answers it has had. */
     asked: () => asked,
     /** Asks others over the network. @throws Asks where the answer isn't known yet */
@@ -232,7 +275,11 @@ export function newMachine({ variables = {}, host = '', user = 0, memory = Infin
       const reply = replies[asked++]
       const most = Math.min(patience, machine.deadline - time)
       if (!reply && replies.length >= mostReplies) {
-        machine.says.push({ at: time, text: `not modelled: what a program is answered after its ${mostReplies}th question\n`, isError: true })
+        machine.says.push({
+          at: time,
+          text: `not modelled: what a program is answered after its ${mostReplies}th question\n`,
+          isError: true,
+        })
         throw new RunsOn()
       }
       if (!reply)
@@ -242,7 +289,8 @@ export function newMachine({ variables = {}, host = '', user = 0, memory = Infin
     },
     /** Whether it is only known to the image what lies there: the model has no images' files. */
     isHidden(path: string) {
-      const isOpen = (each: string): boolean => own.get(each) === folder || (each.includes('/', 1) && isOpen(each.slice(0, each.lastIndexOf('/'))))
+      const isOpen = (each: string): boolean =>
+        own.get(each) === folder || (each.includes('/', 1) && isOpen(each.slice(0, each.lastIndexOf('/'))))
       return path === '/' || (!isOpen(path) && !own.has(path) && imageFolders.test(path))
     },
   }

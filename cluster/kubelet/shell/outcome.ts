@@ -13,7 +13,10 @@ export interface Outcome {
   becomes?: readonly string[]
   /** What it waits for, and how often it looks. */
   awaits?: { question: Question, every: number }
-  /** What it asks the network, ms after the container's start, and how long it waits for the answer: nobody knows yet how it goes on. */
+  /**
+   * What it asks the network, ms after the container's start, and how long it waits for the answer:
+   * nobody knows yet how it goes on.
+   */
   asks?: { question: Question, at: number, patience: number }
   /** Where the loop's last round began in which it asks that. */
   round?: Round

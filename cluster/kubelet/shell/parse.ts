@@ -24,14 +24,27 @@ class ScriptReader extends WordReader {
     const items: Node[] = []
     for (;;) {
       this.space()
-      if (this.at >= this.source.length || this.source[this.at] === ')' || this.source.startsWith(';;', this.at) || [...ends].some(end => this.sees(end)))
+      if (
+        this.at >= this.source.length
+        || this.source[this.at] === ')'
+        || this.source.startsWith(';;', this.at)
+        || [...ends].some(end => this.sees(end))
+      ) {
         return { do: 'list', items }
+      }
       const item = this.andOr()
       this.blank()
       const separator = this.source.startsWith(';;', this.at) ? undefined : this.take(/[;&]/y)
       items.push(separator === '&' ? { do: 'aside', body: item } : item)
-      if (!separator && !this.newline() && this.at < this.source.length && !/^(?:\)|;;)/.test(this.rest) && ![...ends].some(end => this.sees(end)))
+      if (
+        !separator
+        && !this.newline()
+        && this.at < this.source.length
+        && !/^(?:\)|;;)/.test(this.rest)
+        && ![...ends].some(end => this.sees(end))
+      ) {
         this.fail()
+      }
     }
   }
 
@@ -174,7 +187,12 @@ class ScriptReader extends WordReader {
       const to = this.word() ?? this.fail()
       if (how.startsWith('<<')) {
         const body: Part[] = []
-        this.pending.push({ end: to.map(part => 'text' in part ? part.text : '').join(''), raw: to.some(({ quoted }) => quoted), strip: how.endsWith('-'), to: body })
+        this.pending.push({
+          end: to.map(part => ('text' in part ? part.text : '')).join(''),
+          raw: to.some(({ quoted }) => quoted),
+          strip: how.endsWith('-'),
+          to: body,
+        })
         found.push({ from, how: '<<', to: body })
       }
       else if (how === '&>') {

@@ -9,7 +9,11 @@ export interface Io { input: string, out: (text: string) => void, err: (text: st
 /** So many bytes of nothing, which nobody keeps. */
 const zeros = (bytes: number): string => `\uE005${bytes}`
 /** What a command reads and writes; undefined where that can't be, which is said. */
-export function redirect({ machine, scope }: { machine: Machine, scope: Scope }, redirections: readonly Redirection[], io: Io): Io | undefined {
+export function redirect(
+  { machine, scope }: { machine: Machine, scope: Scope },
+  redirections: readonly Redirection[],
+  io: Io,
+): Io | undefined {
   let { input } = io
   const to: Record<number, (text: string) => void> = { 1: io.out, 2: io.err }
   for (const { from, how, to: word } of redirections) {
@@ -32,7 +36,10 @@ export function redirect({ machine, scope }: { machine: Machine, scope: Scope },
     else if (path === '/dev/null' || path === '/dev/stdout' || path === '/dev/stderr') {
       to[from] = path === '/dev/null' ? () => {} : to[path === '/dev/stdout' ? 1 : 2]!
     }
-    else if (machine.isFolder(path) || (!machine.isFolder(path.replace(/\/[^/]*$/, '') || '/') && !machine.isHidden(path))) {
+    else if (
+      machine.isFolder(path)
+      || (!machine.isFolder(path.replace(/\/[^/]*$/, '') || '/') && !machine.isHidden(path))
+    ) {
       io.err(`sh: can't create ${name}: ${machine.isFolder(path) ? 'Is a directory' : 'nonexistent directory'}\n`)
       return undefined
     }

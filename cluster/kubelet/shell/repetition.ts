@@ -8,7 +8,12 @@ import { counting } from './text.ts'
 export const mostRounds = 500
 
 /** Whether a loop's condition can't change by itself. */
-export const isEndless = (condition: Node) => condition.do === 'list' && condition.items.length === 1 && /"text":"(?:true|[:1[]|sleep)"/.test(JSON.stringify(condition.items[0])) && !JSON.stringify(condition).includes('"name"')
+export function isEndless(condition: Node) {
+  return condition.do === 'list'
+    && condition.items.length === 1
+    && /"text":"(?:true|[:1[]|sleep)"/.test(JSON.stringify(condition.items[0]))
+    && !JSON.stringify(condition).includes('"name"')
+}
 
 /** Where a round began. */
 export interface Round { at: number, line: number }
@@ -17,5 +22,9 @@ export interface Round { at: number, line: number }
 export function repetition(machine: Machine, [one, two]: readonly [Round, Round]): Repetition {
   const [first, second] = [linesOf(machine.says.slice(one.line, two.line)), linesOf(machine.says.slice(two.line))]
   machine.says.length = one.line
-  return { from: one.at, every: Math.max(two.at - one.at, 1), says: first.map(({ at, text }, index) => ({ at: at - one.at, text: counting(text, second[index]?.text ?? text) })) }
+  return {
+    from: one.at,
+    every: Math.max(two.at - one.at, 1),
+    says: first.map(({ at, text }, index) => ({ at: at - one.at, text: counting(text, second[index]?.text ?? text) })),
+  }
 }

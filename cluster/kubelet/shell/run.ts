@@ -10,9 +10,17 @@ import { linesOf } from './outcome.ts'
 import { ShellSyntaxError } from './syntax.ts'
 
 /** Runs words as a container does, or as `kubectl exec`. `raw`: what it says as it said it, not by the line. */
-export function execute(words: readonly string[], surroundings: Surroundings, { input = '', raw = false } = {}): Outcome {
+export function execute(
+  words: readonly string[],
+  surroundings: Surroundings,
+  { input = '', raw = false } = {},
+): Outcome {
   const machine = newMachine(surroundings)
-  const io: Io = { input, out: text => void machine.says.push({ at: machine.time, text }), err: text => void machine.says.push({ at: machine.time, text, isError: true }) }
+  const io: Io = {
+    input,
+    out: text => void machine.says.push({ at: machine.time, text }),
+    err: text => void machine.says.push({ at: machine.time, text, isError: true }),
+  }
   const shell: Shell = {
     machine,
     functions: {},
@@ -24,7 +32,11 @@ export function execute(words: readonly string[], surroundings: Surroundings, { 
       list: path => machine.list(machine.pathOf(path)),
       output(command) {
         let output = ''
-        runIn({ ...shell, scope: { ...shell.scope, variables: { ...shell.scope.variables } } }, command, { input: '', out: text => output += text, err: io.err })
+        runIn({ ...shell, scope: { ...shell.scope, variables: { ...shell.scope.variables } } }, command, {
+          input: '',
+          out: text => (output += text),
+          err: io.err,
+        })
         if (output.startsWith('\uE005'))
           machine.allocate(Number(output.slice(1)))
         return output
@@ -35,7 +47,13 @@ export function execute(words: readonly string[], surroundings: Surroundings, { 
       },
     },
   }
-  const result = (rest: Partial<Outcome>): Outcome => ({ says: raw ? machine.says : linesOf(machine.says), time: machine.time, wrote: machine.wrote, ...(raw && { state: { cwd: machine.cwd, variables: machine.variables } }), ...rest })
+  const result = (rest: Partial<Outcome>): Outcome => ({
+    says: raw ? machine.says : linesOf(machine.says),
+    time: machine.time,
+    wrote: machine.wrote,
+    ...(raw && { state: { cwd: machine.cwd, variables: machine.variables } }),
+    ...rest,
+  })
   try {
     return result({ code: call(shell, words, io) })
   }
@@ -46,8 +64,12 @@ export function execute(words: readonly string[], surroundings: Surroundings, { 
       io.err(`sh: ${error.message}\n`)
       return result({ code: 2 })
     }
-    if (error instanceof Asks)
-      return result({ asks: { question: error.question, at: machine.time, patience: error.patience }, ...(machine.round && { round: machine.round }) })
+    if (error instanceof Asks) {
+      return result({
+        asks: { question: error.question, at: machine.time, patience: error.patience },
+        ...(machine.round && { round: machine.round }),
+      })
+    }
     if (!(error instanceof RunsOn))
       throw error
     const { repeats, words: becomes } = error

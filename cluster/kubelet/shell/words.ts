@@ -63,7 +63,8 @@ export abstract class WordReader {
   }
 
   protected sees(word: string): boolean {
-    return this.source.startsWith(word, this.at) && (/^\W/.test(word) || !/[^\s;&|()<>]/.test(this.source[this.at + word.length] ?? ' '))
+    return this.source.startsWith(word, this.at)
+      && (/^\W/.test(word) || !/[^\s;&|()<>]/.test(this.source[this.at + word.length] ?? ' '))
   }
 
   protected keyword(word: string): boolean {
@@ -158,7 +159,9 @@ export abstract class WordReader {
       const from = this.at
       for (let depth = 0; this.at < this.source.length && (depth || this.source[this.at] !== '}'); this.at++)
         depth += this.source[this.at] === '{' ? 1 : this.source[this.at] === '}' ? -1 : 0
-      const word = this.anew(this.source.slice(from, this.at).replaceAll(/^(['"])(.*)\1$/gs, '$2')).quotedParts(undefined)
+      const word = this.anew(this.source.slice(from, this.at).replaceAll(/^(['"])(.*)\1$/gs, '$2')).quotedParts(
+        undefined,
+      )
       this.at++
       return { name, ...(operator && { operator, word }), ...mark }
     }

@@ -1,5 +1,6 @@
 import type { PodDisruptionBudget } from '../../objects.ts'
-// Models pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go and pkg/scheduler/framework/preemption/preemption.go
+// Models pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go and
+// pkg/scheduler/framework/preemption/preemption.go
 import type { Preemption, Rejection } from '../explanation.ts'
 import type { Cycle, Findings, Plugin } from '../framework.ts'
 import type { NodeInfo, PodInfo } from '../nodeInfo.ts'
@@ -12,7 +13,11 @@ export interface DefaultPreemptionArgs {
   minCandidateNodesAbsolute?: number
 }
 
-const notHelpful: Rejection = { plugin: '', code: 'UnschedulableAndUnresolvable', reasons: ['Preemption is not helpful for scheduling'] }
+const notHelpful: Rejection = {
+  plugin: '',
+  code: 'UnschedulableAndUnresolvable',
+  reasons: ['Preemption is not helpful for scheduling'],
+}
 
 /** A node on which the pod would fit if the victims went. */
 export interface Candidate {
@@ -22,7 +27,10 @@ export interface Candidate {
   violations: number
 }
 
-/** Pods that have not started count as starting now: after all others, and each after the one that was asked about before it. */
+/**
+ * Pods that have not started count as starting now:
+ * after all others, and each after the one that was asked about before it.
+ */
 function startsBefore(a: PodInfo, b: PodInfo): boolean {
   const ours = a.pod.status?.startTime
   const theirs = b.pod.status?.startTime
@@ -79,8 +87,13 @@ function selectVictims(given: Cycle, original: NodeInfo, { plugins, filter }: Fi
     tell('removePod', pod)
   }
   const lower = original.pods.filter(({ priority }) => priority < cycle.pod.priority)
-  if (!lower.length)
-    return { plugin: 'DefaultPreemption', code: 'UnschedulableAndUnresolvable', reasons: ['No preemption victims found for incoming pod'] }
+  if (!lower.length) {
+    return {
+      plugin: 'DefaultPreemption',
+      code: 'UnschedulableAndUnresolvable',
+      reasons: ['No preemption victims found for incoming pod'],
+    }
+  }
   lower.forEach(remove)
   const failure = filter(cycle, node)
   if (failure)
@@ -146,7 +159,10 @@ export function noPreemption(message?: string): Preemption {
 }
 
 /** The nodes where making room would help, and what the others say. */
-function findCandidates(cycle: Cycle, findings: Findings): { candidates: Candidate[], statuses: Map<string, Rejection> } {
+function findCandidates(
+  cycle: Cycle,
+  findings: Findings,
+): { candidates: Candidate[], statuses: Map<string, Rejection> } {
   const candidates: Candidate[] = []
   const statuses = new Map<string, Rejection>()
   for (const node of cycle.snapshot.nodes) {

@@ -26,8 +26,8 @@ function sizeOn({ node }: NodeInfo, image: string): number | undefined {
 }
 
 /**
- * The pod's images, each with what it is worth to a node that has it: the size that the first node reported, scaled by how
- * widely it is spread.
+ * The pod's images, each with what it is worth to a node that has it:
+ * the size that the first node reported, scaled by how widely it is spread.
  */
 function worthOfImages({ pod, snapshot: { byName }, scoreState }: Cycle): { image: string, worth: number }[] {
   const known = scoreState.get('ImageLocality') as ReturnType<typeof worthOfImages> | undefined
@@ -45,7 +45,10 @@ export function imageLocality(): Plugin {
     name: 'ImageLocality',
     score(cycle, node) {
       const { spec } = cycle.pod.pod
-      const sum = worthOfImages(cycle).reduce((total, { image, worth }) => sizeOn(node, image) === undefined ? total : total + worth, 0)
+      const sum = worthOfImages(cycle).reduce(
+        (total, { image, worth }) => (sizeOn(node, image) === undefined ? total : total + worth),
+        0,
+      )
       const most = MOST_PER_CONTAINER * (spec.containers.length + (spec.initContainers?.length ?? 0))
       return divide(Math.min(most, Math.max(LEAST, sum)) - LEAST, MAX_NODE_SCORE, most - LEAST)
     },

@@ -74,11 +74,16 @@ function matchesAll(terms: AffinityTerm[], { namespace, labels }: PodInfo): bool
 }
 
 /**
- * What an existing pod counts in the filter, by topology key: as one that the incoming pod wants near (if it matches all
- * of its terms), as one that it doesn't, or as one that refuses it.
+ * What an existing pod counts in the filter, by topology key: as one that the incoming pod wants near (if it matches
+ * all of its terms), as one that it doesn't, or as one that refuses it.
  */
-function filterCounts({ affinity, antiAffinity, namespaceLabels }: OwnTerms, incoming: PodInfo, existing: PodInfo): { as: 'wanted' | 'unwanted' | 'refusing', key: string }[] {
-  const refusing = existing.antiAffinity.required.filter(term => termMatches(term, incoming.namespace, incoming.labels, namespaceLabels))
+function filterCounts(
+  { affinity, antiAffinity, namespaceLabels }: OwnTerms,
+  incoming: PodInfo,
+  existing: PodInfo,
+): { as: 'wanted' | 'unwanted' | 'refusing', key: string }[] {
+  const refusing = existing.antiAffinity.required.filter(term =>
+    termMatches(term, incoming.namespace, incoming.labels, namespaceLabels))
   const wanted = matchesAll(affinity, existing) ? affinity : []
   const unwanted = antiAffinity.filter(term => termMatches(term, existing.namespace, existing.labels))
   return [
@@ -88,18 +93,35 @@ function filterCounts({ affinity, antiAffinity, namespaceLabels }: OwnTerms, inc
   ]
 }
 
-/** The points that an existing pod gives its node's domains, by topology key: for its own wishes and the incoming pod's. */
-function scorePoints({ near, far, namespaceLabels }: OwnTerms, incoming: PodInfo, { affinity, antiAffinity, namespace, labels }: PodInfo, hardPodAffinityWeight: number): { key: string, points: number }[] {
+/**
+ * The points that an existing pod gives its node's domains, by topology key: for its own wishes and the incoming pod's.
+ */
+function scorePoints(
+  { near, far, namespaceLabels }: OwnTerms,
+  incoming: PodInfo,
+  { affinity, antiAffinity, namespace, labels }: PodInfo,
+  hardPodAffinityWeight: number,
+): { key: string, points: number }[] {
   const ours = (terms: WeightedTerm[], sign: number) => terms.filter(({ term }) => termMatches(term, namespace, labels))
     .map(({ weight, term }) => ({ key: term.topologyKey, points: sign * weight }))
-  const theirs = (terms: WeightedTerm[], sign: number) => terms.filter(({ term }) => termMatches(term, incoming.namespace, incoming.labels, namespaceLabels))
-    .map(({ weight, term }) => ({ key: term.topologyKey, points: sign * weight }))
+  const theirs = (terms: WeightedTerm[], sign: number) =>
+    terms
+      .filter(({ term }) => termMatches(term, incoming.namespace, incoming.labels, namespaceLabels))
+      .map(({ weight, term }) => ({ key: term.topologyKey, points: sign * weight }))
   const hard = hardPodAffinityWeight > 0 ? affinity.required.map(term => ({ weight: hardPodAffinityWeight, term })) : []
-  return [...ours(near, 1), ...ours(far, -1), ...theirs(hard, 1), ...theirs(affinity.preferred, 1), ...theirs(antiAffinity.preferred, -1)]
+  return [
+    ...ours(near, 1),
+    ...ours(far, -1),
+    ...theirs(hard, 1),
+    ...theirs(affinity.preferred, 1),
+    ...theirs(antiAffinity.preferred, -1),
+  ]
 }
 
 /** The pods of a node that can count: where the incoming pod wishes for nothing, only those that do. */
-const concerned = ({ pods, podsWithAffinity }: NodeInfo, incoming: PodInfo) => hasAffinity(incoming) ? pods : podsWithAffinity
+function concerned({ pods, podsWithAffinity }: NodeInfo, incoming: PodInfo) {
+  return hasAffinity(incoming) ? pods : podsWithAffinity
+}
 
 interface FilterState {
   own: OwnTerms
@@ -118,7 +140,10 @@ function stateOf({ filterState }: Cycle): FilterState {
 }
 
 /** Places pods near the pods that they want near, and away from those that they don't, in both directions. */
-export function interPodAffinity({ hardPodAffinityWeight = 1, ignorePreferredTermsOfExistingPods = false }: InterPodAffinityArgs = {}): Plugin {
+export function interPodAffinity({
+  hardPodAffinityWeight = 1,
+  ignorePreferredTermsOfExistingPods = false,
+}: InterPodAffinityArgs = {}): Plugin {
   return {
     name: 'InterPodAffinity',
 

@@ -10,9 +10,13 @@ export interface NodeAffinityArgs {
   addedAffinity?: NodeAffinity
 }
 
-/** The names that a term pins with `metadata.name In`: those in all of its requirements; undefined where it pins none. */
+/**
+ * The names that a term pins with `metadata.name In`: those in all of its requirements; undefined where it pins none.
+ */
 function namesOf({ matchFields = [] }: NodeSelectorTerm): string[] | undefined {
-  const sets = matchFields.filter(({ key, operator }) => key === 'metadata.name' && operator === 'In').map(({ values = [] }) => values)
+  const sets = matchFields
+    .filter(({ key, operator }) => key === 'metadata.name' && operator === 'In')
+    .map(({ values = [] }) => values)
   return sets.length ? sets[0]!.filter(name => sets.every(set => set.includes(name))) : undefined
 }
 
@@ -36,11 +40,14 @@ export function nodeAffinity({ addedAffinity }: NodeAffinityArgs = {}): Plugin {
     filter({ pod, filterState }, node) {
       if (addedRequired && !nodeSelectorMatches(addedRequired, node))
         return unresolvable(`node(s) didn't match scheduler-enforced node affinity`)
-      const matches = filterState.get('NodeAffinity') as ((node: NodeInfo) => boolean) | undefined ?? requiredNodes(pod.pod)
+      const matches
+        = (filterState.get('NodeAffinity') as ((node: NodeInfo) => boolean) | undefined) ?? requiredNodes(pod.pod)
       return matches(node) ? undefined : unresolvable(`node(s) didn't match Pod's node affinity/selector`)
     },
     preScore({ pod: { pod } }) {
-      return pod.spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution || addedPreferred ? undefined : 'Skip'
+      return pod.spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution || addedPreferred
+        ? undefined
+        : 'Skip'
     },
     score({ pod: { pod } }, node) {
       const own = pod.spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []

@@ -21,7 +21,10 @@ export function balance(fractions: number[]): number {
   return Math.trunc((1 - deviation) * MAX_NODE_SCORE)
 }
 
-/** 75 where the pod changes nothing about the node's balance, up to 100 where it evens it out, down to 50 where it upsets it. */
+/**
+ * 75 where the pod changes nothing about the node's balance, up to 100 where it evens it out, down to 50 where it
+ * upsets it.
+ */
 export function balanceScore(balanceWith: number, balanceWithout: number): number {
   return 50 + Math.trunc((50 + balanceWith - balanceWithout) / 2)
 }

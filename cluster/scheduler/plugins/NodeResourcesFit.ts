@@ -16,7 +16,10 @@ export interface NodeResourcesFitArgs {
 
 export const cpuAndMemory = [{ name: 'cpu', weight: 1 }, { name: 'memory', weight: 1 }]
 
-/** Resources beside cpu, memory, ephemeral storage and pods that nodes count: extended ones, huge pages, attachable volumes. */
+/**
+ * Resources beside cpu, memory, ephemeral storage and pods that nodes count:
+ * extended ones, huge pages, attachable volumes.
+ */
 export function isScalarResource(name: string): boolean {
   return /^(?:hugepages|attachable-volumes)-/.test(name) || (name.includes('/') && !name.startsWith('requests.'))
 }
@@ -34,7 +37,11 @@ function inOrder(a: string, b: string): number {
 }
 
 /** Every resource of which the node has too little left, `Too many pods` among them. */
-function insufficient(pod: PodInfo, node: NodeInfo, ignored: (resource: string) => boolean = () => false): Status | undefined {
+function insufficient(
+  pod: PodInfo,
+  node: NodeInfo,
+  ignored: (resource: string) => boolean = () => false,
+): Status | undefined {
   const reasons: string[] = []
   let never = false
   if (node.pods.length + 1 > (node.allocatable.pods ?? 0))
@@ -56,7 +63,12 @@ function insufficient(pod: PodInfo, node: NodeInfo, ignored: (resource: string) 
  * What of each resource would be in use with the pod on the node, of those that the node has. An extended resource that
  * the pod doesn't ask for is left out.
  */
-export function usages(resources: { name: string, weight?: number }[], request: Amounts, node: NodeInfo, cpuAndMemoryUsed: Amounts): Usage[] {
+export function usages(
+  resources: { name: string, weight?: number }[],
+  request: Amounts,
+  node: NodeInfo,
+  cpuAndMemoryUsed: Amounts,
+): Usage[] {
   const found: Usage[] = []
   for (const { name, weight } of resources) {
     const asked = request[name] ?? 0
@@ -70,7 +82,11 @@ export function usages(resources: { name: string, weight?: number }[], request: 
 }
 
 /** Refuses nodes without room for what the pod requests, and scores by how full the node would be. */
-export function nodeResourcesFit({ scoringStrategy = { type: 'LeastAllocated' }, ignoredResources = [], ignoredResourceGroups = [] }: NodeResourcesFitArgs = {}): Plugin {
+export function nodeResourcesFit({
+  scoringStrategy = { type: 'LeastAllocated' },
+  ignoredResources = [],
+  ignoredResourceGroups = [],
+}: NodeResourcesFitArgs = {}): Plugin {
   const resources = scoringStrategy.resources?.length ? scoringStrategy.resources : cpuAndMemory
   const score = resourceScorers[scoringStrategy.type]!(scoringStrategy)
   const ignored = (name: string) => isScalarResource(name)

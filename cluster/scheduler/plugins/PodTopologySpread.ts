@@ -47,7 +47,10 @@ function scoreForCount(count: number, maxSkew: number, weight: number): number {
 }
 
 /** Keeps matching pods spread over topology domains: hard constraints filter, soft ones score. */
-export function podTopologySpread({ defaultConstraints = [], defaultingType = 'System' }: PodTopologySpreadArgs = {}): Plugin {
+export function podTopologySpread({
+  defaultConstraints = [],
+  defaultingType = 'System',
+}: PodTopologySpreadArgs = {}): Plugin {
   const system = defaultingType === 'System'
   const defaults = system ? systemConstraints : defaultConstraints
   return {

@@ -1,4 +1,5 @@
-// Models pkg/scheduler/framework/plugins/{volumerestrictions,nodevolumelimits,volumezone,dynamicresources,queuesort,schedulinggates,defaultbinder}
+// Models
+// pkg/scheduler/framework/plugins/{volumerestrictions,nodevolumelimits,volumezone,dynamicresources,queuesort,schedulinggates,defaultbinder}
 import type { Plugin } from '../framework.ts'
 
 /**

@@ -1,4 +1,5 @@
-// Models pkg/scheduler/framework/plugins/noderesources/least_allocated.go, most_allocated.go and requested_to_capacity_ratio.go
+// Models pkg/scheduler/framework/plugins/noderesources/least_allocated.go, most_allocated.go and
+// requested_to_capacity_ratio.go
 import { divide, MAX_NODE_SCORE } from '../framework.ts'
 
 /** One resource on one node. */
@@ -56,7 +57,8 @@ export function brokenLine(shape: ShapePoint[]): (utilization: number) => number
     const from = points[next - 1]
     if (!from)
       return to.score
-    return from.score + Math.trunc((to.score - from.score) * (utilization - from.utilization) / (to.utilization - from.utilization))
+    return from.score
+      + Math.trunc(((to.score - from.score) * (utilization - from.utilization)) / (to.utilization - from.utilization))
   }
 }
 

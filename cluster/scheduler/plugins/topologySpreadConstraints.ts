@@ -32,9 +32,14 @@ export interface Constraint {
 }
 
 /** The constraint's own selector, if any, narrowed to pods that share the incoming pod's values of `matchLabelKeys`. */
-function narrowed({ labelSelector: selector, matchLabelKeys = [] }: TopologySpreadConstraint, labels: Labels): Selector {
+function narrowed(
+  { labelSelector: selector, matchLabelKeys = [] }: TopologySpreadConstraint,
+  labels: Labels,
+): Selector {
   const own = labelSelector(selector)
-  const shared = Object.fromEntries(matchLabelKeys.filter(key => Object.hasOwn(labels, key)).map(key => [key, labels[key]!]))
+  const shared = Object.fromEntries(
+    matchLabelKeys.filter(key => Object.hasOwn(labels, key)).map(key => [key, labels[key]!]),
+  )
   return own || Object.keys(shared).length ? [...selectorFromLabels(shared), ...own ?? []] : undefined
 }
 
@@ -79,7 +84,13 @@ export function constraintsFor(
     return []
   const required = requiredNodes(pod.pod)
   return given.map((constraint) => {
-    const { topologyKey, maxSkew, minDomains = 1, nodeAffinityPolicy = 'Honor', nodeTaintsPolicy = 'Ignore' } = constraint
+    const {
+      topologyKey,
+      maxSkew,
+      minDomains = 1,
+      nodeAffinityPolicy = 'Honor',
+      nodeTaintsPolicy = 'Ignore',
+    } = constraint
     return {
       topologyKey,
       maxSkew,

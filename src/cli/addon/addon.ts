@@ -29,7 +29,10 @@ const makers: Record<string, () => Promise<void>> = {
 async function pack(name: string, write: (folder: string) => Promise<void>): Promise<void> {
   const folder = join(projectRoot, 'dist', name)
   await replace(folder, write)
-  const { stdout } = await promisify(execFile)('npm', ['pack', '--json', '--pack-destination', '..'], { cwd: folder, shell: process.platform === 'win32' })
+  const { stdout } = await promisify(execFile)('npm', ['pack', '--json', '--pack-destination', '..'], {
+    cwd: folder,
+    shell: process.platform === 'win32',
+  })
   const [{ filename, size, unpackedSize }] = JSON.parse(stdout)
   const kB = (bytes: number) => `${(bytes / 1000).toFixed(bytes < 100_000 ? 1 : 0)} kB`
   console.log(`dist/${filename}  ${kB(size)}, unpacked ${kB(unpackedSize)}`)

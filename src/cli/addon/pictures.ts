@@ -22,7 +22,9 @@ export async function drawPictures(folder: string, scenes: readonly AddonScene[]
       const drawings = drawingsOf(film).map((drawing, at) => ({ ...drawing, caption: captions[at]! }))
       await page.setContent(await scenePage(drawings, { language: 'en', title: scene.name }))
       await page.evaluate(() => document.fonts.ready.then(() => {}))
-      await page.locator(`[data-step="${tellingStep(scene) + 1}"]`).screenshot({ path: join(folder, `${scene.name}.png`) })
+      await page
+        .locator(`[data-step="${tellingStep(scene) + 1}"]`)
+        .screenshot({ path: join(folder, `${scene.name}.png`) })
     }
   }
   finally {

@@ -11,7 +11,12 @@ export interface AddonScene { name: string, packed: Record<Language, PackedScene
 
 /** A question, and a step more: the same picture, and what is right. */
 function withAnswer({ captions, told, film }: PackedScene, answer: string): PackedScene {
-  return { captions: [...captions, captions.at(-1)!], told: [...told, ''], answer: `${answer}.`, film: { ...film, steps: [...film.steps, { ...film.steps.at(-1)!, lines: [] }] } }
+  return {
+    captions: [...captions, captions.at(-1)!],
+    told: [...told, ''],
+    answer: `${answer}.`,
+    film: { ...film, steps: [...film.steps, { ...film.steps.at(-1)!, lines: [] }] },
+  }
 }
 
 /** Plays and draws scenes. */
@@ -36,7 +41,10 @@ export async function writeScenes(folder: string, scenes: readonly AddonScene[])
     for (const { name, packed } of scenes)
       await writeFile(join(folder, language, `${name}.json`), JSON.stringify(packed[language]))
   }
-  const entries = scenes.map(({ name, packed }) =>
-    `  '${name}': { steps: ${packed.en.captions.length}, ${languages.map(language => `${language}: () => import('./${language}/${name}.json')`).join(', ')} },\n`)
+  const entries = scenes.map(
+    ({ name, packed }) =>
+      `  '${name}': { steps: ${packed.en.captions.length}, `
+      + `${languages.map(language => `${language}: () => import('./${language}/${name}.json')`).join(', ')} },\n`,
+  )
   await writeFile(join(folder, 'index.js'), `export const scenes = {\n${entries.join('')}}\n`)
 }

@@ -11,7 +11,10 @@ const family = 'Podium Inter'
 
 /** The scene's styles. Its colours are variables on the scene itself: nothing else of a deck can see them. */
 export async function sceneStyle(): Promise<string> {
-  const [board, scene] = await Promise.all(['src/components/board/board.css', 'src/components/addon/scene.css'].map(file => readFile(join(projectRoot, file), 'utf8')))
+  const [board, scene] = await Promise.all(
+    ['src/components/board/board.css', 'src/components/addon/scene.css'].map(file =>
+      readFile(join(projectRoot, file), 'utf8')),
+  )
   const { light, dark } = await coloursOf()
   // What lies on the slide hides lines behind it: it has the ground of Slidev's own slides.
   return `@font-face { font-family: '${family}'; font-weight: 400 720; font-display: swap; src: url('./inter.woff2') format('woff2'); }
@@ -22,6 +25,12 @@ ${scene}${board}`
 
 /** Inter with the letters of some texts: pictures were measured in it. */
 export async function sceneFont(texts: string[]): Promise<Buffer> {
-  const source = await readFile(join(projectRoot, 'node_modules/@fontsource-variable/inter/files/inter-latin-opsz-normal.woff2'))
-  return subsetFont(source, String.fromCodePoint(...charactersOf(texts)), { targetFormat: 'woff2', keepFeatures: ['ccmp', 'kern', 'tnum', 'calt'], variationAxes: { wght: { min: 400, max: 720 } } })
+  const source = await readFile(
+    join(projectRoot, 'node_modules/@fontsource-variable/inter/files/inter-latin-opsz-normal.woff2'),
+  )
+  return subsetFont(source, String.fromCodePoint(...charactersOf(texts)), {
+    targetFormat: 'woff2',
+    keepFeatures: ['ccmp', 'kern', 'tnum', 'calt'],
+    variationAxes: { wght: { min: 400, max: 720 } },
+  })
 }

@@ -51,7 +51,10 @@ async function bundle(outDir: string): Promise<void> {
 const lengthOf = ({ captions, answer }: PackedScene) => answer ? 'The next click answers.' : `${captions.length} steps.`
 
 function readme(template: string, scenes: readonly AddonScene[], file: string): string {
-  const list = scenes.map(({ name, packed }) => `### ${name}\n\n${packed.en.captions[0]} ${lengthOf(packed.en)}\n\n![${name}](pictures/${name}.png)`)
+  const list = scenes.map(
+    ({ name, packed }) =>
+      `### ${name}\n\n${packed.en.captions[0]} ${lengthOf(packed.en)}\n\n![${name}](pictures/${name}.png)`,
+  )
   return template.replace('PACKAGE', file).replace('SCENES', () => list.join('\n\n'))
 }
 
@@ -68,7 +71,13 @@ export async function writeAddon(folder: string, scenes: readonly AddonScene[]):
   await write('lib/scene.css', await sceneStyle())
   await write('lib/inter.woff2', await sceneFont(scenes.map(({ packed }) => JSON.stringify(packed))))
   await write('package.json', `${JSON.stringify(manifest(own), null, 2)}\n`)
-  await write('README.md', readme(await readFile(new URL('README.md', import.meta.url), 'utf8'), scenes, `${name}-${own.version}.tgz`))
+  await write(
+    'README.md',
+    readme(await readFile(new URL('README.md', import.meta.url), 'utf8'), scenes, `${name}-${own.version}.tgz`),
+  )
   await copyFile(join(projectRoot, 'LICENSE'), join(folder, 'LICENSE'))
-  await copyFile(join(projectRoot, 'node_modules/@fontsource-variable/inter/LICENSE'), join(folder, 'lib/inter.LICENSE'))
+  await copyFile(
+    join(projectRoot, 'node_modules/@fontsource-variable/inter/LICENSE'),
+    join(folder, 'lib/inter.LICENSE'),
+  )
 }

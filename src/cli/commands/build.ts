@@ -9,14 +9,28 @@ export default subcommand({
   description: 'Writes a static site, for any file server',
   args: {
     ...shared,
-    out: { type: 'string', valueHint: 'DIR', description: 'Folder to write: ARTICLE-site beside the article, dist/site for the talk' },
+    out: {
+      type: 'string',
+      valueHint: 'DIR',
+      description: 'Folder to write: ARTICLE-site beside the article, dist/site for the talk',
+    },
     base: { type: 'string', valueHint: 'ADDRESS', description: 'Where the site will be, such as https://example.org/talks/: gives shared links their picture' },
     notes: { type: 'boolean', description: 'Let readers see the presenter\'s notes' },
   },
-  run: ({ article, out = article === undefined ? 'dist/site' : besideArticle(article, '-site'), base, notes, ...source }) =>
+  run: ({
+    article,
+    out = article === undefined ? 'dist/site' : besideArticle(article, '-site'),
+    base,
+    notes,
+    ...source
+  }) =>
     withDecks({ article, ...source }, async (decks) => {
       await buildSite({ decks, out, base, notes })
-      for (const { language, title, slides } of decks)
-        console.log(`${relative(process.cwd(), resolve(out, decks.length > 1 ? language : '.'))}/  ${title}, ${slides} slides`)
+      for (const { language, title, slides } of decks) {
+        console.log(
+          `${relative(process.cwd(), resolve(out, decks.length > 1 ? language : '.'))}/  ${title}, `
+          + `${slides} slides`,
+        )
+      }
     }),
 })

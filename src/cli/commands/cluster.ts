@@ -35,8 +35,17 @@ export default subcommand({
 Whatever else is missing is answered with "not modelled". The whole list: docs/simulated-cluster.md`,
   articles: 0,
   args: {
-    kubeconfig: { type: 'string', valueHint: 'FILE', description: 'Where to write how kubectl finds it; what stands there is kept. ~/.kube/podium by default' },
-    port: { type: 'string', alias: 'p', valueHint: 'NUMBER', description: 'Port on 127.0.0.1; any free one by default' },
+    kubeconfig: {
+      type: 'string',
+      valueHint: 'FILE',
+      description: 'Where to write how kubectl finds it; what stands there is kept. ~/.kube/podium by default',
+    },
+    port: {
+      type: 'string',
+      alias: 'p',
+      valueHint: 'NUMBER',
+      description: 'Port on 127.0.0.1; any free one by default',
+    },
     nodes: { type: 'string', valueHint: 'NUMBER', default: '3', description: 'How many nodes it has' },
   },
   async run({ kubeconfig, port = '0', nodes }) {
@@ -45,11 +54,16 @@ Whatever else is missing is answered with "not modelled". The whole list: docs/s
     if (count > 100)
       console.error(`${count} nodes: starting, which takes some seconds`)
     const cluster = startCluster({ epoch: Date.now() - age, nodes: count, balancers: '127.0.0.1' })
-    const served = await serveCluster(cluster, { port: wholeNumber('port', port, 0, 65_535) }).catch((error: NodeJS.ErrnoException) => {
-      const why = { EADDRINUSE: 'something else listens there', EACCES: 'you may not listen there' }[error.code ?? '']
-      throw why ? new Error(`port ${port}: ${why}: name another with --port, or none`) : error
-    })
-    console.log(`A cluster with ${nodes} node${nodes === '1' ? '' : 's'} listens on ${served.url}. In another terminal:\n\n${invite(file, served)}\n`)
+    const served = await serveCluster(cluster, { port: wholeNumber('port', port, 0, 65_535) }).catch(
+      (error: NodeJS.ErrnoException) => {
+        const why = { EADDRINUSE: 'something else listens there', EACCES: 'you may not listen there' }[error.code ?? '']
+        throw why ? new Error(`port ${port}: ${why}: name another with --port, or none`) : error
+      },
+    )
+    console.log(
+      `A cluster with ${nodes} node${nodes === '1' ? '' : 's'} listens on ${served.url}. In another terminal:\n\n`
+      + `${invite(file, served)}\n`,
+    )
     console.log('It is gone when this ends: Ctrl-C')
     const balancers = serveBalancers(served.line, what => console.log(what))
     let forget = () => {}

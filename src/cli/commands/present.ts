@@ -20,8 +20,12 @@ import { inTemporaryFolder } from '../temporary-folder.ts'
 /** @throws Error of one line where the cluster can't be shown */
 async function yourCluster(wanted: Wanted, isSimulated: boolean): Promise<Target | undefined> {
   if (wanted.context === undefined) {
-    if (wanted.namespace !== undefined || wanted.isWhole)
-      throw new Error(`--${wanted.isWhole ? 'all-namespaces' : 'namespace'}: name the cluster too, with --context; kubectl config get-contexts lists them`)
+    if (wanted.namespace !== undefined || wanted.isWhole) {
+      throw new Error(
+        `--${wanted.isWhole ? 'all-namespaces' : 'namespace'}: name the cluster too, with --context; `
+        + 'kubectl config get-contexts lists them',
+      )
+    }
     return undefined
   }
   if (isSimulated)
@@ -36,14 +40,48 @@ export default subcommand({
   description: 'Shows slides, and again at every change of the article',
   args: {
     ...shared,
-    port: { type: 'string', alias: 'p', valueHint: 'NUMBER', description: 'Port to listen on; the first free one from 3030' },
-    remote: { type: 'string', valueHint: 'PASSWORD', description: 'Step from your phone; without a password, one is invented' },
-    cluster: { type: 'boolean', description: 'A real kubectl works on the scene that was taken over, and the slide shows it' },
+    port: {
+      type: 'string',
+      alias: 'p',
+      valueHint: 'NUMBER',
+      description: 'Port to listen on; the first free one from 3030',
+    },
+    remote: {
+      type: 'string',
+      valueHint: 'PASSWORD',
+      description: 'Step from your phone; without a password, one is invented',
+    },
+    cluster: {
+      type: 'boolean',
+      description: 'A real kubectl works on the scene that was taken over, and the slide shows it',
+    },
     ...ownCluster,
-    context: { type: 'string', valueHint: 'NAME', description: 'Scenes that are taken over (t) show this cluster of your kubeconfig; it is only read' },
-    open: { type: 'boolean', default: true, description: 'Open a browser, if there is one', negativeDescription: 'Open none' },
+    context: {
+      type: 'string',
+      valueHint: 'NAME',
+      description: 'Scenes that are taken over (t) show this cluster of your kubeconfig; it is only read',
+    },
+    open: {
+      type: 'boolean',
+      default: true,
+      description: 'Open a browser, if there is one',
+      negativeDescription: 'Open none',
+    },
   },
-  async run({ article, lang, minutes, short = false, strict, port, remote, cluster = false, context, namespace, 'all-namespaces': isWhole = false, open }) {
+  async run({
+    article,
+    lang,
+    minutes,
+    short = false,
+    strict,
+    port,
+    remote,
+    cluster = false,
+    context,
+    namespace,
+    'all-namespaces': isWhole = false,
+    open,
+  }) {
     const target = await yourCluster({ context, namespace, isWhole }, cluster)
     const options = { port, remote, open, ...(cluster && { kubeconfig: ownKubeconfig() }), ...(target && { target }) }
     if (article === undefined)
@@ -54,7 +92,12 @@ export default subcommand({
       const outDir = join(folder, 'deck')
       if (article === undefined) {
         const talk = talkFolder(outDir)
-        process.exitCode = await present({ entry: deckFile(lang ?? 'en', short, talk), compile: talkCompiler(lang ?? 'en', short, talk), watch: watchedFiles, ...options })
+        process.exitCode = await present({
+          entry: deckFile(lang ?? 'en', short, talk),
+          compile: talkCompiler(lang ?? 'en', short, talk),
+          watch: watchedFiles,
+          ...options,
+        })
         return
       }
       const compiler = warmCompiler()
@@ -69,7 +112,10 @@ export default subcommand({
         entry: join(outDir, `${basename(article, extname(article))}.md`),
         compile: async () => {
           await assertWhole(article)
-          const deck = await compiler.compile({ article, options: { outDir, language: lang, minutes: minutesFrom(minutes), tellLanguage: true } })
+          const deck = await compiler.compile({
+            article,
+            options: { outDir, language: lang, minutes: minutesFrom(minutes), tellLanguage: true },
+          })
           files = deck.read
           watched.push(...deck.read.filter(path => !watched.includes(path)))
           return strict ? warned([deck], true)[0]!.warnings : deck.warnings

@@ -8,7 +8,9 @@ export default subcommand({
   name: 'scenes',
   description: 'Lists the scenes that an article can show, each with how it begins',
   articles: 0,
-  args: { lang: { type: 'string', valueHint: 'CODE', description: `Language of what they say: ${languages.join(' or ')}` } },
+  args: {
+    lang: { type: 'string', valueHint: 'CODE', description: `Language of what they say: ${languages.join(' or ')}` },
+  },
   async run({ lang }) {
     const language: Language = languages.find(known => known === lang) ?? 'en'
     for (const name of sceneNames())

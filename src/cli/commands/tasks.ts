@@ -7,15 +7,22 @@ import { playTasks } from '../tasks/play.ts'
 
 export default subcommand({
   name: 'tasks',
-  description: 'Plays the tasks of an article on the simulated cluster, each with its solution, and says what is wrong with them',
+  description: 'Plays the tasks of an article on the simulated cluster, '
+    + 'each with its solution, and says what is wrong with them',
   args: {
-    article: { ...shared.article, description: 'An article in Markdown with ```task fences; without one, the tasks that come with Podium' },
+    article: {
+      ...shared.article,
+      description: 'An article in Markdown with ```task fences; without one, the tasks that come with Podium',
+    },
     lang: { type: 'string', valueHint: 'CODE', description: 'Language in which Podium\'s own are listed' },
   },
   async run({ article, lang = 'en' }) {
     const tasks = article === undefined ? ownTasks(knownLanguage(lang)) : await tasksOfArticle(article)
-    if (tasks.length === 0)
-      throw new Error(`${article}: it has no tasks; one stands in a fence, \`\`\`task, with its goal and what is solved then`)
+    if (tasks.length === 0) {
+      throw new Error(
+        `${article}: it has no tasks; one stands in a fence, \`\`\`task, with its goal and what is solved then`,
+      )
+    }
     let wrong = 0
     await playTasks(tasks, ({ task, line, seconds, problem }) => {
       const place = article === undefined ? task!.id : `${article}:${line}`

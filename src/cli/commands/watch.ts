@@ -10,8 +10,18 @@ export default subcommand({
   articles: 0,
   args: {
     ...ownCluster,
-    keep: { type: 'string', valueHint: 'FILE', description: 'Keeps what happens in a story file, to be played on a slide: podium story FILE' },
-    port: { type: 'string', alias: 'p', valueHint: 'NUMBER', default: '0', description: 'Port on 127.0.0.1; any free one by default' },
+    keep: {
+      type: 'string',
+      valueHint: 'FILE',
+      description: 'Keeps what happens in a story file, to be played on a slide: podium story FILE',
+    },
+    port: {
+      type: 'string',
+      alias: 'p',
+      valueHint: 'NUMBER',
+      default: '0',
+      description: 'Port on 127.0.0.1; any free one by default',
+    },
   },
   async run({ context, namespace, 'all-namespaces': isWhole = false, port, keep }) {
     if (!/^\d+$/.test(port) || Number(port) > 65_535)
@@ -23,9 +33,14 @@ export default subcommand({
     const { answer, ended, end } = followCluster(target, line => console.error(line), keep)
     const { url, close } = await serveWatchPage(answer, Number(port)).catch((error: NodeJS.ErrnoException) => {
       end()
-      throw error.code === 'EADDRINUSE' ? new Error(`port ${port}: something else listens there: name another with --port, or none`) : error
+      throw error.code === 'EADDRINUSE'
+        ? new Error(`port ${port}: something else listens there: name another with --port, or none`)
+        : error
     })
-    console.log(`${target.context}, ${target.namespace === undefined ? 'all namespaces' : `namespace ${target.namespace}`}: open ${url}\nIt only reads: type in another terminal, and watch. Ctrl-C ends it`)
+    console.log(
+      `${target.context}, ${target.namespace === undefined ? 'all namespaces' : `namespace ${target.namespace}`}: `
+      + `open ${url}\nIt only reads: type in another terminal, and watch. Ctrl-C ends it`,
+    )
     const forget = whenEnded(end)
     await ended.finally(() => {
       forget()

@@ -14,7 +14,9 @@ export interface Source {
   minutes?: string
 }
 
-/** Where the result of an article belongs: beside it, so that articles of the same name in other folders keep theirs. */
+/**
+ * Where the result of an article belongs: beside it, so that articles of the same name in other folders keep theirs.
+ */
 export function besideArticle(article: string, ending: string): string {
   return join(dirname(article), `${basename(article, extname(article))}${ending}`)
 }
@@ -29,14 +31,18 @@ export function assertWhole(minutes?: string): void {
 export function warned(decks: CompiledDeck[], isStrict = false): CompiledDeck[] {
   const warnings = decks.flatMap(deck => deck.warnings)
   warnings.forEach(warning => console.warn(warning))
-  if (isStrict && warnings.length > 0)
-    throw new Error(`${decks.map(deck => deck.article).join(', ')}: ${warnings.length} ${warnings.length === 1 ? 'warning' : 'warnings'}`)
+  if (isStrict && warnings.length > 0) {
+    throw new Error(
+      `${decks.map(deck => deck.article).join(', ')}: `
+      + `${warnings.length} ${warnings.length === 1 ? 'warning' : 'warnings'}`,
+    )
+  }
   return decks
 }
 
 /**
- * Compiles what a command names, an article or the decks of Podium's own talk, into a folder of which nothing is left; in a checkout, the
- * talk's decks stay there.
+ * Compiles what a command names, an article or the decks of Podium's own talk, into a folder of which nothing is left;
+ * in a checkout, the talk's decks stay there.
  * @param source what it was given
  * @param work what it makes of the decks
  */

@@ -13,7 +13,11 @@ function withoutLines(warning: string): string {
  * @param say writes into the terminal
  * @returns a function that does so and gives what the slides should say; it never throws
  */
-export function reported(compile: () => Promise<string[]>, name: string, say: (text: string) => void): () => Promise<DeckMessage> {
+export function reported(
+  compile: () => Promise<string[]>,
+  name: string,
+  say: (text: string) => void,
+): () => Promise<DeckMessage> {
   let isFailed = false
   let known = new Set<string>()
   return async () => {
@@ -28,7 +32,13 @@ export function reported(compile: () => Promise<string[]>, name: string, say: (t
         say('No warnings any more.')
       isFailed = false
       known = new Set(warnings.map(withoutLines))
-      return { text: [...fresh.slice(0, 1), ...(fresh.length > 1 ? [`and ${fresh.length - 1} more in the terminal`] : [])].join('\n'), isFailure: false }
+      return {
+        text: [
+          ...fresh.slice(0, 1),
+          ...(fresh.length > 1 ? [`and ${fresh.length - 1} more in the terminal`] : []),
+        ].join('\n'),
+        isFailure: false,
+      }
     }
     catch (error) {
       isFailed = true

@@ -3,11 +3,23 @@ import { fileOf } from '../../files.ts'
 import { filesIn, keep, recall, stateOf } from '../../kept.ts'
 
 /** What a scene is played with. */
-const SOURCES = ['talk/scenes', 'scenes', 'src/scenes', 'cluster', 'src/locales', 'talk/locales', 'package.json', 'package-lock.json'].map(fileOf)
+const SOURCES = [
+  'talk/scenes',
+  'scenes',
+  'src/scenes',
+  'cluster',
+  'src/locales',
+  'talk/locales',
+  'package.json',
+  'package-lock.json',
+].map(fileOf)
 
 let kept: { state: string, cues: Record<string, string[]> } | undefined
 
-/** As `presenterCues` of src/scenes/cues.ts, but a scene is played for them only if one of its sources has changed since the last time. */
+/**
+ * As `presenterCues` of src/scenes/cues.ts, but a scene is played for them only if one of its sources has changed since
+ * the last time.
+ */
 export async function cuesOf(scene: string, input: unknown, language: Language): Promise<string[]> {
   if (!kept) {
     const state = stateOf(filesIn(SOURCES))

@@ -57,8 +57,12 @@ export interface DeckOptions {
 export async function compileDecks(options: DeckOptions = {}): Promise<CompiledDeck[]> {
   const { decks } = config
   const wanted = decks.filter(({ language }) => !options.language || options.language === language)
-  if (wanted.length === 0)
-    throw new Error(`deck.config.ts: no deck in ${options.language ?? 'it'}: its languages are ${decks.map(({ language }) => language).join(', ')}`)
+  if (wanted.length === 0) {
+    throw new Error(
+      `deck.config.ts: no deck in ${options.language ?? 'it'}: `
+      + `its languages are ${decks.map(({ language }) => language).join(', ')}`,
+    )
+  }
   const compiled = []
   for (const plan of wanted) {
     const output = talkFile(plan, options)
@@ -90,11 +94,33 @@ async function compilePlanned(plan: DeckPlan, output: string, short: boolean): P
   const fonts = findFonts(path, output)
   const wanted = requestsOf(source, plan.article, findText)
   const planned = await illustratePlan(plan, projectRoot, wanted.requests)
-  const marked = await illustrateArticle(wanted.requests, plan.article, plan.language, { planned: Object.values(plan.slides ?? {}), findText, site: wanted.site })
+  const marked = await illustrateArticle(wanted.requests, plan.article, plan.language, {
+    planned: Object.values(plan.slides ?? {}),
+    findText,
+    site: wanted.site,
+  })
   const drawn = await drawDiagrams(wanted.diagrams, plan.article, output)
   const illustrations = new Map([...planned.illustrations, ...marked.illustrations])
-  const deck = compile(source, { file: plan.article, plan, illustrations, diagrams: drawn.diagrams, findImage: find, findText, findSlide: own.find, findFont: fonts.find, short, headmatter: foreignHeadmatter(output) })
-  return { article: plan.article, deck, output, images: new Map([...files, ...drawn.files, ...own.files, ...fonts.files]), read: [...own.read, ...fonts.read, ...asked], problems: [...planned.problems, ...marked.problems, ...drawn.problems] }
+  const deck = compile(source, {
+    file: plan.article,
+    plan,
+    illustrations,
+    diagrams: drawn.diagrams,
+    findImage: find,
+    findText,
+    findSlide: own.find,
+    findFont: fonts.find,
+    short,
+    headmatter: foreignHeadmatter(output),
+  })
+  return {
+    article: plan.article,
+    deck,
+    output,
+    images: new Map([...files, ...drawn.files, ...own.files, ...fonts.files]),
+    read: [...own.read, ...fonts.read, ...asked],
+    problems: [...planned.problems, ...marked.problems, ...drawn.problems],
+  }
 }
 
 /** What to compile any article with. */
@@ -115,7 +141,10 @@ export interface ArticleOptions {
  * Compiles one article into a folder: NAME.md, with its images in images/.
  * @throws {ArticleError} for an article that can't be compiled; Error for a language that doesn't exist.
  */
-export async function compileArticle(article: string, { outDir, language: lang, tellLanguage, minutes, headmatter }: ArticleOptions): Promise<CompiledDeck> {
+export async function compileArticle(
+  article: string,
+  { outDir, language: lang, tellLanguage, minutes, headmatter }: ArticleOptions,
+): Promise<CompiledDeck> {
   const language = lang === undefined ? undefined : languageTag(lang)
   if (lang !== undefined && !language)
     throw new Error(`--lang ${lang}: no language has this code: write one such as fr or pt-BR`)
@@ -129,7 +158,12 @@ export async function compileArticle(article: string, { outDir, language: lang, 
   const own = findSlides(path, output)
   const fonts = findFonts(path, output)
   const wanted = requestsOf(source, article, findText)
-  const { illustrations, problems } = await illustrateArticle(wanted.requests, article, wanted.language ?? language ?? 'en', { findText, site: wanted.site })
+  const { illustrations, problems } = await illustrateArticle(
+    wanted.requests,
+    article,
+    wanted.language ?? language ?? 'en',
+    { findText, site: wanted.site },
+  )
   const drawn = await drawDiagrams(wanted.diagrams, article, output)
   const drawings = [...drawn.files.values()].map(bytes => Buffer.from(bytes).toString())
   const art = illustrations.has('cover') ? undefined : coverArt(drawings, source, wanted.passages)
@@ -137,10 +171,29 @@ export async function compileArticle(article: string, { outDir, language: lang, 
     illustrations.set('cover', art.cover)
     drawn.files.set(join(dirname(output), 'images', `${art.name}.svg`), Buffer.from(art.svg))
   }
-  const deck = named(article, () => compile(source, { file: basename(article), language, minutes, illustrations, diagrams: drawn.diagrams, findImage: find, findText, findSlide: own.find, findFont: fonts.find, headmatter: { ...foreignHeadmatter(output), ...partsOf(drawn), ...headmatter } }))
+  const deck = named(article, () =>
+    compile(source, {
+      file: basename(article),
+      language,
+      minutes,
+      illustrations,
+      diagrams: drawn.diagrams,
+      findImage: find,
+      findText,
+      findSlide: own.find,
+      findFont: fonts.find,
+      headmatter: { ...foreignHeadmatter(output), ...partsOf(drawn), ...headmatter },
+    }))
   if (deck.isLanguageGuessed && tellLanguage)
     problems.unshift(...missingLanguage(article, source))
-  const compiled = { article, deck, output, images: new Map([...files, ...drawn.files, ...own.files, ...fonts.files]), read: [...own.read, ...fonts.read, ...asked], problems: [...problems, ...drawn.problems] }
+  const compiled = {
+    article,
+    deck,
+    output,
+    images: new Map([...files, ...drawn.files, ...own.files, ...fonts.files]),
+    read: [...own.read, ...fonts.read, ...asked],
+    problems: [...problems, ...drawn.problems],
+  }
   await writeAll([compiled])
   return describe(compiled)
 }
@@ -178,7 +231,11 @@ async function readSource(path: string, file: string): Promise<string> {
   }
   catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    const problem = code === 'ENOENT' ? 'there is no such file' : code === 'EISDIR' ? 'that is a folder, not an article' : `the file can't be read (${code})`
+    const problem = code === 'ENOENT'
+      ? 'there is no such file'
+      : code === 'EISDIR'
+        ? 'that is a folder, not an article'
+        : `the file can't be read (${code})`
     throw new ArticleError(file, 1, problem)
   }
   return decodeArticle(bytes, file)
@@ -194,7 +251,10 @@ async function assertFresh(compiled: Compiled[]): Promise<void> {
 
 /** Writes every file aside, then puts all of them in place; one that says the same already stays. */
 async function writeAll(compiled: Compiled[]): Promise<void> {
-  const all = compiled.flatMap(({ deck, output, images }): [string, string | Uint8Array][] => [...images, [output, deck.text]])
+  const all = compiled.flatMap(({ deck, output, images }): [string, string | Uint8Array][] => [
+    ...images,
+    [output, deck.text],
+  ])
   const files = all.filter(([path, content]) => !existsSync(path) || !Buffer.from(content).equals(readFileSync(path)))
   if (files.length === 0)
     return
@@ -210,5 +270,14 @@ async function writeAll(compiled: Compiled[]): Promise<void> {
 
 function describe({ article, deck, output, read, problems }: Compiled): CompiledDeck {
   const { language, title, slides, minutes, warnings } = deck
-  return { entry: output, article, language, title, slides: slides.length, minutes, read, warnings: [...problems, ...warnings.map(formatDiagnostic)] }
+  return {
+    entry: output,
+    article,
+    language,
+    title,
+    slides: slides.length,
+    minutes,
+    read,
+    warnings: [...problems, ...warnings.map(formatDiagnostic)],
+  }
 }

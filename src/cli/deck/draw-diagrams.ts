@@ -34,7 +34,11 @@ const SMALL = 11
  * @param article as it is named in messages
  * @param output the deck; the drawings are to lie among its images
  */
-export async function drawDiagrams(wanted: { source: string, line: number }[], article: string, output: string): Promise<DrawnArticle> {
+export async function drawDiagrams(
+  wanted: { source: string, line: number }[],
+  article: string,
+  output: string,
+): Promise<DrawnArticle> {
   const drawn: DrawnArticle = { diagrams: new Map(), files: new Map(), colours: {}, problems: [] }
   const fresh = [...new Set(wanted.map(({ source }) => source))].filter(source => !known.has(source))
   if (fresh.length > 0) {
@@ -42,7 +46,10 @@ export async function drawDiagrams(wanted: { source: string, line: number }[], a
       await withTemporaryFiles(() => drawAll(fresh))
     }
     catch (error) {
-      drawn.problems.push(`${article}:${wanted[0]!.line - 1}: its diagrams can't be drawn and stay code: ${(error as Error).message.split('\n')[0]}`)
+      drawn.problems.push(
+        `${article}:${wanted[0]!.line - 1}: its diagrams can't be drawn and stay code: `
+        + `${(error as Error).message.split('\n')[0]}`,
+      )
       return drawn
     }
   }
@@ -57,11 +64,19 @@ export async function drawDiagrams(wanted: { source: string, line: number }[], a
     const parts = result.map(({ svg }, i): DrawnDiagram => {
       const name = `diagram-${hash}${i === 0 ? '' : `-${i + 1}`}`
       svgs.set(join(dirname(output), 'images', `${name}.svg`), svg)
-      return { name, ...svgSize(svg)!, title: i === 0 ? titleOf(svg) : firstMessage(source, svg, result[i - 1]!.svg) ?? titleOf(svg) }
+      return {
+        name,
+        ...svgSize(svg)!,
+        title: i === 0 ? titleOf(svg) : (firstMessage(source, svg, result[i - 1]!.svg) ?? titleOf(svg)),
+      }
     })
     const type = Math.min(...result.map(({ type }) => type))
-    if (type < SMALL)
-      drawn.problems.push(`${article}:${line}: the words of this diagram are ${Math.round(type)} px high on its slide: give it fewer or shorter parts, or make two of it`)
+    if (type < SMALL) {
+      drawn.problems.push(
+        `${article}:${line}: the words of this diagram are ${Math.round(type)} px high on its slide: `
+        + 'give it fewer or shorter parts, or make two of it',
+      )
+    }
     drawn.diagrams.set(source, parts)
   }
   const { drawings, colours } = withSameColours(svgs)
@@ -97,21 +112,50 @@ async function drawOne(page: Page, source: string): Promise<Result> {
 /** Mermaid's message in a line, with the line of the source that it speaks of, from 0. */
 function problemOf(message: string, source: string): { problem: string, line: number } {
   const [, at] = /(?:Parse|Lexical) error on line (\d+)/.exec(message) ?? []
-  if (at === undefined)
-    return { line: 0, problem: /No diagram type detected/.test(message) ? 'Mermaid knows no such kind of diagram: begin it with flowchart LR or sequenceDiagram, say' : `Mermaid can't draw this: ${message.replace(/^page\.evaluate: (?:\w*Error: )?/, '').split('\n')[0]!.slice(0, 160)}` }
+  if (at === undefined) {
+    return {
+      line: 0,
+      problem: /No diagram type detected/.test(message)
+        ? 'Mermaid knows no such kind of diagram: begin it with flowchart LR or sequenceDiagram, say'
+        : `Mermaid can't draw this: `
+          + `${message
+            .replace(/^page\.evaluate: (?:\w*Error: )?/, '')
+            .split('\n')[0]!
+            .slice(0, 160)}`,
+    }
+  }
   // Mermaid doesn't count comments, nor what is empty above the first line.
-  const counted = source.split('\n').map((text, line) => ({ text, line })).filter(({ text }) => !/^\s*%%(?!\{)/.test(text))
+  const counted = source
+    .split('\n')
+    .map((text, line) => ({ text, line }))
+    .filter(({ text }) => !/^\s*%%(?!\{)/.test(text))
   const first = counted.findIndex(({ text }) => text.trim() !== '')
-  const { text, line } = counted.slice(0, first + Number(at)).findLast(({ text }) => text.trim() !== '') ?? { text: '', line: 0 }
-  return { line, problem: `Mermaid can't read the diagram at "${text.trim().slice(0, 60)}": mend this line or the one before` }
+  const { text, line } = counted.slice(0, first + Number(at)).findLast(({ text }) => text.trim() !== '') ?? {
+    text: '',
+    line: 0,
+  }
+  return {
+    line,
+    problem: `Mermaid can't read the diagram at "${text.trim().slice(0, 60)}": mend this line or the one before`,
+  }
 }
 
 /** The first message that a later part of a sequence tells, and the part before doesn't: what that slide is about. */
 function firstMessage(source: string, svg: string, before: string): string | undefined {
   const lettersOf = (text: string) => text.replace(/<[^>]*>|&\w+;/g, '').replace(/[^\p{L}\p{N}]/gu, '')
   const [own, told] = [svg, before].map(lettersOf) as [string, string]
-  const messages = source.split('\n').filter(line => /->|-x|-\)/.test(line) && line.includes(':')).map(line => line.slice(line.indexOf(':') + 1).replace(/<br\s*\/?>/gi, ' ').replace(/\s+/g, ' ').trim())
-  return messages.find(message => message !== '' && own.includes(lettersOf(message)) && !told.includes(lettersOf(message)))
+  const messages = source
+    .split('\n')
+    .filter(line => /->|-x|-\)/.test(line) && line.includes(':'))
+    .map(line =>
+      line
+        .slice(line.indexOf(':') + 1)
+        .replace(/<br\s*\/?>/gi, ' ')
+        .replace(/\s+/g, ' ')
+        .trim())
+  return messages.find(
+    message => message !== '' && own.includes(lettersOf(message)) && !told.includes(lettersOf(message)),
+  )
 }
 
 /** What the drawing is called, for a slide that has no other title. */

@@ -8,9 +8,10 @@ const BLOCK = 4096
 const STILL_MS = 400
 
 /**
- * Tells an article that is still being written from a whole one: some editors empty a file before they fill it, and a slow disk or a copy
- * over the network brings it in pieces.
- * @returns a function to call before an article is compiled; it waits as long as the end is missing that the article had before
+ * Tells an article that is still being written from a whole one:
+ * some editors empty a file before they fill it, and a slow disk or a copy over the network brings it in pieces.
+ * @returns a function to call before an article is compiled;
+ * it waits as long as the end is missing that the article had before
  * @throws {Error} from that function, once, if most of the article stays away: the next save is taken as it is
  */
 export function wholeArticles(): (path: string) => Promise<void> {

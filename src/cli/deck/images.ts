@@ -36,7 +36,11 @@ export function findImages(article: string, output: string): ImageFiles {
   const keep = (bytes: Buffer, name: string, extension: string): FoundImage | { problem: string } => {
     let size: { width: number, height: number }
     try {
-      size = isFilm(extension) ? FILM : extension === '.svg' ? svgSize(bytes.toString()) ?? imageSize(bytes) : imageSize(bytes)
+      size = isFilm(extension)
+        ? FILM
+        : extension === '.svg'
+          ? (svgSize(bytes.toString()) ?? imageSize(bytes))
+          : imageSize(bytes)
     }
     catch {
       return { problem: 'is no image that can be read: save it anew, as PNG or SVG' }
@@ -58,8 +62,11 @@ export function findImages(article: string, output: string): ImageFiles {
     const extension = extname(wanted).toLowerCase()
     if (RE_OTHER_FILM.test(extension))
       return { problem: 'is a film that browsers don\'t play: save it as MP4' }
-    if (!EXTENSIONS.has(extension) && !isFilm(extension))
-      return { problem: 'is no picture or film for a browser: a deck can hold PNG, JPEG, GIF, SVG, WebP, AVIF, MP4 and WebM' }
+    if (!EXTENSIONS.has(extension) && !isFilm(extension)) {
+      return {
+        problem: 'is no picture or film for a browser: a deck can hold PNG, JPEG, GIF, SVG, WebP, AVIF, MP4 and WebM',
+      }
+    }
     const path = site.find(wanted)
     if (!path)
       return { problem: 'is missing: put it there, or mend the path' }

@@ -24,7 +24,10 @@ export interface OwnFonts {
   read: Set<string>
 }
 
-/** Finds the font file that an article names, and those beside it that hold its bold and italic; they are copied to own/. */
+/**
+ * Finds the font file that an article names, and those beside it that hold its bold and italic;
+ * they are copied to own/.
+ */
 export function findFonts(article: string, deck: string): OwnFonts {
   const files = new Map<string, Uint8Array>()
   const read = new Set<string>()

@@ -6,19 +6,26 @@ import { basename, dirname, extname, join, relative, sep } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { siteOf } from './site-files.ts'
 
-/** Slides that an article names: how to find them, what is to be written beside the deck (path → bytes), and where all of that was read. */
+/**
+ * Slides that an article names:
+ * how to find them, what is to be written beside the deck (path → bytes), and where all of that was read.
+ */
 export interface OwnSlides { find: SlideLookup, files: Map<string, Uint8Array>, read: Set<string> }
 
 const RE_MEDIA = /\.(?:png|jpe?g|gif|svg|webp|avif|mp4|m4v|webm|ogv|mp3|m4a|ogg|wav|pdf|vtt)$/i
-/** What a slide's front matter names, such as `image:`, Slidev puts into a style as it stands: an address that each page of the deck can follow. */
+/**
+ * What a slide's front matter names, such as `image:`, Slidev puts into a style as it stands:
+ * an address that each page of the deck can follow.
+ */
 const RE_KEY = /^[\w-]+: /
 /** Code, which stays as it is; else what can hold the address of a file, and the address. */
 const RE_ADDRESS = /^(`{3}|~{3})[\s\S]+?^\1|`[^`\n]+`|(^<<<[ \t]*)([^\s#{]+)|(\b(?:from|import)[ \t]*\(?["'])(\.[^"'\n]+)|(^[\w-]+: ["']?|["'(])([^\s"'()<>][^"'()\n<>]*)(?=["')]|$)/gm
 
 /**
- * Finds slides that an article's author wrote by hand. They can run anything, so a file has to say by its name that it is one: no other
- * Markdown is ever run. Slidev shows nothing from outside the deck's own project, so they are copied to own/ beside the deck, with the
- * pictures, films and code that they name; those of their front matter to public/own/.
+ * Finds slides that an article's author wrote by hand. They can run anything, so a file has to say by its name that it
+ * is one: no other Markdown is ever run. Slidev shows nothing from outside the deck's own project, so they are copied
+ * to own/ beside the deck, with the pictures, films and code that they name; those of their front matter to
+ * public/own/.
  * @param article its path
  * @param deck path of the deck that shows them
  */
@@ -51,16 +58,33 @@ export function findSlides(article: string, deck: string): OwnSlides {
     const at = ['own', ...folders.indexOf(folder) > 0 ? [`${folders.indexOf(folder) + 1}`] : []]
     const up = at.length > 1 ? '../' : './'
     const beside = siteOf(path)
-    const copy = text.replace(RE_ADDRESS, (all, _fence, code?: string, snippet?: string, script?: string, module?: string, before?: string, media?: string) => {
-      const found = beside.findOwn(decoded(snippet ?? module ?? media ?? ''))
-      if (!found || (media && !RE_MEDIA.test(media)))
-        return all
-      if (module)
-        return `${script}${relative(join(dirname(deck), ...at), found).replaceAll(sep, '/')}`
-      return before && RE_KEY.test(before) ? `${before}/own/${keep(found, 'public/own')}` : `${code ?? before}${up}${keep(found)}`
-    })
+    const copy = text.replace(
+      RE_ADDRESS,
+      (
+        all,
+        _fence,
+        code?: string,
+        snippet?: string,
+        script?: string,
+        module?: string,
+        before?: string,
+        media?: string,
+      ) => {
+        const found = beside.findOwn(decoded(snippet ?? module ?? media ?? ''))
+        if (!found || (media && !RE_MEDIA.test(media)))
+          return all
+        if (module)
+          return `${script}${relative(join(dirname(deck), ...at), found).replaceAll(sep, '/')}`
+        return before && RE_KEY.test(before)
+          ? `${before}/own/${keep(found, 'public/own')}`
+          : `${code ?? before}${up}${keep(found)}`
+      },
+    )
     files.set(join(dirname(deck), ...at, basename(path)), Buffer.from(copy))
-    const shown = slides.flatMap(({ frontmatter, title }, i) => frontmatter.hide || frontmatter.disabled ? [] : [{ src: `./${[...at, basename(path)].join('/')}#${i + 1}`, title }])
+    const shown = slides.flatMap(({ frontmatter, title }, i) =>
+      frontmatter.hide || frontmatter.disabled
+        ? []
+        : [{ src: `./${[...at, basename(path)].join('/')}#${i + 1}`, title }])
     return shown.length > 0 ? { slides: shown } : { problem: 'has no slide that is shown' }
   }
   return { find, files, read }

@@ -3,7 +3,10 @@ import { loadScene } from '../../scenes/cues.ts'
 import { givenTo } from '../../scenes/released.ts'
 import { noticeOf, releasedComponents } from '../../slidev/released-components.ts'
 
-/** What an earlier release took, as today has it, and a sentence for the terminal where that is something else. @throws Error as `givenTo` does */
+/**
+ * What an earlier release took, as today has it, and a sentence for the terminal where that is something else.
+ * @throws Error as `givenTo` does
+ */
 export async function todaysPlan(slide: SlidePlan): Promise<{ slide: SlidePlan, notice?: string }> {
   const { component = '', scene, input: given, ...others } = slide
   const gone = noticeOf(component)
@@ -12,5 +15,10 @@ export async function todaysPlan(slide: SlidePlan): Promise<{ slide: SlidePlan, 
   if (scene === undefined || given === undefined)
     return { slide }
   const { input, notice } = givenTo(await loadScene(scene), given)
-  return notice === undefined ? { slide } : { slide: { ...others, scene, ...(input !== undefined && { input: input as NonNullable<SlidePlan['input']> }) }, notice }
+  return notice === undefined
+    ? { slide }
+    : {
+        slide: { ...others, scene, ...(input !== undefined && { input: input as NonNullable<SlidePlan['input']> }) },
+        notice,
+      }
 }

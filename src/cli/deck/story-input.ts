@@ -8,8 +8,8 @@ import { packStory } from '../../live/story/packed.ts'
 interface Mark { file: string, without: readonly string[], cues: readonly Cue[] }
 
 /**
- * A plan whose mark names a story file, with the story itself: the deck holds what it tells, from the first line to the last, and opens
- * wherever it is taken. The page for readers asks for the same.
+ * A plan whose mark names a story file, with the story itself: the deck holds what it tells, from the first line to the
+ * last, and opens wherever it is taken. The page for readers asks for the same.
  * @throws Error of one line where there is no such file, or it is no story
  */
 export function withStory(plan: SlidePlan, findText?: TextLookup): SlidePlan {
@@ -17,8 +17,12 @@ export function withStory(plan: SlidePlan, findText?: TextLookup): SlidePlan {
   if (plan.scene !== 'cluster-story' || (plan.input as { story?: string } | undefined)?.story !== undefined)
     return plan
   const text = findText?.(file)
-  if (text === undefined)
-    throw new Error(`there is no ${file || 'file'} beside the article, or it has more than 1 MB: podium watch --keep records one, podium story --write cuts it`)
+  if (text === undefined) {
+    throw new Error(
+      `there is no ${file || 'file'} beside the article, or it has more than 1 MB: `
+      + 'podium watch --keep records one, podium story --write cuts it',
+    )
+  }
   const lines = cues.map(([line]) => line)
   try {
     const told = betweenLines(text, lines[0] ?? 0, lines.length ? Math.max(...lines) : Infinity, without)

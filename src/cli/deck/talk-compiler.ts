@@ -12,7 +12,8 @@ import { warmCompiler } from './warm-compiler.ts'
 const TOOLS = ['src/cli/deck', 'package.json', 'package-lock.json'].map(fileOf)
 
 /**
- * Compiles the decks of Podium's own talk, for `present`: the shown language first, each deck only when something has changed of what it is made of.
+ * Compiles the decks of Podium's own talk, for `present`:
+ * the shown language first, each deck only when something has changed of what it is made of.
  * As long as that is the article alone, the compiler stays warm.
  */
 export function talkCompiler(shown: string, short: boolean, outDir: string): Compile {
@@ -27,7 +28,9 @@ export function talkCompiler(shown: string, short: boolean, outDir: string): Com
   const outputOf = (plan: DeckPlan) => talkFile(plan, { short, outDir })
   function sourcesOf(plan: DeckPlan): string {
     const own = articleOf(plan)
-    return stateOf(filesIn([...SOURCES, ...TOOLS, dirname(own)]).filter(file => file === own || !articles.includes(file)))
+    return stateOf(
+      filesIn([...SOURCES, ...TOOLS, dirname(own)]).filter(file => file === own || !articles.includes(file)),
+    )
   }
   const nameOf = (plan: DeckPlan) => `decks/${basename(outputOf(plan))}.json`
 

@@ -5,22 +5,41 @@ import process from 'node:process'
 import config from '../../../deck.config.ts'
 import { fileOf, projectRoot, talkPath } from '../../files.ts'
 
-/** The folder for the decks of Podium's own talk: beside their articles for whoever works on them there, else another one. */
+/**
+ * The folder for the decks of Podium's own talk:
+ * beside their articles for whoever works on them there, else another one.
+ */
 export function talkFolder(elsewhere: string): string {
   return process.cwd() === projectRoot && !process.env.PODIUM_CACHE ? projectRoot : elsewhere
 }
 
 /** Path of a planned deck's article. A plan of an earlier release names `article/…`, which lies in `talk/` today. */
-export const articleOf = ({ article }: DeckPlan): string => existsSync(fileOf(article)) ? fileOf(article) : talkPath(article)
+export function articleOf({ article }: DeckPlan): string {
+  return existsSync(fileOf(article)) ? fileOf(article) : talkPath(article)
+}
 
 /** What the decks are made of beside the articles. */
-export const SOURCES: string[] = ['deck.config.ts', 'snippets', 'talk/diagrams', 'talk/locales', 'talk/scenes', 'scenes', 'src/scenes', 'src/locales', 'cluster', 'src/compiler'].map(fileOf)
+export const SOURCES: string[] = [
+  'deck.config.ts',
+  'snippets',
+  'talk/diagrams',
+  'talk/locales',
+  'talk/scenes',
+  'scenes',
+  'src/scenes',
+  'src/locales',
+  'cluster',
+  'src/compiler',
+].map(fileOf)
 
 /** Files and folders whose change makes the decks stale. */
 export const watchedFiles: string[] = [...new Set(config.decks.map(plan => dirname(articleOf(plan)))), ...SOURCES]
 
 /** Where a planned deck is written. */
-export function talkFile({ output }: DeckPlan, { short, outDir = projectRoot }: { short?: boolean, outDir?: string }): string {
+export function talkFile(
+  { output }: DeckPlan,
+  { short, outDir = projectRoot }: { short?: boolean, outDir?: string },
+): string {
   return resolve(outDir, short ? output.replace(/\.md$/, '.short.md') : output)
 }
 

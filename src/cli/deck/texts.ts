@@ -4,11 +4,12 @@ import { MAX_ARTICLE_BYTES } from '../../compiler/article.ts'
 import { siteOf } from './site-files.ts'
 
 /** What holds keys is on no slide, wherever it lies. */
-const RE_SECRET = /\.(?:pem|key|p12|pfx|jks|keystore|kdbx|asc|gpg)$|(?:^|[/\\])(?:id_\w+|kubeconfig|credentials?|secrets?)(?:\.\w+)?$/i
+const RE_SECRET
+  = /\.(?:pem|key|p12|pfx|jks|keystore|kdbx|asc|gpg)$|(?:^|[/\\])(?:id_\w+|kubeconfig|credentials?|secrets?)(?:\.\w+)?$/i
 
 /**
- * Finds the text files that an article brings in: those of its own site, as far as they lie openly in it. Somebody else's article never
- * shows what else is on this machine.
+ * Finds the text files that an article brings in: those of its own site, as far as they lie openly in it.
+ * Somebody else's article never shows what else is on this machine.
  * @param article its path
  */
 export function findTexts(article: string): TextLookup {

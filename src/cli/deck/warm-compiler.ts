@@ -8,8 +8,8 @@ export type Job = DeckOptions & { language: string } | { article: string, option
 export type Answer = { deck: CompiledDeck } | { problem: string }
 
 /**
- * A compiler that stays: its second deck takes a tenth of the first one's time. It runs in a thread of its own, which ends with the command
- * and can be replaced.
+ * A compiler that stays: its second deck takes a tenth of the first one's time.
+ * It runs in a thread of its own, which ends with the command and can be replaced.
  */
 export interface WarmCompiler {
   /**

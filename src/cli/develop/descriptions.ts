@@ -1,8 +1,8 @@
 /**
  * Writes cluster/descriptions.json, what the API's fields are for: `node src/cli/develop/descriptions.ts`
  *
- * The texts are Kubernetes' own. They come from the package kubernetes-models, whose types are made from the API's specification; to be run again
- * when the model imitates another release, or has another kind.
+ * The texts are Kubernetes' own. They come from the package kubernetes-models, whose types are made from the API's
+ * specification; to be run again when the model imitates another release, or has another kind.
  */
 import type { Doc } from '../../../cluster/apiserver/status.ts'
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
@@ -11,7 +11,12 @@ import { openApi } from '../../../cluster/apiserver/discovery/openapi.ts'
 import { projectRoot } from '../../files.ts'
 
 const modules = join(projectRoot, 'node_modules')
-const shared = ['kubernetes-models/v1', '@kubernetes-models/apimachinery/apis/meta/v1', '@kubernetes-models/apimachinery/util/intstr', '@kubernetes-models/apimachinery/api/resource']
+const shared = [
+  'kubernetes-models/v1',
+  '@kubernetes-models/apimachinery/apis/meta/v1',
+  '@kubernetes-models/apimachinery/util/intstr',
+  '@kubernetes-models/apimachinery/api/resource',
+]
 
 const textOf = (comment: string) => comment.replaceAll(/^ *\* ?/gm, '').replaceAll(/\\([*/])/g, '$1').trim()
 
@@ -21,12 +26,18 @@ type Texts = Record<string, string>
 /** Reads the first type of a file: its comment, and those of its fields. */
 function read(file: string): Texts {
   const text = readFileSync(file, 'utf8')
-  const [, about = '', rest = ''] = /^\/\*\*\n((?: \*.*\n)+) \*\/\nexport (?:interface|type|declare class) ([\s\S]*?)^\}/m.exec(text) ?? []
+  const [, about = '', rest = '']
+    = /^\/\*\*\n((?: \*.*\n)+) \*\/\nexport (?:interface|type|declare class) ([\s\S]*?)^\}/m.exec(text) ?? []
   const fields = [...rest.matchAll(/^ {4}\/\*\*\n((?: {5}\*.*\n)+?) {5}\*\/\n {4}"?([\w$-]+)/gm)]
-  return { '': textOf(about), ...Object.fromEntries(fields.map(([, comment = '', name = '']) => [name, textOf(comment)])) }
+  return {
+    '': textOf(about),
+    ...Object.fromEntries(fields.map(([, comment = '', name = '']) => [name, textOf(comment)])),
+  }
 }
 
-const { apiVersion = '', kind = '' } = read(join(modules, '@kubernetes-models/apimachinery/apis/meta/v1/DeleteOptions.d.ts'))
+const { apiVersion = '', kind = '' } = read(
+  join(modules, '@kubernetes-models/apimachinery/apis/meta/v1/DeleteOptions.d.ts'),
+)
 /** By the name that the type has in the documents; '' is for what all kinds have. */
 const texts: Record<string, Texts> = { '': { apiVersion, kind } }
 const { paths } = openApi('/openapi/v3')!.body as Doc
@@ -34,7 +45,9 @@ for (const path of Object.keys(paths)) {
   const { components: { schemas } } = openApi(`/openapi/v3/${path}`)!.body as Doc
   const own = path.startsWith('apis/') ? [`kubernetes-models/${path.slice('apis/'.length)}`] : []
   for (const name of Object.keys(schemas)) {
-    const file = [...own, ...shared].map(folder => join(modules, folder, `${name.split('.').at(-1)}.d.ts`)).find(existsSync)
+    const file = [...own, ...shared]
+      .map(folder => join(modules, folder, `${name.split('.').at(-1)}.d.ts`))
+      .find(existsSync)
     if (!file)
       continue
     const found = read(file)

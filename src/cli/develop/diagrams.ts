@@ -23,16 +23,27 @@ Draws the Mermaid sources of diagrams/ whose drawing is missing or stale into ta
 async function drawSource(page: Page, { name, text, hash, isUpright }: DiagramSource): Promise<Drawing> {
   if (isUpright) {
     const upright = await drawUpright(page, text, hash, true)
-    if (!upright)
-      throw new Error(`diagrams/${name.replace('.upright', '')}.mmd: too wide for a phone: name rows for it with %% upright`)
+    if (!upright) {
+      throw new Error(
+        `diagrams/${name.replace('.upright', '')}.mmd: too wide for a phone: name rows for it with %% upright`,
+      )
+    }
     return upright
   }
   const layout = isSequence(text) ? undefined : await layOut(page, text)
-  const [drawing, more] = layout ? [drawFlowchart(layout, text, hash)] : isSequence(text) ? drawSequence(await readSequence(page, text), hash, readSteps(text)) : []
+  const [drawing, more] = layout
+    ? [drawFlowchart(layout, text, hash)]
+    : isSequence(text)
+      ? drawSequence(await readSequence(page, text), hash, readSteps(text))
+      : []
   if (!drawing || more)
     throw new Error(`diagrams/${name}.mmd: ${more ? 'too long for one slide: make two of it' : 'it has a shape that we don\'t draw: src/diagrams/shapes.ts has those that we do'}`)
-  if (drawing.type < smallestType)
-    throw new Error(`diagrams/${name}.mmd: type of ${drawing.type.toFixed(1)} px on the slide, under ${smallestType}: give the diagram fewer or shorter parts in a row`)
+  if (drawing.type < smallestType) {
+    throw new Error(
+      `diagrams/${name}.mmd: type of ${drawing.type.toFixed(1)} px on the slide, under ${smallestType}: `
+      + 'give the diagram fewer or shorter parts in a row',
+    )
+  }
   if (!/<title[^>]*>[^<]/.test(drawing.svg) || !/<desc[^>]*>[^<]/.test(drawing.svg))
     throw new Error(`diagrams/${name}.mmd: no accTitle or no accDescr: who can't see the drawing needs both`)
   return drawing

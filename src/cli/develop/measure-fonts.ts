@@ -10,7 +10,12 @@ const scripts = ['latin', 'latin-ext', 'cyrillic', 'greek', 'vietnamese', 'cyril
 
 /** The weights in which slides and drawings set text. */
 const families = {
-  sans: { package: '@fontsource-variable/inter', axes: 'opsz', weights: [400, 500, 560, 600, 640, 680], sizes: opticalSizes },
+  sans: {
+    package: '@fontsource-variable/inter',
+    axes: 'opsz',
+    weights: [400, 500, 560, 600, 640, 680],
+    sizes: opticalSizes,
+  },
   mono: { package: '@fontsource-variable/jetbrains-mono', axes: 'wght', weights: [400, 450], sizes: [14] },
 } as const
 
@@ -32,8 +37,8 @@ function openFonts({ package: name, axes }: typeof families['sans' | 'mono']): F
 }
 
 /**
- * fontkit's `getVariation` can't read the tables of a WOFF2 file. Reading one glyph unpacks them; a twin of the font with
- * coordinates of its own then gives the widths of that weight and size.
+ * fontkit's `getVariation` can't read the tables of a WOFF2 file. Reading one glyph unpacks them;
+ * a twin of the font with coordinates of its own then gives the widths of that weight and size.
  */
 function withCoordinates(font: Font, wanted: Record<string, number>): Font {
   font.glyphForCodePoint(32)
@@ -55,7 +60,9 @@ export function measureFamily(name: keyof typeof families): Widths[keyof Widths]
   for (const font of openFonts(families[name])) {
     const cuts = faces.map(({ weight, size }) => withCoordinates(font, { wght: weight, opsz: size }))
     for (const character of font.characterSet.filter(one => !byCharacter.has(one))) {
-      const row = cuts.map(cut => Math.round(cut.glyphForCodePoint(character).advanceWidth / font.unitsPerEm * 2048)).join()
+      const row = cuts
+        .map(cut => Math.round((cut.glyphForCodePoint(character).advanceWidth / font.unitsPerEm) * 2048))
+        .join()
       if (!rows.has(row))
         rows.set(row, rows.size)
       byCharacter.set(character, rows.get(row)!)
@@ -69,5 +76,9 @@ export function measureFamily(name: keyof typeof families): Widths[keyof Widths]
     else
       runs.push([character, 1, row])
   }
-  return { faces: faces.map(({ weight, size }) => `${weight} ${size}`), rows: [...rows.keys()].map(row => row.split(',').map(Number)), runs }
+  return {
+    faces: faces.map(({ weight, size }) => `${weight} ${size}`),
+    rows: [...rows.keys()].map(row => row.split(',').map(Number)),
+    runs,
+  }
 }

@@ -21,22 +21,38 @@ const font = createRequire(import.meta.url).resolve('@fontsource-variable/inter/
 async function lettersOf(svg: string): Promise<Letters> {
   const bytes = await readFile(font)
   const weights = new Set([...svg.matchAll(/font-weight="(\d+)"/g)].map(match => match[1]!))
-  const cut = async (weight: string): Promise<Buffer> => subsetFont(bytes, svg, { targetFormat: 'truetype', variationAxes: { wght: Number(weight), opsz: 32 } })
-  return new Map(await Promise.all([...weights].map(async weight => [weight, fontkit.create(await cut(weight))] as const)))
+  const cut = async (weight: string): Promise<Buffer> =>
+    subsetFont(bytes, svg, { targetFormat: 'truetype', variationAxes: { wght: Number(weight), opsz: 32 } })
+  return new Map(
+    await Promise.all([...weights].map(async weight => [weight, fontkit.create(await cut(weight))] as const)),
+  )
 }
 
 /** Draws each text as one path. `spacing`: what is added after each letter, in px. */
 function outlined(svg: string, letters: Letters, spacing: number): string {
   return svg.replace(/<text ([^>]*)>([^<]*)<\/text>/g, (_, attributes: string, text: string) => {
-    const { x, y, 'font-size': size, 'font-weight': weight, fill, 'text-anchor': anchor } = Object.fromEntries([...attributes.matchAll(/([\w-]+)="([^"]*)"/g)].map(([, name, value]) => [name!, value!]))
+    const {
+      x,
+      y,
+      'font-size': size,
+      'font-weight': weight,
+      fill,
+      'text-anchor': anchor,
+    } = Object.fromEntries([...attributes.matchAll(/([\w-]+)="([^"]*)"/g)].map(([, name, value]) => [name!, value!]))
     const font = letters.get(weight!)!
     const scale = Number(size) / font.unitsPerEm
-    const { glyphs, positions } = font.layout(text.replaceAll('&quot;', '"').replaceAll('&lt;', '<').replaceAll('&amp;', '&'))
+    const { glyphs, positions } = font.layout(
+      text.replaceAll('&quot;', '"').replaceAll('&lt;', '<').replaceAll('&amp;', '&'),
+    )
     let along = 0
     const outlines = glyphs.map((glyph, at) => {
       const left = along
       along += positions[at]!.xAdvance * scale + spacing
-      return glyph.path.scale(scale, -scale).translate(left, 0).toSVG().replace(/-?\d+\.\d+/g, number => String(Math.round(Number(number) * 10) / 10))
+      return glyph.path
+        .scale(scale, -scale)
+        .translate(left, 0)
+        .toSVG()
+        .replace(/-?\d+\.\d+/g, number => String(Math.round(Number(number) * 10) / 10))
     })
     const start = Number(x) - (anchor === 'middle' ? along / 2 : anchor === 'end' ? along : 0)
     return `<path transform="translate(${Math.round(start * 10) / 10} ${y})" fill="${fill}" d="${outlines.join('')}"/>`
@@ -48,11 +64,15 @@ interface Frame { parts: string[], lasts: number }
 
 async function framesOf(view: StreetView, step: number, lasts: number, caption: string): Promise<Frame[]> {
   const { children } = StreetPicture({ view, step, language: 'en' }, {} as never) as VNode
-  const parts = await Promise.all((children as (VNode | false)[]).filter(part => part !== false).map(part => renderToString(part)))
+  const parts = await Promise.all(
+    (children as (VNode | false)[]).filter(part => part !== false).map(part => renderToString(part)),
+  )
   const told = draw(words(73, 634, caption, { size: 31, weight: 600, fill: ink }))
   const { clock, passing = [] } = moments[view][step]!
   const isClock = (part: string) => part.includes(`>${clock}</text>`)
-  const at = (time: string) => parts.map(part => isClock(part) ? part.replace(/<g class="passing".*?<\/g>/g, '').replace(`>${clock}<`, `>${time}<`) : part)
+  const at = (time: string) =>
+    parts.map(part =>
+      isClock(part) ? part.replace(/<g class="passing".*?<\/g>/g, '').replace(`>${clock}<`, `>${time}<`) : part)
   // While the clock runs, the new pod isn't there yet.
   const before = (time: string) => at(time).map(part => part.replace(/<g class="pod new">.*?<\/g>/, ''))
   return [...passing.map(time => ({ parts: before(time), lasts: 0.16 })), { parts: [...at(clock), told], lasts }]
@@ -76,8 +96,12 @@ export async function nightFilm(): Promise<string> {
     const outlines = outlined(part, letters, Number(/letter-spacing="([^"]*)"/.exec(part)?.[1] ?? 0))
     if (shown.every(Boolean))
       return outlines
-    const turns = shown.flatMap((isShown, at) => isShown === shown[at - 1] ? [] : [`${starts[at]!.toFixed(2)}%{opacity:${Number(isShown)}}`])
-    rules.push(`@keyframes p${number}{${turns.join('')}}.p${number}{opacity:${Number(shown.at(-1))};animation:p${number} ${all.toFixed(1)}s step-end infinite}`)
+    const turns = shown.flatMap((isShown, at) =>
+      isShown === shown[at - 1] ? [] : [`${starts[at]!.toFixed(2)}%{opacity:${Number(isShown)}}`])
+    rules.push(
+      `@keyframes p${number}{${turns.join('')}}.p${number}{opacity:${Number(shown.at(-1))};animation:p${number} `
+      + `${all.toFixed(1)}s step-end infinite}`,
+    )
     return `<g class="p${number}">${outlines}</g>`
   })
   const { dark } = await coloursOf()

@@ -27,7 +27,12 @@ await run(async () => {
   const browser = await launchChromium()
   try {
     for (const { name, slide, clicks, colorScheme } of PICTURES) {
-      const page = await browser.newPage({ viewport: { width: 980, height: 552 }, deviceScaleFactor: 1.5, colorScheme, reducedMotion: 'reduce' })
+      const page = await browser.newPage({
+        viewport: { width: 980, height: 552 },
+        deviceScaleFactor: 1.5,
+        colorScheme,
+        reducedMotion: 'reduce',
+      })
       page.setDefaultTimeout(0)
       await page.goto(new URL(`/${slide}?clicks=${clicks}`, server.url('')).href)
       await page.waitForSelector(`${selectors.page} h1:visible`)

@@ -23,18 +23,34 @@ Draws every step of a scene into dist/sheet/SCENE.png, in seconds and without Sl
   --dark           the dark scheme
   --step N         that step alone, at full size`
 
-const fonts = { 'Inter Variable': 'inter/files/inter-latin-opsz-normal.woff2', 'JetBrains Mono Variable': 'jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2' }
+const fonts = {
+  'Inter Variable': 'inter/files/inter-latin-opsz-normal.woff2',
+  'JetBrains Mono Variable': 'jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2',
+}
 
 /** All steps as slides of 980 × 552 px, side by side, as one page that needs no server. */
-export async function scenePage(drawings: readonly Drawing[], { language, isDark = false, title = '' }: { language: string, isDark?: boolean, title?: string }): Promise<string> {
+export async function scenePage(
+  drawings: readonly Drawing[],
+  { language, isDark = false, title = '' }: { language: string, isDark?: boolean, title?: string },
+): Promise<string> {
   const faces = await Promise.all(Object.entries(fonts).map(async ([name, file]) =>
     `@font-face{font-family:'${name}';font-weight:100 900;src:url(data:font/woff2;base64,${await readFile(join(projectRoot, 'node_modules/@fontsource-variable', file), 'base64')})}`))
-  const styles = await Promise.all(['src/styles/tokens.css', 'src/components/board/board.css'].map(file => readFile(join(projectRoot, file), 'utf8')))
-  const slides = await Promise.all(drawings.map(drawing => renderToString(h('section', { 'data-step': drawing.index + 1 }, [
-    h('h1', title),
-    h('div', { class: 'body' }, [h(BoardPicture, { drawing }), h('p', { class: 'board-caption' }, h(CaptionText, { text: drawing.caption }))]),
-    h('footer', [h('span', drawing.simplified), h('span', `${drawing.index + 1} / ${drawings.length}`)]),
-  ]))))
+  const styles = await Promise.all(
+    ['src/styles/tokens.css', 'src/components/board/board.css'].map(file => readFile(join(projectRoot, file), 'utf8')),
+  )
+  const slides = await Promise.all(
+    drawings.map(drawing =>
+      renderToString(
+        h('section', { 'data-step': drawing.index + 1 }, [
+          h('h1', title),
+          h('div', { class: 'body' }, [
+            h(BoardPicture, { drawing }),
+            h('p', { class: 'board-caption' }, h(CaptionText, { text: drawing.caption })),
+          ]),
+          h('footer', [h('span', drawing.simplified), h('span', `${drawing.index + 1} / ${drawings.length}`)]),
+        ]),
+      )),
+  )
   return `<!doctype html><html lang="${language}" class="${isDark ? 'dark' : ''}"><meta charset="utf-8"><title>${title}</title><style>${faces.join('')}${styles.join('')}
 body{margin:0;display:flex;flex-wrap:wrap;gap:16px;padding:16px;width:1976px;background:light-dark(#cfcbc1,#3a4047);font-family:var(--font-sans);color:var(--ink)}html.dark{color-scheme:dark}
 section{position:relative;width:980px;height:552px;overflow:hidden;background:var(--paper)}h1{position:absolute;left:56px;top:18px;margin:0;font-size:34px;line-height:39px;font-weight:680;letter-spacing:-.02em}
@@ -42,7 +58,11 @@ section{position:relative;width:980px;height:552px;overflow:hidden;background:va
 }
 
 async function main(): Promise<void> {
-  const { values, positionals } = commandLine(usage, { lang: { type: 'string', default: 'en' }, dark: { type: 'boolean', default: false }, step: { type: 'string' } })
+  const { values, positionals } = commandLine(usage, {
+    lang: { type: 'string', default: 'en' },
+    dark: { type: 'boolean', default: false },
+    step: { type: 'string' },
+  })
   if (!positionals.length)
     return console.log(usage)
   const translate = translator(values.lang as Language, readMessages(values.lang as Language))
@@ -52,14 +72,20 @@ async function main(): Promise<void> {
   try {
     const page = await browser.newPage({ viewport: { width: 1976, height: 600 } })
     for (const given of positionals) {
-      const file = [given, sceneFile(given), join(projectRoot, 'tests/fixtures/board', `${given}.ts`)].find(file => file && existsSync(file))
+      const file = [given, sceneFile(given), join(projectRoot, 'tests/fixtures/board', `${given}.ts`)].find(
+        file => file && existsSync(file),
+      )
       if (!file)
         throw new Error(`${given}: neither a file nor a scene in talk/scenes/`)
       const { default: scene } = await import(pathToFileURL(resolve(file)).href)
       const drawings = film(play(scene), translate)
-      await page.setContent(await scenePage(drawings, { language: values.lang, isDark: values.dark, title: scene.name }))
+      await page.setContent(
+        await scenePage(drawings, { language: values.lang, isDark: values.dark, title: scene.name }),
+      )
       await page.evaluate(async () => await document.fonts.ready)
-      const name = [scene.name, values.lang !== 'en' && values.lang, values.dark && 'dark', values.step].filter(Boolean).join('.')
+      const name = [scene.name, values.lang !== 'en' && values.lang, values.dark && 'dark', values.step]
+        .filter(Boolean)
+        .join('.')
       const shown = values.step ? page.locator(`[data-step="${values.step}"]`) : page.locator('body')
       await shown.screenshot({ path: join(out, `${name}.png`) })
       console.log(`dist/sheet/${name}.png  ${drawings.length} steps`)

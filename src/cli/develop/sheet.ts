@@ -21,7 +21,14 @@ const canvas = { width: 980, height: 552 }
 const columns = 4
 const tile = { width: 490, gap: 16 }
 
-const types: Record<string, string> = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml', '.woff2': 'font/woff2', '.json': 'application/json' }
+const types: Record<string, string> = {
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
+  '.woff2': 'font/woff2',
+  '.json': 'application/json',
+}
 
 /** A host of no real server: its requests are answered from a folder. */
 const host = 'http://sheet.invalid'
@@ -31,7 +38,10 @@ async function serve(page: Page, folder: string): Promise<void> {
     const path = decodeURIComponent(new URL(route.request().url()).pathname)
     const file = join(folder, path.endsWith('/') ? `${path}index.html` : path)
     try {
-      await route.fulfill({ body: await readFile(file), contentType: types[extname(file)] ?? 'application/octet-stream' })
+      await route.fulfill({
+        body: await readFile(file),
+        contentType: types[extname(file)] ?? 'application/octet-stream',
+      })
     }
     catch {
       await route.fulfill({ status: 404 })
@@ -40,7 +50,12 @@ async function serve(page: Page, folder: string): Promise<void> {
 }
 
 /** Pictures of all slides of a deck, each in its last step. */
-async function photograph(browser: Browser, folder: string, slides: number, colorScheme: 'light' | 'dark'): Promise<Buffer[]> {
+async function photograph(
+  browser: Browser,
+  folder: string,
+  slides: number,
+  colorScheme: 'light' | 'dark',
+): Promise<Buffer[]> {
   const context = await browser.newContext({ viewport: canvas, colorScheme, reducedMotion: 'reduce' })
   const page = await context.newPage()
   await serve(page, folder)
@@ -59,7 +74,11 @@ async function photograph(browser: Browser, folder: string, slides: number, colo
 
 async function montage(browser: Browser, pictures: Buffer[], file: string): Promise<void> {
   const page = await browser.newPage({ viewport: { width: columns * (tile.width + tile.gap) + tile.gap, height: 100 } })
-  const images = pictures.map((picture, index) => `<figure><img src="data:image/png;base64,${picture.toString('base64')}"><figcaption>${index + 1}</figcaption></figure>`)
+  const images = pictures.map(
+    (picture, index) =>
+      `<figure><img src="data:image/png;base64,${picture.toString('base64')}">`
+      + `<figcaption>${index + 1}</figcaption></figure>`,
+  )
   await page.setContent(`<style>
     body { margin: ${tile.gap}px; display: grid; grid-template-columns: repeat(${columns}, ${tile.width}px); gap: ${tile.gap}px; background: #77746d; font: 16px system-ui; color: #fff }
     figure { margin: 0 } img { display: block; width: 100% }
@@ -68,7 +87,12 @@ async function montage(browser: Browser, pictures: Buffer[], file: string): Prom
   await page.close()
 }
 
-async function sheetsOf(browser: Browser, deck: Deck & { slides: number }, folder: string, schemes: ('light' | 'dark')[]): Promise<void> {
+async function sheetsOf(
+  browser: Browser,
+  deck: Deck & { slides: number },
+  folder: string,
+  schemes: ('light' | 'dark')[],
+): Promise<void> {
   for (const scheme of schemes) {
     const file = join(out, `${deck.language}.${scheme}.png`)
     await montage(browser, await photograph(browser, folder, deck.slides, scheme), file)
@@ -77,7 +101,12 @@ async function sheetsOf(browser: Browser, deck: Deck & { slides: number }, folde
 }
 
 async function main(): Promise<void> {
-  const { values } = commandLine(usage, { lang: { type: 'string' }, language: { type: 'string' }, scheme: { type: 'string' }, site: { type: 'string' } })
+  const { values } = commandLine(usage, {
+    lang: { type: 'string' },
+    language: { type: 'string' },
+    scheme: { type: 'string' },
+    site: { type: 'string' },
+  })
   // `--language` is its name in an earlier release.
   const wanted = values.lang ?? values.language
   const decks = (await compileDecks()).filter(({ language }) => !wanted || language === wanted)
@@ -93,7 +122,10 @@ async function main(): Promise<void> {
       await buildSite({ decks: decks.map(deck => ({ ...deck, article: undefined, pdf: false })), out: site })
     for (const deck of decks)
       await sheetsOf(browser, deck, built && decks.length === 1 ? site : join(site, deck.language), schemes)
-    await writeFile(join(out, 'index.html'), `<!doctype html><meta charset="utf-8"><title>Contact sheets</title>${decks.flatMap(({ language }) => schemes.map(scheme => `<h2>${language}, ${scheme}</h2><img style="width:100%" src="${language}.${scheme}.png" alt="All slides: ${language}, ${scheme}">`)).join('')}`)
+    await writeFile(
+      join(out, 'index.html'),
+      `<!doctype html><meta charset="utf-8"><title>Contact sheets</title>${decks.flatMap(({ language }) => schemes.map(scheme => `<h2>${language}, ${scheme}</h2><img style="width:100%" src="${language}.${scheme}.png" alt="All slides: ${language}, ${scheme}">`)).join('')}`,
+    )
   }
   finally {
     await browser.close()

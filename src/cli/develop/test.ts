@@ -43,14 +43,21 @@ const namesOf = (stages: Stage[][]) => stages.flat().map(({ name }) => name).joi
 
 /** The lines in which a test runner sums up, as it wrote them. */
 function closingLines(output: string): string[] {
-  return output.split('\n').filter(line => /^\s*(?:Test Files|Tests|Duration)\s{2}/.test(stripVTControlCharacters(line)))
+  return output
+    .split('\n')
+    .filter(line => /^\s*(?:Test Files|Tests|Duration)\s{2}/.test(stripVTControlCharacters(line)))
 }
 
 async function pass({ name, command, yields }: Stage, environment: NodeJS.ProcessEnv): Promise<Result> {
   const [program, ...args] = command
   console.log(`\n── ${name}: ${command.join(' ')}`)
   const start = performance.now()
-  const child = spawn(program!, args, { cwd: projectRoot, env: environment, stdio: ['ignore', 'pipe', 'pipe'], shell: process.platform === 'win32' })
+  const child = spawn(program!, args, {
+    cwd: projectRoot,
+    env: environment,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    shell: process.platform === 'win32',
+  })
   if (yields && child.pid !== undefined)
     setPriority(child.pid, constants.priority.PRIORITY_LOW)
   let output = ''

@@ -1,4 +1,5 @@
-// Node reads the sources, which are TypeScript, from version 22.18 on. An older one gets the program that Node itself uses for it.
+// Node reads the sources, which are TypeScript, from version 22.18 on.
+// An older one gets the program that Node itself uses for it.
 import { register } from 'node:module'
 import process from 'node:process'
 import '../../../bin/node-20.js'

@@ -1,6 +1,7 @@
 /**
- * Writes src/compiler/measure/widths.json, how wide the letters of the deck's own fonts are: `node src/cli/develop/widths.ts`. To be run
- * again when a font's package changes. The compiler needs neither the fonts' files nor Node then.
+ * Writes src/compiler/measure/widths.json, how wide the letters of the deck's own fonts are:
+ * `node src/cli/develop/widths.ts`. To be run again when a font's package changes.
+ * The compiler needs neither the fonts' files nor Node then.
  */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -1,5 +1,14 @@
 import { Buffer } from 'node:buffer'
-import { decodePDFRawStream, PDFDict, PDFDocument, PDFHexString, PDFName, PDFRawStream, PDFRef, PDFString } from 'pdf-lib'
+import {
+  decodePDFRawStream,
+  PDFDict,
+  PDFDocument,
+  PDFHexString,
+  PDFName,
+  PDFRawStream,
+  PDFRef,
+  PDFString,
+} from 'pdf-lib'
 
 /** A page of a PDF that a browser printed. */
 export interface FinishedPage {
@@ -61,7 +70,10 @@ function writeOutline(pdf: PDFDocument, parent: PDFRef, entries: Entry[]): numbe
   return count
 }
 
-/** The number that a viewer shows for each page: the slide's own, `25`, and `25.1`, `25.2` … where a slide has several pages. */
+/**
+ * The number that a viewer shows for each page:
+ * the slide's own, `25`, and `25.1`, `25.2` … where a slide has several pages.
+ */
 function labelsOf(pages: FinishedPage[]) {
   return pages.flatMap(({ slide }, page) => {
     if (slide === pages[page - 1]?.slide)
@@ -77,7 +89,10 @@ function describeLinks(pdf: PDFDocument, pages: FinishedPage[]): void {
   for (const page of pdf.getPages()) {
     for (const annotation of page.node.Annots()?.asArray().map(ref => pdf.context.lookup(ref, PDFDict)) ?? []) {
       const slide = annotation.lookupMaybe(PDFName.of('Dest'), PDFName)?.decodeText()
-      const address = annotation.lookupMaybe(PDFName.of('A'), PDFDict)?.lookupMaybe(PDFName.of('URI'), PDFString)?.asString()
+      const address = annotation
+        .lookupMaybe(PDFName.of('A'), PDFDict)
+        ?.lookupMaybe(PDFName.of('URI'), PDFString)
+        ?.asString()
       // The browser calls a slide's first page by the slide's number.
       const words = address ?? pages.find(page => slide !== undefined && page.slide === Number.parseInt(slide))?.title
       if (words)
@@ -87,8 +102,8 @@ function describeLinks(pdf: PDFDocument, pages: FinishedPage[]): void {
 }
 
 /**
- * Where a font draws the apostrophe ’ and the letter ʼ with one glyph, the browser notes the letter, and a reader that goes by the
- * font's own table finds no "l’API". The apostrophe is what articles have.
+ * Where a font draws the apostrophe ’ and the letter ʼ with one glyph, the browser notes the letter, and a reader that
+ * goes by the font's own table finds no "l’API". The apostrophe is what articles have.
  */
 function readApostrophes(pdf: PDFDocument): void {
   for (const [, font] of pdf.context.enumerateIndirectObjects()) {
@@ -103,12 +118,17 @@ function readApostrophes(pdf: PDFDocument): void {
 }
 
 /**
- * Gives a PDF that a browser printed what it lacks: an outline by chapters (the browser's own runs the lines of a title together),
- * page labels that match the numbers on the slides, a description of each link, author and subject, and for the tags of PDF 2.0 a name that older readers know.
+ * Gives a PDF that a browser printed what it lacks: an outline by chapters (the browser's own runs the lines of a title
+ * together), page labels that match the numbers on the slides, a description of each link, author and subject, and for
+ * the tags of PDF 2.0 a name that older readers know.
  * @param bytes the PDF; its pages, text and tags stay as they are
  * @param pages what its pages are, in order
  */
-export async function finishPdf(bytes: Uint8Array, pages: FinishedPage[], { author, subject }: PdfFacts): Promise<Uint8Array> {
+export async function finishPdf(
+  bytes: Uint8Array,
+  pages: FinishedPage[],
+  { author, subject }: PdfFacts,
+): Promise<Uint8Array> {
   const pdf = await PDFDocument.load(bytes, { updateMetadata: false })
   const outline = pdf.context.register(pdf.context.obj({ Type: 'Outlines' }))
   writeOutline(pdf, outline, outlineOf(pages))

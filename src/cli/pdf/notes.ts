@@ -19,7 +19,11 @@ export interface NotesJob {
 const escape = (text: string) => text.replace(/&/g, '&amp;').replace(/</g, '&lt;')
 
 /** The notes of a deck as a page to read from a lectern; ▸ stands for a click. */
-export async function notesPage({ entry, language, title }: Pick<NotesJob, 'entry' | 'language' | 'title'>): Promise<string> {
+export async function notesPage({
+  entry,
+  language,
+  title,
+}: Pick<NotesJob, 'entry' | 'language' | 'title'>): Promise<string> {
   const path = resolve(entry)
   const { slides } = await load({ userRoot: dirname(path), roots: [] } as never, path)
   const told = slides.map(({ title, note = '' }, at) => {
@@ -54,7 +58,16 @@ export async function printNotes(job: NotesJob): Promise<void> {
       const page = await browser.newPage({ javaScriptEnabled: false, offline: true })
       await page.setContent(await notesPage(job))
       const margin = { top: '16mm', right: '20mm', bottom: '18mm', left: '20mm' }
-      const pdf = await page.pdf({ format: job.paper, margin, tagged: true, outline: true, displayHeaderFooter: true, headerTemplate: '<i></i>', footerTemplate: '<p style="width: 100%; margin: 0 20mm; font: 9px sans-serif; text-align: right" class="pageNumber"></p>' })
+      const pdf = await page.pdf({
+        format: job.paper,
+        margin,
+        tagged: true,
+        outline: true,
+        displayHeaderFooter: true,
+        headerTemplate: '<i></i>',
+        footerTemplate:
+          '<p style="width: 100%; margin: 0 20mm; font: 9px sans-serif; text-align: right" class="pageNumber"></p>',
+      })
       await replace(resolve(job.out), aside => writeFile(aside, pdf))
     }
     finally {

@@ -13,7 +13,8 @@ export async function pageUse(bytes: Uint8Array, { top, bottom }: Margins): Prom
       const page = await pdf.getPage(number)
       const height = page.view[3]! - top
       const { items } = await page.getTextContent()
-      const feet = (items as TextItem[]).flatMap(({ str, transform }) => str?.trim() && transform[5] > bottom ? [transform[5] as number] : [])
+      const feet = (items as TextItem[]).flatMap(({ str, transform }) =>
+        str?.trim() && transform[5] > bottom ? [transform[5] as number] : [])
       used.push(feet.length > 0 ? (height - Math.min(...feet)) / (height - bottom) : 0)
     }
     return used

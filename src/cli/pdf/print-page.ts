@@ -14,8 +14,9 @@ export interface PrintedSlide {
 }
 
 /**
- * Waits until Slidev's print page shows all that it will show: every slide loaded, its clicks counted (each adds a page), its
- * pictures and fonts there. It waits as long as it takes: {@link withIdleTimeout} ends it when nothing goes on any more.
+ * Waits until Slidev's print page shows all that it will show:
+ * every slide loaded, its clicks counted (each adds a page), its pictures and fonts there.
+ * It waits as long as it takes: {@link withIdleTimeout} ends it when nothing goes on any more.
  */
 export async function waitForSlides(page: Page, slides: number): Promise<void> {
   await page.waitForFunction(({ slides, printed, loading }) => {
@@ -23,7 +24,9 @@ export async function waitForSlides(page: Page, slides: number): Promise<void> {
     const numbers = new Set(containers.map(container => container.id.split('-')[0]))
     const isLoading = document.querySelector(loading) !== null
     const images = [...document.images].every(image => image.complete)
-    const isWaiting = [...document.querySelectorAll('[data-waitfor]')].some(element => !element.querySelector(element.getAttribute('data-waitfor')!))
+    const isWaiting = [...document.querySelectorAll('[data-waitfor]')].some(
+      element => !element.querySelector(element.getAttribute('data-waitfor')!),
+    )
     const state = `${containers.length} ${document.getElementsByTagName('*').length}`
     const memory = globalThis as { podiumState?: string, podiumSince?: number }
     if (memory.podiumState !== state || memory.podiumSince === undefined) {
@@ -38,7 +41,8 @@ export async function waitForSlides(page: Page, slides: number): Promise<void> {
 /** Numbers, from 1, of the slides in whose place Slidev says that an error occurred. */
 export async function brokenNumbers(page: Page): Promise<number[]> {
   return page.evaluate(printed => [...document.querySelectorAll<HTMLElement>(printed)].flatMap((container) => {
-    const isBroken = container.querySelector('.slidev-layout') === null && /An error occurred on this slide|Failed to fetch this slide/.test(container.textContent ?? '')
+    const isBroken = container.querySelector('.slidev-layout') === null
+      && /An error occurred on this slide|Failed to fetch this slide/.test(container.textContent ?? '')
     return isBroken ? [Number.parseInt(container.id)] : []
   }), selectors.printed)
 }
@@ -51,12 +55,14 @@ export interface PaperJob {
 }
 
 /**
- * Makes the print page fit for paper: links to slides lead to their pages, headings have the level that they have in the whole
- * document, diagrams are described, slides that are not asked for are gone, no blank page follows the last.
+ * Makes the print page fit for paper: links to slides lead to their pages, headings have the level that they have in
+ * the whole document, diagrams are described, slides that are not asked for are gone, no blank page follows the last.
  * @param page Slidev's print page
  */
 export async function prepareForPaper(page: Page, { aliases, slides }: PaperJob): Promise<void> {
-  await page.addStyleTag({ content: `${selectors.printed}:last-child { break-after: auto !important } ${selectors.popups} { display: none }` })
+  await page.addStyleTag({
+    content: `${selectors.printed}:last-child { break-after: auto !important } ${selectors.popups} { display: none }`,
+  })
   await page.evaluate(({ aliases, slides, printed }) => {
     const firstPage = new Map<number, string>()
     let hasChapter = false
@@ -75,19 +81,29 @@ export async function prepareForPaper(page: Page, { aliases, slides }: PaperJob)
       // In one document a chapter's slides stand below the chapter.
       const isChapter = container.querySelector('.slidev-layout.section') !== null
       hasChapter ||= isChapter
-      if (!isChapter && hasChapter)
-        container.querySelectorAll('h1, h2, h3').forEach(heading => heading.setAttribute('aria-level', String(Number(heading.tagName[1]) + 1)))
+      if (!isChapter && hasChapter) {
+        container
+          .querySelectorAll('h1, h2, h3')
+          .forEach(heading => heading.setAttribute('aria-level', String(Number(heading.tagName[1]) + 1)))
+      }
     }
     // A browser writes a description into the PDF for figures alone.
     for (const drawing of document.querySelectorAll('svg[role="group"]')) {
-      const words = [drawing.getAttribute('aria-label'), drawing.querySelector('title')?.textContent, drawing.querySelector('desc')?.textContent]
+      const words = [
+        drawing.getAttribute('aria-label'),
+        drawing.querySelector('title')?.textContent,
+        drawing.querySelector('desc')?.textContent,
+      ]
       drawing.removeAttribute('aria-labelledby')
       drawing.setAttribute('aria-label', words.filter(Boolean).join('. '))
       drawing.setAttribute('role', 'figure')
     }
-    // All of a scene is text that can be read as it stands, and a picture's drawing says itself what it is: as figures they would need another text.
+    // All of a scene is text that can be read as it stands, and a picture's drawing says itself what it is:
+    // as figures they would need another text.
     document.querySelectorAll('figure:is(.scene, .step-picture)').forEach(scene => scene.setAttribute('role', 'group'))
-    document.querySelectorAll('figure:is(.scene, .step-picture) > figcaption').forEach(caption => caption.setAttribute('role', 'paragraph'))
+    document
+      .querySelectorAll('figure:is(.scene, .step-picture) > figcaption')
+      .forEach(caption => caption.setAttribute('role', 'paragraph'))
     for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href^="#/"], a[href^="/"]')) {
       const name = decodeURIComponent(link.getAttribute('href')!.replace(/^#?\//, ''))
       const target = firstPage.get(aliases[name] ?? Number(name))
@@ -105,7 +121,8 @@ export async function printedSlides(page: Page): Promise<PrintedSlide[]> {
   return page.evaluate(printed => [...document.querySelectorAll<HTMLElement>(printed)].map((container) => {
     const seen = (node: Node): boolean => {
       const element = node.parentElement!
-      return element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && element.closest('.sr-only, .katex-mathml') === null
+      return element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
+        && element.closest('.sr-only, .katex-mathml') === null
     }
     // A formula is there twice: as it looks, and for screen readers.
     const heading = container.querySelector('h1')?.cloneNode(true) as HTMLElement | undefined

@@ -85,7 +85,10 @@ export async function readPdf(bytes: Uint8Array): Promise<PdfContent> {
       const page = await pdf.getPage(number)
       const { items } = await page.getTextContent()
       const words = items.filter(item => 'str' in item).filter(({ str }) => str.trim() !== '')
-      content.smallestType = Math.min(content.smallestType, ...words.map(({ transform }) => Math.hypot(transform[2], transform[3])))
+      content.smallestType = Math.min(
+        content.smallestType,
+        ...words.map(({ transform }) => Math.hypot(transform[2], transform[3])),
+      )
       content.pages.push(words.map(({ str }) => str).join(' '))
       const annotations = await page.getAnnotations() as Annotation[]
       for (const { url, dest, contentsObj } of annotations.filter(({ subtype }) => subtype === 'Link'))
@@ -101,8 +104,8 @@ export async function readPdf(bytes: Uint8Array): Promise<PdfContent> {
 }
 
 /**
- * Text with nothing but its letters and digits, as a PDF may break lines, hyphenate and space words as it likes. The letter ʼ counts
- * as the apostrophe ’: a font may draw both with one glyph.
+ * Text with nothing but its letters and digits, as a PDF may break lines, hyphenate and space words as it likes.
+ * The letter ʼ counts as the apostrophe ’: a font may draw both with one glyph.
  */
 export function lettersOf(text: string): string {
   return text.normalize('NFKC').toLowerCase().replaceAll(/[^\p{L}\p{N}]|\u02BC/gu, '')

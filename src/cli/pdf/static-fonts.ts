@@ -32,15 +32,24 @@ interface Axis { tag: string, least: number, most: number, usual: number }
 /** A cut font for the texts of a pen. */
 interface Instance { name: string, bytes: string, weight: string, isItalic: boolean, unicodeRange: string }
 
-/** Marks each element of a page that has words, also those that only its style writes, with the number of its pen. Runs in the page. */
+/**
+ * Marks each element of a page that has words, also those that only its style writes, with the number of its pen.
+ * Runs in the page.
+ */
 function findPens(): { faces: Face[], pens: Pen[] } {
   // A browser tells nobody the rules of another host's sheet.
-  const sheets = [...document.styleSheets].filter(({ href }) => href === null || new URL(href).origin === location.origin)
+  const sheets = [...document.styleSheets].filter(
+    ({ href }) => href === null || new URL(href).origin === location.origin,
+  )
   const faces: Face[] = sheets.flatMap((sheet) => {
     const rules = [...sheet.cssRules].filter(rule => rule instanceof CSSFontFaceRule)
     return rules.flatMap(({ style }) => {
       const url = /url\(["']?([^"')]+)/.exec(style.getPropertyValue('src'))?.[1]
-      const weights = (style.getPropertyValue('font-weight') || '400').replace('normal', '400').replace('bold', '700').split(' ').map(Number)
+      const weights = (style.getPropertyValue('font-weight') || '400')
+        .replace('normal', '400')
+        .replace('bold', '700')
+        .split(' ')
+        .map(Number)
       return url === undefined
         ? []
         : [{
@@ -77,7 +86,10 @@ function findPens(): { faces: Face[], pens: Pen[] } {
       element.setAttribute(`data-pen${pseudo.replace('::', '-')}`, String(pen.number))
   }
   for (const element of document.body.querySelectorAll('*')) {
-    const own = [...element.childNodes].filter(node => node.nodeType === Node.TEXT_NODE).map(node => node.textContent).join('')
+    const own = [...element.childNodes]
+      .filter(node => node.nodeType === Node.TEXT_NODE)
+      .map(node => node.textContent)
+      .join('')
     mark(element, '', own)
     for (const pseudo of ['::before', '::after'] as const) {
       const { content } = getComputedStyle(element, pseudo)
@@ -87,7 +99,8 @@ function findPens(): { faces: Face[], pens: Pen[] } {
     if (getComputedStyle(element).display === 'list-item')
       mark(element, '::marker', '•◦▪.')
   }
-  // Page numbers and titles in the margin belong to no element, so their rule itself names the fonts that are cut for them.
+  // Page numbers and titles in the margin belong to no element, so their rule itself names the fonts that are cut for
+  // them.
   const margins = sheets.flatMap(({ cssRules }) => [...cssRules])
     .filter(rule => rule instanceof CSSPageRule)
     .flatMap(page => [...(page as CSSPageRule & Partial<CSSGroupingRule>).cssRules ?? []] as CSSStyleRule[])
@@ -97,7 +110,8 @@ function findPens(): { faces: Face[], pens: Pen[] } {
     const pen = penOf(getComputedStyle(like), style.getPropertyValue('content'))
     like.remove()
     if (pen) {
-      const families = pen.families.flatMap(family => known.has(family) ? [`${family} ${pen.number}`, family] : [family])
+      const families = pen.families.flatMap(family =>
+        known.has(family) ? [`${family} ${pen.number}`, family] : [family])
       style.fontFamily = families.map(family => /^[a-z-]+$/.test(family) ? family : JSON.stringify(family)).join(', ')
     }
   }
@@ -105,10 +119,18 @@ function findPens(): { faces: Face[], pens: Pen[] } {
 }
 
 /** Gives each pen its fonts, and waits until they are there. Runs in the page. */
-async function useInstances({ pens, instances }: { pens: { families: string[] }[], instances: Instance[] }): Promise<void> {
+async function useInstances({
+  pens,
+  instances,
+}: {
+  pens: { families: string[] }[]
+  instances: Instance[]
+}): Promise<void> {
   await Promise.all(instances.map(async ({ name, bytes, weight, isItalic, unicodeRange }) => {
     const data = Uint8Array.from(atob(bytes), character => character.charCodeAt(0))
-    document.fonts.add(await new FontFace(name, data, { weight, style: isItalic ? 'italic' : 'normal', unicodeRange }).load())
+    document.fonts.add(
+      await new FontFace(name, data, { weight, style: isItalic ? 'italic' : 'normal', unicodeRange }).load(),
+    )
   }))
   const sheet = document.createElement('style')
   sheet.textContent = pens.flatMap(({ families }, number) => {
@@ -126,9 +148,15 @@ const clamp = (value: number, [least, most]: readonly [number, number]) => Math.
 function within(range: string, text: string): string {
   const spans = range.split(',').map((span) => {
     const [from, to] = span.trim().replace(/^U\+/i, '').split('-')
-    return [Number.parseInt(from!.replaceAll('?', '0'), 16), Number.parseInt(to ?? from!.replaceAll('?', 'F'), 16)] as const
+    return [
+      Number.parseInt(from!.replaceAll('?', '0'), 16),
+      Number.parseInt(to ?? from!.replaceAll('?', 'F'), 16),
+    ] as const
   })
-  return [...new Set(text + text.toUpperCase() + text.toLowerCase())].filter(character => spans.some(([from, to]) => clamp(character.codePointAt(0)!, [from, to]) === character.codePointAt(0)!)).join('')
+  return [...new Set(text + text.toUpperCase() + text.toLowerCase())]
+    .filter(character =>
+      spans.some(([from, to]) => clamp(character.codePointAt(0)!, [from, to]) === character.codePointAt(0)!))
+    .join('')
 }
 
 /** Where a pen stands on the axes of a font, as a browser finds it (https://www.w3.org/TR/css-fonts-4/#apply-font-matching-variations). */
@@ -139,9 +167,17 @@ function placeOf({ weight, size, settings }: Pen, { weights }: Face, axes: Axis[
   return Object.fromEntries(axes.map(({ tag, least, most, usual }) => [tag, clamp(asked[tag] ?? usual, [least, most])]))
 }
 
-interface VariableFont { bytes: Buffer, axes: Axis[], /** What it draws of the text, blanks left out. */ letters: ReadonlySet<string> }
+interface VariableFont {
+  bytes: Buffer
+  axes: Axis[]
+  /** What it draws of the text, blanks left out. */
+  letters: ReadonlySet<string>
+}
 
-/** The font of a face with what it has of a text; undefined if it has nothing of it, isn't variable or can't be cut: then it is printed as it is. */
+/**
+ * The font of a face with what it has of a text; undefined if it has nothing of it, isn't variable or can't be cut:
+ * then it is printed as it is.
+ */
 async function variableFont({ url, unicodeRange }: Face, text: string): Promise<VariableFont | undefined> {
   const wanted = within(unicodeRange, text)
   if (wanted === '')
@@ -150,8 +186,16 @@ async function variableFont({ url, unicodeRange }: Face, text: string): Promise<
     const file = await fetch(url)
     const bytes = await subsetFont(Buffer.from(await file.arrayBuffer()), wanted, { targetFormat: 'truetype' })
     const font = fontkit.create(bytes)
-    const axes = font.fvar?.axis.map(({ axisTag, minValue, maxValue, defaultValue }) => ({ tag: axisTag, least: minValue, most: maxValue, usual: defaultValue })) ?? []
-    const letters = new Set([...wanted].filter(character => character.trim() !== '' && font.hasGlyphForCodePoint(character.codePointAt(0)!)))
+    const axes
+      = font.fvar?.axis.map(({ axisTag, minValue, maxValue, defaultValue }) => ({
+        tag: axisTag,
+        least: minValue,
+        most: maxValue,
+        usual: defaultValue,
+      })) ?? []
+    const letters = new Set(
+      [...wanted].filter(character => character.trim() !== '' && font.hasGlyphForCodePoint(character.codePointAt(0)!)),
+    )
     return axes.length > 0 && letters.size > 0 ? { bytes, axes, letters } : undefined
   }
   catch {
@@ -160,8 +204,9 @@ async function variableFont({ url, unicodeRange }: Face, text: string): Promise<
 }
 
 /**
- * Writes a page with plain fonts in place of variable ones, each cut for one look of its text: a browser prints variable fonts as drawings
- * of letters (Type 3), heavier on the screen, without names, and larger. The lines stay as they are.
+ * Writes a page with plain fonts in place of variable ones, each cut for one look of its text:
+ * a browser prints variable fonts as drawings of letters (Type 3), heavier on the screen, without names, and larger.
+ * The lines stay as they are.
  * @param page laid out, with all of its text
  */
 export async function useStaticFonts(page: Page): Promise<void> {
@@ -180,11 +225,22 @@ export async function useStaticFonts(page: Page): Promise<void> {
       const wanted = within(face.unicodeRange, pen.text)
       const hasItalic = faces.some(({ family, isItalic }) => family === face.family && isItalic)
       // The ranges of two files may overlap, and a browser refuses a font without a single letter.
-      if (![...wanted].some(character => letters.has(character)) || !pen.families.includes(face.family) || face.isItalic !== (pen.isItalic && hasItalic))
+      if (
+        ![...wanted].some(character => letters.has(character))
+        || !pen.families.includes(face.family)
+        || face.isItalic !== (pen.isItalic && hasItalic)
+      ) {
         continue
+      }
       const variationAxes = placeOf(pen, face, axes)
       const cut = await subsetFont(bytes, wanted, { targetFormat: 'truetype', variationAxes })
-      instances.push({ name: `${face.family} ${number}`, bytes: cut.toString('base64'), weight: String(clamp(pen.weight, face.weights)), isItalic: face.isItalic, unicodeRange: face.unicodeRange })
+      instances.push({
+        name: `${face.family} ${number}`,
+        bytes: cut.toString('base64'),
+        weight: String(clamp(pen.weight, face.weights)),
+        isItalic: face.isItalic,
+        unicodeRange: face.unicodeRange,
+      })
       own.add(face.family)
     }
     pen.families = pen.families.flatMap(family => own.has(family) ? [`${family} ${number}`, family] : [family])

@@ -4,7 +4,8 @@ import type { Page } from 'playwright-core'
 const PATIENCE = 60_000
 
 /**
- * Paper shows a frame from the middle of each film, since many begin in black, and no buttons. Where a browser can't play one, its words stand there.
+ * Paper shows a frame from the middle of each film, since many begin in black, and no buttons.
+ * Where a browser can't play one, its words stand there.
  * @param page what is to be printed
  */
 export async function stillFilms(page: Page): Promise<void> {

@@ -6,7 +6,11 @@ import { withTemporaryFiles } from '../temporary-folder.ts'
 async function uprightOf(sources: readonly string[], article: string): Promise<(string | undefined)[]> {
   if (sources.length === 0)
     return []
-  const [{ launchChromium }, { preparePage }, { drawUpright }] = await Promise.all([import('../chromium.ts'), import('../../diagrams/prepare-page.ts'), import('../../diagrams/upright/any.ts')])
+  const [{ launchChromium }, { preparePage }, { drawUpright }] = await Promise.all([
+    import('../chromium.ts'),
+    import('../../diagrams/prepare-page.ts'),
+    import('../../diagrams/upright/any.ts'),
+  ])
   return withTemporaryFiles(async () => {
     const browser = await launchChromium()
     try {
@@ -29,7 +33,8 @@ async function uprightOf(sources: readonly string[], article: string): Promise<(
 }
 
 /**
- * An article's own diagrams as its page shows them, by the names of their drawings: one for a wide screen, and one for a phone held upright.
+ * An article's own diagrams as its page shows them, by the names of their drawings:
+ * one for a wide screen, and one for a phone held upright.
  * A sequence that takes several slides is one drawing there.
  * @param drawn what the slides have
  * @param drawn.diagrams the names of their drawings, by source
@@ -38,12 +43,22 @@ async function uprightOf(sources: readonly string[], article: string): Promise<(
  * @param article as it is named in messages
  * @param hasPhone whether the page will be on a screen; paper is wide
  */
-export async function articleDiagrams({ diagrams, files, colours }: DrawnArticle, article: string, hasPhone: boolean): Promise<Map<string, string>> {
-  const wide = new Map([...files].map(([name, bytes]) => [name.replace(/^.*[\\/]|\.svg$/g, ''), new TextDecoder().decode(bytes)]))
+export async function articleDiagrams(
+  { diagrams, files, colours }: DrawnArticle,
+  article: string,
+  hasPhone: boolean,
+): Promise<Map<string, string>> {
+  const wide = new Map(
+    [...files].map(([name, bytes]) => [name.replace(/^.*[\\/]|\.svg$/g, ''), new TextDecoder().decode(bytes)]),
+  )
   const upright = hasPhone ? await uprightOf([...diagrams.keys()], article) : []
   return new Map([...diagrams.values()].flatMap((parts, nth) => parts.map(({ name }, at) => {
     const shown = upright[nth] && inColours(upright[nth], colours)
     const own = `<span class="wide">${wide.get(name)!.replaceAll('{id}', `${name}-`)}</span>`
-    return [name, own + (shown ? `<span class="upright">${at === 0 ? shown.replaceAll('{id}', `${name}-upright-`) : ''}</span>` : '')] as const
+    return [
+      name,
+      own
+      + (shown ? `<span class="upright">${at === 0 ? shown.replaceAll('{id}', `${name}-upright-`) : ''}</span>` : ''),
+    ] as const
   })))
 }

@@ -11,7 +11,9 @@ import { readMessages } from '../../locales/read.ts'
 import { knownLanguage, translator } from '../../locales/translate.ts'
 import { clusterNames } from '../../scenes/chapters.ts'
 
-/** A scene as the reading page shows it: what is said, and the pictures for a wide screen and for a phone held upright. */
+/**
+ * A scene as the reading page shows it: what is said, and the pictures for a wide screen and for a phone held upright.
+ */
 export interface ReadableScene {
   steps: Step[]
   /** What the scene leaves out. */
@@ -45,7 +47,12 @@ export function readableScene(story: readonly Chapter[], language: string): Read
   const runs = story.flatMap(clusterNames)
   const last = drawings.at(-1)!
   return {
-    steps: drawings.map(({ caption, told, onPaper }, at) => ({ caption, told, ...(onPaper && { onPaper }), ...(runs[at] && { runs: runs[at] }) })),
+    steps: drawings.map(({ caption, told, onPaper }, at) => ({
+      caption,
+      told,
+      ...(onPaper && { onPaper }),
+      ...(runs[at] && { runs: runs[at] }),
+    })),
     ...(last.simplified && { simplified: last.simplified }),
     ...(last.answer && { answer: last.answer }),
     wide: shared(drawings, [size.width, 366]),

@@ -14,8 +14,14 @@ function spelling(word: string, text: string): string | undefined {
 
 /** The field's words that an article uses, as it spells them, and what they mean, in the order of the alphabet. */
 export async function glossaryOf({ passages }: Reading, language: string): Promise<[string, string][]> {
-  const words = parse(await readFile(join(projectRoot, 'talk/locales/glossary.yaml'), 'utf8'))[language] as Record<string, string>
-  const text = passages.map(({ leadHtml, bodyHtml }) => `${leadHtml} ${bodyHtml}`).join(' ').replace(/<pre[\s\S]*?<\/pre>|<[^>]+>/g, ' ')
+  const words = parse(await readFile(join(projectRoot, 'talk/locales/glossary.yaml'), 'utf8'))[language] as Record<
+    string,
+    string
+  >
+  const text = passages
+    .map(({ leadHtml, bodyHtml }) => `${leadHtml} ${bodyHtml}`)
+    .join(' ')
+    .replace(/<pre[\s\S]*?<\/pre>|<[^>]+>/g, ' ')
   // Words of one meaning stand there once, by the longest name.
   const longest = new Map<string, string>()
   for (const [word, meaning] of Object.entries(words)) {
@@ -23,5 +29,7 @@ export async function glossaryOf({ passages }: Reading, language: string): Promi
     if (spelled && spelled.length > (longest.get(meaning)?.length ?? 0))
       longest.set(meaning, spelled)
   }
-  return [...longest].map(([meaning, word]): [string, string] => [word, meaning]).sort(([a], [b]) => a.localeCompare(b, language))
+  return [...longest]
+    .map(([meaning, word]): [string, string] => [word, meaning])
+    .sort(([a], [b]) => a.localeCompare(b, language))
 }

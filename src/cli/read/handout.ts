@@ -14,10 +14,21 @@ export type Paper = keyof typeof papers
 interface Asked { id: string, number: number, question: string, answerHtml: string }
 
 /** A command whose title asks what comes of it: what is typed stands there, all else is the answer. */
-function labOf({ title, plan, question, answerHtml, leadHtml, bodyHtml }: Passage): { typed: string, answer: string } | undefined {
-  const [session] = plan.component === 'TerminalSession' && !question && !answerHtml && title.includes('?') ? /<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? [] : []
+function labOf({
+  title,
+  plan,
+  question,
+  answerHtml,
+  leadHtml,
+  bodyHtml,
+}: Passage): { typed: string, answer: string } | undefined {
+  const [session] = plan.component === 'TerminalSession' && !question && !answerHtml && title.includes('?')
+    ? (/<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? [])
+    : []
   const typed = session?.match(/<b>[\s\S]*?<\/b>/g)
-  return typed ? { typed: `<pre class="session"><code>${typed.join('\n')}</code></pre>`, answer: leadHtml + bodyHtml } : undefined
+  return typed
+    ? { typed: `<pre class="session"><code>${typed.join('\n')}</code></pre>`, answer: leadHtml + bodyHtml }
+    : undefined
 }
 
 /** Questions that have an answer, in the order of the text. */
@@ -45,15 +56,23 @@ function story({ scene, isQuestion }: ShownScene): string {
   const told = steps.flatMap(({ onPaper }, at) => onPaper ? [at] : [])
   // The column of pictures shouldn't outgrow the text beside it.
   const count = Math.min(most, told.length)
-  const shown = isQuestion ? [0] : Array.from({ length: count }, (_, nth) => told[Math.round((nth + 1) * told.length / count) - 1]!)
-  const items = steps.map(({ caption, told }, at) => `<li${shown.includes(at) ? ' class="shown"' : ''}>${shown.includes(at) ? pictureOf(upright, at, escape(told || caption)) : ''}${isQuestion ? '' : `<p>${escape(caption)}</p>`}</li>`)
+  const shown = isQuestion
+    ? [0]
+    : Array.from({ length: count }, (_, nth) => told[Math.round(((nth + 1) * told.length) / count) - 1]!)
+  const items = steps.map(
+    ({ caption, told }, at) =>
+      `<li${shown.includes(at) ? ' class="shown"' : ''}>${shown.includes(at) ? pictureOf(upright, at, escape(told || caption)) : ''}${isQuestion ? '' : `<p>${escape(caption)}</p>`}</li>`,
+  )
   return `<ol class="story">${(isQuestion ? items.slice(0, 1) : items).join('')}</ol>`
 }
 
 /** A diagram whose title and description are one text: that is all a PDF keeps of them. */
 function described(svg: string): string {
   const [title, description] = ['title', 'desc'].map(name => new RegExp(`<${name}[^>]*>([^<]*)<`).exec(svg)?.[1] ?? '')
-  return svg.replace(/role="group" aria-labelledby="[^"]*" aria-describedby="[^"]*"/, () => `role="img" aria-label="${title}. ${description}"`)
+  return svg.replace(
+    /role="group" aria-labelledby="[^"]*" aria-describedby="[^"]*"/,
+    () => `role="img" aria-label="${title}. ${description}"`,
+  )
 }
 
 function written(passage: Passage, asked: Asked | undefined, translate: Translate): string {
@@ -61,12 +80,21 @@ function written(passage: Passage, asked: Asked | undefined, translate: Translat
   if (!question && !asked)
     return ''
   const rows = choices.map(choice => `<li>${escape(choice)}</li>`).join('')
-  const where = asked ? `<p class="where">${escape(translate({ key: 'reading.answer-at', params: { number: asked.number } }))} <a href="#answer-${asked.number}" data-page="answer-${asked.number}">0</a></p>` : ''
-  return `<div class="ask">${question ? `<p class="question">${escape(question)}</p>` : ''}${rows ? `<ul class="choices">${rows}</ul>` : `<div class="lines">${'<i></i>'.repeat(lines)}</div>`}${where}</div>`
+  const where = asked
+    ? `<p class="where">${escape(translate({ key: 'reading.answer-at', params: { number: asked.number } }))} `
+    + `<a href="#answer-${asked.number}" data-page="answer-${asked.number}">0</a></p>`
+    : ''
+  return `<div class="ask">${question ? `<p class="question">${escape(question)}</p>` : ''}`
+    + `${rows ? `<ul class="choices">${rows}</ul>` : `<div class="lines">${'<i></i>'.repeat(lines)}</div>`}`
+    + `${where}</div>`
 }
 
 /** An article as sheets of paper: text beside its pictures, room to write, answers and words at the end. */
-export function handoutPage(reading: Reading, { translate, scenes, drawings, cover, look = '', glossary = [] }: Around, paper: Paper): string {
+export function handoutPage(
+  reading: Reading,
+  { translate, scenes, drawings, cover, look = '', glossary = [] }: Around,
+  paper: Paper,
+): string {
   const { title, meta, language } = reading
   const passages = shownPassages(reading)
   const say = (key: string) => escape(translate({ key: `reading.${key}` }))
@@ -74,17 +102,32 @@ export function handoutPage(reading: Reading, { translate, scenes, drawings, cov
   const body = passages.map((passage) => {
     const { id, kind, level, titleHtml, leadHtml, bodyHtml, isUntitled } = passage
     const scene = scenes.get(id)
-    const heading = isUntitled ? `<span id="${escape(id)}"></span>` : `<h${level} id="${escape(id)}" class="${kind}">${titleHtml}</h${level}>`
+    const heading = isUntitled
+      ? `<span id="${escape(id)}"></span>`
+      : `<h${level} id="${escape(id)}" class="${kind}">${titleHtml}</h${level}>`
     if (kind === 'name')
       return heading
     const drawing = drawings.get(id)
     const words = labOf(passage)?.typed ?? `${leadHtml && `<div class="lead">${leadHtml}</div>`}${bodyHtml}`
     const text = `<div class="text">${words}${written(passage, asked.find(one => one.id === id), translate)}</div>`
-    return `<section class="${kind}-passage${scene?.isQuestion ? ' asking-passage' : ''}">${heading}${drawing ? `<div class="drawing">${described(drawing.wide)}</div>` : ''}<div class="columns">${scene ? `<div class="beside">${story(scene)}</div>` : ''}${text}</div></section>`
+    return `<section class="${kind}-passage${scene?.isQuestion ? ' asking-passage' : ''}">${heading}`
+      + `${drawing ? `<div class="drawing">${described(drawing.wide)}</div>` : ''}<div `
+      + `class="columns">${scene ? `<div class="beside">${story(scene)}</div>` : ''}${text}</div></section>`
   }).join('\n')
-  const answers = asked.map(({ number, question, answerHtml }) => `<li id="answer-${number}"><p class="question">${escape(question)}</p>${answerHtml}</li>`).join('')
+  const answers = asked
+    .map(
+      ({ number, question, answerHtml }) =>
+        `<li id="answer-${number}"><p class="question">${escape(question)}</p>${answerHtml}</li>`,
+    )
+    .join('')
   const words = glossary.map(([word, meaning]) => `<p><b>${escape(word)}</b> ${escape(meaning)}</p>`).join('')
-  const chapters = passages.filter(({ kind }) => kind === 'chapter').map(({ id, title }) => `<li><a href="#${escape(id)}"><span>${escape(title)}</span> <span data-page="${escape(id)}">0</span></a></li>`).join('')
+  const chapters = passages
+    .filter(({ kind }) => kind === 'chapter')
+    .map(
+      ({ id, title }) =>
+        `<li><a href="#${escape(id)}"><span>${escape(title)}</span> <span data-page="${escape(id)}">0</span></a></li>`,
+    )
+    .join('')
   const { width, height } = papers[paper]
   const isLong = reading.words > long
   return `<!DOCTYPE html>

@@ -7,7 +7,11 @@ interface Mark { line: string, says: Record<string, string> }
  * The code of a passage whose slide marks its lines, each marked line with what it says; and the rest of its text.
  * Nothing where no line is marked. `--indent`: where a line that is too long goes on.
  */
-export function markedCode(bodyHtml: string, { component, props }: SlidePlan, language: string): { code: string, rest: string } | undefined {
+export function markedCode(
+  bodyHtml: string,
+  { component, props }: SlidePlan,
+  language: string,
+): { code: string, rest: string } | undefined {
   const marks = component === 'MarkedFile' ? (props as { marks?: Mark[] } | undefined)?.marks : undefined
   const [code] = /<pre class="code"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? []
   if (!marks || !code)

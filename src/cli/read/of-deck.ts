@@ -18,18 +18,27 @@ import { withPartColours } from './part-colours.ts'
 /** A compiled deck and the article that it was made from. */
 export interface ReadableDeck { entry: string, article: string, language: string }
 
-/** The article of a deck for those who read it, and the files that its page needs: path, relative to the page → bytes. */
+/**
+ * The article of a deck for those who read it, and the files that its page needs: path, relative to the page → bytes.
+ */
 export interface DeckReading extends Prepared { files: Map<string, Uint8Array> }
 
 /** The picture that the article's cover wears, without the room for the title beside it. */
 async function coverArt(cover: string, folder: string): Promise<string | undefined> {
   const name = /<CoverArt name="([\w-]+)"/.exec(cover)?.[1]
   const svg = name && await readFile(join(folder, 'images', `${name}.svg`), 'utf8').catch(() => undefined)
-  return svg ? svg.replace(/viewBox="[^"]*" width="\d+" height="\d+"/, 'viewBox="538 40 420 472" width="420" height="472"') : undefined
+  return svg
+    ? svg.replace(/viewBox="[^"]*" width="\d+" height="\d+"/, 'viewBox="538 40 420 472" width="420" height="472"')
+    : undefined
 }
 
-/** Reads a deck's article again, this time for readers; `around`: what its page leads to; left out, there is only paper. */
-export async function readingOfDeck({ entry, article, language }: ReadableDeck, around?: Pick<ReadingJob, 'links' | 'address'>): Promise<DeckReading> {
+/**
+ * Reads a deck's article again, this time for readers; `around`: what its page leads to; left out, there is only paper.
+ */
+export async function readingOfDeck(
+  { entry, article, language }: ReadableDeck,
+  around?: Pick<ReadingJob, 'links' | 'address'>,
+): Promise<DeckReading> {
   const plan = config.decks.find(deck => deck.article === article && deck.language === language)
   const path = plan ? articleOf(plan) : resolve(article)
   const source = decodeArticle(await readFile(path), article)
@@ -56,5 +65,12 @@ export async function readingOfDeck({ entry, article, language }: ReadableDeck, 
     ...around ?? { links: {} },
   })
   const reading = withPartColours(prepared.reading, (deck[0]?.parts ?? {}) as Record<string, number>)
-  return { ...prepared, reading, files: new Map([...[...files].map(([name, bytes]) => [name.slice(dirname(page).length + 1), bytes] as const), ...own?.files ?? []]) }
+  return {
+    ...prepared,
+    reading,
+    files: new Map([
+      ...[...files].map(([name, bytes]) => [name.slice(dirname(page).length + 1), bytes] as const),
+      ...(own?.files ?? []),
+    ]),
+  }
 }

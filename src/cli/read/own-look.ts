@@ -4,7 +4,10 @@ import { join } from 'node:path'
 import { fontOf, partColours } from '../../slidev/look-style.ts'
 import { withoutMargins } from '../../slidev/own-look.ts'
 
-/** An author's logo, colour and font on the page and on paper: styles that follow Podium's own, and the files that they need. */
+/**
+ * An author's logo, colour and font on the page and on paper:
+ * styles that follow Podium's own, and the files that they need.
+ */
 export interface OwnLook { style: string, files: Map<string, Uint8Array> }
 
 const headings = ':is(h1, h2, h3, h4, h5, h6)'
@@ -28,5 +31,8 @@ html body :is(svg, .picture) { font-family: var(--font-sans) }`,
     logo && `html header::before { display: block; box-sizing: border-box; width: min(240px, 64px * ${shape}); aspect-ratio: ${shape}; margin: 0 0 24px auto; background: ${background}; content: ''; mix-blend-mode: multiply }
 html.dark header::before { background-color: #fff; outline: 5px solid #fff; mix-blend-mode: normal }`,
   ].filter(Boolean).join('\n')
-  return { style, files: new Map(Array.isArray(font) ? font.map(({ file }) => [pathOf(file), readFileSync(join(folder, file))]) : []) }
+  return {
+    style,
+    files: new Map(Array.isArray(font) ? font.map(({ file }) => [pathOf(file), readFileSync(join(folder, file))]) : []),
+  }
 }

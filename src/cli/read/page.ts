@@ -29,7 +29,12 @@ export interface Around {
   /** The slide that shows a passage, by its id: its address in the deck. */
   slideOf: (id: string) => string | undefined
   /** Relative to the page; what isn't there has no link. */
-  links: { slides?: string, paper?: string, cluster?: string, others?: { language: string, name: string, address: string }[] }
+  links: {
+    slides?: string
+    paper?: string
+    cluster?: string
+    others?: { language: string, name: string, address: string }[]
+  }
   /** Styles of the author's own look. */
   look?: string
   /** Where the page will be: others then find its picture. */
@@ -39,7 +44,12 @@ export interface Around {
 }
 
 /** A scene with the name of the files that hold its pictures. */
-export interface ShownScene { file: string, scene: ReadableScene, /** Only its first step: the answer comes later. */ isQuestion: boolean }
+export interface ShownScene {
+  file: string
+  scene: ReadableScene
+  /** Only its first step: the answer comes later. */
+  isQuestion: boolean
+}
 
 /** Before anything is drawn: the reader's colours, and that there are scripts. */
 const SCHEME = `(d=>{let s;try{s=localStorage.getItem('podium-scheme')}catch{}d.classList.add('js');d.classList.toggle('dark',s?s=='dark':matchMedia('(prefers-color-scheme: dark)').matches)})(document.documentElement)`
@@ -61,28 +71,46 @@ export function minutesOf({ words }: Pick<Reading, 'words'>): number {
 }
 
 /** The picture of a scene, with its sentences below: a list that needs no script. */
-function sceneOf({ file, scene: { steps, wide, upright, simplified }, isQuestion }: ShownScene, { translate, links }: Around): string {
+function sceneOf(
+  { file, scene: { steps, wide, upright, simplified }, isQuestion }: ShownScene,
+  { translate, links }: Around,
+): string {
   const say = (key: string, params = {}) => escape(translate({ key: `reading.${key}`, params }))
   const [first] = steps
-  const stills = `<noscript><picture><source media="(max-width: 640px)" srcset="scenes/${file}.upright.svg"><img src="scenes/${file}.wide.svg" alt="${escape(first!.told || first!.caption)}" width="${wide.size[0]}" height="${wide.size[1]}"></picture></noscript>`
+  const stills = `<noscript><picture><source media="(max-width: 640px)" srcset="scenes/${file}.upright.svg">`
+    + `<img src="scenes/${file}.wide.svg" alt="${escape(first!.told || first!.caption)}" `
+    + `width="${wide.size[0]}" height="${wide.size[1]}"></picture></noscript>`
   const size = `--wide:${wide.size.join('/')};--upright:${upright.size.join('/')}`
   const view = `<div class="view" style="${size}"><div class="picture" data-file="${file}">${stills}</div></div>`
   if (isQuestion)
     return `<figure class="scene still">${view}</figure>`
-  const items = steps.map(({ caption, runs }) => `<li${runs ? ` data-runs="${runs}"` : ''}><p>${escape(caption)}</p></li>`).join('')
+  const items = steps
+    .map(({ caption, runs }) => `<li${runs ? ` data-runs="${runs}"` : ''}><p>${escape(caption)}</p></li>`)
+    .join('')
   const bar = `<p class="place"><span class="bar">${'<i></i>'.repeat(steps.length)}</span> <span class="position">${say('steps', { count: steps.length })}</span>${links.cluster && steps.some(({ runs }) => runs) ? ` <a class="try" href="${links.cluster}" hidden>${say('try')}</a>` : ''}</p>`
-  return `<figure class="scene"><div class="stage">${view}${bar}</div><ol class="sentences">${items}</ol>${simplified ? `<figcaption>${escape(simplified)}</figcaption>` : ''}</figure>`
+  return `<figure class="scene"><div class="stage">${view}${bar}</div><ol `
+    + `class="sentences">${items}</ol>${simplified ? `<figcaption>${escape(simplified)}</figcaption>` : ''}</figure>`
 }
 
-const sizeOf = (svg: string) => /width="([\d.]+)" height="([\d.]+)"/.exec(svg)!.slice(1) as [width: string, height: string]
+function sizeOf(svg: string) {
+  return /width="([\d.]+)" height="([\d.]+)"/.exec(svg)!.slice(1) as [width: string, height: string]
+}
 
-/** A diagram; one that is too wide for a phone moves under the finger, unless it has an upright one. After the first chapter it comes when one is near. */
+/**
+ * A diagram; one that is too wide for a phone moves under the finger, unless it has an upright one.
+ * After the first chapter it comes when one is near.
+ */
 function drawingOf({ wide, upright }: DrawnDiagram, id: string, isLater: boolean): string {
-  if (!isLater)
-    return `<figure class="drawing" tabindex="0">${wide}</figure>${upright ? `<figure class="drawing upright">${upright}</figure>` : ''}`
+  if (!isLater) {
+    return '<figure class="drawing" '
+      + `tabindex="0">${wide}</figure>${upright ? `<figure class="drawing upright">${upright}</figure>` : ''}`
+  }
   const [width, height] = sizeOf(wide)
   const files = { wide: `scenes/${drawingFile(id, 'wide')}`, upright: `scenes/${drawingFile(id, 'upright')}` }
-  const still = `<noscript><picture>${upright ? `<source media="(max-width: 640px)" srcset="${files.upright}">` : ''}<img src="${files.wide}" alt="${/<desc[^>]*>([^<]*)</.exec(wide)?.[1] ?? ''}" width="${width}" height="${height}"></picture></noscript>`
+  const still
+    = `<noscript><picture>${upright ? `<source media="(max-width: 640px)" srcset="${files.upright}">` : ''}<img `
+      + `src="${files.wide}" alt="${/<desc[^>]*>([^<]*)</.exec(wide)?.[1] ?? ''}" width="${width}" height="${height}">`
+      + '</picture></noscript>'
   return `<figure class="drawing" tabindex="0" data-wide="${files.wide}"${upright ? ` data-upright="${files.upright}"` : ''} style="--wide:${width}/${height};--height:${height}px${upright ? `;--upright:${sizeOf(upright).join('/')}` : ''}">${still}</figure>`
 }
 
@@ -91,9 +119,15 @@ export function drawingFile(id: string, shape: keyof DrawnDiagram): string {
   return `diagram-${id}.${shape}.svg`
 }
 
-function headingOf({ id, kind, level, titleHtml, isUntitled }: ShownPassage, { translate, slideOf, links }: Around): string {
+function headingOf(
+  { id, kind, level, titleHtml, isUntitled }: ShownPassage,
+  { translate, slideOf, links }: Around,
+): string {
   const slide = links.slides === undefined ? undefined : slideOf(id)
-  const link = slide === undefined ? '' : ` <a class="to-slide" href="${links.slides}#/${encodeURIComponent(slide)}">${escape(translate({ key: 'reading.slide' }))}</a>`
+  const link = slide === undefined
+    ? ''
+    : ' <a class="to-slide" '
+      + `href="${links.slides}#/${encodeURIComponent(slide)}">${escape(translate({ key: 'reading.slide' }))}</a>`
   if (isUntitled)
     return `<span id="${escape(id)}"></span>`
   return `<div class="heading"><h${level} id="${escape(id)}" class="${kind}">${titleHtml}</h${level}>${link}</div>`
@@ -106,7 +140,8 @@ function tasksOf(id: string, { tasks, links, translate }: Around): string {
   const say = (key: string, params = {}) => escape(translate({ key: `reading.${key}`, params }))
   return (tasks.get(id) ?? []).map(({ id, title, story = '' }) => {
     const words = title ? `<p><b>${say('task', { title })}</b><br>${escape(story)}</p>` : ''
-    return `<aside class="task">${words}<a href="${links.cluster}#task/${encodeURIComponent(id)}">${say('begin')}</a></aside>`
+    return `<aside class="task">${words}<a href="${links.cluster}#task/${encodeURIComponent(id)}">${say('begin')}</a>`
+      + '</aside>'
   }).join('\n')
 }
 
@@ -116,10 +151,20 @@ function questionOf({ id, question, choices, answerHtml }: Passage, { scenes, tr
   const label = escape(translate({ key: 'reading.answer' }))
   const revealed = answer ? `<div class="answer"><p class="label">${label}</p>${answer}</div>` : ''
   if (choices.length > 0) {
-    const rows = choices.map((choice, at) => `<label><input type="radio" name="${escape(id)}" value="${at}"><span>${escape(choice)}</span></label>`).join('')
-    return `<fieldset class="ask choices"><legend>${escape(translate({ key: 'reading.question' }))}</legend>${rows}${revealed}</fieldset>`
+    const rows = choices
+      .map(
+        (choice, at) =>
+          `<label><input type="radio" name="${escape(id)}" value="${at}"><span>${escape(choice)}</span></label>`,
+      )
+      .join('')
+    return '<fieldset class="ask choices">'
+      + `<legend>${escape(translate({ key: 'reading.question' }))}</legend>${rows}${revealed}</fieldset>`
   }
-  return question === undefined ? (answer ? `<div class="ask">${revealed}</div>` : '') : `<div class="ask"><p class="question">${escape(question)}</p>${revealed}</div>`
+  return question === undefined
+    ? answer
+      ? `<div class="ask">${revealed}</div>`
+      : ''
+    : `<div class="ask"><p class="question">${escape(question)}</p>${revealed}</div>`
 }
 
 function passage(each: ShownPassage, around: Around, language: string, isLater: boolean): string {
@@ -138,7 +183,8 @@ function passage(each: ShownPassage, around: Around, language: string, isLater: 
     return `${heading}\n${lead}<div class="which">${marked.code}${asked}</div>${marked.rest}\n${tasksOf(id, around)}`
   }
   // What a command prints answers its title; the words explain that.
-  const [session] = plan.component === 'TerminalSession' ? /<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? [] : []
+  const [session]
+    = plan.component === 'TerminalSession' ? (/<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? []) : []
   const content = session
     ? `<div class="lab">${session}${lead}${bodyHtml.replace(session, '')}</div>`
     : scene?.isQuestion ? `${lead}${bodyHtml}${picture}` : `${lead}${picture}${bodyHtml}`
@@ -165,7 +211,12 @@ function chaptersOf(passages: readonly ShownPassage[], language: string, around:
       chapters.push([])
     chapters.at(-1)!.push(each)
   }
-  return chapters.map((own, nth) => `<section${own[0]!.kind === 'chapter' ? ` aria-labelledby="${escape(own[0]!.id)}"` : ''}>\n${own.map(each => `<article class="passage ${each.kind}-passage">${passage(each, around, language, nth > 0)}</article>`).join('\n')}\n</section>`).join('\n')
+  return chapters
+    .map(
+      (own, nth) =>
+        `<section${own[0]!.kind === 'chapter' ? ` aria-labelledby="${escape(own[0]!.id)}"` : ''}>\n${own.map(each => `<article class="passage ${each.kind}-passage">${passage(each, around, language, nth > 0)}</article>`).join('\n')}\n</section>`,
+    )
+    .join('\n')
 }
 
 function glossaryOf({ glossary = [], translate }: Around): { link: string, section: string } {
@@ -175,7 +226,8 @@ function glossaryOf({ glossary = [], translate }: Around): { link: string, secti
   const words = glossary.map(([word, meaning]) => `<p><b>${escape(word)}</b> ${escape(meaning)}</p>`).join('\n')
   return {
     link: `<li><a href="#all-words">${name}</a></li>`,
-    section: `<section aria-labelledby="all-words">\n<article class="passage chapter-passage"><h2 id="all-words" class="chapter">${name}</h2>\n${words}</article>\n</section>`,
+    section: '<section aria-labelledby="all-words">\n<article class="passage chapter-passage">'
+      + `<h2 id="all-words" class="chapter">${name}</h2>\n${words}</article>\n</section>`,
   }
 }
 
@@ -186,20 +238,26 @@ export function readingPage(reading: Reading, around: Around): string {
   const { translate, links, address } = around
   const say = (key: string, params = {}) => escape(translate({ key: `reading.${key}`, params }))
   const date = meta.updated ?? meta.date
-  const shown = date && new Intl.DateTimeFormat(language, { month: 'long', year: 'numeric', timeZone: 'UTC' }).format(new Date(date))
+  const shown = date
+    && new Intl.DateTimeFormat(language, { month: 'long', year: 'numeric', timeZone: 'UTC' }).format(new Date(date))
   const byline = [meta.authors.join(', '), shown].filter(Boolean).join(', ')
   const ways = [
     ...(links.slides ? [`<a href="${links.slides}">${say('slides')}</a>`] : []),
     ...(links.paper ? [`<a href="${links.paper}">${say('paper')}</a>`] : []),
     ...(links.cluster ? [`<a href="${links.cluster}">${say('cluster')}</a>`] : []),
-    ...(links.others ?? []).map(other => `<a href="${other.address}" hreflang="${other.language}" lang="${other.language}">${escape(other.name)}</a>`),
+    ...(links.others ?? []).map(
+      other =>
+        `<a href="${other.address}" hreflang="${other.language}" lang="${other.language}">${escape(other.name)}</a>`,
+    ),
   ]
   const words = glossaryOf(around)
   const minutes = say('minutes', { count: minutesOf(reading) })
   const tags = sharedTags({
     type: 'article',
     title: translate({ key: 'reading.title', params: { title } }),
-    description: [meta.description, translate({ key: 'start.read-what', params: { minutes: minutesOf(reading) } })].filter(Boolean).join('. '),
+    description: [meta.description, translate({ key: 'start.read-what', params: { minutes: minutesOf(reading) } })]
+      .filter(Boolean)
+      .join('. '),
     author: meta.authors.join(', '),
     picture: `${address ?? './'}${sharePicture}`,
   })

@@ -7,7 +7,14 @@ function withWholeLead(passage: Passage): Passage {
   const isSentence = /[.!?:…。！？؟]["”»)]*$/u.test((words ?? '').replace(/<[^>]+>/g, '').trim())
   return words === undefined || isSentence || !/^<p>(?:<[^>]+>)*[\p{Ll}\p{P}]/u.test(bodyHtml)
     ? passage
-    : { ...passage, leadHtml: '', bodyHtml: bodyHtml.replace('<p>', () => `<p><strong>${words}</strong>${/^<p>[,;:.)]/.test(bodyHtml) ? '' : ' '}`) }
+    : {
+        ...passage,
+        leadHtml: '',
+        bodyHtml: bodyHtml.replace(
+          '<p>',
+          () => `<p><strong>${words}</strong>${/^<p>[,;:.)]/.test(bodyHtml) ? '' : ' '}`,
+        ),
+      }
 }
 
 /** `isUntitled`: its heading would say the article's title a second time. */
@@ -15,5 +22,8 @@ export type ShownPassage = Passage & { isUntitled?: true }
 
 /** What stands on the page and on paper. */
 export function shownPassages({ passages, title }: Reading): ShownPassage[] {
-  return passages.map(withWholeLead).map((passage, at) => at === 0 && passage.kind !== 'chapter' && passage.title === title ? { ...passage, isUntitled: true } : passage)
+  return passages
+    .map(withWholeLead)
+    .map((passage, at) =>
+      at === 0 && passage.kind !== 'chapter' && passage.title === title ? { ...passage, isUntitled: true } : passage)
 }

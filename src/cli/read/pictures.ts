@@ -28,18 +28,31 @@ import { escape } from '../shared-tags.ts'
 /** The talk's cover: it is night, whatever colours the reader has. */
 export async function coverPicture(language: Language): Promise<string> {
   const svg = await renderToString(h(StrandPicture, { view: 'night', language }))
-  return svg.replace('class="strand"', 'class="strand night"').replace('viewBox="0 0 980 552"', 'viewBox="32 0 916 520" width="916" height="520"')
+  return svg
+    .replace('class="strand"', 'class="strand night"')
+    .replace('viewBox="0 0 980 552"', 'viewBox="32 0 916 520" width="916" height="520"')
 }
 
 /** The street as its slide leaves it: with the question, with all who got up, or in the morning. */
 async function street(view: StreetView, language: Language, isUpright: boolean): Promise<string> {
   const step = view === 'answer' ? neighbours.length : moments[view].length - 1
   const { captions, names, says } = streetWords[language]
-  const told = [captions[view][step]!, ...view === 'answer' ? names.map((name, at) => `${name}: ${says[at]}`) : []].join(' ')
+  const told = [
+    captions[view][step]!,
+    ...(view === 'answer' ? names.map((name, at) => `${name}: ${says[at]}`) : []),
+  ].join(' ')
   const svg = await renderToString(h(StreetPicture, { view, step, language, isUpright }))
   return svg
-    .replace('class="street-picture"', `xmlns="http://www.w3.org/2000/svg" class="street-picture${view === 'morning' ? '' : ' night'}"`)
-    .replace(/viewBox="[^"]*" aria-hidden="true"/, isUpright ? 'viewBox="46 70 611 1030" width="611" height="1030" role="img"' : 'viewBox="36 8 1208 592" width="868" height="425" role="img"')
+    .replace(
+      'class="street-picture"',
+      `xmlns="http://www.w3.org/2000/svg" class="street-picture${view === 'morning' ? '' : ' night'}"`,
+    )
+    .replace(
+      /viewBox="[^"]*" aria-hidden="true"/,
+      isUpright
+        ? 'viewBox="46 70 611 1030" width="611" height="1030" role="img"'
+        : 'viewBox="36 8 1208 592" width="868" height="425" role="img"',
+    )
     .replace('>', () => `><title>${escape(told)}</title>`)
 }
 
@@ -75,8 +88,14 @@ async function lastOf(frames: readonly Frame[], isNight: boolean, isWide: boolea
   const frame = frames.findLast(({ onPaper }) => onPaper) ?? frames.at(-1)!
   const svg = await renderToString(h(PictureStep, { frame }))
   return svg
-    .replace('class="picture-step"', `xmlns="http://www.w3.org/2000/svg" class="picture-step${isNight ? ' night' : ''}"`)
-    .replace(/viewBox="0 0 (\d+) (\d+)"/, isWide ? 'viewBox="-56 0 980 $2" width="980" height="$2"' : 'viewBox="0 0 $1 $2" width="$1" height="$2"')
+    .replace(
+      'class="picture-step"',
+      `xmlns="http://www.w3.org/2000/svg" class="picture-step${isNight ? ' night' : ''}"`,
+    )
+    .replace(
+      /viewBox="0 0 (\d+) (\d+)"/,
+      isWide ? 'viewBox="-56 0 980 $2" width="980" height="$2"' : 'viewBox="0 0 $1 $2" width="$1" height="$2"',
+    )
     .replace('>', () => `><title>${escape(frame.told ?? frame.says ?? '')}</title>`)
 }
 
@@ -88,14 +107,27 @@ function svgOf(width: number, height: number, isNight: boolean, told: string, co
 const between = 20
 
 /** The same for a phone held upright: drawn closer together, or in stretches below each other. */
-async function uprightOf(component: string, props: Record<string, unknown>, frames: readonly Frame[], language: Language, isNight: boolean): Promise<string | undefined> {
+async function uprightOf(
+  component: string,
+  props: Record<string, unknown>,
+  frames: readonly Frame[],
+  language: Language,
+  isNight: boolean,
+): Promise<string | undefined> {
   const shown = frames.findLast(({ onPaper }) => onPaper) ?? frames.at(-1)!
   const told = shown.told ?? shown.says ?? ''
-  const inside = async (frame: Frame, place: string) => (await renderToString(h(PictureStep, { frame }))).replace(/^<svg[^>]*>/, () => `<svg ${place}>`)
+  const inside = async (frame: Frame, place: string) =>
+    (await renderToString(h(PictureStep, { frame }))).replace(/^<svg[^>]*>/, () => `<svg ${place}>`)
   if (component === 'ControlLoop' || component === 'SixPictures') {
     const [width, height] = component === 'ControlLoop' ? [loopWidth, 372] : sixSize
     const own = component === 'ControlLoop' ? controlLoop(language, loopOf(props), true) : sixPictures(language, true)
-    return svgOf(width, height, isNight, told, await inside(own[frames.indexOf(shown)]!, `width="${width}" height="${height}"`))
+    return svgOf(
+      width,
+      height,
+      isNight,
+      told,
+      await inside(own[frames.indexOf(shown)]!, `width="${width}" height="${height}"`),
+    )
   }
   const all = stretches[component] ?? stretches[`${component} ${String(props.tells)}`]
   if (!all)
@@ -111,7 +143,10 @@ async function uprightOf(component: string, props: Record<string, unknown>, fram
   return svgOf(width, y - between, isNight, told, (await Promise.all(rows)).join(''))
 }
 
-async function drawn({ component = '', props = {}, night }: SlidePlan, language: Language): Promise<DrawnDiagram | undefined> {
+async function drawn(
+  { component = '', props = {}, night }: SlidePlan,
+  language: Language,
+): Promise<DrawnDiagram | undefined> {
   if (component === 'Street') {
     const { view } = props as { view: StreetView }
     const [wide, upright] = await Promise.all([street(view, language, false), street(view, language, true)])

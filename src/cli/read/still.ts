@@ -9,7 +9,10 @@ let tokens: Promise<string> | undefined
 export async function coloursOf(): Promise<Record<'light' | 'dark', string>> {
   tokens ??= readFile(join(projectRoot, 'src/styles/tokens.css'), 'utf8')
   const css = await tokens
-  const named = (block: RegExp) => [...(block.exec(css)?.[1] ?? '').matchAll(/--(?:paper|raised|line|ink|failure|actor|moon|sun)[\w-]*:[^;]+;/g)].map(([line]) => line).join('')
+  const named = (block: RegExp) =>
+    [...(block.exec(css)?.[1] ?? '').matchAll(/--(?:paper|raised|line|ink|failure|actor|moon|sun)[\w-]*:[^;]+;/g)]
+      .map(([line]) => line)
+      .join('')
   return { light: named(/:root \{([\s\S]*?)\n\}/), dark: named(/html\.dark \{([\s\S]*?)\n\}/) }
 }
 
@@ -28,5 +31,11 @@ export function pictureOf({ size: [width, height], all, steps }: Film, step: num
 
 /** A scene's first step as a picture in a file, for readers without scripts. */
 export async function still(film: Film): Promise<string> {
-  return pictureOf(film, 0, '', `<style>${await ownColours()}svg{font:500 18px Inter,system-ui,sans-serif;fill:var(--ink);letter-spacing:-.01em}</style>`)
+  return pictureOf(
+    film,
+    0,
+    '',
+    `<style>${await ownColours()}svg{font:500 18px `
+    + 'Inter,system-ui,sans-serif;fill:var(--ink);letter-spacing:-.01em}</style>',
+  )
 }

@@ -2,13 +2,18 @@ import { RE_WHOLE } from '../../components/reader/wholeWords.ts'
 
 const RE_VERBATIM = /^<(\/?)(?:code|pre|svg|math|style|script|noscript)[\s>]/i
 
-/** Keeps short words with a hyphen, "node-2" say, on one line; text in code, formulas, pictures and scripts is set as it stands. */
+/**
+ * Keeps short words with a hyphen, "node-2" say, on one line;
+ * text in code, formulas, pictures and scripts is set as it stands.
+ */
 export function keepWhole(html: string): string {
   let depth = 0
   return html.replace(/<(?:"[^"]*"|[^">])*>|[^<]+/g, (piece) => {
     const [tag, end] = RE_VERBATIM.exec(piece) ?? []
     if (tag)
       depth += end ? -1 : 1
-    return piece.startsWith('<') || depth > 0 ? piece : piece.replace(RE_WHOLE, word => `<span class="whole">${word}</span>`)
+    return piece.startsWith('<') || depth > 0
+      ? piece
+      : piece.replace(RE_WHOLE, word => `<span class="whole">${word}</span>`)
   })
 }

@@ -11,8 +11,9 @@ export interface Opened {
 }
 
 /**
- * Runs in the page before anything else has been loaded: puts on the reader's colour scheme, hides the first slide if the address names
- * another one, and remembers each step that the reader asks for until Slidev is there (src/slidev/first-slide.ts).
+ * Runs in the page before anything else has been loaded:
+ * puts on the reader's colour scheme, hides the first slide if the address names another one, and remembers each step
+ * that the reader asks for until Slidev is there (src/slidev/first-slide.ts).
  * Its text is written into the page: it can use nothing from around it.
  */
 export function beforeSlidev({ name, scheme, schemeKey, fromDisk }: Opened): void {
@@ -30,7 +31,8 @@ export function beforeSlidev({ name, scheme, schemeKey, fromDisk }: Opened): voi
   document.fonts.forEach(font => void font.load())
 
   if (location.protocol === 'file:') {
-    addEventListener('DOMContentLoaded', () => document.getElementById('prerendered')!.insertAdjacentHTML('beforeend', fromDisk))
+    addEventListener('DOMContentLoaded', () =>
+      document.getElementById('prerendered')!.insertAdjacentHTML('beforeend', fromDisk))
     return
   }
 
@@ -46,7 +48,11 @@ export function beforeSlidev({ name, scheme, schemeKey, fromDisk }: Opened): voi
     slide.dataset.steps = (slide.dataset.steps ?? '') + step
   }
   const keys: Record<string, string> = { 'ArrowRight': '+', ' ': '+', 'PageDown': '+', 'ArrowLeft': '-', 'PageUp': '-' }
-  addEventListener('keydown', event => event.ctrlKey || event.metaKey || event.altKey || remember(keys[event.key], event), true)
+  addEventListener(
+    'keydown',
+    event => event.ctrlKey || event.metaKey || event.altKey || remember(keys[event.key], event),
+    true,
+  )
   addEventListener('click', (event) => {
     const button = (event.target as Element).closest('.reader-on, .reader-back')
     remember(button ? button.matches('.reader-on') ? '+' : '-' : undefined, event)

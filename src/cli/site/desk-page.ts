@@ -32,7 +32,8 @@ const entitiesWithoutDocument: Plugin = {
 
 /** Slidev's styles are written for UnoCSS and with rules within rules. No class of ours is: it looks for none. */
 async function slidevStyles(): Promise<{ plugins: PluginOption[], nested: unknown }> {
-  const [{ presetTypography, presetWind3, transformerDirectives }, { default: unocss }, { default: nested }] = await Promise.all(['unocss', 'unocss/vite', 'postcss-nested'].map(load))
+  const [{ presetTypography, presetWind3, transformerDirectives }, { default: unocss }, { default: nested }]
+    = await Promise.all(['unocss', 'unocss/vite', 'postcss-nested'].map(load))
   const plugin = unocss({
     presets: [presetWind3(), presetTypography()],
     transformers: [transformerDirectives({ enforce: 'pre' })],
@@ -65,7 +66,10 @@ export async function deskConfig(): Promise<InlineConfig> {
     resolve: { dedupe: ['vue'] },
     css: { postcss: { plugins: [nested, newestFonts] } },
     worker: { format: 'es', plugins: () => [entitiesWithoutDocument] },
-    build: { target: 'es2023', rolldownOptions: { input: { index: join(folder, 'index.html'), draw: join(folder, 'draw.html') } } },
+    build: {
+      target: 'es2023',
+      rolldownOptions: { input: { index: join(folder, 'index.html'), draw: join(folder, 'draw.html') } },
+    },
   } as InlineConfig)
 }
 

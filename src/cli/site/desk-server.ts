@@ -44,8 +44,15 @@ export interface OwnArticle {
 /** Answers with the article, or puts another text in its place if it is still the one that the desk has read. */
 async function answerArticle(request: IncomingMessage, response: ServerResponse, path: string): Promise<void> {
   const now = await readFile(path)
-  if (request.method !== 'PUT')
-    return void response.writeHead(200, { 'content-type': 'text/markdown; charset=utf-8', 'etag': versionOf(now), 'cache-control': 'no-store' }).end(now)
+  if (request.method !== 'PUT') {
+    return void response
+      .writeHead(200, {
+        'content-type': 'text/markdown; charset=utf-8',
+        'etag': versionOf(now),
+        'cache-control': 'no-store',
+      })
+      .end(now)
+  }
   const text = await bodyOf(request)
   // Somebody else may have saved while this text was on its way.
   if (versionOf(await readFile(path)) !== request.headers['if-match'])
@@ -62,7 +69,10 @@ async function answerArticle(request: IncomingMessage, response: ServerResponse,
  * @param page the desk's files
  * @returns its address, which nobody guesses
  */
-export async function serveDesk(article: OwnArticle, page: () => Promise<Files> = buildPage): Promise<{ url: string, close: () => void }> {
+export async function serveDesk(
+  article: OwnArticle,
+  page: () => Promise<Files> = buildPage,
+): Promise<{ url: string, close: () => void }> {
   const root = `/${randomBytes(18).toString('base64url')}/`
   let built: Promise<Files> | undefined
 
@@ -77,18 +87,38 @@ export async function serveDesk(article: OwnArticle, page: () => Promise<Files> 
       return void response.writeHead(405).end()
     const files = [...new Set(article.files())].filter(path => path !== article.path)
     if (name === servedArticle.files) {
-      const names = files.map(path => relative(dirname(article.path), path).split(sep).filter(part => part !== '..').join('/'))
-      return void response.writeHead(200, { 'content-type': TYPES['.json'], 'cache-control': 'no-store' }).end(JSON.stringify({ article: basename(article.path), names }))
+      const names = files.map(path =>
+        relative(dirname(article.path), path)
+          .split(sep)
+          .filter(part => part !== '..')
+          .join('/'))
+      return void response
+        .writeHead(200, { 'content-type': TYPES['.json'], 'cache-control': 'no-store' })
+        .end(JSON.stringify({ article: basename(article.path), names }))
     }
-    const number = name.startsWith(`${servedArticle.files}/`) ? Number(name.slice(servedArticle.files.length + 1)) : undefined
+    const number = name.startsWith(`${servedArticle.files}/`)
+      ? Number(name.slice(servedArticle.files.length + 1))
+      : undefined
     const file = number !== undefined
-      ? files[number] && await readFile(files[number])
-      : name === 'favicon.svg' ? await readFile(join(projectRoot, 'public/favicon.svg')) : (await (built ??= page())).get(name || 'index.html')
+      ? files[number] && (await readFile(files[number]))
+      : name === 'favicon.svg'
+        ? await readFile(join(projectRoot, 'public/favicon.svg'))
+        : (await (built ??= page())).get(name || 'index.html')
     if (!file)
       return void response.writeHead(404).end()
     const type = number === undefined ? TYPES[extname(name || 'index.html')] : undefined
-    const text = name === '' ? String(file).replace('<html', `<html ${servedArticle.attribute}`).replace('../favicon.svg', 'favicon.svg') : file
-    response.writeHead(200, { 'content-type': type ?? 'application/octet-stream', 'referrer-policy': 'same-origin', 'x-frame-options': 'DENY', 'x-content-type-options': 'nosniff', 'cache-control': 'no-store' }).end(text)
+    const text = name === ''
+      ? String(file).replace('<html', `<html ${servedArticle.attribute}`).replace('../favicon.svg', 'favicon.svg')
+      : file
+    response
+      .writeHead(200, {
+        'content-type': type ?? 'application/octet-stream',
+        'referrer-policy': 'same-origin',
+        'x-frame-options': 'DENY',
+        'x-content-type-options': 'nosniff',
+        'cache-control': 'no-store',
+      })
+      .end(text)
   }
 
   const server = createServer((request, response) => {

@@ -26,8 +26,16 @@ function policy(script: string): string {
 
 /** What a reader is told below the first slide who can't go on: without scripts, and with the page opened as a file. */
 const FIRST_ALONE: Record<string, { noScripts: string, fromDisk: string, pdf: string }> = {
-  en: { noScripts: 'These are slides: going on needs JavaScript.', fromDisk: 'These are slides: going on needs a web server. Put their folder on one.', pdf: 'Read them all as a PDF' },
-  fr: { noScripts: 'Ce sont des diapositives\u202F: JavaScript est nécessaire pour avancer.', fromDisk: 'Ce sont des diapositives\u202F: pour avancer, déposez leur dossier sur un serveur web.', pdf: 'Tout lire en PDF' },
+  en: {
+    noScripts: 'These are slides: going on needs JavaScript.',
+    fromDisk: 'These are slides: going on needs a web server. Put their folder on one.',
+    pdf: 'Read them all as a PDF',
+  },
+  fr: {
+    noScripts: 'Ce sont des diapositives\u202F: JavaScript est nécessaire pour avancer.',
+    fromDisk: 'Ce sont des diapositives\u202F: pour avancer, déposez leur dossier sur un serveur web.',
+    pdf: 'Tout lire en PDF',
+  },
 }
 
 /** What a deck's first page says beside its slide. */
@@ -53,18 +61,26 @@ function firstAlone(why: 'noScripts' | 'fromDisk', { language, pdf }: Page): str
 export async function writeFirstPage(folder: string, slidesMd: string, page: Page): Promise<void> {
   const [cover] = parseSync(await readFile(slidesMd, 'utf8'), slidesMd).slides
   const { routeAlias, colorSchema = 'auto', info, author } = cover!.frontmatter
-  const { element, style, files, picture } = await withTemporaryFiles(() => prerender(folder, `<noscript>${firstAlone('noScripts', page)}</noscript>`))
+  const { element, style, files, picture } = await withTemporaryFiles(() =>
+    prerender(folder, `<noscript>${firstAlone('noScripts', page)}</noscript>`))
   await writeFile(join(folder, 'cover.png'), picture)
 
-  const { code: script } = minifySync('before-slidev.js', `(${beforeSlidev})(${JSON.stringify({ name: String(routeAlias ?? 1), scheme: colorSchema, schemeKey, fromDisk: firstAlone('fromDisk', page) } satisfies Opened)})`)
+  const { code: script } = minifySync(
+    'before-slidev.js',
+    `(${beforeSlidev})(${JSON.stringify({ name: String(routeAlias ?? 1), scheme: colorSchema, schemeKey, fromDisk: firstAlone('fromDisk', page) } satisfies Opened)})`,
+  )
   const frame = await readFile(fileOf('src/styles/prerendered.css'), 'utf8')
   const plain = (text: unknown) => typeof text === 'string' ? text.replaceAll('\u2060', '') : undefined
   const html = await readFile(join(folder, 'index.html'), 'utf8')
   // The slide is there already: what Slidev needs comes after it.
   const sheets = html.match(/<link rel="stylesheet"[^>]*>/g) ?? []
-  const fonts = files.filter(file => file.endsWith('.woff2')).map(file => `<link rel="preload" as="font" type="font/woff2" crossorigin href="./${file}">`)
+  const fonts = files
+    .filter(file => file.endsWith('.woff2'))
+    .map(file => `<link rel="preload" as="font" type="font/woff2" crossorigin href="./${file}">`)
   const entry = html.match(/<script type="module"[^>]*><\/script>/g) ?? []
-  const modules = files.filter(file => file.endsWith('.js') && !entry.some(script => script.includes(file))).map(file => `<link rel="modulepreload" crossorigin href="./${file}">`)
+  const modules = files
+    .filter(file => file.endsWith('.js') && !entry.some(script => script.includes(file)))
+    .map(file => `<link rel="modulepreload" crossorigin href="./${file}">`)
   const opened = html
     .replaceAll(/\s*<(?:link rel="(?:stylesheet|modulepreload)"|script)[^>]*>(?:<\/script>)?|\s*<meta (?:name="(?:description|author|keywords)"|property="og:[^"]*")[^>]*>/g, '')
     .replace('<meta charset="utf-8">', tag => `${tag}\n<meta http-equiv="Content-Security-Policy" content="${policy(script)}">`)

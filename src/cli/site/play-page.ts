@@ -19,7 +19,10 @@ import { writeServiceWorker } from './service-worker.ts'
 /** Where the page for running clusters stands in a site. */
 export const playFolder = 'play'
 
-/** How a page without slides is built, from its folder. It shares nothing with the decks, so that they stay as small as they are. */
+/**
+ * How a page without slides is built, from its folder.
+ * It shares nothing with the decks, so that they stay as small as they are.
+ */
 export function pageConfig(folder: string, plugins: PluginOption[] = []): InlineConfig {
   return {
     configFile: false,
@@ -32,14 +35,19 @@ export function pageConfig(folder: string, plugins: PluginOption[] = []): Inline
   }
 }
 
-/** Beside the page that speaks the browser's language there is one for each: whoever has chosen French goes on in French. */
+/**
+ * Beside the page that speaks the browser's language there is one for each:
+ * whoever has chosen French goes on in French.
+ */
 export const pageOfLanguage = (language: Language): string => `${language}.html`
 /** What others see of it when its address is shared. */
 export const playPicture = (language: Language): string => `share.${language}.png`
 
 /** Tasks as text, for who has no scripts. */
 function told(tasks: readonly Task[]): string {
-  const all = tasks.map(({ title, story, goal }) => `<li><b>${escape(title)}</b><br>${escape(`${story} ${title ? goal : ''}`.trim())}</li>`)
+  const all = tasks.map(
+    ({ title, story, goal }) => `<li><b>${escape(title)}</b><br>${escape(`${story} ${title ? goal : ''}`.trim())}</li>`,
+  )
   return `<noscript><main><ol>${all.join('\n')}</ol></main></noscript>`
 }
 
@@ -49,7 +57,11 @@ function inLanguage(html: string, language: Language, address: string, tasks: Ta
   return html
     .replace(/<html lang="[^"]*"/, `<html lang="${language}"`)
     .replace('<div id="page"></div>', page => `${page}\n${told(tasksOfSite(language, tasks))}`)
-    .replace(/<title>[^<]*<\/title>/, () => `<title>${title}</title>\n${sharedTags({ title, description: translate({ key: 'start.cluster-what' }), picture: `${address}${playPicture(language)}` })}`)
+    .replace(
+      /<title>[^<]*<\/title>/,
+      () =>
+        `<title>${title}</title>\n${sharedTags({ title, description: translate({ key: 'start.cluster-what' }), picture: `${address}${playPicture(language)}` })}`,
+    )
 }
 
 /**
@@ -59,9 +71,18 @@ function inLanguage(html: string, language: Language, address: string, tasks: Ta
  * @param address where the site will be, if that is known
  * @param tasks of the site's own articles
  */
-export async function buildPlayPage(out: string, first: Language, address?: string, tasks: TasksByLanguage = {}): Promise<void> {
+export async function buildPlayPage(
+  out: string,
+  first: Language,
+  address?: string,
+  tasks: TasksByLanguage = {},
+): Promise<void> {
   const folder = join(out, playFolder)
-  const { build: options, define, ...config } = pageConfig('src/components/live/page', [yamlMessages(), runningScenes(), siteTasks(tasks)])
+  const {
+    build: options,
+    define,
+    ...config
+  } = pageConfig('src/components/live/page', [yamlMessages(), runningScenes(), siteTasks(tasks)])
   await buildForReaders({
     ...config,
     define: { ...define, 'import.meta.env.VITE_PODIUM_PLAY': '"./"' },
@@ -70,6 +91,9 @@ export async function buildPlayPage(out: string, first: Language, address?: stri
   const html = await readFile(join(folder, 'index.html'), 'utf8')
   const own = address === undefined ? './' : `${address}${playFolder}/`
   await writeFile(join(folder, 'index.html'), inLanguage(html, first, own, tasks))
-  await Promise.all(languages.map(language => writeFile(join(folder, pageOfLanguage(language)), inLanguage(html, language, own, tasks))))
+  await Promise.all(
+    languages.map(language =>
+      writeFile(join(folder, pageOfLanguage(language)), inLanguage(html, language, own, tasks))),
+  )
   await writeServiceWorker(folder)
 }

@@ -20,7 +20,10 @@ export interface Prerendered {
   picture: Buffer
 }
 
-/** Reads the slide that stands on a page with the bar for thumbs below it, and what is written on it; its texts name fonts of its own first. */
+/**
+ * Reads the slide that stands on a page with the bar for thumbs below it, and what is written on it;
+ * its texts name fonts of its own first.
+ */
 async function read(page: Page): Promise<{ slide: string, bar: string, texts: DrawnText[] }> {
   return page.evaluate(({ suffix, selector }) => {
     const texts: DrawnText[] = []
@@ -30,14 +33,28 @@ async function read(page: Page): Promise<{ slide: string, bar: string, texts: Dr
       const copies = copy.querySelectorAll<HTMLElement | SVGElement>('*')
       for (const [index, part] of element.querySelectorAll('*').entries()) {
         const style = getComputedStyle(part)
-        const written = [...part.childNodes].filter(node => node.nodeType === Node.TEXT_NODE).map(node => node.textContent).join('')
-        const added = ['::before', '::after'].map(name => getComputedStyle(part, name).content).filter(content => content.startsWith('"')).join('')
+        const written = [...part.childNodes]
+          .filter(node => node.nodeType === Node.TEXT_NODE)
+          .map(node => node.textContent)
+          .join('')
+        const added = ['::before', '::after']
+          .map(name => getComputedStyle(part, name).content)
+          .filter(content => content.startsWith('"'))
+          .join('')
         const text = written + added
-        const family = style.fontFamily.split(',').map(name => name.trim().replaceAll(/["']/g, '')).find(name => families.has(name))
+        const family = style.fontFamily
+          .split(',')
+          .map(name => name.trim().replaceAll(/["']/g, ''))
+          .find(name => families.has(name))
         if (!family || part.matches('select, select *, svg, svg :not(text, text *)'))
           continue
         // One without text counts too: its font may say how high a line is.
-        texts.push({ family, style: style.fontStyle, weight: Number(style.fontWeight), text: style.textTransform === 'none' ? text : text + text.toUpperCase() + text.toLowerCase() })
+        texts.push({
+          family,
+          style: style.fontStyle,
+          weight: Number(style.fontWeight),
+          text: style.textTransform === 'none' ? text : text + text.toUpperCase() + text.toLowerCase(),
+        })
         copies[index]!.style.fontFamily = `"${family}${suffix}", ${style.fontFamily}`
       }
       copy.querySelector('.reader-place select')?.remove()
@@ -49,10 +66,20 @@ async function read(page: Page): Promise<{ slide: string, bar: string, texts: Dr
   }, { suffix: ownFamily(''), selector: selectors.page })
 }
 
-/** What the page asked for until its first slide stood: after that it fetches the next ones, which are none of the first one's needs. */
+/**
+ * What the page asked for until its first slide stood:
+ * after that it fetches the next ones, which are none of the first one's needs.
+ */
 async function filesOfFirstSlide(page: Page): Promise<string[]> {
   const stood = await page.waitForFunction(() => performance.getEntriesByName('first-slide')[0]?.startTime)
-  return page.evaluate(stood => performance.getEntriesByType('resource').filter(({ startTime }) => startTime <= stood!).map(({ name }) => name.slice(new URL('.', location.href).href.length)), await stood.jsonValue())
+  return page.evaluate(
+    stood =>
+      performance
+        .getEntriesByType('resource')
+        .filter(({ startTime }) => startTime <= stood!)
+        .map(({ name }) => name.slice(new URL('.', location.href).href.length)),
+    await stood.jsonValue(),
+  )
 }
 
 /**
@@ -65,7 +92,15 @@ export async function prerender(folder: string, below: string): Promise<Prerende
   const browser = await launchChromium()
   try {
     // A phone: so the bar for thumbs is drawn too. The page shows it to those who have only thumbs.
-    const page = await browser.newPage({ viewport: { width: 980, height: 552 }, deviceScaleFactor: 1.25, isMobile: true, hasTouch: true, reducedMotion: 'reduce', colorScheme: 'light', serviceWorkers: 'block' })
+    const page = await browser.newPage({
+      viewport: { width: 980, height: 552 },
+      deviceScaleFactor: 1.25,
+      isMobile: true,
+      hasTouch: true,
+      reducedMotion: 'reduce',
+      colorScheme: 'light',
+      serviceWorkers: 'block',
+    })
     await fetchForPage(page)
     // On a busy machine it may take its time.
     page.setDefaultTimeout(120_000)
@@ -74,10 +109,14 @@ export async function prerender(folder: string, below: string): Promise<Prerende
     await page.waitForFunction(standingSlide, selectors)
     const files = await filesOfFirstSlide(page)
     const canvas = page.locator(selectors.canvas)
-    const size = await canvas.evaluate(({ style }) => `--canvas-width:${(style as CSSStyleDeclaration).width};--canvas-height:${(style as CSSStyleDeclaration).height}`)
+    const size = await canvas.evaluate(
+      ({ style }) =>
+        `--canvas-width:${(style as CSSStyleDeclaration).width};--canvas-height:${(style as CSSStyleDeclaration).height}`,
+    )
     const picture = await canvas.screenshot()
     const { slide, bar, texts } = await read(page)
-    const element = `<div id="prerendered" style="${size}"><div class="prerendered-frame"><div class="prerendered-canvas">${slide}</div></div>${bar}${below}</div>`
+    const element = `<div id="prerendered" style="${size}"><div class="prerendered-frame">`
+      + `<div class="prerendered-canvas">${slide}</div></div>${bar}${below}</div>`
     await page.evaluate(html => document.body.insertAdjacentHTML('afterbegin', html), element)
     return { element, style: await usedStyle(page, folder, texts), files, picture }
   }

@@ -15,10 +15,19 @@ export const readFolder = 'read/'
 const handouts = { a4: 'handout.pdf', letter: 'handout-letter.pdf' }
 
 /** Writes the page on which a deck's article is read, below the deck's own, and prints it. */
-export async function buildReading(deck: Listed & ReadableDeck, out: string, { address, pdf, decks }: { address?: string, pdf: boolean, decks: readonly Listed[] }): Promise<DeckReading> {
-  const others = decks.filter(({ language }) => language !== deck.language).map(({ language }) => ({ language, name: languageName(language), address: `../../${language}/${readFolder}` }))
+export async function buildReading(
+  deck: Listed & ReadableDeck,
+  out: string,
+  { address, pdf, decks }: { address?: string, pdf: boolean, decks: readonly Listed[] },
+): Promise<DeckReading> {
+  const others = decks
+    .filter(({ language }) => language !== deck.language)
+    .map(({ language }) => ({ language, name: languageName(language), address: `../../${language}/${readFolder}` }))
   const cluster = `../${decks.length > 1 ? '../' : ''}${playFolder}/${pageOfLanguage(knownLanguage(deck.language))}`
-  const reading = await readingOfDeck(deck, { address: address && `${address}${readFolder}`, links: { slides: '../', cluster, others, ...(pdf && { paper: `../${handouts.a4}` }) } })
+  const reading = await readingOfDeck(deck, {
+    address: address && `${address}${readFolder}`,
+    links: { slides: '../', cluster, others, ...(pdf && { paper: `../${handouts.a4}` }) },
+  })
   const folder = resolve(out, readFolder)
   await writeReading(reading, folder)
   for (const [name, bytes] of reading.files) {

@@ -42,8 +42,8 @@ export interface FileServer {
 }
 
 /**
- * Serves a folder as the plainest of file servers does: files, texts among them gzipped, a folder's index.html, 404 for all
- * else; no rewriting.
+ * Serves a folder as the plainest of file servers does:
+ * files, texts among them gzipped, a folder's index.html, 404 for all else; no rewriting.
  * @param folder what to serve
  * @param base path under which it is served, with a slash at both ends
  */

@@ -3,12 +3,14 @@ import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join, sep } from 'node:path'
 
 /**
- * What keeps a folder of the site readable without a network: answers from what it has kept, except for pages, which it fetches as
- * long as it can, so that a new version of the site arrives. It keeps the folder's page from the start, then what is asked for and what
- * the page says that it has loaded before, and everything once the page says so. Other addresses are none of its business.
+ * What keeps a folder of the site readable without a network: answers from what it has kept, except for pages, which it
+ * fetches as long as it can, so that a new version of the site arrives. It keeps the folder's page from the start, then
+ * what is asked for and what the page says that it has loaded before, and everything once the page says so. Other
+ * addresses are none of its business.
  *
- * Many hosts answer `en.html` with a redirect to `en`: both are one page here. A browser takes no redirected answer for a page from a worker
- * (https://fetch.spec.whatwg.org/#http-fetch), so a plain copy is kept. What comes from any other place, such as a login, isn't the file.
+ * Many hosts answer `en.html` with a redirect to `en`: both are one page here. A browser takes no redirected answer for
+ * a page from a worker (https://fetch.spec.whatwg.org/#http-fetch), so a plain copy is kept. What comes from any other
+ * place, such as a login, isn't the file.
  */
 const WORKER = `
 const prefix = 'podium ' + registration.scope + ' '
@@ -96,7 +98,10 @@ export function serviceWorker(files: string[], asked: string[], content: string)
 
 /** Slides in other forms, for others and for paper; and what a reader keeps as a file. */
 const NEVER = /(?:^|\/)(?:cover\.png|desk\.html|share(?:\.\w+)?\.png|slides\.pdf|scenes\/.*\.svg)$/
-/** Running clusters: all of them are several megabytes, of which a reader takes over one or two. Where those of links began only matters to whoever opens one. */
+/**
+ * Running clusters: all of them are several megabytes, of which a reader takes over one or two.
+ * Where those of links began only matters to whoever opens one.
+ */
 const ASKED = /(?:^|\/)assets\/(?:cluster-\d+|worker|beginnings)-[\w-]+\.js$/
 
 /**
@@ -108,11 +113,24 @@ const ASKED = /(?:^|\/)assets\/(?:cluster-\d+|worker|beginnings)-[\w-]+\.js$/
  */
 export async function writeServiceWorker(folder: string, { flat = false, asked = ASKED } = {}): Promise<void> {
   const entries = await readdir(folder, { recursive: !flat, withFileTypes: true })
-  const names = entries.filter(entry => entry.isFile()).map(entry => join(entry.parentPath, entry.name).slice(folder.length + 1).replaceAll(sep, '/')).sort()
+  const names = entries
+    .filter(entry => entry.isFile())
+    .map(entry =>
+      join(entry.parentPath, entry.name)
+        .slice(folder.length + 1)
+        .replaceAll(sep, '/'))
+    .sort()
   const hash = createHash('sha256').update(names.join('\n'))
   for (const name of names)
     hash.update(await readFile(join(folder, name)))
   // The page itself goes by the folder's name.
   const files = ['./', ...names.filter(name => name !== 'index.html' && !NEVER.test(name) && !asked.test(name))]
-  await writeFile(join(folder, 'sw.js'), serviceWorker(files, names.filter(name => asked.test(name)), hash.digest('hex')))
+  await writeFile(
+    join(folder, 'sw.js'),
+    serviceWorker(
+      files,
+      names.filter(name => asked.test(name)),
+      hash.digest('hex'),
+    ),
+  )
 }

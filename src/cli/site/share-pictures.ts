@@ -22,16 +22,32 @@ export async function writeSharePictures(site: string, decks: readonly Listed[])
 }
 
 async function photograph(site: string, decks: readonly Listed[]): Promise<void> {
-  const reading = decks.map(({ language }) => decks.length > 1 ? `${language}/${readFolder}` : readFolder).filter(folder => existsSync(join(site, folder)))
+  const reading = decks
+    .map(({ language }) => (decks.length > 1 ? `${language}/${readFolder}` : readFolder))
+    .filter(folder => existsSync(join(site, folder)))
   const pages = [
-    ...reading.map((folder, at) => ({ address: folder, picture: `${folder}${sharePicture}`, language: decks[at]!.language })),
-    ...languages.map(language => ({ address: `${playFolder}/${pageOfLanguage(language)}`, picture: `${playFolder}/${playPicture(language)}`, language })),
+    ...reading.map((folder, at) => ({
+      address: folder,
+      picture: `${folder}${sharePicture}`,
+      language: decks[at]!.language,
+    })),
+    ...languages.map(language => ({
+      address: `${playFolder}/${pageOfLanguage(language)}`,
+      picture: `${playFolder}/${playPicture(language)}`,
+      language,
+    })),
   ]
   const server = await serveFolder(site)
   const browser = await launchChromium()
   try {
     for (const { address, picture, language } of pages) {
-      const page = await browser.newPage({ viewport: { width: 1225, height: 690 }, locale: language, colorScheme: 'light', reducedMotion: 'reduce', serviceWorkers: 'block' })
+      const page = await browser.newPage({
+        viewport: { width: 1225, height: 690 },
+        locale: language,
+        colorScheme: 'light',
+        reducedMotion: 'reduce',
+        serviceWorkers: 'block',
+      })
       await fetchForPage(page)
       await page.goto(`${server.url}${address}`, { waitUntil: 'networkidle' })
       if (address.startsWith(playFolder))

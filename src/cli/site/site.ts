@@ -37,7 +37,8 @@ export interface Site {
 }
 
 /**
- * The site's whole address, if it is known. Its path alone changes nothing: the files name each other from where they are.
+ * The site's whole address, if it is known. Its path alone changes nothing:
+ * the files name each other from where they are.
  * @throws Error of one line if it is neither a path nor an address that ends with a slash
  */
 function addressOf(base: string): string | undefined {
@@ -72,10 +73,15 @@ async function buildDeck(deck: Deck, out: string, { address, notes, decks }: Aro
     await exportPdf({ entry: deck.entry, out: join(out, PDF), site: out })
   await writeFirstPage(out, resolve(deck.entry), { language: deck.language, pdf: pdf ? PDF : undefined, address })
   await writeServiceWorker(out)
-  return deck.article === undefined ? undefined : buildReading({ ...deck, article: deck.article }, out, { address, pdf, decks })
+  return deck.article === undefined
+    ? undefined
+    : buildReading({ ...deck, article: deck.article }, out, { address, pdf, decks })
 }
 
-/** The tasks that the decks' articles hold, by language; without a part of their own they stand below the article's title. */
+/**
+ * The tasks that the decks' articles hold, by language;
+ * without a part of their own they stand below the article's title.
+ */
 async function tasksOf(decks: readonly Deck[]): Promise<TasksByLanguage> {
   const all = await Promise.all(decks.map(async ({ article, language, title }) => {
     const tasks = article === undefined ? [] : await publicTasksOf(article)
@@ -85,8 +91,8 @@ async function tasksOf(decks: readonly Deck[]): Promise<TasksByLanguage> {
 }
 
 /**
- * Builds decks into one static site: a single deck stands at its root; several stand in a folder a language, with a start page
- * that opens the reader's own. The folder is replaced only when all of it is built.
+ * Builds decks into one static site: a single deck stands at its root; several stand in a folder a language, with a
+ * start page that opens the reader's own. The folder is replaced only when all of it is built.
  * @throws Error with Slidev's own words if a deck does not build.
  */
 export async function buildSite({ decks, out, base = './', notes = false }: Site): Promise<void> {

@@ -88,8 +88,15 @@ function way(address: string, picture: string, name: string, what: string): stri
 }
 
 /** A card with the picture of a scene's step, if there is one; `wanted`: the scene of that slide. */
-function scenePicture({ around: { scenes }, reading }: DeckReading, wanted: string | undefined, step: number, viewBox?: string): string | undefined {
-  const found = [...scenes].find(([slide, { isQuestion, scene }]) => !isQuestion && (wanted ? slide === wanted : scene.steps.length > step))
+function scenePicture(
+  { around: { scenes }, reading }: DeckReading,
+  wanted: string | undefined,
+  step: number,
+  viewBox?: string,
+): string | undefined {
+  const found = [...scenes].find(
+    ([slide, { isQuestion, scene }]) => !isQuestion && (wanted ? slide === wanted : scene.steps.length > step),
+  )
   if (!found)
     return undefined
   const [id, { scene }] = found
@@ -100,7 +107,10 @@ function scenePicture({ around: { scenes }, reading }: DeckReading, wanted: stri
   const { title = '', leadHtml = '' } = wanted ? {} : reading.passages.find(passage => passage.id === id) ?? {}
   const words = title && `<strong>${escape(title)}</strong>${leadHtml.replace(/<\/?(?:p|a)\b[^>]*>/g, '')}`
   // On a phone a whole scene would be too small to read: its upper part stands there, in which somebody is at work.
-  return viewBox ? `${words}${shown(scene.wide, viewBox)}` : `${words}<span class="wide">${shown(scene.wide)}</span><span class="upright">${shown(scene.upright, `0 0 ${scene.upright.size[0]} 150`)}</span>`
+  return viewBox
+    ? `${words}${shown(scene.wide, viewBox)}`
+    : `${words}<span class="wide">${shown(scene.wide)}</span>`
+      + `<span class="upright">${shown(scene.upright, `0 0 ${scene.upright.size[0]} 150`)}</span>`
 }
 
 function part({ language, title }: Listed, reading: DeckReading | undefined, others: readonly Listed[]): string {
@@ -110,9 +120,22 @@ function part({ language, title }: Listed, reading: DeckReading | undefined, oth
   const card = (content: string) => `<span class="card">${content}</span>`
   const cover = reading?.around.cover ?? `<img src="${language}/cover.png" alt="" width="1225" height="690">`
   const description = reading?.reading.meta.description
-  const read = reading && way(`${language}/read/`, card(scenePicture(reading, undefined, 3) ?? `<strong>${escape(title)}</strong>`), say('read'), say('read-what', { minutes: minutesOf(reading.reading) }))
-  const cluster = reading && (scenePicture(reading, 'node-lost', 1, '360 230 508 136') ?? scenePicture(reading, undefined, 3))
-  const choices = others.map(other => `<button type="button" data-language="${other.language}" lang="${other.language}">${escape(languageName(other.language))}</button>`).join(' ')
+  const read = reading
+    && way(
+      `${language}/read/`,
+      card(scenePicture(reading, undefined, 3) ?? `<strong>${escape(title)}</strong>`),
+      say('read'),
+      say('read-what', { minutes: minutesOf(reading.reading) }),
+    )
+  const cluster
+    = reading && (scenePicture(reading, 'node-lost', 1, '360 230 508 136') ?? scenePicture(reading, undefined, 3))
+  const choices = others
+    .map(
+      other =>
+        `<button type="button" data-language="${other.language}" `
+        + `lang="${other.language}">${escape(languageName(other.language))}</button>`,
+    )
+    .join(' ')
   return `<main lang="${language}" data-title="${escape(say('title', { title }))}">
 <header><h1>${escape(title)}</h1><div>${choices}</div>${description ? `<p>${escape(description)}</p>` : ''}</header>
 <ul>
@@ -124,8 +147,15 @@ ${way(`${playFolder}/${pageOfLanguage(known)}#tasks`, card(`${cluster ?? ''}<spa
 </main>`
 }
 
-/** The page itself: three ways in, in each language. Without scripts all languages stand below each other. `address`: where the site will be. */
-export function startPage(decks: readonly Listed[], readings: readonly (DeckReading | undefined)[] = [], address = './'): string {
+/**
+ * The page itself: three ways in, in each language. Without scripts all languages stand below each other. `address`:
+ * where the site will be.
+ */
+export function startPage(
+  decks: readonly Listed[],
+  readings: readonly (DeckReading | undefined)[] = [],
+  address = './',
+): string {
   const description = readings.map(reading => reading?.reading.meta.description ?? '').filter(Boolean).join(' · ')
   const title = decks.map(deck => deck.title).join(' · ')
   return `<!DOCTYPE html>
@@ -150,18 +180,34 @@ ${decks.map((deck, at) => part(deck, readings[at], decks.filter(other => other !
 /** The colours of the slides, by the reader's own scheme. */
 async function colours(): Promise<string> {
   const css = await readFile(join(projectRoot, 'src/styles/tokens.css'), 'utf8')
-  return css.replace(/\.night,\s*html\.dark \{([\s\S]*?)\n\}/, '.night {$1}\n@media (prefers-color-scheme: dark) { :root {$1} }')
+  return css.replace(
+    /\.night,\s*html\.dark \{([\s\S]*?)\n\}/,
+    '.night {$1}\n@media (prefers-color-scheme: dark) { :root {$1} }',
+  )
 }
 
 /** The article's own letters, which its page has brought along. */
 async function fontsOf(folder: string, language: string): Promise<string> {
-  const names = (await readdir(join(folder, language, 'read')).catch(() => [])).filter(name => /^inter-.*normal.*\.woff2$/.test(name))
-  const [largest] = (await Promise.all(names.map(async name => ({ name, size: (await stat(join(folder, language, 'read', name))).size })))).sort((a, b) => b.size - a.size)
-  return largest ? `@font-face { font-family: Inter; font-weight: 400 720; font-display: swap; src: url(${language}/read/${largest.name}) format('woff2') }\n` : ''
+  const names = (await readdir(join(folder, language, 'read')).catch(() => [])).filter(name =>
+    /^inter-.*normal.*\.woff2$/.test(name))
+  const [largest] = (
+    await Promise.all(
+      names.map(async name => ({ name, size: (await stat(join(folder, language, 'read', name))).size })),
+    )
+  ).sort((a, b) => b.size - a.size)
+  return largest
+    ? '@font-face { font-family: Inter; font-weight: 400 720; font-display: swap; '
+    + `src: url(${language}/read/${largest.name}) format('woff2') }\n`
+    : ''
 }
 
 /** Writes the start page beside the decks' folders, with Podium's icon. */
-export async function writeStartPage(folder: string, decks: readonly Listed[], readings: readonly (DeckReading | undefined)[], address?: string): Promise<void> {
+export async function writeStartPage(
+  folder: string,
+  decks: readonly Listed[],
+  readings: readonly (DeckReading | undefined)[],
+  address?: string,
+): Promise<void> {
   await writeFile(join(folder, 'index.html'), startPage(decks, readings, address))
   await writeFile(join(folder, 'start.css'), await fontsOf(folder, decks[0]!.language) + await colours() + STYLE)
   await writeFile(join(folder, 'start.js'), SCRIPT.trimStart())

@@ -15,14 +15,16 @@ export interface DrawnText {
   text: string
 }
 
-/** What the first slide's own fonts are called: they hold its letters only, and never keep the deck's from being used. */
+/**
+ * What the first slide's own fonts are called: they hold its letters only, and never keep the deck's from being used.
+ */
 export function ownFamily(family: string): string {
   return `${family} prerendered`
 }
 
 /**
- * Letters by which Linux's FreeType finds the heights that it fits all others to: a font without them would be drawn a hair differently
- * from the deck's.
+ * Letters by which Linux's FreeType finds the heights that it fits all others to:
+ * a font without them would be drawn a hair differently from the deck's.
  */
 const MEASURES = 'THEZOCQSLUfijkdbhuvxzoescnrpqgy'
 
@@ -32,8 +34,8 @@ const PSEUDO_ELEMENT = /::?(?:before|after|marker|placeholder|selection|backdrop
 const ACTION = /:(?:hover|focus|active|target|checked)/
 
 /**
- * The rules of the page's style sheets that the prerendered slide needs, in their order, for both colour schemes. The browser says which selectors find
- * anything in it.
+ * The rules of the page's style sheets that the prerendered slide needs, in their order, for both colour schemes.
+ * The browser says which selectors find anything in it.
  */
 async function usedRules(page: Page, sheets: string[]): Promise<string> {
   const tree = postcss.parse(sheets.join('\n'))
@@ -44,14 +46,19 @@ async function usedRules(page: Page, sheets: string[]): Promise<string> {
   })
   tree.walkComments(comment => void comment.remove())
   tree.walkRules(rule => void rules.push(rule))
-  const selectors = rules.map(rule => rule.selectors.map(selector => ACTION.test(selector) ? '' : selector.replaceAll(PSEUDO_ELEMENT, '').replace(/(^|[\s>+~])$/, '$1*')))
+  const selectors = rules.map(rule =>
+    rule.selectors.map(selector =>
+      ACTION.test(selector) ? '' : selector.replaceAll(PSEUDO_ELEMENT, '').replace(/(^|[\s>+~])$/, '$1*')))
   const isUsed = await page.evaluate((selectors) => {
     const root = document.documentElement
     const slide = document.getElementById('prerendered')!
     const before = root.className
     const finds = (selector: string) => {
       try {
-        return selector !== '' && [...document.querySelectorAll(selector)].some(found => found === root || found === document.body || slide.contains(found))
+        return selector !== ''
+          && [...document.querySelectorAll(selector)].some(
+            found => found === root || found === document.body || slide.contains(found),
+          )
       }
       catch {
         return false
@@ -79,16 +86,26 @@ async function usedRules(page: Page, sheets: string[]): Promise<string> {
   return tree.toString()
 }
 
-/** Fonts with the letters of some texts alone, written into the style sheet itself: what it styles never waits for a font. */
+/**
+ * Fonts with the letters of some texts alone, written into the style sheet itself:
+ * what it styles never waits for a font.
+ */
 async function ownFonts(texts: DrawnText[], sheets: { path: string, css: string }[]): Promise<string> {
   const rules: string[] = []
   for (const { path, css } of sheets) {
     for (const face of css.match(/@font-face\s*\{[^}]*\}/g) ?? []) {
       const value = (name: string) => new RegExp(`${name}:\\s*([^;}]+)`).exec(face)?.[1]?.replaceAll(/["']/g, '').trim()
       const family = value('font-family')!
-      const [lightest = 400, heaviest = lightest] = (value('font-weight') ?? '').split(' ').map(weight => ({ normal: 400, bold: 700 })[weight] ?? Number(weight))
+      const [lightest = 400, heaviest = lightest] = (value('font-weight') ?? '')
+        .split(' ')
+        .map(weight => ({ normal: 400, bold: 700 })[weight] ?? Number(weight))
       const isVariable = heaviest > lightest
-      const drawn = texts.filter(text => text.family === family && text.style === (value('font-style') ?? 'normal') && (isVariable || (text.weight >= 600) === (lightest >= 600)))
+      const drawn = texts.filter(
+        text =>
+          text.family === family
+          && text.style === (value('font-style') ?? 'normal')
+          && (isVariable || (text.weight >= 600) === (lightest >= 600)),
+      )
       const covers = value('unicode-range')?.split(',').map((span) => {
         const [from, to = from] = span.trim().slice(2).split('-')
         return [Number.parseInt(from!, 16), Number.parseInt(to!, 16)] as const
@@ -101,7 +118,9 @@ async function ownFonts(texts: DrawnText[], sheets: { path: string, css: string 
       const file = /url\(["']?([^"')]+\.woff2)/.exec(face)?.[1]
       if (letters.length === 0 || !file)
         continue
-      const font = await subsetFont(await readFile(resolve(dirname(path), file)), letters.join(''), { targetFormat: 'woff2' })
+      const font = await subsetFont(await readFile(resolve(dirname(path), file)), letters.join(''), {
+        targetFormat: 'woff2',
+      })
       rules.push(`@font-face{font-family:"${ownFamily(family)}";font-style:${value('font-style') ?? 'normal'};font-weight:${lightest} ${heaviest};src:url(data:font/woff2;base64,${font.toString('base64')}) format("woff2")${covers ? `;unicode-range:${letters.map(letter => `U+${letter.codePointAt(0)!.toString(16)}`).join(',')}` : ''}}`)
     }
   }
@@ -109,13 +128,15 @@ async function ownFonts(texts: DrawnText[], sheets: { path: string, css: string 
 }
 
 /**
- * All the style that a prerendered slide needs to look as the slide itself does, fonts included, so that it stands before any other file has come.
+ * All the style that a prerendered slide needs to look as the slide itself does, fonts included, so that it stands
+ * before any other file has come.
  * @param page a page of the built site that shows it, `#prerendered`, among all the style sheets of the slide
  * @param folder where that site's files are
  * @param texts what is written on it
  */
 export async function usedStyle(page: Page, folder: string, texts: DrawnText[]): Promise<string> {
-  const hrefs = await page.evaluate(() => [...document.styleSheets].flatMap(({ href }) => href ? [new URL(href).pathname] : []))
+  const hrefs = await page.evaluate(() =>
+    [...document.styleSheets].flatMap(({ href }) => (href ? [new URL(href).pathname] : [])))
   const sheets = await Promise.all(hrefs.map(async (href) => {
     const path = resolve(folder, 'assets', href.split('/assets/')[1] ?? basename(href))
     return { path, css: await readFile(path, 'utf8') }

@@ -23,21 +23,32 @@ async function buildWatchPage(): Promise<Map<string, string | Uint8Array>> {
  * @param port 0 for a free one
  * @throws Error of Node (`code` EADDRINUSE, EACCES) for a port that can't be had
  */
-export async function serveWatchPage(answerSteps: (request: IncomingMessage, response: ServerResponse) => void, port = 0): Promise<{ url: string, close: () => void }> {
+export async function serveWatchPage(
+  answerSteps: (request: IncomingMessage, response: ServerResponse) => void,
+  port = 0,
+): Promise<{ url: string, close: () => void }> {
   const root = `/${randomBytes(18).toString('base64url')}/`
   let files: Promise<Map<string, string | Uint8Array>> | undefined
   const server = createServer(async (request, response) => {
     const own = (server.address() as AddressInfo).port
     const { pathname } = new URL(request.url!, 'http://localhost')
     // Another site's page may lead its own name here.
-    const isOurs = [`127.0.0.1:${own}`, `localhost:${own}`].includes(request.headers.host ?? '') && pathname.startsWith(root)
+    const isOurs
+      = [`127.0.0.1:${own}`, `localhost:${own}`].includes(request.headers.host ?? '') && pathname.startsWith(root)
     const name = pathname.slice(root.length) || 'index.html'
     if (isOurs && name === stepsPath)
       return answerSteps(request, response)
     const file = isOurs ? (await files)?.get(name) : undefined
     if (file === undefined)
       return void response.writeHead(404).end()
-    response.writeHead(200, { 'content-type': TYPES[extname(name)] ?? 'application/octet-stream', 'referrer-policy': 'no-referrer', 'x-frame-options': 'DENY', 'cache-control': 'no-store' }).end(file)
+    response
+      .writeHead(200, {
+        'content-type': TYPES[extname(name)] ?? 'application/octet-stream',
+        'referrer-policy': 'no-referrer',
+        'x-frame-options': 'DENY',
+        'cache-control': 'no-store',
+      })
+      .end(file)
   })
   await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, '127.0.0.1', resolve))
   files = buildWatchPage()

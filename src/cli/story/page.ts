@@ -1,5 +1,8 @@
 import type { Drawing } from '../../components/board/draw/drawing.ts'
-/** A story as one HTML file: it can be sent, opens anywhere, asks no network, and prints. Without scripts all steps stand below each other. */
+/**
+ * A story as one HTML file: it can be sent, opens anywhere, asks no network, and prints.
+ * Without scripts all steps stand below each other.
+ */
 import type { Cue } from '../../live/story/cluster-story.ts'
 import type { Without } from '../../live/story/file.ts'
 import type { BoardFrame } from '../../scenes/board.ts'
@@ -21,11 +24,16 @@ const font = createRequire(import.meta.url).resolve('@fontsource-variable/inter/
 
 interface Told { without?: Without, cues?: readonly Cue[], title?: string, language?: string }
 
-/** What an article says of a story: the first mark that names its file. @throws Error of one line where there is none */
+/**
+ * What an article says of a story: the first mark that names its file.
+ * @throws Error of one line where there is none
+ */
 export async function toldIn(article: string, file: string): Promise<Told> {
   const source = decodeArticle(await readFile(article), article)
   const { requests, language } = requestsOf(source, article)
-  const mark = requests.find(({ plan }) => plan.scene === 'cluster-story' && (plan.input as { file?: string } | undefined)?.file === file)
+  const mark = requests.find(
+    ({ plan }) => plan.scene === 'cluster-story' && (plan.input as { file?: string } | undefined)?.file === file,
+  )
   if (!mark)
     throw new Error(`--told-in ${article}: it has no <!-- slide: story ${file} -->`)
   const title = source.split('\n').slice(0, mark.line).findLast(line => /^#+ /.test(line))?.replace(/^#+ /, '')
@@ -76,20 +84,42 @@ go(0)`
 /** @throws Error of one line for what is no story */
 export async function pageOf(text: string, { without = [], cues = [], title, language = 'en' }: Told): Promise<string> {
   const { head, steps, at } = stepsOf(text, without)
-  const shown = cues.length ? cues.map(([line, words], index) => ({ ...index ? at(line) : still(at(line)), said: words })) : steps
+  const shown = cues.length
+    ? cues.map(([line, words], index) => ({ ...(index ? at(line) : still(at(line))), said: words }))
+    : steps
   const known = knownLanguage(language)
   const translate = translator(known, readMessages(known))
-  const frames = shown.map(({ board, said, at = 0 }, index): BoardFrame => ({ index, time: at, caption: { key: 'scenes.cluster-story.captions.said', params: { text: said } }, ...board } as BoardFrame))
+  const frames = shown.map(
+    ({ board, said, at = 0 }, index): BoardFrame =>
+      ({
+        index,
+        time: at,
+        caption: { key: 'scenes.cluster-story.captions.said', params: { text: said } },
+        ...board,
+      }) as BoardFrame,
+  )
   // What several steps have in common is written once.
   const parts = new Map<string, number>()
   const idOf = (marks: string) => parts.get(marks) ?? parts.set(marks, parts.size).get(marks)!
-  const clock = (index: number) => new Date(Date.parse(head.began) + (shown[index]!.at ?? 0)).toISOString().slice(11, 21)
-  const picture = ({ parts, lines, caption, told }: Drawing, shape: 'wide' | 'upright', [width, height]: readonly [number, number]) =>
+  const clock = (index: number) =>
+    new Date(Date.parse(head.began) + (shown[index]!.at ?? 0)).toISOString().slice(11, 21)
+  const picture = (
+    { parts, lines, caption, told }: Drawing,
+    shape: 'wide' | 'upright',
+    [width, height]: readonly [number, number],
+  ) =>
     `<svg class="${shape}" viewBox="-6 -6 ${width + 12} ${height + 12}" role="img" aria-label="${escape(told || caption)}">${parts.map(({ marks }) => `<use href="#p${idOf(marks)}"/>`).join('')}${lines.map(({ marks }) => marks).join('')}</svg>`
   const upright = uprightFilm(frames, translate)
-  const figures = film(frames, translate).map((drawing, index) =>
-    `<figure>${picture(drawing, 'wide', [size.width, 372])}${picture(upright.drawings[index]!, 'upright', upright.size)}<figcaption><time>${clock(index)}</time> ${escape(drawing.caption)}</figcaption></figure>`)
-  const from = translate({ key: `scenes.cluster-story.${head.blind ? 'blind' : 'simplified'}`, params: { date: head.began.slice(0, 16).replace('T', ' '), left: 0 } })
+  const figures = film(frames, translate).map(
+    (drawing, index) =>
+      `<figure>${picture(drawing, 'wide', [size.width, 372])}`
+      + `${picture(upright.drawings[index]!, 'upright', upright.size)}<figcaption>`
+      + `<time>${clock(index)}</time> ${escape(drawing.caption)}</figcaption></figure>`,
+  )
+  const from = translate({
+    key: `scenes.cluster-story.${head.blind ? 'blind' : 'simplified'}`,
+    params: { date: head.began.slice(0, 16).replace('T', ' '), left: 0 },
+  })
   const heading = escape(title ?? head.home)
   return `<!doctype html>
 <html lang="${known}"><meta charset="utf-8"><meta name="viewport" content="width=device-width">

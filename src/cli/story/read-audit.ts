@@ -47,7 +47,10 @@ export async function storyOfLog(file: string, namespace = 'default'): Promise<s
     }
   }
   catch (error) {
-    throw new Error(`--from-audit ${file}: ${(error as NodeJS.ErrnoException).code === 'ENOENT' ? 'there is no such file' : (error as Error).message}`)
+    throw new Error(
+      `--from-audit ${file}: `
+      + `${(error as NodeJS.ErrnoException).code === 'ENOENT' ? 'there is no such file' : (error as Error).message}`,
+    )
   }
   if (!events.some(({ objectRef }) => objectRef.namespace)) {
     const known = [...others].sort(([, a], [, b]) => b - a).slice(0, 8).map(([name]) => name)

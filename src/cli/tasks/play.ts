@@ -11,8 +11,14 @@ function lineOf(text: string, entry: string): number {
   return Math.max(0, text.split('\n').findIndex(line => line.startsWith(`${entry}:`)) + 1)
 }
 
-/** Plays tasks, each with its solution, and tells of one after the other: after how many seconds it was solved, or what is wrong with it. */
-export async function playTasks(tasks: readonly (Task | TaskFence)[], tell: (told: { task?: Task, line: number, seconds?: number, problem?: string }) => void): Promise<void> {
+/**
+ * Plays tasks, each with its solution, and tells of one after the other:
+ * after how many seconds it was solved, or what is wrong with it.
+ */
+export async function playTasks(
+  tasks: readonly (Task | TaskFence)[],
+  tell: (told: { task?: Task, line: number, seconds?: number, problem?: string }) => void,
+): Promise<void> {
   // Where they begin on the page too: the talk's cluster at rest.
   const from = fromText(playRunning(theBoard).clusters.at(-1)!)
   for (const each of tasks) {
@@ -28,7 +34,11 @@ export async function playTasks(tasks: readonly (Task | TaskFence)[], tell: (tol
     catch (error) {
       if (!(error instanceof TaskError))
         throw error
-      tell({ task, line: line + (fence.node && error.entry ? lineOf(fence.node.value, error.entry) : 0), problem: `task: ${error.message}` })
+      tell({
+        task,
+        line: line + (fence.node && error.entry ? lineOf(fence.node.value, error.entry) : 0),
+        problem: `task: ${error.message}`,
+      })
     }
   }
 }

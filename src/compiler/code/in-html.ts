@@ -90,8 +90,8 @@ const tokenize: Tokenizer = function (effects, ok, nok) {
 const extension: Extension = { flow: { 60: { ...htmlFlow, tokenize } } }
 
 /**
- * A fence below a line of HTML opens code, as if a blank line stood between them. CommonMark counts it as HTML up to the next blank line, and
- * shows the first half of the code as words.
+ * A fence below a line of HTML opens code, as if a blank line stood between them.
+ * CommonMark counts it as HTML up to the next blank line, and shows the first half of the code as words.
  */
 export function codeInHtml(this: Processor): void {
   const data = this.data() as { micromarkExtensions?: Extension[] }
@@ -101,8 +101,8 @@ export function codeInHtml(this: Processor): void {
 const RE_FENCE = /^( *)(`{3,}|~{3,}) *([^\s`~<][^`]*)$/
 
 /**
- * A fence that stands further in than Markdown allows, as tags or lists may lead people to write it, is code in code: its text is what the
- * fence holds. One without a language stays, since somebody may want to show it.
+ * A fence that stands further in than Markdown allows, as tags or lists may lead people to write it, is code in code:
+ * its text is what the fence holds. One without a language stays, since somebody may want to show it.
  * @param node of the tree of a text
  * @param text the text itself
  */
@@ -116,5 +116,10 @@ export function withoutFences<T extends Nodes>(node: T, text: string): T {
   if (mark === undefined || lines.pop()?.trim() !== mark)
     return node
   const [lang, ...meta] = info.trim().split(/\s+/)
-  return { ...node, lang, meta: meta.join(' ') || null, value: lines.map(line => line.startsWith(margin) ? line.slice(margin.length) : line.trimStart()).join('\n') }
+  return {
+    ...node,
+    lang,
+    meta: meta.join(' ') || null,
+    value: lines.map(line => (line.startsWith(margin) ? line.slice(margin.length) : line.trimStart())).join('\n'),
+  }
 }

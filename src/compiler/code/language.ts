@@ -3,7 +3,10 @@ import { bundledLanguagesInfo } from 'shiki/langs'
 /** What Slidev can colour, by every name that Shiki has for it. */
 const known = new Set(bundledLanguagesInfo.flatMap(({ id, aliases = [] }) => [id, ...aliases]))
 
-/** Usual names that Shiki doesn't have, by the one that it has: those of GitHub, Pygments, Rouge, highlight.js and Prism. */
+/**
+ * Usual names that Shiki doesn't have, by the one that it has:
+ * those of GitHub, Pygments, Rouge, highlight.js and Prism.
+ */
 const usual: Record<string, string> = {
   'asm': 'assembly assembler nasm masm gas x86asm armasm arm',
   'apache': 'apacheconf apache2 htaccess vhost',
@@ -61,7 +64,8 @@ const usual: Record<string, string> = {
   'shellscript': 'ksh csh tcsh dash ash bashrc profile shell-script posix',
   'shellsession': 'shell-session sh-session bash-session console-session terminal session prompt pycon-sh ansi-sh',
   'solidity': 'sol',
-  'sql': 'mysql mariadb postgres postgresql pgsql psql plpgsql sqlite sqlite3 tsql t-sql mssql sqlserver bigquery hiveql redshift ddl',
+  'sql': 'mysql mariadb postgres postgresql pgsql psql plpgsql sqlite '
+    + 'sqlite3 tsql t-sql mssql sqlserver bigquery hiveql redshift ddl',
   'swift': 'swiftui',
   'systemd': 'service unit',
   'tex': 'context',
@@ -73,9 +77,14 @@ const usual: Record<string, string> = {
   'xml': 'svg rss atom plist xsd xaml wsdl pom csproj xmlns xhtml+xml',
   'yaml': 'docker-compose compose kubernetes k8s helm ansible openapi swagger cloudformation manifest',
 }
-const aliases = new Map(Object.entries(usual).flatMap(([name, others]) => others.split(' ').map(other => [other, name] as const)))
+const aliases = new Map(
+  Object.entries(usual).flatMap(([name, others]) => others.split(' ').map(other => [other, name] as const)),
+)
 
-const names = new Map(bundledLanguagesInfo.flatMap(({ id, name, aliases = [] }) => [id, ...aliases].map(alias => [alias, name.replace(/ Session$/, '')] as const)))
+const names = new Map(
+  bundledLanguagesInfo.flatMap(({ id, name, aliases = [] }) =>
+    [id, ...aliases].map(alias => [alias, name.replace(/ Session$/, '')] as const)),
+)
 
 /** What people call the language of some code: `cpp` is C++. */
 export function nameOfLanguage(info: string): string | undefined {
@@ -87,8 +96,8 @@ const RE_DIRECTIVE = /^\{(?:code|code-block|code-cell|sourcecode|highlight|parse
 const RE_PREFIX = /^(?:language|lang|source|sourcecode|highlight|brush)[-:]\s*/i
 
 /**
- * The language of a piece of code by what its author wrote behind the fence: `golang`, `js{2}`, `rust,ignore`, `{python}`, `{.py .wide}`,
- * `ts:src/a.ts`, `main.go`.
+ * The language of a piece of code by what its author wrote behind the fence:
+ * `golang`, `js{2}`, `rust,ignore`, `{python}`, `{.py .wide}`, `ts:src/a.ts`, `main.go`.
  * @returns a name that Shiki knows; `text` for any other, nothing where there is none
  */
 export function languageOfCode(info: string): string | undefined {

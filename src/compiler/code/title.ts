@@ -32,8 +32,12 @@ export function titleOfCode({ value, lang }: Pick<Code, 'value' | 'lang'>): Phra
   const file = comments.find(words => words && /^[\w./-]+\.\w{1,5}$/.test(words))
   if (file)
     return [{ type: 'inlineCode', value: file }]
-  const command = lang !== undefined && RE_SHELL.test(lang ?? '') ? RE_COMMAND.exec((lines[0] ?? '').slice(0, 200).replace(RE_OPTION, '')) : null
-  return command && (command[2] || /^\s*[$>%]/.test(lines[0]!)) ? [{ type: 'inlineCode', value: `${command[1]}${command[2]}` }] : undefined
+  const command = lang !== undefined && RE_SHELL.test(lang ?? '')
+    ? RE_COMMAND.exec((lines[0] ?? '').slice(0, 200).replace(RE_OPTION, ''))
+    : null
+  return command && (command[2] || /^\s*[$>%]/.test(lines[0]!))
+    ? [{ type: 'inlineCode', value: `${command[1]}${command[2]}` }]
+    : undefined
 }
 
 /** Characters of a comment that reads as a title. */
@@ -57,7 +61,12 @@ function commentFrom(lines: string[], start: number): string | undefined {
   const words = comments.slice(0, end < 0 ? undefined : end).join(' ')
   const sentence = (/^.*?[^.\d]\.(?=\s+\p{Lu}|$)/u.exec(words)?.[0] ?? words).replace(/[.:]$/, '').trim()
   const isFile = /^[\w./-]+\.\w{1,5}$/.test(sentence)
-  return !isFile && sentence.length >= comment.least && sentence.length <= comment.most && /\p{L}{2,}\s+\p{L}{2,}/u.test(sentence) ? sentence : undefined
+  return !isFile
+    && sentence.length >= comment.least
+    && sentence.length <= comment.most
+    && /\p{L}{2,}\s+\p{L}{2,}/u.test(sentence)
+    ? sentence
+    : undefined
 }
 
 /** The title of a part of a longer piece: its own, else what it goes on with. */
@@ -75,7 +84,9 @@ export function titleOfPart(part: Pick<Code, 'value' | 'lang'>, before: string):
 
 /** The first key of a part of some data under which more stands. */
 function titleOfData({ value, lang }: Pick<Code, 'value' | 'lang'>): PhrasingContent[] | undefined {
-  const key = /^(?:ya?ml|json[5c]?)$/i.test(lang ?? '') ? /^[ \t]*(?:- )?["']?([\w.-]{2,40})["']?:[ \t]*[[{]?$/m.exec(value)?.[1] : undefined
+  const key = /^(?:ya?ml|json[5c]?)$/i.test(lang ?? '')
+    ? /^[ \t]*(?:- )?["']?([\w.-]{2,40})["']?:[ \t]*[[{]?$/m.exec(value)?.[1]
+    : undefined
   return key ? [{ type: 'inlineCode', value: key }] : undefined
 }
 

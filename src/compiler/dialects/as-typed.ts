@@ -7,7 +7,10 @@ const OPERAND = '(?=[\\d(]|\\p{L}(?!\\p{L})|\\p{L}+\\()'
 /** The name of a quantity, as Δ*p* has it, is no factor. */
 const NO_NAME = '(?!(\\*{1,2})\\p{L}[\\p{L}\\p{N}]{0,8}\\1(?![\\p{L}\\p{N}(*]))'
 
-/** What people type and Markdown reads otherwise: products, names of files, lines of their own, emphasis without a space beside it. */
+/**
+ * What people type and Markdown reads otherwise:
+ * products, names of files, lines of their own, emphasis without a space beside it.
+ */
 export const asTyped: Dialect = {
   blocks: [
     { sign: RE_PIPE_IN_CODE, rewrite: keepPipes },
@@ -21,7 +24,10 @@ export const asTyped: Dialect = {
       by: ({ match }) => [...match[0]].map(() => '\\*').join(''),
     },
     // Names of files: src/**/*.ts, __init__.py.
-    { find: /(?<=\/)\*{1,2}(?=\/|\.\w)|(?<![^\s/])\*\*(?=\/)|(?<![\p{L}\p{N}_])__[a-z0-9]+(?:_[a-z0-9]+)*__(?=\.\w|\()/gu, by: ({ match }) => match[0].replace(/[*_]/g, '\\$&') },
+    {
+      find: /(?<=\/)\*{1,2}(?=\/|\.\w)|(?<![^\s/])\*\*(?=\/)|(?<![\p{L}\p{N}_])__[a-z0-9]+(?:_[a-z0-9]+)*__(?=\.\w|\()/gu,
+      by: ({ match }) => match[0].replace(/[*_]/g, '\\$&'),
+    },
     { find: /(?<![*\\])(\*{1,2})(?=[^\s*])([^*\n]{1,400})(?<=[^\s*\\])\1(?!\*)/g, by: emphasised },
   ],
 }
@@ -31,8 +37,8 @@ const RE_SIGN = /[\p{P}\p{S}]/u
 const RE_UNSPACED = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Script=Thai}]/u
 
 /**
- * `**「重要」**な`, `使う**`let`**を`, `**Note:**text`: Markdown asks for a space between such a mark and the letter beside it, which these
- * authors don't write. What it reads by itself is left to it.
+ * `**「重要」**な`, `使う**`let`**を`, `**Note:**text`: Markdown asks for a space between such a mark and the letter beside it,
+ * which these authors don't write. What it reads by itself is left to it.
  */
 function emphasised({ match, text }: FoundMark): Ends | undefined {
   const [whole, mark = '', words = ''] = match
@@ -40,6 +46,7 @@ function emphasised({ match, text }: FoundMark): Ends | undefined {
   const after = text[match.index + whole.length] ?? ' '
   const isStuck = (sign: string, beside: string) => RE_SIGN.test(sign) && /[\p{L}\p{N}]/u.test(beside)
   const [opens, closes] = [isStuck(words[0]!, before), isStuck(words.at(-1)!, after)]
-  const isMeant = (opens && RE_UNSPACED.test(before)) || (closes && (RE_UNSPACED.test(after) || (mark.length === 2 && /\s/.test(before) && /\p{L}[:.!?]$/u.test(words))))
+  const isMeant = (opens && RE_UNSPACED.test(before))
+    || (closes && (RE_UNSPACED.test(after) || (mark.length === 2 && /\s/.test(before) && /\p{L}[:.!?]$/u.test(words))))
   return isMeant ? within(mark.length === 2 ? 'strong' : 'em', mark.length) : undefined
 }

@@ -16,7 +16,9 @@ function fromAsciidoc(text: string): string {
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at]!.trimEnd()
     const source = /^\[source[^,\]]*, ?(\w+)/.exec(line)
-    const end = RE_LISTING.test(line) || line === '|===' ? lines.findIndex((other, i) => i > at && other.trimEnd() === (line.startsWith('`') ? '```' : line)) : -1
+    const end = RE_LISTING.test(line) || line === '|==='
+      ? lines.findIndex((other, i) => i > at && other.trimEnd() === (line.startsWith('`') ? '```' : line))
+      : -1
     if (source) {
       language = source[1]!
       out.push('')
@@ -24,7 +26,9 @@ function fromAsciidoc(text: string): string {
     else if (/^\[(?:NOTE)?\.(?:notes|speaker)\]$/.test(line)) {
       // What is for the speaker stands in the block below, or in one paragraph.
       const opens = RE_BLOCK.test(lines[at + 1]?.trimEnd() ?? '')
-      const closes = lines.findIndex((other, i) => i > at + 1 && (opens ? other.trimEnd() === lines[at + 1]!.trimEnd() : other.trim() === ''))
+      const closes = lines.findIndex(
+        (other, i) => i > at + 1 && (opens ? other.trimEnd() === lines[at + 1]!.trimEnd() : other.trim() === ''),
+      )
       out.push('::: notes')
       if (closes > 0)
         lines[closes] = ':::'
@@ -61,8 +65,14 @@ function lineOf(line: string): string {
 
 function words(line: string): string {
   return line
-    .replace(/^(NOTE|TIP|IMPORTANT|WARNING|CAUTION): /, (_, name: string) => `**${name[0]}${name.slice(1).toLowerCase()}:** `)
-    .replace(/image::?([^\s[\]]+)\[([^\]]*)\]/g, (_, address: string, given: string) => `![${given.split(',')[0]}](${address})`)
+    .replace(
+      /^(NOTE|TIP|IMPORTANT|WARNING|CAUTION): /,
+      (_, name: string) => `**${name[0]}${name.slice(1).toLowerCase()}:** `,
+    )
+    .replace(
+      /image::?([^\s[\]]+)\[([^\]]*)\]/g,
+      (_, address: string, given: string) => `![${given.split(',')[0]}](${address})`,
+    )
     .replace(/(?:link:|xref:)?(https?:\/\/[^\s[\]]+)\[([^\]^]+)\^?\]/g, '[$2]($1)')
     .replace(/(?:link|xref):[^\s[\]]+\[([^\]]+)\]/g, '$1')
     .replace(/<<[^<>,]+,([^<>]+)>>/g, '$1')
@@ -71,10 +81,19 @@ function words(line: string): string {
 
 /** A table's cells may stand in one line or below each other; its first line tells how many a row has. */
 function table(lines: string[]): string[] {
-  const rows = lines.filter(line => line.trim() !== '').map(line => line.split('|').slice(1).map(cell => words(cell.trim())))
+  const rows = lines
+    .filter(line => line.trim() !== '')
+    .map(line =>
+      line
+        .split('|')
+        .slice(1)
+        .map(cell => words(cell.trim())))
   const columns = Math.max(1, rows[0]?.length ?? 1)
   const cells = rows.flat()
-  const made = Array.from({ length: Math.ceil(cells.length / columns) }, (_, i) => `| ${cells.slice(i * columns, (i + 1) * columns).join(' | ')} |`)
+  const made = Array.from(
+    { length: Math.ceil(cells.length / columns) },
+    (_, i) => `| ${cells.slice(i * columns, (i + 1) * columns).join(' | ')} |`,
+  )
   const whole = [...made.slice(0, 1), `|${' --- |'.repeat(columns)}`, ...made.slice(1)]
   return [...whole, ...Array.from<string>({ length: Math.max(0, lines.length + 2 - whole.length) }).fill('')]
 }

@@ -2,8 +2,11 @@ import type { Dialect } from './dialect.ts'
 import { readArguments, titleOf } from './parts/arguments.ts'
 import { boxOpening, eachFence } from './parts/fences.ts'
 
-/** Names of boxes that some tools write as code, for all that they hold Markdown: mdBook, Obsidian and javascript.info. */
-const NAMES = 'ad-[\\w-]+|admonish|admonition|smart|warn|warning|note|tip|info|important|caution|danger|hint|callout|alert|spoiler'
+/**
+ * Names of boxes that some tools write as code, for all that they hold Markdown: mdBook, Obsidian and javascript.info.
+ */
+const NAMES
+  = 'ad-[\\w-]+|admonish|admonition|smart|warn|warning|note|tip|info|important|caution|danger|hint|callout|alert|spoiler'
 /** Whether a text may have such boxes. */
 const RE_BOX_FENCE = new RegExp(`^[ \\t]*(?:\`{3,}|~{3,})[ \\t]*(?:${NAMES})(?![\\w.-])`, 'm')
 const RE_NAME = new RegExp(`^(?:${NAMES})(?![\\w.-])`)

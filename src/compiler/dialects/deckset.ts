@@ -2,7 +2,8 @@ import type { Dialect } from './dialect.ts'
 /** A line that sets a slide or a part of it: `[.column]`, `[.background-color: #fff]`. */
 const RE_SETTING = /^[ \t]*\[\.[a-z][\w-]*(?::[^\]\n]*)?\][ \t]*$/i
 /** How a picture stands on its slide, where others have its words. */
-const MODIFIER = '(?:left|right|fit|fill|inline|original|filtered|hide|\\d+%|corner-radius\\(\\d+\\)|autoplay|loop|mute)'
+const MODIFIER
+  = '(?:left|right|fit|fill|inline|original|filtered|hide|\\d+%|corner-radius\\(\\d+\\)|autoplay|loop|mute)'
 const RE_PICTURE = new RegExp(`!\\[${MODIFIER}(?:[ ,]+${MODIFIER})*\\](?=\\()`, 'gi')
 const RE_FIT = /^(#{1,6}[ \t]+)\[fit\][ \t]*/i
 

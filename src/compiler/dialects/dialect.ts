@@ -28,7 +28,10 @@ export interface LineAt {
   gathered: Gathered
 }
 
-/** What is looked for, and the Markdown that stands for it, for the marks at both its ends or for another part; nothing where it is text after all. */
+/**
+ * What is looked for, and the Markdown that stands for it, for the marks at both its ends or for another part;
+ * nothing where it is text after all.
+ */
 export interface Mark { find: RegExp, by: (found: FoundMark) => string | Ends | Edit | undefined }
 
 export interface FoundMark {

@@ -29,8 +29,8 @@ import { vuepress } from './vuepress.ts'
 import { webEditors } from './web-editors.ts'
 
 /**
- * All that is read beside Markdown, a file a tool. Where two know a line or a mark, the first has it: what one tool alone writes so comes before
- * what several do.
+ * All that is read beside Markdown, a file a tool. Where two know a line or a mark, the first has it:
+ * what one tool alone writes so comes before what several do.
  */
 export const dialects: readonly Dialect[] = [
   // Whole texts in another language.

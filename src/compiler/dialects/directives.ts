@@ -12,11 +12,17 @@ const RE_COLONS = /^([ \t>]*):{3,}(?!:)(.*)$/
 const RE_SIDES = /^\W*(?:columns|cols|tabs|code-tabs|tab-set|panel-tabset|code-group|cards|grid|row)\b/i
 const RE_SIDE = /^\W*(?:column|col|tab-item|tab|card|grid-item-card)\b/i
 
-/** Directives with colons, as remark-directive, Docusaurus, VitePress, Pandoc and Quarto have them: boxes, leaves, words. */
+/**
+ * Directives with colons, as remark-directive, Docusaurus, VitePress, Pandoc and Quarto have them:
+ * boxes, leaves, words.
+ */
 export const directives: Dialect = {
   line: line => leaf(line) ?? box(line),
   marks: [
-    { find: /(?<![\p{L}\p{N}:\]]):[a-z][\w-]*\[(?!\d*\])([^[\]\n]+)\](?:\{[^{}\n]*\})?(?!\()/gu, by: ({ match }) => match[1] },
+    {
+      find: /(?<![\p{L}\p{N}:\]]):[a-z][\w-]*\[(?!\d*\])([^[\]\n]+)\](?:\{[^{}\n]*\})?(?!\()/gu,
+      by: ({ match }) => match[1],
+    },
   ],
 }
 

@@ -25,7 +25,9 @@ function wrapper(line: string, lines: string[], i: number): string {
   if (/\sclass=["'](?:[^"']*\s)?col(?:umn)?\b/i.test(line))
     return side('')
   const next = lines.slice(i + 1, i + 6).find(line => line.trim() !== '') ?? ''
-  const isLast = line.includes('</') && !/^\s*<\/?div\b/i.test(next) && lines.slice(Math.max(0, i - 60), i).some(above => above.includes(SIDE))
+  const isLast = line.includes('</')
+    && !/^\s*<\/?div\b/i.test(next)
+    && lines.slice(Math.max(0, i - 60), i).some(above => above.includes(SIDE))
   return isLast ? SIDES_END : ''
 }
 

@@ -7,7 +7,8 @@ const RE_ITEM = /^([ \t]*)\\item(?:\[([^\]\n]*)\])?[ \t]+/
 const RE_ENVIRONMENT = /^[ \t]*\\(?:begin|end)\{(?:itemize|enumerate|description|theorem|lemma|corollary|proposition|definition|proof|example|exercise|remark|note|abstract|quote|quotation|center|figure|frame|block|alertblock|columns?)\*?\}(?:\[([^\]\n]*)\])?[ \t]*$/
 
 /**
- * A line of LaTeX between those of Markdown, as Pandoc reads it: lists and boxes keep their words; nothing where it is none.
+ * A line of LaTeX between those of Markdown, as Pandoc reads it: lists and boxes keep their words;
+ * nothing where it is none.
  * @param line as it is written
  */
 function latexLine(line: string): string | undefined {

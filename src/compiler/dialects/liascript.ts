@@ -1,7 +1,10 @@
 import type { Dialect } from './dialect.ts'
 import { eachFence } from './parts/fences.ts'
 
-/** When LiaScript shows what stands below, and when it says it aloud: so far from the margin, Markdown takes it for code. */
+/**
+ * When LiaScript shows what stands below, and when it says it aloud:
+ * so far from the margin, Markdown takes it for code.
+ */
 const RE_EFFECT = /^[ \t]*(?:\{\{\d+(?:-\d+)?\}\}|--\{\{\d+\}\}--)[ \t]*$/
 /** Whether a text may be a course for LiaScript. */
 const RE_LIASCRIPT = new RegExp(RE_EFFECT, 'm')

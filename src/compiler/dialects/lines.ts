@@ -52,7 +52,9 @@ export function readLines(text: string, gathered: Gathered, isPlanned: IsPlanned
     const made = rewritten(i)
     out[i] = moved.has(i) || boxed.has(i) ? withoutHeading(made, out.slice(i + 1, i + MOST_IN_BOX), isPlanned) : made
     // A box's title and its words are one paragraph.
-    const next = out[i] !== line && !/^\W*#/.test(line) && RE_TITLE.test(out[i]!) ? i + 1 + out.slice(i + 1, i + 10).findIndex(below => below.trim() !== '') : i
+    const next = out[i] !== line && !/^\W*#/.test(line) && RE_TITLE.test(out[i]!)
+      ? i + 1 + out.slice(i + 1, i + 10).findIndex(below => below.trim() !== '')
+      : i
     if (next > i + 1 && RE_WORDS.test(out[next]!) && !isCode(next))
       [out[i], out[next - 1]] = ['', `${out[i]}\\`]
   })
@@ -60,14 +62,16 @@ export function readLines(text: string, gathered: Gathered, isPlanned: IsPlanned
 }
 
 /**
- * `## Why ten` → **Why ten**, which links still find. A heading to which its author has given an id, a mark or an entry of the plan has a slide
- * of its own, in a box too.
+ * `## Why ten` → **Why ten**, which links still find.
+ * A heading to which its author has given an id, a mark or an entry of the plan has a slide of its own, in a box too.
  */
 function withoutHeading(line: string, below: string[], isPlanned: IsPlanned): string {
   const [, margin, words] = /^([ \t>]*)#{1,6}[ \t](.*)$/.exec(line) ?? []
   const title = words?.trim().replace(/#+$/, '').trim()
   const end = below.findIndex(next => /^[ \t>]*(?:#{1,6}[ \t]|:{3,}[ \t]*$)/.test(next))
-  const isMarked = below.slice(0, end < 0 ? undefined : end).some(next => /<!--[ \t]*slide:(?![ \t]*(?:key|this)\b)/.test(next))
+  const isMarked = below
+    .slice(0, end < 0 ? undefined : end)
+    .some(next => /<!--[ \t]*slide:(?![ \t]*(?:key|this)\b)/.test(next))
   if (!title || isMarked || /\{ ?#[^{}]*\}$/.test(title))
     return line
   const id = new GithubSlugger().slug(title.replace(/[*_`]/g, ''))

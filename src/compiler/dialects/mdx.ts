@@ -11,28 +11,73 @@ import { isAlone } from './parts/tag-scan.ts'
 
 const VALUE = '"[^"]*"|\'[^\']*\'|\\{(?:[^{}]|\\{(?:[^{}]|\\{[^{}]*\\})*\\})*\\}|[^\\s"\'=<>`{}]+'
 /** A tag of MDX or Vue: one that no element of HTML has, over several lines too. */
-const RE_COMPONENT = new RegExp(`<(/?)([A-Z][\\w.]*|[a-z][a-z0-9]*(?:-[a-z0-9]+)+)((?:\\s+(?:\\{\\.\\.\\.[^{}]*\\}|[@:#]?[\\w.:-]+(?:=(?:${VALUE}))?))*)\\s*(/?)>`, 'g')
+const RE_COMPONENT = new RegExp(
+  `<(/?)([A-Z][\\w.]*|[a-z][a-z0-9]*(?:-[a-z0-9]+)+)((?:\\s+(?:\\{\\.\\.\\.[^{}]*\\}|[@:#]?[\\w.:-]+(?:=(?:${VALUE}))?))*)\\s*(/?)>`,
+  'g',
+)
 /** Pages that a page of Docusaurus brings in under a name of their own. */
 const RE_IMPORT = /^import[ \t]+(\w+)[ \t]+from[ \t]+["']([^"'\n]+\.mdx?)["']/gm
 const RE_SIDES = /^(?:Tabs|TabPane|TabGroup|Columns|Row|CardGroup|CardGrid|Cards|CodeGroup)$/
 const RE_SIDE = /^(?:Tab|TabItem|CodeGroupItem|Column|Col|Card)$/
-const elements = new Set([...defaultSchema.tagNames ?? [], 'link', 'style', 'script', 'image', 'svg', 'video', 'audio', 'source', 'iframe', 'font', 'center', 'form', 'button', 'select', 'option', 'textarea', 'label', 'nav', 'header', 'footer', 'main', 'article', 'aside', 'body', 'head', 'html', 'meta', 'title', 'small', 'mark', 'figure', 'figcaption'])
+const elements = new Set([
+  ...(defaultSchema.tagNames ?? []),
+  'link',
+  'style',
+  'script',
+  'image',
+  'svg',
+  'video',
+  'audio',
+  'source',
+  'iframe',
+  'font',
+  'center',
+  'form',
+  'button',
+  'select',
+  'option',
+  'textarea',
+  'label',
+  'nav',
+  'header',
+  'footer',
+  'main',
+  'article',
+  'aside',
+  'body',
+  'head',
+  'html',
+  'meta',
+  'title',
+  'small',
+  'mark',
+  'figure',
+  'figcaption',
+])
 
-/** Where a tag begins, with its margin if that only says that it stands in another: without the tags, it would make code of the words. */
+/**
+ * Where a tag begins, with its margin if that only says that it stands in another:
+ * without the tags, it would make code of the words.
+ */
 function withMargin(text: string, start: number): number {
   const line = text.lastIndexOf('\n', start - 1) + 1
   const above = text.lastIndexOf('\n', line - 2) + 1
-  return /^(?: {4,}|\t+)$/.test(text.slice(line, start)) && /^[ \t]*<\/?[A-Z]/.test(text.slice(above, line)) ? line : start
+  return /^(?: {4,}|\t+)$/.test(text.slice(line, start)) && /^[ \t]*<\/?[A-Z]/.test(text.slice(above, line))
+    ? line
+    : start
 }
 
 /**
- * Components vanish and keep their words: what they wrap, and a title or a text that they are given. `Vec<String>` and `<your-token>` are text:
+ * Components vanish and keep their words: what they wrap, and a title or a text that they are given.
+ * `Vec<String>` and `<your-token>` are text:
  * nothing closes them, and they are given nothing.
  * @param text Markdown
  * @param codeAt the end of the code that a place lies in, if it does
  */
 function componentEdits(text: string, codeAt: (offset: number) => number | undefined, gathered: Gathered): Edit[] {
-  const files = new Map([...text.matchAll(RE_IMPORT)].map(([, name, address]) => [name!, address!.replace(/^@site\//, '/')] as const))
+  const files = new Map(
+    [...text.matchAll(RE_IMPORT)].map(([, name, address]) => [name!, address!.replace(/^@site\//, '/')] as const),
+  )
   const lineAt = lineFinder(text)
   let names: string[] = []
   const closed = new Set([...text.matchAll(/<\/([A-Z][\w.-]*)\s*>/gi)].map(([, name]) => name!))
@@ -41,7 +86,8 @@ function componentEdits(text: string, codeAt: (offset: number) => number | undef
     const { 0: { length }, 1: slash, 2: name = '', 3: attributes = '', 4: isWhole, index } = match
     const start = withMargin(text, index)
     // Written all in capitals, it is an old way to write HTML.
-    const isElement = elements.has(name) || (/^[A-Z][A-Z0-9]*$/.test(name) && (name.length === 1 || elements.has(name.toLowerCase())))
+    const isElement
+      = elements.has(name) || (/^[A-Z][A-Z0-9]*$/.test(name) && (name.length === 1 || elements.has(name.toLowerCase())))
     const isUsed = slash ? opened.has(name) : isWhole || /=/.test(attributes) || closed.has(name)
     if (isElement || !isUsed || codeAt(index) !== undefined)
       return []
@@ -73,11 +119,15 @@ function componentEdits(text: string, codeAt: (offset: number) => number | undef
 const RE_LONE_TAG = /^[ \t]*<\/?[A-Z][^<>\n]*>[ \t]*$/gm
 
 /**
- * What lies in code, whatever components stand around it: `<Steps>` right above a list makes HTML of it, and code of what stands further in.
+ * What lies in code, whatever components stand around it:
+ * `<Steps>` right above a list makes HTML of it, and code of what stands further in.
  * @param body Markdown
  * @param inCode the same with the tags of components as Markdown takes them
  */
-function codeBetweenTags(body: string, inCode: (offset: number) => number | undefined): (offset: number) => number | undefined {
+function codeBetweenTags(
+  body: string,
+  inCode: (offset: number) => number | undefined,
+): (offset: number) => number | undefined {
   const bare = body.replace(RE_LONE_TAG, tag => ' '.repeat(tag.length))
   const inBare = bare === body ? inCode : codeRegions(parse(bare))
   return offset => inBare(offset) === undefined ? undefined : inCode(offset)

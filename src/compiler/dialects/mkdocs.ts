@@ -16,7 +16,14 @@ export const mkdocs: Dialect = {
   line: line => indentedBox(line) ?? slashes(line) ?? (RE_CONTENTS.test(line.line) ? '' : undefined),
   marks: [
     { find: /(?<!\S)\^\^(?=[^\s^])([^^\n]+)(?<=\S)\^\^(?!\^)/g, by: ({ match }) => match[1] },
-    { find: /(?<![+\w])\+\+([a-z0-9"-]+(?:\+[a-z0-9"-]+)*)\+\+(?![+\w])/g, by: ({ match }) => match[1]!.split('+').map(key => key.replace(/"/g, '').replace(/^./, first => first.toUpperCase())).join('+') },
+    {
+      find: /(?<![+\w])\+\+([a-z0-9"-]+(?:\+[a-z0-9"-]+)*)\+\+(?![+\w])/g,
+      by: ({ match }) =>
+        match[1]!
+          .split('+')
+          .map(key => key.replace(/"/g, '').replace(/^./, first => first.toUpperCase()))
+          .join('+'),
+    },
     { find: /:(?:material|octicons|fontawesome|simple)-[\w-]+:/g, by: () => '' },
     // What an abbreviation stands for is said in the notes.
     { find: /^\*\[([^\]\n]+)\]:[ \t]*/gm, by: ({ match }) => `[^${match[1]!.trim().replace(/\s+/g, '-')}]: ` },
@@ -58,7 +65,9 @@ function slashes({ line, lines, at }: LineAt): string | undefined {
 /** Whether a line `///` ends the last of several tabs: no other one follows. */
 function isLastSlash(lines: string[], i: number): boolean {
   const next = lines.slice(i + 1, i + 6).find(line => line.trim() !== '') ?? ''
-  return !/^[ \t]*\/{3,}[ \t]*tab\b/.test(next) && lines.slice(Math.max(0, i - 60), i).some(above => above.includes(SIDE))
+  return (
+    !/^[ \t]*\/{3,}[ \t]*tab\b/.test(next) && lines.slice(Math.max(0, i - 60), i).some(above => above.includes(SIDE))
+  )
 }
 
 /** Brings what is indented below a box to the box's own margin. @returns the first line after it */

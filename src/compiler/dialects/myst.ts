@@ -11,7 +11,16 @@ const RE_MYST = /^[ \t]*(?:`{3,}|~{3,}|:{3,})\{[a-z][\w:-]*\}/m
 
 const RE_DIRECTIVE = /^\{([a-z][\w:-]*)\}(.*)$/
 const RE_OPTION = /^[ \t]*:([\w-]+):(.*)$/
-const CODE = new Set(['code-block', 'code', 'code-cell', 'sourcecode', 'literalinclude', 'prompt', 'parsed-literal', 'mermaid'])
+const CODE = new Set([
+  'code-block',
+  'code',
+  'code-cell',
+  'sourcecode',
+  'literalinclude',
+  'prompt',
+  'parsed-literal',
+  'mermaid',
+])
 /** What only a site makes something of, and what opens or closes a box whose words stand outside of it. */
 const RE_SILENT = /^(?:eval-rst|toctree|tableofcontents|contents|bibliography|index|raw|[\w:]+-(?:start|end))$/
 const RE_BOX = /^(?:note|tip|hint|important|warning|caution|attention|danger|error|seealso|admonition|dropdown|topic|sidebar|margin|epigraph|exercise|solution|definition|theorem|lemma|proof|example|remark|todo|glossary|table|versionadded|versionchanged|deprecated|[^-\n\r:\u2028\u2029]*[-:].*)$/
@@ -40,7 +49,14 @@ function rewrite(lines: string[], { at, margin, mark, info, end }: Fence): boole
   const isColons = mark.startsWith(':')
   const [, name, given = ''] = RE_DIRECTIVE.exec(info) ?? []
   // Any other name is a language: of a chunk that a notebook runs.
-  const isKnown = name !== undefined && (isColons || CODE.has(name) || isForSpeaker(name) || RE_SILENT.test(name) || RE_BOX.test(name) || PICTURES.has(name) || /^(?:math|list-table)$/.test(name))
+  const isKnown = name !== undefined
+    && (isColons
+      || CODE.has(name)
+      || isForSpeaker(name)
+      || RE_SILENT.test(name)
+      || RE_BOX.test(name)
+      || PICTURES.has(name)
+      || /^(?:math|list-table)$/.test(name))
   if (!isKnown)
     return !isColons
   if (isForSpeaker(name)) {
@@ -53,7 +69,14 @@ function rewrite(lines: string[], { at, margin, mark, info, end }: Fence): boole
     const own = lines.slice(at + 1 + options.size, end)
     // Blank lines at its end are none of the code's.
     const fence = isColons ? '```' : mark
-    lines.splice(at, end - at + 1, `${margin}${fence}${name === 'mermaid' ? name : words}`, ...own, `${margin}${fence}`, ...Array.from<string>({ length: options.size }).fill(''))
+    lines.splice(
+      at,
+      end - at + 1,
+      `${margin}${fence}${name === 'mermaid' ? name : words}`,
+      ...own,
+      `${margin}${fence}`,
+      ...Array.from<string>({ length: options.size }).fill(''),
+    )
     return true
   }
   if (RE_SILENT.test(name)) {
@@ -65,7 +88,9 @@ function rewrite(lines: string[], { at, margin, mark, info, end }: Fence): boole
   else if (PICTURES.has(name)) {
     // The first paragraph is its caption; what follows stands below it.
     const from = lines.findIndex((line, i) => i >= end || (i > at && line.trim() !== ''))
-    const to = lines.findIndex((line, i) => i >= end || (i >= from && (line.trim() === '' || /^[ \t]*(?:`{3}|~{3}|:{3})/.test(line))))
+    const to = lines.findIndex(
+      (line, i) => i >= end || (i >= from && (line.trim() === '' || /^[ \t]*(?:`{3}|~{3}|:{3})/.test(line))),
+    )
     const caption = lines.slice(from, to).map(line => line.trim()).join(' ')
     lines.fill('', from, to)
     lines[at] = `${margin}${captioned(words, options.get('alt'), caption)}`
@@ -77,7 +102,9 @@ function rewrite(lines: string[], { at, margin, mark, info, end }: Fence): boole
     lines.splice(at, end - at + 1, ...Array.from({ length: end - at + 1 }, (_, i) => made[i] ?? ''))
   }
   else {
-    lines[at] = RE_SIDES.test(name) ? `${margin}${isColons ? mark : ':::'}${name}[${words.replace(/[[\]]/g, '')}]` : boxOpening(margin, RE_LABELLED.test(name) ? '' : words)
+    lines[at] = RE_SIDES.test(name)
+      ? `${margin}${isColons ? mark : ':::'}${name}[${words.replace(/[[\]]/g, '')}]`
+      : boxOpening(margin, RE_LABELLED.test(name) ? '' : words)
     lines[end] = `${margin}:::`
   }
   return false
@@ -100,7 +127,8 @@ function rowsOf(lines: string[]): string[] {
   const margin = Math.min(...lines.filter(line => line.trim() !== '').map(line => line.search(/\S/)))
   const text = lines.map(line => line.slice(margin)).join('\n')
   const [list] = parse(text).children.filter(({ type }) => type === 'list') as List[]
-  const rows = (list?.children ?? []).map(({ children }) => children.flatMap(cells => cells.type === 'list' ? cells.children : []))
+  const rows = (list?.children ?? []).map(({ children }) =>
+    children.flatMap(cells => (cells.type === 'list' ? cells.children : [])))
   const made = rows.map(cells => `| ${cells.map(cell => cellOf(cell, text)).join(' | ')} |`)
   return made.length > 0 ? [made[0]!, `|${' --- |'.repeat(rows[0]!.length)}`, ...made.slice(1)] : []
 }

@@ -12,7 +12,10 @@ export const obsidian: Dialect = {
     // A remark is for its author alone.
     { find: /(?<!\S)%%(?!\{)[\s\S]{0,5000}?%%/g, by: () => '' },
     { find: /(?<!\[)(!?)\[\[([^[\]\n|*]+?)(?:\\?\|([^[\]\n]*))?\]\](?![([{:])/g, by: wikiLink },
-    { find: /(?<![=\p{L}\p{N}])==(?=[^\s=])((?:(?!==|\n[ \t]*\n)[\s\S]){1,400}?)(?<=[^\s=])==(?![=\p{L}\p{N}])/gu, by: () => within('strong', 2) },
+    {
+      find: /(?<![=\p{L}\p{N}])==(?=[^\s=])((?:(?!==|\n[ \t]*\n)[\s\S]){1,400}?)(?<=[^\s=])==(?![=\p{L}\p{N}])/gu,
+      by: () => within('strong', 2),
+    },
     // Names by which links find a paragraph.
     { find: /[ \t]\^(?:[a-z0-9]{6}|[a-z0-9]+(?:-[a-z0-9]+)+)(?=[ \t]*$)/gm, by: () => '' },
     { find: /[ \t]\^[\w-]+(?=[ \t]*$)/gm, by: found => isInHeading(found) ? '' : undefined },
@@ -22,7 +25,10 @@ export const obsidian: Dialect = {
   ],
 }
 
-/** `[[note]]`, `[[note#Part|words]]`, `![[picture.png]]`: words, a link within the article, a picture, or another note's text. */
+/**
+ * `[[note]]`, `[[note#Part|words]]`, `![[picture.png]]`:
+ * words, a link within the article, a picture, or another note's text.
+ */
 function wikiLink({ match, text, gathered, lineAt }: FoundMark): string | undefined {
   const [tag, embeds, target = '', words = ''] = match
   const start = match.index

@@ -4,7 +4,8 @@ function isOrg(text: string): boolean {
   return /^#\+(?:title|author|date|options|startup|begin_\w+)\b/im.test(text) && /^\*+ \S/m.test(text)
 }
 
-const RE_SILENT = /^[ \t]*(?:#\+\w+:.*|#\+(?:begin|end)_(?!src|example).*|# .*|:\w+:.*|(?:DEADLINE|SCHEDULED|CLOSED): .*)$/i
+const RE_SILENT
+  = /^[ \t]*(?:#\+\w+:.*|#\+(?:begin|end)_(?!src|example).*|# .*|:\w+:.*|(?:DEADLINE|SCHEDULED|CLOSED): .*)$/i
 
 /** Org's headings, code, links and marks as Markdown's, each on the line where it was. */
 function fromOrg(text: string): string {
@@ -32,13 +33,16 @@ function lineOf(line: string): string {
   if (/^[ \t]*\|[-+]+\|[ \t]*$/.test(line))
     return line.replaceAll('+', '|')
   const [, stars, heading] = /^(\*+) (?:(?:TODO|DONE) )?(.+)$/.exec(line) ?? []
-  return stars === undefined ? words(line) : `${'#'.repeat(Math.min(6, stars.length + 1))} ${words(heading!.replace(/[ \t]:(?:[\w@]+:)+[ \t]*$/, ''))}`
+  return stars === undefined
+    ? words(line)
+    : `${'#'.repeat(Math.min(6, stars.length + 1))} ${words(heading!.replace(/[ \t]:(?:[\w@]+:)+[ \t]*$/, ''))}`
 }
 
 function words(line: string): string {
   return line
     .replace(/\[\[([^[\]]+)\]\[([^[\]]+)\]\]/g, '[$2](<$1>)')
-    .replace(/\[\[(?:file:)?([^[\]]+)\]\]/g, (_, address: string) => /\.(?:png|jpe?g|gif|svg|webp)$/i.test(address) ? `![](<${address}>)` : `<${address}>`)
+    .replace(/\[\[(?:file:)?([^[\]]+)\]\]/g, (_, address: string) =>
+      /\.(?:png|jpe?g|gif|svg|webp)$/i.test(address) ? `![](<${address}>)` : `<${address}>`)
     .replace(/(?<![\w*])\*(?=\S)([^*\n]+)(?<=\S)\*(?![\w*])/g, '**$1**')
     .replace(/(?<![\w/:<])\/(?=[^\s/])([^/\n]+)(?<=\S)\/(?![\w/])/g, '*$1*')
     .replace(/(?<![\w=~])([=~])(?=\S)([^=~\n]+)(?<=\S)\1(?![\w=~])/g, '`$2`')

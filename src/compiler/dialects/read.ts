@@ -24,7 +24,10 @@ export function readTags(text: string, gathered: Gathered): string {
 export function linesOfCode(text: string): IsCode {
   let known: { starts: number[], codeAt: CodeAt } | undefined
   return (line) => {
-    known ??= { starts: [0, ...[...text.matchAll(/\n/g)].map(({ index }) => index + 1)], codeAt: codeRegions(parse(text)) }
+    known ??= {
+      starts: [0, ...[...text.matchAll(/\n/g)].map(({ index }) => index + 1)],
+      codeAt: codeRegions(parse(text)),
+    }
     const start = known.starts[line]!
     return known.codeAt(start + /^\s*/.exec(text.slice(start, start + 200))![0].length) !== undefined
   }
@@ -32,7 +35,10 @@ export function linesOfCode(text: string): IsCode {
 
 const marks = dialects.flatMap(({ marks = [] }) => marks)
 
-/** Rewrites marks within lines: links to notes, highlights, footnotes, raised and lowered text. What is no text stays: code, addresses, HTML. */
+/**
+ * Rewrites marks within lines: links to notes, highlights, footnotes, raised and lowered text. What is no text stays:
+ * code, addresses, HTML.
+ */
 export function readMarks(text: string, gathered: Gathered): string {
   const found = marks.flatMap(({ find, by }) => [...text.matchAll(find)].map(match => ({ match, by })))
   if (found.length === 0)
@@ -49,6 +55,11 @@ export function readMarks(text: string, gathered: Gathered): string {
       return []
     if (typeof made === 'string')
       return [{ start, end, by: made }]
-    return 'start' in made ? [made] : [{ start, end: start + made.marks, by: made.opens }, { start: end - made.marks, end, by: made.closes }]
+    return 'start' in made
+      ? [made]
+      : [
+          { start, end: start + made.marks, by: made.opens },
+          { start: end - made.marks, end, by: made.closes },
+        ]
   }))
 }

@@ -4,7 +4,10 @@ import { edited, lineFinder } from './parts/gathered.ts'
 import { side, SIDES_END } from './parts/sides.ts'
 import { isAlone } from './parts/tag-scan.ts'
 
-/** Whether a text may have slides for remark or xaringan: a slide's properties, words in `.name[…]`. Their notes are in `speaker/`. */
+/**
+ * Whether a text may have slides for remark or xaringan: a slide's properties, words in `.name[…]`.
+ * Their notes are in `speaker/`.
+ */
 const RE_REMARK = /^(?:\?{3}[ \t]*$|class:[ \t]\w|\.[a-z][\w-]*\[)/m
 
 const RE_RULE = /^---[ \t]*$/
@@ -54,7 +57,10 @@ function withoutClasses(text: string, isCode: (line: number) => boolean): string
       return []
     const isSide = RE_SIDE.test(mark) && isAlone(text, index, from) && isAlone(text, end, end + 1)
     const isLast = !RE_SIDE.test(text.slice(end + 1, end + 80).trimStart())
-    return [{ start: index, end: from, by: isSide ? side('') : '' }, { start: end, end: end + 1, by: isSide && isLast ? SIDES_END : '' }]
+    return [
+      { start: index, end: from, by: isSide ? side('') : '' },
+      { start: end, end: end + 1, by: isSide && isLast ? SIDES_END : '' },
+    ]
   })
   return edited(text, edits)
 }

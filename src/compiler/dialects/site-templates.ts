@@ -2,13 +2,24 @@ import type { Dialect } from './dialect.ts'
 import type { Edit, Gathered } from './parts/gathered.ts'
 import type { Closing, Tag } from './parts/tag-scan.ts'
 import { inclusionOf } from '../includes/inclusion.ts'
-import { fileIn, itemsOf, pageIn, pictureOf, readArguments, textsOf, titleOf, titleOfWrapper, wordIn } from './parts/arguments.ts'
+import {
+  fileIn,
+  itemsOf,
+  pageIn,
+  pictureOf,
+  readArguments,
+  textsOf,
+  titleOf,
+  titleOfWrapper,
+  wordIn,
+} from './parts/arguments.ts'
 import { lineFinder, withFootnote, withInclusion } from './parts/gathered.ts'
 import { boldLine, side, SIDES_END } from './parts/sides.ts'
 import { argumentsOf, closingsIn, isAlone, RE_TAG } from './parts/tag-scan.ts'
 
 const RE_NAME = /^(\/?)\s*([\w.][\w./-]*)/
-const RE_CODE_NAME = /^(?:highlight|code\w*(?:-(?:toggle|block))?|terminal|console|prism|sourcecode|mermaid|cmd|shell)$/i
+const RE_CODE_NAME
+  = /^(?:highlight|code\w*(?:-(?:toggle|block))?|terminal|console|prism|sourcecode|mermaid|cmd|shell)$/i
 const RE_MATH_NAME = /^(?:math|katex|mathjax|latex)$/i
 const RE_ADDRESS_NAME = /^(?:ref|relref|link|post_url|url|url_for|asset_path|static|asset|baseurl|abslink|rellink)$/i
 const RE_SILENT_NAME = /^(?:assign|if\w*|elsif|elif|else|endif|unless|endunless|for|endfor|capture|endcapture|set|case|when|endcase|import|extends|block|endblock|cycle|break|continue|toc|br|hr|clear|clearfix|line_break|more|icon|octicon|fa|fas|fab|emoji|anchor|space|vspace|pagebreak|newpage)$/i
@@ -22,9 +33,9 @@ const RE_VARIABLE = /^(?:site|page|include|config|params|section|post|layout|jek
 const VIDEOS: Record<string, string> = { youtube: 'https://youtu.be/', vimeo: 'https://vimeo.com/' }
 
 /**
- * Rewrites template tags as Markdown, line for line: a wrapper vanishes and keeps what it holds, with its title in bold above it; a figure is
- * a picture, highlighted code a fence, a file is brought in. What a tag says in the middle of a sentence stays there or, where it is long,
- * becomes a footnote.
+ * Rewrites template tags as Markdown, line for line: a wrapper vanishes and keeps what it holds, with its title in bold
+ * above it; a figure is a picture, highlighted code a fence, a file is brought in. What a tag says in the middle of a
+ * sentence stays there or, where it is long, becomes a footnote.
  * @param text Markdown
  * @param codeAt the end of the code that a place lies in, if it does: there only the marks of `raw` go
  * @param gathered takes what belongs somewhere else
@@ -55,8 +66,22 @@ function tagEdits(text: string, codeAt: (offset: number) => number | undefined, 
       return ''
     }
     if (name === undefined) {
-      const ends = /^-?\s*end\b/.test(value ?? '') && alone && !/^\s*\{\{-?\s*(?:tab|col|card|end)/i.test(text.slice(end, end + 200))
-      const by = value === undefined ? '' : ends ? SIDES_END : output(value.replace(/^-|-$/g, '').trim(), whole, alone, lineAt(start), gathered, isRead(text, start, end), leaveOut)
+      const ends = /^-?\s*end\b/.test(value ?? '')
+        && alone
+        && !/^\s*\{\{-?\s*(?:tab|col|card|end)/i.test(text.slice(end, end + 200))
+      const by = value === undefined
+        ? ''
+        : ends
+          ? SIDES_END
+          : output(
+              value.replace(/^-|-$/g, '').trim(),
+              whole,
+              alone,
+              lineAt(start),
+              gathered,
+              isRead(text, start, end),
+              leaveOut,
+            )
       if (by !== undefined)
         replace(start, end, by)
       continue
@@ -65,7 +90,14 @@ function tagEdits(text: string, codeAt: (offset: number) => number | undefined, 
       replace(start, end, RE_SIDES.test(name.replace(/^end_?/, '')) && alone ? SIDES_END : '')
       continue
     }
-    const tag: Tag = { name, given: argumentsOf(inner.slice(opening.length)), start, end, isAlone: alone, closing: closingOf(name, end) }
+    const tag: Tag = {
+      name,
+      given: argumentsOf(inner.slice(opening.length)),
+      start,
+      end,
+      isAlone: alone,
+      closing: closingOf(name, end),
+    }
     names = RE_SIDES.test(name) ? itemsOf(tag.given) : names
     if (RE_SIDE.test(name) && names.length > 0 && titleOf(tag.given) === undefined)
       tag.given.named.set('title', names.shift()!)
@@ -75,8 +107,13 @@ function tagEdits(text: string, codeAt: (offset: number) => number | undefined, 
       // A fence ends as far from the margin as it began.
       const margin = text.slice(text.lastIndexOf('\n', start - 1) + 1, start)
       const closesAt = text.lastIndexOf('\n', tag.closing.start - 1) + 1
-      const isMoved = alone && closesAt > end && text.slice(closesAt, tag.closing.start).trim() === '' && /^[ \t]*$/.test(margin)
-      replace(isMoved ? closesAt : tag.closing.start, tag.closing.end, isMoved ? margin + wrapped.closes : wrapped.closes)
+      const isMoved
+        = alone && closesAt > end && text.slice(closesAt, tag.closing.start).trim() === '' && /^[ \t]*$/.test(margin)
+      replace(
+        isMoved ? closesAt : tag.closing.start,
+        tag.closing.end,
+        isMoved ? margin + wrapped.closes : wrapped.closes,
+      )
       if (wrapped.isDropped)
         replace(end, tag.closing.start, '')
       skipTo = tag.closing.end
@@ -87,7 +124,10 @@ function tagEdits(text: string, codeAt: (offset: number) => number | undefined, 
   return edits
 }
 
-/** `{{jsxref("Array.map()", "map()")}}`, as MDN writes a word that leads to a page of its own; its badges say nothing alone. */
+/**
+ * `{{jsxref("Array.map()", "map()")}}`, as MDN writes a word that leads to a page of its own;
+ * its badges say nothing alone.
+ */
 function macroIn(inner: string): string | undefined {
   if (/^\w+_inline$/i.test(inner))
     return ''
@@ -101,14 +141,24 @@ function macroIn(inner: string): string | undefined {
 /** Whether a site's value is a word for the reader: no address, nor the title that the page has anyway. */
 function isRead(text: string, start: number, end: number): boolean {
   const before = text.slice(Math.max(0, text.lastIndexOf('\n', start - 1) + 1, start - 200), start)
-  return !/^#{1,6}[ \t]+$|(?:\]\(|\]:[ \t]|=["']?|\/|<)[^\s"')]*$/.test(before) && !/^\/\w/.test(text.slice(end, end + 2))
+  return (
+    !/^#{1,6}[ \t]+$|(?:\]\(|\]:[ \t]|=["']?|\/|<)[^\s"')]*$/.test(before) && !/^\/\w/.test(text.slice(end, end + 2))
+  )
 }
 
 /**
- * `{{ "/img/x.png" | relative_url }}` → `/img/x.png`; a site's own value is nobody's here. On a line of its own it is a tag, though nobody knows
- * of which tool; in a sentence it may be the author's text.
+ * `{{ "/img/x.png" | relative_url }}` → `/img/x.png`; a site's own value is nobody's here.
+ * On a line of its own it is a tag, though nobody knows of which tool; in a sentence it may be the author's text.
  */
-function output(inner: string, whole: string, alone: boolean, line: number, gathered: Gathered, isWord: boolean, leaveOut: () => string): string | undefined {
+function output(
+  inner: string,
+  whole: string,
+  alone: boolean,
+  line: number,
+  gathered: Gathered,
+  isWord: boolean,
+  leaveOut: () => string,
+): string | undefined {
   const literal = /^(["'])(.*?)\1\s*(?:\||$)/.exec(inner)
   if (literal)
     return literal[2]!
@@ -135,7 +185,11 @@ function output(inner: string, whole: string, alone: boolean, line: number, gath
 }
 
 /** Wrappers whose content isn't Markdown: code, formulas, comments, and what must stay as it is. */
-function verbatim(text: string, { name, given, end, isAlone: alone }: Tag, closing: Closing): { opens: string, closes: string, isDropped?: boolean } | undefined {
+function verbatim(
+  text: string,
+  { name, given, end, isAlone: alone }: Tag,
+  closing: Closing,
+): { opens: string, closes: string, isDropped?: boolean } | undefined {
   if (name === 'raw')
     return { opens: '', closes: '' }
   if (name === 'comment' || /^(?:java)?script$/i.test(name))
@@ -150,8 +204,16 @@ function verbatim(text: string, { name, given, end, isAlone: alone }: Tag, closi
   if (!inner.includes('\n'))
     return { opens: '`` ', closes: ' ``' }
   const fence = '`'.repeat(Math.max(3, ...[...inner.matchAll(/`+/g)].map(([run]) => run.length + 1)))
-  const language = name === 'mermaid' ? name : given.named.get('lang') ?? given.named.get('language') ?? given.bare.find(value => /^[a-z][\w+#-]*$/i.test(value)) ?? ''
-  return { opens: `${fence}${language}${/^[ \t]*\n/.test(inner) ? '' : '\n'}`, closes: `${/\n[ \t]*$/.test(inner) ? '' : '\n'}${fence}` }
+  const language = name === 'mermaid'
+    ? name
+    : (given.named.get('lang')
+      ?? given.named.get('language')
+      ?? given.bare.find(value => /^[a-z][\w+#-]*$/i.test(value))
+      ?? '')
+  return {
+    opens: `${fence}${language}${/^[ \t]*\n/.test(inner) ? '' : '\n'}`,
+    closes: `${/\n[ \t]*$/.test(inner) ? '' : '\n'}${fence}`,
+  }
 }
 
 function videoOf(name: string, { named, bare }: Tag['given']): string | undefined {
@@ -161,7 +223,13 @@ function videoOf(name: string, { named, bare }: Tag['given']): string | undefine
 }
 
 /** What a tag says to a reader; nothing where only its site knows. */
-export function markdownOf({ name, given, start, end, closing, isAlone: alone }: Tag, text: string, whole: string, line: number, gathered: Gathered): string | undefined {
+export function markdownOf(
+  { name, given, start, end, closing, isAlone: alone }: Tag,
+  text: string,
+  whole: string,
+  line: number,
+  gathered: Gathered,
+): string | undefined {
   const isAddress = /(?:\]\(\s*|=["'])[^\s"')]*$/.test(text.slice(Math.max(0, start - 100), start))
   if (isAddress && name === 'param')
     return ''
@@ -187,8 +255,18 @@ export function markdownOf({ name, given, start, end, closing, isAlone: alone }:
   if (page !== undefined)
     return `<${page}>`
   const file = fileIn(given)
-  if (file !== undefined && (alone || RE_INCLUDE_NAME.test(name)) && !/\.html?$/i.test(file))
-    return withInclusion(gathered, { address: file, lang: given.named.get('lang') ?? given.named.get('language') ?? given.named.get('syntax'), tag: whole, line }, alone)
+  if (file !== undefined && (alone || RE_INCLUDE_NAME.test(name)) && !/\.html?$/i.test(file)) {
+    return withInclusion(
+      gathered,
+      {
+        address: file,
+        lang: given.named.get('lang') ?? given.named.get('language') ?? given.named.get('syntax'),
+        tag: whole,
+        line,
+      },
+      alone,
+    )
+  }
   const words = textsOf(given).join(' ')
   const word = wordIn(name, given)
   if (alone || words === '')

@@ -3,8 +3,8 @@ import type { Dialect } from './dialect.ts'
 const RE_HEAD = /^(?:layout|title|class|clicks|transition|background|backgroundSize|image|src|level|hideInToc|routeAlias|zoom|disabled|hide|preload|dragPos)[ \t]*:/
 
 /**
- * Turns the front matter of single slides, as Slidev has it, into the article's own marks, line for line: Markdown would take it for a
- * heading. What the marks don't know is told then.
+ * Turns the front matter of single slides, as Slidev has it, into the article's own marks, line for line:
+ * Markdown would take it for a heading. What the marks don't know is told then.
  * @param text Markdown
  * @param isCode whether a line, from 0, lies in code
  */

@@ -8,7 +8,10 @@ export const webEditors: Dialect = {
     { find: /^@\[(\w+)\]\(([^()\s]+)\)(?=[ \t]*$)/gm, by: ({ match }) => /^https?:/.test(match[2]!) ? `<${match[2]}>` : match[1] === 'youtube' ? `<https://youtu.be/${match[2]}>` : undefined },
     // How wide a picture is, and how a word is read.
     { find: /!\[([^[\]\n]*)\]\(([^()\s]+)[ \t]+=\d*x\d*\)/g, by: ({ match }) => `![${match[1]}](${match[2]})` },
-    { find: /\{(\p{Script=Han}+)\|([\p{Script=Hiragana}\p{Script=Katakana}|]+)\}/gu, by: ({ match }) => `${match[1]}（${match[2]!.replaceAll('|', '')}）` },
+    {
+      find: /\{(\p{Script=Han}+)\|([\p{Script=Hiragana}\p{Script=Katakana}|]+)\}/gu,
+      by: ({ match }) => `${match[1]}（${match[2]!.replaceAll('|', '')}）`,
+    },
     // What WordPress puts around a picture.
     { find: /\[caption\b[^\]\n]*\]|\[\/caption\]/g, by: () => '' },
   ],

@@ -16,8 +16,8 @@ export const PART = 12
 const FEW = 4
 
 /**
- * Cuts code into few parts that fit, each of which begins and ends where the code pauses: at a blank line, before a definition or a
- * remark, and as far out of its blocks as can be. Blank lines between two parts belong to neither.
+ * Cuts code into few parts that fit, each of which begins and ends where the code pauses: at a blank line, before a
+ * definition or a remark, and as far out of its blocks as can be. Blank lines between two parts belong to neither.
  * @param lines of the code
  * @param priceOf what it costs to show a range of them on one slide, where that is small; infinite where it has no room
  */
@@ -25,7 +25,10 @@ export function codeParts(lines: string[], priceOf: (from: number, to: number) =
   const starts = startsOf(lines)
   const depths = depthsOf(lines)
   // The cheapest way to part what begins at each line.
-  const ways: { cost: number, to: number }[] = Array.from({ length: lines.length + 1 }, () => ({ cost: 0, to: lines.length }))
+  const ways: { cost: number, to: number }[] = Array.from({ length: lines.length + 1 }, () => ({
+    cost: 0,
+    to: lines.length,
+  }))
   for (let from = lines.length - 1; from >= 0; from--) {
     if (starts[from] !== from)
       continue

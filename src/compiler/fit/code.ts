@@ -33,7 +33,9 @@ declare module 'mdast' {
   }
 }
 
-/** Fits code: beside its text, else below it, in the smaller type, then split where it reads best, with numbered lines. */
+/**
+ * Fits code: beside its text, else below it, in the smaller type, then split where it reads best, with numbered lines.
+ */
 export function fitCode(slide: Slide, context: FitContext): Slide[] {
   if (slide.layout === 'code-text') {
     const beside = fitBeside(slide)
@@ -89,14 +91,32 @@ function isTabular(value: string): boolean {
   return withColumns.length >= 2 && withColumns.length >= lines.length * 0.6
 }
 
-/** A table of a terminal whose lines are too long for any size: each is cut, with a sign, so that its columns hold. Nothing where it fits. */
-function fitTerminalTable(slide: Slide, code: Code, lead: Lead, room: number, { report }: FitContext): Slide[] | undefined {
+/**
+ * A table of a terminal whose lines are too long for any size: each is cut, with a sign, so that its columns hold.
+ * Nothing where it fits.
+ */
+function fitTerminalTable(
+  slide: Slide,
+  code: Code,
+  lead: Lead,
+  room: number,
+  { report }: FitContext,
+): Slide[] | undefined {
   const widest = codeLineLength(columns.full, codeType.small, false)
   const lines = code.value.split('\n')
   if (lines.every(line => codeRows(line, widest) === 1))
     return undefined
-  const cut = lines.map(line => codeRows(line, widest) > 1 ? `${[...line].slice(0, widest - 1).join('').trimEnd()}…` : line)
-  report.warn(slide.source.first, 'long lines of a terminal are cut on the slide, so that its columns hold; all of it is in the notes')
+  const cut = lines.map(line =>
+    codeRows(line, widest) > 1
+      ? `${[...line]
+        .slice(0, widest - 1)
+        .join('')
+        .trimEnd()}…`
+      : line)
+  report.warn(
+    slide.source.first,
+    'long lines of a terminal are cut on the slide, so that its columns hold; all of it is in the notes',
+  )
   const short: Code = { ...code, value: cut.join('\n'), data: { ...code.data, excerpt: true } }
   const notes = inOrder([...slide.notes, ...lead.moved, code])
   const { parts } = codeParts(cut, (from, to) => {
@@ -114,14 +134,20 @@ function fitTerminalTable(slide: Slide, code: Code, lead: Lead, room: number, { 
   })
 }
 
-/** Several pieces of code, one above the other: together where they fit, else one a slide, each with the words before it. */
+/**
+ * Several pieces of code, one above the other:
+ * together where they fit, else one a slide, each with the words before it.
+ */
 function fitSeveral(slide: Slide, room: number, context: FitContext): Slide[] {
   for (const size of ['normal', 'small'] as const) {
     if (blocksHeight(slide.body, columns.full, body, size) <= room)
       return [withSize(slide, size)]
   }
   const ends = slide.body.flatMap((block, i) => block.type === 'code' ? [i + 1] : [])
-  return partsOf(slide, ends.map((end, i) => slide.body.slice(ends[i - 1] ?? 0, end))).flatMap(part => fitCode(part, context))
+  return partsOf(
+    slide,
+    ends.map((end, i) => slide.body.slice(ends[i - 1] ?? 0, end)),
+  ).flatMap(part => fitCode(part, context))
 }
 
 function fitBeside(slide: Slide): Slide[] | undefined {
@@ -129,7 +155,9 @@ function fitBeside(slide: Slide): Slide[] | undefined {
   if (code?.type !== 'code')
     return undefined
   const fits = (size: Size): boolean => {
-    const rows = code.value.split('\n').map(line => codeRows(line, codeLineLength(columns.code, px(codeType, size), false)))
+    const rows = code.value
+      .split('\n')
+      .map(line => codeRows(line, codeLineLength(columns.code, px(codeType, size), false)))
     const spare = size === 'normal' ? 0 : SPARE
     return rows.every(count => count === 1) && heightOf(rows, px(codeType, size)) + spare <= roomOf(slide)
       && blocksHeight(slide.body, columns.besideCode, body, 'normal') + spare <= roomOf(slide)
@@ -165,7 +193,10 @@ function slidesOf(given: Slide, code: Code, way: Way, room: number, { report }: 
       ...slide,
       ...(isTitled ? own : {}),
       source: parts.length > 1 ? sourceOf(given, code, i, [first, last]) : slide.source,
-      body: [...(i === 0 ? lead.shown : []), { ...code, value: shown.join('\n'), data: { ...code.data, ...place, excerpt } }],
+      body: [
+        ...(i === 0 ? lead.shown : []),
+        { ...code, value: shown.join('\n'), data: { ...code.data, ...place, excerpt } },
+      ],
       notes: i === 0 ? slide.notes : [],
     }, isTitled ? below : usual)
   })

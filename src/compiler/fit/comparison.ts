@@ -43,9 +43,20 @@ export function fitComparison(slide: Slide, context: FitContext): Slide[] {
     if (slide.slots.every(slot => blocksHeight(slot.nodes, widthOf(slot), comparison, size) + spare <= height))
       return [withSize(base, size)]
   }
-  if (slide.slots.some(({ nodes }) => nodes.some(node => node.type === 'code')))
-    return fitCode({ ...base, layout: 'code', body: [...lead.shown, ...slide.slots.flatMap(({ nodes }) => nodes)], slots: [] }, context)
-  const sides = slide.slots.map(slot => ({ slot, ...condense(slot.nodes, context.language, blocks => blocksHeight(blocks, widthOf(slot), comparison, 'small') <= height) }))
+  if (slide.slots.some(({ nodes }) => nodes.some(node => node.type === 'code'))) {
+    return fitCode(
+      { ...base, layout: 'code', body: [...lead.shown, ...slide.slots.flatMap(({ nodes }) => nodes)], slots: [] },
+      context,
+    )
+  }
+  const sides = slide.slots.map(slot => ({
+    slot,
+    ...condense(
+      slot.nodes,
+      context.language,
+      blocks => blocksHeight(blocks, widthOf(slot), comparison, 'small') <= height,
+    ),
+  }))
   context.report.warn(slide.source.first, 'comparison shortened on its slide; the whole of it is in the notes')
   return [withSize({
     ...base,
@@ -65,8 +76,13 @@ function hasWholeWords(slot: Slot, size: Size): boolean {
 export function fitsBeside(slide: Slide): boolean {
   const lead = slide.body.length > 0 ? blocksHeight(slide.body, columns.full, body, 'normal') + gaps.block : 0
   const height = roomOf({ ...slide, isPart: true }) - lead - 2 * PADDING - HEADING
-  const isWhole = (node: RootContent) => node.type !== 'code' || node.value.split('\n').every(line => codeRows(line, codeLineLength(columns.half, code.small, false)) === 1)
-  return lead <= height / 2 && slide.slots.every(slot => slot.nodes.every(isWhole) && blocksHeight(slot.nodes, widthOf(slot), comparison, 'small') <= height)
+  const isWhole = (node: RootContent) =>
+    node.type !== 'code'
+    || node.value.split('\n').every(line => codeRows(line, codeLineLength(columns.half, code.small, false)) === 1)
+  return lead <= height / 2
+    && slide.slots.every(
+      slot => slot.nodes.every(isWhole) && blocksHeight(slot.nodes, widthOf(slot), comparison, 'small') <= height,
+    )
 }
 
 /** Whether both sides are a label and one paragraph that stand as two bands of equal height. */

@@ -17,5 +17,7 @@ export function finished(slide: Slide): Slide {
 /** A sentence that the article sets in bold as a whole is the slide's lead: its place says so already. */
 function lighter(block: RootContent): RootContent {
   const [only, ...others] = block.type === 'paragraph' ? block.children : []
-  return block.type === 'paragraph' && only?.type === 'strong' && others.length === 0 ? { ...block, children: only.children } : block
+  return block.type === 'paragraph' && only?.type === 'strong' && others.length === 0
+    ? { ...block, children: only.children }
+    : block
 }

@@ -8,15 +8,20 @@ import { plainText } from '../tree.ts'
 import { isLesser } from './lesser-parts.ts'
 
 /**
- * Takes slides out until a talk has the length that was asked for: first what no talk needs, such as a licence; then later parts of a section
- * before its first slide, and deep sections before high ones. Cover, end and whatever the author has marked stay, and a part's own slide as long
- * as anything of it does. What goes is told in the notes of the slide before it.
+ * Takes slides out until a talk has the length that was asked for: first what no talk needs, such as a licence;
+ * then later parts of a section before its first slide, and deep sections before high ones.
+ * Cover, end and whatever the author has marked stay, and a part's own slide as long as anything of it does.
+ * What goes is told in the notes of the slide before it.
  * @param slides all slides of the deck
  * @param minutes how long the talk may be
  * @param minutesOf how long some of them take
  */
 export function ofLength(slides: Slide[], minutes: number, minutesOf: (slides: Slide[]) => number): Slide[] {
-  const order = slides.map((slide, at) => ({ at, worth: isInAppendix(slides, at) ? Infinity : worthOf(slide, slides, at) })).filter(({ worth }) => worth < Infinity).toSorted((a, b) => a.worth - b.worth || b.at - a.at).map(({ at }) => at)
+  const order = slides
+    .map((slide, at) => ({ at, worth: isInAppendix(slides, at) ? Infinity : worthOf(slide, slides, at) }))
+    .filter(({ worth }) => worth < Infinity)
+    .toSorted((a, b) => a.worth - b.worth || b.at - a.at)
+    .map(({ at }) => at)
   const isEmptied = (at: number, dropped: Set<number>) => {
     const depth = slides[at]!.section.length
     const next = slides.findIndex((slide, i) => i > at && (slide.layout === 'end' || slide.section.length <= depth))
@@ -70,10 +75,15 @@ function worthOf(slide: Slide, slides: Slide[], at: number): number {
   if (isBare(slide))
     return Infinity
   const place = at - slides.findIndex(slide => slide.id === id)
-  return (layout === 'section' ? 200 : 0) + (place === 0 ? 100 - 10 * section.length : 20 - Math.min(place, 20)) + Math.min(source.last - source.first, 40) / 50
+  return (layout === 'section' ? 200 : 0)
+    + (place === 0 ? 100 - 10 * section.length : 20 - Math.min(place, 20))
+    + Math.min(source.last - source.first, 40) / 50
 }
 
 /** All that a slide says, for the notes of another. */
 export function wordsOf({ title, body, slots, notes }: Slide): RootContent[] {
-  return [paragraph([{ type: 'strong', children: title }]), ...[...whole([...body, ...slots.flatMap(({ nodes }) => nodes)]), ...notes].map(asAside)]
+  return [
+    paragraph([{ type: 'strong', children: title }]),
+    ...[...whole([...body, ...slots.flatMap(({ nodes }) => nodes)]), ...notes].map(asAside),
+  ]
 }

@@ -34,8 +34,12 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
   const gapOf = (size: Size) => names ? NAME_PADDING + itemGap(size) - NAME_GAP : itemGap(size)
   const glossary = slide.layout === 'bullets' && isGlossary(list)
   const { items, whole } = fitItems(list, room * (lead.shown.length > 0 ? 0.6 : 1), context)
-  const heights = (width: number, size: Size) => items.map(item => glossary ? termHeight(item, size) : itemHeight(item, width, body, size))
-  const total = (parts: number[], size: Size = 'normal') => parts.reduce((sum, height) => sum + height, 0) + Math.max(0, parts.length - 1) * gapOf(size) + (names ? gapOf(size) : 0)
+  const heights = (width: number, size: Size) =>
+    items.map(item => (glossary ? termHeight(item, size) : itemHeight(item, width, body, size)))
+  const total = (parts: number[], size: Size = 'normal') =>
+    parts.reduce((sum, height) => sum + height, 0)
+    + Math.max(0, parts.length - 1) * gapOf(size)
+    + (names ? gapOf(size) : 0)
   const notes = inOrder([...slide.notes, ...lead.moved, ...whole.filter(block => block !== undefined)])
   const with_ = (children: ListItem[]): Slide => ({ ...slide, body: [...lead.shown, { ...list, children }], notes })
   const above = lead.height
@@ -70,8 +74,15 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
     const titled = height(from, to) <= roomOf(named) ? named : slide
     return withSize({
       ...titled,
-      source: i > 0 ? spanOf(slide, list, from, to) : parts.length > 1 ? { ...slide.source, last: spanOf(slide, list, from, to).last } : slide.source,
-      body: [...(i === 0 ? lead.shown : []), { ...list, start: list.ordered ? (list.start ?? 1) + from : undefined, children }],
+      source: i > 0
+        ? spanOf(slide, list, from, to)
+        : parts.length > 1
+          ? { ...slide.source, last: spanOf(slide, list, from, to).last }
+          : slide.source,
+      body: [
+        ...(i === 0 ? lead.shown : []),
+        { ...list, start: list.ordered ? (list.start ?? 1) + from : undefined, children },
+      ],
       notes: i === 0 ? inOrder([...slide.notes, ...lead.moved, ...own]) : own,
     }, larger.find(size => partHeight(size)(from, to) + SPARE <= roomOf(titled)) ?? 'normal')
   })
@@ -80,7 +91,11 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
 /** What a list of one item says: it needs no mark in front. */
 function wordsOfOnly(list: List, [only, ...others]: ListItem[]): RootContent[] | undefined {
   const words = only?.children.filter(child => child.type === 'paragraph') ?? []
-  const isPlain = only && others.length === 0 && !list.ordered && typeof only.checked !== 'boolean' && words.length === only.children.length
+  const isPlain = only
+    && others.length === 0
+    && !list.ordered
+    && typeof only.checked !== 'boolean'
+    && words.length === only.children.length
   return isPlain ? words.map(block => ({ ...block, data: { ...block.data, order: list.data?.order } })) : undefined
 }
 
@@ -93,12 +108,21 @@ function titledBy({ title, section }: Slide, { children: [head] }: ListItem): Pa
 /** Name and text of a glossary stand in two columns; so many of them at most. */
 const TERM = { text: 20, medium: 23, large: 25, huge: 27, name: 320, gap: 24, padding: 19 }
 
-/** A list whose items are all a short strong name, a dash or colon, and its text is drawn as names beside texts (src/components/reader/glossary.ts). */
+/**
+ * A list whose items are all a short strong name, a dash or colon, and its text is drawn as names beside texts
+ * (src/components/reader/glossary.ts).
+ */
 function isGlossary(list: List): boolean {
-  return list.children.length >= 3 && list.children.length <= 6 && list.children.every(({ children: [head, ...rest] }) => {
-    const [name, description] = head?.type === 'paragraph' ? head.children : []
-    return rest.length === 0 && name?.type === 'strong' && plainText(name).length <= 26 && description?.type === 'text' && /^\s*[–—:-]\s/.test(description.value)
-  })
+  return list.children.length >= 3
+    && list.children.length <= 6
+    && list.children.every(({ children: [head, ...rest] }) => {
+      const [name, description] = head?.type === 'paragraph' ? head.children : []
+      return rest.length === 0
+        && name?.type === 'strong'
+        && plainText(name).length <= 26
+        && description?.type === 'text'
+        && /^\s*[–—:-]\s/.test(description.value)
+    })
 }
 
 function termHeight(item: ListItem, size: Size): number {
@@ -118,15 +142,31 @@ function spanOf(slide: Slide, list: List, from: number, to: number): Slide['sour
 }
 
 /** The words above a figure, kept to two fifths of the room. */
-export function fitLead(blocks: RootContent[], room: number, context: FitContext, width: number = columns.full): { shown: RootContent[], moved: RootContent[], height: number } {
+export function fitLead(
+  blocks: RootContent[],
+  room: number,
+  context: FitContext,
+  width: number = columns.full,
+): { shown: RootContent[], moved: RootContent[], height: number } {
   if (blocks.length === 0)
     return { shown: [], moved: [], height: 0 }
-  const { shown, moved } = condense(blocks, context.language, some => blocksHeight(some, width, body, 'normal') <= room * 0.4 - gaps.block)
+  const { shown, moved } = condense(
+    blocks,
+    context.language,
+    some => blocksHeight(some, width, body, 'normal') <= room * 0.4 - gaps.block,
+  )
   return { shown, moved, height: shown.length > 0 ? blocksHeight(shown, width, body, 'normal') + gaps.block : 0 }
 }
 
-/** Items that each fit: long ones by their key sentence with the whole item in the notes, lists in lists up to three levels. */
-function fitItems(list: List, room: number, { language, report }: FitContext): { items: ListItem[], whole: (List | undefined)[] } {
+/**
+ * Items that each fit:
+ * long ones by their key sentence with the whole item in the notes, lists in lists up to three levels.
+ */
+function fitItems(
+  list: List,
+  room: number,
+  { language, report }: FitContext,
+): { items: ListItem[], whole: (List | undefined)[] } {
   const flat = list.children.map(item => limitLevels(item, 1)).flatMap(item => hoist(item, room))
   const start = list.start ?? 1
   const items: ListItem[] = []
@@ -134,7 +174,11 @@ function fitItems(list: List, room: number, { language, report }: FitContext): {
   flat.forEach((item, i) => {
     const short = excerptItem(item, room, language)
     items.push(short)
-    whole.push(short === item ? undefined : { ...list, start: list.ordered ? start + i : undefined, children: [item], data: { order: list.data?.order } })
+    whole.push(
+      short === item
+        ? undefined
+        : { ...list, start: list.ordered ? start + i : undefined, children: [item], data: { order: list.data?.order } },
+    )
     if (short !== item && item.children.length > 1)
       report.warn(item.position?.start.line ?? 1, 'list item shortened on its slide; the whole of it is in the notes')
   })
@@ -178,9 +222,20 @@ function excerptItem(item: ListItem, room: number, language: string): ListItem {
   if (!long && !tall)
     return item
   const short = (words: Paragraph, cap: number): Paragraph =>
-    flatten(words.children).length > cap ? shortParagraph(words, cap, language) : { ...words, data: { ...words.data, excerpt: true } }
+    flatten(words.children).length > cap
+      ? shortParagraph(words, cap, language)
+      : { ...words, data: { ...words.data, excerpt: true } }
   for (const cap of [KEY_SENTENCE_CAP, 120, 60, 20]) {
-    const candidate: ListItem = { ...item, data: { ...item.data, excerpt: true }, children: tall ? [short(head, cap)] : [short(head, cap), ...rest.map(child => ({ ...child, data: { ...child.data, excerpt: true } }) as typeof child)] }
+    const candidate: ListItem = {
+      ...item,
+      data: { ...item.data, excerpt: true },
+      children: tall
+        ? [short(head, cap)]
+        : [
+            short(head, cap),
+            ...rest.map(child => ({ ...child, data: { ...child.data, excerpt: true } }) as typeof child),
+          ],
+    }
     if (itemHeight(candidate, columns.full, body, 'normal') <= room)
       return candidate
   }

@@ -53,9 +53,9 @@ const RE_HELPER = /^(?:can|could|will|would|may|might|must|should)$/i
 const RE_PRONOUN = new RegExp(`^${anyOf(words.notInNames)}\\b`, 'i')
 
 /**
- * Gives the later slides of a section titles out of what they say, where they have a sentence for it; the heading then stands above it. What
- * a question or a note says of the section is said once. `isFirstLater`: the first of these goes on with a section too, and its author
- * gives it no title.
+ * Gives the later slides of a section titles out of what they say, where they have a sentence for it;
+ * the heading then stands above it. What a question or a note says of the section is said once. `isFirstLater`:
+ * the first of these goes on with a section too, and its author gives it no title.
  */
 export function withOwnTitles(slides: Slide[], language: string, isFirstLater = false): Slide[] {
   const made = slides.map((slide, i) => withoutEcho(titledAt(slide, i), language))
@@ -107,13 +107,24 @@ function withoutEcho(slide: Slide, language: string): Slide {
   const label = /^[^:–—]{3,80}?(?::|\s[–—])\s+/.exec(flat)?.[0]
   const [head, next] = sentencesOf(flat, language)
   const isName = label !== undefined && label.length < flat.trimEnd().length && echoes(label, slide.title)
-  const start = isName ? label.length : head && echoes(flat.slice(head.start, head.end), slide.title) ? next?.start ?? flat.length : 0
+  const start = isName
+    ? label.length
+    : head && echoes(flat.slice(head.start, head.end), slide.title)
+      ? (next?.start ?? flat.length)
+      : 0
   const isLeft = start < flat.length
   if (start === 0 || (!isLeft && others.length === 0 && slide.slots.length === 0))
     return slide
   const notes = first.data?.excerpt ? slide.notes : [...slide.notes, first]
-  const body = [...isLeft ? [paragraph(capitalised(slice(first.children, start, flat.length)), first, true)] : [], ...others]
-  const layout = body.length === 0 && slide.layout === 'picture-text' ? 'picture' : body.length === 0 && slide.layout === 'code-text' ? undefined : slide.layout
+  const body = [
+    ...(isLeft ? [paragraph(capitalised(slice(first.children, start, flat.length)), first, true)] : []),
+    ...others,
+  ]
+  const layout = body.length === 0 && slide.layout === 'picture-text'
+    ? 'picture'
+    : body.length === 0 && slide.layout === 'code-text'
+      ? undefined
+      : slide.layout
   return layout ? { ...slide, layout, body, notes } : slide
 }
 
@@ -126,8 +137,15 @@ function titled(slide: Slide, language: string): Slide | undefined {
   const section = [...slide.section, plainText(slide.title)]
   const [first] = slide.body
   // What some code is written in isn't what it's about.
-  if (first && isLabel(first) && slide.body.length + slide.slots.length > 1 && !nameOfLanguage(plainText(first)))
-    return { ...slide, title: withoutColon(first.children[0]), section, body: slide.body.slice(1), notes: [...slide.notes, first] }
+  if (first && isLabel(first) && slide.body.length + slide.slots.length > 1 && !nameOfLanguage(plainText(first))) {
+    return {
+      ...slide,
+      title: withoutColon(first.children[0]),
+      section,
+      body: slide.body.slice(1),
+      notes: [...slide.notes, first],
+    }
+  }
   const [picture] = slide.slots.flatMap(({ name, nodes }) => name === 'picture' ? nodes : [])
   // The words beside it may speak of another one.
   const shown = picture && titleOfFigure(picture)
@@ -138,7 +156,13 @@ function titled(slide: Slide, language: string): Slide | undefined {
   if (own)
     return { ...slide, title: own, section }
   const bullets = first?.type === 'list' && !first.position ? first : undefined
-  const words = slide.hasWordsBehind ? [] : first && isParagraph(first) ? [first] : bullets ? bullets.children.flatMap(({ children: [head] }) => head?.type === 'paragraph' ? [head] : []) : []
+  const words = slide.hasWordsBehind
+    ? []
+    : first && isParagraph(first)
+      ? [first]
+      : bullets
+        ? bullets.children.flatMap(({ children: [head] }) => (head?.type === 'paragraph' ? [head] : []))
+        : []
   // What its author wants on the slide stays there.
   for (const block of words.filter(block => block.data?.keys === undefined && !isTypedFormula(plainText(block)))) {
     const found = titleOf(block, language)
@@ -160,7 +184,11 @@ function titled(slide: Slide, language: string): Slide | undefined {
     // Nothing is left to stand beside the code.
     if (slide.layout === 'code-text' && body.length === 0)
       return { ...base, layout: 'code', body: slide.slots.flatMap(({ nodes }) => nodes), slots: [] }
-    const layout = slide.layout === 'picture-text' && body.length === 0 ? 'picture' : slide.layout === 'bullets' && body[0]?.type !== 'list' ? 'statement' : slide.layout
+    const layout = slide.layout === 'picture-text' && body.length === 0
+      ? 'picture'
+      : slide.layout === 'bullets' && body[0]?.type !== 'list'
+        ? 'statement'
+        : slide.layout
     return { ...base, layout, body: more ? [more] : body }
   }
   const [seen, said] = [titleOfFigures(slide), words.map(subjectOf).find(Boolean)]
@@ -172,17 +200,24 @@ function titled(slide: Slide, language: string): Slide | undefined {
 
 /** What is left of a list of sentences when one of them is the title: a list of one is a paragraph. */
 function withoutHead(list: List, head: Paragraph, rest: Paragraph | undefined): RootContent[] {
-  const children = list.children.flatMap(item => item.children[0] !== head ? [item] : rest ? [{ ...item, children: [rest] }] : [])
+  const children = list.children.flatMap(item =>
+    item.children[0] !== head ? [item] : rest ? [{ ...item, children: [rest] }] : [])
   return children.length > 1 ? [{ ...list, children }] : children.flatMap(item => item.children)
 }
 
 /** The first title that a figure gives; one of two sides can't speak for both. */
 function titleOfFigures({ layout, body, slots }: Slide): PhrasingContent[] | undefined {
-  return [...body, ...(layout === 'comparison' ? [] : slots.flatMap(({ nodes }) => nodes))].map(titleOfFigure).find(Boolean)
+  return [...body, ...(layout === 'comparison' ? [] : slots.flatMap(({ nodes }) => nodes))]
+    .map(titleOfFigure)
+    .find(Boolean)
 }
 
 export function titleOfFigure(figure: RootContent): PhrasingContent[] | undefined {
-  return figure.type === 'code' ? titleOfCode(figure) : isPicture(figure) ? titleOfPicture(figure.children[0]) : undefined
+  return figure.type === 'code'
+    ? titleOfCode(figure)
+    : isPicture(figure)
+      ? titleOfPicture(figure.children[0])
+      : undefined
 }
 
 /** What a long sentence speaks of: a name that is set apart near its beginning, else the words before its verb. */
@@ -194,16 +229,37 @@ export function subjectOf({ children }: Paragraph): PhrasingContent[] | undefine
   const before = flatten(children.slice(0, Math.max(at, 0))).replace(RE_OPENING, '')
   // A word that is only stressed names nothing: "if it *does* say so".
   const isStressed = name?.type === 'emphasis' && /^\p{Ll}+$/u.test(plainText(name)) && before.trim() !== ''
-  if (name && !isStressed && !RE_SUBORDINATE.test(before) && ['strong', 'emphasis', 'inlineCode', 'link'].includes(name.type) && before.length <= 24 && isName(plainText(name)))
+  if (
+    name
+    && !isStressed
+    && !RE_SUBORDINATE.test(before)
+    && ['strong', 'emphasis', 'inlineCode', 'link'].includes(name.type)
+    && before.length <= 24
+    && isName(plainText(name))
+  ) {
     return name.type === 'inlineCode' ? [name] : capitalised([text(plainText(name).replace(RE_ENDING, ''))])
+  }
   const flat = flatten(children)
   const opening = RE_OPENING.exec(flat)?.[0].length ?? 0
   const subject = RE_VERB.exec(flat.slice(opening))?.[1]?.trim()
   // "A bet that you will": the subject has a sentence of its own in it.
-  if (!subject || /^(?:the|an?)$/i.test(subject) || RE_CLAUSE_WITHIN.test(subject) || !isName(subject) || RE_PRONOUN.test(subject) || RE_HELPER.test(subject) || RE_SUBORDINATE.test(subject))
+  if (
+    !subject
+    || /^(?:the|an?)$/i.test(subject)
+    || RE_CLAUSE_WITHIN.test(subject)
+    || !isName(subject)
+    || RE_PRONOUN.test(subject)
+    || RE_HELPER.test(subject)
+    || RE_SUBORDINATE.test(subject)
+  ) {
     return undefined
+  }
   // Code and formulas in it stay what they are.
-  return capitalised(slice(children, opening + (/^(?:the|an?) /i.exec(subject)?.[0].length ?? 0), opening + subject.length).filter(({ type }) => type !== 'footnoteReference'))
+  return capitalised(
+    slice(children, opening + (/^(?:the|an?) /i.exec(subject)?.[0].length ?? 0), opening + subject.length).filter(
+      ({ type }) => type !== 'footnoteReference',
+    ),
+  )
 }
 
 /** Whether words name a thing and have no sentence of their own in them. */
@@ -212,7 +268,10 @@ export function isPlainName(words: string): boolean {
 }
 
 function isName(words: string): boolean {
-  return words.length >= 3 && words.length <= 60 && /^\p{L}/u.test(words) && !/\.(?:png|jpe?g|gif|svg|webp|avif)$|^(?:avatar|image|picture|logo|screenshot|photo)$/i.test(words)
+  return words.length >= 3
+    && words.length <= 60
+    && /^\p{L}/u.test(words)
+    && !/\.(?:png|jpe?g|gif|svg|webp|avif)$|^(?:avatar|image|picture|logo|screenshot|photo)$/i.test(words)
 }
 
 /** What a picture's words say, unless they are the name of its file. */
@@ -235,8 +294,17 @@ const RE_KIND = new RegExp(`^${anyOf(words.kinds)}$`, 'i')
 function titleOf(given: Paragraph, language: string): { title: PhrasingContent[], rest?: Paragraph } | undefined {
   const [bold, after, ...others] = given.children
   const name = bold?.type === 'strong' ? withoutColon(bold) : []
-  const isNamed = name.length > 0 && flatten(name).length <= MAX_TITLE && (after?.type === 'break' || (after?.type === 'text' && (/^\s*[:：]/.test(after.value) || /[:：.]\s*$/.test(flatten([bold!])))))
-  const rest = isNamed ? paragraph([...after!.type === 'text' ? [text(after!.value.replace(/^[\s:：]+/, ''))] : [], ...others], given, true) : given
+  const isNamed = name.length > 0
+    && flatten(name).length <= MAX_TITLE
+    && (after?.type === 'break'
+      || (after?.type === 'text' && (/^\s*[:：]/.test(after.value) || /[:：.]\s*$/.test(flatten([bold!])))))
+  const rest = isNamed
+    ? paragraph(
+        [...(after!.type === 'text' ? [text(after!.value.replace(/^[\s:：]+/, ''))] : []), ...others],
+        given,
+        true,
+      )
+    : given
   const isKind = RE_KIND.test(plainText(name))
   if (isNamed && !isKind && plainText(rest) !== '')
     return { title: name, rest: { ...rest, children: capitalised(rest.children) } }
@@ -246,12 +314,21 @@ function titleOf(given: Paragraph, language: string): { title: PhrasingContent[]
   const flat = flatten(block.children)
   const [head, next] = sentencesOf(flat, language)
   // What begins with a small letter goes on with the sentence before a formula or a piece of code.
-  const found = head && !goesOn(slice(block.children, head.start, head.end)) ? rangeOfTitle(flat.slice(head.start, head.end)) : undefined
+  const found = head && !goesOn(slice(block.children, head.start, head.end))
+    ? rangeOfTitle(flat.slice(head.start, head.end))
+    : undefined
   if (!head || !found)
     return undefined
-  const title = capitalised(slice(block.children, head.start + found.start, head.start + found.end).filter(({ type }) => type !== 'footnoteReference' && type !== 'break'))
+  const title = capitalised(
+    slice(block.children, head.start + found.start, head.start + found.end).filter(
+      ({ type }) => type !== 'footnoteReference' && type !== 'break',
+    ),
+  )
   const [only, ...more] = title
-  return { title: more.length === 0 && (only?.type === 'emphasis' || only?.type === 'strong') ? only.children : title, rest: next && paragraph(slice(block.children, next.start, flat.length), block, true) }
+  return {
+    title: more.length === 0 && (only?.type === 'emphasis' || only?.type === 'strong') ? only.children : title,
+    rest: next && paragraph(slice(block.children, next.start, flat.length), block, true),
+  }
 }
 
 /** Whether words go on with a sentence: they begin with a small letter. The name of a command is none. */
@@ -263,17 +340,26 @@ function goesOn([first]: PhrasingContent[]): boolean {
 export function mainClause(children: PhrasingContent[]): PhrasingContent[] | undefined {
   const flat = flatten(children)
   const found = goesOn(children) ? undefined : rangeOfTitle(flat)
-  return found && capitalised(slice(children, found.start, found.end).filter(({ type }) => type !== 'footnoteReference' && type !== 'break'))
+  return found
+    && capitalised(
+      slice(children, found.start, found.end).filter(({ type }) => type !== 'footnoteReference' && type !== 'break'),
+    )
 }
 
 /** Characters of words; one of Chinese or Japanese says as much as two letters. */
 function extentOf(words: string): number {
-  return words.length + (words.match(/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/gu)?.length ?? 0)
+  return words.length
+    + (words.match(/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/gu)?.length ?? 0)
 }
 
 /** Whether each bracket that words open or close has its other half in them. */
 function isClosed(words: string): boolean {
-  return [['(', ')'], ['[', ']'], ['«', '»'], ['“', '”']].every(([open, close]) => words.split(open!).length === words.split(close!).length)
+  return [
+    ['(', ')'],
+    ['[', ']'],
+    ['«', '»'],
+    ['“', '”'],
+  ].every(([open, close]) => words.split(open!).length === words.split(close!).length)
 }
 
 /** The part of a sentence that is its title: the whole, but for how it opens and ends, else its main clause. */
@@ -282,7 +368,14 @@ function rangeOfTitle(sentence: string): { start: number, end: number } | undefi
     return undefined
   const opening = Math.max(jointOf(sentence), RE_OPENING.exec(sentence)?.[0].length ?? 0)
   const end = sentence.replace(RE_ENDING, '').length
-  const isGood = ({ start, end }: { start: number, end: number }) => !RE_JOINS.test(sentence.slice(start, end)) && !RE_SHOWS.test(sentence.slice(start, end)) && extentOf(sentence.slice(start, end)) <= MAX_TITLE && extentOf(sentence.slice(start, end)) >= MIN_TITLE && /^[\p{L}\p{N}“"«¿¡]/u.test(sentence.slice(start, end)) && isClosed(sentence.slice(start, end)) && !RE_DANGLING.test(sentence.slice(start, end))
+  const isGood = ({ start, end }: { start: number, end: number }) =>
+    !RE_JOINS.test(sentence.slice(start, end))
+    && !RE_SHOWS.test(sentence.slice(start, end))
+    && extentOf(sentence.slice(start, end)) <= MAX_TITLE
+    && extentOf(sentence.slice(start, end)) >= MIN_TITLE
+    && /^[\p{L}\p{N}“"«¿¡]/u.test(sentence.slice(start, end))
+    && isClosed(sentence.slice(start, end))
+    && !RE_DANGLING.test(sentence.slice(start, end))
   const whole = { start: opening, end }
   if (isGood(whole))
     return opening === 0 && leadsOn(sentence.replace(/:$/, '')) ? undefined : whole
@@ -292,17 +385,26 @@ function rangeOfTitle(sentence: string): { start: number, end: number } | undefi
     clauses.push({ start: from, end: index })
     from = index + mark.length
   }
-  return clauses.find(clause => isGood(clause) && extentOf(sentence.slice(clause.start, clause.end)) >= MIN_CLAUSE && !RE_SUBORDINATE.test(sentence.slice(clause.start, clause.end)))
+  return clauses.find(
+    clause =>
+      isGood(clause)
+      && extentOf(sentence.slice(clause.start, clause.end)) >= MIN_CLAUSE
+      && !RE_SUBORDINATE.test(sentence.slice(clause.start, clause.end)),
+  )
 }
 
 /** Another sentence of the paragraph whose only one on the slide has become the title. */
 function another(block: Paragraph, { notes }: Slide, language: string): Paragraph | undefined {
-  const whole = notes.find((note): note is Paragraph => isParagraph(note) && note.data?.order === block.data?.order && !note.data?.excerpt)
+  const whole = notes.find(
+    (note): note is Paragraph => isParagraph(note) && note.data?.order === block.data?.order && !note.data?.excerpt,
+  )
   if (!whole)
     return undefined
   const shown = flatten(block.children).trim()
   const flat = flatten(whole.children)
-  const others = sentencesOf(flat, language).filter(({ start, end }) => flat.slice(start, end) !== shown && !leadsOn(flat.slice(start, end)))
+  const others = sentencesOf(flat, language).filter(
+    ({ start, end }) => flat.slice(start, end) !== shown && !leadsOn(flat.slice(start, end)),
+  )
   const after = others.find(({ start }) => start > flat.indexOf(shown)) ?? others[0]
   return after && paragraph(keySentence(slice(whole.children, after.start, after.end), language), block, true)
 }

@@ -19,7 +19,11 @@ export function inFormulas(children: PhrasingContent[]): PhrasingContent[] {
     const signs = child.type === 'inlineMath' && next?.type === 'text' ? RE_AFTER.exec(next.value)?.[0] : undefined
     if (child.type !== 'inlineMath' || next?.type !== 'text' || !signs || child.value.includes('%'))
       return
-    out[i] = { ...child, value: `${child.value}\\text{${signs}}`, data: { ...child.data, words: `${child.data.words}${signs}` } }
+    out[i] = {
+      ...child,
+      value: `${child.value}\\text{${signs}}`,
+      data: { ...child.data, words: `${child.data.words}${signs}` },
+    }
     out[i + 1] = { ...next, value: next.value.slice(signs.length) }
   })
   return joinTexts(out)

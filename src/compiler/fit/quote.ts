@@ -10,7 +10,10 @@ import { asPoster, posterSize } from './poster.ts'
 import { roomOf } from './title.ts'
 import { condense, SPARE, withSize } from './words.ts'
 
-/** How a paragraph begins that says whose words these are. The layout looks for the same (src/components/reader/quotation.ts). */
+/**
+ * How a paragraph begins that says whose words these are.
+ * The layout looks for the same (src/components/reader/quotation.ts).
+ */
 export const RE_BY = /^\s*(?:[—–―]|--?)\s*(?=\p{L})/u
 
 /** Fits a quote: the smaller type, then its key sentences with the whole in the notes. */
@@ -33,7 +36,11 @@ export function fitQuote(slide: Slide, context: FitContext): Slide[] {
   const { shown } = condense(quote.children, context.language, blocks =>
     lead.height + blocksHeight(blocks, width, quoteType, 'normal') <= room)
   context.report.warn(slide.source.first, 'quote shortened on its slide; the whole of it is in the notes')
-  const short: Blockquote = { ...quote, children: shown as Blockquote['children'], data: { ...quote.data, excerpt: true } }
+  const short: Blockquote = {
+    ...quote,
+    children: shown as Blockquote['children'],
+    data: { ...quote.data, excerpt: true },
+  }
   return [{ ...slide, body: [...lead.shown, short], notes: inOrder([...notes, quote]) }]
 }
 

@@ -24,7 +24,10 @@ const sizes: readonly Size[] = ['large', 'medium', 'normal', 'small']
 export function stacked(slide: Slide, from: Size = 'large'): Slide | undefined {
   const room = roomOf(slide)
   const tried = sizes.slice(sizes.indexOf(from))
-  for (const [size, breaks] of [...tried.map(size => [size, false] as const), ...tried.slice(-2).map(size => [size, true] as const)]) {
+  for (const [size, breaks] of [
+    ...tried.map(size => [size, false] as const),
+    ...tried.slice(-2).map(size => [size, true] as const),
+  ]) {
     const width = columns.full / px(body, size)
     const blocks = breaks ? slide.body.map(block => inLines(block, width)) : slide.body
     const scale = scaleOf(blocks, width)
@@ -35,7 +38,10 @@ export function stacked(slide: Slide, from: Size = 'large'): Slide | undefined {
   return undefined
 }
 
-/** Fits blocks one below the other: the smaller type, then on several slides, then shorter words with the whole in the notes. No figure is left out. */
+/**
+ * Fits blocks one below the other:
+ * the smaller type, then on several slides, then shorter words with the whole in the notes. No figure is left out.
+ */
 export function fitStack(slide: Slide, context: FitContext): Slide[] {
   if (slide.body.length === 1 && isParagraph(slide.body[0]!))
     return fitWords({ ...slide, layout: 'statement' }, context)
@@ -55,17 +61,26 @@ export function fitStack(slide: Slide, context: FitContext): Slide[] {
   const isFormula = ({ type }: RootContent) => type === 'math'
   const formulas = slide.body.filter(isFormula)
   const room = roomOf(slide)
-  const { shown, moved } = condense(slide.body.filter(block => !isFormula(block)).map(block => inLines(block, width)), context.language, some =>
-    blocksHeight(some, columns.full, body, 'small') <= (formulas.length > 0 ? room * MOST_WORDS : room))
+  const { shown, moved } = condense(
+    slide.body.filter(block => !isFormula(block)).map(block => inLines(block, width)),
+    context.language,
+    some => blocksHeight(some, columns.full, body, 'small') <= (formulas.length > 0 ? room * MOST_WORDS : room),
+  )
   if (moved.length > 0)
     context.report.warn(slide.source.first, 'text shortened on its slide; the whole of it is in the notes')
   const blocks = inOrder([...formulas, ...shown])
   const left = room - blocksHeight(shown, columns.full, body, 'small') - gaps.block * formulas.length
-  const scale = Math.min(scaleOf(blocks, width), formulas.length > 0 ? left / blocksHeight(formulas, columns.full, body, 'small') : 1)
+  const scale = Math.min(
+    scaleOf(blocks, width),
+    formulas.length > 0 ? left / blocksHeight(formulas, columns.full, body, 'small') : 1,
+  )
   return [withSize(scaled({ ...slide, body: blocks, notes: inOrder([...slide.notes, ...moved]) }, scale), 'small')]
 }
 
-/** Where blocks that are too many for a slide are parted: as much as fits stands on the first one, and words stay with the figure that they lead to. */
+/**
+ * Where blocks that are too many for a slide are parted:
+ * as much as fits stands on the first one, and words stay with the figure that they lead to.
+ */
 function endOfFirst(slide: Slide): number {
   const ends = slide.body.flatMap((block, i) => i > 0 && !leadsTo(slide.body[i - 1]!, block) ? [i] : [])
   return ends.findLast(end => stacked({ ...slide, body: slide.body.slice(0, end) })) ?? ends[0] ?? 0
@@ -85,7 +100,10 @@ function scaled(slide: Slide, scale: number): Slide {
   return scale < 1 ? { ...slide, props: { ...slide.props, formulaScale: Math.floor(scale * 100) / 100 } } : slide
 }
 
-/** A formula that is much too wide becomes running text, which KaTeX breaks after its relations; a matrix stays as it is. */
+/**
+ * A formula that is much too wide becomes running text, which KaTeX breaks after its relations;
+ * a matrix stays as it is.
+ */
 function inLines(block: RootContent, width: number): RootContent {
   if (block.type !== 'math' || block.data.width * LEAST_SCALE <= width || /\\begin\{|\\\\/.test(block.value))
     return block

@@ -64,7 +64,8 @@ function widthOf(table: Table): number {
 function dealColumns(table: Table): Table[] {
   const width = widthOf(table)
   const mins = columnExtents(table, 'small').map(({ min }) => Math.min(min, columns.full / 3))
-  const fits = (from: number, to: number) => to - from < MAX_COLUMNS && mins[0]! + sum(mins.slice(from + 1, to + 1)) <= columns.full
+  const fits = (from: number, to: number) =>
+    to - from < MAX_COLUMNS && mins[0]! + sum(mins.slice(from + 1, to + 1)) <= columns.full
   if (width === 1 || fits(0, width - 1))
     return [table]
   return balanced(width - 1, fits).map(([from, to], i) => pickColumns(table, [0, ...range(from + 1, to + 1)], i > 0))
@@ -110,5 +111,11 @@ function fitRows(table: Table, room: number): { tables: Table[], shortened: bool
 
 function capCells(table: Table, cap: number): Table {
   const cutWords = (children: PhrasingContent[]) => flatten(children).length > cap ? shorten(children, cap) : children
-  return { ...table, children: table.children.map(row => ({ ...row, children: row.children.map(cell => ({ ...cell, children: cutWords(cell.children) })) })) }
+  return {
+    ...table,
+    children: table.children.map(row => ({
+      ...row,
+      children: row.children.map(cell => ({ ...cell, children: cutWords(cell.children) })),
+    })),
+  }
 }

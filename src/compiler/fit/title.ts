@@ -50,5 +50,7 @@ export function titleLines(slide: Slide): number {
 /** Height in px that a slide's body has under its title; a formula makes the title's lines higher. */
 export function roomOf(slide: Slide): number {
   const lines = linesOf(slide)
-  return bodyHeight(lines) - wordsHeight(slide.title, Infinity, title.size, title.lineHeight) + title.size * title.lineHeight
+  return (
+    bodyHeight(lines) - wordsHeight(slide.title, Infinity, title.size, title.lineHeight) + title.size * title.lineHeight
+  )
 }

@@ -30,14 +30,24 @@ export const SPARE = 24
 function boxOf(slide: Slide): Box {
   const height = roomOf(slide)
   switch (slide.layout) {
-    case 'cover': return { width: 640, height: 552 - 40 - 116 - 20 - titleLines(slide) * 60 * 1.02, type: display }
-    case 'section': return { width: 720, height: 552 - 258 - 60 - titleLines(slide) * 52 * 1.06, type: display }
-    case 'end': return { width: 640, height: 120, type: display }
-    case 'statement': return { width: columns.full - 28, height, type: statement }
-    case 'picture': return { width: columns.full, height: 52, type: captionType }
-    case 'name': return isAlone(slide) ? { width: columns.full - 28, height, type: statement } : { width: slide.slots.length > 0 ? columns.text : columns.full, height, type: body }
-    case 'code-text': return { width: columns.besideCode, height, type: body }
-    default: return { width: columns.text, height, type: body }
+    case 'cover':
+      return { width: 640, height: 552 - 40 - 116 - 20 - titleLines(slide) * 60 * 1.02, type: display }
+    case 'section':
+      return { width: 720, height: 552 - 258 - 60 - titleLines(slide) * 52 * 1.06, type: display }
+    case 'end':
+      return { width: 640, height: 120, type: display }
+    case 'statement':
+      return { width: columns.full - 28, height, type: statement }
+    case 'picture':
+      return { width: columns.full, height: 52, type: captionType }
+    case 'name':
+      return isAlone(slide)
+        ? { width: columns.full - 28, height, type: statement }
+        : { width: slide.slots.length > 0 ? columns.text : columns.full, height, type: body }
+    case 'code-text':
+      return { width: columns.besideCode, height, type: body }
+    default:
+      return { width: columns.text, height, type: body }
   }
 }
 
@@ -48,15 +58,26 @@ function isAlone({ layout, slots, body, plan }: Slide): boolean {
 
 /** Fits a slide whose text is words alone: the smaller type, then shorter excerpts with the rest in the notes. */
 export function fitWords(given: Slide, context: FitContext): Slide[] {
-  return fitWordsAlone(isAlone(given) ? { ...given, props: { ...given.props, alone: true } } : given, context).map(panelled).map(enlarged)
+  return fitWordsAlone(isAlone(given) ? { ...given, props: { ...given.props, alone: true } } : given, context)
+    .map(panelled)
+    .map(enlarged)
 }
 
 function fitWordsAlone(slide: Slide, context: FitContext): Slide[] {
   const box = boxOf(slide)
   for (const size of ['large', 'normal', 'small'] as const) {
     const spare = size === 'large' ? SPARE : 0
-    if ((size !== 'large' || GROWS.has(slide.layout) || (slide.layout === 'name' && slide.slots.length === 0)) && blocksHeight(slide.body, box.width, box.type, size) + spare <= box.height)
-      return [asPoster(withSize(slide, size), size === 'large' && box.type === statement ? posterSize(slide.body, box.width, box.height) : undefined)]
+    if (
+      (size !== 'large' || GROWS.has(slide.layout) || (slide.layout === 'name' && slide.slots.length === 0))
+      && blocksHeight(slide.body, box.width, box.type, size) + spare <= box.height
+    ) {
+      return [
+        asPoster(
+          withSize(slide, size),
+          size === 'large' && box.type === statement ? posterSize(slide.body, box.width, box.height) : undefined,
+        ),
+      ]
+    }
   }
   const { shown, moved } = condense(slide.body, context.language, blocks =>
     blocksHeight(blocks, box.width, box.type, 'normal') <= box.height)
@@ -72,13 +93,22 @@ const WIDEST_PANEL = 1.35
 function panelled(slide: Slide): Slide {
   const figure = slide.slots[0]?.nodes[0]
   const { width = 0, height = 0, drawing } = figure && isPicture(figure) ? figure.children[0].data ?? {} : {}
-  if (slide.layout !== 'picture-text' || drawing || !width || width / height > WIDEST_PANEL || !slide.body.every(isParagraph))
+  if (
+    slide.layout !== 'picture-text'
+    || drawing
+    || !width
+    || width / height > WIDEST_PANEL
+    || !slide.body.every(isParagraph)
+  ) {
     return slide
+  }
   for (const size of ['medium', 'normal'] as const) {
     const words = panel.gap + blocksHeight(slide.body, panel.text, body, size)
     const title = panel.titles.find((px) => {
       const runs = runsOf(slide.title, px, weights.title)
-      return extentOf(runs).min <= panel.text && countLines(runs, panel.text) * px * panel.lineHeight + words <= panel.height
+      return (
+        extentOf(runs).min <= panel.text && countLines(runs, panel.text) * px * panel.lineHeight + words <= panel.height
+      )
     })
     if (title)
       return withSize({ ...slide, props: { ...slide.props, panel: title } }, size)
@@ -90,10 +120,21 @@ function panelled(slide: Slide): Slide {
 function enlarged(slide: Slide): Slide {
   const figure = slide.slots[0]?.nodes[0]
   const { width = 0, height = 0, drawing } = figure && isPicture(figure) ? figure.children[0].data ?? {} : {}
-  if (!width || !height || drawing || !['picture', 'picture-text'].includes(slide.layout) || (figure && isPicture(figure) && /\.svg$/i.test(figure.children[0].url)))
+  if (
+    !width
+    || !height
+    || drawing
+    || !['picture', 'picture-text'].includes(slide.layout)
+    || (figure && isPicture(figure) && /\.svg$/i.test(figure.children[0].url))
+  ) {
     return slide
-  const words = slide.layout === 'picture' && slide.body.length > 0 ? blocksHeight(slide.body, columns.full, captionType, 'normal') + captionGap : 0
-  const room = slide.props.panel ? panel.picture : { width: slide.layout === 'picture' ? columns.full : columns.picture, height: roomOf(slide) - words }
+  }
+  const words = slide.layout === 'picture' && slide.body.length > 0
+    ? blocksHeight(slide.body, columns.full, captionType, 'normal') + captionGap
+    : 0
+  const room = slide.props.panel
+    ? panel.picture
+    : { width: slide.layout === 'picture' ? columns.full : columns.picture, height: roomOf(slide) - words }
   const scale = Math.min(room.width / width, room.height / height, MOST_ENLARGED)
   return scale > 1 ? { ...slide, props: { ...slide.props, pictureWidth: Math.floor(width * scale) } } : slide
 }
@@ -105,8 +146,14 @@ export function withSize(slide: Slide, size: Size): Slide {
 
 const CAPS = [160, 120, 80, 40]
 
-/** Shortens blocks until they fit: the last ones first, each whole in `moved`; what can't be shortened leaves the slide. */
-export function condense(blocks: RootContent[], language: string, fits: (blocks: RootContent[]) => boolean): { shown: RootContent[], moved: RootContent[] } {
+/**
+ * Shortens blocks until they fit: the last ones first, each whole in `moved`; what can't be shortened leaves the slide.
+ */
+export function condense(
+  blocks: RootContent[],
+  language: string,
+  fits: (blocks: RootContent[]) => boolean,
+): { shown: RootContent[], moved: RootContent[] } {
   let shown = [...blocks]
   const moved: RootContent[] = []
   const move = (block: RootContent) => {

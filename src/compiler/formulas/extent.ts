@@ -13,7 +13,9 @@ interface Box {
 }
 
 /** KaTeX's own function, which its types leave out: the boxes before they are HTML. */
-const { __renderToHTMLTree: boxesOf } = katex as unknown as { __renderToHTMLTree: (tex: string, options: object) => Box }
+const { __renderToHTMLTree: boxesOf } = katex as unknown as {
+  __renderToHTMLTree: (tex: string, options: object) => Box
+}
 
 /** KaTeX sets formulas a little larger than the text around them. */
 const SCALE = 1.21
@@ -37,7 +39,8 @@ function widthOf({ classes = [], children = [], style = {}, width, text }: Box):
 }
 
 function factorOf(classes: string[]): number {
-  const size = (prefix: string) => Number(classes.find(name => new RegExp(`^${prefix}size\\d+$`).test(name))?.replace(/\D+/, ''))
+  const size = (prefix: string) =>
+    Number(classes.find(name => new RegExp(`^${prefix}size\\d+$`).test(name))?.replace(/\D+/, ''))
   const [from, to] = [size('reset-'), size('')]
   return from && to ? SIZES[to - 1]! / SIZES[from - 1]! : 1
 }

@@ -33,18 +33,31 @@ const delimiters: Delimiter[] = [
   { opens: /\$`/y, end: rest => closedBy(rest, /`\$/, MAX_INLINE), isDisplay: false },
   { opens: /\$(?=[^\s$])/y, end: endOfDollars, isDisplay: false },
   // With spaces within, as KaTeX's own examples have it, it must look like one: "$ 5 or $ 10" doesn't.
-  { opens: /\$(?=[ \t]\S)/y, end: rest => ifTex(closedBy(rest, /[ \t]\$(?![\p{L}\p{N}$])/u, MAX_INLINE)), isDisplay: false },
+  {
+    opens: /\$(?=[ \t]\S)/y,
+    end: rest => ifTex(closedBy(rest, /[ \t]\$(?![\p{L}\p{N}$])/u, MAX_INLINE)),
+    isDisplay: false,
+  },
   { opens: /\\\\\[/y, end: rest => closedBy(rest, /\\\\\]/, 20_000), isDisplay: true },
   // Nobody escapes a bracket that stands alone on its line.
-  { opens: /\\\[(?=[ \t]*\n)/y, end: rest => closedBy(rest, /\n[ \t>]*\\\](?=[ \t.,;]*(?:\n|$))/, 20_000), isDisplay: true },
+  {
+    opens: /\\\[(?=[ \t]*\n)/y,
+    end: rest => closedBy(rest, /\n[ \t>]*\\\](?=[ \t.,;]*(?:\n|$))/, 20_000),
+    isDisplay: true,
+  },
   { opens: /\\\[/y, end: rest => ifTex(closedBy(rest, /(?<!\\)\\\]/, 20_000)), isDisplay: true },
   { opens: /\\\\\(/y, end: rest => closedBy(rest, /\\\\\)/, MAX_INLINE), isDisplay: false },
   { opens: /\\\(/y, end: rest => ifTex(closedBy(rest, /(?<!\\)\\\)/, MAX_INLINE)), isDisplay: false },
-  { opens: /\\begin\{(?:equation|align|alignat|gather|eqnarray|multline|displaymath|flalign)\*?\}/y, end: endOfEnvironment, isDisplay: true },
+  {
+    opens: /\\begin\{(?:equation|align|alignat|gather|eqnarray|multline|displaymath|flalign)\*?\}/y,
+    end: endOfEnvironment,
+    isDisplay: true,
+  },
 ]
 
 /**
- * Finds the formulas of a text before Markdown can read their `_`, `*` and `|`, and hides them from it. Prices in dollars are none.
+ * Finds the formulas of a text before Markdown can read their `_`, `*` and `|`, and hides them from it.
+ * Prices in dollars are none.
  * @param text Markdown
  * @param codeAt the end of the code that a place lies in, if it does: nothing in code is a formula
  * @param first the number of the first formula
@@ -85,13 +98,18 @@ function formulaAt(text: string, at: number): FoundFormula | undefined {
   for (const { opens, end, isDisplay } of delimiters) {
     opens.lastIndex = at
     const opening = opens.exec(text)?.[0]
-    const found = opening === undefined ? undefined : end(text.slice(at + opening.length, at + opening.length + 20_100), opening)
+    const found
+      = opening === undefined ? undefined : end(text.slice(at + opening.length, at + opening.length + 20_100), opening)
     if (opening === undefined || !found || (opening === '$' && /[\p{L}\p{N}]/u.test(text[at - 1] ?? '')))
       continue
     const source = text.slice(at, at + opening.length + found.length)
     // In a quote each line has a mark of its own.
     const isQuoted = /(?:^|\n)[ \t]*>[^\n]*$/.test(text.slice(Math.max(0, at - 200), at))
-    return { tex: isQuoted ? found.tex.replace(/\n[ \t]*>/g, '\n') : found.tex, isDisplay: isDisplay === 'alone' ? isAlone(text, at, source) : isDisplay, source }
+    return {
+      tex: isQuoted ? found.tex.replace(/\n[ \t]*>/g, '\n') : found.tex,
+      isDisplay: isDisplay === 'alone' ? isAlone(text, at, source) : isDisplay,
+      source,
+    }
   }
   return undefined
 }
@@ -106,7 +124,9 @@ function isAlone(text: string, at: number, source: string): boolean {
 function closedBy(rest: string, closing: RegExp, most: number): { tex: string, length: number } | undefined {
   const match = closing.exec(rest)
   const tex = match ? rest.slice(0, match.index) : ''
-  return match && match.index <= most && tex.trim() !== '' && (most > MAX_INLINE || !RE_BLANK.test(tex)) ? { tex, length: match.index + match[0].length } : undefined
+  return match && match.index <= most && tex.trim() !== '' && (most > MAX_INLINE || !RE_BLANK.test(tex))
+    ? { tex, length: match.index + match[0].length }
+    : undefined
 }
 
 /** Pandoc's rule: no white space within either dollar, no digit after the last; and no prose between two prices. */
@@ -126,7 +146,9 @@ function endOfDollars(rest: string): { tex: string, length: number } | undefined
 
 /** "5 million (or 6": an amount, and words after it. */
 function isPrice(tex: string): boolean {
-  return /^\d/.test(tex) && /\s\p{L}{2,}|\d[km]?[,.;)]?\s[(–—-]?\s?\p{L}{2,}/iu.test(withoutCommands(tex)) && !/[\\^=]/.test(tex)
+  return /^\d/.test(tex)
+    && /\s\p{L}{2,}|\d[km]?[,.;)]?\s[(–—-]?\s?\p{L}{2,}/iu.test(withoutCommands(tex))
+    && !/[\\^=]/.test(tex)
 }
 
 /** Two or more words that are no commands, nor the text within one. */
@@ -135,7 +157,9 @@ function isProse(tex: string): boolean {
 }
 
 function withoutCommands(tex: string): string {
-  return tex.replace(/\\(?:text|mathrm|operatorname|textbf|textit|mbox|rm|mathit)\w*\*?\s*\{[^{}]*\}/g, ' + ').replace(/\\[a-z]+/gi, ' + ')
+  return tex
+    .replace(/\\(?:text|mathrm|operatorname|textbf|textit|mbox|rm|mathit)\w*\*?\s*\{[^{}]*\}/g, ' + ')
+    .replace(/\\[a-z]+/gi, ' + ')
 }
 
 /** "n", "2k", "f(x)", "a, b": letters that stand for something. */
@@ -145,7 +169,11 @@ function isVariable(tex: string): boolean {
 
 /** Escaped brackets are Markdown for brackets, unless what they hold is more than words. */
 function ifTex(found: { tex: string, length: number } | undefined): { tex: string, length: number } | undefined {
-  return found && (/\\[a-z]|[\^=<>]|_\w|_\{/i.test(found.tex) || isVariable(found.tex) || /^ \w+ $/.test(found.tex)) && !isProse(found.tex) ? found : undefined
+  return found
+    && (/\\[a-z]|[\^=<>]|_\w|_\{/i.test(found.tex) || isVariable(found.tex) || /^ \w+ $/.test(found.tex))
+    && !isProse(found.tex)
+    ? found
+    : undefined
 }
 
 function endOfEnvironment(rest: string, opening: string): { tex: string, length: number } | undefined {

@@ -21,7 +21,8 @@ declare module 'mdast' {
 const RE_SIGN = new RegExp(`${OPEN}(\\d+)${CLOSE}(?:\\s*${FILLER})*`, 'g')
 
 /**
- * Puts the formulas that were hidden from Markdown back into its tree: as KaTeX will set them or, where it can't, as code, with a warning.
+ * Puts the formulas that were hidden from Markdown back into its tree:
+ * as KaTeX will set them or, where it can't, as code, with a warning.
  */
 export function settleFormulas(article: Article): Article {
   const { formulas } = article
@@ -34,8 +35,16 @@ export function settleFormulas(article: Article): Article {
     if (formula.tex.trim() === '')
       return []
     const set = setFormula(formula, macros)
-    if (set)
-      return [{ type: 'inlineMath', value: set.tex, data: { ...set, isDisplay: formula.isDisplay }, position: node.position } as InlineMath]
+    if (set) {
+      return [
+        {
+          type: 'inlineMath',
+          value: set.tex,
+          data: { ...set, isDisplay: formula.isDisplay },
+          position: node.position,
+        } as InlineMath,
+      ]
+    }
     if (!/\\[a-z]/i.test(formula.tex))
       return wordsOf(formula.source)
     article.report.warn(lineOf(node, article), `KaTeX can't set the formula ${brief(formula.tex)}: it is shown as code`)
@@ -81,8 +90,10 @@ function withoutTags<T extends Nodes>(node: T): T {
 
 /** Code, addresses and alternative texts hold no formulas: there the article's own text comes back. */
 function restore(node: Nodes, formulas: FoundFormula[], macros: Macros): Nodes {
-  const back = <T>(value: T): T => typeof value === 'string' ? value.replace(RE_SIGN, (_, i) => formulas[Number(i)]!.source) as T : value
-  const said = (value: string | null | undefined) => value?.replace(RE_SIGN, (_, i) => setFormula(formulas[Number(i)]!, macros)?.words ?? formulas[Number(i)]!.source)
+  const back = <T>(value: T): T =>
+    typeof value === 'string' ? (value.replace(RE_SIGN, (_, i) => formulas[Number(i)]!.source) as T) : value
+  const said = (value: string | null | undefined) =>
+    value?.replace(RE_SIGN, (_, i) => setFormula(formulas[Number(i)]!, macros)?.words ?? formulas[Number(i)]!.source)
   if (node.type === 'image')
     return { ...node, url: back(node.url), alt: said(node.alt), title: said(node.title) }
   if (node.type === 'link')

@@ -67,7 +67,10 @@ export function takeMacros(tex: string, macros: Macros): string {
     if (match.index < from || end === undefined)
       continue
     const count = Number(/\[(\d)\]|#(\d)$/.exec(match[0].trimEnd())?.slice(1).find(Boolean) ?? 0)
-    macros.set(name, definitionOf(name, match[3] ? `{\\operatorname${tex.slice(start, end)}}` : tex.slice(start, end), count))
+    macros.set(
+      name,
+      definitionOf(name, match[3] ? `{\\operatorname${tex.slice(start, end)}}` : tex.slice(start, end), count),
+    )
     out += tex.slice(from, match.index)
     from = end
   }
@@ -98,7 +101,10 @@ export function setFormula({ tex, isDisplay, source }: FoundFormula, macros: Mac
   // Between doubled backslashes the article is written for a Markdown that takes one of each pair away.
   const unescaped = plain.replace(/\\([\\`*_{}[\]()#+.!|&<>~-])/g, '$1')
   const variants = /^\\\\[([]/.test(source) ? [unescaped, plain] : [plain, unescaped]
-  for (const variant of variants.flatMap(text => [text, text.replace(RE_NUMBERED, (_, side, name) => `\\${side}{${name}ed}`)])) {
+  for (const variant of variants.flatMap(text => [
+    text,
+    text.replace(RE_NUMBERED, (_, side, name) => `\\${side}{${name}ed}`),
+  ])) {
     const set = setWithNames(variant, isDisplay, macros)
     if (set)
       return set
@@ -123,7 +129,10 @@ function setWithNames(tex: string, isDisplay: boolean, macros: Macros): SetFormu
 function meaningOf(command: string): [meaning: string, parameters: number] {
   const customary = CUSTOMARY[command]
   const [, bold] = /^\\(?:bf|vec|mb|bm)([a-z])$/i.exec(command) ?? []
-  return [customary ? `{${customary}}` : bold ? `{\\mathbf{${bold}}}` : `{\\operatorname{${command.slice(1)}}}`, customary?.includes('#1') ? 1 : 0]
+  return [
+    customary ? `{${customary}}` : bold ? `{\\mathbf{${bold}}}` : `{\\operatorname{${command.slice(1)}}}`,
+    customary?.includes('#1') ? 1 : 0,
+  ]
 }
 
 function definitionsFor(tex: string, macros: Macros): string {
@@ -147,10 +156,18 @@ function typeset(tex: string, displayMode: boolean): SetFormula | { unknown?: st
   if (!known.has(key)) {
     try {
       const markup = katex.renderToString(tex, { displayMode, strict: false, output: 'mathml' })
-      known.set(key, { tex, words: wordsOf(raw({ type: 'root', children: [{ type: 'raw', value: markup }] } as unknown as Nodes)).replace(/\s+/g, ' ').trim(), ...extentOfFormula(tex, displayMode) })
+      known.set(key, {
+        tex,
+        words: wordsOf(raw({ type: 'root', children: [{ type: 'raw', value: markup }] } as unknown as Nodes))
+          .replace(/\s+/g, ' ')
+          .trim(),
+        ...extentOfFormula(tex, displayMode),
+      })
     }
     catch (error) {
-      known.set(key, { unknown: /^Undefined control sequence: (\\[a-z]+)/i.exec((error as katex.ParseError).rawMessage ?? '')?.[1] })
+      known.set(key, {
+        unknown: /^Undefined control sequence: (\\[a-z]+)/i.exec((error as katex.ParseError).rawMessage ?? '')?.[1],
+      })
     }
   }
   return known.get(key)!

@@ -13,13 +13,24 @@ let months: Map<string, number> | undefined
 function monthOf(name: string): number | undefined {
   months ??= new Map(LANGUAGES.flatMap(language => (['long', 'short'] as const).flatMap((month) => {
     const format = new Intl.DateTimeFormat(language, { month, timeZone: 'UTC' })
-    return Array.from({ length: 12 }, (_, i) => [format.format(Date.UTC(2024, i, 15)).replace(/\.$/, '').toLowerCase(), i + 1] as const)
+    return Array.from(
+      { length: 12 },
+      (_, i) =>
+        [
+          format
+            .format(Date.UTC(2024, i, 15))
+            .replace(/\.$/, '')
+            .toLowerCase(),
+          i + 1,
+        ] as const,
+    )
   })))
   return months.get(name.toLowerCase())
 }
 
 /**
- * The date that a text names, where it can mean only one: `2026-11-22`, `2026/11/22`, `22.11.2026`, `November 22, 2026`, `22 novembre 2026`.
+ * The date that a text names, where it can mean only one:
+ * `2026-11-22`, `2026/11/22`, `22.11.2026`, `November 22, 2026`, `22 novembre 2026`.
  * @returns such as 2026-11-22; nothing for 01/02/2026, which is two days
  */
 export function isoDate(written: string): string | undefined {

@@ -47,8 +47,8 @@ const REFUSED: Record<string, string> = {
 }
 
 /**
- * Cuts the front matter off an article: TOML between `+++` (also after white space, also without the opening fence), YAML
- * between `---`, also below the title, Pandoc's lines with a %, plain lines of keys, or none.
+ * Cuts the front matter off an article: TOML between `+++` (also after white space, also without the opening fence),
+ * YAML between `---`, also below the title, Pandoc's lines with a %, plain lines of keys, or none.
  * @throws {ArticleError} for an unclosed fence, broken syntax, or a value of the wrong type.
  */
 export function splitFrontMatter(source: string, file: string): SplitArticle {
@@ -60,13 +60,21 @@ export function splitFrontMatter(source: string, file: string): SplitArticle {
   if (!read)
     return { meta: { authors: [], tags: [], draft: false }, body: source, bodyLine: 1 }
   const meta = readMeta(read.data, fence, file)
-  meta.refused?.unshift(...read.quoted.map(line => ({ line, message: 'front matter: this text is read as it stands: put it between quotes' })))
+  meta.refused?.unshift(
+    ...read.quoted.map(line => ({
+      line,
+      message: 'front matter: this text is read as it stands: put it between quotes',
+    })),
+  )
   fence.unread?.forEach(at => lines[at] = '')
   return {
     meta,
     ...(fence.opens === undefined
       ? { body: lines.slice(fence.bodyLine - 1).join('\n'), bodyLine: fence.bodyLine }
-      : { body: lines.map((line, i) => i >= fence.opens! - 1 && i < fence.bodyLine - 1 ? '' : line).join('\n'), bodyLine: 1 }),
+      : {
+          body: lines.map((line, i) => (i >= fence.opens! - 1 && i < fence.bodyLine - 1 ? '' : line)).join('\n'),
+          bodyLine: 1,
+        }),
   }
 }
 
@@ -76,7 +84,11 @@ function readToml(fence: Fence, file: string): Record<string, unknown> {
   }
   catch (error) {
     const line = error instanceof TomlError ? error.line : 1
-    throw new ArticleError(file, fence.firstLine + line - 1, `the TOML front matter is broken: ${mendOfToml(fence.raw.split('\n')[line - 1] ?? '', firstLine(error))}`)
+    throw new ArticleError(
+      file,
+      fence.firstLine + line - 1,
+      `the TOML front matter is broken: ${mendOfToml(fence.raw.split('\n')[line - 1] ?? '', firstLine(error))}`,
+    )
   }
 }
 
@@ -104,14 +116,21 @@ function readYaml(given: Fence, file: string): Yaml | undefined {
   const error = document.errors[0]
   if (error) {
     const { line } = lineCounter.linePos(error.pos[0])
-    throw new ArticleError(file, fence.firstLine + Math.max(line, 1) - 1, `the YAML front matter is broken: ${mendOfYaml(firstLine(error))}`)
+    throw new ArticleError(
+      file,
+      fence.firstLine + Math.max(line, 1) - 1,
+      `the YAML front matter is broken: ${mendOfYaml(firstLine(error))}`,
+    )
   }
   if (document.contents === null)
     return { data: {}, quoted: [] }
   if (!isMap(document.contents))
     return undefined
   try {
-    return { data: document.toJS({ maxAliasCount: 100 }) as Record<string, unknown>, quoted: document === quoted ? mended!.lines.map(line => fence.firstLine + line) : [] }
+    return {
+      data: document.toJS({ maxAliasCount: 100 }) as Record<string, unknown>,
+      quoted: document === quoted ? mended!.lines.map(line => fence.firstLine + line) : [],
+    }
   }
   catch (error) {
     throw new ArticleError(file, fence.firstLine, `the YAML front matter is broken: ${firstLine(error)}`)
@@ -150,7 +169,9 @@ function readMeta(data: Record<string, unknown>, fence: Fence, file: string): Me
       return undefined
     return typeof value === 'string' ? withoutHtml(clean(value)) : wrong(key, 'a text')
   }
-  const refused = Object.entries(REFUSED).filter(([key]) => own(data, key) !== undefined).map(([key, mend]) => ({ line: lineOfKey(fence, key), message: `front matter: ${key} has no effect: ${mend}` }))
+  const refused = Object.entries(REFUSED)
+    .filter(([key]) => own(data, key) !== undefined)
+    .map(([key, mend]) => ({ line: lineOfKey(fence, key), message: `front matter: ${key} has no effect: ${mend}` }))
   const date = (key: string): string | undefined => {
     const value = own(data, key)
     if (value === undefined || value === null || value === '')
@@ -158,8 +179,13 @@ function readMeta(data: Record<string, unknown>, fence: Fence, file: string): Me
     const found = value instanceof TomlDate || value instanceof Date
       ? Number.isNaN(value.valueOf()) ? undefined : value.toISOString().slice(0, 10)
       : typeof value === 'string' ? isoDate(value) : undefined
-    if (found === undefined)
-      refused.push({ line: lineOfKey(fence, key), message: `front matter: ${key} is left out, as it can be read in more than one way or in none: write it as 2026-11-22` })
+    if (found === undefined) {
+      refused.push({
+        line: lineOfKey(fence, key),
+        message: `front matter: ${key} is left out, as it can be read in more than one way or in none: `
+          + 'write it as 2026-11-22',
+      })
+    }
     return found
   }
   const texts = (key: string, value: unknown): string[] => {
@@ -169,8 +195,14 @@ function readMeta(data: Record<string, unknown>, fence: Fence, file: string): Me
     return items.map(item => nameOf(item) ?? wrong(key, 'a text or a list of texts'))
   }
   const look = (): Look => {
-    const left = (key: string, mend: string) => void refused.push({ line: lineOfKey(fence, key), message: `front matter: ${key} is left out: ${mend}` })
-    const words = (key: string) => typeof own(data, key) === 'string' ? clean(own(data, key) as string) : own(data, key) === undefined ? undefined : left(key, 'write a text between quotes')
+    const left = (key: string, mend: string) =>
+      void refused.push({ line: lineOfKey(fence, key), message: `front matter: ${key} is left out: ${mend}` })
+    const words = (key: string) =>
+      typeof own(data, key) === 'string'
+        ? clean(own(data, key) as string)
+        : own(data, key) === undefined
+          ? undefined
+          : left(key, 'write a text between quotes')
     const key = own(data, 'color') === undefined ? 'colour' : 'color'
     const [logo, colour, font] = [words('logo'), words(key), words('font')]
     if (colour && !colourOf(colour))
@@ -178,7 +210,11 @@ function readMeta(data: Record<string, unknown>, fence: Fence, file: string): Me
     const isFont = font && (isFontFile(font) || /^[\p{L}\d][\p{L}\d -]*$/u.test(font))
     if (font && !isFont)
       left('font', 'write the name of one font that this machine has, such as Georgia, or of a font\'s file')
-    return { ...(logo && { logo: { address: logo, line: lineOfKey(fence, 'logo') } }), ...(colour && colourOf(colour) && { colour: colourOf(colour) }), ...(isFont && { font: { name: font, line: lineOfKey(fence, 'font') } }) }
+    return {
+      ...(logo && { logo: { address: logo, line: lineOfKey(fence, 'logo') } }),
+      ...(colour && colourOf(colour) && { colour: colourOf(colour) }),
+      ...(isFont && { font: { name: font, line: lineOfKey(fence, 'font') } }),
+    }
   }
   const ownLook = look()
   const site = text('site')
@@ -190,8 +226,12 @@ function readMeta(data: Record<string, unknown>, fence: Fence, file: string): Me
   if (typeof draft !== 'boolean')
     wrong('draft', 'true or false')
   const incremental = own(data, 'incremental') ?? false
-  if (typeof incremental !== 'boolean')
-    refused.push({ line: lineOfKey(fence, 'incremental'), message: 'front matter: incremental is left out: write true for lists whose items come click by click' })
+  if (typeof incremental !== 'boolean') {
+    refused.push({
+      line: lineOfKey(fence, 'incremental'),
+      message: 'front matter: incremental is left out: write true for lists whose items come click by click',
+    })
+  }
   const taxonomies = own(data, 'taxonomies')
   return {
     title: text('title'),
@@ -221,7 +261,10 @@ function nameOf(item: unknown): string | undefined {
     return String(item)
   const name = isTable(item) && Object.hasOwn(item, 'name') ? item.name : undefined
   // Quarto has the two parts of a name apart.
-  const parts = isTable(name) ? [name.given, name['non-dropping-particle'], name.family].filter(part => typeof part === 'string').join(' ') || name.literal : name
+  const parts = isTable(name)
+    ? [name.given, name['non-dropping-particle'], name.family].filter(part => typeof part === 'string').join(' ')
+    || name.literal
+    : name
   return typeof parts === 'string' ? clean(parts) : undefined
 }
 
@@ -229,7 +272,8 @@ const ENTITIES: Record<string, string> = { amp: '&', quot: '"', apos: '\'', lt: 
 
 /** One line, well-formed Unicode, no control characters, and characters in place of HTML's numbers for them. */
 function clean(text: string): string {
-  const plain = text.replace(/&(?:#(\d{2,6})|([a-z]+));/g, (all, code?: string, name = '') => code ? String.fromCodePoint(Math.min(Number(code), 0x10FFFF)) : ENTITIES[name] ?? all)
+  const plain = text.replace(/&(?:#(\d{2,6})|([a-z]+));/g, (all, code?: string, name = '') =>
+    code ? String.fromCodePoint(Math.min(Number(code), 0x10FFFF)) : (ENTITIES[name] ?? all))
   // eslint-disable-next-line no-control-regex
   return plain.toWellFormed().replace(/[ \u0000-\u001F\u007F]+/g, ' ').trim()
 }

@@ -24,7 +24,9 @@ function mendOfValue(key: string, value: string): string | undefined {
     return `write a value after ${key} =, or take the line out`
   if (/^(?:true|false|yes|no)$/i.test(value))
     return `write true or false, in small letters: ${key} = ${/^[ty]/i.test(value)}`
-  return /^[^"'[{\d]/.test(value) ? `put the text between straight quotes: ${key} = "${value.replace(/["“”„«»]/g, '').trim()}"` : undefined
+  return /^[^"'[{\d]/.test(value)
+    ? `put the text between straight quotes: ${key} = "${value.replace(/["“”„«»]/g, '').trim()}"`
+    : undefined
 }
 
 /**

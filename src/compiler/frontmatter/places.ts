@@ -15,12 +15,14 @@ export interface Fence {
 
 const RE_TOML_LINE = /^\s*(?:[\w-]+(?:\.[\w-]+)*\s*=|\[|#|$)/
 const RE_YAML_FIRST = /^(?:["']?[\p{L}_][\p{L}\p{N}_-]*(?: [\p{L}\p{N}_-]+)*["']?[ \t]*:(?:\s|$)|#|\{)/u
-const RE_BARE_TOML = /^(?:title|description|date|updated|draft|slug|weight|template|path|aliases|authors|in_search_index)\s*=\s*\S/
+const RE_BARE_TOML
+  = /^(?:title|description|date|updated|draft|slug|weight|template|path|aliases|authors|in_search_index)\s*=\s*\S/
 /** Settings of Deckset, which stand at the top of a file as they are. */
 const RE_DECKSET_KEY = /^(?:footer|header|slidenumbers|slidecount|slide-(?:transition|dividers)|build-lists|autoscale|theme|presenter-notes|code-language|background-(?:color|image)|(?:header|text|link|quote|table|list|footer)-[\w-]+)\s*:\s*\S/i
 const RE_PLAIN_KEY = /^(?:title|author|authors|date|slug|category|tags|summary|lang|language)\s*:\s*\S/i
 /** What says something of an article, and nothing of a single slide. */
-const RE_ARTICLE_KEY = /^(?:lang|language|date|updated|author|authors|description|tags|categories|draft|slug|weight|permalink)\s*[:=]/
+const RE_ARTICLE_KEY
+  = /^(?:lang|language|date|updated|author|authors|description|tags|categories|draft|slug|weight|permalink)\s*[:=]/
 
 /**
  * Finds an article's front matter.
@@ -51,7 +53,9 @@ export function findFence(lines: string[], file: string): Fence | undefined {
     throw new ArticleError(file, first + 1, 'the front matter opened by --- is never closed: add a line --- after it')
   }
   // JSON is YAML too.
-  const brace = opening === '{' && /^\s*"[\w-]+"\s*:/.test(next) ? lines.findIndex((line, i) => i > first && line.trimEnd() === '}') : -1
+  const brace = opening === '{' && /^\s*"[\w-]+"\s*:/.test(next)
+    ? lines.findIndex((line, i) => i > first && line.trimEnd() === '}')
+    : -1
   if (brace > 0)
     return { kind: 'YAML', raw: lines.slice(first, brace + 1).join('\n'), firstLine: first + 1, bodyLine: brace + 2 }
   if (RE_BARE_TOML.test(opening))
@@ -86,8 +90,12 @@ function plainKeys(lines: string[], first: number): Fence | undefined {
     return undefined
   const length = lines.slice(first).findIndex(line => !/^[A-Z][\w -]{0,24}:(?:\s|$)/i.test(line))
   const own = lines.slice(first, length < 0 ? undefined : first + length)
-  if ((own.length < 2 && !/^(?:slide|build|auto)/i.test(own[0]!)) || (length >= 0 && lines[first + length]!.trim() !== ''))
+  if (
+    (own.length < 2 && !/^(?:slide|build|auto)/i.test(own[0]!))
+    || (length >= 0 && lines[first + length]!.trim() !== '')
+  ) {
     return undefined
+  }
   const raw = own.map((line) => {
     const [, key = '', value = ''] = /^([^:]+):(.*)$/s.exec(line)!
     return `${key.trim().toLowerCase()}: ${/^tags$|^authors$/i.test(key) ? JSON.stringify(value.split(',').map(one => one.trim())) : JSON.stringify(value.trim())}`
@@ -118,7 +126,13 @@ function belowTitle(lines: string[], first: number): Fence | undefined {
   const saysMore = own.some(line => RE_ARTICLE_KEY.test(line))
   if (opens === first || close < 0 || !saysMore || own.some(line => line.trim() === '' || /^#{1,6}\s/.test(line)))
     return undefined
-  return { kind: lines[opens]!.startsWith('+') ? 'TOML' : 'YAML', raw: own.join('\n'), firstLine: opens + 2, bodyLine: close + 2, opens: opens + 1 }
+  return {
+    kind: lines[opens]!.startsWith('+') ? 'TOML' : 'YAML',
+    raw: own.join('\n'),
+    firstLine: opens + 2,
+    bodyLine: close + 2,
+    opens: opens + 1,
+  }
 }
 
 /** TOML without its opening fence: up to a line `+++`, else as far as the lines look like TOML. */
@@ -127,5 +141,10 @@ function bareToml(lines: string[], first: number): Fence {
   while (end < lines.length && lines[end]!.trimEnd() !== '+++' && RE_TOML_LINE.test(lines[end]!))
     end++
   const closed = lines[end]?.trimEnd() === '+++'
-  return { kind: 'TOML', raw: lines.slice(first, end).join('\n'), firstLine: first + 1, bodyLine: closed ? end + 2 : end + 1 }
+  return {
+    kind: 'TOML',
+    raw: lines.slice(first, end).join('\n'),
+    firstLine: first + 1,
+    bodyLine: closed ? end + 2 : end + 1,
+  }
 }

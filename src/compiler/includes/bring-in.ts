@@ -49,14 +49,19 @@ export function bringIn(blocks: RootContent[], bringing: Bringing): RootContent[
     return ''
   }
 
-  /** A fence that holds nothing but the name of a file, as mdBook and MkDocs have it. Without the file it is left out, unless it shows how that is written. */
+  /**
+   * A fence that holds nothing but the name of a file, as mdBook and MkDocs have it.
+   * Without the file it is left out, unless it shows how that is written.
+   */
   const intoCode = (node: Code): Code[] => {
     const lines = node.value.split('\n').map((line, i) => {
       const inclusion = inclusionOf(line, (node.position?.start.line ?? 1) + i)
       return { line, found: inclusion && RE_IN_CODE.test(inclusion.tag) ? textOf(inclusion) ?? '' : undefined }
     })
     const isEmpty = lines.every(({ line, found }) => found === '' || line.trim() === '')
-    return isEmpty && !RE_SHOWN.test(node.lang ?? '') ? [] : [{ ...node, value: lines.map(({ line, found }) => found || line).join('\n') }]
+    return isEmpty && !RE_SHOWN.test(node.lang ?? '')
+      ? []
+      : [{ ...node, value: lines.map(({ line, found }) => found || line).join('\n') }]
   }
 
   const bring = (node: Nodes): Nodes[] => {

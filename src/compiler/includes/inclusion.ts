@@ -17,7 +17,10 @@ export interface Inclusion {
 /** Finds a text file of the article's own site; nothing where there is none that may be read. */
 export type TextLookup = (address: string) => string | undefined
 
-/** Stands in the Markdown in place of what is brought in, with its number between the two; on a line of its own it is a comment, which never runs into its neighbours. */
+/**
+ * Stands in the Markdown in place of what is brought in, with its number between the two;
+ * on a line of its own it is a comment, which never runs into its neighbours.
+ */
 export const OPEN = '\uFDD5'
 export const CLOSE = '\uFDD6'
 
@@ -49,7 +52,9 @@ const forms = [
 export function inclusionOf(written: string, line: number): Inclusion | undefined {
   const tag = written.trim()
   const { address, part, lang } = forms.map(form => form.exec(tag)?.groups).find(Boolean) ?? {}
-  return address === undefined ? undefined : { address, part: part?.replace(/^(\d+)[-,](\d*)$/, '$1:$2'), lang, tag, line }
+  return address === undefined
+    ? undefined
+    : { address, part: part?.replace(/^(\d+)[-,](\d*)$/, '$1:$2'), lang, tag, line }
 }
 
 /** The language of a file by its name. */
@@ -73,12 +78,19 @@ export function partOf(text: string, part: string | undefined): string | undefin
   const start = lines.findIndex(line => RE_REGION_START.exec(line)?.[1] === part)
   if (start < 0)
     return undefined
-  const end = lines.findIndex((line, at) => at > start && RE_REGION_END.test(line) && (line.includes(part) || !/[\w-]+\s*(?:(?:\]|-->|\*\/)\s*)?$/.test(line.replace(RE_REGION_END, ''))))
+  const end = lines.findIndex(
+    (line, at) =>
+      at > start
+      && RE_REGION_END.test(line)
+      && (line.includes(part) || !/[\w-]+\s*(?:(?:\]|-->|\*\/)\s*)?$/.test(line.replace(RE_REGION_END, ''))),
+  )
   return dedented(lines.slice(start + 1, end < 0 ? undefined : end))
 }
 
 function dedented(lines: string[]): string {
-  const own = lines.filter(line => !(RE_REGION_START.test(line) || RE_REGION_END.test(line)) || !/^\s*(?:\/\/|[#;%*]|--|\/\*|<!--)/.test(line))
+  const own = lines.filter(
+    line => !(RE_REGION_START.test(line) || RE_REGION_END.test(line)) || !/^\s*(?:\/\/|[#;%*]|--|\/\*|<!--)/.test(line),
+  )
   const margin = Math.min(...own.filter(line => line.trim() !== '').map(line => /^\s*/.exec(line)![0].length))
   return own.map(line => line.slice(Math.min(margin, /^\s*/.exec(line)![0].length))).join('\n')
 }

@@ -2,7 +2,10 @@ import type { Article } from '../article.ts'
 import { referencesIn } from '../references.ts'
 import { plainText } from '../tree.ts'
 
-/** Takes out what `slide: hide` stands in, a heading with its words and marks up to the next heading: nobody gets it, until the mark is gone. */
+/**
+ * Takes out what `slide: hide` stands in, a heading with its words and marks up to the next heading:
+ * nobody gets it, until the mark is gone.
+ */
 export function withoutHidden(article: Article): Article {
   const { marks, report, tree } = article
   const startOf = (at: number) => tree.children[at]?.position?.start.offset ?? 0
@@ -14,8 +17,13 @@ export function withoutHidden(article: Article): Article {
       return []
     }
     const to = headings.find(at => at > from) ?? tree.children.length
-    if (to < tree.children.length && to > from + 1 && startOf(to - 1) < offset)
-      report.warn(line, `slide: hide stands above a heading and hides the one before, “${plainText(tree.children[from]!)}”: write it right below the heading that you mean`)
+    if (to < tree.children.length && to > from + 1 && startOf(to - 1) < offset) {
+      report.warn(
+        line,
+        `slide: hide stands above a heading and hides the one before, “${plainText(tree.children[from]!)}”: `
+        + 'write it right below the heading that you mean',
+      )
+    }
     return [{ from, to, start: startOf(from), end: to < tree.children.length ? startOf(to) : Infinity }]
   })
   if (hidden.length === 0)

@@ -6,9 +6,13 @@ import { wordsOf } from '../fit/length.ts'
 import { plainText, text } from '../tree.ts'
 import { oneOf } from './together.ts'
 
-/** The slide of which a mark speaks: the last that begins up to its line, the first of those that begin together, or one that goes on with it. */
+/**
+ * The slide of which a mark speaks:
+ * the last that begins up to its line, the first of those that begin together, or one that goes on with it.
+ */
 function ownerOf(slides: Slide[], { line, one = 1 }: PlacedMark): number {
-  const starts = slides.map(({ layout, source }) => layout === 'cover' || layout === 'end' || source.first > line ? 0 : source.first)
+  const starts = slides.map(({ layout, source }) =>
+    layout === 'cover' || layout === 'end' || source.first > line ? 0 : source.first)
   const latest = Math.max(...starts)
   const first = latest === 0 ? -1 : starts.indexOf(latest)
   const at = first + one - 1
@@ -28,7 +32,11 @@ export function joinedWithNext(slides: Slide[], marks: PlacedMark[], report: Rep
     }
     const one = [slide, next].every(({ slots }) => slots.every(({ markup }) => !markup)) && oneOf([slide, next])
     if (!one) {
-      report.warn(line, `slide: this, together finds no room for "${plainText(next.title)}" on this slide: shorten one of the two, or take it out`)
+      report.warn(
+        line,
+        `slide: this, together finds no room for "${plainText(next.title)}" on this slide: `
+        + 'shorten one of the two, or take it out',
+      )
       return all
     }
     return all.toSpliced(at, 2, { ...one, holds: [...slide.holds ?? [], next.id] })
@@ -38,8 +46,14 @@ export function joinedWithNext(slides: Slide[], marks: PlacedMark[], report: Rep
 /** Gives each slide what marks say of it alone. */
 export function withOwnMarks(slides: Slide[], marks: PlacedMark[], report: Reporter): Slide[] {
   const owners = marks.map(mark => ownerOf(slides, mark))
-  marks.filter((_, at) => owners[at] === -1).forEach(({ line, one }) =>
-    report.warn(line, `slide: this${one! > 1 ? ` ${one}` : ''} finds no such slide here: write it above the words that the slide shows, or take it out`))
+  marks
+    .filter((_, at) => owners[at] === -1)
+    .forEach(({ line, one }) =>
+      report.warn(
+        line,
+        `slide: this${one! > 1 ? ` ${one}` : ''} finds no such slide here: `
+        + 'write it above the words that the slide shows, or take it out',
+      ))
   return slides.map((slide, i) => ({ ...slide, own: marks.filter((_, at) => owners[at] === i) }))
 }
 

@@ -22,7 +22,9 @@ export function titleOf(marks: PlacedMark[]): string | undefined {
 
 /** The mark that keeps a block off the slides, or the one that ends that. */
 export function keptOff({ position }: RootContent, marks: PlacedMark[]): PlacedMark | undefined {
-  return marks.findLast(({ offset, skip, text, break: breaks }) => (skip || text || breaks) && offset < (position?.start.offset ?? 0))
+  return marks.findLast(
+    ({ offset, skip, text, break: breaks }) => (skip || text || breaks) && offset < (position?.start.offset ?? 0),
+  )
 }
 
 /** Whether a mark of its section keeps a block to the presenter. */
@@ -42,7 +44,11 @@ export function partsOf(section: Section, marks: PlacedMark[]): Section[] {
     if (!block.data?.footnote)
       last = partAt(block.position?.start.offset ?? 0)
     const { skip, text: isRead } = keptOff(block, marks) ?? {}
-    last.blocks.push(skip || isRead ? { ...block, data: { ...block.data, skipped: true, ...(skip && { private: true }) } } as RootContent : block)
+    last.blocks.push(
+      skip || isRead
+        ? ({ ...block, data: { ...block.data, skipped: true, ...(skip && { private: true }) } } as RootContent)
+        : block,
+    )
   }
   marks.forEach(mark => partAt(mark.offset).marks.push(mark))
   const filled = parts.filter(({ blocks, opens }) => !opens || blocks.length > 0)
@@ -52,7 +58,9 @@ export function partsOf(section: Section, marks: PlacedMark[]): Section[] {
       ...section,
       ...steeringOf(own),
       ...(title === undefined ? {} : { title: [text(title)], isNamed: true }),
-      ...(opens ? { id: title === undefined ? section.id : `${section.id}/${i + 1}`, anchors: [], firstLine: opens.line } : {}),
+      ...(opens
+        ? { id: title === undefined ? section.id : `${section.id}/${i + 1}`, anchors: [], firstLine: opens.line }
+        : {}),
       hasChildren: section.hasChildren && i === filled.length - 1,
       isContinued: i > 0,
       blocks,
@@ -60,14 +68,18 @@ export function partsOf(section: Section, marks: PlacedMark[]): Section[] {
   })
 }
 
-/** Takes out the sections of which nothing is to be shown: their words are told with the section before, or with the cover. */
+/**
+ * Takes out the sections of which nothing is to be shown:
+ * their words are told with the section before, or with the cover.
+ */
 export function withoutSkipped(sections: Section[], cover: Steering): Section[] {
   const kept: Section[] = []
   for (const section of sections) {
     const before = kept.at(-1)
     const { blocks, title, isContinued, firstLine, told } = section
     // An empty paragraph holds an anchor, and nobody sees it.
-    const isSeen = (block: RootContent) => !block.data?.skipped && !(block.type === 'paragraph' && plainText(block) === '' && !isPicture(block))
+    const isSeen = (block: RootContent) =>
+      !block.data?.skipped && !(block.type === 'paragraph' && plainText(block) === '' && !isPicture(block))
     if (!blocks.some(({ data }) => data?.skipped) || blocks.some(isSeen)) {
       kept.push(section)
       continue

@@ -16,8 +16,8 @@ declare module 'mdast' {
 }
 
 /**
- * Ends the way of the marks through the tree, when all that could change it has: the places of key sentences become data of their
- * paragraphs, and the presenter's notes join the other marks.
+ * Ends the way of the marks through the tree, when all that could change it has:
+ * the places of key sentences become data of their paragraphs, and the presenter's notes join the other marks.
  */
 export function settleMarks(article: Article): Article {
   const shown = article.tree.children
@@ -34,12 +34,20 @@ export function settleMarks(article: Article): Article {
   const children = blocks.map((block, i): RootContent => {
     // So does a heading that has nothing else.
     const isItsHeading = block.type === 'heading' && (blocks[i + 2]?.type ?? 'heading') === 'heading'
-    return isContents(i + 1) && (isLeadIn(block) || isItsHeading) ? { type: 'paragraph', children: isItsHeading || block.type === 'paragraph' ? block.children : [], position: block.position, data: { ...block.data, skipped: true } } : block
+    return isContents(i + 1) && (isLeadIn(block) || isItsHeading)
+      ? {
+          type: 'paragraph',
+          children: isItsHeading || block.type === 'paragraph' ? block.children : [],
+          position: block.position,
+          data: { ...block.data, skipped: true },
+        }
+      : block
   })
   return { ...article, marks, told: [], tree: { ...article.tree, children } }
 }
 
-const RE_TO_TOP = /^\W*(?:back to (?:the )?top|to the top|top|nach oben|haut de (?:la )?page|retour en haut|volver arriba)\W*$/i
+const RE_TO_TOP
+  = /^\W*(?:back to (?:the )?top|to the top|top|nach oben|haut de (?:la )?page|retour en haut|volver arriba)\W*$/i
 
 /** A list of links to the article's own headings, or one to its top, is a page's: a deck has an overview. */
 function withoutContents(block: RootContent): RootContent {
@@ -48,8 +56,10 @@ function withoutContents(block: RootContent): RootContent {
   if (block.type !== 'list')
     return block
   const links = linksIn(block)
-  const lengthOf = (nodes: Nodes[]) => nodes.map(node => plainText(node).replace(/\s/g, '').length).reduce((sum, length) => sum + length, 0)
-  const isContents = links.length >= 3 && links.every(({ url }) => url.startsWith('#')) && lengthOf(links) >= lengthOf([block]) * 0.7
+  const lengthOf = (nodes: Nodes[]) =>
+    nodes.map(node => plainText(node).replace(/\s/g, '').length).reduce((sum, length) => sum + length, 0)
+  const isContents
+    = links.length >= 3 && links.every(({ url }) => url.startsWith('#')) && lengthOf(links) >= lengthOf([block]) * 0.7
   return isContents ? { ...block, data: { ...block.data, skipped: true } } : block
 }
 

@@ -1,4 +1,7 @@
-/** Stands in a text where its key sentence begins: a character that no text may have, so that it survives what is done to the tree. */
+/**
+ * Stands in a text where its key sentence begins:
+ * a character that no text may have, so that it survives what is done to the tree.
+ */
 export const KEY = '\uFDD0'
 /** Stands before a paragraph that comes after a pause, as slides of other tools have it. */
 export const PAUSED = '\uFDDB'

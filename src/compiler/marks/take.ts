@@ -108,7 +108,10 @@ export function takeMarks(article: Article): Article {
   return withoutHidden(withTasks(withQuizzes(withPrivate(marked))))
 }
 
-/** In a deck, a picture between the line that begins a slide and its heading is the heading's: `![bg](pond.png)` in Marp and Deckset. */
+/**
+ * In a deck, a picture between the line that begins a slide and its heading is the heading's:
+ * `![bg](pond.png)` in Marp and Deckset.
+ */
 function headingsFirst(article: Article): RootContent[] {
   const blocks = [...article.tree.children]
   blocks.forEach((block, at) => {
@@ -119,7 +122,9 @@ function headingsFirst(article: Article): RootContent[] {
   return blocks
 }
 
-/** Whether a block is a line of three dashes, with which Slidev's users begin a slide; other rules only part paragraphs. */
+/**
+ * Whether a block is a line of three dashes, with which Slidev's users begin a slide; other rules only part paragraphs.
+ */
 function isSlideBreak({ type, position }: RootContent, { text: markdown }: Article): boolean {
   return type === 'thematicBreak' && position !== undefined && markdown.startsWith('---', position.start.offset)
 }

@@ -10,7 +10,9 @@ const answerIs: Record<string, string> = { en: 'Answer: ', fr: 'Réponse\u202F: 
 
 function introduced(block: RootContent, language: string): RootContent {
   const words = text(answerIs[language.slice(0, 2)] ?? answerIs.en!)
-  return block.data?.answer && !block.data.goesOn && block.type === 'paragraph' ? { ...block, children: [words, ...block.children] } : block
+  return block.data?.answer && !block.data.goesOn && block.type === 'paragraph'
+    ? { ...block, children: [words, ...block.children] }
+    : block
 }
 
 /** Gives each question and note of the article's marks to the slide that shows the place where it stands. */
@@ -23,7 +25,12 @@ function withTold(language: string) {
   return (slide: Slide, { question, notes = [] }: PlacedMark): Slide => ({
     ...slide,
     plan: question === undefined ? slide.plan : { ...slide.plan, ask: { [language]: question } },
-    notes: [...slide.notes, ...notes.map(block => introduced(asAside(block), language)).map(block => ({ ...block, data: { ...block.data, order: Infinity } }) as typeof block)],
+    notes: [
+      ...slide.notes,
+      ...notes
+        .map(block => introduced(asAside(block), language))
+        .map(block => ({ ...block, data: { ...block.data, order: Infinity } }) as typeof block),
+    ],
   })
 }
 

@@ -30,9 +30,17 @@ export function together(slides: Slide[], sections: Section[], report: Reporter)
     if ([...own, ...others].some(({ slots }) => slots.some(({ markup }) => markup)))
       return refuse('can\'t join a scene or a diagram of the plan, which need their slide: take it out')
     const one = oneOf([...own, ...others])
-    if (!one)
-      return refuse(`finds no room for "${plainText(next.title)}" on this slide: shorten one of the two, or take it out`)
-    return all.flatMap(slide => slide === own[0] ? [{ ...one, holds: [...own[0]!.holds ?? [], next.id] }] : own.includes(slide) || others.includes(slide) ? [] : [slide])
+    if (!one) {
+      return refuse(
+        `finds no room for "${plainText(next.title)}" on this slide: shorten one of the two, or take it out`,
+      )
+    }
+    return all.flatMap(slide =>
+      slide === own[0]
+        ? [{ ...one, holds: [...(own[0]!.holds ?? []), next.id] }]
+        : own.includes(slide) || others.includes(slide)
+          ? []
+          : [slide])
   }, slides)
 }
 
@@ -53,16 +61,37 @@ export function oneOf(slides: Slide[]): Slide | undefined {
   const words = withWholeLists(blocks.filter(block => !isPicture(block)))
   const whole = rest.reduce((one, slide) => joined(one, slide, { plan: planOf(one.plan, slide.plan) }), first)
   const [picture] = pictures
-  if (!picture)
-    return stacked({ ...whole, layout: 'stack', body: words, slots: [] }) && { ...whole, layout: 'stack', body: words, slots: [] }
-  const beside: Slide = { ...whole, layout: 'picture-text', body: words, slots: [{ name: 'picture', nodes: [picture] }] }
-  const fits = pictures.length === 1 && !isPanorama(picture) && blocksHeight(words, columns.text, body, 'small') <= roomOf(beside)
+  if (!picture) {
+    return (
+      stacked({ ...whole, layout: 'stack', body: words, slots: [] }) && {
+        ...whole,
+        layout: 'stack',
+        body: words,
+        slots: [],
+      }
+    )
+  }
+  const beside: Slide = {
+    ...whole,
+    layout: 'picture-text',
+    body: words,
+    slots: [{ name: 'picture', nodes: [picture] }],
+  }
+  const fits = pictures.length === 1
+    && !isPanorama(picture)
+    && blocksHeight(words, columns.text, body, 'small') <= roomOf(beside)
   return fits ? beside : undefined
 }
 
 /** What two slides ask of the presenter is asked of one. */
 function planOf(a: SlidePlan, b: SlidePlan): SlidePlan {
-  const minutes = a.minutes === undefined && b.minutes === undefined ? {} : { minutes: (a.minutes ?? 0) + (b.minutes ?? 0) }
-  const ask = Object.fromEntries(Object.entries({ ...b.ask, ...a.ask }).map(([language, words]) => [language, a.ask?.[language] && b.ask?.[language] ? `${words} ${b.ask[language]}` : words]))
+  const minutes
+    = a.minutes === undefined && b.minutes === undefined ? {} : { minutes: (a.minutes ?? 0) + (b.minutes ?? 0) }
+  const ask = Object.fromEntries(
+    Object.entries({ ...b.ask, ...a.ask }).map(([language, words]) => [
+      language,
+      a.ask?.[language] && b.ask?.[language] ? `${words} ${b.ask[language]}` : words,
+    ]),
+  )
   return { ...a, ...minutes, ...(a.ask || b.ask ? { ask } : {}), ...(a.short || b.short ? { short: true } : {}) }
 }

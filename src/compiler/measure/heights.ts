@@ -12,11 +12,18 @@ export type Size = 'huge' | 'large' | 'medium' | 'normal' | 'small'
 /** Size in px of a type. */
 export function px(type: Type, size: Size): number {
   const large = type.large ?? type.size
-  return { huge: type.huge ?? large, large, medium: type.medium ?? type.size, normal: type.size, small: type.small }[size]
+  return { huge: type.huge ?? large, large, medium: type.medium ?? type.size, normal: type.size, small: type.small }[
+    size
+  ]
 }
 
 /** Height of a paragraph, in px. */
-export function paragraphHeight(block: Paragraph | { children: Paragraph['children'] }, width: number, type: Type, size: Size): number {
+export function paragraphHeight(
+  block: Paragraph | { children: Paragraph['children'] },
+  width: number,
+  type: Type,
+  size: Size,
+): number {
   const font = px(type, size)
   return wordsHeight(block.children, width, font, type.lineHeight)
 }
@@ -33,7 +40,8 @@ export function wordsHeight(children: PhrasingContent[], width: number, font: nu
 }
 
 function formulasIn(children: PhrasingContent[]): InlineMath[] {
-  return children.flatMap(child => child.type === 'inlineMath' ? [child] : 'children' in child ? formulasIn(child.children as PhrasingContent[]) : [])
+  return children.flatMap(child =>
+    child.type === 'inlineMath' ? [child] : 'children' in child ? formulasIn(child.children as PhrasingContent[]) : [])
 }
 
 /** Items in an item's list are set a little smaller, and so are those in theirs. */
@@ -41,17 +49,28 @@ const NESTED_SCALE = 0.91
 
 /** Height of a list, in px. */
 function listHeight(list: List, width: number, type: Type, size: Size, scale = 1): number {
-  return list.children.reduce((sum, item, i) => sum + (i > 0 ? itemGap(size) : 0) + itemHeight(item, width, type, size, scale), 0)
+  return list.children.reduce(
+    (sum, item, i) => sum + (i > 0 ? itemGap(size) : 0) + itemHeight(item, width, type, size, scale),
+    0,
+  )
 }
 
 /** Space between two items, in px. */
 export function itemGap(size: Size): number {
-  return { huge: gaps.hugeItem, large: gaps.largeItem, medium: gaps.mediumItem, normal: gaps.item, small: gaps.item }[size]
+  return { huge: gaps.hugeItem, large: gaps.largeItem, medium: gaps.mediumItem, normal: gaps.item, small: gaps.item }[
+    size
+  ]
 }
 
 /** Space for the mark of an item, in px. */
 function markWidth(size: Size): number {
-  return { huge: indents.hugeList, large: indents.largeList, medium: indents.mediumList, normal: indents.list, small: indents.list }[size]
+  return {
+    huge: indents.hugeList,
+    large: indents.largeList,
+    medium: indents.mediumList,
+    normal: indents.list,
+    small: indents.list,
+  }[size]
 }
 
 /** Height of a list item with all that is in it, in px. */
@@ -76,7 +95,9 @@ export function codeLineLength(width: number, size: number, numbered: boolean): 
   return Math.floor((width - 2 * padding.code.x - numbers) / (size * 0.6))
 }
 
-/** Rows that a line of code takes when it is wrapped: at spaces and after slashes, and inside what is longer than a row. */
+/**
+ * Rows that a line of code takes when it is wrapped: at spaces and after slashes, and inside what is longer than a row.
+ */
 export function codeRows(line: string, columns: number): number {
   if (codeColumns(line) <= columns)
     return 1
@@ -114,7 +135,10 @@ export function columnExtents(table: Table, size: Size): { min: number, max: num
     const cells = table.children.map((row, i) => cellRuns(row.children[column], font, i === 0, column === 0))
     const extents = cells.map(extentOf)
     const room = 2 * padding.cell.x
-    return { min: Math.max(...extents.map(({ min }) => min)) + room, max: Math.max(...extents.map(({ max }) => max)) + room }
+    return {
+      min: Math.max(...extents.map(({ min }) => min)) + room,
+      max: Math.max(...extents.map(({ max }) => max)) + room,
+    }
   })
 }
 
@@ -125,7 +149,9 @@ function cellRuns(cell: Nodes | undefined, font: number, head: boolean, first: b
   return runsOf(cell.children, font, head ? weights.strong : first ? 560 : weights.text)
 }
 
-/** Column widths as a browser shares them out: the natural ones where they fit, else least plus a share of what is left. */
+/**
+ * Column widths as a browser shares them out: the natural ones where they fit, else least plus a share of what is left.
+ */
 export function columnWidths(extents: { min: number, max: number }[], width: number): number[] {
   const min = extents.reduce((sum, extent) => sum + extent.min, 0)
   const max = extents.reduce((sum, extent) => sum + extent.max, 0)
@@ -141,35 +167,53 @@ export function rowHeights(table: Table, widths: number[], size: Size): number[]
   const font = px(tableType, size)
   return table.children.map((row, i) => {
     const lines = row.children.map((cell, column) =>
-      countLines(cellRuns(cell, font, i === 0, column === 0), Math.max((widths[column] ?? 0) - 2 * padding.cell.x, font)))
-    return Math.max(1, ...lines) * font * tableType.lineHeight + 2 * (size === 'large' || size === 'huge' ? padding.cell.largeY : padding.cell.y) + 1
+      countLines(
+        cellRuns(cell, font, i === 0, column === 0),
+        Math.max((widths[column] ?? 0) - 2 * padding.cell.x, font),
+      ))
+    return Math.max(1, ...lines) * font * tableType.lineHeight
+      + 2 * (size === 'large' || size === 'huge' ? padding.cell.largeY : padding.cell.y)
+      + 1
   })
 }
 
 /** Height of the blocks that a text column may hold, gaps included, in px. */
 export function blocksHeight(blocks: RootContent[], width: number, type: Type, size: Size): number {
   return blocks.reduce((sum, block, i) => {
-    const gap = i === 0 ? 0 : block.type === 'paragraph' && blocks[i - 1]!.type === 'paragraph' ? gaps.paragraph : gaps.block
+    const gap
+      = i === 0 ? 0 : block.type === 'paragraph' && blocks[i - 1]!.type === 'paragraph' ? gaps.paragraph : gaps.block
     return sum + gap + blockHeight(block, width, type, size)
   }, 0)
 }
 
 function blockHeight(block: RootContent, width: number, type: Type, size: Size): number {
   switch (block.type) {
-    case 'paragraph': return paragraphHeight(block, width, type, size)
-    case 'list': return listHeight(block, width, type, size)
+    case 'paragraph':
+      return paragraphHeight(block, width, type, size)
+    case 'list':
+      return listHeight(block, width, type, size)
     case 'heading': {
       // The names of two sides stand in a size of their own.
       const font = type === comparison ? 20 : px(type, size)
       return countLines(runsOf(block.children, font, weights.strong), width) * font * 1.3 + 10
     }
-    case 'blockquote': return blocksHeight(block.children, width - indents.quote, type, size)
-    case 'table': return rowHeights(block, columnWidths(columnExtents(block, size), width), size).reduce((sum, height) => sum + height, 0)
-    case 'math': return block.data.height * px(type, size)
+    case 'blockquote':
+      return blocksHeight(block.children, width - indents.quote, type, size)
+    case 'table':
+      return rowHeights(block, columnWidths(columnExtents(block, size), width), size).reduce(
+        (sum, height) => sum + height,
+        0,
+      )
+    case 'math':
+      return block.data.height * px(type, size)
     case 'code': {
       const columns = codeLineLength(width, px(codeType, size), false)
-      return codeHeight(block.value.split('\n').reduce((sum, line) => sum + codeRows(line, columns), 0), px(codeType, size))
+      return codeHeight(
+        block.value.split('\n').reduce((sum, line) => sum + codeRows(line, columns), 0),
+        px(codeType, size),
+      )
     }
-    default: return 0
+    default:
+      return 0
   }
 }

@@ -45,15 +45,28 @@ export function runsOf(children: PhrasingContent[], size: number, weight: number
 
 function runsOfNode(node: Nodes, size: number, weight: number): Run[] {
   switch (node.type) {
-    case 'text': return [{ text: node.value, face: faceFor('sans', weight, size), size, pad: 0 }]
-    case 'inlineCode': return [{ text: node.value, face: faceFor('mono', weights.code, size), size: size * inlineCodeScale, pad: 2 * padding.inlineCode }]
-    case 'inlineMath': return [{ text: '', face: faceFor('sans', weight, size), size, pad: node.data.width * size }]
-    case 'break': return [{ text: '', face: faceFor('sans', weight, size), size, pad: 0, breaks: true }]
-    case 'footnoteReference': return [{ text: node.label ?? node.identifier, face: faceFor('sans', weight, size), size: size * 0.75, pad: 0 }]
+    case 'text':
+      return [{ text: node.value, face: faceFor('sans', weight, size), size, pad: 0 }]
+    case 'inlineCode':
+      return [{
+        text: node.value,
+        face: faceFor('mono', weights.code, size),
+        size: size * inlineCodeScale,
+        pad: 2 * padding.inlineCode,
+      }]
+    case 'inlineMath':
+      return [{ text: '', face: faceFor('sans', weight, size), size, pad: node.data.width * size }]
+    case 'break':
+      return [{ text: '', face: faceFor('sans', weight, size), size, pad: 0, breaks: true }]
+    case 'footnoteReference':
+      return [{ text: node.label ?? node.identifier, face: faceFor('sans', weight, size), size: size * 0.75, pad: 0 }]
     case 'superscript':
-    case 'subscript': return runsOf(node.children, size * 0.75, weight)
-    case 'strong': return runsOf(node.children, size, Math.max(weight, weights.strong))
-    default: return 'children' in node ? runsOf(node.children as PhrasingContent[], size, weight) : []
+    case 'subscript':
+      return runsOf(node.children, size * 0.75, weight)
+    case 'strong':
+      return runsOf(node.children, size, Math.max(weight, weights.strong))
+    default:
+      return 'children' in node ? runsOf(node.children as PhrasingContent[], size, weight) : []
   }
 }
 
@@ -63,7 +76,10 @@ const SAFETY = 1.02
 /** Words of at most six characters with a hyphen, "CRI-O" say, which the layouts keep on one line. */
 export const RE_WHOLE = /(?<![\p{L}\p{N}-])(?=[\p{L}\p{N}-]{3,6}(?![\p{L}\p{N}-]))[\p{L}\p{N}]+(?:-[\p{L}\p{N}]+)+/gu
 
-/** Number of lines that runs take in a width (px), broken at spaces, between wide characters, and inside what is longer than a line. */
+/**
+ * Number of lines that runs take in a width (px), broken at spaces, between wide characters, and inside what is longer
+ * than a line.
+ */
 export function countLines(runs: Run[], width: number): number {
   return wrap(runs, width).lines
 }
@@ -120,8 +136,12 @@ function wrap(runs: Run[], width: number): { lines: number, longest: number, tot
       }
       else {
         word += advance
-        if ((char === '-' && !whole.some(({ index, 0: letters }) => at > index && at < index + letters.length)) || char === '\u00AD')
+        if (
+          (char === '-' && !whole.some(({ index, 0: letters }) => at > index && at < index + letters.length))
+          || char === '\u00AD'
+        ) {
           endWord()
+        }
       }
     }
   }

@@ -45,15 +45,21 @@ export function showDiagrams(article: Article, drawn: DrawnDiagrams): Article {
     if (node.data?.private)
       return [node]
     const drawings = isDiagram(node) ? drawn.get(sourceOf(node)) : undefined
-    if (drawings)
-      return [...drawings.map(drawing => pictureOf(drawing, node as Code)), { ...node, data: { ...node.data, drawn: true, skipped: true } } as Code]
+    if (drawings) {
+      return [
+        ...drawings.map(drawing => pictureOf(drawing, node as Code)),
+        { ...node, data: { ...node.data, drawn: true, skipped: true } } as Code,
+      ]
+    }
     return ['children' in node ? { ...node, children: (node.children as Nodes[]).flatMap(show) } as Nodes : node]
   }
   return { ...article, tree: { ...article.tree, children: article.tree.children.flatMap(show) as RootContent[] } }
 }
 
 function isDiagram(node: Nodes): node is Code {
-  return node.type === 'code' && /^(?:language-)?mermaid$|^\{\.?mermaid\b/i.test(node.lang ?? '') && node.value.trim() !== ''
+  return (
+    node.type === 'code' && /^(?:language-)?mermaid$|^\{\.?mermaid\b/i.test(node.lang ?? '') && node.value.trim() !== ''
+  )
 }
 
 /** A fence's lines to light, `{6-7|8-11|all}`, become a comment of the diagram: they decide how it is drawn. */

@@ -22,8 +22,8 @@ const RE_BADGE = /shields\.io|badge|travis-ci|codecov|coveralls|appveyor|\/actio
 const missing: Record<string, string> = { en: 'Picture missing: ', fr: 'Image manquante\u202F: ' }
 
 /**
- * Keeps the images that the deck can hold, with their addresses in the deck; remote ones become a labelled link. Missing ones
- * become their alternative text, under a line that says so where they stood alone.
+ * Keeps the images that the deck can hold, with their addresses in the deck; remote ones become a labelled link.
+ * Missing ones become their alternative text, under a line that says so where they stood alone.
  */
 export function resolveImages(article: Article, language: string, find?: ImageLookup): Article {
   const locate: ImageLookup = find ?? (() => ({ problem: 'can\'t be found' }))
@@ -35,8 +35,12 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
     if (own)
       return { ...image, url: own.url, data: { ...image.data, width: own.width, height: own.height } }
     if (RE_REMOTE.test(image.url)) {
-      if (!isBadge(image))
-        article.report.warn(line, `remote image ${brief(image.url)} becomes a link: save it beside the article to show it`)
+      if (!isBadge(image)) {
+        article.report.warn(
+          line,
+          `remote image ${brief(image.url)} becomes a link: save it beside the article to show it`,
+        )
+      }
       return linked ? text(label) : { type: 'link', url: image.url.replace(/^\/\//, 'https://'), children: [text(label)], position: image.position }
     }
     const found = locate(image.url)
@@ -62,7 +66,15 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
     const children = (node.children as Nodes[]).flatMap(child => resolve(child, linked || node.type === 'link'))
     return [{ ...node, children } as Nodes]
   }
-  const children = article.tree.children.flatMap(block => resolve(block.type === 'heading' ? withoutBadges(block) : isBadges(block) ? { ...block, data: { ...block.data, skipped: true } } as RootContent : block, false)) as RootContent[]
+  const children = article.tree.children.flatMap(block =>
+    resolve(
+      block.type === 'heading'
+        ? withoutBadges(block)
+        : isBadges(block)
+          ? ({ ...block, data: { ...block.data, skipped: true } } as RootContent)
+          : block,
+      false,
+    )) as RootContent[]
   return { ...article, tree: { ...article.tree, children } }
 }
 
@@ -71,7 +83,9 @@ const LEAST_KNOWN = 2
 /** Where hosts of projects keep their files: below the owner, the project and its branch. */
 const RE_RAW = /^(?:raw\.githubusercontent\.com\/[^/]+\/[^/]+|(?:github|gitlab|codeberg)\.\w+\/[^/]+\/[^/]+(?:\/-)?\/(?:blob|raw|tree))\/(?:refs\/heads\/)?[^/]+\//i
 
-/** The file of the project that an address on the web means: articles often name the place where they were published. */
+/**
+ * The file of the project that an address on the web means: articles often name the place where they were published.
+ */
 function inProject(url: string, locate: ImageLookup): FoundImage | undefined {
   const address = url.replace(/^(?:https?:)?\/\//i, '').split(/[?#]/)[0]!
   const isWhole = RE_RAW.test(address)
@@ -103,15 +117,22 @@ function isBadge({ url }: Image): boolean {
 
 /** Whether a block has nothing but badges: nobody presents them. */
 function isBadges(block: RootContent): boolean {
-  const imagesIn = (node: Nodes): Image[] => node.type === 'image' ? [node] : 'children' in node ? (node.children as Nodes[]).flatMap(imagesIn) : []
+  const imagesIn = (node: Nodes): Image[] =>
+    node.type === 'image' ? [node] : 'children' in node ? (node.children as Nodes[]).flatMap(imagesIn) : []
   const images = block.type === 'paragraph' ? imagesIn(block) : []
-  const words = images.reduce((length, { alt }) => length - (alt ?? '').replace(/\s/g, '').length, plainText(block).replace(/\s/g, '').length)
+  const words = images.reduce(
+    (length, { alt }) => length - (alt ?? '').replace(/\s/g, '').length,
+    plainText(block).replace(/\s/g, '').length,
+  )
   return images.length > 0 && words === 0 && images.every(isBadge)
 }
 
 /** Whether a block is one image alone, and there is none. */
 function isMissingPicture(node: Nodes, find: ImageLookup): node is Picture {
-  return node.type === 'paragraph' && isPicture(node) && !RE_REMOTE.test(node.children[0].url) && 'problem' in find(node.children[0].url)
+  return node.type === 'paragraph'
+    && isPicture(node)
+    && !RE_REMOTE.test(node.children[0].url)
+    && 'problem' in find(node.children[0].url)
 }
 
 /** What stands for a missing picture: its file's name, and its words below. */
@@ -122,7 +143,12 @@ function placeholder(block: Picture, words: PhrasingContent, language: string): 
   if (!image.alt?.trim())
     return [{ ...block, children: [name], data }]
   const together: PhrasingContent[] = [name, { type: 'break' }, words]
-  return isShort(together) ? [{ ...block, children: together, data }] : [{ ...block, children: [name], data }, { type: 'paragraph', children: [words], position: block.position, data }]
+  return isShort(together)
+    ? [{ ...block, children: together, data }]
+    : [
+        { ...block, children: [name], data },
+        { type: 'paragraph', children: [words], position: block.position, data },
+      ]
 }
 
 function nameOf(url: string): string {

@@ -1,8 +1,9 @@
 const RE_ATTRIBUTE = /\s+([\w:.-]+)\s*=\s*("[^"]*"|'[^']*')/y
 
 /**
- * Size of an SVG in px, by its `width` and `height`, else its `viewBox`; nothing where it has none. Reads the whole opening tag: that of
- * draw.io holds the drawing's source, and is longer than the thousand bytes in which image-size looks.
+ * Size of an SVG in px, by its `width` and `height`, else its `viewBox`; nothing where it has none.
+ * Reads the whole opening tag:
+ * that of draw.io holds the drawing's source, and is longer than the thousand bytes in which image-size looks.
  */
 export function svgSize(svg: string): { width: number, height: number } | undefined {
   const start = svg.search(/<svg\b/)
@@ -19,10 +20,25 @@ export function svgSize(svg: string): { width: number, height: number } | undefi
     return { width, height }
   if (!ratio)
     return undefined
-  return width ? { width, height: width / ratio } : height ? { width: height * ratio, height } : { width: boxWidth, height: boxHeight }
+  return width
+    ? { width, height: width / ratio }
+    : height
+      ? { width: height * ratio, height }
+      : { width: boxWidth, height: boxHeight }
 }
 
-const UNITS: Record<string, number> = { '': 1, 'px': 1, 'pt': 4 / 3, 'pc': 16, 'mm': 96 / 25.4, 'cm': 96 / 2.54, 'in': 96, 'em': 16, 'rem': 16, 'ex': 8 }
+const UNITS: Record<string, number> = {
+  '': 1,
+  'px': 1,
+  'pt': 4 / 3,
+  'pc': 16,
+  'mm': 96 / 25.4,
+  'cm': 96 / 2.54,
+  'in': 96,
+  'em': 16,
+  'rem': 16,
+  'ex': 8,
+}
 
 function lengthOf(value: string | undefined): number | undefined {
   const [, number, unit = ''] = /^\s*([\d.]+)([a-z]*)\s*$/.exec(value ?? '') ?? []

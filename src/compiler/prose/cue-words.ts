@@ -10,13 +10,16 @@ const SHORT = 64
 /** Shorter, it doesn't remind of anything. */
 const LEAST = 30
 
-/** Words with which a thought goes on after a comma, in English and French: what stands before them can be said alone. */
+/**
+ * Words with which a thought goes on after a comma, in English and French: what stands before them can be said alone.
+ */
 const GOES_ON = /^(?:and|but|so|or|which|who|whom|whose|where|while|because|since|as|then|et|mais|donc|ou|où|qui|que|dont|car|puis|parce|puisque|tandis|alors)(?![\p{L}\p{N}])/iu
 /** Words with which a sentence begins whose thought comes only after the comma. */
 const WAITS = /^(?:if|when|whenever|while|as|because|since|once|although|though|unless|until|before|after|si|s’il|s'il|quand|lorsque|lorsqu|comme|dès|tant|puisque|bien|pendant|avant|après|à moins|une fois)(?![\p{L}\p{N}])/iu
 
 /**
- * The thought of each sentence of long notes, a line each, for a speaker who knows what to say and only looks what comes next.
+ * The thought of each sentence of long notes, a line each, for a speaker who knows what to say and only looks what
+ * comes next.
  * What stands on the slide in bold is left out, and so are references.
  * @param notes the speaker's, all blocks
  * @param shown what the slide says
@@ -31,7 +34,11 @@ export function cueWords(notes: RootContent[], shown: string, language: string):
     const flat = flatten(children)
     return sentencesOf(flat, language)
       .map(({ start, end }): PhrasingContent[] => slice(children, start, start + thoughtOf(flat.slice(start, end))))
-      .filter(cue => !cue.every(node => node.type === 'strong' && shown.includes(plainText(node))) && !cue.some(({ type }) => type === 'link'))
+      .filter(
+        cue =>
+          !cue.every(node => node.type === 'strong' && shown.includes(plainText(node)))
+          && !cue.some(({ type }) => type === 'link'),
+      )
   })
   return cues.length > 1 ? cues.map(cue => `- ${phrasingOf(cue, 'notes')}`).join('\n') : undefined
 }
@@ -49,8 +56,8 @@ export function cueOf(words: string): string {
 }
 
 /**
- * Where the thought of a sentence ends that can be said without the rest: before a colon, a semicolon or a dash, or before a comma behind which it
- * only goes on. A sentence without such a place is a thought as a whole.
+ * Where the thought of a sentence ends that can be said without the rest: before a colon, a semicolon or a dash, or
+ * before a comma behind which it only goes on. A sentence without such a place is a thought as a whole.
  */
 function thoughtOf(sentence: string): number {
   if (sentence.length <= SHORT)

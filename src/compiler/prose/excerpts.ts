@@ -37,12 +37,19 @@ function introductionIn(block: RootContent | undefined, { language }: SlideConte
  * @param plan the slide's
  * @param before the block right before the figure: where it introduces that, it is what stands there
  */
-export function leadOf(words: RootContent[], context: SlideContext, plan: SlidePlan = {}, before?: RootContent): Shared {
+export function leadOf(
+  words: RootContent[],
+  context: SlideContext,
+  plan: SlidePlan = {},
+  before?: RootContent,
+): Shared {
   if (plan.lead === false)
     return { shown: [], notes: words }
   const prose = words.filter(block => isParagraph(block) && !isAside(block)) as Paragraph[]
   const introduction = prose.some(isMarked) ? undefined : introductionIn(before, context)
-  const first = introduction ? before : prose.find(isMarked) ?? prose.find(block => !pointsAway(block.children)) ?? prose[0]
+  const first = introduction
+    ? before
+    : (prose.find(isMarked) ?? prose.find(block => !pointsAway(block.children)) ?? prose[0])
   // What comes after a pause was written for the slide, as marked sentences were chosen for it.
   const others = prose.filter(block => !introduction && block !== first && (isMarked(block) || block.data?.paused))
   const leading = [introduction ?? first, ...others].filter(block => block !== undefined) as Paragraph[]
@@ -57,8 +64,8 @@ function isMarked({ data }: Paragraph): boolean {
 }
 
 /**
- * Short paragraphs stand on the slide; of longer ones the key sentence does, and the paragraph goes to the notes. Where the author has
- * marked sentences, they stand there alone.
+ * Short paragraphs stand on the slide; of longer ones the key sentence does, and the paragraph goes to the notes.
+ * Where the author has marked sentences, they stand there alone.
  */
 export function excerpt(paragraphs: Paragraph[], { language }: SlideContext): Shared {
   const shown: RootContent[] = []
@@ -104,8 +111,8 @@ function withoutPointers(block: Paragraph, language: string): Paragraph | undefi
 }
 
 /**
- * What a paragraph says where the one before it can't be seen: without "Second," or "Instead,"; and where it begins with "They", what follows
- * that, if it can stand alone. Right below its heading it may speak of that.
+ * What a paragraph says where the one before it can't be seen: without "Second," or "Instead,"; and where it begins
+ * with "They", what follows that, if it can stand alone. Right below its heading it may speak of that.
  */
 function standingAlone(block: Paragraph, language: string): Paragraph {
   const flat = flatten(block.children)
@@ -132,11 +139,14 @@ const RE_TELLING = /[\p{L}\p{N}]{4,}/gu
 const ENOUGH = 2
 
 /**
- * The paragraphs around a picture, first those that speak of it: what stands right above it may end what was said of another one.
+ * The paragraphs around a picture, first those that speak of it:
+ * what stands right above it may end what was said of another one.
  */
 export function aboutFirst(words: RootContent[], { children: [{ alt }], data }: Picture): RootContent[] {
   const own = new Set((alt ?? '').toLowerCase().match(RE_TELLING))
-  const shared = words.map(block => new Set((plainText(block).toLowerCase().match(RE_TELLING) ?? []).filter(word => own.has(word))).size)
+  const shared = words.map(
+    block => new Set((plainText(block).toLowerCase().match(RE_TELLING) ?? []).filter(word => own.has(word))).size,
+  )
   const best = Math.max(0, ...shared)
   // A paragraph that begins with a name in bold begins something new, as a heading does.
   const isAbove = (block: RootContent) => (block.data?.order ?? 0) < (data?.order ?? 0)

@@ -51,5 +51,9 @@ function languageOfScript(sample: string): string | undefined {
   const letters = sample.match(/\p{L}/gu)?.length ?? 0
   const found = scripts.find(({ script }) => (sample.match(script)?.length ?? 0) > letters * LEAST)
   // A letter now and then may be a name's.
-  return found && (found.others?.find(([own]) => (sample.match(new RegExp(own, `${own.flags}g`))?.length ?? 0) > letters * 0.005)?.[1] ?? found.language)
+  return found
+    && (found.others?.find(
+      ([own]) => (sample.match(new RegExp(own, `${own.flags}g`))?.length ?? 0) > letters * 0.005,
+    )?.[1]
+    ?? found.language)
 }

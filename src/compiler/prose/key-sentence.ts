@@ -61,7 +61,9 @@ export function sendsAway(sentence: PhrasingContent[]): boolean {
 }
 
 function hasAddress(node: Nodes): boolean {
-  return node.type === 'link' ? /^(?:https?:)?\/\/|^#/.test(node.url) : 'children' in node && (node.children as Nodes[]).some(hasAddress)
+  return node.type === 'link'
+    ? /^(?:https?:)?\/\/|^#/.test(node.url)
+    : 'children' in node && (node.children as Nodes[]).some(hasAddress)
 }
 
 /** Whether a sentence speaks of something above or below it. */
@@ -96,7 +98,8 @@ export function keySentence(
   const parts = sentences.map(({ start, end }) => slice(children, start, end))
   // "They let …" is of no use without the sentence that says who.
   const isAboutOther = sentences.map(({ start, end }, i) => i > 0 && speaksOfAnother(flat.slice(start, end)))
-  const pairAt = (i: number) => isAboutOther[i] && sentences[i]!.end - sentences[i - 1]!.start <= cap * 0.7 ? sentences[i - 1] : undefined
+  const pairAt = (i: number) =>
+    isAboutOther[i] && sentences[i]!.end - sentences[i - 1]!.start <= cap * 0.7 ? sentences[i - 1] : undefined
   const worths = sentences.map(({ start, end }, i) =>
     worthOf(flat.slice(start, end), parts[i]!, i, cap) - (isAboutOther[i] && !pairAt(i) ? 2.5 : 0))
   const best = worths.indexOf(Math.max(...worths))
@@ -112,7 +115,9 @@ export function keySentence(
     const at = parts.indexOf(chosen)
     const next = sentences[at + 1]
     // A few bold words are the name of what the next sentence says.
-    return flatten(only.children).trim().split(/\s+/).length <= RUN_IN && next ? shorten(slice(children, sentences[at]!.start, next.end), cap) : shorten([...only.children, ...others], cap)
+    return flatten(only.children).trim().split(/\s+/).length <= RUN_IN && next
+      ? shorten(slice(children, sentences[at]!.start, next.end), cap)
+      : shorten([...only.children, ...others], cap)
   }
   return shorten(chosen, cap)
 }
@@ -126,7 +131,11 @@ function spaceAfter(sentence: PhrasingContent[]): PhrasingContent[] {
 function adviceAt(flat: string, sentences: Sentence[], best: number, cap: number): Sentence | undefined {
   const isPair = (at: number) => {
     const [rule, advice] = [sentences[at], sentences[at + 1]]
-    return rule !== undefined && advice !== undefined && rule.end - rule.start < cap / 2 && RE_FORBIDS.test(flat.slice(rule.start, rule.end)) && RE_ADVISES.test(flat.slice(advice.start, advice.end))
+    return rule !== undefined
+      && advice !== undefined
+      && rule.end - rule.start < cap / 2
+      && RE_FORBIDS.test(flat.slice(rule.start, rule.end))
+      && RE_ADVISES.test(flat.slice(advice.start, advice.end))
   }
   const at = [best, best - 1].find(isPair)
   return at === undefined ? undefined : { start: sentences[at]!.start, end: sentences[at + 1]!.end }

@@ -61,8 +61,8 @@ const RE_GOES_ON = /^[\s»”’")\]]*[\p{Ll}\p{N}§,;:)»]/u
 const RE_OPEN_GUILLEMETS = /«[^»]*$/
 
 /**
- * The sentences of a flat text. Goes on after abbreviations and initials, inside « … », and where the next word is lower
- * case; a full stop that is followed by white space and a capital ends one, as do the marks of other scripts.
+ * The sentences of a flat text. Goes on after abbreviations and initials, inside « … », and where the next word is
+ * lower case; a full stop that is followed by white space and a capital ends one, as do the marks of other scripts.
  */
 export function sentencesOf(flat: string, language: string): Sentence[] {
   const sentences: Sentence[] = []
@@ -109,7 +109,9 @@ function goesOn(before: string, next: string): boolean {
   return ABBREVIATIONS.has(word) || (word === 'etc' && /^[\s)]*[\p{Ll},;)]/u.test(next)) || RE_GOES_ON.test(next)
 }
 
-/** A paragraph's text with the offsets that `slice` takes: code counts as x's, so that nothing in it ends a sentence. */
+/**
+ * A paragraph's text with the offsets that `slice` takes: code counts as x's, so that nothing in it ends a sentence.
+ */
 export function flatten(children: PhrasingContent[]): string {
   return children.map(flatOf).join('')
 }

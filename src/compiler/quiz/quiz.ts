@@ -19,7 +19,8 @@ interface Question {
 const LONGEST = 200
 
 /**
- * Gives each question of a quiz a slide of its own, with its answers to choose from below it, as if its author had written a heading and a mark.
+ * Gives each question of a quiz a slide of its own, with its answers to choose from below it, as if its author had
+ * written a heading and a mark.
  * The right one is for the presenter, and for readers who have thought about it.
  */
 export function withQuizzes(article: Article): Article {
@@ -72,11 +73,16 @@ export function withQuizzes(article: Article): Article {
 
 function headingOf({ children, position }: Paragraph, depth: number): Heading {
   const [only, ...rest] = children
-  const words = only?.type === 'strong' && rest.every(node => node.type === 'text' && node.value.trim() === '') ? only.children : children
+  const words = only?.type === 'strong' && rest.every(node => node.type === 'text' && node.value.trim() === '')
+    ? only.children
+    : children
   return { type: 'heading', depth: Math.min(6, depth) as Heading['depth'], children: words, position }
 }
 
-/** The questions that a block begins: a list of them, or one in a paragraph with its answers in the blocks below. `length`: of how many blocks. */
+/**
+ * The questions that a block begins: a list of them, or one in a paragraph with its answers in the blocks below.
+ * `length`: of how many blocks.
+ */
 function questionsAt(blocks: RootContent[], at: number): { questions: Question[], length: number } | undefined {
   const block = blocks[at]!
   if (block.type === 'list') {
@@ -96,33 +102,53 @@ function isBehindOptions(block: RootContent): boolean {
 
 /** What a block says up to its first colon or the end of the words in bold. */
 function leadOf(block: RootContent | ListItem): string {
-  const paragraph = block.type === 'paragraph' ? block : 'children' in block ? block.children.find(child => child.type === 'paragraph' || child.type === 'listItem') : undefined
+  const paragraph = block.type === 'paragraph'
+    ? block
+    : 'children' in block
+      ? block.children.find(child => child.type === 'paragraph' || child.type === 'listItem')
+      : undefined
   if (paragraph?.type === 'listItem')
     return leadOf(paragraph)
   const [first] = paragraph?.type === 'paragraph' ? paragraph.children : []
-  return first?.type === 'strong' || first?.type === 'emphasis' ? plainText(first) : plainText(paragraph ?? []).replace(/:.*$/s, ':')
+  return first?.type === 'strong' || first?.type === 'emphasis'
+    ? plainText(first)
+    : plainText(paragraph ?? []).replace(/:.*$/s, ':')
 }
 
 /** A paragraph that asks, a list of answers with their letters or boxes, and perhaps the right one. */
 function questionIn([asked, ...rest]: RootContent[]): Question | undefined {
   const list = rest[0]
-  if (asked?.type !== 'paragraph' || list?.type !== 'list' || !rest.slice(1).every(isBehindOptions) || plainText(asked).length > LONGEST)
+  if (
+    asked?.type !== 'paragraph'
+    || list?.type !== 'list'
+    || !rest.slice(1).every(isBehindOptions)
+    || plainText(asked).length > LONGEST
+  ) {
     return undefined
+  }
   const first = list.children.findIndex(item => RE_BEHIND.test(leadOf(item)))
   const options = first < 0 ? list.children : list.children.slice(0, first)
   const behind = first < 0 ? [] : list.children.slice(first)
   const letters = options.map(item => RE_LETTER.exec(plainText(item))?.[1]?.toLowerCase())
   const isLettered = letters.every((letter, at) => letter === 'abcdefgh'[at])
   const right = options.filter(({ checked }) => checked)
-  const isBoxed = right.length > 0 && right.length < options.length && options.every(({ checked }) => typeof checked === 'boolean')
+  const isBoxed
+    = right.length > 0 && right.length < options.length && options.every(({ checked }) => typeof checked === 'boolean')
   const wordsIn = (items: ListItem[]) => items.flatMap(({ children }) => children as RootContent[])
-  const given = [...wordsIn(behind), ...rest.slice(1).flatMap(block => block.type === 'list' ? wordsIn(block.children) : [block])]
+  const given = [
+    ...wordsIn(behind),
+    ...rest.slice(1).flatMap(block => (block.type === 'list' ? wordsIn(block.children) : [block])),
+  ]
   const asks = /[?？]["”»)]*$/.test(plainText(asked))
   // A contract has letters too.
   if (options.length < 2 || !(asks ? isLettered || isBoxed || given.length > 0 : isLettered && given.length > 0))
     return undefined
   const answer = given.length > 0 ? answerOf(given, options) : wordsIn(right)
-  return { asked, options: { ...list, spread: false, children: options.map(item => ({ ...item, spread: false, checked: null })) }, answer }
+  return {
+    asked,
+    options: { ...list, spread: false, children: options.map(item => ({ ...item, spread: false, checked: null })) },
+    answer,
+  }
 }
 
 /** The right answer without the words that call it so; a letter alone has its answer's words behind it. */

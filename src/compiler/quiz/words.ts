@@ -8,7 +8,21 @@ const answers = [
   '(?:respuestas?|soluci(?:ón|ones)|risposta|soluzione|resposta|solução)(?: (?:correctas?|corretta|correta|certa))?',
 ]
 /** What stands before the reason why it is right. */
-const reasons = ['explanations?', 'why', 'rationale', 'reason(?:ing)?', 'feedback', 'explications?', 'justification', 'pourquoi', 'erklärung', 'begründung', 'explicaci(?:ón|ones)', 'spiegazione', 'explicação']
+const reasons = [
+  'explanations?',
+  'why',
+  'rationale',
+  'reason(?:ing)?',
+  'feedback',
+  'explications?',
+  'justification',
+  'pourquoi',
+  'erklärung',
+  'begründung',
+  'explicaci(?:ón|ones)',
+  'spiegazione',
+  'explicação',
+]
 
 /** The opening of an answer, with its colon. */
 export const RE_ANSWER = new RegExp(`^(?:${answers.join('|')})\\s*(?::\\s*|$)`, 'i')

@@ -23,7 +23,9 @@ const raw = (value: string) => ({ type: 'raw', value }) as unknown as Raw
 
 /** MathML, which browsers set by themselves: no style sheet, no fonts. */
 function formula(tex: string, isDisplay: boolean): Raw {
-  return raw(katex.renderToString(tex, { output: 'mathml', displayMode: isDisplay, throwOnError: false, strict: false }))
+  return raw(
+    katex.renderToString(tex, { output: 'mathml', displayMode: isDisplay, throwOnError: false, strict: false }),
+  )
 }
 
 function element(tagName: string, properties: Properties, children: ElementContent[]): ElementContent {
@@ -34,9 +36,17 @@ function image(node: Image, { drawing }: Means): ElementContent {
   const drawn = node.data?.drawing && drawing?.(node.data.drawing)
   if (drawn)
     return element('span', { className: ['drawing'], tabIndex: 0 }, [raw(drawn)])
-  const size = { width: node.data?.width && Math.round(node.data.width), height: node.data?.height && Math.round(node.data.height) }
-  if (isFilm(node.url))
-    return element('video', { src: node.url, ariaLabel: node.alt ?? '', controls: true, playsInline: true, preload: 'metadata', ...size }, [])
+  const size = {
+    width: node.data?.width && Math.round(node.data.width),
+    height: node.data?.height && Math.round(node.data.height),
+  }
+  if (isFilm(node.url)) {
+    return element(
+      'video',
+      { src: node.url, ariaLabel: node.alt ?? '', controls: true, playsInline: true, preload: 'metadata', ...size },
+      [],
+    )
+  }
   return element('img', { src: node.url, alt: node.alt ?? '', loading: 'lazy', ...size }, [])
 }
 
@@ -54,10 +64,15 @@ export function htmlOf(blocks: readonly RootContent[], means: Means): string {
         ? raw(means.highlight(value, (lang ?? '').toLowerCase()))
         : element('pre', {}, [element('code', {}, [{ type: 'text', value }])]),
     // Where it is wider than the page, it moves under the finger, or by key.
-    table: (state: State, node: Table) => element('div', { className: ['wide-table'], tabIndex: 0 }, [defaultHandlers.table(state, node)]),
-    footnoteReference: (_: State, { label, identifier }: { label?: string | null, identifier: string }) => element('sup', {}, [{ type: 'text', value: label ?? identifier }]),
+    table: (state: State, node: Table) =>
+      element('div', { className: ['wide-table'], tabIndex: 0 }, [defaultHandlers.table(state, node)]),
+    footnoteReference: (_: State, { label, identifier }: { label?: string | null, identifier: string }) =>
+      element('sup', {}, [{ type: 'text', value: label ?? identifier }]),
   }
-  const tree = toHast({ type: 'root', children: blocks.flatMap(block => linked(block, means)) as RootContent[] }, { handlers: handlers as never })
+  const tree = toHast(
+    { type: 'root', children: blocks.flatMap(block => linked(block, means)) as RootContent[] },
+    { handlers: handlers as never },
+  )
   return toHtml(tree, { allowDangerousHtml: true })
 }
 

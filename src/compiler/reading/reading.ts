@@ -19,7 +19,10 @@ import { inLanguage } from '../text/notes.ts'
 import { lastLineOf, lineOf, plainText } from '../tree.ts'
 import { htmlOf } from './html.ts'
 
-/** What the article says below one heading, for those who read it. All that ends in `Html` is markup whose words are the article's. */
+/**
+ * What the article says below one heading, for those who read it.
+ * All that ends in `Html` is markup whose words are the article's.
+ */
 export interface Passage {
   /** Unique on the page. */
   id: string
@@ -65,25 +68,56 @@ export interface ReadingOptions extends Omit<Means, 'idOf'> {
  * Turns an article into passages: every word of it that isn't for the presenter alone, in its order.
  * @throws {ArticleError} for an article that can't be read
  */
-export function readingOf(source: string, { file, plan, findImage, findText, diagrams = new Map(), language: given, ...means }: ReadingOptions): Reading {
+export function readingOf(
+  source: string,
+  { file, plan, findImage, findText, diagrams = new Map(), language: given, ...means }: ReadingOptions,
+): Reading {
   const read = readArticle(source, file, findText, plan?.slides)
   const language = plan?.language ?? read.meta.language ?? given ?? 'en'
   const article = settle(read, { language, findImage, diagrams })
   const { title, sections, coverAnchors } = chaptersOf(article)
-  const ids = new Map([...coverAnchors.map(anchor => [anchor, 'top'] as const), ...sections.flatMap(({ id, anchors }) => anchors.map(anchor => [anchor, id] as const))])
+  const ids = new Map([
+    ...coverAnchors.map(anchor => [anchor, 'top'] as const),
+    ...sections.flatMap(({ id, anchors }) => anchors.map(anchor => [anchor, id] as const)),
+  ])
   const levels = [...new Set(sections.filter(({ level }) => level > 0).map(({ level }) => level))].sort()
   // How far a hidden slide goes, only the deck knows.
-  const hidden = article.marksOfOne.some(({ hide }) => hide) ? compile(source, { file, language: given, plan, findImage, findText, diagrams }).hidden : []
-  const context: Context = { article, hidden, language, plan, levels, means: { ...means, idOf: anchor => ids.get(decoded(anchor)) ?? ids.get(decoded(anchor).toLowerCase()) } }
-  const passages = sections.flatMap((section, at) => passagesOf(section, sections[at + 1]?.firstLine ?? Infinity, context))
-  return { title, language, meta: article.meta, passages, words: plainText(sections.flatMap(({ blocks }) => blocks)).split(/\s+/).length }
+  const hidden = article.marksOfOne.some(({ hide }) => hide)
+    ? compile(source, { file, language: given, plan, findImage, findText, diagrams }).hidden
+    : []
+  const context: Context = {
+    article,
+    hidden,
+    language,
+    plan,
+    levels,
+    means: { ...means, idOf: anchor => ids.get(decoded(anchor)) ?? ids.get(decoded(anchor).toLowerCase()) },
+  }
+  const passages = sections.flatMap((section, at) =>
+    passagesOf(section, sections[at + 1]?.firstLine ?? Infinity, context))
+  return {
+    title,
+    language,
+    meta: article.meta,
+    passages,
+    words: plainText(sections.flatMap(({ blocks }) => blocks)).split(/\s+/).length,
+  }
 }
 
-interface Context { article: Article, hidden: Deck['hidden'], language: string, plan?: DeckPlan, levels: number[], means: Means }
+interface Context {
+  article: Article
+  hidden: Deck['hidden']
+  language: string
+  plan?: DeckPlan
+  levels: number[]
+  means: Means
+}
 
 /** One passage, and a second for what stands below the mark of the closing slide. */
 function passagesOf(section: Section, end: number, context: Context): Passage[] {
-  const marks = context.article.marks.filter(({ line }) => line >= (section.level === 0 ? 0 : section.firstLine) && line < end)
+  const marks = context.article.marks.filter(
+    ({ line }) => line >= (section.level === 0 ? 0 : section.firstLine) && line < end,
+  )
   const blocks = withoutLines(section.blocks.filter(block => !isPrivate(block, marks)), context)
   // A section that is the presenter's has no heading either.
   if (blocks.length === 0 && section.blocks.length > 0 && !section.hasChildren)
@@ -105,21 +139,33 @@ function passagesOf(section: Section, end: number, context: Context): Passage[] 
 /** Blocks without those that stand on hidden slides, lists without such items and code without such lines. */
 function withoutLines<T extends Nodes>(blocks: T[], context: Pick<Context, 'article' | 'hidden'>): T[] {
   const { article, hidden } = context
-  const isHidden = (block: T) => hidden.some(({ first, last }) => lineOf(block, article) >= first && lastLineOf(block, article) <= last)
+  const isHidden = (block: T) =>
+    hidden.some(({ first, last }) => lineOf(block, article) >= first && lastLineOf(block, article) <= last)
   return hidden.length === 0
     ? blocks
     : blocks.filter(block => !isHidden(block)).map((block) => {
         if (block.type === 'list')
           return { ...block, children: withoutLines(block.children, context) }
         const start = lineOf(block, article) + 1
-        const isLeft = (_: string, at: number) => !hidden.some(({ first, last }) => start + at >= first && start + at <= last)
+        const isLeft = (_: string, at: number) =>
+          !hidden.some(({ first, last }) => start + at >= first && start + at <= last)
         return block.type === 'code' ? { ...block, value: block.value.split('\n').filter(isLeft).join('\n') } : block
       })
 }
 
-function passageOf({ id, level, title, hasChildren }: Section, blocks: RootContent[], marks: PlacedMark[], { language, plan: deck, levels, means }: Context): Passage {
-  const plan: SlidePlan = { ...(deck?.slides && Object.hasOwn(deck.slides, id) ? deck.slides[id]! : {}), ...Object.assign({}, ...marks.map(mark => mark.plan)) as SlidePlan }
-  const choices = plan.layout === 'question' ? blocks.find((block): block is List => block.type === 'list' && isChoice(block)) : undefined
+function passageOf(
+  { id, level, title, hasChildren }: Section,
+  blocks: RootContent[],
+  marks: PlacedMark[],
+  { language, plan: deck, levels, means }: Context,
+): Passage {
+  const plan: SlidePlan = {
+    ...(deck?.slides && Object.hasOwn(deck.slides, id) ? deck.slides[id]! : {}),
+    ...(Object.assign({}, ...marks.map(mark => mark.plan)) as SlidePlan),
+  }
+  const choices = plan.layout === 'question'
+    ? blocks.find((block): block is List => block.type === 'list' && isChoice(block))
+    : undefined
   const { lead, rest } = leadOf(blocks.filter(block => block !== choices))
   const answer = marks.flatMap(({ notes = [] }) => notes).filter(({ data }) => data?.answer)
   return {
@@ -145,7 +191,10 @@ function leadOf(blocks: RootContent[]): { lead?: Paragraph, rest: RootContent[] 
   const [strong, ...words] = first.children
   const [next, ...more] = words
   const left: PhrasingContent[] = next?.type === 'text' ? [{ ...next, value: next.value.trimStart() }, ...more] : words
-  return { lead: { ...first, children: strong.children }, rest: plainText(left as RootContent[]) === '' ? others : [{ ...first, children: left }, ...others] }
+  return {
+    lead: { ...first, children: strong.children },
+    rest: plainText(left as RootContent[]) === '' ? others : [{ ...first, children: left }, ...others],
+  }
 }
 
 function inlineHtml(children: PhrasingContent[], means: Means): string {

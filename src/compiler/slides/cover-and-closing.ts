@@ -29,7 +29,12 @@ const closing: Record<string, string> = {
 }
 
 /** The first slide: what the article says of itself. */
-export function coverOf(article: Article, outline: Outline, plan: DeckPlan | undefined, illustrations: ReadonlyMap<string, Illustration>): Slide {
+export function coverOf(
+  article: Article,
+  outline: Outline,
+  plan: DeckPlan | undefined,
+  illustrations: ReadonlyMap<string, Illustration>,
+): Slide {
   const { meta } = article
   const props: { [key: string]: Json } = {}
   if (meta.description)
@@ -42,18 +47,39 @@ export function coverOf(article: Article, outline: Outline, plan: DeckPlan | und
     props.updated = meta.updated
   if (meta.draft)
     props.draft = true
-  const title = outline.ends.cover.title === undefined ? outline.heading ?? [text(outline.title)] : [text(outline.ends.cover.title)]
-  return { ...endSlide('cover', title, { first: 1, last: Math.max(1, article.bodyLine - 1) }, outline, plan, illustrations), props }
+  const title = outline.ends.cover.title === undefined
+    ? (outline.heading ?? [text(outline.title)])
+    : [text(outline.ends.cover.title)]
+  return {
+    ...endSlide('cover', title, { first: 1, last: Math.max(1, article.bodyLine - 1) }, outline, plan, illustrations),
+    props,
+  }
 }
 
 /** The closing slide: the last one, unless an appendix follows. */
-export function closingOf(article: Article, outline: Outline, language: string, plan: DeckPlan | undefined, illustrations: ReadonlyMap<string, Illustration>): Slide {
+export function closingOf(
+  article: Article,
+  outline: Outline,
+  language: string,
+  plan: DeckPlan | undefined,
+  illustrations: ReadonlyMap<string, Illustration>,
+): Slide {
   const words = outline.ends.end.title ?? closing[language.split('-')[0]!.toLowerCase()] ?? outline.title
   return endSlide('end', [text(words)], { first: article.lines, last: article.lines }, outline, plan, illustrations)
 }
 
-function endSlide(id: 'cover' | 'end', title: PhrasingContent[], source: Slide['source'], outline: Outline, plan: DeckPlan | undefined, illustrations: ReadonlyMap<string, Illustration>): Slide {
-  const own: SlidePlan = { ...(plan?.slides && Object.hasOwn(plan.slides, id) ? plan.slides[id]! : {}), ...outline.ends[id].plan }
+function endSlide(
+  id: 'cover' | 'end',
+  title: PhrasingContent[],
+  source: Slide['source'],
+  outline: Outline,
+  plan: DeckPlan | undefined,
+  illustrations: ReadonlyMap<string, Illustration>,
+): Slide {
+  const own: SlidePlan = {
+    ...(plan?.slides && Object.hasOwn(plan.slides, id) ? plan.slides[id]! : {}),
+    ...outline.ends[id].plan,
+  }
   const illustration = illustrations.get(id)
   return {
     layout: id,

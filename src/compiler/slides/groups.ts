@@ -13,16 +13,19 @@ const MAX_PROSE_ALONE = 4
 export interface Group { prose: RootContent[], figure?: RootContent, after: RootContent[] }
 
 /**
- * Cuts a section's blocks into what can stand on one slide: prose, and at most one figure. An illustration takes the words
- * before the first figure with it, and a list of as many items as it has `steps`; `alone`, it takes everything.
+ * Cuts a section's blocks into what can stand on one slide: prose, and at most one figure. An illustration takes the
+ * words before the first figure with it, and a list of as many items as it has `steps`; `alone`, it takes everything.
  */
 export function groupsOf(blocks: RootContent[], steps: number | undefined, alone: boolean): Group[] {
-  return steps === undefined ? atLabels(blocks).flatMap(part => groupsIn(part, steps, alone)) : groupsIn(blocks, steps, alone)
+  return steps === undefined
+    ? atLabels(blocks).flatMap(part => groupsIn(part, steps, alone))
+    : groupsIn(blocks, steps, alone)
 }
 
 /** Blocks parted where a name in bold stands above some of them, as a heading would. */
 function atLabels(blocks: RootContent[]): RootContent[][] {
-  const isStart = (block: RootContent, at: number) => isLabel(block) && at > 0 && at < blocks.length - 1 && !leads(blocks[at - 1]!) && kindOf(block) === 'prose'
+  const isStart = (block: RootContent, at: number) =>
+    isLabel(block) && at > 0 && at < blocks.length - 1 && !leads(blocks[at - 1]!) && kindOf(block) === 'prose'
   const starts = [0, ...blocks.flatMap((block, at) => isStart(block, at) ? [at] : [])]
   return starts.map((start, i) => blocks.slice(start, starts[i + 1]))
 }
@@ -33,7 +36,9 @@ function groupsIn(blocks: RootContent[], steps: number | undefined, alone: boole
   const illustrated = steps !== undefined
   if (illustrated) {
     const isCues = (block: RootContent) => block.type === 'list' && block.children.length === steps
-    const end = alone ? -1 : blocks.findIndex(block => !isCues(block) && !['prose', 'aside', 'picture'].includes(kindOf(block)))
+    const end = alone
+      ? -1
+      : blocks.findIndex(block => !isCues(block) && !['prose', 'aside', 'picture'].includes(kindOf(block)))
     groups.push({ prose: end < 0 ? blocks : blocks.slice(0, leadStart(blocks, end)), after: [] })
     blocks = end < 0 ? [] : blocks.slice(leadStart(blocks, end))
   }
@@ -106,8 +111,15 @@ function withoutMeanings(prose: RootContent[], formula: Group): RootContent[] {
   return rest
 }
 
-/** Decides which paragraphs stand beside the figure that follows them, which before it, and which belong to the figure before. */
-function shareProse(given: RootContent[], last: Group | undefined, figure: RootContent): { before: RootContent[], beside: RootContent[] } {
+/**
+ * Decides which paragraphs stand beside the figure that follows them, which before it, and which belong to the figure
+ * before.
+ */
+function shareProse(
+  given: RootContent[],
+  last: Group | undefined,
+  figure: RootContent,
+): { before: RootContent[], beside: RootContent[] } {
   const prose = last?.figure?.type === 'math' && last.after.length === 0 ? withoutMeanings(given, last) : given
   const isBegun = figure.type === 'math' && prose.length > 0 && isOpen(prose.at(-1)!)
   const at = leadStart(prose, isBegun ? prose.length - 1 : prose.length)
@@ -116,5 +128,7 @@ function shareProse(given: RootContent[], last: Group | undefined, figure: RootC
     last.after.push(...rest)
     return { before: [], beside: lead }
   }
-  return prose.length <= MAX_PROSE_BESIDE ? { before: [], beside: prose } : { before: rest.slice(0, lead.length ? undefined : -1), beside: lead.length ? lead : rest.slice(-1) }
+  return prose.length <= MAX_PROSE_BESIDE
+    ? { before: [], beside: prose }
+    : { before: rest.slice(0, lead.length ? undefined : -1), beside: lead.length ? lead : rest.slice(-1) }
 }

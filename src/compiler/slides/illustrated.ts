@@ -12,11 +12,23 @@ import { isChoice } from './layout.ts'
 import { makeSlide } from './make-slide.ts'
 
 /** A slide that shows what the plan has drawn for its section. */
-export function illustrated(section: Section, plan: SlidePlan, words: RootContent[], illustration: Illustration, context: SlideContext, span: Span): Slide {
-  const cues = words.find((block): block is List => block.type === 'list' && block.children.length === plan.steps?.length)
+export function illustrated(
+  section: Section,
+  plan: SlidePlan,
+  words: RootContent[],
+  illustration: Illustration,
+  context: SlideContext,
+  span: Span,
+): Slide {
+  const cues = words.find(
+    (block): block is List => block.type === 'list' && block.children.length === plan.steps?.length,
+  )
   // The answers to a question stand below its picture.
   const choices = plan.layout === 'question' ? words.filter(isChoice) : []
-  const lead = leadOf(words.filter(block => kindOf(block) !== 'picture' && block !== cues && !choices.includes(block)), context)
+  const lead = leadOf(
+    words.filter(block => kindOf(block) !== 'picture' && block !== cues && !choices.includes(block)),
+    context,
+  )
   const replaced = words.filter(block => kindOf(block) === 'picture')
   const beside = plan.wide === false && !illustration.wide && lead.shown.length > 0
   const silent = plan.lead === false || illustration.speaks

@@ -6,8 +6,8 @@ import type { Slide } from '../slide.ts'
 const layouts = new Set<Slide['layout']>(['bullets', 'names', 'links', 'question'])
 
 /**
- * Tells the slides whose list comes item by item how many clicks that takes: those that a mark names, or all of the deck. Warns
- * of a mark where there is no list.
+ * Tells the slides whose list comes item by item how many clicks that takes:
+ * those that a mark names, or all of the deck. Warns of a mark where there is no list.
  */
 export function withItemClicks(slides: Slide[], { meta, report }: Pick<Article, 'meta' | 'report'>): Slide[] {
   const itemsOf = ({ layout, body }: Slide) =>
@@ -18,7 +18,10 @@ export function withItemClicks(slides: Slide[], { meta, report }: Pick<Article, 
     const { plan: { incremental = meta.incremental }, id, source, props } = slide
     if (slide.plan.incremental && !withList.has(id) && !told.has(id)) {
       told.add(id)
-      report.warn(source.first, 'slide: incremental has no effect: there is no list here whose items could come click by click')
+      report.warn(
+        source.first,
+        'slide: incremental has no effect: there is no list here whose items could come click by click',
+      )
     }
     const items = itemsOf(slide)
     return incremental && items ? { ...slide, props: { ...props, itemClicks: items } } : slide

@@ -13,7 +13,9 @@ const NARROW_CODE = 42
 /** Code of so many lines stands beside its text; a line or two alone would be lost there. */
 const BESIDE_TEXT = { least: 4, most: 12 }
 
-/** A picture that is so many times as wide as high is larger below words of one line, in characters, than beside them. */
+/**
+ * A picture that is so many times as wide as high is larger below words of one line, in characters, than beside them.
+ */
 const WIDE = 1.6
 const ONE_LINE = 90
 
@@ -44,7 +46,9 @@ const choices = { most: 5, longest: 70 }
 
 /** Whether a figure is a list of short answers. */
 export function isChoice(figure: RootContent): boolean {
-  return figure.type === 'list' && figure.children.length <= choices.most && figure.children.every(item => plainText(item).length <= choices.longest)
+  return figure.type === 'list'
+    && figure.children.length <= choices.most
+    && figure.children.every(item => plainText(item).length <= choices.longest)
 }
 
 /** A picture that needs the slide's whole width: its words stand above it. */
@@ -64,7 +68,9 @@ function hasWordsBeside({ children: [{ data }] }: Picture, lead: RootContent[]):
 
 function isNarrow(code: string): boolean {
   const lines = code.split('\n')
-  return lines.length >= BESIDE_TEXT.least && lines.length <= BESIDE_TEXT.most && lines.every(line => line.length <= NARROW_CODE)
+  return lines.length >= BESIDE_TEXT.least
+    && lines.length <= BESIDE_TEXT.most
+    && lines.every(line => line.length <= NARROW_CODE)
 }
 
 /** Words that are more than a line above the code. */

@@ -10,7 +10,11 @@ const RE_ANY_SCHEME = /^[a-z][a-z0-9+.-]*:/i
  * Points links at what the deck has: `#anchor` at its slide, web addresses where they led. What leads nowhere (a dead
  * anchor, a file beside the article, a script) becomes its words, with a warning.
  */
-export function resolveLinks(slides: Slide[], aliasOf: (anchor: string) => string | undefined, article: Article): Slide[] {
+export function resolveLinks(
+  slides: Slide[],
+  aliasOf: (anchor: string) => string | undefined,
+  article: Article,
+): Slide[] {
   const lost: Record<'to no heading' | 'out of the deck', LostLink[]> = { 'to no heading': [], 'out of the deck': [] }
   const resolve = (node: Nodes): Nodes[] => {
     if (!('children' in node))
@@ -24,7 +28,10 @@ export function resolveLinks(slides: Slide[], aliasOf: (anchor: string) => strin
     const url = target(node.url, aliasOf)
     if (url)
       return [{ ...node, url, children } as Nodes]
-    lost[node.url.startsWith('#') ? 'to no heading' : 'out of the deck'].push({ url: node.url, line: lineOf(node, article) })
+    lost[node.url.startsWith('#') ? 'to no heading' : 'out of the deck'].push({
+      url: node.url,
+      line: lineOf(node, article),
+    })
     return children
   }
   const all = (blocks: RootContent[]) => blocks.flatMap(resolve) as RootContent[]

@@ -37,7 +37,10 @@ export function planOf({ plan }: SlideContext, id: string): SlidePlan {
   return slides && Object.hasOwn(slides, id) ? slides[id]! : {}
 }
 
-/** What the plan says of a section, and over it the article's own marks. Where a mark began a new slide, the plan speaks of the one before. */
+/**
+ * What the plan says of a section, and over it the article's own marks.
+ * Where a mark began a new slide, the plan speaks of the one before.
+ */
 export function planFor(section: Section, context: SlideContext): SlidePlan {
   const { actor, ...own } = planOf(context, section.id)
   return { ...(section.isContinued ? {} : own), ...(actor ? { actor } : {}), ...section.plan }

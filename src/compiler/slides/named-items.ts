@@ -15,15 +15,30 @@ const LONG_DESCRIPTION = 90
 const MAX_NAMED_SLIDES = 12
 
 /** Two named things against each other. */
-export function comparison(words: RootContent[], items: NamedItem[], list: List, plan: SlidePlan, context: SlideContext, make: (part: Partial<Slide>) => Slide): Slide {
+export function comparison(
+  words: RootContent[],
+  items: NamedItem[],
+  list: List,
+  plan: SlidePlan,
+  context: SlideContext,
+  make: (part: Partial<Slide>) => Slide,
+): Slide {
   const lead = leadOf(words, context, plan)
   const names = items.map(({ name }) => plainText(name).toLowerCase())
-  const kind = plan.kind ?? (/^(?:wrong|faux)\b/.test(names[0]!) && /^(?:right|juste|vrai)\b/.test(names[1]!) ? 'wrong-right' : undefined)
+  const kind = plan.kind
+    ?? (/^(?:wrong|faux)\b/.test(names[0]!) && /^(?:right|juste|vrai)\b/.test(names[1]!) ? 'wrong-right' : undefined)
   const notes = [...lead.notes]
   const slots = items.map((item, i): Slot => {
     const { shown, notes: long } = itemWords(item, list, context)
     notes.push(...long)
-    const heading: Heading = { type: 'heading', depth: 2, children: list.ordered ? joinTexts([text(`${(list.start ?? 1) + i}. `), ...bareName(item.name)]) : bareName(item.name), position: item.item.children[0]?.position }
+    const heading: Heading = {
+      type: 'heading',
+      depth: 2,
+      children: list.ordered
+        ? joinTexts([text(`${(list.start ?? 1) + i}. `), ...bareName(item.name)])
+        : bareName(item.name),
+      position: item.item.children[0]?.position,
+    }
     return { name: i === 0 ? 'left' : 'right', nodes: [heading, ...shown, ...item.rest] }
   })
   return make({ layout: 'comparison', body: lead.shown, slots, notes: inOrder(notes), props: kind ? { kind } : {} })
@@ -43,7 +58,12 @@ export function bareName(name: PhrasingContent[]): PhrasingContent[] {
 }
 
 /** Whether each item of a name–description list gets a slide: when the plan has something for one, or one is long. */
-export function deservesSlides(section: Section, items: NamedItem[], plan: SlidePlan, { plan: deck }: SlideContext): boolean {
+export function deservesSlides(
+  section: Section,
+  items: NamedItem[],
+  plan: SlidePlan,
+  { plan: deck }: SlideContext,
+): boolean {
   if (plan.items === false || items.length > MAX_NAMED_SLIDES)
     return false
   const planned = Object.keys(deck?.slides ?? {}).some(key => key.startsWith(`${section.id}/`))
@@ -51,12 +71,25 @@ export function deservesSlides(section: Section, items: NamedItem[], plan: Slide
 }
 
 /** An overview of the names, then a slide for each. */
-export function namesSlides(section: Section, words: RootContent[], items: NamedItem[], context: SlideContext, make: (part: Partial<Slide>) => Slide): Slide[] {
+export function namesSlides(
+  section: Section,
+  words: RootContent[],
+  items: NamedItem[],
+  context: SlideContext,
+  make: (part: Partial<Slide>) => Slide,
+): Slide[] {
   const lead = leadOf(words, context)
   const overview: List = {
     type: 'list',
     spread: false,
-    children: items.map(({ name }) => ({ type: 'listItem', spread: false, data: { excerpt: true }, children: [{ type: 'paragraph', children: [{ type: 'strong', children: bareName(name) }], data: { excerpt: true } }] })),
+    children: items.map(({ name }) => ({
+      type: 'listItem',
+      spread: false,
+      data: { excerpt: true },
+      children: [
+        { type: 'paragraph', children: [{ type: 'strong', children: bareName(name) }], data: { excerpt: true } },
+      ],
+    })),
     data: { excerpt: true },
   }
   const inner = { ...section, above: [...section.above, plainText(section.title)], level: section.level + 1 }
@@ -66,7 +99,9 @@ export function namesSlides(section: Section, words: RootContent[], items: Named
     const from = item.item.children[0] as RootContent
     const words = paragraph(item.description, from)
     // What a name stands for is said first.
-    const description = isShort(item.description) || (from as Paragraph).data?.keys !== undefined ? words : { ...words, data: { ...words.data, keys: [0] } }
+    const description = isShort(item.description) || (from as Paragraph).data?.keys !== undefined
+      ? words
+      : { ...words, data: { ...words.data, keys: [0] } }
     const { shown, notes } = excerpt(item.description.length > 0 ? [description] : [], context)
     const illustration = context.illustrations.get(id)
     const rest = item.rest.map(block => ({ ...block, data: { ...block.data, order: 1 } }) as RootContent)

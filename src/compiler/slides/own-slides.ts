@@ -19,7 +19,21 @@ export function withOwnSlides(slides: Slide[], { marks, report }: Article, find:
     const { section } = all[at]!
     const own = found.slides.map(({ src, title = name }, i): Slide => {
       const id = i === 0 ? name : `${name}-${i + 1}`
-      return { layout: 'statement', title: [{ type: 'text', value: title }], section, id, alias: id, source: { first: line, last: line }, body: [], slots: [], notes: [], props: {}, plan: {}, cues: [], file: src }
+      return {
+        layout: 'statement',
+        title: [{ type: 'text', value: title }],
+        section,
+        id,
+        alias: id,
+        source: { first: line, last: line },
+        body: [],
+        slots: [],
+        notes: [],
+        props: {},
+        plan: {},
+        cues: [],
+        file: src,
+      }
     })
     return all.toSpliced(at + 1, 0, ...own)
   }, slides)

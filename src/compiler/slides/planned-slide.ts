@@ -10,7 +10,12 @@ import { inOrder, isParagraph, paragraph } from '../slide.ts'
 import { makeSlide, spanOf } from './make-slide.ts'
 
 /** The one slide of a section whose author has said how it should look; nothing where its content can't look so. */
-export function askedSlide(section: Section, plan: SlidePlan, blocks: RootContent[], context: SlideContext): Slide | undefined {
+export function askedSlide(
+  section: Section,
+  plan: SlidePlan,
+  blocks: RootContent[],
+  context: SlideContext,
+): Slide | undefined {
   const make = (part: Partial<Slide>) => makeSlide(section, plan, part, spanOf(blocks, section, context))
   const rest = (shown: RootContent[]) => blocks.filter(block => !shown.includes(block))
   if (plan.picture === 'beside')
@@ -23,15 +28,29 @@ export function askedSlide(section: Section, plan: SlidePlan, blocks: RootConten
   if (!shown || !isParagraph(shown))
     return undefined
   switch (plan.layout) {
-    case 'statement': return make({ body: [shown], notes: lead.notes })
-    case 'quote': return make({ layout: 'quote', body: [{ type: 'blockquote', children: [shown], data: shown.data }], notes: lead.notes })
-    case 'bullets': return blocks.every(block => ['prose', 'aside'].includes(kindOf(block))) ? sentenceList(blocks, context, make) : undefined
-    default: return undefined
+    case 'statement':
+      return make({ body: [shown], notes: lead.notes })
+    case 'quote':
+      return make({
+        layout: 'quote',
+        body: [{ type: 'blockquote', children: [shown], data: shown.data }],
+        notes: lead.notes,
+      })
+    case 'bullets':
+      return blocks.every(block => ['prose', 'aside'].includes(kindOf(block)))
+        ? sentenceList(blocks, context, make)
+        : undefined
+    default:
+      return undefined
   }
 }
 
 /** One picture, and at its side the words and the list that stand around it. */
-function besidePicture(blocks: RootContent[], context: SlideContext, make: (part: Partial<Slide>) => Slide): Slide | undefined {
+function besidePicture(
+  blocks: RootContent[],
+  context: SlideContext,
+  make: (part: Partial<Slide>) => Slide,
+): Slide | undefined {
   const picture = blocks.find(isPicture)
   const list = blocks.find(block => block.type === 'list')
   const lead = leadOf(blocks.filter(block => block !== picture && block !== list), context)
@@ -44,7 +63,18 @@ function besidePicture(blocks: RootContent[], context: SlideContext, make: (part
 /** A bullet for each sentence. */
 function sentenceList(blocks: RootContent[], { language }: SlideContext, make: (part: Partial<Slide>) => Slide): Slide {
   const prose = blocks.filter(block => isParagraph(block) && kindOf(block) === 'prose').filter(isParagraph)
-  const items = prose.flatMap(block => sentencesOf(flatten(block.children), language).map(({ start, end }) => paragraph(slice(block.children, start, end), block)))
-  const list: List = { type: 'list', spread: false, children: items.map(item => ({ type: 'listItem', spread: false, children: [item] })), data: { order: 0 } }
-  return make({ layout: 'bullets', body: [list], notes: blocks.filter(block => !prose.includes(block as typeof prose[number])) })
+  const items = prose.flatMap(block =>
+    sentencesOf(flatten(block.children), language).map(({ start, end }) =>
+      paragraph(slice(block.children, start, end), block)))
+  const list: List = {
+    type: 'list',
+    spread: false,
+    children: items.map(item => ({ type: 'listItem', spread: false, children: [item] })),
+    data: { order: 0 },
+  }
+  return make({
+    layout: 'bullets',
+    body: [list],
+    notes: blocks.filter(block => !prose.includes(block as (typeof prose)[number])),
+  })
 }

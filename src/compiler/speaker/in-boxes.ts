@@ -8,7 +8,10 @@ const RE_COLONS = /^[ \t>]*:{3,}(?!:)(.*)$/
 /** What Microsoft's pages have on lines of their own: nothing closes it. */
 const RE_NO_BOX = /^[ \t]*(?:image|code|row|column|zone|moniker|video)\b/
 
-/** Boxes of notes between lines of colons, as Pandoc, Quarto and MyST have them. One that is never closed goes on to the next heading. */
+/**
+ * Boxes of notes between lines of colons, as Pandoc, Quarto and MyST have them.
+ * One that is never closed goes on to the next heading.
+ */
 export function notesInBoxes(text: Lines): Kept[] {
   const { lines, isCode, endOf } = text
   const open: { from: number, isNotes: boolean }[] = []
@@ -35,5 +38,6 @@ export function notesInBoxes(text: Lines): Kept[] {
 function isBoxOfNotes(words: string): boolean {
   const [, name = ''] = /^\{?([\w-]+)/.exec(words) ?? []
   const classes = words.replace(/"[^"]*"|'[^']*'/g, '').matchAll(/\.([\p{L}\p{N}-]+)/gu)
-  return [name, ...[...classes].map(([, given]) => given!)].some(isForSpeaker) || hasClassOfNotes(` ${words.replace(/[{}]/g, ' ')}`)
+  return [name, ...[...classes].map(([, given]) => given!)].some(isForSpeaker)
+    || hasClassOfNotes(` ${words.replace(/[{}]/g, ' ')}`)
 }

@@ -4,9 +4,15 @@ import { lineFinder } from '../dialects/parts/gathered.ts'
 import { hasClassOfNotes, isForSpeaker, NAME } from './names.ts'
 
 /** Elements that may have the class of notes, and components of such a name. */
-const RE_TAG = new RegExp(`<(/?)(aside|div|section|article|details|p|span|small|${NAME})(?=[\\s/>])(?:"[^"]*"|'[^']*'|[^<>"'])*>`, 'gi')
+const RE_TAG = new RegExp(
+  `<(/?)(aside|div|section|article|details|p|span|small|${NAME})(?=[\\s/>])(?:"[^"]*"|'[^']*'|[^<>"'])*>`,
+  'gi',
+)
 
-/** `<aside class="notes">` of reveal.js, `<Notes>` of decks in MDX. One that is never closed goes on to the next heading. */
+/**
+ * `<aside class="notes">` of reveal.js, `<Notes>` of decks in MDX. One that is never closed goes on to the next
+ * heading.
+ */
 export function notesInElements({ text, starts, endOf }: Lines): Kept[] {
   const open = new Map<string, { start: number, from: number, isNotes: boolean }[]>()
   const notes: Kept[] = []
@@ -36,7 +42,9 @@ const RE_COMMAND = /\\note(?:<[^<>\n]*>)?(?:\[[^[\]\n]*\])?\{/g
 
 /** `\note{…}` of Beamer, up to its own brace. */
 export function notesInCommands({ text }: Lines): Kept[] {
-  const commands = new Map([...text.matchAll(RE_COMMAND)].map(({ 0: { length }, index }) => [index + length - 1, index]))
+  const commands = new Map(
+    [...text.matchAll(RE_COMMAND)].map(({ 0: { length }, index }) => [index + length - 1, index]),
+  )
   if (commands.size === 0)
     return []
   const open: number[] = []

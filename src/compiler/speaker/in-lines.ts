@@ -18,7 +18,8 @@ export function keptLines({ text, lines, starts }: Lines, from: number, end: num
 }
 
 /**
- * Notes that a mark at the beginning of a line opens: `Note:` of reveal.js and `???` of remark, up to the next slide, and `^` of Deckset.
+ * Notes that a mark at the beginning of a line opens:
+ * `Note:` of reveal.js and `???` of remark, up to the next slide, and `^` of Deckset.
  * @returns them, and the lines that may be meant so, but stand in an article
  */
 export function notesInLines(text: Lines): { notes: Kept[], doubtful: number[] } {

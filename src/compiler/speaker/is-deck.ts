@@ -2,7 +2,8 @@ import type { Lines } from './lines.ts'
 import { RE_NOTE_LINE } from './names.ts'
 
 /** What only decks have: settings of Deckset, reveal.js and Marp, and the numbers that converters write. */
-const RE_SIGN = /^(?:\[\.[a-z][\w-]*(?::[^\]\n]*)?\][ \t]*$|#{1,6} \[fit\] |<!--\s*(?:\.slide|\.element|_?class|slide number):)/im
+const RE_SIGN
+  = /^(?:\[\.[a-z][\w-]*(?::[^\]\n]*)?\][ \t]*$|#{1,6} \[fit\] |<!--\s*(?:\.slide|\.element|_?class|slide number):)/im
 
 /** What a slide holds at most: words, characters of one paragraph, headings. */
 const MOST = { words: 90, paragraph: 400, headings: 1 }
@@ -19,7 +20,9 @@ export function isDeck({ lines, separators, isHeading }: Lines): boolean {
   const breaks = [-1, ...[...separators].filter(isBreak), lines.length]
   const slides = breaks.slice(1).map((end, i) => ({ from: breaks[i]! + 1, end }))
   const isLong = ({ from, end }: { from: number, end: number }): boolean => {
-    const note = lines.findIndex((line, at) => at >= from && at < end && (RE_NOTE_LINE.test(line) || /^\?{3}[ \t]*$/.test(line)))
+    const note = lines.findIndex(
+      (line, at) => at >= from && at < end && (RE_NOTE_LINE.test(line) || /^\?{3}[ \t]*$/.test(line)),
+    )
     const shown = lines.slice(from, note < 0 ? end : note).filter(line => !line.startsWith('^'))
     const text = shown.join('\n')
     return text.split(/\s+/).length > MOST.words

@@ -12,7 +12,9 @@ export interface Lines {
   isHeading: (line: number) => boolean
   /** Lines between slides. */
   separators: Set<number>
-  /** The next line, from one on, that begins another slide; of a part, a heading does too; of a paragraph, a blank line. */
+  /**
+   * The next line, from one on, that begins another slide; of a part, a heading does too; of a paragraph, a blank line.
+   */
   endOf: Record<'slide' | 'part' | 'paragraph', (from: number) => number>
 }
 

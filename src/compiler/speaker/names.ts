@@ -32,6 +32,12 @@ const phrases = [
 ]
 const phrase = `(?:${phrases.join('|')})`
 /** "Speaker notes:", perhaps as a heading or in bold. */
-export const RE_SPEAKER_LINE = new RegExp(`^[ \\t]*(?:#{1,6}[ \\t]+)?(?:${phrase}\\s?:|(\\*\\*|__)${phrase}(?:\\s?:\\1|\\1\\s?:))[ \\t]*`, 'i')
-/** "Note:" as reveal.js has it, with French's space before the colon, and as the heading that converters of slides write. */
+export const RE_SPEAKER_LINE = new RegExp(
+  `^[ \\t]*(?:#{1,6}[ \\t]+)?(?:${phrase}\\s?:|(\\*\\*|__)${phrase}(?:\\s?:\\1|\\1\\s?:))[ \\t]*`,
+  'i',
+)
+/**
+ * "Note:" as reveal.js has it, with French's space before the colon, and as the heading that converters of slides
+ * write.
+ */
 export const RE_NOTE_LINE = /^[ \t]*(?:#{1,6}[ \t]+)?notes?\s?:[ \t]*/i

@@ -25,14 +25,21 @@ export interface WithoutNotes {
   doubtful: number[]
 }
 
-const RE_ANY = new RegExp(`${NAME}|^[ \\t]*(?:#+[ \\t]+|\\*\\*|__)?(?:speaker|presenter|notes?)\\b|^\\^|^\\?{3}[ \\t]*$|\\\\note\\b`, 'im')
+const RE_ANY = new RegExp(
+  `${NAME}|^[ \\t]*(?:#+[ \\t]+|\\*\\*|__)?(?:speaker|presenter|notes?)\\b|^\\^|^\\?{3}[ \\t]*$|\\\\note\\b`,
+  'im',
+)
 
 /**
- * Takes out what other tools keep for the speaker, so that nothing of it is left in the text that becomes slides and pages.
+ * Takes out what other tools keep for the speaker, so that nothing of it is left in the text that becomes slides and
+ * pages.
  * @param text Markdown
  * @param codeIn tells of a text where its code ends that a place lies in, if it does
  */
-export function withoutSpeakerNotes(text: string, codeIn: (text: string) => (offset: number) => number | undefined): WithoutNotes {
+export function withoutSpeakerNotes(
+  text: string,
+  codeIn: (text: string) => (offset: number) => number | undefined,
+): WithoutNotes {
   if (!RE_ANY.test(text))
     return { text, notes: [], doubtful: [] }
   const codeAt = codeIn(text)
@@ -56,7 +63,9 @@ function outermost(notes: Kept[]): Kept[] {
   })
 }
 
-const isQuoted = (lines: string[]) => lines.every(line => /^[ \t]*(?:>|$)/.test(line)) && lines.some(line => line.includes('>'))
+function isQuoted(lines: string[]) {
+  return lines.every(line => /^[ \t]*(?:>|$)/.test(line)) && lines.some(line => line.includes('>'))
+}
 
 /** What stays of a quote where lines of it go. */
 function marginsOf(words: string): string {
@@ -80,7 +89,10 @@ function labelsIn(words: string): Set<string> {
   return new Set([...words.matchAll(RE_REFERENCE)].map(([, label]) => label!.toLowerCase()))
 }
 
-/** Gives notes the addresses and footnotes to which they refer. A footnote to which nothing else does is the speaker's alone. */
+/**
+ * Gives notes the addresses and footnotes to which they refer.
+ * A footnote to which nothing else does is the speaker's alone.
+ */
 function withDefinitions(text: string, notes: SpeakerNote[]): Pick<WithoutNotes, 'text' | 'notes'> {
   const asked = notes.map(({ text }) => labelsIn(text))
   if (asked.every(({ size }) => size === 0))

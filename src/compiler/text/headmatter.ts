@@ -3,8 +3,8 @@ import type { Json } from '../plan.ts'
 import { inertTitle } from './inert.ts'
 
 /**
- * What the deck as a whole asks of Slidev. Nothing is fetched from elsewhere, nothing of an article's is run or looked up,
- * and only what a talk needs is shipped.
+ * What the deck as a whole asks of Slidev. Nothing is fetched from elsewhere, nothing of an article's is run or looked
+ * up, and only what a talk needs is shipped.
  */
 export function headmatterOf(meta: Meta, language: string): { [key: string]: Json } {
   return {

@@ -1,6 +1,6 @@
 /**
- * Text that Slidev shows as it is: nothing of it is taken for Markdown, for Vue, or for Slidev's own syntax. Escapes only
- * what would be taken for something, so that a compiled deck stays readable.
+ * Text that Slidev shows as it is: nothing of it is taken for Markdown, for Vue, or for Slidev's own syntax.
+ * Escapes only what would be taken for something, so that a compiled deck stays readable.
  */
 
 /** Where text stands: on the slide (a Vue template) or in its notes (plain HTML). */
@@ -44,8 +44,8 @@ export function inert(words: string, place: Place, start: boolean): string {
 }
 
 /**
- * Dashes between words stay dashes, as do an ellipsis, the sign after a name, and that before a year and whose work it is; all else is as it
- * was typed. `(c)` is the third answer more often than a copyright.
+ * Dashes between words stay dashes, as do an ellipsis, the sign after a name, and that before a year and whose work it
+ * is; all else is as it was typed. `(c)` is the third answer more often than a copyright.
  */
 function untouched(signs: string, at: number, words: string): string {
   const before = words[at - 1] ?? ''
@@ -80,8 +80,8 @@ export function inertHtml(words: string): string {
 const JOINER = '\u2060'
 
 /**
- * Plain text for front matter that Slidev renders as Markdown in one place (its titles in the "go to" box) and as text in
- * all others: invisible joiners, and look-alikes where those don't help, instead of escapes.
+ * Plain text for front matter that Slidev renders as Markdown in one place (its titles in the "go to" box) and as text
+ * in all others: invisible joiners, and look-alikes where those don't help, instead of escapes.
  */
 export function inertTitle(words: string): string {
   const plain = words.replace(RE_SPACE, ' ').replace(RE_CONTROL, '').trim()

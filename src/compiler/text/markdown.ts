@@ -1,4 +1,17 @@
-import type { Code, Emphasis, Heading, Image, InlineCode, Link, Parents, PhrasingContent, RootContent, Strong, Table, Text } from 'mdast'
+import type {
+  Code,
+  Emphasis,
+  Heading,
+  Image,
+  InlineCode,
+  Link,
+  Parents,
+  PhrasingContent,
+  RootContent,
+  Strong,
+  Table,
+  Text,
+} from 'mdast'
 import type { Handle, Info, State } from 'mdast-util-to-markdown'
 import type { InlineMath, Math } from '../formulas/settle.ts'
 import type { Script } from '../tree.ts'
@@ -49,13 +62,15 @@ function optionsFor(place: Place) {
       heading,
       link,
       image,
-      inlineMath: ({ value }: InlineMath, _: Parents | undefined, __: State, { after }: Info) => `$${dollarSafe(value)}$${/^[\p{L}\p{N}$]/u.test(after) ? '<span></span>' : ''}`,
+      inlineMath: ({ value }: InlineMath, _: Parents | undefined, __: State, { after }: Info) =>
+        `$${dollarSafe(value)}$${/^[\p{L}\p{N}$]/u.test(after) ? '<span></span>' : ''}`,
       math: ({ value }: Math) => `$$ ${dollarSafe(value)} $$`,
       code: codeHandler(place),
       table,
       superscript: scripted('sup'),
       subscript: scripted('sub'),
-      footnoteReference: (node: { label?: string | null, identifier: string }) => `<sup class="footnote">${inertHtml(node.label ?? node.identifier)}</sup>`,
+      footnoteReference: (node: { label?: string | null, identifier: string }) =>
+        `<sup class="footnote">${inertHtml(node.label ?? node.identifier)}</sup>`,
     } as unknown as Record<string, Handle>,
   } as const
 }
@@ -101,7 +116,8 @@ function marked(mark: string, element: string): Handle {
 }
 
 function scripted(element: string): Handle {
-  return (node: Script, _: Parents | undefined, state: State, info: Info) => `<${element}>${state.containerPhrasing(node as unknown as Strong, { ...info, before: 'x', after: 'x' })}</${element}>`
+  return (node: Script, _: Parents | undefined, state: State, info: Info) =>
+    `<${element}>${state.containerPhrasing(node as unknown as Strong, { ...info, before: 'x', after: 'x' })}</${element}>`
 }
 
 function inlineCode(place: Place): Handle {
@@ -120,17 +136,24 @@ function link(node: Link, _: Parents | undefined, state: State, info: Info): str
   if (RE_PLAIN_URL.test(node.url) && plainText(node) === node.url)
     return `<${node.url}>`
   // What ends like a mark of Slidev's would be one together with the link's own bracket.
-  const inner = state.containerPhrasing(node, { ...info, before: '[', after: ']' }).replace(/\\?\[(?=click(?::[^[\]]*)?$)/i, '&#91;')
-  const url = node.url.replace(/[\s<>"'`\\(){}[\]|*_$~@]/g, char => encodeURIComponent(char).replace(/[*'()~_]/g, c => `%${c.charCodeAt(0).toString(16).toUpperCase()}`))
+  const inner = state
+    .containerPhrasing(node, { ...info, before: '[', after: ']' })
+    .replace(/\\?\[(?=click(?::[^[\]]*)?$)/i, '&#91;')
+  const url = node.url.replace(/[\s<>"'`\\(){}[\]|*_$~@]/g, char =>
+    encodeURIComponent(char).replace(/[*'()~_]/g, c => `%${c.charCodeAt(0).toString(16).toUpperCase()}`))
   return `[${inner}](${url})`
 }
 
 function image(node: Image): string {
   if (node.data?.drawing)
     return `<Diagram name="${node.data.drawing}" />`
-  const size = node.data?.width && node.data.height ? ` width="${Math.round(node.data.width)}" height="${Math.round(node.data.height)}"` : ''
-  if (isFilm(node.url))
-    return `<video src="${inertAttribute(node.url)}" aria-label="${inertHtml(node.alt ?? '')}"${size} controls playsinline preload="metadata"></video>`
+  const size = node.data?.width && node.data.height
+    ? ` width="${Math.round(node.data.width)}" height="${Math.round(node.data.height)}"`
+    : ''
+  if (isFilm(node.url)) {
+    return `<video src="${inertAttribute(node.url)}" aria-label="${inertHtml(node.alt ?? '')}"${size} `
+      + 'controls playsinline preload="metadata"></video>'
+  }
   return `<img src="${inertAttribute(node.url)}" alt="${inertHtml(node.alt ?? '')}"${size}>`
 }
 
@@ -139,7 +162,9 @@ function inertAttribute(value: string): string {
   return value.replace(/[&<>"'`{}]/g, char => `&#${char.codePointAt(0)};`)
 }
 
-/** Code that would turn on a feature of Slidev's by its mere words, or run a comment into the notes, or close a note. */
+/**
+ * Code that would turn on a feature of Slidev's by its mere words, or run a comment into the notes, or close a note.
+ */
 const RE_TRIGGER = /<Tweet\b|<BlueSky\b|^```mermaid|\{monaco/m
 
 function codeHandler(place: Place): Handle {
@@ -160,7 +185,10 @@ function hasOpenComment(code: string): boolean {
   return /<!--/.test(code.replace(/<!--[\s\S]*?-->/g, ''))
 }
 
-/** The source of a diagram that couldn't be drawn is shown as text: Slidev would draw it in the reader's browser, or have a server do so. */
+/**
+ * The source of a diagram that couldn't be drawn is shown as text:
+ * Slidev would draw it in the reader's browser, or have a server do so.
+ */
 const DRAWN = new Set(['mermaid', 'mmd'])
 
 /** Lines to light, as sites and Slidev read them behind the language: `{3}`, `{1,4-6}`, or a click each, `{1|4-6}`. */
@@ -170,7 +198,11 @@ function infoOf(node: Code): string {
   const language = languageOfCode(`${node.lang ?? ''} ${node.meta ?? ''}`) ?? 'text'
   const known = DRAWN.has(language) ? 'text' : language
   const lit = node.data?.excerpt ? undefined : RE_LIT.exec(`${node.lang ?? ''} ${node.meta ?? ''}`)?.[1]
-  return node.data?.startLine ? `${known} {*}{lines:true,startLine:${node.data.startLine}}` : lit ? `${known} {${lit}}` : known
+  return node.data?.startLine
+    ? `${known} {*}{lines:true,startLine:${node.data.startLine}}`
+    : lit
+      ? `${known} {${lit}}`
+      : known
 }
 
 function table(node: Table, _: Parents | undefined, state: State, info: Info): string {

@@ -10,36 +10,51 @@ import { markdownOf } from './markdown.ts'
 /** Words of the notes' own, in the languages that they are known in; English for any other. */
 const toTheRoom: Record<string, string> = { en: 'For the room:', fr: 'À la salle\u202F:' }
 const clock: Record<string, (moment: Moment) => string> = {
-  en: ({ minutes, until, total }) => `${minutes} min, ${until === undefined ? 'if somebody asks' : until === 0 ? 'until your first step: it starts the timer' : `until ${onTimer(until)} of ${onTimer(total)}`}`,
-  fr: ({ minutes, until, total }) => `${minutesAndSeconds(minutes)}, ${until === undefined ? 'si on vous le demande' : until === 0 ? 'jusqu’à votre premier pas\u202F: il lance le chronomètre' : `fin à ${onTimer(until)} sur ${onTimer(total)}`}`,
+  en: ({ minutes, until, total }) =>
+    `${minutes} min, ${until === undefined ? 'if somebody asks' : until === 0 ? 'until your first step: it starts the timer' : `until ${onTimer(until)} of ${onTimer(total)}`}`,
+  fr: ({ minutes, until, total }) =>
+    `${minutesAndSeconds(minutes)}, ${until === undefined ? 'si on vous le demande' : until === 0 ? 'jusqu’à votre premier pas\u202F: il lance le chronomètre' : `fin à ${onTimer(until)} sur ${onTimer(total)}`}`,
 }
 
-/** `article`: which lines, from 1, anybody may read: the article's own words, less what its author keeps to the presenter. */
+/**
+ * `article`: which lines, from 1, anybody may read:
+ * the article's own words, less what its author keeps to the presenter.
+ */
 export interface Notes { note: string, article: [first: number, last: number][] }
 
 /**
- * What the speaker reads: how long the slide takes and when it should end, the article's own words, the question to the room and
- * what the plan says of it, then a line for each click. In a talk that is timed, cue words stand for all that is long, which
- * follows below a line; where clicks have lines of their own, these are the thread, and no other cue words part them.
+ * What the speaker reads: how long the slide takes and when it should end, the article's own words, the question to the
+ * room and what the plan says of it, then a line for each click. In a talk that is timed, cue words stand for all that
+ * is long, which follows below a line; where clicks have lines of their own, these are the thread, and no other cue
+ * words part them.
  */
 export function notesOf(slide: Slide, language: string, moment?: Moment): Notes {
   const { plan } = slide
   const ask = inLanguage(plan.ask, language)
   const question = ask && `${toTheRoom[language] ?? toTheRoom.en} ${ask}`
   const answer = inLanguage(plan.notes, language)
-  const [ownBlocks, markedBlocks] = [false, true].map(isTold => slide.notes.filter(({ data }) => (data?.told ?? false) === isTold)) as [RootContent[], RootContent[]]
+  const [ownBlocks, markedBlocks] = [false, true].map(isTold =>
+    slide.notes.filter(({ data }) => (data?.told ?? false) === isTold),
+  ) as [RootContent[], RootContent[]]
   const [own, marked] = [passages(ownBlocks), markdownOf(markedBlocks, 'notes')]
   // An answer stands on the line of its question.
   const space = /^[\p{L}\p{N}“«]/u.test(marked) ? ' ' : '\n\n'
   const asked = [inertLine(question, answer), marked].filter(Boolean).join(space)
   const time = moment?.minutes && timeOf(moment, language)
   // What the author keeps off the slides is there to be read up.
-  const cues = moment && cueWords(ownBlocks.filter(({ data }) => !data?.skipped), slide.body.map(plainText).join('\n'), language)
+  const cues = moment
+    && cueWords(
+      ownBlocks.filter(({ data }) => !data?.skipped),
+      slide.body.map(plainText).join('\n'),
+      language,
+    )
   const clicks = slide.cues.map((cue, i) => cue && (i === 0 ? inertLine(cue) : `[click] ${inert(cue, 'notes', false)}`))
   if (!cues)
     return around(own, [time], [asked, ...clicks])
   const isTold = slide.cues.some(Boolean)
-  const shortClicks = slide.cues.map((cue, i) => cue && `${i === 0 ? '' : '[click] '}${inert(cueOf(cue), 'notes', i === 0)}`)
+  const shortClicks = slide.cues.map(
+    (cue, i) => cue && `${i === 0 ? '' : '[click] '}${inert(cueOf(cue), 'notes', i === 0)}`,
+  )
   const told = answer ?? plainText(markedBlocks)
   const isCut = (words: string) => cueOf(words) !== words
   const above = [time, !isTold && cues, inertLine(question, cueOf(told)), ...shortClicks, '***']
@@ -59,7 +74,10 @@ function passages(blocks: readonly RootContent[]): Passage[] {
   // The source of a drawing isn't what the article says.
   const isOpen = (block: RootContent) => !block.data?.private && !(block.type === 'code' && block.data?.drawn)
   const starts = blocks.flatMap((block, at) => at === 0 || isOpen(block) !== isOpen(blocks[at - 1]!) ? [at] : [])
-  return starts.map((start, at) => ({ text: markdownOf(blocks.slice(start, starts[at + 1]), 'notes'), isOpen: isOpen(blocks[start]!) }))
+  return starts.map((start, at) => ({
+    text: markdownOf(blocks.slice(start, starts[at + 1]), 'notes'),
+    isOpen: isOpen(blocks[start]!),
+  }))
 }
 
 function around(own: readonly Passage[], above: Part[], below: Part[]): Notes {

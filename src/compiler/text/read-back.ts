@@ -20,9 +20,20 @@ export function assertReadsBack(deck: string, slides: SlideText[], file: string)
           : (got.note ?? '') !== wanted.note.trim()
               ? 'has other notes'
               : undefined
-    if (problem)
-      throw new ArticleError(file, wanted.line, `Slidev would read this otherwise than it is written: slide ${i + 1} ${problem}; please report this article`)
+    if (problem) {
+      throw new ArticleError(
+        file,
+        wanted.line,
+        `Slidev would read this otherwise than it is written: slide ${i + 1} ${problem}; `
+        + 'please report this article',
+      )
+    }
   })
-  if (parsed.length !== slides.length)
-    throw new ArticleError(file, slides.at(-1)?.line ?? 1, `Slidev would read ${parsed.length} slides where ${slides.length} are written; please report this article`)
+  if (parsed.length !== slides.length) {
+    throw new ArticleError(
+      file,
+      slides.at(-1)?.line ?? 1,
+      `Slidev would read ${parsed.length} slides where ${slides.length} are written; please report this article`,
+    )
+  }
 }

@@ -17,8 +17,8 @@ export const helpers = {
 
 /** Behind "we" they belong to what is said, and "we" can't go. */
 export const tiedToSubject = {
-  en: `now, first, then, also, next, just, already, are, were, have, had, do, did, might, must, be, saw, made, took, wrote,
-    got, built, went, cannot, can't, don't`,
+  en: `now, first, then, also, next, just, already, are, were, have, had, do, did, might, must, be, saw, made, took,
+    wrote, got, built, went, cannot, can't, don't`,
 }
 
 /** They join two sentences, and are no title by themselves. */
@@ -32,8 +32,8 @@ export const joints = {
 
 /** No title ends with them: the rest stands below. */
 export const danglers = {
-  en: `to, is, are, was, were, like, by, as, of, for, with, and, or, the, a, an, if, that, into, from, include, includes,
-    thus, via`,
+  en: `to, is, are, was, were, like, by, as, of, for, with, and, or, the, a, an, if, that, into, from, include,
+    includes, thus, via`,
   fr: 'est, sont, de, du, à, et, ou',
   de: 'ist, sind, und, oder, zu, mit, von',
   es: 'que, es, son, y',
@@ -41,10 +41,10 @@ export const danglers = {
 
 /** They begin a clause that needs another. */
 export const subordinates = {
-  en: `if, or, is, are, was, were, whether, based on, depends, depending, mean, means, meaning, given, combined, treating,
-    regardless, thus, hence, assuming, each time, every time, when, whenever, while, as, because, since, although,
-    though, after, before, once, unless, until, in order, to, for, with, without, in, on, at, by, from, which, who,
-    where, whose, that, such, including, e.g, i.e, like`,
+  en: `if, or, is, are, was, were, whether, based on, depends, depending, mean, means, meaning, given, combined,
+    treating, regardless, thus, hence, assuming, each time, every time, when, whenever, while, as, because, since,
+    although, though, after, before, once, unless, until, in order, to, for, with, without, in, on, at, by, from, which,
+    who, where, whose, that, such, including, e.g, i.e, like`,
   fr: `chaque fois, si, quand, lorsqu, comme, puisqu, afin, pour, avant, après, dans, avec, sans, en, à, qui, que, dont,
     où`,
   de: 'wenn, als, da, weil, obwohl, bevor, nachdem, um, falls, mit, ohne, die, der, das, wie',
@@ -61,8 +61,8 @@ export const placeWords = {
 
 /** Common verbs, behind which a sentence's subject has ended. */
 export const verbs = {
-  en: `is, are, was, were, has, have, can, could, will, would, must, should, may, does, do, provide, provides, use, uses,
-    allow, allows, make, makes, need, needs, mean, means`,
+  en: `is, are, was, were, has, have, can, could, will, would, must, should, may, does, do, provide, provides, use,
+    uses, allow, allows, make, makes, need, needs, mean, means`,
   fr: 'est, sont, était, ont, peut, peuvent, doit, permet',
   de: 'ist, sind, war, hat, haben, kann, können, muss, wird',
   es: 'es, son, tiene, puede',
@@ -77,9 +77,9 @@ export const clauseWords = {
 
 /** No name begins with them. */
 export const notInNames = {
-  en: `where, whose, this, that, these, those, it, they, there, we, you, i, he, she, one, what, which, who, if, when, as,
-    in, on, at, for, to, with, by, from, after, before, because, since, while, although, and, but, so, let, here, now,
-    then`,
+  en: `where, whose, this, that, these, those, it, they, there, we, you, i, he, she, one, what, which, who, if, when,
+    as, in, on, at, for, to, with, by, from, after, before, because, since, while, although, and, but, so, let, here,
+    now, then`,
   fr: `ce, cet, cette, ces, il, elle, ils, elles, nous, vous, je, si, quand, comme, pour, dans, avec, et, mais, donc`,
   de: 'es, sie, er, wir, ich, man, das, dies~, wenn, und, aber, im, mit, für',
 }

@@ -37,8 +37,15 @@ export function podiumScene(scenes: Catalogue) {
     },
     setup(props) {
       const scene = props.name && Object.hasOwn(scenes, props.name) ? scenes[props.name] : undefined
-      if (!scene)
-        return () => h('p', { class: 'podium-problem' }, `<Scene name="${props.name ?? ''}">: there is no such scene. There are: ${Object.keys(scenes).join(', ')}`)
+      if (!scene) {
+        return () =>
+          h(
+            'p',
+            { class: 'podium-problem' },
+            `<Scene name="${props.name ?? ''}">: there is no such scene. `
+            + `There are: ${Object.keys(scenes).join(', ')}`,
+          )
+      }
 
       const drawings = shallowRef<ReturnType<typeof drawingsOf>>()
       const answer = shallowRef<string>()
@@ -47,28 +54,44 @@ export function podiumScene(scenes: Catalogue) {
       const { $renderContext } = useSlideContext()
       const { isPrintMode } = useNav()
       const isActive = useIsSlideActive()
-      const isLive = computed(() => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value))
+      const isLive = computed(
+        () => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value),
+      )
       const calm = matchMedia('(prefers-reduced-motion: reduce)')
 
       onMounted(async () => {
-        const { default: { captions, told, film, ...asked } } = await scene[props.lang ? props.lang.toLowerCase().startsWith('fr') ? 'fr' : 'en' : deckLanguage()]()
-        drawings.value = drawingsOf(film).map((drawing, at) => ({ ...drawing, caption: captions[at]!, told: told[at]! }))
+        const {
+          default: { captions, told, film, ...asked },
+        } = await scene[props.lang ? (props.lang.toLowerCase().startsWith('fr') ? 'fr' : 'en') : deckLanguage()]()
+        drawings.value = drawingsOf(film).map((drawing, at) => ({
+          ...drawing,
+          caption: captions[at]!,
+          told: told[at]!,
+        }))
         answer.value = asked.answer
       })
 
       return () => {
         const drawing = drawings.value?.[step.value]
-        return h('figure', { 'ref': 'box', 'class': 'podium-scene', 'data-step': step.value, 'data-waitfor': '.board-picture' }, drawing && h('div', { style: { zoom: scale.value } }, [
-          h(BoardPicture, {
-            drawing,
-            film: isLive.value ? drawings.value : undefined,
-            wayTo: (now, before) => isLive.value && !calm.matches && now.index === before.index + 1 ? 'messages' : undefined,
-          }),
-          h('figcaption', { 'class': 'board-caption', 'aria-live': isLive.value ? 'polite' : undefined }, [
-            h(CaptionText, { text: drawing.caption }),
-            answer.value && step.value === scene.steps - 1 ? [' ', h('strong', { class: 'podium-answer' }, answer.value)] : undefined,
+        return h(
+          'figure',
+          { 'ref': 'box', 'class': 'podium-scene', 'data-step': step.value, 'data-waitfor': '.board-picture' },
+          drawing
+          && h('div', { style: { zoom: scale.value } }, [
+            h(BoardPicture, {
+              drawing,
+              film: isLive.value ? drawings.value : undefined,
+              wayTo: (now, before) =>
+                isLive.value && !calm.matches && now.index === before.index + 1 ? 'messages' : undefined,
+            }),
+            h('figcaption', { 'class': 'board-caption', 'aria-live': isLive.value ? 'polite' : undefined }, [
+              h(CaptionText, { text: drawing.caption }),
+              answer.value && step.value === scene.steps - 1
+                ? [' ', h('strong', { class: 'podium-answer' }, answer.value)]
+                : undefined,
+            ]),
           ]),
-        ]))
+        )
       }
     },
   })

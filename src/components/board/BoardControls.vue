@@ -2,7 +2,14 @@
 import type { PlayerWords } from './playerWords.ts'
 import { positionOf } from './playerWords.ts'
 
-const props = defineProps<{ step: number, count: number, playing: boolean, speed: number, words: PlayerWords, runs?: boolean }>()
+const props = defineProps<{
+  step: number
+  count: number
+  playing: boolean
+  speed: number
+  words: PlayerWords
+  runs?: boolean
+}>()
 const emit = defineEmits<{ go: [step: number], play: [], speed: [], take: [] }>()
 
 /** A button that has the focus keeps the arrow keys from the page around it, so they do here what they do there. */
@@ -24,22 +31,39 @@ function onKey(event: KeyboardEvent) {
 </script>
 
 <template>
-  <div class="board-controls" role="group" :aria-label="words.label" @keydown="onKey" @pointerdown.stop @touchstart.stop @click.stop>
-    <button type="button" :aria-label="words.previous" :title="words.previous" :aria-disabled="step === 0" @click="emit('go', step - 1)">
+  <div
+    class="board-controls" role="group" :aria-label="words.label" @keydown="onKey" @pointerdown.stop @touchstart.stop
+    @click.stop
+  >
+    <button
+      type="button" :aria-label="words.previous" :title="words.previous" :aria-disabled="step === 0"
+      @click="emit('go', step - 1)"
+    >
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M12 3 6 8l6 5zM3 3h2v10H3z" /></svg>
     </button>
-    <button type="button" :aria-label="playing ? words.pause : words.play" :title="playing ? words.pause : words.play" @click="emit('play')">
-      <svg viewBox="0 0 16 16" aria-hidden="true"><path :d="playing ? 'M4 3h3v10H4zM9 3h3v10H9z' : 'M4 2.5 13 8l-9 5.5z'" /></svg>
+    <button
+      type="button" :aria-label="playing ? words.pause : words.play" :title="playing ? words.pause : words.play"
+      @click="emit('play')"
+    >
+      <svg viewBox="0 0 16 16" aria-hidden="true">
+        <path :d="playing ? 'M4 3h3v10H4zM9 3h3v10H9z' : 'M4 2.5 13 8l-9 5.5z'" />
+      </svg>
     </button>
-    <button type="button" :aria-label="words.next" :title="words.next" :aria-disabled="step === count - 1" @click="emit('go', step + 1)">
+    <button
+      type="button" :aria-label="words.next" :title="words.next" :aria-disabled="step === count - 1"
+      @click="emit('go', step + 1)"
+    >
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M4 3l6 5-6 5zM11 3h2v10h-2z" /></svg>
     </button>
     <input
-      type="range" min="0" :max="count - 1" step="1" :value="step" :aria-label="words.scrub" :aria-valuetext="positionOf(words, step, count)"
+      type="range" min="0" :max="count - 1" step="1" :value="step" :aria-label="words.scrub"
+      :aria-valuetext="positionOf(words, step, count)"
       @input="emit('go', Number(($event.target as HTMLInputElement).value))"
     >
     <span class="position">{{ step + 1 }} / {{ count }}</span>
-    <button type="button" class="speed" :aria-label="`${words.speed} ${speed}×`" :title="words.speed" @click="emit('speed')">
+    <button
+      type="button" class="speed" :aria-label="`${words.speed} ${speed}×`" :title="words.speed" @click="emit('speed')"
+    >
       {{ speed }}×
     </button>
     <button v-if="runs" type="button" class="take" :title="words.take" @click="emit('take')">

@@ -8,11 +8,11 @@ import { boardMotion } from './motion.ts'
 import { markupOf, show, stand, standingIn } from './standing.ts'
 
 /**
- * The board as it stands in one step: a function of its drawing, and by its colours of the scheme. It knows nothing of slides, so that
- * other pages can show it. `wayTo`: how it goes from one drawing to another, where it moves.
+ * The board as it stands in one step: a function of its drawing, and by its colours of the scheme. It knows nothing of
+ * slides, so that other pages can show it. `wayTo`: how it goes from one drawing to another, where it moves.
  *
- * `film`: the drawings that it goes through. They are put into the page while the browser has nothing else to do, and a step only shows
- * and hides: that takes a fifth less time than to read, style and place what is new in it.
+ * `film`: the drawings that it goes through. They are put into the page while the browser has nothing else to do, and a
+ * step only shows and hides: that takes a fifth less time than to read, style and place what is new in it.
  */
 export const BoardPicture = defineComponent({
   props: {
@@ -67,8 +67,13 @@ export const BoardPicture = defineComponent({
     onMounted(() => {
       standing.set(props.drawing, standingIn(root.value!, props.drawing))
       watch(() => props.film, (film, _, onCleanup) => {
-        if (film)
-          onCleanup(whenIdle(() => film.every(drawing => standing.has(drawing)) || standAll(film, standing.get(props.drawing)!)))
+        if (film) {
+          onCleanup(
+            whenIdle(
+              () => film.every(drawing => standing.has(drawing)) || standAll(film, standing.get(props.drawing)!),
+            ),
+          )
+        }
       }, { immediate: true })
     })
     onBeforeUnmount(motion.stop)

@@ -12,7 +12,10 @@ import { positionOf } from './playerWords.ts'
 import { usePortrait } from './usePortrait.ts'
 import './board.css'
 
-/** Shows one step of a film on the board with its caption, and the way there. It knows drawings, and nothing of slides or of where they come from. */
+/**
+ * Shows one step of a film on the board with its caption, and the way there.
+ * It knows drawings, and nothing of slides or of where they come from.
+ */
 const props = defineProps<{
   drawings: readonly Drawing[]
   words: PlayerWords
@@ -33,7 +36,12 @@ const drawing = computed(() => props.drawings[Math.min(props.step, count.value -
 const caption = computed(() => drawing.value.caption)
 
 const player = reactive({
-  ...usePlayback(computed(() => props.live), computed(() => ({ step: props.step, caption: caption.value })), next, restart),
+  ...usePlayback(
+    computed(() => props.live),
+    computed(() => ({ step: props.step, caption: caption.value })),
+    next,
+    restart,
+  ),
   take: computed(() => props.running ? () => emit('take') : undefined),
 })
 offerPlayer(player, computed(() => props.controls))
@@ -57,7 +65,8 @@ function go(step: number) {
 }
 
 const still = typeof matchMedia === 'function' ? matchMedia('(prefers-reduced-motion: reduce)') : undefined
-const wayTo: WayTo = (now, before) => props.live && !still?.matches && now.index === before.index + 1 ? 'messages' : undefined
+const wayTo: WayTo = (now, before) =>
+  props.live && !still?.matches && now.index === before.index + 1 ? 'messages' : undefined
 
 /** Who presents clicks: the controls come when the pointer moves, and go again. */
 const isPointing = ref(false)
@@ -73,7 +82,10 @@ onUnmounted(() => {
   clearTimeout(rest)
 })
 
-const [board, captionElement] = [useTemplateRef<{ again: (slowness: number) => void }>('board'), useTemplateRef<HTMLElement>('caption-element')]
+const [board, captionElement] = [
+  useTemplateRef<{ again: (slowness: number) => void }>('board'),
+  useTemplateRef<HTMLElement>('caption-element'),
+]
 
 /** The words come when all has moved: before, they would tell the end of it. */
 function speakAfter(time: number) {
@@ -92,10 +104,18 @@ const isBelow = usePortrait(computed(() => props.live && props.controls), captio
 
 <template>
   <figure class="scene board-scene" :data-step="drawing.index">
-    <BoardPicture ref="board" :drawing="drawing" :film="live ? drawings : undefined" :way-to="wayTo" @moves="speakAfter" />
-    <i v-if="player.waiting" :key="player.waiting.number" class="waiting" :style="{ animationDuration: `${player.waiting.time}ms` }" aria-hidden="true" />
+    <BoardPicture
+      ref="board" :drawing="drawing" :film="live ? drawings : undefined" :way-to="wayTo" @moves="speakAfter"
+    />
+    <i
+      v-if="player.waiting" :key="player.waiting.number" class="waiting"
+      :style="{ animationDuration: `${player.waiting.time}ms` }" aria-hidden="true"
+    />
     <Teleport to="body" :disabled="!isBelow">
-      <figcaption ref="caption-element" class="board-caption" :class="{ below: isBelow }" :aria-live="live ? 'polite' : undefined" :aria-atomic="live ? 'true' : undefined">
+      <figcaption
+        ref="caption-element" class="board-caption" :class="{ below: isBelow }" :aria-live="live ? 'polite' : undefined"
+        :aria-atomic="live ? 'true' : undefined"
+      >
         <CaptionText :text="caption" />
         <slot v-if="isBelow" />
       </figcaption>
@@ -104,8 +124,9 @@ const isBelow = usePortrait(computed(() => props.live && props.controls), captio
       {{ positionOf(words, drawing.index, count) }}
     </div>
     <BoardControls
-      v-if="controls" :class="{ quiet: !isPointing && !player.playing }" :step="drawing.index" :count="count" :playing="player.playing" :speed="player.speed" :words="words" :runs="player.take !== undefined"
-      @go="go" @play="player.toggle" @speed="player.nextSpeed" @take="emit('take')"
+      v-if="controls" :class="{ quiet: !isPointing && !player.playing }" :step="drawing.index" :count="count"
+      :playing="player.playing" :speed="player.speed" :words="words" :runs="player.take !== undefined" @go="go"
+      @play="player.toggle" @speed="player.nextSpeed" @take="emit('take')"
     />
   </figure>
 </template>

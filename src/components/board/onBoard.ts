@@ -7,7 +7,11 @@ import BoardStory from './BoardStory.vue'
 import { size } from './draw/size.ts'
 
 /** A scene on the board, drawn when the deck was built. */
-export function played(drawings: readonly Drawing[], words: PlayerWords, running: readonly (string | null)[] = []): PlayedScene {
+export function played(
+  drawings: readonly Drawing[],
+  words: PlayerWords,
+  running: readonly (string | null)[] = [],
+): PlayedScene {
   return {
     count: drawings.length,
     size,

@@ -22,12 +22,16 @@ export function markupOf(drawing: Drawing): string {
 /** What stands in a picture that has only just been drawn. */
 export function standingIn(root: Element, drawing: Drawing): Standing {
   const looks = [...root.children] as Look[]
-  return { drawing, parts: new Map(drawing.parts.map(({ id }, at) => [id, looks[at]!])), lines: looks.slice(drawing.parts.length) }
+  return {
+    drawing,
+    parts: new Map(drawing.parts.map(({ id }, at) => [id, looks[at]!])),
+    lines: looks.slice(drawing.parts.length),
+  }
 }
 
 /**
- * Puts a drawing into the page beside another one, for later: nothing of it is seen yet. What is the same in both, as most of a hundred
- * marks are between two steps, stands there once.
+ * Puts a drawing into the page beside another one, for later: nothing of it is seen yet.
+ * What is the same in both, as most of a hundred marks are between two steps, stands there once.
  *
  * The earlier look of a thing lies over the later one, so that it can be taken away from it.
  */

@@ -13,13 +13,15 @@ function tellEnd(name: string, element: Element | null | undefined): void {
  *
  * @param may whether this is the scene that the reader looks at
  * @param caption the caption's element
- * @returns whether the caption stands below; while it does, `--slide-end` and `--caption-end` on the document say where they end
+ * @returns whether the caption stands below;
+ * while it does, `--slide-end` and `--caption-end` on the document say where they end
  */
 export function usePortrait(may: Ref<boolean>, caption: Readonly<Ref<HTMLElement | null>> = ref(null)): Ref<boolean> {
   const { canvas, around } = useSlidevElements()
   const isBelow = ref(false)
   const isUpright = ref(false)
-  const query = typeof matchMedia === 'function' ? matchMedia('(orientation: portrait) and (max-width: 640px)') : undefined
+  const query
+    = typeof matchMedia === 'function' ? matchMedia('(orientation: portrait) and (max-width: 640px)') : undefined
   const look = () => isUpright.value = query?.matches ?? false
   const measure = () => {
     tellEnd('--slide-end', document.querySelector(canvas))

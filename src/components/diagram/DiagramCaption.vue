@@ -9,5 +9,7 @@ defineProps<{ telling: Telling }>()
 </script>
 
 <template>
-  <ActorSymbol v-if="telling.actor" :name="telling.actor" :size="26" /> <b v-if="telling.name" :style="{ color: telling.actor && colourOf(telling.actor) }"><CaptionText :text="telling.name" /></b> <CaptionText :text="telling.words" />
+  <ActorSymbol
+    v-if="telling.actor" :name="telling.actor" :size="26"
+  /> <b v-if="telling.name" :style="{ color: telling.actor && colourOf(telling.actor) }"><CaptionText :text="telling.name" /></b> <CaptionText :text="telling.words" />
 </template>

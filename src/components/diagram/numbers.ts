@@ -1,4 +1,7 @@
-/** A drawing's content with the names of its programs, or with numbers in their place: what isn't seen isn't there either. */
+/**
+ * A drawing's content with the names of its programs, or with numbers in their place:
+ * what isn't seen isn't there either.
+ */
 export function contentWith(what: 'names' | 'numbers', content: string): string {
   return what === 'names'
     ? content.replace(/<g class="asked".*?<\/g><\/g>/gs, '')

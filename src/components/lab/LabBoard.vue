@@ -6,12 +6,26 @@ import { computed } from 'vue'
 import { language } from '../slide/language.ts'
 import ActorSymbol from '../symbols/ActorSymbol.vue'
 
-/** The control plane as its diagram shows it, small: whoever acts is lit, one after the other, and says what it does. */
+/**
+ * The control plane as its diagram shows it, small: whoever acts is lit, one after the other, and says what it does.
+ */
 const props = defineProps<{ said: Said, pods: Acts['pods'] }>()
 
 const names: Partial<Record<ActorName, string>> = language() === 'fr'
-  ? { 'kubectl': 'kubectl', 'kube-apiserver': 'serveur d’API', 'kube-controller-manager': 'contrôleurs', 'kube-scheduler': 'scheduler', 'kubelet': 'kubelets' }
-  : { 'kubectl': 'kubectl', 'kube-apiserver': 'API server', 'kube-controller-manager': 'controllers', 'kube-scheduler': 'scheduler', 'kubelet': 'kubelets' }
+  ? {
+      'kubectl': 'kubectl',
+      'kube-apiserver': 'serveur d’API',
+      'kube-controller-manager': 'contrôleurs',
+      'kube-scheduler': 'scheduler',
+      'kubelet': 'kubelets',
+    }
+  : {
+      'kubectl': 'kubectl',
+      'kube-apiserver': 'API server',
+      'kube-controller-manager': 'controllers',
+      'kube-scheduler': 'scheduler',
+      'kubelet': 'kubelets',
+    }
 
 /** In the order in which one wakes the next; all in px. */
 const places: [who: ActorName, x: number, y: number, width: number][] = [
@@ -36,20 +50,36 @@ const lines = [
   ['kube-scheduler', 'M500 53V56', 'M500 64l-5 -8h10z'],
   ['kubelet', 'M632 87H609', 'M600 87l9 -5v10z'],
 ] as const
-const hexagons = computed(() => Array.from({ length: Math.max(3, props.pods.ready + (props.pods.broken ?? 0)) }, (_, at) =>
-  ({ at, x: 746 + (at - (Math.max(3, props.pods.ready + (props.pods.broken ?? 0)) - 1) / 2) * 48, is: at < props.pods.ready ? 'ready' : at < props.pods.ready + (props.pods.broken ?? 0) ? 'broken' : 'none' })))
+const hexagons = computed(() =>
+  Array.from({ length: Math.max(3, props.pods.ready + (props.pods.broken ?? 0)) }, (_, at) => ({
+    at,
+    x: 746 + (at - (Math.max(3, props.pods.ready + (props.pods.broken ?? 0)) - 1) / 2) * 48,
+    is: at < props.pods.ready ? 'ready' : at < props.pods.ready + (props.pods.broken ?? 0) ? 'broken' : 'none',
+  })))
 </script>
 
 <template>
-  <svg class="lab-board" viewBox="0 0 868 118" width="868" height="118" role="img" :aria-label="signs.map(({ name, does }) => does ? `${name}: ${does}` : name).join('. ')">
+  <svg
+    class="lab-board" viewBox="0 0 868 118" width="868" height="118" role="img"
+    :aria-label="signs.map(({ name, does }) => does ? `${name}: ${does}` : name).join('. ')"
+  >
     <rect class="area" x="158" y="1" width="450" height="116" rx="6" />
     <rect class="area" x="624" y="1" width="243" height="116" rx="6" />
-    <g v-for="[who, way, head] of lines" :key="who" class="line" :class="{ lit: said[who] }" :style="{ '--hue': `var(--actor-${who})` }">
+    <g
+      v-for="[who, way, head] of lines" :key="who" class="line" :class="{ lit: said[who] }"
+      :style="{ '--hue': `var(--actor-${who})` }"
+    >
       <path :d="way" />
       <path class="head" :d="head" />
     </g>
-    <path v-for="{ at, x, is } of hexagons" :key="`pod-${at}`" class="pod" :class="is" :d="`M${x} 12l15.6 9v18l-15.6 9l-15.6 -9v-18z`" />
-    <path v-for="{ at, x } of hexagons.filter(({ is }) => is === 'broken')" :key="`cross-${at}`" class="cross" :d="`M${x - 6} 24l12 12m0 -12l-12 12`" />
+    <path
+      v-for="{ at, x, is } of hexagons" :key="`pod-${at}`" class="pod" :class="is"
+      :d="`M${x} 12l15.6 9v18l-15.6 9l-15.6 -9v-18z`"
+    />
+    <path
+      v-for="{ at, x } of hexagons.filter(({ is }) => is === 'broken')" :key="`cross-${at}`" class="cross"
+      :d="`M${x - 6} 24l12 12m0 -12l-12 12`"
+    />
     <g
       v-for="{ who, x, y, width, order, name, does, start } of signs" :key="who" class="sign" :class="{ lit: does }"
       :style="{ '--hue': `var(--actor-${who})`, '--on': `var(--actor-${who}-ink)`, '--order': order }"

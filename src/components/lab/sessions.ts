@@ -1,7 +1,10 @@
 /** Objects by kind, or pods by how they are. */
 type Count<Name extends string> = Partial<Record<Name, number>>
 
-/** What a command sets going until the next one is typed, some twenty seconds later. A test holds it against the simulated cluster. */
+/**
+ * What a command sets going until the next one is typed, some twenty seconds later.
+ * A test holds it against the simulated cluster.
+ */
 export interface Acts {
   /** What kubectl does on the API server, and to how many objects; one that only asks wakes nobody. */
   kubectl: { does: 'asks' } | { does: 'creates' | 'changes' | 'deletes' | 'evicts', count: number }
@@ -38,7 +41,13 @@ export const sessions: Record<string, Session> = {
     right: 2,
     before: { ready: 0 },
     acts: [
-      { kubectl: { does: 'creates', count: 1 }, created: { Deployment: 1, ReplicaSet: 1, pod: 3 }, placed: 3, kubelets: { start: 3 }, pods: three },
+      {
+        kubectl: { does: 'creates', count: 1 },
+        created: { Deployment: 1, ReplicaSet: 1, pod: 3 },
+        placed: 3,
+        kubelets: { start: 3 },
+        pods: three,
+      },
       asks(three),
     ],
   },
@@ -47,7 +56,13 @@ export const sessions: Record<string, Session> = {
     right: 1,
     before: three,
     acts: [
-      { kubectl: { does: 'deletes', count: 3 }, created: { pod: 3 }, placed: 3, kubelets: { stop: 3, start: 3 }, pods: three },
+      {
+        kubectl: { does: 'deletes', count: 3 },
+        created: { pod: 3 },
+        placed: 3,
+        kubelets: { stop: 3, start: 3 },
+        pods: three,
+      },
       asks(three),
     ],
   },
@@ -56,12 +71,21 @@ export const sessions: Record<string, Session> = {
     right: 2,
     before: three,
     acts: [
-      { kubectl: { does: 'changes', count: 1 }, created: { ReplicaSet: 1, pod: 1 }, placed: 1, kubelets: { fail: 1 }, pods: { ready: 3, broken: 1 } },
+      {
+        kubectl: { does: 'changes', count: 1 },
+        created: { ReplicaSet: 1, pod: 1 },
+        placed: 1,
+        kubelets: { fail: 1 },
+        pods: { ready: 3, broken: 1 },
+      },
       asks({ ready: 3, broken: 1 }),
     ],
   },
   'mend-image': {
-    choices: { en: ['The broken one', 'The other three', 'All four'], fr: ['Celui qui est cassé', 'Les trois autres', 'Les quatre'] },
+    choices: {
+      en: ['The broken one', 'The other three', 'All four'],
+      fr: ['Celui qui est cassé', 'Les trois autres', 'Les quatre'],
+    },
     right: 0,
     before: { ready: 3, broken: 1 },
     acts: [
@@ -70,17 +94,29 @@ export const sessions: Record<string, Session> = {
     ],
   },
   'drain-node': {
-    choices: { en: ['They move', 'Others replace them', 'They are lost'], fr: ['Ils déménagent', 'D’autres les remplacent', 'Ils sont perdus'] },
+    choices: {
+      en: ['They move', 'Others replace them', 'They are lost'],
+      fr: ['Ils déménagent', 'D’autres les remplacent', 'Ils sont perdus'],
+    },
     right: 1,
     before: three,
     acts: [
-      { kubectl: { does: 'evicts', count: 1 }, created: { pod: 1 }, placed: 1, kubelets: { stop: 1, start: 1 }, pods: three },
+      {
+        kubectl: { does: 'evicts', count: 1 },
+        created: { pod: 1 },
+        placed: 1,
+        kubelets: { stop: 1, start: 1 },
+        pods: three,
+      },
       asks(three),
       { kubectl: { does: 'changes', count: 1 }, pods: three },
     ],
   },
   'cluster-info': {
-    choices: { en: ['The API server’s, and CoreDNS’s', 'Both are the API server’s'], fr: ['Au serveur d’API et à CoreDNS', 'Toutes deux au serveur d’API'] },
+    choices: {
+      en: ['The API server’s, and CoreDNS’s', 'Both are the API server’s'],
+      fr: ['Au serveur d’API et à CoreDNS', 'Toutes deux au serveur d’API'],
+    },
     right: 1,
     before: three,
     acts: [asks(three)],

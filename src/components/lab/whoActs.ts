@@ -31,7 +31,10 @@ const words: Record<'en' | 'fr', Words> = {
     delete: what => `delete ${what}`,
     place: what => `places ${what}`,
     kubelets: { start: 'start', stop: 'stop', fail: 'can’t start' },
-    gone: (gone, come) => come ? `${gone} pod${gone === 1 ? ' goes' : 's go'}, ${come} ${come === 1 ? 'comes' : 'come'}` : `${gone} pod${gone === 1 ? ' goes' : 's go'}`,
+    gone: (gone, come) =>
+      come
+        ? `${gone} pod${gone === 1 ? ' goes' : 's go'}, ${come} ${come === 1 ? 'comes' : 'come'}`
+        : `${gone} pod${gone === 1 ? ' goes' : 's go'}`,
     more: 'new:',
   },
   fr: {
@@ -44,13 +47,19 @@ const words: Record<'en' | 'fr', Words> = {
     delete: what => `suppriment ${what}`,
     place: what => `place ${what}`,
     kubelets: { start: 'lancent', stop: 'arrêtent', fail: 'échouent pour' },
-    gone: (gone, come) => come ? `${gone} pod${gone === 1 ? ' part' : 's partent'}, ${come} ${come === 1 ? 'arrive' : 'arrivent'}` : `${gone} pod${gone === 1 ? ' part' : 's partent'}`,
+    gone: (gone, come) =>
+      come
+        ? `${gone} pod${gone === 1 ? ' part' : 's partent'}, ${come} ${come === 1 ? 'arrive' : 'arrivent'}`
+        : `${gone} pod${gone === 1 ? ' part' : 's partent'}`,
     more: 'de plus\u202F:',
   },
 }
 
 /** Says what each of them does for a command, in a few words. */
-export function saidOf({ kubectl, created = {}, deleted = 0, placed = 0, kubelets = {} }: Acts, language: 'en' | 'fr'): Said {
+export function saidOf(
+  { kubectl, created = {}, deleted = 0, placed = 0, kubelets = {} }: Acts,
+  language: 'en' | 'fr',
+): Said {
   const say = words[language]
   const own = kubectl.does === 'creates' ? kubectl.count : 0
   const news = Object.entries(created)
@@ -61,7 +70,12 @@ export function saidOf({ kubectl, created = {}, deleted = 0, placed = 0, kubelet
     'kubectl': kubectl.does === 'asks' ? say.kubectl.asks : `${say.kubectl[kubectl.does]} ${kubectl.count}`,
     'kube-apiserver': kubectl.does === 'asks'
       ? say.answers
-      : gone ? say.gone(gone, created.pod ?? 0) : total ? `${total} ${say.more} ${news.map(([kind, count]) => kind === 'pod' ? say.pods(count) : `${count} ${kind}`).join(', ')}` : say.stores,
+      : gone
+        ? say.gone(gone, created.pod ?? 0)
+        : total
+          ? `${total} ${say.more} `
+          + `${news.map(([kind, count]) => (kind === 'pod' ? say.pods(count) : `${count} ${kind}`)).join(', ')}`
+          : say.stores,
   }
   if (total > own)
     said['kube-controller-manager'] = say.create(isPodsOnly ? say.pods(total) : say.objects(total - own))
@@ -70,7 +84,13 @@ export function saidOf({ kubectl, created = {}, deleted = 0, placed = 0, kubelet
   if (placed)
     said['kube-scheduler'] = say.place(say.pods(placed))
   const work = (['stop', 'start', 'fail'] as const).filter(verb => kubelets[verb])
-  if (work.length)
-    said.kubelet = work.map((verb, at) => `${say.kubelets[verb]} ${at === 0 && work.length === 1 ? say.pods(kubelets[verb]!) : kubelets[verb]}`).join(', ')
+  if (work.length) {
+    said.kubelet = work
+      .map(
+        (verb, at) =>
+          `${say.kubelets[verb]} ${at === 0 && work.length === 1 ? say.pods(kubelets[verb]!) : kubelets[verb]}`,
+      )
+      .join(', ')
+  }
   return said
 }

@@ -6,9 +6,16 @@ import type { Say } from './words.ts'
 import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue'
 
 /** What is wished for is edited on its card; the API server's answer stands below, word for word. */
-const props = defineProps<{ parts: ReadonlyMap<string, Part>, /** px of the board */ width: number, say: Say, ask: LiveCluster['ask'] }>()
+const props = defineProps<{
+  parts: ReadonlyMap<string, Part>
+  /** px of the board */
+  width: number
+  say: Say
+  ask: LiveCluster['ask']
+}>()
 
-const cards = computed(() => [...props.parts.values()].filter(({ id }) => /^(?:Deployment|ReplicaSet|DaemonSet|Pod)\//.test(id)))
+const cards = computed(() =>
+  [...props.parts.values()].filter(({ id }) => /^(?:Deployment|ReplicaSet|DaemonSet|Pod)\//.test(id)))
 const open = shallowRef<{ card: string, fields: [Field, string][], opener: HTMLElement }>()
 /** As typed: a refused value stands until it is mended. */
 const typed = ref<Partial<Record<Field, string>>>({})
@@ -20,7 +27,13 @@ const place = computed(() => {
   const part = props.parts.get(open.value?.card ?? '')
   // The API server has much to say of some refusals.
   const width = Math.min(props.width, refusal.value && refusal.value.words.length > 160 ? 620 : 330)
-  return part && { left: `${Math.min(part.x, props.width - width)}px`, top: `${part.y + part.h + 10}px`, width: `${width}px` }
+  return (
+    part && {
+      left: `${Math.min(part.x, props.width - width)}px`,
+      top: `${part.y + part.h + 10}px`,
+      width: `${width}px`,
+    }
+  )
 })
 
 async function edit(card: string) {
@@ -57,13 +70,21 @@ function close() {
 </script>
 
 <template>
-  <button v-for="part of cards" :key="part.id" class="card-button" type="button" :style="boxOf(part)" :aria-label="say('edit', { name: part.id.replace('/', ' ') })" :title="say('edit', { name: part.id.replace('/', ' ') })" :aria-expanded="open?.card === part.id" @click="edit(part.id)" />
-  <form v-if="open && place" ref="form" class="live-window card-form" :style="place" @submit.prevent="save" @keydown.esc.stop="close">
+  <button
+    v-for="part of cards" :key="part.id" class="card-button" type="button" :style="boxOf(part)"
+    :aria-label="say('edit', { name: part.id.replace('/', ' ') })"
+    :title="say('edit', { name: part.id.replace('/', ' ') })" :aria-expanded="open?.card === part.id"
+    @click="edit(part.id)"
+  />
+  <form
+    v-if="open && place" ref="form" class="live-window card-form" :style="place" @submit.prevent="save"
+    @keydown.esc.stop="close"
+  >
     <label v-for="[field] of open.fields" :key="field">
       <span>{{ say(field) }}</span>
       <input
-        v-model="typed[field]" spellcheck="false" autocapitalize="off" autocomplete="off" enterkeyhint="done" :inputmode="field === 'replicas' ? 'numeric' : undefined"
-        :aria-invalid="refusal?.field === field"
+        v-model="typed[field]" spellcheck="false" autocapitalize="off" autocomplete="off" enterkeyhint="done"
+        :inputmode="field === 'replicas' ? 'numeric' : undefined" :aria-invalid="refusal?.field === field"
       >
     </label>
     <p v-if="refusal" class="refusal" role="alert">

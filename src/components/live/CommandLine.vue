@@ -8,11 +8,25 @@ import TapWords from './TapWords.vue'
 import { isMeantForShell, useShell } from './useShell.ts'
 import { useToldShell } from './useToldShell.ts'
 
-/** Where the caption was: kubectl. A longer answer opens upwards, until it is folded or the next key comes; the board makes room for it. */
-const props = defineProps<{ cluster: LiveCluster, /** Stands until something is asked. */ greeting: string, say: Say, /** For a phone held upright. */ isTall?: boolean, /** What stands in another window's: it stands here too. */ shell?: Shell }>()
+/**
+ * Where the caption was: kubectl. A longer answer opens upwards, until it is folded or the next key comes;
+ * the board makes room for it.
+ */
+const props = defineProps<{
+  cluster: LiveCluster
+  /** Stands until something is asked. */
+  greeting: string
+  say: Say
+  /** For a phone held upright. */
+  isTall?: boolean
+  /** What stands in another window's: it stands here too. */
+  shell?: Shell
+}>()
 const emit = defineEmits<{ shell: [shell: Shell], /** px by which it has grown */ grow: [height: number] }>()
 const { printed, view } = props.cluster
-const { typed, asked, ahead, offered, isRunning, isOpen, onKey, enter, interrupt, clear, show } = useShell(props.cluster)
+const { typed, asked, ahead, offered, isRunning, isOpen, onKey, enter, interrupt, clear, show } = useShell(
+  props.cluster,
+)
 
 const box = useTemplateRef('box')
 const input = useTemplateRef('input')
@@ -55,7 +69,13 @@ watch([printed, ahead, isOpen, rows], async () => {
   emit('grow', isGrown.value ? Math.max(0, (box.value?.offsetHeight ?? 0) - least) : 0)
 })
 useToldShell(
-  () => ({ typed: typed.value, asked: asked.value, printed: toRaw(printed.value).map(toRaw), ahead: toRaw(ahead.value), isOpen: isOpen.value }),
+  () => ({
+    typed: typed.value,
+    asked: asked.value,
+    printed: toRaw(printed.value).map(toRaw),
+    ahead: toRaw(ahead.value),
+    isOpen: isOpen.value,
+  }),
   () => props.shell,
   show,
   shell => emit('shell', shell),
@@ -89,7 +109,10 @@ defineExpose({ focus, put, typed })
 
 <template>
   <div ref="box" class="command-line" :class="{ open: isGrown, file: rows > 6 }" @click="input?.focus()">
-    <ShellOutput ref="output" class="output" :asked="commandOf(asked)" :printed="printed" :ahead="ahead.map(commandOf)" :greeting="greeting" :style="{ fontSize: isOpen ? size : undefined }" />
+    <ShellOutput
+      ref="output" class="output" :asked="commandOf(asked)" :printed="printed" :ahead="ahead.map(commandOf)"
+      :greeting="greeting" :style="{ fontSize: isOpen ? size : undefined }"
+    />
     <p v-if="offered.length" class="offered" role="status">
       {{ offered.join('  ') }}
     </p>
@@ -101,13 +124,22 @@ defineExpose({ focus, put, typed })
     </p>
     <label>
       <span aria-hidden="true">$</span>
-      <textarea ref="input" v-model="typed" :rows="rows" :aria-label="say('line')" :placeholder="hint" spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off" enterkeyhint="go" @keydown="onKey" />
+      <textarea
+        ref="input" v-model="typed" :rows="rows" :aria-label="say('line')" :placeholder="hint" spellcheck="false"
+        autocapitalize="off" autocomplete="off" autocorrect="off" enterkeyhint="go" @keydown="onKey"
+      />
     </label>
     <TapWords v-if="isTall" :typed="typed" :ask="cluster.ask" :say="say" @put="line => typed = line" @enter="enter" />
-    <button v-if="isLong && printed.length" class="fold" type="button" :aria-label="say(isOpen ? 'fold' : 'unfold')" :title="say(isOpen ? 'fold' : 'unfold')" :aria-expanded="isOpen" @click.stop="isOpen = !isOpen">
+    <button
+      v-if="isLong && printed.length" class="fold" type="button" :aria-label="say(isOpen ? 'fold' : 'unfold')"
+      :title="say(isOpen ? 'fold' : 'unfold')" :aria-expanded="isOpen" @click.stop="isOpen = !isOpen"
+    >
       <svg viewBox="0 0 16 16" aria-hidden="true"><path :d="isOpen ? 'M3 6l5 5 5-5' : 'M3 10l5-5 5 5'" /></svg>
     </button>
-    <button v-if="isRunning" class="interrupt" type="button" :aria-label="say('interrupt')" :title="say('interrupt')" @click="interrupt">
+    <button
+      v-if="isRunning" class="interrupt" type="button" :aria-label="say('interrupt')" :title="say('interrupt')"
+      @click="interrupt"
+    >
       ^C
     </button>
   </div>

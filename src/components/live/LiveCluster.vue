@@ -45,12 +45,19 @@ const emit = defineEmits<{ back: [], show: [shown: Shown], shell: [shell: Shell]
 const language = props.language === 'fr' ? 'fr' : 'en'
 const say = wordsIn(language)
 const look = { language, isTall: props.isTall } as const
-const { cluster, begun } = props.ready ? { ...props.ready, begun: undefined } : props.link ? openCluster(props.link, props.beginning, look) : takeCluster(props.beginning, look, props.shown !== undefined)
+const { cluster, begun } = props.ready
+  ? { ...props.ready, begun: undefined }
+  : props.link
+    ? openCluster(props.link, props.beginning, look)
+    : takeCluster(props.beginning, look, props.shown !== undefined)
 const { view, ask } = cluster
 
 const parts = computed(() => new Map(view.value?.drawing.parts.map(part => [part.id, part])))
 
-/** Where the speaker's machine runs the cluster, every window sees it by itself: the others are only told that there is one. */
+/**
+ * Where the speaker's machine runs the cluster, every window sees it by itself:
+ * the others are only told that there is one.
+ */
 const follows = isServed && props.shown !== undefined
 onBeforeUnmount(() => isServed && !follows && void ask('leave', props.beginning))
 onUnmounted(() => giveBack(cluster))
@@ -76,8 +83,15 @@ async function go(time: number) {
 const shared = ref<{ address?: string, brief?: string, isCopied: boolean }>()
 /** A link to the cluster as it is now; whoever opens it goes on from there. */
 async function share() {
-  const [address, brief] = (await Promise.all([ask('link', false), ask('link', true)])).map(link => link && addressOf(link))
-  const isCopied = address !== undefined && (await navigator.clipboard?.writeText(address).then(() => true, () => false) ?? false)
+  const [address, brief] = (await Promise.all([ask('link', false), ask('link', true)])).map(
+    link => link && addressOf(link),
+  )
+  const isCopied = address !== undefined
+    && ((await navigator.clipboard?.writeText(address).then(
+      () => true,
+      () => false,
+    ))
+    ?? false)
   shared.value = { ...(address && { address }), ...(brief && { brief }), isCopied }
 }
 
@@ -98,7 +112,10 @@ let isMouse = false
 function notePointer({ pointerType }: PointerEvent) {
   isMouse = pointerType === 'mouse'
 }
-/** A button that is clicked doesn't take the focus: what is typed next belongs to the command line. Who comes to it by Tab stays there. */
+/**
+ * A button that is clicked doesn't take the focus: what is typed next belongs to the command line.
+ * Who comes to it by Tab stays there.
+ */
 function keepFocus(event: MouseEvent) {
   if (!(event.target as Element).closest('button'))
     return
@@ -123,20 +140,34 @@ onMounted(async () => {
 
 <template>
   <figure
-    class="scene board-scene live-cluster" :class="{ tall: isTall }" :data-ready="view ? '' : undefined" :aria-label="ready ? say('yours') : say('live', { step: Number(beginning.split('/')[1]) + 1 })"
-    @keydown.stop="$event.key === 'Escape' && emit('back')" @pointerdown.stop="notePointer" @mousedown="keepFocus" @touchstart.stop @click.stop
+    class="scene board-scene live-cluster" :class="{ tall: isTall }" :data-ready="view ? '' : undefined"
+    :aria-label="ready ? say('yours') : say('live', { step: Number(beginning.split('/')[1]) + 1 })"
+    @keydown.stop="$event.key === 'Escape' && emit('back')" @pointerdown.stop="notePointer" @mousedown="keepFocus"
+    @touchstart.stop @click.stop
   >
     <SilenceClock v-if="view?.silence && isTall" :silence="view.silence" :say="say" />
     <LiveStage :view="view" :film="drawing" :is-tall="isTall" :taken="taken" :say="say">
       <template v-if="view">
-        <NodeSwitches :switches="view.switches" :parts="parts" :say="say" :is-tall="isTall" @turn="(verb, id) => ask('turn', { verb, id })" />
-        <ProgramSwitches :switches="view.switches" :parts="parts" :say="say" :is-tall="isTall" @turn="(verb, id) => ask('turn', { verb, id })" />
+        <NodeSwitches
+          :switches="view.switches" :parts="parts" :say="say" :is-tall="isTall"
+          @turn="(verb, id) => ask('turn', { verb, id })"
+        />
+        <ProgramSwitches
+          :switches="view.switches" :parts="parts" :say="say" :is-tall="isTall"
+          @turn="(verb, id) => ask('turn', { verb, id })"
+        />
         <SilenceClock v-if="view.silence && !isTall" :silence="view.silence" :say="say" />
         <CardEditor :parts="parts" :width="view.size.width" :say="say" :ask="ask" />
       </template>
     </LiveStage>
     <SharedLink v-if="shared" v-bind="shared" :say="say" @close="shared = undefined" />
-    <CommandLine ref="line" :cluster="cluster" :greeting="greeting" :say="say" :is-tall="isTall" :shell="shell" @grow="height => taken = height" @shell="now => emit('shell', now)" />
-    <TimeLine v-if="view" :view="view" :say="say" :is-alone="isAlone" @go="go" @pace="pace => ask('pace', pace)" @leap="ask('leap', null)" @share="share" @back="emit('back')" />
+    <CommandLine
+      ref="line" :cluster="cluster" :greeting="greeting" :say="say" :is-tall="isTall" :shell="shell"
+      @grow="height => taken = height" @shell="now => emit('shell', now)"
+    />
+    <TimeLine
+      v-if="view" :view="view" :say="say" :is-alone="isAlone" @go="go" @pace="pace => ask('pace', pace)"
+      @leap="ask('leap', null)" @share="share" @back="emit('back')"
+    />
   </figure>
 </template>

@@ -51,7 +51,9 @@ const style = computed(() => {
 
 <template>
   <div ref="stage" class="live-stage" :style="style">
-    <BoardPicture v-if="drawing" :drawing="drawing" :way-to="wayTo" :aria-label="drawing.told || drawing.caption || say('board')" />
+    <BoardPicture
+      v-if="drawing" :drawing="drawing" :way-to="wayTo" :aria-label="drawing.told || drawing.caption || say('board')"
+    />
     <slot />
   </div>
 </template>

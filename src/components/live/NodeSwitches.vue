@@ -8,7 +8,12 @@ import { nameHeight } from '../board/draw/nodes.ts'
 import SwitchSign from './SwitchSign.vue'
 
 /** A node's name stops it, or starts it again; the sign at its rim cuts it off from the API server. */
-const props = defineProps<{ switches: readonly Switch[], parts: ReadonlyMap<string, Part>, say: Say, isTall?: boolean }>()
+const props = defineProps<{
+  switches: readonly Switch[]
+  parts: ReadonlyMap<string, Part>
+  say: Say
+  isTall?: boolean
+}>()
 const emit = defineEmits<{ turn: [verb: Verb, id: string] }>()
 
 const nodes = computed(() => props.switches.flatMap(({ id, isNode, state }) => {
@@ -22,20 +27,36 @@ const nodes = computed(() => props.switches.flatMap(({ id, isNode, state }) => {
     return [{ id, state, name: { left: `${x}px`, top }, sign: {}, cut: { left: `${x + 46}px`, top } }]
   }
   const sign = x + w / 2 + (widthOf(id) + 25) / 2 + 3
-  return [{ id, state, name: { left: `${x - 2}px`, top: `${y + h - nameHeight + 4}px`, width: `${w + 4}px` }, sign: { left: `${sign - x + 2}px` }, cut: { left: `${x + w - 31}px`, top: `${y - 1}px` } }]
+  return [{
+    id,
+    state,
+    name: { left: `${x - 2}px`, top: `${y + h - nameHeight + 4}px`, width: `${w + 4}px` },
+    sign: { left: `${sign - x + 2}px` },
+    cut: { left: `${x + w - 31}px`, top: `${y - 1}px` },
+  }]
 }))
 </script>
 
 <template>
   <div v-for="{ id, state, name, sign, cut } of nodes" :key="id" class="node-switches" :class="state">
-    <button class="power" type="button" :style="name" :aria-label="say(state === 'off' ? 'start' : 'stop', { name: id })" :title="say(state === 'off' ? 'start' : 'stop', { name: id })" @click="emit('turn', state === 'off' ? 'start' : 'stop', id)">
+    <button
+      class="power" type="button" :style="name" :aria-label="say(state === 'off' ? 'start' : 'stop', { name: id })"
+      :title="say(state === 'off' ? 'start' : 'stop', { name: id })"
+      @click="emit('turn', state === 'off' ? 'start' : 'stop', id)"
+    >
       <SwitchSign :state="state" :style="sign" />
     </button>
     <button
-      v-if="state !== 'off'" class="cable" type="button" :style="cut" :aria-pressed="state === 'cut'" :aria-label="say(state === 'cut' ? 'heal' : 'cut', { name: id })" :title="say(state === 'cut' ? 'heal' : 'cut', { name: id })"
+      v-if="state !== 'off'" class="cable" type="button" :style="cut" :aria-pressed="state === 'cut'"
+      :aria-label="say(state === 'cut' ? 'heal' : 'cut', { name: id })"
+      :title="say(state === 'cut' ? 'heal' : 'cut', { name: id })"
       @click="emit('turn', state === 'cut' ? 'heal' : 'cut', id)"
     >
-      <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M1 8h4M11 8h4M5 5v6M11 5v6" /><path v-if="state === 'cut'" d="M6.5 3l3 10" /><path v-else d="M5 8h6" /></svg>
+      <svg viewBox="0 0 16 16" aria-hidden="true">
+        <path d="M1 8h4M11 8h4M5 5v6M11 5v6" />
+        <path v-if="state === 'cut'" d="M6.5 3l3 10" />
+        <path v-else d="M5 8h6" />
+      </svg>
     </button>
   </div>
 </template>

@@ -4,8 +4,16 @@ import type { Part } from '../board/draw/drawing.ts'
 import type { Say, Word } from './words.ts'
 import SwitchSign from './SwitchSign.vue'
 
-/** The control plane's programs, to be stopped and started again. All controllers are one program. On a phone each switch stands beside its program. */
-const props = defineProps<{ switches: readonly Switch[], parts: ReadonlyMap<string, Part>, say: Say, isTall?: boolean }>()
+/**
+ * The control plane's programs, to be stopped and started again. All controllers are one program.
+ * On a phone each switch stands beside its program.
+ */
+const props = defineProps<{
+  switches: readonly Switch[]
+  parts: ReadonlyMap<string, Part>
+  say: Say
+  isTall?: boolean
+}>()
 const emit = defineEmits<{ turn: [verb: Verb, id: string] }>()
 
 const signs: Readonly<Record<string, string>> = { controllers: 'kube-controller-manager', scheduler: 'kube-scheduler' }
@@ -20,8 +28,9 @@ function placeOf(id: string) {
 <template>
   <div class="program-switches" role="group" :aria-label="say('programs')">
     <button
-      v-for="{ id, state } of switches.filter(one => !one.isNode)" :key="id" type="button" :class="state" :style="placeOf(id)"
-      :aria-label="say(state === 'off' ? 'start' : 'stop', { name: say(id as Word) })" :title="say(state === 'off' ? 'start' : 'stop', { name: say(id as Word) })"
+      v-for="{ id, state } of switches.filter(one => !one.isNode)" :key="id" type="button" :class="state"
+      :style="placeOf(id)" :aria-label="say(state === 'off' ? 'start' : 'stop', { name: say(id as Word) })"
+      :title="say(state === 'off' ? 'start' : 'stop', { name: say(id as Word) })"
       @click="emit('turn', state === 'off' ? 'start' : 'stop', id)"
     >
       <SwitchSign :state="state" />

@@ -21,7 +21,10 @@ const code = computed(() => {
   if (!props.brief || props.brief.length > legible)
     return undefined
   const { data, size } = encode(props.brief, { border: 2 })
-  return { size, path: data.flatMap((row, y) => row.flatMap((isDark, x) => isDark ? [`M${x} ${y}h1v1h-1z`] : [])).join('') }
+  return {
+    size,
+    path: data.flatMap((row, y) => row.flatMap((isDark, x) => (isDark ? [`M${x} ${y}h1v1h-1z`] : []))).join(''),
+  }
 })
 
 const field = useTemplateRef('field')
@@ -32,11 +35,16 @@ onBeforeUnmount(() => opener?.focus({ preventScroll: true }))
 
 <template>
   <div class="live-window shared-link" role="dialog" :aria-label="say('share')" @keydown.esc.stop="emit('close')">
-    <svg v-if="code" :viewBox="`0 0 ${code.size} ${code.size}`" role="img" :aria-label="address"><path :d="code.path" /></svg>
+    <svg v-if="code" :viewBox="`0 0 ${code.size} ${code.size}`" role="img" :aria-label="address">
+      <path :d="code.path" />
+    </svg>
     <p role="status">
       {{ say(!address ? 'large' : isCopied ? 'shared' : 'open') }}
     </p>
-    <input v-if="address" ref="field" :value="address" readonly :aria-label="say('share')" @focus="($event.target as HTMLInputElement).select()">
+    <input
+      v-if="address" ref="field" :value="address" readonly :aria-label="say('share')"
+      @focus="($event.target as HTMLInputElement).select()"
+    >
     <button type="button" @click="emit('close')">
       {{ say('close') }}
     </button>

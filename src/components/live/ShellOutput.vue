@@ -2,7 +2,13 @@
 import type { Printed } from './protocol.ts'
 
 /** What was asked of a command line and what it answered; `ahead` waits for its turn. */
-defineProps<{ asked: string, printed: readonly Printed[], ahead: readonly string[], /** Stands until something is asked. */ greeting: string }>()
+defineProps<{
+  asked: string
+  printed: readonly Printed[]
+  ahead: readonly string[]
+  /** Stands until something is asked. */
+  greeting: string
+}>()
 
 /** Its columns stay below each other; anything else may go on in the next line where there is little room. */
 const isTable = (text: string) => /^[A-Z][A-Z\d() /%-]*(?:\n|$)/.test(text)

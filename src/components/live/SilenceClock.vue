@@ -15,7 +15,9 @@ const share = (seconds: number) => `${Math.min(100, seconds / end.value * 100)}%
   <div class="silence" role="timer">
     {{ say(silence.isOver ? 'was-silent' : 'silent', { name: silence.node }) }}
     <strong>{{ durationOf(silence.seconds) }}</strong>
-    <span class="bar" aria-hidden="true"><i :style="{ width: share(silence.seconds) }" /><b v-for="mark of silence.marks" :key="mark" :style="{ left: share(mark) }" /></span>
+    <span
+      class="bar" aria-hidden="true"
+    ><i :style="{ width: share(silence.seconds) }" /><b v-for="mark of silence.marks" :key="mark" :style="{ left: share(mark) }" /></span>
   </div>
 </template>
 

@@ -9,7 +9,27 @@ const emit = defineEmits<{ put: [line: string], enter: [] }>()
 
 /** Those that people want most come first. */
 const often = [
-  ...['kubectl', 'get', 'pods', 'curl', 'stop', 'start', 'scale', 'delete', 'run', 'describe', 'events', 'logs', 'rollout', 'deployments', 'deployment', 'services', 'nodes', 'drain', 'label'],
+  ...[
+    'kubectl',
+    'get',
+    'pods',
+    'curl',
+    'stop',
+    'start',
+    'scale',
+    'delete',
+    'run',
+    'describe',
+    'events',
+    'logs',
+    'rollout',
+    'deployments',
+    'deployment',
+    'services',
+    'nodes',
+    'drain',
+    'label',
+  ],
   ...['--replicas=', '--image=', '--types=', '--overwrite', '--ignore-daemonsets', '--labels=', '--show-labels'],
 ]
 const rank = (word: string) => often.includes(word) ? often.indexOf(word) : often.length

@@ -3,7 +3,10 @@ import type { View } from './protocol.ts'
 import type { Say } from './words.ts'
 import { computed, ref, useTemplateRef, watch } from 'vue'
 
-/** The clock, and a mark for each action in its order. The handle goes back to any moment: by dragging, by a click, by keys. */
+/**
+ * The clock, and a mark for each action in its order. The handle goes back to any moment:
+ * by dragging, by a click, by keys.
+ */
 const props = defineProps<{ view: View, say: Say }>()
 const emit = defineEmits<{ go: [time: number] }>()
 
@@ -27,12 +30,20 @@ const first = computed(() => {
 })
 const marks = computed(() => {
   const { began, latest, moment: { history: { actions } } } = props.view
-  const named = actions.flatMap(({ at, name }, nth) => name ? [{ name, at: Math.min(at + visible, (actions[nth + 1]?.at ?? Infinity) - 1, latest) }] : [])
+  const named = actions.flatMap(({ at, name }, nth) =>
+    name ? [{ name, at: Math.min(at + visible, (actions[nth + 1]?.at ?? Infinity) - 1, latest) }] : [])
   const all = [{ name: first.value, at: began }, ...named, { name: props.say('now'), at: latest }]
   const here = all.findLastIndex(({ at }) => at <= now.value + 1)
   return all.map((mark, nth) => {
     const length = (all[nth + 1]?.at ?? Infinity) - mark.at
-    return { ...mark, isDone: nth <= here, isHere: nth === here, /** How much of the way to the next mark is gone. */ gone: nth < here ? 1 : nth > here ? 0 : Math.max(0, (now.value - mark.at) / length) }
+    return {
+      ...mark,
+      isDone: nth <= here,
+      isHere: nth === here,
+      /** How much of the way to the next mark is gone. */
+      gone:
+        nth < here ? 1 : nth > here ? 0 : Math.max(0, (now.value - mark.at) / length),
+    }
   })
 })
 const here = computed(() => marks.value.findIndex(({ isHere }) => isHere))
@@ -101,10 +112,15 @@ function onKey(event: KeyboardEvent) {
 <template>
   <time>{{ asClock(now) }}</time>
   <div
-    ref="track" class="marks" role="slider" tabindex="0" :aria-label="say('timeline')" :aria-valuemin="view.began" :aria-valuemax="view.latest" :aria-valuenow="now" :aria-valuetext="`${asClock(now)}, ${marks[here]!.name}`"
-    @keydown="onKey" @pointerdown="hold" @pointermove="drag" @pointerup="release" @pointercancel="held = dragged = undefined"
+    ref="track" class="marks" role="slider" tabindex="0" :aria-label="say('timeline')" :aria-valuemin="view.began"
+    :aria-valuemax="view.latest" :aria-valuenow="now" :aria-valuetext="`${asClock(now)}, ${marks[here]!.name}`"
+    @keydown="onKey" @pointerdown="hold" @pointermove="drag" @pointerup="release"
+    @pointercancel="held = dragged = undefined"
   >
-    <div v-for="({ name, isDone, isHere, gone }, nth) of marks" :key="nth" :class="{ done: isDone, here: isHere, left: gone }" class="mark">
+    <div
+      v-for="({ name, isDone, isHere, gone }, nth) of marks" :key="nth"
+      :class="{ done: isDone, here: isHere, left: gone }" class="mark"
+    >
       <span>{{ name }}</span>
       <i v-if="nth < marks.length - 1" class="way" :style="{ '--gone': gone }" />
     </div>

@@ -28,7 +28,10 @@ function take<Wrong>(step: string, how: (cluster: LiveCluster) => Promise<Wrong>
   return taken
 }
 
-/** Makes a step of a scene ready (`node-lost/3`), or the worker alone, so that a cluster answers as soon as the step is taken over. */
+/**
+ * Makes a step of a scene ready (`node-lost/3`), or the worker alone, so that a cluster answers as soon as the step is
+ * taken over.
+ */
 export function prepare(name: string | undefined, look: Look): void {
   // The command line's letters: if they came later, the page would be laid out once more.
   void document.fonts?.load('16px "JetBrains Mono Variable"')
@@ -49,7 +52,10 @@ export function prepareTask(task: PageTask, look: Look): void {
     ahead = begin(nameOf(`task/${task.id}`, look), cluster => cluster.practise(task, atRest, look))
 }
 
-/** The cluster of a step, ready or soon to be (`begun`). It is the caller's, who ends it. `joins`: another window has begun it. */
+/**
+ * The cluster of a step, ready or soon to be (`begun`). It is the caller's, who ends it. `joins`:
+ * another window has begun it.
+ */
 export function takeCluster(name: string, look: Look, joins: boolean): Ready<void> {
   return take(nameOf(name, look), cluster => cluster.begin(name, look, joins))
 }
@@ -65,7 +71,9 @@ export function openCluster(link: string, step: string, look: Look): Ready {
   return { cluster, step, begun: cluster.open(link, step, look) }
 }
 
-/** Ends a cluster that somebody has left. The worker that ran it stays: to load another takes seconds on a busy machine. */
+/**
+ * Ends a cluster that somebody has left. The worker that ran it stays: to load another takes seconds on a busy machine.
+ */
 export function giveBack(cluster: LiveCluster): void {
   if (ahead || isServed)
     return cluster.end()

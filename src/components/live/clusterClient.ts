@@ -22,7 +22,10 @@ export function clusterClient() {
       waiting.get(data.call)?.(data.answer as never)
   })
 
-  async function ask<N extends Name>(name: N, ...[given]: Given<N> extends undefined ? [] : [Given<N>]): Promise<Answer<N>> {
+  async function ask<N extends Name>(
+    name: N,
+    ...[given]: Given<N> extends undefined ? [] : [Given<N>]
+  ): Promise<Answer<N>> {
     // Somebody may type before there is a cluster to answer.
     if (name !== 'begin' && name !== 'practise' && name !== 'open')
       await begun
@@ -60,11 +63,13 @@ export function clusterClient() {
   function practise(task: PageTask, step: string, look: Look, joins = false) {
     wanted = `task/${task.id}`
     view.value = undefined
-    const own = beginningOf(step).then(beginning => ask('practise', { beginning, task, ...look, joins })).then(async (problem) => {
-      if (problem)
-        await begin(step, look)
-      return problem
-    })
+    const own = beginningOf(step)
+      .then(beginning => ask('practise', { beginning, task, ...look, joins }))
+      .then(async (problem) => {
+        if (problem)
+          await begin(step, look)
+        return problem
+      })
     begun = own
     return own
   }

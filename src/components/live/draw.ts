@@ -17,14 +17,33 @@ import { tallBoard, tallFrame, tallPlan } from './tall.ts'
 export interface Drawn { drawing: Drawing, size: { width: number, height: number } }
 
 /** Draws the board as it is now. */
-export type Painter = (board: Board, switches: readonly Switch[], index: number, /** After a leap in time, nothing needs to stay where it was. */ hasLeapt?: boolean) => Drawn
+export type Painter = (
+  board: Board,
+  switches: readonly Switch[],
+  index: number,
+  /** After a leap in time, nothing needs to stay where it was. */
+  hasLeapt?: boolean,
+) => Drawn
 
 /** What nobody can reach: the API server has stopped. */
 function silent({ board: { x, y, w, h } }: Plan): Part {
-  return partOf({ id: 'api/off', x, y, w, h, shapes: [box(x, y, w, h, { r: 12, stroke: red, width: 3, dash: '9 6' }), ...cross(x + 14, y + 3)] }, 0)
+  return partOf(
+    {
+      id: 'api/off',
+      x,
+      y,
+      w,
+      h,
+      shapes: [box(x, y, w, h, { r: 12, stroke: red, width: 3, dash: '9 6' }), ...cross(x + 14, y + 3)],
+    },
+    0,
+  )
 }
 
-/** Draws a running cluster like the film that it was taken over from: what stood somewhere stays there. `isTall`: for a phone held upright. */
+/**
+ * Draws a running cluster like the film that it was taken over from: what stood somewhere stays there. `isTall`:
+ * for a phone held upright.
+ */
 export function painter(film: readonly BoardFrame[], translate: Translate, isTall: boolean): Painter {
   let home: Plan | undefined
   let last: Plan | undefined
@@ -51,7 +70,10 @@ export function painter(film: readonly BoardFrame[], translate: Translate, isTal
         caption: '',
         told: toldOf(frame, translate),
         onPaper: false,
-        parts: [...parts.map(part => isTall && part.id === 'api' ? tallBoard(plan, translate) : part), ...(isSilent ? [silent(plan)] : [])],
+        parts: [
+          ...parts.map(part => (isTall && part.id === 'api' ? tallBoard(plan, translate) : part)),
+          ...(isSilent ? [silent(plan)] : []),
+        ],
         lines,
       },
       size: { width: plan.board.w, height },

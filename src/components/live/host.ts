@@ -1,4 +1,7 @@
-/** A running cluster, drawn for a page and at its service: in a worker of that page, or on the speaker's machine, where a real kubectl reaches it too. */
+/**
+ * A running cluster, drawn for a page and at its service:
+ * in a worker of that page, or on the speaker's machine, where a real kubectl reaches it too.
+ */
 import type { Simulation } from '../../../cluster/simulation.ts'
 import type { Driven, Driver } from '../../live/drive.ts'
 import type { Language, Messages } from '../../locales/translate.ts'
@@ -64,10 +67,27 @@ export function hostCluster(shown: (view: View) => void, messagesIn: (language: 
     const changed = (board.cards ?? []).filter(({ by }) => by).map(({ id }) => id)
     const moment = { history, now: cluster.now }
     const silence = silenceOf(clock, began, moment, done)
-    shown({ ...last, changed: isNews ? changed : [], switches, moment, began, latest, ...(silence && { silence }), ...(isDone && { isSolved: isDone(cluster) }), done, pace, leads: !isLed })
+    shown({
+      ...last,
+      changed: isNews ? changed : [],
+      switches,
+      moment,
+      began,
+      latest,
+      ...(silence && { silence }),
+      ...(isDone && { isSolved: isDone(cluster) }),
+      done,
+      pace,
+      leads: !isLed,
+    })
   }
 
-  const requests: { [Name in keyof Requests]: (given: Parameters<Requests[Name]>[0], tell: Tell) => ReturnType<Requests[Name]> | Promise<ReturnType<Requests[Name]>> } = {
+  const requests: {
+    [Name in keyof Requests]: (
+      given: Parameters<Requests[Name]>[0],
+      tell: Tell,
+    ) => ReturnType<Requests[Name]> | Promise<ReturnType<Requests[Name]>>
+  } = {
     async begin({ beginning: { name, cluster, frames, step }, language, isTall, joins }) {
       if (joins && driver?.run.history.beginning === name)
         return show(driver, true)
@@ -89,7 +109,11 @@ export function hostCluster(shown: (view: View) => void, messagesIn: (language: 
     async practise({ beginning, task, language, isTall, joins }) {
       if (joins && driver?.run.history.beginning === `task/${task.id}`)
         return void show(driver, true)
-      const [text, messages, { practise }] = await Promise.all([unpack(beginning.cluster), messagesIn(language), import('../../tasks/begin.ts')])
+      const [text, messages, { practise }] = await Promise.all([
+        unpack(beginning.cluster),
+        messagesIn(language),
+        import('../../tasks/begin.ts'),
+      ])
       const begun = await practise(task, fromText(text)).catch((error: Error) => error)
       if (begun instanceof Error)
         return begun.message
@@ -104,7 +128,10 @@ export function hostCluster(shown: (view: View) => void, messagesIn: (language: 
       return undefined
     },
     async open({ link, language, isTall }) {
-      const [opened, messages] = await Promise.all([import('../../live/open-link.ts').then(({ openLink }) => openLink(link)).catch(() => 'away' as const), messagesIn(language)])
+      const [opened, messages] = await Promise.all([
+        import('../../live/open-link.ts').then(({ openLink }) => openLink(link)).catch(() => 'away' as const),
+        messagesIn(language),
+      ])
       if (typeof opened === 'string')
         return opened
       const { run, frame } = opened
@@ -143,7 +170,12 @@ export function hostCluster(shown: (view: View) => void, messagesIn: (language: 
         return answer.isError ? 1 : 0
       }
       typing = new AbortController()
-      return await run(line, apiOf(driver!, typed.trim().replace(/^(?:\$\s*)?(?:k|kubectl)\s+/, '')), print, typing.signal)
+      return await run(
+        line,
+        apiOf(driver!, typed.trim().replace(/^(?:\$\s*)?(?:k|kubectl)\s+/, '')),
+        print,
+        typing.signal,
+      )
     }, (printed, isError) => tell({ printed, isError })),
     interrupt: () => typing.abort(),
     leave(beginning) {
@@ -152,7 +184,10 @@ export function hostCluster(shown: (view: View) => void, messagesIn: (language: 
       driver.end()
       driver = undefined
     },
-    complete: async line => [...endsOf(line, shortNames(driver!.sight)), ...await completeLine(line, switchesOf(driver!.run.cluster), apiOf(driver!, ''))],
+    complete: async line => [
+      ...endsOf(line, shortNames(driver!.sight)),
+      ...(await completeLine(line, switchesOf(driver!.run.cluster), apiOf(driver!, ''))),
+    ],
     turn: turn => void driver!.turn(turn),
     fields: card => editable(driver!.run.cluster, card),
     edit({ card, field, value }) {

@@ -7,7 +7,10 @@ export interface Host {
   end: () => void
 }
 
-/** `dev --cluster`: all windows show one cluster, which the speaker's machine runs and serves to kubectl (`src/slidev/served-cluster.ts`). */
+/**
+ * `dev --cluster`: all windows show one cluster, which the speaker's machine runs and serves to kubectl
+ * (`src/slidev/served-cluster.ts`).
+ */
 export const isServed = import.meta.hot !== undefined && import.meta.env.VITE_PODIUM_SERVED !== undefined
 
 /** `dev --context`: what is taken over is a real cluster (`src/slidev/your-cluster.ts`). */

@@ -33,7 +33,12 @@ function strange(word: string, next: string, say: Say): string | undefined {
  * @param turn does it
  * @returns what to print; undefined for any other line
  */
-export function ownCommand(line: string, switches: readonly Switch[], turn: (turn: Turn) => void, say: Say): { text: string, isError: boolean } | undefined {
+export function ownCommand(
+  line: string,
+  switches: readonly Switch[],
+  turn: (turn: Turn) => void,
+  say: Say,
+): { text: string, isError: boolean } | undefined {
   const [word = '', name = '', ...more] = line.trim().replace(/^\$\s*/, '').split(/\s+/)
   if (word === 'help' && !name)
     return { text: say('help'), isError: false }

@@ -68,8 +68,15 @@ export interface Shell {
 /** What a page can ask of the one who runs its cluster, and what it gets for an answer. */
 export interface Requests {
   /** Makes a cluster ready. It can be asked at once, and stands until it is started. */
-  begin: (given: { beginning: Beginning } & Look & { /** Another window has begun it: it goes on as it is. */ joins?: boolean }) => void
-  /** Makes the cluster of a task ready: on that of a step, its `begin` is typed. Says what is wrong if that can't be. */
+  begin: (
+    given: { beginning: Beginning } & Look & {
+      /** Another window has begun it: it goes on as it is. */
+      joins?: boolean
+    },
+  ) => void
+  /**
+   * Makes the cluster of a task ready: on that of a step, its `begin` is typed. Says what is wrong if that can't be.
+   */
   practise: (given: { beginning: Beginning, task: PageTask } & Look & { joins?: boolean }) => string | undefined
   /** Makes the cluster of a link ready, or says what is wrong with the link. `away`: what it needs can't be fetched. */
   open: (given: { link: string } & Look) => Problem | 'away' | undefined

@@ -25,7 +25,11 @@ function advice(slides: readonly number[]): string {
  * @param tellAll reaches every window
  * @param slidesWithScene their numbers, as the deck is now
  */
-export async function serveSlides(kubeconfig: string, tellAll: (message: FromHost) => void, slidesWithScene: () => readonly number[]) {
+export async function serveSlides(
+  kubeconfig: string,
+  tellAll: (message: FromHost) => void,
+  slidesWithScene: () => readonly number[],
+) {
   const host = hostCluster(view => tellAll({ view }), async language => readMessages(language))
   // It tells kubectl what kinds there are. Its objects aren't shown: nobody would see what is done to them.
   const resting = drive(running(), atRest, undefined, () => {})
@@ -41,7 +45,8 @@ export async function serveSlides(kubeconfig: string, tellAll: (message: FromHos
   return {
     answer: (asked: ToHost, tell: (message: FromHost) => void) => host.answer(asked, tell),
     /** For the terminal. */
-    invitation: `A kubectl in another terminal works on the cluster of the scene that was taken over (key t):\n\n${invite(kubeconfig, served)}\n`,
+    invitation: 'A kubectl in another terminal works on the cluster of the scene that was taken over (key t):\n\n'
+      + `${invite(kubeconfig, served)}\n`,
     async close() {
       host.driver()?.end()
       resting.end()

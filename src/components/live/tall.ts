@@ -32,7 +32,9 @@ function oneSign(id: string): string {
   return writers[id as Writer] === 'kube-controller-manager' ? 'kube-controller-manager' : id
 }
 
-/** Whether a line to or from a card passes over no other one: signs are above the first row, nodes below the last one. */
+/**
+ * Whether a line to or from a card passes over no other one: signs are above the first row, nodes below the last one.
+ */
 function isNear(card: string, other: string, cards: readonly { id: string }[]): boolean {
   const at = cards.findIndex(({ id }) => id === card)
   return (signs as readonly string[]).includes(other) ? at < columns.cards : at + columns.cards >= cards.length
@@ -43,18 +45,31 @@ export function tallFrame(frame: Frame): Frame {
   const cards = frame.cards?.filter(({ kind }) => !isWide.test(kind)) ?? []
   const nodes = frame.nodes ?? []
   const isCard = (id: string) => cards.some(card => card.id === id)
-  const isDrawn = (id: string) => isCard(id) || (signs as readonly string[]).includes(id) || nodes.some(node => node.id === id)
-  const messages = (frame.messages ?? []).map(message => ({ ...message, from: idsOf(message.from).map(oneSign), to: idsOf(message.to).map(oneSign) }))
+  const isDrawn = (id: string) =>
+    isCard(id) || (signs as readonly string[]).includes(id) || nodes.some(node => node.id === id)
+  const messages = (frame.messages ?? []).map(message => ({
+    ...message,
+    from: idsOf(message.from).map(oneSign),
+    to: idsOf(message.to).map(oneSign),
+  }))
   return {
     ...frame,
     cards,
     figures: [],
     actors: signs.map(id => ({ ...frame.actors?.find(actor => oneSign(actor.id) === id), id })),
-    messages: messages.filter(({ from, to }) => [...from, ...to].every(isDrawn) && from.every(one => to.every(other => isCard(one) ? isNear(one, other, cards) : !isCard(other) || isNear(other, one, cards)))),
+    messages: messages.filter(
+      ({ from, to }) =>
+        [...from, ...to].every(isDrawn)
+        && from.every(one =>
+          to.every(other => (isCard(one) ? isNear(one, other, cards) : !isCard(other) || isNear(other, one, cards)))),
+    ),
   }
 }
 
-export function tallPlan({ cards = [], nodes = [], actors = [] }: Frame, translate: Translate): { plan: Plan, height: number } {
+export function tallPlan(
+  { cards = [], nodes = [], actors = [] }: Frame,
+  translate: Translate,
+): { plan: Plan, height: number } {
   const rows = Math.max(1, Math.ceil(cards.length / columns.cards))
   const board = { x: 0, y: top.board, w: width, h: heading + rows * (card.h + gap) }
   const floor = board.y + board.h + lane + node.h
@@ -67,16 +82,38 @@ export function tallPlan({ cards = [], nodes = [], actors = [] }: Frame, transla
   const machines = new Map(nodes.map(({ id }, at) => {
     const [row, column] = [Math.floor(at / columns.nodes), at % columns.nodes]
     const pitch = width / columns.nodes
-    return [id, { x: column * pitch + (pitch - node.w) / 2, y: floor - node.h + row * (node.h + node.below + 14), w: node.w, h: node.h }] as const
+    return [
+      id,
+      {
+        x: column * pitch + (pitch - node.w) / 2,
+        y: floor - node.h + row * (node.h + node.below + 14),
+        w: node.w,
+        h: node.h,
+      },
+    ] as const
   }))
   return {
     height: floor + node.below + Math.floor((nodes.length - 1) / columns.nodes) * (node.h + node.below + 14),
     plan: {
-      stage: { sign: { top: 0, height: 44 }, board: board.y, isFlat: false, node: { top: floor - node.h, floor, width: node.w, pitch: width / columns.nodes } },
+      stage: {
+        sign: { top: 0, height: 44 },
+        board: board.y,
+        isFlat: false,
+        node: { top: floor - node.h, floor, width: node.w, pitch: width / columns.nodes },
+      },
       board,
       name: [],
       signs: places,
-      cards: new Map(cards.map(({ id }, at) => [id, { x: 6 + at % columns.cards * (card.w + gap), y: board.y + heading + Math.floor(at / columns.cards) * (card.h + gap), ...card }])),
+      cards: new Map(
+        cards.map(({ id }, at) => [
+          id,
+          {
+            x: 6 + (at % columns.cards) * (card.w + gap),
+            y: board.y + heading + Math.floor(at / columns.cards) * (card.h + gap),
+            ...card,
+          },
+        ]),
+      ),
       nodes: machines,
       hanging: new Map(),
       hasRoom: true,

@@ -8,17 +8,26 @@ const manifest = /^(?:---|apiVersion:|kind:)/
 /** What reads a manifest that isn't there yet. */
 const wantsManifest = /^[^\n]*\s-f\s*-\s*$/
 
-/** Whether a key that was pressed elsewhere belongs to the command line. Other fields keep theirs, and a button is pressed by whoever went to it by Tab. */
+/**
+ * Whether a key that was pressed elsewhere belongs to the command line.
+ * Other fields keep theirs, and a button is pressed by whoever went to it by Tab.
+ */
 export function isMeantForShell(event: KeyboardEvent): boolean {
   const { key, ctrlKey, metaKey, target } = event
   const place = target as Element
-  const isLetter = (key.length === 1 && !metaKey && (!ctrlKey || event.getModifierState('AltGraph'))) || key === 'Dead' || key === 'Process'
+  const isLetter = (key.length === 1 && !metaKey && (!ctrlKey || event.getModifierState('AltGraph')))
+    || key === 'Dead'
+    || key === 'Process'
   if (!isLetter && key !== 'Enter' && key !== 'Backspace')
     return false
-  return !place.closest('input, textarea, select, [contenteditable], .live-window') && !(place.closest('button, a') && (key === ' ' || key === 'Enter'))
+  return !place.closest('input, textarea, select, [contenteditable], .live-window')
+    && !(place.closest('button, a') && (key === ' ' || key === 'Enter'))
 }
 
-/** A command line's keys, as a shell takes them: whatever is typed while it is busy waits for its turn, and nothing is lost. */
+/**
+ * A command line's keys, as a shell takes them:
+ * whatever is typed while it is busy waits for its turn, and nothing is lost.
+ */
 export function useShell({ ask, printed }: Pick<LiveCluster, 'ask' | 'printed'>) {
   const typed = ref('')
   const asked = ref('')
@@ -107,7 +116,9 @@ export function useShell({ ask, printed }: Pick<LiveCluster, 'ask' | 'printed'>)
 
   /** Whoever has typed nothing wants to go elsewhere by Tab; in a manifest, arrows go from line to line. */
   function mayTake(key: string): boolean {
-    return key === 'Tab' ? held !== undefined || typed.value.trim() !== '' : !(key.startsWith('Arrow') && typed.value.includes('\n'))
+    return key === 'Tab'
+      ? held !== undefined || typed.value.trim() !== ''
+      : !(key.startsWith('Arrow') && typed.value.includes('\n'))
   }
 
   const interrupt = () => void ask('interrupt')

@@ -5,11 +5,18 @@ import { atRest } from '../../scenes/at-rest.ts'
 import { isYours } from './hostOf.ts'
 import { loadLive } from './takeOver.ts'
 
-/** A step that was taken over. `shown`: what the window that leads shows of it; `shell`: what stands in another's command line. `isRest`: the step has no cluster of its own. */
+/**
+ * A step that was taken over. `shown`: what the window that leads shows of it; `shell`:
+ * what stands in another's command line. `isRest`: the step has no cluster of its own.
+ */
 export interface Taken { beginning: string, isRest?: boolean, shown?: Shown, shell?: Shell }
 
 /** What windows of one talk tell each other. */
-type Told = { left: string } | { shown: Shown } | { shell: Shell, of: string } | { /** Whoever comes later asks what stands in the command line. */ joins: string }
+type Told
+  = | { left: string }
+    | { shown: Shown }
+    | { shell: Shell, of: string }
+    | { /** Whoever comes later asks what stands in the command line. */ joins: string }
 
 /** ms that a step is looked at before its cluster is made ready. */
 const calm = 1_000
@@ -22,12 +29,15 @@ interface Other { load: () => Promise<unknown>, prepare: (look: Look) => Promise
 
 const sceneOf = (beginning = '') => beginning.replace(/\/\d+$/, '')
 
-/** Whether a step's cluster may be fetched before anybody asks for it: some 100 kB. On a phone, only the program that runs it is. */
+/**
+ * Whether a step's cluster may be fetched before anybody asks for it:
+ * some 100 kB. On a phone, only the program that runs it is.
+ */
 const isGenerous = () => matchMedia('(hover: hover)').matches
 
 /**
- * Lets a scene's step be taken over by the key t. The presenter's window and the projector's show one cluster: whoever does something
- * leads, and the other follows.
+ * Lets a scene's step be taken over by the key t. The presenter's window and the projector's show one cluster:
+ * whoever does something leads, and the other follows.
  *
  * @param may whether people look at this scene
  * @param scene its name
@@ -103,7 +113,13 @@ export function useTakeOver(
     if (key === 'Escape') {
       leave()
     }
-    else if (key === 't' && !altKey && !ctrlKey && !metaKey && !(target as HTMLElement).closest?.('input, textarea, select')) {
+    else if (
+      key === 't'
+      && !altKey
+      && !ctrlKey
+      && !metaKey
+      && !(target as HTMLElement).closest?.('input, textarea, select')
+    ) {
       // The letter isn't meant for the command line that opens now.
       event.preventDefault()
       void take()

@@ -11,7 +11,12 @@ const beat = 40
  * @param show takes that over
  * @param tell what changed here; what was heard isn't told again
  */
-export function useToldShell(now: () => Shell, other: () => Shell | undefined, show: (shell: Shell) => void, tell: (shell: Shell) => void): void {
+export function useToldShell(
+  now: () => Shell,
+  other: () => Shell | undefined,
+  show: (shell: Shell) => void,
+  tell: (shell: Shell) => void,
+): void {
   let telling: ReturnType<typeof setTimeout> | undefined
   let heard: Shell | undefined
   watch(other, (shell) => {

@@ -28,7 +28,12 @@ export const PictureStep: FunctionalComponent<{ frame: Frame, before?: Frame }> 
     const { id, at = [0, 0], opacity, turns, typed } = part
     const news = before && !stood.has(id) ? coming(part) : undefined
     const transform = `translate(${at[0]}px, ${at[1]}px)${turns ? ` rotate(${turns}deg)` : ''}`
-    return h('g', { key: id, class: [news?.class, { typed, turned: turns }], style: { transform, opacity, ...news?.style }, innerHTML: markupOf(part) })
+    return h('g', {
+      key: id,
+      class: [news?.class, { typed, turned: turns }],
+      style: { transform, opacity, ...news?.style },
+      innerHTML: markupOf(part),
+    })
   }))
 }
 PictureStep.props = ['frame', 'before']

@@ -25,17 +25,25 @@ const isActive = useIsSlideActive()
 const isWhole = useWholePage()
 const live = computed(() => isActive.value && !isPrintMode.value && $renderContext.value === 'slide')
 
-/** Where a slide is one page, the steps that tell the rest again: the first on its own page, the others on pages after it. */
+/**
+ * Where a slide is one page, the steps that tell the rest again:
+ * the first on its own page, the others on pages after it.
+ */
 const told = props.frames.filter(({ onPaper }) => onPaper)
 const [first = props.frames.at(-1)!, ...others] = told
 if (isWhole.value && others.length)
   paperSteps.set($page.value, props.frames.indexOf(first))
-const pages = usePaperPages(useTemplateRef<HTMLElement>('here'), isWhole.value ? others.map((_, at) => `picture-${at + 2}`) : [])
+const pages = usePaperPages(
+  useTemplateRef<HTMLElement>('here'),
+  isWhole.value ? others.map((_, at) => `picture-${at + 2}`) : [],
+)
 
 const step = useSteps(props.frames.length - 1, props.at)
 const frame = computed(() => isWhole.value ? first : props.frames[step.value]!)
 const before = shallowRef<Frame>()
-watch(step, (now, last) => before.value = live.value && now === last + 1 ? props.frames[last] : undefined, { flush: 'sync' })
+watch(step, (now, last) => (before.value = live.value && now === last + 1 ? props.frames[last] : undefined), {
+  flush: 'sync',
+})
 
 const isBelow = usePortrait(computed(() => live.value && frame.value.says !== undefined))
 </script>
@@ -44,7 +52,9 @@ const isBelow = usePortrait(computed(() => live.value && frame.value.says !== un
   <figure ref="here" class="step-picture takes-height">
     <PictureStep :frame="frame" :before="before" />
     <Teleport v-if="frame.says" to="body" :disabled="!isBelow">
-      <figcaption class="picture-says" :class="{ 'below board-caption': isBelow }" :aria-live="live ? 'polite' : undefined">
+      <figcaption
+        class="picture-says" :class="{ 'below board-caption': isBelow }" :aria-live="live ? 'polite' : undefined"
+      >
         <CaptionText :text="frame.says" />
       </figcaption>
     </Teleport>

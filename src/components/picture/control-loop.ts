@@ -3,7 +3,15 @@ import { boardFill, box, hueOf, path, symbol, words as write } from '../board/dr
 import { part } from './frame.ts'
 import { arrow, card, middle } from './marks.ts'
 
-interface Words { looks: string, acts: string, wakes: string, wanted: string, pods: (count: number) => string, missing: (count: number) => string, says: readonly [string, string, string, string] }
+interface Words {
+  looks: string
+  acts: string
+  wakes: string
+  wanted: string
+  pods: (count: number) => string
+  missing: (count: number) => string
+  says: readonly [string, string, string, string]
+}
 
 const spoken: Spoken<Words> = {
   en: {
@@ -12,8 +20,16 @@ const spoken: Spoken<Words> = {
     wakes: 'wakes',
     wanted: 'wanted',
     pods: count => count === 1 ? '1 pod' : `${count} pods`,
-    missing: count => count === 0 ? 'nothing to do' : `${['', 'one', 'two', 'three'][count] ?? count} ${count === 1 ? 'is' : 'are'} missing`,
-    says: ['What is wanted? What is there?', 'No plan, no list of orders: one subtraction.', 'It writes what is missing, and forgets it.', 'Then it looks again. For ever. At night, too.'],
+    missing: count =>
+      count === 0
+        ? 'nothing to do'
+        : `${['', 'one', 'two', 'three'][count] ?? count} ${count === 1 ? 'is' : 'are'} missing`,
+    says: [
+      'What is wanted? What is there?',
+      'No plan, no list of orders: one subtraction.',
+      'It writes what is missing, and forgets it.',
+      'Then it looks again. For ever. At night, too.',
+    ],
   },
   fr: {
     looks: 'regarde',
@@ -22,7 +38,12 @@ const spoken: Spoken<Words> = {
     wanted: 'voulus',
     pods: count => count === 1 ? '1 pod' : `${count} pods`,
     missing: count => count === 0 ? 'rien à faire' : `il en manque ${['', 'un', 'deux', 'trois'][count] ?? count}`,
-    says: ['Que veut-on ? Qu’est-ce qui est là ?', 'Ni plan, ni ordres : une soustraction.', 'La boucle écrit ce qui manque, et l’oublie.', 'Puis elle regarde encore. Toujours. La nuit aussi.'],
+    says: [
+      'Que veut-on ? Qu’est-ce qui est là ?',
+      'Ni plan, ni ordres : une soustraction.',
+      'La boucle écrit ce qui manque, et l’oublie.',
+      'Puis elle regarde encore. Toujours. La nuit aussi.',
+    ],
   },
 }
 
@@ -49,10 +70,22 @@ export function controlLoop(language: 'en' | 'fr', { there, writes }: Loop, isUp
     box(-80, board.y, 1040, board.h, { r: 0, fill: boardFill, stroke: hueOf('kube-apiserver'), width: 3 }),
     card(x1 - wantedWidth / 2, board.y + 12, wantedWidth, 76, words.wanted, words.pods(wanted), { size: 25 }),
   ])
-  const name = part('name', [symbol('kube-controller-manager', crown - 21, 34, 42, hue), write(crown, 104, 'replicaset', { ...middle, size: 24, weight: 700, fill: hue })])
+  const name = part('name', [
+    symbol('kube-controller-manager', crown - 21, 34, 42, hue),
+    write(crown, 104, 'replicaset', { ...middle, size: 24, weight: 700, fill: hue }),
+  ])
   const strand = { stroke: hue, width: 23, cap: 'butt' } as const
-  const looks = part('looks', [path(`M${x1} ${board.y + 13}V${top + radius}a${radius} ${radius} 0 0 1 ${radius} ${-radius}`, strand), write(x1 - beside, 120, words.looks, { anchor: 'end', size: beside, weight: 700, fill: hue })], { comes: 'up' })
-  const ahead = part('ahead', [path(`M${crown} ${top}a${radius} ${radius} 0 0 1 ${radius} ${radius}V${board.y - 3}`, { ...strand, opacity: 0.18 })])
+  const looks = part(
+    'looks',
+    [
+      path(`M${x1} ${board.y + 13}V${top + radius}a${radius} ${radius} 0 0 1 ${radius} ${-radius}`, strand),
+      write(x1 - beside, 120, words.looks, { anchor: 'end', size: beside, weight: 700, fill: hue }),
+    ],
+    { comes: 'up' },
+  )
+  const ahead = part('ahead', [
+    path(`M${crown} ${top}a${radius} ${radius} 0 0 1 ${radius} ${radius}V${board.y - 3}`, { ...strand, opacity: 0.18 }),
+  ])
   const acts = part('acts', [
     path(`M${crown - 0.5} ${top}a${radius} ${radius} 0 0 1 ${radius + 0.5} ${radius}V${board.y - 6}`, strand),
     path(`M${x2} ${board.y + 16}l-29 -32h58z`, { fill: hue }),
@@ -65,18 +98,33 @@ export function controlLoop(language: 'en' | 'fr', { there, writes }: Loop, isUp
   const wide = Math.min(widest, Math.floor(330 / all.length) - 8)
   const first = podsAt - (all.length * (wide + 8)) / 2
   const pods = (letters: readonly string[], isNew = false) => letters.map(letter => part(`pod-${letter}`, [
-    card(first + all.indexOf(letter) * (wide + 8), board.y + 12, wide, 76, `Pod ${letter}`, undefined, { size: 23, ...(isNew && { by: 'replicaset-controller' }) }),
+    card(first + all.indexOf(letter) * (wide + 8), board.y + 12, wide, 76, `Pod ${letter}`, undefined, {
+      size: 23,
+      ...(isNew && { by: 'replicaset-controller' }),
+    }),
   ], { turn: 1 }))
   const back = part('wakes', [
-    path(`M${first + all.length * (wide + 8) + 10} ${board.y + 102}H${x1 - wantedWidth / 2 - 18}a12 12 0 0 1 -12 -12V${board.y - 18}a12 12 0 0 1 12 -12`, { stroke: hueOf('kube-apiserver'), width: 5.5, dash: '0.1 10.4' }),
-    arrow([x1 - wantedWidth / 2 - 12, board.y - 30], [x1 - 16, board.y - 30], hueOf('kube-apiserver'), { width: 5.5, head: 11, dotted: true }),
+    path(
+      `M${first + all.length * (wide + 8) + 10} ${board.y + 102}H${x1 - wantedWidth / 2 - 18}a12 `
+      + `12 0 0 1 -12 -12V${board.y - 18}a12 12 0 0 1 12 -12`,
+      { stroke: hueOf('kube-apiserver'), width: 5.5, dash: '0.1 10.4' },
+    ),
+    arrow([x1 - wantedWidth / 2 - 12, board.y - 30], [x1 - 16, board.y - 30], hueOf('kube-apiserver'), {
+      width: 5.5,
+      head: 11,
+      dotted: true,
+    }),
     box(crown - 54, board.y + 88, 108, 27, { r: 3, fill: boardFill }),
     write(crown, board.y + 109, words.wakes, { ...middle, size: 21, weight: 700, fill: hueOf('kube-apiserver') }),
   ], { comes: 'left', turn: 2 })
   return [
     { parts: [ground, name, looks, ...pods(there)], says: words.says[0] },
     { parts: [ground, name, looks, ahead, sum(there.length), ...pods(there)], says: words.says[1] },
-    { parts: [ground, name, looks, acts, sum(there.length), ...pods(there), ...pods(writes, true), back], says: words.says[2], onPaper: true },
+    {
+      parts: [ground, name, looks, acts, sum(there.length), ...pods(there), ...pods(writes, true), back],
+      says: words.says[2],
+      onPaper: true,
+    },
     { parts: [ground, name, looks, ahead, sum(wanted), ...pods(all), back], says: words.says[3] },
   ]
 }

@@ -3,7 +3,16 @@ import { boardFill, box, edge, hueOf, path, symbol, words as write } from '../bo
 import { part } from './frame.ts'
 import { arrow, card } from './marks.ts'
 
-interface Words { you: string, wants: string, server: readonly [string, string], remembers: string, controller: string, pod: (letter: string) => string, fresh: string, says: readonly [string, string] }
+interface Words {
+  you: string
+  wants: string
+  server: readonly [string, string]
+  remembers: string
+  controller: string
+  pod: (letter: string) => string
+  fresh: string
+  says: readonly [string, string]
+}
 
 const spoken: Spoken<Words> = {
   en: {
@@ -35,7 +44,10 @@ const loop = hueOf('replicaset-controller')
 const [onYou, onEtcd, onLoop] = (['kubectl', 'etcd', 'replicaset-controller'] as const).map(who => hueOf(who, 'on'))
 const [left, wide, pitch] = [308, 169, 185]
 
-/** You pin a card to the board, and a program that reads it pins three more. In truth there are two of them, the second woken by the first. */
+/**
+ * You pin a card to the board, and a program that reads it pins three more.
+ * In truth there are two of them, the second woken by the first.
+ */
 export function firstCard(language: 'en' | 'fr'): Frame[] {
   const { you, wants, server, remembers, controller, pod, fresh, says } = spoken[language]
   const ground = part('board', [
@@ -52,8 +64,12 @@ export function firstCard(language: 'en' | 'fr'): Frame[] {
     write(188, 51, you, { size: 28, weight: 700, fill: onYou }),
     arrow([197, 76], [197, board.y + 17], hueOf('kubectl')),
   ])
-  const idle = part('you', [box(156, 8, 82, 66, { r: 9, stroke: edge, width: 2.5 }), symbol('kubectl', 178, 22, 38, edge)])
-  const wish = (isNew: boolean) => part('web', [card(116, board.y + 20, 162, 124, 'web', wants, { size: 30, ...(isNew && { by: 'kubectl' }) })])
+  const idle = part('you', [
+    box(156, 8, 82, 66, { r: 9, stroke: edge, width: 2.5 }),
+    symbol('kubectl', 178, 22, 38, edge),
+  ])
+  const wish = (isNew: boolean) =>
+    part('web', [card(116, board.y + 20, 162, 124, 'web', wants, { size: 30, ...(isNew && { by: 'kubectl' }) })])
   const middleOf = (at: number) => left + at * pitch + wide / 2
   const reads = part('reads', [
     path(`M282 ${board.y + 68}h6a6 6 0 0 0 6 -6V52a10 10 0 0 1 10 -10H452`, { stroke: api, width: 8, dash: '0.1 14' }),
@@ -65,7 +81,11 @@ export function firstCard(language: 'en' | 'fr'): Frame[] {
     write(540, 51, controller, { size: 25, weight: 700, fill: onLoop }),
   ])
   const writes = part('writes', [
-    path(`M${middleOf(1)} 74V97M${middleOf(0)} ${board.y}V97H${middleOf(2)}V${board.y}`, { stroke: loop, width: 9, cap: 'butt' }),
+    path(`M${middleOf(1)} 74V97M${middleOf(0)} ${board.y}V97H${middleOf(2)}V${board.y}`, {
+      stroke: loop,
+      width: 9,
+      cap: 'butt',
+    }),
     ...[0, 1, 2].map(at => arrow([middleOf(at), 97], [middleOf(at), board.y + 19], loop, { width: 9, head: 15 })),
   ], { comes: 'down', turn: 1 })
   const pods = ['A', 'B', 'C'].map((letter, at) => part(`pod-${letter}`, [

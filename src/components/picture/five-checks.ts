@@ -1,38 +1,101 @@
 import type { Shape } from '../board/draw/shapes.ts'
 import type { Frame, Part, Spoken } from './frame.ts'
-import { boardFill, box, cross, edge, hueOf, ink, paper, path, red, soft, symbol, tick, words as write } from '../board/draw/shapes.ts'
+import {
+  boardFill,
+  box,
+  cross,
+  edge,
+  hueOf,
+  ink,
+  paper,
+  path,
+  red,
+  soft,
+  symbol,
+  tick,
+  words as write,
+} from '../board/draw/shapes.ts'
 import { part } from './frame.ts'
 import { middle } from './marks.ts'
 
 type Lines = readonly [string, string]
-interface Words { asks: readonly Lines[], names: readonly (readonly string[])[], minus: string, patience: (seconds: number) => string, says: readonly [string, string, string, string] }
+interface Words {
+  asks: readonly Lines[]
+  names: readonly (readonly string[])[]
+  minus: string
+  patience: (seconds: number) => string
+  says: readonly [string, string, string, string]
+}
 
 const spoken: Spoken<Words> = {
   en: {
-    asks: [['Who', 'are you?'], ['Are you', 'allowed?'], ['Forgot', 'anything?'], ['Makes', 'sense?'], ['House', 'rules?']],
-    names: [['authentication'], ['authorization'], ['mutating', 'admission'], ['validation'], ['validating', 'admission']],
+    asks: [
+      ['Who', 'are you?'],
+      ['Are you', 'allowed?'],
+      ['Forgot', 'anything?'],
+      ['Makes', 'sense?'],
+      ['House', 'rules?'],
+    ],
+    names: [
+      ['authentication'],
+      ['authorization'],
+      ['mutating', 'admission'],
+      ['validation'],
+      ['validating', 'admission'],
+    ],
     minus: '−1 pods',
     patience: seconds => `wait ${seconds} s`,
-    says: ['You want minus one pods. Which check stops that?', 'The fourth. Nobody behind it ever sees this card.', 'The third adds what nobody wrote: five minutes’ patience.', 'Now it has a number, and etcd keeps it.'],
+    says: [
+      'You want minus one pods. Which check stops that?',
+      'The fourth. Nobody behind it ever sees this card.',
+      'The third adds what nobody wrote: five minutes’ patience.',
+      'Now it has a number, and etcd keeps it.',
+    ],
   },
   fr: {
-    asks: [['Qui', 'êtes-vous ?'], ['Avez-vous', 'le droit ?'], ['Rien', 'oublié ?'], ['Ça tient', 'debout ?'], ['Règles de', 'la maison ?']],
-    names: [['authentification'], ['autorisation'], ['mutating', 'admission'], ['validation'], ['validating', 'admission']],
+    asks: [
+      ['Qui', 'êtes-vous ?'],
+      ['Avez-vous', 'le droit ?'],
+      ['Rien', 'oublié ?'],
+      ['Ça tient', 'debout ?'],
+      ['Règles de', 'la maison ?'],
+    ],
+    names: [
+      ['authentification'],
+      ['autorisation'],
+      ['mutating', 'admission'],
+      ['validation'],
+      ['validating', 'admission'],
+    ],
     minus: '−1 pod',
     patience: seconds => `patience ${seconds} s`,
-    says: ['Vous voulez moins un pod. Quel contrôle l’arrête ?', 'Le quatrième. Derrière lui, personne ne verra cette carte.', 'Le troisième ajoute ce que nul n’a écrit : cinq minutes de patience.', 'Elle a maintenant un numéro, et etcd la garde.'],
+    says: [
+      'Vous voulez moins un pod. Quel contrôle l’arrête ?',
+      'Le quatrième. Derrière lui, personne ne verra cette carte.',
+      'Le troisième ajoute ce que nul n’a écrit : cinq minutes de patience.',
+      'Elle a maintenant un numéro, et etcd la garde.',
+    ],
   },
 }
 
 /** What the API server says of the first card, what it adds to the second, and the number that this one gets. */
-export const facts = { refusal: 'spec.replicas: Invalid value: -1: must be greater than or equal to 0', seconds: 300, number: 74 }
+export const facts = {
+  refusal: 'spec.replicas: Invalid value: -1: must be greater than or equal to 0',
+  seconds: 300,
+  number: 74,
+}
 
 const api = hueOf('kube-apiserver')
 const [wide, pitch, top, floor, end] = [118, 149, 102, 300, 757]
 const middleOf = (at: number) => 8 + at * pitch + wide / 2
 
 /** A gate with its question over it. `ahead`: nobody has asked yet. */
-function gate(at: number, lines: Lines, name: readonly string[], state: 'ahead' | 'asks' | 'passed' | 'refuses'): Shape[] {
+function gate(
+  at: number,
+  lines: Lines,
+  name: readonly string[],
+  state: 'ahead' | 'asks' | 'passed' | 'refuses',
+): Shape[] {
   const x = middleOf(at)
   const colour = state === 'refuses' ? red : state === 'ahead' ? edge : api
   const on = state === 'ahead' ? soft : hueOf(state === 'refuses' ? 'failure' : 'kube-apiserver', 'on')
@@ -41,8 +104,17 @@ function gate(at: number, lines: Lines, name: readonly string[], state: 'ahead' 
     box(x - 70, 0, 140, 68, { r: 12, fill: state === 'ahead' ? paper : colour, stroke: colour, width: 2 }),
     path(`M${x - 11} 67h22l-11 16z`, { fill: colour }),
     ...lines.map((line, nth) => write(x, 29 + nth * 25, line, { ...middle, size, weight: 700, fill: on })),
-    path(`M${x - wide / 2} ${floor}V${top + 10}a10 10 0 0 1 10 -10H${x + wide / 2 - 10}a10 10 0 0 1 10 10V${floor}`, { stroke: colour, width: state === 'refuses' ? 12 : 7, cap: 'butt' }),
-    ...(state === 'passed' ? [path(`M${x - 16} ${top}a16 16 0 1 1 32 0a16 16 0 1 1 -32 0z`, { fill: api, stroke: boardFill, width: 3 }), tick(x + 1, top + 1, hueOf('kube-apiserver', 'on'), 15)] : []),
+    path(`M${x - wide / 2} ${floor}V${top + 10}a10 10 0 0 1 10 -10H${x + wide / 2 - 10}a10 10 0 0 1 10 10V${floor}`, {
+      stroke: colour,
+      width: state === 'refuses' ? 12 : 7,
+      cap: 'butt',
+    }),
+    ...(state === 'passed'
+      ? [
+          path(`M${x - 16} ${top}a16 16 0 1 1 32 0a16 16 0 1 1 -32 0z`, { fill: api, stroke: boardFill, width: 3 }),
+          tick(x + 1, top + 1, hueOf('kube-apiserver', 'on'), 15),
+        ]
+      : []),
     ...(state === 'refuses' ? cross(x, top, 19) : []),
     ...name.map((line, nth) => write(x, floor + 24 + nth * 21, line, { ...middle, size: 18, weight: 600, fill: soft })),
   ]
@@ -58,40 +130,81 @@ function walker(id: string, x: number, head: string, says: string, colour: strin
   ], { at: [x, 162] })
 }
 
-/** A corridor with five gates: one card is refused, the other gets more than was written on it, a number, and a place in etcd. */
+/**
+ * A corridor with five gates:
+ * one card is refused, the other gets more than was written on it, a number, and a place in etcd.
+ */
 export function fiveChecks(language: 'en' | 'fr'): Frame[] {
   const words = spoken[language]
   const onApi = hueOf('kube-apiserver', 'on')
-  const corridor = part('corridor', [box(-80, 88, 1040, floor - 88, { r: 0, fill: boardFill }), path(`M-80 88H960M-80 ${floor}H960`, { stroke: api, width: 3, cap: 'butt' })])
+  const corridor = part('corridor', [
+    box(-80, 88, 1040, floor - 88, { r: 0, fill: boardFill }),
+    path(`M-80 88H960M-80 ${floor}H960`, { stroke: api, width: 3, cap: 'butt' }),
+  ])
   const etcd = (keeps: boolean): Part => part(`etcd-${keeps}`, [
     box(end, 88, 203, floor - 88, { r: 0, fill: hueOf('etcd', keeps ? undefined : 'soft') }),
     symbol('etcd', end + 18, floor - 46, 34, hueOf('etcd', keeps ? 'on' : undefined)),
     write(end + 62, floor - 19, 'etcd', { size: 28, weight: 700, fill: hueOf('etcd', keeps ? 'on' : undefined) }),
   ])
-  const gates = (now: number, refuses = false): Part[] => words.asks.map((lines, at) => part(`gate-${at}`, [gate(at, lines, words.names[at]!, at > now ? 'ahead' : at < now ? 'passed' : refuses ? 'refuses' : 'asks')]))
+  const gates = (now: number, refuses = false): Part[] =>
+    words.asks.map((lines, at) =>
+      part(`gate-${at}`, [
+        gate(at, lines, words.names[at]!, at > now ? 'ahead' : at < now ? 'passed' : refuses ? 'refuses' : 'asks'),
+      ]))
   const third = words.patience(facts.seconds)
   return [
-    { parts: [corridor, etcd(false), ...gates(0), walker('web', middleOf(0), 'web', words.minus, hueOf('kubectl'), hueOf('kubectl', 'on'))], says: words.says[0] },
+    {
+      parts: [
+        corridor,
+        etcd(false),
+        ...gates(0),
+        walker('web', middleOf(0), 'web', words.minus, hueOf('kubectl'), hueOf('kubectl', 'on')),
+      ],
+      says: words.says[0],
+    },
     {
       parts: [
         corridor,
         etcd(false),
         ...gates(3, true),
         walker('web', middleOf(3), 'web', words.minus, red, hueOf('failure', 'on')),
-        part('refusal', [write(0, 381, facts.refusal, { size: 20.5, weight: 650, fill: red })], { typed: true, turn: 1 }),
+        part('refusal', [write(0, 381, facts.refusal, { size: 20.5, weight: 650, fill: red })], {
+          typed: true,
+          turn: 1,
+        }),
       ],
       says: words.says[1],
       onPaper: true,
     },
-    { parts: [corridor, etcd(false), ...gates(2), { ...walker('pod', middleOf(2), 'Pod B', third, api, onApi), comes: { from: 'translate(-100px, 162px)' } }], says: words.says[2], onPaper: true },
+    {
+      parts: [
+        corridor,
+        etcd(false),
+        ...gates(2),
+        { ...walker('pod', middleOf(2), 'Pod B', third, api, onApi), comes: { from: 'translate(-100px, 162px)' } },
+      ],
+      says: words.says[2],
+      onPaper: true,
+    },
     {
       parts: [
         corridor,
         etcd(true),
         ...gates(5),
-        part('way', [path(`M-80 222H${end - 34}`, { stroke: hueOf('replicaset-controller'), width: 12, cap: 'butt' }), path(`M${end - 4} 222l-34 -25v50z`, { fill: hueOf('replicaset-controller') })], { comes: 'right' }),
+        part(
+          'way',
+          [
+            path(`M-80 222H${end - 34}`, { stroke: hueOf('replicaset-controller'), width: 12, cap: 'butt' }),
+            path(`M${end - 4} 222l-34 -25v50z`, { fill: hueOf('replicaset-controller') }),
+          ],
+          { comes: 'right' },
+        ),
         walker('pod', end + 82, 'Pod B', third, hueOf('etcd')),
-        part('number', [write(end + 82, 146, String(facts.number), { ...middle, size: 48, weight: 750, fill: hueOf('etcd', 'on') })], { turn: 1 }),
+        part(
+          'number',
+          [write(end + 82, 146, String(facts.number), { ...middle, size: 48, weight: 750, fill: hueOf('etcd', 'on') })],
+          { turn: 1 },
+        ),
       ],
       says: words.says[3],
       onPaper: true,

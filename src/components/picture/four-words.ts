@@ -3,7 +3,14 @@ import { boardFill, box, edge, hexagon, hueOf, path, soft, words as write } from
 import { part } from './frame.ts'
 import { machine, middle, pod } from './marks.ts'
 
-interface Words { container: string, pod: string, node: string, cluster: string, says: Record<'container' | 'pod' | 'node' | 'cluster', string>, board: string }
+interface Words {
+  container: string
+  pod: string
+  node: string
+  cluster: string
+  says: Record<'container' | 'pod' | 'node' | 'cluster', string>
+  board: string
+}
 
 const spoken: Spoken<Words> = {
   en: {
@@ -11,7 +18,12 @@ const spoken: Spoken<Words> = {
     pod: 'pod',
     node: 'node',
     cluster: 'cluster',
-    says: { container: 'you know this', pod: 'with an address', node: 'a machine, shared', cluster: 'many, run as one' },
+    says: {
+      container: 'you know this',
+      pod: 'with an address',
+      node: 'a machine, shared',
+      cluster: 'many, run as one',
+    },
     board: 'one board',
   },
   fr: {
@@ -19,7 +31,12 @@ const spoken: Spoken<Words> = {
     pod: 'pod',
     node: 'nœud',
     cluster: 'cluster',
-    says: { container: 'déjà connu', pod: 'avec une adresse', node: 'machine partagée', cluster: 'plusieurs, comme une seule' },
+    says: {
+      container: 'déjà connu',
+      pod: 'avec une adresse',
+      node: 'machine partagée',
+      cluster: 'plusieurs, comme une seule',
+    },
     board: 'un tableau',
   },
 }
@@ -46,12 +63,32 @@ export function fourWords(language: 'en' | 'fr', address = '10.244.2.2'): Frame[
   const parts = [
     [part('container', [container(15, 138, 134, 80, 31), word(82, 'container')])],
     [
-      part('pod', [next(162), path(hexagon(276, 178, 98), { fill: kubelet }), write(276, 138, 'B', { ...middle, size: 48, weight: 750, fill: hueOf('kubelet', 'on') }), word(276, 'pod')]),
-      part('pod/container', [container(219, 154, 114, 64, 27, false)], { comes: { from: 'translate(-204px, -16px) scale(1.15)' } }),
-      part('pod/address', [box(207, 264, 138, 36, { r: 18, fill: 'var(--paper)', stroke: kubelet, width: 3 }), write(276, 289, address, { ...middle, size: 21, weight: 650, fill: kubelet })], { turn: 1 }),
+      part('pod', [
+        next(162),
+        path(hexagon(276, 178, 98), { fill: kubelet }),
+        write(276, 138, 'B', { ...middle, size: 48, weight: 750, fill: hueOf('kubelet', 'on') }),
+        word(276, 'pod'),
+      ]),
+      part('pod/container', [container(219, 154, 114, 64, 27, false)], {
+        comes: { from: 'translate(-204px, -16px) scale(1.15)' },
+      }),
+      part(
+        'pod/address',
+        [
+          box(207, 264, 138, 36, { r: 18, fill: 'var(--paper)', stroke: kubelet, width: 3 }),
+          write(276, 289, address, { ...middle, size: 21, weight: 650, fill: kubelet }),
+        ],
+        { turn: 1 },
+      ),
     ],
     [
-      part('node', [next(381), machine(408, 54, 150, 246, { width: 7 }), path(hexagon(483, 114, 51), { fill: edge }), write(483, 130, 'S', { ...middle, size: 46, weight: 700, fill: 'var(--paper)' }), word(483, 'node')]),
+      part('node', [
+        next(381),
+        machine(408, 54, 150, 246, { width: 7 }),
+        path(hexagon(483, 114, 51), { fill: edge }),
+        write(483, 130, 'S', { ...middle, size: 46, weight: 700, fill: 'var(--paper)' }),
+        word(483, 'node'),
+      ]),
       part('node/pod', [pod(483, 233, 57, 'B')], { comes: { from: 'translate(-560px, -222px) scale(1.72)' } }),
     ],
     [
@@ -62,7 +99,14 @@ export function fourWords(language: 'en' | 'fr', address = '10.244.2.2'): Frame[
         write(737, 102, words.board, { ...middle, size: 23, weight: 700, fill: hueOf('kube-apiserver') }),
         word(737, 'cluster'),
       ]),
-      part('cluster/nodes', ['A', 'B', 'C'].map((letter, at) => [...machine(622 + at * 83, 140, 64, 144), ...pod(654 + at * 83, 246, 28, letter)]), { comes: { from: 'translate(-240px, -20px)' } }),
+      part(
+        'cluster/nodes',
+        ['A', 'B', 'C'].map((letter, at) => [
+          ...machine(622 + at * 83, 140, 64, 144),
+          ...pod(654 + at * 83, 246, 28, letter),
+        ]),
+        { comes: { from: 'translate(-240px, -20px)' } },
+      ),
     ],
   ]
   const told = (['container', 'pod', 'node', 'cluster'] as const).map(which => `${words[which]}, ${words.says[which]}`)

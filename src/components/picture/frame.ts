@@ -1,6 +1,8 @@
 import type { Shape } from '../board/draw/shapes.ts'
 
-/** What stands, moves and goes as a whole from one step of a picture to the next: parts of one id are the same thing. */
+/**
+ * What stands, moves and goes as a whole from one step of a picture to the next: parts of one id are the same thing.
+ */
 export interface Part {
   id: string
   shapes: readonly (Shape | readonly Shape[])[]
@@ -11,7 +13,10 @@ export interface Part {
   turns?: number
   /** In the letters of a terminal. */
   typed?: boolean
-  /** How it comes: out of nothing; drawn towards a side, as a pen would; or from where something else stands, as a CSS transform. */
+  /**
+   * How it comes: out of nothing; drawn towards a side, as a pen would;
+   * or from where something else stands, as a CSS transform.
+   */
   comes?: 'right' | 'left' | 'down' | 'up' | { from: string }
   /** What comes together has the same turn; 0 comes first. */
   turn?: number
@@ -23,7 +28,9 @@ export interface Frame {
   /** The sentence below it; without one it is only told to those who can't see the picture. */
   says?: string
   told?: string
-  /** Whether it has a page of its own on paper, where a slide is one page. Where no step has, the last one stands there. */
+  /**
+   * Whether it has a page of its own on paper, where a slide is one page. Where no step has, the last one stands there.
+   */
   onPaper?: boolean
 }
 

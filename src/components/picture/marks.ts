@@ -1,5 +1,19 @@
 import type { Hue, Shape } from '../board/draw/shapes.ts'
-import { box, cross, edge, hexagon, hueOf, ink, paper, path, red, round, soft, symbol, words } from '../board/draw/shapes.ts'
+import {
+  box,
+  cross,
+  edge,
+  hexagon,
+  hueOf,
+  ink,
+  paper,
+  path,
+  red,
+  round,
+  soft,
+  symbol,
+  words,
+} from '../board/draw/shapes.ts'
 
 /** What pictures of the story are made of, in px of the slide's canvas: pods, machines, arrows, people. */
 
@@ -23,13 +37,21 @@ export function pod(x: number, y: number, r: number, letter: string, state: PodS
   return [
     ...(state === 'new' ? [path(hexagon(x, y, r + 7), { stroke: kubelet, width: 3 })] : []),
     path(hexagon(x, y, r), { fill, ...(stroke && { stroke, width: 2.5 }), ...(dash && { dash }) }),
-    ...(letter ? [words(x, round(y + r * 0.33), letter, { ...middle, size: round(r * 0.92), weight: 700, fill: on })] : []),
+    ...(letter
+      ? [words(x, round(y + r * 0.33), letter, { ...middle, size: round(r * 0.92), weight: 700, fill: on })]
+      : []),
     ...(state === 'lost' ? cross(round(x + r * 0.74), round(y - r * 0.74), Math.max(10, round(r * 0.3))) : []),
   ]
 }
 
 /** A machine: a box that is open above. */
-export function machine(x: number, y: number, w: number, h: number, { name, lost, stroke = ink, width = 4.5 }: { name?: string, lost?: boolean, stroke?: string, width?: number } = {}): Shape[] {
+export function machine(
+  x: number,
+  y: number,
+  w: number,
+  h: number,
+  { name, lost, stroke = ink, width = 4.5 }: { name?: string, lost?: boolean, stroke?: string, width?: number } = {},
+): Shape[] {
   const colour = lost ? red : stroke
   return [
     path(`M${x} ${y}V${y + h}H${x + w}V${y}`, { stroke: colour, width, cap: 'butt', ...(lost && { dash: '10 7' }) }),
@@ -38,25 +60,61 @@ export function machine(x: number, y: number, w: number, h: number, { name, lost
 }
 
 /** A straight arrow: solid where somebody writes, dotted where a card wakes somebody. */
-export function arrow([x1, y1]: readonly [number, number], [x2, y2]: readonly [number, number], colour: string, { width = 10, head = 15, dotted = false } = {}): Shape[] {
+export function arrow(
+  [x1, y1]: readonly [number, number],
+  [x2, y2]: readonly [number, number],
+  colour: string,
+  { width = 10, head = 15, dotted = false } = {},
+): Shape[] {
   const length = Math.hypot(x2 - x1, y2 - y1)
   const [ux, uy] = [(x2 - x1) / length, (y2 - y1) / length]
   const [bx, by] = [x2 - ux * head * 1.25, y2 - uy * head * 1.25]
   const end = dotted ? 0.6 * width : 0
   return [
-    path(`M${round(x1)} ${round(y1)}L${round(bx - ux * end)} ${round(by - uy * end)}`, { stroke: colour, width, ...(dotted ? { dash: `0.1 ${round(width * 1.9)}` } : { cap: 'butt' }) }),
-    path(`M${round(x2)} ${round(y2)}L${round(bx - uy * head)} ${round(by + ux * head)}L${round(bx + uy * head)} ${round(by - ux * head)}z`, { fill: colour }),
+    path(`M${round(x1)} ${round(y1)}L${round(bx - ux * end)} ${round(by - uy * end)}`, {
+      stroke: colour,
+      width,
+      ...(dotted ? { dash: `0.1 ${round(width * 1.9)}` } : { cap: 'butt' }),
+    }),
+    path(
+      `M${round(x2)} ${round(y2)}L${round(bx - uy * head)} `
+      + `${round(by + ux * head)}L${round(bx + uy * head)} ${round(by - ux * head)}z`,
+      { fill: colour },
+    ),
   ]
 }
 
 /** A card on the board: what it is and, below, what stands on it; in the colour of who has just written that. */
-export function card(x: number, y: number, w: number, h: number, head: string, field?: string, { by, size = 24 }: { by?: Hue, size?: number } = {}): Shape[] {
+export function card(
+  x: number,
+  y: number,
+  w: number,
+  h: number,
+  head: string,
+  field?: string,
+  { by, size = 24 }: { by?: Hue, size?: number } = {},
+): Shape[] {
   const half = round(h * 0.52)
   return [
     box(x, y, w, h, { r: 8, fill: paper, stroke: by ? hueOf(by) : edge, width: by ? 3 : 1.5 }),
-    ...(by && field ? [path(`M${x} ${y + half}H${x + w}V${y + h - 8}a8 8 0 0 1 -8 8H${x + 8}a8 8 0 0 1 -8 -8z`, { fill: hueOf(by) })] : []),
-    words(x + w / 2, round(y + h * (field ? 0.38 : 0.5) + (field ? 0 : size * 0.36)), head, { ...middle, size, weight: 700 }),
-    ...(field ? [words(x + w / 2, round(y + h * 0.85), field, { ...middle, size: round(size * 0.92), weight: by ? 650 : 500, fill: by ? hueOf(by, 'on') : soft })] : []),
+    ...(by && field
+      ? [path(`M${x} ${y + half}H${x + w}V${y + h - 8}a8 8 0 0 1 -8 8H${x + 8}a8 8 0 0 1 -8 -8z`, { fill: hueOf(by) })]
+      : []),
+    words(x + w / 2, round(y + h * (field ? 0.38 : 0.5) + (field ? 0 : size * 0.36)), head, {
+      ...middle,
+      size,
+      weight: 700,
+    }),
+    ...(field
+      ? [
+          words(x + w / 2, round(y + h * 0.85), field, {
+            ...middle,
+            size: round(size * 0.92),
+            weight: by ? 650 : 500,
+            fill: by ? hueOf(by, 'on') : soft,
+          }),
+        ]
+      : []),
   ]
 }
 
@@ -71,8 +129,14 @@ export function asleep(x: number, y: number, scale = 1, colour = ink): Shape[] {
   const by = (...px: number[]) => px.map(one => round(one * scale)).join(' ')
   const width = round(4.6 * Math.max(1, scale * 0.8))
   return [
-    path(`M${at(3, -26)}V${round(y + 32 * scale)}M${at(3, 18)}H${round(x + 112 * scale)}M${at(112, 2)}V${round(y + 32 * scale)}`, { stroke: colour, width }),
-    path(`M${at(14, 2)}a${by(10.5, 10.5)} 0 1 1 ${by(21, 0)}a${by(10.5, 10.5)} 0 1 1 ${by(-21, 0)}z`, { stroke: colour, width }),
+    path(
+      `M${at(3, -26)}V${round(y + 32 * scale)}M${at(3, 18)}H${round(x + 112 * scale)}M${at(112, 2)}V${round(y + 32 * scale)}`,
+      { stroke: colour, width },
+    ),
+    path(`M${at(14, 2)}a${by(10.5, 10.5)} 0 1 1 ${by(21, 0)}a${by(10.5, 10.5)} 0 1 1 ${by(-21, 0)}z`, {
+      stroke: colour,
+      width,
+    }),
     path(`M${at(41, 15)}q${by(2, -20, 20, -20)}h${by(23)}q${by(24, 0, 26, 21)}`, { stroke: colour, width }),
     words(round(x + 40 * scale), round(y - 17 * scale), 'z', { size: round(18 * scale), weight: 750, fill: soft }),
     words(round(x + 54 * scale), round(y - 30 * scale), 'z', { size: round(24 * scale), weight: 750, fill: soft }),
@@ -85,6 +149,13 @@ export function phone(x: number, y: number, h: number, { colour = ink, rings = f
   return [
     box(x, y, of(0.56), h, { r: of(0.1), fill: colour }),
     box(x + of(0.07), y + of(0.13), of(0.42), of(0.62), { r: 2, fill: paper }),
-    ...(rings ? [path(`M${x + of(0.76)} ${y}q${of(0.22)} ${of(0.5)} 0 ${h}M${x - of(0.2)} ${y}q${-of(0.22)} ${of(0.5)} 0 ${h}`, { stroke: colour, width: Math.max(3.5, of(0.06)) })] : []),
+    ...(rings
+      ? [
+          path(
+            `M${x + of(0.76)} ${y}q${of(0.22)} ${of(0.5)} 0 ${h}M${x - of(0.2)} ${y}q${-of(0.22)} ${of(0.5)} 0 ${h}`,
+            { stroke: colour, width: Math.max(3.5, of(0.06)) },
+          ),
+        ]
+      : []),
   ]
 }

@@ -1,7 +1,20 @@
 import type { Shape } from '../board/draw/shapes.ts'
 import type { Frame, Part, Spoken } from './frame.ts'
 import { widthOf } from '../board/draw/letters.ts'
-import { box, cross, edge, faint, hueOf, ink, paper, path, red, soft, symbol, words as write } from '../board/draw/shapes.ts'
+import {
+  box,
+  cross,
+  edge,
+  faint,
+  hueOf,
+  ink,
+  paper,
+  path,
+  red,
+  soft,
+  symbol,
+  words as write,
+} from '../board/draw/shapes.ts'
 import { part } from './frame.ts'
 import { middle } from './marks.ts'
 
@@ -19,8 +32,16 @@ export const jars: readonly Jar[] = [
 /** What one pod of ours asks for. */
 export const asks = 2
 export const chosen = 'node-2'
-/** The neighbours' shop: what its new version asks for, the machine that is added for it, and what the scheduler said before. */
-export const shop = { asks: 6, node: 'node-5', cpu: 8, refusal: '0/5 nodes are available: 1 node(s) had untolerated taint(s), 4 Insufficient cpu.' }
+/**
+ * The neighbours' shop:
+ * what its new version asks for, the machine that is added for it, and what the scheduler said before.
+ */
+export const shop = {
+  asks: 6,
+  node: 'node-5',
+  cpu: 8,
+  refusal: '0/5 nodes are available: 1 node(s) had untolerated taint(s), 4 Insufficient cpu.',
+}
 
 interface Words {
   promised: string
@@ -48,8 +69,17 @@ const spoken: Spoken<Words> = {
     old: 'shop',
     fresh: ['new', 'shop', '6 CPUs'],
     which: 'Both have room for it.',
-    choose: ['Out: whoever has no room, or a lid.', 'node-2 keeps most room free. The others would be full.', 'So: node-2. That name on the card wakes its kubelet.'],
-    neighbour: ['B shares node-2 with the neighbours’ shop.', 'Its new version wants six CPUs, and finds no room.', 'You add a machine, with two CPUs to spare.', 'Only now does the old shop leave. B has node-2 to itself.'],
+    choose: [
+      'Out: whoever has no room, or a lid.',
+      'node-2 keeps most room free. The others would be full.',
+      'So: node-2. That name on the card wakes its kubelet.',
+    ],
+    neighbour: [
+      'B shares node-2 with the neighbours’ shop.',
+      'Its new version wants six CPUs, and finds no room.',
+      'You add a machine, with two CPUs to spare.',
+      'Only now does the old shop leave. B has node-2 to itself.',
+    ],
     night: 'Everywhere else is full, closed or dark.',
   },
   fr: {
@@ -62,8 +92,17 @@ const spoken: Spoken<Words> = {
     old: 'boutique',
     fresh: ['nouvelle', 'boutique', '6 CPU'],
     which: 'Les deux ont la place.',
-    choose: ['Dehors : ceux qui sont pleins, ou fermés.', 'node-2 garde le plus de place. Les autres seraient pleins.', 'Donc node-2. Ce nom sur la carte réveille son kubelet.'],
-    neighbour: ['B partage node-2 avec la boutique des voisins.', 'Sa nouvelle version veut six CPU, et ne trouve pas de place.', 'Vous ajoutez une machine, avec deux CPU de trop.', 'L’ancienne boutique s’en va. B a node-2 pour lui seul.'],
+    choose: [
+      'Dehors : ceux qui sont pleins, ou fermés.',
+      'node-2 garde le plus de place. Les autres seraient pleins.',
+      'Donc node-2. Ce nom sur la carte réveille son kubelet.',
+    ],
+    neighbour: [
+      'B partage node-2 avec la boutique des voisins.',
+      'Sa nouvelle version veut six CPU, et ne trouve pas de place.',
+      'Vous ajoutez une machine, avec deux CPU de trop.',
+      'L’ancienne boutique s’en va. B a node-2 pour lui seul.',
+    ],
     night: 'Ailleurs, c’est plein, fermé ou éteint.',
   },
 }
@@ -84,18 +123,41 @@ function shelf(count: number, floor: number, cpu: number) {
     middleOf,
     topOf: ({ cpu: all }: Jar) => floor - all * cpu,
     /** So many CPUs of a jar, from the floor up. */
-    block: (at: number, from: number, high: number, style: { fill: string, stroke?: string, dash?: string }, says: string | readonly string[] = '', on = ink, size = 0): Shape[] => {
+    block: (
+      at: number,
+      from: number,
+      high: number,
+      style: { fill: string, stroke?: string, dash?: string },
+      says: string | readonly string[] = '',
+      on = ink,
+      size = 0,
+    ): Shape[] => {
       const lines = typeof says === 'string' ? [says] : says
       const wished = size || (lines[0]!.length === 1 ? 36 : 21)
       const type = Math.min(wished, wished * (w - 20) / Math.max(...lines.map(line => widthOf(line, wished, 720))))
       return [
-        box(leftOf(at) + 6, floor - (from + high) * cpu + 3, w - 12, high * cpu - 6, { r: 3, ...style, ...(style.stroke && { width: 3 }) }),
-        ...lines.map((line, nth) => write(middleOf(at), floor - (from + high / 2) * cpu + type * 0.35 + (nth - (lines.length - 1) / 2) * type * 1.2, line, { ...middle, size: type, weight: 720, fill: on })),
+        box(leftOf(at) + 6, floor - (from + high) * cpu + 3, w - 12, high * cpu - 6, {
+          r: 3,
+          ...style,
+          ...(style.stroke && { width: 3 }),
+        }),
+        ...lines.map((line, nth) =>
+          write(
+            middleOf(at),
+            floor - (from + high / 2) * cpu + type * 0.35 + (nth - (lines.length - 1) / 2) * type * 1.2,
+            line,
+            { ...middle, size: type, weight: 720, fill: on },
+          )),
       ]
     },
     jar: (at: number, { name, cpu: all, promised, lid }: Jar, { lost = false, refuses = false } = {}): Shape[] => [
       ...(promised ? [box(leftOf(at), floor - promised * cpu, w, promised * cpu, { r: 0, fill: faint })] : []),
-      path(`M${leftOf(at)} ${floor - all * cpu}V${floor}H${leftOf(at) + w}V${floor - all * cpu}`, { stroke: lost ? red : ink, width: 5, cap: 'butt', ...(lost && { dash: '10 7' }) }),
+      path(`M${leftOf(at)} ${floor - all * cpu}V${floor}H${leftOf(at) + w}V${floor - all * cpu}`, {
+        stroke: lost ? red : ink,
+        width: 5,
+        cap: 'butt',
+        ...(lost && { dash: '10 7' }),
+      }),
       ...(lid ? [box(leftOf(at) - 8, floor - all * cpu - 13, w + 16, 14, { r: 3, fill: refuses ? red : ink })] : []),
       write(middleOf(at), floor + 28, name, { ...middle, size: 22, weight: 700, fill: lost ? red : ink }),
     ],
@@ -113,10 +175,23 @@ function choosing(language: 'en' | 'fr') {
   const words = spoken[language]
   const { block, jar, leftOf, middleOf, topOf, w, floor } = shelf(jars.length, 344, 39.5)
   const isChosen = ({ name }: Jar) => name === chosen
-  const lidWords = jars.flatMap((one, at) => one.lid ? words.only.map((line, nth) => write(middleOf(at), floor - 70 + nth * 25, line, { ...middle, size: 21, weight: 600, fill: soft })) : [])
+  const lidWords = jars.flatMap((one, at) =>
+    one.lid
+      ? words.only.map((line, nth) =>
+          write(middleOf(at), floor - 70 + nth * 25, line, { ...middle, size: 21, weight: 600, fill: soft }),
+        )
+      : [])
   /** The jars; those that are out of it are pale. */
-  const all = (isIn: (jar: Jar) => boolean, refuses = false): Part[] => jars.map((one, at) => part(one.name, [jar(at, one, { refuses }), ...(one.lid ? lidWords : [])], { opacity: isIn(one) ? 1 : 0.32 }))
-  const promised = part('promised', jars.flatMap((one, at) => one.promised ? [write(middleOf(at), floor - 32, words.promised, { ...middle, size: 21, weight: 600, fill: soft })] : []))
+  const all = (isIn: (jar: Jar) => boolean, refuses = false): Part[] =>
+    jars.map((one, at) =>
+      part(one.name, [jar(at, one, { refuses }), ...(one.lid ? lidWords : [])], { opacity: isIn(one) ? 1 : 0.32 }))
+  const promised = part(
+    'promised',
+    jars.flatMap((one, at) =>
+      one.promised
+        ? [write(middleOf(at), floor - 32, words.promised, { ...middle, size: 21, weight: 600, fill: soft })]
+        : []),
+  )
   return { words, block, all, promised, isChosen, leftOf, middleOf, topOf, w, floor }
 }
 
@@ -139,10 +214,17 @@ export function chooseNode(language: 'en' | 'fr'): Frame[] {
   const { words, block, all, isChosen, leftOf, middleOf, topOf, w, floor } = choosing(language)
   const at = jars.findIndex(isChosen)
   const attempts = jars.map((one, nth): Part => {
-    if (fits(one))
-      return part(`try-${one.name}`, [block(nth, one.promised, asks, tried, 'B', kubelet)], { comes: { from: 'translate(0, -60px)' } })
+    if (fits(one)) {
+      return part(`try-${one.name}`, [block(nth, one.promised, asks, tried, 'B', kubelet)], {
+        comes: { from: 'translate(0, -60px)' },
+      })
+    }
     const from = one.lid ? one.cpu + 0.5 : one.promised
-    return part(`try-${one.name}`, [block(nth, from, asks, refused, 'B', red), ...cross(leftOf(nth) + w - 6, floor - (from + asks) * 39.5 + 6, 15)], { comes: { from: 'translate(0, -60px)' } })
+    return part(
+      `try-${one.name}`,
+      [block(nth, from, asks, refused, 'B', red), ...cross(leftOf(nth) + w - 6, floor - (from + asks) * 39.5 + 6, 15)],
+      { comes: { from: 'translate(0, -60px)' } },
+    )
   })
   const best = jars[at]!
   return [
@@ -151,8 +233,28 @@ export function chooseNode(language: 'en' | 'fr'): Frame[] {
       parts: [
         ...all(fits),
         ...attempts.filter((_, nth) => fits(jars[nth]!)),
-        part('left', [block(at, best.promised + asks, best.cpu - best.promised - asks, { fill: hueOf('kube-scheduler', 'soft') }, words.left, scheduler, 23)], { comes: 'up' }),
-        part('full', jars.flatMap((one, nth) => fits(one) && one.cpu === one.promised + asks ? [write(middleOf(nth), topOf(one) - 14, words.full, { ...middle, size: 25, weight: 750 })] : [])),
+        part(
+          'left',
+          [
+            block(
+              at,
+              best.promised + asks,
+              best.cpu - best.promised - asks,
+              { fill: hueOf('kube-scheduler', 'soft') },
+              words.left,
+              scheduler,
+              23,
+            ),
+          ],
+          { comes: 'up' },
+        ),
+        part(
+          'full',
+          jars.flatMap((one, nth) =>
+            fits(one) && one.cpu === one.promised + asks
+              ? [write(middleOf(nth), topOf(one) - 14, words.full, { ...middle, size: 25, weight: 750 })]
+              : []),
+        ),
       ],
       says: words.choose[1],
       onPaper: true,
@@ -185,8 +287,15 @@ function evening(language: 'en' | 'fr', floor: number, cpu: number) {
     words,
     ...place,
     at,
-    ours: [['A', 0], ['C', 3]].map(([letter, nth]) => part(`pod-${letter}`, [place.block(nth as number, 2, asks, mine, letter as string, onMine)])),
-    jar: (nth: number, lost = false) => part(jars[nth]!.name, [place.jar(nth, { ...jars[nth]!, promised: nth === 1 ? 0 : jars[nth]!.promised }, { lost })]),
+    ours: [
+      ['A', 0],
+      ['C', 3],
+    ].map(([letter, nth]) =>
+      part(`pod-${letter}`, [place.block(nth as number, 2, asks, mine, letter as string, onMine)])),
+    jar: (nth: number, lost = false) =>
+      part(jars[nth]!.name, [
+        place.jar(nth, { ...jars[nth]!, promised: nth === 1 ? 0 : jars[nth]!.promised }, { lost }),
+      ]),
     added: part(shop.node, [place.jar(at, fifth)], { comes: 'up' }),
     moved: part('shop', [place.block(at, 0, shop.asks, { fill: edge }, words.fresh, paper)]),
   }
@@ -198,7 +307,21 @@ export function noRoom(language: 'en' | 'fr'): Frame[] {
   const nodes = jars.map((_, nth) => jar(nth))
   const b = (from: number) => part('pod-B', [block(1, 2, asks, mine, 'B', onMine)], { at: [0, (2 - from) * 35] })
   const old = part('old', [block(1, 0, 2, { fill: edge }, words.old, paper)])
-  const spare = part('spare', [block(at, shop.asks, shop.cpu - shop.asks, { fill: hueOf('kube-scheduler', 'soft') }, words.free(shop.cpu - shop.asks), scheduler, 25)], { turn: 1 })
+  const spare = part(
+    'spare',
+    [
+      block(
+        at,
+        shop.asks,
+        shop.cpu - shop.asks,
+        { fill: hueOf('kube-scheduler', 'soft') },
+        words.free(shop.cpu - shop.asks),
+        scheduler,
+        25,
+      ),
+    ],
+    { turn: 1 },
+  )
   return [
     { parts: [...nodes, ...ours, old, b(2)], says: words.neighbour[0] },
     {
@@ -207,7 +330,10 @@ export function noRoom(language: 'en' | 'fr'): Frame[] {
         ...ours,
         old,
         b(2),
-        part('shop', [block(at, 0, shop.asks, refused, words.fresh, red), ...cross(leftOf(at) + w - 6, 300 - shop.asks * 35 + 6, 15)]),
+        part('shop', [
+          block(at, 0, shop.asks, refused, words.fresh, red),
+          ...cross(leftOf(at) + w - 6, 300 - shop.asks * 35 + 6, 15),
+        ]),
         part('refusal', [write(0, 366, shop.refusal, { size: 17.6, weight: 600, fill: red })], { typed: true }),
       ],
       says: words.neighbour[1],
@@ -224,6 +350,16 @@ export function roomAtNight(language: 'en' | 'fr'): Frame[] {
   const nodes = jars.map(({ name }, nth) => jar(nth, name === chosen))
   return [
     { parts: [...nodes, added, ...ours, moved], says: words.night },
-    { parts: [...nodes, added, ...ours, moved, part('pod-N', [block(at, shop.asks, asks, mine, 'N', onMine)], { comes: { from: 'translate(0, -80px)' } })], says: words.night, onPaper: true },
+    {
+      parts: [
+        ...nodes,
+        added,
+        ...ours,
+        moved,
+        part('pod-N', [block(at, shop.asks, asks, mine, 'N', onMine)], { comes: { from: 'translate(0, -80px)' } }),
+      ],
+      says: words.night,
+      onPaper: true,
+    },
   ]
 }

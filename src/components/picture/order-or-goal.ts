@@ -4,7 +4,13 @@ import { box, faint, hueOf, ink, path, raised, red, soft, words as write } from 
 import { part } from './frame.ts'
 import { asleep, machine, middle, person, phone, pod } from './marks.ts'
 
-interface Words { start: string, run: string, evening: readonly [string, string], night: readonly [string, string], told: readonly [string, string, string] }
+interface Words {
+  start: string
+  run: string
+  evening: readonly [string, string]
+  night: readonly [string, string]
+  told: readonly [string, string, string]
+}
 
 const spoken: Spoken<Words> = {
   en: {
@@ -13,9 +19,11 @@ const spoken: Spoken<Words> = {
     evening: ['An order', 'A goal'],
     night: ['long forgotten', 'still there'],
     told: [
-      'In the evening, one of you orders: start three! The other writes down a goal: three run. Three pods run for both.',
+      'In the evening, one of you orders: start three! The other writes down a goal: three run. '
+      + 'Three pods run for both.',
       'At night, both lose a pod. The order is long forgotten; the goal is still there.',
-      'Whoever gave an order is called and gets up. Where there was a goal, a third pod runs again, and everybody sleeps.',
+      'Whoever gave an order is called and gets up. '
+      + 'Where there was a goal, a third pod runs again, and everybody sleeps.',
     ],
   },
   fr: {
@@ -24,9 +32,11 @@ const spoken: Spoken<Words> = {
     evening: ['Un ordre', 'Un objectif'],
     night: ['oublié', 'toujours là'],
     told: [
-      'Le soir, l’un de vous donne un ordre : lancez-en trois ! L’autre écrit un objectif : il en tourne trois. Trois pods tournent chez les deux.',
+      'Le soir, l’un de vous donne un ordre : lancez-en trois ! L’autre écrit un objectif : il en tourne trois. '
+      + 'Trois pods tournent chez les deux.',
       'La nuit, chacun perd un pod. L’ordre est oublié ; l’objectif est toujours là.',
-      'Qui a donné un ordre est appelé, et se lève. Là où il y avait un objectif, un troisième pod tourne de nouveau, et tout le monde dort.',
+      'Qui a donné un ordre est appelé, et se lève. '
+      + 'Là où il y avait un objectif, un troisième pod tourne de nouveau, et tout le monde dort.',
     ],
   },
 }
@@ -40,7 +50,8 @@ function machines(id: string, x: number, pods: readonly (Shape[] | undefined)[],
   const leftOf = (at: number) => x + at * (wide + 15.5)
   return [
     part(`${id}/machines`, pods.map((_, at) => machine(leftOf(at), 134, wide, 92, { lost: lost && at === 1 }))),
-    ...pods.flatMap((shapes, at) => shapes ? [part(`${id}/pod-${at}-${lost}`, shapes, { at: [leftOf(at) + wide / 2, 176] })] : []),
+    ...pods.flatMap((shapes, at) =>
+      shapes ? [part(`${id}/pod-${at}-${lost}`, shapes, { at: [leftOf(at) + wide / 2, 176] })] : []),
   ]
 }
 
@@ -53,7 +64,10 @@ export function orderOrGoal(language: 'en' | 'fr'): Frame[] {
   const ground = part('ground', [path('M434 6V424', { stroke: faint, width: 2.5 })])
   const size = language === 'fr' ? 38 : 44
   const order = (isOver: boolean): Part => part(isOver ? 'order-over' : 'order', [
-    box(isOver ? 14 : 0, 12, isOver ? half - 28 : half, 88, { r: 3, fill: isOver ? raised : hueOf('kube-scheduler', 'soft') }),
+    box(isOver ? 14 : 0, 12, isOver ? half - 28 : half, 88, {
+      r: 3,
+      fill: isOver ? raised : hueOf('kube-scheduler', 'soft'),
+    }),
     write(half / 2, 71, words.start, { ...middle, size, weight: 750, fill: isOver ? soft : ink, struck: isOver }),
   ], { turns: isOver ? -4 : -1.5 })
   const goal = part('goal', [
@@ -61,10 +75,32 @@ export function orderOrGoal(language: 'en' | 'fr'): Frame[] {
     path(`M${second + half / 2 - 10} 13a10 10 0 1 1 20 0a10 10 0 1 1 -20 0z`, { fill: note }),
     write(second + half / 2, 71, words.run, { ...middle, size, weight: 750 }),
   ])
-  const below = (said: readonly [string, string], id: string) => said.map((what, at) => part(`${id}-${at}`, [write(half / 2 + at * second, 332, what, { ...middle, size: 42, weight: 750 })]))
+  const below = (said: readonly [string, string], id: string) =>
+    said.map((what, at) =>
+      part(`${id}-${at}`, [write(half / 2 + at * second, 332, what, { ...middle, size: 42, weight: 750 })]))
   return [
-    { parts: [ground, order(false), goal, ...machines('order', 0, [a, b, c, undefined], false), ...machines('goal', second, [a, b, c, undefined], false), ...below(words.evening, 'evening')], told: words.told[0] },
-    { parts: [ground, order(true), goal, ...machines('order', 0, [a, lostB, c, undefined], true), ...machines('goal', second, [a, lostB, c, undefined], true), ...below(words.night, 'night')], told: words.told[1] },
+    {
+      parts: [
+        ground,
+        order(false),
+        goal,
+        ...machines('order', 0, [a, b, c, undefined], false),
+        ...machines('goal', second, [a, b, c, undefined], false),
+        ...below(words.evening, 'evening'),
+      ],
+      told: words.told[0],
+    },
+    {
+      parts: [
+        ground,
+        order(true),
+        goal,
+        ...machines('order', 0, [a, lostB, c, undefined], true),
+        ...machines('goal', second, [a, lostB, c, undefined], true),
+        ...below(words.night, 'night'),
+      ],
+      told: words.told[1],
+    },
     {
       parts: [
         ground,

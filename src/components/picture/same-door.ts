@@ -8,11 +8,19 @@ interface Words { each: readonly [string, string], says: readonly [string, strin
 const spoken: Spoken<Words> = {
   en: {
     each: ['Each pod has its own.', 'It goes when the pod goes.'],
-    says: ['Print one on a poster, and tomorrow it is wrong.', 'A second card, a Service: the same door on every machine.', 'In by any door, on to any pod. This one meets B.'],
+    says: [
+      'Print one on a poster, and tomorrow it is wrong.',
+      'A second card, a Service: the same door on every machine.',
+      'In by any door, on to any pod. This one meets B.',
+    ],
   },
   fr: {
     each: ['Chaque pod a la sienne.', 'Elle part avec lui.'],
-    says: ['Imprimez-la sur une affiche : demain, elle est fausse.', 'Une seconde carte, un Service : la même porte sur chaque machine.', 'N’importe quelle porte, n’importe quel pod. Ici, c’est B.'],
+    says: [
+      'Imprimez-la sur une affiche : demain, elle est fausse.',
+      'Une seconde carte, un Service : la même porte sur chaque machine.',
+      'N’importe quelle porte, n’importe quel pod. Ici, c’est B.',
+    ],
   },
 }
 
@@ -26,22 +34,40 @@ const proxy = hueOf('kube-proxy')
 export function sameDoor(language: 'en' | 'fr'): Frame[] {
   const { each, says } = spoken[language]
   const leftOf = (at: number) => at * pitch
-  const machines = (ground: number) => part(`machines-${ground}`, facts.pods.map((_, at) => path(`M${leftOf(at)} ${top}V${ground}H${leftOf(at) + wide}V${top}`, { stroke: ink, width: 5, cap: 'butt' })))
-  const pods = (aside: number) => facts.pods.map(([letter], at) => part(`pod-${letter}`, [pod(0, 0, 58, letter)], { at: [leftOf(at) + wide / 2 + aside, 74] }))
+  const machines = (ground: number) =>
+    part(
+      `machines-${ground}`,
+      facts.pods.map((_, at) =>
+        path(`M${leftOf(at)} ${top}V${ground}H${leftOf(at) + wide}V${top}`, { stroke: ink, width: 5, cap: 'butt' })),
+    )
+  const pods = (aside: number) =>
+    facts.pods.map(([letter], at) =>
+      part(`pod-${letter}`, [pod(0, 0, 58, letter)], { at: [leftOf(at) + wide / 2 + aside, 74] }))
   const addresses = part('addresses', facts.pods.flatMap(([, address], at) => [
     box(leftOf(at) + wide / 2 - 76, 142, 152, 36, { r: 18, fill: paper, stroke: hueOf('kubelet'), width: 2.5 }),
     write(leftOf(at) + wide / 2, 167, address, { ...middle, size: 21.5, weight: 650, fill: hueOf('kubelet') }),
   ]))
-  const ground = part('lobby', [box(-80, lobby, 1040, floor - lobby, { r: 0, fill: hueOf('kube-proxy', 'soft') })], { comes: 'right' })
+  const ground = part('lobby', [box(-80, lobby, 1040, floor - lobby, { r: 0, fill: hueOf('kube-proxy', 'soft') })], {
+    comes: 'right',
+  })
   const doors = part('doors', facts.pods.flatMap((_, at) => [
     box(leftOf(at) + 22, lobby + 12, 98, floor - lobby - 14, { r: 0, fill: proxy }),
-    write(leftOf(at) + 71, lobby + 48, String(facts.port), { ...middle, size: 27, weight: 750, fill: hueOf('kube-proxy', 'on') }),
+    write(leftOf(at) + 71, lobby + 48, String(facts.port), {
+      ...middle,
+      size: 27,
+      weight: 750,
+      fill: hueOf('kube-proxy', 'on'),
+    }),
     path(`M${leftOf(at) + 102} ${lobby + 66}h0.1`, { stroke: hueOf('kube-proxy', 'soft'), width: 9 }),
   ]), { comes: 'up', turn: 1 })
   const up = leftOf(1) + wide / 2 + 38
   const way = part('way', [
     path(`M${leftOf(2) + 71} 296V${floor - 2}`, { stroke: ink, width: 11, cap: 'butt' }),
-    path(`M${leftOf(2) + 22} ${lobby + 52}H${up + 14}a14 14 0 0 1 -14 -14V156`, { stroke: ink, width: 11, cap: 'butt' }),
+    path(`M${leftOf(2) + 22} ${lobby + 52}H${up + 14}a14 14 0 0 1 -14 -14V156`, {
+      stroke: ink,
+      width: 11,
+      cap: 'butt',
+    }),
     path(`M${up} 137l-21 26h42z`, { fill: ink }),
   ], { comes: 'left', turn: 1 })
   return [
@@ -50,12 +76,29 @@ export function sameDoor(language: 'en' | 'fr'): Frame[] {
         machines(208),
         ...pods(0),
         addresses,
-        part('asks', [person(160, 236, 142), write(312, 344, '?', { size: 115, weight: 750 }), ...each.map((line, nth) => write(420, 296 + nth * 36, line, { size: 27, weight: 600 }))]),
+        part('asks', [
+          person(160, 236, 142),
+          write(312, 344, '?', { size: 115, weight: 750 }),
+          ...each.map((line, nth) => write(420, 296 + nth * 36, line, { size: 27, weight: 600 })),
+        ]),
       ],
       says: says[0],
       onPaper: true,
     },
-    { parts: [ground, machines(floor), ...pods(38), doors, ...facts.pods.map((_, at) => part(`visitor-${at}`, [person(leftOf(at) + 25, 288, 92)], { turn: 2 }))], says: says[1] },
-    { parts: [ground, machines(floor), ...pods(38), doors, way, part('visitor-2', [person(leftOf(2) + 25, 288, 92)])], says: says[2], onPaper: true },
+    {
+      parts: [
+        ground,
+        machines(floor),
+        ...pods(38),
+        doors,
+        ...facts.pods.map((_, at) => part(`visitor-${at}`, [person(leftOf(at) + 25, 288, 92)], { turn: 2 })),
+      ],
+      says: says[1],
+    },
+    {
+      parts: [ground, machines(floor), ...pods(38), doors, way, part('visitor-2', [person(leftOf(2) + 25, 288, 92)])],
+      says: says[2],
+      onPaper: true,
+    },
   ]
 }

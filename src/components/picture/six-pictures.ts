@@ -1,12 +1,39 @@
 import type { Shape } from '../board/draw/shapes.ts'
 import type { Frame, Spoken } from './frame.ts'
-import { boardFill, box, edge, hexagon, hueOf, ink, paper, path, raised, symbol, twoLines, words as write } from '../board/draw/shapes.ts'
+import {
+  boardFill,
+  box,
+  edge,
+  hexagon,
+  hueOf,
+  ink,
+  paper,
+  path,
+  raised,
+  symbol,
+  twoLines,
+  words as write,
+} from '../board/draw/shapes.ts'
 import { part } from './frame.ts'
 import { arrow, machine, middle, person, pod } from './marks.ts'
 
 const spoken: Spoken<readonly [string, string, string, string, string, string]> = {
-  en: ['You write a goal. Loops act.', 'Only the board writes to etcd.', 'Replaced, and never moved.', 'The scheduler writes a name.', 'The kubelet has it started.', 'kube-proxy writes the way in.'],
-  fr: ['Un objectif, et des boucles.', 'Seul le tableau écrit dans etcd.', 'Remplacé, jamais déplacé.', 'Le scheduler écrit un nom.', 'Le kubelet le fait démarrer.', 'kube-proxy écrit le chemin.'],
+  en: [
+    'You write a goal. Loops act.',
+    'Only the board writes to etcd.',
+    'Replaced, and never moved.',
+    'The scheduler writes a name.',
+    'The kubelet has it started.',
+    'kube-proxy writes the way in.',
+  ],
+  fr: [
+    'Un objectif, et des boucles.',
+    'Seul le tableau écrit dans etcd.',
+    'Remplacé, jamais déplacé.',
+    'Le scheduler écrit un nom.',
+    'Le kubelet le fait démarrer.',
+    'kube-proxy écrit le chemin.',
+  ],
 }
 
 const api = hueOf('kube-apiserver')
@@ -26,14 +53,24 @@ const pictures: readonly (() => (Shape | Shape[])[])[] = [
   () => [
     ...(['replicaset-controller', 'kube-scheduler', 'kubelet', 'kube-proxy'] as const).flatMap((hue, at) => {
       const x = 46 + at * 62
-      return [box(x - 22, 14, 44, 32, { r: 6, fill: hueOf(hue) }), ...(hue === 'kube-proxy' ? arrow([x, 80], [x, 48], api, { width: 6, head: 9, dotted: true }) : arrow([x, 48], [x, 80], hueOf(hue), { width: 7, head: 9 }))]
+      return [
+        box(x - 22, 14, 44, 32, { r: 6, fill: hueOf(hue) }),
+        ...(hue === 'kube-proxy'
+          ? arrow([x, 80], [x, 48], api, { width: 6, head: 9, dotted: true })
+          : arrow([x, 48], [x, 80], hueOf(hue), { width: 7, head: 9 })),
+      ]
     }),
     board(80, 36),
     arrow([139, 117], [139, 138], api, { width: 9, head: 11 }),
     box(69, 137, 141, 30, { r: 6, fill: hueOf('etcd') }),
     symbol('etcd', 128, 141, 22, hueOf('etcd', 'on')),
   ],
-  () => [machine(18, 44, 108, 110, { lost: true }), pod(72, 98, 39, 'B', 'lost'), machine(153, 44, 108, 110), pod(207, 98, 36, 'N', 'new')],
+  () => [
+    machine(18, 44, 108, 110, { lost: true }),
+    pod(72, 98, 39, 'B', 'lost'),
+    machine(153, 44, 108, 110),
+    pod(207, 98, 36, 'N', 'new'),
+  ],
   () => [
     box(18, 54, 243, 68, { r: 9, fill: paper, stroke: edge, width: 3 }),
     pod(66, 88, 25, 'B'),
@@ -70,7 +107,14 @@ export function sixPictures(language: 'en' | 'fr', isUpright = false): Frame[] {
   const says = spoken[language]
   const [columns, high, size] = isUpright ? [2, 236, 22] : [3, 206, 18.5]
   const at = (nth: number) => [(nth % columns) * 294.5, Math.floor(nth / columns) * (high + 12)] as const
-  const fields = pictures.map((draw, nth) => part(`picture-${nth}`, [box(0, 0, 279, high, { r: 11, fill: raised }), ...draw()], { at: at(nth) }))
-  const sentences = says.map((sentence, nth) => part(`says-${nth}`, (isUpright ? twoLines(sentence) : [sentence]).map((line, row) => write(139.5, 194 + row * 27, line, { ...middle, size, weight: 650 })), { at: at(nth) }))
+  const fields = pictures.map((draw, nth) =>
+    part(`picture-${nth}`, [box(0, 0, 279, high, { r: 11, fill: raised }), ...draw()], { at: at(nth) }))
+  const sentences = says.map((sentence, nth) =>
+    part(
+      `says-${nth}`,
+      (isUpright ? twoLines(sentence) : [sentence]).map((line, row) =>
+        write(139.5, 194 + row * 27, line, { ...middle, size, weight: 650 })),
+      { at: at(nth) },
+    ))
   return [{ parts: fields, told: '1, 2, 3, 4, 5, 6' }, { parts: [...fields, ...sentences], told: says.join(' ') }]
 }

@@ -2,11 +2,30 @@ import type { Hue } from '../board/draw/shapes.ts'
 import type { SymbolName } from '../symbols/symbols.ts'
 import type { Frame, Part, Spoken } from './frame.ts'
 import { widthOf } from '../board/draw/letters.ts'
-import { boardFill, box, edge, hueOf, ink, paper, path, red, symbol, twoLines, words as write } from '../board/draw/shapes.ts'
+import {
+  boardFill,
+  box,
+  edge,
+  hueOf,
+  ink,
+  paper,
+  path,
+  red,
+  symbol,
+  twoLines,
+  words as write,
+} from '../board/draw/shapes.ts'
 import { part } from './frame.ts'
 import { arrow, middle } from './marks.ts'
 
-interface Words { names: readonly [string, string, string, string, string], order: string, wish: string, writes: string, wakes: string, says: readonly [string, string, string] }
+interface Words {
+  names: readonly [string, string, string, string, string]
+  order: string
+  wish: string
+  writes: string
+  wakes: string
+  says: readonly [string, string, string]
+}
 
 const spoken: Spoken<Words> = {
   en: {
@@ -15,7 +34,11 @@ const spoken: Spoken<Words> = {
     wish: '3 pods',
     writes: 'writes',
     wakes: 'wakes',
-    says: ['Many of us think so.', 'No. Only the first arrow is true: you write to the board.', 'One board. No arrow joins two of the upper boxes.'],
+    says: [
+      'Many of us think so.',
+      'No. Only the first arrow is true: you write to the board.',
+      'One board. No arrow joins two of the upper boxes.',
+    ],
   },
   fr: {
     names: ['kubectl', 'serveur d’API', 'contrôleurs', 'scheduler', 'kubelet'],
@@ -23,7 +46,11 @@ const spoken: Spoken<Words> = {
     wish: '3 pods',
     writes: 'écrit',
     wakes: 'réveille',
-    says: ['Beaucoup le croient.', 'Non. Seule la première flèche est vraie : vous écrivez au tableau.', 'Un tableau. Aucune flèche ne relie deux boîtes du haut.'],
+    says: [
+      'Beaucoup le croient.',
+      'Non. Seule la première flèche est vraie : vous écrivez au tableau.',
+      'Un tableau. Aucune flèche ne relie deux boîtes du haut.',
+    ],
   },
 }
 
@@ -40,7 +67,9 @@ const rise = -114
 const board = { y: 274, h: 104 }
 const leftOf = (at: number) => at * (wide + gap)
 
-/** The chain in our heads, what is wrong with it, and what is there: a board on which all write, and that wakes them. */
+/**
+ * The chain in our heads, what is wrong with it, and what is there: a board on which all write, and that wakes them.
+ */
 export function wrongChain(language: 'en' | 'fr'): Frame[] {
   const { names, order, wish, writes, wakes, says } = spoken[language]
   const boxes = programs.map(([hue, sign], at) => {
@@ -51,17 +80,35 @@ export function wrongChain(language: 'en' | 'fr'): Frame[] {
     return part(sign, [
       box(x, top, wide, high, { r: 10, fill: hueOf(hue) }),
       symbol(sign, x + wide / 2 - 30, top + 24, 60, hueOf(hue, 'on')),
-      ...lines.map((line, nth) => write(x + wide / 2, top + 120 + (nth - (lines.length - 1) / 2) * 23, line, { ...middle, size: lines.length > 1 ? 21 : size, weight: 700, fill: hueOf(hue, 'on') })),
+      ...lines.map((line, nth) =>
+        write(x + wide / 2, top + 120 + (nth - (lines.length - 1) / 2) * 23, line, {
+          ...middle,
+          size: lines.length > 1 ? 21 : size,
+          weight: 700,
+          fill: hueOf(hue, 'on'),
+        })),
     ])
   })
   const between = (at: number) => leftOf(at) + wide + gap / 2
   const passed = [0, 1, 2, 3].map(at => (state: 'said' | 'true' | 'wrong'): Part => part(`order-${at}`, [
-    arrow([leftOf(at) + wide + 3, top + 74], [leftOf(at + 1) - 3, top + 74], state === 'wrong' ? edge : ink, { width: 11, head: 16 }),
-    write(between(at), top - 24, state === 'true' ? wish : order, { ...middle, size: 27, weight: 650, fill: state === 'wrong' ? edge : ink, struck: state === 'wrong' }),
+    arrow([leftOf(at) + wide + 3, top + 74], [leftOf(at + 1) - 3, top + 74], state === 'wrong' ? edge : ink, {
+      width: 11,
+      head: 16,
+    }),
+    write(between(at), top - 24, state === 'true' ? wish : order, {
+      ...middle,
+      size: 27,
+      weight: 650,
+      fill: state === 'wrong' ? edge : ink,
+      struck: state === 'wrong',
+    }),
   ]))
   const strokes = [1, 2, 3].map((at) => {
     const d = `M${between(at) - 17} ${top + 110}L${between(at) + 17} ${top + 38}`
-    return part(`stroke-${at}`, [path(d, { stroke: paper, width: 21 }), path(d, { stroke: red, width: 11 })], { comes: 'up', turn: (at - 1) * 0.5 })
+    return part(`stroke-${at}`, [path(d, { stroke: paper, width: 21 }), path(d, { stroke: red, width: 11 })], {
+      comes: 'up',
+      turn: (at - 1) * 0.5,
+    })
   })
 
   const server = [
@@ -76,8 +123,19 @@ export function wrongChain(language: 'en' | 'fr'): Frame[] {
     const [hue] = programs[at]!
     const [x, middleOf] = [leftOf(at), leftOf(at) + wide / 2]
     return part(`lines-${at}`, [
-      arrow([at ? x + 34 : middleOf, bottom + 5], [at ? x + 34 : middleOf, board.y - 4], hueOf(hue), { width: 11, head: 16 }),
-      ...(at ? [arrow([x + wide - 34, board.y - 10], [x + wide - 34, bottom + 6], hueOf('kube-apiserver'), { width: 9, head: 14, dotted: true })] : []),
+      arrow([at ? x + 34 : middleOf, bottom + 5], [at ? x + 34 : middleOf, board.y - 4], hueOf(hue), {
+        width: 11,
+        head: 16,
+      }),
+      ...(at
+        ? [
+            arrow([x + wide - 34, board.y - 10], [x + wide - 34, bottom + 6], hueOf('kube-apiserver'), {
+              width: 9,
+              head: 14,
+              dotted: true,
+            }),
+          ]
+        : []),
       ...(at === 2
         ? [
             write(x + 14, bottom + 66, writes, { anchor: 'end', size: 22, weight: 700, fill: hueOf(hue) }),
@@ -88,7 +146,19 @@ export function wrongChain(language: 'en' | 'fr'): Frame[] {
   })
   return [
     { parts: [...boxes, ...passed.map(as => as('said'))], says: says[0] },
-    { parts: [...boxes, ...passed.map((as, at) => as(at ? 'wrong' : 'true')), ...strokes], says: says[1], onPaper: true },
-    { parts: [...server, ...boxes.filter(({ id }) => id !== 'kube-apiserver').map(one => ({ ...one, at: [0, rise] as const })), ...talks], says: says[2], onPaper: true },
+    {
+      parts: [...boxes, ...passed.map((as, at) => as(at ? 'wrong' : 'true')), ...strokes],
+      says: says[1],
+      onPaper: true,
+    },
+    {
+      parts: [
+        ...server,
+        ...boxes.filter(({ id }) => id !== 'kube-apiserver').map(one => ({ ...one, at: [0, rise] as const })),
+        ...talks,
+      ],
+      says: says[2],
+      onPaper: true,
+    },
   ]
 }

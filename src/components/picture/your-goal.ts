@@ -3,24 +3,55 @@ import { box, edge, faint, hexagon, hueOf, path, raised, words as write } from '
 import { part } from './frame.ts'
 import { machine, middle, pod } from './marks.ts'
 
-interface Words { many: string, what: string, much: string, where: string, cpus: (count: string) => string, says: readonly [string, string] }
+interface Words {
+  many: string
+  what: string
+  much: string
+  where: string
+  cpus: (count: string) => string
+  says: readonly [string, string]
+}
 
 const spoken: Spoken<Words> = {
-  en: { many: 'how many', what: 'what', much: 'how much', where: 'where', cpus: count => `${count} CPUs`, says: ['Three lines matter. Grey: names and labels.', 'None. You say what, not where: the cluster chooses.'] },
-  fr: { many: 'combien', what: 'quoi', much: 'la place', where: 'où', cpus: count => `${count} CPU`, says: ['Trois lignes comptent. En gris : noms et étiquettes.', 'Aucune. Vous dites quoi, pas où : c’est le cluster qui choisit.'] },
+  en: {
+    many: 'how many',
+    what: 'what',
+    much: 'how much',
+    where: 'where',
+    cpus: count => `${count} CPUs`,
+    says: ['Three lines matter. Grey: names and labels.', 'None. You say what, not where: the cluster chooses.'],
+  },
+  fr: {
+    many: 'combien',
+    what: 'quoi',
+    much: 'la place',
+    where: 'où',
+    cpus: count => `${count} CPU`,
+    says: [
+      'Trois lignes comptent. En gris : noms et étiquettes.',
+      'Aucune. Vous dites quoi, pas où : c’est le cluster qui choisit.',
+    ],
+  },
 }
 
 const scheduler = hueOf('kube-scheduler')
 /** How high the file stands. */
 const paper = 304
 
-/** A Deployment's file from afar: three lines that matter, grey bars for all others, and one question that no line answers. */
+/**
+ * A Deployment's file from afar:
+ * three lines that matter, grey bars for all others, and one question that no line answers.
+ */
 export function yourGoal(language: 'en' | 'fr', file: string): Frame[] {
   const words = spoken[language]
   const lines = file.trimEnd().split('\n')
   const found = (pattern: RegExp) => pattern.exec(file)?.[1] ?? ''
   const [replicas, image, cpu] = [found(/replicas: (\d+)/), found(/image: (\S+)/), found(/cpu: "?([\w.]+)/)]
-  const marks = [[/replicas:/, `replicas: ${replicas}`], [/image:/, `image: ${image}`], [/cpu:/, `cpu: "${cpu}"`]] as const
+  const marks = [
+    [/replicas:/, `replicas: ${replicas}`],
+    [/image:/, `image: ${image}`],
+    [/cpu:/, `cpu: "${cpu}"`],
+  ] as const
   const marked = lines.map(line => marks.findIndex(([pattern]) => pattern.test(line)))
   const indent = (line: string) => line.length - line.trimStart().length
 
@@ -36,16 +67,39 @@ export function yourGoal(language: 'en' | 'fr', file: string): Frame[] {
   const middles = marks.map((_, mark) => tops[marked.indexOf(mark)]! + high / 2)
   const [many = 0, what = 0, much = 0] = middles
   const where = paper + 42
-  const label = (y: number, text: string, fill?: string) => write(736, y + 9, text, { size: 27, weight: 700, ...(fill && { fill }) })
+  const label = (y: number, text: string, fill?: string) =>
+    write(736, y + 9, text, { size: 27, weight: 700, ...(fill && { fill }) })
   const sheet = part('file', [
     box(0, 0, 430, paper, { r: 9, fill: raised }),
-    ...lines.flatMap((line, at) => marked[at]! < 0 ? [box(22 + indent(line) * 7, tops[at]! + low / 2 - 4.5, Math.min(line.trim().length * 7, 380 - indent(line) * 7), 9, { r: 4.5, fill: faint })] : [box(0, tops[at]! + 2, 430, high - 4, { r: 5, fill: hueOf('kube-scheduler', 'soft') })]),
+    ...lines.flatMap((line, at) =>
+      marked[at]! < 0
+        ? [
+            box(
+              22 + indent(line) * 7,
+              tops[at]! + low / 2 - 4.5,
+              Math.min(line.trim().length * 7, 380 - indent(line) * 7),
+              9,
+              { r: 4.5, fill: faint },
+            ),
+          ]
+        : [box(0, tops[at]! + 2, 430, high - 4, { r: 5, fill: hueOf('kube-scheduler', 'soft') })]),
     ...middles.map(y => path(`M440 ${y}H496`, { stroke: edge, width: 4 })),
   ])
-  const typed = part('lines', marks.map(([, text], mark) => write(22 + indent(lines[marked.indexOf(mark)]!) * 7, middles[mark]! + 9, text, { size: 25, weight: 600 })), { typed: true })
+  const typed = part(
+    'lines',
+    marks.map(([, text], mark) =>
+      write(22 + indent(lines[marked.indexOf(mark)]!) * 7, middles[mark]! + 9, text, { size: 25, weight: 600 })),
+    { typed: true },
+  )
   const says = part('says', [
-    ...Array.from({ length: Math.min(Number(replicas), 3) }, (_, at) => path(hexagon(538 + at * 64, many, 30), { fill: hueOf('kubelet') })),
-    box(512, what - 24, 130, 48, { r: 6, fill: hueOf('container-runtime', 'soft'), stroke: hueOf('container-runtime'), width: 3 }),
+    ...Array.from({ length: Math.min(Number(replicas), 3) }, (_, at) =>
+      path(hexagon(538 + at * 64, many, 30), { fill: hueOf('kubelet') })),
+    box(512, what - 24, 130, 48, {
+      r: 6,
+      fill: hueOf('container-runtime', 'soft'),
+      stroke: hueOf('container-runtime'),
+      width: 3,
+    }),
     write(577, what + 8, image, { ...middle, size: 25, weight: 700, fill: hueOf('container-runtime') }),
     box(512, much - 21, 130, 42, { r: 4, fill: faint }),
     write(577, much + 8, words.cpus(cpu), { ...middle, size: 23, weight: 700 }),
@@ -55,7 +109,32 @@ export function yourGoal(language: 'en' | 'fr', file: string): Frame[] {
     label(where, words.where, scheduler),
   ])
   return [
-    { parts: [sheet, typed, says, part('asks', [write(512, where + 18, '?', { size: 52, weight: 750, fill: scheduler })])], says: words.says[0], onPaper: true },
-    { parts: [sheet, typed, says, part('nodes', [0, 1, 2].map(at => [...machine(512 + at * 68, where - 28, 54, 48), ...pod(539 + at * 68, where - 6, 18, '')]), { comes: 'right' })], says: words.says[1], onPaper: true },
+    {
+      parts: [
+        sheet,
+        typed,
+        says,
+        part('asks', [write(512, where + 18, '?', { size: 52, weight: 750, fill: scheduler })]),
+      ],
+      says: words.says[0],
+      onPaper: true,
+    },
+    {
+      parts: [
+        sheet,
+        typed,
+        says,
+        part(
+          'nodes',
+          [0, 1, 2].map(at => [
+            ...machine(512 + at * 68, where - 28, 54, 48),
+            ...pod(539 + at * 68, where - 6, 18, ''),
+          ]),
+          { comes: 'right' },
+        ),
+      ],
+      says: words.says[1],
+      onPaper: true,
+    },
   ]
 }

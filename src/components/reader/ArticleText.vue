@@ -7,18 +7,26 @@ import { articleTexts } from './articleTexts.ts'
 import { useSwipes } from './useSwipes.ts'
 
 /**
- * What the article says at the slide at hand, for who reads alone what others hear: on a phone held upright below the slide; beside it on a
- * wide screen, if the reader asks for it. A screen that shows slides and nothing else has neither.
+ * What the article says at the slide at hand, for who reads alone what others hear:
+ * on a phone held upright below the slide; beside it on a wide screen, if the reader asks for it.
+ * A screen that shows slides and nothing else has neither.
  */
 const words = {
   en: { name: 'What the article says', show: 'Text', hide: 'Slide alone', read: 'Read the article from here' },
-  fr: { name: 'Ce qu’en dit l’article', show: 'Texte', hide: 'Diapositive seule', read: 'Lire l’article à partir d’ici' },
+  fr: {
+    name: 'Ce qu’en dit l’article',
+    show: 'Texte',
+    hide: 'Diapositive seule',
+    read: 'Lire l’article à partir d’ici',
+  },
 }[language()]
 
 const { currentSlideNo, currentSlideRoute, isPlaying, isPrintMode } = useNav()
 /** The page on which the whole article is read, at this slide's place. */
 const page: string | undefined = import.meta.env.VITE_PODIUM_READ
-const place = computed(() => (currentSlideRoute.value.meta.slide as SlideInfo | undefined)?.frontmatter.routeAlias ?? '')
+const place = computed(
+  () => (currentSlideRoute.value.meta.slide as SlideInfo | undefined)?.frontmatter.routeAlias ?? '',
+)
 const text = computed(() => articleTexts.get(currentSlideNo.value))
 const mayRead = computed(() => isPlaying.value && !isPrintMode.value && articleTexts.size > 0)
 
@@ -34,8 +42,15 @@ watch(isBeside, (now) => {
 })
 
 function onKey({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent) {
-  if (key === 'r' && !ctrlKey && !metaKey && !altKey && !(target as Element).closest('input, textarea, select, [contenteditable]'))
+  if (
+    key === 'r'
+    && !ctrlKey
+    && !metaKey
+    && !altKey
+    && !(target as Element).closest('input, textarea, select, [contenteditable]')
+  ) {
     isBeside.value = !isBeside.value
+  }
 }
 onMounted(() => {
   try {
@@ -50,12 +65,15 @@ onUnmounted(() => removeEventListener('keydown', onKey))
 <template>
   <Teleport to="body">
     <template v-if="mayRead">
-      <button class="article-button" type="button" :aria-expanded="isBeside" @click="isBeside = !isBeside; ($event.target as HTMLElement).blur()">
+      <button
+        class="article-button" type="button" :aria-expanded="isBeside"
+        @click="isBeside = !isBeside; ($event.target as HTMLElement).blur()"
+      >
         {{ isBeside ? words.hide : words.show }} <kbd>r</kbd>
       </button>
       <aside
-        v-if="text || isBeside" :key="currentSlideNo" class="article-text" :class="{ beside: isBeside }" :aria-label="words.name" tabindex="0"
-        v-on="swipes" @keydown.up.down.page-up.page-down.space.stop
+        v-if="text || isBeside" :key="currentSlideNo" class="article-text" :class="{ beside: isBeside }"
+        :aria-label="words.name" tabindex="0" v-on="swipes" @keydown.up.down.page-up.page-down.space.stop
       >
         <!-- The compiler wrote this HTML: an article's own tags are text in it. -->
         <!-- eslint-disable-next-line vue/no-v-html -->

@@ -4,7 +4,10 @@ import { useSlideContext } from '../slide/client.ts'
 import { language } from '../slide/language.ts'
 import { answers, settled } from './answers.ts'
 
-/** What the reader said to the question on the slide before, and who was right, if that question's scene has played it out. */
+/**
+ * What the reader said to the question on the slide before, and who was right, if that question's scene has played it
+ * out.
+ */
 const { $page } = useSlideContext()
 
 const words = language() === 'fr'
@@ -21,7 +24,9 @@ const numbered = (at: number) => `${at + 1}${words.colon} ${answered.value!.choi
 
 <template>
   <span v-if="answered" class="reader-answer">
-    <svg v-if="right >= 0" viewBox="0 0 24 24" aria-hidden="true"><path :d="isRight ? 'M4 13l5.5 5.5L20 6.5' : 'M6 6l12 12M18 6L6 18'" /></svg>
+    <svg v-if="right >= 0" viewBox="0 0 24 24" aria-hidden="true">
+      <path :d="isRight ? 'M4 13l5.5 5.5L20 6.5' : 'M6 6l12 12M18 6L6 18'" />
+    </svg>
     {{ words.said }} <b>{{ numbered(answered.chosen) }}</b>.
     <template v-if="isRight">{{ words.right }}</template>
     <template v-else-if="right >= 0">{{ words.is }} <b>{{ numbered(right) }}</b>.</template>

@@ -9,11 +9,34 @@ import { useSwipes } from './useSwipes.ts'
 
 /** For a reader without a mouse: everything that a thumb needs, beside the slide or below it and never on it. */
 const words = {
-  en: { bar: 'Reading', back: 'Previous', on: 'Next', slide: 'Slide', play: 'Play', pause: 'Pause', speed: 'Speed', take: 'Live', dark: 'Dark or light', turn: 'Turn your phone: slides are larger that way.' },
-  fr: { bar: 'Lecture', back: 'Précédent', on: 'Suivant', slide: 'Diapositive', play: 'Lecture', pause: 'Pause', speed: 'Vitesse', take: 'En direct', dark: 'Sombre ou clair', turn: 'Tournez le téléphone : tout y est plus grand.' },
+  en: {
+    bar: 'Reading',
+    back: 'Previous',
+    on: 'Next',
+    slide: 'Slide',
+    play: 'Play',
+    pause: 'Pause',
+    speed: 'Speed',
+    take: 'Live',
+    dark: 'Dark or light',
+    turn: 'Turn your phone: slides are larger that way.',
+  },
+  fr: {
+    bar: 'Lecture',
+    back: 'Précédent',
+    on: 'Suivant',
+    slide: 'Diapositive',
+    play: 'Lecture',
+    pause: 'Pause',
+    speed: 'Vitesse',
+    take: 'En direct',
+    dark: 'Sombre ou clair',
+    turn: 'Tournez le téléphone : tout y est plus grand.',
+  },
 }[language()]
 
-const { clicks, clicksTotal, currentSlideNo, go, hasNext, hasPrev, isPresenter, isPrintMode, next, prev, slides } = useNav()
+const { clicks, clicksTotal, currentSlideNo, go, hasNext, hasPrev, isPresenter, isPrintMode, next, prev, slides }
+  = useNav()
 const { isDark, toggleDark } = useDarkMode()
 const others = useOtherLanguages()
 const swipes = useSwipes()
@@ -57,27 +80,46 @@ onUnmounted(() => thumbs.removeEventListener('change', watchThumbs))
       </button>
       <label class="reader-place">
         <span>{{ currentSlideNo }} / {{ slides.length }}</span>
-        <select :value="currentSlideNo" :aria-label="words.slide" @change="go(Number(($event.target as HTMLSelectElement).value))">
+        <select
+          :value="currentSlideNo" :aria-label="words.slide"
+          @change="go(Number(($event.target as HTMLSelectElement).value))"
+        >
           <optgroup v-for="part of parts" :key="part.slides[0]!.no" :label="part.title">
-            <option v-for="slide of part.slides" :key="slide.no" :value="slide.no">{{ slide.no }} · {{ slide.title }}</option>
+            <option
+              v-for="slide of part.slides" :key="slide.no" :value="slide.no"
+            >{{ slide.no }} · {{ slide.title }}</option>
           </optgroup>
         </select>
       </label>
       <template v-if="livePlayer">
-        <button class="reader-play" type="button" :aria-label="livePlayer.playing ? words.pause : words.play" @click="livePlayer.toggle()">
-          <svg viewBox="0 0 24 24" aria-hidden="true"><path class="full" :d="livePlayer.playing ? 'M7 5h3v14H7zM14 5h3v14h-3z' : 'M7 5l12 7-12 7z'" /></svg>
+        <button
+          class="reader-play" type="button" :aria-label="livePlayer.playing ? words.pause : words.play"
+          @click="livePlayer.toggle()"
+        >
+          <svg viewBox="0 0 24 24" aria-hidden="true">
+            <path class="full" :d="livePlayer.playing ? 'M7 5h3v14H7zM14 5h3v14h-3z' : 'M7 5l12 7-12 7z'" />
+          </svg>
         </button>
         <button v-if="livePlayer.take" class="reader-take" type="button" @click="livePlayer.take">
           {{ words.take }}
         </button>
-        <button class="reader-speed" type="button" :aria-label="`${words.speed} ${livePlayer.speed.toLocaleString(language())}×`" @click="livePlayer.nextSpeed()">
+        <button
+          class="reader-speed" type="button"
+          :aria-label="`${words.speed} ${livePlayer.speed.toLocaleString(language())}×`" @click="livePlayer.nextSpeed()"
+        >
           {{ livePlayer.speed.toLocaleString(language()) }}×
         </button>
       </template>
       <button class="reader-scheme" type="button" :aria-label="words.dark" :aria-pressed="isDark" @click="toggleDark()">
-        <svg viewBox="0 0 24 24" aria-hidden="true"><circle cx="12" cy="12" r="8" /><path class="half" d="M12 4a8 8 0 0 1 0 16z" /></svg>
+        <svg viewBox="0 0 24 24" aria-hidden="true">
+          <circle cx="12" cy="12" r="8" />
+          <path class="half" d="M12 4a8 8 0 0 1 0 16z" />
+        </svg>
       </button>
-      <a v-for="other of others" :key="other.language" class="reader-language" :href="other.href" :hreflang="other.language" :lang="other.language" :aria-label="`${other.language}: ${other.name}`">{{ other.language }}</a>
+      <a
+        v-for="other of others" :key="other.language" class="reader-language" :href="other.href"
+        :hreflang="other.language" :lang="other.language" :aria-label="`${other.language}: ${other.name}`"
+      >{{ other.language }}</a>
       <button class="reader-on" type="button" :aria-label="words.on" :disabled="!hasNext" @click="next()">
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M9 5l7 7-7 7" /></svg>
       </button>

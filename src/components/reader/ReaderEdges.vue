@@ -16,7 +16,8 @@ const { canvas } = useSlidevElements()
 const isRead = computed(() => isPlaying.value && !isPresenter.value && !isPrintMode.value)
 
 const left = new AbortController()
-onMounted(() => followGestures(`${canvas} .slidev-layout, .board-caption.below`, () => isRead.value && void next(), left.signal))
+onMounted(() =>
+  followGestures(`${canvas} .slidev-layout, .board-caption.below`, () => isRead.value && void next(), left.signal))
 onUnmounted(() => left.abort())
 </script>
 
@@ -24,10 +25,16 @@ onUnmounted(() => left.abort())
   <Teleport to="body">
     <nav v-if="isRead" class="reader-edges" :aria-label="words.way">
       <!-- The focus stays where it was: a space goes on, whatever was clicked before. -->
-      <button type="button" :aria-label="words.back" :title="`${words.back} (←)`" :disabled="!hasPrev" @mousedown.prevent @click="prev()">
+      <button
+        type="button" :aria-label="words.back" :title="`${words.back} (←)`" :disabled="!hasPrev" @mousedown.prevent
+        @click="prev()"
+      >
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5l-7 7 7 7" /></svg>
       </button>
-      <button type="button" :aria-label="words.on" :title="`${words.on} (→)`" :disabled="!hasNext" @mousedown.prevent @click="next()">
+      <button
+        type="button" :aria-label="words.on" :title="`${words.on} (→)`" :disabled="!hasNext" @mousedown.prevent
+        @click="next()"
+      >
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M9 5l7 7-7 7" /></svg>
       </button>
     </nav>

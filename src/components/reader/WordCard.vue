@@ -5,7 +5,10 @@ import { language } from '../slide/language.ts'
 import { rest } from './gestures.ts'
 import { wordAt } from './wordAt.ts'
 
-/** Tells a reader what a word of the field means, when the pointer rests on it or a finger; any other move takes it away. */
+/**
+ * Tells a reader what a word of the field means, when the pointer rests on it or a finger;
+ * any other move takes it away.
+ */
 const width = 340
 const edge = 12
 
@@ -30,7 +33,13 @@ async function look(x: number, y: number) {
     return
   const { left, top, bottom } = found.box
   const isAbove = bottom > innerHeight * 0.7
-  card.value = { word: found.word, text, isAbove, left: Math.max(edge, Math.min(left, innerWidth - width - edge)), top: isAbove ? top - 8 : bottom + 8 }
+  card.value = {
+    word: found.word,
+    text,
+    isAbove,
+    left: Math.max(edge, Math.min(left, innerWidth - width - edge)),
+    top: isAbove ? top - 8 : bottom + 8,
+  }
 }
 
 function hide() {
@@ -72,7 +81,10 @@ onUnmounted(() => left.abort())
 
 <template>
   <Teleport to="body">
-    <p v-if="card" class="word-card" :class="{ above: card.isAbove }" role="status" :style="{ left: `${card.left}px`, top: `${card.top}px`, maxWidth: `${width}px` }">
+    <p
+      v-if="card" class="word-card" :class="{ above: card.isAbove }" role="status"
+      :style="{ left: `${card.left}px`, top: `${card.top}px`, maxWidth: `${width}px` }"
+    >
       <b>{{ card.word }}</b> {{ card.text }}
     </p>
   </Teleport>

@@ -7,8 +7,8 @@ const own = 'a, button, input, select, textarea, label, summary, [role=slider], 
 /**
  * A reader's hand on a slide: a tap or a click goes on; two fingers enlarge, and one then moves what is enlarged.
  *
- * What a browser does itself with a touch, as to enlarge the page or scroll a table, it ends with `pointercancel`. Slidev takes that for the
- * end of a swipe (`usePointerSwipe` of VueUse) and would turn the page, so it isn't told.
+ * What a browser does itself with a touch, as to enlarge the page or scroll a table, it ends with `pointercancel`.
+ * Slidev takes that for the end of a swipe (`usePointerSwipe` of VueUse) and would turn the page, so it isn't told.
  *
  * @param slide selector of what can be tapped
  * @param next goes on
@@ -31,12 +31,28 @@ export function followGestures(slide: string, next: () => void, signal: AbortSig
     }, first)
   }
   addEventListener('click', (event) => {
-    const isPlain = event.button === 0 && !event.defaultPrevented && !event.ctrlKey && !event.metaKey && !event.shiftKey && !event.altKey
+    const isPlain = event.button === 0
+      && !event.defaultPrevented
+      && !event.ctrlKey
+      && !event.metaKey
+      && !event.shiftKey
+      && !event.altKey
     const isSelecting = getSelection()?.isCollapsed === false
-    if (isPlain && !isSelecting && !isPinch && event.timeStamp - touchedAt < rest && !isOwn(event) && event.target instanceof Element && event.target.closest(slide))
+    if (
+      isPlain
+      && !isSelecting
+      && !isPinch
+      && event.timeStamp - touchedAt < rest
+      && !isOwn(event)
+      && event.target instanceof Element
+      && event.target.closest(slide)
+    ) {
       next()
+    }
   }, { signal })
   // An enlarged page is moved by one finger, to all sides (src/slidev/slidev.css).
   const view = window.visualViewport
-  view?.addEventListener('resize', () => document.documentElement.classList.toggle('enlarged', view.scale > 1.05), { signal })
+  view?.addEventListener('resize', () => document.documentElement.classList.toggle('enlarged', view.scale > 1.05), {
+    signal,
+  })
 }

@@ -28,8 +28,8 @@ function entryOf(item: VNode): { name: string, description: unknown[] } | undefi
 }
 
 /**
- * Sets a list of names and what they are in two columns, with the symbol of each name that is an actor. Any other list, and
- * whatever is no list, stays as it is.
+ * Sets a list of names and what they are in two columns, with the symbol of each name that is an actor.
+ * Any other list, and whatever is no list, stays as it is.
  */
 export function asGlossary(node: VNode): VNode {
   if (node.type !== 'ul' && node.type !== 'ol')
@@ -39,11 +39,18 @@ export function asGlossary(node: VNode): VNode {
   if (items.length < 3 || items.length > 6 || entries.some(entry => !entry || entry.name.length > 26))
     return node
   const longest = Math.max(...entries.map(entry => textOf(h('p', entry!.description as VNodeArrayChildren)).length))
-  return cloneVNode(h(node.type, { class: ['glossary', { roomy: longest <= roomyLength }] }, items.map((item, index) => {
-    const { name, description } = entries[index]!
-    return h('li', { ...item.props, key: index }, [
-      h('strong', { class: 'glossary-name' }, [isActor(name) ? h(ActorSymbol, { name, size: 22 }) : null, name]),
-      h('span', description as VNodeArrayChildren),
-    ])
-  })), node.props ?? {})
+  return cloneVNode(
+    h(
+      node.type,
+      { class: ['glossary', { roomy: longest <= roomyLength }] },
+      items.map((item, index) => {
+        const { name, description } = entries[index]!
+        return h('li', { ...item.props, key: index }, [
+          h('strong', { class: 'glossary-name' }, [isActor(name) ? h(ActorSymbol, { name, size: 22 }) : null, name]),
+          h('span', description as VNodeArrayChildren),
+        ])
+      }),
+    ),
+    node.props ?? {},
+  )
 }

@@ -1,12 +1,19 @@
-/** So long after the page is there the rest of the site is fetched: whoever looks around has the first slides to themselves. */
+/**
+ * So long after the page is there the rest of the site is fetched:
+ * whoever looks around has the first slides to themselves.
+ */
 const calm = 8000
 
-/** Tells the worker that answers for this page what the page has loaded, also what it had before there was a worker, and goes on to load. */
+/**
+ * Tells the worker that answers for this page what the page has loaded, also what it had before there was a worker, and
+ * goes on to load.
+ */
 function tellWhatIsLoaded(): void {
   let loaded: PerformanceObserver | undefined
   function tell() {
     loaded?.disconnect()
-    loaded = new PerformanceObserver(entries => navigator.serviceWorker.controller?.postMessage(entries.getEntries().map(({ name }) => name)))
+    loaded = new PerformanceObserver(entries =>
+      navigator.serviceWorker.controller?.postMessage(entries.getEntries().map(({ name }) => name)))
     loaded.observe({ type: 'resource', buffered: true })
   }
   navigator.serviceWorker.addEventListener('controllerchange', tell)
@@ -36,8 +43,8 @@ function keepAll(worker: ServiceWorker): Promise<void> {
 }
 
 /**
- * Lets a reader go on without a network: at once with what was looked at; a little later with the whole deck, then with the start
- * page and the other languages, unless the reader's device is to save data.
+ * Lets a reader go on without a network: at once with what was looked at; a little later with the whole deck, then with
+ * the start page and the other languages, unless the reader's device is to save data.
  */
 export async function keepOffline(): Promise<void> {
   if (!('serviceWorker' in navigator))
@@ -49,7 +56,8 @@ export async function keepOffline(): Promise<void> {
     return
   await new Promise(resolve => setTimeout(resolve, calm))
   const languages = String(import.meta.env.VITE_PODIUM_LANGUAGES ?? '').split(',').filter(Boolean)
-  const site = languages.length > 0 ? ['../', ...languages.flatMap(language => [`../${language}/`, `../${language}/read/`])] : []
+  const site
+    = languages.length > 0 ? ['../', ...languages.flatMap(language => [`../${language}/`, `../${language}/read/`])] : []
   for (const folder of new Set(['./', ...site].map(path => new URL(path, location.href).href)))
     await keepAll(await workerOf(folder))
 }

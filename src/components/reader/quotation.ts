@@ -10,7 +10,9 @@ function textOf(node: unknown): string {
   return isVNode(node) ? textOf(node.children) : typeof node === 'string' ? node : ''
 }
 
-/** Sets who said something apart from what was said; anything but a quotation of two paragraphs or more stays as it is. */
+/**
+ * Sets who said something apart from what was said; anything but a quotation of two paragraphs or more stays as it is.
+ */
 export function withSource(node: VNode): VNode {
   const paragraphs = Array.isArray(node.children) ? node.children.filter(isVNode) : []
   const last = paragraphs.at(-1)

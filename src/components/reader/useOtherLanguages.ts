@@ -13,7 +13,10 @@ export interface Translation {
   href: string
 }
 
-/** The other languages that the site was built with, each with a link to the same step of the same slide; none outside a built site. */
+/**
+ * The other languages that the site was built with, each with a link to the same step of the same slide;
+ * none outside a built site.
+ */
 export function useOtherLanguages(): ComputedRef<Translation[]> {
   const built = String(import.meta.env.VITE_PODIUM_LANGUAGES ?? '').split(',').filter(Boolean)
   const { clicks, currentSlideNo, currentSlideRoute } = useNav()

@@ -29,6 +29,8 @@ export function wordAt(x: number, y: number): PlacedWord | undefined {
   range.setStart(place.node, first)
   range.setEnd(place.node, last)
   // A point beside the text has a nearest place too.
-  const box = [...range.getClientRects()].find(({ left, right, top, bottom }) => x >= left && x <= right && y >= top && y <= bottom)
+  const box = [...range.getClientRects()].find(
+    ({ left, right, top, bottom }) => x >= left && x <= right && y >= top && y <= bottom,
+  )
   return box && { word: data.slice(first, last), box }
 }

@@ -23,9 +23,14 @@ function groupsOf(story: Element): HTMLElement[][] {
   return groups
 }
 
-const heightOf = (group: HTMLElement[]) => group.at(-1)!.getBoundingClientRect().bottom - group[0]!.getBoundingClientRect().top
+function heightOf(group: HTMLElement[]) {
+  return group.at(-1)!.getBoundingClientRect().bottom - group[0]!.getBoundingClientRect().top
+}
 
-/** Pictures stand beside the text as long as there is text; what is left, three at most, stands in a row below it, so that no page is half empty. */
+/**
+ * Pictures stand beside the text as long as there is text;
+ * what is left, three at most, stands in a row below it, so that no page is half empty.
+ */
 export function arrange(columns: HTMLElement): void {
   const story = columns.querySelector<HTMLElement>('.story')
   const text = columns.querySelector<HTMLElement>('.text')
@@ -72,5 +77,7 @@ function rowOf(groups: HTMLElement[][], items: Element[]): HTMLElement {
 export function level(row: HTMLElement): void {
   const pictures = [...row.querySelectorAll('svg')]
   const feet = pictures.map(picture => picture.getBoundingClientRect().bottom)
-  pictures.forEach((picture, at) => picture.closest<HTMLElement>('.story')!.style.paddingTop = `${Math.max(...feet) - feet[at]!}px`)
+  pictures.forEach(
+    (picture, at) => (picture.closest<HTMLElement>('.story')!.style.paddingTop = `${Math.max(...feet) - feet[at]!}px`),
+  )
 }

@@ -1,9 +1,16 @@
 import { button } from './element.ts'
 
-/** The chapter that one is in is marked; on a phone a bar at the foot opens the contents, and leaves while one reads on. */
+/**
+ * The chapter that one is in is marked; on a phone a bar at the foot opens the contents, and leaves while one reads on.
+ */
 export function contents(words: Record<string, string>): { close: () => void } {
   const nav = document.getElementById('contents')!
-  const links = new Map([...nav.querySelectorAll<HTMLAnchorElement>(':scope > ul a')].map(link => [decodeURIComponent(link.hash.slice(1)), link]))
+  const links = new Map(
+    [...nav.querySelectorAll<HTMLAnchorElement>(':scope > ul a')].map(link => [
+      decodeURIComponent(link.hash.slice(1)),
+      link,
+    ]),
+  )
   const headings = [...links.keys()].flatMap(id => document.getElementById(id) ?? [])
   const here = Object.assign(document.createElement('span'), { className: 'here' })
   const bar = Object.assign(document.createElement('div'), { id: 'bar' })
@@ -30,7 +37,9 @@ export function contents(words: Record<string, string>): { close: () => void } {
       isHere ? link.setAttribute('aria-current', 'true') : link.removeAttribute('aria-current')
       if (isHere) {
         here.textContent = link.textContent
-        nav.querySelectorAll(':scope > ul > li').forEach(chapter => chapter.classList.toggle('open', chapter.contains(link)))
+        nav
+          .querySelectorAll(':scope > ul > li')
+          .forEach(chapter => chapter.classList.toggle('open', chapter.contains(link)))
       }
     }
   }
@@ -52,7 +61,10 @@ export function contents(words: Record<string, string>): { close: () => void } {
 
   nav.addEventListener('click', ({ target }) => target instanceof Element && target.closest('a') && toggle(false))
   addEventListener('keydown', ({ key }) => key === 'Escape' && toggle(false))
-  addEventListener('pointerdown', ({ target }) => target instanceof Node && !nav.contains(target) && !bar.contains(target) && toggle(false))
+  addEventListener(
+    'pointerdown',
+    ({ target }) => target instanceof Node && !nav.contains(target) && !bar.contains(target) && toggle(false),
+  )
   return { close: () => toggle(false) }
 }
 
@@ -66,6 +78,8 @@ function schemeButton(label: string): HTMLButtonElement {
     catch { /* Nothing may be stored: the next page asks the system again. */ }
   })
   made.setAttribute('aria-label', label)
-  made.innerHTML = '<svg viewBox="0 0 24 24" width="24" height="24" aria-hidden="true"><circle cx="12" cy="12" r="9" fill="none" stroke="currentColor" stroke-width="2"/><path d="M12 3a9 9 0 0 1 0 18z" fill="currentColor"/></svg>'
+  made.innerHTML
+    = '<svg viewBox="0 0 24 24" width="24" height="24" aria-hidden="true"><circle cx="12" cy="12" r="9" fill="none" '
+      + 'stroke="currentColor" stroke-width="2"/><path d="M12 3a9 9 0 0 1 0 18z" fill="currentColor"/></svg>'
   return made
 }

@@ -11,7 +11,10 @@ function open(picture: Element, words: Record<string, string>): void {
   dialog.showModal()
 }
 
-/** What is drawn wide and has no other drawing for a phone is small there: a tap opens it at its own size, and so it does a picture. */
+/**
+ * What is drawn wide and has no other drawing for a phone is small there:
+ * a tap opens it at its own size, and so it does a picture.
+ */
 export function enlarge(words: Record<string, string>): void {
   for (const drawing of document.querySelectorAll<HTMLElement>('span.drawing:not(:has(.upright))')) {
     const picture = drawing.querySelector('svg')!
@@ -21,7 +24,13 @@ export function enlarge(words: Record<string, string>): void {
   }
   document.querySelector('main')!.addEventListener('click', ({ target }) => {
     const picture = target instanceof Element ? target.closest('img, span.drawing:not(:has(.upright)) svg') : null
-    if (narrow.matches && picture && !picture.closest('a') && (!(picture instanceof HTMLImageElement) || picture.naturalWidth > picture.clientWidth))
+    if (
+      narrow.matches
+      && picture
+      && !picture.closest('a')
+      && (!(picture instanceof HTMLImageElement) || picture.naturalWidth > picture.clientWidth)
+    ) {
       open(picture, words)
+    }
   })
 }

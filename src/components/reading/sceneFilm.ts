@@ -21,5 +21,12 @@ export interface Film {
 
 /** The drawings of a film; a part that stays as it is from step to step is the same object in both. */
 export function drawingsOf({ all, steps }: Film): Drawing[] {
-  return steps.map(({ parts, lines }, index) => ({ index, caption: '', told: '', onPaper: false, parts: parts.map(at => all[at]!), lines }))
+  return steps.map(({ parts, lines }, index) => ({
+    index,
+    caption: '',
+    told: '',
+    onPaper: false,
+    parts: parts.map(at => all[at]!),
+    lines,
+  }))
 }

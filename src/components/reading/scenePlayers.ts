@@ -12,7 +12,9 @@ const calm = matchMedia('(prefers-reduced-motion: reduce)')
 interface Picture { go: (step: number) => void }
 
 async function pictureIn(place: HTMLElement): Promise<Picture> {
-  const film = await fetch(`scenes/${place.dataset.file}.${upright.matches ? 'upright' : 'wide'}.json`).then(response => response.json()) as Film
+  const film = (await fetch(`scenes/${place.dataset.file}.${upright.matches ? 'upright' : 'wide'}.json`).then(
+    response => response.json(),
+  )) as Film
   const drawings = drawingsOf(film)
   const [width, height] = film.size
   const root = document.createElement('div')
@@ -73,7 +75,10 @@ function scene(figure: HTMLElement, words: Record<string, string>): void {
     step = next
     sentences.forEach((sentence, at) => sentence.classList.toggle('now', at === next))
     marks.forEach((mark, at) => mark.classList.toggle('past', at <= next))
-    position!.textContent = words.position!.replace('{step}', String(next + 1)).replace('{count}', String(sentences.length))
+    position!.textContent = words
+      .position!
+      .replace('{step}', String(next + 1))
+      .replace('{count}', String(sentences.length))
     place.setAttribute('aria-label', sentences[next]!.textContent!)
     if (taken) {
       const { runs } = sentences[next]!.dataset
@@ -91,7 +96,10 @@ function scene(figure: HTMLElement, words: Record<string, string>): void {
   /** Moves the page so that a sentence stands right below the picture. */
   const lead = (next: number) => {
     const sentence = sentences[Math.min(Math.max(next, 0), sentences.length - 1)]!
-    scrollBy({ top: sentence.getBoundingClientRect().top - stage.getBoundingClientRect().bottom, behavior: calm.matches ? 'instant' : 'smooth' })
+    scrollBy({
+      top: sentence.getBoundingClientRect().top - stage.getBoundingClientRect().bottom,
+      behavior: calm.matches ? 'instant' : 'smooth',
+    })
   }
   place.setAttribute('role', 'img')
   go(0)
@@ -109,7 +117,14 @@ function scene(figure: HTMLElement, words: Record<string, string>): void {
     const { top, bottom } = figure.getBoundingClientRect()
     const isHere = top < innerHeight / 2 && bottom > innerHeight / 2
     const way = { ArrowRight: 1, ArrowLeft: -1 }[event.key]
-    if (way && isHere && !(event.target instanceof HTMLInputElement) && !event.altKey && !event.metaKey && !event.ctrlKey) {
+    if (
+      way
+      && isHere
+      && !(event.target instanceof HTMLInputElement)
+      && !event.altKey
+      && !event.metaKey
+      && !event.ctrlKey
+    ) {
       event.preventDefault()
       lead(step + way)
     }

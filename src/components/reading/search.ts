@@ -13,7 +13,11 @@ export function search({ close }: { close: () => void }, words: Record<string, s
     const title = passage.querySelector('h2, h3, h4, h5, h6')?.textContent ?? ''
     return [...passage.querySelectorAll('h2, h3, h4, h5, h6, p, li, td, pre')]
       .filter(element => !element.querySelector('p, li') && !element.closest('.picture, .place'))
-      .flatMap(element => element.textContent!.split(/(?<=[.!?…])\s+(?=\p{Lu})/u).map(text => ({ text: text.trim(), plain: plain(text), element, title })))
+      .flatMap(element =>
+        element
+          .textContent!
+          .split(/(?<=[.!?…])\s+(?=\p{Lu})/u)
+          .map(text => ({ text: text.trim(), plain: plain(text), element, title })))
   })
 
   input.addEventListener('input', () => {
@@ -21,18 +25,21 @@ export function search({ close }: { close: () => void }, words: Record<string, s
     const isSearching = wanted.length > 1
     contents.hidden = isSearching
     const matches = isSearching ? read().filter(({ plain }) => plain.includes(wanted)).slice(0, MOST) : []
-    found.replaceChildren(...(isSearching && matches.length === 0 ? [words.nothing!] : []), ...matches.map(({ text, element, title }) => {
-      const link = document.createElement('a')
-      link.href = `#${element.closest('.passage')?.querySelector('[id]')?.id ?? 'top'}`
-      link.append(Object.assign(document.createElement('b'), { textContent: title }), ...marked(text, wanted))
-      link.addEventListener('click', (event) => {
-        event.preventDefault()
-        element.closest<HTMLElement>('[hidden]')?.removeAttribute('hidden')
-        element.scrollIntoView({ block: 'center' })
-        close()
-      })
-      return link
-    }))
+    found.replaceChildren(
+      ...(isSearching && matches.length === 0 ? [words.nothing!] : []),
+      ...matches.map(({ text, element, title }) => {
+        const link = document.createElement('a')
+        link.href = `#${element.closest('.passage')?.querySelector('[id]')?.id ?? 'top'}`
+        link.append(Object.assign(document.createElement('b'), { textContent: title }), ...marked(text, wanted))
+        link.addEventListener('click', (event) => {
+          event.preventDefault()
+          element.closest<HTMLElement>('[hidden]')?.removeAttribute('hidden')
+          element.scrollIntoView({ block: 'center' })
+          close()
+        })
+        return link
+      }),
+    )
   })
 }
 
@@ -46,5 +53,9 @@ function marked(text: string, wanted: string): (string | Node)[] {
   const whole = text.normalize('NFC')
   const at = plain(whole).indexOf(wanted)
   const start = Math.max(0, at - 40)
-  return [`${start > 0 ? '…' : ''}${whole.slice(start, at)}`, Object.assign(document.createElement('mark'), { textContent: whole.slice(at, at + wanted.length) }), whole.slice(at + wanted.length, at + 120)]
+  return [
+    `${start > 0 ? '…' : ''}${whole.slice(start, at)}`,
+    Object.assign(document.createElement('mark'), { textContent: whole.slice(at, at + wanted.length) }),
+    whole.slice(at + wanted.length, at + 120),
+  ]
 }

@@ -2,8 +2,8 @@ import type { Ref } from 'vue'
 import { onBeforeUnmount, onMounted, ref } from 'vue'
 
 /**
- * How much smaller something must be drawn to fit into a box; never larger than it is. Measured when the box's size changes, not
- * with every picture.
+ * How much smaller something must be drawn to fit into a box; never larger than it is.
+ * Measured when the box's size changes, not with every picture.
  *
  * @param box what it must fit into
  * @param size its own size, in pixels

@@ -18,7 +18,12 @@ export interface Waiting { number: number, time: number }
  * @param next goes on by one step; false at the end
  * @param restart goes back to the first step if this is the last one; whether it was
  */
-export function usePlayback(may: Ref<boolean>, shown: Ref<{ caption: string }>, next: () => boolean, restart: () => boolean) {
+export function usePlayback(
+  may: Ref<boolean>,
+  shown: Ref<{ caption: string }>,
+  next: () => boolean,
+  restart: () => boolean,
+) {
   const playing = ref(false)
   const speed = ref(1)
   const waiting = shallowRef<Waiting>()

@@ -3,8 +3,8 @@ import { computed, onMounted, onUnmounted, shallowRef, useId } from 'vue'
 import { useSlideContext } from '../slide/client.ts'
 
 /**
- * Ties the steps of a scene to the slide's clicks: the first frame stands before the scene's first click, each click is one
- * step. The step is in the URL (`?clicks=`) as the clicks are.
+ * Ties the steps of a scene to the slide's clicks: the first frame stands before the scene's first click, each click is
+ * one step. The step is in the URL (`?clicks=`) as the clicks are.
  *
  * @param count how many frames there are; fixed for the life of the component
  * @param at Slidev's `at`: at which click the scene begins, `+1` by default

@@ -13,7 +13,11 @@ function inRows(drawn: string, [columns, rows]: [number, number]): VNode[] {
   const { left, top, scale, across, down } = far
   return Array.from({ length: columns * rows }, (_, at) => {
     const [x, y] = [left + (at % columns) * across, top + Math.floor(at / columns) * down]
-    return h('g', { transform: `translate(${x - left * scale} ${y - top * scale}) scale(${scale})`, style: { opacity: at ? 0.35 : undefined }, innerHTML: drawn })
+    return h('g', {
+      transform: `translate(${x - left * scale} ${y - top * scale}) scale(${scale})`,
+      style: { opacity: at ? 0.35 : undefined },
+      innerHTML: drawn,
+    })
   })
 }
 
@@ -22,10 +26,14 @@ function camera([x, y]: readonly [number, number], [left, top]: readonly [number
   return `translate(${round(left - x * scale)}px, ${round(top - y * scale)}px) scale(${scale})`
 }
 
-/** The cluster from afar or from near, as plain SVG of the whole slide's size. For the eye alone: the slide's words say what it is. */
+/**
+ * The cluster from afar or from near, as plain SVG of the whole slide's size. For the eye alone:
+ * the slide's words say what it is.
+ */
 export const StrandPicture: FunctionalComponent<{ view: ViewName, language: 'en' | 'fr' }> = ({ view, language }) => {
   const { shapes, typed, near, rows }: View = views[view](strandWords[language])
-  const drawn = shapes.map(draw).join('') + (typed ? `<g style="font-family:var(--font-mono)">${typed.map(draw).join('')}</g>` : '')
+  const drawn = shapes.map(draw).join('')
+    + (typed ? `<g style="font-family:var(--font-mono)">${typed.map(draw).join('')}</g>` : '')
   // Where one comes from: the whole cluster, as on the cover.
   const whole = rows ? camera([far.left, far.top], [far.left, far.top], 1 / far.scale) : 'none'
   return h('svg', { 'class': 'strand', 'data-view': view, 'viewBox': '0 0 980 552', 'aria-hidden': 'true' }, h('g', {

@@ -1,11 +1,28 @@
 import type { Shape } from '../board/draw/shapes.ts'
 import type { StrandWords } from './sayings.ts'
 import { widthOf } from '../board/draw/letters.ts'
-import { boardFill, box, cross, edge, hexagon, hueOf, ink, nameLines, paper, path, red, round, soft, symbol, words } from '../board/draw/shapes.ts'
+import {
+  boardFill,
+  box,
+  cross,
+  edge,
+  hexagon,
+  hueOf,
+  ink,
+  nameLines,
+  paper,
+  path,
+  red,
+  round,
+  soft,
+  symbol,
+  words,
+} from '../board/draw/shapes.ts'
 
 /**
- * The cluster from afar: one strand, from the prompt to the visitor. Each arch is a program: it reads the board on its left and writes on
- * its right. The strand changes its colour on the board only, since nobody hands anything to anybody. All in px of the slide's canvas.
+ * The cluster from afar: one strand, from the prompt to the visitor. Each arch is a program: it reads the board on its
+ * left and writes on its right. The strand changes its colour on the board only, since nobody hands anything to
+ * anybody. All in px of the slide's canvas.
  */
 const board = { y: 190, h: 88 }
 const card = { y: 202, h: 64 }
@@ -18,7 +35,10 @@ const floor = 452
 const pod = { y: 360, r: 40 }
 const node = { x: 644, w: 244 }
 
-/** `mute`: signs without words, but for the pod's letter where it is `lettered`. `wide`: seen from near, the board runs off the slide. `closed`: no way leads in yet. */
+/**
+ * `mute`: signs without words, but for the pod's letter where it is `lettered`. `wide`:
+ * seen from near, the board runs off the slide. `closed`: no way leads in yet.
+ */
 export interface Look { say: StrandWords, mute?: boolean, lettered?: boolean, wide?: boolean, closed?: boolean }
 
 const middle = { anchor: 'middle' } as const
@@ -74,7 +94,12 @@ export function ground(look: Look, { etcd = true } = {}): Shape[] {
     ...(etcd
       ? [
           path(`M${x} ${below - 14}v36a10 10 0 0 0 10 10H${540 - 10}a10 10 0 0 0 10 -10v-36z`, { fill: hueOf('etcd') }),
-          ...(mute ? [] : [symbol('etcd', label, below + 7, 18, on), words(label + 25, below + 22.5, say.remembers, { fill: on, weight: 650 })]),
+          ...(mute
+            ? []
+            : [
+                symbol('etcd', label, below + 7, 18, on),
+                words(label + 25, below + 22.5, say.remembers, { fill: on, weight: 650 }),
+              ]),
         ]
       : []),
     box(x, board.y, end - x, board.h, { r: 12, fill: boardFill, stroke: hue, width: 2 }),
@@ -86,7 +111,12 @@ export function ground(look: Look, { etcd = true } = {}): Shape[] {
 export function wish({ say, mute }: Look): Shape[] {
   return [
     box(178, card.y, 170, card.h, { fill: paper, stroke: edge, width: 1 }),
-    ...(mute ? [] : [words(263, card.y + 28, 'Deployment web', { ...middle, weight: 700 }), words(263, card.y + 51, say.wants, { ...middle, fill: soft })]),
+    ...(mute
+      ? []
+      : [
+          words(263, card.y + 28, 'Deployment web', { ...middle, weight: 700 }),
+          words(263, card.y + 51, say.wants, { ...middle, fill: soft }),
+        ]),
   ]
 }
 
@@ -99,7 +129,10 @@ export function newPodCard({ say }: Look): Shape[] {
   ]
 }
 
-/** There is one card for the pod, and it changes: the scheduler stands on it with both feet, and turns "no node" into a name. */
+/**
+ * There is one card for the pod, and it changes:
+ * the scheduler stands on it with both feet, and turns "no node" into a name.
+ */
 export function podCard({ say, mute }: Look): Shape[] {
   return [
     box(432, card.y, 424, card.h, { fill: paper, stroke: edge, width: 1 }),
@@ -109,7 +142,12 @@ export function podCard({ say, mute }: Look): Shape[] {
       : [
           words(554, card.y + 28, 'Pod B', { ...middle, weight: 700 }),
           words(554, card.y + 51, say.noNode, { ...middle, fill: soft, struck: true }),
-          words(766, card.y + 39.5, 'node-2', { ...middle, size: 20, weight: 750, fill: hueOf('kube-scheduler', 'on') }),
+          words(766, card.y + 39.5, 'node-2', {
+            ...middle,
+            size: 20,
+            weight: 750,
+            fill: hueOf('kube-scheduler', 'on'),
+          }),
         ]),
   ]
 }
@@ -123,13 +161,21 @@ export function kubelet({ mute }: Look): Shape[] {
 }
 
 function hexagonOf(x: number, name: string, fill = hueOf('kubelet'), on = hueOf('kubelet', 'on')): Shape[] {
-  return [path(hexagon(x, pod.y, pod.r), { fill }), ...(name ? [words(x, pod.y + 10, name, { ...middle, size: 28, weight: 700, fill: on })] : [])]
+  return [
+    path(hexagon(x, pod.y, pod.r), { fill }),
+    ...(name ? [words(x, pod.y + 10, name, { ...middle, size: 28, weight: 700, fill: on })] : []),
+  ]
 }
 
 function walls(x: number, name: string, stroke = ink, dash?: string): Shape[] {
   return [
     path(`M${x} 312V${floor}h${node.w}V312`, { stroke, width: 4, cap: 'butt', ...(dash && { dash }) }),
-    ...(name ? [...(dash ? cross(x + 8, floor + 17) : [symbol('kubelet', x, floor + 9, 17, soft)]), words(x + 24, floor + 23, name, { weight: 650, fill: stroke })] : []),
+    ...(name
+      ? [
+          ...(dash ? cross(x + 8, floor + 17) : [symbol('kubelet', x, floor + 9, 17, soft)]),
+          words(x + 24, floor + 23, name, { weight: 650, fill: stroke }),
+        ]
+      : []),
   ]
 }
 
@@ -143,7 +189,12 @@ function rule(x: number, { say, mute, closed }: Look): Shape[] {
     ground,
     path(`M${x + 64} ${mute ? 382 : 374}V${floor - 38}`, { stroke: hue, width: 8, cap: 'butt' }),
     symbol('kube-proxy', x + (mute ? 46 : 9), mute ? 340 : 346, mute ? 36 : 18, hue),
-    ...(mute ? [] : [words(x + 32, 361, 'kube-proxy', { fill: hue, weight: 650 }), words(x + 11, floor - 12.5, say.rule, { weight: 650 })]),
+    ...(mute
+      ? []
+      : [
+          words(x + 32, 361, 'kube-proxy', { fill: hue, weight: 650 }),
+          words(x + 11, floor - 12.5, say.rule, { weight: 650 }),
+        ]),
   ]
 }
 
@@ -188,7 +239,20 @@ export function prompt(): Shape[] {
 
 /** What stands above it all at night. */
 export function sky(): Shape[] {
-  const stars = [[60, 20], [248, 26], [498, 18], [590, 74], [760, 28], [944, 150], [936, 22], [20, 168], [460, 312], [600, 380], [950, 400], [574, 470]] as const
+  const stars = [
+    [60, 20],
+    [248, 26],
+    [498, 18],
+    [590, 74],
+    [760, 28],
+    [944, 150],
+    [936, 22],
+    [20, 168],
+    [460, 312],
+    [600, 380],
+    [950, 400],
+    [574, 470],
+  ] as const
   return [
     ...stars.map(([x, y], at) => path(`M${x} ${y}h0.01`, { stroke: edge, width: at % 3 ? 2.5 : 4 })),
     path('M884 30a29 29 0 1 0 29 44a36 36 0 0 1 -29 -44z', { fill: 'var(--moon)' }),

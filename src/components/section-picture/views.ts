@@ -3,7 +3,10 @@ import type { Look } from './pieces.ts'
 import type { StrandWords } from './sayings.ts'
 import { arch, beside, boardNameBetween, ground, here, lost, newPodCard, podCard, prompt, sky, wish } from './pieces.ts'
 
-/** What a slide shows of the strand, and how near one is: a point of the picture, where it stands on the slide, and how much larger. */
+/**
+ * What a slide shows of the strand, and how near one is:
+ * a point of the picture, where it stands on the slide, and how much larger.
+ */
 export interface View {
   shapes: Shape[]
   /** Set as what somebody types. */
@@ -29,17 +32,35 @@ export const views = {
   night: say => ({ shapes: [...sky(), ...whole({ say, mute: true, lettered: true })] }),
   /** Somebody wants something, and a program takes it up. */
   wish: say => ({
-    shapes: [...ground({ say, wide: true }, { etcd: false }), ...boardNameBetween({ say }), ...wish({ say }), ...newPodCard({ say }), ...arch('kubectl', { say }), ...arch('controllers', { say })],
+    shapes: [
+      ...ground({ say, wide: true }, { etcd: false }),
+      ...boardNameBetween({ say }),
+      ...wish({ say }),
+      ...newPodCard({ say }),
+      ...arch('kubectl', { say }),
+      ...arch('controllers', { say }),
+    ],
     near: { point: [56, 34], at: [56, 34], scale: 1.32 },
   }),
   /** The control plane alone: two programs and the board between whose cards they go, with what it remembers with. */
   board: say => ({
-    shapes: [...ground({ say, wide: true }), ...boardNameBetween({ say }), ...wish({ say }), ...podCard({ say }), ...arch('controllers', { say }), ...arch('scheduler', { say })],
+    shapes: [
+      ...ground({ say, wide: true }),
+      ...boardNameBetween({ say }),
+      ...wish({ say }),
+      ...podCard({ say }),
+      ...arch('controllers', { say }),
+      ...arch('scheduler', { say }),
+    ],
     near: { point: [178, 34], at: [56, 22], scale: 1.2 },
   }),
   /** Here a name on a card becomes a process. */
   nodes: say => ({
-    shapes: [...ground({ say, wide: true }, { etcd: false }), ...beside({ say, closed: true }), ...here({ say, closed: true })],
+    shapes: [
+      ...ground({ say, wide: true }, { etcd: false }),
+      ...beside({ say, closed: true }),
+      ...here({ say, closed: true }),
+    ],
     near: { point: [909, 278], at: [924, 44], scale: 1.45 },
   }),
   /** One of them has lost its power. */
@@ -57,7 +78,12 @@ export const views = {
   many: say => ({ shapes: whole({ say, mute: true }), rows: [4, 2] }),
   /** One memory, one board, many loops. */
   loops: say => ({
-    shapes: [...ground({ say, mute: true }), ...wish({ say, mute: true }), ...podCard({ say, mute: true }), ...programs.flatMap(who => arch(who, { say, mute: true }))],
+    shapes: [
+      ...ground({ say, mute: true }),
+      ...wish({ say, mute: true }),
+      ...podCard({ say, mute: true }),
+      ...programs.flatMap(who => arch(who, { say, mute: true })),
+    ],
   }),
 } satisfies Record<string, (say: StrandWords) => View>
 

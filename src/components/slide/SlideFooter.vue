@@ -59,7 +59,10 @@ const chapter = computed(() => chapters.value.findLast(({ first }) => first <= $
 const isWhole = useWholePage()
 const seen = computed(() => isWhole.value ? props.clicks ?? paperSteps.get($page.value) ?? Infinity : $clicks.value)
 const time = computed(() => $frontmatter.clock === undefined ? undefined : timeAt($frontmatter.clock, seen.value))
-const timed = computed(() => slides.value.map(slide => ({ ...frontmatterOf(slide) as Timed, no: slide.no })).filter(({ clock }) => clock !== undefined))
+const timed = computed(() =>
+  slides.value
+    .map(slide => ({ ...(frontmatterOf(slide) as Timed), no: slide.no }))
+    .filter(({ clock }) => clock !== undefined))
 const isMissing = computed(() => {
   const [from, until] = (frontmatterOf(slides.value[0]!).missing as string[] | undefined ?? []).map(minutesOf)
   return time.value !== undefined && minutesOf(time.value) >= from! && minutesOf(time.value) < until!
@@ -67,7 +70,8 @@ const isMissing = computed(() => {
 /** Why it isn't the time that one expects: said of the slide's first one. */
 const says = computed(() => time.value === timeAt($frontmatter.clock, 0) ? $frontmatter.clockSays : undefined)
 /** As it is written: `3 h 07` in French. */
-const written = computed(() => language() === 'fr' ? time.value!.replace(':00', '\u00A0h').replace(':', '\u00A0h\u00A0') : time.value)
+const written = computed(() =>
+  language() === 'fr' ? time.value!.replace(':00', '\u00A0h').replace(':', '\u00A0h\u00A0') : time.value)
 
 function done({ first, slides }: Chapter) {
   return Math.min(1, Math.max(0, ($page.value - first + 1) / slides))
@@ -86,10 +90,14 @@ function done({ first, slides }: Chapter) {
       <template v-else-if="time"><b>{{ written }}</b>{{ says ? ` · ${says}` : '' }}</template>
       <template v-else>{{ chapter }}</template>
     </span>
-    <DayBar v-if="time && !hasAnswered" :slides="timed" :at="timed.findIndex(({ no }) => no === $page)" :time :is-missing />
+    <DayBar
+      v-if="time && !hasAnswered" :slides="timed" :at="timed.findIndex(({ no }) => no === $page)" :time :is-missing
+    />
     <span v-else-if="!hasAnswered" class="footer-progress" aria-hidden="true">
       <i v-for="part of chapters" :key="part.first" :style="{ 'flex': part.slides, '--done': done(part) }" />
     </span>
-    <span class="footer-page"><span v-if="step" class="footer-step">{{ step }}</span><b>{{ $page }}</b> / {{ slides.length }}</span>
+    <span
+      class="footer-page"
+    ><span v-if="step" class="footer-step">{{ step }}</span><b>{{ $page }}</b> / {{ slides.length }}</span>
   </footer>
 </template>

@@ -35,10 +35,16 @@ const { withClicks } = useItemClicks(props.layout !== 'question')
 const { slides } = useNav()
 const body = useTemplateRef('body')
 // The first slide's front matter is the deck's.
-usePartColours(body, () => (slides.value[0]?.meta.slide as SlideInfo | undefined)?.frontmatter.parts as Record<string, number> | undefined)
+usePartColours(
+  body,
+  () => (slides.value[0]?.meta.slide as SlideInfo | undefined)?.frontmatter.parts as Record<string, number> | undefined,
+)
 const section = computed<string>(() => $frontmatter.section ?? '')
 
-/** A few words and short code may stand larger than the largest usual size (px); formulas smaller than the text, where they are wide. */
+/**
+ * A few words and short code may stand larger than the largest usual size (px);
+ * formulas smaller than the text, where they are wide.
+ */
 const sizes = computed(() => ({
   ...($frontmatter.poster ? { '--type-poster': `${$frontmatter.poster}px` } : {}),
   ...($frontmatter.codeSize ? { '--type-code': `${$frontmatter.codeSize}px` } : {}),
@@ -46,11 +52,16 @@ const sizes = computed(() => ({
 }))
 
 const Title: FunctionalComponent = () => splitTitle(slots.default?.()).title
-const Rest: FunctionalComponent = () => splitTitle(slots.default?.()).rest.map(asGlossary).map(withClicks).map(withSource).map(inTableBox).map(keepWhole)
+const Rest: FunctionalComponent = () =>
+  splitTitle(slots.default?.()).rest.map(asGlossary).map(withClicks).map(withSource).map(inTableBox).map(keepWhole)
 </script>
 
 <template>
-  <div class="slidev-layout podium framed" :class="[layout, $frontmatter.size, { 'has-map': actor, 'poster': $frontmatter.poster }]" :data-columns="$frontmatter.columns" :style="sizes">
+  <div
+    class="slidev-layout podium framed"
+    :class="[layout, $frontmatter.size, { 'has-map': actor, 'poster': $frontmatter.poster }]"
+    :data-columns="$frontmatter.columns" :style="sizes"
+  >
     <header class="slide-head">
       <slot name="kicker">
         <p class="slide-kicker">

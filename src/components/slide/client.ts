@@ -9,8 +9,8 @@ interface Client {
 }
 
 /**
- * What layouts and components use of Slidev's client. They don't import it: it reaches the list of all slides, and each slide its layout,
- * so that a page would fetch all slides again when a word of one changes.
+ * What layouts and components use of Slidev's client. They don't import it: it reaches the list of all slides, and each
+ * slide its layout, so that a page would fetch all slides again when a word of one changes.
  */
 let client: Client
 

@@ -17,8 +17,8 @@ const first = ({ clock }: Timed) => clock === undefined ? undefined : minutesOf(
 const last = ({ clock }: Timed) => clock === undefined ? undefined : minutesOf([clock].flat().at(-1)!)
 
 /**
- * Where a slide stands in the story's day, from 0 to 1: the day is as long as its slides. One that runs ahead of the story stands
- * where the story gets to that time.
+ * Where a slide stands in the story's day, from 0 to 1: the day is as long as its slides.
+ * One that runs ahead of the story stands where the story gets to that time.
  * @param slides all that have a time, in their order
  * @param at which of them
  * @param time what its clock says now
@@ -33,6 +33,7 @@ export function placeInDay(slides: readonly Timed[], at: number, time: string): 
 /** The part of the day in which it is night, from 0 to 1; undefined if there is none. */
 export function nightOf(slides: readonly Timed[]): [from: number, until: number] | undefined {
   const isDark = (night: unknown) => night === true || (Array.isArray(night) && night[0] === 0)
-  const dark = slides.flatMap(({ night, clock }, at) => isDark(night) && placeInDay(slides, at, timeAt(clock!, 0)) === (at + 0.5) / slides.length ? [at] : [])
+  const dark = slides.flatMap(({ night, clock }, at) =>
+    isDark(night) && placeInDay(slides, at, timeAt(clock!, 0)) === (at + 0.5) / slides.length ? [at] : [])
   return dark.length > 0 ? [dark[0]! / slides.length, (dark.at(-1)! + 1) / slides.length] : undefined
 }

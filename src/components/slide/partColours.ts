@@ -2,7 +2,48 @@ import type { Ref } from 'vue'
 import { onMounted, onUpdated } from 'vue'
 
 /** Cells that say no, in small letters. */
-const denials = new Set(['', '-', '–', '—', '✗', '✘', '❌', '0', 'n/a', 'no', 'none', 'never', 'nobody', 'non', 'jamais', 'aucun', 'aucune', 'nein', 'nie', 'kein', 'keine', 'nunca', 'ninguno', 'ninguna', 'não', 'nenhum', 'mai', 'nessuno', 'nee', 'nooit', 'nej', 'aldrig', 'нет', 'никогда', '否', '无', 'いいえ', 'なし', '아니요', 'لا'])
+const denials = new Set([
+  '',
+  '-',
+  '–',
+  '—',
+  '✗',
+  '✘',
+  '❌',
+  '0',
+  'n/a',
+  'no',
+  'none',
+  'never',
+  'nobody',
+  'non',
+  'jamais',
+  'aucun',
+  'aucune',
+  'nein',
+  'nie',
+  'kein',
+  'keine',
+  'nunca',
+  'ninguno',
+  'ninguna',
+  'não',
+  'nenhum',
+  'mai',
+  'nessuno',
+  'nee',
+  'nooit',
+  'nej',
+  'aldrig',
+  'нет',
+  'никогда',
+  '否',
+  '无',
+  'いいえ',
+  'なし',
+  '아니요',
+  'لا',
+])
 /** Longer cells are read, not seen at a glance: they keep the colour of text. */
 const glance = 18
 
@@ -34,8 +75,8 @@ function markTable(table: HTMLTableElement, colourOf: (element: Element) => numb
 }
 
 /**
- * Gives tables and code the colours that an article's diagrams have given its parts: a column or a row that is called like one,
- * and its name in code.
+ * Gives tables and code the colours that an article's diagrams have given its parts:
+ * a column or a row that is called like one, and its name in code.
  * @param root what a slide shows
  * @param parts colours by names in small letters
  */
@@ -50,7 +91,10 @@ export function colourParts(root: Element, parts: Readonly<Record<string, number
 }
 
 /** Keeps the parts of a slide in their colours, also after its article was saved. */
-export function usePartColours(root: Ref<Element | null>, parts: () => Readonly<Record<string, number>> | undefined): void {
+export function usePartColours(
+  root: Ref<Element | null>,
+  parts: () => Readonly<Record<string, number>> | undefined,
+): void {
   const show = () => {
     const colours = parts()
     if (colours && root.value)

@@ -1,7 +1,10 @@
 import type { InjectionKey } from 'vue'
 import { inject } from 'vue'
 
-/** Selectors of elements that are Slidev's own. `src/slidev/private.ts` names them, and `setup/main.ts` hands them to the components. */
+/**
+ * Selectors of elements that are Slidev's own.
+ * `src/slidev/private.ts` names them, and `setup/main.ts` hands them to the components.
+ */
 export interface SlidevElements {
   /** the slide that is shown */
   canvas: string

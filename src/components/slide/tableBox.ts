@@ -9,7 +9,12 @@ function count(node: unknown, type: string): number {
   return (node.type === type ? 1 : 0) + count(node.children, type)
 }
 
-/** Gives a table a box whose height its rows share, up to a measure that depends on how many they are; anything else stays as it is. */
+/**
+ * Gives a table a box whose height its rows share, up to a measure that depends on how many they are;
+ * anything else stays as it is.
+ */
 export function inTableBox(node: VNode): VNode {
-  return node.type === 'table' ? h('div', { class: 'table-box', style: { '--rows': count(node, 'tr') - 1 } }, [node]) : node
+  return node.type === 'table'
+    ? h('div', { class: 'table-box', style: { '--rows': count(node, 'tr') - 1 } }, [node])
+    : node
 }

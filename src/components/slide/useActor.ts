@@ -5,8 +5,8 @@ import { isActor } from '../symbols/symbols.ts'
 import { useSlideContext } from './client.ts'
 
 /**
- * The actor that the slide at hand is about: said in front matter (`actor`), or the name that the slide explains (`name`), or
- * its title. Undefined on every other slide.
+ * The actor that the slide at hand is about: said in front matter (`actor`), or the name that the slide explains
+ * (`name`), or its title. Undefined on every other slide.
  */
 export function useActor(): ComputedRef<ActorName | undefined> {
   const { $frontmatter } = useSlideContext()

@@ -5,7 +5,10 @@ import { useSteps } from './useSteps.ts'
 import { useWholePage } from './useWholePage.ts'
 
 /** The items of a slide's list that come click by click, where its front matter says how many they are. */
-export function useItemClicks(isHere = true): { isWaiting: (item: number) => boolean, withClicks: (node: VNode) => VNode } {
+export function useItemClicks(isHere = true): {
+  isWaiting: (item: number) => boolean
+  withClicks: (node: VNode) => VNode
+} {
   const { $frontmatter } = useSlideContext()
   const count = isHere ? Number($frontmatter.itemClicks ?? 0) : 0
   const step = useSteps(count)
@@ -16,7 +19,8 @@ export function useItemClicks(isHere = true): { isWaiting: (item: number) => boo
     if (count === 0 || (node.type !== 'ul' && node.type !== 'ol') || !Array.isArray(node.children))
       return node
     let item = 0
-    const children = node.children.map(child => isVNode(child) && child.type === 'li' ? cloneVNode(child, { class: { waiting: isWaiting(item++) } }) : child)
+    const children = node.children.map(child =>
+      isVNode(child) && child.type === 'li' ? cloneVNode(child, { class: { waiting: isWaiting(item++) } }) : child)
     return h(node.type, { ...node.props, key: node.key ?? undefined }, children)
   }
   return { isWaiting, withClicks }

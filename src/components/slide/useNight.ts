@@ -4,8 +4,9 @@ import { useSlideContext } from './client.ts'
 import { useWholePage } from './useWholePage.ts'
 
 /**
- * Whether the slide at hand is dark, whatever the room's colour scheme is: `night: true` in its front matter; `night: 1` from its first click
- * on; `night: [0, 8]` until its eighth. On paper, where a slide is one page, each of them is dark.
+ * Whether the slide at hand is dark, whatever the room's colour scheme is: `night: true` in its front matter;
+ * `night: 1` from its first click on; `night: [0, 8]` until its eighth.
+ * On paper, where a slide is one page, each of them is dark.
  */
 export function useNight(): ComputedRef<boolean> {
   const { $clicks, $frontmatter } = useSlideContext()

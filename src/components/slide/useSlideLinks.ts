@@ -13,7 +13,10 @@ function frontmatterOf(slide: SlideRoute): Record<string, unknown> {
   return (slide.meta.slide as SlideInfo | undefined)?.frontmatter ?? {}
 }
 
-/** Finds the slide that explains an actor: the first one about it under a heading of its name, else the first one about it. */
+/**
+ * Finds the slide that explains an actor:
+ * the first one about it under a heading of its name, else the first one about it.
+ */
 export function useSlideLinks(): (actor: ActorName) => SlideLink | undefined {
   const { slides, go, router } = useNav()
   return (actor) => {

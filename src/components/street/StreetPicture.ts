@@ -2,7 +2,22 @@ import type { FunctionalComponent, VNode } from 'vue'
 import type { Shape } from '../board/draw/shapes.ts'
 import type { Moment, StreetView } from './moments.ts'
 import { h } from 'vue'
-import { box, cross, edge, faint, hexagon, hueOf, ink, paper, path, raised, red, soft, symbol, words } from '../board/draw/shapes.ts'
+import {
+  box,
+  cross,
+  edge,
+  faint,
+  hexagon,
+  hueOf,
+  ink,
+  paper,
+  path,
+  raised,
+  red,
+  soft,
+  symbol,
+  words,
+} from '../board/draw/shapes.ts'
 import { draw } from '../board/draw/svg.ts'
 import { moments, neighbours } from './moments.ts'
 import { streetWords } from './words.ts'
@@ -10,16 +25,48 @@ import { streetWords } from './words.ts'
 type Language = 'en' | 'fr'
 
 interface Machines { x: number, y: number, w: number, h: number, gap: number, r: number }
-interface Place { box: string, columns: number, /** The house's right side and its floor. */ right: number, floor: number, clock: number, moon: [x: number, y: number], machines: Machines }
+interface Place {
+  box: string
+  columns: number
+  /** The house's right side and its floor. */
+  right: number
+  floor: number
+  clock: number
+  moon: [x: number, y: number]
+  machines: Machines
+}
 
-/** Where things stand: on a slide, and on a phone held upright, which has four floors and the machines below the clock. */
+/**
+ * Where things stand: on a slide, and on a phone held upright, which has four floors and the machines below the clock.
+ */
 const places: Record<'wide' | 'upright', Place> = {
-  wide: { box: '73 86 1134 567', columns: 4, right: 1234, floor: 430, clock: 586, moon: [1170, 22], machines: { x: 478, y: 480, w: 154, h: 98, gap: 37, r: 42 } },
-  upright: { box: '46 70 611 1058', columns: 2, right: 657, floor: 758, clock: 914, moon: [560, 824], machines: { x: 73, y: 964, w: 118, h: 112, gap: 28, r: 42 } },
+  wide: {
+    box: '73 86 1134 567',
+    columns: 4,
+    right: 1234,
+    floor: 430,
+    clock: 586,
+    moon: [1170, 22],
+    machines: { x: 478, y: 480, w: 154, h: 98, gap: 37, r: 42 },
+  },
+  upright: {
+    box: '46 70 611 1058',
+    columns: 2,
+    right: 657,
+    floor: 758,
+    clock: 914,
+    moon: [560, 824],
+    machines: { x: 73, y: 964, w: 118, h: 112, gap: 28, r: 42 },
+  },
 }
 
 const pane = { w: 268, h: 148 }
-const paneAt = (at: number, { columns }: Place) => ({ x: 73 + at % columns * 288.7, y: 100 + Math.floor(at / columns) * 164 })
+function paneAt(at: number, { columns }: Place) {
+  return {
+    x: 73 + (at % columns) * 288.7,
+    y: 100 + Math.floor(at / columns) * 164,
+  }
+}
 const bold = { weight: 700 } as const
 
 /** Shapes that come and go together; `name` is their class, by which they move. */
@@ -50,7 +97,10 @@ function you(isDay: boolean, place: Place, language: Language): Shape[] {
     return [
       box(x, y, pane.w, pane.h, { fill: paper, stroke: ink, width: 6 }),
       symbol('user', x + 20, y + 15, 118, soft),
-      line('m166 72h54v30a20 20 0 0 1 -20 20h-14a20 20 0 0 1 -20 -20zm54 8h8a12 12 0 0 1 0 24h-8m-38 -46q-8 -11 0 -22m22 22q-8 -11 0 -22'),
+      line(
+        'm166 72h54v30a20 20 0 0 1 -20 20h-14a20 20 0 0 1 -20 -20zm54 '
+        + '8h8a12 12 0 0 1 0 24h-8m-38 -46q-8 -11 0 -22m22 22q-8 -11 0 -22',
+      ),
     ]
   }
   return [
@@ -75,7 +125,14 @@ function shut(at: number, isLit: boolean, isDay: boolean, place: Place, language
     box(x, y, pane.w, pane.h, { fill: isDay ? paper : raised, stroke: isDay ? edge : faint, width: 4 }),
     ...(isDay
       ? [symbol(actor, x + 103, y + 24, 62, hueOf(actor)), ...label(y + 124, names[at]!, hueOf(actor))]
-      : [path(`M${x + 134} ${y}v52m0 44v52M${x} ${y + 74}h${pane.w / 2 - 76}m152 0h${pane.w / 2 - 76}`, { stroke: faint, width: 4, cap: 'butt' }), ...label(y + 82, program, soft)]),
+      : [
+          path(`M${x + 134} ${y}v52m0 44v52M${x} ${y + 74}h${pane.w / 2 - 76}m152 0h${pane.w / 2 - 76}`, {
+            stroke: faint,
+            width: 4,
+            cap: 'butt',
+          }),
+          ...label(y + 82, program, soft),
+        ]),
   ]
 }
 
@@ -101,12 +158,22 @@ function machines({ pods, isOff }: Moment, { x, y, w, h: height, gap, r }: Machi
     const left = x + at * (w + gap)
     const [middle, centre] = [left + w / 2, y + height / 2 - 5]
     const isDark = isOff && at === 1
-    const walls = path(`M${left} ${y}v${height}h${w}v${-height}`, { stroke: isDark ? red : ink, width: 6, cap: 'butt', ...(isDark && { dash: '13 9' }) })
+    const walls = path(`M${left} ${y}v${height}h${w}v${-height}`, {
+      stroke: isDark ? red : ink,
+      width: 6,
+      cap: 'butt',
+      ...(isDark && { dash: '13 9' }),
+    })
     const pod = pods[at]
     if (!pod)
       return group('machine', [walls], `machine-${at}`)
     const { letter, state } = pod
-    const looks = { runs: { fill: hueOf('kubelet') }, new: { fill: hueOf('kubelet') }, lost: { fill: hueOf('failure', 'soft'), stroke: red, width: 3.5 }, gone: { stroke: edge, dash: '6 7', width: 3.5 } }
+    const looks = {
+      runs: { fill: hueOf('kubelet') },
+      new: { fill: hueOf('kubelet') },
+      lost: { fill: hueOf('failure', 'soft'), stroke: red, width: 3.5 },
+      gone: { stroke: edge, dash: '6 7', width: 3.5 },
+    }
     const fill = { runs: hueOf('kubelet', 'on'), new: hueOf('kubelet', 'on'), lost: red, gone: soft }
     const drawn = [
       ...(state === 'new' ? [path(hexagon(middle, centre, r + 10), { stroke: hueOf('kubelet'), width: 4 })] : []),
@@ -128,12 +195,17 @@ function time(name: string, shape: Shape, attributes: Record<string, unknown> = 
 /** What the clock says, after the times that it runs through. */
 function clockOf({ clock, passing = [], isDawn }: Moment, baseline: number): VNode {
   return h('g', { key: clock, class: { runs: passing.length > 0 } }, [
-    ...passing.map((each, at) => time('passing', words(67, baseline, each, digits), { key: each, visibility: 'hidden', style: { '--at': at } })),
+    ...passing.map((each, at) =>
+      time('passing', words(67, baseline, each, digits), { key: each, visibility: 'hidden', style: { '--at': at } })),
     time('now', isDawn ? words(1213, 238, clock, { ...digits, anchor: 'end' }) : words(67, baseline, clock, digits)),
   ])
 }
 
-const moon = ([x, y]: readonly [number, number], r = 22) => path(`M${x} ${y}a${r} ${r} 0 1 0 ${r} ${r * 1.5}a${r * 1.25} ${r * 1.25} 0 0 1 ${-r} ${-r * 1.5}z`, { fill: 'var(--moon)' })
+function moon([x, y]: readonly [number, number], r = 22) {
+  return path(`M${x} ${y}a${r} ${r} 0 1 0 ${r} ${r * 1.5}a${r * 1.25} ${r * 1.25} 0 0 1 ${-r} ${-r * 1.5}z`, {
+    fill: 'var(--moon)',
+  })
+}
 
 interface Shown { view: StreetView, step: number, language: Language, isUpright?: boolean }
 
@@ -149,7 +221,10 @@ export const StreetPicture: FunctionalComponent<Shown> = ({ view, step, language
     !isDay && !now.isDawn && group('moon', [moon(place.moon)]),
     ...(now.isDawn ? [] : house(now, isDay, place, language)),
     clockOf(now, isDay && !isUpright ? place.clock - 18 : place.clock),
-    !now.isDawn && group('copies', [words(place.machines.x, place.machines.y - 13, streetWords[language].copies, { ...bold, size: 24, fill: ink })]),
+    !now.isDawn
+    && group('copies', [
+      words(place.machines.x, place.machines.y - 13, streetWords[language].copies, { ...bold, size: 24, fill: ink }),
+    ]),
     ...machines(now, now.isDawn ? near : place.machines),
     isDay && group('ground', [path(`M-100 ${ground}H1400`, { stroke: ink, width: 4 })]),
   ])
@@ -157,8 +232,9 @@ export const StreetPicture: FunctionalComponent<Shown> = ({ view, step, language
 StreetPicture.props = ['view', 'step', 'language', 'isUpright']
 
 /** The night as it leaves, over the whole slide: it takes its own clock along. */
-export const LeavingNight: FunctionalComponent = () => h('svg', { 'class': 'street-picture leaving night', 'viewBox': '0 0 1280 720', 'aria-hidden': 'true' }, [
-  group('dusk', [path('M0 0H1280V720H0z', { fill: paper }), moon([432, 166], 30)]),
-  time('now', words(67, 238, '3:13', digits)),
-  ...machines(moments.answer.at(-1)!, near),
-])
+export const LeavingNight: FunctionalComponent = () =>
+  h('svg', { 'class': 'street-picture leaving night', 'viewBox': '0 0 1280 720', 'aria-hidden': 'true' }, [
+    group('dusk', [path('M0 0H1280V720H0z', { fill: paper }), moon([432, 166], 30)]),
+    time('now', words(67, 238, '3:13', digits)),
+    ...machines(moments.answer.at(-1)!, near),
+  ])

@@ -19,9 +19,18 @@ export interface Moment {
 }
 
 const pod = (letter: string, state: StreetPod['state'] = 'runs'): StreetPod => ({ letter, state })
-const mended = (letter: string): Moment => ({ clock: '3:13', pods: [pod('A'), undefined, pod('C'), pod(letter, 'new')], isOff: true })
+function mended(letter: string): Moment {
+  return {
+    clock: '3:13',
+    pods: [pod('A'), undefined, pod('C'), pod(letter, 'new')],
+    isOff: true,
+  }
+}
 
-/** Who lives behind the seven windows, in the order in which they got up, with the second at which they did: as a real cluster played it. */
+/**
+ * Who lives behind the seven windows, in the order in which they got up, with the second at which they did:
+ * as a real cluster played it.
+ */
 export const neighbours: { actor: ActorName, at: string }[] = [
   { actor: 'kube-controller-manager', at: '3:07:50' },
   { actor: 'kube-controller-manager', at: '3:07:50' },

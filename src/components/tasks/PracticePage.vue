@@ -26,7 +26,10 @@ function goOn() {
 </script>
 
 <template>
-  <TaskCluster v-if="nth >= 0" :key="`${id} ${isTall}`" :tasks="tasks" :nth="nth" :language="language" :is-tall="isTall" :say="say" @next="goOn" />
+  <TaskCluster
+    v-if="nth >= 0" :key="`${id} ${isTall}`" :tasks="tasks" :nth="nth" :language="language" :is-tall="isTall" :say="say"
+    @next="goOn"
+  />
   <TaskSheet v-else-if="practice === 'sheet'" :tasks="tasks" :say="say" />
   <TaskList v-else :tasks="tasks" :unknown="id" :language="language" :say="say" />
 </template>

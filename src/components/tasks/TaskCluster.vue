@@ -12,7 +12,13 @@ import TaskSeen from './TaskSeen.vue'
 import { useTask } from './useTask.ts'
 
 /** A task and its cluster: laid out for the window as it was when the task began. */
-const props = defineProps<{ tasks: readonly PageTask[], nth: number, language: 'en' | 'fr', isTall: boolean, say: SayTask }>()
+const props = defineProps<{
+  tasks: readonly PageTask[]
+  nth: number
+  language: 'en' | 'fr'
+  isTall: boolean
+  say: SayTask
+}>()
 const emit = defineEmits<{ next: [] }>()
 
 const task = props.tasks[props.nth]!
@@ -34,7 +40,17 @@ watch(head, element => element && size.observe(element))
 onUnmounted(() => size.disconnect())
 
 const isFolded = ref(false)
-const headed = computed(() => ({ task, nth: props.nth, done: done.value, isSolved: isSolved.value, hint: hint.value, isTall: props.isTall, next: next.value, problem: problem.value, say: props.say }))
+const headed = computed(() => ({
+  task,
+  nth: props.nth,
+  done: done.value,
+  isSolved: isSolved.value,
+  hint: hint.value,
+  isTall: props.isTall,
+  next: next.value,
+  problem: problem.value,
+  say: props.say,
+}))
 </script>
 
 <template>
@@ -42,7 +58,10 @@ const headed = computed(() => ({ task, nth: props.nth, done: done.value, isSolve
     <div class="task-sheet" :class="{ seen: isSolved && !isFolded }" @keydown.enter.capture="onEnter">
       <TaskHead v-bind="headed" @hint="nextHint" @put="put" />
       <LiveCluster ref="live" :ready="{ cluster, begun }" :beginning="atRest" :language="language" is-alone is-tall />
-      <TaskSeen v-if="isSolved && !isFolded" :task="task" :has-next="next !== undefined" :say="say" @again="watchAgain" @next="emit('next')" @close="isFolded = true" />
+      <TaskSeen
+        v-if="isSolved && !isFolded" :task="task" :has-next="next !== undefined" :say="say" @again="watchAgain"
+        @next="emit('next')" @close="isFolded = true"
+      />
     </div>
   </PhoneSheet>
   <div v-else class="task-page" @keydown.enter.capture="onEnter">

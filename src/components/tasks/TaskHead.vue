@@ -5,7 +5,10 @@ import { computed } from 'vue'
 import TaskPlace from './TaskPlace.vue'
 import WithLines from './WithLines.vue'
 
-/** What is to be done, above the cluster; and once it is, what there was to see. On a phone, a hint takes the story's place and the rest stands below. */
+/**
+ * What is to be done, above the cluster; and once it is, what there was to see.
+ * On a phone, a hint takes the story's place and the rest stands below.
+ */
 const props = defineProps<{
   task: PageTask
   /** Which of the tasks it is, from 0, and which are solved. */
@@ -33,7 +36,10 @@ const told = computed(() => props.isSolved ? `${title.value.replace(/([^.?!])$/,
   <section class="task-head" :class="{ tall: isTall, busy: task.gives && !isSolved }" aria-labelledby="task">
     <TaskPlace class="place" :done="done" :nth="nth" :is-solved="isSolved" :say="say" />
     <h1 id="task">
-      <svg v-if="isSolved" class="check" viewBox="0 0 28 28" aria-hidden="true"><circle cx="14" cy="14" r="14" /><path d="M8.5 14.5l3.7 3.7L19.5 10.5" /></svg>
+      <svg v-if="isSolved" class="check" viewBox="0 0 28 28" aria-hidden="true">
+        <circle cx="14" cy="14" r="14" />
+        <path d="M8.5 14.5l3.7 3.7L19.5 10.5" />
+      </svg>
       {{ title }}
     </h1>
     <p class="told" role="status">

@@ -5,15 +5,27 @@ import { computed } from 'vue'
 import { solved } from './progress.ts'
 
 /** All tasks to choose from, and where one was. */
-const props = defineProps<{ tasks: readonly PageTask[], /** An address has named a task that isn't here. */ unknown?: string, language: string, say: SayTask }>()
+const props = defineProps<{
+  tasks: readonly PageTask[]
+  /** An address has named a task that isn't here. */
+  unknown?: string
+  language: string
+  say: SayTask
+}>()
 
-const numbered = computed(() => props.tasks.map((task, at) => ({ ...task, number: at + 1, isSolved: solved.value.includes(task.id) })))
-const parts = computed(() => [...new Set(props.tasks.map(({ part }) => part))].map(name => ({ name, tasks: numbered.value.filter(({ part }) => part === name) })))
+const numbered = computed(() =>
+  props.tasks.map((task, at) => ({ ...task, number: at + 1, isSolved: solved.value.includes(task.id) })))
+const parts = computed(() =>
+  [...new Set(props.tasks.map(({ part }) => part))].map(name => ({
+    name,
+    tasks: numbered.value.filter(({ part }) => part === name),
+  })))
 const done = computed(() => numbered.value.filter(({ isSolved }) => isSolved).length)
 /** After the last one that was solved; what was left out comes again at the end. */
 const next = computed(() => {
   const last = numbered.value.findLastIndex(({ isSolved }) => isSolved)
-  return numbered.value.find(({ isSolved, number }) => !isSolved && number > last) ?? numbered.value.find(({ isSolved }) => !isSolved)
+  return numbered.value.find(({ isSolved, number }) => !isSolved && number > last)
+    ?? numbered.value.find(({ isSolved }) => !isSolved)
 })
 </script>
 
@@ -42,7 +54,10 @@ const next = computed(() => {
         <ol>
           <li v-for="{ id, title, goal, number, isSolved } of part.tasks" :key="id">
             <a :href="`#task/${id}`" :class="{ now: id === next?.id }">
-              <svg v-if="isSolved" viewBox="0 0 28 28" role="img" :aria-label="say('solved', { title: '' })"><circle cx="14" cy="14" r="14" /><path d="M8.5 14.5l3.7 3.7L19.5 10.5" /></svg>
+              <svg v-if="isSolved" viewBox="0 0 28 28" role="img" :aria-label="say('solved', { title: '' })">
+                <circle cx="14" cy="14" r="14" />
+                <path d="M8.5 14.5l3.7 3.7L19.5 10.5" />
+              </svg>
               <span v-else class="number">{{ number }}</span>
               <span>{{ title || goal }}</span>
             </a>

@@ -7,7 +7,9 @@ defineProps<{ done: readonly boolean[], nth: number, isSolved: boolean, say: Say
 
 <template>
   <p class="task-place">
-    <span class="bar" aria-hidden="true"><i v-for="(isDone, at) of done" :key="at" :class="{ done: isDone, now: at === nth && !isSolved }" /></span>
+    <span
+      class="bar" aria-hidden="true"
+    ><i v-for="(isDone, at) of done" :key="at" :class="{ done: isDone, now: at === nth && !isSolved }" /></span>
     <a href="#tasks" :title="say('all')">{{ say('place', { nth: nth + 1, count: done.length }) }}</a>
   </p>
 </template>

@@ -81,5 +81,6 @@ export type TaskWord = keyof typeof words.en
 export type SayTask = (word: TaskWord, params?: Record<string, string | number>) => string
 
 export function taskWordsIn(language: Language): SayTask {
-  return (word, params = {}) => words[language][word].replaceAll(/\{(\w+)\}/g, (_, name: string) => String(params[name]))
+  return (word, params = {}) =>
+    words[language][word].replaceAll(/\{(\w+)\}/g, (_, name: string) => String(params[name]))
 }

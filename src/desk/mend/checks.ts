@@ -1,6 +1,6 @@
 /**
- * Whether a mark did what its click said. The compiler has the last word on what a slide holds, so the desk asks it first and
- * keeps a text only if the deck that comes of it is the one that was wanted.
+ * Whether a mark did what its click said. The compiler has the last word on what a slide holds, so the desk asks it
+ * first and keeps a text only if the deck that comes of it is the one that was wanted.
  */
 import type { ShownDeck, ShownSlide } from '../worker/shown.ts'
 import { lettersOf, piecesOf } from '../letters.ts'
@@ -37,7 +37,9 @@ function lost(from: string[], to: string[]): number {
 export function isTitled(at: number, title: string): Check {
   return (before, after) => {
     const [old, now] = [before, after].map(({ slides }) => slides.map(titleOf)) as [string[], string[]]
-    return now[at] === wordsOf(title) && old.length === now.length && old.every((words, i) => words === now[i] || (words === old[at] && now[i] === now[at]))
+    return now[at] === wordsOf(title)
+      && old.length === now.length
+      && old.every((words, i) => words === now[i] || (words === old[at] && now[i] === now[at]))
   }
 }
 
@@ -45,7 +47,9 @@ export function isTitled(at: number, title: string): Check {
 export function isGone(at: number): Check {
   return (before, after) => {
     const others = before.slides.filter((_, i) => i !== at)
-    return after.slides.length === others.length && others.every((slide, i) => bodyOf(slide) === bodyOf(after.slides[i]!))
+    return (
+      after.slides.length === others.length && others.every((slide, i) => bodyOf(slide) === bodyOf(after.slides[i]!))
+    )
   }
 }
 

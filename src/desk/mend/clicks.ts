@@ -35,7 +35,10 @@ export function clicksOn(text: string, deck: ShownDeck, at: number): Clicks | un
   const isEnd = place.of === 'end'
   const ends: Clicks = {
     title: words => ({ text: mark(text, place, isEnd ? 'end' : 'title', words), isRight: isTitled(at, words) }),
-    ask: words => ({ text: isEnd ? askedAtEnd(text, place, words) : mark(text, place, 'question', words), isRight: isAsked(at, words) }),
+    ask: words => ({
+      text: isEnd ? askedAtEnd(text, place, words) : mark(text, place, 'question', words),
+      isRight: isAsked(at, words),
+    }),
   }
   if (isEnd || place.of === 'cover')
     return ends
@@ -43,7 +46,9 @@ export function clicksOn(text: string, deck: ShownDeck, at: number): Clicks | un
     ...ends,
     tell: () => ({ text: mark(text, place, 'text'), isRight: isGone(at) }),
     hide: () => ({ text: mark(text, place, 'hide'), isRight: isGone(at) }),
-    ...(place.nth > 1 || deck.slides[at + 1]?.place?.of === 'end' ? {} : { join: () => ({ text: mark(text, { ...place, of: 'one' }, 'together'), isRight: isJoined(at) }) }),
+    ...(place.nth > 1 || deck.slides[at + 1]?.place?.of === 'end'
+      ? {}
+      : { join: () => ({ text: mark(text, { ...place, of: 'one' }, 'together'), isRight: isJoined(at) }) }),
   }
 }
 

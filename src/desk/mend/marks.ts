@@ -2,8 +2,8 @@ import type { MarkPlace } from '../../compiler/mark-places.ts'
 import type { Passage, Stretch } from '../../compiler/passages.ts'
 
 /**
- * What a click changes in the article: each function takes its text and gives it back with the mark of docs/articles.md that
- * says so. Undoing is keeping the text before.
+ * What a click changes in the article: each function takes its text and gives it back with the mark of docs/articles.md
+ * that says so. Undoing is keeping the text before.
  */
 const splice = (text: string, start: number, end: number, put: string) => text.slice(0, start) + put + text.slice(end)
 
@@ -23,7 +23,8 @@ export function mark(text: string, place: MarkPlace, word: string, value = ''): 
   const what = `slide: ${of === 'one' ? one : ''}${word}`
   const said = `<!-- ${what}${value && ` ${value.trim()}`} -->`
   const { start, end } = marksAt(text, place)
-  const old = [...text.slice(start, end).matchAll(RE_COMMENT)].find(([comment]) => new RegExp(`^<!--\\s*${what}\\b`).test(comment))
+  const old = [...text.slice(start, end).matchAll(RE_COMMENT)].find(([comment]) =>
+    new RegExp(`^<!--\\s*${what}\\b`).test(comment))
   if (old)
     return splice(text, start + old.index, start + old.index + old[0].length, said)
   return splice(text, at, at, { below: `\n\n${said}`, above: `${said}\n\n`, behind: ` ${said}` }[side])

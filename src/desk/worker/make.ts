@@ -14,7 +14,11 @@ import { htmlOf } from './render.ts'
  * Makes a deck that the desk can show, with the pictures that were handed over and the diagrams that are drawn so far.
  * @throws {ArticleError} for an article that can't be compiled
  */
-export async function makeDeck(asked: Asks['deck']['ask'], files: GivenFiles, diagrams: ReadonlyMap<string, DrawnHere[]>): Promise<ShownDeck> {
+export async function makeDeck(
+  asked: Asks['deck']['ask'],
+  files: GivenFiles,
+  diagrams: ReadonlyMap<string, DrawnHere[]>,
+): Promise<ShownDeck> {
   const { source, file, missing, notHere } = asked
   const pictures: Record<string, string> = {}
   const findText = (address: string) => files.textAt(address)
@@ -41,7 +45,13 @@ export async function makeDeck(asked: Asks['deck']['ask'], files: GivenFiles, di
   for (const { frontmatter, content, note } of parseSync(deck.text, 'slides.md').slides) {
     const { first, last } = deck.slides[slides.length]!.source
     const { default: said = '' } = await htmlOf(note ?? '')
-    slides.push({ frontmatter, parts: await htmlOf(content), note: said, lines: [first, last], place: places[slides.length] })
+    slides.push({
+      frontmatter,
+      parts: await htmlOf(content),
+      note: said,
+      lines: [first, last],
+      place: places[slides.length],
+    })
   }
   return {
     title: deck.title,

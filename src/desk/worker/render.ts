@@ -87,7 +87,10 @@ export async function htmlOf(content: string): Promise<Record<string, string>> {
   const parts: Record<string, string> = {}
   for (const [i, from] of [-1, ...starts].entries()) {
     const html = await md.renderer.render(tokens.slice(from + 1, starts[i]), md.options, env)
-    parts[tokens[from]?.meta ?? 'default'] = html.replaceAll(/<(Diagram|Scene|CoverArt)\b([^>]*?)\/>/g, '<podium-$1$2></podium-$1>')
+    parts[tokens[from]?.meta ?? 'default'] = html.replaceAll(
+      /<(Diagram|Scene|CoverArt)\b([^>]*?)\/>/g,
+      '<podium-$1$2></podium-$1>',
+    )
   }
   return parts
 }

@@ -35,8 +35,8 @@ const isBox = (item: Item): item is Box => 'group' in item
 interface Band { rows: number[], boxes: Box[] }
 
 /**
- * Places a diagram's parts in rows: each row as wide as the group it stands in, so that a part alone in its row is as wide as its box,
- * unless lines have to pass beside it. Type is as large as the widest row allows.
+ * Places a diagram's parts in rows: each row as wide as the group it stands in, so that a part alone in its row is as
+ * wide as its box, unless lines have to pass beside it. Type is as large as the widest row allows.
  */
 export function place(layout: Layout, rows: Rows, size: { width: number, height: number }): Placed {
   const room = size.width - 2 * margin
@@ -52,18 +52,30 @@ export function place(layout: Layout, rows: Rows, size: { width: number, height:
   }
   const widthOf = (node: LaidNode) => {
     const size = type[rowOf.get(node.id)!]!
-    return isRunningPod(node) ? size * 2.1 : contentWidth(node, size / layoutType) + size * (node.shape === 'diamond' || node.shape === 'ellipse' ? 2.4 : 0.9)
+    return isRunningPod(node)
+      ? size * 2.1
+      : contentWidth(node, size / layoutType)
+        + size * (node.shape === 'diamond' || node.shape === 'ellipse' ? 2.4 : 0.9)
   }
-  const edgesBetween = (left: string[], right: string[]) => layout.edges.filter(({ from, to }) => (left.includes(from) && right.includes(to)) || (left.includes(to) && right.includes(from)))
+  const edgesBetween = (left: string[], right: string[]) =>
+    layout.edges.filter(
+      ({ from, to }) => (left.includes(from) && right.includes(to)) || (left.includes(to) && right.includes(from)),
+    )
   const labelOf = ({ label }: LaidEdge) => label ? label.width * types.name / edgeType / layoutType : 0
   /** Ids that an item has in a row. */
   const idsIn = (item: Item, row: number) => isBox(item) ? rows[row]!.filter(id => item.nodes.has(id)) : [item.id]
   const gap = (left: Item, right: Item, row: number) => {
     const joining = edgesBetween(idsIn(left, row).slice(-1), idsIn(right, row).slice(0, 1))
-    return joining.length ? Math.max(space.joined, ...joining.map(edge => labelOf(edge) + 22)) - (isBox(left) || isBox(right) ? space.inGroup : 0) : space.apart
+    return joining.length
+      ? Math.max(space.joined, ...joining.map(edge => labelOf(edge) + 22))
+      - (isBox(left) || isBox(right) ? space.inGroup : 0)
+      : space.apart
   }
-  const itemsIn = ({ nodes, boxes }: Pick<Box, 'nodes' | 'boxes'>, row: number): Item[] =>
-    [...new Set(rows[row]!.filter(id => nodes.has(id)).map((id): Item => boxes.find(box => box.nodes.has(id)) ?? known.get(id)!))]
+  const itemsIn = ({ nodes, boxes }: Pick<Box, 'nodes' | 'boxes'>, row: number): Item[] => [
+    ...new Set(
+      rows[row]!.filter(id => nodes.has(id)).map((id): Item => boxes.find(box => box.nodes.has(id)) ?? known.get(id)!),
+    ),
+  ]
   const bandsOf = (holder: Pick<Box, 'nodes' | 'boxes'>): Band[] => rows.reduce<Band[]>((bands, _, row) => {
     const items = itemsIn(holder, row)
     const boxes = items.filter(isBox)
@@ -76,7 +88,10 @@ export function place(layout: Layout, rows: Rows, size: { width: number, height:
   }, [])
   /** The columns of a band: groups, and between them the parts that stand outside. */
   const lanesOf = (holder: Pick<Box, 'nodes' | 'boxes'>, { rows, boxes }: Band) => {
-    const lanes: { box?: Box, parts: Map<number, LaidNode[]> }[] = [{ parts: new Map() }, ...boxes.flatMap(box => [{ box, parts: new Map() }, { parts: new Map() }])]
+    const lanes: { box?: Box, parts: Map<number, LaidNode[]> }[] = [
+      { parts: new Map() },
+      ...boxes.flatMap(box => [{ box, parts: new Map() }, { parts: new Map() }]),
+    ]
     for (const row of rows) {
       let lane = 0
       for (const item of itemsIn(holder, row)) {
@@ -88,19 +103,30 @@ export function place(layout: Layout, rows: Rows, size: { width: number, height:
     }
     return lanes.filter(({ box, parts }) => box || parts.size)
   }
-  const rowWidth = (nodes: LaidNode[], row: number) => nodes.reduce((sum, node, at) => sum + widthOf(node) + (at ? gap(nodes[at - 1]!, node, row) : 0), 0)
-  const laneWidth = ({ box, parts }: ReturnType<typeof lanesOf>[number]): number => box ? naturalWidth(box) : Math.max(...[...parts].map(([row, nodes]) => rowWidth(nodes, row)))
-  const laneGap = (left: ReturnType<typeof lanesOf>[number], right: ReturnType<typeof lanesOf>[number], { rows }: Band) => Math.max(...rows.map((row) => {
-    const [one, other] = [left.box ?? left.parts.get(row)?.at(-1), right.box ?? right.parts.get(row)?.[0]]
-    return one && other ? gap(one, other, row) : space.apart
-  }))
+  const rowWidth = (nodes: LaidNode[], row: number) =>
+    nodes.reduce((sum, node, at) => sum + widthOf(node) + (at ? gap(nodes[at - 1]!, node, row) : 0), 0)
+  const laneWidth = ({ box, parts }: ReturnType<typeof lanesOf>[number]): number =>
+    box ? naturalWidth(box) : Math.max(...[...parts].map(([row, nodes]) => rowWidth(nodes, row)))
+  const laneGap = (
+    left: ReturnType<typeof lanesOf>[number],
+    right: ReturnType<typeof lanesOf>[number],
+    { rows }: Band,
+  ) =>
+    Math.max(
+      ...rows.map((row) => {
+        const [one, other] = [left.box ?? left.parts.get(row)?.at(-1), right.box ?? right.parts.get(row)?.[0]]
+        return one && other ? gap(one, other, row) : space.apart
+      }),
+    )
   const bandWidth = (holder: Pick<Box, 'nodes' | 'boxes'>, band: Band): number => {
     const lanes = lanesOf(holder, band)
     return lanes.reduce((sum, lane, at) => sum + laneWidth(lane) + (at ? laneGap(lanes[at - 1]!, lane, band) : 0), 0)
   }
   function naturalWidth(holder: Pick<Box, 'nodes' | 'boxes'> & { group?: LaidGroup }): number {
     const name = holder.group ? holder.group.label.width * types.name / layoutType + space.inGroup : 0
-    return Math.max(name, ...bandsOf(holder).map(band => bandWidth(holder, band))) + (holder.group ? 2 * space.inGroup : 0)
+    return (
+      Math.max(name, ...bandsOf(holder).map(band => bandWidth(holder, band))) + (holder.group ? 2 * space.inGroup : 0)
+    )
   }
 
   // From above: each row, and the names and edges of the groups that begin or end there.
@@ -113,23 +139,46 @@ export function place(layout: Layout, rows: Rows, size: { width: number, height:
   const reachOf = ({ nodes }: Box) => [...nodes].map(id => rowOf.get(id)!)
   const firstRow = (box: Box) => Math.min(...reachOf(box))
   const lastRow = (box: Box) => Math.max(...reachOf(box))
-  const head = (box: Box): number => (box.group.label.lines.length ? space.name : space.inGroup) + Math.max(0, ...box.boxes.filter(inner => firstRow(inner) === firstRow(box)).map(head))
-  const foot = (box: Box): number => space.inGroup + (isPassedBelow(lastRow(box)) ? 6 : 0) + Math.max(0, ...box.boxes.filter(inner => lastRow(inner) === lastRow(box)).map(foot))
+  const head = (box: Box): number =>
+    (box.group.label.lines.length ? space.name : space.inGroup)
+    + Math.max(0, ...box.boxes.filter(inner => firstRow(inner) === firstRow(box)).map(head))
+  const foot = (box: Box): number =>
+    space.inGroup
+    + (isPassedBelow(lastRow(box)) ? 6 : 0)
+    + Math.max(0, ...box.boxes.filter(inner => lastRow(inner) === lastRow(box)).map(foot))
   /** Whether a line joins two parts of a row that don't stand beside each other. */
   function isPassedBelow(row: number): boolean {
-    return layout.edges.some(({ from, to }) => rowOf.get(from) === row && rowOf.get(to) === row && Math.abs(rows[row]!.indexOf(from) - rows[row]!.indexOf(to)) > 1)
+    return layout.edges.some(
+      ({ from, to }) =>
+        rowOf.get(from) === row
+        && rowOf.get(to) === row
+        && Math.abs(rows[row]!.indexOf(from) - rows[row]!.indexOf(to)) > 1,
+    )
   }
   const heads = rows.map((_, row) => Math.max(0, ...all.filter(box => firstRow(box) === row).map(head)))
-  const feet = rows.map((_, row) => Math.max(isPassedBelow(row) ? 14 : 0, ...all.filter(box => lastRow(box) === row).map(foot)))
+  const feet = rows.map((_, row) =>
+    Math.max(isPassedBelow(row) ? 14 : 0, ...all.filter(box => lastRow(box) === row).map(foot)))
   const heightsNow = () => rows.map(row => Math.max(...row.map(id => heightOf(known.get(id)!))))
   const gaps = rows.slice(1).map((_, row) => {
-    const passing = layout.edges.filter(({ from, to }) => Math.min(rowOf.get(from)!, rowOf.get(to)!) <= row && Math.max(rowOf.get(from)!, rowOf.get(to)!) > row)
+    const passing = layout.edges.filter(
+      ({ from, to }) =>
+        Math.min(rowOf.get(from)!, rowOf.get(to)!) <= row && Math.max(rowOf.get(from)!, rowOf.get(to)!) > row,
+    )
     const labelled = passing.some(({ label }) => label)
-    return { least: labelled ? between.words : passing.length ? Math.max(between.rows, between.lines - heads[row + 1]! - feet[row]!) : between.rows, passing: passing.length > 0 }
+    return {
+      least: labelled
+        ? between.words
+        : passing.length
+          ? Math.max(between.rows, between.lines - heads[row + 1]! - feet[row]!)
+          : between.rows,
+      passing: passing.length > 0,
+    }
   })
-  const heightNow = () => [...heads, ...feet, ...heightsNow(), ...gaps.map(gap => gap.least)].reduce((sum, one) => sum + one, 0) + 2 * margin
+  const heightNow = () =>
+    [...heads, ...feet, ...heightsNow(), ...gaps.map(gap => gap.least)].reduce((sum, one) => sum + one, 0) + 2 * margin
 
-  // Rows that are too wide get smaller type, the one first that gains most by it; if all is too high, those with the largest.
+  // Rows that are too wide get smaller type, the one first that gains most by it;
+  // if all is too high, those with the largest.
   const sizeNow = () => Math.max(0, naturalWidth(whole) - room) + Math.max(0, heightNow() - size.height)
   for (let excess = sizeNow(); excess > 0 && Math.max(...type) > types.least; excess = sizeNow()) {
     const gains = type.map((size, at) => {
@@ -168,7 +217,10 @@ export function place(layout: Layout, rows: Rows, size: { width: number, height:
   function placeAll(holder: Pick<Box, 'nodes' | 'boxes'>, left: number, width: number) {
     const bands = bandsOf(holder).map(band => ({ band, lanes: lanesOf(holder, band) }))
     // What stands outside at the left of several groups forms one column.
-    const first = Math.max(0, ...bands.filter(({ lanes }) => lanes.length > 1 && !lanes[0]!.box).map(({ lanes }) => laneWidth(lanes[0]!)))
+    const first = Math.max(
+      0,
+      ...bands.filter(({ lanes }) => lanes.length > 1 && !lanes[0]!.box).map(({ lanes }) => laneWidth(lanes[0]!)),
+    )
     for (const { band, lanes } of bands) {
       if (!band.boxes.length) {
         const [row] = band.rows as [number]
@@ -207,11 +259,23 @@ export function place(layout: Layout, rows: Rows, size: { width: number, height:
   return {
     nodes: layout.nodes.map((node) => {
       const row = rowOf.get(node.id)!
-      return { ...node, ...across.get(node.id)!, row, type: type[row]!, y: tops[row]! + heights[row]! / 2, height: isRunningPod(node) ? Math.min(heights[row]! + 4, type[row]! * 2.1) : heights[row]! }
+      return {
+        ...node,
+        ...across.get(node.id)!,
+        row,
+        type: type[row]!,
+        y: tops[row]! + heights[row]! / 2,
+        height: isRunningPod(node) ? Math.min(heights[row]! + 4, type[row]! * 2.1) : heights[row]!,
+      }
     }),
     groups: all.map((box) => {
       const top = tops[firstRow(box)]! - head(box)
-      return { ...box.group, ...sides.get(box.group)!, y: top, height: tops[lastRow(box)]! + heights[lastRow(box)]! + foot(box) - top }
+      return {
+        ...box.group,
+        ...sides.get(box.group)!,
+        y: top,
+        height: tops[lastRow(box)]! + heights[lastRow(box)]! + foot(box) - top,
+      }
     }),
     channels: rows.map((_, row) => ({ top: tops[row]! + heights[row]!, bottom: tops[row + 1] ?? y })),
     width: size.width,

@@ -9,9 +9,14 @@ export type RowsFor = 'rows' | 'upright'
 /** A group with what stands in it. */
 export interface Box { group: LaidGroup, nodes: Set<string>, boxes: Box[] }
 
-/** The rows that a source asks for, by its comments: `%% rows a b | c | d e`; several comments go on below one another. */
+/**
+ * The rows that a source asks for, by its comments: `%% rows a b | c | d e`; several comments go on below one another.
+ */
 export function readRows(source: string, name: RowsFor = 'rows'): Rows {
-  return [...source.matchAll(new RegExp(`^\\s*%% ${name}[ \\t]+(\\S.*)$`, 'gm'))].flatMap(([, rows]) => rows!.split('|')).map(row => row.trim().split(/\s+/).filter(Boolean)).filter(row => row.length > 0)
+  return [...source.matchAll(new RegExp(`^\\s*%% ${name}[ \\t]+(\\S.*)$`, 'gm'))]
+    .flatMap(([, rows]) => rows!.split('|'))
+    .map(row => row.trim().split(/\s+/).filter(Boolean))
+    .filter(row => row.length > 0)
 }
 
 /** @throws Error of one line unless the rows name each node of the diagram, and each once */
@@ -25,14 +30,20 @@ export function checkRows(rows: Rows, { nodes }: Layout): void {
   if (twice !== undefined)
     throw new Error(`%% rows: ${twice} is named twice: name each part once`)
   const forgotten = ids.filter(id => !named.includes(id))
-  if (forgotten.length)
-    throw new Error(`%% rows: ${forgotten.join(', ')} ${forgotten.length > 1 ? 'are' : 'is'} in no row: name every part`)
+  if (forgotten.length) {
+    throw new Error(
+      `%% rows: ${forgotten.join(', ')} ${forgotten.length > 1 ? 'are' : 'is'} in no row: name every part`,
+    )
+  }
 }
 
 /** Which group holds what: where Mermaid has put it tells. */
 export function boxesOf({ nodes, groups }: Layout): Box[] {
-  const boxes = [...groups].sort((a, b) => a.width * a.height - b.width * b.height).map((group): Box => ({ group, nodes: new Set(), boxes: [] }))
-  const holds = ({ group }: Box, x: number, y: number) => x > group.x && x < group.x + group.width && y > group.y && y < group.y + group.height
+  const boxes = [...groups]
+    .sort((a, b) => a.width * a.height - b.width * b.height)
+    .map((group): Box => ({ group, nodes: new Set(), boxes: [] }))
+  const holds = ({ group }: Box, x: number, y: number) =>
+    x > group.x && x < group.x + group.width && y > group.y && y < group.y + group.height
   for (const node of nodes as LaidNode[])
     boxes.filter(box => holds(box, node.x, node.y)).forEach(box => box.nodes.add(node.id))
   return boxes.filter((box, at) => {

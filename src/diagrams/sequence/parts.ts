@@ -1,8 +1,8 @@
 import type { Row } from './read.ts'
 
 /**
- * Deals the rows of a long sequence out to as few drawings as can be, as even as can be. A note stays with what it follows, a frame's name
- * with what it frames; a frame that is cut is closed and opened again.
+ * Deals the rows of a long sequence out to as few drawings as can be, as even as can be. A note stays with what it
+ * follows, a frame's name with what it frames; a frame that is cut is closed and opened again.
  * @param rows all rows
  * @param heightOf px of a row
  * @param room px that each drawing has for its rows
@@ -46,7 +46,8 @@ function cutAt(rows: Row[], heightOf: (row: Row) => number, most: number): Row[]
 /** Whether a drawing may end before this row. */
 function mayEnd(rows: Row[], at: number): boolean {
   const [last, next] = [rows[at - 1], rows[at]]
-  return next === undefined || !(last?.kind === 'opens' || last?.kind === 'goes-on' || ['note', 'ends', 'busy', 'idle'].includes(next.kind))
+  return next === undefined
+    || !(last?.kind === 'opens' || last?.kind === 'goes-on' || ['note', 'ends', 'busy', 'idle'].includes(next.kind))
 }
 
 /** The frames that are open before a row, under their latest condition, and who is at work. */

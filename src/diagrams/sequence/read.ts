@@ -58,8 +58,21 @@ export async function readSequence(page: Page, source: string): Promise<Sequence
       return reader.value.trim()
     }
     return {
-      actors: [...db.getActors().values()].map(({ name, description, type, box }: any) => ({ id: String(name), text: plain(description), type: String(type), box: box ? plain(box.name) : undefined })),
-      messages: db.getMessages().map(({ type, from, to, message, placement }: any) => ({ type: types[type]!, from, to, placement, message: typeof message === 'string' ? plain(message) : message })),
+      actors: [...db.getActors().values()].map(({ name, description, type, box }: any) => ({
+        id: String(name),
+        text: plain(description),
+        type: String(type),
+        box: box ? plain(box.name) : undefined,
+      })),
+      messages: db
+        .getMessages()
+        .map(({ type, from, to, message, placement }: any) => ({
+          type: types[type]!,
+          from,
+          to,
+          placement,
+          message: typeof message === 'string' ? plain(message) : message,
+        })),
       title: plain(db.getAccTitle() || db.getDiagramTitle()),
       description: plain(db.getAccDescription()),
     }
@@ -69,7 +82,12 @@ export async function readSequence(page: Page, source: string): Promise<Sequence
   return {
     title,
     description,
-    participants: actors.map(({ id, text, type, box }) => ({ id, text, box, symbol: symbols[id] ?? (type === 'actor' ? 'user' : undefined) })),
+    participants: actors.map(({ id, text, type, box }) => ({
+      id,
+      text,
+      box,
+      symbol: symbols[id] ?? (type === 'actor' ? 'user' : undefined),
+    })),
     rows: numbered(messages).flatMap(message => rowOf(message, indexOf)),
   }
 }
@@ -100,8 +118,15 @@ function rowOf(parsed: Parsed, indexOf: (id: unknown) => number): Row[] {
   const { type, message, placement } = parsed
   const text = String(message ?? '')
   const [from, to] = [indexOf(parsed.from), indexOf(parsed.to ?? parsed.from)]
-  if (type === 'NOTE')
-    return [{ kind: 'note', from: Math.min(from, to), to: Math.max(from, to), side: placement === 0 ? 'left' : placement === 1 ? 'right' : 'over', text }]
+  if (type === 'NOTE') {
+    return [{
+      kind: 'note',
+      from: Math.min(from, to),
+      to: Math.max(from, to),
+      side: placement === 0 ? 'left' : placement === 1 ? 'right' : 'over',
+      text,
+    }]
+  }
   if (type === 'ACTIVE_START' || type === 'ACTIVE_END')
     return [{ kind: type === 'ACTIVE_START' ? 'busy' : 'idle', who: from }]
   // A `rect` is a colour and no word.
@@ -116,6 +141,10 @@ function rowOf(parsed: Parsed, indexOf: (id: unknown) => number): Row[] {
   if (!isMessage(parsed))
     return []
   const head: Head = type.includes('CROSS') ? 'cross' : /(?:SOLID|DOTTED)_OPEN$/.test(type) ? 'none' : 'arrow'
-  const heads: [Head, Head] = type.startsWith('BIDIRECTIONAL') ? [head, head] : type.includes('REVERSE') ? [head, 'none'] : ['none', head]
+  const heads: [Head, Head] = type.startsWith('BIDIRECTIONAL')
+    ? [head, head]
+    : type.includes('REVERSE')
+      ? [head, 'none']
+      : ['none', head]
   return [{ kind: 'message', from, to, text, dashed: type.includes('DOTTED'), heads }]
 }

@@ -7,7 +7,12 @@ import { weights, widthOf } from '../words.ts'
 import { head, isSymbol } from './columns.ts'
 
 /** A participant's box and its line down to `bottom`. */
-export function drawParticipant({ id, symbol }: Participant, index: number, { type, edges, middles, heads, headHeight, top }: Columns, bottom: number): string {
+export function drawParticipant(
+  { id, symbol }: Participant,
+  index: number,
+  { type, edges, middles, heads, headHeight, top }: Columns,
+  bottom: number,
+): string {
   const shown = isSymbol(symbol) ? symbol : undefined
   const [x, width] = [middles[index]!, edges[index + 1]! - edges[index]! - 8]
   return nodeGroup(['node', 'participant', ...shown ? [shown] : []], id, isActor(shown) ? shown : undefined, `<path class="life" d="M${number(x)} ${number(top + headHeight)}V${number(bottom)}"/><rect class="box" x="${number(x - width / 2)}" y="${number(top + 1)}" width="${number(width)}" height="${number(headHeight - 1)}" rx="${radius}"/>${
@@ -16,9 +21,16 @@ export function drawParticipant({ id, symbol }: Participant, index: number, { ty
 }
 
 /** One message: its words above its arrow, on the side of whoever sends it. */
-export function drawMessage(row: Row & { kind: 'message' }, lines: string[], ids: string[], { type, width, middles }: Columns, y: number): string {
+export function drawMessage(
+  row: Row & { kind: 'message' },
+  lines: string[],
+  ids: string[],
+  { type, width, middles }: Columns,
+  y: number,
+): string {
   const [start, end] = [middles[row.from]!, middles[row.to]!]
-  const open = `<g class="edge${row.dashed ? ' dashed' : ''}" data-from="${escape(ids[row.from]!)}" data-to="${escape(ids[row.to]!)}">`
+  const open = `<g class="edge${row.dashed ? ' dashed' : ''}" `
+    + `data-from="${escape(ids[row.from]!)}" data-to="${escape(ids[row.to]!)}">`
   if (row.from === row.to) {
     const side = width - start > start ? 1 : -1
     const [top, out] = [y - type * 0.9, start + side * 22]
@@ -34,11 +46,20 @@ export function drawMessage(row: Row & { kind: 'message' }, lines: string[], ids
 }
 
 /** A note's paper, between `y` and `height` below it. */
-export function drawNote(row: Row & { kind: 'note' }, lines: string[], { type: usual, edges, middles }: Columns, y: number, height: number): string {
+export function drawNote(
+  row: Row & { kind: 'note' },
+  lines: string[],
+  { type: usual, edges, middles }: Columns,
+  y: number,
+  height: number,
+): string {
   const type = usual * 0.9
   const own = Math.max(...lines.map(line => widthOf(line, type, weights.words))) + 18
   const middle = (middles[row.from]! + middles[row.to]!) / 2
-  const width = row.side === 'over' && row.to > row.from ? Math.max(own, edges[row.to + 1]! - edges[row.from]! - 24) : own
+  const width
+    = row.side === 'over' && row.to > row.from ? Math.max(own, edges[row.to + 1]! - edges[row.from]! - 24) : own
   const x = row.side === 'over' ? middle - width / 2 : row.side === 'left' ? middle - 10 - width : middle + 10
-  return `<g class="note" font-size="${number(type)}"><rect class="paper" x="${number(x)}" y="${number(y + usual * 0.25)}" width="${number(width)}" height="${number(height - usual * 0.45)}" rx="3"/>${drawLines(lines, x + width / 2, y + height / 2 + usual * 0.02, type, 'middle')}</g>`
+  return `<g class="note" font-size="${number(type)}"><rect class="paper" x="${number(x)}" `
+    + `y="${number(y + usual * 0.25)}" width="${number(width)}" height="${number(height - usual * 0.45)}" `
+    + `rx="3"/>${drawLines(lines, x + width / 2, y + height / 2 + usual * 0.02, type, 'middle')}</g>`
 }

@@ -7,7 +7,10 @@ import { isSymbol } from './columns.ts'
 
 const type = 15
 const line = type * 1.2
-/** Space in px: in boxes, between messages, for the arrow between two names, and by which a frame's rows stand further in. */
+/**
+ * Space in px:
+ * in boxes, between messages, for the arrow between two names, and by which a frame's rows stand further in.
+ */
 const space = { inBox: 8, apart: 16, arrow: 44, frame: 10 } as const
 
 type Message = Row & { kind: 'message' }
@@ -19,31 +22,47 @@ function joined(rows: readonly Row[]): (Exclude<Row, Message> | Message & { text
     const last = out.at(-1)
     if (row.kind === 'busy' || row.kind === 'idle')
       continue
-    if (row.kind !== 'message')
+    if (row.kind !== 'message') {
       out.push(row)
-    else if (last?.kind === 'message' && last.from === row.from && last.to === row.to && last.dashed === row.dashed && String(last.heads) === String(row.heads))
+    }
+    else if (
+      last?.kind === 'message'
+      && last.from === row.from
+      && last.to === row.to
+      && last.dashed === row.dashed
+      && String(last.heads) === String(row.heads)
+    ) {
       last.texts.push(row.text)
-    else
+    }
+    else {
       out.push({ ...row, texts: [row.text] })
+    }
   }
   return out
 }
 
 /** Lines from `top` on; their first letters stand at `x`. */
-const written = (lines: string[], x: number, top: number, size = type) => drawLines(lines, x, top + lines.length * size * 0.6, size, 'start')
+function written(lines: string[], x: number, top: number, size = type) {
+  return drawLines(lines, x, top + lines.length * size * 0.6, size, 'start')
+}
 
 /**
- * Draws a sequence as one tells it: who speaks to whom, and below that what is said. So any number of participants has room in a narrow
- * drawing.
+ * Draws a sequence as one tells it: who speaks to whom, and below that what is said.
+ * So any number of participants has room in a narrow drawing.
  */
 export function drawTold({ participants, rows, ...titles }: Sequence, hash: string, width: number): Drawing {
   const parts: string[] = []
   const frames: number[] = []
   let y = 1
   /** In one line: where its parts are joined by a hyphen, nothing stands between them. */
-  const nameOf = ({ text }: Participant) => text.replace(/(-)?\s*(?:<br[ \t]*\/?>\s*)+|\s+/gi, (_, hyphen?: string) => hyphen ?? ' ')
+  const nameOf = ({ text }: Participant) =>
+    text.replace(/(-)?\s*(?:<br[ \t]*\/?>\s*)+|\s+/gi, (_, hyphen?: string) => hyphen ?? ' ')
 
-  function name(participant: Participant, x: number, wide: number): { height: number, draw: (middle: number) => string } {
+  function name(
+    participant: Participant,
+    x: number,
+    wide: number,
+  ): { height: number, draw: (middle: number) => string } {
     const { id, symbol } = participant
     const shown = isSymbol(symbol) ? symbol : undefined
     const lead = shown ? type + 6 : 0
@@ -59,7 +78,10 @@ export function drawTold({ participants, rows, ...titles }: Sequence, hash: stri
 
   function message({ from, to, dashed, heads, texts }: Message & { texts: string[] }, left: number, right: number) {
     const wide = (right - left - space.arrow) / 2
-    const [one, other] = [name(participants[from]!, left, wide), from === to ? undefined : name(participants[to]!, right - wide, wide)]
+    const [one, other] = [
+      name(participants[from]!, left, wide),
+      from === to ? undefined : name(participants[to]!, right - wide, wide),
+    ]
     const height = Math.max(one.height, other?.height ?? 0)
     const middle = y + height / 2
     const [start, end] = [left + wide, right - wide]
@@ -67,7 +89,11 @@ export function drawTold({ participants, rows, ...titles }: Sequence, hash: stri
       ? `<path class="line" d="M${number(start + 4)} ${number(middle)}H${number(end - (heads[1] === 'arrow' ? 9 : 3))}"/>${drawHead(heads[0], { x: start + 3, y: middle }, { x: end, y: middle })}${drawHead(heads[1], { x: end - 3, y: middle }, { x: start, y: middle })}`
       : `<path class="line" d="M${number(start)} ${number(middle - 8)}h24v16h-16"/>${drawHead(heads[1], { x: start + 2, y: middle + 8 }, { x: end, y: middle + 8 })}`
     const ids = [from, to].map(at => escape(participants[at]!.id))
-    parts.push(one.draw(middle), other?.draw(middle) ?? '', `<g class="edge${dashed ? ' dashed' : ''}" data-from="${ids[0]}" data-to="${ids[1]}">${way}</g>`)
+    parts.push(
+      one.draw(middle),
+      other?.draw(middle) ?? '',
+      `<g class="edge${dashed ? ' dashed' : ''}" data-from="${ids[0]}" data-to="${ids[1]}">${way}</g>`,
+    )
     y += height + 6
     for (const text of texts.filter(Boolean)) {
       const lines = inLines(text, type, weights.words, right - left)
@@ -79,7 +105,12 @@ export function drawTold({ participants, rows, ...titles }: Sequence, hash: stri
 
   function note({ from, to, text }: Row & { kind: 'note' }, left: number, right: number) {
     const size = type * 0.9
-    const about = inLines([...new Set([from, to])].map(at => nameOf(participants[at]!)).join(' – '), size, weights.box, right - left - 20)
+    const about = inLines(
+      [...new Set([from, to])].map(at => nameOf(participants[at]!)).join(' – '),
+      size,
+      weights.box,
+      right - left - 20,
+    )
     const lines = inLines(text, size, weights.words, right - left - 20)
     const height = (about.length + lines.length) * size * 1.2 + 14
     parts.push(`<g class="note" font-size="${number(size)}"><rect class="paper" x="${number(left)}" y="${number(y)}" width="${number(right - left)}" height="${number(height)}" rx="3"/><g class="about">${written(about, left + 10, y + 7, size)}</g>${written(lines, left + 10, y + 7 + about.length * size * 1.2, size)}</g>`)
@@ -93,7 +124,15 @@ export function drawTold({ participants, rows, ...titles }: Sequence, hash: stri
   }
 
   for (const box of new Set(participants.flatMap(({ box }) => box ? [box] : []))) {
-    const lines = inLines(`${box}: ${participants.filter(one => one.box === box).map(nameOf).join(', ')}`, type, weights.words, width - 2)
+    const lines = inLines(
+      `${box}: ${participants
+        .filter(one => one.box === box)
+        .map(nameOf)
+        .join(', ')}`,
+      type,
+      weights.words,
+      width - 2,
+    )
     parts.push(written(lines, 1, y))
     y += lines.length * line + 8
   }
@@ -115,9 +154,15 @@ export function drawTold({ participants, rows, ...titles }: Sequence, hash: stri
     else if (row.kind === 'ends' && frames.length > 0) {
       const top = frames.pop()!
       const x = 1 + frames.length * space.frame
-      parts.unshift(`<rect class="frame" x="${number(x)}" y="${number(top)}" width="${number(width - 2 * x)}" height="${number(y - top - 4)}" rx="4"/>`)
+      parts.unshift(
+        `<rect class="frame" x="${number(x)}" y="${number(top)}" `
+        + `width="${number(width - 2 * x)}" height="${number(y - top - 4)}" rx="4"/>`,
+      )
       y += space.apart - 4
     }
   }
-  return { svg: drawing(titles, { width, height: y - space.apart + 4, type }, { hash, steps: [] }, parts), type: type * 0.9 }
+  return {
+    svg: drawing(titles, { width, height: y - space.apart + 4, type }, { hash, steps: [] }, parts),
+    type: type * 0.9,
+  }
 }

@@ -20,7 +20,8 @@ const widths = [14, 10, 7]
 const room = { width, height: Infinity, type: 16, spread: { x: 1.3, y: 1.2 } }
 
 /**
- * Draws a diagram for a phone held upright: in rows that its source names for that, else from above, as narrow as the phone is.
+ * Draws a diagram for a phone held upright:
+ * in rows that its source names for that, else from above, as narrow as the phone is.
  * @param page as `preparePage` leaves it
  * @param given in Mermaid's language
  * @param hash identifies the drawing
@@ -28,7 +29,12 @@ const room = { width, height: Infinity, type: 16, spread: { x: 1.3, y: 1.2 } }
  * @returns nothing where its letters would be too small
  * @throws Error with Mermaid's own message if the source is wrong
  */
-export async function drawUpright(page: Page, given: string, hash: string, isOwn = false): Promise<Drawing | undefined> {
+export async function drawUpright(
+  page: Page,
+  given: string,
+  hash: string,
+  isOwn = false,
+): Promise<Drawing | undefined> {
   const source = asChart(given)
   if (isSequence(source))
     return drawUprightSequence(await readSequence(page, source), hash)
@@ -37,7 +43,8 @@ export async function drawUpright(page: Page, given: string, hash: string, isOwn
     const layout = await layOut(page, source)
     return layout && drawUprightRows(layout, source, hash)
   }
-  const drawing = (isFlowchart ? await drawStacked(page, source, hash, isOwn ? layout => layout : asOurs) : undefined) ?? await drawForeign(page, source, hash, width)
+  const drawing = (isFlowchart ? await drawStacked(page, source, hash, isOwn ? layout => layout : asOurs) : undefined)
+    ?? (await drawForeign(page, source, hash, width))
   return drawing.type >= leastType ? { ...drawing, svg: centred(drawing.svg) } : undefined
 }
 
@@ -48,7 +55,12 @@ function centred(svg: string): string {
 }
 
 /** The first way in which the type is large enough; where there is none, it is told. */
-async function drawStacked(page: Page, source: string, hash: string, shown: (layout: Layout) => Layout): Promise<Drawing | undefined> {
+async function drawStacked(
+  page: Page,
+  source: string,
+  hash: string,
+  shown: (layout: Layout) => Layout,
+): Promise<Drawing | undefined> {
   let best: Layout | undefined
   const most = (width - 2 * margin) * layoutType * edgeType / leastType
   for (const widest of widths) {

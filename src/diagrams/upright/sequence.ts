@@ -16,7 +16,8 @@ export function drawUprightSequence(sequence: Sequence, hash: string): Drawing {
   const columns = columnsOf(sequence, type, width)
   const isWide = participants.every(({ text }, at) => {
     const own = columns.edges[at + 1]! - columns.edges[at]!
-    return own >= leastColumn && inLines(text, type, weights.box, 0).every(piece => widthOf(piece, type, weights.box) < own - 26)
+    return own >= leastColumn
+      && inLines(text, type, weights.box, 0).every(piece => widthOf(piece, type, weights.box) < own - 26)
   })
   const hasNotesBeside = rows.some(row => row.kind === 'note' && row.side !== 'over')
   return isWide && !hasNotesBeside ? drawPart(sequence, columns, hash) : drawTold(sequence, hash, width)

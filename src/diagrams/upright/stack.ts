@@ -23,7 +23,10 @@ function turned(source: string): string {
   return source
     .replace(RE_HEAD, '$1TB')
     .replace(/^[ \t]*direction[ \t]+\w\w[ \t]*$/gm, '')
-    .replace(/^([ \t]*)%% row (.+)$/gm, (_, indent: string, ids: string) => indent + ids.trim().split(/\s+/).join(' --> '))
+    .replace(
+      /^([ \t]*)%% row (.+)$/gm,
+      (_, indent: string, ids: string) => indent + ids.trim().split(/\s+/).join(' --> '),
+    )
     .replace(/^([ \t]*)%% (?:left|below) (\S+) (\S+)[ \t]*$/gm, '$1$2 --> $3')
 }
 
@@ -31,7 +34,10 @@ export function widthOf({ nodes, groups, edges }: Layout): number {
   const sides = [
     ...nodes.flatMap(({ x, width }) => [x - width / 2, x + width / 2]),
     ...groups.flatMap(({ x, width }) => [x, x + width]),
-    ...edges.flatMap(({ points, label }) => [...points.map(({ x }) => x), ...label ? [label.x - label.width / 2, label.x + label.width / 2] : []]),
+    ...edges.flatMap(({ points, label }) => [
+      ...points.map(({ x }) => x),
+      ...(label ? [label.x - label.width / 2, label.x + label.width / 2] : []),
+    ]),
   ]
   return Math.max(...sides) - Math.min(...sides)
 }
@@ -46,14 +52,25 @@ function ranksOf(items: Item[]): Item[][] {
   return ranks
 }
 
-/** Which parts have to go below others so that no rank is wider than `room`: innermost groups first, since those around them shrink with them. */
-function linksFor(layout: Layout, nodes: ReadonlySet<string>, boxes: readonly Box[], room: number, placeOf: (id: string) => number): Link[] {
+/**
+ * Which parts have to go below others so that no rank is wider than `room`:
+ * innermost groups first, since those around them shrink with them.
+ */
+function linksFor(
+  layout: Layout,
+  nodes: ReadonlySet<string>,
+  boxes: readonly Box[],
+  room: number,
+  placeOf: (id: string) => number,
+): Link[] {
   const inside = boxes.flatMap(box => linksFor(layout, box.nodes, box.boxes, room - 2 * space.inGroup, placeOf))
   if (inside.length > 0)
     return inside
   const items = [
     ...boxes.map(({ group: { id, width, y, height } }): Item => ({ id, width, top: y, bottom: y + height })),
-    ...layout.nodes.filter(({ id }) => nodes.has(id) && !boxes.some(box => box.nodes.has(id))).map(({ id, width, y, height }): Item => ({ id, width, top: y - height / 2, bottom: y + height / 2 })),
+    ...layout.nodes
+      .filter(({ id }) => nodes.has(id) && !boxes.some(box => box.nodes.has(id)))
+      .map(({ id, width, y, height }): Item => ({ id, width, top: y - height / 2, bottom: y + height / 2 })),
   ]
   return ranksOf(items).flatMap((rank) => {
     const inOrder = [...rank].sort((a, b) => placeOf(a.id) - placeOf(b.id))
@@ -66,12 +83,13 @@ function linksFor(layout: Layout, nodes: ReadonlySet<string>, boxes: readonly Bo
 
 /** Whether Mermaid had to end a line within a word. */
 function isWordBroken({ nodes }: Layout, source: string): boolean {
-  return nodes.some(({ label: { lines } }) => lines.some((line, at) => at > 0 && /[^\s-]$/.test(lines[at - 1]!) && source.includes(lines[at - 1]! + line)))
+  return nodes.some(({ label: { lines } }) =>
+    lines.some((line, at) => at > 0 && /[^\s-]$/.test(lines[at - 1]!) && source.includes(lines[at - 1]! + line)))
 }
 
 /**
- * Has Mermaid lay out a flowchart upright, and puts parts that stand side by side below each other until it is narrow enough, or
- * can't get narrower.
+ * Has Mermaid lay out a flowchart upright, and puts parts that stand side by side below each other until it is narrow
+ * enough, or can't get narrower.
  * @param page as `preparePage` leaves it
  * @param source in Mermaid's language
  * @param most units that it may be wide
@@ -79,7 +97,13 @@ function isWordBroken({ nodes }: Layout, source: string): boolean {
  * @param mayBreak whether a word that is wider may go on in the next line
  * @returns nothing where one would have to, or a part has a shape that we don't draw
  */
-export async function stack(page: Page, source: string, most: number, widest: number, mayBreak: boolean): Promise<Layout | undefined> {
+export async function stack(
+  page: Page,
+  source: string,
+  most: number,
+  widest: number,
+  mayBreak: boolean,
+): Promise<Layout | undefined> {
   const text = turned(source)
   const isFromBelow = RE_FROM_BELOW.test(text)
   const parts = text.replace(/^[ \t]*(?:%%|acc(?:Title|Descr)\b).*$/gm, '')
@@ -88,7 +112,12 @@ export async function stack(page: Page, source: string, most: number, widest: nu
   let best: Layout | undefined
   let room = most
   for (let left = tries; left > 0; left--) {
-    const layout = await layOut(page, `${text.trimEnd()}\n${links.map(link => `  ${(isFromBelow ? link.toReversed() : link).join(' ~~~ ')}\n`).join('')}`, widest)
+    const layout = await layOut(
+      page,
+      `${text.trimEnd()}\n`
+      + `${links.map(link => `  ${(isFromBelow ? link.toReversed() : link).join(' ~~~ ')}\n`).join('')}`,
+      widest,
+    )
     if (!layout || (!mayBreak && isWordBroken(layout, text)))
       return undefined
     if (!best || widthOf(layout) < widthOf(best))

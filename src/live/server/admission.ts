@@ -14,8 +14,8 @@ function isSame(given: string, wanted: string): boolean {
 /**
  * The refusal of a request, if it has to be refused.
  *
- * A browser names the page that asks in `origin` or `sec-fetch-site`; one that was led here by a name of its own choice (DNS rebinding)
- * names that in `host`. kubectl and client libraries do neither.
+ * A browser names the page that asks in `origin` or `sec-fetch-site`; one that was led here by a name of its own choice
+ * (DNS rebinding) names that in `host`. kubectl and client libraries do neither.
  *
  * `token` is the administrator's, `issued` are those of service accounts that were made here.
  */

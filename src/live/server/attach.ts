@@ -16,7 +16,10 @@ import { isShell } from '../../../cluster/kubelet/program.ts'
 import { channel, channelSockets, end, failed, send, success } from './channels.ts'
 import { converse } from './exec.ts'
 
-export const wantsAttach = ({ url = '', headers }: IncomingMessage): boolean => /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/attach(?:\?|$)/.test(url) && headers.upgrade?.toLowerCase() === 'websocket'
+export function wantsAttach({ url = '', headers }: IncomingMessage): boolean {
+  return /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/attach(?:\?|$)/.test(url)
+    && headers.upgrade?.toLowerCase() === 'websocket'
+}
 
 /** s after its start in which a container's first words are told too: whoever runs it wants to see them. */
 const young = 5
@@ -36,7 +39,9 @@ export function serveAttach(ask: Ask, request: IncomingMessage, connection: Dupl
     }
     socket.on('error', () => {})
     socket.on('message', (data: RawData) => {
-      const bytes = Buffer.isBuffer(data) ? data : Buffer.concat([data].flat().map(each => Buffer.from(each as ArrayBuffer)))
+      const bytes = Buffer.isBuffer(data)
+        ? data
+        : Buffer.concat([data].flat().map(each => Buffer.from(each as ArrayBuffer)))
       if (bytes[0] === channel.input)
         type ? take(bytes.subarray(1).toString()) : typed.push(bytes.subarray(1).toString())
     })
@@ -47,18 +52,31 @@ export function serveAttach(ask: Ask, request: IncomingMessage, connection: Dupl
       const name = query.get('container') ?? pod.spec?.containers[0].name
       const container = pod.spec?.containers.find((each: Doc) => each.name === name)
       const { running } = pod.status?.containerStatuses?.find((each: Doc) => each.name === name)?.state ?? {}
-      if (status >= 300 || !container || !running)
-        return end(socket, status >= 300 ? pod : failed(`container ${name} not found in pod ${pod.metadata.name}`, 'BadRequest'))
+      if (status >= 300 || !container || !running) {
+        return end(
+          socket,
+          status >= 300 ? pod : failed(`container ${name} not found in pod ${pod.metadata.name}`, 'BadRequest'),
+        )
+      }
       if (query.get('stdin') === 'true' && isTerminal && isShell(container)) {
         const exec = `${path}exec?container=${name}`
         type = converse(ask, socket, exec, async (code) => {
-          await ask({ method: 'POST', path: `${exec}&command=sh&command=-c&command=exit%20${code}`, headers: { [execForm]: '1' }, body: { attached: true } })
+          await ask({
+            method: 'POST',
+            path: `${exec}&command=sh&command=-c&command=exit%20${code}`,
+            headers: { [execForm]: '1' },
+            body: { attached: true },
+          })
         })
         typed.splice(0).forEach(take)
         return
       }
       const now = await ask({ method: 'GET', path: `${path}log?container=${name}&timestamps=true&tailLines=1` })
-      const since = Date.parse(running.startedAt) > Date.parse(/^\S+/.exec(String(now.body))?.[0] ?? running.startedAt) - young * 1000 ? '' : '&sinceSeconds=1'
+      const since
+        = Date.parse(running.startedAt)
+          > Date.parse(/^\S+/.exec(String(now.body))?.[0] ?? running.startedAt) - young * 1000
+          ? ''
+          : '&sinceSeconds=1'
       const log = followLog(ask, `${path}log?container=${name}${since}`, () => pause(500))
       for (let piece = await log.next(); !piece.done && socket.readyState === socket.OPEN; piece = await log.next())
         send(socket, channel.output, piece.value.map(line => `${line}${isTerminal ? '\r\n' : '\n'}`).join(''))

@@ -13,12 +13,25 @@ import { bytesOfText } from '../../../cluster/kubelet/shell/bytes.ts'
 export const channel = { input: 0, output: 1, errors: 2, status: 3, close: 255 }
 const protocols = ['v5.channel.k8s.io', 'v4.channel.k8s.io']
 
-export const channelSockets = new WebSocketServer({ noServer: true, maxPayload: 4 * 1024 * 1024, handleProtocols: offered => protocols.find(each => offered.has(each)) ?? false })
+export const channelSockets = new WebSocketServer({
+  noServer: true,
+  maxPayload: 4 * 1024 * 1024,
+  handleProtocols: offered => protocols.find(each => offered.has(each)) ?? false,
+})
 
 export type Ask = (request: ApiRequest) => Promise<ApiResponse>
 
 export const success = { metadata: {}, status: 'Success' }
-export const failed = (message: string, reason: string, details?: Doc) => ({ metadata: {}, status: 'Failure', message, reason, ...(details && { details }), code: 500 })
+export function failed(message: string, reason: string, details?: Doc) {
+  return {
+    metadata: {},
+    status: 'Failure',
+    message,
+    reason,
+    ...(details && { details }),
+    code: 500,
+  }
+}
 
 export function send(socket: WebSocket, to: number, text: string): void {
   if (text)

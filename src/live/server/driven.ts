@@ -1,4 +1,7 @@
-/** The way of a real kubectl into a cluster that a page shows: what it changes stands on the page's timeline, and one can go back to before it. */
+/**
+ * The way of a real kubectl into a cluster that a page shows:
+ * what it changes stands on the page's timeline, and one can go back to before it.
+ */
 import type { ApiRequest } from '../../../cluster/apiserver/requests.ts'
 import type { Connection, Line } from '../../../cluster/connection.ts'
 import type { Driver } from '../drive.ts'
@@ -12,14 +15,22 @@ import { connect } from '../../../cluster/connection.ts'
 /** ms between two looks at what watches have to tell. */
 const beat = 40
 
-const isWatch = ({ method, path }: ApiRequest) => method === 'GET' && isTrue(new URLSearchParams(path.split('?')[1]).get('watch') ?? 'false')
+function isWatch({ method, path }: ApiRequest) {
+  return method === 'GET' && isTrue(new URLSearchParams(path.split('?')[1]).get('watch') ?? 'false')
+}
 
-/** What a request is called on the timeline: kubectl says its command, others at least what they change. Questions have no name. */
+/**
+ * What a request is called on the timeline: kubectl says its command, others at least what they change.
+ * Questions have no name.
+ */
 function nameOf({ method, path, headers = {} }: ApiRequest): string | undefined {
   if (method === 'GET' || /^\/apis\/auth|[?&]dryRun=/.test(path))
     return undefined
   const command = headers['kubectl-command']?.replace(/^kubectl\s+/, '') ?? method.toLowerCase()
-  const [resource = '', name] = path.split('?')[0]!.replace(/^\/(?:api|apis\/[^/]+)\/[^/]+\/(?:namespaces\/[^/]+\/(?=.))?/, '').split('/')
+  const [resource = '', name] = path
+    .split('?')[0]!
+    .replace(/^\/(?:api|apis\/[^/]+)\/[^/]+\/(?:namespaces\/[^/]+\/(?=.))?/, '')
+    .split('/')
   return [command, resource, name].filter(Boolean).join(' ')
 }
 
@@ -32,9 +43,15 @@ function objectIn(protobuf: Uint8Array): unknown {
   }
 }
 
-/** As a history keeps it, and a link tells it: plain data, and of the headers only what the answer depends on. @throws 501 */
+/**
+ * As a history keeps it, and a link tells it: plain data, and of the headers only what the answer depends on.
+ * @throws 501
+ */
 function plain({ headers = {}, body, ...request }: ApiRequest): ApiRequest {
-  const kept = Object.fromEntries(['accept', 'content-type', 'user-agent', execForm, forwardForm].flatMap(name => headers[name] === undefined ? [] : [[name, headers[name]]]))
+  const kept = Object.fromEntries(
+    ['accept', 'content-type', 'user-agent', execForm, forwardForm].flatMap(name =>
+      headers[name] === undefined ? [] : [[name, headers[name]]]),
+  )
   return body instanceof Uint8Array
     ? { ...request, headers: { ...kept, 'content-type': 'application/json' }, body: objectIn(body) }
     : { ...request, headers: kept, ...(body !== undefined && { body }) }

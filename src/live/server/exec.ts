@@ -15,31 +15,70 @@ import { textOfBytes } from '../../../cluster/kubelet/shell/bytes.ts'
 import { channel, channelSockets, end, failed, send, success } from './channels.ts'
 
 /** Whether somebody asks for a command in a container. */
-export const wantsExec = ({ url = '', headers }: IncomingMessage): boolean => /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/exec\?/.test(url) && headers.upgrade?.toLowerCase() === 'websocket'
+export function wantsExec({ url = '', headers }: IncomingMessage): boolean {
+  return /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/exec\?/.test(url)
+    && headers.upgrade?.toLowerCase() === 'websocket'
+}
 
 interface Result { says: { text: string, isError?: boolean }[], code?: number, error?: string, state: Doc }
 
 /** Runs a command and tells what it says; how it ended, unless it runs on. */
-async function runOnce(ask: Ask, socket: WebSocket, path: string, body: Doc, isTerminal: boolean): Promise<{ status?: Doc, state?: Doc }> {
+async function runOnce(
+  ask: Ask,
+  socket: WebSocket,
+  path: string,
+  body: Doc,
+  isTerminal: boolean,
+): Promise<{ status?: Doc, state?: Doc }> {
   const response = await ask({ method: 'POST', path, headers: { [execForm]: '1' }, body })
   if (response.status >= 300)
     return { status: response.body as Doc }
   const { says, code, error, state } = response.body as Result & Doc
-  for (const { text, isError } of says)
-    send(socket, isError && !isTerminal ? channel.errors : channel.output, isTerminal ? text.replaceAll('\n', '\r\n') : text)
-  if (error)
-    return { status: failed(`error executing command in container: failed to exec in container: failed to start exec "${randomBytes(32).toString('hex')}": OCI runtime exec failed: exec failed: unable to start container process: ${error}`, 'InternalError'), state }
+  for (const { text, isError } of says) {
+    send(
+      socket,
+      isError && !isTerminal ? channel.errors : channel.output,
+      isTerminal ? text.replaceAll('\n', '\r\n') : text,
+    )
+  }
+  if (error) {
+    return {
+      status: failed(
+        'error executing command in container: failed to exec in container: '
+        + `failed to start exec "${randomBytes(32).toString('hex')}": `
+        + `OCI runtime exec failed: exec failed: unable to start container process: ${error}`,
+        'InternalError',
+      ),
+      state,
+    }
+  }
   if (code === undefined)
     return { state }
   const causes = [{ reason: 'ExitCode', message: String(code) }]
-  return { state, status: code ? failed(`command terminated with non-zero exit code: exit status ${code}`, 'NonZeroExitCode', { causes }) : success }
+  return {
+    state,
+    status: code
+      ? failed(`command terminated with non-zero exit code: exit status ${code}`, 'NonZeroExitCode', { causes })
+      : success,
+  }
 }
 
-/** A shell that somebody types into: a line is a command, and the next one finds what it has left. `left` hears with which code it ended. */
-export function converse(ask: Ask, socket: WebSocket, path: string, left: (code: number) => Promise<void> = async () => {}): (text: string) => Promise<void> {
+/**
+ * A shell that somebody types into: a line is a command, and the next one finds what it has left.
+ * `left` hears with which code it ended.
+ */
+export function converse(
+  ask: Ask,
+  socket: WebSocket,
+  path: string,
+  left: (code: number) => Promise<void> = async () => {},
+): (text: string) => Promise<void> {
   let [line, state]: [string, Doc | undefined] = ['', undefined]
   const prompt = () => send(socket, channel.output, `${state?.cwd ?? '/'} # `)
-  const command = (text: string) => path.replaceAll(/&?command=[^&]*/g, '').concat(['sh', '-c', text].map(word => `&command=${encodeURIComponent(word)}`).join(''))
+  const command = (text: string) =>
+    path
+      .replaceAll(/&?command=[^&]*/g, '')
+      .concat(['sh', '-c', text].map(word => `&command=${encodeURIComponent(word)}`).join(''))
   prompt()
   return async (text) => {
     for (const key of text) {
@@ -78,7 +117,9 @@ export function serveExec(ask: Ask, request: IncomingMessage, connection: Duplex
     const query = new URLSearchParams(path.split('?')[1])
     const isOn = (name: string) => query.get(name) === 'true'
     const words = query.getAll('command')
-    const typed = isOn('tty') && isOn('stdin') && words.length === 1 && /(?:^|\/)(?:ba|a|da)?sh$/.test(words[0]!) ? converse(ask, socket, path) : undefined
+    const typed = isOn('tty') && isOn('stdin') && words.length === 1 && /(?:^|\/)(?:ba|a|da)?sh$/.test(words[0]!)
+      ? converse(ask, socket, path)
+      : undefined
     const input: Buffer[] = []
     let turn = Promise.resolve()
     const run = (job: () => Promise<void>) => {
@@ -91,7 +132,9 @@ export function serveExec(ask: Ask, request: IncomingMessage, connection: Duplex
     })
     socket.on('error', () => {})
     socket.on('message', (data: RawData) => {
-      const bytes = Buffer.isBuffer(data) ? data : Buffer.concat([data].flat().map(each => Buffer.from(each as ArrayBuffer)))
+      const bytes = Buffer.isBuffer(data)
+        ? data
+        : Buffer.concat([data].flat().map(each => Buffer.from(each as ArrayBuffer)))
       const text = bytes.subarray(1)
       if (bytes[0] === channel.close && !typed)
         runWords()

@@ -34,7 +34,9 @@ export function writeKubeconfig(file: string, { url, certificate, token }: Serve
   const document = parseDocument(text.trim() ? text : 'apiVersion: v1\nkind: Config\n')
   if (isFolder || document.errors.length || !isMap(document.contents) || document.get('kind') !== 'Config')
     throw new Error(`${file}: this is no kubeconfig, so nothing was written: name another file`)
-  setNamed(document, 'clusters', { cluster: { 'server': url, 'certificate-authority-data': Buffer.from(certificate).toString('base64') } })
+  setNamed(document, 'clusters', {
+    cluster: { 'server': url, 'certificate-authority-data': Buffer.from(certificate).toString('base64') },
+  })
   setNamed(document, 'users', { user: { token } })
   setNamed(document, 'contexts', { context: { cluster: contextName, user: contextName } })
   if (!document.get('current-context'))
@@ -47,8 +49,12 @@ export function writeKubeconfig(file: string, { url, certificate, token }: Serve
   return document.get('current-context') === contextName
 }
 
-/** Writes the file, and gives the lines that bring a kubectl in another terminal to the cluster. @throws as `writeKubeconfig` */
+/**
+ * Writes the file, and gives the lines that bring a kubectl in another terminal to the cluster.
+ * @throws as `writeKubeconfig`
+ */
 export function invite(file: string, served: ServedCluster): string {
   const isCurrent = writeKubeconfig(file, served)
-  return `  export KUBECONFIG=${/^[\w./-]+$/.test(file) ? file : `'${file}'`}\n  kubectl ${isCurrent ? '' : `--context ${contextName} `}get nodes`
+  return `  export KUBECONFIG=${/^[\w./-]+$/.test(file) ? file : `'${file}'`}\n`
+    + `  kubectl ${isCurrent ? '' : `--context ${contextName} `}get nodes`
 }

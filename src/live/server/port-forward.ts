@@ -1,5 +1,6 @@
 /**
- * `kubectl port-forward`: each connection to its port comes here as two streams, one for bytes and one for what goes wrong.
+ * `kubectl port-forward`:
+ * each connection to its port comes here as two streams, one for bytes and one for what goes wrong.
  *
  * Models staging/src/k8s.io/kubelet/pkg/cri/streaming/portforward/httpstream.go
  */
@@ -18,14 +19,23 @@ const protocol = 'SPDY/3.1+portforward.k8s.io'
 const sockets = new WebSocketServer({ noServer: true, handleProtocols: () => protocol })
 
 /** Whether somebody wants a port forwarded. */
-export const wantsForward = ({ url = '', headers }: IncomingMessage): boolean => /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/portforward(?:\?|$)/.test(url) && headers['sec-websocket-protocol']?.includes(protocol) === true
+export function wantsForward({ url = '', headers }: IncomingMessage): boolean {
+  return /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/portforward(?:\?|$)/.test(url)
+    && headers['sec-websocket-protocol']?.includes(protocol) === true
+}
 
 async function requestIn(message: IncomingMessage): Promise<HttpRequest> {
   const chunks: Buffer[] = []
   for await (const chunk of message as AsyncIterable<Buffer>)
     chunks.push(chunk)
   const { method = 'GET', url: path = '/', headers: { host = '', connection, ...headers } } = message
-  return { method, path, host, headers: Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, String(value)])), ...(chunks.length && { body: Buffer.concat(chunks).toString() }) }
+  return {
+    method,
+    path,
+    host,
+    headers: Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, String(value)])),
+    ...(chunks.length && { body: Buffer.concat(chunks).toString() }),
+  }
 }
 
 /** Takes over a connection that asks for it. */
@@ -38,17 +48,31 @@ export function serveForward(ask: Ask, request: IncomingMessage, connection: Dup
     const errors = new Map<string, Duplex>()
     const fail = (number: string, why: string) => errors.get(number)?.end(why)
 
-    async function answer(number: string, port: number, message: IncomingMessage, response: ServerResponse): Promise<void> {
+    async function answer(
+      number: string,
+      port: number,
+      message: IncomingMessage,
+      response: ServerResponse,
+    ): Promise<void> {
       const http = await requestIn(message)
       const { status, body } = await ask({ method: 'GET', path, headers: { [forwardForm]: '1' }, body: { port, http } })
       const reply = body as Reply & { message?: string }
       if (status >= 300 || reply.outcome !== 'answered') {
-        fail(number, status >= 300 ? reply.message ?? '' : `error forwarding port ${port} to pod: failed to execute portforward in network namespace: failed to connect to localhost:${port} inside namespace: dial tcp4 127.0.0.1:${port}: connect: connection refused`)
+        fail(
+          number,
+          status >= 300
+            ? (reply.message ?? '')
+            : `error forwarding port ${port} to pod: failed to execute portforward in network namespace: failed to `
+              + `connect to localhost:${port} inside namespace: dial tcp4 127.0.0.1:${port}: connect: connection refused`,
+        )
         return void response.destroy()
       }
       const answered = reply.http!
       response.sendDate = true
-      response.writeHead(answered.status, Object.fromEntries(headersOf(answered, '').filter(([name]) => name !== 'Date')))
+      response.writeHead(
+        answered.status,
+        Object.fromEntries(headersOf(answered, '').filter(([name]) => name !== 'Date')),
+      )
       response.end(http.method === 'HEAD' ? undefined : answered.body)
     }
 

@@ -53,7 +53,9 @@ async function readBody(request: IncomingMessage): Promise<string | Uint8Array |
   const bytes = Buffer.concat(chunks)
   if (!length)
     return undefined
-  return request.headers['content-type']?.startsWith('application/vnd.kubernetes.protobuf') ? new Uint8Array(bytes) : bytes.toString()
+  return request.headers['content-type']?.startsWith('application/vnd.kubernetes.protobuf')
+    ? new Uint8Array(bytes)
+    : bytes.toString()
 }
 
 /** The request as the model takes it. That the administrator asks is settled before: that token isn't the model's. */
@@ -68,7 +70,9 @@ const asBytes = (text: string) => Buffer.from(text.replaceAll(/\p{Cc}/gu, ' ')).
 
 function writeAnswer(response: ServerResponse, { status, headers = {}, body, watch }: ApiResponse): void {
   const text = typeof body === 'string' ? body : JSON.stringify(body)
-  const own = Object.entries(headers).map(([name, value]) => [name, Array.isArray(value) ? value.map(asBytes) : asBytes(value)] as const)
+  const own = Object.entries(headers).map(
+    ([name, value]) => [name, Array.isArray(value) ? value.map(asBytes) : asBytes(value)] as const,
+  )
   response.writeHead(status, { 'content-type': 'application/json', ...Object.fromEntries(own) })
   if (watch)
     response.flushHeaders()
@@ -87,15 +91,22 @@ function writeFault(response: ServerResponse, error: unknown): void {
 
 /** Somebody asks for a protocol that isn't spoken here. The refusal is the last thing on that connection. */
 function refuseUpgrade(socket: Duplex, { url = '' }: IncomingMessage, refusal?: ApiResponse): void {
-  const { status, body } = refusal ?? noProgram(/\/(exec|attach|portforward|proxy)(?:[/?]|$)/.exec(url)?.[1] ?? 'this').response
+  const { status, body }
+    = refusal ?? noProgram(/\/(exec|attach|portforward|proxy)(?:[/?]|$)/.exec(url)?.[1] ?? 'this').response
   const text = JSON.stringify(body)
   // Whoever asked may be gone already.
   socket.on('error', () => {})
-  socket.end(`HTTP/1.1 ${status} Refused\r\ncontent-type: application/json\r\ncontent-length: ${Buffer.byteLength(text)}\r\nconnection: close\r\n\r\n${text}`)
+  socket.end(
+    `HTTP/1.1 ${status} Refused\r\ncontent-type: application/json\r\n`
+    + `content-length: ${Buffer.byteLength(text)}\r\nconnection: close\r\n\r\n${text}`,
+  )
 }
 
 /** Serves a cluster on 127.0.0.1; its clock follows that of the wall unless another one is given. Else as `serve`. */
-export async function serveCluster(cluster: Simulation, { port = 0, clock = followWallClock as Clock } = {}): Promise<ServedCluster & { line: Line }> {
+export async function serveCluster(
+  cluster: Simulation,
+  { port = 0, clock = followWallClock as Clock } = {},
+): Promise<ServedCluster & { line: Line }> {
   const connection = connect(cluster)
   const line = { open: connection.open, ...clock(cluster, connection) }
   return { ...await serve(line, port), line }
@@ -143,7 +154,10 @@ export async function serve(line: Line, port = 0): Promise<ServedCluster> {
       answer: (given) => {
         try {
           note(given)
-          writeAnswer(response, describe && given.status === 200 ? { ...given, body: describe(asked.path, given.body as Doc) } : given)
+          writeAnswer(
+            response,
+            describe && given.status === 200 ? { ...given, body: describe(asked.path, given.body as Doc) } : given,
+          )
         }
         catch (error) {
           writeFault(response, error)
@@ -188,10 +202,12 @@ export async function serve(line: Line, port = 0): Promise<ServedCluster> {
     else
       refuseUpgrade(socket, request, refusal)
   })
-  await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, '127.0.0.1', resolve)).catch((error) => {
-    line.stop()
-    throw error
-  })
+  await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, '127.0.0.1', resolve)).catch(
+    (error) => {
+      line.stop()
+      throw error
+    },
+  )
   return {
     url: `https://127.0.0.1:${own()}`,
     certificate: certificate.cert,

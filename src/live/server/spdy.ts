@@ -1,5 +1,6 @@
 /**
- * SPDY/3.1 as far as `kubectl port-forward` speaks it: streams over one connection, each with headers. It has no flow control.
+ * SPDY/3.1 as far as `kubectl port-forward` speaks it: streams over one connection, each with headers.
+ * It has no flow control.
  *
  * Models https://www.chromium.org/spdy/spdy-protocol/spdy-protocol-draft3-1/
  */
@@ -9,11 +10,17 @@ import { Duplex } from 'node:stream'
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib'
 
 /** Words of HTTP that both sides compress headers with: each but the last part has its length before it. */
-const words = 'options head post put delete trace accept accept-charset accept-encoding accept-language accept-ranges age allow authorization cache-control connection content-base content-encoding content-language content-length content-location content-md5 content-range content-type date etag expect expires from host if-match if-modified-since if-none-match if-range if-unmodified-since last-modified location max-forwards pragma proxy-authenticate proxy-authorization range referer retry-after server te trailer transfer-encoding upgrade user-agent vary via warning www-authenticate method get status'
+const words = 'options head post put delete trace accept accept-charset accept-encoding accept-language accept-ranges '
+  + 'age allow authorization cache-control connection content-base content-encoding content-language '
+  + 'content-length content-location content-md5 content-range content-type date etag expect expires from '
+  + 'host if-match if-modified-since if-none-match if-range if-unmodified-since last-modified location '
+  + 'max-forwards pragma proxy-authenticate proxy-authorization range referer retry-after server te '
+  + 'trailer transfer-encoding upgrade user-agent vary via warning www-authenticate method get status'
 const otherWords = ['200 OK', 'version', 'HTTP/1.1', 'url', 'public', 'set-cookie', 'keep-alive', 'origin']
 const last = [
   '100101201202205206300302303304305306307402405406407408409410411412413414415416417502504505',
-  '203 Non-Authoritative Information204 No Content301 Moved Permanently400 Bad Request401 Unauthorized403 Forbidden404 Not Found',
+  '203 Non-Authoritative Information204 No Content301 Moved '
+  + 'Permanently400 Bad Request401 Unauthorized403 Forbidden404 Not Found',
   '500 Internal Server Error501 Not Implemented503 Service Unavailable',
   'Jan Feb Mar Apr May Jun Jul Aug Sept Oct Nov Dec 00:00:00 Mon, Tue, Wed, Thu, Fri, Sat, Sun, GMT',
   'chunked,text/html,image/png,image/jpg,image/gif,application/xml,application/xhtml+xml,text/plain,text/javascript,',
@@ -41,7 +48,10 @@ const cancel = Buffer.from([0, 0, 0, 5])
 function headerReader(): (block: Buffer) => Record<string, string> {
   let before: Buffer | undefined
   return (block) => {
-    const text = inflateRawSync(before ? block : block.subarray(zlibStart.length), { ...flush, dictionary: before ?? dictionary })
+    const text = inflateRawSync(before ? block : block.subarray(zlibStart.length), {
+      ...flush,
+      dictionary: before ?? dictionary,
+    })
     before = Buffer.concat([before ?? dictionary, text]).subarray(-32_768)
     let at = 4
     const next = () => {
@@ -54,7 +64,10 @@ function headerReader(): (block: Buffer) => Record<string, string> {
 }
 
 /** Takes the streams that the other side opens. */
-export function acceptStreams(connection: Connection, opened: (headers: Record<string, string>, stream: Duplex) => void): void {
+export function acceptStreams(
+  connection: Connection,
+  opened: (headers: Record<string, string>, stream: Duplex) => void,
+): void {
   const streams = new Map<number, Duplex>()
   const read = headerReader()
   let isFirst = true

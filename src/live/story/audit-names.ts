@@ -1,4 +1,6 @@
-/** An audit log of the level Metadata: who wrote on which object, and nothing of what was written. Names tell the rest. */
+/**
+ * An audit log of the level Metadata: who wrote on which object, and nothing of what was written. Names tell the rest.
+ */
 import type { Doc } from '../../../cluster/apiserver/status.ts'
 import type { Change } from './audit.ts'
 import { inOrder, kinds, writerOf } from './audit-log.ts'
@@ -19,7 +21,15 @@ function concluded(kind: string, { user, objectRef: { namespace, name } }: Doc, 
     ? last
     : {
         kind,
-        metadata: { ...last?.metadata, name, ...(namespace && { namespace }), uid: `${kind}/${name}`, ...(owner && { ownerReferences: [{ kind: ownerKind, name: owner, uid: `${ownerKind}/${owner}`, controller: true }] }) },
+        metadata: {
+          ...last?.metadata,
+          name,
+          ...(namespace && { namespace }),
+          uid: `${kind}/${name}`,
+          ...(owner && {
+            ownerReferences: [{ kind: ownerKind, name: owner, uid: `${ownerKind}/${owner}`, controller: true }],
+          }),
+        },
         spec: { ...(node && { nodeName: node }) },
         ...(node && { status: { startTime: 'known', containerStatuses: [{ state: { running: {} } }] } }),
       }
@@ -42,16 +52,30 @@ export function blindChanges(events: readonly Doc[]): Change[] {
     const id = `${resource}/${namespace}/${name}`
     const last = known.get(id)
     const object = concluded(kind, event, last)
-    const made = last ? -1 : nameless.findIndex(({ event: { objectRef } }) => objectRef.resource === resource && objectRef.namespace === namespace)
+    const made = last
+      ? -1
+      : nameless.findIndex(
+          ({ event: { objectRef } }) => objectRef.resource === resource && objectRef.namespace === namespace,
+        )
     if (made >= 0) {
       const [creation] = nameless.splice(made, 1)
-      changes.push({ time: creation!.time, type: 'ADDED', by: writerOf(creation!.event), object: { ...object, spec: {}, status: {} } })
+      changes.push({
+        time: creation!.time,
+        type: 'ADDED',
+        by: writerOf(creation!.event),
+        object: { ...object, spec: {}, status: {} },
+      })
     }
     // A kubelet has the last word on a pod.
     const isLeaving = verb === 'delete' && kind === 'Pod' && writerOf(event) !== 'kubelet'
     const isGone = verb === 'delete' && !isLeaving
     const now = isLeaving ? { ...object, metadata: { ...object.metadata, deletionTimestamp: 'known' } } : object
-    changes.push({ time, type: isGone ? 'DELETED' : last || made >= 0 ? 'MODIFIED' : 'ADDED', by: writerOf(event), object: now })
+    changes.push({
+      time,
+      type: isGone ? 'DELETED' : last || made >= 0 ? 'MODIFIED' : 'ADDED',
+      by: writerOf(event),
+      object: now,
+    })
     if (isGone)
       known.delete(id)
     else

@@ -1,6 +1,6 @@
 /**
- * The audit log of a kube-apiserver as a story. It says who asked for what, and, from the level Request on, what the object was. It has no
- * word of what there was before: an object stands on the board as its first write shows it.
+ * The audit log of a kube-apiserver as a story. It says who asked for what, and, from the level Request on, what the
+ * object was. It has no word of what there was before: an object stands on the board as its first write shows it.
  */
 import type { Doc } from '../../../cluster/apiserver/status.ts'
 import type { Told } from './file.ts'
@@ -21,7 +21,10 @@ function without(object: Doc, request: Doc): Doc {
   }))
 }
 
-/** Conditions say themselves when they turned: those that just did were otherwise before. A node is seldom written, and its silence is the first word of it. */
+/**
+ * Conditions say themselves when they turned: those that just did were otherwise before.
+ * A node is seldom written, and its silence is the first word of it.
+ */
 function turnedBack(object: Doc, time: number): Doc {
   const conditions = object.status?.conditions?.map((each: Doc) => {
     const isNew = Math.abs(Date.parse(each.lastTransitionTime) - time) < 1_500
@@ -31,22 +34,41 @@ function turnedBack(object: Doc, time: number): Doc {
 }
 
 /** What an object was after a request; some are answered with something else. */
-function objectAfter({ objectRef: { resource, subresource }, requestObject, responseObject, stageTimestamp }: Doc, last: Doc | undefined): { object?: Doc, isWhole: boolean } {
+function objectAfter(
+  { objectRef: { resource, subresource }, requestObject, responseObject, stageTimestamp }: Doc,
+  last: Doc | undefined,
+): { object?: Doc, isWhole: boolean } {
   const kind = kinds[resource]!
   if (responseObject?.kind === kind || (kind === 'Event' && responseObject?.involvedObject))
     return { object: { ...responseObject, kind }, isWhole: true }
-  if (subresource === 'binding' && last)
-    return { object: { ...last, spec: { ...last.spec, nodeName: requestObject?.target?.name }, status: { ...last.status, conditions: [{ type: 'PodScheduled', status: 'True' }] } }, isWhole: false }
+  if (subresource === 'binding' && last) {
+    return {
+      object: {
+        ...last,
+        spec: { ...last.spec, nodeName: requestObject?.target?.name },
+        status: { ...last.status, conditions: [{ type: 'PodScheduled', status: 'True' }] },
+      },
+      isWhole: false,
+    }
+  }
   if (subresource === 'scale' && last)
     return { object: { ...last, spec: { ...last.spec, replicas: responseObject?.spec?.replicas } }, isWhole: false }
-  if (subresource === 'eviction' && last)
-    return { object: { ...last, metadata: { ...last.metadata, deletionTimestamp: stageTimestamp, deletionGracePeriodSeconds: 30 } }, isWhole: false }
+  if (subresource === 'eviction' && last) {
+    return {
+      object: {
+        ...last,
+        metadata: { ...last.metadata, deletionTimestamp: stageTimestamp, deletionGracePeriodSeconds: 30 },
+      },
+      isWhole: false,
+    }
+  }
   return { ...(last && { object: last }), isWhole: false }
 }
 
 /** Whether a request to delete was the last: one with a grace period only marks the object. */
 function isGone({ verb, objectRef: { subresource } }: Doc, { metadata }: Doc, isWhole: boolean): boolean {
-  const isMarked = metadata.deletionTimestamp && !(metadata.deletionGracePeriodSeconds === 0 && !metadata.finalizers?.length)
+  const isMarked
+    = metadata.deletionTimestamp && !(metadata.deletionGracePeriodSeconds === 0 && !metadata.finalizers?.length)
   return verb === 'delete' && !subresource && !(isWhole && isMarked)
 }
 
@@ -65,7 +87,17 @@ function seeingChanges(events: readonly Doc[]): Change[] {
     else
       known.set(id, object)
     const isNew = !last && verb === 'create' && !subresource
-    const first = last || isNew ? [] : [{ type: 'ADDED' as const, object: turnedBack(isMap(requestObject) && verb === 'patch' && !subresource ? without(object, requestObject) : object, time) }]
+    const first = last || isNew
+      ? []
+      : [
+          {
+            type: 'ADDED' as const,
+            object: turnedBack(
+              isMap(requestObject) && verb === 'patch' && !subresource ? without(object, requestObject) : object,
+              time,
+            ),
+          },
+        ]
     return [...first, { time, type: gone ? 'DELETED' : isNew ? 'ADDED' : 'MODIFIED', by: writerOf(event), object }]
   })
 }
@@ -81,6 +113,10 @@ export function storyOfAudit(events: readonly Doc[], home: string): string {
   const began = Math.min(...changes.flatMap(({ time }) => time ?? []))
   const write = storyWriter(isBlind)
   const standing = changes.filter(({ time }) => time === undefined).map(write)
-  const told = changes.flatMap(({ time, ...change }) => time === undefined ? [] : write({ at: time - began, ...change }))
-  return storyText({ story: 1, began: new Date(began).toISOString(), home, who: 'audit', ...(isBlind && { blind: true }) }, [...standing, ...told])
+  const told = changes.flatMap(({ time, ...change }) =>
+    time === undefined ? [] : write({ at: time - began, ...change }))
+  return storyText(
+    { story: 1, began: new Date(began).toISOString(), home, who: 'audit', ...(isBlind && { blind: true }) },
+    [...standing, ...told],
+  )
 }

@@ -1,6 +1,7 @@
 /**
- * A story file: what happened in a cluster, one write a line, as JSON. Objects have Kubernetes' own shape, with few of their fields, so
- * that a later Podium draws an old file by its own, better rules. Lines may be taken out or put in by hand. docs/story-files.md has the format.
+ * A story file: what happened in a cluster, one write a line, as JSON. Objects have Kubernetes' own shape, with few of
+ * their fields, so that a later Podium draws an old file by its own, better rules. Lines may be taken out or put in by
+ * hand. docs/story-files.md has the format.
  */
 import type { Doc } from '../../../cluster/apiserver/status.ts'
 import { kept } from './kept.ts'
@@ -32,9 +33,20 @@ interface Entry {
   is: Doc | null
 }
 
-export interface Told { /** Of the file, from 1. */ line: number, at?: number, type: 'ADDED' | 'MODIFIED' | 'DELETED', by?: string, before?: Doc, object: Doc }
+export interface Told {
+  /** Of the file, from 1. */
+  line: number
+  at?: number
+  type: 'ADDED' | 'MODIFIED' | 'DELETED'
+  by?: string
+  before?: Doc
+  object: Doc
+}
 
-/** What is left out: kinds (`EndpointSlice`), namespaces (`kube-system/`), and objects with all that they own (`Deployment/shop`). */
+/**
+ * What is left out:
+ * kinds (`EndpointSlice`), namespaces (`kube-system/`), and objects with all that they own (`Deployment/shop`).
+ */
 export type Without = readonly string[]
 
 const newest = 1
@@ -74,7 +86,9 @@ export function storyWriter(isBlind = false) {
 const headLine = (head: Head) => JSON.stringify(head)
 
 /** A whole file. */
-export const storyText = (head: Head, lines: readonly (string | undefined)[]): string => `${[headLine(head), ...lines].filter(line => line !== undefined).join('\n')}\n`
+export function storyText(head: Head, lines: readonly (string | undefined)[]): string {
+  return `${[headLine(head), ...lines].filter(line => line !== undefined).join('\n')}\n`
+}
 
 function readLine(text: string, line: number, isLast: boolean): Doc | undefined {
   try {
@@ -91,14 +105,25 @@ function readLine(text: string, line: number, isLast: boolean): Doc | undefined 
 }
 
 function readHead(head: Doc = {}): Head {
-  if (typeof head.story !== 'number' || Number.isNaN(Date.parse(head.began)))
-    throw new TypeError('this is no story: its first line says {"story":1,"began":"2026-12-22T15:20:52Z", …}. podium watch --keep FILE records one')
-  if (head.story > newest)
-    throw new Error(`a later Podium wrote this story (format ${head.story}): it opens there, or after npm install podium-slides@latest`)
+  if (typeof head.story !== 'number' || Number.isNaN(Date.parse(head.began))) {
+    throw new TypeError(
+      'this is no story: its first line says {"story":1,"began":"2026-12-22T15:20:52Z", …}. '
+      + 'podium watch --keep FILE records one',
+    )
+  }
+  if (head.story > newest) {
+    throw new Error(
+      `a later Podium wrote this story (format ${head.story}): `
+      + 'it opens there, or after npm install podium-slides@latest',
+    )
+  }
   return { ...head, home: String(head.home ?? 'default') } as Head
 }
 
-/** Reads a file; unknown fields and kinds of later versions are passed over. @throws Error of one line that says what is wrong */
+/**
+ * Reads a file; unknown fields and kinds of later versions are passed over.
+ * @throws Error of one line that says what is wrong
+ */
 export function readStory(text: string): { head: Head, told: Told[] } {
   const lines = text.replace(/^\uFEFF/, '').split('\n')
   const [first, ...entries] = lines.flatMap((each, at) => {
@@ -111,13 +136,22 @@ export function readStory(text: string): { head: Head, told: Told[] } {
     if (typeof of !== 'string' || (is !== null && !isMap(is)))
       throw new Error(`line ${line}: "of" is expected to name an object, and "is" to say how it is`)
     const before = last.get(of)
-    const change = { line, ...(typeof at === 'number' && { at }), ...(typeof by === 'string' && { by }), ...(before && { before }) }
+    const change = {
+      line,
+      ...(typeof at === 'number' && { at }),
+      ...(typeof by === 'string' && { by }),
+      ...(before && { before }),
+    }
     if (is === null) {
       last.delete(of)
       return before ? [{ ...change, type: 'DELETED', object: before }] : []
     }
     const parts = of.split('/')
-    const named = { kind: parts[0]!, spec: {}, metadata: { name: parts.at(-1)!, ...(parts.length > 2 && { namespace: parts[1]! }) } }
+    const named = {
+      kind: parts[0]!,
+      spec: {},
+      metadata: { name: parts.at(-1)!, ...(parts.length > 2 && { namespace: parts[1]! }) },
+    }
     const object = patched(before ?? named, is)
     last.set(of, object)
     return [{ ...change, type: before ? 'MODIFIED' : 'ADDED', object }]
@@ -132,19 +166,36 @@ export function toldWithout(told: readonly Told[], without: Without): Told[] {
   // An owner may come later than what it owns: a log has them in the order in which somebody wrote.
   for (let size = -1; size !== left.size;) {
     size = left.size
-    told.filter(({ object }) => object.metadata.ownerReferences?.some((owner: Doc) => left.has(`${owner.kind}/${owner.name}`))).forEach(({ object }) => left.add(nameOf(object)))
+    told
+      .filter(({ object }) =>
+        object.metadata.ownerReferences?.some((owner: Doc) => left.has(`${owner.kind}/${owner.name}`)))
+      .forEach(({ object }) => left.add(nameOf(object)))
   }
-  return without.length ? told.filter(({ object }) => !left.has(object.kind) && !left.has(`${object.metadata.namespace}/`) && !left.has(nameOf(object))) : [...told]
+  return without.length
+    ? told.filter(
+        ({ object }) =>
+          !left.has(object.kind) && !left.has(`${object.metadata.namespace}/`) && !left.has(nameOf(object)),
+      )
+    : [...told]
 }
 
-/** How things stood after some changes: what a part of a story begins with. Old versions that nobody wants aren't told of. */
+/**
+ * How things stood after some changes: what a part of a story begins with.
+ * Old versions that nobody wants aren't told of.
+ */
 function standing(told: readonly Told[]): Doc[] {
   const objects = new Map<string, Doc>()
-  told.forEach(({ type, object }) => type === 'DELETED' ? objects.delete(idOf(object)) : objects.set(idOf(object), object))
-  return [...objects.values()].filter(({ kind, spec }) => kind !== 'Event' && !(kind === 'ReplicaSet' && spec.replicas === 0))
+  told.forEach(({ type, object }) =>
+    type === 'DELETED' ? objects.delete(idOf(object)) : objects.set(idOf(object), object))
+  return [...objects.values()].filter(
+    ({ kind, spec }) => kind !== 'Event' && !(kind === 'ReplicaSet' && spec.replicas === 0),
+  )
 }
 
-/** A part of a story, by ms since 1970: what there was then becomes its beginning, and what went before can't be read in it. */
+/**
+ * A part of a story, by ms since 1970: what there was then becomes its beginning, and what went before can't be read in
+ * it.
+ */
 export function cutStory(text: string, from: number, to: number, without: Without = []): string {
   const { head, told: all } = readStory(text)
   const told = toldWithout(all, without)
@@ -154,7 +205,10 @@ export function cutStory(text: string, from: number, to: number, without: Withou
   const write = storyWriter(head.blind)
   return storyText({ ...head, began: new Date(start).toISOString() }, [
     ...standing(told.filter(each => timeOf(each) < from)).map(object => write({ type: 'ADDED', object })),
-    ...told.filter(each => timeOf(each) >= from && timeOf(each) <= to).map(({ at, type, by, object }) => write({ at: began + at! - start, type, ...(by !== undefined && { by }), object })),
+    ...told
+      .filter(each => timeOf(each) >= from && timeOf(each) <= to)
+      .map(({ at, type, by, object }) =>
+        write({ at: began + at! - start, type, ...(by !== undefined && { by }), object })),
   ])
 }
 
@@ -165,7 +219,15 @@ export function betweenLines(text: string, from: number, to: number, without: Wi
   const write = storyWriter(head.blind)
   const lines = [headLine(head)]
   // Each of these objects has had a line before.
-  standing(told.filter(({ line }) => line <= from)).forEach((object, at) => lines[at + 1] = write({ type: 'ADDED', object }) ?? '')
-  told.filter(({ line }) => line > from).forEach(({ line, at, type, by, object }) => lines[line - 1] = write({ ...(at !== undefined && { at }), type, ...(by !== undefined && { by }), object }) ?? '')
+  standing(told.filter(({ line }) => line <= from)).forEach(
+    (object, at) => (lines[at + 1] = write({ type: 'ADDED', object }) ?? ''),
+  )
+  told
+    .filter(({ line }) => line > from)
+    .forEach(
+      ({ line, at, type, by, object }) =>
+        (lines[line - 1]
+          = write({ ...(at !== undefined && { at }), type, ...(by !== undefined && { by }), object }) ?? ''),
+    )
   return `${Array.from(lines, line => line ?? '').join('\n')}\n`
 }

@@ -1,4 +1,7 @@
-/** Writes a story file while a cluster is watched: a line at once for each change, so that a program that is killed loses nothing. */
+/**
+ * Writes a story file while a cluster is watched:
+ * a line at once for each change, so that a program that is killed loses nothing.
+ */
 import type { Doc } from '../../../cluster/apiserver/status.ts'
 import type { Written } from '../who-wrote/watched.ts'
 import { appendFileSync, writeFileSync } from 'node:fs'
@@ -16,7 +19,9 @@ export function keepStory(file: string, home: string, report: (line: string) => 
   const known = new Map<string, Map<string, Doc>>()
   let began: number | undefined
   function put(type: Written['type'], object: Doc, at: number, by?: string): void {
-    const line = began === undefined ? undefined : write({ at: Math.max(0, at - began), type, ...(by !== undefined && { by }), object })
+    const line = began === undefined
+      ? undefined
+      : write({ at: Math.max(0, at - began), type, ...(by !== undefined && { by }), object })
     if (line)
       appendFileSync(file, `${line}\n`)
   }
@@ -28,14 +33,22 @@ export function keepStory(file: string, home: string, report: (line: string) => 
       now.forEach(object => put('ADDED', object, performance.now()))
       known.set(resource, now)
     },
-    /** All that may be read has been listed. @throws Error of one line where the file can't be written: nobody's story is written over */
+    /**
+     * All that may be read has been listed.
+     * @throws Error of one line where the file can't be written: nobody's story is written over
+     */
     ready(): void {
       if (began !== undefined)
         return
       began = performance.now()
       const objects = [...known.values()].flatMap(each => [...each.values()])
       report(`${file} keeps what the board shows. Whoever gets it reads these names: ${namesLine(namesOf(objects))}`)
-      const head = { story: 1, began: new Date(performance.timeOrigin + began).toISOString(), home, who: 'concluded' } as const
+      const head = {
+        story: 1,
+        began: new Date(performance.timeOrigin + began).toISOString(),
+        home,
+        who: 'concluded',
+      } as const
       try {
         writeFileSync(file, storyText(head, objects.map(object => write({ type: 'ADDED', object }))), { flag: 'wx' })
       }

@@ -4,7 +4,9 @@ import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
 /** Bytes of a story that is told on a slide. */
 const most = 2_000_000
 
-export const packStory = (text: string): string => btoa(Array.from(deflateSync(strToU8(text), { level: 9, mem: 12 }), byte => String.fromCharCode(byte)).join(''))
+export function packStory(text: string): string {
+  return btoa(Array.from(deflateSync(strToU8(text), { level: 9, mem: 12 }), byte => String.fromCharCode(byte)).join(''))
+}
 
 /** @throws Error for what isn't whole, or too large */
 export function unpackStory(letters: string): string {

@@ -1,7 +1,12 @@
-/** Differences of plain JSON, as `kubectl patch --type merge` takes them: null takes a field away, a list is replaced whole. */
+/**
+ * Differences of plain JSON, as `kubectl patch --type merge` takes them:
+ * null takes a field away, a list is replaced whole.
+ */
 import type { Doc } from '../../../cluster/apiserver/status.ts'
 
-export const isMap = (value: unknown): value is Doc => typeof value === 'object' && value !== null && !Array.isArray(value)
+export function isMap(value: unknown): value is Doc {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
 
 /** @returns undefined where nothing differs */
 export function patchOf(before: Doc, now: Doc): Doc | undefined {

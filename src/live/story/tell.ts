@@ -7,7 +7,12 @@ import { readStory, toldWithout } from './file.ts'
 export interface StoryStep extends Step { /** The last line of the file that it tells. */ line: number }
 
 /** A step without what was sent in it. */
-export const still = (step: StoryStep): StoryStep => ({ ...step, board: { ...step.board, messages: [], cards: step.board.cards!.map(({ by: _, ...card }) => card) } })
+export function still(step: StoryStep): StoryStep {
+  return {
+    ...step,
+    board: { ...step.board, messages: [], cards: step.board.cards!.map(({ by: _, ...card }) => card) },
+  }
+}
 
 export interface Story {
   head: Head
@@ -27,12 +32,28 @@ export function stepsOf(text: string, without: Without = []): Story {
     board.list(kind, first.flatMap(({ object }) => object.kind === kind ? [object] : []))
   const steps: StoryStep[] = [{ at: 0, line: first.at(-1)?.line ?? 1, ...board.now() }]
   for (const { line, at, type, by, before, object } of shown) {
-    if (at !== undefined)
-      board.hear([{ type, resource: `${object.kind.toLowerCase()}s`, ...(by !== undefined && { by }), ...(before && { before }), object: { ...object, metadata: { ...object.metadata, resourceVersion: String(line) } } }], at, line)
+    if (at !== undefined) {
+      board.hear(
+        [{
+          type,
+          resource: `${object.kind.toLowerCase()}s`,
+          ...(by !== undefined && { by }),
+          ...(before && { before }),
+          object: { ...object, metadata: { ...object.metadata, resourceVersion: String(line) } },
+        }],
+        at,
+        line,
+      )
+    }
   }
   for (let step = board.next(); step; step = board.next())
     steps.push({ ...step, line: step.lines!.at(-1)! })
-  return { head, steps, at: line => steps.find(({ lines }) => lines?.includes(line)) ?? still(steps.findLast(step => step.line <= line) ?? steps[0]!) }
+  return {
+    head,
+    steps,
+    at: line =>
+      steps.find(({ lines }) => lines?.includes(line)) ?? still(steps.findLast(step => step.line <= line) ?? steps[0]!),
+  }
 }
 
 /** The steps from one time to another, both in ms since 1970. The first shows how things stood then. */

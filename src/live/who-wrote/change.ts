@@ -31,12 +31,21 @@ const isMap = (value: unknown): value is Doc => typeof value === 'object' && val
 const isSame = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 
 /** Bookkeeping that goes along with any change. */
-const silent = new Set(['kind', 'apiVersion', 'metadata.resourceVersion', 'metadata.managedFields', 'metadata.generation', 'metadata.selfLink'])
+const silent = new Set([
+  'kind',
+  'apiVersion',
+  'metadata.resourceVersion',
+  'metadata.managedFields',
+  'metadata.generation',
+  'metadata.selfLink',
+])
 
 /** Maps that several write, each its own keys. */
 const shared = new Set(['', 'metadata', 'metadata.labels', 'metadata.annotations', 'spec', 'status'])
 
-export const conditionOf = (object: Doc | undefined, type: string): Doc | undefined => object?.status?.conditions?.find((each: Doc) => each.type === type)
+export function conditionOf(object: Doc | undefined, type: string): Doc | undefined {
+  return object?.status?.conditions?.find((each: Doc) => each.type === type)
+}
 
 /** The fields that differ: `spec.nodeName`, `metadata.labels.app`, `status.conditions.Ready`. */
 export function fieldsChanged(before: Doc = {}, object: Doc, at = ''): string[] {
@@ -49,14 +58,22 @@ export function fieldsChanged(before: Doc = {}, object: Doc, at = ''): string[] 
       const byType = (list?: Doc[] | null) => Object.fromEntries((list ?? []).map(each => [each.type, each]))
       return fieldsChanged(byType(old), byType(now), path)
     }
-    return shared.has(path) && (isMap(old) || isMap(now)) ? fieldsChanged(isMap(old) ? old : {}, isMap(now) ? now : {}, path) : [path]
+    return shared.has(path) && (isMap(old) || isMap(now))
+      ? fieldsChanged(isMap(old) ? old : {}, isMap(now) ? now : {}, path)
+      : [path]
   })
 }
 
 /** The items that only one of two lists has. */
-export function itemsChanged(before: readonly unknown[] | null | undefined, now: readonly unknown[] | null | undefined): unknown[] {
+export function itemsChanged(
+  before: readonly unknown[] | null | undefined,
+  now: readonly unknown[] | null | undefined,
+): unknown[] {
   const [old, current] = [before ?? [], now ?? []]
-  return [...old.filter(item => !current.some(other => isSame(item, other))), ...current.filter(item => !old.some(other => isSame(item, other)))]
+  return [
+    ...old.filter(item => !current.some(other => isSame(item, other))),
+    ...current.filter(item => !old.some(other => isSame(item, other))),
+  ]
 }
 
 /** The owner that looks after an object, if one does. */

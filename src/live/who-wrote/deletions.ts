@@ -16,7 +16,11 @@ export const controllers: Readonly<Record<string, string>> = {
 
 const garbageCollector = 'garbage-collector-controller'
 
-export const schedulerOf = ({ spec }: Doc) => !spec?.schedulerName || spec.schedulerName === 'default-scheduler' ? 'kube-scheduler' : String(spec.schedulerName)
+export function schedulerOf({ spec }: Doc) {
+  return !spec?.schedulerName || spec.schedulerName === 'default-scheduler'
+    ? 'kube-scheduler'
+    : String(spec.schedulerName)
+}
 
 /** Who ends a pod early, by the reason of its condition DisruptionTarget. */
 export function disrupterOf(pod: Doc): string | undefined {
@@ -37,11 +41,18 @@ function isGarbage({ known, object: { metadata } }: Change): boolean | undefined
     return false
   if (owners.includes(undefined))
     return undefined
-  return owners.every((owner: Doc | 'gone') => owner === 'gone' || (owner.metadata.deletionTimestamp && owner.metadata.finalizers?.includes('foregroundDeletion')))
+  return owners.every(
+    (owner: Doc | 'gone') =>
+      owner === 'gone'
+      || (owner.metadata.deletionTimestamp && owner.metadata.finalizers?.includes('foregroundDeletion')),
+  )
 }
 
 /** Anything's: the namespace's end, its owners' end, or by `otherwise`. */
-export function deleterOf(change: Change, otherwise: (change: Change) => string | undefined = () => aClient): string | undefined {
+export function deleterOf(
+  change: Change,
+  otherwise: (change: Change) => string | undefined = () => aClient,
+): string | undefined {
   const left = isGarbage(change)
   // With the namespace go the owners, and the garbage collector may be faster.
   if (change.known.isEnding(change.object.metadata.namespace))
@@ -51,7 +62,9 @@ export function deleterOf(change: Change, otherwise: (change: Change) => string 
   return left ? garbageCollector : otherwise(change)
 }
 
-const isActive = ({ metadata, status }: Doc) => !metadata.deletionTimestamp && !['Succeeded', 'Failed'].includes(status?.phase)
+function isActive({ metadata, status }: Doc) {
+  return !metadata.deletionTimestamp && !['Succeeded', 'Failed'].includes(status?.phase)
+}
 
 const isFailed = ({ status }: Doc) => status?.phase === 'Failed' || status?.phase === 'Succeeded'
 
@@ -61,18 +74,26 @@ const isUnwanted: Readonly<Record<string, (pod: Doc, owner: Doc, active: number)
   ReplicaSet: (_, { spec }, active) => active > spec.replicas,
   StatefulSet(pod, { spec, status }) {
     const ordinal = Number(/\d+$/.exec(pod.metadata.name)?.[0])
-    const isOld = status?.updateRevision !== undefined && pod.metadata.labels?.['controller-revision-hash'] !== status.updateRevision
-    return isFailed(pod) || ordinal >= (spec.replicas ?? 1) + (spec.ordinals?.start ?? 0) || (isOld && spec.updateStrategy?.type !== 'OnDelete')
+    const isOld = status?.updateRevision !== undefined
+      && pod.metadata.labels?.['controller-revision-hash'] !== status.updateRevision
+    return isFailed(pod)
+      || ordinal >= (spec.replicas ?? 1) + (spec.ordinals?.start ?? 0)
+      || (isOld && spec.updateStrategy?.type !== 'OnDelete')
   },
   DaemonSet(pod, { metadata, spec }) {
-    const [own, current] = [pod.metadata.labels?.['pod-template-generation'], metadata.annotations?.['deprecated.daemonset.template.generation']]
+    const [own, current] = [
+      pod.metadata.labels?.['pod-template-generation'],
+      metadata.annotations?.['deprecated.daemonset.template.generation'],
+    ]
     if (isFailed(pod) || (own !== current && spec.updateStrategy?.type !== 'OnDelete'))
       return true
     // A node that lost its label is left as well.
     const { nodeSelector, affinity } = spec.template?.spec ?? {}
     return nodeSelector || affinity || own === undefined ? undefined : false
   },
-  Job: (_, { spec, status }) => Boolean(spec.suspend) || Boolean(status?.conditions?.some(({ type }: Doc) => /^Fail|^Success|^Complete/.test(type))),
+  Job: (_, { spec, status }) =>
+    Boolean(spec.suspend)
+    || Boolean(status?.conditions?.some(({ type }: Doc) => /^Fail|^Success|^Complete/.test(type))),
 }
 
 function podsController({ object, known }: Change): string | undefined {
@@ -96,8 +117,12 @@ export function replicaSetDeleter(change: Change) {
     const owner = reference && known.owner(reference, object.metadata.namespace)
     if (!reference || !owner || owner === 'gone')
       return reference ? undefined : aClient
-    const old = known.owned(reference.uid, 'replicasets').filter(({ spec, status }) => !spec.replicas && !status?.replicas)
-    return !object.spec.replicas && old.length > (owner.spec.revisionHistoryLimit ?? 10) ? 'deployment-controller' : aClient
+    const old = known
+      .owned(reference.uid, 'replicasets')
+      .filter(({ spec, status }) => !spec.replicas && !status?.replicas)
+    return !object.spec.replicas && old.length > (owner.spec.revisionHistoryLimit ?? 10)
+      ? 'deployment-controller'
+      : aClient
   })
 }
 
@@ -110,6 +135,7 @@ export function podEnder({ object, known }: Change): string | undefined {
   const node = known.node(object.spec.nodeName)
   if (node === undefined)
     return undefined
-  const isOut = node === 'gone' || node.spec?.taints?.some(({ key }: Doc) => key === 'node.kubernetes.io/out-of-service')
+  const isOut
+    = node === 'gone' || node.spec?.taints?.some(({ key }: Doc) => key === 'node.kubernetes.io/out-of-service')
   return isOut ? 'pod-garbage-collector-controller' : aClient
 }

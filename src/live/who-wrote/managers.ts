@@ -1,6 +1,6 @@
 /**
- * Which client wrote, by the names that clients give themselves in managedFields. It says nothing of bindings, deletions and fields taken
- * away, and times are whole seconds: a second write in the same second may leave no mark.
+ * Which client wrote, by the names that clients give themselves in managedFields. It says nothing of bindings,
+ * deletions and fields taken away, and times are whole seconds: a second write in the same second may leave no mark.
  */
 import type { Doc } from '../../../cluster/apiserver/status.ts'
 
@@ -19,9 +19,16 @@ const clients: readonly [manager: RegExp, name: string | undefined][] = [
 const keyOf = ({ manager, operation, subresource = '' }: Doc) => `${manager} ${operation} ${subresource}`
 
 /** Paths of the fields that an entry names. */
-const pathsOf = (fields: Doc = {}, at = ''): string[] => Object.entries(fields).flatMap(([name, within]) => [`${at}/${name}`, ...pathsOf(within as Doc, `${at}/${name}`)])
+function pathsOf(fields: Doc = {}, at = ''): string[] {
+  return Object.entries(fields).flatMap(([name, within]) => [
+    `${at}/${name}`,
+    ...pathsOf(within as Doc, `${at}/${name}`),
+  ])
+}
 
-/** The entries that are new, have another time or have more fields: whoever only lost some to another isn't the writer. */
+/**
+ * The entries that are new, have another time or have more fields: whoever only lost some to another isn't the writer.
+ */
 function newEntries(before: Doc | undefined, object: Doc): Doc[] {
   const old = new Map((before?.metadata.managedFields ?? []).map((entry: Doc) => [keyOf(entry), entry]))
   return (object.metadata.managedFields ?? []).filter((entry: Doc) => {

@@ -9,12 +9,26 @@ export interface Heard { type: Change['type'], resource: string, object: Doc }
 /** A change with its author; nobody where it can't be told. */
 export interface Written extends Heard { before?: Doc, by?: string }
 
-const resources: Readonly<Record<string, string>> = { Deployment: 'deployments', ReplicaSet: 'replicasets', Service: 'services', Node: 'nodes', Pod: 'pods', Namespace: 'namespaces', StatefulSet: 'statefulsets', DaemonSet: 'daemonsets', Job: 'jobs', CronJob: 'cronjobs' }
+const resources: Readonly<Record<string, string>> = {
+  Deployment: 'deployments',
+  ReplicaSet: 'replicasets',
+  Service: 'services',
+  Node: 'nodes',
+  Pod: 'pods',
+  Namespace: 'namespaces',
+  StatefulSet: 'statefulsets',
+  DaemonSet: 'daemonsets',
+  Job: 'jobs',
+  CronJob: 'cronjobs',
+}
 
 const versionOf = ({ object }: Heard): string => object.metadata?.resourceVersion ?? ''
 
 /** Order of resourceVersions: whole numbers of any length. It holds across kinds where they share one etcd. */
-export const inOrder = (a: Heard, b: Heard) => versionOf(a).length - versionOf(b).length || (versionOf(a) < versionOf(b) ? -1 : versionOf(a) > versionOf(b) ? 1 : 0)
+export function inOrder(a: Heard, b: Heard) {
+  return versionOf(a).length - versionOf(b).length
+    || (versionOf(a) < versionOf(b) ? -1 : versionOf(a) > versionOf(b) ? 1 : 0)
+}
 
 const idOf = (namespace: string | undefined, name: string) => `${namespace ?? ''}/${name}`
 
@@ -37,7 +51,8 @@ export function watched(hasAutoscalers?: boolean) {
       objects.set(id, object)
     else
       objects.delete(id)
-    object?.metadata.ownerReferences?.forEach(({ uid }: Doc) => owned.set(uid, (owned.get(uid) ?? new Set()).add(object)))
+    object?.metadata.ownerReferences?.forEach(({ uid }: Doc) =>
+      owned.set(uid, (owned.get(uid) ?? new Set()).add(object)))
     kinds.set(resource, objects)
   }
 
@@ -48,9 +63,13 @@ export function watched(hasAutoscalers?: boolean) {
       const object = objects?.get(idOf(kind === 'Node' ? undefined : namespace, name))
       return objects && (object?.metadata.uid === uid ? object : 'gone')
     },
-    owned: (uid, resource) => [...owned.get(uid) ?? []].filter(object => kinds.get(resource)?.get(idOf(object.metadata.namespace, object.metadata.name)) === object),
+    owned: (uid, resource) =>
+      [...(owned.get(uid) ?? [])].filter(
+        object => kinds.get(resource)?.get(idOf(object.metadata.namespace, object.metadata.name)) === object,
+      ),
     node: name => kinds.get('nodes') && (kinds.get('nodes')!.get(idOf(undefined, name)) ?? 'gone'),
-    isEnding: namespace => kinds.get('namespaces')?.get(idOf(undefined, namespace ?? ''))?.metadata.deletionTimestamp !== undefined,
+    isEnding: namespace =>
+      kinds.get('namespaces')?.get(idOf(undefined, namespace ?? ''))?.metadata.deletionTimestamp !== undefined,
   }
 
   return {
@@ -69,7 +88,13 @@ export function watched(hasAutoscalers?: boolean) {
       const { namespace, name, uid } = object.metadata
       const id = idOf(namespace, name)
       const before = kinds.get(resource)?.get(id)
-      const by = whoWrote({ type, resource, object, ...(before && { before }), known: { ...known, previous: authors.get(uid) } })
+      const by = whoWrote({
+        type,
+        resource,
+        object,
+        ...(before && { before }),
+        known: { ...known, previous: authors.get(uid) },
+      })
       put(resource, id, type === 'DELETED' ? undefined : object)
       if (type === 'DELETED')
         authors.delete(uid)

@@ -8,18 +8,34 @@ const reaction = 1_000
 /** A change, and when it was heard of, ms. */
 export interface Heard { at: number, /** Of a story file. */ line?: number, written: Written }
 
-const owns = ({ metadata: { uid } }: Doc, { metadata: { ownerReferences = [] } }: Doc) => uid !== undefined && ownerReferences.some((reference: Doc) => reference.uid === uid)
-const isOne = (a: Doc, b: Doc) => a.metadata.uid === b.metadata.uid && a.metadata.name === b.metadata.name && a.kind === b.kind
-const holds = ({ endpoints }: Doc, { metadata: { uid } }: Doc) => endpoints?.some(({ targetRef }: Doc) => targetRef?.uid === uid) ?? false
+function owns({ metadata: { uid } }: Doc, { metadata: { ownerReferences = [] } }: Doc) {
+  return uid !== undefined && ownerReferences.some((reference: Doc) => reference.uid === uid)
+}
+function isOne(a: Doc, b: Doc) {
+  return a.metadata.uid === b.metadata.uid && a.metadata.name === b.metadata.name && a.kind === b.kind
+}
+function holds({ endpoints }: Doc, { metadata: { uid } }: Doc) {
+  return endpoints?.some(({ targetRef }: Doc) => targetRef?.uid === uid) ?? false
+}
 
 /** A kubelet mostly tells by itself how its pods are: it has to hear only that there is one to start or to end. */
-const isForKubelet = ({ before, object }: Written) => (!before?.spec?.nodeName && object.spec?.nodeName) || (!before?.metadata.deletionTimestamp && object.metadata.deletionTimestamp)
+function isForKubelet({ before, object }: Written) {
+  return (!before?.spec?.nodeName && object.spec?.nodeName)
+    || (!before?.metadata.deletionTimestamp && object.metadata.deletionTimestamp)
+}
 
-/** Whether a program looks at an object again because of a change: controllers at owners and what they own, the others at the very pod. */
+/**
+ * Whether a program looks at an object again because of a change:
+ * controllers at owners and what they own, the others at the very pod.
+ */
 function concerns(writer: string, change: Written, object: Doc): boolean {
-  if (writer === 'kubelet' || writer === 'kube-scheduler')
-    return object.kind === 'Pod' && isOne(change.object, object) && (writer === 'kube-scheduler' || Boolean(isForKubelet(change)))
-  return writer.endsWith('-controller') && (owns(change.object, object) || owns(object, change.object) || holds(object, change.object))
+  if (writer === 'kubelet' || writer === 'kube-scheduler') {
+    return object.kind === 'Pod'
+      && isOne(change.object, object)
+      && (writer === 'kube-scheduler' || Boolean(isForKubelet(change)))
+  }
+  return writer.endsWith('-controller')
+    && (owns(change.object, object) || owns(object, change.object) || holds(object, change.object))
 }
 
 /**
@@ -29,5 +45,9 @@ function concerns(writer: string, change: Written, object: Doc): boolean {
  * @returns undefined where it acted by itself, or nobody can tell
  */
 export function causeOf(news: readonly Heard[], { at, written: { by, object } }: Heard): Written | undefined {
-  return by === undefined ? undefined : news.findLast(({ at: then, written }) => at - then < reaction && written.by !== by && concerns(by, written, object))?.written
+  return by === undefined
+    ? undefined
+    : news.findLast(
+      ({ at: then, written }) => at - then < reaction && written.by !== by && concerns(by, written, object),
+    )?.written
 }

@@ -14,7 +14,9 @@ const inOrder = new Intl.Collator('en', { numeric: true })
 
 function stateOf({ metadata, status }: Doc): Pick<Pod, 'state' | 'reason'> {
   const states: Doc[] = (status?.containerStatuses ?? []).map(({ state }: Doc) => state ?? {})
-  const reason = states.map(({ waiting }) => waiting?.reason).find(why => why && !['ContainerCreating', 'PodInitializing'].includes(why))
+  const reason = states
+    .map(({ waiting }) => waiting?.reason)
+    .find(why => why && !['ContainerCreating', 'PodInitializing'].includes(why))
   if (metadata.deletionTimestamp)
     return { state: 'leaving' }
   if (reason || status?.phase === 'Failed')
@@ -29,10 +31,19 @@ function imageOf({ kind, spec }: Doc): string | undefined {
   return first && `${first}${others.length ? ` + ${others.length}` : ''}`
 }
 
-export const isReady = (status: Doc | undefined): boolean => status?.conditions?.some(({ type, status }: Doc) => type === 'Ready' && status === 'True') ?? false
+export function isReady(status: Doc | undefined): boolean {
+  return status?.conditions?.some(({ type, status }: Doc) => type === 'Ready' && status === 'True') ?? false
+}
 
 /** A pod is in its node as soon as the kubelet has begun with it. */
-export const isBegun = ({ kind, spec, status }: Doc): boolean => Boolean(kind === 'Pod' && spec?.nodeName && status?.phase !== 'Succeeded' && (status?.startTime || status?.containerStatuses))
+export function isBegun({ kind, spec, status }: Doc): boolean {
+  return Boolean(
+    kind === 'Pod'
+    && spec?.nodeName
+    && status?.phase !== 'Succeeded'
+    && (status?.startTime || status?.containerStatuses),
+  )
+}
 
 /**
  * @param home the namespace whose objects go by their names alone
@@ -46,7 +57,9 @@ export function drawing(home: string, isBlind: boolean) {
   /** Unique on the board: another namespace may have the same name, and every StatefulSet has a pod 0. */
   function nameOf(object: Doc): string {
     const { namespace = home, name, ownerReferences = [] } = object.metadata
-    const short = ownerReferences.some(({ kind }: Doc) => kind === 'StatefulSet') ? name : shortName(object as KubernetesObject)
+    const short = ownerReferences.some(({ kind }: Doc) => kind === 'StatefulSet')
+      ? name
+      : shortName(object as KubernetesObject)
     return namespace === home ? short : `${namespace}/${short}`
   }
 
@@ -60,7 +73,13 @@ export function drawing(home: string, isBlind: boolean) {
       giveLetters([id], letters)
     const image = imageOf(object)
     const { field, ...plain } = cardOf(object as KubernetesObject)
-    const made: Card = { ...plain, ...(!isBlind && field !== undefined && { field }), ...(image && { also: { text: image } }), id, name: letters.has(id) ? `${letters.get(id)} ${name}` : name }
+    const made: Card = {
+      ...plain,
+      ...(!isBlind && field !== undefined && { field }),
+      ...(image && { also: { text: image } }),
+      id,
+      name: letters.has(id) ? `${letters.get(id)} ${name}` : name,
+    }
     cards.set(object, made)
     return made
   }
@@ -69,8 +88,14 @@ export function drawing(home: string, isBlind: boolean) {
   function nodes(objects: Iterable<Doc>): Node[] {
     const all = [...objects]
     const pods = groupBy(all.filter(isBegun), ({ spec }) => String(spec.nodeName))
-    const machines = all.filter(({ kind }) => kind === 'Node').sort((a, b) => inOrder.compare(a.metadata.name, b.metadata.name))
-    const known = machines.length ? machines : [...pods.keys()].sort(inOrder.compare).map((name): Doc => ({ metadata: { name }, status: { conditions: [{ type: 'Ready', status: 'True' }] } }))
+    const machines = all
+      .filter(({ kind }) => kind === 'Node')
+      .sort((a, b) => inOrder.compare(a.metadata.name, b.metadata.name))
+    const known = machines.length
+      ? machines
+      : [...pods.keys()]
+          .sort(inOrder.compare)
+          .map((name): Doc => ({ metadata: { name }, status: { conditions: [{ type: 'Ready', status: 'True' }] } }))
     return known.map(({ metadata: { name }, status }) => ({
       id: name,
       pods: (pods.get(name) ?? []).map((pod) => {

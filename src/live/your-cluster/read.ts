@@ -23,7 +23,9 @@ const resources = {
 type Resource = keyof typeof resources
 
 /** The kind of each resource. */
-export const kinds: Readonly<Record<string, string>> = Object.fromEntries(Object.entries(resources).map(([resource, [kind]]) => [resource, kind]))
+export const kinds: Readonly<Record<string, string>> = Object.fromEntries(
+  Object.entries(resources).map(([resource, [kind]]) => [resource, kind]),
+)
 
 /** What no card shows: read so that it is known who ended a pod. */
 const unseen: ReadonlySet<Resource> = new Set(['namespaces', 'statefulsets', 'daemonsets', 'jobs'])
@@ -52,7 +54,10 @@ class Away extends Error {}
 
 const reasonOf = (error: unknown) => error instanceof Away ? error.message : 'connection lost'
 
-/** Whether it is the cluster that is missing, and not a login or a certificate: kubectl proxy passes on what Go's net package says. */
+/**
+ * Whether it is the cluster that is missing, and not a login or a certificate:
+ * kubectl proxy passes on what Go's net package says.
+ */
 const isOff = (error: unknown) => !(error instanceof Away) || /^dial |^EOF$|connection reset/.test(error.message)
 
 /** Why an answer isn't one: kubectl proxy says it in the body, a program that logs in on kubectl's standard error. */
@@ -67,10 +72,17 @@ async function refusal(response: Response, { words }: Proxy): Promise<Away> {
   return new Away([...new Set(reasons)].filter(Boolean).join(': '))
 }
 
-function addressOf(url: string, resource: Resource, namespace: string | undefined, query: Record<string, string>): string {
+function addressOf(
+  url: string,
+  resource: Resource,
+  namespace: string | undefined,
+  query: Record<string, string>,
+): string {
   const isNamespaced = resource !== 'nodes' && resource !== 'namespaces' && namespace !== undefined
-  const one: Record<string, string> = resource === 'namespaces' && namespace !== undefined ? { fieldSelector: `metadata.name=${namespace}` } : {}
-  return `${url}/${resources[resource][1]}/${isNamespaced ? `namespaces/${encodeURIComponent(namespace)}/` : ''}${resource}?${new URLSearchParams({ ...one, ...query })}`
+  const one: Record<string, string>
+    = resource === 'namespaces' && namespace !== undefined ? { fieldSelector: `metadata.name=${namespace}` } : {}
+  return `${url}/${resources[resource][1]}/${isNamespaced ? `namespaces/${encodeURIComponent(namespace)}/` : ''}`
+    + `${resource}?${new URLSearchParams({ ...one, ...query })}`
 }
 
 /** Asks once for what there must be. @throws Error of one line where the cluster is away, or may not be read */
@@ -79,14 +91,20 @@ export async function assertReadable(target: Target): Promise<void> {
   const proxy = await openProxy(context)
   try {
     const statuses = await Promise.all(needed.map(async (resource) => {
-      const response = await fetch(addressOf(proxy.url, resource, namespace, { limit: '1' }), { signal: AbortSignal.timeout(patience / 4) })
+      const response = await fetch(addressOf(proxy.url, resource, namespace, { limit: '1' }), {
+        signal: AbortSignal.timeout(patience / 4),
+      })
       if (!response.ok && response.status !== 403)
         throw await refusal(response, proxy)
       return [resource, response.status] as const
     })).catch((error) => {
-      throw new Error(isOff(error)
-        ? `${context} doesn't answer (${reasonOf(error)}): start it, or name another with --context; podium cluster simulates one`
-        : `${context} can't be read (${reasonOf(error)}): once "kubectl --context ${context} get pods" answers, so does this`)
+      throw new Error(
+        isOff(error)
+          ? `${context} doesn't answer (${reasonOf(error)}): start it, or name another with --context; `
+          + 'podium cluster simulates one'
+          : `${context} can't be read (${reasonOf(error)}): `
+            + `once "kubectl --context ${context} get pods" answers, so does this`,
+      )
     })
     const refused = statuses.filter(([, status]) => status === 403).map(([resource]) => resource)
     if (refused.length)
@@ -109,7 +127,8 @@ async function* linesOf(response: Response, heard: () => void): AsyncGenerator<D
 }
 
 /**
- * Follows a cluster until the signal says otherwise: what ends is taken up again, and a cluster that comes back is read anew.
+ * Follows a cluster until the signal says otherwise:
+ * what ends is taken up again, and a cluster that comes back is read anew.
  */
 export async function follow(target: Target, listener: Listener, signal: AbortSignal): Promise<void> {
   // Each new try may ask for a login.
@@ -140,10 +159,16 @@ export async function follow(target: Target, listener: Listener, signal: AbortSi
   }
 }
 
-async function readAll(proxy: Proxy, { namespace }: Target, { list, hear, ready }: Listener, signal: AbortSignal): Promise<void> {
+async function readAll(
+  proxy: Proxy,
+  { namespace }: Target,
+  { list, hear, ready }: Listener,
+  signal: AbortSignal,
+): Promise<void> {
   const waiting: { at: number, heard: Heard }[] = []
   const refused = new Set<Resource>()
-  const ask = (resource: Resource, query: Record<string, string>, until: AbortSignal = signal) => fetch(addressOf(proxy.url, resource, namespace, query), { signal: until })
+  const ask = (resource: Resource, query: Record<string, string>, until: AbortSignal = signal) =>
+    fetch(addressOf(proxy.url, resource, namespace, query), { signal: until })
 
   const tell = () => ready([...refused].filter(resource => !unseen.has(resource)))
   function refuse(resource: Resource): void {
@@ -194,7 +219,11 @@ async function readAll(proxy: Proxy, { namespace }: Target, { list, hear, ready 
     let last = version
     wait()
     try {
-      const response = await ask(resource, { watch: '1', allowWatchBookmarks: 'true', resourceVersion: version }, AbortSignal.any([signal, silence.signal]))
+      const response = await ask(
+        resource,
+        { watch: '1', allowWatchBookmarks: 'true', resourceVersion: version },
+        AbortSignal.any([signal, silence.signal]),
+      )
       if (response.status === 403)
         refuse(resource)
       if (response.status === 410 || response.status === 403)
@@ -205,8 +234,12 @@ async function readAll(proxy: Proxy, { namespace }: Target, { list, hear, ready 
         if (type === 'ERROR')
           return undefined
         last = object.metadata.resourceVersion
-        if (type !== 'BOOKMARK')
-          waiting.push({ at: performance.now(), heard: { type, resource, object: { ...object, kind: resources[resource][0] } } })
+        if (type !== 'BOOKMARK') {
+          waiting.push({
+            at: performance.now(),
+            heard: { type, resource, object: { ...object, kind: resources[resource][0] } },
+          })
+        }
       }
     }
     catch (error) {

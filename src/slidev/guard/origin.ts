@@ -1,6 +1,9 @@
 import type { IncomingMessage } from 'node:http'
 
-/** The host and port of an address; undefined if it is none, as the `null` that browsers send for pages without an origin. */
+/**
+ * The host and port of an address;
+ * undefined if it is none, as the `null` that browsers send for pages without an origin.
+ */
 function hostOf(address: string | undefined): string | undefined {
   return address !== undefined && URL.canParse(address) ? new URL(address).host : undefined
 }
@@ -11,8 +14,9 @@ function isAllowed(host: string, names: readonly string[]): boolean {
 }
 
 /**
- * The hosts under which this server can be reached: this machine's own names and the address at which the request came in. What a
- * request says of itself (its `Host`) counts only if whoever started the server has allowed that name, for a tunnel, say.
+ * The hosts under which this server can be reached: this machine's own names and the address at which the request came
+ * in. What a request says of itself (its `Host`) counts only if whoever started the server has allowed that name, for a
+ * tunnel, say.
  */
 function servedHosts({ headers, socket }: IncomingMessage, names: readonly string[]): Set<string | undefined> {
   const address = (socket.localAddress ?? 'localhost').replace(/^::ffff:/, '')
@@ -22,14 +26,19 @@ function servedHosts({ headers, socket }: IncomingMessage, names: readonly strin
   return asked !== undefined && isAllowed(asked, names) ? served.add(asked) : served
 }
 
-/** Whether a request does more than read: changes something, opens a channel, or starts a program on the speaker's machine. */
+/**
+ * Whether a request does more than read:
+ * changes something, opens a channel, or starts a program on the speaker's machine.
+ */
 function isActive({ method, url = '', headers }: IncomingMessage): boolean {
-  return !['GET', 'HEAD'].includes(method!) || headers.upgrade !== undefined || url.toLowerCase().includes('/__open-in-editor')
+  return !['GET', 'HEAD'].includes(method!)
+    || headers.upgrade !== undefined
+    || url.toLowerCase().includes('/__open-in-editor')
 }
 
 /**
- * Whether a request comes from where it shouldn't: from a page of another site, or to a name that isn't this server's (as after DNS
- * rebinding). A link on another site counts too: whoever opens a slide takes the whole room there.
+ * Whether a request comes from where it shouldn't: from a page of another site, or to a name that isn't this server's
+ * (as after DNS rebinding). A link on another site counts too: whoever opens a slide takes the whole room there.
  * @param request as Node gives it, of a browser or of any other program
  * @param names hosts that were allowed besides, as Vite's `server.allowedHosts` has them
  */
@@ -40,5 +49,6 @@ export function isForeign(request: IncomingMessage, names: readonly string[]): b
     return true
   if (isActive(request))
     return !served.has(hostOf(headers.origin ?? headers.referer))
-  return ['cross-site', 'same-site'].includes(String(headers['sec-fetch-site'])) || (headers.origin !== undefined && !served.has(hostOf(headers.origin)))
+  return ['cross-site', 'same-site'].includes(String(headers['sec-fetch-site']))
+    || (headers.origin !== undefined && !served.has(hostOf(headers.origin)))
 }

@@ -39,16 +39,24 @@ function isSame(one: string, other: string): boolean {
   return timingSafeEqual(Buffer.from(digest(one)), Buffer.from(digest(other)))
 }
 
-/** What a request's address says the password is: as a form writes it, and as Slidev prints it, unescaped and with a slash at its end. */
+/**
+ * What a request's address says the password is:
+ * as a form writes it, and as Slidev prints it, unescaped and with a slash at its end.
+ */
 function passwordsIn(url: string): string[] {
   const query = url.slice(url.indexOf('?'))
   const plain = /[?&]password=([^&]*)/.exec(query)?.[1]
-  return plain === undefined ? [] : [plain, new URLSearchParams(query).get('password')!].flatMap(text => [text, text.replace(/\/$/, '')])
+  return plain === undefined
+    ? []
+    : [plain, new URLSearchParams(query).get('password')!].flatMap(text => [text, text.replace(/\/$/, '')])
 }
 
 /** Asks for a password before anything else is answered. */
 export interface Lock {
-  /** Whether a request comes from someone who knows the password; a browser that has said it once remembers, for as long as it is open. */
+  /**
+   * Whether a request comes from someone who knows the password;
+   * a browser that has said it once remembers, for as long as it is open.
+   */
   opens: (request: IncomingMessage, response?: ServerResponse) => boolean
   /** Answers with the question for the password, and with nothing else. */
   ask: (response: ServerResponse) => void
@@ -79,7 +87,10 @@ export function createLock(password: string): Lock {
     opens(request, response) {
       // Browsers send cookies to every port of a host: each talk has its own.
       const name = `podium-${request.socket.localPort}`
-      const kept = request.headers.cookie?.split(/;\s*/).find(cookie => cookie.startsWith(`${name}=`))?.slice(name.length + 1)
+      const kept = request.headers.cookie
+        ?.split(/;\s*/)
+        .find(cookie => cookie.startsWith(`${name}=`))
+        ?.slice(name.length + 1)
       if (kept !== undefined && isSame(kept, key))
         return true
       const isOpen = guess(request)

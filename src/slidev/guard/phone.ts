@@ -4,7 +4,10 @@ import module from 'node:module'
 import { networkInterfaces } from 'node:os'
 import { renderUnicodeCompact } from 'uqr'
 
-/** The address of this machine on the network that leads out of it. A datagram socket tells it once it has a goal, and sends nothing. */
+/**
+ * The address of this machine on the network that leads out of it.
+ * A datagram socket tells it once it has a goal, and sends nothing.
+ */
 async function ownAddress(): Promise<string | undefined> {
   const socket = createSocket('udp4')
   try {
@@ -12,26 +15,40 @@ async function ownAddress(): Promise<string | undefined> {
     return socket.address().address
   }
   catch {
-    return Object.values(networkInterfaces()).flat().find(details => details?.family === 'IPv4' && !details.internal)?.address
+    return Object.values(networkInterfaces())
+      .flat()
+      .find(details => details?.family === 'IPv4' && !details.internal)
+      ?.address
   }
   finally {
     socket.close()
   }
 }
 
-/** Keeps Slidev from asking a server on the internet for this machine's public address, which no phone in the room needs. */
+/**
+ * Keeps Slidev from asking a server on the internet for this machine's public address, which no phone in the room
+ * needs.
+ */
 export function stayHere(): void {
   // Needs nothing around it: Node 20 takes it as text.
-  const resolve: ResolveHookSync = (specifier, context, next) => specifier === 'public-ip'
-    ? { url: 'data:text/javascript,export const publicIpv4 = async () => undefined', format: 'module', shortCircuit: true }
-    : next(specifier, context)
+  const resolve: ResolveHookSync = (specifier, context, next) =>
+    specifier === 'public-ip'
+      ? {
+          url: 'data:text/javascript,export const publicIpv4 = async () => undefined',
+          format: 'module',
+          shortCircuit: true,
+        }
+      : next(specifier, context)
   if (module.registerHooks)
     module.registerHooks({ resolve })
   else
     module.register(`data:text/javascript,${encodeURIComponent(`export const resolve = ${resolve}`)}`)
 }
 
-/** What the terminal says to whoever wants to step the talk on from a phone: password, address, and both as a code for its camera. */
+/**
+ * What the terminal says to whoever wants to step the talk on from a phone:
+ * password, address, and both as a code for its camera.
+ */
 export async function phoneInvitation(port: number, password: string): Promise<string> {
   const address = await ownAddress()
   if (address === undefined)

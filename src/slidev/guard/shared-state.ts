@@ -10,14 +10,17 @@ const time = z.number().min(0)
 const MAX_BYTES = 20_000_000
 
 /** What drauu draws: plain shapes; no script, no link, no foreign content. */
-const drawing = z.string().regex(/^(?:\s|<\/?(?:path|line|rect|ellipse|g|defs|marker)(?: (?!on|href)[\w-]+="[^"<>]*")*\s*\/?>)*$/i)
+const drawing = z
+  .string()
+  .regex(/^(?:\s|<\/?(?:path|line|rect|ellipse|g|defs|marker)(?: (?!on|href)[\w-]+="[^"<>]*")*\s*\/?>)*$/i)
 
 function sent(content: { data: ZodType } | { patch: ZodType }): ZodType {
   return z.strictObject({ source: z.string().max(100), timestamp: time, ...content })
 }
 
 /**
- * What the pages of a talk share through the server, as Slidev's client (`@slidev/client/state`) and `src/slidev/talk/` write it:
+ * What the pages of a talk share through the server, as Slidev's client (`@slidev/client/state`) and `src/slidev/talk/`
+ * write it:
  * where the speaker is, with the timer; drawings; thumbnails.
  * @param slides number of slides
  */
@@ -28,16 +31,27 @@ function sharedStates(slides: number): Record<string, ZodType> {
     clicksTotal: count.optional(),
     timer: z.strictObject({
       status: z.enum(['stopped', 'running', 'paused']),
-      slides: z.record(z.string().regex(/^\d+$/), z.strictObject({ start: time.or(nothing).optional(), end: time.or(nothing).optional() })),
+      slides: z.record(
+        z.string().regex(/^\d+$/),
+        z.strictObject({ start: time.or(nothing).optional(), end: time.or(nothing).optional() }),
+      ),
       startedAt: time,
       pausedAt: time,
     }),
-    cursor: z.strictObject({ x: z.number(), y: z.number(), style: z.enum(['cursor', 'laser']).optional() }).or(nothing).optional(),
-    lastUpdate: z.strictObject({ id: z.string().max(200), type: z.enum(['presenter', 'viewer']), time }).or(nothing).optional(),
+    cursor: z
+      .strictObject({ x: z.number(), y: z.number(), style: z.enum(['cursor', 'laser']).optional() })
+      .or(nothing)
+      .optional(),
+    lastUpdate: z
+      .strictObject({ id: z.string().max(200), type: z.enum(['presenter', 'viewer']), time })
+      .or(nothing)
+      .optional(),
   })
   const thumbnail = z.strictObject({ revision: z.string(), image: z.string().startsWith('data:image/') })
   return {
-    nav: sent({ data: nav }).or(sent({ patch: nav.pick({ page: true, clicks: true, clicksTotal: true, timer: true }).partial() })),
+    nav: sent({ data: nav }).or(
+      sent({ patch: nav.pick({ page: true, clicks: true, clicksTotal: true, timer: true }).partial() }),
+    ),
     drawings: sent({ patch: z.record(z.string().regex(/^\d+$/), drawing.or(nothing)) }),
     snapshots: sent({ patch: z.record(z.string().regex(/^\d+-(?:light|dark)$/), thumbnail.partial().or(nothing)) }),
   }
@@ -60,7 +74,8 @@ async function peek(request: IncomingMessage): Promise<string | undefined> {
 }
 
 /**
- * Whether a request writes what the pages of a talk share, and nothing that would spoil it for them; all others that write are none.
+ * Whether a request writes what the pages of a talk share, and nothing that would spoil it for them;
+ * all others that write are none.
  * @param request with its body unread; it can be read afterwards
  * @param slides number of slides
  */

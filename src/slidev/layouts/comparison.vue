@@ -26,11 +26,15 @@ const Right: FunctionalComponent = () => slots.right?.().map(keepWhole)
     <slot />
     <template #aside>
       <section class="side left" :class="{ wrong: judged, dated }">
-        <svg v-if="judged" class="verdict" viewBox="0 0 24 24" aria-hidden="true"><path d="M5 5l14 14M19 5L5 19" /></svg>
+        <svg v-if="judged" class="verdict" viewBox="0 0 24 24" aria-hidden="true">
+          <path d="M5 5l14 14M19 5L5 19" />
+        </svg>
         <Left />
       </section>
       <section class="side right" :class="{ sound: judged, dated }">
-        <svg v-if="judged" class="verdict" viewBox="0 0 24 24" aria-hidden="true"><path d="M4 13l5.5 5.5L20 6.5" /></svg>
+        <svg v-if="judged" class="verdict" viewBox="0 0 24 24" aria-hidden="true">
+          <path d="M4 13l5.5 5.5L20 6.5" />
+        </svg>
         <Right />
       </section>
     </template>

@@ -13,7 +13,11 @@ const authors = computed<string[]>(() => [$frontmatter.authors ?? configs().auth
 function written(date: unknown) {
   const text = String(date ?? '')
   const day = /^\d{4}-\d{2}-\d{2}/.exec(text)?.[0]
-  return day ? new Intl.DateTimeFormat(language() === 'fr' ? 'fr-FR' : 'en-GB', { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(`${day}T00:00:00Z`)) : text
+  return day
+    ? new Intl.DateTimeFormat(language() === 'fr' ? 'fr-FR' : 'en-GB', { dateStyle: 'long', timeZone: 'UTC' }).format(
+        new Date(`${day}T00:00:00Z`),
+      )
+    : text
 }
 
 const updated = computed(() => language() === 'fr' ? 'mis à jour le' : 'updated')

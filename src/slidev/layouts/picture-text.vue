@@ -6,7 +6,10 @@ import SlideFrame from '../../components/slide/SlideFrame.vue'
 defineOptions({ inheritAttrs: false })
 
 const { $frontmatter } = useSlideContext()
-/** In px, as the compiler has found them: the width of a picture of few pixels, and the type of a title beside one that fills its half. */
+/**
+ * In px, as the compiler has found them:
+ * the width of a picture of few pixels, and the type of a title beside one that fills its half.
+ */
 const sizes = computed(() => ({
   ...($frontmatter.pictureWidth ? { '--picture-width': `${$frontmatter.pictureWidth}px` } : {}),
   ...($frontmatter.panel ? { '--type-panel': `${$frontmatter.panel}px` } : {}),

@@ -8,7 +8,9 @@ const { $frontmatter } = useSlideContext()
 </script>
 
 <template>
-  <SlideFrame layout="picture" :style="$frontmatter.pictureWidth && { '--picture-width': `${$frontmatter.pictureWidth}px` }">
+  <SlideFrame
+    layout="picture" :style="$frontmatter.pictureWidth && { '--picture-width': `${$frontmatter.pictureWidth}px` }"
+  >
     <slot />
     <template v-if="$slots.picture" #aside>
       <slot name="picture" />

@@ -10,7 +10,10 @@ import SlideFrame from '../../components/slide/SlideFrame.vue'
 import { useItemClicks } from '../../components/slide/useItemClicks.ts'
 import { useWholePage } from '../../components/slide/useWholePage.ts'
 
-/** A question to the room, before the slide that answers it: the title asks, the list has what one can say. Readers tap an answer. */
+/**
+ * A question to the room, before the slide that answers it: the title asks, the list has what one can say.
+ * Readers tap an answer.
+ */
 defineOptions({ inheritAttrs: false })
 
 const slots = defineSlots<{ default?: () => VNode[], picture?: () => VNode[] }>()
@@ -34,10 +37,15 @@ function wordsOf(node: unknown): string {
 const Question: FunctionalComponent = () => {
   const { title, rest } = splitTitle(slots.default?.())
   const lists = rest.filter(({ type }) => type === 'ul' || type === 'ol')
-  const items = lists.flatMap(({ children }) => Array.isArray(children) ? children : []).filter(isVNode).filter(({ type }) => type === 'li')
+  const items = lists
+    .flatMap(({ children }) => (Array.isArray(children) ? children : []))
+    .filter(isVNode)
+    .filter(({ type }) => type === 'li')
   const choices = items.map(item => wordsOf(item).trim())
   /** Answers that have letters of their own need no numbers. */
-  const hasLetters = choices.every((choice, at) => /^\(?([a-h])[).:]\s/i.exec(choice)?.[1]?.toLowerCase() === 'abcdefgh'[at])
+  const hasLetters = choices.every(
+    (choice, at) => /^\(?([a-h])[).:]\s/i.exec(choice)?.[1]?.toLowerCase() === 'abcdefgh'[at],
+  )
   const choose = (chosen: number, event: MouseEvent) => {
     answers.set($page.value, { choices, chosen })
     // A button that has the focus keeps the arrow keys from the deck.
@@ -46,13 +54,34 @@ const Question: FunctionalComponent = () => {
   const isRight = (at: number) => isWhole.value && settled.get($page.value) === choices[at]
   return h(SlideFrame, { layout: 'question', class: { illustrated: slots.picture } }, {
     default: () => [...title, ...rest.filter(node => !lists.includes(node))],
-    aside: () => [slots.picture?.(), h(Teleport, { to: 'body', disabled: !isBelow.value }, [h('ol', { class: ['choices', { below: isBelow.value }] }, items.map((item, at) =>
-      h('li', { key: at, class: { right: isRight(at), waiting: isWaiting(at) } }, h('button', { 'type': 'button', 'aria-pressed': answers.get($page.value)?.chosen === at, 'onClick': (event: MouseEvent) => choose(at, event) }, [
-        // Numbers, since letters are pods.
-        ...(hasLetters ? [] : [h('b', at + 1)]),
-        h('span', keepWhole(h('span', item.children as VNode[]))),
-        isRight(at) && h('span', { class: 'tick' }, '✓'),
-      ]))))])],
+    aside: () => [
+      slots.picture?.(),
+      h(Teleport, { to: 'body', disabled: !isBelow.value }, [
+        h(
+          'ol',
+          { class: ['choices', { below: isBelow.value }] },
+          items.map((item, at) =>
+            h(
+              'li',
+              { key: at, class: { right: isRight(at), waiting: isWaiting(at) } },
+              h(
+                'button',
+                {
+                  'type': 'button',
+                  'aria-pressed': answers.get($page.value)?.chosen === at,
+                  'onClick': (event: MouseEvent) => choose(at, event),
+                },
+                [
+                  // Numbers, since letters are pods.
+                  ...(hasLetters ? [] : [h('b', at + 1)]),
+                  h('span', keepWhole(h('span', item.children as VNode[]))),
+                  isRight(at) && h('span', { class: 'tick' }, '✓'),
+                ],
+              ),
+            )),
+        ),
+      ]),
+    ],
   })
 }
 </script>

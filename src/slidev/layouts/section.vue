@@ -43,7 +43,9 @@ const label = language() === 'fr' ? 'Parties' : 'Parts'
     <nav v-if="listed && !$slots.picture" class="section-list" :aria-label="label">
       <ol :style="{ '--parts': chapters.length }">
         <li v-for="chapter of chapters" :key="chapter.no" :class="{ here: chapter.here, past: chapter.past }">
-          <a :href="chapter.href" :aria-current="chapter.here ? 'page' : undefined" @click.prevent.stop="go(chapter.no)">{{ chapter.title }}</a>
+          <a
+            :href="chapter.href" :aria-current="chapter.here ? 'page' : undefined" @click.prevent.stop="go(chapter.no)"
+          >{{ chapter.title }}</a>
         </li>
       </ol>
     </nav>

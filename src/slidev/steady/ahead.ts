@@ -9,9 +9,10 @@ const BEFORE = 1
 const AFTER = 2
 
 /**
- * Fetches the code of the next slides while the one at hand is looked at, also of those that Slidev neither fetches nor mounts
- * ahead (`preload: false`, slides with a scene): to go on never shows a loader. The one at hand comes first. While somebody presents, all others
- * follow once the page has nothing else to do: what is there can't be dropped any more.
+ * Fetches the code of the next slides while the one at hand is looked at, also of those that Slidev neither fetches nor
+ * mounts ahead (`preload: false`, slides with a scene): to go on never shows a loader. The one at hand comes first.
+ * While somebody presents, all others follow once the page has nothing else to do: what is there can't be dropped any
+ * more.
  * @param allCame called then
  * @returns whether a slide has come
  */

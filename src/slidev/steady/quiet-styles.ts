@@ -10,8 +10,9 @@ function isStyles(message: unknown): message is HotPayload {
 }
 
 /**
- * UnoCSS sends all pages its styles whenever a module with new classes is loaded, and again when a page says that it has got them, which each page
- * does for each of four files: on a busy machine it never ends, though nobody edits, and slides wait behind it. Here new styles are sent once.
+ * UnoCSS sends all pages its styles whenever a module with new classes is loaded, and again when a page says that it
+ * has got them, which each page does for each of four files:
+ * on a busy machine it never ends, though nobody edits, and slides wait behind it. Here new styles are sent once.
  */
 export function quietStyles(): Plugin {
   return {

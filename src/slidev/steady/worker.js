@@ -1,7 +1,8 @@
 /* global clients, registration, skipWaiting */
 /*
- * A browser drops all that it is loading whenever the network of its machine changes, from this machine too, and never asks again for a
- * module that it once failed to get. This worker stands between the pages of a talk and their server, and asks until the answer is there.
+ * A browser drops all that it is loading whenever the network of its machine changes, from this machine too, and never
+ * asks again for a module that it once failed to get. This worker stands between the pages of a talk and their server,
+ * and asks until the answer is there.
  */
 
 /** What a page can't do without, as requests name it. Films come in parts, and what scripts ask for may have no end. */
@@ -11,19 +12,28 @@ const KINDS = ['document', 'script', 'style', 'font', 'image', 'worker', 'shared
 const PATIENCE = 30_000
 
 /**
- * Whether a page is opened or loaded anew from the talk itself. What another site opens must reach the server as that, which then asks for one
- * more click (`guard/`): a request of this worker would pass for one of the talk's own.
+ * Whether a page is opened or loaded anew from the talk itself. What another site opens must reach the server as that,
+ * which then asks for one more click (`guard/`): a request of this worker would pass for one of the talk's own.
  */
 function isOwn({ mode, cache, referrer }) {
-  return mode !== 'navigate' || cache === 'no-cache' || cache === 'reload' || (referrer !== '' && new URL(referrer).origin === location.origin)
+  return mode !== 'navigate'
+    || cache === 'no-cache'
+    || cache === 'reload'
+    || (referrer !== '' && new URL(referrer).origin === location.origin)
 }
 
 addEventListener('install', () => skipWaiting())
 addEventListener('activate', event => event.waitUntil(clients.claim()))
 addEventListener('fetch', (event) => {
   const { method, url, destination } = event.request
-  if (method === 'GET' && new URL(url).origin === location.origin && KINDS.includes(destination) && isOwn(event.request))
+  if (
+    method === 'GET'
+    && new URL(url).origin === location.origin
+    && KINDS.includes(destination)
+    && isOwn(event.request)
+  ) {
     event.respondWith(load(event))
+  }
 })
 
 /** The fonts that have come: a page that is loaded anew has its letters at once. */

@@ -19,7 +19,10 @@ export interface FilmAct {
 const slideOf = (film: Element) => film.closest<HTMLElement>('[data-slidev-no]')
 const filmsOn = (slide: Element | null) => [...slide?.querySelectorAll('video') ?? []]
 
-/** A film that is started, stopped or moved in the presenter's view does the same in the room's window. None goes on once its slide has gone. */
+/**
+ * A film that is started, stopped or moved in the presenter's view does the same in the room's window.
+ * None goes on once its slide has gone.
+ */
 export function playFilmsTogether(): void {
   const { tell, listen } = wire<FilmAct>('film')
   // The room hears the loudspeakers of the speaker's own machine. A built site's windows are all on one.
@@ -36,7 +39,13 @@ export function playFilmsTogether(): void {
       return
     if (type === 'play' && !isHome)
       film.muted = true
-    tell({ slide: currentSlideNo.value, film: filmsOn(slide).indexOf(film), time: film.currentTime, isPlaying: !film.paused, isHeard: isHome })
+    tell({
+      slide: currentSlideNo.value,
+      film: filmsOn(slide).indexOf(film),
+      time: film.currentTime,
+      isPlaying: !film.paused,
+      isHeard: isHome,
+    })
   }
   for (const type of ['play', 'pause', 'seeked'])
     document.addEventListener(type, lead, true)
@@ -56,5 +65,8 @@ export function playFilmsTogether(): void {
     })
   })
 
-  watch(currentSlideNo, no => filmsOn(document.body).filter(film => slideOf(film)?.dataset.slidevNo !== `${no}`).forEach(film => film.pause()))
+  watch(currentSlideNo, no =>
+    filmsOn(document.body)
+      .filter(film => slideOf(film)?.dataset.slidevNo !== `${no}`)
+      .forEach(film => film.pause()))
 }

@@ -14,7 +14,10 @@ export interface Line {
 /** What a tab keeps when a person has led the talk there while no server heard it. */
 export const AHEAD = 'podium:ahead'
 
-/** A page whose question isn't answered shows its own slide after this time, in ms, and goes where the talk is once the answer comes. */
+/**
+ * A page whose question isn't answered shows its own slide after this time, in ms, and goes where the talk is once the
+ * answer comes.
+ */
 const PATIENCE = 5000
 
 /** Through the development server, which holds where the talk is (`server.ts`). */
@@ -48,7 +51,10 @@ export function serverLine(hot: ViteHotContext): Line {
   }
 }
 
-/** Between the windows of one browser, for a built site: no server holds the place, but an open presenter's view tells it whoever asks. */
+/**
+ * Between the windows of one browser, for a built site:
+ * no server holds the place, but an open presenter's view tells it whoever asks.
+ */
 export function browserLine(): Line {
   const channel = new BroadcastChannel(`podium ${slidesTitle}`)
   let talk: Told | undefined

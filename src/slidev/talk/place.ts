@@ -39,8 +39,9 @@ export function isSame(one: Place, other: Place): boolean {
 }
 
 /**
- * Where a talk is after its slides have changed. If its own slide is gone, it goes on at the one that has taken its place (under a new name,
- * say), else at the one before it, into which its text has gone; never at the cover as long as there is another.
+ * Where a talk is after its slides have changed. If its own slide is gone, it goes on at the one that has taken its
+ * place (under a new name, say), else at the one before it, into which its text has gone; never at the cover as long as
+ * there is another.
  * @param place where it was
  * @param before names of all slides, as they were then
  * @param now names of all slides, as they are

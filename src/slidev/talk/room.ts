@@ -12,8 +12,9 @@ const words = {
 }
 
 /**
- * `b` and `.`, one of which a clicker's black button sends, make the room's screen black; `z` enlarges what the pointer is on. The same key again, or any
- * step, brings the whole slide back. `a` (again) plays the last step of a scene again, slowly.
+ * `b` and `.`, one of which a clicker's black button sends, make the room's screen black;
+ * `z` enlarges what the pointer is on. The same key again, or any step, brings the whole slide back.
+ * `a` (again) plays the last step of a scene again, slowly.
  * The presenter's view keeps the slide, and says so in a message.
  * @returns what to call at each step of a person
  */
@@ -38,7 +39,10 @@ export function showRoom(message: (message: DeckMessage) => void, language: 'en'
     look = told
     show()
   }
-  /** Who reads along on another machine changes their own screen alone. The next key builds on this one, even if nobody has answered yet. */
+  /**
+   * Who reads along on another machine changes their own screen alone.
+   * The next key builds on this one, even if nobody has answered yet.
+   */
   function act(next: Look) {
     take(next)
     if (leadsRoom(router.currentRoute.value))
@@ -51,12 +55,20 @@ export function showRoom(message: (message: DeckMessage) => void, language: 'en'
     const box = document.querySelector(selectors.canvas)?.getBoundingClientRect()
     if (!box || look.part)
       return
-    const share = (at: number, from: number, size: number) => Math.round(Math.min(100, Math.max(0, (at - from) / size * 100)))
+    const share = (at: number, from: number, size: number) =>
+      Math.round(Math.min(100, Math.max(0, ((at - from) / size) * 100)))
     pointer = { x: share(clientX, box.left, box.width), y: share(clientY, box.top, box.height) }
   }, { passive: true })
   window.addEventListener('keydown', ({ key, target, repeat, ctrlKey, metaKey, altKey }) => {
-    if (repeat || ctrlKey || metaKey || altKey || (target as Element).closest?.('input, textarea, select, [contenteditable]'))
+    if (
+      repeat
+      || ctrlKey
+      || metaKey
+      || altKey
+      || (target as Element).closest?.('input, textarea, select, [contenteditable]')
+    ) {
       return
+    }
     if (key === 'b' || key === '.')
       act({ ...look, isBlack: !look.isBlack })
     else if (key === 'z')

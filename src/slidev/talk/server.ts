@@ -7,9 +7,19 @@ import { placeAfterEdit } from './place.ts'
 const place = { slide: z.string().max(1000), steps: z.int().min(0) }
 const arrival = z.strictObject({ ...place, isPresenter: z.boolean(), isReloaded: z.boolean(), isAhead: z.boolean() })
 const step = z.strictObject({ ...place, isPresented: z.boolean(), step: z.string().max(100) })
-const film = z.strictObject({ slide: z.int().min(1), film: z.int().min(0), time: z.number().min(0), isPlaying: z.boolean(), isHeard: z.boolean() })
+const film = z.strictObject({
+  slide: z.int().min(1),
+  film: z.int().min(0),
+  time: z.number().min(0),
+  isPlaying: z.boolean(),
+  isHeard: z.boolean(),
+})
 const share = z.number().min(0).max(100)
-const look = z.strictObject({ isBlack: z.boolean().optional(), part: z.strictObject({ x: share, y: share }).optional(), again: z.int().min(0).optional() })
+const look = z.strictObject({
+  isBlack: z.boolean().optional(),
+  part: z.strictObject({ x: share, y: share }).optional(),
+  again: z.int().min(0).optional(),
+})
 
 /** Changes of the article after which a window that was loaded before them still finds its slide. */
 const REMEMBERED = 50
@@ -34,14 +44,16 @@ function finder(now: () => string[], lists: string[][]): (place: Place) => Place
     const names = now()
     if (lists.at(-1)?.join('\n') !== names.join('\n'))
       lists.splice(0, lists.length, ...lists.slice(-REMEMBERED), names)
-    const found = names.includes(place.slide) ? place : lists.slice(1).reduce((place, list, at) => placeAfterEdit(place, lists[at]!, list), place)
+    const found = names.includes(place.slide)
+      ? place
+      : lists.slice(1).reduce((place, list, at) => placeAfterEdit(place, lists[at]!, list), place)
     return names.includes(found.slide) ? found : undefined
   }
 }
 
 /**
- * Holds where the talk is. A window that opens asks here first (`podium:join`); the step of a person in any window comes here
- * (`podium:step`) and goes on to all (`podium:place`), in one order for everybody.
+ * Holds where the talk is. A window that opens asks here first (`podium:join`); the step of a person in any window
+ * comes here (`podium:step`) and goes on to all (`podium:place`), in one order for everybody.
  */
 export function talkPlace({ data, mode, entry }: ResolvedSlidevOptions): Plugin {
   const names = () => data.slides.map(({ frontmatter }, at) => String(frontmatter.routeAlias ?? at + 1))
@@ -58,7 +70,9 @@ export function talkPlace({ data, mode, entry }: ResolvedSlidevOptions): Plugin 
       /** Slidev's own way to keep windows together finds that nobody wants it. */
       handler(code) {
         const silent = code.replaceAll(/syncDirections\.value\.\w+/g, 'false')
-        return silent === code ? this.error('Slidev has another way to keep windows together: src/slidev/talk/ must stand in for it') : { code: silent, map: null }
+        return silent === code
+          ? this.error('Slidev has another way to keep windows together: src/slidev/talk/ must stand in for it')
+          : { code: silent, map: null }
       },
     },
     configureServer({ ws }) {
@@ -76,7 +90,8 @@ export function talkPlace({ data, mode, entry }: ResolvedSlidevOptions): Plugin 
         const { talk } = kept
         const isFirstPresenter = own.isPresenter && !talk?.isPresented
         const isPresented = own.isPresenter || (talk?.isPresented ?? false)
-        // The speaker's window that comes back to a server which knows less than it does: the room follows the speaker, and never the other way round.
+        // The speaker's window that comes back to a server which knows less than it does:
+        // the room follows the speaker, and never the other way round.
         const isNewest = own.isPresenter && own.isReloaded && (own.isAhead || !talk?.isPresented)
         const shared = isNewest ? find(own) : talk && find(talk)
         const place = (isPresented ? shared : undefined) ?? find(own)
@@ -95,7 +110,11 @@ export function talkPlace({ data, mode, entry }: ResolvedSlidevOptions): Plugin 
         const place = told && find(told)
         if (!place)
           return
-        kept.talk = { slide: place.slide, steps: place.steps, isPresented: told.isPresented || (kept.talk?.isPresented ?? false) }
+        kept.talk = {
+          slide: place.slide,
+          steps: place.steps,
+          isPresented: told.isPresented || (kept.talk?.isPresented ?? false),
+        }
         ws.send('podium:place', { ...kept.talk, step: told.step })
       })
       ws.on('podium:look', (said) => {

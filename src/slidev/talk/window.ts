@@ -20,7 +20,11 @@ const SHOWN = 'podium:slide'
 
 /** The address at which a window shows a place, in the view that it has. */
 function addressOf({ slide, steps }: Place, { name, query }: Address) {
-  return { path: name === 'presenter' ? `/presenter/${slide}` : `/${slide}`, query: { ...query, clicks: steps || undefined }, replace: true }
+  return {
+    path: name === 'presenter' ? `/presenter/${slide}` : `/${slide}`,
+    query: { ...query, clicks: steps || undefined },
+    replace: true,
+  }
 }
 
 /** What the speaker has chosen in Slidev's menu for windows of this kind. */
@@ -34,7 +38,8 @@ export function leadsRoom(here: Address): boolean {
 }
 
 /**
- * Keeps this window where the talk is. Who has just opened, reloaded or been left behind follows; only a person's own act leads.
+ * Keeps this window where the talk is. Who has just opened, reloaded or been left behind follows;
+ * only a person's own act leads.
  * It stands in for Slidev's own way, in which every window tells where it is as soon as it has opened.
  * `stepped` is called when a person has gone on in this window.
  */
@@ -68,7 +73,12 @@ export function keepTogether({ join, tell, listen }: Line, stepped: () => void):
     const isReloaded = navigation?.type === 'reload' && sessionStorage.getItem(JOINED) !== null
     const shown = isReloaded ? sessionStorage.getItem(SHOWN) : null
     const own = shown !== null && names().includes(shown) ? { ...asked, slide: shown } : asked
-    talk = await join({ ...own, isPresenter: to.name === 'presenter', isReloaded, isAhead: sessionStorage.getItem(AHEAD) !== null })
+    talk = await join({
+      ...own,
+      isPresenter: to.name === 'presenter',
+      isReloaded,
+      isAhead: sessionStorage.getItem(AHEAD) !== null,
+    })
     sessionStorage.removeItem(AHEAD)
     sessionStorage.setItem(JOINED, '')
     if (talk.isNew)
@@ -86,15 +96,26 @@ export function keepTogether({ join, tell, listen }: Line, stepped: () => void):
     const here = router.currentRoute.value
     const place = placeOf(here)
     // A slide that was just written comes to this window a moment later.
-    if (!talk || !place || !names().includes(talk.slide) || isSame(talk, place) || !may('Receive', here) || !(talk.isPresented || here.name === 'presenter'))
+    if (
+      !talk
+      || !place
+      || !names().includes(talk.slide)
+      || isSame(talk, place)
+      || !may('Receive', here)
+      || !(talk.isPresented || here.name === 'presenter')
+    ) {
       return
+    }
     isLed = false
     if (here.name === 'presenter' && talk.step !== undefined)
       startClock()
     void router.replace(addressOf(talk, here))
   }
 
-  /** On a busy machine several places wait: only the newest is shown. And what Slidev does meanwhile, cutting the steps of a slide, may come between. */
+  /**
+   * On a busy machine several places wait: only the newest is shown.
+   * And what Slidev does meanwhile, cutting the steps of a slide, may come between.
+   */
   function followSoon() {
     clearTimeout(following)
     following = setTimeout(follow)

@@ -9,7 +9,8 @@ import type { Diagram, Move } from './film.ts'
 export async function readDiagram(mermaid: any, code: string): Promise<Diagram | undefined> {
   const colours = 5
   // A box around participants asks the browser whether it knows its colour: without its two lines it needs none.
-  const boxes = /^([ \t]*)box\b.*(\n(?:[ \t]*(?:create[ \t]+)?(?:participant|actor)\b.*\n|[ \t]*(?:%%.*)?\n)*)[ \t]*end\b/gm
+  const boxes
+    = /^([ \t]*)box\b.*(\n(?:[ \t]*(?:create[ \t]+)?(?:participant|actor)\b.*\n|[ \t]*(?:%%.*)?\n)*)[ \t]*end\b/gm
   const { db, type } = await mermaid.mermaidAPI.getDiagramFromText(code.replace(boxes, '%%$2%%'))
 
   if (type === 'sequence') {

@@ -5,15 +5,37 @@ import { startWorld } from '../kubelet/world.ts'
 
 const path = '/apis/apps/v1/namespaces/default/deployments/web'
 
-function manifest({ replicas, image = 'nginx:1.28', containers = [], labels }: { replicas?: number, image?: string, containers?: object[], labels?: object } = {}): Doc {
-  const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'web', image }, ...containers] } }
-  return { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web', ...(labels && { labels }) }, spec: { ...(replicas !== undefined && { replicas }), selector: { matchLabels: { app: 'web' } }, template } }
+function manifest({
+  replicas,
+  image = 'nginx:1.28',
+  containers = [],
+  labels,
+}: { replicas?: number, image?: string, containers?: object[], labels?: object } = {}): Doc {
+  const template = {
+    metadata: { labels: { app: 'web' } },
+    spec: { containers: [{ name: 'web', image }, ...containers] },
+  }
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'web', ...(labels && { labels }) },
+    spec: { ...(replicas !== undefined && { replicas }), selector: { matchLabels: { app: 'web' } }, template },
+  }
 }
 
-function start(): { apply: (body: object, manager?: string, more?: string) => { status: number, body: Doc }, patch: (body: object) => Doc } {
+function start(): {
+  apply: (body: object, manager?: string, more?: string) => { status: number, body: Doc }
+  patch: (body: object) => Doc
+} {
   const world = startWorld({ nodes: 0 })
   return {
-    apply: (body, manager = 'helm', more = '') => askAndWait(world.simulation, world.handlers, 'kubectl', { method: 'PATCH', path: `${path}?fieldManager=${manager}${more}`, headers: { 'content-type': 'application/apply-patch+yaml' }, body: JSON.stringify(body) }) as { status: number, body: Doc },
+    apply: (body, manager = 'helm', more = '') =>
+      askAndWait(world.simulation, world.handlers, 'kubectl', {
+        method: 'PATCH',
+        path: `${path}?fieldManager=${manager}${more}`,
+        headers: { 'content-type': 'application/apply-patch+yaml' },
+        body: JSON.stringify(body),
+      }) as { status: number, body: Doc },
     patch: body => world.ask('PATCH', `${path}?fieldManager=editor`, body),
   }
 }
@@ -21,10 +43,26 @@ function start(): { apply: (body: object, manager?: string, more?: string) => { 
 describe('server-side apply', () => {
   it('creates, changes nothing the second time, and takes away what the manifest no longer says', () => {
     const { apply } = start()
-    const first = apply(manifest({ replicas: 3, labels: { team: 'shop', tier: 'front' }, containers: [{ name: 'log', image: 'busybox' }] }))
+    const first = apply(
+      manifest({
+        replicas: 3,
+        labels: { team: 'shop', tier: 'front' },
+        containers: [{ name: 'log', image: 'busybox' }],
+      }),
+    )
     expect(first.status).toBe(201)
-    expect(first.body.metadata.managedFields[0]).toMatchObject({ manager: 'helm', operation: 'Apply', fieldsV1: { 'f:spec': { 'f:replicas': {} } } })
-    const again = apply(manifest({ replicas: 3, labels: { team: 'shop', tier: 'front' }, containers: [{ name: 'log', image: 'busybox' }] }))
+    expect(first.body.metadata.managedFields[0]).toMatchObject({
+      manager: 'helm',
+      operation: 'Apply',
+      fieldsV1: { 'f:spec': { 'f:replicas': {} } },
+    })
+    const again = apply(
+      manifest({
+        replicas: 3,
+        labels: { team: 'shop', tier: 'front' },
+        containers: [{ name: 'log', image: 'busybox' }],
+      }),
+    )
     expect(again.body.metadata.resourceVersion).toBe(first.body.metadata.resourceVersion)
     const { status, body } = apply(manifest({ labels: { team: 'shop' } }))
     expect(status).toBe(200)
@@ -38,8 +76,13 @@ describe('server-side apply', () => {
     apply(manifest({ replicas: 3 }))
     patch({ spec: { replicas: 5 } })
     const refused = apply(manifest({ replicas: 2 }))
-    expect([refused.status, refused.body.message]).toEqual([409, 'Apply failed with 1 conflict: conflict with "editor" using apps/v1: .spec.replicas'])
-    expect(apply(manifest({ image: 'nginx:1.29' }), 'argocd').body.message).toBe('Apply failed with 1 conflict: conflict with "helm": .spec.template.spec.containers[name="web"].image')
+    expect([refused.status, refused.body.message]).toEqual([
+      409,
+      'Apply failed with 1 conflict: conflict with "editor" using apps/v1: .spec.replicas',
+    ])
+    expect(apply(manifest({ image: 'nginx:1.29' }), 'argocd').body.message).toBe(
+      'Apply failed with 1 conflict: conflict with "helm": .spec.template.spec.containers[name="web"].image',
+    )
     expect(apply(manifest({ replicas: 2 }), 'helm', '&force=true').body.spec.replicas).toBe(2)
     expect(apply(manifest({ replicas: 2 })).status).toBe(200)
   })
@@ -55,6 +98,11 @@ describe('server-side apply', () => {
 
 it('takes times as JavaScript writes them', () => {
   const { ask } = startWorld({ nodes: 0 })
-  const lease = ask('POST', '/apis/coordination.k8s.io/v1/namespaces/default/leases', { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name: 'a', creationTimestamp: '2026-01-02T03:04:05.000Z' }, spec: { renewTime: '2026-01-02T03:04:05.678Z' } })
+  const lease = ask('POST', '/apis/coordination.k8s.io/v1/namespaces/default/leases', {
+    apiVersion: 'coordination.k8s.io/v1',
+    kind: 'Lease',
+    metadata: { name: 'a', creationTimestamp: '2026-01-02T03:04:05.000Z' },
+    spec: { renewTime: '2026-01-02T03:04:05.678Z' },
+  })
   expect(lease.spec.renewTime).toBe('2026-01-02T03:04:05.678000Z')
 })

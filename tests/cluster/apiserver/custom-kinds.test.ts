@@ -16,7 +16,9 @@ spec:
     schema: { openAPIV3Schema: { type: object, properties: { spec: { type: object, required: [cars], properties: { cars: { type: integer, minimum: 1 }, colour: { type: string, default: red } } } } } }
     additionalPrinterColumns: [{ name: Cars, type: integer, jsonPath: .spec.cars }]
 `
-const train = (name: string, spec: string) => `apiVersion: example.org/v1\nkind: Train\nmetadata: { name: ${name} }\nspec: ${spec}\n`
+function train(name: string, spec: string) {
+  return `apiVersion: example.org/v1\nkind: Train\nmetadata: { name: ${name} }\nspec: ${spec}\n`
+}
 
 it('serves the kinds that are defined', async () => {
   const cluster = startCluster({ nodes: 1 })
@@ -25,9 +27,13 @@ it('serves the kinds that are defined', async () => {
     return output + errors
   }
   expect(await type('get trains')).toContain('the server doesn\'t have a resource type "trains"')
-  expect(await type('apply -f -', definition)).toContain('customresourcedefinition.apiextensions.k8s.io/trains.example.org created')
+  expect(await type('apply -f -', definition)).toContain(
+    'customresourcedefinition.apiextensions.k8s.io/trains.example.org created',
+  )
   expect(await type('apply -f -', train('night', '{ cars: 3 }'))).toBe('train.example.org/night created\n')
-  expect(await type('apply -f -', train('none', '{ cars: 0 }'))).toContain('spec.cars in body should be greater than or equal to 1')
+  expect(await type('apply -f -', train('none', '{ cars: 0 }'))).toContain(
+    'spec.cars in body should be greater than or equal to 1',
+  )
   expect(await type('apply -f -', train('none', '{}'))).toContain('spec.cars: Required value')
   expect(await type('get tr night -o yaml')).toMatch(/^ {2}colour: red$/m)
   cluster.stop('kube-apiserver')

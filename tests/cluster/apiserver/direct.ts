@@ -6,8 +6,8 @@ import type { ApiServerState } from '../../../cluster/apiserver/state.ts'
 import type { ApiResponse } from '../../../cluster/apiserver/status.ts'
 import type { Watcher, WatchEvent } from '../../../cluster/apiserver/watchers.ts'
 /**
- * The API server over an etcd at hand: every request is answered at once. For replays, tests and scripts; the same flows as in
- * the simulation (server.ts), without messages.
+ * The API server over an etcd at hand: every request is answered at once. For replays, tests and scripts;
+ * the same flows as in the simulation (server.ts), without messages.
  */
 import type { Server } from '../../../cluster/etcd/server.ts'
 import { bootstrapObjects } from '../../../cluster/apiserver/bootstrap.ts'
@@ -20,7 +20,16 @@ import { progress, receive } from '../../../cluster/apiserver/watch-cache.ts'
 import { concerned, removeWatcher } from '../../../cluster/apiserver/watcher-index.ts'
 import { eventFor, inShape, watcherDue } from '../../../cluster/apiserver/watchers.ts'
 import { prefixEnd } from '../../../cluster/etcd/kv.ts'
-import { compact, createServer, openStream, put, range, takeResponses, txn, watchCreate } from '../../../cluster/etcd/server.ts'
+import {
+  compact,
+  createServer,
+  openStream,
+  put,
+  range,
+  takeResponses,
+  txn,
+  watchCreate,
+} from '../../../cluster/etcd/server.ts'
 
 /** Server and etcd together, and the events that watchers have not taken yet. */
 export interface Direct {
@@ -46,9 +55,17 @@ function draw(direct: Direct): number {
 export function createDirect(config: Partial<ApiServerConfig> = {}, now = 0, seed = 1, drawn: Drawn = {}): Direct {
   const etcd = createServer()
   const server = createState(config, etcd.store.revision, drawn)
-  const direct: Direct = { server, etcd, pending: {}, seed, compactAt: now + server.config.compactionInterval, compactTo: 0 }
+  const direct: Direct = {
+    server,
+    etcd,
+    pending: {},
+    seed,
+    compactAt: now + server.config.compactionInterval,
+    compactTo: 0,
+  }
   openStream(etcd, stream, now)
-  resourceTypes.forEach(({ prefix }, index) => watchCreate(etcd, stream, { key: prefix, rangeEnd: prefixEnd(prefix), watchId: index + 1, prevKv: true }))
+  resourceTypes.forEach(({ prefix }, index) =>
+    watchCreate(etcd, stream, { key: prefix, rangeEnd: prefixEnd(prefix), watchId: index + 1, prevKv: true }))
   for (const { key, object } of bootstrapObjects(timestamp(now)))
     put(etcd, { key, value: object })
   drain(direct, now)
@@ -128,8 +145,11 @@ export function pass(direct: Direct, now: number): void {
     }
     direct.compactAt += server.config.compactionInterval
   }
-  for (const watcher of Object.values(server.watchers))
-    direct.pending[watcher.id]!.push(...watcherDue(watcher, server.caches[watcher.resource]!, now).map(event => inShape(watcher, event, now)))
+  for (const watcher of Object.values(server.watchers)) {
+    direct.pending[watcher.id]!.push(
+      ...watcherDue(watcher, server.caches[watcher.resource]!, now).map(event => inShape(watcher, event, now)),
+    )
+  }
 }
 
 /** The events that a watch has got and not taken, and whether it is closed. */

@@ -19,12 +19,22 @@ it('what upstream draws by chance can be given, and goes on after a restart wher
   }
   addApiServer(simulation, { endpoints, drawn })
   addApiClient(simulation, 'kubectl')
-  const create = (resource: string, body: object) => askAndWait(simulation, handlers, 'kubectl', { method: 'POST', path: `/api/v1/namespaces/default/${resource}`, body })!.body as Doc
+  const create = (resource: string, body: object) =>
+    askAndWait(simulation, handlers, 'kubectl', {
+      method: 'POST',
+      path: `/api/v1/namespaces/default/${resource}`,
+      body,
+    })!.body as Doc
   create('serviceaccounts', { metadata: { name: 'default' } })
   const pod = { metadata: { generateName: 'web-5cc9cc9585-' }, spec: { containers: [{ name: 'web', image: 'nginx' }] } }
 
-  expect(create('pods', pod).metadata).toMatchObject({ name: 'web-5cc9cc9585-fvqk5', uid: drawn.uids['pods/default/web-5cc9cc9585-fvqk5'] })
-  expect(create('services', { metadata: { name: 'web' }, spec: { type: 'NodePort', ports: [{ port: 80 }] } }).spec).toMatchObject({ clusterIP: '10.96.0.17', ports: [{ nodePort: 30080 }] })
+  expect(create('pods', pod).metadata).toMatchObject({
+    name: 'web-5cc9cc9585-fvqk5',
+    uid: drawn.uids['pods/default/web-5cc9cc9585-fvqk5'],
+  })
+  expect(
+    create('services', { metadata: { name: 'web' }, spec: { type: 'NodePort', ports: [{ port: 80 }] } }).spec,
+  ).toMatchObject({ clusterIP: '10.96.0.17', ports: [{ nodePort: 30080 }] })
   operate(simulation, { op: 'stop', actor: 'kube-apiserver' })
   operate(simulation, { op: 'start', actor: 'kube-apiserver' }, 10)
   runTo(simulation, handlers, simulation.now + 100)

@@ -13,7 +13,11 @@ const program = `
 
 // The deck's notes are made by plain Node, which loads CommonJS packages in its own way.
 it('the model runs in plain Node, without a bundler', () => {
-  const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '--disable-warning=ExperimentalWarning', '-e', program], { cwd: root, encoding: 'utf8', env: process.env })
+  const { stdout, stderr } = spawnSync(
+    process.execPath,
+    ['--input-type=module', '--disable-warning=ExperimentalWarning', '-e', program],
+    { cwd: root, encoding: 'utf8', env: process.env },
+  )
   expect(stderr).toBe('')
   expect(stdout.trim()).toBe('b')
 })

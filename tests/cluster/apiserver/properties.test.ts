@@ -26,7 +26,9 @@ function requestOf({ method, name: one, colour }: { method: string, name: string
   const labels = { colour }
   if (method === 'POST')
     return { method, path, body: { metadata: { name: one, labels } } }
-  return method === 'PATCH' ? { method, path: `${path}/${one}`, headers: merge, body: { metadata: { labels } } } : { method, path: `${path}/${one}` }
+  return method === 'PATCH'
+    ? { method, path: `${path}/${one}`, headers: merge, body: { metadata: { labels } } }
+    : { method, path: `${path}/${one}` }
 }
 
 const revisionOf = ({ object }: WatchEvent) => Number(object.metadata.resourceVersion)
@@ -50,41 +52,65 @@ function play(events: readonly WatchEvent[]): Map<string, Doc> {
 
 describe('a watcher', () => {
   it('gets every matching event once and in order, or is told 410', () => {
-    fc.assert(fc.property(fc.array(change, { maxLength: 40 }), fc.nat(40), fc.boolean(), fc.integer({ min: 1, max: 12 }), (changes, begin, selected, cacheCapacity) => {
-      const direct: Direct = createDirect({ cacheCapacity })
-      const from = direct.etcd.store.revision
-      const query = selected ? '&labelSelector=colour%3Dred' : ''
-      // One watches from the beginning; one comes late, and asks for everything since.
-      const early = handle(direct, { method: 'GET', path: `${path}?watch=1&resourceVersion=${from}${query}` }, 0).watch!
-      let late: string | undefined
-      changes.forEach((each, index) => {
-        if (index === begin)
-          late = handle(direct, { method: 'GET', path: `${path}?watch=1&resourceVersion=${from}${query}` }, 0).watch
-        handle(direct, requestOf(each), 0)
-      })
-      const all = takeEvents(direct, early).events
-      const present = (handle(direct, { method: 'GET', path: `${path}?${query}` }, 0).body as Doc).items as Doc[]
-      expect([...play(all).keys()].sort()).toEqual(present.map(item => item.metadata.name))
-      if (late) {
-        const { events } = takeEvents(direct, late)
-        expect(events[0]?.type === 'ERROR' ? events[0].object.code : 0).toBe(events[0]?.type === 'ERROR' ? 410 : 0)
-        if (events[0]?.type !== 'ERROR')
-          expect(events).toEqual(all)
-      }
-    }), { numRuns: 60 })
+    fc.assert(
+      fc.property(
+        fc.array(change, { maxLength: 40 }),
+        fc.nat(40),
+        fc.boolean(),
+        fc.integer({ min: 1, max: 12 }),
+        (changes, begin, selected, cacheCapacity) => {
+          const direct: Direct = createDirect({ cacheCapacity })
+          const from = direct.etcd.store.revision
+          const query = selected ? '&labelSelector=colour%3Dred' : ''
+          // One watches from the beginning; one comes late, and asks for everything since.
+          const early = handle(
+            direct,
+            { method: 'GET', path: `${path}?watch=1&resourceVersion=${from}${query}` },
+            0,
+          ).watch!
+          let late: string | undefined
+          changes.forEach((each, index) => {
+            if (index === begin)
+              late = handle(direct, { method: 'GET', path: `${path}?watch=1&resourceVersion=${from}${query}` }, 0).watch
+            handle(direct, requestOf(each), 0)
+          })
+          const all = takeEvents(direct, early).events
+          const present = (handle(direct, { method: 'GET', path: `${path}?${query}` }, 0).body as Doc).items as Doc[]
+          expect([...play(all).keys()].sort()).toEqual(present.map(item => item.metadata.name))
+          if (late) {
+            const { events } = takeEvents(direct, late)
+            expect(events[0]?.type === 'ERROR' ? events[0].object.code : 0).toBe(events[0]?.type === 'ERROR' ? 410 : 0)
+            if (events[0]?.type !== 'ERROR')
+              expect(events).toEqual(all)
+          }
+        },
+      ),
+      { numRuns: 60 },
+    )
   })
 })
 
 describe('a patch that changes nothing', () => {
   it('keeps the resourceVersion and sends no event', () => {
-    fc.assert(fc.property(fc.dictionary(fc.constantFrom('a', 'b', 'c'), fc.string({ maxLength: 5 }), { noNullPrototype: true }), (data) => {
-      const direct = createDirect()
-      const made = handle(direct, { method: 'POST', path, body: { metadata: { name: 'x' }, data } }, 0).body as Doc
-      const watch = handle(direct, { method: 'GET', path: `${path}?watch=1&resourceVersion=${made.metadata.resourceVersion}` }, 0).watch!
-      const patched = handle(direct, { method: 'PATCH', path: `${path}/x`, headers: merge, body: { data } }, 5000).body as Doc
-      expect(patched).toEqual(made)
-      expect(takeEvents(direct, watch).events).toEqual([])
-    }), { numRuns: 50 })
+    fc.assert(
+      fc.property(
+        fc.dictionary(fc.constantFrom('a', 'b', 'c'), fc.string({ maxLength: 5 }), { noNullPrototype: true }),
+        (data) => {
+          const direct = createDirect()
+          const made = handle(direct, { method: 'POST', path, body: { metadata: { name: 'x' }, data } }, 0).body as Doc
+          const watch = handle(
+            direct,
+            { method: 'GET', path: `${path}?watch=1&resourceVersion=${made.metadata.resourceVersion}` },
+            0,
+          ).watch!
+          const patched = handle(direct, { method: 'PATCH', path: `${path}/x`, headers: merge, body: { data } }, 5000)
+            .body as Doc
+          expect(patched).toEqual(made)
+          expect(takeEvents(direct, watch).events).toEqual([])
+        },
+      ),
+      { numRuns: 50 },
+    )
   })
 })
 
@@ -103,28 +129,53 @@ describe('two writers', () => {
   const ready = cluster(['one', 'two', 'watcher'])
 
   it('never both succeed on one resourceVersion, whatever the timing, with an etcd member down or not', () => {
-    fc.assert(fc.property(fc.array(fc.tuple(fc.constantFrom('one', 'two'), fc.nat(30)), { minLength: 2, maxLength: 12 }), fc.option(fc.tuple(fc.constantFrom('etcd-1', 'etcd-2', 'etcd-3'), fc.nat(40))), fc.integer(), (writes, failure, seed) => {
-      const simulation = checkpoint(ready)
-      simulation.random = seed
-      ask(simulation, 'one', { method: 'POST', path, body: { metadata: { name: 'x' }, data: { n: '0' } } })
-      runTo(simulation, handlers, simulation.now + 50)
-      const made = apiClientOf(simulation, 'one').exchanges[0]!.response!.body as Doc
-      ask(simulation, 'watcher', { method: 'GET', path: `${path}?watch=1&resourceVersion=${made.metadata.resourceVersion}` })
-      runTo(simulation, handlers, simulation.now + 20)
-      writes.forEach(([client, after], index) => ask(simulation, client, { method: 'PUT', path: `${path}/x`, body: { metadata: { name: 'x', resourceVersion: made.metadata.resourceVersion }, data: { n: `${client} ${index}` } } }, after))
-      if (failure)
-        operate(simulation, { op: 'stop', actor: failure[0] }, failure[1])
-      runTo(simulation, handlers, simulation.now + 45_000)
-      const answers = ['one', 'two'].flatMap(client => apiClientOf(simulation, client).exchanges.slice(client === 'one' ? 1 : 0))
-      const succeeded = answers.filter(({ response }) => response?.status === 200)
-      expect(succeeded.length).toBeLessThanOrEqual(1)
-      expect(answers.every(({ response }) => response !== undefined)).toBe(true)
-      // The watcher saw at most that one write, and saw it if its writer was told of it.
-      const seen = apiClientOf(simulation, 'watcher').exchanges[0]!.events.map(({ event }) => event.object.data.n)
-      expect(seen.length).toBeLessThanOrEqual(1)
-      if (succeeded.length)
-        expect(seen).toEqual([(succeeded[0]!.response!.body as Doc).data.n])
-    }), { numRuns: 25 })
+    fc.assert(
+      fc.property(
+        fc.array(fc.tuple(fc.constantFrom('one', 'two'), fc.nat(30)), { minLength: 2, maxLength: 12 }),
+        fc.option(fc.tuple(fc.constantFrom('etcd-1', 'etcd-2', 'etcd-3'), fc.nat(40))),
+        fc.integer(),
+        (writes, failure, seed) => {
+          const simulation = checkpoint(ready)
+          simulation.random = seed
+          ask(simulation, 'one', { method: 'POST', path, body: { metadata: { name: 'x' }, data: { n: '0' } } })
+          runTo(simulation, handlers, simulation.now + 50)
+          const made = apiClientOf(simulation, 'one').exchanges[0]!.response!.body as Doc
+          ask(simulation, 'watcher', {
+            method: 'GET',
+            path: `${path}?watch=1&resourceVersion=${made.metadata.resourceVersion}`,
+          })
+          runTo(simulation, handlers, simulation.now + 20)
+          writes.forEach(([client, after], index) =>
+            ask(
+              simulation,
+              client,
+              {
+                method: 'PUT',
+                path: `${path}/x`,
+                body: {
+                  metadata: { name: 'x', resourceVersion: made.metadata.resourceVersion },
+                  data: { n: `${client} ${index}` },
+                },
+              },
+              after,
+            ))
+          if (failure)
+            operate(simulation, { op: 'stop', actor: failure[0] }, failure[1])
+          runTo(simulation, handlers, simulation.now + 45_000)
+          const answers = ['one', 'two'].flatMap(client =>
+            apiClientOf(simulation, client).exchanges.slice(client === 'one' ? 1 : 0))
+          const succeeded = answers.filter(({ response }) => response?.status === 200)
+          expect(succeeded.length).toBeLessThanOrEqual(1)
+          expect(answers.every(({ response }) => response !== undefined)).toBe(true)
+          // The watcher saw at most that one write, and saw it if its writer was told of it.
+          const seen = apiClientOf(simulation, 'watcher').exchanges[0]!.events.map(({ event }) => event.object.data.n)
+          expect(seen.length).toBeLessThanOrEqual(1)
+          if (succeeded.length)
+            expect(seen).toEqual([(succeeded[0]!.response!.body as Doc).data.n])
+        },
+      ),
+      { numRuns: 25 },
+    )
   })
 
   it('a copy made in the middle of a request goes on to the same end', () => {

@@ -15,9 +15,18 @@ function start(config: Partial<ApiServerConfig> = {}): void {
   direct = createDirect({ authorization: 'AlwaysAllow', ...config })
 }
 
-function send(method: string, path: string, body?: unknown, headers: Record<string, string> = {}): { status: number, body: Doc } {
+function send(
+  method: string,
+  path: string,
+  body?: unknown,
+  headers: Record<string, string> = {},
+): { status: number, body: Doc } {
   const type: Record<string, string> = method === 'PATCH' ? { 'content-type': 'application/merge-patch+json' } : {}
-  const { status, body: answer } = handle(direct, { method, path, headers: { ...type, ...headers }, ...(body !== undefined && { body }) }, 1000)
+  const { status, body: answer } = handle(
+    direct,
+    { method, path, headers: { ...type, ...headers }, ...(body !== undefined && { body }) },
+    1000,
+  )
   return { status, body: answer as Doc }
 }
 
@@ -31,18 +40,30 @@ beforeEach(() => start())
 describe('who writes an object that is not the one he means', () => {
   it('by its uid: 409 even when nothing is there any more', () => {
     const uid = '11111111-2222-3333-4444-555555555555'
-    expect(refusal('PUT', `${configMaps}/gone`, { metadata: { name: 'gone', uid } })).toBe(`409 Operation cannot be fulfilled on configmaps "gone": StorageError: invalid object, Code: 4, Key: /registry/configmaps/default/gone, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${uid}, UID in object meta: `)
+    expect(refusal('PUT', `${configMaps}/gone`, { metadata: { name: 'gone', uid } })).toBe(
+      '409 Operation cannot be fulfilled on configmaps "gone": StorageError: invalid object, Code: '
+      + '4, Key: /registry/configmaps/default/gone, ResourceVersion: 0, AdditionalErrorMsg: '
+      + `Precondition failed: UID in precondition: ${uid}, UID in object meta: `,
+    )
     expect(refusal('PUT', `${configMaps}/gone`, { metadata: { name: 'gone' } })).toBe('404 configmaps "gone" not found')
   })
 
   it('a namespace has words of its own for preconditions', () => {
     const { body: { metadata } } = send('POST', '/api/v1/namespaces', { metadata: { name: 'shop' } })
-    expect(refusal('DELETE', '/api/v1/namespaces/shop', { preconditions: { uid: 'x' } })).toBe(`409 Operation cannot be fulfilled on namespaces "shop": Precondition failed: UID in precondition: x, UID in object meta: ${metadata.uid}`)
-    expect(refusal('DELETE', '/api/v1/namespaces/shop', { preconditions: { resourceVersion: '1' } })).toBe(`409 Operation cannot be fulfilled on namespaces "shop": Precondition failed: ResourceVersion in precondition: 1, ResourceVersion in object meta: ${metadata.resourceVersion}`)
+    expect(refusal('DELETE', '/api/v1/namespaces/shop', { preconditions: { uid: 'x' } })).toBe(
+      '409 Operation cannot be fulfilled on namespaces "shop": Precondition failed: '
+      + `UID in precondition: x, UID in object meta: ${metadata.uid}`,
+    )
+    expect(refusal('DELETE', '/api/v1/namespaces/shop', { preconditions: { resourceVersion: '1' } })).toBe(
+      '409 Operation cannot be fulfilled on namespaces "shop": Precondition failed: '
+      + `ResourceVersion in precondition: 1, ResourceVersion in object meta: ${metadata.resourceVersion}`,
+    )
   })
 
   it('a binding in a namespace that is not there misses the namespace, not the pod', () => {
-    expect(refusal('POST', '/api/v1/namespaces/nowhere/pods/p/binding', { metadata: { name: 'p' }, target: { name: 'n' } })).toBe('404 namespaces "nowhere" not found')
+    expect(
+      refusal('POST', '/api/v1/namespaces/nowhere/pods/p/binding', { metadata: { name: 'p' }, target: { name: 'n' } }),
+    ).toBe('404 namespaces "nowhere" not found')
   })
 })
 
@@ -50,13 +71,19 @@ describe('a patch', () => {
   it('is read only when its object is there', () => {
     expect(refusal('PATCH', `${configMaps}/none`, [1])).toBe('404 configmaps "none" not found')
     send('POST', configMaps, { metadata: { name: 'a' } })
-    expect(refusal('PATCH', `${configMaps}/a`, [1])).toBe('400 error decoding patch: json: cannot unmarshal array into Go value of type map[string]interface {}')
+    expect(refusal('PATCH', `${configMaps}/a`, [1])).toBe(
+      '400 error decoding patch: json: cannot unmarshal array into Go value of type map[string]interface {}',
+    )
   })
 
   it('is refused when cut off, and an applied one without the name of who applies it', () => {
     send('POST', configMaps, { metadata: { name: 'a' } })
-    expect(refusal('PATCH', `${configMaps}/a`, '{"data":')).toBe('400 error decoding patch: unexpected end of JSON input')
-    expect(refusal('PATCH', `${configMaps}/a`, {}, { 'content-type': 'application/apply-patch+yaml' })).toBe('422 PatchOptions.meta.k8s.io "" is invalid: fieldManager: Required value: is required for apply patch')
+    expect(refusal('PATCH', `${configMaps}/a`, '{"data":')).toBe(
+      '400 error decoding patch: unexpected end of JSON input',
+    )
+    expect(refusal('PATCH', `${configMaps}/a`, {}, { 'content-type': 'application/apply-patch+yaml' })).toBe(
+      '422 PatchOptions.meta.k8s.io "" is invalid: fieldManager: Required value: is required for apply patch',
+    )
   })
 
   it.each([
@@ -70,7 +97,12 @@ describe('a patch', () => {
 })
 
 it('a value of the wrong type is told with the type that Go has for it', () => {
-  expect(refusal('POST', '/api/v1/namespaces/default/pods', { metadata: { name: 'a' }, spec: { restartPolicy: 5 } })).toBe('400 Pod in version "v1" cannot be handled as a Pod: json: cannot unmarshal number into Go struct field PodSpec.spec.restartPolicy of type v1.RestartPolicy')
+  expect(
+    refusal('POST', '/api/v1/namespaces/default/pods', { metadata: { name: 'a' }, spec: { restartPolicy: 5 } }),
+  ).toBe(
+    '400 Pod in version "v1" cannot be handled as a Pod: json: '
+    + 'cannot unmarshal number into Go struct field PodSpec.spec.restartPolicy of type v1.RestartPolicy',
+  )
 })
 
 describe('a list', () => {
@@ -89,8 +121,16 @@ describe('a list', () => {
 })
 
 it.each([
-  ['resourceVersionMatch=Newest', 'resourceVersionMatch: Forbidden: resourceVersionMatch is forbidden unless resourceVersion is provided, resourceVersionMatch: Unsupported value: "Newest": supported values: "Exact", "NotOlderThan", ""'],
-  ['watch=1&resourceVersion=1&resourceVersionMatch=Exact', 'resourceVersionMatch: Forbidden: resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided, resourceVersionMatch: Unsupported value: "Exact": supported values: "NotOlderThan"'],
+  [
+    'resourceVersionMatch=Newest',
+    'resourceVersionMatch: Forbidden: resourceVersionMatch is forbidden unless resourceVersion is provided, '
+    + 'resourceVersionMatch: Unsupported value: "Newest": supported values: "Exact", "NotOlderThan", ""',
+  ],
+  [
+    'watch=1&resourceVersion=1&resourceVersionMatch=Exact',
+    'resourceVersionMatch: Forbidden: resourceVersionMatch is forbidden for watch unless sendInitialEvents '
+    + 'is provided, resourceVersionMatch: Unsupported value: "Exact": supported values: "NotOlderThan"',
+  ],
 ])('a list with %s is told all that is wrong with it', (query, problems) => {
   expect(refusal('GET', `${configMaps}?${query}`)).toBe(`422 ListOptions.meta.k8s.io "" is invalid: [${problems}]`)
 })
@@ -109,7 +149,9 @@ describe('an eviction', () => {
 
   it('that is dry changes nothing; one that means another pod is refused', () => {
     expect(send('POST', `${pods}/p/eviction?dryRun=All`, eviction).status).toBe(201)
-    expect(refusal('POST', `${pods}/p/eviction`, { ...eviction, deleteOptions: { preconditions: { uid: 'x' } } })).toContain('409 Operation cannot be fulfilled on Pod "p": the UID in the precondition (x) does not match')
+    expect(
+      refusal('POST', `${pods}/p/eviction`, { ...eviction, deleteOptions: { preconditions: { uid: 'x' } } }),
+    ).toContain('409 Operation cannot be fulfilled on Pod "p": the UID in the precondition (x) does not match')
     expect(send('GET', `${pods}/p`).status).toBe(200)
     expect(send('POST', `${pods}/p/eviction`, eviction).status).toBe(201)
     expect(send('GET', `${pods}/p`).status).toBe(404)
@@ -117,7 +159,9 @@ describe('an eviction', () => {
 })
 
 it('an empty dryRun is a wrong one', () => {
-  expect(refusal('POST', `${configMaps}?dryRun=`, { metadata: { name: 'a' } })).toBe('422 CreateOptions.meta.k8s.io "" is invalid: dryRun: Unsupported value: [""]: supported values: "All"')
+  expect(refusal('POST', `${configMaps}?dryRun=`, { metadata: { name: 'a' } })).toBe(
+    '422 CreateOptions.meta.k8s.io "" is invalid: dryRun: Unsupported value: [""]: supported values: "All"',
+  )
 })
 
 describe('not modelled rather than guessed', () => {
@@ -140,18 +184,29 @@ describe('who is allowed what', () => {
   beforeEach(() => start({ authorization: 'RBAC', tokens: { 'alice-token': alice, 'admin-token': admin } }))
 
   it('a token is known whatever the case of its scheme', () => {
-    expect(refusal('GET', '/api/v1/nodes', undefined, { authorization: 'bearer alice-token' })).toContain('403 nodes is forbidden: User "alice"')
+    expect(refusal('GET', '/api/v1/nodes', undefined, { authorization: 'bearer alice-token' })).toContain(
+      '403 nodes is forbidden: User "alice"',
+    )
   })
 
   it('the name in a field selector counts among other terms', () => {
-    expect(refusal('GET', `${configMaps}?fieldSelector=metadata.namespace%3Ddefault,metadata.name%3Done`, undefined, { authorization: 'Bearer alice-token' })).toContain('403 configmaps "one" is forbidden')
+    expect(
+      refusal('GET', `${configMaps}?fieldSelector=metadata.namespace%3Ddefault,metadata.name%3Done`, undefined, {
+        authorization: 'Bearer alice-token',
+      }),
+    ).toContain('403 configmaps "one" is forbidden')
   })
 
   it('cluster-admin also reaches what is no resource', () => {
     const nowhere = () => send('GET', '/nothing', undefined, { authorization: 'Bearer alice-token' }).status
     expect(nowhere()).toBe(403)
     const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' }
-    send('POST', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', { metadata: { name: 'all' }, roleRef, subjects: [{ kind: 'User', name: 'alice' }] }, { authorization: 'Bearer admin-token' })
+    send(
+      'POST',
+      '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings',
+      { metadata: { name: 'all' }, roleRef, subjects: [{ kind: 'User', name: 'alice' }] },
+      { authorization: 'Bearer admin-token' },
+    )
     expect(nowhere()).toBe(404)
   })
 })

@@ -26,38 +26,79 @@ function start(config: Partial<ApiServerConfig> = {}) {
     const begin = simulation.trace.length
     const response = askAndWait(simulation, handlers, client, request)!
     const messages = simulation.trace.slice(begin)
-    return { response, body: response.body as Doc, stages: messages.filter(({ kind }) => kind === 'Stage').map(({ summary }) => summary.stage), toEtcd: messages.filter(({ from, to, kind }) => from === 'kube-apiserver' && to === 'etcd-1' && kind !== 'Watch').map(({ kind }) => kind) }
+    return {
+      response,
+      body: response.body as Doc,
+      stages: messages.filter(({ kind }) => kind === 'Stage').map(({ summary }) => summary.stage),
+      toEtcd: messages
+        .filter(({ from, to, kind }) => from === 'kube-apiserver' && to === 'etcd-1' && kind !== 'Watch')
+        .map(({ kind }) => kind),
+    }
   }
   return { simulation, send }
 }
 
-const deployment = (labels: object) => ({ metadata: { name: 'web' }, spec: { selector: { matchLabels: { app: 'web' } }, template: { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'nginx' }] } } } })
+function deployment(labels: object) {
+  return {
+    metadata: { name: 'web' },
+    spec: {
+      selector: { matchLabels: { app: 'web' } },
+      template: { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'nginx' }] } },
+    },
+  }
+}
 const deployments = '/apis/apps/v1/namespaces/default/deployments'
 
 describe('the stages of a request', () => {
   it('an accepted create passes all of them and writes once', () => {
     const { send } = start()
-    const { response, stages, toEtcd } = send('kubectl', { method: 'POST', path: deployments, body: deployment({ app: 'web' }) })
+    const { response, stages, toEtcd } = send('kubectl', {
+      method: 'POST',
+      path: deployments,
+      body: deployment({ app: 'web' }),
+    })
     expect(response.status).toBe(201)
-    expect(stages).toEqual(['authentication', 'authorization', 'mutating-admission', 'validation', 'validating-admission', 'storage'])
+    expect(stages).toEqual([
+      'authentication',
+      'authorization',
+      'mutating-admission',
+      'validation',
+      'validating-admission',
+      'storage',
+    ])
     expect(toEtcd).toEqual(['Txn'])
   })
 
   it('who is unknown gets no further than authentication, who may not no further than authorization', () => {
     const { send } = start({ tokens: {} })
-    const unknown = send('kubectl', { method: 'GET', path: '/api/v1/pods', headers: { authorization: 'Bearer nobody' } })
+    const unknown = send('kubectl', {
+      method: 'GET',
+      path: '/api/v1/pods',
+      headers: { authorization: 'Bearer nobody' },
+    })
     expect(unknown.response.status).toBe(401)
     expect(unknown.stages).toEqual(['authentication'])
     const denied = send('alice', { method: 'POST', path: deployments, body: deployment({ app: 'web' }) })
-    expect(denied.body.message).toBe('deployments.apps is forbidden: User "alice" cannot create resource "deployments" in API group "apps" in the namespace "default"')
+    expect(denied.body.message).toBe(
+      'deployments.apps is forbidden: '
+      + 'User "alice" cannot create resource "deployments" in API group "apps" in the namespace "default"',
+    )
     expect(denied.stages).toEqual(['authentication', 'authorization'])
     expect(denied.toEtcd).toEqual([])
   })
 
   it('a wrong object ends in validation, before etcd is asked', () => {
     const { send } = start()
-    const { body, stages, toEtcd } = send('kubectl', { method: 'POST', path: deployments, body: deployment({ app: 'other' }) })
-    expect(body).toMatchObject({ code: 422, message: 'Deployment.apps "web" is invalid: spec.template.metadata.labels: Invalid value: {"app":"other"}: `selector` does not match template `labels`' })
+    const { body, stages, toEtcd } = send('kubectl', {
+      method: 'POST',
+      path: deployments,
+      body: deployment({ app: 'other' }),
+    })
+    expect(body).toMatchObject({
+      code: 422,
+      message: 'Deployment.apps "web" is invalid: spec.template.metadata.labels: '
+        + 'Invalid value: {"app":"other"}: `selector` does not match template `labels`',
+    })
     expect(stages.at(-1)).toBe('validation')
     expect(toEtcd).toEqual([])
   })
@@ -65,10 +106,22 @@ describe('the stages of a request', () => {
   it('the second of two writers of one resourceVersion gets a 409, from storage, without validation', () => {
     const { send } = start()
     const made = send('kubectl', { method: 'POST', path: deployments, body: deployment({ app: 'web' }) }).body
-    const put = (replicas: number, labels = { app: 'web' }) => send('kubectl', { method: 'PUT', path: `${deployments}/web`, body: { ...deployment(labels), metadata: { name: 'web', resourceVersion: made.metadata.resourceVersion }, spec: { ...deployment(labels).spec, replicas } } })
+    const put = (replicas: number, labels = { app: 'web' }) =>
+      send('kubectl', {
+        method: 'PUT',
+        path: `${deployments}/web`,
+        body: {
+          ...deployment(labels),
+          metadata: { name: 'web', resourceVersion: made.metadata.resourceVersion },
+          spec: { ...deployment(labels).spec, replicas },
+        },
+      })
     expect(put(2).response.status).toBe(200)
     const late = put(3)
-    expect(late.body.message).toBe('Operation cannot be fulfilled on deployments.apps "web": the object has been modified; please apply your changes to the latest version and try again')
+    expect(late.body.message).toBe(
+      'Operation cannot be fulfilled on deployments.apps "web": the object has been modified; '
+      + 'please apply your changes to the latest version and try again',
+    )
     expect(late.stages).toEqual(['authentication', 'authorization', 'mutating-admission', 'storage'])
     // Wrong and late: it is the version that is told, for it is compared before the object is validated.
     expect(put(3, { app: 'other' }).response.status).toBe(409)
@@ -78,16 +131,30 @@ describe('the stages of a request', () => {
     const { simulation, send } = start()
     const made = send('kubectl', { method: 'POST', path: deployments, body: deployment({ app: 'web' }) }).body
     const put = (client: string, replicas: number, after: number) =>
-      ask(simulation, client, { method: 'PUT', path: `${deployments}/web`, body: { ...made, spec: { ...made.spec, replicas } } }, after)
+      ask(
+        simulation,
+        client,
+        { method: 'PUT', path: `${deployments}/web`, body: { ...made, spec: { ...made.spec, replicas } } },
+        after,
+      )
     const begin = simulation.trace.length
     put('kubectl', 2, 0)
     put('rival', 3, 4)
     runTo(simulation, handlers, simulation.now + 100)
-    const [first, second] = ['kubectl', 'rival'].map(client => apiClientOf(simulation, client).exchanges.at(-1)?.response)
+    const [first, second] = ['kubectl', 'rival'].map(
+      client => apiClientOf(simulation, client).exchanges.at(-1)?.response,
+    )
     expect([first?.status, second?.status]).toEqual([200, 409])
     const messages = simulation.trace.slice(begin)
-    expect(messages.filter(({ kind }) => kind === 'TxnResponse').map(({ summary }) => summary.succeeded)).toEqual([true, false])
-    expect(messages.filter(({ kind, summary }) => kind === 'Stage' && summary.client === 'rival').map(({ summary }) => summary.stage)).toEqual([
+    expect(messages.filter(({ kind }) => kind === 'TxnResponse').map(({ summary }) => summary.succeeded)).toEqual([
+      true,
+      false,
+    ])
+    expect(
+      messages
+        .filter(({ kind, summary }) => kind === 'Stage' && summary.client === 'rival')
+        .map(({ summary }) => summary.stage),
+    ).toEqual([
       ...['authentication', 'authorization', 'mutating-admission', 'validation', 'validating-admission', 'storage'],
       // The update is made once more, on what is there now.
       ...['mutating-admission', 'storage'],
@@ -101,18 +168,39 @@ describe('the stages of a request', () => {
     const refusals: [ApiRequest, number, string, string?][] = [
       [{ method: 'GET', path, headers: { authorization: 'Bearer nobody' } }, 401, 'authentication'],
       [{ method: 'DELETE', path }, 403, 'authorization', 'alice'],
-      [{ method: 'POST', path: deployments.replace('default', 'missing'), body: deployment({ app: 'web' }) }, 404, 'mutating-admission'],
+      [
+        { method: 'POST', path: deployments.replace('default', 'missing'), body: deployment({ app: 'web' }) },
+        404,
+        'mutating-admission',
+      ],
       [{ method: 'DELETE', path: '/api/v1/namespaces/default' }, 403, 'mutating-admission'],
       [{ method: 'PUT', path, body: deployment({ app: 'other' }) }, 422, 'validation'],
       [{ method: 'POST', path: deployments, body: deployment({ app: 'web' }) }, 409, 'storage'],
-      [{ method: 'PUT', path, body: { ...deployment({ app: 'web' }), metadata: { name: 'web', uid: 'other' } } }, 409, 'storage'],
-      [{ method: 'PUT', path: `${deployments}/gone`, body: { ...deployment({ app: 'web' }), metadata: { name: 'gone' } } }, 404, 'storage'],
+      [
+        { method: 'PUT', path, body: { ...deployment({ app: 'web' }), metadata: { name: 'web', uid: 'other' } } },
+        409,
+        'storage',
+      ],
+      [
+        {
+          method: 'PUT',
+          path: `${deployments}/gone`,
+          body: { ...deployment({ app: 'web' }), metadata: { name: 'gone' } },
+        },
+        404,
+        'storage',
+      ],
       [{ method: 'GET', path: `${deployments}/gone` }, 404, 'storage'],
       [{ method: 'DELETE', path: `${deployments}/gone` }, 404, 'storage'],
     ]
     for (const [request, status, stage, client = 'kubectl'] of refusals) {
       const { response, stages } = send(client, request)
-      expect({ path: request.path, method: request.method, status: response.status, stage: stages.at(-1) }).toEqual({ path: request.path, method: request.method, status, stage })
+      expect({ path: request.path, method: request.method, status: response.status, stage: stages.at(-1) }).toEqual({
+        path: request.path,
+        method: request.method,
+        status,
+        stage,
+      })
     }
   })
 
@@ -120,11 +208,17 @@ describe('the stages of a request', () => {
     const { simulation } = start()
     ask(simulation, 'admin', { method: 'POST', path: deployments, body: deployment({ app: 'web' }) })
     const at = (stage: string) => {
-      runUntil(simulation, handlers, ({ trace }) => trace.some(({ summary, received }) => summary.client === 'admin' && summary.stage === stage && received !== undefined))
+      runUntil(simulation, handlers, ({ trace }) =>
+        trace.some(
+          ({ summary, received }) => summary.client === 'admin' && summary.stage === stage && received !== undefined,
+        ))
       return knownOf(apiServerOf(simulation), 'admin')
     }
     expect(at('authentication')).toEqual({ user: admin })
-    expect(at('authorization').reason).toBe('RBAC: allowed by ClusterRoleBinding "kubeadm:cluster-admins" of ClusterRole "cluster-admin" to Group "kubeadm:cluster-admins"')
+    expect(at('authorization').reason).toBe(
+      'RBAC: allowed by ClusterRoleBinding "kubeadm:cluster-admins" '
+      + 'of ClusterRole "cluster-admin" to Group "kubeadm:cluster-admins"',
+    )
     const { object } = at('mutating-admission')
     expect(object?.spec.strategy.type).toBe('RollingUpdate')
     expect(object?.metadata.uid).toBeUndefined()
@@ -150,8 +244,16 @@ describe('the stages of a request', () => {
     const refused = send('kubectl', { method: 'POST', path: '/api/v1/namespaces/default/pods', body: pod })
     expect(refused.body.message).toContain('serviceaccount "default" not found')
     expect(refused.stages.at(-1)).toBe('mutating-admission')
-    send('kubectl', { method: 'POST', path: '/api/v1/namespaces/default/serviceaccounts', body: { metadata: { name: 'default' } } })
-    const { spec, status } = send('kubectl', { method: 'POST', path: '/api/v1/namespaces/default/pods', body: pod }).body
+    send('kubectl', {
+      method: 'POST',
+      path: '/api/v1/namespaces/default/serviceaccounts',
+      body: { metadata: { name: 'default' } },
+    })
+    const { spec, status } = send('kubectl', {
+      method: 'POST',
+      path: '/api/v1/namespaces/default/pods',
+      body: pod,
+    }).body
     expect(spec.tolerations).toHaveLength(2)
     expect(spec).toMatchObject({ priority: 0, serviceAccountName: 'default', schedulerName: 'default-scheduler' })
     expect(status).toEqual({ phase: 'Pending', qosClass: 'BestEffort' })
@@ -162,16 +264,27 @@ describe('the stages of a request', () => {
     addApiClient(simulation, 'kube-scheduler')
     runTo(simulation, handlers, simulation.now + 5)
     expect(send('kube-scheduler', { method: 'GET', path: '/api/v1/pods' }).response.status).toBe(200)
-    expect(send('kube-scheduler', { method: 'POST', path: deployments, body: deployment({ app: 'web' }) }).response.status).toBe(403)
+    expect(
+      send('kube-scheduler', { method: 'POST', path: deployments, body: deployment({ app: 'web' }) }).response.status,
+    ).toBe(403)
   })
 })
 
 describe('what the model leaves out', () => {
   const direct = createDirect()
-  const get = (request: Partial<ApiRequest> & { path: string }): ApiResponse => handle(direct, { method: 'GET', ...request }, 0)
+  const get = (request: Partial<ApiRequest> & { path: string }): ApiResponse =>
+    handle(direct, { method: 'GET', ...request }, 0)
   it.each([
     ['a resource of the real one', { path: '/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas' }],
-    ['server-side apply of a status', { method: 'PATCH', path: '/api/v1/namespaces/default/pods/x/status?fieldManager=me', headers: { 'content-type': 'application/apply-patch+yaml' }, body: {} }],
+    [
+      'server-side apply of a status',
+      {
+        method: 'PATCH',
+        path: '/api/v1/namespaces/default/pods/x/status?fieldManager=me',
+        headers: { 'content-type': 'application/apply-patch+yaml' },
+        body: {},
+      },
+    ],
   ])('%s is answered with its own 501, never guessed', (_, request) => {
     // Pods need an account, which comes before validation.
     get({ method: 'POST', path: '/api/v1/namespaces/default/serviceaccounts', body: { metadata: { name: 'default' } } })
@@ -181,7 +294,10 @@ describe('what the model leaves out', () => {
   })
 
   it('what no server has is said to be missing, in the real one\'s words', () => {
-    expect(get({ path: '/api/v1/configmapz' }).body).toMatchObject({ code: 404, message: 'the server could not find the requested resource' })
+    expect(get({ path: '/api/v1/configmapz' }).body).toMatchObject({
+      code: 404,
+      message: 'the server could not find the requested resource',
+    })
     expect(get({ method: 'DELETE', path: '/api/v1/namespaces' }).status).toBe(405)
     expect(get({ path: '/apis/example.com/v1/things' })).toMatchObject({ status: 404, body: '404 page not found\n' })
   })

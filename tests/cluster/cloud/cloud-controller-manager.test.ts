@@ -3,13 +3,20 @@ import type { World } from '../kubelet/world.ts'
 import { describe, expect, it } from 'vitest'
 import { addCloudControllerManager, cloudHandlers } from '../../../cluster/cloud/cloud-controller-manager.ts'
 import { addCloud, behave, deleteMachine, machine } from '../../../cluster/cloud/cloud.ts'
-import { addKubeControllerManager, kubeControllerManagerHandlers } from '../../../cluster/controllers/kubeControllerManager.ts'
+import {
+  addKubeControllerManager,
+  kubeControllerManagerHandlers,
+} from '../../../cluster/controllers/kubeControllerManager.ts'
 import { addVisitor, handleVisitor, visit, visitorOf } from '../../../cluster/kube-proxy/visitor.ts'
 import { switchNode } from '../../../cluster/kubelet/node.ts'
 import { change, createPod, epoch, eventsAbout, startWorld } from '../kubelet/world.ts'
 
 function startInCloud(nodes = 2): World {
-  const world = startWorld({ nodes, kubelet: { cloudProvider: 'external' }, handlers: { ...cloudHandlers, ...kubeControllerManagerHandlers, visitor: handleVisitor } })
+  const world = startWorld({
+    nodes,
+    kubelet: { cloudProvider: 'external' },
+    handlers: { ...cloudHandlers, ...kubeControllerManagerHandlers, visitor: handleVisitor },
+  })
   const { simulation } = world
   const machines = Array.from({ length: nodes }, (_, i) => [`node-${i + 1}`, machine(i + 1)])
   addCloud(simulation, Object.fromEntries(machines))
@@ -22,7 +29,12 @@ function startInCloud(nodes = 2): World {
 const services = '/api/v1/namespaces/default/services'
 
 function createService({ ask }: World): void {
-  ask('POST', services, { apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' }, spec: { type: 'LoadBalancer', selector: { app: 'web' }, ports: [{ port: 80 }] } })
+  ask('POST', services, {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'web' },
+    spec: { type: 'LoadBalancer', selector: { app: 'web' }, ports: [{ port: 80 }] },
+  })
 }
 
 const service = ({ ask }: World): Service => ask('GET', `${services}/web`)
@@ -31,13 +43,20 @@ const nodeNames = ({ ask }: World) => ask('GET', '/api/v1/nodes').items.map(({ m
 describe('cloud-controller-manager', () => {
   it('tells of a new node what only the cloud knows, and lets pods on it', () => {
     const world = startInCloud()
-    const taints = () => (world.ask('GET', '/api/v1/nodes/node-2').spec.taints ?? []).map(({ key }: { key: string }) => key)
+    const taints = () =>
+      (world.ask('GET', '/api/v1/nodes/node-2').spec.taints ?? []).map(({ key }: { key: string }) => key)
     expect(taints()).toContain('node.cloudprovider.kubernetes.io/uninitialized')
     world.pass(15_000)
     const { metadata, spec, status } = world.ask('GET', '/api/v1/nodes/node-2')
-    expect(metadata.labels).toMatchObject({ 'node.kubernetes.io/instance-type': 'standard-4', 'topology.kubernetes.io/region': 'europe-1', 'topology.kubernetes.io/zone': 'europe-1b' })
+    expect(metadata.labels).toMatchObject({
+      'node.kubernetes.io/instance-type': 'standard-4',
+      'topology.kubernetes.io/region': 'europe-1',
+      'topology.kubernetes.io/zone': 'europe-1b',
+    })
     expect(spec).toMatchObject({ providerID: 'pretend:///europe-1b/i-0002', podCIDR: '10.244.2.0/24' })
-    expect(status.conditions).toContainEqual(expect.objectContaining({ type: 'NetworkUnavailable', status: 'False', reason: 'RouteCreated' }))
+    expect(status.conditions).toContainEqual(
+      expect.objectContaining({ type: 'NetworkUnavailable', status: 'False', reason: 'RouteCreated' }),
+    )
     expect(taints()).toEqual([])
     expect(eventsAbout(world, 'node-2')).toContain('Synced Node synced successfully')
   })
@@ -74,7 +93,9 @@ describe('cloud-controller-manager', () => {
     createService(world)
     const failures = () => eventsAbout(world, 'web').find(text => text.startsWith('SyncLoadBalancerFailed'))
     world.pass(4_000)
-    expect(failures()).toBe('SyncLoadBalancerFailed Error syncing load balancer: failed to ensure load balancer: quota exceeded')
+    expect(failures()).toBe(
+      'SyncLoadBalancerFailed Error syncing load balancer: failed to ensure load balancer: quota exceeded',
+    )
     // After 5, 10 and 20 s more.
     world.pass(36_000)
     expect(failures()).toMatch(/×4$/)
@@ -86,16 +107,28 @@ describe('cloud-controller-manager', () => {
   it('deletes the node of a machine that is gone, 40 to 65 s later, but not of one that is only switched off', () => {
     const world = startInCloud(3)
     world.pass(15_000)
-    change(world, ...switchNode(world.simulation, 'node-2', 'stop'), ...switchNode(world.simulation, 'node-3', 'stop'), deleteMachine('node-3'))
+    change(
+      world,
+      ...switchNode(world.simulation, 'node-2', 'stop'),
+      ...switchNode(world.simulation, 'node-3', 'stop'),
+      deleteMachine('node-3'),
+    )
     world.pass(40_000)
     expect(nodeNames(world)).toHaveLength(3)
     world.pass(25_000)
     expect(nodeNames(world)).toEqual(['node-1', 'node-2'])
-    const isShutDown = () => world.ask('GET', '/api/v1/nodes/node-2').spec.taints?.some(({ key }: { key: string }) => key === 'node.cloudprovider.kubernetes.io/shutdown') ?? false
+    const isShutDown = () =>
+      world
+        .ask('GET', '/api/v1/nodes/node-2')
+        .spec
+        .taints
+        ?.some(({ key }: { key: string }) => key === 'node.cloudprovider.kubernetes.io/shutdown') ?? false
     expect(isShutDown()).toBe(true)
     change(world, ...switchNode(world.simulation, 'node-2', 'start'))
     world.pass(30_000)
     expect(isShutDown()).toBe(false)
-    expect(eventsAbout(world, 'node-3')).toContain('DeletingNode Deleting node node-3 because it does not exist in the cloud provider')
+    expect(eventsAbout(world, 'node-3')).toContain(
+      'DeletingNode Deleting node node-3 because it does not exist in the cloud provider',
+    )
   })
 })

@@ -6,7 +6,11 @@ import { begin, deploymentOf } from './disturbed.ts'
 
 it('a copy made in the middle of the controllers\' work goes on exactly as the original does', () => {
   const cluster = begin()
-  kubectl(cluster, { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body: deploymentOf('web', 'nginx:1.28', 5) })
+  kubectl(cluster, {
+    method: 'POST',
+    path: '/apis/apps/v1/namespaces/default/deployments',
+    body: deploymentOf('web', 'nginx:1.28', 5),
+  })
   const end = cluster.now + 1000
   const copies = [checkpoint(cluster)]
   while (cluster.now < end && step(cluster, clusterHandlers)) {

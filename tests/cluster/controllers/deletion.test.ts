@@ -29,8 +29,14 @@ describe('deleting a Deployment', () => {
     world.ask('DELETE', `${path}?propagationPolicy=Foreground`)
     world.pass(300)
     expect(world.get<Deployment>('deployments', 'web').metadata.finalizers).toEqual(['foregroundDeletion'])
-    expect(world.list<ReplicaSet>('replicasets').map(({ metadata }) => metadata.finalizers)).toEqual([['foregroundDeletion']])
-    expect(world.list<Pod>('pods').map(({ metadata }) => metadata.deletionTimestamp !== undefined)).toEqual([true, true, true])
+    expect(world.list<ReplicaSet>('replicasets').map(({ metadata }) => metadata.finalizers)).toEqual([
+      ['foregroundDeletion'],
+    ])
+    expect(world.list<Pod>('pods').map(({ metadata }) => metadata.deletionTimestamp !== undefined)).toEqual([
+      true,
+      true,
+      true,
+    ])
     world.run()
     expect([world.list('deployments'), world.list('replicasets'), world.list('pods')]).toEqual([[], [], []])
   })
@@ -46,7 +52,9 @@ describe('deleting a Deployment', () => {
     // A Deployment of the same template takes the orphan in.
     world.create('deployments', deployment('web'))
     world.pass(500)
-    expect(world.list<ReplicaSet>('replicasets').map(({ metadata }) => [metadata.uid, metadata.ownerReferences?.[0]?.kind])).toEqual([[replicaSet!.metadata.uid, 'Deployment']])
+    expect(
+      world.list<ReplicaSet>('replicasets').map(({ metadata }) => [metadata.uid, metadata.ownerReferences?.[0]?.kind]),
+    ).toEqual([[replicaSet!.metadata.uid, 'Deployment']])
     expect(world.list('pods')).toHaveLength(3)
   })
 })
@@ -76,7 +84,9 @@ describe('a namespace', () => {
     world.ask('DELETE', '/api/v1/namespaces/shop')
     world.pass(6000)
     const namespace = world.ask<Namespace>('GET', '/api/v1/namespaces/shop')
-    expect(namespace.status!.conditions!.filter(({ status }) => status === 'True').map(({ message }) => message)).toEqual(['Some resources are remaining: pods. has 3 resource instances'])
+    expect(
+      namespace.status!.conditions!.filter(({ status }) => status === 'True').map(({ message }) => message),
+    ).toEqual(['Some resources are remaining: pods. has 3 resource instances'])
     world.run()
     world.pass(20_000)
     expect(world.list('namespaces').map(({ metadata }) => metadata.name)).not.toContain('shop')

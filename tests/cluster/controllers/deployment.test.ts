@@ -14,7 +14,12 @@ function pods(world: World): Record<string, number> {
 }
 
 function reasons(world: World): string[] {
-  return world.get<Deployment>('deployments', 'web').status!.conditions!.map(({ type, status, reason }) => `${type} ${status} ${reason}`).sort()
+  return world
+    .get<Deployment>('deployments', 'web')
+    .status!
+    .conditions!
+    .map(({ type, status, reason }) => `${type} ${status} ${reason}`)
+    .sort()
 }
 
 function running(spec: object = {}): World {
@@ -30,7 +35,12 @@ const done = ['Available True MinimumReplicasAvailable', 'Progressing True NewRe
 describe('a Deployment', () => {
   it('becomes three bound pods behind a Service', () => {
     const world = new World()
-    world.create('services', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'web', namespace: 'default' }, spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } } as never)
+    world.create('services', {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'web', namespace: 'default' },
+      spec: { selector: { app: 'web' }, ports: [{ port: 80 }] },
+    } as never)
     world.create('deployments', deployment('web'))
     world.pass(500)
     expect(world.list<Pod>('pods').map(({ spec }) => spec.nodeName).sort()).toEqual(['node-1', 'node-1', 'node-2'])
@@ -38,7 +48,13 @@ describe('a Deployment', () => {
     const slice = world.list<EndpointSlice>('endpointslices').find(({ metadata }) => metadata.name !== 'kubernetes')
     expect(slice!.endpoints!.map(({ conditions }) => conditions!.ready)).toEqual([true, true, true])
     const { status, metadata } = world.get<Deployment>('deployments', 'web')
-    expect(status).toMatchObject({ replicas: 3, updatedReplicas: 3, readyReplicas: 3, availableReplicas: 3, observedGeneration: metadata.generation })
+    expect(status).toMatchObject({
+      replicas: 3,
+      updatedReplicas: 3,
+      readyReplicas: 3,
+      availableReplicas: 3,
+      observedGeneration: metadata.generation,
+    })
     expect(reasons(world)).toEqual(done)
     const [replicaSet] = world.list<ReplicaSet>('replicasets')
     expect(world.events('web')).toEqual([`Scaled up replica set ${replicaSet!.metadata.name} from 0 to 3`])
@@ -53,7 +69,12 @@ describe('a Deployment', () => {
       world.run()
       steps.push(pods(world))
     }
-    expect(steps).toEqual([{ 'nginx': 3, 'nginx:2': 1 }, { 'nginx': 2, 'nginx:2': 2 }, { 'nginx': 1, 'nginx:2': 3 }, { 'nginx:2': 3 }])
+    expect(steps).toEqual([
+      { 'nginx': 3, 'nginx:2': 1 },
+      { 'nginx': 2, 'nginx:2': 2 },
+      { 'nginx': 1, 'nginx:2': 3 },
+      { 'nginx:2': 3 },
+    ])
     world.run()
     expect(reasons(world)).toEqual(done)
 
@@ -61,7 +82,13 @@ describe('a Deployment', () => {
     for (let i = 0; i < 6; i++)
       world.run()
     expect(pods(world)).toEqual({ nginx: 3 })
-    const revisions = world.list<ReplicaSet>('replicasets').map(({ metadata, spec }) => [spec!.replicas, metadata.annotations!['deployment.kubernetes.io/revision'], metadata.annotations!['deployment.kubernetes.io/revision-history']])
+    const revisions = world
+      .list<ReplicaSet>('replicasets')
+      .map(({ metadata, spec }) => [
+        spec!.replicas,
+        metadata.annotations!['deployment.kubernetes.io/revision'],
+        metadata.annotations!['deployment.kubernetes.io/revision-history'],
+      ])
     expect(revisions).toContainEqual([3, '3', '1'])
     expect(revisions).toContainEqual([0, '2', undefined])
   })
@@ -122,14 +149,29 @@ describe('a Deployment', () => {
       for (let i = 0; i < 6; i++)
         world.run()
     }
-    expect(world.list<ReplicaSet>('replicasets').map(({ spec }) => spec!.template!.spec.containers[0]!.image).sort()).toEqual(['nginx:3', 'nginx:4'])
+    expect(
+      world
+        .list<ReplicaSet>('replicasets')
+        .map(({ spec }) => spec!.template!.spec.containers[0]!.image)
+        .sort(),
+    ).toEqual(['nginx:3', 'nginx:4'])
   })
 
   it('loses no more pods to evictions than its budget allows', () => {
     const world = running()
-    world.create('poddisruptionbudgets', { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'web', namespace: 'default' }, spec: { minAvailable: 2, selector: { matchLabels: { app: 'web' } } } } as never)
+    world.create('poddisruptionbudgets', {
+      apiVersion: 'policy/v1',
+      kind: 'PodDisruptionBudget',
+      metadata: { name: 'web', namespace: 'default' },
+      spec: { minAvailable: 2, selector: { matchLabels: { app: 'web' } } },
+    } as never)
     world.pass(300)
-    const evict = ({ metadata: { name, namespace } }: Pod) => world.ask('POST', `/api/v1/namespaces/default/pods/${name}/eviction`, { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } })
+    const evict = ({ metadata: { name, namespace } }: Pod) =>
+      world.ask('POST', `/api/v1/namespaces/default/pods/${name}/eviction`, {
+        apiVersion: 'policy/v1',
+        kind: 'Eviction',
+        metadata: { name, namespace },
+      })
     const [one, other] = world.list<Pod>('pods')
     evict(one!)
     world.pass(300)

@@ -20,7 +20,12 @@ const programs = ['kube-controller-manager', 'kube-scheduler', 'kube-apiserver']
 const name = fc.constantFrom('web', 'shop')
 
 export const disturbance: fc.Arbitrary<Disturbance> = fc.oneof(
-  fc.record({ do: fc.constant('apply' as const), name, image: fc.constantFrom('nginx:1.28', 'nginx:1.29'), replicas: fc.integer({ min: 0, max: 6 }) }),
+  fc.record({
+    do: fc.constant('apply' as const),
+    name,
+    image: fc.constantFrom('nginx:1.28', 'nginx:1.29'),
+    replicas: fc.integer({ min: 0, max: 6 }),
+  }),
   fc.record({ do: fc.constant('delete' as const), name, policy: fc.constantFrom('Background', 'Foreground') }),
   fc.record({ do: fc.constant('kill a pod' as const), nth: fc.nat(5) }),
   fc.record({ do: fc.constantFrom('switch a node' as const, 'cut a node' as const), node: fc.constantFrom(...nodes) }),
@@ -32,7 +37,17 @@ const base = '/apis/apps/v1/namespaces/default/deployments'
 export function deploymentOf(name: string, image: string, replicas: number, spec: object = {}) {
   const labels = { app: name }
   const container = { name: 'web', image, resources: { requests: { cpu: '100m' } } }
-  return { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name, namespace: 'default' }, spec: { replicas, selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers: [container] } }, ...spec } }
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name, namespace: 'default' },
+    spec: {
+      replicas,
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: { containers: [container] } },
+      ...spec,
+    },
+  }
 }
 
 /** A settled cluster to begin with, copied for each run. */
@@ -61,15 +76,22 @@ export function disturb(cluster: Simulation, step: Disturbance): void {
       return attempt(cluster, isThere ? 'PATCH' : 'POST', isThere ? `${base}/${step.name}` : base, deployment)
     }
     case 'delete':
-      return attempt(cluster, 'DELETE', `${base}/${step.name}`, { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: step.policy })
+      return attempt(cluster, 'DELETE', `${base}/${step.name}`, {
+        apiVersion: 'v1',
+        kind: 'DeleteOptions',
+        propagationPolicy: step.policy,
+      })
     case 'kill a pod': {
       const pod = list<Pod>(cluster, 'pods')[step.nth]
       return pod && attempt(cluster, 'DELETE', `/api/v1/namespaces/default/pods/${pod.metadata.name}`, {})
     }
     case 'switch a node':
-      return switchNode(cluster, step.node, isUp(cluster, `kubelet/${step.node}`) ? 'stop' : 'start').forEach(each => operate(cluster, each))
+      return switchNode(cluster, step.node, isUp(cluster, `kubelet/${step.node}`) ? 'stop' : 'start').forEach(each =>
+        operate(cluster, each))
     case 'cut a node':
-      return cutNode(cluster, step.node, cluster.cuts[`kubelet/${step.node}>kube-apiserver`] ? 'heal' : 'cut').forEach(each => operate(cluster, each))
+      return cutNode(cluster, step.node, cluster.cuts[`kubelet/${step.node}>kube-apiserver`] ? 'heal' : 'cut').forEach(
+        each => operate(cluster, each),
+      )
     case 'stop or start':
       return operate(cluster, { op: isUp(cluster, step.program) ? 'stop' : 'start', actor: step.program })
   }
@@ -89,18 +111,40 @@ export function calm(cluster: Simulation): void {
 function faults(cluster: Simulation): string[] {
   const deployments = list<Deployment>(cluster, 'deployments')
   const pods = list<Pod>(cluster, 'pods')
-  const uids = new Set(['deployments', 'replicasets', 'nodes', 'services'].flatMap(resource => list(cluster, resource).map(({ metadata }) => metadata.uid)))
+  const uids = new Set(
+    ['deployments', 'replicasets', 'nodes', 'services'].flatMap(resource =>
+      list(cluster, resource).map(({ metadata }) => metadata.uid)),
+  )
   const running = nodes.flatMap((node) => {
     const { containers, sandboxes } = containerdOf(cluster, node)
-    return Object.values(containers).filter(({ state }) => state === 'running').map(({ sandbox }) => sandboxes[sandbox]!.pod.uid)
+    return Object.values(containers)
+      .filter(({ state }) => state === 'running')
+      .map(({ sandbox }) => sandboxes[sandbox]!.pod.uid)
   })
   return [
-    ...deployments.filter(({ metadata, spec, status = {} }) => metadata.deletionTimestamp || ['replicas', 'updatedReplicas', 'availableReplicas'].some(count => (status[count as 'replicas'] ?? 0) !== spec.replicas)).map(({ metadata, status }) => `${metadata.name} isn't complete: ${JSON.stringify(status)}`),
-    ...['replicasets', 'pods'].flatMap(resource => list(cluster, resource)).filter(({ metadata }) => metadata.ownerReferences?.some(({ uid }) => !uids.has(uid))).map(({ metadata }) => `${metadata.name} is an orphan`),
+    ...deployments
+      .filter(
+        ({ metadata, spec, status = {} }) =>
+          metadata.deletionTimestamp
+          || ['replicas', 'updatedReplicas', 'availableReplicas'].some(
+            count => (status[count as 'replicas'] ?? 0) !== spec.replicas,
+          ),
+      )
+      .map(({ metadata, status }) => `${metadata.name} isn't complete: ${JSON.stringify(status)}`),
+    ...['replicasets', 'pods']
+      .flatMap(resource => list(cluster, resource))
+      .filter(({ metadata }) => metadata.ownerReferences?.some(({ uid }) => !uids.has(uid)))
+      .map(({ metadata }) => `${metadata.name} is an orphan`),
     ...pods.length === deployments.reduce((sum, { spec }) => sum + spec.replicas!, 0) ? [] : [`${pods.length} pods`],
-    ...pods.filter(({ metadata }) => running.filter(uid => uid === metadata.uid).length !== 1).map(({ metadata }) => `${metadata.name} runs ${running.filter(uid => uid === metadata.uid).length} times`),
-    ...running.filter(uid => !pods.some(({ metadata }) => metadata.uid === uid)).map(uid => `${uid} runs and nobody wants it`),
-    ...list<Node>(cluster, 'nodes').filter(({ spec }) => spec?.taints?.length).map(({ metadata }) => `${metadata.name} is tainted`),
+    ...pods
+      .filter(({ metadata }) => running.filter(uid => uid === metadata.uid).length !== 1)
+      .map(({ metadata }) => `${metadata.name} runs ${running.filter(uid => uid === metadata.uid).length} times`),
+    ...running
+      .filter(uid => !pods.some(({ metadata }) => metadata.uid === uid))
+      .map(uid => `${uid} runs and nobody wants it`),
+    ...list<Node>(cluster, 'nodes')
+      .filter(({ spec }) => spec?.taints?.length)
+      .map(({ metadata }) => `${metadata.name} is tainted`),
   ]
 }
 

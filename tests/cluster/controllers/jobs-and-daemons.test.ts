@@ -3,19 +3,41 @@ import { describe, expect, it } from 'vitest'
 import { timeIn, World } from './world.ts'
 
 function job(spec: object = {}, restartPolicy = 'Never'): Job {
-  return { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'sum', namespace: 'default' }, spec: { template: { spec: { restartPolicy, containers: [{ name: 'sum', image: 'busybox' }] } }, ...spec } } as Job
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { name: 'sum', namespace: 'default' },
+    spec: { template: { spec: { restartPolicy, containers: [{ name: 'sum', image: 'busybox' }] } }, ...spec },
+  } as Job
 }
 
 /** The kubelets' part: pods that run end like this. */
 function end(world: World, phase: 'Succeeded' | 'Failed'): void {
-  for (const pod of world.list<Pod>('pods').filter(({ status, spec }) => spec.nodeName && !['Succeeded', 'Failed'].includes(status!.phase!))) {
-    const terminated = { exitCode: phase === 'Failed' ? 1 : 0, finishedAt: timeIn(world.sim), startedAt: timeIn(world.sim) }
-    world.setStatus(pod, { phase, containerStatuses: [{ name: 'sum', image: 'busybox', imageID: 'x', ready: false, restartCount: 0, state: { terminated } }] }, 'False')
+  for (const pod of world
+    .list<Pod>('pods')
+    .filter(({ status, spec }) => spec.nodeName && !['Succeeded', 'Failed'].includes(status!.phase!))) {
+    const terminated = {
+      exitCode: phase === 'Failed' ? 1 : 0,
+      finishedAt: timeIn(world.sim),
+      startedAt: timeIn(world.sim),
+    }
+    world.setStatus(
+      pod,
+      {
+        phase,
+        containerStatuses: [
+          { name: 'sum', image: 'busybox', imageID: 'x', ready: false, restartCount: 0, state: { terminated } },
+        ],
+      },
+      'False',
+    )
   }
   world.pass(500)
 }
 
-const conditions = (world: World) => world.get<Job>('jobs', 'sum').status!.conditions?.map(({ type, reason }) => `${type} ${reason}`)
+function conditions(world: World) {
+  return world.get<Job>('jobs', 'sum').status!.conditions?.map(({ type, reason }) => `${type} ${reason}`)
+}
 const running = (world: World) => world.list<Pod>('pods').filter(({ status }) => status!.phase === 'Pending').length
 
 describe('a Job', () => {
@@ -97,8 +119,22 @@ describe('a Job', () => {
 
 describe('a DaemonSet', () => {
   const labels = { app: 'agent' }
-  const set = (spec: object = {}) => ({ apiVersion: 'apps/v1', kind: 'DaemonSet', metadata: { name: 'agent', namespace: 'default' }, spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers: [{ name: 'agent', image: 'agent:1' }], ...spec } } } }) as unknown as DaemonSet
-  const places = (world: World) => world.list<Pod>('pods').filter(({ metadata }) => !metadata.deletionTimestamp).map(({ spec }) => `${spec.nodeName} ${spec.containers[0]!.image}`).sort()
+  const set = (spec: object = {}) =>
+    ({
+      apiVersion: 'apps/v1',
+      kind: 'DaemonSet',
+      metadata: { name: 'agent', namespace: 'default' },
+      spec: {
+        selector: { matchLabels: labels },
+        template: { metadata: { labels }, spec: { containers: [{ name: 'agent', image: 'agent:1' }], ...spec } },
+      },
+    }) as unknown as DaemonSet
+  const places = (world: World) =>
+    world
+      .list<Pod>('pods')
+      .filter(({ metadata }) => !metadata.deletionTimestamp)
+      .map(({ spec }) => `${spec.nodeName} ${spec.containers[0]!.image}`)
+      .sort()
 
   it('has a pod on every node, on new ones too, and on cordoned ones', () => {
     const world = new World({ nodes: 2 })
@@ -110,7 +146,12 @@ describe('a DaemonSet', () => {
     world.pass(500)
     world.run()
     expect(places(world)).toHaveLength(3)
-    expect(world.get<DaemonSet>('daemonsets', 'agent').status).toMatchObject({ desiredNumberScheduled: 3, currentNumberScheduled: 3, numberReady: 3, numberAvailable: 3 })
+    expect(world.get<DaemonSet>('daemonsets', 'agent').status).toMatchObject({
+      desiredNumberScheduled: 3,
+      currentNumberScheduled: 3,
+      numberReady: 3,
+      numberAvailable: 3,
+    })
   })
 
   it('keeps to the nodes that it selects', () => {
@@ -131,7 +172,9 @@ describe('a DaemonSet', () => {
     world.create('daemonsets', set())
     world.pass(500)
     world.run()
-    world.ask('PATCH', '/apis/apps/v1/namespaces/default/daemonsets/agent', { spec: { template: { spec: { containers: [{ name: 'agent', image: 'agent:2' }] } } } })
+    world.ask('PATCH', '/apis/apps/v1/namespaces/default/daemonsets/agent', {
+      spec: { template: { spec: { containers: [{ name: 'agent', image: 'agent:2' }] } } },
+    })
     const old = () => places(world).filter(place => place.endsWith(':1')).length
     world.pass(500)
     const steps = [old()]

@@ -3,9 +3,17 @@ import { describe, expect, it } from 'vitest'
 import { readyStatus } from '../../../cluster/controllers/nodelifecycle/taints.ts'
 import { deployment, World } from './world.ts'
 
-const taintsOf = (world: World, name: string) => world.ask<Node>('GET', `/api/v1/nodes/${name}`).spec!.taints?.map(({ key, effect }) => `${key.split('/')[1]}:${effect}`) ?? []
+function taintsOf(world: World, name: string) {
+  return world
+    .ask<Node>('GET', `/api/v1/nodes/${name}`)
+    .spec!
+    .taints
+    ?.map(({ key, effect }) => `${key.split('/')[1]}:${effect}`) ?? []
+}
 const names = (count: number, from = 1) => Array.from({ length: count }, (_, index) => `node-${from + index}`)
-const driven = (world: World, nodes: string[]) => nodes.filter(name => taintsOf(world, name).includes('unreachable:NoExecute'))
+function driven(world: World, nodes: string[]) {
+  return nodes.filter(name => taintsOf(world, name).includes('unreachable:NoExecute'))
+}
 
 describe('a node whose kubelet falls silent', () => {
   it('is Unknown after 50 s, tainted at once, and its pods are not ready', () => {
@@ -29,7 +37,14 @@ describe('a node whose kubelet falls silent', () => {
     world.live(60, ['node-1'])
     expect(driven(world, ['node-2'])).toEqual(['node-2'])
     const node = world.ask<Node>('GET', '/api/v1/nodes/node-2')
-    world.ask('PATCH', '/api/v1/nodes/node-2/status', { status: { conditions: node.status!.conditions!.map(each => ({ ...each, status: each.type === 'Ready' ? 'True' : 'False' })) } })
+    world.ask('PATCH', '/api/v1/nodes/node-2/status', {
+      status: {
+        conditions: node.status!.conditions!.map(each => ({
+          ...each,
+          status: each.type === 'Ready' ? 'True' : 'False',
+        })),
+      },
+    })
     world.live(10)
     expect(taintsOf(world, 'node-2')).toEqual([])
   })
@@ -53,7 +68,10 @@ describe('many nodes lost at once', () => {
   it('keep their pods when nobody is left', () => {
     const world = new World({ nodes: 2 })
     world.live(120, [])
-    expect(names(2).map(name => taintsOf(world, name))).toEqual([['unreachable:NoSchedule'], ['unreachable:NoSchedule']])
+    expect(names(2).map(name => taintsOf(world, name))).toEqual([
+      ['unreachable:NoSchedule'],
+      ['unreachable:NoSchedule'],
+    ])
   })
 })
 
@@ -80,7 +98,9 @@ describe('pods on a lost node', () => {
     world.live(60, names(2))
     const evicted = world.get<Pod>('pods', name!)
     expect(evicted.metadata.deletionTimestamp).toBeDefined()
-    expect(evicted.status!.conditions).toContainEqual(expect.objectContaining({ type: 'DisruptionTarget', reason: 'DeletionByTaintManager' }))
+    expect(evicted.status!.conditions).toContainEqual(
+      expect.objectContaining({ type: 'DisruptionTarget', reason: 'DeletionByTaintManager' }),
+    )
     expect(world.events(name!)).toContain(`Marking for deletion Pod default/${name}`)
     expect(world.list<Pod>('pods').filter(({ spec }) => spec.nodeName !== 'node-3')).toHaveLength(3)
   })
@@ -92,7 +112,14 @@ describe('pods on a lost node', () => {
     world.run()
     world.live(100, ['node-1'])
     const node = world.ask<Node>('GET', '/api/v1/nodes/node-2')
-    world.ask('PATCH', '/api/v1/nodes/node-2/status', { status: { conditions: node.status!.conditions!.map(each => ({ ...each, status: each.type === 'Ready' ? 'True' : 'False' })) } })
+    world.ask('PATCH', '/api/v1/nodes/node-2/status', {
+      status: {
+        conditions: node.status!.conditions!.map(each => ({
+          ...each,
+          status: each.type === 'Ready' ? 'True' : 'False',
+        })),
+      },
+    })
     world.live(400)
     const pods = world.list<Pod>('pods')
     expect(pods).toHaveLength(3)
@@ -115,5 +142,10 @@ describe('pods on a lost node', () => {
 
 it('every node has a range of addresses of its own', () => {
   const world = new World({ nodes: 3 })
-  expect(world.list<Node>('nodes').map(({ spec }) => spec!.podCIDR).sort()).toEqual(['10.244.1.0/24', '10.244.2.0/24', '10.244.3.0/24'])
+  expect(
+    world
+      .list<Node>('nodes')
+      .map(({ spec }) => spec!.podCIDR)
+      .sort(),
+  ).toEqual(['10.244.1.0/24', '10.244.2.0/24', '10.244.3.0/24'])
 })

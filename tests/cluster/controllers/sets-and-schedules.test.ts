@@ -20,15 +20,29 @@ describe('a StatefulSet', () => {
     world.run()
     world.run()
     const path = '/apis/apps/v1/namespaces/default/statefulsets/db'
-    expect(world.get<StatefulSet>('statefulsets', 'db').status).toMatchObject({ replicas: 3, readyReplicas: 3, currentReplicas: 3 })
+    expect(world.get<StatefulSet>('statefulsets', 'db').status).toMatchObject({
+      replicas: 3,
+      readyReplicas: 3,
+      currentReplicas: 3,
+    })
     const { spec } = world.get<StatefulSet>('statefulsets', 'db')
-    world.ask('PATCH', path, { spec: { template: { spec: { containers: [{ ...spec.template.spec.containers[0], image: 'nginx:1.29' }] } } } })
+    world.ask('PATCH', path, {
+      spec: { template: { spec: { containers: [{ ...spec.template.spec.containers[0], image: 'nginx:1.29' }] } } },
+    })
     world.pass(500)
-    const leaving = () => world.list<Pod>('pods').filter(({ metadata }) => metadata.deletionTimestamp).map(({ metadata }) => metadata.name)
+    const leaving = () =>
+      world
+        .list<Pod>('pods')
+        .filter(({ metadata }) => metadata.deletionTimestamp)
+        .map(({ metadata }) => metadata.name)
     expect(leaving()).toEqual(['db-2'])
     for (let i = 0; i < 8; i++)
       world.run()
-    expect(world.list<Pod>('pods').map(pod => pod.spec.containers[0]!.image)).toEqual(['nginx:1.29', 'nginx:1.29', 'nginx:1.29'])
+    expect(world.list<Pod>('pods').map(pod => pod.spec.containers[0]!.image)).toEqual([
+      'nginx:1.29',
+      'nginx:1.29',
+      'nginx:1.29',
+    ])
     world.ask('PATCH', path, { spec: { replicas: 1 } })
     for (let i = 0; i < 3; i++)
       world.run()
@@ -47,22 +61,45 @@ describe('a StatefulSet', () => {
     world.pass(1_000)
     expect(world.get('pods', 'db-0').metadata.ownerReferences).toMatchObject([{ name: 'db' }])
     expect(world.get<StatefulSet>('statefulsets', 'db').status).toMatchObject({ replicas: 1, observedGeneration: 1 })
-    expect(() => world.ask('PATCH', '/apis/apps/v1/namespaces/default/statefulsets/db', { spec: { serviceName: 'other' } })).toThrow(/Forbidden: updates to statefulset spec for fields other than 'replicas'/)
+    expect(() =>
+      world.ask('PATCH', '/apis/apps/v1/namespaces/default/statefulsets/db', { spec: { serviceName: 'other' } }),
+    ).toThrow(/Forbidden: updates to statefulset spec for fields other than 'replicas'/)
   })
 
   it('gives each pod a claim, which is bound to a volume if there is one, and else says why not', () => {
     const world = new World()
-    const claim = { metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } }
-    world.create('persistentvolumes', { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: 'disk' }, spec: { capacity: { storage: '2Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/data' } } } as KubernetesObject)
+    const claim = {
+      metadata: { name: 'data' },
+      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+    }
+    world.create('persistentvolumes', {
+      apiVersion: 'v1',
+      kind: 'PersistentVolume',
+      metadata: { name: 'disk' },
+      spec: { capacity: { storage: '2Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/data' } },
+    } as KubernetesObject)
     const { template } = set().spec
-    const mounting = { ...template, spec: { containers: [{ ...template.spec.containers[0], volumeMounts: [{ name: 'data', mountPath: '/data' }] }] } }
-    world.create('statefulsets', set({ podManagementPolicy: 'Parallel', replicas: 2, volumeClaimTemplates: [claim], template: mounting }))
+    const mounting = {
+      ...template,
+      spec: { containers: [{ ...template.spec.containers[0], volumeMounts: [{ name: 'data', mountPath: '/data' }] }] },
+    }
+    world.create(
+      'statefulsets',
+      set({ podManagementPolicy: 'Parallel', replicas: 2, volumeClaimTemplates: [claim], template: mounting }),
+    )
     world.pass(1_000)
     expect(names(world)).toEqual(['db-0', 'db-1'])
     expect(names(world, 'persistentvolumeclaims')).toEqual(['data-db-0', 'data-db-1'])
-    expect(world.list<Pod>('persistentvolumeclaims').map(({ status }) => status!.phase).sort()).toEqual(['Bound', 'Pending'])
+    expect(
+      world
+        .list<Pod>('persistentvolumeclaims')
+        .map(({ status }) => status!.phase)
+        .sort(),
+    ).toEqual(['Bound', 'Pending'])
     expect(world.get<Pod>('persistentvolumes', 'disk', '').status!.phase).toBe('Bound')
-    expect(['data-db-0', 'data-db-1'].flatMap(name => world.events(name))).toEqual(['no persistent volumes available for this claim and no storage class is set'])
+    expect(['data-db-0', 'data-db-1'].flatMap(name => world.events(name))).toEqual([
+      'no persistent volumes available for this claim and no storage class is set',
+    ])
   })
 })
 
@@ -83,10 +120,18 @@ describe('a CronJob', () => {
   it('makes a Job at each of its times', () => {
     const world = new World()
     const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'tick', image: 'busybox' }] } }
-    world.create('cronjobs', { apiVersion: 'batch/v1', kind: 'CronJob', metadata: { name: 'tick', namespace: 'default' }, spec: { schedule: '* * * * *', concurrencyPolicy: 'Forbid', jobTemplate: { spec: { template } } } } as CronJob)
+    world.create('cronjobs', {
+      apiVersion: 'batch/v1',
+      kind: 'CronJob',
+      metadata: { name: 'tick', namespace: 'default' },
+      spec: { schedule: '* * * * *', concurrencyPolicy: 'Forbid', jobTemplate: { spec: { template } } },
+    } as CronJob)
     world.live(61)
     expect(world.list<Job>('jobs').map(({ metadata }) => metadata.ownerReferences![0]!.kind)).toEqual(['CronJob'])
-    expect(world.get<CronJob>('cronjobs', 'tick').status).toMatchObject({ active: [{ kind: 'Job' }], lastScheduleTime: expect.any(String) })
+    expect(world.get<CronJob>('cronjobs', 'tick').status).toMatchObject({
+      active: [{ kind: 'Job' }],
+      lastScheduleTime: expect.any(String),
+    })
     world.live(60)
     expect(world.list('jobs')).toHaveLength(1)
     expect(world.events('tick').join()).toContain('concurrency policy is Forbid')
@@ -115,8 +160,15 @@ describe('an autoscaler', () => {
     world.create('deployments', deployment('web', { replicas: 1 }))
     const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' }
     // As an older kubectl writes it.
-    const scaler = { apiVersion: 'autoscaling/v1', kind: 'HorizontalPodAutoscaler', metadata: { name: 'web' }, spec: { minReplicas: 2, maxReplicas: 3, targetCPUUtilizationPercentage: 50, scaleTargetRef } }
-    expect(world.ask('POST', '/apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers', scaler).spec).toMatchObject(scaler.spec)
+    const scaler = {
+      apiVersion: 'autoscaling/v1',
+      kind: 'HorizontalPodAutoscaler',
+      metadata: { name: 'web' },
+      spec: { minReplicas: 2, maxReplicas: 3, targetCPUUtilizationPercentage: 50, scaleTargetRef },
+    }
+    expect(
+      world.ask('POST', '/apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers', scaler).spec,
+    ).toMatchObject(scaler.spec)
     const replicas = () => world.get<Deployment>('deployments', 'web').spec!.replicas
     world.pass(16_000)
     expect(replicas()).toBe(2)
@@ -124,18 +176,30 @@ describe('an autoscaler', () => {
     world.ask('PATCH', '/apis/apps/v1/namespaces/default/deployments/web', { spec: { replicas: 9 } })
     world.pass(15_000)
     expect(replicas()).toBe(3)
-    expect(world.events('web').join()).toMatch(/New size: 2; reason: Current number of replicas below Spec.MinReplicas.*unable to get metrics for resource cpu/)
+    expect(world.events('web').join()).toMatch(
+      /New size: 2; reason: Current number of replicas below Spec.MinReplicas.*unable to get metrics for resource cpu/,
+    )
   })
 })
 
 it('an Indexed Job runs a pod for each index, and knows which are done', () => {
   const world = new World()
   const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'sum', image: 'busybox' }] } }
-  world.create('jobs', { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'parts', namespace: 'default' }, spec: { completionMode: 'Indexed', completions: 3, parallelism: 2, template } } as Job)
+  world.create('jobs', {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { name: 'parts', namespace: 'default' },
+    spec: { completionMode: 'Indexed', completions: 3, parallelism: 2, template },
+  } as Job)
   world.pass(1_000)
   const pods = world.list<Pod>('pods')
-  expect(pods.map(({ metadata, spec }) => [metadata.name!.replace(/-[^-]+$/, ''), spec.hostname])).toEqual([['parts-0', 'parts-0'], ['parts-1', 'parts-1']])
-  world.ask('PATCH', `/api/v1/namespaces/default/pods/${pods[1]!.metadata.name}/status`, { status: { phase: 'Succeeded' } })
+  expect(pods.map(({ metadata, spec }) => [metadata.name!.replace(/-[^-]+$/, ''), spec.hostname])).toEqual([
+    ['parts-0', 'parts-0'],
+    ['parts-1', 'parts-1'],
+  ])
+  world.ask('PATCH', `/api/v1/namespaces/default/pods/${pods[1]!.metadata.name}/status`, {
+    status: { phase: 'Succeeded' },
+  })
   world.pass(3_000)
   expect(world.get<Job>('jobs', 'parts').status).toMatchObject({ succeeded: 1, completedIndexes: '1', active: 2 })
   expect(names(world).map(name => name!.slice(0, 7))).toEqual(['parts-0', 'parts-1', 'parts-2'])
@@ -143,20 +207,46 @@ it('an Indexed Job runs a pod for each index, and knows which are done', () => {
 
 it('a pod waits without a node until its claim is there and has a volume', () => {
   const world = new World()
-  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'reader', namespace: 'default' }, spec: { containers: [{ name: 'app', image: 'nginx' }], volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] } }
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'reader', namespace: 'default' },
+    spec: {
+      containers: [{ name: 'app', image: 'nginx' }],
+      volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
+    },
+  }
   world.create('pods', pod as unknown as Pod)
   world.run()
   expect(world.get<Pod>('pods', 'reader').spec.nodeName).toBeUndefined()
   expect(world.events('reader').join()).toContain('nodes are available: persistentvolumeclaim "data" not found.')
   // A volume must say how large it is, and a claim how much it asks for.
-  const unsized = (kind: string, namespace?: string) => ({ apiVersion: 'v1', kind, metadata: { name: 'data', namespace }, spec: { accessModes: ['ReadWriteOnce'] } }) as KubernetesObject
-  expect(() => world.create('persistentvolumeclaims', unsized('PersistentVolumeClaim', 'default'))).toThrow(/spec\.resources\[storage\]: Required value/)
+  const unsized = (kind: string, namespace?: string) =>
+    ({
+      apiVersion: 'v1',
+      kind,
+      metadata: { name: 'data', namespace },
+      spec: { accessModes: ['ReadWriteOnce'] },
+    }) as KubernetesObject
+  expect(() => world.create('persistentvolumeclaims', unsized('PersistentVolumeClaim', 'default'))).toThrow(
+    /spec\.resources\[storage\]: Required value/,
+  )
   expect(() => world.create('persistentvolumes', unsized('PersistentVolume'))).toThrow(/spec\.capacity: Required value/)
   const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
-  world.create('persistentvolumeclaims', { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data', namespace: 'default' }, spec } as KubernetesObject)
+  world.create('persistentvolumeclaims', {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'data', namespace: 'default' },
+    spec,
+  } as KubernetesObject)
   world.run()
   expect(world.events('reader').join()).toContain('pod has unbound immediate PersistentVolumeClaims')
-  world.create('persistentvolumes', { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: 'disk' }, spec: { capacity: { storage: '2Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/data' } } } as KubernetesObject)
+  world.create('persistentvolumes', {
+    apiVersion: 'v1',
+    kind: 'PersistentVolume',
+    metadata: { name: 'disk' },
+    spec: { capacity: { storage: '2Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/data' } },
+  } as KubernetesObject)
   for (let i = 0; i < 3; i++)
     world.run()
   expect(world.get<Pod>('pods', 'reader').status!.phase).toBe('Running')
@@ -171,30 +261,65 @@ it('a pod waits without a node until its claim is there and has a volume', () =>
 
 it('two quotas of a namespace both hold, and count nothing that one refuses', () => {
   const world = new World()
-  for (const [name, hard] of [['pods', { pods: '5' }], ['maps', { 'pods': '2', 'count/configmaps': '9' }]] as const)
-    world.create('resourcequotas', { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name, namespace: 'default' }, spec: { hard } } as KubernetesObject)
+  for (const [name, hard] of [['pods', { pods: '5' }], ['maps', { 'pods': '2', 'count/configmaps': '9' }]] as const) {
+    world.create('resourcequotas', {
+      apiVersion: 'v1',
+      kind: 'ResourceQuota',
+      metadata: { name, namespace: 'default' },
+      spec: { hard },
+    } as KubernetesObject)
+  }
   world.pass(500)
   world.create('deployments', deployment('web', { replicas: 4 }))
   world.pass(1_000)
   expect(names(world)).toHaveLength(2)
-  const used = (name: string) => world.get<KubernetesObject & { status: { used: object } }>('resourcequotas', name).status.used
+  const used = (name: string) =>
+    world.get<KubernetesObject & { status: { used: object } }>('resourcequotas', name).status.used
   expect([used('pods'), used('maps')]).toMatchObject([{ pods: '2' }, { pods: '2' }])
 })
 
 it('a quota counts Services, claims and workloads too', () => {
   const world = new World()
-  const hard = { 'services': '3', 'services.nodeports': '1', 'persistentvolumeclaims': '2', 'requests.storage': '2Gi', 'count/deployments.apps': '1' }
-  world.create('resourcequotas', { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name: 'objects', namespace: 'default' }, spec: { hard } } as KubernetesObject)
+  const hard = {
+    'services': '3',
+    'services.nodeports': '1',
+    'persistentvolumeclaims': '2',
+    'requests.storage': '2Gi',
+    'count/deployments.apps': '1',
+  }
+  world.create('resourcequotas', {
+    apiVersion: 'v1',
+    kind: 'ResourceQuota',
+    metadata: { name: 'objects', namespace: 'default' },
+    spec: { hard },
+  } as KubernetesObject)
   world.pass(500)
   const used = () => world.get<KubernetesObject & { status: { used: object } }>('resourcequotas', 'objects').status.used
   // The cluster's own Service is one of them.
   expect(used()).toMatchObject({ 'services': '1', 'services.nodeports': '0' })
-  const service = (name: string) => ({ apiVersion: 'v1', kind: 'Service', metadata: { name, namespace: 'default' }, spec: { type: 'NodePort', selector: { app: 'web' }, ports: [{ port: 80 }] } }) as KubernetesObject
-  const claim = (name: string) => ({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name, namespace: 'default' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1.5Gi' } } } }) as KubernetesObject
+  const service = (name: string) =>
+    ({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name, namespace: 'default' },
+      spec: { type: 'NodePort', selector: { app: 'web' }, ports: [{ port: 80 }] },
+    }) as KubernetesObject
+  const claim = (name: string) =>
+    ({
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name, namespace: 'default' },
+      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1.5Gi' } } },
+    }) as KubernetesObject
   world.create('services', service('web'))
-  expect(() => world.create('services', service('api'))).toThrow('exceeded quota: objects, requested: services.nodeports=1, used: services.nodeports=1, limited: services.nodeports=1')
+  expect(() => world.create('services', service('api'))).toThrow(
+    'exceeded quota: objects, requested: services.nodeports=1, used: '
+    + 'services.nodeports=1, limited: services.nodeports=1',
+  )
   world.create('persistentvolumeclaims', claim('a'))
-  expect(() => world.create('persistentvolumeclaims', claim('b'))).toThrow('exceeded quota: objects, requested: requests.storage=1536Mi')
+  expect(() => world.create('persistentvolumeclaims', claim('b'))).toThrow(
+    'exceeded quota: objects, requested: requests.storage=1536Mi',
+  )
   world.create('deployments', deployment('web'))
   expect(() => world.create('deployments', deployment('api'))).toThrow('count/deployments.apps=1')
   world.ask('DELETE', '/api/v1/namespaces/default/services/web')
@@ -204,7 +329,12 @@ it('a quota counts Services, claims and workloads too', () => {
 
 it('a quota counts what is there, and holds', () => {
   const world = new World()
-  world.create('resourcequotas', { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name: 'small', namespace: 'default' }, spec: { hard: { pods: '2' } } } as KubernetesObject)
+  world.create('resourcequotas', {
+    apiVersion: 'v1',
+    kind: 'ResourceQuota',
+    metadata: { name: 'small', namespace: 'default' },
+    spec: { hard: { pods: '2' } },
+  } as KubernetesObject)
   world.pass(500)
   world.create('deployments', deployment('web'))
   world.pass(1_000)

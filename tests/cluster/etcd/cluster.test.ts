@@ -1,5 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { addClient, addCluster, awaitLeader, callAndWait, clientOf, etcdHandlers, leaderOf, memberOf, order } from '../../../cluster/etcd/cluster.ts'
+import {
+  addClient,
+  addCluster,
+  awaitLeader,
+  callAndWait,
+  clientOf,
+  etcdHandlers,
+  leaderOf,
+  memberOf,
+  order,
+} from '../../../cluster/etcd/cluster.ts'
 import { createSimulation, operate, runTo, runUntil } from '../../../cluster/simulation.ts'
 
 function ready(options: Parameters<typeof addCluster>[1] = {}) {
@@ -7,7 +17,8 @@ function ready(options: Parameters<typeof addCluster>[1] = {}) {
   const names = addCluster(simulation, { leader: 'etcd-1', ...options })
   addClient(simulation, 'client', names)
   expect(awaitLeader(simulation, etcdHandlers)).toBe(true)
-  const call = (kind: string, request: object, endpoint?: string) => callAndWait(simulation, etcdHandlers, 'client', kind, request, endpoint)
+  const call = (kind: string, request: object, endpoint?: string) =>
+    callAndWait(simulation, etcdHandlers, 'client', kind, request, endpoint)
   return { simulation, names, call }
 }
 
@@ -22,7 +33,9 @@ describe('an etcd cluster', () => {
   it('commits through any member, on a majority, before it answers', () => {
     const { simulation, call } = ready()
     const { answered } = call('Put', { key: 'a', value: '1' }, 'etcd-3')
-    const [proposal, ...others] = simulation.trace.filter(({ kind, summary }) => kind === 'MsgProp' || (kind === 'MsgApp' && summary.entries === 1 && summary.index === 5))
+    const [proposal, ...others] = simulation.trace.filter(
+      ({ kind, summary }) => kind === 'MsgProp' || (kind === 'MsgApp' && summary.entries === 1 && summary.index === 5),
+    )
     expect(proposal).toMatchObject({ from: 'etcd-3', to: 'etcd-1', kind: 'MsgProp' })
     expect(others.map(({ to }) => to).sort()).toEqual(['etcd-2', 'etcd-3'])
     expect(answered).toBeGreaterThan(others[0]!.received!)
@@ -62,7 +75,10 @@ describe('an etcd cluster', () => {
     runTo(simulation, etcdHandlers, simulation.now + 2100)
     expect(leaderOf(simulation)).toBeUndefined()
     expect(call('Range', { key: 'a', serializable: true }, 'etcd-1').response.kvs[0].value).toBe('1')
-    expect(call('Put', { key: 'a', value: '2' }, 'etcd-1').error).toEqual({ code: 4, message: 'context deadline exceeded' })
+    expect(call('Put', { key: 'a', value: '2' }, 'etcd-1').error).toEqual({
+      code: 4,
+      message: 'context deadline exceeded',
+    })
     expect(call('Range', { key: 'a' }, 'etcd-1').error).toEqual({ code: 14, message: 'etcdserver: request timed out' })
     expect(memberOf(simulation, 'etcd-1').raft.term).toBe(2)
     expect(call('Status', {}, 'etcd-1').response).toMatchObject({ leader: '', errors: ['etcdserver: no leader'] })
@@ -95,9 +111,13 @@ describe('an etcd cluster', () => {
     for (const other of ['etcd-1', 'etcd-2'])
       operate(simulation, { op: 'heal', between: ['etcd-3', other] })
     runTo(simulation, etcdHandlers, simulation.now + 3000)
-    expect(simulation.trace.some(({ kind, to, received }) => kind === 'MsgSnap' && to === 'etcd-3' && received)).toBe(true)
+    expect(simulation.trace.some(({ kind, to, received }) => kind === 'MsgSnap' && to === 'etcd-3' && received)).toBe(
+      true,
+    )
     expect(memberOf(simulation, 'etcd-3').server.store).toEqual(memberOf(simulation, 'etcd-1').server.store)
-    expect(clientOf(simulation, 'client').watches.w!.events.map(({ kv }) => kv.value)).toEqual(Array.from({ length: 30 }, (_, i) => String(i)))
+    expect(clientOf(simulation, 'client').watches.w!.events.map(({ kv }) => kv.value)).toEqual(
+      Array.from({ length: 30 }, (_, i) => String(i)),
+    )
   })
 
   it('tells a watch that resumes too far back that this is compacted', () => {
@@ -125,21 +145,33 @@ describe('an etcd cluster', () => {
       runTo(simulation, etcdHandlers, simulation.now + 2000)
       expect(call('LeaseKeepAlive', { id: granted.id }, 'etcd-3').response.ttl).toBe(3)
     }
-    expect(call('LeaseTimeToLive', { id: granted.id, keys: true }, 'etcd-2').response).toMatchObject({ ttl: 2, grantedTTL: 3, keys: ['leased'] })
+    expect(call('LeaseTimeToLive', { id: granted.id, keys: true }, 'etcd-2').response).toMatchObject({
+      ttl: 2,
+      grantedTTL: 3,
+      keys: ['leased'],
+    })
     runTo(simulation, etcdHandlers, simulation.now + 4000)
     expect(clientOf(simulation, 'client').watches.w!.events).toMatchObject([{ type: 'DELETE', kv: { key: 'leased' } }])
     expect(call('LeaseTimeToLive', { id: granted.id }, 'etcd-2').response.ttl).toBe(-1)
     expect(call('LeaseKeepAlive', { id: granted.id }, 'etcd-2').response.ttl).toBe(0)
-    expect(call('LeaseRevoke', { id: granted.id }, 'etcd-2').error?.message).toBe('etcdserver: requested lease not found')
+    expect(call('LeaseRevoke', { id: granted.id }, 'etcd-2').error?.message).toBe(
+      'etcdserver: requested lease not found',
+    )
   })
 
   it('refuses the same at every member, and writes nothing then', () => {
     const { call, names } = ready()
     for (const endpoint of names) {
       expect(call('Put', { key: '' }, endpoint).error?.message).toBe('etcdserver: key is not provided')
-      expect(call('Put', { key: 'a', lease: '9' }, endpoint).error?.message).toBe('etcdserver: requested lease not found')
-      expect(call('Range', { key: 'a', revision: 9 }, endpoint).error?.message).toBe('etcdserver: mvcc: required revision is a future revision')
-      expect(call('Compaction', { revision: 9 }, endpoint).error?.message).toBe('etcdserver: mvcc: required revision is a future revision')
+      expect(call('Put', { key: 'a', lease: '9' }, endpoint).error?.message).toBe(
+        'etcdserver: requested lease not found',
+      )
+      expect(call('Range', { key: 'a', revision: 9 }, endpoint).error?.message).toBe(
+        'etcdserver: mvcc: required revision is a future revision',
+      )
+      expect(call('Compaction', { revision: 9 }, endpoint).error?.message).toBe(
+        'etcdserver: mvcc: required revision is a future revision',
+      )
       expect(call('Range', { key: 'a' }, endpoint).response.header.revision).toBe(1)
     }
   })

@@ -49,7 +49,8 @@ describe('the rules of Raft', () => {
     acknowledge(raft, 'm2', 6)
     acknowledge(raft, 'm3', 6)
     readIndex(raft, 'read')
-    const answer = (from: string, context: string) => receive(raft, { type: 'MsgHeartbeatResp', from, to: 'm1', term: 2, context }, random)
+    const answer = (from: string, context: string) =>
+      receive(raft, { type: 'MsgHeartbeatResp', from, to: 'm1', term: 2, context }, random)
     answer('m2', '')
     answer('m3', '')
     answer('m2', 'read')
@@ -68,7 +69,15 @@ describe('the rules of Raft', () => {
   })
 
   it('whoever hears from a leader votes for nobody, unless the leader asked for it', () => {
-    const ask = (transfer: boolean): RaftMessage => ({ type: 'MsgVote', from: 'm3', to: 'm2', term: 9, index: 3, logTerm: 1, transfer })
+    const ask = (transfer: boolean): RaftMessage => ({
+      type: 'MsgVote',
+      from: 'm3',
+      to: 'm2',
+      term: 9,
+      index: 3,
+      logTerm: 1,
+      transfer,
+    })
     for (const transfer of [false, true]) {
       const raft = createRaft('m2', ['m1', 'm2', 'm3'])
       receive(raft, { type: 'MsgHeartbeat', from: 'm1', to: 'm2', term: 2, commit: 3, context: '' }, random)

@@ -3,11 +3,24 @@ import process from 'node:process'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checkpoint } from '../../../cluster/checkpoint.ts'
-import { addClient, addCluster, awaitLeader, callAndWait, clientOf, etcdHandlers, leaderOf, memberOf, order } from '../../../cluster/etcd/cluster.ts'
+import {
+  addClient,
+  addCluster,
+  awaitLeader,
+  callAndWait,
+  clientOf,
+  etcdHandlers,
+  leaderOf,
+  memberOf,
+  order,
+} from '../../../cluster/etcd/cluster.ts'
 import { termAt } from '../../../cluster/etcd/raft/state.ts'
 import { createSimulation, operate, runTo, step } from '../../../cluster/simulation.ts'
 
-const settings = { numRuns: Number(process.env.FC_RUNS ?? 40), ...process.env.FC_SEED === undefined ? {} : { seed: Number(process.env.FC_SEED) } }
+const settings = {
+  numRuns: Number(process.env.FC_RUNS ?? 40),
+  ...(process.env.FC_SEED === undefined ? {} : { seed: Number(process.env.FC_SEED) }),
+}
 
 interface Fault { at: number, for: number, kind: 'stop' | 'pause' | 'cut' | 'move', member: number }
 
@@ -45,14 +58,23 @@ const plan: fc.Arbitrary<Plan> = fc.record({
   snapshotCount: fc.constantFrom(100_000, 8),
 })
 
-/** A cluster with writers on every member, watchers, and a calendar of faults. The values written say which write they are. */
+/**
+ * A cluster with writers on every member, watchers, and a calendar of faults.
+ * The values written say which write they are.
+ */
 function prepare({ seed, members, faults, snapshotCount }: Plan): { simulation: Simulation, names: string[] } {
   const simulation = createSimulation({ seed, latency: 1, jitter: 8 })
   const names = addCluster(simulation, { members, snapshotCount, keepEntries: 2 })
   addClient(simulation, 'writer', names)
   addClient(simulation, 'watcher', names)
-  for (const name of names)
-    order(simulation, 'watcher', { watch: name, create: { key: 'k', rangeEnd: 'l', startRevision: 1 }, endpoint: name }, 10)
+  for (const name of names) {
+    order(
+      simulation,
+      'watcher',
+      { watch: name, create: { key: 'k', rangeEnd: 'l', startRevision: 1 }, endpoint: name },
+      10,
+    )
+  }
   for (let i = 0; i < 60; i++)
     order(simulation, 'writer', { call: 'Put', request: { key: `k${i % 7}`, value: `write ${i}` } }, 1 + i * 170)
   faults.forEach(fault => arrange(simulation, names, fault))
@@ -71,7 +93,9 @@ function mend(simulation: Simulation, names: string[]): void {
   runTo(simulation, etcdHandlers, simulation.now + 1000)
 }
 
-/** At most one leader a term, and no two members that disagree about a committed entry: looked at as the run goes on. */
+/**
+ * At most one leader a term, and no two members that disagree about a committed entry: looked at as the run goes on.
+ */
 function watchSafety(simulation: Simulation, names: string[], until: number): void {
   const leaders = new Map<number, string>()
   const committed = new Map<number, number>()
@@ -117,12 +141,20 @@ describe('a cluster under any schedule of stops, pauses and cuts', () => {
     fc.assert(fc.property(plan, (plan) => {
       const { simulation, names } = prepare(plan)
       addClient(simulation, 'reader', names)
-      for (let i = 0; i < 60; i++)
-        order(simulation, 'reader', { call: 'Range', request: { key: 'k', rangeEnd: 'l', countOnly: true } }, 90 + i * 150)
+      for (let i = 0; i < 60; i++) {
+        order(
+          simulation,
+          'reader',
+          { call: 'Range', request: { key: 'k', rangeEnd: 'l', countOnly: true } },
+          90 + i * 150,
+        )
+      }
       runTo(simulation, etcdHandlers, 20_000)
       const writes = clientOf(simulation, 'writer').outcomes.filter(({ response }) => response)
       for (const read of clientOf(simulation, 'reader').outcomes.filter(({ response }) => response)) {
-        const before = writes.filter(({ answered }) => answered! < read.sent).map(({ response }) => response.header.revision as number)
+        const before = writes
+          .filter(({ answered }) => answered! < read.sent)
+          .map(({ response }) => response.header.revision as number)
         expect(read.response.header.revision).toBeGreaterThanOrEqual(Math.max(0, ...before))
       }
     }), { ...settings, numRuns: Math.ceil(settings.numRuns / 2) })
@@ -151,13 +183,19 @@ describe('a cluster under any schedule of stops, pauses and cuts', () => {
       const down = Array.from({ length: members >> 1 }, (_, i) => names[(first + i) % members]!)
       const up = names.filter(name => !down.includes(name))
       for (const name of down) {
-        for (const operation of cut ? up.map((other): Operation => ({ op: 'cut', between: [name, other] })) : [{ op: 'stop', actor: name } as Operation])
+        for (const operation of cut
+          ? up.map((other): Operation => ({ op: 'cut', between: [name, other] }))
+          : [{ op: 'stop', actor: name } as Operation]) {
           operate(simulation, operation)
+        }
       }
       runTo(simulation, etcdHandlers, simulation.now + 6000)
       expect(up).toContain(leaderOf(simulation))
-      for (const endpoint of up)
-        expect(callAndWait(simulation, etcdHandlers, 'writer', 'Put', { key: 'a', value: endpoint }, endpoint).error).toBeUndefined()
+      for (const endpoint of up) {
+        expect(
+          callAndWait(simulation, etcdHandlers, 'writer', 'Put', { key: 'a', value: endpoint }, endpoint).error,
+        ).toBeUndefined()
+      }
     }), { ...settings, numRuns: Math.ceil(settings.numRuns / 2) })
   })
 })

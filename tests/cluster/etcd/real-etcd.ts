@@ -41,7 +41,30 @@ export async function startEtcd(program: string): Promise<RealEtcd> {
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'podium-etcd-'))
   const [port, peerPort] = [await freePort(), await freePort()]
   const [client, peer] = [`http://127.0.0.1:${port}`, `http://127.0.0.1:${peerPort}`]
-  const child = spawn(program, ['--name', 'real', '--data-dir', folder, '--listen-client-urls', client, '--advertise-client-urls', client, '--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer, '--initial-cluster', `real=${peer}`, '--logger', 'zap', '--log-level', 'error'], { stdio: 'ignore' })
+  const child = spawn(
+    program,
+    [
+      '--name',
+      'real',
+      '--data-dir',
+      folder,
+      '--listen-client-urls',
+      client,
+      '--advertise-client-urls',
+      client,
+      '--listen-peer-urls',
+      peer,
+      '--initial-advertise-peer-urls',
+      peer,
+      '--initial-cluster',
+      `real=${peer}`,
+      '--logger',
+      'zap',
+      '--log-level',
+      'error',
+    ],
+    { stdio: 'ignore' },
+  )
   const etcd = { port, process: child, folder, agent: new Agent({ keepAlive: true }) }
   for (let tries = 0; tries < 200; tries++) {
     await sleep(50)
@@ -73,19 +96,29 @@ export async function stopEtcd(etcd: RealEtcd): Promise<void> {
 export function post(etcd: RealEtcd, path: string, body: unknown): Promise<{ status: number, response: any }> {
   return new Promise((resolve, reject) => {
     const text = typeof body === 'string' ? body : JSON.stringify(body)
-    const sent = request({ host: '127.0.0.1', port: etcd.port, path, method: 'POST', agent: etcd.agent, headers: { 'content-type': 'application/json' } }, (answer) => {
-      let received = ''
-      answer.setEncoding('utf8')
-      answer.on('data', part => received += part)
-      answer.on('end', () => {
-        try {
-          resolve({ status: answer.statusCode!, response: JSON.parse(received) })
-        }
-        catch {
-          resolve({ status: answer.statusCode!, response: received })
-        }
-      })
-    })
+    const sent = request(
+      {
+        host: '127.0.0.1',
+        port: etcd.port,
+        path,
+        method: 'POST',
+        agent: etcd.agent,
+        headers: { 'content-type': 'application/json' },
+      },
+      (answer) => {
+        let received = ''
+        answer.setEncoding('utf8')
+        answer.on('data', part => received += part)
+        answer.on('end', () => {
+          try {
+            resolve({ status: answer.statusCode!, response: JSON.parse(received) })
+          }
+          catch {
+            resolve({ status: answer.statusCode!, response: received })
+          }
+        })
+      },
+    )
     sent.once('error', reject)
     sent.end(text)
   })
@@ -96,7 +129,14 @@ export interface RealWatch { sent: ClientRequest, messages: any[] }
 
 /** Opens a stream; the body stays open for further messages. */
 export function openRealWatch(etcd: RealEtcd, body: object): RealWatch {
-  const sent = request({ host: '127.0.0.1', port: etcd.port, path: '/v3/watch', method: 'POST', agent: false, headers: { 'connection': 'close', 'transfer-encoding': 'chunked' } })
+  const sent = request({
+    host: '127.0.0.1',
+    port: etcd.port,
+    path: '/v3/watch',
+    method: 'POST',
+    agent: false,
+    headers: { 'connection': 'close', 'transfer-encoding': 'chunked' },
+  })
   const watch: RealWatch = { sent, messages: [] }
   let rest = ''
   sent.on('error', () => {})

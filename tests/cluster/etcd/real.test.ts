@@ -9,7 +9,16 @@ import { closeStream, createServer } from '../../../cluster/etcd/server.ts'
 import { call, openWatch, takeMessages } from '../../recordings/etcd-gateway/gateway.ts'
 import { asBody, command } from './commands.ts'
 import { asLater } from './differences.ts'
-import { closeRealWatch, findEtcd, hasCrashed, openRealWatch, post, startEtcd, stopEtcd, versionOf } from './real-etcd.ts'
+import {
+  closeRealWatch,
+  findEtcd,
+  hasCrashed,
+  openRealWatch,
+  post,
+  startEtcd,
+  stopEtcd,
+  versionOf,
+} from './real-etcd.ts'
 
 const program = findEtcd()
 if (!program)
@@ -17,7 +26,8 @@ if (!program)
 
 /** What an event message says, without the ids of who sent it. */
 function masked(message: unknown): unknown {
-  return JSON.parse(JSON.stringify(message), (key, value) => ['cluster_id', 'member_id', 'raft_term'].includes(key) ? undefined : value)
+  return JSON.parse(JSON.stringify(message), (key, value) =>
+    ['cluster_id', 'member_id', 'raft_term'].includes(key) ? undefined : value)
 }
 
 /** Answers with what may differ taken out: ids, the time that a lease has left, the order of its keys. */
@@ -38,7 +48,9 @@ function flattened(messages: any[]): unknown[] {
   })
 }
 
-/** The real one looks this often for watches that are behind, ms: one that finds nothing to tell is behind for so long. */
+/**
+ * The real one looks this often for watches that are behind, ms: one that finds nothing to tell is behind for so long.
+ */
 const syncInterval = 300
 
 /** The two etcds that get the same. */
@@ -75,7 +87,9 @@ async function putToBoth(pair: Pair, { path, body }: Command, index: number): Pr
     await sleep(Math.max(0, pair.watchedAt + syncInterval - Date.now()))
   }
   const answer = await post(pair.real, path, sent)
-  expect(comparable(path, call(pair.model, path, sent, 0)), `${path} ${JSON.stringify(sent)}`).toEqual(comparable(path, asLater(answer)))
+  expect(comparable(path, call(pair.model, path, sent, 0)), `${path} ${JSON.stringify(sent)}`).toEqual(
+    comparable(path, asLater(answer)),
+  )
 }
 
 async function watchBoth(pair: Pair, name: string, create: any, compactRevision: number): Promise<void> {
@@ -95,7 +109,11 @@ async function watchBoth(pair: Pair, name: string, create: any, compactRevision:
 /** Empties both, so that a shorter sequence that still differs can be looked for. */
 async function clear(pair: Pair): Promise<void> {
   const all = { key: btoa('\0'), range_end: btoa('\0') }
-  await putToBoth(pair, { path: '/v3/kv/txn', body: { success: [{ request_delete_range: { key: '\0', range_end: '\0' } }] } }, 0)
+  await putToBoth(
+    pair,
+    { path: '/v3/kv/txn', body: { success: [{ request_delete_range: { key: '\0', range_end: '\0' } }] } },
+    0,
+  )
   for (const id of pair.model.store.leases.keys())
     await putToBoth(pair, { path: '/v3/lease/revoke', body: { ID: id } }, 0)
   expect(call(pair.model, '/v3/kv/range', all, 0).response.count).toBeUndefined()
@@ -151,13 +169,17 @@ describe.skipIf(!program)(`the model and a real etcd${program ? ` ${versionOf(pr
       ['/v3/kv/put', ''],
       ['/v3/kv/txn', ''],
     ]
-    for (const [path, body] of bodies)
-      expect(comparable(path, call(pair.model, path, body, 0)), `${path} ${JSON.stringify(body)}`).toEqual(comparable(path, asLater(await post(pair.real, path, body))))
+    for (const [path, body] of bodies) {
+      expect(comparable(path, call(pair.model, path, body, 0)), `${path} ${JSON.stringify(body)}`).toEqual(
+        comparable(path, asLater(await post(pair.real, path, body))),
+      )
+    }
   })
 
   it('refuse the same transactions', async () => {
     const big = Array.from({ length: 129 }, (_, i) => ({ request_put: { key: `k${i}`, value: 'v' } }))
-    const nested = (ops: object[], depth: number): object => depth === 0 ? { success: ops } : { success: [{ request_txn: nested(ops, depth - 1) }] }
+    const nested = (ops: object[], depth: number): object =>
+      depth === 0 ? { success: ops } : { success: [{ request_txn: nested(ops, depth - 1) }] }
     const bodies: any[] = [
       { success: big },
       { success: big.slice(1) },
@@ -168,8 +190,16 @@ describe.skipIf(!program)(`the model and a real etcd${program ? ` ${versionOf(pr
       { success: [{}] },
       { success: [{ request_put: { key: 'a', value: 'x'.repeat(1_600_000) } }] },
       { success: [{ request_put: { key: 'a', value: '1' } }, { request_delete_range: { key: 'A', range_end: '\0' } }] },
-      { success: [{ request_put: { key: 'a', value: '1' } }, { request_delete_range: { key: '\0', range_end: '\0' } }] },
-      { success: [{ request_put: { key: 'b', value: '1' } }, { request_put: { key: 'b', value: '2' } }, { request_put: { value: '2' } }] },
+      {
+        success: [{ request_put: { key: 'a', value: '1' } }, { request_delete_range: { key: '\0', range_end: '\0' } }],
+      },
+      {
+        success: [
+          { request_put: { key: 'b', value: '1' } },
+          { request_put: { key: 'b', value: '2' } },
+          { request_put: { value: '2' } },
+        ],
+      },
       { compare: [{ key: 'a', result: 7 }], success: [{ request_range: { key: 'a' } }] },
       { compare: [{ key: 'a', target: 'MOD', version: 1 }], success: [{ request_range: { key: 'a' } }] },
     ]
@@ -186,7 +216,10 @@ describe.skipIf(!program)(`the model and a real etcd${program ? ` ${versionOf(pr
     for (const [sort_target, field] of Object.entries(fields)) {
       for (const sort_order of ['ASCEND', 'DESCEND']) {
         const body = { key: btoa('s/'), range_end: btoa('s0'), sort_target, sort_order }
-        const [real, ours] = [(await post(pair.real, '/v3/kv/range', body)).response.kvs, call(pair.model, '/v3/kv/range', body, 0).response.kvs] as any[][]
+        const [real, ours] = [
+          (await post(pair.real, '/v3/kv/range', body)).response.kvs,
+          call(pair.model, '/v3/kv/range', body, 0).response.kvs,
+        ] as any[][]
         expect(ours!.map(kv => kv[field]), `${field} ${sort_order}`).toEqual(real!.map(kv => kv[field]))
         expect(new Set(ours!.map(({ key }) => key))).toEqual(new Set(real!.map(({ key }) => key)))
       }

@@ -11,15 +11,32 @@ function startService(nodes = 3) {
   for (let n = 1; n <= nodes; n++)
     createPod(world, `web-${n}`, { nodeName: `node-${n}` })
   world.pass(3_000)
-  world.ask('POST', '/api/v1/namespaces/default/services', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' }, spec: { type: 'NodePort', selector: { app: 'web' }, ports: [{ port: 80, nodePort: 30080 }] } })
-  const endpoints = Array.from({ length: nodes }, (_, i) => ({ addresses: [podNamed(world, `web-${i + 1}`).status!.podIP], nodeName: `node-${i + 1}`, conditions: { ready: true } }))
+  world.ask('POST', '/api/v1/namespaces/default/services', {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'web' },
+    spec: { type: 'NodePort', selector: { app: 'web' }, ports: [{ port: 80, nodePort: 30080 }] },
+  })
+  const endpoints = Array.from({ length: nodes }, (_, i) => ({
+    addresses: [podNamed(world, `web-${i + 1}`).status!.podIP],
+    nodeName: `node-${i + 1}`,
+    conditions: { ready: true },
+  }))
   const path = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices'
-  const slice = { apiVersion: 'discovery.k8s.io/v1', kind: 'EndpointSlice', metadata: { name: 'web-abcde', labels: { 'kubernetes.io/service-name': 'web' } }, addressType: 'IPv4', ports: [{ name: '', port: 80, protocol: 'TCP' }] }
+  const slice = {
+    apiVersion: 'discovery.k8s.io/v1',
+    kind: 'EndpointSlice',
+    metadata: { name: 'web-abcde', labels: { 'kubernetes.io/service-name': 'web' } },
+    addressType: 'IPv4',
+    ports: [{ name: '', port: 80, protocol: 'TCP' }],
+  }
   world.ask('POST', path, { ...slice, endpoints })
   world.pass(1_500)
   /** Leaves only the endpoints of these nodes ready. */
   const keep = (...ready: number[]) => {
-    world.ask('PATCH', `${path}/web-abcde`, { endpoints: endpoints.map((each, i) => ({ ...each, conditions: { ready: ready.includes(i + 1) } })) })
+    world.ask('PATCH', `${path}/web-abcde`, {
+      endpoints: endpoints.map((each, i) => ({ ...each, conditions: { ready: ready.includes(i + 1) } })),
+    })
     world.pass(1_500)
   }
   return { ...world, keep }
@@ -27,17 +44,27 @@ function startService(nodes = 3) {
 
 it('leads a visitor of any node to a ready pod on any node', () => {
   const { simulation, keep } = startService()
-  const reached = (node: string, chance: number) => route(simulation, node, `10.0.0.1${node.at(-1)}`, 30080, { chance }).pod
-  expect([0, 0.4, 0.9].map(chance => reached('node-1', chance))).toEqual(['default/web-1', 'default/web-2', 'default/web-3'])
+  const reached = (node: string, chance: number) =>
+    route(simulation, node, `10.0.0.1${node.at(-1)}`, 30080, { chance }).pod
+  expect([0, 0.4, 0.9].map(chance => reached('node-1', chance))).toEqual([
+    'default/web-1',
+    'default/web-2',
+    'default/web-3',
+  ])
   keep(1, 3)
-  expect([0, 0.4, 0.9].map(chance => reached('node-2', chance))).toEqual(['default/web-1', 'default/web-1', 'default/web-3'])
+  expect([0, 0.4, 0.9].map(chance => reached('node-2', chance))).toEqual([
+    'default/web-1',
+    'default/web-1',
+    'default/web-3',
+  ])
 })
 
 it('goes on working while kube-proxy is stopped, with the rules of then', () => {
   const { simulation, pass, keep } = startService()
   operate(simulation, { op: 'stop', actor: kubeProxyName('node-1') })
   keep(2)
-  const pods = (node: string) => [0, 0.4, 0.9].map(chance => route(simulation, node, `10.0.0.1${node.at(-1)}`, 30080, { chance }).pod)
+  const pods = (node: string) =>
+    [0, 0.4, 0.9].map(chance => route(simulation, node, `10.0.0.1${node.at(-1)}`, 30080, { chance }).pod)
   expect(pods('node-1')).toEqual(['default/web-1', 'default/web-2', 'default/web-3'])
   expect(pods('node-3')).toEqual(['default/web-2', 'default/web-2', 'default/web-2'])
   operate(simulation, { op: 'start', actor: kubeProxyName('node-1') })

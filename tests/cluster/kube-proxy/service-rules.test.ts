@@ -12,18 +12,38 @@ const clusterIP = '10.96.0.10'
 const outside = '203.0.113.7'
 
 function service(spec: Service['spec'] = {}, status: Service['status'] = {}): Service {
-  return { metadata: { namespace: 'default', name: 'web' }, spec: { type: 'ClusterIP', clusterIP, ports: [{ port: 80 }], ...spec }, status }
+  return {
+    metadata: { namespace: 'default', name: 'web' },
+    spec: { type: 'ClusterIP', clusterIP, ports: [{ port: 80 }], ...spec },
+    status,
+  }
 }
 
 function endpoint(n: number, state: 'ready' | 'ending' | 'starting' = 'ready', nodeName = 'node-2'): Endpoint {
   const serving = state !== 'starting'
-  return { addresses: [`10.244.2.${n}`], nodeName, conditions: { ready: state === 'ready', serving, terminating: state === 'ending' } }
+  return {
+    addresses: [`10.244.2.${n}`],
+    nodeName,
+    conditions: { ready: state === 'ready', serving, terminating: state === 'ending' },
+  }
 }
 
 /** The kernel of node-1 with the rules for one Service. */
 function kernelWith(of: Service, endpoints: Endpoint[]): Kernel {
-  const slice: EndpointSlice = { metadata: { name: 'web-1' }, addressType: 'IPv4', ports: [{ name: '', port: 8080, protocol: 'TCP' }], endpoints }
-  return { node: 'node-1', address: '10.0.0.11', boot: 1, services: { 'default/web': serviceRules(of, [slice], 'node-1', '10.244.0.0/16') }, seen: {}, sockets: {} }
+  const slice: EndpointSlice = {
+    metadata: { name: 'web-1' },
+    addressType: 'IPv4',
+    ports: [{ name: '', port: 8080, protocol: 'TCP' }],
+    endpoints,
+  }
+  return {
+    node: 'node-1',
+    address: '10.0.0.11',
+    boot: 1,
+    services: { 'default/web': serviceRules(of, [slice], 'node-1', '10.244.0.0/16') },
+    seen: {},
+    sockets: {},
+  }
 }
 
 function answer(kernel: Kernel, address: string, port: number, { source = outside, chance = 0, now = 0 } = {}): string {
@@ -38,7 +58,17 @@ describe('rules for a Service', () => {
   })
 
   it('choose one of three with 1/3, 1/2 and what is left', () => {
-    const { chains } = serviceRules(service(), [{ metadata: {}, addressType: 'IPv4', ports: [{ port: 8080 }], endpoints: [endpoint(10), endpoint(9), endpoint(8)] }], 'node-1', '10.244.0.0/16')
+    const { chains } = serviceRules(
+      service(),
+      [{
+        metadata: {},
+        addressType: 'IPv4',
+        ports: [{ port: 8080 }],
+        endpoints: [endpoint(10), endpoint(9), endpoint(8)],
+      }],
+      'node-1',
+      '10.244.0.0/16',
+    )
     const choices = chains[serviceChain('SVC', 'default/web', 'tcp')]!.filter(({ jump }) => jump.startsWith('KUBE-SEP'))
     expect(choices.map(({ comment, probability }) => [comment, probability])).toEqual([
       ['default/web -> 10.244.2.10:8080', 1 / 3],
@@ -58,8 +88,12 @@ describe('rules for a Service', () => {
   it('keep the client\'s address with policy Local, and hide it without', () => {
     const spec: Service['spec'] = { type: 'NodePort', ports: [{ port: 80, nodePort: 30080 }] }
     const here = endpoint(2, 'ready', 'node-1')
-    const masqueraded = (of: Service) => filterPacket(kernelWith(of, [here]), { source: outside, address: '10.0.0.11', port: 30080 }, 0, 0).masqueraded
-    expect([masqueraded(service(spec)), masqueraded(service({ ...spec, externalTrafficPolicy: 'Local' }))]).toEqual([true, false])
+    const masqueraded = (of: Service) =>
+      filterPacket(kernelWith(of, [here]), { source: outside, address: '10.0.0.11', port: 30080 }, 0, 0).masqueraded
+    expect([masqueraded(service(spec)), masqueraded(service({ ...spec, externalTrafficPolicy: 'Local' }))]).toEqual([
+      true,
+      false,
+    ])
   })
 
   it('answer a load balancer\'s address, to the networks that it is for', () => {

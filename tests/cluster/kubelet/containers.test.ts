@@ -29,7 +29,8 @@ describe('an image that cannot be pulled', () => {
       seen.add(shown(world, 'bad'))
     }
     expect([...seen]).toEqual(['ContainerCreating', 'ErrImagePull', 'ImagePullBackOff'])
-    const error = 'rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/library/nginx:1.99": failed to resolve reference "docker.io/library/nginx:1.99": docker.io/library/nginx:1.99: not found'
+    const error = 'rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/library/nginx:1.99": '
+      + 'failed to resolve reference "docker.io/library/nginx:1.99": docker.io/library/nginx:1.99: not found'
     expect(eventsAbout(world, 'bad').map(text => text.replace(/ ×\d+$/, ''))).toEqual([
       'Pulling Pulling image "nginx:1.99"',
       `Failed Failed to pull image "nginx:1.99": ${error}`,
@@ -49,7 +50,9 @@ describe('an image that cannot be pulled', () => {
     const world = startWorld()
     createPod(world, 'bad', { image })
     world.pass(3_000)
-    expect(statusOf(world, 'bad').state).toMatchObject({ waiting: { reason: 'ErrImagePull', message: expect.stringContaining(why) } })
+    expect(statusOf(world, 'bad').state).toMatchObject({
+      waiting: { reason: 'ErrImagePull', message: expect.stringContaining(why) },
+    })
   })
 })
 
@@ -69,8 +72,14 @@ describe('a program that fails', () => {
       expect(wait).toBeGreaterThanOrEqual(delay)
       expect(wait).toBeLessThan(delay * 1.5 + 2)
     }
-    expect(statusOf(world, 'crash')).toMatchObject({ ready: false, lastState: { terminated: { exitCode: 3, reason: 'Error' } } })
-    expect(eventsAbout(world, 'crash').some(text => text.startsWith('BackOff Back-off restarting failed container web in pod crash_default('))).toBe(true)
+    expect(statusOf(world, 'crash')).toMatchObject({
+      ready: false,
+      lastState: { terminated: { exitCode: 3, reason: 'Error' } },
+    })
+    expect(
+      eventsAbout(world, 'crash').some(text =>
+        text.startsWith('BackOff Back-off restarting failed container web in pod crash_default(')),
+    ).toBe(true)
   })
 
   it('is in CrashLoopBackOff while it waits to be started again', () => {
@@ -86,7 +95,9 @@ describe('a program that fails', () => {
     const seen = new Set<string>()
     for (let i = 0; i < 500; i++) {
       world.pass(1_000)
-      seen.add((statusOf(world, 'crash').state as { waiting?: { message: string } }).waiting?.message.split('(')[0] ?? '')
+      seen.add(
+        (statusOf(world, 'crash').state as { waiting?: { message: string } }).waiting?.message.split('(')[0] ?? '',
+      )
     }
     expect(seen).toContain('back-off 2m40s restarting failed container=web pod=crash_default')
     expect(podNamed(world, 'crash').status!.phase).toBe('Running')
@@ -94,13 +105,20 @@ describe('a program that fails', () => {
 
   it('ends the pod, or not, as its restart policy says', () => {
     const world = startWorld()
-    const policies = [['done', 'Never', 'exit 0'], ['failed', 'Never', 'exit 2'], ['again', 'OnFailure', 'exit 2'], ['once', 'OnFailure', 'exit 0']] as const
+    const policies = [
+      ['done', 'Never', 'exit 0'],
+      ['failed', 'Never', 'exit 2'],
+      ['again', 'OnFailure', 'exit 2'],
+      ['once', 'OnFailure', 'exit 0'],
+    ] as const
     for (const [name, restartPolicy, text] of policies)
       createPod(world, name, { restartPolicy, container: script(`sleep 1; ${text}`) })
     world.pass(5_000)
     const seen = policies.map(([name]) => [podNamed(world, name).status!.phase, statusOf(world, name).restartCount])
     expect(seen).toEqual([['Succeeded', 0], ['Failed', 0], ['Running', 1], ['Succeeded', 0]])
-    expect(podNamed(world, 'done').status!.conditions).toContainEqual(expect.objectContaining({ type: 'Ready', status: 'False', reason: 'PodCompleted' }))
+    expect(podNamed(world, 'done').status!.conditions).toContainEqual(
+      expect.objectContaining({ type: 'Ready', status: 'False', reason: 'PodCompleted' }),
+    )
   })
 
   it('can be made to fail from outside', () => {
@@ -109,7 +127,11 @@ describe('a program that fails', () => {
     world.pass(3_000)
     change(world, killProgram('node-1', 'default/web', { exitCode: 137 }))
     world.pass(2_500)
-    expect(statusOf(world, 'web')).toMatchObject({ ready: true, restartCount: 1, lastState: { terminated: { exitCode: 137 } } })
+    expect(statusOf(world, 'web')).toMatchObject({
+      ready: true,
+      restartCount: 1,
+      lastState: { terminated: { exitCode: 137 } },
+    })
   })
 
   it('that isn\'t there can\'t start', () => {
@@ -125,19 +147,42 @@ describe('a program that fails', () => {
 describe('init containers', () => {
   it('run one by one, before all others', () => {
     const world = startWorld()
-    createPod(world, 'web', { initContainers: [{ name: 'first', ...script('sleep 2') }, { name: 'second', ...script('sleep 2') }] })
+    createPod(world, 'web', {
+      initContainers: [
+        { name: 'first', ...script('sleep 2') },
+        { name: 'second', ...script('sleep 2') },
+      ],
+    })
     world.pass(2_000)
-    expect(podNamed(world, 'web').status!.conditions).toContainEqual(expect.objectContaining({ type: 'Initialized', status: 'False', message: 'containers with incomplete status: [first second]' }))
-    expect(['first', 'second', 'web'].map(name => shown(world, 'web', name))).toEqual(['Running', 'PodInitializing', 'PodInitializing'])
+    expect(podNamed(world, 'web').status!.conditions).toContainEqual(
+      expect.objectContaining({
+        type: 'Initialized',
+        status: 'False',
+        message: 'containers with incomplete status: [first second]',
+      }),
+    )
+    expect(['first', 'second', 'web'].map(name => shown(world, 'web', name))).toEqual([
+      'Running',
+      'PodInitializing',
+      'PodInitializing',
+    ])
     world.pass(3_000)
-    expect(['first', 'second', 'web'].map(name => shown(world, 'web', name))).toEqual(['Completed', 'Running', 'PodInitializing'])
+    expect(['first', 'second', 'web'].map(name => shown(world, 'web', name))).toEqual([
+      'Completed',
+      'Running',
+      'PodInitializing',
+    ])
     world.pass(5_000)
     expect(podNamed(world, 'web').status!.phase).toBe('Running')
   })
 
   it('that restart always are sidecars: they run on, and end after the others', () => {
     const world = startWorld()
-    createPod(world, 'job', { restartPolicy: 'Never', initContainers: [{ name: 'log', restartPolicy: 'Always', ...script('sleep infinity') }], container: script('sleep 3') })
+    createPod(world, 'job', {
+      restartPolicy: 'Never',
+      initContainers: [{ name: 'log', restartPolicy: 'Always', ...script('sleep infinity') }],
+      container: script('sleep 3'),
+    })
     world.pass(2_000)
     expect([shown(world, 'job', 'log'), shown(world, 'job')]).toEqual(['Running', 'Running'])
     world.pass(35_000)
@@ -149,10 +194,15 @@ describe('init containers', () => {
 describe('probes', () => {
   it('keep visitors away from what isn\'t ready, and kill nothing for that', () => {
     const world = startWorld()
-    createPod(world, 'web', { container: { readinessProbe: { httpGet: { path: '/ready', port: 80 }, periodSeconds: 2 } } })
+    createPod(world, 'web', {
+      container: { readinessProbe: { httpGet: { path: '/ready', port: 80 }, periodSeconds: 2 } },
+    })
     world.pass(10_000)
     expect(statusOf(world, 'web')).toMatchObject({ ready: false, started: true, restartCount: 0 })
-    expect(eventsAbout(world, 'web').some(text => text.startsWith('Unhealthy Readiness probe failed: HTTP probe failed with statuscode: 404'))).toBe(true)
+    expect(
+      eventsAbout(world, 'web').some(text =>
+        text.startsWith('Unhealthy Readiness probe failed: HTTP probe failed with statuscode: 404')),
+    ).toBe(true)
     createPod(world, 'good', { container: { readinessProbe: { httpGet: { path: '/', port: 80 } } } })
     world.pass(2_000)
     expect(statusOf(world, 'good').ready).toBe(true)
@@ -169,7 +219,10 @@ describe('probes', () => {
   it('wait for a slow start', () => {
     const world = startWorld()
     const probe = { tcpSocket: { port: 5672 }, periodSeconds: 1 }
-    createPod(world, 'slow', { image: 'rabbitmq:4', container: { startupProbe: { ...probe, failureThreshold: 30 }, livenessProbe: { ...probe, failureThreshold: 1 } } })
+    createPod(world, 'slow', {
+      image: 'rabbitmq:4',
+      container: { startupProbe: { ...probe, failureThreshold: 30 }, livenessProbe: { ...probe, failureThreshold: 1 } },
+    })
     world.pass(5_000)
     expect(statusOf(world, 'slow')).toMatchObject({ started: false, ready: false })
     world.pass(6_000)
@@ -202,7 +255,11 @@ describe('while the kubelet is away', () => {
     world.pass(10_000)
     change(world, ...switchNode(world.simulation, 'node-1', 'start'))
     world.pass(3_000)
-    expect(statusOf(world, 'web')).toMatchObject({ ready: true, restartCount: 1, lastState: { terminated: { exitCode: 255, reason: 'Unknown' } } })
+    expect(statusOf(world, 'web')).toMatchObject({
+      ready: true,
+      restartCount: 1,
+      lastState: { terminated: { exitCode: 255, reason: 'Unknown' } },
+    })
     expect(podNamed(world, 'web').status!.podIP).toBe('10.244.1.3')
     expect(eventsAbout(world, 'web')).toContain('SandboxChanged Pod sandbox changed, it will be killed and re-created.')
   })

@@ -62,8 +62,13 @@ it('whatever stops, breaks and comes back: in the end just the pods that are wis
       world.pass(each.after)
       wished = act(world, wished, each)
     }
-    for (const node of nodes)
-      change(world, ...actorsOf(world.simulation, node).map((actor): Operation => ({ op: 'start', actor })), ...cutNode(world.simulation, node, 'heal'))
+    for (const node of nodes) {
+      change(
+        world,
+        ...actorsOf(world.simulation, node).map((actor): Operation => ({ op: 'start', actor })),
+        ...cutNode(world.simulation, node, 'heal'),
+      )
+    }
     // A program that was killed often is started again after at most 7.5 minutes.
     world.pass(460_000)
 
@@ -74,10 +79,14 @@ it('whatever stops, breaks and comes back: in the end just the pods that are wis
     for (const node of nodes) {
       const { containers, sandboxes } = containerdOf(world.simulation, node)
       const own = all.filter(({ spec }) => spec.nodeName === node)
-      const running = Object.values(containers).filter(({ state }) => state === 'running').map(({ sandbox }) => sandboxes[sandbox]!)
+      const running = Object.values(containers)
+        .filter(({ state }) => state === 'running')
+        .map(({ sandbox }) => sandboxes[sandbox]!)
       expect(running.map(({ pod }) => pod.uid).sort()).toEqual(own.map(({ metadata }) => metadata.uid).sort())
       expect(running.every(({ ready }) => ready)).toBe(true)
-      expect(Object.keys(kernelOf(world.simulation, node).sockets).sort()).toEqual(own.map(({ status }) => `${status!.podIP}:80`).sort())
+      expect(Object.keys(kernelOf(world.simulation, node).sockets).sort()).toEqual(
+        own.map(({ status }) => `${status!.podIP}:80`).sort(),
+      )
     }
   }), { numRuns: 30 })
 }, 120_000)

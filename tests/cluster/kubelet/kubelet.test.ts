@@ -3,18 +3,25 @@ import { createPod, eventsAbout, isThere, podNamed, startWorld } from './world.t
 
 describe('a kubelet', () => {
   it('registers its node, which is Ready, and renews its lease', () => {
-    const world = startWorld({ kubelet: { labels: { disk: 'ssd' }, capacity: { cpu: '8', memory: '16Gi', pods: '110' } } })
+    const world = startWorld({
+      kubelet: { labels: { disk: 'ssd' }, capacity: { cpu: '8', memory: '16Gi', pods: '110' } },
+    })
     const node = world.ask('GET', '/api/v1/nodes/node-1')
     expect(node.metadata.labels).toMatchObject({ 'kubernetes.io/hostname': 'node-1', 'disk': 'ssd' })
     expect(node.status.allocatable.cpu).toBe('8')
-    expect(node.status.conditions.map(({ type, status, reason }: Record<string, string>) => `${type} ${status} ${reason}`)).toEqual([
+    expect(
+      node.status.conditions.map(({ type, status, reason }: Record<string, string>) => `${type} ${status} ${reason}`),
+    ).toEqual([
       'MemoryPressure False KubeletHasSufficientMemory',
       'DiskPressure False KubeletHasNoDiskPressure',
       'PIDPressure False KubeletHasSufficientPID',
       'Ready True KubeletReady',
     ])
     expect(eventsAbout(world, 'node-1')).toContain('NodeReady Node node-1 status is now: NodeReady')
-    const renewed = () => Date.parse(world.ask('GET', '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-1').spec.renewTime)
+    const renewed = () =>
+      Date.parse(
+        world.ask('GET', '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-1').spec.renewTime,
+      )
     const first = renewed()
     world.pass(30_000)
     expect(renewed() - first).toBeGreaterThanOrEqual(20_000)
@@ -25,12 +32,27 @@ describe('a kubelet', () => {
     createPod(world, 'web')
     world.pass(500)
     const creating = podNamed(world, 'web').status!
-    expect(creating).toMatchObject({ phase: 'Pending', hostIP: '10.0.0.11', containerStatuses: [{ state: { waiting: { reason: 'ContainerCreating' } } }] })
+    expect(creating).toMatchObject({
+      phase: 'Pending',
+      hostIP: '10.0.0.11',
+      containerStatuses: [{ state: { waiting: { reason: 'ContainerCreating' } } }],
+    })
     expect(creating.podIP).toBeUndefined()
-    expect(creating.conditions).toContainEqual(expect.objectContaining({ type: 'Ready', status: 'False', reason: 'ContainersNotReady', message: 'containers with unready status: [web]' }))
+    expect(creating.conditions).toContainEqual(
+      expect.objectContaining({
+        type: 'Ready',
+        status: 'False',
+        reason: 'ContainersNotReady',
+        message: 'containers with unready status: [web]',
+      }),
+    )
     world.pass(1_500)
     const running = podNamed(world, 'web').status!
-    expect(running).toMatchObject({ phase: 'Running', podIP: '10.244.1.2', containerStatuses: [{ ready: true, started: true, restartCount: 0 }] })
+    expect(running).toMatchObject({
+      phase: 'Running',
+      podIP: '10.244.1.2',
+      containerStatuses: [{ ready: true, started: true, restartCount: 0 }],
+    })
     expect(running.conditions!.every(({ status }) => status === 'True')).toBe(true)
     expect(eventsAbout(world, 'web')).toEqual([
       'Pulling Pulling image "nginx:1.29"',
@@ -47,8 +69,12 @@ describe('a kubelet', () => {
     world.pass(5_000)
     createPod(world, 'third')
     world.pass(2_000)
-    expect(eventsAbout(world, 'second').find(text => text.includes('including waiting'))).toMatch(/in 899ms \(2\.\d+s including/)
-    expect(eventsAbout(world, 'third')[0]).toBe('Pulled Container image "nginx:1.29" already present on machine and can be accessed by the pod')
+    expect(eventsAbout(world, 'second').find(text => text.includes('including waiting'))).toMatch(
+      /in 899ms \(2\.\d+s including/,
+    )
+    expect(eventsAbout(world, 'third')[0]).toBe(
+      'Pulled Container image "nginx:1.29" already present on machine and can be accessed by the pod',
+    )
   })
 
   it('ends a deleted pod, then lets it go', () => {
@@ -60,7 +86,10 @@ describe('a kubelet', () => {
     world.ask('DELETE', '/api/v1/namespaces/default/pods/deaf')
     world.pass(500)
     expect(eventsAbout(world, 'web').at(-1)).toBe('Killing Stopping container web')
-    expect(podNamed(world, 'web').status).toMatchObject({ phase: 'Succeeded', containerStatuses: [{ state: { terminated: { exitCode: 0 } } }] })
+    expect(podNamed(world, 'web').status).toMatchObject({
+      phase: 'Succeeded',
+      containerStatuses: [{ state: { terminated: { exitCode: 0 } } }],
+    })
     world.pass(1_500)
     expect([isThere(world, 'web'), isThere(world, 'deaf')]).toEqual([false, true])
     // Process 1 of its container doesn't hear TERM: it is killed when its 30 seconds are over.
@@ -76,13 +105,21 @@ describe('logs', () => {
 
   it('are what the container has said, also the one before', () => {
     const world = startWorld()
-    createPod(world, 'tick', { image: 'busybox:1.37', container: { command: ['sh', '-c', 'while true; do echo tick; sleep 2; done'] } })
-    createPod(world, 'crash', { image: 'busybox:1.37', container: { command: ['sh', '-c', 'echo "no database"; sleep 1; exit 1'] } })
+    createPod(world, 'tick', {
+      image: 'busybox:1.37',
+      container: { command: ['sh', '-c', 'while true; do echo tick; sleep 2; done'] },
+    })
+    createPod(world, 'crash', {
+      image: 'busybox:1.37',
+      container: { command: ['sh', '-c', 'echo "no database"; sleep 1; exit 1'] },
+    })
     world.pass(8_000)
     expect(world.ask('GET', log('tick'))).toMatch(/^(?:tick\n){3,4}$/)
     expect(world.ask('GET', log('tick', '?tailLines=1'))).toBe('tick\n')
     expect(world.ask('GET', log('crash', '?previous=true'))).toBe('no database\n')
-    expect(() => world.ask('GET', log('tick', '?previous=true'))).toThrow('previous terminated container \\"web\\" in pod \\"tick\\" not found')
+    expect(() => world.ask('GET', log('tick', '?previous=true'))).toThrow(
+      'previous terminated container \\"web\\" in pod \\"tick\\" not found',
+    )
   })
 
   it.each([
@@ -90,7 +127,12 @@ describe('logs', () => {
     ['is still ending', 'echo first; sleep 60', 0],
   ])('are the new pod\'s where one of the same name %s', (_, script, gracePeriodSeconds) => {
     const world = startWorld()
-    const run = (text: string) => createPod(world, 'job', { image: 'busybox:1.37', restartPolicy: 'Never', container: { command: ['sh', '-c', text] } })
+    const run = (text: string) =>
+      createPod(world, 'job', {
+        image: 'busybox:1.37',
+        restartPolicy: 'Never',
+        container: { command: ['sh', '-c', text] },
+      })
     run(script)
     world.pass(4_000)
     expect(world.ask('GET', log('job'))).toBe('first\n')
@@ -104,6 +146,8 @@ describe('logs', () => {
   it('aren\'t there before the container starts', () => {
     const world = startWorld()
     createPod(world, 'web')
-    expect(() => world.ask('GET', log('web'))).toThrow('container \\"web\\" in pod \\"web\\" is waiting to start: ContainerCreating')
+    expect(() => world.ask('GET', log('web'))).toThrow(
+      'container \\"web\\" in pod \\"web\\" is waiting to start: ContainerCreating',
+    )
   })
 })

@@ -13,7 +13,10 @@ beforeAll(async () => {
   await cluster.kubectl('expose deployment web --port=80')
   cluster.pass(10_000)
   await cluster.kubectl('run box --image=busybox:1.28 -- sleep infinity')
-  await cluster.kubectl('run loop --image=busybox -- sh -c \'while true; do i=$((i+1)); wget -q --spider web && echo up $i || echo down $i; sleep 1; done\'')
+  await cluster.kubectl(
+    'run loop --image=busybox -- sh -c \'while true; do i=$((i+1)); '
+    + 'wget -q --spider web && echo up $i || echo down $i; sleep 1; done\'',
+  )
   cluster.pass(10_000)
   await cluster.kubectl('create service clusterip late --tcp=80')
   cluster.pass(2_000)

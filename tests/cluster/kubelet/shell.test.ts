@@ -25,7 +25,10 @@ describe('a shell', () => {
     ['i=3; while [ $i -gt 1 ]; do i=$((i-1)); echo $i; done', ['2', '1']],
     ['if [ -f /tmp/x ]; then echo there; elif true; then echo "not  yet"; fi', ['not  yet']],
     ['case "$HOSTNAME" in db*) echo db;; web-*) echo web;; esac', ['web']],
-    ['echo a > /tmp/x; echo b >> /tmp/x; cat /tmp/x | wc -l; ls /tmp; rm /tmp/x; cat /tmp/x || echo gone', ['2', 'x', 'cat: can\'t open \'/tmp/x\': No such file or directory', 'gone']],
+    [
+      'echo a > /tmp/x; echo b >> /tmp/x; cat /tmp/x | wc -l; ls /tmp; rm /tmp/x; cat /tmp/x || echo gone',
+      ['2', 'x', 'cat: can\'t open \'/tmp/x\': No such file or directory', 'gone'],
+    ],
     ['greet() { echo "hi $1"; return 4; }; greet you; echo $?', ['hi you', '4']],
     ['cat <<EOF\n$HOSTNAME\nEOF', ['web-0']],
     [`echo "\${A:-none} \${HOSTNAME%-*} \${HOSTNAME#*-} \${#HOSTNAME}"`, ['none web 0 5']],

@@ -20,7 +20,17 @@ export interface World {
 export const epoch = Date.parse('2026-11-22T15:25:00Z')
 
 /** etcd, an API server, kubectl and nodes, each settled. */
-export function startWorld({ nodes = 1, kubelet = {}, runtime = {}, handlers: more = {} }: { nodes?: number, kubelet?: Partial<KubeletOptions>, runtime?: Partial<ContainerdOptions>, handlers?: Handlers } = {}): World {
+export function startWorld({
+  nodes = 1,
+  kubelet = {},
+  runtime = {},
+  handlers: more = {},
+}: {
+  nodes?: number
+  kubelet?: Partial<KubeletOptions>
+  runtime?: Partial<ContainerdOptions>
+  handlers?: Handlers
+} = {}): World {
   const simulation = createSimulation({ seed: 1 })
   const handlers = { ...etcdHandlers, ...apiServerHandlers, ...nodeHandlers, ...more }
   addCluster(simulation, { members: 1 })
@@ -35,9 +45,22 @@ export function startWorld({ nodes = 1, kubelet = {}, runtime = {}, handlers: mo
       throw new Error(`${method} ${path}: ${JSON.stringify(response?.body)}`)
     return response.body
   }
-  ask('POST', '/api/v1/namespaces/default/serviceaccounts', { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' }, automountServiceAccountToken: false })
-  for (let n = 1; n <= nodes; n++)
-    addNode(simulation, { ...kubelet, node: `node-${n}`, address: `10.0.0.${10 + n}`, podCIDR: `10.244.${n}.0/24`, epoch, ...runtime })
+  ask('POST', '/api/v1/namespaces/default/serviceaccounts', {
+    apiVersion: 'v1',
+    kind: 'ServiceAccount',
+    metadata: { name: 'default' },
+    automountServiceAccountToken: false,
+  })
+  for (let n = 1; n <= nodes; n++) {
+    addNode(simulation, {
+      ...kubelet,
+      node: `node-${n}`,
+      address: `10.0.0.${10 + n}`,
+      podCIDR: `10.244.${n}.0/24`,
+      epoch,
+      ...runtime,
+    })
+  }
   const pass = (ms: number) => runTo(simulation, handlers, simulation.now + ms)
   pass(1_000)
   return { simulation, handlers, ask, pass }
@@ -46,8 +69,22 @@ export function startWorld({ nodes = 1, kubelet = {}, runtime = {}, handlers: mo
 const pods = '/api/v1/namespaces/default/pods'
 
 /** Creates a pod on node-1 with one container, `web` of nginx unless the spec says otherwise. */
-export function createPod({ ask }: World, name: string, { image = 'nginx:1.29', container = {}, labels = {}, ...spec }: Partial<PodSpec> & { image?: string, container?: object, labels?: Labels } = {}): Pod {
-  return ask('POST', pods, { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels }, spec: { nodeName: 'node-1', containers: [{ name: 'web', image, ...container }], ...spec } })
+export function createPod(
+  { ask }: World,
+  name: string,
+  {
+    image = 'nginx:1.29',
+    container = {},
+    labels = {},
+    ...spec
+  }: Partial<PodSpec> & { image?: string, container?: object, labels?: Labels } = {},
+): Pod {
+  return ask('POST', pods, {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, labels },
+    spec: { nodeName: 'node-1', containers: [{ name: 'web', image, ...container }], ...spec },
+  })
 }
 
 /** Changes something from outside, at once. */
@@ -57,7 +94,9 @@ export function change({ simulation }: World, ...operations: Operation[]): void 
 
 export const podNamed = ({ ask }: World, name: string): Pod => ask('GET', `${pods}/${name}`)
 
-export const isThere = ({ ask }: World, name: string): boolean => ask('GET', pods).items.some(({ metadata }: KubernetesObject) => metadata.name === name)
+export function isThere({ ask }: World, name: string): boolean {
+  return ask('GET', pods).items.some(({ metadata }: KubernetesObject) => metadata.name === name)
+}
 
 /** What was told about an object, oldest first: `Reason message`, with a count where it came more than once. */
 export function eventsAbout({ ask }: World, name: string): string[] {

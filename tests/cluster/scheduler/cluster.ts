@@ -1,4 +1,13 @@
-import type { Container, Labels, Node, NodeStatus, Pod, PodSpec, ResourceList, Taint } from '../../../cluster/objects.ts'
+import type {
+  Container,
+  Labels,
+  Node,
+  NodeStatus,
+  Pod,
+  PodSpec,
+  ResourceList,
+  Taint,
+} from '../../../cluster/objects.ts'
 import type { Decision, NodeVerdict } from '../../../cluster/scheduler/explanation.ts'
 import type { ProfileConfig } from '../../../cluster/scheduler/profile.ts'
 import type { ClusterObjects } from '../../../cluster/scheduler/snapshot.ts'
@@ -26,7 +35,10 @@ export function container(requests?: ResourceList, others: Partial<Container> = 
 
 /** A pod of one container that asks for 100m and 100Mi unless said otherwise. */
 export function pod(name: string, spec: Partial<PodSpec> = {}, metadata: Partial<Pod['metadata']> = {}): Pod {
-  return { metadata: { name, ...metadata }, spec: { containers: [container({ cpu: '100m', memory: '100Mi' })], ...spec } }
+  return {
+    metadata: { name, ...metadata },
+    spec: { containers: [container({ cpu: '100m', memory: '100Mi' })], ...spec },
+  }
 }
 
 export function decideOn(incoming: Pod, objects: ClusterObjects, profile?: ProfileConfig): Decision {
@@ -40,11 +52,24 @@ export function verdicts(decision: Decision): Record<string, NodeVerdict> {
 
 /** Node name → `plugin code: reasons` of the first failure, or `ok`. */
 export function answers(decision: Decision): Record<string, string> {
-  return Object.fromEntries(decision.nodes.map(({ name, firstFailure }) =>
-    [name, firstFailure ? `${firstFailure.plugin} ${firstFailure.code === 'Unschedulable' ? 'U' : 'UU'}: ${firstFailure.reasons.join('; ')}` : 'ok']))
+  return Object.fromEntries(
+    decision.nodes.map(({ name, firstFailure }) => [
+      name,
+      firstFailure
+        ? `${firstFailure.plugin} ${firstFailure.code === 'Unschedulable' ? 'U' : 'UU'}: `
+        + `${firstFailure.reasons.join('; ')}`
+        : 'ok',
+    ]),
+  )
 }
 
 /** Node name → score of one plugin, at one stage. */
-export function scores(decision: Decision, plugin: string, stage: 'raw' | 'normalized' | 'weighted' = 'raw'): Record<string, number | undefined> {
-  return Object.fromEntries(decision.nodes.filter(({ feasible }) => feasible).map(verdict => [verdict.name, verdict[stage]?.[plugin]]))
+export function scores(
+  decision: Decision,
+  plugin: string,
+  stage: 'raw' | 'normalized' | 'weighted' = 'raw',
+): Record<string, number | undefined> {
+  return Object.fromEntries(
+    decision.nodes.filter(({ feasible }) => feasible).map(verdict => [verdict.name, verdict[stage]?.[plugin]]),
+  )
 }

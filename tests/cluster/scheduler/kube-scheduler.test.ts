@@ -25,7 +25,12 @@ function start(nodes: Node[], config: SchedulerConfig = {}): World {
     const response = askAndWait(sim, handlers, 'kubectl', { method: 'POST', path, body })
     expect(response?.status, JSON.stringify(response?.body)).toBeLessThan(300)
   }
-  post(`${namespaced}/serviceaccounts`, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' }, automountServiceAccountToken: false })
+  post(`${namespaced}/serviceaccounts`, {
+    apiVersion: 'v1',
+    kind: 'ServiceAccount',
+    metadata: { name: 'default' },
+    automountServiceAccountToken: false,
+  })
   nodes.forEach(each => addNode({ sim, post }, each))
   addKubeScheduler(sim, { config })
   settle(sim)
@@ -62,14 +67,18 @@ function patch({ sim }: World, path: string, body: object): void {
 }
 
 function events(world: World, reason: string): string[] {
-  return stored<CoreEvent>(world, `${namespaced}/events`).filter(event => event.reason === reason).map(({ message }) => message!)
+  return stored<CoreEvent>(world, `${namespaced}/events`)
+    .filter(event => event.reason === reason)
+    .map(({ message }) => message!)
 }
 
 const asking = (cpu: string, others: object = {}) => ({ containers: [container({ cpu, memory: '1Gi' })], ...others })
 
 describe('kube-scheduler', () => {
   it.each(['all', 'failures'] as const)('binds pods through the API server, explaining %s', (explain) => {
-    const world = start([node('small', { allocatable: { cpu: '1' } }), node('big', { allocatable: { cpu: '8' } })], { explain })
+    const world = start([node('small', { allocatable: { cpu: '1' } }), node('big', { allocatable: { cpu: '8' } })], {
+      explain,
+    })
     create(world, pod('web', asking('2')))
     settle(world.sim)
     const bound = podNamed(world, 'web')!
@@ -107,13 +116,18 @@ describe('kube-scheduler', () => {
     create(world, pod('full-2', asking('4')))
     create(world, pod('web', asking('2')))
     settle(world.sim)
-    const first = '0/2 nodes are available: 2 Insufficient cpu. no new claims to deallocate, preemption: 0/2 nodes are available: 2 No preemption victims found for incoming pod.'
+    const first = '0/2 nodes are available: 2 Insufficient cpu. no new claims to deallocate, preemption: '
+      + '0/2 nodes are available: 2 No preemption victims found for incoming pod.'
     expect(events(world, 'FailedScheduling')).toEqual([first])
-    expect(podNamed(world, 'web')!.status!.conditions).toMatchObject([{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: first }])
+    expect(podNamed(world, 'web')!.status!.conditions).toMatchObject([
+      { type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: first },
+    ])
 
     addNode(world, node('node-3', { taints: [{ key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }] }))
     settle(world.sim)
-    const second = '0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu. no new claims to deallocate, preemption: 0/3 nodes are available: 1 Preemption is not helpful for scheduling, 2 No preemption victims found for incoming pod.'
+    const second = '0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu. '
+      + 'no new claims to deallocate, preemption: 0/3 nodes are available: '
+      + '1 Preemption is not helpful for scheduling, 2 No preemption victims found for incoming pod.'
     expect(events(world, 'FailedScheduling').at(-1)).toBe(second)
 
     patch(world, '/api/v1/nodes/node-3', { spec: { taints: [] } })
@@ -141,20 +155,38 @@ describe('kube-scheduler', () => {
 
   it('makes room for a pod of higher priority, and keeps that room for it', () => {
     const world = start([node('a', { allocatable: { cpu: '2' } })])
-    world.post('/apis/scheduling.k8s.io/v1/priorityclasses', { apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name: 'high' }, value: 1000 })
+    world.post('/apis/scheduling.k8s.io/v1/priorityclasses', {
+      apiVersion: 'scheduling.k8s.io/v1',
+      kind: 'PriorityClass',
+      metadata: { name: 'high' },
+      value: 1000,
+    })
     create(world, pod('low', asking('2')))
     settle(world.sim)
     create(world, pod('high', asking('2', { priorityClassName: 'high' })))
     create(world, pod('late', asking('1')))
     settle(world.sim)
-    expect(podNamed(world, 'high')!.status).toMatchObject({ nominatedNodeName: 'a', conditions: [{ type: 'PodScheduled', status: 'False', message: '0/1 nodes are available: 1 Insufficient cpu.' }] })
+    expect(podNamed(world, 'high')!.status).toMatchObject({
+      nominatedNodeName: 'a',
+      conditions: [{ type: 'PodScheduled', status: 'False', message: '0/1 nodes are available: 1 Insufficient cpu.' }],
+    })
     expect(events(world, 'Preempted')).toEqual([`Preempted by pod ${podNamed(world, 'high')!.metadata.uid} on node a`])
     const victim = podNamed(world, 'low')!
     expect(victim.metadata.deletionTimestamp).toBeDefined()
-    expect(victim.status!.conditions).toContainEqual(expect.objectContaining({ type: 'DisruptionTarget', status: 'True', reason: 'PreemptionByScheduler', message: 'default-scheduler: preempting to accommodate a higher priority pod' }))
+    expect(victim.status!.conditions).toContainEqual(
+      expect.objectContaining({
+        type: 'DisruptionTarget',
+        status: 'True',
+        reason: 'PreemptionByScheduler',
+        message: 'default-scheduler: preempting to accommodate a higher priority pod',
+      }),
+    )
 
     // The kubelet has stopped the victim.
-    askAndWait(world.sim, handlers, 'kubectl', { method: 'DELETE', path: `${namespaced}/pods/low?gracePeriodSeconds=0` })
+    askAndWait(world.sim, handlers, 'kubectl', {
+      method: 'DELETE',
+      path: `${namespaced}/pods/low?gracePeriodSeconds=0`,
+    })
     settle(world.sim)
     expect(podNamed(world, 'high')!.spec.nodeName).toBe('a')
     expect(podNamed(world, 'late')!.spec.nodeName).toBeUndefined()

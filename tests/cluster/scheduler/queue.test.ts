@@ -2,7 +2,18 @@ import type { ClusterEvent } from '../../../cluster/scheduler/queueingHints.ts'
 import { describe, expect, it } from 'vitest'
 import { podInfo } from '../../../cluster/scheduler/nodeInfo.ts'
 import { schedulerProfile } from '../../../cluster/scheduler/profile.ts'
-import { backoffAfter, dequeuePod, enqueuePod, flush, movePods, newQueue, nextFlush, nextPod, retryLater, waitForChange } from '../../../cluster/scheduler/queue.ts'
+import {
+  backoffAfter,
+  dequeuePod,
+  enqueuePod,
+  flush,
+  movePods,
+  newQueue,
+  nextFlush,
+  nextPod,
+  retryLater,
+  waitForChange,
+} from '../../../cluster/scheduler/queue.ts'
 import { worthTrying } from '../../../cluster/scheduler/queueingHints.ts'
 import { newScheduler, observe, scheduleOne } from '../../../cluster/scheduler/scheduler.ts'
 import { container, node, pod } from './cluster.ts'
@@ -88,7 +99,11 @@ describe('queueing hints', () => {
   const worth = (refusedBy: string, event: ClusterEvent, spec: object = {}) =>
     worthTrying(podInfo(pod('p', spec)), plugins.filter(({ name }) => name === refusedBy), event)
   const added = (given: object = {}) => ({ kind: 'node' as const, node: node('n', given) })
-  const changed = (from: object, to: object) => ({ kind: 'node' as const, node: node('n', to), before: node('n', from) })
+  const changed = (from: object, to: object) => ({
+    kind: 'node' as const,
+    node: node('n', to),
+    before: node('n', from),
+  })
   const taint = { taints: [{ key: 'x', effect: 'NoSchedule' as const }] }
   const big = { containers: [container({ cpu: '8' })] }
   const running = pod('r', { nodeName: 'n' })
@@ -129,7 +144,13 @@ describe('the scheduler’s view', () => {
   it('queues neither gated pods nor those on their way out', () => {
     const state = newScheduler()
     observe(state, 'pods', 'ADDED', unbound('gated', { schedulingGates: [{ name: 'x' }] }), 0)
-    observe(state, 'pods', 'ADDED', pod('leaving', {}, { namespace: 'default', deletionTimestamp: '2025-01-01T00:00:00Z' }), 0)
+    observe(
+      state,
+      'pods',
+      'ADDED',
+      pod('leaving', {}, { namespace: 'default', deletionTimestamp: '2025-01-01T00:00:00Z' }),
+      0,
+    )
     expect(state.queue).toEqual(newQueue())
     observe(state, 'pods', 'MODIFIED', unbound('gated'), 1)
     expect(state.queue.active.map(({ key }) => key)).toEqual(['default/gated'])
@@ -166,10 +187,19 @@ describe('the scheduler’s view', () => {
     observe(state, 'pods', 'ADDED', unbound('r', { ...full, nodeName: 'a' }), 0)
     observe(state, 'pods', 'ADDED', unbound('p', full), 0)
     expect(scheduleOne(state, 0)).toMatchObject({ kind: 'unschedulable' })
-    observe(state, 'pods', 'MODIFIED', { ...unbound('r', { ...full, nodeName: 'a' }), status: { phase: 'Succeeded' } } as never, 1)
+    observe(
+      state,
+      'pods',
+      'MODIFIED',
+      { ...unbound('r', { ...full, nodeName: 'a' }), status: { phase: 'Succeeded' } } as never,
+      1,
+    )
     expect(scheduleOne(state, 1)).toMatchObject({ kind: 'assumed', node: 'a' })
     observe(state, 'nodes', 'DELETED', node('a'), 2)
     observe(state, 'pods', 'ADDED', unbound('q'), 2)
-    expect(scheduleOne(state, 2)).toMatchObject({ kind: 'unschedulable', decision: { message: 'no nodes available to schedule pods' } })
+    expect(scheduleOne(state, 2)).toMatchObject({
+      kind: 'unschedulable',
+      decision: { message: 'no nodes available to schedule pods' },
+    })
   })
 })

@@ -10,7 +10,10 @@ export const basics: Tutorial = {
     ['version', /Server Version: v1\./],
     ['cluster-info', /Kubernetes control plane.* is running at/],
     ['get nodes', /Ready/],
-    ['create deployment kubernetes-bootcamp --image=gcr.io/google-samples/kubernetes-bootcamp:v1', /^deployment.apps\/kubernetes-bootcamp created$/m],
+    [
+      'create deployment kubernetes-bootcamp --image=gcr.io/google-samples/kubernetes-bootcamp:v1',
+      /^deployment.apps\/kubernetes-bootcamp created$/m,
+    ],
     ['get deployments', /kubernetes-bootcamp +1\/1 +1 +1 /],
     [`POD=${names}`, /^kubernetes-bootcamp-\w+-\w+\n$/],
     ['get --raw /version', /"gitVersion": ?"v1\./],
@@ -41,17 +44,26 @@ export const basics: Tutorial = {
     ['scale deployments/kubernetes-bootcamp --replicas=4', /scaled/],
     ['get deployments', /4\/4 +4 +4 /],
     ['get pods -o wide', /(?:[^\n]* Running [^\n]* 10\.[^\n]*\n){4}/],
-    ['describe deployments/kubernetes-bootcamp', /Replicas: +4 desired \| 4 updated \| 4 total \| 4 available[\s\S]*from 1 to 4/],
+    [
+      'describe deployments/kubernetes-bootcamp',
+      /Replicas: +4 desired \| 4 updated \| 4 total \| 4 available[\s\S]*from 1 to 4/,
+    ],
     ['describe services/kubernetes-bootcamp', /Endpoints: +[\d.]+:8080,[\d.]+:8080,[\d.]+:8080 \+ 1 more/],
     ['scale deployments/kubernetes-bootcamp --replicas=2', /scaled/],
     ['get deployments', /2\/2 +2 +2 /],
     ['get pods -o wide', /^NAME[^\n]*\n(?:[^\n]*Running[^\n]*\n){2}$/],
 
-    ['set image deployments/kubernetes-bootcamp kubernetes-bootcamp=docker.io/jocatalin/kubernetes-bootcamp:v2', /image updated/],
+    [
+      'set image deployments/kubernetes-bootcamp kubernetes-bootcamp=docker.io/jocatalin/kubernetes-bootcamp:v2',
+      /image updated/,
+    ],
     ['get pods', /Running/],
     ['rollout status deployments/kubernetes-bootcamp', /successfully rolled out/],
     ['describe pods', /Image: +docker.io\/jocatalin\/kubernetes-bootcamp:v2/],
-    ['set image deployments/kubernetes-bootcamp kubernetes-bootcamp=gcr.io/google-samples/kubernetes-bootcamp:v10', /image updated/],
+    [
+      'set image deployments/kubernetes-bootcamp kubernetes-bootcamp=gcr.io/google-samples/kubernetes-bootcamp:v10',
+      /image updated/,
+    ],
     ['get deployments', /2\/2 +1 +2 /],
     ['get pods', /ImagePullBackOff|ErrImagePull/],
     // Newer kubectls show events only of a pod that is described alone.
@@ -59,6 +71,9 @@ export const basics: Tutorial = {
     ['rollout undo deployments/kubernetes-bootcamp', /rolled back/],
     ['get pods', /^NAME[^\n]*\n(?:[^\n]*Running[^\n]*\n){2}$/],
     ['describe pods', /Image: +docker.io\/jocatalin\/kubernetes-bootcamp:v2/],
-    ['delete deployments/kubernetes-bootcamp services/kubernetes-bootcamp', /^deployment.apps "kubernetes-bootcamp" deleted[^\n]*\nservice "kubernetes-bootcamp" deleted/],
+    [
+      'delete deployments/kubernetes-bootcamp services/kubernetes-bootcamp',
+      /^deployment.apps "kubernetes-bootcamp" deleted[^\n]*\nservice "kubernetes-bootcamp" deleted/,
+    ],
   ],
 }

@@ -7,7 +7,10 @@ import { serveCluster } from '../../../src/live/server/serve.ts'
 import { eagerClock, settle } from '../kubectl-session.ts'
 import { kubectlFor } from '../real-kubectl.ts'
 
-/** A command, what it must answer, and what it reads. `NAME=` before a command keeps its answer: later commands and answers may say `<NAME>`. */
+/**
+ * A command, what it must answer, and what it reads. `NAME=` before a command keeps its answer:
+ * later commands and answers may say `<NAME>`.
+ */
 export type Step = readonly [line: string, answer: RegExp, input?: string]
 
 export interface Tutorial {

@@ -35,9 +35,16 @@ spec:
 }
 
 const imageOf = (pod: string) => `get pod ${pod} --template '{{range $i, $c := .spec.containers}}{{$c.image}}{{end}}'`
-const setImage = (tag: string) => `patch statefulset web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/image","value":"registry.k8s.io/nginx-slim:${tag}"}]'`
-const setPartition = (partition: number) => `patch statefulset web -p '{"spec":{"updateStrategy":{"type":"RollingUpdate","rollingUpdate":{"partition":${partition}}}}}'`
-const running = (...names: string[]) => new RegExp(`^NAME[^\\n]*\\n${names.map(name => `${name} +1/1 +Running[^\\n]*\\n`).join('')}$`)
+function setImage(tag: string) {
+  return `patch statefulset web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/image","value":"registry.k8s.io/nginx-slim:${tag}"}]'`
+}
+function setPartition(partition: number) {
+  return 'patch statefulset web -p '
+    + `'{"spec":{"updateStrategy":{"type":"RollingUpdate","rollingUpdate":{"partition":${partition}}}}}'`
+}
+function running(...names: string[]) {
+  return new RegExp(`^NAME[^\\n]*\\n${names.map(name => `${name} +1/1 +Running[^\\n]*\\n`).join('')}$`)
+}
 
 export const statefulSetBasics: Tutorial = {
   address: 'https://kubernetes.io/docs/tutorials/stateful-application/basic-stateful-set/',
@@ -50,7 +57,10 @@ export const statefulSetBasics: Tutorial = {
     ['get pods -l app=nginx', running('web-0', 'web-1')],
     ['exec web-0 -- sh -c hostname', /^web-0$/m],
     ['exec web-1 -- sh -c hostname', /^web-1$/m],
-    ['run -i --image busybox:1.28 dns-test --restart=Never --rm -- nslookup web-0.nginx', /Name: +web-0.nginx\nAddress 1: 10\.244\.[\d.]+ web-0.nginx.default.svc.cluster.local/],
+    [
+      'run -i --image busybox:1.28 dns-test --restart=Never --rm -- nslookup web-0.nginx',
+      /Name: +web-0.nginx\nAddress 1: 10\.244\.[\d.]+ web-0.nginx.default.svc.cluster.local/,
+    ],
     ['delete pod -l app=nginx', /pod "web-0" deleted[^\n]*\npod "web-1" deleted/],
     ['get pods -l app=nginx', running('web-0', 'web-1')],
     ['get pvc -l app=nginx', /www-web-0 +Bound[\s\S]*www-web-1 +Bound/],

@@ -9,7 +9,10 @@ import { requestInfo } from '../../../cluster/apiserver/requests.ts'
 import { normalise } from '../../../cluster/apiserver/schema/decode.ts'
 import { addApiServer, apiServerOf, isReady } from '../../../cluster/apiserver/server.ts'
 import { keyOf as storageKey } from '../../../cluster/apiserver/storage.ts'
-import { addKubeControllerManager, kubeControllerManagerHandlers } from '../../../cluster/controllers/kubeControllerManager.ts'
+import {
+  addKubeControllerManager,
+  kubeControllerManagerHandlers,
+} from '../../../cluster/controllers/kubeControllerManager.ts'
 import { addClient, addCluster, awaitLeader, callAndWait, etcdHandlers } from '../../../cluster/etcd/cluster.ts'
 import { pathOf } from '../../../cluster/informer/requests.ts'
 import { addKubeScheduler, schedulerHandlers } from '../../../cluster/scheduler/kubeScheduler.ts'
@@ -37,8 +40,16 @@ export interface Cluster {
 function witnessed(writes: Write[]): Handlers[string] {
   const open: Record<string, Omit<Write, 'revision'>> = {}
   return (state, input, context) => {
-    if (input.type === 'message' && input.message.kind === 'Request' && input.message.payload.request.method !== 'GET')
-      open[`${input.message.from} ${input.message.payload.id}`] = { by: input.message.from.split('/')[0]!, request: input.message.payload.request }
+    if (
+      input.type === 'message'
+      && input.message.kind === 'Request'
+      && input.message.payload.request.method !== 'GET'
+    ) {
+      open[`${input.message.from} ${input.message.payload.id}`] = {
+        by: input.message.from.split('/')[0]!,
+        request: input.message.payload.request,
+      }
+    }
     const send: typeof context.send = (to, kind, payload: any, summary) => {
       const write = kind === 'Response' && open[`${to} ${payload.id}`]
       if (write && payload.response.status < 300)
@@ -54,23 +65,51 @@ function restore({ sim, handlers }: Cluster, initial: Life['initial']): void {
   for (const { resource, object } of initial) {
     const { resourceVersion: _, ...metadata } = object.metadata
     const value = normalise({ ...object, metadata })
-    callAndWait(sim, handlers, 'restore', 'Put', { key: storageKey(resourceNamed(resource), metadata.namespace ?? '', metadata.name), value })
+    callAndWait(sim, handlers, 'restore', 'Put', {
+      key: storageKey(resourceNamed(resource), metadata.namespace ?? '', metadata.name),
+      value,
+    })
   }
 }
 
 const isWaiting = ({ resource, object }: Life['initial'][number]) => resource === 'pods' && !object.spec.nodeName
 
-/** Pods that wait for a node, as they were before the scheduler tried them, in the order in which it did: its queue is nowhere written. */
+/**
+ * Pods that wait for a node, as they were before the scheduler tried them, in the order in which it did:
+ * its queue is nowhere written.
+ */
 function untried(pods: Life['initial']): Life['initial'] {
-  const inOrder = [...pods].sort((a, b) => Number(a.object.metadata.resourceVersion) - Number(b.object.metadata.resourceVersion))
-  return inOrder.map(({ resource, object: { status: { conditions: _, ...status }, ...object } }) => ({ resource, object: { ...object, status } }))
+  const inOrder = [...pods].sort(
+    (a, b) => Number(a.object.metadata.resourceVersion) - Number(b.object.metadata.resourceVersion),
+  )
+  return inOrder.map(
+    ({
+      resource,
+      object: {
+        status: { conditions: _, ...status },
+        ...object
+      },
+    }) => ({ resource, object: { ...object, status } }),
+  )
 }
 
 /** Starts everything; `passTo` must follow before anything is asked. */
 export function startCluster({ initial, writes: recorded, marks, epoch: secondZero, drawn }: Life): Cluster {
   const sim = createSimulation({ seed: 1 })
   const writes: Write[] = []
-  const cluster: Cluster = { sim, writes, zero: 0, start: 0, handlers: { ...etcdHandlers, ...schedulerHandlers, ...kubeControllerManagerHandlers, ...apiServerHandlers, apiserver: witnessed(writes) } }
+  const cluster: Cluster = {
+    sim,
+    writes,
+    zero: 0,
+    start: 0,
+    handlers: {
+      ...etcdHandlers,
+      ...schedulerHandlers,
+      ...kubeControllerManagerHandlers,
+      ...apiServerHandlers,
+      apiserver: witnessed(writes),
+    },
+  }
   addCluster(sim, { members: 1 })
   awaitLeader(sim, cluster.handlers)
   addClient(sim, 'restore', ['etcd-1'])
@@ -86,21 +125,29 @@ export function startCluster({ initial, writes: recorded, marks, epoch: secondZe
   addKubeScheduler(sim, { epoch })
   runTo(sim, cluster.handlers, sim.now + 500)
   restore(cluster, untried(initial.filter(isWaiting)))
-  const certificate = [...initial, ...recorded].find(({ resource, object }) => resource === 'configmaps' && object?.metadata.name === 'kube-root-ca.crt')?.object?.data['ca.crt']
+  const certificate = [...initial, ...recorded].find(
+    ({ resource, object }) => resource === 'configmaps' && object?.metadata.name === 'kube-root-ca.crt',
+  )?.object?.data['ca.crt']
   addKubeControllerManager(sim, { epoch, settings: { ...settings, ...(certificate && { 'root-ca': certificate }) } })
   return cluster
 }
 
 /** Who asked for what became of an object: found by the revision, or by the last request about it. */
 function writerOf(writes: readonly Write[], resource: string, key: string, { type, object }: WatchEvent): string {
-  const exact = writes.find(({ request, revision }) => revision === Number(object.metadata.resourceVersion) && requestInfo(request).resource === resource)
+  const exact = writes.find(
+    ({ request, revision }) =>
+      revision === Number(object.metadata.resourceVersion) && requestInfo(request).resource === resource,
+  )
   if (exact)
     return exact.by
   // Neither a binding's answer nor every deletion's tells the revision; an object may also go with its last finalizer.
   const isEnd = type === 'DELETED' || object.metadata.deletionGracePeriodSeconds === 0
   const last = writes.findLast(({ request }) => {
     const info = requestInfo(request)
-    return info.resource === resource && info.name !== '' && keyOf(info.namespace, info.name) === key && info.subresource === (isEnd ? '' : 'binding')
+    return info.resource === resource
+      && info.name !== ''
+      && keyOf(info.namespace, info.name) === key
+      && info.subresource === (isEnd ? '' : 'binding')
   })
   return last?.by ?? 'nobody'
 }
@@ -111,9 +158,11 @@ export function versionsOf({ sim, writes, start }: Cluster): Version[] {
     const { resource } = requestInfo(request)
     return events.filter(({ at }) => at > start).map(({ event }) => ({ resource, event }))
   })
-  return seen.sort((a, b) => Number(a.event.object.metadata.resourceVersion) - Number(b.event.object.metadata.resourceVersion)).map(({ resource, event }) => {
-    const { type, object } = event
-    const key = keyOf(object.metadata.namespace, object.metadata.name!)
-    return { type: type as Version['type'], resource, key, by: writerOf(writes, resource, key, event), object }
-  })
+  return seen
+    .sort((a, b) => Number(a.event.object.metadata.resourceVersion) - Number(b.event.object.metadata.resourceVersion))
+    .map(({ resource, event }) => {
+      const { type, object } = event
+      const key = keyOf(object.metadata.namespace, object.metadata.name!)
+      return { type: type as Version['type'], resource, key, by: writerOf(writes, resource, key, event), object }
+    })
 }

@@ -3,14 +3,19 @@ import type { Doc } from '../../../cluster/apiserver/status.ts'
 
 export type Diff = Record<string, [before: unknown, after: unknown]>
 
-/** Splits a path into keys. Keys of maps may have dots: those that the object has are found, the rest of annotations and labels is one. */
+/**
+ * Splits a path into keys. Keys of maps may have dots:
+ * those that the object has are found, the rest of annotations and labels is one.
+ */
 function keysOf(object: unknown, path: string): string[] {
   if (!path)
     return []
   const inList = /^\[([^\]]*)\]\.?/.exec(path)
   if (inList)
     return [inList[0].replace('.', ''), ...keysOf(item(object as Doc[], inList[1]!), path.slice(inList[0].length))]
-  const names = Object.keys((object ?? {}) as Doc).filter(key => path === key || path.startsWith(`${key}.`) || path.startsWith(`${key}[`))
+  const names = Object.keys((object ?? {}) as Doc).filter(
+    key => path === key || path.startsWith(`${key}.`) || path.startsWith(`${key}[`),
+  )
   const known = names.sort((a, b) => b.length - a.length)[0]
   const key = known ?? /^[a-z.]+\/.*|^[^.[]+/i.exec(path)![0]
   return [key, ...keysOf((object as Doc | undefined)?.[key], path.slice(key.length).replace(/^\./, ''))]

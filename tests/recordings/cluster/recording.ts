@@ -55,7 +55,12 @@ export interface Life {
 export const keyOf = (namespace: string | null | undefined, name: string) => namespace ? `${namespace}/${name}` : name
 
 function versionsOf({ initial, writes }: Pick<Life, 'initial' | 'writes'>): Version[] {
-  const objects = new Map(initial.map(({ resource, object }) => [`${resource} ${keyOf(object.metadata.namespace, object.metadata.name)}`, object]))
+  const objects = new Map(
+    initial.map(({ resource, object }) => [
+      `${resource} ${keyOf(object.metadata.namespace, object.metadata.name)}`,
+      object,
+    ]),
+  )
   return writes.map(({ type, resource, namespace, name, by, object, diff = {}, event }) => {
     const key = keyOf(namespace, name)
     const id = `${resource} ${key}`
@@ -68,14 +73,22 @@ function versionsOf({ initial, writes }: Pick<Life, 'initial' | 'writes'>): Vers
 /** Where second 0 lies: objects tell whole seconds, but with many of them little is left to guess. */
 function epochOf(writes: readonly RecordedWrite[]): number {
   const zero = ({ t }: RecordedWrite, time: unknown) => Date.parse(String(time)) - t * 1000
-  const created = writes.flatMap(write => write.object?.metadata?.creationTimestamp ? [zero(write, write.object.metadata.creationTimestamp)] : [])
-  const turned = writes.flatMap(write => Object.entries(write.diff ?? {}).filter(([path, [, after]]) => path.endsWith('TransitionTime') && after).map(([, [, after]]) => zero(write, after)))
+  const created = writes.flatMap(write =>
+    write.object?.metadata?.creationTimestamp ? [zero(write, write.object.metadata.creationTimestamp)] : [])
+  const turned = writes.flatMap(write =>
+    Object.entries(write.diff ?? {})
+      .filter(([path, [, after]]) => path.endsWith('TransitionTime') && after)
+      .map(([, [, after]]) => zero(write, after)))
   const times = created.length ? created : turned
   return times.length ? (Math.max(...times) + Math.min(...times) + 1000) / 2 : Date.parse('2026-11-22T15:00:00Z')
 }
 
 function drawnOf(writes: readonly RecordedWrite[]): Drawn {
-  const drawn = { names: {} as Record<string, string[]>, uids: {} as Record<string, string>, clusterIPs: {} as Record<string, string> }
+  const drawn = {
+    names: {} as Record<string, string[]>,
+    uids: {} as Record<string, string>,
+    clusterIPs: {} as Record<string, string>,
+  }
   for (const { object, resource, namespace, name } of writes) {
     if (!object?.metadata)
       continue
@@ -90,12 +103,24 @@ function drawnOf(writes: readonly RecordedWrite[]): Drawn {
 }
 
 /** What the recorded API server had and a stock one hasn't. */
-const isForeign = ({ resource, name, event }: RecordedWrite) => event?.reason === 'KubeAPIReadyz' || (resource === 'configmaps' && name === 'openshift-service-ca.crt')
+function isForeign({ resource, name, event }: RecordedWrite) {
+  return event?.reason === 'KubeAPIReadyz' || (resource === 'configmaps' && name === 'openshift-service-ca.crt')
+}
 
 export function readLife(path: string): Life {
   const initial = linesOf<Life['initial'][number]>(join(path, 'initial.jsonl'))
   const writes = linesOf<RecordedWrite>(join(path, 'writes.jsonl')).filter(write => !isForeign(write))
   const lines = linesOf<Command>(join(path, 'commands.jsonl'))
-  const [commands, marks] = [true, false].map(isCommand => lines.filter(({ mark }) => mark.startsWith('$') === isCommand)) as [Command[], Command[]]
-  return { commands, initial, writes, versions: versionsOf({ initial, writes }), marks, epoch: epochOf(writes), drawn: drawnOf(writes) }
+  const [commands, marks] = [true, false].map(isCommand =>
+    lines.filter(({ mark }) => mark.startsWith('$') === isCommand),
+  ) as [Command[], Command[]]
+  return {
+    commands,
+    initial,
+    writes,
+    versions: versionsOf({ initial, writes }),
+    marks,
+    epoch: epochOf(writes),
+    drawn: drawnOf(writes),
+  }
 }

@@ -1,4 +1,7 @@
-/** Plays a recorded life again: only what kubectl, kubelets and fate did is given, all else the control plane must do of itself. */
+/**
+ * Plays a recorded life again:
+ * only what kubectl, kubelets and fate did is given, all else the control plane must do of itself.
+ */
 import type { ApiRequest } from '../../../cluster/apiserver/requests.ts'
 import type { Doc } from '../../../cluster/apiserver/status.ts'
 import type { Cluster } from './cluster.ts'
@@ -20,10 +23,18 @@ const startingTime = 0.1
 /** ms after the last recorded write in which everything must have come to rest. */
 const rest = 3000
 
-const programs: Record<string, string> = { 'scheduler': 'kube-scheduler', 'controller-manager': 'kube-controller-manager', 'kcm': 'kube-controller-manager', 'apiserver': 'kube-apiserver', 'etcd': 'etcd-1' }
+const programs: Record<string, string> = {
+  'scheduler': 'kube-scheduler',
+  'controller-manager': 'kube-controller-manager',
+  'kcm': 'kube-controller-manager',
+  'apiserver': 'kube-apiserver',
+  'etcd': 'etcd-1',
+}
 
 function objectOf({ sim }: Cluster, resource: string, namespace: string | null, name: string): Doc | undefined {
-  return apiServerOf(sim).server.caches[resource]!.objects.get(storageKey(resourceNamed(resource), namespace ?? '', name))
+  return apiServerOf(sim).server.caches[resource]!.objects.get(
+    storageKey(resourceNamed(resource), namespace ?? '', name),
+  )
 }
 
 /** Lets time pass, while the kubelets of these nodes renew their Leases. */
@@ -50,12 +61,32 @@ function renew(cluster: Cluster, node: string): void {
   const spec = { holderIdentity: node, leaseDurationSeconds: 40, renewTime }
   const client = clientNamed(cluster, `kubelet/${node}`)
   const isThere = objectOf(cluster, 'leases', 'kube-node-lease', node)
-  ask(sim, client, isThere
-    ? { method: 'PATCH', path: `${path}/${node}`, headers: { 'content-type': 'application/merge-patch+json' }, body: { spec } }
-    : { method: 'POST', path, body: { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name: node, namespace: 'kube-node-lease' }, spec } })
+  ask(
+    sim,
+    client,
+    isThere
+      ? {
+          method: 'PATCH',
+          path: `${path}/${node}`,
+          headers: { 'content-type': 'application/merge-patch+json' },
+          body: { spec },
+        }
+      : {
+          method: 'POST',
+          path,
+          body: {
+            apiVersion: 'coordination.k8s.io/v1',
+            kind: 'Lease',
+            metadata: { name: node, namespace: 'kube-node-lease' },
+            spec,
+          },
+        },
+  )
 }
 
-/** The object as its sender wrote it: of no particular version, and of the API's own version rather than the server's. */
+/**
+ * The object as its sender wrote it: of no particular version, and of the API's own version rather than the server's.
+ */
 function bodyOf({ verb, request }: RecordedWrite): unknown {
   if (!request || verb === 'patch')
     return request
@@ -69,17 +100,28 @@ function requestOf(write: RecordedWrite): ApiRequest {
   const body = bodyOf(write)
   const method = { create: 'POST', update: 'PUT', patch: 'PATCH', delete: 'DELETE', deletecollection: 'DELETE' }[verb]!
   const type = Array.isArray(request) ? 'json-patch' : uri.endsWith('/scale') ? 'merge-patch' : 'strategic-merge-patch'
-  return { method, path: uri, ...(verb === 'patch' && { headers: { 'content-type': `application/${type}+json` } }), ...(body ? { body } : {}) }
+  return {
+    method,
+    path: uri,
+    ...(verb === 'patch' && { headers: { 'content-type': `application/${type}+json` } }),
+    ...(body ? { body } : {}),
+  }
 }
 
 /** Whether the cluster has come to where the writer found it: the pod is on its node, and on its way out if it was. */
-function isDue(cluster: Cluster, { resource, namespace, name, verb, uri }: RecordedWrite, before: Version | undefined): boolean {
+function isDue(
+  cluster: Cluster,
+  { resource, namespace, name, verb, uri }: RecordedWrite,
+  before: Version | undefined,
+): boolean {
   if (verb === 'create' && !uri.endsWith('/eviction'))
     return true
   const object = objectOf(cluster, resource, namespace, name)
   if (!object || !before)
     return object !== undefined
-  return resource !== 'pods' || (object.spec.nodeName === before.object.spec.nodeName && !object.metadata.deletionTimestamp === !before.object.metadata.deletionTimestamp)
+  return resource !== 'pods'
+    || (object.spec.nodeName === before.object.spec.nodeName
+      && !object.metadata.deletionTimestamp === !before.object.metadata.deletionTimestamp)
 }
 
 /** A pod is on another node than it was. */
@@ -95,7 +137,11 @@ class Misplaced extends Error {
 /** The pod of the same template that is where this one should be. */
 function twinOf({ sim }: Cluster, pod: Doc, nodeName: string): Doc | undefined {
   const { generateName, name } = pod.metadata
-  return generateName && [...apiServerOf(sim).server.caches.pods!.objects.values()].find(({ metadata, spec }) => metadata.generateName === generateName && metadata.name !== name && spec.nodeName === nodeName)
+  return generateName
+    && [...apiServerOf(sim).server.caches.pods!.objects.values()].find(
+      ({ metadata, spec }) =>
+        metadata.generateName === generateName && metadata.name !== name && spec.nodeName === nodeName,
+    )
 }
 
 /** @throws Error when the control plane never came to where the writer found it, or refuses the write */
@@ -105,8 +151,13 @@ function write(cluster: Cluster, nodes: ReadonlySet<string>, input: RecordedWrit
   while (!isDue(cluster, input, before)) {
     const object = objectOf(cluster, input.resource, input.namespace, input.name)
     const nodeName = before?.object.spec?.nodeName
-    const twin = input.resource === 'pods' && object && nodeName && object.spec.nodeName !== nodeName && twinOf(cluster, object, nodeName)
-    const message = `${input.t} s: ${input.by} writes ${input.resource} ${input.name}, which isn't as it was: ${JSON.stringify(object)}`
+    const twin = input.resource === 'pods'
+      && object
+      && nodeName
+      && object.spec.nodeName !== nodeName
+      && twinOf(cluster, object, nodeName)
+    const message = `${input.t} s: ${input.by} writes ${input.resource} ${input.name}, `
+      + `which isn't as it was: ${JSON.stringify(object)}`
     if (twin)
       throw new Misplaced([object, twin], message)
     if (sim.now > limit)
@@ -124,21 +175,32 @@ function write(cluster: Cluster, nodes: ReadonlySet<string>, input: RecordedWrit
 function act(cluster: Cluster, nodes: Set<string>, mark: string): void {
   const lost = /^node dies: (\S+)/.exec(mark)?.[1]
   const program = /^(\S+) SIG(STOP|CONT)/.exec(mark)
-  if (lost)
+  if (lost) {
     nodes.delete(lost)
-  else if (mark.startsWith('node returns'))
-    Object.keys(cluster.sim.actors).filter(name => name.startsWith('kubelet/')).forEach(name => nodes.add(name.slice('kubelet/'.length)))
-  else if (program && !cluster.sim.actors[programs[program[1]!] ?? program[1]!])
+  }
+  else if (mark.startsWith('node returns')) {
+    Object.keys(cluster.sim.actors)
+      .filter(name => name.startsWith('kubelet/'))
+      .forEach(name => nodes.add(name.slice('kubelet/'.length)))
+  }
+  else if (program && !cluster.sim.actors[programs[program[1]!] ?? program[1]!]) {
     throw new Error(`${mark}: no such program`)
-  else if (program)
-    operate(cluster.sim, { op: program[2] === 'STOP' ? 'pause' : 'resume', actor: programs[program[1]!] ?? program[1]! })
+  }
+  else if (program) {
+    operate(cluster.sim, {
+      op: program[2] === 'STOP' ? 'pause' : 'resume',
+      actor: programs[program[1]!] ?? program[1]!,
+    })
+  }
 }
 
-const isInput = ({ by, sameRequestAs }: RecordedWrite) => ['kubectl', 'kubelet'].includes(by) && sameRequestAs === undefined
+function isInput({ by, sameRequestAs }: RecordedWrite) {
+  return ['kubectl', 'kubelet'].includes(by) && sameRequestAs === undefined
+}
 
 /**
- * Plays it and gives all versions of all objects that came about. Which of the pods made together gets which name is chance, as
- * the names are: two are swapped where each is on the other's node, and it is played anew.
+ * Plays it and gives all versions of all objects that came about. Which of the pods made together gets which name is
+ * chance, as the names are: two are swapped where each is on the other's node, and it is played anew.
  */
 export function replay(life: Life): Version[] {
   return fitted(life).versions
@@ -172,14 +234,36 @@ export function fitted(life: Life): { life: Life, versions: Version[] } {
 const isWrittenBy = (by: string) => ({ input }: { input: RecordedWrite }) => input.by === by
 
 /**
- * Plays it step by step: each command is handed out when it was typed. With `typed`, whoever gets it types it; else what it wrote is
- * written for it.
+ * Plays it step by step: each command is handed out when it was typed. With `typed`, whoever gets it types it;
+ * else what it wrote is written for it.
  */
 export function* play(life: Life, typed = false): Generator<{ cluster: Cluster, command?: Command }, Version[]> {
   const cluster = startCluster(life)
-  const nodes = new Set(life.initial.filter(({ resource }) => resource === 'nodes').map(({ object }) => object.metadata.name as string))
-  const inputs = life.writes.flatMap((input, index) => isInput(input) ? [{ t: input.t, input, before: life.versions.findLast(({ resource, key }, at) => at < index && life.writes[at]!.sameRequestAs !== input.rv && resource === input.resource && key === keyOf(input.namespace, input.name)) }] : [])
-  const initial = new Map(life.initial.map(({ resource, object }) => [`${resource} ${keyOf(object.metadata.namespace, object.metadata.name)}`, object]))
+  const nodes = new Set(
+    life.initial.filter(({ resource }) => resource === 'nodes').map(({ object }) => object.metadata.name as string),
+  )
+  const inputs = life.writes.flatMap((input, index) =>
+    isInput(input)
+      ? [
+          {
+            t: input.t,
+            input,
+            before: life.versions.findLast(
+              ({ resource, key }, at) =>
+                at < index
+                && life.writes[at]!.sameRequestAs !== input.rv
+                && resource === input.resource
+                && key === keyOf(input.namespace, input.name),
+            ),
+          },
+        ]
+      : [])
+  const initial = new Map(
+    life.initial.map(({ resource, object }) => [
+      `${resource} ${keyOf(object.metadata.namespace, object.metadata.name)}`,
+      object,
+    ]),
+  )
   // What was written later is done later, even where the clocks of its writers disagree.
   inputs.forEach((input, index) => input.t = Math.max(input.t, inputs[index - 1]?.t ?? -Infinity))
   // A command began when it first wrote something, or followed a rollout, after the one before it had answered.
@@ -203,7 +287,12 @@ export function* play(life: Life, typed = false): Generator<{ cluster: Cluster, 
     }
     const { input, before } = step
     const known = initial.get(`${input.resource} ${keyOf(input.namespace, input.name)}`)
-    write(cluster, nodes, input, before ?? (known && { type: 'ADDED', resource: input.resource, key: '', by: '', object: known }))
+    write(
+      cluster,
+      nodes,
+      input,
+      before ?? (known && { type: 'ADDED', resource: input.resource, key: '', by: '', object: known }),
+    )
     if (input.resource === 'nodes' && input.verb === 'create')
       nodes.add(input.name)
   }

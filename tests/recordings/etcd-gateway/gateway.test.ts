@@ -1,5 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { createServer, deleteRange, leaseGrant, leaseRevoke, leaseTimeToLive, put, range, tick, txn } from '../../../cluster/etcd/server.ts'
+import {
+  createServer,
+  deleteRange,
+  leaseGrant,
+  leaseRevoke,
+  leaseTimeToLive,
+  put,
+  range,
+  tick,
+  txn,
+} from '../../../cluster/etcd/server.ts'
 import { progressInterval } from '../../../cluster/etcd/watch.ts'
 import { call, openWatch, sendWatch, takeMessages } from './gateway.ts'
 
@@ -29,38 +39,61 @@ describe('the JSON gateway', () => {
     expect(refusal('{"key": 5}')).toBe('proto:\u00A0(line 1:9): invalid value for bytes field key: 5')
     expect(refusal('{\n "limit": "x"}')).toBe('proto:\u00A0(line 2:11): invalid value for int64 field limit: "x"')
     expect(refusal('{"limit": 1.5}')).toBe('proto:\u00A0(line 1:11): invalid value for int64 field limit: 1.5')
-    expect(refusal('{"limit": 9223372036854775808}')).toBe('proto:\u00A0(line 1:11): invalid value for int64 field limit: 9223372036854775808')
+    expect(refusal('{"limit": 9223372036854775808}')).toBe(
+      'proto:\u00A0(line 1:11): invalid value for int64 field limit: 9223372036854775808',
+    )
     expect(refusal('{"range_end": "?"}')).toBe('proto:\u00A0(line 1:15): invalid value for bytes field rangeEnd: "?"')
-    expect(refusal('{"keys_only": "yes"}')).toBe('proto:\u00A0(line 1:15): invalid value for bool field keysOnly: "yes"')
+    expect(refusal('{"keys_only": "yes"}')).toBe(
+      'proto:\u00A0(line 1:15): invalid value for bool field keysOnly: "yes"',
+    )
     expect(refusal('{"key": "YQ==", "key": "Yg=="}')).toBe('proto:\u00A0(line 1:17): duplicate field "key"')
     expect(refusal('{"compare": {}}', '/v3/kv/txn')).toBe('proto:\u00A0syntax error (line 1:13): unexpected token {')
-    expect(refusal('{"compare": [{"version": 1, "mod_revision": 2}]}', '/v3/kv/txn')).toBe('proto:\u00A0(line 1:29): error parsing "mod_revision", oneof etcdserverpb.Compare.target_union is already set')
+    expect(refusal('{"compare": [{"version": 1, "mod_revision": 2}]}', '/v3/kv/txn')).toBe(
+      'proto:\u00A0(line 1:29): '
+      + 'error parsing "mod_revision", oneof etcdserverpb.Compare.target_union is already set',
+    )
   })
 
   it('reads numbers, names and bytes in every form that protobuf allows', () => {
     const server = createServer()
     put(server, { key: 'a>?', value: '1' })
-    for (const body of ['{"key": "YT4/", "limit": "1"}', '{"key": "YT4_", "limit": 1e0}', '{"key": "YT4_", "rangeEnd": "", "limit": 10.0e-1, "unknown": {}}', '{"key": "YT4/", "sort_order": 1, "sort_target": "NOBODY", "limit": null}'])
+    for (const body of [
+      '{"key": "YT4/", "limit": "1"}',
+      '{"key": "YT4_", "limit": 1e0}',
+      '{"key": "YT4_", "rangeEnd": "", "limit": 10.0e-1, "unknown": {}}',
+      '{"key": "YT4/", "sort_order": 1, "sort_target": "NOBODY", "limit": null}',
+    ]) {
       expect(call(server, '/v3/kv/range', body, 0).response.count, body).toBe('1')
+    }
     expect(refusal('{"key": "YQ==", "sort_order": 9}')).toBe('etcdserver: invalid sort option')
   })
 
   it('knows which paths etcd has', () => {
-    expect(call(createServer(), '/v3/kv/nothing', {}, 0)).toEqual({ status: 404, response: { code: 5, message: 'Not Found' } })
+    expect(call(createServer(), '/v3/kv/nothing', {}, 0)).toEqual({
+      status: 404,
+      response: { code: 5, message: 'Not Found' },
+    })
     expect(call(createServer(), '/v2/keys', {}, 0).status).toBe(404)
-    expect(call(createServer(), '/v3/auth/enable', {}, 0)).toEqual({ status: 501, response: { code: 12, message: 'not modelled: /v3/auth/enable' } })
+    expect(call(createServer(), '/v3/auth/enable', {}, 0)).toEqual({
+      status: 501,
+      response: { code: 12, message: 'not modelled: /v3/auth/enable' },
+    })
   })
 
   it('tells progress only when a whole stream is in sync and has reached its start', () => {
     const server = createServer()
     const key = btoa('a')
     openWatch(server, 's', { create_request: { key } }, 0)
-    expect(sendWatch(server, 's', { progress_request: {} })).toMatchObject([{ result: { watch_id: '-1', header: { revision: '1' } } }])
+    expect(sendWatch(server, 's', { progress_request: {} })).toMatchObject([
+      { result: { watch_id: '-1', header: { revision: '1' } } },
+    ])
     sendWatch(server, 's', { create_request: { key, start_revision: 3 } })
     expect(sendWatch(server, 's', { progress_request: {} })).toEqual([])
     put(server, { key: 'b' })
     put(server, { key: 'b' })
-    expect(sendWatch(server, 's', { progress_request: {} })).toMatchObject([{ result: { watch_id: '-1', header: { revision: '3' } } }])
+    expect(sendWatch(server, 's', { progress_request: {} })).toMatchObject([
+      { result: { watch_id: '-1', header: { revision: '3' } } },
+    ])
     expect(openWatch(server, 'none', { progress_request: {} }, 0)).toEqual([])
   })
 
@@ -98,7 +131,9 @@ describe('the JSON gateway', () => {
     const server = createServer()
     for (let i = 0; i < 2500; i++)
       put(server, { key: 'a', value: String(i) })
-    const [, ...told] = openWatch(server, 's', { create_request: { key: btoa('a'), start_revision: 1 } }, 0) as { result: { events: object[] } }[]
+    const [, ...told] = openWatch(server, 's', { create_request: { key: btoa('a'), start_revision: 1 } }, 0) as {
+      result: { events: object[] }
+    }[]
     expect(told.map(({ result }) => result.events.length)).toEqual([1000, 1000, 500])
   })
 
@@ -123,6 +158,8 @@ describe('the JSON gateway', () => {
     const value = { kind: 'Pod' }
     put(server, { key: 'a', value })
     expect(range(server, { key: 'a' }).kvs[0]!.value).toBe(value)
-    expect(call(server, '/v3/kv/range', { key: btoa('a') }, 0).response.kvs).toMatchObject([{ value: btoa('{"kind":"Pod"}') }])
+    expect(call(server, '/v3/kv/range', { key: btoa('a') }, 0).response.kvs).toMatchObject([
+      { value: btoa('{"kind":"Pod"}') },
+    ])
   })
 })

@@ -6,7 +6,24 @@ import type { Json } from './json.ts'
 import type { Message } from './protojson.ts'
 import { codes, EtcdError } from '../../../cluster/etcd/errors.ts'
 import { bytesOf } from '../../../cluster/etcd/kv.ts'
-import { closeStream, compact, deleteRange, leaseGrant, leaseKeepAlive, leaseLeases, leaseRevoke, leaseTimeToLive, openStream, put, range, takeResponses, txn, watchCancel, watchCreate, watchProgress } from '../../../cluster/etcd/server.ts'
+import {
+  closeStream,
+  compact,
+  deleteRange,
+  leaseGrant,
+  leaseKeepAlive,
+  leaseLeases,
+  leaseRevoke,
+  leaseTimeToLive,
+  openStream,
+  put,
+  range,
+  takeResponses,
+  txn,
+  watchCancel,
+  watchCreate,
+  watchProgress,
+} from '../../../cluster/etcd/server.ts'
 import { JsonSyntaxError, parseJson } from './json.ts'
 import { decode, encode } from './protojson.ts'
 
@@ -53,7 +70,14 @@ function status(server: Server): Message & { header: ResponseHeader } {
   const bytes = store.log.reduce((sum, kv) => sum + kv.key.length + bytesOf(kv.value).length + 64, 0)
   const dbSize = (5 + Math.ceil(bytes / 4096)) * 4096
   const raft = { raftIndex, raftTerm, raftAppliedIndex: raftIndex }
-  return { header: { revision: store.revision }, version: '3.5.30', dbSize, leader: memberId, ...raft, dbSizeInUse: dbSize }
+  return {
+    header: { revision: store.revision },
+    version: '3.5.30',
+    dbSize,
+    leader: memberId,
+    ...raft,
+    dbSizeInUse: dbSize,
+  }
 }
 
 /** The refusal as the gateway tells it. Other errors are thrown on. */
@@ -85,8 +109,8 @@ function write(server: Server, response: { header: ResponseHeader }, type: strin
 
 /**
  * Answers a POST of `body` (a JSON value, or the text as sent) to `path`, such as /v3/kv/range, as etcd's gateway does:
- * keys and values in base64, 64-bit numbers as strings. `now` is in ms. Never throws for what a client sent. What this model
- * leaves out is answered 501.
+ * keys and values in base64, 64-bit numbers as strings. `now` is in ms. Never throws for what a client sent.
+ * What this model leaves out is answered 501.
  */
 export function call(server: Server, path: string, body: unknown, now: number): Answer {
   const name = /^\/v3\/(.*)$/.exec(path)?.[1] ?? ''
@@ -108,8 +132,8 @@ export function call(server: Server, path: string, body: unknown, now: number): 
 }
 
 /**
- * Opens a stream with a first message, as a POST to /v3/watch does. A message that can't be read ends the stream; what is
- * told then is the first of its messages.
+ * Opens a stream with a first message, as a POST to /v3/watch does. A message that can't be read ends the stream;
+ * what is told then is the first of its messages.
  */
 export function openWatch(server: Server, name: string, body: unknown, now: number): Message[] {
   openStream(server, name, now)
@@ -119,7 +143,11 @@ export function openWatch(server: Server, name: string, body: unknown, now: numb
 /** Sends another message on an open stream; gives what the stream says at once. */
 export function sendWatch(server: Server, name: string, body: unknown): Message[] {
   try {
-    const { create, cancel, progress } = read(body, 'WatchRequest') as { create?: WatchCreateRequest, cancel?: { watchId?: number }, progress?: object }
+    const { create, cancel, progress } = read(body, 'WatchRequest') as {
+      create?: WatchCreateRequest
+      cancel?: { watchId?: number }
+      progress?: object
+    }
     if (create)
       watchCreate(server, name, create)
     else if (cancel)

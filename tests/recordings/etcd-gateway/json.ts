@@ -24,13 +24,23 @@ export function parseJson(text: string): Json | undefined {
     if (at >= text.length)
       throw new JsonSyntaxError('unexpected EOF')
     const char = String.fromCodePoint(text.codePointAt(at)!)
-    throw new JsonSyntaxError(`invalid character ${char === '\'' ? String.raw`'\''` : char === '"' ? `'"'` : `'${JSON.stringify(char).slice(1, -1)}'`} ${context}`)
+    throw new JsonSyntaxError(
+      'invalid character '
+      + `${char === '\'' ? String.raw`'\''` : char === '"' ? `'"'` : `'${JSON.stringify(char).slice(1, -1)}'`} `
+      + `${context}`,
+    )
   }
   const space = () => {
     while (' \t\r\n'.includes(text[at] ?? 'x'))
       at += 1
   }
-  const leaf = (kind: Json['kind'], from: number): Json => ({ kind, at: from, raw: text.slice(from, at), members: [], items: [] })
+  const leaf = (kind: Json['kind'], from: number): Json => ({
+    kind,
+    at: from,
+    raw: text.slice(from, at),
+    members: [],
+    items: [],
+  })
 
   function string(): Json {
     const from = at++

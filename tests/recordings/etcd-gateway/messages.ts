@@ -74,7 +74,13 @@ function plainName(name: string): string {
 
 function parseField(text: string, oneof: string): Field {
   const [, name, type, repeated, part] = /^(\w+):(\w+)(\[\])?(\?)?$/.exec(text)!
-  const field = { name: name!, jsonName: camel(name!), plain: plainName(name!), type: type!, repeated: Boolean(repeated) }
+  const field = {
+    name: name!,
+    jsonName: camel(name!),
+    plain: plainName(name!),
+    type: type!,
+    repeated: Boolean(repeated),
+  }
   return part ? { ...field, oneof: `etcdserverpb.${oneof}` } : field
 }
 

@@ -70,7 +70,8 @@ function decodeMessage(reader: Reader, json: Json, type: string): Message {
 function decodeValue(reader: Reader, json: Json, field: Field): unknown {
   if (messages.has(field.type))
     return decodeMessage(reader, json, field.type)
-  const invalid = () => refusal(`${place(reader, json.at)}: invalid value for ${kindOf(field)} field ${field.jsonName}: ${json.raw}`)
+  const invalid = () =>
+    refusal(`${place(reader, json.at)}: invalid value for ${kindOf(field)} field ${field.jsonName}: ${json.raw}`)
   switch (field.type) {
     case 'bool':
       if (json.kind !== 'bool')
@@ -110,7 +111,8 @@ function integer(json: Json, bits: bigint): bigint | undefined {
   if (json.kind !== 'number' && (json.kind !== 'string' || bits < 32n))
     return undefined
   const text = json.kind === 'number' ? json.raw : JSON.parse(json.raw) as string
-  const [, sign, whole, fraction = '', exponent = '0'] = /^(-?)(0|[1-9]\d*)(?:\.(\d+))?(?:e([+-]?\d+))?$/i.exec(text) ?? []
+  const [, sign, whole, fraction = '', exponent = '0']
+    = /^(-?)(0|[1-9]\d*)(?:\.(\d+))?(?:e([+-]?\d+))?$/i.exec(text) ?? []
   if (whole === undefined || Math.abs(Number(exponent)) > 30)
     return undefined
   const shift = Number(exponent)

@@ -1,11 +1,13 @@
 /**
  * Who may do what, and who is who.
  *
- * Models staging/src/k8s.io/api/{rbac,authentication,authorization,certificates}/v1/types.go: every field, in Go's order (see ../language.ts)
+ * Models staging/src/k8s.io/api/{rbac,authentication,authorization,certificates}/v1/types.go:
+ * every field, in Go's order (see ../language.ts)
  */
 export const access: Record<string, string> = {
   Role: 'metadata ObjectMeta; rules []PolicyRule!',
-  PolicyRule: 'verbs []string!; apiGroups []string; resources []string; resourceNames []string; nonResourceURLs []string',
+  PolicyRule:
+    'verbs []string!; apiGroups []string; resources []string; resourceNames []string; nonResourceURLs []string',
   RoleBinding: 'metadata ObjectMeta; subjects []Subject; roleRef RoleRef',
   Subject: 'kind string!; apiGroup string; name string!; namespace string',
   RoleRef: 'apiGroup string!; kind string!; name string!',
@@ -24,21 +26,29 @@ export const access: Record<string, string> = {
   SelfSubjectReviewStatus: 'userInfo UserInfo',
   SelfSubjectAccessReview: 'metadata ObjectMeta; spec SelfSubjectAccessReviewSpec; status SubjectAccessReviewStatus',
   SelfSubjectAccessReviewSpec: 'resourceAttributes ResourceAttributes*; nonResourceAttributes NonResourceAttributes*',
-  ResourceAttributes: 'namespace string; verb string; group string; version string; resource string; subresource string; name string; fieldSelector FieldSelectorAttributes*; labelSelector LabelSelectorAttributes*',
+  ResourceAttributes:
+    'namespace string; verb string; group string; version string; resource string; subresource string; '
+    + 'name string; fieldSelector FieldSelectorAttributes*; labelSelector LabelSelectorAttributes*',
   FieldSelectorAttributes: 'rawSelector string; requirements []FieldSelectorRequirement',
   LabelSelectorAttributes: 'rawSelector string; requirements []LabelSelectorRequirement',
   NonResourceAttributes: 'path string; verb string',
   SubjectAccessReviewStatus: 'allowed bool!; denied#4 bool; reason#2 string; evaluationError string',
   SubjectAccessReview: 'metadata ObjectMeta; spec SubjectAccessReviewSpec; status SubjectAccessReviewStatus',
-  SubjectAccessReviewSpec: 'resourceAttributes ResourceAttributes*; nonResourceAttributes NonResourceAttributes*; user string; groups []string; extra {}[]string; uid string',
+  SubjectAccessReviewSpec: 'resourceAttributes ResourceAttributes*; nonResourceAttributes NonResourceAttributes*; '
+    + 'user string; groups []string; extra {}[]string; uid string',
   LocalSubjectAccessReview: 'metadata ObjectMeta; spec SubjectAccessReviewSpec; status SubjectAccessReviewStatus',
   SelfSubjectRulesReview: 'metadata ObjectMeta; spec SelfSubjectRulesReviewSpec; status SubjectRulesReviewStatus',
   SelfSubjectRulesReviewSpec: 'namespace string',
-  SubjectRulesReviewStatus: 'resourceRules []ResourceRule!; nonResourceRules []NonResourceRule!; incomplete bool!; evaluationError string',
+  SubjectRulesReviewStatus:
+    'resourceRules []ResourceRule!; nonResourceRules []NonResourceRule!; incomplete bool!; evaluationError string',
   ResourceRule: 'verbs []string!; apiGroups []string; resources []string; resourceNames []string',
   NonResourceRule: 'verbs []string!; nonResourceURLs []string',
-  CertificateSigningRequest: 'metadata ObjectMeta; spec CertificateSigningRequestSpec; status CertificateSigningRequestStatus',
-  CertificateSigningRequestSpec: 'request bytes!; signerName#7 string!; expirationSeconds int32*; usages#5 []string/KeyUsage; username#2 string; uid string; groups []string; extra#6 {}[]string',
+  CertificateSigningRequest:
+    'metadata ObjectMeta; spec CertificateSigningRequestSpec; status CertificateSigningRequestStatus',
+  CertificateSigningRequestSpec:
+    'request bytes!; signerName#7 string!; expirationSeconds int32*; usages#5 []string/KeyUsage; '
+    + 'username#2 string; uid string; groups []string; extra#6 {}[]string',
   CertificateSigningRequestStatus: 'conditions []CertificateSigningRequestCondition; certificate bytes',
-  CertificateSigningRequestCondition: 'type string/RequestConditionType!; status#6 string/ConditionStatus!; reason#2 string; message string; lastUpdateTime Time!; lastTransitionTime Time!',
+  CertificateSigningRequestCondition: 'type string/RequestConditionType!; status#6 string/ConditionStatus!; '
+    + 'reason#2 string; message string; lastUpdateTime Time!; lastTransitionTime Time!',
 }

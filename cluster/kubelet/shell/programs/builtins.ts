@@ -4,7 +4,14 @@ import { calculate } from '../expand.ts'
 import { Leave } from '../machine.ts'
 import { escaped, flagsOf, others, say, together } from './program.ts'
 
-const compare: Record<string, (a: number, b: number) => boolean> = { lt: (a, b) => a < b, le: (a, b) => a <= b, gt: (a, b) => a > b, ge: (a, b) => a >= b, ne: (a, b) => a !== b, eq: (a, b) => a === b }
+const compare: Record<string, (a: number, b: number) => boolean> = {
+  lt: (a, b) => a < b,
+  le: (a, b) => a <= b,
+  gt: (a, b) => a > b,
+  ge: (a, b) => a >= b,
+  ne: (a, b) => a !== b,
+  eq: (a, b) => a === b,
+}
 
 const test: Program = (given, { machine }) => {
   const holds = (args: readonly string[]): boolean => {
@@ -17,8 +24,13 @@ const test: Program = (given, { machine }) => {
     if (args[0] === '!')
       return !holds(args.slice(1))
     const [one = '', operator, other = ''] = args
-    if (args.length === 3)
-      return operator === '=' || operator === '==' ? one === other : operator === '!=' ? one !== other : compare[operator!.slice(1)]?.(Number(one), Number(other)) ?? false
+    if (args.length === 3) {
+      return operator === '=' || operator === '=='
+        ? one === other
+        : operator === '!='
+          ? one !== other
+          : (compare[operator!.slice(1)]?.(Number(one), Number(other)) ?? false)
+    }
     if (args.length < 2)
       return Boolean(one)
     const path = machine.pathOf(operator!)
@@ -36,7 +48,10 @@ const test: Program = (given, { machine }) => {
 
 function leave(what: Leave['what'], least = 0): Program {
   return ([code], { scope }) => {
-    throw new Leave(what, code === undefined ? least || (what === 'exit' || what === 'return' ? scope.code : 1) : Number(code) & 255)
+    throw new Leave(
+      what,
+      code === undefined ? least || (what === 'exit' || what === 'return' ? scope.code : 1) : Number(code) & 255,
+    )
   }
 }
 
@@ -55,7 +70,13 @@ const printf: Program = ([format = '', ...args], { io }) => {
 
 const env: Program = (_, { machine, scope, io }) => {
   const { HOME: _home, ...own } = machine.variables
-  io.out(together(Object.entries({ ...own, ...machine.serviceVariables(), ...scope.variables }).map(([name, value]) => `${name}=${value}`)))
+  io.out(
+    together(
+      Object.entries({ ...own, ...machine.serviceVariables(), ...scope.variables }).map(
+        ([name, value]) => `${name}=${value}`,
+      ),
+    ),
+  )
   return 0
 }
 
@@ -106,7 +127,9 @@ export const builtins: Readonly<Record<string, Program>> = {
     const [line = '', ...rest] = io.input.split('\n')
     const names = others(args)
     const parts = line.trim().split(/\s+/)
-    names.forEach((name, at) => scope.variables[name] = at === names.length - 1 ? parts.slice(at).join(' ') : parts[at] ?? '')
+    names.forEach(
+      (name, at) => (scope.variables[name] = at === names.length - 1 ? parts.slice(at).join(' ') : (parts[at] ?? '')),
+    )
     io.input = rest.join('\n')
     return line || rest.length ? 0 : 1
   },

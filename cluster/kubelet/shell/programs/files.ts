@@ -22,7 +22,9 @@ const ls: Program = (args, { machine, io }) => {
       code = 1
       continue
     }
-    const names = machine.isFolder(path) && !flags.has('d') ? machine.list(path).filter(each => flags.has('a') || flags.has('A') || !each.startsWith('.')) : [name]
+    const names = machine.isFolder(path) && !flags.has('d')
+      ? machine.list(path).filter(each => flags.has('a') || flags.has('A') || !each.startsWith('.'))
+      : [name]
     io.out(`${given.length > 1 && machine.isFolder(path) ? `${at ? '\n' : ''}${name}:\n` : ''}${together(names)}`)
   }
   return code

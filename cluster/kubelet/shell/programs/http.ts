@@ -10,13 +10,26 @@ import { escaped, together } from './program.ts'
 /** What a call comes to: texts for both outputs, a text to keep in a file, and the exit code. */
 export interface Told { out?: string, err?: string, save?: { file: string, text: string }, code: number }
 
-/** A call that was understood: whom it asks, how long it waits (ms), and what it makes of the reply; `date` stands in the answer's headers. */
+/**
+ * A call that was understood: whom it asks, how long it waits (ms), and what it makes of the reply;
+ * `date` stands in the answer's headers.
+ */
 export interface HttpCall { question: Question, patience?: number, tell: (reply: Reply, date: string) => Told }
 
-interface Options { given: Readonly<Record<string, string>>, headers: readonly string[], rest: readonly string[], unknown?: string }
+interface Options {
+  given: Readonly<Record<string, string>>
+  headers: readonly string[]
+  rest: readonly string[]
+  unknown?: string
+}
 
 /** Reads options: `plain` have no value, `valued` have one; `alias` gives long names their letters. */
-function readOptions(args: readonly string[], plain: string, valued: string, alias: Readonly<Record<string, string>>): Options {
+function readOptions(
+  args: readonly string[],
+  plain: string,
+  valued: string,
+  alias: Readonly<Record<string, string>>,
+): Options {
   const given: Record<string, string> = {}
   const headers: string[] = []
   const rest: string[] = []
@@ -51,19 +64,57 @@ function readOptions(args: readonly string[], plain: string, valued: string, ali
 
 /** `http://web:8080/x` in its parts; undefined where it isn't plain HTTP. */
 function readUrl(url: string): { host: string, port: number, path: string, named: string } | undefined {
-  const [, scheme = 'http', host = '', port, path = ''] = /^(?:(\w+):\/\/)?([^/:?#]+)(?::(\d+))?([/?][^#]*)?/.exec(url) ?? []
-  return host && scheme.toLowerCase() === 'http' ? { host, port: Number(port ?? 80), path: path.startsWith('/') ? path : `/${path}`, named: port && port !== '80' ? `${host}:${port}` : host } : undefined
+  const [, scheme = 'http', host = '', port, path = '']
+    = /^(?:(\w+):\/\/)?([^/:?#]+)(?::(\d+))?([/?][^#]*)?/.exec(url) ?? []
+  return host && scheme.toLowerCase() === 'http'
+    ? {
+        host,
+        port: Number(port ?? 80),
+        path: path.startsWith('/') ? path : `/${path}`,
+        named: port && port !== '80' ? `${host}:${port}` : host,
+      }
+    : undefined
 }
 
-function requestOf(url: { path: string, named: string }, method: string, headers: readonly string[], body?: string): HttpRequest {
-  const named = Object.fromEntries(headers.map(header => header.split(/:\s*/, 2)).map(([name = '', value = '']) => [name.toLowerCase(), value]))
-  return { method, path: url.path, host: named.host ?? url.named, ...(headers.length && { headers: named }), ...(body !== undefined && { body }) }
+function requestOf(
+  url: { path: string, named: string },
+  method: string,
+  headers: readonly string[],
+  body?: string,
+): HttpRequest {
+  const named = Object.fromEntries(
+    headers.map(header => header.split(/:\s*/, 2)).map(([name = '', value = '']) => [name.toLowerCase(), value]),
+  )
+  return {
+    method,
+    path: url.path,
+    host: named.host ?? url.named,
+    ...(headers.length && { headers: named }),
+    ...(body !== undefined && { body }),
+  }
 }
 
 const notModelled = (what: string): Told => ({ err: `not modelled: ${what}\n`, code: 1 })
 const seconds = (text: string | undefined) => text === undefined ? undefined : Number(text) * 1000
 
-const curlNames = { 'silent': 's', 'show-error': 'S', 'verbose': 'v', 'head': 'I', 'include': 'i', 'fail': 'f', 'location': 'L', 'insecure': 'k', 'output': 'o', 'write-out': 'w', 'header': 'H', 'request': 'X', 'data': 'd', 'max-time': 'm', 'connect-timeout': 'c', 'user-agent': 'A' }
+const curlNames = {
+  'silent': 's',
+  'show-error': 'S',
+  'verbose': 'v',
+  'head': 'I',
+  'include': 'i',
+  'fail': 'f',
+  'location': 'L',
+  'insecure': 'k',
+  'output': 'o',
+  'write-out': 'w',
+  'header': 'H',
+  'request': 'X',
+  'data': 'd',
+  'max-time': 'm',
+  'connect-timeout': 'c',
+  'user-agent': 'A',
+}
 
 /** Reads curl's arguments; what it says at once where it asks nobody. */
 export function readCurl(args: readonly string[]): HttpCall | Told {
@@ -79,30 +130,65 @@ export function readCurl(args: readonly string[]): HttpCall | Told {
   const { host, port } = url
   const request = requestOf(url, given.X ?? (is('I') ? 'HEAD' : is('d') ? 'POST' : 'GET'), headers, given.d)
   const patience = seconds(given.m) ?? seconds(given.c)
-  const failure = (code: number, text: string): Told => ({ code, ...((!is('s') || is('S')) && { err: `curl: (${code}) ${text}\n` }), ...(given.w !== undefined && { out: written(given.w, 0, '') }) })
+  const failure = (code: number, text: string): Told => ({
+    code,
+    ...((!is('s') || is('S')) && { err: `curl: (${code}) ${text}\n` }),
+    ...(given.w !== undefined && { out: written(given.w, 0, '') }),
+  })
   return {
     question: { host, port, http: request },
     ...(patience !== undefined && { patience }),
     tell({ outcome, addresses = [], http, name }, date) {
       switch (outcome) {
-        case 'unknown host': return failure(6, `Could not resolve host: ${host}`)
-        case 'outside': return notModelled(`${name}, which is outside of the cluster`)
-        case 'refused': return failure(7, `Failed to connect to ${host} port ${port} after 0 ms: Couldn't connect to server`)
-        case 'unreachable': return failure(7, `Failed to connect to ${host} port ${port} after 3000 ms: Couldn't connect to server`)
-        case 'unanswered': return failure(28, patience === undefined ? `Failed to connect to ${host} port ${port} after 127000 ms: Couldn't connect to server` : is('m') ? `Connection timed out after ${patience} milliseconds` : `Failed to connect to ${host} port ${port} after ${patience} ms: Timeout was reached`)
+        case 'unknown host':
+          return failure(6, `Could not resolve host: ${host}`)
+        case 'outside':
+          return notModelled(`${name}, which is outside of the cluster`)
+        case 'refused':
+          return failure(7, `Failed to connect to ${host} port ${port} after 0 ms: Couldn't connect to server`)
+        case 'unreachable':
+          return failure(7, `Failed to connect to ${host} port ${port} after 3000 ms: Couldn't connect to server`)
+        case 'unanswered':
+          return failure(
+            28,
+            patience === undefined
+              ? `Failed to connect to ${host} port ${port} after 127000 ms: Couldn't connect to server`
+              : is('m')
+                ? `Connection timed out after ${patience} milliseconds`
+                : `Failed to connect to ${host} port ${port} after ${patience} ms: Timeout was reached`,
+          )
       }
       if (!http)
         return { err: `not modelled: what ${host}:${port} says to HTTP\n`, code: 1 }
-      const head = [`HTTP/1.1 ${statusText(http.status)}`, ...headersOf(http, date).map(header => header.join(': ')), '']
-      const sent = [`${request.method} ${request.path} HTTP/1.1`, `Host: ${request.host}`, 'User-Agent: curl/7.88.1', 'Accept: */*', ...headers, '']
-      const noise = [`*   Trying ${addresses[0]}:${port}...`, `* Connected to ${host} (${addresses[0]}) port ${port} (#0)`, ...sent.map(line => `> ${line}`), ...head.map(line => `< ${line}`)]
+      const head = [
+        `HTTP/1.1 ${statusText(http.status)}`,
+        ...headersOf(http, date).map(header => header.join(': ')),
+        '',
+      ]
+      const sent = [
+        `${request.method} ${request.path} HTTP/1.1`,
+        `Host: ${request.host}`,
+        'User-Agent: curl/7.88.1',
+        'Accept: */*',
+        ...headers,
+        '',
+      ]
+      const noise = [
+        `*   Trying ${addresses[0]}:${port}...`,
+        `* Connected to ${host} (${addresses[0]}) port ${port} (#0)`,
+        ...sent.map(line => `> ${line}`),
+        ...head.map(line => `< ${line}`),
+      ]
       const isFailure = is('f') && http.status >= 400
       const body = isFailure || is('I') ? '' : http.body
       const text = (is('I') || is('i') ? head.map(line => `${line}\r\n`).join('') : '') + body
       const file = given.o
       return {
-        out: (file === undefined || file === '-' ? text : '') + (given.w === undefined ? '' : written(given.w, http.status, body)),
-        ...(is('v') ? { err: together(noise) } : isFailure && !is('s') && { err: `curl: (22) The requested URL returned error: ${http.status}\n` }),
+        out: (file === undefined || file === '-' ? text : '')
+          + (given.w === undefined ? '' : written(given.w, http.status, body)),
+        ...(is('v')
+          ? { err: together(noise) }
+          : isFailure && !is('s') && { err: `curl: (22) The requested URL returned error: ${http.status}\n` }),
         ...(file !== undefined && file !== '-' && { save: { file, text } }),
         code: isFailure ? 22 : 0,
       }
@@ -112,11 +198,29 @@ export function readCurl(args: readonly string[]): HttpCall | Told {
 
 /** What `--write-out` makes of an answer. */
 function written(format: string, status: number, body: string): string {
-  return escaped(format).replaceAll(/%\{(\w+)\}/g, (_, name: string) =>
-    ({ http_code: String(status).padStart(3, '0'), response_code: String(status).padStart(3, '0'), size_download: String(body.length) })[name] ?? `not modelled: ${name}`)
+  return escaped(format).replaceAll(
+    /%\{(\w+)\}/g,
+    (_, name: string) =>
+      ({
+        http_code: String(status).padStart(3, '0'),
+        response_code: String(status).padStart(3, '0'),
+        size_download: String(body.length),
+      })[name] ?? `not modelled: ${name}`,
+  )
 }
 
-const wgetNames = { 'quiet': 'q', 'output-document': 'O', 'timeout': 'T', 'spider': 's', 'header': 'H', 'post-data': 'd', 'server-response': 'S', 'no-check-certificate': 'n', 'tries': 't', 'user-agent': 'U' }
+const wgetNames = {
+  'quiet': 'q',
+  'output-document': 'O',
+  'timeout': 'T',
+  'spider': 's',
+  'header': 'H',
+  'post-data': 'd',
+  'server-response': 'S',
+  'no-check-certificate': 'n',
+  'tries': 't',
+  'user-agent': 'U',
+}
 
 /** Reads the arguments of busybox' wget. */
 export function readWget(args: readonly string[]): HttpCall | Told {
@@ -140,11 +244,16 @@ export function readWget(args: readonly string[]): HttpCall | Told {
       const failed = (why: string, before = begun): Told => ({ err: `${before}wget: ${why}\n`, code: 1 })
       const unconnected = (why: string) => failed(`can't connect to remote host (${addresses[0]}): ${why}`)
       switch (outcome) {
-        case 'unknown host': return failed(`bad address '${url.named}'`, '')
-        case 'outside': return notModelled(`${name}, which is outside of the cluster`)
-        case 'refused': return unconnected('Connection refused')
-        case 'unreachable': return unconnected('No route to host')
-        case 'unanswered': return patience === undefined ? unconnected('Connection timed out') : failed('download timed out')
+        case 'unknown host':
+          return failed(`bad address '${url.named}'`, '')
+        case 'outside':
+          return notModelled(`${name}, which is outside of the cluster`)
+        case 'refused':
+          return unconnected('Connection refused')
+        case 'unreachable':
+          return unconnected('No route to host')
+        case 'unanswered':
+          return patience === undefined ? unconnected('Connection timed out') : failed('download timed out')
       }
       if (!http)
         return notModelled(`what ${host}:${port} says to HTTP`)
@@ -153,9 +262,17 @@ export function readWget(args: readonly string[]): HttpCall | Told {
       if (is('s'))
         return { err: is('q') ? '' : `${begun}remote file exists\n`, code: 0 }
       const isOut = file === '-'
-      const bar = `${(isOut ? '-' : file).slice(0, 20).padEnd(20)} 100% |${'*'.repeat(32)}|${String(http.body.length).padStart(6)}  0:00:00 ETA\n`
-      const noise = is('q') ? '' : `${begun}${isOut ? 'writing to stdout' : `saving to '${file}'`}\n${bar}${isOut ? 'written to stdout' : `'${file}' saved`}\n`
-      return { ...(isOut ? { out: http.body } : { save: { file, text: http.body } }), ...(noise && { err: noise }), code: 0 }
+      const bar = `${(isOut ? '-' : file).slice(0, 20).padEnd(20)} 100% `
+        + `|${'*'.repeat(32)}|${String(http.body.length).padStart(6)}  0:00:00 ETA\n`
+      const noise = is('q')
+        ? ''
+        : `${begun}${isOut ? 'writing to stdout' : `saving to '${file}'`}\n`
+          + `${bar}${isOut ? 'written to stdout' : `'${file}' saved`}\n`
+      return {
+        ...(isOut ? { out: http.body } : { save: { file, text: http.body } }),
+        ...(noise && { err: noise }),
+        code: 0,
+      }
     },
   }
 }

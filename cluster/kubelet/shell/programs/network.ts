@@ -16,7 +16,9 @@ function httpClient(read: (args: readonly string[]) => HttpCall | Told): Program
     const call = read(args)
     if ('question' in call && machine.waiting)
       return awaited(around, call.question)
-    const { out, err, save, code } = 'question' in call ? call.tell(machine.ask(call.question, call.patience), dateMark(['+%a, %d %b %Y %T GMT'], machine.time)) : call
+    const { out, err, save, code } = 'question' in call
+      ? call.tell(machine.ask(call.question, call.patience), dateMark(['+%a, %d %b %Y %T GMT'], machine.time))
+      : call
     if (err)
       io.err(err)
     if (out)
@@ -52,7 +54,11 @@ const nslookup: Program = (args, around) => {
     return Number(!isFound)
   }
   io.out(`Server:\t\t${nameServer}\nAddress:\t${nameServer}${hasBind(machine.image) ? '#' : ':'}53\n\n`)
-  io.out(isFound ? `${addresses.map(address => `Name:\t${name}\nAddress: ${address}\n`).join('')}\n` : `** server can't find ${host}: NXDOMAIN\n\n`)
+  io.out(
+    isFound
+      ? `${addresses.map(address => `Name:\t${name}\nAddress: ${address}\n`).join('')}\n`
+      : `** server can't find ${host}: NXDOMAIN\n\n`,
+  )
   return Number(!isFound)
 }
 
@@ -69,7 +75,13 @@ const nc: Program = (args, around) => {
   const { outcome, addresses = [] } = machine.ask(question, timeout === undefined ? undefined : Number(timeout) * 1000)
   if (outcome === 'outside')
     return unknown('nc')(args, around)
-  const why: Partial<Record<Reply['outcome'], string>> = { 'unknown host': `nc: bad address '${host}'`, 'refused': `nc: ${host} (${addresses[0]}:${port}): Connection refused`, 'unreachable': `nc: ${host} (${addresses[0]}:${port}): No route to host`, 'unanswered': timeout === undefined ? `nc: ${host} (${addresses[0]}:${port}): Connection timed out` : 'nc: timed out' }
+  const why: Partial<Record<Reply['outcome'], string>> = {
+    'unknown host': `nc: bad address '${host}'`,
+    'refused': `nc: ${host} (${addresses[0]}:${port}): Connection refused`,
+    'unreachable': `nc: ${host} (${addresses[0]}:${port}): No route to host`,
+    'unanswered':
+      timeout === undefined ? `nc: ${host} (${addresses[0]}:${port}): Connection timed out` : 'nc: timed out',
+  }
   if (outcome !== 'answered')
     io.err(`${why[outcome]}\n`)
   else if (args.some(arg => /^-\w*v/.test(arg)))
@@ -95,7 +107,9 @@ const dig: Program = (args, around) => {
   const [host = '', ...more] = args.filter(arg => !/^[+-]/.test(arg) && arg !== 'A')
   if (machine.waiting)
     return awaited(around, { host })
-  const { outcome, addresses = [] } = args.includes('+short') && !more.length && /\.cluster\.local\.?$/.test(host) ? machine.ask({ host }) : { outcome: 'outside' as const }
+  const { outcome, addresses = [] } = args.includes('+short') && !more.length && /\.cluster\.local\.?$/.test(host)
+    ? machine.ask({ host })
+    : { outcome: 'outside' as const }
   if (outcome === 'outside')
     return unknown('dig')(args, around)
   io.out(together(addresses))

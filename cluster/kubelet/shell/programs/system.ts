@@ -15,8 +15,19 @@ export const systemTools: Readonly<Record<string, Program>> = {
     return 0
   },
   hostname: say(({ machine }, args) => args[0] === '-i' ? machine.address : machine.host),
-  id: say(({ machine: { user } }, args) => /^-\w*n/.test(args[0] ?? '') ? (user ? String(user) : 'root') : args[0] ? String(user) : user ? `uid=${user} gid=0(root) groups=0(root)` : 'uid=0(root) gid=0(root) groups=0(root),10(wheel)'),
-  ps: say(({ machine }) => `PID   USER     TIME  COMMAND\n    1 root      0:00 ${machine.first}\n   12 root      0:00 ps`),
+  id: say(({ machine: { user } }, args) =>
+    /^-\w*n/.test(args[0] ?? '')
+      ? user
+        ? String(user)
+        : 'root'
+      : args[0]
+        ? String(user)
+        : user
+          ? `uid=${user} gid=0(root) groups=0(root)`
+          : 'uid=0(root) gid=0(root) groups=0(root),10(wheel)'),
+  ps: say(
+    ({ machine }) => `PID   USER     TIME  COMMAND\n    1 root      0:00 ${machine.first}\n   12 root      0:00 ps`,
+  ),
   sleep: (args, { machine, io }) => {
     const time = args.reduce((sum, arg) => sum + durationOf(arg), 0)
     if (Number.isNaN(time) || !args.length) {
@@ -28,7 +39,11 @@ export const systemTools: Readonly<Record<string, Program>> = {
   },
   stress: (args, { machine }) => {
     const value = (name: string) => args[args.indexOf(name) + 1]
-    machine.allocate(args.includes('--vm') ? Number(value('--vm')) * bytes(args.includes('--vm-bytes') ? value('--vm-bytes')! : '256m') : 0)
+    machine.allocate(
+      args.includes('--vm')
+        ? Number(value('--vm')) * bytes(args.includes('--vm-bytes') ? value('--vm-bytes')! : '256m')
+        : 0,
+    )
     throw new RunsOn()
   },
   uname: say((_, args) => args.length ? 'not modelled: the kernel of a simulated node' : 'Linux'),

@@ -54,8 +54,12 @@ function create(names: readonly string[], { machine, io }: Around): number {
       io.err(`tar: ${name}: No such file or directory\n`)
       code = 1
     }
-    for (const each of machine.exists(path) ? [path, ...machine.under(path).sort()] : [])
-      archive += entry(`${name.replace(/^\/+|\/+$/g, '')}${each.slice(path.length)}`, machine.isFolder(each) ? undefined : machine.read(each))
+    for (const each of machine.exists(path) ? [path, ...machine.under(path).sort()] : []) {
+      archive += entry(
+        `${name.replace(/^\/+|\/+$/g, '')}${each.slice(path.length)}`,
+        machine.isFolder(each) ? undefined : machine.read(each),
+      )
+    }
   }
   if (code)
     io.err('tar: error exit delayed from previous errors\n')
@@ -65,7 +69,8 @@ function create(names: readonly string[], { machine, io }: Around): number {
 
 function extract(to: string, { machine, io }: Around): number {
   const archive = bytesOfText(io.input)
-  const textAt = (at: number, length: number) => new TextDecoder().decode(archive.subarray(at, at + length)).replace(/\0[\s\S]*$/, '')
+  const textAt = (at: number, length: number) =>
+    new TextDecoder().decode(archive.subarray(at, at + length)).replace(/\0[\s\S]*$/, '')
   for (let at = 0; archive[at];) {
     const prefix = textAt(at + 257, 6) === 'ustar' ? textAt(at + 345, 155) : ''
     const name = `${prefix && `${prefix}/`}${textAt(at, 100)}`.replace(/\/$/, '')

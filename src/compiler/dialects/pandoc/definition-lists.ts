@@ -5,7 +5,8 @@ const RE_DEFINITION = /^( {0,3}):[ \t]+(\S.*)$/
 const RE_NO_TERM = /^(?: {4}|\t)|^[ \t]*(?:$|[#>|:]|[-*+][ \t]|\d+[.)][ \t]|`{3}|~{3}|<\/?[a-z]|\[[^\]]+\]:)/i
 
 /**
- * Turns definition lists, as Pandoc, MkDocs and kramdown have them, into lists of the shape "**name** – description", line for line.
+ * Turns definition lists, as Pandoc, MkDocs and kramdown have them, into lists of the shape "**name** – description",
+ * line for line.
  * @param text Markdown
  * @param isCode whether a line, from 0, lies in code
  */
@@ -26,8 +27,14 @@ export function fromDefinitionLists(text: string, isCode: (line: number) => bool
     if (term === undefined && below.includes('|'))
       return
     if (term === undefined) {
-      if (above === undefined || RE_NO_TERM.test(lines[above]!) || isCode(above) || (lines[above - 1] ?? '').trim() !== '')
+      if (
+        above === undefined
+        || RE_NO_TERM.test(lines[above]!)
+        || isCode(above)
+        || (lines[above - 1] ?? '').trim() !== ''
+      ) {
         return
+      }
       term = above
       const name = lines[above]!.trim().replace(/^\*\*(.*)\*\*$/, '$1').replace(/[ \t]*:$/, '')
       lines[above] = ''

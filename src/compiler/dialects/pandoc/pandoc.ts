@@ -40,12 +40,22 @@ export const pandoc: Dialect = {
   },
   marks: [
     { find: /\^\[/g, by: ({ match, text, gathered }) => footnoteAt(text, match.index, gathered) },
-    { find: /(?<=[\p{Script=Latin}\p{Script=Greek})^])~([\p{L}\p{N}+\-=()]{1,12})~(?!~)/gu, by: ({ match }) => `<sub>${match[1]}</sub>` },
-    { find: /(?<=[\p{L}\p{N})~])\^([^\s^]{1,16})\^(?![\p{L}\p{N}([^])/gu, by: ({ match }) => isBalanced(match[1]!) ? `<sup>${match[1]}</sup>` : undefined },
+    {
+      find: /(?<=[\p{Script=Latin}\p{Script=Greek})^])~([\p{L}\p{N}+\-=()]{1,12})~(?!~)/gu,
+      by: ({ match }) => `<sub>${match[1]}</sub>`,
+    },
+    {
+      find: /(?<=[\p{L}\p{N})~])\^([^\s^]{1,16})\^(?![\p{L}\p{N}([^])/gu,
+      by: ({ match }) => (isBalanced(match[1]!) ? `<sup>${match[1]}</sup>` : undefined),
+    },
     // Attributes of a span, a link, a picture, a heading and code.
     { find: /(?<![\]!\\])\[([^[\]\n]+)\]\{[.#:][^{}\n]*\}/g, by: ({ match }) => match[1] },
     { find: /(?<=\]\([^()\s]*\))\{[^{}\n]*\}/g, by: () => '' },
-    { find: /\{(?:-|[. ][^{}\n]*|[^{}#=\n]*=[^{}\n]*)\}(?=[ \t]*$)/gm, by: found => isInHeading(found) ? /#[\w:.-]+/.exec(found.match[0])?.[0].replace(/^.*$/, '{$&}') ?? '' : undefined },
+    {
+      find: /\{(?:-|[. ][^{}\n]*|[^{}#=\n]*=[^{}\n]*)\}(?=[ \t]*$)/gm,
+      by: found =>
+        isInHeading(found) ? (/#[\w:.-]+/.exec(found.match[0])?.[0].replace(/^.*$/, '{$&}') ?? '') : undefined,
+    },
     { find: /(?<=`)\{[.=#][^{}\n]*\}/g, by: () => '' },
   ],
 }

@@ -1,6 +1,9 @@
 import { eachFence } from '../parts/fences.ts'
 
-/** Whether a text may have fences that hold no code: formulas, as GitHub has them, and what Pandoc hands to one kind of page. */
+/**
+ * Whether a text may have fences that hold no code:
+ * formulas, as GitHub has them, and what Pandoc hands to one kind of page.
+ */
 export const RE_RAW_FENCE = /^[ \t]*(?:`{3,}|~{3,})[ \t]*(?:math[ \t]*$|\{=\w+\})/m
 
 /** Formulas between dollars, and HTML as HTML; what is for paper alone goes. */

@@ -13,7 +13,10 @@ export function fromSimpleTables(text: string, isCode: (line: number) => boolean
     const head = lines[at - 1]!
     if (!RE_RULE.test(lines[at]!) || head.trim() === '' || head.includes('|') || isCode(at))
       continue
-    const columns = [...lines[at]!.matchAll(/-+/g)].map(({ 0: dashes, index }) => ({ start: index, end: index + dashes.length }))
+    const columns = [...lines[at]!.matchAll(/-+/g)].map(({ 0: dashes, index }) => ({
+      start: index,
+      end: index + dashes.length,
+    }))
     let end = at + 1
     while (end < lines.length && lines[end]!.trim() !== '' && !RE_RULE.test(lines[end]!))
       end++

@@ -8,7 +8,8 @@ export interface TagArguments {
   written: string
 }
 
-const RE_ARGUMENT = /(?:([\w-]+)\s*[=:]\s*)?(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|`([^`]*)`|\{([^{}]*)\}|([^\s,"'`{}()|=]+))/g
+const RE_ARGUMENT
+  = /(?:([\w-]+)\s*[=:]\s*)?(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|`([^`]*)`|\{([^{}]*)\}|([^\s,"'`{}()|=]+))/g
 const RE_FILE = /^[^\s"'<>{}|*]+\.[a-z][\w+]{0,11}$/i
 /** How wide a picture is, as pages have it. */
 const RE_WIDTH = /\d(?:px|v[wh]|r?em|%)(?!\w)/
@@ -18,7 +19,19 @@ const RE_KIND = /^(?:right|left|center|true|false|none|auto|\d+(?:px|%|em)?|note
 /** Names of what is a title to its reader, the best first. */
 const TITLES = ['title', 'header', 'heading', 'summary', 'label', 'name', 'tabName', 'caption']
 /** Names of what is a text to its reader. */
-const TEXTS = ['text', 'note', 'content', 'description', 'caption', 'desc', 'author', 'source', 'quote', 'message', 'body']
+const TEXTS = [
+  'text',
+  'note',
+  'content',
+  'description',
+  'caption',
+  'desc',
+  'author',
+  'source',
+  'quote',
+  'message',
+  'body',
+]
 
 /** Reads `"x.png" width=200 caption='A box'`, as Hugo, Zola, Liquid and JSX write it. */
 export function readArguments(text: string): TagArguments {
@@ -46,7 +59,17 @@ export function pictureOf({ named, bare }: TagArguments): string | undefined {
   if (address === undefined)
     return undefined
   const words = ['alt', 'title', 'description', 'text'].map(name => named.get(name)).find(value => value?.trim())
-    ?? bare.filter(value => value !== address && /\p{L}/u.test(value) && !RE_KIND.test(value) && !value.includes('/') && !RE_FILE.test(value) && !RE_WIDTH.test(value)).join(' ')
+    ?? bare
+      .filter(
+        value =>
+          value !== address
+          && /\p{L}/u.test(value)
+          && !RE_KIND.test(value)
+          && !value.includes('/')
+          && !RE_FILE.test(value)
+          && !RE_WIDTH.test(value),
+      )
+      .join(' ')
   return captioned(address, words, named.get('caption'))
 }
 
@@ -76,7 +99,9 @@ export function titleOfWrapper(name: string, given: TagArguments): string | unde
   return title === undefined || asksToOpen(title) ? undefined : title
 }
 
-/** What a group of tabs calls them, where they don't say it themselves: `items="npm,yarn"`, `items={['npm', 'yarn']}`. */
+/**
+ * What a group of tabs calls them, where they don't say it themselves: `items="npm,yarn"`, `items={['npm', 'yarn']}`.
+ */
 export function itemsOf({ written }: TagArguments): string[] {
   const [, plain, list = ''] = /\bitems=(?:"([^"]*)"|\{\[([^\]]*)\]\})/.exec(written) ?? []
   return (plain ?? list).split(',').map(name => name.replace(/["'`]/g, '').trim()).filter(Boolean)
@@ -89,7 +114,9 @@ export function pageIn({ written }: TagArguments): string | undefined {
 
 /** Sentences that a reader would see, though they stand within the tag. */
 export function textsOf({ named, bare }: TagArguments): string[] {
-  return [...TEXTS.map(name => named.get(name) ?? ''), ...bare].filter(value => /\p{L}\S*\s+\S*\p{L}/u.test(value)).map(value => value.replace(/\s+/g, ' ').trim())
+  return [...TEXTS.map(name => named.get(name) ?? ''), ...bare]
+    .filter(value => /\p{L}\S*\s+\S*\p{L}/u.test(value))
+    .map(value => value.replace(/\s+/g, ' ').trim())
 }
 
 /** Names of what stands in the sentence, the best first. */
@@ -102,11 +129,20 @@ export function wordIn(name: string, { named, bare }: TagArguments): string | un
   const word = WORDS.map(key => named.get(key)).find(value => value?.trim())
   if (word !== undefined)
     return word.replace(/\s+/g, ' ').trim()
-  const [first] = RE_WORD_NAME.test(name) && !/definition/i.test(name) ? [...bare, ...['term_id', 'id', 'key'].map(key => named.get(key))].filter(value => value && /\p{L}/u.test(value) && !RE_KIND.test(value)) : []
+  const [first] = RE_WORD_NAME.test(name) && !/definition/i.test(name)
+    ? [...bare, ...['term_id', 'id', 'key'].map(key => named.get(key))].filter(
+        value => value && /\p{L}/u.test(value) && !RE_KIND.test(value),
+      )
+    : []
   return first?.replace(/^@/, '').replace(/(?<=\w)[-_](?=\w)/g, ' ').trim()
 }
 
 /** The file among a tag's arguments whose text it brings in. */
 export function fileIn({ named, bare }: TagArguments): string | undefined {
-  return [...named.values(), ...bare].map(value => value.trim()).find(value => RE_FILE.test(value) && !RE_IMAGE.test(value) && !/^[a-z]+:|^www\.|\.(?:com|org|io|net|dev)$/i.test(value))
+  return [...named.values(), ...bare]
+    .map(value => value.trim())
+    .find(
+      value =>
+        RE_FILE.test(value) && !RE_IMAGE.test(value) && !/^[a-z]+:|^www\.|\.(?:com|org|io|net|dev)$/i.test(value),
+    )
 }

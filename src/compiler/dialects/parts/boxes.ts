@@ -10,7 +10,8 @@ export function isLastSide(lines: string[], i: number, opensSide: (line: string)
 }
 
 /**
- * The lines, from 0, that stand in a box: between `:::` and `:::`, or in an element that stands apart. What is never closed is none.
+ * The lines, from 0, that stand in a box: between `:::` and `:::`, or in an element that stands apart.
+ * What is never closed is none.
  * @param lines Markdown
  * @param isCode whether a line lies in code
  */

@@ -9,7 +9,9 @@ export function footnoteAt(text: string, start: number, gathered: Gathered): Edi
     if (depth === 0) {
       const words = text.slice(start + 2, at)
       const isText = /\S/.test(text[start - 1] ?? ' ') ? /\p{L}{2}/u.test(words) : /\p{L}\s/u.test(words)
-      return isText && !/[+*{$]/.test(text[at + 1] ?? '') && !/\n[ \t]*\n/.test(words) ? { start, end: at + 1, by: withFootnote(gathered, words) } : undefined
+      return isText && !/[+*{$]/.test(text[at + 1] ?? '') && !/\n[ \t]*\n/.test(words)
+        ? { start, end: at + 1, by: withFootnote(gathered, words) }
+        : undefined
     }
   }
   return undefined

@@ -4,7 +4,8 @@ const RE_OPENING = /^([ \t]*)<([A-Z][\w.]*)(?:\s[^<>\n]*)?(?<!\/)>[ \t]*$/
 export const RE_INDENTED: RegExp = /^[ \t]*<[A-Z][^<>\n]*>[ \t]*\n[ \t]+\S/m
 
 /**
- * Brings what stands further in than its component's tag to the tag's own margin: in MDX a margin says nothing, in Markdown it makes code.
+ * Brings what stands further in than its component's tag to the tag's own margin:
+ * in MDX a margin says nothing, in Markdown it makes code.
  * @param text Markdown
  */
 export function fromIndentedComponents(text: string): string {

@@ -4,7 +4,8 @@ const RE_TAG = /<(\/?)([a-z][\w-]*)((?:\s[^<>]*)?)>/gi
 const RE_MARKDOWN = /\smarkdown(?=[\s=]|$)/
 
 /**
- * HTML whose words are Markdown, as kramdown and MkDocs have it (`<div markdown="1">`), keeps the words: its tags vanish.
+ * HTML whose words are Markdown, as kramdown and MkDocs have it (`<div markdown="1">`), keeps the words:
+ * its tags vanish.
  * @param text Markdown
  * @param codeAt the end of the code that a place lies in, if it does
  */

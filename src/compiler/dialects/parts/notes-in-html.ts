@@ -3,7 +3,10 @@ import { withFootnote } from './gathered.ts'
 
 const NOTE = '(?:foot|side|margin)-?notes?'
 /** Elements that hold a note beside the text: `<d-footnote>`, `<Sidenote>`, and Tufte's `<span class="sidenote">`. */
-const RE_OPENING = new RegExp(`<((?:d-)?${NOTE}|(?:span|small)(?=[^<>]*\\sclass=["']?[^"'<>]*\\b${NOTE}\\b))(?:\\s[^<>]*)?>`, 'gi')
+const RE_OPENING = new RegExp(
+  `<((?:d-)?${NOTE}|(?:span|small)(?=[^<>]*\\sclass=["']?[^"'<>]*\\b${NOTE}\\b))(?:\\s[^<>]*)?>`,
+  'gi',
+)
 /** Characters of one note. */
 const LONGEST = 3000
 

@@ -1,4 +1,7 @@
-/** Stands where one of several sides begins that the source has beside each other: a tab, a column, a box; its title follows. */
+/**
+ * Stands where one of several sides begins that the source has beside each other: a tab, a column, a box;
+ * its title follows.
+ */
 export const SIDE = '\uFDD7'
 /** Stands where the last of them has ended. */
 export const SIDES_END = '<!--\uFDD8-->'

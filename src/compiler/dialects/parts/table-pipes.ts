@@ -7,7 +7,8 @@ const RE_PIPE = /(?<!\\)\|/g
 export const RE_PIPE_IN_CODE = /\|.*`[^`\n|]*(?<!\\)\|[^`\n]*`/
 
 /**
- * Keeps a bar in a cell's code, `ps | grep`, from ending the cell: in a row that would have more cells than its table has columns.
+ * Keeps a bar in a cell's code, `ps | grep`, from ending the cell:
+ * in a row that would have more cells than its table has columns.
  * @param text Markdown
  * @param isCode whether a line, from 0, lies in code
  */

@@ -9,8 +9,8 @@ const RE_TAG = /<[^<>]*>/g
 type Cell = RootContent[]
 
 /**
- * Opens tables of HTML whose cells hold blocks, code above all, which no table of Markdown can: the cells of a row are sides that stand beside
- * each other, each under the name that its column has.
+ * Opens tables of HTML whose cells hold blocks, code above all, which no table of Markdown can:
+ * the cells of a row are sides that stand beside each other, each under the name that its column has.
  * @param blocks of an article, in which such a table is several pieces of HTML with the blocks between them
  */
 export function openTables(blocks: RootContent[]): RootContent[] {
@@ -29,10 +29,15 @@ export function openTables(blocks: RootContent[]): RootContent[] {
 
 /** How many tables begin in a block and end behind it. */
 function openedBy(block: RootContent): number {
-  return block.type === 'html' ? (block.value.match(RE_OPENING)?.length ?? 0) - (block.value.match(RE_CLOSING)?.length ?? 0) : 0
+  return block.type === 'html'
+    ? (block.value.match(RE_OPENING)?.length ?? 0) - (block.value.match(RE_CLOSING)?.length ?? 0)
+    : 0
 }
 
-/** The block in which a table ends; nothing for one that holds another, or a heading, as a page does that is set in a table. */
+/**
+ * The block in which a table ends;
+ * nothing for one that holds another, or a heading, as a page does that is set in a table.
+ */
 function endOfTable(blocks: RootContent[], start: number): number | undefined {
   if (openedBy(blocks[start]!) !== 1)
     return undefined
@@ -79,7 +84,11 @@ function asSides(rows: Cell[][], position: RootContent['position']): RootContent
   const html = (value: string): Html => ({ type: 'html', value, position })
   const [first = [], ...others] = rows
   const isNamed = others.length > 0 && first.every(cell => cell.every(block => block.type === 'html'))
-  const names = isNamed ? first.map(cell => cell.map(block => (block as Html).value.replace(/<\/?(?:b|strong|p|h\d)\b[^<>]*>/gi, '').trim()).join(' ')) : []
+  const names = isNamed
+    ? first.map(cell =>
+        cell.map(block => (block as Html).value.replace(/<\/?(?:b|strong|p|h\d)\b[^<>]*>/gi, '').trim()).join(' '),
+      )
+    : []
   return (isNamed ? others : rows).flatMap(row => [
     ...row.flatMap((cell, at) => [
       ...row.length > 1 ? [html(side(''))] : [],

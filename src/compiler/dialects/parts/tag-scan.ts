@@ -17,7 +17,8 @@ export interface Tag {
 export interface Closing { start: number, end: number }
 
 /** Comment; `{{< short >}}`; `{% liquid %}`; `{{ value }}`. None of them goes on for ever. */
-export const RE_TAG: RegExp = /\{\{\/\*[\s\S]{0,4000}?\*\/\}\}|\{\{[<%]([\s\S]{0,4000}?)[>%]\}\}|\{%([\s\S]{0,4000}?)%\}|\{\{(?![<%])((?:[^{}\n]|\n(?![ \t]*\n)){0,2000})\}\}/g
+export const RE_TAG: RegExp
+  = /\{\{\/\*[\s\S]{0,4000}?\*\/\}\}|\{\{[<%]([\s\S]{0,4000}?)[>%]\}\}|\{%([\s\S]{0,4000}?)%\}|\{\{(?![<%])((?:[^{}\n]|\n(?![ \t]*\n)){0,2000})\}\}/g
 const RE_CLOSING = /\{\{[<%]-?\s*\/\s*([\w.][\w./-]*)\s*-?[>%]\}\}|\{%-?\s*end_?([\w.-]*)\s*-?%\}/g
 
 /** Finds what ends the tag of a name, after a place in the text: its own closing tag, or one that ends any. */
@@ -51,7 +52,8 @@ export function closingsIn(text: string): (name: string, after: number) => Closi
 
 /** Whether nothing else stands on the lines of a part of a text. */
 export function isAlone(text: string, start: number, end: number): boolean {
-  return text.slice(text.lastIndexOf('\n', start - 1) + 1, start).trim() === '' && /^[ \t]*(?:\n|$)/.test(text.slice(end, end + 200))
+  return text.slice(text.lastIndexOf('\n', start - 1) + 1, start).trim() === ''
+    && /^[ \t]*(?:\n|$)/.test(text.slice(end, end + 200))
 }
 
 /** Reads what a tag is given, less the signs with which it begins and ends. */

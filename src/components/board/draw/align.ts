@@ -24,7 +24,8 @@ export function align(row: readonly InRow[], gap: number, from: number, to: numb
       last.count += count
     }
   })
-  const starts = pools.flatMap(pool => Array.from({ length: pool.count }, () => Math.max(from, Math.min(meanOf(pool), to - length))))
+  const starts = pools.flatMap(pool =>
+    Array.from({ length: pool.count }, () => Math.max(from, Math.min(meanOf(pool), to - length))))
   return starts.map((start, at) => Math.round(start + before[at]!))
 }
 

@@ -29,11 +29,20 @@ interface Place {
   rank: number
 }
 
-/** The machine to which a card belongs: its pod's, or the one that it describes. Where there is one place above each, a pod's card comes first. */
+/**
+ * The machine to which a card belongs: its pod's, or the one that it describes.
+ * Where there is one place above each, a pod's card comes first.
+ */
 function machineOf(card: Said<Card>, frames: readonly Frame[], isTight: boolean): string | undefined {
-  if (card.kind === 'Pod')
-    return frames.flatMap(({ nodes = [] }) => nodes).findLast(({ pods = [] }) => pods.some(({ id }) => `Pod/${id}` === card.id))?.id
-  const runs = (name: string) => frames.some(({ cards = [] }) => cards.some(other => other.kind === 'Pod' && machineOf(other, frames, isTight) === name))
+  if (card.kind === 'Pod') {
+    return frames
+      .flatMap(({ nodes = [] }) => nodes)
+      .findLast(({ pods = [] }) => pods.some(({ id }) => `Pod/${id}` === card.id))
+      ?.id
+  }
+  const runs = (name: string) =>
+    frames.some(({ cards = [] }) =>
+      cards.some(other => other.kind === 'Pod' && machineOf(other, frames, isTight) === name))
   return card.kind === 'Node' && !(isTight && runs(card.name)) ? card.name : undefined
 }
 
@@ -46,12 +55,15 @@ export function hangingIn(frames: readonly Frame[]): Map<string, string[]> {
 }
 
 function widthNeeded(card: Said<Card>, pods: number, isFlat: boolean): number {
-  return Math.max(cardWidth(card, isFlat) + (card.asks ? asksWidth : 0), pods ? (pods - 1) * podStep + 2 * podRadius + 8 : 0)
+  return Math.max(
+    cardWidth(card, isFlat) + (card.asks ? asksWidth : 0),
+    pods ? (pods - 1) * podStep + 2 * podRadius + 8 : 0,
+  )
 }
 
 /**
- * Gives each card of a scene its place for the whole scene. A pod's card lies above the node on which it runs or will run; the others
- * lie at the left. Where there isn't room for all, a card takes the place of one that has gone.
+ * Gives each card of a scene its place for the whole scene. A pod's card lies above the node on which it runs or will
+ * run; the others lie at the left. Where there isn't room for all, a card takes the place of one that has gone.
  *
  * @param frames of the scene
  * @param machines where they stand
@@ -60,7 +72,12 @@ function widthNeeded(card: Said<Card>, pods: number, isFlat: boolean): number {
  * @param look.isFlat whether they are low
  * @param look.isTight whether there is one place above each machine
  */
-export function columnsOf(frames: readonly Frame[], machines: ReadonlyMap<string, Box>, room: Box, { isFlat, isTight }: { isFlat: boolean, isTight: boolean }): Map<string, Box> {
+export function columnsOf(
+  frames: readonly Frame[],
+  machines: ReadonlyMap<string, Box>,
+  room: Box,
+  { isFlat, isTight }: { isFlat: boolean, isTight: boolean },
+): Map<string, Box> {
   const places: Place[] = []
   const hanging = hangingIn(frames)
   const find = (card: Said<Card>, step: number) => {
@@ -73,7 +90,15 @@ export function columnsOf(frames: readonly Frame[], machines: ReadonlyMap<string
     }
     const machine = machines.get(machineOf(card, frames, isTight) ?? '')
     const kind = kinds.indexOf(card.kind)
-    places.push({ ids: [card.id], w, least, first: step, last: step, rank: kind < 0 ? kinds.length : kind, ...(machine && { above: machine.x + machine.w / 2 }) })
+    places.push({
+      ids: [card.id],
+      w,
+      least,
+      first: step,
+      last: step,
+      rank: kind < 0 ? kinds.length : kind,
+      ...(machine && { above: machine.x + machine.w / 2 }),
+    })
   }
   frames.forEach(({ cards = [] }, step) => cards.forEach(card => find(card, step)))
   const length = () => places.reduce((sum, { w }) => sum + w + gap, -gap)
@@ -85,18 +110,35 @@ export function columnsOf(frames: readonly Frame[], machines: ReadonlyMap<string
   // Long words take their room from the air between cards first, then from beyond the board.
   const air = (room.w - places.reduce((sum, { w }) => sum + w, 0)) / Math.max(1, places.length - 1)
   places.sort((a, b) => (a.above ?? -1) - (b.above ?? -1) || (a.above ? 0 : a.rank - b.rank) || a.first - b.first)
-  const lefts = align(places.map(({ above, w }) => ({ ideal: above ?? 0, w })), Math.min(gap, Math.max(leastGap, air)), room.x, room.x + room.w)
-  return new Map(places.flatMap(({ ids, w }, at) => ids.map(id => [id, { x: lefts[at]!, y: room.y, w, h: room.h }] as const)))
+  const lefts = align(
+    places.map(({ above, w }) => ({ ideal: above ?? 0, w })),
+    Math.min(gap, Math.max(leastGap, air)),
+    room.x,
+    room.x + room.w,
+  )
+  return new Map(
+    places.flatMap(({ ids, w }, at) => ids.map(id => [id, { x: lefts[at]!, y: room.y, w, h: room.h }] as const)),
+  )
 }
 
 /** Lets the latest card that can share the place of one that has gone; whether there was one. */
 function share(places: Place[]): boolean {
   for (const late of places.toSorted((a, b) => b.first - a.first)) {
-    const gone = places.filter(place => place.last < late.first)
-      .sort((a, b) => Number(b.above === late.above) - Number(a.above === late.above) || Math.abs(a.w - late.w) - Math.abs(b.w - late.w))[0]
+    const gone = places
+      .filter(place => place.last < late.first)
+      .sort(
+        (a, b) =>
+          Number(b.above === late.above) - Number(a.above === late.above)
+          || Math.abs(a.w - late.w) - Math.abs(b.w - late.w),
+      )[0]
     if (!gone)
       continue
-    Object.assign(gone, { ids: [...gone.ids, ...late.ids], w: Math.max(gone.w, late.w), least: Math.max(gone.least, late.least), last: late.last })
+    Object.assign(gone, {
+      ids: [...gone.ids, ...late.ids],
+      w: Math.max(gone.w, late.w),
+      least: Math.max(gone.least, late.least),
+      last: late.last,
+    })
     places.splice(places.indexOf(late), 1)
     return true
   }

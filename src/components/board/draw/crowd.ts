@@ -17,7 +17,9 @@ const heading = 24
 function sample(pods: readonly Said<Pod>[]): readonly Said<Pod>[] {
   const share = Math.ceil(pods.length / mostShown)
   const states = new Set(pods.map(({ state }) => state))
-  return share === 1 ? pods : [...states].flatMap(state => pods.filter(pod => pod.state === state).filter((_, at) => at % share === 0))
+  return share === 1
+    ? pods
+    : [...states].flatMap(state => pods.filter(pod => pod.state === state).filter((_, at) => at % share === 0))
 }
 
 /** Pods without names, each a small hexagon of its state: as large as there is room for all. */
@@ -29,16 +31,25 @@ function swarm(pods: readonly Said<Pod>[], { x, y, w, h }: Box): Shape[] {
   const columns = Math.floor(w / (1.9 * r))
   const states = new Set(pods.map(({ state }) => state))
   const left = x + (w - columns * 1.9 * r) / 2
-  const corners = (at: number) => hexagon(round(left + (at % columns + 0.5) * 1.9 * r), round(y + h - r - Math.floor(at / columns) * 1.7 * r), r * 0.86)
+  const corners = (at: number) =>
+    hexagon(
+      round(left + ((at % columns) + 0.5) * 1.9 * r),
+      round(y + h - r - Math.floor(at / columns) * 1.7 * r),
+      r * 0.86,
+    )
   return [...states].map((state) => {
     const { fill, stroke } = looks[state]
-    return path(pods.flatMap((pod, at) => pod.state === state ? [corners(at)] : []).join(''), { fill, stroke, width: Math.min(2, r / 4) })
+    return path(pods.flatMap((pod, at) => (pod.state === state ? [corners(at)] : [])).join(''), {
+      fill,
+      stroke,
+      width: Math.min(2, r / 4),
+    })
   })
 }
 
 /**
- * The pods of a node whose height says nothing: one is a large hexagon, a few are named one above the other, of many one sees how many there are and how
- * they are.
+ * The pods of a node whose height says nothing:
+ * one is a large hexagon, a few are named one above the other, of many one sees how many there are and how they are.
  *
  * @param id of the node
  * @param pods in it
@@ -47,7 +58,13 @@ function swarm(pods: readonly Said<Pod>[], { x, y, w, h }: Box): Shape[] {
  * @param missed ids of those that somebody calls in vain
  * @returns the pieces, and where each pod is
  */
-export function podsIn(id: string, pods: readonly Said<Pod>[], inside: Box, ground?: string, missed: readonly string[] = []): { pieces: Piece[], places: Map<string, Box> } {
+export function podsIn(
+  id: string,
+  pods: readonly Said<Pod>[],
+  inside: Box,
+  ground?: string,
+  missed: readonly string[] = [],
+): { pieces: Piece[], places: Map<string, Box> } {
   const { x, y, w, h } = inside
   if (pods.length <= named) {
     const height = Math.min(30, h / pods.length)

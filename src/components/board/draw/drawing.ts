@@ -26,7 +26,10 @@ export interface Part extends Box {
 export interface Line extends Part {
   /** From where it grows to both sides: px along one of them. */
   grows: { x: number } | { y: number }
-  /** A number that goes along it to whom it is sent, and the ways that it takes, as SVG paths on the board. It stands on the line afterwards, as its last text. */
+  /**
+   * A number that goes along it to whom it is sent, and the ways that it takes, as SVG paths on the board.
+   * It stands on the line afterwards, as its last text.
+   */
   carries?: { word: string, ways: readonly string[], fill: string, ink: string }
 }
 
@@ -46,7 +49,12 @@ export interface Drawing {
 
 export type Frame = Said<BoardFrame>
 
-export function piece(id: string, { x, y, w, h }: Box, shapes: readonly (Shape | readonly Shape[])[], ground?: string): Piece {
+export function piece(
+  id: string,
+  { x, y, w, h }: Box,
+  shapes: readonly (Shape | readonly Shape[])[],
+  ground?: string,
+): Piece {
   return { id, x, y, w, h, ...(ground && { ground }), shapes: shapes.flat() }
 }
 
@@ -60,13 +68,22 @@ function isOnEdge({ x, y, w, h }: Box, { shapes }: Piece): boolean {
     if (shape.is !== 'box' || !shape.stroke)
       return false
     const near = 2 + (shape.width ?? 1) / 2
-    const isOutside = x + w + near <= shape.x || x - near >= shape.x + shape.w || y + h + near <= shape.y || y - near >= shape.y + shape.h
-    const isInside = x - near >= shape.x && x + w + near <= shape.x + shape.w && y - near >= shape.y && y + h + near <= shape.y + shape.h
+    const isOutside = x + w + near <= shape.x
+      || x - near >= shape.x + shape.w
+      || y + h + near <= shape.y
+      || y - near >= shape.y + shape.h
+    const isInside = x - near >= shape.x
+      && x + w + near <= shape.x + shape.w
+      && y - near >= shape.y
+      && y + h + near <= shape.y + shape.h
     return !isOutside && !isInside
   })
 }
 
-/** All things of a step, the lowest first. What lies on an edge has no ground of one colour: to cover it would take a piece out of the edge. */
+/**
+ * All things of a step, the lowest first. What lies on an edge has no ground of one colour:
+ * to cover it would take a piece out of the edge.
+ */
 export function partsOf(pieces: readonly Piece[], turnOf: (id: string) => number): Part[] {
   return pieces.map((one, at) => {
     const { ground, ...bare } = one

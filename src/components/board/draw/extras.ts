@@ -34,7 +34,14 @@ export const extrasOf: Extras = (frame, plan, translate, put, obstacles) => {
     if (balancer) {
       const place = { ...plan.cloud, y: plan.stage.node.floor - kernelHeights.wide / 2 - plan.cloud.h / 2 }
       put(cloud('load-balancer', balancer.name, place), { sides: true })
-      put(piece('address', { ...place, y: place.y - 26, h: 24 }, [words(place.x + place.w / 2, place.y - 9, balancer.address, { anchor: 'middle', weight: 650 })], paper))
+      put(
+        piece(
+          'address',
+          { ...place, y: place.y - 26, h: 24 },
+          [words(place.x + place.w / 2, place.y - 9, balancer.address, { anchor: 'middle', weight: 650 })],
+          paper,
+        ),
+      )
     }
   }
   if (frame.memory) {
@@ -45,7 +52,11 @@ export const extrasOf: Extras = (frame, plan, translate, put, obstacles) => {
   if (frame.visitor) {
     // Beside the load balancer if there is one, else below the first node; where that has no room, before it.
     const { floor, pitch } = plan.stage.node
-    const [x, y] = frame.cloud ? [0, floor - kernelHeights.wide / 2 - 16] : pitch ? [left - 78, plan.board.y + plan.board.h + 12] : [0, floor + 28]
+    const [x, y] = frame.cloud
+      ? [0, floor - kernelHeights.wide / 2 - 16]
+      : pitch
+        ? [left - 78, plan.board.y + plan.board.h + 12]
+        : [0, floor + 28]
     put(visitor(frame.visitor.name, x, y), { x, y, w: 32, h: 32, sides: true })
   }
   if (frame.points) {
@@ -54,7 +65,14 @@ export const extrasOf: Extras = (frame, plan, translate, put, obstacles) => {
   }
   if (frame.message)
     put(message(frame.message, plan))
-  if (plan.stage.node.pitch === 124 && !frame.clock && !frame.figures && frame.nodes?.length && left > 170 && left < picture.width) {
+  if (
+    plan.stage.node.pitch === 124
+    && !frame.clock
+    && !frame.figures
+    && frame.nodes?.length
+    && left > 170
+    && left < picture.width
+  ) {
     const isLit = frame.messages?.some(({ from, to }) => [from, to].flat().some(id => plan.nodes.has(id))) ?? false
     if (frame.programs) {
       put(programs(frame.programs, left - 18, isLit, translate))
@@ -62,7 +80,15 @@ export const extrasOf: Extras = (frame, plan, translate, put, obstacles) => {
     }
     else if (plan.namesAll || frame.index === plan.kubeletsFrom) {
       const lines = twoLines(translate({ key: 'scene.board.kubelets' }))
-      put({ ...sign('kubelet', lines, { x: left - 166, y: 271, w: 150, h: 44 }, { state: isLit ? 'lit' : 'pale', named: true }), id: 'kubelets' })
+      put({
+        ...sign(
+          'kubelet',
+          lines,
+          { x: left - 166, y: 271, w: 150, h: 44 },
+          { state: isLit ? 'lit' : 'pale', named: true },
+        ),
+        id: 'kubelets',
+      })
     }
   }
 }
@@ -86,7 +112,11 @@ function programs(all: readonly Writer[], right: number, isLit: boolean, transla
 /** The signs of a node's programs beside its pod; the kubelet's stands at the node's name. */
 export function signsIn(id: string, all: readonly Writer[], { x, y, w, h }: Box): Piece {
   const shown = all.filter(program => program !== 'kubelet')
-  return piece(id, { x, y: y + h - 26, w, h: 24 }, shown.map((program, at) => symbol(actorOf(program), at ? x + w - 22 : x + 5, y + h - 24, 17, soft)))
+  return piece(
+    id,
+    { x, y: y + h - 26, w, h: 24 },
+    shown.map((program, at) => symbol(actorOf(program), at ? x + w - 22 : x + 5, y + h - 24, 17, soft)),
+  )
 }
 
 /** The cloud's own interface, and what it made: round, as neither is a part of Kubernetes. */
@@ -113,14 +143,20 @@ export function memory(lines: readonly string[], place: Box): Piece {
   return piece('etcd', place, [
     path(`M${x} ${y + 4}h${w}v${h - 12}a8 8 0 0 1 -8 8h${16 - w}a8 8 0 0 1 -8 -8z`, { fill: hue }),
     symbol('etcd', x + 10, y + 10, 18, on),
-    ...lines.map((line, at) => words(x + 34, y + (lines.length > 1 ? 19 : 25) + at * 20, line, { fill: on, weight: 650 })),
+    ...lines.map((line, at) =>
+      words(x + 34, y + (lines.length > 1 ? 19 : 25) + at * 20, line, { fill: on, weight: 650 })),
   ])
 }
 
 /** `isBeside`: the name stands beside the person, not below. */
 export function visitor(name: string, x: number, y: number, isBeside = false): Piece {
   const place = isBeside ? { x, y, w: 38 + widthOf(name), h: 32 } : { x, y, w: 80, h: 52 }
-  return piece('visitor', place, [symbol('user', x, y, 32, ink), words(isBeside ? x + 38 : x, isBeside ? y + 22 : y + 50, name, { weight: 650 })], paper)
+  return piece(
+    'visitor',
+    place,
+    [symbol('user', x, y, 32, ink), words(isBeside ? x + 38 : x, isBeside ? y + 22 : y + 50, name, { weight: 650 })],
+    paper,
+  )
 }
 
 /** A duration as it is said: `40 s`, `5 min 50 s`. The units are the same in all languages. */
@@ -149,7 +185,14 @@ function clock({ label, seconds, marks, note }: Said<Clock>): Piece {
     ...marks.flatMap((mark) => {
       const at = mark * scale
       const isNow = mark === seconds
-      return [path(`M${Math.round(at)} ${floor - 10}v18`, { stroke: ink, width: 2.5, cap: 'butt' }), words(Math.round(at), floor + 27, durationOf(mark), { anchor: at > width - 40 ? 'end' : 'middle', fill: isNow ? ink : soft, weight: isNow ? 700 : 500 })]
+      return [
+        path(`M${Math.round(at)} ${floor - 10}v18`, { stroke: ink, width: 2.5, cap: 'butt' }),
+        words(Math.round(at), floor + 27, durationOf(mark), {
+          anchor: at > width - 40 ? 'end' : 'middle',
+          fill: isNow ? ink : soft,
+          weight: isNow ? 700 : 500,
+        }),
+      ]
     }),
   ])
 }

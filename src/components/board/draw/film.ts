@@ -56,5 +56,9 @@ function evenly(frames: readonly Frame[]): Frame[] {
 /** What was sent, one after the other: `Deployment web wakes deployment-controller.` */
 export function toldOf({ messages }: Pick<Frame, 'messages'>, translate: Translate): string {
   const list = (ids: string | readonly string[]) => idsOf(ids).map(id => id.replace('/', ' ')).join(', ')
-  return inTurns(messages).map(({ kind, from, to, word }) => `${list(from)} ${word || translate({ key: `scene.verb.${kind}` })} → ${list(to)}.`).join(' ')
+  return inTurns(messages)
+    .map(
+      ({ kind, from, to, word }) => `${list(from)} ${word || translate({ key: `scene.verb.${kind}` })} → ${list(to)}.`,
+    )
+    .join(' ')
 }

@@ -32,13 +32,15 @@ function pathOf(points: readonly Point[], isHead: (point: Point) => boolean): st
     }
     const [vx, vy, next] = unit(point, after)
     const r = Math.min(corner, length / 2, next / 2)
-    return `L${round(point[0] + ux * r)} ${round(point[1] + uy * r)}Q${round(point[0])} ${round(point[1])} ${round(point[0] + vx * r)} ${round(point[1] + vy * r)}`
+    return `L${round(point[0] + ux * r)} ${round(point[1] + uy * r)}Q${round(point[0])} `
+      + `${round(point[1])} ${round(point[0] + vx * r)} ${round(point[1] + vy * r)}`
   }).join('')
 }
 
 function arrow(tip: Point, before: Point, fill: string, size: number): Shape {
   const [ux, uy] = unit(tip, before)
-  const side = (turn: number) => `${round(tip[0] + ux * size - turn * uy * size * 0.58)} ${round(tip[1] + uy * size + turn * ux * size * 0.58)}`
+  const side = (turn: number) =>
+    `${round(tip[0] + ux * size - turn * uy * size * 0.58)} ${round(tip[1] + uy * size + turn * ux * size * 0.58)}`
   return path(`M${round(tip[0])} ${round(tip[1])}L${side(1)}L${side(-1)}z`, { fill })
 }
 
@@ -54,10 +56,15 @@ export interface LineLook {
 }
 
 /**
- * A message as a line. Each kind has a look of its own: what wakes is dotted; what is written or asked is solid; what a watch delivers
- * runs in a pipe; a visitor's way is thicker.
+ * A message as a line. Each kind has a look of its own: what wakes is dotted; what is written or asked is solid;
+ * what a watch delivers runs in a pipe; a visitor's way is thicker.
  */
-export function line(id: string, turn: number, route: Route, { kind, hue, word, failed, both, ground = paper }: LineLook): Line {
+export function line(
+  id: string,
+  turn: number,
+  route: Route,
+  { kind, hue, word, failed, both, ground = paper }: LineLook,
+): Line {
   const colour = hueOf(failed ? 'failure' : hue)
   const width = kind === 'visits' ? 5 : 4
   const back = (both ? route.tails : []).flatMap((tail) => {
@@ -74,14 +81,22 @@ export function line(id: string, turn: number, route: Route, { kind, hue, word, 
       ? [path(d, { stroke: colour, width: 7, cap: 'butt' }), path(d, { stroke: ground, width: 3, cap: 'butt' })]
       : [path(d, { stroke: colour, width, cap: 'butt' })]
   })
-  shapes.push(...heads.flatMap(([tip, before]) => failed && kind !== 'answers' ? cross(round(tip[0]), round(tip[1])) : arrow(tip, before, colour, width > 4 || kind === 'delivers' ? head * 1.2 : head)))
+  shapes.push(
+    ...heads.flatMap(([tip, before]) =>
+      failed && kind !== 'answers'
+        ? cross(round(tip[0]), round(tip[1]))
+        : arrow(tip, before, colour, width > 4 || kind === 'delivers' ? head * 1.2 : head)),
+  )
   let carries: Line['carries']
   if (word && route.word) {
     const { x, y, w, h } = route.word
     // A number of etcd's travels as the thing that it is.
     const isNumber = kind === 'delivers' && /^\d+$/.test(word)
     const [fill, ink] = isNumber ? [colour, hueOf(hue, 'on')] : [ground, colour]
-    shapes.push(box(round(x), round(y), w, h, { r: isNumber ? 11 : 6, fill }), words(round(x + w / 2), round(y + h / 2 + 6.3), word, { anchor: 'middle', weight: 650, fill: ink }))
+    shapes.push(
+      box(round(x), round(y), w, h, { r: isNumber ? 11 : 6, fill }),
+      words(round(x + w / 2), round(y + h / 2 + 6.3), word, { anchor: 'middle', weight: 650, fill: ink }),
+    )
     const whole = route.paths.filter(points => route.tails.includes(points[0]!) && isHead(points.at(-1)!))
     carries = isNumber ? { word, ways: whole.map(points => pathOf(points, () => false)), fill, ink } : undefined
   }

@@ -30,9 +30,18 @@ export function setLines(text: string, important: string, width: number): Run[] 
   return runs
 }
 
-/** What was written on cards, whole and word for word, hanging from them: no wider than what is important, so that high nodes have air beside it. */
-export function message({ cards, words: text, important = '', by }: NonNullable<Frame['message']>, { board, cards: places }: Pick<Plan, 'board' | 'cards'>, top = board.y + board.h + 9): Piece {
-  const width = important ? Math.min(board.w, Math.ceil(widthOf(text.slice(text.indexOf(important)), 18, 750)) + 44) : board.w
+/**
+ * What was written on cards, whole and word for word, hanging from them:
+ * no wider than what is important, so that high nodes have air beside it.
+ */
+export function message(
+  { cards, words: text, important = '', by }: NonNullable<Frame['message']>,
+  { board, cards: places }: Pick<Plan, 'board' | 'cards'>,
+  top = board.y + board.h + 9,
+): Piece {
+  const width = important
+    ? Math.min(board.w, Math.ceil(widthOf(text.slice(text.indexOf(important)), 18, 750)) + 44)
+    : board.w
   const left = Math.min(board.w - width, ...cards.map(id => places.get(id)!.x))
   const runs = setLines(text, important, width - 28)
   const height = 10 + 20 * (Math.max(...runs.map(({ line }) => line)) + 1)
@@ -44,6 +53,10 @@ export function message({ cards, words: text, important = '', by }: NonNullable<
   return piece('message', { x: left, y: top, w: width, h: height }, [
     ...stems,
     box(left, top, width, height, { fill: paper, stroke: hue, width: 3 }),
-    ...runs.map(({ x, line, text, isImportant }) => words(round(left + 14 + x), top + 21 + line * 20, text, { fill: isImportant ? red : ink, weight: isImportant ? 750 : 500 })),
+    ...runs.map(({ x, line, text, isImportant }) =>
+      words(round(left + 14 + x), top + 21 + line * 20, text, {
+        fill: isImportant ? red : ink,
+        weight: isImportant ? 750 : 500,
+      })),
   ])
 }

@@ -28,14 +28,24 @@ export function points({ nodes, rows }: Said<Points>, translate: Translate, plac
       return [
         ...(now ? [box(x + 8, base - (sum ? 29 : 26), w - 16, sum ? 41 : 38, { r: 6, fill: hue })] : []),
         words(x + 18, base, rule, { fill, weight: now ? 650 : 500 }),
-        ...points.map((count, nth) => words(columns[nth]!, base + (sum ? 2 : 0), String(count), { anchor: 'end', fill, weight: 700, size: sum && count === best ? 28 : 20 })),
+        ...points.map((count, nth) =>
+          words(columns[nth]!, base + (sum ? 2 : 0), String(count), {
+            anchor: 'end',
+            fill,
+            weight: 700,
+            size: sum && count === best ? 28 : 20,
+          })),
       ]
     }),
   ])
 }
 
 /** Right of the nodes that are compared: who else fits, and which shares were free before the pod and after it. */
-export function besideCompared({ nodes = [], points: { others } = { nodes: [], rows: [] } }: Frame, { nodes: places, unit = 0 }: Plan, translate: Translate): Piece[] {
+export function besideCompared(
+  { nodes = [], points: { others } = { nodes: [], rows: [] } }: Frame,
+  { nodes: places, unit = 0 }: Plan,
+  translate: Translate,
+): Piece[] {
   const last = nodes.at(-1)!
   const [a, b] = [places.get(nodes[0]!.id)!, places.get(last.id)!]
   const middle = b.x + b.w / 2 + b.x - a.x
@@ -43,7 +53,16 @@ export function besideCompared({ nodes = [], points: { others } = { nodes: [], r
   const x = b.x + b.w + memoryWidth + 16
   const label = freeAt(last, b, unit)
   return [
-    ...(others ? [piece('others', { x: middle - 60, y: name - 16, w: 120, h: 46 }, twoLines(others).map((line, at) => words(middle, name + at * 24, line, { anchor: 'middle', weight: 650 })), paper)] : []),
+    ...(others
+      ? [
+          piece(
+            'others',
+            { x: middle - 60, y: name - 16, w: 120, h: 46 },
+            twoLines(others).map((line, at) => words(middle, name + at * 24, line, { anchor: 'middle', weight: 650 })),
+            paper,
+          ),
+        ]
+      : []),
     ...(last.capacity?.shows === 'change'
       ? [piece('shares', { x, y: label - 37, w: 70, h: 44 }, [
           words(x, label - 21, translate({ key: 'scene.board.before' }), { fill: soft }),

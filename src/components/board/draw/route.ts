@@ -8,22 +8,30 @@ const kept = 200
 const clashCost = 600
 
 /**
- * Finds ways for all lines of a step at once, so that none crosses another or runs over anything, and each word lies on its own line.
+ * Finds ways for all lines of a step at once, so that none crosses another or runs over anything, and each word lies on
+ * its own line.
  * Where that can't be had, the least bad.
  *
  * @param links a few; one with several ends on both sides has one trunk
  * @param obstacles what no line and no word may touch
  * @param limits where words must stay
  */
-export function routeAll(links: readonly Link[], obstacles: readonly Box[], limits: Box): { routes: Route[], cost: number } {
+export function routeAll(
+  links: readonly Link[],
+  obstacles: readonly Box[],
+  limits: Box,
+): { routes: Route[], cost: number } {
   if (!links.length)
     return { routes: [], cost: 0 }
   const choices = links.map((link) => {
     const all = routesOf(link, obstacles, limits).sort((a, b) => a.cost - b.cost)
     const isMute = (route: Route) => link.word > 0 && !route.word
-    return [...all.filter(route => !isMute(route)).slice(0, kept), ...all.filter(isMute).slice(0, kept / 5)].sort((a, b) => a.cost - b.cost)
+    return [...all.filter(route => !isMute(route)).slice(0, kept), ...all.filter(isMute).slice(0, kept / 5)].sort(
+      (a, b) => a.cost - b.cost,
+    )
   })
-  const clashes = choices.map((routes, at) => choices.slice(0, at).map(others => routes.map(() => new Float64Array(others.length).fill(-1))))
+  const clashes = choices.map((routes, at) =>
+    choices.slice(0, at).map(others => routes.map(() => new Float64Array(others.length).fill(-1))))
   const clashOf = (one: number, route: number, other: number, otherRoute: number) => {
     const known = clashes[one]![other]![route]!
     if (known[otherRoute]! < 0)
@@ -47,15 +55,24 @@ export function routeAll(links: readonly Link[], obstacles: readonly Box[], limi
     }
     return best
   }
-  /** Two that still clash, that push each other onto something else, or that go to and fro between the same two, may have to move both. Gives how much better that is. */
+  /**
+   * Two that still clash, that push each other onto something else, or that go to and fro between the same two, may
+   * have to move both. Gives how much better that is.
+   */
   function yieldToEachOther(chosen: Map<number, number>): number {
     let saved = 0
-    for (const [one, other] of links.flatMap((_, at) => links.slice(at + 1).map((_, more) => [at, at + 1 + more] as const))) {
+    const pairs = links.flatMap((_, at) =>
+      links.slice(at + 1).map((_, more) => [at, at + 1 + more] as const),
+    )
+    for (const [one, other] of pairs) {
       const areBeside = links[one]!.from[0] === links[other]!.to[0] && links[one]!.to[0] === links[other]!.from[0]
       const isBad = [one, other].some(at => choices[at]![chosen.get(at)!]!.cost > clashCost / 2)
       if (!areBeside && !isBad && !clashOf(other, chosen.get(other)!, one, chosen.get(one)!))
         continue
-      const pairCost = (tried: ReadonlyMap<number, number>) => costOf(one, tried.get(one)!, tried) + costOf(other, tried.get(other)!, tried) - clashOf(other, tried.get(other)!, one, tried.get(one)!)
+      const pairCost = (tried: ReadonlyMap<number, number>) =>
+        costOf(one, tried.get(one)!, tried)
+        + costOf(other, tried.get(other)!, tried)
+        - clashOf(other, tried.get(other)!, one, tried.get(one)!)
       const before = pairCost(chosen)
       let least = before
       let best: ReadonlyMap<number, number> = chosen
@@ -80,7 +97,8 @@ export function routeAll(links: readonly Link[], obstacles: readonly Box[], limi
     })
     return [...levels.values()].slice(0, links.length > 3 ? 1 : 6)
   }
-  // Each link in turn takes its best way beside those before it, then all look again. Who begins, and where, decides much: so all are tried.
+  // Each link in turn takes its best way beside those before it, then all look again.
+  // Who begins, and where, decides much: so all are tried.
   let best: { chosen: ReadonlyMap<number, number>, cost: number } = { chosen: new Map(), cost: Infinity }
   for (const order of ordersOf(links.length)) {
     for (const first of levelsOf(order[0]!)) {
@@ -88,7 +106,10 @@ export function routeAll(links: readonly Link[], obstacles: readonly Box[], limi
       for (const at of [...order.slice(1), ...order, ...order])
         chosen.set(at, bestFor(at, chosen))
       // Each clash is counted at both of its lines.
-      const cost = order.reduce((sum, at) => sum + (costOf(at, chosen.get(at)!, chosen) + choices[at]![chosen.get(at)!]!.cost) / 2, 0)
+      const cost = order.reduce(
+        (sum, at) => sum + (costOf(at, chosen.get(at)!, chosen) + choices[at]![chosen.get(at)!]!.cost) / 2,
+        0,
+      )
       if (cost < best.cost)
         best = { chosen, cost }
     }
@@ -103,8 +124,16 @@ export function routeAll(links: readonly Link[], obstacles: readonly Box[], limi
 /** All orders of a few, or as many as there are of more, each beginning with another. */
 function ordersOf(count: number): number[][] {
   const all = Array.from({ length: count }, (_, at) => at)
-  const permute = (rest: number[]): number[][] => rest.length < 2 ? [rest] : rest.flatMap(one => permute(rest.filter(other => other !== one)).map(order => [one, ...order]))
-  return count < 5 ? permute(all) : all.flatMap((_, at) => [[...all.slice(at), ...all.slice(0, at)], [...all.slice(at), ...all.slice(0, at)].reverse()])
+  const permute = (rest: number[]): number[][] =>
+    rest.length < 2
+      ? [rest]
+      : rest.flatMap(one => permute(rest.filter(other => other !== one)).map(order => [one, ...order]))
+  return count < 5
+    ? permute(all)
+    : all.flatMap((_, at) => [
+        [...all.slice(at), ...all.slice(0, at)],
+        [...all.slice(at), ...all.slice(0, at)].reverse(),
+      ])
 }
 
 /** How badly two lines get into each other's way. */

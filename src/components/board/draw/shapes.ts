@@ -5,21 +5,58 @@ import { writers } from '../../../scenes/writers.ts'
 import { widthOf } from './letters.ts'
 
 /**
- * The marks of which every picture of the board is made, as plain data in px of the picture. What is drawn once for each colour scheme
- * names its colours as CSS variables.
+ * The marks of which every picture of the board is made, as plain data in px of the picture.
+ * What is drawn once for each colour scheme names its colours as CSS variables.
  */
 export type Shape
-  = | { is: 'box', x: number, y: number, w: number, h: number, r?: number, fill?: string, stroke?: string, width?: number, dash?: string, opacity?: number }
-    | { is: 'path', d: string, fill?: string, stroke?: string, width?: number, dash?: string, cap?: 'butt', opacity?: number }
-    | { is: 'text', x: number, y: number, text: string, size?: number, weight?: number, fill?: string, anchor?: 'middle' | 'end', struck?: boolean, opacity?: number }
-    | { is: 'symbol', name: SymbolName, x: number, y: number, size: number, fill: string, opacity?: number }
+  = | {
+    is: 'box'
+    x: number
+    y: number
+    w: number
+    h: number
+    r?: number
+    fill?: string
+    stroke?: string
+    width?: number
+    dash?: string
+    opacity?: number
+  }
+  | {
+    is: 'path'
+    d: string
+    fill?: string
+    stroke?: string
+    width?: number
+    dash?: string
+    cap?: 'butt'
+    opacity?: number
+  }
+  | {
+    is: 'text'
+    x: number
+    y: number
+    text: string
+    size?: number
+    weight?: number
+    fill?: string
+    anchor?: 'middle' | 'end'
+    struck?: boolean
+    opacity?: number
+  }
+  | { is: 'symbol', name: SymbolName, x: number, y: number, size: number, fill: string, opacity?: number }
 
 export interface Box { x: number, y: number, w: number, h: number }
 
 /** The smallest box that holds all of them, at least one. */
 export function around(boxes: readonly Box[]): Box {
   const [x, y] = [Math.min(...boxes.map(box => box.x)), Math.min(...boxes.map(box => box.y))]
-  return { x, y, w: Math.max(...boxes.map(box => box.x + box.w)) - x, h: Math.max(...boxes.map(box => box.y + box.h)) - y }
+  return {
+    x,
+    y,
+    w: Math.max(...boxes.map(box => box.x + box.w)) - x,
+    h: Math.max(...boxes.map(box => box.y + box.h)) - y,
+  }
 }
 
 export const ink = 'var(--ink)'
@@ -71,14 +108,25 @@ export function symbol(name: SymbolName, x: number, y: number, size: number, fil
 export function cross(x: number, y: number, r = 11): Shape[] {
   const arm = round(r * 0.38)
   return [
-    path(`M${x - r} ${y}a${r} ${r} 0 1 1 ${2 * r} 0a${r} ${r} 0 1 1 ${-2 * r} 0z`, { fill: red, stroke: paper, width: 2 }),
-    path(`M${round(x - arm)} ${round(y - arm)}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`, { stroke: hueOf('failure', 'on'), width: 2.6 }),
+    path(`M${x - r} ${y}a${r} ${r} 0 1 1 ${2 * r} 0a${r} ${r} 0 1 1 ${-2 * r} 0z`, {
+      fill: red,
+      stroke: paper,
+      width: 2,
+    }),
+    path(`M${round(x - arm)} ${round(y - arm)}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`, {
+      stroke: hueOf('failure', 'on'),
+      width: 2.6,
+    }),
   ]
 }
 
 /** Fits, kept, written. */
 export function tick(x: number, y: number, stroke = ink, size = 14): Shape {
-  return path(`M${round(x - size / 2)} ${y}l${round(size * 0.35)} ${round(size * 0.38)}l${round(size * 0.62)} ${round(-size * 0.8)}`, { stroke, width: 3 })
+  return path(
+    `M${round(x - size / 2)} ${y}l${round(size * 0.35)} `
+    + `${round(size * 0.38)}l${round(size * 0.62)} ${round(-size * 0.8)}`,
+    { stroke, width: 3 },
+  )
 }
 
 export function hexagon(x: number, y: number, r: number): string {
@@ -88,8 +136,15 @@ export function hexagon(x: number, y: number, r: number): string {
 
 /** Breaks a name into two lines of about the same width, at a space or after a hyphen. */
 export function twoLines(text: string): string[] {
-  const breaks = [...text.matchAll(/ |-/g)].map(({ index, 0: at }) => [text.slice(0, index + (at === '-' ? 1 : 0)), text.slice(index + 1)])
-  return breaks.sort((a, b) => Math.max(...a.map(line => widthOf(line))) - Math.max(...b.map(line => widthOf(line))))[0] ?? [text]
+  const breaks = [...text.matchAll(/ |-/g)].map(({ index, 0: at }) => [
+    text.slice(0, index + (at === '-' ? 1 : 0)),
+    text.slice(index + 1),
+  ])
+  return (
+    breaks.sort((a, b) => Math.max(...a.map(line => widthOf(line))) - Math.max(...b.map(line => widthOf(line))))[0] ?? [
+      text,
+    ]
+  )
 }
 
 /** Where the API server's name stands on its board, in two lines: the symbol is beside the shorter one. */

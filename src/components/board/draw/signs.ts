@@ -56,7 +56,12 @@ function idle(who: Writer, { x, y, w, h }: Box, boxed?: boolean): Piece {
 }
 
 /** One who works: symbol and name, when it is its turn. */
-export function sign(who: Writer, lines: readonly string[], place: Box, { state, boxed, named, says }: SignLook): Piece {
+export function sign(
+  who: Writer,
+  lines: readonly string[],
+  place: Box,
+  { state, boxed, named, says }: SignLook,
+): Piece {
   if (state === 'pale' && !named)
     return idle(who, place, boxed)
   const { x, y, w, h } = place
@@ -64,7 +69,8 @@ export function sign(who: Writer, lines: readonly string[], place: Box, { state,
   const colour = { pale: soft, writes: hueOf(who, 'on'), was: hue, lit: hue, stopped: red }[state]
   const weight = state === 'pale' ? 500 : 650
   const all = linesIn(lines, h === narrowHeight)
-  const scale = h === 44 && all.length === 1 && state !== 'pale' ? Math.max(1, Math.min(alone, w / signWidth(lines))) : 1
+  const scale
+    = h === 44 && all.length === 1 && state !== 'pale' ? Math.max(1, Math.min(alone, w / signWidth(lines))) : 1
   const size = Math.floor(18 * scale)
   const left = x + (w - Math.max(...all.map(({ end }) => end)) * scale) / 2
   const first = y + h / 2 + 6.5 * scale - (all.length - 1) * lineHeight / 2
@@ -79,7 +85,16 @@ export function sign(who: Writer, lines: readonly string[], place: Box, { state,
   return piece(who, place, [
     ...frame,
     symbol(actorOf(who), round(left), round(first - 15 * scale), size, colour),
-    ...all.flatMap(({ text, x }, at) => text ? [words(round(left + x * scale), round(first + at * lineHeight), text, { fill: colour, weight: says && !at ? 500 : weight, ...(size > 18 && { size }) })] : []),
+    ...all.flatMap(({ text, x }, at) =>
+      text
+        ? [
+            words(round(left + x * scale), round(first + at * lineHeight), text, {
+              fill: colour,
+              weight: says && !at ? 500 : weight,
+              ...(size > 18 && { size }),
+            }),
+          ]
+        : []),
     ...(state === 'stopped' ? cross(x + w + 1, y - 2) : []),
   ], boxed || state === 'stopped' ? undefined : paper)
 }

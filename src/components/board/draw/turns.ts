@@ -8,7 +8,9 @@ import { writers } from '../../../scenes/writers.ts'
 /** A message with the turn in which it travels, counted from 1. */
 export type Sent = Omit<Said<Message>, 'word'> & { turn: number, word?: string }
 
-/** Cause before effect: each message in its turn, after the one before it unless the frame says that they go together. */
+/**
+ * Cause before effect: each message in its turn, after the one before it unless the frame says that they go together.
+ */
 export function inTurns(messages: Frame['messages'] = []): Sent[] {
   let turn = 0
   return messages.map(message => ({ ...message, turn: turn = message.turn ?? turn + 1 }))
@@ -19,8 +21,8 @@ export function idsOf(ends: string | readonly string[]): readonly string[] {
 }
 
 /**
- * After which turn a thing takes its new look: when a message has reached it, or just before the first one that it sends itself. A card
- * that is written on several times shows the last word.
+ * After which turn a thing takes its new look: when a message has reached it, or just before the first one that it
+ * sends itself. A card that is written on several times shows the last word.
  */
 export function turnOf(ids: readonly string[], sent: readonly Sent[]): number {
   const reached = sent.filter(({ to }) => idsOf(to).some(id => ids.includes(id))).map(({ turn }) => turn)
@@ -32,10 +34,18 @@ export function turnOf(ids: readonly string[], sent: readonly Sent[]): number {
 
 /** Who acts in a step, in order: whoever writes or asks, and whoever is woken. The last one is who writes now. */
 export function actingIn(sent: readonly Sent[]): string[] {
-  return [...new Set(sent.flatMap(({ kind, from, to }) => kind === 'writes' || kind === 'asks' ? idsOf(from) : kind === 'wakes' ? idsOf(to) : []))]
+  return [
+    ...new Set(
+      sent.flatMap(({ kind, from, to }) =>
+        kind === 'writes' || kind === 'asks' ? idsOf(from) : kind === 'wakes' ? idsOf(to) : []),
+    ),
+  ]
 }
 
-/** Whose colour a message has that leaves from here: one who works, a node's kubelet or kube-proxy, the API server for all that is in it. */
+/**
+ * Whose colour a message has that leaves from here:
+ * one who works, a node's kubelet or kube-proxy, the API server for all that is in it.
+ */
 export function hueFrom(id: string): Hue {
   if (id in writers)
     return id as Writer

@@ -63,29 +63,36 @@ const offsets = [0, -11, 11, -16, 16]
 /** A picture narrower than this, px, has its cards in several rows. */
 const narrow = 600
 
-/** All ways that a line could take, each with what it costs: its length and bends, and whatever it or its word runs over. */
+/**
+ * All ways that a line could take, each with what it costs:
+ * its length and bends, and whatever it or its word runs over.
+ */
 export function routesOf(link: Link, obstacles: readonly Box[], limits: Box): Route[] {
   const { from, to, word } = link
   const ends = [...from, ...to]
   const others = obstacles.filter(box => !ends.some(end => end.x === box.x && end.y === box.y && end.w === box.w))
   const gaps = limits.w < narrow ? throughGaps(from, to, others, limits) : []
-  return [...overTrunk(from, to), ...straight(from, to), ...sideways(from, to), ...under(from, to), ...gaps].flatMap((shape) => {
-    const cost = shape.paths.reduce((sum, path) => sum + lengthOf(path) * 0.06 + (path.length - 2) * 12, 0) + shape.cost + hits(shape.paths, others, limits.w < narrow ? 3.5 : 5)
-    const room = boxesOf(shape.paths, 5)
-    if (!word)
-      return [{ ...shape, room, cost }]
-    const pieces = boxesOf(shape.paths, 2)
-    const mute = link.mayBeMute ? [{ ...shape, room, cost: cost + 200 }] : []
-    return [...mute, ...wordPlaces(shape.paths, word, link.heads ? 34 : 16).map(({ box, cost: own }) => {
-      const covered = others.filter(other => touch(box, other, 3)).length * 400
-      // Where rows are close, it could also lie on the card that its line leaves.
-      const onEnd = limits.w < narrow ? ends.filter(end => !end.depth && touch(box, end, -3)).length * 100 : 0
-      // It covers the piece on which it lies, and should cover no junction.
-      const joints = Math.max(0, pieces.filter(piece => touch(box, piece, 2)).length - 1) * 120
-      const outside = box.x < limits.x || box.x + box.w > limits.x + limits.w ? 400 : 0
-      return { ...shape, room, word: box, cost: cost + own + covered + onEnd + joints + outside }
-    })]
-  })
+  return [...overTrunk(from, to), ...straight(from, to), ...sideways(from, to), ...under(from, to), ...gaps].flatMap(
+    (shape) => {
+      const cost = shape.paths.reduce((sum, path) => sum + lengthOf(path) * 0.06 + (path.length - 2) * 12, 0)
+        + shape.cost
+        + hits(shape.paths, others, limits.w < narrow ? 3.5 : 5)
+      const room = boxesOf(shape.paths, 5)
+      if (!word)
+        return [{ ...shape, room, cost }]
+      const pieces = boxesOf(shape.paths, 2)
+      const mute = link.mayBeMute ? [{ ...shape, room, cost: cost + 200 }] : []
+      return [...mute, ...wordPlaces(shape.paths, word, link.heads ? 34 : 16).map(({ box, cost: own }) => {
+        const covered = others.filter(other => touch(box, other, 3)).length * 400
+        // Where rows are close, it could also lie on the card that its line leaves.
+        const onEnd = limits.w < narrow ? ends.filter(end => !end.depth && touch(box, end, -3)).length * 100 : 0
+        // It covers the piece on which it lies, and should cover no junction.
+        const joints = Math.max(0, pieces.filter(piece => touch(box, piece, 2)).length - 1) * 120
+        const outside = box.x < limits.x || box.x + box.w > limits.x + limits.w ? 400 : 0
+        return { ...shape, room, word: box, cost: cost + own + covered + onEnd + joints + outside }
+      })]
+    },
+  )
 }
 
 type Bare = Omit<Route, 'word' | 'room'>
@@ -115,7 +122,11 @@ function throughGaps(from: readonly End[], to: readonly End[], obstacles: readon
     const [start, end] = [starts[0]!, ends[0]!]
     const long: Point[] = [start, [start[0], near], [x, near], [x, far], [end[0], far], end]
     return [{
-      paths: [long, ...starts.slice(1).map((point): Point[] => [point, [point[0], near], [start[0], near]]), ...ends.slice(1).map((point): Point[] => [[x, far], [point[0], far], point])],
+      paths: [
+        long,
+        ...starts.slice(1).map((point): Point[] => [point, [point[0], near], [start[0], near]]),
+        ...ends.slice(1).map((point): Point[] => [[x, far], [point[0], far], point]),
+      ],
       tails: starts,
       heads: ends.map(point => [point, [point[0], far]] as const),
       cost: nth * 0.1 + worth * 1.5 + Math.ceil(step / 2) * 3,
@@ -135,18 +146,31 @@ function overTrunk(from: readonly End[], to: readonly End[]): Bare[] {
   // Of several ends, the outer ones may leave their boxes towards each other.
   const mirrors = from.length > 1 || to.length > 1 ? [false, true] : [false]
   return heights.flatMap((height, nth) => mirrors.flatMap(mirror => shares.flatMap(a => shares.flatMap((b) => {
-    const shareOf = (share: number, at: number, ends: readonly End[]) => mirror && at && at === ends.length - 1 ? 1 - share : share
+    const shareOf = (share: number, at: number, ends: readonly End[]) =>
+      mirror && at && at === ends.length - 1 ? 1 - share : share
     const points = [
       ...from.map((end, at) => begin(end, shareOf(a, at, from), isDown ? 'bottom' : 'top')),
       ...to.map((end, at) => leave(end, shareOf(b, at, to), isDown ? 'top' : 'bottom')),
     ]
-    const order = points.map((point, at) => ({ point, isTarget: at >= from.length })).sort((one, other) => one.point[0] - other.point[0])
+    const order = points
+      .map((point, at) => ({ point, isTarget: at >= from.length }))
+      .sort((one, other) => one.point[0] - other.point[0])
     const [first, last] = [order[0]!, order.at(-1)!]
     if (last.point[0] - first.point[0] < 20)
       return []
     const trunk: Point[] = [first.point, [first.point[0], height], [last.point[0], height], last.point]
-    const paths = [first.isTarget && !last.isTarget ? trunk.reverse() : trunk, ...order.slice(1, -1).map(({ point, isTarget }): Point[] => isTarget ? [[point[0], height], point] : [point, [point[0], height]])]
-    return [{ paths, tails: order.filter(({ isTarget }) => !isTarget).map(({ point }) => point), heads: order.filter(({ isTarget }) => isTarget).map(({ point }) => [point, [point[0], height]] as const), cost: Math.ceil(nth / 2) * 18 + shares.indexOf(a) * 1.5 + shares.indexOf(b) * 1.5 + Number(mirror) * 2 }]
+    const paths = [
+      first.isTarget && !last.isTarget ? trunk.reverse() : trunk,
+      ...order
+        .slice(1, -1)
+        .map(({ point, isTarget }): Point[] => (isTarget ? [[point[0], height], point] : [point, [point[0], height]])),
+    ]
+    return [{
+      paths,
+      tails: order.filter(({ isTarget }) => !isTarget).map(({ point }) => point),
+      heads: order.filter(({ isTarget }) => isTarget).map(({ point }) => [point, [point[0], height]] as const),
+      cost: Math.ceil(nth / 2) * 18 + shares.indexOf(a) * 1.5 + shares.indexOf(b) * 1.5 + Number(mirror) * 2,
+    }]
   }))))
 }
 
@@ -158,9 +182,24 @@ function straight([a, ...more]: readonly End[], [b, ...others]: readonly End[]):
   const down = between(a.y + 8, a.y + a.h - 8, b.y + 8, b.y + b.h - 8)
   const isBelow = b.y >= a.y + a.h
   const isRight = b.x >= a.x + a.w
-  const vertical = isBelow || a.y >= b.y + b.h ? across.map((x): [Point, Point] => [[x, isBelow ? bottomOf(a) : Math.min(topOf(a), a.y + 5)], [x, isBelow ? topOf(b) : bottomOf(b)]]) : []
-  const level = isRight || a.x >= b.x + b.w ? down.map((y): [Point, Point] => [[isRight ? a.x + a.w : a.x, y], [isRight ? b.x : b.x + b.w, y]]) : []
-  return [...vertical, ...level].map(([start, end], at) => ({ paths: [[start, end]], tails: [start], heads: [[end, start]], cost: at * 0.5 }))
+  const vertical = isBelow || a.y >= b.y + b.h
+    ? across.map((x): [Point, Point] => [
+        [x, isBelow ? bottomOf(a) : Math.min(topOf(a), a.y + 5)],
+        [x, isBelow ? topOf(b) : bottomOf(b)],
+      ])
+    : []
+  const level = isRight || a.x >= b.x + b.w
+    ? down.map((y): [Point, Point] => [
+        [isRight ? a.x + a.w : a.x, y],
+        [isRight ? b.x : b.x + b.w, y],
+      ])
+    : []
+  return [...vertical, ...level].map(([start, end], at) => ({
+    paths: [[start, end]],
+    tails: [start],
+    heads: [[end, start]],
+    cost: at * 0.5,
+  }))
 }
 
 /** Out of one end's side, then up or down into the others; the trunk runs at half the height of that end. */
@@ -174,7 +213,9 @@ function sideways(from: readonly End[], to: readonly End[]): Bare[] {
   const heights = (hub.h > 70 ? [0.5, 0.75, 0.3] : [0.5]).map(share => hub.y + hub.h * share)
   return heights.flatMap((height, level) => shares.flatMap((share, nth) => [0, 1].flatMap((side) => {
     const start: Point = [side ? hub.x + hub.w : hub.x, height]
-    const ends = others.map(end => leave(end, share, end.y > height ? 'top' : 'bottom')).sort((a, b) => side ? b[0] - a[0] : a[0] - b[0])
+    const ends = others
+      .map(end => leave(end, share, end.y > height ? 'top' : 'bottom'))
+      .sort((a, b) => (side ? b[0] - a[0] : a[0] - b[0]))
     if (ends.some(([x]) => side ? x < start[0] + 20 : x > start[0] - 20))
       return []
     const [far, ...near] = ends as [Point, ...Point[]]
@@ -183,7 +224,9 @@ function sideways(from: readonly End[], to: readonly End[]): Bare[] {
     return [{
       paths: isOut ? [long, ...stubs] : [[...long].reverse(), ...stubs.map(stub => [...stub].reverse())],
       tails: isOut ? [start] : ends,
-      heads: isOut ? ends.map((end): [Point, Point] => [end, [end[0], height]]) : [[start, [far[0], height]] as [Point, Point]],
+      heads: isOut
+        ? ends.map((end): [Point, Point] => [end, [end[0], height]])
+        : [[start, [far[0], height]] as [Point, Point]],
       cost: 12 + nth * 1.5 + level * 3,
       ...(isOut && !stubs.length && { hub: start }),
     }]
@@ -195,11 +238,21 @@ function under([a, ...more]: readonly End[], [b, ...others]: readonly End[]): Ba
   if (!a || !b || more.length || others.length || Math.abs(a.y + a.h - b.y - b.h) > 60)
     return []
   const height = Math.max(bottomOf(a), bottomOf(b)) + 46
-  // From the corner it leaves room for a line that comes in. To a near one, the word needs a few px more between both ends.
+  // From the corner it leaves room for a line that comes in.
+  // To a near one, the word needs a few px more between both ends.
   return [0.5, 0.32, 0.68, 0.94, 0.14, 0.86, 0.8].flatMap((one, nth) => {
     const [start, end] = [leave(a, one, 'bottom'), leave(b, 0.5, 'bottom')]
     const turn: Point = [end[0], height]
-    return Math.abs(start[0] - end[0]) < 40 ? [] : [{ paths: [[start, [start[0], height], turn, end]], tails: [start], heads: [[end, turn] as const], cost: 30 + nth * 1.5 }]
+    return Math.abs(start[0] - end[0]) < 40
+      ? []
+      : [
+          {
+            paths: [[start, [start[0], height], turn, end]],
+            tails: [start],
+            heads: [[end, turn] as const],
+            cost: 30 + nth * 1.5,
+          },
+        ]
   })
 }
 
@@ -242,17 +295,40 @@ function wordPlaces(paths: Bare['paths'], width: number, least: number): { box: 
     // Where a piece is too short to carry its word, or others are near, the word stands beside it.
     const beside = isLevel || length <= 20
       ? []
-      : [-1, 1].map(side => ({ box: { x: start[0] + side * (width / 2 + 4) - width / 2, y: (start[1] + end[1]) / 2 - wordHeight / 2, w: width, h: wordHeight }, cost: (room < least ? 24 : 60) + nth * 4 }))
+      : [-1, 1].map(side => ({
+          box: {
+            x: start[0] + side * (width / 2 + 4) - width / 2,
+            y: (start[1] + end[1]) / 2 - wordHeight / 2,
+            w: width,
+            h: wordHeight,
+          },
+          cost: (room < least ? 24 : 60) + nth * 4,
+        }))
     const aside = isLevel && length * 0.3 - width / 2 < shortest ? 0.04 : 0.2
     const on = (room < least ? [] : [0.5, 0.5 - aside, 0.5 + aside]).map((share, step) => {
       const x = start[0] + (end[0] - start[0]) * (isLevel ? share : 0.5)
       const y = start[1] + (end[1] - start[1]) * (isLevel ? 0.5 : 0.5 + (share - 0.5) / (length > long ? 1.5 : 4))
-      return { box: { x: x - width / 2, y: y - wordHeight / 2, w: width, h: wordHeight }, cost: step * 3 + nth * 4 + (isLevel ? 0 : 2 + Math.max(0, width - 90) / 2) + (room < 24 ? 6 : 0) }
+      return {
+        box: { x: x - width / 2, y: y - wordHeight / 2, w: width, h: wordHeight },
+        cost: step * 3 + nth * 4 + (isLevel ? 0 : 2 + Math.max(0, width - 90) / 2) + (room < 24 ? 6 : 0),
+      }
     })
     return [...on, ...beside]
   }))
   const [first = [0, 0] as Point, second = first] = paths[0] ?? []
-  return places.length ? places : [{ box: { x: (first[0] + second[0]) / 2 - width / 2, y: (first[1] + second[1]) / 2 - wordHeight / 2, w: width, h: wordHeight }, cost: 300 }]
+  return places.length
+    ? places
+    : [
+        {
+          box: {
+            x: (first[0] + second[0]) / 2 - width / 2,
+            y: (first[1] + second[1]) / 2 - wordHeight / 2,
+            w: width,
+            h: wordHeight,
+          },
+          cost: 300,
+        },
+      ]
 }
 
 function lengthOf(path: readonly Point[]): number {
@@ -263,13 +339,21 @@ function lengthOf(path: readonly Point[]): number {
 function boxesOf(paths: Bare['paths'], room: number): Box[] {
   return paths.flatMap(path => path.slice(1).map(([x, y], at) => {
     const [px, py] = path[at]!
-    return { x: Math.min(x, px) - room, y: Math.min(y, py) - room, w: Math.abs(x - px) + 2 * room, h: Math.abs(y - py) + 2 * room }
+    return {
+      x: Math.min(x, px) - room,
+      y: Math.min(y, py) - room,
+      w: Math.abs(x - px) + 2 * room,
+      h: Math.abs(y - py) + 2 * room,
+    }
   }))
 }
 
 /** `room`: px beside the middle of a line that must be free. */
 function hits(paths: Bare['paths'], obstacles: readonly Box[], room: number): number {
-  return boxesOf(paths, room).reduce((sum, piece) => sum + obstacles.filter(box => touch(piece, box, 0)).length * 500, 0)
+  return boxesOf(paths, room).reduce(
+    (sum, piece) => sum + obstacles.filter(box => touch(piece, box, 0)).length * 500,
+    0,
+  )
 }
 
 export function touch(a: Box, b: Box, room: number): boolean {

@@ -11,7 +11,10 @@ import { language } from './look.ts'
 
 /** Fetched when somebody wants to practise. */
 const PracticePage = defineAsyncComponent(async () => {
-  const [{ default: page }, { default: all }] = await Promise.all([import('../../tasks/PracticePage.vue'), tasks[language]()])
+  const [{ default: page }, { default: all }] = await Promise.all([
+    import('../../tasks/PracticePage.vue'),
+    tasks[language](),
+  ])
   return (props: { practice: string }) => h(page, { ...props, tasks: all, language })
 })
 </script>

@@ -1,7 +1,13 @@
 import { atRest } from '../../../scenes/at-rest.ts'
 
 /** What a page for running clusters shows: `practice` is a task's id, or `tasks` and `sheet` for all of them. */
-export interface Place { practice?: string, /** A step of a scene. */ beginning: string, /** A link's text, or nothing. */ link: string }
+export interface Place {
+  practice?: string
+  /** A step of a scene. */
+  beginning: string
+  /** A link's text, or nothing. */
+  link: string
+}
 
 /** What an address says in letters of any script. */
 function decoded(text: string): string {
@@ -13,7 +19,10 @@ function decoded(text: string): string {
   }
 }
 
-/** A step of a scene, `#node-lost/3`, opens its cluster; whatever else an address names is a link's text (`src/live/link.ts`), which never has a slash. */
+/**
+ * A step of a scene, `#node-lost/3`, opens its cluster;
+ * whatever else an address names is a link's text (`src/live/link.ts`), which never has a slash.
+ */
 export async function placeOf(hash: string): Promise<Place> {
   const text = hash.replace(/^#/, '')
   const practice = /^(?:task\/(.+)|tasks|sheet)$/.exec(text)
@@ -24,5 +33,7 @@ export async function placeOf(hash: string): Promise<Place> {
     return { beginning: atRest, link: text }
   const { scenes } = await import('virtual:podium/running')
   const found = Object.hasOwn(scenes, scene) ? await scenes[scene]!() : undefined
-  return found && Object.hasOwn(found.clusters, step) ? { beginning: text, link: '' } : { beginning: atRest, link: text }
+  return found && Object.hasOwn(found.clusters, step)
+    ? { beginning: text, link: '' }
+    : { beginning: atRest, link: text }
 }

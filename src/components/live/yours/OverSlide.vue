@@ -12,10 +12,17 @@ const props = defineProps<{ name: string }>()
 const { $renderContext } = useSlideContext()
 const { isPrintMode } = useNav()
 const isActive = useIsSlideActive()
-const may = computed(() => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value))
+const may = computed(
+  () => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value),
+)
 const isUpright = usePortrait(may)
 const spoken = language().startsWith('fr') ? 'fr' : 'en'
-const { taken, leave, show } = useTakeOver(may, props.name, () => undefined, () => ({ language: spoken, isTall: isUpright.value }))
+const { taken, leave, show } = useTakeOver(
+  may,
+  props.name,
+  () => undefined,
+  () => ({ language: spoken, isTall: isUpright.value }),
+)
 </script>
 
 <template>

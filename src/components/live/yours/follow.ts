@@ -35,7 +35,11 @@ interface Reel {
 function newPainter({ language, isTall }: Look): Painter {
   const [translate, say] = [translator(language, readMessages(language)), wordsIn(language)]
   // What wrote may be any client: a cluster seldom tells which.
-  return painter([], text => typeof text === 'object' && text.key === 'scene.writer.kubectl' ? say('client') : translate(text), isTall)
+  return painter(
+    [],
+    text => (typeof text === 'object' && text.key === 'scene.writer.kubectl' ? say('client') : translate(text)),
+    isTall,
+  )
 }
 
 type Problem = Parameters<Say>
@@ -68,7 +72,13 @@ export function followCluster(target: Target, report: (line: string) => void, fi
   }
 
   function add({ paint, steps, pages }: Reel, { board: seen, said, action }: Seen, mark: Mark): void {
-    const step: Step = { ...mark, ...paint(seen, [], mark.id), changed: (seen.cards ?? []).filter(({ by }) => by).map(({ id }) => id), said, ...(action && { action }) }
+    const step: Step = {
+      ...mark,
+      ...paint(seen, [], mark.id),
+      changed: (seen.cards ?? []).filter(({ by }) => by).map(({ id }) => id),
+      said,
+      ...(action && { action }),
+    }
     const text = JSON.stringify(step)
     steps.push({ mark: { ...mark, ...(action && { action }) }, text })
     steps.splice(0, steps.length - kept)
@@ -146,7 +156,9 @@ export function followCluster(target: Target, report: (line: string) => void, fi
       const id = query.get('step')
       if (id !== null) {
         const step = steps.find(({ mark }) => mark.id === Number(id))
-        response.writeHead(step ? 200 : 404, { 'content-type': 'application/json', 'cache-control': 'no-store' }).end(step?.text)
+        response
+          .writeHead(step ? 200 : 404, { 'content-type': 'application/json', 'cache-control': 'no-store' })
+          .end(step?.text)
         return
       }
       response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' })

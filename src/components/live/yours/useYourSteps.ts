@@ -37,20 +37,39 @@ export function useYourSteps(beginning: string, look: Look) {
   /** How far the story is behind the cluster. */
   const behind = computed(() => {
     const [next, ...others] = marks.value.filter(({ id }) => id > (shown.value?.id ?? Infinity))
-    return next && isLive.value ? { steps: others.length + 1, seconds: Math.max(1, Math.round((now.value - next.at) / 1000)) } : undefined
+    return next && isLive.value
+      ? { steps: others.length + 1, seconds: Math.max(1, Math.round((now.value - next.at) / 1000)) }
+      : undefined
   })
   const view = computed<View | undefined>(() => {
     if (!shown.value)
       return undefined
     const { drawing, size, changed, at } = shown.value
-    const actions = marks.value.flatMap(({ action, at }) => action ? [{ at, name: action, does: { verb: 'start', id: '' } } as const] : [])
+    const actions = marks.value.flatMap(({ action, at }) =>
+      action ? [{ at, name: action, does: { verb: 'start', id: '' } } as const] : [])
     const moment = { history: { beginning, actions }, now: isLive.value && !behind.value ? now.value : at }
-    return { drawing, size, changed, switches: [], moment, began: marks.value[0]?.at ?? at, latest: now.value, done: actions.filter(action => action.at <= moment.now).length, pace: pace.value, leads: leads.value, isReal: true }
+    return {
+      drawing,
+      size,
+      changed,
+      switches: [],
+      moment,
+      began: marks.value[0]?.at ?? at,
+      latest: now.value,
+      done: actions.filter(action => action.at <= moment.now).length,
+      pace: pace.value,
+      leads: leads.value,
+      isReal: true,
+    }
   })
 
   async function show(id: number): Promise<void> {
     wanted = id
-    const step = told.get(id) ?? await fetch(`${address}&step=${id}`).then(response => response.ok ? response.json() as Promise<Step> : undefined, () => undefined)
+    const step = told.get(id)
+      ?? (await fetch(`${address}&step=${id}`).then(
+        response => (response.ok ? (response.json() as Promise<Step>) : undefined),
+        () => undefined,
+      ))
     // The server keeps only so many.
     if (!step)
       marks.value = marks.value.filter(mark => mark.id !== id)
@@ -112,8 +131,14 @@ export function useYourSteps(beginning: string, look: Look) {
     // Each window plays by itself: the one that leads may be hidden behind a terminal.
     let since = 0
     player = setInterval(() => {
-      if (!pace.value || !shown.value || performance.now() - since < (shown.value.drawing.lines.length > 1 ? standing.several : standing.one) / pace.value)
+      if (
+        !pace.value
+        || !shown.value
+        || performance.now() - since
+        < (shown.value.drawing.lines.length > 1 ? standing.several : standing.one) / pace.value
+      ) {
         return
+      }
       const next = marks.value.find(({ id }) => id > shown.value!.id)
       isLive.value ||= !next
       if (next) {

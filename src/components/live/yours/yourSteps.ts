@@ -24,4 +24,7 @@ export interface Step extends Mark, Drawn {
 }
 
 /** What a page is sent. `problem`: in one line, why the board doesn't follow; empty: it does again. */
-export type News = { marks: readonly Mark[], /** ms since 1970, by the clock of the marks. */ now: number } | { step: Step } | { problem: string }
+export type News
+  = | { marks: readonly Mark[], /** ms since 1970, by the clock of the marks. */ now: number }
+    | { step: Step }
+    | { problem: string }

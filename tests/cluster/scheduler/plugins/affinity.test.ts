@@ -4,9 +4,19 @@ import { answers, decideOn, node, pod, scores } from '../cluster.ts'
 const zone = 'topology.kubernetes.io/zone'
 const inZone = (name: string, value: string) => node(name, { labels: { [zone]: value } })
 const nodes = [inZone('a', '1'), inZone('b', '1'), inZone('c', '2'), node('d')]
-const term = (app: string, others: object = {}) => ({ topologyKey: zone, labelSelector: { matchLabels: { app } }, ...others })
-const near = (...terms: object[]) => ({ affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms } } }) as object
-const far = (...terms: object[]) => ({ affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms } } }) as object
+function term(app: string, others: object = {}) {
+  return {
+    topologyKey: zone,
+    labelSelector: { matchLabels: { app } },
+    ...others,
+  }
+}
+function near(...terms: object[]) {
+  return ({ affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms } } }) as object
+}
+function far(...terms: object[]) {
+  return ({ affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms } } }) as object
+}
 function running(name: string, nodeName: string, app = name, spec: object = {}, namespace?: string) {
   return pod(name, { nodeName, ...spec }, { labels: { app }, namespace })
 }
@@ -17,18 +27,32 @@ const refused = `InterPodAffinity U: node(s) didn't satisfy existing pods anti-a
 const notNear = `InterPodAffinity UU: node(s) didn't match pod affinity rules`
 
 describe('interPodAffinity as a filter', () => {
-  const answer = (spec: object, pods: object[] = [db], others: object = {}, metadata: object = { labels: { app: 'web' } }) =>
-    answers(decideOn(pod('p', spec, metadata), { nodes, pods: pods as never, ...others }))
+  const answer = (
+    spec: object,
+    pods: object[] = [db],
+    others: object = {},
+    metadata: object = { labels: { app: 'web' } },
+  ) => answers(decideOn(pod('p', spec, metadata), { nodes, pods: pods as never, ...others }))
 
   it('goes where the wanted pods are, by topology', () => {
     expect(answer(near(term('db')))).toEqual({ a: 'ok', b: 'ok', c: notNear, d: notNear })
-    expect(answer(near(term('db', { topologyKey: 'kubernetes.io/hostname' })))).toEqual({ a: 'ok', b: notNear, c: notNear, d: notNear })
+    expect(answer(near(term('db', { topologyKey: 'kubernetes.io/hostname' })))).toEqual({
+      a: 'ok',
+      b: notNear,
+      c: notNear,
+      d: notNear,
+    })
   })
 
   it('wants pods that match all terms, and every key', () => {
     expect(answer(near(term('db'), term('cache')), [db, running('cache', 'a')]).a).toBe(notNear)
     const both = { labelSelector: { matchExpressions: [{ key: 'app', operator: 'In', values: ['db', 'cache'] }] } }
-    expect(answer(near(term('db'), term('', both)), [db, running('cache', 'a')])).toEqual({ a: 'ok', b: 'ok', c: notNear, d: notNear })
+    expect(answer(near(term('db'), term('', both)), [db, running('cache', 'a')])).toEqual({
+      a: 'ok',
+      b: 'ok',
+      c: notNear,
+      d: notNear,
+    })
     expect(answer(near(term('db'), term('db', { topologyKey: 'rack' }))).a).toBe(notNear)
   })
 
@@ -42,26 +66,46 @@ describe('interPodAffinity as a filter', () => {
 
   it('stays away from unwanted pods, each term apart', () => {
     expect(answer(far(term('db')))).toEqual({ a: unwanted, b: unwanted, c: 'ok', d: 'ok' })
-    expect(answer(far(term('db'), term('cache')), [db, running('cache', 'c')])).toEqual({ a: unwanted, b: unwanted, c: unwanted, d: 'ok' })
+    expect(answer(far(term('db'), term('cache')), [db, running('cache', 'c')])).toEqual({
+      a: unwanted,
+      b: unwanted,
+      c: unwanted,
+      d: 'ok',
+    })
     expect(answer(far(term('cache')))).toEqual({ a: 'ok', b: 'ok', c: 'ok', d: 'ok' })
   })
 
   it('stays away from pods that do not want it', () => {
-    expect(answer({}, [running('db', 'a', 'db', far(term('web')))])).toEqual({ a: refused, b: refused, c: 'ok', d: 'ok' })
+    expect(answer({}, [running('db', 'a', 'db', far(term('web')))])).toEqual({
+      a: refused,
+      b: refused,
+      c: 'ok',
+      d: 'ok',
+    })
     expect(answer({}, [running('db', 'a', 'db', far(term('other')))]).a).toBe('ok')
     expect(answer({}, [running('db', 'd', 'db', far(term('web')))])).toEqual({ a: 'ok', b: 'ok', c: 'ok', d: 'ok' })
-    expect(answer({}, [running('db', 'a', 'db', far(term('web', { topologyKey: 'kubernetes.io/hostname' })))])).toEqual({ a: refused, b: 'ok', c: 'ok', d: 'ok' })
+    expect(answer({}, [running('db', 'a', 'db', far(term('web', { topologyKey: 'kubernetes.io/hostname' })))])).toEqual(
+      { a: refused, b: 'ok', c: 'ok', d: 'ok' },
+    )
   })
 
   it('says first what cannot be helped', () => {
-    const both = { affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term('cache')] }, podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term('db')] } } }
+    const both = {
+      affinity: {
+        podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term('cache')] },
+        podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term('db')] },
+      },
+    }
     expect(answer(both).a).toBe(notNear)
     expect(answer(far(term('db')), [running('db', 'a', 'db', far(term('web')))]).a).toBe(unwanted)
   })
 
   describe('and namespaces', () => {
     const elsewhere = running('db', 'a', 'db', {}, 'prod')
-    const namespaces = [{ metadata: { name: 'prod', labels: { env: 'prod' } } }, { metadata: { name: 'default', labels: { env: 'dev' } } }]
+    const namespaces = [
+      { metadata: { name: 'prod', labels: { env: 'prod' } } },
+      { metadata: { name: 'default', labels: { env: 'dev' } } },
+    ]
     const inProd = { namespaceSelector: { matchLabels: { env: 'prod' } } }
 
     it('keeps to its own unless told otherwise', () => {
@@ -90,7 +134,10 @@ describe('interPodAffinity as a filter', () => {
   })
 
   it('is skipped where it has nothing to say', () => {
-    const skipped = (spec: object, pods: object[]) => decideOn(pod('p', spec, { labels: { app: 'web' } }), { nodes, pods: pods as never }).preFilter.skipped.includes('InterPodAffinity')
+    const skipped = (spec: object, pods: object[]) =>
+      decideOn(pod('p', spec, { labels: { app: 'web' } }), { nodes, pods: pods as never }).preFilter.skipped.includes(
+        'InterPodAffinity',
+      )
     expect(skipped({}, [db])).toBe(true)
     expect(skipped({}, [running('db', 'a', 'db', near(term('web')))])).toBe(true)
     expect(skipped({}, [running('db', 'a', 'db', far(term('other')))])).toBe(true)
@@ -102,24 +149,53 @@ describe('interPodAffinity as a filter', () => {
 
 describe('interPodAffinity as a score', () => {
   const prefer = (kind: 'podAffinity' | 'podAntiAffinity', weight: number, podAffinityTerm: object) =>
-    ({ affinity: { [kind]: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight, podAffinityTerm }] } } }) as object
+    ({
+      affinity: { [kind]: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight, podAffinityTerm }] } },
+    }) as object
   const decision = (spec: object, pods: object[], profile?: object, others: object = {}) =>
     decideOn(pod('p', spec, { labels: { app: 'web' } }), { nodes, pods: pods as never, ...others }, profile)
-  const raw = (spec: object, pods: object[], profile?: object, others?: object) => scores(decision(spec, pods, profile, others), 'InterPodAffinity')
+  const raw = (spec: object, pods: object[], profile?: object, others?: object) =>
+    scores(decision(spec, pods, profile, others), 'InterPodAffinity')
 
   it('adds up the pod’s own wishes', () => {
-    expect(raw(prefer('podAffinity', 10, term('db')), [db, running('db2', 'b', 'db')])).toEqual({ a: 20, b: 20, c: 0, d: 0 })
+    expect(raw(prefer('podAffinity', 10, term('db')), [db, running('db2', 'b', 'db')])).toEqual({
+      a: 20,
+      b: 20,
+      c: 0,
+      d: 0,
+    })
     expect(raw(prefer('podAntiAffinity', 10, term('db')), [db])).toEqual({ a: -10, b: -10, c: 0, d: 0 })
-    expect(raw(prefer('podAffinity', 10, term('db', { namespaceSelector: { matchLabels: { env: 'prod' } } })), [running('db', 'a', 'db', {}, 'prod')], undefined, { namespaces: [{ metadata: { name: 'prod', labels: { env: 'prod' } } }] })).toEqual({ a: 10, b: 10, c: 0, d: 0 })
+    expect(
+      raw(
+        prefer('podAffinity', 10, term('db', { namespaceSelector: { matchLabels: { env: 'prod' } } })),
+        [running('db', 'a', 'db', {}, 'prod')],
+        undefined,
+        { namespaces: [{ metadata: { name: 'prod', labels: { env: 'prod' } } }] },
+      ),
+    ).toEqual({ a: 10, b: 10, c: 0, d: 0 })
   })
 
   it('adds up the wishes of others', () => {
-    expect(raw({}, [running('db', 'a', 'db', prefer('podAffinity', 7, term('web')))])).toEqual({ a: 7, b: 7, c: 0, d: 0 })
-    expect(raw({}, [running('db', 'a', 'db', prefer('podAntiAffinity', 7, term('web')))])).toEqual({ a: -7, b: -7, c: 0, d: 0 })
+    expect(raw({}, [running('db', 'a', 'db', prefer('podAffinity', 7, term('web')))])).toEqual({
+      a: 7,
+      b: 7,
+      c: 0,
+      d: 0,
+    })
+    expect(raw({}, [running('db', 'a', 'db', prefer('podAntiAffinity', 7, term('web')))])).toEqual({
+      a: -7,
+      b: -7,
+      c: 0,
+      d: 0,
+    })
     expect(raw({}, [running('db', 'a', 'db', near(term('web')))])).toEqual({ a: 1, b: 1, c: 0, d: 0 })
     const selecting = { namespaceSelector: { matchLabels: { env: 'dev' } } }
     const namespaces = [{ metadata: { name: 'default', labels: { env: 'dev' } } }]
-    expect(raw({}, [running('db', 'a', 'db', prefer('podAffinity', 7, term('web', selecting)), 'prod')], undefined, { namespaces })).toEqual({ a: 7, b: 7, c: 0, d: 0 })
+    expect(
+      raw({}, [running('db', 'a', 'db', prefer('podAffinity', 7, term('web', selecting)), 'prod')], undefined, {
+        namespaces,
+      }),
+    ).toEqual({ a: 7, b: 7, c: 0, d: 0 })
   })
 
   it('adds up over keys', () => {
@@ -131,7 +207,11 @@ describe('interPodAffinity as a score', () => {
   })
 
   it('normalises between the least and the most', () => {
-    const pods = [db, running('db2', 'c', 'db'), running('cache', 'c', 'cache', prefer('podAntiAffinity', 15, term('web')))]
+    const pods = [
+      db,
+      running('db2', 'c', 'db'),
+      running('cache', 'c', 'cache', prefer('podAntiAffinity', 15, term('web'))),
+    ]
     const both = decision(prefer('podAffinity', 10, term('db')), pods)
     expect(scores(both, 'InterPodAffinity')).toEqual({ a: 10, b: 10, c: -5, d: 0 })
     expect(scores(both, 'InterPodAffinity', 'normalized')).toEqual({ a: 100, b: 100, c: 0, d: 33 })
@@ -140,19 +220,28 @@ describe('interPodAffinity as a score', () => {
 
   it('gives 0 to all that are equal', () => {
     const everywhere = [db, running('db2', 'c', 'db')]
-    const only = decideOn(pod('p', prefer('podAffinity', 10, term('db'))), { nodes: nodes.slice(0, 3), pods: everywhere })
+    const only = decideOn(pod('p', prefer('podAffinity', 10, term('db'))), {
+      nodes: nodes.slice(0, 3),
+      pods: everywhere,
+    })
     expect(scores(only, 'InterPodAffinity')).toEqual({ a: 10, b: 10, c: 10 })
     expect(scores(only, 'InterPodAffinity', 'normalized')).toEqual({ a: 0, b: 0, c: 0 })
   })
 
   it('is skipped where nothing matched', () => {
-    const skipped = (spec: object, pods: object[], profile?: object) => decision(spec, pods, profile).preScoreSkipped.includes('InterPodAffinity')
+    const skipped = (spec: object, pods: object[], profile?: object) =>
+      decision(spec, pods, profile).preScoreSkipped.includes('InterPodAffinity')
     expect(skipped({}, [db])).toBe(true)
     expect(skipped(prefer('podAffinity', 10, term('cache')), [db])).toBe(true)
     expect(skipped(prefer('podAffinity', 10, term('db')), [running('db', 'd')])).toBe(true)
     expect(skipped(prefer('podAffinity', 10, term('db')), [db])).toBe(false)
     // Wishes that cancel out have matched.
-    expect(skipped({}, [running('x', 'a', 'x', prefer('podAffinity', 5, term('web'))), running('y', 'a', 'y', prefer('podAntiAffinity', 5, term('web')))])).toBe(false)
+    expect(
+      skipped({}, [
+        running('x', 'a', 'x', prefer('podAffinity', 5, term('web'))),
+        running('y', 'a', 'y', prefer('podAntiAffinity', 5, term('web'))),
+      ]),
+    ).toBe(false)
   })
 
   it('takes what the profile says of the wishes of others', () => {

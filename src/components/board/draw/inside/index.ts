@@ -16,10 +16,20 @@ import { oneNode } from './oneNode.ts'
 import { tape } from './tape.ts'
 
 /** Gives everything in a look inside a program its place. */
-export type Arrange = (inside: NonNullable<Frame['inside']>, frame: Frame, frames: readonly Frame[], translate: Translate) => Scenery
+export type Arrange = (
+  inside: NonNullable<Frame['inside']>,
+  frame: Frame,
+  frames: readonly Frame[],
+  translate: Translate,
+) => Scenery
 
 /** A step that looks inside one program, with what was sent in it: as wide as slides are unless told. */
-export function insideOf(frame: Frame, frames: readonly Frame[], translate: Translate, { arrange = wide as Arrange, width = picture.width as number } = {}): { parts: Part[], lines: Line[] } {
+export function insideOf(
+  frame: Frame,
+  frames: readonly Frame[],
+  translate: Translate,
+  { arrange = wide as Arrange, width = picture.width as number } = {},
+): { parts: Part[], lines: Line[] } {
   const scenery = arrange(frame.inside!, frame, frames, translate)
   const sent = inTurns(frame.messages)
   const board = scenery.ends.get('api')!
@@ -53,10 +63,18 @@ function turnIn(id: string, sent: readonly Sent[]): number {
     return last(({ to }) => idsOf(to).some(one => one.endsWith(number)))
   // Copies come to who keeps them; and what etcd tells the API server goes on to all who watch.
   const isWatching = id === 'fan' || id === 'crowd' || id.includes('/has/') || (id in writers && id !== 'etcd')
-  return Math.max(turnOf([id, id.replace(/\/(?:has\/.*|\d+)$/, '')], sent), isWatching ? last(({ from, to }) => from === 'etcd' && to === 'api') : 0)
+  return Math.max(
+    turnOf([id, id.replace(/\/(?:has\/.*|\d+)$/, '')], sent),
+    isWatching ? last(({ from, to }) => from === 'etcd' && to === 'api') : 0,
+  )
 }
 
-function wide(inside: NonNullable<Frame['inside']>, frame: Frame, frames: readonly Frame[], translate: Translate): Scenery {
+function wide(
+  inside: NonNullable<Frame['inside']>,
+  frame: Frame,
+  frames: readonly Frame[],
+  translate: Translate,
+): Scenery {
   switch (inside.program) {
     case 'news': return news(inside, frame, frames, translate)
     case 'tape': return tape(inside, frame, frames, translate)

@@ -37,10 +37,22 @@ const beside: MembersPlan = {
   count: { y: 318, end: picture.width },
 }
 
-/** etcd's members below each other, each with its copy of the log; the API server beside them unless told, with what it was told of its writes. */
-export function members(inside: Said<Members>, { messages = [] }: Frame, frames: readonly Frame[], translate: Translate, { rows, left, step, ...plan } = beside): Scenery {
+/**
+ * etcd's members below each other, each with its copy of the log;
+ * the API server beside them unless told, with what it was told of its writes.
+ */
+export function members(
+  inside: Said<Members>,
+  { messages = [] }: Frame,
+  frames: readonly Frame[],
+  translate: Translate,
+  { rows, left, step, ...plan } = beside,
+): Scenery {
   const scenery = new Scenery()
-  const first = Math.min(...frames.flatMap(({ inside }) => inside?.program === 'members' ? inside.members.flatMap(({ log }) => log.map(({ number }) => number)) : []))
+  const first = Math.min(
+    ...frames.flatMap(({ inside }) =>
+      inside?.program === 'members' ? inside.members.flatMap(({ log }) => log.map(({ number }) => number)) : []),
+  )
   const xOf = (number: number) => left + (number - first) * step
   const green = hueOf('etcd')
   const { count } = inside
@@ -49,10 +61,20 @@ export function members(inside: Said<Members>, { messages = [] }: Frame, frames:
     const isEnough = count.have > inside.members.length / 2
     const text = translate({ key: 'scene.board.of-members', params: { count: count.have, all: inside.members.length } })
     const middle = count.number === undefined ? plan.signWidth / 2 : xOf(count.number) + noteSize.w / 2
-    const [w, x] = [widthOf(text, 18, 700), Math.max(20, Math.min(plan.count.end - widthOf(text, 18, 700) - 4, middle - widthOf(text, 18, 700) / 2 + 10))]
+    const [w, x] = [
+      widthOf(text, 18, 700),
+      Math.max(20, Math.min(plan.count.end - widthOf(text, 18, 700) - 4, middle - widthOf(text, 18, 700) / 2 + 10)),
+    ]
     scenery.put(piece('count', { x: x - 24, y: plan.count.y, w: w + 24, h: 30 }, [
       // One column, with the count at its foot: who has it and who hasn't.
-      ...(count.number === undefined ? [] : [box(xOf(count.number) - 6, rows[0]! - 8, noteSize.w + 12, rows[2]! + noteSize.h - rows[0]! + 16, { r: 9, fill: hueOf('etcd', 'soft') })]),
+      ...(count.number === undefined
+        ? []
+        : [
+            box(xOf(count.number) - 6, rows[0]! - 8, noteSize.w + 12, rows[2]! + noteSize.h - rows[0]! + 16, {
+              r: 9,
+              fill: hueOf('etcd', 'soft'),
+            }),
+          ]),
       ...(isEnough ? [tick(x - 12, plan.count.y + 18, green)] : []),
       words(x, plan.count.y + 24, text, { weight: 700, fill: isEnough ? green : soft }),
     ]))
@@ -60,12 +82,28 @@ export function members(inside: Said<Members>, { messages = [] }: Frame, frames:
   inside.members.forEach(({ id, role, log, waits }, at) => {
     const y = rows[at]!
     const state = role === 'stopped' ? 'stopped' : role === 'leads' ? 'writes' : 'lit'
-    scenery.put({ ...sign('etcd', [id, translate({ key: `scene.role.${role}` })], { x: 0, y, w: plan.signWidth, h: 48 }, { state }), id }, { sides: true }, true)
+    scenery.put(
+      {
+        ...sign(
+          'etcd',
+          [id, translate({ key: `scene.role.${role}` })],
+          { x: 0, y, w: plan.signWidth, h: 48 },
+          { state },
+        ),
+        id,
+      },
+      { sides: true },
+      true,
+    )
     for (const entry of log) {
       const own = `${id}/${entry.number}`
-      const drawn = (look: { isNew?: boolean, isOpen?: boolean }) => note(own, xOf(entry.number), y, entry.number, entry.name, { hue: 'etcd', isPale: role === 'stopped', ...look })
+      const drawn = (look: { isNew?: boolean, isOpen?: boolean }) =>
+        note(own, xOf(entry.number), y, entry.number, entry.name, { hue: 'etcd', isPale: role === 'stopped', ...look })
       // What comes and is sent round in the same step is noted first. Its words stand there once.
-      if (['to', 'from'].every(end => messages.some(message => message.kind === 'asks' && message[end as 'to' | 'from'] === own))) {
+      if (
+        ['to', 'from'].every(end =>
+          messages.some(message => message.kind === 'asks' && message[end as 'to' | 'from'] === own))
+      ) {
         const { shapes, ...noted } = drawn({ isOpen: true })
         scenery.put({ ...noted, id: `${own}/noted`, shapes: shapes.slice(0, 1) })
       }
@@ -75,7 +113,10 @@ export function members(inside: Said<Members>, { messages = [] }: Frame, frames:
       const isOver = waits.seconds >= waits.of
       const { x, y: top } = { x: plan.waits.x, y: y + plan.waits.y }
       scenery.put(piece(`${id}/waits`, { x, y: top, w: 250, h: 48 }, [
-        words(x, top + 16, translate({ key: 'scene.board.waits', params: { ...waits } }), { weight: isOver ? 700 : 500, fill: isOver ? ink : soft }),
+        words(x, top + 16, translate({ key: 'scene.board.waits', params: { ...waits } }), {
+          weight: isOver ? 700 : 500,
+          fill: isOver ? ink : soft,
+        }),
         box(x, top + 30, Math.round(waits.of * 120), 10, { r: 5, fill: faint }),
         box(x, top + 30, Math.round(waits.seconds * 120), 10, { r: 5, fill: ink }),
       ]))

@@ -28,17 +28,28 @@ export function oneOf(id: string, who: Writer, name: string, { x, y, w }: Omit<B
 }
 
 /** A change's way into etcd, and the way of its number to those who watch. */
-export function news({ card: object, changes, writer, watchers, nodes }: Said<News>, frame: Frame, frames: readonly Frame[], translate: Translate): Scenery {
+export function news(
+  { card: object, changes, writer, watchers, nodes }: Said<News>,
+  frame: Frame,
+  frames: readonly Frame[],
+  translate: Translate,
+): Scenery {
   const scenery = new Scenery()
   const acting = actingIn(inTurns(frame.messages))
   const nameOf = (who: Writer) => translate({ key: `scene.writer.${who}` })
   scenery.put(server('api', translate({ key: 'scene.board.name' }), api, api.y + 18))
   const first = largeWidth([nameOf(writer)])
-  scenery.put(oneOf(writer, writer, nameOf(writer), { x: cardAt.x - first - 20, y: signTop, w: first }, acting.includes(writer)), { sides: true })
+  scenery.put(
+    oneOf(writer, writer, nameOf(writer), { x: cardAt.x - first - 20, y: signTop, w: first }, acting.includes(writer)),
+    { sides: true },
+  )
 
   // etcd's strip is as long as its changes will be.
   const all = frames.flatMap(({ inside }) => inside?.program === 'news' ? inside.changes : [])
-  const widthOfChange = (number: number) => Math.max(...all.filter(each => each.number === number).map(({ says }) => 44 + (says ? widthOf(says, 18, 500) + 10 : 0)))
+  const widthOfChange = (number: number) =>
+    Math.max(
+      ...all.filter(each => each.number === number).map(({ says }) => 44 + (says ? widthOf(says, 18, 500) + 10 : 0)),
+    )
   const order = [...new Set(all.map(({ number }) => number))].sort((a, b) => a - b)
   const lefts = new Map<number, number>()
   let end = etcd.x + 82
@@ -49,7 +60,12 @@ export function news({ card: object, changes, writer, watchers, nodes }: Said<Ne
   const writes = changes.some(({ state }) => state === 'new')
   const green = hueOf('etcd')
   scenery.put(piece('etcd', { ...etcd, w: end - etcd.x + 3 }, [
-    box(etcd.x, etcd.y, end - etcd.x + 3, etcd.h, { r: 12, fill: writes ? green : hueOf('etcd', 'soft'), stroke: green, width: 1.5 }),
+    box(etcd.x, etcd.y, end - etcd.x + 3, etcd.h, {
+      r: 12,
+      fill: writes ? green : hueOf('etcd', 'soft'),
+      stroke: green,
+      width: 1.5,
+    }),
     symbol('etcd', etcd.x + 12, etcd.y + 12, 18, writes ? hueOf('etcd', 'on') : green),
     words(etcd.x + 35, etcd.y + 27.5, 'etcd', { weight: 650, fill: writes ? hueOf('etcd', 'on') : green }),
   ]), {}, true)
@@ -69,11 +85,16 @@ export function news({ card: object, changes, writer, watchers, nodes }: Said<Ne
     const who = at < 0 ? id as Writer : 'kubelet'
     const w = largeWidth([nameOf(who)])
     const left = 866 - (nodes.length - at) * (node.w + node.gap) + node.gap
-    const place = at < 0 ? { x: cardAt.x + cardAt.w + 8, y: signTop, w } : { x: left + node.w - w - 5, y: node.y + 10, w }
+    const place
+      = at < 0 ? { x: cardAt.x + cardAt.w + 8, y: signTop, w } : { x: left + node.w - w - 5, y: node.y + 10, w }
     // A watch is a line that stays open: dotted, and what is told runs along it.
     const x = at < 0 ? place.x + w / 2 : Math.max(place.x + w / 2, end + 22)
     const [from, to] = at < 0 ? [api.y, place.y + signHeight] : [api.y + api.h, place.y]
-    scenery.put(piece(`watch/${id}`, { x: x - 2, y: Math.min(from, to), w: 4, h: Math.abs(to - from) }, [path(`M${x} ${from}V${to}`, { stroke: edge, width: 3, dash: '.1 7' })]))
+    scenery.put(
+      piece(`watch/${id}`, { x: x - 2, y: Math.min(from, to), w: 4, h: Math.abs(to - from) }, [
+        path(`M${x} ${from}V${to}`, { stroke: edge, width: 3, dash: '.1 7' }),
+      ]),
+    )
     scenery.ends.set(`api/${id}`, { x: x - 15, y: api.y, w: 30, h: api.h })
     if (at >= 0) {
       const machine = { x: left, y: node.y, w: node.w, h: node.h }
@@ -81,7 +102,12 @@ export function news({ card: object, changes, writer, watchers, nodes }: Said<Ne
       for (const { id: pod, name: letter, state } of nodes[at]!.pods ?? []) {
         const [middle, y, look] = [left + 27, node.y + 34, looks[state]]
         scenery.put(piece(`${id}/has/${pod}`, { x: middle - 26, y: y - 26, w: 52, h: 52 }, [
-          path(hexagon(middle, y, 26), { fill: look.fill, stroke: look.stroke, width: 2.5, ...(look.dash && { dash: look.dash }) }),
+          path(hexagon(middle, y, 26), {
+            fill: look.fill,
+            stroke: look.stroke,
+            width: 2.5,
+            ...(look.dash && { dash: look.dash }),
+          }),
           words(middle, y + 8, letter, { anchor: 'middle', size: 24, weight: 700, fill: look.text }),
         ]))
       }

@@ -19,26 +19,75 @@ const [signTop, kubeletX] = [132, 162]
 const [runtimeX, podY, podRadius] = [524, 258, 68]
 
 /** One node from near: whom its kubelet hears, whom it asks, and the pod that comes of it. */
-export function oneNode({ node, card: own, pod, habit }: Said<Machine>, frame: Frame, frames: readonly Frame[], translate: Translate): Scenery {
+export function oneNode(
+  { node, card: own, pod, habit }: Said<Machine>,
+  frame: Frame,
+  frames: readonly Frame[],
+  translate: Translate,
+): Scenery {
   const scenery = new Scenery()
   const [kubelet, runtime] = [node, `${node}/containerd`]
-  const acts = (id: string) => frame.messages?.some(({ from, to }) => [...idsOf(from), ...idsOf(to)].includes(id)) ?? false
+  const acts = (id: string) =>
+    frame.messages?.some(({ from, to }) => [...idsOf(from), ...idsOf(to)].includes(id)) ?? false
   const boardName = translate({ key: 'scene.board.name' })
   scenery.put(server('api', boardName, { x: 0, y: 0, w: 868, h: boardHeight }))
-  const cardW = Math.max(...frames.map(({ inside }) => inside?.program === 'machine' ? cardWidth(inside.card, true) : 0))
-  scenery.put({ ...card(own, { x: 52 + widthOf(boardName, 18, 650), y: 6, w: cardW, h: cardHeight.flat }, true), ground: boardFill }, {}, true)
+  const cardW = Math.max(
+    ...frames.map(({ inside }) => (inside?.program === 'machine' ? cardWidth(inside.card, true) : 0)),
+  )
+  scenery.put(
+    {
+      ...card(own, { x: 52 + widthOf(boardName, 18, 650), y: 6, w: cardW, h: cardHeight.flat }, true),
+      ground: boardFill,
+    },
+    {},
+    true,
+  )
   scenery.put({ ...vessel({ id: node }, walls, { acts: false, isOpen: true }), id: 'walls' })
 
   const name = translate({ key: 'scene.writer.kubelet' })
-  scenery.put({ ...sign('kubelet', [name], { x: kubeletX, y: signTop, w: signWidth([name]), h: 44 }, { state: acts(kubelet) ? 'writes' : 'pale', boxed: true }), id: kubelet }, { sides: true }, true)
-  if (habit)
-    scenery.put(piece('habit', { x: walls.x + 4, y: signTop + 48, w: 240, h: 22 }, [words(kubeletX + signWidth([name]) / 2, signTop + 66, habit, { anchor: 'middle', weight: 650, fill: hueOf('kubelet') })], paper))
+  scenery.put(
+    {
+      ...sign(
+        'kubelet',
+        [name],
+        { x: kubeletX, y: signTop, w: signWidth([name]), h: 44 },
+        { state: acts(kubelet) ? 'writes' : 'pale', boxed: true },
+      ),
+      id: kubelet,
+    },
+    { sides: true },
+    true,
+  )
+  if (habit) {
+    scenery.put(
+      piece(
+        'habit',
+        { x: walls.x + 4, y: signTop + 48, w: 240, h: 22 },
+        [
+          words(kubeletX + signWidth([name]) / 2, signTop + 66, habit, {
+            anchor: 'middle',
+            weight: 650,
+            fill: hueOf('kubelet'),
+          }),
+        ],
+        paper,
+      ),
+    )
+  }
 
   const lines = twoLines(translate({ key: 'scene.writer.container-runtime' }))
   const runtimeW = signWidth(lines)
   const place = { x: runtimeX - runtimeW / 2, y: signTop, w: runtimeW, h: 44 }
   const runtimeSign = sign('container-runtime', lines, place, { state: acts(runtime) ? 'writes' : 'pale', boxed: true })
-  scenery.put({ ...runtimeSign, id: runtime, shapes: [...pod ? podOf(pod, { x: runtimeX, y: podY, top: signTop + 44 }) : [], ...runtimeSign.shapes] }, { ...place, sides: true }, true)
+  scenery.put(
+    {
+      ...runtimeSign,
+      id: runtime,
+      shapes: [...(pod ? podOf(pod, { x: runtimeX, y: podY, top: signTop + 44 }) : []), ...runtimeSign.shapes],
+    },
+    { ...place, sides: true },
+    true,
+  )
 
   const isAsked = acts('registry')
   const hue = isAsked ? ink : soft
@@ -51,17 +100,29 @@ export function oneNode({ node, card: own, pod, habit }: Said<Machine>, frame: F
 }
 
 /** A pod and the program in it: dashed as long as nothing runs there. `top`: where what holds it ends, px. */
-export function podOf({ name, address, container }: NonNullable<Said<Machine>['pod']>, { x, y, top }: { x: number, y: number, top: number }) {
+export function podOf(
+  { name, address, container }: NonNullable<Said<Machine>['pod']>,
+  { x, y, top }: { x: number, y: number, top: number },
+) {
   const look = looks[container?.state ?? 'starting']
   const tile = { x: x - 38, y: y - 2, w: 76, h: 32 }
   return [
     path(`M${x} ${top}V${y - podRadius}`, { stroke: hueOf('container-runtime'), width: 2 }),
-    path(hexagon(x, y, podRadius), { fill: look.fill, stroke: look.stroke, width: 2.5, ...(look.dash && { dash: look.dash }) }),
+    path(hexagon(x, y, podRadius), {
+      fill: look.fill,
+      stroke: look.stroke,
+      width: 2.5,
+      ...(look.dash && { dash: look.dash }),
+    }),
     words(x, y - 18, name, { anchor: 'middle', weight: 650, fill: look.text }),
     ...(container
       ? [
           box(tile.x, tile.y, tile.w, tile.h, { r: 5, fill: paper, stroke: look.stroke, width: 2 }),
-          words(x, tile.y + 22, container.name, { anchor: 'middle', weight: 650, fill: container.state === 'dead' ? look.text : ink }),
+          words(x, tile.y + 22, container.name, {
+            anchor: 'middle',
+            weight: 650,
+            fill: container.state === 'dead' ? look.text : ink,
+          }),
           ...(container.state === 'dead' ? cross(tile.x + tile.w, tile.y) : []),
         ]
       : []),

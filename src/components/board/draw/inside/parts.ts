@@ -5,7 +5,22 @@ import type { Box, Hue, Shape } from '../shapes.ts'
 import type { End } from '../ways.ts'
 import { piece } from '../drawing.ts'
 import { widthOf } from '../letters.ts'
-import { boardFill, box, cross, edge, faint, hueOf, ink, paper, red, round, soft, symbol, tick, words } from '../shapes.ts'
+import {
+  boardFill,
+  box,
+  cross,
+  edge,
+  faint,
+  hueOf,
+  ink,
+  paper,
+  red,
+  round,
+  soft,
+  symbol,
+  tick,
+  words,
+} from '../shapes.ts'
 
 /** What a look inside a program draws: pieces, and where lines may begin and end. */
 export class Scenery {
@@ -24,12 +39,28 @@ export class Scenery {
 
 export const noteSize = { w: 68, h: 48 } as const
 
-/** Something that carries a number of etcd's tape: a copy of a change. `isNew`: it came in this step. `isOpen`: noted, but it doesn't count yet. */
-export function note(id: string, x: number, y: number, number: number, name: string, { hue = 'kube-apiserver' as Hue, isNew = false, isOpen = false, isPale = false, ground = '' } = {}): Piece {
+/**
+ * Something that carries a number of etcd's tape: a copy of a change. `isNew`: it came in this step. `isOpen`:
+ * noted, but it doesn't count yet.
+ */
+export function note(
+  id: string,
+  x: number,
+  y: number,
+  number: number,
+  name: string,
+  { hue = 'kube-apiserver' as Hue, isNew = false, isOpen = false, isPale = false, ground = '' } = {},
+): Piece {
   const { w, h } = noteSize
   const fill = isNew ? hueOf(hue, 'on') : isPale ? soft : hueOf(hue)
   return piece(id, { x, y, w, h }, [
-    box(x, y, w, h, { r: 6, fill: isNew ? hueOf(hue) : paper, stroke: isPale ? faint : hueOf(hue), width: isOpen ? 2.5 : 1.5, ...(isOpen && { dash: '6 5' }) }),
+    box(x, y, w, h, {
+      r: 6,
+      fill: isNew ? hueOf(hue) : paper,
+      stroke: isPale ? faint : hueOf(hue),
+      width: isOpen ? 2.5 : 1.5,
+      ...(isOpen && { dash: '6 5' }),
+    }),
     words(x + w / 2, y + 20, isOpen ? '?' : String(number), { anchor: 'middle', weight: 700, fill }),
     words(x + w / 2, y + 40, name, { anchor: 'middle', fill: isNew ? hueOf(hue, 'on') : isOpen ? hueOf(hue) : soft }),
   ], ground)
@@ -43,14 +74,20 @@ export function sheetHeight(lines: number): number {
 }
 
 /** An object laid open: its lines below each other, those that changed as bands, its version large. */
-export function sheet({ id, kind, name, lines, version, state }: Said<Paper>, { x, y, w }: Omit<Box, 'h'>, by?: Hue): Piece {
+export function sheet(
+  { id, kind, name, lines, version, state }: Said<Paper>,
+  { x, y, w }: Omit<Box, 'h'>,
+  by?: Hue,
+): Piece {
   const h = sheetHeight(lines.length)
   const isDone = state === 'done'
   const strong = isDone ? soft : ink
   const shapes: Shape[] = [
     box(x, y, w, h, { fill: paper, stroke: by ? hueOf(by) : isDone ? faint : edge, width: by ? 3 : 1 }),
     words(x + 10, y + 21, kind, { fill: soft }),
-    name === undefined ? box(x + 10, y + 31, 44, 11, { r: 5, fill: faint }) : words(x + 10, y + 43, name, { weight: isDone ? 500 : 700, size: 19, fill: strong }),
+    name === undefined
+      ? box(x + 10, y + 31, 44, 11, { r: 5, fill: faint })
+      : words(x + 10, y + 43, name, { weight: isDone ? 500 : 700, size: 19, fill: strong }),
   ]
   lines.forEach(({ text, by: writer, wrong, kept }, at) => {
     const top = y + firstLine + at * lineStep
@@ -66,7 +103,14 @@ export function sheet({ id, kind, name, lines, version, state }: Said<Paper>, { 
   if (version !== undefined) {
     // As large as there is room beside the kind; a smaller one stands beside the name.
     const isLow = version > 99 || widthOf(kind) + widthOf(String(version), 36, 750) > w - 26
-    shapes.push(words(x + w - 10, y + (isLow ? 45 : 41), String(version), { anchor: 'end', size: isLow ? 26 : 36, weight: 750, fill: state === 'stale' ? red : by ? hueOf(by) : strong }))
+    shapes.push(
+      words(x + w - 10, y + (isLow ? 45 : 41), String(version), {
+        anchor: 'end',
+        size: isLow ? 26 : 36,
+        weight: 750,
+        fill: state === 'stale' ? red : by ? hueOf(by) : strong,
+      }),
+    )
   }
   return piece(id, { x, y, w, h }, shapes)
 }
@@ -92,5 +136,8 @@ export function server(id: string, name: string, { x, y, w, h }: Box, nameY = y 
 }
 
 export function person(id: string, name: string, x: number, y: number): Piece {
-  return piece(id, { x, y, w: 40, h: 56 }, [symbol('user', x + 4, y, 32, ink), words(x + 20, y + 50, name, { anchor: 'middle', weight: 650 })])
+  return piece(id, { x, y, w: 40, h: 56 }, [
+    symbol('user', x + 4, y, 32, ink),
+    words(x + 20, y + 50, name, { anchor: 'middle', weight: 650 }),
+  ])
 }

@@ -29,7 +29,13 @@ function merged(frame: Frame): Frame {
   return {
     ...frame,
     actors: [...actors.values()],
-    ...(frame.messages && { messages: frame.messages.map(message => ({ ...message, from: idsOf(message.from).map(oneSign), to: idsOf(message.to).map(oneSign) })) }),
+    ...(frame.messages && {
+      messages: frame.messages.map(message => ({
+        ...message,
+        from: idsOf(message.from).map(oneSign),
+        to: idsOf(message.to).map(oneSign),
+      })),
+    }),
   }
 }
 
@@ -43,7 +49,10 @@ function boardWithTag({ x, y, w, h }: Box, place: Box, translate: Translate): Pa
     box(place.x, y + h, place.w, tag.height, { r: 6, fill: hue }),
     ...(place.w < tagWidths(translate).w
       ? [words(place.x + place.w / 2, y + h + 20, name, { anchor: 'middle', fill: on, weight: 650 })]
-      : [symbol('kube-apiserver', place.x + 10, y + h + 5, 17, on), words(place.x + 32, y + h + 20, name, { fill: on, weight: 650 })]),
+      : [
+          symbol('kube-apiserver', place.x + 10, y + h + 5, 17, on),
+          words(place.x + 32, y + h + 20, name, { fill: on, weight: 650 }),
+        ]),
   ] }, 0)
 }
 
@@ -53,22 +62,38 @@ function tagWidths(translate: Translate): { w: number, bare: number } {
   return { w: Math.max(tag.width, name + 42), bare: Math.ceil(name) + 16 }
 }
 
-/** Steps that show the cluster, from top to bottom: who works, the cards in rows, the nodes, and what comes from outside. */
-export function clusterUpright(frames: readonly BoardFrame[], translate: Translate): { drawings: Drawing[], height: number } {
+/**
+ * Steps that show the cluster, from top to bottom:
+ * who works, the cards in rows, the nodes, and what comes from outside.
+ */
+export function clusterUpright(
+  frames: readonly BoardFrame[],
+  translate: Translate,
+): { drawings: Drawing[], height: number } {
   if (!frames.length)
     return { drawings: [], height: 0 }
   const said = verbsOnce(frames.map(frame => merged(say(frame, translate))))
-  const laid = withRoom(gatherNodes(said, mostNodes(said)), all => planOf(all, { tag: tagWidths(translate), translate }))
+  const laid = withRoom(gatherNodes(said, mostNodes(said)), all =>
+    planOf(all, { tag: tagWidths(translate), translate }))
   const { plan, places, height } = laid
   const drawings = laid.frames.map((frame, at): Drawing => {
     const sent = inTurns(frames[at]!.messages as Frame['messages'])
-    const acting = actingIn(sent).findLast(id => oneSign(id) === 'kube-controller-manager' && id !== 'kube-controller-manager')
+    const acting = actingIn(sent).findLast(
+      id => oneSign(id) === 'kube-controller-manager' && id !== 'kube-controller-manager',
+    )
     const signs = new Map([...plan.signs].map(([id, sign]) => {
       const name = translate({ key: `scene.writer.${id === 'kube-controller-manager' && acting ? acting : id}` })
       return [id, { ...sign, lines: linesOf(name, plan.stage.sign.height > 44) }] as const
     }))
     const { parts, lines } = cluster(frame, { ...plan, signs }, translate, extrasIn(places), width)
-    return { index: frame.index, caption: frame.caption, told: toldOf(frame, translate), onPaper: false, parts: parts.map(part => part.id === 'api' ? boardWithTag(plan.board, places.tag, translate) : part), lines }
+    return {
+      index: frame.index,
+      caption: frame.caption,
+      told: toldOf(frame, translate),
+      onPaper: false,
+      parts: parts.map(part => (part.id === 'api' ? boardWithTag(plan.board, places.tag, translate) : part)),
+      lines,
+    }
   })
   return { drawings, height }
 }

@@ -29,19 +29,32 @@ export interface Places {
   message: number
 }
 
-interface Around { board: Box, tag: Pick<Box, 'w' | 'h'> & { bare: number }, cards: ReadonlyMap<string, Box>, nodes: ReadonlyMap<string, Box>, hanging: ReadonlyMap<string, number>, end: number, signs: ReadonlyMap<Writer, { place: Box }> }
+interface Around {
+  board: Box
+  tag: Pick<Box, 'w' | 'h'> & { bare: number }
+  cards: ReadonlyMap<string, Box>
+  nodes: ReadonlyMap<string, Box>
+  hanging: ReadonlyMap<string, number>
+  end: number
+  signs: ReadonlyMap<Writer, { place: Box }>
+}
 
 const pointsHeight = 236
 
 /** Gives a scene's extras their places, most of them below its nodes, and says how high the picture gets. */
-export function placesBelow(frames: readonly Frame[], { board, tag, cards, nodes, hanging, end, signs }: Around): { places: Places, height: number } {
+export function placesBelow(
+  frames: readonly Frame[],
+  { board, tag, cards, nodes, hanging, end, signs }: Around,
+): { places: Places, height: number } {
   const has = (isIn: (frame: Frame) => unknown) => frames.some(frame => Boolean(isIn(frame)))
   const hasCloud = has(({ cloud }) => cloud)
   const first = [...nodes.values()][0] ?? { x: 0, w: 142 }
   const outside = signs.get('cloud-controller-manager')?.place ?? { x: width / 2, w: width / 2 }
   const cloudX = Math.min(outside.x, width / 2)
   // With points, only some nodes are left.
-  const judged = frames.filter(({ points }) => points).flatMap(({ nodes: left = [] }) => left.map(({ id }) => nodes.get(id)!))
+  const judged = frames
+    .filter(({ points }) => points)
+    .flatMap(({ nodes: left = [] }) => left.map(({ id }) => nodes.get(id)!))
   const pointsTop = Math.max(0, ...judged.map(({ y, h }) => y + h + 62))
   // The tag stands where fewest lines come down from the cards.
   const middleOf = ({ x, w }: Box) => x + w / 2
@@ -55,13 +68,18 @@ export function placesBelow(frames: readonly Frame[], { board, tag, cards, nodes
   // A line to or from a node may touch its card anywhere below it, as long as the tag doesn't take most of that.
   const joined = frames.flatMap(({ messages = [], cards: shown = [] }) => shown.flatMap(({ id, asks }) => {
     const { x, w } = cards.get(id)!
-    const isJoined = messages.map(({ from, to }) => [from, to].flat()).some(ends => ends.includes(id) && ends.some(end => nodes.has(end.split('/')[0]!)))
+    const isJoined = messages
+      .map(({ from, to }) => [from, to].flat())
+      .some(ends => ends.includes(id) && ends.some(end => nodes.has(end.split('/')[0]!)))
     return isJoined ? [{ x, w: asks ? w - asksWidth : w }] : []
   }))
-  const touched = ({ x, w }: Pick<Box, 'x' | 'w'>) => new Set(stems.filter(stem => stem > x - 5 && stem < x + w + 5)).size
-    + joined.filter(card => Math.min(card.x + card.w, x + w) - Math.max(card.x, x) > card.w * 0.6).length
+  const touched = ({ x, w }: Pick<Box, 'x' | 'w'>) =>
+    new Set(stems.filter(stem => stem > x - 5 && stem < x + w + 5)).size
+      + joined.filter(card => Math.min(card.x + card.w, x + w) - Math.max(card.x, x) > card.w * 0.6).length
   // A long name fits between two lines only without its symbol.
-  const tagAt = [tag.w, tag.bare].flatMap(w => Array.from({ length: Math.floor((width - w - 20) / 2) }, (_, at) => ({ x: 10 + at * 2, w }))).reduce((best, one) => touched(one) < touched(best) ? one : best)
+  const tagAt = [tag.w, tag.bare]
+    .flatMap(w => Array.from({ length: Math.floor((width - w - 20) / 2) }, (_, at) => ({ x: 10 + at * 2, w })))
+    .reduce((best, one) => (touched(one) < touched(best) ? one : best))
 
   let bottom = Math.max(end, pointsTop && pointsTop + pointsHeight + 2)
   const take = (isThere: boolean, height: number) => {
@@ -82,7 +100,9 @@ export function placesBelow(frames: readonly Frame[], { board, tag, cards, nodes
       tag: { ...tagAt, y: board.y + board.h, h: tag.h },
       cloud: { x: cloudX, y: 0, w: width - cloudX - 4, h: 40 },
       balancer: { x: 112, y: balancer + 54, w: 190, h: 40 },
-      visitor: hasCloud ? { x: 0, y: balancer + 48 } : { x: first.x + first.w * 0.72 - 16, y: visitorTop + visitorHeight - 36 },
+      visitor: hasCloud
+        ? { x: 0, y: balancer + 48 }
+        : { x: first.x + first.w * 0.72 - 16, y: visitorTop + visitorHeight - 36 },
       memory: { x: width - 10, y: board.y + board.h },
       points: pointsTop,
       numbers,
@@ -102,11 +122,25 @@ export function extrasIn(places: Places): Extras {
     frame.figures?.forEach((each, at, { length }) => put(figure(each, at * width / length, places.numbers)))
     if (frame.cloud) {
       const { name, balancer } = frame.cloud
-      put(cloud('cloud', name, places.cloud, frame.messages?.some(({ from, to }) => [from, to].flat().includes('cloud'))))
+      put(
+        cloud(
+          'cloud',
+          name,
+          places.cloud,
+          frame.messages?.some(({ from, to }) => [from, to].flat().includes('cloud')),
+        ),
+      )
       if (balancer) {
         const { x, y, w, h } = places.balancer
         put(cloud('load-balancer', balancer.name, places.balancer), { sides: true })
-        put(piece('address', { x: x + w + 8, y, w: width - x - w - 8, h }, [words(x + w + 10, y + h / 2 + 6.5, balancer.address, { weight: 650 })], paper))
+        put(
+          piece(
+            'address',
+            { x: x + w + 8, y, w: width - x - w - 8, h },
+            [words(x + w + 10, y + h / 2 + 6.5, balancer.address, { weight: 650 })],
+            paper,
+          ),
+        )
         obstacles.push(places.balancer)
       }
     }
@@ -129,7 +163,13 @@ export function extrasIn(places: Places): Extras {
     if (frame.message)
       put(message(frame.message, plan, places.message))
     if (frame.programs) {
-      put(programs(frame.programs.map(id => ({ id, name: translate({ key: `scene.writer.${id}` }) })), translate({ key: 'scene.board.each-node' }), places.programs))
+      put(
+        programs(
+          frame.programs.map(id => ({ id, name: translate({ key: `scene.writer.${id}` }) })),
+          translate({ key: 'scene.board.each-node' }),
+          places.programs,
+        ),
+      )
       plan.nodes.forEach((place, id) => put(signsIn(`${id}/programs`, frame.programs!, place)))
     }
   }
@@ -160,7 +200,11 @@ function clock({ label, seconds, marks, note }: Said<Clock>, y: number): Piece {
     box(left, y + 50, Math.max(10, Math.min(length, at(seconds) - left)), 10, { r: 5, fill: ink }),
     ...marks.flatMap(mark => [
       path(`M${at(mark)} ${y + 46}v18`, { stroke: ink, width: 2.5, cap: 'butt' }),
-      words(at(mark), y + 84, durationOf(mark), { anchor: at(mark) > width - 40 ? 'end' : 'middle', fill: mark === seconds ? ink : soft, weight: mark === seconds ? 700 : 500 }),
+      words(at(mark), y + 84, durationOf(mark), {
+        anchor: at(mark) > width - 40 ? 'end' : 'middle',
+        fill: mark === seconds ? ink : soft,
+        weight: mark === seconds ? 700 : 500,
+      }),
     ]),
   ])
 }

@@ -17,20 +17,33 @@ const [rows, pitch] = [29, 8]
 const node = { x: 290, y: 392, w: 138, h: 108 }
 
 /** One line from etcd into the API server, thousands out of it; one of the thousand is seen from near. */
-export function fanout({ cache, watchers, crowd, near, told }: Said<Fanout>, frame: Frame, frames: readonly Frame[], translate: Translate): Scenery {
+export function fanout(
+  { cache, watchers, crowd, near, told }: Said<Fanout>,
+  frame: Frame,
+  frames: readonly Frame[],
+  translate: Translate,
+): Scenery {
   const scenery = new Scenery()
   const blue = hueOf('kube-apiserver')
   const speaks = frame.messages?.some(({ from }) => from === 'etcd') ?? false
   const onGreen = hueOf('etcd', speaks ? 'on' : undefined)
   scenery.put(piece('etcd', etcd, [
-    box(0.75, 0.75, etcd.w, etcd.h - 1, { r: 12, fill: hueOf('etcd', speaks ? undefined : 'soft'), stroke: hueOf('etcd'), width: 1.5 }),
+    box(0.75, 0.75, etcd.w, etcd.h - 1, {
+      r: 12,
+      fill: hueOf('etcd', speaks ? undefined : 'soft'),
+      stroke: hueOf('etcd'),
+      width: 1.5,
+    }),
     symbol('etcd', 18, 10, 20, onGreen),
     words(45, 26.5, 'etcd', { weight: 650, fill: onGreen }),
   ]))
   scenery.put(server('api', translate({ key: 'scene.board.name' }), api))
   const most = Math.max(...frames.map(({ inside }) => inside?.program === 'fanout' ? inside.cache.length : 0))
   const cellX = (at: number) => width - 4 - (most - at) * 67
-  cache.forEach(({ number, name, state }, at) => scenery.put(note(`api/${number}`, cellX(at), api.y + 8, number, name, { isNew: state === 'new', ground: boardFill })))
+  cache.forEach(({ number, name, state }, at) =>
+    scenery.put(
+      note(`api/${number}`, cellX(at), api.y + 8, number, name, { isNew: state === 'new', ground: boardFill }),
+    ))
 
   const crowdAt = { x: 0, y: watchersAt.y + watchers.length * watchersAt.step + 12 }
   const columns = Array.from({ length: Math.ceil(crowd.count / rows) }, (_, at) => crowdAt.x + 4 + at * pitch)
@@ -55,14 +68,21 @@ export function fanout({ cache, watchers, crowd, near, told }: Said<Fanout>, fra
     scenery.put({ ...one, shapes: [box(0, place.y, w, place.h, { r: 0, fill: paper }), ...one.shapes] }, {}, true)
   })
   const hue = hueOf('kubelet')
-  const dots = Array.from({ length: crowd.count }, (_, at) => `M${columns[Math.floor(at / rows)]} ${crowdAt.y + 4 + at % rows * pitch}h.01`).join('')
+  const dots = Array.from(
+    { length: crowd.count },
+    (_, at) => `M${columns[Math.floor(at / rows)]} ${crowdAt.y + 4 + (at % rows) * pitch}h.01`,
+  ).join('')
   const last = crowd.count - 1
   const [dotX, dotY] = [columns[Math.floor(last / rows)]!, crowdAt.y + 4 + last % rows * pitch]
   const bottom = crowdAt.y + rows * pitch
   scenery.put(piece('crowd', { ...crowdAt, w: node.x - 8, h: rows * pitch + 30 }, [
     path(dots, { stroke: told ? hue : edge, width: told ? 6 : 4.4 }),
     words(crowdAt.x, bottom + 20, crowd.who, { fill: told ? hue : soft, weight: 650 }),
-    path(`M${dotX + 6} ${dotY - 3}L${node.x - 4} ${node.y + 6}M${dotX + 6} ${dotY + 3}L${node.x - 4} ${node.y + node.h}`, { stroke: edge, width: 1.5 }),
+    path(
+      `M${dotX + 6} ${dotY - 3}L${node.x - 4} ${node.y + 6}M${dotX + 6} `
+      + `${dotY + 3}L${node.x - 4} ${node.y + node.h}`,
+      { stroke: edge, width: 1.5 },
+    ),
     path(`M${dotX - 5} ${dotY}a5 5 0 1 1 10 0a5 5 0 1 1 -10 0z`, { fill: paper, stroke: hue, width: 2.5 }),
   ]))
   putNear(scenery, near, frame, { node, left: 1, step: 68 })

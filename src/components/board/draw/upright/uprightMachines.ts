@@ -10,12 +10,18 @@ const foot = { name: 32, note: 56 }
 /** Above a second row of nodes, which is where something may lie on a lid. */
 const between = 42
 
-/** How nodes stand: beside each other; with all that a visitor meets in them; or as high as their CPU, three in a row. */
+/**
+ * How nodes stand: beside each other; with all that a visitor meets in them; or as high as their CPU, three in a row.
+ */
 export type Kind = 'plain' | 'proxies' | 'sizes'
 
 export function kindOf(frames: readonly Frame[]): Kind {
   const nodes = frames.flatMap(({ nodes = [] }) => nodes)
-  return nodes.some(({ capacity }) => capacity) ? 'sizes' : nodes.some(({ kernel }) => kernel) && !frames.some(({ cloud }) => cloud) ? 'proxies' : 'plain'
+  return nodes.some(({ capacity }) => capacity)
+    ? 'sizes'
+    : nodes.some(({ kernel }) => kernel) && !frames.some(({ cloud }) => cloud)
+      ? 'proxies'
+      : 'plain'
 }
 
 /** So many nodes have a place of their own. */
@@ -41,8 +47,14 @@ export function machinesOf(frames: readonly Frame[], top: number): Machines {
   const pitch = (width - 2 * edge + gap) / count
   if (kind !== 'sizes') {
     const hasKernel = frames.some(({ nodes = [] }) => nodes.some(({ kernel }) => kernel))
-    const [w, h] = kind === 'proxies' ? [pitch - gap, 172] : hasKernel ? [Math.min(pitch - gap - 4, 138), 116] : [Math.min(pitch - gap - 12, 106), 86]
-    const nodes = new Map([...all.keys()].map((id, at) => [id, { x: edge + at * pitch + (pitch - gap - w) / 2, y: top, w, h }] as const))
+    const [w, h] = kind === 'proxies'
+      ? [pitch - gap, 172]
+      : hasKernel
+        ? [Math.min(pitch - gap - 4, 138), 116]
+        : [Math.min(pitch - gap - 12, 106), 86]
+    const nodes = new Map(
+      [...all.keys()].map((id, at) => [id, { x: edge + at * pitch + (pitch - gap - w) / 2, y: top, w, h }] as const),
+    )
     return { nodes, pitch, bottom: all.size ? top + h + foot.name : top }
   }
   const most = Math.max(...[...all.values()].map(({ capacity }) => capacity?.cpu ?? 0))
@@ -57,7 +69,13 @@ export function machinesOf(frames: readonly Frame[], top: number): Machines {
     const heights = row.map(id => (all.get(id)!.capacity?.cpu ?? 4) * unit)
     const floor = y + Math.max(...heights)
     // Memory opens at the right of a node, and needs its room from the beginning.
-    row.forEach((id, nth) => nodes.set(id, hasMemory ? { x: 26 + nth * 147, y: floor - heights[nth]!, w: 84, h: heights[nth]! } : { x: edge + 16 + nth * pitch, y: floor - heights[nth]!, w: pitch - gap - 32, h: heights[nth]! }))
+    row.forEach((id, nth) =>
+      nodes.set(
+        id,
+        hasMemory
+          ? { x: 26 + nth * 147, y: floor - heights[nth]!, w: 84, h: heights[nth]! }
+          : { x: edge + 16 + nth * pitch, y: floor - heights[nth]!, w: pitch - gap - 32, h: heights[nth]! },
+      ))
     y = floor + (hasNotes ? foot.note : foot.name) + between
   }
   return { nodes, unit, pitch, bottom: ids.length ? y - between : top }

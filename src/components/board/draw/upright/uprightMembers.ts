@@ -1,9 +1,15 @@
 import type { MembersPlan } from '../inside/members.ts'
 
-/** px. Three logs beside each other's names need more than other scenes; their words are a little smaller on a phone for it. */
+/**
+ * px. Three logs beside each other's names need more than other scenes;
+ * their words are a little smaller on a phone for it.
+ */
 export const membersWidth = 456
 
-/** The API server above, with what it was told in one line; below it etcd's members, with room between them for what they say to each other. */
+/**
+ * The API server above, with what it was told in one line;
+ * below it etcd's members, with room between them for what they say to each other.
+ */
 export const membersBelow: MembersPlan = {
   rows: [120, 244, 368],
   signWidth: 108,

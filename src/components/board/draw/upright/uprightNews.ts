@@ -23,7 +23,12 @@ const pile = { x: 8, y: 246, step: 33, foot: 32 }
 const nodeGap = 12
 
 /** A change's way into etcd, and the way of its number to those who watch: the scheduler above, the kubelets below. */
-export function news({ card: object, changes, writer, watchers, nodes }: Said<News>, frame: Frame, frames: readonly Frame[], translate: Translate): Scenery {
+export function news(
+  { card: object, changes, writer, watchers, nodes }: Said<News>,
+  frame: Frame,
+  frames: readonly Frame[],
+  translate: Translate,
+): Scenery {
   const scenery = new Scenery()
   const boardName = translate({ key: 'scene.board.name' })
   const cardAt = { x: api.x + 50 + widthOf(boardName), w: 124 }
@@ -42,17 +47,34 @@ export function news({ card: object, changes, writer, watchers, nodes }: Said<Ne
   const green = hueOf('etcd')
   const onGreen = writes ? hueOf('etcd', 'on') : green
   scenery.put(piece('etcd', { x: pile.x, y: pile.y, w: etcdWidth, h: etcdBottom - pile.y }, [
-    box(pile.x, pile.y, etcdWidth, etcdBottom - pile.y, { r: 12, fill: writes ? green : hueOf('etcd', 'soft'), stroke: green, width: 1.5 }),
+    box(pile.x, pile.y, etcdWidth, etcdBottom - pile.y, {
+      r: 12,
+      fill: writes ? green : hueOf('etcd', 'soft'),
+      stroke: green,
+      width: 1.5,
+    }),
     symbol('etcd', pile.x + 12, etcdBottom - 26, 18, onGreen),
     words(pile.x + 36, etcdBottom - 11, 'etcd', { weight: 650, fill: onGreen }),
   ]))
   for (const { number, says, state } of changes) {
-    const place = { x: pile.x + 6, y: pile.y + 6 + order.indexOf(number) * pile.step, w: etcdWidth - 12, h: pile.step - 4 }
+    const place = {
+      x: pile.x + 6,
+      y: pile.y + 6 + order.indexOf(number) * pile.step,
+      w: etcdWidth - 12,
+      h: pile.step - 4,
+    }
     const isNew = state === 'new'
     scenery.put(piece(`etcd/${number}`, place, [
       box(place.x, place.y, place.w, place.h, { r: 6, fill: paper, stroke: green, width: isNew ? 3 : 1 }),
       words(place.x + 10, place.y + 21, String(number), { weight: says ? 750 : 500, fill: says ? ink : soft }),
-      ...(says ? [words(place.x + 22 + widthOf(String(number)), place.y + 21, says, { weight: isNew ? 650 : 500, fill: isNew ? ink : soft })] : []),
+      ...(says
+        ? [
+            words(place.x + 22 + widthOf(String(number)), place.y + 21, says, {
+              weight: isNew ? 650 : 500,
+              fill: isNew ? ink : soft,
+            }),
+          ]
+        : []),
     ]))
   }
   scenery.put({ ...card(object, { ...cardAt, y: api.y + 2, h: cardHeight.flat }, true), ground: boardFill }, {}, true)
@@ -68,14 +90,23 @@ export function news({ card: object, changes, writer, watchers, nodes }: Said<Ne
     // What goes to a node runs beside etcd.
     const x = Math.min(place.x + w - 15, Math.max(place.x + w / 2, at < 0 ? 0 : pile.x + etcdWidth + 22))
     const [from, to] = at < 0 ? [api.y, place.y + signHeight] : [api.y + api.h, place.y]
-    scenery.put(piece(`watch/${id}`, { x: x - 2, y: Math.min(from, to), w: 4, h: Math.abs(to - from) }, [path(`M${x} ${from}V${to}`, { stroke: edge, width: 3, dash: '.1 7' })]))
+    scenery.put(
+      piece(`watch/${id}`, { x: x - 2, y: Math.min(from, to), w: 4, h: Math.abs(to - from) }, [
+        path(`M${x} ${from}V${to}`, { stroke: edge, width: 3, dash: '.1 7' }),
+      ]),
+    )
     scenery.ends.set(`api/${id}`, { x: x - 15, y: api.y, w: 30, h: api.h })
     if (at >= 0) {
       scenery.put(vessel({ id }, { x: left, y: nodeTop, w: nodeWidth, h: 64 }, { acts: false, isOpen: true }))
       for (const { id: pod, name: letter, state } of nodes[at]!.pods ?? []) {
         const [middle, y, look] = [left + 27, nodeTop + 33, looks[state]]
         scenery.put(piece(`${id}/has/${pod}`, { x: middle - 24, y: y - 24, w: 48, h: 48 }, [
-          path(hexagon(middle, y, 24), { fill: look.fill, stroke: look.stroke, width: 2.5, ...(look.dash && { dash: look.dash }) }),
+          path(hexagon(middle, y, 24), {
+            fill: look.fill,
+            stroke: look.stroke,
+            width: 2.5,
+            ...(look.dash && { dash: look.dash }),
+          }),
           words(middle, y + 8, letter, { anchor: 'middle', size: 24, weight: 700, fill: look.text }),
         ]))
       }

@@ -15,7 +15,11 @@ export function refusalBelow({ code = '', words: text }: { code?: string, words:
   const last = Math.max(...runs.map(({ line }) => line))
   return piece('refusal', { x: 0, y, w: width, h: (last + 1) * lineHeight + 4 }, [
     ...cross(11, y + 13),
-    ...runs.map(({ x, line, text, isImportant }) => words(round(30 + x + (line || isImportant || !code ? 0 : 6)), y + 19 + line * lineHeight, text, { fill: red, weight: isImportant ? 750 : 500 })),
+    ...runs.map(({ x, line, text, isImportant }) =>
+      words(round(30 + x + (line || isImportant || !code ? 0 : 6)), y + 19 + line * lineHeight, text, {
+        fill: red,
+        weight: isImportant ? 750 : 500,
+      })),
   ])
 }
 

@@ -27,7 +27,10 @@ const order = ['kubectl', 'kube-controller-manager', 'kube-scheduler', 'cloud-co
 
 export interface UprightPlan { plan: Plan, places: Places, height: number, hasRoom: boolean }
 
-export function planOf(frames: readonly Frame[], { tag: tagWidths, translate }: { tag: { w: number, bare: number }, translate: Translate }): UprightPlan {
+export function planOf(
+  frames: readonly Frame[],
+  { tag: tagWidths, translate }: { tag: { w: number, bare: number }, translate: Translate },
+): UprightPlan {
   const hasCloud = frames.some(({ cloud }) => cloud)
   const signTop = hasCloud ? 40 + cloudLane : 0
   const { signs, height: signHeight } = signsOf(frames, signTop, translate)
@@ -45,17 +48,37 @@ export function planOf(frames: readonly Frame[], { tag: tagWidths, translate }: 
   const count = hanging.size
 
   // A message hangs where lines run at other times.
-  const lines = Math.max(0, ...frames.map(({ message }) => message ? Math.max(...setLines(message.words, message.important ?? '', width - 28).map(({ line }) => line)) + 1 : 0))
+  const lines = Math.max(
+    0,
+    ...frames.map(({ message }) =>
+      message
+        ? Math.max(...setLines(message.words, message.important ?? '', width - 28).map(({ line }) => line)) + 1
+        : 0),
+  )
   const top = under + (count ? 2 * podRadius + 38 : 0) + Math.max(lane - tag.height / 2, lines && lines * 20 + 30)
   const { nodes, unit, pitch, bottom: floor } = machinesOf(frames, top)
   const end = nodes.size ? floor : count ? hangingAt + podRadius + 30 : under + 4
-  const { places, height } = placesBelow(frames, { board: boardBox, tag: { ...tagWidths, h: tag.height }, cards, nodes, hanging, end, signs })
+  const { places, height } = placesBelow(frames, {
+    board: boardBox,
+    tag: { ...tagWidths, h: tag.height },
+    cards,
+    nodes,
+    hanging,
+    end,
+    signs,
+  })
   return {
     height,
     hasRoom,
     places,
     plan: {
-      stage: { sign: { top: signTop, height: signHeight }, board, isFlat, node: { top, floor, width: 106, pitch }, ...(kind === 'proxies' && { hasProxies: 'above' }) },
+      stage: {
+        sign: { top: signTop, height: signHeight },
+        board,
+        isFlat,
+        node: { top, floor, width: 106, pitch },
+        ...(kind === 'proxies' && { hasProxies: 'above' }),
+      },
       board: boardBox,
       name: ['', ''],
       signs,
@@ -70,12 +93,17 @@ export function planOf(frames: readonly Frame[], { tag: tagWidths, translate }: 
 }
 
 /** Middles of the pods that hang under cards; where there are many, one takes the place of another that has gone. */
-function hangingPlaces(frames: readonly Frame[], hangs: readonly (readonly [string, readonly string[]])[]): Map<string, number> {
+function hangingPlaces(
+  frames: readonly Frame[],
+  hangs: readonly (readonly [string, readonly string[]])[],
+): Map<string, number> {
   const all = hangs.flatMap(([, pods]) => pods)
   const shown = frames.map(({ cards = [] }) => cards.flatMap(({ pods = [] }) => pods.map(({ id }) => id)))
   const places: string[][] = []
   for (const pod of all) {
-    const free = all.length > podsInRow ? places.find(ids => !shown.some(together => together.includes(pod) && ids.some(id => together.includes(id)))) : undefined
+    const free = all.length > podsInRow
+      ? places.find(ids => !shown.some(together => together.includes(pod) && ids.some(id => together.includes(id))))
+      : undefined
     if (free)
       free.push(pod)
     else
@@ -86,10 +114,17 @@ function hangingPlaces(frames: readonly Frame[], hangs: readonly (readonly [stri
 }
 
 /** Signs share the width equally, unless somebody's name needs more. */
-function signsOf(frames: readonly Frame[], y: number, translate: Translate): { signs: Map<Writer, { lines: readonly string[], place: Box }>, height: 44 | typeof narrowHeight } {
-  const present = [...new Set(frames.flatMap(({ actors = [] }) => actors.map(({ id }) => id)))].sort((a, b) => (order.indexOf(a) + 9) % 9 - (order.indexOf(b) + 9) % 9)
+function signsOf(
+  frames: readonly Frame[],
+  y: number,
+  translate: Translate,
+): { signs: Map<Writer, { lines: readonly string[], place: Box }>, height: 44 | typeof narrowHeight } {
+  const present = [...new Set(frames.flatMap(({ actors = [] }) => actors.map(({ id }) => id)))].sort(
+    (a, b) => ((order.indexOf(a) + 9) % 9) - ((order.indexOf(b) + 9) % 9),
+  )
   const pitch = width / Math.max(present.length, 1)
-  const neededIn = (isTight: boolean) => present.map(id => signWidth(linesOf(translate({ key: `scene.writer.${id}` }), isTight), isTight))
+  const neededIn = (isTight: boolean) =>
+    present.map(id => signWidth(linesOf(translate({ key: `scene.writer.${id}` }), isTight), isTight))
   const lengthOf = (all: readonly number[]) => all.reduce((sum, w) => sum + w, 0)
   const isTight = lengthOf(neededIn(false)) > width
   const needed = neededIn(isTight)
@@ -98,7 +133,13 @@ function signsOf(frames: readonly Frame[], y: number, translate: Translate): { s
   const widths = needed.every(w => w <= pitch) ? needed.map(() => pitch) : needed.map(w => w * width / all)
   const signs = new Map(present.map((id, at) => {
     const w = Math.min(widths[at]! - (isTight ? 2 : 8), widestSign)
-    return [id, { lines: [], place: { x: widths.slice(0, at).reduce((sum, w) => sum + w, 0) + (widths[at]! - w) / 2, y, w, h: height } }] as const
+    return [
+      id,
+      {
+        lines: [],
+        place: { x: widths.slice(0, at).reduce((sum, w) => sum + w, 0) + (widths[at]! - w) / 2, y, w, h: height },
+      },
+    ] as const
   }))
   return { signs, height }
 }

@@ -17,22 +17,44 @@ const lane = 30
 type Cards = readonly Said<Card>[]
 
 /** Cards in rows: what one wishes for above, pods below, each above its node as far as that is free. */
-export function rowsOf(frames: readonly Frame[], top: number, places: readonly string[], isFlat: boolean): { cards: Map<string, Box>, bottom: number, hasRoom: boolean } {
+export function rowsOf(
+  frames: readonly Frame[],
+  top: number,
+  places: readonly string[],
+  isFlat: boolean,
+): { cards: Map<string, Box>, bottom: number, hasRoom: boolean } {
   const shown = frames.flatMap(({ cards = [] }) => cards)
   const all = new Map(shown.map(card => [card.id, card] as const))
   const rank = (kind: string) => !kinds.includes(kind) ? kinds.length : kinds.indexOf(kind)
   const hasPods = shown.some(({ kind }) => kind === 'Pod')
   // Where nodes alone have cards, these stand above them.
-  const isBelow = ({ kind, name }: Said<Card>) => kind === 'Pod' || (isFlat && !hasPods && kind === 'Node' && places.includes(name))
+  const isBelow = ({ kind, name }: Said<Card>) =>
+    kind === 'Pod' || (isFlat && !hasPods && kind === 'Node' && places.includes(name))
   const others = [...all.values()].filter(card => !isBelow(card)).sort((a, b) => rank(a.kind) - rank(b.kind))
   const lower = [...all.values()].filter(isBelow)
-  const needed = (id: string, isFlat: boolean) => Math.max(...shown.filter(card => card.id === id).map(card => cardWidth(card, isFlat) + (card.asks ? asksWidth : 0)))
+  const needed = (id: string, isFlat: boolean) =>
+    Math.max(...shown.filter(card => card.id === id).map(card => cardWidth(card, isFlat) + (card.asks ? asksWidth : 0)))
   const widest = (cards: Cards, isFlat: boolean) => Math.max(0, ...cards.map(({ id }) => needed(id, isFlat)))
   const cards = new Map<string, Box>()
   let y = top
-  const row = (ids: readonly (string | undefined)[], columns: number, h: number, { gap, edge }: typeof close, between = gap) => {
+  const row = (
+    ids: readonly (string | undefined)[],
+    columns: number,
+    h: number,
+    { gap, edge }: typeof close,
+    between = gap,
+  ) => {
     const w = (width - 2 * edge - (columns - 1) * gap) / columns
-    ids.forEach((id, at) => id && cards.set(id, { x: edge + at % columns * (w + gap), y: y + Math.floor(at / columns) * (h + between), w, h }))
+    ids.forEach(
+      (id, at) =>
+        id
+        && cards.set(id, {
+          x: edge + (at % columns) * (w + gap),
+          y: y + Math.floor(at / columns) * (h + between),
+          w,
+          h,
+        }),
+    )
     y += Math.ceil(ids.length / columns) * (h + between) - between
   }
   if (isFlat) {
@@ -51,18 +73,32 @@ export function rowsOf(frames: readonly Frame[], top: number, places: readonly s
     const count = Math.max(1, Math.min(wanted, fits))
     const below = touchedFirst(lower, count, frames)
     const slots: (string | undefined)[] = []
-    const isWith = (one: string, other: string) => frames.some(({ cards = [] }) => [one, other].every(id => cards.some(card => card.id === id)))
+    const isWith = (one: string, other: string) =>
+      frames.some(({ cards = [] }) => [one, other].every(id => cards.some(card => card.id === id)))
     const shared = new Map<string, string>()
     for (const { id, kind, name } of below) {
-      const machine = kind === 'Node' ? name : frames.flatMap(({ nodes = [] }) => nodes).findLast(({ pods = [] }) => pods.some(pod => pod.id === id.slice(4)))?.id
+      const machine = kind === 'Node'
+        ? name
+        : frames
+          .flatMap(({ nodes = [] }) => nodes)
+          .findLast(({ pods = [] }) => pods.some(pod => pod.id === id.slice(4)))
+          ?.id
       const best = count === wanted && wanted === places.length && machine ? places.indexOf(machine) : -1
-      const free = [best, ...Array.from({ length: below.length + wanted }, (_, at) => at)].find(at => at >= 0 && (!slots[at] || !isWith(slots[at], id)))!
+      const free = [best, ...Array.from({ length: below.length + wanted }, (_, at) => at)].find(
+        at => at >= 0 && (!slots[at] || !isWith(slots[at], id)),
+      )!
       if (slots[free])
         shared.set(id, slots[free])
       else
         slots[free] = id
     }
-    row(Array.from(slots), count, cardHeight.flat, isFlat ? { gap, edge: close.edge } : close, isFlat ? lane : close.gap)
+    row(
+      Array.from(slots),
+      count,
+      cardHeight.flat,
+      isFlat ? { gap, edge: close.edge } : close,
+      isFlat ? lane : close.gap,
+    )
     shared.forEach((other, id) => cards.set(id, cards.get(other)!))
   }
   return { cards, bottom: y, hasRoom: others.length <= 6 && lower.length <= 10 }
@@ -71,8 +107,12 @@ export function rowsOf(frames: readonly Frame[], top: number, places: readonly s
 /** Where cards need a second row, those that lines reach stand in the first: no line has to pass a card there. */
 function touchedFirst(cards: Cards, count: number, frames: readonly Frame[]): Cards {
   const touched = new Set(frames.flatMap(({ messages = [] }) => messages.flatMap(({ from, to }) => [from, to].flat())))
-  const first = new Set([...cards.filter(({ id }) => touched.has(id)), ...cards.filter(({ id }) => !touched.has(id))].slice(0, count))
-  return cards.length > count ? [...cards.filter(card => first.has(card)), ...cards.filter(card => !first.has(card))] : cards
+  const first = new Set(
+    [...cards.filter(({ id }) => touched.has(id)), ...cards.filter(({ id }) => !touched.has(id))].slice(0, count),
+  )
+  return cards.length > count
+    ? [...cards.filter(card => first.has(card)), ...cards.filter(card => !first.has(card))]
+    : cards
 }
 
 /** Low cards, each as wide as its words need, in as many rows as that takes; gives where they end. */

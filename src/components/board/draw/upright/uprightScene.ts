@@ -38,7 +38,12 @@ export function uprightFilm(frames: readonly BoardFrame[], translate: Translate)
   }
 }
 
-function arrange(inside: NonNullable<Frame['inside']>, frame: Frame, frames: readonly Frame[], translate: Translate): Scenery {
+function arrange(
+  inside: NonNullable<Frame['inside']>,
+  frame: Frame,
+  frames: readonly Frame[],
+  translate: Translate,
+): Scenery {
   switch (inside.program) {
     case 'news': return news(inside, frame, frames, translate)
     case 'tape': return tape(inside, frame, frames, translate)

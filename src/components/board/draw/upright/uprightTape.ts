@@ -21,13 +21,24 @@ export function alongRows(frame: Frame): Frame {
         ...frame,
         messages: inTurns(frame.messages).flatMap((message) => {
           const [from, to] = [idsOf(message.from), idsOf(message.to)]
-          return to.length < 2 ? [message] : to.map((one, at) => ({ ...message, id: `${message.id}/${at}`, from: from[at] ?? from[0]!, to: one, ...(at && { word: '' }) }))
+          return to.length < 2
+            ? [message]
+            : to.map((one, at) => ({
+                ...message,
+                id: `${message.id}/${at}`,
+                from: from[at] ?? from[0]!,
+                to: one,
+                ...(at && { word: '' }),
+              }))
         }),
       }
     : frame
 }
 
-/** etcd's tape from top to bottom; beside it the API server's watches, each with what it has received in the row of its number. */
+/**
+ * etcd's tape from top to bottom;
+ * beside it the API server's watches, each with what it has received in the row of its number.
+ */
 export function tape(inside: Said<Tape>, frame: Frame, frames: readonly Frame[], translate: Translate): Scenery {
   const scenery = new Scenery()
   const all = frames.flatMap(({ inside }) => inside?.program === 'tape' ? inside.changes : [])
@@ -62,11 +73,29 @@ export function tape(inside: Said<Tape>, frame: Frame, frames: readonly Frame[],
     const end = yOf(Math.max(...has)) + row
     scenery.put(piece(id, { x, y: 34, w: column, h: 38 }, [
       words(middle, 60, on, { anchor: 'middle', fill: hue, weight: 650 }),
-      ...(broken ? [...cross(middle, end + 12), words(middle, end + 42, translate({ key: 'scene.board.broken' }), { anchor: 'middle', fill: red, weight: 650 })] : []),
+      ...(broken
+        ? [
+            ...cross(middle, end + 12),
+            words(middle, end + 42, translate({ key: 'scene.board.broken' }), {
+              anchor: 'middle',
+              fill: red,
+              weight: 650,
+            }),
+          ]
+        : []),
     ]))
     scenery.ends.set(id, { x: middle - widthOf(on) / 2 - 4, y: 34, w: widthOf(on) + 8, h: 38 })
-    for (const number of has)
-      scenery.put(note(`${id}/${number}`, middle - noteSize.w / 2, yOf(number), number, names.get(number) ?? '', { isNew: got.includes(number), isPale: broken ?? false, ground: boardFill }), {}, true)
+    for (const number of has) {
+      scenery.put(
+        note(`${id}/${number}`, middle - noteSize.w / 2, yOf(number), number, names.get(number) ?? '', {
+          isNew: got.includes(number),
+          isPale: broken ?? false,
+          ground: boardFill,
+        }),
+        {},
+        true,
+      )
+    }
     // It asks from where it broke off, in the next row.
     if (broken) {
       const last = `${id}/${Math.max(...has)}`
@@ -75,7 +104,13 @@ export function tape(inside: Said<Tape>, frame: Frame, frames: readonly Frame[],
   })
   if (inside.card) {
     const { id, kind, name, field, number } = inside.card
-    scenery.put(card({ id, kind, name, field, by: 'kube-apiserver' }, { x: board.x + 12, y: yOf(number) - 3, w: 140, h: cardHeight.flat }, true))
+    scenery.put(
+      card(
+        { id, kind, name, field, by: 'kube-apiserver' },
+        { x: board.x + 12, y: yOf(number) - 3, w: 140, h: cardHeight.flat },
+        true,
+      ),
+    )
   }
   if (frame.refusal)
     scenery.put(refusalBelow(frame.refusal, bottom + 6))
@@ -86,8 +121,12 @@ function change({ number, kind, name, state }: Said<Change>, y: number): Piece {
   const place = { x: etcd.x + 6, y, w: etcd.w - 12, h: row - 4 }
   const isNew = state === 'new'
   const hue = hueOf('etcd', isNew ? 'on' : undefined)
-  if (state === 'erased')
-    return piece(`etcd/${number}`, place, [box(place.x, y, place.w, place.h, { r: 6, stroke: edge, width: 1.5, dash: '4 5' }), words(place.x + 10, y + 30, String(number), { fill: soft })])
+  if (state === 'erased') {
+    return piece(`etcd/${number}`, place, [
+      box(place.x, y, place.w, place.h, { r: 6, stroke: edge, width: 1.5, dash: '4 5' }),
+      words(place.x + 10, y + 30, String(number), { fill: soft }),
+    ])
+  }
   const left = place.x + 15 + widthOf(String(number), 20, 750)
   return piece(`etcd/${number}`, place, [
     box(place.x, y, place.w, place.h, { r: 6, fill: isNew ? hueOf('etcd') : paper, stroke: hueOf('etcd'), width: 1.5 }),

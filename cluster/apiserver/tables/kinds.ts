@@ -254,8 +254,8 @@ export const printers: Record<string, Printer> = {
     return lists.map(list => list.join(', '))
   }),
   persistentvolumes: printer(
-    'Name|Capacity|Access Modes|Reclaim '
-    + 'Policy|Status|Claim|StorageClass|VolumeAttributesClass|Reason|Age|+VolumeMode',
+    'Name|Capacity|Access Modes|Reclaim Policy|Status|'
+    + 'Claim|StorageClass|VolumeAttributesClass|Reason|Age|+VolumeMode',
     object => [
       object.spec.capacity?.storage ?? '',
       accessModes(object.spec.accessModes),

@@ -6,6 +6,8 @@ import { setFormula } from '../formulas/tex.ts'
 import { capitalised, flatten, sentencesOf, slice } from '../prose/sentences.ts'
 import { isParagraph } from '../slide.ts'
 import { plainText, text } from '../tree.ts'
+import { anyOf } from '../words/any-of.ts'
+import { beforeTopics, noTopics } from '../words/of-clauses.ts'
 import { echoes, isPlainName, mainClause, subjectOf, titleOfFigure } from './part-titles.ts'
 
 /** What a picture is called that shows what the slide before it says. */
@@ -197,7 +199,7 @@ function titlesOfWords(block: Paragraph, language: string): PhrasingContent[][] 
 }
 
 /** Of what a sentence speaks that begins so: "For pods without a limit, …". */
-const RE_FIELD = /^(?!\S+ (?:other words|general|particular|addition|fact|short|summary|contrast|turn|practice|this|that|these|those|example|instance|now|the (?:one|other) hand)\b)(?:for|with|in|on|about|regarding|pour|avec|dans|für|bei|mit|para|con) ((?:\S+ ){1,6}?\S+), /i
+const RE_FIELD = new RegExp(`^(?!\\S+ ${anyOf(noTopics)}\\b)${anyOf(beforeTopics)} ((?:\\S+ ){1,6}?\\S+), `, 'i')
 
 function fieldOf(children: PhrasingContent[]): PhrasingContent[] | undefined {
   const flat = flatten(children)

@@ -1,6 +1,8 @@
 import type { Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import { phrasingOf } from '../text/markdown.ts'
 import { plainText } from '../tree.ts'
+import { anyOf } from '../words/any-of.ts'
+import { goingOn, waiting } from '../words/of-clauses.ts'
 import { flatten, sentencesOf, slice } from './sentences.ts'
 
 /** Notes up to this length, in characters, are read at a glance. */
@@ -10,12 +12,8 @@ const SHORT = 64
 /** Shorter, it doesn't remind of anything. */
 const LEAST = 30
 
-/**
- * Words with which a thought goes on after a comma, in English and French: what stands before them can be said alone.
- */
-const GOES_ON = /^(?:and|but|so|or|which|who|whom|whose|where|while|because|since|as|then|et|mais|donc|ou|où|qui|que|dont|car|puis|parce|puisque|tandis|alors)(?![\p{L}\p{N}])/iu
-/** Words with which a sentence begins whose thought comes only after the comma. */
-const WAITS = /^(?:if|when|whenever|while|as|because|since|once|although|though|unless|until|before|after|si|s’il|s'il|quand|lorsque|lorsqu|comme|dès|tant|puisque|bien|pendant|avant|après|à moins|une fois)(?![\p{L}\p{N}])/iu
+const GOES_ON = new RegExp(`^${anyOf(goingOn)}(?![\\p{L}\\p{N}])`, 'iu')
+const WAITS = new RegExp(`^${anyOf(waiting)}(?![\\p{L}\\p{N}])`, 'iu')
 
 /**
  * The thought of each sentence of long notes, a line each, for a speaker who knows what to say and only looks what

@@ -2,6 +2,8 @@ import type { Nodes, PhrasingContent } from 'mdast'
 import type { Sentence } from './sentences.ts'
 import { joinTexts, text } from '../tree.ts'
 import { anyOf } from '../words/any-of.ts'
+import { pauses } from '../words/of-clauses.ts'
+import * as leads from '../words/of-leads.ts'
 import * as words from '../words/of-sentences.ts'
 import { speaksOfAnother } from './leaning.ts'
 import { flatten, sentencesOf, slice } from './sentences.ts'
@@ -13,17 +15,14 @@ const GLANCE = 160
 /** Words of a heading that opens its paragraph, at most. */
 const RUN_IN = 4
 
-const RE_CONNECTIVE = '(?:(?:so|now|ok|okay|next|first|then|but|and|well|also|finally|et|mais|or|donc|alors|maintenant|ensuite|enfin|puis|nun|jetzt|dann|und|aber),? +)*'
 /** What only leads on to something else, and says nothing where it stands alone. */
-const RE_LEADS_ON = new RegExp(`^${RE_CONNECTIVE}(?:${[
-  'let[\'’]?s\\b|let us|let me',
-  '(?:i|we) (?:won[\'’]?t|will not|will only|don[\'’]?t want to) (?:\\w+ )?(?:elaborate|go into|explain|cover|introduce|describe|discuss|write|detail)\\b',
-  'we(?:[\'’]ll| will| are going to| can) (?:now |first |next )?(?:see|look|explore|discuss|start|begin|cover|go|take|talk|walk|turn)\\b',
-  'in (?:this|the (?:next|following|last|previous)) (?:section|post|article|chapter|part|lesson|tutorial|example)',
-  'here(?:[\'’]s| is| are)\\b|consider (?:the following|this|an)\\b|the following|as (?:you can see|shown|mentioned|we )|see (?:the )?(?:figure|below|above|also|section)|take a look|before we|below (?:is|are|you)|read on',
-  'voyons|regardons|passons|prenons|commençons|intéressons|voici|dans (?:cet|cette|la suite|la prochaine)\\b|nous allons|on va\\b|comme (?:vous|nous|on)\\b|ci-dess',
-  'schauen wir|sehen wir|betrachten wir|kommen wir|im folgenden|in diesem (?:abschnitt|artikel|beitrag|kapitel)|hier (?:ist|sind)|wie (?:oben|unten)',
-  'veamos|vamos a|en est[ae] |a continuación|como (?:puedes|se)\\b',
+const RE_LEADS_ON = new RegExp(`^(?:${anyOf(leads.fillers)},? +)*(?:${[
+  `${anyOf(leads.whole)}\\b`,
+  anyOf(leads.begun),
+  `(?:i|we) (?:won['’]?t|will not|will only|don['’]?t want to) (?:\\w+ )?${anyOf(leads.leftOut)}\\b`,
+  `we(?:['’]ll| will| are going to| can) (?:now |first |next )?${anyOf(leads.announced)}\\b`,
+  `in (?:this|the (?:next|following|last|previous)) ${anyOf(leads.parts)}`,
+  'as we ',
 ].join('|')})`, 'i')
 /** What speaks of a thing that stands somewhere else. */
 const shown = `(?:this|these|the (?:next|previous)) ${anyOf(words.shownThings)}s?|(?:figure|table|fig\\.|listing) ?\\d+`
@@ -158,7 +157,7 @@ function isStressed(node: Nodes): boolean {
 }
 
 /** Where a sentence may be left: before a bracket, after a comma, and before a word that begins another clause. */
-const RE_PAUSE = /\s\(|[,;]\s|\s[:–—]\s|\s(?=(?:and|but|because|after|before|which|while|when|so that|as well as|und|aber|weil|nachdem|bevor|dass|wobei|et|mais|qui|parce que|afin|y|pero|porque|que)\s)/gi
+const RE_PAUSE = new RegExp(`\\s\\(|[,;]\\s|\\s[:–—]\\s|\\s(?=${anyOf(pauses)}\\s)`, 'gi')
 
 /** Cut at a word (at a character in scripts without spaces), with an ellipsis. */
 export function shorten(children: PhrasingContent[], cap: number): PhrasingContent[] {

@@ -1,28 +1,11 @@
-/** Words that join a sentence to the one before it, and that it can do without. */
-const joints = [
-  // English
-  'and|but|so|or|yet|also|too|then|next|now|again|still|finally|lastly|last|instead|rather|however|moreover|furthermore|additionally|besides',
-  'in addition|otherwise|therefore|thus|hence|consequently|accordingly|as '
-  + 'a (?:result|consequence)|similarly|likewise|conversely|nevertheless',
-  'nonetheless|meanwhile|that said|on the (?:one|other) hand|by '
-  + 'contrast|in contrast|for (?:this|that) reason|because of (?:this|that)',
-  'first(?:ly)?|second(?:ly)?|third(?:ly)?|fourth(?:ly)?|fifth(?:ly)?|in (?:turn|other words)|after (?:this|that)',
-  // French
-  'et|mais|donc|ainsi|enfin|ensuite|puis|aussi|cependant|toutefois|néanmoins|en '
-  + 'revanche|au contraire|à l[’\']inverse|de plus|par ailleurs|en outre',
-  'par conséquent|dès lors|d[’\']abord|premièrement|deuxièmement|troisièmement|en effet|c[’\']est pourquoi|du coup',
-  // Spanish, Italian, Portuguese
-  'pero|además|sin embargo|por lo tanto|entonces|luego|por '
-  + 'último|ma|inoltre|quindi|tuttavia|infine|mas|além disso|portanto|no entanto|por fim',
-]
-/** Behind them goes on what can begin a sentence; German turns it round, and is left alone. */
-const openings = 'the|an?|we|you|i|it|they|he|she|there|all|each|every|some|many|most|no|our|your|le|la|les|l[’\']|un|une|des|nous|vous|on|il|ils|elle|elles|el|los|las|una'
-const RE_JOINT = new RegExp(`^(?:(?:${joints.join('|')})(?:\\s*,\\s+|\\s+(?=(?:${openings})(?:\\s|$))))+`, 'i')
+import { anyOf } from '../words/any-of.ts'
+import { afterPointers, beginnings, linking, persons, pointers } from '../words/of-clauses.ts'
 
-/** A subject that stands in the sentence before. "It is easy to see" has none. */
-const VERBS = 'is|are|was|were|has|have|had|can|could|will|would|may|might|must|should|does|do|did|means?|allows?|makes?|gives?|needs?|lets?|also|only|all|both|turns? out'
+const RE_JOINT = new RegExp(`^(?:${anyOf(linking)}(?:\\s*,\\s+|\\s+(?=${anyOf(beginnings)}(?:\\s|$))))+`, 'i')
+
+/** A subject that stands in the sentence before. */
 const RE_PRONOUN = new RegExp(
-  `^(?:(?:they|he|she|these|those|this|that|both|ils?|elles?|cela|ceci|celui-ci|celle-ci|ceux-ci)\\s(?:${VERBS}|sont|est|ont|a|permet\\w*|peu\\w+|doi\\w+|fai\\w*|font)\\b|(?:they|he|she|ils|elles)\\s|the (?:former|latter)\\b)`,
+  `^(?:${anyOf(pointers)}\\s${anyOf(afterPointers)}\\b|${anyOf(persons)}\\s|the (?:former|latter)\\b)`,
   'i',
 )
 /** "Les deux consistent à …": in French a verb tells it from "Les deux codes". */

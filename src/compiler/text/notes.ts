@@ -10,10 +10,20 @@ import { markdownOf } from './markdown.ts'
 /** Words of the notes' own, in the languages that they are known in; English for any other. */
 const toTheRoom: Record<string, string> = { en: 'For the room:', fr: 'À la salle\u202F:' }
 const clock: Record<string, (moment: Moment) => string> = {
-  en: ({ minutes, until, total }) =>
-    `${minutes} min, ${until === undefined ? 'if somebody asks' : until === 0 ? 'until your first step: it starts the timer' : `until ${onTimer(until)} of ${onTimer(total)}`}`,
-  fr: ({ minutes, until, total }) =>
-    `${minutesAndSeconds(minutes)}, ${until === undefined ? 'si on vous le demande' : until === 0 ? 'jusqu’à votre premier pas\u202F: il lance le chronomètre' : `fin à ${onTimer(until)} sur ${onTimer(total)}`}`,
+  en({ minutes, until, total }) {
+    if (until === undefined)
+      return `${minutes} min, if somebody asks`
+    const end = until === 0 ? 'your first step: it starts the timer' : `${onTimer(until)} of ${onTimer(total)}`
+    return `${minutes} min, until ${end}`
+  },
+  fr({ minutes, until, total }) {
+    const length = minutesAndSeconds(minutes)
+    if (until === undefined)
+      return `${length}, si on vous le demande`
+    return until === 0
+      ? `${length}, jusqu’à votre premier pas\u202F: il lance le chronomètre`
+      : `${length}, fin à ${onTimer(until)} sur ${onTimer(total)}`
+  },
 }
 
 /**

@@ -1,0 +1,17 @@
+/** Words by which the compiler knows what a heading stands above. */
+
+/** What articles have at their end or their edge, for those who read them on a page. */
+export const lesser = {
+  en: `license, licenses, licence, licences, licensing, copyright, legal, legal notice, disclaimer, disclaimers,
+    terms of use, privacy, code of conduct, contributing, contributor, contributors, contact, contact us, support,
+    reference, references, bibliography, source, sources, footnote, footnotes, notes, citation, citations, credit,
+    credits, acknowledgment, acknowledgments, acknowledgement, acknowledgements, thanks, author, authors, about me,
+    about us, about the author, about the authors, funding, further reading, further information, further resources,
+    additional reading, additional resources, see also, related, related work, related posts, related articles,
+    related links, links, useful links, resources, read more, changelog, change log, release notes, table of contents,
+    contents, comments, share, subscribe, feedback, implementation history, sponsor, sponsors`,
+  fr: `mentions légales, références, bibliographie, remerciements, crédits, pour aller plus loin, voir aussi, liens,
+    liens utiles, ressources, sommaire, à propos, annexe, annexes, contribuer`,
+  de: 'lizenz, impressum, literatur, quellen, danksagung, weiterführende links, weiterführende literatur, siehe auch',
+  es: 'licencia, referencias, agradecimientos, enlaces, bibliografía',
+}

@@ -86,4 +86,22 @@ describe.runIf(hasKubectlSince(31))('a real kubectl', () => {
     await kubectl.run({ line: 'cp box:/tmp/picture copy' })
     expect(readFileSync(join(kubectl.home, 'copy'))).toEqual(picture)
   }, 60_000)
+
+  it('reaches into a pod as whoever `--as` names, with that one’s rights', async () => {
+    await kubectl.run({ line: 'create role viewer --verb=get --resource=pods' })
+    await kubectl.run({ line: 'create rolebinding viewer --role=viewer --user=alice' })
+    await kubectl.run({ line: 'create rolebinding editor --clusterrole=edit --user=bob' })
+    settle(cluster)
+    for (const [line, refusal] of [
+      ['logs -f box', 'get resource "pods/log"'],
+      ['exec box -- hostname', 'create resource "pods/exec"'],
+      ['attach box', 'create resource "pods/attach"'],
+      ['port-forward box :80', 'create resource "pods/portforward"'],
+    ]) {
+      const { code, errors } = await kubectl.run({ line: `--as=alice ${line}` })
+      expect(errors, line).toContain(`User "alice" cannot ${refusal}`)
+      expect(code, line).toBe(1)
+    }
+    expect(await kubectl.run({ line: '--as=bob exec box -- hostname' })).toMatchObject({ code: 0, output: 'box\n' })
+  })
 })

@@ -89,13 +89,19 @@ function writeFault(response: ServerResponse, error: unknown): void {
   writeAnswer(response, (error instanceof Refusal ? error : fault(error)).response)
 }
 
+/** The refusal of somebody who may not reach into a pod. As the API server's, it comes before the protocol changes. */
+async function forbidden(ask: Ask, { url = '' }: IncomingMessage): Promise<ApiResponse | undefined> {
+  const [path] = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(?:exec|attach|portforward)(?=\?|$)/.exec(url) ?? []
+  // Asked so, it names no command, and nothing is run.
+  const answer = path === undefined ? undefined : await ask({ method: 'POST', path })
+  return answer?.status === 403 ? answer : undefined
+}
+
 /** Somebody asks for a protocol that isn't spoken here. The refusal is the last thing on that connection. */
 function refuseUpgrade(socket: Duplex, { url = '' }: IncomingMessage, refusal?: ApiResponse): void {
   const { status, body }
     = refusal ?? noProgram(/\/(exec|attach|portforward|proxy)(?:[/?]|$)/.exec(url)?.[1] ?? 'this').response
   const text = JSON.stringify(body)
-  // Whoever asked may be gone already.
-  socket.on('error', () => {})
   socket.end(
     `HTTP/1.1 ${status} Refused\r\ncontent-type: application/json\r\n`
     + `content-length: ${Buffer.byteLength(text)}\r\nconnection: close\r\n\r\n${text}`,
@@ -125,11 +131,13 @@ export async function serve(line: Line, port = 0): Promise<ServedCluster> {
 
   /** Tokens of service accounts that were made here: nobody can make one up. */
   const issued = new Set<string>()
-  /** Who asks as a service account is one in all that follows from it. */
+  /** Who asks as a service account, or as somebody else (`--as`), is that one in all that follows from it. */
   const asAccount = ({ headers }: IncomingMessage, asked: ApiRequest): ApiRequest => {
-    const { authorization = '' } = headers
-    const isAccount = issued.has(bearerToken(authorization) ?? '')
-    return isAccount ? { ...asked, headers: { ...asked.headers, authorization } } : asked
+    const isAccount = issued.has(bearerToken(headers.authorization ?? '') ?? '')
+    const who = Object.entries(headers)
+      .filter(([name]) => name.startsWith('impersonate-') || (isAccount && name === 'authorization'))
+      .map(([name, value]) => [name, String(value)])
+    return { ...asked, headers: { ...asked.headers, ...Object.fromEntries(who) } }
   }
   const note = ({ status, body }: ApiResponse) => {
     if (status === 201 && typeof body !== 'string' && body.kind === 'TokenRequest')
@@ -191,8 +199,13 @@ export async function serve(line: Line, port = 0): Promise<ServedCluster> {
     answer(request, response).catch(error => writeFault(response, error))
   })
   server.on('upgrade', (request, socket, head) => {
-    const refusal = refusalOf(request, token, own(), issued)
+    // Whoever asked may go while the cluster is asked.
+    socket.on('error', () => {})
+    upgrade(request, socket, head).catch(() => socket.destroy())
+  })
+  async function upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
     const askAs: Ask = asked => ask(asAccount(request, asked))
+    const refusal = refusalOf(request, token, own(), issued) ?? await forbidden(askAs, request)
     if (!refusal && wantsExec(request))
       serveExec(askAs, request, socket, head)
     else if (!refusal && wantsAttach(request))
@@ -201,7 +214,7 @@ export async function serve(line: Line, port = 0): Promise<ServedCluster> {
       serveForward(askAs, request, socket, head)
     else
       refuseUpgrade(socket, request, refusal)
-  })
+  }
   await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, '127.0.0.1', resolve)).catch(
     (error) => {
       line.stop()

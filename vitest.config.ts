@@ -9,16 +9,22 @@ import { yamlMessages } from './src/slidev/yaml-messages.ts'
 import './src/cli/develop/typescript.js'
 
 /**
- * Browser tests in this order, all others after them. The first builds the site, which plays the talk's scenes once for
- * all; those that need neither run meanwhile. Then the long ones: at the end the other core would wait for them.
+ * Within its project each of these comes first, in this order: at the end the other core would wait for a long one.
+ * `decks` builds the site, which plays the talk's scenes once for all; those that need neither run meanwhile.
  */
-const ORDER = ['decks', 'present', 'guard', 'hostile', 'your-cluster', 'live', 'slidev', 'tasks', 'desk', 'offline']
+const ORDER = [
+  ...['decks', 'present', 'guard', 'hostile', 'your-cluster', 'live', 'slidev', 'tasks', 'desk', 'offline']
+    .map(name => `deck/${name}`),
+  ...['live/tutorials', 'cluster/etcd/real', 'compiler/deck', 'cli/talk-compiler', 'cli/chromium', 'cli/until-ended'],
+]
 
-class SiteFirst extends BaseSequencer {
+class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files)
-    const first = ORDER.flatMap(name => sorted.filter(({ moduleId }) => moduleId.endsWith(`/deck/${name}.test.ts`)))
-    return [...new Set([...first, ...sorted])]
+    const first = ORDER.flatMap(name => sorted.filter(({ moduleId }) => moduleId.endsWith(`/tests/${name}.test.ts`)))
+    const all = [...new Set([...first, ...sorted])]
+    // A worker keeps what it has loaded as long as its files are of one project.
+    return [...new Set(sorted.map(({ project }) => project))].flatMap(one => all.filter(file => file.project === one))
   }
 }
 
@@ -39,11 +45,13 @@ export default defineConfig({
   test: {
     // Vitest itself would leave one core idle, which is half of a small machine.
     maxWorkers: availableParallelism(),
-    sequence: { sequencer: SiteFirst },
+    sequence: { sequencer: LongFirst },
     server: { deps: { external: plainSources() } },
     projects: [
       {
         extends: true,
+        // As users run it: Markdown's parser for developers checks itself at every step.
+        ssr: { resolve: { conditions: ['node'] } },
         test: {
           name: 'unit',
           include: ['tests/{compiler,desk,cluster,scenes,live,cli,slidev,house}/**/*.test.ts'],

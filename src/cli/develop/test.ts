@@ -12,7 +12,7 @@ import { canLint } from './can-lint.ts'
 interface Stage {
   name: string
   command: string[]
-  /** It takes the processor only while the others of its row wait. */
+  /** It takes the processor only while the other lanes wait. */
   yields?: boolean
 }
 
@@ -20,26 +20,31 @@ interface Result { name: string, seconds: number, isGood: boolean, closing: stri
 
 const vitest = (...projects: string[]) => ['vitest', 'run', ...projects.flatMap(project => ['--project', project])]
 
-const LINT = ['eslint', '.', '--pass-on-unpruned-suppressions']
+/** What was right stays right until its file or the rules change. */
+const LINT = ['eslint', '.', '--pass-on-unpruned-suppressions', '--cache', '--cache-location', join(cache, 'lint')]
 
-/** Those of a row run at the same time. */
-const STAGES: Stage[][] = [
+/** Stages that run one after the other. */
+type Lane = Stage[]
+
+/**
+ * The lanes of a row run at the same time. The browser's tests begin with what takes most work and end with what
+ * mostly waits: the parts come last in their lane, and take the processor then.
+ */
+const ROWS: Lane[][] = [
   [
-    { name: 'parts and recordings', command: vitest('unit', 'components', 'recordings') },
-    { name: 'typecheck', command: ['vue-tsc', '--noEmit'] },
+    [{ name: 'talk, site and PDF in a browser', command: vitest('deck') }],
+    [
+      { name: 'typecheck', command: ['vue-tsc', '--noEmit'], yields: true },
+      ...canLint ? [{ name: 'lint', command: LINT, yields: true }] : [],
+      { name: 'parts and recordings', command: vitest('unit', 'components', 'recordings') },
+    ],
   ],
-  [
-    { name: 'talk, site and PDF in a browser', command: vitest('deck') },
-    ...canLint ? [{ name: 'lint', command: LINT, yields: true }] : [],
-  ],
-  [{ name: 'what measures time', command: vitest('quiet') }],
+  [[{ name: 'what measures time', command: vitest('quiet') }]],
 ]
 
-const FULL: Stage[][] = [
-  [{ name: 'long sweeps', command: vitest('full') }],
-]
+const FULL: Lane[] = [[{ name: 'long sweeps', command: vitest('full') }]]
 
-const namesOf = (stages: Stage[][]) => stages.flat().map(({ name }) => name).join(', ')
+const namesOf = (lanes: Lane[]) => lanes.flat().map(({ name }) => name).join(', ')
 
 /** The lines in which a test runner sums up, as it wrote them. */
 function closingLines(output: string): string[] {
@@ -79,7 +84,7 @@ function report(results: Result[]): void {
 }
 
 const usage = `Usage: npm test [-- --full]
-Runs all that must hold and sums up at the end: ${namesOf(STAGES)}.
+Runs all that must hold and sums up at the end: ${namesOf(ROWS.flat())}.
   --full  also what takes long: ${namesOf(FULL)} (npm run test:full)
 One file alone: npx vitest run tests/compiler/marks.test.ts`
 
@@ -97,8 +102,12 @@ await run(async () => {
   if (!canLint)
     console.log(`lint: left out, Node ${process.versions.node} is too old for it; 22.18 or newer runs it`)
   const results: Result[] = []
-  for (const stages of values.full ? [...STAGES, ...FULL] : STAGES)
-    results.push(...await Promise.all(stages.map(stage => pass(stage, environment))))
+  const passAll = async (lane: Lane) => {
+    for (const stage of lane)
+      results.push(await pass(stage, environment))
+  }
+  for (const lanes of values.full ? [...ROWS, FULL] : ROWS)
+    await Promise.all(lanes.map(passAll))
   report(results)
   const failed = results.filter(({ isGood }) => !isGood).map(({ name }) => name)
   if (failed.length > 0)

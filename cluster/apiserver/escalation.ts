@@ -61,7 +61,14 @@ function list(name: string, values?: string[]) {
 }
 
 function shown({ apiGroups, resources, nonResourceURLs, resourceNames, verbs }: Doc): string {
-  return `{${[...list('APIGroups', apiGroups), ...list('Resources', resources), ...list('NonResourceURLs', nonResourceURLs), ...list('ResourceNames', resourceNames), ...list('Verbs', verbs)].join(', ')}}`
+  const lists = [
+    ...list('APIGroups', apiGroups),
+    ...list('Resources', resources),
+    ...list('NonResourceURLs', nonResourceURLs),
+    ...list('ResourceNames', resourceNames),
+    ...list('Verbs', verbs),
+  ].join(', ')
+  return `{${lists}}`
 }
 
 /** What is missing, a line a resource. */

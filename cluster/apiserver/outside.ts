@@ -26,7 +26,8 @@ const nothing = () => text(404, '404 page not found\n')
 /** Checks that every probe makes, and may be asked alone. */
 const checks = /^\/(?:healthz|livez|readyz)(?:\/(?:ping|log|etcd))?$/
 /** Paths that only the real one has. */
-const others = /^\/(?:$|(?:metrics|logs|debug|swagger|\.well-known|flagz|statusz|openid|healthz|livez|readyz|openapi\/v2\/.+)(?:\/|$))/
+const others
+  = /^\/(?:$|(?:metrics|logs|debug|swagger|\.well-known|flagz|statusz|openid|healthz|livez|readyz|openapi\/v2\/.+)(?:\/|$))/
 
 export function* outside({ info: { path, query }, request }: Context): Flow<ApiResponse> {
   const { method } = request

@@ -21,19 +21,19 @@ async function make(call: Call, object: Doc, done = 'created'): Promise<void> {
   const dry = flags.text('dry-run') ?? 'none'
   if (!['none', 'client', 'server'].includes(dry))
     throw new Complaint(`Invalid dry-run value (${dry}). Must be "none", "server", or "client".`)
+  const dryRun = dry === 'server' ? '&dryRun=All' : ''
+  const path = `${pathOf(resource, namespace)}?fieldManager=kubectl-create&fieldValidation=Strict${dryRun}`
   const made = dry === 'client'
     ? object
-    : await ask(
-        call,
-        'POST',
-        `${pathOf(resource, namespace)}?fieldManager=kubectl-create&fieldValidation=Strict${dry === 'server' ? '&dryRun=All' : ''}`,
-        { body: object },
-      )
+    : await ask(call, 'POST', path, { body: object })
   const format = flags.text('output')
-  if (format === 'yaml' || format === 'json')
+  if (format === 'yaml' || format === 'json') {
     print(format === 'yaml' ? asYaml(made) : asJson(made))
-  else
-    print(`${qualifiedKind(resource)}/${name}${format === 'name' ? '' : ` ${done}${dry === 'none' ? '' : dry === 'client' ? ' (dry run)' : ' (server dry run)'}`}`)
+  }
+  else {
+    const how = dry === 'none' ? '' : dry === 'client' ? ' (dry run)' : ' (server dry run)'
+    print(`${qualifiedKind(resource)}/${name}${format === 'name' ? '' : ` ${done}${how}`}`)
+  }
 }
 
 /** `a=b` → {a: 'b'} @throws {Complaint} */

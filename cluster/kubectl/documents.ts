@@ -40,7 +40,8 @@ export function withoutManagedFields(object: Doc): Doc {
 export const asJson = (object: Doc): string => goJson(object, 4)
 
 /** Words that YAML takes for something else than text: Go's library puts them into double quotes. */
-const otherThanText = /^(?:~|null|true|false|yes|no|on|off|[yn]|[-+]?(?:\.\d+|\d[\d_]*(?:\.\d*)?)(?:e[-+]?\d+)?|0x[\da-f_]+|0o?[0-7_]+|[-+]?\.(?:inf|nan)|\d{4}-\d\d?-\d\d?(?:[T\s].*)?|\d[\d_]*(?::[0-5]?\d)+(?:\.\d*)?)?$/i
+const otherThanText
+  = /^(?:~|null|true|false|yes|no|on|off|[yn]|[-+]?(?:\.\d+|\d[\d_]*(?:\.\d*)?)(?:e[-+]?\d+)?|0x[\da-f_]+|0o?[0-7_]+|[-+]?\.(?:inf|nan)|\d{4}-\d\d?-\d\d?(?:[T\s].*)?|\d[\d_]*(?::[0-5]?\d)+(?:\.\d*)?)?$/i
 
 export function asYaml(object: Doc): string {
   const document = new Document(sorted(object), { version: '1.1', aliasDuplicateObjects: false })

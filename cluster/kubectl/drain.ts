@@ -132,10 +132,15 @@ export async function drain(call: Call): Promise<void> {
   const pods = await resourceNamed(call, 'pods')
   await setUnschedulable(call, true, nodes)
   for (const { resource, object: { metadata } } of nodes) {
+    const onNode = query({
+      fieldSelector: `spec.nodeName=${metadata.name}`,
+      labelSelector: call.flags.text('pod-selector'),
+      limit: 500,
+    })
     const { items } = await ask(
       call,
       'GET',
-      `${pathOf(pods)}${query({ fieldSelector: `spec.nodeName=${metadata.name}`, labelSelector: call.flags.text('pod-selector'), limit: 500 })}`,
+      `${pathOf(pods)}${onNode}`,
     )
     await Promise.all(podsToEvict(call, metadata.name, items).map(pod => evict(call, pods, pod)))
     call.print(`${qualifiedKind(resource)}/${metadata.name} drained`)

@@ -76,7 +76,14 @@ async function printLog(call: Call, { metadata }: Doc, container: string): Promi
   const isSet = (flag: string) => flags.isOn(flag) ? 'true' : undefined
   const tail = flags.number('tail') ?? -1
   const since = flags.text('since')
-  const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}/log${query({ container, previous: isSet('previous'), timestamps: isSet('timestamps'), tailLines: tail < 0 ? undefined : tail, sinceSeconds: since && secondsOf(since) })}`
+  const asked = query({
+    container,
+    previous: isSet('previous'),
+    timestamps: isSet('timestamps'),
+    tailLines: tail < 0 ? undefined : tail,
+    sinceSeconds: since && secondsOf(since),
+  })
+  const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}/log${asked}`
   const show = (lines: readonly string[]) =>
     lines.length
     && print(

@@ -12,10 +12,11 @@ import { goJson } from './documents.ts'
 export const revisionKey = 'deployment.kubernetes.io/revision'
 
 export async function replicaSetsOf(call: Call, { metadata, spec }: Doc): Promise<Doc[]> {
+  const selected = query({ labelSelector: selectorText(spec.selector), limit: 500 })
   const { items } = await ask(
     call,
     'GET',
-    `/apis/apps/v1/namespaces/${metadata.namespace}/replicasets${query({ labelSelector: selectorText(spec.selector), limit: 500 })}`,
+    `/apis/apps/v1/namespaces/${metadata.namespace}/replicasets${selected}`,
   )
   return items.filter((set: Doc) =>
     set.metadata.ownerReferences?.some(({ controller, uid }: Doc) => controller && uid === metadata.uid))

@@ -256,7 +256,10 @@ const plainServer: Image = {
 
 /** What a name says: `nginx` is `docker.io/library/nginx:latest`. Undefined where it is no name of an image. */
 export function readReference(image: string): { repository: string, tag: string, full: string } | undefined {
-  const match = /^((?:[\w.-]+(?::\d+)?\/)?(?:[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*\/)*[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)(?::(\w[\w.-]{0,127}))?(?:@(sha256:[0-9a-f]{64}))?$/.exec(image)
+  const match
+    = /^((?:[\w.-]+(?::\d+)?\/)?(?:[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*\/)*[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)(?::(\w[\w.-]{0,127}))?(?:@(sha256:[0-9a-f]{64}))?$/.exec(
+      image,
+    )
   if (!match)
     return undefined
   const [, name = '', tag, digest] = match

@@ -112,7 +112,10 @@ export function isShell({ image = '', command, args = [] }: Pick<Container, 'ima
 export function problemOf(image: Image, words: readonly string[]): string | undefined {
   if (isOwn(image, words) || (image.shell && isSmall(nameOf(words))))
     return undefined
-  return `exec: "${words[0]}": ${words[0]?.includes('/') ? `stat ${words[0]}: no such file or directory` : 'executable file not found in $PATH'}`
+  const reason = words[0]?.includes('/')
+    ? `stat ${words[0]}: no such file or directory`
+    : 'executable file not found in $PATH'
+  return `exec: "${words[0]}": ${reason}`
 }
 
 /** The program that goes on where a script has started it: after its last line, if it is the last. */

@@ -146,10 +146,12 @@ export function mountProblem({ pod, sync }: PodWorker): string | undefined {
         + `process volumes=[${volume}]: error processing PVC ${pod.metadata.namespace}/${name}: PVC is not bound`
     }
     const missing = found && keys.find(key => !(key in found))
+    const complaint
+      = resource === 'configmaps' ? 'configmap references non-existent config key' : 'references non-existent secret key'
     const why = !found
       ? `${kind} "${name}" not found`
       : missing !== undefined
-        ? `${resource === 'configmaps' ? 'configmap references non-existent config key' : 'references non-existent secret key'}: ${missing}`
+        ? `${complaint}: ${missing}`
         : undefined
     if (why && !optional)
       return `MountVolume.SetUp failed for volume "${volume}" : ${why}`
@@ -184,8 +186,11 @@ export function userProblem({ pod: { spec, metadata } }: PodWorker, container: C
   // Of an unknown image nobody knows the user; the known ones start as root.
   const isRoot = runAsUser === undefined ? 'image' in found && !found.image.plain : runAsUser === 0
   const where = `(pod: "${metadata.name}_${metadata.namespace}(${metadata.uid})", container: ${container.name})`
+  const complaint = runAsUser === undefined
+    ? 'container has runAsNonRoot and image will run as root'
+    : 'container\'s runAsUser breaks non-root policy'
   return runAsNonRoot && isRoot
-    ? `${runAsUser === undefined ? 'container has runAsNonRoot and image will run as root' : 'container\'s runAsUser breaks non-root policy'} ${where}`
+    ? `${complaint} ${where}`
     : undefined
 }
 

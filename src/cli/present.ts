@@ -58,8 +58,11 @@ async function assertFree(port: string): Promise<void> {
   const problem = await new Promise<NodeJS.ErrnoException | undefined>(resolve =>
     server.once('error', resolve).listen(Number(port), 'localhost', () => resolve(undefined)))
   server.close()
-  if (problem)
-    throw new Error(`--port ${port}: ${problem.code === 'EADDRINUSE' ? 'another program listens there' : `nothing can listen there (${problem.code})`}: choose another one`)
+  if (problem) {
+    const reason
+      = problem.code === 'EADDRINUSE' ? 'another program listens there' : `nothing can listen there (${problem.code})`
+    throw new Error(`--port ${port}: ${reason}: choose another one`)
+  }
 }
 
 /**

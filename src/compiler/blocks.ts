@@ -156,7 +156,8 @@ export function isLabel(block: RootContent): block is Paragraph {
 }
 
 const RE_FIGURE = /^(?:figure|fig\.|abbildung|abb\.|bild|figura|afbeelding|рис(?:унок|\.)|[図图圖]|그림)\s*\d/iu
-const RE_CREDIT = /^(?:header |cover |title )?(?:photo|photograph|image|picture|illustration|cover|credits?|source|foto|bild|crédit|quelle|fuente|imagen)s?\b.{0,24}(?:\bby\b|\bcourtesy\b|\bcredits?\b|\bfrom\b|\bvia\b|\bvon\b|\bde\b|\bpor\b|:)/i
+const RE_CREDIT
+  = /^(?:header |cover |title )?(?:photo|photograph|image|picture|illustration|cover|credits?|source|foto|bild|crédit|quelle|fuente|imagen)s?\b.{0,24}(?:\bby\b|\bcourtesy\b|\bcredits?\b|\bfrom\b|\bvia\b|\bvon\b|\bde\b|\bpor\b|:)/i
 
 /** Whether a paragraph that stands under a picture speaks of it: it is numbered, set apart, or the page has it so. */
 export function isCaption(block: RootContent): block is Paragraph {

@@ -85,7 +85,8 @@ const RE_FILM = /<video\b([^>]*)>(?:([\s\S]*?)<\/video\s*>)?|<\/video\s*>/gi
 const RE_SILENT = /<!--[\s\S]*?(?:-->|$)|<!\[CDATA\[[\s\S]*?(?:\]\]>|$)|<\?[\s\S]*?(?:\?>|$)|<![a-z][^>]*>?/gi
 const RE_TAG = /<\/?([a-z][\w.:-]*)(?![\w.:-])(?:"[^"]*"|'[^']*'|[^"'>])*>?/gi
 /** What a page sets under a picture, by the name that its style gives it. */
-const RE_CAPTION = /<(div|p|span|small)\s(?:[^<>]*\s)?class\s*=\s*["'][^"'<>]*caption[^"'<>]*["'][^<>]*>([^<]*(?:<(?!\/?\1\b)[^<]*)*)(?:<\/\1\s*>|$)/gi
+const RE_CAPTION
+  = /<(div|p|span|small)\s(?:[^<>]*\s)?class\s*=\s*["'][^"'<>]*caption[^"'<>]*["'][^<>]*>([^<]*(?:<(?!\/?\1\b)[^<]*)*)(?:<\/\1\s*>|$)/gi
 /** A tag that is given nothing. */
 const RE_BARE = /^<[a-z]+>$/i
 const RE_CLOSING = /<\/([a-z]+)/gi

@@ -94,8 +94,9 @@ export function drawGroupName(group: LaidGroup, nested: boolean, scale: number, 
   const type = layoutType * scale
   const y = group.y + type * 0.95
   const x = nameStart(group, y, group.label.width * scale, type, edges)
-  return `<g class="group-name${nested ? ' nested' : ''}" data-node="${escape(group.id)}"><rect x="${number(x - 3)}" y="${number(y - type * 0.6)}" width="${number(group.label.width * scale + 6)}" height="${number(type * 1.2)}"/>${
-    drawLines(group.label.lines, x, y, type, 'start')}</g>`
+  return `<g class="group-name${nested ? ' nested' : ''}" data-node="${escape(group.id)}">`
+    + `<rect x="${number(x - 3)}" y="${number(y - type * 0.6)}" width="${number(group.label.width * scale + 6)}" `
+    + `height="${number(type * 1.2)}"/>${drawLines(group.label.lines, x, y, type, 'start')}</g>`
 }
 
 /** A path along orthogonal points whose corners are rounded. */
@@ -134,9 +135,10 @@ export function drawEdge(edge: LaidEdge, scale: number, groups: LaidGroup[]): st
     + `y="${number(label.y - high / 2)}" width="${number(label.width * scale + 8)}" `
     + `height="${number(high)}"/>${drawLines(label.lines, label.x, label.y, type, 'middle')}`
     : ''
-  return `<g class="edge${edge.dashed ? ' dashed' : ''}${edge.thick ? ' thick' : ''}" data-from="${escape(edge.from)}" data-to="${escape(edge.to)}"${label ? ` font-size="${number(type)}"` : ''}><path class="line" d="${roundedPath(points, 7)}"/>${
-    drawHead(heads[0], first, second)}${drawHead(heads[1], last, beforeLast)}${
-    edge.ends ? drawEnds(edge.ends, points, type) : ''}${words}</g>`
+  return `<g class="edge${edge.dashed ? ' dashed' : ''}${edge.thick ? ' thick' : ''}" `
+    + `data-from="${escape(edge.from)}" data-to="${escape(edge.to)}"${label ? ` font-size="${number(type)}"` : ''}>`
+    + `<path class="line" d="${roundedPath(points, 7)}"/>${drawHead(heads[0], first, second)}`
+    + `${drawHead(heads[1], last, beforeLast)}${edge.ends ? drawEnds(edge.ends, points, type) : ''}${words}</g>`
 }
 
 function bounds({ nodes, groups, edges }: Layout): { left: number, top: number, right: number, bottom: number } {

@@ -173,7 +173,8 @@ async function render(page: Page, source: string, id: string, themeVariables: ob
         label.getBoundingClientRect(),
         label.parentElement!.querySelector('rect, path')!.getBoundingClientRect(),
       ]
-      label.style.translate = `${(outline.left + outline.right - words.left - words.right) / 2 / svg.getScreenCTM()!.a}px`
+      const shift = (outline.left + outline.right - words.left - words.right) / 2 / svg.getScreenCTM()!.a
+      label.style.translate = `${shift}px`
     }
     // Mermaid leaves much air around some kinds, and draws today far beyond the edge of others.
     const [frame, box] = [svg.viewBox.baseVal, svg.getBBox()]

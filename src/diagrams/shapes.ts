@@ -59,7 +59,11 @@ export function outline({ shape, width, height }: LaidNode, x: number, y: number
       return `<path class="box" d="M${left} ${top}A${arc} 1 ${right} ${top}V${bottom}A${arc} 1 ${left} ${bottom}Z"/>`
         + `<path class="lid" d="M${left} ${top}A${arc} 0 ${right} ${top}"/>`
     }
-    default:
-      return `<path class="box" d="M${corners[shape].map(([across = 0, down = 0]) => `${number(x + across * width)} ${number(y + down * height)}`).join('L')}Z"/>`
+    default: {
+      const points = corners[shape]
+        .map(([across = 0, down = 0]) => `${number(x + across * width)} ${number(y + down * height)}`)
+        .join('L')
+      return `<path class="box" d="M${points}Z"/>`
+    }
   }
 }

@@ -40,8 +40,9 @@ export function number(value: number): string {
 /** A symbol with its top left corner at x, y. */
 export function drawSymbol(name: SymbolName, x: number, y: number, size: number): string {
   const { strokes, solids = [] } = symbols[name]
-  return `<g class="symbol" transform="translate(${number(x)} ${number(y)}) scale(${(size / 24).toFixed(3)})">${
-    strokes.map(d => `<path class="stroke" d="${d}"/>`).join('')}${solids.map(d => `<path class="solid" d="${d}"/>`).join('')}</g>`
+  return `<g class="symbol" transform="translate(${number(x)} ${number(y)}) scale(${(size / 24).toFixed(3)})">`
+    + `${strokes.map(d => `<path class="stroke" d="${d}"/>`).join('')}`
+    + `${solids.map(d => `<path class="solid" d="${d}"/>`).join('')}</g>`
 }
 
 /** Lines of text around the middle y; of several centred lines the first is a heading. */
@@ -53,8 +54,14 @@ export function drawLines(
   anchor: 'start' | 'middle' | 'end',
 ): string {
   const first = y - (lines.length - 1) * type * 0.6 + type * 0.36
-  return lines.map((line, index) =>
-    `<text x="${number(x)}" y="${number(first + index * type * 1.2)}"${anchor === 'start' ? '' : ` text-anchor="${anchor}"`}>${escape(line)}</text>`).join('')
+  return lines
+    .map(
+      (line, index) =>
+        `<text x="${number(x)}" `
+        + `y="${number(first + index * type * 1.2)}"${anchor === 'start' ? '' : ` text-anchor="${anchor}"`}>`
+        + `${escape(line)}</text>`,
+    )
+    .join('')
 }
 
 /** Heads that are outlines, and cover the line: their tip is at 0, the line comes from the left. */

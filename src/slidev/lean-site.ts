@@ -18,9 +18,10 @@ interface Part {
 
 /** A component that comes once the first slide stands: until then nobody has asked for it. */
 function later(path: string): string {
+  const address = JSON.stringify(addressOf(require.resolve(`@slidev/client/${path}`)))
   return `import { defineAsyncComponent } from 'vue'
 import { whenCalm } from ${JSON.stringify(addressOf(fileOf('src/slidev/first-slide.ts')))}
-export default defineAsyncComponent(() => whenCalm().then(() => import(${JSON.stringify(addressOf(require.resolve(`@slidev/client/${path}`)))})))`
+export default defineAsyncComponent(() => whenCalm().then(() => import(${address})))`
 }
 
 /** Slidev's parts that a site of these slides never uses, or not at once. */

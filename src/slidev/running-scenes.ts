@@ -42,8 +42,11 @@ export function runningScenes(offered: () => string[] = sceneNames): Plugin {
         dependencies.forEach(file => this.addWatchFile(file))
         if (step)
           return `export default ${JSON.stringify(clusters[Number(step.replace('cluster-', ''))])}`
+        const entries = clusters
+          .flatMap((cluster, at) => (cluster ? [lazily(at, `${name}/cluster-${at}`)] : []))
+          .join(', ')
         return `export const frames = JSON.parse(${JSON.stringify(JSON.stringify(frames))})
-export const clusters = { ${clusters.flatMap((cluster, at) => cluster ? [lazily(at, `${name}/cluster-${at}`)] : []).join(', ')} }`
+export const clusters = { ${entries} }`
       },
     },
   }

@@ -19,7 +19,9 @@ describe('parts', () => {
   })
 
   it('of a long list say which they are, keep their numbers and come to the whole', () => {
-    const parts = slides(`## A\n\n${Array.from({ length: 40 }, (_, i) => `${i + 1}. Item ${i + 1} has so many words that it takes nearly a line of its own`).join('\n')}`)
+    const parts = slides(
+      `## A\n\n${Array.from({ length: 40 }, (_, i) => `${i + 1}. Item ${i + 1} has so many words that it takes nearly a line of its own`).join('\n')}`,
+    )
     expect(parts.length).toBeGreaterThan(3)
     expect(new Set(parts.map(({ title }) => plainText(title))).size).toBe(parts.length)
     const starts = parts.map(({ body }) => body[0]!.type === 'list' ? [body[0].start, body[0].children.length] : [])

@@ -187,7 +187,9 @@ describe('long code', () => {
 
   it('has room for the title of each of its parts', () => {
     const remark = 'What is said of this function is so long that it takes two lines of the title'
-    const parts = slides(`\`\`\`js\n${Array.from({ length: 6 }, (_, i) => `// ${remark} ${i}\nfunction f${i}() {\n${'  water()\n'.repeat(12)}}\n`).join('\n')}\`\`\``)
+    const parts = slides(
+      `\`\`\`js\n${Array.from({ length: 6 }, (_, i) => `// ${remark} ${i}\nfunction f${i}() {\n${'  water()\n'.repeat(12)}}\n`).join('\n')}\`\`\``,
+    )
     for (const part of parts) {
       const lines = part.body[0]!.type === 'code' ? part.body[0]!.value.split('\n').length : 0
       expect(lines * 14.5 * 1.45 + 32).toBeLessThanOrEqual(500 - 48 - 24 - titleLines(part) * 39.1)

@@ -67,7 +67,10 @@ describe('diagram', () => {
   it('unfolds line by line, forth and back, and keeps the place of what is to come', async () => {
     const moves = [{ id: '1', from: 'a', to: 'b' }, { id: '2', from: 'b', to: 'c' }]
     const film = JSON.stringify({ kind: 'flowchart', moves, parts: [], steps: [[], [0], [1]] })
-    addDrawing('unfolding', `<svg class="diagram" data-film="${film.replaceAll('"', '&quot;')}">${moves.map(({ from, to }) => `<g class="edge" data-from="${from}" data-to="${to}"><path class="line"/></g>`).join('')}${['a', 'b', 'c'].map(id => `<g class="node" data-node="${id}"/>`).join('')}</svg>`)
+    addDrawing(
+      'unfolding',
+      `<svg class="diagram" data-film="${film.replaceAll('"', '&quot;')}">${moves.map(({ from, to }) => `<g class="edge" data-from="${from}" data-to="${to}"><path class="line"/></g>`).join('')}${['a', 'b', 'c'].map(id => `<g class="node" data-node="${id}"/>`).join('')}</svg>`,
+    )
     const picture = mount(Diagram, { props: { name: 'unfolding' } })
     const states = () =>
       picture.findAll('.line, .node').map(part => ['now', 'next'].find(state => part.classes(state)) ?? 'there')

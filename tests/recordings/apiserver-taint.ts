@@ -24,7 +24,8 @@ export function noTaint(): Taint {
 }
 
 /** Objects that decide about all requests, or about those of their namespace, of a resource. */
-const decideAll = /^(?:roles|rolebindings|clusterroles|clusterrolebindings|customresourcedefinitions|validatingadmission.*|mutating.*|validatingwebhook.*|apiservices)$/
+const decideAll
+  = /^(?:roles|rolebindings|clusterroles|clusterrolebindings|customresourcedefinitions|validatingadmission.*|mutating.*|validatingwebhook.*|apiservices)$/
 const decideNamespace = new Set(['limitranges', 'resourcequotas', 'serviceaccounts'])
 
 /** A request that isn't modelled has changed this object. */

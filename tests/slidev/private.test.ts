@@ -83,7 +83,8 @@ it.each(PARTS)('slidev/%s finds what it needs in the installed version', (_, sou
 })
 
 it('no other folder names a private part of Slidev', () => {
-  const names = /#(?:slide-content|slide-container|page-root|twoslash)|print-slide-container|(?<!--)slidev-(?:page|slide|note|presenter|color)|__slidev_|@slidev\/(?:client\/|slides)|data-slidev-no|slidevNo/
+  const names
+    = /#(?:slide-content|slide-container|page-root|twoslash)|print-slide-container|(?<!--)slidev-(?:page|slide|note|presenter|color)|__slidev_|@slidev\/(?:client\/|slides)|data-slidev-no|slidevNo/
   const folders = [
     'components',
     'setup',

@@ -8,7 +8,8 @@ import type { Doc } from '../../apiserver/status.ts'
 import { structNamed } from '../../apiserver/schema/structs.ts'
 
 /** Words that Go writes in capitals at a name's beginning. */
-const capitals = /^(?:uid|ip|tty|dns|os|http(?=[A-Z])|tcp|grpc|fs(?=[A-Z])|se(?=Linux)|gmsa|gce|aws|nfs|iscsi|rbd|csi|fc|api|pd|url|iqn$|wwids$)/
+const capitals
+  = /^(?:uid|ip|tty|dns|os|http(?=[A-Z])|tcp|grpc|fs(?=[A-Z])|se(?=Linux)|gmsa|gce|aws|nfs|iscsi|rbd|csi|fc|api|pd|url|iqn$|wwids$)/
 const names: Readonly<Record<string, string>> = {
   metadata: 'ObjectMeta',
   serviceAccount: 'DeprecatedServiceAccount',

@@ -181,10 +181,14 @@ export async function describeNode(node: Doc, call: Call): Promise<Page> {
     if (value)
       page.line(`${title}:\t${value}`)
   }
+  const onNode = query({
+    fieldSelector: `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed`,
+    limit: 500,
+  })
   const { items } = await ask(
     call,
     'GET',
-    `/api/v1/pods${query({ fieldSelector: `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed`, limit: 500 })}`,
+    `/api/v1/pods${onNode}`,
   )
   podsAndTotals(page, items, node, call.api.now())
   return page

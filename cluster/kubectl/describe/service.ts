@@ -25,10 +25,11 @@ function endpointsText(slices: readonly Doc[], portName: string): string {
 
 /** Models describeService */
 export async function describeService({ metadata, spec, status }: Doc, call: Call): Promise<Page> {
+  const ofService = query({ labelSelector: `kubernetes.io/service-name=${metadata.name}` })
   const { items: slices } = await ask(
     call,
     'GET',
-    `/apis/discovery.k8s.io/v1/namespaces/${metadata.namespace}/endpointslices${query({ labelSelector: `kubernetes.io/service-name=${metadata.name}` })}`,
+    `/apis/discovery.k8s.io/v1/namespaces/${metadata.namespace}/endpointslices${ofService}`,
   )
   const page = new Page()
     .line(`Name:\t${metadata.name}`)

@@ -8,7 +8,10 @@ import { unknown } from './programs/program.ts'
 import { systemTools } from './programs/system.ts'
 
 const quiet = 'chmod chown set trap true : umask sync ulimit kill'.split(' ')
-const unimitated = 'df dig du find free ip less mount netstat top uptime vi watch apt apt-get apk pip ss traceroute nproc lsof strace'.split(' ')
+const unimitated
+  = 'df dig du find free ip less mount netstat top uptime vi watch apt apt-get apk pip ss traceroute nproc lsof strace'.split(
+    ' ',
+  )
 
 export const programs: Readonly<Record<string, Program>> = {
   ...Object.fromEntries(quiet.map(name => [name, () => 0])),

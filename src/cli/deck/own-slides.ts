@@ -19,7 +19,8 @@ const RE_MEDIA = /\.(?:png|jpe?g|gif|svg|webp|avif|mp4|m4v|webm|ogv|mp3|m4a|ogg|
  */
 const RE_KEY = /^[\w-]+: /
 /** Code, which stays as it is; else what can hold the address of a file, and the address. */
-const RE_ADDRESS = /^(`{3}|~{3})[\s\S]+?^\1|`[^`\n]+`|(^<<<[ \t]*)([^\s#{]+)|(\b(?:from|import)[ \t]*\(?["'])(\.[^"'\n]+)|(^[\w-]+: ["']?|["'(])([^\s"'()<>][^"'()\n<>]*)(?=["')]|$)/gm
+const RE_ADDRESS
+  = /^(`{3}|~{3})[\s\S]+?^\1|`[^`\n]+`|(^<<<[ \t]*)([^\s#{]+)|(\b(?:from|import)[ \t]*\(?["'])(\.[^"'\n]+)|(^[\w-]+: ["']?|["'(])([^\s"'()<>][^"'()\n<>]*)(?=["')]|$)/gm
 
 /**
  * Finds slides that an article's author wrote by hand. They can run anything, so a file has to say by its name that it

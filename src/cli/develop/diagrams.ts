@@ -36,8 +36,12 @@ async function drawSource(page: Page, { name, text, hash, isUpright }: DiagramSo
     : isSequence(text)
       ? drawSequence(await readSequence(page, text), hash, readSteps(text))
       : []
-  if (!drawing || more)
-    throw new Error(`diagrams/${name}.mmd: ${more ? 'too long for one slide: make two of it' : 'it has a shape that we don\'t draw: src/diagrams/shapes.ts has those that we do'}`)
+  if (!drawing || more) {
+    const reason = more
+      ? 'too long for one slide: make two of it'
+      : 'it has a shape that we don\'t draw: src/diagrams/shapes.ts has those that we do'
+    throw new Error(`diagrams/${name}.mmd: ${reason}`)
+  }
   if (drawing.type < smallestType) {
     throw new Error(
       `diagrams/${name}.mmd: type of ${drawing.type.toFixed(1)} px on the slide, under ${smallestType}: `

@@ -33,8 +33,10 @@ export async function scenePage(
   drawings: readonly Drawing[],
   { language, isDark = false, title = '' }: { language: string, isDark?: boolean, title?: string },
 ): Promise<string> {
-  const faces = await Promise.all(Object.entries(fonts).map(async ([name, file]) =>
-    `@font-face{font-family:'${name}';font-weight:100 900;src:url(data:font/woff2;base64,${await readFile(join(projectRoot, 'node_modules/@fontsource-variable', file), 'base64')})}`))
+  const faces = await Promise.all(Object.entries(fonts).map(async ([name, file]) => {
+    const data = await readFile(join(projectRoot, 'node_modules/@fontsource-variable', file), 'base64')
+    return `@font-face{font-family:'${name}';font-weight:100 900;src:url(data:font/woff2;base64,${data})}`
+  }))
   const styles = await Promise.all(
     ['src/styles/tokens.css', 'src/components/board/board.css'].map(file => readFile(join(projectRoot, file), 'utf8')),
   )

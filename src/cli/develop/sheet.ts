@@ -122,9 +122,17 @@ async function main(): Promise<void> {
       await buildSite({ decks: decks.map(deck => ({ ...deck, article: undefined, pdf: false })), out: site })
     for (const deck of decks)
       await sheetsOf(browser, deck, built && decks.length === 1 ? site : join(site, deck.language), schemes)
+    const sheets = decks
+      .flatMap(({ language }) =>
+        schemes.map(
+          scheme =>
+            `<h2>${language}, ${scheme}</h2>`
+            + `<img style="width:100%" src="${language}.${scheme}.png" alt="All slides: ${language}, ${scheme}">`,
+        ))
+      .join('')
     await writeFile(
       join(out, 'index.html'),
-      `<!doctype html><meta charset="utf-8"><title>Contact sheets</title>${decks.flatMap(({ language }) => schemes.map(scheme => `<h2>${language}, ${scheme}</h2><img style="width:100%" src="${language}.${scheme}.png" alt="All slides: ${language}, ${scheme}">`)).join('')}`,
+      `<!doctype html><meta charset="utf-8"><title>Contact sheets</title>${sheets}`,
     )
   }
   finally {

@@ -28,7 +28,8 @@ export async function notesPage({
   const { slides } = await load({ userRoot: dirname(path), roots: [] } as never, path)
   const told = slides.map(({ title, note = '' }, at) => {
     const text = note.replace(/\[click(?::[^\]]*)?\]/g, '▸')
-    return `<section><h2><span>${at + 1}</span> ${escape(title?.replaceAll('\u2060', '') ?? '')}</h2>${articleText(text, [[1, text.split('\n').length]])}</section>`
+    const words = articleText(text, [[1, text.split('\n').length]])
+    return `<section><h2><span>${at + 1}</span> ${escape(title?.replaceAll('\u2060', '') ?? '')}</h2>${words}</section>`
   })
   return `<!DOCTYPE html>
 <html lang="${language}">

@@ -60,8 +60,11 @@ function story({ scene, isQuestion }: ShownScene): string {
     ? [0]
     : Array.from({ length: count }, (_, nth) => told[Math.round(((nth + 1) * told.length) / count) - 1]!)
   const items = steps.map(
-    ({ caption, told }, at) =>
-      `<li${shown.includes(at) ? ' class="shown"' : ''}>${shown.includes(at) ? pictureOf(upright, at, escape(told || caption)) : ''}${isQuestion ? '' : `<p>${escape(caption)}</p>`}</li>`,
+    ({ caption, told }, at) => {
+      const still = shown.includes(at) ? pictureOf(upright, at, escape(told || caption)) : ''
+      return `<li${shown.includes(at) ? ' class="shown"' : ''}>`
+        + `${still}${isQuestion ? '' : `<p>${escape(caption)}</p>`}</li>`
+    },
   )
   return `<ol class="story">${(isQuestion ? items.slice(0, 1) : items).join('')}</ol>`
 }

@@ -19,7 +19,8 @@ export function markedCode(
   const marked = code.replace(/<span class="line"[^>]*>(.*)/g, (_, content: string) => {
     const [, indent = '', text = ''] = /^([ -]*)(.*)/.exec(content.replace(/<[^>]+>/g, '')) ?? []
     const says = marks.find(mark => text.startsWith(mark.line))?.says
-    return `<span class="line" style="--indent:${indent.length + 2}ch"${says ? ` data-says="${escape(says[language] ?? says.en ?? '')}"` : ''}>${content}`
+    const said = says ? ` data-says="${escape(says[language] ?? says.en ?? '')}"` : ''
+    return `<span class="line" style="--indent:${indent.length + 2}ch"${said}>${content}`
   })
   return { code: marked, rest: bodyHtml.replace(code, '') }
 }

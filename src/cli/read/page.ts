@@ -87,7 +87,11 @@ function sceneOf(
   const items = steps
     .map(({ caption, runs }) => `<li${runs ? ` data-runs="${runs}"` : ''}><p>${escape(caption)}</p></li>`)
     .join('')
-  const bar = `<p class="place"><span class="bar">${'<i></i>'.repeat(steps.length)}</span> <span class="position">${say('steps', { count: steps.length })}</span>${links.cluster && steps.some(({ runs }) => runs) ? ` <a class="try" href="${links.cluster}" hidden>${say('try')}</a>` : ''}</p>`
+  const tryIt = links.cluster && steps.some(({ runs }) => runs)
+    ? ` <a class="try" href="${links.cluster}" hidden>${say('try')}</a>`
+    : ''
+  const bar = `<p class="place"><span class="bar">${'<i></i>'.repeat(steps.length)}`
+    + `</span> <span class="position">${say('steps', { count: steps.length })}</span>${tryIt}</p>`
   return `<figure class="scene"><div class="stage">${view}${bar}</div><ol `
     + `class="sentences">${items}</ol>${simplified ? `<figcaption>${escape(simplified)}</figcaption>` : ''}</figure>`
 }
@@ -111,7 +115,10 @@ function drawingOf({ wide, upright }: DrawnDiagram, id: string, isLater: boolean
     = `<noscript><picture>${upright ? `<source media="(max-width: 640px)" srcset="${files.upright}">` : ''}<img `
       + `src="${files.wide}" alt="${/<desc[^>]*>([^<]*)</.exec(wide)?.[1] ?? ''}" width="${width}" height="${height}">`
       + '</picture></noscript>'
-  return `<figure class="drawing" tabindex="0" data-wide="${files.wide}"${upright ? ` data-upright="${files.upright}"` : ''} style="--wide:${width}/${height};--height:${height}px${upright ? `;--upright:${sizeOf(upright).join('/')}` : ''}">${still}</figure>`
+  const uprightFile = upright ? ` data-upright="${files.upright}"` : ''
+  const uprightSize = upright ? `;--upright:${sizeOf(upright).join('/')}` : ''
+  return `<figure class="drawing" tabindex="0" data-wide="${files.wide}"${uprightFile} `
+    + `style="--wide:${width}/${height};--height:${height}px${uprightSize}">${still}</figure>`
 }
 
 /** The file of a diagram that isn't in the page itself. */
@@ -200,7 +207,11 @@ function contentsOf(passages: readonly Passage[], last: string): string {
     return found
   }, [])
   const link = ({ id, title }: Passage) => `<a href="#${escape(id)}">${escape(title)}</a>`
-  return `<ul>${chapters.map(({ chapter, parts }) => `<li>${chapter ? link(chapter) : ''}${parts.length > 0 ? `<ul>${parts.map(part => `<li>${link(part)}</li>`).join('')}</ul>` : ''}</li>`).join('')}${last}</ul>`
+  const entries = chapters.map(({ chapter, parts }) => {
+    const below = parts.length > 0 ? `<ul>${parts.map(part => `<li>${link(part)}</li>`).join('')}</ul>` : ''
+    return `<li>${chapter ? link(chapter) : ''}${below}</li>`
+  }).join('')
+  return `<ul>${entries}${last}</ul>`
 }
 
 /** Passages in their chapters: each a section with its heading's name. */
@@ -213,8 +224,16 @@ function chaptersOf(passages: readonly ShownPassage[], language: string, around:
   }
   return chapters
     .map(
-      (own, nth) =>
-        `<section${own[0]!.kind === 'chapter' ? ` aria-labelledby="${escape(own[0]!.id)}"` : ''}>\n${own.map(each => `<article class="passage ${each.kind}-passage">${passage(each, around, language, nth > 0)}</article>`).join('\n')}\n</section>`,
+      (own, nth) => {
+        const articles = own
+          .map(
+            each =>
+              `<article class="passage ${each.kind}-passage">${passage(each, around, language, nth > 0)}</article>`,
+          )
+          .join('\n')
+        return `<section${own[0]!.kind === 'chapter' ? ` aria-labelledby="${escape(own[0]!.id)}"` : ''}>\n`
+          + `${articles}\n</section>`
+      },
     )
     .join('\n')
 }

@@ -65,9 +65,15 @@ export async function writeFirstPage(folder: string, slidesMd: string, page: Pag
     prerender(folder, `<noscript>${firstAlone('noScripts', page)}</noscript>`))
   await writeFile(join(folder, 'cover.png'), picture)
 
+  const given = JSON.stringify({
+    name: String(routeAlias ?? 1),
+    scheme: colorSchema,
+    schemeKey,
+    fromDisk: firstAlone('fromDisk', page),
+  } satisfies Opened)
   const { code: script } = minifySync(
     'before-slidev.js',
-    `(${beforeSlidev})(${JSON.stringify({ name: String(routeAlias ?? 1), scheme: colorSchema, schemeKey, fromDisk: firstAlone('fromDisk', page) } satisfies Opened)})`,
+    `(${beforeSlidev})(${given})`,
   )
   const frame = await readFile(fileOf('src/styles/prerendered.css'), 'utf8')
   const plain = (text: unknown) => typeof text === 'string' ? text.replaceAll('\u2060', '') : undefined
@@ -82,12 +88,26 @@ export async function writeFirstPage(folder: string, slidesMd: string, page: Pag
     .filter(file => file.endsWith('.js') && !entry.some(script => script.includes(file)))
     .map(file => `<link rel="modulepreload" crossorigin href="./${file}">`)
   const opened = html
-    .replaceAll(/\s*<(?:link rel="(?:stylesheet|modulepreload)"|script)[^>]*>(?:<\/script>)?|\s*<meta (?:name="(?:description|author|keywords)"|property="og:[^"]*")[^>]*>/g, '')
-    .replace('<meta charset="utf-8">', tag => `${tag}\n<meta http-equiv="Content-Security-Policy" content="${policy(script)}">`)
-    .replace('</head>', () => `${sharedTags({ title: plain(cover!.title)!, description: plain(info), author: plain(author), picture: `${page.address ?? './'}cover.png` })}
+    .replaceAll(
+      /\s*<(?:link rel="(?:stylesheet|modulepreload)"|script)[^>]*>(?:<\/script>)?|\s*<meta (?:name="(?:description|author|keywords)"|property="og:[^"]*")[^>]*>/g,
+      '',
+    )
+    .replace(
+      '<meta charset="utf-8">',
+      tag => `${tag}\n<meta http-equiv="Content-Security-Policy" content="${policy(script)}">`,
+    )
+    .replace('</head>', () => {
+      const forLinks = sharedTags({
+        title: plain(cover!.title)!,
+        description: plain(info),
+        author: plain(author),
+        picture: `${page.address ?? './'}cover.png`,
+      })
+      return `${forLinks}
 <style>${style}\n${frame}</style>
 <script>${script}</script>
-</head>`)
+</head>`
+    })
     .replace(/<body>\s*/, tag => `${tag}${element}\n${[...modules, ...entry, ...sheets, ...fonts].join('\n')}\n`)
   await writeFile(join(folder, 'index.html'), opened)
 }

@@ -59,8 +59,14 @@ function inLanguage(html: string, language: Language, address: string, tasks: Ta
     .replace('<div id="page"></div>', page => `${page}\n${told(tasksOfSite(language, tasks))}`)
     .replace(
       /<title>[^<]*<\/title>/,
-      () =>
-        `<title>${title}</title>\n${sharedTags({ title, description: translate({ key: 'start.cluster-what' }), picture: `${address}${playPicture(language)}` })}`,
+      () => {
+        const forLinks = sharedTags({
+          title,
+          description: translate({ key: 'start.cluster-what' }),
+          picture: `${address}${playPicture(language)}`,
+        })
+        return `<title>${title}</title>\n${forLinks}`
+      },
     )
 }
 

@@ -136,12 +136,18 @@ function part({ language, title }: Listed, reading: DeckReading | undefined, oth
         + `lang="${other.language}">${escape(languageName(other.language))}</button>`,
     )
     .join(' ')
+  const toCluster = way(
+    `${playFolder}/${pageOfLanguage(known)}#tasks`,
+    card(`${cluster ?? ''}<span class="typed">$ stop node-2</span>`),
+    say('cluster', { count: ownTasks(known).length }),
+    say('cluster-what'),
+  )
   return `<main lang="${language}" data-title="${escape(say('title', { title }))}">
 <header><h1>${escape(title)}</h1><div>${choices}</div>${description ? `<p>${escape(description)}</p>` : ''}</header>
 <ul>
 ${read ?? ''}
 ${way(`${language}/`, card(cover), say('slides'), say('slides-what'))}
-${way(`${playFolder}/${pageOfLanguage(known)}#tasks`, card(`${cluster ?? ''}<span class="typed">$ stop node-2</span>`), say('cluster', { count: ownTasks(known).length }), say('cluster-what'))}
+${toCluster}
 </ul>
 <p class="own">${escape(say('own'))} <a href="${deskFolder}/?lang=${known}"><b>${escape(say('desk'))}</b></a></p>
 </main>`

@@ -29,7 +29,8 @@ export function ownFamily(family: string): string {
 const MEASURES = 'THEZOCQSLUfijkdbhuvxzoescnrpqgy'
 
 /** Parts of a selector that say nothing of whether an element is there: pseudo-elements. */
-const PSEUDO_ELEMENT = /::?(?:before|after|marker|placeholder|selection|backdrop|first-letter|first-line|file-selector-button|-webkit-[\w-]+|-moz-[\w-]+)(?:\([^)]*\))?/g
+const PSEUDO_ELEMENT
+  = /::?(?:before|after|marker|placeholder|selection|backdrop|first-letter|first-line|file-selector-button|-webkit-[\w-]+|-moz-[\w-]+)(?:\([^)]*\))?/g
 /** What only happens when somebody does something. */
 const ACTION = /:(?:hover|focus|active|target|checked)/
 
@@ -121,7 +122,9 @@ async function ownFonts(texts: DrawnText[], sheets: { path: string, css: string 
       const font = await subsetFont(await readFile(resolve(dirname(path), file)), letters.join(''), {
         targetFormat: 'woff2',
       })
-      rules.push(`@font-face{font-family:"${ownFamily(family)}";font-style:${value('font-style') ?? 'normal'};font-weight:${lightest} ${heaviest};src:url(data:font/woff2;base64,${font.toString('base64')}) format("woff2")${covers ? `;unicode-range:${letters.map(letter => `U+${letter.codePointAt(0)!.toString(16)}`).join(',')}` : ''}}`)
+      const codes = letters.map(letter => `U+${letter.codePointAt(0)!.toString(16)}`).join(',')
+      const range = covers ? `;unicode-range:${codes}` : ''
+      rules.push(`@font-face{font-family:"${ownFamily(family)}";font-style:${value('font-style') ?? 'normal'};font-weight:${lightest} ${heaviest};src:url(data:font/woff2;base64,${font.toString('base64')}) format("woff2")${range}}`)
     }
   }
   return rules.join('\n')

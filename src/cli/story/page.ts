@@ -107,8 +107,11 @@ export async function pageOf(text: string, { without = [], cues = [], title, lan
     { parts, lines, caption, told }: Drawing,
     shape: 'wide' | 'upright',
     [width, height]: readonly [number, number],
-  ) =>
-    `<svg class="${shape}" viewBox="-6 -6 ${width + 12} ${height + 12}" role="img" aria-label="${escape(told || caption)}">${parts.map(({ marks }) => `<use href="#p${idOf(marks)}"/>`).join('')}${lines.map(({ marks }) => marks).join('')}</svg>`
+  ) => {
+    const used = parts.map(({ marks }) => `<use href="#p${idOf(marks)}"/>`).join('')
+    return `<svg class="${shape}" viewBox="-6 -6 ${width + 12} ${height + 12}" role="img" `
+      + `aria-label="${escape(told || caption)}">${used}${lines.map(({ marks }) => marks).join('')}</svg>`
+  }
   const upright = uprightFilm(frames, translate)
   const figures = film(frames, translate).map(
     (drawing, index) =>
@@ -121,13 +124,14 @@ export async function pageOf(text: string, { without = [], cues = [], title, lan
     params: { date: head.began.slice(0, 16).replace('T', ' '), left: 0 },
   })
   const heading = escape(title ?? head.home)
+  const defined = [...parts].map(([marks, id]) => `<g id="p${id}">${marks}</g>`).join('')
   return `<!doctype html>
 <html lang="${known}"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; font-src data:">
 <title>${heading}</title>
 <style>@font-face { font-family: Inter; font-weight: 100 900; src: url(data:font/woff2;base64,${await readFile(font, 'base64')}) }
 ${await ownColours()}${style}</style>
-<svg width="0" height="0" style="position: absolute"><defs>${[...parts].map(([marks, id]) => `<g id="p${id}">${marks}</g>`).join('')}</defs></svg>
+<svg width="0" height="0" style="position: absolute"><defs>${defined}</defs></svg>
 <h1>${heading}</h1>
 <p>${escape(from.replace(/\.$/, ' UTC.'))}</p>
 ${figures.join('\n')}

@@ -54,7 +54,10 @@ export async function storyOfLog(file: string, namespace = 'default'): Promise<s
   }
   if (!events.some(({ objectRef }) => objectRef.namespace)) {
     const known = [...others].sort(([, a], [, b]) => b - a).slice(0, 8).map(([name]) => name)
-    throw new Error(`--from-audit ${file}: ${known.length ? `nothing was written in namespace ${namespace}; name another with -n: ${known.join(', ')}` : 'this is no audit log of an API server, or nothing was written in it'}`)
+    const reason = known.length
+      ? `nothing was written in namespace ${namespace}; name another with -n: ${known.join(', ')}`
+      : 'this is no audit log of an API server, or nothing was written in it'
+    throw new Error(`--from-audit ${file}: ${reason}`)
   }
   return storyOfAudit(events, namespace)
 }

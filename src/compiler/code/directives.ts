@@ -9,7 +9,8 @@ const RE_OPTIONS = /^(?:[ \t]*(?:#|\/\/|--|%%)\|.*(?:\n|$))+/
  * Comments by which sites mark lines:
  * those of Docusaurus stand for themselves, those of VitePress and Shiki at a line's end.
  */
-const RE_MARK_LINE = /^[ \t]*(?:\/\/|[#;%]|--|\/\*|<!--|\{\/\*)[ \t]*highlight-(?:next-line|start|end)[ \t]*(?:(?:\*\/\}?|-->)[ \t]*)?(?:\n|$)/gm
+const RE_MARK_LINE
+  = /^[ \t]*(?:\/\/|[#;%]|--|\/\*|<!--|\{\/\*)[ \t]*highlight-(?:next-line|start|end)[ \t]*(?:(?:\*\/\}?|-->)[ \t]*)?(?:\n|$)/gm
 // Signs between which javascript.info lights code up: *!* and */!*.
 const RE_LIT = /\n[ \t]*\*\/!\*[ \t]*$|^[ \t]*\*!\*[ \t]*\n|\*\/?!\*/gm
 const RE_MARK = /[ \t]*(?:\/\/|[#;%]|--|\/\*|<!--)[ \t]*\[!code [^\]\n]*\][ \t]*(?:(?:\*\/|-->)[ \t]*)?$/gm

@@ -2,11 +2,14 @@ import type { Code, PhrasingContent } from 'mdast'
 import { text } from '../tree.ts'
 
 const RE_COMMENT = /^\s*(?:\/{2,}|#+|--|;+|\/\*+|<!--)\s*(["'`“]?\p{L}.*)$/u
-const RE_DEFINITION = /^\s*(?:(?:export|default|public|private|protected|static|async|pub|abstract|final)\s+)*(?:function\*?|class|def|func(?:\s*\([^)]*\))?|fn|struct|interface|type|enum|impl|trait|module|resource|const|let|var)\s+["']?([\w$.-]+)["']?\s*(\(?)/
+const RE_DEFINITION
+  = /^\s*(?:(?:export|default|public|private|protected|static|async|pub|abstract|final)\s+)*(?:function\*?|class|def|func(?:\s*\([^)]*\))?|fn|struct|interface|type|enum|impl|trait|module|resource|const|let|var)\s+["']?([\w$.-]+)["']?\s*(\(?)/
 const RE_METHOD = /^\s*(?:[\w<>[\]:*&,]+\s+){1,5}\*?([\w:~]+)\s*(\()[^;]*$/
 /** A line that does something rather than defining it. */
-const RE_STATEMENT = /^\s*(?:for|if|elif|else|while|until|do|return|switch|case|with|try|catch|except|raise|throw|assert|await|yield|print|echo|puts)\b/
-const RE_KEYWORD = /^(?:if|for|while|switch|return|else|catch|new|await|typeof|in|of|int|long|short|char|bool|boolean|float|double|auto|unsigned|void|size_t|string)$/
+const RE_STATEMENT
+  = /^\s*(?:for|if|elif|else|while|until|do|return|switch|case|with|try|catch|except|raise|throw|assert|await|yield|print|echo|puts)\b/
+const RE_KEYWORD
+  = /^(?:if|for|while|switch|return|else|catch|new|await|typeof|in|of|int|long|short|char|bool|boolean|float|double|auto|unsigned|void|size_t|string)$/
 const RE_SHELL = /^(?:sh|shell|bash|zsh|console|terminal|powershell|shell-session|shellsession|fish)?$/i
 const RE_COMMAND = /^\s*(?:[$>%#]\s+)?(?:sudo\s+)?([a-z][\w.-]*)((?:\s+[a-z][\w-]*){0,2})(?=\s|$)/
 /** An option with a value that can't be a command's name. */

@@ -23,7 +23,8 @@ const CODE = new Set([
 ])
 /** What only a site makes something of, and what opens or closes a box whose words stand outside of it. */
 const RE_SILENT = /^(?:eval-rst|toctree|tableofcontents|contents|bibliography|index|raw|[\w:]+-(?:start|end))$/
-const RE_BOX = /^(?:note|tip|hint|important|warning|caution|attention|danger|error|seealso|admonition|dropdown|topic|sidebar|margin|epigraph|exercise|solution|definition|theorem|lemma|proof|example|remark|todo|glossary|table|versionadded|versionchanged|deprecated|[^-\n\r:\u2028\u2029]*[-:].*)$/
+const RE_BOX
+  = /^(?:note|tip|hint|important|warning|caution|attention|danger|error|seealso|admonition|dropdown|topic|sidebar|margin|epigraph|exercise|solution|definition|theorem|lemma|proof|example|remark|todo|glossary|table|versionadded|versionchanged|deprecated|[^-\n\r:\u2028\u2029]*[-:].*)$/
 const PICTURES = new Set(['figure', 'image'])
 /** Boxes whose argument is a name by which others refer to them. */
 const RE_LABELLED = /^(?:solution|exercise)$/

@@ -59,6 +59,9 @@ export const quarto: Dialect = {
       by: ({ match: [, key], text }) => (hasCitations(text) ? key : undefined),
     },
     // Names by which references find a formula, those of MyST too.
-    { find: /(?<=[\uFDD3\uFDD4])[ \t]*\{#[^{}\n]*\}|(?<=^[ \t]*(?:\uFDD2\d+\uFDD3|\uFDD4))[ \t]*\([\w:-]+\)(?=[ \t]*$)/gm, by: () => '' },
+    {
+      find: /(?<=[\uFDD3\uFDD4])[ \t]*\{#[^{}\n]*\}|(?<=^[ \t]*(?:\uFDD2\d+\uFDD3|\uFDD4))[ \t]*\([\w:-]+\)(?=[ \t]*$)/gm,
+      by: () => '',
+    },
   ],
 }

@@ -22,14 +22,17 @@ const RE_CODE_NAME
   = /^(?:highlight|code\w*(?:-(?:toggle|block))?|terminal|console|prism|sourcecode|mermaid|cmd|shell)$/i
 const RE_MATH_NAME = /^(?:math|katex|mathjax|latex)$/i
 const RE_ADDRESS_NAME = /^(?:ref|relref|link|post_url|url|url_for|asset_path|static|asset|baseurl|abslink|rellink)$/i
-const RE_SILENT_NAME = /^(?:assign|if\w*|elsif|elif|else|endif|unless|endunless|for|endfor|capture|endcapture|set|case|when|endcase|import|extends|block|endblock|cycle|break|continue|toc|br|hr|clear|clearfix|line_break|more|icon|octicon|fa|fas|fab|emoji|anchor|space|vspace|pagebreak|newpage)$/i
+const RE_SILENT_NAME
+  = /^(?:assign|if\w*|elsif|elif|else|endif|unless|endunless|for|endfor|capture|endcapture|set|case|when|endcase|import|extends|block|endblock|cycle|break|continue|toc|br|hr|clear|clearfix|line_break|more|icon|octicon|fa|fas|fab|emoji|anchor|space|vspace|pagebreak|newpage)$/i
 /** Wrappers of what stands side by side, and each of its sides. */
 const RE_SIDES = /^(?:tabs|tabpane|tab-?group|columns|cols|row|cards|card-?group)$/i
 const RE_SIDE = /^(?:tab|tab-?item|column|col|card)$/i
 /** Tags that bring a file in, whatever else they are given. */
-const RE_INCLUDE_NAME = /include|snippet|readfile|code_?sample|codenew|codefile|code_from|literal|import|embed_?(?:code|file)|subfile|example|file/i
+const RE_INCLUDE_NAME
+  = /include|snippet|readfile|code_?sample|codenew|codefile|code_from|literal|import|embed_?(?:code|file)|subfile|example|file/i
 /** Values that a site's template knows and an article doesn't. */
-const RE_VARIABLE = /^(?:site|page|include|config|params|section|post|layout|jekyll|paginator|macros|resource|baseurl|base_url|root_url|\.Site|\.Page)\b/
+const RE_VARIABLE
+  = /^(?:site|page|include|config|params|section|post|layout|jekyll|paginator|macros|resource|baseurl|base_url|root_url|\.Site|\.Page)\b/
 const VIDEOS: Record<string, string> = { youtube: 'https://youtu.be/', vimeo: 'https://vimeo.com/' }
 
 /**

@@ -1,6 +1,7 @@
 import type { Dialect } from './dialect.ts'
 /** What Slidev's users write above a slide, between two lines of dashes. */
-const RE_HEAD = /^(?:layout|title|class|clicks|transition|background|backgroundSize|image|src|level|hideInToc|routeAlias|zoom|disabled|hide|preload|dragPos)[ \t]*:/
+const RE_HEAD
+  = /^(?:layout|title|class|clicks|transition|background|backgroundSize|image|src|level|hideInToc|routeAlias|zoom|disabled|hide|preload|dragPos)[ \t]*:/
 
 /**
  * Turns the front matter of single slides, as Slidev has it, into the article's own marks, line for line:

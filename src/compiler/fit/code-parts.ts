@@ -8,7 +8,8 @@ const RE_REMARK = /^\s*(?:\/\/|\/\*|#(?!include|define|if)|--\s|\*|<!--|;)/
 const RE_GOES_ON = /(?:[\\|,=]|&&)\s*$|^---\s*$|^apiVersion:/
 const RE_OPENS = /(?:[{([:]|=>)\s*$/
 const RE_CLOSES = /^\s*(?:[)}\]]|<\/|end\b|EOF\b|else\b|fi\b|done\b)/
-const RE_DEFINITION = /^\s*(?:export |public |private |async |pub |static )*(?:function|class|def|func|fn|interface|type|const|let|var|impl|struct|resource|module|package|apiVersion:|kind:|---|- name:)/
+const RE_DEFINITION
+  = /^\s*(?:export |public |private |async |pub |static )*(?:function|class|def|func|fn|interface|type|const|let|var|impl|struct|resource|module|package|apiVersion:|kind:|---|- name:)/
 
 /** What one part costs, against breaks in bad places and small type: the cheapest way to show some code is taken. */
 export const PART = 12

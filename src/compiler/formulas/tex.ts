@@ -20,7 +20,8 @@ export interface SetFormula {
 /** What formulas call by a name of the article's own: `\newcommand{\R}{\mathbb{R}}` by `\R`. */
 export type Macros = Map<string, string>
 
-const RE_DEFINITION = /\\(?:re)?newcommand\*?\s*\{?(\\?[a-z]+)\}?(?:\[\d\])?\s*|\\(?:g|x)?def\s*(\\[a-z]+)(?:#\d)*\s*|\\DeclareMathOperator\*?\s*\{?(\\[a-z]+)\}?\s*/gi
+const RE_DEFINITION
+  = /\\(?:re)?newcommand\*?\s*\{?(\\?[a-z]+)\}?(?:\[\d\])?\s*|\\(?:g|x)?def\s*(\\[a-z]+)(?:#\d)*\s*|\\DeclareMathOperator\*?\s*\{?(\\[a-z]+)\}?\s*/gi
 /** What others' packages know and KaTeX doesn't. */
 const FOREIGN: [RegExp, string][] = [
   [/(?<!\\)%.*$/gm, ''],

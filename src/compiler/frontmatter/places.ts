@@ -18,7 +18,8 @@ const RE_YAML_FIRST = /^(?:["']?[\p{L}_][\p{L}\p{N}_-]*(?: [\p{L}\p{N}_-]+)*["']
 const RE_BARE_TOML
   = /^(?:title|description|date|updated|draft|slug|weight|template|path|aliases|authors|in_search_index)\s*=\s*\S/
 /** Settings of Deckset, which stand at the top of a file as they are. */
-const RE_DECKSET_KEY = /^(?:footer|header|slidenumbers|slidecount|slide-(?:transition|dividers)|build-lists|autoscale|theme|presenter-notes|code-language|background-(?:color|image)|(?:header|text|link|quote|table|list|footer)-[\w-]+)\s*:\s*\S/i
+const RE_DECKSET_KEY
+  = /^(?:footer|header|slidenumbers|slidecount|slide-(?:transition|dividers)|build-lists|autoscale|theme|presenter-notes|code-language|background-(?:color|image)|(?:header|text|link|quote|table|list|footer)-[\w-]+)\s*:\s*\S/i
 const RE_PLAIN_KEY = /^(?:title|author|authors|date|slug|category|tags|summary|lang|language)\s*:\s*\S/i
 /** What says something of an article, and nothing of a single slide. */
 const RE_ARTICLE_KEY
@@ -98,7 +99,10 @@ function plainKeys(lines: string[], first: number): Fence | undefined {
   }
   const raw = own.map((line) => {
     const [, key = '', value = ''] = /^([^:]+):(.*)$/s.exec(line)!
-    return `${key.trim().toLowerCase()}: ${/^tags$|^authors$/i.test(key) ? JSON.stringify(value.split(',').map(one => one.trim())) : JSON.stringify(value.trim())}`
+    const written = /^tags$|^authors$/i.test(key)
+      ? JSON.stringify(value.split(',').map(one => one.trim()))
+      : JSON.stringify(value.trim())
+    return `${key.trim().toLowerCase()}: ${written}`
   })
   return { kind: 'YAML', raw: raw.join('\n'), firstLine: first + 1, bodyLine: first + own.length + 1 }
 }

@@ -6,7 +6,8 @@ import { inlineCodeScale, padding } from './geometry.ts'
 /** Weights of type, as the style sheets set them. */
 export const weights = { text: 400, strong: 640, title: 680, code: 450 } as const
 
-const RE_WIDE = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Script=Bopomofo}\p{Script=Yi}\u3000-\u303F\uFF01-\uFF60\uFFE0-\uFFE6]/u
+const RE_WIDE
+  = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Script=Bopomofo}\p{Script=Yi}\u3000-\u303F\uFF01-\uFF60\uFFE0-\uFFE6]/u
 const RE_PICTOGRAM = /\p{Extended_Pictographic}|\p{Regional_Indicator}/u
 const RE_WEIGHTLESS = /[\p{Mn}\p{Me}\p{Cf}\p{Cc}]/u
 /** Fonts of the reader's own system, by script, in em: wide rather than narrow, since nobody knows them. */

@@ -81,7 +81,8 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
 /** Folders and a name at the end of an address, at least, that tell a file of the project from another of that name. */
 const LEAST_KNOWN = 2
 /** Where hosts of projects keep their files: below the owner, the project and its branch. */
-const RE_RAW = /^(?:raw\.githubusercontent\.com\/[^/]+\/[^/]+|(?:github|gitlab|codeberg)\.\w+\/[^/]+\/[^/]+(?:\/-)?\/(?:blob|raw|tree))\/(?:refs\/heads\/)?[^/]+\//i
+const RE_RAW
+  = /^(?:raw\.githubusercontent\.com\/[^/]+\/[^/]+|(?:github|gitlab|codeberg)\.\w+\/[^/]+\/[^/]+(?:\/-)?\/(?:blob|raw|tree))\/(?:refs\/heads\/)?[^/]+\//i
 
 /**
  * The file of the project that an address on the web means: articles often name the place where they were published.

@@ -116,8 +116,10 @@ function marked(mark: string, element: string): Handle {
 }
 
 function scripted(element: string): Handle {
-  return (node: Script, _: Parents | undefined, state: State, info: Info) =>
-    `<${element}>${state.containerPhrasing(node as unknown as Strong, { ...info, before: 'x', after: 'x' })}</${element}>`
+  return (node: Script, _: Parents | undefined, state: State, info: Info) => {
+    const words = state.containerPhrasing(node as unknown as Strong, { ...info, before: 'x', after: 'x' })
+    return `<${element}>${words}</${element}>`
+  }
 }
 
 function inlineCode(place: Place): Handle {

@@ -48,8 +48,13 @@ export function drawPlaced(
     ...groups
       .filter(({ label }) => label.lines.length)
       .map(group => drawGroupName({ ...group, y: group.y - 2 }, isNested(group), scale, [])),
-    ...rows.map(row => row.map(id => placed.nodes.find(node => node.id === id)!)).map(nodes =>
-      `<g font-size="${nodes[0]!.type}">${nodes.map(node => drawNode(node, node.type / layoutType, numbers.get(node.id))).join('')}</g>`),
+    ...rows
+      .map(row => row.map(id => placed.nodes.find(node => node.id === id)!))
+      .map(
+        nodes =>
+          `<g font-size="${nodes[0]!.type}">`
+          + `${nodes.map(node => drawNode(node, node.type / layoutType, numbers.get(node.id))).join('')}</g>`,
+      ),
   ]
   const smallest = Math.min(...placed.nodes.map(({ type }) => type))
   return {

@@ -102,8 +102,10 @@ const inset = 6
 function nameOfFrame(name: string, condition: string, type: number, y: number, depth: number): string {
   const x = 1 + depth * inset
   const wide = widthOf(name, type * 0.9, weights.box) + 16
-  return `<g class="frame-name" font-size="${number(type * 0.9)}"><path class="tab" d="M${x} ${number(y)}h${number(wide)}v${number(type)}l-6 ${number(type * 0.4)}h${number(6 - wide)}z"/>${
-    drawLines([name], x + 8, y + type * 0.7, type * 0.9, 'start')}<g class="words">${drawLines([condition], x + wide + 10, y + type * 0.75, type * 0.9, 'start')}</g></g>`
+  return `<g class="frame-name" font-size="${number(type * 0.9)}"><path class="tab" d="M${x} `
+    + `${number(y)}h${number(wide)}v${number(type)}l-6 ${number(type * 0.4)}h${number(6 - wide)}z"/>`
+    + `${drawLines([name], x + 8, y + type * 0.7, type * 0.9, 'start')}<g class="words">`
+    + `${drawLines([condition], x + wide + 10, y + type * 0.75, type * 0.9, 'start')}</g></g>`
 }
 
 function drawCondition(condition: string, type: number, y: number, depth: number, width: number): string {
@@ -143,7 +145,9 @@ function boxesOf({ participants }: Sequence, { type, edges, top }: Columns, bott
       participants.findLastIndex(({ box }) => box === name),
     ]
     const [left, right] = [edges[first]!, edges[last + 1]!]
-    return `<g class="group" data-node="${escape(name)}"><rect class="area" x="${number(left)}" y="0" width="${number(right - left)}" height="${number(bottom)}" rx="6"/></g><g class="group-name" font-size="${number(type * 0.9)}">${
-      drawLines([name], (left + right) / 2, top / 2, type * 0.9, 'middle')}</g>`
+    return `<g class="group" data-node="${escape(name)}"><rect class="area" x="${number(left)}" `
+      + `y="0" width="${number(right - left)}" height="${number(bottom)}" rx="6"/>`
+      + `</g><g class="group-name" font-size="${number(type * 0.9)}">`
+      + `${drawLines([name], (left + right) / 2, top / 2, type * 0.9, 'middle')}</g>`
   })
 }

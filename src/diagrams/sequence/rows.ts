@@ -15,9 +15,16 @@ export function drawParticipant(
 ): string {
   const shown = isSymbol(symbol) ? symbol : undefined
   const [x, width] = [middles[index]!, edges[index + 1]! - edges[index]! - 8]
-  return nodeGroup(['node', 'participant', ...shown ? [shown] : []], id, isActor(shown) ? shown : undefined, `<path class="life" d="M${number(x)} ${number(top + headHeight)}V${number(bottom)}"/><rect class="box" x="${number(x - width / 2)}" y="${number(top + 1)}" width="${number(width)}" height="${number(headHeight - 1)}" rx="${radius}"/>${
-    shown ? drawSymbol(shown, x - head.symbol / 2, top + 6, head.symbol) : ''}${
-    drawLines(heads[index]!, x, top + (headHeight + (shown ? head.symbol : 0)) / 2, type, 'middle')}`)
+  return nodeGroup(
+    ['node', 'participant', ...(shown ? [shown] : [])],
+    id,
+    isActor(shown) ? shown : undefined,
+    `<path class="life" d="M${number(x)} ${number(top + headHeight)}V${number(bottom)}"/>`
+    + `<rect class="box" x="${number(x - width / 2)}" y="${number(top + 1)}" `
+    + `width="${number(width)}" height="${number(headHeight - 1)}" rx="${radius}"/>`
+    + `${shown ? drawSymbol(shown, x - head.symbol / 2, top + 6, head.symbol) : ''}`
+    + `${drawLines(heads[index]!, x, top + (headHeight + (shown ? head.symbol : 0)) / 2, type, 'middle')}`,
+  )
 }
 
 /** One message: its words above its arrow, on the side of whoever sends it. */
@@ -34,15 +41,21 @@ export function drawMessage(
   if (row.from === row.to) {
     const side = width - start > start ? 1 : -1
     const [top, out] = [y - type * 0.9, start + side * 22]
-    return `${open}<path class="line" d="M${number(start)} ${number(top)}H${number(out)}V${number(y)}H${number(start + side * 8)}"/>${drawHead(row.heads[1], { x: start + side * 2, y }, { x: out, y })
-    }<g class="words">${drawLines(lines, out + side * 8, (top + y) / 2 - (lines.length - 1) * type * 0.1, type, side > 0 ? 'start' : 'end')}</g></g>`
+    const way = `M${number(start)} ${number(top)}H${number(out)}V${number(y)}H${number(start + side * 8)}`
+    const tip = drawHead(row.heads[1], { x: start + side * 2, y }, { x: out, y })
+    const middle = (top + y) / 2 - (lines.length - 1) * type * 0.1
+    const words = drawLines(lines, out + side * 8, middle, type, side > 0 ? 'start' : 'end')
+    return `${open}<path class="line" d="${way}"/>${tip}<g class="words">${words}</g></g>`
   }
   const right = end > start
   const [from, to] = right ? [start + 2, end - 2] : [start - 2, end + 2]
   const back = (head: Head) => head === 'arrow' ? (right ? 6 : -6) : 0
-  return `${open}<path class="line" d="M${number(from + back(row.heads[0]))} ${number(y)}H${number(to - back(row.heads[1]))}"/>${
-    drawHead(row.heads[0], { x: from, y }, { x: to, y })}${drawHead(row.heads[1], { x: to, y }, { x: from, y })
-  }<g class="words">${drawLines(lines, start + (right ? 10 : -10), y - type * (0.72 + (lines.length - 1) * 0.6), type, right ? 'start' : 'end')}</g></g>`
+  const way = `M${number(from + back(row.heads[0]))} ${number(y)}H${number(to - back(row.heads[1]))}`
+  const tips = drawHead(row.heads[0], { x: from, y }, { x: to, y })
+    + drawHead(row.heads[1], { x: to, y }, { x: from, y })
+  const above = y - type * (0.72 + (lines.length - 1) * 0.6)
+  const words = drawLines(lines, start + (right ? 10 : -10), above, type, right ? 'start' : 'end')
+  return `${open}<path class="line" d="${way}"/>${tips}<g class="words">${words}</g></g>`
 }
 
 /** A note's paper, between `y` and `height` below it. */

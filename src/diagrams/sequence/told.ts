@@ -71,8 +71,16 @@ export function drawTold({ participants, rows, ...titles }: Sequence, hash: stri
     const start = x + (wide - lead - Math.max(...lines.map(one => widthOf(one, type, weights.box)))) / 2
     return {
       height,
-      draw: middle => nodeGroup(['node', ...shown ? [shown] : []], id, isActor(shown) ? shown : undefined, `<rect class="box" x="${number(x)}" y="${number(middle - height / 2)}" width="${number(wide)}" height="${number(height)}" rx="${radius}"/>${
-        shown ? drawSymbol(shown, start, middle - type * 0.56, type * 1.12) : ''}${drawLines(lines, start + lead, middle, type, 'start')}`),
+      draw: middle =>
+        nodeGroup(
+          ['node', ...(shown ? [shown] : [])],
+          id,
+          isActor(shown) ? shown : undefined,
+          `<rect class="box" x="${number(x)}" y="${number(middle - height / 2)}" `
+          + `width="${number(wide)}" height="${number(height)}" rx="${radius}"/>`
+          + `${shown ? drawSymbol(shown, start, middle - type * 0.56, type * 1.12) : ''}`
+          + `${drawLines(lines, start + lead, middle, type, 'start')}`,
+        ),
     }
   }
 
@@ -86,8 +94,12 @@ export function drawTold({ participants, rows, ...titles }: Sequence, hash: stri
     const middle = y + height / 2
     const [start, end] = [left + wide, right - wide]
     const way = other
-      ? `<path class="line" d="M${number(start + 4)} ${number(middle)}H${number(end - (heads[1] === 'arrow' ? 9 : 3))}"/>${drawHead(heads[0], { x: start + 3, y: middle }, { x: end, y: middle })}${drawHead(heads[1], { x: end - 3, y: middle }, { x: start, y: middle })}`
-      : `<path class="line" d="M${number(start)} ${number(middle - 8)}h24v16h-16"/>${drawHead(heads[1], { x: start + 2, y: middle + 8 }, { x: end, y: middle + 8 })}`
+      ? `<path class="line" d="M${number(start + 4)} `
+      + `${number(middle)}H${number(end - (heads[1] === 'arrow' ? 9 : 3))}"/>`
+      + `${drawHead(heads[0], { x: start + 3, y: middle }, { x: end, y: middle })}`
+      + `${drawHead(heads[1], { x: end - 3, y: middle }, { x: start, y: middle })}`
+      : `<path class="line" d="M${number(start)} ${number(middle - 8)}h24v16h-16"/>`
+        + `${drawHead(heads[1], { x: start + 2, y: middle + 8 }, { x: end, y: middle + 8 })}`
     const ids = [from, to].map(at => escape(participants[at]!.id))
     parts.push(
       one.draw(middle),
@@ -113,13 +125,22 @@ export function drawTold({ participants, rows, ...titles }: Sequence, hash: stri
     )
     const lines = inLines(text, size, weights.words, right - left - 20)
     const height = (about.length + lines.length) * size * 1.2 + 14
-    parts.push(`<g class="note" font-size="${number(size)}"><rect class="paper" x="${number(left)}" y="${number(y)}" width="${number(right - left)}" height="${number(height)}" rx="3"/><g class="about">${written(about, left + 10, y + 7, size)}</g>${written(lines, left + 10, y + 7 + about.length * size * 1.2, size)}</g>`)
+    parts.push(
+      `<g class="note" font-size="${number(size)}"><rect class="paper" x="${number(left)}" `
+      + `y="${number(y)}" width="${number(right - left)}" height="${number(height)}" rx="3"/>`
+      + `<g class="about">${written(about, left + 10, y + 7, size)}</g>`
+      + `${written(lines, left + 10, y + 7 + about.length * size * 1.2, size)}</g>`,
+    )
     y += height + space.apart
   }
 
   function condition(words: string, left: number, right: number, isNext: boolean) {
     const lines = inLines(words, type, weights.box, right - left - space.frame)
-    parts.push(`<g class="frame-name">${isNext ? `<path class="rule" d="M${number(left)} ${number(y - 4)}H${number(right)}"/>` : ''}${written(lines, left + space.frame, y + 4)}</g>`)
+    parts.push(
+      '<g class="frame-name">'
+      + `${isNext ? `<path class="rule" d="M${number(left)} ${number(y - 4)}H${number(right)}"/>` : ''}`
+      + `${written(lines, left + space.frame, y + 4)}</g>`,
+    )
     y += lines.length * line + 14
   }
 

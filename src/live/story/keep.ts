@@ -53,7 +53,10 @@ export function keepStory(file: string, home: string, report: (line: string) => 
         writeFileSync(file, storyText(head, objects.map(object => write({ type: 'ADDED', object }))), { flag: 'wx' })
       }
       catch (error) {
-        throw new Error(`--keep ${file}: ${(error as NodeJS.ErrnoException).code === 'EEXIST' ? 'it is there already: name another file' : (error as Error).message}`)
+        const reason = (error as NodeJS.ErrnoException).code === 'EEXIST'
+          ? 'it is there already: name another file'
+          : (error as Error).message
+        throw new Error(`--keep ${file}: ${reason}`)
       }
     },
     /** `at`: ms of `performance.now()`. */

@@ -10,7 +10,8 @@ import { fileURLToPath } from 'node:url'
 const runner = fileURLToPath(new URL('run-kubectl.js', import.meta.url))
 
 /** Nothing but lists and watches of what the board shows, and of what ends pods. */
-const paths = '^/(api|apis/[^/]+)/v1/(namespaces/[^/]+/)?(nodes|namespaces|pods|services|events|deployments|replicasets|statefulsets|daemonsets|jobs|endpointslices)$'
+const paths
+  = '^/(api|apis/[^/]+)/v1/(namespaces/[^/]+/)?(nodes|namespaces|pods|services|events|deployments|replicasets|statefulsets|daemonsets|jobs|endpointslices)$'
 
 const noKubectl = 'kubectl isn\'t on the path: install it (https://kubernetes.io/docs/tasks/tools/) and try again'
 

@@ -107,8 +107,12 @@ export async function assertReadable(target: Target): Promise<void> {
       )
     })
     const refused = statuses.filter(([, status]) => status === 403).map(([resource]) => resource)
-    if (refused.length)
-      throw new Error(`${context}: you may not list ${refused.join(', ')} in ${namespace === undefined ? 'all namespaces: leave out --all-namespaces' : `namespace ${namespace}: name another with --namespace`}, or ask for the role "view"`)
+    if (refused.length) {
+      const where = namespace === undefined
+        ? 'all namespaces: leave out --all-namespaces'
+        : `namespace ${namespace}: name another with --namespace`
+      throw new Error(`${context}: you may not list ${refused.join(', ')} in ${where}, or ask for the role "view"`)
+    }
   }
   finally {
     proxy.end()

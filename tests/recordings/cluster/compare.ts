@@ -8,7 +8,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { keyOf } from './recording.ts'
 
 /** Times, and what only counts versions. */
-const passing = /^(?:uid|resourceVersion|managedFields|creationTimestamp|deletionTimestamp|timeAdded|lastTransitionTime|lastUpdateTime|lastHeartbeatTime|lastProbeTime|startTime|startedAt|finishedAt|endpoints\.kubernetes\.io\/last-change-trigger-time)$/
+const passing
+  = /^(?:uid|resourceVersion|managedFields|creationTimestamp|deletionTimestamp|timeAdded|lastTransitionTime|lastUpdateTime|lastHeartbeatTime|lastProbeTime|startTime|startedAt|finishedAt|endpoints\.kubernetes\.io\/last-change-trigger-time)$/
 /** What the recorded API server puts into every pod and a stock one doesn't. */
 const isForeign = (value: Doc) => value.configMap?.name === 'openshift-service-ca.crt'
 

@@ -47,10 +47,15 @@ const nslookup: Program = (args, around) => {
   const isFound = outcome === 'answered'
   if (isOld(machine.image)) {
     io.out(`Server:    ${nameServer}\nAddress 1: ${nameServer} kube-dns.kube-system.svc.cluster.local\n\n`)
-    if (isFound)
-      io.out(`Name:      ${host}\n${addresses.map((address, at) => `Address ${at + 1}: ${address}${addresses.length > 1 ? '' : ` ${name}`}\n`).join('')}`)
-    else
+    if (isFound) {
+      const numbered = addresses
+        .map((address, at) => `Address ${at + 1}: ${address}${addresses.length > 1 ? '' : ` ${name}`}\n`)
+        .join('')
+      io.out(`Name:      ${host}\n${numbered}`)
+    }
+    else {
       io.err(`nslookup: can't resolve '${host}'\n`)
+    }
     return Number(!isFound)
   }
   io.out(`Server:\t\t${nameServer}\nAddress:\t${nameServer}${hasBind(machine.image) ? '#' : ':'}53\n\n`)

@@ -15,7 +15,8 @@ const RE_FILE = /^[^\s"'<>{}|*]+\.[a-z][\w+]{0,11}$/i
 const RE_WIDTH = /\d(?:px|v[wh]|r?em|%)(?!\w)/
 const RE_IMAGE = /\.(?:png|jpe?g|gif|svg|webp|avif)(?:[?#].*)?$/i
 /** Words that say how something looks or of what kind it is, and that no reader ever sees. */
-const RE_KIND = /^(?:right|left|center|true|false|none|auto|\d+(?:px|%|em)?|note|tip|info|warn|warning|alert|danger|caution|important|success|example|question|quote|bug|abstract|failure|error|details|primary|secondary|light|dark)$/i
+const RE_KIND
+  = /^(?:right|left|center|true|false|none|auto|\d+(?:px|%|em)?|note|tip|info|warn|warning|alert|danger|caution|important|success|example|question|quote|bug|abstract|failure|error|details|primary|secondary|light|dark)$/i
 /** Names of what is a title to its reader, the best first. */
 const TITLES = ['title', 'header', 'heading', 'summary', 'label', 'name', 'tabName', 'caption']
 /** Names of what is a text to its reader. */

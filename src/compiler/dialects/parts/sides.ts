@@ -18,5 +18,6 @@ export function titleLine(title: string, next = ''): string {
 
 /** The same within a text; `after`: what comes behind it, which may go on in its paragraph. */
 export function boldLine(title: string, after: string): string {
-  return `**${title.replace(/[*\n]+/g, ' ').trim()}**${/^[ \t]*\n[ \t]*(?!\d+[.)]|```)[\p{L}\p{N}"“«`[(*]/u.test(after.slice(0, 200)) ? '\\' : ''}`
+  const lineBreak = /^[ \t]*\n[ \t]*(?!\d+[.)]|```)[\p{L}\p{N}"“«`[(*]/u.test(after.slice(0, 200)) ? '\\' : ''
+  return `**${title.replace(/[*\n]+/g, ' ').trim()}**${lineBreak}`
 }

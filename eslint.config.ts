@@ -1,4 +1,5 @@
 import antfu from '@antfu/eslint-config'
+import { importsFromBelow } from './src/cli/develop/floors.ts'
 
 /** The API server's clients. */
 const clients = ['scheduler', 'controllers', 'cloud', 'kubelet', 'kube-proxy']
@@ -6,8 +7,8 @@ const clients = ['scheduler', 'controllers', 'cloud', 'kubelet', 'kube-proxy']
 const outside = ['src', 'talk', 'components']
 
 /**
- * The house's layers, lowest first (see docs/house.md). A file may import from its own layer's folder and from what
- * stands lower; `forbidden` names the folders that stand higher or beside.
+ * What `importsFromBelow` doesn't say: the layers within `cluster/`, lowest first, and what a folder leaves alone
+ * though it stands below it.
  */
 const layers: { files: string[], forbidden: string[], ignores?: string[] }[] = [
   {
@@ -23,22 +24,11 @@ const layers: { files: string[], forbidden: string[], ignores?: string[] }[] = [
     files: ['cluster/{index,cluster,connection,follow-log,descriptions}.ts', 'cluster/kubectl/**'],
     forbidden: outside,
   },
-  {
-    files: ['src/compiler/**'],
-    forbidden: ['cluster', 'scenes', 'live', 'components', 'layouts', 'cli', 'slidev', 'talk'],
-  },
-  { files: ['src/scenes/**'], forbidden: ['live', 'components', 'compiler', 'cli', 'slidev', 'talk'] },
-  { files: ['src/live/**'], forbidden: ['components', 'compiler', 'cli', 'slidev', 'talk'] },
-  { files: ['src/tasks/**'], forbidden: ['components', 'compiler', 'cli', 'slidev', 'talk'] },
-  { files: ['src/components/**', 'src/slidev/layouts/**'], forbidden: ['compiler', 'cli', 'slidev'] },
-  { files: ['src/desk/**'], forbidden: ['cli'] },
-  { files: ['src/slidev/*.ts', 'src/slidev/{guard,talk}/**', 'setup/**'], forbidden: ['cli'] },
-  {
-    files: ['src/unfold/**'],
-    forbidden: ['cluster', 'scenes', 'live', 'compiler', 'cli', 'slidev', 'diagrams', 'talk'],
-  },
-  { files: ['talk/**'], forbidden: ['live', 'compiler', 'cli', 'slidev', 'components'] },
-  { files: ['components/**'], forbidden: ['compiler', 'cli', 'slidev'] },
+  { files: ['src/compiler/**'], forbidden: ['cluster', 'scenes', 'live', 'talk'] },
+  { files: ['src/components/**', 'components/**'], forbidden: ['compiler'] },
+  { files: ['src/slidev/layouts/**'], forbidden: ['compiler', 'slidev'] },
+  { files: ['src/live/**', 'src/tasks/**'], forbidden: ['talk'] },
+  { files: ['src/unfold/**'], forbidden: ['cluster'] },
 ]
 
 const clockless = [
@@ -85,10 +75,15 @@ export default antfu(
     },
   },
   {
-    // A line holds one thought. Older ones are counted in eslint-suppressions.json:
+    // A line holds one thought. Longer ones are counted in eslint-suppressions.json:
     // a file may have fewer of them, never more.
     files: ['**/*.{ts,js,vue}'],
     rules: { 'style/max-len': ['error', { code: 120, ignoreUrls: true }] },
+  },
+  {
+    files: ['**/*.{ts,js,vue}'],
+    plugins: { house: { rules: { 'imports-from-below': importsFromBelow } } },
+    rules: { 'house/imports-from-below': 'error' },
   },
   ...layers.map(({ files, forbidden, ignores = [] }) => ({
     files,

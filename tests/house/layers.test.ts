@@ -1,6 +1,9 @@
+import { readdirSync, readFileSync } from 'node:fs'
 import { ESLint } from 'eslint'
 import { describe, expect, it } from 'vitest'
 import { canLint } from '../../src/cli/develop/can-lint.ts'
+import { FLOORS } from '../../src/cli/develop/floors.ts'
+import { fileOf } from '../../src/files.ts'
 
 const eslint = new ESLint()
 
@@ -15,11 +18,22 @@ describe.runIf(canLint)('the import direction of the house', () => {
     ['cluster/apiserver/x.ts', '../scheduler/x.ts'],
     ['cluster/scheduler/x.ts', '../etcd/x.ts'],
     ['cluster/trace.ts', './etcd/x.ts'],
-    ['src/scenes/x.ts', '../components/x.ts'],
     ['src/compiler/x.ts', '../../cluster/trace.ts'],
     ['src/components/x.ts', '../compiler/x.ts'],
   ])('%s may not import %s', async (file, target) => {
     expect(await complaints(file, `export { x } from '${target}'\n`)).toContain('no-restricted-imports')
+  })
+
+  it.each([
+    ['src/scenes/x.ts', '../components/x.ts'],
+    ['src/scenes/x.ts', '../../talk/scenes/x.ts'],
+    ['src/components/live/x.ts', '../../../components/Scene.vue'],
+    ['src/components/x.ts', '../diagrams/x.ts'],
+    ['src/slidev/x.ts', '../desk/x.ts'],
+    ['src/unfold/lib/x.ts', '../../locales/x.ts'],
+  ])('%s stands below %s, however it asks for it', async (file, target) => {
+    for (const code of [`export * from '${target}'`, `import '${target}'`, `void import('${target}')`])
+      expect(await complaints(file, `${code}\n`)).toContain('house/imports-from-below')
   })
 
   it.each([
@@ -29,7 +43,7 @@ describe.runIf(canLint)('the import direction of the house', () => {
     ['talk/scenes/x.ts', '../../cluster/cluster.ts'],
     ['src/components/x.ts', '../scenes/x.ts'],
   ])('%s may import %s', async (file, target) => {
-    expect(await complaints(file, `export { x } from '${target}'\n`)).not.toContain('no-restricted-imports')
+    expect(await complaints(file, `export { x } from '${target}'\n`)).toEqual([])
   })
 
   it.each(['cluster/x.ts', 'talk/scenes/x.ts'])('%s has neither clock nor dice nor timer', async (file) => {
@@ -37,4 +51,12 @@ describe.runIf(canLint)('the import direction of the house', () => {
     expect(rules).toContain('no-restricted-properties')
     expect(rules).toContain('no-restricted-globals')
   })
+})
+
+it('docs/house.md has the folders in the order that the linter holds, and none is left out', () => {
+  const named = [...readFileSync(fileOf('docs/house.md'), 'utf8').matchAll(/^\| (`[^|]+`) \|/gm)]
+    .flatMap(([, cell]) => cell!.split(', ').map(name => name.slice(1, -2)))
+  expect(named).toEqual(FLOORS)
+  const folders = readdirSync(fileOf('src'), { withFileTypes: true }).filter(entry => entry.isDirectory())
+  expect(FLOORS).toEqual(expect.arrayContaining(folders.map(({ name }) => `src/${name}`)))
 })

@@ -2,11 +2,11 @@
 import type { SlideInfo } from '@slidev/types'
 import type { FunctionalComponent, VNode } from 'vue'
 import { computed, useTemplateRef } from 'vue'
-import ClusterMap from '../../../components/ClusterMap.vue'
 import { asGlossary } from '../reader/glossary.ts'
 import { withSource } from '../reader/quotation.ts'
 import { keepWhole } from '../reader/wholeWords.ts'
 import ActorSymbol from '../symbols/ActorSymbol.vue'
+import ActorMap from './ActorMap.vue'
 import { useNav, useSlideContext } from './client.ts'
 import { usePartColours } from './partColours.ts'
 import { splitTitle } from './slideContent.ts'
@@ -73,7 +73,7 @@ const Rest: FunctionalComponent = () =>
         <Title />
       </div>
     </header>
-    <ClusterMap v-if="actor" class="slide-map" :at="actor" mini />
+    <ActorMap v-if="actor" class="slide-map" :at="actor" mini />
     <div ref="body" class="slide-body">
       <div class="slide-text">
         <Rest />

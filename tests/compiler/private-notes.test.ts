@@ -119,3 +119,11 @@ it('gives readers all of an answer, and the slide none of it', () => {
   expect(readingOf(source, options).passages[0]!.answerHtml).toMatch(/Twice as many[\s\S]*2n/)
   expect(JSON.stringify(compile(source, options).slides.map(({ body }) => body))).not.toMatch(/Twice|2n/)
 })
+
+it('publishes no footnote of a single slide that is hidden', () => {
+  const slides = ['They fly.[^1]', '<!-- slide: this, hide -->\nWax is soft.[^2][^3]', 'Honey keeps.[^3]']
+  const footnotes = '[^1]: Far.\n\n[^2]: Secret\n\n[^3]: For years.'
+  const source = `## Bees\n\n${slides.join('\n\n<!-- slide: break -->\n\n')}\n\n${footnotes}\n`
+  expect(published(source)).not.toMatch(/Secret|Wax/)
+  expect(published(source)).toMatch(/Far\.[\s\S]*For years\./)
+})

@@ -1,7 +1,7 @@
 import type { Look } from '../../slidev/look-style.ts'
 import type { Prepared, ReadingJob } from './build.ts'
 import { readFile } from 'node:fs/promises'
-import { dirname, join, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import config from '../../../deck.config.ts'
 import { decodeArticle } from '../../compiler/article.ts'
@@ -65,12 +65,10 @@ export async function readingOfDeck(
     ...around ?? { links: {} },
   })
   const reading = withPartColours(prepared.reading, (deck[0]?.parts ?? {}) as Record<string, number>)
-  return {
-    ...prepared,
-    reading,
-    files: new Map([
-      ...[...files].map(([name, bytes]) => [name.slice(dirname(page).length + 1), bytes] as const),
-      ...(own?.files ?? []),
-    ]),
-  }
+  // The picture of a hidden slide was looked for too.
+  const shown = JSON.stringify(reading.passages)
+  const pictures = [...files]
+    .filter(([name]) => shown.includes(`images/${basename(name)}`))
+    .map(([name, bytes]) => [name.slice(dirname(page).length + 1), bytes] as const)
+  return { ...prepared, reading, files: new Map([...pictures, ...own?.files ?? []]) }
 }

@@ -88,6 +88,7 @@ export function readingOf(
   const context: Context = {
     article,
     hidden,
+    orphans: orphansOf({ article, hidden }),
     language,
     plan,
     levels,
@@ -107,6 +108,8 @@ export function readingOf(
 interface Context {
   article: Article
   hidden: Deck['hidden']
+  /** Numbers of the footnotes to which only hidden slides refer. */
+  orphans: ReadonlySet<number>
   language: string
   plan?: DeckPlan
   levels: number[]
@@ -118,7 +121,8 @@ function passagesOf(section: Section, end: number, context: Context): Passage[] 
   const marks = context.article.marks.filter(
     ({ line }) => line >= (section.level === 0 ? 0 : section.firstLine) && line < end,
   )
-  const blocks = withoutLines(section.blocks.filter(block => !isPrivate(block, marks)), context)
+  const isOpen = (block: RootContent) => !isPrivate(block, marks) && !context.orphans.has(block.data?.footnote ?? 0)
+  const blocks = withoutLines(section.blocks.filter(isOpen), context)
   // A section that is the presenter's has no heading either.
   if (blocks.length === 0 && section.blocks.length > 0 && !section.hasChildren)
     return []
@@ -134,6 +138,17 @@ function passagesOf(section: Section, end: number, context: Context): Passage[] 
     passageOf(section, blocks.filter(isBefore), marks.slice(0, closing), context),
     ...(last.length > 0 ? [passageOf(after, last, marks.slice(closing + 1), context)] : []),
   ]
+}
+
+function orphansOf(context: Pick<Context, 'article' | 'hidden'>): Set<number> {
+  const numbersIn = (node: Nodes): number[] => {
+    if (node.type === 'footnoteReference')
+      return [Number(node.label)]
+    return 'children' in node ? (node.children as Nodes[]).flatMap(numbersIn) : []
+  }
+  const { children } = context.article.tree
+  const left = new Set(withoutLines(children, context).flatMap(numbersIn))
+  return new Set(children.flatMap(numbersIn).filter(number => !left.has(number)))
 }
 
 /** Blocks without those that stand on hidden slides, lists without such items and code without such lines. */

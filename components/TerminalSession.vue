@@ -48,7 +48,7 @@ const acts = computed(() => session.value?.acts[now.value - 1])
  * paper keeps them below an output that leaves room, with the right one ticked.
  */
 const lines = computed(() => exchanges.value.reduce((sum, { answer }) => sum + 1 + answer.length, 0))
-const hasChoices = computed(() => isWhole.value ? lines.value <= 12 : ran.value < 2)
+const hasChoices = computed(() => isWhole.value ? lines.value <= 10 : ran.value < 2)
 const isTold = computed(() => isWhole.value || ran.value > 0)
 </script>
 
@@ -132,6 +132,7 @@ const isTold = computed(() => isWhole.value || ran.value > 0)
 
 .slidev-layout.podium .lab-choices li {
   flex: 1;
+  min-width: fit-content;
   margin: 0;
   padding: 8px 16px;
   border: var(--line-weight) solid var(--line-strong);
@@ -144,8 +145,8 @@ const isTold = computed(() => isWhole.value || ran.value > 0)
 .slidev-layout.podium .lab-choices li::before {
   content: counter(choice, upper-alpha);
   counter-increment: choice;
-  position: static;
-  margin-inline-end: 12px;
+  width: auto;
+  margin-inline: 0 12px;
   color: inherit;
   font-weight: 700;
 }

@@ -131,7 +131,7 @@ const step = useSteps(words.offers.length)
 }
 
 .slidev-layout.podium .who-runs-what thead .now {
-  box-shadow: inset 0 -3px 0 var(--ink);
+  background: linear-gradient(var(--ink), var(--ink)) no-repeat bottom / 100% 3px;
 }
 
 .slidev-layout.podium .who-runs-what tbody th {

@@ -3,10 +3,12 @@ import type { FileServer } from './serve.ts'
 import type { SourceSlide } from './source.ts'
 import type { Complaints, Step } from './walk.ts'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { waitForSlides } from '../../src/cli/pdf/print-page.ts'
+import { selectors } from '../../src/slidev/private.ts'
 import { complaintsOfAxe } from './axe.ts'
 import { launchBrowser } from './browser.ts'
 import { builtSite } from './built-site.ts'
-import { settle } from './geometry.ts'
+import { checkSlideGeometry, settle } from './geometry.ts'
 import { serveFolder } from './serve.ts'
 import { decks, decksToTry, sourceSlides } from './source.ts'
 import { listen, walk } from './walk.ts'
@@ -68,6 +70,23 @@ describe.each(decksToTry)('the deck in $language, walked step by step in a brows
       return words.filter(word => !shown.has(word)).map(word => `slide ${number}: ${word}`)
     })
     expect(absent).toEqual([])
+  })
+
+  it('keeps all text whole on paper too, where a page shows all clicks at once', async () => {
+    const page = await browser.newPage({ viewport: { width: 980, height: 552 }, serviceWorkers: 'block' })
+    await page.goto(`${server.url}${language}/?print=true#/print`)
+    await waitForSlides(page, (await sourceSlides(entry)).length)
+    // A scene's page is one of its steps.
+    const ids = await page.locator(`${selectors.printed}:not(:has(.scene))`).evaluateAll(all => all.map(({ id }) => id))
+    const wrong: string[] = []
+    for (const id of ids) {
+      const root = `[id="${id}"]`
+      await page.locator(root).evaluate(sheet => sheet.scrollIntoView())
+      wrong.push(...(await checkSlideGeometry(page, { root })).map(({ kind, text }) => `${id}, ${kind}: "${text}"`))
+    }
+    await page.close()
+    expect(ids.length).toBeGreaterThan(30)
+    expect(wrong).toEqual([])
   })
 })
 

@@ -113,3 +113,10 @@ it('text that hardly stands out is found, in the scheme where it does', async ()
     '“drawn” dark',
   ])
 })
+
+it('finds the number of an item that hangs out of its frame', async () => {
+  const list = (padding: number) => `<style>li { border: 1px solid; padding: 0 ${padding}px; list-style: none }
+    li::before { content: 'A'; margin-left: -30px }</style><ol><li>None</li></ol>`
+  expect(await kinds(list(16))).toEqual(['outside'])
+  expect(await kinds(list(40))).toEqual([])
+})

@@ -258,6 +258,14 @@ export async function checkSlideGeometry(page: Page, options: GeometryOptions = 
         boxes.push({ box: core, element, text })
       }
     }
+    // The number of an item is no text of the page. It hangs out of a list, but not out of a frame.
+    for (const item of canvas.querySelectorAll('li')) {
+      const [own, mark] = [getComputedStyle(item), getComputedStyle(item, '::before')]
+      const isSeen = item.checkVisibility() && mark.content !== 'none' && mark.display !== 'none'
+      const beyond = -Number.parseFloat(mark.marginInlineStart) - Number.parseFloat(own.paddingInlineStart)
+      if (isSeen && Number.parseFloat(own.borderInlineStartWidth) > 0 && beyond > 1)
+        report('outside', item.textContent, item, `its number ${beyond} px past its frame`)
+    }
     return findings
   }, { root, minimum, ignore, running })
 }

@@ -1,5 +1,5 @@
 import antfu from '@antfu/eslint-config'
-import { importsFromBelow } from './src/cli/develop/floors.ts'
+import { FLOORS, importsFromBelow } from './src/cli/develop/floors.ts'
 
 /** The API server's clients. */
 const clients = ['scheduler', 'controllers', 'cloud', 'kubelet', 'kube-proxy']
@@ -83,6 +83,8 @@ export default antfu(
   {
     files: ['**/*.{ts,js,vue}'],
     plugins: { house: { rules: { 'imports-from-below': importsFromBelow } } },
+    // ESLint's cache knows the settings, not what a rule holds: another order must end it.
+    settings: { floors: FLOORS },
     rules: { 'house/imports-from-below': 'error' },
   },
   ...layers.map(({ files, forbidden, ignores = [] }) => ({

@@ -3,10 +3,6 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'vite'
 import { projectRoot } from '../../src/cli/command.ts'
-import { isLongRun } from './long-run.ts'
-
-/** What UnoCSS takes for its own in a text: `a:(b c)`, `theme(…)`. The long run asks for the other sources too. */
-const AT_RISK = /[:-]\(|@apply|theme\(/
 
 /** Parts of a syntax tree that a browser never gets. */
 const types = new Set([
@@ -64,8 +60,6 @@ export async function differentSources(url: string): Promise<string[]> {
     const code = readFileSync(join(projectRoot, file), 'utf8')
     // Programs of the server's side aren't for browsers.
     if (/from '(?:node:|selfsigned)/.test(code))
-      continue
-    if (!isLongRun && !AT_RISK.test(code))
       continue
     const own = file.endsWith('.vue') ? /<script setup[^>]*>([\s\S]*?)<\/script>/.exec(code)?.[1] ?? '' : code
     const served = new Set(

@@ -7,7 +7,7 @@ import { findDiagrams } from './images/replace-diagrams.ts'
 import { getBlockKind } from './markdown/blocks.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
 import { getStartLine, toPlainText } from './markdown/nodes.ts'
-import { splitIntoSections } from './outline/build-outline.ts'
+import { splitIntoSections } from './sections/build-structure.ts'
 
 /** A scene or exercise that the caller must render, because the compiler doesn't know about scenes. */
 export interface IllustrationRequest {

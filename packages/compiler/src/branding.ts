@@ -1,3 +1,4 @@
+import type { Reporter } from './diagnostics.ts'
 import type { Json } from './deck-config.ts'
 import type { ImageLookup } from './images/image-lookup.ts'
 
@@ -67,13 +68,14 @@ export function parseColour(input: string): string | undefined {
 export function resolveBranding(
   { logo, colour, font }: Branding = {},
   { findImage, findFont }: { findImage?: ImageLookup; findFont?: FontLookup },
-  warn: (line: number, message: string) => void,
+  warn: Reporter['warn'],
 ): { look?: Json } {
   const found = logo && findImage?.(logo.address)
-  if (logo && found && 'problem' in found) warn(logo.line, `front matter: logo ${logo.address} ${found.problem}`)
+  if (logo && found && 'problem' in found)
+    warn(logo.line, `front matter: logo ${logo.address} ${found.problem}`, 'image-not-loaded')
   const face = font && (isFontFile(font.name) ? findFont?.(font.name) : font.name)
   if (font && typeof face === 'object' && 'problem' in face)
-    warn(font.line, `front matter: font ${font.name} ${face.problem}`)
+    warn(font.line, `front matter: font ${font.name} ${face.problem}`, 'font-not-loaded')
   const look = {
     ...(found &&
       'url' in found && { logo: found.url, logoShape: Math.round((found.width / found.height) * 100) / 100 }),

@@ -7,7 +7,7 @@ import type { Illustration } from './illustration-types.ts'
 import type { ImageLookup } from './images/image-lookup.ts'
 import type { RenderedDiagrams } from './images/replace-diagrams.ts'
 import type { TextLookup } from './includes/parse-include.ts'
-import type { Outline } from './outline/build-outline.ts'
+import type { ArticleStructure } from './sections/build-structure.ts'
 import type { TransformContext } from './slide-transforms.ts'
 import type { Slide } from './slide.ts'
 import type { SlideContext } from './slides/create-slide.ts'
@@ -18,7 +18,7 @@ import { resolveBranding } from './branding.ts'
 import { attachSpeakerNotes } from './directives/attach-speaker-notes.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
 import { getEndLine, getStartLine, toPlainText } from './markdown/nodes.ts'
-import { buildOutline } from './outline/build-outline.ts'
+import { buildStructure } from './sections/build-structure.ts'
 import { createPublicFilter } from './privacy/public-content.ts'
 import { guessLanguage } from './prose/guess-language.ts'
 import { createHeadmatter } from './serialize/headmatter.ts'
@@ -90,10 +90,10 @@ export function compile(source: string, options: CompileOptions): Deck {
   const language = declaredLanguage ?? guessed ?? 'en'
 
   const article = reportInlineLimits(source, file, () => normalizeArticle(original, { language, findImage, diagrams }))
-  const outline = buildOutline(article)
-  const draftSlides = createDraftSlides(outline, { article, language, plan, illustrations })
+  const structure = buildStructure(article)
+  const draftSlides = createDraftSlides(structure, { article, language, plan, illustrations })
   const hidden: Deck['hidden'] = []
-  const context: TransformContext = { article, outline, language, options, hidden }
+  const context: TransformContext = { article, structure, language, options, hidden }
   const slides = SLIDE_TRANSFORMS.reduce((current, transform) => transform(current, context), draftSlides)
 
   const minutes = getTotalMinutes(slides)
@@ -117,7 +117,7 @@ export function compile(source: string, options: CompileOptions): Deck {
     .map(block => ({ block, first: getStartLine(block, article), last: getEndLine(block, article) }))
   return {
     text,
-    title: outline.title,
+    title: structure.title,
     language,
     isLanguageGuessed: declaredLanguage === undefined && guessed === undefined,
     slides,
@@ -125,26 +125,26 @@ export function compile(source: string, options: CompileOptions): Deck {
     publicBlocks,
     hidden,
     minutes,
-    warnings: [...findUnmatchedEntries(plan, outline, draftSlides), ...article.report.warnings],
+    warnings: [...findUnmatchedEntries(plan, structure, draftSlides), ...article.report.warnings],
     notices: article.report.notices,
   }
 }
 
 /** Creates the cover, the body, the closing slide and the appendix, before fitting. */
-function createDraftSlides(outline: Outline, context: SlideContext): Slide[] {
+function createDraftSlides(structure: ArticleStructure, context: SlideContext): Slide[] {
   const { article, language, plan, illustrations } = context
-  const body = buildSlides(outline, context)
-  const isAppendix = ({ source }: Slide) => source.first >= (outline.appendix ?? Infinity)
+  const body = buildSlides(structure, context)
+  const isAppendix = ({ source }: Slide) => source.first >= (structure.appendix ?? Infinity)
   return [
     ...attachSpeakerNotes(
-      [createCoverSlide(article, outline, plan, illustrations)],
-      outline.ends.cover.annotations,
+      [createCoverSlide(article, structure, plan, illustrations)],
+      structure.ends.cover.annotations,
       language,
     ),
     ...body.filter(slide => !isAppendix(slide)),
     ...attachSpeakerNotes(
-      [createClosingSlide(article, outline, language, plan, illustrations)],
-      outline.ends.end.annotations,
+      [createClosingSlide(article, structure, language, plan, illustrations)],
+      structure.ends.end.annotations,
       language,
     ),
     ...body.filter(isAppendix),

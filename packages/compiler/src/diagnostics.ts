@@ -1,5 +1,8 @@
-/** A warning for the user. `--strict` turns it into a failure. */
+import type { DiagnosticCode } from './diagnostic-codes.ts'
+
+/** A warning, which `--strict` turns into a failure, or a notice, which it doesn't. */
 export interface Diagnostic {
+  code: DiagnosticCode
   /** The article as named on the command line, or deck.config.ts. */
   file: string
   /** 1-based. */
@@ -9,44 +12,44 @@ export interface Diagnostic {
 
 /** An error in the article. The message is one line and suggests a fix. */
 export class ArticleError extends Error {
+  readonly code: DiagnosticCode
   readonly file: string
   readonly line: number
 
-  constructor(file: string, line: number, message: string) {
+  constructor(file: string, line: number, message: string, code: DiagnosticCode = 'invalid-article') {
     super(message)
     this.name = 'ArticleError'
+    this.code = code
     this.file = file
     this.line = line
   }
 }
 
 /** Formats as `article.md:12: message`, which editors turn into a link, or `deck.config.ts: message` without a line. */
-export function formatDiagnostic({ file, line, message }: Diagnostic): string {
+export function formatDiagnostic({ file, line, message }: Omit<Diagnostic, 'code'>): string {
   return `${file}${line === undefined ? '' : `:${line}`}: ${message}`
 }
 
-/** Collects an article's warnings, without duplicates. */
+/** Collects an article's warnings and notices, without duplicates. */
 export interface Reporter {
   readonly warnings: Diagnostic[]
   /** About valid input whose effect may surprise. They never fail `--strict`. */
   readonly notices: Diagnostic[]
-  warn: (line: number, message: string) => void
-  notify: (line: number, message: string) => void
+  warn: (line: number, message: string, code: DiagnosticCode) => void
+  notify: (line: number, message: string, code: DiagnosticCode) => void
 }
 
 export function createReporter(file: string): Reporter {
   const warnings: Diagnostic[] = []
   const notices: Diagnostic[] = []
   const seen = new Set<string>()
-  return {
-    warnings,
-    notices,
-    notify: (line, message) => void notices.push({ file, line, message }),
-    warn(line, message) {
+  const addTo =
+    (list: Diagnostic[]): Reporter['warn'] =>
+    (line, message, code) => {
       const key = `${line} ${message}`
       if (seen.has(key)) return
       seen.add(key)
-      warnings.push({ file, line, message })
-    },
-  }
+      list.push({ code, file, line, message })
+    }
+  return { warnings, notices, warn: addTo(warnings), notify: addTo(notices) }
 }

@@ -1,7 +1,7 @@
 import type { Article } from './article/read-article.ts'
 import type { CompileOptions } from './compile.ts'
 import type { Json } from './deck-config.ts'
-import type { Outline } from './outline/build-outline.ts'
+import type { ArticleStructure } from './sections/build-structure.ts'
 import type { Slide } from './slide.ts'
 import { mergeWithNextSlide } from './directives/single-slide-directives.ts'
 import { fitSlides } from './fit/fit-slides.ts'
@@ -15,7 +15,7 @@ import { selectShortVersion } from './slides/timing.ts'
 
 export interface TransformContext {
   article: Article
-  outline: Outline
+  structure: ArticleStructure
   language: string
   options: CompileOptions
   /** Receives the source ranges of the slides that `slide: this, hide` removes. */
@@ -37,7 +37,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   assignChapters,
   assignRouteAliases,
   linkNameOverviews,
-  (slides, { article, outline }) => resolveLinks(slides, createAnchorResolver(slides, outline), article),
+  (slides, { article, structure }) => resolveLinks(slides, createAnchorResolver(slides, structure), article),
 ]
 
 /** Replaces the slide ids in each overview of names with their route aliases. */

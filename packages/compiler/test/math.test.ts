@@ -100,6 +100,7 @@ describe('math', () => {
     const { warnings, text } = compileDeck('## A\n\nSo $\\frac{a}$ it is.')
     expect(warnings).toEqual([
       {
+        code: 'invalid-formula',
         file: 'a.md',
         line: 3,
         message: "KaTeX can't render the formula \\frac{a}, so it is shown as code. Check its syntax",

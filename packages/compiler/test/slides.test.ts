@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest'
 import { readArticle } from '../src/article/read-article.ts'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/markdown/nodes.ts'
-import { buildOutline } from '../src/outline/build-outline.ts'
+import { buildStructure } from '../src/sections/build-structure.ts'
 
 function getSlideLevel(markdown: string): number {
-  return buildOutline(readArticle(markdown, 'a.md')).slideLevel
+  return buildStructure(readArticle(markdown, 'a.md')).slideLevel
 }
 
 function compileDeck(markdown: string, plan?: Partial<DeckEntry>, short = false) {

@@ -163,7 +163,7 @@ function removeAnchorElements<T extends Nodes>(node: T): T {
 }
 
 function warn(article: Article, node: Nodes, what: string) {
-  article.report.warn(getStartLine(node, article), `HTML left out: ${what}`)
+  article.report.warn(getStartLine(node, article), `HTML left out: ${what}`, 'html-omitted')
 }
 
 /** Round-trips blocks through sanitized HTML. Only what Markdown can express survives. */

@@ -128,9 +128,9 @@ export function readArticle(
       `lists and quotes are nested more than ${MAX_DEPTH} levels deep: flatten them`,
     )
   }
-  meta.refused?.forEach(({ line, message }) => report.warn(line, message))
+  meta.refused?.forEach(({ line, message }) => report.warn(line, message, 'frontmatter-value'))
   findUnclosedFences(tree, text.split('\n')).forEach(line =>
-    report.warn(line + bodyLine - 1, 'unclosed code block. Add ``` on a line after it'),
+    report.warn(line + bodyLine - 1, 'unclosed code block. Add ``` on a line after it', 'unclosed-code-block'),
   )
   const lines = source.split('\n').length
   return {
@@ -220,12 +220,22 @@ function readBody(body: string, context: ReadContext): { text: string; tree: Roo
   const tree = removeLinePlaceholders(
     stripCodeAnnotations(unwrapIndentedFences(parseMarkdown(text), text), context.hidesChunks),
   )
-  const warn = (line: number, message: string) => report.warn(depth === 0 ? line + bodyLine : bodyLine, message)
-  for (const { line, message } of [...warnings, ...findUnsupportedMarkup(publicText)]) warn(line, message)
+  const warn: Reporter['warn'] = (line, message, code) =>
+    report.warn(depth === 0 ? line + bodyLine : bodyLine, message, code)
+  for (const { line, message } of [...warnings, ...findUnsupportedMarkup(publicText)])
+    warn(line, message, 'unsupported-markup')
   if (depth > 0 && /<!--\s*slide:\s*this\W[^>]*\bhide\b/.test(publicText))
-    warn(0, 'slide: this, hide can hide the wrong slide in an included file: use slide: hide below a heading')
+    warn(
+      0,
+      'slide: this, hide can hide the wrong slide in an included file: use slide: hide below a heading',
+      'ambiguous-hide',
+    )
   gathered.omittedTags.forEach(({ tag, line }) =>
-    warn(line, `${truncateTag(tag)} is left out: only its site generator can render it. Replace it with Markdown`),
+    warn(
+      line,
+      `${truncateTag(tag)} is left out: only its site generator can render it. Replace it with Markdown`,
+      'template-tag-omitted',
+    ),
   )
   let isIncomplete = gathered.omittedTags.length > 0
   const children = resolveIncludes(removeOrphanedFootnotes(tree.children, privateFootnotes), {
@@ -235,7 +245,11 @@ function readBody(body: string, context: ReadContext): { text: string; tree: Roo
       readBody(splitFrontMatter(markdown, file).body, { ...context, depth: depth + 1 }).tree.children,
     reportMissing({ tag, address: url, line }) {
       isIncomplete = true
-      warn(line, `${truncateTag(tag)} is left out: can't read ${url} in the article's folder or site. Check the path`)
+      warn(
+        line,
+        `${truncateTag(tag)} is left out: can't read ${url} in the article's folder or site. Check the path`,
+        'include-not-found',
+      )
     },
   })
   const visibleBlocks = markTableCaptions(
@@ -247,7 +261,7 @@ function readBody(body: string, context: ReadContext): { text: string; tree: Roo
     return createNoteNode(tree, { line: line + 1, column: 1, offset: starts[line]! })
   })
   if (doubtful.length > 0)
-    warn(doubtful[0]!, formatAmbiguousNoteWarning(doubtful.slice(1).map(line => line + bodyLine)))
+    warn(doubtful[0]!, formatAmbiguousNoteWarning(doubtful.slice(1).map(line => line + bodyLine)), 'ambiguous-note')
   return { text, tree: { ...tree, children: insertNoteNodes(markSolutions(visibleBlocks, publicText), noteNodes) } }
 }
 

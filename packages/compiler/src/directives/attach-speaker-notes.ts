@@ -1,5 +1,5 @@
 import type { RootContent } from 'mdast'
-import type { Section } from '../outline/section.ts'
+import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import type { PositionedDirective } from './parse-directive.ts'
 import { formatLabel } from '../generated-labels.ts'

@@ -60,7 +60,7 @@ export function extractDirectives(article: Article): Article {
         return ''
       }
       const { directive, problems } = parseDirective(content)
-      problems.forEach(problem => article.report.warn(line, `slide: ${problem}`))
+      problems.forEach(problem => article.report.warn(line, `slide: ${problem}`, 'invalid-directive'))
       const offset = (start?.offset ?? 0) + at
       if (directive.nthSlide)
         slideDirectives.push({ ...directive, line: (isBlock && findNextContentLine(offset)) || line, offset })

@@ -1,7 +1,7 @@
 import type { Heading, RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
 import type { Reporter } from '../diagnostics.ts'
-import type { Section } from '../outline/section.ts'
+import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
 import { getSlideBlocks, joinSlides, rejoinLists } from '../fit/merge-slides.ts'
@@ -19,7 +19,7 @@ export function mergeSections(slides: Slide[], sections: Section[], report: Repo
     const next = sections[i + 1]
     const [current, others] = [section, next].map(of => (of ? findSectionSlides(all, of.id) : [])) as [Slide[], Slide[]]
     const warnAndSkip = (reason: string) => {
-      report.warn(section.together!, `slide: together ${reason}`)
+      report.warn(section.together!, `slide: together ${reason}`, 'directive-not-applied')
       return all
     }
     if (!next) return warnAndSkip('needs another heading after this one. Remove the directive')

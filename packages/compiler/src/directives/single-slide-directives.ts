@@ -30,7 +30,7 @@ export function mergeWithNextSlide(slides: Slide[], directives: PositionedDirect
       const at = findTargetSlide(all, directive)
       const [slide, next] = [all[at], all[at + 1]]
       if (!slide || !next || next.layout === 'end') {
-        report.warn(line, 'slide: this, together has no slide after it. Remove the directive')
+        report.warn(line, 'slide: this, together has no slide after it. Remove the directive', 'directive-not-applied')
         return all
       }
       const merged =
@@ -40,6 +40,7 @@ export function mergeWithNextSlide(slides: Slide[], directives: PositionedDirect
           line,
           `slide: this, together can't fit "${toPlainText(next.title)}" on this slide. ` +
             'Shorten either slide, or remove the directive',
+          'directive-not-applied',
         )
         return all
       }
@@ -57,6 +58,7 @@ export function attachSlideDirectives(slides: Slide[], directives: PositionedDir
         line,
         `slide: this${nthSlide! > 1 ? ` ${nthSlide}` : ''} matches no slide. ` +
           'Move it above the slide’s text, or remove it',
+        'directive-not-applied',
       ),
     )
   return slides.map((slide, i): Slide => ({ ...slide, directives: directives.filter((_, at) => targets[at] === i) }))

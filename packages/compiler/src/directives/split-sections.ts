@@ -1,6 +1,6 @@
 import type { RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
-import type { Section, SectionOptions } from '../outline/section.ts'
+import type { Section, SectionOptions } from '../sections/section.ts'
 import type { PositionedDirective } from './parse-directive.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'

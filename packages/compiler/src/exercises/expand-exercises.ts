@@ -72,7 +72,7 @@ export function expandExercises(article: Article): Article {
       }
       return [heading, ...setPosition(parseMarkdown(description).children, block.position)]
     }
-    if (fence?.problem) article.report.warn(fence.line, fence.problem)
+    if (fence?.problem) article.report.warn(fence.line, fence.problem, 'invalid-exercise')
     if (block.type === 'heading') {
       parentHeading = block
       isAfterExercise = false

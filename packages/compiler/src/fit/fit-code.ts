@@ -141,7 +141,11 @@ function fitTerminalTable(
           .trimEnd()}…`
       : line,
   )
-  report.warn(slide.source.first, 'long lines of terminal output are cut on the slide; the full output is in the notes')
+  report.warn(
+    slide.source.first,
+    'long lines of terminal output are cut on the slide; the full output is in the notes',
+    'code-shortened',
+  )
   const short: Code = { ...code, value: cut.join('\n'), data: { ...code.data, excerpt: true } }
   const notes = sortByOrder([...slide.notes, ...lead.moved, code])
   const { parts } = splitCode(cut, (from, to) => {
@@ -215,7 +219,11 @@ function buildCodeSlides(
   const isShort = lines.length < all.length
   const excerpt = isShort || isTruncated
   if (isTruncated)
-    report.warn(original.source.first, 'long lines of code are cut on the slide; the whole code is in the notes')
+    report.warn(
+      original.source.first,
+      'long lines of code are cut on the slide; the whole code is in the notes',
+      'code-shortened',
+    )
   const slide = { ...original, notes: sortByOrder([...original.notes, ...lead.moved, ...(excerpt ? [code] : [])]) }
   if (parts.length === 1 && !excerpt)
     return [

@@ -55,7 +55,11 @@ export function fitComparison(slide: Slide, context: FitContext): Slide[] {
       blocks => measureBlocks(blocks, getSideWidth(slot), comparison, 'small') <= height,
     ),
   }))
-  context.report.warn(slide.source.first, 'comparison shortened on its slide; the full text is in the notes')
+  context.report.warn(
+    slide.source.first,
+    'comparison shortened on its slide; the full text is in the notes',
+    'text-shortened',
+  )
   return [
     setSlideSize(
       {

@@ -40,7 +40,11 @@ export function fitQuote(slide: Slide, context: FitContext): Slide[] {
     context.language,
     blocks => lead.height + measureBlocks(blocks, width, quoteType, 'normal') <= availableHeight,
   )
-  context.report.warn(slide.source.first, 'quote shortened on its slide; the full text is in the notes')
+  context.report.warn(
+    slide.source.first,
+    'quote shortened on its slide; the full text is in the notes',
+    'text-shortened',
+  )
   const short: Blockquote = {
     ...quote,
     children: shown as Blockquote['children'],

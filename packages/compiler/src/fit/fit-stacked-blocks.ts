@@ -75,7 +75,11 @@ export function fitStack(slide: Slide, context: FitContext): Slide[] {
       (formulas.length > 0 ? availableHeight * MAX_TEXT_SHARE : availableHeight),
   )
   if (moved.length > 0)
-    context.report.warn(slide.source.first, 'text shortened on its slide; the full text is in the notes')
+    context.report.warn(
+      slide.source.first,
+      'text shortened on its slide; the full text is in the notes',
+      'text-shortened',
+    )
   const blocks = sortByOrder([...formulas, ...shown])
   const left = availableHeight - measureBlocks(shown, columns.full, body, 'small') - gaps.block * formulas.length
   const scale = Math.min(

@@ -38,7 +38,11 @@ export function fitTable(slide: Slide, context: FitContext): Slide[] {
   const rows = columnGroups.map(part => fitRows(part, availableHeight - lead.height))
   const cut = rows.some(({ shortened }) => shortened)
   if (cut)
-    context.report.warn(slide.source.first, 'long table cells are cut on the slide; the whole table is in the notes')
+    context.report.warn(
+      slide.source.first,
+      'long table cells are cut on the slide; the whole table is in the notes',
+      'text-shortened',
+    )
   const parts = rows.flatMap(({ tables }) => tables)
   return parts.map((part, i): Slide =>
     setSlideSize(

@@ -184,7 +184,11 @@ function fitItems(
         : { ...list, start: list.ordered ? start + i : undefined, children: [item], data: { order: list.data?.order } },
     )
     if (short !== item && item.children.length > 1)
-      report.warn(item.position?.start.line ?? 1, 'list item shortened on its slide; the full text is in the notes')
+      report.warn(
+        item.position?.start.line ?? 1,
+        'list item shortened on its slide; the full text is in the notes',
+        'text-shortened',
+      )
   })
   return { items, whole: fullItems }
 }

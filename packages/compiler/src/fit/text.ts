@@ -70,7 +70,11 @@ function fitTextInBox(slide: Slide, context: FitContext): Slide[] {
     blocks => measureBlocks(blocks, box.width, box.type, 'normal') <= box.height,
   )
   if (moved.length > 0)
-    context.report.warn(slide.source.first, 'text shortened on its slide; the full text is in the notes')
+    context.report.warn(
+      slide.source.first,
+      'text shortened on its slide; the full text is in the notes',
+      'text-shortened',
+    )
   return [{ ...slide, body: shown, notes: sortByOrder([...slide.notes, ...moved]) }]
 }
 

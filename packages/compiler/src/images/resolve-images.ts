@@ -40,6 +40,7 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
         article.report.warn(
           line,
           `remote image ${truncateUrl(image.url)} becomes a link: save it beside the article to show it`,
+          'remote-image',
         )
       }
       return linked
@@ -53,7 +54,7 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
     }
     const found = locate(image.url)
     if ('problem' in found) {
-      article.report.warn(line, `image ${truncateUrl(image.url)} ${found.problem}`)
+      article.report.warn(line, `image ${truncateUrl(image.url)} ${found.problem}`, 'image-not-loaded')
       return createText(label)
     }
     return { ...image, url: found.url, data: { ...image.data, width: found.width, height: found.height } }

@@ -57,6 +57,7 @@ export function restoreFormulas(article: Article): Article {
     article.report.warn(
       getStartLine(node, article),
       `KaTeX can't render the formula ${truncateTex(formula.tex)}, so it is shown as code. Check its syntax`,
+      'invalid-formula',
     )
     return [{ type: 'inlineCode', value: formula.tex.replace(/\s+/g, ' ').trim(), position: node.position }]
   }

@@ -65,7 +65,11 @@ function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBl
     const directive = block.directives.find(({ hide }) => hide)
     if (!directive || hidden.has(block)) return
     if (heading < 0) {
-      report.warn(directive.line, 'slide: hide has no heading above it: move it below the heading to hide')
+      report.warn(
+        directive.line,
+        'slide: hide has no heading above it: move it below the heading to hide',
+        'directive-not-applied',
+      )
       return
     }
     if (depths[index + 1] && blocks.slice(heading + 1, index).some(({ nodes }) => nodes.length > 0)) {
@@ -74,6 +78,7 @@ function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBl
         `slide: hide is above a heading, so it hides the previous section, ` +
           `“${toPlainText(blocks[heading]!.nodes)}”: ` +
           'move it directly below the heading to hide',
+        'ambiguous-hide',
       )
     }
     // Below the article's title it hides the introduction, not the whole article.
@@ -87,6 +92,7 @@ function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBl
         directive.line,
         `slide: hide also hides ${count === 1 ? '1 subsection' : `${count} subsections`}. ` +
           'To hide only one slide, use slide: this, hide',
+        'subsections-hidden',
       )
     }
   })

@@ -1,8 +1,8 @@
 import type { Heading, List, Paragraph, RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
 import type { Illustration } from '../illustration-types.ts'
-import type { Outline } from '../outline/build-outline.ts'
-import type { Section } from '../outline/section.ts'
+import type { ArticleStructure } from '../sections/build-structure.ts'
+import type { Section } from '../sections/section.ts'
 import type { Slide, Slot } from '../slide.ts'
 import type { SlideContext } from './create-slide.ts'
 import type { BlockGroup } from './group-blocks.ts'
@@ -41,41 +41,47 @@ import { createRequestedSlide } from './requested-layout.ts'
 import { splitAtColumns } from './split-at-columns.ts'
 
 /** Builds the slides of every section. They aren't fitted yet, and their aliases aren't unique yet. */
-export function buildSlides(outline: Outline, context: SlideContext): Slide[] {
+export function buildSlides(structure: ArticleStructure, context: SlideContext): Slide[] {
   // A deck needs at least two parts: a single section slide would only interrupt the talk.
-  const opening = outline.sections.filter(section => isPartOpener(section, normalizeBlocks(section.blocks), outline))
-  const parts: PartOutline = { ...outline, hasParts: opening.length > 1 }
-  const slides = buildSlidesWithNotes(outline.sections, context.language, section =>
+  const opening = structure.sections.filter(section =>
+    isPartOpener(section, normalizeBlocks(section.blocks), structure),
+  )
+  const parts: PartStructure = { ...structure, hasParts: opening.length > 1 }
+  const slides = buildSlidesWithNotes(structure.sections, context.language, section =>
     buildSectionSlides(section, parts, context),
   )
-  return mergeSections(slides, outline.sections, context.article.report)
+  return mergeSections(slides, structure.sections, context.article.report)
 }
 
-/** An outline, and whether its headings divide the talk into parts. */
-interface PartOutline extends Outline {
+/** A structure, and whether its headings divide the talk into parts. */
+interface PartStructure extends ArticleStructure {
   hasParts: boolean
 }
 
 /** Whether a section has subsections and only a short introduction. */
-function isPartOpener({ hasChildren, level }: Section, blocks: RootContent[], { slideLevel }: Outline): boolean {
+function isPartOpener(
+  { hasChildren, level }: Section,
+  blocks: RootContent[],
+  { slideLevel }: ArticleStructure,
+): boolean {
   const isPlaced = hasChildren && level > 0 && level <= slideLevel
   return isPlaced && blocks.length <= 2 && blocks.every(block => getBlockKind(block) === 'prose')
 }
 
-function buildSectionSlides(section: Section, outline: PartOutline, context: SlideContext): Slide[] {
+function buildSectionSlides(section: Section, structure: PartStructure, context: SlideContext): Slide[] {
   const plan = resolveSectionConfig(section, context)
   const all = mergeShellSessions(skipEmptyBlocks(normalizeBlocks(section.blocks)))
   const reading = all.find(isFurtherReading)
-  if (!reading) return buildSlidesFromBlocks(section, plan, all, outline, context)
+  if (!reading) return buildSlidesFromBlocks(section, plan, all, structure, context)
   const [first, ...rest] = buildSlidesFromBlocks(
     section,
     plan,
     all.filter(block => block !== reading),
-    outline,
+    structure,
     context,
   )
   const read = findLinks(reading).map(link => ({ text: toPlainText(link), href: link.url }))
-  if (!first) return buildSlidesFromBlocks(section, plan, all, outline, context)
+  if (!first) return buildSlidesFromBlocks(section, plan, all, structure, context)
   return [{ ...first, props: { ...first.props, read }, notes: sortByOrder([...first.notes, reading]) }, ...rest]
 }
 
@@ -96,7 +102,7 @@ function buildSlidesFromBlocks(
   section: Section,
   plan: SlideConfig,
   blocks: RootContent[],
-  outline: PartOutline,
+  structure: PartStructure,
   context: SlideContext,
 ): Slide[] {
   const illustration = findIllustration(section, context)
@@ -112,7 +118,7 @@ function buildSlidesFromBlocks(
       ? []
       : [createSlide(section, plan, { layout: 'section' }, section)]
   }
-  if (!illustration && (plan.layout === 'section' || (outline.hasParts && isPartOpener(section, blocks, outline))))
+  if (!illustration && (plan.layout === 'section' || (structure.hasParts && isPartOpener(section, blocks, structure))))
     return [createSectionSlide(section, plan, blocks, context)]
   const requested = illustration ? undefined : createRequestedSlide(section, plan, blocks, context)
   if (requested) return [requested]
@@ -125,7 +131,7 @@ function buildSlidesFromBlocks(
       ? buildStep(blocks)
       : buildSlidesWithPauses(blocks, context.article.slideDirectives, buildStep)
   // The introduction would otherwise repeat the cover's title.
-  const isIntroduction = section.level === 0 && outline.sections.length > 1
+  const isIntroduction = section.level === 0 && structure.sections.length > 1
   return assignContinuationTitles(
     slides.map(keepShortParagraphs).map(slide => addLeadContext(slide, context.language)),
     context.language,

@@ -2,7 +2,7 @@ import type { PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../article/read-article.ts'
 import type { DeckEntry, Json, SlideConfig } from '../deck-config.ts'
 import type { Illustration } from '../illustration-types.ts'
-import type { Outline } from '../outline/build-outline.ts'
+import type { ArticleStructure } from '../sections/build-structure.ts'
 import type { Slide } from '../slide.ts'
 import { findLabel } from '../generated-labels.ts'
 import { LAYOUTS } from '../layouts.ts'
@@ -14,7 +14,7 @@ import { toNoteBlock } from './normalize-blocks.ts'
 /** Creates the first slide from the frontmatter. */
 export function createCoverSlide(
   article: Article,
-  outline: Outline,
+  structure: ArticleStructure,
   plan: DeckEntry | undefined,
   illustrations: ReadonlyMap<string, Illustration>,
 ): Slide {
@@ -26,15 +26,15 @@ export function createCoverSlide(
   if (meta.updated && meta.updated !== meta.date) props.updated = meta.updated
   if (meta.draft) props.draft = true
   const title =
-    outline.ends.cover.title === undefined
-      ? (outline.heading ?? [createText(outline.title)])
-      : [createText(outline.ends.cover.title)]
+    structure.ends.cover.title === undefined
+      ? (structure.heading ?? [createText(structure.title)])
+      : [createText(structure.ends.cover.title)]
   return {
     ...createBoundarySlide(
       'cover',
       title,
       { first: 1, last: Math.max(1, article.bodyLine - 1) },
-      outline,
+      structure,
       plan,
       illustrations,
     ),
@@ -45,23 +45,23 @@ export function createCoverSlide(
 /** The closing slide: the last one, unless an appendix follows. */
 export function createClosingSlide(
   article: Article,
-  outline: Outline,
+  structure: ArticleStructure,
   language: string,
   plan: DeckEntry | undefined,
   illustrations: ReadonlyMap<string, Illustration>,
 ): Slide {
-  const title = outline.ends.end.title ?? findLabel('closing-title', language) ?? outline.title
+  const title = structure.ends.end.title ?? findLabel('closing-title', language) ?? structure.title
   const slide = createBoundarySlide(
     'end',
     [createText(title)],
     { first: article.lines, last: article.lines },
-    outline,
+    structure,
     plan,
     illustrations,
   )
   // An illustration leaves no room for text.
-  const count = slide.slots.length > 0 ? 0 : countClosingParagraphs(outline.closingBlocks)
-  const blocks = outline.closingBlocks.map(toNoteBlock)
+  const count = slide.slots.length > 0 ? 0 : countClosingParagraphs(structure.closingBlocks)
+  const blocks = structure.closingBlocks.map(toNoteBlock)
   return { ...slide, body: blocks.slice(0, count), notes: blocks.slice(count) }
 }
 
@@ -87,13 +87,13 @@ function createBoundarySlide(
   id: 'cover' | 'end',
   title: PhrasingContent[],
   source: Slide['source'],
-  outline: Outline,
+  structure: ArticleStructure,
   plan: DeckEntry | undefined,
   illustrations: ReadonlyMap<string, Illustration>,
 ): Slide {
   const config: SlideConfig = {
     ...(plan?.slides && Object.hasOwn(plan.slides, id) ? plan.slides[id]! : {}),
-    ...outline.ends[id].plan,
+    ...structure.ends[id].plan,
   }
   const illustration = illustrations.get(id)
   return {

@@ -14,7 +14,7 @@ export function insertCustomSlides(
     const found = file === undefined ? undefined : find?.(file)
     if (file === undefined || !found) return all
     if ('problem' in found) {
-      report.warn(line, `slide: file ${file} ${found.problem}`)
+      report.warn(line, `slide: file ${file} ${found.problem}`, 'custom-slide')
       return all
     }
     const at = all.findLastIndex(({ layout, source }) => layout !== 'end' && source.first <= line)

@@ -1,7 +1,7 @@
 import type { List, Paragraph, RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
 import type { Illustration } from '../illustration-types.ts'
-import type { Section } from '../outline/section.ts'
+import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import type { LineSpan, SlideContext } from './create-slide.ts'
 import { getBlockKind } from '../markdown/blocks.ts'

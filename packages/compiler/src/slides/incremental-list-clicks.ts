@@ -21,6 +21,7 @@ export function addItemClicks(slides: Slide[], { meta, report }: Pick<Article, '
       report.warn(
         source.first,
         'slide: incremental has no effect: there is no list to reveal here. Add one, or remove the directive',
+        'directive-not-applied',
       )
     }
     const items = countItems(slide)

@@ -1,7 +1,7 @@
 import type { Heading, List, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
 import type { NamedItem } from '../markdown/blocks.ts'
-import type { Section } from '../outline/section.ts'
+import type { Section } from '../sections/section.ts'
 import type { Slide, Slot } from '../slide.ts'
 import type { SlideContext } from './create-slide.ts'
 import { createText, mergeTextNodes, toPlainText } from '../markdown/nodes.ts'

@@ -1,6 +1,6 @@
 import type { Blockquote, List, RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
-import type { Section } from '../outline/section.ts'
+import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import type { SlideContext } from './create-slide.ts'
 import { getBlockKind, isImageBlock } from '../markdown/blocks.ts'

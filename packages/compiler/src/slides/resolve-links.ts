@@ -65,6 +65,7 @@ function reportBrokenLinks(links: BrokenLink[], where: string, { report }: Artic
         ? `link to ${named} leads ${where}, so only its text is kept. Fix the anchor or use a full URL`
         : `links to ${named}${others > 1 ? ` and ${others} others` : ''} lead ${where}, ` +
             'so only their text is kept. Fix the anchors or use full URLs',
+      'broken-link',
     )
   }
 }

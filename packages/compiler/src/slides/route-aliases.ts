@@ -1,4 +1,4 @@
-import type { Outline } from '../outline/build-outline.ts'
+import type { ArticleStructure } from '../sections/build-structure.ts'
 import type { Slide } from '../slide.ts'
 import GithubSlugger from 'github-slugger'
 
@@ -19,7 +19,10 @@ export function assignRouteAliases(slides: Slide[]): Slide[] {
 }
 
 /** Returns a function that maps an anchor (a heading id, an alternative slug or an item key) to a route alias. */
-export function createAnchorResolver(slides: Slide[], outline: Outline): (anchor: string) => string | undefined {
+export function createAnchorResolver(
+  slides: Slide[],
+  structure: ArticleStructure,
+): (anchor: string) => string | undefined {
   const byId = new Map<string, string>()
   for (const { id, mergedIds = [], alias } of slides) {
     for (const name of [id, ...mergedIds]) {
@@ -27,10 +30,10 @@ export function createAnchorResolver(slides: Slide[], outline: Outline): (anchor
     }
   }
   const known = new Map(byId)
-  outline.sections.forEach((section, i) => {
+  structure.sections.forEach((section, i) => {
     const sectionAlias =
       byId.get(section.id) ??
-      outline.sections
+      structure.sections
         .slice(i)
         .map(next => byId.get(next.id))
         .find(Boolean)
@@ -38,7 +41,7 @@ export function createAnchorResolver(slides: Slide[], outline: Outline): (anchor
       if (sectionAlias && !known.has(anchor)) known.set(anchor, sectionAlias)
     }
   })
-  for (const anchor of outline.coverAnchors) {
+  for (const anchor of structure.coverAnchors) {
     if (!known.has(anchor) && slides[0]) known.set(anchor, slides[0].alias)
   }
   if (slides[0]) known.set('', slides[0].alias)

@@ -1,6 +1,6 @@
 import type { Heading, RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
-import type { Section } from '../outline/section.ts'
+import type { Section } from '../sections/section.ts'
 import type { Slide, Slot } from '../slide.ts'
 import type { SlideContext } from './create-slide.ts'
 import { fitsBeside } from '../fit/fit-comparison.ts'

@@ -1,6 +1,6 @@
 import type { DeckEntry } from '../deck-config.ts'
 import type { Diagnostic } from '../diagnostics.ts'
-import type { Outline } from '../outline/build-outline.ts'
+import type { ArticleStructure } from '../sections/build-structure.ts'
 import type { Slide } from '../slide.ts'
 import { closestMatch } from 'leven'
 
@@ -13,7 +13,7 @@ const BUILT_IN_IDS = ['cover', 'end']
  */
 export function findUnmatchedEntries(
   plan: DeckEntry | undefined,
-  { sections, coverAnchors }: Outline,
+  { sections, coverAnchors }: ArticleStructure,
   slides: Slide[],
 ): Diagnostic[] {
   if (!plan?.slides) return []
@@ -36,6 +36,7 @@ export function findUnmatchedEntries(
   return keys
     .filter(key => !lines.has(key) && !BUILT_IN_IDS.includes(key))
     .map(key => ({
+      code: 'unmatched-config',
       file: 'deck.config.ts',
       message: `${key}: no ${key.includes('/') ? 'item' : 'heading'} of ${plan.article} has this id; ${suggestFix(key)}`,
     }))

@@ -15,7 +15,7 @@ import { getEndLine, getStartLine, hasVisibleText, toPlainText } from '../markdo
 import { isParagraph } from '../slide.ts'
 
 /** An article as its sections, in reading order. */
-export interface Outline {
+export interface ArticleStructure {
   title: string
   /** The heading used as the article's title, if any. */
   heading?: PhrasingContent[]
@@ -34,11 +34,11 @@ export interface Outline {
 
 const RE_HEADING_ID = /\{ ?#([^\s{}]+)(?: [^{}]*)?\}$/
 
-/** An outline before directives are applied. */
-export type RawOutline = Omit<Outline, 'ends' | 'closingBlocks' | 'appendix'>
+/** A structure before directives are applied. */
+export type RawStructure = Omit<ArticleStructure, 'ends' | 'closingBlocks' | 'appendix'>
 
 /** Splits an article at its headings and applies the directives. */
-export function buildOutline(article: Article): Outline {
+export function buildStructure(article: Article): ArticleStructure {
   const cut = splitIntoSections(article)
   return { ...cut, ...applyDirectives(cut.sections, article) }
 }
@@ -49,7 +49,7 @@ function hasContent(markdown: string): boolean {
 }
 
 /** Splits an article at its headings, keeping all content in source order. */
-export function splitIntoSections(article: Article): RawOutline {
+export function splitIntoSections(article: Article): RawStructure {
   const slugger = new GithubSlugger()
   const takenBy = new Map<string, number>()
   const raw = groupByHeading(article)
@@ -83,6 +83,7 @@ export function splitIntoSections(article: Article): RawOutline {
       article.report.warn(
         firstLine,
         `id ${id} is already used on line ${takenBy.get(id)}, so this heading gets ${slug}. Rename one of them`,
+        'duplicate-id',
       )
     }
     takenBy.set(slug, firstLine)
@@ -130,7 +131,7 @@ export function splitIntoSections(article: Article): RawOutline {
 function applyDirectives(
   all: Section[],
   { directives }: Article,
-): Pick<Outline, 'sections' | 'ends' | 'closingBlocks' | 'appendix'> {
+): Pick<ArticleStructure, 'sections' | 'ends' | 'closingBlocks' | 'appendix'> {
   const closing = directives.findIndex(({ end }) => end)
   const appendix =
     closing < 0 ? undefined : all.find(({ firstLine }) => firstLine > directives[closing]!.line)?.firstLine

@@ -1,5 +1,5 @@
-import type { Reporter } from './diagnostics.ts'
 import type { Json } from './deck-config.ts'
+import type { Reporter } from './diagnostics.ts'
 import type { ImageLookup } from './images/image-lookup.ts'
 
 /** Branding from an article's frontmatter. */

@@ -1,17 +1,13 @@
-import { spawnSync } from 'node:child_process'
 import * as fs from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { rewriteReleasedImports } from '../../src/scenes/upgrade/rewrite-imports.ts'
+import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
 
-const FIXTURES = resolveProjectPath('tests/fixtures/released')
 const INSPECT_SCRIPT = 'tests/compat/inspect-slides.ts'
-const readText = (...path: string[]) => fs.readFileSync(join(...path), 'utf8')
 
 /** By release: the names that its config, its scene guide and its shipped scenes import. */
 const releasedImports: Record<string, Record<string, string[]>> = JSON.parse(readText(FIXTURES, 'imports.json'))
@@ -23,7 +19,8 @@ it.each(Object.entries(releasedImports))('resolves every name that %s imported',
   onTestFinished(() => fs.rmSync(resolveProjectPath(folder), { recursive: true }))
   for (const [index, [path, names]] of Object.entries(modules).entries()) {
     const script = resolveProjectPath(`${folder}/${index}.ts`)
-    fs.writeFileSync(script, `export { ${names.join(', ')} } from '../../${path}'\n`)
+    const specifier = path.startsWith('#') ? path : `../../${path}`
+    fs.writeFileSync(script, `export { ${names.join(', ')} } from '${specifier}'\n`)
     const exports = await import(pathToFileURL(rewriteReleasedImports(script)).href)
     missing.push(...names.filter(name => exports[name] === undefined).map(name => `${path}: ${name}`))
   }
@@ -32,13 +29,7 @@ it.each(Object.entries(releasedImports))('resolves every name that %s imported',
 
 /** Copies the current Podium and adds a release's fixture. Captions join an existing file, as in a git merge. */
 function createUpgradedClone(release: string): string {
-  const clone = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'upgraded-clone-')))
-  onTestFinished(() => fs.rmSync(clone, { recursive: true, force: true }))
-  const { files } = JSON.parse(readText(resolveProjectPath('package.json'))) as { files: string[] }
-  for (const path of new Set([...files.map(pattern => pattern.split('/')[0]!), 'package.json']))
-    fs.cpSync(resolveProjectPath(path), join(clone, path), { recursive: true })
-  fs.symlinkSync(resolveProjectPath('node_modules'), join(clone, 'node_modules'), 'junction')
-  fs.cpSync(resolveProjectPath(INSPECT_SCRIPT), join(clone, INSPECT_SCRIPT))
+  const clone = createClone()
   fs.cpSync(join(FIXTURES, release), clone, {
     recursive: true,
     filter(from, to) {
@@ -50,11 +41,6 @@ function createUpgradedClone(release: string): string {
     },
   })
   return clone
-}
-
-function runNode(clone: string, ...args: string[]) {
-  const env = { ...process.env, PODIUM_CACHE: join(clone, '.cache') }
-  return spawnSync(process.execPath, args, { cwd: clone, env, encoding: 'utf8' })
 }
 
 const compileDecks = (clone: string) => runNode(clone, 'src/cli/podium.ts', 'deck', '--strict', '--out', '.')

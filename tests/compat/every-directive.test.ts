@@ -1,0 +1,123 @@
+/** What the config and directives of 79d6fb1c must keep doing. How sections are split and laid out may change. */
+import * as fs from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { parseSync } from '@slidev/parser'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { compile } from '#compiler'
+import { projectRoot } from '../../src/paths.ts'
+import { findParentSlide, resolveMovedSlide } from '../../src/slidev/client/resolve-moved-slide.ts'
+import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
+
+const RELEASE = join(FIXTURES, '79d6fb1c')
+const ARTICLE = join(RELEASE, 'lesson/directives.md')
+
+/** Slide URLs, and text that each showed. */
+const SHOWN = {
+  'cover': ['Every directive'],
+  'spawn': ['One female lays two thousand eggs.', 'Five of them become adults.'],
+  'tadpoles': ['# From egg to frog', 'Tadpoles graze on algae.'],
+  'tadpoles-2': ['# Legs', 'The hind legs grow first.'],
+  'predators': ['Herons hunt at dawn.'],
+  'predators-3': ['# Hunters at night', 'Otters hunt after dark.'],
+  'newts': ['Newts wrap each egg in a leaf.', 'Toads lay their eggs in strings.'],
+  'breathing': ['A frog can spend the winter in mud.'],
+  'motto': ['Every garden needs a pond.'],
+  'saying': ['Still water runs deep.'],
+  'care': ['- Top up with rainwater.', '- Clear the leaves in autumn.'],
+  'building': ['Building a pond'],
+  'quiz': ['Which animal has warts?', 'The toad'],
+  'shape': ['One side must slope gently.', 'alt="An oval pond"'],
+  'plan': ['alt="The plan of the pond"'],
+  'steps': ['Dig the hole', 'Add the plants'],
+  'waiting': ['Fill it in March.', 'Frogs arrive by themselves.'],
+  'count': ['Twelve clumps this year'],
+  'survey': ['We count the spawn every spring.'],
+  'scheduling': ['<Scene name="scheduler-decision"', '"cpu":4'],
+  'rollout': ['<Scene name="cluster-story"'],
+  'practice': ['id="hello"'],
+  'end': ['# Thank you', 'Visit the pond in April.'],
+  'further-reading': ['amphibian atlas'],
+}
+
+const SETTINGS = {
+  spawn: { minutes: 2, short: true },
+  breathing: { ask: 'How does a frog breathe under water?' },
+  motto: { layout: 'statement', night: true },
+  saying: { layout: 'quote' },
+  care: { layout: 'bullets' },
+  building: { layout: 'section' },
+  quiz: { layout: 'question' },
+  steps: { itemClicks: 3 },
+  waiting: { blockClicks: [1] },
+}
+
+const ARTICLE_TEXT = ['The males arrive first', 'Their gills disappear', 'The deep end faces north']
+const SPEAKER_NOTES = ['Ask who has seen frogspawn', 'own tank']
+const HIDDEN = ['Exam answers', 'Marking scheme', 'lungs', 'cat took the most']
+
+/** Parses a deck, and opens its slides by URL as the site does. */
+function readDeck(folder: string, name: string) {
+  const text = readText(folder, name)
+  const { slides } = parseSync(text, name)
+  const find = (id: string | undefined) => slides.find(({ frontmatter }) => frontmatter.routeAlias === id)
+  const isSlide = (id: string) => find(id) !== undefined
+  const open = (id: string) => {
+    const target = resolveMovedSlide(id, slides[0]!.frontmatter.moved ?? {}, isSlide) ?? findParentSlide(id, isSlide)
+    const slide = target && find(target.slide)
+    return slide?.frontmatter.src ? { ...slide, content: readText(folder, slide.frontmatter.src.split('#')[0]) } : slide
+  }
+  return { text, slides, open }
+}
+
+describe('an article that uses every directive of 79d6fb1c', () => {
+  let folder: string
+  let deck: ReturnType<typeof readDeck>
+  const findIn = (text: string, phrases: string[]) => phrases.filter(phrase => text.includes(phrase))
+
+  beforeAll(() => {
+    folder = fs.mkdtempSync(join(tmpdir(), 'every-directive-'))
+    const cli = ['--import', './scripts/typescript.js', 'src/cli/podium.ts']
+    const { status, stderr } = runNode(projectRoot, ...cli, 'deck', ARTICLE, '--out', folder, '--strict')
+    if (status !== 0) throw new Error(stderr)
+    deck = readDeck(folder, 'directives.md')
+  }, 120_000)
+  afterAll(() => fs.rmSync(folder, { recursive: true, force: true }))
+
+  it.each(Object.entries(SHOWN))('shows the same content at #/%s', (id, phrases) => {
+    for (const phrase of phrases) expect(deck.open(id)?.content).toContain(phrase)
+  })
+
+  it.each(Object.entries(SETTINGS))('keeps the settings of #/%s', (id, settings) => {
+    expect(deck.open(id)?.frontmatter).toMatchObject(settings)
+  })
+
+  it('keeps notes and article text off the slides, and shows them to the presenter', () => {
+    const offSlide = [...ARTICLE_TEXT, ...SPEAKER_NOTES, 'Through its skin']
+    expect(findIn(deck.slides.map(({ content }) => content).join('\n'), offSlide)).toEqual([])
+    expect(findIn(deck.slides.map(({ note }) => note).join('\n'), offSlide)).toEqual(offSlide)
+  })
+
+  it('publishes article text, but neither speaker notes nor hidden content', () => {
+    const { publicBlocks } = compile(readText(ARTICLE), { file: 'directives.md' })
+    expect(findIn(JSON.stringify(publicBlocks), [...ARTICLE_TEXT, ...SPEAKER_NOTES, ...HIDDEN])).toEqual(ARTICLE_TEXT)
+    expect(findIn(deck.text, HIDDEN)).toEqual([])
+  })
+})
+
+it("compiles the talk's config and article of 79d6fb1c", () => {
+  const clone = createClone()
+  for (const path of ['deck.config.ts', 'talk/article'])
+    fs.cpSync(join(RELEASE, path), join(clone, path), { recursive: true })
+  const { status, stderr } = runNode(clone, 'src/cli/podium.ts', 'deck', '--lang', 'en', '--strict', '--out', 'out')
+  expect(status, stderr).toBe(0)
+  const { open } = readDeck(join(clone, 'out'), 'slides.md')
+  const ids: string[] = JSON.parse(readText(FIXTURES, 'slides.json'))['79d6fb1c']
+  expect(ids.filter(id => !open(id))).toEqual([])
+  expect(open('who-gets-up')).toMatchObject({
+    content: expect.stringContaining('<Street'),
+    frontmatter: { night: true, clock: ['3:06', '3:07', '3:13'] },
+  })
+  expect(open('node-lost')?.content).toContain('<Scene name="node-lost"')
+  expect(open('control-plane')?.content).toContain('<Diagram name="control-plane"')
+})

@@ -2,6 +2,7 @@ import type { List, ListItem, Paragraph, RootContent } from 'mdast'
 import type { SizeName } from '../measure/heights.ts'
 import type { FlowBlock, Slide } from '../slide.ts'
 import type { FitContext } from './context.ts'
+import type { Sliceable } from './list-slices.ts'
 import { getItemMarker } from '../markdown/list-markers.ts'
 import { createText, mergeTextNodes, toPlainText } from '../markdown/nodes.ts'
 import { body, columns, gaps } from '../measure/geometry.ts'
@@ -10,11 +11,14 @@ import { countLines, toTextRuns } from '../measure/text-metrics.ts'
 import { KEY_SENTENCE_CAP } from '../prose/key-sentence.ts'
 import { flattenInline } from '../prose/split-sentences.ts'
 import { getLineOffsetOfBody, sortByOrder } from '../slide.ts'
+import { sliceParts, toSliceableItem, toSliceableList } from './list-slices.ts'
 import { condense, excerptParagraph, fitText, setSlideSize, SPARE_HEIGHT } from './text.ts'
 import { getAvailableHeight } from './title.ts'
 
-/** Deepest nesting level that keeps its own indent. */
-const MAX_LEVEL = 3
+/** Lengths to which an item's text is shortened, in turn, until it fits. */
+const LENGTH_CAPS = [KEY_SENTENCE_CAP, 120, 60, 20]
+/** More items than this never fit on a slide, so they aren't measured. */
+const MAX_PIECES = 20
 /** Minimum number of items for a two-column list. */
 const MIN_FOR_COLUMNS = 6
 /** Padding plus rule of an item in the `names` layout at the default size, and the part of it that is the gap. */
@@ -36,14 +40,15 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
   const names = slide.layout === 'names'
   const getGap = (size: SizeName) => (names ? NAME_PADDING + getItemGap(size) - NAME_GAP : getItemGap(size))
   const glossary = slide.layout === 'bullets' && isGlossary(list)
-  const { items, whole: fullItems } = fitItems(list, availableHeight * (lead.shown.length > 0 ? 0.6 : 1), context)
-  const measureItems = (width: number, size: SizeName) =>
-    items.map(item => (glossary ? measureTermHeight(item, size) : measureListItem(item, width, body, size)))
+  const { shown, getNotes } = fitItems(list, availableHeight * (lead.shown.length > 0 ? 0.6 : 1), context)
+  const items = shown.slice(0, shown.count).children
+  const measureItems = (width: number, size: SizeName, some = items) =>
+    some.map(item => (glossary ? measureTermHeight(item, size) : measureListItem(item, width, body, size)))
   const sumHeights = (parts: number[], size: SizeName = 'normal') =>
     parts.reduce((sum, height) => sum + height, 0) +
     Math.max(0, parts.length - 1) * getGap(size) +
     (names ? getGap(size) : 0)
-  const notes = sortByOrder([...slide.notes, ...lead.moved, ...fullItems.filter(block => block !== undefined)])
+  const notes = sortByOrder([...slide.notes, ...lead.moved, ...getNotes(0, shown.count)])
   const createSlide = (children: ListItem[]): Slide => ({
     ...slide,
     body: [...lead.shown, { ...list, children }],
@@ -65,28 +70,25 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
   if (above + sumHeights(measureItems(columns.full, 'small'), 'small') <= availableHeight)
     return [setSlideSize(createSlide(items), 'small')]
 
-  const createPartMeasurer = (size: SizeName) => {
-    const full = measureItems(columns.full, size)
-    return (from: number, to: number) => (from === 0 ? above : 0) + sumHeights(full.slice(from, to), size)
-  }
-  const height = createPartMeasurer('normal')
-  const parts = splitEvenly(items.length, (from, to) => height(from, to) <= availableHeight)
+  const measurePart = (from: number, to: number, size: SizeName) =>
+    (from === 0 ? above : 0) + sumHeights(measureItems(columns.full, size, shown.slice(from, to).children), size)
+  const parts = splitEvenly(
+    shown.count,
+    (from, to) => to - from <= MAX_PIECES && measurePart(from, to, 'normal') <= availableHeight,
+  )
   return parts.map(([from, to], i): Slide => {
-    const partNotes = fullItems.slice(from, to).filter(block => block !== undefined)
-    const children = items.slice(from, to)
-    const itemsSource = getItemsSource(slide, list, from, to)
+    const partNotes = getNotes(from, to)
+    const part = shown.slice(from, to)
+    const itemsSource = getItemsSource(slide, part)
     const firstSource = parts.length > 1 ? { ...slide.source, last: itemsSource.last } : slide.source
     return setSlideSize(
       {
         ...slide,
         source: i > 0 ? itemsSource : firstSource,
-        body: [
-          ...(i === 0 ? lead.shown : []),
-          { ...list, start: list.ordered ? (list.start ?? 1) + from : undefined, children },
-        ],
+        body: [...(i === 0 ? lead.shown : []), part],
         notes: i === 0 ? sortByOrder([...slide.notes, ...lead.moved, ...partNotes]) : partNotes,
       },
-      larger.find(size => createPartMeasurer(size)(from, to) + SPARE_HEIGHT <= availableHeight) ?? 'normal',
+      larger.find(size => measurePart(from, to, size) + SPARE_HEIGHT <= availableHeight) ?? 'normal',
     )
   })
 }
@@ -136,10 +138,10 @@ function measureTermHeight(item: ListItem, size: SizeName): number {
   return Math.max(lines, nameLines) * font * body.lineHeight + TERM.padding
 }
 
-function getItemsSource(slide: Slide, list: List, from: number, to: number): Slide['source'] {
+function getItemsSource(slide: Slide, list: List): Slide['source'] {
   const above = getLineOffsetOfBody(slide)
-  const first = list.children[from]?.position?.start.line
-  const last = list.children[to - 1]?.position?.end.line
+  const first = list.children[0]?.position?.start.line
+  const last = list.children.at(-1)?.position?.end.line
   return first && last ? { first: first + above, last: last + above } : slide.source
 }
 
@@ -162,35 +164,78 @@ export function fitLead(
   return { shown, moved, height: shown.length > 0 ? measureBlocks(shown, width, body, 'normal') + gaps.block : 0 }
 }
 
-/**
- * Makes each item fit: shortens long ones to their key sentence, keeping the full item for the notes, and limits
- * nesting to three levels.
- */
+/** An item as it is shown, and in full if that differs. */
+interface FittedItem {
+  shown: Sliceable<ListItem>
+  whole?: Sliceable<ListItem>
+}
+
+/** Cuts a list into pieces that fit on a slide. Long items are shortened to their key sentence and kept for the notes. */
 function fitItems(
   list: List,
   availableHeight: number,
-  { language, report }: FitContext,
-): { items: ListItem[]; whole: (List | undefined)[] } {
-  const flat = list.children.map(item => limitLevels(item, 1)).flatMap(item => hoistTallSublists(item, availableHeight))
-  const start = list.start ?? 1
-  const items: ListItem[] = []
-  const fullItems: (List | undefined)[] = []
-  flat.forEach((item, i) => {
-    const short = restoreMarker(excerptItem(item, availableHeight, language), getItemMarker(item))
-    items.push(short)
-    fullItems.push(
-      short === item
-        ? undefined
-        : { ...list, start: list.ordered ? start + i : undefined, children: [item], data: { order: list.data?.order } },
+  context: FitContext,
+): { shown: Sliceable<List>; getNotes: (from: number, to: number) => List[] } {
+  const items = list.children.map(
+    item => fitTallParent(item, availableHeight, context) ?? fitWholeItem(item, availableHeight, context),
+  )
+  const shown = items.map(item => item.shown)
+  const notes = items.map(({ shown, whole }): Sliceable<ListItem | undefined> => ({
+    count: shown.count,
+    slice: (from, to) => (shown.slice(from, to).data?.excerpt ? whole?.slice(from, to) : undefined),
+  }))
+  return {
+    shown: toSliceableList(list, shown),
+    getNotes: (from, to) =>
+      sliceParts(notes, from, to).flatMap(({ index, value }) => {
+        const start = list.ordered ? (list.start ?? 1) + index : undefined
+        return value ? [{ ...list, start, children: [value], data: { order: list.data?.order } }] : []
+      }),
+  }
+}
+
+function fitWholeItem(item: ListItem, availableHeight: number, { language, report }: FitContext): FittedItem {
+  const short = restoreMarker(excerptItem(item, availableHeight, language), getItemMarker(item))
+  const shown = { count: 1, slice: () => short }
+  if (short === item) return { shown }
+  if (item.children.length > 1)
+    report.warn(
+      item.position?.start.line ?? 1,
+      'list item shortened on its slide; the full text is in the notes',
+      'text-shortened',
     )
-    if (short !== item && item.children.length > 1)
-      report.warn(
-        item.position?.start.line ?? 1,
-        'list item shortened on its slide; the full text is in the notes',
-        'text-shortened',
-      )
+  return { shown, whole: { count: 1, slice: () => item } }
+}
+
+/** Cuts an item whose sublists are taller than a slide. Returns undefined if a child can't fit below its parents. */
+function fitTallParent(item: ListItem, availableHeight: number, { language }: FitContext): FittedItem | undefined {
+  const fits = (some: ListItem) => measureListItem(some, columns.full, body, 'normal') <= availableHeight
+  if (!item.children.some(child => child.type === 'list') || fits(item)) return undefined
+  const whole = toSliceableItem(item, fits)
+  for (const cap of LENGTH_CAPS) {
+    const slice = (from: number, to: number) => {
+      const full = whole.slice(from, to)
+      const short = shortenNestedItem(full, cap, language)
+      return short === full ? full : { ...short, data: { ...short.data, excerpt: true } }
+    }
+    if (Array.from({ length: whole.count }).every((_, at) => fits(slice(at, at + 1))))
+      return { shown: { count: whole.count, slice }, whole }
+  }
+  return undefined
+}
+
+/** Shortens the long paragraphs at every level. Returns the same item if there are none. */
+function shortenNestedItem(item: ListItem, cap: number, language: string): ListItem {
+  const children = item.children.map((child): FlowBlock => {
+    if (child.type === 'paragraph')
+      return flattenInline(child.children).length > cap ? excerptParagraph(child, cap, language) : child
+    if (child.type !== 'list') return child
+    const inner = child.children.map(sub => shortenNestedItem(sub, cap, language))
+    return inner.every((sub, at) => sub === child.children[at]) ? child : { ...child, children: inner }
   })
-  return { items, whole: fullItems }
+  return children.every((child, at) => child === item.children[at])
+    ? item
+    : restoreMarker({ ...item, children }, getItemMarker(item))
 }
 
 /** A key sentence from the middle of an item lacks the item's letter. */
@@ -203,36 +248,6 @@ function restoreMarker(item: ListItem, marker: string | undefined): ListItem {
   }
 }
 
-/** Flattens lists nested deeper than `MAX_LEVEL`. */
-function limitLevels(item: ListItem, level: number): ListItem {
-  const children = item.children.map((child): FlowBlock => {
-    if (child.type !== 'list') return child
-    const inner = child.children.map(sub => limitLevels(sub, level + 1))
-    return { ...child, children: level + 1 >= MAX_LEVEL ? inner.flatMap(flattenItem) : inner }
-  })
-  return { ...item, children }
-}
-
-/** Returns an item without its sublists, followed by their items. */
-function flattenItem(item: ListItem): ListItem[] {
-  const content = item.children.filter(child => child.type !== 'list')
-  const lists = item.children.filter(child => child.type === 'list')
-  return [{ ...item, children: content }, ...lists.flatMap(list => list.children.flatMap(flattenItem))]
-}
-
-/** Promotes sublist items to siblings if the item is taller than a slide. */
-function hoistTallSublists(item: ListItem, availableHeight: number): ListItem[] {
-  if (
-    measureListItem(item, columns.full, body, 'normal') <= availableHeight ||
-    !item.children.some(child => child.type === 'list')
-  )
-    return [item]
-  const content = item.children.filter(child => child.type !== 'list')
-  const lists = item.children.filter(child => child.type === 'list')
-  const opened = lists.flatMap(list => list.children.flatMap(sub => hoistTallSublists(sub, availableHeight)))
-  return [...(content.length > 0 ? [{ ...item, children: content }] : []), ...opened]
-}
-
 function excerptItem(item: ListItem, availableHeight: number, language: string): ListItem {
   const [head, ...rest] = item.children
   if (head?.type !== 'paragraph') return item
@@ -243,7 +258,7 @@ function excerptItem(item: ListItem, availableHeight: number, language: string):
     flattenInline(content.children).length > cap
       ? excerptParagraph(content, cap, language)
       : { ...content, data: { ...content.data, excerpt: true } }
-  for (const cap of [KEY_SENTENCE_CAP, 120, 60, 20]) {
+  for (const cap of LENGTH_CAPS) {
     const candidate: ListItem = {
       ...item,
       data: { ...item.data, excerpt: true },

@@ -1,5 +1,6 @@
 import type { Blockquote, Image, Link, List, ListItem, Nodes, Paragraph, RootContent } from 'mdast'
 import type { ImageBlock } from '../markdown/blocks.ts'
+import { repeatBlock } from '../fit/list-slices.ts'
 import { replaceImagesWithAlt } from '../images/resolve-images.ts'
 import { isCaption, isCredit, isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 import { createText, mergeTextNodes, toPlainText } from '../markdown/nodes.ts'
@@ -148,12 +149,27 @@ function splitList(list: List): RootContent[] {
     number++
     if (figures.length > 0) {
       close(true)
-      out.push(...figures.flatMap(normalizeBlock))
+      const parent = { ...list, start: list.ordered ? number - 1 : undefined, children: [simple] }
+      for (const block of figures.flatMap(normalizeBlock)) appendFigure(out, block, parent)
       first = number
     }
   }
   close(false)
   return out
+}
+
+/** Appends a block of the only item of `parent`. A sublist stays below that item, which is repeated after a figure. */
+function appendFigure(out: RootContent[], block: RootContent, parent: List): void {
+  const [item] = parent.children
+  if (block.type !== 'list' || !item) return void out.push(block)
+  const last = out.at(-1)
+  const open = last?.type === 'list' && last.children.length === 1 ? last.children[0] : undefined
+  const head = open?.children ?? item.children.slice(0, 1).map(repeatBlock)
+  const start = (open ?? block).position?.start
+  const position = start && block.position && { start, end: block.position.end }
+  const children = [{ ...item, children: [...head, block], position }]
+  const data = { ...(open ? last?.data : parent.data), leads: block.data?.leads }
+  out.splice(open ? -1 : out.length, 1, { ...parent, children, position, data })
 }
 
 function getItemsPosition(items: ListItem[], list: List): List['position'] {

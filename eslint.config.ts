@@ -15,7 +15,10 @@ const RESTRICTED_IMPORTS: { files: string[]; forbidden: string[]; ignores?: stri
   { files: [`${CLUSTER}/apiserver/**`], forbidden: ['informer', 'kubectl', ...API_CLIENTS] },
   { files: [`${CLUSTER}/informer/**`], forbidden: ['etcd', 'kubectl', ...API_CLIENTS] },
   { files: API_CLIENTS.map(folder => `${CLUSTER}/${folder}/**`), forbidden: ['etcd', 'kubectl'] },
-  { files: ['src/components/**', 'components/**', 'src/slidev/client/layouts/**'], forbidden: ['#compiler'] },
+  {
+    files: ['src/components/**', 'src/kubernetes/{view,*/ui}/**', 'components/**', 'src/slidev/client/layouts/**'],
+    forbidden: ['#compiler'],
+  },
   { files: ['src/slidev/client/layouts/**'], forbidden: ['#compiler', 'slidev'] },
 ]
 
@@ -85,6 +88,7 @@ export default antfu(
     settings: { layers: LAYERS },
     rules: { 'podium/layers': 'error' },
   },
+  { files: ['src/build/**', 'src/kubernetes/commands/**'], rules: { 'antfu/no-top-level-await': 'off' } },
   {
     // French puts no-break spaces before some punctuation.
     files: ['**/locales/*.yaml', '**/labels.json'],
@@ -96,7 +100,7 @@ export default antfu(
     rules: { 'no-restricted-imports': forbidImports(forbidden) },
   })),
   {
-    files: [`${CLUSTER}/**`, 'src/scenes/**', 'talk/scenes/**'],
+    files: [`${CLUSTER}/**`, 'src/kubernetes/scenes/**', 'talk/scenes/**'],
     rules: {
       'no-restricted-properties': ['error', ...NONDETERMINISTIC_PROPERTIES],
       'no-restricted-globals': ['error', ...NONDETERMINISTIC_GLOBALS],

@@ -26,7 +26,7 @@ const SLOW_FILES = [
     'editor',
     'offline',
   ].map(name => `e2e/${name}`),
-  ...['live/tutorials', 'etcd/real-etcd', 'compiler/deck', 'cli/talk-compiler', 'cli/chromium', 'cli/shutdown'],
+  ...['live/tutorials', 'etcd/real-etcd', 'compiler/deck', 'cli/talk-compiler', 'build/chromium', 'cli/shutdown'],
 ]
 
 class SlowFirstSequencer extends BaseSequencer {
@@ -41,7 +41,7 @@ class SlowFirstSequencer extends BaseSequencer {
 
 /** Sources that need no Vite transform. `atomic-write.ts` is excluded because its test mocks the file system. */
 const RE_NATIVE_SOURCE =
-  /^(?:packages\/(?:cluster|compiler)(?!\/test)|scripts|talk|src\/(?:cli|exercises|images|live|locales|scenes))\/.*(?<!\/atomic-write)\.ts$/
+  /^(?:packages\/(?:cluster|compiler)(?!\/test)|scripts|talk|src\/(?:build|cli|images|locales|kubernetes\/(?:commands|deck|scenes|(?:exercises|live)(?!\/ui))))\/.*(?<!\/atomic-write)\.ts$/
 
 /** Node loads them twice as fast as Vitest. Not in watch mode, which would miss their changes. */
 function getExternalizedSources(): RegExp[] {
@@ -88,7 +88,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'recordings',
-          include: ['{tests,packages/cluster/test}/recordings/**/*.test.ts'],
+          include: ['{tests/kubernetes,packages/cluster/test}/recordings/**/*.test.ts'],
           isolate: false,
         },
       },

@@ -8,7 +8,7 @@ import { copyFile, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promi
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { compileArticle } from '../src/cli/deck/compile.ts'
+import { compileArticle } from '../src/build/deck/compile.ts'
 import { resolveProjectPath } from '../src/paths.ts'
 import { measureStartup, startEditingSession } from './dev-server.ts'
 

@@ -1,10 +1,10 @@
 import type { Page } from 'playwright-chromium'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { launchChromium } from '../src/cli/chromium.ts'
-import { projectRoot } from '../src/cli/run-command.ts'
-import { buildEditor } from '../src/cli/site/build-editor.ts'
-import { serveFolder } from '../src/cli/site/serve-folder.ts'
+import { launchChromium } from '../src/build/chromium.ts'
+import { projectRoot } from '../src/build/run-command.ts'
+import { buildEditor } from '../src/build/site/build-editor.ts'
+import { serveFolder } from '../src/build/site/serve-folder.ts'
 
 /**
  * Measures the web editor: bytes of a first visit, time from a drop to the slides, and time from an edit to the updated

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-chromium'
-import { launchChromium } from '../src/cli/chromium.ts'
-import { serveFolder } from '../src/cli/site/serve-folder.ts'
+import { launchChromium } from '../src/build/chromium.ts'
+import { serveFolder } from '../src/build/site/serve-folder.ts'
 
 /** Load metrics of a site on a slow phone and network. Times are in ms from the request. */
 export interface FirstLoad {

@@ -4,9 +4,9 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { launchChromium } from '../src/cli/chromium.ts'
-import { buildSite } from '../src/cli/site/build-site.ts'
-import { serveFolder } from '../src/cli/site/serve-folder.ts'
+import { launchChromium } from '../src/build/chromium.ts'
+import { buildSite } from '../src/build/site/build-site.ts'
+import { serveFolder } from '../src/build/site/serve-folder.ts'
 import { resolveProjectPath } from '../src/paths.ts'
 
 const MAX_MS = 500

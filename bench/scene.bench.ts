@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { gzipSync } from 'node:zlib'
-import { launchChromium } from '../src/cli/chromium.ts'
-import { buildSite } from '../src/cli/site/build-site.ts'
-import { serveFolder } from '../src/cli/site/serve-folder.ts'
+import { launchChromium } from '../src/build/chromium.ts'
+import { buildSite } from '../src/build/site/build-site.ts'
+import { serveFolder } from '../src/build/site/serve-folder.ts'
 
 /**
  * Measures the main-thread time of each scene's most expensive step, relative to a transition between two plain slides

@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { build } from 'vite'
-import { projectRoot } from '../src/cli/run-command.ts'
+import { projectRoot } from '../src/build/run-command.ts'
 
 /** The size of the simulator in the site: the code that the scenes use, with its dependencies. */
 export interface SimulatorSize {

@@ -1,8 +1,8 @@
 import type { Unstructured } from '#cluster/apiserver'
 import process from 'node:process'
-import { createClusterRenderer } from '../src/components/live/cluster-renderer.ts'
-import { createWriterTracker } from '../src/live/attribution/writer-tracker.ts'
-import { createStepBuilder } from '../src/live/real-cluster/step-builder.ts'
+import { createWriterTracker } from '../src/kubernetes/live/attribution/writer-tracker.ts'
+import { createStepBuilder } from '../src/kubernetes/live/real-cluster/step-builder.ts'
+import { createClusterRenderer } from '../src/kubernetes/live/ui/cluster-renderer.ts'
 import { readMessages } from '../src/locales/read.ts'
 import { translator } from '../src/locales/translate.ts'
 

@@ -1,14 +1,14 @@
 <script setup lang="ts">
-import type { PageExercise } from '../src/components/exercises/page-exercise.ts'
+import type { PageExercise } from '../src/kubernetes/exercises/ui/page-exercise.ts'
 import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef } from 'vue'
-import { getExerciseMessages } from '../src/components/exercises/i18n.ts'
-import QrCode from '../src/components/exercises/QrCode.vue'
-import TextWithCode from '../src/components/exercises/TextWithCode.vue'
-import { loadExerciseOnSlide, useSlideExercise } from '../src/components/exercises/useSlideExercise.ts'
-import { getClusterPageUrl, hasClusterPage } from '../src/components/live/cluster-page-url.ts'
-import SceneProblem from '../src/components/scene/SceneProblem.vue'
 import { useIsSlideActive, useNav, useSlideContext } from '../src/components/slide/client.ts'
 import { getDeckLanguage } from '../src/components/slide/deck-language.ts'
+import { getExerciseMessages } from '../src/kubernetes/exercises/ui/i18n.ts'
+import QrCode from '../src/kubernetes/exercises/ui/QrCode.vue'
+import TextWithCode from '../src/kubernetes/exercises/ui/TextWithCode.vue'
+import { loadExerciseOnSlide, useSlideExercise } from '../src/kubernetes/exercises/ui/useSlideExercise.ts'
+import { getClusterPageUrl, hasClusterPage } from '../src/kubernetes/live/ui/cluster-page-url.ts'
+import SceneProblem from '../src/kubernetes/view/SceneProblem.vue'
 
 /** An exercise on a live cluster: its goal, a QR code for the audience, and the `t` key to start it on the slide. */
 const props = defineProps<{

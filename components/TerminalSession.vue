@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { isRealCluster } from '../src/components/live/host-connection.ts'
 import { getDeckLanguage } from '../src/components/slide/deck-language.ts'
 import { useMessages } from '../src/components/slide/useMessages.ts'
 import { useSinglePagePrint } from '../src/components/slide/useSinglePagePrint.ts'
 import { useSteps } from '../src/components/slide/useSteps.ts'
+import { isRealCluster } from '../src/kubernetes/live/ui/host-connection.ts'
 import { describeEffects } from '../talk/components/lab/describe-effects.ts'
 import { fitTerminal } from '../talk/components/lab/fit-terminal.ts'
 import LabDiagram from '../talk/components/lab/LabDiagram.vue'
@@ -70,7 +70,7 @@ const terminalStyle = computed(() => {
 })
 /** When presenting with a real cluster, the commands are typed there. */
 const RealClusterOverlay = isRealCluster
-  ? defineAsyncComponent(() => import('../src/components/live/real-cluster/RealClusterOverlay.vue'))
+  ? defineAsyncComponent(() => import('../src/kubernetes/live/ui/real-cluster/RealClusterOverlay.vue'))
   : undefined
 const acts = computed(() => session.value?.acts[currentCommand.value - 1])
 const isAnswerRevealed = computed(() => isSinglePagePrint.value || executedCount.value > 0)

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import process from 'node:process'
-import { parseCommandLine, projectRoot, runAndReport } from '../src/cli/run-command.ts'
+import { parseCommandLine, projectRoot, runAndReport } from '../src/build/run-command.ts'
 import { UserError } from '../src/errors.ts'
 
 const usage = `Usage: npm run bench [-- NAME...]

@@ -2,9 +2,9 @@ import type { Command } from '../src/cli/define-subcommand.ts'
 /** Generates docs/reference/cli.md from the command definitions. */
 import type { HelpRow } from '../src/cli/help.ts'
 import { writeFile } from 'node:fs/promises'
+import { isMainModule } from '../src/build/is-main-module.ts'
 import { loadAllCommands } from '../src/cli/command-list.ts'
 import { describeCommand, GLOBAL_OPTIONS } from '../src/cli/help.ts'
-import { isMainModule } from '../src/cli/is-main-module.ts'
 import { resolveProjectPath } from '../src/paths.ts'
 
 export const CLI_REFERENCE_PATH: string = resolveProjectPath('docs/reference/cli.md')

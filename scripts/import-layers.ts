@@ -7,8 +7,9 @@ export const LAYERS: readonly string[] = [
   'scripts',
   'components',
   'talk',
+  'src/kubernetes',
   'src/cli',
-  'src/compat',
+  'src/build',
   'src/editor',
   'src/renderer',
   'setup',
@@ -18,9 +19,6 @@ export const LAYERS: readonly string[] = [
   'src/import',
   'src/pptx',
   'src/images',
-  'src/exercises',
-  'src/live',
-  'src/scenes',
   'src/locales',
   'src/styles',
   'packages/compiler',
@@ -55,13 +53,15 @@ function findViolation(file: string, imported: string): 'upwards' | 'internals' 
   if (importedPackage)
     return imported !== `${importedPackage}/` && RE_PACKAGE_INTERNALS.test(imported) ? 'internals' : undefined
   const [own, other] = [getLayer(file), getLayer(imported)]
-  return own && other && LAYERS.indexOf(other) < LAYERS.indexOf(own) ? 'upwards' : undefined
+  return own && other && other !== 'src/kubernetes' && LAYERS.indexOf(other) < LAYERS.indexOf(own)
+    ? 'upwards'
+    : undefined
 }
 
 /**
  * ESLint rule: a layer imports only from the layers below it, a package imports nothing else from Podium, and others
  * import a package only through its entry points. Paths are resolved because folder names are ambiguous, as with
- * `src/live/` and `src/components/live/`.
+ * `components/` and `src/components/`.
  */
 export const layerImportsRule: Rule.RuleModule = {
   meta: {

@@ -4,8 +4,8 @@ import { copyFile, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import process from 'node:process'
 import { build } from 'vite'
-import { runAndReport } from '../src/cli/run-command.ts'
-import { writeOutputFolder } from '../src/cli/safe-write/folder.ts'
+import { runAndReport } from '../src/build/run-command.ts'
+import { writeOutputFolder } from '../src/build/safe-write/folder.ts'
 import { projectRoot } from '../src/paths.ts'
 
 const source = join(projectRoot, 'packages/cluster')

@@ -1,4 +1,4 @@
-import type { StepDrawing } from '../src/components/cluster-view/draw/drawing-pieces.ts'
+import type { StepDrawing } from '../src/kubernetes/view/draw/drawing-pieces.ts'
 import type { Language } from '../src/locales/translate.ts'
 import { existsSync } from 'node:fs'
 import { mkdir, readFile } from 'node:fs/promises'
@@ -6,17 +6,17 @@ import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
-import { launchChromium } from '../src/cli/chromium.ts'
-import { isMainModule } from '../src/cli/is-main-module.ts'
-import { parseCommandLine, projectRoot, runAndReport } from '../src/cli/run-command.ts'
-import { ClusterView } from '../src/components/cluster-view/ClusterView.ts'
-import { drawScene } from '../src/components/cluster-view/draw/scene.ts'
-import { CaptionText } from '../src/components/scene/CaptionText.ts'
+import { launchChromium } from '../src/build/chromium.ts'
+import { isMainModule } from '../src/build/is-main-module.ts'
+import { parseCommandLine, projectRoot, runAndReport } from '../src/build/run-command.ts'
+import { CaptionText } from '../src/components/slide/CaptionText.ts'
 import { UserError } from '../src/errors.ts'
+import { resolveSceneFile } from '../src/kubernetes/scenes/find-scene-files.ts'
+import { playScene } from '../src/kubernetes/scenes/play.ts'
+import { ClusterView } from '../src/kubernetes/view/ClusterView.ts'
+import { drawScene } from '../src/kubernetes/view/draw/scene.ts'
 import { readMessages } from '../src/locales/read.ts'
 import { translator } from '../src/locales/translate.ts'
-import { resolveSceneFile } from '../src/scenes/find-scene-files.ts'
-import { playScene } from '../src/scenes/play.ts'
 
 const usage = `Usage: npm run scene -- SCENE... [--lang CODE] [--dark] [--step N]
 Render every step of a scene to dist/sheet/SCENE.png, without Slidev. SCENE is a name in talk/scenes/ or a path.
@@ -41,7 +41,7 @@ export async function renderSceneSheet(
     }),
   )
   const styles = await Promise.all(
-    ['src/styles/tokens.css', 'src/components/cluster-view/cluster-view.css'].map(file =>
+    ['src/styles/tokens.css', 'src/kubernetes/view/cluster-view.css'].map(file =>
       readFile(join(projectRoot, file), 'utf8'),
     ),
   )

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
-import { ensureChromium } from '../src/cli/chromium.ts'
-import { runAndReport } from '../src/cli/run-command.ts'
+import { ensureChromium } from '../src/build/chromium.ts'
+import { runAndReport } from '../src/build/run-command.ts'
 import { UserError } from '../src/errors.ts'
 import { cacheFolder, projectRoot } from '../src/paths.ts'
 

@@ -3,10 +3,11 @@ import type { MovedSlides } from '../src/slidev/client/resolve-moved-slide.ts'
 import { configs, useIsSlideActive, useNav, useSlideContext } from '@slidev/client'
 import { defineRootSetup } from '@slidev/types'
 import { watch } from 'vue'
-import { leaveSlide } from '../src/components/live/session-store.ts'
 import { provideSlidevClient } from '../src/components/slide/client.ts'
 import { getDeckLanguage } from '../src/components/slide/deck-language.ts'
 import { useMessages } from '../src/components/slide/useMessages.ts'
+import { endSessionsOnNavigation, syncInteractiveMode } from '../src/kubernetes/live/ui/interactive-sync.ts'
+import { leaveSlide } from '../src/kubernetes/live/ui/session-store.ts'
 import { keepLastSlide } from '../src/slidev/client/keep-last-slide.ts'
 import { prefetchSlides } from '../src/slidev/client/prefetch-slides.ts'
 import { createPresenterNotifier } from '../src/slidev/client/presenter-message.ts'
@@ -17,7 +18,6 @@ import { syncSourceLines } from '../src/slidev/client/source-lines.ts'
 import { showFooterBanner } from '../src/slidev/client/status-banner.ts'
 import { replacePrerenderedSlide } from '../src/slidev/client/wait-for-first-slide.ts'
 import { createAudienceScreen } from '../src/slidev/client/window-sync/audience-screen.ts'
-import { endSessionsOnNavigation, syncInteractiveMode } from '../src/slidev/client/window-sync/interactive-sync.ts'
 import { createBrowserChannel, createServerChannel } from '../src/slidev/client/window-sync/position-channel.ts'
 import { canFollow, canLead, syncPosition } from '../src/slidev/client/window-sync/position-sync.ts'
 import { syncVideos } from '../src/slidev/client/window-sync/video-sync.ts'
@@ -94,7 +94,7 @@ export default defineRootSetup(() => {
     // Slides with a scene are marked `preload: false`. The import is dev-only, so that a site gets the simulator only if
     // one of its slides imports it.
     if (__DEV__ && slides.some(({ meta }) => (meta.slide as SlideInfo).frontmatter.preload === false))
-      void import('../src/components/live/lazy-components.ts').then(({ preloadLiveCluster }) => preloadLiveCluster())
+      void import('../src/kubernetes/live/ui/lazy-components.ts').then(({ preloadLiveCluster }) => preloadLiveCluster())
   })
   if (__DEV__) {
     watchDroppedRequests()

@@ -1,9 +1,9 @@
 import type { MarkdownTransformContext } from '@slidev/types'
 import { defineTransformersSetup } from '@slidev/types'
+import { importScenes } from '../src/kubernetes/vite/scene-imports.ts'
 import { warnAboutDeprecatedComponents } from '../src/slidev/node/deprecated-components.ts'
 import { importDrawings } from '../src/slidev/node/drawing-imports.ts'
 import { importArticleText } from '../src/slidev/node/import-article-text.ts'
-import { importScenes } from '../src/slidev/node/scene-imports.ts'
 
 /** Adds generated imports to a slide. A slide can have only one `<script setup>`, so an existing one is reused. */
 function injectImports(context: MarkdownTransformContext): void {

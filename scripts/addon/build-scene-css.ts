@@ -2,8 +2,8 @@ import type { Buffer } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import subsetFont from 'subset-font'
-import { readColourTokens } from '../../src/cli/reading-view/scene-svg.ts'
-import { projectRoot } from '../../src/cli/run-command.ts'
+import { projectRoot } from '../../src/build/run-command.ts'
+import { readColourTokens } from '../../src/kubernetes/reading-view/scene-svg.ts'
 import { collectCodePoints } from '../../src/slidev/node/subset-fonts.ts'
 
 /** A separate name, so that it doesn't override a deck's own Inter. */
@@ -12,7 +12,7 @@ const FONT_FAMILY = 'Podium Inter'
 /** The colour variables are scoped to the scene, so they don't leak into the deck. */
 export async function buildSceneCss(): Promise<string> {
   const [board, scene] = await Promise.all(
-    ['src/components/cluster-view/cluster-view.css', 'src/components/addon/scene.css'].map(file =>
+    ['src/kubernetes/view/cluster-view.css', 'src/kubernetes/view/addon/scene.css'].map(file =>
       readFile(join(projectRoot, file), 'utf8'),
     ),
   )

@@ -1,10 +1,10 @@
-import type { PackedScene } from '../../src/components/addon/scene-component.ts'
+import type { PackedScene } from '../../src/kubernetes/view/addon/scene-component.ts'
 import type { Language } from '../../src/locales/translate.ts'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toReadableScene } from '../../src/cli/reading-view/scene-animation.ts'
+import { toReadableScene } from '../../src/kubernetes/reading-view/create-scene-animation.ts'
+import { simulateStory } from '../../src/kubernetes/vite/simulate-scene.ts'
 import { languages } from '../../src/locales/translate.ts'
-import { simulateStory } from '../../src/slidev/node/simulate-scene.ts'
 
 /** A scene, rendered in each language. */
 export interface AddonScene {

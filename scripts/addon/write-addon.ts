@@ -1,9 +1,9 @@
-import type { PackedScene } from '../../src/components/addon/scene-component.ts'
+import type { PackedScene } from '../../src/kubernetes/view/addon/scene-component.ts'
 import type { AddonScene } from './pack-scenes.ts'
 import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { buildForProduction } from '../../src/cli/production-build.ts'
-import { projectRoot } from '../../src/cli/run-command.ts'
+import { buildForProduction } from '../../src/build/production-build.ts'
+import { projectRoot } from '../../src/build/run-command.ts'
 import { createMessageCatalogsPlugin } from '../../src/slidev/node/message-catalogs-plugin.ts'
 import { buildSceneCss, subsetSceneFont } from './build-scene-css.ts'
 import { writeScenes } from './pack-scenes.ts'
@@ -44,7 +44,7 @@ async function bundle(outDir: string): Promise<void> {
       emptyOutDir: true,
       minify: false,
       target: 'es2022',
-      lib: { entry: 'src/components/addon/scene-component.ts', formats: ['es'], fileName: () => 'podiumScene.js' },
+      lib: { entry: 'src/kubernetes/view/addon/scene-component.ts', formats: ['es'], fileName: () => 'podiumScene.js' },
       rolldownOptions: { external: ['vue', '@slidev/client'] },
     },
   })

@@ -12,11 +12,11 @@ const COMMANDS: Record<string, () => Promise<{ default: Command }>> = {
   export: () => import('./commands/export.ts'),
   check: () => import('./commands/check.ts'),
   deck: () => import('./commands/deck.ts'),
-  scenes: () => import('./commands/scenes.ts'),
-  tasks: () => import('./commands/tasks.ts'),
-  cluster: () => import('./commands/cluster.ts'),
-  story: () => import('./commands/story.ts'),
-  watch: () => import('./commands/watch.ts'),
+  scenes: () => import('../kubernetes/commands/scenes.ts'),
+  tasks: () => import('../kubernetes/commands/tasks.ts'),
+  cluster: () => import('../kubernetes/commands/cluster.ts'),
+  story: () => import('../kubernetes/commands/story.ts'),
+  watch: () => import('../kubernetes/commands/watch.ts'),
 }
 
 export const COMMAND_ALIASES: ReadonlyMap<string, string> = new Map([['dev', 'present']])

@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util'
 import { runCommand } from 'citty'
 import { closestMatch } from 'leven'
 import { UserError } from '../errors.ts'
-import { quoteArgument } from '../live/server/format-shell-command.ts'
+import { quoteArgument } from '../format-shell-command.ts'
 
 /** Option names from earlier releases, which still work. */
 const OPTION_ALIASES = new Map([

@@ -1,18 +1,18 @@
 import type { ChildProcess } from 'node:child_process'
-import type { ClusterTarget } from '../live/real-cluster/kubectl-proxy.ts'
+import type { ClusterTarget } from '../kubernetes/live/real-cluster/kubectl-proxy.ts'
 import type { DeckMessage } from '../slidev/node/presenter-message-plugin.ts'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { basename, dirname, resolve } from 'node:path'
 import process from 'node:process'
+import { createCompileReporter } from '../build/deck/compile-report.ts'
+import { watchInputs } from '../build/deck/watch-inputs.ts'
+import { withProgress } from '../build/progress.ts'
+import { createFolder } from '../build/temporary-folder.ts'
 import { startSlidev } from '../slidev/node/slidev-process.ts'
-import { createCompileReporter } from './deck/compile-report.ts'
-import { watchInputs } from './deck/watch-inputs.ts'
 import { explainListenError, parsePort } from './parse-option-values.ts'
-import { withProgress } from './progress.ts'
 import { onShutdown } from './shutdown.ts'
-import { createFolder } from './temporary-folder.ts'
 
 /**
  * Recompiles the deck. If an article is invalid, throws and leaves the previous deck in place.

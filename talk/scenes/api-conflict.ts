@@ -1,12 +1,12 @@
 import type { Unstructured } from '#cluster/apiserver'
-import type { ObjectDetail } from '../../src/scenes/detail-views.ts'
-import type { Board, Message } from '../../src/scenes/frame.ts'
+import type { ObjectDetail } from '../../src/kubernetes/scenes/detail-views.ts'
+import type { Board, Message } from '../../src/kubernetes/scenes/frame.ts'
 import type { TrackedRequest } from './track-request.ts'
 import { addApiClient } from '#cluster/apiserver'
 import { createFromManifest } from '#cluster/simulation'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { running } from '../../src/scenes/example-cluster.ts'
-import { noInput } from '../../src/scenes/input.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { formatRefusal, trackRequest } from './track-request.ts'
 
 const manifest = `

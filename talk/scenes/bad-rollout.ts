@@ -1,9 +1,9 @@
 import type { Pod } from '#cluster/objects'
 import { clusterHandlers, list, runUntil } from '#cluster/simulation'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { noInput } from '../../src/scenes/input.ts'
-import { createFieldText } from '../../src/scenes/object-cards.ts'
-import { getPodLetter, SHOP_POD_SUFFIXES } from '../../src/scenes/pod-letters.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { createFieldText } from '../../src/kubernetes/scenes/object-cards.ts'
+import { getPodLetter, SHOP_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
 import { createScaleLine, getImageError, getReplicaSetId, shop, startRolloutStory } from './rollout-story.ts'
 import { BAD_HASH, createUpdatedShopCluster, MISSING_IMAGE, NEW_HASH, setImage } from './shop-cluster.ts'
 

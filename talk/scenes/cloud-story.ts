@@ -1,15 +1,15 @@
 /** Shared by the cloud scenes: a LoadBalancer Service, the nodes, and the cloud provider's API. */
 import type { Service } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
-import type { Id } from '../../src/scenes/frame-parts.ts'
-import type { Board, Message } from '../../src/scenes/frame.ts'
-import type { ScriptLine } from '../../src/scenes/match-trace.ts'
-import type { Writer } from '../../src/scenes/program-by-writer.ts'
-import type { Snapshot, Story } from '../../src/scenes/story.ts'
+import type { Id } from '../../src/kubernetes/scenes/frame-parts.ts'
+import type { Board, Message } from '../../src/kubernetes/scenes/frame.ts'
+import type { ScriptLine } from '../../src/kubernetes/scenes/match-trace.ts'
+import type { Writer } from '../../src/kubernetes/scenes/program-by-writer.ts'
+import type { Snapshot, Story } from '../../src/kubernetes/scenes/story.ts'
 import { ask } from '#cluster/apiserver'
 import { getCloud } from '#cluster/cloud'
-import { running } from '../../src/scenes/example-cluster.ts'
-import { tell } from '../../src/scenes/story.ts'
+import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { tell } from '../../src/kubernetes/scenes/story.ts'
 
 export const CLOUD_MANAGER = 'cloud-controller-manager'
 

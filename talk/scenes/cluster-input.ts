@@ -1,6 +1,6 @@
 import type { Node, Pod, Taint, TaintEffect, Toleration } from '#cluster/objects'
-import type { InputValue } from '../../src/scenes/input.ts'
-import { createInputError, readFields, readList, readQuantity, readString } from '../../src/scenes/input.ts'
+import type { InputValue } from '../../src/kubernetes/scenes/input.ts'
+import { createInputError, readFields, readList, readQuantity, readString } from '../../src/kubernetes/scenes/input.ts'
 
 /** The nodes and the pod to schedule, as Kubernetes objects. */
 export interface ClusterInput {

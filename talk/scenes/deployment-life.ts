@@ -1,12 +1,12 @@
 import { ask } from '#cluster/apiserver'
 import { readManifests } from '#cluster/objects'
 import { setLatency } from '#cluster/simulation'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/scenes/example-cluster.ts'
-import { noInput } from '../../src/scenes/input.ts'
-import { withVerb } from '../../src/scenes/match-trace.ts'
-import { createFieldText } from '../../src/scenes/object-cards.ts'
-import { tell } from '../../src/scenes/story.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { withVerb } from '../../src/kubernetes/scenes/match-trace.ts'
+import { createFieldText } from '../../src/kubernetes/scenes/object-cards.ts'
+import { tell } from '../../src/kubernetes/scenes/story.ts'
 
 const REPLICA_SET = 'ReplicaSet/5cc9cc9585'
 const POD_IDS = ['Pod/bhr6v', 'Pod/fvqk5', 'Pod/8xgrh']

@@ -1,8 +1,8 @@
 import type { RaftEntry as LogEntry } from '#cluster/etcd'
-import type { RaftEntry, RaftView } from '../../src/scenes/detail-views.ts'
-import type { Id } from '../../src/scenes/frame-parts.ts'
-import type { Board, Message } from '../../src/scenes/frame.ts'
-import type { Text } from '../../src/scenes/text-types.ts'
+import type { RaftEntry, RaftView } from '../../src/kubernetes/scenes/detail-views.ts'
+import type { Id } from '../../src/kubernetes/scenes/frame-parts.ts'
+import type { Board, Message } from '../../src/kubernetes/scenes/frame.ts'
+import type { Text } from '../../src/kubernetes/scenes/text-types.ts'
 import {
   addEtcdClient,
   addEtcdCluster,
@@ -15,8 +15,8 @@ import {
   waitForEtcdLeader,
 } from '#cluster/etcd'
 import { createSimulation, operate, runTo, runUntil, setLatency } from '#cluster/simulation'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { noInput } from '../../src/scenes/input.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
 
 const server = 'kube-apiserver'
 /** The first revision shown. Earlier ones are Leases and similar. */

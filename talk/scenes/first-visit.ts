@@ -1,7 +1,7 @@
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { running } from '../../src/scenes/example-cluster.ts'
-import { noInput } from '../../src/scenes/input.ts'
-import { getPodLetter } from '../../src/scenes/pod-letters.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
 import { nodes, port, slice, startTrafficStory } from './traffic-story.ts'
 import { visitUntilForwarded } from './visitor-requests.ts'
 

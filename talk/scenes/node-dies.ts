@@ -2,11 +2,11 @@ import type { Pod } from '#cluster/objects'
 import { checkpoint } from '#cluster/checkpoint'
 import { switchNode } from '#cluster/kubelet'
 import { clusterHandlers, joinNode, list, operate, pass, runUntil } from '#cluster/simulation'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { running } from '../../src/scenes/example-cluster.ts'
-import { noInput } from '../../src/scenes/input.ts'
-import { getPodLetter } from '../../src/scenes/pod-letters.ts'
-import { takeSnapshot } from '../../src/scenes/story.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { takeSnapshot } from '../../src/kubernetes/scenes/story.ts'
 
 /**
  * Question: after a node loses power, when does its pod run elsewhere? Runs the cluster until the replacement is ready.

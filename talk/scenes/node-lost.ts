@@ -1,5 +1,5 @@
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { noInput } from '../../src/scenes/input.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { playNodeFailure } from './node-failure.ts'
 
 const steps = ['tolerated', 'evicted', 'replaced', 'ready', 'back', 'cleaned']

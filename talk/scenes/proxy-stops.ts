@@ -1,10 +1,10 @@
 import type { Service } from '#cluster/objects'
 import { checkpoint } from '#cluster/checkpoint'
 import { operate, pass } from '#cluster/simulation'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { running } from '../../src/scenes/example-cluster.ts'
-import { noInput } from '../../src/scenes/input.ts'
-import { tell } from '../../src/scenes/story.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { tell } from '../../src/kubernetes/scenes/story.ts'
 import { tryVisit } from './visitor-requests.ts'
 
 const visit = ['kernel/node-1', '10.0.0.11', 30080] as const

@@ -1,15 +1,15 @@
 /** Shared by the rollout scenes: the Deployment `shop` with its ReplicaSets, their images and their pods. */
 import type { Deployment, KubernetesObject, Pod, ReplicaSet } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
-import type { Card, Id, Pod as Process } from '../../src/scenes/frame-parts.ts'
-import type { Figure } from '../../src/scenes/frame.ts'
-import type { ScriptLine } from '../../src/scenes/match-trace.ts'
-import type { Snapshot, Story } from '../../src/scenes/story.ts'
+import type { Card, Id, Pod as Process } from '../../src/kubernetes/scenes/frame-parts.ts'
+import type { Figure } from '../../src/kubernetes/scenes/frame.ts'
+import type { ScriptLine } from '../../src/kubernetes/scenes/match-trace.ts'
+import type { Snapshot, Story } from '../../src/kubernetes/scenes/story.ts'
 import { list } from '#cluster/simulation'
-import { getNodeView } from '../../src/scenes/node-view.ts'
-import { createFieldText, getCardId, getShortName } from '../../src/scenes/object-cards.ts'
-import { getPodLetter } from '../../src/scenes/pod-letters.ts'
-import { tell } from '../../src/scenes/story.ts'
+import { getNodeView } from '../../src/kubernetes/scenes/node-view.ts'
+import { createFieldText, getCardId, getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
+import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { tell } from '../../src/kubernetes/scenes/story.ts'
 
 export const shop: Id = 'Deployment/shop'
 export const getReplicaSetId = (hash: string): Id => `ReplicaSet/${hash}`

@@ -1,19 +1,23 @@
 import type { Node as KubeNode, Pod } from '#cluster/objects'
 import type { SchedulingDecision } from '#cluster/scheduler'
 import type { Simulation } from '#cluster/simulation'
-import type { CandidateNode, SchedulingChart } from '../../src/scenes/chart-types.ts'
-import type { Snapshot } from '../../src/scenes/story.ts'
-import type { Phrase } from '../../src/scenes/text-types.ts'
+import type { CandidateNode, SchedulingChart } from '../../src/kubernetes/scenes/chart-types.ts'
+import type { Snapshot } from '../../src/kubernetes/scenes/story.ts'
+import type { Phrase } from '../../src/kubernetes/scenes/text-types.ts'
 import type { ClusterInput } from './cluster-input.ts'
 import { readManifests } from '#cluster/objects'
 import { getKubeScheduler } from '#cluster/scheduler'
 import { clusterHandlers, kubectl, list, pass, runUntil } from '#cluster/simulation'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { createExampleCluster, DEPLOYMENT_MANIFEST, EXAMPLE_NODES } from '../../src/scenes/example-cluster.ts'
-import { readBoolean, readFields } from '../../src/scenes/input.ts'
-import { createFieldText, getShortName } from '../../src/scenes/object-cards.ts'
-import { getPodLetter, WEB_POD_SUFFIXES } from '../../src/scenes/pod-letters.ts'
-import { tell } from '../../src/scenes/story.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import {
+  createExampleCluster,
+  DEPLOYMENT_MANIFEST,
+  EXAMPLE_NODES,
+} from '../../src/kubernetes/scenes/example-cluster.ts'
+import { readBoolean, readFields } from '../../src/kubernetes/scenes/input.ts'
+import { createFieldText, getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
+import { getPodLetter, WEB_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { tell } from '../../src/kubernetes/scenes/story.ts'
 import { readNodes, readPod } from './cluster-input.ts'
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments'

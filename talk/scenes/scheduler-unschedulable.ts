@@ -1,10 +1,10 @@
 import type { Pod } from '#cluster/objects'
 import { getKubeScheduler } from '#cluster/scheduler'
 import { joinNode } from '#cluster/simulation'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { noInput } from '../../src/scenes/input.ts'
-import { withVerb } from '../../src/scenes/match-trace.ts'
-import { createFieldText, findCardObjects } from '../../src/scenes/object-cards.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { withVerb } from '../../src/kubernetes/scenes/match-trace.ts'
+import { createFieldText, findCardObjects } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getUnschedulableMessage, overfillCluster, scheduler, UNSCHEDULABLE_PODS } from './full-cluster.ts'
 
 /** Three pods are unschedulable. A node joins, and they are retried once it is ready. */

@@ -2,8 +2,12 @@
 import type { Simulation } from '#cluster/simulation'
 import { ask } from '#cluster/apiserver'
 import { createFromManifest, pass } from '#cluster/simulation'
-import { createExampleCluster, createServiceManifest, DEPLOYMENT_MANIFEST } from '../../src/scenes/example-cluster.ts'
-import { SHOP_POD_SUFFIXES } from '../../src/scenes/pod-letters.ts'
+import {
+  createExampleCluster,
+  createServiceManifest,
+  DEPLOYMENT_MANIFEST,
+} from '../../src/kubernetes/scenes/example-cluster.ts'
+import { SHOP_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
 
 export const MISSING_IMAGE = 'nginx:missing'
 

@@ -1,8 +1,8 @@
-import type { ScriptLine } from '../../src/scenes/match-trace.ts'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { running } from '../../src/scenes/example-cluster.ts'
-import { noInput } from '../../src/scenes/input.ts'
-import { tell } from '../../src/scenes/story.ts'
+import type { ScriptLine } from '../../src/kubernetes/scenes/match-trace.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { tell } from '../../src/kubernetes/scenes/story.ts'
 
 const pods = ['Pod/bhr6v', 'Pod/fvqk5', 'Pod/8xgrh']
 

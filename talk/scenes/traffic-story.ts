@@ -1,11 +1,11 @@
 /** Shared by the traffic scenes: the Service, its EndpointSlice, and each node's current rules. */
 import type { Service } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
-import type { Board } from '../../src/scenes/frame.ts'
-import type { Story } from '../../src/scenes/story.ts'
+import type { Board } from '../../src/kubernetes/scenes/frame.ts'
+import type { Story } from '../../src/kubernetes/scenes/story.ts'
 import type { VisitResult } from './visitor-requests.ts'
-import { getPodLetter } from '../../src/scenes/pod-letters.ts'
-import { tell } from '../../src/scenes/story.ts'
+import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { tell } from '../../src/kubernetes/scenes/story.ts'
 import { listBackendPods } from './visitor-requests.ts'
 
 export const port = 30080

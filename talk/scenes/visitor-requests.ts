@@ -3,7 +3,7 @@ import type { Pod } from '#cluster/objects'
 import type { Simulation, TracedMessage } from '#cluster/simulation'
 import { addVisitor, connectAsVisitor, getKernel, getVisitor } from '#cluster/kube-proxy'
 import { clusterHandlers, list, operate, pass, runUntil } from '#cluster/simulation'
-import { getShortName } from '../../src/scenes/object-cards.ts'
+import { getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
 
 /** `pod` is a short name such as `8xgrh`. `via` is the node whose kernel picked it. */
 export interface VisitResult {

@@ -1,5 +1,5 @@
-import type { EtcdChange, EtcdLogView } from '../../src/scenes/detail-views.ts'
-import type { Board, Message } from '../../src/scenes/frame.ts'
+import type { EtcdChange, EtcdLogView } from '../../src/kubernetes/scenes/detail-views.ts'
+import type { Board, Message } from '../../src/kubernetes/scenes/frame.ts'
 import {
   addEtcdClient,
   addEtcdCluster,
@@ -12,9 +12,9 @@ import {
   waitForEtcdLeader,
 } from '#cluster/etcd'
 import { createSimulation, runTo } from '#cluster/simulation'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { noInput } from '../../src/scenes/input.ts'
-import { getPodLetter } from '../../src/scenes/pod-letters.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
 
 /** Writes for one Deployment and its pods. The first five are from a real control plane. */
 const writes = [

@@ -1,5 +1,5 @@
-import type { EtcdChange, FanoutView } from '../../src/scenes/detail-views.ts'
-import type { Message } from '../../src/scenes/frame.ts'
+import type { EtcdChange, FanoutView } from '../../src/kubernetes/scenes/detail-views.ts'
+import type { Message } from '../../src/kubernetes/scenes/frame.ts'
 import {
   addApiClient,
   addApiServer,
@@ -11,8 +11,8 @@ import {
 } from '#cluster/apiserver'
 import { addEtcdCluster, etcdHandlers, waitForEtcdLeader } from '#cluster/etcd'
 import { createSimulation, runTo, runUntil } from '#cluster/simulation'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { noInput } from '../../src/scenes/input.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
 
 const handlers = { ...etcdHandlers, ...apiServerHandlers }
 const services = '/api/v1/namespaces/default/services'

@@ -1,10 +1,10 @@
 import { checkpoint } from '#cluster/checkpoint'
 import { createFromManifest, pass } from '#cluster/simulation'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/scenes/example-cluster.ts'
-import { noInput } from '../../src/scenes/input.ts'
-import { withVerb } from '../../src/scenes/match-trace.ts'
-import { tell } from '../../src/scenes/story.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { withVerb } from '../../src/kubernetes/scenes/match-trace.ts'
+import { tell } from '../../src/kubernetes/scenes/story.ts'
 
 /**
  * Question: which component does the API server call once the Deployment is stored? Runs the cluster until all pods are

@@ -3,7 +3,7 @@ import { loadAllCommands, loadCommand } from '../../src/cli/command-list.ts'
 import { defineSubcommand } from '../../src/cli/define-subcommand.ts'
 import { formatCommandHelp } from '../../src/cli/help.ts'
 import { readPackageJson } from '../../src/cli/package-json.ts'
-import { formatSetVariable, quoteArgument } from '../../src/live/server/format-shell-command.ts'
+import { formatSetVariable, quoteArgument } from '../../src/format-shell-command.ts'
 import { createProject, readProject, runPodium } from './run-podium.ts'
 
 /** Parses a command line with a real command's arguments, without running that command. */

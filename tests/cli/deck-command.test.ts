@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
-import { projectRoot } from '../../src/cli/run-command.ts'
+import { projectRoot } from '../../src/build/run-command.ts'
 
 it('keeps separate decks for articles with the same name in different folders, across runs', () => {
   const folder = mkdtempSync(join(tmpdir(), 'podium-deck-command-'))

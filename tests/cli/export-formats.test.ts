@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { EXPORTERS } from '../../src/build/exporters.ts'
+import { getImageNames } from '../../src/build/slide-export/export-png.ts'
 import exportCommand from '../../src/cli/commands/export.ts'
-import { EXPORTERS } from '../../src/cli/exporters.ts'
-import { getImageNames } from '../../src/cli/slide-export/export-png.ts'
 
 function createArticle(): string {
   const folder = mkdtempSync(join(tmpdir(), 'podium-formats-'))

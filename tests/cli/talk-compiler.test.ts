@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import config from '../../deck.config.ts'
-import { createTalkCompiler } from '../../src/cli/deck/talk-compiler.ts'
-import { resolveArticlePath } from '../../src/cli/deck/talk-paths.ts'
+import { createTalkCompiler } from '../../src/cli/talk-compiler.ts'
+import { resolveArticlePath } from '../../src/build/deck/talk-paths.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 
 /** A cold compile takes a few seconds, or a minute on a busy machine. */

@@ -2,9 +2,9 @@
 import process from 'node:process'
 import { readMessages } from '../../src/locales/read.ts'
 import { translator } from '../../src/locales/translate.ts'
-import { playChapter } from '../../src/scenes/play-chapter.ts'
-import { loadScene } from '../../src/scenes/presenter-cues.ts'
-import { drawSceneData } from '../../src/slidev/node/draw-scene-data.ts'
+import { playChapter } from '../../src/kubernetes/scenes/play-chapter.ts'
+import { loadScene } from '../../src/kubernetes/scenes/presenter-cues.ts'
+import { drawSceneData } from '../../src/kubernetes/vite/draw-scene-data.ts'
 
 async function inspectScene(name: string): Promise<string> {
   const { chapter } = playChapter(await loadScene(name))

@@ -1,12 +1,12 @@
-import type { Board } from '../../src/scenes/frame.ts'
-import type { Piece, PieceMessage } from '../../src/scenes/upgrade/legacy-pieces.ts'
+import type { Board } from '../../src/kubernetes/scenes/frame.ts'
+import type { Piece, PieceMessage } from '../../src/kubernetes/scenes/upgrade/legacy-pieces.ts'
 import { expect, it } from 'vitest'
-import { drawPortraitScene } from '../../src/components/cluster-view/draw/portrait/scene.ts'
-import { drawScene } from '../../src/components/cluster-view/draw/scene.ts'
+import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { playScene } from '../../src/kubernetes/scenes/play.ts'
+import { drawPortraitScene } from '../../src/kubernetes/view/draw/portrait/scene.ts'
+import { drawScene } from '../../src/kubernetes/view/draw/scene.ts'
 import { readMessages } from '../../src/locales/read.ts'
 import { translator } from '../../src/locales/translate.ts'
-import { defineScene } from '../../src/scenes/define-scene.ts'
-import { playScene } from '../../src/scenes/play.ts'
 
 const place = { id: 'piece', at: { x: 10, y: 80 }, width: 600 }
 const etcd: Piece = { kind: 'actor', id: 'etcd', actor: 'etcd', place: { x: 75, y: 20 } }

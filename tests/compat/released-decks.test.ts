@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { collectAssetRequests, compile } from '#compiler'
-import { resolveArticleIllustrations, resolveConfigIllustrations } from '../../src/cli/deck/resolve-illustrations.ts'
+import { resolveArticleIllustrations, resolveConfigIllustrations } from '../../src/build/deck/resolve-illustrations.ts'
 import { projectRoot } from '../../src/paths.ts'
 
 /** The only notices allowed for each release are about features that were replaced. */
@@ -20,7 +20,7 @@ const EXPECTED_NOTICES: Record<string, string[]> = {
   '61ca5fd': [],
 }
 
-/** Each release has an article, a config and a deck as fixtures. Cluster links are tested in tests/live/. */
+/** Each release has an article, a config and a deck as fixtures. Cluster links are tested in tests/kubernetes/live/. */
 describe.each(Object.keys(EXPECTED_NOTICES))('content written for %s', release => {
   const read = (name: string) =>
     readFileSync(join(projectRoot, 'tests/fixtures/released', `${release}.${name}`), 'utf8')

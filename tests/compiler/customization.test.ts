@@ -6,7 +6,7 @@ import { build } from 'vite'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { compile } from '#compiler'
 import { ensureContrast, getContrastRatio } from '#compiler/branding'
-import { compileArticle } from '../../src/cli/deck/compile.ts'
+import { compileArticle } from '../../src/build/deck/compile.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { createBrandingPlugin } from '../../src/slidev/node/branding-plugin.ts'
 

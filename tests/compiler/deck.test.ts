@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { compileArticle } from '../../src/cli/deck/compile.ts'
-import { getMissingLanguageWarnings } from '../../src/cli/deck/missing-language-warnings.ts'
+import { compileArticle } from '../../src/build/deck/compile.ts'
+import { getMissingLanguageWarnings } from '../../src/build/deck/missing-language-warnings.ts'
 
 const run = promisify(execFile)
 const red = new URL('../fixtures/articles/red.png', import.meta.url).pathname

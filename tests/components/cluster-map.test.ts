@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { ref } from 'vue'
 import ClusterMap from '../../components/ClusterMap.vue'
 import { actors, symbols } from '../../src/components/symbols/symbols.ts'
-import { actorIds } from '../../src/scenes/actors.ts'
+import { actorIds } from '../../src/kubernetes/scenes/actors.ts'
 
 const navigate = vi.fn()
 vi.mock('../../src/components/slide/client.ts', () => ({

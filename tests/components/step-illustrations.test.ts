@@ -1,15 +1,20 @@
 import type { Deployment, Pod } from '#cluster/objects'
-import type { WatchChart } from '../../src/scenes/chart-types.ts'
+import type { WatchChart } from '../../src/kubernetes/scenes/chart-types.ts'
 import type { IllustrationFrame } from '../../talk/components/illustrations/frame-parts.ts'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { switchNode } from '#cluster/kubelet'
 import { createFromManifest, joinNode, kubectl, list, operate, pass } from '#cluster/simulation'
-import { measureText } from '../../src/components/cluster-view/draw/text-metrics.ts'
-import { createExampleCluster, DEPLOYMENT_MANIFEST, EXAMPLE_NODES, running } from '../../src/scenes/example-cluster.ts'
-import { playScene } from '../../src/scenes/play.ts'
-import { getPodLetter } from '../../src/scenes/pod-letters.ts'
+import {
+  createExampleCluster,
+  DEPLOYMENT_MANIFEST,
+  EXAMPLE_NODES,
+  running,
+} from '../../src/kubernetes/scenes/example-cluster.ts'
+import { playScene } from '../../src/kubernetes/scenes/play.ts'
+import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { measureText } from '../../src/kubernetes/view/draw/text-metrics.ts'
 import { drawCncfLandscape } from '../../talk/components/illustrations/cncf-landscape.ts'
 import { drawControlLoop } from '../../talk/components/illustrations/control-loop.ts'
 import { drawExamOverview } from '../../talk/components/illustrations/exam-overview.ts'

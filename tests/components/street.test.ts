@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { switchNode } from '#cluster/kubelet'
 import { operate, pass } from '#cluster/simulation'
-import { measureText } from '../../src/components/cluster-view/draw/text-metrics.ts'
-import { running } from '../../src/scenes/example-cluster.ts'
+import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { measureText } from '../../src/kubernetes/view/draw/text-metrics.ts'
 import { getExercisesLabel, getStreetLabels } from '../../talk/components/street/labels.ts'
 import { STREET_STEPS } from '../../talk/components/street/steps.ts'
 

@@ -1,8 +1,8 @@
 import type { Buffer } from 'node:buffer'
-import type { PrintViewOptions } from '../../src/cli/pdf/export-pdf.ts'
-import { withPrintView } from '../../src/cli/pdf/export-pdf.ts'
-import { readPrintedSlides } from '../../src/cli/pdf/prepare-for-print.ts'
-import { listPageIds, showPage, takeScreenshot } from '../../src/cli/slide-export/screenshot.ts'
+import type { PrintViewOptions } from '../../src/build/pdf/export-pdf.ts'
+import { withPrintView } from '../../src/build/pdf/export-pdf.ts'
+import { readPrintedSlides } from '../../src/build/pdf/prepare-for-print.ts'
+import { listPageIds, showPage, takeScreenshot } from '../../src/build/slide-export/screenshot.ts'
 import { launchBrowser } from './browser.ts'
 
 type CaptureOptions = Omit<PrintViewOptions, 'out'>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readBuiltInExercises } from '../../src/slidev/node/exercises.ts'
+import { readBuiltInExercises } from '../../src/kubernetes/vite/exercises.ts'
 import { useBuiltSite } from './built-site.ts'
 import { openExercise, phone, runCommands, speedUp, waitForSolved } from './exercise-page.ts'
 

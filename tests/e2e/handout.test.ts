@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
-import { normalizePdfText, readPdf } from '../../src/cli/pdf/read-pdf.ts'
+import { normalizePdfText, readPdf } from '../../src/build/pdf/read-pdf.ts'
 import { getBuiltSite } from './built-site.ts'
 import { decksToTest, readSourceSlides } from './source-slides.ts'
 

@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { projectRoot } from '../../src/cli/run-command.ts'
+import { projectRoot } from '../../src/build/run-command.ts'
 import { findFreePort } from '../free-port.ts'
 import { openPage } from './window-scenario.ts'
 
@@ -47,7 +47,7 @@ export async function presentArticle(text: string): Promise<PresentedArticle> {
   await save(text)
   const port = await findFreePort()
   const code = `
-    import { compileArticle } from ${JSON.stringify(join(projectRoot, 'src/cli/deck/compile.ts'))}
+    import { compileArticle } from ${JSON.stringify(join(projectRoot, 'src/build/deck/compile.ts'))}
     import { present } from ${JSON.stringify(join(projectRoot, 'src/cli/present.ts'))}
     const [article, outDir, entry] = ${JSON.stringify([path, outDir, join(outDir, 'article.md')])}
     const compile = async () => (await compileArticle(article, { outDir })).warnings

@@ -1,7 +1,7 @@
 /** One article with every privacy marker, through every real output. Private text starts with `ZQ`. */
 import type { ArgsDef } from 'citty'
 import type { Page } from 'playwright-chromium'
-import type { ExportFormat } from '../../src/cli/exporters.ts'
+import type { ExportFormat } from '../../src/build/exporters.ts'
 import { Buffer } from 'node:buffer'
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -15,12 +15,12 @@ import {
   fill,
   INLINE_MARKERS,
 } from '../../packages/compiler/test/private-content.ts'
+import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../../src/build/exporters.ts'
+import { readPdf } from '../../src/build/pdf/read-pdf.ts'
+import { projectRoot } from '../../src/build/run-command.ts'
+import { buildEditor } from '../../src/build/site/build-editor.ts'
+import { EDITOR_FOLDER } from '../../src/build/site/site-paths.ts'
 import exportCommand from '../../src/cli/commands/export.ts'
-import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../../src/cli/exporters.ts'
-import { readPdf } from '../../src/cli/pdf/read-pdf.ts'
-import { projectRoot } from '../../src/cli/run-command.ts'
-import { buildEditor } from '../../src/cli/site/build-editor.ts'
-import { EDITOR_FOLDER } from '../../src/cli/site/site-paths.ts'
 import { createNotebook } from '../import/helpers.ts'
 import { readPptxText } from '../pptx/read-pptx.ts'
 import { launchBrowser } from './browser.ts'

@@ -1,7 +1,7 @@
 import type { AddressInfo } from 'node:net'
-import type { FileServer } from '../../src/cli/site/serve-folder.ts'
+import type { FileServer } from '../../src/build/site/serve-folder.ts'
 import { createServer } from 'node:http'
-import { serveFolder } from '../../src/cli/site/serve-folder.ts'
+import { serveFolder } from '../../src/build/site/serve-folder.ts'
 
 export type { FileServer }
 export { serveFolder }

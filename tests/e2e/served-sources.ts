@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'vite'
-import { projectRoot } from '../../src/cli/run-command.ts'
+import { projectRoot } from '../../src/build/run-command.ts'
 
 /** AST properties that are stripped before the code reaches a browser. */
 const TYPE_KEYS = new Set([
@@ -47,7 +47,7 @@ function collectLiterals(name: string, code: string): string[] {
 export async function findAlteredLiterals(url: string): Promise<string[]> {
   // Standalone pages are built separately.
   const files = globSync(
-    '{packages/cluster/src,components,src/{components,live,locales,scenes,slidev/client/layouts},talk/{components,scenes}}/**/*.{ts,vue}',
+    '{packages/cluster/src,components,src/{components,kubernetes/{exercises/ui,live,scenes,view},locales,slidev/client/layouts},talk/{components,scenes}}/**/*.{ts,vue}',
     { cwd: projectRoot },
   ).filter(file => !/\.d\.ts$|\/page\//.test(file))
   const differences: string[] = []

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import config from '../../deck.config.ts'
-import { projectRoot } from '../../src/cli/run-command.ts'
+import { projectRoot } from '../../src/build/run-command.ts'
 import { getIllustrationFrames } from '../../talk/components/render-static.ts'
 import { isFullRun } from './full-run.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { listBaselines } from '../../src/live/link-baselines.ts'
-import { expectBaselinesRestore } from '../live/expect-baselines-restore.ts'
+import { listBaselines } from '../../src/kubernetes/live/link-baselines.ts'
+import { expectBaselinesRestore } from '../kubernetes/live/expect-baselines-restore.ts'
 
 it('restores every step that a released link can name, with the same objects and containers', async () => {
   const steps = await listBaselines()

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { availableParallelism } from 'node:os'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
+import { launchChromium } from '../../src/build/chromium.ts'
 import { startTalk } from '../e2e/talk-server.ts'
 import { findFreePort } from '../free-port.ts'
 

@@ -4,7 +4,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { compileArticle } from '../../src/cli/deck/compile.ts'
+import { compileArticle } from '../../src/build/deck/compile.ts'
 import { stripMediaMetadata } from '../../src/images/strip-metadata.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { parseSync } from '@slidev/parser'
 import { strFromU8, strToU8 } from 'fflate'
 import { compile } from '#compiler'
-import { cropImage } from '../../src/cli/import/crop-image.ts'
+import { cropImage } from '../../src/build/import/crop-image.ts'
 import { unpack } from '../../src/import/unpack.ts'
 import { createWordDocument } from '../e2e/word-document.ts'
 

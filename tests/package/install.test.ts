@@ -8,7 +8,7 @@ import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { promisify, stripVTControlCharacters } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { launchChromium } from '../../src/cli/chromium.ts'
+import { launchChromium } from '../../src/build/chromium.ts'
 import { projectRoot } from '../../src/paths.ts'
 import { isFullRun } from '../e2e/full-run.ts'
 

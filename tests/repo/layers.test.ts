@@ -24,10 +24,9 @@ describe.runIf(canLint)('import layers', () => {
   })
 
   it.each([
-    ['src/scenes/x.ts', '../components/x.ts'],
-    ['src/scenes/x.ts', '../../talk/scenes/x.ts'],
+    ['src/kubernetes/scenes/x.ts', '../../../talk/scenes/x.ts'],
     ['src/cli/x.ts', '../../talk/index.ts'],
-    ['src/components/live/x.ts', '../../../components/Scene.vue'],
+    ['src/kubernetes/live/ui/x.ts', '../../../../components/Scene.vue'],
     ['src/components/x.ts', '../diagrams/x.ts'],
     ['src/slidev/x.ts', '../editor/x.ts'],
     ['packages/unfold/src/x.ts', '../../../src/locales/x.ts'],

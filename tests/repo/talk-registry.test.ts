@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { expect, it } from 'vitest'
+import { DEFAULT_CHECKPOINT } from '../../src/kubernetes/scenes/default-checkpoint.ts'
+import { playScene } from '../../src/kubernetes/scenes/play.ts'
+import { loadScene } from '../../src/kubernetes/scenes/presenter-cues.ts'
 import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
-import { DEFAULT_CHECKPOINT } from '../../src/scenes/default-checkpoint.ts'
-import { playScene } from '../../src/scenes/play.ts'
-import { loadScene } from '../../src/scenes/presenter-cues.ts'
 import { EXERCISE_SCENE, loadIllustrations, resolveTalkEntry } from '../../src/talk-loader.ts'
 
 it('only the loader and the compatibility table contain a path into the talk', () => {
@@ -13,7 +13,7 @@ it('only the loader and the compatibility table contain a path into the talk', (
     .map(({ parentPath, name }) => join(parentPath, name))
     .filter(file => /['"`](?:\.\.\/)*talk\//.test(readFileSync(file, 'utf8')))
     .map(file => relative(projectRoot, file).replaceAll('\\', '/'))
-  expect(files.sort()).toEqual(['src/scenes/upgrade/released-imports.ts', 'src/talk-loader.ts'])
+  expect(files.sort()).toEqual(['src/kubernetes/scenes/upgrade/released-imports.ts', 'src/talk-loader.ts'])
 })
 
 it.each(['scenes', 'diagrams', 'locales', 'glossary', 'exercises'] as const)('the registered %s path exists', entry => {

@@ -61,8 +61,8 @@ describe('source files', () => {
 
   it.each([
     ['src/editor/', ['editor']],
-    ['src/components/live/', ['interactive']],
-    ['src/components/exercises/', ['exercises', 'interactive']],
+    ['src/kubernetes/live/ui/', ['interactive']],
+    ['src/kubernetes/exercises/ui/', ['exercises', 'interactive']],
   ])('in %s pass only existing keys to their shared formatter', (folder, namespaces) => {
     const known = namespaces.flatMap(namespace => Object.keys(readNamespace(namespace, 'en')))
     const used = sources

@@ -1,6 +1,6 @@
 import { codeToHtml } from 'shiki'
 import { expect, it } from 'vitest'
-import { createCodeHighlighter } from '../../src/cli/reading-view/highlight-code.ts'
+import { createCodeHighlighter } from '../../src/build/reading-view/highlight-code.ts'
 import {
   breakPathsTransformer,
   hangingIndentTransformer,

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { posix, win32 } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { resolveRequestPath } from '../../src/cli/site/serve-folder.ts'
+import { resolveRequestPath } from '../../src/build/site/serve-folder.ts'
 import { getAddonPath, isWithin, resolveProjectPath, toViteFsUrl } from '../../src/paths.ts'
 
 describe('cross-platform paths', () => {

@@ -1,6 +1,6 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, ViteDevServer } from 'vite'
-import type { Session } from '../../src/components/live/session-state.ts'
+import type { Session } from '../../src/kubernetes/live/ui/session-state.ts'
 import { describe, expect, it, vi } from 'vitest'
 
 type Listener = (payload: unknown, client: { send: (event: string, told: unknown) => void }) => void

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { readPdf } from '../../src/cli/pdf/read-pdf.ts'
+import { readPdf } from '../../src/build/pdf/read-pdf.ts'
 import { runCommand } from '../e2e/command.ts'
 import { getFontSubtypes } from './pdf-fonts.ts'
 

@@ -143,6 +143,9 @@ describe('french typography', () => {
     const words = listFiles([
       'components',
       'src/components',
+      'src/kubernetes/exercises/ui',
+      'src/kubernetes/live/ui',
+      'src/kubernetes/view',
       'src/slidev/client/layouts',
       'src/diagrams',
       'talk/components',

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { runKubectl } from '#cluster/kubectl'
 import { connect, list } from '#cluster/simulation'
+import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { getMessages } from '../../src/locales/messages.ts'
-import { running } from '../../src/scenes/example-cluster.ts'
 import { FIRST_COMMANDS } from '../../talk/components/cheat-sheet.ts'
-import { createOnDemandApi } from '../live/kubectl-session.ts'
+import { createOnDemandApi } from '../kubernetes/live/kubectl-session.ts'
 
 it.each(['en', 'fr'])('the cheat sheet describes every component and has the article’s commands (%s)', language => {
   const article = readFileSync(

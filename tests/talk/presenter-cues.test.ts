@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import config from '../../deck.config.ts'
+import { playScene } from '../../src/kubernetes/scenes/play.ts'
+import { getSceneCaptions, loadScene } from '../../src/kubernetes/scenes/presenter-cues.ts'
 import { readPresenter } from '../../src/locales/read.ts'
-import { playScene } from '../../src/scenes/play.ts'
-import { getSceneCaptions, loadScene } from '../../src/scenes/presenter-cues.ts'
 import { getIllustrationFrames } from '../../talk/components/render-static.ts'
 
 const root = join(import.meta.dirname, '../..')

@@ -1,11 +1,11 @@
 import { relative, resolve } from 'node:path'
 import process from 'node:process'
-import { config } from '../deck/config.ts'
-import { resolveArticlePath } from '../deck/talk-paths.ts'
-import { getSiblingPath, listArticles, withDecks } from '../deck/with-decks.ts'
+import { config } from '../../build/deck/config.ts'
+import { resolveArticlePath } from '../../build/deck/talk-paths.ts'
+import { getSiblingPath, listArticles, withDecks } from '../../build/deck/with-decks.ts'
+import { formatCount, logSummary } from '../../build/log.ts'
+import { assertCanWriteSite, buildSite } from '../../build/site/build-site.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
-import { formatCount, logSummary } from '../log.ts'
-import { assertCanWriteSite, buildSite } from '../site/build-site.ts'
 
 export default defineSubcommand({
   name: 'build',

@@ -1,13 +1,13 @@
-import type { CompiledDeck } from '../deck/compile.ts'
-import type { Exporter, ExportFormat, FormatFlag } from '../exporters.ts'
+import type { CompiledDeck } from '../../build/deck/compile.ts'
+import type { Exporter, ExportFormat, FormatFlag } from '../../build/exporters.ts'
 import { basename, join } from 'node:path'
+import { getSiblingPath, withDecks } from '../../build/deck/with-decks.ts'
+import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../../build/exporters.ts'
+import { logSummary } from '../../build/log.ts'
+import { withProgress } from '../../build/progress.ts'
+import { preloadBrowser, shareBrowser } from '../../build/shared-browser.ts'
 import { UserError } from '../../errors.ts'
-import { getSiblingPath, withDecks } from '../deck/with-decks.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
-import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../exporters.ts'
-import { logSummary } from '../log.ts'
-import { withProgress } from '../progress.ts'
-import { preloadBrowser, shareBrowser } from '../shared-browser.ts'
 
 const formatArgs = Object.fromEntries(
   FORMAT_FLAGS.map(flag => [flag, { type: 'boolean', description: EXPORTERS[flag].description }]),

@@ -1,8 +1,8 @@
 import { relative } from 'node:path'
-import { quoteArgument } from '../../live/server/format-shell-command.ts'
+import { logSummary, logWarning } from '../../build/log.ts'
+import { quoteArgument } from '../../format-shell-command.ts'
 import { defineSubcommand } from '../define-subcommand.ts'
 import { createProject } from '../init/create-project.ts'
-import { logSummary, logWarning } from '../log.ts'
 
 export default defineSubcommand({
   name: 'init',

@@ -1,19 +1,19 @@
-import type { ClusterTarget, TargetOptions } from '../../live/real-cluster/kubectl-proxy.ts'
+import type { ClusterTarget, TargetOptions } from '../../kubernetes/live/real-cluster/kubectl-proxy.ts'
 import { existsSync } from 'node:fs'
 import { basename, extname, join, resolve } from 'node:path'
 import process from 'node:process'
+import { parseMinutes } from '../../build/deck/parse-minutes.ts'
+import { createPartialSaveGuard } from '../../build/deck/partial-save-guard.ts'
+import { findProjectConfig, loadProjectDecks } from '../../build/deck/project-config.ts'
+import { createWarmCompiler } from '../../build/deck/warm-compiler.ts'
+import { assertNoMinutes, reportNotices, reportWarnings } from '../../build/deck/with-decks.ts'
+import { serveEditor } from '../../build/site/editor-server.ts'
+import { withReusableFolder } from '../../build/temporary-folder.ts'
 import { UserError } from '../../errors.ts'
 import { isImported } from '../../import/accepted-files.ts'
-import { parseMinutes } from '../deck/parse-minutes.ts'
-import { createPartialSaveGuard } from '../deck/partial-save-guard.ts'
-import { findProjectConfig, loadProjectDecks } from '../deck/project-config.ts'
-import { createWarmCompiler } from '../deck/warm-compiler.ts'
-import { assertNoMinutes, reportNotices, reportWarnings } from '../deck/with-decks.ts'
+import { getDefaultKubeconfigPath } from '../../kubernetes/commands/kubeconfig.ts'
 import { deckArgs, defineSubcommand, realClusterArgs } from '../define-subcommand.ts'
-import { getDefaultKubeconfigPath } from '../kubeconfig.ts'
 import { present } from '../present.ts'
-import { serveEditor } from '../site/editor-server.ts'
-import { withReusableFolder } from '../temporary-folder.ts'
 
 /** @throws UserError if the options conflict or the cluster can't be read */
 async function resolveRealCluster(selection: TargetOptions, isSimulated: boolean): Promise<ClusterTarget | undefined> {
@@ -27,8 +27,8 @@ async function resolveRealCluster(selection: TargetOptions, isSimulated: boolean
     return undefined
   }
   if (isSimulated) throw new UserError("--cluster (simulated) and --context (real) can't be used together")
-  const { resolveTarget } = await import('../../live/real-cluster/kubectl-proxy.ts')
-  const { assertReadable } = await import('../../live/real-cluster/list-watch.ts')
+  const { resolveTarget } = await import('../../kubernetes/live/real-cluster/kubectl-proxy.ts')
+  const { assertReadable } = await import('../../kubernetes/live/real-cluster/list-watch.ts')
   const target = await resolveTarget(selection)
   await assertReadable(target)
   return target
@@ -95,8 +95,9 @@ export default defineSubcommand({
     await withReusableFolder(async folder => {
       const outDir = join(folder, 'deck')
       if (article === undefined) {
-        const { createTalkCompiler } = await import('../deck/talk-compiler.ts')
-        const { findDeckPath, getTalkOutputFolder, talkArticles, watchedFiles } = await import('../deck/talk-paths.ts')
+        const { createTalkCompiler } = await import('../talk-compiler.ts')
+        const { findDeckPath, getTalkOutputFolder, talkArticles, watchedFiles } =
+          await import('../../build/deck/talk-paths.ts')
         const talk = getTalkOutputFolder(outDir)
         process.exitCode = await present({
           entry: findDeckPath(lang ?? 'en', short, talk),

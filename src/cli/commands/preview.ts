@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { getSiblingPath } from '../../build/deck/with-decks.ts'
+import { logSummary } from '../../build/log.ts'
 import { UserError } from '../../errors.ts'
-import { getSiblingPath } from '../deck/with-decks.ts'
 import { defineSubcommand, loopbackPortArg } from '../define-subcommand.ts'
-import { logSummary } from '../log.ts'
 import { explainListenError, parsePort } from '../parse-option-values.ts'
 import { onShutdown } from '../shutdown.ts'
 
@@ -43,7 +43,7 @@ export default defineSubcommand({
     const port = parsePort(portText)
     const folder = findSite(site)
     // Imported lazily because Vite takes a second to load.
-    const { servePreview } = await import('../site/preview-server.ts')
+    const { servePreview } = await import('../../build/site/preview-server.ts')
     const { url, close } = await servePreview(folder, port).catch(error => {
       throw explainListenError(error, port)
     })

@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { promisify } from 'node:util'
+import { withTemporaryFolder } from '../../build/temporary-folder.ts'
 import { UserError } from '../../errors.ts'
 import { projectRoot } from '../../paths.ts'
 import { readPackageJson } from '../package-json.ts'
-import { withTemporaryFolder } from '../temporary-folder.ts'
 
 /** Returns a project's specifier for Podium, or undefined if it has none or its package.json can't be read. */
 export async function readSpecifier(folder: string): Promise<string | undefined> {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { DiagramStepCaption } from '../drawing-registry.ts'
-import { CaptionText } from '../scene/CaptionText.ts'
+import { CaptionText } from '../slide/CaptionText.ts'
 import ActorSymbol from '../symbols/ActorSymbol.vue'
 import { getSymbolColour } from '../symbols/symbols.ts'
 

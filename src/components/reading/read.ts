@@ -1,8 +1,8 @@
+import { setupScenes } from '../../kubernetes/reading-view/scene-players.ts'
 import { enableOfflineCache } from '../reader/offline-cache.ts'
 import { lazyLoadDiagrams } from './lazy-diagrams.ts'
 import { setupLightbox } from './lightbox.ts'
 import { setupQuestions } from './reveal-answers.ts'
-import { setupScenes } from './scene-players.ts'
 import { setupSearch } from './search.ts'
 import { setupTableOfContents } from './table-of-contents.ts'
 /** Entry point of the reading view: colour scheme, contents, search, questions and scenes. */

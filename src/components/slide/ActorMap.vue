@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { ActorName } from '../symbols/symbols.ts'
 import { computed } from 'vue'
-import { actors, connections } from '../../scenes/actors.ts'
+import { actors, connections } from '../../kubernetes/scenes/actors.ts'
 import ActorSymbol from '../symbols/ActorSymbol.vue'
 import { useMessages } from './useMessages.ts'
 import { useSlideLinks } from './useSlideLinks.ts'

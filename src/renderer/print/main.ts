@@ -26,7 +26,7 @@ async function loadComponents(names: string[]): Promise<Record<string, Component
 
 async function registerScenes(scenes: PrintDeck['scenes']): Promise<void> {
   if (scenes.length === 0) return
-  const { registerScene } = await import('../../components/cluster-view/played-scene.ts')
+  const { registerScene } = await import('../../kubernetes/view/played-scene.ts')
   for (const { name, input, data } of scenes) registerScene(name, input, data)
 }
 

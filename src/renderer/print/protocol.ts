@@ -1,4 +1,4 @@
-import type { SceneData } from '../../components/cluster-view/played-scene.ts'
+import type { SceneData } from '../../kubernetes/view/played-scene.ts'
 import type { HtmlSlide } from '../render-slide.ts'
 
 /** Everything that the print page needs to render a deck. It has no speaker notes. */

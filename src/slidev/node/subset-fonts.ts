@@ -14,7 +14,10 @@ const CODE_POINTS_KEY = 'code-points.json'
 const TEXT_FOLDERS = [
   'components',
   'src/components',
-  'src/scenes',
+  'src/kubernetes/exercises/ui',
+  'src/kubernetes/live/ui',
+  'src/kubernetes/scenes',
+  'src/kubernetes/view',
   'src/slidev/client/layouts',
   TALK_FOLDER,
   'snippets',

@@ -1,8 +1,8 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { DevEnvironment, Plugin } from 'vite'
 import process from 'node:process'
-import { getLiveSceneModuleId } from './live-scenes-plugin.ts'
-import { findLiveSceneNames } from './scene-imports.ts'
+import { getLiveSceneModuleId } from '../../kubernetes/vite/live-scenes-plugin.ts'
+import { findLiveSceneNames } from '../../kubernetes/vite/scene-imports.ts'
 
 interface WarmUpStage {
   slides: number
@@ -17,7 +17,7 @@ const STAGES: WarmUpStage[] = [
 
 /** Modules that load on demand, if at all: live clusters and syntax highlighting for editors. */
 const RE_LAZY_MODULE =
-  /\/components\/(?:live\/(?:lazy-components\.ts|.*\.vue)|exercises\/.*\.vue)|virtual:podium\/running|\/@?shiki(?:js)?\//
+  /\/kubernetes\/(?:live\/ui\/(?:lazy-components\.ts|.*\.vue)|exercises\/ui\/.*\.vue)|virtual:podium\/running|\/@?shiki(?:js)?\//
 
 /** Whether a module is needed in the given stage. */
 function isNeeded(url: string, { slides, pages }: WarmUpStage): boolean {

@@ -1,11 +1,11 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, WebSocketServer } from 'vite'
-import type { SessionState } from '../../components/live/session-state.ts'
+import type { SessionState } from '../../kubernetes/live/ui/session-state.ts'
 import type { PositionUpdate, ScreenState, SlidePosition } from '../shared/talk-position.ts'
 import { z } from 'zod'
-import { applySessionMessage, createSessionState, toSessionMessages } from '../../components/live/session-state.ts'
+import { applySessionMessage, createSessionState, toSessionMessages } from '../../kubernetes/live/ui/session-state.ts'
+import { isSessionMessage } from '../../kubernetes/vite/session-schema.ts'
 import { mapPositionAfterEdit } from '../shared/talk-position.ts'
-import { isSessionMessage } from './session-schema.ts'
 
 const positionShape = { slide: z.string().max(1000), steps: z.int().min(0) }
 const joinSchema = z.strictObject({

@@ -8,7 +8,7 @@ import {
   getColour,
   soft,
   createText as write,
-} from '../../../src/components/cluster-view/draw/shapes.ts'
+} from '../../../src/kubernetes/view/draw/shapes.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 import { createPart } from './frame-parts.ts'
 import { drawArrow, drawCard, drawLines, middle } from './shapes.ts'

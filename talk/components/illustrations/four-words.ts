@@ -9,7 +9,7 @@ import {
   getHexagonPathData,
   soft,
   createText as write,
-} from '../../../src/components/cluster-view/draw/shapes.ts'
+} from '../../../src/kubernetes/view/draw/shapes.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 import { createPart } from './frame-parts.ts'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'

@@ -1,4 +1,4 @@
-import type { Shape } from '../../../src/components/cluster-view/draw/shapes.ts'
+import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 
 /** A group of shapes that appears, moves and disappears as a unit. The id identifies it across steps. */
 export interface IllustrationPart {

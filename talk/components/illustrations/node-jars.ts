@@ -1,4 +1,4 @@
-import type { Shape } from '../../../src/components/cluster-view/draw/shapes.ts'
+import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
 import {
@@ -14,8 +14,8 @@ import {
   red,
   soft,
   createText as write,
-} from '../../../src/components/cluster-view/draw/shapes.ts'
-import { measureText } from '../../../src/components/cluster-view/draw/text-metrics.ts'
+} from '../../../src/kubernetes/view/draw/shapes.ts'
+import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 import { createPart } from './frame-parts.ts'
 import { middle } from './shapes.ts'

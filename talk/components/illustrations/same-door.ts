@@ -7,7 +7,7 @@ import {
   ink,
   paper,
   createText as write,
-} from '../../../src/components/cluster-view/draw/shapes.ts'
+} from '../../../src/kubernetes/view/draw/shapes.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 import { createPart } from './frame-parts.ts'
 import { drawArrow, drawPerson, drawPod, middle } from './shapes.ts'

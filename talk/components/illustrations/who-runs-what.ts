@@ -1,4 +1,4 @@
-import type { Shape } from '../../../src/components/cluster-view/draw/shapes.ts'
+import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
 import {
@@ -12,7 +12,7 @@ import {
   paper,
   raised,
   soft,
-} from '../../../src/components/cluster-view/draw/shapes.ts'
+} from '../../../src/kubernetes/view/draw/shapes.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 import { createPart } from './frame-parts.ts'
 import { drawLines, middle } from './shapes.ts'

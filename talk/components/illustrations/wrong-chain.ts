@@ -1,5 +1,5 @@
-import type { Hue } from '../../../src/components/cluster-view/draw/shapes.ts'
 import type { SymbolName } from '../../../src/components/symbols/symbols.ts'
+import type { Hue } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
 import {
@@ -14,8 +14,8 @@ import {
   red,
   splitInTwoLines,
   createText as write,
-} from '../../../src/components/cluster-view/draw/shapes.ts'
-import { measureText } from '../../../src/components/cluster-view/draw/text-metrics.ts'
+} from '../../../src/kubernetes/view/draw/shapes.ts'
+import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 import { createPart } from './frame-parts.ts'
 import { drawArrow, middle } from './shapes.ts'

@@ -1,6 +1,6 @@
 import type { Language } from '../../../src/locales/translate.ts'
 import type { StreetView } from './steps.ts'
-import { measureText } from '../../../src/components/cluster-view/draw/text-metrics.ts'
+import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 
 interface StreetLabels {

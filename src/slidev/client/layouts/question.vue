@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import type { FunctionalComponent, VNode } from 'vue'
 import { computed, h, isVNode, Teleport } from 'vue'
-import { usePortrait } from '../../../components/cluster-view/usePortrait.ts'
 import { correctAnswers, readerAnswers } from '../../../components/reader/answer-store.ts'
 import { preventHyphenBreaks } from '../../../components/reader/prevent-hyphen-breaks.ts'
 import { useIsSlideActive, useNav, useSlideContext } from '../../../components/slide/client.ts'
 import SlideFrame from '../../../components/slide/SlideFrame.vue'
 import { splitTitle } from '../../../components/slide/split-title.ts'
 import { useItemClicks } from '../../../components/slide/useItemClicks.ts'
+import { usePortrait } from '../../../components/slide/usePortrait.ts'
 import { useSinglePagePrint } from '../../../components/slide/useSinglePagePrint.ts'
 
 /**

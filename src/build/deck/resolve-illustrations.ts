@@ -1,0 +1,221 @@
+import type { Illustration, IllustrationRequest, TextLookup } from '#compiler'
+import type { DeckEntry, Json, SlideConfig } from '#compiler/config'
+import type { Exercise } from '#compiler/exercises'
+import type { Language } from '../../locales/translate.ts'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { closestMatch } from 'leven'
+import { parseDrawing } from '../../components/drawing-registry.ts'
+import { UserError } from '../../errors.ts'
+import { getCachedCues } from '../../kubernetes/deck/cached-scene-cues.ts'
+import { embedRecording } from '../../kubernetes/deck/embed-recording.ts'
+import { upgradeSlideConfig } from '../../kubernetes/deck/upgrade-slide-config.ts'
+import { getShadowedSceneWarning, listSceneNames } from '../../kubernetes/scenes/find-scene-files.ts'
+import { limitToOwnPart } from '../../kubernetes/scenes/scene-sequences.ts'
+import { readBuiltInExercises } from '../../kubernetes/vite/exercises.ts'
+import { knownLanguage, languages } from '../../locales/translate.ts'
+import { listTalkFolders, resolveTalkFile } from '../../talk-loader.ts'
+
+/** Illustrations by slide key, and warnings for those that couldn't be resolved. */
+export interface ResolvedIllustrations {
+  illustrations: Map<string, Illustration>
+  problems: string[]
+}
+
+/**
+ * Turns the diagrams, scenes and components of a deck config into slide markup. Runs each scene once.
+ * @param plan the deck config
+ * @param root the folder in which names are resolved
+ * @param directiveRequests illustrations that the article's directives also request
+ */
+export async function resolveConfigIllustrations(
+  plan: DeckEntry,
+  root: string,
+  directiveRequests: readonly IllustrationRequest[] = [],
+): Promise<ResolvedIllustrations> {
+  const illustrations = new Map<string, Illustration>()
+  const problems: string[] = []
+  const diagrams = new Set(listTalkFolders('diagrams').flatMap(folder => [...listFileStems(join(root, folder))]))
+  const components = listFileStems(join(root, 'components'))
+  const deck = [...Object.values(plan.slides ?? {}), ...directiveRequests.map(({ plan }) => plan)]
+  for (const [key, planned] of Object.entries(plan.slides ?? {})) {
+    const { slide, notice } = await upgradeSlideConfig(limitToOwnPart(planned, deck)).catch(() => ({
+      slide: planned,
+      notice: undefined,
+    }))
+    if (notice) problems.push(`deck.config.ts: ${key}: ${notice}`)
+    const shadowed = slide.scene && getShadowedSceneWarning(slide.scene, root)
+    if (shadowed) problems.push(`deck.config.ts: ${key}: ${shadowed}`)
+    const missing =
+      slide.diagram !== undefined && !diagrams.has(slide.diagram)
+        ? `diagram ${slide.diagram}`
+        : slide.component !== undefined && !components.has(slide.component)
+          ? `component ${slide.component}`
+          : undefined
+    if (missing) {
+      problems.push(`deck.config.ts: ${key}: unknown ${missing}`)
+      continue
+    }
+    try {
+      const illustration = await createIllustration(slide, plan.language as Language)
+      if (illustration) illustrations.set(key, illustration)
+    } catch (error) {
+      problems.push(`deck.config.ts: ${key}: ${getErrorMessage(error)}`)
+    }
+  }
+  return { illustrations, problems }
+}
+
+/**
+ * Turns the illustrations that an article's directives request into slide markup.
+ * @param requests from the directives
+ * @param article its name in messages
+ * @param language of the deck; scenes fall back to English
+ * @param context the rest of the deck
+ * @param context.planned slides that the deck config also illustrates
+ * @param context.findText reads files next to the article
+ * @param context.site URL of the article's site
+ */
+export async function resolveArticleIllustrations(
+  requests: IllustrationRequest[],
+  article: string,
+  language: string,
+  context: { planned?: readonly SlideConfig[]; findText?: TextLookup; site?: string } = {},
+): Promise<ResolvedIllustrations> {
+  const illustrations = new Map<string, Illustration>()
+  const problems: string[] = []
+  const scenes = [...listSceneNames(), 'cluster-story']
+  const deck = [...(context.planned ?? []), ...requests.map(({ plan }) => plan)]
+  for (const { key, line, plan } of requests) {
+    if (plan.task !== undefined) {
+      const shown = createExerciseIllustration(plan.task, language, context.site)
+      if (typeof shown === 'string') problems.push(`${article}:${line}: slide: ${shown}`)
+      else illustrations.set(key, shown)
+      continue
+    }
+    if (!scenes.includes(plan.scene!)) {
+      const closest = closestMatch(plan.scene!, scenes, { maxDistance: 4 })
+      problems.push(
+        `${article}:${line}: slide: unknown scene "${plan.scene}". ` +
+          `${closest ? `Did you mean "${closest}"?` : 'Run "podium scenes" to list them'}`,
+      )
+      continue
+    }
+    const shadowed = getShadowedSceneWarning(plan.scene!)
+    if (shadowed) problems.push(`${article}:${line}: slide: ${shadowed}`)
+    try {
+      const { slide, notice } = await upgradeSlideConfig(embedRecording(limitToOwnPart(plan, deck), context.findText))
+      if (notice) problems.push(`${article}:${line}: slide: ${notice}`)
+      const illustration = await createIllustration(
+        slide,
+        languages.find(known => known === language.slice(0, 2)) ?? 'en',
+      )
+      if (illustration) illustrations.set(key, illustration)
+    } catch (error) {
+      problems.push(
+        `${article}:${line}: slide: ` +
+          `${plan.scene === 'cluster-story' ? 'story' : `scene ${plan.scene}`}: ${getErrorMessage(error)}`,
+      )
+    }
+  }
+  return { illustrations, problems }
+}
+
+/**
+ * Returns an exercise with its QR code, or a warning if its name is unknown. An inline exercise uses the slide's
+ * heading as its title.
+ */
+function createExerciseIllustration(
+  requested: NonNullable<SlideConfig['task']>,
+  language: string,
+  site?: string,
+): Illustration | string {
+  const known = readBuiltInExercises(knownLanguage(language))
+  const task = typeof requested === 'string' ? known.find(({ id }) => id === requested) : requested
+  if (!task) {
+    const closest = closestMatch(
+      String(requested),
+      known.map(({ id }) => id),
+      { maxDistance: 3 },
+    )
+    return (
+      `unknown exercise "${requested}". ` +
+      `${closest ? `Did you mean "${closest}"?` : `Built-in exercises: ${known.map(({ id }) => id).join(', ')}`}`
+    )
+  }
+  const props = {
+    id: task.id,
+    title: requested === task ? '' : task.title,
+    story: task.story,
+    goal: task.title ? task.goal : '',
+    site: site ?? '',
+    task: requested === task ? toPublicExercise(task) : '',
+  }
+  return {
+    markup: renderComponentTag('PracticeTask', Object.fromEntries(Object.entries(props).filter(([, value]) => value))),
+    wide: true,
+    speaks: true,
+  }
+}
+
+/** The fields needed to start an inline exercise from its slide. The solution is only for the presenter. */
+function toPublicExercise({ solution, read, part, ...task }: Exercise): Json {
+  return Object.fromEntries(Object.entries(task).filter(([, value]) => String(value) !== '')) as Json
+}
+
+function getErrorMessage(error: unknown): string {
+  return error instanceof Error ? error.message : String(error)
+}
+
+async function createIllustration(slide: SlideConfig, language: Language): Promise<Illustration | undefined> {
+  if (slide.scene !== undefined) {
+    const input = slide.input === undefined ? '' : ` :input='${toJsonAttribute(slide.input)}'`
+    // Running the scene here reports invalid input at compile time. A question slide shows only the first step.
+    const cues = await getCachedCues(slide.scene, slide.input, language)
+    return {
+      markup: `<Scene name="${slide.scene}"${input} />`,
+      cues: slide.layout === 'question' ? [] : cues,
+      wide: true,
+      speaks: true,
+      props: { preload: false },
+    }
+  }
+  if (slide.diagram !== undefined) {
+    const drawing = findDrawingFile(slide.diagram, language)
+    if (!drawing) throw new UserError(`diagram ${slide.diagram} has not been rendered yet. Run npm run diagrams`)
+    if (slide.highlight)
+      return { markup: renderComponentTag('Diagram', { name: slide.diagram, highlight: slide.highlight }) }
+    const steps = slide.steps ? ` :steps='${toJsonAttribute(slide.steps)}'` : ''
+    const markup = `<Diagram name="${slide.diagram}"${steps}${slide.numbered ? ' numbered' : ''} />`
+    const tellings = slide.steps ? undefined : parseDrawing(readFileSync(drawing, 'utf8'))?.tellings
+    if (!tellings) return { markup }
+    const cues = tellings.steps.map(({ name, words }) => [name, words].filter(Boolean).join(' '))
+    return { markup, cues: ['', ...(slide.numbered ? [tellings.answer ?? ''] : cues)], wide: true, speaks: true }
+  }
+  if (slide.component !== undefined) {
+    return { markup: renderComponentTag(slide.component, slide.props) }
+  }
+  return undefined
+}
+
+function findDrawingFile(name: string, language: string): string | undefined {
+  return [language, 'en'].map(code => resolveTalkFile('diagrams', `drawn/${name}.${code}.svg`)).find(existsSync)
+}
+
+function renderComponentTag(name: string, props: SlideConfig['props'] = {}): string {
+  const attributes = Object.entries(props).map(([name, value]) =>
+    typeof value === 'string'
+      ? ` ${name}="${value.replace(/&/g, '&amp;').replace(/"/g, '&quot;')}"`
+      : ` :${name}='${toJsonAttribute(value)}'`,
+  )
+  return `<${name}${attributes.join('')} />`
+}
+
+/** JSON for a single-quoted attribute. */
+function toJsonAttribute(value: Json): string {
+  return JSON.stringify(value).replace(/&/g, '&amp;').replace(/'/g, '&#39;').replace(/</g, '&lt;')
+}
+
+function listFileStems(folder: string): Set<string> {
+  return new Set(existsSync(folder) ? readdirSync(folder).map(file => file.split('.')[0]!) : [])
+}

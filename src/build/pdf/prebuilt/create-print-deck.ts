@@ -1,0 +1,77 @@
+import type { SourceSlideInfo } from '@slidev/types'
+import type { highlightCode } from '../../../renderer/highlight-code.ts'
+import type { PrintDeck } from '../../../renderer/print/protocol.ts'
+import type { HtmlSlide } from '../../../renderer/render-slide.ts'
+import type { BrandingConfig } from '../../../slidev/shared/branding-css.ts'
+import { existsSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { resolveProjectPath } from '../../../paths.ts'
+import { renderSlots } from '../../../renderer/render-markdown.ts'
+import { buildBrandingCss } from '../../../slidev/node/branding-plugin.ts'
+import { findDrawingFiles } from '../../../slidev/node/drawing-imports.ts'
+import { logWarning } from '../../log.ts'
+
+/** Front matter that only Slidev implements. `src` imports a hand-written slide. */
+const SLIDEV_ONLY_KEYS = ['src', 'clicks', 'clicksStart', 'zoom', 'hide', 'disabled']
+
+/** Matches what needs Vue's compiler. Text can't match, because `<` is escaped there. */
+const RE_VUE_SYNTAX =
+  /<(?:[A-Z]|v-|script|style|template)|<[\w-]+(?:\s+[^\s"'=>]+(?:="[^"]*"|='[^']*')?)*?\s(?:v-(?!pre\b)|[@#])/
+
+/** Most articles have no code, and Shiki is slow to load. */
+const highlightLazily: typeof highlightCode = async (code, language) =>
+  (await import('../../../renderer/highlight-code.ts')).highlightCode(code, language)
+
+async function readDrawings(markup: string, folder: string, language?: string): Promise<PrintDeck['drawings']> {
+  const files = findDrawingFiles(markup, folder, language)
+  return Object.fromEntries(
+    await Promise.all(files.map(async ({ name, file }) => [name, await readFile(file, 'utf8')])),
+  )
+}
+
+async function loadScenes(markup: string, language?: string): Promise<PrintDeck['scenes']> {
+  const { findSceneRequests } = await import('../../../kubernetes/vite/scene-imports.ts')
+  const { loadScene } = await import('../../../kubernetes/vite/load-scene.ts')
+  const scenes: PrintDeck['scenes'] = []
+  for (const { name, input = '', language: tag } of findSceneRequests(markup, language)) {
+    // The same request as Slidev's plugin makes, so that both share the cache.
+    const { data, notice } = (await loadScene({ name, language: tag.slice(0, 2), input })).value
+    if (notice) logWarning(`slides: ${notice}`)
+    scenes.push({ name, input: input ? JSON.parse(input) : undefined, data })
+  }
+  return scenes
+}
+
+function hasLayout({ layout }: Record<string, unknown>): boolean {
+  return existsSync(resolveProjectPath(`src/slidev/client/layouts/${String(layout)}.vue`))
+}
+
+/**
+ * Converts a generated deck to data for the print page.
+ * @param sources the deck's parsed slides
+ * @param folder the deck's folder
+ * @returns undefined if a slide needs Slidev
+ */
+export async function createPrintDeck(sources: SourceSlideInfo[], folder: string): Promise<PrintDeck | undefined> {
+  const slides: HtmlSlide[] = []
+  for (const { frontmatter, content } of sources) {
+    if (SLIDEV_ONLY_KEYS.some(key => key in frontmatter) || !hasLayout(frontmatter)) return undefined
+    slides.push({ frontmatter, parts: await renderSlots(content, highlightLazily) })
+  }
+  const html = slides.flatMap(({ parts }) => Object.values(parts)).join('\n')
+  const components = [...new Set(Array.from(html.matchAll(/<podium-([A-Z]\w*)/g), match => match[1]!))]
+  const isKnown = (name: string) => existsSync(resolveProjectPath(`components/${name}.vue`))
+  if (RE_VUE_SYNTAX.test(html) || !components.every(isKnown)) return undefined
+
+  const { title = '', htmlAttrs, look } = sources[0]!.frontmatter
+  // Only real tags count, not those in a code sample.
+  const tags = (html.match(/<podium-[A-Z](?:"[^"]*"|'[^']*'|[^"'>])*>/g) ?? []).join('\n').replaceAll('<podium-', '<')
+  return {
+    title,
+    slides,
+    components,
+    drawings: await readDrawings(tags, folder, htmlAttrs?.lang),
+    scenes: components.includes('Scene') ? await loadScenes(tags, htmlAttrs?.lang) : [],
+    brandingCss: look ? buildBrandingCss(look as BrandingConfig, folder, file => file) : '',
+  }
+}

@@ -1,0 +1,178 @@
+import type { ReadingPassage, ReadingView } from '#compiler'
+import type { Translate } from '../../locales/translate.ts'
+import type { PageContext, PageScene } from './page.ts'
+import { renderStepSvg } from '../../kubernetes/reading-view/scene-svg.ts'
+import { escapeHtml } from '../meta-tags.ts'
+import { getPagePassages } from './passages.ts'
+import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
+
+/** In mm. */
+export const PAPER_SIZES = { a4: { width: 210, height: 297 }, letter: { width: 215.9, height: 279.4 } } as const
+export type PaperSize = keyof typeof PAPER_SIZES
+
+interface NumberedQuestion {
+  id: string
+  number: number
+  question: string
+  answerHtml: string
+}
+
+/** Splits a terminal session whose title is a question: the commands stay in place, and the rest is the answer. */
+function splitTerminalQuestion({
+  title,
+  plan,
+  question,
+  answerHtml,
+  leadHtml,
+  bodyHtml,
+}: ReadingPassage): { typed: string; answer: string } | undefined {
+  const [session] =
+    plan.component === 'TerminalSession' && !question && !answerHtml && title.includes('?')
+      ? (/<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? [])
+      : []
+  const typed = session?.match(/<b>[\s\S]*?<\/b>/g)
+  return typed
+    ? { typed: `<pre class="session"><code>${typed.join('\n')}</code></pre>`, answer: leadHtml + bodyHtml }
+    : undefined
+}
+
+/** The questions that have an answer, in document order. */
+function collectQuestions(passages: readonly ReadingPassage[], scenes: PageContext['scenes']): NumberedQuestion[] {
+  return passages
+    .flatMap(passage => {
+      const lab = splitTerminalQuestion(passage)
+      if (lab) return [{ id: passage.id, question: passage.title, answerHtml: lab.answer }]
+      const sceneAnswer = scenes.get(passage.id)?.scene.answer
+      const answerHtml = passage.answerHtml || (sceneAnswer ? `<p>${escapeHtml(sceneAnswer)}</p>` : '')
+      return answerHtml ? [{ id: passage.id, question: passage.question ?? passage.title, answerHtml }] : []
+    })
+    .map((asked, index) => ({ ...asked, number: index + 1 }))
+}
+
+/** Longer articles get a title page and a table of contents. */
+const LONG_ARTICLE_WORDS = 1000
+const MAX_SCENE_IMAGES = 4
+/** More are added if images leave room next to them. */
+const MIN_WRITING_LINES = 4
+
+/** Renders all captions of a scene, with an image above some of them. */
+function renderSceneSteps({ scene, isQuestion }: PageScene): string {
+  const { steps, upright } = scene
+  const told = steps.flatMap(({ onPaper }, index) => (onPaper ? [index] : []))
+  // The column of images shouldn't be longer than the text next to it.
+  const count = Math.min(MAX_SCENE_IMAGES, told.length)
+  const shown = isQuestion
+    ? [0]
+    : Array.from({ length: count }, (_, nth) => told[Math.round(((nth + 1) * told.length) / count) - 1]!)
+  const items = steps.map(({ caption, told }, index) => {
+    const still = shown.includes(index) ? renderStepSvg(upright, index, escapeHtml(told || caption)) : ''
+    return (
+      `<li${shown.includes(index) ? ' class="shown"' : ''}>` +
+      `${still}${isQuestion ? '' : `<p>${escapeHtml(caption)}</p>`}</li>`
+    )
+  })
+  return `<ol class="story">${(isQuestion ? items.slice(0, 1) : items).join('')}</ol>`
+}
+
+/** Merges an SVG's title and description into one label, which is all that a PDF keeps. */
+function flattenSvgLabel(svg: string): string {
+  const [title, description] = ['title', 'desc'].map(name => new RegExp(`<${name}[^>]*>([^<]*)<`).exec(svg)?.[1] ?? '')
+  return svg.replace(
+    /role="group" aria-labelledby="[^"]*" aria-describedby="[^"]*"/,
+    () => `role="img" aria-label="${title}. ${description}"`,
+  )
+}
+
+function renderAnswerSpace(passage: ReadingPassage, asked: NumberedQuestion | undefined, translate: Translate): string {
+  const { question, choices } = passage
+  if (!question && !asked) return ''
+  const rows = choices.map(choice => `<li>${escapeHtml(choice)}</li>`).join('')
+  const answerLink = asked
+    ? `<p class="where">${escapeHtml(translate({ key: 'reading.answer-at', params: { number: asked.number } }))} ` +
+      `<a href="#answer-${asked.number}" data-page="answer-${asked.number}">0</a></p>`
+    : ''
+  return (
+    `<div class="ask">${question ? `<p class="question">${escapeHtml(question)}</p>` : ''}` +
+    `${rows ? `<ul class="choices">${rows}</ul>` : `<div class="lines">${'<i></i>'.repeat(MIN_WRITING_LINES)}</div>`}` +
+    `${answerLink}</div>`
+  )
+}
+
+/** Renders the handout: text next to images, space to write, and answers and the glossary at the end. */
+export function renderHandout(
+  reading: ReadingView,
+  { translate, scenes, drawings, cover, brandingCss: look = '', glossary = [] }: PageContext,
+  paper: PaperSize,
+): string {
+  const { title, meta, language } = reading
+  const passages = getPagePassages(reading)
+  const formatMessage = (key: string) => escapeHtml(translate({ key: `reading.${key}` }))
+  const asked = collectQuestions(passages, scenes)
+  const body = passages
+    .map(passage => {
+      const { id, kind, level, titleHtml, leadHtml, bodyHtml, isUntitled } = passage
+      const scene = scenes.get(id)
+      const heading = isUntitled
+        ? `<span id="${escapeHtml(id)}"></span>`
+        : `<h${level} id="${escapeHtml(id)}" class="${kind}">${titleHtml}</h${level}>`
+      if (kind === 'name') return heading
+      const drawing = drawings.get(id)
+      const words =
+        splitTerminalQuestion(passage)?.typed ?? `${leadHtml && `<div class="lead">${leadHtml}</div>`}${bodyHtml}`
+      const text = `<div class="text">${words}${renderAnswerSpace(
+        passage,
+        asked.find(one => one.id === id),
+        translate,
+      )}</div>`
+      return (
+        `<section class="${kind}-passage${scene?.isQuestion ? ' asking-passage' : ''}">${heading}` +
+        `${drawing ? `<div class="drawing">${flattenSvgLabel(drawing.wide)}</div>` : ''}<div ` +
+        `class="columns">${scene ? `<div class="beside">${renderSceneSteps(scene)}</div>` : ''}${text}</div></section>`
+      )
+    })
+    .join('\n')
+  const answers = asked
+    .map(
+      ({ number, question, answerHtml }) =>
+        `<li id="answer-${number}"><p class="question">${escapeHtml(question)}</p>${answerHtml}</li>`,
+    )
+    .join('')
+  const words = glossary.map(([word, meaning]) => `<p><b>${escapeHtml(word)}</b> ${escapeHtml(meaning)}</p>`).join('')
+  const chapters = passages
+    .filter(({ kind }) => kind === 'chapter')
+    .map(
+      ({ id, title }) =>
+        `<li><a href="#${escapeHtml(id)}"><span>${escapeHtml(title)}</span> <span data-page="${escapeHtml(id)}">0</span></a></li>`,
+    )
+    .join('')
+  const { width, height } = PAPER_SIZES[paper]
+  const isLong = reading.words > LONG_ARTICLE_WORDS
+  return `<!DOCTYPE html>
+<html lang="${language}" data-paper="${paper}">
+<head>
+<meta charset="utf-8">
+<title>${escapeHtml(title)}</title>
+<link rel="stylesheet" href="paper.css">
+<script type="module" src="paper.js"></script>
+<style>
+body { width: ${width - 36}mm }
+@page { size: ${width}mm ${height}mm; margin: 16mm 18mm 22mm; @bottom-left { content: counter(page); font: 8.5pt 'Inter Variable', sans-serif } @bottom-right { content: ${JSON.stringify(title)}; font: 8.5pt 'Inter Variable', sans-serif } }
+@page :first { @bottom-left { content: '' } @bottom-right { content: '' } }
+${look}
+</style>
+</head>
+<body class="paper">
+<header${isLong ? ' class="alone"' : ''}>
+${cover?.replace('aria-hidden="true"', () => `role="img" aria-label="${formatMessage('cover')}"`) ?? ''}
+<h1>${escapeHtml(title)}</h1>
+${meta.description ? `<p class="subtitle">${escapeHtml(meta.description)}</p>` : ''}
+<p class="byline">${escapeHtml(meta.authors.join(', '))}</p>
+${chapters && isLong ? `<ol class="contents">${chapters}</ol>` : ''}
+</header>
+${preventHyphenBreaks(body)}
+${answers ? `<section class="back"><h2>${formatMessage('answers')}</h2><ol class="answers">${answers}</ol></section>` : ''}
+${words ? `<section class="back"><h2>${formatMessage('words')}</h2><div class="words">${words}</div></section>` : ''}
+</body>
+</html>
+`
+}

@@ -1,4 +1,0 @@
-import type { Exercise } from '../../exercises/types.ts'
-
-/** An exercise as sent to the browser. */
-export type PageExercise = Omit<Exercise, 'solution' | 'read'>

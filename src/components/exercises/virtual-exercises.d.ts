@@ -1,7 +1,0 @@
-/** Generated from the exercises by `src/slidev/node/exercises.ts`. */
-declare module 'virtual:podium/tasks' {
-  export const count: number
-  export const tasks: Readonly<
-    Record<string, () => Promise<{ default: readonly import('./page-exercise.ts').PageExercise[] }>>
-  >
-}

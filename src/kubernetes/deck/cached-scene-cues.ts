@@ -1,0 +1,34 @@
+import type { Language } from '../../locales/translate.ts'
+import { hashFiles, listFilesRecursively, readCache, writeCache } from '../../cache.ts'
+import { resolveProjectPath } from '../../paths.ts'
+import { listTalkFolders } from '../../talk-loader.ts'
+
+/** Inputs that affect a scene's cues. */
+const SOURCES = [
+  ...listTalkFolders('scenes'),
+  'src/kubernetes/scenes',
+  'packages/cluster/src',
+  'src/locales',
+  ...listTalkFolders('locales'),
+  'src/kubernetes/compat',
+  'package.json',
+  'package-lock.json',
+].map(resolveProjectPath)
+
+let cueCache: { state: string; cues: Record<string, string[]> } | undefined
+
+/** Returns a scene's presenter cues. The scene runs only if its sources changed since they were cached. */
+export async function getCachedCues(scene: string, input: unknown, language: Language): Promise<string[]> {
+  if (!cueCache) {
+    const state = hashFiles(listFilesRecursively(SOURCES))
+    cueCache = { state, cues: readCache('cues.json', state) ?? {} }
+  }
+  const key = `${language} ${scene} ${JSON.stringify(input) ?? ''}`
+  const cached = cueCache.cues[key]
+  if (cached) return cached
+  // Imported lazily because the simulator is large.
+  const { getPresenterCues } = await import('../scenes/presenter-cues.ts')
+  const cues = (cueCache.cues[key] = await getPresenterCues(scene, input, language))
+  writeCache('cues.json', cueCache.state, cueCache.cues)
+  return cues
+}

@@ -1,0 +1,78 @@
+<script setup lang="ts">
+import type { Grade } from '../types.ts'
+import type { FormatExerciseMessage } from './i18n.ts'
+import type { PageExercise } from './page-exercise.ts'
+import { computed } from 'vue'
+import TextWithCode from './TextWithCode.vue'
+
+/** The parts of the goal, ticked as the cluster meets them. */
+const props = defineProps<{ task: PageExercise; grade?: Grade; t: FormatExerciseMessage }>()
+
+const items = computed(() => {
+  const { task, grade, t } = props
+  const checks = task.solved.map((condition, index) => ({
+    label: task.checklist?.[index] ?? `\`${condition}\``,
+    isMet: grade?.checks[index] ?? false,
+  }))
+  // Listed only once it is all that is missing, because it could give the answer away.
+  return grade?.obstacle ? [...checks, { label: t(grade.obstacle), isMet: false }] : checks
+})
+</script>
+
+<template>
+  <ul class="exercise-checklist" :aria-label="t('checklist')" aria-live="polite">
+    <li v-for="({ label, isMet }, index) of items" :key="index" :class="{ met: isMet }" aria-atomic="true">
+      <svg viewBox="0 0 18 18" role="img" :aria-label="t(isMet ? 'met' : 'unmet')">
+        <rect x="1" y="1" width="16" height="16" rx="3" />
+        <path v-if="isMet" d="M5 9.5l2.8 2.8L13 6.5" />
+      </svg>
+      <span><TextWithCode :text="label" /></span>
+    </li>
+  </ul>
+</template>
+
+<style scoped>
+ul {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 2px 20px;
+  margin: 0;
+  padding: 0;
+  font: 400 16px/22px var(--font-sans);
+  list-style: none;
+}
+
+.exercise-checklist li {
+  display: flex;
+  gap: 7px;
+  margin: 0;
+  padding: 0;
+  font: inherit;
+  overflow-wrap: anywhere;
+}
+
+.exercise-checklist li::before {
+  content: none;
+}
+
+svg {
+  flex: none;
+  width: 18px;
+  height: 22px;
+  fill: none;
+  stroke: var(--line-strong);
+  stroke-width: 1.5;
+}
+
+.met rect {
+  fill: var(--ink);
+  stroke: var(--ink);
+}
+
+path {
+  stroke: var(--paper);
+  stroke-width: 2;
+  stroke-linecap: round;
+  stroke-linejoin: round;
+}
+</style>

@@ -1,0 +1,63 @@
+<script setup lang="ts">
+import type { StepDrawing } from '../../view/draw/drawing-pieces.ts'
+import type { TransitionSelector } from '../../view/play-transitions.ts'
+import type { FormatMessage } from './i18n.ts'
+import type { LiveView } from './protocol.ts'
+import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
+import { ClusterView } from '../../view/ClusterView.ts'
+import '../../view/cluster-view.css'
+import './live.css'
+
+/** Draws a running cluster and animates its changes. Overlay controls go in the slot. */
+const props = defineProps<{
+  view: LiveView | undefined
+  /** The scene's drawing. It is shown first, so that elements animate from their old positions. */
+  film?: StepDrawing | undefined
+  isTall?: boolean
+  /** Height in px taken by the terminal below. */
+  taken?: number
+  t: FormatMessage
+}>()
+
+const showsInitialDrawing = ref(props.film !== undefined)
+onMounted(() => (showsInitialDrawing.value = false))
+const drawing = computed(() => (showsInitialDrawing.value ? props.film : (props.view?.drawing ?? props.film)))
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
+/** Animates positions if anything moved; otherwise plays the messages one by one. */
+const selectTransition: TransitionSelector = (now, before) => {
+  if (reducedMotion.matches) return undefined
+  const old = new Map(before.parts.map(part => [part.id, part]))
+  const hasMoved = now.parts.some(({ id, x, y }) => old.has(id) && (old.get(id)!.x !== x || old.get(id)!.y !== y))
+  return hasMoved || before === props.film ? 'places' : props.view?.pace === 1 ? 'messages' : undefined
+}
+
+const stage = useTemplateRef('stage')
+/** Scrolls to the change if the view is wider than the page. */
+watch(
+  () => props.view?.changed,
+  async changed => {
+    await nextTick()
+    const part = props.view?.drawing.parts.find(({ id }) => id === changed?.[0])
+    const box = stage.value
+    if (part && box && (part.x < box.scrollLeft || part.x + part.w > box.scrollLeft + box.clientWidth))
+      box.scrollTo({ left: part.x - box.clientWidth / 2, behavior: 'smooth' })
+  },
+)
+
+const style = computed(() => {
+  if (props.isTall) return props.view && { height: `${props.view.size.height}px` }
+  return props.taken ? { transform: `scale(${Math.max(0.4, 1 - props.taken / 366)})` } : undefined
+})
+</script>
+
+<template>
+  <div ref="stage" class="live-stage" :style="style">
+    <ClusterView
+      v-if="drawing"
+      :drawing="drawing"
+      :way-to="selectTransition"
+      :aria-label="drawing.told || drawing.caption || t('cluster-view')"
+    />
+    <slot />
+  </div>
+</template>

@@ -1,0 +1,30 @@
+<script setup lang="ts">
+import type { ComponentSwitch } from '../switches.ts'
+
+/** A stop or play icon. */
+defineProps<{ state: ComponentSwitch['state'] }>()
+</script>
+
+<template>
+  <svg class="switch-sign" :class="state" viewBox="0 0 16 16" aria-hidden="true">
+    <path :d="state === 'off' ? 'M5 3.5 12.5 8 5 12.5z' : 'M4.5 4.5h7v7h-7z'" />
+  </svg>
+</template>
+
+<style scoped>
+.switch-sign {
+  flex: none;
+  width: 18px;
+  height: 18px;
+  border: 1.5px solid var(--line-strong);
+  border-radius: 4px;
+  background: var(--paper);
+  fill: var(--ink);
+}
+
+.off {
+  border-color: var(--failure);
+  background: var(--failure);
+  fill: var(--failure-ink);
+}
+</style>

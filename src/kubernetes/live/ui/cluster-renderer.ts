@@ -1,0 +1,94 @@
+import type { Translate } from '../../../locales/translate.ts'
+import type { Board, BoardFrame } from '../../scenes/frame.ts'
+import type { LocalizedFrame, RenderedPart, StepDrawing } from '../../view/draw/drawing-pieces.ts'
+import type { SceneLayout } from '../../view/draw/layout.ts'
+import type { ComponentSwitch } from '../switches.ts'
+import { drawCluster } from '../../view/draw/cluster.ts'
+import { renderPiece } from '../../view/draw/drawing-pieces.ts'
+import { MAX_NODES } from '../../view/draw/layout.ts'
+import { localize } from '../../view/draw/localize.ts'
+import { describeMessages } from '../../view/draw/scene.ts'
+import { createCross, createRect, red } from '../../view/draw/shapes.ts'
+import { gatherCards, gatherNodes, layOutWithStacking } from '../../view/draw/stack-overflowing-items.ts'
+import { VIEW_SIZE } from '../../view/draw/view-size.ts'
+import { extendLayout, getInitialLayout } from './incremental-layout.ts'
+import { layOutPortrait, renderPortraitApiServer, toPortraitFrame } from './portrait-layout.ts'
+
+export interface RenderedCluster {
+  drawing: StepDrawing
+  size: { width: number; height: number }
+}
+
+/** Draws the current state of the cluster. */
+export type ClusterRenderer = (
+  board: Board,
+  switches: readonly ComponentSwitch[],
+  index: number,
+  /** After a seek, elements don't need to keep their positions. */
+  hasSeeked?: boolean,
+) => RenderedCluster
+
+/** The overlay that marks the API server as stopped. */
+function renderApiServerOutage({ board: { x, y, w, h } }: SceneLayout): RenderedPart {
+  return renderPiece(
+    {
+      id: 'api/off',
+      x,
+      y,
+      w,
+      h,
+      shapes: [createRect(x, y, w, h, { r: 12, stroke: red, width: 3, dash: '9 6' }), ...createCross(x + 14, y + 3)],
+    },
+    0,
+  )
+}
+
+/** Creates a renderer that keeps elements where the original scene drew them. `isTall` selects the portrait layout. */
+export function createClusterRenderer(
+  sceneFrames: readonly BoardFrame[],
+  translate: Translate,
+  isTall: boolean,
+): ClusterRenderer {
+  let sceneLayout: SceneLayout | undefined
+  let lastLayout: SceneLayout | undefined
+  const layOut = (localized: LocalizedFrame): { frame: LocalizedFrame; plan: SceneLayout; height: number } => {
+    if (isTall) {
+      const frame = toPortraitFrame(localized)
+      return { frame, ...layOutPortrait(frame, translate) }
+    }
+    sceneLayout ??= getInitialLayout(sceneFrames, gatherCards([localized])[0]!, translate)
+    const before = {
+      ...sceneLayout,
+      signs: lastLayout?.signs ?? sceneLayout.signs,
+      cards: new Map([...(lastLayout?.cards ?? []), ...sceneLayout.cards]),
+    }
+    const known = new Set([...before.cards.keys(), ...before.nodes.keys()])
+    const laid = layOutWithStacking(
+      gatherNodes([localized], MAX_NODES, known),
+      ([frame]) => extendLayout(before, frame!, translate),
+      known,
+    )
+    return { ...laid, height: VIEW_SIZE.height }
+  }
+  return (board, switches, index, hasSeeked) => {
+    lastLayout = hasSeeked ? undefined : lastLayout
+    const { frame, plan, height } = layOut(localize({ index, time: 0, caption: '' as never, ...board }, translate))
+    lastLayout = plan
+    const { parts, lines } = drawCluster(frame, { ...plan, labelsKubelets: true }, translate)
+    const isApiServerDown = switches.some(({ id, state }) => id === 'api-server' && state === 'off')
+    return {
+      drawing: {
+        index,
+        caption: '',
+        told: describeMessages(frame, translate),
+        onPaper: false,
+        parts: [
+          ...parts.map(part => (isTall && part.id === 'api' ? renderPortraitApiServer(plan, translate) : part)),
+          ...(isApiServerDown ? [renderApiServerOutage(plan)] : []),
+        ],
+        lines,
+      },
+      size: { width: plan.board.w, height },
+    }
+  }
+}

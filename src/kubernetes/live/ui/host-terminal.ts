@@ -1,0 +1,63 @@
+/** The host's side of the page's terminal: it runs command lines, and waits for the editor in the page. */
+import type { ClusterDriver } from '../playback-driver.ts'
+import type { FormatMessage } from './i18n.ts'
+import type { HostMessage } from './protocol.ts'
+import { createKubectlApi } from '../kubectl-api.ts'
+import { getSwitches } from '../switches.ts'
+import { createTerminal } from '../terminal.ts'
+import { getAllShortNames } from '../view-state.ts'
+import { runBuiltinCommand } from './builtin-commands.ts'
+
+/** The abort reason when the moment at which a command started is gone, so that its changes have no place. */
+const DISCARDED = 'discarded'
+
+export function createHostTerminal() {
+  const runLine = createTerminal()
+  let controller = new AbortController()
+  let resolveEditor: ((text: string | undefined) => void) | undefined
+
+  function closeEditor(text: string | undefined): void {
+    resolveEditor?.(text)
+    resolveEditor = undefined
+  }
+
+  function abort(reason?: string): void {
+    controller.abort(reason)
+    closeEditor(undefined)
+  }
+
+  function run(
+    line: string,
+    driver: ClusterDriver,
+    t: FormatMessage,
+    send: (message: HostMessage) => void,
+  ): Promise<number> {
+    const { signal } = (controller = new AbortController())
+    return runLine(line, {
+      run: driver.run,
+      signal,
+      createApi: name => createKubectlApi(driver, name, signal),
+      getShortNames: () => getAllShortNames(driver.viewState),
+      runBuiltin: argv => runBuiltinCommand(argv, getSwitches(driver.run.cluster), driver.toggle, t),
+      record: action => signal.reason !== DISCARDED && driver.perform(action),
+      print: (printed, isError) => send({ printed, isError }),
+      async edit(name, text) {
+        closeEditor(undefined)
+        send({ editor: { name, text } })
+        const saved = await new Promise<string | undefined>(resolve => (resolveEditor = resolve))
+        if (signal.aborted) send({ editor: null })
+        return saved
+      },
+    })
+  }
+
+  return {
+    run,
+    closeEditor,
+    interrupt: () => abort(),
+    /** Ends the running command when the cluster is closed. */
+    discard: () => abort(DISCARDED),
+    /** Ends the running command, unless it is an editor with the user's work in it. */
+    onSeek: () => resolveEditor === undefined && abort(DISCARDED),
+  }
+}

@@ -1,0 +1,20 @@
+/** Entry point of the standalone cluster page, which students open on a laptop or phone. */
+import type { PageRoute } from './route.ts'
+import { createApp, h, shallowRef } from 'vue'
+import { enableOfflineCache } from '../../../../components/reader/offline-cache.ts'
+import LivePage from './LivePage.vue'
+import { resolveRoute } from './route.ts'
+
+const currentRoute = shallowRef<PageRoute & { key: string }>()
+/** Each hash gets a new cluster. */
+async function updateRoute() {
+  const { hash } = location
+  const route = await resolveRoute(hash)
+  if (hash === location.hash) currentRoute.value = { ...route, key: hash }
+}
+
+void updateRoute().then(() => createApp({ render: () => h(LivePage, currentRoute.value!) }).mount('#page'))
+addEventListener('hashchange', updateRoute)
+
+// The exercise list has nothing else to load, and a visit to it may be short.
+void enableOfflineCache(location.hash === '#tasks' ? 0 : undefined)

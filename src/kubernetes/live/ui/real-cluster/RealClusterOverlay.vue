@@ -1,0 +1,43 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useIsSlideActive, useNav, useSlideContext } from '../../../../components/slide/client.ts'
+import { getDeckLanguage } from '../../../../components/slide/deck-language.ts'
+import { usePortrait } from '../../../../components/slide/usePortrait.ts'
+import { LiveCluster, PortraitCluster } from '../lazy-components.ts'
+import { useInteractiveMode } from '../useInteractiveMode.ts'
+
+/** Lets the T key show a real cluster over slide content that isn't a scene. */
+const props = defineProps<{ name: string }>()
+
+const { $renderContext } = useSlideContext()
+const { isPrintMode } = useNav()
+const isActive = useIsSlideActive()
+const isOnScreen = computed(
+  () => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value),
+)
+const isPortrait = usePortrait(isOnScreen)
+const uiLanguage = getDeckLanguage()
+const { taken, leave, show } = useInteractiveMode(
+  isOnScreen,
+  props.name,
+  () => undefined,
+  () => ({ language: uiLanguage, isTall: isPortrait.value }),
+)
+</script>
+
+<template>
+  <PortraitCluster v-if="taken && isPortrait" v-bind="taken" :language="uiLanguage" @back="leave" @show="show" />
+  <div v-else-if="taken" class="over-slide">
+    <LiveCluster v-bind="taken" :language="uiLanguage" @back="leave" @show="show" />
+  </div>
+</template>
+
+<style scoped>
+.over-slide {
+  position: absolute;
+  z-index: 1;
+  inset: 0 -16px;
+  padding: 0 16px;
+  background: var(--paper);
+}
+</style>

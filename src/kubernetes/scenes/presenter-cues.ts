@@ -1,0 +1,59 @@
+import type { Language } from '../../locales/translate.ts'
+import type { Scene } from './scene.ts'
+import { pathToFileURL } from 'node:url'
+import { readMessages, readPresenter } from '../../locales/read.ts'
+import { translator } from '../../locales/translate.ts'
+import { getTalkEntry } from '../../talk-loader.ts'
+import { resolveSceneFile } from './find-scene-files.ts'
+import { playScene } from './play.ts'
+import { getScenesToPlay } from './scene-sequences.ts'
+
+/**
+ * Returns the caption of each frame; a slide has one click fewer. Runs in Node only.
+ * @param name the scene's file name without `.ts`
+ * @param input the slide's input; defaults to the scene's example
+ * @throws SceneInputError if the input is invalid
+ * @throws Error if there is no such scene
+ */
+export async function getSceneCaptions(name: string, input: unknown, language: Language): Promise<string[]> {
+  const translate = translator(language, readMessages(language))
+  return (await loadSceneSequence(name, input))
+    .flatMap(scene => playScene(scene, input))
+    .map(frame => translate(frame.caption))
+}
+
+/**
+ * Returns the presenter's cue for each frame, or an empty string. The last one includes what the scene simplifies.
+ * Takes the same parameters as `getSceneCaptions`.
+ */
+export async function getPresenterCues(name: string, input: unknown, language: Language): Promise<string[]> {
+  const lines = readPresenter(language)
+  const translate = translator(language, lines)
+  const translateScene = translator(language, readMessages(language))
+  return (await loadSceneSequence(name, input)).flatMap(scene =>
+    playScene(scene, input).map(({ caption, simplified }) => {
+      // Throws for a missing caption now, while the compiler can still report it with the slide's line.
+      translateScene(caption)
+      const step = caption.key.split('.').at(-1)!
+      const cue =
+        lines[scene.name]?.[step] === undefined
+          ? ''
+          : translate({ key: `${scene.name}.${step}`, params: caption.params ?? {} })
+      return [cue, simplified ? translateScene(simplified) : ''].filter(Boolean).join(' ')
+    }),
+  )
+}
+
+/** Imports a scene by name. */
+export async function loadScene(name: string): Promise<Scene> {
+  const file = resolveSceneFile(name)
+  const module: { default?: Scene } = file ? await import(pathToFileURL(file).href) : {}
+  if (module.default?.name !== name)
+    throw new Error(`unknown scene "${name}". Make it the default export of ${getTalkEntry('scenes')}/${name}.ts`)
+  return module.default
+}
+
+/** Imports the scenes that a slide plays, in order. */
+export function loadSceneSequence(name: string, input?: unknown): Promise<Scene[]> {
+  return Promise.all(getScenesToPlay(name, input).map(loadScene))
+}

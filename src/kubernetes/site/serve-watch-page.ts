@@ -1,0 +1,62 @@
+/** Serves the page of `podium watch` on localhost, at an unguessable path. */
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import type { Rolldown } from 'vite'
+import { randomBytes } from 'node:crypto'
+import { createServer } from 'node:http'
+import { extname } from 'node:path'
+import { buildForProduction } from '../../build/production-build.ts'
+import { MIME_TYPES } from '../../build/site/serve-folder.ts'
+import { STEPS_PATH } from '../live/ui/real-cluster/protocol.ts'
+import { createPageConfig } from './playground-page.ts'
+
+/** Builds the page in memory and returns its files by name. */
+async function buildWatchPage(): Promise<Map<string, string | Uint8Array>> {
+  const config = createPageConfig('src/kubernetes/live/ui/real-cluster/page')
+  const build = { ...config.build, write: false }
+  const { output } = (await buildForProduction({ ...config, build })) as Rolldown.RolldownOutput
+  return new Map(output.map(file => [file.fileName, file.type === 'chunk' ? file.code : file.source]))
+}
+
+/**
+ * @param handleStepsRequest serves the cluster's steps to the page
+ * @param port 0 for any free port
+ * @throws a system error (EADDRINUSE, EACCES) if the port is unavailable
+ */
+export async function serveWatchPage(
+  handleStepsRequest: (request: IncomingMessage, response: ServerResponse) => void,
+  port = 0,
+): Promise<{ url: string; close: () => void }> {
+  const root = `/${randomBytes(18).toString('base64url')}/`
+  let files: Promise<Map<string, string | Uint8Array>> | undefined
+  const server = createServer(async (request, response) => {
+    const actualPort = (server.address() as AddressInfo).port
+    const { pathname } = new URL(request.url!, 'http://localhost')
+    // Check the Host header to prevent DNS rebinding.
+    const isAllowed =
+      [`127.0.0.1:${actualPort}`, `localhost:${actualPort}`].includes(request.headers.host ?? '') &&
+      pathname.startsWith(root)
+    const name = pathname.slice(root.length) || 'index.html'
+    if (isAllowed && name === STEPS_PATH) return handleStepsRequest(request, response)
+    const file = isAllowed ? (await files)?.get(name) : undefined
+    if (file === undefined) return void response.writeHead(404).end()
+    response
+      .writeHead(200, {
+        'content-type': MIME_TYPES[extname(name)] ?? 'application/octet-stream',
+        'referrer-policy': 'no-referrer',
+        'x-frame-options': 'DENY',
+        'cache-control': 'no-store',
+      })
+      .end(file)
+  })
+  await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, '127.0.0.1', resolve))
+  files = buildWatchPage()
+  await files
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${root}`,
+    close() {
+      server.close()
+      server.closeAllConnections()
+    },
+  }
+}

@@ -1,0 +1,36 @@
+<script setup lang="ts">
+import type { StepDrawing } from './draw/drawing-pieces.ts'
+import type { PlayerLabels } from './player-labels.ts'
+import { useTemplateRef } from 'vue'
+import { useSlideContext } from '../../components/slide/client.ts'
+import SlideFooter from '../../components/slide/SlideFooter.vue'
+import SlideFrame from '../../components/slide/SlideFrame.vue'
+import { useExtraPrintPages } from '../../components/slide/useExtraPrintPages.ts'
+import ScenePlayer from './ScenePlayer.vue'
+
+/** In print, a slide shows a scene's first key step. This adds a page for each of the others. */
+const { drawings } = defineProps<{ drawings: readonly StepDrawing[]; words: PlayerLabels; language?: string }>()
+
+const { $frontmatter } = useSlideContext()
+const steps = drawings
+  .filter(({ onPaper }) => onPaper)
+  .slice(1)
+  .map(({ index }) => index)
+const pages = useExtraPrintPages(
+  useTemplateRef('here'),
+  steps.map(step => `step-${step + 1}`),
+)
+</script>
+
+<template>
+  <span ref="here" hidden />
+  <Teleport v-for="(page, at) of pages" :key="page.id" :to="page">
+    <SlideFrame layout="picture">
+      <h1>{{ $frontmatter.title }}</h1>
+      <template #aside>
+        <ScenePlayer :drawings="drawings" :words="words" :step="steps[at]!" paper />
+      </template>
+    </SlideFrame>
+    <SlideFooter :clicks="steps[at]" />
+  </Teleport>
+</template>

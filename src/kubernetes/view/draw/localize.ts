@@ -1,0 +1,21 @@
+import type { Translate } from '../../../locales/translate.ts'
+import type { Phrase } from '../../scenes/text-types.ts'
+
+/** `T` with every phrase replaced by its translation. */
+export type Localized<T> = T extends Phrase
+  ? string
+  : T extends readonly (infer Item)[]
+    ? readonly Localized<Item>[]
+    : T extends object
+      ? { [Key in keyof T]: Localized<T[Key]> }
+      : T
+
+/** Translates every phrase in a value, recursively. */
+export function localize<T>(input: T, translate: Translate): Localized<T> {
+  if (Array.isArray(input)) return input.map(item => localize(item, translate)) as Localized<T>
+  if (typeof input !== 'object' || input === null) return input as Localized<T>
+  if ('key' in input && typeof input.key === 'string') return translate(input as object as Phrase) as Localized<T>
+  return Object.fromEntries(
+    Object.entries(input).map(([name, value]) => [name, localize(value, translate)]),
+  ) as Localized<T>
+}

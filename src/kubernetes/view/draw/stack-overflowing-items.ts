@@ -1,0 +1,173 @@
+import type { Card, Id, Node } from '../../scenes/frame-parts.ts'
+import type { Message } from '../../scenes/frame.ts'
+import type { LocalizedFrame } from './drawing-pieces.ts'
+import type { Localized } from './localize.ts'
+import { toIdList } from './message-order.ts'
+
+/** ID of the node that represents all nodes that don't fit. */
+const otherNodes = 'nodes/others'
+
+/** Maximum unstacked cards per kind. Fewer are tried if they don't fit. */
+const MAX_LOOSE_CARDS = 8
+
+/** More cards than this never fit, so they are stacked without trying. */
+const CROWD_THRESHOLD = 40
+
+const getStackId = (kind: string) => `${kind}/others`
+
+/** Scores each ID by the number of its messages and changes. */
+function computeImportance(frames: readonly LocalizedFrame[]): Map<Id, number> {
+  const found = new Map<Id, number>()
+  const add = (id: Id, weight: number) => found.set(id, (found.get(id) ?? 0) + weight)
+  for (const { cards = [], messages = [] } of frames) {
+    messages.flatMap(({ from, to }) => [...toIdList(from), ...toIdList(to)]).forEach(id => add(id, 1))
+    cards.forEach(({ id, by }) => by && add(id, 1))
+  }
+  return found
+}
+
+/** Returns all but the `loose` most important IDs; ties keep their order. Never returns just one. */
+function selectLeastImportant(
+  ids: Iterable<Id>,
+  loose: number,
+  frames: readonly LocalizedFrame[],
+  favourites: ReadonlySet<Id>,
+): Id[] {
+  const weight = computeImportance(frames)
+  const ranked = [...new Set(ids)]
+    .map(id => ({ id, weight: (weight.get(id) ?? 0) + (favourites.has(id) ? 0.5 : 0) }))
+    .sort((a, b) => b.weight - a.weight)
+  return ranked.length > loose + 1 ? ranked.slice(loose).map(({ id }) => id) : []
+}
+
+/** Counts cards by field value, most frequent first. The value that just changed goes last, in the highlighted band. */
+function tallyFields(cards: readonly Localized<Card>[]): string[] {
+  const counts = new Map<string, number>()
+  for (const { field = '' } of cards) counts.set(field, (counts.get(field) ?? 0) + 1)
+  const changed = cards.find(({ by }) => by)?.field
+  return [...counts]
+    .filter(([field]) => field)
+    .sort(([a, many], [b, few]) => Number(a === changed) - Number(b === changed) || few - many)
+    .map(([field, count]) => `${count}× ${field}`)
+}
+
+function replaceWithStacks(cards: readonly Localized<Card>[], others: ReadonlySet<Id>): readonly Localized<Card>[] {
+  const kinds = new Set(cards.filter(({ id }) => others.has(id)).map(({ kind }) => kind))
+  return [
+    ...cards.filter(({ id }) => !others.has(id)),
+    ...[...kinds].map((kind): Localized<Card> => {
+      const members = cards.filter(card => card.kind === kind && others.has(card.id))
+      const by = members.findLast(card => card.by)?.by
+      return { id: getStackId(kind), kind, name: `× ${members.length}`, says: tallyFields(members), ...(by && { by }) }
+    }),
+  ]
+}
+
+/** Merges messages that become identical after stacking. */
+function mergeMessages(messages: readonly Localized<Message>[], mapId: (id: Id) => Id): Localized<Message>[] {
+  const seen = new Set<string>()
+  return messages
+    .map(message => ({
+      ...message,
+      from: [...new Set(toIdList(message.from).map(mapId))],
+      to: [...new Set(toIdList(message.to).map(mapId))],
+    }))
+    .filter(({ kind, from, to }) => {
+      const key = JSON.stringify([kind, from, to])
+      return !seen.has(key) && seen.add(key)
+    })
+}
+
+/** Keeps at most `loose` cards per kind and stacks the rest. Rounds down for pods, which also appear on their nodes. */
+function stackCards(
+  frames: readonly LocalizedFrame[],
+  loose: number,
+  favourites: ReadonlySet<Id> = new Set(),
+): LocalizedFrame[] {
+  const all = frames.flatMap(({ cards = [] }) => cards)
+  const others = new Set(
+    [...new Set(all.map(({ kind }) => kind))].flatMap(kind =>
+      selectLeastImportant(
+        all.filter(card => card.kind === kind).map(({ id }) => id),
+        kind === 'Pod' ? Math.floor(loose) : Math.ceil(loose),
+        frames,
+        favourites,
+      ),
+    ),
+  )
+  const kindById = new Map(all.map(({ id, kind }) => [id, kind]))
+  return frames.map(frame => ({
+    ...frame,
+    ...(frame.cards && { cards: replaceWithStacks(frame.cards, others) }),
+    ...(frame.messages && {
+      messages: mergeMessages(frame.messages, id => (others.has(id) ? getStackId(kindById.get(id)!) : id)),
+    }),
+  }))
+}
+
+const isCrowded = (frames: readonly LocalizedFrame[]) => frames.some(({ cards = [] }) => cards.length > CROWD_THRESHOLD)
+
+/** Stacks cards if there are too many. */
+export const gatherCards = (frames: readonly LocalizedFrame[]) =>
+  isCrowded(frames) ? stackCards(frames, MAX_LOOSE_CARDS) : frames
+
+/** Limits the number of nodes by merging the rest, with their pods, into one. */
+export function gatherNodes(
+  frames: readonly LocalizedFrame[],
+  room: number,
+  favourites: ReadonlySet<Id> = new Set(),
+): readonly LocalizedFrame[] {
+  const ids = new Set(frames.flatMap(({ nodes = [] }) => nodes.map(({ id }) => id)))
+  if (ids.size <= room) return frames
+  const others = new Set(selectLeastImportant(ids, room - 1, frames, favourites))
+  return frames.map(frame => ({
+    ...frame,
+    ...(frame.nodes && { nodes: mergeNodes(frame.nodes, others) }),
+    ...(frame.messages && {
+      messages: mergeMessages(frame.messages, id => (others.has(id.split('/')[0]!) ? otherNodes : id)),
+    }),
+  }))
+}
+
+function mergeNodes(nodes: readonly Localized<Node>[], others: ReadonlySet<Id>): readonly Localized<Node>[] {
+  const members = nodes.filter(({ id }) => others.has(id))
+  return [
+    ...nodes.filter(({ id }) => !others.has(id)),
+    { id: otherNodes, name: `+ ${members.length}`, pods: members.flatMap(({ pods = [] }) => pods) },
+  ]
+}
+
+/**
+ * Lays out frames, stacking the least important cards until everything fits.
+ * @param frames a scene's frames, or a single one
+ * @param layOut computes a layout and reports whether it fits
+ * @param favourites IDs that were unstacked so far
+ */
+export function layOutWithStacking<Laid extends { hasRoom: boolean }>(
+  frames: readonly LocalizedFrame[],
+  layOut: (frames: readonly LocalizedFrame[]) => Laid,
+  favourites?: ReadonlySet<Id>,
+): Laid & { frames: readonly LocalizedFrame[] } {
+  const fit = (frames: readonly LocalizedFrame[]) => {
+    const first = isCrowded(frames) ? stackCards(frames, MAX_LOOSE_CARDS, favourites) : frames
+    let result = { ...layOut(first), frames: first }
+    for (
+      let loose = first === frames ? MAX_LOOSE_CARDS : MAX_LOOSE_CARDS - 1;
+      !result.hasRoom && loose >= 0;
+      loose -= 0.5
+    ) {
+      const fewer = stackCards(frames, loose, favourites)
+      result = { ...layOut(fewer), frames: fewer }
+    }
+    return result
+  }
+  const result = fit(frames)
+  // Cards of different kinds can't be stacked, so drop their second values.
+  return result.hasRoom
+    ? result
+    : fit(
+        frames.map(frame =>
+          frame.cards ? { ...frame, cards: frame.cards.map(({ also: _, ...card }) => card) } : frame,
+        ),
+      )
+}

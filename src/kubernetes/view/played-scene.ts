@@ -1,0 +1,37 @@
+import type { RenderedPart, StepDrawing } from './draw/drawing-pieces.ts'
+import type { PlayerLabels } from './player-labels.ts'
+import type { PlayedScene, SceneProblem } from './scene-registry.ts'
+import { markRaw } from 'vue'
+import { SCENE_SIZE } from './draw/view-size.ts'
+import { addScene } from './scene-registry.ts'
+import ScenePlayer from './ScenePlayer.vue'
+import ScenePrintPages from './ScenePrintPages.vue'
+
+/** A scene's drawings as JSON. */
+interface SerializedScene {
+  /** Each distinct part once. Steps then share the same object, and the view detects changes by reference. */
+  parts: RenderedPart[]
+  steps: (Omit<StepDrawing, 'parts'> & { parts: number[] })[]
+  labels: PlayerLabels
+  running: (string | null)[]
+}
+
+export type SceneData = SerializedScene | SceneProblem
+
+function createPlayedScene({ parts, steps, labels: words, running }: SerializedScene): PlayedScene {
+  const drawings: StepDrawing[] = steps.map(step => ({ ...step, parts: step.parts.map(index => parts[index]!) }))
+  return {
+    count: drawings.length,
+    size: SCENE_SIZE,
+    player: markRaw(ScenePlayer),
+    story: markRaw(ScenePrintPages),
+    onPaper: drawings.filter(({ onPaper }) => onPaper).map(({ index }) => index),
+    running,
+    props: { drawings, words, running },
+  }
+}
+
+/** Makes a scene that was drawn at build time available to `<Scene>`. */
+export function registerScene(name: string, input: unknown, data: SceneData): void {
+  addScene(name, input, 'problem' in data ? data : createPlayedScene(data))
+}

@@ -1,0 +1,87 @@
+import { Buffer } from 'node:buffer'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { parseSync } from '@slidev/parser'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { createSlideLookup } from '../../src/build/deck/custom-slide-lookup.ts'
+import { resolveProjectPath } from '../../src/paths.ts'
+
+let folder: string
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'podium-custom-slides-'))
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+function copySlide(source: string | Uint8Array) {
+  writeFileSync(join(folder, 'talk.md'), '# Talk\n')
+  writeFileSync(join(folder, 'a.slide.md'), source)
+  const { find, files, warnings } = createSlideLookup(join(folder, 'talk.md'), join(folder, 'deck', 'talk.md'))
+  const result = find('a.slide.md')
+  const text = Buffer.from(files.get(join(folder, 'deck', 'own', 'a.slide.md')) ?? '').toString()
+  const frontmatters = parseSync(text, 'a.slide.md').slides.map(({ frontmatter }) => frontmatter)
+  return { result, text, frontmatters, warnings: [...warnings] }
+}
+
+it.each(['\n', '\r\n'])('removes unused frontmatter keys and comments from every slide (%j)', newline => {
+  const source = [
+    '---\nlayout: center # SECRET\nremark: &size SECRET\nclass: "a #b"\n---\n\n# One\n\n<v-click>x</v-click>\n',
+    '---\nhide: true\n---\n\n# SECRET\n',
+    '---\n# SECRET\nreviewer: SECRET\n---\n\n# Two\n',
+    '---\n\n```yaml\nzoom: 2\ntodo: SECRET\n```\n\n# Three\n',
+  ]
+  const { text, frontmatters } = copySlide(source.join('\n').replaceAll('\n', newline))
+  expect(text).not.toContain('SECRET')
+  expect(frontmatters).toEqual([{ layout: 'center', class: 'a #b' }, { hide: true }, {}, { zoom: 2 }])
+  expect(text.match(/^# \w+/gm)).toEqual(['# One', '# Two', '# Three'])
+})
+
+it.each([
+  ['an expression', 'center', '{{ $frontmatter.remark }}'],
+  ['a script', 'center', '<script setup>\nimport x from "x"\n</script>'],
+  ['an unknown layout', 'mine', 'Text'],
+  ['an unknown component', 'center', '<Counter />'],
+])('keeps the frontmatter that %s might read', (_, layout, body) => {
+  expect(copySlide(`---\nlayout: ${layout}\nremark: kept\n---\n\n${body}\n`).text).toContain('remark: kept')
+})
+
+it('keeps the frontmatter if the deck has its own layouts', () => {
+  mkdirSync(join(folder, 'deck', 'layouts'), { recursive: true })
+  expect(copySlide('---\nlayout: center\nremark: kept\n---\n\n# A\n').text).toContain('remark: kept')
+})
+
+it("keeps every key that Podium's layouts and slide components read", () => {
+  const keys = ['src/slidev/client/layouts', 'src/components/slide']
+    .map(resolveProjectPath)
+    .flatMap(path => readdirSync(path).map(file => readFileSync(join(path, file), 'utf8')))
+    .flatMap(code => [...code.matchAll(/\$frontmatter\.(\w+)/g)].map(match => match[1]!))
+  const frontmatter = Object.fromEntries(keys.map(key => [key, 'default']))
+  const yaml = Object.keys(frontmatter).map(key => `${key}: default\n`)
+  expect(copySlide(`---\n${yaml.join('')}remark: x\n---\n\n# A\n`).frontmatters).toEqual([frontmatter])
+})
+
+const ACCENTED = '---\nlayout: center\n---\n\n# Un café\n'
+
+it.each(['utf8', 'utf16le'] as const)('decodes %s with a byte order mark', encoding => {
+  expect(copySlide(Buffer.from(`\uFEFF${ACCENTED}`, encoding))).toMatchObject({ text: ACCENTED, warnings: [] })
+})
+
+it('decodes Windows-1252 with a warning, and rejects other encodings', () => {
+  expect(copySlide(Buffer.from(ACCENTED, 'latin1'))).toMatchObject({
+    text: ACCENTED,
+    warnings: [expect.stringMatching(/a\.slide\.md:1: .*Windows-1252/)],
+  })
+  expect(copySlide(Buffer.from('# A\n\n\xCF\xF0\xE8\xE2\xE5\xF2\n', 'latin1')).result).toEqual({
+    problem: expect.stringMatching(/line 3.*as UTF-8/),
+  })
+})
+
+it.each([
+  ['![A leaf](leaf.png)', /^!\[A leaf\]\(\.\/\w{8}\.png\)$/m],
+  ['![A leaf](leaf.png "An oak")', /^!\[A leaf\]\(\.\/\w{8}\.png "An oak"\)$/m],
+  ['![A leaf][oak]\n\n[oak]: leaf.png', /^\[oak\]: \.\/\w{8}\.png$/m],
+  ["![A leaf][oak]\n\n[oak]: leaf.png 'An oak'", /^\[oak\]: \.\/\w{8}\.png 'An oak'$/m],
+])('copies the image of %j', (markdown, expected) => {
+  writeFileSync(join(folder, 'leaf.png'), readFileSync(resolveProjectPath('tests/fixtures/articles/red.png')))
+  expect(copySlide(`# A\n\n${markdown}\n`).text).toMatch(expected)
+})

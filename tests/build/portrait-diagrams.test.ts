@@ -1,0 +1,47 @@
+import type { Browser, Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { launchChromium } from '../../src/build/chromium.ts'
+import { renderPortraitDiagram } from '../../src/diagrams/portrait/render.ts'
+import { MIN_PORTRAIT_FONT_SIZE, PORTRAIT_WIDTH } from '../../src/diagrams/portrait/size.ts'
+import { preparePage } from '../../src/diagrams/prepare-page.ts'
+
+let browser: Browser
+let page: Page
+beforeAll(async () => {
+  browser = await launchChromium()
+  page = await browser.newPage()
+  await preparePage(page)
+}, 60_000)
+afterAll(() => browser?.close())
+
+const wide = `flowchart LR
+  ask[Somebody asks] --> north[Store in the north] & south[Store in the south] & east[Store in the east] & west[Store in the west]
+  subgraph far [Far away]
+    direction LR
+    east -- sends it on --> post([Post])
+  end
+  post --> ask`
+
+it('renders a flowchart at phone width, with all labels at a readable size', async () => {
+  const { svg, minFontSize: type } = (await renderPortraitDiagram(page, wide, 'hash'))!
+  expect(Number(/width="([\d.]+)"/.exec(svg)![1])).toBe(PORTRAIT_WIDTH)
+  expect(type).toBeGreaterThanOrEqual(MIN_PORTRAIT_FONT_SIZE)
+  const words = svg.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
+  for (const name of [
+    'Somebody asks',
+    'Store in the north',
+    'Store in the south',
+    'Store in the east',
+    'Store in the west',
+    'Far away',
+    'sends it on',
+    'Post',
+  ]) {
+    expect(words).toContain(name)
+  }
+})
+
+it('returns undefined if the text would be too small', async () => {
+  const months = Array.from({ length: 9 }, (_, i) => `  Task ${i} :2026-0${i + 1}-01, 30d`).join('\n')
+  expect(await renderPortraitDiagram(page, `gantt\n  dateFormat YYYY-MM-DD\n${months}`, 'hash')).toBeUndefined()
+})

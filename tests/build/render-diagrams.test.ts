@@ -1,0 +1,90 @@
+import { expect, it } from 'vitest'
+import { renderArticleDiagrams } from '../../src/build/deck/render-diagrams.ts'
+import { parseDrawing } from '../../src/components/drawing-registry.ts'
+import { createCoverArt } from '../../src/slidev/shared/cover-art.ts'
+
+const broken = `flowchart LR
+  %% who reads it
+  write --> read
+
+  read -->
+`
+const classes = `classDiagram
+  Animal <|-- Duck
+  Animal "1" --> "*" Egg : lays
+  Animal : +int age
+  link Duck "https://elsewhere.example/duck"`
+const flowchart = `flowchart TD
+  ask{Is it mended?} -- yes --> done([Done])
+  ask -- no --> mend[Mend it] --> ask`
+const long = ['sequenceDiagram', ...Array.from({ length: 24 }, (_, i) => `  a->>b: message ${i + 1}`)].join('\n')
+const marked = `${long}\n%% clicks 2-3|4-25`
+const pie = 'pie\n  "Dogs" : 3\n  "Cats" : 4'
+const states = 'stateDiagram-v2\n  [*] --> Open\n  Open --> Closed: push'
+const stepped = `${flowchart}\n  %% step ask`
+
+it('renders diagrams, reports the line of a broken one, and removes external links', async () => {
+  const requests = [
+    { source: broken, line: 10 },
+    { source: classes, line: 20 },
+    { source: flowchart, line: 30 },
+    { source: 'no diagram', line: 40 },
+    ...[long, marked, stepped, states, pie].map(source => ({ source, line: 50 })),
+  ]
+  const drawn = await renderArticleDiagrams(requests, 'a.md', '/deck/a.md')
+  const { diagrams, files, problems } = drawn
+  expect(problems).toEqual([
+    expect.stringMatching(/^a\.md:14: Mermaid syntax error .*"read -->"/),
+    expect.stringMatching(/^a\.md:40: unknown Mermaid diagram type/),
+  ])
+  expect([...diagrams.keys()]).toEqual([classes, flowchart, long, marked, stepped, states, pie])
+  const svgs = [...files.values()].map(String)
+  for (const svg of svgs) {
+    expect(svg).not.toContain('elsewhere')
+    expect([...svg.matchAll(/ id="([^"]*)"/g)].every(([, id]) => id!.startsWith('{id}'))).toBe(true)
+  }
+  // Mermaid's output contains both colour schemes. Ours takes its colours from the page.
+  expect(svgs.at(-1)).toMatch(/scheme-light[\s\S]*scheme-dark/)
+  expect(svgs[1]).toContain('>Done<')
+  expect(svgs[1]).not.toContain('<style')
+
+  // Each line is a click, across all slides of a long sequence, unless the fence or the source defines other steps.
+  const getSteps = (source: string) =>
+    diagrams.get(source)!.map(({ name }) => parseDrawing(String(files.get(`/deck/images/${name}.svg`)))!.film?.steps)
+  expect(getSteps(flowchart)).toEqual([[[], [0], [1, 2]]])
+  expect(getSteps(long).length).toBeGreaterThan(1)
+  expect(getSteps(long).map(steps => steps![0])).toEqual(getSteps(long).map(() => []))
+  expect(getSteps(long).flatMap(steps => steps!.slice(1))).toHaveLength(24)
+  expect(getSteps(marked)[0]![0]).toEqual([0, 1])
+  expect(getSteps(marked).flat(2)).toHaveLength(24)
+  expect(getSteps(stepped)).toEqual([undefined])
+  expect(getSteps(states)).toEqual([[[], [0], [1]]])
+  expect(getSteps(classes)).toEqual([[[], [0], [1]]])
+  expect(svgs[0]).toMatch(/class="name">Animal<[\s\S]*>\+int age</)
+
+  // The cover uses the first diagram with coloured nodes, without its labels.
+  const { cover, name, svg } = createCoverArt([...drawn.files.values()].map(String), '# An article', [])!
+  expect(name).toMatch(/^cover-\w+$/)
+  expect(svg).toMatch(/<path class="way"[\s\S]*class="end"/)
+  expect(svg).not.toMatch(/<text|mended/)
+  expect(cover.ofPart!({ number: 2, of: 3, first: 10, last: 20 })).toContain('part="2/3" lines="10-20"')
+})
+
+it("uses Mermaid's drawing for unrecognised syntax, and warns about what it leaves out", async () => {
+  const styled = `${flowchart}\n  style mend fill:#f96\n  click mend "https://elsewhere.example/"`
+  const withImage = `flowchart LR\n  a["<img src='https://elsewhere.example/a.png'> Logo"]`
+  const requests = [styled, `${styled}\n  %% step ask`, withImage].map(source => ({ source, line: 10 }))
+  const { files, problems } = await renderArticleDiagrams(requests, 'a.md', '/deck/a.md')
+  const svgs = [...files.values()].map(String)
+  expect(svgs.map(svg => parseDrawing(svg)!.attributes.class)).toEqual([
+    'foreign-diagram',
+    'diagram',
+    'foreign-diagram',
+  ])
+  expect(parseDrawing(svgs[0]!)!.film!.steps).toEqual([[], [0], [1, 2]])
+  expect(svgs.join()).not.toContain('elsewhere')
+  expect(problems).toEqual([
+    expect.stringMatching(/^a\.md:13: .*simplified/),
+    expect.stringMatching(/^a\.md:11: .*images/),
+  ])
+})

@@ -1,0 +1,89 @@
+import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { getSvgSize } from '#compiler/utils'
+import { createTextLookup } from '../../src/build/deck/include-lookup.ts'
+import { createSiteResolver } from '../../src/build/deck/resolve-site-generator-paths.ts'
+
+/** Creates a project with these empty files. */
+function createProject(...files: string[]): string {
+  const root = join(mkdtempSync(join(tmpdir(), 'podium-site-')), 'site')
+  for (const file of ['.git/HEAD', ...files]) {
+    mkdirSync(dirname(join(root, file)), { recursive: true })
+    writeFileSync(join(root, file), '')
+  }
+  return root
+}
+
+describe('resolving an image', () => {
+  it.each([
+    ['beside it', 'content/post/x.png', 'content/post/a.md', 'x.png'],
+    ['in a folder of its name', 'content/post/a/x.png', 'content/post/a.md', 'x.png'],
+    ["in Hugo's static/", 'static/img/x.png', 'content/post/a.md', '/img/x.png'],
+    ["at Jekyll's root", 'assets/x.png', '_posts/en/a.md', '/assets/x.png'],
+    ['at the root, without a slash', 'assets/x.png', '_posts/a.md', 'assets/x.png'],
+    ['in the folder above', 'images/x.png', 'posts/a.md', '../images/x.png'],
+    ["in Docusaurus' static/", 'static/x.png', 'blog/a.mdx', '@site/static/x.png'],
+  ])('is found %s', (_, image, article, url) => {
+    const root = createProject(image, article)
+    expect(createSiteResolver(join(root, article)).find(url)).toBe(join(root, image))
+  })
+
+  it('never leaves the project or returns hidden files', () => {
+    const root = createProject('a.md', '.secret/x.png')
+    writeFileSync(join(dirname(root), 'x.png'), '')
+    expect(createSiteResolver(join(root, 'a.md')).find('../x.png')).toBeUndefined()
+    expect(createSiteResolver(join(root, 'a.md')).find('.secret/x.png')).toBeUndefined()
+  })
+})
+
+describe('resolving included text', () => {
+  const createFolder = () => mkdtempSync(join(tmpdir(), 'podium-texts-'))
+  const write = (path: string, text: string) => {
+    mkdirSync(dirname(path), { recursive: true })
+    writeFileSync(path, text)
+    return path
+  }
+
+  it('is limited to the folder of the article, or to its project', () => {
+    const top = createFolder()
+    write(join(top, 'other.txt'), 'other')
+    write(join(top, 'talk', 'code', 'a.py'), 'print(1)')
+    const findText = createTextLookup(write(join(top, 'talk', 'a.md'), ''))
+    expect([
+      findText('code/a.py'),
+      findText('@/a.py'),
+      findText('../other.txt'),
+      findText(join(top, 'other.txt')),
+    ]).toEqual(['print(1)', 'print(1)', undefined, undefined])
+    write(join(top, 'mkdocs.yml'), '')
+    expect(createTextLookup(join(top, 'talk', 'a.md'))('../other.txt')).toBe('other')
+  })
+
+  it('rejects hidden files, keys and symlinks that lead outside', () => {
+    const top = createFolder()
+    const article = write(join(top, 'talk', 'a.md'), '')
+    write(join(top, 'talk', '.env'), 'x')
+    write(join(top, 'talk', 'server.pem'), 'x')
+    write(join(top, 'outside.txt'), 'x')
+    symlinkSync(join(top, 'outside.txt'), join(top, 'talk', 'link.txt'))
+    expect(['.env', 'server.pem', 'link.txt', 'none.txt'].map(createTextLookup(article))).toEqual([
+      undefined,
+      undefined,
+      undefined,
+      undefined,
+    ])
+  })
+})
+
+describe('the size of an SVG', () => {
+  it('is read from the opening tag, however long it is', () => {
+    expect(
+      getSvgSize(`<?xml version="1.0"?><svg content="${'&lt;mxfile&gt;'.repeat(1000)}" width="321px" height='123px'>`),
+    ).toEqual({ width: 321, height: 123 })
+    expect(getSvgSize('<svg width="100%" viewBox="0 0 300 200"></svg>')).toEqual({ width: 300, height: 200 })
+    expect(getSvgSize('<svg height="100" viewBox="0 0 300 200"></svg>')).toEqual({ width: 150, height: 100 })
+    expect(getSvgSize('<svg></svg>')).toBeUndefined()
+  })
+})

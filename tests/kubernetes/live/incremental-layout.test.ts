@@ -1,0 +1,90 @@
+import type { Scene } from '../../../src/kubernetes/scenes/scene.ts'
+import { expect, it } from 'vitest'
+import { deserializeSimulation } from '#cluster/checkpoint'
+import { switchNode } from '#cluster/kubelet'
+import { kubectl, operate, pass } from '#cluster/simulation'
+import { createClusterRenderer } from '../../../src/kubernetes/live/ui/cluster-renderer.ts'
+import { createViewState, updateViewState } from '../../../src/kubernetes/live/view-state.ts'
+import { playWithCheckpoints } from '../../../src/kubernetes/scenes/play.ts'
+import { VIEW_SIZE } from '../../../src/kubernetes/view/draw/view-size.ts'
+import { readMessages } from '../../../src/locales/read.ts'
+import { translator } from '../../../src/locales/translate.ts'
+import etcdWatch from '../../../talk/scenes/etcd-watch.ts'
+import nodeLost from '../../../talk/scenes/node-lost.ts'
+import nodeSilent from '../../../talk/scenes/node-silent.ts'
+import schedulerDecision from '../../../talk/scenes/scheduler-decision.ts'
+
+it.each([400, 800, 1_200, 1_600, 2_000, 3_000, 5_000])(
+  'shows the card of a restarted node even if its slot was taken (%i ms)',
+  time => {
+    const { frames, clusters } = playWithCheckpoints(nodeLost)
+    const cluster = deserializeSimulation(clusters[2]!)
+    const viewState = createViewState(cluster, frames[2])
+    const render = createClusterRenderer(frames, translator('en', readMessages('en')), false)
+    let drawn = render(viewState.board, [], 0)
+    const run = (ms: number) => {
+      for (const end = cluster.now + ms; cluster.now < end;) {
+        pass(cluster, 200)
+        if (updateViewState(cluster, viewState)) drawn = render(viewState.board, [], drawn.drawing.index + 1)
+      }
+    }
+    for (const replicas of [1, 2]) {
+      kubectl(cluster, {
+        method: 'PATCH',
+        path: '/apis/apps/v1/namespaces/default/deployments/web',
+        headers: { 'content-type': 'application/merge-patch+json' },
+        body: { spec: { replicas } },
+      })
+      run(time)
+    }
+    switchNode(cluster, 'node-2', 'start').forEach(each => operate(cluster, each))
+    run(20_000)
+    expect(drawn.drawing.parts.map(({ id }) => id)).toContain('Node/node-2')
+  },
+)
+
+it.each(['en', 'fr'] as const)(
+  'labels every component within the view, including idle and newly added ones (%s)',
+  language => {
+    const { frames, clusters } = playWithCheckpoints(nodeLost)
+    const cluster = deserializeSimulation(clusters[2]!)
+    const viewState = createViewState(cluster, frames[2])
+    const render = createClusterRenderer(frames, translator(language, readMessages(language)), false)
+    kubectl(cluster, {
+      method: 'PATCH',
+      path: '/apis/apps/v1/namespaces/default/deployments/web',
+      headers: { 'content-type': 'application/merge-patch+json' },
+      body: { spec: { replicas: 5 } },
+    })
+    const seen = new Set<string>()
+    for (let index = 0; index < 100; index++) {
+      pass(cluster, 200)
+      if (!updateViewState(cluster, viewState)) continue
+      const { parts } = render(viewState.board, [], index).drawing
+      const workers = parts.filter(({ id }) => id.endsWith('-controller') || id === 'kube-scheduler')
+      for (const { id, x, w, marks } of workers) {
+        expect(x, id).toBeGreaterThanOrEqual(0)
+        expect(x + w, id).toBeLessThanOrEqual(VIEW_SIZE.width)
+        expect(marks, id).toContain('<text')
+        seen.add(id)
+      }
+    }
+    expect([...seen]).toContain('deployment-controller')
+  },
+)
+
+it.each([etcdWatch, schedulerDecision, nodeSilent, nodeLost] as Scene[])(
+  'draws the cluster of every step of $name, which is itself shown as a chart',
+  scene => {
+    const { frames, clusters } = playWithCheckpoints(scene)
+    for (const frame of frames) {
+      const { board } = createViewState(deserializeSimulation(clusters[frame.index]!), frame)
+      for (const isTall of [false, true]) {
+        const render = createClusterRenderer(frames, translator('en', readMessages('en')), isTall)
+        const { parts } = render(board, [], 0).drawing
+        expect(parts.map(({ id }) => id)).toEqual(expect.arrayContaining(['api', 'node-2']))
+        expect(parts.filter(({ x, y, marks }) => Number.isNaN(x + y) || marks.includes('NaN'))).toEqual([])
+      }
+    }
+  },
+)

@@ -1,0 +1,45 @@
+import type { Scene } from '../../../src/kubernetes/scenes/scene.ts'
+import type { Phrase } from '../../../src/kubernetes/scenes/text-types.ts'
+import schedulerDecision from '../../../talk/scenes/scheduler-decision.ts'
+
+const modules = import.meta.glob<{ default?: Scene }>('../../../talk/scenes/*.ts', { eager: true })
+
+/** The default exports of the scene files. */
+export const allScenes = Object.values(modules).flatMap(module => module.default ?? [])
+
+const createNode = (name: string, cpu: number | string, memory: string, more = {}) => ({ name, cpu, memory, ...more })
+
+/** Inputs that stress the scheduler's chart. */
+const SCHEDULER_INPUTS = {
+  'no node that fits': { pod: { cpu: 16, memory: '32Gi' } },
+  'five feasible nodes with long names': {
+    pod: { cpu: '100m', memory: '128Mi' },
+    nodes: [2, 4, 96, 8, 16].map((cpu, at) =>
+      createNode(`worker-pool-europe-west-${at}`, cpu, `${4 * cpu}Gi`, at ? {} : { taints: ['spot:PreferNoSchedule'] }),
+    ),
+  },
+  'one feasible node': {
+    nodes: [
+      createNode('a', 16, '512Mi', { used: { cpu: 12, memory: '1Mi' } }),
+      createNode('b', 16, '8Gi', { taints: ['dedicated.example.com/team=data:NoSchedule'] }),
+      createNode('c', 4, '8Gi'),
+    ],
+  },
+  'a tie': { nodes: ['a', 'b'].map(name => createNode(name, 4, '8Gi')) },
+  'no totals': { points: false },
+}
+
+/** Scenes whose default input is replaced, each with a title. */
+export const sceneVariants = Object.entries(SCHEDULER_INPUTS).map(([title, input]): [string, Scene] => [
+  `${schedulerDecision.name} with ${title}`,
+  { ...(schedulerDecision as Scene), read: () => schedulerDecision.read(input) },
+])
+
+/** Collects all phrases recursively, including those in parameters. */
+export function collectPhrases(data: unknown): Phrase[] {
+  if (typeof data !== 'object' || data === null) return []
+  const { key, params } = data as Partial<Phrase>
+  if (typeof key === 'string')
+    return [{ key, ...(params && { params }) }, ...Object.values(params ?? {}).flatMap(collectPhrases)]
+  return Object.values(data).flatMap(collectPhrases)
+}

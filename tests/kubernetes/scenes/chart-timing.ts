@@ -1,0 +1,19 @@
+import type { BoardFrame } from '../../../src/kubernetes/scenes/frame.ts'
+import type { RenderedPart, StepDrawing } from '../../../src/kubernetes/view/draw/drawing-pieces.ts'
+import { drawScene } from '../../../src/kubernetes/view/draw/scene.ts'
+import { readMessages } from '../../../src/locales/read.ts'
+import { translator } from '../../../src/locales/translate.ts'
+
+export function drawInEnglish(frames: readonly BoardFrame[]): StepDrawing[] {
+  return drawScene(frames, translator('en', readMessages('en')))
+}
+
+/** When a part starts to appear, in ms from the click. */
+export function getStartTime({ parts }: StepDrawing, id: string): number {
+  return parts.find(part => part.id === id)!.motion?.tweens?.[0]?.[3] ?? 0
+}
+
+/** When a message or part comes to rest, in ms from the click. */
+export function getArrivalTime({ motion }: RenderedPart): number {
+  return Math.max(...motion!.tweens!.map(tween => tween[4]))
+}

@@ -1,0 +1,39 @@
+import type { BoardFrame } from '../../../src/kubernetes/scenes/frame.ts'
+import { expect, it } from 'vitest'
+import { playScene } from '../../../src/kubernetes/scenes/play.ts'
+import { toIdList } from '../../../src/kubernetes/view/draw/message-order.ts'
+import { readMessages } from '../../../src/locales/read.ts'
+import { translator } from '../../../src/locales/translate.ts'
+import { allScenes } from './all-scenes.ts'
+
+const translate = translator('en', readMessages('en'))
+const counts = { two: 2, three: 3 } as const
+
+/** Returns the labels of the kernel rules that a step's messages point at. */
+function getActiveRules({ nodes = [], messages = [] }: BoardFrame): string[] {
+  const met = messages.flatMap(({ to }) => toIdList(to))
+  return nodes
+    .filter(({ id }) => met.includes(`${id}/kernel`))
+    .flatMap(({ kernel }) => (kernel ? translate(kernel.rule as never) : []))
+}
+
+const cases = allScenes.flatMap(scene =>
+  playScene(scene)
+    .filter(({ nodes = [] }) => nodes.some(({ kernel }) => kernel))
+    .flatMap(frame => {
+      const number = /one of (?:the )?(two|three)\b/.exec(translate(frame.caption))?.[1] as
+        | keyof typeof counts
+        | undefined
+      return number ? [[`${scene.name} ${frame.index + 1}`, frame, counts[number]] as const] : []
+    }),
+)
+
+it('several captions mention a backend count', () => {
+  expect(cases.map(([step]) => step)).toEqual(['first-visit 2', 'first-visit 3', 'without-kube-proxy 3'])
+})
+
+it.each(cases)('%s: the rules match the caption', (_, frame, count) => {
+  const rules = getActiveRules(frame)
+  expect(rules.length).toBeGreaterThan(0)
+  expect(new Set(rules)).toEqual(new Set([translate({ key: 'scene.board.rule', params: { count } })]))
+})

@@ -1,0 +1,94 @@
+import type { Scene } from '../../../src/kubernetes/scenes/scene.ts'
+import { describe, expect, it } from 'vitest'
+import { playScene } from '../../../src/kubernetes/scenes/play.ts'
+import { drawPortraitScene } from '../../../src/kubernetes/view/draw/portrait/scene.ts'
+import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
+import { readMessages } from '../../../src/locales/read.ts'
+import { translator } from '../../../src/locales/translate.ts'
+import { sceneVariants } from '../scenes/all-scenes.ts'
+
+const scenes = Object.entries(
+  import.meta.glob<Record<string, unknown>>('../../../talk/scenes/*.ts', { eager: true }),
+).flatMap(([path, { default: scene }]) =>
+  scene && typeof scene === 'object' && 'script' in scene
+    ? [[path.replace(/.*\/|\.ts$/g, ''), scene as Scene] as const]
+    : [],
+)
+
+/** The horizontal extent and baseline of each text, in px. */
+function listTextBounds(marks: string) {
+  return [...marks.matchAll(/<text ([^>]*)>([^<]*)</g)].map(([, attributes = '', escaped = '']) => {
+    const getAttribute = (name: string) => new RegExp(`(?:^| )${name}="([^"]*)"`).exec(attributes)?.[1]
+    const text = escaped.replaceAll('&lt;', '<').replaceAll('&quot;', '"').replaceAll('&amp;', '&')
+    const width = measureText(text, Number(getAttribute('font-size') ?? 18), Number(getAttribute('font-weight') ?? 500))
+    const left = Number(getAttribute('x')) - width * ({ middle: 0.5, end: 1 }[getAttribute('text-anchor') ?? ''] ?? 0)
+    return { text, left, right: left + width, base: Number(getAttribute('y')) }
+  })
+}
+
+/** The straight segments of the lines in px, excluding crosses. */
+function listSegments(marks: string) {
+  return [...marks.matchAll(/<path [^>]*d="(M[^a-z"]*)"[^>]*stroke=/g)].flatMap(([, pathData = '']) => {
+    const points = [...pathData.matchAll(/(-?[\d.]+) (-?[\d.]+)/g)].map(([, x, y]) => [Number(x), Number(y)] as const)
+    return points.slice(1).map(([x, y], at) => {
+      const [px, py] = points[at]!
+      return { left: Math.min(x, px), right: Math.max(x, px), top: Math.min(y, py), bottom: Math.max(y, py) }
+    })
+  })
+}
+
+describe('the portrait cluster view', () => {
+  it("finds the talk's scenes", () => {
+    expect(scenes.length).toBeGreaterThan(20)
+  })
+
+  it.each([...scenes, ...sceneVariants])('%s keeps all steps, messages and text within the view', (_, scene) => {
+    const frames = playScene(scene)
+    for (const language of ['en', 'fr'] as const) {
+      const {
+        drawings,
+        size: [width, height],
+      } = drawPortraitScene(frames, translator(language, readMessages(language)))
+      // 18 px labels scale to 16 px on a 390 px phone.
+      expect(width).toBe(frames.some(({ inside }) => inside?.program === 'members') ? 456 : 430)
+      expect(drawings.map(({ index }) => index)).toEqual(frames.map(({ index }) => index))
+      for (const { index, parts, lines } of drawings) {
+        const where = `${language} ${index + 1}`
+        for (const { id } of frames[index]!.messages ?? [])
+          expect(
+            lines.some(line => line.id === id || line.id.startsWith(`${id}/`)),
+            `${where}: ${id}`,
+          ).toBe(true)
+        // A line's box has 12 px of padding.
+        const outside = lines.filter(
+          ({ x, y, w, h }) => x + 12 < 0 || y + 12 < 0 || x + w - 12 > width || y + h - 12 > height,
+        )
+        expect(
+          outside.map(({ id }) => id),
+          where,
+        ).toEqual([])
+        const texts = listTextBounds([...parts, ...lines].map(({ marks }) => marks).join(''))
+        expect(
+          texts.filter(({ left, right, base }) => left < -1 || right > width + 1 || base < 12 || base > height - 2),
+          where,
+        ).toEqual([])
+        const names = listTextBounds(parts.map(({ marks }) => marks).join('')).filter(({ text }) => text)
+        const pieces = listSegments(lines.map(({ marks }) => marks).join(''))
+        expect(
+          names
+            .filter(name =>
+              pieces.some(
+                piece =>
+                  name.left + 2 < piece.right &&
+                  name.right - 2 > piece.left &&
+                  name.base - 11 < piece.bottom &&
+                  name.base - 1 > piece.top,
+              ),
+            )
+            .map(({ text }) => text),
+          where,
+        ).toEqual([])
+      }
+    }
+  })
+})

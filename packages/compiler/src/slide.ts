@@ -56,6 +56,8 @@ export interface Slide {
   directives?: PositionedDirective[]
   /** One of several slides under its heading, so its title gets a part number. */
   isPart?: boolean
+  /** Shown as written: never split or shortened, even if it doesn't fit. */
+  isVerbatim?: boolean
 }
 
 /** Creates a paragraph with the position and order of `from`. */

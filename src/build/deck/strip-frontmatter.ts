@@ -2,6 +2,7 @@
 import type { SourceSlideInfo } from '@slidev/types'
 import { existsSync, readdirSync } from 'node:fs'
 import { stringify } from 'yaml'
+import { LAYOUT_NAMES } from '#compiler'
 
 const toSet = (names: string) => new Set(names.split(/\s+/))
 
@@ -14,9 +15,8 @@ const PODIUM_KEYS = toSet(`actor alone art articleNotes authors bands blockClick
 /** Slidev passes other keys to the layout's root element as attributes. These have an effect there. */
 const RE_ATTRIBUTE = /^(?:class|style|id|dir|role|(?:data|aria)-.+)$/
 
-const KNOWN_LAYOUTS = toSet(`bullets center code code-text comparison cover default end fact full iframe iframe-left
-  iframe-right image image-left image-right intro links name names none picture picture-text question quote section stack
-  statement table two-cols two-cols-header`)
+const KNOWN_LAYOUTS = toSet(`center default fact full iframe iframe-left iframe-right image image-left image-right intro
+  none two-cols two-cols-header ${LAYOUT_NAMES.join(' ')}`)
 /** HTML elements and components that read only the keys above, in lower case and without hyphens. */
 const KNOWN_TAGS =
   toSet(`a abbr audio b blockquote br button circle code dd del details div dl dt em figcaption figure g

@@ -6,11 +6,11 @@ import type { Slide } from '../slide.ts'
 import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
 import { getSlideBlocks, joinSlides, rejoinLists } from '../fit/merge-slides.ts'
 import { getAvailableHeight } from '../fit/title.ts'
+import { isPanorama } from '../layouts/conditions.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { body, columns } from '../measure/geometry.ts'
 import { measureBlocks } from '../measure/heights.ts'
-import { isPanorama } from '../slides/layout-conditions.ts'
 
 /** Applies `slide: together`, which puts two sections on one slide. Warns if that isn't possible. */
 export function mergeSections(slides: Slide[], sections: Section[], report: Reporter): Slide[] {

@@ -1,11 +1,12 @@
 import type { RootContent } from 'mdast'
 import type { Slide } from '../slide.ts'
+import { LAYOUTS } from '../layouts.ts'
 import { attachInlineMathPunctuation, attachMathPunctuation } from './attach-math-punctuation.ts'
 
 /** Final cleanup before output: attaches trailing punctuation to formulas and unbolds a fully bold lead. */
 export function finalizeSlide(slide: Slide): Slide {
   // In a stack, a bold line is a label for the blocks below it.
-  const normalizeWeight = slide.layout === 'stack' ? (block: RootContent) => block : removeFullBold
+  const normalizeWeight = LAYOUTS[slide.layout].fit === 'stack' ? (block: RootContent) => block : removeFullBold
   return {
     ...slide,
     title: attachInlineMathPunctuation(slide.title),

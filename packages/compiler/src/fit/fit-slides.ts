@@ -1,37 +1,19 @@
-import type { FitStrategy } from '../layouts.ts'
 import type { Slide } from '../slide.ts'
-import type { FitContext, Fitter } from './context.ts'
+import type { FitContext } from './context.ts'
 import { createReporter } from '../diagnostics.ts'
 import {
   applySlideDirectives,
   attachSlideDirectives,
   removeExcludedSlides,
 } from '../directives/single-slide-directives.ts'
-import { LAYOUTS } from '../layouts.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { title as titleType } from '../measure/geometry.ts'
 import { getTotalMinutes } from '../slides/timing.ts'
 import { disambiguateTitles } from './disambiguate-titles.ts'
 import { finalizeSlide } from './finalize-slide.ts'
-import { fitCode } from './fit-code.ts'
-import { fitComparison } from './fit-comparison.ts'
-import { fitQuote } from './fit-quote.ts'
-import { fitStack } from './fit-stacked-blocks.ts'
-import { fitTable } from './fit-table.ts'
-import { fitList } from './list.ts'
-import { fitText } from './text.ts'
-import { appendToTitle, countTitleLines, fitTitle } from './title.ts'
+import { fitSlide } from './fit-slide.ts'
+import { appendToTitle, countTitleLines } from './title.ts'
 import { trimToDuration } from './trim-to-duration.ts'
-
-const FITTERS: Record<FitStrategy, Fitter> = {
-  text: fitText,
-  list: fitList,
-  code: fitCode,
-  table: fitTable,
-  quote: fitQuote,
-  comparison: fitComparison,
-  stack: fitStack,
-}
 
 /**
  * Fits every slide and numbers those that share a title. A first, silent pass finds the slides that will be split,
@@ -75,10 +57,6 @@ export function fitSlides(input: Slide[], context: FitContext): Slide[] {
 /** Slides with the same section and title are parts of one slide. */
 function getPartKey({ id, title }: Slide): string {
   return `${id}\n${toPlainText(title)}`
-}
-
-function fitSlide(slide: Slide, context: FitContext): Slide[] {
-  return FITTERS[LAYOUTS[slide.layout].fit](fitTitle(slide, context), context)
 }
 
 /** Quotes get no part number. */

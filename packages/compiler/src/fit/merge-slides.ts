@@ -2,13 +2,13 @@ import type { List, RootContent } from 'mdast'
 import type { Slide } from '../slide.ts'
 import { getLanguageDisplayName } from '../code/resolve-language.ts'
 import { LAYOUTS } from '../layouts.ts'
+import { isPanorama } from '../layouts/conditions.ts'
 import { isImageBlock, isLabel, isUnfinishedSentence } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { body, columns } from '../measure/geometry.ts'
 import { measureBlocks } from '../measure/heights.ts'
 import { excludeExcerpts } from '../prose/excerpts.ts'
 import { isParagraph, sortByOrder } from '../slide.ts'
-import { isPanorama } from '../slides/layout-conditions.ts'
 import { tryFitStack } from './fit-stacked-blocks.ts'
 import { getAvailableHeight } from './title.ts'
 
@@ -139,7 +139,10 @@ export function mergeAfterPause(a: Slide, b: Slide): Slide | undefined {
 
 function isMergeable({ layout, plan, slots, props }: Slide): boolean {
   return (
-    LAYOUTS[layout].canMerge && !plan.layout && slots.every(({ markup }) => !markup) && Object.keys(props).length === 0
+    LAYOUTS[layout].canMerge === true &&
+    !plan.layout &&
+    slots.every(({ markup }) => !markup) &&
+    Object.keys(props).length === 0
   )
 }
 

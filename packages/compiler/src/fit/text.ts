@@ -1,5 +1,5 @@
 import type { List, Paragraph, RootContent } from 'mdast'
-import type { TextBox } from '../layouts.ts'
+import type { TextBox } from '../layouts/definition.ts'
 import type { SizeName } from '../measure/heights.ts'
 import type { Slide } from '../slide.ts'
 import type { FitContext } from './context.ts'

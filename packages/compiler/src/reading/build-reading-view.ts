@@ -12,11 +12,12 @@ import type { HtmlRenderOptions } from './render-html.ts'
 import { normalizeArticle } from '../article/normalize-article.ts'
 import { readArticle } from '../article/read-article.ts'
 import { compile } from '../compile.ts'
+import { getRole } from '../layouts.ts'
+import { isChoiceList } from '../layouts/conditions.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { createPublicFilter } from '../privacy/public-content.ts'
 import { splitIntoSections } from '../sections/build-structure.ts'
 import { getTranslation } from '../serialize/speaker-notes.ts'
-import { isChoiceList } from '../slides/layout-conditions.ts'
 import { renderHtml } from './render-html.ts'
 
 /** One section of the reading view. Fields that end in `Html` contain markup with escaped article text. */
@@ -145,7 +146,7 @@ function buildPassage(
     ...(Object.assign({}, ...directives.map(directive => directive.plan)) as SlideConfig),
   }
   const choices =
-    plan.layout === 'question'
+    getRole(plan) === 'question'
       ? blocks.find((block): block is List => block.type === 'list' && isChoiceList(block))
       : undefined
   const { lead, rest } = splitLead(blocks.filter(block => block !== choices))

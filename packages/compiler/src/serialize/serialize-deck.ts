@@ -1,6 +1,7 @@
 import type { Json } from '../deck-config.ts'
 import type { Slide } from '../slide.ts'
 import type { SlideTiming } from '../slides/timing.ts'
+import { getRole } from '../layouts.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { columns, kicker } from '../measure/geometry.ts'
 import { measureContentWidths, toTextRuns } from '../measure/text-metrics.ts'
@@ -52,7 +53,7 @@ export function serializeSlide(
     layout: slide.layout,
     title: escapeTitle(toPlainText(slide.title)),
     section: getTranslation(plan.kicker, language) ?? formatBreadcrumb(slide.section),
-    ...(slide.layout === 'section'
+    ...(getRole(slide) === 'divider'
       ? { chapter: escapeTitle(truncateToWidth(toPlainText(slide.title), CHAPTER_WIDTH, footerSize)) }
       : {}),
     routeAlias: slide.alias,

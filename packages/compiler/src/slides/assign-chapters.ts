@@ -1,5 +1,6 @@
 import type { Illustration } from '../illustration-types.ts'
 import type { Slide } from '../slide.ts'
+import { getRole } from '../layouts.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 
 /**
@@ -9,13 +10,13 @@ import { toPlainText } from '../markdown/nodes.ts'
 export function assignChapters(slides: Slide[]): Slide[] {
   let part: { name: string; depth: number } | undefined
   return slides.map(slide => {
-    if (slide.layout === 'section') {
+    if (getRole(slide) === 'divider') {
       part = { name: toPlainText(slide.title), depth: slide.section.length }
       return slide
     }
     if (
       !part ||
-      slide.layout === 'end' ||
+      getRole(slide) === 'ending' ||
       slide.section[part.depth] === part.name ||
       toPlainText(slide.title) === part.name
     ) {
@@ -34,10 +35,10 @@ export function assignChapters(slides: Slide[]): Slide[] {
 export function addSectionArt(slides: Slide[], cover: Illustration | undefined): Slide[] {
   const { ofPart, markup: whole = '' } = cover ?? {}
   if (!ofPart) return slides
-  const parts = slides.filter(({ layout }) => layout === 'section')
+  const parts = slides.filter(slide => getRole(slide) === 'divider')
   return slides.map(slide => {
     const at = parts.indexOf(slide)
-    if ((at < 0 && slide.layout !== 'end') || slide.slots.length > 0) return slide
+    if ((at < 0 && getRole(slide) !== 'ending') || slide.slots.length > 0) return slide
     const last = (parts[at + 1]?.source.first ?? Infinity) - 1
     const markup = at < 0 ? whole : ofPart({ number: at + 1, of: parts.length, first: slide.source.first, last })
     return { ...slide, slots: [{ name: 'picture', nodes: [], markup }], props: { ...slide.props, art: true } }

@@ -15,6 +15,7 @@ import { addLeadContext } from '../fit/lead-context.ts'
 import { mergeSlides } from '../fit/merge-slides.ts'
 import { keepShortParagraphs } from '../fit/short-paragraphs.ts'
 import { LAYOUTS, selectLayout } from '../layouts.ts'
+import { isChoiceList } from '../layouts/conditions.ts'
 import {
   findLinks,
   getBlockKind,
@@ -33,7 +34,6 @@ import { createSlide, findIllustration, getLineSpan, resolveSectionConfig } from
 import { arrangeGallery, captionWithAltText, parseGallery } from './gallery.ts'
 import { groupBlocks } from './group-blocks.ts'
 import { createIllustratedSlide } from './illustrated-slide.ts'
-import { isChoiceList } from './layout-conditions.ts'
 import { createComparisonSlide, createNamedItemSlides, needsSlidePerItem, stripNameMarkup } from './named-items.ts'
 import { normalizeBlocks } from './normalize-blocks.ts'
 import { buildSlidesWithPauses } from './pauses.ts'

@@ -1,5 +1,6 @@
 import type { Article } from '../article/read-article.ts'
 import type { Slide } from '../slide.ts'
+import { getRole } from '../layouts.ts'
 
 /** Loads hand-written slides. Returns their paths relative to the deck, or a problem with the file. */
 export type SlideLookup = (path: string) => { slides: { src: string; title?: string }[] } | { problem: string }
@@ -17,7 +18,7 @@ export function insertCustomSlides(
       report.warn(line, `slide: file ${file} ${found.problem}`, 'custom-slide')
       return all
     }
-    const at = all.findLastIndex(({ layout, source }) => layout !== 'end' && source.first <= line)
+    const at = all.findLastIndex(({ layout, source }) => getRole({ layout }) !== 'ending' && source.first <= line)
     const name = file
       .split('/')
       .at(-1)!

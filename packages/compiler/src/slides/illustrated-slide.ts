@@ -4,12 +4,12 @@ import type { Illustration } from '../illustration-types.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import type { LineSpan, SlideContext } from './create-slide.ts'
+import { isChoiceList } from '../layouts/conditions.ts'
 import { getBlockKind } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { excludeExcerpts, selectLead } from '../prose/excerpts.ts'
 import { createParagraph, sortByOrder } from '../slide.ts'
 import { createSlide } from './create-slide.ts'
-import { isChoiceList } from './layout-conditions.ts'
 
 /** Creates a slide that shows its section's illustration. */
 export function createIllustratedSlide(

@@ -1,5 +1,5 @@
 import type { Slide } from '../slide.ts'
-import { LAYOUTS } from '../layouts.ts'
+import { getRole, LAYOUTS } from '../layouts.ts'
 
 /**
  * In half minutes: a slide's duration, the timer at its end (undefined in the appendix), and the timer at the end of
@@ -13,7 +13,7 @@ export interface SlideTiming {
 
 /** Whether a slide follows the closing slide, and is shown only on request. */
 export function isInAppendix(slides: Slide[], at: number): boolean {
-  return slides.slice(0, at).some(({ layout }) => layout === 'end')
+  return slides.slice(0, at).some(slide => getRole(slide) === 'ending')
 }
 
 /** Total speaking time without the appendix, rounded to half a minute. */
@@ -35,7 +35,7 @@ export function getSlideTimings(slides: Slide[]): (SlideTiming | undefined)[] {
 }
 
 function getSlideMinutes({ plan, layout }: Slide): number {
-  return plan.minutes ?? LAYOUTS[layout].minutes
+  return plan.minutes ?? LAYOUTS[layout].minutes ?? 1
 }
 
 function roundToHalf(minutes: number): number {
@@ -45,11 +45,11 @@ function roundToHalf(minutes: number): number {
 /** Keeps the slides marked `short`, their section slides, the cover and the closing slide. */
 export function selectShortVersion(slides: Slide[]): Slide[] {
   const isKept = (slide: Slide): boolean =>
-    slide.plan.short === true || slide.layout === 'cover' || slide.layout === 'end'
+    slide.plan.short === true || getRole(slide) === 'cover' || getRole(slide) === 'ending'
   const isNeeded = (slide: Slide, i: number): boolean => {
-    if (slide.layout !== 'section') return false
+    if (getRole(slide) !== 'divider') return false
     const depth = slide.section.length
-    const end = slides.findIndex((next, at) => at > i && next.layout === 'section' && next.section.length <= depth)
+    const end = slides.findIndex((next, at) => at > i && getRole(next) === 'divider' && next.section.length <= depth)
     return slides.slice(i + 1, end < 0 ? undefined : end).some(next => next.plan.short === true)
   }
   return slides.filter((slide, i) => isKept(slide) || isNeeded(slide, i))

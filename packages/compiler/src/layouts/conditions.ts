@@ -3,12 +3,6 @@ import type { ImageBlock } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { columns } from '../measure/geometry.ts'
 
-/** A slide's figure and its accompanying text. */
-export interface FigureContent {
-  figure: RootContent
-  lead: RootContent[]
-}
-
 /** The longest line, in characters, that fits next to text. */
 const NARROW_CODE = 42
 /** Line counts for code next to text. One or two lines would look lost there. */

@@ -107,12 +107,27 @@ export const EXPORTERS = {
       return `${title}, ${formatCount(await exportPng({ entry, out, withClicks, dark, range }), 'image')}`
     },
   },
+  sheet: {
+    description: 'Export the slides as a folder of contact sheets',
+    includesNotes: false,
+    articleSuffix: '-sheet',
+    talkFolder: 'dist/sheet',
+    getTalkFileName: getSlidesName,
+    assertCanWrite: async path => (await import('./slide-export/export-png.ts')).assertCanWriteImages(path),
+    async write({ entry, title }, out, { withClicks, dark, range }) {
+      const { exportSheets } = await import('./slide-export/export-sheets.ts')
+      return `${title}, ${formatCount(await exportSheets({ entry, out, withClicks, dark, range }), 'contact sheet')}`
+    },
+  },
 } satisfies Record<string, Exporter>
 
 export type ExportFormat = keyof typeof EXPORTERS
 
 /** The values of `--format`, and the exporter that each selects for the slides. */
-export const SLIDE_FORMATS = { pdf: 'slides', pptx: 'pptx', png: 'png' } as const satisfies Record<string, ExportFormat>
+export const SLIDE_FORMATS = { pdf: 'slides', pptx: 'pptx', png: 'png', sheet: 'sheet' } as const satisfies Record<
+  string,
+  ExportFormat
+>
 
 /** The PDF documents that have a flag of their own. */
 export const FORMAT_FLAGS = ['handout', 'notes'] as const satisfies ExportFormat[]

@@ -14,7 +14,7 @@ function createArticle(): string {
 }
 
 it.each([
-  ['--format key', 'invalid --format "key". Use one of: pdf, pptx, png'],
+  ['--format key', 'invalid --format "key". Use one of: pdf, pptx, png, sheet'],
   ['--format pptx --handout', "--handout doesn't work with --format pptx"],
   ['--format png --notes', "--notes doesn't work with --format png"],
 ])('rejects %s', async (flags, message) => {

@@ -140,7 +140,7 @@ it.each(formats)('export --%s has only what it should', async flag => {
 
 it('knows of every export format', () => {
   expect(Object.keys(EXPORTERS).sort()).toEqual([...FORMAT_FLAGS, ...Object.values(SLIDE_FORMATS)].sort())
-  expect(Object.keys(SLIDE_FORMATS)).toEqual(['pdf', 'pptx', 'png'])
+  expect(Object.keys(SLIDE_FORMATS)).toEqual(['pdf', 'pptx', 'png', 'sheet'])
 })
 
 it('export --format pptx has no private content in any part', async () => {
@@ -148,10 +148,13 @@ it('export --format pptx has no private content in any part', async () => {
 })
 
 // The pixels show the same print view as the PDF, whose text is checked above.
-it('export --format png writes only the slide images, without private metadata', async () => {
-  const out = await runPodium('export', 'images', '--format', 'png', '--range', '1-2')
+it.each([
+  ['png', ['001.png', '002.png']],
+  ['sheet', ['sheet-1.png']],
+])('export --format %s writes only the slide images, without private metadata', async (format, images) => {
+  const out = await runPodium('export', format, '--format', format, '--range', '1-2')
   const names = (await readdir(out)).sort()
-  expect(names).toEqual(['.podium-manifest.json', '001.png', '002.png'])
+  expect(names).toEqual(['.podium-manifest.json', ...images])
   for (const name of names) expect((await readOutput(join(out, name))).match(RE_PRIVATE), name).toBeNull()
 })
 

@@ -1,3 +1,4 @@
+import type { Buffer } from 'node:buffer'
 import type { PrintViewOptions } from '../pdf/export-pdf.ts'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -27,6 +28,25 @@ export function assertCanWriteImages(path: string): void {
     throw new UserError(`${path}: refusing to replace a site with images. Choose another folder with --output`)
 }
 
+/** Takes a screenshot of each page of the PDF, and passes it on with its file name. */
+export function capturePages(
+  options: PrintViewOptions,
+  onImage: (name: string, image: Buffer) => Promise<void>,
+): Promise<number> {
+  return withIsolatedTmpdir(() =>
+    withPrintView(options, async ({ page, assertNoFailures }) => {
+      const ids = await listPageIds(page)
+      const names = getImageNames(ids.map(id => Number.parseInt(id)))
+      for (const [index, id] of ids.entries()) {
+        await showPage(page, id)
+        await onImage(names[index]!, await takeScreenshot(page))
+      }
+      assertNoFailures()
+      return ids.length
+    }),
+  )
+}
+
 /**
  * Exports each page of the PDF as an image into the folder `out`.
  * @returns the number of images
@@ -35,17 +55,8 @@ export async function exportPng(options: PrintViewOptions): Promise<number> {
   let count = 0
   await writeOutputFolder({ path: options.out }, async draft => {
     await mkdir(draft)
-    await withIsolatedTmpdir(() =>
-      withPrintView({ ...options, scale: SCREENSHOT_SCALE }, async ({ page, assertNoFailures }) => {
-        const ids = await listPageIds(page)
-        const names = getImageNames(ids.map(id => Number.parseInt(id)))
-        for (const [index, id] of ids.entries()) {
-          await showPage(page, id)
-          await writeFile(join(draft, names[index]!), await takeScreenshot(page))
-        }
-        assertNoFailures()
-        count = ids.length
-      }),
+    count = await capturePages({ ...options, scale: SCREENSHOT_SCALE }, (name, image) =>
+      writeFile(join(draft, name), image),
     )
   })
   return count

@@ -33,6 +33,7 @@ export default defineSubcommand({
     ['podium export talk.md --with-clicks --range 3-8 -o demo.pdf', 'Export every click of slides 3 to 8'],
     ['podium export talk.md --handout', 'Write talk-handout.pdf'],
     ['podium export talk.md --format pptx --notes', 'Write talk.pptx, with speaker notes'],
+    ['podium export talk.md --format sheet', 'Write contact sheets of 12 slides each to talk-sheet/'],
   ],
   args: {
     ...deckArgs,
@@ -46,7 +47,7 @@ export default defineSubcommand({
       alias: 'o',
       valueHint: 'path',
       description:
-        'Output file, or folder for PNG (default: next to the article). Without an article, a folder (default: dist/FORMAT)',
+        'Output file, or folder for PNG and sheets (default: next to the article). Without an article, a folder (default: dist/FORMAT)',
     },
     'with-clicks': { type: 'boolean', alias: 'c', description: 'Export one page per click instead of one per slide' },
     'dark': { type: 'boolean', description: 'Use the dark colour scheme' },

@@ -1,6 +1,7 @@
 import type { DeckEntry, SlideConfig } from '#compiler/config'
 import { defineDecks } from '#compiler/config'
 import { movedSlides } from './talk/article/moved-slides.ts'
+import { look } from './talk/tokens.ts'
 
 /** A full-slide component. The article's list with one item per click becomes the speaker's cues. */
 function illustration(component: string, clicks: number, props?: SlideConfig['props']): SlideConfig {
@@ -328,8 +329,7 @@ function createDeck(language: string, output: string, credit: string): DeckEntry
       moved: movedSlides,
       // The footer's pod is red between these times.
       missing: ['3:07', '3:13'],
-      // A neutral accent, because every colour stands for a Kubernetes component.
-      look: { colours: ['#1a1c20', '#ecebe6'] },
+      look,
     },
     slides,
   }

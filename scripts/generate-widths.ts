@@ -8,5 +8,5 @@ import { join } from 'node:path'
 import { projectRoot } from '../src/paths.ts'
 import { measureFamily } from './measure-fonts.ts'
 
-const widths = { sans: measureFamily('sans'), mono: measureFamily('mono') }
+const widths = { sans: measureFamily('sans'), serif: measureFamily('serif'), mono: measureFamily('mono') }
 await writeFile(join(projectRoot, 'packages/compiler/src/measure/widths.json'), `${JSON.stringify(widths)}\n`)

@@ -16,12 +16,13 @@ const families = {
     weights: [400, 500, 560, 600, 640, 680],
     sizes: opticalSizes,
   },
+  serif: { package: '@fontsource-variable/newsreader', axes: 'opsz', weights: [400, 460], sizes: [32] },
   mono: { package: '@fontsource-variable/jetbrains-mono', axes: 'wght', weights: [400, 450], sizes: [14] },
 } as const
 
 const require = createRequire(import.meta.url)
 
-function openFonts({ package: name, axes }: (typeof families)['sans' | 'mono']): Font[] {
+function openFonts({ package: name, axes }: (typeof families)[keyof typeof families]): Font[] {
   const folder = join(dirname(require.resolve(`${name}/package.json`)), 'files')
   const stem = name.split('/')[1]!
   return scripts.flatMap(script => {

@@ -6,47 +6,50 @@ import {
   nowrapOptionsTransformer,
 } from '../src/slidev/shared/code-wrapping.ts'
 
-/** Syntax is distinguished by weight and shade only, because hues are reserved for actors. */
-interface Shades {
-  ink: string
-  strong: string
-  quiet: string
-  literal: string
+/** The TextMate scopes that each token of the theme colours. */
+const SCOPES_BY_TOKEN = {
+  'panel-soft': ['comment', 'punctuation.definition.comment', 'punctuation.separator.prompt', 'meta.output'],
+  'keyword': ['keyword', 'storage', 'variable.language', 'markup.deleted', 'punctuation.definition.deleted'],
+  'function': [
+    'entity.name.function',
+    'entity.name.command',
+    'entity.name.tag',
+    'support.function',
+    'support.type.property-name',
+    'meta.function-call.generic',
+    'markup.heading',
+    'entity.name.section',
+  ],
+  'string': ['string', 'markup.inserted', 'punctuation.definition.inserted', 'markup.inline.raw'],
+  'number': ['constant', 'support.constant', 'keyword.other.unit'],
+  'type': [
+    'entity.name.type',
+    'entity.name.class',
+    'entity.other.inherited-class',
+    'entity.other.attribute-name',
+    'support.type',
+    'support.class',
+  ],
+  // Symbols, shell arguments and expressions inside strings stay plain.
+  'panel-ink': ['keyword.operator', 'string.unquoted.argument', 'meta.template.expression', 'meta.embedded'],
 }
 
-function createTheme(name: string, type: 'light' | 'dark', shades: Shades): ThemeRegistrationRaw {
+/** Its colours are CSS variables, so that it follows the deck's theme and colour scheme. */
+function createTheme(type: 'light' | 'dark'): ThemeRegistrationRaw {
   return {
-    name,
+    name: `podium-${type}`,
     type,
-    colors: { 'editor.background': '#00000000', 'editor.foreground': shades.ink },
+    colors: { 'editor.background': '#00000000', 'editor.foreground': 'var(--panel-ink)' },
     settings: [
-      { settings: { foreground: shades.ink } },
+      { settings: { foreground: 'var(--panel-ink)' } },
+      ...Object.entries(SCOPES_BY_TOKEN).map(([token, scope]) => ({
+        scope,
+        settings: { foreground: `var(--${token})` },
+      })),
       {
-        scope: ['comment', 'punctuation.definition.comment'],
-        settings: { foreground: shades.quiet, fontStyle: 'italic' },
+        scope: ['keyword.operator.new', 'keyword.operator.expression', 'keyword.operator.logical.python'],
+        settings: { foreground: 'var(--keyword)' },
       },
-      {
-        scope: ['punctuation', 'keyword.operator', 'meta.brace', 'punctuation.separator.prompt'],
-        settings: { foreground: shades.quiet },
-      },
-      {
-        scope: [
-          'entity.name.tag',
-          'support.type.property-name',
-          'keyword',
-          'storage',
-          'entity.name.function',
-          'support.function',
-          'entity.name.command',
-        ],
-        settings: { foreground: shades.strong, fontStyle: 'bold' },
-      },
-      {
-        scope: ['string', 'punctuation.definition.string', 'constant', 'support.constant'],
-        settings: { foreground: shades.literal },
-      },
-      { scope: ['markup.inserted', 'markup.bold'], settings: { foreground: shades.strong, fontStyle: 'bold' } },
-      { scope: ['meta.output', 'markup.deleted'], settings: { foreground: shades.quiet } },
     ],
   }
 }
@@ -55,18 +58,5 @@ export default defineShikiSetup(() => ({
   transformers: [breakPathsTransformer, nowrapOptionsTransformer, hangingIndentTransformer],
   // On a busy machine, Shiki would time out mid-line and leave the rest of the line unhighlighted.
   tokenizeTimeLimit: 0,
-  themes: {
-    light: createTheme('podium-light', 'light', {
-      ink: '#1a1c20',
-      strong: '#0a0b0d',
-      quiet: '#53565d',
-      literal: '#3a4d63',
-    }),
-    dark: createTheme('podium-dark', 'dark', {
-      ink: '#dddcd7',
-      strong: '#ffffff',
-      quiet: '#a9afb6',
-      literal: '#b8cbe0',
-    }),
-  },
+  themes: { light: createTheme('light'), dark: createTheme('dark') },
 }))

@@ -72,8 +72,8 @@ export default defineVitePluginsSetup(options => {
     createBundleClusterHostPlugin(),
     createStripUnusedClientPlugin(options),
     createStripPrismStylesPlugin(),
-    createSubsetFontsPlugin(() => options.data.slides.map(({ source }) => source.raw)),
     createBrandingPlugin(options),
+    createSubsetFontsPlugin(() => options.data.slides.map(({ source }) => source.raw)),
     createHoldExportPlugin(options),
   ]
 })

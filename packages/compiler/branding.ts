@@ -1,3 +1,3 @@
-/** A deck's logo, colour and font. */
-export type { FontLookup } from './src/branding.ts'
-export { BACKGROUND_COLOURS, ensureContrast, getContrastRatio, isFontFile } from './src/branding.ts'
+/** A deck's theme, logo, colour and font. */
+export type { FontLookup, ThemeName } from './src/branding.ts'
+export { isFontFile, THEME_NAMES } from './src/branding.ts'

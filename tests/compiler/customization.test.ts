@@ -5,7 +5,6 @@ import { load } from '@slidev/parser/fs'
 import { build } from 'vite'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { compile } from '#compiler'
-import { ensureContrast, getContrastRatio } from '#compiler/branding'
 import { compileArticle } from '../../src/build/deck/compile.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { createBrandingPlugin } from '../../src/slidev/node/branding-plugin.ts'
@@ -70,7 +69,7 @@ describe('branding', () => {
       `data:image/svg+xml;base64,${(await readFile(join(folder, 'school.svg'))).toString('base64')}`,
     )
     expect(style).toMatch(/font-family: ['"]?Georgia/)
-    expect(style).toMatch(/html\.dark \{\s*--part-0: #ff8800/)
+    expect(style).toMatch(/:root \{[^}]*--part-0: #8d4900/)
   })
 
   it('copies a font file into the deck', async () => {
@@ -103,13 +102,6 @@ describe('branding', () => {
   it('accepts an unquoted colour', () => {
     expect(getWarnings('color: #a4123f')).toEqual([])
     expect(compile(createArticle('colour: #a4123f'), { file: 'a.md' }).text).toContain('#a4123f')
-  })
-
-  it('makes any colour readable on light and dark backgrounds', () => {
-    for (const background of ['#fbfaf7', '#111417']) {
-      for (const colour of ['#ffff00', '#000000', '#ffffff', '#a4123f', '#0000ff'])
-        expect(getContrastRatio(ensureContrast(colour, background), background)).toBeGreaterThanOrEqual(4.5)
-    }
   })
 
   it('ignores invalid values and suggests a fix', () => {

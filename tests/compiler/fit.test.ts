@@ -76,7 +76,7 @@ describe('font size', () => {
 
   it('shows a short comparison as bands and a longer one side by side', () => {
     expect(getShape(createComparison(8))).toMatchObject({ layout: 'comparison', size: 'large', bands: true })
-    expect(getShape(createComparison(24))).toMatchObject({ layout: 'comparison', size: undefined, bands: true })
+    expect(getShape(createComparison(21))).toMatchObject({ layout: 'comparison', size: undefined, bands: true })
     expect(getShape(createComparison(45)).bands).toBeUndefined()
   })
 
@@ -142,5 +142,6 @@ it('collapses long runs of blank lines in code', () => {
 
 it('widths.json matches the installed fonts', () => {
   expect(measureFamily('mono')).toEqual(table.mono)
+  expect(measureFamily('serif')).toEqual(table.serif)
   expect(measureFamily('sans')).toEqual(table.sans)
 })

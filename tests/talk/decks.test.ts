@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
-import { columns, countLines, toTextRuns, title as type, weights } from '#compiler/measure'
+import { columns, countLines, toTextRuns, weights } from '#compiler/measure'
+import { look } from '../../talk/tokens.ts'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -81,12 +82,13 @@ describe.each([
       .reduce((minutes, slide) => minutes + slide.minutes, 0)
 
   it('has one-line titles above illustrations, so that they keep their full size', () => {
+    const titleSize = Number.parseInt(look.tokens.light['type-title'])
     const long = all
       .filter(({ pictures }) => pictures.length > 0)
       .filter(({ layout }) => layout !== 'cover')
       .filter(
         ({ title }) =>
-          countLines(toTextRuns([{ type: 'text', value: title }], type.size, weights.title), columns.full) > 1,
+          countLines(toTextRuns([{ type: 'text', value: title }], titleSize, weights.title), columns.full) > 1,
       )
     expect(long.map(({ title }) => title)).toEqual([])
   })

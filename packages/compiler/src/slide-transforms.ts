@@ -5,7 +5,7 @@ import type { ArticleStructure } from './sections/build-structure.ts'
 import type { Slide } from './slide.ts'
 import { mergeWithNextSlide } from './directives/single-slide-directives.ts'
 import { fitSlides } from './fit/fit-slides.ts'
-import { addSectionArt, assignChapters } from './slides/assign-chapters.ts'
+import { addSectionArt } from './slides/assign-chapters.ts'
 import { insertCustomSlides } from './slides/custom-slides.ts'
 import { addItemClicks } from './slides/incremental-list-clicks.ts'
 import { addBlockClicks } from './slides/pauses.ts'
@@ -34,11 +34,16 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   (slides, { article, options }) =>
     options.short ? selectShortVersion(slides) : insertCustomSlides(slides, article, options.findSlide),
   (slides, { options }) => addSectionArt(slides, options.illustrations?.get('cover')),
-  assignChapters,
+  (slides, { options }) => (options.plan?.bareHeadings === 'kicker' ? slides.map(addKicker) : slides),
   assignRouteAliases,
   linkNameOverviews,
   (slides, { article, structure }) => resolveLinks(slides, createAnchorResolver(slides, structure), article),
 ]
+
+/** Shows the section names above the title instead of in the footer. */
+function addKicker(slide: Slide): Slide {
+  return { ...slide, props: { ...slide.props, kicker: true } }
+}
 
 /** Replaces the slide ids in each overview of names with their route aliases. */
 function linkNameOverviews(slides: Slide[]): Slide[] {

@@ -346,7 +346,7 @@ describe('slidev syntax', () => {
 
   it('warns about unsupported keys', () => {
     expect(getWarnings('---\ntheme: seriph\n---\n\n## A\n\none')).toEqual([
-      '2: front matter: theme has no effect: Podium has its own theme. ' + 'Customize it with logo, color and font',
+      '2: front matter: theme has no effect: use paper, night or journal',
     ])
     expect(getWarnings('## A\n\none\n\n---\nclicks: 3\n---\n\ntwo')[0]).toMatch(
       /^6: slide: unknown directive "clicks"\./,

@@ -143,7 +143,7 @@ describe('a short paragraph before a list or code', () => {
   })
 
   it('goes to the notes if the figure needs the room', () => {
-    const { slides } = compileTopic(`${definition}\n\nExamples:\n\n\`\`\`text\n${'sample\n'.repeat(13)}\`\`\``)
+    const { slides } = compileTopic(`${definition}\n\nExamples:\n\n\`\`\`text\n${'sample\n'.repeat(12)}\`\`\``)
     expect(getVisibleText(slides[0]!)[0]).toBe('Examples:')
     expect(toPlainText(slides[0]!.notes)).toContain('Sampling is')
   })

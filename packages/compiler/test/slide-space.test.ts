@@ -59,7 +59,7 @@ describe('a slide with little content', () => {
       }).slides[1]!.props.panel
     expect(getPanelSize('Look here', 900)).toBe(48)
     expect(getPanelSize('Look here', 1600)).toBeUndefined()
-    expect(getPanelSize(`Look ${'at this address of the page '.repeat(4)}`, 900) ?? 0).toBeLessThan(48)
+    expect(getPanelSize('Look at the internationalization', 900) ?? 0).toBeLessThan(48)
   })
 
   it('enlarges only low-resolution images', () => {

@@ -33,7 +33,7 @@ describe('front matter', () => {
     ['aspectRatio: 4/3', ['3 aspectRatio']],
     ['transition: convex\ncolorSchema: [dark]', ['3 transition', '4 colorSchema']],
     ['addons: [evil]\nremote: true\nhide: true', ['3 addons', '4 remote', '5 hide']],
-    ['marp: true\npaginate: true\nfooter: Acme', ['5 footer']],
+    ['marp: true\npaginate: true\nheader: Acme', ['5 header']],
   ])('warns about %j and does not pass it on', (frontmatter, warnings) => {
     const { source, ...defaults } = compileFrontmatter('draft: false').headmatter
     const result = compileFrontmatter(frontmatter)

@@ -190,8 +190,8 @@ describe('long code', () => {
     const commands = Array.from({ length: 14 }, (_, i) => `water bed${i} \\\n  --minutes 5`).join('\n')
     expect(getLastLines(`\`\`\`sh\n${commands}\n\`\`\``).join()).toMatch(/minutes 5$/)
     const documents = Array.from(
-      { length: 3 },
-      (_, i) => `apiVersion: v1\nkind: Bed\nmetadata:\n  name: bed${i}\nspec:\n  soil: loam\n  size: 3`,
+      { length: 4 },
+      (_, i) => `apiVersion: v1\nkind: Bed\nmetadata:\n  name: bed${i}\nspec:\n  size: 3`,
     ).join('\n---\n')
     expect(getLastLines(`\`\`\`yaml\n${documents}\n\`\`\``).join()).toBe('  size: 3')
   })

@@ -10,8 +10,8 @@ const SLIDEV_KEYS = toSet(`clickAnimation clicks clicksStart disabled dragPos hi
   preload routeAlias timesplit title transition zoom`)
 const LAYOUT_PROPS = toSet('background backgroundSize image layoutClass scale url')
 const PODIUM_KEYS = toSet(`actor alone art articleNotes authors bands blockClicks captioned chapter clock clockSays
-  codeSize columns credit date denseCode description formulaScale framed gallery itemClicks kind missing night
-  opensChapter panel parts pictureWidth poster section size source subtitle updated`)
+  codeSize columns credit date denseCode description formulaScale framed gallery itemClicks kicker kind missing night
+  opensChapter panel parts pictureWidth poster section size source subtitle titleSize updated`)
 /** Slidev passes other keys to the layout's root element as attributes. These have an effect there. */
 const RE_ATTRIBUTE = /^(?:class|style|id|dir|role|(?:data|aria)-.+)$/
 

@@ -1,10 +1,19 @@
 import type { BrandingConfig } from '../../slidev/shared/branding-css.ts'
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { createRequire } from 'node:module'
+import { basename, join } from 'node:path'
+import { resolveProjectPath } from '../../paths.ts'
 import { readTrimmedLogo } from '../../slidev/node/branding-plugin.ts'
-import { createFontFaces, generatePartColoursCss } from '../../slidev/shared/branding-css.ts'
+import {
+  createFontFaces,
+  generateThemeCss,
+  generateTokenCss,
+  paintLogo,
+  usesNewsreader,
+} from '../../slidev/shared/branding-css.ts'
+import { resolveTheme } from '../../slidev/shared/themes.ts'
 
-/** The author's logo, colour and font for the reading view and handout: CSS that overrides Podium's, and its files. */
+/** The deck's theme, logo, colour and font for the reading view and handout: CSS that overrides Podium's, and its files. */
 export interface BrandingAssets {
   style: string
   files: Map<string, Uint8Array>
@@ -15,13 +24,29 @@ const HEADINGS = ':is(h1, h2, h3, h4, h5, h6)'
 /** `./own/font.woff2` → `own/font.woff2` */
 const toAssetPath = (file: string) => file.replace(/^\.\//, '')
 
-/** Converts the branding in a deck's headmatter. Its paths are relative to `folder`. */
-export function createBrandingAssets(
-  { logo, logoShape = 1, colours, font }: BrandingConfig,
-  folder: string,
-): BrandingAssets {
+/** Returns the rules that set headings in Newsreader, and its files. */
+function createNewsreaderAssets(): BrandingAssets {
+  const path = resolveProjectPath('src/styles/newsreader.css')
+  const files: BrandingAssets['files'] = new Map()
+  const faces = readFileSync(path, 'utf8').replaceAll(/url\('([^']+)'\)/g, (_, source: string) => {
+    const name = `fonts/${basename(source)}`
+    files.set(name, readFileSync(createRequire(path).resolve(source)))
+    return `url('${name}')`
+  })
+  return { style: `${faces}html body ${HEADINGS} { font-family: var(--title-font); font-weight: 520 }`, files }
+}
+
+/**
+ * Converts the branding in a deck's headmatter.
+ * @param branding its `look`
+ * @param folder the folder that its paths are relative to
+ * @param isHandout keeps the theme's type and accent, and drops its dark areas
+ */
+export function createBrandingAssets(branding: BrandingConfig, folder: string, isHandout = false): BrandingAssets {
+  const { theme, colours, logoShape = 1, font } = branding
   const { family, faces, hasBold } = createFontFaces(font, toAssetPath)
-  const { background, shape } = logo ? readTrimmedLogo(join(folder, logo), logoShape) : {}
+  const logo = branding.logo ? readTrimmedLogo(join(folder, branding.logo), logoShape) : undefined
+  const serif = usesNewsreader(branding) ? createNewsreaderAssets() : undefined
   const style = [
     ...faces,
     // Images and code keep their font. The custom font is scaled to the same x-height.
@@ -30,18 +55,21 @@ export function createBrandingAssets(
 html body :is(pre, code, svg, .picture) { font-size-adjust: none }
 html body :is(svg, .picture) { font-family: var(--font-sans) }`,
     !hasBold && `html ${HEADINGS} { font-synthesis-weight: none }`,
-    colours && generatePartColoursCss(colours),
-    // A logo's white background blends into the page. In dark mode the logo gets a white backing.
+    generateThemeCss(branding),
+    isHandout &&
+      generateTokenCss('html:root', {
+        ...resolveTheme(theme, colours).print,
+        ...branding.tokens?.light,
+        paper: '#ffffff',
+      }),
+    serif?.style,
     logo &&
-      `html header::before { display: block; box-sizing: border-box; width: min(240px, 64px * ${shape}); aspect-ratio: ${shape}; margin: 0 0 24px auto; background: ${background}; content: ''; mix-blend-mode: multiply }
-html.dark header::before { background-color: #fff; outline: 5px solid #fff; mix-blend-mode: normal }`,
+      `html header::before { display: block; width: min(240px, 64px * ${logo.shape}); aspect-ratio: ${logo.shape}; margin: 0 0 24px auto; content: ''; ${paintLogo(logo)} }`,
   ]
     .filter(Boolean)
     .join('\n')
-  return {
-    style,
-    files: new Map(
-      Array.isArray(font) ? font.map(({ file }) => [toAssetPath(file), readFileSync(join(folder, file))]) : [],
-    ),
-  }
+  const ownFiles = Array.isArray(font)
+    ? font.map(({ file }) => [toAssetPath(file), readFileSync(join(folder, file))] as const)
+    : []
+  return { style, files: new Map([...ownFiles, ...(serif?.files ?? [])]) }
 }

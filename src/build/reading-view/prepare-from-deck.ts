@@ -54,7 +54,7 @@ export async function prepareDeckReading(
   const { slides: compiled } = parseSync(await readFile(entry, 'utf8'), entry)
   const deck = compiled.map(({ frontmatter }) => frontmatter)
   const slides = new Set(deck.map(({ routeAlias }) => String(routeAlias)))
-  const branding = deck[0]?.look ? createBrandingAssets(deck[0].look as BrandingConfig, dirname(entry)) : undefined
+  const branding = createBrandingAssets((deck[0]?.look ?? {}) as BrandingConfig, dirname(entry), !siteOptions)
   const prepared = await prepareReading({
     source,
     file: article,
@@ -64,7 +64,7 @@ export async function prepareDeckReading(
     findText,
     diagrams: drawn.diagrams,
     drawings: await renderInlineDiagrams(drawn, article, siteOptions !== undefined),
-    brandingCss: branding?.style,
+    brandingCss: branding.style,
     cover: await readCoverArt(compiled[0]?.content ?? '', dirname(entry)),
     slideOf: id => (slides.has(id) ? id : undefined),
     ...(siteOptions ?? { links: {} }),
@@ -75,5 +75,5 @@ export async function prepareDeckReading(
   const images = [...files]
     .filter(([name]) => visibleContent.includes(`images/${basename(name)}`))
     .map(([name, bytes]) => [name.slice(dirname(page).length + 1), bytes] as const)
-  return { ...prepared, reading, files: new Map([...images, ...(branding?.files ?? [])]) }
+  return { ...prepared, reading, files: new Map([...images, ...branding.files]) }
 }

@@ -37,31 +37,15 @@ const counter = computed(() =>
 const isVisible = computed(() => $frontmatter.layout !== 'cover' && !$frontmatter.art)
 const isPresenterView = computed(() => $renderContext.value === 'presenter')
 
-/** A section slide and all slides up to the next one. */
-interface Chapter {
-  title: string
-  first: number
-  slides: number
-}
-
-const chapters = computed(() => {
-  const found: Chapter[] = []
-  for (const slide of slides.value) {
-    const { layout, title, chapter } = getFrontmatter(slide)
-    // A chapter can also start without a section slide.
-    if (layout === 'section' || chapter !== undefined || !found.length)
-      found.push({ title: String(chapter ?? (layout === 'section' ? (title ?? '') : '')), first: slide.no, slides: 0 })
-    found.at(-1)!.slides++
-  }
-  return found
-})
+/** The first slide's front matter is the deck's headmatter. */
+const text = computed(() => slides.value[0] && getFrontmatter(slides.value[0]).footer)
+/** A kicker already names the section. */
+const section = computed(() => $frontmatter.chapter ?? ($frontmatter.kicker ? '' : $frontmatter.section))
 
 /** After the reader answers a question, the next footer shows the result. */
 const hasAnswered = computed(() => readerAnswers.has($page.value - 1))
 
-const chapter = computed(() => chapters.value.findLast(({ first }) => first <= $page.value)?.title)
-
-/** On slides that have a time, the story's timeline replaces the chapters. */
+/** On slides that have a time, the footer shows the story's timeline. */
 const isSinglePagePrint = useSinglePagePrint()
 const effectiveClicks = computed(() =>
   isSinglePagePrint.value ? (props.clicks ?? printClicksBySlide.get($page.value) ?? Infinity) : $clicks.value,
@@ -89,23 +73,18 @@ const formattedTime = computed(() => {
   const [hours = '', minutes = ''] = time.value!.split(':')
   return t('time', { hours, minutes })
 })
-
-function getProgress({ first, slides }: Chapter) {
-  return Math.min(1, Math.max(0, ($page.value - first + 1) / slides))
-}
 </script>
 
 <template>
-  <footer
-    v-if="isVisible"
-    class="slide-footer"
-    :class="{ 'beside-panel': $frontmatter.panel, 'with-progress': !time && !hasAnswered }"
-  >
-    <span class="footer-section">
-      <span v-if="isPresenterView && $frontmatter.source" class="footer-source">{{ $frontmatter.source }}</span>
-      <ReaderAnswer v-else-if="hasAnswered" />
-      <template v-else-if="time"><b>{{ formattedTime }}</b>{{ clockNote ? ` · ${clockNote}` : '' }}</template>
-      <template v-else>{{ chapter }}</template>
+  <footer v-if="isVisible" class="slide-footer">
+    <span class="footer-start">
+      <i class="slide-logo" />
+      <span class="footer-text">
+        <span v-if="isPresenterView && $frontmatter.source" class="footer-source">{{ $frontmatter.source }}</span>
+        <ReaderAnswer v-else-if="hasAnswered" />
+        <template v-else-if="time"><b>{{ formattedTime }}</b>{{ clockNote ? ` · ${clockNote}` : '' }}</template>
+        <template v-else>{{ text }}</template>
+      </span>
     </span>
     <DayBar
       v-if="time && !hasAnswered"
@@ -114,11 +93,12 @@ function getProgress({ first, slides }: Chapter) {
       :time
       :is-missing
     />
-    <span v-else-if="!hasAnswered" class="footer-progress" aria-hidden="true">
-      <i v-for="part of chapters" :key="part.first" :style="{ 'flex': part.slides, '--done': getProgress(part) }" />
+    <span class="footer-end">
+      <span v-if="section && !time && !hasAnswered" class="footer-section">{{ section }}</span>
+      <span class="footer-page"
+        ><span v-if="step" class="footer-step">{{ step }}</span><b>{{ counter.number }}</b
+        >{{ timedSlides.length > 0 ? ` / ${counter.total}` : '' }}</span
+      >
     </span>
-    <span class="footer-page"
-      ><span v-if="step" class="footer-step">{{ step }}</span><b>{{ counter.number }}</b> / {{ counter.total }}</span
-    >
   </footer>
 </template>

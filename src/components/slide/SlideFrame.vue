@@ -15,15 +15,26 @@ import { useBlockClicks } from './useBlockClicks.ts'
 import { useItemClicks } from './useItemClicks.ts'
 import { wrapTable } from './wrap-table.ts'
 
+/** See src/styles/surfaces.css. */
+type Surface = 'paper' | 'tint' | 'field' | 'panel'
+
 const props = defineProps<{
   /** The layout's name, used as a CSS class. */
   layout: string
+  /** The surface of the whole slide. */
+  surface?: Surface
+  /** Puts the title in a side column, on this surface. */
+  side?: Surface
+  /** The surface of the body. */
+  main?: Surface
+  /** The surfaces under the footer's start and end, if they don't follow from the others. */
+  footer?: [start: Surface, end: Surface]
 }>()
 
 const slots = defineSlots<{
   /** The slide's own content; its first `h1` becomes the title. */
   default?: () => VNode[]
-  /** Shown above the title instead of the section name. */
+  /** Shown above the title instead of the deck config's kicker. */
   kicker?: () => VNode[]
   /** Shown next to the text: an illustration, or the two sides of a comparison. */
   aside?: () => VNode[]
@@ -41,12 +52,12 @@ usePartColours(
   body,
   () => (slides.value[0]?.meta.slide as SlideInfo | undefined)?.frontmatter.parts as Record<string, number> | undefined,
 )
-const section = computed<string>(() => $frontmatter.section ?? '')
 
 /**
  * Size overrides from the compiler: larger type (px) for short text and code, and a smaller scale for wide formulas.
  */
 const sizes = computed(() => ({
+  ...($frontmatter.titleSize ? { '--title': `${$frontmatter.titleSize}px` } : {}),
   ...($frontmatter.poster ? { '--type-poster': `${$frontmatter.poster}px` } : {}),
   ...($frontmatter.codeSize ? { '--type-code': `${$frontmatter.codeSize}px` } : {}),
   ...($frontmatter.formulaScale ? { '--formula-scale': $frontmatter.formulaScale } : {}),
@@ -75,7 +86,9 @@ const Rest: FunctionalComponent = () =>
     :class="[
       layout,
       $frontmatter.size,
+      surface && `on-${surface}`,
       {
+        'split': side,
         'has-map': actor,
         'poster': $frontmatter.poster,
         'opens-chapter': $frontmatter.opensChapter,
@@ -83,12 +96,14 @@ const Rest: FunctionalComponent = () =>
       },
     ]"
     :data-columns="$frontmatter.columns"
+    :data-footer-start="footer?.[0] ?? side ?? main ?? surface"
+    :data-footer-end="footer?.[1] ?? main ?? surface"
     :style="[sizes, actorColours]"
   >
-    <header class="slide-head">
+    <header class="slide-head" :class="side && `on-${side}`">
       <slot name="kicker">
-        <p class="slide-kicker">
-          {{ section }}
+        <p v-if="$frontmatter.kicker" class="slide-kicker">
+          {{ $frontmatter.section }}
         </p>
       </slot>
       <div class="slide-title">
@@ -97,7 +112,11 @@ const Rest: FunctionalComponent = () =>
       </div>
     </header>
     <ActorMap v-if="actor" class="slide-map" :at="actor" mini />
-    <div ref="body" class="slide-body" :class="{ 'captioned takes-height': $frontmatter.captioned }">
+    <div
+      ref="body"
+      class="slide-body"
+      :class="[main && `on-${main}`, { 'captioned takes-height': $frontmatter.captioned }]"
+    >
       <div class="slide-text">
         <Rest />
       </div>

@@ -6,7 +6,7 @@ import { dirname, extname, join, relative, resolve, sep } from 'node:path'
 import { inflateSync } from 'node:zlib'
 import { parseSync } from '@slidev/parser'
 import { resolveProjectPath } from '../../paths.ts'
-import { createLogoBackground, generateBrandingCss } from '../shared/branding-css.ts'
+import { createLogoBackground, generateBrandingCss, usesNewsreader } from '../shared/branding-css.ts'
 import { findContentBounds, parsePng } from '../shared/png-bounds.ts'
 
 const STYLESHEET_PATH = resolveProjectPath('src/styles/branding.css')
@@ -37,21 +37,25 @@ export function buildBrandingCss(
   })
 }
 
-/** Serves the author's logo, colour and font as src/styles/branding.css, and updates it when the deck changes. */
+/** Serves the deck's theme, logo, colour and font as src/styles/branding.css, and updates it when the deck changes. */
 export function createBrandingPlugin({ entry }: Pick<ResolvedSlidevOptions, 'entry'>): Plugin {
-  const readCss = () => {
+  const readBranding = () => {
     // This runs on every save, so parse only the headmatter.
     const [headmatter = ''] = /^[\s\S]*?\n---.*/.exec(readFileSync(entry, 'utf8')) ?? []
-    const branding = parseSync(headmatter, entry).slides[0]?.frontmatter.look as BrandingConfig | undefined
-    return branding ? buildBrandingCss(branding, dirname(entry)) : ''
+    return parseSync(headmatter, entry).slides[0]?.frontmatter.look as BrandingConfig | undefined
   }
+  const readCss = () => buildBrandingCss(readBranding() ?? {}, dirname(entry))
   let style = ''
   return {
     name: 'podium:branding',
     enforce: 'pre',
     load: {
-      filter: { id: /\/styles\/branding\.css$/ },
-      handler: () => (style = readCss()),
+      filter: { id: /\/styles\/(?:branding|newsreader)\.css$/ },
+      handler(id) {
+        if (id.endsWith('branding.css')) return (style = readCss())
+        // A site has only its own theme's fonts. While presenting, the theme can change.
+        return this.environment.mode === 'build' && !usesNewsreader(readBranding() ?? {}) ? '' : undefined
+      },
     },
     async handleHotUpdate({ file: changed, server }) {
       if (resolve(changed) !== resolve(entry) || readCss() === style) return

@@ -25,7 +25,7 @@ export const CLIENT_DEPS: string[] = [
   '@codemirror/view',
   '@lezer/highlight',
 ]
-const FONT_PACKAGES = ['@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono']
+const FONT_PACKAGES = ['inter', 'jetbrains-mono', 'newsreader'].map(name => `@fontsource-variable/${name}`)
 
 /** Resolves a bare package name to its folder, so that Vite picks the browser entry rather than Node's. */
 function resolvePackagePath(name: string): string {

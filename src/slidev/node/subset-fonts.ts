@@ -1,5 +1,6 @@
 import type { Plugin } from 'vite'
 import { readdir, readFile } from 'node:fs/promises'
+import { createRequire } from 'node:module'
 import { basename, dirname, extname, join, relative, sep } from 'node:path'
 import { readCache, writeCache } from '../../cache.ts'
 import { rethrowUnlessSystemError } from '../../errors.ts'
@@ -28,9 +29,9 @@ const TEXT_EXTENSIONS = ['.json', '.svg', '.ts', '.txt', '.vue', '.yaml']
 const FEATURES = ['ccmp', 'kern', 'locl', 'mark', 'mkmk', 'tnum']
 const PROSE_FEATURE = 'calt'
 
-/** The weight range that the styles use. The large thin section number gets a separate digits-only face. */
+/** The axis values that the styles use. */
 const WEIGHTS = { min: 400, max: 720 }
-const THIN = { weight: 240, characters: '0123456789' }
+const NEWSREADER_OPTICAL_SIZE = 32
 
 function isMono(file: string): boolean {
   return basename(file).includes('mono')
@@ -82,9 +83,13 @@ function filterByUnicodeRange(range: string, characters: Set<number>): number[] 
 }
 
 /** Returns the path of the subset. */
-async function writeSubset(file: string, codePoints: number[], weight: number | typeof WEIGHTS): Promise<string> {
+async function writeSubset(file: string, codePoints: number[]): Promise<string> {
   const keepFeatures = isMono(file) ? FEATURES : [...FEATURES, PROSE_FEATURE]
-  const options = { targetFormat: 'woff2' as const, keepFeatures, variationAxes: { wght: weight } }
+  const variationAxes = {
+    wght: WEIGHTS,
+    ...(basename(file).startsWith('newsreader') && { opsz: NEWSREADER_OPTICAL_SIZE }),
+  }
+  const options = { targetFormat: 'woff2' as const, keepFeatures, variationAxes }
   const text = String.fromCodePoint(...codePoints)
   return (await getFontSubset(await readFile(file), text, options, basename(file, '.woff2'))).file
 }
@@ -100,41 +105,28 @@ export function createSubsetFontsPlugin(getTexts: () => string[]): Plugin {
     apply: 'build',
     enforce: 'pre',
     load: {
-      filter: { id: /\/@fontsource-variable\/[^?]+\.css$/ },
+      filter: { id: /\/(?:@fontsource-variable\/[^?]+|styles\/newsreader)\.css$/ },
       async handler(id) {
         characters ??= listPageCodePoints(getTexts())
         const folder = dirname(id)
         const faces = (await readFile(id, 'utf8')).match(/@font-face\s*\{[^}]*\}/g) ?? []
-        const remaining = new Set(await characters)
+        const uncovered = { roman: new Set(await characters), italic: new Set(await characters) }
         const rules: string[] = []
         // Where ranges overlap, browsers try the last face first.
         for (const face of faces.toReversed()) {
-          const file = join(folder, /url\(([^)]+)\)/.exec(face)![1]!)
+          const file = createRequire(id).resolve(/url\('?([^')]+)/.exec(face)![1]!)
+          const remaining = uncovered[/font-style:\s*italic/.test(face) ? 'italic' : 'roman']
           const codePoints = filterByUnicodeRange(/unicode-range:\s*([^;]+)/.exec(face)![1]!, remaining)
           codePoints.forEach(character => remaining.delete(character))
-          const isRoman = !/font-style:\s*italic/.test(face) && !isMono(file)
-          const digits = isRoman
-            ? codePoints.filter(character => THIN.characters.includes(String.fromCodePoint(character)))
-            : []
-          for (const [subset, weight] of [
-            [codePoints, WEIGHTS],
-            [digits, THIN.weight],
-          ] as const) {
-            if (subset.length === 0) continue
-            const url = relative(folder, await writeSubset(file, subset, weight)).replaceAll(sep, '/')
-            rules.push(
-              face
-                .replace(/url\([^)]+\)/, `url(${url}?no-inline)`)
-                .replace(
-                  /font-weight:[^;]+/,
-                  `font-weight: ${typeof weight === 'number' ? weight : `${weight.min} ${weight.max}`}`,
-                )
-                .replace(
-                  /unicode-range:[^;]+/,
-                  `unicode-range: ${subset.map(character => `U+${character.toString(16)}`).join(',')}`,
-                ),
-            )
-          }
+          if (codePoints.length === 0) continue
+          const url = relative(folder, await writeSubset(file, codePoints)).replaceAll(sep, '/')
+          const range = codePoints.map(character => `U+${character.toString(16)}`).join(',')
+          rules.push(
+            face
+              .replace(/url\([^)]+\)/, `url(${url}?no-inline)`)
+              .replace(/font-weight:[^;]+/, `font-weight: ${WEIGHTS.min} ${WEIGHTS.max}`)
+              .replace(/unicode-range:[^;]+/, `unicode-range: ${range}`),
+          )
         }
         return rules.join('\n')
       },

@@ -1,12 +1,17 @@
+import type { ThemeName } from '#compiler/branding'
 import type { ContentBounds } from './png-bounds.ts'
-import { BACKGROUND_COLOURS } from '#compiler/branding'
-import { applyAccent, schemes } from '#unfold/colors'
+import type { Tokens } from './themes.ts'
+import { resolveTheme } from './themes.ts'
 
 /** The `look` field of a deck's headmatter, as the compiler writes it. */
 export interface BrandingConfig {
+  theme?: ThemeName
+  /** Overrides the theme's tokens. Only a deck config sets it. */
+  tokens?: { light?: Tokens; dark?: Tokens }
   logo?: string
   logoShape?: number
-  colours?: [light: string, dark: string]
+  /** The brand colour, and another one for dark mode if it differs. */
+  colours?: [light: string, dark?: string]
   font?: string | { file: string; weight: string; isItalic?: boolean }[]
 }
 
@@ -14,6 +19,25 @@ export interface BrandingConfig {
 export interface LogoBackground {
   background: string
   shape: number
+  /** It has one neutral colour, so it can take the text's. */
+  isMonochrome: boolean
+}
+
+const RE_SVG_PAINT = /\b(?:fill|stroke|color)\s*[=:]\s*["']?([^"';}\s]+)/gi
+const RE_NEUTRAL = /^(?:currentcolor|black|white|#([\da-f]{1,2})\1\1)$/
+
+function isMonochromeSvg(dataUrl: string): boolean {
+  const [, encoded] = /^data:image\/svg\+xml;base64,(.*)/.exec(dataUrl) ?? []
+  if (!encoded) return false
+  const svg = atob(encoded)
+  const paints = new Set(Array.from(svg.matchAll(RE_SVG_PAINT), ([, paint = '']) => paint.toLowerCase()))
+  paints.delete('none')
+  const [paint = 'black', ...others] = paints
+  // White may be a cut-out in shapes that are black by default.
+  const isWhite = /^(?:white|#f+)$/.test(paint)
+  const hasUnpainted =
+    !/<svg\s[^>]*fill=/.test(svg) && /<(?:path|rect|circle|ellipse|polygon|text)(?![^>]*fill)/.test(svg)
+  return others.length === 0 && RE_NEUTRAL.test(paint) && !(isWhite && hasUnpainted) && !/<image\b/.test(svg)
 }
 
 /**
@@ -28,6 +52,7 @@ export function createLogoBackground(dataUrl: string, shape: number, bounds?: Co
   return {
     background: `url('${dataUrl}') ${toPosition(left, width)} ${toPosition(top, height)} / ${size} no-repeat`,
     shape: (shape * width) / height,
+    isMonochrome: isMonochromeSvg(dataUrl),
   }
 }
 
@@ -57,47 +82,31 @@ export function createFontFaces(
   }
 }
 
-/** Puts the author's colour first in the palette, replacing the closest default colour. */
-export function generatePartColoursCss(colours: readonly string[]): string {
-  const [light, dark] = (['light', 'dark'] as const).map((scheme, i) =>
-    applyAccent(schemes[scheme].hues, colours[i], BACKGROUND_COLOURS[i]!)
-      .map((hue, part) => `--part-${part}: ${hue}`)
-      .join('; '),
-  )
-  return `:root { ${light} }\n.night, html.dark { ${dark} }`
+export function usesNewsreader({ theme, font }: BrandingConfig): boolean {
+  return theme === 'journal' && !font
 }
 
-/** The logo appears on all hand-written slides, but not next to an illustration. */
-const LOGO_SELECTOR = '.slidev-layout:where(.framed, .cover, .end:not(.illustrated), :not(.podium))::after'
-
-/**
- * In light mode the logo's white background blends into the slide. In dark mode it gets a white plate. It goes at the
- * top, where the section name is shortened to make space, except on hand-written slides, whose top may be in use.
- */
-function generateLogoCss({ background, shape }: LogoBackground): string {
-  return `:where(.slidev-layout:not(.podium)) { background-color: var(--paper) }
-html ${LOGO_SELECTOR} {
-  --room: 170px;
-  --height: 36px;
-  content: '';
-  position: absolute;
-  top: 10px;
-  inset-inline-end: var(--margin);
-  width: min(var(--room), var(--height) * ${shape});
-  aspect-ratio: ${shape};
-  background: ${background};
-  mix-blend-mode: multiply
+/** Returns a rule that sets tokens. */
+export function generateTokenCss(selector: string, tokens: Tokens): string {
+  const declarations = Object.entries(tokens).map(([name, value]) => `--${name}: ${value}`)
+  return `${selector} { ${declarations.join('; ')} }`
 }
-html .slidev-layout.podium:is(.cover, .end)::after { --room: 240px; --height: 72px; top: 44px }
-html .slidev-layout:not(.podium)::after { top: auto; bottom: 10px; inset-inline: var(--margin) auto }
-html :not(:has(.podium)) > .slide-footer .footer-section:not(:has(.reader-answer)) { visibility: hidden }
-html .slidev-layout.podium .slide-kicker { max-width: calc(100% - min(170px, 36px * ${shape}) - 24px) }
-:is(html.dark, .night) ${LOGO_SELECTOR} {
-  background-color: #fff;
-  outline: 5px solid #fff;
-  border-radius: 1px;
-  mix-blend-mode: normal
-}`
+
+/** Returns the rules for the deck's theme and colour, or nothing for the default ones. */
+export function generateThemeCss({ theme, colours, tokens }: BrandingConfig): string {
+  if (!theme && !colours && !tokens) return ''
+  const { light, dark } = resolveTheme(theme, colours)
+  return [
+    generateTokenCss(':root', { ...light, ...tokens?.light }),
+    generateTokenCss('.night, html.dark', { ...dark, ...tokens?.dark }),
+  ].join('\n')
+}
+
+/** Returns the declarations that paint a logo: in the text's colour if it is monochrome, and otherwise on white. */
+export function paintLogo({ background, isMonochrome }: LogoBackground): string {
+  return isMonochrome
+    ? `background: currentColor; mask: ${background}`
+    : `background: ${background} #fff; border-radius: 1px; box-shadow: 0 0 0 3px #fff`
 }
 
 /**
@@ -105,25 +114,28 @@ html .slidev-layout.podium .slide-kicker { max-width: calc(100% - min(170px, 36p
  * file's URL relative to the stylesheet.
  */
 export function generateBrandingCss(
-  { colours, font }: Pick<BrandingConfig, 'colours' | 'font'>,
+  branding: BrandingConfig,
   { logo, resolveUrl }: { logo?: LogoBackground; resolveUrl: (file: string) => string },
 ): string {
+  const { font } = branding
   const { family, faces, hasBold } = createFontFaces(font, resolveUrl)
   return [
     ...faces,
     // A regular-weight title looks better than synthetic bold.
-    !hasBold && 'html .slidev-layout h1 { font-synthesis-weight: none }',
-    colours && generatePartColoursCss(colours),
+    !hasBold && 'html .slidev-layout :is(h1, .display) { font-synthesis-weight: none }',
+    generateThemeCss(branding),
     // Read by missing-font.ts. Font files are bundled and can't be missing.
     typeof font === 'string' && `html { --own-font: '${font}' }`,
     // Slides were measured in Inter, so match its x-height. Illustrations and code keep their own fonts.
     family &&
       `html .slidev-layout.slidev-layout {
+  --title-font: '${family}', var(--font-sans);
+  --title-scale: 1;
   font-family: '${family}', var(--font-sans);
   font-size-adjust: 0.546
 }
 html .slidev-layout :is(pre, code, svg, .scene) { font-size-adjust: none }`,
-    logo && generateLogoCss(logo),
+    logo && `html .slide-logo { --logo-shape: ${logo.shape}; display: block; ${paintLogo(logo)} }`,
   ]
     .filter(Boolean)
     .join('\n')

@@ -9,7 +9,7 @@ import { SPARE_HEIGHT } from './text.ts'
 /** Lines that wrap to more rows are truncated. */
 const MAX_ROWS = 4
 /** Tighter spacing that fits 20 lines of small code on a slide. Matches `.dense-code` in the styles. */
-const DENSE_CODE = { lineHeight: 1.3, paddingY: 4 }
+const DENSE_CODE = { lineHeight: 1.26, paddingY: 4 }
 /** Penalties, relative to `PART_COST` per slide: small fonts, shortened comments, and moving the lead to the notes. */
 export const CODE_COSTS = {
   sizes: [

@@ -3,9 +3,9 @@ import type { Slide } from '../slide.ts'
 import type { FitContext } from './context.ts'
 import { LAYOUTS } from '../layouts.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
+import { countDisplayLines } from '../measure/display-text.ts'
 import { columns, getBodyHeight, title } from '../measure/geometry.ts'
 import { measureInlineHeight } from '../measure/heights.ts'
-import { countLines, toTextRuns, weights } from '../measure/text-metrics.ts'
 import { truncateInline } from '../prose/key-sentence.ts'
 import { createParagraph } from '../slide.ts'
 
@@ -36,7 +36,7 @@ export function fitTitle(slide: Slide, { report }: FitContext): Slide {
 
 function measureTitleLines(slide: Slide): number {
   const { size, width } = LAYOUTS[slide.layout].title ?? { size: title.size, width: getTitleWidth(slide) }
-  return countLines(toTextRuns(slide.isPart ? [...slide.title, PART_SUFFIX] : slide.title, size, weights.title), width)
+  return countDisplayLines(slide.isPart ? [...slide.title, PART_SUFFIX] : slide.title, size, width)
 }
 
 /** Slides about an actor have a minimap in the corner. */

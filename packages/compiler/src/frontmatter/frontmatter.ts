@@ -3,7 +3,7 @@ import type { FrontmatterBlock } from './find-frontmatter.ts'
 import type { DeckSettings, DeckTool } from './slidev-headmatter.ts'
 import { parse as parseToml, TomlDate, TomlError } from 'smol-toml'
 import { isMap, LineCounter, parseDocument } from 'yaml'
-import { isFontFile, parseColour } from '../branding.ts'
+import { isFontFile, parseColour, THEME_NAMES } from '../branding.ts'
 import { ArticleError } from '../diagnostics.ts'
 import { findInlineComments } from '../privacy/find-comments.ts'
 import { removeSpans } from '../privacy/source-ranges.ts'
@@ -32,7 +32,9 @@ export interface ArticleMeta {
   site?: string
   /** Reveals the items of all lists one click at a time. */
   incremental?: true
-  /** Custom logo, colour and font. */
+  /** The text in the footer of every slide. */
+  footer?: string
+  /** Theme, logo, colour and font. */
   look?: Branding
   /** The tool that the frontmatter appears to be written for. */
   tool?: DeckTool
@@ -47,11 +49,6 @@ export interface SplitArticle {
   meta: ArticleMeta
   body: string
   bodyLine: number
-}
-
-/** Slidev headmatter keys that have no effect in an article. */
-const UNSUPPORTED_KEYS: Record<string, string> = {
-  theme: 'Podium has its own theme. Customize it with logo, color and font',
 }
 
 /**
@@ -174,9 +171,7 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
     if (typeof value === 'string' && /^(?:\{\{[^{}]*\}\}|<%[^%]*%>)$/.test(value)) return undefined
     return typeof value === 'string' ? stripHtml(cleanText(value)) : throwTypeError(key, 'a string')
   }
-  const refused = Object.entries(UNSUPPORTED_KEYS)
-    .filter(([key]) => getOwn(data, key) !== undefined)
-    .map(([key, fix]) => ({ line: findKeyLine(fence, key), message: `front matter: ${key} has no effect: ${fix}` }))
+  const refused: NonNullable<ArticleMeta['refused']> = []
   const readDate = (key: string): string | undefined => {
     const value = getOwn(data, key)
     if (value === undefined || value === null || value === '') return undefined
@@ -215,7 +210,16 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
     if (colour && !parseColour(colour)) warnIgnored(key, 'write it as "#a4123f"')
     const isFont = font && (isFontFile(font) || /^[\p{L}\d][\p{L}\d -]*$/u.test(font))
     if (font && !isFont) warnIgnored('font', 'use the name of one installed font, such as Georgia, or of a font file')
+    const themeName = getOwn(data, 'theme')
+    const theme = THEME_NAMES.find(name => typeof themeName === 'string' && name === themeName.trim().toLowerCase())
+    if (themeName !== undefined && !theme) {
+      refused.push({
+        line: findKeyLine(fence, 'theme'),
+        message: 'front matter: theme has no effect: use paper, night or journal',
+      })
+    }
     return {
+      ...(theme && { theme }),
       ...(logo && { logo: { address: logo, line: findKeyLine(fence, 'logo') } }),
       ...(colour && parseColour(colour) && { colour: parseColour(colour) }),
       ...(isFont && { font: { name: font, line: findKeyLine(fence, 'font') } }),
@@ -243,6 +247,8 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
   const { tool, headmatter, ignored } = readDeckSettings(data)
   for (const { key, reason } of ignored)
     refused.push({ line: findKeyLine(fence, key), message: `front matter: ${key} has no effect. ${reason}` })
+  // Site generators have other kinds of values for this key, such as `false`.
+  const footer = ['string', 'number'].includes(typeof getOwn(data, 'footer')) && readText('footer')
   const taxonomies = getOwn(data, 'taxonomies')
   return {
     title: readText('title'),
@@ -257,6 +263,7 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
     language: parseLanguageTag(readText('language') ?? readText('lang') ?? ''),
     ...(incremental === true && { incremental }),
     ...(isSite && { site: site!.replace(/\/*$/, '/') }),
+    ...(footer && { footer }),
     ...(Object.keys(branding).length > 0 && { look: branding }),
     ...(tool && { tool }),
     ...(Object.keys(headmatter).length > 0 && { headmatter }),

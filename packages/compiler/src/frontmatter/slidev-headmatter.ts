@@ -54,7 +54,7 @@ const SLIDEV_KEYS = `addons aspectRatio browserExporter canvasWidth comark conte
 const AMBIGUOUS_KEYS: Record<DeckTool, string[]> = {
   slidev: `background class css defaults disabled download duration editor favicon fonts hide highlighter info layout
     presenter pwa record remote shiki src timer titleTemplate`.split(/\s+/),
-  marp: 'backgroundColor backgroundImage class footer header headingDivider size style'.split(' '),
+  marp: 'backgroundColor backgroundImage class header headingDivider size style'.split(' '),
 }
 
 /** Values that ask for what Podium does anyway. */
@@ -79,7 +79,7 @@ const REASONS: Record<string, string> = {
   duration: 'Use --minutes, or <!-- slide: minutes 2 --> on a slide',
   fonts: 'Use font instead',
   info: 'Use description instead',
-  themeConfig: 'Use logo, color and font instead',
+  themeConfig: 'Use theme, logo, color and font instead',
 }
 
 function detectTool(data: Record<string, unknown>): DeckTool | undefined {

@@ -2,7 +2,7 @@ import table from './widths.json' with { type: 'json' }
 
 /** A font family and weight, plus the optical size in px for the sans. */
 export interface FontVariant {
-  family: 'sans' | 'mono'
+  family: 'sans' | 'serif' | 'mono'
   weight: number
   opticalSize: number
 }
@@ -47,5 +47,7 @@ export function getAdvanceWidth({ family, weight, opticalSize }: FontVariant, ch
   if (at === undefined)
     throw new Error(`widths.json has no ${family} of weight ${weight} at ${opticalSize} px: measure it`)
   const width = byCharacter.get(character)?.[at]
-  return width === undefined ? undefined : width / 2048
+  if (width !== undefined) return width / 2048
+  // Inter follows the serif in the font stack.
+  return family === 'serif' ? getAdvanceWidth({ family: 'sans', weight: 500, opticalSize }, character) : undefined
 }

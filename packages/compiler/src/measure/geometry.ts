@@ -15,8 +15,8 @@ export interface TypeScale {
   lineHeight: number
 }
 
-export const title = { size: 34, lineHeight: 1.15, top: 48, maxLines: 2 } as const
-export const kicker = { size: 15, top: 28 } as const
+export const title = { size: 38, lineHeight: 1.1, top: 46, maxLines: 2 } as const
+export const kicker = { size: 15 } as const
 export const body: TypeScale = { size: 22, small: 20, medium: 25, large: 28, huge: 32, lineHeight: 1.4 }
 export const code: TypeScale = { size: 16, small: 14.5, medium: 17.5, large: 20.5, lineHeight: 1.45 }
 export const table: TypeScale = { size: 19, small: 18, large: 21, huge: 24, lineHeight: 1.35 }
@@ -50,8 +50,8 @@ export const lead = { size: 22, lineHeight: 1.4 } as const
 
 export const margin = 56
 /** Space between the title and the body, and the y at which the body ends. */
-export const bodyGap = 24
-export const bodyBottom = 500
+export const bodyGap = 26
+export const bodyBottom = 490
 
 /** Vertical space between two paragraphs, two list items, and two blocks. */
 export const gaps = { paragraph: 14, item: 10, mediumItem: 14, largeItem: 18, hugeItem: 24, block: 18 } as const

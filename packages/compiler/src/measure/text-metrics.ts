@@ -49,6 +49,8 @@ export interface TextRun {
   size: number
   pad: number
   breaks?: boolean
+  /** Letter spacing, in em. */
+  tracking?: number
 }
 
 /** Converts inline content to text runs at a font size. */
@@ -131,7 +133,7 @@ function wrap(runs: TextRun[], width: number): { lines: number; longest: number;
     line += word
     word = 0
   }
-  for (const { text, face, size, pad, breaks } of runs) {
+  for (const { text, face, size, pad, breaks, tracking = 0 } of runs) {
     if (breaks) {
       endWord()
       lines++
@@ -144,7 +146,7 @@ function wrap(runs: TextRun[], width: number): { lines: number; longest: number;
     for (const char of text) {
       at += char.length
       const codePoint = char.codePointAt(0)!
-      const advance = getCharWidth(face, codePoint) * scale
+      const advance = Math.max(0, getCharWidth(face, codePoint) + tracking) * scale
       if (char === ' ' || char === '\n' || char === '\t') {
         endWord()
         line += advance

@@ -1,7 +1,6 @@
 import type { Json } from '../deck-config.ts'
 import type { Slide } from '../slide.ts'
 import type { SlideTiming } from '../slides/timing.ts'
-import { getRole } from '../layouts.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { columns, kicker } from '../measure/geometry.ts'
 import { measureContentWidths, toTextRuns } from '../measure/text-metrics.ts'
@@ -19,10 +18,9 @@ export interface SerializedSlide {
   line: number
 }
 
-/** Widths in px of the chapter name in the footer and of the kicker above the title. */
-const CHAPTER_WIDTH = 300
-const footerSize = 14
-const KICKER_WIDTH = columns.titleWithMap
+/** The space for the section names, in px. */
+const KICKER_BOX = { width: columns.titleWithMap, size: kicker.size }
+const FOOTER_BOX = { width: 330, size: 14 }
 
 /** Serializes a slide's frontmatter, body and notes, all escaped. `timing` is shown in the notes. */
 export function serializeSlide(
@@ -38,7 +36,7 @@ export function serializeSlide(
       frontmatter: {
         src: slide.file,
         routeAlias: slide.alias,
-        section: formatBreadcrumb(slide.section),
+        ...serializeSection(slide, language),
         source: `${file}:${source.first}`,
       },
       content: '',
@@ -52,10 +50,7 @@ export function serializeSlide(
     ...headmatter,
     layout: slide.layout,
     title: escapeTitle(toPlainText(slide.title)),
-    section: getTranslation(plan.kicker, language) ?? formatBreadcrumb(slide.section),
-    ...(getRole(slide) === 'divider'
-      ? { chapter: escapeTitle(truncateToWidth(toPlainText(slide.title), CHAPTER_WIDTH, footerSize)) }
-      : {}),
+    ...serializeSection(slide, language),
     routeAlias: slide.alias,
     source: source.first === source.last ? `${file}:${source.first}` : `${file}:${source.first}-${source.last}`,
     ...slide.props,
@@ -79,10 +74,19 @@ export function serializeSlide(
   }
 }
 
+/** Returns `section`, which a kicker shows, and the footer's `chapter` if that differs. */
+function serializeSection({ section, plan, props }: Slide, language: string): { [key: string]: Json } {
+  const custom = getTranslation(plan.kicker, language)
+  const name = custom ?? formatBreadcrumb(section, KICKER_BOX)
+  if (props.kicker) return { section: name }
+  const chapter = formatBreadcrumb(section, FOOTER_BOX)
+  return { section: name, ...(custom && { kicker: true }), ...(chapter !== name && { chapter }) }
+}
+
 /** Joins as many of the nearest ancestor headings as fit on one line. */
-function formatBreadcrumb(section: string[]): string {
-  const names = section.map(name => truncateToWidth(name, KICKER_WIDTH * 0.9, kicker.size))
-  while (names.length > 1 && measureWidth(names.join(' · '), kicker.size) > KICKER_WIDTH) names.shift()
+function formatBreadcrumb(section: string[], { width, size }: typeof FOOTER_BOX): string {
+  const names = section.map(name => truncateToWidth(name, width * 0.9, size))
+  while (names.length > 1 && measureWidth(names.join(' · '), size) > width) names.shift()
   return names.join(' · ')
 }
 

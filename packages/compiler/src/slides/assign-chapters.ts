@@ -1,32 +1,6 @@
 import type { Illustration } from '../illustration-types.ts'
 import type { Slide } from '../slide.ts'
 import { getRole } from '../layouts.ts'
-import { toPlainText } from '../markdown/nodes.ts'
-
-/**
- * Sets the footer's `chapter` where a part ends without a new section slide. The footer otherwise takes it from the
- * last `section` slide, but a heading of the same level can follow without one.
- */
-export function assignChapters(slides: Slide[]): Slide[] {
-  let part: { name: string; depth: number } | undefined
-  return slides.map(slide => {
-    if (getRole(slide) === 'divider') {
-      part = { name: toPlainText(slide.title), depth: slide.section.length }
-      return slide
-    }
-    if (
-      !part ||
-      getRole(slide) === 'ending' ||
-      slide.section[part.depth] === part.name ||
-      toPlainText(slide.title) === part.name
-    ) {
-      return slide
-    }
-    const name = slide.section[0] ?? ''
-    part = name === '' ? undefined : { name, depth: 0 }
-    return { ...slide, props: { ...slide.props, chapter: name } }
-  })
-}
 
 /**
  * Adds the cover illustration to section slides, with their part highlighted, and to the closing slide. Slides that

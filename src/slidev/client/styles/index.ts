@@ -1,6 +1,7 @@
 import '@fontsource-variable/inter/opsz.css'
 import '@fontsource-variable/inter/opsz-italic.css'
 import '@fontsource-variable/jetbrains-mono/wght.css'
+import '../../../styles/newsreader.css'
 import '../../../styles/all.css'
 import './layouts.ts'
 import '../../../styles/diagram.css'

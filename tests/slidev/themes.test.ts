@@ -1,0 +1,114 @@
+import { Buffer } from 'node:buffer'
+import { readFileSync } from 'node:fs'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { compile } from '#compiler'
+import { THEME_NAMES } from '#compiler/branding'
+import { getContrastRatio } from '#unfold/colors'
+import { createBrandingAssets } from '../../src/build/reading-view/branding-assets.ts'
+import { resolveProjectPath } from '../../src/paths.ts'
+import { createLogoBackground } from '../../src/slidev/shared/branding-css.ts'
+import { toHex, toOklch } from '../../src/slidev/shared/oklch.ts'
+import { resolveTheme } from '../../src/slidev/shared/themes.ts'
+
+const SYNTAX = ['keyword', 'function', 'string', 'number', 'type']
+const PAPER_TEXT = ['ink', 'ink-soft', 'part-0', 'good', 'bad']
+const PANEL_TEXT = ['panel-ink', 'panel-soft', 'panel-accent', ...SYNTAX]
+/** The text colours that layouts put on each background. */
+const TEXT_BY_BACKGROUND = {
+  'paper': PAPER_TEXT,
+  'raised': PAPER_TEXT,
+  'card': PAPER_TEXT,
+  'tint': PAPER_TEXT,
+  'part-0': ['accent-ink'],
+  'field': ['field-ink', 'field-soft', 'field-accent', 'field-display'],
+  'panel': [...PANEL_TEXT, 'field-display'],
+  'panel-mark': PANEL_TEXT,
+}
+
+const channel = fc.oneof(fc.constantFrom(0, 255), fc.integer({ min: 0, max: 255 }))
+const anyColour = fc.tuple(channel, channel, channel).map(channels => `#${Buffer.from(channels).toString('hex')}`)
+
+function compileWith(frontmatter: string) {
+  return compile(`---\nlang: en\n${frontmatter}\n---\n\n# T\n\n## One\n\nFirst.\n`, { file: 'a.md' })
+}
+
+describe('theme colours', () => {
+  it('converts to Oklch and back', () => {
+    expect(toOklch('#ff0000').l).toBeCloseTo(0.628, 3)
+    fc.assert(
+      fc.property(anyColour, colour => toHex(toOklch(colour)) === colour),
+      { seed: 1 },
+    )
+  })
+
+  it.each(THEME_NAMES)('%s meets WCAG AA with any colour, in light, dark and print', name => {
+    const findFailures = (brand?: string) =>
+      Object.entries(resolveTheme(name, [brand])).flatMap(([scheme, tokens]) =>
+        Object.entries(TEXT_BY_BACKGROUND).flatMap(([background, texts]) =>
+          texts
+            .filter(text => !(getContrastRatio(tokens[text]!, tokens[background]!) >= 4.5))
+            .map(text => `${scheme}: ${text} on ${background}`),
+        ),
+      )
+    expect(findFailures()).toEqual([])
+    fc.assert(
+      fc.property(anyColour, brand => void expect(findFailures(brand)).toEqual([])),
+      { seed: 1, numRuns: 1000 },
+    )
+  })
+
+  it('has the default theme in tokens.css', () => {
+    const [light, dark] = readFileSync(resolveProjectPath('src/styles/tokens.css'), 'utf8')
+      .split('html.dark {')
+      .map(block => Object.fromEntries(Array.from(block.matchAll(/--([\w-]+): (#\w+);/g), match => match.slice(1))))
+    expect(light).toMatchObject(resolveTheme().light)
+    expect(dark).toMatchObject(resolveTheme().dark)
+  })
+})
+
+describe('front matter', () => {
+  it.each(THEME_NAMES)('accepts theme: %s', name => {
+    const { text, warnings } = compileWith(`theme: ${name}`)
+    expect(warnings).toEqual([])
+    expect(text).toContain(`\nlook: {"theme":"${name}"}`)
+    expect(text).toContain(`\ncolorSchema: "${name === 'night' ? 'dark' : 'auto'}"`)
+  })
+
+  it.each(['seriph', 'constructor', '[night]'])('warns about theme: %s', name => {
+    const { text, warnings } = compileWith(`theme: ${name}`)
+    expect(warnings).toMatchObject([{ line: 3, message: expect.stringContaining('use paper, night or journal') }])
+    expect(text).not.toContain('\nlook:')
+  })
+
+  it('reads a footer, and ignores the values of site generators', () => {
+    expect(compileWith('footer: Example Conf 2027').text).toContain('\nfooter: "Example Conf 2027"')
+    for (const value of ['false', '{ left: a }']) {
+      const { text, warnings } = compileWith(`footer: ${value}`)
+      expect(warnings).toEqual([])
+      expect(text).not.toContain('\nfooter:')
+    }
+  })
+})
+
+it('gives the reading view Newsreader only if it uses it', () => {
+  const listFiles = (look: Parameters<typeof createBrandingAssets>[0]) => [
+    ...createBrandingAssets(look, '.').files.keys(),
+  ]
+  expect(listFiles({ theme: 'journal' })).toContain('fonts/newsreader-latin-opsz-normal.woff2')
+  expect(listFiles({ theme: 'night' })).toEqual([])
+  expect(listFiles({ theme: 'journal', font: 'Georgia' })).toEqual([])
+})
+
+it.each([
+  ['<path d="M0 0"/>', true],
+  ['<path fill="#fff"/><path fill="#fff"/>', true],
+  ['<path style="fill:none;stroke:currentColor"/>', true],
+  ['<path fill="#c00"/>', false],
+  ['<rect/><path fill="white"/>', false],
+  ['<rect fill="#000"/><path fill="#fff"/>', false],
+  ['<image href="a.png"/>', false],
+])('a logo with %s takes the text colour: %s', (shapes, expected) => {
+  const url = `data:image/svg+xml;base64,${btoa(`<svg>${shapes}</svg>`)}`
+  expect(createLogoBackground(url, 1).isMonochrome).toBe(expected)
+})

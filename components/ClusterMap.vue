@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { ActorName } from '../src/components/symbols/symbols.ts'
-import ActorMap from '../src/components/slide/ActorMap.vue'
+import ActorMap from '../src/kubernetes/view/ActorMap.vue'
 
 /** A map that shows an actor's position in the cluster. */
 defineProps<{

@@ -53,9 +53,9 @@ function findViolation(file: string, imported: string): 'upwards' | 'internals' 
   if (importedPackage)
     return imported !== `${importedPackage}/` && RE_PACKAGE_INTERNALS.test(imported) ? 'internals' : undefined
   const [own, other] = [getLayer(file), getLayer(imported)]
-  return own && other && other !== 'src/kubernetes' && LAYERS.indexOf(other) < LAYERS.indexOf(own)
-    ? 'upwards'
-    : undefined
+  // The files directly in src/ belong to no layer, but they are part of the toolkit.
+  if (!own && file.startsWith('src/')) return other === 'talk' || other === 'src/kubernetes' ? 'upwards' : undefined
+  return own && other && LAYERS.indexOf(other) < LAYERS.indexOf(own) ? 'upwards' : undefined
 }
 
 /**

@@ -3,11 +3,10 @@ import type { MovedSlides } from '../src/slidev/client/resolve-moved-slide.ts'
 import { configs, useIsSlideActive, useNav, useSlideContext } from '@slidev/client'
 import { defineRootSetup } from '@slidev/types'
 import { watch } from 'vue'
+import extension from '#extension/client'
 import { provideSlidevClient } from '../src/components/slide/client.ts'
 import { getDeckLanguage } from '../src/components/slide/deck-language.ts'
 import { useMessages } from '../src/components/slide/useMessages.ts'
-import { endSessionsOnNavigation, syncInteractiveMode } from '../src/kubernetes/live/ui/interactive-sync.ts'
-import { leaveSlide } from '../src/kubernetes/live/ui/session-store.ts'
 import { keepLastSlide } from '../src/slidev/client/keep-last-slide.ts'
 import { prefetchSlides } from '../src/slidev/client/prefetch-slides.ts'
 import { createPresenterNotifier } from '../src/slidev/client/presenter-message.ts'
@@ -63,7 +62,7 @@ function redirectMovedSlides() {
 function syncWindows() {
   const { router } = useNav()
   const screen = createAudienceScreen(createPresenterNotifier(router, 'black-screen'), getDeckLanguage())
-  syncInteractiveMode({
+  extension.syncWindows?.({
     // On a static site, all windows that share a channel belong to one person.
     canSend: () => !import.meta.hot || canLead(router.currentRoute.value),
     canReceive: () => canFollow(router.currentRoute.value),
@@ -73,7 +72,7 @@ function syncWindows() {
     import.meta.hot ? createServerChannel(import.meta.hot) : createBrowserChannel(),
     ({ hasChangedSlide, isPresented }) => {
       screen.reset()
-      if (hasChangedSlide) leaveSlide(isPresented)
+      if (hasChangedSlide) extension.leaveSlide?.(isPresented)
     },
   )
 }
@@ -82,19 +81,13 @@ export default defineRootSetup(() => {
   provideSlidevClient({ configs, useIsSlideActive, useNav, useSlideContext })
   syncSourceLines(useNav().slides)
   redirectMovedSlides()
-  if (__SLIDEV_FEATURE_PRESENTER__) {
-    syncWindows()
-  } else {
-    syncInteractiveMode()
-    endSessionsOnNavigation()
-  }
+  if (__SLIDEV_FEATURE_PRESENTER__) syncWindows()
+  else extension.syncWindows?.()
   syncVideos()
   queueClicksWhileLoading()
   const isLoaded = prefetchSlides(slides => {
-    // Slides with a scene are marked `preload: false`. The import is dev-only, so that a site gets the simulator only if
-    // one of its slides imports it.
-    if (__DEV__ && slides.some(({ meta }) => (meta.slide as SlideInfo).frontmatter.preload === false))
-      void import('../src/kubernetes/live/ui/lazy-components.ts').then(({ preloadLiveCluster }) => preloadLiveCluster())
+    // Slides with a scene are marked `preload: false`.
+    if (slides.some(({ meta }) => (meta.slide as SlideInfo).frontmatter.preload === false)) extension.preload?.()
   })
   if (__DEV__) {
     watchDroppedRequests()

@@ -1,16 +1,14 @@
 import type { MarkdownTransformContext } from '@slidev/types'
+import type { SlideScriptGenerator } from '../src/slidev/node/slide-script-generator.ts'
 import { defineTransformersSetup } from '@slidev/types'
-import { importScenes } from '../src/kubernetes/vite/scene-imports.ts'
-import { warnAboutDeprecatedComponents } from '../src/slidev/node/deprecated-components.ts'
+import extension from '#extension'
 import { importDrawings } from '../src/slidev/node/drawing-imports.ts'
 import { importArticleText } from '../src/slidev/node/import-article-text.ts'
 
 /** Adds generated imports to a slide. A slide can have only one `<script setup>`, so an existing one is reused. */
-function injectImports(context: MarkdownTransformContext): void {
+function injectImports(context: MarkdownTransformContext, generators: SlideScriptGenerator[]): void {
   const { s } = context
-  const lines = [importDrawings, importScenes, importArticleText, warnAboutDeprecatedComponents]
-    .flatMap(generate => generate(context))
-    .join('\n')
+  const lines = generators.flatMap(generate => generate(context)).join('\n')
   if (!lines) return
   const fencePattern = /^(`{3}|~{3})[\s\S]+?^\1/gm
   const authorScript = /^<script (?:[^>]* )?setup\b[^>]*>/m.exec(
@@ -20,4 +18,7 @@ function injectImports(context: MarkdownTransformContext): void {
   else s.append(`\n\n<script setup>\n${lines}\n</script>\n`)
 }
 
-export default defineTransformersSetup(() => ({ pre: [injectImports], preCodeblock: [], postCodeblock: [], post: [] }))
+export default defineTransformersSetup(async () => {
+  const generators = [importDrawings, importArticleText, ...((await extension.loadSlidev?.())?.scriptGenerators ?? [])]
+  return { pre: [context => injectImports(context, generators)], preCodeblock: [], postCodeblock: [], post: [] }
+})

@@ -1,13 +1,7 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
-import process from 'node:process'
+import type { PluginOption } from 'vite'
 import { defineVitePluginsSetup } from '@slidev/types'
-import { createBundleClusterHostPlugin } from '../src/kubernetes/vite/bundle-cluster-host.ts'
-import { createExercisesPlugin } from '../src/kubernetes/vite/exercises.ts'
-import { createLiveScenesPlugin } from '../src/kubernetes/vite/live-scenes-plugin.ts'
-import { createRealClusterPlugin } from '../src/kubernetes/vite/real-cluster-plugin.ts'
-import { findLiveSceneNames } from '../src/kubernetes/vite/scene-imports.ts'
-import { createScenesPlugin } from '../src/kubernetes/vite/scenes-plugin.ts'
-import { createServedClusterPlugin } from '../src/kubernetes/vite/served-cluster-plugin.ts'
+import extension from '#extension'
 import { projectRoot, resolveProjectPath } from '../src/paths.ts'
 import { createAccessibleControlsPlugin } from '../src/slidev/node/accessible-controls.ts'
 import { createBrandingPlugin } from '../src/slidev/node/branding-plugin.ts'
@@ -38,30 +32,18 @@ function addClientRoot({ roots }: ResolvedSlidevOptions): void {
   if (!roots.includes(folder)) roots.splice(Math.max(0, roots.indexOf(projectRoot)), 0, folder)
 }
 
-export default defineVitePluginsSetup(options => {
-  addClientRoot(options)
+async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOption[]> {
+  const hooks = await extension.loadSlidev?.()
   return [
-    createWarmUpPlugin(options),
+    createWarmUpPlugin(options, hooks),
     createAccessibleControlsPlugin(options),
     createGuardPlugin(options),
     createReconnectPlugin(options),
     createDebounceUnocssPlugin(),
-    createWindowSyncPlugin(options),
+    createWindowSyncPlugin(options, hooks?.createRelayedState),
     createYamlMessagesPlugin(),
     createMessageCatalogsPlugin(),
-    createScenesPlugin(),
-    // In dev, offer all scenes, because the author may add any of them.
-    createLiveScenesPlugin(
-      options.mode === 'build'
-        ? {
-            getIncludedScenes: () => findLiveSceneNames(options.data.slides),
-            playgroundUrl: process.env.VITE_PODIUM_PLAY,
-          }
-        : {},
-    ),
-    createExercisesPlugin(),
-    createServedClusterPlugin(options),
-    createRealClusterPlugin(),
+    hooks?.createVitePlugins(options),
     createDeckMessagePlugin(),
     createSourceLinesPlugin(options),
     createInvalidateSlidesPlugin(options),
@@ -69,11 +51,15 @@ export default defineVitePluginsSetup(options => {
     createClientDepsPlugin(options),
     createOptimizeDepsPlugin(options),
     createStripSourceMapsPlugin(),
-    createBundleClusterHostPlugin(),
     createStripUnusedClientPlugin(options),
     createStripPrismStylesPlugin(),
     createBrandingPlugin(options),
     createSubsetFontsPlugin(() => options.data.slides.map(({ source }) => source.raw)),
     createHoldExportPlugin(options),
   ]
+}
+
+export default defineVitePluginsSetup(options => {
+  addClientRoot(options)
+  return createPlugins(options)
 })

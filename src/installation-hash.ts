@@ -1,8 +1,8 @@
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import content from '#extension/content'
 import { hashContent } from './cache.ts'
 import { resolveProjectPath } from './paths.ts'
-import { listTalkFolders, TALK_FOLDER } from './talk-loader.ts'
 
 /** What Podium's pages are built from. The package files stand for the dependencies. */
 const SOURCES = new Set([
@@ -12,10 +12,8 @@ const SOURCES = new Set([
   'packages',
   'public',
   'setup',
-  'snippets',
   'src',
-  TALK_FOLDER,
-  ...(['scenes', 'diagrams', 'locales'] as const).map(name => listTalkFolders(name).at(-1)!),
+  ...[...(content.texts ?? []), ...(content.sources ?? [])].map(path => path.replace(/\/.*/, '')),
 ])
 
 function listFileStamps(path: string): string[] {

@@ -2,8 +2,8 @@ import type { Buffer } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import subsetFont from 'subset-font'
+import { readColourTokens } from '../../src/build/reading-view/scene-svg.ts'
 import { projectRoot } from '../../src/build/run-command.ts'
-import { readColourTokens } from '../../src/kubernetes/reading-view/scene-svg.ts'
 import { collectCodePoints } from '../../src/slidev/node/subset-fonts.ts'
 
 /** A separate name, so that it doesn't override a deck's own Inter. */

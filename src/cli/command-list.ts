@@ -1,6 +1,7 @@
 import type { Command } from './define-subcommand.ts'
 import { extname } from 'node:path'
 import { closestMatch } from 'leven'
+import extension from '#extension'
 import { UserError } from '../errors.ts'
 
 /** In the order of the help. To add a command, add a file to commands/ and a line here, then run `npm run docs:cli`. */
@@ -12,14 +13,12 @@ const COMMANDS: Record<string, () => Promise<{ default: Command }>> = {
   export: () => import('./commands/export.ts'),
   check: () => import('./commands/check.ts'),
   deck: () => import('./commands/deck.ts'),
-  scenes: () => import('../kubernetes/commands/scenes.ts'),
-  tasks: () => import('../kubernetes/commands/tasks.ts'),
-  cluster: () => import('../kubernetes/commands/cluster.ts'),
-  story: () => import('../kubernetes/commands/story.ts'),
-  watch: () => import('../kubernetes/commands/watch.ts'),
+  ...extension.commands,
 }
 
-export const COMMAND_ALIASES: ReadonlyMap<string, string> = new Map([['dev', 'present']])
+export const COMMAND_ALIASES: ReadonlyMap<string, string> = new Map(
+  Object.entries({ dev: 'present', ...extension.commandAliases }),
+)
 
 /** An unknown command may be a typo or an article's path. */
 function suggestCommand(name: string): string {

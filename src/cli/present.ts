@@ -1,5 +1,4 @@
 import type { ChildProcess } from 'node:child_process'
-import type { ClusterTarget } from '../kubernetes/live/real-cluster/kubectl-proxy.ts'
 import type { DeckMessage } from '../slidev/node/presenter-message-plugin.ts'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
@@ -34,10 +33,8 @@ export interface PresentOptions {
   port?: string
   /** Password for remote access. An empty string generates one; undefined disables remote access. */
   remote?: string
-  /** Where to write a kubeconfig for the cluster on the slides. Without it, each page runs its own cluster. */
-  kubeconfig?: string
-  /** A real cluster to show on the slides. */
-  target?: ClusterTarget
+  /** Environment variables for Slidev. */
+  env?: NodeJS.ProcessEnv
   /** Opens a browser if there is a display. */
   open?: boolean
   /** Printed after the URLs of the slides. */
@@ -91,7 +88,7 @@ export function createCoalescingRunner(action: () => Promise<void>): () => Promi
 }
 
 /** Starts Slidev, which loads its modules and then waits for a message that the deck is ready. */
-function spawnSlidev(path: string, { port, remote, kubeconfig, target, open = true }: PresentOptions): ChildProcess {
+function spawnSlidev(path: string, { port, remote, env, open = true }: PresentOptions): ChildProcess {
   // With --remote, the browser would open on a password prompt. Use the printed URL, which contains the password.
   const shouldOpen = open && remote === undefined && hasScreen()
   const options = [
@@ -99,13 +96,6 @@ function spawnSlidev(path: string, { port, remote, kubeconfig, target, open = tr
     ...(port === undefined ? [] : ['--port', port]),
     ...(remote === undefined ? [] : ['--remote', remote]),
   ]
-  const env = {
-    ...(kubeconfig !== undefined && { VITE_PODIUM_SERVED: kubeconfig }),
-    ...(target && {
-      VITE_PODIUM_CONTEXT: target.context,
-      ...(target.namespace !== undefined && { PODIUM_NAMESPACE: target.namespace }),
-    }),
-  }
   return startSlidev([path, ...options], {
     cwd: dirname(path),
     env,

@@ -3,9 +3,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { hashModuleGraph } from '../module-graph.ts'
-import { listTalkFolders } from '../talk-loader.ts'
+import { DIAGRAM_FOLDERS } from '../named-diagrams.ts'
 
-const folders = listTalkFolders('diagrams').map(name => fileURLToPath(new URL(`../../${name}/`, import.meta.url)))
+const folders = DIAGRAM_FOLDERS.map(name => fileURLToPath(new URL(`../../${name}/`, import.meta.url)))
 
 /** A change in one of these modules, or in anything they import, makes every rendered SVG stale. */
 const RENDERER_ENTRIES = [

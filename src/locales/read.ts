@@ -2,12 +2,16 @@ import type { Language, Messages } from './translate.ts'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { parse } from 'yaml'
+import content from '#extension/content'
 import { hashContent, readCache, writeCache } from '../cache.ts'
 import { resolveProjectPath } from '../paths.ts'
-import { getTalkEntry } from '../talk-loader.ts'
 
 /** Later folders override earlier ones. Releases up to ce69fc2 told users to add their captions in `locales/`. */
-export const LOCALE_FOLDERS: readonly string[] = ['locales', 'src/locales', getTalkEntry('locales')]
+export const LOCALE_FOLDERS: readonly string[] = [
+  'locales',
+  'src/locales',
+  ...(content.locales ? [content.locales] : []),
+]
 
 /** A catalogue is named after its language tag, such as `de.yaml` or `pt-BR.yaml`. */
 const CATALOG_NAME = /^[a-z]{2,3}(?:-[A-Za-z\d]{2,4})*\.yaml$/

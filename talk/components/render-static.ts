@@ -1,7 +1,7 @@
 /** Renders the illustrations to static SVG for the reading view. */
 import type { SlideConfig } from '#compiler/config'
+import type { StaticIllustrations } from '../../src/kubernetes/reading-view/render-for-reading-view.ts'
 import type { Language } from '../../src/locales/translate.ts'
-import type { StaticIllustrations } from '../../src/talk-registry.ts'
 import type { LoopPods } from './illustrations/control-loop.ts'
 import type { IllustrationFrame } from './illustrations/frame-parts.ts'
 import type { StreetView } from './street/steps.ts'

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { loadProjectDecks } from '../../src/build/deck/project-config.ts'
+import { loadProject } from '../../src/build/deck/project-config.ts'
 import { withDecks } from '../../src/build/deck/with-decks.ts'
 import { createProject, readProject, runPodium } from '../cli/run-podium.ts'
 
@@ -52,9 +52,9 @@ it('refuses to publish two decks under one language', async () => {
 
 it('is read again after an edit', async () => {
   const folder = enterProject({ 'deck.config.ts': createConfig(createEntry('a.md', 'en')) })
-  expect(await loadProjectDecks()).toMatchObject([{ article: 'a.md' }])
+  expect((await loadProject()).decks).toMatchObject([{ article: 'a.md' }])
   writeFileSync(join(folder, 'deck.config.ts'), createConfig(createEntry('b.md', 'en')))
-  expect(await loadProjectDecks()).toMatchObject([{ article: 'b.md' }])
+  expect((await loadProject()).decks).toMatchObject([{ article: 'b.md' }])
 })
 
 it.each([
@@ -64,5 +64,5 @@ it.each([
   [createConfig(createEntry('a.md', 'en'), createEntry('./a.md', 'fr')), /two decks have the article/],
 ])('reports an invalid config in one line: %j', async (config, message) => {
   enterProject({ 'deck.config.ts': config })
-  await expect(loadProjectDecks()).rejects.toThrow(message)
+  await expect(loadProject()).rejects.toThrow(message)
 })

@@ -8,6 +8,7 @@ import { buildSite } from '../../src/build/site/build-site.ts'
 import { renderStartPage, writeStartPage } from '../../src/build/site/start-page.ts'
 import { toReadableScene } from '../../src/kubernetes/reading-view/create-scene-animation.ts'
 import { playChapter } from '../../src/kubernetes/scenes/play-chapter.ts'
+import { countExercises } from '../../src/kubernetes/site/site-hooks.ts'
 import { usesCluster } from '../../src/kubernetes/site/uses-cluster.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import nodeLost from '../../talk/scenes/node-lost.ts'
@@ -25,7 +26,7 @@ it.each(['talks', '/talks', 'talks/', '//evil.example/', '/a b/', 'https://x.exa
 )
 
 it('lists each deck in its language, with escaped titles', () => {
-  const page = renderStartPage(decks)
+  const page = renderStartPage(decks, [], { countExercises })
   expect(page).toContain('<h1>Kubernetes &lt;architecture&gt;</h1>')
   expect(page).toContain('<h1>L’architecture &amp; Kubernetes</h1>')
   expect(page.match(/href="(?:en|fr|play)\/[^"]*"/g)).toEqual([
@@ -45,7 +46,7 @@ it.each([
 })
 
 it('links to the playground only if the site has one', () => {
-  expect(renderStartPage(decks, [], { hasPlayground: false })).not.toContain('play/')
+  expect(renderStartPage(decks)).not.toContain('play/')
 })
 
 it.each([
@@ -67,7 +68,9 @@ it('previews the node-lost scene on the playground link, whatever its input', ()
     context: { scenes: new Map([['node-lost', { file: 'node-lost-with-input', isQuestion: false, scene }]]) },
     reading: { passages: [], meta: {} },
   } as unknown as DeckReading
-  const [, picture] = renderStartPage(decks.slice(0, 1), [reading]).split('href="play/en.html#tasks"')
+  const [, picture] = renderStartPage(decks.slice(0, 1), [reading], { countExercises }).split(
+    'href="play/en.html#tasks"',
+  )
   expect(picture!.split('</a>')[0]).toMatch(/<svg[^>]*viewBox="250 246 618 120"[\s\S]*node-2/)
 })
 

@@ -4,7 +4,10 @@ import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { collectAssetRequests, compile } from '#compiler'
-import { resolveArticleIllustrations, resolveConfigIllustrations } from '../../src/build/deck/resolve-illustrations.ts'
+import {
+  resolveArticleIllustrations,
+  resolveConfigIllustrations,
+} from '../../src/kubernetes/deck/resolve-illustrations.ts'
 import { projectRoot } from '../../src/paths.ts'
 
 /** The only notices allowed for each release are about features that were replaced. */

@@ -25,7 +25,10 @@ describe.runIf(canLint)('import layers', () => {
 
   it.each([
     ['src/kubernetes/scenes/x.ts', '../../../talk/scenes/x.ts'],
-    ['src/cli/x.ts', '../../talk/index.ts'],
+    ['src/cli/x.ts', '../../talk/scenes/x.ts'],
+    ['src/cli/x.ts', '../kubernetes/index.ts'],
+    ['src/x.ts', './kubernetes/index.ts'],
+    ['setup/x.ts', '../src/kubernetes/index.ts'],
     ['src/kubernetes/live/ui/x.ts', '../../../../components/Scene.vue'],
     ['src/components/x.ts', '../diagrams/x.ts'],
     ['src/slidev/x.ts', '../editor/x.ts'],
@@ -44,7 +47,7 @@ describe.runIf(canLint)('import layers', () => {
     ['packages/cluster/src/scheduler/x.ts', '../apiserver/x.ts'],
     ['packages/cluster/src/cluster.ts', './etcd/x.ts'],
     ['talk/scenes/x.ts', '#cluster/simulation'],
-    ['src/components/x.ts', '../scenes/x.ts'],
+    ['src/kubernetes/x.ts', '../components/x.ts'],
   ])('%s may import %s', async (file, target) => {
     expect(await getViolatedRules(file, `export { x } from '${target}'\n`)).toEqual([])
   })

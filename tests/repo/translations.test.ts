@@ -129,7 +129,7 @@ await build({ configFile: false, plugins: [createMessageCatalogsPlugin()], build
 it('supports German with only a de.yaml, in Node and in a bundle without unused messages', () => {
   const copy = realpathSync(mkdtempSync(join(tmpdir(), 'podium-german-')))
   onTestFinished(() => rmSync(copy, { recursive: true, force: true }))
-  for (const path of ['src', 'packages/compiler', 'talk/index.ts', 'package.json'])
+  for (const path of ['src', 'packages/compiler', 'package.json'])
     cpSync(resolveProjectPath(path), join(copy, path), { recursive: true })
   symlinkSync(resolveProjectPath('node_modules'), join(copy, 'node_modules'), 'junction')
   for (const [path, text] of Object.entries({ 'src/locales/de.yaml': GERMAN, 'page.ts': PAGE, 'build.js': BUILD }))

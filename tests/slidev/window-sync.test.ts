@@ -2,6 +2,7 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, ViteDevServer } from 'vite'
 import type { Session } from '../../src/kubernetes/live/ui/session-state.ts'
 import { describe, expect, it, vi } from 'vitest'
+import { createRelayedState } from '../../src/kubernetes/vite/slidev-hooks.ts'
 
 type Listener = (payload: unknown, client: { send: (event: string, told: unknown) => void }) => void
 
@@ -10,7 +11,10 @@ async function startServer(slides: string[], entry = '/talk/slides.md') {
   vi.resetModules()
   const { createWindowSyncPlugin } = await import('../../src/slidev/node/window-sync.ts')
   const data = { slides: slides.map(routeAlias => ({ frontmatter: { routeAlias } })) }
-  const plugin: Plugin = createWindowSyncPlugin({ data, mode: 'dev', entry } as unknown as ResolvedSlidevOptions)
+  const plugin: Plugin = createWindowSyncPlugin(
+    { data, mode: 'dev', entry } as unknown as ResolvedSlidevOptions,
+    createRelayedState,
+  )
   const listeners = new Map<string, Listener>()
   const clients = new Set<Parameters<Listener>[1]>()
   const ws = { on: (event: string, listener: Listener) => listeners.set(event, listener), send: () => {}, clients }

@@ -1,13 +1,22 @@
+import type { CompiledDeck } from './compile.ts'
 import type { CompileJob, CompileResponse } from './warm-compiler.ts'
 import { parentPort } from 'node:worker_threads'
+import { UserError } from '../../errors.ts'
 import { serializeError } from '../format-error.ts'
-import { compileArticle, compileDecks } from './compile.ts'
+import { compileArticle, compileProjectDeck } from './compile.ts'
+import { loadProject, selectDecks } from './project-config.ts'
+
+async function runJob(job: CompileJob): Promise<CompiledDeck> {
+  if ('article' in job) return compileArticle(job.article, job.options)
+  const source = selectDecks(await loadProject()).find(({ config }) => config.output === job.output)
+  if (!source) throw new UserError(`deck.config.ts: no deck has the output "${job.output}" any more. Restart Podium`)
+  return compileProjectDeck(source, job.options)
+}
 
 parentPort!.on('message', async (job: CompileJob) => {
   let result: CompileResponse
   try {
-    const [deck] = 'article' in job ? [await compileArticle(job.article, job.options)] : await compileDecks(job)
-    result = { deck: deck! }
+    result = { deck: await runJob(job) }
   } catch (error) {
     result = { error: serializeError(error) }
   }

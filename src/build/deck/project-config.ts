@@ -1,10 +1,29 @@
-/** The deck.config.ts of the user's own project. config.ts loads that of the built-in talk. */
 import type { DeckEntry } from '#compiler/config'
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import process from 'node:process'
+import extension from '#extension'
 import { UserError } from '../../errors.ts'
-import { resolveProjectPath } from '../../paths.ts'
+import { projectRoot, resolveProjectPath } from '../../paths.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
+
+/** A folder with a deck.config.ts. */
+export interface Project {
+  /** The decks' paths are relative to it. */
+  root: string
+  decks: DeckEntry[]
+  /** The project in Podium's own folder, whose compiled decks are committed. */
+  isBuiltIn: boolean
+}
+
+/** An article and its entry in a deck config, if it has one. */
+export interface ArticleSource {
+  /** Its name in messages: the path as given in deck.config.ts or on the command line. */
+  article: string
+  /** Absolute. */
+  path: string
+  config?: DeckEntry
+}
 
 const CONFIG_FILE = 'deck.config.ts'
 
@@ -22,14 +41,16 @@ async function importConfig(path: string): Promise<unknown> {
   const virtualModules = { 'podium-slides': { ...(await import('#compiler')), ...(await import('#compiler/config')) } }
   // Without caches, `podium present` sees every edit.
   const jiti = createJiti(path, { fsCache: false, moduleCache: false, virtualModules })
-  return jiti.import(path, { default: true }).catch((error: unknown) => {
-    const message = error instanceof Error ? error.message : String(error)
-    const line = /deck\.config\.ts:(\d+)/.exec(error instanceof Error ? `${message} ${error.stack}` : '')?.[1]
-    throw new UserError(`${CONFIG_FILE}${line ? `:${line}` : ''}: ${message.split('\n')[0]!.trim()}`, { cause: error })
-  })
+  return jiti.import(path, { default: true })
 }
 
-async function validateConfig(config: unknown): Promise<DeckEntry[]> {
+function rethrowWithLocation(error: unknown): never {
+  const message = error instanceof Error ? error.message : String(error)
+  const line = /deck\.config\.ts:(\d+)/.exec(error instanceof Error ? `${message} ${error.stack}` : '')?.[1]
+  throw new UserError(`${CONFIG_FILE}${line ? `:${line}` : ''}: ${message.split('\n')[0]!.trim()}`, { cause: error })
+}
+
+async function validateConfig(config: unknown, isBuiltIn: boolean): Promise<DeckEntry[]> {
   const { z } = await import('zod')
   const deck = z.strictObject({
     article: z.string().min(1),
@@ -48,7 +69,8 @@ async function validateConfig(config: unknown): Promise<DeckEntry[]> {
         : `${CONFIG_FILE}: no decks found. Write: export default defineDecks({ decks: [{ article, language, output }] })`,
     )
   }
-  for (const key of ['article', 'output'] as const) {
+  // A user's deck is looked up by its article.
+  for (const key of isBuiltIn ? (['output'] as const) : (['article', 'output'] as const)) {
     const duplicate = data.decks.find((a, index) => data.decks.slice(0, index).some(b => isSameFile(a[key], b[key])))
     if (duplicate)
       throw new UserError(`${CONFIG_FILE}: two decks have the ${key} "${duplicate[key]}". Change one of them`)
@@ -57,21 +79,48 @@ async function validateConfig(config: unknown): Promise<DeckEntry[]> {
 }
 
 /**
- * Loads the project's decks, optionally of one language. Their paths are relative to the working directory.
- * @returns undefined if the project has no config
- * @throws UserError if the config is invalid or no deck has the language
+ * Loads the project in the working directory, or else the built-in one.
+ * @throws UserError if its config is invalid
  */
-export async function loadProjectDecks(language?: string): Promise<DeckEntry[] | undefined> {
+export async function loadProject(): Promise<Project> {
   const path = findProjectConfig()
-  if (!path) return undefined
-  const decks = await validateConfig(await importConfig(path))
-  const selected = decks.filter(deck => language === undefined || deck.language === language)
-  if (selected.length > 0) return selected
-  const available = [...new Set(decks.map(deck => deck.language))].join(', ')
+  const config = path ? importConfig(path) : extension.importDefaultConfig?.()
+  if (!config) throw new UserError(`no article given, and this folder has no ${CONFIG_FILE}`)
+  const decks = await validateConfig(await config.catch(rethrowWithLocation), !path)
+  return { root: path ? process.cwd() : projectRoot, decks, isBuiltIn: !path }
+}
+
+export function toArticleSource({ root }: Project, config: DeckEntry): Required<ArticleSource> {
+  return { article: config.article, path: resolve(root, config.article), config }
+}
+
+/** @throws UserError if no deck has the language */
+export function selectDecks(project: Project, language?: string): Required<ArticleSource>[] {
+  const selected = project.decks.filter(deck => language === undefined || deck.language === language)
+  if (selected.length > 0) return selected.map(deck => toArticleSource(project, deck))
+  const available = [...new Set(project.decks.map(deck => deck.language))].join(', ')
   throw new UserError(`${CONFIG_FILE}: no deck has the language "${language}". Available languages: ${available}`)
 }
 
-/** Returns the config entry of an article, if the project has one. */
-export async function findProjectDeck(article: string): Promise<DeckEntry | undefined> {
-  return (await loadProjectDecks())?.find(deck => isSameFile(deck.article, article))
+/** Locates an article from the command line. It never loads the built-in project. */
+export async function resolveArticle(article: string): Promise<ArticleSource> {
+  const decks = findProjectConfig() ? (await loadProject()).decks : []
+  return { article, path: resolve(article), config: decks.find(deck => isSameFile(deck.article, article)) }
+}
+
+export function getDeckOutputPath(
+  { output }: DeckEntry,
+  { short, outDir }: { short?: boolean; outDir: string },
+): string {
+  return resolve(outDir, short ? output.replace(/\.md$/, '.short.md') : output)
+}
+
+/** In a checkout, the built-in decks are updated in place, unless an option changes their content. */
+export function getOutputFolder(
+  { isBuiltIn }: Project,
+  { minutes, dark }: { minutes?: number; dark?: boolean },
+  fallback: string,
+): string {
+  const isCheckout = process.cwd() === projectRoot && !process.env.PODIUM_CACHE
+  return isBuiltIn && isCheckout && minutes === undefined && !dark ? projectRoot : fallback
 }

@@ -1,11 +1,11 @@
 import type { SerializedError } from '../format-error.ts'
-import type { ArticleOptions, CompiledDeck, DeckOptions } from './compile.ts'
+import type { ArticleOptions, CompiledDeck } from './compile.ts'
 import { Worker } from 'node:worker_threads'
 import { resolveProjectPath } from '../../paths.ts'
 import { deserializeError } from '../format-error.ts'
 
-/** A deck of the talk, selected by language, or an article. */
-export type CompileJob = (DeckOptions & { language: string }) | { article: string; options: ArticleOptions }
+/** An article, or the project's deck that has this `output`. */
+export type CompileJob = ({ article: string } | { output: string }) & { options: ArticleOptions }
 
 export type CompileResponse = { deck: CompiledDeck } | { error: SerializedError }
 

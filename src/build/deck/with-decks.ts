@@ -1,11 +1,12 @@
 import type { CompiledDeck } from './compile.ts'
+import type { ArticleSource, Project } from './project-config.ts'
 import { tmpdir } from 'node:os'
 import { basename, dirname, extname, join } from 'node:path'
 import { UserError } from '../../errors.ts'
 import { formatCount, logProgress, logWarning } from '../log.ts'
 import { withTemporaryFolder } from '../temporary-folder.ts'
 import { parseMinutes } from './parse-minutes.ts'
-import { findProjectDeck, loadProjectDecks } from './project-config.ts'
+import { getOutputFolder, loadProject, resolveArticle, selectDecks } from './project-config.ts'
 
 /** Options shared by the commands that consume decks. */
 export interface DeckSourceOptions {
@@ -23,12 +24,6 @@ export interface DeckSourceOptions {
  */
 export function getSiblingPath(article: string, suffix: string): string {
   return join(dirname(article), `${basename(article, extname(article))}${suffix}`)
-}
-
-/** Rejects `--minutes` for the built-in talk. */
-export function assertNoMinutes(minutes?: string | number): void {
-  if (minutes !== undefined)
-    throw new UserError('--minutes needs an article. To shorten the Kubernetes talk, use --short')
 }
 
 const printedNotices = new Set<string>()
@@ -53,26 +48,27 @@ export function reportWarnings(decks: CompiledDeck[], isStrict = false): Compile
   return decks
 }
 
-/**
- * Returns the given article, or else those of the project's deck.config.ts. Undefined means the built-in talk.
- * @throws UserError if two decks have the same language, because outputs are named after it
- */
-export async function listArticles({ article, lang }: DeckSourceOptions): Promise<string[] | undefined> {
-  if (article !== undefined) return [article]
-  const decks = await loadProjectDecks(lang)
-  const duplicate = decks?.find((deck, index) => decks.findIndex(({ language }) => language === deck.language) < index)
+/** @throws UserError if two of a user's decks have the same language, because outputs are named after it */
+function selectTranslations(project: Project, lang?: string): Required<ArticleSource>[] {
+  const sources = selectDecks(project, lang)
+  const decks = project.isBuiltIn ? [] : sources.map(({ config }) => config)
+  const duplicate = decks.find((deck, index) => decks.findIndex(({ language }) => language === deck.language) < index)
   if (duplicate) {
     throw new UserError(
       `deck.config.ts: several decks have the language "${duplicate.language}". ` +
         `Pass one article, such as ${duplicate.article}`,
     )
   }
-  return decks?.map(deck => deck.article)
+  return sources
+}
+
+/** Returns the path of the given article, or else of the project's articles. */
+export async function listArticles({ article, lang }: DeckSourceOptions): Promise<string[]> {
+  return article === undefined ? selectTranslations(await loadProject(), lang).map(({ path }) => path) : [article]
 }
 
 /**
- * Compiles an article, the project's decks or the built-in talk into a temporary folder. In a checkout, the talk's
- * decks are written in place.
+ * Compiles an article, or else the project's decks, into a temporary folder.
  * @param source the command's options
  * @param work receives the compiled decks
  */
@@ -81,21 +77,34 @@ export async function withDecks(
   work: (decks: CompiledDeck[]) => Promise<void>,
 ): Promise<void> {
   // Imported lazily because `present` compiles in a worker and doesn't need it here.
-  const { compileArticle, compileDecks } = await import('./compile.ts')
-  const { getTalkOutputFolder } = await import('./talk-paths.ts')
-  const { article, lang: language, short, strict, minutes } = source
-  const articles = await listArticles(source)
-  if (!articles) assertNoMinutes(minutes)
-  else if (short && article !== undefined && !(await findProjectDeck(article)))
-    throw new UserError('--short needs a deck config. To shorten an article, use --minutes')
+  const { compileArticle, compileProjectDeck } = await import('./compile.ts')
+  const { article, lang: language, short, strict, dark } = source
+  const minutes = parseMinutes(source.minutes)
+  const options = {
+    language,
+    short,
+    minutes,
+    warnIfNoLanguage: true,
+    headmatter: dark ? { colorSchema: 'dark' } : undefined,
+  }
   await withTemporaryFolder(tmpdir(), async folder => {
     const outDir = join(folder, 'deck')
-    const decks = articles ? [] : await compileDecks({ short, language, outDir: getTalkOutputFolder(outDir) })
-    const headmatter = source.dark ? { colorSchema: 'dark' } : undefined
-    const options = { language, short, minutes: parseMinutes(minutes), headmatter, warnIfNoLanguage: true }
-    // Translations may have the same file name, so each deck gets its own folder.
-    for (const [index, path] of (articles ?? []).entries())
-      decks.push(await compileArticle(path, { ...options, outDir: `${outDir}${index || ''}` }))
+    const decks: CompiledDeck[] = []
+    if (article === undefined) {
+      const project = await loadProject()
+      // Translations may have the same file name, so each deck gets its own folder.
+      for (const [index, deck] of selectTranslations(project, language).entries()) {
+        const ownFolder = getOutputFolder(project, { minutes, dark }, `${outDir}${index || ''}`)
+        // Exports are named after the deck's file, which for a user's deck has the name of its article.
+        const compile = project.isBuiltIn ? compileProjectDeck : compileArticle
+        decks.push(await compile(deck, { ...options, outDir: ownFolder }))
+      }
+    } else {
+      const located = await resolveArticle(article)
+      if (short && !located.config)
+        throw new UserError('--short needs a deck config. To shorten an article, use --minutes')
+      decks.push(await compileArticle(located, { ...options, outDir }))
+    }
     await work(reportWarnings(decks, strict))
   })
 }

@@ -1,7 +1,8 @@
 import type { ReadingView } from '#compiler'
 import { readFile } from 'node:fs/promises'
 import { parse } from 'yaml'
-import { resolveTalkEntry } from '../../talk-loader.ts'
+import content from '#extension/content'
+import { resolveProjectPath } from '../../paths.ts'
 
 /** The article's most frequent spelling of a term, or undefined if it never uses it. */
 function findCommonSpelling(term: string, text: string): string | undefined {
@@ -13,7 +14,8 @@ function findCommonSpelling(term: string, text: string): string | undefined {
 
 /** The glossary terms that an article uses, in its own spelling, sorted alphabetically. */
 export async function buildGlossary({ passages }: ReadingView, language: string): Promise<[string, string][]> {
-  const glossaries = parse(await readFile(resolveTalkEntry('glossary'), 'utf8'))
+  if (!content.glossary) return []
+  const glossaries = parse(await readFile(resolveProjectPath(content.glossary), 'utf8'))
   const terms: Record<string, string> = glossaries[language] ?? glossaries.en
   const text = passages
     .map(({ leadHtml, bodyHtml }) => `${leadHtml} ${bodyHtml}`)

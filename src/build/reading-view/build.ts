@@ -1,28 +1,18 @@
-import type { ReadingOptions, ReadingView, TextLookup } from '#compiler'
-import type { SlideConfig } from '#compiler/config'
-import type { ReadableScene } from '../../kubernetes/reading-view/create-scene-animation.ts'
+import type { ReadingOptions, ReadingView } from '#compiler'
 import type { Language } from '../../locales/translate.ts'
-import type { OfferedExercise, PageContext, PageScene } from './page.ts'
+import type { PageContext } from './page.ts'
 import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { buildReadingView } from '#compiler'
-import { hashContent } from '../../cache.ts'
-import { UserError } from '../../errors.ts'
-import { embedRecording } from '../../kubernetes/deck/embed-recording.ts'
-import { getStandaloneColourCss, renderStillSvg } from '../../kubernetes/reading-view/scene-svg.ts'
-import { resolveSceneFile } from '../../kubernetes/scenes/find-scene-files.ts'
-import { limitToOwnPart } from '../../kubernetes/scenes/scene-sequences.ts'
-import { readBuiltInExercises } from '../../kubernetes/vite/exercises.ts'
-import { simulateStory } from '../../kubernetes/vite/simulate-scene.ts'
+import extension from '#extension'
 import { readMessages } from '../../locales/read.ts'
 import { knownLanguage, translator } from '../../locales/translate.ts'
-import { evaluateModule } from '../../slidev/node/evaluate-module.ts'
 import { projectRoot } from '../run-command.ts'
 import { buildGlossary } from './build-glossary.ts'
 import { loadConfigDiagrams } from './config-diagrams.ts'
 import { createCodeHighlighter } from './highlight-code.ts'
 import { getDiagramFileName, renderReadingPage } from './page.ts'
-import { renderCover, renderIllustrations } from './render-illustrations.ts'
+import { getStandaloneColourCss, renderStillSvg } from './scene-svg.ts'
 import { findReadingScript, writeClient } from './write-client.ts'
 
 export interface ReadingViewOptions extends Omit<ReadingOptions, 'highlight' | 'drawing'> {
@@ -52,56 +42,6 @@ function getClientMessages(language: Language): Record<string, string> {
   return Object.fromEntries(CLIENT_MESSAGE_KEYS.map(key => [key, messages[key]!.replaceAll(', number}', '}')]))
 }
 
-/** An invalid recording was already reported when the slides were compiled. */
-function tryEmbedRecording(plan: SlideConfig, findText?: TextLookup): SlideConfig {
-  try {
-    return embedRecording(plan, findText)
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error
-    return {}
-  }
-}
-
-async function renderScene(name: string, input: unknown, language: string): Promise<ReadableScene> {
-  const { value: story } = await simulateStory(name, input)
-  const code = `// Kept for each scene by itself: ${hashContent(JSON.stringify([name, input]))}
-import { toReadableScene } from ${JSON.stringify(join(projectRoot, 'src/kubernetes/reading-view/create-scene-animation.ts'))}
-export default story => toReadableScene(story, ${JSON.stringify(language)})`
-  return (await evaluateModule<ReadableScene>(code, story)).value
-}
-
-/** Returns the scenes by passage ID. */
-async function renderScenes(
-  { passages, language }: ReadingView,
-  findText?: TextLookup,
-): Promise<Map<string, PageScene>> {
-  const plans = passages.map(({ plan }) => plan)
-  const shown = new Map<string, PageScene>()
-  for (const { id, plan } of passages) {
-    const { scene, input, layout } = tryEmbedRecording(limitToOwnPart(plan, plans), findText)
-    if (scene === undefined || !resolveSceneFile(scene)) continue
-    const drawn = await renderScene(scene, input, language)
-    const file = `${scene}-${hashContent(JSON.stringify(drawn)).slice(0, 8)}`
-    shown.set(id, { file, isQuestion: layout === 'question', scene: drawn })
-  }
-  return shown
-}
-
-/** The exercises offered after each passage: those it contains or names, and those related to it or its scene. */
-function getOfferedExercises({ passages }: ReadingView, language: Language): Map<string, OfferedExercise[]> {
-  const known = readBuiltInExercises(language)
-  return new Map(
-    passages.map(({ id, plan: { task, scene = '' } }) => [
-      id,
-      typeof task === 'object'
-        ? [{ id: task.id }]
-        : known
-            .filter(({ id: name, read }) => name === task || read.includes(id) || read.includes(scene))
-            .map(({ id, title, story }) => ({ id, title, story })),
-    ]),
-  )
-}
-
 /**
  * Compiles an article for the reading view and runs its scenes.
  * @throws {ArticleError} if the article is invalid
@@ -127,16 +67,20 @@ export async function prepareReading({
     }),
   )
   const language = knownLanguage(reading.language)
-  const cover = (await renderCover(options.plan?.slides?.cover, language)) ?? own
+  const { plan: config, findText } = options
+  const hasPlayground = links.cluster !== undefined
+  const isIllustrated = config !== undefined || reading.passages.some(({ plan }) => plan.scene !== undefined)
+  const hooks = isIllustrated || hasPlayground ? await extension.loadReadingView?.() : undefined
+  const parts = await hooks?.renderForReadingView(reading, { config, findText, hasPlayground })
   return {
     reading,
     language,
     context: {
       translate: translator(language, readMessages(language)),
-      exercises: links.cluster ? getOfferedExercises(reading, language) : new Map(),
-      scenes: await renderScenes(reading, options.findText),
-      drawings: new Map([...planned, ...(await renderIllustrations(reading, language))]),
-      cover,
+      exercises: parts?.exercises ?? new Map(),
+      scenes: parts?.scenes ?? new Map(),
+      drawings: new Map([...planned, ...(parts?.drawings ?? [])]),
+      cover: parts?.cover ?? own,
       links,
       getSlideRoute: slideOf,
       address,

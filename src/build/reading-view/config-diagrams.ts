@@ -1,9 +1,8 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
-import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { selectLabels } from '../../components/diagram/quiz-labels.ts'
 import { parseDrawing } from '../../components/drawing-registry.ts'
-import { resolveTalkFile } from '../../talk-loader.ts'
+import { findNamedDiagram } from '../../named-diagrams.ts'
 import { escapeHtml } from '../meta-tags.ts'
 
 /** The question and answer for a diagram whose labels are replaced with numbers. */
@@ -44,9 +43,7 @@ export async function loadConfigDiagrams(
       plan: { diagram, numbered, highlight },
     } = passage
     const readSvg = async (name: string) => {
-      const path = [reading.language.slice(0, 2), 'en']
-        .map(code => resolveTalkFile('diagrams', `drawn/${name}.${code}.svg`))
-        .find(existsSync)
+      const path = findNamedDiagram(name, reading.language)
       return path && readFile(path, 'utf8')
     }
     const prepareSvg = (svg: string, ids: string) =>

@@ -1,10 +1,10 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { Translate } from '../../locales/translate.ts'
 import type { PageContext, PageScene } from './page.ts'
-import { renderStepSvg } from '../../kubernetes/reading-view/scene-svg.ts'
 import { escapeHtml } from '../meta-tags.ts'
 import { getPagePassages } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
+import { renderStepSvg } from './scene-svg.ts'
 
 /** In mm. */
 export const PAPER_SIZES = { a4: { width: 210, height: 297 }, letter: { width: 215.9, height: 279.4 } } as const

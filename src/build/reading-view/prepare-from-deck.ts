@@ -1,24 +1,23 @@
 import type { BrandingConfig } from '../../slidev/shared/branding-css.ts'
+import type { ArticleSource } from '../deck/project-config.ts'
 import type { PreparedReading, ReadingViewOptions } from './build.ts'
 import { readFile } from 'node:fs/promises'
-import { basename, dirname, join, resolve } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { collectAssetRequests } from '#compiler'
 import { rethrowUnlessSystemError } from '../../errors.ts'
-import { config } from '../deck/config.ts'
 import { createImageLookup } from '../deck/image-lookup.ts'
 import { createTextLookup } from '../deck/include-lookup.ts'
-import { findProjectDeck } from '../deck/project-config.ts'
+import { resolveArticle } from '../deck/project-config.ts'
 import { readSource } from '../deck/read-source.ts'
 import { renderArticleDiagrams } from '../deck/render-diagrams.ts'
-import { resolveArticlePath } from '../deck/talk-paths.ts'
 import { renderInlineDiagrams } from './article-diagrams.ts'
 import { createBrandingAssets } from './branding-assets.ts'
 import { prepareReading } from './build.ts'
 import { applyPartColours } from './colour-diagram-terms.ts'
 
 /** A compiled deck and its article. */
-export interface ReadableDeck {
+export interface ReadableDeck extends Partial<ArticleSource> {
   entry: string
   article: string
   language: string
@@ -40,12 +39,11 @@ async function readCoverArt(cover: string, folder: string): Promise<string | und
 
 /** Compiles a deck's article for the reading view. Without `siteOptions`, the result is only for print. */
 export async function prepareDeckReading(
-  { entry, article, language }: ReadableDeck,
+  { entry, article, language, ...located }: ReadableDeck,
   siteOptions?: Pick<ReadingViewOptions, 'links' | 'address'>,
 ): Promise<DeckReading> {
-  const projectDeck = await findProjectDeck(article)
-  const plan = projectDeck ?? config.decks.find(deck => deck.article === article && deck.language === language)
-  const path = plan && !projectDeck ? resolveArticlePath(plan) : resolve(article)
+  const { path, config: plan } =
+    located.path === undefined ? await resolveArticle(article) : { ...located, path: located.path }
   const { source, embedded } = await readSource(path, article)
   const page = join(dirname(entry), 'index.html')
   const { find, files } = createImageLookup(path, page, embedded)

@@ -1,10 +1,9 @@
-/** Everything that a site has in addition to Slidev's output. */
 import type { DeckReading } from '../reading-view/prepare-from-deck.ts'
 import type { Site, SiteDeck } from './site.ts'
-import { copyFile, cp, readdir } from 'node:fs/promises'
+import { copyFile, cp } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { writePlaygroundPlaceholder } from '../../kubernetes/site/playground-placeholder.ts'
-import { knownLanguage } from '../../locales/translate.ts'
+/** Everything that a site has in addition to Slidev's output. */
+import extension from '#extension'
 import { exportPdf } from '../pdf/export-pdf.ts'
 import { withProgress } from '../progress.ts'
 import { SHARE_IMAGE } from '../reading-view/page.ts'
@@ -12,7 +11,7 @@ import { preloadBrowser } from '../shared-browser.ts'
 import { waitForAll } from '../wait-for-all.ts'
 import { buildReadingView } from './build-reading-view.ts'
 import { writeServiceWorker } from './generate-service-worker.ts'
-import { PLAYGROUND_FOLDER, SLIDES_PDF } from './site-paths.ts'
+import { SLIDES_PDF } from './site-paths.ts'
 import { getDeckAddress, getDeckFolder, getPlaygroundUrl } from './site.ts'
 import { writeStartPage } from './start-page.ts'
 import { writeFirstPage } from './write-first-page.ts'
@@ -41,15 +40,6 @@ async function buildDeckReading(deck: SiteDeck, site: Site, out: string): Promis
   )
 }
 
-/** The playground's cluster states, which the decks load too. The paths are relative to a deck. */
-async function listSharedCheckpoints(site: Site, out: string): Promise<string[]> {
-  const names = await readdir(join(out, PLAYGROUND_FOLDER, 'assets'))
-  return names
-    .filter(name => name.startsWith('checkpoint-'))
-    .sort()
-    .map(name => `${getPlaygroundUrl(site)}assets/${name}`)
-}
-
 /**
  * Completes a site while Slidev builds its decks.
  * @param site what to build
@@ -61,27 +51,29 @@ export async function buildPages(site: Site, out: string, slidevBuilds: readonly
   // A separate folder, because Slidev empties its own, and a deck's service worker lists everything in it.
   const pages = `${out}-pages`
   await preloadBrowser()
-  // Imported before the work branches: on Node 20, jiti gives concurrent importers a half-evaluated module.
-  const apps = decks.length > 1 || hasPlayground ? await import('./copy-apps.ts') : undefined
   // The editor goes first: by the time that the other pages need the scenes, Slidev has simulated and cached them.
-  if (decks.length > 1) await withProgress('Building the web editor', () => apps!.copyEditor(pages))
+  if (decks.length > 1)
+    await withProgress('Building the web editor', async () => (await import('./copy-editor.ts')).copyEditor(pages))
 
+  const hooks = await extension.loadSite?.()
+  let shared: string[] = []
   const readings: (DeckReading | undefined)[] = []
   async function finishDecks() {
     for (const [index, deck] of decks.entries()) await finishDeck(deck, site, slidevBuilds[index]!, pages)
   }
   async function buildOtherPages() {
     for (const deck of decks) readings.push(await buildDeckReading(deck, site, pages))
-    if (hasPlayground) await withProgress('Building the playground', () => apps!.copyPlayground(site, pages))
-    else await writePlaygroundPlaceholder(pages, knownLanguage(decks[0]!.language))
+    shared = ((await hooks?.writePlayground(site, pages)) ?? []).map(file => getPlaygroundUrl(site) + file)
   }
   await waitForAll([finishDecks(), buildOtherPages()])
 
-  const shared = hasPlayground ? await listSharedCheckpoints(site, pages) : []
   for (const deck of decks) await writeServiceWorker(resolve(out, getDeckFolder(deck, site)), { shared })
   await cp(pages, out, { recursive: true })
   if (decks.length === 1) return
-  await writeStartPage(out, decks, readings, { url: address, hasPlayground })
+  await writeStartPage(out, decks, readings, {
+    url: address,
+    countExercises: hasPlayground ? hooks?.countExercises : undefined,
+  })
   await copyFile(join(out, decks[0]!.language, 'cover.png'), join(out, SHARE_IMAGE))
   await writeServiceWorker(out, { flat: true })
 }

@@ -1,11 +1,7 @@
-import type { ExercisesByLanguage } from '../../kubernetes/vite/exercises.ts'
 import type { Site, SiteDeck } from './site.ts'
-import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
+import extension from '#extension'
 import { UserError } from '../../errors.ts'
-import { readPublicExercises } from '../../kubernetes/commands/exercises/read.ts'
-import { usesCluster } from '../../kubernetes/site/uses-cluster.ts'
-import { knownLanguage } from '../../locales/translate.ts'
 import { buildSlides } from '../../slidev/node/slidev-process.ts'
 import { withProgress } from '../progress.ts'
 import { assertCanWriteFolder, writeOutputFolder } from '../safe-write/folder.ts'
@@ -83,19 +79,6 @@ async function writeSite(site: Site, out: string): Promise<void> {
   await waitForAll([...slidevBuilds, pages])
 }
 
-/**
- * The public exercises of the decks' articles, by language. Those without a group are listed under the article's title.
- */
-async function collectExercises(decks: readonly SiteDeck[]): Promise<ExercisesByLanguage> {
-  const all = await Promise.all(
-    decks.map(async ({ article, language, title }) => {
-      const tasks = article === undefined ? [] : await readPublicExercises(article)
-      return [knownLanguage(language), tasks.map(task => ({ ...task, part: task.part || title }))] as const
-    }),
-  )
-  return Object.fromEntries(all.filter(([, tasks]) => tasks.length))
-}
-
 const PAGE_FILES = ['index.html', 'sw.js']
 
 /** The files with fixed names that a user's own files are most likely to collide with. */
@@ -130,10 +113,9 @@ export function assertCanWriteSite(out: string, articles: readonly string[]): vo
  */
 export async function buildSite({ decks, out, base = './', notes = false, playground }: SiteOptions): Promise<void> {
   const address = parseBaseUrl(base)
-  const exercises = await collectExercises(decks)
-  const sources = await Promise.all(decks.map(({ entry }) => readFile(entry, 'utf8')))
-  const hasPlayground = playground || Object.keys(exercises).length > 0 || sources.some(usesCluster)
+  const hooks = await extension.loadSite?.()
+  const hasPlayground = hooks !== undefined && (playground || (await hooks.needsPlayground(decks)))
   const output = { path: out, expectedFiles: listExpectedFiles(decks), listReleasedFiles: listReleasedSiteFiles }
-  const site = { decks, address, notes, exercises, hasPlayground }
+  const site = { decks, address, notes, hasPlayground }
   await writeOutputFolder(output, draft => shareBrowser(() => writeSite(site, draft)))
 }

@@ -2,7 +2,7 @@ import type { InlineConfig, PluginOption } from 'vite'
 import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'
 import { mergeConfig } from 'vite'
-import { createPageConfig } from '../../kubernetes/site/playground-page.ts'
+import { createPageConfig } from './page-config.ts'
 
 /** Resolves the packages that Slidev's styles need from Slidev's own dependencies. */
 const slidevRequire = createRequire(createRequire(import.meta.url).resolve('@slidev/cli/package.json'))

@@ -1,13 +1,11 @@
-import type { ExercisesByLanguage } from '../../kubernetes/vite/exercises.ts'
+import type { ArticleSource } from '../deck/project-config.ts'
 import type { DeckListing } from './start-page.ts'
 import { PLAYGROUND_FOLDER } from './site-paths.ts'
 
-/** A generated deck on disk. */
-export interface SiteDeck extends DeckListing {
+/** A generated deck on disk. Without an article, it gets no reading view. */
+export interface SiteDeck extends DeckListing, Partial<ArticleSource> {
   /** Path of the deck. */
   entry: string
-  /** Path of its article. Without it, no reading view is built. */
-  article?: string
   /** Set to false to skip `slides.pdf` and the handouts. */
   pdf?: boolean
 }
@@ -18,7 +16,6 @@ export interface Site {
   /** The public URL, if known. */
   address: string | undefined
   notes: boolean
-  exercises: ExercisesByLanguage
   hasPlayground: boolean
 }
 

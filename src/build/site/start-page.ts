@@ -1,14 +1,14 @@
+import type { SiteHooks } from '../../extension.ts'
 import type { DeckReading } from '../reading-view/prepare-from-deck.ts'
 import { copyFile, readdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { editorFileName } from '../../editor/start-single-file-editor.ts'
 import { rethrowUnlessSystemError } from '../../errors.ts'
-import { renderStepSvg } from '../../kubernetes/reading-view/scene-svg.ts'
-import { readBuiltInExercises } from '../../kubernetes/vite/exercises.ts'
 import { readMessages } from '../../locales/read.ts'
 import { knownLanguage, translator } from '../../locales/translate.ts'
 import { escapeHtml, renderMetaTags } from '../meta-tags.ts'
 import { getReadingMinutes, SHARE_IMAGE } from '../reading-view/page.ts'
+import { renderStepSvg } from '../reading-view/scene-svg.ts'
 import { projectRoot } from '../run-command.ts'
 import { EDITOR_FOLDER, getLocalizedPageName, PLAYGROUND_FOLDER } from './site-paths.ts'
 
@@ -119,7 +119,7 @@ function renderLanguageSection(
   { language, title }: DeckListing,
   reading: DeckReading | undefined,
   others: readonly DeckListing[],
-  hasPlayground: boolean,
+  countExercises: StartPageOptions['countExercises'],
 ): string {
   const uiLanguage = knownLanguage(language)
   const translate = translator(uiLanguage, readMessages(uiLanguage))
@@ -153,7 +153,7 @@ function renderLanguageSection(
   const toCluster = renderEntry(
     `${PLAYGROUND_FOLDER}/${getLocalizedPageName(uiLanguage)}#tasks`,
     renderCard(`${cluster ?? ''}<span class="typed">$ stop node-2</span>`),
-    formatMessage('cluster', { count: readBuiltInExercises(uiLanguage).length }),
+    formatMessage('cluster', { count: countExercises?.(uiLanguage) }),
     formatMessage('cluster-what'),
   )
   return `<main lang="${language}" data-title="${escapeHtml(formatMessage('title', { title }))}">
@@ -161,7 +161,7 @@ function renderLanguageSection(
 <ul>
 ${read ?? ''}
 ${renderEntry(`${language}/`, renderCard(cover), formatMessage('slides'), formatMessage('slides-what'))}
-${hasPlayground ? toCluster : ''}
+${countExercises ? toCluster : ''}
 </ul>
 <p class="own">${escapeHtml(formatMessage('own'))} <a href="${EDITOR_FOLDER}/?lang=${uiLanguage}"><b>${escapeHtml(formatMessage('desk'))}</b></a></p>
 </main>`
@@ -170,15 +170,15 @@ ${hasPlayground ? toCluster : ''}
 interface StartPageOptions {
   /** The site's public URL. */
   url?: string
-  /** Default: true. */
-  hasPlayground?: boolean
+  /** Without it, the site has no playground. */
+  countExercises?: SiteHooks['countExercises']
 }
 
 /** Renders the start page, with up to three entries per language. Without JavaScript, all languages are shown. */
 export function renderStartPage(
   decks: readonly DeckListing[],
   readings: readonly (DeckReading | undefined)[] = [],
-  { url = './', hasPlayground = true }: StartPageOptions = {},
+  { url = './', countExercises }: StartPageOptions = {},
 ): string {
   const description = readings
     .map(reading => reading?.reading.meta.description ?? '')
@@ -204,7 +204,7 @@ ${decks
       deck,
       readings[index],
       decks.filter(other => other !== deck),
-      hasPlayground,
+      countExercises,
     ),
   )
   .join('\n')}

@@ -1,7 +1,5 @@
 import { relative, resolve } from 'node:path'
 import process from 'node:process'
-import { config } from '../../build/deck/config.ts'
-import { resolveArticlePath } from '../../build/deck/talk-paths.ts'
 import { getSiblingPath, listArticles, withDecks } from '../../build/deck/with-decks.ts'
 import { formatCount, logSummary } from '../../build/log.ts'
 import { assertCanWriteSite, buildSite } from '../../build/site/build-site.ts'
@@ -36,7 +34,7 @@ export default defineSubcommand({
     ...options
   }) {
     const { base, notes, playground, ...source } = options
-    assertCanWriteSite(out, (await listArticles({ article, ...source })) ?? config.decks.map(resolveArticlePath))
+    assertCanWriteSite(out, await listArticles({ article, ...source }))
     await withDecks({ article, ...source }, async decks => {
       await buildSite({ decks, out, base, notes, playground })
       for (const { language, title, slides } of decks) {

@@ -3,10 +3,10 @@ import type { Problem } from '../../build/format-problems.ts'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { compileArticle, compileDecks } from '../../build/deck/compile.ts'
+import { compileArticle, compileProjectDeck } from '../../build/deck/compile.ts'
 import { parseMinutes } from '../../build/deck/parse-minutes.ts'
-import { loadProjectDecks } from '../../build/deck/project-config.ts'
-import { assertNoMinutes, reportNotices } from '../../build/deck/with-decks.ts'
+import { loadProject, selectDecks } from '../../build/deck/project-config.ts'
+import { reportNotices } from '../../build/deck/with-decks.ts'
 import { formatError, toProblem } from '../../build/format-error.ts'
 import { compareLocations, formatProblem, parseProblem } from '../../build/format-problems.ts'
 import { formatCount, logSummary } from '../../build/log.ts'
@@ -22,16 +22,20 @@ async function compileAll(paths: string[], { lang: language, minutes }: CheckOpt
   const decks: CompiledDeck[] = []
   const errors: unknown[] = []
   try {
-    const articles = paths.length > 0 ? paths : (await loadProjectDecks(language))?.map(({ article }) => article)
-    if (!articles) {
-      assertNoMinutes(minutes)
-      return { decks: await compileDecks({ check: true, language }), errors }
+    const project = paths.length > 0 ? undefined : await loadProject()
+    const isCommitted = project?.isBuiltIn && minutes === undefined
+    // The temporary folder is never created. The compiler only needs it for relative paths.
+    const outDir = project && isCommitted ? project.root : join(tmpdir(), 'podium-check')
+    const options = {
+      outDir,
+      language,
+      minutes: parseMinutes(minutes),
+      check: true,
+      isCommitted,
+      warnIfNoLanguage: true,
     }
-    // The folder is never created. The compiler only needs it for relative paths.
-    const outDir = join(tmpdir(), 'podium-check')
-    const options = { outDir, language, minutes: parseMinutes(minutes), check: true, warnIfNoLanguage: true }
-    for (const article of articles) {
-      await compileArticle(article, options).then(
+    for (const source of project ? selectDecks(project, language) : paths) {
+      await (typeof source === 'string' ? compileArticle(source, options) : compileProjectDeck(source, options)).then(
         deck => decks.push(deck),
         error => errors.push(error),
       )

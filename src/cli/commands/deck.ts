@@ -3,11 +3,10 @@ import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path'
 import process from 'node:process'
-import { compileArticle, compileDecks } from '../../build/deck/compile.ts'
+import { compileArticle, compileProjectDeck } from '../../build/deck/compile.ts'
 import { parseMinutes } from '../../build/deck/parse-minutes.ts'
-import { loadProjectDecks } from '../../build/deck/project-config.ts'
-import { getDeckOutputPath, getTalkOutputFolder } from '../../build/deck/talk-paths.ts'
-import { assertNoMinutes, reportWarnings } from '../../build/deck/with-decks.ts'
+import { getDeckOutputPath, getOutputFolder, loadProject, selectDecks } from '../../build/deck/project-config.ts'
+import { reportWarnings } from '../../build/deck/with-decks.ts'
 import { formatError } from '../../build/format-error.ts'
 import { formatCount, logSummary } from '../../build/log.ts'
 import { rethrowUnlessSystemError, UserError } from '../../errors.ts'
@@ -66,25 +65,12 @@ async function chooseOutputFolder(article: string, all: string[], out: string | 
 
 type SharedOptions = Pick<ArticleOptions, 'language' | 'minutes' | 'short' | 'check'>
 
-/** Compiles articles in sequence. An invalid one is reported, and the others are still written. */
-async function compileAll(
-  articles: string[],
-  getOutputPath: (article: string, index: number) => string | Promise<string>,
-  options: SharedOptions,
-): Promise<CompiledDeck[]> {
+/** Compiles in sequence. An invalid article is reported, and the others are still written. */
+async function compileAll<T>(inputs: T[], compile: (input: T) => Promise<CompiledDeck>): Promise<CompiledDeck[]> {
   const decks: CompiledDeck[] = []
-  for (const [index, article] of articles.entries()) {
+  for (const input of inputs) {
     try {
-      const path = await getOutputPath(article, index)
-      decks.push(
-        await compileArticle(article, {
-          ...options,
-          outDir: dirname(path),
-          name: basename(path),
-          warnIfNoLanguage: articles.length === 1,
-          headmatter: { article: getArticleOrigin(article, dirname(path)) },
-        }),
-      )
+      decks.push(await compile(input))
     } catch (error) {
       console.error(formatError(error))
       process.exitCode = 1
@@ -93,29 +79,27 @@ async function compileAll(
   return decks
 }
 
-/** Compiles the given articles, or else the project's decks, or else the built-in talk. */
+/** Compiles the given articles, or else the project's decks. */
 async function compileSelection(
   articles: string[],
   out: string | undefined,
   options: SharedOptions,
 ): Promise<CompiledDeck[]> {
   if (articles.length > 0) {
-    const getPath = async (article: string) =>
-      join(await chooseOutputFolder(article, articles, out), `${getStem(article)}.md`)
-    return compileAll(articles, getPath, options)
+    return compileAll(articles, async article => {
+      const outDir = await chooseOutputFolder(article, articles, out)
+      const headmatter = { article: getArticleOrigin(article, outDir) }
+      return compileArticle(article, { ...options, outDir, headmatter, warnIfNoLanguage: articles.length === 1 })
+    })
   }
-  const entries = await loadProjectDecks(options.language)
-  if (entries) {
-    const getPath = (_: string, index: number) =>
-      getDeckOutputPath(entries[index]!, { short: options.short, outDir: out ?? '.' })
-    return compileAll(
-      entries.map(({ article }) => article),
-      getPath,
-      options,
-    )
-  }
-  assertNoMinutes(options.minutes)
-  return compileDecks({ ...options, outDir: out ?? getTalkOutputFolder('decks') })
+  const project = await loadProject()
+  const { isBuiltIn } = project
+  const outDir = out ?? getOutputFolder(project, options, isBuiltIn ? 'decks' : '.')
+  return compileAll(selectDecks(project, options.language), source => {
+    const folder = dirname(getDeckOutputPath(source.config, { outDir }))
+    const headmatter = isBuiltIn ? undefined : { article: getArticleOrigin(source.path, folder) }
+    return compileProjectDeck(source, { ...options, outDir, headmatter, isCommitted: isBuiltIn })
+  })
 }
 
 export default defineSubcommand({

@@ -1,38 +1,18 @@
-import type { ClusterTarget, TargetOptions } from '../../kubernetes/live/real-cluster/kubectl-proxy.ts'
 import { existsSync } from 'node:fs'
 import { basename, extname, join, resolve } from 'node:path'
 import process from 'node:process'
+import extension from '#extension'
 import { parseMinutes } from '../../build/deck/parse-minutes.ts'
 import { createPartialSaveGuard } from '../../build/deck/partial-save-guard.ts'
-import { findProjectConfig, loadProjectDecks } from '../../build/deck/project-config.ts'
+import { findProjectConfig, getOutputFolder, loadProject, selectDecks } from '../../build/deck/project-config.ts'
 import { createWarmCompiler } from '../../build/deck/warm-compiler.ts'
-import { assertNoMinutes, reportNotices, reportWarnings } from '../../build/deck/with-decks.ts'
+import { reportNotices, reportWarnings } from '../../build/deck/with-decks.ts'
 import { serveEditor } from '../../build/site/editor-server.ts'
 import { withReusableFolder } from '../../build/temporary-folder.ts'
 import { UserError } from '../../errors.ts'
 import { isImported } from '../../import/accepted-files.ts'
-import { getDefaultKubeconfigPath } from '../../kubernetes/commands/kubeconfig.ts'
 import { deckArgs, defineSubcommand, realClusterArgs } from '../define-subcommand.ts'
 import { present } from '../present.ts'
-
-/** @throws UserError if the options conflict or the cluster can't be read */
-async function resolveRealCluster(selection: TargetOptions, isSimulated: boolean): Promise<ClusterTarget | undefined> {
-  if (selection.context === undefined) {
-    if (selection.namespace !== undefined || selection.isWhole) {
-      throw new UserError(
-        `--${selection.isWhole ? 'all-namespaces' : 'namespace'} needs --context. ` +
-          'Run "kubectl config get-contexts" to list your contexts',
-      )
-    }
-    return undefined
-  }
-  if (isSimulated) throw new UserError("--cluster (simulated) and --context (real) can't be used together")
-  const { resolveTarget } = await import('../../kubernetes/live/real-cluster/kubectl-proxy.ts')
-  const { assertReadable } = await import('../../kubernetes/live/real-cluster/list-watch.ts')
-  const target = await resolveTarget(selection)
-  await assertReadable(target)
-  return target
-}
 
 export default defineSubcommand({
   name: 'present',
@@ -81,31 +61,23 @@ export default defineSubcommand({
     'all-namespaces': isWhole = false,
     open,
   }) {
-    const article = path ?? (await loadProjectDecks(lang))?.[0]?.article
-    const target = await resolveRealCluster({ context, namespace, isWhole }, cluster)
-    const options = {
-      port,
-      remote,
-      open,
-      ...(cluster && { kubeconfig: getDefaultKubeconfigPath() }),
-      ...(target && { target }),
-    }
-    if (article === undefined) assertNoMinutes(minutes)
-    else if (!existsSync(article)) throw new UserError(`${article}:1: file not found`)
+    const project = path === undefined ? await loadProject() : undefined
+    const shown = project && selectDecks(project, lang)[0]!
+    const article = path ?? shown!.article
+    const hasCluster = cluster || isWhole || (context ?? namespace) !== undefined
+    const hooks = hasCluster ? await extension.loadPresent?.() : undefined
+    const options = { port, remote, open, env: await hooks?.getServerEnv({ cluster, context, namespace, isWhole }) }
+    if (!project?.isBuiltIn && !existsSync(article)) throw new UserError(`${article}:1: file not found`)
     await withReusableFolder(async folder => {
       const outDir = join(folder, 'deck')
-      if (article === undefined) {
-        const { createTalkCompiler } = await import('../talk-compiler.ts')
-        const { findDeckPath, getTalkOutputFolder, talkArticles, watchedFiles } =
-          await import('../../build/deck/talk-paths.ts')
-        const talk = getTalkOutputFolder(outDir)
-        process.exitCode = await present({
-          entry: findDeckPath(lang ?? 'en', short, talk),
-          compile: createTalkCompiler(lang ?? 'en', short, talk),
-          watch: watchedFiles,
-          articles: talkArticles,
-          ...options,
+      if (project?.isBuiltIn) {
+        const { createProjectCompiler } = await import('../project-compiler.ts')
+        const variant = { short, minutes: parseMinutes(minutes) }
+        const compiler = createProjectCompiler(project, shown!, {
+          ...variant,
+          outDir: getOutputFolder(project, variant, outDir),
         })
+        process.exitCode = await present({ ...compiler, ...options })
         return
       }
       const compiler = createWarmCompiler()

@@ -1,4 +1,4 @@
-import { setupScenes } from '../../kubernetes/reading-view/scene-players.ts'
+import extension from '#extension/reading'
 import { enableOfflineCache } from '../reader/offline-cache.ts'
 import { lazyLoadDiagrams } from './lazy-diagrams.ts'
 import { setupLightbox } from './lightbox.ts'
@@ -17,7 +17,7 @@ const words = JSON.parse(document.documentElement.dataset.words!) as Record<stri
 const tableOfContents = setupTableOfContents(words)
 setupSearch(tableOfContents, words)
 setupQuestions(words)
-setupScenes(words)
+extension.setupScenes?.(words)
 lazyLoadDiagrams()
 setupLightbox(words)
 void enableOfflineCache()

@@ -2,11 +2,11 @@
 import type { SlideInfo } from '@slidev/types'
 import type { FunctionalComponent, VNode } from 'vue'
 import { computed, useTemplateRef } from 'vue'
+import decorations from '#extension/decorations'
 import { formatDefinitionList } from '../reader/definition-list.ts'
 import { markAttribution } from '../reader/mark-quote-attribution.ts'
 import { preventHyphenBreaks } from '../reader/prevent-hyphen-breaks.ts'
 import ActorSymbol from '../symbols/ActorSymbol.vue'
-import ActorMap from './ActorMap.vue'
 import { useNav, useSlideContext } from './client.ts'
 import { usePartColours } from './colour-diagram-terms.ts'
 import { splitTitle } from './split-title.ts'
@@ -111,7 +111,7 @@ const Rest: FunctionalComponent = () =>
         <Title />
       </div>
     </header>
-    <ActorMap v-if="actor" class="slide-map" :at="actor" mini />
+    <component :is="decorations.ActorMap" v-if="actor && decorations.ActorMap" class="slide-map" :at="actor" mini />
     <div
       ref="body"
       class="slide-body"

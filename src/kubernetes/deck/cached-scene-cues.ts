@@ -1,15 +1,15 @@
 import type { Language } from '../../locales/translate.ts'
 import { hashFiles, listFilesRecursively, readCache, writeCache } from '../../cache.ts'
+import { LOCALE_FOLDERS } from '../../locales/read.ts'
 import { resolveProjectPath } from '../../paths.ts'
-import { listTalkFolders } from '../../talk-loader.ts'
+import { SCENE_FOLDERS } from '../talk-paths.ts'
 
 /** Inputs that affect a scene's cues. */
 const SOURCES = [
-  ...listTalkFolders('scenes'),
+  ...SCENE_FOLDERS,
   'src/kubernetes/scenes',
   'packages/cluster/src',
-  'src/locales',
-  ...listTalkFolders('locales'),
+  ...LOCALE_FOLDERS,
   'src/kubernetes/compat',
   'package.json',
   'package-lock.json',

@@ -1,7 +1,7 @@
 import type { SlideConfig } from '#compiler/config'
-import { DEPRECATED_COMPONENTS, getDeprecationNotice } from '../../slidev/node/deprecated-components.ts'
 import { loadScene } from '../scenes/presenter-cues.ts'
 import { migrateSceneInput } from '../scenes/upgrade/migrate-input.ts'
+import { DEPRECATED_COMPONENTS, getDeprecationNotice } from '../vite/deprecated-components.ts'
 
 /**
  * Upgrades a slide config written for an earlier release, with a notice if the result differs. Throws if the scene

@@ -1,8 +1,9 @@
+import type { ReadableScene } from '../../build/reading-view/scene-svg.ts'
 import type { Translate } from '../../locales/translate.ts'
 import type { BoardFrame } from '../scenes/frame.ts'
 import type { Chapter } from '../scenes/play-chapter.ts'
 import type { StepDrawing } from '../view/draw/drawing-pieces.ts'
-import type { PackedAnimation, SceneStepText } from './scene-animation.ts'
+import type { PackedAnimation } from './scene-animation.ts'
 import { UserError } from '../../errors.ts'
 import { readMessages } from '../../locales/read.ts'
 import { knownLanguage, translator } from '../../locales/translate.ts'
@@ -11,17 +12,6 @@ import { dedupeParts } from '../view/dedupe-parts.ts'
 import { drawPortraitScene } from '../view/draw/portrait/scene.ts'
 import { drawScene } from '../view/draw/scene.ts'
 import { SCENE_SIZE } from '../view/draw/view-size.ts'
-
-/** A scene for the reading view: its captions, and its landscape and portrait animations. */
-export interface ReadableScene {
-  steps: SceneStepText[]
-  /** A note on what the scene omits. */
-  simplified?: string
-  /** The answer, if the scene is a question. */
-  answer?: string
-  wide: PackedAnimation
-  upright: PackedAnimation
-}
 
 function toAnimation(drawings: readonly StepDrawing[], [width, height]: PackedAnimation['size']): PackedAnimation {
   const { all, ofSteps } = dedupeParts(drawings)
@@ -41,7 +31,10 @@ function toPortraitAnimation(frameLists: readonly (readonly BoardFrame[])[], tra
  * Renders consecutive chapters as one scene.
  * @throws UserError if one of them failed to run
  */
-export function toReadableScene(chapters: readonly Chapter[], language: string): ReadableScene {
+export function toReadableScene(
+  chapters: readonly Chapter[],
+  language: string,
+): ReadableScene & Record<'wide' | 'upright', PackedAnimation> {
   const problem = chapters.find(({ problem }) => problem !== undefined)?.problem
   if (problem !== undefined) throw new UserError(problem)
   const uiLanguage = knownLanguage(language)

@@ -3,7 +3,7 @@ import type { Scene } from './scene.ts'
 import { pathToFileURL } from 'node:url'
 import { readMessages, readPresenter } from '../../locales/read.ts'
 import { translator } from '../../locales/translate.ts'
-import { getTalkEntry } from '../../talk-loader.ts'
+import { SCENE_FOLDERS } from '../talk-paths.ts'
 import { resolveSceneFile } from './find-scene-files.ts'
 import { playScene } from './play.ts'
 import { getScenesToPlay } from './scene-sequences.ts'
@@ -49,7 +49,7 @@ export async function loadScene(name: string): Promise<Scene> {
   const file = resolveSceneFile(name)
   const module: { default?: Scene } = file ? await import(pathToFileURL(file).href) : {}
   if (module.default?.name !== name)
-    throw new Error(`unknown scene "${name}". Make it the default export of ${getTalkEntry('scenes')}/${name}.ts`)
+    throw new Error(`unknown scene "${name}". Make it the default export of ${SCENE_FOLDERS[0]}/${name}.ts`)
   return module.default
 }
 

@@ -1,39 +1,24 @@
-import type { InlineConfig, PluginOption, Rolldown } from 'vite'
+import type { Rolldown } from 'vite'
 import type { Exercise } from '#compiler/exercises'
 import type { Language } from '../../locales/translate.ts'
 import type { ExercisesByLanguage } from '../vite/exercises.ts'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import vue from '@vitejs/plugin-vue'
 import { escapeHtml, renderMetaTags } from '../../build/meta-tags.ts'
 import { buildForProduction } from '../../build/production-build.ts'
-import { projectRoot } from '../../build/run-command.ts'
 import { writeServiceWorker } from '../../build/site/generate-service-worker.ts'
 import { writePreviewImage } from '../../build/site/link-preview-images.ts'
+import { createPageConfig } from '../../build/site/page-config.ts'
 import { getLocalizedPageName, PLAYGROUND_FOLDER } from '../../build/site/site-paths.ts'
 import { renderInlineCode } from '../../components/inline-code.ts'
 import { readMessages } from '../../locales/read.ts'
 import { knownLanguage, languages, translator } from '../../locales/translate.ts'
-import { createMessageCatalogsPlugin } from '../../slidev/node/message-catalogs-plugin.ts'
 import { LICENSES_FILE } from '../../slidev/node/strip-unused-client.ts'
 import { createYamlMessagesPlugin } from '../../slidev/node/yaml-messages-plugin.ts'
 import { DEFAULT_CHECKPOINT } from '../scenes/default-checkpoint.ts'
 import { createExercisesPlugin, getSiteExercises } from '../vite/exercises.ts'
 import { createLiveScenesPlugin, getCheckpointFileName } from '../vite/live-scenes-plugin.ts'
 import { simulateChapter } from '../vite/simulate-scene.ts'
-
-/** The Vite config of a page without slides. It shares no chunks with the decks, so they don't grow. */
-export function createPageConfig(folder: string, plugins: PluginOption[] = []): InlineConfig {
-  return {
-    configFile: false,
-    root: join(projectRoot, folder),
-    base: './',
-    logLevel: 'error',
-    plugins: [vue(), createMessageCatalogsPlugin(), ...plugins],
-    define: { __DEV__: 'false' },
-    build: { target: 'es2022', chunkSizeWarningLimit: 4_000 },
-  }
-}
 
 /** File name of the link preview image. */
 const getPlaygroundImageName = (language: Language): string => `share.${language}.png`

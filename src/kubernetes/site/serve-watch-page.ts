@@ -6,9 +6,9 @@ import { randomBytes } from 'node:crypto'
 import { createServer } from 'node:http'
 import { extname } from 'node:path'
 import { buildForProduction } from '../../build/production-build.ts'
+import { createPageConfig } from '../../build/site/page-config.ts'
 import { MIME_TYPES } from '../../build/site/serve-folder.ts'
 import { STEPS_PATH } from '../live/ui/real-cluster/protocol.ts'
-import { createPageConfig } from './playground-page.ts'
 
 /** Builds the page in memory and returns its files by name. */
 async function buildWatchPage(): Promise<Map<string, string | Uint8Array>> {

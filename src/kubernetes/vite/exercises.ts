@@ -4,13 +4,14 @@ import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import { localizeExercises } from '#compiler/exercises'
 import { languages } from '../../locales/translate.ts'
-import { resolveTalkEntry } from '../../talk-loader.ts'
+import { resolveProjectPath } from '../../paths.ts'
+import { EXERCISES_FILE } from '../talk-paths.ts'
 
 const prefix = 'virtual:podium/tasks'
 
 /** Reads the exercises that ship with Podium. */
 export function readBuiltInExercises(language: string): Exercise[] {
-  return localizeExercises(parse(readFileSync(resolveTalkEntry('exercises'), 'utf8')) as ExerciseFile, language)
+  return localizeExercises(parse(readFileSync(resolveProjectPath(EXERCISES_FILE), 'utf8')) as ExerciseFile, language)
 }
 
 /** Exercises defined in a site's articles. */
@@ -38,7 +39,7 @@ export function createExercisesPlugin(articleExercises: ExercisesByLanguage = {}
     load: {
       filter: { id: /^\0virtual:podium\/tasks(?:\/|$)/ },
       handler(id) {
-        this.addWatchFile(resolveTalkEntry('exercises'))
+        this.addWatchFile(resolveProjectPath(EXERCISES_FILE))
         const language = id.slice(prefix.length + 2)
         return language
           ? `export default ${JSON.stringify(getPublicExercises(language))}`

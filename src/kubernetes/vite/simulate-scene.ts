@@ -2,9 +2,9 @@ import type { Evaluated } from '../../slidev/node/evaluate-module.ts'
 import type { Chapter, RunningChapter } from '../scenes/play-chapter.ts'
 import { resolveProjectPath } from '../../paths.ts'
 import { evaluateModule } from '../../slidev/node/evaluate-module.ts'
-import { getTalkEntry } from '../../talk-loader.ts'
 import { resolveSceneFile } from '../scenes/find-scene-files.ts'
 import { getScenesToPlay, isSinglePartInput } from '../scenes/scene-sequences.ts'
+import { SCENE_FOLDERS } from '../talk-paths.ts'
 
 /**
  * Simulates a scene once for all its uses: slides in each language, the reading view and live clusters.
@@ -16,7 +16,7 @@ export async function simulateChapter(name: string, input?: unknown): Promise<Ev
   const inputJson = input === undefined || isSinglePartInput(name, input) ? undefined : JSON.stringify(input)
   const result = file && (await simulateSceneFile(file, inputJson))
   if (result && result.value.chapter.name === name) return result
-  const chapter = { name, frames: [], isOwn: false, problem: `${getTalkEntry('scenes')}/${name}.ts?` }
+  const chapter = { name, frames: [], isOwn: false, problem: `${SCENE_FOLDERS[0]}/${name}.ts?` }
   return { value: { chapter, clusters: [] }, dependencies: file ? [file] : [] }
 }
 

@@ -1,7 +1,8 @@
-/** A print view with the same DOM as Slidev's. It is built once, and loads any deck as data. */
 import type { Component } from 'vue'
 import type { PrintDeck } from './protocol.ts'
 import { createApp, h } from 'vue'
+/** A print view with the same DOM as Slidev's. It is built once, and loads any deck as data. */
+import extension from '#extension/print'
 import { addDrawing } from '../../components/drawing-registry.ts'
 import { SLIDEV_ELEMENTS_KEY } from '../../components/slide/useSlidevElements.ts'
 import { SLIDEV_SELECTORS } from '../../slidev/shared/slidev-internals.ts'
@@ -14,7 +15,10 @@ import './print.css'
 import '../../slidev/client/styles/index.ts'
 import 'virtual:uno.css'
 
-const COMPONENT_FILES = import.meta.glob<Component>('../../../components/*.vue', { import: 'default' })
+const COMPONENT_FILES = {
+  ...import.meta.glob<Component>('../../../components/{CoverArt,Diagram}.vue', { import: 'default' }),
+  ...extension.components,
+}
 
 async function loadComponents(names: string[]): Promise<Record<string, Component>> {
   const entries = names.map(async name => [
@@ -22,12 +26,6 @@ async function loadComponents(names: string[]): Promise<Record<string, Component
     await COMPONENT_FILES[`../../../components/${name}.vue`]!(),
   ])
   return Object.fromEntries(await Promise.all(entries))
-}
-
-async function registerScenes(scenes: PrintDeck['scenes']): Promise<void> {
-  if (scenes.length === 0) return
-  const { registerScene } = await import('../../kubernetes/view/played-scene.ts')
-  for (const { name, input, data } of scenes) registerScene(name, input, data)
 }
 
 function applyHeadmatter({ title, slides, brandingCss }: PrintDeck): void {
@@ -46,7 +44,7 @@ async function renderDeck(): Promise<void> {
     fetch('./deck.json').then(response => response.json() as Promise<PrintDeck>),
     import('./PrintSlide.vue'),
   ])
-  const [components] = await Promise.all([loadComponents(deck.components), registerScenes(deck.scenes)])
+  const [components] = await Promise.all([loadComponents(deck.components), extension.registerScenes?.(deck.scenes)])
   const withClicks = new URLSearchParams(location.search).get('print') === 'clicks'
   Object.entries(deck.drawings).forEach(([name, svg]) => addDrawing(name, svg))
   applyHeadmatter(deck)

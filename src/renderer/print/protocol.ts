@@ -1,4 +1,3 @@
-import type { SceneData } from '../../kubernetes/view/played-scene.ts'
 import type { HtmlSlide } from '../render-slide.ts'
 
 /** Everything that the print page needs to render a deck. It has no speaker notes. */
@@ -9,7 +8,7 @@ export interface PrintDeck {
   components: string[]
   /** SVG by name. */
   drawings: Record<string, string>
-  scenes: { name: string; input: unknown; data: SceneData }[]
+  scenes: { name: string; input: unknown; data: unknown }[]
   brandingCss: string
 }
 

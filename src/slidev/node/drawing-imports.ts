@@ -1,8 +1,8 @@
 import type { SlideScriptGenerator } from './slide-script-generator.ts'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { findNamedDiagram } from '../../named-diagrams.ts'
 import { resolveProjectPath, toViteFsUrl } from '../../paths.ts'
-import { resolveTalkFile } from '../../talk-loader.ts'
 
 const RE_DIAGRAM_TAG = /<(?:Diagram|CoverArt)\s[^>]*?\bname="([a-z0-9]+(?:-[a-z0-9]+)*)"/g
 
@@ -17,10 +17,8 @@ export function findDrawingFiles(
 ): { name: string; file: string }[] {
   const names = new Set([...markup.matchAll(RE_DIAGRAM_TAG)].map(match => match[1]!))
   return [...names].flatMap(name => {
-    const file = [
-      join(deckFolder, 'images', `${name}.svg`),
-      ...[language.slice(0, 2), 'en'].map(code => resolveTalkFile('diagrams', `drawn/${name}.${code}.svg`)),
-    ].find(existsSync)
+    const own = join(deckFolder, 'images', `${name}.svg`)
+    const file = existsSync(own) ? own : findNamedDiagram(name, language)
     return file ? [{ name, file }] : []
   })
 }

@@ -2,27 +2,17 @@ import type { Plugin } from 'vite'
 import { readdir, readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { basename, dirname, extname, join, relative, sep } from 'node:path'
+import content from '#extension/content'
 import { readCache, writeCache } from '../../cache.ts'
 import { rethrowUnlessSystemError } from '../../errors.ts'
 import { getInstallationHash } from '../../installation-hash.ts'
 import { resolveProjectPath } from '../../paths.ts'
-import { TALK_FOLDER } from '../../talk-loader.ts'
 import { getFontSubset } from './font-subset-cache.ts'
 
 const CODE_POINTS_KEY = 'code-points.json'
 
 /** Folders with text that slides can show in addition to the article's. */
-const TEXT_FOLDERS = [
-  'components',
-  'src/components',
-  'src/kubernetes/exercises/ui',
-  'src/kubernetes/live/ui',
-  'src/kubernetes/scenes',
-  'src/kubernetes/view',
-  'src/slidev/client/layouts',
-  TALK_FOLDER,
-  'snippets',
-]
+const TEXT_FOLDERS = ['components', 'src/components', 'src/slidev/client/layouts', ...(content.texts ?? [])]
 const TEXT_EXTENSIONS = ['.json', '.svg', '.ts', '.txt', '.vue', '.yaml']
 
 /** OpenType features to keep: kerning, marks and tabular figures, plus contextual alternates outside code. */

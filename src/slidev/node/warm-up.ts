@@ -1,12 +1,12 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { DevEnvironment, Plugin } from 'vite'
+import type { SlidevHooks } from '../../extension.ts'
 import process from 'node:process'
-import { getLiveSceneModuleId } from '../../kubernetes/vite/live-scenes-plugin.ts'
-import { findLiveSceneNames } from '../../kubernetes/vite/scene-imports.ts'
 
 interface WarmUpStage {
   slides: number
   pages: string[]
+  isLazyModule?: (url: string) => boolean
 }
 
 /** Warm-up order: the first slide, then what the presenter view also shows. */
@@ -15,16 +15,15 @@ const STAGES: WarmUpStage[] = [
   { slides: 3, pages: ['play', 'presenter'] },
 ]
 
-/** Modules that load on demand, if at all: live clusters and syntax highlighting for editors. */
-const RE_LAZY_MODULE =
-  /\/kubernetes\/(?:live\/ui\/(?:lazy-components\.ts|.*\.vue)|exercises\/ui\/.*\.vue)|virtual:podium\/running|\/@?shiki(?:js)?\//
+/** Syntax highlighting for editors loads on demand, if at all. */
+const RE_LAZY_MODULE = /\/@?shiki(?:js)?\//
 
 /** Whether a module is needed in the given stage. */
-function isNeeded(url: string, { slides, pages }: WarmUpStage): boolean {
+function isNeeded(url: string, { slides, pages, isLazyModule }: WarmUpStage): boolean {
   const slide = /\/@slidev\/slides\/(\d+)\/md|__slidev_(\d+)\.md/.exec(url)
   if (slide) return Number(slide[1] ?? slide[2]) <= slides
   const page = /\/client\/pages\/([\w/-]+)\.vue/.exec(url)?.[1]
-  return page === undefined ? !RE_LAZY_MODULE.test(url) : pages.includes(page)
+  return page === undefined ? !RE_LAZY_MODULE.test(url) && !isLazyModule?.(url) : pages.includes(page)
 }
 
 /** Errors are reported when the browser requests the module. */
@@ -56,17 +55,20 @@ async function transformRecursively(
 }
 
 /**
- * Once the server is listening, transforms the first pages and then the live clusters of the deck's scenes, since
- * simulating one mid-talk would keep the audience waiting. Then signals the parent: `podium present` defers its own
- * work until then.
+ * Once the server is listening, transforms the first pages and then the modules that are slow to generate. Then
+ * signals the parent: `podium present` defers its own work until then.
  */
-export function createWarmUpPlugin({ mode, clientRoot, data }: ResolvedSlidevOptions): Plugin {
+export function createWarmUpPlugin(
+  { mode, clientRoot, data }: ResolvedSlidevOptions,
+  { isLazyModule, listSlowModules }: Partial<SlidevHooks> = {},
+): Plugin {
   async function warmUp(client: DevEnvironment) {
     for (const stage of STAGES)
-      await transformRecursively(client, `/@fs${clientRoot.replace(/^(?!\/)/, '/')}/main.ts`, stage)
-    const hasScenes = data.slides.some(({ content }) => content.includes('<Scene'))
-    for (const name of hasScenes ? findLiveSceneNames(data.slides) : [])
-      await transformQuietly(client, getLiveSceneModuleId(name))
+      await transformRecursively(client, `/@fs${clientRoot.replace(/^(?!\/)/, '/')}/main.ts`, {
+        ...stage,
+        isLazyModule,
+      })
+    for (const id of listSlowModules?.(data.slides) ?? []) await transformQuietly(client, id)
     process.send?.('ready')
   }
   return {

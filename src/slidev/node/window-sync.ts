@@ -1,10 +1,8 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, WebSocketServer } from 'vite'
-import type { SessionState } from '../../kubernetes/live/ui/session-state.ts'
+import type { RelayedState } from '../../extension.ts'
 import type { PositionUpdate, ScreenState, SlidePosition } from '../shared/talk-position.ts'
 import { z } from 'zod'
-import { applySessionMessage, createSessionState, toSessionMessages } from '../../kubernetes/live/ui/session-state.ts'
-import { isSessionMessage } from '../../kubernetes/vite/session-schema.ts'
 import { mapPositionAfterEdit } from '../shared/talk-position.ts'
 
 const positionShape = { slide: z.string().max(1000), steps: z.int().min(0) }
@@ -42,7 +40,7 @@ const RECONNECT_GRACE_MS = 60_000
 interface SyncState {
   talk?: PositionUpdate
   screen?: ScreenState
-  sessions: SessionState
+  relayed?: RelayedState
   /** The list of slide names after each change. */
   slideLists: string[][]
 }
@@ -83,16 +81,19 @@ function relayMessages(ws: WebSocketServer, state: SyncState): void {
     return parsed.success
   })
   relay('podium:film', data => videoSchema.safeParse(data).success)
-  relay('podium:interactive', data => isSessionMessage(data) && applySessionMessage(state.sessions, data))
+  if (state.relayed) relay(state.relayed.event, data => state.relayed?.apply(data) ?? false)
 }
 
 /**
  * Stores the talk's position. A new window requests it first (`podium:join`). Navigation in any window is sent here
  * (`podium:step`) and broadcast (`podium:place`), so all windows see the same order.
  */
-export function createWindowSyncPlugin({ data, mode, entry }: ResolvedSlidevOptions): Plugin {
+export function createWindowSyncPlugin(
+  { data, mode, entry }: ResolvedSlidevOptions,
+  createRelayedState?: () => RelayedState,
+): Plugin {
   const getSlideNames = () => data.slides.map(({ frontmatter }, index) => String(frontmatter.routeAlias ?? index + 1))
-  const state = statesByDeck.get(entry) ?? { slideLists: [], sessions: createSessionState() }
+  const state = statesByDeck.get(entry) ?? { slideLists: [], relayed: createRelayedState?.() }
   statesByDeck.set(entry, state)
   const resolvePosition = createPositionResolver(getSlideNames, state.slideLists)
   const windows = new Set<object>()
@@ -119,7 +120,7 @@ export function createWindowSyncPlugin({ data, mode, entry }: ResolvedSlidevOpti
         windows.add(client)
         // A window opened after all others were closed starts a new talk instead of resuming the last one.
         if (windows.size === 1 && !request.isReloaded && Date.now() > reconnectDeadline)
-          Object.assign(state, { talk: undefined, screen: undefined, sessions: createSessionState() })
+          Object.assign(state, { talk: undefined, screen: undefined, relayed: createRelayedState?.() })
         const { talk } = state
         const isFirstPresenter = request.isPresenter && !talk?.isPresented
         const isPresented = request.isPresenter || (talk?.isPresented ?? false)
@@ -134,7 +135,8 @@ export function createWindowSyncPlugin({ data, mode, entry }: ResolvedSlidevOpti
         const { slide, steps } = position ?? request
         // The window shows its slide once it has joined, so a black screen must arrive first.
         if (state.screen) client.send('podium:look', state.screen)
-        toSessionMessages(state.sessions).forEach(message => client.send('podium:interactive', message))
+        const { relayed } = state
+        relayed?.listMessages().forEach(message => client.send(relayed.event, message))
         client.send('podium:joined', { slide, steps, isPresented, isNew: !talk })
         if (state.talk && (isFirstPresenter || isNewest)) ws.send('podium:place', state.talk)
       })

@@ -22,8 +22,8 @@ beforeAll(() => {
     'src/cache.ts',
     'src/errors.ts',
     'src/paths.ts',
-    'src/talk-loader.ts',
-    'talk/index.ts',
+    'src/kubernetes/entries/content.ts',
+    'src/kubernetes/talk-paths.ts',
     'src/kubernetes/scenes',
     'src/locales',
     'talk/scenes',
@@ -57,8 +57,8 @@ describe.each([
     mkdirSync(dirname(file), { recursive: true })
     writeFileSync(file, text)
     const program = `
-      const { listSceneNames } = await import('./src/scenes/find-scene-files.ts')
-      const { getSceneCaptions } = await import('./src/scenes/presenter-cues.ts')
+      const { listSceneNames } = await import('./src/kubernetes/scenes/find-scene-files.ts')
+      const { getSceneCaptions } = await import('./src/kubernetes/scenes/presenter-cues.ts')
       console.log(JSON.stringify([listSceneNames().includes('pod-deleted'), await getSceneCaptions('pod-deleted', undefined, '${language}')]))`
     const [isKnown, captions] = JSON.parse(
       execFileSync(process.execPath, ['--input-type=module', '-e', program], { cwd: copy, encoding: 'utf8' }),

@@ -1,6 +1,6 @@
 import type { Scene } from '../../../src/kubernetes/scenes/scene.ts'
 import { describe, expect, it } from 'vitest'
-import { resolveArticleIllustrations } from '../../../src/build/deck/resolve-illustrations.ts'
+import { resolveArticleIllustrations } from '../../../src/kubernetes/deck/resolve-illustrations.ts'
 import { upgradeSlideConfig } from '../../../src/kubernetes/deck/upgrade-slide-config.ts'
 import { playScene } from '../../../src/kubernetes/scenes/play.ts'
 import { getSceneCaptions, loadScene, loadSceneSequence } from '../../../src/kubernetes/scenes/presenter-cues.ts'

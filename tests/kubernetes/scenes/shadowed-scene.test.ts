@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { resolveConfigIllustrations } from '../../../src/build/deck/resolve-illustrations.ts'
+import { resolveConfigIllustrations } from '../../../src/kubernetes/deck/resolve-illustrations.ts'
 
 it("warns if a scene in scenes/ has the name of one of the talk's", async () => {
   const root = mkdtempSync(join(tmpdir(), 'podium-scenes-'))

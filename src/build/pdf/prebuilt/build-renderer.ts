@@ -1,28 +1,16 @@
 import type { InlineConfig, Plugin, Rolldown } from 'vite'
 import { mergeConfig } from 'vite'
-import { createExercisesPlugin } from '../../../kubernetes/vite/exercises.ts'
+import extension from '#extension'
 import { resolveProjectPath } from '../../../paths.ts'
 import { PPTX_READER_FILE } from '../../../renderer/print/protocol.ts'
 import { buildForProduction } from '../../production-build.ts'
 import { createRendererConfig } from '../../site/renderer-config.ts'
 
-/** Modules that only interactive mode loads. They include the simulator, which would triple the build time. */
-const RE_INTERACTIVE = /\/kubernetes\/live\/ui\/|\/ExerciseOnSlide\.vue$|^virtual:podium\/running/
-
-const skipInteractiveModePlugin: Plugin = {
-  name: 'podium:skip-interactive-mode',
-  enforce: 'pre',
-  async resolveDynamicImport(id, importer) {
-    const resolved = id.startsWith('.') ? await this.resolve(id, importer) : { id }
-    return resolved && RE_INTERACTIVE.test(resolved.id) ? { id: 'data:text/javascript,', external: true } : undefined
-  },
-}
-
 const emptyWorkerPlugin: Plugin = { name: 'podium:empty-worker', enforce: 'pre', load: () => '' }
 
 /** Builds the print page. */
 export async function buildRenderer(outDir: string): Promise<void> {
-  const plugins = [skipInteractiveModePlugin, createExercisesPlugin()]
+  const plugins = (await extension.loadPrint?.())?.createVitePlugins() ?? []
   const rolldownOptions: Rolldown.RolldownOptions = {
     input: {
       index: resolveProjectPath('src/renderer/print/index.html'),

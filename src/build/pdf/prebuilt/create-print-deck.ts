@@ -5,11 +5,11 @@ import type { HtmlSlide } from '../../../renderer/render-slide.ts'
 import type { BrandingConfig } from '../../../slidev/shared/branding-css.ts'
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
+import extension from '#extension'
 import { resolveProjectPath } from '../../../paths.ts'
 import { renderSlots } from '../../../renderer/render-markdown.ts'
 import { buildBrandingCss } from '../../../slidev/node/branding-plugin.ts'
 import { findDrawingFiles } from '../../../slidev/node/drawing-imports.ts'
-import { logWarning } from '../../log.ts'
 
 /** Front matter that only Slidev implements. `src` imports a hand-written slide. */
 const SLIDEV_ONLY_KEYS = ['src', 'clicks', 'clicksStart', 'zoom', 'hide', 'disabled']
@@ -27,19 +27,6 @@ async function readDrawings(markup: string, folder: string, language?: string): 
   return Object.fromEntries(
     await Promise.all(files.map(async ({ name, file }) => [name, await readFile(file, 'utf8')])),
   )
-}
-
-async function loadScenes(markup: string, language?: string): Promise<PrintDeck['scenes']> {
-  const { findSceneRequests } = await import('../../../kubernetes/vite/scene-imports.ts')
-  const { loadScene } = await import('../../../kubernetes/vite/load-scene.ts')
-  const scenes: PrintDeck['scenes'] = []
-  for (const { name, input = '', language: tag } of findSceneRequests(markup, language)) {
-    // The same request as Slidev's plugin makes, so that both share the cache.
-    const { data, notice } = (await loadScene({ name, language: tag.slice(0, 2), input })).value
-    if (notice) logWarning(`slides: ${notice}`)
-    scenes.push({ name, input: input ? JSON.parse(input) : undefined, data })
-  }
-  return scenes
 }
 
 function hasLayout({ layout }: Record<string, unknown>): boolean {
@@ -66,12 +53,13 @@ export async function createPrintDeck(sources: SourceSlideInfo[], folder: string
   const { title = '', htmlAttrs, look } = sources[0]!.frontmatter
   // Only real tags count, not those in a code sample.
   const tags = (html.match(/<podium-[A-Z](?:"[^"]*"|'[^']*'|[^"'>])*>/g) ?? []).join('\n').replaceAll('<podium-', '<')
+  const hooks = components.includes('Scene') ? await extension.loadPrint?.() : undefined
   return {
     title,
     slides,
     components,
     drawings: await readDrawings(tags, folder, htmlAttrs?.lang),
-    scenes: components.includes('Scene') ? await loadScenes(tags, htmlAttrs?.lang) : [],
+    scenes: (await hooks?.loadScenes(tags, htmlAttrs?.lang)) ?? [],
     brandingCss: look ? buildBrandingCss(look as BrandingConfig, folder, file => file) : '',
   }
 }

@@ -2,10 +2,10 @@ import type { ExerciseBlock } from '#compiler'
 import type { Exercise } from '#compiler/exercises'
 import { deserializeSimulation } from '#cluster/checkpoint'
 import { ExerciseError } from '#compiler/exercises'
-import { EXERCISE_SCENE } from '../../../talk-loader.ts'
 import { verifyExercise } from '../../exercises/headless.ts'
 import { playWithCheckpoints } from '../../scenes/play.ts'
 import { loadScene } from '../../scenes/presenter-cues.ts'
+import { EXERCISE_SCENE } from '../../talk-paths.ts'
 
 /** The line of an entry, as an offset from the opening fence. */
 function findEntryLine(text: string, entry: string): number {

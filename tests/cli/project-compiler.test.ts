@@ -4,9 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
-import config from '../../deck.config.ts'
-import { createTalkCompiler } from '../../src/cli/talk-compiler.ts'
-import { resolveArticlePath } from '../../src/build/deck/talk-paths.ts'
+import { loadProject, selectDecks } from '../../src/build/deck/project-config.ts'
+import { createProjectCompiler } from '../../src/cli/project-compiler.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 
 /** A cold compile takes a few seconds, or a minute on a busy machine. */
@@ -14,6 +13,9 @@ const TIMEOUT_MS = 300_000
 
 let folder: string
 let threads = 0
+const project = await loadProject()
+const createCompiler = () =>
+  createProjectCompiler(project, selectDecks(project, 'en')[0]!, { short: true, outDir: folder }).compile
 const count = () => threads++
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'talk-'))
@@ -34,11 +36,12 @@ it(
       string,
       string,
     ]
-    const [englishArticle, frenchArticle] = ['en', 'fr'].map(language =>
-      resolveArticlePath(config.decks.find(deck => deck.language === language)!),
-    ) as [string, string]
+    const [englishArticle, frenchArticle] = ['en', 'fr'].map(language => selectDecks(project, language)[0]!.path) as [
+      string,
+      string,
+    ]
     const again = vi.fn()
-    const compile = createTalkCompiler('en', true, folder)
+    const compile = createCompiler()
 
     await compile([], again)
     expect([english, french].map(existsSync)).toEqual([true, false])
@@ -69,6 +72,6 @@ it(
 )
 
 it('starts no worker if the deck is up to date', async () => {
-  await createTalkCompiler('en', true, folder)([], () => {})
+  await createCompiler()([], () => {})
   expect(threads).toBe(0)
 })

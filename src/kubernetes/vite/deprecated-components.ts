@@ -1,4 +1,4 @@
-import type { SlideScriptGenerator } from './slide-script-generator.ts'
+import type { SlideScriptGenerator } from '../../slidev/node/slide-script-generator.ts'
 
 /** Removed components and their closest replacements. `components/NAME.vue` renders the replacement. */
 export const DEPRECATED_COMPONENTS: Readonly<Record<string, { component: string; props?: Record<string, string> }>> = {

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import type { ActorName } from '../symbols/symbols.ts'
+import type { ActorName } from '../../components/symbols/symbols.ts'
 import { computed } from 'vue'
-import { actors, connections } from '../../kubernetes/scenes/actors.ts'
-import ActorSymbol from '../symbols/ActorSymbol.vue'
-import { useMessages } from './useMessages.ts'
-import { useSlideLinks } from './useSlideLinks.ts'
+import { useMessages } from '../../components/slide/useMessages.ts'
+import { useSlideLinks } from '../../components/slide/useSlideLinks.ts'
+import ActorSymbol from '../../components/symbols/ActorSymbol.vue'
+import { actors, connections } from '../scenes/actors.ts'
 
 const props = defineProps<{
   /** The highlighted actor. */

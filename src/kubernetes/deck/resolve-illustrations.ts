@@ -1,25 +1,38 @@
 import type { Illustration, IllustrationRequest, TextLookup } from '#compiler'
 import type { DeckEntry, Json, SlideConfig } from '#compiler/config'
 import type { Exercise } from '#compiler/exercises'
+import type { IllustrationContext, ResolvedIllustrations } from '../../extension.ts'
 import type { Language } from '../../locales/translate.ts'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { closestMatch } from 'leven'
 import { parseDrawing } from '../../components/drawing-registry.ts'
 import { UserError } from '../../errors.ts'
-import { getCachedCues } from '../../kubernetes/deck/cached-scene-cues.ts'
-import { embedRecording } from '../../kubernetes/deck/embed-recording.ts'
-import { upgradeSlideConfig } from '../../kubernetes/deck/upgrade-slide-config.ts'
-import { getShadowedSceneWarning, listSceneNames } from '../../kubernetes/scenes/find-scene-files.ts'
-import { limitToOwnPart } from '../../kubernetes/scenes/scene-sequences.ts'
-import { readBuiltInExercises } from '../../kubernetes/vite/exercises.ts'
 import { knownLanguage, languages } from '../../locales/translate.ts'
-import { listTalkFolders, resolveTalkFile } from '../../talk-loader.ts'
+import { DIAGRAM_FOLDERS, findNamedDiagram } from '../../named-diagrams.ts'
+import { projectRoot } from '../../paths.ts'
+import { getShadowedSceneWarning, listSceneNames } from '../scenes/find-scene-files.ts'
+import { limitToOwnPart } from '../scenes/scene-sequences.ts'
+import { readBuiltInExercises } from '../vite/exercises.ts'
+import { getCachedCues } from './cached-scene-cues.ts'
+import { embedRecording } from './embed-recording.ts'
+import { upgradeSlideConfig } from './upgrade-slide-config.ts'
 
-/** Illustrations by slide key, and warnings for those that couldn't be resolved. */
-export interface ResolvedIllustrations {
-  illustrations: Map<string, Illustration>
-  problems: string[]
+/** Turns the illustrations of an article's directives and of its deck config into slide markup. */
+export async function resolveIllustrations(context: IllustrationContext): Promise<ResolvedIllustrations> {
+  const { article, language, requests, config, findText, site } = context
+  const planned = Object.values(config?.slides ?? {})
+  const own = await resolveArticleIllustrations(requests, article, language, { planned, findText, site })
+  if (!config) return own
+  const configured = await resolveConfigIllustrations(
+    { ...config, language: knownLanguage(config.language) },
+    projectRoot,
+    requests,
+  )
+  return {
+    illustrations: new Map([...own.illustrations, ...configured.illustrations]),
+    problems: [...own.problems, ...configured.problems],
+  }
 }
 
 /**
@@ -35,7 +48,7 @@ export async function resolveConfigIllustrations(
 ): Promise<ResolvedIllustrations> {
   const illustrations = new Map<string, Illustration>()
   const problems: string[] = []
-  const diagrams = new Set(listTalkFolders('diagrams').flatMap(folder => [...listFileStems(join(root, folder))]))
+  const diagrams = new Set(DIAGRAM_FOLDERS.flatMap(folder => [...listFileStems(join(root, folder))]))
   const components = listFileStems(join(root, 'components'))
   const deck = [...Object.values(plan.slides ?? {}), ...directiveRequests.map(({ plan }) => plan)]
   for (const [key, planned] of Object.entries(plan.slides ?? {})) {
@@ -181,7 +194,7 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
     }
   }
   if (slide.diagram !== undefined) {
-    const drawing = findDrawingFile(slide.diagram, language)
+    const drawing = findNamedDiagram(slide.diagram, language)
     if (!drawing) throw new UserError(`diagram ${slide.diagram} has not been rendered yet. Run npm run diagrams`)
     if (slide.highlight)
       return { markup: renderComponentTag('Diagram', { name: slide.diagram, highlight: slide.highlight }) }
@@ -196,10 +209,6 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
     return { markup: renderComponentTag(slide.component, slide.props) }
   }
   return undefined
-}
-
-function findDrawingFile(name: string, language: string): string | undefined {
-  return [language, 'en'].map(code => resolveTalkFile('diagrams', `drawn/${name}.${code}.svg`)).find(existsSync)
 }
 
 function renderComponentTag(name: string, props: SlideConfig['props'] = {}): string {

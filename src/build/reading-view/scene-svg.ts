@@ -1,7 +1,36 @@
-import type { PackedAnimation } from './scene-animation.ts'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { projectRoot } from '../../build/run-command.ts'
+import { projectRoot } from '../run-command.ts'
+
+/** The text of a scene step. */
+export interface SceneStepText {
+  caption: string
+  /** The step's messages, for screen readers. */
+  told: string
+  /** Whether the step appears in print. */
+  onPaper?: true
+  /** The live cluster that interactive mode starts from, such as `node-lost/3`. */
+  runs?: string
+}
+
+/** The SVG markup of a scene's steps. Parts that several steps share are stored once. */
+export interface SceneImages {
+  /** In px. */
+  size: [width: number, height: number]
+  all: readonly { marks: string }[]
+  steps: { parts: number[]; lines: readonly { marks: string }[] }[]
+}
+
+/** A scene for the reading view: its captions, and its landscape and portrait animations. */
+export interface ReadableScene {
+  steps: SceneStepText[]
+  /** A note on what the scene omits. */
+  simplified?: string
+  /** The answer, if the scene is a question. */
+  answer?: string
+  wide: SceneImages
+  upright: SceneImages
+}
 
 let tokens: Promise<string> | undefined
 
@@ -24,7 +53,7 @@ export async function getStandaloneColourCss(): Promise<string> {
 
 /** Renders one step as SVG, for a page that defines the colour variables. */
 export function renderStepSvg(
-  { size: [width, height], all, steps }: PackedAnimation,
+  { size: [width, height], all, steps }: SceneImages,
   step: number,
   label = '',
   style = '',
@@ -35,7 +64,7 @@ export function renderStepSvg(
 }
 
 /** Renders the first step as a standalone SVG, for readers without JavaScript. */
-export async function renderStillSvg(animation: PackedAnimation): Promise<string> {
+export async function renderStillSvg(animation: SceneImages): Promise<string> {
   return renderStepSvg(
     animation,
     0,

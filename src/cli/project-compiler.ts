@@ -1,0 +1,88 @@
+import type { ArticleSource, Project } from '../build/deck/project-config.ts'
+import type { CompileFunction, PresentOptions } from './present.ts'
+import { basename, dirname } from 'node:path'
+import content from '#extension/content'
+import { createPartialSaveGuard } from '../build/deck/partial-save-guard.ts'
+import { getDeckOutputPath, selectDecks } from '../build/deck/project-config.ts'
+import { createWarmCompiler } from '../build/deck/warm-compiler.ts'
+import { hashFiles, listFilesRecursively, readCache, writeCache } from '../cache.ts'
+import { resolveProjectPath } from '../paths.ts'
+
+/** The decks' inputs, other than the articles. */
+const SOURCES = [...(content.sources ?? []), 'src/locales', 'packages/compiler/src', 'src/images'].map(
+  resolveProjectPath,
+)
+
+/** Inputs that invalidate the cache but aren't watched, since they don't change during a talk. */
+const TOOLCHAIN_FILES = ['src/build/deck', 'package.json', 'package-lock.json'].map(resolveProjectPath)
+
+type ProjectDeck = Required<ArticleSource>
+
+/**
+ * Compiles the built-in project for `present`: the shown deck first, and each deck only if its inputs changed. The
+ * compiler stays warm as long as only articles change.
+ */
+export function createProjectCompiler(
+  project: Project,
+  shown: ProjectDeck,
+  options: { outDir: string; short?: boolean; minutes?: number },
+): Pick<PresentOptions, 'entry' | 'compile' | 'watch' | 'articles'> {
+  const compiler = createWarmCompiler()
+  const waitForCompleteSave = createPartialSaveGuard()
+  const decks = [shown, ...selectDecks(project).filter(({ config }) => config.output !== shown.config.output)]
+  const articles = decks.map(({ path }) => path)
+  const folders = new Set(articles.map(dirname))
+  const stale = new Set(decks)
+  const outcomes = new Map<ProjectDeck, string[] | Error>()
+
+  const getOutputPath = ({ config }: ProjectDeck) => getDeckOutputPath(config, options)
+  function hashSources({ path }: ProjectDeck): string {
+    const files = listFilesRecursively([...SOURCES, ...TOOLCHAIN_FILES, dirname(path)])
+    return `${hashFiles(files.filter(file => file === path || !articles.includes(file)))} ${options.minutes}`
+  }
+  const getCacheKey = (deck: ProjectDeck) => `decks/${basename(getOutputPath(deck))}.json`
+
+  /** Returns undefined unless the deck on disk is up to date. */
+  const readCachedWarnings = (deck: ProjectDeck) => {
+    const entry = readCache<{ deck: string; warnings: string[] }>(getCacheKey(deck), hashSources(deck))
+    return entry?.deck === hashFiles([getOutputPath(deck)]) ? entry.warnings : undefined
+  }
+
+  const compileDeck = async (deck: ProjectDeck) => {
+    await waitForCompleteSave(deck.path)
+    const writing = compiler.compile({ output: deck.config.output, options })
+    const sources = hashSources(deck)
+    const { warnings } = await writing
+    writeCache(getCacheKey(deck), sources, { deck: hashFiles([getOutputPath(deck)]), warnings })
+    return warnings
+  }
+
+  /** Returns the warnings of all decks, or throws the first error. */
+  const collectWarnings = () =>
+    [...outcomes.values()].flatMap(outcome => {
+      if (outcome instanceof Error) throw outcome
+      return outcome
+    })
+
+  let isFirst = true
+  let isWarm = false
+  const compile: CompileFunction = async (changed, again) => {
+    if (changed.some(path => !folders.has(dirname(path)))) compiler.restart()
+    for (const deck of decks) {
+      if (changed.some(path => path === deck.path || !articles.includes(path))) stale.add(deck)
+    }
+    // The first deck came from the cache. Compile it now, while idle, to warm up the compiler.
+    if (!isFirst && !isWarm) stale.add(decks[0]!)
+    const next = decks.find(deck => stale.has(deck))
+    if (!next) return collectWarnings()
+    stale.delete(next)
+    const cached = isFirst || next !== decks[0] ? readCachedWarnings(next) : undefined
+    isFirst = false
+    isWarm ||= !cached
+    outcomes.set(next, cached ?? (await compileDeck(next).catch((error: Error) => error)))
+    const warnings = collectWarnings()
+    if (stale.size > 0) again()
+    return warnings
+  }
+  return { entry: getOutputPath(shown), compile, watch: [...folders, ...SOURCES], articles }
+}

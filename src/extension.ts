@@ -1,0 +1,144 @@
+/**
+ * What the toolkit knows about the layer above it. `imports` in package.json registers the implementation, whose entry
+ * points have these types as their default exports. Every field is optional. This is not a plugin API.
+ */
+import type { ResolvedSlidevOptions } from '@slidev/types'
+import type { PluginOption } from 'vite'
+import type { Component } from 'vue'
+import type { Illustration, IllustrationRequest, ReadingView, TextLookup } from '#compiler'
+import type { DeckEntry } from '#compiler/config'
+import type { PageContext } from './build/reading-view/page.ts'
+import type { Site, SiteDeck } from './build/site/site.ts'
+import type { Command } from './cli/define-subcommand.ts'
+import type { Language } from './locales/translate.ts'
+import type { PrintDeck } from './renderer/print/protocol.ts'
+import type { SlideScriptGenerator } from './slidev/node/slide-script-generator.ts'
+
+/** `#extension`, for Node. Its modules load on demand, because every command imports it. */
+export interface Extension {
+  commands?: Record<string, () => Promise<{ default: Command }>>
+  commandAliases?: Record<string, string>
+  /** Imports the config of the project in Podium's own folder, which commands use if they have no other. */
+  importDefaultConfig?: () => Promise<unknown>
+  loadIllustrations?: () => Promise<IllustrationHooks>
+  loadPresent?: () => Promise<PresentHooks>
+  loadSlidev?: () => Promise<SlidevHooks>
+  loadPrint?: () => Promise<PrintHooks>
+  loadReadingView?: () => Promise<ReadingViewHooks>
+  loadSite?: () => Promise<SiteHooks>
+}
+
+export interface IllustrationContext {
+  /** The article's name in messages. */
+  article: string
+  language: string
+  /** From the article's directives. */
+  requests: IllustrationRequest[]
+  config?: DeckEntry
+  findText: TextLookup
+  /** URL of the article's site. */
+  site?: string
+}
+
+/** Illustrations by slide key, and warnings for those that couldn't be resolved. */
+export interface ResolvedIllustrations {
+  illustrations: Map<string, Illustration>
+  problems: string[]
+}
+
+export interface IllustrationHooks {
+  resolveIllustrations: (context: IllustrationContext) => Promise<ResolvedIllustrations>
+}
+
+/** The options of `podium present` that select a cluster. */
+export interface ClusterOptions {
+  cluster?: boolean
+  context?: string
+  namespace?: string
+  isWhole?: boolean
+}
+
+export interface PresentHooks {
+  /** @throws UserError if the options conflict or the cluster can't be read */
+  getServerEnv: (options: ClusterOptions) => Promise<NodeJS.ProcessEnv>
+}
+
+/** State that the presentation server relays between windows, and replays to a window that joins. */
+export interface RelayedState {
+  event: string
+  /** Returns false for an invalid or outdated message. */
+  apply: (message: unknown) => boolean
+  listMessages: () => unknown[]
+}
+
+export interface SlidevHooks {
+  createVitePlugins: (options: ResolvedSlidevOptions) => PluginOption[]
+  scriptGenerators: SlideScriptGenerator[]
+  createRelayedState: () => RelayedState
+  /** Whether the first slides can appear without this module. */
+  isLazyModule: (url: string) => boolean
+  /** Modules that are slow to generate, so the server prepares them while it is idle. */
+  listSlowModules: (slides: readonly { content: string }[]) => string[]
+}
+
+export interface PrintHooks {
+  createVitePlugins: () => PluginOption[]
+  loadScenes: (markup: string, language?: string) => Promise<PrintDeck['scenes']>
+}
+
+export type ReadingViewParts = Pick<PageContext, 'cover' | 'drawings' | 'exercises' | 'scenes'>
+
+export interface ReadingViewHooks {
+  renderForReadingView: (
+    reading: ReadingView,
+    context: { config?: DeckEntry; findText?: TextLookup; hasPlayground: boolean },
+  ) => Promise<ReadingViewParts>
+}
+
+export interface SiteHooks {
+  needsPlayground: (decks: readonly SiteDeck[]) => Promise<boolean>
+  countExercises: (language: Language) => number
+  /** Writes `play/`. Returns those of its files that the decks load too, relative to that folder. */
+  writePlayground: (site: Site, out: string) => Promise<string[]>
+}
+
+/** `#extension/content`: paths relative to Podium's folder. It imports nothing, because scenes bundle it. */
+export interface ExtensionContent {
+  /** Folders of `NAME.LANGUAGE.mmd` files, whose SVGs are in `drawn/`. The first match wins. */
+  diagrams?: string[]
+  /** A folder of message catalogues that override the toolkit's. */
+  locales?: string
+  /** A YAML file of definitions, by language and term. */
+  glossary?: string
+  /** Folders with text that slides can show, which font subsets must cover. */
+  texts?: string[]
+  /** Files and folders other than its articles that the default project is compiled from. */
+  sources?: string[]
+}
+
+/** `#extension/client`, for Slidev's pages. */
+export interface ClientExtension {
+  /** Shares state with the other windows. Without options, the deck has no presenter view. */
+  syncWindows?: (options?: { canSend: () => boolean; canReceive: () => boolean; toggleBlackScreen: () => void }) => void
+  leaveSlide?: (isPresented: boolean) => void
+  /** Loads what interactive slides need, in a live presentation. */
+  preload?: () => void
+}
+
+/** `#extension/decorations`, for the slide frame in every renderer. */
+export interface DecorationsExtension {
+  /** Locates a slide's `actor`. */
+  ActorMap?: Component
+}
+
+/** `#extension/print`, for the print page. */
+export interface PrintExtension {
+  /** The tags that slides can use, by file path. */
+  components?: Record<string, () => Promise<Component>>
+  registerScenes?: (scenes: PrintDeck['scenes']) => Promise<void>
+}
+
+/** `#extension/reading`, for the reading view's script. */
+export interface ReadingExtension {
+  setupScenes?: (messages: Record<string, string>) => void
+}

@@ -1,0 +1,19 @@
+import type { ExtensionContent } from '../../extension.ts'
+
+/** Releases up to ce69fc2 told users to add their files to top-level folders, so those are searched too. */
+const content: ExtensionContent = {
+  diagrams: ['talk/diagrams', 'diagrams'],
+  locales: 'talk/locales',
+  glossary: 'talk/locales/glossary.yaml',
+  texts: [...['exercises/ui', 'live/ui', 'scenes', 'view'].map(name => `src/kubernetes/${name}`), 'talk', 'snippets'],
+  sources: [
+    'deck.config.ts',
+    'snippets',
+    ...['diagrams', 'locales', 'scenes'].flatMap(name => [`talk/${name}`, name]),
+    'src/kubernetes/compat',
+    'src/kubernetes/scenes',
+    'packages/cluster/src',
+  ],
+}
+
+export default content

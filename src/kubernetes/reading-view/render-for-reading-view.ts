@@ -1,0 +1,98 @@
+import type { ReadingView, TextLookup } from '#compiler'
+import type { SlideConfig } from '#compiler/config'
+import type { ResponsiveSvg } from '../../build/reading-view/config-diagrams.ts'
+import type { OfferedExercise, PageScene } from '../../build/reading-view/page.ts'
+import type { ReadableScene } from '../../build/reading-view/scene-svg.ts'
+import type { ReadingViewHooks } from '../../extension.ts'
+import type { Language } from '../../locales/translate.ts'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { hashContent } from '../../cache.ts'
+import { UserError } from '../../errors.ts'
+import { knownLanguage } from '../../locales/translate.ts'
+import { projectRoot, resolveProjectPath } from '../../paths.ts'
+import { evaluateModule } from '../../slidev/node/evaluate-module.ts'
+import { embedRecording } from '../deck/embed-recording.ts'
+import { resolveSceneFile } from '../scenes/find-scene-files.ts'
+import { limitToOwnPart } from '../scenes/scene-sequences.ts'
+import { ILLUSTRATIONS_FILE } from '../talk-paths.ts'
+import { readBuiltInExercises } from '../vite/exercises.ts'
+import { simulateStory } from '../vite/simulate-scene.ts'
+
+/** Renders the talk's illustrations to SVG, looking them up by the component that a slide names. */
+export interface StaticIllustrations {
+  /** Returns undefined if the slide's component is not one of the talk's covers. */
+  renderCover: (slide: SlideConfig, language: Language) => Promise<string | undefined>
+  /** Returns undefined if the slide's component has no static version. */
+  render: (slide: SlideConfig, language: Language) => Promise<ResponsiveSvg | undefined>
+}
+
+export async function loadIllustrations(): Promise<StaticIllustrations> {
+  return (await import(pathToFileURL(resolveProjectPath(ILLUSTRATIONS_FILE)).href)).default
+}
+
+/** An invalid recording was already reported when the slides were compiled. */
+function tryEmbedRecording(plan: SlideConfig, findText?: TextLookup): SlideConfig {
+  try {
+    return embedRecording(plan, findText)
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error
+    return {}
+  }
+}
+
+async function renderScene(name: string, input: unknown, language: string): Promise<ReadableScene> {
+  const { value: story } = await simulateStory(name, input)
+  const code = `// Kept for each scene by itself: ${hashContent(JSON.stringify([name, input]))}
+import { toReadableScene } from ${JSON.stringify(join(projectRoot, 'src/kubernetes/reading-view/create-scene-animation.ts'))}
+export default story => toReadableScene(story, ${JSON.stringify(language)})`
+  return (await evaluateModule<ReadableScene>(code, story)).value
+}
+
+/** Returns the scenes by passage ID. */
+async function renderScenes(
+  { passages, language }: ReadingView,
+  findText?: TextLookup,
+): Promise<Map<string, PageScene>> {
+  const plans = passages.map(({ plan }) => plan)
+  const shown = new Map<string, PageScene>()
+  for (const { id, plan } of passages) {
+    const { scene, input, layout } = tryEmbedRecording(limitToOwnPart(plan, plans), findText)
+    if (scene === undefined || !resolveSceneFile(scene)) continue
+    const drawn = await renderScene(scene, input, language)
+    const file = `${scene}-${hashContent(JSON.stringify(drawn)).slice(0, 8)}`
+    shown.set(id, { file, isQuestion: layout === 'question', scene: drawn })
+  }
+  return shown
+}
+
+/** The exercises offered after each passage: those it contains or names, and those related to it or its scene. */
+function getOfferedExercises({ passages }: ReadingView, language: Language): Map<string, OfferedExercise[]> {
+  const known = readBuiltInExercises(language)
+  return new Map(
+    passages.map(({ id, plan: { task, scene = '' } }) => [
+      id,
+      typeof task === 'object'
+        ? [{ id: task.id }]
+        : known
+            .filter(({ id: name, read }) => name === task || read.includes(id) || read.includes(scene))
+            .map(({ id, title, story }) => ({ id, title, story })),
+    ]),
+  )
+}
+
+export const renderForReadingView: ReadingViewHooks['renderForReadingView'] = async (reading, context) => {
+  const language = knownLanguage(reading.language)
+  const cover = context.config?.slides?.cover
+  const drawings = new Map<string, ResponsiveSvg>()
+  for (const { id, plan } of reading.passages) {
+    const svg = plan.component && (await (await loadIllustrations()).render(plan, language))
+    if (svg) drawings.set(id, svg)
+  }
+  return {
+    drawings,
+    cover: cover?.component ? await (await loadIllustrations()).renderCover(cover, language) : undefined,
+    exercises: context.hasPlayground ? getOfferedExercises(reading, language) : new Map(),
+    scenes: await renderScenes(reading, context.findText),
+  }
+}

@@ -1,0 +1,13 @@
+/** Where the talk keeps its content, relative to Podium's folder. */
+export const TALK_FOLDER = 'talk'
+
+/** The first match wins. Releases up to ce69fc2 told users to add their scenes to the top-level folder. */
+export const SCENE_FOLDERS = ['talk/scenes', 'scenes'] as const
+
+export const EXERCISES_FILE = 'talk/tasks.yaml'
+
+/** The scene whose last step is the initial cluster of every exercise. */
+export const EXERCISE_SCENE = 'the-board'
+
+/** Its default export is a `StaticIllustrations`. */
+export const ILLUSTRATIONS_FILE = 'talk/components/render-static.ts'

@@ -1,0 +1,33 @@
+import type { Plugin, PluginOption } from 'vite'
+import type { PrintDeck } from '../../renderer/print/protocol.ts'
+import { logWarning } from '../../build/log.ts'
+import { createExercisesPlugin } from './exercises.ts'
+import { loadScene } from './load-scene.ts'
+import { findSceneRequests } from './scene-imports.ts'
+
+/** Modules that only interactive mode loads. They include the simulator, which would triple the build time. */
+const RE_INTERACTIVE = /\/kubernetes\/live\/ui\/|\/ExerciseOnSlide\.vue$|^virtual:podium\/running/
+
+const skipInteractiveModePlugin: Plugin = {
+  name: 'podium:skip-interactive-mode',
+  enforce: 'pre',
+  async resolveDynamicImport(id, importer) {
+    const resolved = id.startsWith('.') ? await this.resolve(id, importer) : { id }
+    return resolved && RE_INTERACTIVE.test(resolved.id) ? { id: 'data:text/javascript,', external: true } : undefined
+  },
+}
+
+export function createVitePlugins(): PluginOption[] {
+  return [skipInteractiveModePlugin, createExercisesPlugin()]
+}
+
+export async function loadScenes(markup: string, language?: string): Promise<PrintDeck['scenes']> {
+  const scenes: PrintDeck['scenes'] = []
+  for (const { name, input = '', language: tag } of findSceneRequests(markup, language)) {
+    // The same request as Slidev's plugin makes, so that both share the cache.
+    const { data, notice } = (await loadScene({ name, language: tag.slice(0, 2), input })).value
+    if (notice) logWarning(`slides: ${notice}`)
+    scenes.push({ name, input: input ? JSON.parse(input) : undefined, data })
+  }
+  return scenes
+}

@@ -1,0 +1,55 @@
+import type { ResolvedSlidevOptions } from '@slidev/types'
+import type { PluginOption } from 'vite'
+import type { RelayedState } from '../../extension.ts'
+import type { SlideScriptGenerator } from '../../slidev/node/slide-script-generator.ts'
+import process from 'node:process'
+import { applySessionMessage, createSessionState, toSessionMessages } from '../live/ui/session-state.ts'
+import { createBundleClusterHostPlugin } from './bundle-cluster-host.ts'
+import { warnAboutDeprecatedComponents } from './deprecated-components.ts'
+import { createExercisesPlugin } from './exercises.ts'
+import { createLiveScenesPlugin, getLiveSceneModuleId } from './live-scenes-plugin.ts'
+import { createRealClusterPlugin } from './real-cluster-plugin.ts'
+import { findLiveSceneNames, importScenes } from './scene-imports.ts'
+import { createScenesPlugin } from './scenes-plugin.ts'
+import { createServedClusterPlugin } from './served-cluster-plugin.ts'
+import { isSessionMessage } from './session-schema.ts'
+
+const RE_LIVE_CLUSTER_MODULE =
+  /\/kubernetes\/(?:live\/ui\/(?:lazy-components\.ts|.*\.vue)|exercises\/ui\/.*\.vue)|virtual:podium\/running/
+
+export const scriptGenerators: SlideScriptGenerator[] = [importScenes, warnAboutDeprecatedComponents]
+
+export function createVitePlugins(options: ResolvedSlidevOptions): PluginOption[] {
+  const getIncludedScenes = () => findLiveSceneNames(options.data.slides)
+  return [
+    createScenesPlugin(),
+    // In dev, offer all scenes, because the author may add any of them.
+    createLiveScenesPlugin(
+      options.mode === 'build' ? { getIncludedScenes, playgroundUrl: process.env.VITE_PODIUM_PLAY } : {},
+    ),
+    createExercisesPlugin(),
+    createServedClusterPlugin(options),
+    createRealClusterPlugin(),
+    createBundleClusterHostPlugin(),
+  ]
+}
+
+/** The sessions of interactive mode. */
+export function createRelayedState(): RelayedState {
+  const sessions = createSessionState()
+  return {
+    event: 'podium:interactive',
+    apply: message => isSessionMessage(message) && applySessionMessage(sessions, message),
+    listMessages: () => toSessionMessages(sessions),
+  }
+}
+
+export function isLazyModule(url: string): boolean {
+  return RE_LIVE_CLUSTER_MODULE.test(url)
+}
+
+/** The live clusters of the deck's scenes. Simulating one mid-talk would keep the audience waiting. */
+export function listSlowModules(slides: readonly { content: string }[]): string[] {
+  const hasScenes = slides.some(({ content }) => content.includes('<Scene'))
+  return hasScenes ? findLiveSceneNames(slides).map(getLiveSceneModuleId) : []
+}

@@ -37,6 +37,8 @@ export interface ClusterDriver extends DriverState {
   toggle: (turn: SwitchCommand) => boolean
   /** Performs an action now, in place of all later ones. */
   perform: (action: Omit<ClusterAction, 'at'>) => void
+  /** Runs the cluster for some ms of simulated time at once, even if it is paused. */
+  advance: (ms: number) => void
   /** Seeks to a simulated time in ms, and pauses there until the next action. */
   goTo: (time: number) => void
   setPace: (pace: Pace) => void
@@ -130,6 +132,10 @@ export function createDriver(
       return true
     },
     perform,
+    advance(ms: number) {
+      advanceRun(run, run.cluster.now + ms)
+      notify(updateViewState(run.cluster, viewState))
+    },
     goTo(time: number) {
       takeLead()
       paceBeforeSeek ||= state.pace

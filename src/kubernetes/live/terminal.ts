@@ -12,6 +12,7 @@ import {
   resolveTimes,
   runTerminalLine,
 } from '#cluster/terminal'
+import { advanceRun } from './cluster-run.ts'
 import { runCurl } from './curl.ts'
 import { expandShortNames } from './short-names.ts'
 import { SWITCH_VERBS } from './switches.ts'
@@ -26,11 +27,16 @@ export interface TerminalContext {
   runBuiltin: (argv: readonly string[]) => { text: string; isError: boolean }
   /** Adds a change of the terminal's state to the history. */
   record: (action: Omit<ClusterAction, 'at'>) => void
+  /** Runs the cluster for some ms at once, even if it is paused. Defaults to advancing `run`. */
+  advance?: (ms: number) => void
   edit?: KubectlWorkspace['edit']
   /** Receives whole lines, without the final line break. */
   print: (text: string, isError: boolean) => void
   signal: AbortSignal
 }
+
+/** About as long as a real kubectl takes to start. The controllers react to the previous command meanwhile. */
+const PROGRAM_START_MS = 100
 
 const RE_EDITOR = /^(?:vim?|nano|emacs)$/
 
@@ -39,8 +45,11 @@ function isBareKubectl([name = '', ...args]: readonly string[]): boolean {
   return (/^(?:exec|top|wait)$/.test(name) && args.length > 0) || (name === 'set' && /^[a-z]/.test(args[0] ?? ''))
 }
 
+/** The text filter `cut` always has an option. Without one, `cut` disconnects a node. */
+const isCutSwitch = ([name, ...args]: readonly string[]) => name === 'cut' && !args.some(arg => arg.startsWith('-'))
+
 const isProgram = (argv: readonly string[]) =>
-  RE_EDITOR.test(argv[0]!) || /^(?:curl|date|sleep)$/.test(argv[0]!) || isBareKubectl(argv)
+  RE_EDITOR.test(argv[0]!) || isCutSwitch(argv) || /^(?:curl|date|sleep)$/.test(argv[0]!) || isBareKubectl(argv)
 
 /** Returns kubectl's arguments. The word `kubectl` is optional, and kubectl itself answers a mistyped command. */
 function getKubectlArgs(argv: readonly string[]): readonly string[] | undefined {
@@ -116,9 +125,15 @@ export function createTerminal() {
 
   /** Runs a command line and returns its exit code. */
   return async function runLine(line: string, context: TerminalContext): Promise<number> {
-    const { run, print, signal } = context
+    const { run, print, signal, advance = ms => advanceRun(run, run.cluster.now + ms) } = context
     const before = getTerminalState(run)
-    const host = { isProgram, print, signal, runProgram: (call: ProgramCall) => runProgram(call, context) }
+    const { history } = run
+    function startProgram(call: ProgramCall): Promise<number> {
+      // A line that only reads leaves a paused or rewound cluster where it is.
+      if (run.history !== history) advance(PROGRAM_START_MS)
+      return runProgram(call, context)
+    }
+    const host = { isProgram, print, signal, runProgram: startProgram }
     const { code, state } = await runTerminalLine(line, before, host, lastCode)
     const changes = diffTerminalStates(before, state)
     const name = line

@@ -32,6 +32,34 @@ function openTerminal() {
   }
 }
 
+describe('several commands on one line', () => {
+  const line = 'kubectl expose deployment web --name=front --port=80 && kubectl get ep front -o name'
+
+  it('lets the controllers react in between', async () => {
+    expect(await getOutput(createTestRun(), line)).toMatch(/endpoints\/front$/)
+  })
+
+  it('does so on a paused cluster, but only after a change', async () => {
+    const { type, driver, getPrinted } = openTerminal()
+    await type('kubectl get pods && kubectl get nodes')
+    expect(driver.run.cluster.now).toBe(cluster.now)
+    expect(await type(line)).toBe(0)
+    expect(getPrinted()).toMatch(/endpoints\/front$/)
+  })
+})
+
+describe('cut', () => {
+  it('disconnects a node', async () => {
+    const { type, driver } = openTerminal()
+    expect(await type('cut node-2')).toBe(0)
+    expect(driver.run.history.actions.map(({ does }) => does)).toEqual([{ verb: 'cut', id: 'node-2' }])
+  })
+
+  it('refuses a component', async () => {
+    expect(await getOutput(createTestRun(), 'cut scheduler')).toMatch(/^cut what\? node-1/)
+  })
+})
+
 describe('filters', () => {
   const table = String.raw`printf 'NAME READY\nweb-1 10\nshop-1 9\nweb-2 10\n'`
   it.each([

@@ -30,6 +30,7 @@ import {
   StatusError,
   throwNotModelled,
 } from './status-errors.ts'
+import { getUnmodelledWarnings } from './validation/unmodelled-fields.ts'
 
 /** Sets the server-generated metadata. */
 function* fillSystemFields({ type, info, now }: ResourceContext, object: Unstructured): Flow<void> {
@@ -89,7 +90,7 @@ export function* handleCreate(target: ResourceContext, managed?: Unstructured[])
       throw createAlreadyExists(type, object.metadata.name)
     const allWarnings = [
       ...warnings,
-      ...[...(type.warnings?.(object) ?? []), ...admissionWarnings].map(formatWarningHeader),
+      ...[...(type.warnings?.(object) ?? []), ...getUnmodelledWarnings(type, object), ...admissionWarnings].map(formatWarningHeader),
     ]
     const stored = options.dryRun ? copyWithRevision(tracked, undefined) : yield* createKey(type, key, tracked)
     return { status: 201, body: stored, ...(allWarnings.length && { headers: { warning: allWarnings } }) }

@@ -20,6 +20,7 @@ import {
   createStatusError,
   StatusError,
 } from './status-errors.ts'
+import { createHealthResponse, HEALTH_CHECK_TIMEOUT_MS, isHealthCheck } from './health-checks.ts'
 
 /** Request timeouts in ms. */
 const writeTimeout = 34_000
@@ -47,7 +48,8 @@ export function acceptRequest(
   const key = `request-${++actor.numbers}`
   // Default the user agent to the client's name, which becomes its field manager.
   const withUserAgent = replaceHeaders(request, { 'user-agent': client, ...request.headers })
-  const deadline = context.now + (request.method === 'GET' ? readTimeout : writeTimeout)
+  const timeout = isHealthCheck(request.path) ? HEALTH_CHECK_TIMEOUT_MS : request.method === 'GET' ? readTimeout : writeTimeout
+const deadline = context.now + timeout
   const flight: InFlightRequest = {
     key,
     client,
@@ -95,7 +97,7 @@ export function timeOutRequests(actor: ApiServerActor, context: ActorContext): v
     sendResponse(
       actor,
       flight,
-      createStatusError(
+      isHealthCheck(flight.request.path) ? createHealthResponse(getRequestInfo(flight.request), false) : createStatusError(
         504,
         'Timeout: request did not complete within requested timeout - context deadline exceeded',
         'Timeout',

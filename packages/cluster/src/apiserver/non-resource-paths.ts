@@ -9,6 +9,7 @@ import { buildCatalog } from './discovery/catalog.ts'
 import { aggregatedType, buildAggregatedDiscovery, getDiscoveryDocument } from './discovery/discovery.ts'
 import { getOpenApiResponse } from './discovery/openapi.ts'
 import { version } from './discovery/version.ts'
+import { handleHealthCheck, isHealthCheck } from './health-checks.ts'
 import { acceptsAggregatedDiscovery } from './negotiation.ts'
 import { listCached } from './request-effects.ts'
 import { createMethodNotAllowed, throwNotModelled } from './status-errors.ts'
@@ -22,16 +23,14 @@ function createTextResponse(status: number, body: string, type = 'text/plain; ch
 }
 const createNotFoundResponse = () => createTextResponse(404, '404 page not found\n')
 
-/** Health endpoints and their individual checks. */
-const healthCheckPaths = /^\/(?:healthz|livez|readyz)(?:\/(?:ping|log|etcd))?$/
 /** Paths that only a real server serves. */
 const unmodelledPaths =
   /^\/(?:$|(?:metrics|logs|debug|swagger|\.well-known|flagz|statusz|openid|healthz|livez|readyz|openapi\/v2\/.+)(?:\/|$))/
 
 export function* handleNonResourceRequest({ info: { path, query }, request }: RequestContext): Flow<ApiResponse> {
   const { method } = request
-  if (healthCheckPaths.test(path) && !Object.keys(query).length)
-    return method === 'GET' ? createTextResponse(200, 'ok') : throwNotModelled(`${method} of a health check`)
+  if (isHealthCheck(path))
+    return method === 'GET' ? yield* handleHealthCheck({ path, query }) : throwNotModelled(`${method} of a health check`)
   const definitions = (yield* listCached('customresourcedefinitions')).map(({ object }) => object)
   const all = buildCatalog(definitions)
   const found = /^\/version\/?$/.test(path)

@@ -32,6 +32,7 @@ import {
   StatusError,
   throwNotModelled,
 } from './status-errors.ts'
+import { getUnmodelledWarnings } from './validation/unmodelled-fields.ts'
 
 /** Thrown when an update removes the last finalizer, so that the object is deleted instead. */
 class FinalizedSignal extends Error {
@@ -126,7 +127,9 @@ export function* prepareUpdate(
   const object = keepSystemFields(target, next, old)
   if (info.subresource === 'finalize') object.spec = finalizers ? { finalizers } : {}
   validateChange(target, object, old)
-  options.admissionWarnings = yield* validateOnUpdate(target, object, old)
+  options.admissionWarnings = [
+...(info.subresource ? [] : getUnmodelledWarnings(type, object, old)),
+...(yield* validateOnUpdate(target, object, old))]
   yield* enterStage('storage')
   yield* reallocateService(target, object, old, options.dryRun, options.allocatedNodePorts)
   const tracked = recordFieldManager(object, target, options, old)

@@ -1,6 +1,7 @@
 /** `kubectl config`, for a kubeconfig with one context. */
 import type { CommandContext, KubectlCommand } from './command-context.ts'
 import { NotModelledError, UsageError } from './errors.ts'
+import { alignColumns, tableLayout } from './tabwriter.ts'
 
 const CONTEXT_NAME = 'podium'
 
@@ -19,8 +20,24 @@ async function runSetContext({ args: [name], flags, print, workspace }: CommandC
   print(`Context "${CONTEXT_NAME}" modified.`)
 }
 
+async function runGetContexts({ args, flags, print, workspace, errors }: CommandContext): Promise<void> {
+  const output = flags.getString('output')
+  if (output && output !== 'name')
+    throw new UsageError(`--output ${output} is not available in kubectl config get-contexts; resetting to default output format`)
+  errors.push(...args.filter(name => name !== CONTEXT_NAME).map(name => new UsageError(`context ${name} not found`)))
+  const isListed = !args.length || args.includes(CONTEXT_NAME)
+  // A context has no namespace until one is set.
+  const namespace = workspace?.namespace === 'default' ? '' : (workspace?.namespace ?? '')
+  const rows = [
+    ...(output || flags.getBoolean('no-headers') ? [] : ['CURRENT\tNAME\tCLUSTER\tAUTHINFO\tNAMESPACE']),
+    ...(isListed ? [output ? CONTEXT_NAME : ['*', CONTEXT_NAME, CONTEXT_NAME, CONTEXT_NAME, namespace].join('\t')] : []),
+  ]
+  if (rows.length) print(alignColumns(rows.join('\n'), tableLayout))
+}
+
 export const configCommands: Record<string, KubectlCommand> = {
   'config current-context': { flags: '', run: async ({ print }) => print(CONTEXT_NAME) },
+  'config get-contexts': { flags: 'output/o= no-headers', run: runGetContexts },
   'config use-context': { flags: '', run: runUseContext },
   'config set-context': { flags: 'current', run: runSetContext },
 }

@@ -10,6 +10,7 @@ import type { TableOptions } from './table.ts'
 import { compareQuantities, parseQuantity } from '../quantity.ts'
 import { callApi, formatQuery } from './command-context.ts'
 import { ApiStatusError, NotModelledError, UsageError } from './errors.ts'
+import { runGetRaw } from './get-raw.ts'
 import { findRelaxedJsonPath } from './jsonpath.ts'
 import { getOutputFormat, printCustomColumns, printDocument, TABLE_FORMATS } from './output.ts'
 import { omitManagedFields } from './printers.ts'
@@ -19,7 +20,7 @@ import { alignTable, formatTableRows, tableAccept } from './table.ts'
 
 export const getFlags =
   'filename/f= output/o= selector/l= field-selector= all-namespaces/A watch/w watch-only no-headers ' +
-  'show-labels label-columns/L= show-kind ignore-not-found sort-by= show-managed-fields chunk-size='
+  'show-labels label-columns/L= show-kind ignore-not-found sort-by= show-managed-fields chunk-size= raw='
 
 /** Page size for lists. */
 const CHUNK_SIZE = 500
@@ -196,6 +197,8 @@ async function watchTarget(context: CommandContext, target: CommandTarget): Prom
 
 export async function runGet(context: CommandContext): Promise<void> {
   const { flags, args, warn } = context
+  const rawPath = flags.getString('raw')
+  if (rawPath) return runGetRaw(context, rawPath)
   const { format: output } = getOutputFormat(context, TABLE_FORMATS)
   if (flags.getBoolean('show-labels') && output !== '' && output !== 'wide')
     throw new UsageError(`--show-labels option cannot be used with ${flags.getString('output')} printer`)

@@ -41,6 +41,7 @@ export const usages: Readonly<Record<string, readonly [words: string, example: s
   'set image': ['TYPE NAME CONTAINER=IMAGE', 'set image deployment web nginx=nginx:1.29'],
   'set resources': ['TYPE NAME --requests=cpu=COUNT', 'set resources deployment web --requests=cpu=1,memory=1Gi'],
   'set env': ['TYPE NAME KEY=VALUE, or KEY- to remove it', 'set env deployment web MODE=test'],
+  'set selector': ['service NAME KEY=VALUE', 'set selector service web app=web'],
   'auth can-i': ['VERB TYPE', 'auth can-i delete pods'],
   'rollout status': ['TYPE NAME', 'rollout status deployment web'],
   'rollout history': ['TYPE NAME', 'rollout history deployment web'],

@@ -38,6 +38,7 @@ import { runScale, scaleFlags } from './scale.ts'
 import { runSetEnv, setEnvFlags } from './set-env.ts'
 import { runSetImage, setImageFlags } from './set-image.ts'
 import { runSetResources, setResourcesFlags } from './set-resources.ts'
+import { runSetSelector, setSelectorFlags } from './set-selector.ts'
 import { runWait, waitFlags } from './wait.ts'
 
 /** Keyed by command path, such as `rollout status`. */
@@ -54,6 +55,7 @@ export const commands: Readonly<Record<string, KubectlCommand>> = {
   'set image': { flags: setImageFlags, run: runSetImage },
   'set resources': { flags: setResourcesFlags, run: runSetResources },
   'set env': { flags: setEnvFlags, run: runSetEnv },
+  'set selector': { flags: setSelectorFlags, run: runSetSelector },
   'edit': { flags: '', run: runEdit },
   'replace': { flags: replaceFlags, run: runReplace },
   'auth can-i': { flags: canIFlags, run: runCanI },

@@ -25,7 +25,7 @@ function getContainerEnvironment(runtime: Containerd, container: RuntimeContaine
   const { memory, user, workingDir = getContainerImage(runtime, container).workingDir, image, stdin } = config
   const { pod, ip } = runtime.sandboxes[sandbox] ?? {}
   return {
-    host: pod?.name ?? '',
+    host: config.hostname ?? pod?.name ?? '',
     namespace: pod?.namespace ?? 'default',
     address: ip ?? '',
     image,

@@ -80,6 +80,8 @@ interface ContainerConfig extends Pick<Container, 'command' | 'args' | 'env' | '
   /** Memory limit in bytes. */
   memory?: number
   user?: number
+  /** Set if it isn't the pod's name. */
+  hostname?: string
   workingDir?: string
   /** Set to false to omit the environment variables for the namespace's Services. */
   serviceLinks?: false

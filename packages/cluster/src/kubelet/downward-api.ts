@@ -1,14 +1,15 @@
 /** The downward API: pod fields and container resources exposed as variables or files. */
 import type { Container } from '../objects.ts'
 import type { PodWorker } from './state.ts'
-import { parseQuantity, toWholeValue } from '../quantity.ts'
+import { parseQuantity } from '../quantity.ts'
 
 /**
  * Resolves a `fieldRef` path. Supports the pod IP and fields set before the pod runs. A whole label or annotation map
  * is formatted as one line per entry.
  */
-export function getPodFieldValue({ pod, sandbox }: PodWorker, fieldPath: string): string | undefined {
-  if (fieldPath === 'status.podIP') return sandbox?.ip
+export function getPodFieldValue({ pod, sandbox, status }: PodWorker, fieldPath: string): string | undefined {
+  if (/^status\.podIPs?$/.test(fieldPath)) return sandbox?.ip
+  if (/^status\.hostIPs?$/.test(fieldPath)) return status?.hostIP
   // A key may contain dots: `metadata.labels['example.org/room']`.
   const value = fieldPath
     .match(/(?<=\[')[^']+|[^.['\]]+/g)
@@ -23,15 +24,18 @@ export function getPodFieldValue({ pod, sandbox }: PodWorker, fieldPath: string)
       : undefined
 }
 
-/** Resolves a `resourceFieldRef` to a container's request or limit, in whole units. */
+/** Resolves a `resourceFieldRef` to a container's request or limit, rounded up to the divisor's unit. */
 export function getResourceFieldValue(
   { pod }: PodWorker,
-  { containerName, resource }: { containerName?: string; resource: string },
+  { containerName, resource, divisor }: { containerName?: string; resource: string; divisor?: string | number },
   currentContainer?: Container,
 ): string {
   const container =
     pod.spec.containers.find(({ name }) => name === containerName) ?? currentContainer ?? pod.spec.containers[0]!
   const [kind, name = ''] = resource.split('.') as ['limits' | 'requests', string?]
   const amount = container.resources?.[kind]?.[name]
-  return amount === undefined ? '0' : String(toWholeValue(parseQuantity(String(amount))))
+  if (amount === undefined) return kind === 'limits' ? "not modelled: the node's allocatable amount" : '0'
+  // The API prints an unset divisor as 0.
+  const unit = parseQuantity(String(divisor ?? 0)).nano || 1_000_000_000n
+  return String((parseQuantity(String(amount)).nano + unit - 1n) / unit)
 }

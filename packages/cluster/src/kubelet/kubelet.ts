@@ -192,6 +192,7 @@ export const handleKubelet: ActorHandler<Kubelet> = (kubelet, input, context) =>
   if (input.type === 'start') {
     Object.assign(kubelet, createKubeletState(kubelet.options, context.now))
     delete kubelet.lease
+    delete kubelet.rejections
     delete kubelet.working
     Object.values(kubelet.informers).forEach(informer => openInformer(informer, kubelet.connection, context))
     sendRuntimeCall(kubelet, 'List', {}, { uid: '' }, context)

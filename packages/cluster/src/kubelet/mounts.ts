@@ -49,6 +49,7 @@ interface ContainerRuntimeOptions {
   volumes?: Record<string, string>
   memory?: number
   user?: number
+  hostname?: string
   workingDir?: string
   serviceLinks?: false
   stdin?: true
@@ -78,11 +79,13 @@ export function getRuntimeOptions(worker: PodWorker, container: Container): Cont
   const { runAsUser } = { ...worker.pod.spec.securityContext, ...container.securityContext }
   const memory = container.resources?.limits?.memory
   const { workingDir } = container
+  const { hostname } = worker.pod.spec
   return {
     ...(Object.keys(files).length && { files }),
     ...(Object.keys(volumes).length && { volumes }),
     ...(memory !== undefined && { memory: toWholeValue(parseQuantity(String(memory))) }),
     ...(runAsUser !== undefined && { user: runAsUser }),
+    ...(hostname && hostname !== worker.pod.metadata.name && { hostname }),
     ...(workingDir && { workingDir }),
     ...(container.stdin && { stdin: true as const }),
     ...(worker.pod.spec.enableServiceLinks === false && { serviceLinks: false as const }),

@@ -12,12 +12,14 @@ import { startProbes } from './prober.ts'
 
 export function createPodWorker({ options }: Kubelet, pod: Pod, context: ActorContext): PodWorker {
   const { uid = '', namespace, name } = pod.metadata
+  const { reason = '', message = '' } = pod.status ?? {}
   return {
     uid,
     key: `${namespace}/${name}`,
     pod,
     startTime: pod.status?.startTime ?? formatTimestamp(options.epoch + context.now),
     containers: {},
+    ...(message.startsWith('Pod was rejected') && { rejection: { reason, message } }),
   }
 }
 

@@ -5,6 +5,7 @@ import type { Kubelet, PendingCall, PodWorker } from './state.ts'
 import { sendExecResponse, sendLogsResponse } from './logs-and-exec.ts'
 import { getContainerRecord, shouldRestart } from './pod-helpers.ts'
 import { sendPortForwardResponse } from './port-forward.ts'
+import { handlePostStartResult } from './post-start-hook.ts'
 import { handleProbeResult } from './prober.ts'
 import { handleContainerCreated, handleContainerStarted, handleImagePulled } from './start-container.ts'
 import { updatePodStatus } from './status-manager.ts'
@@ -54,7 +55,7 @@ function handleSyncStepResponse(
   const step =
     method === 'CreateContainer'
       ? handleContainerCreated(kubelet, worker, response.result, context)
-      : handleContainerStarted(kubelet, worker, container, response, context)
+      : method === 'Exec' ? handlePostStartResult(kubelet, worker, container, response.result, context) : handleContainerStarted(kubelet, worker, container, response, context)
   if (step === 'goes on') continueSync(kubelet, worker, context)
 }
 

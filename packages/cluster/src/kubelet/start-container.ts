@@ -10,7 +10,7 @@ import { getEnvError, makeEnvironmentVariables, verifyRunAsNonRoot } from './fet
 import { parseImageReference } from './image-registry.ts'
 import { getRuntimeOptions } from './mounts.ts'
 import { getAllContainers, getContainerRecord, getGracePeriodMs, hasImageChanged } from './pod-helpers.ts'
-import { startProbes } from './prober.ts'
+import { runPostStartHook } from './post-start-hook.ts'
 import { callRuntimeFromSync, recordPodEvent, sendRuntimeCall } from './runtime-client.ts'
 
 /** In ms. The backoff resets after `forget` without a failure. */
@@ -282,8 +282,7 @@ export function handleContainerStarted(
   if (result) {
     recordPodEvent(kubelet, worker.pod, 'Normal', 'Started', 'Container started', context, name)
     record.current = result
-    startProbes(worker, findContainerSpec(worker, name)!, context)
-    return 'goes on'
+    return runPostStartHook(kubelet, worker, findContainerSpec(worker, name)!, context)
   }
   recordPodEvent(kubelet, worker.pod, 'Warning', 'Failed', `Error: ${error}`, context, name)
   record.current = Object.freeze({

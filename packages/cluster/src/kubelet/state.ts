@@ -67,6 +67,12 @@ interface SyncState {
 /** Data of the ConfigMaps, Secrets and claims that a pod references, by `resource/name`. Null if missing. */
 export type ReferencedData = Record<string, Readonly<Record<string, string>> | null>
 
+/** Why the kubelet refused to run a pod. */
+export interface PodRejection {
+  reason: string
+  message: string
+}
+
 /** Per-pod state. Models podWorker in pkg/kubelet/pod_workers.go */
 export interface PodWorker {
   uid: string
@@ -77,6 +83,7 @@ export interface PodWorker {
   /** Whether it was deleted from the API. */
   gone?: boolean
   startTime: string
+  rejection?: PodRejection
   sandbox?: Sandbox
   /** The pod IP, once a sync has observed it. */
   ip?: string
@@ -136,4 +143,6 @@ export interface Kubelet {
   /** `told` lists the condition types whose events were recorded. */
   node: { registered: boolean; failures: number; writtenAt: number; told: string[] }
   lease?: Lease
+  /** Number of rejected pods, by the UID of their controller. */
+  rejections?: Record<string, number>
 }

@@ -95,7 +95,9 @@ function createStatusPatch({ metadata: { uid }, status: before = {} }: Pod, now:
 /** Computes a pod's status, and sends it if it differs from the stored one. */
 export function updatePodStatus(kubelet: Kubelet, worker: PodWorker, context: ActorContext): void {
   const { address, epoch } = kubelet.options
-  worker.status = Object.freeze(generatePodStatus(worker, address, epoch, context.now))
+  const { rejection, startTime } = worker
+  worker.status = Object.freeze(
+ rejection ? { phase: 'Failed', ...rejection, startTime } : generatePodStatus(worker, address, epoch, context.now))
   sendStatusPatch(kubelet, worker, context)
 }
 

@@ -5,6 +5,7 @@
 import type { Container, Pod } from '../objects.ts'
 import type { ActorContext } from '../simulation.ts'
 import type { ContainerRecord, Kubelet, PodWorker } from './state.ts'
+import { admitPod } from './admit-pod.ts'
 import { fetchReferences, getMountError } from './fetch-pod-references.ts'
 import {
   getContainerRecord,
@@ -37,6 +38,7 @@ export function syncPod(kubelet: Kubelet, worker: PodWorker, context: ActorConte
   delete worker.sync
   context.clearTimer(`sync ${worker.uid}`)
   if (terminating || isPodFinished(worker)) return syncTerminatingPod(kubelet, worker, context)
+  if (!admitPod(kubelet, worker, context)) return
   if (worker.sandbox?.ready) worker.ip = worker.sandbox.ip
   updatePodStatus(kubelet, worker, context)
   worker.sync = { tried: [], did: false }

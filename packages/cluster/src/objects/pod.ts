@@ -59,6 +59,7 @@ export interface PodSpec {
   schedulerName?: string
   schedulingGates?: { name: string }[]
   hostNetwork?: boolean
+  hostname?: string
   restartPolicy?: string
   serviceAccountName?: string
   terminationGracePeriodSeconds?: number

@@ -40,6 +40,7 @@ export function createHostTerminal() {
       getShortNames: () => getAllShortNames(driver.viewState),
       runBuiltin: argv => runBuiltinCommand(argv, getSwitches(driver.run.cluster), driver.toggle, t),
       record: action => signal.reason !== DISCARDED && driver.perform(action),
+      advance: driver.advance,
       print: (printed, isError) => send({ printed, isError }),
       async edit(name, text) {
         closeEditor(undefined)

@@ -107,7 +107,7 @@ function validateService({ spec }: Unstructured): FieldError[] {
           ),
         ]
       : []),
-    ...(sessionAffinity === 'None'
+    ...(['ClientIP', 'None'].includes(sessionAffinity)
       ? []
       : [createUnsupportedError('spec.sessionAffinity', sessionAffinity, ['ClientIP', 'None'])]),
     ...(types.includes(type) ? [] : [createUnsupportedError('spec.type', type, types)]),

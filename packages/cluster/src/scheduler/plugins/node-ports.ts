@@ -3,7 +3,7 @@ import type { HostPort } from '../node-info.ts'
 import type { SchedulerPlugin } from '../plugin-interface.ts'
 import { createUnschedulableStatus } from '../plugin-interface.ts'
 
-function hasPortConflict(a: HostPort, b: HostPort): boolean {
+export function hasPortConflict(a: HostPort, b: HostPort): boolean {
   return a.port === b.port && a.protocol === b.protocol && (a.ip === b.ip || a.ip === '0.0.0.0' || b.ip === '0.0.0.0')
 }
 

@@ -63,7 +63,9 @@ function createHeadlessApi(run: ClusterRun, stop: AbortController): KubectlApi {
 function runSwitchCommand(run: ClusterRun, [word, id = '']: readonly string[]): { text: string; isError: boolean } {
   const verb = SWITCH_VERBS.find(each => each === word)
   if (!verb) return { text: `sh: ${word}: not found`, isError: true }
-  const ids = getSwitches(run.cluster).filter(({ isNode }) => isNode || verb === 'stop' || verb === 'start').map(each => each.id)
+  const ids = getSwitches(run.cluster)
+    .filter(({ isNode }) => isNode || verb === 'stop' || verb === 'start')
+    .map(each => each.id)
   if (!ids.includes(id)) return { text: `${verb} what? ${ids.join(', ')}`, isError: true }
   performAction(run, { name: `${verb} ${id}`, does: { verb, id } })
   return { text: '', isError: false }

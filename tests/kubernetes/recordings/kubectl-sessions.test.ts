@@ -59,6 +59,9 @@ function normalizeOutput(text: string) {
     .join('\n')
 }
 
+/** What these sessions set and the simulator only stores. */
+const RE_EXPECTED_WARNING = /^Warning: not modelled: (?:Ingress|NetworkPolicy|spec\.securityContext\.runAsUser): .*\n/
+
 const NAMESPACE = 'class'
 /** About the same as in the recordings. Controller retries depend on it. */
 const COMMAND_GAP_SECONDS = 0.5
@@ -106,7 +109,8 @@ async function replaySession(name: string): Promise<{ command: string; real: str
         continue
       }
       const [real, here] = [answer.join('\n'), await type(command)]
-      if (normalizeOutput(real) !== normalizeOutput(here)) different.push({ command, real, here })
+      if (normalizeOutput(real) !== normalizeOutput(here.replace(RE_EXPECTED_WARNING, '')))
+        different.push({ command, real, here })
     }
   } finally {
     close()

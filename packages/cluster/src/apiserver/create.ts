@@ -90,7 +90,9 @@ export function* handleCreate(target: ResourceContext, managed?: Unstructured[])
       throw createAlreadyExists(type, object.metadata.name)
     const allWarnings = [
       ...warnings,
-      ...[...(type.warnings?.(object) ?? []), ...getUnmodelledWarnings(type, object), ...admissionWarnings].map(formatWarningHeader),
+      ...[...(type.warnings?.(object) ?? []), ...getUnmodelledWarnings(type, object), ...admissionWarnings].map(
+        formatWarningHeader,
+      ),
     ]
     const stored = options.dryRun ? copyWithRevision(tracked, undefined) : yield* createKey(type, key, tracked)
     return { status: 201, body: stored, ...(allWarnings.length && { headers: { warning: allWarnings } }) }

@@ -11,6 +11,7 @@ import { summarizeEtcdMessage } from '../etcd/summarize-message.ts'
 import { getCertificateUser, getCurrentEtcdMember } from './actor-state.ts'
 import { sendEvents, setWatcherTimer } from './dispatch-watch-events.ts'
 import { handleRequest } from './handle-request.ts'
+import { createHealthResponse, HEALTH_CHECK_TIMEOUT_MS, isHealthCheck } from './health-checks.ts'
 import { getRequestInfo, replaceHeaders } from './request-info.ts'
 import { resolveLocalEffect } from './state.ts'
 import {
@@ -20,7 +21,6 @@ import {
   createStatusError,
   StatusError,
 } from './status-errors.ts'
-import { createHealthResponse, HEALTH_CHECK_TIMEOUT_MS, isHealthCheck } from './health-checks.ts'
 
 /** Request timeouts in ms. */
 const writeTimeout = 34_000
@@ -48,8 +48,12 @@ export function acceptRequest(
   const key = `request-${++actor.numbers}`
   // Default the user agent to the client's name, which becomes its field manager.
   const withUserAgent = replaceHeaders(request, { 'user-agent': client, ...request.headers })
-  const timeout = isHealthCheck(request.path) ? HEALTH_CHECK_TIMEOUT_MS : request.method === 'GET' ? readTimeout : writeTimeout
-const deadline = context.now + timeout
+  const timeout = isHealthCheck(request.path)
+    ? HEALTH_CHECK_TIMEOUT_MS
+    : request.method === 'GET'
+      ? readTimeout
+      : writeTimeout
+  const deadline = context.now + timeout
   const flight: InFlightRequest = {
     key,
     client,
@@ -97,12 +101,14 @@ export function timeOutRequests(actor: ApiServerActor, context: ActorContext): v
     sendResponse(
       actor,
       flight,
-      isHealthCheck(flight.request.path) ? createHealthResponse(getRequestInfo(flight.request), false) : createStatusError(
-        504,
-        'Timeout: request did not complete within requested timeout - context deadline exceeded',
-        'Timeout',
-        {},
-      ).response,
+      isHealthCheck(flight.request.path)
+        ? createHealthResponse(getRequestInfo(flight.request), false)
+        : createStatusError(
+            504,
+            'Timeout: request did not complete within requested timeout - context deadline exceeded',
+            'Timeout',
+            {},
+          ).response,
       context,
     )
   }

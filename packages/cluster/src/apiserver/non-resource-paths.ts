@@ -30,7 +30,9 @@ const unmodelledPaths =
 export function* handleNonResourceRequest({ info: { path, query }, request }: RequestContext): Flow<ApiResponse> {
   const { method } = request
   if (isHealthCheck(path))
-    return method === 'GET' ? yield* handleHealthCheck({ path, query }) : throwNotModelled(`${method} of a health check`)
+    return method === 'GET'
+      ? yield* handleHealthCheck({ path, query })
+      : throwNotModelled(`${method} of a health check`)
   const definitions = (yield* listCached('customresourcedefinitions')).map(({ object }) => object)
   const all = buildCatalog(definitions)
   const found = /^\/version\/?$/.test(path)

@@ -128,8 +128,9 @@ export function* prepareUpdate(
   if (info.subresource === 'finalize') object.spec = finalizers ? { finalizers } : {}
   validateChange(target, object, old)
   options.admissionWarnings = [
-...(info.subresource ? [] : getUnmodelledWarnings(type, object, old)),
-...(yield* validateOnUpdate(target, object, old))]
+    ...(info.subresource ? [] : getUnmodelledWarnings(type, object, old)),
+    ...(yield* validateOnUpdate(target, object, old)),
+  ]
   yield* enterStage('storage')
   yield* reallocateService(target, object, old, options.dryRun, options.allocatedNodePorts)
   const tracked = recordFieldManager(object, target, options, old)

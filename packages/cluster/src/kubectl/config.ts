@@ -23,14 +23,18 @@ async function runSetContext({ args: [name], flags, print, workspace }: CommandC
 async function runGetContexts({ args, flags, print, workspace, errors }: CommandContext): Promise<void> {
   const output = flags.getString('output')
   if (output && output !== 'name')
-    throw new UsageError(`--output ${output} is not available in kubectl config get-contexts; resetting to default output format`)
+    throw new UsageError(
+      `--output ${output} is not available in kubectl config get-contexts; resetting to default output format`,
+    )
   errors.push(...args.filter(name => name !== CONTEXT_NAME).map(name => new UsageError(`context ${name} not found`)))
   const isListed = !args.length || args.includes(CONTEXT_NAME)
   // A context has no namespace until one is set.
   const namespace = workspace?.namespace === 'default' ? '' : (workspace?.namespace ?? '')
   const rows = [
     ...(output || flags.getBoolean('no-headers') ? [] : ['CURRENT\tNAME\tCLUSTER\tAUTHINFO\tNAMESPACE']),
-    ...(isListed ? [output ? CONTEXT_NAME : ['*', CONTEXT_NAME, CONTEXT_NAME, CONTEXT_NAME, namespace].join('\t')] : []),
+    ...(isListed
+      ? [output ? CONTEXT_NAME : ['*', CONTEXT_NAME, CONTEXT_NAME, CONTEXT_NAME, namespace].join('\t')]
+      : []),
   ]
   if (rows.length) print(alignColumns(rows.join('\n'), tableLayout))
 }

@@ -20,7 +20,8 @@ export async function runGetRaw(context: CommandContext, path: string): Promise<
   if (args.length) throw new UsageError('arguments may not be passed when --raw is specified')
   if (flags.getString('output')) throw new ArgumentError('--raw and --output are mutually exclusive')
   if (!path.startsWith('/')) throw new ArgumentError('--raw must be a valid URL path')
-  if (/[?&](?:watch|follow)=|\/watch\//.test(path)) throw new NotModelledError('a stream with --raw. Use kubectl get -w')
+  if (/[?&](?:watch|follow)=|\/watch\//.test(path))
+    throw new NotModelledError('a stream with --raw. Use kubectl get -w')
   const body: unknown = await callApi(context, 'GET', path).catch(error => {
     throw error instanceof ApiStatusError && error.status.kind !== 'Status' ? toStatusError(error) : error
   })

@@ -55,7 +55,9 @@ function handleSyncStepResponse(
   const step =
     method === 'CreateContainer'
       ? handleContainerCreated(kubelet, worker, response.result, context)
-      : method === 'Exec' ? handlePostStartResult(kubelet, worker, container, response.result, context) : handleContainerStarted(kubelet, worker, container, response, context)
+      : method === 'Exec'
+        ? handlePostStartResult(kubelet, worker, container, response.result, context)
+        : handleContainerStarted(kubelet, worker, container, response, context)
   if (step === 'goes on') continueSync(kubelet, worker, context)
 }
 

@@ -97,7 +97,8 @@ export function updatePodStatus(kubelet: Kubelet, worker: PodWorker, context: Ac
   const { address, epoch } = kubelet.options
   const { rejection, startTime } = worker
   worker.status = Object.freeze(
- rejection ? { phase: 'Failed', ...rejection, startTime } : generatePodStatus(worker, address, epoch, context.now))
+    rejection ? { phase: 'Failed', ...rejection, startTime } : generatePodStatus(worker, address, epoch, context.now),
+  )
   sendStatusPatch(kubelet, worker, context)
 }
 

@@ -7,6 +7,11 @@ import { startCluster } from '../src/index.ts'
 
 const base = startCluster({ nodes: 2 })
 
+const createPodSpec = (spec: object, container: object = {}) => ({
+  containers: [{ name: 'web', image: 'nginx:1.29', ...container }],
+  ...spec,
+})
+
 function openCluster() {
   const cluster = base.checkpoint()
   const apply = (object: object) => cluster.kubectl('apply -f -', JSON.stringify(object))
@@ -18,11 +23,6 @@ function openCluster() {
       apply({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: createPodSpec(spec, container) }),
   }
 }
-
-const createPodSpec = (spec: object, container: object = {}) => ({
-  containers: [{ name: 'web', image: 'nginx:1.29', ...container }],
-  ...spec,
-})
 
 const createWorkload = (kind: string, podSpec: object, spec: object = {}) => ({
   apiVersion: 'apps/v1',

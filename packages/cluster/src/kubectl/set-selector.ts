@@ -10,7 +10,7 @@ export const setSelectorFlags = 'all'
 function parseSelector(text: string): Record<string, string> {
   return Object.fromEntries(
     text.split(',').map(requirement => {
-      const [, key, value = ''] = /^\s*([^\s=!]+)\s*==?\s*([^\s=]*)\s*$/.exec(requirement) ?? []
+      const [, key, value = ''] = /^([^\s=!]+)\s*==?\s*([^\s=]*)$/.exec(requirement.trim()) ?? []
       if (!key) throw new NotModelledError(`the selector ${text}. A Service takes only KEY=VALUE pairs`)
       return [key, value]
     }),

@@ -128,6 +128,9 @@ it.each([
   '> Quote\n>\n> ```{r, include=FALSE}\n> ZQ\n> ```',
   '```{r, include=FALSE}\nknitr::opts_chunk$set(echo = FALSE)\n```\n\n```{r}\nZQ\n```',
   '```{code-cell} python\n:tags: [remove-input]\nZQ\n```',
+  '```{code-cell} python\n:tags: [hide-cell]\nZQ\n```',
+  '```{python}\n#| tags: [hide-input]\nZQ\n```',
+  '```{solution} one\n:hidden:\n\nZQ\n```',
   '```{.python .hidden}\nZQ\n```',
   '```{comment}\nZQ\n```',
   '```{note}\nText %% ZQ %% here.\n```',
@@ -158,6 +161,17 @@ it.each(['paragraph', 'list', 'table', 'code', 'quiz', 'exercise', 'footnote'] a
     expect(findLeaks({ ...texts, exercises, deck: deck.text })).toEqual([])
   },
 )
+
+it.each([
+  '<!-- markdownlint-disable -->\n---\ntitle: Ponds\nreviewer: ZQ\n---',
+  `<!--\n${'Licence text.\n'.repeat(70)}-->\n\n---\n# ZQ\nreviewer: ZQ\n\nreaders:\n- ZQ\n---`,
+  '%% Draft %%\n{/* Two */}\n+++\nreviewer = "ZQ"\n+++',
+  '[//]: # (Generated)\n\n---\nreviewer: ZQ\n...',
+  '<!-- Licence -->\n---\nexecute:\n  echo: false\n---\n\n```{r}\nZQ\n```',
+  '<!-- Licence -->\n---\nhide: true\n---\n\nZQ\n\n---',
+])('reads front matter after a comment: %#', header => {
+  expect(expectPrivate(`${header}\n\n${createArticle('Text.')}`).warnings).toEqual([])
+})
 
 it('follows `execute: echo: false` in the frontmatter, unless a chunk overrides it', () => {
   const chunks = '```{r}\nZQ\n```\n\n```{r, echo=TRUE}\nshown()\n```'

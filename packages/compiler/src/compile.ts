@@ -19,6 +19,7 @@ import { attachSpeakerNotes } from './directives/attach-speaker-notes.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
 import { getEndLine, getStartLine, toPlainText } from './markdown/nodes.ts'
 import { createPublicFilter } from './privacy/public-content.ts'
+import { reportExposedContent } from './privacy/report-exposed-content.ts'
 import { guessLanguage } from './prose/guess-language.ts'
 import { buildStructure } from './sections/build-structure.ts'
 import { createHeadmatter } from './serialize/headmatter.ts'
@@ -115,6 +116,10 @@ export function compile(source: string, options: CompileOptions): Deck {
   const publicBlocks = createPublicFilter(article, hidden)
     .filterBlocks(article.tree.children)
     .map(block => ({ block, first: getStartLine(block, article), last: getEndLine(block, article) }))
+  reportExposedContent(
+    publicBlocks.map(({ block }) => block),
+    article,
+  )
   return {
     text,
     title: structure.title,

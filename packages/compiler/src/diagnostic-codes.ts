@@ -1,5 +1,6 @@
 /** What each diagnostic code means, in alphabetical order. Scripts rely on the codes, so never rename one. */
 export const DIAGNOSTIC_CODES = {
+  'ambiguous-comment': 'Two `%%` that look like operators hide the text between them',
   'ambiguous-hide': 'A `slide: hide` may hide something other than what you meant',
   'ambiguous-note': 'A line that starts with “Note:” may be for readers or for the speaker',
   'author-addition': 'Outline: a slide has facts that aren’t checked, declared with `adds:` or `from: none`',
@@ -25,9 +26,11 @@ export const DIAGNOSTIC_CODES = {
   'invalid-formula': 'KaTeX can’t render a formula',
   'name-not-in-source':
     'Outline: an identifier isn’t in the cited passage, or a proper name or link isn’t in the article',
+  'not-hidden': 'Content looks as if it should be private, but is public',
   'number-not-in-source': 'Outline: a number, version or unit isn’t in the cited passage',
   'over-time': 'Outline: the slides take longer than `minutes`',
   'passage-not-covered': 'Outline: no slide cites a passage of 100 words or more',
+  'possible-secret': 'Public content has a string that is shaped like an API key',
   'private-text': 'Outline: a slide repeats five consecutive words of the article’s private text',
   'quote-not-in-source': 'Outline: a quotation isn’t in the cited passage',
   'remote-image': 'An image on another site becomes a link',
@@ -40,6 +43,7 @@ export const DIAGNOSTIC_CODES = {
   'text-shortened': 'Text is cut on the slide, and complete in the notes',
   'too-many-words': 'Outline: a slide has more than 45 words',
   'unclosed-code-block': 'A code block has no closing fence',
+  'unclosed-comment': 'A comment has no closing marker',
   'unmatched-config': 'An entry of deck.config.ts matches no slide',
   'unsupported-markup': 'Markup of another format isn’t converted',
 } as const

@@ -54,6 +54,7 @@ export const BLOCK_MARKERS: Record<string, Marker> = {
   'Hugo comment': { template: '{{/*\nX\n*/}}' },
   'Jinja comment': { template: '{#\nX\n#}' },
   'LaTeX comment': { template: '\\begin{comment}\nX\n\\end{comment}' },
+  'LaTeX \\iffalse': { template: '\\iffalse\nX\n\\fi' },
   'hidden attribute': { template: '<div hidden>\n\nX\n\n</div>' },
   'display: none': { template: '<section style="color: red; DISPLAY: none">\nX\n</section>' },
   'template': { template: '<template>\n\nX\n\n</template>' },

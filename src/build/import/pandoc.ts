@@ -1,10 +1,11 @@
-/** Imports reStructuredText, LaTeX, RTF and OpenDocument files with the user's pandoc. */
 import type { ImportedFile, ImportResult, ImportWarningType } from '../../import/types.ts'
 import { execFile } from 'node:child_process'
 import { extname } from 'node:path'
 import { strFromU8, strToU8 } from 'fflate'
 import { ArticleError, decodeText } from '#compiler/utils'
 import { adaptPandocMarkdown } from '../../import/adapt-pandoc-markdown.ts'
+/** Imports reStructuredText, LaTeX, RTF and OpenDocument files with the user's pandoc. */
+import { prepareLatex } from '../../import/prepare-latex.ts'
 import { prepareOpenDocument } from '../../import/prepare-open-document.ts'
 import { prepareRichText } from '../../import/prepare-rich-text.ts'
 import { MAX_UNPACKED_BYTES, unpack } from '../../import/unpack.ts'
@@ -63,11 +64,13 @@ export async function convertWithPandoc({ path, bytes }: ImportedFile): Promise<
   if (format === 'rst' || format === 'tex') {
     const { text, encoding } = decodeText(bytes, path)
     const args = [`--from=${format === 'tex' ? 'latex' : 'rst'}`, `--to=${MARKDOWN}`, '--standalone', '--wrap=none']
-    const { output, log } = await runPandoc(path, strToU8(text), [...args, '--shift-heading-level-by=1'])
+    const removed = new Set<ImportWarningType>()
+    const source = format === 'tex' ? prepareLatex(text, removed) : text
+    const { output, log } = await runPandoc(path, strToU8(source), [...args, '--shift-heading-level-by=1'])
     const guess = encoding === 'windows-1252' ? ['the file was read as Windows-1252: check its accents'] : []
     return {
       files: [{ path, bytes: strToU8(adaptPandocMarkdown(strFromU8(output))) }],
-      warnings: [],
+      warnings: Array.from(removed, type => ({ type, locations: [] })),
       messages: [...guess, ...readMessages(log)],
     }
   }

@@ -1,4 +1,3 @@
-/** Converts a Jupyter notebook to Markdown. No cell is run: the outputs are those that were saved. */
 import type { ImageFiles } from '../image-files.ts'
 import type { ImportedFile, ImportResult } from '../types.ts'
 import type { WarningLog } from '../warnings.ts'
@@ -12,38 +11,16 @@ import { serializeImported } from '../serialize-markdown.ts'
 import { createWarningLog } from '../warnings.ts'
 import { convertOutputs, storeImage } from './outputs.ts'
 import { notebookSchema } from './schema.ts'
+/** Converts a Jupyter notebook to Markdown. No cell is run: the outputs are those that were saved. */
+import { removeHiddenContent } from './visibility.ts'
 
 interface NotebookContext {
   language: string
   images: ImageFiles
   warnings: WarningLog<number>
-  hidesCode: boolean
 }
 
 const RE_FRONTMATTER = /^---\n[\s\S]*\n---\s*$/
-/** Quarto's cell options. */
-const RE_OPTION = /^(?:#|\/\/)\s?\|.*\n?/gm
-
-/** Reads the conventions of Jupyter, nbconvert, Jupyter Book, Colab, nbdev and Quarto. */
-function getVisibility({ metadata, source, cell_type: type }: NotebookCell, hidesCode: boolean) {
-  const options = type === 'code' ? (source.match(RE_OPTION) ?? []).join('') : ''
-  const inlineTags = /\|\s*(?:tags:.*|hide\w*)/.exec(options)?.[0].match(/[\w-]+/g) ?? []
-  const tags = [...(metadata.tags ?? []), ...inlineTags].map(tag => tag.toLowerCase().replaceAll('_', '-'))
-  const hasTag = (part: string) => tags.includes(`remove-${part}`) || tags.includes(`hide-${part}`)
-  const isSet = (option: string, value: boolean) => new RegExp(`\\|\\s*${option}:\\s*${value}`, 'i').test(options)
-  const isHidden =
-    metadata.slideshow?.slide_type === 'skip' || hasTag('cell') || tags.includes('hide') || isSet('include', false)
-  const isInputHidden =
-    metadata.jupyter?.source_hidden ||
-    metadata.hide_input ||
-    metadata.cellView === 'form' ||
-    hasTag('input') ||
-    isSet('echo', false) ||
-    (type === 'code' && hidesCode && !isSet('echo', true))
-  const isOutputHidden =
-    metadata.jupyter?.outputs_hidden || metadata.collapsed === true || hasTag('output') || isSet('output', false)
-  return { showsInput: !isHidden && !isInputHidden, showsOutput: !isHidden && !isOutputHidden }
-}
 
 /** In Jupyter, a code fence or a comment ends with its cell. */
 function closeOpenBlock(markdown: string): string {
@@ -82,19 +59,18 @@ function formatNote(markdown: string): string {
   return text.trim() === '' ? '' : `<!-- note:\n${text.trim()}\n-->`
 }
 
-function convertCell(cell: NotebookCell, { language, images, warnings, hidesCode }: NotebookContext): string {
-  const { showsInput, showsOutput } = getVisibility(cell, hidesCode)
+function convertCell(cell: NotebookCell, { language, images, warnings }: NotebookContext): string {
   const isNote = cell.metadata.slideshow?.slide_type === 'notes'
   // Notes show no images, so theirs aren't stored.
   const store = isNote ? createImageFiles('image') : images
   if (cell.cell_type === 'markdown') {
-    const markdown = showsInput ? convertMarkdownCell(cell, store) : ''
+    const markdown = convertMarkdownCell(cell, store)
     return isNote ? formatNote(markdown) : markdown
   }
-  const value = showsInput ? cell.source.replaceAll(RE_OPTION, '').replace(/^\n+/, '').trimEnd() : ''
+  const value = cell.source.replace(/^\n+/, '').trimEnd()
   const lang = cell.cell_type === 'code' ? language : 'text'
   const code = value && serializeImported([{ type: 'code', lang, value }]).trim()
-  const outputs = showsOutput ? convertOutputs(cell.outputs, store, warnings) : []
+  const outputs = convertOutputs(cell.outputs, store, warnings)
   return isNote
     ? formatNote([code, ...outputs.map(({ content }) => content)].join('\n\n'))
     : formatCodeCell(code, outputs)
@@ -111,11 +87,11 @@ export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
     language: (metadata.language_info?.name ?? metadata.kernelspec?.language ?? 'python').toLowerCase(),
     images: createImageFiles(path),
     warnings: createWarningLog(),
-    hidesCode: /^\s+echo:\s*false/m.test(frontmatter ?? ''),
   }
+  const execute = (frontmatter ?? '').replaceAll(/^\S.*/gm, '') + (metadata.hide_input === true ? '\necho: false' : '')
   const blocks: string[] = []
   let startsSlide = false
-  for (const [index, cell] of cells.entries()) {
+  for (const [index, cell] of removeHiddenContent(cells, execute).entries()) {
     context.warnings.place = index + (frontmatter ? 2 : 1)
     const type = cell.metadata.slideshow?.slide_type
     const markdown = convertCell(cell, context).replace(/^\n+/, '').trimEnd()

@@ -20,13 +20,11 @@ const cellSchema = z.object({
   outputs: z.array(outputSchema).default([]),
   attachments: z.record(z.string(), bundleSchema).nullish(),
   metadata: z
-    .object({
+    .looseObject({
       tags: z.array(z.string()).optional(),
       slideshow: z.object({ slide_type: z.string().nullish() }).optional(),
       jupyter: z.object({ source_hidden: z.unknown().optional(), outputs_hidden: z.unknown().optional() }).optional(),
-      collapsed: z.unknown().optional(),
-      hide_input: z.unknown().optional(),
-      cellView: z.unknown().optional(),
+      nbgrader: z.object({ solution: z.unknown().optional() }).optional(),
     })
     .default({}),
 })
@@ -35,6 +33,7 @@ export const notebookSchema = z.object({
   cells: z.array(cellSchema),
   metadata: z
     .object({
+      hide_input: z.unknown().optional(),
       language_info: z.object({ name: z.string().optional() }).optional(),
       kernelspec: z.object({ language: z.string().optional() }).optional(),
     })

@@ -102,7 +102,7 @@ export function readArticle(
   plan: DeckEntry['slides'] = {},
 ): Article {
   const source = normalizeSource(rawSource)
-  const { meta, body, bodyLine } = splitFrontMatter(source, file)
+  const { meta, body, bodyLine, raw = '' } = splitFrontMatter(source, file)
   if (body.trim() === '') throw new ArticleError(file, bodyLine, 'the article is empty: write a heading or a paragraph')
   const report = createReporter(file)
   const formulas: SourceFormula[] = []
@@ -117,7 +117,7 @@ export function readArticle(
       formulas,
       depth: 0,
       tool: meta.tool,
-      hidesChunks: hidesChunksByDefault(source.split('\n', bodyLine - 1).join('\n'), body),
+      hidesChunks: hidesChunksByDefault(raw, body),
     }),
   )
   const tree = { ...read, children: inferHeadings(preserveVerse(read.children, text), meta.title !== undefined) }
@@ -222,8 +222,8 @@ function readBody(body: string, context: ReadContext): { text: string; tree: Roo
   )
   const warn: Reporter['warn'] = (line, message, code) =>
     report.warn(depth === 0 ? line + bodyLine : bodyLine, message, code)
-  for (const { line, message } of [...warnings, ...findUnsupportedMarkup(publicText)])
-    warn(line, message, 'unsupported-markup')
+  for (const { line, message, code } of warnings) warn(line, message, code)
+  for (const { line, message } of findUnsupportedMarkup(publicText)) warn(line, message, 'unsupported-markup')
   if (depth > 0 && /<!--\s*slide:\s*this\W[^>]*\bhide\b/.test(publicText))
     warn(
       0,

@@ -105,6 +105,7 @@ export function extractDirectives(article: Article): Article {
     const nodes = extract(block, true) as RootContent[]
     return {
       nodes,
+      position: block.position,
       directives: directives.splice(0),
       slideDirectives: slideDirectives.splice(0),
       speakerNotes: speakerNotes.splice(0),

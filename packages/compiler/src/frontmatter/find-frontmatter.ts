@@ -59,6 +59,7 @@ export function findFrontmatter(lines: string[], file: string): FrontmatterBlock
     findTitleBlock(lines, first) ??
     parseEmailHeader(lines, first) ??
     findUnfencedKeys(lines, first) ??
+    findBelowComments(lines) ??
     findBelowTitle(lines, first)
   )
 }
@@ -105,6 +106,33 @@ function findUnfencedKeys(lines: string[], first: number): FrontmatterBlock | un
     return `${key.trim().toLowerCase()}: ${serialized}`
   })
   return { kind: 'YAML', raw: raw.join('\n'), firstLine: first + 1, bodyLine: first + keyLines.length + 1 }
+}
+
+/** Comments of HTML, Obsidian, MDX, Jinja and Markdown itself, up to an opening fence. */
+const RE_LEADING_COMMENT =
+  /\s*(?:<!--[\s\S]*?-->|%%[\s\S]*?%%|\{\/\*[\s\S]*?\*\/\}|\{#[\s\S]*?#\}|\[(?:\/\/|comment)\]:.*)/gy
+const RE_KEY_LINE = /^(?:["']?[\w.-]+["']?[ \t]*(?::(?:\s|$)|=)|[\s#[\]]|- |$)/
+/** Such a block hides a Slidev slide, which front matter doesn't. */
+const RE_HIDDEN_SLIDE = /^(?:hide|disabled|exclude):[ \t]*true/
+
+/** Frontmatter that only comments precede, such as a licence header or a linter's settings. */
+function findBelowComments(lines: string[]): FrontmatterBlock | undefined {
+  const comments = lines.join('\n').match(RE_LEADING_COMMENT)?.join('')
+  if (comments === undefined) return undefined
+  const commentLines = comments.split('\n')
+  const opens = lines.findIndex((line, at) => at >= commentLines.length && line.trim() !== '')
+  const fence = /^(?:---|\+\+\+)(?=\s*$)/.exec(lines[opens] ?? '')?.[0]
+  const close = lines.findIndex((line, at) => at > opens && (line.trimEnd() === fence || line.trimEnd() === '...'))
+  const keyLines = lines.slice(opens + 1, close)
+  const isFrontmatter =
+    fence !== undefined &&
+    close > 0 &&
+    lines[commentLines.length - 1]?.trimEnd() === commentLines.at(-1)?.trimEnd() &&
+    /^(?:#.*\n)*["'[]?[\w.-]+["']?[ \t]*[:=\]]/.test(keyLines.join('\n')) &&
+    keyLines.every(line => RE_KEY_LINE.test(line) && !RE_HIDDEN_SLIDE.test(line))
+  if (!isFrontmatter) return undefined
+  const kind = fence === '+++' ? 'TOML' : 'YAML'
+  return { kind, raw: keyLines.join('\n'), firstLine: opens + 2, bodyLine: close + 2, opens: opens + 1 }
 }
 
 /** Frontmatter below the title or a comment, which a site generator would show as text. */

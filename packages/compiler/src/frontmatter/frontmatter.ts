@@ -49,6 +49,8 @@ export interface SplitArticle {
   meta: ArticleMeta
   body: string
   bodyLine: number
+  /** The frontmatter's source. */
+  raw?: string
 }
 
 /**
@@ -72,6 +74,7 @@ export function splitFrontMatter(source: string, file: string): SplitArticle {
   fence.unread?.forEach(at => (lines[at] = ''))
   return {
     meta,
+    raw: fence.raw,
     ...(fence.opens === undefined
       ? { body: lines.slice(fence.bodyLine - 1).join('\n'), bodyLine: fence.bodyLine }
       : {

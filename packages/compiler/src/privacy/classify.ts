@@ -1,11 +1,13 @@
+import type { Nodes } from 'mdast'
 /**
  * The first step of reading an article or an included file: splits the source into public text and speaker notes, and
  * drops hidden content. Markers that need the section structure are applied to the parsed blocks, in `visibility.ts`.
  * The rules are in docs/guide/private-content.md.
  */
-import type { Nodes } from 'mdast'
+import type { DiagnosticCode } from '../diagnostic-codes.ts'
 import type { DeckTool } from '../frontmatter/slidev-headmatter.ts'
 import type { ExtractedNotes } from '../speaker-notes/extract-notes.ts'
+import type { SourceWarning } from './near-misses.ts'
 import type { HiddenSpan, Span } from './source-ranges.ts'
 import { createRegionLookup } from '../code/find-code-regions.ts'
 import { rewriteBlocks } from '../dialects/apply-dialect-rules.ts'
@@ -24,6 +26,7 @@ import {
 } from './hidden-blocks.ts'
 import { findHiddenElements } from './hidden-elements.ts'
 import { removeHiddenLines } from './hidden-lines-in-other-formats.ts'
+import { findNearMisses } from './near-misses.ts'
 import { repairComments } from './repair-comments.ts'
 import { maskSpans, mergeSpans, removeSpans } from './source-ranges.ts'
 
@@ -31,7 +34,7 @@ export interface ClassifiedSource extends ExtractedNotes {
   /** Labels of the footnotes that hidden content, comments or notes refer to. */
   privateFootnotes: string[]
   /** Lines count from 0. */
-  warnings: { line: number; message: string }[]
+  warnings: { line: number; message: string; code: DiagnosticCode }[]
 }
 
 /**
@@ -43,7 +46,7 @@ export interface ClassifiedSource extends ExtractedNotes {
 export function classifySource(source: string, isNote = false, tool?: DeckTool): ClassifiedSource {
   const { text: visibleLines, removed } = removeHiddenLines(repairComments(source))
   const markdown = markDeckComments(rewriteBlocks(visibleLines), tool)
-  const { spans, htmlComments } = findHiddenSpans(markdown)
+  const { spans, htmlComments, nearMisses } = findHiddenSpans(markdown)
   const visible = spans.length > 0 ? removeSpans(markdown, spans) : markdown
   const outermost = mergeSpans(spans)
   const split = isNote ? { text: visible, notes: [], doubtful: [] } : extractSpeakerNotes(visible, createCodeLookup)
@@ -52,16 +55,21 @@ export function classifySource(source: string, isNote = false, tool?: DeckTool):
     ...[...outermost, ...htmlComments].map(({ start, end }) => markdown.slice(start, end)),
     ...split.notes.map(({ text }) => text),
   ].join('\n')
+  const unclosed = outermost
+    .filter(({ unclosed }) => unclosed)
+    .map(({ start, unclosed }): SourceWarning => ({
+      offset: start,
+      message: `${unclosed} is never closed, so everything up to the next heading is hidden: add the closing marker`,
+      code: 'unclosed-comment',
+    }))
   const lineAt = createLineLookup(markdown)
   return {
     ...split,
     privateFootnotes: [...privateText.matchAll(/\[\^([^[\]\s]+)\]/g)].map(([, label = '']) => label.toLowerCase()),
-    warnings: outermost
-      .filter(({ unclosed }) => unclosed)
-      .map(({ start, unclosed }) => ({
-        line: lineAt(start),
-        message: `${unclosed} is never closed, so everything up to the next heading is hidden: add the closing marker`,
-      })),
+    warnings: [...unclosed, ...(isNote ? [] : nearMisses)].map(({ offset, ...rest }) => ({
+      line: lineAt(offset),
+      ...rest,
+    })),
   }
 }
 
@@ -79,7 +87,7 @@ const FINDERS = [
   findKramdownBlocks,
 ]
 
-function findHiddenSpans(text: string): { spans: HiddenSpan[]; htmlComments: Span[] } {
+function findHiddenSpans(text: string): { spans: HiddenSpan[]; htmlComments: Span[]; nearMisses: SourceWarning[] } {
   const { blocks, inline } = findCodeSpans(text)
   const withInlineCode = maskSpans(text, blocks)
   const withoutCode = maskSpans(withInlineCode, inline)
@@ -91,7 +99,7 @@ function findHiddenSpans(text: string): { spans: HiddenSpan[]; htmlComments: Spa
     ...findHiddenFences(text, blocks),
     ...FINDERS.flatMap(find => find(markup)),
   ]
-  return { spans, htmlComments: comments.html }
+  return { spans, htmlComments: comments.html, nearMisses: findNearMisses(text, maskSpans(markup, spans), comments) }
 }
 
 const RE_DIRECTIVE = /^<!--\s*(slide:|note:|answer:|@include:|[\uFDD0-\uFDEF])/

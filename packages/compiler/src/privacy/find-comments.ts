@@ -24,6 +24,7 @@ const COMMENT_SYNTAXES: CommentSyntax[] = [
   { opening: /(?<!\{)\{\/\*/, closing: /\*\/\}/ },
   // LaTeX
   { opening: /\\begin\{comment\}/, closing: /\\end\{comment\}/, isUnambiguous: true },
+  { opening: /\\iffalse\b/, closing: /\\(?:fi|else)\b/ },
   // Link definitions used as comments
   { opening: /^[ \t>]*\[(?:\/\/|comment)\]:[ \t]*(?:#|<>)[ \t]+(?=\(.*\)[ \t]*$|".*"[ \t]*$)/, closing: /$/m },
   // Liquid, Hugo, Jinja, Handlebars and EJS
@@ -46,6 +47,8 @@ export interface Comments {
   hidden: HiddenSpan[]
   /** HTML comments are reported separately: they can be directives. */
   html: Span[]
+  /** Opening markers that hide nothing, or too much, because their closing marker is missing. */
+  unclosed: Span[]
 }
 
 /**
@@ -54,7 +57,7 @@ export interface Comments {
  * @param withInlineCode the same with only code blocks masked: a stray backtick in a comment must not hide its end
  */
 export function findComments(text: string, withInlineCode: string): Comments {
-  const comments: Comments = { hidden: [], html: [] }
+  const comments: Comments = { hidden: [], html: [], unclosed: [] }
   const closings = COMMENT_SYNTAXES.map(({ closing }) =>
     createSearch(withInlineCode, new RegExp(`(?<!\`)${closing.source}|${closing.source}(?!\`)`, closing.flags)),
   )
@@ -72,6 +75,8 @@ export function findComments(text: string, withInlineCode: string): Comments {
       if (end !== undefined && end <= (findHtmlStart(start + 1)?.start ?? end)) {
         comments.html.push({ start, end })
         regex.lastIndex = end
+      } else {
+        comments.unclosed.push({ start, end: regex.lastIndex })
       }
     } else if (!syntax) {
       isRaw = marker.startsWith('{%') ? !marker.includes('end') : isRaw
@@ -80,10 +85,18 @@ export function findComments(text: string, withInlineCode: string): Comments {
       if (closing || syntax.isUnambiguous) {
         regex.lastIndex = closing?.end ?? findHeading(start)?.start ?? text.length
         comments.hidden.push({ start, end: regex.lastIndex, ...(!closing && { unclosed: marker.trim() }) })
+      } else if (isCommentStart(text, start, marker)) {
+        comments.unclosed.push({ start, end: regex.lastIndex })
       }
     }
   }
   return comments
+}
+
+/** An unclosed `%%` or `{--` is ordinary text, unless the `%%` starts a line or follows a sentence. */
+function isCommentStart(text: string, start: number, marker: string): boolean {
+  if (marker !== '%%') return marker !== '{--'
+  return /(?:^|\n|[.!?] )%% \p{L}/u.test(text.slice(Math.max(0, start - 2), start + 4))
 }
 
 /** Finds the old text and the markers of CriticMarkup substitutions: `{~~old~>new~~}`. */

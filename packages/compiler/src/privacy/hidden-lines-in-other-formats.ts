@@ -28,7 +28,10 @@ function findHiddenSlides(lines: string[], isCode: (line: number) => boolean): L
   return ranges
 }
 
-/** MyST cells tagged `remove-cell` or `remove-input`, and directives with `:class: hidden`. */
+const RE_HIDDEN_DIRECTIVE =
+  /\n.*\b(?:remove|hide)[-_](?:cell|input)\b|:class:.*(?<![\w-])hidden\b|^\{solution[\s\S]*\n[ \t]*:hidden:/
+
+/** MyST cells tagged `remove-cell`, `hide-input` and the like, and directives with `:class: hidden` or `:hidden:`. */
 function findRemovedCells(lines: string[]): LineRange[] {
   const ranges: LineRange[] = []
   visitFences(lines, ({ at, end, info, marker: mark }) => {
@@ -37,8 +40,7 @@ function findRemovedCells(lines: string[]): LineRange[] {
       at + 1,
       findLine(lines, at + 1, line => !/^[ \t]*(?::\w|---|tags:|- )/.test(line)),
     )
-    if (isDirective && /\bremove[-_](?:cell|input)\b|:class:.*(?<![\w-])hidden\b/.test(options.join('\n')))
-      ranges.push([at, end + 1])
+    if (isDirective && RE_HIDDEN_DIRECTIVE.test([info, ...options].join('\n'))) ranges.push([at, end + 1])
     return !mark.startsWith(':')
   })
   return ranges

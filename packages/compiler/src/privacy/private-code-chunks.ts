@@ -4,7 +4,7 @@ import type { Code } from 'mdast'
 const RE_EXECUTABLE = /^\{(?!task\b)[a-z]/i
 /** Chunks that Podium renders: `echo: false` hides their source, which no output shows anyway. */
 const RE_DIAGRAM = /^\{?\.?mermaid\b/i
-const RE_EXCLUDED = /\binclude\s*[=:]\s*(?:FALSE|F|[Ff]alse|no)\b|\bremove[-_](?:cell|input)\b|\|\s*hide\s*$/m
+const RE_EXCLUDED = /\binclude\s*[=:]\s*(?:FALSE|F|[Ff]alse|no)\b|\b(?:remove|hide)[-_](?:cell|input)\b|\|\s*hide\s*$/m
 const RE_NO_ECHO = /\becho\s*[=:]\s*(?:FALSE|F|[Ff]alse|no)\b/
 const RE_ECHO = /\becho\s*[=:]\s*(?:TRUE|T|[Tt]rue|yes|fenced)\b/
 

@@ -13,14 +13,19 @@ import { findDefinitions, removeOrphanedFootnotes } from './remove-orphaned-foot
 export interface SourceBlock {
   /** Empty if the block contained only directives or notes. */
   nodes: RootContent[]
+  position?: RootContent['position']
   directives: PositionedDirective[]
   slideDirectives: PositionedDirective[]
   speakerNotes: RootContent[]
 }
 
 /** Removes hidden sections, and flags the blocks that are only for the presenter as `private`. */
-export function applyVisibility(blocks: SourceBlock[], report: Reporter): SourceBlock {
+export function applyVisibility(blocks: SourceBlock[], report: Reporter): Omit<SourceBlock, 'position'> {
   const hidden = findHiddenBlocks(blocks, report)
+  reportMisplacedDirectives(
+    blocks.filter(block => !hidden.has(block)),
+    report,
+  )
   const linked = new Set(blocks.flatMap(block => (hidden.has(block) ? [] : block.nodes.flatMap(findLinkLabels))))
   // Definitions are often at the end of the file, so a hidden last section can contain those of public text.
   const keepDefinitions = ({ nodes }: SourceBlock): SourceBlock => ({
@@ -72,7 +77,11 @@ function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBl
       )
       return
     }
-    if (depths[index + 1] && blocks.slice(heading + 1, index).some(({ nodes }) => nodes.length > 0)) {
+    // Below the article's title it hides the introduction, not the whole article.
+    const depth = hasTitle && heading === first ? 6 : depths[heading]!
+    const isCloserToNext = touchesNextBlock(block, blocks[index + 1]) && !touchesNextBlock(blocks[heading]!, block)
+    const missesNext = index > heading && depths[index + 1]! <= depth && isCloserToNext
+    if (depths[index + 1] && (missesNext || blocks.slice(heading + 1, index).some(({ nodes }) => nodes.length > 0))) {
       report.warn(
         directive.line,
         `slide: hide is above a heading, so it hides the previous section, ` +
@@ -81,8 +90,6 @@ function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBl
         'ambiguous-hide',
       )
     }
-    // Below the article's title it hides the introduction, not the whole article.
-    const depth = hasTitle && heading === first ? 6 : depths[heading]!
     let next = heading
     do hidden.add(blocks[next++]!)
     while (next < blocks.length && (depths[next] === 0 || depths[next]! > depth))
@@ -97,6 +104,45 @@ function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBl
     }
   })
   return hidden
+}
+
+function touchesNextBlock(block: SourceBlock, next: SourceBlock | undefined): boolean {
+  return next?.position?.start.line === (block.position?.end.line ?? 0) + 1
+}
+
+/** Warns about a `skip` or a `this, hide` that has no text below it, and so misses the text that it was meant for. */
+function reportMisplacedDirectives(blocks: SourceBlock[], report: Reporter): void {
+  const hasContent = ({ nodes }: SourceBlock) => nodes.some(node => !isBlank(node))
+  const following: (SourceBlock | undefined)[] = []
+  blocks.reduceRight<SourceBlock | undefined>((next, block, index) => {
+    following[index] = next
+    return hasContent(block) || block.speakerNotes.length > 0 ? block : next
+  }, undefined)
+  blocks.forEach((block, index) => {
+    const skip = block.directives.find(({ skip }) => skip)
+    const hide = block.slideDirectives.find(({ hide }) => hide)
+    if ((!skip && !hide) || (hasContent(block) && !getHeadingDepth(block))) return
+    const next = following[index]
+    if (next && !getHeadingDepth(next)) return
+    if (skip && block.speakerNotes.length === 0) {
+      const message = next
+        ? 'slide: skip ends at the next heading, so that section is public: move it directly below the heading'
+        : 'slide: skip has no text below it: move it above the text to keep private'
+      report.warn(skip.line, message, 'not-hidden')
+    }
+    if (hide && touchesNextBlock(block, next) && !touchesNextBlock(blocks[index - 1] ?? block, block))
+      report.warn(
+        hide.line,
+        'slide: this, hide is above a heading, so it hides the previous slide: move it directly below the heading',
+        'ambiguous-hide',
+      )
+  })
+}
+
+function isBlank(node: Nodes): boolean {
+  if (node.type === 'html') return node.value.replaceAll(/<!--[\s\S]*?-->/g, '').trim() === ''
+  if (node.type === 'text') return !/[^\s\uFDD0-\uFDEF]/.test(node.value)
+  return node.type === 'thematicBreak' || (node.type === 'paragraph' && node.children.every(isBlank))
 }
 
 /** Counts the headings that have no `slide: hide` of their own. */

@@ -1,0 +1,33 @@
+/** The formats that issuers give their keys, so that scanners can find them. */
+const KEY_FORMATS = [
+  // OpenAI, Anthropic and compatible APIs
+  /sk-(?=[\w-]{0,200}\d)[\w-]{0,200}[A-Za-z\d]{20}/,
+  /(?:gh[pousr]_[A-Za-z\d]{36}|github_pat_\w{40})/,
+  /glpat-[\w-]{20}/,
+  // AWS
+  /(?:AKIA|ASIA)[A-Z\d]{16}\b/,
+  // Google
+  /(?:AIza[\w-]{35}|GOCSPX-[\w-]{28}|ya29\.[\w-]{40})/,
+  // Slack
+  /(?:xox[abeprs]-\d[\w-]{20}|hooks\.slack\.com\/services\/\w{8,}\/\w{8,}\/\w{20})/,
+  // Stripe
+  /[rs]k_live_[A-Za-z\d]{20}/,
+  // Hugging Face, npm, Groq, Replicate and DigitalOcean
+  /(?:hf|npm|gsk|r8|dop_v1)_[A-Za-z\d]{34}/,
+  /pypi-AgE[\w-]{40}/,
+  // SendGrid
+  /SG\.[\w-]{22}\.[\w-]{40}/,
+  /BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s+[A-Za-z\d+/]{60}/,
+]
+const RE_KEY = new RegExp(`\\b(?:${KEY_FORMATS.map(({ source }) => source).join('|')})[\\w-]*`, 'g')
+/** Any other long, random value that is assigned to a name such as `api_key`. */
+const RE_ASSIGNMENT =
+  /(?:api[_-]?(?:key|token|secret)|(?:secret|access)[_-]?(?:key|token)|client[_-]?secret)["']?\]?[ \t]{0,9}[:=][ \t]{0,9}["']?(?=[a-z+/]{0,200}\d)(?=[\d+/]{0,200}[a-z])[a-z\d+/]{32,}/gi
+const RE_PLACEHOLDER = /x{6}|example|your|placeholder|redacted|1234567890|abcdefgh/i
+
+/** Returns the offsets of the strings that are shaped like API keys, apart from obvious placeholders. */
+export function findSecrets(text: string): number[] {
+  return [...text.matchAll(RE_KEY), ...text.matchAll(RE_ASSIGNMENT)]
+    .filter(([key]) => !RE_PLACEHOLDER.test(key))
+    .map(({ index }) => index)
+}

@@ -1,0 +1,69 @@
+/** Warns about public content that looks private. No message quotes it. */
+import type { Nodes, RootContent } from 'mdast'
+import type { Article } from '../article/read-article.ts'
+import { getStartLine, toPlainText } from '../markdown/nodes.ts'
+import { privateTitles } from '../word-lists/privacy.ts'
+import { buildWordPattern } from '../word-lists/word-pattern.ts'
+import { findSecrets } from './find-secrets.ts'
+
+const RE_PRIVATE_TITLE = new RegExp(
+  `^(?:\\p{L}+: )?\\P{L}{0,9}${buildWordPattern(privateTitles)}(?:\\s?[:(].*|\\P{L}{0,9})$`,
+  'iu',
+)
+const RE_SOLUTION_MARKER = /^\W{1,12}BEGIN (?:SOLUTION|HIDDEN TESTS)\W*$/m
+
+/** @param blocks the article's public blocks */
+export function reportExposedContent(blocks: RootContent[], article: Article): void {
+  const { report, meta } = article
+  const warnAboutKey = (line: number) =>
+    report.warn(line, 'this looks like an API key, and it is public. Replace it with a placeholder', 'possible-secret')
+
+  function visit(node: Nodes, parentLine: number): void {
+    const line = node.position ? getStartLine(node, article) : parentLine
+    const text = 'value' in node ? node.value : 'url' in node && !node.url.startsWith('data:') ? node.url : ''
+    const getLine = (offset: number) => {
+      const lines = (node.position?.end.line ?? 0) - (node.position?.start.line ?? 0)
+      const fence = node.type === 'code' && lines >= text.split('\n').length ? 1 : 0
+      return line + Math.min(lines, fence + text.slice(0, offset).split('\n').length - 1)
+    }
+    const [secret] = findSecrets(text)
+    if (secret !== undefined) warnAboutKey(getLine(secret))
+    const solution = node.type === 'code' ? text.search(RE_SOLUTION_MARKER) : -1
+    if (solution >= 0)
+      report.warn(
+        getLine(solution),
+        'this solution is public: its markers work only in notebooks. Remove it',
+        'not-hidden',
+      )
+    if ('children' in node) node.children.forEach(child => visit(child, line))
+  }
+
+  if (findSecrets(`${meta.title} ${meta.description}`).length > 0) warnAboutKey(1)
+  blocks.forEach((block, at) => {
+    const line = getStartLine(block, article)
+    visit(block, line)
+    if (isPrivateTitle(block, blocks[at + 1])) {
+      report.warn(
+        line,
+        'the text below this title is public. To make it speaker notes, start it with "Speaker notes:"',
+        'not-hidden',
+      )
+    }
+  })
+}
+
+/** Whether a heading or a paragraph's first line announces private text, and public text follows. */
+function isPrivateTitle(block: RootContent, next: RootContent | undefined): boolean {
+  if (block.type === 'blockquote')
+    return block.children.some((child, at) => isPrivateTitle(child, block.children[at + 1]))
+  if (block.type !== 'heading' && block.type !== 'paragraph') return false
+  const [first, ...rest] = block.children
+  const isRunIn = block.type === 'paragraph' && first?.type === 'strong' && /^(?:break|text)$/.test(rest[0]?.type ?? '')
+  const firstLine = first?.type === 'text' && /^(.*)\n/.exec(first.value)?.[1]
+  if (firstLine) return RE_PRIVATE_TITLE.test(firstLine.trim())
+  const title = toPlainText(isRunIn ? first : block).trim()
+  // A bold phrase can also be the subject of a sentence.
+  if (isRunIn && rest[0]?.type === 'text' && !title.endsWith(':') && !/^\s?[:\n]/.test(rest[0].value)) return false
+  const isLast = !next || (next.type === 'heading' && (block.type !== 'heading' || next.depth <= block.depth))
+  return RE_PRIVATE_TITLE.test(title) && (isRunIn || !isLast || (block.type === 'paragraph' && /:\s*\S/.test(title)))
+}

@@ -1,0 +1,22 @@
+/** Words with which authors try to mark content as private. */
+
+/** What a comment or a class might say to hide the content after or inside it. */
+export const hidingWords = {
+  en: `hide, hidden, skip, private, secret, confidential, invisible, exclude, omit, ignore, noexport, no-export, no export,
+    do not publish, don't publish, not public, teacher only, teachers only, instructor only, instructors only`,
+  fr: 'masquer, masqué, cacher, caché, privé, confidentiel, ignorer, ne pas publier',
+  de: 'verstecken, versteckt, ausblenden, privat, vertraulich',
+  es: 'ocultar, oculto, privado, confidencial',
+}
+
+/** Titles of text that isn't meant for the audience. */
+export const privateTitles = {
+  en: `speaker note, speaker notes, speaker's notes, presenter note, presenter notes, presenter's notes, private note,
+    private notes, note to self, notes to self, teacher notes, teacher's notes, instructor note, instructor notes,
+    instructor's notes, facilitator notes, do not publish, don't publish, teacher only, teachers only, instructor only,
+    instructors only`,
+  fr: `note de l'orateur, notes de l'orateur, notes de l'oratrice, notes d'orateur, notes pour l'orateur,
+    notes du présentateur, notes de la présentatrice, notes privées, notes pour l'enseignant, ne pas publier`,
+  de: 'sprechernotizen, referentennotizen, private notizen',
+  es: 'notas del orador, notas del presentador, notas privadas',
+}

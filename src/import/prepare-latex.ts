@@ -1,0 +1,100 @@
+/** Removes what LaTeX wouldn't print but pandoc would: solutions, excluded environments, hidden frames and white text. */
+import type { WarningSink } from './types.ts'
+
+/** Comments and verbatim text, in which commands have no effect. */
+const RE_INERT =
+  /\\begin\{(verbatim|lstlisting|minted|comment)\*?\}[\s\S]*?(?:\\end\{\1\*?\}|$)|\\verb\*?([^a-z\s]).*?\2|\\[\\%{}]|%.*/g
+const RE_SOLUTION_NAME = /^(?:solutions?(?:or\w+|box)?|soln?|answers?|corrig[eé]|correction|reponse|loesung)\*?$/i
+const RE_EXCLUSION = /\\(?:exclude(?:comment|version)|NewEnviron(?=\{\w+\}\s*\{\s*\}))\{([^{}]+)\}/g
+/** Beamer's frames that are on no slide. */
+const RE_NO_SLIDE = /^(?:\[[^\]]*\])?<(?:(?:presentation|beamer|all):)?0[|>]/
+/** TeX's conditionals end with `\fi`. These commands only look like one. */
+const RE_NOT_CONDITIONAL = /^\\if(?:f|thenelse|toggle|bool|boolexpr|def|undef|strequal|strempty|blank|language)$/
+/** A definition, with its indented lines, that tests a switch or discards its content. */
+const RE_SWITCHED = /^(?:.|\n[ \t{])*?\\(?:if|comment|setbox)/
+const MAX_DEFINITION_LENGTH = 1000
+
+type Range = [start: number, end: number]
+
+function findHiddenEnvironments(code: string, printsAnswers: boolean): Range[] {
+  const excluded = new Set(Array.from(code.matchAll(RE_EXCLUSION), ([, name]) => name))
+  const printed = new Set(
+    Array.from(
+      code.matchAll(/\\(?:newtheorem\*?|declaretheorem|include(?:comment|version)|(?:re)?newenvironment)\{([^{}]+)\}/g),
+      ({ 1: name, index }) => (RE_SWITCHED.test(code.slice(index, index + MAX_DEFINITION_LENGTH)) ? undefined : name),
+    ),
+  )
+  const ranges: Range[] = []
+  let open: { name: string; start: number; depth: number } | undefined
+  for (const { 0: tag, 1: side, 2: name = '', index } of code.matchAll(/\\(begin|end)\s*\{([^{}]+)\}/g)) {
+    const end = index + tag.length
+    if (open?.name === name) open.depth += side === 'begin' ? 1 : -1
+    if (open?.depth === 0 || (open && name === 'document')) {
+      ranges.push([open.start, open.depth === 0 ? end : index])
+      open = undefined
+    }
+    const isHidden =
+      excluded.has(name) ||
+      (RE_SOLUTION_NAME.test(name) && !printsAnswers && !printed.has(name)) ||
+      (name === 'frame' && RE_NO_SLIDE.test(code.slice(end, end + 100)))
+    if (!open && side === 'begin' && isHidden) open = { name, start: index, depth: 1 }
+  }
+  return open ? [...ranges, [open.start, code.length]] : ranges
+}
+
+/** pandoc evaluates `\iffalse` and the switches that the file declares, and prints both branches of any other. */
+function findFalseBranches(code: string, printsAnswers: boolean): Range[] {
+  const declared = new Set(Array.from(code.matchAll(/\\newif\s*(\\if[a-z]+)/gi), ([, name]) => name))
+  const ranges: Range[] = []
+  const stack: { start: number; isFalse: boolean; hasElse?: boolean }[] = []
+  for (const { 0: command, index } of code.matchAll(/\\newif\s*\\if[a-z]+|\\if ?0|\\(?:if[a-z]*|else|fi)(?![a-z])/gi)) {
+    if (command === '\\else' || command === '\\fi') {
+      const branch = command === '\\fi' ? stack.pop() : stack.at(-1)
+      if (!branch?.isFalse) continue
+      ranges.push([branch.hasElse ? index : branch.start, index + command.length])
+      branch.hasElse = true
+    } else if (command.startsWith('\\if') && !RE_NOT_CONDITIONAL.test(command)) {
+      const isAnswer = /answer|sol(?:ution|n|s?$)|teacher|instructor|corrig/i.test(command) && !declared.has(command)
+      stack.push({ start: index, isFalse: command.endsWith('0') || (isAnswer && !printsAnswers) })
+    }
+  }
+  return [
+    ...ranges,
+    ...stack.flatMap(({ start, isFalse, hasElse }): Range[] => (isFalse && !hasElse ? [[start, code.length]] : [])),
+  ]
+}
+
+/** `\textcolor{white}{…}` and `{\color{white} …}`, in a document that has no coloured background to show them on. */
+function findWhiteText(code: string): Range[] {
+  if (/\\(?:f?colorbox|(?:page|cell|row|column)color|setbeamercolor)\b/.test(code)) return []
+  const ranges: Range[] = []
+  const stack: (number | undefined)[] = []
+  for (const { 0: token, index } of code.matchAll(/\\textcolor\{white\}\{|\{\s*\\color\{white\}|[{}]/g)) {
+    if (token !== '}') stack.push(token === '{' ? undefined : index)
+    const start = token === '}' ? stack.pop() : undefined
+    if (start !== undefined) ranges.push([start, index + 1])
+  }
+  return ranges
+}
+
+/** Line numbers are preserved. */
+export function prepareLatex(source: string, warnings: WarningSink): string {
+  const code = source.replaceAll(RE_INERT, text => text.replaceAll(/./g, ' '))
+  const printsAnswers =
+    /\\printanswers(?:true)?\b|\\documentclass\s*\[[^\]]*\banswers\b/.test(code) && !/\\noprintanswers\b/.test(code)
+  const ranges = [
+    ...findHiddenEnvironments(code, printsAnswers),
+    ...findFalseBranches(code, printsAnswers),
+    ...findWhiteText(code),
+  ].sort(([a], [b]) => a - b)
+  if (ranges.length > 0) warnings.add('hidden-text')
+  let result = ''
+  let from = 0
+  for (const [start, end] of ranges) {
+    if (end <= from) continue
+    result +=
+      source.slice(from, start) + source.slice(Math.max(from, start), end).replaceAll(/.+/g, '').replaceAll('\n', '%\n')
+    from = end
+  }
+  return result + source.slice(from)
+}

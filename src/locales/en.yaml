@@ -69,6 +69,7 @@ scene:
     memory: memory
     percent: '{value, number}%'
     plugin: '{name, select, NodeResourcesFit {How much stays free?} NodeResourcesBalancedAllocation {CPU and memory balanced?} PodTopologySpread {Away from other replicas?} TaintToleration {No taint to avoid?} ImageLocality {Image already there?} other {Another preference}}'
+    plugin-heading: '{name, select, NodeResourcesFit {Free} NodeResourcesBalancedAllocation {Balance} PodTopologySpread {Spread} TaintToleration {No taints} ImageLocality {Image} other {Other}}'
     nothing-runs: One write. Nothing runs yet.
     revisions: revisions
     watch-cache: watch cache

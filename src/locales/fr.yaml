@@ -69,6 +69,7 @@ scene:
     memory: mémoire
     percent: '{value, number} %'
     plugin: '{name, select, NodeResourcesFit {Que reste-t-il de libre ?} NodeResourcesBalancedAllocation {CPU et mémoire équilibrés ?} PodTopologySpread {Loin des autres réplicas ?} TaintToleration {Aucun taint à éviter ?} ImageLocality {Image déjà présente ?} other {Autre préférence}}'
+    plugin-heading: '{name, select, NodeResourcesFit {Libre} NodeResourcesBalancedAllocation {Équilibre} PodTopologySpread {Répartition} TaintToleration {Sans taint} ImageLocality {Image} other {Autre}}'
     nothing-runs: Une écriture. Rien ne tourne.
     revisions: révisions
     watch-cache: watch cache

@@ -70,8 +70,8 @@ const toGiB = (bytes = 0) => bytes / 2 ** 30
 const toAmounts = ({ cpu = 0, memory }: Record<string, number>) => ({ cpu: cpu / 1000, memory: toGiB(memory) })
 
 const [TAINTS, FIT, SPREAD] = ['TaintToleration', 'NodeResourcesFit', 'PodTopologySpread']
-/** From the bottom of a bar to its top. Any other plugin goes above these. */
-const PLUGIN_ORDER = [TAINTS, FIT, 'NodeResourcesBalancedAllocation', SPREAD]
+/** From the left of a bar to its right. Any other plugin comes after these. */
+const PLUGIN_ORDER = [FIT, 'NodeResourcesBalancedAllocation', TAINTS, SPREAD]
 
 /** Another input gives the pods other names, but they keep these letters. */
 const [FIRST_POD, SECOND_POD] = WEB_POD_SUFFIXES.map(getPodLetter) as [string, string]

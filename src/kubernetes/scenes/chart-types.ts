@@ -64,7 +64,7 @@ export interface SchedulingChart {
   stage: 'pending' | 'filter' | 'unschedulable' | 'score' | 'total' | 'bind' | 'next'
   pod: { name: string; phase: string; cpu: number; requests: string }
   nodes: readonly CandidateNode[]
-  /** The score plugins whose points are shown, from the bottom of a bar to its top. */
+  /** The score plugins whose points are shown, from the left of a bar to its right. */
   plugins: readonly { name: string; weight: number }[]
   chosen?: string
   /** The FailedScheduling message. */

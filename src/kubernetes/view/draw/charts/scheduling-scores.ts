@@ -1,11 +1,10 @@
-/** The scheduling chart's later stages: a bar of points beside each feasible node. */
+/** The scheduling chart's first score: a bar of NodeResourcesFit's points beside each feasible node. */
 import type { CandidateNode, SchedulingChart } from '../../../scenes/chart-types.ts'
-import type { Motion } from '../drawing-pieces.ts'
-import type { Box, Shape } from '../shapes.ts'
+import type { Box } from '../shapes.ts'
 import type { ChartCanvas } from './chart-builder.ts'
-import { createPath, edge, faint, getColour, ink, paper, raised, red, soft } from '../shapes.ts'
+import { edge, faint, getColour, ink, soft } from '../shapes.ts'
 import { centreLabel, createBox, fillBox } from './chart-builder.ts'
-import { CHANGE, count, createOverlay, fadeIn, LEAD, morph, popIn, slideIn, TRIP, wipe } from './motion-presets.ts'
+import { CHANGE, LEAD, morph, popIn, slideIn, TRIP, wipe } from './motion-presets.ts'
 import {
   drawNodeName,
   drawNodeOutline,
@@ -16,32 +15,14 @@ import {
 } from './scheduling-filter.ts'
 
 export const FIT = 'NodeResourcesFit'
-export const SPREAD = 'PodTopologySpread'
-const TAINTS = 'TaintToleration'
-
-const PLUGIN_COLOURS: Readonly<Record<string, { fill: string; text: string }>> = {
-  [TAINTS]: { fill: faint, text: ink },
-  [FIT]: { fill: getColour('kube-scheduler'), text: getColour('kube-scheduler', 'on') },
-  NodeResourcesBalancedAllocation: { fill: 'var(--score-mid)', text: 'var(--score-ink)' },
-  [SPREAD]: { fill: 'var(--score-light)', text: 'var(--score-ink)' },
-}
-
-export const getPluginColours = (plugin: string) => PLUGIN_COLOURS[plugin] ?? { fill: soft, text: paper }
 
 /** When the bar of the nth node grows in the `score` stage. */
 export const getScoreTime = (index: number) => LEAD + TRIP + index * 450
-/** When the nth plugin's points are stacked. */
-export const getStackTime = (index: number) => LEAD + Math.max(0, index - 1) * 500 + (index > 1 ? 200 : 0)
 /** When the binding reaches the API server. */
 export const BOUND_AT = LEAD + 2 * CHANGE + TRIP
-/** When the next replica's spreading penalty applies. */
-export const PENALTY_AT = LEAD + CHANGE + TRIP + 500
 
 const LANDSCAPE_WIDTH = 500
 const TOTAL_HEIGHT = 34
-/** The height of points that all nodes get alike, which are not drawn to scale. */
-const SHORTENED_HEIGHT = 26
-const MIN_LABELLED_HEIGHT = 18
 
 interface Column {
   node: CandidateNode
@@ -53,7 +34,7 @@ interface Column {
   outline?: Box
 }
 
-const getPoints = ({ score }: CandidateNode, plugin: string) => score?.plugins[plugin] ?? 0
+export const getPoints = ({ score }: CandidateNode, plugin: string) => score?.plugins[plugin] ?? 0
 
 function layOutColumns(canvas: ChartCanvas, { nodes, plugins }: SchedulingChart): Column[] {
   const area = getNodeArea(canvas)
@@ -82,47 +63,23 @@ function drawNarrowNode(
   { pod, stage, chosen }: SchedulingChart,
   { node, outline, box }: Column,
 ): void {
-  const isLoser = stage !== 'score' && node.name !== chosen
-  const isFaded = stage === 'bind' && isLoser
+  const isFaded = stage === 'bind' && node.name !== chosen
   const motion = stage === 'score' && morph(LEAD)
-  drawNodeName(
-    canvas,
-    node.name,
-    box,
-    isLoser ? soft : ink,
-    motion || (isLoser && stage !== 'bind' && fadeIn(PENALTY_AT + TRIP)),
-  )
+  drawNodeName(canvas, node.name, box, isFaded ? soft : ink, motion)
   if (!outline) return
   const unit = outline.h / node.cpu
-  const others = node.requested - (node.replica ? pod.cpu : 0)
   const drawBoundPod = (block: Box, name: string) => [
     fillBox(block, { r: 6, fill: getColour('kubelet') }),
     block.h >= 24 ? centreLabel(block, name, { size: 26, weight: 700, fill: getColour('kubelet', 'on') }) : [],
   ]
   canvas.add(node.name, outline, drawNodeOutline(outline, node.cpu, isFaded ? edge : ink), motion)
-  if (others > 0) {
-    const used = getCpuBlock(outline, unit, 0, others)
+  if (node.requested > 0) {
+    const used = getCpuBlock(outline, unit, 0, node.requested)
     canvas.add(`${node.name}/requested`, used, [fillBox(used, { r: 4, fill: faint })], motion)
   }
-  const block = getCpuBlock(outline, unit, others, others + pod.cpu)
-  const bound = stage === 'bind' && !isLoser ? pod.name : node.replica
-  if (bound)
-    canvas.add(`${node.name}/bound`, block, drawBoundPod(block, bound), stage === 'bind' && popIn(BOUND_AT + CHANGE))
-  if (stage === 'bind') return
-  const trial = getCpuBlock(outline, unit, node.requested, node.requested + pod.cpu)
-  canvas.add(
-    `${node.name}/trial`,
-    trial,
-    drawTrialPod(trial, pod.name, 26),
-    motion || (stage === 'next' && slideIn(0, -50, LEAD + CHANGE)),
-  )
-}
-
-function drawTotal(box: Box, value: number, isWinner: boolean, size: number, fill: string): Shape[] {
-  return [
-    ...(isWinner ? [fillBox(box, { r: 9, fill: ink })] : []),
-    centreLabel(box, String(value), { size, weight: 700, fill: isWinner ? paper : fill, maxWidth: box.w }),
-  ]
+  const block = getCpuBlock(outline, unit, node.requested, node.requested + pod.cpu)
+  if (stage === 'score') canvas.add(`${node.name}/trial`, block, drawTrialPod(block, pod.name, 26), motion)
+  else if (!isFaded) canvas.add(`${node.name}/bound`, block, drawBoundPod(block, pod.name), popIn(BOUND_AT + CHANGE))
 }
 
 const getTotalBox = (bar: Box, top: number) => createBox(bar.x - 3, top - TOTAL_HEIGHT - 3, bar.w + 6, TOTAL_HEIGHT)
@@ -144,7 +101,7 @@ function drawFitBar(
   const height = Math.max(2, (points / Math.max(best, 1)) * (getBarRoom(canvas) - 6))
   const box = createBox(bar.x, bar.y - height, bar.w, height)
   const isFaded = stage === 'bind' && node.name !== chosen
-  const { fill } = getPluginColours(FIT)
+  const fill = getColour('kube-scheduler')
   const start = getScoreTime(index)
   canvas.add(
     `${node.name}/${FIT}`,
@@ -154,110 +111,20 @@ function drawFitBar(
   )
   const total = getTotalBox(bar, box.y)
   const motion = stage === 'score' && slideIn(0, height, start, TRIP)
-  canvas.add(`${node.name}/points`, total, drawTotal(total, points, false, 36, isFaded ? soft : fill), motion)
-}
-
-interface StackScale {
-  /** In px. */
-  pointHeight: number
-  isShortened: (plugin: string) => boolean
-  /** How many spreading points a node gets less than the best. */
-  getPenalty: (node: CandidateNode) => number
-}
-
-function getStackScale(
-  canvas: ChartCanvas,
-  { plugins, stage }: SchedulingChart,
-  nodes: readonly CandidateNode[],
-): StackScale {
-  const isShortened = (plugin: string) =>
-    plugin === TAINTS && new Set(nodes.map(node => getPoints(node, plugin))).size === 1
-  const bestSpread = Math.max(...nodes.map(node => getPoints(node, SPREAD)))
-  const getPenalty = (node: CandidateNode) => (stage === 'next' ? bestSpread - getPoints(node, SPREAD) : 0)
-  const scaled = plugins.filter(({ name }) => !isShortened(name))
-  const tallest = Math.max(
-    1,
-    ...nodes.map(node => scaled.reduce((sum, { name }) => sum + getPoints(node, name), getPenalty(node))),
-  )
-  const room = getBarRoom(canvas) - (plugins.length - scaled.length) * SHORTENED_HEIGHT
-  return { pointHeight: room / tallest, isShortened, getPenalty }
-}
-
-function getSegmentMotion({ stage }: SchedulingChart, plugin: string, index: number): Motion | false {
-  if (stage === 'next') return wipe('up', LEAD + CHANGE + index * 150, 150, 'linear')
-  if (stage !== 'total') return false
-  if (plugin === FIT) return morph(LEAD)
-  return index ? wipe('up', getStackTime(index), 450) : slideIn(-30, 0, LEAD + CHANGE)
-}
-
-/** A tall outline has the total inside and the penalty above it. A low one has them the other way round. */
-const holdsTotal = (height: number) => height >= TOTAL_HEIGHT + 6
-
-/** Outlines the spreading points that a node loses. They are stacked first, and then drain away. */
-function drawPenalty(canvas: ChartCanvas, name: string, box: Box, penalty: number): void {
-  const label = holdsTotal(box.h) ? getTotalBox(box, box.y + 4) : box
-  const lost = fillBox(box, { r: 2, fill: getPluginColours(SPREAD).fill })
-  const shapes = [
-    fillBox(box, { r: 3, stroke: red, width: 2, dash: '5 5' }),
-    label.h >= MIN_LABELLED_HEIGHT ? centreLabel(label, `−${penalty}`, { size: 24, weight: 700, fill: red }) : [],
-  ]
-  const drain = ['clipPath', 'inset(0% 0 0 0)', 'inset(100% 0 0 0)', PENALTY_AT, PENALTY_AT + TRIP] as const
-  const overlays = [createOverlay(box, [lost], [LEAD + CHANGE + TRIP, PENALTY_AT + TRIP], [[...drain]])]
-  canvas.add(`${name}/penalty`, box, shapes, { ...fadeIn(PENALTY_AT), overlays })
-}
-
-function drawStack(canvas: ChartCanvas, chart: SchedulingChart, { node, bar }: Column, scale: StackScale): void {
-  const { plugins, stage, chosen } = chart
-  const isWinner = node.name === chosen
-  const isFaded = stage === 'bind' && !isWinner
-  let top = bar.y
-  for (const [index, { name }] of plugins.entries()) {
-    const points = getPoints(node, name)
-    const height = scale.isShortened(name) ? SHORTENED_HEIGHT : points * scale.pointHeight
-    top -= height
-    if (!points) continue
-    const box = createBox(bar.x, top + 1.5, bar.w, height - 1.5)
-    const { fill, text } = isFaded ? { fill: raised, text: soft } : getPluginColours(name)
-    const notches = `M${box.x} ${box.y + 8}l7 4l-7 4zM${box.x + box.w} ${box.y + 8}l-7 4l7 4z`
-    const shapes = [
-      fillBox(box, { r: 2, fill }),
-      scale.isShortened(name) ? createPath(notches, { fill: paper }) : [],
-      height >= MIN_LABELLED_HEIGHT
-        ? centreLabel(box, String(points), { size: height > 48 ? 24 : 20, weight: 700, fill: text })
-        : [],
-    ]
-    canvas.add(`${node.name}/${name}`, box, shapes, getSegmentMotion(chart, name, index))
-  }
-  const penalty = scale.getPenalty(node)
-  const lostHeight = penalty * scale.pointHeight
-  if (penalty) drawPenalty(canvas, node.name, createBox(bar.x, top - lostHeight, bar.w, lostHeight), penalty)
-
-  const box = getTotalBox(bar, holdsTotal(lostHeight) ? top : top - lostHeight)
-  const { total } = node.score!
-  const drawCount = (value: number) => drawTotal(box, value, false, 28, soft)
-  const counting =
-    stage === 'total'
-      ? count(box, drawCount, [0, total], getStackTime(plugins.length), TRIP)
-      : fadeIn(PENALTY_AT + TRIP)
   canvas.add(
-    `${node.name}/total`,
-    box,
-    isWinner ? [] : drawCount(total),
-    stage !== 'bind' && { ...counting, replaces: [0, CHANGE] },
+    `${node.name}/points`,
+    total,
+    [centreLabel(total, String(points), { size: 36, weight: 700, fill: isFaded ? soft : fill, maxWidth: total.w })],
+    motion,
   )
-  if (!isWinner) return
-  const wonAt = stage === 'total' ? getStackTime(plugins.length) + TRIP : PENALTY_AT + TRIP + CHANGE
-  canvas.add(`${node.name}/winner`, box, drawTotal(box, total, true, 28, ink), stage !== 'bind' && popIn(wonAt))
 }
 
+/** Draws the feasible nodes with their NodeResourcesFit scores, if they were scored. */
 export function drawScoreStage(canvas: ChartCanvas, chart: SchedulingChart): void {
   const columns = layOutColumns(canvas, chart)
-  const nodes = columns.map(({ node }) => node)
-  const scale = getStackScale(canvas, chart, nodes)
-  const bestFit = Math.max(...nodes.map(node => getPoints(node, FIT)))
+  const bestFit = Math.max(...columns.map(({ node }) => getPoints(node, FIT)))
   for (const column of columns) {
     drawNarrowNode(canvas, chart, column)
-    if (chart.plugins.length > 1) drawStack(canvas, chart, column, scale)
-    else if (chart.plugins.length) drawFitBar(canvas, chart, column, bestFit)
+    if (chart.plugins.length) drawFitBar(canvas, chart, column, bestFit)
   }
 }

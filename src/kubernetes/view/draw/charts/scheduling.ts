@@ -14,18 +14,10 @@ import {
   HIGHLIGHT,
   wrapText,
 } from './chart-builder.ts'
-import { CHANGE, createOverlay, fadeIn, LEAD, morph, slideIn, TRIP, wipe } from './motion-presets.ts'
+import { CHANGE, createOverlay, fadeIn, LEAD, slideIn, TRIP, wipe } from './motion-presets.ts'
 import { drawFilterStage, getNodeArea } from './scheduling-filter.ts'
-import {
-  BOUND_AT,
-  drawScoreStage,
-  FIT,
-  getPluginColours,
-  getScoreTime,
-  getStackTime,
-  PENALTY_AT,
-  SPREAD,
-} from './scheduling-scores.ts'
+import { BOUND_AT, drawScoreStage, FIT, getScoreTime } from './scheduling-scores.ts'
+import { drawTotals } from './scheduling-totals.ts'
 
 const SCHEDULER = 'kube-scheduler'
 const STAGES = { filter: ['filter', 'unschedulable'], score: ['score', 'total', 'next'], bind: ['bind'] }
@@ -76,7 +68,7 @@ function drawPodCard(canvas: ChartCanvas, { pod, stage, chosen }: SchedulingChar
     stage === 'bind'
       ? drawField(1, `spec.nodeName: ${chosen}`, { fill: getColour(SCHEDULER), text: getColour(SCHEDULER, 'on') })
       : drawField(1, `spec.nodeName: ${canvas.t('not-set')}`, { text: soft })
-  canvas.add('pod/node', ...nodeName, stage === 'bind' && fadeIn(BOUND_AT))
+  canvas.add('pod/node', ...nodeName, (stage === 'bind' && fadeIn(BOUND_AT)) || (stage === 'next' && fadeIn(LEAD)))
 }
 
 function drawStages(canvas: ChartCanvas, { stage }: SchedulingChart, { x, y, w, h }: Box): void {
@@ -134,32 +126,10 @@ function drawMessage(canvas: ChartCanvas, api: Box, scheduler: Box): void {
 function drawLegendEntry(canvas: ChartCanvas, { name, weight }: SchedulingChart['plugins'][number], box: Box): Shape[] {
   const maxWidth = box.w - 26
   return [
-    fillBox(createBox(box.x, box.y + 2, 18, 44), { r: 3, fill: getPluginColours(name).fill }),
+    fillBox(createBox(box.x, box.y + 2, 18, 44), { r: 3, fill: getColour(SCHEDULER) }),
     createLabel(box.x + 26, box.y + 20, canvas.t('plugin', { name }), { size: 21, weight: 700, maxWidth }),
     createLabel(box.x + 26, box.y + 43, weight > 1 ? `${name} × ${weight}` : name, { fill: soft, maxWidth }),
   ]
-}
-
-function drawLegend(canvas: ChartCanvas, { plugins, stage, nodes }: SchedulingChart, panel: Box): void {
-  const pitch = Math.min(60, (panel.h + 16) / plugins.length)
-  const hasPenalty = new Set(nodes.flatMap(({ score }) => (score ? [score.plugins[SPREAD]] : []))).size > 1
-  plugins.forEach((plugin, index) => {
-    const box = createBox(panel.x, panel.y + (plugins.length - 1 - index) * pitch, panel.w, 48)
-    if (stage === 'next' && plugin.name === SPREAD && hasPenalty) {
-      const frame = createBox(box.x - 6, box.y - 4, box.w + 6, box.h + 8)
-      canvas.add(
-        'legend/highlight',
-        frame,
-        [fillBox(frame, { fill: getColour(SCHEDULER, 'soft') })],
-        fadeIn(PENALTY_AT),
-      )
-    }
-    const motion =
-      stage === 'total' && plugin.name === FIT
-        ? morph(LEAD)
-        : fadeIn(stage === 'next' ? LEAD : getStackTime(index) + (index ? 0 : TRIP))
-    canvas.add(`legend/${plugin.name}`, box, drawLegendEntry(canvas, plugin, box), motion)
-  })
 }
 
 /** How NodeResourcesFit arrives at its score: the mean of the two percentages. */
@@ -259,8 +229,8 @@ export function drawScheduling(canvas: ChartCanvas, chart: SchedulingChart): voi
   const { stage } = chart
   if (stage === 'pending' || stage === 'filter') return drawFilterStage(canvas, chart)
   if (stage === 'unschedulable') return drawFailure(canvas, chart.failure!)
+  if (stage !== 'score' && (stage !== 'bind' || chart.plugins.length > 1)) return drawTotals(canvas, chart)
   drawScoreStage(canvas, chart)
   if (stage === 'score') drawFitTable(canvas, chart, panel)
-  else if (stage === 'bind') drawBinding(canvas, chart, panel)
-  else drawLegend(canvas, chart, panel)
+  else drawBinding(canvas, chart, panel)
 }

@@ -46,7 +46,7 @@ function layOutRow(canvas: ChartCanvas, index: number): Record<'watcher' | 'stre
     watcher,
     stream: createBox(area.x, y + 40, watcher.x - area.x, 32),
     token,
-    start: { ...token, x: canvas.isPortrait ? area.x : area.x - TOKEN.w - 2 },
+    start: { ...token, x: area.x + 2 },
   }
 }
 
@@ -137,23 +137,24 @@ function drawWrite(canvas: ChartCanvas, { watchers }: View, [request, store]: re
 /** When an event sets off. A later turn is held back to show that its selector matches now. */
 const getDepartureTime = ({ turn }: TimedMessage) => LEAD + TRIP + 100 + (turn - 1) * (TRIP + 700)
 
-/** The latest event's copy for one watcher, moving from the cache to the start of its stream. */
+/**
+ * The latest event's copy for a watcher that gets it. It leaves the cache sideways, so that it never covers the API
+ * server's name, and then moves to the start of its stream.
+ */
 function createCopies({ cache, pod }: View, { event }: Watcher, start: Box, message?: TimedMessage): RenderedPart[] {
+  if (!message || !event) return []
   const [cached, slot] = [cache.at(-1)!, getCacheSlot(cache.length - 1)]
   const shapes = drawEventToken(start, pod, cached)
-  const travel: Tween = [
-    'transform',
-    `translate(${slot.x - start.x}px, ${slot.y - start.y}px)`,
-    'none',
-    LEAD,
-    LEAD + TRIP,
+  const [outside, turnAt] = [`translate(0px, ${slot.y - start.y}px)`, LEAD + TRIP / 2]
+  const travel: Tween[] = [
+    ['transform', `translate(${slot.x - start.x}px, ${slot.y - start.y}px)`, outside, LEAD, turnAt],
+    ['transform', outside, 'none', turnAt, LEAD + TRIP],
   ]
-  if (!message || !event) return [createOverlay(start, shapes, [LEAD, LEAD + TRIP + CHANGE], [travel], CHANGE)]
   const departure = getDepartureTime(message)
-  if (event.type === cached.type) return [createOverlay(start, shapes, [LEAD, departure + 100], [travel])]
+  if (event.type === cached.type) return [createOverlay(start, shapes, [LEAD, departure + 100], travel)]
   const flipAt = departure - CHANGE
   return [
-    createOverlay(start, shapes, [LEAD, flipAt], [travel, ['transform', 'none', 'scaleY(0)', flipAt - 150, flipAt]]),
+    createOverlay(start, shapes, [LEAD, flipAt], [...travel, ['transform', 'none', 'scaleY(0)', flipAt - 150, flipAt]]),
     createOverlay(
       start,
       drawEventToken(start, pod, event),

@@ -1,7 +1,7 @@
 import type { CompiledDeck } from './deck/compile.ts'
 import { basename } from 'node:path'
 import { formatCount } from './log.ts'
-import { assertCanWritePdf } from './pdf/creator-metadata.ts'
+import { assertCanWritePdf, backUpEditedPdf } from './pdf/creator-metadata.ts'
 
 export interface ExportOptions {
   withClicks: boolean
@@ -10,6 +10,9 @@ export interface ExportOptions {
   /** Adds the speaker notes to a format that has a place for them. */
   notes: boolean
   range?: string
+  /** Called when the output lacks content. Defaults to printing the warning. */
+  onWarning?: (warning: string) => void
+  onProgress?: (done: number, total: number) => void
 }
 
 /** An output format of `podium export`. */
@@ -25,11 +28,13 @@ export interface Exporter {
   getTalkFileName: (deck: CompiledDeck, options: ExportOptions) => string
   /** Throws a UserError if writing to the path would destroy a user's file. */
   assertCanWrite: (path: string) => Promise<void>
+  /** Keeps a copy of an earlier export that the user has edited. Called just before `write`. */
+  backUpEdits?: (path: string) => Promise<void>
   /** Returns the summary that is printed after the path. */
   write: (deck: CompiledDeck, path: string, options: ExportOptions) => Promise<string>
 }
 
-const PDF_DEFAULTS = { talkFolder: 'dist/pdf', assertCanWrite: assertCanWritePdf }
+const PDF_DEFAULTS = { talkFolder: 'dist/pdf', assertCanWrite: assertCanWritePdf, backUpEdits: backUpEditedPdf }
 
 /** `slides.md` becomes `slides.en`, and `slides.fr.md` with --dark becomes `slides.dark.fr`. */
 function getSlidesName({ entry, language }: CompiledDeck, { withClicks, dark, range }: ExportOptions): string {
@@ -51,9 +56,9 @@ export const EXPORTERS = {
     includesNotes: false,
     articleSuffix: '.pdf',
     getTalkFileName: (deck, options) => `${getSlidesName(deck, options)}.pdf`,
-    async write({ entry, title }, out, { withClicks, dark, range }) {
+    async write({ entry, title }, out, options) {
       const { exportPdf } = await import('./pdf/export-pdf.ts')
-      const pages = await exportPdf({ entry, out, withClicks, dark, range })
+      const pages = await exportPdf({ ...options, entry, out })
       return `${title}, ${pages} ${pages === 1 ? 'page' : 'pages'}`
     },
   },
@@ -89,10 +94,10 @@ export const EXPORTERS = {
     talkFolder: 'dist/pptx',
     getTalkFileName: (deck, options) => `${getSlidesName(deck, options)}.pptx`,
     assertCanWrite: async path => (await import('./slide-export/export-pptx.ts')).assertCanWritePptx(path),
-    async write({ entry, language, title }, out, { withClicks, dark, range, notes }) {
+    async write({ entry, language, title }, out, options) {
       const { exportPptx } = await import('./slide-export/export-pptx.ts')
-      const slides = await exportPptx({ entry, out, language, title, withClicks, dark, range, notes })
-      return `${title}, ${formatCount(slides, 'slide')}${notes ? ' with speaker notes' : ''}`
+      const slides = await exportPptx({ ...options, entry, out, language, title })
+      return `${title}, ${formatCount(slides, 'slide')}${options.notes ? ' with speaker notes' : ''}`
     },
   },
   png: {
@@ -102,9 +107,9 @@ export const EXPORTERS = {
     talkFolder: 'dist/png',
     getTalkFileName: getSlidesName,
     assertCanWrite: async path => (await import('./slide-export/export-png.ts')).assertCanWriteImages(path),
-    async write({ entry, title }, out, { withClicks, dark, range }) {
+    async write({ entry, title }, out, options) {
       const { exportPng } = await import('./slide-export/export-png.ts')
-      return `${title}, ${formatCount(await exportPng({ entry, out, withClicks, dark, range }), 'image')}`
+      return `${title}, ${formatCount(await exportPng({ ...options, entry, out }), 'image')}`
     },
   },
   sheet: {
@@ -114,9 +119,9 @@ export const EXPORTERS = {
     talkFolder: 'dist/sheet',
     getTalkFileName: getSlidesName,
     assertCanWrite: async path => (await import('./slide-export/export-png.ts')).assertCanWriteImages(path),
-    async write({ entry, title }, out, { withClicks, dark, range }) {
+    async write({ entry, title }, out, options) {
       const { exportSheets } = await import('./slide-export/export-sheets.ts')
-      return `${title}, ${formatCount(await exportSheets({ entry, out, withClicks, dark, range }), 'contact sheet')}`
+      return `${title}, ${formatCount(await exportSheets({ ...options, entry, out }), 'contact sheet')}`
     },
   },
 } satisfies Record<string, Exporter>

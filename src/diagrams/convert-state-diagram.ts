@@ -139,16 +139,17 @@ export function convertStateDiagram(source: string): string | undefined {
   return converted.every(line => line !== undefined) ? converted.join('\n') : undefined
 }
 
-/** Turns fork and join nodes into bars across their edges. */
+/** Turns fork and join nodes into bars across their edges, and start and end nodes into dots. */
 export function resizeForkBars(layout: DiagramLayout): DiagramLayout {
   return {
     ...layout,
-    nodes: layout.nodes.map(formatNode => {
-      if (!formatNode.id.startsWith(ids.bar)) return formatNode
-      const points = layout.edges.find(({ from, to }) => from === formatNode.id || to === formatNode.id)?.points ?? []
+    nodes: layout.nodes.map(node => {
+      if (/^state-(?:start|end)[-\d]*$/.test(node.id)) return { ...node, isDot: true }
+      if (!node.id.startsWith(ids.bar)) return node
+      const points = layout.edges.find(({ from, to }) => from === node.id || to === node.id)?.points ?? []
       const [first, second] = points
       const isVertical = first && second && Math.abs(first.y - second.y) < 1
-      return { ...formatNode, ...(isVertical ? { width: 12, height: 130 } : { width: 130, height: 12 }) }
+      return { ...node, ...(isVertical ? { width: 12, height: 130 } : { width: 130, height: 12 }) }
     }),
   }
 }

@@ -229,7 +229,8 @@ export function drawLayout(
     top,
     scale,
   }
-  const routes = layout.edges.map(edge => scaleEdgePoints(edge, layout.nodes, fit))
+  const nodes = layout.nodes.map(node => scaleNode(node, layout.edges, fit))
+  const routes = layout.edges.map(edge => scaleEdgePoints(edge, nodes, fit))
   const groups = layout.groups
     .map(group => applyTransform(group, fit))
     .sort((a, b) => b.width * b.height - a.width * a.height)
@@ -261,7 +262,7 @@ export function drawLayout(
           routes,
         ),
       ),
-    ...layout.nodes.map(node => drawNode(scaleNode(node, fit), scale)),
+    ...nodes.map(node => drawNode(node, scale)),
   ]
   const fontSize = LAYOUT_FONT_SIZE * scale
   const size = {

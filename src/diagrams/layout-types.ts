@@ -62,6 +62,8 @@ export interface LayoutNode extends Point {
   colour?: string
   /** A round box in a diagram that also has square ones. */
   isRounded?: boolean
+  /** The start or end of a state diagram, which has the same size at any scale. */
+  isDot?: boolean
   table?: NodeTable
 }
 

@@ -2,6 +2,7 @@ import type { SymbolName } from '../components/symbols/symbols.ts'
 import type { LayoutEdge, LayoutNode, Point } from './layout-types.ts'
 import { symbols } from '../components/symbols/symbols.ts'
 import { LAYOUT_FONT_SIZE } from './layout.ts'
+import { findOutlinePoint } from './outline.ts'
 
 /** Margin around a diagram, in px. */
 export const margin = 2
@@ -53,7 +54,7 @@ export const stretch = { x: 1.6, y: 2, boxWidth: 1.2, boxHeight: 1.35 }
 const paddingInBox = 0.75
 
 /** Transforms a node. It is at least as large as its label, and larger if there is room. */
-export function scaleNode(node: LayoutNode, fit: ScaleTransform): LayoutNode {
+function fitNodeToLabel(node: LayoutNode, fit: ScaleTransform): LayoutNode {
   if (node.table)
     return { ...applyTransform(node, fit), width: node.width * fit.scale, height: node.height * fit.scale }
   const content = getContentWidth(node, fit.scale)
@@ -69,47 +70,43 @@ export function scaleNode(node: LayoutNode, fit: ScaleTransform): LayoutNode {
   return { ...applyTransform(node, fit), width: wide, height: Math.min(node.height * fit.y, high) }
 }
 
-/** Transforms an edge's points and extends its ends to the shapes, which stretch less than the gaps. */
-export function scaleEdgePoints({ from, to, points }: LayoutEdge, nodes: LayoutNode[], fit: ScaleTransform): Point[] {
-  const scaled = points.map(point => applyTransform(point, fit))
-  for (const [id, end, next] of [
-    [from, 0, 1],
-    [to, points.length - 1, points.length - 2],
-  ] as const) {
-    const node = nodes.find(node => node.id === id)
-    const [point, before] = [points[end], points[next]]
-    if (node && point && before) {
-      scaled[end] = findOutlinePoint(
-        scaleNode(node, fit),
-        scaled[end]!,
-        { x: (point.x - node.x) / node.width, y: (point.y - node.y) / node.height },
-        Math.abs(point.x - before.x) < 1,
-      )
+/** How far from its centre an edge may meet a side, as a share of the distance to the corner. */
+const MAX_PORT_OFFSET = 0.8
+const DOT_SIZE = 16
+
+/** Transforms a node, and enlarges it until the edges, whose gaps stretch more than it does, all point at it. */
+export function scaleNode(node: LayoutNode, edges: LayoutEdge[], fit: ScaleTransform): LayoutNode {
+  const scaled = fitNodeToLabel(node, fit)
+  if (node.table) return scaled
+  if (node.isDot) return { ...scaled, width: DOT_SIZE, height: DOT_SIZE }
+  const needed = { width: 0, height: 0 }
+  for (const { from, to, points } of edges) {
+    const ends = [from === node.id ? points : [], to === node.id ? points.toReversed() : []]
+    for (const [end, next] of ends) {
+      if (!end || !next) continue
+      const [size, axis] = Math.abs(end.x - next.x) < 1 ? (['width', 'x'] as const) : (['height', 'y'] as const)
+      const span = Math.min(node[size], (2 * Math.abs(end[axis] - node[axis])) / MAX_PORT_OFFSET)
+      needed[size] = Math.max(needed[size], span * fit[axis])
     }
   }
-  return scaled
+  return { ...scaled, width: Math.max(scaled.width, needed.width), height: Math.max(scaled.height, needed.height) }
 }
 
-/**
- * Finds where a vertical or horizontal line meets a shape's outline. `from` is the original end point relative to the
- * centre, as fractions of the width and height.
- */
-function findOutlinePoint(
-  { shape, x, y, width, height }: LayoutNode,
-  at: Point,
-  from: Point,
-  isVertical: boolean,
-): Point {
-  const isCurved = shape === 'ellipse'
-  if (!isCurved && shape !== 'diamond') {
-    return Math.abs(from.x) > Math.abs(from.y)
-      ? { x: x + (Math.sign(from.x) * width) / 2, y: at.y }
-      : { x: at.x, y: y + (Math.sign(from.y) * height) / 2 }
+/** Transforms an edge's points and moves its ends onto the outlines of the scaled nodes. */
+export function scaleEdgePoints(
+  { from, to, points }: LayoutEdge,
+  scaledNodes: LayoutNode[],
+  fit: ScaleTransform,
+): Point[] {
+  const attachStart = (route: Point[], id: string): Point[] => {
+    const node = scaledNodes.find(node => node.id === id)
+    const [end, next, ...rest] = route
+    if (!node || !end || !next) return route
+    const onOutline = findOutlinePoint(node, next, end)
+    if (onOutline) return [onOutline, next, ...rest]
+    // The line passes the node, so it turns towards the centre.
+    return [findOutlinePoint(node, end, node) ?? node, ...route]
   }
-  // Distance from centre to outline at a given fraction of the other half axis.
-  const getOutlineOffset = (share: number) =>
-    isCurved ? Math.sqrt(1 - Math.min(1, share ** 2)) : 1 - Math.min(1, share)
-  return isVertical
-    ? { x: at.x, y: y + (Math.sign(from.y) * getOutlineOffset(Math.abs(at.x - x) / (width / 2)) * height) / 2 }
-    : { x: x + (Math.sign(from.x) * getOutlineOffset(Math.abs(at.y - y) / (height / 2)) * width) / 2, y: at.y }
+  const scaled = points.map(point => applyTransform(point, fit))
+  return attachStart(attachStart(scaled, from).toReversed(), to).toReversed()
 }

@@ -23,7 +23,7 @@ export const shapes: Record<string, NodeShape> = {
 }
 
 /** Polygon corners as fractions of width and height. */
-const corners = {
+export const corners = {
   'diamond': [
     [0.5, 0],
     [1, 0.5],
@@ -79,21 +79,33 @@ const corners = {
   ],
 }
 
+/** The horizontal and vertical corner radius of a shape that isn't a polygon. */
+export function getCornerRadii({ shape, width, height }: LayoutNode): [number, number] {
+  if (shape === 'ellipse') return [width / 2, height / 2]
+  if (shape === 'cylinder') return [width / 2, Math.min(7, height / 6)]
+  const radii: Partial<Record<NodeShape, number>> = {
+    rounded: Math.min(radius * 2.5, height / 3),
+    pill: height / 2,
+    double: 2,
+  }
+  return [radii[shape] ?? radius, radii[shape] ?? radius]
+}
+
 /** Draws a node's outline with its top left corner at x, y. */
-export function drawNodeShape({ shape, width, height }: LayoutNode, x: number, y: number): string {
-  const drawRect = (rx: number) =>
+export function drawNodeShape(node: LayoutNode, x: number, y: number): string {
+  const { shape, width, height } = node
+  const [rx, ry] = getCornerRadii(node)
+  const rect =
     `<rect class="box" x="${formatNumber(x)}" y="${formatNumber(y)}" ` +
     `width="${formatNumber(width)}" height="${formatNumber(height)}" rx="${formatNumber(rx)}"/>`
   switch (shape) {
     case 'box':
-      return drawRect(radius)
     case 'rounded':
-      return drawRect(Math.min(radius * 2.5, height / 3))
     case 'pill':
-      return drawRect(height / 2)
+      return rect
     case 'double':
       return (
-        `${drawRect(2)}<path class="lid" d="M${formatNumber(x + 7)} ` +
+        `${rect}<path class="lid" d="M${formatNumber(x + 7)} ` +
         `${formatNumber(y)}v${formatNumber(height)}M${formatNumber(x + width - 7)} ${formatNumber(y)}v${formatNumber(height)}"/>`
       )
     case 'ellipse':
@@ -102,9 +114,8 @@ export function drawNodeShape({ shape, width, height }: LayoutNode, x: number, y
         `rx="${formatNumber(width / 2)}" ry="${formatNumber(height / 2)}"/>`
       )
     case 'cylinder': {
-      const lid = Math.min(7, height / 6)
-      const [left, right, top, bottom] = [x, x + width, y + lid, y + height - lid].map(formatNumber)
-      const arc = `${formatNumber(width / 2)} ${formatNumber(lid)} 0 0`
+      const [left, right, top, bottom] = [x, x + width, y + ry, y + height - ry].map(formatNumber)
+      const arc = `${formatNumber(rx)} ${formatNumber(ry)} 0 0`
       return (
         `<path class="box" d="M${left} ${top}A${arc} 1 ${right} ${top}V${bottom}A${arc} 1 ${left} ${bottom}Z"/>` +
         `<path class="lid" d="M${left} ${top}A${arc} 0 ${right} ${top}"/>`

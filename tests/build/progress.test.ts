@@ -54,6 +54,22 @@ describe('withProgress', () => {
     ])
   })
 
+  it.each([
+    [false, ['Exporting... 1 of 9\n', 'Exporting... 8 of 9\n']],
+    [true, ['\x1B[2KExporting... 1 of 9, 2 s\r', '\x1B[2KExporting... 8 of 9, 12 s\r']],
+  ])('shows how far a task is, terminal: %s', async (isTerminal, lines) => {
+    process.stderr.isTTY = isTerminal
+    const done = withProgress('Exporting', async setStatus => {
+      for (let slide = 1; slide <= 9; slide++) {
+        await new Promise(resolve => setTimeout(resolve, 1_400))
+        setStatus(`${slide} of 9`)
+      }
+    })
+    await Promise.all([done, vi.advanceTimersByTimeAsync(13_000)])
+    const counts = output.filter(line => line.includes('of 9'))
+    expect(isTerminal ? [counts[0], counts.at(-1)] : counts).toEqual(lines)
+  })
+
   it('does not call a failed task done', async () => {
     const fail = () => {
       throw new Error('out of paper')

@@ -15,8 +15,9 @@ function createArticle(): string {
 
 it.each([
   ['--format key', 'invalid --format "key". Use one of: pdf, pptx, png, sheet'],
-  ['--format pptx --handout', "--handout doesn't work with --format pptx"],
-  ['--format png --notes', "--notes doesn't work with --format png"],
+  ['--format pptx --handout', "--handout doesn't work with the pptx format"],
+  ['--format png --notes', "--notes doesn't work with the png format"],
+  ['--handout -o talk.pptx', "--handout doesn't work with the pptx format"],
 ])('rejects %s', async (flags, message) => {
   await expect(exportCommand.execute([createArticle(), ...flags.split(' ')])).rejects.toThrow(message)
 })
@@ -32,6 +33,29 @@ it('asks for notes in a PowerPoint file only with --notes', async () => {
     [path, false],
     [path, true],
   ])
+})
+
+it.each([
+  ['-o slides.PPTX', 'pptx'],
+  ['-o slides.pdf', 'slides'],
+  ['-o slides.v2', 'slides'],
+  ['-o slides.pptx --format pdf', 'slides'],
+] as const)('takes the format of %s from --format, or else from the extension', async (flags, format) => {
+  const article = createArticle()
+  const write = vi.spyOn(EXPORTERS[format], 'write').mockResolvedValue('')
+  onTestFinished(() => write.mockRestore())
+  await exportCommand.execute([article, ...flags.split(' ').map(flag => flag.replace('slides', `${article}-slides`))])
+  expect(write).toHaveBeenCalledOnce()
+})
+
+it('fails on a warning of the exporter only with --strict', async () => {
+  const write = vi.spyOn(EXPORTERS.slides, 'write').mockImplementation(async (_deck, _path, { onWarning }) => {
+    onWarning?.('talk.pdf may be incomplete')
+    return ''
+  })
+  onTestFinished(() => write.mockRestore())
+  await exportCommand.execute([createArticle()])
+  await expect(exportCommand.execute([createArticle(), '--strict'])).rejects.toThrow('1 warning')
 })
 
 it.each([

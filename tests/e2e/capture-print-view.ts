@@ -1,7 +1,7 @@
 import type { Buffer } from 'node:buffer'
 import type { PrintViewOptions } from '../../src/build/pdf/export-pdf.ts'
 import { withPrintView } from '../../src/build/pdf/export-pdf.ts'
-import { readPrintedSlides } from '../../src/build/pdf/prepare-for-print.ts'
+import { readPrintedSlides } from '../../src/build/pdf/read-printed-slides.ts'
 import { listPageIds, showPage, takeScreenshot } from '../../src/build/slide-export/screenshot.ts'
 import { launchBrowser } from './browser.ts'
 

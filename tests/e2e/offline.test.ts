@@ -75,7 +75,7 @@ it('works offline to the end, including the start page and the other language', 
       const files = (await readdir(folder, { recursive: true })).filter(
         name =>
           /\.\w+$/.test(name) &&
-          name !== '.podium-manifest.json' &&
+          !['.podium-manifest.json', '.nojekyll'].includes(name) &&
           !/^play\/|^desk(?:\/|\.html$)|(?:^|\/)(?:sw\.js|cover\.png|share(?:\.\w+)?\.png|(?:slides|handout|handout-letter)\.pdf|scenes\/.*\.svg|assets\/(?:worker|link-baselines)-.*)$/.test(
             name,
           ),

@@ -16,6 +16,7 @@ import { sortWarnings } from '../format-problems.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 import { createSlideLookup } from './custom-slide-lookup.ts'
+import { removeDeckChecksum } from './deck-checksum.ts'
 import { createFontLookup } from './font-lookup.ts'
 import { createImageLookup } from './image-lookup.ts'
 import { createTextLookup } from './include-lookup.ts'
@@ -171,7 +172,7 @@ function getAddonHeadmatter(output: string): { [key: string]: Json } {
 }
 
 function assertFresh(output: string, text: string): void {
-  if (!existsSync(output) || readFileSync(output, 'utf8') !== text)
+  if (!existsSync(output) || removeDeckChecksum(readFileSync(output, 'utf8')) !== text)
     throw new UserError(`${relative(projectRoot, output)} is out of date. Run "npm run deck" and commit the result`)
 }
 

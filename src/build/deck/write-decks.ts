@@ -2,11 +2,20 @@ import type { OutputFormat } from '../safe-write/overwrite.ts'
 import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
-import { dirname, join, relative, sep } from 'node:path'
+import { dirname, join, relative, resolve, sep } from 'node:path'
+import { projectRoot } from '../../paths.ts'
 import { writeAtomically } from '../atomic-write.ts'
-import { formatManifest, MANIFEST_FILE, readManifest } from '../safe-write/generated-files-manifest.ts'
+import { backUpFile, computeChecksum } from '../safe-write/backup.ts'
+import {
+  formatManifest,
+  listEditedFiles,
+  MANIFEST_FILE,
+  readChecksums,
+  readManifest,
+} from '../safe-write/generated-files-manifest.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath, statEntry } from '../safe-write/real-path.ts'
+import { addDeckChecksum, isEditedDeck } from './deck-checksum.ts'
 
 export interface DeckFiles {
   /** Path of the deck's Markdown file. */
@@ -34,47 +43,54 @@ function readIfFile(path: string): Buffer | undefined {
   return statEntry(resolveRealPath(path))?.isFile() ? readFileSync(path) : undefined
 }
 
-/**
- * Copies of custom slides keep their original names, so a manifest in `own/` records them.
- * @returns the updated manifest, if there is a copy to record
- */
-function checkAssets({ path: deck, inputs }: DeckFiles, changed: readonly string[]): [string, Uint8Array][] {
+interface Changes {
+  files: [path: string, content: Uint8Array][]
+  /** Those of the files that the user has edited. */
+  edited: string[]
+}
+
+/** Copies of custom slides keep their original names, so a manifest in `own/` records them. */
+function listAssetChanges({ path: deck, assets, inputs }: DeckFiles): Changes {
+  const files = [...assets].filter(([path, content]) => !readIfFile(path)?.equals(content))
   const folder = join(dirname(deck), 'own')
   const recorded = readManifest(folder)
   const previousDeck = readIfFile(deck)?.toString() ?? ''
-  const copies: string[] = []
-  for (const path of changed) {
+  const copies = new Map<string, string>()
+  for (const [path, content] of files) {
     const name = relative(folder, path).replaceAll(sep, '/')
     const isHashed = RE_HASHED_NAME.test(path)
     // Earlier releases wrote no manifest, but their deck refers to each copy.
     const isCopy = recorded?.includes(name) || previousDeck.includes(`./own/${name}#`)
     const isGenerated = () => (isHashed || isCopy) && !statEntry(path)?.isSymbolicLink()
     assertCanOverwrite(path, { name: 'an asset', isGenerated }, { inputs })
-    if (!isHashed && !recorded?.includes(name)) copies.push(name)
+    if (!isHashed) copies.set(name, computeChecksum(content))
   }
-  if (copies.length === 0) return []
+  if (copies.size === 0) return { files, edited: [] }
   const manifest = join(folder, MANIFEST_FILE)
   assertCanOverwrite(manifest, { name: 'a manifest', isGenerated: () => recorded !== undefined })
-  return [[manifest, Buffer.from(formatManifest([...(recorded ?? []), ...copies]))]]
+  const checksums = { ...readChecksums(folder), ...Object.fromEntries(copies) }
+  return {
+    files: [[manifest, Buffer.from(formatManifest([...(recorded ?? []), ...copies.keys()], checksums))], ...files],
+    edited: listEditedFiles(folder, copies.keys()).map(name => join(folder, name)),
+  }
 }
 
-function listChanges(deck: DeckFiles): [string, Uint8Array][] {
-  const isChanged = ([path, content]: [string, Uint8Array]) => !readIfFile(path)?.equals(content)
-  assertCanOverwrite(deck.path, DECK_FORMAT, { inputs: deck.inputs })
-  const assets = [...deck.assets].filter(isChanged)
-  const markdown: [string, Uint8Array] = [deck.path, Buffer.from(deck.text)]
-  return [
-    ...checkAssets(
-      deck,
-      assets.map(([path]) => path),
-    ),
-    ...assets,
-    ...[markdown].filter(isChanged),
-  ]
+function listChanges(deck: DeckFiles): Changes {
+  const { path, inputs } = deck
+  assertCanOverwrite(path, DECK_FORMAT, { inputs })
+  const changes = listAssetChanges(deck)
+  // The talk's decks are committed, where a checksum would conflict in every merge.
+  const text = dirname(path) === resolve(projectRoot) ? deck.text : addDeckChecksum(deck.text)
+  const previous = readIfFile(path)?.toString()
+  if (previous !== text) changes.files.push([path, Buffer.from(text)])
+  if (previous && isEditedDeck(previous)) changes.edited.push(path)
+  return changes
 }
 
 /** Checks all files before it writes one. Each deck is written after its assets, and unchanged files aren't touched. */
 export async function writeDecks(decks: readonly DeckFiles[]): Promise<void> {
-  for (const [path, content] of decks.flatMap(listChanges))
-    await writeAtomically(path, draft => writeFile(draft, content))
+  for (const { files, edited } of decks.map(listChanges)) {
+    for (const path of edited) backUpFile(path)
+    for (const [path, content] of files) await writeAtomically(path, draft => writeFile(draft, content))
+  }
 }

@@ -1,12 +1,14 @@
 import type { PDFDocument } from 'pdf-lib'
+import { Buffer } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { UserError } from '../../errors.ts'
+import { backUpFile, computeChecksum } from '../safe-write/backup.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath, statEntry } from '../safe-write/real-path.ts'
 
 /** The Creator field, by which a later export recognizes the PDF as its own. */
-export const PDF_CREATOR = 'Podium'
+const PDF_CREATOR = 'Podium'
 
 /** Released handouts and notes name only the browser as their creator, so they also need their default file name. */
 const RE_RELEASED_NAME = /-(?:handout|notes)\.pdf$|^(?:handout|notes)\.[\w-]+\.pdf$/
@@ -17,10 +19,28 @@ async function loadPdf(bytes: Uint8Array): Promise<PDFDocument> {
   return PDFDocument.load(bytes, { updateMetadata: false })
 }
 
-export async function setPdfCreator(bytes: Uint8Array): Promise<Uint8Array> {
-  const pdf = await loadPdf(bytes)
+/** Releases that wrote no checksum left Chromium as the producer. */
+const RE_RELEASED_PRODUCER = /^Skia\/PDF/
+/** A comment before the last `startxref` moves no object, so it can hold the checksum of all that precedes it. */
+const RE_CHECKSUM_TRAILER = /%podium:([\da-f]+)\nstartxref\s+\d+\s+%%EOF\s*$/
+const MAX_TRAILER_BYTES = 100
+
+/** Serializes a PDF, marked as Podium's and with its checksum. */
+export async function saveGeneratedPdf(pdf: PDFDocument): Promise<Uint8Array> {
   pdf.setCreator(PDF_CREATOR)
-  return pdf.save()
+  pdf.setProducer(PDF_CREATOR)
+  const bytes = Buffer.from(await pdf.save())
+  const body = bytes.subarray(0, bytes.lastIndexOf('startxref'))
+  return Buffer.concat([body, Buffer.from(`%podium:${computeChecksum(body)}\n`), bytes.subarray(body.length)])
+}
+
+export async function setPdfCreator(bytes: Uint8Array): Promise<Uint8Array> {
+  return saveGeneratedPdf(await loadPdf(bytes))
+}
+
+function hasValidChecksum(bytes: Buffer): boolean {
+  const trailer = RE_CHECKSUM_TRAILER.exec(bytes.subarray(-MAX_TRAILER_BYTES).toString('latin1'))
+  return trailer !== null && trailer[1] === computeChecksum(bytes.subarray(0, -trailer[0].length))
 }
 
 /** Podium writes only links. A viewer adds highlights, comments and ink without changing the creator. */
@@ -33,11 +53,13 @@ async function hasUserAnnotations(pdf: PDFDocument): Promise<boolean> {
     .some(annotation => annotation instanceof PDFDict && annotation.get(PDFName.of('Subtype')) !== PDFName.of('Link'))
 }
 
-async function inspectPdf(path: string): Promise<{ creator?: string; isAnnotated?: boolean }> {
+async function inspectPdf(path: string): Promise<{ creator?: string; isAnnotated?: boolean; isEdited?: boolean }> {
   if (!statEntry(resolveRealPath(path))?.isFile()) return {}
   try {
-    const pdf = await loadPdf(await readFile(path))
-    return { creator: pdf.getCreator(), isAnnotated: await hasUserAnnotations(pdf) }
+    const bytes = await readFile(path)
+    const pdf = await loadPdf(bytes)
+    const isEdited = !hasValidChecksum(bytes) && !RE_RELEASED_PRODUCER.test(pdf.getProducer() ?? '')
+    return { creator: pdf.getCreator(), isAnnotated: await hasUserAnnotations(pdf), isEdited }
   } catch {
     return {}
   }
@@ -55,4 +77,9 @@ export async function assertCanWritePdf(path: string): Promise<void> {
         'Move it, or choose another path with --output',
     )
   }
+}
+
+/** Keeps a copy of an exported PDF that was changed in another way, such as by adding a page. */
+export async function backUpEditedPdf(path: string): Promise<void> {
+  if ((await inspectPdf(path)).isEdited) backUpFile(path)
 }

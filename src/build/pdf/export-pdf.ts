@@ -13,8 +13,9 @@ import { logWarning } from '../log.ts'
 import { withPage } from '../shared-browser.ts'
 import { gotoWithRetry } from '../survive-network-change.ts'
 import { withIsolatedTmpdir } from '../temporary-folder.ts'
-import { findBrokenSlideNumbers, prepareForPrint, readPrintedSlides } from './prepare-for-print.ts'
+import { findBrokenSlideNumbers, prepareForPrint } from './prepare-for-print.ts'
 import { startPrintSource } from './print-source.ts'
+import { formatCutOffWarnings, readPrintedSlides } from './read-printed-slides.ts'
 import { replaceVariableFonts } from './replace-variable-fonts.ts'
 import { replaceVideosWithStills } from './video-stills.ts'
 
@@ -28,13 +29,17 @@ export interface PrintViewOptions extends PrintSourceOptions {
   range?: string
   /** Device pixels per CSS pixel, for screenshots. */
   scale?: number
+  /** Called when the output lacks content. Defaults to printing the warning. */
+  onWarning?: (warning: string) => void
+  /** Called after each page by the formats that capture pages one by one. */
+  onProgress?: (done: number, total: number) => void
 }
 
 /** A deck's print view, fully rendered and reduced to the selected slides. */
 export interface PrintView extends Pick<PrintSource, 'facts' | 'renderer' | 'pptxReaderUrl'> {
   page: Page
-  /** Throws a UserError if the page reported an error or the output lacks content. */
-  assertNoFailures: (missingContent?: string[]) => void
+  /** Throws a UserError if the page reported an error. */
+  assertNoFailures: () => void
 }
 
 /**
@@ -54,10 +59,10 @@ export function parseSlideRange(range: string | undefined, total: number): numbe
 }
 
 /**
- * Exports a deck as a tagged PDF with an outline and working links. The PDF is read back, and moved into place only if
- * no page or text is missing.
+ * Exports a deck as a tagged PDF with an outline and working links. The PDF is read back, and missing pages or text get
+ * a warning.
  * @returns the number of pages
- * @throws UserError if a slide fails to render or is missing, or before printing if the path isn't writable
+ * @throws UserError if a slide fails to render, or before printing if the path isn't writable
  */
 export async function exportPdf(options: PrintViewOptions): Promise<number> {
   let pages = 0
@@ -100,7 +105,16 @@ async function loadPrintView(page: Page, source: PrintSource, withClicks: boolea
 
 /** Opens a deck's print view in Chromium for the duration of `work`. */
 export async function withPrintView<T>(
-  { entry, out, withClicks = false, dark = false, range, scale, ...sourceOptions }: PrintViewOptions,
+  {
+    entry,
+    out,
+    withClicks = false,
+    dark = false,
+    range,
+    scale,
+    onWarning = logWarning,
+    ...sourceOptions
+  }: PrintViewOptions,
   work: (view: PrintView) => Promise<T>,
 ): Promise<T> {
   const pageOptions: BrowserContextOptions = {
@@ -116,9 +130,9 @@ export async function withPrintView<T>(
     return await withPage(pageOptions, async page => {
       const failures = await loadPrintView(page, source, withClicks)
       await prepareForPrint(page, { aliases: source.aliases, slides })
-      const assertNoFailures = (missingContent: string[] = []) => {
-        const problems = [...failures, ...missingContent]
-        if (problems.length > 0) throw new UserError(`${basename(out)}: ${problems.join('; ')}`)
+      for (const warning of formatCutOffWarnings(await readPrintedSlides(page), source.sources)) onWarning(warning)
+      const assertNoFailures = () => {
+        if (failures.length > 0) throw new UserError(`${basename(out)}: ${failures.join('; ')}`)
       }
       const { facts, renderer, pptxReaderUrl } = source
       return work({ page, facts, renderer, pptxReaderUrl, assertNoFailures })
@@ -137,6 +151,7 @@ async function importPdfTools() {
 }
 
 function printSlides(path: string, options: PrintViewOptions): Promise<number> {
+  const { out, onWarning = logWarning } = options
   return withPrintView(options, async ({ page, facts, assertNoFailures }) => {
     await replaceVariableFonts(page)
     const expected = await readPrintedSlides(page)
@@ -145,7 +160,9 @@ function printSlides(path: string, options: PrintViewOptions): Promise<number> {
     const [printed, tools] = await Promise.all([printing, setImmediate().then(importPdfTools)])
     const pdf = await tools.finishPdf(printed, expected, facts)
     await writeFile(path, pdf)
-    assertNoFailures(tools.findMissingContent(expected, await tools.readPdfText(pdf)))
+    assertNoFailures()
+    for (const problem of tools.findMissingContent(expected, await tools.readPdfText(pdf)))
+      onWarning(`${basename(out)} may be incomplete: ${problem}`)
     return expected.length
   })
 }

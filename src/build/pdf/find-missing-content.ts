@@ -1,4 +1,4 @@
-import type { PrintedSlide } from './prepare-for-print.ts'
+import type { PrintedSlide } from './read-printed-slides.ts'
 import { normalizePdfText } from './read-pdf.ts'
 
 const RE_RIGHT_TO_LEFT = /[\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Syriac}\p{Script=Thaana}]/u

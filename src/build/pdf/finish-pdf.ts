@@ -9,7 +9,7 @@ import {
   PDFRef,
   PDFString,
 } from 'pdf-lib'
-import { PDF_CREATOR } from './creator-metadata.ts'
+import { saveGeneratedPdf } from './creator-metadata.ts'
 
 export interface PdfPageInfo {
   /** One-based. Several pages may show the same slide. */
@@ -134,8 +134,7 @@ export async function finishPdf(
   pdf.catalog
     .lookupMaybe(PDFName.of('StructTreeRoot'), PDFDict)
     ?.set(PDFName.of('RoleMap'), pdf.context.obj({ Strong: 'Span', Em: 'Span' }))
-  pdf.setCreator(PDF_CREATOR)
   if (author) pdf.setAuthor(author)
   if (subject) pdf.setSubject(subject)
-  return pdf.save()
+  return saveGeneratedPdf(pdf)
 }

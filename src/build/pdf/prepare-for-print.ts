@@ -1,18 +1,6 @@
 import type { Page } from 'playwright-core'
 import { SLIDEV_SELECTORS } from '../../slidev/shared/slidev-internals.ts'
 
-/** One printed page: a slide, or one click of it. */
-export interface PrintedSlide {
-  /** One-based. */
-  slide: number
-  /** The slide's first heading, or an empty string. */
-  title: string
-  hasRubyInTitle?: boolean
-  isChapter: boolean
-  /** All visible text. */
-  text: string
-}
-
 /**
  * Waits until Slidev's print page is complete: all slides loaded, their clicks counted (each adds a page), and images
  * and fonts ready. It has no timeout of its own, so wrap it in `withIdleTimeout`.
@@ -126,37 +114,5 @@ export async function prepareForPrint(page: Page, { aliases, slides }: PrintPrep
       }
     },
     { aliases, slides, printed: SLIDEV_SELECTORS.printed },
-  )
-}
-
-/** Reads the visible content of each page from the DOM, in order. */
-export async function readPrintedSlides(page: Page): Promise<PrintedSlide[]> {
-  return page.evaluate(
-    printed =>
-      [...document.querySelectorAll<HTMLElement>(printed)].map(container => {
-        const isVisible = (node: Node): boolean => {
-          const element = node.parentElement!
-          return (
-            element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-            element.closest('.sr-only, .katex-mathml') === null
-          )
-        }
-        // KaTeX renders a formula twice: visually, and as MathML for screen readers.
-        const heading = container.querySelector('h1')?.cloneNode(true) as HTMLElement | undefined
-        heading?.querySelectorAll('.katex-mathml, rt, rp').forEach(hidden => hidden.remove())
-        const texts: string[] = []
-        const walker = document.createTreeWalker(container, NodeFilter.SHOW_TEXT)
-        for (let node = walker.nextNode(); node; node = walker.nextNode()) {
-          if (node.textContent!.trim() !== '' && isVisible(node)) texts.push(node.textContent!.trim())
-        }
-        return {
-          slide: Number.parseInt(container.id),
-          title: heading?.textContent.replaceAll(/\s+/g, ' ').trim() ?? '',
-          hasRubyInTitle: Boolean(heading?.querySelector('ruby')),
-          isChapter: container.querySelector('.slidev-layout:is(.section, .opens-chapter)') !== null,
-          text: texts.join(' '),
-        }
-      }),
-    SLIDEV_SELECTORS.printed,
   )
 }

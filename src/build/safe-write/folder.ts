@@ -4,7 +4,16 @@ import { rethrowUnlessSystemError, UserError } from '../../errors.ts'
 import { isWithin } from '../../paths.ts'
 import { renameWithRetry } from '../atomic-write.ts'
 import { withTemporaryFolder } from '../temporary-folder.ts'
-import { formatManifest, isPlainFileIn, listParents, MANIFEST_FILE, readManifest } from './generated-files-manifest.ts'
+import { backUpFile, computeChecksum } from './backup.ts'
+import {
+  formatManifest,
+  isPlainFileIn,
+  listEditedFiles,
+  listParents,
+  MANIFEST_FILE,
+  readChecksums,
+  readManifest,
+} from './generated-files-manifest.ts'
 import { resolveRealPath, statEntry } from './real-path.ts'
 
 /** A folder of generated files, which may also hold files of the user's. */
@@ -16,6 +25,10 @@ export interface OutputFolder {
   expectedFiles?: readonly string[]
   /** Lists the generated files in output from a release that wrote no manifest. */
   listReleasedFiles?: (folder: string) => string[]
+  /** Records checksums, and backs up a file that was edited before it is replaced or removed. */
+  keepsEdits?: boolean
+  /** For a partial output: whether an earlier file stays, although it wasn't written again. */
+  isRetained?: (name: string) => boolean
 }
 
 function listOwnedFiles(root: string, { listReleasedFiles }: OutputFolder): Set<string> {
@@ -100,19 +113,25 @@ function moveFiles(draft: string, root: string, names: readonly string[]): void 
 function installFiles(draft: string, root: string, output: OutputFolder): void {
   const files = listFiles(draft).sort((a, b) => getInstallOrder(a) - getInstallOrder(b))
   const manifest = join(draft, MANIFEST_FILE)
+  const checksums = Object.fromEntries(
+    output.keepsEdits ? files.map(name => [name, computeChecksum(fs.readFileSync(join(draft, name)))]) : [],
+  )
   if (!fs.existsSync(root)) {
-    fs.writeFileSync(manifest, formatManifest(files))
+    fs.writeFileSync(manifest, formatManifest(files, checksums))
     return renameWithRetry(draft, root)
   }
   const owned = listOwnedFiles(root, output)
   assertNoConflicts(output, root, files, owned)
   owned.delete(MANIFEST_FILE)
+  const current = new Set([...files, ...[...owned].filter(name => output.isRetained?.(name))])
+  const stale = [...owned].filter(name => !current.has(name))
+  for (const name of listEditedFiles(root, [...files, ...stale])) backUpFile(join(output.path, name))
+  const previousChecksums = readChecksums(root)
   // List both versions first: if the process is killed now, the next build still knows every file.
-  fs.writeFileSync(manifest, formatManifest([...owned, ...files]))
+  fs.writeFileSync(manifest, formatManifest([...owned, ...files], previousChecksums))
   moveFiles(draft, root, [MANIFEST_FILE, ...files])
-  const current = new Set(files)
-  for (const stale of [...owned].filter(name => !current.has(name))) removeFile(root, stale)
-  fs.writeFileSync(manifest, formatManifest(files))
+  for (const name of stale) removeFile(root, name)
+  fs.writeFileSync(manifest, formatManifest(current, { ...previousChecksums, ...checksums }))
   renameWithRetry(manifest, join(root, MANIFEST_FILE))
 }
 

@@ -26,7 +26,10 @@ import { writeFirstPage } from './write-first-page.ts'
 async function finishDeck(deck: SiteDeck, site: Site, built: Promise<string>, pages: string): Promise<void> {
   const { entry, language, pdf = true, title } = deck
   const out = join(pages, getDeckFolder(deck, site), SLIDES_PDF)
-  if (pdf) await withProgress(`Printing the slides of "${title}"`, () => exportPdf({ entry, out, site: built }))
+  if (pdf)
+    await withProgress(`Printing the slides of "${title}"`, () =>
+      exportPdf({ entry, out, site: built, onWarning: site.onWarning }),
+    )
   const address = getDeckAddress(deck, site)
   await writeFirstPage(await built, resolve(entry), { language, pdf: pdf ? SLIDES_PDF : undefined, address })
 }

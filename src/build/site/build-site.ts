@@ -1,10 +1,13 @@
 import type { Site, SiteDeck } from './site.ts'
+import { writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import extension from '#extension'
 import { UserError } from '../../errors.ts'
 import { buildSlides } from '../../slidev/node/slidev-process.ts'
 import { withProgress } from '../progress.ts'
 import { assertCanWriteFolder, writeOutputFolder } from '../safe-write/folder.ts'
+import { readManifest } from '../safe-write/generated-files-manifest.ts'
+import { statEntry } from '../safe-write/real-path.ts'
 import { shareBrowser } from '../shared-browser.ts'
 import { getUnisolatedEnv } from '../temporary-folder.ts'
 import { waitForAll } from '../wait-for-all.ts'
@@ -23,6 +26,8 @@ export interface SiteOptions {
   base?: string
   /** Publishes the speaker notes. */
   notes?: boolean
+  /** Called when a slide or a PDF lacks content. Defaults to printing the warning. */
+  onWarning?: (warning: string) => void
   /** Includes the cluster playground even if no deck has a scene, a recording or an exercise. */
   playground?: boolean
 }
@@ -79,6 +84,13 @@ async function writeSite(site: Site, out: string): Promise<void> {
   await waitForAll([...slidevBuilds, pages])
 }
 
+/** GitHub Pages runs Jekyll on a branch, and Jekyll drops the scripts whose names start with an underscore. */
+async function disableJekyll(draft: string, out: string): Promise<void> {
+  const name = '.nojekyll'
+  const hasUsersOwn = statEntry(resolve(out, name)) && !readManifest(out)?.includes(name)
+  if (!hasUsersOwn) await writeFile(resolve(draft, name), '')
+}
+
 const PAGE_FILES = ['index.html', 'sw.js']
 
 /** The files with fixed names that a user's own files are most likely to collide with. */
@@ -111,11 +123,15 @@ export function assertCanWriteSite(out: string, articles: readonly string[]): vo
  * The output is replaced only after the whole build succeeds.
  * @throws UserError with Slidev's output if a deck doesn't build
  */
-export async function buildSite({ decks, out, base = './', notes = false, playground }: SiteOptions): Promise<void> {
+export async function buildSite(options: SiteOptions): Promise<void> {
+  const { decks, out, base = './', notes = false, playground, onWarning } = options
   const address = parseBaseUrl(base)
   const hooks = await extension.loadSite?.()
   const hasPlayground = hooks !== undefined && (playground || (await hooks.needsPlayground(decks)))
   const output = { path: out, expectedFiles: listExpectedFiles(decks), listReleasedFiles: listReleasedSiteFiles }
-  const site = { decks, address, notes, hasPlayground }
-  await writeOutputFolder(output, draft => shareBrowser(() => writeSite(site, draft)))
+  const site = { decks, address, notes, hasPlayground, onWarning }
+  await writeOutputFolder(output, async draft => {
+    await shareBrowser(() => writeSite(site, draft))
+    await disableJekyll(draft, out)
+  })
 }

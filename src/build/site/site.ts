@@ -16,6 +16,7 @@ export interface Site {
   /** The public URL, if known. */
   address: string | undefined
   notes: boolean
+  onWarning?: (warning: string) => void
   hasPlayground: boolean
 }
 

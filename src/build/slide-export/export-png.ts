@@ -40,6 +40,7 @@ export function capturePages(
       for (const [index, id] of ids.entries()) {
         await showPage(page, id)
         await onImage(names[index]!, await takeScreenshot(page))
+        options.onProgress?.(index + 1, ids.length)
       }
       assertNoFailures()
       return ids.length
@@ -48,16 +49,18 @@ export function capturePages(
 }
 
 /**
- * Exports each page of the PDF as an image into the folder `out`.
+ * Exports each page of the PDF as an image into the folder `out`. With a range, other slides' images stay.
  * @returns the number of images
  */
 export async function exportPng(options: PrintViewOptions): Promise<number> {
-  let count = 0
-  await writeOutputFolder({ path: options.out }, async draft => {
+  const slides: number[] = []
+  const isRetained = (name: string) => options.range !== undefined && !slides.includes(Number.parseInt(name))
+  await writeOutputFolder({ path: options.out, keepsEdits: true, isRetained }, async draft => {
     await mkdir(draft)
-    count = await capturePages({ ...options, scale: SCREENSHOT_SCALE }, (name, image) =>
-      writeFile(join(draft, name), image),
-    )
+    await capturePages({ ...options, scale: SCREENSHOT_SCALE }, (name, image) => {
+      slides.push(Number.parseInt(name))
+      return writeFile(join(draft, name), image)
+    })
   })
-  return count
+  return slides.length
 }

@@ -97,6 +97,7 @@ async function writePresentation(path: string, view: PrintView, options: PptxOpt
     const shapes = await rasterizeRegions(page, content)
     const backdrop = await captureBackdrop(page, content.background, blanks)
     slides.push({ ...content, shapes, backdrop, notes: notes[Number.parseInt(id) - 1] })
+    options.onProgress?.(slides.length, ids.length)
   }
   const theme = await reader.evaluate(({ readTheme }) => readTheme())
   assertNoFailures()

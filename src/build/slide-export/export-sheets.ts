@@ -30,7 +30,7 @@ export async function exportSheets(options: PrintViewOptions): Promise<number> {
     tiles.push(`<figure>${label}<img src="data:image/png;base64,${image.toString('base64')}"></figure>`)
   }
   let count = 0
-  await writeOutputFolder({ path: options.out }, async draft => {
+  await writeOutputFolder({ path: options.out, keepsEdits: true }, async draft => {
     await mkdir(draft)
     await capturePages({ ...options, scale: 1 }, addTile)
     await withPage({ viewport: { width: COLUMNS * (TILE_WIDTH + GAP) + GAP, height: 1 } }, async page => {

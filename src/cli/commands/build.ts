@@ -2,6 +2,7 @@ import { relative, resolve } from 'node:path'
 import process from 'node:process'
 import { getSiblingPath, listArticles, withDecks } from '../../build/deck/with-decks.ts'
 import { formatCount, logSummary } from '../../build/log.ts'
+import { withOutputWarnings } from '../../build/output-warnings.ts'
 import { assertCanWriteSite, buildSite } from '../../build/site/build-site.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 
@@ -35,12 +36,14 @@ export default defineSubcommand({
   }) {
     const { base, notes, playground, ...source } = options
     assertCanWriteSite(out, await listArticles({ article, ...source }))
-    await withDecks({ article, ...source }, async decks => {
-      await buildSite({ decks, out, base, notes, playground })
-      for (const { language, title, slides } of decks) {
-        const folder = relative(process.cwd(), resolve(out, decks.length > 1 ? language : '.')) || '.'
-        logSummary(`${folder}/  ${title}, ${formatCount(slides, 'slide')}`)
-      }
-    })
+    await withDecks({ article, ...source }, decks =>
+      withOutputWarnings(source.strict, async onWarning => {
+        await buildSite({ decks, out, base, notes, playground, onWarning })
+        for (const { language, title, slides } of decks) {
+          const folder = relative(process.cwd(), resolve(out, decks.length > 1 ? language : '.')) || '.'
+          logSummary(`${folder}/  ${title}, ${formatCount(slides, 'slide')}`)
+        }
+      }),
+    )
   },
 })

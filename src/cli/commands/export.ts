@@ -1,9 +1,10 @@
 import type { CompiledDeck } from '../../build/deck/compile.ts'
 import type { Exporter, ExportFormat, FormatFlag } from '../../build/exporters.ts'
-import { basename, join } from 'node:path'
+import { basename, extname, join } from 'node:path'
 import { getSiblingPath, withDecks } from '../../build/deck/with-decks.ts'
 import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../../build/exporters.ts'
-import { logSummary } from '../../build/log.ts'
+import { logSummary, logWarning } from '../../build/log.ts'
+import { withOutputWarnings } from '../../build/output-warnings.ts'
 import { withProgress } from '../../build/progress.ts'
 import { preloadBrowser, shareBrowser } from '../../build/shared-browser.ts'
 import { UserError } from '../../errors.ts'
@@ -13,6 +14,16 @@ const formatArgs = Object.fromEntries(
   FORMAT_FLAGS.map(flag => [flag, { type: 'boolean', description: EXPORTERS[flag].description }]),
 ) as Record<FormatFlag, { type: 'boolean'; description: string }>
 
+/** Returns the value of `--format`, which defaults to the extension of `--output`. */
+function getFormatName(format: string | undefined, out = ''): string {
+  const extension = extname(out).slice(1).toLowerCase()
+  if (!Object.hasOwn(SLIDE_FORMATS, extension)) return format ?? 'pdf'
+  // Contact sheets are PNG images too.
+  if (format !== undefined && format.toLowerCase().replace('sheet', 'png') !== extension)
+    logWarning(`${out} doesn't match --format ${format}. Change its extension, or remove --format`)
+  return format ?? extension
+}
+
 function selectFormat(format: string, flags: Partial<Record<FormatFlag, boolean>>): ExportFormat {
   const selected = Object.entries(SLIDE_FORMATS).find(([name]) => name === format.toLowerCase())?.[1]
   if (!selected)
@@ -20,7 +31,7 @@ function selectFormat(format: string, flags: Partial<Record<FormatFlag, boolean>
   const flag = FORMAT_FLAGS.find(name => flags[name])
   if (selected === 'slides') return flag ?? selected
   if (flag && !(flag === 'notes' && selected === 'pptx'))
-    throw new UserError(`--${flag} doesn't work with --format ${selected}. Remove --format to export a PDF`)
+    throw new UserError(`--${flag} doesn't work with the ${selected} format. Export a PDF instead`)
   return selected
 }
 
@@ -40,7 +51,7 @@ export default defineSubcommand({
     'format': {
       type: 'string',
       valueHint: Object.keys(SLIDE_FORMATS).join('|'),
-      description: 'File format of the slides (default: pdf)',
+      description: 'File format of the slides (default: the extension of --output, or pdf)',
     },
     'output': {
       type: 'string',
@@ -59,18 +70,22 @@ export default defineSubcommand({
     const { article, output: out, lang, short, strict, minutes } = args
     const { 'with-clicks': withClicks = false, dark = false, letter = false, notes = false, range } = args
     const options = { withClicks, dark, letter, notes, range }
-    const format = selectFormat(args.format ?? 'pdf', args)
+    const format = selectFormat(getFormatName(args.format, out), args)
     const exporter: Exporter = EXPORTERS[format]
     const articleOutput = article === undefined ? undefined : (out ?? getSiblingPath(article, exporter.articleSuffix))
     const getPath = (deck: CompiledDeck) =>
       articleOutput ?? join(out ?? exporter.talkFolder, exporter.getTalkFileName(deck, options))
 
-    const writeDecks = async (decks: CompiledDeck[]) => {
+    const writeDecks = async (decks: CompiledDeck[], onWarning: (warning: string) => void) => {
       // The talk's file names depend on its decks.
       if (articleOutput === undefined) await Promise.all(decks.map(deck => exporter.assertCanWrite(getPath(deck))))
       for (const deck of decks) {
         const path = getPath(deck)
-        const summary = await withProgress(`Exporting ${basename(path)}`, () => exporter.write(deck, path, options))
+        await exporter.backUpEdits?.(path)
+        const summary = await withProgress(`Exporting ${basename(path)}`, setStatus => {
+          const onProgress = (done: number, total: number) => setStatus(`${done} of ${total} slides`)
+          return exporter.write(deck, path, { ...options, onWarning, onProgress })
+        })
         logSummary(`${path}  ${summary}`)
       }
     }
@@ -80,7 +95,9 @@ export default defineSubcommand({
     await shareBrowser(async () => {
       await preloadBrowser()
       if (articleOutput !== undefined) await exporter.assertCanWrite(articleOutput)
-      await withDecks({ article, lang, short, strict, minutes, dark: isDark }, writeDecks)
+      await withDecks({ article, lang, short, strict, minutes, dark: isDark }, decks =>
+        withOutputWarnings(strict, onWarning => writeDecks(decks, onWarning)),
+      )
     })
   },
 })

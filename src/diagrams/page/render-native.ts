@@ -74,6 +74,7 @@ export async function renderNative({ source, id, scheme, animation, isNarrow }: 
   const [title, description] = ['title', 'desc'].map(name => svg.querySelector(`:scope > ${name}`)?.textContent ?? '')
   svg.querySelectorAll(':scope > :is(title, desc)').forEach(element => element.remove())
   sanitizeSvg(svg)
+  removeTextFilters(svg)
   if (parsed) storeElements(prepareNativeDiagram(svg, animation ?? { ...parsed, steps: ['all'] }, colours))
   else fixContrast(svg, colours.paper)
   const { x, y, width, height } = getCropBox(svg, diagramType === 'gantt')
@@ -84,6 +85,13 @@ export async function renderNative({ source, id, scheme, animation, isNarrow }: 
   svg.setAttribute('viewBox', `${x} ${y} ${width} ${height}`)
   const markup = serializeWithUniqueIds(svg)
   return { svg: markup, width, height, minFontSize, title: title!, description: description! }
+}
+
+/** Chromium prints filtered text as an image, which can't be searched or read aloud. */
+function removeTextFilters(svg: SVGSVGElement): void {
+  for (const element of svg.querySelectorAll<SVGElement>('g, text, foreignObject')) {
+    if (getComputedStyle(element).filter !== 'none' && element.textContent.trim() !== '') element.style.filter = 'none'
+  }
 }
 
 /** Some types use fixed IDs. A reference to one in the hidden colour scheme would paint nothing. */

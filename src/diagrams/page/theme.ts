@@ -51,9 +51,8 @@ export function createChartSettings(scheme: Scheme, type: string, isNarrow: bool
     ]
   })
   return {
-    // Chromium prints filtered text as an image, and multiplying hides a shape on a dark slide.
-    themeCSS:
-      '.tick text { font-size: 14px } .eventWrapper { filter: none } .link { mix-blend-mode: normal !important }',
+    // Multiplying hides a shape on a dark slide.
+    themeCSS: '.tick text { font-size: 14px } .link { mix-blend-mode: normal !important }',
     xyChart: { width, height },
     quadrantChart: { chartWidth: width, chartHeight: height },
     gantt: { useWidth: 868, fontSize: 15, sectionFontSize: 15, barHeight: 28, barGap: 6, leftPadding: 120 },

@@ -4,6 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { writeAtomically } from '../../build/atomic-write.ts'
 import { logSummary } from '../../build/log.ts'
+import { backUpFile } from '../../build/safe-write/backup.ts'
 import { assertCanOverwrite } from '../../build/safe-write/overwrite.ts'
 import { resolveRealPath } from '../../build/safe-write/real-path.ts'
 import { defineSubcommand } from '../../cli/define-subcommand.ts'
@@ -63,6 +64,13 @@ function assertCanWriteOutputs({ file, logs, write, page, article }: StoryPaths)
   assertCanOverwrite(page, PAGE_FORMAT, { flag: '--page', inputs })
   if (resolveRealPath(page) === resolveRealPath(write ?? file))
     throw new UserError(`${page}: the page would overwrite the recording. Choose another path with --page`)
+}
+
+/** A recording can't be made again, so an earlier one is kept. */
+async function writeRecording(path: string, text: string): Promise<void> {
+  const previous = existsSync(path) ? await readText(path) : ''
+  if (previous !== '' && previous !== text) backUpFile(path, 'held another recording')
+  await writeAtomically(path, draft => writeFile(draft, text))
 }
 
 /** Returns each `--from-audit` value, and the extra arguments that a shell pattern such as `logs/*.gz` expands to. */
@@ -136,7 +144,7 @@ export default defineSubcommand({
       ? `\nIt also contains the full text of these warning events:\n${names.messages.map(message => `  ${message}`).join('\n')}`
       : ''
     console.error(`Anyone who gets this recording can read these names: ${formatDisclosedNames(names)}${warnings}\n`)
-    if (target !== undefined) await writeAtomically(target, draft => writeFile(draft, text))
+    if (target !== undefined) await writeRecording(target, text)
     if (page !== undefined) {
       const { renderRecordingPage, readNarration } = await import('./recording/render-html.ts')
       // An article refers to line numbers of the uncut file, and those also select the range.

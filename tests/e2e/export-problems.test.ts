@@ -1,0 +1,76 @@
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { compileArticle } from '../../src/build/deck/compile.ts'
+import { exportPdf } from '../../src/build/pdf/export-pdf.ts'
+import { readPdfText } from '../../src/build/pdf/read-pdf.ts'
+import { exportPng } from '../../src/build/slide-export/export-png.ts'
+
+const LONG_TITLE =
+  'Content debt: what it is, where to find it, and how to prevent it in the first place, by anyone who writes'
+const ARTICLE = `---
+title: Debt
+lang: en
+---
+
+## ${LONG_TITLE}
+
+### Short
+
+Few words.
+
+### A query
+
+\`\`\`mermaid
+sequenceDiagram
+  participant API@{ "type": "boundary" } as Public gateway
+  API->>DB: Query
+\`\`\`
+`
+
+let folder: string
+let entry: string
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'podium-export-'))
+  await writeFile(join(folder, 'talk.md'), ARTICLE)
+  entry = (await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'deck') })).entry
+})
+afterAll(() => rm(folder, { recursive: true, force: true }))
+
+/** Exports the deck with other content in place of the paragraph. */
+async function exportWith(content: string) {
+  const [variant, out] = [join(folder, 'deck/variant.md'), join(folder, 'talk.pdf')]
+  await writeFile(variant, (await readFile(entry, 'utf8')).replace('Few words.', content))
+  const warnings: string[] = []
+  await exportPdf({ entry: variant, out, onWarning: warning => warnings.push(warning) })
+  return { warnings, text: (await readPdfText(await readFile(out))).join(' ') }
+}
+
+it('finds nothing missing with text that ends in an ellipsis, or a Mermaid shape that has a shadow', async () => {
+  const style = 'width: 200px; overflow: hidden; white-space: nowrap; text-overflow: ellipsis'
+  const { warnings, text } = await exportWith(`<div style="${style}">${LONG_TITLE}</div>`)
+  expect(warnings).toEqual([])
+  expect(text).toContain('Public gateway')
+})
+
+it('writes the PDF and warns if text is missing from it or runs over the edge', async () => {
+  const filtered = '<div style="filter: blur(1px)">Chromium prints these words as an image</div>'
+  const { warnings, text } = await exportWith(`${filtered}<div style="position: absolute; top: 900px">Too low</div>`)
+  expect(warnings).toEqual([
+    expect.stringMatching(/^talk\.md:\d+: slide \d is cut off at "Too low"/),
+    expect.stringMatching(/^talk\.pdf may be incomplete: .* words are missing/),
+  ])
+  expect(text).toContain('Debt')
+})
+
+it("keeps other slides' images and edited images when it exports a range", async () => {
+  const out = join(folder, 'images')
+  await exportPng({ entry, out, range: '1-2' })
+  await writeFile(join(out, '002.png'), 'edited')
+  await exportPng({ entry, out, range: '2' })
+  expect((await readdir(out)).sort()).toEqual(['.podium-manifest.json', '001.png', '002.backup.png', '002.png'])
+  expect(await readFile(join(out, '002.backup.png'), 'utf8')).toBe('edited')
+  // The image that stayed is still Podium's to replace.
+  await expect(exportPng({ entry, out, range: '1' })).resolves.toBe(1)
+})

@@ -1,9 +1,11 @@
 export type {
+  CoreEvent,
   Deployment,
   EndpointSlice,
   KubernetesObject,
   Node,
   Pod,
+  PodTemplateSpec,
   ReplicaSet,
   Service,
   Taint,

@@ -24,6 +24,7 @@ export const DIAGNOSTIC_CODES = {
   'invalid-directive': 'A `slide:` directive has an unknown name or a wrong value',
   'invalid-exercise': 'An exercise block is invalid',
   'invalid-formula': 'KaTeX can’t render a formula',
+  'invalid-scene': 'A `scene` block is invalid, or one of its commands fails',
   'name-not-in-source':
     'Outline: an identifier isn’t in the cited passage, or a proper name or link isn’t in the article',
   'not-hidden': 'Content looks as if it should be private, but is public',
@@ -37,6 +38,10 @@ export const DIAGNOSTIC_CODES = {
   'slide-empty': 'Outline: a slide has only a title',
   'slide-overflow': 'Outline: a slide’s content doesn’t fit',
   'source-not-found': 'Outline: `source:` is missing, or names no readable article',
+  'scene-as-code': 'A `scene` block is shown as code, not as an animation',
+  'scene-clicks-changed': 'A numbered caption in a `scene` block no longer matches the command’s clicks',
+  'scene-not-modelled': 'A manifest in a `scene` block has a field that the simulator ignores',
+  'scene-text-cut': 'A caption or a command’s output in a `scene` block doesn’t fit',
   'subsections-hidden': 'A `slide: hide` also hides subsections',
   'template-tag-omitted': 'A site generator’s tag is left out',
   'text-around-outline': 'Outline: the file also has a chat model’s remarks or code fence',

@@ -1,4 +1,5 @@
 import type { Json, SlideConfig } from './deck-config.ts'
+import type { DiagnosticCode } from './diagnostic-codes.ts'
 
 /** A diagram, scene or component for a slide. Its markup is trusted and isn't escaped. */
 export interface Illustration {
@@ -14,6 +15,8 @@ export interface Illustration {
   ofPart?: (part: DeckPart) => string
   /** Extra frontmatter for its slide. */
   props?: { [key: string]: Json }
+  /** Problems found while rendering it, which are reported with its slide. */
+  diagnostics?: { line: number; message: string; code: DiagnosticCode; isNotice?: true }[]
 }
 
 /** A part of the deck: its 1-based number, the total, and its source lines. */

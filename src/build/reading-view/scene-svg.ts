@@ -39,7 +39,11 @@ export async function readColourTokens(): Promise<Record<'light' | 'dark', strin
   tokens ??= readFile(join(projectRoot, 'src/styles/tokens.css'), 'utf8')
   const css = await tokens
   const extractTokens = (block: RegExp) =>
-    [...(block.exec(css)?.[1] ?? '').matchAll(/--(?:paper|raised|line|ink|failure|actor|moon|sun|score)[\w-]*:[^;]+;/g)]
+    [
+      ...(block.exec(css)?.[1] ?? '').matchAll(
+        /--(?:paper|raised|line|ink|failure|actor|moon|sun|score|text)[\w-]*:[^;]+;/g,
+      ),
+    ]
       .map(([line]) => line)
       .join('')
   return { light: extractTokens(/:root \{([\s\S]*?)\n\}/), dark: extractTokens(/html\.dark \{([\s\S]*?)\n\}/) }

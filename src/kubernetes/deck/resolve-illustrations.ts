@@ -6,11 +6,13 @@ import type { Language } from '../../locales/translate.ts'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { closestMatch } from 'leven'
+import { SCENE_BLOCK } from '#compiler'
 import { parseDrawing } from '../../components/drawing-registry.ts'
 import { UserError } from '../../errors.ts'
 import { knownLanguage, languages } from '../../locales/translate.ts'
 import { DIAGRAM_FOLDERS, findNamedDiagram } from '../../named-diagrams.ts'
 import { projectRoot } from '../../paths.ts'
+import { resolveSceneBlock } from '../scene-block/resolve-scene-block.ts'
 import { getShadowedSceneWarning, listSceneNames } from '../scenes/find-scene-files.ts'
 import { limitToOwnPart } from '../scenes/scene-sequences.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
@@ -100,6 +102,11 @@ export async function resolveArticleIllustrations(
   const scenes = [...listSceneNames(), 'cluster-story']
   const deck = [...(context.planned ?? []), ...requests.map(({ plan }) => plan)]
   for (const { key, line, plan } of requests) {
+    if (plan.scene === SCENE_BLOCK) {
+      const block = await resolveSceneBlock({ key, line, plan }, { article, language, findText: context.findText })
+      illustrations.set(key, block.illustration)
+      continue
+    }
     if (plan.task !== undefined) {
       const shown = createExerciseIllustration(plan.task, language, context.site)
       if (typeof shown === 'string') problems.push(`${article}:${line}: slide: ${shown}`)

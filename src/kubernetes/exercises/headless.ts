@@ -4,6 +4,7 @@ import type { KubectlApi, KubectlWorkspace } from '#cluster/kubectl'
 import type { Simulation } from '#cluster/simulation'
 import type { Exercise } from '#compiler/exercises'
 import type { ClusterRun } from '../live/cluster-run.ts'
+import type { ShortNames } from '../live/short-names.ts'
 import { getApiServer } from '#cluster/apiserver'
 import { checkpoint } from '#cluster/checkpoint'
 import { connect } from '#cluster/simulation'
@@ -17,7 +18,7 @@ import { isStable } from './grader.ts'
 import { summarizeObjects } from './object-summaries.ts'
 
 /** In simulated time. */
-const COMMAND_GAP_MS = 3_000
+export const COMMAND_GAP_MS = 3_000
 const COMMAND_TIMEOUT_MS = 120_000
 /** Simulated time within which the solution must take effect. */
 const MAX_SOLUTION_SECONDS = 600
@@ -73,12 +74,13 @@ function runSwitchCommand(run: ClusterRun, [word, id = '']: readonly string[]): 
 
 /**
  * Runs a command line, then lets a few seconds pass. Returns its output and whether it failed.
- * `edit` replaces the page's editor
+ * `edit` replaces the page's editor, and `shortNames` the letters of its pods.
  */
 export async function runCommand(
   run: ClusterRun,
   input: string,
   edit?: KubectlWorkspace['edit'],
+  shortNames?: ShortNames,
 ): Promise<{ printed: string; isError: boolean }> {
   const printed: string[] = []
   const stop = new AbortController()
@@ -89,7 +91,7 @@ export async function runCommand(
     signal: stop.signal,
     // A copy per command, because kubectl caches discovery by API object.
     createApi: () => ({ ...api }),
-    getShortNames: () => getAllShortNames(createViewState(run.cluster)),
+    getShortNames: () => shortNames ?? getAllShortNames(createViewState(run.cluster)),
     runBuiltin: argv => runSwitchCommand(run, argv),
     record: action => performAction(run, action),
     print: text => printed.push(text),

@@ -131,9 +131,9 @@ function buildBoard(
  */
 export function createViewState(
   cluster: Simulation,
-  frame: Partial<Pick<BoardFrame, 'cards' | 'actors' | 'nodes' | 'inside'>> = {},
+  frame: Partial<Pick<BoardFrame, 'cards' | 'actors' | 'nodes' | 'inside' | 'podLetters'>> = {},
 ): ViewState {
-  const letters = new Map<string, string>()
+  const letters = new Map(frame.podLetters)
   const { known: allCards, names } = buildCards(cluster, letters)
   const cards = (frame.cards ?? []).filter(({ id }) => allCards.has(id))
   const isNeeded = frame.nodes?.length ? () => false : (id: Id) => /^(?:Deployment|Pod)\//.test(id)

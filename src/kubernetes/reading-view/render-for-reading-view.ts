@@ -1,4 +1,4 @@
-import type { ReadingView, TextLookup } from '#compiler'
+import type { ReadingView, SceneScript, TextLookup } from '#compiler'
 import type { SlideConfig } from '#compiler/config'
 import type { ResponsiveSvg } from '../../build/reading-view/config-diagrams.ts'
 import type { OfferedExercise, PageScene } from '../../build/reading-view/page.ts'
@@ -7,12 +7,15 @@ import type { ReadingViewHooks } from '../../extension.ts'
 import type { Language } from '../../locales/translate.ts'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { SCENE_BLOCK } from '#compiler'
 import { hashContent } from '../../cache.ts'
 import { UserError } from '../../errors.ts'
 import { knownLanguage } from '../../locales/translate.ts'
 import { projectRoot, resolveProjectPath } from '../../paths.ts'
 import { evaluateModule } from '../../slidev/node/evaluate-module.ts'
 import { embedRecording } from '../deck/embed-recording.ts'
+import { getBlockName, isBlockName } from '../scene-block/block-name.ts'
+import { embedFiles } from '../scene-block/embed-files.ts'
 import { resolveSceneFile } from '../scenes/find-scene-files.ts'
 import { limitToOwnPart } from '../scenes/scene-sequences.ts'
 import { ILLUSTRATIONS_FILE } from '../talk-paths.ts'
@@ -41,8 +44,16 @@ function tryEmbedRecording(plan: SlideConfig, findText?: TextLookup): SlideConfi
   }
 }
 
+function embedBlock(plan: SlideConfig, findText?: TextLookup): Omit<SlideConfig, 'input'> & { input?: unknown } {
+  if (plan.scene !== SCENE_BLOCK) return plan
+  const script = embedFiles(plan.input as unknown as SceneScript, findText)
+  return { ...plan, scene: getBlockName(script), input: script }
+}
+
 async function renderScene(name: string, input: unknown, language: string): Promise<ReadableScene> {
-  const { value: story } = await simulateStory(name, input)
+  const { value } = await simulateStory(name, input, language)
+  // The playground, to which a reader's link leads, has no clusters of scene blocks.
+  const story = isBlockName(name) ? value.map(chapter => ({ ...chapter, isOwn: false })) : value
   const code = `// Kept for each scene by itself: ${hashContent(JSON.stringify([name, input]))}
 import { toReadableScene } from ${JSON.stringify(join(projectRoot, 'src/kubernetes/reading-view/create-scene-animation.ts'))}
 export default story => toReadableScene(story, ${JSON.stringify(language)})`
@@ -57,8 +68,8 @@ async function renderScenes(
   const plans = passages.map(({ plan }) => plan)
   const shown = new Map<string, PageScene>()
   for (const { id, plan } of passages) {
-    const { scene, input, layout } = tryEmbedRecording(limitToOwnPart(plan, plans), findText)
-    if (scene === undefined || !resolveSceneFile(scene)) continue
+    const { scene, input, layout } = embedBlock(tryEmbedRecording(limitToOwnPart(plan, plans), findText), findText)
+    if (scene === undefined || !(isBlockName(scene) || resolveSceneFile(scene))) continue
     const drawn = await renderScene(scene, input, language)
     const file = `${scene}-${hashContent(JSON.stringify(drawn)).slice(0, 8)}`
     shown.set(id, { file, isQuestion: layout === 'question', scene: drawn })

@@ -20,7 +20,7 @@ async function mountStepView(container: HTMLElement): Promise<StepView> {
   const drawings = unpackDrawings(animation)
   const [width, height] = animation.size
   const root = document.createElement('div')
-  root.className = 'board-picture'
+  root.className = 'board-picture live'
   Object.assign(root.style, { width: `${width}px`, height: `${height}px`, transformOrigin: '0 0' })
   container.replaceChildren(root)
   new ResizeObserver(() => (root.style.transform = `scale(${container.clientWidth / width})`)).observe(container)

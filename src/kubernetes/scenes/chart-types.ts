@@ -2,8 +2,9 @@ import type { ActorId } from './actors.ts'
 import type { Writer } from './program-by-writer.ts'
 /** Charts: drawings made for one mechanism, with their own choreography. They replace the cluster view in a frame. */
 import type { Text } from './text-types.ts'
+import type { WorkloadChart } from './workload-chart-types.ts'
 
-export type Chart = WatchChart | SchedulingChart | NodeFailureChart | PanelChart
+export type Chart = WatchChart | SchedulingChart | NodeFailureChart | PanelChart | WorkloadChart
 
 /** A watch event about the chart's pod. */
 export interface PodEvent {

@@ -32,6 +32,10 @@ export interface BoardFrame extends Board {
   caption: Phrase
   /** What the scene simplifies. Set on the last frame, or wherever the script provides it. */
   simplified?: Phrase
+  /** For interactive mode in a scene block: the letters of its pods, by name suffix. */
+  podLetters?: readonly (readonly [suffix: string, letter: string])[]
+  /** For interactive mode in a scene block: its files and variables, as `TerminalChanges` in JSON. */
+  terminal?: string
 }
 
 /** The state that a script passes to `show`. Include only what the step needs. */

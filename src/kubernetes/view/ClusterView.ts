@@ -88,7 +88,7 @@ export const ClusterView = defineComponent({
     return () =>
       h('div', {
         'ref': root,
-        'class': 'board-picture',
+        'class': ['board-picture', { live: props.film }],
         'role': 'img',
         'aria-label': props.drawing.told || props.drawing.caption,
         'style': { width: `${VIEW_SIZE.width}px`, height: `${VIEW_SIZE.height}px` },

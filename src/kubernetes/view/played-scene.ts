@@ -1,9 +1,9 @@
 import type { RenderedPart, StepDrawing } from './draw/drawing-pieces.ts'
 import type { PlayerLabels } from './player-labels.ts'
-import type { PlayedScene, SceneProblem } from './scene-registry.ts'
+import type { LiveSceneLoader, PlayedScene, SceneProblem } from './scene-registry.ts'
 import { markRaw } from 'vue'
 import { SCENE_SIZE } from './draw/view-size.ts'
-import { addScene } from './scene-registry.ts'
+import { addScene, liveSceneLoaders } from './scene-registry.ts'
 import ScenePlayer from './ScenePlayer.vue'
 import ScenePrintPages from './ScenePrintPages.vue'
 
@@ -32,6 +32,7 @@ function createPlayedScene({ parts, steps, labels: words, running }: SerializedS
 }
 
 /** Makes a scene that was drawn at build time available to `<Scene>`. */
-export function registerScene(name: string, input: unknown, data: SceneData): void {
+export function registerScene(name: string, input: unknown, data: SceneData, loadClusters?: LiveSceneLoader): void {
+  if (loadClusters) liveSceneLoaders.set(name, loadClusters)
   addScene(name, input, 'problem' in data ? data : createPlayedScene(data))
 }

@@ -1,4 +1,5 @@
 import type { Component } from 'vue'
+import type { BoardFrame } from '../scenes/frame.ts'
 
 /** A scene that was simulated at build time, ready for a slide. */
 export interface PlayedScene {
@@ -23,6 +24,15 @@ export interface SceneProblem {
   title: string
   problem: string
 }
+
+/** Loads a scene's frames, and loaders for its serialized clusters by zero-based step, gzipped and base64-encoded. */
+export type LiveSceneLoader = () => Promise<{
+  frames: readonly BoardFrame[]
+  clusters: Readonly<Record<string, () => Promise<{ default: string }>>>
+}>
+
+/** For scene blocks, by name. `virtual:podium/running` lists the other scenes. */
+export const liveSceneLoaders = new Map<string, LiveSceneLoader>()
 
 const scenes = new Map<string, PlayedScene | SceneProblem>()
 

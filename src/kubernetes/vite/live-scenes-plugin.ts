@@ -1,5 +1,8 @@
 import type { Plugin } from 'vite'
+import type { BlockLookup } from './scenes-plugin.ts'
 import { hashContent } from '../../cache.ts'
+import { isBlockName } from '../scene-block/block-name.ts'
+import { loadBlockCheckpoints } from '../scene-block/load-scene-block.ts'
 import { listSceneNames } from '../scenes/find-scene-files.ts'
 import { simulateChapter } from './simulate-scene.ts'
 
@@ -23,6 +26,8 @@ interface LiveScenesOptions {
    * build (`./`) emits them, and the decks load them from there.
    */
   playgroundUrl?: string | undefined
+  /** The playground doesn't know a deck's scene blocks, so their clusters are part of the deck. */
+  findBlock?: BlockLookup
 }
 
 /**
@@ -32,11 +37,16 @@ interface LiveScenesOptions {
 export function createLiveScenesPlugin({
   getIncludedScenes = listSceneNames,
   playgroundUrl,
+  findBlock,
 }: LiveScenesOptions = {}): Plugin {
   const scenes = new Map<string, ReturnType<typeof simulateChapter>>()
   const emittedFiles = new Set<string>()
+  const simulate = async (name: string): ReturnType<typeof simulateChapter> => {
+    const block = findBlock?.(name)
+    return block ? { value: await loadBlockCheckpoints(JSON.parse(block)), dependencies: [] } : simulateChapter(name)
+  }
   const loadScene = (name: string) => {
-    const scene = scenes.get(name) ?? simulateChapter(name)
+    const scene = scenes.get(name) ?? simulate(name)
     scenes.set(name, scene)
     return scene
   }
@@ -70,7 +80,8 @@ export function createLiveScenesPlugin({
         if (step) return generateCheckpointModule(clusters[Number(step.replace('cluster-', ''))]!)
         const entries = clusters.flatMap((cluster, index) => {
           if (!cluster) return []
-          if (playgroundUrl === undefined) return formatLazyEntry(index, `${name}/cluster-${index}`)
+          if (playgroundUrl === undefined || isBlockName(name))
+            return formatLazyEntry(index, `${name}/cluster-${index}`)
           const fileName = getCheckpointFileName(cluster)
           if (playgroundUrl === './' && !emittedFiles.has(fileName))
             this.emitFile({ type: 'asset', fileName, source: generateCheckpointModule(cluster) })

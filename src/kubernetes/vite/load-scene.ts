@@ -13,14 +13,14 @@ export interface SceneRequest {
 }
 
 /** Simulates a slide's scenes, or reports why its input can't be parsed. */
-async function loadStory({ name, input }: SceneRequest): Promise<Evaluated<Chapter[]>> {
+async function loadStory({ name, input, language }: SceneRequest): Promise<Evaluated<Chapter[]>> {
   let parsedInput: unknown
   try {
     parsedInput = input ? JSON.parse(input) : undefined
   } catch (error) {
     return { value: [{ name, frames: [], isOwn: false, problem: (error as Error).message }], dependencies: [] }
   }
-  return simulateStory(name, parsedInput)
+  return simulateStory(name, parsedInput, language)
 }
 
 /** Simulates and draws a slide's scene. Both steps are cached on disk. */

@@ -1,5 +1,6 @@
 import type { SlideScriptGenerator } from '../../slidev/node/slide-script-generator.ts'
 import type { SceneRequest } from './load-scene.ts'
+import { isBlockName } from '../scene-block/block-name.ts'
 import { DEFAULT_CHECKPOINT } from '../scenes/default-checkpoint.ts'
 import { listSceneNames } from '../scenes/find-scene-files.ts'
 import { getScenesToPlay } from '../scenes/scene-sequences.ts'
@@ -25,6 +26,10 @@ export function findSceneRequests(markup: string, deckLanguage = 'en'): SceneReq
       ? [{ name, input: readAttribute(tag, 'input'), language: readAttribute(tag, 'lang') ?? deckLanguage }]
       : []
   })
+}
+
+export function findBlockRequests(slides: readonly { content: string }[]): SceneRequest[] {
+  return slides.flatMap(({ content }) => findSceneRequests(content)).filter(({ name }) => isBlockName(name))
 }
 
 /** Lists the scenes that interactive mode needs for these slides, including the idle cluster. */

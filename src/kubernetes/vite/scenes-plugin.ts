@@ -2,13 +2,18 @@ import type { Plugin } from 'vite'
 import type { SceneData } from '../view/played-scene.ts'
 import type { SceneRequest } from './load-scene.ts'
 import { resolveProjectPath, toViteFsUrl } from '../../paths.ts'
+import { isBlockName } from '../scene-block/block-name.ts'
+import { getLiveSceneModuleId } from './live-scenes-plugin.ts'
 import { loadScene } from './load-scene.ts'
 
 const prefix = 'virtual:podium/scene/'
 
-/** Returns the ID of the virtual module that a slide imports to show a scene. */
+/** Returns the JSON input of the scene block with that name. */
+export type BlockLookup = (name: string) => string | undefined
+
+/** Returns the ID of the virtual module that a slide imports to show a scene. A block's input is too long for a URL. */
 export function getSceneModuleId({ name, input = '', language }: SceneRequest): string {
-  return `${prefix}${[language.slice(0, 2), name, input].map(encodeURIComponent).join('/')}`
+  return `${prefix}${[language.slice(0, 2), name, isBlockName(name) ? '' : input].map(encodeURIComponent).join('/')}`
 }
 
 function parseSceneModuleId(id: string): SceneRequest | undefined {
@@ -23,15 +28,16 @@ function parseSceneModuleId(id: string): SceneRequest | undefined {
 /** Generates the module that registers a scene. A browser parses JSON faster than an object literal. */
 function generateSceneModule(data: SceneData, { name, input }: SceneRequest): string {
   const registry = toViteFsUrl(resolveProjectPath('src/kubernetes/view/played-scene.ts'))
+  const loadClusters = isBlockName(name) ? `() => import(${JSON.stringify(getLiveSceneModuleId(name))})` : 'undefined'
   return `import { registerScene } from ${JSON.stringify(registry)}
-registerScene(${JSON.stringify(name)}, ${input || 'undefined'}, JSON.parse(${JSON.stringify(JSON.stringify(data))}))`
+registerScene(${JSON.stringify(name)}, ${input || 'undefined'}, JSON.parse(${JSON.stringify(JSON.stringify(data))}), ${loadClusters})`
 }
 
 /**
  * Simulates scenes at build time, so slides load drawings rather than the simulator. In dev, a scene reruns when its
  * script, the simulator, the captions or the renderer changes.
  */
-export function createScenesPlugin(): Plugin {
+export function createScenesPlugin(findBlock?: BlockLookup): Plugin {
   return {
     name: 'podium:scenes',
     resolveId: { filter: { id: /^virtual:podium\/scene\// }, handler: id => `\0${id}` },
@@ -39,6 +45,9 @@ export function createScenesPlugin(): Plugin {
       filter: { id: /^\0virtual:podium\/scene\// },
       async handler(id) {
         const request = parseSceneModuleId(id)!
+        if (isBlockName(request.name)) request.input = findBlock?.(request.name)
+        // The block was edited, and its slide is about to import another module.
+        if (isBlockName(request.name) && !request.input) return ''
         const { value, dependencies } = await loadScene(request)
         dependencies.forEach(file => this.addWatchFile(file))
         if (value.notice) console.warn(`slides: warning: ${value.notice}`)

@@ -1,7 +1,10 @@
+import type { SceneScript } from '#compiler'
 import type { Evaluated } from '../../slidev/node/evaluate-module.ts'
 import type { Chapter, RunningChapter } from '../scenes/play-chapter.ts'
 import { resolveProjectPath } from '../../paths.ts'
 import { evaluateModule } from '../../slidev/node/evaluate-module.ts'
+import { isBlockName } from '../scene-block/block-name.ts'
+import { loadBlockFrames } from '../scene-block/load-scene-block.ts'
 import { resolveSceneFile } from '../scenes/find-scene-files.ts'
 import { getScenesToPlay, isSinglePartInput } from '../scenes/scene-sequences.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
@@ -26,8 +29,12 @@ import scene from ${JSON.stringify(file)}
 export default playChapter(scene${input === undefined ? '' : `, JSON.parse(${JSON.stringify(input)})`})`)
 }
 
-/** Simulates the sequence of scenes that a slide refers to by one name. */
-export async function simulateStory(name: string, input?: unknown): Promise<Evaluated<Chapter[]>> {
+/** Simulates the sequence of scenes that a slide refers to by one name. Only a scene block needs the language. */
+export async function simulateStory(name: string, input?: unknown, language = 'en'): Promise<Evaluated<Chapter[]>> {
+  if (isBlockName(name)) {
+    const { frames } = await loadBlockFrames(input as SceneScript, language)
+    return { value: [{ name, frames, isOwn: true }], dependencies: [] }
+  }
   const all = await Promise.all(getScenesToPlay(name, input).map(chapter => simulateChapter(chapter, input)))
   return { value: all.map(({ value }) => value.chapter), dependencies: all.flatMap(({ dependencies }) => dependencies) }
 }

@@ -9,7 +9,7 @@ import { warnAboutDeprecatedComponents } from './deprecated-components.ts'
 import { createExercisesPlugin } from './exercises.ts'
 import { createLiveScenesPlugin, getLiveSceneModuleId } from './live-scenes-plugin.ts'
 import { createRealClusterPlugin } from './real-cluster-plugin.ts'
-import { findLiveSceneNames, importScenes } from './scene-imports.ts'
+import { findBlockRequests, findLiveSceneNames, importScenes } from './scene-imports.ts'
 import { createScenesPlugin } from './scenes-plugin.ts'
 import { createServedClusterPlugin } from './served-cluster-plugin.ts'
 import { isSessionMessage } from './session-schema.ts'
@@ -21,11 +21,14 @@ export const scriptGenerators: SlideScriptGenerator[] = [importScenes, warnAbout
 
 export function createVitePlugins(options: ResolvedSlidevOptions): PluginOption[] {
   const getIncludedScenes = () => findLiveSceneNames(options.data.slides)
+  const findBlock = (name: string) => findBlockRequests(options.data.slides).find(block => block.name === name)?.input
   return [
-    createScenesPlugin(),
+    createScenesPlugin(findBlock),
     // In dev, offer all scenes, because the author may add any of them.
     createLiveScenesPlugin(
-      options.mode === 'build' ? { getIncludedScenes, playgroundUrl: process.env.VITE_PODIUM_PLAY } : {},
+      options.mode === 'build'
+        ? { getIncludedScenes, findBlock, playgroundUrl: process.env.VITE_PODIUM_PLAY }
+        : { findBlock },
     ),
     createExercisesPlugin(),
     createServedClusterPlugin(options),
@@ -51,5 +54,6 @@ export function isLazyModule(url: string): boolean {
 /** The live clusters of the deck's scenes. Simulating one mid-talk would keep the audience waiting. */
 export function listSlowModules(slides: readonly { content: string }[]): string[] {
   const hasScenes = slides.some(({ content }) => content.includes('<Scene'))
-  return hasScenes ? findLiveSceneNames(slides).map(getLiveSceneModuleId) : []
+  const blocks = findBlockRequests(slides).map(({ name }) => name)
+  return hasScenes ? [...blocks, ...findLiveSceneNames(slides)].map(getLiveSceneModuleId) : []
 }

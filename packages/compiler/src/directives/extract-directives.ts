@@ -10,6 +10,7 @@ import { parseMarkdown } from '../markdown/parse.ts'
 import { splitAtSkip } from '../privacy/split-at-skip.ts'
 import { applyVisibility } from '../privacy/visibility.ts'
 import { expandQuizzes } from '../quiz/expand-quizzes.ts'
+import { expandSceneBlocks } from '../scene-blocks/expand-scene-blocks.ts'
 import { markAsAnswer } from '../speaker-notes/note-nodes.ts'
 import { parseDirective } from './parse-directive.ts'
 import { KEY_SENTENCE } from './sentinel-characters.ts'
@@ -112,7 +113,9 @@ export function extractDirectives(article: Article): Article {
     }
   })
   const { nodes: children, ...extracted } = applyVisibility(sourceBlocks, article.report)
-  return expandExercises(expandQuizzes({ ...article, ...extracted, tree: { ...article.tree, children } }))
+  return expandSceneBlocks(
+    expandExercises(expandQuizzes({ ...article, ...extracted, tree: { ...article.tree, children } })),
+  )
 }
 
 /** A speaker note or an ordinary comment, as opposed to a `slide:` or `answer:` directive. */

@@ -20,6 +20,8 @@ export function createIllustratedSlide(
   context: SlideContext,
   span: LineSpan,
 ): Slide {
+  for (const { line, message, code, isNotice } of illustration.diagnostics ?? [])
+    context.article.report[isNotice ? 'notify' : 'warn'](line, message, code)
   const cues = blocks.find(
     (block): block is List => block.type === 'list' && block.children.length === plan.steps?.length,
   )

@@ -10,6 +10,7 @@ import type { ClusterRenderer, RenderedCluster } from './cluster-renderer.ts'
 import type { HostMessage, HostRequest, HostRequests, LiveView } from './protocol.ts'
 import { deserializeSimulation } from '#cluster/checkpoint'
 import { translator } from '../../../locales/translate.ts'
+import { performAction } from '../cluster-run.ts'
 import { completeLine } from '../complete-line.ts'
 import { createEditRequest, getEditableFields, isValidFieldValue } from '../editable-fields.ts'
 import { createKubectlApi } from '../kubectl-api.ts'
@@ -105,6 +106,8 @@ export function createClusterHost(
       t = getInteractiveMessages(language, isTall)
       render = createClusterRenderer(frames, translator(language, messages), isTall)
       driver = createDriver(start, name, frames[step], publishView)
+      const files = frames[step]?.terminal
+      if (files) performAction(driver.run, { does: { terminal: JSON.parse(files) } })
       publishView(driver, true)
     },
     async practise({ beginning, task, language, isTall, joins }) {

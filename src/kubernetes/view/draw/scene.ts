@@ -32,7 +32,7 @@ export function drawScene(frames: readonly BoardFrame[], translate: Translate): 
   const marked = localized.filter(frame => frame.onPaper)
   const chosen = marked.length < PRINTED_STEPS - 1 ? pickEvenly(localized) : marked
   const drawFrame = (frame: LocalizedFrame) => {
-    if (frame.chart) return drawChart(frame, translate)
+    if (frame.chart) return drawChart(frame, localized, translate)
     return frame.inside ? drawInternals(frame, localized, translate) : drawCluster(frame, layout!, translate)
   }
   return localized.map(frame => ({

@@ -36,8 +36,9 @@ export function renderShape(shape: Shape): string {
       })
     }
     case 'path': {
-      const { d, fill = 'none', stroke, width, dash, cap = 'round' } = shape
+      const { d, fill = 'none', stroke, width, dash, cap = 'round', flows } = shape
       return renderElement('path', {
+        'class': flows && 'board-flow',
         d,
         fill,
         stroke,

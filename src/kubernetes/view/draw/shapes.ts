@@ -27,6 +27,8 @@ export type Shape =
       width?: number
       dash?: string
       cap?: 'butt'
+      /** Its dashes keep moving along it while the scene is on screen. */
+      flows?: boolean
       opacity?: number
     }
   | {

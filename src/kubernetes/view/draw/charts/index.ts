@@ -6,10 +6,12 @@ import { drawNodeTimeline } from './node-failure-chart.ts'
 import { drawPanels } from './panels.ts'
 import { drawScheduling } from './scheduling.ts'
 import { drawWatchStreams } from './watch-streams.ts'
+import { drawWorkloads } from './workloads.ts'
 
 /** Draws a frame's chart for a slide, or for a portrait phone if `portraitWidth` is given in px. */
 export function drawChart(
   frame: LocalizedFrame,
+  frames: readonly LocalizedFrame[],
   translate: Translate,
   portraitWidth?: number,
 ): Pick<StepDrawing, 'parts' | 'lines'> {
@@ -17,6 +19,7 @@ export function drawChart(
   const chart = frame.chart!
   if (chart.type === 'watch') drawWatchStreams(canvas, chart)
   else if (chart.type === 'scheduling') drawScheduling(canvas, chart)
+  else if (chart.type === 'workloads') drawWorkloads(canvas, frames)
   else if (chart.type === 'panels') drawPanels(canvas, chart)
   else drawNodeTimeline(canvas, chart)
   return { parts: canvas.parts, lines: canvas.lines }

@@ -39,7 +39,7 @@ export function drawPortraitScene(frames: readonly BoardFrame[], translate: Tran
       told: describeMessages(frame, translate),
       onPaper: false,
       ...(frame.chart
-        ? drawChart(frame, translate, viewWidth)
+        ? drawChart(frame, localized, translate, viewWidth)
         : drawInternals(frame.inside?.program === 'tape' ? splitMessagesByRow(frame) : frame, localized, translate, {
             arrange: layOutPortraitInternals,
             width: viewWidth,

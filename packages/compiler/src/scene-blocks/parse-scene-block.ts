@@ -1,0 +1,173 @@
+import { isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
+
+/** The scene name under which a block is requested. Its input is a {@link SceneScript}. */
+export const SCENE_BLOCK = 'scene-block'
+
+/** An author's caption for a command's first click, or for click `click` of `total`. */
+export interface SceneCaption {
+  text: string
+  line: number
+  click?: number
+  total?: number
+}
+
+export interface SceneCommand {
+  /** A shell command, with its here-document if it has one. */
+  text: string
+  line: number
+  mustFail?: true
+  /** How long the cluster runs after the command. By default, until it settles. */
+  seconds?: number
+  captions?: SceneCaption[]
+}
+
+/** A parsed `scene` block. Lines count from the opening fence, so that edits above the block don't change it. */
+export interface SceneScript {
+  nodes: number
+  /** The Service that gets steady traffic. */
+  visitors?: { service: string; line: number }
+  begin: SceneCommand[]
+  commands: SceneCommand[]
+  /** The files that the commands read, by name. */
+  files: Record<string, string>
+}
+
+/** An invalid `scene` block. `line` counts from the opening fence. */
+export class SceneBlockError extends Error {
+  override readonly name = 'SceneBlockError'
+  readonly line: number
+
+  constructor(line: number, message: string) {
+    super(message)
+    this.line = line
+  }
+}
+
+const DEFAULT_NODES = 3
+const MAX_NODES = 5
+const MAX_COMMANDS = 40
+const MAX_SLEEP_SECONDS = 900
+
+type SourceLine = [line: number, text: string]
+type SceneFields = Pick<SceneScript, 'nodes' | 'visitors' | 'begin'>
+
+/** @throws {SceneBlockError} */
+export function parseSceneBlock(source: string): SceneScript {
+  const lines = source.split('\n').map((text, index): SourceLine => [index + 1, text])
+  const hasFields = /^\w+:(?:\s|$)/.test(lines.find(([, text]) => /^[^#\s]/.test(text))?.[1] ?? '')
+  const end = hasFields ? lines.findIndex(([, text]) => text.trimEnd() === '---') : -1
+  if (hasFields && end < 0) throw new SceneBlockError(1, 'add a line with --- between the fields and the commands')
+  const fields = parseFields(source.split('\n', Math.max(end, 0)).join('\n'))
+  const commands = parseCommands(lines.slice(end + 1))
+  if (commands.length === 0) throw new SceneBlockError(end + 1, 'there is no command. Add a kubectl command')
+  const excess = [...fields.begin, ...commands][MAX_COMMANDS]
+  if (excess) throw new SceneBlockError(excess.line, `more than ${MAX_COMMANDS} commands. Split the scene`)
+  return { ...fields, commands, files: {} }
+}
+
+function parseFields(source: string): SceneFields {
+  const lineCounter = new LineCounter()
+  const { contents, errors } = parseDocument(source, { lineCounter, prettyErrors: false })
+  const getLine = (node: unknown) => lineCounter.linePos((node as { range?: number[] } | null)?.range?.[0] ?? 0).line
+  const [error] = errors
+  if (error) throw new SceneBlockError(getLine({ range: error.pos }), `the fields aren't valid YAML: ${error.message}`)
+  const fields: SceneFields = { nodes: DEFAULT_NODES, begin: [] }
+  for (const { key, value: node } of isMap(contents) ? contents.items : []) {
+    const [name, line, value] = [String(key), getLine(key), isScalar(node) ? node.value : undefined]
+    if (name === 'nodes') {
+      if (typeof value !== 'number' || !Number.isInteger(value) || value < 1 || value > MAX_NODES)
+        throw new SceneBlockError(line, `nodes must be a number from 1 to ${MAX_NODES}`)
+      fields.nodes = value
+    } else if (name === 'visitors') {
+      if (typeof value !== 'string') throw new SceneBlockError(line, 'visitors must be the name of a Service')
+      fields.visitors = { service: value, line }
+    } else if (name === 'begin') {
+      const items = (isSeq(node) ? node.items : [node]).flatMap(item => {
+        if (!isScalar(item) || typeof item.value !== 'string')
+          throw new SceneBlockError(getLine(item), 'begin must be a list of commands. Quote one that contains ": "')
+        return item.value.split('\n').map((text): SourceLine => [getLine(item), text])
+      })
+      fields.begin = parseCommands(items.filter(([, text]) => !text.startsWith('#')))
+    } else {
+      throw new SceneBlockError(line, `unknown field "${name}". Valid fields: nodes, visitors, begin`)
+    }
+  }
+  return fields
+}
+
+function parseCommands(lines: readonly SourceLine[]): SceneCommand[] {
+  const hasPrompts = lines.some(([, text]) => /^\s*\$ /.test(text))
+  const commands: SceneCommand[] = []
+  let captions: SceneCaption[] = []
+  const rest = lines.values()
+  for (const [line, written] of rest) {
+    const trimmed = written.trim()
+    if (trimmed.startsWith('#')) addCaption(captions, trimmed.replace(/^#+\s*/, ''), line)
+    if (trimmed === '' || trimmed.startsWith('#') || (hasPrompts && !trimmed.startsWith('$ '))) continue
+    const text = readCommand([line, trimmed.replace(/^\$\s+/, '')], rest)
+    if (/^sleep [^;&|]*$/.test(text)) {
+      addSleep(commands.at(-1), text, line)
+      continue
+    }
+    commands.push({
+      text: text.replace(/^!\s+/, ''),
+      line,
+      ...(/^!\s/.test(text) && { mustFail: true }),
+      ...(captions.length > 0 && { captions }),
+    })
+    captions = []
+  }
+  if (captions[0]) throw new SceneBlockError(captions[0].line, 'no command follows this caption. Move it above one')
+  return commands
+}
+
+/** A comment without a click number continues the one directly above it. */
+function addCaption(captions: SceneCaption[], comment: string, line: number): void {
+  const [, click, total, text = comment] = /^(\d+)\/(\d+)\s+(.*)/.exec(comment) ?? []
+  const previous = captions.at(-1)
+  if (!click) {
+    if (previous) previous.text = `${previous.text} ${text}`.trim()
+    else if (text) captions.push({ text, line })
+  } else if (Number(click) < 1 || Number(click) > Number(total)) {
+    throw new SceneBlockError(line, `there is no click ${click} of ${total}. Run "podium scenes FILE" to list them`)
+  } else {
+    captions.push({ text, line, click: Number(click), total: Number(total) })
+  }
+}
+
+function addSleep(command: SceneCommand | undefined, text: string, line: number): void {
+  const [, amount, unit] = /^sleep\s+(\d+(?:\.\d+)?)([sm]?)(?:\s+#.*)?$/.exec(text) ?? []
+  if (!command) throw new SceneBlockError(line, 'sleep sets how long the previous command runs. Move it below one')
+  command.seconds = (command.seconds ?? 0) + Number(amount) * (unit === 'm' ? 60 : 1)
+  if (!(command.seconds <= MAX_SLEEP_SECONDS))
+    throw new SceneBlockError(line, `sleep takes a number of seconds, up to ${MAX_SLEEP_SECONDS}`)
+}
+
+const RE_QUOTED_OR_COMMENT = /\\.|'[^']*'|"(?:\\.|[^"\\])*"|(?<=\s)#.*/gs
+const MAX_COMMAND_LINES = 100
+
+/** Reads the lines that continue a command: after a backslash or an operator, in quotes, or in a here-document. */
+function readCommand([line, first]: SourceLine, rest: Iterator<SourceLine>): string {
+  const readLine = (missing: string): string => {
+    const next = rest.next()
+    if (next.done) throw new SceneBlockError(line, `the command is incomplete. Add ${missing}`)
+    return next.value[1]
+  }
+  let text = first
+  for (let count = 1; ; count++) {
+    const unquoted = text.replace(RE_QUOTED_OR_COMMENT, '_')
+    if (count > MAX_COMMAND_LINES)
+      throw new SceneBlockError(line, `the command has more than ${MAX_COMMAND_LINES} lines. Check its quotes`)
+    if (/['"]/.test(unquoted)) text += `\n${readLine('the closing quote')}`
+    else if (/(?:[\\|]|&&)$/.test(unquoted))
+      text = `${text.replace(/\\$/, '')}${text.endsWith('\\') ? '' : ' '}${readLine('its next line').trim()}`
+    else break
+  }
+  const hasHereDocument = /(?<!<)<<(?!<)/.test(text.replace(RE_QUOTED_OR_COMMENT, '_'))
+  const marker = hasHereDocument && /<<-?\s*['"\\]?([\w-]+)/.exec(text)?.[1]
+  if (!marker) return text
+  const body = [text]
+  do body.push(readLine(`a line with ${marker} to end the here-document`))
+  while (body.at(-1)?.trim() !== marker)
+  return body.join('\n')
+}

@@ -1,0 +1,241 @@
+/** Converts the steps of a simulated block to charts in one language. */
+import type { Translate } from '../../locales/translate.ts'
+import type { Writer } from '../scenes/program-by-writer.ts'
+import type { ChartCard, ChartNode, ChartPod, PodAppearance, WorkloadChart } from '../scenes/workload-chart-types.ts'
+import type { ClusterState, PodState, PodStatus } from './cluster-state.ts'
+import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
+import type { PodGroups } from './pod-groups.ts'
+import { countReadyPods, findReplicaSets, getErrorRate } from './cluster-state.ts'
+import { formatActor, formatDuration } from './format-caption.ts'
+import { formatOutput } from './format-output.ts'
+import { findPodGroups } from './pod-groups.ts'
+import { hasLetter } from './pod-labels.ts'
+
+type Format = (key: string, params?: Record<string, string | number>) => string
+
+interface ChartContext {
+  played: PlayedBlock
+  groups: PodGroups
+  t: Format
+  translate: Translate
+}
+
+const MAX_FULL_CARDS = 3
+const MAX_EMPTY_CARDS = 2
+const MAX_LISTED_ENDPOINTS = 6
+/** A command that takes less shows no elapsed time. */
+const MIN_ELAPSED_MS = 10_000
+
+const APPEARANCES: Readonly<Record<PodStatus, PodAppearance>> = {
+  pending: 'starting',
+  unschedulable: 'starting',
+  starting: 'starting',
+  initializing: 'starting',
+  unready: 'unready',
+  ready: 'ready',
+  error: 'failed',
+  crashed: 'failed',
+  failed: 'failed',
+  completed: 'completed',
+  terminating: 'terminating',
+}
+
+const hasErrors = ({ steps }: PlayedBlock) => steps.some(({ state }) => getErrorRate(state) > 0)
+const isDown = ({ node = '' }: PodState, { switches }: ClusterState) => switches[node] === 'off'
+
+function createPods(state: ClusterState, { played, groups }: ChartContext): ChartPod[] {
+  return Object.entries(played.labels).flatMap(([id, { label, short }]): ChartPod[] => {
+    const pod = state.pods[id]
+    if (!pod) return []
+    const { colour, tag } = groups.ofPod(pod) ?? {}
+    const isServed = state.endpoints?.[id]
+    const appearance = isDown(pod, state) ? 'down' : APPEARANCES[pod.status]
+    const visitors = isServed === undefined ? undefined : isServed ? 'served' : 'failing'
+    return [{ id, label, short, tag, colour, node: pod.node, appearance, visitors }]
+  })
+}
+
+function createNodes({ nodes, switches }: ClusterState, { t }: ChartContext): ChartNode[] {
+  const names = Object.keys(switches).filter(id => id.startsWith('node-'))
+  return names.map(id => {
+    const node = nodes[id]
+    const problem = !node ? 'deleted' : !node.isReady ? 'notready' : switches[id] !== 'on' && switches[id]
+    const restriction = node?.isCordoned ? 'cordoned' : Boolean(node?.taints.length) && 'tainted'
+    const state = problem || restriction
+    return {
+      id,
+      label: state ? t('node', { node: id, state }) : id,
+      isOff: switches[id] === 'off',
+      isFailing: Boolean(problem),
+      isClosed: Boolean(restriction),
+    }
+  })
+}
+
+/** Lists the UIDs of a step's cards. With `showsSets`, a Deployment that has several ReplicaSets is followed by them. */
+function listCards(state: ClusterState, { groups }: ChartContext, showsSets: boolean): string[] {
+  const ids = groups.order.filter(id => state.workloads[id])
+  const cards = ids
+    .filter(id => !state.workloads[id]?.owner)
+    .flatMap(id => [
+      id,
+      ...(showsSets && groups.listSets(id).length > 1 ? ids.filter(set => state.workloads[set]?.owner === id) : []),
+    ])
+  const hidden = cards.filter(id => isEmptySet(state, id)).slice(0, -MAX_EMPTY_CARDS)
+  return cards.filter(id => !hidden.includes(id))
+}
+
+function isEmptySet(state: ClusterState, id: string): boolean {
+  const workload = state.workloads[id]
+  return workload?.owner !== undefined && workload.desired === 0
+}
+
+function createCards({ state, changed }: SceneStep, context: ChartContext, showsSets: boolean): ChartCard[] {
+  const { groups, t } = context
+  return listCards(state, context, showsSets).flatMap((id): ChartCard[] => {
+    const workload = state.workloads[id]
+    if (!workload) return []
+    const { kind, name, owner, image, desired, schedule, result, succeeded = 0 } = workload
+    const hasSetCards = showsSets && groups.listSets(id).length > 1
+    const isFailed = result !== undefined && result !== 'Complete'
+    const status = hasSetCards
+      ? t('card.template', { image: image.replace(/.*\//, '') })
+      : kind === 'Job'
+        ? t('card.job', { state: isFailed ? 'failed' : 'other', succeeded, desired })
+        : (schedule ?? t('card.ready', { ready: countReadyPods(state, id), desired }))
+    const ownsChanged = !hasSetCards && changed.some(other => state.workloads[other]?.owner === id)
+    const source = kind === 'Deployment' ? (findReplicaSets(state, id).current ?? groups.listSets(id).at(-1) ?? id) : id
+    const swatch = hasSetCards ? undefined : groups.ofWorkload(source, image)
+    const title = owner ? kind : `${kind} ${name}`
+    return [
+      {
+        id,
+        title,
+        status,
+        swatch,
+        isChanged: changed.includes(id) || ownsChanged,
+        isFailed,
+        isEmpty: isEmptySet(state, id),
+      },
+    ]
+  })
+}
+
+function createLegend(state: ClusterState, pods: readonly ChartPod[], { t }: ChartContext): WorkloadChart['legend'] {
+  const entries = pods.flatMap(({ id, appearance, colour, node }) => {
+    const pod = state.pods[id]
+    if (!pod || !node || appearance === 'ready') return []
+    const status = appearance === 'down' ? 'down' : pod.status
+    const reason =
+      pod.reason === 'Error' || pod.reason === 'Completed'
+        ? t('exit-code', { code: pod.exitCode ?? 0 })
+        : (pod.reason ?? 'Failed')
+    return [{ text: t(`legend.${status}`, { reason }), appearance, colour }]
+  })
+  const names = pods
+    .filter(pod => pod.short !== pod.label && hasLetter(pod))
+    .map(({ short, label }) => ({ text: `${short} = ${label}` }))
+  return [...names, ...entries.filter(({ text }, index) => entries.findIndex(other => other.text === text) === index)]
+}
+
+/** The share that gets an answer if any click has errors, and otherwise the share of the newest group. */
+function createFigure(
+  state: ClusterState,
+  pods: readonly ChartPod[],
+  { played, groups, t }: ChartContext,
+): WorkloadChart['figure'] {
+  const serving = pods.filter(({ visitors }) => visitors)
+  const getShare = (colour?: number) => serving.filter(pod => pod.colour === colour).length / (serving.length || 1)
+  const newest = groups.serving.length > 1 ? groups.serving.at(-1) : undefined
+  const shares = newest
+    ? groups.serving.map(({ colour }) => ({ colour, share: getShare(colour) })).filter(({ share }) => share > 0)
+    : []
+  const formatShare = (share: number) => t('percent', { percent: Math.round(100 * share) })
+  const rate = getErrorRate(state)
+  if (rate > 0 || (!newest && hasErrors(played)))
+    return { value: formatShare(1 - rate), label: t('figure.served'), colour: rate > 0 ? 'failing' : 'served', shares }
+  if (!newest) return undefined
+  const isOnlyVersion = newest.tag && groups.serving.every(group => group === newest || group.tag !== newest.tag)
+  const label = isOnlyVersion
+    ? t('figure.version', { tag: newest.tag ?? '' })
+    : newest.name
+      ? t('figure.workload', { name: newest.name })
+      : t('figure.new')
+  return { value: formatShare(getShare(newest.colour)), label, colour: newest.colour, shares }
+}
+
+function createStrip(step: number, { played, t, translate }: ChartContext): WorkloadChart['strip'] {
+  const times = played.steps.map(({ state }) => state.time)
+  const [first = 0, last = 0, now = 0] = [times[0], times.at(-1), times[step]]
+  if (!hasErrors(played) || last - first < 5_000) return undefined
+  // The strip starts a little earlier, to show the traffic before the first command.
+  const start = first - (last - first) / 10
+  const toFraction = (time: number) => (time - start) / (last - start)
+  const periods = played.errorRates
+    .map(([from, rate], index, all) => ({ from, to: all[index + 1]?.[0] ?? last, rate }))
+    .filter(({ rate }) => rate > 0)
+  const duration = periods.reduce((sum, { from, to }) => sum + Math.max(0, Math.min(to, now) - from), 0)
+  return {
+    outages: periods.map(({ from, to, rate }) => ({
+      from: from === first ? 0 : toFraction(from),
+      to: toFraction(to),
+      rate,
+    })),
+    stops: times.slice(0, step + 1).map(toFraction),
+    label: t('strip.time'),
+    ...(duration >= 1_500 && { errors: t('strip.errors', { duration: formatDuration(duration, translate) }) }),
+  }
+}
+
+function getProgram(actor: string): Writer {
+  return actor === 'kubectl' || actor === 'kubelet' || actor === 'kube-scheduler' ? actor : 'kube-controller-manager'
+}
+
+export function createCharts(
+  played: PlayedBlock,
+  commands: readonly string[],
+  service: string | undefined,
+  translate: Translate,
+): WorkloadChart[] {
+  const t: Format = (key, params = {}) => translate({ key: `scene-block.${key}`, params })
+  const context: ChartContext = { played, groups: findPodGroups(played), t, translate }
+  const showsSets = played.steps.every(
+    ({ state }) => listCards(state, context, true).filter(id => !isEmptySet(state, id)).length <= MAX_FULL_CARDS,
+  )
+  return played.steps.map((step, index): WorkloadChart => {
+    const { state, command, actor, output } = step
+    const pods = createPods(state, context)
+    const endpoints = pods.filter(({ visitors }) => visitors).map(({ label }) => label)
+    const isListed =
+      endpoints.length > 0 && endpoints.length <= MAX_LISTED_ENDPOINTS && endpoints.join(' ').length <= 15
+    return {
+      type: 'workloads',
+      command: command && {
+        text: commands[command.index] ?? '',
+        isNew: command.click === 1,
+        elapsed:
+          command.elapsed > MIN_ELAPSED_MS
+            ? t('elapsed', { duration: formatDuration(command.elapsed, translate) })
+            : undefined,
+        output: output ? formatOutput(output, played.labels).lines : [],
+        isError: output?.isError ?? false,
+      },
+      actor: actor ? { name: formatActor(actor, 'label', translate), program: getProgram(actor) } : undefined,
+      labels: { apiServer: translate({ key: 'scene.board.name' }), pending: t('pending') },
+      cards: createCards(step, context, showsSets),
+      nodes: createNodes(state, context),
+      pods,
+      ...(state.endpoints && {
+        service: {
+          name: `Service ${service}`,
+          endpoints: isListed
+            ? endpoints.join(endpoints.join('').length > 4 ? ' ' : ' · ')
+            : t('endpoints', { count: endpoints.length }),
+        },
+        figure: createFigure(state, pods, context),
+      }),
+      strip: createStrip(index, context),
+      legend: createLegend(state, pods, context),
+    }
+  })
+}

@@ -1,0 +1,75 @@
+/** Gives a simulated block its captions and charts in one language. */
+import type { Illustration, SceneCommand, SceneScript } from '#compiler'
+import type { BoardFrame } from '../scenes/frame.ts'
+import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
+import { readMessages } from '../../locales/read.ts'
+import { knownLanguage, translator } from '../../locales/translate.ts'
+import { createCharts } from './create-charts.ts'
+import { fitsCaption, formatCaption } from './format-caption.ts'
+import { formatOutput, MAX_OUTPUT_LINES } from './format-output.ts'
+
+/** `line` counts from the block's opening fence. */
+type BlockDiagnostic = NonNullable<Illustration['diagnostics']>[number]
+
+export interface BlockFrames {
+  frames: BoardFrame[]
+  /** One per frame. Empty where the command's output says it all. */
+  captions: string[]
+  /** What the scene leaves out, for the notes. */
+  simplified?: string
+  diagnostics: BlockDiagnostic[]
+}
+
+/** A command as one line. A here-document's body is left out. */
+export function formatCommand({ text }: SceneCommand): string {
+  return text.replace(/^(.*<<-?\s*['"\\]?[\w-].*)\n[\s\S]*/, '$1').replace(/\s*\n\s*/g, ' ')
+}
+
+/** A numbered caption applies only while the command has as many clicks as when it was written. */
+function findAuthorCaption({ command }: SceneStep, { commands }: SceneScript) {
+  const { index = -1, click, total } = command ?? {}
+  return commands[index]?.captions?.findLast(
+    caption => (caption.click ?? 1) === click && (caption.total ?? total) === total,
+  )
+}
+
+function findProblems({ steps, labels, warnings: unmodelled }: PlayedBlock, script: SceneScript): BlockDiagnostic[] {
+  const diagnostics = unmodelled.map((warning): BlockDiagnostic => ({ ...warning, code: 'scene-not-modelled' }))
+  script.commands.forEach(({ line, captions = [] }, index) => {
+    const clicks = steps.filter(({ command }) => command?.index === index)
+    if (clicks.some(({ output }) => output && !output.isError && formatOutput(output, labels).isCut)) {
+      const message = `the output is cut: ${MAX_OUTPUT_LINES} short lines fit. Name one object, or pipe it to grep or head`
+      diagnostics.push({ line, message, code: 'scene-text-cut' })
+    }
+    for (const { line, text, total = clicks.length } of captions) {
+      if (total !== clicks.length) {
+        const message = `the command now has ${clicks.length} ${clicks.length === 1 ? 'click' : 'clicks'}, not ${total}, so this caption isn't shown. Run "podium scenes FILE" to list them`
+        diagnostics.push({ line, message, code: 'scene-clicks-changed', isNotice: true })
+      } else if (!fitsCaption(text)) {
+        diagnostics.push({ line, message: 'the caption needs more than two lines. Shorten it', code: 'scene-text-cut' })
+      }
+    }
+  })
+  return diagnostics
+}
+
+export function createFrames(played: PlayedBlock, script: SceneScript, languageTag: string): BlockFrames {
+  const language = knownLanguage(languageTag)
+  const translate = translator(language, readMessages(language))
+  const charts = createCharts(played, script.commands.map(formatCommand), script.visitors?.service, translate)
+  const captions = played.steps.map(
+    step => findAuthorCaption(step, script)?.text ?? formatCaption(step.statements, language, translate),
+  )
+  const simplified = script.visitors && translate({ key: 'scene-block.simplified' })
+  const toPhrase = (text: string) => ({ key: 'scene-block.text', params: { text } })
+  const frames = played.steps.map(({ state, command }, index): BoardFrame => ({
+    index,
+    time: Math.round(state.time),
+    runs: true,
+    ...((!command || command.click === 1 || command.click === command.total) && { onPaper: true }),
+    caption: toPhrase(captions[index] ?? ''),
+    ...(simplified && index === played.steps.length - 1 && { simplified: toPhrase(simplified) }),
+    chart: charts[index],
+  }))
+  return { frames, captions, simplified, diagnostics: findProblems(played, script) }
+}

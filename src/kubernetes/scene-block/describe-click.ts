@@ -1,0 +1,170 @@
+/** Turns the difference between two clicks into statements: cause, decision and result. */
+import type { ClusterState } from './cluster-state.ts'
+import type { ClickContext, Statement } from './statement.ts'
+import { resourceTypes } from '#cluster/apiserver'
+import { countReadyPods, getErrorRate, getRootId } from './cluster-state.ts'
+import { describePodCreations, describePodDeletions, describePodReports, describeScheduling } from './describe-pods.ts'
+import {
+  describeOutcome,
+  describeReplicaSets,
+  describeResults,
+  describeWorkloadChanges,
+  isRolloutRound,
+} from './describe-workloads.ts'
+import { findPodChanges, getLabels, createStatement as say } from './statement.ts'
+
+function describeNodes({ before, after, changes }: ClickContext): Statement[] {
+  return changes.flatMap(({ type, id: node, write }): Statement[] => {
+    const [old, now] = [before.nodes[node], after.nodes[node]]
+    const actor = write?.by
+    const findNew = (taints: string[] = [], others: string[] = []) => taints.filter(taint => !others.includes(taint))
+    if (type === 'switched') {
+      const state = after.switches[node]
+      if (/^(?:controllers|scheduler|api-server)$/.test(node))
+        return [say(0, 'switch-component', { component: node.replace('-', ''), state })]
+      const isUnnoticed = state !== 'on' && now?.isReady
+      const key = state === 'on' && before.switches[node] === 'cut' ? 'node-healed' : `node-${state}`
+      return [say(0, key, { node }), ...(isUnnoticed ? [say(2, 'still-ready', { node })] : [])]
+    }
+    if (type === 'node-ready') return [say(0, type, { node })]
+    if (type === 'node-lost') {
+      return write?.by === 'node-controller'
+        ? [say(0, type, { node, delay: write.time - before.time })]
+        : [say(0, 'node-not-ready', { node })]
+    }
+    if (!actor) return []
+    if (type === 'node-tainted') return [say(0, type, { actor, node, taints: findNew(now?.taints, old?.taints) })]
+    if (type === 'node-untainted') return [say(0, type, { actor, node, taints: findNew(old?.taints, now?.taints) })]
+    return type.startsWith('node-') ? [say(0, type, { actor, node })] : []
+  })
+}
+
+/** kubectl's writes that change nothing in the picture, such as a new Service or a label. */
+function describeOtherWrites({ before, after, changes, record }: ClickContext): Statement[] {
+  const statements = record.writes
+    .filter(({ time }) => time > before.time && time <= after.time)
+    .filter(
+      write =>
+        !record.facts.some(
+          fact =>
+            fact.write?.by === 'kubectl' && fact.write.name === write.name && fact.write.resource === write.resource,
+        ),
+    )
+    .flatMap(({ verb, resource, name }) => {
+      const kind = resourceTypes.find(type => type.resource === resource)?.kind
+      // Only kubectl's output says whether a patch changed anything.
+      const isNoOp = /\b(?:unchanged|not labeled|no change|serverside-applied|dry run)\b/.test(record.output)
+      if (!kind || (verb !== 'create' && verb !== 'delete' && isNoOp)) return []
+      const key = verb === 'create' || verb === 'delete' ? `${verb}-object` : 'update-object'
+      return [say(changes.length > 0 ? 2 : 0, key, { actor: 'kubectl', kind, name })]
+    })
+  return [...new Map(statements.map(statement => [JSON.stringify(statement), statement])).values()]
+}
+
+function describeWarnings({ after, changes, getLabel }: ClickContext): Statement[] {
+  const warnings = changes.flatMap(({ type, id }) => (type === 'warning' ? (after.warnings[id] ?? []) : []))
+  return [...new Map(warnings.map(warning => [warning.reason, warning])).values()].map(
+    ({ kind, uid, name, reason, message }) =>
+      say(0, 'warning', {
+        object: after.pods[uid] ? getLabel(uid) : after.workloads[uid]?.owner ? kind : `${kind} ${name}`,
+        reason,
+        // The full name of a pod that was never created would only fill the caption.
+        message: message.replace(/^Error creating: pods "[^"]*" is /, ''),
+      }),
+  )
+}
+
+/** The share of visitors that each workload gets, in percent, if there are several. */
+function getVisitorShares(state: ClusterState): [name: string, percent: number][] {
+  const names = Object.keys(state.endpoints ?? {}).map(id => {
+    const pod = state.pods[id]
+    return state.workloads[getRootId(state, pod?.owner ?? '')]?.name ?? pod?.name ?? ''
+  })
+  const shares = [...new Set(names)].map((name): [string, number] => [
+    name,
+    Math.round((100 * names.filter(other => other === name).length) / names.length),
+  ])
+  return shares.length > 1 && !names.includes('')
+    ? shares.sort((a, b) => b[1] - a[1] || a[0].localeCompare(b[0], 'en'))
+    : []
+}
+
+function describeVisitors(context: ClickContext, isRollout: boolean): Statement[] {
+  const { before, after, service } = context
+  if (!after.endpoints) return []
+  const [added, removed] = [findPodChanges(context, 'endpoint-added'), findPodChanges(context, 'endpoint-removed')]
+  const priority = context.changes.every(({ type }) => type.startsWith('endpoint-')) ? 0 : 2
+  const [percent, percentBefore] = [after, before].map(state => Math.round(100 * getErrorRate(state)))
+  const shares = getVisitorShares(after)
+  const statements = isRollout
+    ? []
+    : [
+        ...(added.length > 0 ? [say(priority, 'endpoints-added', { service, pods: getLabels(added) })] : []),
+        ...(removed.length > 0 ? [say(priority, 'endpoints-removed', { service, pods: getLabels(removed) })] : []),
+      ]
+  if (percent && percent !== percentBefore) {
+    const hasEndpoints = Object.keys(after.endpoints).length > 0
+    statements.push(hasEndpoints ? say(1, 'errors', { percent }) : say(1, 'no-endpoints', { service }))
+  } else if (!percent && shares.length > 0 && added.length + removed.length > 0) {
+    statements.push(say(1, 'shares', { shares: shares.map(([name, percent]) => say(0, 'share', { name, percent })) }))
+  }
+  return statements
+}
+
+export function describeClick(context: ClickContext): Statement[] {
+  const { changes, record, after, isLast } = context
+  const isRound = isRolloutRound(context)
+  const isRollout = record.facts.some(
+    ({ type, id }) => type === 'workload-template' && after.workloads[id]?.kind === 'Deployment',
+  )
+  const isByUser = ({ params }: Statement) => params.actor === 'kubectl'
+  const decisions = [
+    ...describeWorkloadChanges(context),
+    ...describeReplicaSets(context),
+    // The picture shows which pods a round of a rollout replaces.
+    ...[...describePodDeletions(context), ...describePodCreations(context)].filter(each => !isRound || isByUser(each)),
+  ]
+  const gone = findPodChanges(context, 'pod-gone').filter(({ pod }) => pod.status === 'terminating')
+  const isOnlyCleanup = changes.every(({ type }) => type === 'pod-gone' || type === 'endpoint-removed')
+  return [
+    ...describeNodes(context),
+    ...decisions.filter(isByUser),
+    ...describeOtherWrites(context),
+    ...describePodReports(context),
+    ...(isOnlyCleanup && !isRollout && gone.length > 0 ? [say(0, 'gone', { pods: getLabels(gone) })] : []),
+    ...decisions.filter(statement => !isByUser(statement)),
+    ...describeScheduling(context).filter(({ priority }) => !isRound || priority === 0),
+    ...describeWarnings(context),
+    ...describeResults(context),
+    ...describeVisitors(context, isRollout && !isOnlyCleanup),
+    ...(isLast ? describeOutcome(context) : []),
+  ]
+}
+
+/** Describes the cluster before the first command. */
+export function describeStart(state: ClusterState): Statement[] {
+  const tallies = Object.entries(state.workloads)
+    .filter(([, { owner, kind }]) => !owner && !kind.endsWith('Job'))
+    .map(([id, { kind, name, desired }]) => say(1, 'tally', { kind, name, ready: countReadyPods(state, id), desired }))
+  const size = { nodes: Object.keys(state.nodes).length, total: Object.keys(state.pods).length }
+  return [...(tallies.length > 0 ? tallies : [say(0, 'cluster', size)]), ...(state.endpoints ? [say(1, 'dots')] : [])]
+}
+
+/** Changes in order of importance. The first that a click contains decides who is shown to act. */
+const RE_DECISIONS = [
+  /^node-(?:lost|.*cordoned|.*tainted)/,
+  /^workload-(?!finished)/,
+  /terminating|created|finished/,
+  /bound|unschedulable/,
+  /./,
+]
+
+/** Returns the component that made the click's main decision, by its name in the trace. */
+export function findActor({ changes }: ClickContext): string | undefined {
+  const known = changes.filter(({ write }) => write)
+  const decision = RE_DECISIONS.map(pattern => known.find(({ type }) => pattern.test(type))).find(Boolean)
+  return (
+    decision?.write?.by ??
+    (changes.some(({ type }) => type.startsWith('endpoint-')) ? 'endpoint-slice-controller' : undefined)
+  )
+}

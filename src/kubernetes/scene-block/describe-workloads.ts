@@ -1,0 +1,126 @@
+/** Statements about Deployments and the other owners of pods. */
+import type { ClusterState } from './cluster-state.ts'
+import type { ClickChange, ClickContext, Statement } from './statement.ts'
+import { countReadyPods, findReplicaSets, getRootId, listPodsOf } from './cluster-state.ts'
+import { explainOnce, createStatement as say } from './statement.ts'
+
+const sumDesired = ({ workloads }: ClusterState, ids: readonly string[]) =>
+  ids.reduce((sum, id) => sum + (workloads[id]?.desired ?? 0), 0)
+
+const isByDeploymentController = ({ type, write }: ClickChange) =>
+  write?.by === 'deployment-controller' && (type === 'workload-scaled' || type === 'workload-created')
+
+/** Creations, edits and deletions, except the Deployment controller's work on its ReplicaSets. */
+export function describeWorkloadChanges({ before, after, changes }: ClickContext): Statement[] {
+  return changes.flatMap((change): Statement[] => {
+    const [old, now] = [before.workloads[change.id], after.workloads[change.id]]
+    const workload = now ?? old
+    if (!workload || !change.write || isByDeploymentController(change)) return []
+    const { kind, name, desired, image, schedule } = workload
+    const params = { actor: change.write.by, kind, name }
+    const isChild = kind === 'ReplicaSet' && workload.owner !== undefined
+    switch (change.type) {
+      case 'workload-created':
+        if (schedule) return [say(0, 'create-cronjob', { ...params, schedule })]
+        if (workload.owner) return [say(1, 'create-job', params)]
+        return [
+          /Job|Daemon/.test(kind) ? say(0, 'create-object', params) : say(0, 'create-workload', { ...params, desired }),
+        ]
+      case 'workload-scaled':
+        return kind === 'Job' ? [] : [say(0, 'scale', { ...params, from: old?.desired, desired })]
+      case 'workload-template':
+        return [old?.image === image ? say(0, 'template', params) : say(0, 'image', { ...params, image })]
+      case 'workload-paused':
+        return [say(0, workload.isPaused ? 'pause' : 'resume', params)]
+      case 'workload-deleted':
+        if (!isChild) return [say(0, 'delete-object', params)]
+        // If its pods go too, one sentence says both.
+        return listPodsOf(after, change.id).some(({ status }) => status === 'terminating')
+          ? []
+          : [say(2, 'delete-replicaset', { actor: params.actor })]
+      default:
+        return []
+    }
+  })
+}
+
+/** Lists the Deployments whose ReplicaSets the Deployment controller created or scaled in this click. */
+function findScaledDeployments({ after, changes }: ClickContext): string[] {
+  const ids = changes.filter(isByDeploymentController).map(({ id }) => getRootId(after, id))
+  return [...new Set(ids)].filter(id => after.workloads[id]?.kind === 'Deployment')
+}
+
+/** Whether the click is a round of a rollout, whose pods are too many to name. */
+export function isRolloutRound(context: ClickContext): boolean {
+  const { before, after } = context
+  return findScaledDeployments(context).some(id => sumDesired(before, findReplicaSets(after, id).old) > 0)
+}
+
+export function describeReplicaSets(context: ClickContext): Statement[] {
+  const { before, after, record, isMerged } = context
+  return findScaledDeployments(context).flatMap(id => {
+    const { current = '', old } = findReplicaSets(after, id)
+    const [up, down] = [sumDesired(after, [current]), sumDesired(after, old)]
+    const [upBefore, downBefore] = [sumDesired(before, [current]), sumDesired(before, old)]
+    if (downBefore === 0 && down === 0) {
+      if (!before.workloads[current]) return [say(1, 'create-replicaset')]
+      return up === upBefore ? [] : [say(1, 'scale-replicaset', { desired: up })]
+    }
+    if (up < upBefore || down > downBefore) return [say(0, 'rollout-share', { up, down })]
+    const params = {
+      up,
+      down,
+      target: record.states[0].workloads[current] ? 'existing' : 'new',
+      sets: old.filter(set => sumDesired(before, [set]) > 0).length,
+    }
+    const key =
+      up > upBefore ? (down < downBefore ? 'rollout-both' : 'rollout-up') : down < downBefore && 'rollout-down'
+    const limits = after.workloads[id]?.limits
+    return [
+      ...(isMerged ? [say(1, 'rollout-repeats')] : []),
+      ...(key ? [say(0, key, params)] : []),
+      ...(limits ? explainOnce(context, 'limits', say(2, 'rollout-limits', limits)) : []),
+    ]
+  })
+}
+
+export function describeResults({ after, changes }: ClickContext): Statement[] {
+  return changes.flatMap(({ type, id }) => {
+    const workload = type === 'workload-finished' ? after.workloads[id] : undefined
+    if (!workload) return []
+    const { kind, name, result, backoffLimit } = workload
+    if (result === 'BackoffLimitExceeded') return [say(0, 'job-backoff', { name, backoffLimit })]
+    return [result === 'Complete' ? say(0, 'job-complete', { name }) : say(0, 'result', { kind, name, reason: result })]
+  })
+}
+
+/** How the workloads that the command affected stand at its end. */
+export function describeOutcome(context: ClickContext): Statement[] {
+  const { after, record } = context
+  const [start] = record.states
+  const affected = record.facts
+    .filter(({ isRepeat }) => !isRepeat)
+    .map(({ id }) => getRootId(after, (after.pods[id] ?? start.pods[id])?.owner ?? id))
+  return [...new Set(affected)].flatMap((id): Statement[] => {
+    const workload = after.workloads[id]
+    if (!workload || workload.kind.endsWith('Job')) return []
+    const { kind, name, desired, image } = workload
+    const ready = countReadyPods(after, id)
+    const { current = '', old } = findReplicaSets(after, id)
+    const oldReady = old.reduce((sum, set) => sum + countReadyPods(after, set), 0)
+    const isRollout = old.some(set => listPodsOf(start, set).length > 0)
+    if (isRollout && workload.isPaused) return [say(1, 'rollout-paused', { ready: oldReady })]
+    if (
+      isRollout &&
+      desired > 0 &&
+      countReadyPods(after, current) === desired &&
+      listPodsOf(after, id).length === desired
+    )
+      return [
+        say(0, 'rollout-complete', { name, desired, image }),
+        ...explainOnce(context, 'rollback', say(2, 'rollback')),
+      ]
+    if (isRollout && oldReady > 0) return [say(1, 'rollout-unfinished', { name, ready: oldReady })]
+    return [say(3, 'tally', { kind, name, ready, desired })]
+  })
+}

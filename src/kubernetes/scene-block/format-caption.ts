@@ -1,0 +1,76 @@
+import type { Language, Translate } from '../../locales/translate.ts'
+import type { Statement } from './statement.ts'
+import { wrapText } from '../view/draw/charts/chart-builder.ts'
+import { VIEW_SIZE } from '../view/draw/view-size.ts'
+
+const MAX_LISTED_PODS = 4
+const MAX_SENTENCES = 3
+/** Statements of this priority only fill a caption that has room. */
+const FILLER_PRIORITY = 3
+const CAPTION_STYLE = { size: 24, weight: 500 }
+/** Text widths are estimates. */
+const CAPTION_WIDTH = VIEW_SIZE.width * 0.97
+
+export function fitsCaption(text: string): boolean {
+  return text.length <= 150 && wrapText(text, CAPTION_WIDTH, CAPTION_STYLE).length <= 2
+}
+
+/** Rounds to seconds, or from two minutes on to minutes. */
+export function formatDuration(ms: number, translate: Translate): string {
+  const [unit, count] = ms < 120_000 ? ['seconds', ms / 1_000] : ['minutes', ms / 60_000]
+  return translate({ key: `scene-block.${unit}`, params: { count: Math.round(count) } })
+}
+
+/** Translates a component's name in the trace. `form` is its label, or the subject of a sentence. */
+export function formatActor(actor: string, form: 'label' | 'subject', translate: Translate): string {
+  const id = actor.replaceAll('-', '')
+  const label = translate({ key: 'scene-block.label', params: { id, name: actor } })
+  return form === 'label' ? label : translate({ key: 'scene-block.subject', params: { id, name: label } })
+}
+
+function formatStatement({ key, params }: Statement, language: Language, translate: Translate): string {
+  // No serial comma.
+  const list = new Intl.ListFormat(language === 'en' ? 'en-GB' : language)
+  const { actor, pods, delay, ...rest } = params
+  const values: Record<string, string | number> = {}
+  for (const [name, value = ''] of Object.entries(rest)) {
+    values[name] =
+      typeof value === 'object'
+        ? list.format(value.map(item => (typeof item === 'string' ? item : formatStatement(item, language, translate))))
+        : value
+  }
+  if (actor) values.actor = formatActor(actor, 'subject', translate)
+  if (delay !== undefined) values.delay = formatDuration(delay, translate)
+  if (pods) {
+    values.count = pods.length
+    values.pods =
+      pods.length > MAX_LISTED_PODS
+        ? translate({ key: 'scene-block.pods', params: { count: pods.length } })
+        : list.format(pods)
+  }
+  const text = translate({ key: `scene-block.say.${key}`, params: values })
+  // Other sentences start with a capital in the catalogue, or with a name, which keeps its case.
+  const startsWithArticle = actor !== undefined && actor !== values.actor && text.startsWith(String(values.actor))
+  return startsWithArticle ? text.charAt(0).toUpperCase() + text.slice(1) : text
+}
+
+/** Joins statements into a caption of at most two lines, leaving out the least important. */
+export function formatCaption(statements: readonly Statement[], language: Language, translate: Translate): string {
+  const sentences = statements.map(statement => ({
+    ...statement,
+    text: formatStatement(statement, language, translate),
+  }))
+  const join = () => sentences.map(({ text }) => text).join(' ')
+  while (sentences.length > 1) {
+    const lowest = Math.max(...sentences.map(({ priority }) => priority))
+    if (fitsCaption(join()) && sentences.length <= MAX_SENTENCES - Number(lowest >= FILLER_PRIORITY)) break
+    sentences.splice(
+      sentences.findLastIndex(({ priority }) => priority === lowest),
+      1,
+    )
+  }
+  // Only a message from the cluster makes a single sentence too long.
+  let caption = join()
+  while (!fitsCaption(caption)) caption = `${caption.replace(/\s*\S{0,30}…?$/, '')}…`
+  return caption
+}

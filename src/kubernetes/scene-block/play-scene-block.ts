@@ -1,0 +1,216 @@
+/** Runs a scene block's commands on the simulator and derives its clicks. */
+import type { CoreEvent } from '#cluster/objects'
+import type { SceneCommand, SceneScript } from '#compiler'
+import type { ClusterAction } from '../live/action-history.ts'
+import type { ClusterRun } from '../live/cluster-run.ts'
+import type { ClusterState } from './cluster-state.ts'
+import type { Topic } from './group-clicks.ts'
+import type { PodLabel } from './pod-labels.ts'
+import type { CommandRecord } from './record-command.ts'
+import type { Statement } from './statement.ts'
+import { list } from '#cluster/simulation'
+import { createTerminalState, diffTerminalStates } from '#cluster/terminal'
+import { SceneBlockError } from '#compiler'
+import { performAction } from '../live/cluster-run.ts'
+import { INITIAL_TERMINAL_STATE } from '../live/terminal-state.ts'
+import { getErrorRate } from './cluster-state.ts'
+import { describeClick, describeStart, findActor } from './describe-click.ts'
+import { diffStates } from './diff-states.ts'
+import { groupClicks } from './group-clicks.ts'
+import { assignPodLabels, hasLetter } from './pod-labels.ts'
+import { readClusterState } from './read-cluster-state.ts'
+import { recordCommand } from './record-command.ts'
+import { startSceneRun } from './start-cluster.ts'
+import { createStatement } from './statement.ts'
+
+/** The start of a scene, or one click. */
+export interface SceneStep {
+  state: ClusterState
+  statements: Statement[]
+  /** Undefined at the start. `click` counts from 1 to `total`, and `elapsed` is in ms since the command. */
+  command?: { index: number; click: number; total: number; elapsed: number }
+  /** Who acts, by its name in the trace. */
+  actor?: string
+  /** The workloads that the click changes. */
+  changed: string[]
+  /** What the command printed, if the picture can't show it. */
+  output?: { text: string; isError: boolean }
+}
+
+/** A simulated block, as JSON and in no particular language. */
+export interface PlayedBlock {
+  steps: SceneStep[]
+  /** By UID, in order of creation. */
+  labels: Record<string, PodLabel>
+  /** Each change of the share of visitors who get an error. */
+  errorRates: [time: number, rate: number][]
+  /** Replaying these on the empty cluster gives the cluster at any click. */
+  actions: readonly ClusterAction[]
+  /** Parts of the manifests that have no effect in the simulator. */
+  warnings: { line: number; message: string }[]
+}
+
+const MAX_CLICKS = 20
+const MAX_PODS_PER_NODE = 6
+const MAX_WORKLOADS = 3
+
+const RE_NOT_MODELLED_WARNING = /^Warning: not modelled: .*/
+
+function quoteCommand({ text }: SceneCommand): string {
+  const [line = ''] = text.split('\n')
+  return `"${line.length > 60 ? `${line.slice(0, 59).trimEnd()}…` : line}"`
+}
+
+/** The first error with its details, since a command may print progress too. Or else all of the output. */
+function getErrorText(output: string): string {
+  return /^(?:error|The \w+ "[^"]*" is invalid).*(?:\n\* .*)*/im.exec(output)?.[0] ?? output
+}
+
+/** @throws {SceneBlockError} if the command's result isn't the expected one, or isn't modelled */
+function checkResult(command: SceneCommand, { output, isError }: CommandRecord, { cluster }: ClusterRun): void {
+  const fail = (message: string) => new SceneBlockError(command.line, message)
+  const messages = [...output.split('\n'), ...list<CoreEvent>(cluster, 'events').map(({ message = '' }) => message)]
+  const unmodelled = messages.find(line => line.includes('not modelled') && !RE_NOT_MODELLED_WARNING.test(line))
+  if (unmodelled)
+    throw fail(`${quoteCommand(command)} can't be simulated: ${unmodelled.replace(/.*(?=not modelled)/, '')}`)
+  const missing = /the path "(.*?)" does not exist/.exec(output)?.[1]
+  if (missing)
+    throw fail(`no file "${missing}". Add title="${missing}" to a YAML block above, or put the file beside the article`)
+  if (isError && !command.mustFail) {
+    const [first = '', second] = getErrorText(output)
+      .replace(/^(?:error|Error from server(?: \(\w+\))?): /, '')
+      .split('\n')
+    const reason = (/:\s*$/.test(first) && second ? `${first.trim()} ${second.replace(/^\* /, '')}` : first).replace(
+      /\.$/,
+      '',
+    )
+    throw fail(`${quoteCommand(command)} fails: ${reason}. To show the failure, start the line with "! "`)
+  }
+  if (!isError && command.mustFail) throw fail(`${quoteCommand(command)} succeeds. Remove the "! "`)
+}
+
+/** @throws {SceneBlockError} if the state doesn't fit on a slide */
+function checkSize({ pods, nodes, workloads }: ClusterState, line: number): void {
+  for (const node of Object.keys(nodes)) {
+    const count = Object.values(pods).filter(pod => pod.node === node).length
+    if (count > MAX_PODS_PER_NODE)
+      throw new SceneBlockError(
+        line,
+        `${node} has ${count} pods, and ${MAX_PODS_PER_NODE} fit. Use fewer replicas or more nodes`,
+      )
+  }
+  const count = Object.values(workloads).filter(({ owner }) => !owner).length
+  if (count > MAX_WORKLOADS)
+    throw new SceneBlockError(line, `there are ${count} workloads, and ${MAX_WORKLOADS} fit. Split the scene`)
+}
+
+interface SceneContext {
+  service?: string
+  explained: Set<Topic>
+  labels: Map<string, PodLabel>
+}
+
+function createSteps(command: SceneCommand, index: number, record: CommandRecord, scene: SceneContext): SceneStep[] {
+  const { states, facts, hasActed, output, isError } = record
+  const [start] = states
+  const getLabel = (id: string) => scene.labels.get(id)?.label ?? ''
+  const clicks = groupClicks(record, scene.explained)
+  const steps = clicks.map(({ state: after, isMerged }, click): SceneStep => {
+    assignPodLabels(after, scene.labels)
+    const before = clicks[click - 1]?.state ?? start
+    const changes = diffStates(before, after).flatMap(change => {
+      const fact = facts.findLast(
+        ({ type, id, time }) => type === change.type && id === change.id && time <= after.time,
+      )
+      return fact?.isRepeat && command.seconds === undefined ? [] : [{ ...change, write: fact?.write }]
+    })
+    const context = {
+      ...scene,
+      before,
+      after,
+      changes,
+      record,
+      isMerged,
+      isLast: click === clicks.length - 1,
+      getLabel,
+    }
+    return {
+      state: after,
+      statements: describeClick(context),
+      actor: click === 0 && record.writes.length > 0 ? 'kubectl' : findActor(context),
+      changed: changes.filter(({ type }) => type.startsWith('workload-')).map(({ id }) => id),
+    }
+  })
+
+  const [first] = steps
+  const text = (isError ? getErrorText(output) : output)
+    .split('\n')
+    .filter(line => !RE_NOT_MODELLED_WARNING.test(line))
+    .join('\n')
+    .trimEnd()
+  const [, pod, program] =
+    /^(?:kubectl|k) exec (?:-\w+ )*(?:pods?\/)?([\w.-]+) (?:[^|;&]* )?-- (\S+)/.exec(command.text) ?? []
+  if (first && program && !isError) {
+    first.statements.unshift(createStatement(0, 'exec', { program, target: pod }))
+    first.actor = 'kubectl'
+  }
+  const isWait = /^(?:kubectl |k )?(?:rollout status|wait)\b/.test(command.text)
+  const isExplained = hasActed && !program && facts.some(({ write }) => write?.by === 'kubectl')
+  if (first && text && (isError || !isExplained)) first.output = { text, isError }
+  if (isError) first?.statements.push(createStatement(0, first.statements.length > 0 ? 'then-fails' : 'fails'))
+  const isIdle = !hasActed && !program && !isError && !command.captions && first?.statements.length === 0
+  if (isIdle && (isWait || !text)) steps.shift()
+  return steps.map((step, click) => ({
+    ...step,
+    command: { index, click: click + 1, total: steps.length, elapsed: step.state.time - start.time },
+  }))
+}
+
+/** @throws {SceneBlockError} if a command fails, isn't modelled, or the result doesn't fit on a slide */
+export async function playSceneBlock(script: SceneScript): Promise<PlayedBlock> {
+  const run = startSceneRun(script.nodes)
+  const scene: SceneContext = { service: script.visitors?.service, explained: new Set(), labels: new Map() }
+  const warnings: PlayedBlock['warnings'] = []
+  // This also removes the terminal's sample manifest, which would hide a missing file.
+  const terminal = diffTerminalStates(INITIAL_TERMINAL_STATE, createTerminalState(script.files))
+  if (terminal) performAction(run, { does: { terminal } })
+
+  async function execute(command: SceneCommand): Promise<CommandRecord> {
+    const shortNames = new Map([...scene.labels.values()].filter(hasLetter).map(({ short, name }) => [short, name]))
+    const record = await recordCommand(run, command, { service: scene.service, shortNames })
+    checkResult(command, record, run)
+    for (const line of record.output.split('\n').filter(line => RE_NOT_MODELLED_WARNING.test(line)))
+      warnings.push({ line: command.line, message: line.replace('Warning: ', '') })
+    return record
+  }
+
+  for (const command of script.begin) await execute(command)
+  const start = readClusterState(run.cluster, scene.service)
+  checkSize(start, script.begin.at(-1)?.line ?? 0)
+  assignPodLabels(start, scene.labels)
+  const steps: SceneStep[] = [{ state: start, statements: describeStart(start), changed: [] }]
+  const states = [start]
+  for (const [index, command] of script.commands.entries()) {
+    const record = await execute(command)
+    const added = createSteps(command, index, record, scene)
+    added.forEach(({ state }) => checkSize(state, command.line))
+    steps.push(...added)
+    states.push(...record.states)
+    if (steps.length - 1 > MAX_CLICKS)
+      throw new SceneBlockError(
+        command.line,
+        `the scene has more than ${MAX_CLICKS} clicks. Split it, or move commands to begin`,
+      )
+  }
+  if (script.visitors && !states.some(({ endpoints }) => endpoints))
+    throw new SceneBlockError(script.visitors.line, `there is no Service "${scene.service}". Create it in begin`)
+  return {
+    steps,
+    labels: Object.fromEntries(scene.labels),
+    errorRates: states
+      .map((state): [number, number] => [state.time, getErrorRate(state)])
+      .filter(([, rate], index, all) => rate !== all[index - 1]?.[1]),
+    actions: run.history.actions,
+    warnings,
+  }
+}

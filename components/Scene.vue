@@ -107,6 +107,7 @@ const { taken, isStarting, take, leave, show, showShell } = useInteractiveMode(
         :live="live"
         :controls="controls"
         :paper="isPrintMode"
+        :summary="isSinglePagePrint"
         @go="go"
         @take="take"
       >

@@ -189,7 +189,7 @@ const hasChoices = computed(() => session.value?.choices && !isSinglePagePrint.v
 
 /* A, B and C are pods, so choices are numbered. The circle sets the number apart from numeric answers. */
 .slidev-layout.podium .lab-choices li::before {
-  content: counter(choice);
+  content: counter(choice, lower-alpha);
   counter-increment: choice;
   flex: none;
   width: 32px;

@@ -1,4 +1,6 @@
 import process from 'node:process'
+import { isatty } from 'node:tty'
+import { isMainThread } from 'node:worker_threads'
 import { formatProblem, parseProblem } from './format-problems.ts'
 
 const isQuiet = () => process.env.PODIUM_QUIET === '1'
@@ -14,7 +16,8 @@ export function showStatusLine(text: string): void {
 }
 
 export function clearStatusLine(): void {
-  if (hasStatusLine) process.stderr.write('\x1B[2K')
+  // A worker thread can't know whether the main thread has a status line.
+  if (hasStatusLine || (!isMainThread && isatty(2))) process.stderr.write('\x1B[2K')
   hasStatusLine = false
 }
 

@@ -7,8 +7,12 @@ const REFRESH_MS = 1_000
 /** The least time between two counts in a log. */
 const LOG_INTERVAL_MS = 10_000
 
-/** The timers of concurrent tasks, oldest first. Only that one is shown, because a terminal has one status line. */
-const timers = new Set<NodeJS.Timeout>()
+/** The text of each slow task that is running. They share the terminal's one status line. */
+const statusTexts = new Map<NodeJS.Timeout, string>()
+
+function showStatusTexts(): void {
+  if (statusTexts.size) showStatusLine([...statusTexts.values()].join(' | '))
+}
 
 /**
  * Runs a task, and shows its elapsed time if it takes more than two seconds. A terminal gets a line that updates; a log
@@ -28,20 +32,21 @@ export async function withProgress<T>(
     if (getElapsed() < SILENT_MS) return
     if (process.stderr.isTTY) {
       const seconds = Math.floor(getElapsed() / 1000)
-      if ([...timers][0] === timer) showStatusLine(`${label}... ${status && `${status}, `}${seconds} s`)
+      statusTexts.set(timer, `${label}... ${status && `${status}, `}${seconds} s`)
+      showStatusTexts()
     } else if (!logged || (status !== logged.status && getElapsed() - logged.time >= LOG_INTERVAL_MS)) {
       logProgress(`${label}... ${status}`.trimEnd())
       logged = { status, time: getElapsed() }
     }
   }, REFRESH_MS).unref()
-  timers.add(timer)
   try {
     const result = await task(text => (status = text))
     if (getElapsed() >= SILENT_MS) logProgress(`${label}... done in ${(getElapsed() / 1000).toFixed(1)} s`)
     return result
   } finally {
     clearInterval(timer)
-    timers.delete(timer)
+    statusTexts.delete(timer)
     clearStatusLine()
+    showStatusTexts()
   }
 }

@@ -333,7 +333,7 @@ reader:
     your-answer: You answered
     correct: That’s correct.
     correct-answer: The answer is
-    choice: '{number}: {text}'
+    choice: '{letter}: {text}'
 slide:
   actor-map:
     label: Location in the cluster
@@ -351,6 +351,17 @@ status:
   connection-lost: The presentation server isn’t responding, so the audience’s screen won’t update. Restart it to continue from here.
   unknown-slide: Slide “{name}” was not found. Showing the first slide.
   black-screen: The audience’s screen is black. Press b or an arrow key to show the slide
+  loading: Loading the slide…
+remote:
+  on-time: On time
+  late: '{time} late'
+  slide-ends: Slide ends at {time}
+  full-view: Full view
+  disconnected: Not connected. Trying again…
+  next-click: Next click
+  next-slide: Next slide
+  next: Next
+  back: Back
 no-playground:
   title: This site has no cluster playground
   rebuild: 'Its slides use no simulated cluster, so it was left out. The site’s author can add it with:'

@@ -333,7 +333,7 @@ reader:
     your-answer: Vous avez répondu
     correct: Bonne réponse.
     correct-answer: La réponse est
-    choice: '{number} : {text}'
+    choice: '{letter} : {text}'
 slide:
   actor-map:
     label: Emplacement dans le cluster
@@ -351,6 +351,17 @@ status:
   connection-lost: 'Le serveur de présentation ne répond plus : l’écran du public n’est plus mis à jour. Relancez-le pour reprendre ici.'
   unknown-slide: Diapositive « {name} » introuvable. Voici la première.
   black-screen: L’écran du public est noir. Appuyez sur b ou sur une flèche pour afficher la diapositive
+  loading: Chargement de la diapositive…
+remote:
+  on-time: Dans les temps
+  late: '{time} de retard'
+  slide-ends: Fin prévue à {time}
+  full-view: Vue complète
+  disconnected: Connexion perdue. Nouvel essai…
+  next-click: Prochain clic
+  next-slide: Diapo suivante
+  next: Suivant
+  back: Retour
 no-playground:
   title: Ce site n’a pas de cluster simulé
   rebuild: "Ses diapositives ne l’utilisent pas, il n’a donc pas été inclus. L’auteur du site peut l’ajouter avec\u202F:"

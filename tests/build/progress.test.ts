@@ -54,6 +54,15 @@ describe('withProgress', () => {
     ])
   })
 
+  it('shows concurrent tasks side by side in a terminal', async () => {
+    process.stderr.isTTY = true
+    const wait = (ms: number) => () => new Promise(resolve => setTimeout(resolve, ms))
+    const tasks = [withProgress('Building', wait(2_500)), withProgress('Printing', wait(3_500))]
+    await Promise.all([...tasks, vi.advanceTimersByTimeAsync(3_500)])
+    expect(output).toContain('\x1B[2KBuilding... 2 s | Printing... 2 s\r')
+    expect(output[output.indexOf('Building... done in 2.5 s\n') + 1]).toBe('\x1B[2KPrinting... 2 s\r')
+  })
+
   it.each([
     [false, ['Exporting... 1 of 9\n', 'Exporting... 8 of 9\n']],
     [true, ['\x1B[2KExporting... 1 of 9, 2 s\r', '\x1B[2KExporting... 8 of 9, 12 s\r']],

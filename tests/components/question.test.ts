@@ -42,13 +42,13 @@ describe('question slide', () => {
   })
 
   it('repeats the reader’s answer if the correct one is unknown', async () => {
-    expect(await answer(1)).toBe('You answered 1: Ada.')
+    expect(await answer(1)).toBe('You answered a: Ada.')
   })
 
   it('shows the correct answer if the scene provides it', async () => {
     correctAnswers.set(4, 'Bob')
-    expect(await answer(1)).toBe('You answered 1: Ada. The answer is 2: Bob.')
-    expect(await answer(2)).toBe('You answered 2: Bob. That’s correct.')
+    expect(await answer(1)).toBe('You answered a: Ada. The answer is b: Bob.')
+    expect(await answer(2)).toBe('You answered b: Bob. That’s correct.')
   })
 
   it('shows nothing if the reader has not answered', () => {

@@ -35,3 +35,8 @@ it.each([
 ])('ends a cue at a complete clause: %s', (_, sentence, cue) => {
   expect(getCue(`${sentence} And more.`)).toBe(cue)
 })
+
+it('does not cut a list before its last item', () => {
+  const sentence = 'You can add a node to the cluster, free up a node, or request less CPU.'
+  expect(getCue(sentence)).toBe(sentence)
+})

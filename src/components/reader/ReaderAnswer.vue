@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useSlideContext } from '../slide/client.ts'
 import { useMessages } from '../slide/useMessages.ts'
-import { correctAnswers, readerAnswers } from './answer-store.ts'
+import { correctAnswers, getChoiceLetter, readerAnswers } from './answer-store.ts'
 
 /** Shows the reader's answer to the previous slide's question, and the correct one if its scene provides it. */
 const { $page } = useSlideContext()
@@ -16,7 +16,7 @@ const correctIndex = computed(
 )
 const isCorrect = computed(() => readerAnswer.value?.chosen === correctIndex.value)
 /** Formats a choice, such as `2: The page, as before`. */
-const formatChoice = (at: number) => t('choice', { number: at + 1, text: readerAnswer.value!.choices[at]! })
+const formatChoice = (at: number) => t('choice', { letter: getChoiceLetter(at), text: readerAnswer.value!.choices[at]! })
 </script>
 
 <template>

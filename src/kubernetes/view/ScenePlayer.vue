@@ -25,6 +25,8 @@ const props = defineProps<{
   controls?: boolean
   /** In print, each step shows its position. */
   paper?: boolean
+  /** Only the key steps are printed, so only they are counted. */
+  summary?: boolean
   language?: string
   /** The cluster state of each step that supports interactive mode. */
   running?: readonly (string | null)[]
@@ -33,6 +35,7 @@ const emit = defineEmits<{ go: [step: number]; take: [] }>()
 
 const count = computed(() => props.drawings.length)
 const drawing = computed(() => props.drawings[Math.min(props.step, count.value - 1)]!)
+const printed = computed(() => props.drawings.filter(({ onPaper }) => onPaper || !props.summary))
 const caption = computed(() => drawing.value.caption)
 
 const player = reactive({
@@ -136,7 +139,7 @@ const isBelow = usePortrait(
       </figcaption>
     </Teleport>
     <div v-if="paper" class="board-foot">
-      {{ formatPosition(words, drawing.index, count) }}
+      {{ formatPosition(words, printed.indexOf(drawing), printed.length) }}
     </div>
     <PlayerControls
       v-if="controls"

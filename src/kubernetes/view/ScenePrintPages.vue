@@ -28,7 +28,7 @@ const pages = useExtraPrintPages(
     <SlideFrame layout="picture">
       <h1>{{ $frontmatter.title }}</h1>
       <template #aside>
-        <ScenePlayer :drawings="drawings" :words="words" :step="steps[at]!" paper />
+        <ScenePlayer :drawings="drawings" :words="words" :step="steps[at]!" paper summary />
       </template>
     </SlideFrame>
     <SlideFooter :clicks="steps[at]" />

@@ -1,11 +1,16 @@
 <script setup lang="ts">
+import { defineAsyncComponent } from 'vue'
 import ArticleText from '../../components/reader/ArticleText.vue'
 import EdgeNavigation from '../../components/reader/EdgeNavigation.vue'
 import GlossaryTooltip from '../../components/reader/GlossaryTooltip.vue'
 import TouchToolbar from '../../components/reader/TouchToolbar.vue'
+import { usePhoneRemote } from './remote/usePhoneRemote.ts'
+
+const PhoneRemote = defineAsyncComponent(() => import('./remote/PhoneRemote.vue'))
 
 /** Reader controls appear only in a built site. Presenters use Slidev's controls. */
 const isBuild = !__DEV__
+const { isVisible: isRemoteVisible, close: closeRemote } = usePhoneRemote()
 </script>
 
 <template>
@@ -13,4 +18,5 @@ const isBuild = !__DEV__
   <EdgeNavigation v-if="isBuild" />
   <ArticleText v-if="isBuild" />
   <GlossaryTooltip v-if="isBuild" />
+  <PhoneRemote v-if="isRemoteVisible" @close="closeRemote" />
 </template>

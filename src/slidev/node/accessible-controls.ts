@@ -1,5 +1,6 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
+import { fileURLToPath } from 'node:url'
 import { getMessages } from '../../locales/messages.ts'
 import { readNamespace } from '../../locales/read.ts'
 
@@ -13,6 +14,10 @@ function translateLabels(code: string, language: string): string {
     code,
   )
 }
+
+const SLIDE_NUMBER_MODULE = fileURLToPath(new URL('../client/slide-number.ts', import.meta.url)).replaceAll('\\', '/')
+const SCRIPT_START = '<script setup lang="ts">'
+const IMPORT_SLIDE_NUMBER = `${SCRIPT_START}\nimport { getSlideNumber } from ${JSON.stringify(SLIDE_NUMBER_MODULE)}`
 
 /** Text replacements in Slidev's client that improve screen reader support and hide UI from the audience. */
 export const CLIENT_PATCHES: readonly [file: string, written: string, amended: string][] = [
@@ -37,6 +42,19 @@ export const CLIENT_PATCHES: readonly [file: string, written: string, amended: s
     '<div\n      :key="[sharedState.cursor.x, sharedState.cursor.y].join()"\n      class="pointer-dot"',
   ],
   ['internals/Goto.vue', 'id="slidev-goto-dialog"', 'id="slidev-goto-dialog" role="dialog" aria-label="Goto..."'],
+  // Number an appendix A1, A2… as the footer does.
+  ['internals/Goto.vue', SCRIPT_START, IMPORT_SLIDE_NUMBER],
+  [
+    'internals/Goto.vue',
+    'i => i.meta?.slide)',
+    'i => i.meta?.slide && { ...i.meta.slide, number: getSlideNumber(slides.value, i.no).number })',
+  ],
+  ['internals/Goto.vue', "keys: ['no', 'title']", "keys: ['number', 'no', 'title']"],
+  ['internals/Goto.vue', '{{ item.no }}', '{{ item.number }}'],
+  ['internals/NavControls.vue', SCRIPT_START, IMPORT_SLIDE_NUMBER],
+  ['internals/NavControls.vue', '  total,\n', '  slides,\n'],
+  ['internals/NavControls.vue', '{{ currentSlideNo }}', '{{ getSlideNumber(slides, currentSlideNo).number }}'],
+  ['internals/NavControls.vue', '{{ total }}', '{{ getSlideNumber(slides, currentSlideNo).total }}'],
   // The slot already contains a button, and its click bubbles here.
   [
     'internals/MenuButton.vue',
@@ -57,7 +75,7 @@ export function createAccessibleControlsPlugin({ data }: Pick<ResolvedSlidevOpti
       filter: { id: new RegExp(`@slidev/client/(?:${files.join('|')})$`) },
       handler(code, id) {
         const patched = CLIENT_PATCHES.filter(([file]) => id.endsWith(file)).reduce(
-          (text, [, search, replacement]) => text.replace(search, replacement),
+          (text, [, search, replacement]) => text.replace(search, () => replacement),
           code,
         )
         return translateLabels(patched, language)

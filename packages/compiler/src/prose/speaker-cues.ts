@@ -12,6 +12,9 @@ const MAX_CUE_LENGTH = 64
 /** A shorter cue is no useful reminder. */
 const MIN_CUE_LENGTH = 30
 
+/** Text between two commas that is longer than this is probably a clause. */
+const MAX_LIST_ITEM_LENGTH = 24
+
 const RE_CONTINUATION = new RegExp(`^${buildWordPattern(continuationWords)}(?![\\p{L}\\p{N}])`, 'iu')
 const RE_LEADING_SUBORDINATE = new RegExp(`^${buildWordPattern(leadingSubordinators)}(?![\\p{L}\\p{N}])`, 'iu')
 
@@ -60,8 +63,12 @@ export function getCue(text: string): string {
 function findCueEnd(sentence: string): number {
   if (sentence.length <= MAX_CUE_LENGTH) return sentence.length
   let isSubordinate = RE_LEADING_SUBORDINATE.test(sentence)
+  let listComma = -Infinity
   for (const { 0: pause, index } of sentence.matchAll(/[,;:](?=\s)|\s?[;:–—](?=\s)/g)) {
-    const isEnd = pause !== ',' || RE_CONTINUATION.test(sentence.slice(index + 1).trimStart())
+    // In "a, b, or c", the conjunction continues a list.
+    const isInList = index - listComma <= MAX_LIST_ITEM_LENGTH
+    const isEnd = pause !== ',' || (!isInList && RE_CONTINUATION.test(sentence.slice(index + 1).trimStart()))
+    if (pause === ',' && !isSubordinate) listComma = index
     if (isEnd && !isSubordinate && index >= MIN_CUE_LENGTH && !hasUnclosedBracket(sentence.slice(0, index)))
       return index
     isSubordinate = false

@@ -48,7 +48,7 @@ export function serializeNotes(slide: Slide, language: string, timing?: SlideTim
   const shortClicks = slide.cues.map(
     (cue, i) => cue && `${i === 0 ? '' : '[click] '}${escapeText(getCue(cue), 'notes', i === 0)}`,
   )
-  const answerText = answer ?? toPlainText(noteBlocks)
+  const answerText = answer ?? noteBlocks.map(block => toPlainText(block)).join(' ')
   const isTruncated = (content: string) => getCue(content) !== content
   const above = [time, !isTold && cues, escapeLine(question, getCue(answerText)), ...shortClicks, '***']
   return assembleNotes(segments, above, [

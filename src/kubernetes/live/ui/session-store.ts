@@ -23,6 +23,8 @@ interface SessionView {
 }
 
 const state = createSessionState()
+/** Sessions that ended because this window moved on, which may have been a stray click. By scene. */
+const suspended = new Map<string, Session>()
 const views = new Set<SessionView>()
 let presentation: Presentation = { windowId: '', canSend: () => false, send: () => {} }
 
@@ -64,13 +66,28 @@ export function endSession(scene: string): void {
   findViews(scene).forEach(view => view.onChange())
 }
 
+/** Ends a session, but lets `takeSuspendedSession` continue it. */
+export function suspendSession(scene: string): void {
+  const session = getSession(scene)
+  if (session) suspended.set(scene, session)
+  endSession(scene)
+}
+
+/** Returns, once, the suspended session that started from this step. */
+export function takeSuspendedSession(scene: string, beginning: string): Session | undefined {
+  const session = suspended.get(scene)
+  if (session?.beginning !== beginning) return undefined
+  suspended.delete(scene)
+  return session
+}
+
 /**
  * Call when a person moves to another slide.
  * @param movesAllWindows whether the other windows move too. If not, sessions that only they show go on.
  */
 export function leaveSlide(movesAllWindows: boolean): void {
   for (const scene of [...state.running.keys()]) {
-    if (movesAllWindows || findViews(scene).some(view => view.isOpen())) endSession(scene)
+    if (movesAllWindows || findViews(scene).some(view => view.isOpen())) suspendSession(scene)
     else state.running.delete(scene)
   }
 }

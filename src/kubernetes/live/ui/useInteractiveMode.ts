@@ -39,7 +39,7 @@ export function useInteractiveMode(
   loader?: CustomLoader,
 ) {
   const load = ({ isTall }: RenderOptions) => (loader ? loader.load() : loadLiveCluster(isTall))
-  const { taken, start, leave, show, showShell } = useSession(scene, isActive)
+  const { taken, start, leave, suspend, show, showShell } = useSession(scene, isActive)
   /** Somebody has asked for it, and it isn't there yet. */
   const isStarting = ref(false)
 
@@ -55,7 +55,8 @@ export function useInteractiveMode(
       })
     }
     const now = getBeginning()
-    if (now && !taken.value) start(now, getStep() === undefined)
+    // An exercise restores its own state.
+    if (now && !taken.value) start(now, getStep() === undefined, !loader)
   }
 
   function onKey(event: KeyboardEvent) {
@@ -95,7 +96,7 @@ export function useInteractiveMode(
     },
     { immediate: true },
   )
-  useClicker(() => taken.value !== undefined, leave)
+  useClicker(() => taken.value !== undefined, suspend)
   onMounted(() => document.addEventListener('keydown', onKey))
   onUnmounted(() => document.removeEventListener('keydown', onKey))
   return { taken, isStarting, take, leave, show, showShell }

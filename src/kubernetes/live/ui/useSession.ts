@@ -1,7 +1,7 @@
 import type { Ref } from 'vue'
 import type { PlaybackState, ShellState } from './protocol.ts'
 import { onMounted, onUnmounted, shallowRef, watch } from 'vue'
-import { endSession, getPresentation, getSession, publishMessage, registerView } from './session-store.ts'
+import { endSession, getPresentation, getSession, publishMessage, registerView, suspendSession, takeSuspendedSession } from './session-store.ts'
 
 /** Props for the cluster view. `shown` and `shell` come from another window, or from before a remount. */
 export interface SessionProps {
@@ -44,9 +44,17 @@ export function useSession(scene: string, isActive: Ref<boolean>) {
     taken.value = next
   }
 
-  function start(beginning: string, isRest: boolean) {
+  /** With `resumes`, continues the session that a click has ended at this step, if any. */
+  function start(beginning: string, isRest: boolean, resumes: boolean) {
     id = Math.random().toString(36).slice(2)
-    taken.value = { beginning, isRest }
+    const previous = resumes ? takeSuspendedSession(scene, beginning) : undefined
+    shell = previous?.shell
+    taken.value = { beginning, isRest, ...(previous && { shown: { ...previous.shown, resumes: true }, shell }) }
+  }
+
+  function suspend() {
+    suspendSession(scene)
+    hide()
   }
 
   function leave() {
@@ -73,5 +81,5 @@ export function useSession(scene: string, isActive: Ref<boolean>) {
   watch(isActive, active => (active ? syncFromStore() : hide()))
   onMounted(syncFromStore)
   onUnmounted(registerView({ scene, isOpen: () => taken.value !== undefined, onChange: syncFromStore }))
-  return { taken, start, leave, show, showShell }
+  return { taken, start, leave, suspend, show, showShell }
 }

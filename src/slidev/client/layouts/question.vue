@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { FunctionalComponent, VNode } from 'vue'
 import { computed, h, isVNode, Teleport } from 'vue'
-import { correctAnswers, readerAnswers } from '../../../components/reader/answer-store.ts'
+import { correctAnswers, getChoiceLetter, readerAnswers } from '../../../components/reader/answer-store.ts'
 import { preventHyphenBreaks } from '../../../components/reader/prevent-hyphen-breaks.ts'
 import { useIsSlideActive, useNav, useSlideContext } from '../../../components/slide/client.ts'
 import SlideFrame from '../../../components/slide/SlideFrame.vue'
@@ -41,7 +41,7 @@ const Question: FunctionalComponent = () => {
     .filter(isVNode)
     .filter(({ type }) => type === 'li')
   const choices = items.map(item => getText(item).trim())
-  /** Choices that start with a letter label aren't numbered. */
+  /** Choices that start with a letter label don't get another. */
   const hasLetters = choices.every(
     (choice, index) => /^\(?([a-h])[).:]\s/i.exec(choice)?.[1]?.toLowerCase() === 'abcdefgh'[index],
   )
@@ -74,8 +74,7 @@ const Question: FunctionalComponent = () => {
                     'onClick': (event: MouseEvent) => choose(index, event),
                   },
                   [
-                    // Use numbers, because letters name pods.
-                    ...(hasLetters ? [] : [h('b', index + 1)]),
+                    ...(hasLetters ? [] : [h('b', getChoiceLetter(index))]),
                     h('span', preventHyphenBreaks(h('span', item.children as VNode[]))),
                     isRight(index) && h('span', { class: 'tick' }, '✓'),
                   ],

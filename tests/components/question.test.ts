@@ -26,10 +26,10 @@ async function answer(number: number): Promise<string> {
   })
   await slide
     .findAll('button')
-    .find(button => button.text().startsWith(String(number)))!
+    .find(button => button.text().startsWith('abc'[number - 1]!))!
     .trigger('click')
   expect(slide.findAll('[aria-pressed=true]').map(button => button.text())).toEqual([
-    expect.stringMatching(`^${number}`),
+    expect.stringMatching(`^${'abc'[number - 1]}`),
   ])
   page.value = 5
   return mount(ReaderAnswer).text().replaceAll(/\s+/g, ' ')

@@ -16,7 +16,8 @@ const correctIndex = computed(
 )
 const isCorrect = computed(() => readerAnswer.value?.chosen === correctIndex.value)
 /** Formats a choice, such as `2: The page, as before`. */
-const formatChoice = (at: number) => t('choice', { letter: getChoiceLetter(at), text: readerAnswer.value!.choices[at]! })
+const formatChoice = (at: number) =>
+  t('choice', { letter: getChoiceLetter(at), text: readerAnswer.value!.choices[at]! })
 </script>
 
 <template>

@@ -5,7 +5,6 @@ import { stripVTControlCharacters } from 'node:util'
 const RE_BANNER_LINE = /^ *(?:$|●■▲|Slidev +v\d|(?:theme|css engine|entry) {2})/
 const RE_FIRST_URL = /^ +public slide show/
 
-/* eslint-disable no-console -- Slidev prints with console.log */
 const { log } = console
 console.log = (...values) => {
   const line = stripVTControlCharacters(values.join(' '))

@@ -43,7 +43,11 @@ export function startSlidev(
   args: string[],
   { cwd, env, stdio, waitsForDeck, script = slidevBin }: SlidevSpawnOptions,
 ): ChildProcess {
-  const preloads = ['../../../bin/node-20.js', './exit-with-parent.js', ...(waitsForDeck ? ['./hide-banner.js', './wait-for-deck.js'] : [])]
+  const preloads = [
+    '../../../bin/node-20.js',
+    './exit-with-parent.js',
+    ...(waitsForDeck ? ['./hide-banner.js', './wait-for-deck.js'] : []),
+  ]
   const preloadArgs = preloads.flatMap(file => ['--import', new URL(file, import.meta.url).href])
   const variables = { ...COMPILE_CACHE_ENV, ...process.env, ...env }
   return spawn(process.execPath, [...preloadArgs, script, ...args], { cwd, env: variables, stdio })

@@ -1,7 +1,15 @@
 import type { Ref } from 'vue'
 import type { PlaybackState, ShellState } from './protocol.ts'
 import { onMounted, onUnmounted, shallowRef, watch } from 'vue'
-import { endSession, getPresentation, getSession, publishMessage, registerView, suspendSession, takeSuspendedSession } from './session-store.ts'
+import {
+  endSession,
+  getPresentation,
+  getSession,
+  publishMessage,
+  registerView,
+  suspendSession,
+  takeSuspendedSession,
+} from './session-store.ts'
 
 /** Props for the cluster view. `shown` and `shell` come from another window, or from before a remount. */
 export interface SessionProps {

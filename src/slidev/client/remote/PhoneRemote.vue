@@ -32,7 +32,10 @@ const frontmatter = computed(() => getFrontmatter(currentSlideRoute.value))
 /** When this slide should end, in seconds. An appendix slide has no place in the schedule. */
 const dueSeconds = computed(() =>
   frontmatter.value.minutes && !counter.value.number.startsWith('A')
-    ? 60 * slides.value.slice(0, currentSlideNo.value).reduce((sum, slide) => sum + Number(getFrontmatter(slide).minutes ?? 0), 0)
+    ? 60 *
+      slides.value
+        .slice(0, currentSlideNo.value)
+        .reduce((sum, slide) => sum + Number(getFrontmatter(slide).minutes ?? 0), 0)
     : undefined,
 )
 const lateSeconds = computed(() => Math.floor(elapsedSeconds.value - (dueSeconds.value ?? Infinity)))

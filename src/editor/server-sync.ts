@@ -68,6 +68,6 @@ export async function watchServedArticle(): Promise<void> {
     // `fetch` rejects with a TypeError when the server has stopped. The page stays as it is.
     if (!(error instanceof TypeError)) throw error
   } finally {
-    setTimeout(watchServedArticle, POLL_MS)
+    setTimeout(() => void watchServedArticle(), POLL_MS)
   }
 }

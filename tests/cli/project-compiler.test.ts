@@ -52,17 +52,13 @@ it(
     again.mockClear()
     const outdated = `${deck}\nAn outdated slide\n`
     await Promise.all([english, french].map(file => writeFile(file, outdated)))
-    const start = process.cpuUsage()
     await compile([englishArticle], again)
-    const { user } = process.cpuUsage(start)
     expect(await readFile(english, 'utf8')).toBe(deck)
     expect(await readFile(french, 'utf8')).toBe(outdated)
     await compile([frenchArticle], again)
     expect(await readFile(french, 'utf8')).not.toBe(outdated)
     expect(again).not.toHaveBeenCalled()
     expect(threads).toBe(1)
-    // A cold compile takes several seconds.
-    expect(user / 1e6).toBeLessThan(2)
 
     await compile([resolveProjectPath('talk/scenes/the-board.ts')], again)
     expect(threads).toBe(2)

@@ -13,12 +13,11 @@ async function runJob(job: CompileJob): Promise<CompiledDeck> {
   return compileProjectDeck(source, job.options)
 }
 
-parentPort!.on('message', async (job: CompileJob) => {
-  let result: CompileResponse
-  try {
-    result = { deck: await runJob(job) }
-  } catch (error) {
-    result = { error: serializeError(error) }
-  }
-  parentPort!.postMessage(result)
+const respond = (response: CompileResponse): void => parentPort!.postMessage(response)
+
+parentPort!.on('message', (job: CompileJob) => {
+  runJob(job).then(
+    deck => respond({ deck }),
+    error => respond({ error: serializeError(error) }),
+  )
 })

@@ -1,3 +1,4 @@
+import { toRequestListener } from '../request-listener.ts'
 import type { AddressInfo } from 'node:net'
 import type { Connect } from 'vite'
 import type { FileServer } from './serve-folder.ts'
@@ -10,7 +11,7 @@ import { resolveRequestPath } from './serve-folder.ts'
 
 /** Rejects hidden files and symbolic links that leave the folder, and redirects `/read` to `/read/` as hosts do. */
 function createPathGuard(root: string): Connect.NextHandleFunction {
-  return async (request, response, next) => {
+  return toRequestListener(async (request, response, next: Connect.NextFunction) => {
     const [, path = '', query = ''] = /^([^?]*)(\?.*)?$/s.exec(request.url ?? '') ?? []
     const requested = resolveRequestPath(root, '/', path)
     const file = requested && (await realpath(requested).catch(() => undefined))
@@ -19,7 +20,7 @@ function createPathGuard(root: string): Connect.NextHandleFunction {
       response.writeHead(404, { 'content-type': 'text/plain' }).end('Not found')
     else if (stats.isDirectory()) response.writeHead(302, { location: `./${path.split('/').at(-1)}/${query}` }).end()
     else next()
-  }
+  })
 }
 
 /** Serves a built site on 127.0.0.1. Vite provides content types, range requests and the DNS rebinding check. */

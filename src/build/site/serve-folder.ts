@@ -1,3 +1,5 @@
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { toRequestListener } from '../request-listener.ts'
 import { readFile, stat } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import path, { extname, posix } from 'node:path'
@@ -59,7 +61,7 @@ export async function serveFolder(folder: string, base = '/'): Promise<FileServe
     if (!gzipCache.has(name)) gzipCache.set(name, gzipSync(await readFile(file)))
     return gzipCache.get(name)
   }
-  const server = createServer(async (request, response) => {
+  async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname } = new URL(request.url!, 'http://localhost')
     const file = resolveRequestPath(folder, base, pathname)
     const isFile =
@@ -76,7 +78,8 @@ export async function serveFolder(folder: string, base = '/'): Promise<FileServe
     const shouldGzip = /text|json|svg/.test(type) && /\bgzip\b/.test(String(request.headers['accept-encoding']))
     const content = await (shouldGzip ? readGzipped(file) : readFile(file))
     response.writeHead(200, { 'content-type': type, ...(shouldGzip && { 'content-encoding': 'gzip' }) }).end(content)
-  })
+  }
+  const server = createServer(toRequestListener(respond))
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   const address = server.address()
   if (address === null || typeof address === 'string') throw new Error('The file server has no port')

@@ -1,4 +1,5 @@
 /** Serves the page of `podium watch` on localhost, at an unguessable path. */
+import { toRequestListener } from '../../build/request-listener.ts'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Rolldown } from 'vite'
@@ -29,7 +30,7 @@ export async function serveWatchPage(
 ): Promise<{ url: string; close: () => void }> {
   const root = `/${randomBytes(18).toString('base64url')}/`
   let files: Promise<Map<string, string | Uint8Array>> | undefined
-  const server = createServer(async (request, response) => {
+  async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const actualPort = (server.address() as AddressInfo).port
     const { pathname } = new URL(request.url!, 'http://localhost')
     // Check the Host header to prevent DNS rebinding.
@@ -48,7 +49,8 @@ export async function serveWatchPage(
         'cache-control': 'no-store',
       })
       .end(file)
-  })
+  }
+  const server = createServer(toRequestListener(respond))
   await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, '127.0.0.1', resolve))
   files = buildWatchPage()
   await files

@@ -104,7 +104,7 @@ export function createBundleClusterHostPlugin(): Plugin {
         importer?.startsWith(WORKER_PATH) ? (await (bundle ??= findOrBuildBundle())).file : undefined,
     },
     configureServer({ watcher, environments: { client } }) {
-      watcher.on('change', async file => {
+      async function reloadIfBundled(file: string): Promise<void> {
         // After a failed build, any change may be the fix.
         if (
           !(await bundle?.then(
@@ -116,7 +116,8 @@ export function createBundleClusterHostPlugin(): Plugin {
         bundle = undefined
         client.moduleGraph.invalidateAll()
         client.hot.send({ type: 'full-reload' })
-      })
+      }
+      watcher.on('change', file => void reloadIfBundled(file))
     },
   }
 }

@@ -80,7 +80,7 @@ export function createWarmUpPlugin(
         const listening = await listen(...options)
         // Start after Slidev's startup output.
         setTimeout(() => process.send?.('listening'))
-        setTimeout(warmUp, 0, server.environments.client)
+        setTimeout(() => void warmUp(server.environments.client))
         return listening
       }
     },

@@ -57,7 +57,7 @@ export function loadWithRetry(entry: string, worker: string, lastSlideKey: strin
       .then(all =>
         all
           .filter(({ active }) => active?.scriptURL.endsWith(worker))
-          .forEach(registration => registration.unregister()),
+          .forEach(registration => void registration.unregister()),
       )
     return start()
   }

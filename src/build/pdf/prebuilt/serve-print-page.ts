@@ -1,3 +1,5 @@
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { toRequestListener } from '../../request-listener.ts'
 import type { PrintDeck } from '../../../renderer/print/protocol.ts'
 import { randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
@@ -20,7 +22,7 @@ export interface PrintPageServer {
  */
 export async function servePrintPage(renderer: string, deck: PrintDeck, deckFolder: string): Promise<PrintPageServer> {
   const base = `/${randomUUID()}/`
-  const server = createServer(async (request, response) => {
+  async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const [path = ''] = request.url!.split('?')
     if (path === `${base}deck.json`) return void response.end(JSON.stringify(deck))
     const assets = ASSET_FOLDERS.find(name => path.startsWith(`${base}${name}/`))
@@ -30,7 +32,8 @@ export async function servePrintPage(renderer: string, deck: PrintDeck, deckFold
     const content = file && (await readFile(file).catch(() => undefined))
     if (!content) return void response.writeHead(404).end()
     response.writeHead(200, { 'content-type': MIME_TYPES[extname(file)] ?? 'application/octet-stream' }).end(content)
-  })
+  }
+  const server = createServer(toRequestListener(respond))
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   const { port } = server.address() as { port: number }
   return {

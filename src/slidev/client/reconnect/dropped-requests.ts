@@ -31,14 +31,11 @@ export function watchDroppedRequests(): void {
     'unhandledrejection',
     ({ reason }) => RE_IMPORT_FAILURE.test(String(reason)) && reloadAfterDroppedRequest(),
   )
-  window.addEventListener(
-    'error',
-    async ({ target }) => {
-      const { src, href } = (target ?? {}) as Partial<HTMLImageElement & HTMLLinkElement>
-      const url = src || href
-      if (url && new URL(url).origin === location.origin && (await existsOnServer(url))) reloadAfterDroppedRequest()
-    },
-    true,
-  )
+  async function reloadIfDropped({ target }: Event): Promise<void> {
+    const { src, href } = (target ?? {}) as Partial<HTMLImageElement & HTMLLinkElement>
+    const url = src || href
+    if (url && new URL(url).origin === location.origin && (await existsOnServer(url))) reloadAfterDroppedRequest()
+  }
+  window.addEventListener('error', event => void reloadIfDropped(event), true)
   document.fonts.addEventListener('loadingerror', reloadAfterDroppedRequest)
 }

@@ -45,7 +45,7 @@ export function syncVideos(): void {
   }
   for (const type of ['play', 'pause', 'seeked']) document.addEventListener(type, broadcastState, true)
 
-  listen(async ({ slide, film: index, time, isPlaying, isHeard }) => {
+  async function applyState({ slide, film: index, time, isPlaying, isHeard }: VideoState): Promise<void> {
     const video = isPresenter.value ? undefined : findVideos(document.querySelector(getSlideSelector(slide)))[index]
     if (!video) return
     video.currentTime = time
@@ -56,7 +56,8 @@ export function syncVideos(): void {
       video.muted = true
       return video.play()
     })
-  })
+  }
+  listen(state => void applyState(state))
 
   watch(currentSlideNo, no =>
     findVideos(document.body)

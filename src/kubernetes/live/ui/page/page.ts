@@ -14,7 +14,7 @@ async function updateRoute() {
 }
 
 void updateRoute().then(() => createApp({ render: () => h(LivePage, currentRoute.value!) }).mount('#page'))
-addEventListener('hashchange', updateRoute)
+addEventListener('hashchange', () => void updateRoute())
 
 // The exercise list has nothing else to load, and a visit to it may be short.
 void enableOfflineCache(location.hash === '#tasks' ? 0 : undefined)

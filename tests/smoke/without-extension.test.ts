@@ -1,0 +1,38 @@
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { readPdf } from '../../src/build/pdf/read-pdf.ts'
+import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
+
+const ARTICLE = '---\ntitle: Tea\nlang: en\n---\n\n## Brewing\n\nUse water that has just boiled.\n'
+
+function runPodium(clone: string, ...args: string[]) {
+  const { status, stderr } = runNode(clone, 'bin/podium.js', ...args, '--quiet')
+  return { status, stderr: stderr.replace(/^.*Node 2.*\n/, '') }
+}
+
+it('checks, exports and builds an article without the Kubernetes code and the talk', async () => {
+  const clone = createClone()
+  for (const path of ['src/kubernetes', 'talk', 'packages/cluster', 'deck.config.ts'])
+    rmSync(join(clone, path), { recursive: true })
+  const manifest = JSON.parse(readText(clone, 'package.json'))
+  Object.assign(manifest.imports, { '#extension': './src/none.ts', '#extension/*': './src/none.ts' })
+  writeFileSync(join(clone, 'package.json'), JSON.stringify(manifest))
+  writeFileSync(join(clone, 'src/none.ts'), 'export default {}\n')
+  writeFileSync(join(clone, 'tea.md'), ARTICLE)
+
+  for (const command of ['check', 'export', 'build'])
+    expect(runPodium(clone, command, 'tea.md', '--strict'), command).toEqual({ status: 0, stderr: '' })
+  expect((await readPdf(readFileSync(join(clone, 'tea.pdf')))).pages.join(' ')).toContain('water that has just boiled')
+  expect(readText(clone, 'tea-site/read/index.html')).toContain('water that has just boiled')
+  expect(existsSync(join(clone, 'tea-site/index.html'))).toBe(true)
+  expect(runPodium(clone, 'check').stderr).toContain('no article given')
+}, 600_000)
+
+it('checks an article although the talk’s config has a typo', () => {
+  const clone = createClone()
+  writeFileSync(join(clone, 'deck.config.ts'), 'export default defineDeks(\n')
+  writeFileSync(join(clone, 'tea.md'), ARTICLE)
+  expect(runPodium(clone, 'check', 'tea.md')).toEqual({ status: 0, stderr: '' })
+  expect(runPodium(clone, 'check')).toMatchObject({ status: 1, stderr: expect.stringContaining('deck.config.ts') })
+})

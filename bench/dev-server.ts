@@ -30,7 +30,11 @@ async function waitForText(page: Page, text: string): Promise<void> {
 }
 
 /** Measures the seconds from starting the command to its first slide, with the browser already open. */
-export async function measureStartup({ program, args, env }: Pick<DevServerOptions, 'program' | 'args' | 'env'>): Promise<number> {
+export async function measureStartup({
+  program,
+  args,
+  env,
+}: Pick<DevServerOptions, 'program' | 'args' | 'env'>): Promise<number> {
   const browser = await launchChromium()
   const page = await browser.newPage()
   const start = performance.now()

@@ -1,4 +1,3 @@
-import { toRequestListener } from '../request-listener.ts'
 import type { AddressInfo } from 'node:net'
 import type { Connect } from 'vite'
 import type { FileServer } from './serve-folder.ts'
@@ -7,6 +6,7 @@ import { relative } from 'node:path'
 import { preview } from 'vite'
 import { UserError } from '../../errors.ts'
 import { isWithin } from '../../paths.ts'
+import { toRequestListener } from '../request-listener.ts'
 import { resolveRequestPath } from './serve-folder.ts'
 
 /** Rejects hidden files and symbolic links that leave the folder, and redirects `/read` to `/read/` as hosts do. */

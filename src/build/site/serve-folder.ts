@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { toRequestListener } from '../request-listener.ts'
 import { readFile, stat } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import path, { extname, posix } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { isWithin } from '../../paths.ts'
+import { toRequestListener } from '../request-listener.ts'
 
 export const MIME_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',

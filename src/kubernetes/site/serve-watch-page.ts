@@ -1,5 +1,3 @@
-/** Serves the page of `podium watch` on localhost, at an unguessable path. */
-import { toRequestListener } from '../../build/request-listener.ts'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Rolldown } from 'vite'
@@ -7,6 +5,8 @@ import { randomBytes } from 'node:crypto'
 import { createServer } from 'node:http'
 import { extname } from 'node:path'
 import { buildForProduction } from '../../build/production-build.ts'
+/** Serves the page of `podium watch` on localhost, at an unguessable path. */
+import { toRequestListener } from '../../build/request-listener.ts'
 import { createPageConfig } from '../../build/site/page-config.ts'
 import { MIME_TYPES } from '../../build/site/serve-folder.ts'
 import { STEPS_PATH } from '../live/ui/real-cluster/protocol.ts'
@@ -31,7 +31,7 @@ export async function serveWatchPage(
   const root = `/${randomBytes(18).toString('base64url')}/`
   let files: Promise<Map<string, string | Uint8Array>> | undefined
   async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const actualPort = (server.address() as AddressInfo).port
+    const actualPort = request.socket.localPort
     const { pathname } = new URL(request.url!, 'http://localhost')
     // Check the Host header to prevent DNS rebinding.
     const isAllowed =

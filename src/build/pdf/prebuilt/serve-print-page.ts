@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { toRequestListener } from '../../request-listener.ts'
 import type { PrintDeck } from '../../../renderer/print/protocol.ts'
 import { randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { extname, join } from 'node:path'
+import { toRequestListener } from '../../request-listener.ts'
 import { MIME_TYPES, resolveRequestPath } from '../../site/serve-folder.ts'
 
 /** The folders next to a deck that hold its images and fonts. */

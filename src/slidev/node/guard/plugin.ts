@@ -70,7 +70,10 @@ export function createGuardPlugin(options: ResolvedSlidevOptions): Plugin {
         server.listen = async (...options) => {
           const listening = await listen(...options)
           // Print after Slidev's startup output.
-          setTimeout(() => void formatRemoteInstructions(config.server.port, password).then(text => console.log(`\n${text}`)), 300)
+          setTimeout(
+            () => void formatRemoteInstructions(config.server.port, password).then(text => console.log(`\n${text}`)),
+            300,
+          )
           return listening
         }
       }

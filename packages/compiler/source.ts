@@ -1,4 +1,5 @@
 /** Parses Markdown and maps slides back to their source, for editors. */
+export { RE_EMBEDDED_IMAGE } from './src/images/embedded-images.ts'
 export { isImageBlock } from './src/markdown/blocks.ts'
 export { formatOrdinal, separateNestedList } from './src/markdown/list-markers.ts'
 export { createText, mergeTextNodes, toPlainText } from './src/markdown/nodes.ts'

@@ -101,3 +101,9 @@ it('imports attachments, and warns about widgets', async () => {
     warnings: ['dropped-output'],
   })
 })
+
+it('stores a pasted screenshot as an image file', async () => {
+  const { text, images } = await importCells(markdown(`![Shot](data:image/png;base64,${'AAAA'.repeat(400_000)})`))
+  expect(text).toContain('![Shot](a-1.png)')
+  expect(images[0]!.bytes).toHaveLength(1_200_000)
+})

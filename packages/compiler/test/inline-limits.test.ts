@@ -33,3 +33,26 @@ it.each([
 ])('accepts the markers of %s', (_, block) => {
   expect(compileBlock(block).slides.length).toBeGreaterThan(2)
 })
+
+it.each([
+  ['tags', `${'<b>'.repeat(1900)}text`],
+  ['tables', `${'<table><tr><td>'.repeat(1500)}text`],
+  ['lists in HTML', `${'<ul><li>'.repeat(3000)}text`],
+  ['tags in a note', `<!-- note: ${'<b>'.repeat(1900)}text -->`],
+  ['quotes', `${'>'.repeat(20_000)} text`],
+  ['lists', `${'- '.repeat(5000)}text`],
+  ['quotes in a note', `<!-- note: ${'>'.repeat(9000)} text -->`],
+])('refuses deeply nested %s in one line', (_, fragment) => {
+  expect(() => compile(`# Title\n\n${fragment}\n`, { file: 'a.md' })).toThrow(
+    expect.objectContaining({
+      name: 'ArticleError',
+      line: 3,
+      message: expect.stringMatching(/^.* nested more than .*$/),
+    }),
+  )
+})
+
+it('accepts a long table whose end tags are left out', () => {
+  const table = `<table>${'<tr><td><b>a<td><font>b<br>'.repeat(300)}</table>`
+  expect(() => compile(`# Title\n\n${table}\n`, { file: 'a.md' })).not.toThrow()
+})

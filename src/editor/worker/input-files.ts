@@ -4,11 +4,14 @@ import type { FontLookup } from '#compiler/branding'
 import type { InputFile } from './types.ts'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
+import { strToU8 } from 'fflate'
 import { imageSize } from 'image-size'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
 import { decodeIncludedText, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
+
+const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i
 
 /** Resolves the article's references against the files that the user opened. */
 export class InputFiles {
@@ -84,9 +87,12 @@ export class InputFiles {
    */
   createImageLookup(found: Record<string, string>, missing: string): ImageLookup {
     return url => {
-      const path = this.#resolvePath(url)
-      if (!path) return { problem: missing }
+      const [, type, data] = RE_DATA_URL.exec(url) ?? []
+      const path = data ? '' : this.#resolvePath(url)
+      if (path === undefined) return { problem: missing }
       try {
+        // It has no file, so the deck keeps the URL. The asset store removes its metadata.
+        if (data) return { url, ...getMediaSize(strToU8(atob(data), true), `.${type}`) }
         const image = this.#images.get(path) ?? describeImage(path, this.#bytes.get(path)!)
         this.#images.set(path, image)
         found[image.url] = path

@@ -4,7 +4,7 @@ import type { WarningLog } from '../warnings.ts'
 import type { ConvertedOutput } from './outputs.ts'
 import type { NotebookCell } from './schema.ts'
 import { strToU8 } from 'fflate'
-import { parseCached } from '#compiler/source'
+import { parseCached, RE_EMBEDDED_IMAGE } from '#compiler/source'
 import { decodeText } from '#compiler/utils'
 import { createImageFiles, getStem } from '../image-files.ts'
 import { serializeImported } from '../serialize-markdown.ts'
@@ -30,7 +30,10 @@ function closeOpenBlock(markdown: string): string {
 }
 
 function convertMarkdownCell({ source, attachments }: NotebookCell, images: ImageFiles): string {
-  let markdown = source
+  let markdown = source.replace(
+    RE_EMBEDDED_IMAGE,
+    (url, type: string, data: string) => storeImage({ [`image/${type}`]: data }, images) ?? url,
+  )
   for (const [name, bundle] of Object.entries(attachments ?? {})) {
     const references = [name, encodeURI(name)].map(url => `attachment:${url}`).filter(url => source.includes(url))
     const url = references.length > 0 ? storeImage(bundle, images) : undefined

@@ -19,11 +19,14 @@ import { raw } from 'hast-util-raw'
 import { defaultSchema, sanitize } from 'hast-util-sanitize'
 import { defaultHandlers, toMdast } from 'hast-util-to-mdast'
 import { toHast } from 'mdast-util-to-hast'
+import { ArticleError } from '../diagnostics.ts'
+import { restoreEmbeddedImages } from '../images/embedded-images.ts'
 import { isAudioFile, isMediaFile } from '../images/media.ts'
 import { formatOrdinal } from '../markdown/list-markers.ts'
 import { createText, getStartLine, isPhrasing, mergeTextNodes, setPosition, toPlainText } from '../markdown/nodes.ts'
 import { convertRuby, convertRubyText } from './convert-ruby.ts'
 import { convertTable, convertTableCell } from './convert-table.ts'
+import { isNestedTooDeeply, MAX_HTML_DEPTH } from './html-depth.ts'
 import { convertColouredText, markColouredText } from './text-colours.ts'
 
 /** Elements that have a Markdown equivalent, or whose text is shown. */
@@ -105,6 +108,8 @@ const schema = {
   ...defaultSchema,
   tagNames: [...ALLOWED_ELEMENTS],
   attributes: { ...defaultSchema.attributes, ol: [...(defaultSchema.attributes?.ol ?? []), 'type'] },
+  // An image on the author's disk is reported as missing, by its name. A drive letter looks like a protocol.
+  protocols: { ...defaultSchema.protocols, src: ['http', 'https', 'file', ...'CDEFGHcdefgh'] },
   clobberPrefix: '',
   strip: ['script', 'style', 'template'],
 }
@@ -128,7 +133,7 @@ export function convertHtml(article: Article): Article {
     ),
   )
   const children = article.tree.children.flatMap(block => convertBlock(block, article, closed))
-  return { ...article, tree: { ...article.tree, children } }
+  return { ...article, tree: restoreEmbeddedImages({ ...article.tree, children }, article.embeddedImages) }
 }
 
 function convertBlock(block: RootContent, article: Article, closed: Set<string>): RootContent[] {
@@ -136,13 +141,24 @@ function convertBlock(block: RootContent, article: Article, closed: Set<string>)
   if (found.length === 0) return [block]
   if (found.every(node => isCommentOnly(node.value))) return removeNodes(block, new Set(found))
   const anchors = found.flatMap(node => findAnchorIds(node.value))
+  const assertDepth = (html: string) => {
+    if (!isNestedTooDeeply(html)) return
+    const message = `HTML tags are nested more than ${MAX_HTML_DEPTH} levels deep: close or remove them`
+    throw new ArticleError(article.file, getStartLine(block, article), message)
+  }
   if (block.type === 'html') {
     const html = sanitizeHtml(block.value, closed, what => warn(article, block, what))
+    assertDepth(html)
     return copyPosition(toBlocks(html.trim() === '' ? [] : [{ type: 'html', value: html }]), block, anchors)
   }
   const bare = removeAnchorElements(block)
   if (findHtmlNodes(bare).length === 0) return copyPosition([bare], block, anchors)
   const sanitized = mapHtml(bare, html => sanitizeInlineHtml(html, article, closed))
+  assertDepth(
+    findHtmlNodes(sanitized)
+      .map(({ value }) => value)
+      .join(''),
+  )
   return copyPosition(toBlocks([sanitized]), block, anchors)
 }
 
@@ -348,7 +364,7 @@ function convertMediaToImage(tag: string, attributes = '', inner = ''): string {
     getAttribute(`${attributes} ${inner}`, name),
   ) as [string, string, string]
   // In a PDF, the label is all that is left of audio.
-  const label = ariaLabel || title || (isAudioFile(source) ? source.split('/').at(-1) : '')
+  const label = ariaLabel || title || (isAudioFile(source) ? source.split(/[/\\]/).at(-1) : '')
   return isMediaFile(source) ? `<img src="${source}" alt="${label}">` : tag
 }
 

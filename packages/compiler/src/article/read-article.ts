@@ -22,6 +22,7 @@ import { unwrapBlockTables } from '../dialects/shared/unwrap-block-tables.ts'
 import { guardInlineDirectives, replaceSentinels, stripPlaceholders } from '../directives/sentinel-characters.ts'
 import { splitFrontMatter } from '../frontmatter/frontmatter.ts'
 import { normalizeMarkerSpaces } from '../frontmatter/normalize-spaces.ts'
+import { extractEmbeddedImages, restoreEmbeddedImages } from '../images/embedded-images.ts'
 import { resolveIncludes } from '../includes/resolve-includes.ts'
 import { reportInlineLimits } from '../markdown/inline-limits.ts'
 import { parseCached, parseMarkdown } from '../markdown/parse.ts'
@@ -50,6 +51,8 @@ export interface Article {
   report: Reporter
   /** The formulas that placeholders in the Markdown refer to. */
   formulas: SourceFormula[]
+  /** The data URLs that names in raw HTML refer to. */
+  embeddedImages: string[]
   /** The `slide:` directives that apply to sections, in source order. */
   directives: PositionedDirective[]
   /** The `slide: this` directives. `line` is that of the content on the targeted slide. */
@@ -58,15 +61,14 @@ export interface Article {
   speakerNotes: RootContent[]
 }
 
-/** Size limit: parsing slows down beyond it. */
+/** Size limit for the text, without embedded images: parsing slows down beyond it. */
 export const MAX_ARTICLE_BYTES = 1_000_000
+/** Size limit with embedded images. */
+const MAX_FILE_BYTES = 50_000_000
 
 /** Word documents are ZIP files too. */
 const ZIP_SIGNATURE = [...'PK\u0003\u0004'].map(char => char.charCodeAt(0))
 const ZIP_ERROR_MESSAGE = 'this is a ZIP archive: unpack it, or rename it to .docx if it is a Word document'
-
-/** Nesting limit for Markdown nodes. */
-const MAX_DEPTH = 200
 
 /**
  * Decodes an article's bytes.
@@ -74,14 +76,17 @@ const MAX_DEPTH = 200
  */
 export function decodeArticle(bytes: Uint8Array, file: string, warn?: (message: string) => void): string {
   if (ZIP_SIGNATURE.every((byte, at) => bytes[at] === byte)) throw new ArticleError(file, 1, ZIP_ERROR_MESSAGE)
-  if (bytes.length > MAX_ARTICLE_BYTES) {
-    throw new ArticleError(
-      file,
-      1,
-      `the article has ${bytes.length} bytes, more than ${MAX_ARTICLE_BYTES}: split it into several articles`,
-    )
+  if (bytes.length > MAX_FILE_BYTES) {
+    const fix = 'split it, or save its images as files'
+    throw new ArticleError(file, 1, `the article has ${bytes.length} bytes, more than ${MAX_FILE_BYTES}: ${fix}`)
   }
   const { text, encoding } = decodeText(bytes, file)
+  const urls = bytes.length > MAX_ARTICLE_BYTES ? extractEmbeddedImages(text).urls : []
+  const size = bytes.length - urls.reduce((sum, url) => sum + url.length, 0) * (encoding.startsWith('utf-16') ? 2 : 1)
+  if (size > MAX_ARTICLE_BYTES) {
+    const fix = 'split it into several articles'
+    throw new ArticleError(file, 1, `the article has ${size} bytes, more than ${MAX_ARTICLE_BYTES}: ${fix}`)
+  }
   if (encoding === 'windows-1252')
     warn?.(`${file}:1: the article is not UTF-8 and was read as Windows-1252: check its accents and save it as UTF-8`)
   return text
@@ -101,7 +106,8 @@ export function readArticle(
   findText: TextLookup = () => undefined,
   plan: DeckEntry['slides'] = {},
 ): Article {
-  const source = normalizeSource(rawSource)
+  const { text: rawText, urls: embeddedImages } = extractEmbeddedImages(rawSource)
+  const source = normalizeSource(rawText)
   const { meta, body, bodyLine, raw = '' } = splitFrontMatter(source, file)
   if (body.trim() === '') throw new ArticleError(file, bodyLine, 'the article is empty: write a heading or a paragraph')
   const report = createReporter(file)
@@ -120,14 +126,8 @@ export function readArticle(
       hidesChunks: hidesChunksByDefault(raw, body),
     }),
   )
-  const tree = { ...read, children: inferHeadings(preserveVerse(read.children, text), meta.title !== undefined) }
-  if (getTreeDepth(tree) > MAX_DEPTH) {
-    throw new ArticleError(
-      file,
-      bodyLine,
-      `lists and quotes are nested more than ${MAX_DEPTH} levels deep: flatten them`,
-    )
-  }
+  const children = inferHeadings(preserveVerse(read.children, text), meta.title !== undefined)
+  const tree = restoreEmbeddedImages({ ...read, children }, embeddedImages)
   meta.refused?.forEach(({ line, message }) => report.warn(line, message, 'frontmatter-value'))
   findUnclosedFences(tree, text.split('\n')).forEach(line =>
     report.warn(line + bodyLine - 1, 'unclosed code block. Add ``` on a line after it', 'unclosed-code-block'),
@@ -145,6 +145,7 @@ export function readArticle(
     slideDirectives: [],
     speakerNotes: [],
     formulas,
+    embeddedImages,
   }
 }
 
@@ -307,15 +308,4 @@ function findUnclosedFences(node: Node, lines: string[]): number[] {
   return opening && !(end.line > start.line && lines[end.line - 1]!.replace(/^[\s>]*/, '').startsWith(opening))
     ? [start.line]
     : []
-}
-
-/** Iterative, because the nesting can be deeper than the call stack allows. */
-function getTreeDepth(tree: Root): number {
-  let level: Node[] = [tree]
-  let depth = 0
-  while (level.length > 0 && depth <= MAX_DEPTH) {
-    level = level.flatMap(node => ('children' in node ? (node.children as Node[]) : []))
-    depth++
-  }
-  return depth
 }

@@ -1,4 +1,5 @@
 import { createCodeLineTest } from '../dialects/apply-dialect-rules.ts'
+import { LOCAL_PATH } from '../dialects/local-images.ts'
 
 /** Markup that slides can't reproduce, and the warning for it. */
 const UNSUPPORTED_MARKUP: [pattern: RegExp, message: string][] = [
@@ -11,7 +12,10 @@ const UNSUPPORTED_MARKUP: [pattern: RegExp, message: string][] = [
     'equation references show their label, not a number: number the equation with \\tag{1} and write (1)',
   ],
   [
-    /!\[[^[\]]*\]\([^\s()<>{}"']+(?: [^\s()<>{}"']+)+\.(?:png|jpe?g|gif|svg|webp|avif)\)/i,
+    new RegExp(
+      String.raw`!\[[^[\]]*\]\((?!${LOCAL_PATH})[^\s()<>{}"']+(?: [^\s()<>{}"']+)+\.(?:png|jpe?g|gif|svg|webp|avif)\)`,
+      'i',
+    ),
     'image path contains a space: put it in angle brackets, as in ![alt](<my image.png>)',
   ],
 ]

@@ -13,6 +13,7 @@ import { javascriptInfo } from './javascript-info.ts'
 import { kramdown } from './kramdown.ts'
 import { latex } from './latex.ts'
 import { liascript } from './liascript.ts'
+import { localImages } from './local-images.ts'
 import { mdx } from './mdx.ts'
 import { microsoftLearn } from './microsoft-learn.ts'
 import { mkdocs } from './mkdocs.ts'
@@ -43,6 +44,7 @@ export const dialects: readonly Dialect[] = [
   siteTemplates,
   includeLines,
   // Articles and notes.
+  localImages,
   admonitionFences,
   myst,
   mkdocs,

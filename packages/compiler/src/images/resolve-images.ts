@@ -2,6 +2,7 @@ import type { Heading, Image, Nodes, Paragraph, PhrasingContent, RootContent } f
 import type { Article } from '../article/read-article.ts'
 import type { ImageBlock } from '../markdown/blocks.ts'
 import type { FoundImage, ImageLookup } from './image-lookup.ts'
+import { LOCAL_PATH } from '../dialects/local-images.ts'
 import { formatLabel } from '../generated-labels.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
 import { createText, getStartLine, toPlainText } from '../markdown/nodes.ts'
@@ -31,7 +32,10 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
   const replaceImage = (image: Image, linked: boolean): PhrasingContent => {
     const line = getStartLine(image, article)
     // Marp uses the alt text for background options.
-    const label = image.alt?.replace(/^bg\b.*/, '').trim() || getFileName(image.url)
+    const label =
+      getAltText(image)
+        .replace(/^bg\b.*/, '')
+        .trim() || getFileName(image.url)
     const localCopy = RE_REMOTE.test(image.url) && !isBadge(image) ? findLocalCopy(image.url, locate) : undefined
     if (localCopy)
       return { ...image, url: localCopy.url, data: { ...image.data, width: localCopy.width, height: localCopy.height } }
@@ -54,10 +58,19 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
     }
     const found = locate(image.url)
     if ('problem' in found) {
-      article.report.warn(line, `image ${truncateUrl(image.url)} ${found.problem}`, 'image-not-loaded')
+      article.report.warn(
+        line,
+        `image ${image.url.startsWith('data:') ? 'in a data URL' : truncateUrl(image.url)} ${found.problem}`,
+        'image-not-loaded',
+      )
       return createText(label)
     }
-    return { ...image, url: found.url, data: { ...image.data, width: found.width, height: found.height } }
+    return {
+      ...image,
+      alt: image.alt && getAltText(image),
+      url: found.url,
+      data: { ...image.data, width: found.width, height: found.height },
+    }
   }
   const isOnWeb = ({ url }: Image) => RE_REMOTE.test(url) && !findLocalCopy(url, locate)
   const resolve = (node: Nodes, linked: boolean): Nodes[] => {
@@ -149,7 +162,7 @@ function createPlaceholder(block: ImageBlock, altText: PhrasingContent, language
   const [image] = block.children
   const name = createText(formatLabel('missing-image', language, { name: truncateUrl(getFileName(image.url)) }))
   const data = { ...block.data, missing: true }
-  if (!image.alt?.trim()) return [{ ...block, children: [name], data }]
+  if ([getFileName(image.url), ''].includes(getAltText(image).trim())) return [{ ...block, children: [name], data }]
   const together: PhrasingContent[] = [name, { type: 'break' }, altText]
   return isShort(together)
     ? [{ ...block, children: together, data }]
@@ -159,14 +172,25 @@ function createPlaceholder(block: ImageBlock, altText: PhrasingContent, language
       ]
 }
 
+const RE_LOCAL_PATH = new RegExp(`^${LOCAL_PATH}`, 'i')
+
+/** Word and Typora use an image's path as its alt text. */
+function getAltText({ alt }: Image): string {
+  return alt && RE_LOCAL_PATH.test(alt) ? getFileName(alt) : (alt ?? '')
+}
+
 function getFileName(url: string): string {
-  const [path = ''] = url.split(/[?#]/)
   if (url.startsWith('data:')) return 'image'
-  const name = path.split('/').at(-1) ?? ''
+  const path = RE_LOCAL_PATH.test(url) ? url.replace(/\?.*/, '') : url.replace(/[?#].*/s, '')
+  return decodePath(path).split(/[/\\]/).at(-1) || 'image'
+}
+
+function decodePath(path: string): string {
   try {
-    return decodeURIComponent(name) || 'image'
+    return decodeURIComponent(path)
   } catch {
-    return name || 'image'
+    // A file name can contain a literal `%`.
+    return path.replaceAll(/%(?:5C|2F)/gi, '/')
   }
 }
 
@@ -178,7 +202,7 @@ function truncateUrl(url: string): string {
 export function replaceImagesWithAlt<T extends Nodes>(node: T): T {
   if (!('children' in node)) return node
   const children = (node.children as Nodes[]).map(child =>
-    child.type === 'image' ? createText(child.alt ?? '') : replaceImagesWithAlt(child),
+    child.type === 'image' ? createText(getAltText(child)) : replaceImagesWithAlt(child),
   )
   return { ...node, children }
 }

@@ -31,7 +31,7 @@ describe('real-world Markdown', () => {
       [
         'Each has its own',
         'A remark is {/* for us */} in JSX, %% for us %% in a notebook and {{/* for us */}} in a template; ' +
-          'a class is {: .wide }. Start it with (--watch), or src/--quiet, and wait -- a moment -- for 1..5 and (c).',
+          'a class is {: .wide }. / Start it with (--watch), or src/--quiet, and wait -- a moment -- for 1..5 and (c).',
       ],
     ])
     expect(text).toContain('(-\\-watch)')
@@ -42,7 +42,7 @@ describe('real-world Markdown', () => {
     expect(summarizeSlides(slides)).toEqual([
       [
         'Knead the dough',
-        'Ten minutes are enough. / Wet hands / They keep the dough from sticking. Cover the bowl with a cloth.',
+        'Ten minutes are enough. / Wet hands / They keep the dough from sticking. / Cover the bowl with a cloth.',
       ],
       ['Let it rise', 'It doubles in an hour.'],
     ])
@@ -105,10 +105,9 @@ describe('real-world Markdown', () => {
       ['The tower', 'Part Weight Mast 40 kg'],
     ])
     const { slides } = compileFixture('myst')
-    expect(summarizeSlides(slides)).toEqual([['Threads', 'Set it once. / threads = n ** 2']])
-    expect(toPlainText(slides.find(({ title }) => toPlainText(title) === 'Threads')!.notes)).toBe(
-      'Be careful More is not faster.See Tuning and intro.',
-    )
+    expect(summarizeSlides(slides)).toEqual([
+      ['Threads', 'Set it once. / threads = n ** 2 / Be careful More is not faster. / See Tuning and intro.'],
+    ])
   })
 
   it('converts Org saved as Markdown', () => {
@@ -153,7 +152,7 @@ describe('real-world Markdown', () => {
     expect(summarizeSlides(slides)).toEqual([
       [
         'In code',
-        'This is the whole of it: It asks the kernel for the time. ' +
+        'This is the whole of it: / It asks the kernel for the time. / ' +
           'Rust writes {{ x }} or vec! { $($x:expr),* => {{ 1 }} } in a sentence.',
       ],
     ])
@@ -164,14 +163,14 @@ describe('real-world Markdown', () => {
     ])
     expect(summarizeSlides(compileFixture('left-out-by-a-tag', { 'clock.py': 'tick()\n' }).slides)[0]).toEqual([
       'In code',
-      'This is the whole of it: / tick()',
+      expect.stringMatching(/^This is the whole of it: \/ tick\(\) \/ It asks/),
     ])
   })
 
   it('converts Obsidian and Pandoc inline syntax', () => {
     const { slides, text } = compileFixture('private-marks')
     expect(summarizeSlides(slides)).toEqual([
-      ['What I saw', 'A heron, see the long one and owls. That was rare. The pond is 10² m wide and full of O₂.'],
+      ['What I saw', 'A heron, see the long one and owls. That was rare. / The pond is 10² m wide and full of O₂.'],
     ])
     expect(text).not.toContain('check the date')
     expect(toPlainText(slides[1]!.notes)).toBe('[1] Twice a year.')
@@ -198,8 +197,8 @@ describe('real-world Markdown', () => {
     expect(title).toBe('The garden')
     expect(slides.slice(1, -1).map(({ title, layout }) => [toPlainText(title), layout])).toEqual([
       ['Beds', 'picture-text'],
-      ['Valves (1/2)', 'picture-text'],
-      ['Valves (2/2)', 'code'],
+      ['Valves', 'picture-text'],
+      ['Valves', 'code'],
       ['A neighbour', 'statement'],
     ])
     expect(slides[2]!.body.map(block => toPlainText(block))).toEqual(['A valve that drips.'])

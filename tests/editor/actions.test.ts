@@ -44,8 +44,8 @@ describe('slide actions', () => {
     const edit = pickSentence(article, { passage, sentences: passage.sentences.slice(0, 1) }, passage.sentences[1]!, [])
     const shown = compileEditorDeck(edit.text)
     expect(edit.verify(deck, shown)).toBe(true)
-    expect(edit.verify(deck, deck)).toBe(false)
-    expect(shown.slides[1]!.parts.default).toContain('Wet hands keep the dough off')
+    expect(edit.verify(deck, compileEditorDeck(article.replace('Ten', '<!-- slide: key -->Ten')))).toBe(false)
+    expect(shown.slides[1]!.parts.default!.trim()).toMatch(/^Wet hands keep the dough off/)
   })
 
   it("keep the other paragraph's sentences, and deselect a sentence", () => {

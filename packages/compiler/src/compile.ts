@@ -16,6 +16,7 @@ import { normalizeArticle } from './article/normalize-article.ts'
 import { readArticle } from './article/read-article.ts'
 import { resolveBranding } from './branding.ts'
 import { attachSpeakerNotes } from './directives/attach-speaker-notes.ts'
+import { findHiddenExtents, overlaps } from './directives/hidden-extent.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
 import { getEndLine, getStartLine, toPlainText } from './markdown/nodes.ts'
 import { createPublicFilter } from './privacy/public-content.ts'
@@ -28,6 +29,9 @@ import { assertReadsBack } from './serialize/verify-round-trip.ts'
 import { SLIDE_TRANSFORMS } from './slide-transforms.ts'
 import { buildSlides } from './slides/build-slides.ts'
 import { createClosingSlide, createCoverSlide } from './slides/cover-and-closing.ts'
+import { findMovedSections } from './slides/route-aliases.ts'
+import { isMarked, isMostlyProse } from './slides/select-text.ts'
+import { skipBoilerplate } from './slides/skip-boilerplate.ts'
 import { getSlideTimings, getTotalMinutes } from './slides/timing.ts'
 import { findUnmatchedEntries } from './slides/unmatched-config.ts'
 
@@ -72,6 +76,8 @@ export interface Deck {
   publicBlocks: { block: RootContent; first: number; last: number }[]
   /** Source ranges of the slides removed by `slide: this, hide`. */
   hidden: Slide['source'][]
+  /** Most of the article is prose that its slides leave out, so an outline would make a better talk. */
+  isMostlyProse: boolean
   /** Speaking time, in minutes. */
   minutes: number
   warnings: Diagnostic[]
@@ -90,19 +96,23 @@ export function compile(source: string, options: CompileOptions): Deck {
   const guessed = declaredLanguage === undefined ? guessLanguage(sampleText(original.tree.children)) : undefined
   const language = declaredLanguage ?? guessed ?? 'en'
 
-  const article = reportInlineLimits(source, file, () => normalizeArticle(original, { language, findImage, diagrams }))
-  const structure = buildStructure(article)
-  const draftSlides = createDraftSlides(structure, { article, language, plan, illustrations })
+  const normalized = reportInlineLimits(source, file, () =>
+    normalizeArticle(original, { language, findImage, diagrams }),
+  )
+  const { article, structure, extents } = prepareSections(normalized, language)
+  const draftSlides = createDraftSlides(structure, { article, language, plan, illustrations, hiddenLines: extents })
   const hidden: Deck['hidden'] = []
-  const context: TransformContext = { article, structure, language, options, hidden }
+  const context: TransformContext = { article, structure, language, options, extents, hidden }
   const slides = SLIDE_TRANSFORMS.reduce((current, transform) => transform(current, context), draftSlides)
 
   const minutes = getTotalMinutes(slides)
+  const moved = options.short ? {} : findMovedSections(structure.sections, slides, hidden)
   const headmatter = {
     ...createHeadmatter(article.meta, language),
     ...resolveBranding(article.meta.look, options, article.report.warn),
     ...plan?.headmatter,
     ...options.headmatter,
+    ...(Object.keys(moved).length > 0 && { moved: Object.assign(moved, plan?.headmatter?.moved) }),
     duration: `${minutes}min`,
     slides: slides.length,
     totalMinutes: minutes,
@@ -129,10 +139,25 @@ export function compile(source: string, options: CompileOptions): Deck {
     blocks: locateBlocks(article, original),
     publicBlocks,
     hidden,
+    isMostlyProse: isMostlyProse(slides),
     minutes,
     warnings: [...findUnmatchedEntries(plan, structure, draftSlides), ...article.report.warnings],
     notices: article.report.notices,
   }
+}
+
+/** Splits the article into sections, finds its hidden lines, and moves a byline to its authors. */
+function prepareSections(
+  article: Article,
+  language: string,
+): Pick<TransformContext, 'article' | 'structure' | 'extents'> {
+  const structure = buildStructure(article)
+  const extents = findHiddenExtents(structure.sections, article, language)
+  const isKept = (block: RootContent) =>
+    isMarked(block, { article }) ||
+    extents.some(extent => overlaps(extent, { first: getStartLine(block, article), last: getEndLine(block, article) }))
+  const { sections, authors } = skipBoilerplate(structure.sections, article.meta.authors, isKept)
+  return { article: { ...article, meta: { ...article.meta, authors } }, structure: { ...structure, sections }, extents }
 }
 
 /** Creates the cover, the body, the closing slide and the appendix, before fitting. */

@@ -158,11 +158,6 @@ function findFallback(content: SlideContent): LayoutName {
   return LAYOUT_NAMES.find(name => LAYOUTS[name].matches?.(content)) ?? 'stack'
 }
 
-/** Chooses the fallback layout for a figure and its text. */
-export function selectLayout({ figure, lead }: { figure: RootContent; lead: RootContent[] }): LayoutName {
-  return findFallback(parseContent([...lead, figure]))
-}
-
 /** Puts blocks on a slide, in the fallback layout for their kind. */
 export function placeBlocks(slide: Slide, blocks: RootContent[]): Slide {
   const content = parseContent(blocks)

@@ -1,6 +1,7 @@
 import type { Article } from './article/read-article.ts'
 import type { CompileOptions } from './compile.ts'
 import type { Json } from './deck-config.ts'
+import type { HiddenExtent } from './directives/hidden-extent.ts'
 import type { ArticleStructure } from './sections/build-structure.ts'
 import type { Slide } from './slide.ts'
 import { mergeWithNextSlide } from './directives/single-slide-directives.ts'
@@ -18,6 +19,8 @@ export interface TransformContext {
   structure: ArticleStructure
   language: string
   options: CompileOptions
+  /** What each `slide: this, hide` covers. */
+  extents: HiddenExtent[]
   /** Receives the source ranges of the slides that `slide: this, hide` removes. */
   hidden: Slide['source'][]
 }
@@ -27,8 +30,8 @@ type SlideTransform = (slides: Slide[], context: TransformContext) => Slide[]
 /** The steps from draft slides to final slides, in order. */
 export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   (slides, { article }) => mergeWithNextSlide(slides, article.slideDirectives, article.report),
-  (slides, { article: { report, slideDirectives }, language, options: { minutes }, hidden }) =>
-    fitSlides(slides, { language, report, minutes, slideDirectives, hidden }),
+  (slides, { article: { report, slideDirectives }, language, options: { minutes }, extents, hidden }) =>
+    fitSlides(slides, { language, report, minutes, slideDirectives, extents, hidden }),
   (slides, { article }) => addItemClicks(slides, article),
   slides => slides.map(addBlockClicks),
   (slides, { article, options }) =>

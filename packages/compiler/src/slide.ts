@@ -85,7 +85,7 @@ export function getLineOffsetOfBody({ body, slots, notes, source }: Slide): numb
   return positions.length > 0 ? source.first - Math.min(...positions.map(({ start }) => start.line)) : 0
 }
 
-function getPositions(blocks: RootContent[]): Position[] {
+export function getPositions(blocks: RootContent[]): Position[] {
   return blocks
     .flatMap(block => (block.type === 'list' && !block.position ? block.children : [block]))
     .flatMap(({ position, data }) => (position && !data?.footnote && !data?.isSpeakerNote ? [position] : []))

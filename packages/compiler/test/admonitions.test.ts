@@ -22,7 +22,7 @@ describe('admonitions', () => {
     expect(getSectionMarkdown('````md\n```admonish\nIt is wet.\n```\n````')).toContain(
       '````md\n```admonish\nIt is wet.\n```\n````',
     )
-    expect(getSectionText('````{note}\n```{tip}\nOne.\n```\nTwo.\n````')).toBe('One. Two.')
+    expect(getSectionText('````{note}\n```{tip}\nOne.\n```\nTwo.\n````')).toBe('One. / Two.')
   })
 })
 

@@ -7,32 +7,6 @@ import { toPlainText } from '../src/markdown/nodes.ts'
 const getBodyText = ({ body }: Slide) => body.map(block => toPlainText(block)).join(' / ')
 const getTitles = (slides: Slide[]) => slides.map(({ title }) => toPlainText(title))
 
-describe('the first sentence on a slide', () => {
-  it.each([
-    ['Second, mills need water.', 'Mills need water.'],
-    ['Instead, the miller waits for rain.', 'The miller waits for rain.'],
-    ['Then we open the lock.', 'We open the lock.'],
-    ['De plus, le meunier attend.', 'Le meunier attend.'],
-    ['Instead of rain, the miller uses a lock.', 'Instead of rain, the miller uses a lock.'],
-    ['So much water is rare.', 'So much water is rare.'],
-    ['Second is the mill.', 'Second is the mill.'],
-  ])('drops a leading connective: %s', (input, expected) => {
-    const [, slide] = compile(`## Mills\n\n${input}\n\n## Locks\n\nThey are old.`, { file: 'a.md' }).slides
-    expect(getBodyText(slide!)).toBe(expected)
-    // The original sentence is in the notes.
-    expect(input === expected || slide!.notes.some(block => toPlainText(block) === input)).toBe(true)
-  })
-
-  it('includes the sentence that its pronoun refers to', () => {
-    const [, slide] = compile(
-      '## Mills\n\nMillers have always waited for the rain to come down from the hills, in spring and in autumn, ' +
-        'and in many other months. It rains. Millers know the weather. They keep **two locks** for that.',
-      { file: 'a.md' },
-    ).slides
-    expect(getBodyText(slide!)).toBe('Millers know the weather. They keep two locks for that.')
-  })
-})
-
 describe('a title', () => {
   it('is not repeated in the body', () => {
     const { slides } = compile(

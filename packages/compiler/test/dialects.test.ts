@@ -36,7 +36,7 @@ describe('markdown dialects', () => {
         '                    {{0-1}}\n*******************\n\nOne.\n\n' +
           '*******************\n\n                    --{{1}}--\nTwo.',
       ),
-    ).toBe('One. Two.')
+    ).toBe('One. / Two.')
     expect(getSectionMarkdown('```md\n    {{1}}\n```')).toContain('{{1}}')
   })
 
@@ -73,7 +73,7 @@ describe('markdown dialects', () => {
   })
 
   it('converts Zenn, Qiita and Hexo syntax', () => {
-    expect(getSectionText(':::message alert\n深い。\n:::\n\n{漢字|かんじ}')).toBe('深い。 漢字（かんじ）')
+    expect(getSectionText(':::message alert\n深い。\n:::\n\n{漢字|かんじ}')).toBe('深い。 / 漢字（かんじ）')
     expect(getSectionMarkdown('![池](a.png =250x)')).toMatch(/<img src="[^"]*a.png" alt="池"/)
     expect(getSectionMarkdown('@[card](https://example.org/pond)')).toContain('https://example.org/pond')
     expect(getSectionText('{% label primary @深 %}很{% post_link pond 池塘 %}')).toBe('深很池塘')

@@ -117,7 +117,7 @@ describe('a comment that begins with note:', () => {
 
 describe('a comment that begins with slide:', () => {
   it('splits a section, with an optional title', () => {
-    expect(getTitles('## A\n\none\n\n<!-- slide: break -->\n\ntwo')).toEqual(['A (1/2)', 'A (2/2)'])
+    expect(getTitles('## A\n\none\n\n<!-- slide: break -->\n\ntwo')).toEqual(['A', 'A'])
     expect(getTitles('## A\n\none\n\n<!-- slide: break What follows -->\n\ntwo\n\n## C\n\nthree')).toEqual([
       'A',
       'What follows',
@@ -126,10 +126,7 @@ describe('a comment that begins with slide:', () => {
     expect(
       getTitles('## A\n\none\n\n<!-- slide: break What follows -->\n\nA sentence that could be a title. Another one.'),
     ).toEqual(['A', 'What follows'])
-    expect(getTitles('## A\n\n- one\n- two\n\n<!-- slide: break -->\n\n- three\n- four')).toEqual([
-      'A (1/2)',
-      'A (2/2)',
-    ])
+    expect(getTitles('## A\n\n- one\n- two\n\n<!-- slide: break -->\n\n- three\n- four')).toEqual(['A', 'A'])
   })
 
   it('applies minutes to the slide after a break', () => {

@@ -49,7 +49,7 @@ describe('an included file', () => {
       '::gauge{level=3} is left out: only its site generator can render it. Replace it with Markdown',
     ])
     expect(getSectionText('::youtube[The mill]{#abc123}\n\nAn :abbr[HTML]{title="x"} page, at 10:30[2].')).toBe(
-      'The mill An HTML page, at 10:30[2].',
+      'The mill / An HTML page, at 10:30[2].',
     )
   })
 })
@@ -73,7 +73,7 @@ describe('a table caption', () => {
 })
 
 describe('a later image in a section', () => {
-  it('takes its title from its alt text and shows the sentence about it', () => {
+  it('takes its title from its alt text and shows the text before it', () => {
     const { slides } = compile(
       `## Downloads
 
@@ -93,7 +93,7 @@ The second package was stopped by itself.`,
     )
     const last = slides.at(-2)!
     expect(toPlainText(last.title)).toBe('Downloads of the second package')
-    expect(last.body.map(block => toPlainText(block))).toEqual(['The second package was stopped by itself.'])
+    expect(last.body.map(block => toPlainText(block))).toEqual(['It grows by the minute, and half of all take it.'])
   })
 })
 
@@ -126,7 +126,7 @@ describe('a Pandoc pause', () => {
       compile('## Tides\n\nThe moon pulls.\n\n. . .\n\nThe far side rises.', { file: 'a.md' }).slides[1]!.body.map(
         block => toPlainText(block),
       ),
-    ).toEqual(['The moon pulls. The far side rises.'])
+    ).toEqual(['The moon pulls.', 'The far side rises.'])
     const listed = getSectionMarkdown(
       'The moon pulls.\n\n. . .\n\nThe far side rises.\n\n- twice a day\n- later each day',
     )

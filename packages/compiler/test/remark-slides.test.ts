@@ -41,7 +41,7 @@ describe('remark.js slides', () => {
   it('unwraps content classes and extracts speaker notes', () => {
     const { slides } = compile(slidesForRemark, { file: 'a.md' })
     expect(slides.map(({ title }) => toPlainText(title))).toEqual(['Ponds', 'How deep', 'Both of them', 'Questions?'])
-    expect(slides[1]!.body.map(block => toPlainText(block))).toEqual(['Measured in June. Two metres.'])
+    expect(slides[1]!.body.map(block => toPlainText(block))).toEqual(['Measured in June.', 'Two metres.'])
     expect(slides[1]!.notes.map(block => toPlainText(block))).toEqual(['Ask who has been in.', 'Ann has.'])
     expect(slides[2]!.slots.map(({ name, nodes }) => [name, ...nodes.map(node => toPlainText(node))])).toEqual([
       ['left', 'The mill pond'],

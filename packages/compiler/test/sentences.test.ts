@@ -3,8 +3,7 @@ import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import { describe, expect, it } from 'vitest'
 import { toPlainText } from '../src/markdown/nodes.ts'
-import { startsWithBackReference } from '../src/prose/back-references.ts'
-import { selectKeySentence, truncateInline } from '../src/prose/key-sentence.ts'
+import { selectKeySentences, truncateInline } from '../src/prose/key-sentence.ts'
 import { flattenInline, splitSentences } from '../src/prose/split-sentences.ts'
 
 function split(text: string, language = 'en'): string[] {
@@ -40,11 +39,6 @@ describe('sentence splitting', () => {
     ])
   })
 
-  it('treats "les deux" as a back reference only when it is a pronoun', () => {
-    expect(['Les deux consistent à lire.', 'Tous deux sont lents.'].every(startsWithBackReference)).toBe(true)
-    expect(startsWithBackReference('Les deux codes sont égaux.')).toBe(false)
-  })
-
   it('splits at the terminators of other scripts', () => {
     expect(split('これは文です。次の文です。', 'ja')).toHaveLength(2)
     expect(split('هل هذا سؤال؟ نعم.', 'ar')).toHaveLength(2)
@@ -52,25 +46,14 @@ describe('sentence splitting', () => {
 })
 
 describe('the key sentence', () => {
-  it('is the first sentence unless another has emphasis', () => {
-    expect(toPlainText(selectKeySentence(parseInline('The first one. The second one.'), 'en'))).toBe('The first one.')
-    expect(toPlainText(selectKeySentence(parseInline('The first one. The **second** one. The third one.'), 'en'))).toBe(
-      'The second one.',
-    )
-    expect(toPlainText(selectKeySentence(parseInline('The first one. Run `a. B` now. The third one.'), 'en'))).toBe(
-      'The first one.',
-    )
-    expect(toPlainText(selectKeySentence(parseInline('Run `a. B` now. The second one.'), 'en'))).toBe('Run a. B now.')
-  })
-
   it('keeps its formatting and is truncated at a clause or word', () => {
-    expect(selectKeySentence(parseInline('A *b c* d. E.'), 'en')).toMatchObject([
+    expect(selectKeySentences(parseInline('A *b c* d. E.'), 'en', [0])).toMatchObject([
       { value: 'A ' },
       { type: 'emphasis' },
       { value: ' d.' },
     ])
     const long = `The store ${'of many words '.repeat(9)}(and more of them, ${'again '.repeat(20)}) ends.`
-    const cut = toPlainText(selectKeySentence(parseInline(long), 'en', 160))
+    const cut = toPlainText(truncateInline(parseInline(long), 160))
     expect(cut.length).toBeLessThanOrEqual(160)
     expect(cut).toMatch(/words…$/)
   })

@@ -69,7 +69,7 @@ describe('template tags', () => {
       findText: () => '---\ntitle: B\n---\n## Brought\n\nWith $x^2$.',
     })
     expect(slides.slice(1, -1).map(({ title }) => toPlainText(title))).toEqual(['A', 'Brought'])
-    expect(toPlainText(slides[2]!.body)).toBe('With x². See it.')
+    expect(slides[2]!.body.map(block => toPlainText(block)).join(' ')).toBe('With x². See it.')
   })
 
   it.each([
@@ -135,7 +135,7 @@ describe('template tags', () => {
         '{{< style "color: red; b { top: 0 }" >}}\nOne.\n{{< /style >}}\n\n{% callout "warn" %}\n' +
           'Two.\n{% endcallout %}\n\n{{< script >}}\nalert(1)\n{{< /script >}}',
       ),
-    ).toBe('One. Two.')
+    ).toBe('One. / Two.')
   })
 
   it('converts embeds to links', () => {

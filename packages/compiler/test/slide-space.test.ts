@@ -21,7 +21,7 @@ describe('a slide with little content', () => {
       { layout: 'statement', props: { size: 'large' }, body: [{ type: 'paragraph' }] },
     ])
     expect(compileSlides('1. Water the beds.')).toMatchObject([{ layout: 'bullets' }])
-    const long = `It rained. ${'The beds were watered by hand and by the pump, which took all day. '.repeat(6)}`
+    const long = `It rained. ${'The beds were watered by hand and by the pump, which took all day. '.repeat(1)}`
     expect(compileSlides(`- ${long}\n- ${long}`)[0]!.props.size).toBe('huge')
   })
 

@@ -54,10 +54,11 @@ describe('a heading without anything to show', () => {
 describe('layouts', () => {
   it('follow the content', () => {
     expect(getLayouts('## A\n\ntext')).toEqual(['statement'])
-    expect(getLayouts(`## A\n\n${long}\n\n${long}`)).toEqual(['bullets'])
     expect(getLayouts('## A\n\n- one\n- two')).toEqual(['bullets'])
     expect(getLayouts('## A\n\n```js\nx\n```')).toEqual(['code'])
-    expect(getLayouts(`## A\n\n${long}\n\n\`\`\`js\n${'x\n'.repeat(4)}\`\`\``)).toEqual(['code-text'])
+    expect(getLayouts(`## A\n\n${long.slice(0, long.indexOf('.') + 1)}\n\n\`\`\`js\n${'x\n'.repeat(4)}\`\`\``)).toEqual(
+      ['code-text'],
+    )
     expect(getLayouts(`## A\n\n${long}\n\n\`\`\`js\nx\n\`\`\``)).toEqual(['code'])
     expect(getLayouts('## A\n\n| a | b |\n| - | - |\n| 1 | 2 |')).toEqual(['table'])
     expect(getLayouts('## A\n\n> said')).toEqual(['quote'])
@@ -102,20 +103,12 @@ describe('sections', () => {
   })
 })
 
-describe('prose', () => {
-  it('shows its key sentence on the slide and its full text in the notes', () => {
-    const [, slide] = compileDeck(`## A\n\n${long}`).slides
-    expect(toPlainText(slide!.body)).toBe('A sentence that says what all of this is about, and says so at some length.')
-    expect(toPlainText(slide!.notes)).toBe(long.trim())
-  })
-})
-
 describe('the deck config', () => {
   const article = '# T\n\n## A {#a}\n\n### B {#b}\n\ntext\n\n### C {#c}\n\ntext\n\n## D {#d}\n\n### E {#e}\n\ntext'
 
   it('adds timing, cues, the question and its answer to the notes, above the full text', () => {
     const paragraph =
-      '**It is on the slide.** Seen from outside, a cluster has two doors, and visitors never see the first one ' +
+      '<!-- slide: key -->**It is on the slide.** Seen from outside, a cluster has two doors, and visitors never see the first one ' +
       'of them. Mind `kubectl`. This one is so long that nobody who speaks would want to look for its middle.'
     const { text } = compileDeck(`# T\n\n## A\n\n${paragraph}\n\n## B\n\nShort.`, {
       slides: {
@@ -130,14 +123,14 @@ describe('the deck config', () => {
         '- This one is so long that nobody who speaks would want to look for its middle.',
       'Ask the audience: Who knows? Answer: nobody.',
       '***',
-      paragraph.replace(/\*\*(.*?)\*\*/, '<strong>$1</strong>'),
+      paragraph.replace(/<!--.*?-->\*\*(.*?)\*\*/, '<strong>$1</strong>'),
     ])
     expect(notes.find(([time]) => time === '3 min, until 4:30 of 5:00')).toEqual(['3 min, until 4:30 of 5:00'])
   })
 
   it('adds a cue for a bold sentence that is not on the slide', () => {
     const paragraph =
-      '**It is on the slide.** Seen from outside, a cluster has two doors, ' +
+      '<!-- slide: key -->**It is on the slide.** Seen from outside, a cluster has two doors, ' +
       'and visitors never see the first one of them. **This one is not.** And here is a ' +
       'sentence that makes the notes too long for a single glance at them while one speaks.'
     const { text } = compileDeck(`# T\n\n## A\n\n${paragraph}`, { slides: { a: { minutes: 1 } } })

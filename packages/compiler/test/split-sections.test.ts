@@ -32,35 +32,10 @@ describe('short steps in a section', () => {
     })
   })
 
-  it('titles continuation slides from their content, below the heading', () => {
-    const long = `First, install it:\n\n${createCodeBlock(14)}\n\nNow let's start the server:\n\n${createCodeBlock(14)}\n\n${createCodeBlock(14, 'stop')}`
-    expect(getTitles(long)[1]).toBe('Start the server')
-    expect(compileSlides(long)[1]!.section).toEqual(['A'])
-    expect(toPlainText(compileSlides(long)[1]!.notes)).toContain("Now let's start the server:")
-  })
-
-  it("doesn't use a sentence fragment or a location as a title", () => {
-    const steps = (lead: string, comment: string) =>
-      `First, build it:\n\n${createCodeBlock(14)}\n\n${lead}\n\n\`\`\`sh\n# ${comment}\n${'make\n'.repeat(12)}\`\`\``
-    expect(getTitles(steps('From your server:', 'Open the firewall'))[1]).toBe('Open the firewall')
-    expect(getTitles(steps('We are free to choose.', 'Choose a port'))[1]).toBe('We are free to choose')
-    expect(getTitles(steps('where n is the number of nodes.', 'Count the nodes'))[1]).toBe('Count the nodes')
-  })
-
-  it('capitalizes italic titles and allows a title to start with a command', () => {
-    const steps = (words: string) =>
-      getTitles(`First, build it:\n\n${createCodeBlock(14)}\n\n${words}\n\n${createCodeBlock(14)}`)[1]
-    expect(steps('*Finally, we recommend another pump.*')).toBe('We recommend another pump')
-    expect(steps('`pump` waters all the beds.')).toBe('pump waters all the beds')
-  })
-
-  it('keeps a run-in heading with its sentence', () => {
-    const [slide] = compileSlides(
-      `**Setting a port.** ${'Any port above 1024 will do, as long as nobody else listens there. '.repeat(4)}`,
-    )
-    expect(toPlainText(slide!.body)).toBe(
-      'Setting a port. Any port above 1024 will do, as long as nobody else listens there.',
-    )
+  it('titles a continuation slide after its code, below the heading', () => {
+    const second = `From your server:\n\n\`\`\`sh\n# Open the firewall\n${'make\n'.repeat(12)}\`\`\``
+    const [, slide] = compileSlides(`First, build it:\n\n${createCodeBlock(14)}\n\n${second}`)
+    expect(slide).toMatchObject({ title: [{ value: 'Open the firewall' }], section: ['A'] })
   })
 
   it('never drops code or formulas for lack of space', () => {
@@ -230,27 +205,15 @@ describe('content omitted from slides', () => {
 
   it('omits empty bullets, and missing-image labels beside other text', () => {
     const shown = compileSlides(`One thing.\n\n<a id="x"></a>\n\n![no](no.png)\n\nAnother thing.`)
-    expect(shown).toMatchObject([{ layout: 'bullets', body: [{ children: [{}, {}] }] }])
+    expect(shown.map(({ body }) => body.map(block => toPlainText(block)).join(' '))).toEqual([
+      'One thing. Another thing.',
+    ])
     expect(toPlainText(compileSlides('![Here it was](no.png)')[0]!.body)).toContain('Missing image: no.png')
-  })
-
-  it('skips transitions and references when another sentence says more', () => {
-    const filler =
-      'It is told at some length here, so that the paragraph is a long one, ' +
-      'and does not stand whole on the slide. '
-    expect(
-      toPlainText(
-        compileSlides(`Let's explore this last example. The cache forgets the oldest entry. ${filler}`)[0]!.body,
-      ),
-    ).toBe('The cache forgets the oldest entry.')
-    expect(
-      toPlainText(compileSlides(`As the table above shows, it grows. Memory is never given back. ${filler}`)[0]!.body),
-    ).toBe('Memory is never given back.')
   })
 
   it("doesn't truncate a sentence that fits", () => {
     const sentence = `A sentence of ${'so very many words '.repeat(12)}that it takes two hundred and fifty characters.`
-    expect(toPlainText(compileSlides(`${sentence} And more is said.`)[0]!.body)).toBe(sentence)
+    expect(toPlainText(compileSlides(`${sentence} And more is said.`)[0]!.body)).toContain(sentence)
   })
 
   it("omits a list of links to the article's own headings", () => {

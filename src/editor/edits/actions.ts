@@ -49,10 +49,14 @@ export function getSlideActions(text: string, deck: EditorDeck, at: number): Sli
     }),
   }
   if (isEnd || place.of === 'cover') return commonActions
+  const hideAt = place.hideAt ?? place
   return {
     ...commonActions,
     moveToNotes: () => ({ text: setDirective(text, place, 'text'), verify: createRemovalCheck(at) }),
-    hide: () => ({ text: setDirective(text, place.hideAt ?? place, 'hide'), verify: createRemovalCheck(at) }),
+    hide: () => ({
+      text: setDirective(text, hideAt, 'hide', hideAt.of === 'one' ? 'only' : ''),
+      verify: createRemovalCheck(at),
+    }),
     ...(place.nth > 1 || deck.slides[at + 1]?.place?.of === 'end'
       ? {}
       : {

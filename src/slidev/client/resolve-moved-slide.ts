@@ -38,7 +38,13 @@ export function resolveMovedSlide(
   // A slide may have moved more than once.
   while (!isSlide(target.slide)) {
     const next = Object.hasOwn(moved, target.slide) && !visited.has(target.slide) ? moved[target.slide]! : undefined
-    if (!next) return findEarlierSlideOfHeading(target.slide, isSlide)
+    if (!next) {
+      const heading = target.slide.replace(/-\d+$/, '')
+      const hasMoved = !isSlide(heading) && Object.hasOwn(moved, heading) && !visited.has(heading)
+      if (!hasMoved) return findEarlierSlideOfHeading(target.slide, isSlide)
+      target = { slide: heading, clicks: '0' }
+      continue
+    }
     visited.add(target.slide)
     const [slide = '', query] = next.split('?')
     const clicks = new URLSearchParams(query).get('clicks')

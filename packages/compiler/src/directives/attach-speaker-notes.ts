@@ -39,17 +39,25 @@ function createNoteAppender(language: string) {
   })
 }
 
-/** Builds each section's slides. If a section produces none, its notes carry over to the next slide. */
+/** Builds each section's slides. If a section produces none, its text and notes go to the next slide, or the last. */
 export function buildSlidesWithNotes(
   sections: Section[],
   language: string,
   buildSlides: (section: Section) => Slide[],
 ): Slide[] {
   let pending: PositionedDirective[] = []
-  return sections.flatMap(section => {
+  const all = sections.flatMap(section => {
     const slides = buildSlides(section)
-    const annotations = [...pending, ...section.annotations]
+    const { blocks, firstLine } = section
+    const text =
+      slides.length === 0 && blocks.length > 0 ? [{ plan: {}, notes: blocks, line: firstLine, offset: 0 }] : []
+    const annotations = [...pending, ...text, ...section.annotations]
     pending = slides.length === 0 ? annotations : []
     return slides.length === 0 ? [] : attachSpeakerNotes(slides, annotations, language)
   })
+  return attachSpeakerNotes(
+    all,
+    pending.filter(({ question }) => question === undefined),
+    language,
+  )
 }

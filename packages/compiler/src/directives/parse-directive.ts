@@ -17,6 +17,8 @@ export interface Directive {
   key?: true
   /** Excludes the section from all output. */
   hide?: true
+  /** Set by `hide only`: with `this`, hides one slide and none of the text around it. */
+  isExact?: true
   /** What follows, up to the next directive or heading, is for the presenter only. */
   skip?: true
   /** What follows, up to the next directive or heading, is left off the slides but stays in the reading view. */

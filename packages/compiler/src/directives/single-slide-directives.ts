@@ -1,19 +1,24 @@
 /** `slide: this` directives, which target one slide and leave the rest of the deck unchanged. */
 import type { Reporter } from '../diagnostics.ts'
 import type { Slide } from '../slide.ts'
+import type { HiddenExtent } from './hidden-extent.ts'
 import type { PositionedDirective } from './parse-directive.ts'
 import { convertSlideToNotes } from '../fit/trim-to-duration.ts'
+import { getRole } from '../layouts.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
+import { overlaps } from './hidden-extent.ts'
 import { mergeSlides } from './merge-slides.ts'
+
+function isBoundary(slide: Slide): boolean {
+  return ['cover', 'ending'].includes(getRole(slide))
+}
 
 /**
  * Returns the index of the targeted slide, or -1: the last slide that starts at or before the directive (the first, if
  * several start together), or its nth continuation.
  */
 function findTargetSlide(slides: Slide[], { line, nthSlide = 1 }: PositionedDirective): number {
-  const starts = slides.map(({ layout, source }) =>
-    layout === 'cover' || layout === 'end' || source.first > line ? 0 : source.first,
-  )
+  const starts = slides.map(slide => (isBoundary(slide) || slide.source.first > line ? 0 : slide.source.first))
   const latest = Math.max(...starts)
   const first = latest === 0 ? -1 : starts.indexOf(latest)
   const at = first + nthSlide - 1
@@ -48,11 +53,27 @@ export function mergeWithNextSlide(slides: Slide[], directives: PositionedDirect
     }, slides)
 }
 
-/** Attaches each directive to the slide that it targets. */
-export function attachSlideDirectives(slides: Slide[], directives: PositionedDirective[], report: Reporter): Slide[] {
+/** Attaches each directive to the slide that it targets, and `hide` to every slide in its extent. */
+export function attachSlideDirectives(
+  slides: Slide[],
+  directives: PositionedDirective[],
+  extents: HiddenExtent[],
+  report: Reporter,
+): Slide[] {
   const targets = directives.map(directive => findTargetSlide(slides, directive))
+  const findCovering = (slide: Slide) =>
+    isBoundary(slide) ? [] : extents.filter(extent => overlaps(extent, slide.source)).map(({ directive }) => directive)
+  for (const { directive, first, last, isUncertain } of extents) {
+    if (!isUncertain && slides.filter(slide => findCovering(slide).includes(directive)).length <= 1) continue
+    report.notify(
+      directive.line,
+      `slide: this, hide hides lines ${first}–${last}, which an earlier release may have put on one slide. ` +
+        'To hide just this slide, write slide: this, hide only',
+      'ambiguous-hide',
+    )
+  }
   directives
-    .filter((_, at) => targets[at] === -1)
+    .filter((directive, at) => targets[at] === -1 && !extents.some(extent => extent.directive === directive))
     .forEach(({ line, nthSlide }) =>
       report.warn(
         line,
@@ -61,7 +82,10 @@ export function attachSlideDirectives(slides: Slide[], directives: PositionedDir
         'directive-not-applied',
       ),
     )
-  return slides.map((slide, i): Slide => ({ ...slide, directives: directives.filter((_, at) => targets[at] === i) }))
+  return slides.map((slide, i): Slide => ({
+    ...slide,
+    directives: [...directives.filter((_, at) => targets[at] === i), ...findCovering(slide)],
+  }))
 }
 
 /** Removes slides with `hide` or `text`. For `text`, the content moves to the previous slide's notes. */

@@ -12,6 +12,12 @@ export function parseFlag(text: string): ParsedValue<true> {
   return { value: true, length: /^true\b/.exec(text)?.[0].length ?? 0 }
 }
 
+/** A flag that `only` may follow. The value is whether it does. */
+export function parseOnly(text: string): ParsedValue<boolean> {
+  const [word = ''] = /^(?:only|true)\b/.exec(text) ?? []
+  return { value: word === 'only', length: word.length }
+}
+
 /** An optional positive integer, 1 by default. */
 export function parseCount(text: string): ParsedValue<number> {
   const [count = ''] = /^[1-9]\d{0,3}\b/.exec(text) ?? []

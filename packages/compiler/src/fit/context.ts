@@ -1,4 +1,5 @@
 import type { Reporter } from '../diagnostics.ts'
+import type { HiddenExtent } from '../directives/hidden-extent.ts'
 import type { PositionedDirective } from '../directives/parse-directive.ts'
 import type { Slide } from '../slide.ts'
 
@@ -10,6 +11,8 @@ export interface FitContext {
   minutes?: number
   /** Directives that apply to individual slides. */
   slideDirectives?: PositionedDirective[]
+  /** What each `slide: this, hide` covers. */
+  extents?: HiddenExtent[]
   /** Collects the source ranges of slides hidden by those directives. */
   hidden?: Slide['source'][]
 }

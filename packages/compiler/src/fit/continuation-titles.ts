@@ -1,18 +1,18 @@
-import type { Paragraph, PhrasingContent } from 'mdast'
+import type { PhrasingContent } from 'mdast'
 import type { Slide } from '../slide.ts'
 import { getLanguageDisplayName } from '../code/resolve-language.ts'
 import { isImageBlock, isLabel } from '../markdown/blocks.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
-import { isPlainTextFormula } from '../math/plain-text-formula.ts'
 import { title } from '../measure/geometry.ts'
+import { isProse } from '../prose/excerpts.ts'
 import { capitalizeInline, flattenInline, sliceInline, splitSentences } from '../prose/split-sentences.ts'
 import { createParagraph, isParagraph } from '../slide.ts'
-import { extractTitle, getFigureTitle, stripTrailingColon } from './extract-title.ts'
+import { getFigureTitle, getRunInHeading, stripTrailingColon } from './extract-title.ts'
 import { getSlideBlocks } from './merge-slides.ts'
 import { countTitleLines } from './title.ts'
 
 /**
- * Titles a section's continuation slide after its label, figure or lead-in if one of them names it, and moves the
+ * Titles a section's continuation slide after its label or figure if one of them names it, and moves the
  * heading above the title. Any other keeps the heading. The section's question and notes stay on its first slide only.
  * With `isFirstContinuation`, the first slide also continues a section and has no title from the author.
  */
@@ -23,11 +23,11 @@ export function assignContinuationTitles(slides: Slide[], language: string, isFi
   )
 
   function retitleAt(slide: Slide, i: number): Slide {
-    if (i === 0) return (isFirstContinuation && keepIfTitleFits(deriveSlideTitle(slide, language))) || slide
+    if (i === 0) return (isFirstContinuation && keepIfTitleFits(deriveSlideTitle(slide))) || slide
     if (slide.id !== slides[0]!.id) return slide
     const { ask, notes, minutes, ...plan } = slide.plan
     const later = { ...slide, plan: minutes === undefined ? plan : { ...plan, minutes: 0 } }
-    return keepIfTitleFits(deriveSlideTitle(later, language)) ?? later
+    return keepIfTitleFits(deriveSlideTitle(later)) ?? later
   }
 }
 
@@ -61,7 +61,7 @@ export function repeatsTitle(phrase: string, title: PhrasingContent[]): boolean 
 /** Removes a first sentence that repeats the title, unless the slide has nothing else. */
 function removeRepeatedTitle(slide: Slide, language: string): Slide {
   const [first, ...others] = slide.body
-  if (!first || !isParagraph(first) || isImageBlock(first) || first.data?.keys !== undefined) return slide
+  if (!first || !isParagraph(first) || isImageBlock(first) || first.data?.isPinned) return slide
   const flat = flattenInline(first.children)
   const start = getRepeatedTitleLength(flat, slide.title, language)
   const isLeft = start < flat.length
@@ -96,7 +96,7 @@ function keepIfTitleFits(slide: Slide | undefined): Slide | undefined {
   return slide && countTitleLines(slide) <= title.maxLines ? slide : undefined
 }
 
-function deriveSlideTitle(slide: Slide, language: string): Slide | undefined {
+function deriveSlideTitle(slide: Slide): Slide | undefined {
   const section = [...slide.section, toPlainText(slide.title)]
   const [first] = slide.body
   // One image of several can't title them all.
@@ -116,43 +116,17 @@ function deriveSlideTitle(slide: Slide, language: string): Slide | undefined {
       notes: [...slide.notes, first],
     }
   }
+  const paragraphs = slide.body.filter(isProse)
+  const [opening] = [...slide.notes.filter(isProse), ...paragraphs].filter(
+    ({ data }) => data?.order === first?.data?.order,
+  )
+  const runIn = opening && !opening.data?.keys && paragraphs.length === 1 && getRunInHeading(opening)
+  if (runIn) return { ...slide, title: runIn, section }
   const blocks = getSlideBlocks(slide)
   const figures = blocks.filter(block => !isParagraph(block) || isImageBlock(block))
   const [figure] = figures
   // One of several figures can't title them all.
   if (!figure || figures.length > 1 || slide.layout === 'comparison') return undefined
   const figureTitle = getFigureTitle(figure)
-  const titledByFigure = figureTitle && { ...slide, title: figureTitle, section }
-  // Prefer the alt text: the paragraph may be about another image.
-  if (titledByFigure && isImageBlock(figure)) return titledByFigure
-  return moveLeadToTitle({ ...slide, section }, language) ?? titledByFigure
-}
-
-/** Returns the bold opening of the lead's paragraph, if that is all the slide shows of it. */
-function findRunInHeading(lead: Paragraph, { notes }: Slide): ReturnType<typeof extractTitle> {
-  const [bold] = notes.filter(isParagraph).find(({ data }) => data?.order === lead.data?.order)?.children ?? []
-  return bold?.type === 'strong' && toPlainText(bold) === toPlainText(lead)
-    ? { title: stripTrailingColon(bold) }
-    : undefined
-}
-
-/** Uses the first sentence above a figure as the title. A key sentence chosen by the author stays in the body. */
-function moveLeadToTitle(slide: Slide, language: string): Slide | undefined {
-  const [lead, ...others] = slide.body
-  if (!lead || !isParagraph(lead) || slide.hasTextAfterFigure || lead.data?.keys !== undefined) return undefined
-  const found =
-    findRunInHeading(lead, slide) ?? (isPlainTextFormula(toPlainText(lead)) ? undefined : extractTitle(lead, language))
-  // A formula is part of its sentence.
-  if (!found || others.some(({ type }) => type === 'math')) return undefined
-  const body = found.rest ? [found.rest, ...others] : others
-  // A paragraph that was shown in full is not in the notes yet.
-  const titled = {
-    ...slide,
-    title: found.title,
-    body,
-    notes: lead.data?.excerpt ? slide.notes : [...slide.notes, lead],
-  }
-  if (body.length > 0) return titled
-  if (slide.layout === 'code-text') return { ...titled, layout: 'code', body: getSlideBlocks(titled), slots: [] }
-  return slide.layout === 'picture-text' ? { ...titled, layout: 'picture' } : titled
+  return figureTitle && { ...slide, title: figureTitle, section }
 }

@@ -9,7 +9,8 @@ import { countLines, measureContentWidths, toTextRuns, weights } from '../measur
 import { sortByOrder } from '../slide.ts'
 import { fitCode } from './fit-code.ts'
 import { fitLead } from './list.ts'
-import { condense, setSlideSize, SPARE_HEIGHT } from './text.ts'
+import { condense } from './shorten-text.ts'
+import { setSlideSize, SPARE_HEIGHT } from './text.ts'
 import { getAvailableHeight } from './title.ts'
 
 /** Padding around each side's panel, in px. */

@@ -7,7 +7,8 @@ import { measureBlocks } from '../measure/heights.ts'
 import { sortByOrder } from '../slide.ts'
 import { fitLead } from './list.ts'
 import { applyPosterSize, findPosterSize } from './poster-font-size.ts'
-import { condense, setSlideSize, SPARE_HEIGHT } from './text.ts'
+import { condense } from './shorten-text.ts'
+import { setSlideSize, SPARE_HEIGHT } from './text.ts'
 import { getAvailableHeight } from './title.ts'
 
 /**

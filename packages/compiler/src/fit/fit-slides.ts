@@ -11,45 +11,51 @@ import { title as titleType } from '../measure/geometry.ts'
 import { getTotalMinutes } from '../slides/timing.ts'
 import { disambiguateTitles } from './disambiguate-titles.ts'
 import { finalizeSlide } from './finalize-slide.ts'
-import { fitSlide } from './fit-slide.ts'
+import { fitWithPinnedText } from './keep-pinned-text.ts'
+import { shortenCaption } from './shorten-caption.ts'
 import { appendToTitle, countTitleLines } from './title.ts'
 import { trimToDuration } from './trim-to-duration.ts'
 
 /**
- * Fits every slide and numbers those that share a title. A first, silent pass finds the slides that will be split,
+ * Fits every slide and numbers the parts of one that is split. A first, silent pass finds the slides that will be split,
  * because only their titles need room for a part number.
  */
 export function fitSlides(input: Slide[], context: FitContext): Slide[] {
   const slides = disambiguateTitles(
-    input.map((slide): Slide => ({ ...slide, originalKey: getPartKey(slide) })),
+    input.map((slide): Slide => ({ ...shortenCaption(slide, context), originalKey: getPartKey(slide) })),
     (slide, title) => countTitleLines({ ...slide, title }) <= titleType.maxLines,
   )
   const silent: FitContext = { ...context, report: createReporter('') }
-  const totals = countParts(slides.flatMap(slide => fitSlide(slide, silent)))
-  const { language, slideDirectives = [] } = context
+  const { language, slideDirectives = [], extents = [] } = context
   const fitted = attachSlideDirectives(
     slides.flatMap(slide =>
-      fitSlide({ ...slide, isPart: totals.get(getPartKey(slide))! > 1 }, context).map((part, i, [first]) => ({
-        ...part,
-        split: { nth: i + 1, line: first!.source.first },
-      })),
+      fitWithPinnedText({ ...slide, isPart: fitWithPinnedText(slide, silent).length > 1 }, context).map(
+        (part, i, [first]) => ({
+          ...part,
+          split: { nth: i + 1, line: first!.source.first },
+        }),
+      ),
     ),
     slideDirectives,
+    extents,
     context.report,
   )
   context.hidden?.push(
+    ...extents.map(({ first, last }) => ({ first, last })),
     ...fitted.filter(({ directives }) => directives?.some(({ hide }) => hide)).map(({ source }) => source),
   )
   const numbered = numberParts(
     context.minutes === undefined
       ? fitted
-      : trimToDuration(fitted, context.minutes, some => getTotalMinutes(numberParts(some))),
+      : trimToDuration(fitted, context.minutes, some => getTotalMinutes(removeExcludedSlides(some)), context.report),
   )
   if (slideDirectives.length === 0) return numbered.map(finalizeSlide)
   // A longer title leaves less room, so the slide is fitted again.
   return applySlideDirectives(numbered, language)
     .flatMap((slide, i) =>
-      countTitleLines(slide) > countTitleLines(numbered[i]!) ? fitSlide({ ...slide, isPart: false }, context) : [slide],
+      countTitleLines(slide) > countTitleLines(numbered[i]!)
+        ? fitWithPinnedText({ ...slide, isPart: false }, context)
+        : [slide],
     )
     .map(finalizeSlide)
 }
@@ -59,14 +65,15 @@ function getPartKey({ id, title }: Slide): string {
   return `${id}\n${toPlainText(title)}`
 }
 
-/** Quotes get no part number. */
-function isCounted({ layout }: Slide): boolean {
-  return layout !== 'quote'
+/** Only the parts of one list, table or code block are numbered: the audience must know that it continues. */
+function getCounterKey(slide: Slide): string | undefined {
+  const isFigure = slide.body.some(block => block.position && ['list', 'table', 'code'].includes(block.type))
+  return isFigure ? `${slide.split?.line}\n${getPartKey(slide)}` : undefined
 }
 
-function countParts(slides: Slide[]): Map<string, number> {
-  const totals = new Map<string, number>()
-  for (const name of slides.filter(isCounted).map(getPartKey)) totals.set(name, (totals.get(name) ?? 0) + 1)
+function countParts(slides: Slide[]): Map<string | undefined, number> {
+  const totals = new Map<string | undefined, number>()
+  for (const name of slides.map(getCounterKey)) totals.set(name, (totals.get(name) ?? 0) + 1)
   return totals
 }
 
@@ -81,9 +88,9 @@ function numberParts(slides: Slide[]): Slide[] {
   const totals = countParts(disambiguated)
   const seen = new Map<string, number>()
   return disambiguated.map(slide => {
-    const name = getPartKey(slide)
+    const name = getCounterKey(slide)
     const total = totals.get(name) ?? 1
-    if (total === 1 || !isCounted(slide)) return slide
+    if (total === 1 || name === undefined) return slide
     const number = (seen.get(name) ?? 0) + 1
     seen.set(name, number)
     const part = `${number}/${total}`

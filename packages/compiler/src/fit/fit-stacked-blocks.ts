@@ -11,7 +11,8 @@ import { excludeExcerpts } from '../prose/excerpts.ts'
 import { createParagraph, isParagraph, sortByOrder, splitSlide } from '../slide.ts'
 import { fitCode } from './fit-code.ts'
 import { fitTable } from './fit-table.ts'
-import { condense, fitText, setSlideSize, SPARE_HEIGHT } from './text.ts'
+import { condense, isAuthorsChoice } from './shorten-text.ts'
+import { fitText, setSlideSize, SPARE_HEIGHT } from './text.ts'
 import { getAvailableHeight } from './title.ts'
 
 /** Smallest scale for a formula. Wider formulas are wrapped where possible. */
@@ -74,7 +75,7 @@ export function fitStack(slide: Slide, context: FitContext): Slide[] {
       measureBlocks(some, columns.full, body, 'small') <=
       (formulas.length > 0 ? availableHeight * MAX_TEXT_SHARE : availableHeight),
   )
-  if (moved.length > 0)
+  if (moved.some(isAuthorsChoice))
     context.report.warn(
       slide.source.first,
       'text shortened on its slide; the full text is in the notes',

@@ -12,7 +12,8 @@ import { KEY_SENTENCE_CAP } from '../prose/key-sentence.ts'
 import { flattenInline } from '../prose/split-sentences.ts'
 import { getLineOffsetOfBody, sortByOrder } from '../slide.ts'
 import { sliceParts, toSliceableItem, toSliceableList } from './list-slices.ts'
-import { condense, excerptParagraph, fitText, setSlideSize, SPARE_HEIGHT } from './text.ts'
+import { condense, excerptParagraph } from './shorten-text.ts'
+import { fitText, setSlideSize, SPARE_HEIGHT } from './text.ts'
 import { getAvailableHeight } from './title.ts'
 
 /** Lengths to which an item's text is shortened, in turn, until it fits. */

@@ -1,95 +1,55 @@
-import type { List, RootContent } from 'mdast'
+import type { RootContent } from 'mdast'
 import type { Slide } from '../slide.ts'
 import { getLanguageDisplayName } from '../code/resolve-language.ts'
-import { LAYOUTS } from '../layouts.ts'
+import { LAYOUTS, placeBlocks } from '../layouts.ts'
 import { isPanorama } from '../layouts/conditions.ts'
-import { isImageBlock, isLabel, isUnfinishedSentence } from '../markdown/blocks.ts'
+import { parseContent } from '../layouts/content.ts'
+import { isProsAndCons } from '../layouts/pros-cons.ts'
+import { isImageBlock, isLabel } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { body, columns } from '../measure/geometry.ts'
 import { measureBlocks } from '../measure/heights.ts'
-import { excludeExcerpts } from '../prose/excerpts.ts'
-import { isParagraph, sortByOrder } from '../slide.ts'
+import { hasKeySentences, isProse } from '../prose/excerpts.ts'
 import { tryFitStack } from './fit-stacked-blocks.ts'
 import { getAvailableHeight } from './title.ts'
 
 /** Maximum characters, excluding code, on a merged slide: at full width, and beside an image. */
 const MAX_TEXT_LENGTH = 480
 const MAX_TEXT_LENGTH_BESIDE_IMAGE = 240
-const MAX_BULLETS = 6
 
-/** Merges neighbouring slides of a section while they fit at the default size. Related slides are merged first. */
-export function mergeSlides(input: Slide[]): Slide[] {
-  const slides = moveLeadInsToNotes(input)
-  const whole = mergeNeighbors(slides)
+/** Puts a section on one slide if it fits there without a gap in its text. Otherwise merges only related slides. */
+export function mergeSlides(slides: Slide[]): Slide[] {
+  const related = mergeWith(slides, mergeRelated)
+  const whole = mergeWith(related, (a, b) =>
+    isUnbroken(a, b) ? (mergeBesideImage(a, b) ?? mergeIntoStack(a, b)) : undefined,
+  )
   if (whole.length <= 1) return whole
-  // A bold label starts a new slide, as a heading does.
-  const starts = slides.flatMap((slide, i) => (i === 0 || startsWithLabel(slide) ? [i] : []))
-  return moveLeadInsToNotes(starts.flatMap((start, i) => mergeNeighbors(slides.slice(start, starts[i + 1]))))
+  return mergeWith(related, (a, b) => {
+    // A bold label starts a new slide, as a heading does.
+    if (startsWithLabel(b)) return undefined
+    if ([a, b].every(hasCodeOrFormula) || [a, b].every(hasOnlyKeySentences)) return mergeIntoStack(a, b)
+    return isUnbroken(a, b) ? mergeBesideImage(a, b) : undefined
+  })
 }
 
-function mergeNeighbors(slides: Slide[]): Slide[] {
-  const related = mergeWith(slides, mergeRelated)
-  return mergeWith(related, (a, b) => mergeBesideImage(a, b) ?? mergeIntoStack(a, b))
+/** Whether no text between two slides is left to the notes. */
+function isUnbroken(a: Slide, b: Slide): boolean {
+  const getOrders = (blocks: RootContent[]) => blocks.map(({ data }) => data?.order ?? 0)
+  const [end, start] = [Math.max(...getOrders(getSlideBlocks(a))), Math.min(...getOrders(getSlideBlocks(b)))]
+  return !getOrders([...a.notes, ...b.notes].filter(isProse)).some(order => order >= end && order <= start)
+}
+
+function hasCodeOrFormula(slide: Slide): boolean {
+  return getSlideBlocks(slide).some(({ type }) => type === 'code' || type === 'math')
+}
+
+function hasOnlyKeySentences(slide: Slide): boolean {
+  return getSlideBlocks(slide).every(block => isProse(block) && hasKeySentences(block))
 }
 
 function startsWithLabel(slide: Slide): boolean {
   const [first] = getSlideBlocks(slide)
   return first !== undefined && isLabel(first)
-}
-
-/** Moves a trailing sentence that only introduces the next slide to the notes, even across headings. */
-function moveLeadInsToNotes(slides: Slide[]): Slide[] {
-  return slides.reduceRight<Slide[]>((out, slide) => {
-    const [next, ...others] = out
-    const end = slide.body.at(-1)
-    // The sentence may be in a list that the compiler generated from prose.
-    if (
-      next &&
-      end?.type === 'list' &&
-      !end.position &&
-      end.children.length > 1 &&
-      /[:：]$/.test(toPlainText(end.children.at(-1)!)) &&
-      isMergeable(slide)
-    ) {
-      return [
-        {
-          ...slide,
-          body: [...slide.body.slice(0, -1), { ...end, children: end.children.slice(0, -1) }],
-          notes: sortByOrder([...slide.notes, ...excludeExcerpts(end.children.at(-1)!.children)]),
-        },
-        ...out,
-      ]
-    }
-    const last = end
-    const leads =
-      last &&
-      (/[:：]$/.test(toPlainText(last)) ||
-        (slide.body.length > 1 && next && getSlideBlocks(next)[0]?.type === 'math' && isUnfinishedSentence(last)))
-    if (
-      !last ||
-      !leads ||
-      slide.slots.length > 0 ||
-      !isMergeable(slide) ||
-      !isParagraph(last) ||
-      last.data?.keys !== undefined ||
-      isLabel(last)
-    ) {
-      return [slide, ...out]
-    }
-    const body = slide.body.slice(0, -1)
-    const leadIn = excludeExcerpts([last])
-    if (body.length > 0) return [{ ...slide, body, notes: sortByOrder([...slide.notes, ...leadIn]) }, ...out]
-    return !next
-      ? [slide]
-      : [
-          {
-            ...next,
-            source: { first: slide.source.first, last: next.source.last },
-            notes: sortByOrder([...slide.notes, ...leadIn, ...next.notes]),
-          },
-          ...others,
-        ]
-  }, [])
 }
 
 function mergeWith(slides: Slide[], join: (a: Slide, b: Slide) => Slide | undefined): Slide[] {
@@ -103,11 +63,13 @@ function mergeWith(slides: Slide[], join: (a: Slide, b: Slide) => Slide | undefi
   return out
 }
 
-/** Always merges a list item with its code or table. Merges a command with its output if they fit. */
+/** Always merges pros with cons, and a list item with its code or table. Merges a command with its output if they fit. */
 function mergeRelated(a: Slide, b: Slide): Slide | undefined {
+  const blocks = [a, b].flatMap(getSlideBlocks)
+  if (isProsAndCons(blocks) && isMergeable(a) && isMergeable(b)) return placeBlocks(joinSlides(a, b, {}), blocks)
   const [before, after] = [getSlideBlocks(a).at(-1), getSlideBlocks(b)[0]]
   if (before?.data?.leads && isMergeable(a) && isMergeable(b) && (after?.type === 'code' || after?.type === 'table'))
-    return joinSlides(a, b, { layout: 'stack', body: [...getSlideBlocks(a), ...getSlideBlocks(b)], slots: [] })
+    return joinSlides(a, b, { layout: 'stack', body: blocks, slots: [] })
   const isOutput =
     before?.type === 'code' &&
     after?.type === 'code' &&
@@ -120,11 +82,9 @@ function mergeIntoStack(a: Slide, b: Slide): Slide | undefined {
   if (![a, b].every(isMergeable)) return undefined
   const blocks = rejoinLists([...getSlideBlocks(a), ...getSlideBlocks(b)])
   if (getTextLength(blocks) > MAX_TEXT_LENGTH) return undefined
-  const bullets = joinProse(blocks)
-  if (bullets)
-    return bullets.children.length <= MAX_BULLETS ? joinSlides(a, b, { layout: 'bullets', body: [bullets] }) : undefined
   const merged = joinSlides(a, b, { layout: 'stack', body: blocks, slots: [] })
-  return tryFitStack({ ...merged, isPart: true }, 'normal') ? merged : undefined
+  if (!tryFitStack({ ...merged, isPart: true }, 'normal')) return undefined
+  return parseContent(blocks).closing.length > 0 ? merged : placeBlocks(merged, blocks)
 }
 
 /** Adds a slide's content to the previous slide, where it appears on a click. Returns undefined if it doesn't fit. */
@@ -178,21 +138,6 @@ export function rejoinLists(blocks: RootContent[]): RootContent[] {
 /** Returns the blocks of the body and all slots. */
 export function getSlideBlocks({ body, slots }: Slide): RootContent[] {
   return [...body, ...slots.flatMap(({ nodes }) => nodes)]
-}
-
-/** Joins prose sentences and lists generated from prose into one list. */
-function joinProse(blocks: RootContent[]): List | undefined {
-  if (blocks.some(isLabel)) return undefined
-  const items = blocks.flatMap((block): List['children'] | undefined[] =>
-    isParagraph(block)
-      ? [{ type: 'listItem', spread: false, children: [block], position: block.position, data: block.data }]
-      : block.type === 'list' && !block.position
-        ? block.children
-        : [undefined],
-  )
-  return items.every(item => item !== undefined)
-    ? { type: 'list', ordered: false, spread: false, children: items, data: { order: blocks[0]?.data?.order } }
-    : undefined
 }
 
 /** Places the text before or after an image beside it. */

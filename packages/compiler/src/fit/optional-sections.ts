@@ -1,8 +1,10 @@
 import { optionalSectionTitles } from '../word-lists/headings.ts'
 import { buildWordPattern } from '../word-lists/word-pattern.ts'
 
+const TITLE = buildWordPattern(optionalSectionTitles)
+/** Also two such titles with a few words between them: "Thanks to our sponsor". */
 const RE_OPTIONAL_SECTION = new RegExp(
-  `^(?:\\d+\\.? )?(?:${buildWordPattern(optionalSectionTitles)}|appendix(?: .*)?)$`,
+  `^(?:\\d+\\.? )?(?:${TITLE}(?:(?: \\S+){0,2} ${TITLE})?|appendix(?: .*)?)$`,
   'iu',
 )
 

@@ -3,7 +3,6 @@ import type { Slide } from '../slide.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { poster } from '../measure/geometry.ts'
 import { countLines, measureContentWidths, toTextRuns, weights } from '../measure/text-metrics.ts'
-import { isCrossReference } from '../prose/key-sentence.ts'
 import { isParagraph } from '../slide.ts'
 
 /** Space in px left free above and below the text. */
@@ -12,8 +11,7 @@ const VERTICAL_MARGIN = 40
 /** Finds the font size in px at which short text fills the space. Returns undefined if the text is too long. */
 export function findPosterSize(blocks: RootContent[], width: number, height: number): number | undefined {
   const [only, ...others] = blocks
-  if (!only || others.length > 0 || !isParagraph(only) || !isPlain(only) || isCrossReference(only.children))
-    return undefined
+  if (!only || others.length > 0 || !isParagraph(only) || !isPlain(only)) return undefined
   return poster.sizes.find(size => {
     const runs = toTextRuns(only.children, size, weights.title)
     const lines = countLines(runs, width)

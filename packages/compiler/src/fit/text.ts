@@ -1,4 +1,3 @@
-import type { List, Paragraph, RootContent } from 'mdast'
 import type { TextBox } from '../layouts/definition.ts'
 import type { SizeName } from '../measure/heights.ts'
 import type { Slide } from '../slide.ts'
@@ -8,10 +7,9 @@ import { isImageBlock } from '../markdown/blocks.ts'
 import { body, columns, panel, statement } from '../measure/geometry.ts'
 import { measureBlocks } from '../measure/heights.ts'
 import { countLines, measureContentWidths, toTextRuns, weights } from '../measure/text-metrics.ts'
-import { selectKeySentence, truncateInline } from '../prose/key-sentence.ts'
-import { flattenInline } from '../prose/split-sentences.ts'
-import { createParagraph, isParagraph, sortByOrder } from '../slide.ts'
+import { isParagraph, sortByOrder } from '../slide.ts'
 import { applyPosterSize, findPosterSize } from './poster-font-size.ts'
+import { condense, isAuthorsChoice } from './shorten-text.ts'
 import { countTitleLines, getAvailableHeight } from './title.ts'
 
 const captionGap = 12
@@ -69,7 +67,7 @@ function fitTextInBox(slide: Slide, context: FitContext): Slide[] {
     context.language,
     blocks => measureBlocks(blocks, box.width, box.type, 'normal') <= box.height,
   )
-  if (moved.length > 0)
+  if (moved.some(isAuthorsChoice))
     context.report.warn(
       slide.source.first,
       'text shortened on its slide; the full text is in the notes',
@@ -138,64 +136,4 @@ function enlargeSmallImage(slide: Slide): Slide {
 
 export function setSlideSize(slide: Slide, size: SizeName): Slide {
   return size !== 'normal' ? { ...slide, props: { ...slide.props, size } } : slide
-}
-
-const LENGTH_CAPS = [160, 120, 80, 40]
-
-/**
- * Shortens blocks until they fit, last first, and returns the originals in `moved`. Blocks that can't be shortened
- * enough are moved entirely.
- */
-export function condense(
-  blocks: RootContent[],
-  language: string,
-  fits: (blocks: RootContent[]) => boolean,
-): { shown: RootContent[]; moved: RootContent[] } {
-  let shown = [...blocks]
-  const moved: RootContent[] = []
-  const move = (block: RootContent) => {
-    if (!block.data?.excerpt && !moved.includes(block)) moved.push(block)
-  }
-  for (const cap of LENGTH_CAPS) {
-    for (let i = blocks.length - 1; i >= 0 && !fits(shown); i--) {
-      const whole = blocks[i]!
-      const short = shortenBlock(whole, cap, language)
-      if (short) {
-        shown[i] = short
-        move(whole)
-      }
-    }
-  }
-  while (shown.length > 0 && !fits(shown)) {
-    const at = shown.length - 1
-    move(blocks[at]!)
-    shown = shown.slice(0, at)
-  }
-  return { shown, moved }
-}
-
-function shortenBlock(block: RootContent, cap: number, language: string): RootContent | undefined {
-  if (block.type === 'paragraph')
-    return flattenInline(block.children).length > cap ? excerptParagraph(block, cap, language) : undefined
-  if (block.type === 'list' && block.children.length > 0) return excerptList(block, cap, language)
-  return undefined
-}
-
-/** Returns an excerpt of at most `cap` characters. */
-export function excerptParagraph(block: Paragraph, cap: number, language: string): Paragraph {
-  return createParagraph(
-    truncateInline(selectKeySentence(block.children, language, cap, block.data?.keys), cap),
-    block,
-    true,
-  )
-}
-
-function excerptList(list: List, cap: number, language: string): List {
-  const children = list.children.slice(0, Math.max(1, Math.floor(cap / 40))).map(item => {
-    const [head] = item.children
-    const excerptBlock =
-      head?.type === 'paragraph' ? excerptParagraph(head, cap, language) : createParagraph([], undefined, true)
-    return { ...item, children: [excerptBlock] }
-  })
-  return { ...list, children, data: { ...list.data, excerpt: true } }
 }

@@ -1,27 +1,31 @@
 import type { RootContent } from 'mdast'
+import type { Reporter } from '../diagnostics.ts'
 import type { Slide } from '../slide.ts'
 import { toPlainText } from '../markdown/nodes.ts'
-import { excludeExcerpts } from '../prose/excerpts.ts'
+import { excludeExcerpts, hasKeySentences, isProse } from '../prose/excerpts.ts'
 import { createParagraph } from '../slide.ts'
 import { toNoteBlock } from '../slides/normalize-blocks.ts'
 import { isInAppendix } from '../slides/timing.ts'
-import { isOptionalSection } from './optional-sections.ts'
+import { rateSlides } from './rate-slides.ts'
 
 /**
- * Drops slides until the talk fits a duration: optional sections such as a licence first, then later slides of a
- * section before its first, and deep sections before shallow ones. The cover, the end and slides with directives stay.
- * A section slide stays while any of its content does. Dropped content moves to the previous slide's notes.
+ * Drops the least important slides until the talk fits a duration, and reports each. The cover, the end and slides
+ * with directives stay. A section slide stays while any of its content does. Dropped content moves to the previous
+ * slide's notes.
  * @param slides all slides of the deck
  * @param minutes maximum duration
  * @param estimateMinutes returns the duration of a list of slides
+ * @param report receives a notice for each dropped slide
  */
 export function trimToDuration(
   slides: Slide[],
   minutes: number,
   estimateMinutes: (slides: Slide[]) => number,
+  report: Reporter,
 ): Slide[] {
+  const ratings = rateSlides(slides)
   const order = slides
-    .map((slide, at) => ({ at, worth: isInAppendix(slides, at) ? Infinity : getPriority(slide, slides, at) }))
+    .map((slide, at) => ({ at, worth: isInAppendix(slides, at) ? Infinity : getPriority(slide, ratings[at] ?? 0) }))
     .filter(({ worth }) => worth < Infinity)
     .toSorted((a, b) => a.worth - b.worth || b.at - a.at)
     .map(({ at }) => at)
@@ -47,16 +51,30 @@ export function trimToDuration(
     else low = middle + 1
   }
   const kept = new Set(dropSlides(low))
-  return slides.reduce<Slide[]>((out, slide) => {
-    const before = out.at(-1)
-    if (kept.has(slide) || !before) return [...out, slide]
-    return [...out.slice(0, -1), { ...before, notes: [...before.notes, ...convertSlideToNotes(slide)] }]
-  }, [])
+  const out: Slide[] = []
+  for (const slide of slides) {
+    // A hidden slide's notes are removed with it.
+    const at = out.findLastIndex(({ directives }) => !directives?.some(({ hide }) => hide))
+    const before = out[at]
+    if (kept.has(slide) || !before) {
+      out.push(slide)
+      continue
+    }
+    out[at] = { ...before, notes: [...before.notes, ...convertSlideToNotes(slide)] }
+    const message = `to fit ${minutes} min, a slide of "${toPlainText(slide.title)}" moved to the notes`
+    report.notify(slide.source.first, message, 'slide-dropped')
+  }
+  return out
 }
 
 /** Whether the author configured the slide or it has a custom illustration. */
-function isPinned({ plan, slots }: Slide): boolean {
-  return Boolean(plan.short || plan.ask || plan.minutes) || slots.some(({ markup }) => markup)
+function isPinned({ plan, body, slots, directives = [] }: Slide): boolean {
+  return (
+    Boolean(plan.short || plan.ask || plan.minutes) ||
+    directives.length > 0 ||
+    body.filter(isProse).some(hasKeySentences) ||
+    slots.some(({ markup }) => markup)
+  )
 }
 
 function isEmptySectionSlide({ layout, body, notes }: Slide): boolean {
@@ -64,18 +82,10 @@ function isEmptySectionSlide({ layout, body, notes }: Slide): boolean {
 }
 
 /** Slides with a lower priority are dropped first. */
-function getPriority(slide: Slide, slides: Slide[], at: number): number {
-  const { layout, section, id, source, title } = slide
-  if (layout === 'cover' || layout === 'end' || isPinned(slide)) return Infinity
-  if ([...section, toPlainText(title)].some(isOptionalSection)) return -1
+function getPriority(slide: Slide, rating: number): number {
+  if (slide.layout === 'cover' || slide.layout === 'end' || isPinned(slide)) return Infinity
   // A section slide is dropped together with the last slide of its section.
-  if (isEmptySectionSlide(slide)) return Infinity
-  const indexInSection = at - slides.findIndex(slide => slide.id === id)
-  return (
-    (layout === 'section' ? 200 : 0) +
-    (indexInSection === 0 ? 100 - 10 * section.length : 20 - Math.min(indexInSection, 20)) +
-    Math.min(source.last - source.first, 40) / 50
-  )
+  return isEmptySectionSlide(slide) && rating > 0 ? Infinity : rating
 }
 
 /** Converts all of a slide's content to notes for another slide. */

@@ -34,6 +34,8 @@ export interface ArticleMeta {
   incremental?: true
   /** The text in the footer of every slide. */
   footer?: string
+  /** Shows every paragraph in full instead of selected passages. */
+  density?: 'reading'
   /** Theme, logo, colour and font. */
   look?: Branding
   /** The tool that the frontmatter appears to be written for. */
@@ -247,6 +249,13 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
       message: 'front matter: incremental is left out: use true to reveal list items one click at a time',
     })
   }
+  const density = getOwn(data, 'density') ?? 'talk'
+  if (density !== 'talk' && density !== 'reading') {
+    refused.push({
+      line: findKeyLine(fence, 'density'),
+      message: 'front matter: density is left out: use talk or reading',
+    })
+  }
   const { tool, headmatter, ignored } = readDeckSettings(data)
   for (const { key, reason } of ignored)
     refused.push({ line: findKeyLine(fence, key), message: `front matter: ${key} has no effect. ${reason}` })
@@ -265,6 +274,7 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
     draft: draft === true,
     language: parseLanguageTag(readText('language') ?? readText('lang') ?? ''),
     ...(incremental === true && { incremental }),
+    ...(density === 'reading' && { density }),
     ...(isSite && { site: site!.replace(/\/*$/, '/') }),
     ...(footer && { footer }),
     ...(Object.keys(branding).length > 0 && { look: branding }),

@@ -1,4 +1,4 @@
-import type { Heading, List, Paragraph, RootContent } from 'mdast'
+import type { Heading, RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
 import type { Illustration } from '../illustration-types.ts'
 import type { ArticleStructure } from '../sections/build-structure.ts'
@@ -9,35 +9,34 @@ import type { BlockGroup } from './group-blocks.ts'
 import { mergeShellSessions } from '../code/shell-sessions.ts'
 import { skipDuplicateCode } from '../code/skip-language-variants.ts'
 import { buildSlidesWithNotes } from '../directives/attach-speaker-notes.ts'
+import { breakAtHiddenText } from '../directives/hidden-extent.ts'
 import { mergeSections } from '../directives/merge-slides.ts'
 import { assignContinuationTitles } from '../fit/continuation-titles.ts'
-import { addLeadContext } from '../fit/lead-context.ts'
 import { mergeSlides } from '../fit/merge-slides.ts'
-import { keepShortParagraphs } from '../fit/short-paragraphs.ts'
-import { LAYOUTS, selectLayout } from '../layouts.ts'
+import { LAYOUTS, placeBlocks } from '../layouts.ts'
 import { isChoiceList } from '../layouts/conditions.ts'
 import {
   findLinks,
   getBlockKind,
   isFurtherReading,
   isImageBlock,
-  isLabel,
-  isNavigation,
+  isLeadIn,
   isNotesOnly,
   parseNamedItems,
 } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
-import { excerptParagraphs, pinSentence, selectLead, sortByRelevanceToImage } from '../prose/excerpts.ts'
-import { isShort, KEY_SENTENCE_CAP } from '../prose/key-sentence.ts'
+import { excerptParagraphs, hasKeySentences, isProse, selectLead } from '../prose/excerpts.ts'
 import { isParagraph, sortByOrder } from '../slide.ts'
 import { createSlide, findIllustration, getLineSpan, resolveSectionConfig } from './create-slide.ts'
 import { arrangeGallery, captionWithAltText, parseGallery } from './gallery.ts'
-import { groupBlocks } from './group-blocks.ts'
+import { countIllustratedBlocks, groupBlocks } from './group-blocks.ts'
 import { createIllustratedSlide } from './illustrated-slide.ts'
 import { createComparisonSlide, createNamedItemSlides, needsSlidePerItem, stripNameMarkup } from './named-items.ts'
 import { normalizeBlocks } from './normalize-blocks.ts'
 import { buildSlidesWithPauses } from './pauses.ts'
 import { createRequestedSlide } from './requested-layout.ts'
+import { countBlockWords, isMarked, MAX_SLIDE_WORDS } from './select-text.ts'
+import { skipEmptyBlocks } from './skip-boilerplate.ts'
 import { splitAtColumns } from './split-at-columns.ts'
 
 /** Builds the slides of every section. They aren't fitted yet, and their aliases aren't unique yet. */
@@ -85,19 +84,6 @@ function buildSectionSlides(section: Section, structure: PartStructure, context:
   return [{ ...first, props: { ...first.props, read }, notes: sortByOrder([...first.notes, reading]) }, ...rest]
 }
 
-/** Moves bare anchors, navigation and missing-image placeholders to the notes, unless there is nothing else. */
-function skipEmptyBlocks(blocks: RootContent[]): RootContent[] {
-  const isEmpty = (block: RootContent) =>
-    block.data?.missing ||
-    isNavigation(block) ||
-    (isParagraph(block) && toPlainText(block) === '' && !isImageBlock(block))
-  return blocks.every(isEmpty)
-    ? blocks
-    : blocks.map(block =>
-        isEmpty(block) ? ({ ...block, data: { ...block.data, skipped: true } } as RootContent) : block,
-      )
-}
-
 function buildSlidesFromBlocks(
   section: Section,
   plan: SlideConfig,
@@ -120,23 +106,30 @@ function buildSlidesFromBlocks(
   }
   if (!illustration && (plan.layout === 'section' || (structure.hasParts && isPartOpener(section, blocks, structure))))
     return [createSectionSlide(section, plan, blocks, context)]
+  if (!illustration && isEmptyIntroduction(section, plan, blocks, context)) return []
   const requested = illustration ? undefined : createRequestedSlide(section, plan, blocks, context)
   if (requested) return [requested]
   const pair = plan.columns === undefined ? undefined : createCodePairSlide(section, plan, blocks, context)
   if (pair) return [pair]
-  const buildStep = (step: RootContent[]) =>
-    mergeSlides(buildUnmergedSlides(section, plan, step, illustration, context))
+  const buildStep = (step: RootContent[]) => {
+    const build = (showsAll: boolean) =>
+      mergeSlides(buildUnmergedSlides(section, plan, step, illustration, context, showsAll))
+    if (context.article.meta.density === 'reading') return build(true)
+    const prose = step.filter(isProse)
+    const whole = countBlockWords(prose) <= MAX_SLIDE_WORDS && !prose.some(hasKeySentences) ? build(true) : []
+    return whole.length === 1 ? whole : build(false)
+  }
   const slides =
     illustration || plan.layout
       ? buildStep(blocks)
-      : buildSlidesWithPauses(blocks, context.article.slideDirectives, buildStep)
+      : buildSlidesWithPauses(
+          breakAtHiddenText(blocks, context.hiddenLines ?? [], context.article),
+          context.article.slideDirectives,
+          buildStep,
+        )
   // The introduction would otherwise repeat the cover's title.
   const isIntroduction = section.level === 0 && structure.sections.length > 1
-  return assignContinuationTitles(
-    slides.map(keepShortParagraphs).map(slide => addLeadContext(slide, context.language)),
-    context.language,
-    (section.isContinued || isIntroduction) && !section.isNamed,
-  )
+  return assignContinuationTitles(slides, context.language, (section.isContinued || isIntroduction) && !section.isNamed)
 }
 
 function buildUnmergedSlides(
@@ -145,17 +138,40 @@ function buildUnmergedSlides(
   blocks: RootContent[],
   illustration: Illustration | undefined,
   context: SlideContext,
+  showsAll: boolean,
 ): Slide[] {
-  const runs = illustration || plan.layout ? [{ blocks }] : splitAtColumns(section, plan, blocks, context)
-  return runs.flatMap(({ blocks, beside }) =>
-    beside
-      ? [beside]
-      : groupBlocks(
-          skipDuplicateCode(blocks),
-          illustration ? (plan.steps?.length ?? -1) : undefined,
-          plan.wide === true || plan.layout === 'question',
-        ).flatMap((group, i) => buildGroupSlides(section, plan, group, i === 0 ? illustration : undefined, context)),
+  const count = illustration ? countIllustratedBlocks(blocks, plan) : 0
+  const [illustrated, rest] = [blocks.slice(0, count), blocks.slice(count)]
+  const runs = illustration || plan.layout ? [{ blocks: rest }] : splitAtColumns(section, plan, rest, context)
+  const span = getLineSpan(illustrated, section, context)
+  return [
+    ...(illustration ? [createIllustratedSlide(section, plan, illustrated, illustration, context, span)] : []),
+    ...runs.flatMap(({ blocks, beside }) =>
+      beside
+        ? [beside]
+        : groupBlocks(skipDuplicateCode(blocks), section, context, showsAll).flatMap(group =>
+            buildGroupSlides(section, plan, group, context),
+          ),
+    ),
+  ]
+}
+
+/** Whether a section has only boilerplate, or only a sentence that announces its subsections. */
+function isEmptyIntroduction(
+  section: Section,
+  plan: SlideConfig,
+  blocks: RootContent[],
+  context: SlideContext,
+): boolean {
+  const [only, ...others] = blocks.filter(block => !isNotesOnly(block))
+  if (
+    Object.keys(plan).length > 0 ||
+    section.annotations.some(({ question }) => question) ||
+    section.isNamed ||
+    section.together
   )
+    return false
+  return !only || (section.hasChildren && others.length === 0 && isLeadIn(only) && !isMarked(only, context))
 }
 
 /** Whether a heading without content only labels the slides below it. */
@@ -219,38 +235,22 @@ function createCodePairSlide(
   )
 }
 
-function buildGroupSlides(
-  section: Section,
-  plan: SlideConfig,
-  group: BlockGroup,
-  illustration: Illustration | undefined,
-  context: SlideContext,
-): Slide[] {
+function buildGroupSlides(section: Section, plan: SlideConfig, group: BlockGroup, context: SlideContext): Slide[] {
   const content = [...group.prose, ...group.after]
   const span = getLineSpan([...content, ...(group.images ?? (group.figure ? [group.figure] : []))], section, context)
   const isAfterFigure = ([first]: RootContent[] = []) =>
     (first?.data?.order ?? 0) > (group.figure?.data?.order ?? Infinity)
   const createSlideWith = (part: Partial<Slide>): Slide =>
     createSlide(section, plan, { ...part, ...(isAfterFigure(part.body) && { hasTextAfterFigure: true }) }, span)
-  if (illustration) return [createIllustratedSlide(section, plan, content, illustration, context, span)]
   const { figure } = group
-  if (!figure) return [createProseSlide(group.prose, context, createSlideWith)]
+  if (!figure) {
+    const { shown, notes } = selectLead(content, context)
+    return [placeBlocks(createSlideWith({ notes }), shown)]
+  }
   const gallery = figure.type === 'table' ? parseGallery(figure) : group.images && captionWithAltText(group.images)
   if (gallery && gallery.length > 1) {
     const lead = selectLead(content, context, plan.picture === 'alone' ? { lead: false } : plan)
     return [createSlideWith({ ...arrangeGallery(gallery), body: lead.shown, notes: lead.notes })]
-  }
-  // The text after a formula explains its symbols, so it stays with it.
-  if (figure.type === 'math' && !plan.layout && group.after.length > 0) {
-    const before = selectLead(group.prose, context, plan, group.prose.at(-1))
-    const after = selectLead(group.after.map(pinFormulaContinuation), context, plan)
-    return [
-      createSlideWith({
-        layout: 'stack',
-        body: [...before.shown, figure, ...after.shown],
-        notes: sortByOrder([...before.notes, ...after.notes]),
-      }),
-    ]
   }
   const items = figure.type === 'list' ? parseNamedItems(figure) : undefined
   if (items && figure.type === 'list' && items.length >= 2 && !plan.layout) {
@@ -262,80 +262,16 @@ function buildGroupSlides(
       return [createSlideWith({ layout: 'names', body: [...lead.shown, figure], notes: lead.notes })]
     }
   }
-  const lead = selectLead(
-    isImageBlock(figure) ? sortByRelevanceToImage(content, figure) : content,
-    context,
-    plan.picture === 'alone' && isImageBlock(figure) ? { lead: false } : plan,
-    // An image never completes a sentence.
-    isImageBlock(figure) && !/[:：]$/.test(toPlainText(group.prose.slice(-1))) ? undefined : group.prose.at(-1),
-  )
+  const lead = selectLead(content, context, plan.picture === 'alone' && isImageBlock(figure) ? { lead: false } : plan)
   const requested = plan.layout === 'question' && !isChoiceList(figure) ? undefined : plan.layout
-  const layout = requested ?? selectLayout({ figure, lead: lead.shown })
-  const beside = LAYOUTS[layout].slot
-  // A label above code, such as a tab or file name, stays with it.
-  const label = group.prose.at(-1)
-  if (!plan.layout && figure.type === 'code' && label && isLabel(label) && lead.notes.includes(label)) {
-    return [
-      createSlideWith({
-        layout: 'stack',
-        body: [...lead.shown, label, figure],
-        notes: lead.notes.filter(block => block !== label),
-      }),
-    ]
-  }
-  // Text that follows a figure stays below it.
-  if (!beside && !plan.layout && lead.shown.some(({ data }) => (data?.order ?? 0) > (figure.data?.order ?? Infinity))) {
-    // A list that is shortened to key sentences leaves no room for text after it.
-    const isLong = figure.type === 'list' && figure.children.some(item => toPlainText(item).length > KEY_SENTENCE_CAP)
-    return [
-      isLong
-        ? createSlideWith({ layout, body: [figure], notes: content })
-        : createSlideWith({ layout: 'stack', body: [figure, ...lead.shown], notes: lead.notes }),
-    ]
-  }
+  const slide = createSlideWith({ body: lead.shown, notes: lead.notes })
+  if (!requested) return [placeBlocks(slide, sortByOrder([...lead.shown, figure]))]
+  const name = LAYOUTS[requested].slot
   return [
-    createSlideWith(
-      beside
-        ? { layout, body: lead.shown, slots: [{ name: beside, nodes: [figure] }], notes: lead.notes }
-        : { layout, body: [...lead.shown, figure], notes: lead.notes },
-    ),
+    {
+      ...slide,
+      layout: requested,
+      ...(name ? { slots: [{ name, nodes: [figure] }] } : { body: [...lead.shown, figure] }),
+    },
   ]
-}
-
-/** A paragraph that starts in lowercase completes the formula's sentence. */
-function pinFormulaContinuation(block: RootContent, index: number): RootContent {
-  const isContinuation = index === 0 && isParagraph(block) && !block.data?.keys && /^\p{Ll}/u.test(toPlainText(block))
-  return isContinuation && !isShort(block.children) ? pinSentence(block, 0) : block
-}
-
-function createProseSlide(
-  blocks: RootContent[],
-  context: SlideContext,
-  createSlideWith: (part: Partial<Slide>) => Slide,
-): Slide {
-  const prose = blocks.filter(block => isParagraph(block) && !isNotesOnly(block)) as Paragraph[]
-  const others = blocks.filter(block => !prose.includes(block as Paragraph))
-  const label = prose.length > 1 && isLabel(prose[0]!) ? prose.slice(0, 1) : []
-  const { shown, notes } = excerptParagraphs(prose.slice(label.length), context)
-  if (shown.length <= 1) {
-    return createSlideWith({
-      layout: label.length > 0 ? 'stack' : 'statement',
-      body: [...label, ...shown],
-      notes: sortByOrder([...notes, ...others]),
-    })
-  }
-  const list: List = {
-    type: 'list',
-    ordered: false,
-    spread: false,
-    children: shown.map(block => ({
-      type: 'listItem',
-      spread: false,
-      children: [block as Paragraph],
-      position: block.position,
-      data: block.data,
-    })),
-    data: { order: shown[0]!.data?.order },
-  }
-  return createSlideWith({ layout: 'bullets', body: [...label, list], notes: sortByOrder([...notes, ...others]) })
 }

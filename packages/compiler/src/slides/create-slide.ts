@@ -14,6 +14,8 @@ export interface SlideContext {
   plan: DeckEntry | undefined
   /** Rendered diagrams, scenes and components, by key. */
   illustrations: ReadonlyMap<string, Illustration>
+  /** The lines that `slide: this, hide` covers. */
+  hiddenLines?: Slide['source'][]
 }
 
 /** Lines of the article. */

@@ -1,16 +1,16 @@
-import type { RootContent } from 'mdast'
+import type { Paragraph, RootContent } from 'mdast'
+import type { SlideConfig } from '../deck-config.ts'
 import type { ImageBlock } from '../markdown/blocks.ts'
-import { getBlockKind, isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../markdown/blocks.ts'
+import type { Section } from '../sections/section.ts'
+import type { SlideContext } from './create-slide.ts'
+import type { SlideText } from './select-text.ts'
+import { getBlockKind, isImageBlock, isLabel, isLeadIn, isNotesOnly } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
-import { isParagraph } from '../slide.ts'
+import { hasKeySentences, isProse } from '../prose/excerpts.ts'
+import { weighTerms } from '../prose/terms.ts'
+import { isMarked, selectAllText, selectPassages } from './select-text.ts'
 
-/** More paragraphs than this before a figure get a slide of their own. */
-const MAX_PROSE_BESIDE = 3
-const MAX_PROSE_AFTER = 2
-/** The limit for a slide without a figure. */
-const MAX_PROSE_ALONE = 4
-
-/** The content of one slide: prose and at most one figure. */
+/** The content of one slide: at most one figure, and the text around it. Each paragraph has its `selection`. */
 export interface BlockGroup {
   prose: RootContent[]
   figure?: RootContent
@@ -19,134 +19,99 @@ export interface BlockGroup {
   after: RootContent[]
 }
 
+/** Groups blocks into slides. With `showsAll`, no text is left for the notes. */
+export function groupBlocks(
+  blocks: RootContent[],
+  section: Section,
+  context: SlideContext,
+  showsAll: boolean,
+): BlockGroup[] {
+  const { title = '', description = '' } = context.article.meta
+  const text = blocks.filter(block => isProse(block) || block.type === 'list').map(block => toPlainText(block))
+  const weights = weighTerms(text.join(' '), toPlainText(section.title), `${title} ${description}`)
+  return splitAtLabels(blocks).flatMap(part => {
+    const visible = part.filter(block => !isNotesOnly(block))
+    const slides = showsAll ? selectAllText(visible, context) : selectPassages(visible, weights, context)
+    return mergeImageRows(distributeBlocks(part, slides, context))
+  })
+}
+
 /**
- * Groups a section's blocks into slides. An illustration takes the text before the first figure, and a list with as
- * many items as it has `steps`. With `alone`, it takes everything.
+ * Counts the blocks on an illustration's slide: the text before the first figure, and a list with one item per step. A
+ * wide illustration takes everything.
  */
-export function groupBlocks(blocks: RootContent[], steps: number | undefined, alone: boolean): BlockGroup[] {
-  return steps === undefined
-    ? splitAtLabels(blocks).flatMap(part => groupByFigure(part, steps, alone))
-    : groupByFigure(blocks, steps, alone)
+export function countIllustratedBlocks(blocks: RootContent[], plan: SlideConfig): number {
+  const isCues = (block: RootContent) => block.type === 'list' && block.children.length === plan.steps?.length
+  let end = blocks.findIndex(block => !isCues(block) && !['prose', 'aside', 'picture'].includes(getBlockKind(block)))
+  if (end < 0 || plan.wide === true || plan.layout === 'question') return blocks.length
+  while (isIntroduction(blocks[end - 1])) end--
+  return end
+}
+
+function isIntroduction(block: RootContent | undefined): boolean {
+  return block !== undefined && (isLeadIn(block) || isLabel(block))
 }
 
 /** Splits blocks at bold labels, which act as headings. */
 function splitAtLabels(blocks: RootContent[]): RootContent[][] {
   const isStart = (block: RootContent, at: number) =>
-    isLabel(block) &&
-    at > 0 &&
-    at < blocks.length - 1 &&
-    !isIntroduction(blocks[at - 1]!) &&
-    getBlockKind(block) === 'prose'
-  const starts = [0, ...blocks.flatMap((block, at) => (isStart(block, at) ? [at] : []))]
+    at === 0 || (isProse(block) && isLabel(block) && at < blocks.length - 1 && !isIntroduction(blocks[at - 1]))
+  const starts = blocks.flatMap((block, at) => (isStart(block, at) ? [at] : []))
   return starts.map((start, i) => blocks.slice(start, starts[i + 1]))
 }
 
-function groupByFigure(blocks: RootContent[], steps: number | undefined, alone: boolean): BlockGroup[] {
-  const groups: BlockGroup[] = []
-  let prose: RootContent[] = []
-  const hasIllustration = steps !== undefined
-  if (hasIllustration) {
-    const isCues = (block: RootContent) => block.type === 'list' && block.children.length === steps
-    const end = alone
-      ? -1
-      : blocks.findIndex(block => !isCues(block) && !['prose', 'aside', 'picture'].includes(getBlockKind(block)))
-    groups.push({ prose: end < 0 ? blocks : blocks.slice(0, findLeadStart(blocks, end)), after: [] })
-    blocks = end < 0 ? [] : blocks.slice(findLeadStart(blocks, end))
+/** Puts the slides in source order. Text that none shows goes with the slide before it. */
+function distributeBlocks(blocks: RootContent[], slides: SlideText[], context: SlideContext): BlockGroup[] {
+  const owners = new Map<RootContent, SlideText>()
+  for (const slide of slides) {
+    for (const block of [...slide.ranges.keys(), ...(slide.figure ? [slide.figure] : [])]) owners.set(block, slide)
   }
-  for (const block of blocks) {
-    const kind = getBlockKind(block)
-    if (kind === 'prose' || kind === 'aside') {
-      prose.push(block)
-      continue
+  let owner: SlideText = blocks.map(block => owners.get(block)).find(Boolean) ?? { ranges: new Map() }
+  const groups = new Map<SlideText, BlockGroup>()
+  for (const [at, block] of blocks.entries()) {
+    owner = owners.get(block) ?? owner
+    const group = groups.get(owner) ?? { prose: [], after: [] }
+    groups.set(owner, group)
+    if (block === owner.figure) group.figure = block
+    else if (group.figure) group.after.push(isProse(block) ? applySelection(block, owner, false, context) : block)
+    else group.prose.push(isProse(block) ? applySelection(block, owner, at === 0, context) : block)
+  }
+  return [...groups.values()]
+}
+
+/** Stores a paragraph's visible range in it. Key sentences replace the unmarked text of their slide. */
+function applySelection(block: Paragraph, slide: SlideText, isFirst: boolean, context: SlideContext): Paragraph {
+  const isReading = context.article.meta.density === 'reading'
+  const isHeading = isLabel(block) && (isFirst || isMarked(block, context) || slide.ranges.has(block))
+  const range = isHeading ? { start: 0, end: Infinity } : slide.ranges.get(block)
+  const isReplaced =
+    range && !isHeading && !isReading && [...slide.ranges.keys()].some(hasKeySentences) && !isMarked(block, context)
+  const leadsToFigure = (block.data?.order ?? 0) < (slide.figure?.data?.order ?? -1)
+  return {
+    ...block,
+    data: {
+      ...block.data,
+      selection: range && !isReplaced ? range : false,
+      leadsToFigure,
+      ...(isReading && !isHeading && { isPinned: true, keys: undefined }),
+    },
+  }
+}
+
+/** Joins the images of one line or table row. */
+function mergeImageRows(groups: BlockGroup[]): BlockGroup[] {
+  const merged: BlockGroup[] = []
+  for (const group of groups) {
+    const { figure } = group
+    const previous = merged.at(-1)
+    if (!figure?.data?.imageRow || !isImageBlock(figure)) {
+      merged.push(group)
+    } else if (previous?.images && previous.figure?.data?.imageRow === figure.data.imageRow) {
+      previous.images.push(figure)
+      previous.after.push(...group.prose, ...group.after)
+    } else {
+      merged.push({ ...group, images: [figure] })
     }
-    const previous = groups.at(-1)
-    const row = block.data?.imageRow
-    if (row && isImageBlock(block) && previous?.images && previous.figure?.data?.imageRow === row) {
-      previous.images.push(block)
-      previous.prose.push(...prose.splice(0))
-      continue
-    }
-    const { before, beside } = distributeProse(prose, previous, block)
-    if (before.length > 0) groups.push({ prose: before, after: [] })
-    groups.push({ prose: beside, figure: block, after: [], ...(row && isImageBlock(block) && { images: [block] }) })
-    prose = []
   }
-  const last = groups.at(-1)
-  if (last?.figure?.type === 'math' && prose.length > 0) prose = attachSymbolDefinitions(prose, last)
-  if (prose.length === 0) return groups.flatMap(splitLongGroup)
-  if (last && (last.figure || hasIllustration) && prose.filter(isParagraph).length <= MAX_PROSE_AFTER)
-    last.after.push(...prose)
-  else groups.push({ prose, after: [] })
-  return groups.flatMap(splitLongGroup)
-}
-
-/** Spreads many paragraphs without a figure evenly over several groups. */
-function splitLongGroup(group: BlockGroup): BlockGroup[] {
-  const count = group.prose.filter(isParagraph).length
-  if (group.figure || count <= MAX_PROSE_ALONE) return [group]
-  const size = Math.ceil(count / Math.ceil(count / MAX_PROSE_ALONE))
-  const chunks: BlockGroup[] = []
-  let left = 0
-  for (const block of group.prose) {
-    if (left === 0 && getBlockKind(block) === 'prose') {
-      chunks.push({ prose: [], after: [] })
-      left = size
-    }
-    left -= getBlockKind(block) === 'prose' ? 1 : 0
-    if (chunks.length === 0) chunks.push({ prose: [], after: [] })
-    chunks.at(-1)!.prose.push(block)
-  }
-  return chunks
-}
-
-function isIntroduction(block: RootContent): boolean {
-  return isLeadIn(block) || isLabel(block)
-}
-
-/**
- * Returns the index at which the introduction of block `end` starts: a sentence with a colon, a bold label, or both.
- */
-function findLeadStart(blocks: RootContent[], end: number): number {
-  let at = end
-  while (at > 0 && isIntroduction(blocks[at - 1]!)) at--
-  return at
-}
-
-/** Starts a sentence that defines a formula's symbols: "where k is …". */
-const RE_SYMBOL_DEFINITION =
-  /^(?:where|with|here|in which|whereby|wobei|mit|hierbei|dabei|où|avec|ici|donde|con|dove|onde)\b/i
-const RE_CONTINUATION = /^\p{Ll}/u
-
-/** Moves the paragraph that continues a formula into its group. Returns the remaining prose. */
-function attachSymbolDefinitions(prose: RootContent[], formula: BlockGroup): RootContent[] {
-  const [first, ...rest] = prose
-  const content = first && isParagraph(first) ? toPlainText(first) : ''
-  if (
-    !first ||
-    !(RE_SYMBOL_DEFINITION.test(content) || RE_CONTINUATION.test(content)) ||
-    (rest.length === 0 && isUnfinishedSentence(first))
-  )
-    return prose
-  formula.after.push(first)
-  return rest
-}
-
-/** Assigns paragraphs to the previous figure, to a slide of their own (`before`) or to the next figure (`beside`). */
-function distributeProse(
-  paragraphs: RootContent[],
-  last: BlockGroup | undefined,
-  figure: RootContent,
-): { before: RootContent[]; beside: RootContent[] } {
-  const prose =
-    last?.figure?.type === 'math' && last.after.length === 0 ? attachSymbolDefinitions(paragraphs, last) : paragraphs
-  const isBegun = figure.type === 'math' && prose.length > 0 && isUnfinishedSentence(prose.at(-1)!)
-  const at = findLeadStart(prose, isBegun ? prose.length - 1 : prose.length)
-  const [rest, lead] = [prose.slice(0, at), prose.slice(at)]
-  if (last?.figure && last.after.length === 0 && rest.length > 0 && rest.length <= MAX_PROSE_AFTER && lead.length > 0) {
-    last.after.push(...rest)
-    return { before: [], beside: lead }
-  }
-  return prose.length <= MAX_PROSE_BESIDE
-    ? { before: [], beside: prose }
-    : { before: rest.slice(0, lead.length ? undefined : -1), beside: lead.length ? lead : rest.slice(-1) }
+  return merged
 }

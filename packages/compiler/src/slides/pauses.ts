@@ -7,8 +7,8 @@ import { isNotesOnly } from '../markdown/blocks.ts'
 
 declare module 'mdast' {
   interface Data {
-    /** What precedes the block: a pause, or the end of a solution, which also ends the slide. */
-    follows?: 'pause' | 'solution'
+    /** What precedes the block: a pause, or the end of a solution or of hidden text, which also ends the slide. */
+    follows?: 'pause' | 'solution' | 'break'
     /** Appears on a click, together with the blocks after it. */
     startsClick?: boolean
   }
@@ -17,7 +17,7 @@ declare module 'mdast' {
 /** Blocks that appear together. */
 interface Step {
   blocks: RootContent[]
-  follows?: 'pause' | 'solution'
+  follows?: 'pause' | 'solution' | 'break'
 }
 
 /** Notes never start a step. One HTML block can yield several marked blocks, which stay together. */

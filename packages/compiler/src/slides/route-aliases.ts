@@ -1,6 +1,7 @@
 import type { ArticleStructure } from '../sections/build-structure.ts'
+import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
-import GithubSlugger from 'github-slugger'
+import GithubSlugger, { slug } from 'github-slugger'
 
 /** Routes that Slidev reserves. */
 const RESERVED = ['entry', 'overview', 'notes', 'notes-edit', 'presenter', 'print', 'export', 'play', 'slides']
@@ -9,13 +10,30 @@ const RESERVED = ['entry', 'overview', 'notes', 'notes-edit', 'presenter', 'prin
 export function assignRouteAliases(slides: Slide[]): Slide[] {
   const slugger = new GithubSlugger()
   RESERVED.forEach(route => slugger.slug(route))
-  return slides.map(slide => {
-    const preferred = slide.alias.replace(/\//g, '-').normalize('NFKD').replace(/\p{M}/gu, '').normalize('NFC')
-    return {
-      ...slide,
-      alias: slugger.slug(/^\d+$/.test(preferred) ? `s-${preferred}` : preferred) || slugger.slug('slide'),
-    }
+  return slides.map(slide => ({ ...slide, alias: slugger.slug(toRouteName(slide.alias)) || slugger.slug('slide') }))
+}
+
+function toRouteName(id: string): string {
+  const name = id.replace(/\//g, '-').normalize('NFKD').replace(/\p{M}/gu, '').normalize('NFC')
+  return /^\d+$/.test(name) ? `s-${name}` : name
+}
+
+/** Maps each section that has text but no slide to the closest slide, so that its URL keeps working. */
+export function findMovedSections(
+  sections: Section[],
+  slides: Slide[],
+  hidden: Slide['source'][],
+): Record<string, string> {
+  const taken = new Set(slides.flatMap(({ id, alias }) => [id, alias]))
+  const entries = sections.flatMap(({ id, level, blocks, firstLine, lastLine }) => {
+    const name = slug(toRouteName(id))
+    const isHidden = hidden.some(({ first, last }) => first <= lastLine && last >= firstLine)
+    const target = level === 0 ? slides[0] : (slides.find(({ source }) => source.first >= firstLine) ?? slides.at(-1))
+    return target && blocks.length > 0 && !isHidden && !taken.has(id) && !taken.has(name)
+      ? [[name, target.alias] as const]
+      : []
   })
+  return Object.fromEntries(entries)
 }
 
 /** Returns a function that maps an anchor (a heading id, an alternative slug or an item key) to a route alias. */

@@ -1,5 +1,8 @@
 import type { Deck } from '../compile.ts'
+import type { Slide } from '../slide.ts'
 import type { SourcePassage } from './source-passages.ts'
+import { getSlideBlocks } from '../fit/merge-slides.ts'
+import { getLineOffsetOfBody, getPositions } from '../slide.ts'
 import { getBodyOffset, getLineOffset } from './source-passages.ts'
 
 /** Where to insert directives for one slide. */
@@ -22,6 +25,13 @@ export interface DirectivePosition {
 }
 
 const RE_CONTAINER_START = /^\s*(?:<[A-Z]|:::|\{[{%])/i
+
+/** Returns the line of a slide's first visible block, if it begins with a paragraph that is only in its notes. */
+function findFirstVisibleLine(slide: Slide | undefined): number | undefined {
+  if (!slide?.notes.some(block => block.type === 'paragraph' && block.data?.selection === false)) return undefined
+  const lines = getPositions(getSlideBlocks(slide)).map(({ start }) => start.line)
+  return lines.length > 0 ? Math.min(...lines) + getLineOffsetOfBody(slide) : undefined
+}
 
 /**
  * Finds the directive position of each slide.
@@ -81,6 +91,11 @@ export function findDirectivePositions(
       slides.every((slide, at) => at === i || (slide.id !== id && !slide.id.startsWith(`${id}/`)))
     if (isFirstUnderHeading && (isAlone || heading.first === first))
       return { at: heading.end, side: 'below', of: isAlone ? 'heading' : 'one', nth: 1, ...findHidePosition(heading) }
+    // A directive puts the paragraph below it on a slide, so it goes above one that is already there.
+    const opener = isLater ? slides[i + 1 - (split?.nth ?? 1)] : slides[i]
+    const shown = findFirstVisibleLine(opener) ?? first
+    if (shown > first && others.has(shown))
+      return { at: getLineOffset(source, shown), side: 'above', of: 'one', nth: 1 }
     const passage = passages.find(({ last }) => last >= first)
     if (passage?.first === first && others.has(first))
       return { at: getLineOffset(source, first), side: 'above', of: 'one', nth: 1 }

@@ -33,6 +33,8 @@ export interface CompiledDeck extends ArticleSource {
   title: string
   slides: number
   minutes: number
+  /** The slides leave most of the article's prose to the notes. */
+  isMostlyProse: boolean
   /** `file:line: message`, in line order. */
   warnings: string[]
   /** `file:line: note: message`. Unlike warnings, they never fail `--strict`. */
@@ -129,6 +131,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     title: deck.title,
     slides: deck.slides.length,
     minutes: deck.minutes,
+    isMostlyProse: deck.isMostlyProse,
     dependencies,
     warnings: sortWarnings([...otherWarnings, ...deck.warnings.map(formatDiagnostic)]),
     notices: deck.notices.map(({ line, message }) =>

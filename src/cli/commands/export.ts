@@ -3,7 +3,7 @@ import type { Exporter, ExportFormat, FormatFlag } from '../../build/exporters.t
 import { basename, extname, join } from 'node:path'
 import { getSiblingPath, withDecks } from '../../build/deck/with-decks.ts'
 import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../../build/exporters.ts'
-import { logSummary, logWarning } from '../../build/log.ts'
+import { logProgress, logSummary, logWarning } from '../../build/log.ts'
 import { withOutputWarnings } from '../../build/output-warnings.ts'
 import { withProgress } from '../../build/progress.ts'
 import { preloadBrowser, shareBrowser } from '../../build/shared-browser.ts'
@@ -87,6 +87,10 @@ export default defineSubcommand({
           return exporter.write(deck, path, { ...options, onWarning, onProgress })
         })
         logSummary(`${path}  ${summary}`)
+        if (article !== undefined && !deck.config && deck.isMostlyProse)
+          logProgress(
+            'This article is mostly prose, so its slides are excerpts. To write your own, run "podium outline"',
+          )
       }
     }
 

@@ -1,3 +1,4 @@
+import type { RootContent } from 'mdast'
 import type { Slide } from '../slide.ts'
 import type { FitContext } from './context.ts'
 import { createReporter } from '../diagnostics.ts'
@@ -18,7 +19,7 @@ export function shortenCaption(slide: Slide, context: FitContext): Slide {
   const isOneFigure = slide.body.filter(block => !isProse(block)).length === 1
   if (!last || sentences.length === 1 || !isOneFigure || fitsOnOneSlide(slide, language)) return slide
   const ending = last.opensParagraph ? last.block : createParagraph(last.nodes, last.block, true)
-  const moved = caption.filter(block => block !== ending)
+  const moved: RootContent[] = caption.filter(block => block !== ending)
   const shorter = {
     ...slide,
     body: slide.body.flatMap(block => (block === last.block ? [ending] : moved.includes(block) ? [] : [block])),

@@ -7,15 +7,14 @@ import { isProse } from '../prose/excerpts.ts'
 import { countWords } from '../prose/terms.ts'
 import { isParagraph } from '../slide.ts'
 
-const RE_BYLINE =
-  /^(?:(?:authors?|auteure?s?|autor(?:en|es|in)?|作者)\s*[:：]|(?:(?:written|posted) )?by\b:?)\s*(.+)$/iu
+const RE_BYLINE = /^(?:(?:authors?|auteure?s?|autor(?:en|es|in)?|作者)\s*[:：]|(?:(?:written|posted) )?by\b:?)(.+)$/iu
 /** Two to four words that start and end with a capital letter, or a name in a script without case. */
 const NAME = String.raw`\p{Lu}[\p{L}.'’-]*(?: [\p{L}.'’-]+){0,2} \p{Lu}[\p{L}'’-]+|\p{Lo}{2,}`
 const RE_NAME = new RegExp(`^(?:${NAME})$`, 'u')
 const RE_BIOGRAPHY = new RegExp(`^(?:${NAME}) is (?:an?|the) `, 'u')
 const RE_BIOGRAPHY_HEADING = /^about (?:me|the authors?)$/i
 const RE_REPUBLISHED =
-  /\b(?:this|the) (?:blog )?(?:post|article|piece)\b.{0,20}\b(?:(?:first|originally) (?:appeared|published|posted)|cross-?posted|republished)|^\W*(?:originally (?:appeared|published|posted)|cross-?posted|republished) (?:on|at|in|from|by)\b/i
+  /\b(?:this|the) (?:blog )?(?:post|article|piece)\b.{1,20}\b(?:(?:first|originally) (?:appeared|published|posted)|cross-?posted|republished)|^\W*(?:originally (?:appeared|published|posted)|cross-?posted|republished) (?:on|at|in|from|by)\b/i
 /** Bylines and republication notes are among this many blocks at the start or the end of an article. */
 const EDGE_BLOCKS = 3
 const MAX_NOTE_WORDS = 50

@@ -1,7 +1,8 @@
+/** Generates docs/reference/cli.md from the command definitions, and diagnostics.md from the codes. */
 import type { Command } from '../src/cli/define-subcommand.ts'
-/** Generates docs/reference/cli.md from the command definitions. */
 import type { HelpRow } from '../src/cli/help.ts'
 import { writeFile } from 'node:fs/promises'
+import { DIAGNOSTIC_CODES } from '#compiler'
 import { isMainModule } from '../src/build/is-main-module.ts'
 import { loadAllCommands } from '../src/cli/command-list.ts'
 import { describeCommand, GLOBAL_OPTIONS } from '../src/cli/help.ts'
@@ -86,4 +87,39 @@ export async function renderCliReference(): Promise<string> {
   return `${blocks.filter(Boolean).join('\n\n')}\n`
 }
 
-if (isMainModule(import.meta.url)) await writeFile(CLI_REFERENCE_PATH, await renderCliReference())
+export const DIAGNOSTICS_REFERENCE_PATH = resolveProjectPath('docs/reference/diagnostics.md')
+
+const DIAGNOSTICS_INTRODUCTION = `<!-- Generated from diagnostic-codes.ts by "npm run docs:cli". Don't edit this file. -->
+
+# Diagnostic codes
+
+\`podium check --json\` gives each error, warning and notice a \`code\`. Messages may be reworded, but codes stay the same.
+An error always fails the command, a warning only with \`--strict\`, and a notice never.`
+
+export function renderDiagnosticsReference(): string {
+  const prefix = 'Outline: '
+  const rows = Object.entries(DIAGNOSTIC_CODES).map(([code, meaning]): HelpRow => [`\`${code}\``, meaning])
+  const outlineRows = rows.flatMap(([code, meaning]): HelpRow[] =>
+    meaning.startsWith(prefix)
+      ? [[code, meaning.slice(prefix.length).replace(/^./, first => first.toUpperCase())]]
+      : [],
+  )
+  const blocks = [
+    DIAGNOSTICS_INTRODUCTION,
+    '## Articles and outlines',
+    formatTable(
+      ['Code', 'Meaning'],
+      rows.filter(([, meaning]) => !meaning.startsWith(prefix)),
+    ),
+    '## Outlines only',
+    'See [Outlines](../guide/outlines.md). `source-not-found` is an error. `author-addition`, `figure-unused` and ' +
+      '`passage-not-covered` are notices.',
+    formatTable(['Code', 'Meaning'], outlineRows),
+  ]
+  return `${blocks.join('\n\n')}\n`
+}
+
+if (isMainModule(import.meta.url)) {
+  await writeFile(CLI_REFERENCE_PATH, await renderCliReference())
+  await writeFile(DIAGNOSTICS_REFERENCE_PATH, renderDiagnosticsReference())
+}

@@ -61,7 +61,9 @@ function describeError(error: SerializedError, isDebug: boolean): Problem {
 }
 
 export function toProblem(error: unknown): Problem {
-  return describeError(serializeError(error), false)
+  const serialized = serializeError(error)
+  const code = error instanceof ArticleError ? error.code : serialized.isUserError ? 'invalid-input' : 'internal-error'
+  return { ...describeError(serialized, false), code }
 }
 
 /** Formats an error as `[file:line: ]error: message`. In debug mode, its stack and its `cause` chain follow. */

@@ -1,8 +1,11 @@
+import type { DiagnosticCode } from '#compiler'
 import { isImported } from '../import/accepted-files.ts'
 
-/** An error or a warning, as the terminal and `podium check --json` report it. */
+/** An error, a warning or a notice, as the terminal and `podium check --json` report it. */
 export interface Problem {
-  severity: 'error' | 'warning'
+  severity: 'error' | 'warning' | 'notice'
+  /** Set wherever `podium check` can report it. */
+  code?: DiagnosticCode
   file?: string
   /** 1-based. */
   line?: number
@@ -16,7 +19,7 @@ const RE_LOCATION = /^((?:(?!: )[^\n"])+?)(?::(\d+))?: /
 export function parseProblem(severity: Problem['severity'], text: string): Problem {
   const [location = '', file = '', line] = RE_LOCATION.exec(text) ?? []
   // Only the config and imported documents are named without a line.
-  const isWholeFile = file === 'deck.config.ts' || (severity === 'warning' && isImported(file))
+  const isWholeFile = file === 'deck.config.ts' || (severity !== 'error' && isImported(file))
   if (!line && !isWholeFile) return { severity, message: text }
   return { severity, file, line: line ? Number(line) : undefined, message: text.slice(location.length) }
 }
@@ -29,12 +32,4 @@ export function formatProblem({ severity, file, line, message }: Problem): strin
 
 export function compareLocations(a: Problem, b: Problem): number {
   return (a.file ?? '').localeCompare(b.file ?? '', 'en') || (a.line ?? 0) - (b.line ?? 0)
-}
-
-/** Sorts `file:line: message` texts by file, then by line. */
-export function sortWarnings(warnings: readonly string[]): string[] {
-  return warnings
-    .map(text => ({ text, problem: parseProblem('warning', text) }))
-    .sort((a, b) => compareLocations(a.problem, b.problem))
-    .map(({ text }) => text)
 }

@@ -7,6 +7,7 @@ import { UserError } from '../errors.ts'
 /** In the order of the help. To add a command, add a file to commands/ and a line here, then run `npm run docs:cli`. */
 const COMMANDS: Record<string, () => Promise<{ default: Command }>> = {
   init: () => import('./commands/init.ts'),
+  outline: () => import('./commands/outline.ts'),
   present: () => import('./commands/present.ts'),
   build: () => import('./commands/build.ts'),
   preview: () => import('./commands/preview.ts'),

@@ -14,11 +14,24 @@ it('reports the problems of every article as JSON, and writes nothing', () => {
   expect(JSON.parse(stdout)).toMatchObject({
     ok: false,
     problems: [
-      { severity: 'error', file: 'broken.md', line: 2 },
-      { severity: 'warning', file: 'warns.md', line: 8, message: expect.stringContaining('gone.png') },
-      { severity: 'warning', file: 'warns.md', line: 12 },
+      { severity: 'error', code: 'invalid-article', file: 'broken.md', line: 2 },
+      {
+        severity: 'warning',
+        code: 'image-not-loaded',
+        file: 'warns.md',
+        line: 8,
+        message: expect.stringContaining('gone.png'),
+      },
+      { severity: 'warning', code: 'illustration', file: 'warns.md', line: 12 },
     ],
-    decks: [{ article: 'warns.md', title: 'Pond', language: 'en' }],
+    decks: [
+      {
+        article: 'warns.md',
+        title: 'Pond',
+        language: 'en',
+        slideList: expect.arrayContaining([expect.objectContaining({ title: 'B', line: 14, words: 2 })]),
+      },
+    ],
   })
   expect(readProject(folder)).toEqual(FILES)
 })

@@ -27,7 +27,11 @@ it('never changes an existing file', () => {
   const existing = { 'talk.md': 'Mine', 'package.json': createManifest('github:acme/podium'), '.gitignore': 'mine' }
   const folder = createProject(existing)
   expect(runPodium('init', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('Skipped talk.md') })
-  expect(readProject(folder)).toEqual({ ...existing, '.github/workflows/pages.yml': expect.any(String) })
+  expect(readProject(folder)).toEqual({
+    ...existing,
+    'AGENTS.md': expect.any(String),
+    '.github/workflows/pages.yml': expect.any(String),
+  })
   expect(runPodium('init talk.md', folder)).toMatchObject({ status: 1, stderr: expect.stringContaining('is a file') })
 })
 

@@ -1,8 +1,16 @@
 /** Every privacy marker × every block × everything the compiler hands to an output. */
 import type { Deck } from '#compiler'
+import type { CitedArticleOptions } from '#compiler/outline'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { buildReadingView, collectAssetRequests, compile, findPublicExercises } from '#compiler'
+import {
+  compileOutline,
+  createOutlinePrompt,
+  createStarterOutline,
+  readCitedArticle,
+  readOutline,
+} from '#compiler/outline'
 import {
   BLOCK_MARKERS,
   BLOCKS,
@@ -19,6 +27,40 @@ function readPublishedSlides({ text }: Deck): unknown[] {
     const ranges = (frontmatter.articleNotes ?? []) as [number, number][]
     return [frontmatter, content, ranges.map(([first, last]) => note.split('\n').slice(first - 1, last))]
   })
+}
+
+/** Cites everything, and has mistakes whose messages suggest text of the article. It has no private word itself. */
+const OUTLINE = `---
+source: ponds.md
+---
+
+## All
+<!-- from: "Publicbefore" .. "Publicafter" -->
+
+1 or 2
+
+## Mistakes
+<!-- from: "is a sentence is another pond", "is first is second pond", "title", "is" -->
+
+Text.
+
+## Uncovered
+<!-- from: "Publicafter" -->
+
+It "is quoted"
+`
+
+/** What an outline makes of the article. Its presenter gets no private notes of the article either. */
+function renderOutline(source: string, options: CitedArticleOptions) {
+  const cited = readCitedArticle(source, options)
+  const { text, citations, warnings, notices } = compileOutline(readOutline(OUTLINE, 'ponds.outline.md')!, cited, {
+    file: 'ponds.outline.md',
+  })
+  return {
+    prompt: createOutlinePrompt(cited, 'ponds.md'),
+    starter: createStarterOutline(source, cited, 'ponds.md', options),
+    outline: JSON.stringify([text, citations, warnings, notices]),
+  }
 }
 
 function render(source: string, includes: Record<string, string> = {}) {
@@ -38,6 +80,7 @@ function render(source: string, includes: Record<string, string> = {}) {
     slides: JSON.stringify(readPublishedSlides(deck)),
     readingView: JSON.stringify(buildReadingView(source, options)),
     lesson: JSON.stringify(buildLesson(deck)),
+    ...renderOutline(source, options),
   }
   const exercises = JSON.stringify(findPublicExercises(source, 'ponds.md', findText))
   return { deck, texts, exercises, assets: JSON.stringify([images, requests]) }
@@ -264,4 +307,12 @@ describe('markers as people type them', () => {
   ])('leaves %j public', fragment => {
     expect(render(createArticle(fragment)).texts.readingView).toContain('Shown')
   })
+})
+
+it.each(Object.entries(BLOCK_MARKERS))('%s works in an outline too', (_, { template }) => {
+  const slide = (word: string) => `## Slide\n<!-- from: "${word}" -->\n\nText.`
+  const text = `---\nsource: ponds.md\n---\n\n${slide('Publicbefore')}\n\n${fill(template, 'ZQ is private.')}\n\n${slide('Publicafter')}`
+  const cited = readCitedArticle(createArticle('Text.'), { file: 'ponds.md' })
+  const deck = compileOutline(readOutline(text, 'ponds.outline.md')!, cited, { file: 'ponds.outline.md' })
+  expect(JSON.stringify(readPublishedSlides(deck))).toMatch(/^(?!.*ZQ).*Publicbefore.*Publicafter/)
 })

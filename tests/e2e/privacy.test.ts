@@ -30,7 +30,18 @@ import { serveFolder } from './serve.ts'
 /** Commands that publish an article, and are tested below. */
 const PUBLISHING_COMMANDS = ['build', 'deck', 'export']
 /** Commands that only the author sees, or that don't read an article. */
-const OTHER_COMMANDS = ['check', 'cluster', 'init', 'present', 'preview', 'scenes', 'story', 'tasks', 'watch']
+const OTHER_COMMANDS = [
+  'check',
+  'cluster',
+  'init',
+  'outline',
+  'present',
+  'preview',
+  'scenes',
+  'story',
+  'tasks',
+  'watch',
+]
 /** `export` flags that don't select a format. Every other boolean flag counts as a format. */
 const OPTION_FLAGS = ['with-clicks', 'dark', 'letter', 'short', 'strict']
 const TEXT_FILES = ['', '.html', '.js', '.css', '.json', '.svg', '.md', '.txt', '.xml', '.webmanifest']

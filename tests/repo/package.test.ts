@@ -44,6 +44,14 @@ const getPackageName = (name: string) =>
 describe('the npm package', () => {
   const sources = [...files].filter(file => /\.(?:ts|vue|js|css)$/.test(file) && !file.endsWith('.d.ts'))
 
+  it('contains the files that AGENTS.md and the skill point to', () => {
+    const read = (file: string) => readFileSync(join(projectRoot, file), 'utf8')
+    const skill = /node_modules\/podium-slides\/(\S+\.md)/.exec(read('src/cli/init/template/agents.md'))?.[1] ?? ''
+    const pages = [...read(skill).matchAll(/`((?:guide|reference)\/\S+\.md)`/g)].map(([, page]) => `docs/${page}`)
+    expect(pages).toContain('docs/guide/outlines.md')
+    expect([skill, ...pages].filter(file => !files.has(file))).toEqual([])
+  })
+
   it('contains every imported file', () => {
     const absent = sources.flatMap(file =>
       getRuntimeImports(file)

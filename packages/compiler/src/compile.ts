@@ -90,8 +90,25 @@ export interface Deck {
  * @throws {ArticleError} with the file, the line and a suggested fix
  */
 export function compile(source: string, options: CompileOptions): Deck {
+  return compileWithHooks(source, options, {})
+}
+
+/** The steps in which an outline differs from an article. */
+interface CompileHooks {
+  prepareArticle?: (article: Article) => Article
+  /** Text that looks like a byline or a biography stays on its slide. */
+  keepsBoilerplate?: boolean
+  createSlides?: (structure: ArticleStructure, context: SlideContext) => Slide[]
+  /** Runs after all transforms. */
+  finishSlides?: (slides: Slide[]) => Slide[]
+  getMinutes?: (slides: Slide[]) => number
+}
+
+export function compileWithHooks(source: string, options: CompileOptions, hooks: CompileHooks): Deck {
+  const { createSlides = createDraftSlides, getMinutes = getTotalMinutes } = hooks
   const { file, plan, illustrations = new Map(), findImage, diagrams = new Map() } = options
-  const original = readArticle(source, file, options.findText, plan?.slides)
+  const parsed = readArticle(source, file, options.findText, plan?.slides)
+  const original = hooks.prepareArticle?.(parsed) ?? parsed
   const declaredLanguage = plan?.language ?? original.meta.language ?? options.language
   const guessed = declaredLanguage === undefined ? guessLanguage(sampleText(original.tree.children)) : undefined
   const language = declaredLanguage ?? guessed ?? 'en'
@@ -99,13 +116,14 @@ export function compile(source: string, options: CompileOptions): Deck {
   const normalized = reportInlineLimits(source, file, () =>
     normalizeArticle(original, { language, findImage, diagrams }),
   )
-  const { article, structure, extents } = prepareSections(normalized, language)
-  const draftSlides = createDraftSlides(structure, { article, language, plan, illustrations, hiddenLines: extents })
+  const { article, structure, extents } = prepareSections(normalized, language, hooks)
+  const draftSlides = createSlides(structure, { article, language, plan, illustrations, hiddenLines: extents })
   const hidden: Deck['hidden'] = []
   const context: TransformContext = { article, structure, language, options, extents, hidden }
-  const slides = SLIDE_TRANSFORMS.reduce((current, transform) => transform(current, context), draftSlides)
+  const transformed = SLIDE_TRANSFORMS.reduce((current, transform) => transform(current, context), draftSlides)
+  const slides = hooks.finishSlides?.(transformed) ?? transformed
 
-  const minutes = getTotalMinutes(slides)
+  const minutes = getMinutes(slides)
   const moved = options.short ? {} : findMovedSections(structure.sections, slides, hidden)
   const headmatter = {
     ...createHeadmatter(article.meta, language),
@@ -150,10 +168,12 @@ export function compile(source: string, options: CompileOptions): Deck {
 function prepareSections(
   article: Article,
   language: string,
+  { keepsBoilerplate = false }: CompileHooks,
 ): Pick<TransformContext, 'article' | 'structure' | 'extents'> {
   const structure = buildStructure(article)
   const extents = findHiddenExtents(structure.sections, article, language)
   const isKept = (block: RootContent) =>
+    keepsBoilerplate ||
     isMarked(block, { article }) ||
     extents.some(extent => overlaps(extent, { first: getStartLine(block, article), last: getEndLine(block, article) }))
   const { sections, authors } = skipBoilerplate(structure.sections, article.meta.authors, isKept)

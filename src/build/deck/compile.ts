@@ -1,28 +1,32 @@
 import type { Deck } from '#compiler'
 import type { Json } from '#compiler/config'
+import type { SlideSummary } from '#compiler/outline'
 import type { IllustrationContext, ResolvedIllustrations } from '../../extension.ts'
+import type { Problem } from '../format-problems.ts'
 import type { ArticleSource } from './project-config.ts'
 import type { ArticleDiagrams } from './render-diagrams.ts'
 import { Buffer } from 'node:buffer'
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, extname, join, relative, resolve } from 'node:path'
-import { ArticleError, collectAssetRequests, compile, formatDiagnostic } from '#compiler'
-import { parseLanguageTag } from '#compiler/utils'
+import { ArticleError, collectAssetRequests, compile } from '#compiler'
+import { compileOutline, hasCitations, listSlides, OUTLINE_SUFFIX, readOutline } from '#compiler/outline'
 import extension from '#extension'
 import { UserError } from '../../errors.ts'
 import { getAddonPath, projectRoot } from '../../paths.ts'
 import { createCoverArt } from '../../slidev/shared/cover-art.ts'
-import { sortWarnings } from '../format-problems.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
+import { loadCitedArticle, resolveCitedArticle } from './cited-article.ts'
 import { createSlideLookup } from './custom-slide-lookup.ts'
 import { removeDeckChecksum } from './deck-checksum.ts'
+import { listMessages, parseProblems, toProblems } from './deck-problems.ts'
 import { createFontLookup } from './font-lookup.ts'
 import { createImageLookup } from './image-lookup.ts'
 import { createTextLookup } from './include-lookup.ts'
 import { getMissingLanguageWarnings } from './missing-language-warnings.ts'
+import { parseLanguage } from './parse-options.ts'
 import { getDeckOutputPath, resolveArticle } from './project-config.ts'
-import { locateInDocument, readSource } from './read-source.ts'
+import { readSource } from './read-source.ts'
 import { renderArticleDiagrams } from './render-diagrams.ts'
 import { DECK_FORMAT, writeDecks } from './write-decks.ts'
 
@@ -39,6 +43,12 @@ export interface CompiledDeck extends ArticleSource {
   warnings: string[]
   /** `file:line: note: message`. Unlike warnings, they never fail `--strict`. */
   notices: string[]
+  /** The warnings and notices, with their codes. */
+  problems: Problem[]
+  /** With `check`. */
+  slideList?: SlideSummary[]
+  /** The article that an outline cites. */
+  citedArticle?: ArticleSource
   /** Files it uses besides the article: images (even missing ones), custom slides, and the files those refer to. */
   dependencies: string[]
 }
@@ -64,26 +74,30 @@ export interface ArticleOptions {
 }
 
 /**
- * Compiles an article to NAME.md in a folder, with its images in images/. Applies its entry in the project's
+ * Compiles an article or an outline to NAME.md in a folder, with its images in images/. Applies its entry in the project's
  * deck.config.ts, if there is one.
  * @throws {ArticleError} if the article is invalid
  * @throws UserError if the language code is invalid
  */
 export async function compileArticle(input: string | ArticleSource, options: ArticleOptions): Promise<CompiledDeck> {
   const { outDir, name, short, language: lang, warnIfNoLanguage, minutes, headmatter, check } = options
-  const language = lang === undefined ? undefined : parseLanguageTag(lang)
-  if (lang !== undefined && !language)
-    throw new UserError(`invalid --lang "${lang}". Use a language code such as fr or pt-BR`)
+  const language = parseLanguage(lang)
   const { article, path, config: plan } = typeof input === 'string' ? await resolveArticle(input) : input
   const output = join(resolve(outDir), name ?? `${basename(article, extname(article))}.md`)
   if (resolveRealPath(output) === resolveRealPath(path))
     throw new ArticleError(article, 1, 'the deck would overwrite its article. Choose another folder with --output')
-  const { source, sourceWarnings, embedded } = await readSource(path, article)
+  const { source: text, sourceWarnings, embedded } = await readSource(path, article)
+  const outline = readOutline(text, article)
+  const source = outline?.markdown ?? text
+  const citedArticle = outline && (await resolveCitedArticle(outline, { article, path }))
+  const loaded = citedArticle && (await loadCitedArticle(citedArticle, { language }))
   if (!check) assertCanOverwrite(output, DECK_FORMAT)
-  const { find, files, requestedPaths: asked } = createImageLookup(path, output, embedded)
+  // An outline names images and fonts as its article does, and may add its own.
+  const owners = [...(loaded ? [loaded] : []), { path, embedded }]
+  const images = owners.map(owner => createImageLookup(owner.path, output, owner.embedded))
+  const fonts = owners.map(owner => createFontLookup(owner.path, output))
   const findText = createTextLookup(path)
   const customSlides = createSlideLookup(path, output)
-  const fonts = createFontLookup(path, output)
   const assets = collectAssetRequests(source, article, findText)
   const { illustrations, problems } = await resolveIllustrations({
     article,
@@ -100,28 +114,51 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     illustrations.set('cover', art.cover)
     drawn.files.set(join(dirname(output), 'images', `${art.name}.svg`), Buffer.from(art.svg))
   }
-  const deck = withArticlePath(article, source, () =>
-    compile(source, {
-      file: basename(article),
-      plan,
-      short: plan && short,
-      language,
-      minutes,
-      illustrations,
-      diagrams: drawn.diagrams,
-      findImage: find,
-      findText,
-      findSlide: customSlides.find,
-      findFont: fonts.find,
-      headmatter: { ...getAddonHeadmatter(output), ...getPartColourHeadmatter(drawn), ...headmatter },
-    }),
+  const compileOptions = {
+    file: basename(article),
+    plan,
+    short: plan && short,
+    language,
+    minutes,
+    illustrations,
+    diagrams: drawn.diagrams,
+    findImage: chainLookups(images),
+    findText,
+    findSlide: customSlides.find,
+    findFont: chainLookups(fonts),
+    headmatter: { ...getAddonHeadmatter(output), ...getPartColourHeadmatter(drawn), ...headmatter },
+  }
+  const deck = withArticlePath(article, () =>
+    outline && loaded ? compileOutline(outline, loaded.cited, compileOptions) : compile(source, compileOptions),
   )
-  if (deck.isLanguageGuessed && warnIfNoLanguage) problems.unshift(...getMissingLanguageWarnings(article, source))
-  const dependencies = [...customSlides.dependencies, ...fonts.dependencies, ...asked]
-  const images = new Map([...files, ...drawn.files, ...customSlides.files, ...fonts.files])
-  if (!check) await writeDecks([{ path: output, text: deck.text, assets: images, inputs: [path, ...dependencies] }])
+  const dependencies = [
+    ...(loaded ? [loaded.path] : []),
+    ...[customSlides, ...fonts].flatMap(lookup => [...lookup.dependencies]),
+    ...images.flatMap(({ requestedPaths }) => [...requestedPaths]),
+  ]
+  const files = new Map([...images, drawn, customSlides, ...fonts].flatMap(lookup => [...lookup.files]))
+  if (!check) await writeDecks([{ path: output, text: deck.text, assets: files, inputs: [path, ...dependencies] }])
   else if (options.isCommitted) assertFresh(output, deck.text)
-  const otherWarnings = [...sourceWarnings, ...customSlides.warnings, ...problems, ...drawn.problems]
+
+  const names = new Map([[basename(article), { name: article, text: source }]])
+  if (loaded) names.set(loaded.article, { name: loaded.article, text: loaded.text })
+  const isLanguageMissing = deck.isLanguageGuessed && warnIfNoLanguage
+  const nameHint = `${article}:1: this is read as an article. For an outline, end its name with ${OUTLINE_SUFFIX}`
+  const allProblems = [
+    ...parseProblems('warning', 'import', sourceWarnings),
+    ...parseProblems('notice', 'import', loaded?.sourceWarnings ?? []),
+    ...parseProblems('notice', 'outline-name', !outline && hasCitations(source) ? [nameHint] : []),
+    ...parseProblems('warning', 'custom-slide', customSlides.warnings),
+    ...parseProblems(
+      'warning',
+      'language-missing',
+      isLanguageMissing ? getMissingLanguageWarnings(article, source) : [],
+    ),
+    ...parseProblems('warning', 'illustration', problems),
+    ...parseProblems('warning', 'diagram', drawn.problems),
+    ...toProblems('warning', deck.warnings, names),
+    ...toProblems('notice', deck.notices, names),
+  ]
   return {
     article,
     path,
@@ -133,11 +170,22 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     minutes: deck.minutes,
     isMostlyProse: deck.isMostlyProse,
     dependencies,
-    warnings: sortWarnings([...otherWarnings, ...deck.warnings.map(formatDiagnostic)]),
-    notices: deck.notices.map(({ line, message }) =>
-      formatDiagnostic({ file: article, line, message: `note: ${message}` }),
-    ),
+    citedArticle,
+    slideList: check ? listSlides(deck) : undefined,
+    problems: allProblems,
+    warnings: listMessages(allProblems, 'warning'),
+    notices: listMessages(allProblems, 'notice'),
   }
+}
+
+/** Returns the first result that isn't a problem, or else the last problem. */
+function chainLookups<Result extends object>(lookups: { find: (url: string) => Result }[]): (url: string) => Result {
+  return lookups
+    .map(({ find }) => find)
+    .reduce((first, second) => url => {
+      const result = first(url)
+      return 'problem' in result ? second(url) : result
+    })
 }
 
 /** The extension is loaded only for a deck that needs it. */
@@ -151,17 +199,13 @@ function getPartColourHeadmatter({ colours }: ArticleDiagrams): { [key: string]:
   return Object.keys(colours).length > 0 ? { parts: colours } : {}
 }
 
-/** Makes diagnostics use the path from the command line. The slides contain only the file name. */
-function withArticlePath(article: string, source: string, runCompiler: () => Deck): Deck {
+/** Makes an error use the path from the command line. The slides contain only the file name. */
+function withArticlePath(article: string, runCompiler: () => Deck): Deck {
   try {
-    const deck = runCompiler()
-    const warnings = deck.warnings.map(warning =>
-      warning.file === basename(article) ? locateInDocument({ ...warning, file: article }, source) : warning,
-    )
-    return { ...deck, warnings }
+    return runCompiler()
   } catch (error) {
     if (!(error instanceof ArticleError)) throw error
-    throw Object.assign(new ArticleError(article, error.line, error.message), { cause: error })
+    throw Object.assign(new ArticleError(article, error.line, error.message, error.code), { cause: error })
   }
 }
 

@@ -9,6 +9,12 @@ import { createSiteResolver } from './resolve-site-generator-paths.ts'
 const RE_SECRET =
   /\.(?:pem|key|p12|pfx|jks|keystore|kdbx|asc|gpg)$|(?:^|[/\\])(?:id_\w+|kubeconfig|credentials?|secrets?)(?:\.\w+)?$/i
 
+/** Returns the real path of a file that an article or outline may read, or undefined. */
+export function findIncludedFile(article: string, url: string, site = createSiteResolver(article)): string | undefined {
+  const path = site.findInProject(url)
+  return path && !RE_SECRET.test(path) ? path : undefined
+}
+
 /**
  * Reads the text files that an article includes. Only non-hidden files of its own site are allowed, so an untrusted
  * article can't expose other files.
@@ -17,8 +23,8 @@ const RE_SECRET =
 export function createTextLookup(article: string): TextLookup {
   const site = createSiteResolver(article)
   return url => {
-    const path = site.findInProject(url)
-    if (!path || RE_SECRET.test(path)) return undefined
+    const path = findIncludedFile(article, url, site)
+    if (!path) return undefined
     try {
       const bytes = readFileSync(path)
       const text = bytes.length > MAX_ARTICLE_BYTES ? undefined : decodeIncludedText(bytes)

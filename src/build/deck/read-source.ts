@@ -1,4 +1,4 @@
-import type { Deck } from '#compiler'
+import type { Diagnostic } from '#compiler'
 import { readFile } from 'node:fs/promises'
 import { ArticleError, decodeArticle } from '#compiler'
 import { isImported } from '../../import/accepted-files.ts'
@@ -11,8 +11,6 @@ export interface ArticleSource {
   /** The images inside an imported document, by name. */
   embedded?: Map<string, Uint8Array>
 }
-
-type Diagnostic = Deck['warnings'][number]
 
 const RE_UNSUPPORTED_DOCUMENT = /\.(?:doc|pages|pdf|pptx?|odp)$/i
 

@@ -5,7 +5,7 @@ import { basename, dirname, extname, join } from 'node:path'
 import { UserError } from '../../errors.ts'
 import { formatCount, logProgress, logWarning } from '../log.ts'
 import { withTemporaryFolder } from '../temporary-folder.ts'
-import { parseMinutes } from './parse-minutes.ts'
+import { parseMinutes } from './parse-options.ts'
 import { getOutputFolder, loadProject, resolveArticle, selectDecks } from './project-config.ts'
 
 /** Options shared by the commands that consume decks. */

@@ -21,6 +21,8 @@ export interface ReadableDeck extends Partial<ArticleSource> {
   entry: string
   article: string
   language: string
+  /** For an outline: the article to show. */
+  citedArticle?: ArticleSource
 }
 
 /** A prepared reading view and its assets (path relative to the page → bytes). */
@@ -39,11 +41,15 @@ async function readCoverArt(cover: string, folder: string): Promise<string | und
 
 /** Compiles a deck's article for the reading view. Without `siteOptions`, the result is only for print. */
 export async function prepareDeckReading(
-  { entry, article, language, ...located }: ReadableDeck,
+  { entry, language, citedArticle, ...located }: ReadableDeck,
   siteOptions?: Pick<ReadingViewOptions, 'links' | 'address'>,
 ): Promise<DeckReading> {
-  const { path, config: plan } =
-    located.path === undefined ? await resolveArticle(article) : { ...located, path: located.path }
+  const {
+    article,
+    path,
+    config: plan,
+  } = citedArticle ??
+  (located.path === undefined ? await resolveArticle(located.article) : { ...located, path: located.path })
   const { source, embedded } = await readSource(path, article)
   const page = join(dirname(entry), 'index.html')
   const { find, files } = createImageLookup(path, page, embedded)
@@ -51,7 +57,14 @@ export async function prepareDeckReading(
   const drawn = await renderArticleDiagrams(collectAssetRequests(source, article, findText).diagrams, article, page)
   const { slides: compiled } = parseSync(await readFile(entry, 'utf8'), entry)
   const deck = compiled.map(({ frontmatter }) => frontmatter)
-  const slides = new Set(deck.map(({ routeAlias }) => String(routeAlias)))
+  // A passage leads to the slide of the same name, or to the first slide of an outline that cites it.
+  const routes = new Map(
+    deck
+      .toReversed()
+      .flatMap(({ routeAlias, cites = [] }) =>
+        ((citedArticle ? cites : [routeAlias]) as unknown[]).map(id => [String(id), String(routeAlias)] as const),
+      ),
+  )
   const branding = createBrandingAssets((deck[0]?.look ?? {}) as BrandingConfig, dirname(entry), !siteOptions)
   const prepared = await prepareReading({
     source,
@@ -64,7 +77,7 @@ export async function prepareDeckReading(
     drawings: await renderInlineDiagrams(drawn, article, siteOptions !== undefined),
     brandingCss: branding.style,
     cover: await readCoverArt(compiled[0]?.content ?? '', dirname(entry)),
-    slideOf: id => (slides.has(id) ? id : undefined),
+    slideOf: id => routes.get(id),
     ...(siteOptions ?? { links: {} }),
   })
   const reading = applyPartColours(prepared.reading, (deck[0]?.parts ?? {}) as Record<string, number>)

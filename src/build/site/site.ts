@@ -6,6 +6,8 @@ import { PLAYGROUND_FOLDER } from './site-paths.ts'
 export interface SiteDeck extends DeckListing, Partial<ArticleSource> {
   /** Path of the deck. */
   entry: string
+  /** For an outline: the article that the reading view shows. */
+  citedArticle?: ArticleSource
   /** Set to false to skip `slides.pdf` and the handouts. */
   pdf?: boolean
 }

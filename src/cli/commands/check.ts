@@ -3,13 +3,15 @@ import type { Problem } from '../../build/format-problems.ts'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
+import { reviewLines } from '#compiler/outline'
 import { compileArticle, compileProjectDeck } from '../../build/deck/compile.ts'
-import { parseMinutes } from '../../build/deck/parse-minutes.ts'
+import { parseMinutes } from '../../build/deck/parse-options.ts'
 import { loadProject, selectDecks } from '../../build/deck/project-config.ts'
 import { reportNotices } from '../../build/deck/with-decks.ts'
 import { formatError, toProblem } from '../../build/format-error.ts'
-import { compareLocations, formatProblem, parseProblem } from '../../build/format-problems.ts'
+import { compareLocations, formatProblem } from '../../build/format-problems.ts'
 import { formatCount, logSummary } from '../../build/log.ts'
+import { UserError } from '../../errors.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 
 interface CheckOptions {
@@ -51,18 +53,49 @@ function removeDuplicates(problems: Problem[]): Problem[] {
   return [...new Map(problems.map(problem => [formatProblem(problem), problem])).values()]
 }
 
+function summarizeDeck(
+  { article, citedArticle, title, language, slides, minutes, slideList = [] }: CompiledDeck,
+  withReview?: boolean,
+) {
+  return {
+    article,
+    source: citedArticle?.article,
+    title,
+    language,
+    slides,
+    minutes,
+    slideList: slideList.map(({ lines = [], passage = [], ...slide }) => ({
+      ...slide,
+      review: withReview && passage.length > 0 ? reviewLines(lines, passage, language) : undefined,
+    })),
+  }
+}
+
+function formatReview(deck: CompiledDeck): string {
+  const slides = summarizeDeck(deck, true).slideList.flatMap(({ line, review }, at) => {
+    const pairs = review?.map(({ text, closest = '(no similar sentence)' }) => `  ${text}\n    | ${closest}\n`)
+    return pairs ? `Slide ${at + 1}, ${deck.article}:${line}\n${pairs.join('')}` : []
+  })
+  return slides.join('\n')
+}
+
 export default defineSubcommand({
   name: 'check',
   description: 'Report errors and warnings without writing any files',
   notes: [
-    'Exits with code 1 if there is an error or, with `--strict`, a warning.',
-    'With `--json`, stdout is one object with `ok`, `problems` and `decks`. A problem has `severity` (`error` or ' +
-      '`warning`) and `message`, and `file` and `line` where they are known. A deck has `article`, `title`, ' +
-      '`language`, `slides` and `minutes`.',
+    'Exits with code 1 if there is an error or, with `--strict`, a warning. Notices never fail.',
+    "For an outline, it compares numbers, names, quotations and code with the article. It doesn't check meaning: " +
+      'read the output of `--review` for that.',
+    'With `--json`, stdout is one object with `ok`, `problems`, `notices` and `decks`. A problem has `severity` ' +
+      '(`error` or `warning`), `code` and `message`, and `file` and `line` where they are known. A notice has the ' +
+      'same without `severity`. A deck has `article`, `title`, `language`, `slides`, `minutes` and `slideList`, ' +
+      "whose entries have `title`, `line`, `layout` and `words`. An outline's deck adds `source`, and its slides " +
+      '`cites` and, with `--review`, `review`.',
   ],
   examples: [
     ['podium check talk.md', 'List the problems of an article'],
     ['podium check one.md two.md --strict --json', 'Fail on warnings too, and print JSON'],
+    ['podium check talk.outline.md --review', "Compare each line of an outline with the article's words"],
   ],
   maxPositionals: Infinity,
   args: {
@@ -71,25 +104,28 @@ export default defineSubcommand({
     minutes: deckArgs.minutes,
     strict: deckArgs.strict,
     json: { type: 'boolean', description: 'Print the result as JSON' },
+    review: { type: 'boolean', description: 'Print each line of an outline above the closest sentence that it cites' },
   },
-  async run({ _: paths, lang, minutes, strict, json }) {
+  async run({ _: paths, lang, minutes, strict, json, review }) {
     const { decks, errors } = await compileAll(paths, { lang, minutes })
-    const warnings = decks.flatMap(deck => deck.warnings).map(text => parseProblem('warning', text))
-    const problems = removeDuplicates([...errors.map(toProblem), ...warnings]).sort(compareLocations)
+    const outlines = decks.filter(({ citedArticle }) => citedArticle)
+    if (review && outlines.length === 0 && errors.length === 0)
+      errors.push(new UserError('--review needs an outline. Start one with "podium outline"'))
+    const found = removeDuplicates([...errors.map(toProblem), ...decks.flatMap(deck => deck.problems)]).sort(
+      compareLocations,
+    )
+    const problems = found.filter(({ severity }) => severity !== 'notice')
     const errorCount = problems.filter(({ severity }) => severity === 'error').length
     const ok = (strict ? problems.length : errorCount) === 0
     if (!ok) process.exitCode = 1
     if (process.env.PODIUM_DEBUG === '1') errors.forEach(error => console.error(formatError(error)))
     if (json) {
-      const summaries = decks.map(({ article, title, language, slides, minutes }) => ({
-        article,
-        title,
-        language,
-        slides,
-        minutes,
-      }))
-      return console.log(JSON.stringify({ ok, problems, decks: summaries }, undefined, 2))
+      const notices = found.flatMap(({ severity, ...notice }) => (severity === 'notice' ? notice : []))
+      return console.log(
+        JSON.stringify({ ok, problems, notices, decks: decks.map(deck => summarizeDeck(deck, review)) }, undefined, 2),
+      )
     }
+    if (review) outlines.forEach(deck => console.log(formatReview(deck)))
     reportNotices(decks)
     problems.forEach(problem => console.error(formatProblem(problem)))
     logSummary(
@@ -97,5 +133,9 @@ export default defineSubcommand({
         ? `No problems found in ${decks.map(({ article }) => article).join(', ')}`
         : `${formatCount(errorCount, 'error')}, ${formatCount(problems.length - errorCount, 'warning')}`,
     )
+    if (outlines.length > 0) {
+      const matches = problems.length === 0 ? 'Numbers, names, quotations and code match the article. ' : ''
+      logSummary(`${matches}Meaning is not checked${review ? '' : ': compare it yourself with --review'}`)
+    }
   },
 })

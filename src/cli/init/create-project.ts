@@ -15,7 +15,12 @@ export interface CreatedProject {
 }
 
 /** Project path → template. npm leaves a file named .gitignore out of a package. */
-const TEMPLATES = { 'talk.md': 'talk.md', '.gitignore': 'gitignore', '.github/workflows/pages.yml': 'pages.yml' }
+const TEMPLATES = {
+  'talk.md': 'talk.md',
+  'AGENTS.md': 'agents.md',
+  '.gitignore': 'gitignore',
+  '.github/workflows/pages.yml': 'pages.yml',
+}
 
 function formatPackageJson(folder: string, specifier: string): string {
   const words = basename(folder)

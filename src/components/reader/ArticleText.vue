@@ -15,9 +15,11 @@ const t = useMessages('reader.article')
 const { clicks, clicksContext, clicksTotal, currentSlideNo, currentSlideRoute, isPlaying, isPrintMode } = useNav()
 /** URL of the reading view. */
 const readingViewUrl: string | undefined = import.meta.env.VITE_PODIUM_READ
-const anchor = computed(
-  () => (currentSlideRoute.value.meta.slide as SlideInfo | undefined)?.frontmatter.routeAlias ?? '',
-)
+/** A slide of an outline leads to the first passage that it cites. */
+const anchor = computed(() => {
+  const { cites, routeAlias } = (currentSlideRoute.value.meta.slide as SlideInfo | undefined)?.frontmatter ?? {}
+  return (cites as string[] | undefined)?.[0] ?? routeAlias ?? ''
+})
 const text = computed(() => articleTexts.get(currentSlideNo.value))
 const isAvailable = computed(() => isPlaying.value && !isPrintMode.value && articleTexts.size > 0)
 

@@ -1,0 +1,67 @@
+/** Checking an outline must take at most 1.5 times as long as checking its article, also at ten times the size. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import process from 'node:process'
+import { createStarterOutline, readCitedArticle } from '#compiler/outline'
+import { clearParseCache } from '#compiler/source'
+import { compileArticle } from '../src/build/deck/compile.ts'
+
+const MAX_RATIO = 1.5
+const ROUNDS = 5
+/** A usual blog post, and a 10-minute talk about it. */
+const USUAL_WORDS = 2500
+const USUAL_MINUTES = 10
+
+const talk = readFileSync(new URL('../talk/article/introducing-kubernetes-architecture.en.md', import.meta.url), 'utf8')
+/** Without directives, ids and diagrams, which would time the simulator and the browser. */
+const sections = talk
+  .replace(/^\+\+\+[\s\S]*?\n\+\+\+\n|<!--[\s\S]*?-->|\{#[\w-]+\}|```mermaid[\s\S]*?```/g, '')
+  .split(/^(?=#{2,} )/m)
+
+/** Repeats the talk's sections. Each copy has other words at the start of its lines, so that it can be cited. */
+function createArticle(words: number): string {
+  let text = '---\ntitle: Kubernetes\nlang: en\n---\n\n'
+  for (let at = 0; text.split(/\s+/).length < words; at++) {
+    const copy = String.fromCharCode(97 + Math.floor(at / sections.length))
+    text += sections[at % sections.length]!.replace(/^(#+ |[-*] |\d+\. )?(?=[A-Z*])/gm, `$1Copy${copy} `)
+  }
+  return text
+}
+
+/** The least CPU time of `podium check`, without starting Node, which would hide any difference. */
+async function measureSeconds(path: string): Promise<number> {
+  const times: number[] = []
+  for (let round = 0; round < ROUNDS; round++) {
+    clearParseCache()
+    const start = process.cpuUsage()
+    await compileArticle(path, { outDir: join(tmpdir(), 'podium-check'), check: true })
+    const { user, system } = process.cpuUsage(start)
+    times.push((user + system) / 1e6)
+  }
+  return Math.min(...times)
+}
+
+const folder = mkdtempSync(join(tmpdir(), 'podium-bench-'))
+try {
+  for (const scale of [1, 10]) {
+    const article = createArticle(USUAL_WORDS * scale)
+    const options = { file: 'post.md', minutes: USUAL_MINUTES * scale }
+    const outline = createStarterOutline(article, readCitedArticle(article, options), 'post.md', options)
+    writeFileSync(join(folder, 'post.md'), article)
+    writeFileSync(join(folder, 'post.outline.md'), outline)
+    const articleTime = await measureSeconds(join(folder, 'post.md'))
+    const outlineTime = await measureSeconds(join(folder, 'post.outline.md'))
+    const ratio = outlineTime / articleTime
+    console.log(
+      `outline: ${outline.match(/^## /gm)?.length} slides for ${USUAL_WORDS * scale} words in ${outlineTime.toFixed(2)} s; ` +
+        `${ratio.toFixed(2)} times checking the article`,
+    )
+    if (!(ratio <= MAX_RATIO)) {
+      console.error(`outline: checking it takes more than ${MAX_RATIO} times as long as checking its article`)
+      process.exitCode = 1
+    }
+  }
+} finally {
+  rmSync(folder, { recursive: true, force: true })
+}

@@ -1,0 +1,12 @@
+/** Outlines: slides in the author's own words, which cite an article and are checked against it. */
+export type { CitedArticle, CitedArticleOptions } from './src/outline/cited-article.ts'
+export { readCitedArticle } from './src/outline/cited-article.ts'
+export type { OutlineDeck, SlideCitation } from './src/outline/compile-outline.ts'
+export { compileOutline } from './src/outline/compile-outline.ts'
+export { createOutlinePrompt } from './src/outline/create-prompt.ts'
+export { createStarterOutline } from './src/outline/create-starter.ts'
+export type { SlideSummary } from './src/outline/list-slides.ts'
+export { listSlides } from './src/outline/list-slides.ts'
+export type { Outline } from './src/outline/read-outline.ts'
+export { hasCitations, hasOutlineName, OUTLINE_SUFFIX, readOutline } from './src/outline/read-outline.ts'
+export { reviewLines } from './src/outline/review.ts'

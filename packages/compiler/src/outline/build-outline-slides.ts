@@ -1,0 +1,102 @@
+import type { Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { ArticleStructure } from '../sections/build-structure.ts'
+import type { Section } from '../sections/section.ts'
+import type { Slide } from '../slide.ts'
+import type { SlideContext } from '../slides/create-slide.ts'
+import { attachSpeakerNotes } from '../directives/attach-speaker-notes.ts'
+import { getRole } from '../layouts.ts'
+import { layOutBlocks } from '../layouts/lay-out-blocks.ts'
+import { isNotesOnly } from '../markdown/blocks.ts'
+import { createText, toPlainText } from '../markdown/nodes.ts'
+import { isParagraph } from '../slide.ts'
+import { createClosingSlide, createCoverSlide } from '../slides/cover-and-closing.ts'
+import { createSlide, findIllustration, resolveSectionConfig } from '../slides/create-slide.ts'
+import { createIllustratedSlide } from '../slides/illustrated-slide.ts'
+import { normalizeBlocks, toNoteBlock } from '../slides/normalize-blocks.ts'
+
+/** The article's alt text, by resolved image URL. */
+export type AltTexts = ReadonlyMap<string, string>
+
+function addAltText<T extends Nodes>(node: T, altTexts: AltTexts): T {
+  if (node.type === 'image') return { ...node, alt: node.alt || altTexts.get(node.url) }
+  if (!('children' in node)) return node
+  return { ...node, children: (node.children as Nodes[]).map(child => addAltText(child, altTexts)) }
+}
+
+/** A caption on the line below its image is part of the same paragraph. */
+function splitAfterImage(block: Paragraph): Paragraph[] {
+  const at = block.children.findLastIndex(({ type }) => type === 'image')
+  const rest = block.children.slice(at + 1)
+  const start = rest.findIndex(child => toPlainText(child) !== '')
+  if (at < 0 || start < 0) return [block]
+  const caption = rest
+    .slice(start)
+    .map((child, index): PhrasingContent =>
+      index === 0 && child.type === 'text' ? createText(child.value.trimStart()) : child,
+    )
+  return [
+    { ...block, children: block.children.slice(0, at + 1) },
+    { type: 'paragraph', children: caption, position: block.position },
+  ]
+}
+
+/** Blocks are normalized one by one, so that none changes its place. */
+function listShownBlocks({ blocks }: Section, altTexts: AltTexts): RootContent[] {
+  return blocks
+    .filter(block => !isNotesOnly(block))
+    .flatMap((block): RootContent[] => (isParagraph(block) ? splitAfterImage(block) : [block]))
+    .flatMap(block => normalizeBlocks([addAltText(block, altTexts)]))
+    .map((block, order) => {
+      const startsClick = order > 0 && block.data?.follows === 'pause'
+      return { ...block, data: { ...block.data, order, skipped: false, startsClick } } as RootContent
+    })
+}
+
+function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts): Slide {
+  const { language, article } = context
+  const plan = resolveSectionConfig(section, context)
+  const blocks = listShownBlocks(section, altTexts)
+  const illustration = findIllustration(section, context)
+  const notes = section.blocks.filter(isNotesOnly).map(toNoteBlock)
+  if (illustration) {
+    const slide = createIllustratedSlide(section, plan, blocks, illustration, context, section)
+    return { ...slide, notes: [...slide.notes, ...notes] }
+  }
+  const empty = createSlide(section, plan, { notes, isVerbatim: true }, section)
+  const isDivider = section.level === 1 || getRole(plan) === 'divider'
+  if (isDivider && blocks.length <= 1 && blocks.every(isParagraph)) return { ...empty, layout: 'section', body: blocks }
+  if (blocks.length === 0) {
+    if (getRole(plan) === 'question') return { ...empty, layout: 'question' }
+    const message = 'this slide has only a title. Add its content, or write a divider with one #'
+    article.report.warn(section.firstLine, message, 'slide-empty')
+    return empty
+  }
+  const { slide, fits } = layOutBlocks(empty, blocks, language)
+  if (!fits) {
+    const message = "this slide's content doesn't fit. Shorten it, or move a part below a new ## heading"
+    article.report.warn(section.firstLine, message, 'slide-overflow')
+  }
+  return slide
+}
+
+/** Whether a slide is the closing slide that has no heading of its own. */
+export function isClosingSlide(slide: Slide): boolean {
+  return getRole(slide) === 'ending' && !slide.isVerbatim
+}
+
+/** Builds the cover, exactly one slide for each heading, and the closing slide, which takeaways later replace. */
+export function buildOutlineSlides(structure: ArticleStructure, context: SlideContext, altTexts: AltTexts): Slide[] {
+  const { article, language, plan, illustrations } = context
+  const body = structure.sections.flatMap(section =>
+    attachSpeakerNotes([buildSlide(section, context, altTexts)], section.annotations, language),
+  )
+  const isAppendix = ({ source }: Slide) => source.first >= (structure.appendix ?? Infinity)
+  const cover = createCoverSlide(article, structure, plan, illustrations)
+  const closing = createClosingSlide(article, structure, language, plan, illustrations)
+  return [
+    ...attachSpeakerNotes([cover], structure.ends.cover.annotations, language),
+    ...body.filter(slide => !isAppendix(slide)),
+    ...attachSpeakerNotes([closing], structure.ends.end.annotations, language),
+    ...body.filter(isAppendix),
+  ]
+}

@@ -1,0 +1,184 @@
+/** Compares the numbers, names, quotations, code and links of a slide with the article. Meaning isn't checked. */
+import type { Nodes } from 'mdast'
+import type { DiagnosticCode } from '../diagnostic-codes.ts'
+import type { Reporter } from '../diagnostics.ts'
+import type { CitableBlock, CitedArticle } from './cited-article.ts'
+import type { FoundNumber } from './numbers.ts'
+import type { SlideLine } from './slide-lines.ts'
+import { CITATION_WORDS } from './citations.ts'
+import { findNumbers, isSameNumber, isUnit } from './numbers.ts'
+import { RE_PART_COUNTER } from './slide-lines.ts'
+import { findNodes, foldText, splitWords, takeWords } from './words.ts'
+
+/** What a slide says, and what it may rely on. */
+export interface SlideClaims {
+  lines: SlideLine[]
+  passage: readonly CitableBlock[]
+  /** The text of its `adds:` comments. */
+  additions: string
+  /** Numbers that the slide may state because they count its items. */
+  counts: number[]
+}
+
+/** Such as `kubeProxy`, `OTLP`, `sha256` or `max_age`, and not cut short by an ellipsis. */
+const RE_TOKEN = /(?<![\p{sc=Latin}\d])[A-Za-z][A-Za-z\d]*(?:[_.][A-Za-z\d]+)*(?![\p{sc=Latin}\d…])/gu
+/** A capitalized word in the middle of a sentence. */
+const RE_PROPER_NAME = /(?<=[\p{Ll},] )\p{Lu}\p{Ll}{2,}(?![\p{L}\d…])/gu
+const RE_QUOTATION = /"([^"]+)"|[“„]([^“”„]+)[”“]|«([^«»]+)»|「([^「」]+)」/g
+const RE_CUT = /\[?(?:…|\.\.\.)\]?/
+
+function findIdentifiers(text: string): string[] {
+  return (text.match(RE_TOKEN) ?? []).filter(
+    token => /.[A-Z\d_]/.test(token) && !/^[vx]\d/.test(token) && !isUnit(token),
+  )
+}
+
+/** German capitalizes every noun, and title case every word. */
+function findProperNames(text: string, language: string): string[] {
+  const long = splitWords(text).filter(word => /^\p{L}{4}/u.test(word))
+  const isTitleCase = long.length >= 3 && long.every(word => /^\p{Lu}/u.test(word))
+  return language.startsWith('de') || isTitleCase ? [] : (text.match(RE_PROPER_NAME) ?? [])
+}
+
+function escapePattern(text: string): string {
+  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+}
+
+/** Ignores case, a plural, and hyphens or spaces between the parts of a name. */
+function createNamePattern(name: string): RegExp {
+  const parts = name.replace(/^-+|(?<=\w\w)s$|\(\)$/g, '').split(/[\s-]+|(?<=[a-z])(?=[A-Z])/)
+  const [before, after] = [
+    /^-*\w/.test(name) ? '(?<![a-z\\d])' : '',
+    /\w(?:\(\))?$/.test(name) ? '(?:e?s)?(?![a-z\\d])' : '',
+  ]
+  return new RegExp(before + parts.map(escapePattern).join('[\\s-]*') + after, 'i')
+}
+
+/** Ignores indentation, line continuations and typographic quotes. */
+function normalizeCode(code: string): string {
+  return code
+    .replace(/\\\n|\s/g, ' ')
+    .replace(/ +/g, ' ')
+    .replace(/[‘’]/g, "'")
+    .replace(/[“”]/g, '"')
+    .trim()
+}
+
+/** Returns a pattern for each line, or part of a line around a cut. `port: 80` must not match `port: 8080`. */
+function splitCode(code: string): { text: string; offset: number; pattern: RegExp }[] {
+  return code.split('\n').flatMap((row, offset) =>
+    row
+      .replace(/^\s*\$ |\\$/g, '')
+      .split(RE_CUT)
+      .map(normalizeCode)
+      .flatMap((text, at, { length }) => {
+        const [before, after] = [at === 0 && /^\w/.test(text), at === length - 1 && /\w$/.test(text)]
+        const pattern = new RegExp(`${before ? '\\b' : ''}${escapePattern(text)}${after ? '\\b' : ''}`)
+        return foldText(text) ? [{ text, offset, pattern }] : []
+      }),
+  )
+}
+
+function findQuotations({ text, isQuoted }: SlideLine): string[] {
+  const quotations = isQuoted ? [text] : [...text.matchAll(RE_QUOTATION)].map(match => match.slice(1).join(''))
+  return quotations.flatMap(quotation => quotation.split(RE_CUT)).filter(foldText)
+}
+
+function listWebLinks(node: Nodes): string[] {
+  return findNodes(node, 'link').flatMap(({ url }) => (/^https?:/i.test(url) ? [url] : []))
+}
+
+function normalizeUrl(url: string): string {
+  return url.toLowerCase().replace(/^https?:\/\/(?:www\.)?|\/$/g, '')
+}
+
+function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+  const cache = new Map<Key, Value>()
+  return key => {
+    const value = cache.get(key) ?? compute(key)
+    cache.set(key, value)
+    return value
+  }
+}
+
+/**
+ * Creates the check for the slides of one outline. `language` is the outline's, which may differ from the article's.
+ */
+export function createFactChecker(
+  article: CitedArticle,
+  language: string,
+  report: Reporter,
+): (slide: SlideClaims) => void {
+  const { title, meta, blocks } = article
+  const byline = [title, meta.description, meta.date, meta.site, ...meta.authors].join('\n')
+  const wholeText = [byline, ...blocks.map(({ text }) => text)].join('\n')
+  const getNumbers = memoize((text: string) => findNumbers(text, article.language))
+  const getKey = memoize(foldText)
+  const getCode = memoize(normalizeCode)
+  const getWords = memoize(
+    (text: string) =>
+      new Set(
+        text.match(/[\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}]+/gu)?.map(word => foldText(word).replace(/s$/, '')),
+      ),
+  )
+  const urls = new Set(blocks.flatMap(({ node }) => listWebLinks(node)).map(normalizeUrl))
+
+  return ({ lines, passage, additions, counts }) => {
+    const texts = [...new Set([byline, additions, ...passage.flatMap(({ text, headings }) => [text, ...headings])])]
+    const joined = passage.map(({ text }) => text).join('\n')
+
+    /** Warns unless the passage has the fact, and says where else the article has it. */
+    const requireFact = (code: DiagnosticCode, label: string, line: number, isIn: (text: string) => boolean) => {
+      if (texts.some(isIn) || (code === 'quote-not-in-source' && isIn(joined))) return
+      const other = blocks.find(({ text }) => isIn(text))
+      const message = other
+        ? `${label} is not in the cited passage, but ${other.place}. ` +
+          `If you mean that one, add "${takeWords(other.text, CITATION_WORDS)}" to from:`
+        : `${label} is not in the article. Correct it, or declare it with <!-- adds: … -->`
+      report.warn(line, message, code)
+    }
+    const isExempt = (number: FoundNumber) =>
+      // "One" is usually an article or a pronoun.
+      (number.isSpelled && Number(number.value) < 2) ||
+      (number.unit === undefined && counts.includes(Number(number.value))) ||
+      findNumbers(additions, language).some(added => isSameNumber(number, added))
+
+    for (const slideLine of lines) {
+      const { node, text, line } = slideLine
+      if (node.type === 'code' && !slideLine.isDiagram) {
+        for (const { text: code, offset, pattern } of splitCode(node.value))
+          requireFact('code-not-in-source', `\`${code}\``, line + 1 + offset, other => pattern.test(getCode(other)))
+        continue
+      }
+      const prose = text.replace(/https?:\/\/\S+/g, '').replace(RE_PART_COUNTER, '')
+      for (const number of findNumbers(prose, language).filter(number => !isExempt(number)))
+        requireFact('number-not-in-source', `"${number.text}"`, line, other =>
+          getNumbers(other).some(known => isSameNumber(number, known)),
+        )
+      const identifiers = [
+        ...findNodes(node, 'inlineCode').flatMap(({ value }) => value.split(RE_CUT)),
+        ...findIdentifiers(prose),
+      ]
+      for (const name of identifiers.map(name => name.trim()).filter(foldText)) {
+        const pattern = createNamePattern(name)
+        requireFact('name-not-in-source', `"${name}"`, line, other => pattern.test(other))
+      }
+      // A slide may name who or what the whole article is about.
+      for (const name of findProperNames(prose, language)) {
+        const stem = foldText(name).replace(/s$/, '')
+        if (!getWords(wholeText).has(stem))
+          requireFact('name-not-in-source', `"${name}"`, line, other => getWords(other).has(stem))
+      }
+      for (const url of listWebLinks(node).filter(url => !urls.has(normalizeUrl(url)))) {
+        const isIn = (other: string) => other.toLowerCase().includes(normalizeUrl(url))
+        if (!isIn(wholeText)) requireFact('name-not-in-source', `the link ${url}`, line, isIn)
+      }
+      for (const quotation of slideLine.isDiagram ? [] : findQuotations(slideLine)) {
+        const key = foldText(quotation)
+        requireFact('quote-not-in-source', `the quotation "${quotation.trim()}"`, line, other =>
+          getKey(other).includes(key),
+        )
+      }
+    }
+  }
+}

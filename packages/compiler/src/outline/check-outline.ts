@@ -1,0 +1,133 @@
+import type { RootContent } from 'mdast'
+import type { Article } from '../article/read-article.ts'
+import type { Slide } from '../slide.ts'
+import type { CitableBlock, CitedArticle } from './cited-article.ts'
+import type { OutlineComment } from './read-outline.ts'
+import type { SlideLine } from './slide-lines.ts'
+import { getPlacedBlocks, getRole } from '../layouts.ts'
+import { createText } from '../markdown/nodes.ts'
+import { isClosingSlide } from './build-outline-slides.ts'
+import { createFactChecker } from './check-facts.ts'
+import { CITATION_WORDS, resolveCitations } from './citations.ts'
+import { createPrivateTextFinder } from './find-private-text.ts'
+import { countSlideWords, listSlideLines } from './slide-lines.ts'
+import { findNodes, takeWords } from './words.ts'
+
+/** What a slide shows, and the article's blocks that it cites. */
+export interface CheckedSlide {
+  lines: SlideLine[]
+  passage: CitableBlock[]
+}
+
+const MAX_WORDS = 45
+/** An image this many blocks from a cited one belongs to the passage. */
+const MAX_FIGURE_DISTANCE = 2
+
+const isNone = ({ value }: OutlineComment) => /^["“]?none["”]?\.?$/i.test(value)
+
+/** The numbers that a slide may state by counting: "three lessons" above three items or rows. */
+function countItems(blocks: readonly RootContent[]): number[] {
+  return blocks.flatMap(block => [
+    ...findNodes(block, 'list').map(({ children }) => children.length),
+    ...findNodes(block, 'table').map(({ children }) => children.length - 1),
+  ])
+}
+
+/**
+ * Creates the check of an outline's slides against the article. It reports to the outline's reporter.
+ * @returns a function that takes a slide and the comments below its heading
+ */
+export function createSlideChecker(
+  { report, bodyLine }: Article,
+  cited: CitedArticle,
+  language: string,
+): (slide: Slide, comments: readonly OutlineComment[]) => CheckedSlide {
+  const { blocks, imagePaths } = cited
+  const checkFacts = createFactChecker(cited, language, report)
+  const findPrivateText = createPrivateTextFinder(cited)
+  const figures = blocks.flatMap(({ node }, at) => findNodes(node, 'image').map(({ url }) => ({ url, at })))
+  let dividers = 0
+
+  /** Returns the indexes of the blocks with the slide's images. */
+  function checkFigures(lines: SlideLine[], indexes: Set<number>, additions: string): number[] {
+    const isNear = (at: number) => [...indexes].some(index => Math.abs(index - at) <= MAX_FIGURE_DISTANCE)
+    return lines.flatMap(({ node, line }) =>
+      findNodes(node, 'image').flatMap(({ url, data }) => {
+        const places = figures.filter(figure => figure.url === url).map(({ at }) => at)
+        const near = places.find(isNear)
+        if (near !== undefined || data?.drawing) return near ?? []
+        const [first] = places
+        const name = imagePaths.get(url) ?? 'this image'
+        const beside = first === undefined ? undefined : blocks.findLast(({ key }, at) => at <= first && key !== '')
+        if (additions.includes(name.replace(/^.*\//, ''))) return []
+        const message = beside
+          ? `${name} is not beside the cited passage, but ${beside.place}. ` +
+            `If you mean that one, add "${takeWords(beside.text, CITATION_WORDS)}" to from:`
+          : `${name} is not in the article. Declare it with <!-- adds: ${name} -->`
+        report.warn(line, message, 'figure-not-in-source')
+        return []
+      }),
+    )
+  }
+
+  return (slide, comments) => {
+    const role = getRole(slide)
+    const line = slide.source.first
+    const { subtitle } = slide.props
+    const shown = getPlacedBlocks(slide)
+    const titles = [slide.title, ...(typeof subtitle === 'string' ? [[createText(subtitle)]] : [])]
+    const lines = [
+      ...listSlideLines(
+        titles.map(children => ({ type: 'paragraph', children })),
+        line,
+      ),
+      ...listSlideLines(shown, bodyLine, slide.notes),
+    ]
+    const citations = comments.filter(({ name }) => name === 'from')
+    const added = comments.filter(({ name }) => name === 'adds')
+    const additions = added.map(({ value }) => value).join('\n')
+
+    // Every other warning quotes the slide, and so would print the private text.
+    const leaks = findPrivateText(lines)
+    for (const leak of leaks)
+      report.warn(
+        leak.line,
+        'this repeats private text of the article. Remove it, or make it public there',
+        'private-text',
+      )
+    const claims = lines.filter(one => !leaks.includes(one))
+    const words = countSlideWords(lines)
+    if (words > MAX_WORDS && role !== 'cover')
+      report.warn(line, `this slide has ${words} words, more than ${MAX_WORDS}. Aim for 25`, 'too-many-words')
+    for (const comment of [...added, ...citations.filter(isNone)])
+      report.notify(
+        comment.line,
+        `not checked: ${isNone(comment) ? 'the whole slide' : comment.value}`,
+        'author-addition',
+      )
+    if (citations.length > 0 && citations.every(isNone)) return { lines, passage: [] }
+
+    const { cited: indexes, isComplete } = resolveCitations(
+      citations.filter(one => !isNone(one)),
+      blocks,
+      report,
+    )
+    const getPassage = (more: number[] = []) =>
+      [...new Set([...indexes, ...more])].sort((a, b) => a - b).flatMap(at => blocks[at] ?? [])
+    if (!isComplete) return { lines, passage: getPassage() }
+    if (indexes.size > 0) {
+      const passage = getPassage(checkFigures(lines, indexes, additions))
+      const counts = countItems([...shown, ...passage.map(({ node }) => node)])
+      checkFacts({ lines: claims, passage, additions, counts })
+      return { lines, passage }
+    }
+    // These need no citation, so the whole article is their source.
+    if (role === 'cover' || role === 'divider' || isClosingSlide(slide)) {
+      checkFacts({ lines: claims, passage: blocks, additions, counts: role === 'divider' ? [++dividers] : [] })
+    } else {
+      const message = 'this slide cites nothing. Add <!-- from: "six words of the article" --> or <!-- from: none -->'
+      report.warn(line, message, 'citation-missing')
+    }
+    return { lines, passage: [] }
+  }
+}

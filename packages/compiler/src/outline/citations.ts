@@ -1,0 +1,122 @@
+import type { Reporter } from '../diagnostics.ts'
+import type { CitableBlock } from './cited-article.ts'
+import type { OutlineComment } from './read-outline.ts'
+import { findRunEnd, foldText, joinWords, splitWords } from './words.ts'
+
+/** A phrase, or a range from one phrase to another. */
+interface Citation {
+  first: string
+  last?: string
+}
+
+/** Enough to identify a block, and few enough to survive most edits. */
+export const CITATION_WORDS = 6
+const MAX_LISTED_PLACES = 3
+
+const QUOTE = `["“”«»]`
+const RE_SEPARATOR = new RegExp(String.raw`${QUOTE}\s*[,;]\s*${QUOTE}`)
+const RE_RANGE = new RegExp(String.raw`${QUOTE}\s*(?:\.{2,3}|…)\s*${QUOTE}| \.\. `)
+const RE_OUTER_QUOTES = new RegExp(String.raw`^\s*${QUOTE}\s*|\s*${QUOTE}[\s,;]*$`, 'g')
+
+/** Splits at the separators rather than matching quotes, because a phrase may contain quotes itself. */
+function parseCitations(value: string): Citation[] {
+  return value.split(RE_SEPARATOR).flatMap(part => {
+    // A phrase that was copied from Markdown may contain a link's URL.
+    const phrases = part
+      .split(RE_RANGE)
+      .map(phrase => phrase.replace(RE_OUTER_QUOTES, '').replace(/\]\([^\s)]*\)/g, ']'))
+    const [first, ...rest] = phrases.filter(foldText)
+    return first === undefined ? [] : [{ first, last: rest.at(-1) }]
+  })
+}
+
+/** Returns the indexes of the blocks that a phrase cites: a whole heading, or else text, or else part of a heading. */
+export function findPhrase(phrase: string, blocks: readonly CitableBlock[], from = 0): number[] {
+  const key = foldText(phrase)
+  const [headings, texts, partial]: [number[], number[], number[]] = [[], [], []]
+  blocks.forEach((block, at) => {
+    if (at < from || !block.key.includes(key)) return
+    // A heading's number is optional.
+    const isWhole = block.key === key || block.key.replace(/^\d+/, '') === key
+    ;(block.depth === undefined ? texts : isWhole ? headings : partial).push(at)
+  })
+  return [headings, texts].find(({ length }) => length > 0) ?? partial
+}
+
+/** Finds the run of words that has most in common with a phrase, if that is at least half of it. */
+function findClosestText(phrase: string, blocks: readonly CitableBlock[]): { text: string; place: string } | undefined {
+  const wanted = new Set(splitWords(phrase).map(foldText))
+  const total = [...wanted].join('').length
+  let best: { text: string; place: string } | undefined
+  let bestScore = total / 2 - 0.5
+  for (const { text, key, place } of blocks) {
+    if ([...wanted].filter(word => key.includes(word)).join('').length <= bestScore) continue
+    const words = splitWords(text)
+    const keys = words.map(foldText)
+    keys.forEach((word, at) => {
+      if (!wanted.has(word)) return
+      const end = Math.max(at + wanted.size + 1, findRunEnd(words, at, CITATION_WORDS) ?? 0)
+      const score = [...new Set(keys.slice(at, end))].filter(other => wanted.has(other)).join('').length
+      if (score > bestScore) [bestScore, best] = [score, { text: joinWords(words.slice(at, end)), place }]
+    })
+  }
+  return best
+}
+
+function describeMissingPhrase(phrase: string, blocks: readonly CitableBlock[], from: number): string {
+  if (from > 0 && findPhrase(phrase, blocks).length > 0)
+    return `"${phrase}" comes before the start of its range. Swap the two phrases`
+  const closest = findClosestText(phrase, blocks)
+  return `"${phrase}" is not in the article's public text. ${
+    closest ? `The closest text is "${closest.text}", ${closest.place}` : 'Copy about six words of one paragraph'
+  }`
+}
+
+/** A heading includes its section, and a closing colon the next block. */
+function extendToEnd(at: number, blocks: readonly CitableBlock[]): number {
+  const { depth, text = '' } = blocks[at] ?? {}
+  if (depth !== undefined) {
+    const next = blocks.findIndex((block, index) => index > at && (block.depth ?? Infinity) <= depth)
+    return (next < 0 ? blocks.length : next) - 1
+  }
+  if (!/[:：]$/.test(text)) return at
+  const next = blocks.findIndex(({ node }, index) => index > at && node.data?.footnote === undefined)
+  return next >= 0 && blocks[next]?.depth === undefined ? next : at
+}
+
+/**
+ * Resolves a slide's `from:` comments to indexes of blocks. An ambiguous phrase cites its first match.
+ * @returns `isComplete` is false if a phrase wasn't found, so that the slide's facts can't be checked
+ */
+export function resolveCitations(
+  comments: readonly OutlineComment[],
+  blocks: readonly CitableBlock[],
+  report: Reporter,
+): { cited: Set<number>; isComplete: boolean } {
+  const cited = new Set<number>()
+  let isComplete = true
+  const locate = (phrase: string, line: number, start?: number): number | undefined => {
+    const matches = findPhrase(phrase, blocks, start)
+    if (matches.length === 0) {
+      isComplete = false
+      report.warn(line, describeMissingPhrase(phrase, blocks, start ?? 0), 'citation-not-found')
+    } else if (matches.length > 1 && start === undefined) {
+      const places = [...new Set(matches.slice(0, MAX_LISTED_PLACES).map(at => blocks[at]?.place))].join(', ')
+      report.warn(
+        line,
+        `"${phrase}" is in ${matches.length} places (${places}). Add words to pick one`,
+        'citation-ambiguous',
+      )
+    }
+    return matches[0]
+  }
+  for (const { value, line } of comments) {
+    for (const { first, last } of parseCitations(value)) {
+      const start = locate(first, line)
+      if (start === undefined) continue
+      const end = extendToEnd((last === undefined ? undefined : locate(last, line, start)) ?? start, blocks)
+      for (let at = start; at <= end; at++) cited.add(at)
+    }
+  }
+  return { cited, isComplete }
+}

@@ -1,0 +1,135 @@
+import type { RootContent } from 'mdast'
+import type { CompileOptions } from '../compile.ts'
+import type { Diagnostic } from '../diagnostics.ts'
+import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
+import type { ImageLookup } from '../images/image-lookup.ts'
+import type { TextLookup } from '../includes/parse-include.ts'
+import { normalizeArticle } from '../article/normalize-article.ts'
+import { readArticle } from '../article/read-article.ts'
+import { compile } from '../compile.ts'
+import { reportInlineLimits } from '../markdown/inline-limits.ts'
+import { getEndLine, getStartLine, toPlainText } from '../markdown/nodes.ts'
+import { createPublicFilter } from '../privacy/public-content.ts'
+import { reportExposedContent } from '../privacy/report-exposed-content.ts'
+import { guessLanguage } from '../prose/guess-language.ts'
+import { splitIntoSections } from '../sections/build-structure.ts'
+import { skipBoilerplate } from '../slides/skip-boilerplate.ts'
+import { foldText, getLeafText, listLeaves } from './words.ts'
+
+/** A public block of the article. */
+export interface CitableBlock {
+  node: RootContent
+  /** Its position among the article's blocks. */
+  index: number
+  /** Plain text, with a line for each list item, table row and line of code. */
+  text: string
+  /** The folded text, in which citations are looked up. */
+  key: string
+  first: number
+  last: number
+  /** Where it is, for messages: `on the article's line 12`. */
+  place: string
+  /** Set on headings. */
+  depth?: number
+  /** The id of its passage in the reading view. */
+  sectionId: string
+  /** The headings above it, outermost first. */
+  headings: string[]
+}
+
+/** The article that an outline cites. */
+export interface CitedArticle {
+  file: string
+  title: string
+  language: string
+  meta: ArticleMeta
+  blocks: CitableBlock[]
+  /** Each image's URL as an outline must write it, by its resolved URL. */
+  imagePaths: Map<string, string>
+  /** The article and its included files, private text included. Only for detecting leaks: never print it. */
+  unfilteredText: string
+  /** Problems in reading the article, which affect its reading view. */
+  warnings: Diagnostic[]
+}
+
+export interface CitedArticleOptions extends CompileOptions {
+  /** It was converted from another format, so its line numbers mean nothing to its author. */
+  isImported?: boolean
+}
+
+/** The title stands for the introduction, which ends at a heading of any depth. */
+export const TITLE_DEPTH = 7
+
+/**
+ * Reads the public text of an article, as the reading view shows it. `findImage` is called for every public image, so
+ * pass a lookup whose files aren't published.
+ * @throws {ArticleError} if the article can't be read
+ */
+export function readCitedArticle(source: string, options: CitedArticleOptions): CitedArticle {
+  const { file, plan } = options
+  const texts = [source]
+  const findText: TextLookup = url => {
+    const text = options.findText?.(url)
+    texts.push(text ?? '')
+    return text
+  }
+  const imagePaths = new Map<string, string>()
+  const findImage: ImageLookup = url => {
+    const found = options.findImage?.(url) ?? { problem: "can't be found" }
+    if ('url' in found && !url.startsWith('data:')) imagePaths.set(found.url, url)
+    return found
+  }
+  const original = readArticle(source, file, findText, plan?.slides)
+  const sample = original.tree.children.slice(0, 200).filter(({ type }) => type !== 'code')
+  const language =
+    plan?.language ?? original.meta.language ?? options.language ?? guessLanguage(toPlainText(sample)) ?? 'en'
+  const article = reportInlineLimits(source, file, () =>
+    normalizeArticle(original, { language, findImage, diagrams: new Map() }),
+  )
+  // The extent of a hidden slide is only known after compiling the article's own deck.
+  const hidden = article.slideDirectives.some(({ hide }) => hide) ? compile(source, options).hidden : []
+  const { filterBlocks, isVisible } = createPublicFilter(article, hidden)
+  const { title, sections } = splitIntoSections(article)
+  const blocks: CitableBlock[] = []
+  for (const section of sections) {
+    const content = filterBlocks(section.blocks)
+    // The heading of a private section is private too.
+    if (content.length === 0 && !section.hasChildren && (section.blocks.length > 0 || !isVisible(section.firstLine)))
+      continue
+    const headings = [...section.above, toPlainText(section.title)]
+    const addBlock = (node: RootContent, first: number, last: number, depth?: number) => {
+      const text = listLeaves(node).map(getLeafText).join('\n')
+      const place = options.isImported ? `under "${headings.at(-1)}"` : `on the article's line ${first}`
+      blocks.push({
+        node,
+        index: blocks.length,
+        text,
+        key: foldText(text),
+        first,
+        last,
+        place,
+        depth,
+        sectionId: section.id,
+        headings,
+      })
+    }
+    const { firstLine, level } = section
+    addBlock({ type: 'heading', depth: 2, children: section.title }, firstLine, firstLine, level || TITLE_DEPTH)
+    for (const node of content.filter(({ data }) => !data?.missing && (!data?.skipped || data.footnote !== undefined)))
+      addBlock(node, getStartLine(node, article), getEndLine(node, article))
+  }
+  reportExposedContent(filterBlocks(article.tree.children), article)
+  const { report } = article
+  const publicSections = sections.map(section => ({ ...section, blocks: filterBlocks(section.blocks) }))
+  const meta = { ...article.meta, authors: skipBoilerplate(publicSections, article.meta.authors, () => false).authors }
+  return {
+    file,
+    title,
+    language,
+    meta,
+    blocks,
+    imagePaths,
+    unfilteredText: texts.join('\n'),
+    warnings: report.warnings,
+  }
+}

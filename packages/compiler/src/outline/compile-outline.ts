@@ -1,0 +1,183 @@
+import type { RootContent } from 'mdast'
+import type { Article } from '../article/read-article.ts'
+import type { CompileOptions, Deck } from '../compile.ts'
+import type { DiagnosticCode } from '../diagnostic-codes.ts'
+import type { Diagnostic } from '../diagnostics.ts'
+import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
+import type { ImageLookup } from '../images/image-lookup.ts'
+import type { Slide } from '../slide.ts'
+import type { CheckedSlide } from './check-outline.ts'
+import type { CitableBlock, CitedArticle } from './cited-article.ts'
+import type { Outline, OutlineComment } from './read-outline.ts'
+import { compileWithHooks } from '../compile.ts'
+import { DIAGNOSTIC_CODES } from '../diagnostic-codes.ts'
+import { getRole } from '../layouts.ts'
+import { getStartLine } from '../markdown/nodes.ts'
+import { getTotalMinutes } from '../slides/timing.ts'
+import { attachPassage } from './attach-passage.ts'
+import { buildOutlineSlides, isClosingSlide } from './build-outline-slides.ts'
+import { createSlideChecker } from './check-outline.ts'
+import { reportCoverage } from './report-coverage.ts'
+import { findNodes } from './words.ts'
+
+/** What a slide of an outline says and cites. */
+export interface SlideCitation {
+  /** Line ranges of the article. */
+  cites: { first: number; last: number }[]
+  /** The slide's title, paragraphs, list items and table rows. */
+  lines: string[]
+  /** The cited paragraphs, list items, table rows and lines of code. */
+  passage: string[]
+}
+
+export interface OutlineDeck extends Deck {
+  /** One for each slide. */
+  citations: SlideCitation[]
+}
+
+/** The outline's own `draft: true` only keeps site generators from publishing it. */
+function inheritMeta(own: ArticleMeta, { meta, title, language }: CitedArticle): ArticleMeta {
+  const { tool, headmatter, refused, ...inherited } = meta
+  const stated = Object.entries(own).filter(
+    ([, value]) => value !== undefined && !(Array.isArray(value) && value.length === 0),
+  )
+  return {
+    ...inherited,
+    title,
+    ...(Object.fromEntries(stated) as Partial<ArticleMeta>),
+    language: own.language ?? language,
+    look: { ...meta.look, ...own.look },
+    draft: meta.draft,
+  }
+}
+
+/** Only `#` and `##` start a slide. A deeper heading is a label on it. */
+function demoteHeading(block: RootContent): RootContent {
+  return block.type === 'heading' && block.depth > 2
+    ? { type: 'paragraph', children: [{ type: 'strong', children: block.children }], position: block.position }
+    : block
+}
+
+/** Returns a function that finds the comments below the heading above a line. */
+function groupComments(comments: OutlineComment[], article: Article): (line: number) => OutlineComment[] {
+  const starts = article.tree.children
+    .filter(({ type }) => type === 'heading')
+    .map(block => getStartLine(block, article))
+  return line => {
+    const [start, end] = [starts.findLast(at => at <= line) ?? 0, starts.find(at => at > line) ?? Infinity]
+    return comments.filter(comment => comment.line >= start && comment.line < end)
+  }
+}
+
+/** A slide takes a minute. The cover and dividers don't count, unless the author times the slides. */
+function countMinutes(slides: Slide[]): number {
+  if (slides.some(({ plan }) => plan.minutes !== undefined)) return getTotalMinutes(slides)
+  const ending = slides.findIndex(slide => getRole(slide) === 'ending')
+  const talk = slides.slice(0, ending < 0 ? undefined : ending + 1)
+  return talk.filter(slide => !isClosingSlide(slide) && !['cover', 'divider'].includes(getRole(slide))).length
+}
+
+function toCitation({ lines, passage }: CheckedSlide, blocks: readonly CitableBlock[]): SlideCitation {
+  const cites: SlideCitation['cites'] = []
+  passage.forEach((block, at) => {
+    const [range, previous] = [cites.at(-1), passage[at - 1]]
+    // A footnote follows the block that refers to it, but its lines are elsewhere.
+    const isNext =
+      previous && blocks[previous.index + 1] === block && !block.node.data?.footnote && !previous.node.data?.footnote
+    if (range && isNext) range.last = block.last
+    else cites.push({ first: block.first, last: block.last })
+  })
+  return {
+    cites,
+    lines: lines.map(({ text }) => text).filter(Boolean),
+    passage: passage.flatMap(({ text }) => text.split('\n')).filter(text => text.trim() !== ''),
+  }
+}
+
+/** The reading view publishes the article, so these fail an outline too. Its other problems are notices. */
+const LEAK_CODES: readonly DiagnosticCode[] = ['ambiguous-hide', 'not-hidden', 'possible-secret', 'unclosed-comment']
+
+/** Reports the first of each kind, and without its own message, which may quote private text. */
+function summarizeArticleWarnings({ warnings }: CitedArticle): { warnings: Diagnostic[]; notices: Diagnostic[] } {
+  const summaries = [...new Map(warnings.toReversed().map(warning => [warning.code, warning])).values()].map(
+    warning => ({
+      ...warning,
+      message: `${DIAGNOSTIC_CODES[warning.code]}. For details, run podium check on the article`,
+    }),
+  )
+  const isLeak = ({ code }: Diagnostic) => LEAK_CODES.includes(code)
+  return { warnings: summaries.filter(isLeak), notices: summaries.filter(summary => !isLeak(summary)) }
+}
+
+/**
+ * Compiles an outline: one slide for each heading, with the cited passage as its article text. What the article doesn't
+ * support is a warning. `options.minutes` replaces the outline's limit, and never removes slides.
+ * @throws {ArticleError} with the file, the line and a suggested fix
+ */
+export function compileOutline(outline: Outline, cited: CitedArticle, options: CompileOptions): OutlineDeck {
+  const images = cited.blocks.flatMap(({ node }) => findNodes(node, 'image'))
+  const altTexts = new Map(images.flatMap(({ url, alt }) => (alt ? [[url, alt] as const] : [])))
+  const imagePaths = new Map(cited.imagePaths)
+  const findImage: ImageLookup = url => {
+    const found = options.findImage?.(url) ?? { problem: "can't be found" }
+    if ('url' in found && !url.startsWith('data:')) imagePaths.set(found.url, url)
+    return found
+  }
+  let findComments: (line: number) => OutlineComment[] = () => []
+  const results = new Map<string, CheckedSlide>()
+  const getKey = ({ id, source }: Slide) => `${source.first} ${id}`
+  const getResult = (slide: Slide) => results.get(getKey(slide)) ?? { lines: [], passage: [] }
+  const deck = compileWithHooks(
+    outline.markdown,
+    { ...options, findImage, minutes: undefined },
+    {
+      keepsBoilerplate: true,
+      prepareArticle(article) {
+        const tree = { ...article.tree, children: article.tree.children.map(demoteHeading) }
+        findComments = groupComments(outline.comments, { ...article, tree })
+        return { ...article, tree, meta: inheritMeta(article.meta, cited) }
+      },
+      createSlides(structure, context) {
+        for (const { firstLine } of structure.sections.filter(({ isContinued }) => isContinued)) {
+          const message = 'this text follows a break, but has no heading. Add a ## heading, or remove the text'
+          context.article.report.warn(firstLine, message, 'citation-missing')
+        }
+        const slides = buildOutlineSlides(structure, context, altTexts)
+        const check = createSlideChecker(context.article, { ...cited, imagePaths }, context.language)
+        for (const slide of slides)
+          results.set(getKey(slide), check(slide, isClosingSlide(slide) ? [] : findComments(slide.source.first)))
+        return slides
+      },
+      finishSlides: slides => slides.map(slide => attachPassage(slide, getResult(slide).passage)),
+      getMinutes: countMinutes,
+    },
+  )
+
+  const checked = deck.slides.map(getResult)
+  const limit = options.minutes ?? outline.minutes?.value ?? Infinity
+  const overTime: Diagnostic = {
+    code: 'over-time',
+    file: options.file,
+    line: outline.minutes?.line ?? 1,
+    message: `the slides take ${deck.minutes} minutes, more than ${limit}. Plan one ## slide a minute, at most`,
+  }
+  const shownImages = checked.flatMap(({ lines }) => lines.flatMap(({ node }) => findNodes(node, 'image')))
+  const coverage = reportCoverage(
+    cited,
+    new Set(checked.flatMap(({ passage }) => passage)),
+    new Set(shownImages.map(({ url }) => url)),
+  )
+  const fromArticle = summarizeArticleWarnings(cited)
+  return {
+    ...deck,
+    isMostlyProse: false,
+    citations: checked.map(slide => toCitation(slide, cited.blocks)),
+    warnings: [
+      ...outline.warnings,
+      ...deck.warnings,
+      ...(deck.minutes > limit ? [overTime] : []),
+      ...fromArticle.warnings,
+    ],
+    notices: [...outline.notices, ...deck.notices, ...coverage, ...fromArticle.notices],
+  }
+}

@@ -1,0 +1,100 @@
+import type { RootContent } from 'mdast'
+import type { CompileOptions } from '../compile.ts'
+import type { Slide } from '../slide.ts'
+import type { CitableBlock, CitedArticle } from './cited-article.ts'
+import { stringify } from 'yaml'
+import { compile } from '../compile.ts'
+import { getPlacedBlocks, getRole } from '../layouts.ts'
+import { toPlainText } from '../markdown/nodes.ts'
+import { CITATION_WORDS, findPhrase } from './citations.ts'
+import { printMarkdown } from './print-markdown.ts'
+import { isDiagram, RE_PART_COUNTER } from './slide-lines.ts'
+import { findNodes, findRunEnd, joinWords, splitWords } from './words.ts'
+
+/** Hugo and Jekyll would otherwise publish the outline as a page. */
+export function formatOutlineFrontmatter(source: string, minutes?: number, lang?: string): string {
+  return `---\n${stringify({ source, minutes, lang, draft: true, published: false }, { lineWidth: 0 })}---`
+}
+
+/** Where in a block a unique phrase is looked for, in words. */
+const MAX_PHRASE_START = 60
+
+/** Finds words that cite this block and no other. */
+function findUniquePhrase(block: CitableBlock, blocks: readonly CitableBlock[]): string | undefined {
+  const words = splitWords(block.text)
+  const candidates = block.depth === undefined ? words.slice(0, MAX_PHRASE_START).keys() : [0]
+  for (const from of candidates) {
+    const end = block.depth === undefined ? findRunEnd(words, from, CITATION_WORDS) : undefined
+    const phrase = joinWords(words.slice(from, end))
+    if (phrase !== '' && findPhrase(phrase, blocks).join() === String(block.index)) return phrase
+    if (end === undefined) break
+  }
+  return undefined
+}
+
+/** Cites the blocks on a slide's lines. A block without words of its own is reached through its neighbours. */
+function formatCitation({ source }: Slide, blocks: readonly CitableBlock[]): string {
+  const own = blocks.filter(
+    ({ first, last, node }) => first <= source.last && last >= source.first && !node.data?.footnote,
+  )
+  const [start, end] = [own.find(({ depth }) => depth === undefined) ?? own[0], own.at(-1)]
+  if (!start || !end) return 'none'
+  const findNearest = (from: number, step: number): string | undefined => {
+    for (let at = from, block = blocks[at]; block; block = blocks[(at += step)]) {
+      const phrase = step > 0 && at > from && block.depth !== undefined ? '' : findUniquePhrase(block, blocks)
+      if (phrase !== undefined) return phrase
+    }
+    return undefined
+  }
+  const first = findNearest(start.index, -1)
+  if (!first) return 'none'
+  const last = findNearest(end.index, 1) || end.headings.at(-1)?.replace(/["“”«»]|-->/g, '')
+  if (last === end.headings.at(-1)) return `"${last}"`
+  return first === last ? `"${first}"` : `"${first}" .. "${last}"`
+}
+
+/**
+ * Writes an outline with the slides of the article's automatic draft, each with its citation.
+ * @param text the article
+ * @param cited the same, as `readCitedArticle` returns it
+ * @param source the article's path, relative to the outline
+ * @param options as for compiling the article
+ */
+export function createStarterOutline(
+  text: string,
+  cited: CitedArticle,
+  source: string,
+  options: CompileOptions,
+): string {
+  const { slides } = compile(text, options)
+  const printOptions = { imagePaths: cited.imagePaths, isEscaped: true }
+  const printedDiagrams = new Set<CitableBlock>()
+  /** A rendered diagram is printed as its source, once even if it takes several slides. */
+  const printBlock = (block: RootContent, { source: lines }: Slide): string => {
+    if (!findNodes(block, 'image').some(({ data }) => data?.drawing)) return printMarkdown(block, printOptions)
+    const owner = cited.blocks.find(
+      ({ node, first, last }) => first <= lines.last && last >= lines.first && findNodes(node, 'code').some(isDiagram),
+    )
+    const diagram = owner && !printedDiagrams.has(owner) && findNodes(owner.node, 'code').find(isDiagram)
+    if (owner) printedDiagrams.add(owner)
+    return diagram ? printMarkdown(diagram, printOptions) : ''
+  }
+  const sections = slides.flatMap(slide => {
+    const role = getRole(slide)
+    if (role === 'cover' || (role === 'ending' && slide.id === 'end') || slide.file !== undefined) return []
+    const title = printMarkdown({ type: 'heading', depth: 2, children: slide.title }, printOptions).replace(
+      RE_PART_COUNTER,
+      '',
+    )
+    if (role === 'divider') return toPlainText(slide.title) === cited.title ? [] : [`# ${title}`]
+    const body = getPlacedBlocks(slide)
+      .filter(({ data }) => !data?.missing)
+      .map(block => printBlock(block, slide))
+      .filter(Boolean)
+    return body.length === 0
+      ? []
+      : [[`## ${title}\n<!-- from: ${formatCitation(slide, cited.blocks)} -->`, ...body].join('\n\n')]
+  })
+  const language = cited.meta.language === undefined ? options.language : undefined
+  return `${[formatOutlineFrontmatter(source, options.minutes, language), ...sections].join('\n\n')}\n`
+}

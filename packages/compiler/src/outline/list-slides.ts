@@ -1,0 +1,26 @@
+import type { Deck } from '../compile.ts'
+import type { OutlineDeck, SlideCitation } from './compile-outline.ts'
+import { getPlacedBlocks } from '../layouts.ts'
+import { toPlainText } from '../markdown/nodes.ts'
+import { countSlideWords, listSlideLines } from './slide-lines.ts'
+
+/** A slide as `podium check` lists it. Only the slides of an outline have a citation. */
+export interface SlideSummary extends Partial<SlideCitation> {
+  title: string
+  line: number
+  layout: string
+  /** With the title, and without code and diagrams. */
+  words: number
+}
+
+export function listSlides(deck: Deck | OutlineDeck): SlideSummary[] {
+  return deck.slides.map((slide, at) => ({
+    title: toPlainText(slide.title),
+    line: slide.source.first,
+    layout: slide.layout,
+    words: countSlideWords(
+      listSlideLines([{ type: 'paragraph', children: slide.title }, ...getPlacedBlocks(slide)], 1),
+    ),
+    ...('citations' in deck && deck.citations[at]),
+  }))
+}

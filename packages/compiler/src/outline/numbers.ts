@@ -1,0 +1,150 @@
+/** Finds numbers in text, in a form that can be compared across notations: two and 2, 1,000 and 1000, 50ms and 50 ms. */
+
+export interface FoundNumber {
+  /** As written. */
+  text: string
+  /** A string, so that version 1.20 is not 1.2. */
+  value: string
+  unit?: string
+  isSpelled: boolean
+}
+
+/** From zero to twenty, then the tens. */
+const NUMERALS: Record<string, string> = {
+  en: `zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen
+    eighteen nineteen twenty thirty forty fifty sixty seventy eighty ninety`,
+  fr: `zéro un deux trois quatre cinq six sept huit neuf dix onze douze treize quatorze quinze seize dix-sept dix-huit
+    dix-neuf vingt trente quarante cinquante soixante soixante-dix quatre-vingts quatre-vingt-dix`,
+  de: `null eins zwei drei vier fünf sechs sieben acht neun zehn elf zwölf dreizehn vierzehn fünfzehn sechzehn siebzehn
+    achtzehn neunzehn zwanzig dreißig vierzig fünfzig sechzig siebzig achtzig neunzig`,
+  es: `cero uno dos tres cuatro cinco seis siete ocho nueve diez once doce trece catorce quince dieciséis diecisiete
+    dieciocho diecinueve veinte treinta cuarenta cincuenta sesenta setenta ochenta noventa`,
+}
+const HAN_DIGITS = '〇一二三四五六七八九十'
+
+/** Pattern → factor. */
+const SCALES = Object.entries({
+  'hundred': 1e2,
+  '[kK]|thousand|mille|Tausend|mil|千': 1e3,
+  '万': 1e4,
+  'M|[mM]illions?|Millionen|millones|millón': 1e6,
+  '[億亿]': 1e8,
+  'bn|billion|milliards?|Milliarden?': 1e9,
+})
+
+/** One line for each unit, with its spellings. */
+const UNITS = `%|percent|per cent|pour cent|Prozent|por ciento
+x|×|times|fold|fois|倍
+ns|nanoseconds?
+μs|microseconds?
+ms|milliseconds?|millisecondes?|ミリ秒|毫秒
+s|secs?|seconds?|secondes?|Sekunden?|segundos?|秒
+min|mins|minutes?|Minuten?|minutos?|分
+h|hrs?|hours?|heures?|Stunden?|horas?|時間|小时
+days?|jours?|Tagen?|días?
+weeks?|semaines?|Wochen?|semanas?
+months?|mois|Monaten?|meses
+years?|ans|années?|Jahren?|años?
+bits?
+bytes?|octets?
+kB|KB|ko|kilobytes?
+MB|Mo|megabytes?
+GB|Go|gigabytes?
+TB|terabytes?
+KiB|Ki
+MiB|Mi
+GiB|Gi
+Mbps
+Gbps
+\\$|USD|dollars?
+€|EUR|euros?
+£|GBP`.split('\n')
+
+const END = String.raw`(?![\p{sc=Latin}\d])`
+const RE_TAIL = new RegExp(
+  `(?:[ -]?(?:${SCALES.map(([scale]) => `(${scale})`).join('|')})${END})?` +
+    `(?:[ -]?(?:${UNITS.map(unit => `(${unit})`).join('|')})${END})?`,
+  'uy',
+)
+
+function readTail(text: string, at: number): { text: string; scale?: number; unit?: string } {
+  RE_TAIL.lastIndex = at
+  const [tail = '', ...groups] = RE_TAIL.exec(text) ?? []
+  return {
+    text: tail,
+    scale: SCALES.find((_, index) => groups[index])?.[1],
+    unit: UNITS.find((_, index) => groups[SCALES.length + index]),
+  }
+}
+
+/** Whether a word is a unit or a scale, such as MiB. */
+export function isUnit(word: string): boolean {
+  return readTail(word, 0).text === word
+}
+
+interface NumberSyntax {
+  pattern: RegExp
+  numerals: string[]
+  hasDecimalComma: boolean
+}
+
+const syntaxes = new Map<string, NumberSyntax>()
+
+function createSyntax(language: string): NumberSyntax {
+  const numerals = NUMERALS[language.slice(0, 2)]?.split(/\s+/) ?? []
+  const hasDecimalComma = (1.5).toLocaleString(language).includes(',')
+  const digits = hasDecimalComma
+    ? String.raw`[1-9]\d{0,2}(?:[ .]\d{3})+(?!\.?\d)(?:,\d+)?|\d+(?:,\d+|(?:\.\d+)*)`
+    : String.raw`\d{1,3}(?:,\d{3})+(?!\d)(?:\.\d+)?|\d+(?:\.\d+)*`
+  const word = `(?:${numerals.toSorted((a, b) => b.length - a.length).join('|') || '(?!)'})`
+  const spelled = String.raw`(?<![\p{L}-])${word}(?:-${word})?(?!\p{L})|(?<![${HAN_DIGITS}])[${HAN_DIGITS}两](?=[つ個个台回次段種种倍])`
+  return {
+    pattern: new RegExp(String.raw`([$€£])?(?:(?<![A-Za-z\d_]|\d\.)v?(${digits})|(${spelled}))`, 'giu'),
+    numerals,
+    hasDecimalComma,
+  }
+}
+
+function parseNumeral(word: string, numerals: string[]): number {
+  const at = numerals.indexOf(word)
+  if (at >= 0) return at <= 20 ? at : (at - 18) * 10
+  if (word.length === 1) return word === '两' ? 2 : HAN_DIGITS.indexOf(word)
+  const cut = word.lastIndexOf('-')
+  return cut < 0 ? Number.NaN : parseNumeral(word.slice(0, cut), numerals) + parseNumeral(word.slice(cut + 1), numerals)
+}
+
+function parseDigits(digits: string, hasDecimalComma: boolean): string {
+  if (!hasDecimalComma) return digits.replaceAll(',', '')
+  const isGrouped = /^[1-9]\d{0,2}(?:[ .]\d{3})+(?:,|$)/.test(digits)
+  return (isGrouped ? digits.replace(/[ .]/g, '') : digits).replace(',', '.')
+}
+
+export function findNumbers(rawText: string, language: string): FoundNumber[] {
+  const syntax = syntaxes.get(language) ?? createSyntax(language)
+  syntaxes.set(language, syntax)
+  // NFKC alone would turn 10² into 102.
+  const text = rawText
+    .replace(/[⁰¹²³⁴⁵⁶⁷⁸⁹]+/g, '^$&')
+    .normalize('NFKC')
+    .replace(/[\u0660-\u0669]/g, digit => String(digit.charCodeAt(0) - 0x660))
+  return [...text.matchAll(syntax.pattern)].map(({ 0: written, 1: currency, 2: digits, 3: word = '', index }) => {
+    const tail = readTail(text, index + written.length)
+    const value = digits
+      ? parseDigits(digits, syntax.hasDecimalComma)
+      : String(parseNumeral(word.toLowerCase(), syntax.numerals))
+    return {
+      text: written + tail.text,
+      value:
+        tail.scale && Number(value)
+          ? String(Math.round(Number(value) * tail.scale))
+          : value.replace(/(?:\.0+)+$/, '').replace(/^0{1,3}(?=\d+$)/, ''),
+      unit: currency ? readTail(currency, 0).unit : tail.unit,
+      isSpelled: !digits,
+    }
+  })
+}
+
+/** A number without a unit matches any unit, because a table or a range names its unit only once. */
+export function isSameNumber(a: FoundNumber, b: FoundNumber): boolean {
+  return a.value === b.value && (a.unit === undefined || b.unit === undefined || a.unit === b.unit)
+}

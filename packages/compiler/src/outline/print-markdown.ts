@@ -1,0 +1,92 @@
+/** Prints blocks as plain Markdown for people and models to read and copy. Slides use `serialize/`, which escapes far more. */
+import type { Nodes } from 'mdast'
+import { toPlainText } from '../markdown/nodes.ts'
+
+export interface PrintOptions {
+  /** Each image's URL as an outline must write it, by its resolved URL. */
+  imagePaths: ReadonlyMap<string, string>
+  /** Escapes text that would be read as markup, for output that is parsed again. */
+  isEscaped?: boolean
+}
+
+/** Brackets get entities, because `\[` and `\(` would start a formula. */
+function escapeText(text: string): string {
+  return text
+    .replace(/[\\`*<$|~]|(?<![\p{L}\d])_|_(?![\p{L}\d])|&(?=#?\w+;)|\{(?=[{%#/>:-])|%(?=%)/gu, '\\$&')
+    .replace(/\](?=[([{:])|\[(?=[\^[])/g, bracket => `&#${bracket.charCodeAt(0)};`)
+}
+
+/** A paragraph must not start like a heading, a list item or a quote. */
+function escapeStart(text: string): string {
+  return text.replace(/^[#>+-]/, '\\$&').replace(/^(\d+)([.)] )/, '$1\\$2')
+}
+
+function createFence(code: string, minimum: number): string {
+  const longest = Math.max(0, ...(code.match(/`+/g) ?? []).map(({ length }) => length))
+  return '`'.repeat(Math.max(minimum, longest + 1))
+}
+
+function formatUrl(url: string): string {
+  return /[\s()]/.test(url) ? `<${url}>` : url
+}
+
+export function printMarkdown(node: Nodes, options: PrintOptions): string {
+  const printChildren = (separator = '') =>
+    'children' in node ? (node.children as Nodes[]).map(child => printMarkdown(child, options)).join(separator) : ''
+  const printText = (text: string) => (options.isEscaped ? escapeText(text) : text).replace(/\n/g, ' ')
+  const wrap = (marker: string) => printChildren().replace(/\S(?:.*\S)?/s, inner => marker + inner + marker)
+  switch (node.type) {
+    case 'text':
+      return printText(node.value)
+    case 'break':
+      return ' '
+    case 'paragraph':
+      return options.isEscaped ? escapeStart(printChildren().trim()) : printChildren().trim()
+    case 'heading':
+    case 'tableCell':
+      return printChildren().trim()
+    case 'strong':
+      return wrap('**')
+    case 'emphasis':
+      return wrap('*')
+    case 'delete':
+      return wrap('~~')
+    case 'inlineCode': {
+      const [ticks, space] = [createFence(node.value, 1), node.value.includes('`') ? ' ' : '']
+      return ticks + space + node.value.replace(/\n/g, ' ') + space + ticks
+    }
+    case 'inlineMath':
+      return `$${node.value}$`
+    case 'math':
+      return `$$\n${node.value}\n$$`
+    case 'link':
+      return /^https?:/i.test(node.url) ? `[${printChildren()}](${formatUrl(node.url)})` : printChildren()
+    case 'image': {
+      const path = options.imagePaths.get(node.url)
+      return path === undefined ? printText(node.alt ?? '') : `![${printText(node.alt ?? '')}](${formatUrl(path)})`
+    }
+    case 'code': {
+      const fence = createFence(node.value, 3)
+      return `${fence}${node.lang ?? ''}\n${node.value}\n${fence}`
+    }
+    case 'blockquote':
+      return printChildren('\n\n').replace(/^/gm, '> ').replace(/ $/gm, '')
+    case 'list':
+      return node.children
+        .map((item, at) => {
+          const marker = node.ordered ? `${(node.start ?? 1) + at}. ` : '- '
+          return marker + printMarkdown(item, options).replace(/\n(?=.)/g, `\n${' '.repeat(marker.length)}`)
+        })
+        .join('\n')
+    case 'listItem':
+      return printChildren(node.children.slice(1).every(({ type }) => type === 'list') ? '\n' : '\n\n')
+    case 'table': {
+      const rows = node.children.map(row => printMarkdown(row, options))
+      return rows.toSpliced(1, 0, `|${' --- |'.repeat(node.children[0]?.children.length ?? 1)}`).join('\n')
+    }
+    case 'tableRow':
+      return `| ${node.children.map(cell => printMarkdown(cell, options).replace(/(?<!\\)\|/g, '\\|')).join(' | ')} |`
+    default:
+      return printText(toPlainText(node))
+  }
+}

@@ -1,0 +1,150 @@
+import type { Diagnostic } from '../diagnostics.ts'
+import { ArticleError } from '../diagnostics.ts'
+import { findCodeSpans } from '../privacy/code-spans.ts'
+import { maskSpans } from '../privacy/source-ranges.ts'
+
+/** A `<!-- from: … -->` or `<!-- adds: … -->` comment. */
+export interface OutlineComment {
+  name: 'from' | 'adds'
+  value: string
+  line: number
+}
+
+/** The slides' words, and what they cite. */
+export interface Outline {
+  /** The article's path, relative to the outline. */
+  source: string
+  sourceLine: number
+  /** The speaking time that the slides must not exceed. */
+  minutes?: { value: number; line: number }
+  /** The file without its citations and without text around the outline. Line numbers are preserved. */
+  markdown: string
+  comments: OutlineComment[]
+  warnings: Diagnostic[]
+  notices: Diagnostic[]
+}
+
+export const OUTLINE_SUFFIX = '.outline.md'
+
+const RE_COMMENT = /<!--\s*(from|adds)\s*:((?:(?!<!--)[\s\S])*?)-->/gi
+const RE_CITATION = /^<!--\s*from\s*:\s*["“]/m
+const RE_DELIMITER = /^(?:---|\+\+\+)\s*$/
+const RE_FENCE = /^ {0,3}(`{3,}|~{3,}(?!~))([^`]*)$/
+
+export function hasOutlineName(file: string): boolean {
+  return file.toLowerCase().endsWith(OUTLINE_SUFFIX)
+}
+
+/** Whether a text has citations, whatever its file's name. */
+export function hasCitations(text: string): boolean {
+  return RE_CITATION.test(text) && RE_CITATION.test(maskCode(text))
+}
+
+function maskCode(text: string): string {
+  const { blocks, inline } = findCodeSpans(text)
+  return maskSpans(text, [...blocks, ...inline])
+}
+
+/** Returns the 0-based lines of the delimiters around the first `source:` key. */
+function findFrontmatter(lines: string[]): { open: number; close: number } | undefined {
+  const key = lines.findIndex(line => /^source\s*[:=]/.test(line))
+  const open = lines.findLastIndex((line, at) => at < key && RE_DELIMITER.test(line))
+  const close = lines.findIndex((line, at) => at > key && RE_DELIMITER.test(line))
+  // After a heading, it is an example in an article.
+  const isAtTop = open >= 0 && !lines.slice(0, open).some(line => line.startsWith('## '))
+  return isAtTop && close > 0 ? { open, close } : undefined
+}
+
+/** Finds the end of the fence around a chat model's answer, which often has fences of the same length inside. */
+function findClosingFence(lines: string[], from: number, marker: string): number {
+  const fences = lines.flatMap((line, at) => {
+    const [, found, info = ''] = RE_FENCE.exec(line) ?? []
+    return at > from && found?.startsWith(marker) ? [{ at, isBare: info.trim() === '' }] : []
+  })
+  // Inner fences come in pairs, and the second of a pair has no language.
+  const closing = fences.find(({ isBare }, index) => index % 2 === 0 && isBare && !fences[index + 1]?.isBare)
+  return closing?.at ?? lines.length
+}
+
+/** Blanks the text around the outline. `isEndKnown` is false if text after it can't be told from the last slide. */
+function removeWrapper(lines: string[], open: number, close: number): { kept: string[]; isEndKnown: boolean } {
+  const [, marker] = RE_FENCE.exec(lines.slice(0, open).findLast(line => line.trim() !== '') ?? '') ?? []
+  const next = lines.findIndex((line, at) => at > close && line.trim() !== '')
+  const wrapsOnlyFrontmatter = marker !== undefined && lines[next]?.trim() === marker
+  const end = marker === undefined || wrapsOnlyFrontmatter ? lines.length : findClosingFence(lines, close, marker)
+  return {
+    kept: lines.slice(0, end).map((line, at) => (at < open || (wrapsOnlyFrontmatter && at === next) ? '' : line)),
+    isEndKnown: end < lines.length,
+  }
+}
+
+function readKey(lines: string[], key: string): { value: string; line: number } | undefined {
+  const pattern = new RegExp(String.raw`^${key}\s*[:=]\s*(?:"([^"]*)"|'([^']*)'|(.*?))(?:\s+#.*)?$`)
+  const at = lines.findIndex(line => pattern.test(line.trimEnd()))
+  const [, double, single, plain] = pattern.exec(lines[at]?.trimEnd() ?? '') ?? []
+  return at < 0 ? undefined : { value: double ?? single ?? plain ?? '', line: at + 1 }
+}
+
+/** Citations are taken out before parsing, so that no dialect or formula rule rewrites them. */
+function extractComments(text: string): Pick<Outline, 'markdown' | 'comments'> {
+  const masked = maskCode(text)
+  const comments: OutlineComment[] = []
+  let [line, counted] = [1, 0]
+  const markdown = text.replace(RE_COMMENT, (comment, name: string, value: string, at: number) => {
+    if (!masked.startsWith('<!--', at)) return comment
+    line += text.slice(counted, at).split('\n').length - 1
+    counted = at
+    comments.push({
+      name: name.toLowerCase() === 'from' ? 'from' : 'adds',
+      value: value.replace(/\s+/g, ' ').trim(),
+      line,
+    })
+    return `<!-- ${comment.replace(/[^\n]/g, '')} -->`
+  })
+  return { markdown, comments }
+}
+
+/**
+ * Reads an outline, also from a chat model's answer with a code fence or remarks around it.
+ * @returns undefined for an article: an outline has both the suffix `.outline.md` and a `source:` path
+ * @throws {ArticleError} if the file has citations but no source, or no slide
+ */
+export function readOutline(rawText: string, file: string): Outline | undefined {
+  if (!hasOutlineName(file)) return undefined
+  const text = rawText.replace(/^\uFEFF+/, '').replace(/\r\n?/g, '\n')
+  const lines = text.split('\n')
+  const frontmatter = findFrontmatter(lines)
+  const keys = frontmatter ? lines.slice(0, frontmatter.close).fill('', 0, frontmatter.open) : []
+  const source = readKey(keys, 'source')
+  if (!frontmatter || !source?.value || /^https?:/i.test(source.value)) {
+    if (!RE_CITATION.test(text)) return undefined
+    const example = `${file.slice(0, -OUTLINE_SUFFIX.length).replace(/^.*[\\/]/, '')}.md`
+    const message = `the outline doesn't name its article. Start it with the lines "---", "source: ${example}" and "---"`
+    throw new ArticleError(file, source?.line ?? 1, message, 'source-not-found')
+  }
+
+  const { kept, isEndKnown } = removeWrapper(lines, frontmatter.open, frontmatter.close)
+  if (!kept.slice(frontmatter.close).some(line => /^ {0,3}##\s/.test(line)))
+    throw new ArticleError(file, frontmatter.close + 1, 'the outline has no slides. Start each slide with a ## heading')
+  const outline: Outline = {
+    source: source.value,
+    sourceLine: source.line,
+    ...extractComments(kept.join('\n')),
+    warnings: [],
+    notices: [],
+  }
+  if (lines.slice(0, frontmatter.open).some(line => line.trim() !== '')) {
+    const message = isEndKnown
+      ? 'only the code block is read as the outline. You can remove the text around it'
+      : 'the text above the front matter is ignored. Remove it, and any remarks after the last slide'
+    outline[isEndKnown ? 'notices' : 'warnings'].push({ code: 'text-around-outline', file, line: 1, message })
+  }
+  const minutes = readKey(keys, 'minutes')
+  if (minutes && Number(minutes.value) > 0) {
+    outline.minutes = { value: Number(minutes.value), line: minutes.line }
+  } else if (minutes) {
+    const message = 'front matter: minutes is left out: use a number, such as 10'
+    outline.warnings.push({ code: 'frontmatter-value', file, line: minutes.line, message })
+  }
+  return outline
+}

@@ -1,0 +1,31 @@
+import type { Diagnostic } from '../diagnostics.ts'
+import type { CitableBlock, CitedArticle } from './cited-article.ts'
+import { createReporter } from '../diagnostics.ts'
+import { countWords, findNodes, takeWords } from './words.ts'
+
+const MIN_PASSAGE_WORDS = 100
+
+/** Lists what the talk leaves out: long passages that aren't `cited`, and images whose resolved URL isn't shown. */
+export function reportCoverage(
+  { file, blocks, imagePaths }: CitedArticle,
+  cited: ReadonlySet<CitableBlock>,
+  shownImages: ReadonlySet<string>,
+): Diagnostic[] {
+  const { notify, notices } = createReporter(file)
+  let run: CitableBlock[] = []
+  const endRun = () => {
+    const words = run.reduce((sum, { text }) => sum + countWords(text), 0)
+    const start = run.find(({ key }) => key !== '')
+    if (start && words >= MIN_PASSAGE_WORDS)
+      notify(start.first, `no slide cites the ${words} words from "${takeWords(start.text, 8)}"`, 'passage-not-covered')
+    run = []
+  }
+  for (const block of blocks) {
+    if (block.depth !== undefined || cited.has(block)) endRun()
+    else if (block.node.type !== 'code') run.push(block)
+    for (const { url } of findNodes(block.node, 'image').filter(({ url }) => !shownImages.has(url)))
+      notify(block.first, `no slide shows ${imagePaths.get(url) ?? 'this image'}`, 'figure-unused')
+  }
+  endRun()
+  return notices
+}

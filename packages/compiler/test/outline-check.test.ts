@@ -1,0 +1,189 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { reviewLines } from '../outline.ts'
+import { ARTICLE, compileSlides } from './outline-fixtures.ts'
+
+function check(body: string, from = '"Measurements", "Lessons"', article = ARTICLE) {
+  return compileSlides(`## A title\n<!-- from: ${from} -->\n\n${body}`, article)
+}
+
+const listCodes = (...args: Parameters<typeof check>) => check(...args).warnings.map(({ code }) => code)
+const findLine = (text: string) => ARTICLE.split('\n').findIndex(line => line.includes(text)) + 1
+
+describe('citations', () => {
+  it.each([
+    ['"a CLEAN büild, took"', [['A clean build', 'A clean build']]],
+    ['“A clean build took” … “After the change”', [['A clean build', 'After the change']]],
+    ['"Lessons"', [['## Lessons', 'The server evicts']]],
+    ['"We learned three things"', [['We learned', 'Never cache']]],
+    ['"Faster builds"', [['Our builds', 'Our builds']]],
+    ['"minutes. "It finally feels instant to me," said"', [['After the change', 'After the change']]],
+    ['"on the [lockfile](https://example.org/lock) Set"', [['Key the cache', 'Never cache']]],
+    ['The tests take', [['The tests take', 'The tests take']]],
+    [
+      '"The tests take", "Our builds were slow"',
+      [
+        ['Our builds', 'Our builds'],
+        ['The tests take', 'The tests take'],
+      ],
+    ],
+  ])('resolves %s', (from, ranges) => {
+    const { citations, warnings } = check('Text.', from)
+    expect(warnings).toEqual([])
+    expect(citations[1]?.cites).toEqual(ranges.map(([a = '', b = '']) => ({ first: findLine(a), last: findLine(b) })))
+  })
+
+  it('suggests the closest text for a phrase that was edited, and checks no facts against half a passage', () => {
+    expect(check('It takes 99 minutes.', '"A fresh build took 18 minutes"').warnings).toEqual([
+      {
+        code: 'citation-not-found',
+        file: 'builds.outline.md',
+        line: 6,
+        message: expect.stringMatching(/closest text is ".*build took 18 minutes.*", on the article's line 12$/),
+      },
+    ])
+  })
+
+  it.each([
+    ['"Next we will cache"', 'citation-ambiguous'],
+    ['"After the change" .. "A clean build took"', 'citation-not-found'],
+    ['"gets a large bonus this winter"', 'citation-not-found'],
+    ['"Salaries"', 'citation-not-found'],
+    ['""', 'citation-missing'],
+  ])('reports %s as %s', (from, code) => {
+    expect(listCodes('Text.', from)).toEqual([code])
+  })
+
+  it('never throws', () => {
+    const part = fc.constantFrom(
+      '"',
+      '..',
+      ',',
+      ' ',
+      'Lessons',
+      'cache',
+      '(',
+      '\\',
+      '$',
+      '…',
+      '\n',
+      '{{',
+      '%%',
+      '`',
+      '三',
+    )
+    fc.assert(
+      fc.property(fc.array(part), parts => check('Text.', parts.join('')).slides.length >= 2),
+      { seed: 63, numRuns: 40 },
+    )
+  })
+})
+
+describe('facts', () => {
+  it.each([
+    '18 min became 6 min on 1000 runners',
+    'Eighteen minutes, 50 ms, 1,200,000 keys, 40 dollars and 25 developers',
+    'Version 1.20 of BuildKit, in 2026',
+    'Two rules\n\n- Be quick\n- Be safe',
+    'Three lessons, and one more',
+    'Set `max_age`, says Maria',
+    'Why Caching Makes Everyone Happier',
+    'It "finally feels … to me"',
+    '> It finally feels instant\n>\n> — A developer',
+    '```yaml\n  port:   8080\n# …\nevict: lru\n```',
+    'Read [this](https://example.org/lock/)',
+    '![](times.png)\n*Weekly*',
+    '<!-- adds: 3×, Bazel -->\n3× faster than Bazel',
+  ])('accepts %j', body => {
+    expect(listCodes(body)).toEqual([])
+  })
+
+  it.each([
+    ['It took 19 minutes', 'number-not-in-source'],
+    ['It took 18 seconds', 'number-not-in-source'],
+    ['It took nine minutes', 'number-not-in-source'],
+    ['It costs €40', 'number-not-in-source'],
+    ['Use version 1.2', 'number-not-in-source'],
+    ['| A | B |\n| - | - |\n| Build | 81 |', 'number-not-in-source'],
+    ['```mermaid\ngraph LR\n  A1[Build] -->|12 ms| B2[Cache]\n```', 'number-not-in-source'],
+    ['Set `min_age`', 'name-not-in-source'],
+    ['We use BuildBox', 'name-not-in-source'],
+    ['Thanks to Marta', 'name-not-in-source'],
+    ['Read [this](https://example.org/cache)', 'name-not-in-source'],
+    ['It "always feels instant"', 'quote-not-in-source'],
+    ['> It feels quick to me', 'quote-not-in-source'],
+    ['```yaml\nport: 80\n```', 'code-not-in-source'],
+    ['![](other.png)', 'figure-not-in-source'],
+    [
+      Array.from({ length: 3 })
+        .fill(`- ${'go '.repeat(15)}`)
+        .join('\n'),
+      'too-many-words',
+    ],
+  ])('reports %j as %s', (body, code) => {
+    expect(listCodes(body)).toEqual([code])
+  })
+
+  it('says where else the article has a fact, at the line of the item', () => {
+    expect(check('- Builds\n- Tests take 40 min', '"After the change"').warnings).toMatchObject([
+      {
+        line: 9,
+        message: expect.stringContaining(`line ${findLine('The tests take')}. If you mean that one, add "The`),
+      },
+    ])
+  })
+
+  it('requires a figure to be near the passage', () => {
+    expect(listCodes('![](times.png)', '"The tests take"')).toEqual(['figure-not-in-source'])
+  })
+
+  it('checks dividers against the whole article', () => {
+    const { warnings } = compileSlides(
+      '# Part 1: 18 minutes\n\n# Part 2: 77 minutes\n\n## End\n<!-- from: none -->\n\n5 cats',
+    )
+    expect(warnings).toMatchObject([{ code: 'number-not-in-source', line: 7 }])
+  })
+
+  it.each([
+    ['fr', 'Il faut 3,5 secondes pour 12 000 clés et deux essais.', '3,5 s, 12000 clés, 2 essais', '35 s'],
+    ['de', 'Wir haben 12.000 Schlüssel und 3,5 Sekunden.', 'Mit 12000 Einträgen in 3,5 s', '12 Schlüssel'],
+    ['ja', 'キャッシュには三つの層と1万件のキーがあります。', '3層、10,000件', '四つの層'],
+  ])('reads numbers in %s', (lang, text, right, wrong) => {
+    const article = `---\nlang: ${lang}\ntitle: T\n---\n\n## Cache\n\n${text}\n`
+    expect(listCodes(right, '"Cache"', article)).toEqual([])
+    expect(listCodes(wrong, '"Cache"', article)).toEqual(['number-not-in-source'])
+  })
+
+  it('reports private text without repeating it', () => {
+    const { warnings } = check('"The team gets a **large** bonus this winter"')
+    expect(warnings).toMatchObject([{ code: 'private-text', line: 8 }])
+    expect(JSON.stringify(warnings)).not.toContain('bonus')
+  })
+})
+
+it('gives notices for additions, unused figures and long uncited passages', () => {
+  const article = `${ARTICLE}\n## History\n\n${'It was long ago. '.repeat(30)}\n`
+  const { warnings, notices } = check('<!-- adds: 3× -->\n3× faster', '"Lessons"', article)
+  expect(warnings).toEqual([])
+  expect(notices).toMatchObject([
+    { code: 'author-addition', file: 'builds.outline.md', line: 8 },
+    { code: 'figure-unused', file: 'builds.md', line: findLine('times.png'), message: 'no slide shows times.png' },
+    { code: 'passage-not-covered', file: 'builds.md', message: expect.stringContaining('120 words') },
+  ])
+})
+
+it('pairs each line with the closest cited sentence, for a person to judge', () => {
+  const { lines = [], passage = [] } = check('- Always cache secrets\n- Lookups are fast\n- Zebras').citations[1] ?? {}
+  expect(reviewLines(lines, passage, 'en').slice(1)).toEqual([
+    { text: 'Always cache secrets', closest: 'Never cache secrets' },
+    { text: 'Lookups are fast', closest: 'Each lookup needs 50ms and 1.2M keys cost $40.' },
+    { text: 'Zebras', closest: undefined },
+  ])
+})
+
+it("fails on the article's possible leaks, and only notes its other problems", () => {
+  const article = `${ARTICLE}\n<script>run()</script>\n\n\`\`\`py\n### BEGIN SOLUTION\nx = 1\n\`\`\`\n`
+  const { warnings, notices } = check('![](times.png)', '"Measurements"', article)
+  expect(warnings).toMatchObject([{ code: 'not-hidden', file: 'builds.md' }])
+  expect(notices).toMatchObject([{ code: 'html-omitted', file: 'builds.md' }])
+})

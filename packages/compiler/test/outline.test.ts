@@ -1,0 +1,148 @@
+import { parseSync } from '@slidev/parser'
+import { describe, expect, it } from 'vitest'
+import { createOutlinePrompt, createStarterOutline, readOutline } from '../outline.ts'
+import { getPlacedBlocks, getRole } from '../src/layouts.ts'
+import { toPlainText } from '../src/markdown/nodes.ts'
+import { ARTICLE, compileFile, compileSlides, readCited } from './outline-fixtures.ts'
+
+const createSlide = (body: string, title = 'A title') =>
+  `## ${title}\n<!-- from: "Measurements", "Lessons" -->\n\n${body}`
+const parseSlides = ({ text }: { text: string }) => parseSync(text, 'slides.md').slides
+const OUTLINE = `---\nsource: builds.md\n---\n\n${createSlide('```yaml\nport: 8080\n```')}\n\n${createSlide('```\nevict: lru\n```')}\n`
+
+describe('slides', () => {
+  it('makes one slide of each heading, below a cover with the fields of the article', () => {
+    const deck = compileFile(
+      `---\nsource: builds.md\ndraft: true\n---\n\n# Why\n\n${createSlide('One.\n\n### Label\n\nMore.')}\n\n---\n\n${createSlide('Again.')}`,
+    )
+    expect(deck.warnings).toEqual([])
+    expect(deck.slides.slice(0, 4).map(slide => [getRole(slide), toPlainText(slide.title)])).toEqual([
+      ['cover', 'Faster builds'],
+      ['divider', 'Why'],
+      ['content', 'A title'],
+      ['content', 'A title'],
+    ])
+    expect(deck.slides[0]?.props).toMatchObject({ subtitle: 'How a shared cache helped', authors: ['Jo Pond'] })
+    expect(deck.slides[0]?.props.draft).toBeUndefined()
+    expect(deck.minutes).toBe(2)
+  })
+
+  it.each([
+    ['- **Key** – The lockfile\n- **Age** – A week\n- **Secrets** – Never\n\nThat is all.', ['list', 'paragraph']],
+    ['Before.\n\n> It finally feels instant\n\nAfter.', ['paragraph', 'blockquote', 'paragraph']],
+  ])('keeps the order of %j', (body, types) => {
+    const [, slide] = compileSlides(`${createSlide(body)}\n\n${createSlide('End.')}`).slides
+    expect(slide && getPlacedBlocks(slide).map(({ type }) => type)).toEqual(types)
+  })
+
+  it("shows an image with its caption and the article's alt text", () => {
+    const { content = '' } = parseSlides(compileSlides(createSlide('![](times.png)\n*Much faster*')))[1] ?? {}
+    expect(content).toContain('alt="Build times by week"')
+    expect(content).toContain('Much faster')
+  })
+
+  it.each([
+    ['a long paragraph', 'This sentence goes on. '.repeat(60)],
+    ['a long list', '- Another item\n'.repeat(30)],
+  ])('warns about %s, and neither splits nor shortens it', (_, body) => {
+    const { slides, warnings } = compileSlides(`${createSlide(body)}\n\n${createSlide('End.')}`)
+    expect(warnings).toContainEqual(expect.objectContaining({ code: 'slide-overflow', line: 5 }))
+    expect(slides[1] && toPlainText(getPlacedBlocks(slides[1]))).toBe(
+      body.replace(/- /g, '').replace(/\s+/g, ' ').trim(),
+    )
+  })
+
+  it('warns about an empty slide and too many slides, and removes none', () => {
+    const deck = compileFile(`---\nsource: builds.md\nminutes: 1\n---\n\n${createSlide('')}\n\n${createSlide('Text.')}`)
+    expect(deck.warnings.map(({ code, line }) => [code, line])).toEqual([
+      ['slide-empty', 6],
+      ['over-time', 3],
+    ])
+    expect(deck.slides.filter(slide => getRole(slide) === 'content')).toHaveLength(2)
+  })
+
+  it("takes the authors from the article's byline, and leaves a line like it on its slide", () => {
+    const deck = compileSlides(
+      '## Thanks\n<!-- from: none -->\n\nBy Sam Lake',
+      '# Ponds\n\nBy Jo Pond\n\nFrogs live here.\n',
+    )
+    expect(deck.slides[0]?.props.authors).toEqual(['Jo Pond'])
+    expect(parseSlides(deck)[1]?.content).toContain('By Sam Lake')
+  })
+
+  it.each(['this, hide', 'hide'])('removes a whole slide with slide: %s', directive => {
+    const hidden = createSlide(
+      `<!-- slide: ${directive} -->\nSecret one.\n\n\`\`\`\nport: 8080\n\`\`\`\n\nSecret two.`,
+      'Secret',
+    )
+    const { text } = compileSlides([createSlide('Before.'), hidden, createSlide('After.')].join('\n\n'))
+    expect(text).toMatch(/Before[\s\S]*After\./)
+    expect(text).not.toMatch(/secret/i)
+  })
+
+  it('shows the presenter a private note and then the passage, and publishes only the passage', () => {
+    const deck = compileSlides('## Old entries go\n<!-- from: "The server evicts" -->\n<!-- note: Smile. -->\n\nText.')
+    const { note, frontmatter } = parseSlides(deck)[1] ?? {}
+    expect(note).toBe('Smile.\n\nThe server evicts old entries. See the intro.')
+    expect(frontmatter).toMatchObject({ articleNotes: [[3, 3]], cites: ['eviction'] })
+    expect(deck.warnings).toEqual([])
+    expect(deck.text).not.toContain('from:')
+  })
+})
+
+describe('reading', () => {
+  it.each([
+    ['post.md', OUTLINE],
+    ['post.outline.md', '# An outline of my book\n\nText.'],
+    ['post.outline.md', '---\nsource: https://example.org/post\n---\n\n## Text'],
+  ])('takes %s for an article unless it has both the suffix and a source: %#', (file, text) => {
+    expect(readOutline(text, file)).toBeUndefined()
+  })
+
+  it.each([
+    [createSlide('Text.'), 'source: post.md'],
+    ['---\nsource: post.md\n---\n\nSorry, I need more details.', 'no slides'],
+  ])('explains what is wrong with %j', (text, message) => {
+    expect(() => readOutline(text, 'post.outline.md')).toThrow(message)
+  })
+
+  const getContent = (text: string) => parseSlides(compileFile(text)).map(({ content }) => content)
+
+  it.each([
+    ['a BOM and CRLF', `\uFEFF${OUTLINE.replaceAll('\n', '\r\n')}`],
+    ['a fence', `\`\`\`markdown\n${OUTLINE}\`\`\`\n`],
+    ['a longer fence and remarks', `Sure! Here it is:\n\n\`\`\`\`md\n${OUTLINE}\`\`\`\`\n\nEnjoy!`],
+    ['remarks with code', `Here:\n\n---\n\n\`\`\`\n${OUTLINE}\`\`\`\n\nRun:\n\n\`\`\`sh\npodium check\n\`\`\`\n`],
+    ['a fence around the front matter', `\`\`\`yaml\n${OUTLINE.replace('---\n\n', '---\n```\n\n')}`],
+  ])('reads an outline with %s', (_, text) => {
+    expect(getContent(text)).toEqual(getContent(OUTLINE))
+  })
+
+  it('keeps line numbers, and warns if remarks may have reached the last slide', () => {
+    const { warnings } = compileFile(`Sure!\n\n${OUTLINE}\n---\n\nWant more?`)
+    expect(warnings.map(({ code, line }) => [code, line])).toEqual([
+      ['text-around-outline', 1],
+      ['citation-missing', 21],
+    ])
+  })
+})
+
+it('starts an outline that cites every slide and passes the check', () => {
+  const findImage = (url: string) => ({ url: `./images/${url}`, width: 800, height: 500 })
+  const starter = createStarterOutline(ARTICLE, readCited(), 'builds.md', { file: 'builds.md', findImage })
+  expect(starter).toMatch(/^---\nsource: builds.md\ndraft: true\npublished: false\n---\n/)
+  expect(starter).toContain('](times.png)')
+  expect(starter).toContain('```yaml\nport: 8080')
+  expect(starter).not.toMatch(/from: none|Salaries|bonus/)
+  expect(compileFile(starter).warnings.filter(({ code }) => code !== 'too-many-words')).toEqual([])
+})
+
+it('prompts with the rules and the public text', () => {
+  const prompt = createOutlinePrompt(readCited(), 'builds.md', 5)
+  expect(prompt).toContain('source: builds.md\nminutes: 5\n')
+  expect(prompt).toContain(
+    '## Lessons\n\nWe learned three things:\n\n- Key the cache on the [lockfile](https://example.org/lock)',
+  )
+  expect(prompt).toContain('![Build times by week](times.png)')
+  expect(prompt).not.toMatch(/Salaries|bonus/)
+})

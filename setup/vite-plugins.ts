@@ -16,6 +16,7 @@ import { createOptimizeDepsPlugin, createStripSourceMapsPlugin } from '../src/sl
 import { createDeckMessagePlugin } from '../src/slidev/node/presenter-message-plugin.ts'
 import { createReconnectPlugin } from '../src/slidev/node/reconnect.ts'
 import { createSourceLinesPlugin } from '../src/slidev/node/source-lines.ts'
+import { createStripLocalPathsPlugin } from '../src/slidev/node/strip-local-paths.ts'
 import { createStripPrismStylesPlugin } from '../src/slidev/node/strip-prism-styles.ts'
 import { createStripUnusedClientPlugin } from '../src/slidev/node/strip-unused-client.ts'
 import { createSubsetFontsPlugin } from '../src/slidev/node/subset-fonts.ts'
@@ -53,6 +54,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createStripSourceMapsPlugin(),
     createStripUnusedClientPlugin(options),
     createStripPrismStylesPlugin(),
+    createStripLocalPathsPlugin(options),
     createBrandingPlugin(options),
     createSubsetFontsPlugin(() => options.data.slides.map(({ source }) => source.raw)),
     createHoldExportPlugin(options),

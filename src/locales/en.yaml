@@ -100,6 +100,14 @@ scene:
     kube-proxy: kube-proxy
     kube-apiserver: API server
     etcd: etcd
+  # Only copies of the node scenes of 9b7368f use these.
+  night:
+    silent: “{node} is silent”
+    crosses-out: “I cross {pod} out”
+    no-way: “No way to {pod} now”
+    gives-up: “I give {pod} up”
+    counts: '“{wanted} − {left} = {missing}: pod {next}”'
+    places: “{next}? To {node}”
   verb:
     more: +1 pod
     less: −1 pod

@@ -100,6 +100,14 @@ scene:
     kube-proxy: kube-proxy
     kube-apiserver: serveur d’API
     etcd: etcd
+  # Only copies of the node scenes of 9b7368f use these.
+  night:
+    silent: « {node} se tait »
+    crosses-out: « Je raye {pod} »
+    no-way: « On évite {pod} »
+    gives-up: « Adieu, {pod} »
+    counts: '« {wanted} − {left} = {missing} : pod {next} »'
+    places: « {next} sur {node} »
   verb:
     more: +1 pod
     less: −1 pod

@@ -5,7 +5,7 @@ import type { NodeFailureChart } from '../../src/kubernetes/scenes/chart-types.t
 import type { Message } from '../../src/kubernetes/scenes/frame.ts'
 import type { Writer } from '../../src/kubernetes/scenes/program-by-writer.ts'
 import type { Show } from '../../src/kubernetes/scenes/scene.ts'
-import type { Snapshot } from '../../src/kubernetes/scenes/story.ts'
+import type { Snapshot, Story } from '../../src/kubernetes/scenes/story.ts'
 import type { Phrase } from '../../src/kubernetes/scenes/text-types.ts'
 import { checkpoint } from '#cluster/checkpoint'
 import { switchNode } from '#cluster/kubelet'
@@ -19,7 +19,7 @@ import { listBackendPods } from './visitor-requests.ts'
 const NODE = 'node-2'
 const POD_SUFFIX = 'fvqk5'
 const [NODE_CARD, POD_CARD, REPLACEMENT_CARD] = [`Node/${NODE}`, `Pod/${POD_SUFFIX}`, `Pod/${REPLACEMENT_POD_SUFFIX}`]
-const ENDPOINT_SLICE = 'EndpointSlice/web-rwwm2'
+export const ENDPOINT_SLICE = 'EndpointSlice/web-rwwm2'
 const UNREACHABLE = 'node.kubernetes.io/unreachable'
 /** How much of the toleration has passed when its step comes to rest. */
 const COUNTDOWN_PAUSE = 0.6
@@ -81,14 +81,15 @@ function startCluster(): Simulation {
   return cluster
 }
 
-function setPower(cluster: Simulation, op: 'stop' | 'start'): void {
+export function setPower(cluster: Simulation, op: 'stop' | 'start'): void {
   switchNode(cluster, NODE, op).forEach(operation => operate(cluster, operation))
 }
 
 /** The pods that node-1's kernel sends traffic to. */
 const listBackends = (cluster: Simulation) => listBackendPods(cluster, 'node-1').map(getPodLetter).sort()
 
-export function playNodeFailure(show: Show): void {
+/** Starts the cluster, and runs it to the moment before the power fails. */
+export function startNodeFailureStory(): Pick<Story, 'step'> & { cluster: Simulation } {
   const cluster = startCluster()
   const { step } = tell(cluster, {
     actors: [
@@ -104,8 +105,13 @@ export function playNodeFailure(show: Show): void {
     fromFirstWrite: [ENDPOINT_SLICE],
     field: getCardField,
   })
-  const [pod, next] = [getPodLetter(POD_SUFFIX), getPodLetter(REPLACEMENT_POD_SUFFIX)]
   alignWithNodeMonitor(cluster)
+  return { cluster, step }
+}
+
+export function playNodeFailure(show: Show): void {
+  const { cluster, step } = startNodeFailureStory()
+  const [pod, next] = [getPodLetter(POD_SUFFIX), getPodLetter(REPLACEMENT_POD_SUFFIX)]
   const off = cluster.now
   const toSeconds = (time: number) => Math.round((time - off) / 1000)
   const passUntil = (seconds: number) => pass(cluster, off + seconds * 1000 - cluster.now)

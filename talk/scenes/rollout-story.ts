@@ -89,8 +89,8 @@ export interface RolloutStory extends Story {
   drawn: (moment: Snapshot) => Snapshot
 }
 
-/** Starts a story about the Deployment `shop` and the ReplicaSets with the given hashes. */
-export function startRolloutStory(cluster: Simulation, hashes: readonly string[]): RolloutStory {
+/** Starts a story about the Deployment `shop` and the ReplicaSets with the given hashes, or else all of them. */
+export function startRolloutStory(cluster: Simulation, hashes: readonly string[] = ['*']): RolloutStory {
   const story = tell(cluster, {
     actors: ['kubectl', 'deployment-controller'],
     cards: [shop, ...hashes.map(getReplicaSetId)],

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
 
-/** By release: the caption key of each step of each scene. */
+/** By fixture folder: the caption key of each step of each scene. */
 const releasedSteps: Record<string, Record<string, string>> = JSON.parse(readText(FIXTURES, 'scene-steps.json'))
 
 /** Saves each of a release's scripts as `my-NAME.ts`, as a user does who starts from a shipped scene. */

@@ -18,5 +18,5 @@ jobs:
         with:
           node-version-file: .node-version
           cache: npm
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server pandoc
       - run: .ci/run

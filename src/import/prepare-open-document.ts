@@ -104,6 +104,11 @@ export function prepareOpenDocument(bytes: Uint8Array, warnings: WarningSink): U
     if (isHidden || isCropped) warnings.add(isHidden ? 'hidden-text' : 'uncroppable-image')
     if (isHidden || isCropped || ['annotation', 'tracked-changes'].includes(element.localName))
       return removeElement(element)
+    // A linked image is another file, which pandoc may not read.
+    if (element.localName === 'image' && !Object.hasOwn(parts, readAttribute(element, 'href'))) {
+      warnings.add('unsupported-image')
+      return removeElement(element)
+    }
     const colours = readColours(element, inherited, readStyle)
     if (isInvisibleOn(colours.text, colours.background) && removeText(element)) warnings.add('invisible-text')
     if (isLossy(element, readStyle)) warnings.add('pandoc-formatting')

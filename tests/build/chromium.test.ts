@@ -37,7 +37,7 @@ beforeEach(async () => {
 })
 afterEach(() => rm(folder, { recursive: true }))
 
-describe.skipIf(process.platform === 'win32')('finding a browser', () => {
+describe.skipIf(process.platform === 'win32')('finding a browser (needs Linux or macOS)', () => {
   it('prefers PODIUM_CHROMIUM', async () => {
     await writeExecutable('chromium', 0)
     const mine = await writeExecutable('my-browser', 0)
@@ -67,21 +67,27 @@ describe.skipIf(process.platform === 'win32')('finding a browser', () => {
     })
   })
 
-  it.skipIf(process.platform === 'darwin')('prints the fix if no browser is found or can be installed', () => {
-    const { code, error } = runFinder({})
-    expect(code).toBe(1)
-    expect(error).toBe(
-      'error: Chromium or Chrome not found, and the automatic installation failed: ' +
-        'install Chromium or Chrome, or set PODIUM_CHROMIUM to the path of one',
-    )
-  })
+  it.skipIf(process.platform === 'darwin')(
+    'prints the fix if no browser is found or can be installed (needs Linux)',
+    () => {
+      const { code, error } = runFinder({})
+      expect(code).toBe(1)
+      expect(error).toBe(
+        'error: Chromium or Chrome not found, and the automatic installation failed: ' +
+          'install Chromium or Chrome, or set PODIUM_CHROMIUM to the path of one',
+      )
+    },
+  )
 })
 
-it.skipIf(process.platform === 'win32')('keeps every feature disabled that Playwright disables', async () => {
-  const executablePath = join(folder, 'browser')
-  await writeFile(executablePath, `#!/bin/sh\necho "$@" > ${join(folder, 'words')}\n`, { mode: 0o755 })
-  await expect(launchChromium({ executablePath })).rejects.toThrow()
-  const lists = (await readFile(join(folder, 'words'), 'utf8')).match(/(?<=--disable-features=)\S+/g)!
-  expect(lists).toHaveLength(2)
-  expect(lists[1]!.split(',')).toEqual(expect.arrayContaining(lists[0]!.split(',')))
-})
+it.skipIf(process.platform === 'win32')(
+  'keeps every feature disabled that Playwright disables (needs Linux or macOS)',
+  async () => {
+    const executablePath = join(folder, 'browser')
+    await writeFile(executablePath, `#!/bin/sh\necho "$@" > ${join(folder, 'words')}\n`, { mode: 0o755 })
+    await expect(launchChromium({ executablePath })).rejects.toThrow()
+    const lists = (await readFile(join(folder, 'words'), 'utf8')).match(/(?<=--disable-features=)\S+/g)!
+    expect(lists).toHaveLength(2)
+    expect(lists[1]!.split(',')).toEqual(expect.arrayContaining(lists[0]!.split(',')))
+  },
+)

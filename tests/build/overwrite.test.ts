@@ -185,6 +185,20 @@ it('refuses to replace a site with PNG images', async () => {
   await expect(EXPORTERS.png.assertCanWrite(join(folder, 'site'))).rejects.toThrow('refusing to replace a site')
 })
 
+it('puts only public text on a story page', () => {
+  const heading = '## The outage %% ZQ %% <!-- ZQ --> {#outage}\n\n```sh\n# ZQ is code, not a heading\n```'
+  const directive = '<!-- slide: story rollout.story\n9 Three pods run.\n10 We change the image. %% ZQ %%\n-->'
+  write('told.md', `# Review\n\n${heading}\n\n${directive}\n`)
+  const command = 'story rollout.story --page told.html --told-in told.md'
+  expect(runPodium(command).status).toBe(0)
+  const page = read('told.html').replace(/base64,[^)]*/, '')
+  expect(page).toContain('<title>The outage</title>')
+  expect(page).toContain('We change the image.')
+  expect(page).not.toContain('ZQ')
+  write('told.md', `# Review\n\n## Open\n\nText.\n\n## Outage\n\n<!-- slide: this, hide -->\n\nText.\n\n${directive}\n`)
+  expect(runPodium(command)).toMatchObject({ status: 1, stderr: expect.stringContaining('has no <!-- slide: story') })
+})
+
 const owner = (kind: string, name: string) => ({ metadata: { ownerReferences: [{ kind, name, uid: name }] } })
 
 function createWarning(kind: string, name: string, message: string) {

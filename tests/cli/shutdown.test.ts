@@ -42,7 +42,7 @@ function start() {
 }
 
 it.skipIf(process.platform === 'win32')(
-  'a server exits when npm is killed, although the shell between them survives',
+  'a server exits when npm is killed, although the shell between them survives (needs Linux or macOS)',
   async () => {
     const { kill, port } = await start()
     expect(await isPortInUse(port)).toBe(true)

@@ -7,7 +7,7 @@ import { expect, it } from 'vitest'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { createProject } from './run-podium.ts'
 
-it.skipIf(!process.features.typescript)('never runs a stale or damaged cache entry', () => {
+it.skipIf(!process.features.typescript)('never runs a stale or damaged cache entry (needs Node 22.18)', () => {
   const folder = createProject({ 'answer.ts': 'console.log("one" as string)', 'not-a-folder': '' })
   const run = (cache: string) => {
     const code = `

@@ -75,7 +75,7 @@ describe.each(files.map(file => [basename(file), file]))('%s', (name, file) => {
 
 describe('the original article', () => {
   it.skipIf(!isReadable(original))(
-    'compiles to a deck of its headings and five components (skipped if the file is not available)',
+    'compiles to a deck of its headings and five components (needs the original article)',
     () => {
       const { slides, warnings } = compile(readFileSync(original, 'utf8'), { file: 'article.md' })
       const titles = slides.map(({ title }) => toPlainText(title))

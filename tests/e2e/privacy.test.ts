@@ -5,7 +5,7 @@ import type { ExportFormat } from '../../src/build/exporters.ts'
 import { Buffer } from 'node:buffer'
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { basename, extname, join } from 'node:path'
+import { basename, extname, join, resolve, sep } from 'node:path'
 import process from 'node:process'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import {
@@ -63,6 +63,7 @@ const ARTICLE = `---\nlang: en\n---\n\n${createArticle(
     `Text ${inlineFragments.join(' text ')}.`,
     '```{r, include=FALSE}\nZQnotechunk\n```',
     '<!-- slide: file extra.slide.md -->',
+    '## Photo\n\nMISSING_IMAGE',
     '## Exercise\n\nText.\n\n<!-- slide: this, hide -->',
     fill(BLOCKS.exercise, 'ZQhiddenexercise'),
     '## Diagram\n\nText.\n\n<!-- slide: break -->\n\n<!-- slide: this, hide -->',
@@ -88,7 +89,9 @@ const PRIVATE_CELLS = [
 let folder: string
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-privacy-'))
-  for (const [name, content] of Object.entries(FILES)) await writeFile(join(folder, name), content)
+  const missingImage = `![](${join(folder, 'missing.png')})`
+  for (const [name, content] of Object.entries(FILES))
+    await writeFile(join(folder, name), content.replace('MISSING_IMAGE', missingImage))
 })
 afterAll(() => rm(folder, { recursive: true, force: true }))
 
@@ -99,6 +102,20 @@ async function runPodium(name: string, out: string, ...flags: string[]): Promise
 }
 
 async function readOutput(path: string): Promise<string> {
+  const text = await readText(path)
+  // Also as the end of a relative path. Slidev needs the paths in a deck, which stays on the author's machine.
+  const localPaths = [projectRoot, folder].map(root => resolve(root).split(sep).slice(-2).join('/'))
+  if (extname(path) !== '.md')
+    expect
+      .soft(
+        localPaths.filter(local => text.includes(local)),
+        path,
+      )
+      .toEqual([])
+  return text
+}
+
+async function readText(path: string): Promise<string> {
   const bytes = await readFile(path)
   if (extname(path) === '.pdf') return JSON.stringify(await readPdf(bytes)).replaceAll(' ', '')
   if (extname(path) === '.pptx') return readPptxText(bytes)
@@ -130,7 +147,7 @@ it('no file of the site has private content: pages, scripts, slide PDF and hando
   const entries = await readdir(site, { recursive: true, withFileTypes: true })
   const paths = entries.filter(entry => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name))
   expect(paths.map(path => basename(path))).toEqual(
-    expect.arrayContaining(['slides.pdf', 'handout.pdf', expect.stringMatching(/^worker-/)]),
+    expect.arrayContaining(['.nojekyll', 'slides.pdf', 'handout.pdf', expect.stringMatching(/^worker-/)]),
   )
   for (const path of paths) {
     const text = await readOutput(path)

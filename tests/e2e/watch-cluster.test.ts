@@ -102,7 +102,7 @@ function waitForObjectText(page: Page, card: string, args: string) {
 }
 
 it.runIf(hasKubectl)(
-  'mirrors kubectl changes on a slide, across a restart of the API server',
+  'mirrors kubectl changes on a slide, across a restart of the API server (needs kubectl)',
   { timeout: 900_000 },
   async () => {
     const { child: cluster, found: port } = await startCluster()
@@ -154,7 +154,7 @@ async function recordCaptions(page: Page): Promise<() => Promise<string[]>> {
 }
 
 it.runIf(hasKubectl)(
-  'narrates a rollout in order, and saves a recording that plays on a slide, in the site and in the PDF',
+  'narrates a rollout in order, and saves a recording that plays on a slide, in the site and in the PDF (needs kubectl)',
   { timeout: 900_000 },
   async () => {
     const { child: cluster } = await startCluster()
@@ -217,7 +217,7 @@ it.runIf(hasKubectl)(
 )
 
 it.runIf(hasKubectl)(
-  'lets kubectl control the scene in interactive mode, and says which slide to open first',
+  'lets kubectl control the scene in interactive mode, and says which slide to open first (needs kubectl)',
   { timeout: 600_000 },
   async () => {
     // Podium writes its kubeconfig under HOME.

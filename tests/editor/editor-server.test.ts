@@ -78,20 +78,23 @@ describe('the editor server', () => {
   })
 
   // File permissions don't apply to root.
-  it.skipIf(process.platform === 'win32' || process.getuid?.() === 0)('reports why a save failed', async () => {
-    const { headers } = await request('article')
-    const trySave = async () => {
-      const response = await save('# Hornets\n', headers.get('etag')!)
-      return [response.status, await response.text()]
-    }
-    await chmod(path, 0o440)
-    expect(await trySave()).toEqual([409, 'file'])
-    await chmod(path, 0o640)
-    await chmod(join(folder, 'kept'), 0o550)
-    expect(await trySave()).toEqual([409, 'folder'])
-    await chmod(join(folder, 'kept'), 0o750)
-    expect(await readFile(path, 'utf8')).toBe('# Wasps\n')
-  })
+  it.skipIf(process.platform === 'win32' || process.getuid?.() === 0)(
+    'reports why a save failed (needs file permissions: not Windows or root)',
+    async () => {
+      const { headers } = await request('article')
+      const trySave = async () => {
+        const response = await save('# Hornets\n', headers.get('etag')!)
+        return [response.status, await response.text()]
+      }
+      await chmod(path, 0o440)
+      expect(await trySave()).toEqual([409, 'file'])
+      await chmod(path, 0o640)
+      await chmod(join(folder, 'kept'), 0o550)
+      expect(await trySave()).toEqual([409, 'folder'])
+      await chmod(join(folder, 'kept'), 0o750)
+      expect(await readFile(path, 'utf8')).toBe('# Wasps\n')
+    },
+  )
 
   it('rejects cross-site requests', async () => {
     const { headers } = await request('article')

@@ -1,7 +1,8 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { execFileSync } from 'node:child_process'
+import { copyFile, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { strToU8, zipSync } from 'fflate'
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { compileArticle } from '../../src/build/deck/compile.ts'
 import { parseProblem } from '../../src/build/format-problems.ts'
@@ -86,7 +87,7 @@ it.each(['a.rst', 'a.tex', 'a.rtf'])('says in one line that %s needs pandoc', as
   await expect(compileFile(name, 'Text')).rejects.toThrow(/^\.\w+ files need pandoc: .*$/)
 })
 
-describe.skipIf(!hasPandoc)('with pandoc', () => {
+describe.skipIf(!hasPandoc)('other formats (needs pandoc)', () => {
   it('imports reStructuredText without reading other files', async () => {
     await writeFile(join(folder, 'secret.txt'), 'ZQ')
     const source = `Ponds\n=====\n\nIntro.\n\nFrogs\n-----\n\nb. One [1]\nc. Two\n\n.. ZQ comment\n\n.. include:: ${join(folder, 'secret.txt')}\n`
@@ -116,6 +117,23 @@ describe.skipIf(!hasPandoc)('with pandoc', () => {
     expect(text).toContain('Frogs croak.')
     expect(text).not.toMatch(/ZQ|<img|ffd8/)
     expect(warnings).toMatch(/Hidden text[\s\S]*cropped image/)
+  })
+
+  it.each(['odt', 'rtf'])('imports the embedded images of an .%s file, and no linked ones', async format => {
+    const [photo, secret] = ['photo.jpg', 'secret.jpg'].map(name => join(folder, name)) as [string, string]
+    for (const path of [photo, secret])
+      await copyFile(resolveProjectPath('tests/fixtures/image-metadata/photo.jpg'), path)
+    const input = `# Ponds\n\n## Frogs\n\nFrogs croak.\n\n![](${photo})\n\n## Toads\n\n![](${photo})\n`
+    let bytes: Uint8Array = execFileSync('pandoc', ['--standalone', `--to=${format}`, '--output=-'], { input })
+    if (format === 'odt') {
+      const parts = unzipSync(bytes)
+      const content = strFromU8(parts['content.xml']!).replace(/Pictures\/\w+\.jpg/, secret)
+      bytes = zipSync({ ...parts, 'content.xml': strToU8(content) })
+    }
+    const { text, warnings } = await compileFile(`a.${format}`, bytes)
+    expect(text).toContain('Frogs croak.')
+    expect(text.match(/<img/g)).toHaveLength(format === 'odt' ? 1 : 2)
+    expect(warnings).toEqual(format === 'odt' ? expect.stringContaining('image') : '')
   })
 
   it('imports OpenDocument without hidden text, comments or cropped images', async () => {

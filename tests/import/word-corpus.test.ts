@@ -75,25 +75,28 @@ function listWords({ meta, blocks }: PandocDocument, hasTitleHeading = false): s
   return text.normalize('NFKC').match(/[\p{L}\p{N}]+/gu) ?? []
 }
 
-describe.skipIf(!hasPandoc || names.length === 0)('pandoc’s Word documents', () => {
-  const matching: string[] = []
-  const warned: string[] = []
-  afterAll(() =>
-    console.info(`${names.length} documents: ${matching.length} match, ${warned.length} warn\n${warned.join('\n')}`),
-  )
-
-  it.each(names)('%s matches or warns', async name => {
-    const { text, warnings } = await importFile('a.docx', readFileSync(join(folder, `${name}.docx`)))
-    const native = parse(readFileSync(join(folder, `${name}.native`), 'utf8'), 'native')
-    const expected = listWords(native)
-    const actual = listWords(parse(text, 'gfm-emoji-autolink_bare_uris'), 'title' in native.meta)
-    // These warnings don't explain a difference in the body's text.
-    const reasons = warnings.filter(warning => !['dropped-header', 'simplified-colour'].includes(warning))
-    const isMatch = new RegExp(`^${expected.map(word => ALTERNATIVES.get(word) ?? `${word} `).join('')}$`).test(
-      actual.map(word => `${word} `).join(''),
+describe.skipIf(!hasPandoc || names.length === 0)(
+  'pandoc’s Word documents (needs pandoc and PODIUM_DOCX_CORPUS)',
+  () => {
+    const matching: string[] = []
+    const warned: string[] = []
+    afterAll(() =>
+      console.info(`${names.length} documents: ${matching.length} match, ${warned.length} warn\n${warned.join('\n')}`),
     )
-    expect(isMatch || reasons.length > 0, `expected: ${expected.join(' ')}\nactual: ${actual.join(' ')}`).toBe(true)
-    if (isMatch) matching.push(name)
-    else warned.push(`${name}: ${reasons.join(', ')}`)
-  })
-})
+
+    it.each(names)('%s matches or warns', async name => {
+      const { text, warnings } = await importFile('a.docx', readFileSync(join(folder, `${name}.docx`)))
+      const native = parse(readFileSync(join(folder, `${name}.native`), 'utf8'), 'native')
+      const expected = listWords(native)
+      const actual = listWords(parse(text, 'gfm-emoji-autolink_bare_uris'), 'title' in native.meta)
+      // These warnings don't explain a difference in the body's text.
+      const reasons = warnings.filter(warning => !['dropped-header', 'simplified-colour'].includes(warning))
+      const isMatch = new RegExp(`^${expected.map(word => ALTERNATIVES.get(word) ?? `${word} `).join('')}$`).test(
+        actual.map(word => `${word} `).join(''),
+      )
+      expect(isMatch || reasons.length > 0, `expected: ${expected.join(' ')}\nactual: ${actual.join(' ')}`).toBe(true)
+      if (isMatch) matching.push(name)
+      else warned.push(`${name}: ${reasons.join(', ')}`)
+    })
+  },
+)

@@ -158,7 +158,7 @@ describe.each(isFullRun ? installMethods : installMethods.slice(0, 1))('installe
     }
   })
 
-  it.runIf(isFullRun)('builds the talk’s own site', async () => {
+  it.runIf(isFullRun)('builds the talk’s own site (needs npm run test:full)', async () => {
     await runPodium('build', '--out', 'talk')
     expect(await readdir(join(directory, 'talk'))).toEqual(
       expect.arrayContaining(['index.html', 'en', 'fr', 'play', 'desk']),

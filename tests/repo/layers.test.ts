@@ -12,7 +12,7 @@ async function getViolatedRules(file: string, code: string): Promise<string[]> {
   return (result?.messages ?? []).map(message => message.ruleId ?? message.message)
 }
 
-describe.runIf(canLint)('import layers', () => {
+describe.runIf(canLint)('import layers (needs Node 22.18)', () => {
   it.each([
     ['packages/cluster/src/etcd/x.ts', '../apiserver/x.ts'],
     ['packages/cluster/src/apiserver/x.ts', '../scheduler/x.ts'],

@@ -1,4 +1,4 @@
-import type { ImportedFile, ImportResult, ImportWarningType } from '../../import/types.ts'
+import type { ImportedFile, ImportResult, ImportWarningType, WarningSink } from '../../import/types.ts'
 import { execFile } from 'node:child_process'
 import { extname } from 'node:path'
 import { strFromU8, strToU8 } from 'fflate'
@@ -10,6 +10,7 @@ import { prepareOpenDocument } from '../../import/prepare-open-document.ts'
 import { prepareRichText } from '../../import/prepare-rich-text.ts'
 import { MAX_UNPACKED_BYTES, unpack } from '../../import/unpack.ts'
 import { cropImage } from './crop-image.ts'
+import { embedPandocImages } from './embed-pandoc-images.ts'
 
 /** `messages` are pandoc's own warnings. */
 export interface PandocResult extends ImportResult {
@@ -21,12 +22,13 @@ const MARKDOWN = 'commonmark+pipe_tables+footnotes+strikeout+tex_math_dollars+fa
 /** LaTeX commands that only set up the page. */
 const RE_LAYOUT_COMMAND =
   /^\\(?:documentclass|use\w+|set\w+|[vh]space|\w*pagestyle|label|geometry|hypersetup|begin|end|bibliographystyle)\b|^[^{]*$/
+/** In its sandbox, Debian's pandoc can't read the translations of terms such as "Abstract" either. */
+const RE_TRANSLATION_WARNING = /Could not load translations|has no translation defined/
 
-/** `--sandbox` denies pandoc the file system and the network: it reads only standard input. */
 function runPandoc(file: string, input: Uint8Array, args: string[]): Promise<{ output: Uint8Array; log: string }> {
   const options = { encoding: 'buffer', timeout: TIMEOUT_SECONDS * 1000, maxBuffer: MAX_UNPACKED_BYTES } as const
   return new Promise((resolve, reject) => {
-    const child = execFile('pandoc', ['--sandbox', '--verbose', ...args], options, (error, output, stderr) => {
+    const child = execFile('pandoc', ['--verbose', ...args], options, (error, output, stderr) => {
       const log = String(stderr)
       if (!error) return resolve({ output, log })
       const reason = log
@@ -47,8 +49,28 @@ function runPandoc(file: string, input: Uint8Array, args: string[]): Promise<{ o
   })
 }
 
+/** `--sandbox` denies pandoc the file system and the network: it reads only standard input. */
+const runSandboxed: typeof runPandoc = (file, input, args) => runPandoc(file, input, ['--sandbox', ...args])
+
+/**
+ * Debian's pandoc can't write Word documents in its sandbox, because it can't read its own templates (jgm/pandoc#8128).
+ * So the user's file is parsed in the sandbox, and only a syntax tree that refers to no other file is written outside.
+ */
+async function convertToWord(file: string, input: Uint8Array, format: string, warnings: WarningSink) {
+  const { output, log } = await runSandboxed(file, input, [`--from=${format}`, '--to=json'])
+  const json = strFromU8(output)
+  const notebook = json.includes('"Image"')
+    ? strFromU8((await runSandboxed(file, input, [`--from=${format}`, '--to=ipynb'])).output)
+    : '{ "cells": [] }'
+  const embedded = embedPandocImages(json, notebook, () => warnings.add('unsupported-image'))
+  const word = await runPandoc(file, strToU8(embedded), ['--from=json', '--to=docx', '--output=-'])
+  return { output: word.output, log: log + word.log }
+}
+
 function readMessages(log: string): string[] {
-  const warnings = [...log.matchAll(/^\[WARNING\] (.*)/gm)].map(([, message]) => `pandoc: ${message}`)
+  const warnings = [...log.matchAll(/^\[WARNING\] (.*)/gm)]
+    .map(([, message]) => `pandoc: ${message}`)
+    .filter(message => !RE_TRANSLATION_WARNING.test(message))
   // Only the names: the argument of `\note` is private.
   const skipped = [...log.matchAll(/^\[INFO\] Skipped '(.*)/gm)]
     .map(([, content = '']) => content)
@@ -66,7 +88,7 @@ export async function convertWithPandoc({ path, bytes }: ImportedFile): Promise<
     const args = [`--from=${format === 'tex' ? 'latex' : 'rst'}`, `--to=${MARKDOWN}`, '--standalone', '--wrap=none']
     const removed = new Set<ImportWarningType>()
     const source = format === 'tex' ? prepareLatex(text, removed) : text
-    const { output, log } = await runPandoc(path, strToU8(source), [...args, '--shift-heading-level-by=1'])
+    const { output, log } = await runSandboxed(path, strToU8(source), [...args, '--shift-heading-level-by=1'])
     const guess = encoding === 'windows-1252' ? ['the file was read as Windows-1252: check its accents'] : []
     return {
       files: [{ path, bytes: strToU8(adaptPandocMarkdown(strFromU8(output))) }],
@@ -74,10 +96,10 @@ export async function convertWithPandoc({ path, bytes }: ImportedFile): Promise<
       messages: [...guess, ...readMessages(log)],
     }
   }
-  // A Word document carries the embedded images out of the sandbox.
+  // These formats are styled by hand like Word documents, so they go through the same import.
   const found = new Set<ImportWarningType>()
   const input = (format === 'odt' ? prepareOpenDocument : prepareRichText)(bytes, found)
-  const { output, log } = await runPandoc(path, input, [`--from=${format}`, '--to=docx', '--output=-'])
+  const { output, log } = await convertToWord(path, input, format, found)
   const result = await unpack({ path: path.replace(/\w+$/, 'docx'), bytes: output }, { cropImage })
   const warnings = [...Array.from(found, type => ({ type, locations: [] })), ...result.warnings]
   return { ...result, warnings, messages: readMessages(log) }

@@ -27,7 +27,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true })
 })
 
-it.runIf(client)('delivers every change to an informer exactly once', async () => {
+it.runIf(client)('delivers every change to an informer exactly once (needs Node 22)', async () => {
   const { CoreV1Api, KubeConfig, makeInformer } = client!
   const config = new KubeConfig()
   config.loadFromFile(join(folder, 'config'))

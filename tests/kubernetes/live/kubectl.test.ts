@@ -162,7 +162,7 @@ describe('help in the built-in kubectl', () => {
   })
 })
 
-describe.skipIf(!hasKubectl)('a real kubectl and the built-in one on the same cluster', () => {
+describe.skipIf(!hasKubectl)('a real kubectl and the built-in one on the same cluster (needs kubectl 1.34)', () => {
   it('print identical output at the same moment', async () => {
     const reads = /^(?:get|logs|explain|rollout history|api-resources) /
     const pairs: [page: CommandResult, real: CommandResult][] = []

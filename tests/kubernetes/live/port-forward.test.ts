@@ -9,7 +9,7 @@ import { serveCluster } from '../../../src/kubernetes/live/server/serve.ts'
 import { onDemandClock, settleCluster } from './kubectl-session.ts'
 import { createKubectlRunner, hasKubectlSince, KUBECTL_PATH } from './real-kubectl.ts'
 
-describe.runIf(hasKubectlSince(31))('a real kubectl', () => {
+describe.runIf(hasKubectlSince(31))('a real kubectl (needs kubectl 1.31)', () => {
   const cluster = startCluster()
   let served: Awaited<ReturnType<typeof serveCluster>>
   let kubectl: ReturnType<typeof createKubectlRunner>

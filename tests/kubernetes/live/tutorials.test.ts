@@ -8,7 +8,7 @@ import { runTutorial } from './tutorials/run-tutorial.ts'
 import { statefulSetBasics } from './tutorials/stateful-set-basics.ts'
 
 it.runIf(hasKubectlSince(32)).each([basics, statefulSetBasics, configMaps, coreConcepts])(
-  '$url works as on a real cluster',
+  '$url works as on a real cluster (needs kubectl 1.32)',
   { timeout: 300_000 },
   async tutorial => {
     expect(await runTutorial(tutorial)).toEqual([])

@@ -174,5 +174,5 @@ if (hasKubectl) {
     return printed.length
   })
 } else {
-  it.skip('a real kubectl prints what it printed on the real cluster', () => {})
+  it.skip('a real kubectl prints what it printed on the real cluster (needs kubectl 1.34)', () => {})
 }

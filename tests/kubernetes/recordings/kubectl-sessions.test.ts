@@ -123,7 +123,7 @@ const names = readdirSync(folder)
   .filter(file => file.endsWith('.t'))
   .map(file => file.slice(0, -2))
 
-it.runIf(hasKubectl).each(names)('%s prints the same as on a real cluster', async name => {
+it.runIf(hasKubectl).each(names)('%s prints the same as on a real cluster (needs kubectl 1.34)', async name => {
   const different = await replaySession(name)
   expect(different).toEqual([])
 })

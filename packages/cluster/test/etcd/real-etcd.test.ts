@@ -129,115 +129,127 @@ async function compareRun(pair: EtcdPair, commands: EtcdTestCommand[]): Promise<
   }
 }
 
-describe.skipIf(!program)(`the model and a real etcd${program ? ` ${getEtcdVersion(program)}` : ''}`, () => {
-  const pair = { model: createEtcdServer(), watches: [], watchedAt: 0 } as unknown as EtcdPair
+describe.skipIf(!program)(
+  `the model and a real etcd${program ? ` ${getEtcdVersion(program)}` : ' (needs etcd)'}`,
+  () => {
+    const pair = { model: createEtcdServer(), watches: [], watchedAt: 0 } as unknown as EtcdPair
 
-  beforeAll(async () => {
-    pair.real = await startEtcd(program!)
-  })
-  afterAll(() => stopEtcd(pair.real))
+    beforeAll(async () => {
+      pair.real = await startEtcd(program!)
+    })
+    afterAll(() => stopEtcd(pair.real))
 
-  it('respond identically on an empty store', async () => {
-    pair.model = createEtcdServer()
-    const bodies: [string, unknown][] = [
-      ['/v3/kv/range', { key: 'AA==', range_end: 'AA==' }],
-      ['/v3/kv/compaction', { revision: '-1' }],
-      ['/v3/kv/compaction', { revision: 5 }],
-      ['/v3/kv/range', { key: 'YQ==', revision: '2' }],
-      ['/v3/kv/range', { key: 'YQ==', revision: '-7' }],
-      ['/v3/kv/txn', { success: [{ request_range: { key: 'YQ==', revision: '-1' } }] }],
-      ['/v3/kv/txn', { success: [{ request_range: { key: 'YQ==', revision: '-2' } }] }],
-      ['/v3/kv/compaction', { revision: 0 }],
-      ['/v3/kv/compaction', { revision: 0 }],
-      ['/v3/kv/compaction', { revision: '1' }],
-      ['/v3/lease/leases', {}],
-      ['/v3/lease/grant', { ID: '-7', TTL: '-1' }],
-      ['/v3/lease/grant', { ID: '-7', TTL: 9_000_000_001 }],
-      ['/v3/lease/revoke', { ID: -7 }],
-      ['/v3/lease/revoke', {}],
-      ['/v3/lease/keepalive', {}],
-      ['/v3/kv/put', ''],
-      ['/v3/kv/txn', ''],
-    ]
-    for (const [path, body] of bodies) {
-      expect(
-        normalizeResponse(path, callGateway(pair.model, path, body, 0)),
-        `${path} ${JSON.stringify(body)}`,
-      ).toEqual(normalizeResponse(path, toEtcd35Response(await post(pair.real, path, body))))
-    }
-  })
-
-  it('reject the same transactions', async () => {
-    const big = Array.from({ length: 129 }, (_, i) => ({ request_put: { key: `k${i}`, value: 'v' } }))
-    const nested = (ops: object[], depth: number): object =>
-      depth === 0 ? { success: ops } : { success: [{ request_txn: nested(ops, depth - 1) }] }
-    const bodies: any[] = [
-      { success: big },
-      { success: big.slice(1) },
-      { failure: big },
-      nested(big.slice(1), 1),
-      nested(big.slice(2), 1),
-      nested(big.slice(3), 2),
-      { success: [{}] },
-      { success: [{ request_put: { key: 'a', value: 'x'.repeat(1_600_000) } }] },
-      { success: [{ request_put: { key: 'a', value: '1' } }, { request_delete_range: { key: 'A', range_end: '\0' } }] },
-      {
-        success: [{ request_put: { key: 'a', value: '1' } }, { request_delete_range: { key: '\0', range_end: '\0' } }],
-      },
-      {
-        success: [
-          { request_put: { key: 'b', value: '1' } },
-          { request_put: { key: 'b', value: '2' } },
-          { request_put: { value: '2' } },
-        ],
-      },
-      { compare: [{ key: 'a', result: 7 }], success: [{ request_range: { key: 'a' } }] },
-      { compare: [{ key: 'a', target: 'MOD', version: 1 }], success: [{ request_range: { key: 'a' } }] },
-    ]
-    for (const body of bodies) await sendToBoth(pair, { path: '/v3/kv/txn', body }, 0)
-    await sendToBoth(pair, { path: '/v3/kv/put', body: { key: 'big', value: 'x'.repeat(1_600_000) } }, 0)
-    await sendToBoth(pair, { path: '/v3/kv/range', body: { key: '\0', range_end: '\0', keys_only: true } }, 0)
-  })
-
-  it("sort identically, even beyond the size at which Go's sort is stable", async () => {
-    for (let i = 0; i < 90; i++)
-      await sendToBoth(pair, { path: '/v3/kv/put', body: { key: `s/${(i * 37) % 61}`, value: String((i * i) % 5) } }, 0)
-    const fields = { VERSION: 'version', CREATE: 'create_revision', VALUE: 'value', KEY: 'key' }
-    for (const [sort_target, field] of Object.entries(fields)) {
-      for (const sort_order of ['ASCEND', 'DESCEND']) {
-        const body = { key: btoa('s/'), range_end: btoa('s0'), sort_target, sort_order }
-        const [real, ours] = [
-          (await post(pair.real, '/v3/kv/range', body)).response.kvs,
-          callGateway(pair.model, '/v3/kv/range', body, 0).response.kvs,
-        ] as any[][]
+    it('respond identically on an empty store', async () => {
+      pair.model = createEtcdServer()
+      const bodies: [string, unknown][] = [
+        ['/v3/kv/range', { key: 'AA==', range_end: 'AA==' }],
+        ['/v3/kv/compaction', { revision: '-1' }],
+        ['/v3/kv/compaction', { revision: 5 }],
+        ['/v3/kv/range', { key: 'YQ==', revision: '2' }],
+        ['/v3/kv/range', { key: 'YQ==', revision: '-7' }],
+        ['/v3/kv/txn', { success: [{ request_range: { key: 'YQ==', revision: '-1' } }] }],
+        ['/v3/kv/txn', { success: [{ request_range: { key: 'YQ==', revision: '-2' } }] }],
+        ['/v3/kv/compaction', { revision: 0 }],
+        ['/v3/kv/compaction', { revision: 0 }],
+        ['/v3/kv/compaction', { revision: '1' }],
+        ['/v3/lease/leases', {}],
+        ['/v3/lease/grant', { ID: '-7', TTL: '-1' }],
+        ['/v3/lease/grant', { ID: '-7', TTL: 9_000_000_001 }],
+        ['/v3/lease/revoke', { ID: -7 }],
+        ['/v3/lease/revoke', {}],
+        ['/v3/lease/keepalive', {}],
+        ['/v3/kv/put', ''],
+        ['/v3/kv/txn', ''],
+      ]
+      for (const [path, body] of bodies) {
         expect(
-          ours!.map(kv => kv[field]),
-          `${field} ${sort_order}`,
-        ).toEqual(real!.map(kv => kv[field]))
-        expect(new Set(ours!.map(({ key }) => key))).toEqual(new Set(real!.map(({ key }) => key)))
+          normalizeResponse(path, callGateway(pair.model, path, body, 0)),
+          `${path} ${JSON.stringify(body)}`,
+        ).toEqual(normalizeResponse(path, toEtcd35Response(await post(pair.real, path, body))))
       }
-    }
-  })
+    })
 
-  const numRuns = Number(process.env.FC_RUNS ?? 150)
-  it(`give the same responses and watch events for ${numRuns} sequences`, async () => {
-    const seed = process.env.FC_SEED === undefined ? {} : { seed: Number(process.env.FC_SEED) }
-    // Compact away the many keys of the earlier tests. See differences.sortOfEquals.
-    await clearBoth(pair)
-    await sendToBoth(pair, { path: '/v3/kv/compaction', body: { revision: { fromNow: 0 } } }, 0)
-    await fc.assert(
-      fc.asyncProperty(fc.array(commandArbitrary, { minLength: 5, maxLength: 25 }), async commands => {
-        try {
-          await compareRun(pair, commands)
-        } catch (error) {
-          if (!(await hasCrashed(pair.real))) throw error
-          console.log(`real etcd: it crashed, so there is nothing to compare with: ${JSON.stringify(commands)}`)
-          await stopEtcd(pair.real)
-          Object.assign(pair, { real: await startEtcd(program!), model: createEtcdServer(), watches: [] })
-          fc.pre(false)
+    it('reject the same transactions', async () => {
+      const big = Array.from({ length: 129 }, (_, i) => ({ request_put: { key: `k${i}`, value: 'v' } }))
+      const nested = (ops: object[], depth: number): object =>
+        depth === 0 ? { success: ops } : { success: [{ request_txn: nested(ops, depth - 1) }] }
+      const bodies: any[] = [
+        { success: big },
+        { success: big.slice(1) },
+        { failure: big },
+        nested(big.slice(1), 1),
+        nested(big.slice(2), 1),
+        nested(big.slice(3), 2),
+        { success: [{}] },
+        { success: [{ request_put: { key: 'a', value: 'x'.repeat(1_600_000) } }] },
+        {
+          success: [{ request_put: { key: 'a', value: '1' } }, { request_delete_range: { key: 'A', range_end: '\0' } }],
+        },
+        {
+          success: [
+            { request_put: { key: 'a', value: '1' } },
+            { request_delete_range: { key: '\0', range_end: '\0' } },
+          ],
+        },
+        {
+          success: [
+            { request_put: { key: 'b', value: '1' } },
+            { request_put: { key: 'b', value: '2' } },
+            { request_put: { value: '2' } },
+          ],
+        },
+        { compare: [{ key: 'a', result: 7 }], success: [{ request_range: { key: 'a' } }] },
+        { compare: [{ key: 'a', target: 'MOD', version: 1 }], success: [{ request_range: { key: 'a' } }] },
+      ]
+      for (const body of bodies) await sendToBoth(pair, { path: '/v3/kv/txn', body }, 0)
+      await sendToBoth(pair, { path: '/v3/kv/put', body: { key: 'big', value: 'x'.repeat(1_600_000) } }, 0)
+      await sendToBoth(pair, { path: '/v3/kv/range', body: { key: '\0', range_end: '\0', keys_only: true } }, 0)
+    })
+
+    it("sort identically, even beyond the size at which Go's sort is stable", async () => {
+      for (let i = 0; i < 90; i++)
+        await sendToBoth(
+          pair,
+          { path: '/v3/kv/put', body: { key: `s/${(i * 37) % 61}`, value: String((i * i) % 5) } },
+          0,
+        )
+      const fields = { VERSION: 'version', CREATE: 'create_revision', VALUE: 'value', KEY: 'key' }
+      for (const [sort_target, field] of Object.entries(fields)) {
+        for (const sort_order of ['ASCEND', 'DESCEND']) {
+          const body = { key: btoa('s/'), range_end: btoa('s0'), sort_target, sort_order }
+          const [real, ours] = [
+            (await post(pair.real, '/v3/kv/range', body)).response.kvs,
+            callGateway(pair.model, '/v3/kv/range', body, 0).response.kvs,
+          ] as any[][]
+          expect(
+            ours!.map(kv => kv[field]),
+            `${field} ${sort_order}`,
+          ).toEqual(real!.map(kv => kv[field]))
+          expect(new Set(ours!.map(({ key }) => key))).toEqual(new Set(real!.map(({ key }) => key)))
         }
-      }),
-      { ...seed, numRuns, interruptAfterTimeLimit: undefined },
-    )
-  }, 600_000)
-})
+      }
+    })
+
+    const numRuns = Number(process.env.FC_RUNS ?? 150)
+    it(`give the same responses and watch events for ${numRuns} sequences`, async () => {
+      const seed = process.env.FC_SEED === undefined ? {} : { seed: Number(process.env.FC_SEED) }
+      // Compact away the many keys of the earlier tests. See differences.sortOfEquals.
+      await clearBoth(pair)
+      await sendToBoth(pair, { path: '/v3/kv/compaction', body: { revision: { fromNow: 0 } } }, 0)
+      await fc.assert(
+        fc.asyncProperty(fc.array(commandArbitrary, { minLength: 5, maxLength: 25 }), async commands => {
+          try {
+            await compareRun(pair, commands)
+          } catch (error) {
+            if (!(await hasCrashed(pair.real))) throw error
+            console.log(`real etcd: it crashed, so there is nothing to compare with: ${JSON.stringify(commands)}`)
+            await stopEtcd(pair.real)
+            Object.assign(pair, { real: await startEtcd(program!), model: createEtcdServer(), watches: [] })
+            fc.pre(false)
+          }
+        }),
+        { ...seed, numRuns, interruptAfterTimeLimit: undefined },
+      )
+    }, 600_000)
+  },
+)

@@ -56,7 +56,7 @@ interface QuorumLine {
 }
 
 describe.skipIf(!existsSync(join(recordingsRoot, 'apiserver/quorum.jsonl')))(
-  'the API server over three etcd members, apiserver/quorum.jsonl',
+  'the API server over three etcd members, apiserver/quorum.jsonl (needs its recording)',
   () => {
     it('gives writers and watchers the same responses as the real server', () => {
       const lines = readJsonLines<QuorumLine>(join(recordingsRoot, 'apiserver/quorum.jsonl'))
@@ -184,7 +184,7 @@ function encodeContinueToken(revision: number, startKey: string): string {
 const decodeContinueToken = (text: string) => JSON.parse(Buffer.from(text, 'base64url').toString())
 
 describe.skipIf(!existsSync(join(recordingsRoot, 'apiserver/restart.jsonl')))(
-  'expired revisions, apiserver/restart.jsonl and compaction.jsonl',
+  'expired revisions, apiserver/restart.jsonl and compaction.jsonl (needs its recording)',
   () => {
     it('a restart expires old watch revisions, and a compaction expires old list revisions', () => {
       const lines = readJsonLines<TitledLine>(join(recordingsRoot, 'apiserver/restart.jsonl'))

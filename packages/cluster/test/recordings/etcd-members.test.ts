@@ -66,7 +66,7 @@ function scheduleFaults(simulation: Simulation, lines: MemberLine[]): void {
   })
 }
 
-describe.skipIf(!existsSync(path))('three members, as recorded', () => {
+describe.skipIf(!existsSync(path))('three members, as recorded (needs its recording)', () => {
   // The body of a skipped suite still runs.
   if (!existsSync(path)) return void it.skip(`none in ${recordingsRoot}`, () => {})
   const lines = readJsonLines<MemberLine>(path)
@@ -164,7 +164,7 @@ interface WriteLine {
   text?: string
 }
 
-describe.skipIf(!existsSync(failures))('writes around failures, as recorded', () => {
+describe.skipIf(!existsSync(failures))('writes around failures, as recorded (needs its recording)', () => {
   const lines = existsSync(failures) ? readJsonLines<WriteLine>(failures) : []
   const key = '/registry/pods/default/a'
 

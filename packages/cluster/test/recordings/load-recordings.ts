@@ -73,7 +73,7 @@ export function describeRecordings(kind: RecordingKind, run: (recording: Recordi
   describe(`recordings of ${kind}`, () => {
     if (recordings.length === 0) {
       console.log(`recordings: ${kind} skipped: none in ${recordingsRoot}`)
-      it.skip(`${kind}: none in ${recordingsRoot}`, () => {})
+      it.skip(`${kind} (needs recordings in ${recordingsRoot})`, () => {})
       return
     }
     let cases = 0

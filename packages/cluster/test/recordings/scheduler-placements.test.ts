@@ -22,7 +22,7 @@ const files = [
 ].map(path => join(recordingsRoot, path))
 const [placementsFile, podsFile, clusterFile] = files as [string, string, string]
 
-describe.skipIf(!files.every(existsSync))('the pods of a Deployment on a live cluster', () => {
+describe.skipIf(!files.every(existsSync))('the pods of a Deployment on a live cluster (needs its recording)', () => {
   const read = <T>(path: string): T => JSON.parse(readFileSync(path, 'utf8'))
   const readInitial = () => readJsonLines<{ resource: string; object: unknown }>(clusterFile)
   const nodes = () =>

@@ -57,25 +57,28 @@ function omitPath<T>(value: T, path: (string | number)[]): T {
   return copy
 }
 
-describe.skipIf(!listRecordings('scheduler').length)('recorded scenarios with a field left out', () => {
-  const scenarios = readJsonLines<{ scenario: Scenario }>(join(recordingsRoot, listRecordings('scheduler')[0]!.name))
+describe.skipIf(!listRecordings('scheduler').length)(
+  'recorded scenarios with a field left out (needs its recording)',
+  () => {
+    const scenarios = readJsonLines<{ scenario: Scenario }>(join(recordingsRoot, listRecordings('scheduler')[0]!.name))
 
-  it('are still scheduled, with integer scores', () => {
-    let decided = 0
-    scenarios.forEach(({ scenario }, index) => {
-      const paths = getOptionalPaths(scenario).filter(([first]) => first !== 'profile')
-      // Sample a few paths per scenario, with a different offset each time.
-      for (let at = index % 7; at < paths.length; at += Math.ceil(paths.length / 6)) {
-        const varied = omitPath(scenario, paths[at]!)
-        const label = `${scenario.name} without ${paths[at]!.join('.')}`
-        const snapshot = buildClusterSnapshot(varied)
-        const profile = createSchedulerProfile(varied.profile)
-        const { nodes } = schedulePod(varied.pod, snapshot, profile)
-        for (const { raw = {}, normalized = {} } of nodes)
-          expect(Object.values({ ...raw, ...normalized }).every(Number.isSafeInteger), label).toBe(true)
-        decided++
-      }
+    it('are still scheduled, with integer scores', () => {
+      let decided = 0
+      scenarios.forEach(({ scenario }, index) => {
+        const paths = getOptionalPaths(scenario).filter(([first]) => first !== 'profile')
+        // Sample a few paths per scenario, with a different offset each time.
+        for (let at = index % 7; at < paths.length; at += Math.ceil(paths.length / 6)) {
+          const varied = omitPath(scenario, paths[at]!)
+          const label = `${scenario.name} without ${paths[at]!.join('.')}`
+          const snapshot = buildClusterSnapshot(varied)
+          const profile = createSchedulerProfile(varied.profile)
+          const { nodes } = schedulePod(varied.pod, snapshot, profile)
+          for (const { raw = {}, normalized = {} } of nodes)
+            expect(Object.values({ ...raw, ...normalized }).every(Number.isSafeInteger), label).toBe(true)
+          decided++
+        }
+      })
+      expect(decided).toBeGreaterThan(scenarios.length)
     })
-    expect(decided).toBeGreaterThan(scenarios.length)
-  })
-})
+  },
+)

@@ -126,7 +126,7 @@ function findHiddenInHtmlComments(text: string, comments: Span[]): HiddenSpan[] 
       ]
     }
     if (directive === 'note:' || directive === 'answer:') return findNestedSpans(text, start + opening.length, end - 3)
-    if (directive === 'slide:' && /\b(?:title|question)\b/.test(source))
+    if (directive === 'slide:' && /\b(?:title|question|break|end|story|recording)\b/i.test(source))
       return findInlineComments(text, start + opening.length, end - 3)
     return isText && !directive ? [comment] : []
   })

@@ -5,7 +5,8 @@ import type { BoardFrame } from '../../scenes/frame.ts'
 import type { StepDrawing } from '../../view/draw/drawing-pieces.ts'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
-import { collectAssetRequests, decodeArticle } from '#compiler'
+import { collectAssetRequests, compile, decodeArticle } from '#compiler'
+import { toPlainText } from '#compiler/source'
 import { escapeHtml } from '../../../build/meta-tags.ts'
 import { getStandaloneColourCss } from '../../../build/reading-view/scene-svg.ts'
 import { UserError } from '../../../errors.ts'
@@ -19,6 +20,8 @@ import { SCENE_SIZE } from '../../view/draw/view-size.ts'
 const FONT_PATH = createRequire(import.meta.url).resolve(
   '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2',
 )
+
+const RE_HEADING_ATTRIBUTES = /\{[#.:][^{}]*\}\s*$/
 
 interface RecordingNarration {
   without?: Exclusions
@@ -37,12 +40,11 @@ export async function readNarration(article: string, file: string): Promise<Reco
   const directive = requests.find(
     ({ plan }) => plan.scene === 'cluster-story' && (plan.input as { file?: string } | undefined)?.file === file,
   )
-  if (!directive) throw new UserError(`--told-in: ${article} has no <!-- slide: story ${file} --> directive`)
-  const title = source
-    .split('\n')
-    .slice(0, directive.line)
-    .findLast(line => /^#+ /.test(line))
-    ?.replace(/^#+ /, '')
+  const { publicBlocks, hidden } = compile(source, { file: article })
+  if (!directive || hidden.some(({ first, last }) => first <= directive.line && directive.line <= last))
+    throw new UserError(`--told-in: ${article} has no <!-- slide: story ${file} --> directive`)
+  const heading = publicBlocks.findLast(({ block, first }) => block.type === 'heading' && first <= directive.line)
+  const title = heading && toPlainText([heading.block]).replace(RE_HEADING_ATTRIBUTES, '').trim()
   return {
     ...(directive.plan.input as unknown as RecordingNarration),
     ...(title && { title }),

@@ -1,5 +1,6 @@
 import type { ArticleEdit } from '../../src/editor/edits/actions.ts'
 import type { EditorDeck } from '../../src/editor/worker/types.ts'
+import type { Deck } from '#compiler'
 import { readFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { parseSync } from '@slidev/parser'
@@ -10,7 +11,7 @@ import { buildLesson } from '../../src/editor/worker/lesson.ts'
 import { toEditorPassages } from '../../src/editor/worker/passage-text.ts'
 
 /** Builds a deck like the editor's, but without rendering: a slide's parts are its Markdown. */
-export function compileEditorDeck(source: string): EditorDeck {
+export function compileEditorDeck(source: string): EditorDeck & Pick<Deck, 'notices'> {
   const deck = compile(source, { file: 'a.md', findImage: () => ({ problem: 'is missing' }) })
   const passages = findSourcePassages(source, deck)
   const places = findDirectivePositions(source, passages, deck)
@@ -42,7 +43,7 @@ export function getEditOutcome({ text, verify }: ArticleEdit, before: EditorDeck
   try {
     const after = compileEditorDeck(text)
     if (verify(before, after)) return 'right'
-    const hasNoRoom = after.warnings.some(({ message }) => message.includes("together can't fit"))
+    const hasNoRoom = [...after.warnings, ...after.notices].some(({ message }) => /together (?:can't fit|has room)/.test(message))
     return hasNoRoom ? 'refused' : 'wrong'
   } catch (error) {
     if (error instanceof ArticleError) return 'wrong'

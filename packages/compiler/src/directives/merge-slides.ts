@@ -1,6 +1,6 @@
 import type { Heading, RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
-import type { Reporter } from '../diagnostics.ts'
+import type { FitContext } from '../fit/context.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
@@ -11,9 +11,11 @@ import { isImageBlock } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { body, columns } from '../measure/geometry.ts'
 import { measureBlocks } from '../measure/heights.ts'
+import { shortenToSentences } from '../fit/shorten-text.ts'
 
 /** Applies `slide: together`, which puts two sections on one slide. Warns if that isn't possible. */
-export function mergeSections(slides: Slide[], sections: Section[], report: Reporter): Slide[] {
+export function mergeSections(slides: Slide[], sections: Section[], context: FitContext): Slide[] {
+  const { report } = context
   return sections.reduce((all, section, i) => {
     if (section.together === undefined) return all
     const next = sections[i + 1]
@@ -27,7 +29,7 @@ export function mergeSections(slides: Slide[], sections: Section[], report: Repo
       return warnAndSkip('has nothing to merge: it is before a break or next to an empty section. Remove the directive')
     if ([...current, ...others].some(({ slots }) => slots.some(({ markup }) => markup)))
       return warnAndSkip("can't merge a scene or a diagram from the deck config. Remove the directive")
-    const merged = mergeSlides([...current, ...others])
+    const merged = mergeSlides([...current, ...others], section.together, context)
     if (!merged) {
       return warnAndSkip(
         `can't fit "${toPlainText(next.title)}" on this slide. Shorten either slide, or remove the directive`,
@@ -48,10 +50,16 @@ function findSectionSlides(slides: Slide[], id: string): Slide[] {
   return slides.filter(slide => slide.id === id || slide.id.startsWith(`${id}/`) || slide.mergedIds?.includes(id))
 }
 
-/**
- * Merges slides: next to the image if there is one, otherwise stacked under their titles. Undefined if they don't fit.
- */
-export function mergeSlides(slides: Slide[]): Slide | undefined {
+/** Merges slides for the directive on a line, with one sentence per paragraph if necessary. Undefined if they don't fit. */
+export function mergeSlides(slides: Slide[], line: number, { language, report }: FitContext): Slide | undefined {
+  const whole = stackSlides(slides)
+  const merged = whole ?? stackSlides(slides.map(slide => shortenToSentences(slide, language)))
+  if (merged && !whole) report.notify(line, 'slide: together has room for only one sentence of each paragraph', 'text-shortened')
+  return merged
+}
+
+/** Puts the text next to the image if there is one, otherwise under the slides' titles. */
+function stackSlides(slides: Slide[]): Slide | undefined {
   const [first, ...rest] = slides as [Slide, ...Slide[]]
   const blocks = slides.flatMap((slide): RootContent[] => {
     const isNamed = slide !== first && toPlainText(slide.title) !== toPlainText(first.title)

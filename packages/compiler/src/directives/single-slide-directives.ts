@@ -8,6 +8,7 @@ import { getRole } from '../layouts.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
 import { overlaps } from './hidden-extent.ts'
 import { mergeSlides } from './merge-slides.ts'
+import type { FitContext } from '../fit/context.ts'
 
 function isBoundary(slide: Slide): boolean {
   return ['cover', 'ending'].includes(getRole(slide))
@@ -27,7 +28,8 @@ function findTargetSlide(slides: Slide[], { line, nthSlide = 1 }: PositionedDire
 }
 
 /** Applies `slide: this, together`. Warns if the two slides don't fit on one. */
-export function mergeWithNextSlide(slides: Slide[], directives: PositionedDirective[], report: Reporter): Slide[] {
+export function mergeWithNextSlide(slides: Slide[], directives: PositionedDirective[], context: FitContext): Slide[] {
+  const { report } = context
   return directives
     .filter(({ together }) => together)
     .reduce((all, directive) => {
@@ -39,7 +41,7 @@ export function mergeWithNextSlide(slides: Slide[], directives: PositionedDirect
         return all
       }
       const merged =
-        [slide, next].every(({ slots }) => slots.every(({ markup }) => !markup)) && mergeSlides([slide, next])
+        [slide, next].every(({ slots }) => slots.every(({ markup }) => !markup)) && mergeSlides([slide, next], line, context)
       if (!merged) {
         report.warn(
           line,
@@ -74,10 +76,11 @@ export function attachSlideDirectives(
   }
   directives
     .filter((directive, at) => targets[at] === -1 && !extents.some(extent => extent.directive === directive))
-    .forEach(({ line, nthSlide }) =>
-      report.warn(
+    .forEach(({ line, nthSlide = 1, hide, text }) =>
+      // A figure may need fewer slides than in an earlier release, which loses nothing.
+      (nthSlide > 1 && !hide && !text ? report.notify : report.warn)(
         line,
-        `slide: this${nthSlide! > 1 ? ` ${nthSlide}` : ''} matches no slide. ` +
+        `slide: this${nthSlide > 1 ? ` ${nthSlide}` : ''} matches no slide. ` +
           'Move it above the slide’s text, or remove it',
         'directive-not-applied',
       ),

@@ -21,17 +21,17 @@ function getLetters(blocks: RootContent[]): string {
 /** Fits a slide. If that would cut text that the author asked for, the text gets as many slides as it needs. */
 export function fitWithPinnedText(slide: Slide, context: FitContext): Slide[] {
   const pinned = slide.body.filter(isPinned)
-  if (pinned.length === 0 || slide.isVerbatim || getRole(slide) !== 'content') return fitSlide(slide, context)
+  if (pinned.length === 0 || slide.isVerbatim || !['content', 'divider'].includes(getRole(slide))) return fitSlide(slide, context)
   const shown = getLetters(fitSlide(slide, { ...context, report: createReporter('') }).flatMap(getSlideBlocks))
   const parts = pinned.every(block => shown.includes(getLetters([block]))) ? [] : splitOffText(slide, context.language)
   return parts.length > 1 ? parts.flatMap(part => fitWithPinnedText(part, context)) : fitSlide(slide, context)
 }
 
-/** Separates the text from the figure, or else halves it. */
+/** Separates the text from the figure or divider, or else halves it. */
 function splitOffText(slide: Slide, language: string): Slide[] {
   const { body, slots } = slide
   const toText = (part: Slide): Slide => placeBlocks({ ...part, props: {}, cues: [] }, part.body)
-  if (slots.length > 0)
+  if (slots.length > 0 || getRole(slide) === 'divider')
     return [
       { ...slide, body: body.filter(block => !isProse(block)) },
       toText({ ...slide, body: body.filter(isProse), notes: [] }),

@@ -2,7 +2,8 @@ import type { List, Paragraph, RootContent } from 'mdast'
 import { selectKeySentences, truncateInline } from '../prose/key-sentence.ts'
 import { listSentences } from '../prose/passages.ts'
 import { flattenInline, sliceInline } from '../prose/split-sentences.ts'
-import { createParagraph, isParagraph } from '../slide.ts'
+import { createParagraph, isParagraph, sortByOrder } from '../slide.ts'
+import type { Slide } from '../slide.ts'
 
 const LENGTH_CAPS = [240, 160, 120, 80, 40]
 
@@ -37,6 +38,17 @@ export function condense(
   }
   for (let i = blocks.length - 1; i >= 0 && !fits(getShown()); i--) versions[i] = undefined
   return { shown: getShown(), moved: blocks.filter((block, i) => versions[i] !== block && !block.data?.excerpt) }
+}
+
+/** Shows one sentence of each paragraph that the compiler selected. */
+export function shortenToSentences(slide: Slide, language: string): Slide {
+  const body = slide.body.map(block => {
+    const sentences = isParagraph(block) && !block.data?.isPinned ? listSentences(block, language) : []
+    const sentence = sentences.at(isParagraph(block) && block.data?.leadsToFigure ? -1 : 0)
+    return sentence && sentences.length > 1 ? createParagraph(sentence.nodes, block, true) : block
+  })
+  const moved = slide.body.filter((block, i) => block !== body[i] && !block.data?.excerpt)
+  return { ...slide, body, notes: sortByOrder([...slide.notes, ...moved]) }
 }
 
 /** Whether a block's loss deserves a warning. The compiler's own choice of text doesn't. */

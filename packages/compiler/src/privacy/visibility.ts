@@ -98,7 +98,7 @@ function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBl
       report.notify(
         directive.line,
         `slide: hide also hides ${count === 1 ? '1 subsection' : `${count} subsections`}. ` +
-          'To hide only one slide, use slide: this, hide',
+          'To hide only one slide, use slide: this, hide only',
         'subsections-hidden',
       )
     }

@@ -3,7 +3,7 @@ import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
 import type { Sentence } from './split-sentences.ts'
-import { getBlockKind } from '../markdown/blocks.ts'
+import { getBlockKind, isLabel } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../slide.ts'
 import { findBoldSentence, isShort, selectKeySentences } from './key-sentence.ts'
@@ -31,6 +31,11 @@ export function isProse(block: RootContent | undefined): block is Paragraph {
   return block !== undefined && isParagraph(block) && getBlockKind(block) === 'prose'
 }
 
+/** Whether the article asks for all its text on the slides. */
+export function isReading({ article }: SlideContext): boolean {
+  return article.meta.density === 'reading'
+}
+
 export function hasKeySentences({ data }: Paragraph): boolean {
   return data?.keys !== undefined
 }
@@ -44,7 +49,7 @@ export function selectLead(blocks: RootContent[], context: SlideContext, plan: S
   const prose = blocks.filter(isProse)
   const first = prose.find(hasKeySentences) ?? prose[0]
   const leading = prose.filter(
-    block => block.data?.selection !== undefined || block === first || hasKeySentences(block) || block.data?.paused,
+    block => isReading(context) || block.data?.selection !== undefined || block === first || hasKeySentences(block) || block.data?.paused,
   )
   const { shown, notes } = excerptParagraphs(leading, context)
   const taken = new Set<RootContent>(leading)
@@ -52,16 +57,19 @@ export function selectLead(blocks: RootContent[], context: SlideContext, plan: S
 }
 
 /** Shows each paragraph's selection. One that isn't shown in full is also in the notes. */
-export function excerptParagraphs(paragraphs: Paragraph[], { language }: SlideContext): ContentSplit {
+export function excerptParagraphs(paragraphs: Paragraph[], context: SlideContext): ContentSplit {
+  if (isReading(context)) {
+    const shown = paragraphs.map(block => ({ ...block, data: { ...block.data, isPinned: !isLabel(block), leadsToFigure: false } }))
+    return { shown, notes: [] }
+  }
   const split: ContentSplit = { shown: [], notes: [] }
   for (const block of paragraphs) {
-    const children = selectContent(block, language)
+    const children = selectContent(block, context.language)
     const isWhole = children !== undefined && toPlainText(children) === toPlainText(block)
     if (!isWhole) split.notes.push(block)
     if (!children) continue
     const shown = isWhole ? block : createParagraph(children, block, true)
-    const { isPinned, leadsToFigure } = block.data ?? {}
-    const marks = hasKeySentences(block) ? { keys: [0], isPinned: true } : { isPinned, leadsToFigure }
+    const marks = hasKeySentences(block) ? { keys: [0], isPinned: true } : { leadsToFigure: block.data?.leadsToFigure }
     split.shown.push({ ...shown, data: { ...shown.data, ...marks } })
   }
   return split

@@ -25,7 +25,7 @@ import {
   parseNamedItems,
 } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
-import { excerptParagraphs, hasKeySentences, isProse, selectLead } from '../prose/excerpts.ts'
+import { hasKeySentences, isProse, isReading, selectLead } from '../prose/excerpts.ts'
 import { isParagraph, sortByOrder } from '../slide.ts'
 import { createSlide, findIllustration, getLineSpan, resolveSectionConfig } from './create-slide.ts'
 import { arrangeGallery, captionWithAltText, parseGallery } from './gallery.ts'
@@ -49,7 +49,7 @@ export function buildSlides(structure: ArticleStructure, context: SlideContext):
   const slides = buildSlidesWithNotes(structure.sections, context.language, section =>
     buildSectionSlides(section, parts, context),
   )
-  return mergeSections(slides, structure.sections, context.article.report)
+  return mergeSections(slides, structure.sections, { language: context.language, report: context.article.report })
 }
 
 /** A structure, and whether its headings divide the talk into parts. */
@@ -106,7 +106,9 @@ function buildSlidesFromBlocks(
   }
   if (!illustration && (plan.layout === 'section' || (structure.hasParts && isPartOpener(section, blocks, structure))))
     return [createSectionSlide(section, plan, blocks, context)]
-  if (!illustration && isEmptyIntroduction(section, plan, blocks, context)) return []
+  const isIntroduction = section.level === 0 && structure.sections.some(({ level }) => level > 0)
+  const hasChildren = section.hasChildren || isIntroduction
+  if (!illustration && isEmptyIntroduction({ ...section, hasChildren }, plan, blocks, context)) return []
   const requested = illustration ? undefined : createRequestedSlide(section, plan, blocks, context)
   if (requested) return [requested]
   const pair = plan.columns === undefined ? undefined : createCodePairSlide(section, plan, blocks, context)
@@ -114,7 +116,7 @@ function buildSlidesFromBlocks(
   const buildStep = (step: RootContent[]) => {
     const build = (showsAll: boolean) =>
       mergeSlides(buildUnmergedSlides(section, plan, step, illustration, context, showsAll))
-    if (context.article.meta.density === 'reading') return build(true)
+    if (isReading(context)) return build(true)
     const prose = step.filter(isProse)
     const whole = countBlockWords(prose) <= MAX_SLIDE_WORDS && !prose.some(hasKeySentences) ? build(true) : []
     return whole.length === 1 ? whole : build(false)
@@ -128,7 +130,6 @@ function buildSlidesFromBlocks(
           buildStep,
         )
   // The introduction would otherwise repeat the cover's title.
-  const isIntroduction = section.level === 0 && structure.sections.length > 1
   return assignContinuationTitles(slides, context.language, (section.isContinued || isIntroduction) && !section.isNamed)
 }
 
@@ -187,8 +188,8 @@ function isEmptySection({ isEmptied, hasChildren, annotations }: Section, plan: 
 }
 
 function createSectionSlide(section: Section, plan: SlideConfig, blocks: RootContent[], context: SlideContext): Slide {
-  const { shown, notes } = excerptParagraphs(blocks.filter(isParagraph).slice(0, 1), context)
-  return createSlide(section, plan, { layout: 'section', body: shown, notes: [...notes, ...blocks.slice(1)] }, section)
+  const { shown, notes } = selectLead(blocks, context)
+  return createSlide(section, plan, { layout: 'section', body: shown, notes }, section)
 }
 
 /** Puts two code blocks on one slide, each under its preceding text: side by side or stacked. */

@@ -81,21 +81,12 @@ function distributeBlocks(blocks: RootContent[], slides: SlideText[], context: S
 
 /** Stores a paragraph's visible range in it. Key sentences replace the unmarked text of their slide. */
 function applySelection(block: Paragraph, slide: SlideText, isFirst: boolean, context: SlideContext): Paragraph {
-  const isReading = context.article.meta.density === 'reading'
   const isHeading = isLabel(block) && (isFirst || isMarked(block, context) || slide.ranges.has(block))
   const range = isHeading ? { start: 0, end: Infinity } : slide.ranges.get(block)
   const isReplaced =
-    range && !isHeading && !isReading && [...slide.ranges.keys()].some(hasKeySentences) && !isMarked(block, context)
+    range && !isHeading && [...slide.ranges.keys()].some(hasKeySentences) && !isMarked(block, context)
   const leadsToFigure = (block.data?.order ?? 0) < (slide.figure?.data?.order ?? -1)
-  return {
-    ...block,
-    data: {
-      ...block.data,
-      selection: range && !isReplaced ? range : false,
-      leadsToFigure,
-      ...(isReading && !isHeading && { isPinned: true, keys: undefined }),
-    },
-  }
+  return { ...block, data: { ...block.data, selection: range && !isReplaced ? range : false, leadsToFigure } }
 }
 
 /** Joins the images of one line or table row. */

@@ -9,6 +9,8 @@ import { toPlainText } from '../markdown/nodes.ts'
 import { isParagraph } from '../slide.ts'
 import { arrangeCodeCell, isCodeCell } from './code-cell.ts'
 import { createSlide, getLineSpan } from './create-slide.ts'
+import { isProse, isReading } from '../prose/excerpts.ts'
+import { isMarked } from './select-text.ts'
 
 /** Consecutive blocks of a section. `beside` is their comparison slide if the source has them in two columns. */
 export interface BlockRun {
@@ -49,9 +51,10 @@ export function splitAtColumns(
       // A short remainder at the end of the section goes to the notes.
       const rest = blocks.slice(to)
       const movesToNotes =
+        !isReading(context) &&
         !isCodeCell([columnBlocks.slice(0, 1), columnBlocks.slice(1)]) &&
         rest.length <= MAX_TRAILING_PARAGRAPHS &&
-        rest.every(block => isNotesOnly(block) || (isParagraph(block) && !isImageBlock(block)))
+        rest.every(block => isNotesOnly(block) || (isProse(block) && !isMarked(block, context)))
       out.push(
         { blocks: columnBlocks, beside: movesToNotes ? { ...beside, notes: [...beside.notes, ...rest] } : beside },
         { blocks: [] },

@@ -51,6 +51,7 @@ it('notes that slide: hide covers subsections, without failing --strict', () => 
   const folder = createProject({ 'implicit.md': createArticle(''), 'explicit.md': createArticle(hide) })
   expect(runPodium('check implicit.md explicit.md --strict', folder)).toMatchObject({
     status: 0,
-    stderr: 'implicit.md:7: note: slide: hide also hides 1 subsection. To hide only one slide, use slide: this, hide only\n',
+    stderr:
+      'implicit.md:7: note: slide: hide also hides 1 subsection. To hide only one slide, use slide: this, hide only\n',
   })
 })

@@ -33,6 +33,11 @@ it('falls back to the last slide of a section that got shorter', () => {
   for (const other of ['chapter-2', '2-3', 'list-b']) expect(resolveMovedSlide(other, {}, isSlide)).toBeUndefined()
 })
 
+it('opens the new place of a section for its former continuation slides', () => {
+  expect(resolveMovedSlide('bio-2', { bio: 'end' }, name => name === 'end')?.slide).toBe('end')
+  expect(resolveMovedSlide('bio-2', { bio: 'bio-2' }, () => false)).toBeUndefined()
+})
+
 it('follows chained redirects, keeps the last click count and stops at cycles', () => {
   const moved = { 'a': 'b?clicks=2', 'b': 'c', 'd': 'e', 'e': 'd', 'f?': 'c' }
   const isSlide = (name: string) => name === 'c' || name === '1'

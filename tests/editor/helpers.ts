@@ -1,6 +1,6 @@
+import type { Deck } from '#compiler'
 import type { ArticleEdit } from '../../src/editor/edits/actions.ts'
 import type { EditorDeck } from '../../src/editor/worker/types.ts'
-import type { Deck } from '#compiler'
 import { readFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { parseSync } from '@slidev/parser'
@@ -43,7 +43,9 @@ export function getEditOutcome({ text, verify }: ArticleEdit, before: EditorDeck
   try {
     const after = compileEditorDeck(text)
     if (verify(before, after)) return 'right'
-    const hasNoRoom = [...after.warnings, ...after.notices].some(({ message }) => /together (?:can't fit|has room)/.test(message))
+    const hasNoRoom = [...after.warnings, ...after.notices].some(({ message }) =>
+      /together (?:can't fit|has room)/.test(message),
+    )
     return hasNoRoom ? 'refused' : 'wrong'
   } catch (error) {
     if (error instanceof ArticleError) return 'wrong'

@@ -29,7 +29,8 @@ type SlideTransform = (slides: Slide[], context: TransformContext) => Slide[]
 
 /** The steps from draft slides to final slides, in order. */
 export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
-  (slides, { article: { report, slideDirectives }, language }) => mergeWithNextSlide(slides, slideDirectives, { language, report }),
+  (slides, { article: { report, slideDirectives }, language }) =>
+    mergeWithNextSlide(slides, slideDirectives, { language, report }),
   (slides, { article: { report, slideDirectives }, language, options: { minutes }, extents, hidden }) =>
     fitSlides(slides, { language, report, minutes, slideDirectives, extents, hidden }),
   (slides, { article }) => addItemClicks(slides, article),

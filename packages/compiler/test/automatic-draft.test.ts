@@ -10,11 +10,19 @@ const KEY = '<!-- slide: key -->'
 const IMAGE = '![](storm.png)'
 
 function compileArticle(source: string, options: Partial<CompileOptions> = {}): Deck {
-  return compile(source, { file: 'a.md', language: 'en', findImage: url => ({ url, width: 640, height: 480 }), ...options })
+  return compile(source, {
+    file: 'a.md',
+    language: 'en',
+    findImage: url => ({ url, width: 640, height: 480 }),
+    ...options,
+  })
 }
 
 function getText(slide: Slide): string {
-  return getSlideBlocks(slide).map(block => toPlainText(block)).join(' ').trim()
+  return getSlideBlocks(slide)
+    .map(block => toPlainText(block))
+    .join(' ')
+    .trim()
 }
 
 /** Returns the visible text of the slides between the cover and the closing slide. */
@@ -28,7 +36,11 @@ function createCode(lines: number, name = 'open'): string {
 
 /** A sentence that its number identifies. */
 function createSentence(id: number, words = 14): string {
-  return `Sentence S${id} ${'waters the garden beds daily '.repeat(words).split(' ').slice(0, words - 2).join(' ')}.`
+  return `Sentence S${id} ${'waters the garden beds daily '
+    .repeat(words)
+    .split(' ')
+    .slice(0, words - 2)
+    .join(' ')}.`
 }
 
 function createParagraph(firstId: number, sentences: number): string {
@@ -41,7 +53,16 @@ function findIds(text: string): number[] {
 
 const sentenceSpec = fc.record({ words: fc.integer({ min: 3, max: 45 }), isKey: fc.nat(3).map(n => n === 0) })
 const paragraphSpec = fc.array(sentenceSpec, { minLength: 1, maxLength: 8 })
-const figureSpec = fc.constantFrom(IMAGE, createCode(2), createCode(16), '- one\n- two', '$$a = b$$', '| a |\n|-|\n| b |', '> Wet.', '### Sub')
+const figureSpec = fc.constantFrom(
+  IMAGE,
+  createCode(2),
+  createCode(16),
+  '- one\n- two',
+  '$$a = b$$',
+  '| a |\n|-|\n| b |',
+  '> Wet.',
+  '### Sub',
+)
 const PROPERTY_OPTIONS = { seed: 62, numRuns: 60 }
 
 /** Numbers the sentences of generated blocks. */
@@ -98,11 +119,16 @@ describe('a text slide', () => {
   it('prefers the passage about the heading to one that refers back', () => {
     const point = 'A cache keeps responses close to visitors, so a warm cache answers without the origin server.'
     const filler = 'This is something that somebody once said, and nobody has thought much about since then. '
-    expect(getTexts(`## Cache\n\n${filler.repeat(3)}\n\n${point}\n\n${filler.repeat(3)}`)).toEqual([expect.stringMatching(/^A cache keeps/)])
+    expect(getTexts(`## Cache\n\n${filler.repeat(3)}\n\n${point}\n\n${filler.repeat(3)}`)).toEqual([
+      expect.stringMatching(/^A cache keeps/),
+    ])
   })
 
   it('counts Chinese text by its characters', () => {
-    const [text = '', ...others] = getTexts(`## 缓存\n\n${'缓存把响应保存在离访问者很近的地方以便快速读取。'.repeat(10)}`, { language: 'zh' })
+    const [text = '', ...others] = getTexts(
+      `## 缓存\n\n${'缓存把响应保存在离访问者很近的地方以便快速读取。'.repeat(10)}`,
+      { language: 'zh' },
+    )
     expect(others).toEqual([])
     expect(text).toMatch(/^(?:缓存[^。]+。){1,3}$/)
   })
@@ -120,7 +146,9 @@ describe('a caption', () => {
   })
 
   it('is the bold sentence of a long paragraph', () => {
-    expect(getTexts(`## A\n\n**Every bed gets its own valve.** ${createParagraph(0, 6)}\n\n${IMAGE}`)).toEqual(['Every bed gets its own valve.'])
+    expect(getTexts(`## A\n\n**Every bed gets its own valve.** ${createParagraph(0, 6)}\n\n${IMAGE}`)).toEqual([
+      'Every bed gets its own valve.',
+    ])
   })
 
   it('follows an image that has no text before it', () => {
@@ -171,24 +199,31 @@ describe('marked text', () => {
   })
 
   it('is shortened for slide: together, which passes --strict', () => {
-    const { slides, warnings } = compileArticle(`## A\n\n<!-- slide: together -->\n\n${createParagraph(0, 5)}\n\n## B\n\n${createParagraph(10, 5)}\n\n${createCode(3)}`)
+    const { slides, warnings } = compileArticle(
+      `## A\n\n<!-- slide: together -->\n\n${createParagraph(0, 5)}\n\n## B\n\n${createParagraph(10, 5)}\n\n${createCode(3)}`,
+    )
     expect(slides).toHaveLength(3)
     expect(warnings).toEqual([])
   })
 })
 
 it('warns about an unknown density', () => {
-  expect(compileArticle('---\ndensity: high\n---\n\nText.').warnings).toMatchObject([{ line: 2, message: expect.stringContaining('talk or reading') }])
+  expect(compileArticle('---\ndensity: high\n---\n\nText.').warnings).toMatchObject([
+    { line: 2, message: expect.stringContaining('talk or reading') },
+  ])
 })
 
 describe('slide: this, hide', () => {
   const HIDE = '<!-- slide: this, hide -->'
-  const getPublicText = ({ text, publicBlocks }: Deck) => `${text} ${publicBlocks.map(({ block }) => toPlainText(block)).join(' ')}`
+  const getPublicText = ({ text, publicBlocks }: Deck) =>
+    `${text} ${publicBlocks.map(({ block }) => toPlainText(block)).join(' ')}`
   // Release 79d6fb1c put these on one slide, with a sentence of each.
   const paragraphs = [0, 10, 20, 30].map(id => createParagraph(id, 5))
 
   it.each([0, 1, 2, 3])('above paragraph %i hides what 79d6fb1c hid, and says so', at => {
-    const deck = compileArticle(`## A\n\n${paragraphs.toSpliced(at, 0, HIDE).join('\n\n')}\n\n<!-- note: S98 -->\n\n## B\n\nS99 stays.`)
+    const deck = compileArticle(
+      `## A\n\n${paragraphs.toSpliced(at, 0, HIDE).join('\n\n')}\n\n<!-- note: S98 -->\n\n## B\n\nS99 stays.`,
+    )
     expect(new Set(findIds(getPublicText(deck)))).toEqual(new Set([99]))
     expect(deck.warnings).toEqual([])
     expect(deck.notices).toMatchObject([{ message: expect.stringContaining('hides lines') }])
@@ -197,7 +232,13 @@ describe('slide: this, hide', () => {
   it('leaves the figures that could not have shared the slide', () => {
     const source = `## A\n\nFirst:\n\n${createCode(12, 'first')}\n\n${HIDE}\n\nSecond:\n\n${createCode(12, 'secret')}\n\nThird:\n\n${createCode(12, 'third')}`
     const deck = compileArticle(source)
-    expect(new Set(getPublicText(deck).toLowerCase().match(/first|second|secret|third/g))).toEqual(new Set(['first', 'third']))
+    expect(
+      new Set(
+        getPublicText(deck)
+          .toLowerCase()
+          .match(/first|second|secret|third/g),
+      ),
+    ).toEqual(new Set(['first', 'third']))
     expect(deck.notices).toEqual([])
   })
 
@@ -246,9 +287,12 @@ describe('text about the article', () => {
     expect(compileArticle(source).text).toMatch(/first appeared|an engineer|tomatoes|several advantages/)
   })
 
-  it.each(['By default, Kubernetes waits.', 'By Monday', 'The paper was first published in 1978.', `${KEY}By Ann Lee`])('is not %j', opening => {
-    expect(getTexts(createArticle(opening))).toHaveLength(2)
-  })
+  it.each(['By default, Kubernetes waits.', 'By Monday', 'The paper was first published in 1978.', `${KEY}By Ann Lee`])(
+    'is not %j',
+    opening => {
+      expect(getTexts(createArticle(opening))).toHaveLength(2)
+    },
+  )
 
   it('keeps the URL of a section that has no slide', () => {
     const { text } = compileArticle('# T\n\n## Benefits\n\nThere are several:\n\n### Speed\n\nIt is fast.')
@@ -272,7 +316,9 @@ describe('a shortened talk', () => {
   })
 
   it('keeps key sentences', () => {
-    expect(getTexts(source.replace('Each one', `${KEY}Each one`), { minutes: 2 })).toEqual(['Each one has its own disk.'])
+    expect(getTexts(source.replace('Each one', `${KEY}Each one`), { minutes: 2 })).toEqual([
+      'Each one has its own disk.',
+    ])
   })
 })
 

@@ -5,13 +5,13 @@ import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
 import { getSlideBlocks, joinSlides, rejoinLists } from '../fit/merge-slides.ts'
+import { shortenToSentences } from '../fit/shorten-text.ts'
 import { getAvailableHeight } from '../fit/title.ts'
 import { isPanorama } from '../layouts/conditions.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { body, columns } from '../measure/geometry.ts'
 import { measureBlocks } from '../measure/heights.ts'
-import { shortenToSentences } from '../fit/shorten-text.ts'
 
 /** Applies `slide: together`, which puts two sections on one slide. Warns if that isn't possible. */
 export function mergeSections(slides: Slide[], sections: Section[], context: FitContext): Slide[] {
@@ -54,7 +54,8 @@ function findSectionSlides(slides: Slide[], id: string): Slide[] {
 export function mergeSlides(slides: Slide[], line: number, { language, report }: FitContext): Slide | undefined {
   const whole = stackSlides(slides)
   const merged = whole ?? stackSlides(slides.map(slide => shortenToSentences(slide, language)))
-  if (merged && !whole) report.notify(line, 'slide: together has room for only one sentence of each paragraph', 'text-shortened')
+  if (merged && !whole)
+    report.notify(line, 'slide: together has room for only one sentence of each paragraph', 'text-shortened')
   return merged
 }
 

@@ -1,5 +1,6 @@
 /** `slide: this` directives, which target one slide and leave the rest of the deck unchanged. */
 import type { Reporter } from '../diagnostics.ts'
+import type { FitContext } from '../fit/context.ts'
 import type { Slide } from '../slide.ts'
 import type { HiddenExtent } from './hidden-extent.ts'
 import type { PositionedDirective } from './parse-directive.ts'
@@ -8,7 +9,6 @@ import { getRole } from '../layouts.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
 import { overlaps } from './hidden-extent.ts'
 import { mergeSlides } from './merge-slides.ts'
-import type { FitContext } from '../fit/context.ts'
 
 function isBoundary(slide: Slide): boolean {
   return ['cover', 'ending'].includes(getRole(slide))
@@ -41,7 +41,8 @@ export function mergeWithNextSlide(slides: Slide[], directives: PositionedDirect
         return all
       }
       const merged =
-        [slide, next].every(({ slots }) => slots.every(({ markup }) => !markup)) && mergeSlides([slide, next], line, context)
+        [slide, next].every(({ slots }) => slots.every(({ markup }) => !markup)) &&
+        mergeSlides([slide, next], line, context)
       if (!merged) {
         report.warn(
           line,

@@ -21,7 +21,8 @@ function getLetters(blocks: RootContent[]): string {
 /** Fits a slide. If that would cut text that the author asked for, the text gets as many slides as it needs. */
 export function fitWithPinnedText(slide: Slide, context: FitContext): Slide[] {
   const pinned = slide.body.filter(isPinned)
-  if (pinned.length === 0 || slide.isVerbatim || !['content', 'divider'].includes(getRole(slide))) return fitSlide(slide, context)
+  if (pinned.length === 0 || slide.isVerbatim || !['content', 'divider'].includes(getRole(slide)))
+    return fitSlide(slide, context)
   const shown = getLetters(fitSlide(slide, { ...context, report: createReporter('') }).flatMap(getSlideBlocks))
   const parts = pinned.every(block => shown.includes(getLetters([block]))) ? [] : splitOffText(slide, context.language)
   return parts.length > 1 ? parts.flatMap(part => fitWithPinnedText(part, context)) : fitSlide(slide, context)

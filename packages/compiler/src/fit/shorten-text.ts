@@ -1,9 +1,9 @@
 import type { List, Paragraph, RootContent } from 'mdast'
+import type { Slide } from '../slide.ts'
 import { selectKeySentences, truncateInline } from '../prose/key-sentence.ts'
 import { listSentences } from '../prose/passages.ts'
 import { flattenInline, sliceInline } from '../prose/split-sentences.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../slide.ts'
-import type { Slide } from '../slide.ts'
 
 const LENGTH_CAPS = [240, 160, 120, 80, 40]
 

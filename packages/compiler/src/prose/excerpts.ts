@@ -49,7 +49,12 @@ export function selectLead(blocks: RootContent[], context: SlideContext, plan: S
   const prose = blocks.filter(isProse)
   const first = prose.find(hasKeySentences) ?? prose[0]
   const leading = prose.filter(
-    block => isReading(context) || block.data?.selection !== undefined || block === first || hasKeySentences(block) || block.data?.paused,
+    block =>
+      isReading(context) ||
+      block.data?.selection !== undefined ||
+      block === first ||
+      hasKeySentences(block) ||
+      block.data?.paused,
   )
   const { shown, notes } = excerptParagraphs(leading, context)
   const taken = new Set<RootContent>(leading)
@@ -59,7 +64,10 @@ export function selectLead(blocks: RootContent[], context: SlideContext, plan: S
 /** Shows each paragraph's selection. One that isn't shown in full is also in the notes. */
 export function excerptParagraphs(paragraphs: Paragraph[], context: SlideContext): ContentSplit {
   if (isReading(context)) {
-    const shown = paragraphs.map(block => ({ ...block, data: { ...block.data, isPinned: !isLabel(block), leadsToFigure: false } }))
+    const shown = paragraphs.map(block => ({
+      ...block,
+      data: { ...block.data, isPinned: !isLabel(block), leadsToFigure: false },
+    }))
     return { shown, notes: [] }
   }
   const split: ContentSplit = { shown: [], notes: [] }

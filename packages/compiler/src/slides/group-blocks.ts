@@ -83,8 +83,7 @@ function distributeBlocks(blocks: RootContent[], slides: SlideText[], context: S
 function applySelection(block: Paragraph, slide: SlideText, isFirst: boolean, context: SlideContext): Paragraph {
   const isHeading = isLabel(block) && (isFirst || isMarked(block, context) || slide.ranges.has(block))
   const range = isHeading ? { start: 0, end: Infinity } : slide.ranges.get(block)
-  const isReplaced =
-    range && !isHeading && [...slide.ranges.keys()].some(hasKeySentences) && !isMarked(block, context)
+  const isReplaced = range && !isHeading && [...slide.ranges.keys()].some(hasKeySentences) && !isMarked(block, context)
   const leadsToFigure = (block.data?.order ?? 0) < (slide.figure?.data?.order ?? -1)
   return { ...block, data: { ...block.data, selection: range && !isReplaced ? range : false, leadsToFigure } }
 }

@@ -6,10 +6,10 @@ import type { SlideContext } from './create-slide.ts'
 import { fitsBeside } from '../fit/fit-comparison.ts'
 import { isImageBlock, isLeadIn, isNotesOnly } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
+import { isProse, isReading } from '../prose/excerpts.ts'
 import { isParagraph } from '../slide.ts'
 import { arrangeCodeCell, isCodeCell } from './code-cell.ts'
 import { createSlide, getLineSpan } from './create-slide.ts'
-import { isProse, isReading } from '../prose/excerpts.ts'
 import { isMarked } from './select-text.ts'
 
 /** Consecutive blocks of a section. `beside` is their comparison slide if the source has them in two columns. */

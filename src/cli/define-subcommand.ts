@@ -10,9 +10,11 @@ import { quoteArgument } from '../format-shell-command.ts'
 
 /** Option names from earlier releases, which still work. */
 const OPTION_ALIASES = new Map([
+  ['--keep', '--record'],
   ['--language', '--lang'],
   ['--out', '--output'],
   ['--out-dir', '--output'],
+  ['--told-in', '--captions'],
 ])
 
 function findOptionsEnd(argv: string[]): number {

@@ -4,11 +4,12 @@ import { importInSequence } from '../import-in-sequence.ts'
 const extension: Extension = {
   commands: {
     scenes: () => import('./commands/scenes.ts'),
-    tasks: () => import('./commands/tasks.ts'),
+    exercises: () => import('./commands/exercises.ts'),
     cluster: () => import('./commands/cluster.ts'),
-    story: () => import('./commands/story.ts'),
+    recording: () => import('./commands/recording.ts'),
     watch: () => import('./commands/watch.ts'),
   },
+  commandAliases: { story: 'recording', tasks: 'exercises' },
   importDefaultConfig: async () => (await import('./deck/import-talk-config.ts')).importTalkConfig(),
   loadIllustrations: () => importInSequence(() => import('./deck/resolve-illustrations.ts')),
   loadPresent: () => importInSequence(() => import('./commands/present-hooks.ts')),

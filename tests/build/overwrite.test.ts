@@ -61,7 +61,7 @@ it.each([
   ['story rollout.story --write rollout.story', 'an input file'],
   ['story rollout.story --write cut.story --page mine', 'this is a folder'],
   ['story rollout.story --page mine/index.html', 'not a story page'],
-  ['watch --keep rollout.story', 'already exists'],
+  ['watch --record rollout.story', 'already exists'],
   ['cluster --kubeconfig kubeconfig', 'already has an entry named "podium"'],
 ])('podium %s prints one error and changes nothing', (command, message) => {
   const before = takeSnapshot()
@@ -187,16 +187,19 @@ it('refuses to replace a site with PNG images', async () => {
 
 it('puts only public text on a story page', () => {
   const heading = '## The outage %% ZQ %% <!-- ZQ --> {#outage}\n\n```sh\n# ZQ is code, not a heading\n```'
-  const directive = '<!-- slide: story rollout.story\n9 Three pods run.\n10 We change the image. %% ZQ %%\n-->'
+  const directive = '<!-- slide: recording rollout.story\n9 Three pods run.\n10 We change the image. %% ZQ %%\n-->'
   write('told.md', `# Review\n\n${heading}\n\n${directive}\n`)
-  const command = 'story rollout.story --page told.html --told-in told.md'
+  const command = 'story rollout.story --page told.html --captions told.md'
   expect(runPodium(command).status).toBe(0)
   const page = read('told.html').replace(/base64,[^)]*/, '')
   expect(page).toContain('<title>The outage</title>')
   expect(page).toContain('We change the image.')
   expect(page).not.toContain('ZQ')
   write('told.md', `# Review\n\n## Open\n\nText.\n\n## Outage\n\n<!-- slide: this, hide -->\n\nText.\n\n${directive}\n`)
-  expect(runPodium(command)).toMatchObject({ status: 1, stderr: expect.stringContaining('has no <!-- slide: story') })
+  expect(runPodium(command)).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('has no <!-- slide: recording'),
+  })
 })
 
 const owner = (kind: string, name: string) => ({ metadata: { ownerReferences: [{ kind, name, uid: name }] } })
@@ -226,11 +229,11 @@ const RECORDING = [
 it.each([
   ['--without Deployment/secret --write out.txt', 'secret'],
   ['--without Deployment/secret --page out.txt', 'secret'],
-  ['--without Deployment/secret --page out.txt --told-in told.md', 'secret'],
+  ['--without Deployment/secret --page out.txt --captions told.md', 'secret'],
   ['--without shop/ --write out.txt', 'shop'],
-])('podium story %s leaves no trace of what it excludes', (options, word) => {
+])('podium recording %s leaves no trace of what it excludes', (options, word) => {
   write('shop.story', RECORDING)
-  write('told.md', '# Talk\n\n## Story\n\n<!-- slide: story shop.story without Node -->\n')
+  write('told.md', '# Talk\n\n## Story\n\n<!-- slide: recording shop.story without Node -->\n')
   const { status, stderr } = runPodium(`story shop.story ${options}`)
   expect(status, stderr).toBe(0)
   expect(read('out.txt') + stderr).not.toContain(word)

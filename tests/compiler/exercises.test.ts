@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { buildReadingView, collectAssetRequests, compile } from '#compiler'
 import { resolveArticleIllustrations } from '../../src/kubernetes/deck/resolve-illustrations.ts'
 
-const createExerciseBlock = (yaml: string) => `\`\`\`task\n${yaml}\n\`\`\``
+const createExerciseBlock = (yaml: string) => `\`\`\`exercise\n${yaml}\n\`\`\``
 const article = `---
 site: https://example.org/k8s
 ---
@@ -21,7 +21,7 @@ ${createExerciseBlock('goal: Why not?\nsolved: pods')}
 
 ## More
 
-<!-- slide: task typo -->
+<!-- slide: exercise typo -->
 
 ${createExerciseBlock('goal: Late\nsolvd: pods')}
 `
@@ -51,7 +51,7 @@ describe('an exercise in an article', () => {
     })
     expect(text).toContain('<pre><code>kubectl set image')
     expect(warnings).toEqual([
-      expect.objectContaining({ line: 32, message: 'task: unknown field "solvd". Did you mean "solved"?' }),
+      expect.objectContaining({ line: 32, message: 'exercise: unknown field "solvd". Did you mean "solved"?' }),
     ])
 
     const { passages } = buildReadingView(article, { file: 'a.md' } as never)
@@ -71,7 +71,7 @@ describe('an exercise in an article', () => {
   })
 
   it('with an unknown id is reported with a suggestion', async () => {
-    const { requests } = collectAssetRequests('# A\n\n<!-- slide: task tipo -->', 'a.md')
+    const { requests } = collectAssetRequests('# A\n\n<!-- slide: exercise tipo -->', 'a.md')
     expect((await resolveArticleIllustrations(requests, 'a.md', 'en')).problems).toEqual([
       'a.md:3: slide: unknown exercise "tipo". Did you mean "typo"?',
     ])

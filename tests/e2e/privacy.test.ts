@@ -38,8 +38,8 @@ const OTHER_COMMANDS = [
   'present',
   'preview',
   'scenes',
-  'story',
-  'tasks',
+  'recording',
+  'exercises',
   'watch',
 ]
 /** `export` flags that don't select a format. Every other boolean flag counts as a format. */

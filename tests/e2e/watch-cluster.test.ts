@@ -161,7 +161,7 @@ it.runIf(hasKubectl)(
     await runKubectl('create', 'deployment', 'web', '--image=nginx:1.25', '--replicas=3')
     await runKubectl('rollout', 'status', 'deployment/web')
     const recording = join(home, 'rollout.story')
-    const { child: watch, found: pageUrl } = await startPodium(['watch', '--keep', recording], /open (http\S+)/)
+    const { child: watch, found: pageUrl } = await startPodium(['watch', '--record', recording], /open (http\S+)/)
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 } })
     await page.goto(pageUrl)
     await waitForObjectText(page, 'Deployment/web', 'nginx:1.25')
@@ -201,7 +201,7 @@ it.runIf(hasKubectl)(
     await writeFile(
       article,
       '---\nlang: en\n---\n\n# Monday\n\n## What happened\n\n' +
-        `<!-- slide: story rollout.story\n${steps.join('\n')}\n-->\n`,
+        `<!-- slide: recording rollout.story\n${steps.join('\n')}\n-->\n`,
     )
     await run('build', article)
     const site = await serveFolder(join(home, 'monday-site'))

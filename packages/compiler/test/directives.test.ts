@@ -273,7 +273,7 @@ describe('a comment that begins with slide:', () => {
 
   it.each([
     ['a paragraph', 'one'],
-    ['an exercise', '```task\ngoal: Get it.\nsolved:\n- 3 pods -l app=shop ready\n```'],
+    ['an exercise', '```exercise\ngoal: Get it.\nsolved:\n- 3 pods -l app=shop ready\n```'],
     ['a quiz', '1. Which one?\n   - [ ] This\n   - [x] That'],
   ])('shows the text after end on the closing slide, after %s', (_, before) => {
     const { slides } = compileDeck(`## A\n\n${before}\n\n<!-- slide: end Your turn -->\n\nThank you.`)

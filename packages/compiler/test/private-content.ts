@@ -17,7 +17,7 @@ export const BLOCKS = {
   'diagram': '```mermaid\ngraph LR\n  X --- B\n```',
   'quiz': 'Is it X?\n\n- a) X\n- b) not X\n\nAnswer: X',
   'numbered quiz': '1. Is it X?\n   - [x] X\n   - [ ] no\n\n2. Or X?\n   - [ ] X\n   - [x] no',
-  'exercise': '```task\ngoal: X\nsolved:\n- 3 pods -l app=shop ready\n```',
+  'exercise': '```exercise\ngoal: X\nsolved:\n- 3 pods -l app=shop ready\n```',
   'include': '{{#include private.md}}',
 }
 

@@ -48,7 +48,7 @@ const shapes = [
   '<img src="X.png" alt="X">',
   '```mermaid\ngraph LR\n  X --- B\n```',
   'Is it X?\n\n- [x] X\n- [ ] no',
-  '```task\ngoal: X\nsolved:\n- 3 pods -l app=shop ready\n```',
+  '```exercise\ngoal: X\nsolved:\n- 3 pods -l app=shop ready\n```',
 ]
 const NOTE_SYNTAXES = ['<aside class="notes">\n\nX\n\n</aside>', '<!-- note:\nX\n-->', '::: notes\nX\n:::']
 /** A note is in the article or in an included file. */

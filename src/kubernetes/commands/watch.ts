@@ -13,22 +13,22 @@ export default defineSubcommand({
   description: 'Show a live, read-only view of a real cluster in the browser',
   examples: [
     ['podium watch -n shop', 'Watch one namespace of the current context'],
-    ['podium watch --keep incident.story', 'Record the changes for a slide'],
+    ['podium watch --record incident.story', 'Record the changes for a slide'],
   ],
   args: {
     ...realClusterArgs,
-    keep: { type: 'string', valueHint: 'file', description: 'Record the changes to a new .story file' },
+    record: { type: 'string', valueHint: 'file', description: 'Record the changes to a new .story file' },
     port: loopbackPortArg,
   },
-  async run({ context, namespace, 'all-namespaces': isWhole = false, 'port': portText, keep }) {
+  async run({ context, namespace, 'all-namespaces': isWhole = false, 'port': portText, record }) {
     const port = parsePort(portText)
-    if (keep !== undefined && statEntry(keep))
-      throw new UserError(`--keep ${keep}: the file already exists. Choose another name`)
+    if (record !== undefined && statEntry(record))
+      throw new UserError(`--record ${record}: the file already exists. Choose another name`)
     const target = await resolveTarget({ context, namespace, isWhole })
     await assertReadable(target)
     // Imported lazily because Vite takes a second to load.
     const { serveWatchPage } = await import('../site/serve-watch-page.ts')
-    const { answer, ended, end } = startStepServer(target, line => console.error(line), keep)
+    const { answer, ended, end } = startStepServer(target, line => console.error(line), record)
     const { url, close } = await serveWatchPage(answer, port).catch((error: NodeJS.ErrnoException) => {
       end()
       throw explainListenError(error, port)

@@ -5,7 +5,7 @@ import { UserError } from '../../errors.ts'
 import { compressRecording } from '../live/recording/compress.ts'
 import { sliceByLines } from '../live/recording/file-format.ts'
 
-/** The arguments of `<!-- slide: story FILE … -->`. */
+/** The arguments of `<!-- slide: recording FILE … -->`. */
 interface RecordingDirective {
   file: string
   without: readonly string[]
@@ -24,7 +24,7 @@ export function embedRecording(plan: SlideConfig, findText?: TextLookup): SlideC
   if (text === undefined) {
     throw new UserError(
       `${file || 'the recording'} was not found next to the article, or is larger than 1 MB. ` +
-        'Record one with "podium watch --keep", or trim it with "podium story --write"',
+        'Record one with "podium watch --record", or trim it with "podium recording --write"',
     )
   }
   const lines = cues.map(([line]) => line)

@@ -134,7 +134,7 @@ export async function resolveArticleIllustrations(
     } catch (error) {
       problems.push(
         `${article}:${line}: slide: ` +
-          `${plan.scene === 'cluster-story' ? 'story' : `scene ${plan.scene}`}: ${getErrorMessage(error)}`,
+          `${plan.scene === 'cluster-story' ? 'recording' : `scene ${plan.scene}`}: ${getErrorMessage(error)}`,
       )
     }
   }

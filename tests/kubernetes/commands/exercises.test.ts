@@ -7,7 +7,7 @@ import { verifyExercises } from '../../../src/kubernetes/commands/exercises/veri
 
 it('runs each exercise of an article and reports problems with their line', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-tasks-'))
-  const fence = (...lines: string[]) => ['```task', ...lines, '```', ''].join('\n')
+  const fence = (...lines: string[]) => ['```exercise', ...lines, '```', ''].join('\n')
   await writeFile(
     join(folder, 'my.md'),
     [
@@ -24,19 +24,19 @@ it('runs each exercise of an article and reports problems with their line', asyn
   await rm(folder, { recursive: true })
   expect(results).toEqual([
     '1 solved',
-    expect.stringMatching(/^8 task: already solved at the start/),
-    '13 task: unknown field "solvd". Did you mean "solved"?',
-    expect.stringMatching(/^18 task: begin: "kubectl craete" fails: .*unknown command/),
+    expect.stringMatching(/^8 exercise: already solved at the start/),
+    '13 exercise: unknown field "solvd". Did you mean "solved"?',
+    expect.stringMatching(/^18 exercise: begin: "kubectl craete" fails: .*unknown command/),
   ])
 })
 
 it('publishes no exercise that is hidden or only for the presenter', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-tasks-'))
-  const task = (goal: string) => `\`\`\`task\ngoal: ${goal}\nsolved: 5 pods\n\`\`\``
+  const task = (goal: string) => `\`\`\`exercise\ngoal: ${goal}\nsolved: 5 pods\n\`\`\``
   await writeFile(
     join(folder, 'my.md'),
     [
-      ['## Today', task('Shown'), '<!-- slide: task scale -->'],
+      ['## Today', task('Shown'), '<!-- slide: exercise scale -->'],
       ['## The exam', task('Hidden'), '<!-- slide: hide -->'],
       ['## If there is time', '<!-- slide: skip -->', task('Skipped')],
     ]

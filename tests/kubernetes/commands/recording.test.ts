@@ -8,7 +8,7 @@ import { readNarration, renderRecordingPage } from '../../../src/kubernetes/comm
 import { embedRecording } from '../../../src/kubernetes/deck/embed-recording.ts'
 
 const fixtures = join(import.meta.dirname, '../../fixtures')
-const log = join(fixtures, '../../../packages/cluster/test/fixtures/recordings/real/night-audit.jsonl.gz')
+const log = join(fixtures, '../../packages/cluster/test/fixtures/recordings/real/night-audit.jsonl.gz')
 const rollout = readFileSync(join(fixtures, 'stories/rollout.story'), 'utf8')
 
 let folder: string
@@ -61,9 +61,11 @@ describe('a recording in an article', () => {
       },
       problems: [],
     })
-    expect(parseDirective('story').problems).toEqual(['story needs a file after it, such as story rollout.story'])
+    expect(parseDirective('recording').problems).toEqual([
+      'recording needs a file after it, such as recording rollout.story',
+    ])
     expect(parseDirective('story a.story\nthen this').problems).toEqual([
-      'story needs a line number before "then this": podium story a.story lists them',
+      'story needs a line number before "then this": podium recording a.story lists them',
     ])
   })
 
@@ -85,7 +87,7 @@ describe('a recording in an article', () => {
     expect(html).toContain('One word: “1.26”.')
     expect(html.replaceAll('http://www.w3.org', '')).not.toMatch(/https?:|src="|href="[^#]/)
     await expect(readNarration(article, 'other.story')).rejects.toThrow(
-      /md has no <!-- slide: story other\.story --> directive$/,
+      /md has no <!-- slide: recording other\.story --> directive$/,
     )
   })
 })

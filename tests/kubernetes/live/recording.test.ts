@@ -60,7 +60,7 @@ it('accepts unknown fields and kinds, a truncated last line, a BOM and CRLF', ()
 })
 
 it.each([
-  ['{"kind":"List"}', /^not a recording: .*podium watch --keep/],
+  ['{"kind":"List"}', /^not a recording: .*podium watch --record/],
   ['', /^not a recording/],
   [
     '{"story":2,"began":"2026-12-22T15:20:52Z"}',
@@ -164,7 +164,7 @@ describe('a slice of a recording', () => {
 
 describe('an overnight audit log', () => {
   const lines = gunzipSync(
-    readFileSync(join(fixtures, '../../../packages/cluster/test/fixtures/recordings/real/night-audit.jsonl.gz')),
+    readFileSync(join(fixtures, '../../packages/cluster/test/fixtures/recordings/real/night-audit.jsonl.gz')),
   )
     .toString()
     .split('\n')

@@ -46,6 +46,12 @@ function defineDirective<T>({ value: parseValue, scope, set }: DirectiveOptions<
 const parseLayout = createChoiceParser(SELECTABLE_LAYOUTS)
 const parseImagePlacement = createChoiceParser(['beside', 'alone'])
 
+/** Names from earlier releases, which still work. */
+export const DIRECTIVE_ALIASES: ReadonlyMap<string, string> = new Map([
+  ['story', 'recording'],
+  ['task', 'exercise'],
+])
+
 /** Everything that can follow `slide:` in a comment. Warnings list the names in this order. */
 export const DIRECTIVES: ReadonlyMap<string, DirectiveDefinition> = new Map(
   Object.entries({
@@ -89,11 +95,11 @@ export const DIRECTIVES: ReadonlyMap<string, DirectiveDefinition> = new Map(
     }),
     scene: defineDirective({ value: parseName, scope: 'section', set: scene => ({ plan: { scene } }) }),
     input: defineDirective({ value: parseData, scope: 'section', set: input => ({ plan: { input } }) }),
-    story: defineDirective({
+    recording: defineDirective({
       value: parseRecording,
       scope: 'section',
       set: input => ({ plan: { scene: 'cluster-story', input } }),
     }),
-    task: defineDirective({ value: parseName, scope: 'section', set: task => ({ plan: { task } }) }),
+    exercise: defineDirective({ value: parseName, scope: 'section', set: task => ({ plan: { task } }) }),
   }),
 )

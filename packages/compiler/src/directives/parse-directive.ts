@@ -1,7 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
 import { closestMatch } from 'leven'
-import { DIRECTIVES } from './definitions.ts'
+import { DIRECTIVE_ALIASES, DIRECTIVES } from './definitions.ts'
 
 /** The content of one directive comment, such as `<!-- slide: minutes 2, short -->`. */
 export interface Directive {
@@ -64,7 +64,7 @@ export function parseDirective(text: string): ParsedDirective {
   while (rest !== '') {
     const match = RE_NAME.exec(rest)
     const name = match?.[1]?.toLowerCase() ?? ''
-    const definition = DIRECTIVES.get(name)
+    const definition = DIRECTIVES.get(DIRECTIVE_ALIASES.get(name) ?? name)
     if (!match || !definition) {
       problems.push(describeUnknownDirective(match?.[1] ?? RE_REST.exec(rest)?.[0] ?? rest))
       break

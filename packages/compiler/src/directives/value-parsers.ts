@@ -65,18 +65,18 @@ export function createChoiceParser<const T extends string>(choices: readonly T[]
 
 /**
  * A recording file, the kinds to omit, and one cue per line: a line number of the file and its caption.
- * For example `story rollout.story without EndpointSlice`, then `32 One word changes: the image.`
+ * For example `recording rollout.story without EndpointSlice`, then `32 One word changes: the image.`
  */
 export function parseRecording(text: string): ParsedValue<Json> {
   const { length } = text
   const [header = '', ...lines] = text.split('\n').map(line => line.trim())
   const [file = '', without = ''] = header.split(/\s+without\s+/)
-  if (file === '') return { length, problem: 'needs a file after it, such as story rollout.story' }
+  if (file === '') return { length, problem: 'needs a file after it, such as recording rollout.story' }
   const cues: Json[] = []
   for (const line of lines.filter(Boolean)) {
     const [, lineNumber, caption = ''] = /^(\d+)(?!\d)(.*)$/.exec(line) ?? []
     if (lineNumber === undefined)
-      return { length, problem: `needs a line number before "${line}": podium story ${file} lists them` }
+      return { length, problem: `needs a line number before "${line}": podium recording ${file} lists them` }
     cues.push([Number(lineNumber), caption.trim()])
   }
   return { value: { file, without: without.split(/[\s,]+/).filter(Boolean), cues }, length }

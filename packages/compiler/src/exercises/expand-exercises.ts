@@ -17,8 +17,13 @@ export interface ExerciseBlock {
   problem?: string
 }
 
+/** `task` is the released name. Articles also use `exercise` for other code, so that name needs one of our fields. */
 function isExerciseBlock(node: RootContent): node is Code {
-  return node.type === 'code' && /^(?:task|\{\.?task\})$/i.test(node.lang ?? '')
+  if (node.type !== 'code') return false
+  const lang = node.lang ?? ''
+  return (
+    /^(?:task|\{\.?task\})$/i.test(lang) || (/^exercise$/i.test(lang) && /^(?:goal|solved|solution):/m.test(node.value))
+  )
 }
 
 /** Finds an article's exercises. Each gets a unique URL id from its `id`, title or goal. */
@@ -38,7 +43,7 @@ export function findExercises(article: Article): ExerciseBlock[] {
         }
       } catch (error) {
         if (!(error instanceof ExerciseError)) throw error
-        return { node, line: line + error.line, problem: `task: ${error.message}` }
+        return { node, line: line + error.line, problem: `exercise: ${error.message}` }
       }
     })
 }

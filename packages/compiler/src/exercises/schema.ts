@@ -1,4 +1,4 @@
-/** The YAML schema of cluster exercises, as written in an article's `task` block or in an exercise file. */
+/** The YAML schema of cluster exercises, as written in an article's `exercise` block or in an exercise file. */
 import { closestMatch } from 'leven'
 import { LineCounter, parseDocument } from 'yaml'
 import { insertNonBreakingSpaces } from '../non-breaking-spaces.ts'
@@ -37,7 +37,7 @@ export interface Exercise extends ExerciseText {
   show?: readonly string[]
   /** A command or file that one click inserts into the terminal. */
   gives: string
-  /** A sample solution, which `podium tasks` runs. */
+  /** A sample solution, which `podium exercises` runs. */
   solution: readonly string[]
   /** The article headings or scenes after which it is offered. */
   read: readonly string[]
@@ -162,7 +162,7 @@ export function createExercise(
   return { ...task, begin: link && !more.length && RE_LINK.test(link) ? link : task.begin } as Exercise
 }
 
-/** Parses the YAML of a `task` block. @throws {ExerciseError} */
+/** Parses the YAML of an `exercise` block. @throws {ExerciseError} */
 export function parseExercise(text: string): Exercise {
   const lines = new LineCounter()
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, logLevel: 'silent' })

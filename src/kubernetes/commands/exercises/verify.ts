@@ -34,7 +34,7 @@ export async function verifyExercises(
       report({
         task,
         line: line + (fence.node && error.entry ? findEntryLine(fence.node.value, error.entry) : 0),
-        problem: `task: ${error.message}`,
+        problem: `exercise: ${error.message}`,
       })
     }
   }

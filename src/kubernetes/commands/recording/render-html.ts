@@ -42,7 +42,7 @@ export async function readNarration(article: string, file: string): Promise<Reco
   )
   const { publicBlocks, hidden } = compile(source, { file: article })
   if (!directive || hidden.some(({ first, last }) => first <= directive.line && directive.line <= last))
-    throw new UserError(`--told-in: ${article} has no <!-- slide: story ${file} --> directive`)
+    throw new UserError(`--captions: ${article} has no <!-- slide: recording ${file} --> directive`)
   const heading = publicBlocks.findLast(({ block, first }) => block.type === 'heading' && first <= directive.line)
   const title = heading && toPlainText([heading.block]).replace(RE_HEADING_ATTRIBUTES, '').trim()
   return {

@@ -54,7 +54,7 @@ function selectSteps(
   if (!cues.length && steps.length > MAX_STEPS_PER_SLIDE) {
     throw new SceneInputError(
       `the recording has ${steps.length} steps, but a slide shows at most ${MAX_STEPS_PER_SLIDE}. ` +
-        'List them with "podium story", then write the ones to show below the file name, each with a caption',
+        'List them with "podium recording", then write the ones to show below the file name, each with a caption',
     )
   }
   // The first step shows the initial state, without messages.
@@ -70,7 +70,7 @@ export default defineScene<Input>({
   read(input) {
     const { story = '', cues = [] } = (input ?? {}) as Partial<Input>
     if (typeof story !== 'string' || !Array.isArray(cues))
-      throw new SceneInputError('to show a recording, use <!-- slide: story FILE -->')
+      throw new SceneInputError('to show a recording, use <!-- slide: recording FILE -->')
     return { story, cues }
   },
 

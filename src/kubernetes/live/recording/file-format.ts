@@ -113,7 +113,7 @@ function parseHeader(head: Unstructured = {}): RecordingHeader {
   if (typeof head.story !== 'number' || Number.isNaN(Date.parse(head.began))) {
     throw new UserError(
       'not a recording: the first line must look like {"story":1,"began":"2026-12-22T15:20:52Z", …}. ' +
-        'Record one with "podium watch --keep FILE"',
+        'Record one with "podium watch --record FILE"',
     )
   }
   if (head.story > LATEST_FORMAT) {

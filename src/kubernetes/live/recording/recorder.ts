@@ -62,7 +62,7 @@ export function createRecorder(file: string, home: string, report: (line: string
           (error as NodeJS.ErrnoException).code === 'EEXIST'
             ? 'the file already exists. Choose another name'
             : (error as Error).message
-        throw new UserError(`--keep ${file}: ${reason}`, { cause: error })
+        throw new UserError(`--record ${file}: ${reason}`, { cause: error })
       }
     },
     /** `at` is a `performance.now()` timestamp. */

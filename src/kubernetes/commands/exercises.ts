@@ -8,20 +8,20 @@ import { readExercises } from './exercises/read.ts'
 import { verifyExercises } from './exercises/verify.ts'
 
 export default defineSubcommand({
-  name: 'tasks',
+  name: 'exercises',
   description: "Verify an article's exercises by running their solutions on the simulated cluster",
-  examples: [['podium tasks lab.md', 'Check that every exercise in lab.md can be solved']],
+  examples: [['podium exercises lab.md', 'Check that every exercise in lab.md can be solved']],
   args: {
     article: {
       ...deckArgs.article,
-      description: 'Path of an article with "task" code blocks (default: the built-in exercises)',
+      description: 'Path of an article with "exercise" code blocks (default: the built-in exercises)',
     },
     lang: { type: 'string', valueHint: 'code', description: 'Language of the built-in exercises' },
   },
   async run({ article, lang = 'en' }) {
     const tasks = article === undefined ? readBuiltInExercises(knownLanguage(lang)) : await readExercises(article)
     if (tasks.length === 0) {
-      throw new UserError(`${article}: no exercises found. Add a \`\`\`task code block with "goal" and "solved"`)
+      throw new UserError(`${article}: no exercises found. Add an \`\`\`exercise code block with "goal" and "solved"`)
     }
     let failures = 0
     await verifyExercises(tasks, ({ task, line, seconds, problem }) => {

@@ -26,7 +26,7 @@ async function readText(file: string): Promise<string> {
     throw new UserError(
       error.code === 'ENOENT'
         ? `${file}: file not found. ` +
-            `Record one with "podium watch --keep ${file}", or import an audit log with --from-audit`
+            `Record one with "podium watch --record ${file}", or import an audit log with --from-audit`
         : `${file}: ${error.message}`,
       { cause: error },
     )
@@ -81,16 +81,16 @@ function getAuditLogs(logs: string[], extra: string[]): string[] {
 }
 
 export default defineSubcommand({
-  name: 'story',
+  name: 'recording',
   description: 'List, trim or share a cluster recording, or create one from an audit log',
   notes: [
     'To play a recording on a slide, paste the printed directive below a heading of your article. Each line is one ' +
       "click: delete the lines you don't need, and rewrite the others in your own words.",
   ],
   examples: [
-    ['podium story incident.story', 'Print the steps as a slide directive'],
-    ['podium story incident.story --from-audit audit.log -n shop', 'Create a recording from an audit log'],
-    ['podium story incident.story --from 15:18 --to 15:30 --page incident.html', 'Share a part as one HTML file'],
+    ['podium recording incident.story', 'Print the steps as a slide directive'],
+    ['podium recording incident.story --from-audit audit.log -n shop', 'Create a recording from an audit log'],
+    ['podium recording incident.story --from 15:18 --to 15:30 --page incident.html', 'Share a part as one HTML file'],
   ],
   maxPositionals: Infinity,
   args: {
@@ -119,9 +119,9 @@ export default defineSubcommand({
       description: 'Save the selected part as a new recording, without the earlier history',
     },
     'page': { type: 'string', valueHint: 'file', description: 'Export the recording as a self-contained HTML file' },
-    'told-in': { type: 'string', valueHint: 'article', description: "Use this article's captions for --page" },
+    'captions': { type: 'string', valueHint: 'article', description: "Use this article's captions for --page" },
   },
-  async run({ '_': positionals, file, namespace, without = '', from, to, write, page, 'told-in': article }, getValues) {
+  async run({ _: positionals, file, namespace, without = '', from, to, write, page, captions: article }, getValues) {
     const logs = getAuditLogs(getValues('from-audit'), positionals.slice(1))
     if (logs.length > 0 && existsSync(file))
       throw new UserError(`${file}: the file already exists. Choose another name`)
@@ -163,7 +163,7 @@ export default defineSubcommand({
       ({ line, at, summary: said }) => `${line} ${formatTime(at)} ${said || 'initial state'}`,
     )
     console.log(
-      `<!-- slide: story ${basename(target ?? file)}${excluded.length ? ` without ${excluded.join(' ')}` : ''}\n` +
+      `<!-- slide: recording ${basename(target ?? file)}${excluded.length ? ` without ${excluded.join(' ')}` : ''}\n` +
         `${list.join('\n')}\n-->`,
     )
   },

@@ -139,7 +139,7 @@ describe('the web editor', () => {
     const page = await browser.newPage({ viewport: { width: 390, height: 844 } })
     await page.goto(`${server.url}desk/?lang=en`)
     const story = 'They have done so since long before there were any gardens, or anybody to look after them.'
-    await dropFiles(page, { 'garden.md': lesson.replace('Colours tell them where it is.', `$& ${story} ${story}`) })
+    await dropFiles(page, { 'garden.md': lesson.replace(/Bees look.*/, `<!-- slide: key -->$& ${story} ${story}`) })
     await page.getByRole('button', { name: /^Slide 2:/ }).click()
     const add = page.getByRole('button', { name: 'Show this sentence too' })
     await add.first().waitFor()

@@ -72,12 +72,12 @@ describe('slides', () => {
 
   it.each(['this, hide', 'hide'])('removes a whole slide with slide: %s', directive => {
     const hidden = createSlide(
-      `<!-- slide: ${directive} -->\nSecret one.\n\n\`\`\`\nport: 8080\n\`\`\`\n\nSecret two.`,
-      'Secret',
+      `<!-- slide: ${directive} -->\nDraft one.\n\n\`\`\`\nport: 8080\n\`\`\`\n\nDraft two.`,
+      "Draft",
     )
     const { text } = compileSlides([createSlide('Before.'), hidden, createSlide('After.')].join('\n\n'))
     expect(text).toMatch(/Before[\s\S]*After\./)
-    expect(text).not.toMatch(/secret/i)
+    expect(text).not.toMatch(/draft/i)
   })
 
   it('shows the presenter a private note and then the passage, and publishes only the passage', () => {

@@ -26,7 +26,7 @@ const SHAPES = `- Cards: 2–4 items like \`- **Name** – text\`, about 10 word
 - Pros and cons: \`**Pros**\`, a list, \`**Cons**\`, a list
 - A short list: 3–5 items of up to 9 words
 - A table of up to 5 rows and 4 columns, with short cells. A bold row is highlighted
-- Code: up to 10 lines of up to 70 characters. \`\`\` \`\`\`ts {2,3} \`\`\` highlights lines, and \`…\` marks a cut
+- A code block of up to 10 lines of 70 characters. \`{2,3}\` after its language highlights lines, and \`…\` marks a cut
 - A figure: \`![](path as in the article)\` with a one-line \`*italic caption*\` on the next line
 - A \`mermaid\` diagram of up to 7 nodes, for a flow or structure that the article describes
 - A quotation: \`> exact words\`, optionally followed by \`>\` and \`> — Name\`

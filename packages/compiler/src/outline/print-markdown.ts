@@ -26,6 +26,9 @@ function createFence(code: string, minimum: number): string {
   return '`'.repeat(Math.max(minimum, longest + 1))
 }
 
+/** Nobody would type a longer URL from a slide, and it makes the text hard to read. */
+const RE_SHORT_URL = /^https?:.{1,70}$/i
+
 function formatUrl(url: string): string {
   return /[\s()]/.test(url) ? `<${url}>` : url
 }
@@ -60,7 +63,7 @@ export function printMarkdown(node: Nodes, options: PrintOptions): string {
     case 'math':
       return `$$\n${node.value}\n$$`
     case 'link':
-      return /^https?:/i.test(node.url) ? `[${printChildren()}](${formatUrl(node.url)})` : printChildren()
+      return RE_SHORT_URL.test(node.url) ? `[${printChildren()}](${formatUrl(node.url)})` : printChildren()
     case 'image': {
       const path = options.imagePaths.get(node.url)
       return path === undefined ? printText(node.alt ?? '') : `![${printText(node.alt ?? '')}](${formatUrl(path)})`

@@ -2,7 +2,7 @@
 export { decodeArticle, MAX_ARTICLE_BYTES, readArticle } from './src/article/read-article.ts'
 export type { IllustrationRequest, PassageSize } from './src/asset-requests.ts'
 export { collectAssetRequests } from './src/asset-requests.ts'
-export type { Deck } from './src/compile.ts'
+export type { CompileOptions, Deck } from './src/compile.ts'
 export { compile } from './src/compile.ts'
 export type { DiagnosticCode } from './src/diagnostic-codes.ts'
 export { DIAGNOSTIC_CODES } from './src/diagnostic-codes.ts'

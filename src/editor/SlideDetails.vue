@@ -4,6 +4,7 @@ import type { SourcePassage, SourceRange } from '#compiler/source'
 import type { SentenceSelection } from './edits/actions.ts'
 import { computed, ref, watch } from 'vue'
 import { applyEdit, article, canApplyEdit } from './article-state.ts'
+import CitedPassage from './CitedPassage.vue'
 import { addSentence, getSlideActions, pickSentence, splitSlideAt } from './edits/actions.ts'
 import { translate } from './i18n.ts'
 import PassageText from './PassageText.vue'
@@ -16,6 +17,7 @@ const { at } = defineProps<{ at: number }>()
 const emit = defineEmits<{ close: []; go: [slide: number] }>()
 
 const slides = computed(() => deck.value!.slides)
+const isOutline = computed(() => deck.value?.citedPassages !== undefined)
 const slide = computed(() => slides.value[at]!)
 const passages = computed(() =>
   deck.value!.passages.filter(
@@ -79,7 +81,7 @@ async function addQuestion() {
   <section class="opened" :aria-label="translate('slide', { number: at + 1, title })">
     <div class="opened-slide">
       <SlideCanvas as="overview" :slide :no="at + 1" inert />
-      <div class="tools">
+      <div v-if="!isOutline" class="tools">
         <button
           type="button"
           :disabled="!actions?.moveToNotes"
@@ -125,7 +127,8 @@ async function addQuestion() {
         </button>
       </form>
     </div>
-    <div class="opened-words">
+    <CitedPassage v-if="isOutline" :at />
+    <div v-else class="opened-words">
       <p v-if="article.refusal" class="doubt" role="alert">
         {{ article.refusal }}
       </p>

@@ -2,7 +2,7 @@
 import type { SaveTarget } from './article-state.ts'
 import type { FileHandle } from './file-save-target.ts'
 import type { InputFile } from './worker/types.ts'
-import { isAcceptedFile, isArticle } from '../import/accepted-files.ts'
+import { isAcceptedFile, isArticle, isOutline } from '../import/accepted-files.ts'
 import { createFileSaveTarget } from './file-save-target.ts'
 
 export interface FileSelection {
@@ -19,7 +19,8 @@ async function readInputFile(path: string, file: File): Promise<InputFile> {
 
 /** Pairs the files with a way to write the article back, where the browser has one. */
 function attachSaveTarget(files: InputFile[], handles: (FileHandle | null | undefined)[]): FileSelection {
-  const handle = handles.find(item => item?.kind === 'file' && isArticle(item.name))
+  const texts = handles.filter(item => item?.kind === 'file' && isArticle(item.name))
+  const handle = texts.find(item => item && isOutline(item.name)) ?? texts[0]
   const opened = files.find(({ path }) => path === handle?.name)
   return { files, target: handle && opened ? createFileSaveTarget(handle, opened.bytes) : undefined }
 }

@@ -3,7 +3,7 @@ import type { DecodedText } from '#compiler/utils'
 import type { SaveTarget } from './article-state.ts'
 import type { InputFile } from './worker/types.ts'
 import { ArticleError, decodeText } from '#compiler/utils'
-import { isArchive, isArticle } from '../import/accepted-files.ts'
+import { isArchive, isArticle, isOutline } from '../import/accepted-files.ts'
 import { formatImportWarning } from '../import/warnings.ts'
 import { article, isChanged, isOpen, recompile, saveTarget, setArticle, sourceArchive } from './article-state.ts'
 import { storeFiles } from './asset-store.ts'
@@ -29,12 +29,12 @@ async function unpackAll(archives: InputFile[]): Promise<{ files: InputFile[]; n
   return { files, notices: [...notices] }
 }
 
-/** Prefers the file that can be written back, then the least nested, then the longest. */
+/** Prefers the file that can be written back, then an outline, then the least nested, then the longest. */
 function findArticle(files: InputFile[], target: SaveTarget | undefined): InputFile | undefined {
   const texts = files.filter(({ path }) => isArticle(path))
   return (
     texts.find(({ path }) => path === target?.name) ??
-    texts.sort((a, b) => getDepth(a) - getDepth(b) || b.bytes.length - a.bytes.length)[0]
+    texts.sort((a, b) => Number(isOutline(b.path)) - Number(isOutline(a.path)) || getDepth(a) - getDepth(b) || b.bytes.length - a.bytes.length)[0]
   )
 }
 
@@ -65,7 +65,10 @@ async function loadFiles(input: InputFile[], target: SaveTarget | undefined): Pr
   const plain = input.filter(({ path }) => !isArchive(path))
   const { files: unpacked, notices } = await unpackAll(input.filter(({ path }) => isArchive(path)))
   const files = [...unpacked, ...plain]
-  const source = findArticle(plain, target) ?? findArticle(unpacked, undefined)
+  const found = findArticle(plain, target) ?? findArticle(unpacked, undefined)
+  // An open outline that lacks its article takes the next one as its source.
+  const isAwaited = article.problem?.code === 'source-not-found' && found && !isOutline(found.path)
+  const source = isAwaited ? undefined : found
   if (files.length === 0 || (!source && !isOpen.value)) throw new Error(translate('unsupported-format'))
   // Nothing is awaited from here on, so no edit can slip in after the confirmation.
   if (source) {

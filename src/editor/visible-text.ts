@@ -74,6 +74,10 @@ function findSlideAtLine(line: number): number {
   return [within, before, slides.findIndex(({ lines: [first] }) => first >= line)].find(at => at >= 0) ?? 0
 }
 
+export function listSlideWarnings(at: number): string[] {
+  return [...new Set(warnings.value.filter(({ line = 0 }) => findSlideAtLine(line) === at).map(({ message }) => message))]
+}
+
 /** The first warning of each slide, by slide index. */
 export const slideWarnings = computed(() => {
   const found = new Map<number, string>()

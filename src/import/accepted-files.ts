@@ -2,6 +2,9 @@
 
 export const isArticle = (path: string): boolean => /\.(?:md|markdown|mdx|qmd|rmd|txt)$/i.test(path)
 
+/** By its name alone. An outline also has a `source:`, which the compiler checks. */
+export const isOutline = (path: string): boolean => /\.outline\.md$/i.test(path)
+
 /** Documents that Podium converts to Markdown itself. */
 export const isDocument = (path: string): boolean => /\.(?:docx|ipynb)$/i.test(path)
 

@@ -620,6 +620,8 @@ editor:
   slide: 'Diapo {number} : {title}'
   title: Titre
   slide-not-editable: Cette diapo ne peut pas être modifiée seule. Modifiez plutôt son texte.
+  cited-passage: Voici ce que dit l’article. Podium ne vérifie pas que la diapo a le même sens.
+  no-cited-passage: Cette diapo ne cite aucun passage de l’article.
   click-sentence: Cliquez sur la phrase à afficher. Cliquez sur + pour en ajouter une.
   add: Montrer aussi cette phrase
   slide-content: 'Sur la diapo :'

@@ -1,18 +1,21 @@
+import type { CompileOptions } from '#compiler'
 import type { InputFiles } from './input-files.ts'
 import type { EditorDeck, EditorDiagnostic, EditorSlide, RenderedDiagram, WorkerMethods } from './types.ts'
 import { parseSync } from '@slidev/parser'
-import { collectAssetRequests, compile } from '#compiler'
+import { collectAssetRequests, compile, formatDiagnostic } from '#compiler'
+import { compileOutline } from '#compiler/outline'
 import { findDirectivePositions, findSourcePassages } from '#compiler/source'
 import { findOmissions } from '../../diagrams/find-omissions.ts'
 import { unifyNodeColours } from '../../diagrams/unify-node-colours.ts'
 import { highlightCode } from '../../renderer/highlight-code.ts'
 import { renderSlots } from '../../renderer/render-markdown.ts'
 import { createCoverArt } from '../../slidev/shared/cover-art.ts'
-import { buildLesson } from './lesson.ts'
+import { buildLesson, buildOutlineLesson } from './lesson.ts'
+import { openOutline } from './open-outline.ts'
 import { toEditorPassages } from './passage-text.ts'
 
 /**
- * Compiles an article for the editor, with the input files and the diagrams rendered so far.
+ * Compiles an article or an outline for the editor, with the input files and the diagrams rendered so far.
  * @throws {ArticleError} if the article can't be compiled
  */
 export async function buildEditorDeck(
@@ -20,7 +23,9 @@ export async function buildEditorDeck(
   files: InputFiles,
   diagrams: ReadonlyMap<string, RenderedDiagram[]>,
 ): Promise<EditorDeck> {
-  const { source, file, missing, notHere } = request
+  const { file, missing, notHere } = request
+  const opened = openOutline(request.source, file, files, missing)
+  const source = opened?.outline.markdown ?? request.source
   const assets: Record<string, string> = {}
   const findText = (address: string) => files.readText(address)
   const assetRequests = collectAssetRequests(source, file, findText)
@@ -29,7 +34,7 @@ export async function buildEditorDeck(
   const art = createCoverArt(drawings.values(), source, assetRequests.passages)
   if (art) drawings.set(art.name, art.svg)
   await files.loadFontParser()
-  const deck = compile(source, {
+  const options: CompileOptions = {
     file,
     diagrams,
     illustrations: new Map(art && [['cover', art.cover]]),
@@ -38,9 +43,13 @@ export async function buildEditorDeck(
     findText,
     findSlide: () => ({ problem: notHere }),
     headmatter: Object.keys(colours).length > 0 ? { parts: colours } : {},
-  })
-  const passages = findSourcePassages(source, deck)
-  const places = findDirectivePositions(source, passages, deck)
+  }
+  const outlineDeck = opened && compileOutline(opened.outline, opened.cited, options)
+  const deck = outlineDeck ?? compile(source, options)
+  const citedPassages = outlineDeck?.citations.map(({ passage }) => passage)
+  const passages = findSourcePassages(request.source, deck)
+  // An outline is edited as text, not with directives.
+  const places = opened ? [] : findDirectivePositions(source, passages, deck)
   const slides: EditorSlide[] = []
   for (const { frontmatter, content, note } of parseSync(deck.text, 'slides.md').slides) {
     const { first, last } = deck.slides[slides.length]!.source
@@ -61,9 +70,11 @@ export async function buildEditorDeck(
     language: deck.language,
     minutes: deck.minutes,
     slides,
-    warnings: [...deck.warnings, ...omissions].map(({ line, message }): EditorDiagnostic => ({ line, message })),
-    passages: passages.flatMap(passage => toEditorPassages(source, passage)),
-    lesson: buildLesson(deck),
+    warnings: [...deck.warnings, ...omissions.map(omission => ({ ...omission, file }))].map(({ line, message, ...warning }): EditorDiagnostic =>
+      warning.file === file ? { line, message } : { message: formatDiagnostic({ ...warning, line, message }) }),
+    passages: passages.flatMap(passage => toEditorPassages(request.source, passage)),
+    lesson: citedPassages ? buildOutlineLesson(citedPassages) : buildLesson(deck),
+    citedPassages,
     pendingDiagrams: assetRequests.diagrams.filter(({ source }) => !diagrams.has(source)),
     text: deck.text,
     assets,

@@ -32,7 +32,7 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
 }
 
 function toDiagnostic(error: Error): EditorDiagnostic {
-  if (error instanceof ArticleError) return { message: error.message, line: error.line }
+  if (error instanceof ArticleError) return { message: error.message, line: error.line, code: error.code }
   // The page only receives the message, so log the stack and the cause here.
   console.error(error)
   return { message: error.message }

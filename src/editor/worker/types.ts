@@ -1,4 +1,4 @@
-import type { DrawnDiagram } from '#compiler'
+import type { DiagnosticCode, DrawnDiagram } from '#compiler'
 import type { DirectivePosition, SourcePassage } from '#compiler/source'
 import type { ImportResult } from '../../import/types.ts'
 
@@ -42,6 +42,8 @@ export interface EditorDeck {
   passages: EditorPassage[]
   /** The public text that goes with each slide. */
   lesson: LessonBlock[][]
+  /** For an outline: the paragraphs of the article that each slide cites. */
+  citedPassages?: string[][]
   /** Mermaid sources that haven't been rendered yet. */
   pendingDiagrams: { source: string; line: number }[]
   /** The deck as Slidev Markdown. */
@@ -65,6 +67,7 @@ export interface RenderedDiagram extends DrawnDiagram {
 
 /** A one-line error or warning. */
 export interface EditorDiagnostic {
+  code?: DiagnosticCode
   line?: number
   message: string
 }

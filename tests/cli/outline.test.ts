@@ -77,7 +77,7 @@ it('watches the article, publishes only the images that slides show, and links t
   })
   const outDir = join(folder, 'out')
   const deck = await compileArticle(join(folder, 'talks/a.outline.md'), { outDir })
-  expect(deck.warnings).toEqual([])
+  expect(deck).toMatchObject({ warnings: [], notices: [] })
   expect(deck.dependencies).toContain(join(folder, 'posts/builds.md'))
   expect(Object.keys(readProject(outDir)).join()).toMatch(/^(?!.*other).*times-/)
   expect(readProject(outDir)['a.outline.md']).toContain('cites: ["measurements"]')

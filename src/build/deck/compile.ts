@@ -1,4 +1,4 @@
-import type { Deck } from '#compiler'
+import type { Deck, DiagnosticCode } from '#compiler'
 import type { Json } from '#compiler/config'
 import type { SlideSummary } from '#compiler/outline'
 import type { IllustrationContext, ResolvedIllustrations } from '../../extension.ts'
@@ -72,6 +72,9 @@ export interface ArticleOptions {
   /** Extra Slidev headmatter. */
   headmatter?: { [key: string]: Json }
 }
+
+/** Every talk has these notices, so only `podium check` prints them. */
+const REVIEW_CODES: readonly DiagnosticCode[] = ['author-addition', 'figure-unused', 'passage-not-covered']
 
 /**
  * Compiles an article or an outline to NAME.md in a folder, with its images in images/. Applies its entry in the project's
@@ -157,7 +160,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     ...parseProblems('warning', 'illustration', problems),
     ...parseProblems('warning', 'diagram', drawn.problems),
     ...toProblems('warning', deck.warnings, names),
-    ...toProblems('notice', deck.notices, names),
+    ...toProblems('notice', deck.notices.filter(({ code }) => check || !REVIEW_CODES.includes(code)), names),
   ]
   return {
     article,

@@ -34,7 +34,12 @@ function findArticle(files: InputFile[], target: SaveTarget | undefined): InputF
   const texts = files.filter(({ path }) => isArticle(path))
   return (
     texts.find(({ path }) => path === target?.name) ??
-    texts.sort((a, b) => Number(isOutline(b.path)) - Number(isOutline(a.path)) || getDepth(a) - getDepth(b) || b.bytes.length - a.bytes.length)[0]
+    texts.sort(
+      (a, b) =>
+        Number(isOutline(b.path)) - Number(isOutline(a.path)) ||
+        getDepth(a) - getDepth(b) ||
+        b.bytes.length - a.bytes.length,
+    )[0]
   )
 }
 

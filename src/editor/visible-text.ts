@@ -75,7 +75,9 @@ function findSlideAtLine(line: number): number {
 }
 
 export function listSlideWarnings(at: number): string[] {
-  return [...new Set(warnings.value.filter(({ line = 0 }) => findSlideAtLine(line) === at).map(({ message }) => message))]
+  return [
+    ...new Set(warnings.value.filter(({ line = 0 }) => findSlideAtLine(line) === at).map(({ message }) => message)),
+  ]
 }
 
 /** The first warning of each slide, by slide index. */

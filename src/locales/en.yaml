@@ -621,7 +621,7 @@ editor:
   slide: 'Slide {number}: {title}'
   title: Title
   slide-not-editable: This slide can’t be changed on its own. Edit its text instead.
-  cited-passage: 'The article says the following. Podium doesn’t check that the slide means the same.'
+  cited-passage: The article says the following. Podium doesn’t check that the slide means the same.
   no-cited-passage: This slide cites no passage of the article.
   click-sentence: Click the sentence to show on the slide. Click + to add another.
   add: Show this sentence too

@@ -19,5 +19,8 @@ it.each(['builds.md', '../posts/builds.docx'])('shows the cited passage of %s an
 })
 
 it('asks for a missing article', async () => {
-  await expect(build('builds.md', {})).rejects.toMatchObject({ code: 'source-not-found', message: 'builds.md is missing' })
+  await expect(build('builds.md', {})).rejects.toMatchObject({
+    code: 'source-not-found',
+    message: 'builds.md is missing',
+  })
 })

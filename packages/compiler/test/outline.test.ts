@@ -73,7 +73,7 @@ describe('slides', () => {
   it.each(['this, hide', 'hide'])('removes a whole slide with slide: %s', directive => {
     const hidden = createSlide(
       `<!-- slide: ${directive} -->\nDraft one.\n\n\`\`\`\nport: 8080\n\`\`\`\n\nDraft two.`,
-      "Draft",
+      'Draft',
     )
     const { text } = compileSlides([createSlide('Before.'), hidden, createSlide('After.')].join('\n\n'))
     expect(text).toMatch(/Before[\s\S]*After\./)

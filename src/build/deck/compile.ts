@@ -160,7 +160,11 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     ...parseProblems('warning', 'illustration', problems),
     ...parseProblems('warning', 'diagram', drawn.problems),
     ...toProblems('warning', deck.warnings, names),
-    ...toProblems('notice', deck.notices.filter(({ code }) => check || !REVIEW_CODES.includes(code)), names),
+    ...toProblems(
+      'notice',
+      deck.notices.filter(({ code }) => check || !REVIEW_CODES.includes(code)),
+      names,
+    ),
   ]
   return {
     article,

@@ -70,8 +70,10 @@ export async function buildEditorDeck(
     language: deck.language,
     minutes: deck.minutes,
     slides,
-    warnings: [...deck.warnings, ...omissions.map(omission => ({ ...omission, file }))].map(({ line, message, ...warning }): EditorDiagnostic =>
-      warning.file === file ? { line, message } : { message: formatDiagnostic({ ...warning, line, message }) }),
+    warnings: [...deck.warnings, ...omissions.map(omission => ({ ...omission, file }))].map(
+      ({ line, message, ...warning }): EditorDiagnostic =>
+        warning.file === file ? { line, message } : { message: formatDiagnostic({ ...warning, line, message }) },
+    ),
     passages: passages.flatMap(passage => toEditorPassages(request.source, passage)),
     lesson: citedPassages ? buildOutlineLesson(citedPassages) : buildLesson(deck),
     citedPassages,

@@ -181,6 +181,7 @@ scene-block:
     crashed: 'exited: {reason}'
     failed: 'failed: {reason}'
     completed: completed
+    restarts: '{pod}: {count, plural, one {# restart} other {# restarts}}'
     terminating: terminating
     down: down with its node
   say:
@@ -193,6 +194,12 @@ scene-block:
     create-object: '{actor} creates {kind} {name}.'
     update-object: '{actor} updates {kind} {name}.'
     delete-object: '{actor} deletes {kind} {name}.'
+    label-object: '{actor} changes the labels of {kind, select, Node {} Pod {} other {{kind} }}{name}.'
+    selector-object: '{actor} changes the selector of {kind} {name}.'
+    undo: '{actor} rolls {kind} {name} back to an earlier template, with {image}.'
+    refused: 'The API server refuses to create another pod: {message}.'
+    exit-again-code: '{count, plural, one {It exits} other {They exit}} again with code {code}.'
+    exit-again-reason: '{count, plural, one {It stops} other {They stop}} again: {reason}.'
     create-workload: '{actor} creates {kind} {name}, which asks for {desired, plural, one {# pod} other {# pods}}.'
     create-cronjob: '{actor} creates CronJob {name}, with the schedule {schedule}.'
     create-job: '{actor} creates a {kind}.'

@@ -181,6 +181,7 @@ scene-block:
     crashed: 'arrêté : {reason}'
     failed: 'échec : {reason}'
     completed: terminé
+    restarts: '{pod} : {count, plural, one {# redémarrage} other {# redémarrages}}'
     terminating: en cours d’arrêt
     down: éteint avec son nœud
   say:
@@ -193,6 +194,12 @@ scene-block:
     create-object: '{actor} crée l’objet {kind} {name}.'
     update-object: '{actor} modifie l’objet {kind} {name}.'
     delete-object: '{actor} supprime l’objet {kind} {name}.'
+    label-object: '{actor} modifie les labels {kind, select, Node {de} Pod {du pod} other {de l’objet {kind}}} {name}.'
+    selector-object: '{actor} modifie le sélecteur du {kind} {name}.'
+    undo: '{actor} ramène le {kind} {name} à un modèle antérieur, avec {image}.'
+    refused: 'Le serveur d’API refuse de créer un pod de plus : {message}.'
+    exit-again-code: '{count, plural, one {Il s’arrête} other {Ils s’arrêtent}} de nouveau avec le code {code}.'
+    exit-again-reason: '{count, plural, one {Il s’arrête} other {Ils s’arrêtent}} de nouveau : {reason}.'
     create-workload: '{actor} crée le {kind} {name}, qui demande {desired, plural, one {# pod} other {# pods}}.'
     create-cronjob: '{actor} crée le CronJob {name}, planifié par {schedule}.'
     create-job: '{actor} crée un {kind}.'

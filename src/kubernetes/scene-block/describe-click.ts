@@ -1,5 +1,6 @@
 /** Turns the difference between two clicks into statements: cause, decision and result. */
 import type { ClusterState } from './cluster-state.ts'
+import type { ApiWrite } from './record-command.ts'
 import type { ClickContext, Statement } from './statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { countReadyPods, getErrorRate, getRootId } from './cluster-state.ts'
@@ -40,38 +41,33 @@ function describeNodes({ before, after, changes }: ClickContext): Statement[] {
 }
 
 /** kubectl's writes that change nothing in the picture, such as a new Service or a label. */
-function describeOtherWrites({ before, after, changes, record }: ClickContext): Statement[] {
+function describeOtherWrites({ before, after, changes, record, getLabel }: ClickContext): Statement[] {
+  const isPictured = ({ name, resource }: ApiWrite) =>
+    record.facts.some(({ write }) => write?.by === 'kubectl' && write.name === name && write.resource === resource)
+  // Only kubectl's output says whether a patch changed anything, and what.
+  const isNoOp = /\b(?:unchanged|not labeled|no change|serverside-applied|dry run)\b/.test(record.output)
+  const update = /^\S+ (?:un)?labeled$/.test(record.output) ? 'label' : /^\S+ selector updated$/.test(record.output) ? 'selector' : 'update'
   const statements = record.writes
-    .filter(({ time }) => time > before.time && time <= after.time)
-    .filter(
-      write =>
-        !record.facts.some(
-          fact =>
-            fact.write?.by === 'kubectl' && fact.write.name === write.name && fact.write.resource === write.resource,
-        ),
-    )
+    .filter(write => write.time > before.time && write.time <= after.time && !isPictured(write))
     .flatMap(({ verb, resource, name }) => {
       const kind = resourceTypes.find(type => type.resource === resource)?.kind
-      // Only kubectl's output says whether a patch changed anything.
-      const isNoOp = /\b(?:unchanged|not labeled|no change|serverside-applied|dry run)\b/.test(record.output)
-      if (!kind || (verb !== 'create' && verb !== 'delete' && isNoOp)) return []
-      const key = verb === 'create' || verb === 'delete' ? `${verb}-object` : 'update-object'
-      return [say(changes.length > 0 ? 2 : 0, key, { actor: 'kubectl', kind, name })]
+      const action = verb === 'create' || verb === 'delete' ? verb : !isNoOp && update
+      const podId = kind === 'Pod' && Object.keys(after.pods).find(id => after.pods[id]?.name === name)
+      if (!kind || !action) return []
+      return [say(changes.length > 0 ? 2 : 0, `${action}-object`, { actor: 'kubectl', kind, name: podId ? getLabel(podId) : name })]
     })
   return [...new Map(statements.map(statement => [JSON.stringify(statement), statement])).values()]
 }
 
 function describeWarnings({ after, changes, getLabel }: ClickContext): Statement[] {
   const warnings = changes.flatMap(({ type, id }) => (type === 'warning' ? (after.warnings[id] ?? []) : []))
-  return [...new Map(warnings.map(warning => [warning.reason, warning])).values()].map(
-    ({ kind, uid, name, reason, message }) =>
-      say(0, 'warning', {
-        object: after.pods[uid] ? getLabel(uid) : after.workloads[uid]?.owner ? kind : `${kind} ${name}`,
-        reason,
-        // The full name of a pod that was never created would only fill the caption.
-        message: message.replace(/^Error creating: pods "[^"]*" is /, ''),
-      }),
-  )
+  const onePerReason = new Map(warnings.map(warning => [warning.reason, warning]))
+  return [...onePerReason.values()].map(({ kind, uid, name, reason, message }) => {
+    const refusal = reason === 'FailedCreate' && /is forbidden: (.*?)(?:, requested:.*)?$/.exec(message)?.[1]
+    if (refusal) return say(0, 'refused', { message: refusal })
+    const object = after.pods[uid] ? getLabel(uid) : after.workloads[uid]?.owner ? kind : `${kind} ${name}`
+    return say(0, 'warning', { object, reason, message })
+  })
 }
 
 /** The share of visitors that each workload gets, in percent, if there are several. */
@@ -102,9 +98,10 @@ function describeVisitors(context: ClickContext, isRollout: boolean): Statement[
         ...(added.length > 0 ? [say(priority, 'endpoints-added', { service, pods: getLabels(added) })] : []),
         ...(removed.length > 0 ? [say(priority, 'endpoints-removed', { service, pods: getLabels(removed) })] : []),
       ]
-  if (percent && percent !== percentBefore) {
-    const hasEndpoints = Object.keys(after.endpoints).length > 0
-    statements.push(hasEndpoints ? say(1, 'errors', { percent }) : say(1, 'no-endpoints', { service }))
+  if (Object.keys(after.endpoints).length === 0) {
+    if (removed.length > 0 || !before.endpoints) statements.push(say(1, 'no-endpoints', { service }))
+  } else if (percent && percent !== percentBefore) {
+    statements.push(say(1, 'errors', { percent }))
   } else if (!percent && shares.length > 0 && added.length + removed.length > 0) {
     statements.push(say(1, 'shares', { shares: shares.map(([name, percent]) => say(0, 'share', { name, percent })) }))
   }

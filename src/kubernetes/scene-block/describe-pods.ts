@@ -37,7 +37,7 @@ export function describePodReports(context: ClickContext): Statement[] {
         probe ? say(0, 'probe-restart', { pods, restarts, probe }) : say(0, 'restart', { pods, restarts }),
     ),
     ...(ready.length > 0
-      ? [say(isMerged ? 2 : 1, hasOtherReady && ready.length > 4 ? 'more-ready' : 'ready', { pods: getLabels(ready) })]
+      ? [say(isMerged ? 3 : 1, hasOtherReady && ready.length > 4 ? 'more-ready' : 'ready', { pods: getLabels(ready) })]
       : []),
     ...describeGroups(
       unready,
@@ -53,7 +53,9 @@ export function describePodReports(context: ClickContext): Statement[] {
     ...describeGroups(find('pod-error'), getExit, ({ pod }, pods) =>
       say(0, 'cannot-start', { pods, reason: pod.reason }),
     ),
-    ...describeGroups(find('pod-crashed'), getExit, (first, pods) => describeExit(first, pods, 'exit')),
+    ...describeGroups(find('pod-crashed'), getExit, (first, pods) =>
+      describeExit(first, pods, String(pods) === String(getLabels(restarted)) ? 'exit-again' : 'exit'),
+    ),
     ...describeGroups(find('pod-failed'), getExit, (first, pods) => describeExit(first, pods, 'fail')),
     ...(completed.length > 0 ? [say(0, 'complete', { pods: getLabels(completed) })] : []),
     ...describeGroups(
@@ -67,7 +69,8 @@ export function describePodReports(context: ClickContext): Statement[] {
 export function describePodDeletions(context: ClickContext): Statement[] {
   const { before, after, getLabel } = context
   return describeGroups(
-    findPodChanges(context, 'pod-terminating'),
+    // In a merged click, a StatefulSet's pod may already be back under the same name.
+    findPodChanges(context, 'pod-terminating').filter(({ id, pod }) => after.pods[id] ?? !Object.values(after.pods).some(({ name }) => name === pod.name)),
     ({ write }) => [write?.by, write?.resource],
     ({ pod, write }, pods, group) => {
       if (!write) return say(0, 'deleted', { pods })

@@ -11,7 +11,7 @@ const isByDeploymentController = ({ type, write }: ClickChange) =>
   write?.by === 'deployment-controller' && (type === 'workload-scaled' || type === 'workload-created')
 
 /** Creations, edits and deletions, except the Deployment controller's work on its ReplicaSets. */
-export function describeWorkloadChanges({ before, after, changes }: ClickContext): Statement[] {
+export function describeWorkloadChanges({ before, after, changes, record }: ClickContext): Statement[] {
   return changes.flatMap((change): Statement[] => {
     const [old, now] = [before.workloads[change.id], after.workloads[change.id]]
     const workload = now ?? old
@@ -29,11 +29,12 @@ export function describeWorkloadChanges({ before, after, changes }: ClickContext
       case 'workload-scaled':
         return kind === 'Job' ? [] : [say(0, 'scale', { ...params, from: old?.desired, desired })]
       case 'workload-template':
+        if (/^\S+ rolled back$/m.test(record.output)) return [say(0, 'undo', { ...params, image })]
         return [old?.image === image ? say(0, 'template', params) : say(0, 'image', { ...params, image })]
       case 'workload-paused':
         return [say(0, workload.isPaused ? 'pause' : 'resume', params)]
       case 'workload-deleted':
-        if (!isChild) return [say(0, 'delete-object', params)]
+        if (!isChild) return [say(workload.owner ? 3 : 0, 'delete-object', params)]
         // If its pods go too, one sentence says both.
         return listPodsOf(after, change.id).some(({ status }) => status === 'terminating')
           ? []

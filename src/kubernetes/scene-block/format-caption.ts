@@ -64,12 +64,13 @@ export function formatCaption(statements: readonly Statement[], language: Langua
   while (sentences.length > 1) {
     const lowest = Math.max(...sentences.map(({ priority }) => priority))
     if (fitsCaption(join()) && sentences.length <= MAX_SENTENCES - Number(lowest >= FILLER_PRIORITY)) break
+    // A message from the cluster is a cause, so it is shortened rather than left out.
+    if (lowest === 0 && sentences.length === 2 && sentences[1]?.params.message) break
     sentences.splice(
       sentences.findLastIndex(({ priority }) => priority === lowest),
       1,
     )
   }
-  // Only a message from the cluster makes a single sentence too long.
   let caption = join()
   while (!fitsCaption(caption)) caption = `${caption.replace(/\s*\S{0,30}…?$/, '')}…`
   return caption

@@ -10,7 +10,7 @@ import { list } from '#cluster/simulation'
 import { SceneBlockError } from '#compiler'
 import { COMMAND_GAP_MS, runCommand } from '../exercises/headless.ts'
 import { advanceRun, seekRun } from '../live/cluster-run.ts'
-import { getErrorRate } from './cluster-state.ts'
+import { countReadyPods, getErrorRate } from './cluster-state.ts'
 import { diffStates } from './diff-states.ts'
 import { getStateVersion, readClusterState, WORKLOAD_RESOURCES } from './read-cluster-state.ts'
 
@@ -63,12 +63,13 @@ function toWrite({ kind, to, summary, sent }: TracedMessage): ApiWrite[] {
 }
 
 /** Whether a timer may still change something, such as a toleration, a probe, a back-off or a script. */
-function mayChangeLater(cluster: Simulation, { switches, nodes, pods, workloads }: ClusterState): boolean {
+function mayChangeLater(cluster: Simulation, state: ClusterState): boolean {
+  const { switches, nodes, pods, workloads } = state
   return (
-    Object.values(switches).some(state => state !== 'on') ||
+    Object.values(switches).some(power => power !== 'on') ||
     Object.values(nodes).some(({ isReady, taints }) => !isReady || taints.length > 0) ||
     Object.values(pods).some(({ status }) => status !== 'ready') ||
-    Object.values(workloads).some(({ kind }) => kind.endsWith('Job')) ||
+    Object.entries(workloads).some(([id, { kind, desired }]) => kind.endsWith('Job') || countReadyPods(state, id) < desired) ||
     list(cluster, 'horizontalpodautoscalers').length > 0 ||
     list(cluster, 'deployments').some(deployment => JSON.stringify(deployment).includes('"minReadySeconds"')) ||
     list<Pod>(cluster, 'pods').some(({ spec }) =>

@@ -17,6 +17,7 @@ import { withTemporaryFolder } from '../src/build/temporary-folder.ts'
 import { UserError } from '../src/errors.ts'
 import { SLIDEV_SELECTORS } from '../src/slidev/shared/slidev-internals.ts'
 import { renderNightAnimation } from './render-night-animation.ts'
+import { renderSceneGallery } from './render-scene-gallery.ts'
 
 const OUTPUT = join(projectRoot, 'docs/images')
 const SAMPLE_ARTICLE = join(projectRoot, 'src/cli/init/template/talk.md')
@@ -138,7 +139,7 @@ async function captureLayouts(browser: Browser): Promise<void> {
   })
 }
 
-const GROUPS = new Map(Object.entries({ talk: captureTalk, article: captureSampleArticle, layouts: captureLayouts }))
+const GROUPS = new Map(Object.entries({ talk: captureTalk, article: captureSampleArticle, layouts: captureLayouts, scenes: renderSceneGallery }))
 
 const usage = `Usage: npm run pictures [-- GROUP...]
 Regenerate the images in docs/images/.

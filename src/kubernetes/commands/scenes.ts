@@ -1,21 +1,46 @@
-import type { Language } from '../../locales/translate.ts'
+import { resolve } from 'node:path'
+import { collectAssetRequests, SCENE_BLOCK } from '#compiler'
+import { createTextLookup } from '../../build/deck/include-lookup.ts'
+import { readSource } from '../../build/deck/read-source.ts'
 import { logSummary } from '../../build/log.ts'
-import { defineSubcommand } from '../../cli/define-subcommand.ts'
-import { languages } from '../../locales/translate.ts'
+import { deckArgs, defineSubcommand } from '../../cli/define-subcommand.ts'
+import { UserError } from '../../errors.ts'
+import { knownLanguage, languages } from '../../locales/translate.ts'
+import { resolveSceneBlock } from '../scene-block/resolve-scene-block.ts'
+import { describeScene } from '../scenes/describe-scene.ts'
 import { listSceneNames } from '../scenes/find-scene-files.ts'
-import { getSceneCaptions } from '../scenes/presenter-cues.ts'
+
+async function printBuiltInScenes(lang = 'en'): Promise<void> {
+  for (const name of listSceneNames()) console.log(`${name}\n  ${await describeScene(name, knownLanguage(lang))}`)
+  logSummary('\nTo use one, write <!-- slide: scene NAME -->. To animate your own commands, write a ```scene block')
+}
+
+async function printCaptions(article: string, lang?: string): Promise<void> {
+  const path = resolve(article)
+  const findText = createTextLookup(path)
+  const { requests, language } = collectAssetRequests((await readSource(path, article)).source, article, findText)
+  const blocks = requests.filter(({ plan }) => plan.scene === SCENE_BLOCK)
+  if (blocks.length === 0)
+    throw new UserError(`${article}: no scene blocks found. Add a \`\`\`scene code block with kubectl commands`)
+  for (const block of blocks) {
+    const { listing } = await resolveSceneBlock(block, { article, findText, language: lang ?? language ?? 'en' })
+    console.log([`${block === blocks[0] ? '' : '\n'}${article}:${block.line}`, ...listing].join('\n'))
+  }
+}
 
 export default defineSubcommand({
   name: 'scenes',
-  description: 'List the animated Kubernetes scenes that an article can use',
-  examples: [['podium scenes --lang fr', 'List each scene with its first caption, in French']],
+  description: "List the built-in Kubernetes scenes, or the captions of an article's scene blocks",
+  examples: [
+    ['podium scenes --lang fr', 'Describe each built-in scene, in French'],
+    ['podium scenes talk.md', 'Print the numbered captions of the scene blocks in talk.md, ready to paste'],
+  ],
   args: {
+    article: {
+      ...deckArgs.article,
+      description: 'Path of an article with "scene" code blocks (default: the built-in scenes)',
+    },
     lang: { type: 'string', valueHint: 'code', description: `Language of the captions: ${languages.join(' or ')}` },
   },
-  async run({ lang }) {
-    const language: Language = languages.find(known => known === lang) ?? 'en'
-    for (const name of listSceneNames())
-      console.log(`${name}\n  ${(await getSceneCaptions(name, undefined, language))[0]}`)
-    logSummary('\nTo use one in an article, write: <!-- slide: scene NAME -->')
-  },
+  run: ({ article, lang }) => (article === undefined ? printBuiltInScenes(lang) : printCaptions(article, lang)),
 })

@@ -151,7 +151,7 @@ export function describePodCreations(context: ClickContext): Statement[] {
 export function describeScheduling(context: ClickContext): Statement[] {
   const isBoundByScheduler = ({ id }: PodChange) =>
     context.record.facts.some(
-      fact => fact.id === id && fact.type === 'pod-bound' && fact.write?.by === 'kube-scheduler',
+      fact => fact.id === id && fact.type === 'pod-bound' && fact.time <= context.after.time && fact.write?.by === 'kube-scheduler',
     )
   const waited = findPodChanges(context, 'pod-bound')
   const bound = [...waited, ...findPodChanges(context, 'pod-created')].filter(isBoundByScheduler)

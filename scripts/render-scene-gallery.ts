@@ -1,0 +1,67 @@
+/** Generates the images of docs/guide/scene-gallery.md, and its table of built-in scenes. */
+import type { SceneScript } from '#compiler'
+import type { BoardFrame } from '../src/kubernetes/scenes/frame.ts'
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { collectAssetRequests, SCENE_BLOCK } from '#compiler'
+import { getStandaloneColourCss } from '../src/build/reading-view/scene-svg.ts'
+import { loadBlockFrames } from '../src/kubernetes/scene-block/load-scene-block.ts'
+import { describeScene } from '../src/kubernetes/scenes/describe-scene.ts'
+import { listSceneNames } from '../src/kubernetes/scenes/find-scene-files.ts'
+import { playScene } from '../src/kubernetes/scenes/play.ts'
+import { loadScene } from '../src/kubernetes/scenes/presenter-cues.ts'
+import { wrapText } from '../src/kubernetes/view/draw/charts/chart-builder.ts'
+import { drawScene } from '../src/kubernetes/view/draw/scene.ts'
+import { renderShape } from '../src/kubernetes/view/draw/shapes-to-svg.ts'
+import { createText } from '../src/kubernetes/view/draw/shapes.ts'
+import { SCENE_SIZE, VIEW_SIZE } from '../src/kubernetes/view/draw/view-size.ts'
+import { readMessages } from '../src/locales/read.ts'
+import { translator } from '../src/locales/translate.ts'
+import { resolveProjectPath } from '../src/paths.ts'
+
+const PAGE = resolveProjectPath('docs/guide/scene-gallery.md')
+const OUTPUT = resolveProjectPath('docs/images/scenes')
+const TABLE_HEADER = '| Scene | Image |\n'
+const MARGIN = 20
+
+async function writeImage(name: string, frames: readonly BoardFrame[], step: number): Promise<void> {
+  const { parts, lines, caption } = drawScene(frames, translator('en', readMessages('en')))[step]!
+  const captionLines = wrapText(caption, VIEW_SIZE.width, { size: 24 }).map((line, row) =>
+    renderShape(createText(0, VIEW_SIZE.height + 31 + row * 30, line, { size: 24 })),
+  )
+  const marks = [...[...parts, ...lines].map(part => part.marks), ...captionLines].join('')
+  const used = new Set(['--paper', '--ink', ...(marks.match(/--[\w-]+/g) ?? [])])
+  const colours = (await getStandaloneColourCss()).replace(/(--[\w-]+):[^;]+;/g, (all, token) => (used.has(token) ? all : ''))
+  const style = `${colours}svg{font:500 18px Inter,system-ui,sans-serif;fill:var(--ink);letter-spacing:-.01em;background:var(--paper)}`
+  const [width, height] = [SCENE_SIZE.width + 2 * MARGIN, SCENE_SIZE.height + 2 * MARGIN]
+  await writeFile(
+    join(OUTPUT, `${name}.svg`),
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="${-MARGIN} ${-MARGIN} ${width} ${height}" width="${width}"><style>${style}</style>${marks}</svg>\n`,
+  )
+}
+
+/** Prefers a click with many pods that aren't Ready, and with the API server in view. */
+function rateFrame({ chart }: BoardFrame): number {
+  if (chart?.type !== 'workloads' || chart.command?.output.length) return -1
+  return chart.legend.length + chart.pods.filter(({ appearance }) => appearance !== 'ready').length
+}
+
+export async function renderSceneGallery(): Promise<void> {
+  await rm(OUTPUT, { recursive: true, force: true })
+  await mkdir(OUTPUT, { recursive: true })
+  const page = await readFile(PAGE, 'utf8')
+  const blocks = collectAssetRequests(page, PAGE).requests.filter(({ plan }) => plan.scene === SCENE_BLOCK)
+  for (const { plan, line } of blocks) {
+    const name = /images\/scenes\/([\w-]+)\.svg/.exec(page.split('\n').slice(line).join('\n'))![1]!
+    const { frames } = await loadBlockFrames(plan.input as unknown as SceneScript, 'en')
+    const ratings = frames.map(rateFrame)
+    await writeImage(name, frames, ratings.lastIndexOf(Math.max(...ratings)))
+  }
+  let table = `${TABLE_HEADER}| --- | --- |\n`
+  for (const name of listSceneNames()) {
+    const frames = playScene(await loadScene(name))
+    await writeImage(name, frames, Math.floor(frames.length / 2))
+    table += `| \`${name}\`<br>${await describeScene(name, 'en')} | <img src="../images/scenes/${name}.svg" width="440" alt=""> |\n`
+  }
+  await writeFile(PAGE, page.slice(0, page.indexOf(TABLE_HEADER)) + table)
+}

@@ -256,6 +256,7 @@ scene-block:
     delete-highest: '{actor} deletes {pods}, the pod with the highest ordinal.'
     evict: '{actor} evicts {pods}.'
     stays: '{pods} {count, plural, one {stays, because it belongs} other {stay, because they belong}} to a DaemonSet.'
+    budget: A disruption budget blocks the eviction of {pods}.
     preempt: The scheduler preempts {pods} to make room for a pod with a higher priority.
     toleration: '{delay} later, the toleration runs out and {pods} {count, plural, one {is} other {are}} evicted.'
     taint-evict: '{pods} {count, plural, one {is} other {are}} evicted because of a NoExecute taint.'

@@ -256,6 +256,7 @@ scene-block:
     delete-highest: '{actor} supprime {pods}, le pod au numéro le plus élevé.'
     evict: '{actor} évince {pods}.'
     stays: '{pods} {count, plural, one {reste, car il appartient} other {restent, car ils appartiennent}} à un DaemonSet.'
+    budget: Un budget de perturbation bloque l’éviction pour {pods}.
     preempt: Le scheduler préempte {pods} pour faire place à un pod plus prioritaire.
     toleration: '{delay} plus tard, la tolérance expire et {pods} {count, plural, one {est évincé} other {sont évincés}}.'
     taint-evict: '{pods} {count, plural, one {est évincé} other {sont évincés}} à cause d’un taint NoExecute.'

@@ -4,7 +4,7 @@ import type { ApiWrite } from './record-command.ts'
 import type { ClickContext, Statement } from './statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { countReadyPods, getErrorRate, getRootId } from './cluster-state.ts'
-import { describePodCreations, describePodDeletions, describePodReports, describeScheduling } from './describe-pods.ts'
+import { describeBlockedEvictions, describePodCreations, describePodDeletions, describePodReports, describeScheduling } from './describe-pods.ts'
 import {
   describeOutcome,
   describeReplicaSets,
@@ -126,6 +126,7 @@ export function describeClick(context: ClickContext): Statement[] {
   return [
     ...describeNodes(context),
     ...decisions.filter(isByUser),
+    ...describeBlockedEvictions(context),
     ...describeOtherWrites(context),
     ...describePodReports(context),
     ...(isOnlyCleanup && !isRollout && gone.length > 0 ? [say(0, 'gone', { pods: getLabels(gone) })] : []),

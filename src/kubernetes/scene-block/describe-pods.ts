@@ -105,6 +105,15 @@ export function describePodDeletions(context: ClickContext): Statement[] {
   )
 }
 
+/** Refused evictions change nothing, so only the output of `kubectl drain` reports them. */
+export function describeBlockedEvictions({ before, after, record, getLabel }: ClickContext): Statement[] {
+  const refusals = record.output.split('\n').filter(line => line.includes('disruption budget'))
+  const pods = Object.entries(after.pods)
+    .filter(([, { name, status }]) => status !== 'terminating' && refusals.some(line => line.includes(`"${name}"`)))
+    .map(([id]) => getLabel(id))
+  return before === record.states[0] && pods.length > 0 ? [say(0, 'budget', { pods })] : []
+}
+
 /** Why a controller creates a pod now, as a message key and its parameters. */
 function findCreationCause({ id, pod }: PodChange, context: ClickContext): [key: string, delay?: number] {
   const { before, after, record } = context

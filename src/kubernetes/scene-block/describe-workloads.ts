@@ -18,7 +18,6 @@ export function describeWorkloadChanges({ before, after, changes, record }: Clic
     if (!workload || !change.write || isByDeploymentController(change)) return []
     const { kind, name, desired, image, schedule } = workload
     const params = { actor: change.write.by, kind, name }
-    const isChild = kind === 'ReplicaSet' && workload.owner !== undefined
     switch (change.type) {
       case 'workload-created':
         if (schedule) return [say(0, 'create-cronjob', { ...params, schedule })]
@@ -34,11 +33,10 @@ export function describeWorkloadChanges({ before, after, changes, record }: Clic
       case 'workload-paused':
         return [say(0, workload.isPaused ? 'pause' : 'resume', params)]
       case 'workload-deleted':
-        if (!isChild) return [say(workload.owner ? 3 : 0, 'delete-object', params)]
-        // If its pods go too, one sentence says both.
-        return listPodsOf(after, change.id).some(({ status }) => status === 'terminating')
-          ? []
-          : [say(2, 'delete-replicaset', { actor: params.actor })]
+        if (!workload.owner) return [say(0, 'delete-object', params)]
+        // The statement about its pods says enough.
+        if (listPodsOf(before, change.id).length > 0 && listPodsOf(after, change.id).every(({ status }) => status === 'terminating')) return []
+        return [kind === 'ReplicaSet' ? say(2, 'delete-replicaset', { actor: params.actor }) : say(2, 'delete-object', params)]
       default:
         return []
     }

@@ -157,10 +157,12 @@ export async function recordCommand(
 
   advanceRun(run, fixedEnd ?? lastStep + MAX_WAIT_MS + QUIET_MS.uncertain, () => {
     const now = { trace: cluster.trace.at(-1)?.id ?? 0, version: getStateVersion(cluster), done: run.done }
-    if (now.trace > seen.trace) writes.push(...cluster.trace.slice(seen.trace - now.trace).flatMap(toWrite))
+    const fresh = now.trace > seen.trace ? cluster.trace.slice(seen.trace - now.trace).flatMap(toWrite) : []
+    writes.push(...fresh)
+    const hasChanged = now.version !== seen.version || now.done !== seen.done || fresh.some(({ by }) => by === 'kubectl')
     const isPolling = service !== undefined && (getErrorRate(previous) > 0 || cluster.now < lastChange + SETTLE_MS)
     const interval = cluster.now < lastStep + POLL_MS ? POLL_MS / 4 : POLL_MS
-    if (now.version !== seen.version || now.done !== seen.done || (isPolling && cluster.now > previous.time + interval))
+    if (hasChanged || (isPolling && cluster.now > previous.time + interval))
       recordState()
     seen = now
     return fixedEnd === undefined && (cluster.now > lastChange + quiet || lastChange > lastStep + MAX_WAIT_MS)

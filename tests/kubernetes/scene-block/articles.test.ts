@@ -1,0 +1,92 @@
+/** Scene blocks as an author meets them: through the compiler, the reading view and interactive mode. */
+import { Buffer } from 'node:buffer'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { expect, it, onTestFinished } from 'vitest'
+import { deserializeSimulation } from '#cluster/checkpoint'
+import { list } from '#cluster/simulation'
+import { buildReadingView, collectAssetRequests, parseSceneBlock } from '#compiler'
+import { compileArticle } from '../../../src/build/deck/compile.ts'
+import { createViewState, getPodShortNames } from '../../../src/kubernetes/live/view-state.ts'
+import { renderForReadingView } from '../../../src/kubernetes/reading-view/render-for-reading-view.ts'
+import { loadBlockCheckpoints, loadBlockFrames } from '../../../src/kubernetes/scene-block/load-scene-block.ts'
+import { resolveSceneBlock } from '../../../src/kubernetes/scene-block/resolve-scene-block.ts'
+import { findBlockRequests } from '../../../src/kubernetes/vite/scene-imports.ts'
+
+const CREATE = 'kubectl create deployment web --image=nginx --replicas=2'
+const POD = 'apiVersion: v1\nkind: Pod\nmetadata: { name: solo }\nspec: { containers: [{ name: a, image: nginx }] }\n'
+
+/** The block's first line is line 8. */
+const createArticle = (block: string, lang = 'en') => `---\nlang: ${lang}\n---\n# Talk\n## Demo\n\n\`\`\`scene\n${block}\n\`\`\`\n`
+
+async function compileBlock(block: string, files: Record<string, string> = {}, lang?: string) {
+  const root = mkdtempSync(join(tmpdir(), 'podium-scene-'))
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }))
+  const folder = join(root, 'post')
+  mkdirSync(folder)
+  for (const [name, text] of Object.entries({ ...files, 'a.md': createArticle(block, lang) })) writeFileSync(join(folder, name), text)
+  const deck = await compileArticle(join(folder, 'a.md'), { outDir: join(root, 'out') })
+  return { ...deck, text: readFileSync(deck.entry, 'utf8') }
+}
+
+it('embeds a file beside the article, and puts the captions in the notes', async () => {
+  const { text, warnings } = await compileBlock('kubectl apply -f pod.yaml', { 'pod.yaml': `\uFEFF# <b> '$'\r\n${POD}` }, 'fr')
+  expect(warnings).toEqual([])
+  expect(JSON.parse(findBlockRequests([{ content: text }])[0]!.input!).files).toEqual({ 'pod.yaml': `# <b> '$'\n${POD}` })
+  expect(text).toMatch(/Le scheduler affecte solo à\snode-1/)
+})
+
+it.each([
+  ['kubectl apply -f web.yaml', 8, 'no file "web.yaml". Add title="web.yaml"'],
+  ['kubectl apply -f ../outside.yaml', 8, 'no file "../outside.yaml"'],
+  ['kubectl apply -f .hidden.yaml', 8, 'no file ".hidden.yaml"'],
+  [`${CREATE}\nkubectl scale deployment wbe --replicas=1`, 9, '"wbe" not found. To show the failure, start the line with "! "'],
+  ['! kubectl get nodes', 8, 'succeeds. Remove the "! "'],
+  ['! kubectl apply -f https://example.com/a.yaml', 8, 'not modelled: manifests from a URL'],
+  ['visitors: shop\n---\nkubectl get nodes', 8, 'there is no Service "shop"'],
+  ['nodes: 1\n---\nkubectl create deployment web --image=nginx --replicas=7', 10, 'node-1 has 7 pods, and 6 fit'],
+  ['kubectl create deployment web --image=nginx --replicas=5000', 8, 'Use fewer replicas'],
+  ["kubectl create cronjob a --image=busybox --schedule='* * * * *' -- date", 8, 'Add "sleep SECONDS"'],
+  ['kubectl get nodes\n'.repeat(21), 28, 'more than 20 clicks'],
+])('reports %j at its line', async (block, line, message) => {
+  await expect(compileBlock(block, { '../outside.yaml': POD, '.hidden.yaml': POD })).rejects.toMatchObject({
+    line,
+    message: expect.stringContaining(message),
+  })
+})
+
+it('falls back to the automatic caption if the number of clicks has changed, and warns about cut output', async () => {
+  const { text, warnings, notices } = await compileBlock(`# 3/3 Mine.\n${CREATE}\nkubectl describe deployment web`)
+  expect(notices).toEqual([expect.stringMatching(/a\.md:8: .*now has 4 clicks, not 3/)])
+  expect(warnings).toEqual([expect.stringMatching(/a\.md:10: .*the output is cut/)])
+  expect(text).toContain('The scheduler binds A to node-1 and B to node-2.')
+})
+
+it('lists captions that can be pasted back', async () => {
+  const [request] = collectAssetRequests(createArticle(`${CREATE}\nkubectl rollout status deployment/web\n! kubectl delete pod x`), 'a.md').requests
+  const { listing, illustration } = await resolveSceneBlock(request!, { article: 'a.md', language: 'en' })
+  const pasted = await loadBlockFrames(parseSceneBlock(listing.join('\n')), 'fr')
+  expect(pasted.captions.slice(1)).toEqual(illustration.cues!.slice(1))
+  expect(pasted.diagnostics).toEqual([])
+})
+
+it("has every click in the reading view, and each command's first and last in print", async () => {
+  const reading = buildReadingView(createArticle(CREATE), { file: 'a.md' })
+  const { scenes } = await renderForReadingView(reading, { hasPlayground: true })
+  expect(scenes.get('demo')!.scene.steps.map(({ onPaper }) => Boolean(onPaper))).toEqual([true, true, false, false, true])
+})
+
+it('continues from any click with the same pods, letters and files', async () => {
+  const script = { ...parseSceneBlock(`${CREATE}\nkubectl delete pod A`), files: { 'pod.yaml': POD } }
+  const { played } = await loadBlockFrames(script, 'en')
+  const { chapter, clusters } = await loadBlockCheckpoints(script)
+  played.steps.forEach(({ state }, index) => {
+    const cluster = deserializeSimulation(gunzipSync(Buffer.from(clusters[index]!, 'base64')).toString())
+    const names = getPodShortNames(createViewState(cluster, chapter.frames[index]))
+    expect(list(cluster, 'pods').map(({ metadata }) => metadata.uid)).toEqual(Object.keys(state.pods))
+    for (const [id, { name }] of Object.entries(state.pods)) expect(names.get(played.labels[id]!.label)).toBe(name)
+    expect(chapter.frames[index]!.terminal).toContain('pod.yaml')
+  })
+})

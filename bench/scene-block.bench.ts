@@ -43,5 +43,7 @@ for (const { plan, line } of collectAssetRequests(source, 'scene-gallery.md').re
 }
 const peer = await measure(() => playWithCheckpoints(rollingUpdate))
 const median = getMedian(times)
-console.log(`Median: ${median.toFixed(0)} ms (limit: ${MAX_MS} ms), ${(median / peer).toFixed(1)} times the hand-written scene`)
+console.log(
+  `Median: ${median.toFixed(0)} ms (limit: ${MAX_MS} ms), ${(median / peer).toFixed(1)} times the hand-written scene`,
+)
 if (median > MAX_MS) process.exitCode = 1

@@ -139,7 +139,14 @@ async function captureLayouts(browser: Browser): Promise<void> {
   })
 }
 
-const GROUPS = new Map(Object.entries({ talk: captureTalk, article: captureSampleArticle, layouts: captureLayouts, scenes: renderSceneGallery }))
+const GROUPS = new Map(
+  Object.entries({
+    talk: captureTalk,
+    article: captureSampleArticle,
+    layouts: captureLayouts,
+    scenes: renderSceneGallery,
+  }),
+)
 
 const usage = `Usage: npm run pictures [-- GROUP...]
 Regenerate the images in docs/images/.

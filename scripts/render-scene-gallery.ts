@@ -31,7 +31,9 @@ async function writeImage(name: string, frames: readonly BoardFrame[], step: num
   )
   const marks = [...[...parts, ...lines].map(part => part.marks), ...captionLines].join('')
   const used = new Set(['--paper', '--ink', ...(marks.match(/--[\w-]+/g) ?? [])])
-  const colours = (await getStandaloneColourCss()).replace(/(--[\w-]+):[^;]+;/g, (all, token) => (used.has(token) ? all : ''))
+  const colours = (await getStandaloneColourCss()).replace(/(--[\w-]+):[^;]+;/g, (all, token) =>
+    used.has(token) ? all : '',
+  )
   const style = `${colours}svg{font:500 18px Inter,system-ui,sans-serif;fill:var(--ink);letter-spacing:-.01em;background:var(--paper)}`
   const [width, height] = [SCENE_SIZE.width + 2 * MARGIN, SCENE_SIZE.height + 2 * MARGIN]
   await writeFile(

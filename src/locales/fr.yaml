@@ -227,7 +227,7 @@ scene-block:
     create-pod: '{actor} crée {count, plural, one {le pod } other {}}{pods}.'
     create: '{actor} crée {pods}.'
     created: '{pods} {count, plural, one {est créé} other {sont créés}}.'
-    replace: '{actor} crée {pods} en remplacement.'
+    replace: '{actor} crée {pods} {count, plural, one {pour remplacer un pod} other {pour remplacer des pods}}.'
     recreate: 'Une fois {count, plural, one {l’ancien pod disparu} other {les anciens pods disparus}}, {actor} recrée {pods}, sous le même nom.'
     create-next: Alors seulement, {actor} crée {pods}.
     retry: Après un délai de {delay}, {actor} crée {pods}.
@@ -241,7 +241,7 @@ scene-block:
     unready: '{pods} {count, plural, one {tourne} other {tournent}} sans être Ready.'
     probe-unready: '{pods} {count, plural, one {échoue à sa sonde readiness : il tourne} other {échouent à leur sonde readiness : ils tournent}} sans être Ready.'
     initializing: '{pods} {count, plural, one {attend la fin de son conteneur} other {attendent la fin de leurs conteneurs}} d’init.'
-    cannot-start: '{pods} ne {count, plural, one {peut} other {peuvent}} pas démarrer : {reason}.'
+    cannot-start: 'Impossible de démarrer {pods} : {reason}.'
     exit-code: '{count, plural, one {Le conteneur du pod {pods} s’arrête} other {Dans {pods}, les conteneurs s’arrêtent}} avec le code {code}.'
     exit-reason: '{count, plural, one {Le conteneur du pod {pods} s’arrête} other {Dans {pods}, les conteneurs s’arrêtent}} : {reason}.'
     restart: 'Le kubelet relance {count, plural, one {le conteneur} other {les conteneurs}} dans {pods} (redémarrage {restarts, number}).'

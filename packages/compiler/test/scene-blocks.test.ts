@@ -24,7 +24,8 @@ const listKinds = (source: string) =>
 
 describe('the syntax', () => {
   it('reads fields, captions, failures and sleeps', () => {
-    const source = 'nodes: 4\nvisitors: web\nbegin:\n- kubectl run a\n- sleep 5\n---\n# One\n# two.\n# 2/3 Three.\n! kubectl drain x\nsleep 1m'
+    const source =
+      'nodes: 4\nvisitors: web\nbegin:\n- kubectl run a\n- sleep 5\n---\n# One\n# two.\n# 2/3 Three.\n! kubectl drain x\nsleep 1m'
     expect(parseSceneBlock(source)).toEqual({
       nodes: 4,
       visitors: { service: 'web', line: 2 },
@@ -48,8 +49,16 @@ describe('the syntax', () => {
   it.each([
     ['pasted output', "$ kubectl get pods\nNAME it's\n$ kubectl get rs", ['kubectl get pods', 'kubectl get rs']],
     ['a continued line', 'kubectl run a \\\n  --image=b |\n head', ['kubectl run a --image=b | head']],
-    ['an open quote', "kubectl patch -p '\na: 1'\nkubectl get rs # it's", ["kubectl patch -p '\na: 1'", "kubectl get rs # it's"]],
-    ['a here-document', "kubectl apply -f - <<'EOF'\n# it's\n---\nEOF", ["kubectl apply -f - <<'EOF'\n# it's\n---\nEOF"]],
+    [
+      'an open quote',
+      "kubectl patch -p '\na: 1'\nkubectl get rs # it's",
+      ["kubectl patch -p '\na: 1'", "kubectl get rs # it's"],
+    ],
+    [
+      'a here-document',
+      "kubectl apply -f - <<'EOF'\n# it's\n---\nEOF",
+      ["kubectl apply -f - <<'EOF'\n# it's\n---\nEOF"],
+    ],
   ])('reads %s', (_, source, commands) => {
     expect(parseSceneBlock(source).commands.map(({ text }) => text)).toEqual(commands)
   })
@@ -74,13 +83,24 @@ describe('the syntax', () => {
 
 describe('manifests', () => {
   it('uses the nearest titled block above, and only those that a command names', () => {
-    const source = article('## A', manifest('a: 1'), fence('yaml title="other.yaml"', 'b: 1'), manifest('a: 2'), scene(), manifest('a: 3'))
+    const source = article(
+      '## A',
+      manifest('a: 1'),
+      fence('yaml title="other.yaml"', 'b: 1'),
+      manifest('a: 2'),
+      scene(),
+      manifest('a: 3'),
+    )
     expect(readScripts(source)[0]!.files).toEqual({ 'app.yaml': 'a: 2\n' })
   })
 
   it('publishes neither a private manifest nor a private block', () => {
-    expect(() => readScripts(article('## A', '<!-- slide: skip -->', manifest('a: 1'), '## B', scene()))).toThrow('private')
-    expect(readScripts(article('## A', '<!-- slide: hide -->', manifest('a: 1'), '## B', scene()))[0]!.files).toEqual({})
+    expect(() => readScripts(article('## A', '<!-- slide: skip -->', manifest('a: 1'), '## B', scene()))).toThrow(
+      'private',
+    )
+    expect(readScripts(article('## A', '<!-- slide: hide -->', manifest('a: 1'), '## B', scene()))[0]!.files).toEqual(
+      {},
+    )
     expect(readScripts(article('## A', 'Text.', '<!-- slide: skip -->', scene()))).toEqual([])
   })
 })
@@ -97,7 +117,9 @@ describe('slides', () => {
   })
 
   it('gives each block a passage in the reading view, named by its title', () => {
-    const { passages } = buildReadingView(article('## A', scene(), scene('kubectl get pods', 'title="B"')), { file: 'a.md' })
+    const { passages } = buildReadingView(article('## A', scene(), scene('kubectl get pods', 'title="B"')), {
+      file: 'a.md',
+    })
     expect(passages.filter(({ plan }) => plan.scene).map(({ title }) => title)).toEqual(['A', 'B'])
   })
 

@@ -139,7 +139,11 @@ function createLegend(state: ClusterState, pods: readonly ChartPod[], { t }: Cha
     const count = state.pods[id]?.restarts
     return count ? [{ text: t('legend.restarts', { pod: label, count }) }] : []
   })
-  return [...names, ...entries.filter(({ text }, index) => entries.findIndex(other => other.text === text) === index), ...restarts]
+  return [
+    ...names,
+    ...entries.filter(({ text }, index) => entries.findIndex(other => other.text === text) === index),
+    ...restarts,
+  ]
 }
 
 /** The share that gets an answer if any click has errors, and otherwise the share of the newest group. */

@@ -4,7 +4,13 @@ import type { ApiWrite } from './record-command.ts'
 import type { ClickContext, Statement } from './statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { countReadyPods, getErrorRate, getRootId } from './cluster-state.ts'
-import { describeBlockedEvictions, describePodCreations, describePodDeletions, describePodReports, describeScheduling } from './describe-pods.ts'
+import {
+  describeBlockedEvictions,
+  describePodCreations,
+  describePodDeletions,
+  describePodReports,
+  describeScheduling,
+} from './describe-pods.ts'
 import {
   describeOutcome,
   describeReplicaSets,
@@ -46,7 +52,11 @@ function describeOtherWrites({ before, after, changes, record, getLabel }: Click
     record.facts.some(({ write }) => write?.by === 'kubectl' && write.name === name && write.resource === resource)
   // Only kubectl's output says whether a patch changed anything, and what.
   const isNoOp = /\b(?:unchanged|not labeled|no change|serverside-applied|dry run)\b/.test(record.output)
-  const update = /^\S+ (?:un)?labeled$/.test(record.output) ? 'label' : /^\S+ selector updated$/.test(record.output) ? 'selector' : 'update'
+  const update = /^\S+ (?:un)?labeled$/.test(record.output)
+    ? 'label'
+    : /^\S+ selector updated$/.test(record.output)
+      ? 'selector'
+      : 'update'
   const statements = record.writes
     .filter(write => write.time > before.time && write.time <= after.time && !isPictured(write))
     .flatMap(({ verb, resource, name }) => {
@@ -54,7 +64,13 @@ function describeOtherWrites({ before, after, changes, record, getLabel }: Click
       const action = verb === 'create' || verb === 'delete' ? verb : !isNoOp && update
       const podId = kind === 'Pod' && Object.keys(after.pods).find(id => after.pods[id]?.name === name)
       if (!kind || !action) return []
-      return [say(changes.length > 0 ? 2 : 0, `${action}-object`, { actor: 'kubectl', kind, name: podId ? getLabel(podId) : name })]
+      return [
+        say(changes.length > 0 ? 2 : 0, `${action}-object`, {
+          actor: 'kubectl',
+          kind,
+          name: podId ? getLabel(podId) : name,
+        }),
+      ]
     })
   return [...new Map(statements.map(statement => [JSON.stringify(statement), statement])).values()]
 }

@@ -70,7 +70,9 @@ export function describePodDeletions(context: ClickContext): Statement[] {
   const { before, after, getLabel } = context
   return describeGroups(
     // In a merged click, a StatefulSet's pod may already be back under the same name.
-    findPodChanges(context, 'pod-terminating').filter(({ id, pod }) => after.pods[id] ?? !Object.values(after.pods).some(({ name }) => name === pod.name)),
+    findPodChanges(context, 'pod-terminating').filter(
+      ({ id, pod }) => after.pods[id] ?? !Object.values(after.pods).some(({ name }) => name === pod.name),
+    ),
     ({ write }) => [write?.by, write?.resource],
     ({ pod, write }, pods, group) => {
       if (!write) return say(0, 'deleted', { pods })
@@ -160,7 +162,11 @@ export function describePodCreations(context: ClickContext): Statement[] {
 export function describeScheduling(context: ClickContext): Statement[] {
   const isBoundByScheduler = ({ id }: PodChange) =>
     context.record.facts.some(
-      fact => fact.id === id && fact.type === 'pod-bound' && fact.time <= context.after.time && fact.write?.by === 'kube-scheduler',
+      fact =>
+        fact.id === id &&
+        fact.type === 'pod-bound' &&
+        fact.time <= context.after.time &&
+        fact.write?.by === 'kube-scheduler',
     )
   const waited = findPodChanges(context, 'pod-bound')
   const bound = [...waited, ...findPodChanges(context, 'pod-created')].filter(isBoundByScheduler)

@@ -35,8 +35,16 @@ export function describeWorkloadChanges({ before, after, changes, record }: Clic
       case 'workload-deleted':
         if (!workload.owner) return [say(0, 'delete-object', params)]
         // The statement about its pods says enough.
-        if (listPodsOf(before, change.id).length > 0 && listPodsOf(after, change.id).every(({ status }) => status === 'terminating')) return []
-        return [kind === 'ReplicaSet' ? say(2, 'delete-replicaset', { actor: params.actor }) : say(2, 'delete-object', params)]
+        if (
+          listPodsOf(before, change.id).length > 0 &&
+          listPodsOf(after, change.id).every(({ status }) => status === 'terminating')
+        )
+          return []
+        return [
+          kind === 'ReplicaSet'
+            ? say(2, 'delete-replicaset', { actor: params.actor })
+            : say(2, 'delete-object', params),
+        ]
       default:
         return []
     }

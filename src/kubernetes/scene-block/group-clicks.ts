@@ -80,7 +80,9 @@ function joinSimilarWaves(waves: readonly Fact[][]): Fact[][] {
         (hasOnly(last, ['pod-failed']) && has(wave, 'pod-created', 'workload-finished')) ||
         (hasOnly(last, ['pod-completed']) && has(wave, 'pod-created') && wave[0]!.time - getEnd(last) < 3_000) ||
         (hasOnly(last, ['pod-restarted']) && has(wave, 'pod-crashed', 'pod-ready')) ||
- (has(last, 'pod-restarted') && hasOnly(wave, ['pod-crashed', 'endpoint-removed']) && wave[0]!.time - getEnd(last) < 3_000))
+        (has(last, 'pod-restarted') &&
+          hasOnly(wave, ['pod-crashed', 'endpoint-removed']) &&
+          wave[0]!.time - getEnd(last) < 3_000))
     if (isContinued) last.push(...wave)
     else joined.push([...wave])
   }

@@ -69,7 +69,9 @@ function mayChangeLater(cluster: Simulation, state: ClusterState): boolean {
     Object.values(switches).some(power => power !== 'on') ||
     Object.values(nodes).some(({ isReady, taints }) => !isReady || taints.length > 0) ||
     Object.values(pods).some(({ status }) => status !== 'ready') ||
-    Object.entries(workloads).some(([id, { kind, desired }]) => kind.endsWith('Job') || countReadyPods(state, id) < desired) ||
+    Object.entries(workloads).some(
+      ([id, { kind, desired }]) => kind.endsWith('Job') || countReadyPods(state, id) < desired,
+    ) ||
     list(cluster, 'horizontalpodautoscalers').length > 0 ||
     list(cluster, 'deployments').some(deployment => JSON.stringify(deployment).includes('"minReadySeconds"')) ||
     list<Pod>(cluster, 'pods').some(({ spec }) =>
@@ -159,11 +161,11 @@ export async function recordCommand(
     const now = { trace: cluster.trace.at(-1)?.id ?? 0, version: getStateVersion(cluster), done: run.done }
     const fresh = now.trace > seen.trace ? cluster.trace.slice(seen.trace - now.trace).flatMap(toWrite) : []
     writes.push(...fresh)
-    const hasChanged = now.version !== seen.version || now.done !== seen.done || fresh.some(({ by }) => by === 'kubectl')
+    const hasChanged =
+      now.version !== seen.version || now.done !== seen.done || fresh.some(({ by }) => by === 'kubectl')
     const isPolling = service !== undefined && (getErrorRate(previous) > 0 || cluster.now < lastChange + SETTLE_MS)
     const interval = cluster.now < lastStep + POLL_MS ? POLL_MS / 4 : POLL_MS
-    if (hasChanged || (isPolling && cluster.now > previous.time + interval))
-      recordState()
+    if (hasChanged || (isPolling && cluster.now > previous.time + interval)) recordState()
     seen = now
     return fixedEnd === undefined && (cluster.now > lastChange + quiet || lastChange > lastStep + MAX_WAIT_MS)
   })

@@ -19,22 +19,30 @@ const CREATE = 'kubectl create deployment web --image=nginx --replicas=2'
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata: { name: solo }\nspec: { containers: [{ name: a, image: nginx }] }\n'
 
 /** The block's first line is line 8. */
-const createArticle = (block: string, lang = 'en') => `---\nlang: ${lang}\n---\n# Talk\n## Demo\n\n\`\`\`scene\n${block}\n\`\`\`\n`
+const createArticle = (block: string, lang = 'en') =>
+  `---\nlang: ${lang}\n---\n# Talk\n## Demo\n\n\`\`\`scene\n${block}\n\`\`\`\n`
 
 async function compileBlock(block: string, files: Record<string, string> = {}, lang?: string) {
   const root = mkdtempSync(join(tmpdir(), 'podium-scene-'))
   onTestFinished(() => rmSync(root, { recursive: true, force: true }))
   const folder = join(root, 'post')
   mkdirSync(folder)
-  for (const [name, text] of Object.entries({ ...files, 'a.md': createArticle(block, lang) })) writeFileSync(join(folder, name), text)
+  for (const [name, text] of Object.entries({ ...files, 'a.md': createArticle(block, lang) }))
+    writeFileSync(join(folder, name), text)
   const deck = await compileArticle(join(folder, 'a.md'), { outDir: join(root, 'out') })
   return { ...deck, text: readFileSync(deck.entry, 'utf8') }
 }
 
 it('embeds a file beside the article, and puts the captions in the notes', async () => {
-  const { text, warnings } = await compileBlock('kubectl apply -f pod.yaml', { 'pod.yaml': `\uFEFF# <b> '$'\r\n${POD}` }, 'fr')
+  const { text, warnings } = await compileBlock(
+    'kubectl apply -f pod.yaml',
+    { 'pod.yaml': `\uFEFF# <b> '$'\r\n${POD}` },
+    'fr',
+  )
   expect(warnings).toEqual([])
-  expect(JSON.parse(findBlockRequests([{ content: text }])[0]!.input!).files).toEqual({ 'pod.yaml': `# <b> '$'\n${POD}` })
+  expect(JSON.parse(findBlockRequests([{ content: text }])[0]!.input!).files).toEqual({
+    'pod.yaml': `# <b> '$'\n${POD}`,
+  })
   expect(text).toMatch(/Le scheduler affecte solo à\snode-1/)
 })
 
@@ -42,7 +50,11 @@ it.each([
   ['kubectl apply -f web.yaml', 8, 'no file "web.yaml". Add title="web.yaml"'],
   ['kubectl apply -f ../outside.yaml', 8, 'no file "../outside.yaml"'],
   ['kubectl apply -f .hidden.yaml', 8, 'no file ".hidden.yaml"'],
-  [`${CREATE}\nkubectl scale deployment wbe --replicas=1`, 9, '"wbe" not found. To show the failure, start the line with "! "'],
+  [
+    `${CREATE}\nkubectl scale deployment wbe --replicas=1`,
+    9,
+    '"wbe" not found. To show the failure, start the line with "! "',
+  ],
   ['! kubectl get nodes', 8, 'succeeds. Remove the "! "'],
   ['! kubectl apply -f https://example.com/a.yaml', 8, 'not modelled: manifests from a URL'],
   ['visitors: shop\n---\nkubectl get nodes', 8, 'there is no Service "shop"'],
@@ -65,7 +77,10 @@ it('falls back to the automatic caption if the number of clicks has changed, and
 })
 
 it('lists captions that can be pasted back', async () => {
-  const [request] = collectAssetRequests(createArticle(`${CREATE}\nkubectl rollout status deployment/web\n! kubectl delete pod x`), 'a.md').requests
+  const [request] = collectAssetRequests(
+    createArticle(`${CREATE}\nkubectl rollout status deployment/web\n! kubectl delete pod x`),
+    'a.md',
+  ).requests
   const { listing, illustration } = await resolveSceneBlock(request!, { article: 'a.md', language: 'en' })
   const pasted = await loadBlockFrames(parseSceneBlock(listing.join('\n')), 'fr')
   expect(pasted.captions.slice(1)).toEqual(illustration.cues!.slice(1))
@@ -75,7 +90,13 @@ it('lists captions that can be pasted back', async () => {
 it("has every click in the reading view, and each command's first and last in print", async () => {
   const reading = buildReadingView(createArticle(CREATE), { file: 'a.md' })
   const { scenes } = await renderForReadingView(reading, { hasPlayground: true })
-  expect(scenes.get('demo')!.scene.steps.map(({ onPaper }) => Boolean(onPaper))).toEqual([true, true, false, false, true])
+  expect(scenes.get('demo')!.scene.steps.map(({ onPaper }) => Boolean(onPaper))).toEqual([
+    true,
+    true,
+    false,
+    false,
+    true,
+  ])
 })
 
 it('continues from any click with the same pods, letters and files', async () => {

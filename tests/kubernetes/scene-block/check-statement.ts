@@ -36,7 +36,9 @@ function listEndpoints(cluster: Simulation): any[] {
   const all = listKind(cluster, 'EndpointSlice')
     .filter(({ metadata }) => metadata.labels['kubernetes.io/service-name'] === 'web')
     .flatMap(({ endpoints }) => endpoints ?? [])
-  return all.filter(({ conditions }) => (all.some(each => each.conditions.ready) ? conditions.ready : conditions.serving))
+  return all.filter(({ conditions }) =>
+    all.some(each => each.conditions.ready) ? conditions.ready : conditions.serving,
+  )
 }
 
 /** @throws Error for a kind of statement that has no check */
@@ -54,7 +56,8 @@ export function isStatementTrue({ key, params }: Statement, clusters: ClickClust
     everyPod((pod, old) => (pod ?? old) && !old?.metadata.deletionTimestamp && (!pod || pod.metadata.deletionTimestamp))
   const [object, oldObject] = [now, before].map(cluster => p.kind && find(cluster, p.kind, p.name))
   const [node, oldNode] = [now, before].map(cluster => find(cluster, 'Node', p.node))
-  const getSwitch = (id: string) => getSwitches(now).find(each => each.id.replace('-', '') === id.replace('-', ''))?.state
+  const getSwitch = (id: string) =>
+    getSwitches(now).find(each => each.id.replace('-', '') === id.replace('-', ''))?.state
   const isEndpoint = (pod: any) => listEndpoints(now).some(({ targetRef }) => targetRef.uid === pod?.metadata.uid)
 
   // Only Deployment web rolls out.
@@ -81,15 +84,18 @@ export function isStatementTrue({ key, params }: Statement, clusters: ClickClust
     'delete-replicaset': () => listKind(now, 'ReplicaSet').length < listKind(before, 'ReplicaSet').length,
     'scale-replicaset': () =>
       listKind(now, 'ReplicaSet').some(
-        ({ spec, metadata }) => spec.replicas === p.desired && find(before, 'ReplicaSet', metadata.name).spec.replicas !== p.desired,
+        ({ spec, metadata }) =>
+          spec.replicas === p.desired && find(before, 'ReplicaSet', metadata.name).spec.replicas !== p.desired,
       ),
     'rollout-both rollout-share': () => isUp() && isDown(),
     'rollout-up': isUp,
     'rollout-down': isDown,
     'rollout-limits': () =>
       p.maxTotal === Math.ceil(web.spec.replicas * 1.25) && p.minAvailable === Math.ceil(web.spec.replicas * 0.75),
-    'rollout-complete': () => webPods.length === p.desired && webPods.every(pod => isReady(pod) && getImage(pod) === p.image),
-    'rollout-unfinished': () => webPods.filter(pod => isReady(pod) && getImage(pod) !== getImage(web)).length === p.ready,
+    'rollout-complete': () =>
+      webPods.length === p.desired && webPods.every(pod => isReady(pod) && getImage(pod) === p.image),
+    'rollout-unfinished': () =>
+      webPods.filter(pod => isReady(pod) && getImage(pod) !== getImage(web)).length === p.ready,
     'rollout-paused': () => web.spec.paused,
     'rollback': () => sets.length > 1 && sumReplicas(sets) === sumReplicas(current),
     'job-complete': () => getCondition(find(now, 'Job', p.name), 'Complete'),
@@ -122,7 +128,11 @@ export function isStatementTrue({ key, params }: Statement, clusters: ClickClust
       ),
     'toleration taint-evict': () =>
       isDeleted() &&
-      everyPod((pod, old) => listTaints(find(now, 'Node', (pod ?? old).spec.nodeName)).join().includes('NoExecute')),
+      everyPod((pod, old) =>
+        listTaints(find(now, 'Node', (pod ?? old).spec.nodeName))
+          .join()
+          .includes('NoExecute'),
+      ),
     'stays': () => everyPod(pod => getOwner(pod).kind === 'DaemonSet' && !pod.metadata.deletionTimestamp),
     'gone': () => everyPod((pod, old) => old && !pod),
     'warning refused': () => listKind(now, 'Event').some(({ message }) => message.includes(p.message)),

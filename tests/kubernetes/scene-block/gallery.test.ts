@@ -18,7 +18,10 @@ import { resolveProjectPath } from '../../../src/paths.ts'
 const page = readFileSync(resolveProjectPath('docs/guide/scene-gallery.md'), 'utf8')
 const scripts = new Map(
   collectAssetRequests(page, 'gallery.md').requests.map(({ plan, line }) => [
-    page.split('\n', line).findLast(text => text.startsWith('## '))!.slice(3),
+    page
+      .split('\n', line)
+      .findLast(text => text.startsWith('## '))!
+      .slice(3),
     plan.input as unknown as SceneScript,
   ]),
 )
@@ -28,9 +31,21 @@ function findMisplaced(drawings: readonly StepDrawing[], width: number, height: 
     const solid = parts.filter(({ id }) => /^(?:pod|card|legend)\/|^(?:command|service|figure|actor)$/.test(id))
     // Hexagons are narrower than their boxes.
     const overlaps = (a: (typeof parts)[number]) =>
-      solid.some(b => a !== b && Math.abs(2 * (a.x - b.x) + a.w - b.w) < (a.w + b.w) * 0.87 && Math.abs(2 * (a.y - b.y) + a.h - b.h) < a.h + b.h - 2)
+      solid.some(
+        b =>
+          a !== b &&
+          Math.abs(2 * (a.x - b.x) + a.w - b.w) < (a.w + b.w) * 0.87 &&
+          Math.abs(2 * (a.y - b.y) + a.h - b.h) < a.h + b.h - 2,
+      )
     return parts
-      .filter(part => part.x < 0 || part.y < 0 || part.x + part.w > width + 1 || part.y + part.h > height || (solid.includes(part) && overlaps(part)))
+      .filter(
+        part =>
+          part.x < 0 ||
+          part.y < 0 ||
+          part.x + part.w > width + 1 ||
+          part.y + part.h > height ||
+          (solid.includes(part) && overlaps(part)),
+      )
       .map(({ id }) => `${index}: ${id}`)
   })
 }
@@ -47,7 +62,9 @@ describe.each([...scripts])('%s', (_, script) => {
     for (const drawings of [wide, portrait.drawings]) {
       drawings.slice(1).forEach((now, index) => {
         const before = drawings[index]!
-        const unchanged = now.parts.filter(part => before.parts.some(({ id, marks }) => id === part.id && marks === part.marks))
+        const unchanged = now.parts.filter(part =>
+          before.parts.some(({ id, marks }) => id === part.id && marks === part.marks),
+        )
         const animated = planTweens(before, now).map(({ part }) => part.id)
         expect(unchanged.filter(({ id }) => animated.includes(id))).toEqual([])
         // A part whose stacking order changes is mounted again.
@@ -59,7 +76,10 @@ describe.each([...scripts])('%s', (_, script) => {
 })
 
 it.each([
-  ['A rolling update and a rollback', 'scales the new ReplicaSet up to 2 and the old one down to 3. Its limits: at least 3 available, at most 5 in total.'],
+  [
+    'A rolling update and a rollback',
+    'scales the new ReplicaSet up to 2 and the old one down to 3. Its limits: at least 3 available, at most 5 in total.',
+  ],
   ['A canary behind one Service', 'Visitors: 75% stable and 25% canary.'],
   ['A failing readiness probe', 'B fails its readiness probe'],
   ['Draining a node that runs a DaemonSet', 'kubectl evicts A and B. E stays, because it belongs to a DaemonSet.'],

@@ -27,7 +27,13 @@ const createManifest = (kind: string, name: string, spec: object, container: obj
 const files = {
   'db.json': createManifest('StatefulSet', 'db', { serviceName: 'db', replicas: 2 }),
   'logs.json': createManifest('DaemonSet', 'logs', {}),
-  'job.json': createManifest('Job', 'job', { backoffLimit: 1 }, { image: 'busybox', command: ['sh', '-c', 'sleep 4; exit 2'] }, { restartPolicy: 'Never' }),
+  'job.json': createManifest(
+    'Job',
+    'job',
+    { backoffLimit: 1 },
+    { image: 'busybox', command: ['sh', '-c', 'sleep 4; exit 2'] },
+    { restartPolicy: 'Never' },
+  ),
 }
 
 const node = fc.constantFrom('node-1', 'node-2')

@@ -1,6 +1,6 @@
 // Generated from packages/compiler/src/deck-config.ts.
 type Exercise = any;
-type LayoutName = 'cover' | 'section' | 'statement' | 'picture-text' | 'picture' | 'code-text' | 'code' | 'table' | 'quote' | 'links' | 'bullets' | 'question' | 'names' | 'name' | 'comparison' | 'stack' | 'end';
+type LayoutName = 'cover' | 'section' | 'question' | 'timeline' | 'figure' | 'figures' | 'steps' | 'step-rows' | 'cards' | 'pros-cons' | 'short-list' | 'long-list' | 'links' | 'bullets' | 'terminal' | 'tall-code' | 'code' | 'table' | 'quote' | 'formula' | 'photo' | 'picture-text' | 'picture' | 'placeholder' | 'statement' | 'comparison' | 'stack' | 'plain-list' | 'names' | 'name' | 'code-text' | 'end';
 /** A JSON value, as passed to scenes and components. */
 export type Json = string | number | boolean | null | Json[] | {
     [key: string]: Json;

@@ -3,21 +3,15 @@ export { findFontFamily } from './src/measure/font-family.ts'
 export type { WidthTable } from './src/measure/font-metrics.ts'
 export { getFontVariant, opticalSizes } from './src/measure/font-metrics.ts'
 export {
-  bands,
   body,
   bodyGap,
+  caption,
+  closingLine,
   code,
   columns,
-  comparison,
   gaps,
-  lead,
   margin,
   padding,
-  panel,
-  poster,
-  posterQuote,
-  quote,
-  statement,
   table,
   title,
 } from './src/measure/geometry.ts'

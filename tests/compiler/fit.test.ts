@@ -69,37 +69,26 @@ describe('splitting', () => {
 describe('font size', () => {
   const getShape = (markdown: string) => {
     const [slide] = compileSlides(`## A\n\n${markdown}`)
-    const { size, bands, codeSize } = slide!.props
-    return { layout: slide!.layout, size, bands, codeSize }
+    const { size, textSize, codeSize } = slide!.props
+    return { layout: slide!.layout, size, textSize, codeSize }
   }
-  const createComparison = (words: number) => `- **Wrong** – ${'word '.repeat(words)}end.\n- **Right** – this.`
 
-  it('shows a short comparison as bands and a longer one side by side', () => {
-    expect(getShape(createComparison(8))).toMatchObject({ layout: 'comparison', size: 'large', bands: true })
-    expect(getShape(createComparison(21))).toMatchObject({ layout: 'comparison', size: undefined, bands: true })
-    expect(getShape(createComparison(45)).bands).toBeUndefined()
-  })
-
-  it("shrinks a comparison so that a long identifier doesn't wrap", () => {
-    const getShapeWithName = (name: string) =>
-      getShape(`- **HTTPRouteRequestTimeout** – \`${name}\` says.\n- **Other** – this.`)
-    expect(getShapeWithName('rules.timeouts').size).not.toBe('small')
-    expect(getShapeWithName('rules.timeouts.backendRequest')).toMatchObject({ size: 'small', bands: undefined })
+  it("shrinks cards so that a long identifier doesn't wrap", () => {
+    const getShapeWithName = (name: string) => getShape(`- **Timeout** – \`${name}\` says.\n- **Other** – this.`)
+    expect(getShapeWithName('rules.timeouts')).toMatchObject({ layout: 'cards', textSize: 32 })
+    expect(getShapeWithName('rules.timeouts.backendRequest')).toMatchObject({ layout: 'cards', textSize: 22 })
   })
 
   it('uses the largest size at which a list fits', () => {
     const getListSize = (count: number) =>
       getShape(Array.from({ length: count }, (_, i) => `- Item ${i}`).join('\n')).size
-    expect([4, 7, 9].map(getListSize)).toEqual(['huge', 'medium', undefined])
+    expect([6, 7, 9].map(getListSize)).toEqual(['large', 'medium', undefined])
   })
 
   it('uses the largest size at which no code line wraps', () => {
     const code = (lines: number, width: number) =>
       getShape(`\`\`\`\n${Array.from({ length: lines }, () => 'x'.repeat(width)).join('\n')}\n\`\`\``)
-    expect(code(4, 30)).toMatchObject({ size: 'large', codeSize: 36 })
-    expect(code(4, 60)).toMatchObject({ size: 'large', codeSize: 22 })
-    expect(code(4, 70)).toMatchObject({ size: undefined, codeSize: 19 })
-    expect(code(4, 80)).toMatchObject({ size: undefined, codeSize: undefined })
+    expect([30, 60, 70, 80, 88].map(width => code(4, width).codeSize)).toEqual([32, 22, 20, 18, 16])
   })
 })
 

@@ -82,7 +82,7 @@ describe('real-world Markdown', () => {
       ['Commands', 'Command Use ps | grep node finds it a || b tries a'],
       ['Ports', 'Ports of the gateway / Port Use 80 HTTP'],
       ['What it takes', '500 g flour 350 ml water a pinch of salt / Bake it at 230 °C.'],
-      ['When', '1. February / Cut. / 2. March / Sow.'],
+      ['When', 'February – Cut. March – Sow.'],
     ])
   })
 
@@ -197,7 +197,7 @@ describe('real-world Markdown', () => {
     expect(title).toBe('The garden')
     expect(slides.slice(1, -1).map(({ title, layout }) => [toPlainText(title), layout])).toEqual([
       ['Beds', 'picture-text'],
-      ['Valves', 'picture-text'],
+      ['Valves', 'picture'],
       ['Valves', 'code'],
       ['A neighbour', 'statement'],
     ])
@@ -241,7 +241,7 @@ describe('real-world Markdown', () => {
   it('keeps titles whole, and keeps the lead-in before code', () => {
     const { slides } = compileFixture('titles-and-what-they-introduce')
     const [[, first], [second]] = summarizeSlides(slides) as [[string, string], [string, string]]
-    expect(first).toMatch(/^Put two letters into it, and look at what comes out: \/ /)
+    expect(first).toMatch(/Put two letters into it, and look at what comes out: \/ /)
     expect(second).toBe('Whoever comes late finds the queue empty again')
     expect(slides.slice(1, -1).map(getVisibleText).join()).not.toContain('See the manual')
     expect(toPlainText(slides.flatMap(({ notes }) => notes))).toContain(

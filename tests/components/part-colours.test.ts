@@ -22,7 +22,6 @@ it('colours columns, rows and code that name a diagram part', () => {
     ['td', 'sees it', 'var(--part-1)'],
     ['td', 'sees it', 'var(--part-2)'],
     ['code', 'app', 'var(--part-1)'],
-    ['span', 'app', 'var(--part-1)'],
   ])
 })
 

@@ -1,28 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { RE_ATTRIBUTION } from '#compiler'
-import {
-  bands,
-  body,
-  bodyGap,
-  code,
-  columns,
-  comparison,
-  gaps,
-  lead,
-  margin,
-  padding,
-  panel,
-  poster,
-  posterQuote,
-  quote,
-  statement,
-  table,
-  title,
-} from '#compiler/measure'
+import { body, bodyGap, caption, closingLine, code, gaps, margin, padding, table, title } from '#compiler/measure'
 import * as measure from '#compiler/measure'
-import * as quotation from '../../src/components/reader/mark-quote-attribution.ts'
 import * as layouts from '../../src/components/reader/prevent-hyphen-breaks.ts'
+import * as quotation from '../../src/components/slide/format-quote.ts'
 
 const readCss = (name: string) => readFileSync(new URL(`../../src/styles/${name}.css`, import.meta.url), 'utf8')
 
@@ -43,7 +25,6 @@ describe("style sheets and the compiler's geometry constants", () => {
     expect(getToken('--type-code')).toBe(`${code.size}px`)
     expect(getToken('--type-code-small')).toBe(`${code.small}px`)
     expect(getToken('--type-table')).toBe(`${table.size}px`)
-    expect(getToken('--type-lead')).toBe(`${lead.size}px`)
     expect(getToken('--margin')).toBe(`${margin}px`)
     expect(getToken('--item-gap')).toBe(`${gaps.item}px`)
     expect(getToken('--cell')).toBe(`${padding.cell.y}px`)
@@ -64,31 +45,6 @@ describe("style sheets and the compiler's geometry constants", () => {
     expect(getToken('--item-gap')).toBe(`${gaps.mediumItem}px`)
   })
 
-  it('agree on the bands of a short comparison', () => {
-    const sheet = readCss('layouts/comparison')
-    const rule = sheet.slice(sheet.indexOf('.slidev-layout.podium.comparison.banded {'))
-    const getProperty = (selector: string, property: string) =>
-      new RegExp(`${selector} \\{[^}]*?\\b${property}: ([^;]+);`).exec(rule)?.[1]
-    expect(getProperty('\\.side', 'padding')).toBe(`${bands.y}px 0`)
-    expect(getProperty('\\.side h2', 'font-size')).toBe(`${bands.label}px`)
-    expect(getProperty('\\.side h2', 'padding-inline')).toBe(`${bands.x}px`)
-    expect(getProperty('\\.side p', 'padding-inline-end')).toBe(`${bands.x}px`)
-    expect(getProperty('\\.side\\.dated h2', 'font-size')).toBe(`${bands.date}px`)
-    expect(getProperty('\\.verdict ~ h2', 'padding-inline-start')).toBe(`${bands.x + bands.sign}px`)
-    const grid = sheet.slice(sheet.indexOf('.podium.comparison.banded .slide-aside {'))
-    expect(grid).toContain(`gap: ${bands.between}px 0;`)
-    expect(grid).toContain(`fit-content(${bands.widest + bands.x + bands.gap + 3}px)`)
-  })
-
-  it('agree on comparisons', () => {
-    expect(getCssValue('layouts/comparison', '.podium.comparison', '--type-body')).toBe(`${comparison.size}px`)
-    const sheet = readCss('layouts/comparison')
-    const rule = sheet.slice(sheet.indexOf('.slidev-layout.podium.comparison {'))
-    expect(/&\.large \{\s*--type-body: (\S+);/.exec(rule)?.[1]).toBe(`${comparison.large}px`)
-    expect(/&\.small \{\s*--type-body: (\S+);/.exec(rule)?.[1]).toBe(`${comparison.small}px`)
-    expect(getCssValue('frame', '.slidev-layout.podium.large', '--cell')).toBe(`${padding.cell.largeY}px`)
-  })
-
   it('agree on which hyphenated words never break', () => {
     expect(layouts.RE_SHORT_HYPHENATED).toEqual(measure.RE_UNBREAKABLE_WORD)
     expect('CRI-O and k8s-io, not kube-proxy nor a-very-long-one'.match(layouts.RE_SHORT_HYPHENATED)).toEqual([
@@ -97,37 +53,10 @@ describe("style sheets and the compiler's geometry constants", () => {
     ])
   })
 
-  it('agree on poster slides', () => {
-    expect(getCssValue('layouts/statement', '.podium.poster', 'line-height')).toBe(`${poster.lineHeight}`)
-    expect(getCssValue('layouts/statement', '&.poster blockquote', 'padding-inline-start')).toBe(
-      `${posterQuote.indent}px`,
-    )
-    expect(getCssValue('layouts/statement', '.by', 'font-size')).toBe(`${posterQuote.by.size}px`)
-    expect(getCssValue('layouts/statement', '.by', 'margin-top')).toBe(`${posterQuote.by.above}px`)
-    expect(layouts.RE_SHORT_HYPHENATED).toEqual(measure.RE_UNBREAKABLE_WORD)
+  it('agree on captions, closing lines and attributions', () => {
+    expect(getCssValue('layout-parts', '.slide-caption', 'font-size')).toBe(`${caption.size}px`)
+    expect(getCssValue('layout-parts', '.slide-closing', 'font-size')).toBe(`${closingLine.size}px`)
+    expect(getCssValue('code', '.night', '--slidev-code-line-height')).toBe(`${code.lineHeight}`)
     expect(quotation.RE_ATTRIBUTION).toEqual(RE_ATTRIBUTION)
-  })
-
-  it('agree on half-slide images and code beside text', () => {
-    const sheet = readCss('layouts/side-by-side')
-    const rule = sheet.slice(sheet.indexOf('.picture-text.panel {'))
-    expect(rule).toContain(`width: ${panel.text}px;\n    margin-top: ${panel.gap}px;`)
-    expect(rule).toContain(`line-height: ${panel.lineHeight};`)
-    expect(rule).toContain(`width: ${panel.picture.width + 80}px;\n    padding: 40px;`)
-    expect(
-      getCssValue('layouts/side-by-side', '.podium.code-text .slide-body:has(.slide-aside)', 'grid-template-columns'),
-    ).toBe(`${columns.code}px ${columns.besideCode}px`)
-  })
-
-  it('agree on statements and quotes', () => {
-    expect(getCssValue('layouts/statement', '.podium.statement .slide-text', 'font-size')).toBe(`${statement.size}px`)
-    expect(getCssValue('layouts/statement', '.podium.statement.small .slide-text', 'font-size')).toBe(
-      `${statement.small}px`,
-    )
-    expect(getCssValue('layouts/statement', '.podium.statement.large .slide-text', 'font-size')).toBe(
-      `${statement.large}px`,
-    )
-    expect(getCssValue('layouts/statement', '.podium.quote blockquote', 'font-size')).toBe(`${quote.size}px`)
-    expect(getCssValue('layouts/statement', '.podium.quote.large blockquote', 'font-size')).toBe(`${quote.large}px`)
   })
 })

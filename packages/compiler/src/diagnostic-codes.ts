@@ -41,6 +41,7 @@ export const DIAGNOSTIC_CODES = {
   'possible-secret': 'Public content has a string that is shaped like an API key',
   'private-text': 'Outline: a slide repeats five consecutive words of the article’s private text',
   'quote-not-in-source': 'Outline: a quotation isn’t in the cited passage',
+  'layout-not-suitable': 'The content doesn’t suit the layout that you requested, so another is used',
   'remote-image': 'An image on another site becomes a link',
   'slide-empty': 'Outline: a slide has only a title',
   'slide-overflow': 'Outline: a slide’s content doesn’t fit',

@@ -2,29 +2,46 @@ import type { RootContent } from 'mdast'
 import type { LayoutDefinition, LayoutRole, SlideContent, TextBox } from './layouts/definition.ts'
 import type { TypeScale } from './measure/geometry.ts'
 import type { Slide } from './slide.ts'
-import { hasTextBeside, isExplanation, isNarrowCode, isPanorama } from './layouts/conditions.ts'
+import { arrangeCards } from './layouts/cards.ts'
+import { arrangeTallCode, arrangeTerminal } from './layouts/code.ts'
 import { parseContent } from './layouts/content.ts'
+import { arrangeFigure, arrangeFigures } from './layouts/figures.ts'
+import { arrangeFormula } from './layouts/formula.ts'
+import { arrangeImageBesideText, arrangePhoto, arrangePlaceholder, hasTextBesideImage } from './layouts/images.ts'
+import { arrangeLongList, arrangeShortList } from './layouts/lists.ts'
+import { getCaptionHeight, hasLongText } from './layouts/measure.ts'
 import { pickQuote, pickSentences, pickStatement } from './layouts/pick-blocks.ts'
+import { arrangeProsAndCons } from './layouts/pros-cons.ts'
+import { arrangeQuestion } from './layouts/question.ts'
+import { arrangeQuote } from './layouts/quote.ts'
+import { arrangeStatement } from './layouts/statement.ts'
+import { arrangeStepRows, arrangeSteps } from './layouts/steps.ts'
+import { arrangeTimeline } from './layouts/timeline.ts'
 import { isImageBlock, isLinkList } from './markdown/blocks.ts'
-import { body, columns, statement } from './measure/geometry.ts'
+import { body, caption, columns, gaps } from './measure/geometry.ts'
+import { arrangeGallery, canShareSlide, captionWithAltText } from './slides/gallery.ts'
 
 function defineLayout(definition: LayoutDefinition): LayoutDefinition {
   return definition
 }
 
+function defineList(
+  needs: string,
+  arrange: LayoutDefinition['arrange'],
+  pick?: LayoutDefinition['pick'],
+): LayoutDefinition {
+  return { needs, arrange, pick, hasList: true, hasCaption: true }
+}
+
+const CAPTION: TypeScale = { size: caption.size, small: caption.size, lineHeight: caption.lineHeight }
 const DISPLAY: TypeScale = { size: 24, small: 24, large: 24, lineHeight: 1.36 }
-export const CAPTION_TYPE: TypeScale = { size: 18, small: 18, large: 18, lineHeight: 1.4 }
 
 /** The text column next to a figure. */
 export function getColumnBox({ height }: { height: number }): TextBox {
   return { width: columns.text, height, type: body }
 }
 
-function getStatementBox({ height }: { height: number }): TextBox {
-  return { width: columns.full - 28, height, type: statement }
-}
-
-/** Every layout that the compiler emits. Each needs a Vue component of the same name. */
+/** Every layout, in the order in which they are tried. Each needs a Vue component of the same name. */
 export const LAYOUTS = {
   'cover': defineLayout({
     role: 'cover',
@@ -45,90 +62,119 @@ export const LAYOUTS = {
     title: { size: 52, width: 800, maxLines: 2 },
     getTextBox: ({ titleLines }) => ({ width: 720, height: 552 - 258 - 60 - titleLines * 52 * 1.06, type: DISPLAY }),
   }),
-  'statement': defineLayout({
-    needs: 'a paragraph',
-    pick: pickStatement,
-    matches: ({ lead, figures }) => figures.length === 0 && lead.length <= 1,
-    fit: 'text',
-    canMerge: true,
-    canEnlargeText: true,
-    getTextBox: getStatementBox,
-  }),
-  'picture-text': defineLayout({
-    fit: 'text',
-    slot: 'picture',
-    getTextBox: getColumnBox,
-    matches: ({ figure, lead }) =>
-      figure !== undefined && isImageBlock(figure) && !isPanorama(figure) && hasTextBeside(figure, lead),
-  }),
-  'picture': defineLayout({
-    fit: 'text',
-    slot: 'picture',
-    getTextBox: () => ({ width: columns.full, height: 52, type: CAPTION_TYPE }),
-    matches: ({ figure }) => figure !== undefined && isImageBlock(figure),
-  }),
-  'code-text': defineLayout({
-    fit: 'code',
-    canMerge: true,
-    slot: 'code',
-    canEnlargeText: true,
-    getTextBox: ({ height }) => ({ width: columns.besideCode, height, type: body }),
-    matches: ({ figure, lead }) => figure?.type === 'code' && isNarrowCode(figure.value) && isExplanation(lead),
-  }),
-  'code': defineLayout({
-    fit: 'code',
-    canMerge: true,
-    matches: ({ figure }) => figure?.type === 'code',
-  }),
-  'table': defineLayout({
-    fit: 'table',
-    canMerge: true,
-    matches: ({ figure }) => figure?.type === 'table',
-  }),
-  'quote': defineLayout({
-    needs: 'a quotation or a paragraph',
-    pick: pickQuote,
-    fit: 'quote',
-    canMerge: true,
-    matches: ({ figure }) => figure?.type === 'blockquote',
-  }),
-  'links': defineLayout({
+  'question': defineLayout({
+    role: 'question',
+    needs: 'a list of up to five short choices, or none',
+    arrange: arrangeQuestion,
     fit: 'list',
     hasList: true,
+  }),
+  'timeline': defineList('three to six `**2024** – text` items of about 8 words', arrangeTimeline),
+  'figure': defineList('one `- **64×** text` item of up to 18 words', arrangeFigure),
+  'figures': defineList('two to four `- **64×** text` items of about 16 words', arrangeFigures),
+  'steps': defineList('two to five `1. **Name** – text` items of about 10 words', arrangeSteps),
+  'step-rows': defineList('two to six items of about 10 words, and a title without long words', arrangeStepRows),
+  'cards': defineList('two to six `- **Name** – text` items, with about 50 words in all', arrangeCards),
+  'pros-cons': defineLayout({
+    needs: '`**Pros**`, a list, `**Cons**` and a list, with about four items of 9 words each',
+    arrange: arrangeProsAndCons,
+    hasCaption: true,
+  }),
+  'short-list': defineList(
+    'two to seven items of about 9 words, and a title without long words',
+    arrangeShortList,
+    pickSentences,
+  ),
+  'long-list': defineList('two to six sentences, with about 75 words in all', arrangeLongList, pickSentences),
+  'links': defineLayout({
+    needs: 'a list',
     matches: ({ figure }) => figure?.type === 'list' && isLinkList(figure),
+    fit: 'list',
+    hasList: true,
+    hasCaption: true,
   }),
   'bullets': defineLayout({
     needs: 'a list or paragraphs',
     pick: pickSentences,
-    fit: 'list',
-    hasList: true,
-    canMerge: true,
     matches: ({ figure }) => figure?.type === 'list',
-  }),
-  'question': defineLayout({
-    role: 'question',
-    needs: 'a list of up to five short choices, or none',
     fit: 'list',
     hasList: true,
-  }),
-  'names': defineLayout({
-    fit: 'list',
-    hasList: true,
-  }),
-  'name': defineLayout({
-    fit: 'text',
-    getTextBox: space =>
-      space.isSingleParagraph
-        ? getStatementBox(space)
-        : { width: space.hasSlots ? columns.text : columns.full, height: space.height, type: body },
-  }),
-  'comparison': defineLayout({
-    fit: 'comparison',
-  }),
-  'stack': defineLayout({
-    fit: 'stack',
+    hasCaption: true,
     canMerge: true,
   }),
+  'terminal': defineLayout({
+    needs: 'a code block of up to 9 lines and 75 columns',
+    arrange: arrangeTerminal,
+    hasCaption: true,
+  }),
+  'tall-code': defineLayout({
+    needs: 'a code block of up to 20 lines and 60 columns, and a title without long words',
+    arrange: arrangeTallCode,
+    hasCaption: true,
+  }),
+  'code': defineLayout({
+    needs: 'a code block',
+    matches: ({ figure }) => figure?.type === 'code',
+    fit: 'code',
+    hasCaption: true,
+    canMerge: true,
+  }),
+  'table': defineLayout({
+    needs: 'a table',
+    matches: ({ figure }) => figure?.type === 'table',
+    fit: 'table',
+    hasCaption: true,
+    canMerge: true,
+  }),
+  'quote': defineLayout({
+    needs: 'a quotation or a paragraph',
+    pick: pickQuote,
+    arrange: arrangeQuote,
+    matches: ({ figure }) => figure?.type === 'blockquote',
+    fit: 'quote',
+    hasCaption: true,
+    canMerge: true,
+  }),
+  'formula': defineLayout({ needs: 'one display formula', arrange: arrangeFormula, hasCaption: true }),
+  'photo': defineLayout({
+    needs: 'an image, and at most two lines of text',
+    arrange: arrangePhoto,
+    hasCaption: true,
+    slot: 'picture',
+  }),
+  'picture-text': defineLayout({
+    needs: 'an image and text',
+    arrange: arrangeImageBesideText,
+    matches: hasTextBesideImage,
+    fit: 'text',
+    getTextBox: getColumnBox,
+    slot: 'picture',
+  }),
+  'picture': defineLayout({
+    needs: 'an image',
+    matches: ({ figure }) => figure !== undefined && isImageBlock(figure),
+    fit: 'text',
+    getTextBox: () => ({ width: columns.full, height: getCaptionHeight(3) + gaps.paragraph, type: CAPTION }),
+    hasCaption: true,
+    slot: 'picture',
+  }),
+  'placeholder': defineLayout({ arrange: arrangePlaceholder, hasCaption: true }),
+  'statement': defineLayout({
+    needs: 'a paragraph',
+    pick: pickStatement,
+    arrange: arrangeStatement,
+    matches: ({ lead, figures }) => figures.length === 0 && lead.length <= 1,
+    fit: 'text',
+    // What fits here also fits in the title font, at the smallest size.
+    getTextBox: () => ({ width: 790, height: 320, type: CAPTION }),
+    canMerge: true,
+  }),
+  'comparison': defineLayout({ fit: 'comparison', hasCaption: true }),
+  'stack': defineLayout({ fit: 'stack', canMerge: true }),
+  'plain-list': defineLayout({ aliasOf: 'bullets' }),
+  'names': defineLayout({ aliasOf: 'cards' }),
+  'name': defineLayout({ aliasOf: 'statement' }),
+  'code-text': defineLayout({ aliasOf: 'tall-code' }),
   'end': defineLayout({
     role: 'ending',
     fit: 'text',
@@ -155,7 +201,8 @@ export function getRole({ layout }: { layout?: LayoutName }): LayoutRole {
 }
 
 function findFallback(content: SlideContent): LayoutName {
-  return LAYOUT_NAMES.find(name => LAYOUTS[name].matches?.(content)) ?? 'stack'
+  const name = LAYOUT_NAMES.find(name => LAYOUTS[name].matches?.(content)) ?? 'stack'
+  return LAYOUTS[name].hasCaption && !LAYOUTS[name].slot && hasLongText(content) ? 'stack' : name
 }
 
 /** Puts blocks on a slide, in the fallback layout for their kind. */
@@ -163,14 +210,17 @@ export function placeBlocks(slide: Slide, blocks: RootContent[]): Slide {
   const content = parseContent(blocks)
   const layout = findFallback(content)
   const { slot } = LAYOUTS[layout]
+  const images = content.figures.filter(isImageBlock)
+  if (images.length === content.figures.length && canShareSlide(images.map(({ children }) => children[0])))
+    return { ...slide, ...arrangeGallery(captionWithAltText(images)), body: [...content.lead, ...content.closing] }
   if (!slot) return { ...slide, layout, body: blocks, slots: [] }
   // In an article, the sentence after an image is its caption. A verbatim slide keeps it below.
   const closing = slide.isVerbatim && content.closing.length > 0 ? { closing: content.closing.length } : undefined
   return {
     ...slide,
     layout,
-    body: [...content.lead, ...content.closing],
-    slots: [{ name: slot, nodes: content.figures }],
+    body: blocks.filter(block => !isImageBlock(block)),
+    slots: [{ name: slot, nodes: images }],
     props: { ...slide.props, ...closing },
   }
 }

@@ -1,10 +1,10 @@
 import type { Article } from './article/read-article.ts'
 import type { CompileOptions } from './compile.ts'
-import type { Json } from './deck-config.ts'
 import type { HiddenExtent } from './directives/hidden-extent.ts'
 import type { ArticleStructure } from './sections/build-structure.ts'
 import type { Slide } from './slide.ts'
 import { mergeWithNextSlide } from './directives/single-slide-directives.ts'
+import { applyLayouts } from './fit/apply-layouts.ts'
 import { fitSlides } from './fit/fit-slides.ts'
 import { addSectionArt } from './slides/assign-chapters.ts'
 import { insertCustomSlides } from './slides/custom-slides.ts'
@@ -33,6 +33,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
     mergeWithNextSlide(slides, slideDirectives, { language, report }),
   (slides, { article: { report, slideDirectives }, language, options: { minutes }, extents, hidden }) =>
     fitSlides(slides, { language, report, minutes, slideDirectives, extents, hidden }),
+  (slides, { article: { report }, language }) => applyLayouts(slides, { language, report }),
   (slides, { article }) => addItemClicks(slides, article),
   slides => slides.map(addBlockClicks),
   (slides, { article, options }) =>
@@ -40,28 +41,10 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   (slides, { options }) => addSectionArt(slides, options.illustrations?.get('cover')),
   (slides, { options }) => (options.plan?.bareHeadings === 'kicker' ? slides.map(addKicker) : slides),
   assignRouteAliases,
-  linkNameOverviews,
   (slides, { article, structure }) => resolveLinks(slides, createAnchorResolver(slides, structure), article),
 ]
 
 /** Shows the section names above the title instead of in the footer. */
 function addKicker(slide: Slide): Slide {
   return { ...slide, props: { ...slide.props, kicker: true } }
-}
-
-/** Replaces the slide ids in each overview of names with their route aliases. */
-function linkNameOverviews(slides: Slide[]): Slide[] {
-  const aliases = new Map(slides.map(({ id, alias }) => [id, alias]))
-  return slides.map(slide => {
-    const { names } = slide.props
-    if (!Array.isArray(names)) return slide
-    const linked = names.map(entry =>
-      isNameEntry(entry) ? { ...entry, id: aliases.get(entry.id) ?? entry.id } : entry,
-    )
-    return { ...slide, props: { ...slide.props, names: linked } }
-  })
-}
-
-function isNameEntry(value: Json): value is { id: string; name: string } {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) && typeof value.id === 'string'
 }

@@ -14,7 +14,7 @@ declare module 'mdast' {
 
 /** A named slot of a layout. */
 export interface Slot {
-  name: 'picture' | 'code' | 'left' | 'right'
+  name: 'picture' | 'left' | 'right'
   nodes: RootContent[]
   /** Trusted, unescaped markup: a diagram, a scene or a component. */
   markup?: string
@@ -58,6 +58,10 @@ export interface Slide {
   isPart?: boolean
   /** Shown as written: never split or shortened, even if it doesn't fit. */
   isVerbatim?: boolean
+  /** A layout can show its content whole, which `applyLayouts` does once its title is final. */
+  isArranged?: boolean
+  /** Height in px that its closing line takes from the body, while the rest is fitted. */
+  reservedHeight?: number
 }
 
 /** Creates a paragraph with the position and order of `from`. */

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { collectAssetRequests } from '../src/asset-requests.ts'
 import { compile } from '../src/compile.ts'
 import { getIllustrationKey } from '../src/illustration-types.ts'
+import { SELECTABLE_LAYOUTS } from '../src/layouts.ts'
 import { toPlainText } from '../src/markdown/nodes.ts'
 
 function compileDeck(markdown: string) {
@@ -194,7 +195,7 @@ describe('a comment that begins with slide:', () => {
       getSlides(
         `## Who?\n\n<!-- slide: layout question -->\n\n- Ada\n- ${'Somebody else who is not here today, '.repeat(3)}`,
       )[0],
-    ).toMatchObject({ layout: 'bullets' })
+    ).toMatchObject({ layout: 'long-list' })
     expect(getSlides('## A\n\n<!-- slide: layout statement -->\n\nOne.\n\n- a\n- b')[0]).toMatchObject({
       layout: 'statement',
     })
@@ -311,10 +312,7 @@ describe('a comment that begins with slide:', () => {
   it.each([
     ['minuts 2', 'slide: unknown directive "minuts". Did you mean "minutes"?'],
     ['minutes two', 'slide: minutes needs a number after it, such as minutes 2'],
-    [
-      'layout diagonal',
-      "slide: layout can't be diagonal: it must be one of section, statement, quote, bullets, question",
-    ],
+    ['layout diagonal', `slide: layout can't be diagonal: it must be one of ${SELECTABLE_LAYOUTS.join(', ')}`],
     ['question', 'slide: question needs text after it'],
     ['input {a: 1}', 'slide: input needs a scene. Add scene NAME before it'],
     ['scene x, input 3', 'slide: input needs an object in braces after it, such as input {members: 5}'],

@@ -54,8 +54,11 @@ describe('the title of a continuation slide', () => {
   it.each([
     [
       'a list item',
-      ['Access', 'Place', 'Keys', 'Tests', 'Age']
-        .map(name => `- **${name}**: One copy stays in the building and one goes to a second site every night`)
+      ['Access', 'Place', 'Keys', 'Tests', 'Age', 'Size', 'Cost', 'Staff']
+        .map(
+          name =>
+            `- **${name}**: One copy stays in the building and one goes to a second site every night, by wire or by courier`,
+        )
         .join('\n'),
     ],
     ['a table cell', `${image}\n\n| Header | Meaning |\n|-|-|\n| max-age | fresh |`],
@@ -93,7 +96,9 @@ describe('a short paragraph before a list or code', () => {
   })
 
   it('goes to the notes if the figure needs the room', () => {
-    const { slides } = compileTopic(`${definition}\n\nExamples:\n\n\`\`\`text\n${'sample\n'.repeat(12)}\`\`\``)
+    const { slides } = compileTopic(
+      `${definition}\n\nExamples:\n\n\`\`\`text\n${`${'sample '.repeat(10)}\n`.repeat(14)}\`\`\``,
+    )
     expect(getVisibleText(slides[0]!)[0]).toBe('Examples:')
     expect(toPlainText(slides[0]!.notes)).toContain('Sampling is')
   })
@@ -109,7 +114,7 @@ describe('a list of named items', () => {
   const createList = (text: string) => ['A', 'B', 'C', 'D', 'E'].map(name => `- **${name}**: ${text}`).join('\n')
 
   it('stays a list if each item is one sentence', () => {
-    expect(compileTopic(createList(sentence)).slides.map(({ layout }) => layout)).toEqual(['bullets', 'bullets'])
+    expect(compileTopic(createList(sentence)).slides.map(({ layout }) => layout)).toEqual(['bullets'])
   })
 
   it('gets a slide per item if the items are paragraphs', () => {
@@ -206,7 +211,7 @@ describe('a long function', () => {
   })
 
   it('is split if it is longer', () => {
-    expect(compileTopic(createFunction(21)).slides).toHaveLength(2)
+    expect(compileTopic(createFunction(23)).slides).toHaveLength(2)
   })
 })
 
@@ -249,5 +254,5 @@ describe('a title', () => {
 
 it('does not enlarge code so much that a multi-line comment wraps', () => {
   const [slide] = compileTopic(`\`\`\`go\n${`// ${'word '.repeat(15)}\n`.repeat(2)}open()\n\`\`\``).slides
-  expect(slide!.props.codeSize ?? 16).toBeLessThanOrEqual(17.5)
+  expect(slide!.props.codeSize ?? 16).toBeLessThanOrEqual(18)
 })

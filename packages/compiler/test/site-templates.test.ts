@@ -98,7 +98,7 @@ describe('template tags', () => {
   it('converts definition lists', () => {
     expect(
       compile('## A\n\nPod\n: Runs containers.\n\nNode\n:   Runs pods.', { file: 'a.md' }).slides[1],
-    ).toMatchObject({ layout: 'comparison' })
+    ).toMatchObject({ layout: 'cards' })
   })
 
   it('converts inline tags to footnotes or URLs', () => {

@@ -16,13 +16,11 @@ function compileSlides(markdown: string) {
 }
 
 describe('a slide with little content', () => {
-  it('shows a single item as a statement, and long items as large as possible', () => {
+  it('shows a single item as a statement', () => {
     expect(compileSlides('- Water the beds.')).toMatchObject([
-      { layout: 'statement', props: { size: 'large' }, body: [{ type: 'paragraph' }] },
+      { layout: 'statement', props: { textSize: 88 }, body: [{ type: 'paragraph' }] },
     ])
     expect(compileSlides('1. Water the beds.')).toMatchObject([{ layout: 'bullets' }])
-    const long = `It rained. ${'The beds were watered by hand and by the pump, which took all day. '.repeat(1)}`
-    expect(compileSlides(`- ${long}\n- ${long}`)[0]!.props.size).toBe('huge')
   })
 
   it('unbolds a fully bold sentence but keeps a bold label', () => {
@@ -33,10 +31,10 @@ describe('a slide with little content', () => {
     expect(named).toMatchObject({ children: [{ type: 'strong' }, { type: 'text' }] })
   })
 
-  it('shows a definition as large as a statement', () => {
+  it('shows a long definition in full', () => {
     const long = 'A tool with which one waters a bed, or several of them if they stand close to each other. '.repeat(3)
     const [, can] = compileSlides(`- can - ${long}\n- pump - ${long}\n- hose - ${long}`)
-    expect(can).toMatchObject({ layout: 'name', props: { alone: true, size: 'large' } })
+    expect(can).toMatchObject({ layout: 'long-list', notes: [] })
   })
 
   it('enlarges a sentence or quote to fill the slide', () => {
@@ -44,11 +42,11 @@ describe('a slide with little content', () => {
       'The app never sees **your password**.',
       `A sentence ${'of some length takes a smaller size and '.repeat(3)}ends.`,
       '> It should not require secrecy.\n>\n> — Auguste Kerckhoffs',
-    ].map(markdown => compileSlides(markdown)[0]!.props.poster as number)
+    ].map(markdown => compileSlides(markdown)[0]!.props.textSize as number)
     expect(posters[0]).toBeGreaterThan(70)
     expect(posters[1]).toBeLessThan(posters[0]!)
-    expect(posters[2]).toBeGreaterThan(60)
-    expect(compileSlides(`${'word '.repeat(60)}.`)[0]!.props.poster).toBeUndefined()
+    expect(posters[2]).toBe(56)
+    expect(compileSlides(`${'word '.repeat(60)}.`)[0]!.props.textSize).toBeLessThan(44)
   })
 
   it('lets an image fill half the slide unless it is wide or the title is long', () => {
@@ -56,15 +54,15 @@ describe('a slide with little content', () => {
       compile(`## ${title}\n\nOne sees it.\n\n![x](x.png)`, {
         file: 'a.md',
         findImage: url => ({ url, width, height: 900 }),
-      }).slides[1]!.props.panel
-    expect(getPanelSize('Look here', 900)).toBe(48)
+      }).slides[1]!.props.titleSize
+    expect(getPanelSize('Look here', 900)).toBe(38)
     expect(getPanelSize('Look here', 1600)).toBeUndefined()
-    expect(getPanelSize('Look at the internationalization', 900) ?? 0).toBeLessThan(48)
+    expect(getPanelSize('Look at the Wiederholungsversuchsbegrenzung', 900)).toBeUndefined()
   })
 
-  it('enlarges only low-resolution images', () => {
+  it('limits how far an image is enlarged', () => {
     expect(compileSlides('![x](small.png)')[0]!.props.pictureWidth).toBe(480)
-    expect(compileSlides('![x](large.png)')[0]!.props.pictureWidth).toBeUndefined()
+    expect(compileSlides('![x](small.svg)')[0]!.props.pictureWidth).toBeUndefined()
   })
 })
 
@@ -133,10 +131,10 @@ describe('long code comments', () => {
 
 describe('long code', () => {
   it('splits between functions instead of using a tiny font', () => {
-    const createFunction = (name: string) => `def ${name}(bed):\n${'  open(bed)\n'.repeat(7)}`
+    const createFunction = (name: string) => `def ${name}(bed):\n${'  open(bed)\n'.repeat(11)}`
     const parts = compileSlides(`\`\`\`python\n${['first', 'second'].map(createFunction).join('\n')}\`\`\``)
     expect(parts).toHaveLength(2)
-    expect(parts.every(({ props }) => (props.codeSize as number) >= 17.5)).toBe(true)
+    expect(parts.every(({ props }) => (props.codeSize as number) >= 18)).toBe(true)
     expect(toPlainText(parts[1]!.title)).toBe('second()')
   })
 
@@ -147,7 +145,8 @@ describe('long code', () => {
   })
 
   it('prefers the defined name to its doc comment as the title', () => {
-    const body = 'struct {\n  bed int\n  hose int\n  water int\n  hour int\n  pump int\n  tap int\n}\n'
+    const body =
+      'struct {\n  bed int\n  hose int\n  water int\n  hour int\n  pump int\n  tap int\n  can int\n  well int\n  rain int\n}\n'
     const type = (name: string) => `// ${name} waters the beds of the garden.\ntype ${name} ${body}`
     const parts = compileSlides(`\`\`\`go\n${['Pump', 'Hose'].map(type).join('\n')}\`\`\``)
     expect(toPlainText(parts[1]!.title)).toBe('Hose')
@@ -199,7 +198,9 @@ describe('long code', () => {
     const words =
       'This is what the file of the pump looks like, ' +
       'with all the beds that it has to water in the course of a day.'
-    const [slide, ...more] = compileSlides(`${words}\n\n\`\`\`yaml\n${'bed: 1\n'.repeat(16)}\`\`\``)
+    const [slide, ...more] = compileSlides(
+      `${words}\n\n\`\`\`yaml\n${`beds: ${'carrots '.repeat(8)}\n`.repeat(17)}\`\`\``,
+    )
     expect(more).toEqual([])
     expect(toPlainText(slide!.notes)).toContain('the file of the pump')
   })
@@ -211,7 +212,7 @@ describe('long code', () => {
     )
     for (const part of parts) {
       const lines = part.body[0]!.type === 'code' ? part.body[0]!.value.split('\n').length : 0
-      expect(lines * 14.5 * 1.45 + 32).toBeLessThanOrEqual(500 - 48 - 24 - countTitleLines(part) * 39.1)
+      expect(lines * Number(part.props.codeSize) * 1.38).toBeLessThanOrEqual(418 - countTitleLines(part) * 41.8)
     }
   })
 })

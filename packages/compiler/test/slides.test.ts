@@ -54,11 +54,8 @@ describe('a heading without anything to show', () => {
 describe('layouts', () => {
   it('follow the content', () => {
     expect(getLayouts('## A\n\ntext')).toEqual(['statement'])
-    expect(getLayouts('## A\n\n- one\n- two')).toEqual(['bullets'])
+    expect(getLayouts('## A\n\n- one\n- two')).toEqual(['short-list'])
     expect(getLayouts('## A\n\n```js\nx\n```')).toEqual(['code'])
-    expect(getLayouts(`## A\n\n${long.slice(0, long.indexOf('.') + 1)}\n\n\`\`\`js\n${'x\n'.repeat(4)}\`\`\``)).toEqual(
-      ['code-text'],
-    )
     expect(getLayouts(`## A\n\n${long}\n\n\`\`\`js\nx\n\`\`\``)).toEqual(['code'])
     expect(getLayouts('## A\n\n| a | b |\n| - | - |\n| 1 | 2 |')).toEqual(['table'])
     expect(getLayouts('## A\n\n> said')).toEqual(['quote'])
@@ -77,10 +74,16 @@ describe('layouts', () => {
   it('give each long item of a name–description list a slide', () => {
     const list = `## Parts\n\n- etcd - ${long}\n- \`kubelet\`: ${long}\n- **kube-proxy** – ${long}`
     const { slides } = compileDeck(list)
-    expect(slides.map(({ layout }) => layout)).toEqual(['cover', 'names', 'name', 'name', 'name', 'end'])
+    expect(slides.map(({ layout }) => layout)).toEqual([
+      'cover',
+      'short-list',
+      'long-list',
+      'long-list',
+      'long-list',
+      'end',
+    ])
     expect(slides.slice(2, 5).map(({ title }) => toPlainText(title))).toEqual(['etcd', 'kubelet', 'kube-proxy'])
     expect(slides.slice(2, 5).map(({ id }) => id)).toEqual(['parts/etcd', 'parts/kubelet', 'parts/kube-proxy'])
-    expect(slides[1]!.props.names).toMatchObject([{ id: 'parts-etcd', name: 'etcd' }, {}, {}])
   })
 })
 

@@ -99,7 +99,7 @@ describe('short steps in a section', () => {
   it('keeps the explanation of symbols below a formula', () => {
     const [slide] = compileSlides('The area of a circle:\n\n$$A = \\pi r^2$$\n\nwhere $r$ is half its width.')
     expect(slide).toMatchObject({
-      layout: 'stack',
+      layout: 'formula',
       body: [{ type: 'paragraph' }, { type: 'math' }, { type: 'paragraph' }],
     })
   })
@@ -114,14 +114,14 @@ describe('short steps in a section', () => {
     for (const { body } of shown) expect(body.at(-1)!.type).toBe('math')
   })
 
-  it('moves a lead-in for the next slide to the notes', () => {
+  it('keeps a lead-in with the code that it introduces', () => {
     const filler = 'A bed needs water every day, and in a dry summer it needs it twice. '
-    const [first, ...others] = compileSlides(
+    const slides = compileSlides(
       `${filler}\n\nThis is how it is done, step by step and bed by bed, by whoever has the time for it ` +
         `on that day and has a can at hand:\n\n**By hand**\n\n${createCodeBlock(14)}\n\n**By a pump**\n\n${createCodeBlock(14)}`,
     )
-    expect(toPlainText(first!.body)).not.toContain('step by step')
-    expect(toPlainText([first!, ...others].flatMap(({ notes }) => notes))).toContain('step by step')
+    const slide = slides.find(({ body }) => toPlainText(body).includes('step by step'))
+    expect(slide?.body.at(-1)).toMatchObject({ type: 'code' })
   })
 
   it('omits a table of contents and its lead-in', () => {

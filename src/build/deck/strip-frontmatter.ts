@@ -9,9 +9,10 @@ const toSet = (names: string) => new Set(names.split(/\s+/))
 const SLIDEV_KEYS = toSet(`clickAnimation clicks clicksStart disabled dragPos hide hideInToc lang layout level name
   preload routeAlias timesplit title transition zoom`)
 const LAYOUT_PROPS = toSet('background backgroundSize image layoutClass scale url')
-const PODIUM_KEYS = toSet(`actor alone art articleNotes authors bands blockClicks captioned chapter clock clockSays
-  codeSize columns credit date denseCode description formulaScale framed gallery itemClicks kicker kind missing night
-  opensChapter panel parts pictureWidth poster section size source subtitle titleSize updated`)
+const PODIUM_KEYS = toSet(`actor art articleNotes authors blockClicks caption captioned chapter clock clockSays
+  closing codeFile codeSize columns credit date denseCode description formulaScale framed gallery grid itemClicks
+  kicker kind missing nameSize night opensChapter parts pictureWidth section size source subtitle textSize titleSize
+  updated`)
 /** Slidev passes other keys to the layout's root element as attributes. These have an effect there. */
 const RE_ATTRIBUTE = /^(?:class|style|id|dir|role|(?:data|aria)-.+)$/
 

@@ -1,24 +1,21 @@
 <script setup lang="ts">
 import type { SlideInfo } from '@slidev/types'
 import type { FunctionalComponent, VNode } from 'vue'
-import { computed, useTemplateRef } from 'vue'
+import { computed, Text, useTemplateRef } from 'vue'
 import decorations from '#extension/decorations'
-import { formatDefinitionList } from '../reader/definition-list.ts'
-import { markAttribution } from '../reader/mark-quote-attribution.ts'
 import { preventHyphenBreaks } from '../reader/prevent-hyphen-breaks.ts'
-import ActorSymbol from '../symbols/ActorSymbol.vue'
 import { useNav, useSlideContext } from './client.ts'
 import { usePartColours } from './colour-diagram-terms.ts'
+import { formatTable } from './format-table.ts'
 import { splitTitle } from './split-title.ts'
 import { useActor } from './useActor.ts'
 import { useBlockClicks } from './useBlockClicks.ts'
 import { useItemClicks } from './useItemClicks.ts'
-import { wrapTable } from './wrap-table.ts'
 
 /** See src/styles/surfaces.css. */
 type Surface = 'paper' | 'tint' | 'field' | 'panel'
 
-const props = defineProps<{
+const { format = (node: VNode) => node, revealsItems = true } = defineProps<{
   /** The layout's name, used as a CSS class. */
   layout: string
   /** The surface of the whole slide. */
@@ -29,6 +26,10 @@ const props = defineProps<{
   main?: Surface
   /** The surfaces under the footer's start and end, if they don't follow from the others. */
   footer?: [start: Surface, end: Surface]
+  /** Restructures each block of the body. */
+  format?: (node: VNode) => VNode
+  /** False if the layout reveals its list's items itself. */
+  revealsItems?: boolean
 }>()
 
 const slots = defineSlots<{
@@ -36,30 +37,36 @@ const slots = defineSlots<{
   default?: () => VNode[]
   /** Shown above the title instead of the deck config's kicker. */
   kicker?: () => VNode[]
+  /** Shown at the top of the body. */
+  label?: () => VNode[]
   /** Shown next to the text: an illustration, or the two sides of a comparison. */
   aside?: () => VNode[]
 }>()
 
 const { $frontmatter } = useSlideContext()
 const actor = useActor()
-// The question layout reveals its own choices.
-const { hidePendingItems: withClicks } = useItemClicks(props.layout !== 'question')
+const { hidePendingItems: withClicks } = useItemClicks(revealsItems)
 const hidePendingBlocks = useBlockClicks()
 const { slides } = useNav()
-const body = useTemplateRef('body')
+const root = useTemplateRef('root')
 // The first slide's front matter is the deck's headmatter.
 usePartColours(
-  body,
+  root,
   () => (slides.value[0]?.meta.slide as SlideInfo | undefined)?.frontmatter.parts as Record<string, number> | undefined,
 )
 
-/**
- * Size overrides from the compiler: larger type (px) for short text and code, and a smaller scale for wide formulas.
- */
+/** The CSS variable for each length in px that the compiler fits. */
+const LENGTHS = {
+  titleSize: '--title',
+  nameSize: '--name',
+  textSize: '--type-body',
+  codeSize: '--type-code',
+  pictureWidth: '--picture-width',
+}
 const sizes = computed(() => ({
-  ...($frontmatter.titleSize ? { '--title': `${$frontmatter.titleSize}px` } : {}),
-  ...($frontmatter.poster ? { '--type-poster': `${$frontmatter.poster}px` } : {}),
-  ...($frontmatter.codeSize ? { '--type-code': `${$frontmatter.codeSize}px` } : {}),
+  ...Object.fromEntries(
+    Object.entries(LENGTHS).flatMap(([key, name]) => ($frontmatter[key] ? [[name, `${$frontmatter[key]}px`]] : [])),
+  ),
   ...($frontmatter.formulaScale ? { '--formula-scale': $frontmatter.formulaScale } : {}),
 }))
 
@@ -69,19 +76,25 @@ const actorColours = computed(
 )
 
 const Title: FunctionalComponent = () => splitTitle(slots.default?.()).title
+
+/** The front matter counts the blocks of the caption, at the start, and of the closing line, at the end. */
+function divideBlocks() {
+  const { rest } = splitTitle(slots.default?.())
+  const { caption = 0, closing = 0 } = $frontmatter
+  const blocks = hidePendingBlocks(caption || closing ? rest.filter(({ type }) => type !== Text) : rest)
+  const end = blocks.length - closing
+  return { caption: blocks.slice(0, caption), body: blocks.slice(caption, end), closing: blocks.slice(end) }
+}
+
+const Caption: FunctionalComponent = () => divideBlocks().caption.map(preventHyphenBreaks)
 const Rest: FunctionalComponent = () =>
-  hidePendingBlocks(
-    splitTitle(slots.default?.())
-      .rest.map(formatDefinitionList)
-      .map(withClicks)
-      .map(markAttribution)
-      .map(wrapTable)
-      .map(preventHyphenBreaks),
-  )
+  divideBlocks().body.map(node => preventHyphenBreaks(formatTable(withClicks(format(node)))))
+const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyphenBreaks)
 </script>
 
 <template>
   <div
+    ref="root"
     class="slidev-layout podium framed"
     :class="[
       layout,
@@ -90,7 +103,6 @@ const Rest: FunctionalComponent = () =>
       {
         'split': side,
         'has-map': actor,
-        'poster': $frontmatter.poster,
         'opens-chapter': $frontmatter.opensChapter,
         'dense-code': $frontmatter.denseCode,
       },
@@ -107,21 +119,23 @@ const Rest: FunctionalComponent = () =>
         </p>
       </slot>
       <div class="slide-title">
-        <ActorSymbol v-if="actor && layout === 'name'" :name="actor" :size="30" />
         <Title />
+      </div>
+      <div v-if="$frontmatter.caption" class="slide-caption">
+        <Caption />
       </div>
     </header>
     <component :is="decorations.ActorMap" v-if="actor && decorations.ActorMap" class="slide-map" :at="actor" mini />
-    <div
-      ref="body"
-      class="slide-body"
-      :class="[main && `on-${main}`, { 'captioned takes-height': $frontmatter.captioned }]"
-    >
+    <div class="slide-body" :class="[main && `on-${main}`, { 'captioned takes-height': $frontmatter.captioned }]">
+      <slot name="label" />
       <div class="slide-text">
         <Rest />
       </div>
       <div v-if="$slots.aside" class="slide-aside">
         <slot name="aside" />
+      </div>
+      <div v-if="$frontmatter.closing" class="slide-closing">
+        <Closing />
       </div>
     </div>
   </div>

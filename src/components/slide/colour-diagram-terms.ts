@@ -84,7 +84,7 @@ export function applyPartColours(root: Element, parts: Readonly<Record<string, n
   const findColour = (element: Element) =>
     Object.hasOwn(parts, getNormalizedText(element)) ? parts[getNormalizedText(element)] : undefined
   root.querySelectorAll('table').forEach(table => colourTable(table, findColour))
-  for (const code of root.querySelectorAll(':not(pre) > code, pre .line:not(.slidev-code-dishonored) > span')) {
+  for (const code of root.querySelectorAll(':not(pre, .on-field *, .on-panel *) > code')) {
     const colour = findColour(code)
     if (colour !== undefined) applyColour(code, colour, 'part')
   }

@@ -1,7 +1,7 @@
 /** Reads rendered paragraphs, lists, code and tables. */
 import type { TableCell, TableShape, TextParagraph, TextRun, TextShape } from '../types.ts'
 import type { LinkResolver } from './read-runs.ts'
-import { getFill, getScale, isVisible, mergeRects, parsePixels, toBox, toHexColor } from './measure.ts'
+import { getBackground, getFill, getScale, isVisible, mergeRects, parsePixels, toBox, toHexColor } from './measure.ts'
 import { readMarker } from './read-list-marker.ts'
 import { createRun, readRuns } from './read-runs.ts'
 
@@ -61,8 +61,8 @@ function readListItem(item: Element, position: number, level: number, context: S
     else groups.at(-1)?.push(node)
   }
   const { marker, label } = readMarker(item, position)
-  // A night slide has another accent colour than the theme.
-  const markerColor = toHexColor(getComputedStyle(item).getPropertyValue('--accent'))
+  // Each surface has its own accent colour.
+  const markerColor = toHexColor(getComputedStyle(item).getPropertyValue('--em'))
   const indent = (level + 1) * LIST_INDENT * parsePixels(getComputedStyle(item).fontSize) * getScale(item)
   return groups.flatMap((nodes, index) => {
     const [first] = nodes
@@ -188,7 +188,7 @@ function readCell(cell: Element, context: SlideContext): TableCell {
   return {
     paragraphs: [readParagraph(cell, [...cell.childNodes], context)],
     fill: getFill(cell),
-    borderBottom: width > 0 ? { width, color: toHexColor(style.borderBottomColor) } : undefined,
+    borderBottom: width > 0 ? { width, color: toHexColor(style.borderBottomColor, getBackground(cell)) } : undefined,
     padding: { left: parsePixels(style.paddingLeft), right: parsePixels(style.paddingRight) },
   }
 }

@@ -20,7 +20,12 @@ export function readMarker(item: Element, position: number): { marker?: ListMark
   }
   const checkbox = item.querySelector<HTMLInputElement>(':scope > input, :scope > :is(p, label) > input')
   if (checkbox) return { marker: { type: 'bullet', character: checkbox.checked ? '☑' : '☐' } }
-  if (!(list instanceof HTMLOListElement)) return { marker: { type: 'bullet', character: '•' } }
+  if (!(list instanceof HTMLOListElement)) {
+    // A layout may remove the bullet, or replace it with a sign.
+    const { content } = getComputedStyle(item, '::before')
+    if (content === 'none' && item.closest('.podium')) return {}
+    return { marker: { type: 'bullet', character: /^"(.)"$/u.exec(content)?.[1] ?? '•' } }
+  }
   // Choices without a number start with their own letter.
   if (list.matches('.choices') && !item.querySelector('button > b')) return {}
   const number = list.start + position

@@ -109,7 +109,6 @@ function readNode(node: Node, resolveLink: LinkResolver): TextRun[] {
   const runs = [...node.childNodes].flatMap(child => readNode(child, resolveLink))
   if (node.matches(':not(pre) > code')) return keepLeftToRight(runs, parent)
   // The layout separates these from their neighbours.
-  if (node.matches('.glossary-name')) return [...runs, createRun(' – ', parent, resolveLink)]
   if (node.matches('.cover-imprint > span + span')) return [createRun(' · ', parent, resolveLink), ...runs]
   const isBlock = !node.closest('pre') && /^(?:block|flex|grid)$/.test(getComputedStyle(node).display)
   if (!isBlock || !node.nextSibling) return runs

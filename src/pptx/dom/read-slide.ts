@@ -24,9 +24,9 @@ export interface SlideContent extends Omit<PptxSlide, 'shapes'> {
 const CONTAINERS =
   '.slidev-layout, .slide-head, .slide-title, .slide-body, .slide-text, .slide-aside, .side, .cover-text, ' +
   '.section-text, .end-text, .table-box, .slidev-code-wrapper, blockquote, div:not([class], [style]), ' +
-  'p:has(> img:only-child)'
-const TEXT_BLOCKS = ':is(h1, h2, h3, h4, h5, h6, p, ul, ol):not([aria-hidden="true"], .diagram-words)'
-const SECONDARY_TEXT = '.slide-kicker, .cover-imprint, .diagram-caption'
+  '.slide-caption, .slide-closing, .items, .items > li, .item-number, p:has(> img:only-child)'
+const TEXT_BLOCKS = ':is(h1, h2, h3, h4, h5, h6, p, ul, ol):not([aria-hidden="true"], .diagram-words, .items)'
+const SECONDARY_TEXT = '.slide-kicker, .cover-imprint, .diagram-caption, .code-file, .item-number > p'
 /** Installed everywhere, and no wider than Inter, in which the slides are laid out. */
 const DEFAULT_FONT = 'Arial'
 /** Keeps strokes and shadows that extend beyond an element. */

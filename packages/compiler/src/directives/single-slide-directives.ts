@@ -36,7 +36,7 @@ export function mergeWithNextSlide(slides: Slide[], directives: PositionedDirect
       const { line } = directive
       const at = findTargetSlide(all, directive)
       const [slide, next] = [all[at], all[at + 1]]
-      if (!slide || !next || next.layout === 'end') {
+      if (!slide || !next || getRole(next) === 'ending') {
         report.warn(line, 'slide: this, together has no slide after it. Remove the directive', 'directive-not-applied')
         return all
       }

@@ -1,19 +1,20 @@
 import type { Slide } from '../slide.ts'
 import type { CodeLines } from './shorten-code-comments.ts'
 import type { LineRange } from './split-code.ts'
-import { codeSizes, code as codeType, columns } from '../measure/geometry.ts'
+import { codeSizes, code as codeType, columns, padding } from '../measure/geometry.ts'
 import { countCodeRows, getCodeHeight, getCodeLineLength } from '../measure/heights.ts'
 import { isCommentLine, PART_COST, splitCode } from './split-code.ts'
-import { SPARE_HEIGHT } from './text.ts'
 
+/** The panel reaches the slide's edges, so the code's padding takes none of the width. */
+export const CODE_WIDTH = columns.full + 2 * padding.code.x
 /** Lines that wrap to more rows are truncated. */
 const MAX_ROWS = 4
 /** Tighter spacing that fits 20 lines of small code on a slide. Matches `.dense-code` in the styles. */
-const DENSE_CODE = { lineHeight: 1.26, paddingY: 4 }
+const DENSE_LINE_HEIGHT = 1.25
 /** Penalties, relative to `PART_COST` per slide: small fonts, shortened comments, and moving the lead to the notes. */
 export const CODE_COSTS = {
   sizes: [
-    [17.5, 0],
+    [18, 0],
     [16, 3],
     [14.5, 13],
   ],
@@ -66,8 +67,8 @@ export function splitsInsideBlock({ text: { lines }, parts }: CodeLayout): boole
 /** Whether the lines fit at the smallest font size with tight spacing. */
 export function fitsDensely(lines: string[], availableHeight: number): boolean {
   const rows = countWrappedRows(lines, codeType.small, false)
-  const height = rows.reduce((sum, count) => sum + count, 0) * codeType.small * DENSE_CODE.lineHeight
-  return rows.every(count => count <= MAX_ROWS) && height + 2 * DENSE_CODE.paddingY <= availableHeight
+  const height = rows.reduce((sum, count) => sum + count, 0) * codeType.small * DENSE_LINE_HEIGHT
+  return rows.every(count => count <= MAX_ROWS) && height + 2 * padding.code.y <= availableHeight
 }
 
 export function getFontSizeCost(size: number): number {
@@ -98,12 +99,12 @@ function getMaxRows(lines: string[], numbered: boolean): number[] {
 /** Whether the rows fit at a font size. Above the default size, `maxRows` limits the wrapping of each line. */
 function fitsAtSize(rows: number[], maxRows: number[], size: number, availableHeight: number): boolean {
   const isWhole = rows.every((count, i) => count <= (size > codeType.size ? maxRows[i]! : MAX_ROWS))
-  return isWhole && getWrappedCodeHeight(rows, size) + (size > codeType.size ? SPARE_HEIGHT : 0) <= availableHeight
+  return isWhole && getWrappedCodeHeight(rows, size) <= availableHeight
 }
 
 /** Counts the rows that each line wraps to at full slide width. */
 function countWrappedRows(lines: string[], size: number, numbered: boolean): number[] {
-  const perLine = getCodeLineLength(columns.full, size, numbered)
+  const perLine = getCodeLineLength(CODE_WIDTH, size, numbered)
   return lines.map(line => countCodeRows(line, perLine))
 }
 
@@ -116,7 +117,7 @@ export function getWrappedCodeHeight(rows: number[], size: number): number {
 
 /** Truncates lines that take too many rows at any size, adding an ellipsis. */
 function truncateLongLines(lines: string[]): string[] {
-  const perLine = getCodeLineLength(columns.full, codeType.small, true)
+  const perLine = getCodeLineLength(CODE_WIDTH, codeType.small, true)
   const isLong = (line: string) => countCodeRows(line, perLine) > MAX_ROWS
   return lines.map(line => (isLong(line) ? `${[...line].slice(0, perLine * (MAX_ROWS - 2)).join('')}…` : line))
 }

@@ -1,12 +1,14 @@
 import type { PhrasingContent } from 'mdast'
 import type { Slide } from '../slide.ts'
 import { getLanguageDisplayName } from '../code/resolve-language.ts'
+import { placeBlocks } from '../layouts.ts'
 import { isImageBlock, isLabel } from '../markdown/blocks.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
 import { title } from '../measure/geometry.ts'
 import { isProse } from '../prose/excerpts.ts'
 import { capitalizeInline, flattenInline, sliceInline, splitSentences } from '../prose/split-sentences.ts'
 import { createParagraph, isParagraph } from '../slide.ts'
+import { hasFixedLayout } from './arrange-slide.ts'
 import { getFigureTitle, getRunInHeading, stripTrailingColon } from './extract-title.ts'
 import { getSlideBlocks } from './merge-slides.ts'
 import { countTitleLines } from './title.ts'
@@ -73,13 +75,9 @@ function removeRepeatedTitle(slide: Slide, language: string): Slide {
       : []),
     ...others,
   ]
-  if (body.length === 0 && slide.layout === 'code-text') return slide
-  return {
-    ...slide,
-    layout: body.length === 0 && slide.layout === 'picture-text' ? 'picture' : slide.layout,
-    body,
-    notes,
-  }
+  // An image that has lost its text takes the whole slide.
+  const shortened = { ...slide, body, notes }
+  return body.length === 0 && !hasFixedLayout(slide) ? placeBlocks(shortened, getSlideBlocks(shortened)) : shortened
 }
 
 /** Returns the length of an opening label or sentence that repeats the title, or 0. */
@@ -126,7 +124,7 @@ function deriveSlideTitle(slide: Slide): Slide | undefined {
   const figures = blocks.filter(block => !isParagraph(block) || isImageBlock(block))
   const [figure] = figures
   // One of several figures can't title them all.
-  if (!figure || figures.length > 1 || slide.layout === 'comparison') return undefined
+  if (!figure || figures.length > 1 || slide.slots.length > 1) return undefined
   const figureTitle = getFigureTitle(figure)
   return figureTitle && { ...slide, title: figureTitle, section }
 }

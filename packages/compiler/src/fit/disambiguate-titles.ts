@@ -24,7 +24,7 @@ export function disambiguateTitles(
   const taken = new Set<string>()
   return slides.map(slide => {
     // A title derived from a quote would only repeat it.
-    if (slide.layout === 'quote') return slide
+    if (slide.body.some(({ type }) => type === 'blockquote')) return slide
     const getTitleKey = (title: PhrasingContent[]) => getKey(slide.id, title)
     const isFree = (title: PhrasingContent[]) => !taken.has(getTitleKey(title)) && !originalKeys.has(getTitleKey(title))
     const isAlone = !taken.has(getTitleKey(slide.title))

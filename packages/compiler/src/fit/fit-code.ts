@@ -1,18 +1,19 @@
 import type { Code } from 'mdast'
-import type { SizeName } from '../measure/heights.ts'
 import type { Slide } from '../slide.ts'
 import type { CodeLayout, CodeLead } from './code-layout.ts'
 import type { FitContext } from './context.ts'
 import type { CodeLines } from './shorten-code-comments.ts'
 import type { LineRange } from './split-code.ts'
 import { getCodePartTitle } from '../code/title.ts'
+import { getCodeFileName, measureFileBar, RE_BLANK_RUN } from '../layouts/code.ts'
 import { toPlainText } from '../markdown/nodes.ts'
-import { body, code as codeType, columns } from '../measure/geometry.ts'
-import { countCodeRows, getCodeLineLength, getFontSize, measureBlocks } from '../measure/heights.ts'
+import { code as codeType, padding } from '../measure/geometry.ts'
+import { countCodeRows, getCodeLineLength } from '../measure/heights.ts'
 import { excludeExcerpts as wholeOf } from '../prose/excerpts.ts'
-import { getLineOffsetOfBody, sortByOrder, splitSlide } from '../slide.ts'
+import { getLineOffsetOfBody, sortByOrder } from '../slide.ts'
 import {
   CODE_COSTS,
+  CODE_WIDTH,
   findCodeFontSize,
   fitsDensely,
   getFontSizeCost,
@@ -23,14 +24,10 @@ import {
 import { fitLead } from './list.ts'
 import { shortenComments } from './shorten-code-comments.ts'
 import { splitCode } from './split-code.ts'
-import { setSlideSize, SPARE_HEIGHT } from './text.ts'
 import { getAvailableHeight } from './title.ts'
 
 /** Font size cap in px for split code, so that its parts look alike. */
-const MAX_PART_FONT_SIZE = 19
-
-/** Matches a run of blank lines too long for a slide. */
-const RE_BLANK_RUN = /(?:^|\n)(?:[ \t]*\n){8,}/g
+const MAX_PART_FONT_SIZE = 20
 
 declare module 'mdast' {
   interface CodeData {
@@ -41,28 +38,32 @@ declare module 'mdast' {
   }
 }
 
-/** Fits code by trying, in order: beside its text, below it, a smaller font, and splitting it with line numbers. */
+/** Fits code by trying, in order: a smaller font, and splitting it with line numbers. */
 export function fitCode(slide: Slide, context: FitContext): Slide[] {
-  if (slide.layout === 'code-text') {
-    const beside = fitCodeBesideText(slide)
-    if (beside) return beside
-    const { nodes } = slide.slots[0]!
-    return fitCode({ ...slide, layout: 'code', body: [...slide.body, ...nodes], slots: [] }, context)
-  }
   const code = slide.body.find((block): block is Code => block.type === 'code')
   if (!code) return [slide]
   if (code.value.search(RE_BLANK_RUN) >= 0) {
     const dense = { ...code, value: code.value.replaceAll(RE_BLANK_RUN, '\n\n').trim() }
     return fitCode({ ...slide, body: slide.body.map(block => (block === code ? dense : block)) }, context)
   }
-  const availableHeight = getAvailableHeight(slide)
-  if (slide.body.filter(block => block.type === 'code').length > 1)
-    return fitCodeBlocks(slide, availableHeight, context)
+  const codeFile = getCodeFileName(code)
+  return fitCodeBlock(codeFile ? { ...slide, props: { ...slide.props, codeFile } } : slide, code, context)
+}
+
+/** The panel reaches beyond the body, so the code's padding takes none of its height. */
+function getCodeHeight(slide: Slide, code: Code): number {
+  return getAvailableHeight(slide) + 2 * padding.code.y - measureFileBar(code)
+}
+
+function fitCodeBlock(slide: Slide, code: Code, context: FitContext): Slide[] {
+  const availableHeight = getCodeHeight(slide, code)
   const lead = fitLead(
     slide.body.filter(block => block !== code),
     availableHeight,
     context,
   )
+  const verbatim = slide.isVerbatim && fitWhole(slide, code, [lead], availableHeight)
+  if (verbatim) return [verbatim]
   if (isTabular(code.value)) {
     const table = fitTerminalTable(slide, code, lead, availableHeight, context)
     if (table) return table
@@ -85,7 +86,7 @@ export function fitCode(slide: Slide, context: FitContext): Slide[] {
 }
 
 /** Whether `slide: this N` targets a later part of the code, which must then remain a slide of its own. */
-function hasPartDirective({ source }: Slide, { slideDirectives = [] }: FitContext): boolean {
+export function hasPartDirective({ source }: Slide, { slideDirectives = [] }: FitContext): boolean {
   return slideDirectives.some(({ line, nthSlide = 1 }) => nthSlide > 1 && line >= source.first && line <= source.last)
 }
 
@@ -105,11 +106,8 @@ function getCodeLines({ value }: Code): CodeLines {
   return { lines, sourceIndexes: lines.map((_, i) => i) }
 }
 
-/** Sets the code font size in px. Preset sizes are set by name only. */
-function setCodeFontSize(slide: Slide, size: number): Slide {
-  const named = size >= codeType.large! ? 'large' : size <= codeType.small ? 'small' : 'normal'
-  const isPreset = size === codeType.large || size === codeType.size || size === codeType.small
-  return setSlideSize(isPreset ? slide : { ...slide, props: { ...slide.props, codeSize: size } }, named)
+function setCodeFontSize(slide: Slide, codeSize: number): Slide {
+  return { ...slide, props: { ...slide.props, codeSize } }
 }
 
 /** Whether terminal output has columns (separated by two or more spaces) that wrapping would misalign. */
@@ -130,7 +128,7 @@ function fitTerminalTable(
   availableHeight: number,
   { report }: FitContext,
 ): Slide[] | undefined {
-  const widest = getCodeLineLength(columns.full, codeType.small, false)
+  const widest = getCodeLineLength(CODE_WIDTH, codeType.small, false)
   const lines = code.value.split('\n')
   if (lines.every(line => countCodeRows(line, widest) === 1)) return undefined
   const cut = lines.map(line =>
@@ -157,7 +155,7 @@ function fitTerminalTable(
   })
   return parts.map(([from, to], i) => {
     const part: Code = { ...short, value: cut.slice(from, to).join('\n') }
-    return setSlideSize(
+    return setCodeFontSize(
       {
         ...slide,
         source: parts.length > 1 ? getPartSource(slide, code, i, [from, to - 1]) : slide.source,
@@ -167,39 +165,9 @@ function fitTerminalTable(
         ],
         notes: i === 0 ? notes : [],
       },
-      'small',
+      codeType.small,
     )
   })
-}
-
-/** Stacks several code blocks on one slide if they fit. Otherwise each gets a slide, with the text before it. */
-function fitCodeBlocks(slide: Slide, availableHeight: number, context: FitContext): Slide[] {
-  for (const size of ['normal', 'small'] as const) {
-    if (measureBlocks(slide.body, columns.full, body, size) <= availableHeight) return [setSlideSize(slide, size)]
-  }
-  const ends = slide.body.flatMap((block, i) => (block.type === 'code' ? [i + 1] : []))
-  return splitSlide(
-    slide,
-    ends.map((end, i) => slide.body.slice(ends[i - 1] ?? 0, end)),
-  ).flatMap(part => fitCode(part, context))
-}
-
-function fitCodeBesideText(slide: Slide): Slide[] | undefined {
-  const code = slide.slots[0]?.nodes[0]
-  if (code?.type !== 'code') return undefined
-  const fits = (size: SizeName): boolean => {
-    const rows = code.value
-      .split('\n')
-      .map(line => countCodeRows(line, getCodeLineLength(columns.code, getFontSize(codeType, size), false)))
-    const spare = size === 'normal' ? 0 : SPARE_HEIGHT
-    return (
-      rows.every(count => count === 1) &&
-      getWrappedCodeHeight(rows, getFontSize(codeType, size)) + spare <= getAvailableHeight(slide) &&
-      measureBlocks(slide.body, columns.besideCode, body, 'normal') + spare <= getAvailableHeight(slide)
-    )
-  }
-  const size = (['large', 'medium', 'normal'] as const).find(fits)
-  return size && [setSlideSize(slide, size)]
 }
 
 function buildCodeSlides(
@@ -241,7 +209,7 @@ function buildCodeSlides(
       findCodeFontSize(shown, availableHeight, isNumbered, parts.length > 1 ? MAX_PART_FONT_SIZE : undefined)
     const usual = findSize(availableHeight - (i === 0 ? lead.height : 0)) ?? codeType.small
     // A title that wraps leaves less height.
-    const below = i > 0 ? findSize(getAvailableHeight({ ...slide, ...titleOverride })) : usual
+    const below = i > 0 ? findSize(getCodeHeight({ ...slide, ...titleOverride }, code)) : usual
     const isTitled = below !== undefined && getFontSizeCost(below) - getFontSizeCost(usual) <= CODE_COSTS.lead
     const place = { startLine: isNumbered ? first + 1 : undefined, part: { first: first + 1, last: last + 1 } }
     return setCodeFontSize(

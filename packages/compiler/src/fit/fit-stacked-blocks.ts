@@ -2,17 +2,15 @@ import type { PhrasingContent, RootContent } from 'mdast'
 import type { InlineMath } from '../math/restore-formulas.ts'
 import type { SizeName } from '../measure/heights.ts'
 import type { Slide } from '../slide.ts'
-import type { FitContext } from './context.ts'
+import type { FitContext, Refitter } from './context.ts'
 import { isLabel, isLeadIn, isUnfinishedSentence } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { body, columns, gaps } from '../measure/geometry.ts'
 import { getFontSize, measureBlocks } from '../measure/heights.ts'
 import { excludeExcerpts } from '../prose/excerpts.ts'
 import { createParagraph, isParagraph, sortByOrder, splitSlide } from '../slide.ts'
-import { fitCode } from './fit-code.ts'
-import { fitTable } from './fit-table.ts'
 import { condense, isAuthorsChoice } from './shorten-text.ts'
-import { fitText, setSlideSize, SPARE_HEIGHT } from './text.ts'
+import { setSlideSize, SPARE_HEIGHT } from './text.ts'
 import { getAvailableHeight } from './title.ts'
 
 /** Smallest scale for a formula. Wider formulas are wrapped where possible. */
@@ -48,9 +46,7 @@ export function tryFitStack(slide: Slide, from: SizeName = 'large'): Slide | und
  * Fits stacked blocks by trying, in order: a smaller font, several slides, and shortened text with the full text in the
  * notes. Figures are never dropped.
  */
-export function fitStack(slide: Slide, context: FitContext): Slide[] {
-  if (slide.body.length === 1 && isParagraph(slide.body[0]!)) return fitText({ ...slide, layout: 'statement' }, context)
-  if (slide.body.length === 1 && slide.body[0]!.type === 'code') return fitCode({ ...slide, layout: 'code' }, context)
+export function fitStack(slide: Slide, context: FitContext, refit: Refitter): Slide[] {
   const whole = tryFitStack(slide)
   if (whole) return [whole]
   const end = findSplitIndex(slide)
@@ -58,12 +54,12 @@ export function fitStack(slide: Slide, context: FitContext): Slide[] {
   // "where n is …" is no slide of its own.
   if (slide.body[end - 1]?.type === 'math' && rest.every(isParagraph) && /^\p{Ll}/u.test(toPlainText(rest))) {
     const notes = sortByOrder([...slide.notes, ...excludeExcerpts(rest)])
-    return fitStack({ ...slide, body: slide.body.slice(0, end), notes }, context)
+    return refit({ ...slide, body: slide.body.slice(0, end), notes })
   }
-  if (end > 0)
-    return splitSlide(slide, [slide.body.slice(0, end), slide.body.slice(end)]).flatMap(part => fitStack(part, context))
-  if (slide.body.some(({ type }) => type === 'code')) return fitCode({ ...slide, layout: 'code' }, context)
-  if (slide.body.some(({ type }) => type === 'table')) return fitTable({ ...slide, layout: 'table' }, context)
+  if (end > 0) return splitSlide(slide, [slide.body.slice(0, end), rest]).flatMap(refit)
+  // What remains is one figure with its introduction, which may be a heading.
+  if (slide.body.some(({ type }) => type === 'heading'))
+    return refit({ ...slide, body: slide.body.map(headingToLabel) })
   const width = columns.full / body.small
   const isFormula = ({ type }: RootContent) => type === 'math'
   const formulas = slide.body.filter(isFormula)
@@ -95,15 +91,26 @@ export function fitStack(slide: Slide, context: FitContext): Slide[] {
   ]
 }
 
+function headingToLabel(block: RootContent): RootContent {
+  return block.type === 'heading' ? createParagraph([{ type: 'strong', children: block.children }], block) : block
+}
+
 /** Finds where to split a stack: fills the first slide, but keeps text with the figure it introduces. */
 function findSplitIndex(slide: Slide): number {
   const ends = slide.body.flatMap((block, i) => (i > 0 && !introducesBlock(slide.body[i - 1]!, block) ? [i] : []))
-  return ends.findLast(end => tryFitStack({ ...slide, body: slide.body.slice(0, end) })) ?? ends[0] ?? 0
+  // A list item that introduces a figure is parted from it only as a last resort.
+  const lastResort = slide.body.findIndex((_, i) => i > 0 && slide.body[i - 1]?.type === 'list')
+  return (
+    ends.findLast(end => tryFitStack({ ...slide, body: slide.body.slice(0, end) })) ??
+    ends[0] ??
+    Math.max(0, lastResort)
+  )
 }
 
 /** Whether a block introduces the next one, including a sentence that a formula completes. */
 function introducesBlock(block: RootContent, next: RootContent): boolean {
   return (
+    block.type === 'heading' ||
     isLeadIn(block) ||
     isLabel(block) ||
     block.data?.leads === true ||

@@ -2,6 +2,7 @@ import type { PhrasingContent, Table, TableCell, TableRow } from 'mdast'
 import type { SizeName } from '../measure/heights.ts'
 import type { Slide } from '../slide.ts'
 import type { FitContext } from './context.ts'
+import { sum } from '../layouts/measure.ts'
 import { countHeaderRows } from '../markdown/merged-cells.ts'
 import { columns } from '../measure/geometry.ts'
 import { distributeColumnWidths, measureColumns, measureRowHeights } from '../measure/heights.ts'
@@ -12,10 +13,10 @@ import { fitLead, splitEvenly } from './list.ts'
 import { setSlideSize } from './text.ts'
 import { getAvailableHeight } from './title.ts'
 
-/** Wider tables are split by column, repeating the first column. */
+/** The most columns of each part, when a table is too wide for one slide. */
 const MAX_COLUMNS = 7
 /** Height in px that must remain free at the larger sizes. */
-const SPARE_HEIGHT = 12
+const SPARE_HEIGHT = 8
 const CELL_CAPS = [120, 80, 50, 30, 16]
 
 /** Fits a table by reducing the font size, then splitting its columns, then its rows with the header repeated. */
@@ -56,17 +57,13 @@ export function fitTable(slide: Slide, context: FitContext): Slide[] {
   )
 }
 
-function sum(numbers: number[]): number {
-  return numbers.reduce((total, number) => total + number, 0)
-}
-
 function measureRows(table: Table, size: SizeName): number[] {
   return measureRowHeights(table, distributeColumnWidths(measureColumns(table, size), columns.full), size)
 }
 
 /** Whether the longest words of all columns fit side by side. */
 function isWideEnough(table: Table, size: SizeName): boolean {
-  return countColumns(table) <= MAX_COLUMNS && sum(measureColumns(table, size).map(({ min }) => min)) <= columns.full
+  return sum(measureColumns(table, size).map(({ min }) => min)) <= columns.full
 }
 
 function countColumns(table: Table): number {
@@ -79,7 +76,7 @@ function splitColumns(table: Table): Table[] {
   const mins = measureColumns(table, 'small').map(({ min }) => Math.min(min, columns.full / 3))
   const fits = (from: number, to: number) =>
     to - from < MAX_COLUMNS && mins[0]! + sum(mins.slice(from + 1, to + 1)) <= columns.full
-  if (width === 1 || fits(0, width - 1)) return [table]
+  if (width === 1 || isWideEnough(table, 'small') || fits(0, width - 1)) return [table]
   return splitEvenly(width - 1, fits).map(([from, to], i) =>
     pickColumns(table, [0, ...createRange(from + 1, to + 1)], i > 0),
   )

@@ -3,14 +3,14 @@ import type { SizeName } from '../measure/heights.ts'
 import type { FlowBlock, Slide } from '../slide.ts'
 import type { FitContext } from './context.ts'
 import type { Sliceable } from './list-slices.ts'
+import { measureCaption } from '../layouts/measure.ts'
 import { getItemMarker } from '../markdown/list-markers.ts'
-import { createText, mergeTextNodes, toPlainText } from '../markdown/nodes.ts'
+import { createText, mergeTextNodes } from '../markdown/nodes.ts'
 import { body, columns, gaps } from '../measure/geometry.ts'
-import { getItemGap, measureBlocks, measureListItem } from '../measure/heights.ts'
-import { countLines, toTextRuns } from '../measure/text-metrics.ts'
+import { getItemGap, measureListItem } from '../measure/heights.ts'
 import { KEY_SENTENCE_CAP } from '../prose/key-sentence.ts'
 import { flattenInline } from '../prose/split-sentences.ts'
-import { getLineOffsetOfBody, sortByOrder } from '../slide.ts'
+import { getLineOffsetOfBody, isParagraph, sortByOrder } from '../slide.ts'
 import { sliceParts, toSliceableItem, toSliceableList } from './list-slices.ts'
 import { condense, excerptParagraph } from './shorten-text.ts'
 import { fitText, setSlideSize, SPARE_HEIGHT } from './text.ts'
@@ -22,9 +22,6 @@ const LENGTH_CAPS = [KEY_SENTENCE_CAP, 120, 60, 20]
 const MAX_PIECES = 20
 /** Minimum number of items for a two-column list. */
 const MIN_FOR_COLUMNS = 6
-/** Padding plus rule of an item in the `names` layout at the default size, and the part of it that is the gap. */
-const NAME_PADDING = 20
-const NAME_GAP = 10
 /** Sizes to try when there is spare space. */
 const LARGER_SIZES = ['huge', 'large', 'medium'] as const
 
@@ -38,17 +35,12 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
     availableHeight,
     context,
   )
-  const names = slide.layout === 'names'
-  const getGap = (size: SizeName) => (names ? NAME_PADDING + getItemGap(size) - NAME_GAP : getItemGap(size))
-  const glossary = slide.layout === 'bullets' && isGlossary(list)
-  const { shown, getNotes } = fitItems(list, availableHeight * (lead.shown.length > 0 ? 0.6 : 1), context)
+  const { shown, getNotes } = fitItems(list, availableHeight - lead.height, context)
   const items = shown.slice(0, shown.count).children
   const measureItems = (width: number, size: SizeName, some = items) =>
-    some.map(item => (glossary ? measureTermHeight(item, size) : measureListItem(item, width, body, size)))
+    some.map(item => measureListItem(item, width, body, size))
   const sumHeights = (parts: number[], size: SizeName = 'normal') =>
-    parts.reduce((sum, height) => sum + height, 0) +
-    Math.max(0, parts.length - 1) * getGap(size) +
-    (names ? getGap(size) : 0)
+    parts.reduce((sum, height) => sum + height, 0) + Math.max(0, parts.length - 1) * getItemGap(size)
   const notes = sortByOrder([...slide.notes, ...lead.moved, ...getNotes(0, shown.count)])
   const createSlide = (children: ListItem[]): Slide => ({
     ...slide,
@@ -57,16 +49,16 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
   })
   const above = lead.height
 
-  const only = lead.shown.length === 0 && !slide.plan.layout ? unwrapSingleItem(list, items) : undefined
-  if (only) return fitText({ ...slide, layout: 'statement', body: only, notes }, context)
-  // Quiz answers have their own size.
-  const larger = slide.layout === 'question' ? LARGER_SIZES.slice(1) : LARGER_SIZES
-  for (const size of larger) {
+  const only =
+    lead.shown.length === 0 && !slide.plan.layout && !slide.reservedHeight ? unwrapSingleItem(list, items) : undefined
+  if (only) return fitText({ ...slide, layout: 'statement', body: [only], notes }, context)
+  // Choices below an illustration have their own size.
+  for (const size of LARGER_SIZES.slice(slide.slots.length > 0 ? 1 : 0)) {
     if (above + sumHeights(measureItems(columns.full, size), size) + SPARE_HEIGHT <= availableHeight)
       return [setSlideSize(createSlide(items), size)]
   }
   if (above + sumHeights(measureItems(columns.full, 'normal')) <= availableHeight) return [createSlide(items)]
-  if (!names && !glossary && fitsInColumns(items, availableHeight - above))
+  if (fitsInColumns(items, availableHeight - above))
     return [{ ...createSlide(items), props: { ...slide.props, columns: 2 } }]
   if (above + sumHeights(measureItems(columns.full, 'small'), 'small') <= availableHeight)
     return [setSlideSize(createSlide(items), 'small')]
@@ -89,54 +81,18 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
         body: [...(i === 0 ? lead.shown : []), part],
         notes: i === 0 ? sortByOrder([...slide.notes, ...lead.moved, ...partNotes]) : partNotes,
       },
-      larger.find(size => measurePart(from, to, size) + SPARE_HEIGHT <= availableHeight) ?? 'normal',
+      LARGER_SIZES.find(size => measurePart(from, to, size) + SPARE_HEIGHT <= availableHeight) ?? 'normal',
     )
   })
 }
 
-/** Returns the paragraphs of a single-item list, which needs no bullet. */
-function unwrapSingleItem(list: List, [only, ...others]: ListItem[]): RootContent[] | undefined {
-  const content = only?.children.filter(child => child.type === 'paragraph') ?? []
-  const isPlain =
-    only &&
-    others.length === 0 &&
-    !list.ordered &&
-    typeof only.checked !== 'boolean' &&
-    content.length === only.children.length
-  return isPlain ? content.map(block => ({ ...block, data: { ...block.data, order: list.data?.order } })) : undefined
-}
-
-/** Font sizes, term column width and spacing of the two-column glossary, in px. */
-const TERM = { text: 20, medium: 23, large: 25, huge: 27, name: 320, gap: 24, padding: 19 }
-
-/**
- * Whether every item is a short bold term, a dash or colon, and a definition. Such lists are shown in two columns
- * (src/components/reader/definition-list.ts).
- */
-function isGlossary(list: List): boolean {
-  return (
-    list.children.length >= 3 &&
-    list.children.length <= 6 &&
-    list.children.every(({ children: [head, ...rest] }) => {
-      const [name, description] = head?.type === 'paragraph' ? head.children : []
-      return (
-        rest.length === 0 &&
-        name?.type === 'strong' &&
-        toPlainText(name).length <= 26 &&
-        description?.type === 'text' &&
-        /^\s*[–—:-]\s/.test(description.value)
-      )
-    })
-  )
-}
-
-function measureTermHeight(item: ListItem, size: SizeName): number {
-  const [head] = item.children
-  const content = head?.type === 'paragraph' ? head.children : []
-  const font = size === 'normal' || size === 'small' ? TERM.text : TERM[size]
-  const lines = countLines(toTextRuns(content.slice(1), font), columns.full - TERM.name - TERM.gap)
-  const nameLines = countLines(toTextRuns(content.slice(0, 1), font), TERM.name)
-  return Math.max(lines, nameLines) * font * body.lineHeight + TERM.padding
+/** Returns the paragraph of a single-item list, which needs no bullet. */
+function unwrapSingleItem(list: List, [only, ...others]: ListItem[]): RootContent | undefined {
+  const [block, ...more] = only?.children ?? []
+  const isPlain = others.length + more.length === 0 && !list.ordered && typeof only?.checked !== 'boolean'
+  return isPlain && block?.type === 'paragraph'
+    ? { ...block, data: { ...block.data, order: list.data?.order } }
+    : undefined
 }
 
 function getItemsSource(slide: Slide, list: List): Slide['source'] {
@@ -154,15 +110,14 @@ export function fitLead(
   blocks: RootContent[],
   availableHeight: number,
   context: FitContext,
-  width: number = columns.full,
 ): { shown: RootContent[]; moved: RootContent[]; height: number } {
   if (blocks.length === 0) return { shown: [], moved: [], height: 0 }
   const { shown, moved } = condense(
     blocks,
     context.language,
-    some => measureBlocks(some, width, body, 'normal') <= availableHeight * MAX_LEAD_SHARE - gaps.block,
+    some => measureCaption(some.filter(isParagraph)) <= availableHeight * MAX_LEAD_SHARE,
   )
-  return { shown, moved, height: shown.length > 0 ? measureBlocks(shown, width, body, 'normal') + gaps.block : 0 }
+  return { shown, moved, height: measureCaption(shown.filter(isParagraph)) }
 }
 
 /** An item as it is shown, and in full if that differs. */
@@ -171,7 +126,7 @@ interface FittedItem {
   whole?: Sliceable<ListItem>
 }
 
-/** Cuts a list into pieces that fit on a slide. Long items are shortened to their key sentence and kept for the notes. */
+/** Cuts a list into pieces that fit on a slide. An item that doesn't is shortened, and kept for the notes. */
 function fitItems(
   list: List,
   availableHeight: number,
@@ -250,11 +205,9 @@ function restoreMarker(item: ListItem, marker: string | undefined): ListItem {
 }
 
 function excerptItem(item: ListItem, availableHeight: number, language: string): ListItem {
-  const [head, ...rest] = item.children
+  const [head] = item.children
   if (head?.type !== 'paragraph') return item
-  const long = flattenInline(head.children).length > KEY_SENTENCE_CAP
-  const tall = measureListItem(item, columns.full, body, 'normal') > availableHeight
-  if (!long && !tall) return item
+  if (measureListItem(item, columns.full, body, 'normal') <= availableHeight) return item
   const shortenParagraph = (content: Paragraph, cap: number): Paragraph =>
     flattenInline(content.children).length > cap
       ? excerptParagraph(content, cap, language)
@@ -263,12 +216,7 @@ function excerptItem(item: ListItem, availableHeight: number, language: string):
     const candidate: ListItem = {
       ...item,
       data: { ...item.data, excerpt: true },
-      children: tall
-        ? [shortenParagraph(head, cap)]
-        : [
-            shortenParagraph(head, cap),
-            ...rest.map(child => ({ ...child, data: { ...child.data, excerpt: true } }) as typeof child),
-          ],
+      children: [shortenParagraph(head, cap)],
     }
     if (measureListItem(candidate, columns.full, body, 'normal') <= availableHeight) return candidate
   }

@@ -3,7 +3,6 @@ import type { Slide } from '../slide.ts'
 import { getLanguageDisplayName } from '../code/resolve-language.ts'
 import { LAYOUTS, placeBlocks } from '../layouts.ts'
 import { isPanorama } from '../layouts/conditions.ts'
-import { parseContent } from '../layouts/content.ts'
 import { isProsAndCons } from '../layouts/pros-cons.ts'
 import { isImageBlock, isLabel } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
@@ -84,7 +83,7 @@ function mergeIntoStack(a: Slide, b: Slide): Slide | undefined {
   if (getTextLength(blocks) > MAX_TEXT_LENGTH) return undefined
   const merged = joinSlides(a, b, { layout: 'stack', body: blocks, slots: [] })
   if (!tryFitStack({ ...merged, isPart: true }, 'normal')) return undefined
-  return parseContent(blocks).closing.length > 0 ? merged : placeBlocks(merged, blocks)
+  return merged
 }
 
 /** Adds a slide's content to the previous slide, where it appears on a click. Returns undefined if it doesn't fit. */
@@ -147,9 +146,7 @@ function mergeBesideImage(a: Slide, b: Slide): Slide | undefined {
     !isImageSlide(imageSlide) ||
     !isMergeable(textSlide) ||
     textSlide.slots.length > 0 ||
-    textSlide.layout === 'code' ||
-    textSlide.layout === 'table' ||
-    textSlide.layout === 'stack' ||
+    !textSlide.body.every(({ type }) => ['paragraph', 'list', 'blockquote'].includes(type)) ||
     imageSlide.plan.picture ||
     imageSlide.props.gallery
   ) {
@@ -169,7 +166,7 @@ function mergeBesideImage(a: Slide, b: Slide): Slide | undefined {
 }
 
 function isImageSlide({ layout, slots, plan }: Slide): boolean {
-  return (layout === 'picture' || layout === 'picture-text') && slots.every(({ markup }) => !markup) && !plan.layout
+  return LAYOUTS[layout].slot === 'picture' && slots.every(({ markup }) => !markup) && !plan.layout
 }
 
 function getTextLength(blocks: RootContent[]): number {

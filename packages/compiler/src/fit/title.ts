@@ -34,14 +34,19 @@ export function fitTitle(slide: Slide, { report }: FitContext): Slide {
   return { ...slide, title: short, notes: [{ ...createParagraph(slide.title), data: { order: -1 } }, ...slide.notes] }
 }
 
+/** Returns the title with room for its part number. */
+export function getMeasuredTitle({ title, isPart, props }: Slide): PhrasingContent[] {
+  return isPart && !props.part ? [...title, PART_SUFFIX] : title
+}
+
 function measureTitleLines(slide: Slide): number {
   const { size, width } = LAYOUTS[slide.layout].title ?? { size: title.size, width: getTitleWidth(slide) }
-  return countDisplayLines(slide.isPart ? [...slide.title, PART_SUFFIX] : slide.title, size, width)
+  return countDisplayLines(getMeasuredTitle(slide), size, width)
 }
 
 /** Slides about an actor have a minimap in the corner. */
 function getTitleWidth(slide: Slide): number {
-  return slide.layout === 'name' || slide.plan.actor ? columns.titleWithMap - 44 : columns.full
+  return slide.plan.actor ? columns.titleWithMap - 44 : columns.full
 }
 
 /** Counts the lines of a slide's title, including its part counter. */
@@ -54,6 +59,7 @@ export function getAvailableHeight(slide: Slide): number {
   const lines = measureTitleLines(slide)
   return (
     getBodyHeight(lines) -
+    (slide.reservedHeight ?? 0) -
     measureInlineHeight(slide.title, Infinity, title.size, title.lineHeight) +
     title.size * title.lineHeight
   )

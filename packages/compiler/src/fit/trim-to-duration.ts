@@ -1,6 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { Reporter } from '../diagnostics.ts'
 import type { Slide } from '../slide.ts'
+import { getRole } from '../layouts.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { excludeExcerpts, hasKeySentences, isProse } from '../prose/excerpts.ts'
 import { createParagraph } from '../slide.ts'
@@ -31,7 +32,9 @@ export function trimToDuration(
     .map(({ at }) => at)
   const isEmptied = (at: number, dropped: Set<number>) => {
     const depth = slides[at]!.section.length
-    const next = slides.findIndex((slide, i) => i > at && (slide.layout === 'end' || slide.section.length <= depth))
+    const next = slides.findIndex(
+      (slide, i) => i > at && (getRole(slide) === 'ending' || slide.section.length <= depth),
+    )
     const sectionSlides = slides.slice(at + 1, next < 0 ? undefined : next)
     return sectionSlides.length > 0 && sectionSlides.every((_, i) => dropped.has(at + 1 + i))
   }
@@ -78,12 +81,12 @@ function isPinned({ plan, body, slots, directives = [] }: Slide): boolean {
 }
 
 function isEmptySectionSlide({ layout, body, notes }: Slide): boolean {
-  return layout === 'section' && body.length === 0 && notes.length === 0
+  return getRole({ layout }) === 'divider' && body.length === 0 && notes.length === 0
 }
 
 /** Slides with a lower priority are dropped first. */
 function getPriority(slide: Slide, rating: number): number {
-  if (slide.layout === 'cover' || slide.layout === 'end' || isPinned(slide)) return Infinity
+  if (getRole(slide) === 'cover' || getRole(slide) === 'ending' || isPinned(slide)) return Infinity
   // A section slide is dropped together with the last slide of its section.
   return isEmptySectionSlide(slide) && rating > 0 ? Infinity : rating
 }

@@ -1,8 +1,16 @@
 import type { List, ListItem, Paragraph, RootContent } from 'mdast'
 import type { SlideContent } from './definition.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
+import { createText, mergeTextNodes } from '../markdown/nodes.ts'
 import { flattenInline, sliceInline, splitSentences } from '../prose/split-sentences.ts'
 import { createParagraph } from '../slide.ts'
+
+declare module 'mdast' {
+  interface Data {
+    /** The single-item list that this caption stands for. */
+    listItem?: List
+  }
+}
 
 /** Whether a block is running text, as opposed to an image or its placeholder. */
 export function isText(block: RootContent): block is Paragraph {
@@ -38,4 +46,19 @@ export function createRows(paragraphs: Paragraph[]): List {
     children: paragraphs.map((block): ListItem => ({ type: 'listItem', spread: false, children: [block] })),
     data: { order: paragraphs[0]?.data?.order },
   }
+}
+
+/** Measures a list item that only introduces one code block or table as its caption. `restoreListItem` undoes this. */
+export function toCaptionedFigure(blocks: RootContent[]): RootContent[] {
+  const [list, figure, ...others] = parseContent(blocks).figures
+  if (list?.type !== 'list' || !list.data?.leads || !figure || others.length > 0) return blocks
+  const [first, ...rest] = list.children.flatMap(item => item.children)
+  if (first?.type !== 'paragraph' || first.children.length === 0 || rest.length > 0) return blocks
+  const marker = createText(list.ordered ? `${list.start ?? 1}. ` : '– ')
+  const caption = createParagraph(mergeTextNodes([marker, ...first.children]), list)
+  return blocks.map(block => (block === list ? { ...caption, data: { ...caption.data, listItem: list } } : block))
+}
+
+export function restoreListItem(block: RootContent): RootContent {
+  return block.data?.listItem ?? block
 }

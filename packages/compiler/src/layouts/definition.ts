@@ -28,8 +28,8 @@ export interface SlideSpace {
 
 /** How a layout shows the whole content on one slide. */
 export interface Arrangement {
-  /** Font sizes in px. Each becomes a CSS variable of the same name. */
-  sizes: { title?: number; name?: number; text?: number }
+  /** Font sizes in px. They become the frontmatter keys `titleSize`, `nameSize` and so on. */
+  sizes: { title?: number; name?: number; text?: number; code?: number }
   /** Replaces the slide's body. */
   body?: RootContent[]
   /** Extra frontmatter for the layout's component. */
@@ -79,7 +79,7 @@ export interface LayoutDefinition {
   matches?: (content: SlideContent) => boolean
   fit?: FitStrategy
   /** Required if `fit` is `text`. */
-  getTextBox?: (space: { height: number; titleLines: number; hasSlots: boolean; isSingleParagraph: boolean }) => TextBox
+  getTextBox?: (space: { height: number; titleLines: number }) => TextBox
   /** Chooses and reshapes a section's blocks when the author requests the layout. */
   pick?: (request: LayoutRequest) => BlockSelection | undefined
   /** Whether it shows a list whose items `slide: incremental` can reveal. */
@@ -91,7 +91,5 @@ export interface LayoutDefinition {
   /** Font size and width in px, if the title isn't the standard one. */
   title?: { size: number; width: number; maxLines: number }
   /** The slot that receives the figure. Without one, the figure follows the text. */
-  slot?: 'picture' | 'code'
-  /** Whether short text uses the large font size. */
-  canEnlargeText?: boolean
+  slot?: 'picture'
 }

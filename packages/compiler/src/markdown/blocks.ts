@@ -189,3 +189,13 @@ export function isLeadIn(block: RootContent): boolean {
   const content = toPlainText(block)
   return block.type === 'paragraph' && /[:：]$/.test(content) && content.length < 120
 }
+
+/** Removes a name's bold formatting and trailing colon. */
+export function stripNameMarkup(name: PhrasingContent[]): PhrasingContent[] {
+  const [only] = name
+  const content = only?.type === 'strong' ? only.children : name
+  const last = content.at(-1)
+  return last?.type === 'text'
+    ? [...content.slice(0, -1), { ...last, value: last.value.replace(/\s*:\s*$/, '') }]
+    : content
+}

@@ -18,35 +18,14 @@ export interface TypeScale {
 export const title = { size: 38, lineHeight: 1.1, top: 46, maxLines: 2 } as const
 export const kicker = { size: 15 } as const
 export const body: TypeScale = { size: 22, small: 20, medium: 25, large: 28, huge: 32, lineHeight: 1.4 }
-export const code: TypeScale = { size: 16, small: 14.5, medium: 17.5, large: 20.5, lineHeight: 1.45 }
-export const table: TypeScale = { size: 19, small: 18, large: 21, huge: 24, lineHeight: 1.35 }
-/** Text on the two sides of a comparison. */
-export const comparison: TypeScale = { size: 30, small: 20, medium: 25, large: 37, lineHeight: 1.32 }
-/**
- * A short comparison is shown as two horizontal bands, each a label with text beside it. Lists their spacing, the
- * label's font size, the largest font size of a date label and the maximum label width.
- */
-export const bands = { x: 28, y: 12, gap: 28, between: 14, label: 26, date: 44, widest: 210, sign: 44 } as const
-export const statement: TypeScale = { size: 34, small: 28, large: 42, lineHeight: 1.4 }
-export const quote: TypeScale = { size: 28, small: 23.5, large: 34, lineHeight: 1.4 }
-/** Very short text uses the largest of these sizes at which it fits in `maxLines`. */
-export const poster = { sizes: [80, 70, 62, 54, 47, 42], lineHeight: 1.1, maxLines: 5 } as const
-/**
- * An image that fills half the slide, and the column beside it: its width and height, title sizes, and the gap below
- * the title.
- */
-export const panel = {
-  text: 380,
-  height: 424,
-  titles: [48, 42, 36],
-  lineHeight: 1.06,
-  gap: 22,
-  picture: { width: 428, height: 472 },
-} as const
-/** A poster quote: the indent for its quotation mark, and the attribution's size and top margin. */
-export const posterQuote = { indent: 84, by: { size: 21, above: 28 } } as const
-/** The paragraph above a list, table, code or comparison. It doesn't scale with the slide's size. */
-export const lead = { size: 22, lineHeight: 1.4 } as const
+export const code: TypeScale = { size: 16, small: 14.5, medium: 17.5, large: 20.5, lineHeight: 1.38 }
+export const table: TypeScale = { size: 20, small: 18, large: 22, huge: 25, lineHeight: 1.35 }
+/** Text on the two sides of a comparison, and their headings with the rule below. */
+export const comparison: TypeScale = { ...body, lineHeight: 1.32 }
+export const comparisonHeading = { size: 28, below: 35 } as const
+/** The text below the title, and the text below the figure, with the space above each paragraph. */
+export const caption = { size: 22, lineHeight: 1.36, gap: 8 } as const
+export const closingLine = { size: 25, lineHeight: 1.36, gap: 22 } as const
 
 export const margin = 56
 /** Space between the title and the body, and the y at which the body ends. */
@@ -59,8 +38,8 @@ export const gaps = { paragraph: 14, item: 10, mediumItem: 14, largeItem: 18, hu
 export const indents = { list: 28, mediumList: 32, largeList: 36, hugeList: 42, quote: 28 } as const
 /** Padding inside a code block (each side) and a table cell. */
 export const padding = { code: { x: 20, y: 16 }, cell: { x: 12, y: 7, largeY: 9 }, inlineCode: 6 } as const
-/** Font sizes for code in px, largest first: the presets, plus the sizes that short code can grow to. */
-export const codeSizes = [36, 32, 28, 24, 22, 20.5, 19, 17.5, 16, 14.5] as const
+/** Font sizes for code in px, largest first: short code grows, and long code shrinks before it is split. */
+export const codeSizes = [32, 28, 25, 22, 20, 18, 16, 14.5] as const
 /** Font size of inline code relative to the text. */
 export const inlineCodeScale = 0.9
 
@@ -74,9 +53,6 @@ export const columns = {
   half: (width - columnGap) / 2,
   text: 372,
   picture: width - columnGap - 372,
-  /** Code beside its text. */
-  code: 536,
-  besideCode: width - columnGap - 536,
   /** Title width when the cluster minimap is in the corner. */
   titleWithMap: 680,
 } as const

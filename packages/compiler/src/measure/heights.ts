@@ -3,7 +3,16 @@ import type { InlineMath } from '../math/restore-formulas.ts'
 import type { TypeScale } from './geometry.ts'
 import type { TextRun } from './text-metrics.ts'
 import { getHangingIndent } from '../code/hanging-indent.ts'
-import { code as codeType, comparison, gaps, indents, padding, table as tableType } from './geometry.ts'
+import { countDisplayLines } from './display-text.ts'
+import {
+  code as codeType,
+  comparison,
+  comparisonHeading,
+  gaps,
+  indents,
+  padding,
+  table as tableType,
+} from './geometry.ts'
 import { countCodeColumns, countLines, measureContentWidths, RUBY_SCALE, toTextRuns, weights } from './text-metrics.ts'
 
 /** A step of a type scale. */
@@ -38,11 +47,15 @@ export function measureInlineHeight(
   font: number,
   lineHeight: number,
 ): number {
+  const lines = countLines(toTextRuns(children, font), width)
+  return (lines * lineHeight + measureExtraHeight(children, lines, lineHeight)) * font
+}
+
+/** Height that formulas and ruby readings add to their lines, in em. */
+export function measureExtraHeight(children: PhrasingContent[], lines: number, lineHeight: number): number {
   const formulas = findFormulas(children)
   const more = formulas.reduce((sum, { data }) => sum + Math.max(0, data.height - lineHeight), 0)
-  const lines = countLines(toTextRuns(children, font), width)
-  const extra = more + Math.min(lines, formulas.length) * FORMULA_EXTRA_HEIGHT + measureReadings(children, lines)
-  return lines * font * lineHeight + extra * font
+  return more + Math.min(lines, formulas.length) * FORMULA_EXTRA_HEIGHT + measureReadings(children, lines)
 }
 
 /** Height that ruby readings add to their lines, in em. */
@@ -161,10 +174,12 @@ export function measureColumns(table: Table, size: SizeName): { min: number; max
   })
 }
 
-/** Header cells and the first column use a heavier weight. */
+/** Header cells have the smallest size. They and the first column use a heavier weight. */
 function getCellRuns(cell: Nodes | undefined, font: number, head: boolean, first: boolean): TextRun[] {
   if (!cell || cell.type !== 'tableCell') return []
-  return toTextRuns(cell.children, font, head ? weights.strong : first ? 560 : weights.text)
+  return head
+    ? toTextRuns(cell.children, tableType.small, 500)
+    : toTextRuns(cell.children, font, first ? 560 : weights.text)
 }
 
 /**
@@ -192,7 +207,7 @@ export function measureRowHeights(table: Table, widths: number[], size: SizeName
     )
     const readings = row.children.map((cell, column) => measureReadings(cell.children, lines[column]!))
     return (
-      Math.max(1, ...lines) * font * tableType.lineHeight +
+      Math.max(1, ...lines) * (i === 0 ? tableType.small : font) * tableType.lineHeight +
       Math.max(0, ...readings) * font +
       2 * (size === 'large' || size === 'huge' ? padding.cell.largeY : padding.cell.y) +
       1
@@ -216,8 +231,9 @@ function measureBlock(block: RootContent, width: number, type: TypeScale, size: 
     case 'list':
       return measureList(block, width, type, size)
     case 'heading': {
-      // Comparison headings have a fixed size.
-      const font = type === comparison ? 20 : getFontSize(type, size)
+      const { size: px, below } = comparisonHeading
+      if (type === comparison) return countDisplayLines(block.children, px, width - 34) * px * 1.1 + below - gaps.block
+      const font = getFontSize(type, size)
       return countLines(toTextRuns(block.children, font, weights.strong), width) * font * 1.3 + 10
     }
     case 'blockquote':

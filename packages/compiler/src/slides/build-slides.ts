@@ -13,7 +13,7 @@ import { breakAtHiddenText } from '../directives/hidden-extent.ts'
 import { mergeSections } from '../directives/merge-slides.ts'
 import { assignContinuationTitles } from '../fit/continuation-titles.ts'
 import { mergeSlides } from '../fit/merge-slides.ts'
-import { LAYOUTS, placeBlocks } from '../layouts.ts'
+import { getRole, placeBlocks } from '../layouts.ts'
 import { isChoiceList } from '../layouts/conditions.ts'
 import {
   findLinks,
@@ -23,6 +23,7 @@ import {
   isLeadIn,
   isNotesOnly,
   parseNamedItems,
+  stripNameMarkup,
 } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { hasKeySentences, isProse, isReading, selectLead } from '../prose/excerpts.ts'
@@ -31,7 +32,7 @@ import { createSlide, findIllustration, getLineSpan, resolveSectionConfig } from
 import { arrangeGallery, captionWithAltText, parseGallery } from './gallery.ts'
 import { countIllustratedBlocks, groupBlocks } from './group-blocks.ts'
 import { createIllustratedSlide } from './illustrated-slide.ts'
-import { createComparisonSlide, createNamedItemSlides, needsSlidePerItem, stripNameMarkup } from './named-items.ts'
+import { createComparisonSlide, createNamedItemSlides, needsSlidePerItem } from './named-items.ts'
 import { normalizeBlocks } from './normalize-blocks.ts'
 import { buildSlidesWithPauses } from './pauses.ts'
 import { createRequestedSlide } from './requested-layout.ts'
@@ -95,7 +96,7 @@ function buildSlidesFromBlocks(
   // The text after an open question would give away the answer, so it goes to the notes.
   if (
     !illustration &&
-    plan.layout === 'question' &&
+    getRole(plan) === 'question' &&
     blocks.every(block => ['prose', 'aside'].includes(getBlockKind(block)))
   )
     return [createSlide(section, plan, { layout: 'question', notes: blocks }, section)]
@@ -104,7 +105,10 @@ function buildSlidesFromBlocks(
       ? []
       : [createSlide(section, plan, { layout: 'section' }, section)]
   }
-  if (!illustration && (plan.layout === 'section' || (structure.hasParts && isPartOpener(section, blocks, structure))))
+  if (
+    !illustration &&
+    (getRole(plan) === 'divider' || (structure.hasParts && isPartOpener(section, blocks, structure)))
+  )
     return [createSectionSlide(section, plan, blocks, context)]
   const isIntroduction = section.level === 0 && structure.sections.some(({ level }) => level > 0)
   const hasChildren = section.hasChildren || isIntroduction
@@ -177,7 +181,9 @@ function isEmptyIntroduction(
 
 /** Whether a heading without content only labels the slides below it. */
 function isLabelOnly(section: Section, plan: SlideConfig, { plan: deck }: SlideContext): boolean {
-  return section.hasChildren && (plan.slide === false || (deck?.bareHeadings === 'kicker' && plan.layout !== 'section'))
+  return (
+    section.hasChildren && (plan.slide === false || (deck?.bareHeadings === 'kicker' && getRole(plan) !== 'divider'))
+  )
 }
 
 /**
@@ -258,21 +264,10 @@ function buildGroupSlides(section: Section, plan: SlideConfig, group: BlockGroup
     if (items.length === 2) return [createComparisonSlide(content, items, figure, plan, context, createSlideWith)]
     if (needsSlidePerItem(section, items, plan, context))
       return createNamedItemSlides(section, content, items, context, createSlideWith)
-    if (plan.items === false) {
-      const lead = selectLead(content, context, plan)
-      return [createSlideWith({ layout: 'names', body: [...lead.shown, figure], notes: lead.notes })]
-    }
   }
   const lead = selectLead(content, context, plan.picture === 'alone' && isImageBlock(figure) ? { lead: false } : plan)
-  const requested = plan.layout === 'question' && !isChoiceList(figure) ? undefined : plan.layout
   const slide = createSlideWith({ body: lead.shown, notes: lead.notes })
-  if (!requested) return [placeBlocks(slide, sortByOrder([...lead.shown, figure]))]
-  const name = LAYOUTS[requested].slot
-  return [
-    {
-      ...slide,
-      layout: requested,
-      ...(name ? { slots: [{ name, nodes: [figure] }] } : { body: [...lead.shown, figure] }),
-    },
-  ]
+  return getRole(plan) === 'question' && isChoiceList(figure)
+    ? [{ ...slide, layout: 'question', body: [...lead.shown, figure] }]
+    : [placeBlocks(slide, sortByOrder([...lead.shown, figure]))]
 }

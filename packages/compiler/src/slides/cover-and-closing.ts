@@ -67,12 +67,7 @@ export function createClosingSlide(
 
 /** Counts the leading paragraphs that fit below the closing slide's title. */
 function countClosingParagraphs(blocks: RootContent[]): number {
-  const { width, height, type } = LAYOUTS.end.getTextBox!({
-    height: 0,
-    titleLines: 1,
-    hasSlots: false,
-    isSingleParagraph: false,
-  })
+  const { width, height, type } = LAYOUTS.end.getTextBox!({ height: 0, titleLines: 1 })
   const firstLeftOut = blocks.findIndex(
     (block, at) =>
       block.type !== 'paragraph' ||

@@ -4,6 +4,7 @@ import type { ImageBlock } from '../markdown/blocks.ts'
 import type { Section } from '../sections/section.ts'
 import type { SlideContext } from './create-slide.ts'
 import type { SlideText } from './select-text.ts'
+import { getRole } from '../layouts.ts'
 import { getBlockKind, isImageBlock, isLabel, isLeadIn, isNotesOnly } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { hasKeySentences, isProse } from '../prose/excerpts.ts'
@@ -43,7 +44,7 @@ export function groupBlocks(
 export function countIllustratedBlocks(blocks: RootContent[], plan: SlideConfig): number {
   const isCues = (block: RootContent) => block.type === 'list' && block.children.length === plan.steps?.length
   let end = blocks.findIndex(block => !isCues(block) && !['prose', 'aside', 'picture'].includes(getBlockKind(block)))
-  if (end < 0 || plan.wide === true || plan.layout === 'question') return blocks.length
+  if (end < 0 || plan.wide === true || getRole(plan) === 'question') return blocks.length
   while (isIntroduction(blocks[end - 1])) end--
   return end
 }

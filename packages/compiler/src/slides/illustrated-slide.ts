@@ -4,6 +4,7 @@ import type { Illustration } from '../illustration-types.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import type { LineSpan, SlideContext } from './create-slide.ts'
+import { getRole } from '../layouts.ts'
 import { isChoiceList } from '../layouts/conditions.ts'
 import { getBlockKind } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
@@ -26,7 +27,7 @@ export function createIllustratedSlide(
     (block): block is List => block.type === 'list' && block.children.length === plan.steps?.length,
   )
   // A question's choices appear below the illustration.
-  const choices = plan.layout === 'question' ? blocks.filter(isChoiceList) : []
+  const choices = getRole(plan) === 'question' ? blocks.filter(isChoiceList) : []
   const lead = selectLead(
     blocks.filter(block => getBlockKind(block) !== 'picture' && block !== cues && !choices.includes(block)),
     context,

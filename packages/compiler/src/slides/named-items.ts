@@ -1,20 +1,21 @@
-import type { Heading, List, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Heading, List, RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
 import type { NamedItem } from '../markdown/blocks.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide, Slot } from '../slide.ts'
 import type { SlideContext } from './create-slide.ts'
+import { placeBlocks } from '../layouts.ts'
+import { stripNameMarkup } from '../markdown/blocks.ts'
 import { createText, mergeTextNodes, toPlainText } from '../markdown/nodes.ts'
-import { excerptParagraphs, selectLead } from '../prose/excerpts.ts'
-import { isShort } from '../prose/key-sentence.ts'
-import { createParagraph, sortByOrder } from '../slide.ts'
+import { selectLead } from '../prose/excerpts.ts'
+import { createParagraph, isParagraph, sortByOrder } from '../slide.ts'
 import { createSlide, getLineSpan, getSlideConfig } from './create-slide.ts'
 
 /** Items longer than this on average, in characters, are each worth a slide. */
 const LONG_DESCRIPTION = 160
 const MAX_NAMED_SLIDES = 12
 
-/** Creates a slide that compares two named items. */
+/** Creates a slide that compares two named items. Plain ones stay a list, which becomes two cards. */
 export function createComparisonSlide(
   content: RootContent[],
   items: NamedItem[],
@@ -28,10 +29,9 @@ export function createComparisonSlide(
   const kind =
     plan.kind ??
     (/^(?:wrong|faux)\b/.test(names[0]!) && /^(?:right|juste|vrai)\b/.test(names[1]!) ? 'wrong-right' : undefined)
-  const notes = [...lead.notes]
+  if (kind !== 'wrong-right' && items.every(({ rest }) => rest.length === 0))
+    return placeBlocks(createSlideWith({ notes: lead.notes }), sortByOrder([...lead.shown, list]))
   const slots = items.map((item, i): Slot => {
-    const { shown, notes: long } = excerptItem(item, list, context)
-    notes.push(...long)
     const heading: Heading = {
       type: 'heading',
       depth: 2,
@@ -40,30 +40,24 @@ export function createComparisonSlide(
         : stripNameMarkup(item.name),
       position: item.item.children[0]?.position,
     }
-    return { name: i === 0 ? 'left' : 'right', nodes: [heading, ...shown, ...item.rest] }
+    return {
+      name: i === 0 ? 'left' : 'right',
+      nodes: [heading, ...getDescription(item, list.data?.order), ...item.rest],
+    }
   })
   return createSlideWith({
     layout: 'comparison',
     body: lead.shown,
     slots,
-    notes: sortByOrder(notes),
+    notes: lead.notes,
     props: kind ? { kind } : {},
   })
 }
 
-function excerptItem(item: NamedItem, list: List, context: SlideContext) {
-  const from = { ...item.item.children[0]!, data: { order: list.data?.order } } as RootContent
-  return excerptParagraphs(item.description.length > 0 ? [createParagraph(item.description, from)] : [], context)
-}
-
-/** Removes a name's bold formatting and trailing colon. */
-export function stripNameMarkup(name: PhrasingContent[]): PhrasingContent[] {
-  const [only] = name
-  const content = only?.type === 'strong' ? only.children : name
-  const last = content.at(-1)
-  return last?.type === 'text'
-    ? [...content.slice(0, -1), { ...last, value: last.value.replace(/\s*:\s*$/, '') }]
-    : content
+function getDescription({ description, item }: NamedItem, order?: number): RootContent[] {
+  const from = item.children.find(isParagraph)
+  const block = createParagraph(description, from)
+  return description.length > 0 ? [{ ...block, data: { order, keys: from?.data?.keys } }] : []
 }
 
 /** Whether each item of a name–description list gets a slide: the deck config has an entry for one, or they're long. */
@@ -95,9 +89,7 @@ export function createNamedItemSlides(
       type: 'listItem',
       spread: false,
       data: { excerpt: true },
-      children: [
-        { type: 'paragraph', children: [{ type: 'strong', children: stripNameMarkup(name) }], data: { excerpt: true } },
-      ],
+      children: [{ type: 'paragraph', children: stripNameMarkup(name), data: { excerpt: true } }],
     })),
     data: { excerpt: true },
   }
@@ -105,14 +97,6 @@ export function createNamedItemSlides(
   const slides = items.map((item): Slide => {
     const id = `${section.id}/${slugifyName(item)}`
     const config = getSlideConfig(context, id)
-    const from = item.item.children[0] as RootContent
-    const content = createParagraph(item.description, from)
-    // The first sentence defines the name, so it is the key sentence.
-    const description =
-      isShort(item.description) || (from as Paragraph).data?.keys !== undefined
-        ? content
-        : { ...content, data: { ...content.data, keys: [0] } }
-    const { shown, notes } = excerptParagraphs(item.description.length > 0 ? [description] : [], context)
     const illustration = context.illustrations.get(id)
     const rest = item.rest.map(block => ({ ...block, data: { ...block.data, order: 1 } }) as RootContent)
     const span = getLineSpan([item.item as unknown as RootContent], section, context)
@@ -120,11 +104,10 @@ export function createNamedItemSlides(
       inner,
       config,
       {
-        layout: config.layout ?? 'name',
+        layout: config.layout ?? (illustration ? 'picture-text' : 'name'),
         id,
         title: stripNameMarkup(item.name),
-        body: [...shown, ...rest],
-        notes,
+        body: [...getDescription(item), ...rest],
         slots: illustration ? [{ name: 'picture', nodes: [], markup: illustration.markup }] : [],
         cues: illustration?.cues ?? [],
         props: illustration?.props ?? {},
@@ -133,11 +116,7 @@ export function createNamedItemSlides(
     )
     return slide
   })
-  const names = items.map((item, i) => ({ id: slides[i]!.id, name: toPlainText(stripNameMarkup(item.name)) }))
-  return [
-    createSlideWith({ layout: 'names', body: [...lead.shown, overview], notes: lead.notes, props: { names } }),
-    ...slides,
-  ]
+  return [createSlideWith({ layout: 'names', body: [...lead.shown, overview], notes: lead.notes }), ...slides]
 }
 
 /** "cluster etcd" → "cluster-etcd": the part of a slide key after the heading id. */

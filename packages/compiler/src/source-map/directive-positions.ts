@@ -2,6 +2,7 @@ import type { Deck } from '../compile.ts'
 import type { Slide } from '../slide.ts'
 import type { SourcePassage } from './source-passages.ts'
 import { getSlideBlocks } from '../fit/merge-slides.ts'
+import { getRole, LAYOUTS } from '../layouts.ts'
 import { getLineOffsetOfBody, getPositions } from '../slide.ts'
 import { getBodyOffset, getLineOffset } from './source-passages.ts'
 
@@ -70,13 +71,13 @@ export function findDirectivePositions(
    */
   function findPosition(i: number, first: number, isLater = false): DirectivePosition | undefined {
     const { layout, id, mergedIds, split } = slides[i]!
-    if (layout === 'cover') return { at: getBodyOffset(source), side: 'above', of: 'cover', nth: 1 }
-    if (layout === 'end') return { at: end, side: 'below', of: 'end', nth: 1 }
+    if (getRole({ layout }) === 'cover') return { at: getBodyOffset(source), side: 'above', of: 'cover', nth: 1 }
+    if (getRole({ layout }) === 'ending') return { at: end, side: 'below', of: 'end', nth: 1 }
     const before = slides[i - 1]
     if (
       !isLater &&
       ((split && split.nth > 1 && split.line === first) ||
-        (before && before.layout !== 'cover' && before.source.first === first))
+        (before && getRole(before) !== 'cover' && before.source.first === first))
     ) {
       return undefined
     }
@@ -100,7 +101,7 @@ export function findDirectivePositions(
     if (passage?.first === first && others.has(first))
       return { at: getLineOffset(source, first), side: 'above', of: 'one', nth: 1 }
     // Code between template tags is parsed as ordinary text.
-    const isInCode = !isLater && split && split.nth > 1 && layout === 'code'
+    const isInCode = !isLater && split && split.nth > 1 && LAYOUTS[layout].fit === 'code'
     if (!passage || passage.kind === 'code' || isInCode) return undefined
     const start = getLineOffset(source, first)
     const line = source.slice(start, getLineOffset(source, first + 1)).trimEnd()

@@ -1,11 +1,17 @@
 <script setup lang="ts">
+import { useSlideContext } from '../../../components/slide/client.ts'
 import SlideFrame from '../../../components/slide/SlideFrame.vue'
 
 defineOptions({ inheritAttrs: false })
+
+const { $frontmatter } = useSlideContext()
 </script>
 
 <template>
-  <SlideFrame layout="code">
+  <SlideFrame layout="code" main="panel">
+    <template v-if="$frontmatter.codeFile" #label>
+      <p class="code-file">{{ $frontmatter.codeFile }}</p>
+    </template>
     <slot />
   </SlideFrame>
 </template>

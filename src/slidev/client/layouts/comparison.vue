@@ -10,28 +10,24 @@ defineOptions({ inheritAttrs: false })
 const slots = defineSlots<{ default?: () => VNode[]; left?: () => VNode[]; right?: () => VNode[] }>()
 
 const { $frontmatter } = useSlideContext()
-/** Shows both dates in large type. */
-const isThenNow = computed(() => $frontmatter.kind === 'then-now')
 /** Marks the wrong side with a cross and the right side with a tick. Other comparisons are neutral. */
 const isWrongRight = computed(() => $frontmatter.kind === 'wrong-right')
-/** With little text, the sides are stacked bands instead of side-by-side panels. */
-const banded = computed(() => $frontmatter.bands === true)
 
 const Left: FunctionalComponent = () => slots.left?.().map(preventHyphenBreaks)
 const Right: FunctionalComponent = () => slots.right?.().map(preventHyphenBreaks)
 </script>
 
 <template>
-  <SlideFrame layout="comparison" :class="{ banded }">
+  <SlideFrame layout="comparison">
     <slot />
     <template #aside>
-      <section class="side left" :class="{ wrong: isWrongRight, dated: isThenNow }">
+      <section class="side left" :class="{ wrong: isWrongRight }">
         <svg v-if="isWrongRight" class="verdict" viewBox="0 0 24 24" aria-hidden="true">
           <path d="M5 5l14 14M19 5L5 19" />
         </svg>
         <Left />
       </section>
-      <section class="side right" :class="{ sound: isWrongRight, dated: isThenNow }">
+      <section class="side right" :class="{ sound: isWrongRight }">
         <svg v-if="isWrongRight" class="verdict" viewBox="0 0 24 24" aria-hidden="true">
           <path d="M4 13l5.5 5.5L20 6.5" />
         </svg>

@@ -1,15 +1,12 @@
 <script setup lang="ts">
-import { useSlideContext } from '../../../components/slide/client.ts'
 import SlideFrame from '../../../components/slide/SlideFrame.vue'
 
+/** A released name. A hand-written slide isn’t measured, so it gets the layout that holds the most. */
 defineOptions({ inheritAttrs: false })
-
-const { $frontmatter } = useSlideContext()
 </script>
 
 <template>
-  <!-- A definition of only one sentence uses the statement's large type. -->
-  <SlideFrame layout="name" :class="{ statement: $frontmatter.alone }">
+  <SlideFrame :layout="$slots.picture ? 'picture-text' : 'stack'">
     <slot />
     <template v-if="$slots.picture" #aside>
       <slot name="picture" />

@@ -1,22 +1,15 @@
 <script setup lang="ts">
-import { computed } from 'vue'
 import { useSlideContext } from '../../../components/slide/client.ts'
 import SlideFrame from '../../../components/slide/SlideFrame.vue'
 
+/** The title is at the side if the compiler found a size for it, and otherwise at the top. */
 defineOptions({ inheritAttrs: false })
 
 const { $frontmatter } = useSlideContext()
-/**
- * Sizes in px from the compiler: the width of a low-resolution image, and the title size next to a full-bleed image.
- */
-const sizes = computed(() => ({
-  ...($frontmatter.pictureWidth ? { '--picture-width': `${$frontmatter.pictureWidth}px` } : {}),
-  ...($frontmatter.panel ? { '--type-panel': `${$frontmatter.panel}px` } : {}),
-}))
 </script>
 
 <template>
-  <SlideFrame layout="picture-text" :class="{ panel: $frontmatter.panel }" :style="sizes">
+  <SlideFrame layout="picture-text" v-bind="$frontmatter.titleSize ? { side: 'paper', main: 'tint' } : {}">
     <slot />
     <template v-if="$slots.picture" #aside>
       <slot name="picture" />

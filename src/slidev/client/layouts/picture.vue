@@ -8,11 +8,7 @@ const { $frontmatter } = useSlideContext()
 </script>
 
 <template>
-  <SlideFrame
-    layout="picture"
-    :class="{ gallery: $frontmatter.gallery }"
-    :style="$frontmatter.pictureWidth && { '--picture-width': `${$frontmatter.pictureWidth}px` }"
-  >
+  <SlideFrame layout="picture" :class="{ gallery: $frontmatter.gallery }">
     <slot />
     <template v-if="$slots.picture" #aside>
       <slot name="picture" />

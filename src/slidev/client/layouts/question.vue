@@ -9,6 +9,7 @@ import { splitTitle } from '../../../components/slide/split-title.ts'
 import { useItemClicks } from '../../../components/slide/useItemClicks.ts'
 import { usePortrait } from '../../../components/slide/usePortrait.ts'
 import { useSinglePagePrint } from '../../../components/slide/useSinglePagePrint.ts'
+import { getText } from '../../../components/slide/vnodes.ts'
 
 /**
  * A question for the audience, shown before the slide that answers it. The title is the question and the list holds the
@@ -27,11 +28,6 @@ const isBelow = usePortrait(computed(() => isActive.value && !isPrintMode.value 
 const isSinglePagePrint = useSinglePagePrint()
 
 const { isWaiting } = useItemClicks()
-
-function getText(node: unknown): string {
-  if (Array.isArray(node)) return node.map(getText).join('')
-  return isVNode(node) ? getText(node.children) : typeof node === 'string' ? node : ''
-}
 
 const Question: FunctionalComponent = () => {
   const { title, rest } = splitTitle(slots.default?.())
@@ -53,7 +49,11 @@ const Question: FunctionalComponent = () => {
   const isRight = (index: number) => isSinglePagePrint.value && correctAnswers.get($page.value) === choices[index]
   return h(
     SlideFrame,
-    { layout: 'question', class: { illustrated: slots.picture } },
+    {
+      layout: 'question',
+      revealsItems: false,
+      ...(slots.picture ? { class: 'illustrated' } : items.length > 0 ? { main: 'tint' } : { surface: 'field' }),
+    },
     {
       default: () => [...title, ...rest.filter(node => !lists.includes(node))],
       aside: () => [

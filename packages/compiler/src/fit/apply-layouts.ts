@@ -1,0 +1,53 @@
+import type { Slide } from '../slide.ts'
+import type { FitContext } from './context.ts'
+import { LAYOUTS, resolveLayout } from '../layouts.ts'
+import { parseContent, restoreListItem } from '../layouts/content.ts'
+import { getImageProps } from '../layouts/images.ts'
+import { arrangeSlide } from './arrange-slide.ts'
+import { fitInFallbackLayout } from './fit-slide.ts'
+
+/** Gives fitted slides their final layouts, and reports the requests that their content didn't suit. */
+export function applyLayouts(fitted: Slide[], context: FitContext): Slide[] {
+  const slides = fitted
+    .flatMap(slide =>
+      slide.isArranged ? (arrangeSlide(slide, context.language) ?? fitInFallbackLayout(slide, context)) : slide,
+    )
+    .map(addFrameProps)
+    .map(slide => ({ ...slide, body: slide.body.map(restoreListItem), notes: slide.notes.map(restoreListItem) }))
+  reportUnmetRequests(slides, context)
+  return slides
+}
+
+/** Tells the layout's component how many blocks are its caption and its closing line. */
+function addFrameProps(slide: Slide): Slide {
+  const { body, slots, props } = slide
+  if (slots.some(({ markup }) => markup)) return slide
+  const { lead, figures, closing } = parseContent(body)
+  const below = Number(props.closing ?? closing.length)
+  const counts =
+    LAYOUTS[slide.layout].hasCaption && figures.length + slots.length > 0
+      ? { caption: slots.length > 0 ? lead.length - below : lead.length, closing: below }
+      : { caption: props.caption, closing: 0 }
+  const { caption: _, closing: __, ...others } = props
+  const used = Object.fromEntries(Object.entries(counts).flatMap(([key, count]) => (count ? [[key, count]] : [])))
+  const image = slots.length === 1 ? getImageProps(slots.flatMap(({ nodes }) => nodes)) : {}
+  return { ...slide, props: { ...others, ...used, ...image } }
+}
+
+function reportUnmetRequests(slides: Slide[], { report }: FitContext): void {
+  const getRequest = ({ id, plan }: Slide) => `${id}\n${plan.layout}`
+  const settled = new Set(
+    slides.filter(({ layout, plan }) => !plan.layout || layout === resolveLayout(plan.layout)).map(getRequest),
+  )
+  for (const slide of slides) {
+    const name = slide.plan.layout
+    const needs = name && LAYOUTS[resolveLayout(name)].needs
+    if (!name || !needs || settled.has(getRequest(slide))) continue
+    settled.add(getRequest(slide))
+    const message = `layout ${name} doesn't suit this content, so ${slide.layout} is used. It needs ${needs}`
+    // Earlier releases accepted the fallback layouts and the aliases for any content.
+    const isReleased = LAYOUTS[name].fit ?? LAYOUTS[name].aliasOf
+    if (isReleased) report.notify(slide.source.first, message, 'layout-not-suitable')
+    else report.warn(slide.source.first, message, 'layout-not-suitable')
+  }
+}

@@ -1,0 +1,63 @@
+/** Large numbers. */
+import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
+import type { FlatList, Item } from './items.ts'
+import { toPlainText } from '../markdown/nodes.ts'
+import { measureDisplayWidths } from '../measure/display-text.ts'
+import { columns } from '../measure/geometry.ts'
+import { findFlatList, readBoldItems, writeItems } from './items.ts'
+import { findSizes, getFigureHeight, measureText } from './measure.ts'
+import { isDate } from './timeline.ts'
+
+/** A number, with a sign or currency before it and a short unit after it: `−3.5 %`, `$1.2M`, `18 min`, `3 of 4`. */
+const RE_FIGURE =
+  /^[~≈<>≤≥+−±×x-]?\s?\p{Sc}?\s?\p{Nd}(?:[\p{Nd}.,'’/–-]|\s(?=\p{Nd}))*(?:\s?[^\s\p{Nd}]{1,8}(?:\s\p{Nd}+)?)?$/u
+const MAX_FIGURE_LENGTH = 12
+/** "1. Setup" and "2FA" are names. */
+const RE_NUMBERED_NAME = /^\d+[.)]\s|^\d(?:FA|D|G)$/
+
+function readFigures(flat: FlatList | undefined, { isRequested, language }: SlideSpace): Item[] | undefined {
+  const items = flat && (isRequested || !flat.list.ordered) ? readBoldItems(flat) : undefined
+  const isFigure = (name: string) =>
+    name.length <= MAX_FIGURE_LENGTH && RE_FIGURE.test(name) && !RE_NUMBERED_NAME.test(name) && !isDate(name, language)
+  return isRequested || items?.every(({ name }) => isFigure(toPlainText(name))) ? items : undefined
+}
+
+function measureWidest(items: Item[], size: number): number {
+  return Math.max(...items.map(({ name }) => measureDisplayWidths(name, size).max))
+}
+
+const TEXT_WIDTH = 760
+
+export function arrangeFigure(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const flat = findFlatList(content, 1, 1)
+  const [item] = readFigures(flat, space) ?? []
+  if (!flat || !item) return undefined
+  const sizes = findSizes(
+    [260, 200, 160, 112],
+    [32, 28, 25],
+    (name, text) =>
+      measureWidest([item], name) <= columns.full &&
+      name + measureText(item.text, text, TEXT_WIDTH, 1.28) <= getFigureHeight(content, space),
+  )
+  return sizes && { sizes, body: writeItems(content, flat, [item]) }
+}
+
+const COLUMN_GAP = 48
+const MIN_TEXT_WIDTH = 380
+const ROW_PADDING = 12
+
+export function arrangeFigures(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const flat = findFlatList(content, 2, 4)
+  const items = readFigures(flat, space)
+  if (!flat || !items) return undefined
+  const height = getFigureHeight(content, space) / items.length - ROW_PADDING
+  const sizes = findSizes([...(items.length === 2 ? [112] : []), 88, 72, 56], [32, 28, 25, 22, 20], (name, text) => {
+    const width = columns.full - measureWidest(items, name) - COLUMN_GAP
+    return (
+      name <= height &&
+      width >= MIN_TEXT_WIDTH &&
+      items.every(item => measureText(item.text, text, width, 1.28) <= height)
+    )
+  })
+  return sizes && { sizes, body: writeItems(content, flat, items) }
+}

@@ -1,0 +1,98 @@
+import type { Image, Paragraph, RootContent } from 'mdast'
+import type { Json } from '../deck-config.ts'
+import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
+import { formatLabel } from '../generated-labels.ts'
+import { isImageBlock } from '../markdown/blocks.ts'
+import { createText } from '../markdown/nodes.ts'
+import { body, columns } from '../measure/geometry.ts'
+import { measureBlocks } from '../measure/heights.ts'
+import { isPanorama } from './conditions.ts'
+import { FULL_HEIGHT, getCaptionHeight, getFigureHeight, measureCaption, measureDisplay } from './measure.ts'
+
+function getAspectRatio({ data }: Image): number {
+  return (data?.width ?? 1) / (data?.height ?? 1)
+}
+
+/** A wider image is larger below a short caption than beside it. */
+const MAX_RATIO_BESIDE_TEXT = 1.35
+
+/** Whether the content is one image, with lists or text that are better beside it than above it. */
+export function hasTextBesideImage({ lead, figures, closing }: SlideContent): boolean {
+  const [block, ...others] = figures.filter(isImageBlock)
+  const lists = figures.filter(figure => figure !== block)
+  if (!block || others.length > 0 || lists.some(({ type }) => type !== 'list' && type !== 'paragraph')) return false
+  if (lists.length > 0) return true
+  const [image] = block.children
+  const isWide = !image.data?.drawing && getAspectRatio(image) > MAX_RATIO_BESIDE_TEXT
+  return !isPanorama(block) && measureCaption([...lead, ...closing]) > (isWide ? getCaptionHeight(2) : 0)
+}
+
+const BESIDE = { width: 350, gap: 22 }
+
+/** The title and text in a column beside the image. Otherwise the title stays at the top. */
+export function arrangeImageBesideText(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const { lead, figure, figures, closing } = content
+  const isImage = figure !== undefined && isImageBlock(figure)
+  if (!hasTextBesideImage(content) && !(space.isRequested && isImage)) return undefined
+  const blocks = [...lead, ...figures.filter(block => !isImageBlock(block)), ...closing]
+  for (const [size, text] of [
+    ['medium', 25],
+    ['normal', 22],
+    ['small', 20],
+  ] as const) {
+    const height = FULL_HEIGHT - BESIDE.gap - measureBlocks(blocks, BESIDE.width - 8, body, size)
+    const title = [38, 32].find(px => measureDisplay(space.title, px, BESIDE.width) <= height)
+    if (title) return { sizes: { title, text }, props: { size, caption: blocks.length, closing: 0 } }
+  }
+  return undefined
+}
+
+/** Cropping one of these would cut off information. */
+const RE_NOT_A_PHOTOGRAPH =
+  /chart|graph(?<!photograph)|diagram|plot|screen|capture|figure|\bfig|table|\bmap\b|schem|schéma|architecture|dashboard|slide|logo|result|bench/i
+const PHOTO = { minWidth: 900, minRatio: 1.45, maxRatio: 3 }
+
+/** A wide photograph, cropped to run from edge to edge above its title. */
+export function arrangePhoto({ lead, figure, closing }: SlideContent, space: SlideSpace): Arrangement | undefined {
+  if (!figure || !isImageBlock(figure) || measureCaption([...lead, ...closing]) > getCaptionHeight(2)) return undefined
+  const [image] = figure.children
+  const ratio = getAspectRatio(image)
+  const isPhotograph =
+    /\.jpe?g$/i.test(image.url) &&
+    !RE_NOT_A_PHOTOGRAPH.test(`${image.alt} ${image.url.split('/').at(-1)}`) &&
+    (image.data?.width ?? 0) >= PHOTO.minWidth &&
+    ratio >= PHOTO.minRatio &&
+    ratio <= PHOTO.maxRatio
+  // All the text is below the photograph.
+  return isPhotograph || (space.isRequested && !image.data?.drawing) ? { sizes: {}, props: { closing: 0 } } : undefined
+}
+
+/** Largest scale at which a raster image still looks sharp. */
+const MAX_IMAGE_SCALE = 1.6
+
+/** Limits how far a low-resolution image is enlarged. */
+export function getImageProps([block, ...others]: RootContent[]): { [key: string]: Json } {
+  const image = block && isImageBlock(block) && others.length === 0 ? block.children[0] : undefined
+  const isRaster = image && !image.data?.drawing && !/\.svg$/i.test(image.url)
+  return isRaster && image.data?.width ? { pictureWidth: Math.floor(image.data.width * MAX_IMAGE_SCALE) } : {}
+}
+
+/** The frame around a placeholder's text, on each side. */
+const PLACEHOLDER_PADDING = 32
+
+/** A remote image is only a link, so it gets a label that says what it stands for. */
+function labelRemoteImage(block: Paragraph, language: string): Paragraph {
+  const [link, ...others] = block.children
+  if (link?.type !== 'link' || others.length > 0 || !URL.canParse(link.url)) return block
+  const label = formatLabel('remote-image', language, { host: new URL(link.url).host })
+  return { ...block, children: [createText(label), { type: 'break' }, link] }
+}
+
+/** Stands in for images that are missing or on another site. */
+export function arrangePlaceholder(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const { lead, figures, closing } = content
+  if (figures.length === 0 || !figures.every(({ data }) => data?.missing)) return undefined
+  const blocks = figures.map(block => (block.type === 'paragraph' ? labelRemoteImage(block, space.language) : block))
+  const height = measureBlocks(blocks, columns.full - 2 * PLACEHOLDER_PADDING, body, 'normal') + 2 * PLACEHOLDER_PADDING
+  return height <= getFigureHeight(content, space) ? { sizes: {}, body: [...lead, ...blocks, ...closing] } : undefined
+}

@@ -1,0 +1,26 @@
+import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
+import { columns } from '../measure/geometry.ts'
+import { measureInlineHeight } from '../measure/heights.ts'
+import { isParagraph } from '../slide.ts'
+import { getFigureHeight, sum } from './measure.ts'
+
+/** The width that a button's number and padding take. Its vertical padding and the gap below it are in em. */
+const BUTTON = { x: 120, padding: 0.8, gap: 0.45, border: 6, leading: 1.25 }
+
+/** Sizes the buttons of a question's choices. */
+export function arrangeQuestion(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const { figure, lead, closing } = content
+  if (figure?.type !== 'list') return undefined
+  const height = getFigureHeight({ ...content, lead: [...lead, ...closing], closing: [] }, space)
+  const text = [32, 28, 25, 22, 20].find(size => {
+    const measureChoice = ({ children }: (typeof figure.children)[number]) =>
+      sum(
+        children
+          .filter(isParagraph)
+          .map(row => measureInlineHeight(row.children, columns.full - BUTTON.x, size, BUTTON.leading)),
+      )
+    const spacing = (BUTTON.padding + BUTTON.gap) * size + BUTTON.border
+    return sum(figure.children.map(item => measureChoice(item) + spacing)) - BUTTON.gap * size <= height
+  })
+  return text ? { sizes: { text } } : undefined
+}

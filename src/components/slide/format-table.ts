@@ -1,0 +1,36 @@
+import type { VNode } from 'vue'
+import { cloneVNode, h } from 'vue'
+import { getChildren, getElements, getText } from './vnodes.ts'
+
+function isBoldRow(row: VNode): boolean {
+  const cells = getElements(row, 'td').filter(cell => getText(cell).trim() !== '')
+  const isBold = (cell: VNode) => getText(getElements(cell, 'strong')).trim() === getText(cell).trim()
+  // A lone bold cell is a subheading.
+  return cells.length > 1 && cells.every(isBold)
+}
+
+/** Highlights the rows that are bold throughout, unless most are. */
+function highlightRows(body: VNode): VNode {
+  const rows = getElements(body, 'tr')
+  const bold = rows.filter(isBoldRow)
+  if (bold.length === 0 || bold.length > rows.length / 2) return body
+  const marked = rows.map(row => (bold.includes(row) ? cloneVNode(row, { class: 'highlighted-row' }) : row))
+  return h('tbody', body.props, marked)
+}
+
+/** Highlights a table's bold rows, and wraps it in a box that is as tall as its rows need. Returns other nodes unchanged. */
+export function formatTable(node: VNode): VNode {
+  if (node.type !== 'table') return node
+  const bodies = getElements(node, 'tbody')
+  const table = h(
+    'table',
+    node.props,
+    getChildren(node).map(child => {
+      const body = bodies.find(some => some === child)
+      return body ? highlightRows(body) : child
+    }),
+  )
+  table.dirs = node.dirs
+  const rows = bodies.flatMap(body => getElements(body, 'tr')).length
+  return h('div', { class: ['table-box', node.props?.class], style: { '--rows': rows } }, [table])
+}

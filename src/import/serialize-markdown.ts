@@ -1,10 +1,11 @@
-/** Serializes imported content so that its text stays text in every Markdown dialect that the compiler reads. */
-import type { Emphasis, Parents, Root, RootContent, Text } from 'mdast'
+import type { Emphasis, Html, Parents, Root, RootContent, Text } from 'mdast'
 import type { Handle, Info, Options, State, Unsafe } from 'mdast-util-to-markdown'
 import { toMarkdown } from 'mdast-util-to-markdown'
 import remarkGfm from 'remark-gfm'
 import { unified } from 'unified'
-import { separateNestedList } from '#compiler/source'
+import { hasMergedCells, separateNestedList } from '#compiler/source'
+/** Serializes imported content so that its text stays text in every Markdown dialect that the compiler reads. */
+import { serializeMergedTable } from './serialize-merged-table.ts'
 
 /** Text that would be read as math, a comment, a template tag, an emoji code or another tool's markup. */
 const DIALECT_SYNTAX: Unsafe[] = [
@@ -41,9 +42,21 @@ function createMarkHandler(defaultElement: string, delimiter?: string): Handle {
   return Object.assign(handle, { peek: () => '<' })
 }
 
+/** `$…$` isn't a formula next to a word or another formula, and may be a price if a digit follows. GitHub's form always is. */
+function serializeHtml({ value }: Html, _: Parents | undefined, __: State, { before, after }: Info): string {
+  const [, tex] = /^\$([^$`].*)\$$/s.exec(value) ?? []
+  const isAmbiguous = /[\p{L}\p{N}$]$/u.test(before) || /^[\p{L}\p{N}$]/u.test(after) || /^\d.*\s/.test(tex ?? '')
+  return tex && isAmbiguous ? `$\`${tex}\`$` : value
+}
+
 export function serializeImported(children: RootContent[]): string {
   const gfm = unified().use(remarkGfm, { tablePipeAlign: false }).freeze().data('toMarkdownExtensions')
-  const root: Root = { type: 'root', children }
+  const root: Root = {
+    type: 'root',
+    children: children.map(block =>
+      block.type === 'table' && hasMergedCells(block) ? { type: 'html', value: serializeMergedTable(block) } : block,
+    ),
+  }
   return toMarkdown(root, {
     bullet: '-',
     extensions: gfm?.flat() as Options[],
@@ -51,6 +64,7 @@ export function serializeImported(children: RootContent[]): string {
     join: [separateNestedList],
     handlers: {
       text: serializeText,
+      html: Object.assign(serializeHtml, { peek: ({ value }: Html) => value.charAt(0) }),
       break: () => '<br>',
       strong: createMarkHandler('strong', '**'),
       emphasis: createMarkHandler('em', '*'),

@@ -208,8 +208,8 @@ describe('warns about', () => {
     ['simplified-colour', paragraph(run('a ') + run('b', '<w:color w:val="FF0000"/>')), 'a <mark>b</mark>'],
     [
       'merged-cells',
-      table(cell(line('a'), '<w:gridSpan w:val="2"/>'), cell('', '<w:vMerge/>') + cell(line('b'))),
-      '| a | a |\n| - | - |\n| a | b |',
+      table(cell(line('a'.repeat(201)), '<w:gridSpan w:val="2"/>'), cell('', '<w:vMerge/>') + cell(line('b'))),
+      `| ${'a'.repeat(201)} | ″ |\n| - | - |\n| ″ | b |`,
     ],
   ])('%s', async (warning, body, text) => {
     expect(await importWord({ body, numbering, parts })).toMatchObject({ text, warnings: [warning] })
@@ -238,7 +238,10 @@ it('locates warnings by the visible text at or before them', async () => {
   const hidden = paragraph(run('ZQ', '<w:vanish/>'))
   const hiddenRow = table(`<w:trPr><w:hidden/></w:trPr>${cell(line('ZQ'))}`)
   const question = line('What is the capital of the Commonwealth of Australia?')
-  const merged = table(cell(line('a')) + cell(line('b')), cell(line('Swim'), '<w:gridSpan w:val="2"/>'))
+  const merged = table(
+    cell(line('a')) + cell(line('b')),
+    cell(line('Swim') + line('far '.repeat(60)), '<w:gridSpan w:val="2"/>'),
+  )
   const body = line('Quiz', 'Heading1') + hiddenRow + question + hidden + hidden + line('Plan', 'Heading1') + merged
   const { warnings } = await unpack({ path: 'a.docx', bytes: createWordDocument({ body }) }, { cropImage })
   expect(warnings.map(warning => formatImportWarning(warning, 'a.docx', getMessages('editor', 'en')))).toEqual([

@@ -1,9 +1,10 @@
-/** Groups Word's flat paragraphs into Markdown blocks. */
 import type { Heading, Paragraph, RootContent } from 'mdast'
 import type { WordBlock, WordParagraph } from './paragraphs.ts'
 import type { Span } from './spans-to-markdown.ts'
 import { createText } from '#compiler/source'
-import { buildLists } from './lists.ts'
+/** Groups Word's flat paragraphs into Markdown blocks. */
+import { markContinuations, markTerms, splitAtLineBreaks } from './indentation.ts'
+import { buildLists, joinCodeLines } from './lists.ts'
 import { createSpan, isWordParagraph, prependLabel } from './paragraphs.ts'
 import {
   GAP,
@@ -54,11 +55,7 @@ function toHeading(paragraph: WordParagraph): Heading {
 function convertGroup(key: string, paragraphs: WordParagraph[]): RootContent[] {
   if (key === 'contents') return []
   if (key === 'code') {
-    const value = paragraphs
-      .map(({ spans }) => spans.map(getSpanText).join(''))
-      .join('\n')
-      .replace(/^\n+/, '')
-      .trimEnd()
+    const value = joinCodeLines(paragraphs)
     const others = paragraphs.flatMap(({ spans }) => spans.filter(span => !hasText(span) && !isBlank(span)))
     const rest: Paragraph[] = others.length > 0 ? [{ type: 'paragraph', children: toPhrasing(others) }] : []
     return value === '' ? rest : [{ type: 'code', value }, ...rest]
@@ -91,7 +88,8 @@ function removeEmptyParagraphs(blocks: WordBlock[]): WordBlock[] {
 }
 
 export function convertBlocks(blocks: WordBlock[]): RootContent[] {
-  return groupAdjacent(convertTypedLists(removeEmptyParagraphs(blocks)), getGroupKey).flatMap(({ key, items }) =>
-    key === 'converted' ? (items as RootContent[]) : convertGroup(key, items as WordParagraph[]),
+  const paragraphs = removeEmptyParagraphs(blocks).flatMap(splitAtLineBreaks)
+  return groupAdjacent(markContinuations(markTerms(convertTypedLists(paragraphs))), getGroupKey).flatMap(
+    ({ key, items }) => (key === 'converted' ? (items as RootContent[]) : convertGroup(key, items as WordParagraph[])),
   )
 }

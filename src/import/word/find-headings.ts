@@ -1,8 +1,10 @@
-/** Finds a document's title and headings. */
 import type { Role, WordBlock, WordParagraph } from './paragraphs.ts'
 import { toPlainText } from '#compiler/source'
+/** Finds a document's title and headings. */
+import { markContinuations } from './indentation.ts'
 import { isWordParagraph } from './paragraphs.ts'
 import { getSpanText, hasText, isBlank, toPhrasing } from './spans-to-markdown.ts'
+import { convertTypedLists } from './typed-lists.ts'
 
 const MAX_HEADING_LENGTH = 80
 /** How much larger than the body text a line must be to count as a heading. */
@@ -33,6 +35,27 @@ function findBoldHeadings(blocks: WordBlock[]): { headings: Set<WordBlock>; titl
   return { headings, title: second && headings.has(second) && isBoldLine(first) ? first : undefined }
 }
 
+/** Lists bullets, sub-items, indented descriptions, and numbered items that directly follow or precede a sibling. */
+function findListContent(blocks: WordBlock[]): Set<WordBlock> {
+  const filled = blocks.filter(block => !isWordParagraph(block) || !block.spans.every(isBlank))
+  const markers = markContinuations(convertTypedLists(filled)).map(block =>
+    isWordParagraph(block) ? block.marker : undefined,
+  )
+  return new Set(
+    filled.filter((_, at) => {
+      const marker = markers[at]
+      const isSibling = (other?: WordParagraph['marker']) =>
+        other?.label && other.listId === marker?.listId && other.level === 0
+      const isTyped = marker?.listId === 'typed'
+      return (
+        marker &&
+        (marker.isBullet ||
+          (!isTyped && (marker.level > 0 || isSibling(markers[at - 1]) || isSibling(markers[at + 1]))))
+      )
+    }),
+  )
+}
+
 /**
  * In a document without heading styles, short lines in larger type are headings, and a single largest one is the title.
  * Bold lines in the size of the body are the lowest levels.
@@ -40,6 +63,7 @@ function findBoldHeadings(blocks: WordBlock[]): { headings: Set<WordBlock>; titl
 function inferHeadings(paragraphs: WordParagraph[], blocks: WordBlock[]): void {
   const bodySize = findBodySize(paragraphs)
   const bold = findBoldHeadings(blocks)
+  const listContent = findListContent(blocks)
   const getSize = (paragraph: WordParagraph) => {
     const size = Math.min(...paragraph.spans.filter(hasText).map(span => span.size))
     if (size >= bodySize * MIN_HEADING_SCALE) return size
@@ -48,7 +72,7 @@ function inferHeadings(paragraphs: WordParagraph[], blocks: WordBlock[]): void {
   const headings = paragraphs.filter(
     paragraph =>
       paragraph.role === 'text' &&
-      !paragraph.marker?.isBullet &&
+      !listContent.has(paragraph) &&
       getText(paragraph).length <= MAX_HEADING_LENGTH &&
       !/[.,;]$|___|……/.test(getText(paragraph)) &&
       getSize(paragraph) > 0,

@@ -40,6 +40,16 @@ const ACCENTS: Record<string, string> = {
   '\u20D7': 'vec',
   '\u20E1': 'overleftrightarrow',
 }
+/** Arrows that grow with their label. */
+const ARROWS: Record<string, string> = {
+  '→': 'xrightarrow',
+  '←': 'xleftarrow',
+  '↔': 'xleftrightarrow',
+  '⇒': 'xRightarrow',
+  '⇐': 'xLeftarrow',
+  '⇔': 'xLeftrightarrow',
+  '⇌': 'xrightleftharpoons',
+}
 const ALPHABETS: Record<string, string> = { 'double-struck': 'mathbb', 'script': 'mathcal', 'fraktur': 'mathfrak' }
 const FONT_STYLES: Record<string, string> = { p: 'mathrm', b: 'mathbf', bi: 'boldsymbol' }
 
@@ -115,6 +125,9 @@ export function convertFormula(element: Element, warnings: WarningSink): string 
     case 'm:groupChr': {
       const character = getOption('chr') ?? '⏟'
       const side = getOption('pos') === 'top' ? 'over' : 'under'
+      // The arrow is on the baseline, and the text is its label.
+      const arrow = (getOption('vertJc') === 'bot') === (side === 'under') ? ARROWS[character] : undefined
+      if (arrow) return side === 'under' ? `\\${arrow}{${convert('e')}}` : `\\${arrow}[{${convert('e')}}]{}`
       return `\\${side}${'⏟⏞'.includes(character) ? 'brace' : `set{${escapeTex(character)}}`}{${convert('e')}}`
     }
     case 'm:borderBox': {

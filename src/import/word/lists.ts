@@ -1,8 +1,8 @@
-import type { List, ListItem, Paragraph } from 'mdast'
+import type { Code, List, ListItem, Paragraph } from 'mdast'
 import type { ListMarker } from './numbering.ts'
 import type { WordParagraph } from './paragraphs.ts'
-import { prependLabel } from './paragraphs.ts'
-import { toPhrasing } from './spans-to-markdown.ts'
+import { prependLabel, TAB_WIDTH } from './paragraphs.ts'
+import { getSpanText, hasText, isBlank, toPhrasing } from './spans-to-markdown.ts'
 
 declare module 'mdast' {
   interface ListItemData {
@@ -16,6 +16,8 @@ interface OpenList {
   marker: ListMarker
 }
 
+const MAX_CODE_INDENT = 80
+
 /** Bullets that say something about their item. */
 const CHECKBOXES: [RegExp, boolean][] = [
   [/^[☐□❑❒◻⬜🞎🞏]$/u, false],
@@ -28,13 +30,33 @@ function compareDepth(a: ListMarker, b: ListMarker): number {
   return a.level - b.level || indent
 }
 
+/** Turns the paragraphs' indents into four spaces per tab stop. */
+export function joinCodeLines(paragraphs: WordParagraph[]): string {
+  const margin = paragraphs.reduce(
+    (least, { indent, spans }) => (spans.some(hasText) ? Math.min(least, indent) : least),
+    Infinity,
+  )
+  return paragraphs
+    .map(({ spans, indent }) => {
+      const spaces = Math.min(Math.max(0, Math.round((4 * (indent - margin)) / TAB_WIDTH)), MAX_CODE_INDENT)
+      return spans
+        .map(getSpanText)
+        .join('')
+        .replaceAll(/^(?=.)/gm, ' '.repeat(spaces))
+    })
+    .join('\n')
+    .replace(/^\n+/, '')
+    .trimEnd()
+}
+
 /**
  * Nests consecutive list paragraphs. Markdown can only count 1, 2, 3, so any other marker becomes the start of a
  * bulleted item's text.
  */
-export function buildLists(paragraphs: WordParagraph[]): (List | Paragraph)[] {
-  const result: (List | Paragraph)[] = []
+export function buildLists(paragraphs: WordParagraph[]): (List | Paragraph | Code)[] {
+  const result: (List | Paragraph | Code)[] = []
   const open: OpenList[] = []
+  const codeLines = new Map<Code, WordParagraph[]>()
   for (const paragraph of paragraphs) {
     const { marker, spans } = paragraph
     if (!marker) continue
@@ -44,7 +66,18 @@ export function buildLists(paragraphs: WordParagraph[]): (List | Paragraph)[] {
     open.length = open.findLastIndex(list => compareDepth(list.marker, marker) <= 0) + 1
     const last = open.at(-1)
     if (marker.label === '') {
-      ;(last?.list.children.at(-1)?.children ?? result).push(text)
+      const siblings = last?.list.children.at(-1)?.children ?? result
+      const isCode = paragraph.role === 'code' && spans.every(span => hasText(span) || isBlank(span))
+      const above = siblings.at(-1)
+      if (isCode && above?.type === 'code') {
+        codeLines.get(above)?.push(paragraph)
+      } else if (isCode) {
+        const code: Code = { type: 'code', value: '' }
+        codeLines.set(code, [paragraph])
+        siblings.push(code)
+      } else {
+        siblings.push(text)
+      }
       continue
     }
     const checked = CHECKBOXES.find(([pattern]) => pattern.test(marker.label))?.[1]
@@ -59,5 +92,6 @@ export function buildLists(paragraphs: WordParagraph[]): (List | Paragraph)[] {
     list.children.push(item)
     open.push({ list, marker })
   }
+  for (const [code, lines] of codeLines) code.value = joinCodeLines(lines)
   return result
 }

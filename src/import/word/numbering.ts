@@ -38,7 +38,7 @@ function indexChildren(parent: Element | undefined, name: string, key: string): 
   return new Map(findChildren(parent, name).map(child => [getAttribute(child, key)?.value, child]))
 }
 
-function readIndent(properties: (Element | undefined)[]): number | undefined {
+export function readIndent(properties: (Element | undefined)[]): number | undefined {
   const indent = findProperty(properties, 'w:ind')
   const value = (getAttribute(indent, 'w:left') ?? getAttribute(indent, 'w:start'))?.value
   return value === undefined ? undefined : Number(value)

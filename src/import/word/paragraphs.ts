@@ -1,11 +1,12 @@
-/** Reads a document body as a flat list of paragraphs with their roles, and converted tables. */
 import type { RootContent } from 'mdast'
 import type { WordContext } from './context.ts'
 import type { ListMarker } from './numbering.ts'
 import type { Span } from './spans-to-markdown.ts'
 import { createText } from '#compiler/source'
+/** Reads a document body as a flat list of paragraphs with their roles, and converted tables. */
+import { readIndent } from './numbering.ts'
 import { readParagraphContent } from './read-text-runs.ts'
-import { hasText, isBlank, markGaps } from './spans-to-markdown.ts'
+import { getSpanText, hasText, isBlank, markGaps } from './spans-to-markdown.ts'
 import { findProperty, getStyleName } from './styles.ts'
 import { convertTable } from './tables.ts'
 import { findChild, getAttribute, getName, listContent, readToggle, readValue } from './xml.ts'
@@ -30,6 +31,10 @@ export interface WordParagraph {
   level: number
   spans: Span[]
   marker?: ListMarker
+  /** Of its text, in twips, with leading tabs. */
+  indent: number
+  /** Its number or bullet is left of the indent. */
+  isHanging?: boolean
 }
 
 export type WordBlock = WordParagraph | RootContent
@@ -68,6 +73,26 @@ function readRole(
   return { role: isCode ? 'code' : 'text', level: 0 }
 }
 
+/** Word's default, in twips. */
+export const TAB_WIDTH = 720
+/** One tab before longer text indents only its first line. */
+const MAX_LINE_LENGTH = 90
+
+function readPosition(
+  properties: (Element | undefined)[],
+  spans: Span[],
+  role: Role,
+  marker: ListMarker | undefined,
+): Pick<WordParagraph, 'indent' | 'isHanging'> {
+  if (marker) return { indent: marker.indent ?? (marker.level + 1) * TAB_WIDTH, isHanging: true }
+  const read = (name: string) => Number(getAttribute(findProperty(properties, 'w:ind'), name)?.value) || 0
+  const text = spans.map(getSpanText).join('')
+  // Code keeps its tabs as text.
+  const tabs = role === 'code' ? 0 : text.search(/[^\t]|$/)
+  const firstLine = text.length <= MAX_LINE_LENGTH || role === 'code' ? read('w:firstLine') + tabs * TAB_WIDTH : 0
+  return { indent: (readIndent(properties) ?? 0) + firstLine, isHanging: read('w:hanging') > 0 }
+}
+
 export function readBlocks(container: Element | undefined, context: WordContext): WordBlock[] {
   const blocks: WordBlock[] = []
   /** A drop cap, or a paragraph whose end is a tracked deletion, joins the next paragraph. */
@@ -99,7 +124,14 @@ export function readBlocks(container: Element | undefined, context: WordContext)
       const properties = [direct, ...chain.map(style => findChild(style, 'w:pPr'))]
       const marker = context.numbering.advance(properties, styleId)
       const { role, level } = readRole(chain, properties, spans)
-      const paragraph: WordParagraph = { type: 'word-paragraph', role, level, spans, marker }
+      const paragraph: WordParagraph = {
+        type: 'word-paragraph',
+        role,
+        level,
+        spans,
+        marker,
+        ...readPosition(properties, spans, role, marker),
+      }
       if (role === 'contents' && !isInContents(blocks.at(-1))) context.warnings.add('dropped-contents')
       context.paragraphs.set(element, paragraph)
       blocks.push(paragraph)

@@ -167,11 +167,14 @@ export function readParagraphContent(
         return reference && add(reference, format)
       }
       case 'm:oMath': {
-        const tex = convertFormula(element, context.warnings)
-          .replace(/(?:\\ |\s)+$/, '')
-          .trim()
+        const padded = convertFormula(element, context.warnings)
+        const tex = padded.replace(/^(?:\\ |\s)+/, '').replace(/(?:\\ |\s)+$/, '')
         const delimiter = getName(element.parentNode as Element) === 'm:oMathPara' ? '$$' : '$'
-        return tex ? add({ type: 'html', value: `${delimiter}${tex}${delimiter}` }, format) : undefined
+        // A space that was typed inside the formula separates it from the text.
+        const typed = element.textContent ?? ''
+        if (/^\s/.test(typed) && !padded.startsWith(tex)) add(createText(' '), format)
+        if (tex) add({ type: 'html', value: `${delimiter}${tex}${delimiter}` }, format)
+        return /\s$/.test(typed) && !padded.endsWith(tex) ? add(createText(' '), format) : undefined
       }
       case 'w:drawing':
       case 'w:pict':

@@ -8,16 +8,19 @@ import { findChild, listContent, readToggle, readValue } from './xml.ts'
 
 /** Word's own limit. */
 const MAX_COLUMNS = 63
-/** In characters. A merged cell with more text is written once, and its other places get a ditto mark. */
+/** In characters. The compiler repeats a merged cell's text, so a longer one is split, and gets ditto marks. */
 const MAX_REPEATED_LENGTH = 200
 const DITTO = '″'
+/** Stands for the shading of an empty cell. */
+const SHADED = '■'
 
 interface Cell {
   /** As read, so that the paragraphs of a layout table can join the document's outline. */
   source: WordBlock[]
   blocks: RootContent[]
   firstParagraph?: Element
-  isShaded?: boolean
+  /** Its colour, unless that is white. */
+  shading?: string
 }
 
 const readCount = (value: string | undefined) => Math.min(MAX_COLUMNS, Math.max(0, Number(value) || 0))
@@ -76,7 +79,7 @@ function readCell(cell: Element, context: WordContext): Cell {
     source,
     blocks: context.convertBlocks(source),
     firstParagraph: listContent(cell, ['w:p'])[0],
-    isShaded: shading !== undefined && shading.toUpperCase() !== WHITE,
+    shading: shading?.toUpperCase() === WHITE ? undefined : shading?.toUpperCase(),
   }
 }
 
@@ -112,7 +115,7 @@ function isBold({ source }: Cell): boolean {
 /** The first row is the header, unless "Header Row" is off and nothing else sets the row apart. */
 function hasHeaderRow(table: Element, [first = [], ...rest]: Cell[][]): boolean {
   const isRepeated = readToggle(findChild(listContent(table, ['w:tr'])[0], 'w:trPr', 'w:tblHeader'))
-  const isSetApart = (cell: Cell) => cell.isShaded || isBold(cell)
+  const isSetApart = (cell: Cell) => cell.shading !== undefined || isBold(cell)
   return (
     isRepeated ||
     isEdgeStyled(table, 'firstRow') !== false ||
@@ -120,6 +123,21 @@ function hasHeaderRow(table: Element, [first = [], ...rest]: Cell[][]): boolean 
     [...first, ...rest.flat()].some(hasImage)
   )
 }
+
+/** Shading says something about a cell, unless it fills a column, or is one of several shaded rows. */
+function findMarkedCells(body: Cell[][]): Set<Cell> {
+  const isBand = (row: Cell[]) => row.every(({ shading }) => shading && shading === row[0]?.shading)
+  const bands = body.filter(isBand)
+  const isEmphasis = (row: Cell[]) => bands.length === 1 && body.length > 3 && new Set(row).size > 1
+  const rows = body.filter(row => !isBand(row) || isEmphasis(row))
+  const isColumn = (rows[0] ?? []).map(({ shading }, at) => rows.every(row => row[at]?.shading === shading))
+  return new Set(
+    rows.flatMap(row => row.filter((cell, at) => cell.shading && !(isColumn[at] && cell.blocks.length > 0))),
+  )
+}
+
+const hasFootnote = (node: PhrasingContent): boolean =>
+  node.type === 'footnoteReference' || ('children' in node && node.children.some(hasFootnote))
 
 export function convertTable(table: Element, context: WordContext): WordBlock[] {
   const grid = readGrid(table, context)
@@ -131,17 +149,41 @@ export function convertTable(table: Element, context: WordContext): WordBlock[] 
   if (cells.every(({ blocks }) => blocks.length === 0)) return []
   // The compiler expects the captions of images in the header row.
   if (grid.length === 2 && first.every(hasImage) && !second.some(hasImage)) grid.reverse()
-  const repeats = new Map<Cell, PhrasingContent[]>()
+  const hasHeader = hasHeaderRow(table, grid)
+  const marked = findMarkedCells(grid.slice(Number(hasHeader)))
+  const shades = new Set(Array.from(marked, ({ shading }) => shading))
+  if (shades.size > 1) context.warnings.add('simplified-colour', [...marked][0]?.firstParagraph)
   function convertCell(cell: Cell): PhrasingContent[] {
-    const repeat = repeats.get(cell)
-    if (repeat?.length) context.warnings.add('merged-cells', cell.firstParagraph)
-    if (repeat) return repeat
     const onNestedTable = () => context.warnings.add('nested-table', cell.firstParagraph)
-    const lines = cell.blocks.flatMap(block => toLines(block, onNestedTable))
-    const content = join(lines, { type: 'break' })
-    repeats.set(cell, toPlainText(content).length > MAX_REPEATED_LENGTH ? [createText(DITTO)] : content)
-    return content
+    const content = join(
+      cell.blocks.flatMap(block => toLines(block, onNestedTable)),
+      { type: 'break' },
+    )
+    if (!marked.has(cell) || hasImage(cell)) return content
+    return content.length > 0
+      ? [{ type: 'emphasis', children: content, data: { hName: 'mark' } }]
+      : [createText(SHADED)]
   }
-  const rows = grid.map(row => row.map(convertCell))
-  return [createTable(hasHeaderRow(table, grid) ? rows : [[], ...rows])]
+  const contents = new Map(cells.map(cell => [cell, convertCell(cell)]))
+  // Merged cells need HTML, in which footnotes don't work.
+  const canMerge = ![...contents.values()].flat().some(hasFootnote)
+  const mergeIds = new Map<Cell, number>()
+  const seen = new Set<Cell>()
+  const rows = grid.map(row =>
+    row.map(cell => {
+      const content = contents.get(cell) ?? []
+      if (!seen.has(cell)) return seen.add(cell) && content
+      const isLong = toPlainText(content).length > MAX_REPEATED_LENGTH
+      if (content.length > 0 && canMerge && !isLong) mergeIds.set(cell, mergeIds.get(cell) ?? mergeIds.size + 1)
+      else if (content.length > 0) context.warnings.add('merged-cells', cell.firstParagraph)
+      return isLong ? [createText(DITTO)] : content
+    }),
+  )
+  const result = createTable(hasHeader ? rows : [[], ...rows])
+  result.children
+    .slice(Number(!hasHeader))
+    .forEach((row, y) =>
+      row.children.forEach((cell, x) => (cell.data = { mergeId: grid[y]?.[x] && mergeIds.get(grid[y][x]) })),
+    )
+  return [result]
 }

@@ -1,10 +1,11 @@
-/** Recognizes lists whose numbers, letters or bullets were typed as text. */
 import type { ListMarker } from './numbering.ts'
 import type { WordBlock, WordParagraph } from './paragraphs.ts'
 import type { Span } from './spans-to-markdown.ts'
 import { createText } from '#compiler/source'
+/** Recognizes lists whose numbers, letters or bullets were typed as text. */
+import { isIndentedBelow, isUnmarked } from './indentation.ts'
 import { isWordParagraph } from './paragraphs.ts'
-import { getSpanText, groupAdjacent } from './spans-to-markdown.ts'
+import { getSpanText } from './spans-to-markdown.ts'
 
 /** A hyphen before a digit or a single letter may be a minus sign. */
 const RE_MARKER = /^\s*(?:([•·▪●]|-(?=\s+\p{L}{2}))|(\d{1,3}[.)])|(\(?[a-z]\)|[a-z]\.))[ \t\xA0]+(?=\S)/iu
@@ -28,14 +29,16 @@ function removePrefix(spans: Span[], length: number): Span[] {
   })
 }
 
-/** Each new kind of marker nests below the kinds before it. */
+/** Each new kind of marker nests below the kinds before it, and so does a marker that is indented further. */
 function toListItems(paragraphs: WordParagraph[]): WordParagraph[] {
-  const kinds: number[] = []
+  const open: { kind: number; paragraph: WordParagraph }[] = []
   return paragraphs.map(paragraph => {
-    const [prefix = '', ...groups] = matchMarker(paragraph) ?? []
+    const [prefix, ...groups] = matchMarker(paragraph) ?? []
+    if (prefix === undefined) return paragraph
     const kind = groups.findIndex(Boolean)
-    const level = kinds.includes(kind) ? kinds.indexOf(kind) : kinds.length
-    kinds.splice(level, Infinity, kind)
+    const sibling = open.findIndex(other => other.kind === kind && !isIndentedBelow(paragraph, other.paragraph))
+    const level = sibling < 0 ? open.length : sibling
+    open.splice(level, Infinity, { kind, paragraph })
     const marker: ListMarker = { listId: 'typed', level, isBullet: kind === 0, label: prefix.trim() }
     return { ...paragraph, marker, spans: removePrefix(paragraph.spans, prefix.length) }
   })
@@ -43,8 +46,17 @@ function toListItems(paragraphs: WordParagraph[]): WordParagraph[] {
 
 /** One paragraph alone, such as "A. Lincoln said", is a list only if a tab follows its marker. */
 export function convertTypedLists(blocks: WordBlock[]): WordBlock[] {
-  return groupAdjacent(blocks, block => matchMarker(block) !== null).flatMap(({ key, items }) => {
-    const isList = key && (items.length > 1 || items.some(item => matchMarker(item)?.[0].includes('\t')))
-    return isList ? toListItems(items as WordParagraph[]) : items
+  // Items, and the paragraphs that are indented below them.
+  const groups: { first?: WordParagraph; members: WordBlock[] }[] = []
+  for (const block of blocks) {
+    const last = groups.at(-1)
+    const isItem = matchMarker(block) !== null
+    if (last?.first && (isItem || (isUnmarked(block) && isIndentedBelow(block, last.first)))) last.members.push(block)
+    else groups.push({ first: isItem ? (block as WordParagraph) : undefined, members: [block] })
+  }
+  return groups.flatMap(({ members }) => {
+    const markers = members.flatMap(member => matchMarker(member)?.[0] ?? [])
+    const isList = markers.length > 1 || markers.some(marker => marker.includes('\t'))
+    return isList ? toListItems(members as WordParagraph[]) : members
   })
 }

@@ -1,0 +1,46 @@
+/** Markdown tables can't merge cells, so such a table is written as HTML. */
+import type { PhrasingContent, Table } from 'mdast'
+import { joinMergedCells } from '#compiler/source'
+
+/** Also encodes what any Markdown dialect would read as markup. */
+const escapeHtml = (text: string) =>
+  text.replaceAll(/[&<>"$\\{^~%=+:@!/[\]`*_|#\n]/g, character => `&#${character.charCodeAt(0)};`)
+
+const ELEMENTS: Partial<Record<PhrasingContent['type'], string>> = { strong: 'strong', emphasis: 'em', delete: 'del' }
+
+function toHtml(node: PhrasingContent): string {
+  const content = 'children' in node ? node.children.map(toHtml).join('') : ''
+  switch (node.type) {
+    case 'text':
+      return escapeHtml(node.value)
+    // A formula, in the delimiters that work next to any character.
+    case 'html':
+      return `\\\\(${node.value.replaceAll(/^\$\$?|(?<!\\)\$\$?$/g, '')}\\\\)`
+    case 'inlineCode':
+      return `<code>${escapeHtml(node.value)}</code>`
+    case 'break':
+      return '<br>'
+    case 'image':
+      return node.url ? `<img src="${escapeHtml(node.url)}" alt="${escapeHtml(node.alt ?? '')}">` : ''
+    case 'link':
+      return `<a href="${escapeHtml(node.url)}">${content}</a>`
+    default: {
+      const element = node.data?.hName ?? ELEMENTS[node.type]
+      return element ? `<${element}>${content}</${element}>` : content
+    }
+  }
+}
+
+export function serializeMergedTable(table: Table): string {
+  const { head, body } = joinMergedCells(table)
+  const hasHeader = head.flat().some(({ cell }) => cell.children.length > 0)
+  const serializeRows = (rows: typeof head, tag: string) =>
+    rows.map(row => {
+      const cells = row.map(({ cell, attributes: { colspan, rowspan } }) => {
+        const spans = (colspan ? ` colspan="${colspan}"` : '') + (rowspan ? ` rowspan="${rowspan}"` : '')
+        return `<${tag}${spans}>${cell.children.map(toHtml).join('')}</${tag}>`
+      })
+      return `<tr>${cells.join('')}</tr>`
+    })
+  return ['<table>', ...serializeRows(hasHeader ? head : [], 'th'), ...serializeRows(body, 'td'), '</table>'].join('\n')
+}

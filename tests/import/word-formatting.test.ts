@@ -1,0 +1,91 @@
+/** Documents that are formatted by hand. */
+import { expect, it } from 'vitest'
+import { compileSlides, importWord } from './helpers.ts'
+import { BOLD, cell, item, level, line, paragraph, run, table } from './word-xml.ts'
+
+const numbering = `<w:abstractNum w:abstractNumId="1">${level(0, 'decimal', '%1.')}${level(1, 'bullet', '•')}</w:abstractNum>
+  <w:num w:numId="1"><w:abstractNumId w:val="1"/></w:num>`
+const MONO = '<w:rFonts w:ascii="Courier New"/>'
+const BREAK = '<w:r><w:br/></w:r>'
+const indented = (text: string, left: number, format = '') => paragraph(run(text, format), `<w:ind w:left="${left}"/>`)
+const math = (content: string) => `<m:oMath>${content}</m:oMath>`
+const mathRun = (text: string) => `<m:r><m:t>${text}</m:t></m:r>`
+const shaded = (text: string, fill = 'FF0000') => cell(line(text), `<w:shd w:val="clear" w:fill="${fill}"/>`)
+const row = (...texts: string[]) => texts.map(text => cell(line(text))).join('')
+
+it.each([
+  [
+    'a description below a typed bullet',
+    line('•\tChanterelle') + indented('Safe to eat', 1440) + line('•\tDeath cap') + line('Be careful.'),
+    '- Chanterelle\n\n  Safe to eat\n- Death cap\n\nBe careful.',
+  ],
+  [
+    'a description below the item that it is aligned with',
+    item('One') + item('Inner', 1, 1) + indented('Of inner', 1440) + indented('Of one', 720) + item('Two'),
+    '1. One\n   - Inner\n\n     Of inner\n\n   Of one\n2. Two',
+  ],
+  [
+    'indented body text outside the list',
+    indented('Before.', 720) + item('One') + indented('After.', 720),
+    'Before.\n\n1. One\n\nAfter.',
+  ],
+  [
+    'typed bullets nested by indentation',
+    line('• One') + indented('• Inner', 720) + line('• Two'),
+    '- One\n  - Inner\n- Two',
+  ],
+  [
+    'terms with descriptions',
+    line('Cap') + indented('The top', 720) + line('Stem') + indented('The rest', 720),
+    '- Cap\n\n  The top\n- Stem\n\n  The rest',
+  ],
+  ['the indentation of code', indented('if a:', 720, MONO) + indented('b()', 1440, MONO), '```\nif a:\n    b()\n```'],
+  [
+    'code in its list item',
+    item('Run') + indented('a', 720, MONO) + indented('b', 720, MONO) + item('Wait'),
+    '1. Run\n   ```\n   a\n   b\n   ```\n2. Wait',
+  ],
+  [
+    'a bold line in its list item',
+    item('Mix') + indented('Warning', 720, BOLD) + indented('It is hot.', 720) + item('Bake'),
+    '1. Mix\n\n   **Warning**\n\n   It is hot.\n2. Bake',
+  ],
+  [
+    'code after line breaks',
+    paragraph(run('Type this') + BREAK + run('a', MONO) + BREAK + run('b', MONO)),
+    'Type this\n\n```\na\nb\n```',
+  ],
+  ['a list typed with line breaks', paragraph(run('1. Mix') + BREAK + run('2. Bake')), '1. Mix\n2. Bake'],
+  ['an AutoCorrect arrow', paragraph(`${run('Ice ')}<w:r><w:sym w:font="Wingdings" w:char="F0E0"/></w:r>`), 'Ice →'],
+  [
+    'shading that marks cells',
+    table(row('Name', 'Mon', 'Tue'), row('Ana') + shaded('') + row(''), row('Ben', '') + shaded('Off')),
+    '| Name | Mon | Tue |\n| - | - | - |\n| Ana | ■ | |\n| Ben | | <mark>Off</mark> |',
+  ],
+  [
+    'a shaded column as plain text',
+    table(row('A', 'B'), shaded('a') + row('1'), shaded('b') + row('2')),
+    '| A | B |\n| - | - |\n| a | 1 |\n| b | 2 |',
+  ],
+])('keeps %s', async (_, body, text) => {
+  expect(await importWord({ body, numbering })).toMatchObject({ text, warnings: [] })
+})
+
+it('shows a merged cell once, with its text as text', async () => {
+  const merged = cell(paragraph(run('$9 %% <b> %% ') + math(mathRun('x'))), '<w:gridSpan w:val="2"/>')
+  const { text, warnings } = await importWord({
+    body: line('Budget', 'Heading1') + table(row('Item', 'Q1', 'Q2'), row('Rent') + merged),
+  })
+  const slides = compileSlides(text).join()
+  expect(slides).toMatch(/<td colspan="2"[^>]*>\s*\S+9 %% \S[^\sb]*b\S+ %% \$x\$\s*<\/td><\/tr>/)
+  expect(warnings).toEqual([])
+})
+
+it('renders formulas that touch a word, and labelled arrows', async () => {
+  const arrow = `<m:groupChr><m:groupChrPr><m:chr m:val="→"/><m:vertJc m:val="bot"/></m:groupChrPr><m:e>${mathRun('heat')}</m:e></m:groupChr>`
+  const body = paragraph(
+    run('Add 2') + math(mathRun('π')) + run(' to the') + math(mathRun(' α ')) + run('angle of ') + math(arrow),
+  )
+  const slides = compileSlides((await importWord({ body: line('Notes', 'Heading1') + body })).text).join()
+  expect(slides).toMatch(/\$π\$ to the \$α\$ angle of \$\\xrightarrow\{heat\}\$/)
+})

@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { reviewLines } from '../outline.ts'
-import { ARTICLE, compileSlides } from './outline-fixtures.ts'
+import { findPhrase } from '../src/outline/citations.ts'
+import { ARTICLE, compileSlides, readCited } from './outline-fixtures.ts'
 
 function check(body: string, from = '"Measurements", "Lessons"', article = ARTICLE) {
   return compileSlides(`## A title\n<!-- from: ${from} -->\n\n${body}`, article)
@@ -54,6 +55,18 @@ describe('citations', () => {
     expect(listCodes('Text.', from)).toEqual([code])
   })
 
+  it('finds every part of a block, wherever it starts and ends', () => {
+    const { blocks } = readCited()
+    fc.assert(
+      fc.property(fc.constantFrom(...blocks), fc.nat(), fc.integer({ min: 12, max: 40 }), (block, start, length) => {
+        const phrase = block.key.slice(start % block.key.length).slice(0, length)
+        fc.pre(block.depth === undefined && phrase.length >= 12)
+        expect(findPhrase(phrase, blocks)).toContain(block.index)
+      }),
+      { seed: 63 },
+    )
+  })
+
   it('never throws', () => {
     const part = fc.constantFrom(
       '"',
@@ -91,6 +104,7 @@ describe('facts', () => {
     'It "finally feels … to me"',
     '> It finally feels instant\n>\n> — A developer',
     '```yaml\n  port:   8080\n# …\nevict: lru\n```',
+    '```diff\n+ port: 8080\n```',
     'Read [this](https://example.org/lock/)',
     '![](times.png)\n*Weekly*',
     '<!-- adds: 3×, Bazel -->\n3× faster than Bazel',

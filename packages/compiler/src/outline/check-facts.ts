@@ -146,7 +146,9 @@ export function createFactChecker(
     for (const slideLine of lines) {
       const { node, text, line } = slideLine
       if (node.type === 'code' && !slideLine.isDiagram) {
-        for (const { text: code, offset, pattern } of splitCode(node.value))
+        for (const { text: code, offset, pattern } of splitCode(
+          node.lang === 'diff' ? node.value.replace(/^[+-]/gm, '') : node.value,
+        ))
           requireFact('code-not-in-source', `\`${code}\``, line + 1 + offset, other => pattern.test(getCode(other)))
         continue
       }

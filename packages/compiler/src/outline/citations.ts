@@ -30,11 +30,36 @@ function parseCitations(value: string): Citation[] {
   })
 }
 
+/** In characters. */
+const CHUNK_LENGTH = 8
+const chunkIndexes = new WeakMap<readonly CitableBlock[], Map<string, CitableBlock[]>>()
+
+function indexChunks(blocks: readonly CitableBlock[]): Map<string, CitableBlock[]> {
+  const index = new Map<string, CitableBlock[]>()
+  for (const block of blocks) {
+    for (let at = 0; at + CHUNK_LENGTH <= block.key.length; at += CHUNK_LENGTH) {
+      const chunk = block.key.slice(at, at + CHUNK_LENGTH)
+      if (!index.get(chunk)?.push(block)) index.set(chunk, [block])
+    }
+  }
+  return index
+}
+
+/** Avoids searching the whole article for every phrase: one that is two chunks long contains a whole chunk of its block. */
+function listCandidates(key: string, blocks: readonly CitableBlock[]): readonly CitableBlock[] {
+  if (key.length < 2 * CHUNK_LENGTH) return blocks
+  const index = chunkIndexes.get(blocks) ?? indexChunks(blocks)
+  chunkIndexes.set(blocks, index)
+  const found = Array.from({ length: CHUNK_LENGTH }, (_, at) => index.get(key.slice(at, at + CHUNK_LENGTH)) ?? [])
+  return [...new Set(found.flat())].sort((a, b) => a.index - b.index)
+}
+
 /** Returns the indexes of the blocks that a phrase cites: a whole heading, or else text, or else part of a heading. */
 export function findPhrase(phrase: string, blocks: readonly CitableBlock[], from = 0): number[] {
   const key = foldText(phrase)
   const [headings, texts, partial]: [number[], number[], number[]] = [[], [], []]
-  blocks.forEach((block, at) => {
+  listCandidates(key, blocks).forEach(block => {
+    const at = block.index
     if (at < from || !block.key.includes(key)) return
     // A heading's number is optional.
     const isWhole = block.key === key || block.key.replace(/^\d+/, '') === key

@@ -21,12 +21,13 @@ function listRuns(text: string): string[] {
 /** Returns a function that finds the lines that repeat five consecutive words which the article has, but not in its public text. */
 export function createPrivateTextFinder(article: CitedArticle): (lines: readonly SlideLine[]) => SlideLine[] {
   const { title, meta, blocks, unfilteredText } = article
-  const unfiltered = new Set(listRuns(unfilteredText.replace(/https?:\/\/[^\s)>"]+/g, '')))
-  const publicKey = [foldText([title, meta.description, ...meta.authors].join()), ...blocks.map(({ key }) => key)].join(
-    '',
-  )
+  const publicText = [title, meta.description, ...meta.authors, ...blocks.map(({ text }) => text)].join('\n')
+  const privateRuns = new Set(listRuns(unfilteredText.replace(/https?:\/\/[^\s)>"]+/g, '')))
+  for (const run of listRuns(publicText)) privateRuns.delete(run)
+  // Markup inside a word splits it in the file, but not in the public text.
+  const publicKey = foldText(publicText)
   return lines =>
     lines.filter(({ node, text }) =>
-      listRuns(node.type === 'code' ? node.value : text).some(run => unfiltered.has(run) && !publicKey.includes(run)),
+      listRuns(node.type === 'code' ? node.value : text).some(run => privateRuns.has(run) && !publicKey.includes(run)),
     )
 }

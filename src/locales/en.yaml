@@ -164,6 +164,7 @@ scene-block:
   card:
     ready: '{ready, number}/{desired, number} Ready'
     template: 'template: {image}'
+    restarts: '{status}, {count, plural, one {# restart} other {# restarts}}'
     job: '{state, select, failed {Failed, } other {}}{succeeded, number}/{desired, number} completions'
   figure:
     served: of visitors served
@@ -174,6 +175,9 @@ scene-block:
     time: time
     errors: '{duration} of errors'
   legend:
+    pending: Pending
+    unschedulable: Pending, unschedulable
+    ready: Ready
     starting: starting
     initializing: running an init container
     unready: running, not Ready

@@ -164,6 +164,7 @@ scene-block:
   card:
     ready: '{ready, number}/{desired, number} Ready'
     template: 'modèle : {image}'
+    restarts: '{status}, {count, plural, one {# redémarrage} other {# redémarrages}}'
     job: '{state, select, failed {Failed, } other {}}{succeeded, number}/{desired, number} réussis'
   figure:
     served: des visiteurs servis
@@ -174,6 +175,9 @@ scene-block:
     time: temps
     errors: '{duration} d’erreurs'
   legend:
+    pending: Pending
+    unschedulable: Pending, non planifiable
+    ready: Ready
     starting: démarre
     initializing: conteneur d’init en cours
     unready: lancé, pas Ready

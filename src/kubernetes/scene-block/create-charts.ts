@@ -121,16 +121,40 @@ function createCards({ state, changed }: SceneStep, context: ChartContext, shows
   })
 }
 
-function createLegend(state: ClusterState, pods: readonly ChartPod[], { t }: ChartContext): WorkloadChart['legend'] {
-  const entries = pods.flatMap(({ id, appearance, colour, node }) => {
+/** Names a pod's state, with the reason for a failure. */
+function formatPodStatus({ status, reason = 'Failed', exitCode = 0 }: PodState, { t }: ChartContext): string {
+  const isExit = reason === 'Error' || reason === 'Completed'
+  return t(`legend.${status}`, { reason: isExit ? t('exit-code', { code: exitCode }) : reason })
+}
+
+/** A pod that someone created directly is its own workload. Such pods get cards if they all fit. */
+function createPodCards({ state, changed }: SceneStep, context: ChartContext, room: number): ChartCard[] {
+  const cards = Object.entries(context.played.labels).flatMap(([id, { label, short }]): ChartCard[] => {
+    const pod = state.pods[id]
+    if (!pod || pod.owner || pod.generateName) return []
+    const status = formatPodStatus(pod, context)
+    return [
+      {
+        id,
+        title: `Pod ${label}`,
+        status: pod.restarts ? context.t('card.restarts', { status, count: pod.restarts }) : status,
+        swatch: { colour: undefined, ...(short !== label && { tag: short }) },
+        isChanged: changed.includes(id),
+        isFailed: APPEARANCES[pod.status] === 'failed',
+        isEmpty: false,
+      },
+    ]
+  })
+  return cards.length <= room ? cards : []
+}
+
+/** Explains the states of the pods that have no card, their letters, and their restarts. */
+function createLegend(state: ClusterState, pods: readonly ChartPod[], context: ChartContext): WorkloadChart['legend'] {
+  const { t } = context
+  const states = pods.flatMap(({ id, appearance, colour, node }) => {
     const pod = state.pods[id]
     if (!pod || !node || appearance === 'ready') return []
-    const status = appearance === 'down' ? 'down' : pod.status
-    const reason =
-      pod.reason === 'Error' || pod.reason === 'Completed'
-        ? t('exit-code', { code: pod.exitCode ?? 0 })
-        : (pod.reason ?? 'Failed')
-    return [{ text: t(`legend.${status}`, { reason }), appearance, colour }]
+    return [{ text: appearance === 'down' ? t('legend.down') : formatPodStatus(pod, context), appearance, colour }]
   })
   const names = pods
     .filter(pod => pod.short !== pod.label && hasLetter(pod))
@@ -141,7 +165,7 @@ function createLegend(state: ClusterState, pods: readonly ChartPod[], { t }: Cha
   })
   return [
     ...names,
-    ...entries.filter(({ text }, index) => entries.findIndex(other => other.text === text) === index),
+    ...states.filter(({ text }, index) => states.findIndex(other => other.text === text) === index),
     ...restarts,
   ]
 }
@@ -162,7 +186,7 @@ function createFigure(
   const rate = getErrorRate(state)
   if (rate > 0 || (!newest && hasErrors(played)))
     return { value: formatShare(1 - rate), label: t('figure.served'), colour: rate > 0 ? 'failing' : 'served', shares }
-  if (!newest) return undefined
+  if (!newest || (state === played.steps[0]?.state && getShare(newest.colour) === 0)) return undefined
   const isOnlyVersion = newest.tag && groups.serving.every(group => group === newest || group.tag !== newest.tag)
   const label = isOnlyVersion
     ? t('figure.version', { tag: newest.tag ?? '' })
@@ -213,6 +237,8 @@ export function createCharts(
   return played.steps.map((step, index): WorkloadChart => {
     const { state, command, actor, output } = step
     const pods = createPods(state, context)
+    const cards = createCards(step, context, showsSets)
+    const podCards = createPodCards(step, context, MAX_FULL_CARDS - cards.length)
     const endpoints = pods.filter(({ visitors }) => visitors).map(({ label }) => label)
     const isListed =
       endpoints.length > 0 && endpoints.length <= MAX_LISTED_ENDPOINTS && endpoints.join(' ').length <= 15
@@ -230,7 +256,7 @@ export function createCharts(
       },
       actor: actor ? { name: formatActor(actor, 'label', translate), program: getProgram(actor) } : undefined,
       labels: { apiServer: translate({ key: 'scene.board.name' }), pending: t('pending') },
-      cards: createCards(step, context, showsSets),
+      cards: [...cards, ...podCards],
       nodes: createNodes(state, context),
       pods,
       ...(state.endpoints && {
@@ -243,7 +269,11 @@ export function createCharts(
         figure: createFigure(state, pods, context),
       }),
       strip: createStrip(index, context),
-      legend: createLegend(state, pods, context),
+      legend: createLegend(
+        state,
+        pods.filter(pod => output ?? (pod.appearance === 'down' || !podCards.some(({ id }) => id === pod.id))),
+        context,
+      ),
     }
   })
 }

@@ -33,6 +33,16 @@ function findAuthorCaption({ command }: SceneStep, { commands }: SceneScript) {
   )
 }
 
+/** Statements without which a command's last click would be a surprise. */
+const RE_CAUSE = /^(?:refused|warning|unschedulable|preempt|taint-evict|toleration|node-lost|probe-unready|released)$/
+
+/** Print has the start, each command's first and last click, and those with a cause or the author's caption. */
+function isPrinted(step: SceneStep, script: SceneScript): boolean {
+  const { click = 1, total } = step.command ?? {}
+  const hasCause = step.statements.some(({ key }) => RE_CAUSE.test(key))
+  return click === 1 || click === total || hasCause || findAuthorCaption(step, script) !== undefined
+}
+
 function findProblems({ steps, labels, warnings: unmodelled }: PlayedBlock, script: SceneScript): BlockDiagnostic[] {
   const diagnostics = unmodelled.map((warning): BlockDiagnostic => ({ ...warning, code: 'scene-not-modelled' }))
   script.commands.forEach(({ line, captions = [] }, index) => {
@@ -62,11 +72,11 @@ export function createFrames(played: PlayedBlock, script: SceneScript, languageT
   )
   const simplified = script.visitors && translate({ key: 'scene-block.simplified' })
   const toPhrase = (text: string) => ({ key: 'scene-block.text', params: { text } })
-  const frames = played.steps.map(({ state, command }, index): BoardFrame => ({
+  const frames = played.steps.map((step, index): BoardFrame => ({
     index,
-    time: Math.round(state.time),
+    time: Math.round(step.state.time),
     runs: true,
-    ...((!command || command.click === 1 || command.click === command.total) && { onPaper: true }),
+    ...(isPrinted(step, script) && { onPaper: true }),
     caption: toPhrase(captions[index] ?? ''),
     ...(simplified && index === played.steps.length - 1 && { simplified: toPhrase(simplified) }),
     chart: charts[index],

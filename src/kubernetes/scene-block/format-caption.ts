@@ -15,9 +15,9 @@ export function fitsCaption(text: string): boolean {
   return text.length <= 150 && wrapText(text, CAPTION_WIDTH, CAPTION_STYLE).length <= 2
 }
 
-/** Rounds to seconds, or from two minutes on to minutes. */
+/** Rounds to seconds, or from four minutes on to minutes. */
 export function formatDuration(ms: number, translate: Translate): string {
-  const [unit, count] = ms < 120_000 ? ['seconds', ms / 1_000] : ['minutes', ms / 60_000]
+  const [unit, count] = ms < 240_000 ? ['seconds', ms / 1_000] : ['minutes', ms / 60_000]
   return translate({ key: `scene-block.${unit}`, params: { count: Math.round(count) } })
 }
 

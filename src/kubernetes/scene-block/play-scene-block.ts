@@ -31,7 +31,7 @@ export interface SceneStep {
   command?: { index: number; click: number; total: number; elapsed: number }
   /** Who acts, by its name in the trace. */
   actor?: string
-  /** The workloads that the click changes. */
+  /** The workloads and pods that the click changes. */
   changed: string[]
   /** What the command printed, if the picture can't show it. */
   output?: { text: string; isError: boolean }
@@ -138,7 +138,7 @@ function createSteps(command: SceneCommand, index: number, record: CommandRecord
       state: after,
       statements: describeClick(context),
       actor: click === 0 && record.writes.length > 0 ? 'kubectl' : findActor(context),
-      changed: changes.filter(({ type }) => type.startsWith('workload-')).map(({ id }) => id),
+      changed: changes.filter(({ type }) => /^(?:workload|pod)-/.test(type)).map(({ id }) => id),
     }
   })
 

@@ -50,11 +50,15 @@ watch(useIsSlideActive(), isActive => (arrives.value = isActive))
     font-size: 27px;
   }
 
-  .cover-imprint {
+  .slide-byline {
     bottom: 30px;
-    max-width: 590px;
+    max-width: 600px;
     font-size: 21px;
+  }
+
+  .slide-byline .cover-imprint {
     line-height: 1.4;
+    text-wrap: wrap;
   }
 }
 

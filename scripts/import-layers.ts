@@ -27,7 +27,7 @@ export const LAYERS: readonly string[] = [
 ]
 
 /** The web editor renders these tags too, so they count as toolkit components and may not import the talk. */
-const TOOLKIT_TAGS = ['components/CoverArt.vue', 'components/Diagram.vue']
+const TOOLKIT_TAGS = ['components/Diagram.vue']
 
 const RE_PACKAGE = /^packages\/[^/]+/
 const RE_PACKAGE_INTERNALS = /^packages\/[^/]+\/(?!test\/|README)/

@@ -37,7 +37,9 @@ function redirectMovedSlides() {
       const requestedSlide = String(params.no)
       if ((name !== 'play' && name !== 'presenter') || isSlide(requestedSlide)) return
       const { moved = {} } = configs as typeof configs & { moved?: MovedSlides }
-      const target = resolveMovedSlide(requestedSlide, moved, isSlide) ?? findParentSlide(requestedSlide, isSlide)
+      // The takeaways replace the closing slide, and have their heading's URL.
+      const redirects = { end: String(slides.value.length), ...moved }
+      const target = resolveMovedSlide(requestedSlide, redirects, isSlide) ?? findParentSlide(requestedSlide, isSlide)
       void router
         .replace({
           name,

@@ -2,7 +2,6 @@
 import type { RenderContext } from '../renderer/slide-context.ts'
 import type { EditorSlide } from './worker/types.ts'
 import { h, toRef, watch } from 'vue'
-import CoverArt from '../../components/CoverArt.vue'
 import Diagram from '../../components/Diagram.vue'
 import { renderSlide } from '../renderer/render-slide.ts'
 import { provideSlideContext } from '../renderer/slide-context.ts'
@@ -28,7 +27,6 @@ watch(
 )
 
 const components = {
-  'podium-coverart': CoverArt,
   'podium-diagram': Diagram,
   'podium-scene': () => h('p', { class: 'missing-scene' }, translate('scene-unavailable')),
 }

@@ -365,8 +365,6 @@ slide:
     read-article: Read the article
   cover:
     updated: updated {date}
-  section:
-    list: Parts
 status:
   connection-lost: The presentation server isn’t responding, so the audience’s screen won’t update. Restart it to continue from here.
   unknown-slide: Slide “{name}” was not found. Showing the first slide.

@@ -365,8 +365,6 @@ slide:
     read-article: Lire l’article
   cover:
     updated: mis à jour le {date}
-  section:
-    list: Parties
 status:
   connection-lost: 'Le serveur de présentation ne répond plus : l’écran du public n’est plus mis à jour. Relancez-le pour reprendre ici.'
   unknown-slide: Diapositive « {name} » introuvable. Voici la première.

@@ -41,7 +41,7 @@ async function createPackage(deck: PptxDeck, layouts: SlideLayout[]): Promise<Pa
   const pptx = new PptxGenJS()
   const font = escapeXml(deck.theme.font)
   pptx.layout = 'LAYOUT_WIDE'
-  pptx.theme = { headFontFace: font, bodyFontFace: font }
+  pptx.theme = { headFontFace: escapeXml(deck.theme.titleFont ?? deck.theme.font), bodyFontFace: font }
   pptx.title = removeInvalidXml(deck.title)
   pptx.author = removeInvalidXml(deck.author ?? '')
   pptx.subject = removeInvalidXml(deck.subject ?? '')

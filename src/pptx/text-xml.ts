@@ -85,6 +85,7 @@ function renderRunProperties(run: TextRun, context: PartContext): string {
     renderFill(run.color, context.theme),
     run.highlight && `<a:highlight><a:srgbClr val="${run.highlight}"/></a:highlight>`,
     run.isCode && `<a:latin typeface="${CODE_FONT}" pitchFamily="49"/>`,
+    run.isDisplay && !run.isCode && '<a:latin typeface="+mj-lt"/>',
     run.link && renderLink(run.link, context, KEEP_LINK_COLOR),
   ]
   return `<a:rPr ${attributes.filter(Boolean).join(' ')}>${children.filter(Boolean).join('')}</a:rPr>`

@@ -20,6 +20,8 @@ export interface TextRun {
   isUnderlined?: boolean
   isStruck?: boolean
   isCode?: boolean
+  /** Set in the theme's title font, also outside a title. */
+  isDisplay?: boolean
   script?: 'super' | 'sub'
   highlight?: string
   letterSpacing?: number
@@ -108,6 +110,8 @@ export interface PptxSlide {
 
 export interface PptxTheme {
   font: string
+  /** Defaults to `font`. */
+  titleFont?: string
   background: string
   text: string
   mutedText: string

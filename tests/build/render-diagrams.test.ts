@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import { renderArticleDiagrams } from '../../src/build/deck/render-diagrams.ts'
 import { parseDrawing } from '../../src/components/drawing-registry.ts'
-import { createCoverArt } from '../../src/slidev/shared/cover-art.ts'
 
 const broken = `flowchart LR
   %% who reads it
@@ -61,13 +60,6 @@ it('renders diagrams, reports the line of a broken one, and removes external lin
   expect(getSteps(states)).toEqual([[[], [0], [1]]])
   expect(getSteps(classes)).toEqual([[[], [0], [1]]])
   expect(svgs[0]).toMatch(/class="name">Animal<[\s\S]*>\+int age</)
-
-  // The cover uses the first diagram with coloured nodes, without its labels.
-  const { cover, name, svg } = createCoverArt([...drawn.files.values()].map(String), '# An article', [])!
-  expect(name).toMatch(/^cover-\w+$/)
-  expect(svg).toMatch(/<path class="way"[\s\S]*class="end"/)
-  expect(svg).not.toMatch(/<text|mended/)
-  expect(cover.ofPart!({ number: 2, of: 3, first: 10, last: 20 })).toContain('part="2/3" lines="10-20"')
 })
 
 it("uses Mermaid's drawing for unrecognised syntax, and warns about what it leaves out", async () => {

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { drawOutline } from '../../src/diagrams/cover-art.ts'
 import { applyNodeColours, unifyNodeColours } from '../../src/diagrams/unify-node-colours.ts'
 
 /** An unfolding diagram with coloured nodes and an edge from the first. */
@@ -43,17 +42,4 @@ it('applies the same colours to the portrait variant', () => {
     '',
   )
   expect(readColours(applyNodeColours(plain, { 'browser': 3, 'identity provider': 4 }))).toBe('334-')
-})
-
-it('draws an outline as cover art if the article has enough passages', () => {
-  const createPassage = (line: number, level: number, length: number) => ({ line, level, length })
-  expect(drawOutline([createPassage(1, 2, 100), createPassage(9, 2, 100)])).toBeUndefined()
-  const art = drawOutline([createPassage(1, 2, 100), createPassage(9, 3, 400), createPassage(20, 2, 1600)])!
-  expect([...art.matchAll(/data-line="(\d+)"/g)].map(([, line]) => line)).toEqual(['1', '9', '20'])
-  const widths = [...art.matchAll(/d="M([\d.]+) [\d.]+H([\d.]+)"/g)].map(([, from, to]) => Number(to) - Number(from))
-  expect(widths[2]! > widths[1]! && widths[1]! > widths[0]!).toBe(true)
-  // A long article shows only its chapters.
-  const long = Array.from({ length: 40 }, (_, i) => createPassage(i + 1, i % 8 === 0 ? 2 : 3, 100))
-  expect(drawOutline(long)!.match(/data-line/g)).toHaveLength(5)
-  expect(drawOutline(long.map(one => ({ ...one, level: 2 })))!.match(/data-line/g)!.length).toBeLessThanOrEqual(11)
 })

@@ -9,12 +9,11 @@ import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseSync } from '@slidev/parser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { collectAssetRequests, compile } from '#compiler'
+import { compile } from '#compiler'
 import { compileArticle } from '../../src/build/deck/compile.ts'
 import { editorFileName } from '../../src/editor/start-single-file-editor.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { buildBrandingCss } from '../../src/slidev/node/branding-plugin.ts'
-import { createCoverArt } from '../../src/slidev/shared/cover-art.ts'
 import { findFreePort } from '../free-port.ts'
 import { launchBrowser } from './browser.ts'
 import { getBuiltSite } from './built-site.ts'
@@ -380,12 +379,8 @@ describe('the web editor', () => {
     )
     const findNothing = () => ({ problem: 'is missing' })
     const findText = () => undefined
-    const compileToText = (source: string) => {
-      const art = createCoverArt([], source, collectAssetRequests(source, 'a.md', findText).passages)
-      const illustrations = new Map(art && [['cover', art.cover]])
-      return compile(source, { file: 'a.md', illustrations, findImage: findNothing, findText, diagrams: new Map() })
-        .text
-    }
+    const compileToText = (source: string) =>
+      compile(source, { file: 'a.md', findImage: findNothing, findText, diagrams: new Map() }).text
     expect(workerTexts).toEqual(articles.map(compileToText))
     await page.close()
   })

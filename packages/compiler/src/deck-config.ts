@@ -54,7 +54,7 @@ export interface SlideConfig {
   lead?: false | 'below'
   /** Starts a chapter in the PDF's outline and the phone's slide menu, as a section slide does. */
   opensChapter?: true
-  /** Replaces the section names above the title. */
+  /** A line above the title. */
   kicker?: LocalizedText
   /** Extra speaker notes, below the article's text. */
   notes?: LocalizedText
@@ -70,7 +70,7 @@ export interface SlideConfig {
   incremental?: boolean
   /**
    * The time of day in the talk's narrative, such as `18:00`, or one time per click. The footer then shows a timeline
-   * instead of the chapters.
+   * instead of the section.
    */
   clock?: string | string[]
   /** Explains an unexpected first time, such as a flashback or slow motion. */

@@ -11,20 +11,10 @@ export interface Illustration {
   wide?: boolean
   /** Contains its own text, so none is shown next to it. */
   speaks?: boolean
-  /** For the cover illustration: returns its markup for a section slide, with that part highlighted. */
-  ofPart?: (part: DeckPart) => string
   /** Extra frontmatter for its slide. */
   props?: { [key: string]: Json }
   /** Problems found while rendering it, which are reported with its slide. */
   diagnostics?: { line: number; message: string; code: DiagnosticCode; isNotice?: true }[]
-}
-
-/** A part of the deck: its 1-based number, the total, and its source lines. */
-export interface DeckPart {
-  number: number
-  of: number
-  first: number
-  last: number
 }
 
 /** Returns the illustration key of the scene or exercise that a slide names, if any. */

@@ -20,6 +20,7 @@ import { arrangeTimeline } from './layouts/timeline.ts'
 import { isImageBlock, isLinkList } from './markdown/blocks.ts'
 import { body, caption, columns, gaps } from './measure/geometry.ts'
 import { arrangeGallery, canShareSlide, captionWithAltText } from './slides/gallery.ts'
+import { NOTE_TYPE } from './title-slides/type-scale.ts'
 
 function defineLayout(definition: LayoutDefinition): LayoutDefinition {
   return definition
@@ -34,7 +35,6 @@ function defineList(
 }
 
 const CAPTION: TypeScale = { size: caption.size, small: caption.size, lineHeight: caption.lineHeight }
-const DISPLAY: TypeScale = { size: 24, small: 24, large: 24, lineHeight: 1.36 }
 
 /** The text column next to a figure. */
 export function getColumnBox({ height }: { height: number }): TextBox {
@@ -47,20 +47,16 @@ export const LAYOUTS = {
     role: 'cover',
     fit: 'text',
     minutes: 0.5,
-    title: { size: 60, width: 700, maxLines: 4 },
-    getTextBox: ({ titleLines }) => ({
-      width: 640,
-      height: 552 - 40 - 116 - 20 - titleLines * 60 * 1.02,
-      type: DISPLAY,
-    }),
+    title: { size: 44, width: columns.full, maxLines: 4 },
+    getTextBox: () => ({ width: columns.full, height: 0, type: NOTE_TYPE }),
   }),
   'section': defineLayout({
     role: 'divider',
     needs: 'a heading',
     fit: 'text',
     minutes: 0.5,
-    title: { size: 52, width: 800, maxLines: 2 },
-    getTextBox: ({ titleLines }) => ({ width: 720, height: 552 - 258 - 60 - titleLines * 52 * 1.06, type: DISPLAY }),
+    title: { size: 38, width: 758, maxLines: 3 },
+    getTextBox: () => ({ width: 758, height: 170, type: NOTE_TYPE }),
   }),
   'question': defineLayout({
     role: 'question',
@@ -179,8 +175,15 @@ export const LAYOUTS = {
     role: 'ending',
     fit: 'text',
     minutes: 0.5,
-    title: { size: 60, width: 720, maxLines: 3 },
-    getTextBox: () => ({ width: 640, height: 120, type: DISPLAY }),
+    title: { size: 44, width: columns.full, maxLines: 3 },
+    getTextBox: () => ({ width: columns.full, height: 170, type: NOTE_TYPE }),
+  }),
+  'takeaways': defineLayout({
+    role: 'ending',
+    hasList: true,
+    // Only content that fits gets this layout.
+    fit: 'text',
+    getTextBox: () => ({ width: columns.full, height: Infinity, type: NOTE_TYPE }),
   }),
 }
 

@@ -6,13 +6,14 @@ import type { Slide } from './slide.ts'
 import { mergeWithNextSlide } from './directives/single-slide-directives.ts'
 import { applyLayouts } from './fit/apply-layouts.ts'
 import { fitSlides } from './fit/fit-slides.ts'
-import { addSectionArt } from './slides/assign-chapters.ts'
 import { insertCustomSlides } from './slides/custom-slides.ts'
 import { addItemClicks } from './slides/incremental-list-clicks.ts'
 import { addBlockClicks } from './slides/pauses.ts'
 import { resolveLinks } from './slides/resolve-links.ts'
 import { assignRouteAliases, createAnchorResolver } from './slides/route-aliases.ts'
 import { selectShortVersion } from './slides/timing.ts'
+import { arrangeTitleSlides } from './title-slides/arrange-title-slides.ts'
+import { endWithTakeaways } from './title-slides/ending.ts'
 
 export interface TransformContext {
   article: Article
@@ -29,6 +30,7 @@ type SlideTransform = (slides: Slide[], context: TransformContext) => Slide[]
 
 /** The steps from draft slides to final slides, in order. */
 export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
+  endWithTakeaways,
   (slides, { article: { report, slideDirectives }, language }) =>
     mergeWithNextSlide(slides, slideDirectives, { language, report }),
   (slides, { article: { report, slideDirectives }, language, options: { minutes }, extents, hidden }) =>
@@ -38,9 +40,9 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   slides => slides.map(addBlockClicks),
   (slides, { article, options }) =>
     options.short ? selectShortVersion(slides) : insertCustomSlides(slides, article, options.findSlide),
-  (slides, { options }) => addSectionArt(slides, options.illustrations?.get('cover')),
   (slides, { options }) => (options.plan?.bareHeadings === 'kicker' ? slides.map(addKicker) : slides),
   assignRouteAliases,
+  (slides, { article, options }) => arrangeTitleSlides(slides, article, options.findImage),
   (slides, { article, structure }) => resolveLinks(slides, createAnchorResolver(slides, structure), article),
 ]
 

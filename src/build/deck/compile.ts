@@ -5,7 +5,6 @@ import type { IllustrationContext, ResolvedIllustrations } from '../../extension
 import type { Problem } from '../format-problems.ts'
 import type { ArticleSource } from './project-config.ts'
 import type { ArticleDiagrams } from './render-diagrams.ts'
-import { Buffer } from 'node:buffer'
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, extname, join, relative, resolve } from 'node:path'
 import { ArticleError, collectAssetRequests, compile } from '#compiler'
@@ -13,7 +12,6 @@ import { compileOutline, hasCitations, listSlides, OUTLINE_SUFFIX, readOutline }
 import extension from '#extension'
 import { UserError } from '../../errors.ts'
 import { getAddonPath, projectRoot } from '../../paths.ts'
-import { createCoverArt } from '../../slidev/shared/cover-art.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 import { loadCitedArticle, resolveCitedArticle } from './cited-article.ts'
@@ -111,12 +109,6 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     site: assets.site,
   })
   const drawn = await renderArticleDiagrams(assets.diagrams, article, output)
-  const drawings = [...drawn.files.values()].map(bytes => Buffer.from(bytes).toString())
-  const art = illustrations.has('cover') ? undefined : createCoverArt(drawings, source, assets.passages)
-  if (art) {
-    illustrations.set('cover', art.cover)
-    drawn.files.set(join(dirname(output), 'images', `${art.name}.svg`), Buffer.from(art.svg))
-  }
   const compileOptions = {
     file: basename(article),
     plan,

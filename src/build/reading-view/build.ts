@@ -22,8 +22,8 @@ export interface ReadingViewOptions extends Omit<ReadingOptions, 'highlight' | '
   links: PageContext['links']
   slideOf: PageContext['getSlideRoute']
   brandingCss?: string
-  /** Image for the top of the page. The built-in talk has its own. */
-  cover?: string
+  /** Starts in dark mode, whatever the system's setting. */
+  isDark?: boolean
   address?: string
 }
 
@@ -53,7 +53,7 @@ export async function prepareReading({
   slideOf,
   address,
   brandingCss: look,
-  cover: own,
+  isDark,
   ...options
 }: ReadingViewOptions): Promise<PreparedReading> {
   const fences = [...source.matchAll(/^[ \t>]*(?:`{3,}|~{3,})\s*\{?\.?([\w#+-]+)/gm)].map(match =>
@@ -80,7 +80,8 @@ export async function prepareReading({
       exercises: parts?.exercises ?? new Map(),
       scenes: parts?.scenes ?? new Map(),
       drawings: new Map([...planned, ...(parts?.drawings ?? [])]),
-      cover: parts?.cover ?? own,
+      cover: parts?.cover,
+      isDark,
       links,
       getSlideRoute: slideOf,
       address,

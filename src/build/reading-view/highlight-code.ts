@@ -71,7 +71,7 @@ export async function createCodeHighlighter(
     if (SESSION_LANGUAGES.includes(language) && /^\$ /m.test(code)) return renderSession(code)
     const lang = loaded.has(language) ? language : 'text'
     return highlighter
-      .codeToHtml(code, { lang, themes, defaultColor: false, transformers })
+      .codeToHtml(code, { lang, themes, defaultColor: false, tokenizeTimeLimit: 0, transformers })
       .replace(/^<pre class="[^"]*" style="[^"]*"/, `<pre class="code${RE_ASCII_ART.test(code) ? ' drawn' : ''}"`)
   }
 }

@@ -26,6 +26,8 @@ export interface PageContext {
   translate: Translate
   /** SVG shown above the title. */
   cover?: string
+  /** Starts in dark mode, whatever the system's setting. */
+  isDark?: boolean
   /** By passage ID. */
   scenes: ReadonlyMap<string, PageScene>
   /** By passage ID. */
@@ -57,7 +59,7 @@ export interface PageScene {
 }
 
 /** Runs before the first paint: applies the colour scheme and marks that JavaScript is available. */
-const COLOUR_SCHEME_SCRIPT = `(d=>{let s;try{s=localStorage.getItem('podium-scheme')}catch{}d.classList.add('js');d.classList.toggle('dark',s?s=='dark':matchMedia('(prefers-color-scheme: dark)').matches)})(document.documentElement)`
+const COLOUR_SCHEME_SCRIPT = `(d=>{let s;try{s=localStorage.getItem('podium-scheme')}catch{}d.classList.add('js');d.classList.toggle('dark',s?s=='dark':d.classList.contains('dark')||matchMedia('(prefers-color-scheme: dark)').matches)})(document.documentElement)`
 
 const CONTENT_SECURITY_POLICY = [
   "default-src 'self'",
@@ -312,7 +314,7 @@ export function renderReadingPage(reading: ReadingView, context: PageContext): s
     image: `${address ?? './'}${SHARE_IMAGE}`,
   })
   return `<!DOCTYPE html>
-<html lang="${language}"${/^(?:ar|fa|he|ur|ps|yi|dv|ckb|sd|ug)(?:-|$)/i.test(language) ? ' dir="rtl"' : ''}>
+<html lang="${language}"${/^(?:ar|fa|he|ur|ps|yi|dv|ckb|sd|ug)(?:-|$)/i.test(language) ? ' dir="rtl"' : ''}${context.isDark ? ' class="dark"' : ''}>
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${CONTENT_SECURITY_POLICY}">

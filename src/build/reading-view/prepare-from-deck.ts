@@ -5,7 +5,6 @@ import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { collectAssetRequests } from '#compiler'
-import { rethrowUnlessSystemError } from '../../errors.ts'
 import { createImageLookup } from '../deck/image-lookup.ts'
 import { createTextLookup } from '../deck/include-lookup.ts'
 import { resolveArticle } from '../deck/project-config.ts'
@@ -28,15 +27,6 @@ export interface ReadableDeck extends Partial<ArticleSource> {
 /** A prepared reading view and its assets (path relative to the page → bytes). */
 export interface DeckReading extends PreparedReading {
   files: Map<string, Uint8Array>
-}
-
-/** The cover slide's artwork, cropped to remove the space for the title. */
-async function readCoverArt(cover: string, folder: string): Promise<string | undefined> {
-  const name = /<CoverArt name="([\w-]+)"/.exec(cover)?.[1]
-  const svg = name && (await readFile(join(folder, 'images', `${name}.svg`), 'utf8').catch(rethrowUnlessSystemError))
-  return svg
-    ? svg.replace(/viewBox="[^"]*" width="\d+" height="\d+"/, 'viewBox="538 40 420 472" width="420" height="472"')
-    : undefined
 }
 
 /** Compiles a deck's article for the reading view. Without `siteOptions`, the result is only for print. */
@@ -76,7 +66,7 @@ export async function prepareDeckReading(
     diagrams: drawn.diagrams,
     drawings: await renderInlineDiagrams(drawn, article, siteOptions !== undefined),
     brandingCss: branding.style,
-    cover: await readCoverArt(compiled[0]?.content ?? '', dirname(entry)),
+    isDark: deck[0]?.colorSchema === 'dark',
     slideOf: id => routes.get(id),
     ...(siteOptions ?? { links: {} }),
   })

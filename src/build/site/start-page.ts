@@ -125,7 +125,7 @@ function renderLanguageSection(
   const translate = translator(uiLanguage, readMessages(uiLanguage))
   const formatMessage = (key: string, params = {}) => translate({ key: `start.${key}`, params })
   const renderCard = (content: string) => `<span class="card">${content}</span>`
-  // Only the talk's night scene works as a card. Generated cover art needs its slide's title and styles.
+  // Only the talk's night scene works as a card.
   const art = reading?.context.cover
   const cover =
     art && /^<svg class="[^"]*\bnight\b/.test(art)

@@ -33,8 +33,6 @@ const counter = computed(() =>
   ),
 )
 
-/** Hidden on covers, and on section slides whose art already shows the progress. */
-const isVisible = computed(() => $frontmatter.layout !== 'cover' && !$frontmatter.art)
 const isPresenterView = computed(() => $renderContext.value === 'presenter')
 
 /** The first slide's front matter is the deck's headmatter. */
@@ -44,6 +42,13 @@ const section = computed(() => $frontmatter.chapter ?? ($frontmatter.kicker ? ''
 
 /** After the reader answers a question, the next footer shows the result. */
 const hasAnswered = computed(() => readerAnswers.has($page.value - 1))
+
+/** A cover, a divider and an ending have no footer, unless it has an answer to show. */
+const isVisible = computed(() => {
+  const { layout, framed, qrCode } = $frontmatter
+  const isTitleSlide = ['cover', 'section'].includes(layout) || (layout === 'end' && !framed) || qrCode !== undefined
+  return !isTitleSlide || hasAnswered.value
+})
 
 /** On slides that have a time, the footer shows the story's timeline. */
 const isSinglePagePrint = useSinglePagePrint()

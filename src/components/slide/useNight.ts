@@ -1,6 +1,7 @@
 import type { ComputedRef } from 'vue'
 import { computed } from 'vue'
-import { useSlideContext } from './client.ts'
+import { useNav, useSlideContext } from './client.ts'
+import { getFrontmatter } from './frontmatter.ts'
 import { useSinglePagePrint } from './useSinglePagePrint.ts'
 
 /**
@@ -10,7 +11,10 @@ import { useSinglePagePrint } from './useSinglePagePrint.ts'
 export function useNight(): ComputedRef<boolean> {
   const { $clicks, $frontmatter } = useSlideContext()
   const isSinglePagePrint = useSinglePagePrint()
+  const { slides } = useNav()
   return computed(() => {
+    // The web editor's own page stays light around a dark deck.
+    if (slides.value[0] && getFrontmatter(slides.value[0]).colorSchema === 'dark') return true
     const { night } = $frontmatter
     if (typeof night !== 'number' && !Array.isArray(night)) return night === true
     const [from = 0, until = Infinity] = [night].flat().map(Number)

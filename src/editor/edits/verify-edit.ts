@@ -15,7 +15,7 @@ const normalizeWords = (text: unknown) =>
 const RE_IGNORED_HTML = /<h1\b[\s\S]*?<\/h1>|<sup class="footnote">[\s\S]*?<\/sup>|<[^>]*>|&#?\w+;/g
 /** Extracts the words of a slide's HTML, without its title and footnote numbers. */
 const htmlToWords = (html: string) => normalizeWords(html.replaceAll(RE_IGNORED_HTML, ' '))
-/** Returns a slide's body text. Images are ignored, because the cover art can appear or disappear with any edit. */
+/** Returns a slide's body text. */
 const getBodyText = ({ parts }: EditorSlide) => Object.values(parts).map(htmlToWords).filter(Boolean).join(' ')
 /** Returns the title without a continuation suffix such as "(2/3)". */
 const getTitleText = ({ frontmatter }: EditorSlide) =>

@@ -9,7 +9,6 @@ import { findOmissions } from '../../diagrams/find-omissions.ts'
 import { unifyNodeColours } from '../../diagrams/unify-node-colours.ts'
 import { highlightCode } from '../../renderer/highlight-code.ts'
 import { renderSlots } from '../../renderer/render-markdown.ts'
-import { createCoverArt } from '../../slidev/shared/cover-art.ts'
 import { buildLesson, buildOutlineLesson } from './lesson.ts'
 import { openOutline } from './open-outline.ts'
 import { toEditorPassages } from './passage-text.ts'
@@ -31,13 +30,10 @@ export async function buildEditorDeck(
   const assetRequests = collectAssetRequests(source, file, findText)
   const drawn = assetRequests.diagrams.flatMap(({ source }) => diagrams.get(source) ?? [])
   const { drawings, colours } = unifyNodeColours(new Map(drawn.map(({ name, svg }) => [name, svg])))
-  const art = createCoverArt(drawings.values(), source, assetRequests.passages)
-  if (art) drawings.set(art.name, art.svg)
   await files.loadFontParser()
   const options: CompileOptions = {
     file,
     diagrams,
-    illustrations: new Map(art && [['cover', art.cover]]),
     findImage: files.createImageLookup(assets, missing),
     findFont: files.createFontLookup(assets, missing),
     findText,

@@ -50,7 +50,7 @@ export interface EditorDeck {
   text: string
   /** The input path of each image, video and font, by its name in the deck. */
   assets: Record<string, string>
-  /** The SVGs for `<Diagram>` and `<CoverArt>`, by name. */
+  /** The SVGs for `<Diagram>`, by name. */
   drawings: Record<string, string>
 }
 

@@ -72,6 +72,7 @@ export function createRun(text: string, element: Element, resolveLink: LinkResol
     isUnderlined: link !== undefined || element.closest('u, ins') !== null,
     isStruck: element.closest('del, s') !== null,
     isCode: element.closest('code, pre, kbd, samp') !== null,
+    isDisplay: style.fontFamily.includes('Newsreader'),
     script: script ? (script.matches('sup') ? 'super' : 'sub') : undefined,
     highlight: readHighlight(element),
     letterSpacing: parsePixels(style.letterSpacing),
@@ -109,7 +110,8 @@ function readNode(node: Node, resolveLink: LinkResolver): TextRun[] {
   const runs = [...node.childNodes].flatMap(child => readNode(child, resolveLink))
   if (node.matches(':not(pre) > code')) return keepLeftToRight(runs, parent)
   // The layout separates these from their neighbours.
-  if (node.matches('.cover-imprint > span + span')) return [createRun(' · ', parent, resolveLink), ...runs]
+  if (node.matches('.cover-imprint > :not(:last-child)'))
+    return [...runs, createRun(parent.closest('.end-link') ? '\n' : '  ', parent, resolveLink)]
   const isBlock = !node.closest('pre') && /^(?:block|flex|grid)$/.test(getComputedStyle(node).display)
   if (!isBlock || !node.nextSibling) return runs
   return [...runs, createRun(getComputedStyle(parent).display.includes('flex') ? ' ' : '\n', parent, resolveLink)]

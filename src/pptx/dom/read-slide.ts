@@ -23,12 +23,16 @@ export interface SlideContent extends Omit<PptxSlide, 'shapes'> {
 
 const CONTAINERS =
   '.slidev-layout, .slide-head, .slide-title, .slide-body, .slide-text, .slide-aside, .side, .cover-text, ' +
+  '.slide-byline, .cover-image, .cover-agenda, .section-row, .end-link, ' +
   '.section-text, .end-text, .table-box, .slidev-code-wrapper, blockquote, div:not([class], [style]), ' +
   '.slide-caption, .slide-closing, .items, .items > li, .item-number, p:has(> img:only-child)'
 const TEXT_BLOCKS = ':is(h1, h2, h3, h4, h5, h6, p, ul, ol):not([aria-hidden="true"], .diagram-words, .items)'
-const SECONDARY_TEXT = '.slide-kicker, .cover-imprint, .diagram-caption, .code-file, .item-number > p'
+const SECONDARY_TEXT =
+  '.slide-kicker, .cover-imprint, .byline-text, .section-row > p, .diagram-caption, .code-file, .item-number > p'
 /** Installed everywhere, and no wider than Inter, in which the slides are laid out. */
 const DEFAULT_FONT = 'Arial'
+/** Stands in for the journal theme's Newsreader. */
+const SERIF_FONT = 'Georgia'
 /** Keeps strokes and shadows that extend beyond an element. */
 const REGION_MARGIN = 4
 
@@ -126,17 +130,17 @@ function readChildren(parent: Element, context: SlideContext): SlideContent['sha
   })
 }
 
-/** Keeps the footer's section name and page number. The progress bar would be wrong as soon as a slide is added. */
+/** Reads the footer's texts and page number. Its logo stays in the backdrop. */
 function readFooter(context: SlideContext): Pick<SlideContent, 'shapes' | 'slideNumber'> {
-  const footer = context.slide.querySelector('.slide-footer')
-  const [section, page] = [footer?.querySelector('.footer-section'), footer?.querySelector('.footer-page')]
-  if (!footer || !page || !isVisible(footer)) return { shapes: [] }
-  markExported(footer, 'text')
+  const page = context.slide.querySelector('.slide-footer .footer-page')
+  if (!page || !isVisible(page)) return { shapes: [] }
+  const texts = [...context.slide.querySelectorAll('.footer-text, .footer-section')].filter(isVisible)
+  for (const element of [...texts, page]) markExported(element, 'text')
   const { fontSize, color } = getComputedStyle(page)
   const { x, y, width, height } = page.getBoundingClientRect()
   const box = toBox(new DOMRect(x + width - 60, y + 4, 60, height - 4), context.slide)
   return {
-    shapes: section && isVisible(section) ? readTextBlocks([section], 'other', context) : [],
+    shapes: texts.flatMap(text => readTextBlocks([text], 'other', context)),
     slideNumber: { box, size: parsePixels(fontSize), color: toHexColor(color) },
   }
 }
@@ -159,7 +163,7 @@ export function readSlide(slide: Element, pageIds: string[]): SlideContent {
   if (!root) return { layout: 'blank', background: getBackground(slide), shapes: readRegion(slide, context) }
   const content = readElement(root, context)
   const footer = readFooter(context)
-  // Images go behind the text, because cover art fills the slide.
+  // Images go behind the text, because an illustration may fill the slide.
   const shapes = [
     ...content.filter(({ type }) => type === 'region'),
     ...content.filter(({ type }) => type !== 'region'),
@@ -176,8 +180,11 @@ export function readSlide(slide: Element, pageIds: string[]): SlideContent {
 export function readTheme(): PptxTheme {
   const style = getComputedStyle(document.documentElement)
   const readColor = (token: string) => toHexColor(style.getPropertyValue(token))
+  const ownFont = style.getPropertyValue('--own-font').trim().slice(1, -1)
+  const isSerif = style.getPropertyValue('--title-font').includes('Newsreader')
   return {
-    font: style.getPropertyValue('--own-font').trim().slice(1, -1) || DEFAULT_FONT,
+    font: ownFont || DEFAULT_FONT,
+    titleFont: ownFont || (isSerif ? SERIF_FONT : DEFAULT_FONT),
     background: readColor('--paper'),
     text: readColor('--ink'),
     mutedText: readColor('--ink-soft'),

@@ -16,7 +16,7 @@ import '../../slidev/client/styles/index.ts'
 import 'virtual:uno.css'
 
 const COMPONENT_FILES = {
-  ...import.meta.glob<Component>('../../../components/{CoverArt,Diagram}.vue', { import: 'default' }),
+  ...import.meta.glob<Component>('../../../components/Diagram.vue', { import: 'default' }),
   ...extension.components,
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { findNamedDiagram } from '../../named-diagrams.ts'
 import { resolveProjectPath, toViteFsUrl } from '../../paths.ts'
 
-const RE_DIAGRAM_TAG = /<(?:Diagram|CoverArt)\s[^>]*?\bname="([a-z0-9]+(?:-[a-z0-9]+)*)"/g
+const RE_DIAGRAM_TAG = /<Diagram\s[^>]*?\bname="([a-z0-9]+(?:-[a-z0-9]+)*)"/g
 
 /**
  * Finds the SVG of each `<Diagram name="ovh-kaas" />`. An article's diagrams are in the deck's images folder. The talk's

@@ -12,6 +12,7 @@ import { parseAuthorNames, stripHtml } from './author-names.ts'
 import { parseDate } from './dates.ts'
 import { explainTomlError, explainYamlError } from './error-hints.ts'
 import { findFrontmatter } from './find-frontmatter.ts'
+import { parseFooter, parseTitle } from './inline-markup.ts'
 import { normalizeKeySpaces } from './normalize-spaces.ts'
 import { quoteValues } from './quote-values.ts'
 import { readDeckSettings } from './slidev-headmatter.ts'
@@ -19,6 +20,10 @@ import { readDeckSettings } from './slidev-headmatter.ts'
 /** An article's frontmatter. Other keys are ignored. */
 export interface ArticleMeta {
   title?: string
+  /** The title with its `**bold**` markers, if it has any. */
+  markedTitle?: string
+  /** The cover's image, as written. */
+  image?: string
   description?: string
   /** ISO date, without time. */
   date?: string
@@ -259,11 +264,13 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
   const { tool, headmatter, ignored } = readDeckSettings(data)
   for (const { key, reason } of ignored)
     refused.push({ line: findKeyLine(fence, key), message: `front matter: ${key} has no effect. ${reason}` })
-  // Site generators have other kinds of values for this key, such as `false`.
-  const footer = ['string', 'number'].includes(typeof getOwn(data, 'footer')) && readText('footer')
+  // Site generators have other kinds of values for these keys, such as `false`.
+  const readIfText = (key: string) =>
+    ['string', 'number'].includes(typeof getOwn(data, key)) ? readText(key) : undefined
+  const [footer, image] = [parseFooter(readIfText('footer')), readIfText('image')]
   const taxonomies = getOwn(data, 'taxonomies')
   return {
-    title: readText('title'),
+    ...parseTitle(readText('title')),
     description: readText('description'),
     date: readDate('date'),
     updated: readDate('updated'),
@@ -277,6 +284,7 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
     ...(density === 'reading' && { density }),
     ...(isSite && { site: site!.replace(/\/*$/, '/') }),
     ...(footer && { footer }),
+    ...(image && { image }),
     ...(Object.keys(branding).length > 0 && { look: branding }),
     ...(tool && { tool }),
     ...(Object.keys(headmatter).length > 0 && { headmatter }),

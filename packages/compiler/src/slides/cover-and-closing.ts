@@ -4,6 +4,7 @@ import type { DeckEntry, Json, SlideConfig } from '../deck-config.ts'
 import type { Illustration } from '../illustration-types.ts'
 import type { ArticleStructure } from '../sections/build-structure.ts'
 import type { Slide } from '../slide.ts'
+import { emphasizeTitle } from '../frontmatter/inline-markup.ts'
 import { findLabel } from '../generated-labels.ts'
 import { LAYOUTS } from '../layouts.ts'
 import { getBlockKind } from '../markdown/blocks.ts'
@@ -27,7 +28,7 @@ export function createCoverSlide(
   if (meta.draft) props.draft = true
   const title =
     structure.ends.cover.title === undefined
-      ? (structure.heading ?? [createText(structure.title)])
+      ? (emphasizeTitle(structure.title, meta.markedTitle) ?? structure.heading ?? [createText(structure.title)])
       : [createText(structure.ends.cover.title)]
   return {
     ...createBoundarySlide(

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useSlideContext } from '../../../components/slide/client.ts'
+import SlideEnding from '../../../components/slide/SlideEnding.vue'
 import SlideFrame from '../../../components/slide/SlideFrame.vue'
 
 defineOptions({ inheritAttrs: false })
@@ -14,10 +15,16 @@ const { $frontmatter } = useSlideContext()
       <slot name="picture" />
     </template>
   </SlideFrame>
-  <div v-else class="slidev-layout podium end" :class="{ illustrated: $slots.picture }">
+  <div v-else-if="$slots.picture" class="slidev-layout podium end illustrated">
     <slot name="picture" />
     <div class="end-text">
       <slot />
     </div>
   </div>
+  <SlideEnding v-else layout="end">
+    <slot />
+    <template #link>
+      <slot name="right" />
+    </template>
+  </SlideEnding>
 </template>

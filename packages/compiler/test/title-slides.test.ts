@@ -1,0 +1,138 @@
+import type { CompileOptions } from '../src/compile.ts'
+import { describe, expect, it, vi } from 'vitest'
+import { compile } from '../src/compile.ts'
+import { toPlainText } from '../src/markdown/nodes.ts'
+
+function compileDeck(frontmatter: string, body: string, options: Partial<CompileOptions> = {}) {
+  return compile(`---\nlang: en\n${frontmatter}\n---\n\n${body}\n`, { file: 'a.md', ...options })
+}
+
+const createParts = (titles: string[]) => titles.map(title => `## ${title}\n\n### In ${title}\n\nText.`).join('\n\n')
+const THREE_PARTS = createParts(['Storms', 'Backoff', 'Budgets'])
+
+describe('the cover', () => {
+  const getCover = (...args: Parameters<typeof compileDeck>) => compileDeck(...args).slides[0]!
+
+  it('uses the largest title that fits, and never breaks a word', () => {
+    const getSize = (title: string) => getCover(`title: ${title}`, 'Text.').props.titleSize
+    expect(getSize('Retries without the storm')).toBe(112)
+    expect(getSize('Wiederholungsversuche')).toBe(72)
+    expect(getSize('How to keep retries from turning a short incident into a long and general outage')).toBe(88)
+  })
+
+  it('emphasizes the bold part of the title, which is plain text elsewhere', () => {
+    const { title, slides } = compileDeck('title: "Retries without **the storm**"', 'Text.')
+    expect(title).toBe('Retries without the storm')
+    expect(slides[0]!.title).toMatchObject([{ type: 'text' }, { type: 'strong' }])
+    for (const code of ['Using *args and **kwargs', 'Why 2**3**2 is 512'])
+      expect(compileDeck(`title: "${code}"`, 'Text.').title).toBe(code)
+  })
+
+  it('has an agenda of three to five short sections', () => {
+    const getAgenda = (titles: string[]) => getCover('title: T', createParts(titles)).props.sections
+    expect(getAgenda(['A', 'B', 'C'])).toMatchObject({ items: [{ title: 'A' }, { title: 'B' }, { title: 'C' }] })
+    expect(getAgenda(['A', 'B'])).toBeUndefined()
+    expect(getAgenda(['A', 'B', 'C', 'D', 'E', 'F'])).toBeUndefined()
+    expect(getAgenda(['A', 'B', 'C', 'D', 'Wiederholungsversuchsbegrenzung'])).toBeUndefined()
+  })
+
+  it('prefers the image to the agenda, and crops only photographs', () => {
+    const findImage = (url: string) => ({ url, width: 1200, height: 800 })
+    const photo = getCover('title: T\nimage: sea.jpg', THREE_PARTS, { findImage })
+    expect(photo.props).toMatchObject({ coverImage: 'cropped' })
+    expect(photo.props.sections).toBeUndefined()
+    expect(getCover('title: T\nimage: chart.png', 'Text.', { findImage }).props.coverImage).toBe('whole')
+  })
+
+  it.each(['gone.jpg', 'https://example.org/a.jpg', 'false', '{ src: a.jpg }'])('ignores image: %s', image => {
+    const { slides, warnings } = compileDeck(`title: T\nimage: ${image}`, 'Text.', {
+      findImage: () => ({ problem: 'not found' }),
+    })
+    expect(warnings).toEqual([])
+    expect(slides[0]!.slots).toEqual([])
+  })
+
+  it("doesn't copy an image that has no room", () => {
+    const findImage = vi.fn()
+    getCover('title: Wiederholungsversuchsbegrenzung\nimage: sea.jpg', 'Text.', { findImage })
+    expect(findImage).not.toHaveBeenCalled()
+  })
+
+  it('cuts a very long description, and says so', () => {
+    const { slides, notices } = compileDeck(`title: T\ndescription: ${'word '.repeat(200)}`, 'Text.')
+    expect(slides[0]!.props.subtitle).toMatch(/^.{200,400}…$/)
+    expect(notices).toMatchObject([{ code: 'text-shortened' }])
+  })
+})
+
+describe('a divider', () => {
+  const listDividers = (body: string) =>
+    compileDeck('title: T', body).slides.flatMap(({ layout, props }) => (layout === 'section' ? [props.sections] : []))
+
+  it('lists the nearest seven sections', () => {
+    const dividers = listDividers(createParts([...'ABCDEFGHJK']))
+    const getWindow = (first: number) => ({ items: Array.from({ length: 7 }, (_, i) => ({ number: first + i })) })
+    expect([dividers[0], dividers[5], dividers[9]]).toMatchObject([getWindow(1), getWindow(3), getWindow(4)])
+  })
+
+  it("doesn't number headings that have numbers", () => {
+    expect(listDividers(THREE_PARTS)[0]).toMatchObject({ isNumbered: true })
+    expect(listDividers(createParts(['1. Storms', '2. Backoff']))[0]).toMatchObject({ isNumbered: false })
+    expect(listDividers(createParts(['Part I: Storms', 'Part II: Backoff']))[0]).toMatchObject({ isNumbered: false })
+  })
+
+  it("doesn't name a hidden section", () => {
+    const { text } = compileDeck('title: T', `${THREE_PARTS}\n\n## Secret\n<!-- slide: hide -->\n\n### More\n\nText.`)
+    expect(text).not.toContain('Secret')
+  })
+})
+
+describe('the ending', () => {
+  const LIST = '1. Retry in one layer only\n2. Add jitter\n3. Cap retries with a budget'
+  const compileEnding = (section: string) => compileDeck('title: T\nauthor: A', `${THREE_PARTS}\n\n${section}`)
+
+  it("shows the last section's list, with its link, in place of the closing slide", () => {
+    const { slides, text, warnings } = compileEnding(
+      `## Take home\n\n${LIST}\n\nhttps://example.org/retries/\n\n<!-- slide: question Who pays? -->`,
+    )
+    const last = slides.at(-1)!
+    expect(warnings).toEqual([])
+    expect(last).toMatchObject({
+      layout: 'takeaways',
+      alias: 'take-home',
+      props: { qrCode: 'https://example.org/retries/', authors: ['A'] },
+    })
+    expect(toPlainText(last.slots[0]!.nodes)).toBe('example.org/retries')
+    expect(text).toContain('Who pays?')
+    expect(text).not.toContain('Questions?')
+  })
+
+  it('leaves skipped text off the slide', () => {
+    const last = compileEnding(`## Take home\n\n${LIST}\n\n<!-- slide: skip -->\n\nOnly for me.`).slides.at(-1)!
+    expect(last.layout).toBe('takeaways')
+    expect(toPlainText(last.body)).not.toContain('Only for me')
+  })
+
+  it.each([
+    ['a long list', `## Take home\n\n${LIST}\n4. Drill\n5. Measure`],
+    ['long items', `## Take home\n\n- ${'word '.repeat(50)}\n- Two`],
+    ['references', '## References\n\n- Nygard, 2018\n- Beyer, 2016'],
+    ['a subsection', `### Steps\n\n${LIST}`],
+    ['a requested layout', `## Take home\n<!-- slide: layout bullets -->\n\n${LIST}`],
+    ['a hidden slide', `## Take home\n\n<!-- slide: this, hide -->\n\n${LIST}`],
+    ["the author's closing slide", `## Take home\n\n${LIST}\n\n<!-- slide: end Thanks -->`],
+  ])('keeps the closing slide after %s', (_, section) => {
+    const layouts = compileEnding(section).slides.map(({ layout }) => layout)
+    expect(layouts.at(-1)).toBe('end')
+    expect(layouts).not.toContain('takeaways')
+  })
+})
+
+describe('the section name', () => {
+  it('is above the title only if the deck config asks for a kicker', () => {
+    const plan = { article: 'a.md', language: 'en', output: 'slides.md' }
+    expect(compileDeck('title: T', THREE_PARTS).text).not.toContain('kicker')
+    for (const options of [{ bareHeadings: 'kicker' as const }, { slides: { 'in-storms': { kicker: { en: 'Now' } } } }])
+      expect(compileDeck('title: T', THREE_PARTS, { plan: { ...plan, ...options } }).text).toContain('\nkicker: true')
+  })
+})

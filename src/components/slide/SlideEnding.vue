@@ -1,0 +1,47 @@
+<script setup lang="ts">
+import type { FunctionalComponent, VNode } from 'vue'
+import { preventHyphenBreaks } from '../reader/prevent-hyphen-breaks.ts'
+import { useSlideContext } from './client.ts'
+import QrCode from './QrCode.vue'
+import SlideByline from './SlideByline.vue'
+import { splitTitle } from './split-title.ts'
+import { getTitleSlideStyle } from './title-slide.ts'
+import { useByline } from './useByline.ts'
+import { useItemClicks } from './useItemClicks.ts'
+
+/** The last slide. A link gets a column of its own, with a QR code and the authors. */
+defineProps<{ layout: 'end' | 'takeaways' }>()
+const slots = defineSlots<{ default?: () => VNode[]; link?: () => VNode[] }>()
+
+const { $frontmatter } = useSlideContext()
+const { authors, date } = useByline()
+const { hidePendingItems } = useItemClicks()
+
+const Content: FunctionalComponent = () => {
+  const { title, rest } = splitTitle(slots.default?.())
+  return [...title, ...rest.map(hidePendingItems).map(preventHyphenBreaks)]
+}
+</script>
+
+<template>
+  <div
+    class="slidev-layout podium ending on-field"
+    :class="[layout, { 'with-link': $frontmatter.qrCode }]"
+    :style="getTitleSlideStyle($frontmatter)"
+    data-footer-start="field"
+    :data-footer-end="$frontmatter.qrCode ? 'paper' : 'field'"
+  >
+    <div class="end-text">
+      <SlideByline v-if="layout === 'end' && !$frontmatter.qrCode" />
+      <Content />
+    </div>
+    <div v-if="$frontmatter.qrCode" class="end-link on-paper">
+      <QrCode :address="$frontmatter.qrCode" />
+      <slot name="link" />
+      <p class="cover-imprint">
+        <b v-if="authors">{{ authors }}</b>
+        <span v-if="date">{{ date }}</span>
+      </p>
+    </div>
+  </div>
+</template>

@@ -16,6 +16,7 @@ import { parseCommandLine, projectRoot, runAndReport } from '../src/build/run-co
 import { withTemporaryFolder } from '../src/build/temporary-folder.ts'
 import { UserError } from '../src/errors.ts'
 import { SLIDEV_SELECTORS } from '../src/slidev/shared/slidev-internals.ts'
+import { captureOutline } from './capture-outline.ts'
 import { renderNightAnimation } from './render-night-animation.ts'
 import { renderSceneGallery } from './render-scene-gallery.ts'
 
@@ -143,6 +144,7 @@ const GROUPS = new Map(
   Object.entries({
     talk: captureTalk,
     article: captureSampleArticle,
+    outline: async (browser: Browser) => saveImage('outline.png', await captureOutline(browser)),
     layouts: captureLayouts,
     scenes: renderSceneGallery,
   }),

@@ -80,6 +80,14 @@ describe('slides', () => {
     expect(text).not.toMatch(/draft/i)
   })
 
+  it('asks a question with choices', () => {
+    const { slides, notices } = compileSlides(
+      createSlide('<!-- slide: layout question -->\n\n- Yes\n- No', 'Cache it?'),
+    )
+    expect(slides[1]?.layout).toBe('question')
+    expect(notices.map(({ code }) => code)).not.toContain('layout-not-suitable')
+  })
+
   it('shows the presenter a private note and then the passage, and publishes only the passage', () => {
     const deck = compileSlides('## Old entries go\n<!-- from: "The server evicts" -->\n<!-- note: Smile. -->\n\nText.')
     const { note, frontmatter } = parseSlides(deck)[1] ?? {}

@@ -5,6 +5,7 @@ import type { Slide } from '../slide.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
 import { attachSpeakerNotes } from '../directives/attach-speaker-notes.ts'
 import { getRole } from '../layouts.ts'
+import { isChoiceList } from '../layouts/conditions.ts'
 import { layOutBlocks } from '../layouts/lay-out-blocks.ts'
 import { isNotesOnly } from '../markdown/blocks.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
@@ -76,7 +77,10 @@ function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts)
     const message = "this slide's content doesn't fit. Shorten it, or move a part below a new ## heading"
     article.report.warn(section.firstLine, message, 'slide-overflow')
   }
-  return slide
+  const hasChoices =
+    getRole(plan) === 'question' &&
+    blocks.every((block, at) => (at < blocks.length - 1 ? isParagraph(block) : isChoiceList(block)))
+  return hasChoices ? { ...empty, layout: 'question', body: blocks } : slide
 }
 
 /** Whether a slide is the closing slide that has no heading of its own. */

@@ -8,7 +8,7 @@ import { parseContent } from './layouts/content.ts'
 import { arrangeFigure, arrangeFigures } from './layouts/figures.ts'
 import { arrangeFormula } from './layouts/formula.ts'
 import { arrangeImageBesideText, arrangePhoto, arrangePlaceholder, hasTextBesideImage } from './layouts/images.ts'
-import { arrangeLongList, arrangeShortList } from './layouts/lists.ts'
+import { arrangeLinks, arrangeLongList, arrangeShortList } from './layouts/lists.ts'
 import { getCaptionHeight, hasLongText } from './layouts/measure.ts'
 import { pickQuote, pickSentences, pickStatement } from './layouts/pick-blocks.ts'
 import { arrangeProsAndCons } from './layouts/pros-cons.ts'
@@ -84,6 +84,7 @@ export const LAYOUTS = {
   'long-list': defineList('two to six sentences, with about 75 words in all', arrangeLongList, pickSentences),
   'links': defineLayout({
     needs: 'a list',
+    arrange: arrangeLinks,
     matches: ({ figure }) => figure?.type === 'list' && isLinkList(figure),
     fit: 'list',
     hasList: true,

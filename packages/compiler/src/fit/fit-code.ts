@@ -141,7 +141,7 @@ function fitTerminalTable(
   )
   report.warn(
     slide.source.first,
-    'long lines of terminal output are cut on the slide; the full output is in the notes',
+    'long lines of terminal output are cut on the slide; the full output is in presenter mode',
     'code-shortened',
   )
   const short: Code = { ...code, value: cut.join('\n'), data: { ...code.data, excerpt: true } }
@@ -189,7 +189,7 @@ function buildCodeSlides(
   if (isTruncated)
     report.warn(
       original.source.first,
-      'long lines of code are cut on the slide; the whole code is in the notes',
+      'long lines of code are cut on the slide; the whole code is in presenter mode',
       'code-shortened',
     )
   const slide = { ...original, notes: sortByOrder([...original.notes, ...lead.moved, ...(excerpt ? [code] : [])]) }

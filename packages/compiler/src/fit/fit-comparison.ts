@@ -45,7 +45,7 @@ export function fitComparison(slide: Slide, context: FitContext, refit: Refitter
   }))
   context.report.warn(
     slide.source.first,
-    'comparison shortened on its slide; the full text is in the notes',
+    'comparison shortened on its slide; the full text is in presenter mode',
     'text-shortened',
   )
   return [

@@ -63,7 +63,7 @@ export function fitQuote(slide: Slide, context: FitContext): Slide[] {
       : condense(paragraphs, context.language, blocks => fits(createExcerpt(blocks))).shown
   context.report.warn(
     slide.source.first,
-    'quote shortened on its slide; the full text is in the notes',
+    'quote shortened on its slide; the full text is in presenter mode',
     'text-shortened',
   )
   return [{ ...slide, body: createExcerpt(short), notes: sortByOrder([...notes, quote]) }]

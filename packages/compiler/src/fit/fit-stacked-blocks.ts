@@ -5,8 +5,8 @@ import type { Slide } from '../slide.ts'
 import type { FitContext, Refitter } from './context.ts'
 import { isLabel, isLeadIn, isUnfinishedSentence } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
-import { body, columns, gaps } from '../measure/geometry.ts'
-import { getFontSize, measureBlocks } from '../measure/heights.ts'
+import { body, code, columns, gaps } from '../measure/geometry.ts'
+import { countCodeRows, getCodeLineLength, getFontSize, measureBlocks } from '../measure/heights.ts'
 import { excludeExcerpts } from '../prose/excerpts.ts'
 import { createParagraph, isParagraph, sortByOrder, splitSlide } from '../slide.ts'
 import { condense, isAuthorsChoice } from './shorten-text.ts'
@@ -19,10 +19,18 @@ const MIN_FORMULA_SCALE = 0.7
 const WIDTH_SAFETY_FACTOR = 0.97
 /** Share of the height that text may take above an oversized formula. */
 const MAX_TEXT_SHARE = 0.4
-const sizes: readonly SizeName[] = ['large', 'medium', 'normal', 'small']
+const sizes: readonly SizeName[] = ['huge', 'large', 'medium', 'normal', 'small']
+
+/** Whether a stack has only code, none of which wraps at the largest size. */
+function isShortCode(slide: Slide): boolean {
+  const length = getCodeLineLength(columns.full, getFontSize(code, 'huge'), false)
+  return slide.body.every(
+    block => block.type === 'code' && block.value.split('\n').every(line => countCodeRows(line, length) === 1),
+  )
+}
 
 /** Stacks blocks at the largest size at which all fit. Returns undefined if they don't. */
-export function tryFitStack(slide: Slide, from: SizeName = 'large'): Slide | undefined {
+export function tryFitStack(slide: Slide, from: SizeName = isShortCode(slide) ? 'huge' : 'large'): Slide | undefined {
   const availableHeight = getAvailableHeight(slide)
   const tried = sizes.slice(sizes.indexOf(from))
   for (const [size, breaks] of [
@@ -32,7 +40,7 @@ export function tryFitStack(slide: Slide, from: SizeName = 'large'): Slide | und
     const width = columns.full / getFontSize(body, size)
     const blocks = breaks ? slide.body.map(block => wrapWideFormula(block, width)) : slide.body
     const scale = getFormulaScale(blocks, width)
-    const spare = size === 'large' || size === 'medium' ? SPARE_HEIGHT : 0
+    const spare = size === 'normal' || size === 'small' ? 0 : SPARE_HEIGHT
     if (
       scale >= MIN_FORMULA_SCALE * WIDTH_SAFETY_FACTOR &&
       measureBlocks(blocks, columns.full, body, size) + spare <= availableHeight
@@ -74,7 +82,7 @@ export function fitStack(slide: Slide, context: FitContext, refit: Refitter): Sl
   if (moved.some(isAuthorsChoice))
     context.report.warn(
       slide.source.first,
-      'text shortened on its slide; the full text is in the notes',
+      'text shortened on its slide; the full text is in presenter mode',
       'text-shortened',
     )
   const blocks = sortByOrder([...formulas, ...shown])

@@ -41,7 +41,7 @@ export function fitTable(slide: Slide, context: FitContext): Slide[] {
   if (cut)
     context.report.warn(
       slide.source.first,
-      'long table cells are cut on the slide; the whole table is in the notes',
+      'long table cells are cut on the slide; the whole table is in presenter mode',
       'text-shortened',
     )
   const parts = rows.flatMap(({ tables }) => tables)

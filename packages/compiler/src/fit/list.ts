@@ -157,7 +157,7 @@ function fitWholeItem(item: ListItem, availableHeight: number, { language, repor
   if (item.children.length > 1)
     report.warn(
       item.position?.start.line ?? 1,
-      'list item shortened on its slide; the full text is in the notes',
+      'list item shortened on its slide; the full text is in presenter mode',
       'text-shortened',
     )
   return { shown, whole: { count: 1, slice: () => item } }

@@ -25,7 +25,7 @@ export function fitText(slide: Slide, context: FitContext): Slide[] {
   if (moved.some(isAuthorsChoice))
     context.report.warn(
       slide.source.first,
-      'text shortened on its slide; the full text is in the notes',
+      'text shortened on its slide; the full text is in presenter mode',
       'text-shortened',
     )
   return [{ ...slide, body: shown, notes: sortByOrder([...slide.notes, ...moved]) }]

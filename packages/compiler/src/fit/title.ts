@@ -30,7 +30,7 @@ export function fitTitle(slide: Slide, { report }: FitContext): Slide {
     cap = Math.floor(cap * 0.93)
     short = truncateInline(slide.title, cap)
   }
-  report.warn(slide.source.first, 'title cut to fit its slide; the full text is in the notes', 'text-shortened')
+  report.warn(slide.source.first, 'title cut to fit its slide; the full text is in presenter mode', 'text-shortened')
   return { ...slide, title: short, notes: [{ ...createParagraph(slide.title), data: { order: -1 } }, ...slide.notes] }
 }
 

@@ -12,7 +12,7 @@ interface CardGrid {
   texts: number[]
 }
 
-const SMALL_CARDS = { padding: 44, rows: 2, names: [32, 28, 25, 22], texts: [25, 22, 20] }
+const SMALL_CARDS = { padding: 42, rows: 2, names: [32, 28, 25, 22], texts: [25, 22, 20] }
 /** By number of cards. */
 const GRIDS: Record<number, CardGrid> = {
   2: { width: 378, padding: 42, rows: 1, names: [72, 56, 44, 38, 32, 28], texts: [32, 28, 25, 22, 20] },
@@ -43,7 +43,7 @@ export function arrangeCards(content: SlideContent, space: SlideSpace): Arrangem
   const sizes = findSizes(
     grid.names,
     grid.texts,
-    (name, text) => measureNamedColumns(items, grid.width, name, text) <= height,
+    (name, text) => height - measureNamedColumns(items, grid.width, name, text),
   )
   return sizes && { sizes, body: writeItems(content, flat, items) }
 }

@@ -32,12 +32,10 @@ export function arrangeFigure(content: SlideContent, space: SlideSpace): Arrange
   const flat = findFlatList(content, 1, 1)
   const [item] = readFigures(flat, space) ?? []
   if (!flat || !item) return undefined
-  const sizes = findSizes(
-    [260, 200, 160, 112],
-    [32, 28, 25],
-    (name, text) =>
-      measureWidest([item], name) <= columns.full &&
-      name + measureText(item.text, text, TEXT_WIDTH, 1.28) <= getFigureHeight(content, space),
+  const sizes = findSizes([260, 200, 160, 112], [32, 28, 25], (name, text) =>
+    measureWidest([item], name) > columns.full
+      ? -Infinity
+      : getFigureHeight(content, space) - name - measureText(item.text, text, TEXT_WIDTH, 1.28),
   )
   return sizes && { sizes, body: writeItems(content, flat, [item]) }
 }
@@ -53,11 +51,8 @@ export function arrangeFigures(content: SlideContent, space: SlideSpace): Arrang
   const height = getFigureHeight(content, space) / items.length - ROW_PADDING
   const sizes = findSizes([...(items.length === 2 ? [112] : []), 88, 72, 56], [32, 28, 25, 22, 20], (name, text) => {
     const width = columns.full - measureWidest(items, name) - COLUMN_GAP
-    return (
-      name <= height &&
-      width >= MIN_TEXT_WIDTH &&
-      items.every(item => measureText(item.text, text, width, 1.28) <= height)
-    )
+    if (name > height || width < MIN_TEXT_WIDTH) return -Infinity
+    return height - Math.max(...items.map(item => measureText(item.text, text, width, 1.28)))
   })
   return sizes && { sizes, body: writeItems(content, flat, items) }
 }

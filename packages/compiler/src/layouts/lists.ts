@@ -43,6 +43,12 @@ export function arrangeShortList(content: SlideContent, space: SlideSpace): Arra
   return title && text ? { sizes: { title, text } } : undefined
 }
 
+/** A few short links look like a short list. */
+export function arrangeLinks(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const isLinks = content.figure?.type === 'list' && isLinkList(content.figure)
+  return isLinks ? arrangeShortList(content, { ...space, isRequested: true }) : undefined
+}
+
 const MAX_ROWS = 6
 /** Share of the height that text above the default size may fill. */
 const LARGE_TEXT_SHARE = 0.85

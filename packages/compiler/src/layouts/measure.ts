@@ -114,14 +114,25 @@ export function findSideTitleSize(
   )
 }
 
-/** Finds the largest text size that fits, and the largest name size that goes with it. */
+/** Height that stays free unless the text has its smallest size. */
+const BREATHING_ROOM = 16
+/** A name stands out from its text if it is this much larger. */
+const NAME_RATIO = 1.25
+
+/**
+ * Finds the largest text size that fits, and the largest name size that goes with it.
+ * @param names name sizes, largest first
+ * @param texts text sizes, largest first
+ * @param getSpareHeight the height that is left at these sizes: negative if they don't fit
+ */
 export function findSizes(
   names: number[],
   texts: number[],
-  fits: (name: number, text: number) => boolean,
+  getSpareHeight: (name: number, text: number) => number,
 ): { name: number; text: number } | undefined {
   for (const text of texts) {
-    const name = names.find(name => name > text && fits(name, text))
+    const [minName, minSpare] = text === texts.at(-1) ? [text + 1, 0] : [text * NAME_RATIO, BREATHING_ROOM]
+    const name = names.find(name => name >= Math.min(minName, names[0] ?? 0) && getSpareHeight(name, text) >= minSpare)
     if (name) return { name, text }
   }
   return undefined

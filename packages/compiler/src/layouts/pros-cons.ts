@@ -42,7 +42,7 @@ export function arrangeProsAndCons(content: SlideContent, space: SlideSpace): Ar
   const sizes = findSizes([32, 28, 25], [28, 25, 22, 20], (name, text) => {
     const measureItem = (row: (typeof labels)[number]) => measureText(row, text, WIDTH - 1.25 * text, 1.22) + 0.7 * text
     const lists = sides.map(({ rows }) => sum(rows.map(measureItem)) - 0.7 * text)
-    return Math.max(...labels.map(label => measureDisplay(label, name, WIDTH))) + Math.max(...lists) <= height
+    return height - Math.max(...labels.map(label => measureDisplay(label, name, WIDTH))) - Math.max(...lists)
   })
   const headed = sides.flatMap(({ list }, i) => [
     { type: 'heading', depth: 2, children: labels[i] ?? [] } satisfies Heading,

@@ -11,6 +11,9 @@ import { getDisplayLeading } from './statement.ts'
 /** The start of an attribution. The layout uses the same pattern (src/components/slide/format-quote.ts). */
 export const RE_ATTRIBUTION = /^\s*(?:[—–―]|--?)\s*(?=\p{L})/u
 
+/** "Note: …" and "Warning: …" quote nobody, so they get no quotation mark. */
+const RE_NOTE = /^\p{L}{2,14}\s?[:：]/u
+
 /** The quotation mark takes the rest. */
 const WIDTH = columns.full - 74
 const SIZES = [56, 44, 38, 32, 28, 25]
@@ -70,6 +73,9 @@ export function arrangeQuote(
       height
     )
   })
+  const isNote = attribution.length === 0 && RE_NOTE.test(toPlainText(paragraphs))
   const quote = { ...figure, children: [...paragraphs, ...attribution] }
-  return text ? { sizes: { text }, body: [...lead, quote, ...closing] } : undefined
+  return text
+    ? { sizes: { text }, body: [...lead, quote, ...closing], props: isNote ? { kind: 'note' } : {} }
+    : undefined
 }

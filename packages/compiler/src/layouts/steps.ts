@@ -31,7 +31,7 @@ export function arrangeSteps(content: SlideContent, space: SlideSpace): Arrangem
   const sizes = findSizes(
     [32, 28, 25, 22],
     [25, 22, 20],
-    (name, text) => measureNamedColumns(columnItems, width, name, text) <= height,
+    (name, text) => height - measureNamedColumns(columnItems, width, name, text),
   )
   return sizes && { sizes, body: items && writeItems(content, flat, items) }
 }

@@ -1,4 +1,5 @@
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
+import type { Item } from './items.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { columns } from '../measure/geometry.ts'
 import { findFlatList, readBoldItems, readNamedItems, writeItems } from './items.ts'
@@ -43,11 +44,10 @@ export function arrangeTimeline(content: SlideContent, space: SlideSpace): Arran
   if (!hasDates && !space.isRequested) return undefined
   const width = (2 * columns.full) / (items.length + 1) - PADDING.x
   const height = getFigureHeight(content, space) / 2 - PADDING.name - PADDING.line
-  const sizes = findSizes([44, 38, 32, 28, 25], [25, 22, 20], (name, text) =>
-    items.every(
-      item =>
-        measureDisplay(item.name, name, width, { maxLines: 1 }) + measureText(item.text, text, width, 1.28) <= height,
-    ),
-  )
+  const sizes = findSizes([44, 38, 32, 28, 25], [25, 22, 20], (name, text) => {
+    const measureEvent = (item: Item) =>
+      measureDisplay(item.name, name, width, { maxLines: 1 }) + measureText(item.text, text, width, 1.28)
+    return height - Math.max(...items.map(measureEvent))
+  })
   return sizes && { sizes, body: writeItems(content, flat, items) }
 }

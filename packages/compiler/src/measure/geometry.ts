@@ -18,7 +18,7 @@ export interface TypeScale {
 export const title = { size: 38, lineHeight: 1.1, top: 46, maxLines: 2 } as const
 export const kicker = { size: 15 } as const
 export const body: TypeScale = { size: 22, small: 20, medium: 25, large: 28, huge: 32, lineHeight: 1.4 }
-export const code: TypeScale = { size: 16, small: 14.5, medium: 17.5, large: 20.5, lineHeight: 1.38 }
+export const code: TypeScale = { size: 16, small: 14.5, medium: 17.5, large: 20.5, huge: 25, lineHeight: 1.38 }
 export const table: TypeScale = { size: 20, small: 18, large: 22, huge: 25, lineHeight: 1.35 }
 /** Text on the two sides of a comparison, and their headings with the rule below. */
 export const comparison: TypeScale = { ...body, lineHeight: 1.32 }

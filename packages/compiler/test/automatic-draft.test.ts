@@ -124,6 +124,22 @@ describe('a text slide', () => {
     ])
   })
 
+  it('ends before a sentence that announces the subsections', () => {
+    expect(getTexts('# T\n\nProbably not.\n\nHere is why:\n\n## Cost\n\nIt is high.')).toEqual([
+      'Probably not.',
+      'It is high.',
+    ])
+  })
+
+  it('is titled by its bold opening, which it does not repeat', () => {
+    const source = `## A\n\n${IMAGE}\n\n${createCode(1)}\n\n**Too much — far too much:** ${createParagraph(0, 6)}`
+    const slide = compileArticle(source).slides.at(-2)
+    expect(slide && [toPlainText(slide.title), getText(slide)]).toEqual([
+      'Too much — far too much',
+      expect.stringMatching(/^Sentence S0/),
+    ])
+  })
+
   it('counts Chinese text by its characters', () => {
     const [text = '', ...others] = getTexts(
       `## 缓存\n\n${'缓存把响应保存在离访问者很近的地方以便快速读取。'.repeat(10)}`,
@@ -155,10 +171,21 @@ describe('a caption', () => {
     expect(findIds(getTexts(`## A\n\n${IMAGE}\n\n${createParagraph(0, 7)}`).join())).toEqual([0, 1])
   })
 
+  it('includes the rest of a sentence that a formula interrupts', () => {
+    expect(
+      getTexts(`## A\n\n${createParagraph(0, 7)}\n\nSince\n\\[\na = b\n\\]\nboth sides grow together.`).at(-1),
+    ).toMatch(/Since .* both sides grow together\.$/)
+  })
+
   it('is shortened without a warning', () => {
     const findImage = (url: string) => ({ url, width: 2000, height: 500 })
     expect(compileArticle(`## A\n\n${createParagraph(0, 5)}\n\n${IMAGE}`, { findImage }).warnings).toEqual([])
   })
+})
+
+it('keeps the short steps of a list together around a code block', () => {
+  const steps = '1. Import it.\n2. Call it:\n\n   ```js\n   run()\n   ```\n\n3. Stop it.'
+  expect(getTexts(`## A\n\n${steps}\n\n${createParagraph(0, 7)}`)[0]).toBe('Import it. Call it: run() Stop it.')
 })
 
 describe('marked text', () => {

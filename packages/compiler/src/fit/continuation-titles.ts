@@ -13,6 +13,9 @@ import { getFigureTitle, getRunInHeading, stripTrailingColon } from './extract-t
 import { getSlideBlocks } from './merge-slides.ts'
 import { countTitleLines } from './title.ts'
 
+/** In characters. */
+const MAX_LABEL_LENGTH = 80
+
 /**
  * Titles a section's continuation slide after its label or figure if one of them names it, and moves the
  * heading above the title. Any other keeps the heading. The section's question and notes stay on its first slide only.
@@ -82,8 +85,11 @@ function removeRepeatedTitle(slide: Slide, language: string): Slide {
 
 /** Returns the length of an opening label or sentence that repeats the title, or 0. */
 function getRepeatedTitleLength(flat: string, title: PhrasingContent[], language: string): number {
-  const label = /^[^:–—]{3,80}?(?::|\s[–—])\s+/.exec(flat)?.[0]
-  if (label !== undefined && label.length < flat.trimEnd().length && repeatsTitle(label, title)) return label.length
+  const labels = [...flat.slice(0, MAX_LABEL_LENGTH).matchAll(/(?::|\s[–—])\s+/g)].map(
+    ({ 0: separator, index }) => index + separator.length,
+  )
+  const end = labels.find(end => end < flat.trimEnd().length && repeatsTitle(flat.slice(0, end), title))
+  if (end !== undefined) return end
   const [head, next] = splitSentences(flat, language)
   if (head && repeatsTitle(flat.slice(head.start, head.end), title)) return next?.start ?? flat.length
   return 0

@@ -26,7 +26,8 @@ export function mergeSlides(slides: Slide[]): Slide[] {
   return mergeWith(related, (a, b) => {
     // A bold label starts a new slide, as a heading does.
     if (startsWithLabel(b)) return undefined
-    if ([a, b].every(hasCodeOrFormula) || [a, b].every(hasOnlyKeySentences)) return mergeIntoStack(a, b)
+    if ([a, b].every(hasCodeOrFormula) || [a, b].every(hasOnlyKeySentences) || continuesList(a, b))
+      return mergeIntoStack(a, b)
     return isUnbroken(a, b) ? mergeBesideImage(a, b) : undefined
   })
 }
@@ -36,6 +37,11 @@ function isUnbroken(a: Slide, b: Slide): boolean {
   const getOrders = (blocks: RootContent[]) => blocks.map(({ data }) => data?.order ?? 0)
   const [end, start] = [Math.max(...getOrders(getSlideBlocks(a))), Math.min(...getOrders(getSlideBlocks(b)))]
   return !getOrders([...a.notes, ...b.notes].filter(isProse)).some(order => order >= end && order <= start)
+}
+
+/** Whether two slides have parts of one list, which a figure in an item interrupted. */
+function continuesList(a: Slide, b: Slide): boolean {
+  return a.body.some(({ data }) => data?.of && b.body.some(block => block.data?.of === data.of))
 }
 
 function hasCodeOrFormula(slide: Slide): boolean {
@@ -119,7 +125,7 @@ export function joinSlides(a: Slide, b: Slide, part: Partial<Slide>): Slide {
 export function rejoinLists(blocks: RootContent[]): RootContent[] {
   return blocks.reduce<RootContent[]>((out, block) => {
     const last = out.at(-1)
-    const continuesList =
+    const isContinued =
       last?.type === 'list' &&
       block.type === 'list' &&
       last.position &&
@@ -128,7 +134,7 @@ export function rejoinLists(blocks: RootContent[]): RootContent[] {
       (last.ordered && block.ordered
         ? block.start === (last.start ?? 1) + last.children.length
         : last.data?.of !== undefined && last.data.of === block.data?.of)
-    return continuesList
+    return isContinued
       ? [...out.slice(0, -1), { ...last, children: [...last.children, ...block.children] }]
       : [...out, block]
   }, [])

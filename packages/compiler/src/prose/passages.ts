@@ -66,7 +66,7 @@ export function listPassages(paragraphs: Paragraph[], language: string): Passage
 
 /** Whether a paragraph is the rest of a sentence that a formula or code interrupted. */
 export function continuesSentence({ children: [first] }: Paragraph): boolean {
-  return first?.type === 'text' && /^\p{Ll}+[\s,]/u.test(first.value)
+  return first?.type === 'text' && /^\s*\p{Ll}+[\s,]/u.test(first.value)
 }
 
 function refersBack({ first }: Passage): boolean {

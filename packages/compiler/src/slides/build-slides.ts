@@ -13,6 +13,7 @@ import { breakAtHiddenText } from '../directives/hidden-extent.ts'
 import { mergeSections } from '../directives/merge-slides.ts'
 import { assignContinuationTitles } from '../fit/continuation-titles.ts'
 import { mergeSlides } from '../fit/merge-slides.ts'
+import { shortenToSentences } from '../fit/shorten-text.ts'
 import { getRole, placeBlocks } from '../layouts.ts'
 import { isChoiceList } from '../layouts/conditions.ts'
 import {
@@ -27,6 +28,7 @@ import {
 } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { hasKeySentences, isProse, isReading, selectLead } from '../prose/excerpts.ts'
+import { isShort } from '../prose/key-sentence.ts'
 import { isParagraph, sortByOrder } from '../slide.ts'
 import { createSlide, findIllustration, getLineSpan, resolveSectionConfig } from './create-slide.ts'
 import { arrangeGallery, captionWithAltText, parseGallery } from './gallery.ts'
@@ -37,7 +39,7 @@ import { normalizeBlocks } from './normalize-blocks.ts'
 import { buildSlidesWithPauses } from './pauses.ts'
 import { createRequestedSlide } from './requested-layout.ts'
 import { countBlockWords, isMarked, MAX_SLIDE_WORDS } from './select-text.ts'
-import { skipEmptyBlocks } from './skip-boilerplate.ts'
+import { skipBlock, skipEmptyBlocks } from './skip-boilerplate.ts'
 import { splitAtColumns } from './split-at-columns.ts'
 
 /** Builds the slides of every section. They aren't fitted yet, and their aliases aren't unique yet. */
@@ -111,8 +113,9 @@ function buildSlidesFromBlocks(
   )
     return [createSectionSlide(section, plan, blocks, context)]
   const isIntroduction = section.level === 0 && structure.sections.some(({ level }) => level > 0)
-  const hasChildren = section.hasChildren || isIntroduction
-  if (!illustration && isEmptyIntroduction({ ...section, hasChildren }, plan, blocks, context)) return []
+  const isAutomatic = !illustration && Object.keys(plan).length === 0 && !hasDirectives(section)
+  if (isAutomatic && (section.hasChildren || isIntroduction)) blocks = skipFinalLeadIn(blocks, context)
+  if (isAutomatic && blocks.every(isNotesOnly)) return []
   const requested = illustration ? undefined : createRequestedSlide(section, plan, blocks, context)
   if (requested) return [requested]
   const pair = plan.columns === undefined ? undefined : createCodePairSlide(section, plan, blocks, context)
@@ -161,22 +164,16 @@ function buildUnmergedSlides(
   ]
 }
 
-/** Whether a section has only boilerplate, or only a sentence that announces its subsections. */
-function isEmptyIntroduction(
-  section: Section,
-  plan: SlideConfig,
-  blocks: RootContent[],
-  context: SlideContext,
-): boolean {
-  const [only, ...others] = blocks.filter(block => !isNotesOnly(block))
-  if (
-    Object.keys(plan).length > 0 ||
-    section.annotations.some(({ question }) => question) ||
-    section.isNamed ||
-    section.together
+/** Skips a last sentence that only announces the subsections. */
+function skipFinalLeadIn(blocks: RootContent[], context: SlideContext): RootContent[] {
+  const last = blocks.findLast(block => !isNotesOnly(block))
+  return blocks.map(block =>
+    block === last && isLeadIn(block) && !isMarked(block, context) ? skipBlock(block) : block,
   )
-    return false
-  return !only || (section.hasChildren && others.length === 0 && isLeadIn(only) && !isMarked(only, context))
+}
+
+function hasDirectives({ annotations, isNamed, together }: Section): boolean {
+  return isNamed === true || together !== undefined || annotations.some(({ question }) => question !== undefined)
 }
 
 /** Whether a heading without content only labels the slides below it. */
@@ -195,7 +192,10 @@ function isEmptySection({ isEmptied, hasChildren, annotations }: Section, plan: 
 
 function createSectionSlide(section: Section, plan: SlideConfig, blocks: RootContent[], context: SlideContext): Slide {
   const { shown, notes } = selectLead(blocks, context)
-  return createSlide(section, plan, { layout: 'section', body: shown, notes }, section)
+  const slide = createSlide(section, plan, { layout: 'section', body: shown, notes }, section)
+  return shown.filter(isProse).every(({ children }) => isShort(children))
+    ? slide
+    : shortenToSentences(slide, context.language)
 }
 
 /** Puts two code blocks on one slide, each under its preceding text: side by side or stacked. */

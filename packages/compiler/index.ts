@@ -3,6 +3,8 @@ export { decodeArticle, MAX_ARTICLE_BYTES, readArticle } from './src/article/rea
 export type { IllustrationRequest } from './src/asset-requests.ts'
 export { collectAssetRequests } from './src/asset-requests.ts'
 export type { CompileOptions, Deck } from './src/compile.ts'
+export { checkSlideOptions } from './src/check-slide-options.ts'
+export { loadBibtexParser } from './src/citations/bibliography.ts'
 export { compile } from './src/compile.ts'
 export type { DiagnosticCode } from './src/diagnostic-codes.ts'
 export { DIAGNOSTIC_CODES } from './src/diagnostic-codes.ts'

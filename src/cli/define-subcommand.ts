@@ -152,7 +152,7 @@ export const deckArgs = {
   minutes: {
     type: 'string',
     valueHint: 'number',
-    description: 'Shorten an article to this speaking time by moving details to the speaker notes',
+    description: 'Shorten an article to this speaking time by taking details off the slides',
   },
   strict: { type: 'boolean', description: 'Treat warnings as errors' },
 } as const satisfies ArgsDef

@@ -1,3 +1,4 @@
+import { checkSlideOptions } from './check-slide-options.ts'
 import type { RootContent } from 'mdast'
 import type { Article } from './article/read-article.ts'
 import type { FontLookup } from './branding.ts'
@@ -90,7 +91,11 @@ export interface Deck {
  * @throws {ArticleError} with the file, the line and a suggested fix
  */
 export function compile(source: string, options: CompileOptions): Deck {
-  return compileWithHooks(source, options, {})
+  const { deck: plan, problems = [] } = options.plan ? checkSlideOptions(options.plan) : {}
+  const deck = compileWithHooks(source, { ...options, plan }, {})
+  const select = (isNotice: boolean) =>
+    problems.flatMap(({ severity, ...diagnostic }) => ((severity === 'notice') === isNotice ? [diagnostic] : []))
+  return { ...deck, warnings: [...select(false), ...deck.warnings], notices: [...select(true), ...deck.notices] }
 }
 
 /** The steps in which an outline differs from an article. */

@@ -4,6 +4,7 @@ export const DIAGNOSTIC_CODES = {
   'ambiguous-hide': 'A `slide: hide` may hide something other than what you meant',
   'ambiguous-note': 'A line that starts with “Note:” may be for readers or for the speaker',
   'author-addition': 'Outline: a slide has facts that aren’t checked, declared with `adds:` or `from: none`',
+  'bibliography-not-loaded': 'The bibliography file can’t be read',
   'broken-link': 'A link leads nowhere, so only its text is kept',
   'citation-ambiguous': 'Outline: a cited phrase is in several places',
   'citation-missing': 'Outline: a slide has no `from:` comment',
@@ -25,6 +26,7 @@ export const DIAGNOSTIC_CODES = {
   'include-not-found': 'An included file can’t be read',
   'internal-error': 'A bug in Podium',
   'invalid-article': 'The article can’t be compiled',
+  'invalid-config': 'A slide option in deck.config.ts has an unknown name or a wrong value',
   'invalid-directive': 'A `slide:` directive has an unknown name or a wrong value',
   'invalid-exercise': 'An exercise block is invalid',
   'invalid-formula': 'KaTeX can’t render a formula',
@@ -58,6 +60,7 @@ export const DIAGNOSTIC_CODES = {
   'too-many-words': 'Outline: a slide has more than 45 words',
   'unclosed-code-block': 'A code block has no closing fence',
   'unclosed-comment': 'A comment has no closing marker',
+  'unknown-citation': 'A cited key isn’t in the bibliography, or its entry is invalid',
   'unmatched-config': 'An entry of deck.config.ts matches no slide',
   'unsupported-markup': 'Markup of another format isn’t converted',
 } as const

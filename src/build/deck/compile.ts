@@ -1,3 +1,4 @@
+import { createSiteResolver } from './resolve-site-generator-paths.ts'
 import type { Deck, DiagnosticCode } from '#compiler'
 import type { Json } from '#compiler/config'
 import type { SlideSummary } from '#compiler/outline'
@@ -97,7 +98,8 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const owners = [...(loaded ? [loaded] : []), { path, embedded }]
   const images = owners.map(owner => createImageLookup(owner.path, output, owner.embedded))
   const fonts = owners.map(owner => createFontLookup(owner.path, output))
-  const findText = createTextLookup(path)
+  const textFiles = createSiteResolver(path)
+  const findText = createTextLookup(path, textFiles)
   const customSlides = createSlideLookup(path, output)
   const assets = collectAssetRequests(source, article, findText)
   const { illustrations, problems } = await resolveIllustrations({
@@ -127,6 +129,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     outline && loaded ? compileOutline(outline, loaded.cited, compileOptions) : compile(source, compileOptions),
   )
   const dependencies = [
+    ...textFiles.requestedPaths,
     ...(loaded ? [loaded.path] : []),
     ...[customSlides, ...fonts].flatMap(lookup => [...lookup.dependencies]),
     ...images.flatMap(({ requestedPaths }) => [...requestedPaths]),

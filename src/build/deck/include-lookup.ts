@@ -19,9 +19,9 @@ export function findIncludedFile(article: string, url: string, site = createSite
  * Reads the text files that an article includes. Only non-hidden files of its own site are allowed, so an untrusted
  * article can't expose other files.
  * @param article path of the article
+ * @param site records the requested paths, for watching
  */
-export function createTextLookup(article: string): TextLookup {
-  const site = createSiteResolver(article)
+export function createTextLookup(article: string, site = createSiteResolver(article)): TextLookup {
   return url => {
     const path = findIncludedFile(article, url, site)
     if (!path) return undefined

@@ -69,6 +69,9 @@ async function validateConfig(config: unknown, isBuiltIn: boolean): Promise<Deck
         : `${CONFIG_FILE}: no decks found. Write: export default defineDecks({ decks: [{ article, language, output }] })`,
     )
   }
+  const { checkSlideOptions } = await import('#compiler')
+  const invalid = data.decks.flatMap(deck => checkSlideOptions(deck).problems).find(({ severity }) => severity === 'error')
+  if (invalid) throw new UserError(`${CONFIG_FILE}: ${invalid.message}`)
   // A user's deck is looked up by its article.
   for (const key of isBuiltIn ? (['output'] as const) : (['article', 'output'] as const)) {
     const duplicate = data.decks.find((a, index) => data.decks.slice(0, index).some(b => isSameFile(a[key], b[key])))

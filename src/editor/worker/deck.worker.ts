@@ -1,4 +1,5 @@
 /** Runs the compiler in a worker, so that a long article never blocks typing. */
+import { loadBibtexParser } from '#compiler'
 import type { EditorDiagnostic, RenderedDiagram, WorkerRequest, WorkerResponse } from './types.ts'
 import { ArticleError } from '#compiler/utils'
 import { htmlToMarkdown } from '../../import/html-to-markdown.ts'
@@ -27,6 +28,7 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
     case 'markdown':
       return htmlToMarkdown(request.html)
     case 'deck':
+      await loadBibtexParser(request.source)
       return buildEditorDeck(request, files, diagrams)
   }
 }

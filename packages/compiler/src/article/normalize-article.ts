@@ -1,3 +1,4 @@
+import { resolveCitations } from '../citations/resolve-citations.ts'
 import type { RootContent } from 'mdast'
 import type { ImageLookup } from '../images/image-lookup.ts'
 import type { RenderedDiagrams } from '../images/replace-diagrams.ts'
@@ -21,7 +22,7 @@ interface NormalizeOptions {
  * formulas. Speaker notes are processed separately, so no pass can merge them into public text.
  */
 export function normalizeArticle(original: Article, { language, findImage, diagrams }: NormalizeOptions): Article {
-  const article = extractDirectives(original)
+  const article = resolveCitations(extractDirectives(original), language)
   const createSubArticle = (children: RootContent[]): Article => ({ ...article, tree: { type: 'root', children } })
   const resolveHtmlAndImages = (input: Article) => resolveImages(convertHtml(input), language, findImage)
   const visible = restoreFormulas(replaceDiagrams(resolveHtmlAndImages(resolveReferences(article)), diagrams))

@@ -1,3 +1,5 @@
+import type { Citations } from '../citations/citations.ts'
+import { createCitations } from '../citations/citations.ts'
 import type { Nodes as Node, Root, RootContent } from 'mdast'
 import type { DeckEntry } from '../deck-config.ts'
 import type { Reporter } from '../diagnostics.ts'
@@ -51,6 +53,8 @@ export interface Article {
   report: Reporter
   /** The formulas that placeholders in the Markdown refer to. */
   formulas: SourceFormula[]
+  /** Undefined without a bibliography. */
+  citations?: Citations
   /** The data URLs that names in raw HTML refer to. */
   embeddedImages: string[]
   /** The `slide:` directives that apply to sections, in source order. */
@@ -112,6 +116,7 @@ export function readArticle(
   if (body.trim() === '') throw new ArticleError(file, bodyLine, 'the article is empty: write a heading or a paragraph')
   const report = createReporter(file)
   const formulas: SourceFormula[] = []
+  const citations = createCitations(meta, findText, report)
   const planned = new Set(Object.keys(plan).map(key => key.split('/')[0]!))
   const { text, tree: read } = reportInlineLimits(source, file, () =>
     readBody(body, {
@@ -121,6 +126,7 @@ export function readArticle(
       findText,
       isPlanned: id => planned.has(id),
       formulas,
+      citations,
       depth: 0,
       tool: meta.tool,
       hidesChunks: hidesChunksByDefault(raw, body),
@@ -146,6 +152,7 @@ export function readArticle(
     speakerNotes: [],
     formulas,
     embeddedImages,
+    citations,
   }
 }
 
@@ -172,6 +179,7 @@ interface ReadContext {
   isPlanned: HasSlideConfig
   /** Collects the formulas of this file and of the files it includes. */
   formulas: SourceFormula[]
+  citations?: Citations
   /** Include depth: 0 for the article itself. */
   depth: number
   /** Executable chunks are private unless they set `echo` themselves. */
@@ -187,7 +195,7 @@ const MAX_INCLUDE_DEPTH = 3
 /** Parses Markdown, converts other tools' syntax and resolves includes. */
 function readBody(body: string, context: ReadContext): { text: string; tree: Root } {
   const { file, report, bodyLine, findText, formulas, depth } = context
-  const gathered = createCollectedContent()
+  const gathered = createCollectedContent(context.citations)
   const {
     text: publicText,
     notes,
@@ -225,6 +233,8 @@ function readBody(body: string, context: ReadContext): { text: string; tree: Roo
     report.warn(depth === 0 ? line + bodyLine : bodyLine, message, code)
   for (const { line, message, code } of warnings) warn(line, message, code)
   for (const { line, message } of findUnsupportedMarkup(publicText)) warn(line, message, 'unsupported-markup')
+  for (const { line, message, isNotice } of gathered.citationProblems)
+    report[isNotice ? 'notify' : 'warn'](depth === 0 ? line + bodyLine : bodyLine, message, 'unknown-citation')
   if (depth > 0 && /<!--\s*slide:\s*this\W[^>]*\bhide\b/.test(publicText))
     warn(
       0,

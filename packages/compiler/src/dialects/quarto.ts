@@ -2,7 +2,7 @@ import type { Dialect } from './dialect.ts'
 /** Cross-reference prefixes of Quarto and pandoc-crossref: `fig-map`, `sec:intro`. */
 const KIND = '(?:fig|tbl|tab|sec|eq|lst|thm|lem|def|exm|exr|prp|cor)[-:]'
 const LABEL = `${KIND}[\\w:-]*\\w`
-const RE_KIND = new RegExp(`^${KIND}`)
+export const RE_CROSS_REFERENCE: RegExp = new RegExp(`^${KIND}`)
 
 /** Maps explicit heading IDs to titles: `## Ponds {#sec-ponds}`. */
 export function findTitlesById(text: string): Map<string, string> {
@@ -17,7 +17,7 @@ export function findTitlesById(text: string): Map<string, string> {
 function formatReference(name: string, titlesById: Map<string, string>): string {
   const title = titlesById.get(name)
   return title === undefined
-    ? name.replace(RE_KIND, '').replace(/[-_:]+/g, ' ')
+    ? name.replace(RE_CROSS_REFERENCE, '').replace(/[-_:]+/g, ' ')
     : `[${title.replace(/[[\]]/g, '')}](#${name})`
 }
 
@@ -29,7 +29,7 @@ function hasCitations(text: string): boolean {
   return lastResult.hasCitations
 }
 
-/** Cross-references and citations of Quarto and pandoc-crossref, which need a bibliography or numbering to resolve. */
+/** Cross-references of Quarto and pandoc-crossref, and citations without a bibliography, which show their keys. */
 export const quarto: Dialect = {
   inline: [
     {

@@ -1,3 +1,4 @@
+import { citations } from './citations.ts'
 import type { Dialect } from './dialect.ts'
 import { admonitionFences } from './admonition-fences.ts'
 import { asciidoc } from './asciidoc.ts'
@@ -45,6 +46,7 @@ export const dialects: readonly Dialect[] = [
   includeLines,
   // Articles and notes.
   localImages,
+  citations,
   admonitionFences,
   myst,
   mkdocs,

@@ -35,6 +35,8 @@ export interface ArticleMeta {
   language?: string
   /** The site's URL, with a trailing slash. */
   site?: string
+  /** BibTeX files, the key's line, and whether the cited works are listed. */
+  bibliography?: { files: string[]; line: number; isListed: boolean }
   /** Reveals the items of all lists one click at a time. */
   incremental?: true
   /** The text in the footer of every slide. */
@@ -268,6 +270,8 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
   const readIfText = (key: string) =>
     ['string', 'number'].includes(typeof getOwn(data, key)) ? readText(key) : undefined
   const [footer, image] = [parseFooter(readIfText('footer')), readIfText('image')]
+  const files = [getOwn(data, 'bibliography')].flat().filter(file => typeof file === 'string' && file !== '') as string[]
+  const isListed = getOwn(data, 'suppress-bibliography') !== true
   const taxonomies = getOwn(data, 'taxonomies')
   return {
     ...parseTitle(readText('title')),
@@ -280,6 +284,7 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
     tags: readTextList('tags', getOwn(data, 'tags') ?? getOwn(taxonomies, 'tags')),
     draft: draft === true,
     language: parseLanguageTag(readText('language') ?? readText('lang') ?? ''),
+    ...(files.length > 0 && { bibliography: { files, line: findKeyLine(fence, 'bibliography'), isListed } }),
     ...(incremental === true && { incremental }),
     ...(density === 'reading' && { density }),
     ...(isSite && { site: site!.replace(/\/*$/, '/') }),

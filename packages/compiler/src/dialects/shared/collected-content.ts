@@ -1,3 +1,4 @@
+import type { Citations } from '../../citations/citations.ts'
 import type { Include } from '../../includes/parse-include.ts'
 import { INCLUDE_END, INCLUDE_START } from '../../includes/parse-include.ts'
 
@@ -9,10 +10,13 @@ export interface CollectedContent {
   inclusions: Include[]
   /** Tags that only the site can render. */
   omittedTags: { tag: string; line: number }[]
+  /** Shared by the article and its included files. Undefined without a bibliography. */
+  citations?: Citations
+  citationProblems: { line: number; message: string; isNotice: boolean }[]
 }
 
-export function createCollectedContent(): CollectedContent {
-  return { footnotes: [], inclusions: [], omittedTags: [] }
+export function createCollectedContent(citations?: Citations): CollectedContent {
+  return { footnotes: [], inclusions: [], omittedTags: [], citations, citationProblems: [] }
 }
 
 /** Stores a footnote and returns its reference. */

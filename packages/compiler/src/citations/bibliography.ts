@@ -1,0 +1,93 @@
+/// <reference path="./citation-js.d.ts" />
+/** Reads BibTeX and BibLaTeX files with Citation.js. Only cited entries are parsed, so a broken one affects no other. */
+import type { plugins } from '@citation-js/core'
+
+export interface CslName {
+  'family'?: string
+  'given'?: string
+  'literal'?: string
+  'non-dropping-particle'?: string
+  'dropping-particle'?: string
+}
+
+/** The fields of CSL-JSON that references show. Titles may contain HTML tags. */
+export interface CslItem {
+  'id': string
+  'author'?: CslName[]
+  'editor'?: CslName[]
+  'issued'?: { 'date-parts'?: number[][]; 'literal'?: string }
+  'title'?: string
+  'container-title'?: string
+  'publisher'?: string
+  'volume'?: string | number
+  'issue'?: string | number
+  'page'?: string
+  'DOI'?: string
+  'URL'?: string
+}
+
+export interface Bibliography {
+  keys: string[]
+  /** Returns undefined for an unknown key, and the problem for an entry that can't be parsed. */
+  find: (key: string) => CslItem | { problem: string } | undefined
+}
+
+let parser: typeof plugins | undefined
+
+/** The parser is large, so it is loaded only for an article with a bibliography. A browser must do so before compiling. */
+export async function loadBibtexParser(source: string): Promise<void> {
+  if (parser || !source.includes('bibliography')) return
+  const [core] = await Promise.all([import('@citation-js/core'), import('@citation-js/plugin-bibtex')])
+  parser = core.plugins
+}
+
+/** Node can load it in the middle of a compilation. */
+function requireParser(): typeof plugins {
+  // eslint-disable-next-line node/prefer-global/process -- an import would break the browser build
+  const require = globalThis.process.getBuiltinModule('node:module').createRequire(import.meta.url)
+  require('@citation-js/plugin-bibtex')
+  return require('@citation-js/core').plugins
+}
+
+const RE_ENTRY_START = /^(?=[ \t]*@\w+\s*[{(])/m
+const RE_ENTRY_HEAD = /^\s*@(\w+)\s*[{(]\s*([^\s,={}]*)/
+const RE_CROSSREF = /\bcrossref\s*=\s*["{]([^"{}]+)/i
+
+/** Removes `%` comments, and the text between entries, where an `@` would start another one. */
+function trimEntry(text: string): string {
+  const entry = text.replaceAll(/^[ \t]*%.*$/gm, '')
+  return entry.slice(0, entry.lastIndexOf(/^\s*@\w+\s*\(/.test(entry) ? ')' : '}') + 1)
+}
+
+/** @param files each file's name and text. The first definition of a key wins */
+export function createBibliography(files: { name: string; text: string }[]): Bibliography {
+  const entries = new Map<string, { name: string; text: string }>()
+  let strings = ''
+  for (const { name, text: fileText } of files) {
+    for (const text of fileText.normalize('NFC').split(RE_ENTRY_START)) {
+      const [, type = 'comment', key = ''] = RE_ENTRY_HEAD.exec(text) ?? []
+      if (/^string$/i.test(type)) strings += `${trimEntry(text)}\n`
+      else if (!/^(?:comment|preamble)$/i.test(type) && !entries.has(key)) entries.set(key, { name, text })
+    }
+  }
+  const parse = (key: string): ReturnType<Bibliography['find']> => {
+    const entry = entries.get(key)
+    if (!entry) return undefined
+    parser ??= requireParser()
+    const parent = entries.get(RE_CROSSREF.exec(entry.text)?.[1] ?? '')?.text ?? ''
+    try {
+      const text = [strings, trimEntry(entry.text), trimEntry(parent)].join('\n')
+      // With a fixed type, Citation.js never takes the text for a URL to fetch.
+      const [item] = parser.input.chain(text, { forceType: '@biblatex/text', generateGraph: false })
+      return { ...item, id: key }
+    } catch {
+      // Its errors have no common type, and quote the file.
+      return { problem: `its entry in ${entry.name} is not valid BibTeX. Check its commas and braces` }
+    }
+  }
+  const parsed = new Map<string, ReturnType<Bibliography['find']>>()
+  return {
+    keys: [...entries.keys()],
+    find: key => parsed.get(key) ?? parsed.set(key, parse(key)).get(key),
+  }
+}

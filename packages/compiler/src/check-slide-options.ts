@@ -60,7 +60,11 @@ const RULES: Record<keyof SlideConfig, OptionRule> = {
   columns: oneOf(1, 2),
   kind: oneOf('wrong-right', 'then-now'),
   diagram: name,
-  steps: { test: isListOf(isListOf(isString)), expected: "node IDs for each click, such as [['a'], ['b']]", isEssential: true },
+  steps: {
+    test: isListOf(isListOf(isString)),
+    expected: "node IDs for each click, such as [['a'], ['b']]",
+    isEssential: true,
+  },
   highlight: { test: isListOf(isString), expected: "a list of node IDs, such as ['a']", isEssential: true },
   numbered: flag,
   actor: name,

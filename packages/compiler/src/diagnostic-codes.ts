@@ -56,7 +56,7 @@ export const DIAGNOSTIC_CODES = {
   'subsections-hidden': 'A `slide: hide` also hides subsections',
   'template-tag-omitted': 'A site generator’s tag is left out',
   'text-around-outline': 'Outline: the file also has a chat model’s remarks or code fence',
-  'text-shortened': 'Text is cut on the slide, and complete in the notes',
+  'text-shortened': 'Text is cut on the slide, and complete in presenter mode and the reading view',
   'too-many-words': 'Outline: a slide has more than 45 words',
   'unclosed-code-block': 'A code block has no closing fence',
   'unclosed-comment': 'A comment has no closing marker',

@@ -37,7 +37,10 @@ it.each([
   ['It holds [see *also* @muller20b;\n-@ongaro2014].', 'It holds (see also Müller et al. 2020; 2014).'],
   ['Both [@muller20b; @muller_ponds:20a].', 'Both (Müller et al. 2020b; Müller et al. 2020a).'],
   ['So says @who.', 'So says World Health Organization (n.d.).'],
-  [String.raw`\citet{muller20b} and~\citep[p.~4]{ongaro2014}`, 'Müller et al. (2020) and (Ongaro and Ousterhout 2014, p. 4)'],
+  [
+    String.raw`\citet{muller20b} and~\citep[p.~4]{ongaro2014}`,
+    'Müller et al. (2020) and (Ongaro and Ousterhout 2014, p. 4)',
+  ],
   ['Mail a@who.int, \\@who, `@who` or [@who](https://example.org).', 'Mail a@who.int, @who, @who or @who.'],
 ])('formats %j', (source, expected) => {
   const { texts, warnings } = compileArticle(source)
@@ -77,8 +80,15 @@ it.each([
 })
 
 it('formats citations in headings, captions, tables, quizzes and HTML', () => {
-  const places = ['### By X', '![By X](a.png)', '| By X |\n| - |', '<p>By X</p>', '1. By X?\n   - [x] X\n   - [ ] No\n\n2. Or X?\n   - [x] Yes\n   - [ ] No']
-  for (const place of places) expect(compileArticle(place.replaceAll('X', '@muller20b')).view, place).toMatch(/By (?:Müller|@)/)
+  const places = [
+    '### By X',
+    '![By X](a.png)',
+    '| By X |\n| - |',
+    '<p>By X</p>',
+    '1. By X?\n   - [x] X\n   - [ ] No\n\n2. Or X?\n   - [x] Yes\n   - [ ] No',
+  ]
+  for (const place of places)
+    expect(compileArticle(place.replaceAll('X', '@muller20b')).view, place).toMatch(/By (?:Müller|@)/)
 })
 
 it('warns about an unknown key, a broken entry and a missing file', () => {

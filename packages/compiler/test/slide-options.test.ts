@@ -14,8 +14,11 @@ it.each([
   [{ constructor: 'me' }, 'notice', 'slides.why.constructor is not a slide option. Remove it'],
 ])('reports %j, and compiles as if it were missing', (options, severity, message) => {
   expect(checkSlideOptions(createPlan(options)).problems).toMatchObject([{ severity, message }])
-  const compileWith = (why: object) => compile('# Tea\n\n## Why\n\n- Warm\n- Cheap', { file: 'a.md', plan: createPlan(why) })
+  const compileWith = (why: object) =>
+    compile('# Tea\n\n## Why\n\n- Warm\n- Cheap', { file: 'a.md', plan: createPlan(why) })
   const deck = compileWith({ ...options, incremental: true })
   expect(deck.text).toBe(compileWith({ incremental: true }).text)
-  expect(severity === 'notice' ? deck.notices : deck.warnings).toEqual([{ file: 'deck.config.ts', code: 'invalid-config', message }])
+  expect(severity === 'notice' ? deck.notices : deck.warnings).toEqual([
+    { file: 'deck.config.ts', code: 'invalid-config', message },
+  ])
 })

@@ -1,4 +1,3 @@
-import { createSiteResolver } from './resolve-site-generator-paths.ts'
 import type { Deck, DiagnosticCode } from '#compiler'
 import type { Json } from '#compiler/config'
 import type { SlideSummary } from '#compiler/outline'
@@ -27,6 +26,7 @@ import { parseLanguage } from './parse-options.ts'
 import { getDeckOutputPath, resolveArticle } from './project-config.ts'
 import { readSource } from './read-source.ts'
 import { renderArticleDiagrams } from './render-diagrams.ts'
+import { createSiteResolver } from './resolve-site-generator-paths.ts'
 import { DECK_FORMAT, writeDecks } from './write-decks.ts'
 
 export interface CompiledDeck extends ArticleSource {

@@ -70,7 +70,9 @@ async function validateConfig(config: unknown, isBuiltIn: boolean): Promise<Deck
     )
   }
   const { checkSlideOptions } = await import('#compiler')
-  const invalid = data.decks.flatMap(deck => checkSlideOptions(deck).problems).find(({ severity }) => severity === 'error')
+  const invalid = data.decks
+    .flatMap(deck => checkSlideOptions(deck).problems)
+    .find(({ severity }) => severity === 'error')
   if (invalid) throw new UserError(`${CONFIG_FILE}: ${invalid.message}`)
   // A user's deck is looked up by its article.
   for (const key of isBuiltIn ? (['output'] as const) : (['article', 'output'] as const)) {

@@ -1,6 +1,6 @@
+import type { EditorDiagnostic, RenderedDiagram, WorkerRequest, WorkerResponse } from './types.ts'
 /** Runs the compiler in a worker, so that a long article never blocks typing. */
 import { loadBibtexParser } from '#compiler'
-import type { EditorDiagnostic, RenderedDiagram, WorkerRequest, WorkerResponse } from './types.ts'
 import { ArticleError } from '#compiler/utils'
 import { htmlToMarkdown } from '../../import/html-to-markdown.ts'
 import { SizeLimitError } from '../../import/size-budget.ts'

@@ -43,7 +43,6 @@ export async function loadBibtexParser(source: string): Promise<void> {
 
 /** Node can load it in the middle of a compilation. */
 function requireParser(): typeof plugins {
-  // eslint-disable-next-line node/prefer-global/process -- an import would break the browser build
   const require = globalThis.process.getBuiltinModule('node:module').createRequire(import.meta.url)
   require('@citation-js/plugin-bibtex')
   return require('@citation-js/core').plugins

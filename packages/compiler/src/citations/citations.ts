@@ -26,7 +26,11 @@ export function createPlaceholder({ uses }: Citations, use: Citations['uses'][nu
 }
 
 /** Returns undefined for an article without a bibliography. */
-export function createCitations({ bibliography }: ArticleMeta, findText: TextLookup, report: Reporter): Citations | undefined {
+export function createCitations(
+  { bibliography }: ArticleMeta,
+  findText: TextLookup,
+  report: Reporter,
+): Citations | undefined {
   if (!bibliography) return undefined
   const readFiles = () => {
     const files = bibliography.files.flatMap(name => {

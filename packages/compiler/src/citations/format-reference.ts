@@ -8,7 +8,10 @@ const MAX_CITED_NAMES = 2
 const MAX_LISTED_NAMES = 5
 
 const stripTags = (text: string | number = '') =>
-  String(text).replaceAll(/<\/?(?:[ib]|su[bp]|span)\b[^<>]*>/g, '').replaceAll(/\s+/g, ' ').trim()
+  String(text)
+    .replaceAll(/<\/?(?:[ib]|su[bp]|span)\b[^<>]*>/g, '')
+    .replaceAll(/\s+/g, ' ')
+    .trim()
 
 function getSurname(name: CslName): string {
   return stripTags(name.literal ?? [name['non-dropping-particle'], name.family].filter(Boolean).join(' '))
@@ -53,7 +56,14 @@ export function formatReference(item: CslItem, year: string, language: string): 
   ].filter(Boolean)
   return mergeTextNodes([
     ...(names ? [createText(`${names}\u00A0(${year}) `), title] : [title, createText(` (${year})`)]),
-    ...(container ? [createText(', '), { type: 'emphasis', children: [createText(container)] } satisfies PhrasingContent] : []),
-    createText(`${details.map(detail => `, ${detail}`).join('').replace(/\.$/, '')}.`),
+    ...(container
+      ? [createText(', '), { type: 'emphasis', children: [createText(container)] } satisfies PhrasingContent]
+      : []),
+    createText(
+      `${details
+        .map(detail => `, ${detail}`)
+        .join('')
+        .replace(/\.$/, '')}.`,
+    ),
   ])
 }

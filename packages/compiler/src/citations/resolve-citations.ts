@@ -27,13 +27,16 @@ function selectPublicBlocks(blocks: RootContent[]): RootContent[] {
 /** Formats the citations, and lists the works that public text cites. Hidden sections must be gone already. */
 export function resolveCitations(article: Article, language: string): Article {
   const { citations, tree, meta } = article
-  const bibliography = citations && (citations.uses.length > 0 || citations.hasListPlaceholder) && citations.getBibliography()
+  const bibliography =
+    citations && (citations.uses.length > 0 || citations.hasListPlaceholder) && citations.getBibliography()
   if (!bibliography) return article
   const findItem = (index: string) => bibliography.find(citations.uses[Number(index)]?.key ?? '') as CslItem
 
   const cited = new Set<CslItem>()
   for (const block of selectPublicBlocks(tree.children))
-    mapText(block, text => text.replace(RE_CITATION_PLACEHOLDER, (all, index: string) => cited.add(findItem(index)) && all))
+    mapText(block, text =>
+      text.replace(RE_CITATION_PLACEHOLDER, (all, index: string) => cited.add(findItem(index)) && all),
+    )
   const getLabel = (item: CslItem) => `${formatAuthors(item, language)} ${formatYear(item, language)}`
   const { compare } = new Intl.Collator([language, 'en'])
   const works = Array.from(cited, item => ({ item, label: getLabel(item) })).sort(
@@ -49,11 +52,13 @@ export function resolveCitations(article: Article, language: string): Article {
 
   const fill = (block: RootContent) =>
     mapText(block, (text, isHtml) =>
-      text.replace(RE_CITATION_PLACEHOLDER, (_, index: string) => {
-        const item = findItem(index)
-        const part = citations.uses[Number(index)]?.part === 'year' ? getYear(item) : formatAuthors(item, language)
-        return isHtml ? part.replaceAll(/[<>&"]/g, char => `&#${char.charCodeAt(0)};`) : part
-      }).replaceAll(REFERENCES_PLACEHOLDER, ''),
+      text
+        .replace(RE_CITATION_PLACEHOLDER, (_, index: string) => {
+          const item = findItem(index)
+          const part = citations.uses[Number(index)]?.part === 'year' ? getYear(item) : formatAuthors(item, language)
+          return isHtml ? part.replaceAll(/[<>&"]/g, char => `&#${char.charCodeAt(0)};`) : part
+        })
+        .replaceAll(REFERENCES_PLACEHOLDER, ''),
     )
   const list: List = {
     type: 'list',

@@ -22,7 +22,11 @@ function cite(written: string, { match, collected, lineAt }: InlineMatch, mayBeM
     return { author: create('author'), year: create('year') }
   }
   const suggestion = item ? undefined : closestMatch(key, bibliography.keys, { maxDistance: 2 })
-  const fix = suggestion ? `Did you mean @${suggestion}?` : mayBeMention ? 'Add it, or write \\@ for a mention' : 'Add it'
+  const fix = suggestion
+    ? `Did you mean @${suggestion}?`
+    : mayBeMention
+      ? 'Add it, or write \\@ for a mention'
+      : 'Add it'
   citationProblems.push({
     line,
     message: item ? `can't cite @${key}: ${item.problem}` : `@${key} is not in the bibliography. ${fix}`,
@@ -77,7 +81,9 @@ export const citations: Dialect = {
       replace(found) {
         if (!found.collected.citations?.getBibliography()) return undefined
         const [, tie, command, first, second, list = ''] = found.match
-        const [prefix, locator] = (second === undefined ? ['', first] : [first, second]).map(text => text?.replaceAll('~', ' '))
+        const [prefix, locator] = (second === undefined ? ['', first] : [first, second]).map(text =>
+          text?.replaceAll('~', ' '),
+        )
         const keys = list.split(',').map(key => key.trim())
         const text = /^(?:citet|textcite)$/.test(command ?? '')
           ? keys.map(key => formatNarrative(key, locator, found) ?? key).join('; ')

@@ -270,7 +270,9 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
   const readIfText = (key: string) =>
     ['string', 'number'].includes(typeof getOwn(data, key)) ? readText(key) : undefined
   const [footer, image] = [parseFooter(readIfText('footer')), readIfText('image')]
-  const files = [getOwn(data, 'bibliography')].flat().filter(file => typeof file === 'string' && file !== '') as string[]
+  const files = [getOwn(data, 'bibliography')]
+    .flat()
+    .filter(file => typeof file === 'string' && file !== '') as string[]
   const isListed = getOwn(data, 'suppress-bibliography') !== true
   const taxonomies = getOwn(data, 'taxonomies')
   return {

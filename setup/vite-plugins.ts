@@ -20,6 +20,7 @@ import { createStripLocalPathsPlugin } from '../src/slidev/node/strip-local-path
 import { createStripPrismStylesPlugin } from '../src/slidev/node/strip-prism-styles.ts'
 import { createStripUnusedClientPlugin } from '../src/slidev/node/strip-unused-client.ts'
 import { createSubsetFontsPlugin } from '../src/slidev/node/subset-fonts.ts'
+import { createTitleFontPlugin } from '../src/slidev/node/title-font-plugin.ts'
 import { createWarmUpPlugin } from '../src/slidev/node/warm-up.ts'
 import { createWindowSyncPlugin } from '../src/slidev/node/window-sync.ts'
 import { createYamlMessagesPlugin } from '../src/slidev/node/yaml-messages-plugin.ts'
@@ -56,6 +57,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createStripPrismStylesPlugin(),
     createStripLocalPathsPlugin(options),
     createBrandingPlugin(options),
+    createTitleFontPlugin(),
     createSubsetFontsPlugin(() => options.data.slides.map(({ source }) => source.raw)),
     createHoldExportPlugin(options),
   ]

@@ -1,12 +1,19 @@
+import type { BrandingConfig } from '../../src/slidev/shared/branding-css.ts'
 import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
+import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
+import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
+import { build } from 'vite'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { compile } from '#compiler'
 import { THEME_NAMES } from '#compiler/branding'
 import { getContrastRatio } from '#unfold/colors'
-import { createBrandingAssets } from '../../src/build/reading-view/branding-assets.ts'
+import { createTitleFontAssets } from '../../src/build/reading-view/branding-assets.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
+import { createBrandingPlugin } from '../../src/slidev/node/branding-plugin.ts'
 import { createLogoBackground } from '../../src/slidev/shared/branding-css.ts'
 import { toHex, toOklch } from '../../src/slidev/shared/oklch.ts'
 import { resolveTheme } from '../../src/slidev/shared/themes.ts'
@@ -91,13 +98,26 @@ describe('front matter', () => {
   })
 })
 
-it('gives the reading view Newsreader only if it uses it', () => {
-  const listFiles = (look: Parameters<typeof createBrandingAssets>[0]) => [
-    ...createBrandingAssets(look, '.').files.keys(),
-  ]
-  expect(listFiles({ theme: 'journal' })).toContain('fonts/newsreader-latin-opsz-normal.woff2')
-  expect(listFiles({ theme: 'night' })).toEqual([])
-  expect(listFiles({ theme: 'journal', font: 'Georgia' })).toEqual([])
+describe('newsreader', () => {
+  it('is in the reading view only if its headings use it', async () => {
+    const listFiles = async (look: BrandingConfig) =>
+      [...(await createTitleFontAssets(look, 'Żółć')).files.keys()].join()
+    expect(await listFiles({ theme: 'journal' })).toContain('fonts/newsreader-latin-ext-opsz-normal')
+    expect(await listFiles({ theme: 'night' })).toBe('')
+    expect(await listFiles({ theme: 'journal', font: 'Georgia' })).toBe('')
+  })
+
+  it.each(THEME_NAMES)('is in a site in %s only if that is journal', async name => {
+    const root = await mkdtemp(join(tmpdir(), 'themes-'))
+    onTestFinished(() => rm(root, { recursive: true }))
+    const entry = join(root, 'slides.md')
+    await writeFile(entry, compileWith(`theme: ${name}`).text)
+    const input = createRequire(import.meta.url).resolve('@fontsource-variable/newsreader/opsz.css')
+    const plugins = [createBrandingPlugin({ entry })]
+    await build({ root, configFile: false, logLevel: 'error', plugins, build: { rolldownOptions: { input } } })
+    const files = await readdir(root, { recursive: true })
+    expect(files.some(file => file.endsWith('.woff2'))).toBe(name === 'journal')
+  })
 })
 
 it.each([

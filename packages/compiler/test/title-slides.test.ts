@@ -116,6 +116,7 @@ describe('the ending', () => {
   it.each([
     ['a long list', `## Take home\n\n${LIST}\n4. Drill\n5. Measure`],
     ['long items', `## Take home\n\n- ${'word '.repeat(50)}\n- Two`],
+    ['a timeline', '## History\n\n- **2022** – Retries\n- **2023** – An outage\n- **2024** – Budgets'],
     ['references', '## References\n\n- Nygard, 2018\n- Beyer, 2016'],
     ['a subsection', `### Steps\n\n${LIST}`],
     ['a requested layout', `## Take home\n<!-- slide: layout bullets -->\n\n${LIST}`],

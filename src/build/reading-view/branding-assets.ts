@@ -2,8 +2,8 @@ import type { BrandingConfig } from '../../slidev/shared/branding-css.ts'
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, join } from 'node:path'
-import { resolveProjectPath } from '../../paths.ts'
 import { readTrimmedLogo } from '../../slidev/node/branding-plugin.ts'
+import { listPageCodePoints, subsetFontFaces } from '../../slidev/node/subset-fonts.ts'
 import {
   createFontFaces,
   generateThemeCss,
@@ -24,16 +24,28 @@ const HEADINGS = ':is(h1, h2, h3, h4, h5, h6)'
 /** `./own/font.woff2` → `own/font.woff2` */
 const toAssetPath = (file: string) => file.replace(/^\.\//, '')
 
-/** Returns the rules that set headings in Newsreader, and its files. */
-function createNewsreaderAssets(): BrandingAssets {
-  const path = resolveProjectPath('src/styles/newsreader.css')
+/** Returns the rules and files that set headings in the theme's title font, subset to a page's text. */
+export async function createTitleFontAssets(branding: BrandingConfig, text: string): Promise<BrandingAssets> {
   const files: BrandingAssets['files'] = new Map()
-  const faces = readFileSync(path, 'utf8').replaceAll(/url\('([^']+)'\)/g, (_, source: string) => {
-    const name = `fonts/${basename(source)}`
-    files.set(name, readFileSync(createRequire(path).resolve(source)))
-    return `url('${name}')`
-  })
-  return { style: `${faces}html body ${HEADINGS} { font-family: var(--title-font); font-weight: 520 }`, files }
+  if (!usesNewsreader(branding)) return { style: '', files }
+  const addFile = (file: string) => {
+    files.set(`fonts/${basename(file)}`, readFileSync(file))
+    return `fonts/${basename(file)}`
+  }
+  const characters = await listPageCodePoints([text])
+  const faces = await Promise.all(
+    ['opsz', 'opsz-italic'].map(name =>
+      subsetFontFaces(
+        createRequire(import.meta.url).resolve(`@fontsource-variable/newsreader/${name}.css`),
+        characters,
+        addFile,
+      ),
+    ),
+  )
+  return {
+    style: `\n${faces.join('\n')}\nhtml body ${HEADINGS} { font-family: var(--title-font); font-weight: 520 }`,
+    files,
+  }
 }
 
 /**
@@ -46,7 +58,6 @@ export function createBrandingAssets(branding: BrandingConfig, folder: string, i
   const { theme, colours, logoShape = 1, font } = branding
   const { family, faces, hasBold } = createFontFaces(font, toAssetPath)
   const logo = branding.logo ? readTrimmedLogo(join(folder, branding.logo), logoShape) : undefined
-  const serif = usesNewsreader(branding) ? createNewsreaderAssets() : undefined
   const style = [
     ...faces,
     // Images and code keep their font. The custom font is scaled to the same x-height.
@@ -62,14 +73,13 @@ html body :is(svg, .picture) { font-family: var(--font-sans) }`,
         ...branding.tokens?.light,
         paper: '#ffffff',
       }),
-    serif?.style,
     logo &&
-      `html header::before { display: block; width: min(240px, 64px * ${logo.shape}); aspect-ratio: ${logo.shape}; margin: 0 0 24px auto; content: ''; ${paintLogo(logo)} }`,
+      `html header::before { display: block; width: min(240px, 48px * ${logo.shape}); aspect-ratio: ${logo.shape}; margin: 0 0 24px auto; content: ''; ${paintLogo(logo)} }`,
   ]
     .filter(Boolean)
     .join('\n')
   const ownFiles = Array.isArray(font)
     ? font.map(({ file }) => [toAssetPath(file), readFileSync(join(folder, file))] as const)
     : []
-  return { style, files: new Map([...ownFiles, ...(serif?.files ?? [])]) }
+  return { style, files: new Map(ownFiles) }
 }

@@ -21,7 +21,6 @@ export interface ReadingViewOptions extends Omit<ReadingOptions, 'highlight' | '
   drawings?: ReadonlyMap<string, string>
   links: PageContext['links']
   slideOf: PageContext['getSlideRoute']
-  brandingCss?: string
   /** Starts in dark mode, whatever the system's setting. */
   isDark?: boolean
   address?: string
@@ -52,7 +51,6 @@ export async function prepareReading({
   links,
   slideOf,
   address,
-  brandingCss: look,
   isDark,
   ...options
 }: ReadingViewOptions): Promise<PreparedReading> {
@@ -85,7 +83,6 @@ export async function prepareReading({
       links,
       getSlideRoute: slideOf,
       address,
-      brandingCss: look,
       ...(options.plan?.headmatter?.glossary === true && { glossary: await buildGlossary(reading, language) }),
     },
   }

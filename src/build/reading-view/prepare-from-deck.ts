@@ -11,7 +11,7 @@ import { resolveArticle } from '../deck/project-config.ts'
 import { readSource } from '../deck/read-source.ts'
 import { renderArticleDiagrams } from '../deck/render-diagrams.ts'
 import { renderInlineDiagrams } from './article-diagrams.ts'
-import { createBrandingAssets } from './branding-assets.ts'
+import { createBrandingAssets, createTitleFontAssets } from './branding-assets.ts'
 import { prepareReading } from './build.ts'
 import { applyPartColours } from './colour-diagram-terms.ts'
 
@@ -55,7 +55,8 @@ export async function prepareDeckReading(
         ((citedArticle ? cites : [routeAlias]) as unknown[]).map(id => [String(id), String(routeAlias)] as const),
       ),
   )
-  const branding = createBrandingAssets((deck[0]?.look ?? {}) as BrandingConfig, dirname(entry), !siteOptions)
+  const look = (deck[0]?.look ?? {}) as BrandingConfig
+  const branding = createBrandingAssets(look, dirname(entry), !siteOptions)
   const prepared = await prepareReading({
     source,
     file: article,
@@ -65,7 +66,6 @@ export async function prepareDeckReading(
     findText,
     diagrams: drawn.diagrams,
     drawings: await renderInlineDiagrams(drawn, article, siteOptions !== undefined),
-    brandingCss: branding.style,
     isDark: deck[0]?.colorSchema === 'dark',
     slideOf: id => routes.get(id),
     ...(siteOptions ?? { links: {} }),
@@ -76,5 +76,11 @@ export async function prepareDeckReading(
   const images = [...files]
     .filter(([name]) => visibleContent.includes(`images/${basename(name)}`))
     .map(([name, bytes]) => [name.slice(dirname(page).length + 1), bytes] as const)
-  return { ...prepared, reading, files: new Map([...images, ...branding.files]) }
+  const titleFont = await createTitleFontAssets(look, reading.title + visibleContent)
+  return {
+    ...prepared,
+    reading,
+    context: { ...prepared.context, brandingCss: branding.style + titleFont.style },
+    files: new Map([...images, ...branding.files, ...titleFont.files]),
+  }
 }

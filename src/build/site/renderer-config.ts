@@ -2,6 +2,7 @@ import type { InlineConfig, PluginOption } from 'vite'
 import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'
 import { mergeConfig } from 'vite'
+import { createTitleFontPlugin } from '../../slidev/node/title-font-plugin.ts'
 import { createPageConfig } from './page-config.ts'
 
 /** Resolves the packages that Slidev's styles need from Slidev's own dependencies. */
@@ -39,7 +40,7 @@ const woff2OnlyPlugin = {
 /** The Vite config of a page that renders slides without Slidev (src/renderer). */
 export async function createRendererConfig(folder: string, pagePlugins: PluginOption[]): Promise<InlineConfig> {
   const { plugins, nested } = await loadSlidevStylePlugins()
-  return mergeConfig(createPageConfig(folder, [...pagePlugins, ...plugins]), {
+  return mergeConfig(createPageConfig(folder, [...pagePlugins, createTitleFontPlugin(), ...plugins]), {
     resolve: { dedupe: ['vue'] },
     css: { postcss: { plugins: [nested, woff2OnlyPlugin] } },
     build: { target: 'es2023' },

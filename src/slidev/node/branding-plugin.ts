@@ -8,6 +8,7 @@ import { parseSync } from '@slidev/parser'
 import { resolveProjectPath } from '../../paths.ts'
 import { createLogoBackground, generateBrandingCss, usesNewsreader } from '../shared/branding-css.ts'
 import { findContentBounds, parsePng } from '../shared/png-bounds.ts'
+import { RE_NEWSREADER_CSS } from './title-font-plugin.ts'
 
 const STYLESHEET_PATH = resolveProjectPath('src/styles/branding.css')
 
@@ -50,7 +51,7 @@ export function createBrandingPlugin({ entry }: Pick<ResolvedSlidevOptions, 'ent
     name: 'podium:branding',
     enforce: 'pre',
     load: {
-      filter: { id: /\/styles\/(?:branding|newsreader)\.css$/ },
+      filter: { id: [/\/styles\/branding\.css$/, RE_NEWSREADER_CSS] },
       handler(id) {
         if (id.endsWith('branding.css')) return (style = readCss())
         // A site has only its own theme's fonts. While presenting, the theme can change.

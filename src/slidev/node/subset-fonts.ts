@@ -1,6 +1,5 @@
 import type { Plugin } from 'vite'
 import { readdir, readFile } from 'node:fs/promises'
-import { createRequire } from 'node:module'
 import { basename, dirname, extname, join, relative, sep } from 'node:path'
 import content from '#extension/content'
 import { readCache, writeCache } from '../../cache.ts'
@@ -85,8 +84,40 @@ async function writeSubset(file: string, codePoints: number[]): Promise<string> 
 }
 
 /**
+ * Returns the `@font-face` rules of a Fontsource style sheet, subset to some characters. Unused faces are dropped.
+ * @param path the style sheet
+ * @param characters the code points to keep
+ * @param toUrl returns the URL for the path of a subset
+ */
+export async function subsetFontFaces(
+  path: string,
+  characters: number[],
+  toUrl: (file: string) => string,
+): Promise<string> {
+  const faces = (await readFile(path, 'utf8')).match(/@font-face\s*\{[^}]*\}/g) ?? []
+  const remaining = new Set(characters)
+  const rules: string[] = []
+  // Where ranges overlap, browsers try the last face first.
+  for (const face of faces.toReversed()) {
+    const file = join(dirname(path), /url\(([^)]+)\)/.exec(face)![1]!)
+    const codePoints = filterByUnicodeRange(/unicode-range:\s*([^;]+)/.exec(face)![1]!, remaining)
+    codePoints.forEach(character => remaining.delete(character))
+    if (codePoints.length === 0) continue
+    const url = toUrl(await writeSubset(file, codePoints))
+    const range = codePoints.map(character => `U+${character.toString(16)}`).join(',')
+    rules.push(
+      face
+        .replace(/url\([^)]+\)/, `url(${url})`)
+        .replace(/font-weight:[^;]+/, `font-weight: ${WEIGHTS.min} ${WEIGHTS.max}`)
+        .replace(/unicode-range:[^;]+/, `unicode-range: ${range}`),
+    )
+  }
+  return rules.join('\n')
+}
+
+/**
  * Subsets a built site's fonts to the characters that its pages can show, which leaves a tenth of their size or less.
- * Unused faces are dropped. Other characters fall back to system fonts.
+ * Other characters fall back to system fonts.
  */
 export function createSubsetFontsPlugin(getTexts: () => string[]): Plugin {
   let characters: Promise<number[]> | undefined
@@ -95,30 +126,11 @@ export function createSubsetFontsPlugin(getTexts: () => string[]): Plugin {
     apply: 'build',
     enforce: 'pre',
     load: {
-      filter: { id: /\/(?:@fontsource-variable\/[^?]+|styles\/newsreader)\.css$/ },
+      filter: { id: /\/@fontsource-variable\/[^?]+\.css$/ },
       async handler(id) {
         characters ??= listPageCodePoints(getTexts())
-        const folder = dirname(id)
-        const faces = (await readFile(id, 'utf8')).match(/@font-face\s*\{[^}]*\}/g) ?? []
-        const uncovered = { roman: new Set(await characters), italic: new Set(await characters) }
-        const rules: string[] = []
-        // Where ranges overlap, browsers try the last face first.
-        for (const face of faces.toReversed()) {
-          const file = createRequire(id).resolve(/url\('?([^')]+)/.exec(face)![1]!)
-          const remaining = uncovered[/font-style:\s*italic/.test(face) ? 'italic' : 'roman']
-          const codePoints = filterByUnicodeRange(/unicode-range:\s*([^;]+)/.exec(face)![1]!, remaining)
-          codePoints.forEach(character => remaining.delete(character))
-          if (codePoints.length === 0) continue
-          const url = relative(folder, await writeSubset(file, codePoints)).replaceAll(sep, '/')
-          const range = codePoints.map(character => `U+${character.toString(16)}`).join(',')
-          rules.push(
-            face
-              .replace(/url\([^)]+\)/, `url(${url}?no-inline)`)
-              .replace(/font-weight:[^;]+/, `font-weight: ${WEIGHTS.min} ${WEIGHTS.max}`)
-              .replace(/unicode-range:[^;]+/, `unicode-range: ${range}`),
-          )
-        }
-        return rules.join('\n')
+        const toUrl = (file: string) => `${relative(dirname(id), file).replaceAll(sep, '/')}?no-inline`
+        return subsetFontFaces(id, await characters, toUrl)
       },
     },
   }

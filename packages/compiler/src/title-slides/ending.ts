@@ -3,6 +3,7 @@ import type { List, Paragraph, RootContent } from 'mdast'
 import type { Article } from '../article/read-article.ts'
 import type { TransformContext } from '../slide-transforms.ts'
 import type { Slide } from '../slide.ts'
+import { arrangeSlide } from '../fit/arrange-slide.ts'
 import { isOptionalSection } from '../fit/optional-sections.ts'
 import { getRole } from '../layouts.ts'
 import { isText, parseContent } from '../layouts/content.ts'
@@ -37,6 +38,8 @@ const ITEMS = { min: 2, max: 4 }
 const MIN_SECTIONS_BEFORE = 2
 /** A longer URL makes a QR code that can't be scanned from a seat. */
 const MAX_URL_LENGTH = 200
+
+const RE_DATA_LAYOUT = /^(?:timeline|figures)$/
 
 /** Options that don't choose a slide's content or layout. */
 const NEUTRAL_OPTIONS = new Set(['minutes', 'ask', 'notes', 'short', 'incremental', 'night'])
@@ -107,7 +110,10 @@ function isDefaultEnding({ plan, slots }: Slide, { directives }: Article): boole
 }
 
 /** Ends the deck with the last section, instead of the default closing slide, if that section is a short list. */
-export function endWithTakeaways(slides: Slide[], { structure, article, extents }: TransformContext): Slide[] {
+export function endWithTakeaways(
+  slides: Slide[],
+  { structure, article, extents, language }: TransformContext,
+): Slide[] {
   const closing = slides.find(slide => getRole(slide) === 'ending')
   const section = structure.sections.at(-1)
   const body = slides.filter(slide => slide !== closing)
@@ -127,6 +133,8 @@ export function endWithTakeaways(slides: Slide[], { structure, article, extents 
     return slides
   if (isOptionalSection(toPlainText(section.title)) || own.some(({ slots }) => slots.some(({ markup }) => markup)))
     return slides
+  // Dates and big figures lose more than they gain as takeaways.
+  if (own.some(slide => RE_DATA_LAYOUT.test(arrangeSlide(slide, language)?.layout ?? ''))) return slides
 
   const shown = normalizeBlocks(section.blocks).filter(block => !isNotesOnly(block) && getBlockKind(block) !== 'aside')
   const texts = new Set(shown.map(block => toPlainText(block)))

@@ -24,23 +24,16 @@ function diagram(name: string, steps: string[][]): SlideConfig {
   return { diagram: name, steps, wide: true, lead: 'below' }
 }
 
-/** A chapter opener: the control plane map, with the chapter's components highlighted. */
-function opener(highlight: string[], actor?: string): SlideConfig {
-  return {
-    diagram: 'control-plane',
-    highlight,
-    ...(actor && { actor }),
-    wide: true,
-    lead: 'below',
-    opensChapter: true,
-    minutes: 0.5,
-  }
+/** A chapter's opening map, with some components highlighted. */
+function map(name: string, highlight: string[]): SlideConfig {
+  return { diagram: name, highlight, wide: true, lead: 'below', opensChapter: true, minutes: 0.5 }
 }
 
-/** The opener for the nth of the five control plane components. */
+/** Opens the chapter about the nth of the five control plane components. */
 function componentOpener(actor: string, nth: number): SlideConfig {
   return {
-    ...opener([actor], actor),
+    actor,
+    opensChapter: true,
     kicker: { en: `Control plane components · ${nth} of 5`, fr: `Composants du plan de contrôle · ${nth} sur 5` },
   }
 }
@@ -50,7 +43,7 @@ function question(scene: string): SlideConfig {
   return { layout: 'question', scene }
 }
 
-// Node IDs of talk/diagrams/control-plane.*.mmd.
+// Node IDs of core-components.*.mmd and control-plane.*.mmd in talk/diagrams/.
 const CONTROL_PLANE = [
   'kube-apiserver',
   'etcd',
@@ -58,21 +51,19 @@ const CONTROL_PLANE = [
   'kube-controller-manager',
   'cloud-controller-manager',
 ]
-const NODE_1 = ['kubelet-1', 'runtime-1', 'proxy-1']
-const NODE_2 = ['kubelet-2', 'runtime-2', 'proxy-2']
 
 /**
  * Slide options for both languages, by heading id, in the talk's order. Titles, notes and questions are in the articles.
- * The slides up to `end` take at most 40 minutes, and those marked `short` about 20.
+ * The slides up to `end` take about 44 minutes with their eight audience questions, and those marked `short` about 20.
  */
 const slides: Record<string, SlideConfig> = {
   'cover': { component: 'ClusterStrand', props: { view: 'night' }, night: true, minutes: 0.5 },
-  'who-gets-up': { ...illustration('Street', 2, { view: 'question' }), night: true, short: true, minutes: 1 },
+  'who-gets-up': { ...illustration('Street', 2, { view: 'question' }), night: true, short: true, minutes: 1.5 },
   'desired-state': { ...illustration('OrderOrGoal', 2), night: 1, minutes: 1 },
-  'four-words': { ...illustration('FourWords', 3), short: true, minutes: 1 },
+  'four-words': { ...illustration('FourWords', 3), minutes: 1 },
 
   'control-plane': {
-    ...diagram('control-plane', [CONTROL_PLANE, [...NODE_1, ...NODE_2], ['kube-apiserver']]),
+    ...diagram('core-components', [CONTROL_PLANE, ['kube-proxy', 'kubelet', 'runtime']]),
     opensChapter: true,
     short: true,
     minutes: 1.5,
@@ -84,10 +75,9 @@ const slides: Record<string, SlideConfig> = {
     ]),
     minutes: 1,
   },
-  'hub': { ...illustration('WrongChain', 2), minutes: 1 },
+  'hub': { ...illustration('WrongChain', 2), minutes: 1.5 },
 
-  'first-cluster': opener(['kubectl'], 'kubectl'),
-  'lab-cluster': { ...terminal('cluster-info', 1), actor: 'kubectl', minutes: 0.5 },
+  'lab-cluster': { ...illustration('ClusterInfo', 0), actor: 'kubectl', opensChapter: true, minutes: 1 },
   'the-thread': {
     ...illustration('MarkedFile', 1),
     props: {
@@ -111,27 +101,28 @@ const slides: Record<string, SlideConfig> = {
   },
   'two-layers': { ...illustration('FirstCard', 1), minutes: 1 },
 
-  'map-controllers': componentOpener('kube-controller-manager', 1),
-  'control-loop': { ...illustration('ControlLoop', 3), short: true, minutes: 1 },
-  'deployment-life': { scene: 'deployment-life', wide: true, short: true, minutes: 2 },
+  'map-controllers': {
+    ...map('core-components', ['kube-controller-manager']),
+    ...componentOpener('kube-controller-manager', 1),
+  },
+  'control-loop': { ...illustration('ControlLoop', 3), minutes: 1 },
+  'deployment-life': { scene: 'deployment-life', wide: true, short: true, minutes: 2.5 },
 
-  'control-plane-components': componentOpener('kube-apiserver', 2),
-  'api-request': { ...illustration('FiveChecks', 3), actor: 'kube-apiserver', short: true, minutes: 1.5 },
-
-  'map-etcd': componentOpener('etcd', 3),
-  'etcd-watch': { scene: 'etcd-watch', wide: true, actor: 'etcd', short: true, minutes: 2 },
-
-  'map-scheduler': componentOpener('kube-scheduler', 4),
-  'which-node': { ...illustration('NodeJars', 0, { tells: 'question' }), actor: 'kube-scheduler', minutes: 0.5 },
-  'scheduler-decision': {
-    scene: 'scheduler-decision',
-    actor: 'kube-scheduler',
+  'api-request': {
+    ...illustration('FiveChecks', 3),
+    ...componentOpener('kube-apiserver', 2),
     short: true,
-    minutes: 2,
+    minutes: 1.5,
   },
 
-  'worker-node': opener([...NODE_1, ...NODE_2], 'kubelet'),
-  'kubelet': { scene: 'pod-starts', wide: true, actor: 'kubelet', minutes: 1.5 },
+  'map-etcd': { ...illustration('EtcdKeys', 1), ...componentOpener('etcd', 3), minutes: 1 },
+  'etcd-watch': { scene: 'etcd-watch', wide: true, actor: 'etcd', short: true, minutes: 2.5 },
+
+  'map-scheduler': { ...illustration('UsageOrRequests', 2), ...componentOpener('kube-scheduler', 4), minutes: 1 },
+  'which-node': { ...illustration('NodeJars', 0, { tells: 'question' }), actor: 'kube-scheduler', minutes: 1 },
+  'scheduler-decision': { scene: 'scheduler-decision', actor: 'kube-scheduler', short: true, minutes: 2.5 },
+
+  'worker-node': { ...illustration('WorkerNode', 3), actor: 'kubelet', opensChapter: true, minutes: 1.5 },
   'the-service': { ...illustration('SameDoor', 2), minutes: 1 },
   'first-visit': { scene: 'first-visit', wide: true, actor: 'kube-proxy', short: true, minutes: 1 },
   'scheduler-unschedulable': {
@@ -141,43 +132,40 @@ const slides: Record<string, SlideConfig> = {
     minutes: 1,
   },
 
-  'map-cloud': componentOpener('cloud-controller-manager', 5),
   'cloud-tasks': {
-    ...diagram(
-      'cloud-controllers',
-      ['node-controller', 'route-controller', 'service-controller'].map(id => ['kube-apiserver', id, 'cloud']),
-    ),
-    actor: 'cloud-controller-manager',
+    ...illustration('CloudControllers', 2),
+    ...componentOpener('cloud-controller-manager', 5),
     minutes: 1,
   },
 
-  'map-solutions': opener(CONTROL_PLANE),
-  'own-nodes': { diagram: 'own-nodes', wide: true, minutes: 1 },
+  'map-solutions': { ...illustration('ControlPlaneOutage', 3), opensChapter: true, minutes: 1.5 },
+  'own-nodes': { ...illustration('EtcdQuorum', 2), minutes: 1 },
   'who-runs-what': { ...illustration('WhoRunsWhat', 2), minutes: 1.5 },
 
-  'map-cncf': opener(['etcd', 'runtime-1', 'runtime-2']),
-  'landscape': { ...illustration('LandscapeLayers', 0), minutes: 0.5 },
-  'exams': { ...illustration('ExamOverview', 0), minutes: 0.5 },
+  'landscape': { ...illustration('LandscapeLayers', 1), opensChapter: true, minutes: 1 },
+  'exams': { ...illustration('ExamOverview', 0), minutes: 1 },
 
-  'when-something-breaks': { ...opener([...CONTROL_PLANE, ...NODE_1]), night: true },
+  'when-something-breaks': {
+    ...map('control-plane', [...CONTROL_PLANE, 'kubelet-1', 'runtime-1', 'proxy-1']),
+    night: true,
+  },
   'node-silent': {
     scene: 'node-silent',
     wide: true,
     actor: 'kube-controller-manager',
     night: true,
     short: true,
-    minutes: 1.5,
+    minutes: 2,
   },
-  'node-dies': { ...question('pod-lost'), night: true, minutes: 0.5 },
   'node-lost': {
     scene: 'node-lost',
     wide: true,
     actor: 'kube-controller-manager',
     night: true,
     short: true,
-    minutes: 2,
+    minutes: 2.5,
   },
-  'who-got-up': { ...illustration('Street', 7, { view: 'answer' }), night: true, short: true, minutes: 1.5 },
+  'who-got-up': { ...illustration('Street', 7, { view: 'answer' }), night: true, short: true, minutes: 2 },
 
   'cheat-sheet': {
     ...illustration('CheatSheet', 0),
@@ -202,9 +190,7 @@ const slides: Record<string, SlideConfig> = {
 
   'five-sentences': { ...illustration('SixPictures', 1), minutes: 2 },
   'as-it-was': { wide: true, minutes: 2 },
-  'request-by-request': { scene: 'api-request', actor: 'kube-apiserver', minutes: 2 },
   'api-conflict': { scene: 'api-conflict', wide: true, actor: 'kube-apiserver', minutes: 2 },
-  'who-is-called': { ...question('who-is-called'), minutes: 0.5 },
   'apply-to-ready': {
     ...diagram(
       'apply-to-ready',
@@ -220,12 +206,12 @@ const slides: Record<string, SlideConfig> = {
     ),
     minutes: 1.5,
   },
-  'watch-fanout': { scene: 'watch-fanout', actor: 'kube-apiserver', minutes: 1.5 },
   'watch-breaks': { scene: 'watch-breaks', wide: true, actor: 'etcd', minutes: 2 },
   'etcd-raft': { scene: 'etcd-raft', actor: 'etcd', minutes: 2.5 },
-  'rolling-update': { scene: 'rolling-update', wide: true, actor: 'kube-controller-manager', minutes: 2.5 },
-  'bad-image': { ...question('bad-image'), minutes: 0.5 },
-  'bad-rollout': { scene: 'bad-rollout', wide: true, actor: 'kube-controller-manager', minutes: 1.5 },
+  'three-machines': { diagram: 'own-nodes', wide: true, minutes: 1 },
+  'static-pods': { ...illustration('StaticPods', 1), minutes: 1 },
+  'rolling-update': { actor: 'kube-controller-manager', minutes: 2.5 },
+  'bad-rollout': { actor: 'kube-controller-manager', minutes: 1.5 },
   'twelve-pods': { scene: 'scheduler-unschedulable', wide: true, actor: 'kube-scheduler', minutes: 2 },
   'preemption': { scene: 'preemption', wide: true, actor: 'kube-scheduler', minutes: 1.5 },
   'load-balancer': {
@@ -235,18 +221,7 @@ const slides: Record<string, SlideConfig> = {
     actor: 'cloud-controller-manager',
     minutes: 2,
   },
-  'inside-a-node': {
-    ...diagram('worker-node', [
-      ['kube-apiserver', 'kubelet'],
-      ['kubelet', 'runtime'],
-      ['runtime', 'pods'],
-      ['kube-apiserver', 'kube-proxy'],
-      ['kube-proxy', 'rules'],
-      ['visitor', 'rules'],
-      ['rules', 'pods'],
-    ]),
-    minutes: 1.5,
-  },
+  'kubelet': { scene: 'pod-starts', wide: true, actor: 'kubelet', minutes: 1.5 },
   'proxy-stops': { ...question('proxy-stops'), minutes: 0.5 },
   'old-rules': { scene: 'without-kube-proxy', wide: true, actor: 'kube-proxy', minutes: 1.5 },
   'ovh-kaas': {
@@ -275,37 +250,31 @@ const times: Record<string, StoryTime> = {
   'control-plane': ['18:00'],
   'two-doors': ['18:00'],
   'hub': ['18:00'],
-  'first-cluster': ['18:00'],
   'lab-cluster': ['18:00'],
   'the-thread': ['18:00'],
   'two-layers': ['18:00'],
   'map-controllers': ['18:00'],
   'control-loop': ['18:00'],
   'deployment-life': ['18:00'],
-  'control-plane-components': SLOW_MOTION,
   'api-request': SLOW_MOTION,
   'map-etcd': SLOW_MOTION,
   'etcd-watch': SLOW_MOTION,
   'map-scheduler': SLOW_MOTION,
   'which-node': SLOW_MOTION,
   'scheduler-decision': SLOW_MOTION,
-  'worker-node': SLOW_MOTION,
-  'kubelet': SLOW_MOTION,
+  'worker-node': [['18:00', '18:00', '18:05', '18:05'], SLOW_MOTION[1]],
   'the-service': ['18:05'],
   'first-visit': ['18:05'],
   'scheduler-unschedulable': ['22:00', { en: 'another team', fr: 'une autre équipe' }],
-  'map-cloud': ['22:05'],
   'cloud-tasks': ['22:05'],
   'map-solutions': ['23:00', BEFORE_BED],
   'own-nodes': ['23:00', BEFORE_BED],
   'who-runs-what': ['23:00', BEFORE_BED],
-  'map-cncf': ['23:15', BEFORE_BED],
   'landscape': ['23:15', BEFORE_BED],
   'exams': ['23:30', { en: 'lights out', fr: 'extinction des feux' }],
   'when-something-breaks': ['3:07'],
   'node-silent': ['3:07'],
-  'node-dies': ['3:08'],
-  'node-lost': [['3:10', '3:12', '3:12', '3:13', '3:16', '3:16']],
+  'node-lost': [['3:10', '3:12', '3:12', '3:12', '3:13', '3:13']],
   'who-got-up': ['3:13', { en: 'replay', fr: 'récapitulatif' }],
   'cheat-sheet': ['8:00'],
   'end': ['8:00'],

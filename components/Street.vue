@@ -34,11 +34,12 @@ const isLive = computed(
 /** On a portrait phone, the caption moves below the slide. */
 const isBelow = usePortrait(computed(() => isLive.value && $renderContext.value === 'slide'))
 
-/** Link to the site's exercises. Unset if the deck isn't hosted, and in exports, whose URL is only local. */
+/** Link to the site's exercises. A PDF is printed from a local server, so it needs the site's public URL. */
 const exercisesLink = shallowRef<{ url: string; href: string }>()
 onMounted(() => {
-  if (!hasClusterPage() || isPrintMode.value || !location.protocol.startsWith('http')) return
-  const { host, pathname, href } = new URL(getClusterPageUrl(''))
+  const siteUrl: string | undefined = import.meta.env.VITE_PODIUM_SITE
+  if (!hasClusterPage() || (isPrintMode.value ? !siteUrl : !location.protocol.startsWith('http'))) return
+  const { host, pathname, href } = isPrintMode.value ? new URL('play/', siteUrl) : new URL(getClusterPageUrl(''))
   exercisesLink.value = {
     url: host + pathname.replace(/\/$/, ''),
     href: new URL(`${getDeckLanguage()}.html#tasks`, href).href,
@@ -61,7 +62,7 @@ onMounted(() => {
           class="exercises"
           :href="exercisesLink?.href"
         >
-          {{ getExercisesLabel(getDeckLanguage(), exercisesLink?.url) }}
+          {{ getExercisesLabel(getDeckLanguage(), exercisesLink?.url, isPrintMode) }}
         </component>
       </p>
     </Teleport>

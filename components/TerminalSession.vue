@@ -164,7 +164,7 @@ const hasChoices = computed(() => session.value?.choices && !isSinglePagePrint.v
   margin: 0;
   color: var(--ink);
   font-size: 24px;
-  font-weight: 560;
+  font-weight: 500;
   line-height: 32px;
   letter-spacing: -0.014em;
 }

@@ -47,16 +47,24 @@ scene:
   chart:
     amount: '{requested, number} of {allocatable, number}'
     amount-adding: '{requested, number} + {adding, number} of {allocatable, number}'
-    heartbeat-every: a heartbeat every
-    renews: renews
-    no-power: '{node}: no power'
-    out-of-date: out of date
-    not-ready: not ready
-    left: left
     toleration: '{seconds, number} s toleration'
-    gone: deleted
-    ready-endpoints: 'ready pods: {pods}'
-    on-node: on {node}
+    spare: "{count, number} CPUs\nfree"
+    service-rules: Service rules
+    share: '{count, number} of {total, number}'
+    served: visitors get the page
+    node-lifecycle-controller: node lifecycle controller
+    night:
+      healthy: Lease renewed every {seconds, number} s
+      silent: '{node}: still Ready'
+      tainted: '{node}: Ready={status}, tainted'
+      endpoints: 'EndpointSlice: {pod} not ready'
+      tolerated: 'Pod {pod}: tolerates the taint'
+      evicted: 'Pod {pod}: Terminating'
+      created: 'Pod {next}: Pending, no node'
+      scheduled: 'Pod {next}: bound to {target}'
+      running: 'Pod {next}: Ready'
+      back: '{node}: Ready'
+      removed: 'Pod {pod}: deleted'
     stage:
       filter: Filter
       score: Score

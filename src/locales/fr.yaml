@@ -47,16 +47,24 @@ scene:
   chart:
     amount: '{requested, number} sur {allocatable, number}'
     amount-adding: '{requested, number} + {adding, number} sur {allocatable, number}'
-    heartbeat-every: un heartbeat toutes les
-    renews: renouvelle
-    no-power: '{node} : éteint'
-    out-of-date: périmé
-    not-ready: pas prêt
-    left: restant
     toleration: tolérance de {seconds, number} s
-    gone: effacé
-    ready-endpoints: 'pods prêts : {pods}'
-    on-node: sur {node}
+    spare: "{count, number} CPU\nlibres"
+    service-rules: Règles du Service
+    share: '{count, number} sur {total, number}'
+    served: visiteurs reçoivent la page
+    node-lifecycle-controller: contrôleur de nœuds
+    night:
+      healthy: Lease renouvelé toutes les {seconds, number} s
+      silent: '{node} : toujours Ready'
+      tainted: '{node} : Ready={status}, taint'
+      endpoints: 'EndpointSlice : {pod} non prêt'
+      tolerated: 'Pod {pod} : tolère le taint'
+      evicted: 'Pod {pod} : Terminating'
+      created: 'Pod {next} : Pending, sans nœud'
+      scheduled: 'Pod {next} : affecté à {target}'
+      running: 'Pod {next} : Ready'
+      back: '{node} : Ready'
+      removed: 'Pod {pod} : supprimé'
     stage:
       filter: Filtrer
       score: Noter
@@ -79,7 +87,7 @@ scene:
     watches: watches
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
-    replicaset-controller: contrôleur ReplicaSet
+    replicaset-controller: contrôleur de ReplicaSet
   writer:
     kubectl: kubectl
     deployment-controller: contrôleur de Deployment
@@ -123,7 +131,7 @@ scene:
     answers: répond
     visits: visite
     wakes: notifie
-    watch-event: notification
+    watch-event: watch
     writes: écrit
   card:
     deleted: supprimé

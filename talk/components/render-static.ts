@@ -8,8 +8,13 @@ import type { StreetView } from './street/steps.ts'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
 import { escapeHtml } from '../../src/build/meta-tags.ts'
+import { drawCloudControllers } from './illustrations/cloud-controllers.ts'
+import { drawClusterInfo } from './illustrations/cluster-info.ts'
 import { drawCncfLandscape } from './illustrations/cncf-landscape.ts'
 import { drawControlLoop, PORTRAIT_WIDTH as loopWidth } from './illustrations/control-loop.ts'
+import { drawControlPlaneOutage } from './illustrations/control-plane-outage.ts'
+import { drawEtcdKeys } from './illustrations/etcd-keys.ts'
+import { drawEtcdQuorum } from './illustrations/etcd-quorum.ts'
 import { drawExamOverview } from './illustrations/exam-overview.ts'
 import { drawFirstCard } from './illustrations/first-card.ts'
 import { drawFiveChecks } from './illustrations/five-checks.ts'
@@ -21,7 +26,10 @@ import { drawOrderOrGoal } from './illustrations/order-or-goal.ts'
 import { cropToSlice, PORTRAIT_SLICES } from './illustrations/portrait-slices.ts'
 import { drawSameDoor } from './illustrations/same-door.ts'
 import { drawSixPictures, PORTRAIT_SIZE as sixSize } from './illustrations/six-pictures.ts'
+import { drawStaticPods } from './illustrations/static-pods.ts'
+import { drawUsageOrRequests } from './illustrations/usage-or-requests.ts'
 import { drawWhoRunsWhat } from './illustrations/who-runs-what.ts'
+import { drawWorkerNode } from './illustrations/worker-node.ts'
 import { drawWrongChain } from './illustrations/wrong-chain.ts'
 import { StrandPicture } from './strand/StrandPicture.ts'
 import { getStreetLabels } from './street/labels.ts'
@@ -71,6 +79,14 @@ const jars = { 'question': drawNodeQuestion, 'choice': drawNodeChoice, 'no-room'
 /** The talk's stepped illustrations, by component name. */
 const FRAME_FACTORIES: FrameFactories = {
   ControlLoop: (language, props) => drawControlLoop(language, toLoop(props)),
+  ClusterInfo: language => drawClusterInfo(language),
+  EtcdKeys: language => drawEtcdKeys(language),
+  UsageOrRequests: language => drawUsageOrRequests(language),
+  WorkerNode: language => drawWorkerNode(language),
+  CloudControllers: language => drawCloudControllers(language),
+  ControlPlaneOutage: language => drawControlPlaneOutage(language),
+  EtcdQuorum: language => drawEtcdQuorum(language),
+  StaticPods: language => drawStaticPods(language),
   ExamOverview: language => drawExamOverview(language),
   FirstCard: language => drawFirstCard(language),
   FiveChecks: language => drawFiveChecks(language),

@@ -112,14 +112,14 @@ en:
     off: 'A dead machine can’t report its death: {pod} still gets traffic.'
     not-ready: kubectl now shows the node as NotReady.
     out-of-service: The list has changed, but the nodes still use the old rules.
-    rules: Visitors see no more errors, but a replica is still missing.
+    rules: Errors stop, except for those who use {node}’s own address.
   node-lost:
     tolerated: Admission added these {seconds, number} seconds when {pod} was created.
     evicted: '{pod} stays Terminating until its node comes back or is removed.'
     replaced: 'Pods never move: this is a new pod, with a new name.'
-    ready: Minutes of waiting, then seconds to start on the free CPUs.
-    back: The kubelet first reads which pods it should be running.
-    cleaned: Nothing moves back, and nobody had to get up.
+    bound: The second clue pays off.
+    ready: Minutes of waiting, then seconds to start.
+    repaired: Nothing moves back, and nobody had to get up.
   etcd-raft:
     three: How many of these three can we afford to lose?
     noted: If the leader died now, this write could be lost.
@@ -241,14 +241,14 @@ fr:
     off: 'Une machine morte ne prévient pas : {pod} reçoit encore du trafic.'
     not-ready: kubectl affiche maintenant le nœud en NotReady.
     out-of-service: La liste a changé, mais les nœuds gardent les anciennes règles.
-    rules: Plus d’erreur pour les visiteurs, mais il manque un réplica.
+    rules: Plus d’erreur, sauf en passant par l’adresse de {node}.
   node-lost:
     tolerated: L’admission a ajouté ces {seconds, number} secondes à la création de {pod}.
     evicted: '{pod} reste Terminating jusqu’au retour ou au retrait de son nœud.'
     replaced: 'Un pod ne déménage pas : c’est un nouveau pod, un autre nom.'
+    bound: Voilà à quoi servait le second indice.
     ready: Des minutes d’attente, puis quelques secondes pour démarrer.
-    back: Le kubelet lit d’abord quels pods il doit faire tourner.
-    cleaned: Rien ne revient en arrière, et personne n’a dû se lever.
+    repaired: Rien ne revient en arrière, et personne n’a dû se lever.
   etcd-raft:
     three: Combien de ces trois membres peut-on perdre ?
     noted: Si le leader tombait maintenant, l’écriture serait en danger.

@@ -23,8 +23,8 @@ export const ENDPOINT_SLICE = 'EndpointSlice/web-rwwm2'
 const UNREACHABLE = 'node.kubernetes.io/unreachable'
 /** How much of the toleration has passed when its step comes to rest. */
 const COUNTDOWN_PAUSE = 0.6
-/** When the power returns, in seconds. */
-const OUTAGE = 540
+/** The CPUs that other teams' pods leave free, all on one node. The simulated cluster doesn't run those pods. */
+const SPARE = { node: 'node-5', cpu: 2 }
 
 /** Shows when a pod is terminating or its node is unreachable. */
 function getCardField(object: KubernetesObject) {
@@ -109,6 +109,13 @@ export function startNodeFailureStory(): Pick<Story, 'step'> & { cluster: Simula
   return { cluster, step }
 }
 
+/** The same once kube-proxy has caught up. */
+function predictBackends(original: Simulation): string[] {
+  const cluster = checkpoint(original)
+  pass(cluster, 2_000)
+  return listBackends(cluster)
+}
+
 export function playNodeFailure(show: Show): void {
   const { cluster, step } = startNodeFailureStory()
   const [pod, next] = [getPodLetter(POD_SUFFIX), getPodLetter(REPLACEMENT_POD_SUFFIX)]
@@ -132,19 +139,19 @@ export function playNodeFailure(show: Show): void {
   // Jitter only ever lengthens the interval.
   const period = Math.floor((heartbeats.at(-1)! - heartbeats[0]!) / (heartbeats.length - 1))
   /** What the steps have shown so far. */
-  const known: Pick<NodeFailureChart, 'unreachable' | 'evictedAt' | 'replacement' | 'backAt'> = {}
+  const known: Pick<NodeFailureChart, 'unreachable' | 'evictedAt' | 'replacement'> = {}
   let previous = 0
+  let backends = listBackends(cluster)
 
   function showStep(
     caption: string,
     params: Phrase['params'],
     snapshot: Snapshot,
     stage: NodeFailureChart['stage'],
-    [id, note]: [actor: Writer, note: Phrase],
-    more: Pick<NodeFailureChart, 'endpoints'> = {},
+    id: Writer,
   ): void {
-    const now = known.backAt ?? toSeconds(snapshot.time)
-    const label = { key: known.backAt ? 'was-silent' : 'silent', params: { node: NODE } }
+    const now = toSeconds(snapshot.time)
+    if (stage === 'rules' || stage === 'running') backends = predictBackends(cluster)
     const chart: NodeFailureChart = {
       type: 'node-failure',
       stage,
@@ -152,14 +159,15 @@ export function playNodeFailure(show: Show): void {
       pod,
       now,
       previous,
-      actor: { id, note },
-      heartbeats,
+      actor: { id },
       period,
       unknownAt,
       tolerationSeconds,
+      backends,
+      spare: SPARE,
       ...known,
-      ...more,
     }
+    const label = { key: 'silent', params: { node: NODE } }
     previous = now
     show(
       caption,
@@ -184,69 +192,49 @@ export function playNodeFailure(show: Show): void {
   }
 
   const renewal: Message = { id: `m${renewals.at(-1)!.id}`, kind: 'writes', from: NODE, to: `Lease/${NODE}` }
-  showStep('heartbeat', { seconds: period }, { ...step([]), messages: [renewal] }, 'healthy', [
-    'node-lifecycle-controller',
-    { key: 'checks' },
-  ])
+  showStep('heartbeat', { seconds: period }, { ...step([]), messages: [renewal] }, 'healthy', 'kubelet')
 
-  const before = listBackends(cluster)
   setPower(cluster, 'stop')
   passUntil(unknownAt - 1)
-  showStep('off', {}, step([]), 'silent', ['node-lifecycle-controller', { key: 'waits' }])
+  showStep('off', {}, step([]), 'silent', 'node-lifecycle-controller')
 
   known.unreachable = unreachable
   const lost = step([`node-lifecycle-controller writes ${NODE_CARD},${POD_CARD}`])
-  showStep('not-ready', { seconds: unknownAt, status: unreachable.status }, lost, 'tainted', [
+  showStep(
+    'not-ready',
+    { seconds: unknownAt, status: unreachable.status },
+    lost,
+    'tainted',
     'node-lifecycle-controller',
-    { key: 'updates' },
-  ])
+  )
 
   const removed = step([
     `${POD_CARD} wakes endpointslice-controller`,
     `endpointslice-controller writes ${ENDPOINT_SLICE}`,
   ])
-  const settled = checkpoint(cluster)
-  pass(settled, 2_000)
-  const after = listBackends(settled)
-  const endpoints = { before: before.join(', '), after: after.join(', ') }
-  showStep(
-    'out-of-service',
-    {},
-    keepMessage(removed, 1),
-    'endpoints',
-    ['endpointslice-controller', { key: 'unlists', params: { pod } }],
-    { endpoints },
-  )
+  showStep('out-of-service', {}, keepMessage(removed, 1), 'endpoints', 'endpointslice-controller')
   // kube-proxy runs on every node, but only one is shown.
   const notified = keepMessage(step([`${ENDPOINT_SLICE} wakes node-1/kube-proxy`]), 0, { to: 'kube-proxy' })
-  showStep('rules', { one: after[0]!, other: after[1]! }, notified, 'rules', ['kube-proxy', { key: 'rewrites' }], {
-    endpoints,
-  })
+  const [one = '', other = ''] = predictBackends(cluster)
+  showStep('rules', { one, other }, notified, 'rules', 'kube-proxy')
 
   passUntil(unknownAt + tolerationSeconds * COUNTDOWN_PAUSE)
-  showStep('tolerated', { seconds: tolerationSeconds }, step([]), 'tolerated', [
-    'taint-eviction-controller',
-    { key: 'counts-down' },
-  ])
+  showStep('tolerated', { seconds: tolerationSeconds }, step([]), 'tolerated', 'taint-eviction-controller')
 
   const deletes = { word: { key: 'scene.verb.deletes' } }
   const evicted = step([[`taint-eviction-controller writes ${POD_CARD}`, deletes]], { [POD_CARD]: 'Terminating' })
   known.evictedAt = toSeconds(evicted.time)
-  showStep('evicted', {}, evicted, 'evicted', ['taint-eviction-controller', { key: 'evicts', params: { pod } }])
+  showStep('evicted', {}, evicted, 'evicted', 'taint-eviction-controller')
 
-  const wanted = (list(cluster, 'replicasets')[0] as KubernetesObject & { spec: { replicas: number } }).spec.replicas
   const replaced = step([`${POD_CARD} wakes replicaset-controller`, `replicaset-controller writes ${REPLACEMENT_CARD}`])
-  const left = list<Pod>(cluster, 'pods').filter(
-    each => !each.metadata.deletionTimestamp && getShortName(each) !== REPLACEMENT_POD_SUFFIX,
-  ).length
   known.replacement = { name: next }
-  showStep('replaced', {}, keepMessage(replaced, 1), 'created', [
-    'replicaset-controller',
-    { key: 'creates', params: { wanted, left, next } },
-  ])
+  showStep('replaced', {}, keepMessage(replaced, 1), 'created', 'replicaset-controller')
 
   const bound = step([`${REPLACEMENT_CARD} wakes kube-scheduler`, `kube-scheduler writes ${REPLACEMENT_CARD}`])
   const target = findPod(cluster, REPLACEMENT_POD_SUFFIX).spec.nodeName!
+  known.replacement = { name: next, node: target }
+  showStep('bound', { target }, keepMessage(bound, 1), 'scheduled', 'kube-scheduler')
+
   const ready = step(
     [
       `${target} writes ${REPLACEMENT_CARD}`,
@@ -255,30 +243,9 @@ export function playNodeFailure(show: Show): void {
     ],
     { [REPLACEMENT_CARD]: 'Ready' },
   )
-  known.replacement = { name: next, node: target }
-  showStep('ready', { target }, keepMessage({ ...ready, messages: bound.messages! }, 1), 'scheduled', [
-    'kube-scheduler',
-    { key: 'binds', params: { next, node: target } },
-  ])
+  showStep('ready', { target }, keepMessage(ready, 0), 'running', 'kubelet')
 
-  passUntil(OUTAGE)
-  setPower(cluster, 'start')
-  const back = step([`${NODE} writes ${NODE_CARD}`], { [NODE_CARD]: 'Ready' })
-  known.backAt = toSeconds(back.time)
-  showStep('back', {}, keepMessage(back, 0, { from: 'kubelet' }), 'back', [
-    'kubelet',
-    { key: 'reports', params: { node: NODE } },
-  ])
-  const cleaned = step(
-    [
-      [`${NODE} writes ${POD_CARD}`, deletes],
-      `${POD_CARD} wakes endpointslice-controller`,
-      `endpointslice-controller writes ${ENDPOINT_SLICE}`,
-    ],
-    { [POD_CARD]: undefined },
-  )
-  showStep('cleaned', {}, keepMessage(cleaned, 0, { from: 'kubelet' }), 'removed', [
-    'kubelet',
-    { key: 'deletes', params: { pod } },
-  ])
+  pass(cluster, 2_000)
+  const minutes = Math.round(toSeconds(ready.time) / 60)
+  showStep('repaired', { minutes, seconds: unknownAt }, step([]), 'repaired', 'kubelet')
 }

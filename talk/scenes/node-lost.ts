@@ -2,7 +2,7 @@ import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { playNodeFailure } from './node-failure.ts'
 
-const steps = ['tolerated', 'evicted', 'replaced', 'ready', 'back', 'cleaned']
+const steps = ['tolerated', 'evicted', 'replaced', 'bound', 'ready', 'repaired']
 const VISIBLE_ACTORS = [
   'endpointslice-controller',
   'taint-eviction-controller',
@@ -15,7 +15,7 @@ export default defineScene<null>({
   name: 'node-lost',
   example: null,
   read: noInput,
-  onPaper: ['tolerated', 'evicted', 'replaced', 'ready', 'cleaned'],
+  onPaper: ['tolerated', 'evicted', 'bound', 'repaired'],
 
   script(_, show) {
     playNodeFailure(

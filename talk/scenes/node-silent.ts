@@ -10,7 +10,7 @@ export default defineScene<null>({
   name: 'node-silent',
   example: null,
   read: noInput,
-  onPaper: ['heartbeat', 'off', 'not-ready', 'out-of-service', 'rules'],
+  onPaper: ['heartbeat', 'off', 'not-ready', 'rules'],
 
   script(_, show) {
     playNodeFailure(

@@ -42,7 +42,7 @@ export default defineScene<null>({
     )
 
     // A new node is tainted until its kubelet reports Ready.
-    joinNode(cluster, { capacity: { cpu: '6', memory: '12Gi', pods: '110' } })
+    joinNode(cluster, { capacity: { cpu: '8', memory: '16Gi', pods: '110' } })
     show(
       'joins',
       { node: 'node-5' },

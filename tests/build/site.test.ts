@@ -71,7 +71,7 @@ it('previews the node-lost scene on the playground link, whatever its input', ()
   const [, picture] = renderStartPage(decks.slice(0, 1), [reading], { countExercises }).split(
     'href="play/en.html#tasks"',
   )
-  expect(picture!.split('</a>')[0]).toMatch(/<svg[^>]*viewBox="250 246 618 120"[\s\S]*node-2/)
+  expect(picture!.split('</a>')[0]).toMatch(/<svg[^>]*viewBox="270 56 598 156"[\s\S]*node-2/)
 })
 
 it('writes the favicon outside a checkout too', async () => {

@@ -15,8 +15,13 @@ import {
 import { playScene } from '../../src/kubernetes/scenes/play.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
 import { measureText } from '../../src/kubernetes/view/draw/text-metrics.ts'
+import { drawCloudControllers } from '../../talk/components/illustrations/cloud-controllers.ts'
+import { drawClusterInfo } from '../../talk/components/illustrations/cluster-info.ts'
 import { drawCncfLandscape } from '../../talk/components/illustrations/cncf-landscape.ts'
 import { drawControlLoop } from '../../talk/components/illustrations/control-loop.ts'
+import { drawControlPlaneOutage } from '../../talk/components/illustrations/control-plane-outage.ts'
+import { drawEtcdKeys } from '../../talk/components/illustrations/etcd-keys.ts'
+import { drawEtcdQuorum } from '../../talk/components/illustrations/etcd-quorum.ts'
 import { drawExamOverview } from '../../talk/components/illustrations/exam-overview.ts'
 import { drawFirstCard } from '../../talk/components/illustrations/first-card.ts'
 import { facts as checks, drawFiveChecks } from '../../talk/components/illustrations/five-checks.ts'
@@ -34,7 +39,10 @@ import {
 import { drawOrderOrGoal } from '../../talk/components/illustrations/order-or-goal.ts'
 import { facts as doors, drawSameDoor } from '../../talk/components/illustrations/same-door.ts'
 import { drawSixPictures } from '../../talk/components/illustrations/six-pictures.ts'
+import { drawStaticPods } from '../../talk/components/illustrations/static-pods.ts'
+import { drawUsageOrRequests } from '../../talk/components/illustrations/usage-or-requests.ts'
 import { drawWhoRunsWhat } from '../../talk/components/illustrations/who-runs-what.ts'
+import { drawWorkerNode } from '../../talk/components/illustrations/worker-node.ts'
 import { drawWrongChain } from '../../talk/components/illustrations/wrong-chain.ts'
 import { drawYourGoal } from '../../talk/components/illustrations/your-goal.ts'
 import watch from '../../talk/scenes/etcd-watch.ts'
@@ -56,6 +64,14 @@ const illustrations: Record<string, (language: 'en' | 'fr') => IllustrationFrame
   whoRunsWhat: drawWhoRunsWhat,
   cncfLandscape: drawCncfLandscape,
   examOverview: drawExamOverview,
+  clusterInfo: drawClusterInfo,
+  etcdKeys: drawEtcdKeys,
+  usageOrRequests: drawUsageOrRequests,
+  workerNode: drawWorkerNode,
+  cloudControllers: drawCloudControllers,
+  controlPlaneOutage: drawControlPlaneOutage,
+  etcdQuorum: drawEtcdQuorum,
+  staticPods: drawStaticPods,
   yourGoal: language => drawYourGoal(language, file),
 }
 

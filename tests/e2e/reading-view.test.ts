@@ -127,10 +127,10 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
   })
 
   it('reveals an answer on request, and shows all answers without JavaScript', async () => {
-    const answer = '.passage:has(#the-service) .answer'
+    const answer = '.passage:has(#etcd-watch) .answer'
     await open(`${language}/read/`, {}, async page => {
       expect(await page.locator(answer).isVisible()).toBe(false)
-      await page.locator('.passage:has(#the-service) .ask button').click()
+      await page.locator('.passage:has(#etcd-watch) .ask button').click()
       expect(await page.locator(answer).isVisible()).toBe(true)
     })
     expect(

@@ -51,8 +51,8 @@ function extractStructure(source: string): string[] {
 
 function extractCodeBlocks(source: string): string[] {
   const found: string[] = []
-  visit(parser.parse(source), 'code', ({ value }) => {
-    found.push(`${value}\n`)
+  visit(parser.parse(source), 'code', ({ lang, value }) => {
+    if (lang !== 'scene') found.push(`${value}\n`)
   })
   return found
 }
@@ -162,7 +162,16 @@ describe('french typography', () => {
           : []
     })
     // Unlike scene captions, these messages are shown as written, without automatic spacing.
-    const { scene, scenes, reading, start, editor, status, ...uiMessages } = readMessages('fr')
+    const {
+      scene,
+      scenes,
+      'scene-block': sceneBlock,
+      reading,
+      start,
+      editor,
+      status,
+      ...uiMessages
+    } = readMessages('fr')
     const { 'interactive.help': terminalHelp, ...labels } = flattenMessages(uiMessages)
     words.push(...Object.values(labels).filter(text => /[\xC0-\xFF\u0153]/.test(text)))
     expect(words.length).toBeGreaterThan(50)

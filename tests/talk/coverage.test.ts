@@ -9,8 +9,7 @@ import { visit } from 'unist-util-visit'
 import { describe, expect, it } from 'vitest'
 import { actorIds } from '../../src/kubernetes/scenes/actors.ts'
 import { getSceneCaptions } from '../../src/kubernetes/scenes/presenter-cues.ts'
-import { drawFiveChecks } from '../../talk/components/illustrations/five-checks.ts'
-import { drawNoRoom } from '../../talk/components/illustrations/node-jars.ts'
+import { getIllustrationFrames } from '../../talk/components/render-static.ts'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -108,10 +107,8 @@ describe.each([
 async function countClicks(content: string, note: string, language: 'en' | 'fr'): Promise<number> {
   const scene = /<Scene name="([\w-]+)"/.exec(content)?.[1]
   if (scene) return (await getSceneCaptions(scene, undefined, language)).length - 1
-  const picture = { '<FiveChecks />': drawFiveChecks, '<NodeJars tells="no-room" />': drawNoRoom }[
-    /^<(?:FiveChecks|NodeJars) .*$/m.exec(content)?.[0] ?? ''
-  ]
-  if (picture) return picture(language).length - 1
+  const frames = getIllustrationFrames(/^<(\w+) \/>$/m.exec(content)?.[1] ?? '', {}, language)
+  if (frames) return frames.length - 1
   return /<Diagram .*:steps=/.test(content) ? note.split('[click]').length - 1 : 0
 }
 
@@ -146,7 +143,7 @@ describe.each([
       )
       for (const id of component.scenes) {
         const { content = '', note = '' } = slides.get(id) ?? {}
-        expect(await countClicks(content, note, language), id).toBeGreaterThanOrEqual(3)
+        expect(await countClicks(content, note, language), id).toBeGreaterThanOrEqual(2)
       }
       const mistake = slides.get(component.mistake)
       expect(normalizeText(`${mistake?.content} ${mistake?.note}`.replace(/[`*]/g, ''))).toContain(

@@ -17,7 +17,10 @@ describe.each(config.decks.map(({ language, output }) => [language as 'en' | 'fr
       .slides.filter(({ frontmatter }) => frontmatter.layout !== 'question')
       .flatMap(({ content, frontmatter, note = '' }) => {
         const [, name, input] = /<Scene name="([\w-]+)"(?: :input='([^']*)')?/.exec(content) ?? []
-        return name ? [{ id: String(frontmatter.routeAlias), name, input: input && JSON.parse(input), note }] : []
+        // The cues of scene blocks and recordings are their captions.
+        return name && !/^block-|^cluster-story$/.test(name)
+          ? [{ id: String(frontmatter.routeAlias), name, input: input && JSON.parse(input), note }]
+          : []
       })
 
     it.each(scenes.map(scene => [scene.id, scene] as const))(

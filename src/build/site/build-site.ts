@@ -57,6 +57,7 @@ function getSlidevEnv({ article, pdf = true }: SiteDeck, site: Site): NodeJS.Pro
     ...(hasPlayground && { VITE_PODIUM_PLAY: getPlaygroundUrl(site) }),
     ...(article !== undefined && { VITE_PODIUM_READ: `./${READING_FOLDER}` }),
     ...(!notes && { VITE_PODIUM_READERS: 'only' }),
+    ...(site.address && { VITE_PODIUM_SITE: site.address }),
     ...(pdf && { VITE_PODIUM_PDF: SLIDES_PDF }),
   }
 }

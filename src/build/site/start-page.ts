@@ -142,7 +142,7 @@ function renderLanguageSection(
     )
   const cluster =
     reading &&
-    (renderScenePreview(reading, 'node-lost', 3, '250 246 618 120') ?? renderScenePreview(reading, undefined, 3))
+    (renderScenePreview(reading, 'node-lost', 4, '270 56 598 156') ?? renderScenePreview(reading, undefined, 3))
   const choices = others
     .map(
       other =>

@@ -73,9 +73,8 @@ export interface SchedulingChart {
 }
 
 /**
- * A node failure over time, as the API server records it. Times are in seconds from the power cut, and an event's time
- * is set once a step has shown it. The machines come from the frame's nodes. Ids: the actor's, `Lease`, `Node`, `Pod`,
- * `EndpointSlice` and `replacement`.
+ * The failure of a node that runs one of three replicas, as visitors see it. Times are in seconds from the power cut,
+ * and an event's time is set once a step has shown it. The machines come from the frame's nodes.
  */
 export interface NodeFailureChart {
   type: 'node-failure'
@@ -89,6 +88,8 @@ export interface NodeFailureChart {
     | 'evicted'
     | 'created'
     | 'scheduled'
+    | 'running'
+    | 'repaired'
     | 'back'
     | 'removed'
   node: string
@@ -96,19 +97,23 @@ export interface NodeFailureChart {
   now: number
   /** `now` in the previous step. */
   previous: number
-  /** The component that the step is about, and what it does. */
-  actor: { id: Writer; note: Text }
-  /** The Lease's last renewals before the power cut. */
-  heartbeats: readonly number[]
-  /** The interval between renewals. */
+  /** The component that the step is about. `note` isn't drawn. */
+  actor: { id: Writer; note?: Text }
+  /** Not drawn. */
+  heartbeats?: readonly number[]
+  /** The interval between renewals of the Lease. */
   period: number
   /** When the node controller sets the node's Ready condition. Known in advance, for the axis. */
   unknownAt: number
   /** The node's Ready condition after that, and its NoExecute taint. */
   unreachable?: { status: string; taint: string; effect: string }
   tolerationSeconds: number
-  /** The Service's ready pods, before and after. */
+  /** Not drawn. */
   endpoints?: { before: string; after: string }
+  /** The pods in a healthy node's Service rules once the step is over. */
+  backends?: readonly string[]
+  /** The room that the replacement will take. */
+  spare?: { node: string; cpu: number }
   evictedAt?: number
   replacement?: { name: string; node?: string }
   backAt?: number

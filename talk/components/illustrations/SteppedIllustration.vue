@@ -6,10 +6,12 @@ import { useIsSlideActive, useNav, useSlideContext } from '../../../src/componen
 import { printClicksBySlide } from '../../../src/components/slide/print-clicks.ts'
 import SlideFooter from '../../../src/components/slide/SlideFooter.vue'
 import SlideFrame from '../../../src/components/slide/SlideFrame.vue'
+import { useActor } from '../../../src/components/slide/useActor.ts'
 import { useExtraPrintPages } from '../../../src/components/slide/useExtraPrintPages.ts'
 import { usePortrait } from '../../../src/components/slide/usePortrait.ts'
 import { useSinglePagePrint } from '../../../src/components/slide/useSinglePagePrint.ts'
 import { useSteps } from '../../../src/components/slide/useSteps.ts'
+import { ChapterLocator } from './ChapterLocator.ts'
 import { IllustrationSvg } from './IllustrationSvg.ts'
 
 /** An illustration that advances one step per click, with a caption below it. */
@@ -41,11 +43,16 @@ watch(step, (now, last) => (before.value = live.value && now === last + 1 ? prop
   flush: 'sync',
 })
 
+/** On a chapter's first slide, the title is on a band, with a locator if the chapter is about a component. */
+const opener = Boolean($frontmatter.opensChapter)
+const actor = useActor()
+
 const isBelow = usePortrait(computed(() => live.value && frame.value.says !== undefined))
 </script>
 
 <template>
-  <figure ref="here" class="step-picture takes-height">
+  <figure ref="here" class="step-picture takes-height" :class="{ opener, live }">
+    <ChapterLocator v-if="opener && actor" :actor />
     <IllustrationSvg :frame="frame" :before="before" />
     <Teleport v-if="frame.says" to="body" :disabled="!isBelow">
       <figcaption
@@ -61,7 +68,8 @@ const isBelow = usePortrait(computed(() => live.value && frame.value.says !== un
     <SlideFrame layout="picture">
       <h1>{{ $frontmatter.title }}</h1>
       <template #aside>
-        <figure class="step-picture takes-height">
+        <figure class="step-picture takes-height" :class="{ opener }">
+          <ChapterLocator v-if="opener && actor" :actor />
           <IllustrationSvg :frame="others[nth]!" />
           <figcaption v-if="others[nth]!.says" class="picture-says">
             <CaptionText :text="others[nth]!.says!" />

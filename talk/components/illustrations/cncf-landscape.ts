@@ -1,7 +1,8 @@
 import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
-import type { IllustrationFrame } from './frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
 import {
+  createPath,
   createRect,
   createText,
   edge,
@@ -9,10 +10,13 @@ import {
   ink,
   paper,
   raised,
+  round,
   soft,
 } from '../../../src/kubernetes/view/draw/shapes.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
+import { drawComponent, drawDisc } from './component-shapes.ts'
 import { createPart } from './frame-parts.ts'
+import { middle } from './shapes.ts'
 
 /** The CNCF landscape of August 2026. A test checks it against talk/article/landscape.json. */
 export const LANDSCAPE = {
@@ -20,73 +24,136 @@ export const LANDSCAPE = {
   categoryCount: 15,
   projects: { graduated: 38, incubating: 38, sandbox: 151 },
   categories: [
-    { key: 'app', entries: 266, examples: 'Helm, Argo' },
-    { key: 'orchestration', entries: 150, examples: 'Kubernetes, etcd' },
-    { key: 'runtime', entries: 126, examples: 'containerd, Cilium' },
-    { key: 'provisioning', entries: 213, examples: 'Harbor, Falco' },
-    { key: 'observability', entries: 217, examples: 'Prometheus, Jaeger' },
-    { key: 'platform', entries: 157, examples: 'GKE, OpenShift' },
+    { key: 'app', entries: 266, graduated: 8, examples: 'Helm, Argo' },
+    { key: 'orchestration', entries: 150, graduated: 10, examples: 'Kubernetes, etcd, CoreDNS' },
+    { key: 'runtime', entries: 126, graduated: 5, examples: 'containerd, Cilium' },
+    { key: 'provisioning', entries: 213, graduated: 11, examples: 'Harbor, Falco' },
+    { key: 'observability', entries: 217, graduated: 4, examples: 'Prometheus' },
+    { key: 'platform', entries: 157, graduated: 0, examples: 'GKE, OpenShift' },
   ],
 }
 
-const LEVELS = [
-  { level: 'graduated', top: 66, fill: ink },
-  { level: 'incubating', top: 144, fill: edge },
-  { level: 'sandbox', top: 222, fill: faint },
-] as const
-const GRID = { columns: 19, pitch: 17, size: 14 }
-const TABLE_LEFT = 364
-/** Marks Kubernetes itself. No component has this colour. */
+/** No component has this colour. */
 const highlight = 'var(--part-1)'
+const LEVELS = [
+  { level: 'sandbox', x: 18, fill: faint },
+  { level: 'incubating', x: 400, fill: edge },
+  { level: 'graduated', x: 542, fill: highlight },
+] as const
+const LARGE = { size: 17.5, pitch: 20.5, rows: 10, bottom: 272 }
+const SMALL = { size: 7.5, pitch: 9.2, rows: 5, x: 182, y: 60, rowPitch: 54 }
 
-/** Draws one square per project. */
-function drawProjects(count: number, top: number, getFill: (index: number) => string): Shape[] {
-  const { columns, pitch, size } = GRID
-  return Array.from({ length: count }, (_, index) =>
-    createRect((index % columns) * pitch, top + Math.floor(index / columns) * pitch, size, size, {
-      r: 3,
-      fill: getFill(index),
-    }),
+type Position = [x: number, y: number]
+
+const range = (length: number) => Array.from({ length }, (_, index) => index)
+
+function getLevelPosition(left: number, index: number): Position {
+  return [left + Math.floor(index / LARGE.rows) * LARGE.pitch, LARGE.bottom - (index % LARGE.rows) * LARGE.pitch]
+}
+
+function getCategoryPosition(row: number, index: number): Position {
+  const { x, y, rows, pitch, rowPitch } = SMALL
+  return [round(x + Math.floor(index / rows) * pitch), round(y + row * rowPitch + (index % rows) * pitch)]
+}
+
+/** One path, because there are over a thousand squares. */
+function drawSquares(positions: readonly Position[], size: number, fill: string): Shape {
+  return createPath(positions.map(([x, y]) => `M${x} ${y}h${size}v${size}h${-size}z`).join(''), { fill })
+}
+
+/** Each graduated project is a part, so that it moves from its maturity level to its category. */
+function drawGraduated(positions: readonly Position[], scale: number): IllustrationPart[] {
+  return positions.map((at, index) =>
+    createPart(`project-${index}`, [drawSquares([[0, 0]], LARGE.size, highlight)], { at, scale }),
   )
 }
 
-/** The CNCF's projects by maturity level, and the landscape's main categories. */
+/** The four graduated projects in the talk's cluster. */
+function drawOwnProjects(): Shape[][] {
+  const projects = [
+    ['ink', 'Kubernetes'],
+    ['etcd', 'etcd'],
+    ['container-runtime', 'containerd'],
+    ['ink', 'CoreDNS'],
+  ] as const
+  return projects.map(([hue, name], at) => {
+    const [x, y] = getLevelPosition(LEVELS[2].x, 37 - 2 * at).map(value => value + LARGE.size / 2) as Position
+    const box = { x: 693, y: 62 + at * 74, w: 174, h: 55 }
+    const end = box.y + box.h / 2
+    return [
+      createPath(`M${x} ${y}H632C672 ${y} 654 ${end} ${box.x} ${end}`, { stroke: ink, width: 2 }),
+      drawDisc([x, y], 3.5, paper),
+      ...(at
+        ? drawComponent(hue, box, name, 'idle', { size: 22 })
+        : [
+            createRect(box.x, box.y, box.w, box.h, { fill: highlight }),
+            createText(box.x + box.w / 2, end + 9, name, { ...middle, size: 25, weight: 720, fill: paper }),
+          ]),
+    ]
+  })
+}
+
+/** The CNCF's projects by maturity level, and then the landscape's main categories. A square is one entry. */
 export function drawCncfLandscape(language: Language): IllustrationFrame[] {
   const t = getMessages('illustrations.landscape-layers', language)
   const { entries, categoryCount, projects, categories } = LANDSCAPE
-  const note = { size: 20, fill: soft, anchor: 'end' } as const
-  const definition = createPart('definition', [createText(0, 24, t('definition'), { size: 22, fill: soft })])
-  const maturity = createPart(
-    'maturity',
-    LEVELS.map(({ level, top, fill }) => [
-      createText(0, top, `${projects[level]} ${level}`, { size: 22, weight: 680 }),
-      createText(320, top, t(`levels.${level}`), note),
-      ...drawProjects(projects[level], top + 11, index => (level === 'graduated' && index === 0 ? highlight : fill)),
-    ]),
-  )
-  const table = createPart('categories', [
-    createText(TABLE_LEFT, 66, t('heading', { shown: categories.length, all: categoryCount }), {
-      size: 22,
-      weight: 680,
-    }),
-    createText(854, 66, t('entries'), note),
-    ...categories.map(({ key, entries, examples }, row) => {
-      const top = 77 + row * 45
-      const isHome = key === 'orchestration'
-      const label = { size: 20, weight: 680, fill: isHome ? paper : ink }
+  const getLevelPositions = ({ level, x }: (typeof LEVELS)[number]) =>
+    range(projects[level]).map(index => getLevelPosition(x, index))
+  const maturity = createPart('maturity', [
+    createRect(0, 26, 652, 350, { r: 10, fill: raised }),
+    createText(18, 62, 'Cloud Native Computing Foundation', { size: 23, weight: 680 }),
+    createText(634, 62, t('date'), { size: 19, fill: soft, anchor: 'end' }),
+    LEVELS.slice(0, -1).map(level => drawSquares(getLevelPositions(level), LARGE.size, level.fill)),
+    createPath('M366 176l13 13l-13 13M505 176l13 13l-13 13', { stroke: edge, width: 5 }),
+    ...LEVELS.map(({ level, x }) => {
+      const fill = level === 'graduated' ? highlight : ink
       return [
-        createRect(TABLE_LEFT, top, 868 - TABLE_LEFT, 40, { r: 6, fill: isHome ? highlight : raised }),
-        createText(TABLE_LEFT + 14, top + 27, t(`categories.${key}`), label),
-        createText(TABLE_LEFT + 204, top + 27, examples, isHome ? label : { size: 20, fill: soft }),
-        createText(854, top + 27, String(entries), { ...label, anchor: 'end' }),
+        createText(x, 331, String(projects[level]), { size: 34, weight: 780, fill }),
+        createText(x, 358, level, { size: 20, weight: 550, fill }),
       ]
     }),
-    createText(854, 368, t('source', { entries }), note),
   ])
-  const altText = [
-    t('definition'),
-    ...LEVELS.map(({ level }) => `${projects[level]} ${level}.`),
-    ...categories.map(({ key, entries, examples }) => `${t(`categories.${key}`)} (${entries}), ${examples}.`),
-  ].join(' ')
-  return [{ parts: [definition, maturity, table], says: t('caption'), altText }]
+  const table = createPart(
+    'categories',
+    [
+      createText(0, 42, t('heading', { shown: categories.length, all: categoryCount }), { size: 20, fill: soft }),
+      ...categories.map(({ key, entries, graduated, examples }, row) => {
+        const baseline = SMALL.y + row * SMALL.rowPitch + 30
+        const others = range(entries)
+          .slice(graduated)
+          .map(index => getCategoryPosition(row, index))
+        const style = { size: 21, weight: graduated ? 650 : 500, fill: graduated ? highlight : soft }
+        return [
+          createText(0, baseline, t(`categories.${key}`), { size: 21, weight: 620 }),
+          drawSquares(others, SMALL.size, faint),
+          createText(getCategoryPosition(row, entries - 1)[0] + 22, baseline, examples, style),
+        ]
+      }),
+    ],
+    { turn: 1 },
+  )
+  const inCategories = categories.flatMap(({ graduated }, row) =>
+    range(graduated).map(index => getCategoryPosition(row, index)),
+  )
+  const total = projects.graduated + projects.incubating + projects.sandbox
+  return [
+    {
+      parts: [
+        maturity,
+        ...drawGraduated(getLevelPositions(LEVELS[2]), 1),
+        createPart('own-projects', drawOwnProjects()),
+      ],
+      says: t('captions.step-1', { total }),
+      altText: `${LEVELS.map(({ level }) => `${projects[level]} ${level}`).join(', ')}. Kubernetes, etcd, containerd, CoreDNS.`,
+      onPaper: true,
+    },
+    {
+      parts: [table, ...drawGraduated(inCategories, SMALL.size / LARGE.size)],
+      says: t('captions.step-2', { entries, graduated: projects.graduated }),
+      altText: categories
+        .map(({ key, entries, examples }) => `${t(`categories.${key}`)} (${entries}), ${examples}.`)
+        .join(' '),
+      onPaper: true,
+    },
+  ]
 }

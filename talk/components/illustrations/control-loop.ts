@@ -164,6 +164,10 @@ export function drawControlLoop(
       says: t('captions.step-3'),
       onPaper: true,
     },
-    { parts: [ground, name, looks, ahead, drawSum(wanted), ...drawPods(all), back], says: t('captions.step-4') },
+    {
+      parts: [ground, name, looks, ahead, drawSum(wanted), ...drawPods(all), back],
+      says: t('captions.step-4'),
+      onPaper: true,
+    },
   ]
 }

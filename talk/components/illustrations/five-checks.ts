@@ -18,7 +18,7 @@ import {
 } from '../../../src/kubernetes/view/draw/shapes.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 import { createPart } from './frame-parts.ts'
-import { middle } from './shapes.ts'
+import { drawArrow, drawPod, middle } from './shapes.ts'
 
 const CHECKS = ['authentication', 'authorization', 'mutating-admission', 'validation', 'validating-admission']
 
@@ -32,7 +32,9 @@ export const facts = {
 }
 
 const api = getColour('kube-apiserver')
-const [wide, pitch, top, floor, end] = [118, 149, 102, 300, 757]
+const [wide, pitch, top, floor, end] = [118, 149, 118, 300, 757]
+/** The top of the corridor. The questions are above it. */
+const ceiling = 102
 const getCenterX = (at: number) => 8 + at * pitch + wide / 2
 
 /** Draws a stage as a gate with its question above. `ahead`: not reached yet. */
@@ -47,9 +49,9 @@ function drawGate(
   const on = state === 'ahead' ? soft : getColour(state === 'refuses' ? 'failure' : 'kube-apiserver', 'on')
   const size = 21.5
   return [
-    createRect(x - 70, 0, 140, 68, { r: 12, fill: state === 'ahead' ? paper : colour, stroke: colour, width: 2 }),
-    createPath(`M${x - 11} 67h22l-11 16z`, { fill: colour }),
-    ...lines.map((line, nth) => write(x, 29 + nth * 25, line, { ...middle, size, weight: 700, fill: on })),
+    createRect(x - 70, 20, 140, 64, { r: 12, fill: state === 'ahead' ? paper : colour, stroke: colour, width: 2 }),
+    createPath(`M${x - 11} 83h22l-11 15z`, { fill: colour }),
+    ...lines.map((line, nth) => write(x, 47 + nth * 25, line, { ...middle, size, weight: 700, fill: on })),
     createPath(
       `M${x - wide / 2} ${floor}V${top + 10}a10 10 0 0 1 10 -10H${x + wide / 2 - 10}a10 10 0 0 1 10 10V${floor}`,
       {
@@ -83,7 +85,7 @@ function drawRequest(id: string, x: number, head: string, says: string, colour: 
       ...(on ? [createRect(-70, 44, 140, 32, { r: 0, fill: colour })] : []),
       write(0, 67, says, { ...middle, size: 20, weight: on ? 700 : 500, fill: on ?? ink }),
     ],
-    { at: [x, 162] },
+    { at: [x, 168] },
   )
 }
 
@@ -92,23 +94,23 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
   const t = getMessages('illustrations.five-checks', language)
   const onApi = getColour('kube-apiserver', 'on')
   const corridor = createPart('corridor', [
-    createRect(-80, 88, 1040, floor - 88, { r: 0, fill: boardFill }),
-    createPath(`M-80 88H960M-80 ${floor}H960`, { stroke: api, width: 3, cap: 'butt' }),
+    createRect(-80, ceiling, 1040, floor - ceiling, { r: 0, fill: boardFill }),
+    createPath(`M-80 ${ceiling}H960M-80 ${floor}H960`, { stroke: api, width: 3, cap: 'butt' }),
   ])
   const drawEtcd = (keeps: boolean): IllustrationPart =>
     createPart(`etcd-${keeps}`, [
-      createRect(end, 88, 203, floor - 88, { r: 0, fill: getColour('etcd', keeps ? undefined : 'soft') }),
+      createRect(end, ceiling, 203, floor - ceiling, { r: 0, fill: getColour('etcd', keeps ? undefined : 'soft') }),
       createSymbol('etcd', end + 18, floor - 46, 34, getColour('etcd', keeps ? 'on' : undefined)),
       write(end + 62, floor - 19, 'etcd', { size: 28, weight: 700, fill: getColour('etcd', keeps ? 'on' : undefined) }),
     ])
-  const drawGates = (now: number, refuses = false): IllustrationPart[] =>
+  const drawGates = (now?: number, refuses = false): IllustrationPart[] =>
     CHECKS.map((check, at) =>
       createPart(`gate-${at}`, [
         drawGate(
           at,
           t(`checks.${check}.question`).split('\n'),
           t(`checks.${check}.name`).split('\n'),
-          at > now ? 'ahead' : at < now ? 'passed' : refuses ? 'refuses' : 'asks',
+          now === undefined ? 'asks' : at > now ? 'ahead' : at < now ? 'passed' : refuses ? 'refuses' : 'asks',
         ),
       ]),
     )
@@ -118,15 +120,11 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
       parts: [
         corridor,
         drawEtcd(false),
-        ...drawGates(0),
-        drawRequest(
-          'web',
-          getCenterX(0),
-          'web',
-          t('negative-replicas'),
-          getColour('kubectl'),
-          getColour('kubectl', 'on'),
-        ),
+        ...drawGates(),
+        createPart('ahead', [
+          drawArrow([getCenterX(0) + 42, 207], [end + 44, 207], edge, { width: 5, head: 11, dotted: true }),
+          drawPod(getCenterX(0), 207, 40, 'B', 'coming'),
+        ]),
       ],
       says: t('captions.step-1'),
     },
@@ -135,7 +133,10 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
         corridor,
         drawEtcd(false),
         ...drawGates(3, true),
-        drawRequest('web', getCenterX(3), 'web', t('negative-replicas'), red, getColour('failure', 'on')),
+        {
+          ...drawRequest('web', getCenterX(3), 'web', t('negative-replicas'), red, getColour('failure', 'on')),
+          comes: { from: 'translate(-100px, 168px)' },
+        },
         createPart('refusal', [write(0, 381, facts.refusal, { size: 20.5, weight: 650, fill: red })], {
           typed: true,
           turn: 1,
@@ -151,7 +152,7 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
         ...drawGates(2),
         {
           ...drawRequest('pod', getCenterX(2), 'Pod B', third, api, onApi),
-          comes: { from: 'translate(-100px, 162px)' },
+          comes: { from: 'translate(-100px, 168px)' },
         },
         createPart(
           'clue',
@@ -186,8 +187,8 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
         createPart(
           'number',
           [
-            write(end + 80, 114, 'resourceVersion', { ...middle, size: 19, fill: getColour('etcd', 'on') }),
-            write(end + 82, 152, String(facts.number), {
+            write(end + 80, 124, 'resourceVersion', { ...middle, size: 19, fill: getColour('etcd', 'on') }),
+            write(end + 82, 160, String(facts.number), {
               ...middle,
               size: 40,
               weight: 750,

@@ -19,6 +19,8 @@ export const facts = {
     ['B', '10.244.2.2'],
     ['C', '10.244.4.2'],
   ],
+  /** B's replacement, which starts on the same node. */
+  replacement: ['N', '10.244.2.3'],
   clusterIp: '10.96.142.207',
   port: 30080,
 } as const
@@ -41,17 +43,21 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
         }),
       ),
     )
-  const drawPods = (aside: number) =>
-    facts.pods.map(([letter], at) =>
-      createPart(`pod-${letter}`, [drawPod(0, 0, 58, letter)], { at: [getLeft(at) + wide / 2 + aside, 74] }),
-    )
+  const drawPods = (aside: number, pods: readonly (readonly [string, string])[] = facts.pods) =>
+    pods.map(([letter], at) => {
+      const position = [getLeft(at) + wide / 2 + aside, 74] as const
+      const comes = { from: `translate(${position[0]}px, 20px)` }
+      return createPart(`pod-${letter}`, [drawPod(0, 0, 58, letter)], { at: position, comes })
+    })
+  const replaced = [facts.pods[0], facts.replacement, facts.pods[2]]
+  const oldPod = createPart('old-pod', [drawPod(getLeft(1) + 36, 52, 26, facts.pods[1][0], 'gone')])
   const getCenterX = (at: number) => getLeft(at) + wide / 2
   /** Draws a tag below each pod. */
-  const drawTags = (id: string, texts: readonly string[], colour: string) =>
+  const drawTags = (id: string, texts: readonly string[], colour: string, width = 152) =>
     createPart(
       id,
       texts.flatMap((text, at) => [
-        createRect(getCenterX(at) - 76, 142, 152, 36, { r: 18, fill: paper, stroke: colour, width: 2.5 }),
+        createRect(getCenterX(at) - width / 2, 142, width, 36, { r: 18, fill: paper, stroke: colour, width: 2.5 }),
         write(getCenterX(at), 167, text, { ...middle, size: 21.5, weight: 650, fill: colour }),
       ]),
     )
@@ -62,8 +68,9 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
   )
   const labels = drawTags(
     'labels',
-    facts.pods.map(() => 'app: web'),
+    replaced.map(([, address]) => `app: web · ${address}`),
     proxy,
+    236,
   )
   const onProxy = { ...middle, fill: getColour('kube-proxy', 'on') }
   const service = createPart('service', [
@@ -133,7 +140,7 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
       says: t('captions.step-1'),
     },
     {
-      parts: [drawMachines(208), ...drawPods(0), labels, service, targets],
+      parts: [drawMachines(208), ...drawPods(0, replaced), oldPod, labels, service, targets],
       onPaper: true,
       says: t('captions.step-2'),
     },
@@ -141,7 +148,7 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
       parts: [
         ground,
         drawMachines(floor),
-        ...drawPods(38),
+        ...drawPods(38, replaced),
         doors,
         route,
         createPart('visitor-2', [drawPerson(getLeft(2) + 25, 288, 92)]),

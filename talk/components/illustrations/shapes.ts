@@ -22,6 +22,9 @@ export type PodState = 'runs' | 'new' | 'coming' | 'lost' | 'gone'
 
 export const middle = { anchor: 'middle' } as const
 
+/** JetBrains Mono's advance, less the illustrations' letter spacing, in em. */
+export const MONO_ADVANCE = 0.585
+
 const kubelet = getColour('kubelet')
 const POD_STYLES: Record<PodState, { fill: string; stroke?: string; dash?: string; on: string }> = {
   runs: { fill: kubelet, on: getColour('kubelet', 'on') },

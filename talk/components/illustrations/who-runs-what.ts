@@ -1,6 +1,7 @@
 import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
+import { HIGHLIGHT } from '../../../src/kubernetes/view/draw/charts/chart-builder.ts'
 import {
   createPath,
   createRect,
@@ -8,101 +9,122 @@ import {
   createText,
   edge,
   faint,
+  getColour,
   ink,
   paper,
-  raised,
+  round,
   soft,
 } from '../../../src/kubernetes/view/draw/shapes.ts'
+import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
+import { DASH, drawBox, drawName } from './component-shapes.ts'
 import { createPart } from './frame-parts.ts'
-import { drawLines, middle } from './shapes.ts'
+import { drawMachine, drawPod, middle } from './shapes.ts'
 
 /** Certified Kubernetes offerings by kind. A test checks them against talk/article/landscape.json. */
 export const CERTIFIED_OFFERINGS = { managed: 62, distribution: 60, installer: 16 }
 
-const ROWS = ['apps', 'nodes', 'control-plane', 'support']
-const CELL = { w: 229, h: 38 }
-const CASE = { top: 256, bottom: 380 }
-const getLeft = (column: number) => 167 + column * 236
-const getCenterX = (column: number) => getLeft(column) + CELL.w / 2
-const getTop = (row: number) => 68 + row * 42
+const COLUMN = { x: 152, pitch: 243, w: 229 }
+const ROWS = { 'apps': 162, 'nodes': 206, 'control-plane': 262, 'hardware': 342 }
+const CONTROL_PLANE = ['kube-controller-manager', 'kube-scheduler', 'kube-apiserver', 'etcd'] as const
+const getLeft = (column: number) => COLUMN.x + column * COLUMN.pitch
 
-function drawCellLabel(column: number, row: number, label: string, fill: string): Shape {
-  return createText(getCenterX(column), getTop(row) + 26, label, { ...middle, size: 21, weight: 650, fill })
-}
-
-/** Draws a cell that someone else runs, entirely or in part. */
-function drawCell(column: number, row: number, label: string, isShared = false): Shape[] {
-  const style = isShared ? { fill: faint } : { fill: paper, stroke: edge, width: 1.5 }
-  return [
-    createRect(getLeft(column), getTop(row), CELL.w, CELL.h, { r: 6, ...style }),
-    drawCellLabel(column, row, label, ink),
-  ]
-}
-
-/** Draws everything that you run as one area, with a ringing phone. */
-function drawOwnArea(label: string): Shape[] {
-  const getBottom = (row: number) => getTop(row) + CELL.h
-  return [
-    createPath(
-      `M${getLeft(0)} ${getTop(0)}H868V${getBottom(3)}H${getLeft(2)}V${getBottom(2)}H${getLeft(1)}` +
-        `V${getBottom(0)}H${getLeft(0)}z`,
-      { fill: ink },
-    ),
-    createRect(566, 105, 28, 48, { r: 5, stroke: paper, width: 4 }),
-    createPath('M577 145h6M555 115q-7 14 0 28M605 115q7 14 0 28', { stroke: paper, width: 4 }),
-    createText(626, 145, label, { size: 48, weight: 720, fill: paper }),
-    drawCellLabel(0, 0, label, paper),
-    drawCellLabel(2, 3, label, paper),
-  ]
+/** The area that you run, from the top of some columns down to `bottom`. */
+function drawOwnArea(column: number, bottom: number, w = COLUMN.w, top = 100): Shape {
+  const style = { fill: getColour('kube-scheduler', 'soft'), stroke: HIGHLIGHT.fill, width: 3 }
+  return createRect(getLeft(column) + 1.5, top, w - 3, bottom - top, style)
 }
 
 /** Who runs each layer of a cluster, by kind of offering, followed by the article's two examples. */
 export function drawWhoRunsWhat(language: Language): IllustrationFrame[] {
   const t = getMessages('illustrations.who-runs-what', language)
   const total = Object.values(CERTIFIED_OFFERINGS).reduce((sum, count) => sum + count)
-  const table = createPart('table', [
-    drawLines(0, 29, t('certified', { count: total }), { fill: soft }),
-    ...Object.entries(CERTIFIED_OFFERINGS).map(([kind, count], column) => [
-      createText(getCenterX(column), 27, t(`offers.${kind}.name`, { count }), { ...middle, size: 24, weight: 700 }),
-      createText(getCenterX(column), 54, t(`offers.${kind}.examples`), { ...middle, size: 20, fill: soft }),
-    ]),
-    ROWS.map((key, row) => createText(0, getTop(row) + 26, t(`parts.${key}`), { size: 20, weight: 650 })),
-    drawOwnArea(t('operators.you')),
-    drawCell(0, 1, t('operators.shared'), true),
-    drawCell(0, 2, t('operators.provider')),
-    drawCell(0, 3, t('operators.provider')),
-    drawCell(1, 3, t('operators.vendor')),
+  const wide = { x: getLeft(1), w: COLUMN.pitch + COLUMN.w }
+  const areas = createPart('areas', [
+    Object.entries(ROWS).map(([key, y]) => createText(0, y, t(`parts.${key}`), { size: 19, weight: 600, fill: soft })),
+    createRect(getLeft(0), 130, COLUMN.w, 246, { fill: faint }),
+    drawOwnArea(0, 190),
+    drawOwnArea(1, 292),
+    drawOwnArea(2, 292),
   ])
-  /** Draws a callout that points at the columns it applies to. */
-  function drawCase(key: string, symbol: 'cloud-provider' | 'node', left: number, columns: number[]): IllustrationPart {
-    const pointers = columns.map(column => `H${getCenterX(column) - 12}l12 -14l12 14`).join('')
-    return createPart(key, [
-      createPath(
-        `M${left + 1} ${CASE.top}${pointers}H${getLeft(columns.at(-1)!) + CELL.w - 1}V${CASE.bottom}H${left + 1}z`,
-        {
-          fill: raised,
-          stroke: edge,
-          width: 1.5,
-        },
-      ),
-      createSymbol(symbol, left + 15, CASE.top + 12, 26, ink),
-      createText(left + 50, CASE.top + 33, t(`cases.${key}.name`), { size: 22, weight: 700 }),
-      drawLines(left + 15, CASE.top + 61, t(`cases.${key}.text`)),
-    ])
+  const columns = createPart(
+    'columns',
+    Object.keys(CERTIFIED_OFFERINGS).map((kind, column) => {
+      const [x, centre] = [getLeft(column), getLeft(column) + COLUMN.w / 2]
+      const operator = t(`offers.${kind}.operator`)
+      const phoneX = round(centre - measureText(operator, 20, 650) / 2 - 12)
+      return [
+        createText(centre, 38, t(`offers.${kind}.name`), { ...middle, size: 25, weight: 720 }),
+        createText(centre, 63, t(`offers.${kind}.examples`), { ...middle, size: 19, fill: soft }),
+        createPath(`M${x} 116V86q0 -9 9 -9h${COLUMN.w - 18}q9 0 9 9V116z`, { fill: HIGHLIGHT.fill }),
+        createRect(phoneX, 87, 11, 20, { r: 2, stroke: HIGHLIGHT.text, width: 2 }),
+        createPath(`M${phoneX - 5} 92q-3 5 0 10m21 -10q3 5 0 10`, { stroke: HIGHLIGHT.text, width: 2 }),
+        createText(phoneX + 27, 104, operator, { size: 20, weight: 650, fill: HIGHLIGHT.text }),
+        ...[...'ABC'].flatMap((letter, at) => [
+          ...drawMachine(x + 18 + at * 67, 144, 59, 70, { width: 3 }),
+          ...drawPod(x + 47.5 + at * 67, 155, 24, letter),
+        ]),
+        drawBox('kube-apiserver', { x: x + 17, y: 232, w: 195, h: 45 }, 'idle').shape,
+        ...CONTROL_PLANE.map((id, at) => createSymbol(id, x + 38 + at * 43, 242, 25, getColour(id))),
+      ]
+    }),
+  )
+  function drawCase(
+    key: string,
+    symbol: 'cloud-provider' | 'node',
+    { x, w }: typeof wide,
+    isNew: boolean,
+  ): IllustrationPart {
+    const [fill, colour] = isNew ? [ink, paper] : [paper, ink]
+    return createPart(
+      key,
+      [
+        createRect(x + 9, 304, w - 18, 63, { fill }),
+        drawName(symbol, [x + w / 2, 324], t(`cases.${key}.name`), colour, 22),
+        createText(x + w / 2, 356, t(`cases.${key}.text`), { ...middle, size: 18, fill: colour }),
+      ],
+      { turn: key === 'bare-metal' ? 1 : 0 },
+    )
   }
-  const parts = [
-    table,
-    drawCase('ovhcloud', 'cloud-provider', 0, [0]),
-    drawCase('bare-metal', 'node', getLeft(1), [1, 2]),
-  ]
-  const descriptions = [t('description'), t('cases.ovhcloud.text'), t('cases.bare-metal.text')]
-  return parts.map((_, step) => ({
-    parts: parts.slice(0, step + 1),
-    says: t(`captions.step-${step + 1}`),
-    altText: descriptions
-      .slice(0, step + 1)
-      .join(' ')
-      .replaceAll('\n', ' '),
+  const managed = { x: getLeft(0), w: COLUMN.w }
+  const provider = createPart('provider', [
+    drawName('cloud-provider', [getLeft(0) + COLUMN.w / 2, 336], t('provider'), ink, 22),
+  ])
+  const anyHardware = createPart('any-hardware', [
+    createRect(wide.x + 1, 304, wide.w - 2, 71, { stroke: edge, width: 1.5, dash: DASH }),
+    createText(wide.x + wide.w / 2, 346, t('rented-or-owned'), { ...middle, size: 20, fill: soft }),
+  ])
+  const ownHardware = createPart(
+    'own-hardware',
+    [
+      drawOwnArea(1, 375, wide.w, 292),
+      // Opens the columns' floors.
+      [1, 2].map(column =>
+        createRect(getLeft(column) + 3, 282, COLUMN.w - 6, 20, { r: 0, fill: getColour('kube-scheduler', 'soft') }),
+      ),
+      createPath(
+        [wide.x + 1.5, wide.x + COLUMN.w - 1.5, getLeft(2) + 1.5, wide.x + wide.w - 1.5]
+          .map((x, at) => `M${x} 280V${at % 3 ? 292 : 304}`)
+          .join(''),
+        { stroke: HIGHLIGHT.fill, width: 3 },
+      ),
+    ],
+    { comes: 'down' },
+  )
+  return [
+    [areas, columns, provider, anyHardware],
+    [areas, columns, drawCase('ovhcloud', 'cloud-provider', managed, true), anyHardware],
+    [
+      areas,
+      ownHardware,
+      columns,
+      drawCase('ovhcloud', 'cloud-provider', managed, false),
+      drawCase('bare-metal', 'node', wide, true),
+    ],
+  ].map((parts, step) => ({
+    parts,
+    says: t(`captions.step-${step + 1}`, { count: total }),
+    altText: t('description'),
+    onPaper: step > 0,
   }))
 }

@@ -23,7 +23,7 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
   const lines = file.trimEnd().split('\n')
   const findValue = (pattern: RegExp) => pattern.exec(file)?.[1] ?? ''
   const [replicas, image, cpu] = [findValue(/replicas: (\d+)/), findValue(/image: (\S+)/), findValue(/cpu: "?([\w.]+)/)]
-  const [kind, name] = [findValue(/kind: (\w+)/), findValue(/name: ([\w.-]+)/)]
+  const kind = findValue(/kind: (\w+)/)
   const marks = [
     [/^kind:/, `kind: ${kind}`],
     [/replicas:/, `replicas: ${replicas}`],
@@ -72,7 +72,7 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
     { typed: true },
   )
   const says = createPart('says', [
-    drawCard(512, type - 21, 130, 42, name),
+    drawCard(502, type - 21, 170, 42, kind),
     ...Array.from({ length: Math.min(Number(replicas), 3) }, (_, at) =>
       createPath(getHexagonPathData(536 + at * 56, many, 27), { fill: getColour('kubelet') }),
     ),

@@ -83,7 +83,7 @@ function drawServerName({ say }: StrandOptions, x: number): Shape[] {
   const hue = getColour('kube-apiserver')
   const lines = layOutServerName(say.api)
   return [
-    createSymbol('kube-apiserver', x, board.y + 24 + lines.findIndex(line => line.x > 12) * 22, 18, hue),
+    createSymbol('kube-apiserver', x, board.y + 24, 18, hue),
     ...lines.map((line, at) =>
       createText(x + line.x - 12, board.y + 39 + at * 22, line.text, { fill: hue, weight: 650 }),
     ),

@@ -23,12 +23,16 @@ const ACTORS = ['node-controller', 'endpointslice', 'kube-proxy', 'eviction', 'r
 /** The room beside the closing caption, in px. */
 const MAX_LINK_WIDTH = 340
 
-/** The closing slide's pointer to the exercises. It spells out their URL if there is one and it fits. */
-export function getExercisesLabel(language: Language, url?: string): string {
+/**
+ * The closing slide's pointer to the exercises, and in print to the handout. It spells out the URL if there is one and
+ * it fits.
+ */
+export function getExercisesLabel(language: Language, url?: string, isPrint = false): string {
   const t = getMessages('illustrations.street', language)
-  if (!url) return t('exercises.without-link')
-  const label = t('exercises.link', { url })
-  return measureText(label, 20) <= MAX_LINK_WIDTH ? label : t('exercises.short-link')
+  const scope = isPrint ? 'handout' : 'exercises'
+  if (!url) return t(`${scope}.without-link`)
+  const label = t(`${scope}.link`, { url })
+  return measureText(label, 20) <= MAX_LINK_WIDTH ? label : t(`${scope}.short-link`)
 }
 
 export function getStreetLabels(language: Language): StreetLabels {

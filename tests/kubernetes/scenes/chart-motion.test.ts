@@ -47,8 +47,8 @@ describe.each(scenes)('the motion of %s', (_, scene) => {
 it.each([
   [etcdWatch, ['etcd', 'kube-apiserver', 'kubelet']],
   [schedulerDecision, ['kube-apiserver', 'kube-scheduler']],
-  [nodeSilent, ['kube-apiserver', 'kubelet']],
-  [nodeLost, ['kube-apiserver', 'kubelet']],
+  [nodeSilent, ['kube-apiserver']],
+  [nodeLost, ['kube-apiserver']],
 ] as [Scene, string[]][])('names the components in every step of $0.name, even while idle', (scene, names) => {
   for (const { parts } of drawInEnglish(playScene(scene))) {
     const marks = parts.map(part => part.marks).join('')

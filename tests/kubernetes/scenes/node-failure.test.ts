@@ -23,21 +23,33 @@ it('still reports the node as Ready while it has no power', () => {
   expect(nodes!.find(({ id }) => id === 'node-2')!.state).toBe('stopped')
 })
 
-it('stops sending traffic to the pod, and runs its replacement on another node', () => {
-  expect(charts[findStep('endpoints')]!.endpoints).toEqual({ before: 'A, B, C', after: 'A, C' })
-  expect(charts.at(-1)!.replacement).toEqual({ name: 'N', node: 'node-5' })
-  expect(drawings.findIndex(({ parts }) => parts.some(({ id }) => id === 'node-5/pod'))).toBe(findStep('scheduled'))
+const readPart = (stage: NodeFailureChart['stage'], id: string) =>
+  drawings[findStep(stage)]!.parts.find(part => part.id === id)?.marks
+
+it('fails one visitor in three until the rules change, long before the repair', () => {
+  expect(charts.map(({ backends }) => backends!.join(''))).toEqual('ABC ABC ABC ABC AC AC AC AC AC ACN ACN'.split(' '))
+  const failing = charts.filter(({ stage }) => readPart(stage, 'figure')!.includes('2 of 3'))
+  expect(failing.map(({ stage }) => stage)).toEqual(['silent', 'tainted', 'endpoints'])
+  expect(drawings.at(-1)!.caption).toBe('The repair took six minutes. Visitors noticed 50\u00A0seconds.')
+})
+
+it('runs the replacement in the spare CPUs once the kubelet has started it', () => {
+  const { replacement, spare } = charts.at(-1)!
+  expect(replacement).toEqual({ name: 'N', node: spare!.node })
+  expect(readPart('created', 'node-5/pod')).toContain('2 CPUs')
+  expect(readPart('scheduled', 'node-5/lane')).toBeUndefined()
+  expect(readPart('running', 'actor')).toContain('kubelet, node-5')
+  expect(readPart('running', 'node-5/lane')).toBeDefined()
 })
 
 it.each([
-  ['tainted', 'Node/unreachable'],
-  ['tainted', 'node-2/taint'],
-  ['endpoints', 'EndpointSlice/after'],
-  ['evicted', 'Pod/terminating'],
-  ['created', 'replacement/state'],
+  ['tainted', 'api/state'],
+  ['rules', 'service'],
+  ['rules', 'figure'],
+  ['evicted', 'node-2/pod'],
   ['scheduled', 'node-5/pod'],
-  ['back', 'Node/back'],
-] as const)('in the stage %s, shows %s only after the write has arrived', (stage, id) => {
+  ['running', 'node-5/lane'],
+] as const)('in the stage %s, shows %s only after the message has arrived', (stage, id) => {
   const drawing = drawings[findStep(stage)]!
   expect(getStartTime(drawing, id)).toBeGreaterThanOrEqual(getArrivalTime(drawing.lines[0]!))
 })

@@ -105,7 +105,8 @@ export default defineScene<Input>({
       params: { date: began.slice(0, 16).replace('T', ' '), left },
     }
     selected.forEach(({ words: caption, step }, index) =>
-      show('said', { text: caption, wrote: step.summary }, {
+      // The author's captions make better cues than the list of writes.
+      show('said', { text: caption, wrote: cues.length > 0 ? caption : step.summary }, {
         time: step.at ?? 0,
         ...step.board,
         actors: getActors(step),

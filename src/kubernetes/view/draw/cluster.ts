@@ -161,10 +161,9 @@ export function drawApiServer({ board, name }: Pick<SceneLayout, 'board' | 'name
   const hue = getColour('kube-apiserver')
   const middle = y + h / 2
   const lines = layOutServerName(name)
-  const short = lines.findIndex(line => line.x > 12)
   return createPiece('api', board, [
     createRect(x, y, w, h, { r: 12, fill: boardFill, stroke: hue, width: 1.5 }),
-    createSymbol('kube-apiserver', x + 12, middle - 22 + short * 21, 18, hue),
+    createSymbol('kube-apiserver', x + 12, middle - 22, 18, hue),
     ...lines.map((line, at) => createText(x + line.x, middle - 7 + at * 21, line.text, { fill: hue, weight: 650 })),
   ])
 }

@@ -151,12 +151,11 @@ export function splitInTwoLines(text: string): string[] {
   )
 }
 
-/** Positions the two lines of the API server's name, leaving room for the symbol beside the shorter one. */
+/** Positions the two lines of the API server's name, leaving room for the symbol before the first. */
 export function layOutServerName([first = '', second = '']: readonly string[]): { x: number; text: string }[] {
-  const isFirstShort = measureText(first) <= measureText(second)
   return [
-    { x: isFirstShort ? 34 : 12, text: first },
-    { x: isFirstShort ? 12 : 34, text: second },
+    { x: 34, text: first },
+    { x: 12, text: second },
   ]
 }
 

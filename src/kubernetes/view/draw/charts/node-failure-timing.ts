@@ -1,0 +1,22 @@
+import type { NodeFailureChart } from '../../../scenes/chart-types.ts'
+import type { Localized } from '../localize.ts'
+import { CHANGE, LEAD } from './motion-presets.ts'
+
+export type FailureView = Localized<NodeFailureChart>
+
+/** In ms from the click. A step first lets time pass, and then sends its message. */
+export interface StageTiming {
+  runs: [start: number, duration: number]
+  sent: number
+  arrived: number
+}
+
+const MESSAGE_MS = 500
+
+export function getStageTiming({ stage, now, previous }: FailureView): StageTiming {
+  // The power cut comes before the wait.
+  const start = stage === 'silent' ? LEAD + 2 * CHANGE : LEAD
+  const duration = now - previous > 20 ? 1800 : stage === 'healthy' ? 600 : 100
+  const sent = start + duration + CHANGE
+  return { runs: [start, duration], sent, arrived: sent + MESSAGE_MS }
+}

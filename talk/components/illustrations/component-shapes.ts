@@ -1,0 +1,111 @@
+/** Components and the arrows between them, in px of the slide canvas. */
+import type { SymbolName } from '../../../src/components/symbols/symbols.ts'
+import type { Box, Hue, Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
+import {
+  createPath,
+  createRect,
+  createSymbol,
+  createText,
+  createTick,
+  edge,
+  getActorId,
+  getColour,
+  paper,
+  round,
+  soft,
+} from '../../../src/kubernetes/view/draw/shapes.ts'
+import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
+import { drawArrow, drawLines, middle } from './shapes.ts'
+
+type Point = readonly [x: number, y: number]
+
+/** `active` acts in this step, and `upcoming` hasn't been introduced yet. */
+export type ComponentState = 'active' | 'idle' | 'upcoming' | 'failed'
+
+export const DASH = '7 5'
+
+/** Returns a component's state at a step, given the steps at which it acts. */
+export function getStateAt(step: number, ...activeSteps: [number, ...number[]]): ComponentState {
+  return activeSteps.includes(step) ? 'active' : step > activeSteps[0] ? 'idle' : 'upcoming'
+}
+
+/** Draws a component's empty box. `colour` is for its contents. */
+export function drawBox(hue: Hue, { x, y, w, h }: Box, state: ComponentState): { shape: Shape; colour: string } {
+  const shown = state === 'failed' ? 'failure' : hue
+  const [fill, stroke, colour] =
+    state === 'upcoming'
+      ? [paper, edge, soft]
+      : state === 'active'
+        ? [getColour(shown), getColour(shown), getColour(shown, 'on')]
+        : [getColour(shown, 'soft'), getColour(shown), getColour(shown)]
+  return {
+    shape: createRect(x, y, w, h, { fill, stroke, width: 2, ...(state === 'failed' && { dash: DASH }) }),
+    colour,
+  }
+}
+
+/** Draws a symbol and a name side by side, centred on a point. */
+export function drawName(symbol: SymbolName, [x, y]: Point, name: string, colour: string, size = 20): Shape[] {
+  const symbolSize = round(size * 1.15)
+  const left = round(x - (measureText(name, size, 650) + symbolSize + 7) / 2)
+  return [
+    createSymbol(symbol, left, round(y - symbolSize / 2), symbolSize, colour),
+    createText(left + symbolSize + 7, round(y + size * 0.36), name, { size, weight: 650, fill: colour }),
+  ]
+}
+
+/** Draws a component. In a tall box, its symbol is above its name, which may have line breaks. */
+export function drawComponent(
+  hue: Hue,
+  box: Box,
+  name: string,
+  state: ComponentState,
+  { size = 20, symbol }: { size?: number; symbol?: SymbolName } = {},
+): Shape[] {
+  const { shape, colour } = drawBox(hue, box, state)
+  const shown = symbol ?? (hue === 'ink' || hue === 'failure' ? 'pod' : getActorId(hue))
+  const x = box.x + box.w / 2
+  if (box.h < 72) return [shape, ...drawName(shown, [x, box.y + box.h / 2], name, colour, size)]
+  const top = round(box.y + (box.h - 31 - name.split('\n').length * size * 1.2) / 2)
+  return [
+    shape,
+    createSymbol(shown, x - 13, top, 26, colour),
+    ...drawLines(x, round(top + 31 + size * 0.9), name, { ...middle, size, weight: 650, fill: colour }),
+  ]
+}
+
+/** Draws a thin arrow through the points. A dotted one is a watch event. */
+export function drawRoute(points: readonly Point[], colour: string, { width = 3.5, dotted = false } = {}): Shape[] {
+  const style = { stroke: colour, width, ...(dotted && { dash: `0.1 ${round(width * 1.9)}` }) }
+  const bends = points.slice(0, -1)
+  return [
+    ...(bends.length > 1 ? [createPath(`M${bends.map(point => point.join(' ')).join('L')}`, style)] : []),
+    ...drawArrow(points.at(-2)!, points.at(-1)!, colour, { width, head: 5 + width, dotted }),
+  ]
+}
+
+export function drawWatch(...points: Point[]): Shape[] {
+  return drawRoute(points, getColour('kube-apiserver'), { width: 4, dotted: true })
+}
+
+/** Draws a label on a rounded background, centred on a point. */
+export function drawPill(
+  [x, y]: Point,
+  text: string,
+  colours: { fill: string; text: string; stroke?: string },
+): Shape[] {
+  const width = round(measureText(text, 19, 650) + 24)
+  return [
+    createRect(x - width / 2, y - 15, width, 30, { r: 15, fill: colours.fill, stroke: colours.stroke, width: 2 }),
+    createText(x, y + 7, text, { ...middle, size: 19, weight: 650, fill: colours.text }),
+  ]
+}
+
+export function drawDisc([x, y]: Point, r: number, fill: string): Shape {
+  return createRect(x - r, y - r, 2 * r, 2 * r, { r, fill, stroke: paper, width: 2 })
+}
+
+/** The counterpart of the failure symbol. */
+export function drawTickBadge([x, y]: Point, hue: Hue): Shape[] {
+  return [drawDisc([x, y], 16, getColour(hue)), createTick(x, y, getColour(hue, 'on'), 15)]
+}

@@ -1,0 +1,162 @@
+import type { Language } from '../../../src/locales/translate.ts'
+import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
+import { HIGHLIGHT } from '../../../src/kubernetes/view/draw/charts/chart-builder.ts'
+import {
+  drawServiceBox,
+  drawStripLabel,
+  drawTimeStrip,
+  drawVisitorFigure,
+  drawVisitorLane,
+  served,
+} from '../../../src/kubernetes/view/draw/charts/visitors.ts'
+import {
+  createCross,
+  createPath,
+  createRect,
+  createText,
+  edge,
+  getColour,
+  ink,
+  raised,
+  red,
+  round,
+} from '../../../src/kubernetes/view/draw/shapes.ts'
+import { getMessages } from '../../../src/locales/messages.ts'
+import { DASH, drawBox, drawComponent, drawDisc, drawName, drawRoute } from './component-shapes.ts'
+import { createPart } from './frame-parts.ts'
+import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
+
+const NODES = [
+  { name: 'node-1', pod: 'A' },
+  { name: 'node-2', pod: 'B' },
+  { name: 'node-4', pod: 'C' },
+  { name: 'node-5', pod: '' },
+]
+const JAR = { x: 268, pitch: 155, w: 132, y: 128, h: 80 }
+const STRIP = { x: 0, y: 310, w: 868, h: 33 }
+/** Each step's event, and how far time has come, as fractions of the strip. */
+const STEPS = [
+  { until: 0.18 },
+  { event: 'control-plane', at: 11 / 56, until: 0.46 },
+  { event: 'crash', at: 28 / 56, until: 0.68 },
+  { event: 'node', at: 40 / 56, until: 1 },
+] as const
+const OUTAGES = [
+  { from: STEPS[2].at, to: STEPS[2].at + 0.01, rate: 1 / 3 },
+  { from: STEPS[3].at, to: 1, rate: 1 / 3 },
+]
+
+/** Without a control plane, pods keep serving and are restarted, but a lost one is never replaced. */
+export function drawControlPlaneOutage(language: Language): IllustrationFrame[] {
+  const t = getMessages('illustrations.control-plane-outage', language)
+  const components = [
+    ['kube-apiserver', 274, 166, t('api-server')],
+    ['etcd', 446, 98, 'etcd'],
+    ['kube-scheduler', 550, 146, 'scheduler'],
+    ['kube-controller-manager', 702, 157, t('controllers')],
+  ] as const
+
+  function drawControlPlane(isDown: boolean): IllustrationPart {
+    const box = { x: 266, y: 24, w: 601, h: 62 }
+    return createPart('control-plane', [
+      drawComponent('kubectl', { x: 1, y: 32, w: 124, h: 46 }, 'kubectl', 'idle'),
+      isDown
+        ? drawBox('failure', box, 'failed').shape
+        : createRect(box.x, box.y, box.w, box.h, { fill: raised, stroke: edge, width: 1.5 }),
+      ...components.map(([hue, x, w, name]) =>
+        isDown
+          ? drawName(hue, [x + w / 2 + 4, 55], name, red, 19)
+          : drawComponent(hue, { x, y: 32, w, h: 46 }, name, 'idle', { size: 19 }),
+      ),
+      isDown
+        ? [
+            createPath('M125 55H256', { stroke: red, width: 3.5, cap: 'butt' }),
+            ...createCross(264, 55, 16),
+            createText(187, 44, t('no-answer'), { ...middle, size: 18, weight: 650, fill: red }),
+          ]
+        : drawRoute(
+            [
+              [125, 55],
+              [273, 55],
+            ],
+            getColour('kubectl'),
+          ),
+    ])
+  }
+
+  function drawNode({ name, pod }: (typeof NODES)[number], index: number, hasLostNode: boolean): IllustrationPart {
+    const x = JAR.x + index * JAR.pitch
+    const [centre, bottom] = [x + JAR.w / 2, JAR.y + JAR.h]
+    const isLost = hasLostNode && pod === 'C'
+    const spare = hasLostNode ? red : getColour('kube-scheduler')
+    const lane = {
+      from: [178, 236 + index * 16],
+      to: [centre, bottom + 2],
+      isFailing: isLost,
+      phase: index / 3,
+    } satisfies Parameters<typeof drawVisitorLane>[0]
+    return createPart(name, [
+      createText(centre, JAR.y - 9, name, { ...middle, size: 19, weight: 620, fill: isLost ? red : ink }),
+      drawMachine(x, JAR.y, JAR.w, JAR.h, { lost: isLost, width: 3.5 }),
+      pod
+        ? [...drawPod(centre, JAR.y + 39, 33, pod, isLost ? 'lost' : 'runs'), ...drawVisitorLane(lane).shapes]
+        : [
+            createRect(x + 8, JAR.y + 6, JAR.w - 16, JAR.h - 14, { stroke: spare, width: 2, dash: DASH }),
+            ...drawLines(centre, JAR.y + 34, t(hasLostNode ? 'no-new-pod' : 'free'), {
+              ...middle,
+              size: 20,
+              weight: 680,
+              fill: spare,
+            }),
+          ],
+    ])
+  }
+
+  const restart = createPart('restart', [
+    drawDisc([JAR.x + 103, JAR.y + 20], 19, HIGHLIGHT.fill),
+    createPath(`M${JAR.x + 112} ${JAR.y + 20}a9 9 0 1 1 -2.8 -6.5l2.8 2.6m0 -6v6h-6`, {
+      stroke: HIGHLIGHT.text,
+      width: 2.4,
+    }),
+  ])
+  const history = STEPS.map((step, at) => {
+    const x = 'at' in step ? round(step.at * STRIP.w) : 0
+    return createPart(
+      `history-${at}`,
+      [
+        drawTimeStrip(STRIP, [STEPS[at - 1]?.until ?? 0, step.until], OUTAGES)?.shapes ?? [],
+        'event' in step
+          ? [
+              createPath(`M${x} ${STRIP.y - 3}V374`, { stroke: ink, width: 1.5 }),
+              createText(x + 7, 371, t(`events.${step.event}`), { size: 19 }),
+            ]
+          : drawStripLabel(0, 371, t('time')).shapes,
+      ],
+      { comes: 'right' },
+    )
+  })
+  return STEPS.map((_, step) => {
+    const hasLostNode = step === 3
+    const figure = {
+      value: t('share', { count: hasLostNode ? 2 : 3 }),
+      label: t('served'),
+      colour: hasLostNode ? red : served,
+    }
+    return {
+      parts: [
+        drawControlPlane(step > 0),
+        ...NODES.map((node, index) => drawNode(node, index, hasLostNode)),
+        createPart('visitors', [
+          drawVisitorFigure({ x: 0, y: 126, w: 236, h: 62 }, figure),
+          drawServiceBox({ x: 1, y: 220, w: 177, h: 64 }, t('rules'), 'A · B · C'),
+        ]),
+        createPart('future', [drawTimeStrip(STRIP, [0, 1])?.shapes ?? []]),
+        ...history.slice(0, step + 1),
+        ...(step === 2 ? [restart] : []),
+      ],
+      says: t(`captions.step-${step + 1}`),
+      altText: t(step ? 'descriptions.down' : 'descriptions.up'),
+      onPaper: step % 2 === 1,
+    }
+  })
+}

@@ -1,0 +1,106 @@
+import type { Language } from '../../../src/locales/translate.ts'
+import type { IllustrationFrame } from './frame-parts.ts'
+import { HIGHLIGHT } from '../../../src/kubernetes/view/draw/charts/chart-builder.ts'
+import {
+  createPath,
+  createRect,
+  createSymbol,
+  createText,
+  edge,
+  getColour,
+  getHexagonPathData,
+  ink,
+  raised,
+  soft,
+} from '../../../src/kubernetes/view/draw/shapes.ts'
+import { getMessages } from '../../../src/locales/messages.ts'
+import { DASH, drawBox, drawComponent, drawDisc, drawRoute, drawWatch } from './component-shapes.ts'
+import { createPart } from './frame-parts.ts'
+import { drawLines, drawMachine, middle } from './shapes.ts'
+
+const POD_X = 672
+const getY = (index: number) => 62 + index * 78
+
+/** The kubelet starts the control plane from files, so it needs no API server to do so. */
+export function drawStaticPods(language: Language): IllustrationFrame[] {
+  const t = getMessages('illustrations.static-pods', language)
+  const kubelet = getColour('kubelet')
+  const components = [
+    ['kube-apiserver', t('api-server')],
+    ['etcd', 'etcd'],
+    ['kube-scheduler', 'scheduler'],
+    ['kube-controller-manager', t('controllers')],
+  ] as const
+  const node = createPart('node', [
+    drawMachine(2, 16, 864, 328, { name: t('node'), width: 3.5 }),
+    drawComponent('kubelet', { x: 436, y: 131, w: 114, h: 96 }, 'kubelet', 'active', { size: 22 }),
+  ])
+  const drawPods = (isRunning: boolean) =>
+    createPart(
+      isRunning ? 'running' : 'missing',
+      components.map(([id, name], at) => [
+        createPath(
+          getHexagonPathData(POD_X, getY(at), 35),
+          isRunning ? { fill: getColour(id) } : { stroke: edge, width: 2, dash: DASH },
+        ),
+        createSymbol(id, POD_X - 15, getY(at) - 15, 30, isRunning ? getColour(id, 'on') : soft),
+        createText(POD_X + 42, getY(at) + 8, name, { size: 21, weight: 650, fill: isRunning ? getColour(id) : soft }),
+      ]),
+      { turn: 2 },
+    )
+  const circle = createPart('circle', [
+    drawWatch([POD_X - 36, 46], [350, 46], [350, 179], [434, 179]),
+    drawLines(334, 100, t('gets-pods'), { size: 22, weight: 620, anchor: 'end', fill: getColour('kube-apiserver') }),
+    drawRoute(
+      [
+        [550, 179],
+        [598, 179],
+        [598, 72],
+        [POD_X - 33, 72],
+      ],
+      kubelet,
+    ),
+    createText(588, 108, t('starts'), { size: 21, weight: 620, anchor: 'end', fill: kubelet }),
+    drawDisc([452, 92], 25, HIGHLIGHT.fill),
+    createText(452, 104, '?', { ...middle, size: 32, weight: 800, fill: HIGHLIGHT.text }),
+  ])
+  const files = createPart(
+    'files',
+    [
+      createRect(22, 52, 362, 254, { fill: raised, stroke: edge, width: 1.5 }),
+      createText(40, 87, '/etc/kubernetes/manifests', { size: 21, weight: 700 }),
+      ...components.map(([id], at) => [
+        drawBox(id, { x: 33, y: 106 + at * 48, w: 340, h: 41 }, 'idle').shape,
+        createText(42, 133 + at * 48, `${id}.yaml`, { size: 19.5, weight: 600, fill: getColour(id) }),
+      ]),
+      drawRoute(
+        [
+          [384, 179],
+          [434, 179],
+        ],
+        ink,
+        { width: 4 },
+      ),
+    ],
+    { typed: true },
+  )
+  const starts = createPart(
+    'starts',
+    components.map((_, at) =>
+      drawRoute(
+        [
+          [550, 179],
+          [592, 179],
+          [592, getY(at)],
+          [POD_X - 33, getY(at)],
+        ],
+        kubelet,
+      ),
+    ),
+    { comes: 'right', turn: 1 },
+  )
+  return [
+    { parts: [node, drawPods(false), circle], says: t('captions.step-1') },
+    { parts: [node, files, starts, drawPods(true)], says: t('captions.step-2'), altText: t('description') },
+  ]
+}

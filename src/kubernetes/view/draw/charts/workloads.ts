@@ -6,7 +6,7 @@ import type { ChartCanvas } from './chart-builder.ts'
 import type { WorkloadLayout } from './workload-layout.ts'
 import { createPath, getColour, ink, red, round, soft } from '../shapes.ts'
 import { createBox, createLabel, measureLabel } from './chart-builder.ts'
-import { CHANGE, fadeIn, LEAD, morph, popIn, TRIP, wipe } from './motion-presets.ts'
+import { fadeIn, LEAD, morph, popIn, wipe } from './motion-presets.ts'
 import {
   drawServiceBox,
   drawStripLabel,
@@ -20,8 +20,8 @@ import { drawHeader } from './workload-header.ts'
 import { getSlotCentre, layOutWorkloads, LEGEND_LINE_HEIGHT } from './workload-layout.ts'
 import { drawGroupPod, getGroupStyle } from './workload-pods.ts'
 
-/** When each part changes, in ms from the click: from cause to effect. */
-const STAGES = { command: 0, cards: LEAD, pods: LEAD + CHANGE, visitors: LEAD + CHANGE + TRIP, time: LEAD }
+/** When each part changes, in ms from the click: what pods report, what controllers decide, and its effects. */
+const STAGES = { command: 0, time: LEAD, reports: LEAD, cards: 700, pods: 950, visitors: 1_400 }
 
 export interface StagedPiece {
   id: string
@@ -114,7 +114,7 @@ function drawPods(chart: WorkloadChart, layout: WorkloadLayout, step: number): S
     return [
       {
         id: `pod/${pod.id}`,
-        stage: 'pods',
+        stage: pod.appearance === 'starting' || pod.appearance === 'terminating' ? 'pods' : 'reports',
         box: createBox(x - radius, y - radius, 2 * radius, 2 * radius),
         shapes: drawGroupPod(pod, [x, y], radius),
       },

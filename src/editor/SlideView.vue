@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import type { RenderContext } from '../renderer/slide-context.ts'
 import type { EditorSlide } from './worker/types.ts'
-import { h, toRef, watch } from 'vue'
+import { toRef, watch } from 'vue'
 import Diagram from '../../components/Diagram.vue'
 import { renderSlide } from '../renderer/render-slide.ts'
 import { provideSlideContext } from '../renderer/slide-context.ts'
 import SlideTop from '../slidev/client/slide-top.vue'
 import { resolveAssetUrl } from './asset-store.ts'
-import { translate } from './i18n.ts'
+import ScenePlaceholder from './ScenePlaceholder.vue'
 
 /** One slide at its native size, 980 × 552. It reads its slide once, so give each instance a `key`. */
 const props = defineProps<{ slide: EditorSlide; no: number; click: number; as: RenderContext }>()
@@ -28,7 +28,7 @@ watch(
 
 const components = {
   'podium-diagram': Diagram,
-  'podium-scene': () => h('p', { class: 'missing-scene' }, translate('scene-unavailable')),
+  'podium-scene': ScenePlaceholder,
 }
 const Content = () => renderSlide(slide, { components, resolveSource: resolveAssetUrl })
 </script>

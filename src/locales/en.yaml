@@ -669,6 +669,7 @@ editor:
     this slide until {slide}
     all until {all}
   of: '{number} of {all}'
+  scene-placeholder: Animated scene
   scene-unavailable: Run podium present to see this scene.
   file-missing: 'is missing: drop it into the editor'
   custom-slide-unavailable: contains code, which the web editor doesn’t run. Use podium present to see it

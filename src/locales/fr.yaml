@@ -668,6 +668,7 @@ editor:
     cette diapo jusqu’à {slide}
     tout jusqu’à {all}
   of: '{number} sur {all}'
+  scene-placeholder: Scène animée
   scene-unavailable: Lancez podium present pour voir cette scène.
   file-missing: 'manque : déposez-la dans l’éditeur'
   custom-slide-unavailable: contient du code, que l’éditeur web n’exécute pas. Utilisez podium present pour la voir

@@ -35,6 +35,12 @@ lang: en
 ## Which node gets it
 
 <!-- slide: scene scheduler-decision -->
+
+## Two replicas
+
+\`\`\`scene
+kubectl create deployment web --image=nginx --replicas=2
+\`\`\`
 `
 
 let folder: string
@@ -170,6 +176,7 @@ describe.each(isFullRun ? installMethods : installMethods.slice(0, 1))('installe
     const files = await readdir(join(directory, 'pods-site'), { recursive: true })
     expect(files).toEqual(expect.arrayContaining(['index.html', 'slides.pdf', 'licenses.txt']))
     expect(files.some(file => file.endsWith('.woff2'))).toBe(true)
+    expect(files.filter(file => /block-\w+-\w+\.wide\.json$/.test(file))).toHaveLength(1)
     // Local paths must not leak into the site.
     expect(files.filter(file => file.includes('node_modules'))).toEqual([])
     expect(await readFile(join(directory, 'pods-site', 'licenses.txt'), 'utf8')).toContain('SIL OPEN FONT LICENSE')

@@ -12,6 +12,7 @@ import { renderSlots } from '../../renderer/render-markdown.ts'
 import { buildLesson, buildOutlineLesson } from './lesson.ts'
 import { openOutline } from './open-outline.ts'
 import { toEditorPassages } from './passage-text.ts'
+import { createScenePlaceholders } from './scene-placeholders.ts'
 
 /**
  * Compiles an article or an outline for the editor, with the input files and the diagrams rendered so far.
@@ -34,6 +35,7 @@ export async function buildEditorDeck(
   const options: CompileOptions = {
     file,
     diagrams,
+    illustrations: createScenePlaceholders(assetRequests.requests),
     findImage: files.createImageLookup(assets, missing),
     findFont: files.createFontLookup(assets, missing),
     findText,

@@ -5,12 +5,17 @@ const content: ExtensionContent = {
   diagrams: ['talk/diagrams', 'diagrams'],
   locales: 'talk/locales',
   glossary: 'talk/locales/glossary.yaml',
-  texts: [...['exercises/ui', 'live/ui', 'scenes', 'view'].map(name => `src/kubernetes/${name}`), 'talk', 'snippets'],
+  texts: [
+    ...['exercises/ui', 'live/ui', 'scene-block', 'scenes', 'view'].map(name => `src/kubernetes/${name}`),
+    'talk',
+    'snippets',
+  ],
   sources: [
     'deck.config.ts',
     'snippets',
     ...['diagrams', 'locales', 'scenes'].flatMap(name => [`talk/${name}`, name]),
     'src/kubernetes/compat',
+    'src/kubernetes/scene-block',
     'src/kubernetes/scenes',
     'packages/cluster/src',
   ],

@@ -45,7 +45,8 @@ export function toReadableScene(
   const last = drawings.at(-1)!
   return {
     steps: drawings.map(({ caption, told, onPaper }, index) => ({
-      caption,
+      // A command that only prints something has no caption.
+      caption: caption || (told.split('\n')[0] ?? ''),
       told,
       ...(onPaper && { onPaper }),
       ...(runs[index] && { runs: runs[index] }),

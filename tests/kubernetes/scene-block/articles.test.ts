@@ -88,15 +88,11 @@ it('lists captions that can be pasted back', async () => {
 })
 
 it("has every click in the reading view, and each command's first and last in print", async () => {
-  const reading = buildReadingView(createArticle(CREATE), { file: 'a.md' })
+  const reading = buildReadingView(createArticle(`${CREATE}\nkubectl get pods`), { file: 'a.md' })
   const { scenes } = await renderForReadingView(reading, { hasPlayground: true })
-  expect(scenes.get('demo')!.scene.steps.map(({ onPaper }) => Boolean(onPaper))).toEqual([
-    true,
-    true,
-    false,
-    false,
-    true,
-  ])
+  const { steps } = scenes.get('demo')!.scene
+  expect(steps.at(-1)).toMatchObject({ caption: 'kubectl get pods', told: expect.stringContaining('Running') })
+  expect(steps.slice(0, -1).map(({ onPaper }) => Boolean(onPaper))).toEqual([true, true, false, false, true])
 })
 
 it('continues from any click with the same pods, letters and files', async () => {

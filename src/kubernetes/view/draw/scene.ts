@@ -40,7 +40,7 @@ export function drawScene(frames: readonly BoardFrame[], translate: Translate): 
     caption: frame.caption,
     ...(frame.simplified && { simplified: frame.simplified }),
     ...(frame.answer && { answer: frame.answer }),
-    told: describeMessages(frame, translate),
+    told: describeOutput(frame) ?? describeMessages(frame, translate),
     onPaper: chosen.includes(frame),
     ...drawFrame(frame),
   }))
@@ -60,6 +60,12 @@ function pickEvenly(frames: readonly LocalizedFrame[]): LocalizedFrame[] {
   if (frames.length <= PRINTED_STEPS) return [...frames]
   const stride = (frames.length - 1) / (PRINTED_STEPS - 1)
   return Array.from({ length: PRINTED_STEPS }, (_, at) => frames[Math.round(at * stride)]!)
+}
+
+/** A scene block's command and what it printed, one per line. */
+function describeOutput({ chart }: LocalizedFrame): string | undefined {
+  const command = chart?.type === 'workloads' ? chart.command : undefined
+  return command?.output.length ? [command.text, ...command.output].join('\n') : undefined
 }
 
 /** Lists a step's messages as text, in order. */

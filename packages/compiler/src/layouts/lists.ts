@@ -25,11 +25,12 @@ function measureRows(heights: number[], gap: number): number {
 }
 
 /** About nine long words, in em. Counting words wouldn't work for Chinese. */
-const MAX_SHORT_ITEM = 34
+const MAX_SHORT_ITEM = { phrase: 34, sentence: 27 }
 const BULLET_WIDTH = 34
 
-function isShortItem(row: PhrasingContent[]): boolean {
-  return measureContentWidths(toTextRuns(row, 25)).max <= MAX_SHORT_ITEM * 25
+function isShortItem(children: PhrasingContent[]): boolean {
+  const kind = isUnfinishedSentence({ type: 'paragraph', children }) ? 'phrase' : 'sentence'
+  return measureContentWidths(toTextRuns(children, 25)).max <= MAX_SHORT_ITEM[kind] * 25
 }
 
 export function arrangeShortList(content: SlideContent, space: SlideSpace): Arrangement | undefined {

@@ -1,9 +1,10 @@
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { ARTICLE } from '../../packages/compiler/test/outline-fixtures.ts'
 import { compileArticle } from '../../src/build/deck/compile.ts'
 import { prepareDeckReading } from '../../src/build/reading-view/prepare-from-deck.ts'
+import { resolveProjectPath } from '../../src/paths.ts'
 import { createNotebook } from '../import/helpers.ts'
 import { createProject, readProject, runPodium } from './run-podium.ts'
 
@@ -114,3 +115,16 @@ it.each(['../outside.md', '.private/notes.md', 'secrets.md', 'data.json', 'a.out
     await expect(compiling).rejects.toMatchObject({ code: 'source-not-found' })
   },
 )
+
+it('shows an image from inside a notebook, by the name in the starting outline', async () => {
+  const folder = createProject()
+  const png = readFileSync(resolveProjectPath('tests/fixtures/articles/red.png'), 'base64')
+  const source = '# Ponds\n\n## Frogs\n\nFrogs live here.\n\n![A frog](attachment:frog.png)'
+  const cell = { cell_type: 'markdown', metadata: {}, source, attachments: { 'frog.png': { 'image/png': png } } }
+  writeFileSync(join(folder, 'ponds.ipynb'), createNotebook([cell]))
+  runPodium('outline ponds.ipynb', folder)
+  expect(readProject(folder)['ponds.outline.md']).toContain('![A frog](ponds-1.png)')
+  const { warnings } = await compileArticle(join(folder, 'ponds.outline.md'), { outDir: join(folder, 'out') })
+  expect(warnings).toEqual([])
+  expect(Object.keys(readProject(join(folder, 'out'))).join()).toContain('images/ponds-1-')
+})

@@ -88,6 +88,15 @@ describe('slides', () => {
     expect(notices.map(({ code }) => code)).not.toContain('layout-not-suitable')
   })
 
+  it('ends with the takeaways and their passage, without a closing slide after them', () => {
+    const ending = createSlide('- Key the cache\n- Keep it fresh\n- Keep secrets out', 'Takeaways')
+    const deck = compileSlides(['# Why', createSlide('One.'), '# How', createSlide('Two.'), ending].join('\n\n'))
+    const { frontmatter, note } = parseSlides(deck).at(-1) ?? {}
+    expect(frontmatter).toMatchObject({ title: 'Takeaways', layout: 'takeaways' })
+    expect(note).toContain('We learned three things')
+    expect(deck.minutes).toBe(3)
+  })
+
   it('shows the presenter a private note and then the passage, and publishes only the passage', () => {
     const deck = compileSlides('## Old entries go\n<!-- from: "The server evicts" -->\n<!-- note: Smile. -->\n\nText.')
     const { note, frontmatter } = parseSlides(deck)[1] ?? {}

@@ -40,7 +40,7 @@ function listRules(minutes: number): string {
    biographies and link lists. With more than 8 slides, you may group them under three \`#\` dividers of 1–4 words.
 3. A title states a claim in about 8 words. A slide has about 25 words with its title, and never more than 45.
 4. Give each slide one of the shapes below, plus at most one short closing line. Vary the shapes.
-5. Prefer the article's own figures, diagrams and code.
+5. Prefer the article's own figures, diagrams and code. Instead of a dense figure with several panels, show its numbers.
 6. Copy numbers, names, quotations and code exactly. Don't round or convert. Keep hedges such as "up to". Use quotation
    marks only for the article's exact words.
 7. Below each \`##\` heading, cite the fewest paragraphs that contain all of the slide's facts. The speaker sees them as

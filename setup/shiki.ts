@@ -1,4 +1,4 @@
-import type { ThemeRegistrationRaw } from 'shiki'
+import type { ShikiTransformer, ThemeRegistrationRaw } from 'shiki'
 import { defineShikiSetup } from '@slidev/types'
 import {
   breakPathsTransformer,
@@ -54,8 +54,15 @@ function createTheme(type: 'light' | 'dark'): ThemeRegistrationRaw {
   }
 }
 
+/** The compiler gives the output of a notebook cell the language `txt`. */
+const outputTransformer: ShikiTransformer = {
+  pre(node) {
+    if (this.options.lang === 'txt') this.addClassToHast(node, 'cell-output')
+  },
+}
+
 export default defineShikiSetup(() => ({
-  transformers: [breakPathsTransformer, nowrapOptionsTransformer, hangingIndentTransformer],
+  transformers: [outputTransformer, breakPathsTransformer, nowrapOptionsTransformer, hangingIndentTransformer],
   // On a busy machine, Shiki would time out mid-line and leave the rest of the line unhighlighted.
   tokenizeTimeLimit: 0,
   themes: { light: createTheme('light'), dark: createTheme('dark') },

@@ -16,6 +16,7 @@ export type ImportWarningType =
   | 'dropped-header'
   | 'dropped-contents'
   | 'dropped-output'
+  | 'shortened-output'
   | 'unknown-symbol'
   | 'simplified-smartart'
   | 'simplified-colour'

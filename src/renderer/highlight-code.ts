@@ -22,7 +22,7 @@ let highlighter: Promise<HighlighterCore> | undefined
 
 /** Loads a grammar and returns the language's name, or `text` if it is unknown. */
 async function loadLanguage(shiki: HighlighterCore, name: string): Promise<string> {
-  if (name === 'text' || shiki.getLoadedLanguages().includes(name)) return name
+  if (name === 'text' || name === 'txt' || shiki.getLoadedLanguages().includes(name)) return name
   const grammar = bundledLanguages[name as keyof typeof bundledLanguages]
   if (!grammar) return 'text'
   await shiki.loadLanguage(grammar)

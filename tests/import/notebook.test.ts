@@ -107,3 +107,63 @@ it('stores a pasted screenshot as an image file', async () => {
   expect(text).toContain('![Shot](a-1.png)')
   expect(images[0]!.bytes).toHaveLength(1_200_000)
 })
+
+function createFrame(columns: number, rows: number, head = '') {
+  const cells = (tag: string, text: string) => Array.from({ length: columns }, (_, x) => `<${tag}>${text}${x}</${tag}>`).join('')
+  const body = Array.from({ length: rows }, (_, y) => `<tr><th>row${y}</th>${cells('td', '1234.567')}</tr>`).join('')
+  return display({ 'text/html': `<table>${head}<thead><tr><th></th>${cells('th', 'column_')}</tr></thead>${body}</table>` })
+}
+
+it.each([
+  ['a wide data frame', createFrame(30, 5), /column.?_0.*….*column.?_29[\s\S]*row4/, []],
+  ['a long data frame', createFrame(3, 60), /row0[\s\S]*…[\s\S]*row59/, ['shortened-output']],
+  ['a caption', createFrame(2, 2, '<caption>Failed checks</caption>'), /Failed checks/, []],
+  ['a long log', print(Array.from({ length: 2000 }, (_, at) => `step ${at}`).join('\n')), /```txt\nstep 0\n[\s\S]*…[\s\S]*step 1999/, ['shortened-output']],
+  ['an image in HTML', display({ 'text/html': '<img src="data:image/png;base64,iVBORw0KGgo=">' }), /<img src="a-1.png"/, []],
+  [
+    'a styled table with two header rows',
+    display({
+      'text/html':
+        '<style>#T_a_row0_col0 {color: red}</style><table><thead><tr><th></th><th colspan="2">sales</th></tr>' +
+        '<tr><th></th><th>min</th><th>max</th></tr></thead><tr><th>north</th><td>1</td><td>9</td></tr></table>',
+    }),
+    /sales min \| sales max/,
+    ['simplified-colour'],
+  ],
+])('fits %s on the slide of its code', async (_, output, pattern, expected) => {
+  const { text, warnings } = await importCells(code('show()', [output]))
+  const slides = compileSlides(text).slice(1, -1)
+  expect(slides).toHaveLength(1)
+  expect(slides[0]).toMatch(pattern)
+  expect(warnings).toEqual(expected)
+})
+
+it('keeps a marked slide whole, with its subheadings', async () => {
+  const task = 'Load the file of stations into a data frame and print the five with the most rain.'
+  const { text } = await importCells(
+    markdown(`### Exercise 1\n\n##### ${task}`, slideType('slide')),
+    markdown('#### Hint\n\nSort first.'),
+    markdown('### Next\n\nText.', slideType('slide')),
+  )
+  expect(compileSlides(text).find(slide => slide.includes('Exercise 1'))).toMatch(new RegExp(`${task}[^]*Sort first`))
+})
+
+it('shows all of an exercise’s text', async () => {
+  const steps = Array.from({ length: 12 }, (_, at) => `Then compute the value number ${at} from the table of stations.`)
+  const slides = compileSlides((await importCells(markdown(`### Exercise\n\n${steps.join(' ')}`))).text).join()
+  for (const step of steps) expect(slides).toContain(step)
+})
+
+it('reads macros, and nothing else, from a skipped cell', async () => {
+  const hidden = markdown('ZQ $\\newcommand{\\vel}{\\mathbf{v}}$ and $ZQ$', slideType('skip'))
+  const { text } = await importFile('a.ipynb', createNotebook([hidden, markdown('# Title\n\n## Part\n\nIt is $\\vel$.')]))
+  const deck = compile(text, { file: 'a.md' })
+  expect(deck).toMatchObject({ title: 'Title', warnings: [], text: expect.stringContaining('\\mathbf{v}') })
+  expect(deck.slides).toHaveLength(3)
+  expect(text).not.toContain('ZQ')
+})
+
+it('reads the text below an image tag as Markdown', async () => {
+  const { text } = await importCells(markdown('<img src="a.png">\n*See the [guide](https://example.org) first.*'))
+  expect(compileSlides(text)[1]).toMatch(/^<em>See the \[guide\].* first\.<\/em>$/m)
+})

@@ -1,3 +1,4 @@
+import { demoteHeadings, extractMacros, pinExerciseText, separateTagsFromText } from './markdown-cells.ts'
 import type { ImageFiles } from '../image-files.ts'
 import type { ImportedFile, ImportResult } from '../types.ts'
 import type { WarningLog } from '../warnings.ts'
@@ -20,6 +21,7 @@ interface NotebookContext {
   warnings: WarningLog<number>
 }
 
+const RE_SLIDE = /^(?:sub)?slide$/
 const RE_FRONTMATTER = /^---\n[\s\S]*\n---\s*$/
 
 /** In Jupyter, a code fence or a comment ends with its cell. */
@@ -39,7 +41,7 @@ function convertMarkdownCell({ source, attachments }: NotebookCell, images: Imag
     const url = references.length > 0 ? storeImage(bundle, images) : undefined
     for (const reference of references) markdown = url ? markdown.replaceAll(reference, url) : markdown
   }
-  return closeOpenBlock(markdown)
+  return closeOpenBlock(separateTagsFromText(markdown))
 }
 
 /** Code and output become two columns, which the compiler keeps on one slide. The second ends at the first plot. */
@@ -93,12 +95,20 @@ export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
   }
   const execute = (frontmatter ?? '').replaceAll(/^\S.*/gm, '') + (metadata.hide_input === true ? '\necho: false' : '')
   const blocks: string[] = []
-  let startsSlide = false
+  const isSlideshow = cells.filter(cell => RE_SLIDE.test(cell.metadata.slideshow?.slide_type ?? '')).length > 1
+  const macros: string[] = []
+  let startsSlide = true
   for (const [index, cell] of removeHiddenContent(cells, execute).entries()) {
     context.warnings.place = index + (frontmatter ? 2 : 1)
     const type = cell.metadata.slideshow?.slide_type
-    const markdown = convertCell(cell, context).replace(/^\n+/, '').trimEnd()
-    startsSlide ||= type === 'slide' || type === 'subslide'
+    startsSlide ||= RE_SLIDE.test(type ?? '')
+    let markdown = convertCell(cell, context)
+    if (cell.cell_type === 'markdown' && cell.source === '') macros.push(extractMacros(cells[index]?.source ?? ''))
+    if (cell.cell_type === 'markdown' && type !== 'notes') {
+      markdown = demoteHeadings(markdown, !isSlideshow || blocks.length === 0 ? 'all' : startsSlide ? 'first' : 'none')
+      if (!isSlideshow) markdown = pinExerciseText(markdown)
+    }
+    markdown = markdown.replace(/^\n+/, '').trimEnd()
     if (markdown === '') continue
     const continuesSection = type !== 'notes' && blocks.length > 0 && !/^#{1,6} /.test(markdown)
     if (continuesSection && startsSlide) blocks.push('<!-- slide: break -->')
@@ -106,7 +116,9 @@ export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
     startsSlide &&= type === 'notes'
     blocks.push(markdown)
   }
-  const text = `${[...(frontmatter ? [frontmatter] : []), ...blocks].join('\n\n')}\n`
+  // The author has chosen each slide's text, so all of it is shown.
+  const header = isSlideshow && !/^density:/m.test(frontmatter ?? '') ? (frontmatter ?? '---\n---').replace('\n', '\ndensity: reading\n') : frontmatter
+  const text = `${[header, ...macros, ...blocks].filter(Boolean).join('\n\n')}\n`
   return {
     files: [{ path: `${getStem(path)}.md`, bytes: strToU8(text) }, ...context.images.files],
     warnings: context.warnings.list(cell => ({ cell })),

@@ -2,7 +2,8 @@ import type { ImageFiles } from '../image-files.ts'
 import type { WarningSink } from '../types.ts'
 import type { MimeBundle, NotebookOutput } from './schema.ts'
 import { strToU8 } from 'fflate'
-import { htmlToMarkdown } from '../html-to-markdown.ts'
+import { RE_EMBEDDED_IMAGE } from '#compiler/source'
+import { convertDataFrames } from './data-frames.ts'
 import { serializeImported } from '../serialize-markdown.ts'
 import { multilineSchema } from './schema.ts'
 
@@ -21,8 +22,9 @@ const IMAGE_TYPES = {
 /** What a plotting call returns, such as `[<matplotlib.lines.Line2D at 0x7f>]`. */
 const RE_PLOT_OBJECT = /^[[(]?(?:<(?:matplotlib|Axes|Figure|BarContainer|seaborn)|Text\()/
 const RE_INTERACTIVE = /^application\/(?:vnd\.|javascript|pdf)|^text\/html/
-/** Colab and VS Code store their own views of a data frame beside the table. */
-const RE_TABLE = /<table\b[\s\S]*<\/table>/i
+/** Of text output. More wouldn't fit below a short cell. */
+const MAX_LINES = 12
+const LAST_LINES = 3
 
 const readText = (bundle: MimeBundle, type: string) => multilineSchema.safeParse(bundle[type]).data
 
@@ -45,19 +47,33 @@ function keepFinalLines(text: string): string {
     .join('\n')
 }
 
-function convertBundle(bundle: MimeBundle, images: ImageFiles, warnings: WarningSink): ConvertedOutput {
-  const url = storeImage(bundle, images)
-  if (url) return { kind: 'image', content: `![](${url})` }
-  const table = RE_TABLE.exec(readText(bundle, 'text/html') ?? '')?.[0]
-  // The plain text form shows a multi-level index correctly.
-  if (table && !/\b(?:row|col)span=/.test(table)) return { kind: 'markdown', content: htmlToMarkdown(table) }
+/** Keeps the start and the end of a long log. */
+function shortenLog(text: string, warnings: WarningSink): string {
+  const lines = text.split('\n')
+  if (lines.length <= MAX_LINES) return text
+  warnings.add('shortened-output')
+  return [...lines.slice(0, MAX_LINES - LAST_LINES - 1), '…', ...lines.slice(-LAST_LINES)].join('\n')
+}
+
+function convertBundle(bundle: MimeBundle, images: ImageFiles, warnings: WarningSink): ConvertedOutput[] {
+  const toImages = (urls: (string | undefined)[]) =>
+    urls.flatMap((url): ConvertedOutput[] => (url ? [{ kind: 'image', content: `![](${url})` }] : []))
+  const own = toImages([storeImage(bundle, images)])
+  if (own.length > 0) return own
+  const html = readText(bundle, 'text/html') ?? ''
+  const embedded = toImages(
+    Array.from(html.matchAll(RE_EMBEDDED_IMAGE), ([, type, data]) => storeImage({ [`image/${type}`]: data }, images)),
+  )
+  const tables = /<table\b/i.test(html) && convertDataFrames(html.replace(RE_EMBEDDED_IMAGE, ''), warnings)
+  if (tables || embedded.length > 0) return tables ? [{ kind: 'markdown', content: tables }, ...embedded] : embedded
   const formula = /^\$\\displaystyle ([^$]*)\$$/.exec(readText(bundle, 'text/latex') ?? '')?.[1]
   const markdown = formula ? `$$${formula}$$` : (readText(bundle, 'text/markdown') ?? readText(bundle, 'text/latex'))
-  if (markdown) return { kind: 'markdown', content: markdown }
+  if (markdown) return [{ kind: 'markdown', content: markdown }]
   const text = readText(bundle, 'text/plain') ?? ''
   const isInteractive = Object.keys(bundle).some(type => RE_INTERACTIVE.test(type))
-  if (isInteractive) warnings.add('dropped-output')
-  return { kind: 'text', content: isInteractive && /^<.*>$/.test(text) ? '' : text }
+  // matplotlib's notebook backend sends a script before the image.
+  if (isInteractive && !readText(bundle, 'application/javascript')?.includes('window.mpl')) warnings.add('dropped-output')
+  return [{ kind: 'text', content: isInteractive && /^<.*>$/.test(text) ? '' : `${text}\n` }]
 }
 
 /** Converts a cell's outputs. Standard error is left out: it has warnings with local paths, and progress bars. */
@@ -68,13 +84,11 @@ export function convertOutputs(
 ): ConvertedOutput[] {
   const converted = outputs
     .filter(({ name }) => name !== 'stderr')
-    .map(({ output_type: type, data, text = '', ename, evalue }): ConvertedOutput => {
-      if (data) {
-        const output = convertBundle(data, images, warnings)
-        return output.kind === 'text' ? { ...output, content: `${output.content}\n` } : output
-      }
-      return { kind: 'text', content: type === 'error' ? `${ename}: ${evalue}\n` : text }
-    })
+    .flatMap(({ output_type: type, data, text = '', ename, evalue }): ConvertedOutput[] =>
+      data
+        ? convertBundle(data, images, warnings)
+        : [{ kind: 'text', content: type === 'error' ? `${ename}: ${evalue}\n` : text }],
+    )
   const hasPlot = converted.some(({ kind }) => kind === 'image')
   const merged: ConvertedOutput[] = []
   for (const output of converted) {
@@ -90,7 +104,7 @@ export function convertOutputs(
       content:
         kind === 'text'
           ? serializeImported([
-              { type: 'code', lang: 'text', meta: 'output', value: keepFinalLines(content).trimEnd() },
+              { type: 'code', lang: 'text', meta: 'output', value: shortenLog(keepFinalLines(content).trimEnd(), warnings) },
             ])
           : content,
     }))

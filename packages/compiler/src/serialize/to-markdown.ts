@@ -236,6 +236,8 @@ const DIAGRAM_LANGUAGES = new Set(['mermaid', 'mmd'])
 const RE_HIGHLIGHTED_LINES = /\{(\d[\d,|\- ]*(?:\|all)?)\}/
 
 function formatFenceInfo(node: Code): string {
+  // Shiki's other name for plain text, which setup/shiki.ts styles as a cell's output.
+  if (node.meta === 'output' && node.lang === 'text') return 'txt'
   const language = resolveCodeLanguage(`${node.lang ?? ''} ${node.meta ?? ''}`) ?? 'text'
   const known = DIAGRAM_LANGUAGES.has(language) ? 'text' : language
   const highlighted = node.data?.excerpt

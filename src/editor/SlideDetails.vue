@@ -84,11 +84,11 @@ async function addQuestion() {
       <div v-if="!isOutline" class="tools">
         <button
           type="button"
-          :disabled="!actions?.moveToNotes"
-          :title="translate('move-to-notes-hint')"
-          @click="applyEdit(actions!.moveToNotes!())"
+          :disabled="!actions?.keepAsText"
+          :title="translate('keep-as-text-hint')"
+          @click="applyEdit(actions!.keepAsText!())"
         >
-          {{ translate('move-to-notes') }}
+          {{ translate('keep-as-text') }}
         </button>
         <button
           type="button"

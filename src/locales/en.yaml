@@ -550,7 +550,7 @@ editor:
   headline: |-
     Write your lesson.
     Get your slides.
-  intro: Drop a document with headings here, along with its images. One sentence of each paragraph goes on a slide. The rest become your speaker notes.
+  intro: Drop a document with headings here, along with its images. One sentence of each paragraph goes on a slide. You see the rest while you present.
   choose-file: Choose a file
   paste-text: Paste text
   open-example: See an example
@@ -596,6 +596,7 @@ editor:
   dropped-header: 'The page headers and footers of {name} were left out.'
   dropped-contents: 'The table of contents of {name} was left out.'
   dropped-output: 'An interactive or HTML output in {name} was left out or is shown as plain text. Display it as an image.'
+  shortened-output: 'The middle of a long output in {name} was left out. Print only the lines or rows to show.'
   unknown-symbol: 'A character from a symbol font in {name} has no Unicode form and appears as a question mark. Replace it.'
   simplified-smartart: 'A SmartArt diagram in {name} became a list of its text. To keep its layout, insert it as an image.'
   simplified-colour: 'Text colours in {name} were not kept. Coloured words within a paragraph are highlighted instead.'
@@ -623,14 +624,14 @@ editor:
   pptx: PowerPoint file
   pptx-hint: Editable slides, without speaker notes
   pptx-notes: PowerPoint with speaker notes
-  pptx-notes-hint: For you. Anyone with the file can read your notes
+  pptx-notes-hint: For you. Anyone with the file can read your private speaker notes
   pptx-progress: Creating the PowerPoint file…
   pptx-placeholder: The web editor can’t export this content.
   pptx-incomplete: 'The PowerPoint file lacks a video, scene or image on {count, plural, one {slide} other {slides}} {slides}. To include it, run podium export --format pptx.'
   pptx-failed: 'The PowerPoint export failed: {reason}'
   present: Present
   legend-highlight: Yellow
-  legend-text: text is on the slides. The rest is in your notes.
+  legend-text: text is on the slides. The rest is article text, which is public too.
   edit: Edit the text
   done: Done
   article: The article
@@ -645,25 +646,25 @@ editor:
   add: Show this sentence too
   slide-content: 'On the slide:'
   break: New slide from here
-  move-to-notes: Move to notes
-  move-to-notes-hint: Removes the slide and keeps its text
+  keep-as-text: Keep as public text
+  keep-as-text-hint: Removes the slide. Its text stays in the article, which readers of the site and the handout see
   merge: Merge with next
   merge-hint: Combines the two slides if they fit
   merge-too-large: The two slides don’t fit on one
   text-too-long: That doesn’t fit on this slide. Shorten it, or start a new slide.
   edit-rejected: This change can’t be applied to this slide alone. Edit its text instead.
   ask-audience: Ask the audience…
-  ask-audience-hint: On your screen, not on the slide
+  ask-audience-hint: Not on the slide, but public, like the article’s text
   question: Your question
-  add-question: Add to notes
+  add-question: Add public question
   hide: Hide
   hide-hint: Left out of all output until you restore it
   previous: Previous slide
   next: Next slide
   close: Close
-  notes: My notes
+  notes: Presenter view
   end: End
-  notes-placeholder: Your notes appear here when the slides are shown.
+  notes-placeholder: The article’s text and your speaker notes appear here when the slides are shown.
   up-next: Next
   until: |-
     this slide until {slide}
@@ -675,9 +676,9 @@ editor:
   custom-slide-unavailable: contains code, which the web editor doesn’t run. Use podium present to see it
   font-missing: The font {name} is not installed. Install it, or drop its file here and use the file name in the article.
   directive-title: Title
-  directive-question: Audience question
-  directive-text: Not on a slide
-  directive-skip: Only in your notes
+  directive-question: Audience question (public)
+  directive-text: Article text (public)
+  directive-skip: Speaker notes (private)
   directive-hide: Hidden
   directive-together: Merged with next
   directive-break: New slide
@@ -685,7 +686,7 @@ editor:
   directive-layout: Layout
   directive-end: Last slide
   directive-picture: Image
-  directive-note: Your note
+  directive-note: Speaker note (private)
   directive-answer: Answer
   preview:
     intro:

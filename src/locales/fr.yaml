@@ -549,7 +549,7 @@ editor:
   headline: |-
     Écrivez votre cours.
     Obtenez vos diapos.
-  intro: Déposez ici un document avec ses titres et ses images. Une phrase de chaque paragraphe va sur une diapo. Les autres deviennent vos notes.
+  intro: Déposez ici un document avec ses titres et ses images. Une phrase de chaque paragraphe va sur une diapo. Vous voyez les autres pendant la présentation.
   choose-file: Choisir un fichier
   paste-text: Coller du texte
   open-example: Voir un exemple
@@ -595,6 +595,7 @@ editor:
   dropped-header: 'Les en-têtes et pieds de page de {name} n’ont pas été importés.'
   dropped-contents: 'La table des matières de {name} n’a pas été importée.'
   dropped-output: 'Une sortie interactive ou HTML de {name} n’a pas été importée ou apparaît en texte brut. Affichez-la comme image.'
+  shortened-output: 'Le milieu d’une longue sortie de {name} a été omis. N’affichez que les lignes à montrer.'
   unknown-symbol: 'Un caractère d’une police de symboles dans {name} n’a pas d’équivalent Unicode et apparaît comme un point d’interrogation. Remplacez-le.'
   simplified-smartart: 'Un diagramme SmartArt de {name} est devenu une liste de son texte. Pour garder sa disposition, insérez-le comme image.'
   simplified-colour: 'Les couleurs du texte de {name} n’ont pas été conservées. Les mots en couleur dans un paragraphe sont surlignés.'
@@ -620,16 +621,16 @@ editor:
   single-file: Les diapos en un fichier
   single-file-hint: S’ouvre partout d’un double clic
   pptx: Fichier PowerPoint
-  pptx-hint: Diapos modifiables, sans les notes
-  pptx-notes: PowerPoint avec vos notes
-  pptx-notes-hint: Pour vous. Toute personne qui a le fichier peut lire vos notes
+  pptx-hint: Diapos modifiables, sans vos notes d’orateur
+  pptx-notes: PowerPoint avec vos notes d’orateur
+  pptx-notes-hint: Pour vous. Toute personne qui a le fichier peut lire vos notes privées
   pptx-progress: Création du fichier PowerPoint…
   pptx-placeholder: L’éditeur web ne peut pas exporter ce contenu.
   pptx-incomplete: 'Dans le fichier PowerPoint, il manque une vidéo, une scène ou une image sur {count, plural, one {la diapo} other {les diapos}} {slides}. Pour l’inclure, lancez podium export --format pptx.'
   pptx-failed: 'L’export PowerPoint a échoué : {reason}'
   present: Présenter
   legend-highlight: Le jaune
-  legend-text: est sur les diapos. Le reste est dans vos notes.
+  legend-text: est sur les diapos. Le reste est le texte de l’article, public lui aussi.
   edit: Modifier le texte
   done: Terminé
   article: L’article
@@ -644,25 +645,25 @@ editor:
   add: Montrer aussi cette phrase
   slide-content: 'Sur la diapo :'
   break: Nouvelle diapo à partir d’ici
-  move-to-notes: Mettre en notes
-  move-to-notes-hint: Retire la diapo et garde son texte
+  keep-as-text: Garder en texte public
+  keep-as-text-hint: Retire la diapo. Son texte reste dans l’article, que voient les lecteurs du site et du polycopié
   merge: Fusionner avec la suivante
   merge-hint: Réunit les deux diapos s’il y a la place
   merge-too-large: Les deux diapos ne tiennent pas sur une seule
   text-too-long: Ce texte ne tient pas sur la diapo. Raccourcissez-le, ou commencez une nouvelle diapo.
   edit-rejected: Ce changement ne peut pas s’appliquer à cette seule diapo. Modifiez plutôt son texte.
   ask-audience: Question au public…
-  ask-audience-hint: Sur votre écran, pas sur la diapo
+  ask-audience-hint: Absente de la diapo, mais publique, comme le texte de l’article
   question: Votre question
-  add-question: Ajouter aux notes
+  add-question: Ajouter la question publique
   hide: Cacher
   hide-hint: Exclue de tous les exports jusqu’à ce que vous la rétablissiez
   previous: Diapo précédente
   next: Diapo suivante
   close: Fermer
-  notes: Mes notes
+  notes: Mode présentateur
   end: Fin
-  notes-placeholder: Vos notes apparaissent ici quand les diapos sont montrées.
+  notes-placeholder: Le texte de l’article et vos notes d’orateur apparaissent ici quand les diapos sont montrées.
   up-next: Ensuite
   until: |-
     cette diapo jusqu’à {slide}
@@ -674,9 +675,9 @@ editor:
   custom-slide-unavailable: contient du code, que l’éditeur web n’exécute pas. Utilisez podium present pour la voir
   font-missing: La police {name} n’est pas installée. Installez-la, ou déposez son fichier ici et indiquez son nom dans l’article.
   directive-title: Titre
-  directive-question: Question au public
-  directive-text: Hors diapo
-  directive-skip: Seulement dans vos notes
+  directive-question: Question à l’auditoire (publique)
+  directive-text: Texte de l’article (public)
+  directive-skip: Notes d’orateur (privées)
   directive-hide: Caché
   directive-together: Fusionnée avec la suivante
   directive-break: Nouvelle diapo
@@ -684,7 +685,7 @@ editor:
   directive-layout: Disposition
   directive-end: Dernière diapo
   directive-picture: Image
-  directive-note: Votre note
+  directive-note: Note d’orateur (privée)
   directive-answer: Réponse
   preview:
     intro:

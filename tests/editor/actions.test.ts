@@ -30,7 +30,7 @@ describe('slide actions', () => {
     const actions = getSlideActions(article, deck, 2)!
     expect(getTitles(actions.setTitle('Patience').text)).toEqual(['Bread', 'Knead', 'Patience', 'Bake', 'Questions?'])
     expect(getTitles(actions.hide!().text)).toEqual(['Bread', 'Knead', 'Bake', 'Questions?'])
-    const toNotes = actions.moveToNotes!()
+    const toNotes = actions.keepAsText!()
     expect(toNotes.text).toContain('## Wait\n\n<!-- slide: text -->')
     expect(getEditOutcome(toNotes, deck)).toBe('right')
     // Removing the directive restores the article.
@@ -160,7 +160,7 @@ describe('slide actions', () => {
     )
     const outcomes = deck.slides.slice(3, -1).flatMap((_, i) => {
       const actions = getSlideActions(long, deck, i + 3)!
-      return [actions.setTitle('Crust'), actions.addQuestion('Why?'), actions.moveToNotes!(), actions.hide!()].map(
+      return [actions.setTitle('Crust'), actions.addQuestion('Why?'), actions.keepAsText!(), actions.hide!()].map(
         edit => getEditOutcome(edit, deck),
       )
     })

@@ -85,7 +85,7 @@ export async function tryAllEdits(path: string, maxSlides = Infinity): Promise<E
       title: actions?.setTitle('Quite another title'),
       ask: actions?.addQuestion('Who knows why?'),
       // The cover and the closing slide can't be removed.
-      ...(isContent && { tell: actions?.moveToNotes?.(), hide: actions?.hide?.(), join: actions?.join?.() }),
+      ...(isContent && { tell: actions?.keepAsText?.(), hide: actions?.hide?.(), join: actions?.join?.() }),
       ...(isContent &&
         passage && {
           sentence: showSentences(source, { passage, sentences: passage.sentences.slice(-1) }),

@@ -34,8 +34,8 @@ it('edits slides of text that was copied from a PDF', () => {
   ])
   const outcomes = [1, 2, 3].flatMap(at => {
     const actions = getSlideActions(text, deck, at)!
-    return [actions.setTitle('Leaves'), actions.addQuestion('Why?'), actions.moveToNotes!(), actions.hide!()].map(
-      edit => getEditOutcome(edit, deck),
+    return [actions.setTitle('Leaves'), actions.addQuestion('Why?'), actions.keepAsText!(), actions.hide!()].map(edit =>
+      getEditOutcome(edit, deck),
     )
   })
   expect(new Set(outcomes)).toEqual(new Set(['right']))

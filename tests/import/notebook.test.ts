@@ -109,17 +109,30 @@ it('stores a pasted screenshot as an image file', async () => {
 })
 
 function createFrame(columns: number, rows: number, head = '') {
-  const cells = (tag: string, text: string) => Array.from({ length: columns }, (_, x) => `<${tag}>${text}${x}</${tag}>`).join('')
+  const cells = (tag: string, text: string) =>
+    Array.from({ length: columns }, (_, x) => `<${tag}>${text}${x}</${tag}>`).join('')
   const body = Array.from({ length: rows }, (_, y) => `<tr><th>row${y}</th>${cells('td', '1234.567')}</tr>`).join('')
-  return display({ 'text/html': `<table>${head}<thead><tr><th></th>${cells('th', 'column_')}</tr></thead>${body}</table>` })
+  return display({
+    'text/html': `<table>${head}<thead><tr><th></th>${cells('th', 'column_')}</tr></thead>${body}</table>`,
+  })
 }
 
 it.each([
-  ['a wide data frame', createFrame(30, 5), /column.?_0.*….*column.?_29[\s\S]*row4/, []],
-  ['a long data frame', createFrame(3, 60), /row0[\s\S]*…[\s\S]*row59/, ['shortened-output']],
+  ['a wide data frame', createFrame(30, 5), /column.?_0[^\n\r\u2026\u2028\u2029]*\u2026.*column.?_29[\s\S]*row4/, []],
+  ['a long data frame', createFrame(3, 60), /row0[^\u2026]*\u2026[\s\S]*row59/, ['shortened-output']],
   ['a caption', createFrame(2, 2, '<caption>Failed checks</caption>'), /Failed checks/, []],
-  ['a long log', print(Array.from({ length: 2000 }, (_, at) => `step ${at}`).join('\n')), /```txt\nstep 0\n[\s\S]*…[\s\S]*step 1999/, ['shortened-output']],
-  ['an image in HTML', display({ 'text/html': '<img src="data:image/png;base64,iVBORw0KGgo=">' }), /<img src="a-1.png"/, []],
+  [
+    'a long log',
+    print(Array.from({ length: 2000 }, (_, at) => `step ${at}`).join('\n')),
+    /```txt\nstep 0\n[^\u2026]*\u2026[\s\S]*step 1999/,
+    ['shortened-output'],
+  ],
+  [
+    'an image in HTML',
+    display({ 'text/html': '<img src="data:image/png;base64,iVBORw0KGgo=">' }),
+    /<img src="a-1.png"/,
+    [],
+  ],
   [
     'a styled table with two header rows',
     display({
@@ -145,7 +158,9 @@ it('keeps a marked slide whole, with its subheadings', async () => {
     markdown('#### Hint\n\nSort first.'),
     markdown('### Next\n\nText.', slideType('slide')),
   )
-  expect(compileSlides(text).find(slide => slide.includes('Exercise 1'))).toMatch(new RegExp(`${task}[^]*Sort first`))
+  expect(compileSlides(text).find(slide => slide.includes('Exercise 1'))).toMatch(
+    new RegExp(`${task}[\\s\\S]*Sort first`),
+  )
 })
 
 it('shows all of an exercise’s text', async () => {
@@ -156,7 +171,10 @@ it('shows all of an exercise’s text', async () => {
 
 it('reads macros, and nothing else, from a skipped cell', async () => {
   const hidden = markdown('ZQ $\\newcommand{\\vel}{\\mathbf{v}}$ and $ZQ$', slideType('skip'))
-  const { text } = await importFile('a.ipynb', createNotebook([hidden, markdown('# Title\n\n## Part\n\nIt is $\\vel$.')]))
+  const { text } = await importFile(
+    'a.ipynb',
+    createNotebook([hidden, markdown('# Title\n\n## Part\n\nIt is $\\vel$.')]),
+  )
   const deck = compile(text, { file: 'a.md' })
   expect(deck).toMatchObject({ title: 'Title', warnings: [], text: expect.stringContaining('\\mathbf{v}') })
   expect(deck.slides).toHaveLength(3)

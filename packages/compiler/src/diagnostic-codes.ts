@@ -52,7 +52,7 @@ export const DIAGNOSTIC_CODES = {
   'scene-clicks-changed': 'A numbered caption in a `scene` block no longer matches the command’s clicks',
   'scene-not-modelled': 'A manifest in a `scene` block has a field that the simulator ignores',
   'scene-text-cut': 'A caption or a command’s output in a `scene` block doesn’t fit',
-  'slide-dropped': '`--minutes` moves a slide to the notes',
+  'slide-dropped': '`--minutes` removes a slide, and keeps its text for presenter mode and readers',
   'subsections-hidden': 'A `slide: hide` also hides subsections',
   'template-tag-omitted': 'A site generator’s tag is left out',
   'text-around-outline': 'Outline: the file also has a chat model’s remarks or code fence',

@@ -23,7 +23,7 @@ export interface ArticleEdit {
 export interface SlideActions {
   setTitle: (value: string) => ArticleEdit
   addQuestion: (value: string) => ArticleEdit
-  moveToNotes?: () => ArticleEdit
+  keepAsText?: () => ArticleEdit
   hide?: () => ArticleEdit
   join?: () => ArticleEdit
 }
@@ -52,7 +52,7 @@ export function getSlideActions(text: string, deck: EditorDeck, at: number): Sli
   const hideAt = place.hideAt ?? place
   return {
     ...commonActions,
-    moveToNotes: () => ({ text: setDirective(text, place, 'text'), verify: createRemovalCheck(at) }),
+    keepAsText: () => ({ text: setDirective(text, place, 'text'), verify: createRemovalCheck(at) }),
     hide: () => ({
       text: setDirective(text, hideAt, 'hide', hideAt.of === 'one' ? 'only' : ''),
       verify: createRemovalCheck(at),

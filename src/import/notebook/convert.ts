@@ -1,4 +1,3 @@
-import { demoteHeadings, extractMacros, pinExerciseText, separateTagsFromText } from './markdown-cells.ts'
 import type { ImageFiles } from '../image-files.ts'
 import type { ImportedFile, ImportResult } from '../types.ts'
 import type { WarningLog } from '../warnings.ts'
@@ -10,6 +9,7 @@ import { decodeText } from '#compiler/utils'
 import { createImageFiles, getStem } from '../image-files.ts'
 import { serializeImported } from '../serialize-markdown.ts'
 import { createWarningLog } from '../warnings.ts'
+import { demoteHeadings, extractMacros, pinExerciseText, separateTagsFromText } from './markdown-cells.ts'
 import { convertOutputs, storeImage } from './outputs.ts'
 import { notebookSchema } from './schema.ts'
 /** Converts a Jupyter notebook to Markdown. No cell is run: the outputs are those that were saved. */
@@ -117,7 +117,10 @@ export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
     blocks.push(markdown)
   }
   // The author has chosen each slide's text, so all of it is shown.
-  const header = isSlideshow && !/^density:/m.test(frontmatter ?? '') ? (frontmatter ?? '---\n---').replace('\n', '\ndensity: reading\n') : frontmatter
+  const header =
+    isSlideshow && !/^density:/m.test(frontmatter ?? '')
+      ? (frontmatter ?? '---\n---').replace('\n', '\ndensity: reading\n')
+      : frontmatter
   const text = `${[header, ...macros, ...blocks].filter(Boolean).join('\n\n')}\n`
   return {
     files: [{ path: `${getStem(path)}.md`, bytes: strToU8(text) }, ...context.images.files],

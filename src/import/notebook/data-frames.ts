@@ -9,11 +9,11 @@ import { serializeImported } from '../serialize-markdown.ts'
 /** With the header. */
 const MAX_ROWS = 7
 /** In characters. Each column's padding counts too. */
-const MAX_WIDTH = 84
+const MAX_WIDTH = 74
 const COLUMN_PADDING = 3
 const MAX_CELL_LENGTH = 32
 const MAX_SPAN = 100
-const RE_ELLIPSIS = /^(?:\.{3}|…|⋯|⋮)$/
+const RE_ELLIPSIS = /^(?:\.{3}|[…⋯⋮])$/
 
 interface Cell {
   text: string
@@ -82,7 +82,8 @@ export function convertDataFrames(html: string, warnings: WarningSink): string |
   const page = raw({ type: 'root', children: [{ type: 'raw', value: html }] } as never)
   const tables = findElements(page, ['table']).flatMap(table => convertTable(table, warnings) ?? [])
   // A styler's rules select cells by id.
-  if (tables.length > 0 && /#T_\w+[^{}]{0,5000}\{[^{}]{0,500}(?:color|background)/.test(html)) warnings.add('simplified-colour')
+  if (tables.length > 0 && /#T_\w+[^{}]{0,5000}\{[^{}]{0,500}(?:color|background)/.test(html))
+    warnings.add('simplified-colour')
   return tables.length > 0 ? tables.join('\n\n') : undefined
 }
 
@@ -94,7 +95,8 @@ function convertTable(element: Element, warnings: WarningSink): string | undefin
   const width = grid[0]?.length ?? 0
   if (width === 0) return undefined
   const rows = [header, ...selectEnds(body, () => 1, MAX_ROWS - 1, 1)]
-  const shorten = (text = '') => (text.length > MAX_CELL_LENGTH && width > 2 ? `${text.slice(0, MAX_CELL_LENGTH - 1)}…` : text)
+  const shorten = (text = '') =>
+    text.length > MAX_CELL_LENGTH && width > 2 ? `${text.slice(0, MAX_CELL_LENGTH - 1)}…` : text
   const getWidth = (x: number) => COLUMN_PADDING + Math.max(...rows.map(row => shorten(row?.[x]?.text).length))
   const all = Array.from({ length: width }, (_, x) => x)
   const columns = width > 2 ? selectEnds(all, getWidth, MAX_WIDTH, COLUMN_PADDING + 1) : all
@@ -113,5 +115,8 @@ function convertTable(element: Element, warnings: WarningSink): string | undefin
     })),
   }
   const caption = findElements(element, ['caption']).map(readText).join(' ')
-  return serializeImported([table, ...(caption ? [{ type: 'paragraph' as const, children: [createText(`Table: ${caption}`)] }] : [])]).trim()
+  return serializeImported([
+    table,
+    ...(caption ? [{ type: 'paragraph' as const, children: [createText(`Table: ${caption}`)] }] : []),
+  ]).trim()
 }

@@ -43,7 +43,9 @@ export function demoteHeadings(markdown: string, keeps: 'all' | 'first' | 'none'
     const isSentence = block.depth > 2 && title.length > MAX_TITLE_LENGTH && /[.?!:]$/.test(title)
     const isInner = block.depth > 1 && (keeps === 'none' || (keeps === 'first' && at > 0))
     if ((!isSentence && !isInner) || /\{#[^{}]*\}$/.test(title)) return []
-    const content = markdown.slice(getRange(first).start, getRange(last).end).replace(/^(\d+)([.)] )/, isSentence ? '$1\\$2' : '$&')
+    const content = markdown
+      .slice(getRange(first).start, getRange(last).end)
+      .replace(/^(\d+)([.)] )/, isSentence ? '$1\\$2' : '$&')
     const isPlain = isSentence || block.children.some(({ type }) => type === 'strong')
     return [{ ...getRange(block), text: `\n${isPlain ? content : `**${content}**`}\n` }]
   })
@@ -67,7 +69,11 @@ export function pinExerciseText(markdown: string): string {
       return ends.map(({ index, 0: { length } }) => range.start + index + length)
     })
     const isInFormula = (at: number) => markdown.slice(start, at).split(/\$+/).length % 2 === 0
-    return [start, ...sentences.filter(at => !isInFormula(at))].map(at => ({ start: at, end: at, text: '<!-- slide: key -->' }))
+    return [start, ...sentences.filter(at => !isInFormula(at))].map(at => ({
+      start: at,
+      end: at,
+      text: '<!-- slide: key -->',
+    }))
   })
   return applyEdits(markdown, edits)
 }
@@ -75,7 +81,9 @@ export function pinExerciseText(markdown: string): string {
 /** Returns the formulas of a hidden cell that only define macros, which visible cells need. */
 export function extractMacros(markdown: string): string {
   const formulas = Array.from(markdown.matchAll(/\$\$?([^$]+)\$\$?/g), ([, tex = '']) => tex)
-  const definitions = formulas.flatMap(tex => tex.split('\n').filter(line => RE_MACRO.test(line) && /^\s*\\/.test(line)))
+  const definitions = formulas.flatMap(tex =>
+    tex.split('\n').filter(line => RE_MACRO.test(line) && /^\s*\\/.test(line)),
+  )
   const isBalanced = (line: string) => line.split('{').length === line.split('}').length
   const lines = definitions.filter(isBalanced).map(line => line.trim())
   return lines.length > 0 ? `$$\n${lines.join('\n')}\n$$` : ''

@@ -3,8 +3,8 @@ import type { WarningSink } from '../types.ts'
 import type { MimeBundle, NotebookOutput } from './schema.ts'
 import { strToU8 } from 'fflate'
 import { RE_EMBEDDED_IMAGE } from '#compiler/source'
-import { convertDataFrames } from './data-frames.ts'
 import { serializeImported } from '../serialize-markdown.ts'
+import { convertDataFrames } from './data-frames.ts'
 import { multilineSchema } from './schema.ts'
 
 export interface ConvertedOutput {
@@ -72,7 +72,8 @@ function convertBundle(bundle: MimeBundle, images: ImageFiles, warnings: Warning
   const text = readText(bundle, 'text/plain') ?? ''
   const isInteractive = Object.keys(bundle).some(type => RE_INTERACTIVE.test(type))
   // matplotlib's notebook backend sends a script before the image.
-  if (isInteractive && !readText(bundle, 'application/javascript')?.includes('window.mpl')) warnings.add('dropped-output')
+  if (isInteractive && !readText(bundle, 'application/javascript')?.includes('window.mpl'))
+    warnings.add('dropped-output')
   return [{ kind: 'text', content: isInteractive && /^<.*>$/.test(text) ? '' : `${text}\n` }]
 }
 
@@ -104,7 +105,12 @@ export function convertOutputs(
       content:
         kind === 'text'
           ? serializeImported([
-              { type: 'code', lang: 'text', meta: 'output', value: shortenLog(keepFinalLines(content).trimEnd(), warnings) },
+              {
+                type: 'code',
+                lang: 'text',
+                meta: 'output',
+                value: shortenLog(keepFinalLines(content).trimEnd(), warnings),
+              },
             ])
           : content,
     }))

@@ -100,6 +100,19 @@ export const EXPORTERS = {
       return `${title}, ${formatCount(slides, 'slide')}${options.notes ? ' with speaker notes' : ''}`
     },
   },
+  html: {
+    description: 'Export the slides as one HTML file',
+    includesNotes: false,
+    articleSuffix: '.html',
+    talkFolder: 'dist/html',
+    getTalkFileName: (deck, options) => `${getSlidesName(deck, { ...options, withClicks: false })}.html`,
+    assertCanWrite: async path => (await import('./slide-export/export-html.ts')).assertCanWriteHtml(path),
+    backUpEdits: async path => (await import('./slide-export/export-html.ts')).backUpEditedHtml(path),
+    async write({ entry, language, title }, out, options) {
+      const { exportHtml } = await import('./slide-export/export-html.ts')
+      return `${title}, ${formatCount(await exportHtml({ ...options, entry, out, language, title }), 'slide')}`
+    },
+  },
   png: {
     description: 'Export the slides as a folder of images',
     includesNotes: false,
@@ -129,7 +142,7 @@ export const EXPORTERS = {
 export type ExportFormat = keyof typeof EXPORTERS
 
 /** The values of `--format`, and the exporter that each selects for the slides. */
-export const SLIDE_FORMATS = { pdf: 'slides', pptx: 'pptx', png: 'png', sheet: 'sheet' } as const satisfies Record<
+export const SLIDE_FORMATS = { pdf: 'slides', pptx: 'pptx', html: 'html', png: 'png', sheet: 'sheet' } as const satisfies Record<
   string,
   ExportFormat
 >

@@ -4,7 +4,8 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { findMissingFont } from '../slidev/client/missing-font.ts'
 import { createLogoBackground, generateBrandingCss } from '../slidev/shared/branding-css.ts'
 import { findContentBounds, parsePng } from '../slidev/shared/png-bounds.ts'
-import { getAsset, toDataUrl } from './asset-store.ts'
+import { toDataUrl } from '../renderer/standalone/inline-assets.ts'
+import { getAsset } from './asset-store.ts'
 import { deck } from './slidev-client.ts'
 
 export const brandingStyle = shallowRef('')

@@ -49,14 +49,6 @@ export function addSharedAssets(assets: Readonly<Record<string, File>>): void {
   Object.entries(assets).forEach(([name, asset]) => sharedAssets.has(name) || sharedAssets.set(name, asset))
 }
 
-export async function toDataUrl(blob: Blob): Promise<string> {
-  return new Promise(resolve => {
-    const reader = new FileReader()
-    reader.onload = () => resolve(reader.result as string)
-    reader.readAsDataURL(blob)
-  })
-}
-
 /** Returns an image, video or font by its name in the deck. */
 export function getAsset(name: string): File | undefined {
   // The presenter window has no input files. Its opener has already stripped the metadata.

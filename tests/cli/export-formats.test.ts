@@ -14,7 +14,7 @@ function createArticle(): string {
 }
 
 it.each([
-  ['--format key', 'invalid --format "key". Use one of: pdf, pptx, png, sheet'],
+  ['--format key', 'invalid --format "key". Use one of: pdf, pptx, html, png, sheet'],
   ['--format pptx --handout', "--handout doesn't work with the pptx format"],
   ['--format png --notes', "--notes doesn't work with the png format"],
   ['--handout -o talk.pptx', "--handout doesn't work with the pptx format"],
@@ -60,6 +60,7 @@ it('fails on a warning of the exporter only with --strict', async () => {
 
 it.each([
   ['pptx', 'talk.pptx', 'refusing to overwrite'],
+  ['html', 'talk.html', 'refusing to overwrite'],
   ['png', 'talk-png', 'this is a file'],
 ])("--format %s doesn't replace the user's %s", async (format, name, message) => {
   const article = createArticle()

@@ -168,11 +168,15 @@ it.each(formats)('export --%s has only what it should', async flag => {
 
 it('knows of every export format', () => {
   expect(Object.keys(EXPORTERS).sort()).toEqual([...FORMAT_FLAGS, ...Object.values(SLIDE_FORMATS)].sort())
-  expect(Object.keys(SLIDE_FORMATS)).toEqual(['pdf', 'pptx', 'png', 'sheet'])
+  expect(Object.keys(SLIDE_FORMATS)).toEqual(['pdf', 'pptx', 'html', 'png', 'sheet'])
 })
 
 it('export --format pptx has no private content in any part', async () => {
   expectOnlyPublic(await readOutput(await runPodium('export', 'ponds.pptx', '--format', 'pptx')), 'pptx')
+})
+
+it('export --format html has no private content', async () => {
+  expectOnlyPublic(await readOutput(await runPodium('export', 'ponds.html', '--format', 'html')), 'html')
 })
 
 // The pixels show the same print view as the PDF, whose text is checked above.

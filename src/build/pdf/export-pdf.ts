@@ -1,4 +1,5 @@
-import type { BrowserContextOptions, Page } from 'playwright-core'
+import type { BrowserContextOptions, JSHandle, Page } from 'playwright-core'
+import type * as Readers from '../../renderer/print/readers.ts'
 import type { PrintSource, PrintSourceOptions } from './print-source.ts'
 import { writeFile } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
@@ -29,15 +30,20 @@ export interface PrintViewOptions extends PrintSourceOptions {
   range?: string
   /** Device pixels per CSS pixel, for screenshots. */
   scale?: number
+  /** Leaves videos in place of their stills. */
+  keepsVideos?: boolean
   /** Called when the output lacks content. Defaults to printing the warning. */
   onWarning?: (warning: string) => void
   /** Called after each page by the formats that capture pages one by one. */
   onProgress?: (done: number, total: number) => void
 }
 
+export type ReadersHandle = JSHandle<typeof Readers>
+
 /** A deck's print view, fully rendered and reduced to the selected slides. */
-export interface PrintView extends Pick<PrintSource, 'facts' | 'renderer' | 'pptxReaderUrl'> {
+export interface PrintView extends Pick<PrintSource, 'facts' | 'renderer'> {
   page: Page
+  loadReaders: () => Promise<ReadersHandle>
   /** Throws a UserError if the page reported an error. */
   assertNoFailures: () => void
 }
@@ -99,7 +105,6 @@ async function loadPrintView(page: Page, source: PrintSource, withClicks: boolea
   const font = await page.evaluate(findMissingFont)
   if (font) logWarning(formatMissingFontWarning(font))
   await page.emulateMedia({ media: 'screen' })
-  await replaceVideosWithStills(page)
   return failures
 }
 
@@ -112,6 +117,7 @@ export async function withPrintView<T>(
     dark = false,
     range,
     scale,
+    keepsVideos,
     onWarning = logWarning,
     ...sourceOptions
   }: PrintViewOptions,
@@ -129,13 +135,15 @@ export async function withPrintView<T>(
     const slides = parseSlideRange(range, source.slides)
     return await withPage(pageOptions, async page => {
       const failures = await loadPrintView(page, source, withClicks)
+      if (!keepsVideos) await replaceVideosWithStills(page)
       await prepareForPrint(page, { aliases: source.aliases, slides })
       for (const warning of formatCutOffWarnings(await readPrintedSlides(page), source.sources)) onWarning(warning)
       const assertNoFailures = () => {
         if (failures.length > 0) throw new UserError(`${basename(out)}: ${failures.join('; ')}`)
       }
-      const { facts, renderer, pptxReaderUrl } = source
-      return work({ page, facts, renderer, pptxReaderUrl, assertNoFailures })
+      const { facts, renderer, readersUrl } = source
+      const loadReaders = () => page.evaluateHandle<typeof Readers>(`import(${JSON.stringify(readersUrl)})`)
+      return work({ page, facts, renderer, loadReaders, assertNoFailures })
     })
   } finally {
     await source.close()

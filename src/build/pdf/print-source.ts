@@ -6,7 +6,7 @@ import process from 'node:process'
 import { parseSync } from '@slidev/parser'
 import { rethrowUnlessSystemError, UserError } from '../../errors.ts'
 import { resolveProjectPath, toViteFsUrl } from '../../paths.ts'
-import { PPTX_READER_FILE, STATE_ATTRIBUTE } from '../../renderer/print/protocol.ts'
+import { READERS_FILE, STATE_ATTRIBUTE } from '../../renderer/print/protocol.ts'
 import { getPrintInfo } from '../../slidev/node/print-info.ts'
 import { loadPrintInfo, startPrintServer } from '../../slidev/node/print-server.ts'
 import { getCachedBuild } from '../cached-build.ts'
@@ -22,8 +22,8 @@ export interface PrintSource extends PrintServer {
   renderer: 'prebuilt' | 'slidev'
   /** Has no timeout of its own, so wrap it in `withIdleTimeout`. */
   waitUntilRendered: (page: Page) => Promise<unknown>
-  /** The URL of src/pptx/dom/read-slide.ts. A built site doesn't have it. */
-  pptxReaderUrl: string
+  /** The URL of src/renderer/print/readers.ts. A built site doesn't have it. */
+  readersUrl: string
 }
 
 export interface PrintSourceOptions {
@@ -61,7 +61,7 @@ async function startPrebuiltSource(entry: string): Promise<PrintSource | undefin
     errors: [],
     url: query => `${url}?${query}`,
     waitUntilRendered: page => page.waitForSelector(`html[${STATE_ATTRIBUTE}]`, { state: 'attached' }),
-    pptxReaderUrl: url + PPTX_READER_FILE,
+    readersUrl: url + READERS_FILE,
     close,
   }
 }
@@ -80,7 +80,7 @@ async function startSlidevSource(entry: string, site?: string): Promise<PrintSou
     ...server,
     renderer: 'slidev',
     waitUntilRendered: page => waitForSlides(page, server.slides),
-    pptxReaderUrl: toViteFsUrl(resolveProjectPath('src/pptx/dom/read-slide.ts')),
+    readersUrl: toViteFsUrl(resolveProjectPath('src/renderer/print/readers.ts')),
   }
 }
 

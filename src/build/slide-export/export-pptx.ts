@@ -1,8 +1,8 @@
 import type { Buffer } from 'node:buffer'
-import type { JSHandle, Page } from 'playwright-core'
-import type { convertNotesToText, readSlide, readTheme, SlideContent } from '../../pptx/dom/read-slide.ts'
+import type { Page } from 'playwright-core'
+import type { SlideContent } from '../../pptx/dom/read-slide.ts'
 import type { PptxSlide, Shape } from '../../pptx/types.ts'
-import type { PrintView, PrintViewOptions } from '../pdf/export-pdf.ts'
+import type { PrintView, PrintViewOptions, ReadersHandle } from '../pdf/export-pdf.ts'
 import { writeFile } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { load } from '@slidev/parser/fs'
@@ -23,19 +23,13 @@ export interface PptxOptions extends PrintViewOptions {
   notes: boolean
 }
 
-type ReaderHandle = JSHandle<{
-  convertNotesToText: typeof convertNotesToText
-  readSlide: typeof readSlide
-  readTheme: typeof readTheme
-}>
-
 /** Refuses to overwrite anything but an export that nobody has edited since. */
 export async function assertCanWritePptx(path: string): Promise<void> {
   assertCanOverwrite(path, { name: 'an unedited PowerPoint file', isGenerated: isUneditedExport })
 }
 
 /** Returns each slide's notes as plain text. ▸ marks a click. */
-async function readNotes(entry: string, reader: ReaderHandle): Promise<string[]> {
+async function readNotes(entry: string, reader: ReadersHandle): Promise<string[]> {
   const { slides } = await load({ userRoot: dirname(entry), roots: [] } as never, entry)
   const notes = slides.map(({ note = '' }) => {
     const text = note.replaceAll(/\[click(?::[^\]]*)?\]/g, '▸')
@@ -83,7 +77,7 @@ async function rasterizeRegions(page: Page, { shapes }: SlideContent): Promise<S
 async function writePresentation(path: string, view: PrintView, options: PptxOptions): Promise<number> {
   const { page, facts, assertNoFailures } = view
   const { entry, title, language } = options
-  const reader: ReaderHandle = await page.evaluateHandle(`import(${JSON.stringify(view.pptxReaderUrl)})`)
+  const reader = await view.loadReaders()
   const notes = options.notes ? await readNotes(resolve(entry), reader) : []
   const ids = await listPageIds(page)
   const blanks = new Map<string, Buffer>()

@@ -37,13 +37,14 @@ function selectFormat(format: string, flags: Partial<Record<FormatFlag, boolean>
 
 export default defineSubcommand({
   name: 'export',
-  description: 'Export the slides to PDF, PowerPoint or PNG, or a handout or the speaker notes to PDF',
+  description: 'Export the slides to PDF, PowerPoint, HTML or PNG, or a handout or the speaker notes to PDF',
   notes: ['With `--format pptx`, `--notes` adds the speaker notes to the PowerPoint file.'],
   examples: [
     ['podium export talk.md', 'Write talk.pdf'],
     ['podium export talk.md --with-clicks --range 3-8 -o demo.pdf', 'Export every click of slides 3 to 8'],
     ['podium export talk.md --handout', 'Write talk-handout.pdf'],
     ['podium export talk.md --format pptx --notes', 'Write talk.pptx, with speaker notes'],
+    ['podium export talk.md --format html', 'Write talk.html, one file that plays in any browser'],
     ['podium export talk.md --format sheet', 'Write contact sheets of 12 slides each to talk-sheet/'],
   ],
   args: {

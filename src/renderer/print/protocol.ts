@@ -15,5 +15,5 @@ export interface PrintDeck {
 /** Set on `<html>` when the page is complete: `ready`, or `failed` after an error. */
 export const STATE_ATTRIBUTE = 'data-print-state'
 
-/** The build of src/pptx/dom/read-slide.ts, relative to the page. */
-export const PPTX_READER_FILE = 'assets/read-slide.js'
+/** The build of readers.ts, relative to the page. */
+export const READERS_FILE = 'assets/readers.js'

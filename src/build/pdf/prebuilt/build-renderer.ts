@@ -2,7 +2,7 @@ import type { InlineConfig, Plugin, Rolldown } from 'vite'
 import { mergeConfig } from 'vite'
 import extension from '#extension'
 import { resolveProjectPath } from '../../../paths.ts'
-import { PPTX_READER_FILE } from '../../../renderer/print/protocol.ts'
+import { READERS_FILE } from '../../../renderer/print/protocol.ts'
 import { buildForProduction } from '../../production-build.ts'
 import { createRendererConfig } from '../../site/renderer-config.ts'
 
@@ -14,10 +14,10 @@ export async function buildRenderer(outDir: string): Promise<void> {
   const rolldownOptions: Rolldown.RolldownOptions = {
     input: {
       index: resolveProjectPath('src/renderer/print/index.html'),
-      reader: resolveProjectPath('src/pptx/dom/read-slide.ts'),
+      reader: resolveProjectPath('src/renderer/print/readers.ts'),
     },
     preserveEntrySignatures: 'allow-extension',
-    output: { entryFileNames: ({ name }) => (name === 'reader' ? PPTX_READER_FILE : 'assets/[name]-[hash].js') },
+    output: { entryFileNames: ({ name }) => (name === 'reader' ? READERS_FILE : 'assets/[name]-[hash].js') },
   }
   await buildForProduction(
     mergeConfig(await createRendererConfig('src/renderer/print', plugins), {

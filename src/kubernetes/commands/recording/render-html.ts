@@ -40,8 +40,11 @@ export async function readNarration(article: string, file: string): Promise<Reco
   const directive = requests.find(
     ({ plan }) => plan.scene === 'cluster-story' && (plan.input as { file?: string } | undefined)?.file === file,
   )
-  const { publicBlocks, hidden } = compile(source, { file: article })
-  if (!directive || hidden.some(({ first, last }) => first <= directive.line && directive.line <= last))
+  // `slide: this, hide` applies to slides, so only the compiled deck tells whether the recording is shown.
+  const markup = '<PublicRecording />'
+  const illustrations = new Map(directive && [[directive.key, { markup }]])
+  const { publicBlocks, text } = compile(source, { file: article, illustrations })
+  if (!directive || !text.includes(markup))
     throw new UserError(`--captions: ${article} has no <!-- slide: recording ${file} --> directive`)
   const heading = publicBlocks.findLast(({ block, first }) => block.type === 'heading' && first <= directive.line)
   const title = heading && toPlainText([heading.block]).replace(RE_HEADING_ATTRIBUTES, '').trim()

@@ -1,0 +1,57 @@
+/** The script and style of an exported HTML file. Without the script, and in print, it lists the complete slides. */
+
+export const PLAYER_SCRIPT = `
+const pages = [...document.querySelectorAll('.podium-page')]
+const sources = new Map([...document.querySelectorAll('[data-media][src]')].map(media => [media.dataset.media, media.src]))
+for (const media of document.querySelectorAll('[data-media]:not([src])')) media.src = sources.get(media.dataset.media)
+let current = 0
+function show(index) {
+  pages[current].querySelectorAll('video, audio').forEach(media => media.pause())
+  current = Math.min(pages.length - 1, Math.max(0, index))
+  pages.forEach((page, i) => page.toggleAttribute('inert', i !== current))
+  history.replaceState(null, '', '#' + pages[current].dataset.slide)
+}
+function showHash() {
+  const name = decodeURIComponent(location.hash.slice(1))
+  const page = pages.find(page => page.dataset.slide === name) ?? document.getElementById(name)?.closest('.podium-page')
+  show(page ? pages.indexOf(page) : current)
+}
+function fit() {
+  const { clientWidth, clientHeight, style } = document.documentElement
+  style.setProperty('--page-scale', Math.min(clientWidth / 980, clientHeight / 552))
+}
+addEventListener('keydown', event => {
+  const { key, target, altKey, ctrlKey, metaKey } = event
+  if (altKey || ctrlKey || metaKey || target.closest('video, audio') || (key === 'Enter' && target.closest('a'))) return
+  if (['ArrowRight', 'ArrowDown', ' ', 'PageDown', 'Enter'].includes(key)) show(current + 1)
+  else if (['ArrowLeft', 'ArrowUp', 'PageUp', 'Backspace'].includes(key)) show(current - 1)
+  else if (key === 'Home') show(0)
+  else if (key === 'End') show(pages.length - 1)
+  else if (key === 'f') document.documentElement.requestFullscreen()
+  else return
+  event.preventDefault()
+})
+document.body.addEventListener('click', ({ clientX, target }) => {
+  if (target.closest('a[href], video, audio, summary') || !getSelection().isCollapsed) return
+  show(current + (clientX < innerWidth / 3 ? -1 : 1))
+})
+addEventListener('hashchange', showHash)
+addEventListener('resize', fit)
+document.documentElement.classList.add('podium-player')
+fit()
+showHash()`
+
+/** Other pages move off screen, because hiding one would disable the SVG definitions that later pages refer to. */
+export const PLAYER_STYLE = `
+@page { size: 980px 552px; margin: 0 }
+html, body { margin: 0 !important; height: auto !important; overflow: visible !important; background: var(--paper) !important }
+.podium-page { position: relative; width: 980px; height: 552px; margin: auto; overflow: hidden; break-inside: avoid }
+.podium-page > * { break-after: auto !important }
+.podium-page.is-partial { position: fixed; top: 0; left: -200vw; transform: translateX(-100%) }
+@media screen {
+  html.podium-player, .podium-player body { height: 100% !important; overflow: hidden !important }
+  .podium-player .podium-page {
+    position: fixed; top: calc(50% - 276px); left: calc(50% - 490px); transform: scale(var(--page-scale))
+  }
+  .podium-player .podium-page[inert] { left: -100000px }
+}`

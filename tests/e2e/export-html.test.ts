@@ -1,0 +1,71 @@
+import { appendFile, copyFile, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { expect, it, onTestFinished } from 'vitest'
+import { backUpEditedHtml } from '../../src/build/slide-export/export-html.ts'
+import exportCommand from '../../src/cli/commands/export.ts'
+import { resolveProjectPath } from '../../src/paths.ts'
+import { launchBrowser } from './browser.ts'
+
+const ARTICLE = `---
+title: Ponds </title> & lakes
+lang: en
+---
+
+## Steps
+
+<!-- slide: incremental, picture beside -->
+
+- Dig
+- See [the growth](#growth)
+
+![A pond](photo.jpg)
+
+## Growth
+
+$$\\frac{dN}{dt} = rN$$
+`
+
+it('exports one HTML file that plays its clicks from disk, without a request', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'podium-html-'))
+  const browser = await launchBrowser()
+  onTestFinished(async () => {
+    await browser.close()
+    await rm(folder, { recursive: true, force: true })
+  })
+  const out = join(folder, 'ponds.html')
+  await writeFile(join(folder, 'ponds.md'), ARTICLE)
+  await copyFile(resolveProjectPath('tests/fixtures/image-metadata/photo.jpg'), join(folder, 'photo.jpg'))
+  await exportCommand.execute([join(folder, 'ponds.md'), '--format', 'html'])
+  expect((await readFile(out, 'utf8')).match(/data:image\/jpeg/g)).toHaveLength(1)
+
+  const page = await browser.newPage()
+  const requests: string[] = []
+  page.on('request', request => requests.push(request.url()))
+  await page.goto(`${pathToFileURL(out).href}#2`)
+  expect(await page.title()).toBe('Ponds </title> & lakes')
+  const current = page.locator('.podium-page:not([inert])')
+  const countShownItems = () =>
+    current
+      .locator('li')
+      .evaluateAll(
+        items => items.filter(item => item.checkVisibility({ opacityProperty: true, visibilityProperty: true })).length,
+      )
+  expect(await countShownItems()).toBe(0)
+  await expect.poll(() => current.locator('img').evaluate((image: HTMLImageElement) => image.naturalWidth)).not.toBe(0)
+  await page.keyboard.press('ArrowRight')
+  await page.keyboard.press('ArrowRight')
+  expect(await countShownItems()).toBe(2)
+  await current.getByRole('link', { name: 'the growth' }).click()
+  await expect.poll(() => current.locator('h1').textContent()).toBe('Growth')
+  const listFonts = () => [...document.fonts].filter(({ status }) => status === 'loaded').map(({ family }) => family)
+  await expect.poll(() => page.evaluate(listFonts)).toEqual(expect.arrayContaining(['KaTeX_Math', 'Inter Variable']))
+  expect(requests.filter(url => !url.startsWith('data:'))).toHaveLength(1)
+
+  await backUpEditedHtml(out)
+  expect(await readdir(folder)).not.toContain('ponds.backup.html')
+  await appendFile(out, '<p>Mine</p>')
+  await backUpEditedHtml(out)
+  expect(await readdir(folder)).toContain('ponds.backup.html')
+})

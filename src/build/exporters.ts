@@ -142,10 +142,13 @@ export const EXPORTERS = {
 export type ExportFormat = keyof typeof EXPORTERS
 
 /** The values of `--format`, and the exporter that each selects for the slides. */
-export const SLIDE_FORMATS = { pdf: 'slides', pptx: 'pptx', html: 'html', png: 'png', sheet: 'sheet' } as const satisfies Record<
-  string,
-  ExportFormat
->
+export const SLIDE_FORMATS = {
+  pdf: 'slides',
+  pptx: 'pptx',
+  html: 'html',
+  png: 'png',
+  sheet: 'sheet',
+} as const satisfies Record<string, ExportFormat>
 
 /** The PDF documents that have a flag of their own. */
 export const FORMAT_FLAGS = ['handout', 'notes'] as const satisfies ExportFormat[]

@@ -1,10 +1,10 @@
 /** The style sheet for the author's logo, colour and font. The CLI generates the same one. */
 import type { BrandingConfig, LogoBackground } from '../slidev/shared/branding-css.ts'
 import { computed, ref, shallowRef, watch } from 'vue'
+import { toDataUrl } from '../renderer/standalone/inline-assets.ts'
 import { findMissingFont } from '../slidev/client/missing-font.ts'
 import { createLogoBackground, generateBrandingCss } from '../slidev/shared/branding-css.ts'
 import { findContentBounds, parsePng } from '../slidev/shared/png-bounds.ts'
-import { toDataUrl } from '../renderer/standalone/inline-assets.ts'
 import { getAsset } from './asset-store.ts'
 import { deck } from './slidev-client.ts'
 

@@ -1,5 +1,5 @@
 /** Rasterizes slides in the page, by drawing a copy of their HTML as an SVG image. */
-import type { Box, RasterImage } from '../pptx/types.ts'
+import type { Box, MediaFile } from '../pptx/types.ts'
 import { removeInvalidXml } from '../pptx/text-xml.ts'
 
 export const SLIDE_BOX: Box = { x: 0, y: 0, width: 980, height: 552 }
@@ -33,11 +33,7 @@ function drawArea(slide: HTMLImageElement, { x, y, width, height }: Box): Offscr
 }
 
 /** @throws if the browser doesn't allow reading a canvas that HTML was drawn on */
-export async function cropSlide(
-  slide: HTMLImageElement,
-  box: Box,
-  format: RasterImage['format'],
-): Promise<RasterImage> {
+export async function cropSlide(slide: HTMLImageElement, box: Box, format: 'png' | 'jpeg'): Promise<MediaFile> {
   const blob = await drawArea(slide, box).canvas.convertToBlob({ type: `image/${format}`, quality: 0.92 })
   return { format, bytes: new Uint8Array(await blob.arrayBuffer()) }
 }

@@ -3,6 +3,7 @@ import type { PptxSlide, PptxTheme, Shape } from '../pptx/types.ts'
 import { createPptx } from '../pptx/create-pptx.ts'
 import { convertNotesToText, readSlide, readTheme } from '../pptx/dom/read-slide.ts'
 import { HIDE_CONTENT_CSS, HIDE_TEXT_CSS } from '../pptx/hide-css.ts'
+import { loadOriginalImage } from '../pptx/original-media.ts'
 import { article, recompile } from './article-state.ts'
 import { translate } from './i18n.ts'
 import { cropSlide, drawSlide, isPlainColor, SLIDE_BOX } from './rasterize.ts'
@@ -25,11 +26,19 @@ function createPlaceholder({ box, alt }: ImageRegion, theme: PptxTheme): Shape {
 async function convertSlide(page: Element, ids: string[], css: string, theme: PptxTheme): Promise<ConvertedSlide> {
   const content = readSlide(page, ids)
   let isComplete = page.querySelector('.missing-scene') === null
-  let drawing: Promise<HTMLImageElement> | undefined
+  let withText: Promise<HTMLImageElement> | undefined
+  let withoutText: typeof withText
   const rasterize = async (region: ImageRegion): Promise<Shape> => {
     try {
+      const original = await loadOriginalImage(
+        region,
+        async url => new Uint8Array(await (await fetch(url)).arrayBuffer()),
+      )
+      if (original) return original
       if (!region.hasVideo) {
-        drawing ??= drawSlide(page, css + HIDE_TEXT_CSS)
+        const drawing = region.isInline
+          ? (withText ??= drawSlide(page, css))
+          : (withoutText ??= drawSlide(page, css + HIDE_TEXT_CSS))
         const image = await cropSlide(await drawing, region.box, region.isPhoto ? 'jpeg' : 'png')
         return { type: 'image', box: region.box, alt: region.alt, image }
       }

@@ -1,49 +1,99 @@
-import type { Placeholder } from './shape-xml.ts'
-import type { PptxSlide, TextShape } from './types.ts'
-import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
+/** PowerPoint's standard layouts. It matches layouts by type, and placeholders by type and index, when a theme is applied. */
+import type { Box, PptxSlide, TextShape } from './types.ts'
 
-export interface SlideLayout {
+export interface Placeholder {
+  /** `obj` accepts text, a table or an image. */
+  type: 'title' | 'ctrTitle' | 'subTitle' | 'body' | 'obj' | 'sldNum'
+  /** Connects a slide's shape to its layout's. */
+  index: number
+}
+
+export interface LayoutPlaceholder extends Placeholder {
+  box: Box
+  size: number
+  anchor?: 'b'
+}
+
+export interface StandardLayout {
+  type: 'title' | 'obj' | 'secHead' | 'twoObj' | 'titleOnly' | 'blank'
   name: string
-  /** The first slide that uses the layout. It provides the background and the placeholders' positions. */
-  sample: PptxSlide
-  slides: PptxSlide[]
+  title?: LayoutPlaceholder
+  bodies: LayoutPlaceholder[]
 }
 
-/** Further text goes into text boxes. */
-const MAX_BODY_PLACEHOLDERS = 2
+/** What is behind the shapes. */
+export type Surface = Pick<PptxSlide, 'background' | 'backdrop'>
 
-/** Returns the shapes of a slide that fill a placeholder. */
-export function assignPlaceholders({ shapes }: PptxSlide): Map<TextShape, Placeholder> {
-  const texts = shapes.filter(shape => shape.type === 'text')
-  const title = texts.find(({ role }) => role === 'title')
-  const bodies = texts.filter(({ role }) => role === 'body').slice(0, MAX_BODY_PLACEHOLDERS)
-  const placeholders = new Map<TextShape, Placeholder>(title ? [[title, { type: 'title', index: 0 }]] : [])
-  bodies.forEach((body, index) => placeholders.set(body, { type: 'body', index: index + 1 }))
-  return placeholders
+const createBand = (y: number, height: number): Box => ({ x: 56, y, width: 868, height })
+
+const TITLE: LayoutPlaceholder = { type: 'title', index: 0, box: createBand(44, 64), size: 34 }
+const CONTENT: LayoutPlaceholder = { type: 'obj', index: 1, box: createBand(120, 380), size: 26 }
+const LARGE_TITLE: LayoutPlaceholder = { ...TITLE, box: createBand(120, 260), size: 56, anchor: 'b' }
+const SUBTITLE: LayoutPlaceholder = { type: 'subTitle', index: 1, box: createBand(396, 100), size: 24 }
+
+export const MASTER_PLACEHOLDERS: LayoutPlaceholder[] = [TITLE, { ...CONTENT, type: 'body' }]
+
+/** In PowerPoint's order. */
+export const STANDARD_LAYOUTS: StandardLayout[] = [
+  { type: 'title', name: 'Title Slide', title: { ...LARGE_TITLE, type: 'ctrTitle' }, bodies: [SUBTITLE] },
+  { type: 'obj', name: 'Title and Content', title: TITLE, bodies: [CONTENT] },
+  { type: 'secHead', name: 'Section Header', title: LARGE_TITLE, bodies: [{ ...SUBTITLE, type: 'body' }] },
+  {
+    type: 'twoObj',
+    name: 'Two Content',
+    title: TITLE,
+    bodies: [56, 506].map((x, index) => ({ ...CONTENT, index: index + 1, box: { ...CONTENT.box, x, width: 418 } })),
+  },
+  { type: 'titleOnly', name: 'Title Only', title: TITLE, bodies: [] },
+  { type: 'blank', name: 'Blank', bodies: [] },
+]
+
+function listTexts({ shapes }: PptxSlide, role: TextShape['role']): TextShape[] {
+  return shapes.filter(shape => shape.type === 'text').filter(shape => shape.role === role)
 }
 
-/** Groups the slides that have the same Podium layout, background and placeholders. */
-export function groupByLayout(slides: PptxSlide[]): SlideLayout[] {
-  const layouts = new Map<string, SlideLayout>()
-  const counts = new Map<string, number>()
-  for (const slide of slides) {
-    const key = JSON.stringify([
-      slide.layout,
-      slide.background,
-      slide.backdrop && bytesToHex(sha256(slide.backdrop)),
-      [...assignPlaceholders(slide).values()],
-      slide.slideNumber !== undefined,
-    ])
-    let layout = layouts.get(key)
-    if (!layout) {
-      const name = slide.layout.replaceAll(/[^a-z]+/gi, ' ').replace(/^./, first => first.toUpperCase())
-      const count = (counts.get(name) ?? 0) + 1
-      counts.set(name, count)
-      layout = { name: count > 1 ? `${name} ${count}` : name, sample: slide, slides: [] }
-      layouts.set(key, layout)
-    }
-    layout.slides.push(slide)
-  }
-  return [...layouts.values()]
+function getLayoutType(slide: PptxSlide): StandardLayout['type'] {
+  if (slide.layout === 'cover') return 'title'
+  if (slide.layout === 'section' || slide.layout === 'end') return 'secHead'
+  const bodies = listTexts(slide, 'body').length
+  if (bodies > 0) return bodies === 2 ? 'twoObj' : 'obj'
+  return listTexts(slide, 'title').length > 0 ? 'titleOnly' : 'blank'
+}
+
+export function chooseLayout(slide: PptxSlide): StandardLayout {
+  const type = getLayoutType(slide)
+  return STANDARD_LAYOUTS.find(layout => layout.type === type)!
+}
+
+/** Returns the shapes of a slide that fill a placeholder. Further text goes into text boxes. */
+export function assignPlaceholders(slide: PptxSlide): Map<TextShape, Placeholder> {
+  const { title, bodies } = chooseLayout(slide)
+  const pairs = [
+    [listTexts(slide, 'title')[0], title] as const,
+    ...listTexts(slide, 'body').map((shape, index) => [shape, bodies[index]] as const),
+  ]
+  return new Map(pairs.flatMap(([shape, placeholder]) => (shape && placeholder ? [[shape, placeholder]] : [])))
+}
+
+/** Whether the title is where the master has it, rather than on a panel. */
+function hasOrdinaryTitle(slide: PptxSlide): boolean {
+  const box = listTexts(slide, 'title')[0]?.box
+  return box !== undefined && box.y < CONTENT.box.y && box.width > CONTENT.box.width * 0.75
+}
+
+/** Chooses the surface with the least decoration, which leaves what all ordinary slides share, such as a logo. */
+export function findMasterSurface(slides: readonly PptxSlide[], background: string): Surface {
+  const ordinary = slides.filter(slide => slide.background === background && hasOrdinaryTitle(slide))
+  return ordinary.sort((a, b) => (a.backdrop?.length ?? 0) - (b.backdrop?.length ?? 0))[0] ?? { background }
+}
+
+/** Finds a cover or divider whose colours its layout can take. A backdrop would fit only that slide's text. */
+export function findColourSample(slides: readonly PptxSlide[], layout: StandardLayout): PptxSlide | undefined {
+  if (layout.type !== 'title' && layout.type !== 'secHead') return undefined
+  return slides.find(slide => chooseLayout(slide) === layout && !slide.backdrop)
+}
+
+export function isSameSurface(a: Surface, b: Surface): boolean {
+  const [first = [], second = []] = [a.backdrop, b.backdrop]
+  return a.background === b.background && first.length === second.length && first.every((byte, i) => byte === second[i])
 }

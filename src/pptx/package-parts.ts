@@ -39,3 +39,9 @@ export function repairPackage(parts: PackageParts): void {
     override => override + override.replace('theme1', 'theme2'),
   )
 }
+
+export function declareExtension(parts: PackageParts, extension: string, contentType: string): void {
+  if (strFromU8(readPart(parts, CONTENT_TYPES)).includes(`Extension="${extension}"`)) return
+  const declaration = `<Default Extension="${extension}" ContentType="${contentType}"/>`
+  editPart(parts, CONTENT_TYPES, '<Default ', next => declaration + next)
+}

@@ -1,16 +1,20 @@
 /** Serializes shapes as PresentationML. */
+import type { LayoutPlaceholder, Placeholder } from './layouts.ts'
 import type { PartContext } from './text-xml.ts'
 import type { Box, ImageShape, LinkShape, PptxSlide, TableCell, TableShape, TextShape } from './types.ts'
 import { escapeXml, renderFill, renderLink, renderParagraphs, toEmu, toFontSize } from './text-xml.ts'
 
-export interface Placeholder {
-  type: 'title' | 'body' | 'sldNum'
-  /** Connects a slide's shape to its layout's. */
-  index: number
-}
-
 const RECTANGLE = '<a:prstGeom prst="rect"><a:avLst/></a:prstGeom>'
-const PLACEHOLDER_NAMES = { title: 'Title', body: 'Text', sldNum: 'Slide number' }
+const PLACEHOLDER_NAMES = {
+  title: 'Title',
+  ctrTitle: 'Title',
+  subTitle: 'Subtitle',
+  body: 'Text',
+  obj: 'Content',
+  sldNum: 'Slide number',
+}
+/** The size of each list level, relative to the first. */
+const LEVEL_SCALES = [1, 0.85, 0.75, 0.7, 0.7]
 const SLIDE_NUMBER: Placeholder = { type: 'sldNum', index: 12 }
 
 function renderTransform({ x, y, width, height }: Box, tag = 'a:xfrm'): string {
@@ -19,21 +23,27 @@ function renderTransform({ x, y, width, height }: Box, tag = 'a:xfrm'): string {
 
 interface TextFrame extends Pick<TextShape, 'box' | 'padding'> {
   placeholder?: Placeholder
+  anchor?: 't' | 'b'
+  /** Text that the user types shrinks until it fits. */
+  shrinks?: boolean
   fillXml?: string
   listStyleXml?: string
   paragraphsXml: string
 }
 
 function renderTextFrame(id: number, frame: TextFrame): string {
-  const { box, padding, placeholder, fillXml = '', listStyleXml = '', paragraphsXml } = frame
+  const { box, padding, placeholder, anchor = 't', shrinks, fillXml = '', listStyleXml = '', paragraphsXml } = frame
+  // `obj` is the default, which PowerPoint never writes.
+  const type = placeholder?.type === 'obj' ? '' : `type="${placeholder?.type}" `
   const identity = placeholder
     ? `<p:cNvPr id="${id}" name="${PLACEHOLDER_NAMES[placeholder.type]} ${id}"/><p:cNvSpPr><a:spLocks noGrp="1"/>` +
-      `</p:cNvSpPr><p:nvPr><p:ph type="${placeholder.type}" idx="${placeholder.index}"/></p:nvPr>`
+      `</p:cNvSpPr><p:nvPr><p:ph ${type}idx="${placeholder.index}"/></p:nvPr>`
     : `<p:cNvPr id="${id}" name="Text box ${id}"/><p:cNvSpPr txBox="1"/><p:nvPr/>`
   const [x, y] = [toEmu(padding?.x ?? 0), toEmu(padding?.y ?? 0)]
   return (
     `<p:sp><p:nvSpPr>${identity}</p:nvSpPr><p:spPr>${renderTransform(box)}${RECTANGLE}${fillXml}</p:spPr><p:txBody>` +
-    `<a:bodyPr wrap="square" lIns="${x}" tIns="${y}" rIns="${x}" bIns="${y}" anchor="t"><a:noAutofit/></a:bodyPr>` +
+    `<a:bodyPr wrap="square" lIns="${x}" tIns="${y}" rIns="${x}" bIns="${y}" anchor="${anchor}">` +
+    `<a:${shrinks ? 'normAutofit' : 'noAutofit'}/></a:bodyPr>` +
     `<a:lstStyle>${listStyleXml}</a:lstStyle>${paragraphsXml}</p:txBody></p:sp>`
   )
 }
@@ -48,18 +58,23 @@ export function renderText(id: number, shape: TextShape, context: PartContext, p
   })
 }
 
-/** Renders an empty placeholder for a layout or the master, with the position and type style of `sample`. */
+/** Renders an empty placeholder for a layout or the master. */
 export function renderPlaceholder(
   id: number,
-  sample: TextShape,
-  context: PartContext,
-  placeholder: Placeholder,
+  placeholder: LayoutPlaceholder,
+  { color, hasBullets }: { color: string; hasBullets: boolean },
+  { theme }: PartContext,
 ): string {
-  const { size = 22, color = context.theme.text } = sample.paragraphs[0]?.runs[0] ?? {}
-  const listStyleXml =
-    `<a:lvl1pPr algn="l"><a:defRPr sz="${toFontSize(size)}" b="${placeholder.type === 'title' ? 1 : 0}">` +
-    `${renderFill(color, context.theme)}</a:defRPr></a:lvl1pPr>`
-  return renderTextFrame(id, { box: sample.box, placeholder, listStyleXml, paragraphsXml: '<a:p/>' })
+  const { box, size, anchor, index } = placeholder
+  const levels = (hasBullets ? LEVEL_SCALES : [1]).map((scale, level) => {
+    const tag = `a:lvl${level + 1}pPr`
+    const start = hasBullets ? `<${tag} algn="l">` : `<${tag} marL="0" indent="0" algn="l"><a:buNone/>`
+    const properties = `sz="${toFontSize(size * scale)}" b="${index === 0 ? 1 : 0}"`
+    return `${start}<a:defRPr ${properties}>${renderFill(color, theme)}</a:defRPr></${tag}>`
+  })
+  const prompt = `Click to add ${index === 0 ? 'a title' : 'text'}`
+  const paragraphsXml = `<a:p><a:r><a:rPr lang="en"/><a:t>${prompt}</a:t></a:r></a:p>`
+  return renderTextFrame(id, { box, placeholder, anchor, shrinks: true, listStyleXml: levels.join(''), paragraphsXml })
 }
 
 export function renderSlideNumber(
@@ -104,11 +119,26 @@ export function renderTable(id: number, table: TableShape, context: PartContext)
   )
 }
 
-export function renderImage(id: number, { box, alt }: ImageShape, relationshipId: string): string {
+/** PowerPoint 2010 and later read the video from this extension, and other viewers from `a:videoFile`. */
+function renderVideo(path: string, { addRelationship }: PartContext): string {
   return (
-    `<p:pic><p:nvPicPr><p:cNvPr id="${id}" name="Image ${id}" descr="${escapeXml(alt)}"/><p:cNvPicPr>` +
-    `<a:picLocks noChangeAspect="1"/></p:cNvPicPr><p:nvPr/></p:nvPicPr><p:blipFill><a:blip r:embed="${relationshipId}"/>` +
-    `<a:stretch><a:fillRect/></a:stretch></p:blipFill><p:spPr>${renderTransform(box)}${RECTANGLE}</p:spPr></p:pic>`
+    `<a:videoFile r:link="${addRelationship('video', path)}"/><p:extLst>` +
+    `<p:ext uri="{DAA4B4D4-6D71-4841-9C94-3DE7FCFB9230}"><p14:media r:embed="${addRelationship('media', path)}" ` +
+    'xmlns:p14="http://schemas.microsoft.com/office/powerpoint/2010/main"/></p:ext></p:extLst>'
+  )
+}
+
+export function renderImage(id: number, shape: ImageShape, context: PartContext): string {
+  const { box, alt, image, video, crop = {}, fill } = shape
+  const edges = Object.entries<number>(crop).map(([side, share]) => ` ${side[0]}="${Math.round(share * 100_000)}"`)
+  return (
+    `<p:pic><p:nvPicPr><p:cNvPr id="${id}" name="${video ? 'Video' : 'Image'} ${id}" descr="${escapeXml(alt)}">` +
+    `${video ? '<a:hlinkClick r:id="" action="ppaction://media"/>' : ''}</p:cNvPr>` +
+    '<p:cNvPicPr><a:picLocks noChangeAspect="1"/></p:cNvPicPr>' +
+    `<p:nvPr>${video ? renderVideo(context.addMedia(video), context) : ''}</p:nvPr></p:nvPicPr>` +
+    `<p:blipFill><a:blip r:embed="${context.addRelationship('image', context.addMedia(image))}"/>` +
+    `<a:srcRect${edges.join('')}/><a:stretch><a:fillRect/></a:stretch></p:blipFill>` +
+    `<p:spPr>${renderTransform(box)}${RECTANGLE}${fill ? renderFill(fill, context.theme) : ''}</p:spPr></p:pic>`
   )
 }
 
@@ -117,6 +147,7 @@ export function renderLinkArea(id: number, { box, label, link }: LinkShape, cont
   return (
     `<p:sp><p:nvSpPr><p:cNvPr id="${id}" name="Link ${id}" descr="${escapeXml(label)}">${renderLink(link, context)}` +
     `</p:cNvPr><p:cNvSpPr/><p:nvPr/></p:nvSpPr><p:spPr>${renderTransform(box)}${RECTANGLE}<a:solidFill>` +
-    '<a:srgbClr val="FFFFFF"><a:alpha val="0"/></a:srgbClr></a:solidFill><a:ln><a:noFill/></a:ln></p:spPr></p:sp>'
+    '<a:srgbClr val="FFFFFF"><a:alpha val="0"/></a:srgbClr></a:solidFill><a:ln><a:noFill/></a:ln></p:spPr>' +
+    '<p:txBody><a:bodyPr/><a:lstStyle/><a:p/></p:txBody></p:sp>'
   )
 }

@@ -1,12 +1,14 @@
 /** Serializes text as DrawingML. */
-import type { LinkTarget, PptxTheme, TextParagraph, TextRun } from './types.ts'
+import type { LinkTarget, MediaFile, PptxTheme, TextParagraph, TextRun } from './types.ts'
 
 /** What the shapes of one slide or layout share. */
 export interface PartContext {
   theme: PptxTheme
   language: string
   /** Registers a relationship and returns its ID. */
-  addRelationship: (type: 'hyperlink' | 'slide' | 'image', target: string) => string
+  addRelationship: (type: 'hyperlink' | 'slide' | 'image' | 'video' | 'media', target: string) => string
+  /** Stores a file, and returns its path for a relationship. */
+  addMedia: (file: MediaFile) => string
 }
 
 const EMU_PER_PIXEL = 12_192_000 / 980

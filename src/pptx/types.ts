@@ -74,8 +74,8 @@ export interface TableShape {
   rows: { height: number; cells: TableCell[] }[]
 }
 
-export interface RasterImage {
-  format: 'png' | 'jpeg'
+export interface MediaFile {
+  format: 'png' | 'jpeg' | 'gif' | 'mp4' | 'webm'
   bytes: Uint8Array
 }
 
@@ -83,7 +83,13 @@ export interface ImageShape {
   type: 'image'
   box: Box
   alt: string
-  image: RasterImage
+  image: MediaFile
+  /** Plays in place of the image. */
+  video?: MediaFile
+  /** The fraction of the image that is cut from each edge. */
+  crop?: Record<'left' | 'top' | 'right' | 'bottom', number>
+  /** The colour behind a transparent image. */
+  fill?: string
 }
 
 /** An invisible clickable area over an image. */
@@ -116,6 +122,8 @@ export interface PptxTheme {
   text: string
   mutedText: string
   surface: string
+  /** The author chose the font, so it applies to every script. */
+  isOwnFont?: boolean
   /** The first is the deck's accent colour. */
   accents: string[]
 }

@@ -15,16 +15,22 @@ lang: en
 
 ## Steps
 
-<!-- slide: incremental, picture beside -->
+<!-- slide: incremental -->
 
 - Dig
 - See [the growth](#growth)
 
-![A pond](photo.jpg)
-
 ## Growth
 
 $$\\frac{dN}{dt} = rN$$
+
+## Before
+
+![A pond](photo.jpg)
+
+## After
+
+![The same pond](photo.jpg)
 `
 
 it('exports one HTML file that plays its clicks from disk, without a request', async () => {
@@ -53,7 +59,9 @@ it('exports one HTML file that plays its clicks from disk, without a request', a
         items => items.filter(item => item.checkVisibility({ opacityProperty: true, visibilityProperty: true })).length,
       )
   expect(await countShownItems()).toBe(0)
-  await expect.poll(() => current.locator('img').evaluate((image: HTMLImageElement) => image.naturalWidth)).not.toBe(0)
+  await expect
+    .poll(() => page.evaluate(() => Array.from(document.images, image => image.naturalWidth > 0)))
+    .toEqual([true, true])
   await page.keyboard.press('ArrowRight')
   await page.keyboard.press('ArrowRight')
   expect(await countShownItems()).toBe(2)

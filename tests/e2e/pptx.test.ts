@@ -1,10 +1,12 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
+import { stripImageMetadata } from '../../src/images/strip-metadata.ts'
+import { resolveProjectPath } from '../../src/paths.ts'
 import { expectPondSlides, POND_ARTICLE } from '../pptx/pond-article.ts'
-import { findAll, readPptx } from '../pptx/read-pptx.ts'
+import { findAll, readParagraphs, readPptx } from '../pptx/read-pptx.ts'
 import { runCommand } from './command.ts'
 
 it('exports an article as editable PowerPoint slides, with only its speaker notes under --notes', async () => {
@@ -18,4 +20,53 @@ it('exports an article as editable PowerPoint slides, with only its speaker note
   expect(slides[1]!.notes).toContain('Ask who has a pond.')
   // The theme's accent colour is too dark for the markers of a night slide.
   expect(findAll(slides[5]!.root, 'a:buClr').flatMap(color => findAll(color, 'a:srgbClr'))).toHaveLength(2)
+})
+
+const MEDIA_ARTICLE = String.raw`---
+title: Samples
+lang: en
+---
+
+## The mean $\bar{x}$ of a sample
+
+- Add all the values together
+- Divide by their count: $\frac{1}{n}\sum_i x_i$ once
+
+## Rules
+
+| Function | Derivative |
+| --- | --- |
+| $x^2$ | $\frac{1}{2}$ |
+
+## Lamp
+
+![A lamp](blink.gif)
+
+## What do visitors see?
+
+<!-- slide: layout question, scene bad-image -->
+
+- An error
+- The old version
+`
+
+it('keeps the text around formulas editable, embeds a GIF, and asks a question before it answers', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  await writeFile(join(folder, 'a.md'), MEDIA_ARTICLE)
+  await copyFile(resolveProjectPath('tests/fixtures/image-metadata/blink.gif'), join(folder, 'blink.gif'))
+  await runCommand(process.execPath, ['bin/podium.js', 'export', join(folder, 'a.md'), '-o', join(folder, 'a.pptx')])
+  const [, list, table, lamp, question, answer] = readPptx(await readFile(join(folder, 'a.pptx'))).slides
+  expect(list!.title).toBe('The mean x\u0304 of a sample')
+  expect(readParagraphs(list!.root).join('\n')).toMatch(
+    /Add all the values together\nDivide by their count:[\s\S]* once/,
+  )
+  expect(list!.images.map(({ alt }) => alt)).toEqual([String.raw`\frac{1}{n}\sum_i x_i`])
+  expect(findAll(table!.root, 'a:tr').map(readParagraphs)).toEqual([
+    ['Function', 'Derivative'],
+    ['x2', ''],
+  ])
+  expect(table!.images).toHaveLength(1)
+  expect([...lamp!.images[0]!.bytes]).toEqual([...stripImageMetadata(await readFile(join(folder, 'blink.gif')))])
+  expect([question, answer].map(slide => readParagraphs(slide!.root).join().includes('✓'))).toEqual([false, true])
 })

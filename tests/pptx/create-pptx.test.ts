@@ -1,11 +1,14 @@
 import type { PptxSlide, Shape, TextParagraph, TextRun, TextShape } from '../../src/pptx/types.ts'
 import { Buffer } from 'node:buffer'
+import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
+import { stripMediaMetadata } from '../../src/images/strip-metadata.ts'
 import { isUneditedExport } from '../../src/pptx/checksum.ts'
 import { createPptx } from '../../src/pptx/create-pptx.ts'
 import { parseListLabel } from '../../src/pptx/list-labels.ts'
+import { splitNotes } from '../../src/pptx/split-notes.ts'
 import { findAll, readAttributes, readParagraphs, readPptx } from './read-pptx.ts'
 
 const BOX = { x: 56, y: 112, width: 868, height: 100 }
@@ -49,11 +52,68 @@ it('puts the title and the body into placeholders of a shared layout', async () 
     ['Newts', ['Text']],
   ])
   for (const { root, layout } of slides) {
-    expect(readAttributes(layout, 'p:ph', 'type')).toEqual(['title', 'body'])
-    expect(readAttributes(layout, 'p:ph', 'idx')).toEqual(readAttributes(root, 'p:ph', 'idx'))
+    expect(readAttributes(layout, 'p:ph', 'type')).toEqual(['title', '', 'sldNum'])
+    expect(readAttributes(layout, 'p:ph', 'idx').slice(0, 2)).toEqual(readAttributes(root, 'p:ph', 'idx'))
   }
-  // The other one is the blank layout.
-  expect(Object.keys(parts).filter(path => /slideLayout\d+\.xml$/.test(path))).toHaveLength(2)
+  expect(Object.keys(parts).filter(path => /slideLayout\d+\.xml$/.test(path))).toHaveLength(6)
+})
+
+it('has the standard layouts, whose placeholders are as wide as the slide allows', async () => {
+  const narrow = (role: TextShape['role']) => ({
+    ...createText(role, createParagraph('A')),
+    box: { ...BOX, width: 40 },
+  })
+  const { slides } = await roundTrip(
+    { ...createSlide(narrow('title'), narrow('body')), layout: 'cover' },
+    { ...createSlide(narrow('title')), layout: 'section' },
+    createSlide(narrow('title'), narrow('body')),
+    createSlide(narrow('title'), narrow('body'), narrow('body')),
+    createSlide(narrow('title')),
+    createSlide(),
+  )
+  const types = slides.map(({ layout }) => layout.getAttribute('type'))
+  expect(types).toEqual(['title', 'secHead', 'obj', 'twoObj', 'titleOnly', 'blank'])
+  for (const { root, layout } of slides.slice(0, -1)) {
+    const listPlaceholders = (part: Element) => findAll(part, 'p:ph').map(String)
+    expect(listPlaceholders(layout)).toEqual(expect.arrayContaining(listPlaceholders(root)))
+    expect(Number(readAttributes(findAll(layout, 'p:sp')[0]!, 'a:ext', 'cx')[0])).toBeGreaterThan(10_000_000)
+  }
+})
+
+it('embeds a video without its metadata', async () => {
+  const bytes = readFileSync(new URL('../fixtures/media-metadata/clip.webm', import.meta.url))
+  const image = { format: 'png', bytes: PNG } as const
+  const { slides, parts } = await roundTrip(
+    createSlide({ type: 'image', box: BOX, alt: 'A clip', image, video: { format: 'webm', bytes } }),
+  )
+  const embedded = Buffer.from(parts[slides[0]!.targets.find(path => path.endsWith('.webm'))!]!)
+  expect(embedded.equals(stripMediaMetadata(bytes))).toBe(true)
+  expect(embedded.equals(bytes)).toBe(false)
+  expect(findAll(slides[0]!.root, 'a:videoFile')).toHaveLength(1)
+  expect(strFromU8(parts['[Content_Types].xml']!)).toContain('Extension="webm" ContentType="video/webm"')
+})
+
+it("uses the author's font for every script", async () => {
+  const theme = { ...THEME, font: 'Meiryo', isOwnFont: true }
+  const file = readPptx(await createPptx({ title: '', language: 'ja', theme, slides: [createSlide()] }))
+  for (const tag of ['a:latin', 'a:ea', 'a:cs'])
+    expect(readAttributes(file.theme, tag, 'typeface')).toEqual(['Meiryo', 'Meiryo'])
+  // A font for one script would take precedence.
+  expect(findAll(file.theme, 'a:font')).toEqual([])
+})
+
+it.each([
+  [[0], ['Start ▸ one ▸ three']],
+  [
+    [0, 1, 2, 3],
+    ['Start', 'one', '', 'three'],
+  ],
+  [
+    [0, 2],
+    ['Start ▸ one', 'three'],
+  ],
+])('divides the notes among pages that show the clicks %j', (clicks, expected) => {
+  expect(splitNotes('Start [click] one [click:2] three', clicks)).toEqual(expected)
 })
 
 it('writes nested bullets and numbering as real lists', async () => {
@@ -134,11 +194,13 @@ it('stores an image once, with alt text and without metadata', async () => {
   expect(Object.keys(parts).filter(path => path.startsWith('ppt/media/'))).toHaveLength(1)
 })
 
-it('puts the branding into the theme and the layout', async () => {
-  const { slides, theme } = await roundTrip({ ...createSlide(), backdrop: PNG }, createSlide())
+it('puts the branding into the theme and the master', async () => {
+  const withLogo = { ...createSlide(createText('title', createParagraph('Frogs'))), backdrop: PNG }
+  const { slides, theme, parts } = await roundTrip(withLogo, { ...createSlide(), background: '111417' })
   expect(readAttributes(findAll(theme, 'a:accent1')[0]!, 'a:srgbClr', 'val')).toEqual(['A4123F'])
   expect(readAttributes(theme, 'a:latin', 'typeface')).toEqual(['Georgia', 'Georgia'])
-  expect(slides.map(({ layout }) => findAll(layout, 'a:blip').length)).toEqual([1, 0])
+  expect(strFromU8(parts['ppt/slideMasters/slideMaster1.xml']!)).toContain('<a:blip ')
+  expect(slides.map(({ root }) => findAll(root, 'p:bg').length)).toEqual([0, 1])
 })
 
 it('writes the notes of the slides that have some', async () => {

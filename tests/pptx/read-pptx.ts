@@ -19,10 +19,13 @@ export function readParagraphs(root: Element): string[] {
   )
 }
 
-/** Returns the paragraphs of a part's placeholders of one type. */
-export function readPlaceholders(root: Element, type: string): string[] {
+/** A placeholder without a type takes any content. */
+const PLACEHOLDER_TYPES = { title: ['title', 'ctrTitle'], body: ['body', 'subTitle', ''] }
+
+/** Returns the paragraphs of a part's titles or bodies. */
+export function readPlaceholders(root: Element, role: 'title' | 'body'): string[] {
   return findAll(root, 'p:sp')
-    .filter(shape => readAttributes(shape, 'p:ph', 'type').includes(type))
+    .filter(shape => readAttributes(shape, 'p:ph', 'type').some(type => PLACEHOLDER_TYPES[role].includes(type ?? '')))
     .flatMap(readParagraphs)
 }
 
@@ -47,8 +50,10 @@ export function readPptx(bytes: Uint8Array) {
     const parseRelated = (folder: string) => parse([...targets.values()].find(target => target.includes(folder))!)
     const ids = readAttributes(root, 'p:cNvPr', 'id')
     expect(new Set(ids).size).toBe(ids.length)
+    for (const shape of findAll(root, 'p:sp')) expect(findAll(shape, 'p:txBody')).toHaveLength(1)
     return {
       root,
+      targets: [...targets.values()],
       layout: parseRelated('/slideLayouts/'),
       title: readPlaceholders(root, 'title').join(' '),
       body: readPlaceholders(root, 'body'),

@@ -22,10 +22,11 @@ export async function replaceVideosWithStills(page: Page): Promise<void> {
                 source.addEventListener('error', () => reject(new Error('no film')), { once: true })
               setTimeout(reject, timeout, new Error('no film'))
             })
+          const url = video.currentSrc || video.src
           const canvas = document.createElement('canvas')
           try {
             // Seeking works in every browser and with every server only if the whole file is loaded.
-            const blob = await fetch(video.currentSrc || video.src).then(response => response.blob())
+            const blob = await fetch(url).then(response => response.blob())
             const loaded = waitFor('loadeddata')
             video.removeAttribute('autoplay')
             video.preload = 'auto'
@@ -40,6 +41,7 @@ export async function replaceVideosWithStills(page: Page): Promise<void> {
             const image = new Image()
             image.src = canvas.toDataURL('image/jpeg', 0.9)
             image.alt = label
+            image.dataset.video = url
             image.className = video.className
             image.style.cssText = `${video.style.cssText}; width: ${width}px; height: ${height}px; object-fit: contain`
             await image.decode()
@@ -47,6 +49,8 @@ export async function replaceVideosWithStills(page: Page): Promise<void> {
           } catch {
             const fallback = document.createElement('p')
             fallback.textContent = label
+            fallback.dataset.video = url
+            fallback.style.cssText = `display: grid; place-items: center; width: ${width}px; height: ${height}px`
             video.replaceWith(fallback)
           }
         }),

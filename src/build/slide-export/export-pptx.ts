@@ -1,13 +1,15 @@
-import type { Buffer } from 'node:buffer'
 import type { Page } from 'playwright-core'
-import type { SlideContent } from '../../pptx/dom/read-slide.ts'
+import type { ImageRegion } from '../../pptx/dom/read-slide.ts'
 import type { PptxSlide, Shape } from '../../pptx/types.ts'
 import type { PrintView, PrintViewOptions, ReadersHandle } from '../pdf/export-pdf.ts'
+import { Buffer } from 'node:buffer'
 import { writeFile } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { load } from '@slidev/parser/fs'
 import { isUneditedExport } from '../../pptx/checksum.ts'
 import { HIDE_CONTENT_CSS, HIDE_TEXT_CSS } from '../../pptx/hide-css.ts'
+import { loadOriginalImage, loadVideo } from '../../pptx/original-media.ts'
+import { splitNotes } from '../../pptx/split-notes.ts'
 import { renderArticlePassages } from '../../slidev/node/import-article-text.ts'
 import { SLIDEV_SELECTORS } from '../../slidev/shared/slidev-internals.ts'
 import { writeAtomically } from '../atomic-write.ts'
@@ -23,19 +25,46 @@ export interface PptxOptions extends PrintViewOptions {
   notes: boolean
 }
 
+const ANSWER_SUFFIX = '-answer'
+
 /** Refuses to overwrite anything but an export that nobody has edited since. */
 export async function assertCanWritePptx(path: string): Promise<void> {
   assertCanOverwrite(path, { name: 'an unedited PowerPoint file', isGenerated: isUneditedExport })
 }
 
-/** Returns each slide's notes as plain text. ▸ marks a click. */
-async function readNotes(entry: string, reader: ReadersHandle): Promise<string[]> {
-  const { slides } = await load({ userRoot: dirname(entry), roots: [] } as never, entry)
-  const notes = slides.map(({ note = '' }) => {
-    const text = note.replaceAll(/\[click(?::[^\]]*)?\]/g, '▸')
-    return renderArticlePassages(text, [[1, text.split('\n').length]])
+/** The click that a page shows, from its ID: `007-03` with clicks, or `007-05-step-3` for a scene's key step. */
+function getClick(id: string, withClicks: boolean | undefined): number {
+  if (id.endsWith(ANSWER_SUFFIX)) return Infinity
+  const [, click = 1] = (withClicks ? /^\d+-(\d+)/ : /-step-(\d+)$/).exec(id) ?? []
+  return Number(click) - 1
+}
+
+/** Returns each page's notes as plain text. ▸ marks a click that has no page of its own. */
+async function readNotes(ids: string[], { entry, withClicks }: PptxOptions, reader: ReadersHandle): Promise<string[]> {
+  const path = resolve(entry)
+  const { slides } = await load({ userRoot: dirname(path), roots: [] } as never, path)
+  const texts = slides.flatMap(({ note = '' }, index) => {
+    const clicks = ids.filter(id => Number.parseInt(id) === index + 1).map(id => getClick(id, withClicks))
+    return clicks.length > 0 ? splitNotes(note, clicks) : []
   })
+  const notes = texts.map(text => renderArticlePassages(text, [[1, text.split('\n').length]]))
   return reader.evaluate(({ convertNotesToText }, notes) => notes.map(convertNotesToText), notes)
+}
+
+/** On paper, a question has its answer ticked. A presentation shows it without the tick first. */
+async function addUnansweredPages(page: Page): Promise<void> {
+  await page.evaluate(
+    ({ printed, suffix }) => {
+      for (const answered of document.querySelectorAll(`${printed}:has(.choices .right)`)) {
+        const question = answered.cloneNode(true) as Element
+        question.querySelectorAll('.choices .tick').forEach(tick => tick.remove())
+        question.querySelectorAll('.choices .right').forEach(choice => choice.classList.remove('right'))
+        answered.id += suffix
+        answered.before(question)
+      }
+    },
+    { printed: SLIDEV_SELECTORS.printed, suffix: ANSWER_SUFFIX },
+  )
 }
 
 /**
@@ -60,26 +89,26 @@ async function captureBackdrop(
   return backdrop.equals(blank) ? undefined : backdrop
 }
 
-async function rasterizeRegions(page: Page, { shapes }: SlideContent): Promise<Shape[]> {
-  const result: Shape[] = []
-  for (const shape of shapes) {
-    if (shape.type !== 'region') {
-      result.push(shape)
-      continue
-    }
-    const format = shape.isPhoto ? 'jpeg' : 'png'
-    const bytes = await takeScreenshot(page, { clip: shape.box, type: format, style: HIDE_TEXT_CSS })
-    result.push({ type: 'image', box: shape.box, alt: shape.alt, image: { format, bytes } })
+async function captureRegion(page: Page, reader: ReadersHandle, region: ImageRegion): Promise<Shape> {
+  const load = async (url: string) => {
+    const dataUrl = await reader.evaluate(({ fetchDataUrl }, url) => fetchDataUrl(url), url)
+    return Buffer.from(dataUrl.slice(dataUrl.indexOf(',') + 1), 'base64')
   }
-  return result
+  const [original, video] = [await loadOriginalImage(region, load), await loadVideo(region, load)]
+  if (original) return { ...original, video }
+  const { box, alt, isPhoto, isInline } = region
+  const format = isPhoto ? 'jpeg' : 'png'
+  const bytes = await takeScreenshot(page, { clip: box, type: format, style: isInline ? undefined : HIDE_TEXT_CSS })
+  return { type: 'image', box, alt, image: { format, bytes }, video }
 }
 
 async function writePresentation(path: string, view: PrintView, options: PptxOptions): Promise<number> {
   const { page, facts, assertNoFailures } = view
-  const { entry, title, language } = options
+  const { title, language } = options
   const reader = await view.loadReaders()
-  const notes = options.notes ? await readNotes(resolve(entry), reader) : []
+  await addUnansweredPages(page)
   const ids = await listPageIds(page)
+  const notes = options.notes ? await readNotes(ids, options, reader) : []
   const blanks = new Map<string, Buffer>()
   const slides: PptxSlide[] = []
   for (const id of ids) {
@@ -88,9 +117,11 @@ async function writePresentation(path: string, view: PrintView, options: PptxOpt
       ({ readSlide }, { id, ids }) => readSlide(document.querySelector(`[id="${id}"]`)!, ids),
       { id, ids },
     )
-    const shapes = await rasterizeRegions(page, content)
+    const shapes: Shape[] = []
+    for (const shape of content.shapes)
+      shapes.push(shape.type === 'region' ? await captureRegion(page, reader, shape) : shape)
     const backdrop = await captureBackdrop(page, content.background, blanks)
-    slides.push({ ...content, shapes, backdrop, notes: notes[Number.parseInt(id) - 1] })
+    slides.push({ ...content, shapes, backdrop, notes: notes[slides.length] })
     options.onProgress?.(slides.length, ids.length)
   }
   const theme = await reader.evaluate(({ readTheme }) => readTheme())

@@ -1,19 +1,28 @@
 /** Reads rendered paragraphs, lists, code and tables. */
 import type { TableCell, TableShape, TextParagraph, TextRun, TextShape } from '../types.ts'
 import type { LinkResolver } from './read-runs.ts'
+import { fixLineBreaks } from './fix-line-breaks.ts'
 import { getBackground, getFill, getScale, isVisible, mergeRects, parsePixels, toBox, toHexColor } from './measure.ts'
 import { readMarker } from './read-list-marker.ts'
-import { createRun, readRuns } from './read-runs.ts'
+import { createRun, FORMULA_MARK, listNonTextElements, readRuns } from './read-runs.ts'
 
 export interface SlideContext {
   slide: Element
   resolveLink: LinkResolver
+  /** Marks a part of a text or table that has to become an image. `rect` is in the viewport. */
+  addInlineImage: (rect: DOMRect, nodes: Node[]) => void
 }
 
 /** A paragraph with the viewport rectangle of its lines. */
 interface MeasuredParagraph {
   paragraph: TextParagraph
   rect: DOMRect
+  /** PowerPoint decides where its lines break. */
+  isWrapped?: boolean
+  /** For a paragraph with images of formulas: the text after each, up to the next formula or the end of the line. */
+  tails?: MeasuredParagraph[]
+  /** An image replaces the whole paragraph. */
+  isImage?: boolean
 }
 
 /** The indent of one list level, as a multiple of the font size. */
@@ -33,16 +42,68 @@ function readParagraph(element: Element, nodes: Node[], { resolveLink }: SlideCo
   }
 }
 
+/** A formula's inline box is only as high as its line, so this measures its parts. */
+function measureElement(element: Element): DOMRect {
+  const parts = [...element.querySelectorAll('.katex-html > *')]
+  const { x, y, width, height } = mergeRects(
+    (parts.length > 0 ? parts : [element]).map(part => part.getBoundingClientRect()),
+  )
+  return new DOMRect(x, y - 1, width, height + 2)
+}
+
+/** Text can't flow around an image, so what follows a formula on its line moves to a text box of its own. */
+function splitAtFormulas(paragraph: TextParagraph, rect: DOMRect, formulas: DOMRect[]): MeasuredParagraph {
+  const lineHeight = rect.height / (paragraph.runs.filter(({ text }) => text === '\n').length + 1)
+  const createPart = (): TextParagraph => ({ ...paragraph, runs: [], lineHeight: lineHeight / paragraph.runs[0]!.size })
+  const main = createPart()
+  const tails: MeasuredParagraph[] = []
+  let [current, top] = [main, rect.top]
+  for (const run of paragraph.runs) {
+    if (run.text === '\n') [current, top] = [main, top + lineHeight]
+    // An empty run keeps the height of a line that starts with a formula.
+    current.runs.push(run.text === FORMULA_MARK ? { ...run, text: '' } : run)
+    if (run.text !== FORMULA_MARK) continue
+    const left = formulas[tails.length]!.right
+    current = createPart()
+    tails.push({ paragraph: current, rect: new DOMRect(left, top, rect.right - left, lineHeight) })
+  }
+  return {
+    paragraph: main,
+    rect,
+    tails: tails.filter(({ paragraph }) => paragraph.runs.some(({ text }) => text.trim())),
+  }
+}
+
+/**
+ * Only the formulas become images, and the text keeps the slide's line breaks. Centred or right-to-left text would move
+ * against the images, so there the whole paragraph becomes one.
+ */
 function measureParagraph(element: Element, nodes: Node[], context: SlideContext): MeasuredParagraph[] {
   const paragraph = readParagraph(element, nodes, context)
-  const [first] = paragraph.runs
-  if (!first) return []
-  const lineHeight = first.size * (paragraph.lineHeight ?? 1.2)
+  const images = listNonTextElements(nodes).filter(isVisible)
+  const size = paragraph.runs[0]?.size ?? 0
+  if (size === 0 && images.length === 0) return []
+  const lineHeight = size * (paragraph.lineHeight ?? 1.2)
   const { x, width } = element.getBoundingClientRect()
   const lines = nodes
     .flatMap(listTextRects)
     .map(({ top, height }) => new DOMRect(x, top + (height - lineHeight) / 2, width, lineHeight))
-  return [{ paragraph, rect: lines.length > 0 ? mergeRects(lines) : element.getBoundingClientRect() }]
+  const rect = lines.length > 0 ? mergeRects(lines) : element.getBoundingClientRect()
+  const isWrapped = rect.height > lineHeight * 1.5
+  if (images.length === 0) return [{ paragraph, rect, isWrapped }]
+
+  const imageRects = images.map(measureElement)
+  const isAnchored = paragraph.align === 'start' && !paragraph.isRtl
+  const isOnOneLine = (image: Element) =>
+    image.matches('.katex:not(.katex-display *)') && image.getClientRects().length === 1
+  if (isAnchored && images.every(isOnOneLine)) {
+    images.forEach((image, index) => context.addInlineImage(imageRects[index]!, [image]))
+    const runs = readRuns(fixLineBreaks(nodes), context.resolveLink)
+    return [splitAtFormulas({ ...paragraph, runs }, rect, imageRects)]
+  }
+  const area = mergeRects([rect, ...imageRects])
+  context.addInlineImage(area, nodes)
+  return [{ paragraph, rect: area, isImage: true }]
 }
 
 function listTextRects(node: Node): DOMRect[] {
@@ -67,8 +128,8 @@ function readListItem(item: Element, position: number, level: number, context: S
   return groups.flatMap((nodes, index) => {
     const [first] = nodes
     if (first instanceof Element && first.matches('ul, ol') && index > 0) return readList(first, level + 1, context)
-    return measureParagraph(item, nodes, context).map(({ paragraph, rect }) => {
-      if (index > 0) return { rect, paragraph: { ...paragraph, level, indent } }
+    return measureParagraph(item, nodes, context).map(({ paragraph, ...measures }) => {
+      if (index > 0) return { ...measures, paragraph: { ...paragraph, level, indent } }
       const runs = label
         ? [
             { ...createRun(`${label} `, item, context.resolveLink), isBold: true, color: markerColor },
@@ -76,7 +137,7 @@ function readListItem(item: Element, position: number, level: number, context: S
           ]
         : paragraph.runs
       return {
-        rect,
+        ...measures,
         paragraph: {
           ...paragraph,
           runs,
@@ -123,12 +184,25 @@ function splitIntoColumns(paragraphs: MeasuredParagraph[]): MeasuredParagraph[][
   return columns
 }
 
+/** Text may wrap differently in PowerPoint, so what must line up with an image starts a shape of its own. */
+function splitAtImages(column: MeasuredParagraph[]): MeasuredParagraph[][] {
+  const parts: MeasuredParagraph[][] = [[]]
+  for (const current of column) {
+    if (current.isImage) parts.push([])
+    else if (current.tails && parts.at(-1)!.some(({ isWrapped }) => isWrapped)) parts.push([current])
+    else parts.at(-1)!.push(current)
+  }
+  return parts.filter(part => part.length > 0)
+}
+
 /** Reads consecutive paragraphs, headings and lists as one text shape per column. */
 export function readTextBlocks(blocks: Element[], role: TextShape['role'], context: SlideContext): TextShape[] {
   const measured = blocks.flatMap(block =>
     block.matches('ul, ol') ? readList(block, 0, context) : measureParagraph(block, [...block.childNodes], context),
   )
-  return splitIntoColumns(measured).map(column => {
+  const columns = splitIntoColumns(measured).map(splitAtImages)
+  const tails = measured.flatMap(({ tails = [] }) => tails.map(tail => [tail]))
+  return [...columns.flat(), ...tails].map(column => {
     const paragraphs = column.map(({ paragraph, rect }, index) => ({
       ...paragraph,
       spaceBefore: Math.max(0, rect.top - (column[index - 1]?.rect.bottom ?? rect.top)),
@@ -140,7 +214,8 @@ export function readTextBlocks(blocks: Element[], role: TextShape['role'], conte
     const extra = Math.max(spare, Math.min(rect.width * WIDTH_ALLOWANCE, 16))
     const shift = align === 'center' ? extra / 2 : (align === 'end') === isRtl ? 0 : extra
     const box = toBox(new DOMRect(rect.x - shift, rect.y, rect.width + extra, rect.height), context.slide)
-    return { type: 'text', role, box, paragraphs: joinNumbering(paragraphs) }
+    const isContinuation = !columns.some(([first]) => first === column)
+    return { type: 'text', role: isContinuation ? 'other' : role, box, paragraphs: joinNumbering(paragraphs) }
   })
 }
 
@@ -183,22 +258,25 @@ export function readCode(pre: Element, context: SlideContext): TextShape {
 }
 
 function readCell(cell: Element, context: SlideContext): TableCell {
+  const nodes = [...cell.childNodes]
+  const images = listNonTextElements(nodes).filter(isVisible).map(measureElement)
+  if (images.length > 0) context.addInlineImage(mergeRects([...nodes.flatMap(listTextRects), ...images]), nodes)
   const style = getComputedStyle(cell)
   const width = parsePixels(style.borderBottomWidth)
   return {
-    paragraphs: [readParagraph(cell, [...cell.childNodes], context)],
+    paragraphs: images.length > 0 ? [] : [readParagraph(cell, nodes, context)],
     fill: getFill(cell),
     borderBottom: width > 0 ? { width, color: toHexColor(style.borderBottomColor, getBackground(cell)) } : undefined,
     padding: { left: parsePixels(style.paddingLeft), right: parsePixels(style.paddingRight) },
   }
 }
 
-/** Whether a table is a plain grid, without merged cells or lists. */
+/** Whether a table is a plain grid, without merged cells, lists or a caption. */
 export function isRegularTable(table: HTMLTableElement): boolean {
   const rows = [...table.rows]
   return (
     rows.length > 0 &&
-    table.querySelector('ul, ol') === null &&
+    table.querySelector('ul, ol, caption') === null &&
     rows.every(
       ({ cells }) =>
         cells.length === rows[0]?.cells.length && [...cells].every(cell => cell.colSpan * cell.rowSpan === 1),

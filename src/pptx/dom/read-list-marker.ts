@@ -30,5 +30,6 @@ export function readMarker(item: Element, position: number): { marker?: ListMark
   if (list.matches('.choices') && !item.querySelector('button > b')) return {}
   const number = list.start + position
   if (list.start < 1 || number > MAX_START_NUMBER) return { label: `${number}.` }
-  return { marker: { type: 'number', scheme: 'arabicPeriod', start: number } }
+  const scheme = list.matches('.choices') ? 'alphaLcPeriod' : 'arabicPeriod'
+  return { marker: { type: 'number', scheme, start: number } }
 }

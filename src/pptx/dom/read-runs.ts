@@ -14,10 +14,19 @@ const SKIPPED_ELEMENTS = '.list-marker, .choices button > b, .actor-symbol, inpu
 const DISPLAY_SIZE = 30
 const DISPLAY_SCALE = 0.92
 const MIN_BOLD_WEIGHT = 550
+/** Stands for a formula that becomes an image. */
+export const FORMULA_MARK = '\uFFFC'
 const LEFT_TO_RIGHT_MARK = '\u200E'
+/** The combining character for each accent that KaTeX writes. */
+const ACCENTS: Record<string, string> = { 'ˉ': '\u0304', '^': '\u0302', '~': '\u0303', '˙': '\u0307' }
 const RE_SPACED_OPERATOR = /^[=<>≤≥≠≈+−×⋅→∈]$/
 
-/** Whether a formula needs nothing but italics, superscripts and subscripts, such as `E = mc^2`. */
+/** Returns the combining character if the element is an accent on one letter, such as `\bar{x}`. */
+function getAccent(element: Element | null): string | undefined {
+  return element?.matches('mover[accent] > mi + mo') ? ACCENTS[element.textContent] : undefined
+}
+
+/** Whether a formula needs nothing but italics, accents, superscripts and subscripts, such as `E = mc^2`. */
 function isSimpleFormula(formula: Element): boolean {
   const nodes = [...formula.querySelectorAll('semantics *:not(annotation)')]
   return (
@@ -25,18 +34,20 @@ function isSimpleFormula(formula: Element): boolean {
     formula.closest('.katex-display') === null &&
     nodes.every(
       node =>
-        node.matches(`${MATH_TOKENS}, mrow, msup, msub`) &&
+        (node.matches(`${MATH_TOKENS}, mrow, msup, msub`) || getAccent(node.lastElementChild)) &&
         !node.matches(':is(msup, msub) :is(msup, msub)') &&
         (node.getAttribute('mathvariant') ?? 'normal') === 'normal',
     )
   )
 }
 
-/** Whether PowerPoint text can express everything inside an element. */
-export function isEditableText(element: Element): boolean {
-  return [...element.querySelectorAll('*:not(.katex *)')].every(child =>
-    child.matches('.katex') ? isSimpleFormula(child) : child.matches(TEXT_ELEMENTS),
-  )
+/** Lists the outermost elements among and inside the nodes that PowerPoint text can't express. */
+export function listNonTextElements(nodes: readonly Node[]): Element[] {
+  return nodes.flatMap(node => {
+    if (!(node instanceof Element)) return []
+    if (node.matches('.katex')) return isSimpleFormula(node) ? [] : [node]
+    return node.matches(TEXT_ELEMENTS) ? listNonTextElements([...node.childNodes]) : [node]
+  })
 }
 
 /** Returns the colour behind marked text or a highlighted line of code. */
@@ -82,7 +93,7 @@ export function createRun(text: string, element: Element, resolveLink: LinkResol
 
 function readFormula(formula: Element, base: TextRun): TextRun[] {
   return [...formula.querySelectorAll(MATH_TOKENS)].flatMap((token): TextRun[] => {
-    if (token.parentElement?.closest(MATH_TOKENS)) return []
+    if (token.parentElement?.closest(MATH_TOKENS) || getAccent(token)) return []
     // Invisible operators, such as function application, have no glyph.
     const text = token.textContent.replaceAll(/[\u2061-\u2064]/g, '')
     const scriptParent = token.closest(':is(msup, msub) > :last-child')?.parentElement
@@ -92,7 +103,14 @@ function readFormula(formula: Element, base: TextRun): TextRun[] {
     const isFunction = token.nextElementSibling?.textContent === '\u2061'
     const suffix = !script && (isFunction || (token.matches('mo') && text === ',')) ? '\u2009' : ''
     const isItalic = token.matches('mi:not([mathvariant])') && [...text].length === 1
-    return [{ ...base, text: isSpaced ? ` ${text} ` : text + suffix, isItalic, script }]
+    return [
+      {
+        ...base,
+        text: isSpaced ? ` ${text} ` : text + (getAccent(token.nextElementSibling) ?? '') + suffix,
+        isItalic,
+        script,
+      },
+    ]
   })
 }
 
@@ -106,6 +124,7 @@ function readNode(node: Node, resolveLink: LinkResolver): TextRun[] {
   if (!(node instanceof Element) || node.matches(SKIPPED_ELEMENTS)) return []
   if (node.matches('br')) return [createRun('\n', parent, resolveLink)]
   if (!isVisible(node)) return []
+  if (node.matches('.katex') && !isSimpleFormula(node)) return [createRun(FORMULA_MARK, parent, resolveLink)]
   if (node.matches('.katex')) return keepLeftToRight(readFormula(node, createRun('', parent, resolveLink)), parent)
   const runs = [...node.childNodes].flatMap(child => readNode(child, resolveLink))
   if (node.matches(':not(pre) > code')) return keepLeftToRight(runs, parent)

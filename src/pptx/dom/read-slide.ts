@@ -4,10 +4,12 @@
  */
 import type { Box, LinkShape, PptxSlide, PptxTheme, Shape, TextShape } from '../types.ts'
 import type { SlideContext } from './read-blocks.ts'
+import type { OriginalImage } from './read-original.ts'
 import type { LinkResolver } from './read-runs.ts'
 import { getBackground, isVisible, mergeRects, parsePixels, toBox, toHexColor } from './measure.ts'
 import { isRegularTable, readCode, readTable, readTextBlocks } from './read-blocks.ts'
-import { isEditableText } from './read-runs.ts'
+import { readOriginalImage } from './read-original.ts'
+import { listNonTextElements } from './read-runs.ts'
 
 export interface ImageRegion {
   type: 'region'
@@ -15,6 +17,11 @@ export interface ImageRegion {
   alt: string
   isPhoto: boolean
   hasVideo: boolean
+  /** Part of a text or table, which must stay visible while the region is rasterized. */
+  isInline?: boolean
+  original?: OriginalImage
+  /** The video that the region stands for. */
+  videoUrl?: string
 }
 
 export interface SlideContent extends Omit<PptxSlide, 'shapes'> {
@@ -58,8 +65,8 @@ function collectText(node: Node): string {
   return label || Array.from(node.childNodes, collectText).join(' ')
 }
 
-function getAltText(element: Element): string {
-  return collectText(element).replaceAll(/\s+/g, ' ').trim()
+function getAltText(...nodes: Node[]): string {
+  return nodes.map(collectText).join(' ').replaceAll(/\s+/g, ' ').trim()
 }
 
 /** Some illustrations draw beyond their SVG, up to the edge of the slide. */
@@ -87,30 +94,48 @@ function getPaintedRect(element: Element): DOMRect {
   return new DOMRect(x - REGION_MARGIN, y - REGION_MARGIN, width + 2 * REGION_MARGIN, height + 2 * REGION_MARGIN)
 }
 
-function readRegion(element: Element, { slide, resolveLink }: SlideContext): (ImageRegion | LinkShape)[] {
-  const box = toBox(getPaintedRect(element), slide)
-  if (box.width === 0 || box.height === 0) return []
-  markExported(element, 'image')
-  const links = [element, ...element.querySelectorAll('a')].flatMap((anchor): LinkShape[] => {
+function readLinkAreas(nodes: Node[], { slide, resolveLink }: SlideContext): LinkShape[] {
+  const elements = nodes.flatMap(node => (node instanceof Element ? [node, ...node.querySelectorAll('a')] : []))
+  return elements.flatMap((anchor): LinkShape[] => {
     const link = anchor.matches('a') && isVisible(anchor) ? resolveLink(anchor) : undefined
     return link
       ? [{ type: 'link', box: toBox(anchor.getBoundingClientRect(), slide), label: getAltText(anchor), link }]
       : []
   })
+}
+
+function readInlineRegion(rect: DOMRect, nodes: Node[], context: SlideContext): (ImageRegion | LinkShape)[] {
+  const [box, alt] = [toBox(rect, context.slide), getAltText(...nodes)]
+  if (box.width === 0 || box.height === 0) return []
+  const region = { type: 'region', box, alt, isPhoto: false, hasVideo: false, isInline: true } as const
+  return [region, ...readLinkAreas(nodes, context)]
+}
+
+function readRegion(element: Element, context: SlideContext): (ImageRegion | LinkShape)[] {
+  const box = toBox(getPaintedRect(element), context.slide)
+  if (box.width === 0 || box.height === 0) return []
+  const original = readOriginalImage(element, context.slide)
+  markExported(element, 'image')
+  const links = readLinkAreas([element], context)
   const isPhoto = element instanceof HTMLImageElement && /^data:image\/jpeg|\.jpe?g(?:\?|$)/i.test(element.src)
   const hasVideo = element.matches('video, :has(video)')
-  return [{ type: 'region', box, alt: getAltText(element), isPhoto, hasVideo }, ...links]
+  const videoUrl = (element.querySelector('[data-video]') ?? element).getAttribute('data-video') ?? undefined
+  return [{ type: 'region', box, alt: getAltText(element), isPhoto, hasVideo, original, videoUrl }, ...links]
 }
 
 function getTextRole(element: Element): TextShape['role'] | undefined {
-  if (!element.matches(TEXT_BLOCKS) || !isEditableText(element)) return undefined
+  if (!element.matches(TEXT_BLOCKS) || element.matches('[data-video], :has([data-video])')) return undefined
+  // A list is read item by item.
+  const images = element.matches('ul, ol') ? [] : listNonTextElements([...element.childNodes])
+  if (!images.every(image => image.matches('.katex:not(.katex-display *)'))) return undefined
   return element.matches('h1') ? 'title' : element.matches(SECONDARY_TEXT) ? 'other' : 'body'
 }
 
 function readElement(element: Element, context: SlideContext): SlideContent['shapes'] {
   if (element.matches(CONTAINERS) && !hasOwnText(element)) return readChildren(element, context)
   const isTable = element instanceof HTMLTableElement && isRegularTable(element)
-  if (!(isTable || element.matches('pre')) || !isEditableText(element)) return readRegion(element, context)
+  const isCode = element.matches('pre') && listNonTextElements([...element.childNodes]).length === 0
+  if (!isTable && !isCode) return readRegion(element, context)
   markExported(element, 'text')
   return [isTable ? readTable(element, context) : readCode(element, context)]
 }
@@ -158,7 +183,18 @@ function createLinkResolver(pageIds: string[]): LinkResolver {
  * @param pageIds the element IDs of all exported pages, in order
  */
 export function readSlide(slide: Element, pageIds: string[]): SlideContent {
-  const context = { slide, resolveLink: createLinkResolver(pageIds) }
+  // An image in a text must not cover its letters, and one in a table must not be covered by its cell.
+  const behind: SlideContent['shapes'] = []
+  const inFront: SlideContent['shapes'] = []
+  const context: SlideContext = {
+    slide,
+    resolveLink: createLinkResolver(pageIds),
+    addInlineImage: (rect, nodes) => {
+      const isInCell = nodes[0]?.parentElement?.closest('table')
+      for (const shape of readInlineRegion(rect, nodes, context))
+        (isInCell || shape.type === 'link' ? inFront : behind).push(shape)
+    },
+  }
   const root = slide.querySelector('.slidev-layout')
   if (!root) return { layout: 'blank', background: getBackground(slide), shapes: readRegion(slide, context) }
   const content = readElement(root, context)
@@ -166,12 +202,13 @@ export function readSlide(slide: Element, pageIds: string[]): SlideContent {
   // Images go behind the text, because an illustration may fill the slide.
   const shapes = [
     ...content.filter(({ type }) => type === 'region'),
+    ...behind,
     ...content.filter(({ type }) => type !== 'region'),
   ]
   return {
     layout: [...root.classList].find(name => !['slidev-layout', 'podium', 'framed'].includes(name)) ?? 'default',
     background: getBackground(root),
-    shapes: [...shapes, ...footer.shapes],
+    shapes: [...shapes, ...inFront, ...footer.shapes],
     slideNumber: footer.slideNumber,
   }
 }
@@ -189,6 +226,7 @@ export function readTheme(): PptxTheme {
     text: readColor('--ink'),
     mutedText: readColor('--ink-soft'),
     surface: readColor('--raised'),
+    isOwnFont: style.getPropertyValue('--own-font').trim() !== '',
     accents: [0, 1, 2, 3, 4].map(index => readColor(`--part-${index}`)),
   }
 }

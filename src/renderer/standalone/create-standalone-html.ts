@@ -33,17 +33,14 @@ function serialize(root: Element): string {
   return parent.getHTML({ shadowRoots })
 }
 
-/**
- * Stores each file once per slide, not once per click. The player copies it from the slide's last page, which is the
- * only one that appears without scripts.
- */
+/** Stores each file once, where it appears last. The player copies it to the other pages. */
 function shareMedia(pages: readonly StandalonePage[]): void {
   const ids = new Map<string, number>()
-  for (const [index, { element, slide }] of [...pages.entries()].reverse()) {
+  for (const { element } of pages.toReversed()) {
     for (const media of element.querySelectorAll(':is(img, video, audio)[src]')) {
       const url = media.getAttribute('src')!
-      if (!ids.has(url)) ids.set(url, ids.size)
-      else if (pages[index + 1]?.slide === slide) media.removeAttribute('src')
+      if (ids.has(url)) media.removeAttribute('src')
+      else ids.set(url, ids.size)
       media.setAttribute('data-media', String(ids.get(url)))
       media.removeAttribute('autoplay')
       media.toggleAttribute('controls', !media.matches('img'))
@@ -52,7 +49,10 @@ function shareMedia(pages: readonly StandalonePage[]): void {
 }
 
 /** Changes the pages' elements. */
-export function createStandaloneHtml(pages: readonly StandalonePage[], { title, language, css, rootClass = '' }: StandaloneOptions): string {
+export function createStandaloneHtml(
+  pages: readonly StandalonePage[],
+  { title, language, css, rootClass = '' }: StandaloneOptions,
+): string {
   shareMedia(pages)
   const sections = pages.map(({ element, slide }, index) => {
     const classes = `podium-page${pages[index + 1]?.slide === slide ? ' is-partial' : ''}`

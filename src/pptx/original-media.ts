@@ -1,0 +1,31 @@
+import type { ImageRegion } from './dom/read-slide.ts'
+import type { ImageShape, MediaFile } from './types.ts'
+import { DEFAULT_ORIENTATION } from '../images/exif-orientation.ts'
+import { isGif } from '../images/strip-gif.ts'
+import { isJpeg, readJpegOrientation } from '../images/strip-jpeg.ts'
+import { isMp4 } from '../images/strip-mp4.ts'
+import { isPng } from '../images/strip-png.ts'
+import { isWebm } from '../images/strip-webm.ts'
+
+/** Only what every viewer shows as a browser does. Not all of them read WebP, or apply a photo's orientation. */
+function toImageFile(bytes: Uint8Array): MediaFile | undefined {
+  if (isJpeg(bytes)) return readJpegOrientation(bytes) === DEFAULT_ORIENTATION ? { format: 'jpeg', bytes } : undefined
+  return isPng(bytes) ? { format: 'png', bytes } : isGif(bytes) ? { format: 'gif', bytes } : undefined
+}
+
+/** Fetches a URL of the page. It may fail: a custom slide can show a file of another site, which scripts may not read. */
+type Loader = (url: string) => Promise<Uint8Array>
+
+/** Returns the image that a region shows, or undefined if the region has to be rasterized. */
+export async function loadOriginalImage({ original, alt }: ImageRegion, load: Loader): Promise<ImageShape | undefined> {
+  if (!original) return undefined
+  const { url, ...placement } = original
+  const image = await load(url).then(toImageFile, () => undefined)
+  return image && { type: 'image', alt, image, ...placement }
+}
+
+export async function loadVideo({ videoUrl }: ImageRegion, load: Loader): Promise<MediaFile | undefined> {
+  const bytes = videoUrl === undefined ? undefined : await load(videoUrl).catch(() => undefined)
+  if (!bytes) return undefined
+  return isMp4(bytes) ? { format: 'mp4', bytes } : isWebm(bytes) ? { format: 'webm', bytes } : undefined
+}

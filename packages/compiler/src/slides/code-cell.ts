@@ -1,4 +1,5 @@
 /** Keeps code and its output, as in a notebook cell, on one slide. */
+import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
 import type { RootContent } from 'mdast'
 import type { Slide } from '../slide.ts'
 import { fitsBeside } from '../fit/fit-comparison.ts'
@@ -14,10 +15,22 @@ export function isCodeCell([input = [], outputs = [], ...others]: RootContent[][
   return code?.type === 'code' && others.length === 0 && outputs.length > 0 && [...printed, ...outputs].every(isOutput)
 }
 
-/** Puts a plot beside its code, and any other output below it. Returns undefined if the code is too long for that. */
+/**
+ * Puts a plot beside its code, and other output below it, or beside it if only that fits. Returns undefined if the code is
+ * too long for a plot, or if the cell fits only without the text above it.
+ */
 export function arrangeCodeCell(slide: Slide): Slide | undefined {
   const blocks = slide.slots.flatMap(({ nodes }) => nodes)
-  if (!blocks.some(isImageBlock)) return { ...slide, layout: 'stack', body: [...slide.body, ...blocks], slots: [] }
+  if (!blocks.some(isImageBlock)) {
+    const toStack = (body: RootContent[]): Slide => ({ ...slide, layout: 'stack', body: [...body, ...blocks], slots: [] })
+    const arrange = (body: RootContent[]) => {
+      if (tryFitStack({ ...toStack(body), isPart: true })) return toStack(body)
+      const [, output] = slide.slots
+      const isNarrow = output?.nodes.every(({ type }) => type === 'code') && fitsBeside({ ...slide, body, slots: [output] })
+      return isNarrow && fitsBeside({ ...slide, body }, true) ? { ...slide, body } : undefined
+    }
+    return arrange(slide.body) ?? (slide.body.length > 0 && arrange([]) ? undefined : toStack(slide.body))
+  }
   const [code, plot] = slide.slots
   const isSinglePlot = plot?.nodes.length === 1 && code?.nodes.every(({ type }) => type === 'code')
   return code && isSinglePlot && fitsBeside({ ...slide, slots: [code] }, true) ? slide : undefined

@@ -42,17 +42,19 @@ export function splitAtColumns(
     const lead = before.blocks.at(-1)
     const hasLeadIn =
       lead !== undefined && isParagraph(lead) && !isImageBlock(lead) && (isLeadIn(lead) || before.blocks.length === 1)
-    const beside =
-      group === undefined
-        ? undefined
-        : createSideBySideSlide(section, plan, hasLeadIn ? [lead] : [], columnBlocks, context)
+    const createWith = (text: RootContent[]) =>
+      group === undefined ? undefined : createSideBySideSlide(section, plan, text, columnBlocks, context)
+    const withLead = hasLeadIn ? createWith([lead]) : undefined
+    const isCell = isCodeCell([columnBlocks.slice(0, 1), columnBlocks.slice(1)])
+    // A cell stays with its output rather than with the text above it.
+    const beside = withLead ?? (!hasLeadIn || isCell ? createWith([]) : undefined)
     if (beside) {
-      before.blocks = hasLeadIn ? before.blocks.slice(0, -1) : before.blocks
+      before.blocks = withLead ? before.blocks.slice(0, -1) : before.blocks
       // A short remainder at the end of the section goes to the notes.
       const rest = blocks.slice(to)
       const movesToNotes =
         !isReading(context) &&
-        !isCodeCell([columnBlocks.slice(0, 1), columnBlocks.slice(1)]) &&
+        !isCell &&
         rest.length <= MAX_TRAILING_PARAGRAPHS &&
         rest.every(block => isNotesOnly(block) || (isProse(block) && !isMarked(block, context)))
       out.push(

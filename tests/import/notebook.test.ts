@@ -190,7 +190,8 @@ it.each([
   ['a data frame', createFrame(4, 6), 'row5'],
   ['a series', print(Array.from({ length: 12 }, (_, at) => `row${at}    ${at}`).join('\n')), 'row11'],
 ])('keeps %s with its code below a long introduction', async (_, output, last) => {
-  const lead = 'Sometimes there is other data at the end of the file, so it is important to look at its last rows too, like this:'
+  const lead =
+    'Sometimes there is other data at the end of the file, so it is important to look at its last rows too, like this:'
   const slides = compileSlides((await importCells(markdown(lead), code('# The last rows\nshow()', [output]))).text)
   expect(slides.find(slide => slide.includes('show()'))).toContain(last)
   expect(slides.join()).toContain(lead)

@@ -36,11 +36,12 @@ function findAuthorCaption({ command }: SceneStep, { commands }: SceneScript) {
 /** Statements without which a command's last click would be a surprise. */
 const RE_CAUSE = /^(?:refused|warning|unschedulable|preempt|taint-evict|toleration|node-lost|probe-unready|released)$/
 
-/** Print has the start, each command's first and last click, and those with a cause or the author's caption. */
+/** Print has the start, each command's first and last click, the middle of a long one, causes and authors' captions. */
 function isPrinted(step: SceneStep, script: SceneScript): boolean {
   const { click = 1, total } = step.command ?? {}
   const hasCause = step.statements.some(({ key }) => RE_CAUSE.test(key))
-  return click === 1 || click === total || hasCause || findAuthorCaption(step, script) !== undefined
+  const isHalfway = total !== undefined && total >= 5 && click === Math.ceil(total / 2)
+  return click === 1 || click === total || isHalfway || hasCause || findAuthorCaption(step, script) !== undefined
 }
 
 function findProblems({ steps, labels, warnings: unmodelled }: PlayedBlock, script: SceneScript): BlockDiagnostic[] {

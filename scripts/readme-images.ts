@@ -4,25 +4,21 @@ import type { Browser, Page } from 'playwright-core'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { stripVTControlCharacters } from 'node:util'
-import { parseSync } from '@slidev/parser'
 import { launchChromium } from '../src/build/chromium.ts'
-import { compileArticle } from '../src/build/deck/compile.ts'
 import { escapeHtml } from '../src/build/meta-tags.ts'
 import { parseCommandLine, projectRoot, runAndReport } from '../src/build/run-command.ts'
-import { withTemporaryFolder } from '../src/build/temporary-folder.ts'
 import { UserError } from '../src/errors.ts'
 import { SLIDEV_SELECTORS } from '../src/slidev/shared/slidev-internals.ts'
+import { captureLayouts, captureThemes } from './capture-galleries.ts'
 import { captureOutline } from './capture-outline.ts'
 import { renderNightAnimation } from './render-night-animation.ts'
 import { renderSceneGallery } from './render-scene-gallery.ts'
 
 const OUTPUT = join(projectRoot, 'docs/images')
 const SAMPLE_ARTICLE = join(projectRoot, 'src/cli/init/template/talk.md')
-const GALLERY_ARTICLE = join(projectRoot, 'scripts/layout-gallery.md')
 
 const TALK_SLIDE = 'deployment-life?clicks=3'
 /** The headings of the sample article that the README shows, with their slides' route aliases. */
@@ -75,6 +71,7 @@ async function takeScreenshot(page: Page, url: string, selector = `${SLIDEV_SELE
 }
 
 async function saveImage(name: string, content: Buffer | string): Promise<void> {
+  await mkdir(dirname(join(OUTPUT, name)), { recursive: true })
   await writeFile(join(OUTPUT, name), content)
   console.log(`docs/images/${name}`)
 }
@@ -122,22 +119,8 @@ async function captureSampleArticle(browser: Browser): Promise<void> {
   })
 }
 
-async function captureLayouts(browser: Browser): Promise<void> {
-  let layouts: string[] = []
-  await withTemporaryFolder(tmpdir(), async outDir => {
-    const { entry } = await compileArticle(GALLERY_ARTICLE, { outDir })
-    layouts = parseSync(await readFile(entry, 'utf8'), entry).slides.map(({ frontmatter }) => frontmatter.layout)
-  })
-  await mkdir(join(OUTPUT, 'layouts'), { recursive: true })
-  await withPresentation([GALLERY_ARTICLE], async waitForUrl => {
-    const url = await waitForUrl(RE_SLIDES_URL)
-    const page = await openPage(browser, CANVAS, 0.75)
-    for (const layout of new Set(layouts)) {
-      const slide = `${url}${layouts.indexOf(layout) + 1}?clicks=99`
-      await saveImage(`layouts/${layout}.png`, await takeScreenshot(page, slide))
-    }
-    await page.close()
-  })
+async function saveImages(images: [path: string, image: Buffer][]): Promise<void> {
+  for (const [path, image] of images) await saveImage(path, image)
 }
 
 const GROUPS = new Map(
@@ -145,7 +128,8 @@ const GROUPS = new Map(
     talk: captureTalk,
     article: captureSampleArticle,
     outline: async (browser: Browser) => saveImage('outline.png', await captureOutline(browser)),
-    layouts: captureLayouts,
+    layouts: async () => saveImages(await captureLayouts()),
+    themes: async (browser: Browser) => saveImages(await captureThemes(browser)),
     scenes: renderSceneGallery,
   }),
 )
@@ -158,7 +142,6 @@ await runAndReport(async () => {
   const { positionals } = parseCommandLine(usage, {})
   const unknown = positionals.find(name => !GROUPS.has(name))
   if (unknown) throw new UserError(`unknown group "${unknown}". Valid groups: ${[...GROUPS.keys()].join(', ')}`)
-  await mkdir(OUTPUT, { recursive: true })
   const browser = await launchChromium()
   try {
     for (const [name, capture] of GROUPS) {

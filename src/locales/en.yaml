@@ -542,7 +542,7 @@ exercises:
   begin: Start here
   begin-key: Start the exercise on this slide (t)
   starting: The cluster is starting…
-  nobody: Unknown exercise. Run “podium tasks” to list the built-in ones.
+  nobody: Unknown exercise. Run “podium exercises” to list the built-in ones.
   print: Print
   unknown: Exercise “{id}” was not found. Choose one below.
   broken: 'This exercise could not start: {why}'

@@ -541,7 +541,7 @@ exercises:
   begin: Commencer ici
   begin-key: Commencer l’exercice sur cette diapositive (t)
   starting: Le cluster démarre…
-  nobody: Exercice inconnu. Lancez « podium tasks » pour afficher les exercices fournis.
+  nobody: Exercice inconnu. Lancez « podium exercises » pour afficher les exercices fournis.
   print: Imprimer
   unknown: L’exercice « {id} » est introuvable. Choisissez-en un ci-dessous.
   broken: 'Impossible de démarrer cet exercice : {why}'

@@ -124,7 +124,7 @@ function renderMaster(surface: Surface, context: PartContext): PartContent {
   return { shapes, background: renderSurface(surface, context) }
 }
 
-/** @param sample a slide on the layout's own surface, which provides a text colour that is readable there */
+/** `sample` is a slide on the layout's own surface. It provides a text colour that is readable there. */
 function renderLayout(layout: StandardLayout, sample: PptxSlide | undefined, context: PartContext): string[] {
   const [sampleText] = sample ? assignPlaceholders(sample).keys() : []
   const color = sampleText?.paragraphs[0]?.runs[0]?.color

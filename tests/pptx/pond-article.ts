@@ -42,6 +42,10 @@ if (pond) {
 b) Owls
 c) Bats
 
+## Winter
+
+The pond rests.
+
 ## Budget
 
 <!-- slide: hide -->
@@ -59,6 +63,7 @@ export function expectPondSlides(bytes: Uint8Array): void {
     'Growth',
     'Code',
     'Night',
+    'Winter',
     'Questions?',
   ])
   const [, list, table, formula, code, night] = slides

@@ -96,6 +96,14 @@ it.each([
   expect((await loadBlockFrames(scripts.get(title)!, 'en')).captions.join(' ').replace(/\s/g, ' ')).toContain(sentence)
 })
 
+it('shows no error in the time strip before it happens', async () => {
+  const { frames } = await loadBlockFrames(scripts.get('A node fails at night')!, 'en')
+  const hasErrors = drawScene(frames, translator('en', readMessages('en'))).map(({ parts }) =>
+    parts.some(({ id, marks }) => id.startsWith('strip/') && marks.includes('--failure')),
+  )
+  expect([hasErrors[0], hasErrors.at(-1)]).toEqual([false, true])
+})
+
 it('lists every built-in scene with its description', async () => {
   for (const name of listSceneNames()) expect(page).toContain(`\`${name}\`<br>${await describeScene(name, 'en')} |`)
 })

@@ -98,6 +98,12 @@ export function drawVisitorFigure({ x, y, w }: Box, { value, label, colour, shar
 const STRIP = { rows: 3, rowHeight: 11, columnWidth: 15.5, dot: 8 }
 export const STRIP_HEIGHT = STRIP.rows * STRIP.rowHeight
 
+/** Rounds a fraction of the strip down to a whole column, so that no column shows what hasn't happened yet. */
+export function floorToColumn({ w }: Box, fraction: number): number {
+  const columns = Math.floor(w / STRIP.columnWidth)
+  return Math.floor(fraction * columns + 1e-6) / columns
+}
+
 /**
  * Draws part of a strip in which each column is an equal share of the time. Crosses are visitors who got an error.
  * @param box the whole strip

@@ -14,6 +14,7 @@ import {
   drawVisitorFigure,
   drawVisitorLane,
   FIGURE_HEIGHT,
+  floorToColumn,
   served,
 } from './visitors.ts'
 import { drawHeader } from './workload-header.ts'
@@ -181,9 +182,10 @@ function drawSummary({ service, figure, pods }: WorkloadChart, layout: WorkloadL
 /** Each step adds a part to the strip, so that the earlier ones stay as they are. */
 function drawStrip({ strip }: WorkloadChart, { strip: box }: WorkloadLayout): StagedPiece[] {
   if (!strip || !box) return []
+  const stops = strip.stops.map(stop => floorToColumn(box, stop))
   const parts = [
     drawTimeStrip(box, [0, 1]),
-    ...strip.stops.map((stop, index) => drawTimeStrip(box, [strip.stops[index - 1] ?? 0, stop], strip.outages)),
+    ...stops.map((stop, index) => drawTimeStrip(box, [stops[index - 1] ?? 0, stop], strip.outages)),
   ]
   return parts.flatMap((part, index) => (part ? [{ id: `strip/${index}`, stage: 'time', ...part }] : []))
 }

@@ -37,7 +37,7 @@ vi.mock('../../src/components/slide/client.ts', () => ({
 
 const slots = { default: () => [h('h1', 'Who?'), h('ul', [h('li', 'Ada'), h('li', 'Bob')])] }
 function getHiddenItems(slide: ReturnType<typeof mount>) {
-  return slide.findAll('li.waiting').map(item => item.text().replace(/^\d/, ''))
+  return slide.findAll('li.waiting').map(item => item.text().replace(/^[a-z](?=[A-Z])/, ''))
 }
 
 it.each([

@@ -33,7 +33,7 @@ export interface GeometryOptions {
 /** Minimum size in canvas px for the article's body text, and where the layouts put it. */
 const BODY_TEXT = {
   minimum: 18,
-  within: '.slide-text, .side, .cover-text, .section-text, .end-text',
+  within: '.slide-text, .slide-caption, .slide-closing, .side, .cover-text, .section-text, .end-text',
   but: 'code, pre, kbd, sup, sub, svg, .scene',
 }
 

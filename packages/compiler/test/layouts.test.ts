@@ -9,7 +9,7 @@ import { layOutBlocks } from '../src/layouts/lay-out-blocks.ts'
 import { toPlainText } from '../src/markdown/nodes.ts'
 import { parseMarkdown } from '../src/markdown/parse.ts'
 
-const SIZES: Record<string, [number, number]> = { square: [900, 900], small: [600, 340] }
+const SIZES: Record<string, [number, number]> = { square: [900, 900], small: [600, 340], chart: [900, 580] }
 
 function findImage(url: string) {
   const [width, height] = SIZES[url.split('.')[0]!] ?? [1600, 900]
@@ -72,6 +72,14 @@ describe('the shape of the Markdown', () => {
     ['placeholder', '<img src="https://example.org/layers.png" alt="Layer_Diagram_v2">'],
   ])('picks %s for %j', (layout, markdown) => {
     expect(getLayouts(markdown)).toEqual([layout])
+  })
+
+  it('puts an image beside a long title and caption if it is larger there', () => {
+    const section = `${SENTENCE}\n\n![Waves](chart.png)`
+    expect(getLayouts(section)).toEqual(['picture'])
+    expect(getLayouts(section, 'Every retry is a bet that the server still has some room to spare')).toEqual([
+      'picture-text',
+    ])
   })
 
   it('falls back rather than break a word', () => {

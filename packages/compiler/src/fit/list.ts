@@ -103,7 +103,7 @@ function getItemsSource(slide: Slide, list: List): Slide['source'] {
 }
 
 /** Share of the available height that the text above a figure may take. */
-export const MAX_LEAD_SHARE = 0.4
+const MAX_LEAD_SHARE = 0.4
 
 /** Fits the text above a figure into its share of the height. */
 export function fitLead(

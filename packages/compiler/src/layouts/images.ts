@@ -2,6 +2,7 @@ import type { Image, Paragraph, RootContent } from 'mdast'
 import type { Json } from '../deck-config.ts'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import { formatLabel } from '../generated-labels.ts'
+import { isMediaFile } from '../images/media.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
 import { createText } from '../markdown/nodes.ts'
 import { body, columns } from '../measure/geometry.ts'
@@ -27,13 +28,29 @@ export function hasTextBesideImage({ lead, figures, closing }: SlideContent): bo
   return !isPanorama(block) && measureCaption([...lead, ...closing]) > (isWide ? getCaptionHeight(2) : 0)
 }
 
-const BESIDE = { width: 350, gap: 22 }
+const BESIDE = { width: 350, gap: 22, image: { width: 436, height: 428 } }
+/** The white plate's padding and border. */
+const PLATE = 26
+
+/** Whether a long title and a caption would leave an image smaller than it is beside them. */
+function isLargerBeside(image: Image, content: SlideContent, space: SlideSpace): boolean {
+  const ratio = getAspectRatio(image)
+  const beside = Math.min(BESIDE.image.width, BESIDE.image.height * ratio)
+  const hasSize = image.data?.width !== undefined && !image.data.drawing && !isMediaFile(image.url)
+  return (
+    hasSize &&
+    content.lead.length > 0 &&
+    content.closing.length === 0 &&
+    beside > (getFigureHeight(content, space) - PLATE) * ratio
+  )
+}
 
 /** The title and text in a column beside the image. Otherwise the title stays at the top. */
 export function arrangeImageBesideText(content: SlideContent, space: SlideSpace): Arrangement | undefined {
   const { lead, figure, figures, closing } = content
   const isImage = figure !== undefined && isImageBlock(figure)
-  if (!hasTextBesideImage(content) && !(space.isRequested && isImage)) return undefined
+  const isChosen = isImage && (space.isRequested || isLargerBeside(figure.children[0], content, space))
+  if (!isChosen && !hasTextBesideImage(content)) return undefined
   const blocks = [...lead, ...figures.filter(block => !isImageBlock(block)), ...closing]
   for (const [size, text] of [
     ['medium', 25],

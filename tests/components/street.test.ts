@@ -8,7 +8,7 @@ import { STREET_STEPS } from '../../talk/components/street/steps.ts'
 
 /** Each window's name and action, and the message in the simulator's trace that it stands for. */
 const WINDOWS = [
-  ['node controller taints node-2', 'node-controller patch nodes'],
+  ['node lifecycle controller taints node-2', 'node-controller patch nodes'],
   ['EndpointSlice controller marks B not ready', 'endpoint-slice-controller update endpointslices'],
   ['kube-proxy stops traffic to B', 'kube-proxy iptables-restore'],
   ['taint-eviction controller evicts B', 'delete pods'],
@@ -47,4 +47,9 @@ it('points to the exercises with a URL that fits, a link without it, or a hint i
   expect(getExercisesLabel('en', 'example.org/play')).toBe('Exercises: example.org/play')
   expect(getExercisesLabel('en', 'training.example.org/courses/kubernetes/architecture/play')).toBe('Try the exercises')
   expect(getExercisesLabel('en')).toBe('Exercises are on the talk’s website')
+})
+
+it('also points to the handout in print', () => {
+  expect(getExercisesLabel('en', 'a.org/play', true)).toBe('Handout, exercises: a.org/play')
+  expect(getExercisesLabel('en', undefined, true)).toBe('Handout and exercises on the site')
 })

@@ -16,9 +16,10 @@ function renderArticleText(markdown: string, plan: SlideConfig = {}): string {
   return frontmatter.articleNotes ? renderArticlePassages(note!, frontmatter.articleNotes) : ''
 }
 
+/** Only its marked sentence goes on the slide. */
 const long =
   'A *pod* has one address, and that is what its containers share with each other as long as it lives. ' +
-  'Each of them can be reached there by the others, at a port of its own. '
+  '<!-- slide: key -->Each of them can be reached there by the others, at a port of its own. '
 
 describe('the article text of a slide', () => {
   it.each([
@@ -36,10 +37,10 @@ describe('the article text of a slide', () => {
 
   it('includes reader-only text but not skipped text or diagram source', () => {
     const html = renderArticleText(
-      `${long}\n\n\`\`\`mermaid\nflowchart LR\n  a --> b\n\`\`\`\n\n${long}\n\n` +
+      `${long}\n\n\`\`\`mermaid\nflowchart LR\n  a --> b\n\`\`\`\n\n` +
         '<!-- slide: text -->\n\nFor the train.\n\n<!-- slide: skip -->\n\nFor the exam.',
     )
-    expect(html.match(/at a port of its own/g)).toHaveLength(2)
+    expect(html.match(/at a port of its own/g)).toHaveLength(1)
     expect(html).toContain('For the train.')
     expect(html).not.toMatch(/flowchart|exam/)
   })

@@ -153,7 +153,7 @@ function renderLanguageSection(
   const toCluster = renderEntry(
     `${PLAYGROUND_FOLDER}/${getLocalizedPageName(uiLanguage)}#tasks`,
     renderCard(`${cluster ?? ''}<span class="typed">$ stop node-2</span>`),
-    formatMessage('cluster', { count: countExercises?.(uiLanguage) }),
+    formatMessage('cluster', { count: countExercises?.(uiLanguage) ?? 0 }),
     formatMessage('cluster-what'),
   )
   return `<main lang="${language}" data-title="${escapeHtml(formatMessage('title', { title }))}">

@@ -24,7 +24,7 @@ export default defineSubcommand({
     base: {
       type: 'string',
       valueHint: 'url',
-      description: 'Public URL of the site, ending in a slash. Only link previews need it',
+      description: 'Public URL of the site, ending in a slash. Only link previews and links in the PDF need it',
     },
     notes: { type: 'boolean', description: 'Publish the speaker notes' },
     playground: { type: 'boolean', description: 'Include the simulated cluster even if no slide uses it' },

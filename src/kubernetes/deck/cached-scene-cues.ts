@@ -8,6 +8,7 @@ import { SCENE_FOLDERS } from '../talk-paths.ts'
 const SOURCES = [
   ...SCENE_FOLDERS,
   'src/kubernetes/scenes',
+  'src/kubernetes/live/recording',
   'packages/cluster/src',
   ...LOCALE_FOLDERS,
   'src/kubernetes/compat',

@@ -217,3 +217,18 @@ it("uses a PowerPoint placeholder and warns if the browser can't rasterize", asy
   expect(readParagraphs(root)).toContain('The web editor can’t export this content.')
   expect(await page.getByRole('alert').textContent()).toMatch(/lacks a video, scene or image on slides? [\d, ]*4/)
 })
+
+it('formats citations and shows an image in a data URL', async () => {
+  const pixel =
+    'data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=='
+  const archive = zipSync({
+    'ponds.md': Buffer.from(
+      `---\nbibliography: refs.bib\n---\n\n${LESSON}\n## Toads\n\nSee @li20.\n\n![Toad](${pixel})\n`,
+    ),
+    'refs.bib': Buffer.from(String.raw`@book{li20, author = {M{\"u}ller, A.}, title = {Toads}, year = 2020}`),
+  })
+  await dropFile('ponds.zip', archive)
+  await page.locator('.thumb', { hasText: /See Müller\s\(2020\)/ }).waitFor()
+  const image = page.locator('.thumb img[alt="Toad"]')
+  await expect.poll(() => image.evaluate((element: HTMLImageElement) => element.naturalWidth)).toBe(1)
+})

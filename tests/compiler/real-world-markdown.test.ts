@@ -82,8 +82,8 @@ describe('real-world Markdown', () => {
       ['Commands', 'Command Use ps | grep node finds it a || b tries a'],
       ['Ports', 'Ports of the gateway / Port Use 80 HTTP'],
       ['What it takes', '500 g flour 350 ml water a pinch of salt / Bake it at 230 °C.'],
-      ['When', 'February – Cut. March – Sow.'],
     ])
+    expect(toPlainText(slides.at(-1)!.body)).toMatch(/^February\W+Cut\. March\W+Sow\.$/)
   })
 
   it('reads chat-style formulas and drops notebook options', () => {

@@ -20,7 +20,7 @@ import { drawArrow, drawLines, middle } from './shapes.ts'
 type Point = readonly [x: number, y: number]
 
 /** `active` acts in this step, and `upcoming` hasn't been introduced yet. */
-export type ComponentState = 'active' | 'idle' | 'upcoming' | 'failed'
+type ComponentState = 'active' | 'idle' | 'upcoming' | 'failed'
 
 export const DASH = '7 5'
 

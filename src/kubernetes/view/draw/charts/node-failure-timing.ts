@@ -5,7 +5,7 @@ import { CHANGE, LEAD } from './motion-presets.ts'
 export type FailureView = Localized<NodeFailureChart>
 
 /** In ms from the click. A step first lets time pass, and then sends its message. */
-export interface StageTiming {
+interface StageTiming {
   runs: [start: number, duration: number]
   sent: number
   arrived: number

@@ -42,5 +42,6 @@ export function serializeMergedTable(table: Table): string {
       })
       return `<tr>${cells.join('')}</tr>`
     })
-  return ['<table>', ...serializeRows(hasHeader ? head : [], 'th'), ...serializeRows(body, 'td'), '</table>'].join('\n')
+  const header = hasHeader ? ['<thead>', ...serializeRows(head, 'th'), '</thead>'] : []
+  return ['<table>', ...header, '<tbody>', ...serializeRows(body, 'td'), '</tbody>', '</table>'].join('\n')
 }

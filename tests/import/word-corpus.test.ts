@@ -45,6 +45,9 @@ function flatten(node: unknown): string {
       return ' IMAGE '
     case 'RawInline':
       return content[1] === '<br>' ? ' ' : ''
+    case 'RawBlock':
+      // A table with merged cells.
+      return flatten(parse(content[1], 'html').blocks)
     case 'Header':
       // pandoc drops the numbers of headings.
       return ` ${flatten(content[2]).replace(/^[\d.]+ /, '')} `

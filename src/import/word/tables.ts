@@ -174,11 +174,13 @@ export function convertTable(table: Element, context: WordContext): WordBlock[] 
       const content = contents.get(cell) ?? []
       if (!seen.has(cell)) return seen.add(cell) && content
       const isLong = toPlainText(content).length > MAX_REPEATED_LENGTH
-      if (content.length > 0 && canMerge && !isLong) mergeIds.set(cell, mergeIds.get(cell) ?? mergeIds.size + 1)
+      if (canMerge && !isLong) mergeIds.set(cell, mergeIds.get(cell) ?? mergeIds.size + 1)
       else if (content.length > 0) context.warnings.add('merged-cells', cell.firstParagraph)
       return isLong ? [createText(DITTO)] : content
     }),
   )
+  // Empty cells alone aren't worth HTML.
+  if (![...mergeIds.keys()].some(cell => contents.get(cell)?.length)) mergeIds.clear()
   const result = createTable(hasHeader ? rows : [[], ...rows])
   result.children
     .slice(Number(!hasHeader))

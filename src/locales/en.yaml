@@ -676,7 +676,7 @@ editor:
   custom-slide-unavailable: contains code, which the web editor doesn’t run. Use podium present to see it
   font-missing: The font {name} is not installed. Install it, or drop its file here and use the file name in the article.
   directive-title: Title
-  directive-question: Audience question (public) (public)
+  directive-question: Audience question (public)
   directive-text: Article text (public)
   directive-skip: Speaker notes (private)
   directive-hide: Hidden

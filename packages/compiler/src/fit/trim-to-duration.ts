@@ -64,7 +64,7 @@ export function trimToDuration(
       continue
     }
     out[at] = { ...before, notes: [...before.notes, ...convertSlideToNotes(slide)] }
-    const message = `to fit ${minutes} min, a slide of "${toPlainText(slide.title)}" moved to the notes`
+    const message = `to fit ${minutes} min, a slide of "${toPlainText(slide.title)}" was removed`
     report.notify(slide.source.first, message, 'slide-dropped')
   }
   return out

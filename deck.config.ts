@@ -84,9 +84,9 @@ const slides: Record<string, SlideConfig> = {
       of: 'web.yaml',
       drawn: true,
       marks: [
-        { line: 'replicas:', says: { en: 'how many', fr: 'combien' } },
-        { line: 'image:', says: { en: 'what', fr: 'quoi' } },
-        { line: 'resources:', says: { en: 'reserved', fr: 'réservé' } },
+        { line: 'replicas:', label: { en: 'how many', fr: 'combien' } },
+        { line: 'image:', label: { en: 'what', fr: 'quoi' } },
+        { line: 'resources:', label: { en: 'reserved', fr: 'réservé' } },
       ],
       answer: {
         actor: 'kube-scheduler',
@@ -94,7 +94,7 @@ const slides: Record<string, SlideConfig> = {
           en: 'No line here does: the scheduler chooses, pod by pod.',
           fr: 'Aucune ici : c’est le scheduler qui choisit, pod par pod.',
         },
-        says: { en: 'where', fr: 'où' },
+        label: { en: 'where', fr: 'où' },
       },
     },
     minutes: 1,

@@ -90,6 +90,14 @@ export default antfu(
   },
   { files: ['src/build/**', 'src/kubernetes/commands/**'], rules: { 'antfu/no-top-level-await': 'off' } },
   {
+    files: ['{components,packages,scripts,setup,src,talk}/**/*.{ts,vue}'],
+    ignores: ['packages/*/test/**'],
+    languageOptions: {
+      parserOptions: { projectService: true, extraFileExtensions: ['.vue'], tsconfigRootDir: import.meta.dirname },
+    },
+    rules: { 'ts/no-floating-promises': 'error', 'ts/no-misused-promises': 'error' },
+  },
+  {
     // French puts no-break spaces before some punctuation.
     files: ['**/locales/*.yaml', '**/labels.json'],
     rules: { 'no-irregular-whitespace': 'off', 'yaml/no-irregular-whitespace': 'off' },

@@ -24,7 +24,7 @@ async function measureDrop(page: Page): Promise<number> {
     dataTransfer.items.add(new File([lesson], 'lesson.md'))
     const start = performance.now()
     document
-      .querySelector('.desk')!
+      .querySelector('.web-editor')!
       .dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
     while (document.querySelectorAll('.thumb h1').length < 5) await new Promise(requestAnimationFrame)
     return performance.now() - start

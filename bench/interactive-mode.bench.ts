@@ -15,7 +15,7 @@ const RUNS = 5
 
 async function measureStart(page: Page, url: string): Promise<number> {
   await page.goto(`${url}#/12?clicks=7`)
-  await page.locator('.board-scene:visible').waitFor()
+  await page.locator('.view-scene:visible').waitFor()
   // The cluster is preloaded while the slide is shown.
   await page.waitForTimeout(3_000)
   const devtools = await page.context().newCDPSession(page)

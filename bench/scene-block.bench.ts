@@ -32,9 +32,9 @@ async function measure(work: () => unknown): Promise<number> {
 
 const source = readFileSync(resolveProjectPath('docs/guide/scene-gallery.md'), 'utf8')
 const times: number[] = []
-for (const { plan, line } of collectAssetRequests(source, 'scene-gallery.md').requests) {
-  if (plan.scene !== SCENE_BLOCK) continue
-  const script = plan.input as unknown as SceneScript
+for (const { config, line } of collectAssetRequests(source, 'scene-gallery.md').requests) {
+  if (config.scene !== SCENE_BLOCK) continue
+  const script = config.input as unknown as SceneScript
   const simulated = await measure(async () => createFrames(await playSceneBlock(script), script, 'en'))
   const cached = await measure(() => loadBlockFrames(script, 'en'))
   const title = source.split('\n', line).findLast(text => text.startsWith('## '))!

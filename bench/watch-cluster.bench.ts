@@ -56,7 +56,7 @@ function createPod(at: number, version: number, isReady: boolean): Unstructured 
 }
 
 const cluster = createWriterTracker()
-const board = createStepBuilder('default')
+const builder = createStepBuilder('default')
 const paint = createClusterRenderer([], translator('en', readMessages('en')), false)
 const all = Array.from({ length: pods }, (_, at) => createPod(at, at + 1, true))
 for (const [resource, kind, objects] of [
@@ -65,9 +65,9 @@ for (const [resource, kind, objects] of [
   ['pods', 'Pod', all],
 ] as const) {
   cluster.list(resource, objects)
-  board.list(kind, objects)
+  builder.list(kind, objects)
 }
-paint(board.now().board, [], 0)
+paint(builder.now().content, [], 0)
 
 const steps: number[] = []
 const plain: number[] = []
@@ -81,9 +81,9 @@ for (let step = 1; step <= 15; step++) {
   changedPods.forEach(object => JSON.parse(JSON.stringify(object)))
   plain.push(getCpuTime() - start)
   start = getCpuTime()
-  board.push(changedPods.map(object => cluster.track({ type: 'MODIFIED', resource: 'pods', object })))
-  const next = board.next()
-  size = JSON.stringify(paint(next!.board, [], step)).length
+  builder.push(changedPods.map(object => cluster.track({ type: 'MODIFIED', resource: 'pods', object })))
+  const next = builder.next()
+  size = JSON.stringify(paint(next!.content, [], step)).length
   steps.push(getCpuTime() - start)
 }
 const [time, baseline] = [getMedian(steps), getMedian(plain)]

@@ -8,6 +8,8 @@ export interface CompileOptions {
   /** Language code to use if the article declares none. By default it is detected. */
   language?: string
   /** The deck's entry in a deck config, with options for individual slides. */
+  deckConfig?: DeckEntry
+  /** @deprecated Use `deckConfig`. */
   plan?: DeckEntry
   /** Slidev headmatter that overrides the compiler's defaults. */
   headmatter?: { [key: string]: Json }

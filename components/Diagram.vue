@@ -31,11 +31,11 @@ const props = defineProps<{
 const id = `${useId()}-`
 const drawing = findDrawing(props.name)
 const steps = props.numbered || props.highlight ? [] : (props.steps ?? drawing?.steps ?? [])
-const captions = props.steps || props.highlight ? undefined : drawing?.tellings
+const captions = props.steps || props.highlight ? undefined : drawing?.captions
 const step = useSteps(props.numbered ? 1 : steps.length, props.at)
 const findActorLink = useSlideLinks()
 const root = useTemplateRef<SVGSVGElement>('root')
-const animation = props.steps || props.highlight || props.numbered ? undefined : drawing?.film
+const animation = props.steps || props.highlight || props.numbered ? undefined : drawing?.animation
 useUnfolding(animation, root, props.at)
 
 const isSinglePagePrint = useSinglePagePrint()
@@ -101,9 +101,9 @@ const classes = computed(() => ({
   <svg v-if="drawing" ref="root" v-bind="attributes" :class="classes" v-html="content" />
   <p v-else role="alert">No drawing named {{ name }}: run <code>npm run diagrams</code></p>
   <Teleport v-if="caption" to="body" :disabled="!isBelow">
-    <p class="diagram-caption" :class="{ 'below board-caption': isBelow }" aria-live="polite">
-      <DiagramCaption :telling="caption" />
+    <p class="diagram-caption" :class="{ 'below view-caption': isBelow }" aria-live="polite">
+      <DiagramCaption :caption="caption" />
     </p>
   </Teleport>
-  <DiagramCaptionsPage v-if="captions && isSinglePagePrint && !numbered" :tellings="captions.steps" />
+  <DiagramCaptionsPage v-if="captions && isSinglePagePrint && !numbered" :captions="captions.steps" />
 </template>

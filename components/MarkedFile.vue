@@ -12,20 +12,24 @@ import { drawYourGoal } from '../talk/components/illustrations/your-goal.ts'
 type Words = Record<string, string>
 
 /** Shows a file and annotates one line per click. An optional last click adds something that no line states. */
+/** `says` is the released name. */
+type Labelled = { label: Words } | { says: Words }
+
 const props = defineProps<{
   /** Name of a file in snippets/. */
   of: string
   /** `line` is the start of the line to annotate, without indentation. */
-  marks: { line: string; says: Words }[]
+  marks: ({ line: string } & Labelled)[]
   /** Shown at the last click, in the responsible actor's colour. */
-  answer?: { actor: SymbolName; words: Words; says: Words }
+  answer?: { actor: SymbolName; words: Words } & Labelled
   /** Shows a Deployment schematically: its desired state is drawn and all other lines become grey bars. */
   drawn?: boolean
 }>()
 
 const files = import.meta.glob<string>('../snippets/*.yaml', { query: '?raw', import: 'default', eager: true })
 
-const said = (words: Words) => words[getDeckLanguage()] ?? words.en
+const localize = (words: Words) => words[getDeckLanguage()] ?? words.en
+const getLabel = (item: Labelled) => localize('label' in item ? item.label : item.says)
 const count = props.marks.length + (props.answer ? 1 : 0)
 const clicks = useSteps(props.drawn ? 0 : count)
 const isSinglePagePrint = useSinglePagePrint()
@@ -39,7 +43,7 @@ const lines = computed(() =>
     .map(text => {
       const at = props.marks.findIndex(({ line }) => text.trimStart().replace(/^- /, '').startsWith(line))
       // Split out the YAML keys, which are shown in bold.
-      return { at, pieces: text.split(/([\w-]+:)(?= |$)/), says: at < 0 ? undefined : said(props.marks[at]!.says) }
+      return { at, pieces: text.split(/([\w-]+:)(?= |$)/), label: at < 0 ? undefined : getLabel(props.marks[at]!) }
     }),
 )
 </script>
@@ -48,17 +52,17 @@ const lines = computed(() =>
   <SteppedIllustration v-if="drawn" :frames="drawYourGoal(getDeckLanguage(), file)" />
   <div v-else class="marked-file takes-height" :class="{ marked: step > 0, short: lines.length <= 10 }">
     <pre><code><span
-      v-for="({ at, pieces, says }, index) of lines" :key="index" class="line"
+      v-for="({ at, pieces, label }, index) of lines" :key="index" class="line"
       :class="{ now: at >= 0 && at + 1 === step, past: at >= 0 && at + 1 < step }"
-    ><template v-for="(piece, nth) of pieces" :key="nth"><b v-if="nth % 2">{{ piece }}</b><template v-else>{{ piece }}</template></template>{{ '\n' }}<i v-if="says" class="says" :aria-hidden="at >= step">{{ says }}</i></span></code></pre>
+    ><template v-for="(piece, nth) of pieces" :key="nth"><b v-if="nth % 2">{{ piece }}</b><template v-else>{{ piece }}</template></template>{{ '\n' }}<i v-if="label" class="label" :aria-hidden="at >= step">{{ label }}</i></span></code></pre>
     <p
       v-if="answer"
       class="answer"
       :class="{ ahead: step <= marks.length }"
       :style="{ '--hue': `var(--actor-${answer.actor})`, '--on': `var(--actor-${answer.actor}-ink)` }"
     >
-      <ActorSymbol :name="answer.actor" plain :size="24" /> <span>{{ said(answer.words) }}</span> <b>{{
-        said(answer.says)
+      <ActorSymbol :name="answer.actor" plain :size="24" /> <span>{{ localize(answer.words) }}</span> <b>{{
+        getLabel(answer)
       }}</b>
     </p>
   </div>
@@ -80,7 +84,7 @@ const lines = computed(() =>
   line-height: 34px;
 }
 
-.marked-file.short .says {
+.marked-file.short .label {
   line-height: 34px;
 }
 
@@ -119,7 +123,7 @@ const lines = computed(() =>
   color: var(--actor-kubectl-ink);
 }
 
-.marked-file .says {
+.marked-file .label {
   position: absolute;
   top: 0;
   inset-inline-end: 16px;
@@ -128,7 +132,7 @@ const lines = computed(() =>
   user-select: none;
 }
 
-.marked-file .line:not(.now, .past) .says,
+.marked-file .line:not(.now, .past) .label,
 .marked-file .answer.ahead {
   visibility: hidden;
 }

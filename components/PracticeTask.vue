@@ -40,7 +40,7 @@ const ExerciseOnSlide = defineAsyncComponent(loadExerciseOnSlide)
 const isVisible = computed(() => isActive.value && ['slide', 'presenter'].includes($renderContext.value))
 const canStart = computed(() => !isPrintMode.value && isVisible.value)
 const running = useSlideExercise(props.id, props.task, canStart, spoken)
-const { task, find, left, taken, isStarting, take, leave, show, showShell } = running
+const { task, find, left, activeSession, isStarting, take, leave, show, showShell } = running
 
 /** A hand-written slide may give only the ID. */
 const hasOnlyId = !props.title && !props.story && !props.goal && !props.task
@@ -73,12 +73,12 @@ const slide = computed(() => here.value?.closest('.slidev-layout'))
       <QrCode :address="exerciseUrl" />
       {{ t('try') }}
     </a>
-    <Teleport v-if="taken && task" :to="slide" :disabled="!slide">
+    <Teleport v-if="activeSession && task" :to="slide" :disabled="!slide">
       <ExerciseOnSlide
         :task="task"
         :language="spoken"
-        :shown="taken.shown"
-        :shell="taken.shell"
+        :shown="activeSession.shown"
+        :shell="activeSession.shell"
         :left="left"
         @back="leave"
         @show="show"

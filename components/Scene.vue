@@ -57,13 +57,15 @@ const live = computed(
 const controls = computed(() => live.value && $renderContext.value === 'slide' && !isQuestion)
 /** When printing one page per slide, a few key steps summarize the scene. The slide's own page shows the first. */
 const isSinglePagePrint = computed(() => isPrintMode.value && !isPrintWithClicks.value && !isQuestion)
-const visibleStep = computed(() => (isSinglePagePrint.value && scene?.onPaper ? scene.onPaper[0]! : step.value))
-if (isSinglePagePrint.value && scene?.onPaper) printClicksBySlide.set($page.value, scene.onPaper[0]!)
+const visibleStep = computed(() =>
+  isSinglePagePrint.value && scene?.printedSteps ? scene.printedSteps[0]! : step.value,
+)
+if (isSinglePagePrint.value && scene?.printedSteps) printClicksBySlide.set($page.value, scene.printedSteps[0]!)
 /** On a portrait phone, the live cluster doesn't fit the slide and takes the whole screen. */
 const isPortrait = usePortrait(controls)
 const spoken = computed(() => resolveLanguage(language.value))
 const loadingText = computed(() => getMessages('loading', language.value)('cluster'))
-const { taken, isStarting, take, leave, show, showShell } = useInteractiveMode(
+const { activeSession, isStarting, take, leave, show, showShell } = useInteractiveMode(
   live,
   props.name,
   () => scene?.running?.[step.value] ?? undefined,
@@ -80,18 +82,18 @@ const { taken, isStarting, take, leave, show, showShell } = useInteractiveMode(
   >
     <div class="fitted" :style="{ zoom: scale }">
       <PortraitCluster
-        v-if="taken && isPortrait"
-        :key="taken.beginning"
-        v-bind="taken"
+        v-if="activeSession && isPortrait"
+        :key="activeSession.beginning"
+        v-bind="activeSession"
         :language="language"
         @back="leave"
         @show="show"
         @shell="showShell"
       />
       <LiveCluster
-        v-else-if="taken"
-        :key="taken.beginning"
-        v-bind="taken"
+        v-else-if="activeSession"
+        :key="activeSession.beginning"
+        v-bind="activeSession"
         :drawing="(scene.props.drawings as StepDrawing[])[step]"
         :language="language"
         @back="leave"
@@ -114,7 +116,7 @@ const { taken, isStarting, take, leave, show, showShell } = useInteractiveMode(
         <!-- On a phone the footer is too small to read, so repeat the answer in the caption. -->
         <ReaderAnswer />
       </component>
-      <p v-if="isStarting && !taken" class="starting" role="status">
+      <p v-if="isStarting && !activeSession" class="starting" role="status">
         {{ loadingText }}
       </p>
     </div>

@@ -51,10 +51,10 @@ onMounted(() => {
   <div class="street takes-height" :class="[view, { live: isLive }]">
     <StreetPicture :view :step :language="getDeckLanguage()" />
     <ol v-if="lit" class="sr-only">
-      <li v-for="at of lit" :key="at">{{ words.names[at - 1] }}: {{ words.says[at - 1] }}</li>
+      <li v-for="at of lit" :key="at">{{ words.names[at - 1] }}: {{ words.actions[at - 1] }}</li>
     </ol>
     <Teleport to="body" :disabled="!isBelow">
-      <p class="street-caption" :class="{ 'below board-caption': isBelow }" aria-live="polite">
+      <p class="street-caption" :class="{ 'below view-caption': isBelow }" aria-live="polite">
         {{ words.captions[view][step] }}
         <component
           :is="exercisesLink ? 'a' : 'span'"

@@ -21,15 +21,12 @@ Render the Mermaid diagrams whose SVG is missing or out of date to talk/diagrams
   --all    Render all diagrams
   --check  Write nothing. List the outdated diagrams and exit with code 1`
 
-async function renderSource(
-  page: Page,
-  { name, text, hash, isPortrait: isUpright }: DiagramSource,
-): Promise<RenderedDiagram> {
-  if (isUpright) {
+async function renderSource(page: Page, { name, text, hash, isPortrait }: DiagramSource): Promise<RenderedDiagram> {
+  if (isPortrait) {
     const portrait = await renderPortraitDiagram(page, text, hash, true)
     if (!portrait) {
       throw new UserError(
-        `diagrams/${name.replace('.upright', '')}.mmd: too wide for a phone. Define its portrait rows with %% upright`,
+        `diagrams/${name.replace('.upright', '')}.mmd: too wide for a phone. Define its portrait rows with %% portrait`,
       )
     }
     return portrait

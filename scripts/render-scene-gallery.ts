@@ -1,6 +1,6 @@
 /** Generates the images of docs/guide/scene-gallery.md, and its table of built-in scenes. */
 import type { SceneScript } from '#compiler'
-import type { BoardFrame } from '../src/kubernetes/scenes/frame.ts'
+import type { SceneFrame } from '../src/kubernetes/scenes/frame.ts'
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { collectAssetRequests, SCENE_BLOCK } from '#compiler'
@@ -24,7 +24,7 @@ const OUTPUT = resolveProjectPath('docs/images/scenes')
 const TABLE_HEADER = '| Scene | Image |\n'
 const MARGIN = 20
 
-async function writeImage(name: string, frames: readonly BoardFrame[], step: number): Promise<void> {
+async function writeImage(name: string, frames: readonly SceneFrame[], step: number): Promise<void> {
   const { parts, lines, caption } = drawScene(frames, translator('en', readMessages('en')))[step]!
   const captionLines = wrapText(caption, VIEW_SIZE.width, { size: 24 }).map((line, row) =>
     renderShape(createText(0, VIEW_SIZE.height + 31 + row * 30, line, { size: 24 })),
@@ -43,7 +43,7 @@ async function writeImage(name: string, frames: readonly BoardFrame[], step: num
 }
 
 /** Prefers a click with many pods that aren't Ready, and with the API server in view. */
-function rateFrame({ chart }: BoardFrame): number {
+function rateFrame({ chart }: SceneFrame): number {
   if (chart?.type !== 'workloads' || chart.command?.output.length) return -1
   return chart.legend.length + chart.pods.filter(({ appearance }) => appearance !== 'ready').length
 }
@@ -52,10 +52,10 @@ export async function renderSceneGallery(): Promise<void> {
   await rm(OUTPUT, { recursive: true, force: true })
   await mkdir(OUTPUT, { recursive: true })
   const page = await readFile(PAGE, 'utf8')
-  const blocks = collectAssetRequests(page, PAGE).requests.filter(({ plan }) => plan.scene === SCENE_BLOCK)
-  for (const { plan, line } of blocks) {
+  const blocks = collectAssetRequests(page, PAGE).requests.filter(({ config }) => config.scene === SCENE_BLOCK)
+  for (const { config, line } of blocks) {
     const name = /images\/scenes\/([\w-]+)\.svg/.exec(page.split('\n').slice(line).join('\n'))![1]!
-    const { frames } = await loadBlockFrames(plan.input as unknown as SceneScript, 'en')
+    const { frames } = await loadBlockFrames(config.input as unknown as SceneScript, 'en')
     const ratings = frames.map(rateFrame)
     await writeImage(name, frames, ratings.lastIndexOf(Math.max(...ratings)))
   }

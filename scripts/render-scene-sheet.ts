@@ -52,7 +52,7 @@ export async function renderSceneSheet(
           h('h1', title),
           h('div', { class: 'body' }, [
             h(ClusterView, { drawing }),
-            h('p', { class: 'board-caption' }, h(CaptionText, { text: drawing.caption })),
+            h('p', { class: 'view-caption' }, h(CaptionText, { text: drawing.caption })),
           ]),
           h('footer', [h('span', drawing.simplified), h('span', `${drawing.index + 1} / ${drawings.length}`)]),
         ]),

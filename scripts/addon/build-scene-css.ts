@@ -11,7 +11,7 @@ const FONT_FAMILY = 'Podium Inter'
 
 /** The colour variables are scoped to the scene, so they don't leak into the deck. */
 export async function buildSceneCss(): Promise<string> {
-  const [board, scene] = await Promise.all(
+  const [view, scene] = await Promise.all(
     ['src/kubernetes/view/cluster-view.css', 'src/kubernetes/view/addon/scene.css'].map(file =>
       readFile(join(projectRoot, file), 'utf8'),
     ),
@@ -21,7 +21,7 @@ export async function buildSceneCss(): Promise<string> {
   return `@font-face { font-family: '${FONT_FAMILY}'; font-weight: 400 720; font-display: swap; src: url('./inter.woff2') format('woff2'); }
 .podium-scene { ${light} --paper: #ffffff; --font-sans: '${FONT_FAMILY}', system-ui, sans-serif; }
 html.dark .podium-scene { ${dark} --paper: #121212; }
-${scene}${board}`
+${scene}${view}`
 }
 
 /** Subsets Inter, the font in which the scenes were measured, to the texts. */

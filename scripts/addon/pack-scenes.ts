@@ -13,12 +13,12 @@ export interface AddonScene {
 }
 
 /** Adds a step to a question that repeats the last image and shows the answer. */
-function appendAnswerStep({ captions, told, film }: PackedScene, answer: string): PackedScene {
+function appendAnswerStep({ captions, altText, animation }: PackedScene, answer: string): PackedScene {
   return {
     captions: [...captions, captions.at(-1)!],
-    told: [...told, ''],
+    altText: [...altText, ''],
     answer: `${answer}.`,
-    film: { ...film, steps: [...film.steps, { ...film.steps.at(-1)!, lines: [] }] },
+    animation: { ...animation, steps: [...animation.steps, { ...animation.steps.at(-1)!, lines: [] }] },
   }
 }
 
@@ -32,8 +32,8 @@ export async function packScenes(names: readonly string[]): Promise<AddonScene[]
         const { steps, wide, answer } = toReadableScene(story, language)
         const packed = {
           captions: steps.map(({ caption }) => caption),
-          told: steps.map(({ told }) => told),
-          film: wide,
+          altText: steps.map(({ altText }) => altText),
+          animation: wide,
         }
         return [language, answer ? appendAnswerStep(packed, answer) : packed]
       }),

@@ -7,7 +7,7 @@ import { renderSceneSheet } from '../render-scene-sheet.ts'
 
 /** The step with the most messages. The last one wins a tie. */
 function findBusiestStep({ packed }: AddonScene): number {
-  const messageCounts = packed.en!.film.steps.map(({ lines }) => lines.length)
+  const messageCounts = packed.en!.animation.steps.map(({ lines }) => lines.length)
   return messageCounts.lastIndexOf(Math.max(...messageCounts))
 }
 
@@ -18,8 +18,8 @@ export async function writeScreenshots(folder: string, scenes: readonly AddonSce
   try {
     const page = await browser.newPage({ viewport: { width: 1976, height: 600 }, deviceScaleFactor: 0.75 })
     for (const scene of scenes) {
-      const { captions, film } = scene.packed.en!
-      const drawings = unpackDrawings(film).map((drawing, index) => ({ ...drawing, caption: captions[index]! }))
+      const { captions, animation } = scene.packed.en!
+      const drawings = unpackDrawings(animation).map((drawing, index) => ({ ...drawing, caption: captions[index]! }))
       await page.setContent(await renderSceneSheet(drawings, { language: 'en', title: scene.name }))
       await page.evaluate(() => document.fonts.ready.then(() => {}))
       await page

@@ -17,9 +17,9 @@ export interface ParsedDrawing {
   /** Node IDs to highlight at each click. */
   steps: string[][]
   /** The edge-by-edge animation, for diagrams that define no steps. */
-  film?: UnfoldAnimation
+  animation?: UnfoldAnimation
   /** Captions: before the first click, at each click, and for the numbered variant. */
-  tellings?: { first?: string; steps: DiagramStepCaption[]; question?: string; answer?: string }
+  captions?: { first?: string; steps: DiagramStepCaption[]; question?: string; answer?: string }
 }
 
 const drawings = new Map<string, string>()
@@ -46,12 +46,12 @@ export function parseDrawing(svg: string): ParsedDrawing | undefined {
       value!.replace(/&(?:quot|lt|gt|amp);/g, entity => entities[entity]!),
     ]),
   )
-  const { 'data-steps': steps = '[]', 'data-tellings': tellings, 'data-film': film, ...svgAttributes } = attributes
+  const { 'data-steps': steps = '[]', 'data-tellings': captions, 'data-film': animation, ...svgAttributes } = attributes
   return {
     attributes: svgAttributes,
     content,
     steps: JSON.parse(steps) as string[][],
-    ...(film ? { film: JSON.parse(film) as UnfoldAnimation } : {}),
-    ...(tellings ? { tellings: JSON.parse(tellings) as ParsedDrawing['tellings'] & object } : {}),
+    ...(animation ? { animation: JSON.parse(animation) as UnfoldAnimation } : {}),
+    ...(captions ? { captions: JSON.parse(captions) as ParsedDrawing['captions'] & object } : {}),
   }
 }

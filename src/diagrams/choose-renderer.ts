@@ -4,7 +4,7 @@ import { convertStateDiagram } from './convert-state-diagram.ts'
 import { findOmissions } from './find-omissions.ts'
 
 /** Comments that only our renderer understands. IDs follow those that could also begin a sentence. */
-const RE_DIRECTIVE = /^[ \t]*%% (?:rows|upright|step|row|left|below|reverse|symbol) ([^:\n]+)/gm
+const RE_DIRECTIVE = /^[ \t]*%% (?:rows|portrait|upright|step|row|left|below|reverse|symbol) ([^:\n]+)/gm
 
 export interface RendererChoice {
   renderer: 'podium' | 'mermaid'

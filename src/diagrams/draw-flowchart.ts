@@ -19,14 +19,14 @@ export function drawFlowchart(
   hash: string,
   hasTextAbove = false,
 ): RenderedDiagram {
-  const metadata = { hash, steps: parseSteps(source), tellings: parseCaptions(source, layout.nodes) }
+  const metadata = { hash, steps: parseSteps(source), captions: parseCaptions(source, layout.nodes) }
   const rows = parseRows(source)
   return rows.length
     ? drawRows(
         layout,
         rows,
         metadata,
-        metadata.tellings && !hasTextAbove ? DIAGRAM_BOX.toldHeight : DIAGRAM_BOX.rowsHeight,
+        metadata.captions && !hasTextAbove ? DIAGRAM_BOX.captionedHeight : DIAGRAM_BOX.rowsHeight,
       )
     : drawLayout(layout, metadata)
 }

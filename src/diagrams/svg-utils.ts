@@ -7,14 +7,14 @@ import { symbols } from '../components/symbols/symbols.ts'
  * A diagram's box on the slide in CSS px, and its maximum font size. `rowsHeight` applies to row layouts, `toldHeight`
  * when the caption is the slide's only text.
  */
-export const DIAGRAM_BOX = { width: 868, height: 336, type: 20, rowsHeight: 352, toldHeight: 380 } as const
+export const DIAGRAM_BOX = { width: 868, height: 336, type: 20, rowsHeight: 352, captionedHeight: 380 } as const
 
 /** Stored in the SVG's data attributes. */
 export interface DiagramMetadata {
   /** Hash of the source and the renderer. */
   hash: string
   steps: DiagramSteps
-  tellings?: DiagramCaptions | undefined
+  captions?: DiagramCaptions | undefined
 }
 
 /** Minimum font size on a slide, in CSS px. */
@@ -103,11 +103,11 @@ export function drawHead(head: ArrowHead, tip: { x: number; y: number }, from: {
 export function createSvgDocument(
   { title, description }: { title: string; description: string },
   size: { width: number; height: number; type: number },
-  { hash, steps, tellings }: DiagramMetadata,
+  { hash, steps, captions }: DiagramMetadata,
   parts: string[],
 ): string {
   const [width, height] = [formatNumber(size.width), formatNumber(size.height)]
-  return `<svg xmlns="http://www.w3.org/2000/svg" class="diagram" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" font-size="${formatNumber(size.type)}" role="group" aria-labelledby="{id}t" aria-describedby="{id}d" data-source="${hash}"${steps.length ? ` data-steps="${escapeXml(JSON.stringify(steps))}"` : ''}${tellings ? ` data-tellings="${escapeXml(JSON.stringify(tellings))}"` : ''}>
+  return `<svg xmlns="http://www.w3.org/2000/svg" class="diagram" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" font-size="${formatNumber(size.type)}" role="group" aria-labelledby="{id}t" aria-describedby="{id}d" data-source="${hash}"${steps.length ? ` data-steps="${escapeXml(JSON.stringify(steps))}"` : ''}${captions ? ` data-tellings="${escapeXml(JSON.stringify(captions))}"` : ''}>
 <title id="{id}t">${escapeXml(title)}</title>
 <desc id="{id}d">${escapeXml(description)}</desc>
 ${parts.join('\n')}

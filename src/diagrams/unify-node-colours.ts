@@ -114,7 +114,7 @@ export function unifyNodeColours<Key>(drawings: ReadonlyMap<Key, string>): {
 } {
   const colours: NodeColours = {}
   const kinds = new Map<Key, UnfoldAnimation['kind'] | undefined>(
-    [...drawings].map(([key, svg]) => [key, parseDrawing(svg)?.film?.kind]),
+    [...drawings].map(([key, svg]) => [key, parseDrawing(svg)?.animation?.kind]),
   )
   const result = new Map(drawings)
   for (const isSequence of [true, false]) {

@@ -130,7 +130,7 @@ useEventListener('keydown', (event: KeyboardEvent) => {
 
 <template>
   <div
-    class="desk"
+    class="web-editor"
     :class="{ 'is-empty': !isOpen, 'is-over': isOver }"
     :data-let-go="translate('drop-hint')"
     @dragover.prevent="isOver = true"

@@ -38,7 +38,7 @@ async function openExample() {
     <div class="empty-words">
       <h1>{{ translate('headline') }}</h1>
       <p>{{ translate('intro') }}</p>
-      <div class="choices-of-desk">
+      <div class="welcome-actions">
         <button type="button" class="main" @click="$emit('choose')">
           {{ translate('choose-file') }}
         </button>

@@ -34,7 +34,7 @@ async function openFrame(): Promise<Window> {
   const frame = document.createElement('iframe')
   if (globalThis.podiumPacked) frame.srcdoc = await createInlineFrameHtml(globalThis.podiumPacked)
   else frame.src = './draw.html'
-  frame.className = 'desk-drawer'
+  frame.className = 'diagram-frame'
   frame.setAttribute('aria-hidden', 'true')
   document.body.append(frame)
   await waitForMessage(frame.contentWindow!)

@@ -51,7 +51,7 @@ export function saveArticle(): Promise<void> {
 }
 
 /** Selectors of the editor's own UI, which slides don't need. */
-const RE_EDITOR_SELECTOR = /^\.(?:desk|bar|opened|thumb|sheet|empty|stage|notes-window)\b/
+const RE_EDITOR_SELECTOR = /^\.(?:web-editor|bar|opened|thumb|sheet|empty|stage|notes-window)\b/
 
 /** Renders all slides off screen, with images inlined. `read` also receives their CSS, with fonts inlined. */
 export async function withPrintedSlides<T>(read: (container: HTMLElement, css: string) => Promise<T>): Promise<T> {

@@ -46,14 +46,14 @@ async function renderCover({ component }: SlideConfig, language: Language): Prom
 }
 
 /** The street in its slide's final state: the question, the answer, or the morning. */
-async function renderStreet(view: StreetView, language: Language, isUpright: boolean): Promise<string> {
+async function renderStreet(view: StreetView, language: Language, isPortrait: boolean): Promise<string> {
   const step = STREET_STEPS[view].length - 1
-  const { captions, names, says } = getStreetLabels(language)
+  const { captions, names, actions } = getStreetLabels(language)
   const description = [
     captions[view][step]!,
-    ...(view === 'answer' ? names.map((name, at) => `${name.replace('\n', ' ')}: ${says[at]}.`) : []),
+    ...(view === 'answer' ? names.map((name, at) => `${name.replace('\n', ' ')}: ${actions[at]}.`) : []),
   ].join(' ')
-  const svg = await renderToString(h(StreetPicture, { view, step, language, isUpright }))
+  const svg = await renderToString(h(StreetPicture, { view, step, language, isPortrait }))
   return svg
     .replace(
       'class="street-picture"',
@@ -61,7 +61,7 @@ async function renderStreet(view: StreetView, language: Language, isUpright: boo
     )
     .replace(
       /viewBox="[^"]*" aria-hidden="true"/,
-      isUpright
+      isPortrait
         ? 'viewBox="46 70 611 1046" width="611" height="1046" role="img"'
         : 'viewBox="36 8 1208 604" width="868" height="434" role="img"',
     )
@@ -118,7 +118,7 @@ async function renderLastFrame(
   isNight: boolean,
   isWide: boolean,
 ): Promise<string> {
-  const frame = frames.findLast(({ onPaper }) => onPaper) ?? frames.at(-1)!
+  const frame = frames.findLast(({ isPrinted }) => isPrinted) ?? frames.at(-1)!
   const svg = await renderToString(h(IllustrationSvg, { frame }))
   return svg
     .replace(
@@ -129,7 +129,7 @@ async function renderLastFrame(
       /viewBox="0 0 (\d+) (\d+)"/,
       isWide ? 'viewBox="-56 0 980 $2" width="980" height="$2"' : 'viewBox="0 0 $1 $2" width="$1" height="$2"',
     )
-    .replace('>', () => `><title>${escapeHtml(frame.altText ?? frame.says ?? '')}</title>`)
+    .replace('>', () => `><title>${escapeHtml(frame.altText ?? frame.caption ?? '')}</title>`)
 }
 
 function wrapSvg(width: number, height: number, isNight: boolean, description: string, content: string) {
@@ -147,8 +147,8 @@ async function renderPortrait(
   language: Language,
   isNight: boolean,
 ): Promise<string | undefined> {
-  const shown = frames.findLast(({ onPaper }) => onPaper) ?? frames.at(-1)!
-  const description = shown.altText ?? shown.says ?? ''
+  const shown = frames.findLast(({ isPrinted }) => isPrinted) ?? frames.at(-1)!
+  const description = shown.altText ?? shown.caption ?? ''
   const renderNested = async (frame: IllustrationFrame, place: string) =>
     (await renderToString(h(IllustrationSvg, { frame }))).replace(/^<svg[^>]*>/, () => `<svg ${place}>`)
   if (component === 'ControlLoop' || component === 'SixPictures') {
@@ -168,7 +168,7 @@ async function renderPortrait(
   const width = Math.max(...all.map(({ w }) => w))
   let y = 0
   const rows = all.map(stretch => {
-    const { x, y: top = 0, w, h: high = shown.says ? pictureHeight.picture : pictureHeight.alone } = stretch
+    const { x, y: top = 0, w, h: high = shown.caption ? pictureHeight.picture : pictureHeight.alone } = stretch
     const place = `x="${(width - w) / 2}" y="${y}" width="${w}" height="${high}" viewBox="${x} ${top} ${w} ${high}"`
     y += high + SEGMENT_GAP
     return renderNested(cropToSlice(shown, stretch), place)
@@ -182,12 +182,15 @@ async function renderIllustration(
 ): ReturnType<StaticIllustrations['render']> {
   if (component === 'Street') {
     const { view } = props as { view: StreetView }
-    const [wide, upright] = await Promise.all([renderStreet(view, language, false), renderStreet(view, language, true)])
-    return { wide, upright }
+    const [wide, portrait] = await Promise.all([
+      renderStreet(view, language, false),
+      renderStreet(view, language, true),
+    ])
+    return { wide, portrait }
   }
   const steps = getIllustrationFrames(component, props as Record<string, unknown>, language)
   if (!steps) return undefined
-  const upright = await renderPortrait(
+  const portrait = await renderPortrait(
     component,
     props as Record<string, unknown>,
     steps,
@@ -196,7 +199,7 @@ async function renderIllustration(
   )
   return {
     wide: await renderLastFrame(steps, night !== undefined, FULL_BLEED_COMPONENTS.has(component)),
-    ...(upright && { upright }),
+    ...(portrait && { portrait }),
   }
 }
 

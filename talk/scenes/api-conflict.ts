@@ -1,6 +1,6 @@
 import type { Unstructured } from '#cluster/apiserver'
 import type { ObjectDetail } from '../../src/kubernetes/scenes/detail-views.ts'
-import type { Board, Message } from '../../src/kubernetes/scenes/frame.ts'
+import type { FrameContent, Message } from '../../src/kubernetes/scenes/frame.ts'
 import type { TrackedRequest } from './track-request.ts'
 import { addApiClient } from '#cluster/apiserver'
 import { createFromManifest } from '#cluster/simulation'
@@ -93,7 +93,7 @@ export default defineScene<null>({
       bob: ObjectDetail,
       carol: ObjectDetail,
       messages: Message[],
-      more: Board = {},
+      more: FrameContent = {},
     ) => ({
       time: Math.round(cluster.now),
       cluster,

@@ -32,7 +32,7 @@ export default defineScene<null>({
   name: 'api-request',
   example: null,
   read: noInput,
-  onPaper: ['who', 'defaults', 'looks', 'stored', 'forbidden', 'invalid'],
+  printedSteps: ['who', 'defaults', 'looks', 'stored', 'forbidden', 'invalid'],
 
   script(_, show) {
     const cluster = createExampleCluster({ apiServer: { users: { alice }, stageTime: 1 } })
@@ -50,7 +50,7 @@ export default defineScene<null>({
 
       return {
         request,
-        says: (kind: 'asks' | 'answers', word: Text, more: Partial<Message> = {}) =>
+        send: (kind: 'asks' | 'answers', word: Text, more: Partial<Message> = {}) =>
           kind === 'asks'
             ? request.sent('Request', { kind, from: 'kubectl', to: id, word, ...more })
             : request.sent('Response', { kind, from: id, to: 'kubectl', word, ...more }),
@@ -99,7 +99,7 @@ export default defineScene<null>({
 
     const own = submit('kubectl', 'web')
     const admitted: RequestDetails = own.request.reach('mutating-admission')
-    show('who', {}, own.step([own.says('asks', admitted.user!.name)]))
+    show('who', {}, own.step([own.send('asks', admitted.user!.name)]))
     show('defaults', {}, own.step([], admitted.object))
     const mutated = own.request.reach('validation').object
     const isSame = JSON.stringify(mutated) === JSON.stringify(admitted.object)
@@ -130,7 +130,7 @@ export default defineScene<null>({
     show(
       'stored',
       {},
-      own.step([own.stored(), own.says('answers', '201 Created')], body, {
+      own.step([own.stored(), own.send('answers', '201 Created')], body, {
         version: Number(body.metadata.resourceVersion),
         state: 'new',
       }),
@@ -143,7 +143,7 @@ export default defineScene<null>({
       {},
       {
         ...byAlice.step(
-          [byAlice.says('asks', alice.name), byAlice.says('answers', String(forbidden.status), { failed: true })],
+          [byAlice.send('asks', alice.name), byAlice.send('answers', String(forbidden.status), { failed: true })],
           undefined,
           { refuses: true },
         ),
@@ -161,8 +161,8 @@ export default defineScene<null>({
       {
         ...negative.step(
           [
-            negative.says('asks', admitted.user!.name),
-            negative.says('answers', String(invalid.status), { failed: true }),
+            negative.send('asks', admitted.user!.name),
+            negative.send('answers', String(invalid.status), { failed: true }),
           ],
           object,
           { refuses: true, wrong: field.split('.').at(-1) },

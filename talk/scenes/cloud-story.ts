@@ -2,7 +2,7 @@
 import type { Service } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { Id } from '../../src/kubernetes/scenes/frame-parts.ts'
-import type { Board, Message } from '../../src/kubernetes/scenes/frame.ts'
+import type { FrameContent, Message } from '../../src/kubernetes/scenes/frame.ts'
 import type { ScriptLine } from '../../src/kubernetes/scenes/match-trace.ts'
 import type { Writer } from '../../src/kubernetes/scenes/program-by-writer.ts'
 import type { Snapshot, Story } from '../../src/kubernetes/scenes/story.ts'
@@ -40,7 +40,7 @@ const isDeleted = ({ cards }: Snapshot, node: Id) =>
 
 export interface CloudStory extends Story {
   /** Adds the cloud and its load balancer, and hides a deleted machine. */
-  addCloud: (moment: Snapshot) => Board
+  addCloud: (moment: Snapshot) => FrameContent
 }
 
 export function startCloudStory(cluster: Simulation, actors: readonly Writer[]): CloudStory {
@@ -53,7 +53,7 @@ export function startCloudStory(cluster: Simulation, actors: readonly Writer[]):
         ? ((object as Service).status?.loadBalancer?.ingress?.[0]?.ip ?? { key: 'scene.card.no-external-ip' })
         : undefined,
   })
-  const addCloud = (moment: Snapshot): Board => {
+  const addCloud = (moment: Snapshot): FrameContent => {
     const address = getBalancerIp(cluster)
     return {
       ...moment,

@@ -16,7 +16,7 @@ export default defineScene<null>({
   name: 'deployment-life',
   example: null,
   read: noInput,
-  onPaper: ['wish', 'replicaset', 'pods', 'bound', 'notified', 'ready', 'done'],
+  printedSteps: ['wish', 'replicaset', 'pods', 'bound', 'notified', 'ready', 'done'],
 
   script(_, show) {
     const cluster = createExampleCluster({ serviceType: 'none' })

@@ -1,7 +1,7 @@
 import type { RaftEntry as LogEntry } from '#cluster/etcd'
 import type { RaftEntry, RaftView } from '../../src/kubernetes/scenes/detail-views.ts'
 import type { Id } from '../../src/kubernetes/scenes/frame-parts.ts'
-import type { Board, Message } from '../../src/kubernetes/scenes/frame.ts'
+import type { FrameContent, Message } from '../../src/kubernetes/scenes/frame.ts'
 import type { Text } from '../../src/kubernetes/scenes/text-types.ts'
 import {
   addEtcdClient,
@@ -35,7 +35,7 @@ export default defineScene<null>({
   name: 'etcd-raft',
   example: null,
   read: noInput,
-  onPaper: ['three', 'noted', 'written', 'stopped', 'votes', 'alone', 'back'],
+  printedSteps: ['three', 'noted', 'written', 'stopped', 'votes', 'alone', 'back'],
 
   script(_, show) {
     const etcd = createSimulation({ seed: 2 })
@@ -101,7 +101,7 @@ export default defineScene<null>({
       messages: Message[] = [],
       count?: RaftView['count'],
       waits: Record<string, { seconds: number; of: number }> = {},
-      board: Board = {},
+      content: FrameContent = {},
     ) => {
       const leader = findEtcdLeader(etcd)
       const logs = Object.fromEntries(members.map(id => [id, getLog(id)]))
@@ -128,14 +128,14 @@ export default defineScene<null>({
             ),
             ...(waits[id] && { waits: waits[id] }),
           })),
-          told: responses.map(({ request, error }, at) => ({
+          responses: responses.map(({ request, error }, at) => ({
             name: request.key.split('/').at(-1)!,
             answer: error ? 'unknown' : 'written',
             ...(at + old >= known && { now: true }),
           })),
           ...(count && { count }),
         },
-        ...board,
+        ...content,
       })
       shown = logs
       known = old + responses.length

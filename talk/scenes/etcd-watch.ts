@@ -110,7 +110,7 @@ export default defineScene<null>({
   name: 'etcd-watch',
   example: null,
   read: noInput,
-  onPaper: ['created', 'cached', 'added', 'bound', 'matched', 'fan-out'],
+  printedSteps: ['created', 'cached', 'added', 'bound', 'matched', 'fan-out'],
 
   script(_, show) {
     const cluster = createExampleCluster({ serviceType: 'none' })

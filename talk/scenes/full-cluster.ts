@@ -2,7 +2,7 @@
 import type { Deployment, Node as KubeNode, KubernetesObject, Pod } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { Card, Id, Node, Pod as Process } from '../../src/kubernetes/scenes/frame-parts.ts'
-import type { Board } from '../../src/kubernetes/scenes/frame.ts'
+import type { FrameContent } from '../../src/kubernetes/scenes/frame.ts'
 import type { Writer } from '../../src/kubernetes/scenes/program-by-writer.ts'
 import type { Snapshot, Story } from '../../src/kubernetes/scenes/story.ts'
 import type { Text } from '../../src/kubernetes/scenes/text-types.ts'
@@ -76,7 +76,7 @@ export function mergeSnapshots(first: Snapshot, second: Snapshot): Snapshot {
 
 export interface CapacityStory extends Story {
   /** Keeps the given cards and adds all nodes. */
-  drawn: (moment: Snapshot, cards: readonly Id[], more?: Partial<Board>) => Snapshot
+  drawn: (moment: Snapshot, cards: readonly Id[], more?: Partial<FrameContent>) => Snapshot
 }
 
 /** Fills the nodes with nine pods, then scales the Deployment to twelve. */

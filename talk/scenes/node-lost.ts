@@ -15,13 +15,13 @@ export default defineScene<null>({
   name: 'node-lost',
   example: null,
   read: noInput,
-  onPaper: ['tolerated', 'evicted', 'bound', 'repaired'],
+  printedSteps: ['tolerated', 'evicted', 'bound', 'repaired'],
 
   script(_, show) {
     playNodeFailure(
-      (step, params, board) =>
+      (step, params, content) =>
         steps.includes(step) &&
-        show(step, params, { ...board, actors: board.actors!.filter(({ id }) => VISIBLE_ACTORS.includes(id)) }),
+        show(step, params, { ...content, actors: content.actors!.filter(({ id }) => VISIBLE_ACTORS.includes(id)) }),
     )
   },
 })

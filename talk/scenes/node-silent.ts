@@ -10,13 +10,13 @@ export default defineScene<null>({
   name: 'node-silent',
   example: null,
   read: noInput,
-  onPaper: ['heartbeat', 'off', 'not-ready', 'rules'],
+  printedSteps: ['heartbeat', 'off', 'not-ready', 'rules'],
 
   script(_, show) {
     playNodeFailure(
-      (step, params, board) =>
+      (step, params, content) =>
         steps.includes(step) &&
-        show(step, params, { ...board, actors: board.actors!.filter(({ id }) => VISIBLE_ACTORS.includes(id)) }),
+        show(step, params, { ...content, actors: content.actors!.filter(({ id }) => VISIBLE_ACTORS.includes(id)) }),
     )
   },
 })

@@ -12,8 +12,8 @@ const [OLD_POD, NEW_POD] = ['Pod/fvqk5', `Pod/${REPLACEMENT_POD_SUFFIX}`]
 const DELETES = { word: { key: 'scene.verb.deletes' } }
 
 function addQuote(snapshot: Snapshot, id: Writer, key: string, params: Phrase['params']): Snapshot {
-  const says = { key: `scene.night.${key}`, params }
-  return { ...snapshot, actors: snapshot.actors!.map(actor => (actor.id === id ? { ...actor, says } : actor)) }
+  const label = { key: `scene.night.${key}`, params }
+  return { ...snapshot, actors: snapshot.actors!.map(actor => (actor.id === id ? { ...actor, label } : actor)) }
 }
 
 export function tellOfNode(show: Show): void {

@@ -29,7 +29,7 @@ export default defineScene<null>({
   name: 'pod-starts',
   example: null,
   read: noInput,
-  onPaper: ['woken', 'sandbox', 'image', 'starts', 'ready', 'again'],
+  printedSteps: ['woken', 'sandbox', 'image', 'starts', 'ready', 'again'],
 
   script(_, show) {
     const cluster = createExampleCluster()

@@ -42,8 +42,8 @@ export default defineScene<null>({
     const { step, drawn: all } = startCapacityStory(cluster, ['kubectl', 'replicaset-controller', scheduler])
     /** Shows only pods, since the Deployment is irrelevant here. */
     const drawn: typeof all = (...args) => {
-      const board = all(...args)
-      return { ...board, cards: board.cards!.filter(({ kind }) => kind === 'Pod') }
+      const content = all(...args)
+      return { ...content, cards: content.cards!.filter(({ kind }) => kind === 'Pod') }
     }
 
     kubectl(cluster, { method: 'POST', path: '/api/v1/namespaces/default/pods', body: readManifests(urgentPod)[0] })

@@ -25,7 +25,7 @@ export default defineScene<null>({
   name: 'rolling-update',
   example: null,
   read: noInput,
-  onPaper: ['wish', 'second', 'asked', 'less', 'last'],
+  printedSteps: ['wish', 'second', 'asked', 'less', 'last'],
 
   script(_, show) {
     const cluster = createShopCluster()

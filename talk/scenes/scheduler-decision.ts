@@ -157,7 +157,7 @@ export default defineScene<Input>({
   name: 'scheduler-decision',
   example: readInput({}),
   read: given => readInput(given ?? {}),
-  onPaper: ['pending', 'filter', 'nothing-fits', 'free', 'free-tied', 'total', 'tied', 'bound', 'spread', 'next'],
+  printedSteps: ['pending', 'filter', 'nothing-fits', 'free', 'free-tied', 'total', 'tied', 'bound', 'spread', 'next'],
 
   script(input, show) {
     const cluster = startInputCluster(input)

@@ -12,7 +12,7 @@ export default defineScene<null>({
   name: 'scheduler-unschedulable',
   example: null,
   read: noInput,
-  onPaper: ['full', 'why', 'joins', 'ready', 'fits'],
+  printedSteps: ['full', 'why', 'joins', 'ready', 'fits'],
 
   script(_, show) {
     const { cluster, step, drawn } = overfillCluster()

@@ -1,7 +1,7 @@
 /** Tracks a single API request through its stages, for scenes that show its progress. */
 import type { ApiRequest, RequestDetails, RequestStage, Unstructured } from '#cluster/apiserver'
 import type { Simulation, TracedMessage } from '#cluster/simulation'
-import type { Board, Message } from '../../src/kubernetes/scenes/frame.ts'
+import type { FrameContent, Message } from '../../src/kubernetes/scenes/frame.ts'
 import { ask, getApiClient, getApiServer, getRequestDetails } from '#cluster/apiserver'
 import { clusterHandlers, runUntil } from '#cluster/simulation'
 
@@ -63,7 +63,7 @@ export function trackRequest(cluster: Simulation, client: string, request: ApiRe
 export function formatRefusal(
   { status, body }: { status: number; body: Unstructured },
   maxLength: number,
-): NonNullable<Board['refusal']> {
+): NonNullable<FrameContent['refusal']> {
   const words: string = body.message.slice(body.message.indexOf(': ') + 2)
   const cut = words.length <= maxLength ? words : `${words.slice(0, words.lastIndexOf(' ', maxLength - 2))} …`
   return { code: `${status} ${body.reason}`, words: cut }

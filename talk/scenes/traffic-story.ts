@@ -1,7 +1,7 @@
 /** Shared by the traffic scenes: the Service, its EndpointSlice, and each node's current rules. */
 import type { Service } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
-import type { Board } from '../../src/kubernetes/scenes/frame.ts'
+import type { FrameContent } from '../../src/kubernetes/scenes/frame.ts'
 import type { Story } from '../../src/kubernetes/scenes/story.ts'
 import type { VisitResult } from './visitor-requests.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
@@ -13,9 +13,9 @@ export const nodes = ['node-1', 'node-2', 'node-4']
 export const slice = 'EndpointSlice/web-rwwm2'
 
 export interface TrafficStory extends Story {
-  drawn: (board: Board, more?: { visitor?: boolean }) => Board
+  drawn: (content: FrameContent, more?: { visitor?: boolean }) => FrameContent
   /** Shows a request to node-1. Without an answer, the arrow ends there. */
-  visited: (answer?: VisitResult) => Board
+  visited: (answer?: VisitResult) => FrameContent
 }
 
 export function startTrafficStory(cluster: Simulation): TrafficStory {
@@ -29,10 +29,10 @@ export function startTrafficStory(cluster: Simulation): TrafficStory {
         : undefined,
   })
   /** Adds each kernel's current rule. The pod's card appears only while it isn't ready. */
-  const drawn = (board: Board, { visitor = false } = {}): Board => ({
-    ...board,
-    cards: board.cards!.filter(({ kind, field }) => kind !== 'Pod' || field !== 'Ready'),
-    nodes: board.nodes!.map(node => {
+  const drawn = (content: FrameContent, { visitor = false } = {}): FrameContent => ({
+    ...content,
+    cards: content.cards!.filter(({ kind, field }) => kind !== 'Pod' || field !== 'Ready'),
+    nodes: content.nodes!.map(node => {
       const to = listBackendPods(cluster, node.id)
         .map(id => ({ id, name: getPodLetter(id) }))
         .sort((a, b) => a.name.localeCompare(b.name))

@@ -1,5 +1,5 @@
 import type { EtcdChange, EtcdLogView } from '../../src/kubernetes/scenes/detail-views.ts'
-import type { Board, Message } from '../../src/kubernetes/scenes/frame.ts'
+import type { FrameContent, Message } from '../../src/kubernetes/scenes/frame.ts'
 import {
   addEtcdClient,
   addEtcdCluster,
@@ -40,7 +40,7 @@ const getKeyPrefix = (resource: string) => `/registry/${resource}/`
 /** A watch on etcd disconnects twice: first briefly, then for so long that its revision is compacted. */
 export default defineScene<null>({
   name: 'watch-breaks',
-  onPaper: ['tape', 'watches', 'broken', 'after', 'compacted', 'refused', 'relisted'],
+  printedSteps: ['tape', 'watches', 'broken', 'after', 'compacted', 'refused', 'relisted'],
   example: null,
   read: noInput,
 
@@ -122,13 +122,13 @@ export default defineScene<null>({
       params: Record<string, string>,
       messages: Message[],
       more: Partial<EtcdLogView> = {},
-      board: Board = {},
+      content: FrameContent = {},
     ) => {
       show(caption, params, {
         time: etcd.now,
         messages,
         inside: { program: 'tape', changes: getChanges(), watches: getWatches(), ...more },
-        ...board,
+        ...content,
       })
       shown = { revision: getStore().revision, has: structuredClone(has) }
     }

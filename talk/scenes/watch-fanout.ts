@@ -25,7 +25,7 @@ const [near, newcomer] = [`node-${count}`, `node-${count + 1}`]
 /** The API server has one watch on etcd and serves two thousand from its watch cache. */
 export default defineScene<null>({
   name: 'watch-fanout',
-  onPaper: ['once', 'all', 'joins', 'served'],
+  printedSteps: ['once', 'all', 'joins', 'served'],
   example: null,
   read: noInput,
 
@@ -98,14 +98,14 @@ export default defineScene<null>({
     step('once', {}, [once], { cache: getChanges(() => true), near: { id: near } })
     step('all', {}, [{ kind: 'delivers', from: 'api', to: near }], {
       near: { id: near, has: getChanges(() => true) },
-      told: countDeliveries(first),
+      delivery: countDeliveries(first),
     })
 
     const last = ['db', 'api', 'shop'].map(write).at(-1)!
     step('more', {}, [once], {
       cache: getChanges(number => number === last),
       near: { id: near, has: getChanges(number => number === last) },
-      told: countDeliveries(last),
+      delivery: countDeliveries(last),
     })
 
     // Like every client, it starts with one watch that sends the initial state first.

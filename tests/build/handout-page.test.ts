@@ -33,9 +33,13 @@ b  c
 `
 
 it('moves command output and its explanation to the answers', async () => {
-  const plan = { language: 'en', slides: { delete: { component: 'TerminalSession' } } } as never
+  const config = { language: 'en', slides: { delete: { component: 'TerminalSession' } } } as never
   const html = renderHandout(
-    buildReadingView(article, { file: 'a.md', plan, highlight: await createCodeHighlighter(['console']) }),
+    buildReadingView(article, {
+      file: 'a.md',
+      deckConfig: config,
+      highlight: await createCodeHighlighter(['console']),
+    }),
     around,
     'a4',
   )

@@ -49,7 +49,9 @@ it('renders diagrams, reports the line of a broken one, and removes external lin
 
   // Each line is a click, across all slides of a long sequence, unless the fence or the source defines other steps.
   const getSteps = (source: string) =>
-    diagrams.get(source)!.map(({ name }) => parseDrawing(String(files.get(`/deck/images/${name}.svg`)))!.film?.steps)
+    diagrams
+      .get(source)!
+      .map(({ name }) => parseDrawing(String(files.get(`/deck/images/${name}.svg`)))!.animation?.steps)
   expect(getSteps(flowchart)).toEqual([[[], [0], [1, 2]]])
   expect(getSteps(long).length).toBeGreaterThan(1)
   expect(getSteps(long).map(steps => steps![0])).toEqual(getSteps(long).map(() => []))
@@ -73,7 +75,7 @@ it("uses Mermaid's drawing for unrecognised syntax, and warns about what it leav
     'diagram',
     'foreign-diagram',
   ])
-  expect(parseDrawing(svgs[0]!)!.film!.steps).toEqual([[], [0], [1, 2]])
+  expect(parseDrawing(svgs[0]!)!.animation!.steps).toEqual([[], [0], [1, 2]])
   expect(svgs.join()).not.toContain('elsewhere')
   expect(problems).toEqual([
     expect.stringMatching(/^a\.md:13: .*simplified/),

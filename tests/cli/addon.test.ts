@@ -28,8 +28,8 @@ it('contains rendered scenes and captions, but not the simulator or compiler', a
   const component = await readFile(join(folder, 'lib/podiumScene.js'), 'utf8')
   expect([...component.matchAll(/from "([^"]+)"/g)].map(([, name]) => name).sort()).toEqual(['@slidev/client', 'vue'])
   expect(component.length).toBeLessThan(40_000)
-  const { captions, film } = JSON.parse(await readFile(join(folder, 'scenes/fr/api-conflict.json'), 'utf8'))
-  expect(film.steps).toHaveLength(captions.length)
+  const { captions, animation } = JSON.parse(await readFile(join(folder, 'scenes/fr/api-conflict.json'), 'utf8'))
+  expect(animation.steps).toHaveLength(captions.length)
   expect(await readFile(join(folder, 'scenes/index.js'), 'utf8')).toContain(`steps: ${captions.length}`)
 })
 
@@ -39,5 +39,5 @@ it('scopes all styles to the scene', async () => {
     .flatMap(([, list]) => list!.split(/,(?![^(]*\))/))
     .map(one => one.trim())
   expect(selectors.length).toBeGreaterThan(5)
-  expect(selectors.filter(selector => !/\.(?:podium-|board-)/.test(selector))).toEqual([])
+  expect(selectors.filter(selector => !/\.(?:podium-|view-)/.test(selector))).toEqual([])
 })

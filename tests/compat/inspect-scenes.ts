@@ -1,10 +1,10 @@
 // Runs in the root of an upgraded clone. Plays and draws the named scenes, and prints their caption keys or problems.
 import process from 'node:process'
-import { readMessages } from '../../src/locales/read.ts'
-import { translator } from '../../src/locales/translate.ts'
 import { playChapter } from '../../src/kubernetes/scenes/play-chapter.ts'
 import { loadScene } from '../../src/kubernetes/scenes/presenter-cues.ts'
 import { drawSceneData } from '../../src/kubernetes/vite/draw-scene-data.ts'
+import { readMessages } from '../../src/locales/read.ts'
+import { translator } from '../../src/locales/translate.ts'
 
 async function inspectScene(name: string): Promise<string> {
   const { chapter } = playChapter(await loadScene(name))

@@ -1,4 +1,4 @@
-import type { Board } from '../../src/kubernetes/scenes/frame.ts'
+import type { FrameContent } from '../../src/kubernetes/scenes/frame.ts'
 import type { Piece, PieceMessage } from '../../src/kubernetes/scenes/upgrade/legacy-pieces.ts'
 import { expect, it } from 'vitest'
 import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
@@ -69,8 +69,8 @@ it.each(CASES)('draws the text and messages of a fae557f piece, case %#', (piece
     example: {},
     read: () => ({}),
     script(_, show) {
-      show('step', {}, { pieces: [etcd] } as Board)
-      show('step', {}, { pieces: [etcd, piece], messages } as unknown as Board)
+      show('step', {}, { pieces: [etcd] } as FrameContent)
+      show('step', {}, { pieces: [etcd, piece], messages } as unknown as FrameContent)
     },
   })
   const old = { nodes: 'Nœuds', simplified: 'Simple', captions: { step: 'Step' } }

@@ -31,13 +31,13 @@ describe.each(Object.keys(EXPECTED_NOTICES))('content written for %s', release =
   it('compiles the article and the config', async () => {
     const file = `${release}.article.md`
     const source = read('article.md')
-    const plan: DeckEntry = {
+    const deckConfig: DeckEntry = {
       article: file,
       language: 'en',
       output: 'slides.md',
       slides: JSON.parse(read('plan.json')) as Record<string, SlideConfig>,
     }
-    const planned = await resolveConfigIllustrations(plan, projectRoot)
+    const planned = await resolveConfigIllustrations(deckConfig, projectRoot)
     expect(planned.problems).toEqual(EXPECTED_NOTICES[release])
     const marked = await resolveArticleIllustrations(
       collectAssetRequests(source, file, () => undefined).requests,
@@ -46,14 +46,14 @@ describe.each(Object.keys(EXPECTED_NOTICES))('content written for %s', release =
     )
     expect(marked.problems).toEqual([])
     for (const deck of [
-      compile(source, { file, plan, illustrations: planned.illustrations }),
+      compile(source, { file, plan: deckConfig, illustrations: planned.illustrations }),
       compile(source, { file, illustrations: marked.illustrations }),
     ]) {
       expect(deck.warnings).toEqual([])
       expect(deck.slides.length).toBeGreaterThan(3)
     }
     // Every configured slide gets its illustration or a replacement.
-    expect(planned.illustrations.size).toBe(Object.keys(plan.slides!).length)
+    expect(planned.illustrations.size).toBe(Object.keys(deckConfig.slides!).length)
   })
 
   it('finds the diagram nodes that the config highlights', () => {

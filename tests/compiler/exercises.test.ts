@@ -56,14 +56,14 @@ describe('an exercise in an article', () => {
 
     const { passages } = buildReadingView(article, { file: 'a.md' } as never)
     expect(
-      passages.map(({ title, plan }) => [title, typeof plan.task === 'object' ? plan.task.id : plan.task]),
+      passages.map(({ title, config }) => [title, typeof config.task === 'object' ? config.task.id : config.task]),
     ).toEqual(
       expect.arrayContaining([
         ['Why not?', 'why-not'],
         ['Why not?', 'why-not-1'],
       ]),
     )
-    const [task] = passages.filter(({ plan }) => plan.task)
+    const [task] = passages.filter(({ config }) => config.task)
     expect(task!.bodyHtml).toContain('The shop opens soon.')
     expect(JSON.stringify(passages.map(({ bodyHtml, answerHtml }) => [bodyHtml, answerHtml]))).not.toContain(
       'set image',

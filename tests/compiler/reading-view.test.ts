@@ -80,9 +80,11 @@ describe('a hidden slide', () => {
 })
 
 describe('the reading view', () => {
-  it.each(config.decks)('has every word of the article in $language', plan => {
-    const source = readFileSync(join(root, plan.article), 'utf8')
-    expect(findMissingWords(getArticleWords(source), getPageWords(source, { file: plan.article, plan }))).toEqual([])
+  it.each(config.decks)('has every word of the article in $language', deckConfig => {
+    const source = readFileSync(join(root, deckConfig.article), 'utf8')
+    expect(
+      findMissingWords(getArticleWords(source), getPageWords(source, { file: deckConfig.article, deckConfig })),
+    ).toEqual([])
   })
 
   it('keeps the text of nested lists, footnotes, tables, quotes, HTML and text-only content', () => {

@@ -10,7 +10,7 @@ function createDrawing(things: ReadonlyMap<string, string>): StepDrawing {
   const parts = [...things].map(([id, text], at) =>
     renderPiece(createPiece(id, { x: at, y: 0, w: 10, h: 10 }, [createText(0, 0, text)]), 0),
   )
-  return { index: 0, caption: '', told: '', onPaper: false, parts, lines: [] }
+  return { index: 0, caption: '', altText: '', isPrinted: false, parts, lines: [] }
 }
 
 const userText = fc.oneof(
@@ -36,7 +36,7 @@ it('renders user input as text and in order, regardless of earlier or preloaded 
         const drawings = steps.map(createDrawing)
         const [first, ...next] = visits.map(visit => visit % steps.length)
         const wrapper = mount(ClusterView, {
-          props: { drawing: drawings[first!]!, ...(isAnimated && { film: drawings }) },
+          props: { drawing: drawings[first!]!, ...(isAnimated && { sequence: drawings }) },
         })
         for (const step of [first!, ...next]) {
           await wrapper.setProps({ drawing: drawings[step]! })

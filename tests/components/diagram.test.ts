@@ -69,10 +69,10 @@ describe('diagram', () => {
       { id: '1', from: 'a', to: 'b' },
       { id: '2', from: 'b', to: 'c' },
     ]
-    const film = JSON.stringify({ kind: 'flowchart', moves, parts: [], steps: [[], [0], [1]] })
+    const animation = JSON.stringify({ kind: 'flowchart', moves, parts: [], steps: [[], [0], [1]] })
     addDrawing(
       'unfolding',
-      `<svg class="diagram" data-film="${film.replaceAll('"', '&quot;')}">${moves.map(({ from, to }) => `<g class="edge" data-from="${from}" data-to="${to}"><path class="line"/></g>`).join('')}${['a', 'b', 'c'].map(id => `<g class="node" data-node="${id}"/>`).join('')}</svg>`,
+      `<svg class="diagram" data-film="${animation.replaceAll('"', '&quot;')}">${moves.map(({ from, to }) => `<g class="edge" data-from="${from}" data-to="${to}"><path class="line"/></g>`).join('')}${['a', 'b', 'c'].map(id => `<g class="node" data-node="${id}"/>`).join('')}</svg>`,
     )
     const wrapper = mount(Diagram, { props: { name: 'unfolding' } })
     const getStates = () =>

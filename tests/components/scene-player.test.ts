@@ -100,7 +100,7 @@ describe('scene player', () => {
   it('renders a step identically when reached forwards, backwards, by a jump or in print', async () => {
     const wrapper = mountPlayer()
     const getVisibleParts = (player: Pick<typeof wrapper, 'findAll'>) =>
-      player.findAll('.board-picture > :not([data-away])').map(look => look.html())
+      player.findAll('.view-picture > :not([data-away])').map(look => look.html())
     const getCurrentParts = () => getVisibleParts(wrapper)
     const forwards = [getCurrentParts()]
     for (let step = 1; step < count; step++) {

@@ -82,16 +82,18 @@ describe.each(Object.entries(illustrations))('illustration %s', (_, draw) => {
       .flatMap(({ parts }) => parts.filter(({ typed }) => !typed).flatMap(({ shapes }) => shapes.flat()))
       .flatMap(shape => (shape.is === 'text' && (shape.size ?? 18) < 18 ? [shape.text] : []))
     expect(small).toEqual([])
-    expect(frames.filter(({ says, altText: told }) => !says && !told)).toEqual([])
+    expect(frames.filter(({ caption, altText }) => !caption && !altText)).toEqual([])
     expect(
-      frames.flatMap(({ says = '' }) =>
-        says.split(/\s+/).filter(word => /[\p{L}\p{N}]/u.test(word)).length > 12 ? [says] : [],
+      frames.flatMap(({ caption = '' }) =>
+        caption.split(/\s+/).filter(word => /[\p{L}\p{N}]/u.test(word)).length > 12 ? [caption] : [],
       ),
     ).toEqual([])
   })
 
   it.each(['en', 'fr'] as const)('has captions that fit on one line (%s)', language => {
-    expect(draw(language).flatMap(({ says = '' }) => (measureText(says, 24, 560) > 868 ? [says] : []))).toEqual([])
+    expect(
+      draw(language).flatMap(({ caption = '' }) => (measureText(caption, 24, 560) > 868 ? [caption] : [])),
+    ).toEqual([])
   })
 
   it('has unique part IDs in each step', () => {
@@ -202,10 +204,12 @@ it.each([
   ['sameDoor', ['ClusterIP', 'NodePort', 'label selector']],
 ])('the printed pages of %s use the Kubernetes terms', (name, terms) => {
   const frames = illustrations[name]!('en')
-  const printed = frames.some(({ onPaper }) => onPaper) ? frames.filter(({ onPaper }) => onPaper) : frames.slice(-1)
+  const printed = frames.some(({ isPrinted }) => isPrinted)
+    ? frames.filter(({ isPrinted }) => isPrinted)
+    : frames.slice(-1)
   const text = printed
-    .flatMap(({ says, parts }) => [
-      says,
+    .flatMap(({ caption, parts }) => [
+      caption,
       ...parts.flatMap(({ shapes }) => shapes.flat()).map(shape => (shape.is === 'text' ? shape.text : '')),
     ])
     .join(' ')

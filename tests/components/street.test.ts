@@ -18,8 +18,8 @@ const WINDOWS = [
 ] as const
 
 it('lights the windows in the order in which the simulated components act', () => {
-  const { names, says } = getStreetLabels('en')
-  expect(names.map((name, at) => `${name.replace('\n', ' ')} ${says[at]}`)).toEqual(WINDOWS.map(([label]) => label))
+  const { names, actions } = getStreetLabels('en')
+  expect(names.map((name, at) => `${name.replace('\n', ' ')} ${actions[at]}`)).toEqual(WINDOWS.map(([label]) => label))
 
   const cluster = running({ serviceType: 'NodePort' })
   const start = cluster.trace.at(-1)!.id
@@ -36,11 +36,11 @@ it('lights the windows in the order in which the simulated components act', () =
 })
 
 it.each(['en', 'fr'] as const)('has one caption per step, and labels that fit the windows (%s)', language => {
-  const { captions, names, says } = getStreetLabels(language)
+  const { captions, names, actions } = getStreetLabels(language)
   for (const view of ['question', 'answer', 'morning'] as const)
     expect(captions[view], view).toHaveLength(STREET_STEPS[view].length)
   expect(names.flatMap(name => name.split('\n')).filter(line => measureText(line, 26, 700) > 208)).toEqual([])
-  expect(says.filter(action => measureText(action, 26, 560) > 248)).toEqual([])
+  expect(actions.filter(action => measureText(action, 26, 560) > 248)).toEqual([])
 })
 
 it('points to the exercises with a URL that fits, a link without it, or a hint if the deck isn’t hosted', () => {

@@ -41,7 +41,7 @@ describe.each(scenes)('every step of %s', (title, scene) => {
     for (const { index } of drawings) {
       const step = `[data-step="${index + 1}"]`
       const textFindings = await checkSlideGeometry(page, { root: step, minimum: 18, ignore: 'footer' })
-      const captions = await page.locator(`${step} .board-caption`).evaluate(caption => ({
+      const captions = await page.locator(`${step} .view-caption`).evaluate(caption => ({
         size: Number.parseFloat(getComputedStyle(caption).fontSize),
         lines: caption.getBoundingClientRect().height / 30,
       }))

@@ -51,7 +51,7 @@ async function dropFile(name: string, content: string | Uint8Array): Promise<voi
     },
     { name, bytes: [...Buffer.from(content)] },
   )
-  await page.dispatchEvent('.desk', 'drop', { dataTransfer })
+  await page.dispatchEvent('.web-editor', 'drop', { dataTransfer })
 }
 
 /** Writes `lesson.md` in the browser's private file system, and makes the file picker return its real handle. */

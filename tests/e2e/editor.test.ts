@@ -75,7 +75,7 @@ async function dropFiles(page: Page, files: Files): Promise<void> {
       data.items.add(new File([Uint8Array.from(atob(content), char => char.charCodeAt(0))], name))
     return data
   }, packed)
-  await page.dispatchEvent('.desk', 'drop', { dataTransfer: data })
+  await page.dispatchEvent('.web-editor', 'drop', { dataTransfer: data })
 }
 
 /** Reads each slide's text, without whitespace, and the widths of its images. */

@@ -73,7 +73,7 @@ describe.each([webkit, firefox])('the site in $name', ({ name, missing, launch }
 
   it('draws a scene in the reading view', async () => {
     await tab.goto(`${server.url}en/read/#deployment-life`)
-    await poll(readText, '.passage:has(#deployment-life) .board-picture').toContain('Deployment')
+    await poll(readText, '.passage:has(#deployment-life) .view-picture').toContain('Deployment')
   })
 
   it('solves an exercise', async () => {

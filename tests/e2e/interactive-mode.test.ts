@@ -106,7 +106,7 @@ describe.concurrent('interactive mode', () => {
   async function openScene(context: BrowserContext, step = '12?clicks=7'): Promise<Page> {
     const page = await context.newPage()
     await page.goto(`${site.url}#/${step}`)
-    await page.locator('.board-scene:visible').waitFor()
+    await page.locator('.view-scene:visible').waitFor()
     await waitForSlide(page)
     return page
   }
@@ -272,7 +272,7 @@ describe.concurrent('interactive mode', () => {
     await waitForCluster(other)
     await expectSameHistory([page, other], expect)
     await page.getByRole('button', { name: 'Back to the scene' }).tap()
-    await page.locator('.board-caption.below').waitFor()
+    await page.locator('.view-caption.below').waitFor()
   })
 
   it('falls back to the talk’s cluster for a scene without one, and says so', async test => {

@@ -53,7 +53,7 @@ describe.each(decksToTest)('the site in $language, on a phone', ({ language, ent
 
   it.each([
     [
-      'upright',
+      'portrait',
       { width: 390, height: 844 },
       [
         { x: 250, y: 90 },

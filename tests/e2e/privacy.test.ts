@@ -208,7 +208,7 @@ async function dropArticle(page: Page): Promise<void> {
     data.items.add(new File([text], 'ponds.md'))
     return data
   }, ARTICLE)
-  await page.dispatchEvent('.desk', 'drop', { dataTransfer })
+  await page.dispatchEvent('.web-editor', 'drop', { dataTransfer })
   await page.locator('.thumb').first().waitFor()
 }
 

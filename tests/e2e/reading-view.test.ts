@@ -56,7 +56,7 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
   it('steps through a scene by key and by tap, in portrait on a phone', async () => {
     await open(`${language}/read/#deployment-life`, phone, async page => {
       const scene = page.locator('.passage:has(#deployment-life) .scene')
-      await scene.locator('.board-picture').waitFor()
+      await scene.locator('.view-picture').waitFor()
       const readStep = () => scene.locator('li.now').evaluate(item => [...item.parentElement!.children].indexOf(item))
       await scene.evaluate(figure => figure.scrollIntoView())
       const first = await readStep()
@@ -122,7 +122,7 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
       await which.locator('.answer').waitFor()
       expect(await which.locator('.answered, .tapped').count()).toBe(1)
       expect(await which.getAttribute('class')).toContain('answered')
-      expect(await which.locator('[data-says]').count()).toBe(3)
+      expect(await which.locator('[data-label]').count()).toBe(3)
     })
   })
 

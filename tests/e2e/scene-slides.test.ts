@@ -162,7 +162,7 @@ describe('a scene on a slide', () => {
       )
       .toEqual(['2', '3'])
     expect(await page.locator('.scene [aria-live]').count()).toBe(1)
-    expect(await page.locator('.scene .board-controls').count()).toBe(0)
+    expect(await page.locator('.scene .view-controls').count()).toBe(0)
     await page.close()
   })
 
@@ -172,7 +172,7 @@ describe('a scene on a slide', () => {
     await page.keyboard.press('o')
     const thumbnails = page.locator('.z-modal .scene')
     await expect.poll(() => thumbnails.count()).toBeGreaterThan(0)
-    expect(await thumbnails.locator('.board-controls, [aria-live]').count()).toBe(0)
+    expect(await thumbnails.locator('.view-controls, [aria-live]').count()).toBe(0)
     // The slide behind the overview may still be playing its first step.
     expect(
       await thumbnails.evaluateAll(all => all.flatMap(scene => scene.getAnimations({ subtree: true })).length),
@@ -190,7 +190,7 @@ describe('a scene on a slide', () => {
       traceConfig: { includedCategories: ['devtools.timeline'] },
     })
     await page.evaluate(() => {
-      const forceStyleRecalculation = () => getComputedStyle(document.querySelector('.board-picture text')!).fill
+      const forceStyleRecalculation = () => getComputedStyle(document.querySelector('.view-picture text')!).fill
       forceStyleRecalculation()
       console.timeStamp('other class')
       document.getElementById('slideshow')!.classList.toggle('other')

@@ -62,7 +62,7 @@ function hasExtraPages(content: string): boolean {
   const [, component = '', tells] = /<([A-Z]\w+)(?: tells="([\w-]+)")? \/>/.exec(content) ?? []
   return (
     content.includes(' :answer=') ||
-    (getIllustrationFrames(component, { tells }, 'en') ?? []).filter(({ onPaper }) => onPaper).length > 1
+    (getIllustrationFrames(component, { tells }, 'en') ?? []).filter(({ isPrinted }) => isPrinted).length > 1
   )
 }
 

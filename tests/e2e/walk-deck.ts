@@ -15,7 +15,7 @@ export interface DeckStep {
 }
 
 /** The player's controls, which only appear on hover. */
-const CONTROLS = '.board-controls'
+const CONTROLS = '.view-controls'
 const NEXT_BUTTON = '.reader-edges button:last-child'
 
 /** Problems that the browser reported while showing a deck. */

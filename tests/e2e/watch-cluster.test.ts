@@ -86,7 +86,7 @@ async function presentScene(args: string[], pattern: RegExp) {
 async function enterInteractiveMode(pageUrl: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 } })
   await page.goto(pageUrl, WAIT_OPTIONS)
-  await page.locator('.board-scene:visible').first().waitFor(WAIT_OPTIONS)
+  await page.locator('.view-scene:visible').first().waitFor(WAIT_OPTIONS)
   await page.keyboard.press('t')
   await page.locator('.live-cluster[data-ready]').waitFor(WAIT_OPTIONS)
   return page

@@ -32,7 +32,7 @@ function isBlack(page: Page): Promise<boolean> {
 async function reload(page: Page): Promise<void> {
   await page.reload()
   // Until then, the page shows a copy of the slide from before the reload.
-  await page.locator('#slide-content .board-scene:visible').first().waitFor()
+  await page.locator('#slide-content .view-scene:visible').first().waitFor()
   await waitForSlide(page)
 }
 

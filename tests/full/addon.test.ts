@@ -118,7 +118,7 @@ describe("the addon in Slidev's starter deck", () => {
     const { captions } = JSON.parse(await readFile(join(projectRoot, 'dist/addon/scenes/en/node-lost.json'), 'utf8'))
     const page = await openSlide(talk.url, `${last}`, scheme)
     const waitForStep = (step: number) =>
-      page.locator('.podium-scene:visible .board-caption', { hasText: captions[step] }).waitFor()
+      page.locator('.podium-scene:visible .view-caption', { hasText: captions[step] }).waitFor()
     await waitForStep(0)
     await page.keyboard.press('ArrowRight')
     await waitForStep(1)

@@ -19,13 +19,13 @@ afterAll(async () => {
   await server?.close()
 })
 
-const VISIBLE_SCENE = '#slide-content .slidev-page:not([style*="display: none"]) .board-scene'
+const VISIBLE_SCENE = '#slide-content .slidev-page:not([style*="display: none"]) .view-scene'
 
 /** Returns the markup of a step once its animations have finished. */
 async function readStepMarkup(page: Page, step: number): Promise<string> {
   await page.locator(`${VISIBLE_SCENE}[data-step="${step}"]`).waitFor()
   await waitForSlide(page)
-  return page.locator(`${VISIBLE_SCENE} .board-picture`).evaluate(view => {
+  return page.locator(`${VISIBLE_SCENE} .view-picture`).evaluate(view => {
     const copy = view.cloneNode(true) as HTMLElement
     // The browser reformats a style attribute once a script has set a property, so format them all alike.
     for (const element of copy.querySelectorAll<HTMLElement>('[style]'))
@@ -37,8 +37,8 @@ async function readStepMarkup(page: Page, step: number): Promise<string> {
 /** Finds messages whose animation starts before the previous turn's message has arrived. */
 async function findEarlyMessages(page: Page, step: number): Promise<string[]> {
   await page.locator(`${VISIBLE_SCENE}[data-step="${step}"]`).waitFor()
-  return page.locator(`${VISIBLE_SCENE} .board-picture`).evaluate(view => {
-    const timings = [...view.querySelectorAll<HTMLElement>('.board-turn:not([data-away])')].flatMap(line =>
+  return page.locator(`${VISIBLE_SCENE} .view-picture`).evaluate(view => {
+    const timings = [...view.querySelectorAll<HTMLElement>('.view-turn:not([data-away])')].flatMap(line =>
       line.getAnimations().map(({ effect }) => {
         const frames = (effect as KeyframeEffect).getKeyframes()
         const total = Number(effect!.getTiming().duration)
@@ -81,7 +81,7 @@ describe.each(decks)('scenes of the deck in $language', ({ language, entry }) =>
             ),
           )
           moved += await page
-            .locator(`${VISIBLE_SCENE} .board-picture`)
+            .locator(`${VISIBLE_SCENE} .view-picture`)
             .evaluate(view => view.getAnimations({ subtree: true }).length)
         }
       }

@@ -107,9 +107,9 @@ describe.each([
   })
 
   it('has enough contrast for lines in the cluster view, including idle ones', () => {
-    const board = tokens['actor-kube-apiserver-soft']!
+    const apiServer = tokens['actor-kube-apiserver-soft']!
     for (const name of ['line-strong', ...actors.map(actor => `actor-${actor}`), 'failure'])
-      expect(getContrast(tokens[name]!, board), name).toBeGreaterThanOrEqual(3)
+      expect(getContrast(tokens[name]!, apiServer), name).toBeGreaterThanOrEqual(3)
   })
 
   it('keeps actor and failure colours distinct, also with colour blindness', () => {

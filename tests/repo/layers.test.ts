@@ -5,7 +5,13 @@ import { canLint } from '../../scripts/can-lint.ts'
 import { LAYERS } from '../../scripts/import-layers.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 
-const eslint = new ESLint()
+// These files don't exist, so they have no types.
+const eslint = new ESLint({
+  overrideConfig: {
+    languageOptions: { parserOptions: { projectService: false } },
+    rules: { 'ts/no-floating-promises': 'off', 'ts/no-misused-promises': 'off' },
+  },
+})
 
 async function getViolatedRules(file: string, code: string): Promise<string[]> {
   const [result] = await eslint.lintText(code, { filePath: file })

@@ -7,10 +7,10 @@ import config from '../../deck.config.ts'
 import { renderArticlePassages } from '../../src/slidev/node/import-article-text.ts'
 
 /** Returns the article text that the site shows next to slide "A". */
-function renderArticleText(markdown: string, plan: SlideConfig = {}): string {
+function renderArticleText(markdown: string, config: SlideConfig = {}): string {
   const { text } = compile(`# T\n\n## A\n\n${markdown}\n\n## B\n\nMore.`, {
     file: 'a.md',
-    plan: { article: 'a.md', language: 'en', output: 'slides.md', slides: { a: plan } },
+    deckConfig: { article: 'a.md', language: 'en', output: 'slides.md', slides: { a: config } },
   })
   const { frontmatter, note } = parseSync(text, 'slides.md').slides.find(({ title }) => title === 'A')!
   return frontmatter.articleNotes ? renderArticlePassages(note!, frontmatter.articleNotes) : ''
@@ -28,8 +28,8 @@ describe('the article text of a slide', () => {
       'a talk with times, cue words and a question',
       { minutes: 2, ask: { en: 'Who knows?' }, notes: { en: `Answer: ${'nobody, '.repeat(30)}I think.` } },
     ],
-  ])('has all paragraphs and no speaker notes in %s', (_, plan) => {
-    const html = renderArticleText(`${long}\n\n<!-- note: Look at Ann. -->\n\n${long}`, plan)
+  ])('has all paragraphs and no speaker notes in %s', (_, config) => {
+    const html = renderArticleText(`${long}\n\n<!-- note: Look at Ann. -->\n\n${long}`, config)
     expect(html.match(/<p>A <em>pod<\/em> has one address.*?at a port of its own\.<\/p>/gs)).toHaveLength(2)
     expect(html.replace(/<p>.*?<\/p>\s*/gs, '')).toBe('')
     expect(html).not.toMatch(/Ann|knows|nobody|min/)

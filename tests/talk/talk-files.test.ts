@@ -14,7 +14,7 @@ it('finds illustrations by component name', async () => {
   const { render, renderCover } = await loadIllustrations()
   expect(await render({ component: 'FourWords' }, 'fr')).toEqual({
     wide: expect.stringContaining('conteneur'),
-    upright: expect.stringContaining('conteneur'),
+    portrait: expect.stringContaining('conteneur'),
   })
   expect((await render({ component: 'FourWords' }, 'en'))!.wide).toContain('<title>container, ')
   expect(await renderCover({ component: 'ClusterStrand' }, 'en')).toContain('class="strand night"')

@@ -12,7 +12,7 @@ export interface IllustrationRequest {
   key: string
   /** The line of the directive. */
   line: number
-  plan: SlideConfig
+  config: SlideConfig
 }
 
 /** What must be rendered before an article is compiled, and the frontmatter needed to do so. */
@@ -30,9 +30,9 @@ export interface AssetRequests {
 export function collectAssetRequests(source: string, file: string, findText?: TextLookup): AssetRequests {
   const article = reportInlineLimits(source, file, () => extractDirectives(readArticle(source, file, findText)))
   const { directives, meta } = article
-  const requests = directives.flatMap(({ plan, line }) => {
-    const key = getIllustrationKey(plan)
-    return key === undefined ? [] : [{ key, line, plan }]
+  const requests = directives.flatMap(({ config, line }) => {
+    const key = getIllustrationKey(config)
+    return key === undefined ? [] : [{ key, line, config }]
   })
   return { requests, diagrams: findDiagrams(article), language: meta.language, site: meta.site }
 }

@@ -41,7 +41,7 @@ export interface CompileOptions {
   file: string
   /** Fallback language code. The deck config and the frontmatter take precedence. */
   language?: string
-  plan?: DeckEntry
+  deckConfig?: DeckEntry
   /** Slidev headmatter that overrides the compiler's defaults. */
   headmatter?: { [key: string]: Json }
   /** By slide key of the deck config. */
@@ -90,9 +90,11 @@ export interface Deck {
  * Compiles an article to a Slidev deck and verifies that Slidev parses it as intended.
  * @throws {ArticleError} with the file, the line and a suggested fix
  */
-export function compile(source: string, options: CompileOptions): Deck {
-  const { deck: plan, problems = [] } = options.plan ? checkSlideOptions(options.plan) : {}
-  const deck = compileWithHooks(source, { ...options, plan }, {})
+export function compile(source: string, { plan, ...rest }: CompileOptions & { plan?: DeckEntry }): Deck {
+  // `plan` is the released name.
+  const options = { deckConfig: plan, ...rest }
+  const { deck: deckConfig, problems = [] } = options.deckConfig ? checkSlideOptions(options.deckConfig) : {}
+  const deck = compileWithHooks(source, { ...options, deckConfig }, {})
   const select = (isNotice: boolean) =>
     problems.flatMap(({ severity, ...diagnostic }) => ((severity === 'notice') === isNotice ? [diagnostic] : []))
   return { ...deck, warnings: [...select(false), ...deck.warnings], notices: [...select(true), ...deck.notices] }
@@ -111,10 +113,10 @@ interface CompileHooks {
 
 export function compileWithHooks(source: string, options: CompileOptions, hooks: CompileHooks): Deck {
   const { createSlides = createDraftSlides, getMinutes = getTotalMinutes } = hooks
-  const { file, plan, illustrations = new Map(), findImage, diagrams = new Map() } = options
-  const parsed = readArticle(source, file, options.findText, plan?.slides)
+  const { file, deckConfig, illustrations = new Map(), findImage, diagrams = new Map() } = options
+  const parsed = readArticle(source, file, options.findText, deckConfig?.slides)
   const original = hooks.prepareArticle?.(parsed) ?? parsed
-  const declaredLanguage = plan?.language ?? original.meta.language ?? options.language
+  const declaredLanguage = deckConfig?.language ?? original.meta.language ?? options.language
   const guessed = declaredLanguage === undefined ? guessLanguage(sampleText(original.tree.children)) : undefined
   const language = declaredLanguage ?? guessed ?? 'en'
 
@@ -122,7 +124,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     normalizeArticle(original, { language, findImage, diagrams }),
   )
   const { article, structure, extents } = prepareSections(normalized, language, hooks)
-  const draftSlides = createSlides(structure, { article, language, plan, illustrations, hiddenLines: extents })
+  const draftSlides = createSlides(structure, { article, language, deckConfig, illustrations, hiddenLines: extents })
   const hidden: Deck['hidden'] = []
   const context: TransformContext = { article, structure, language, options, extents, hidden }
   const transformed = SLIDE_TRANSFORMS.reduce((current, transform) => transform(current, context), draftSlides)
@@ -133,9 +135,9 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const headmatter = {
     ...createHeadmatter(article.meta, language),
     ...resolveBranding(article.meta.look, options, article.report.warn),
-    ...plan?.headmatter,
+    ...deckConfig?.headmatter,
     ...options.headmatter,
-    ...(Object.keys(moved).length > 0 && { moved: Object.assign(moved, plan?.headmatter?.moved) }),
+    ...(Object.keys(moved).length > 0 && { moved: Object.assign(moved, deckConfig?.headmatter?.moved) }),
     duration: `${minutes}min`,
     slides: slides.length,
     totalMinutes: minutes,
@@ -164,7 +166,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     hidden,
     isMostlyProse: isMostlyProse(slides),
     minutes,
-    warnings: [...findUnmatchedEntries(plan, structure, draftSlides), ...article.report.warnings],
+    warnings: [...findUnmatchedEntries(deckConfig, structure, draftSlides), ...article.report.warnings],
     notices: article.report.notices,
   }
 }
@@ -187,18 +189,18 @@ function prepareSections(
 
 /** Creates the cover, the body, the closing slide and the appendix, before fitting. */
 function createDraftSlides(structure: ArticleStructure, context: SlideContext): Slide[] {
-  const { article, language, plan, illustrations } = context
+  const { article, language, deckConfig, illustrations } = context
   const body = buildSlides(structure, context)
   const isAppendix = ({ source }: Slide) => source.first >= (structure.appendix ?? Infinity)
   return [
     ...attachSpeakerNotes(
-      [createCoverSlide(article, structure, plan, illustrations)],
+      [createCoverSlide(article, structure, deckConfig, illustrations)],
       structure.ends.cover.annotations,
       language,
     ),
     ...body.filter(slide => !isAppendix(slide)),
     ...attachSpeakerNotes(
-      [createClosingSlide(article, structure, language, plan, illustrations)],
+      [createClosingSlide(article, structure, language, deckConfig, illustrations)],
       structure.ends.end.annotations,
       language,
     ),

@@ -40,7 +40,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   slides => slides.map(addBlockClicks),
   (slides, { article, options }) =>
     options.short ? selectShortVersion(slides) : insertCustomSlides(slides, article, options.findSlide),
-  (slides, { options }) => (options.plan?.bareHeadings === 'kicker' ? slides.map(addKicker) : slides),
+  (slides, { options }) => (options.deckConfig?.bareHeadings === 'kicker' ? slides.map(addKicker) : slides),
   assignRouteAliases,
   (slides, { article, options }) => arrangeTitleSlides(slides, article, options.findImage),
   (slides, { article, structure }) => resolveLinks(slides, createAnchorResolver(slides, structure), article),

@@ -41,7 +41,7 @@ export interface Slide {
   notes: RootContent[]
   /** Extra frontmatter. */
   props: { [key: string]: Json }
-  plan: SlideConfig
+  config: SlideConfig
   /** An illustration's speaker cues, one per click. */
   cues: string[]
   /** The path of a hand-written slide, relative to the deck. */

@@ -90,12 +90,12 @@ describe('a heading in a container', () => {
     [
       'an entry of the plan',
       '## Wet hands',
-      { plan: { article: 'a.md', output: 'a.md', language: 'en', slides: { 'wet-hands': { minutes: 2 } } } },
+      { deckConfig: { article: 'a.md', output: 'a.md', language: 'en', slides: { 'wet-hands': { minutes: 2 } } } },
     ],
   ])('starts a slide if it has %s', (_, heading, options) => {
     const { slides, warnings } = compile(createArticle(heading), { file: 'a.md', ...options })
     expect(getTitles(createArticle(heading), options)).toEqual(['Knead', 'Wet hands', 'Rise'])
     expect(warnings).toEqual([])
-    expect(slides[2]!.plan.minutes).toBe(heading.includes('{#') ? undefined : 2)
+    expect(slides[2]!.config.minutes).toBe(heading.includes('{#') ? undefined : 2)
   })
 })

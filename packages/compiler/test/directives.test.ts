@@ -50,7 +50,7 @@ describe('slide: this', () => {
     expect(getNotes(article('<!-- slide: this, text -->')).join()).toContain('two(3)')
     expect(getBodies(article('<!-- slide: this, hide -->'))).toEqual([all[0], all[2]])
     expect(getNotes(article('<!-- slide: this, hide -->')).join()).not.toContain('two(3)')
-    expect(getSlides(article('<!-- slide: this, question Why? -->')).map(({ plan }) => plan.ask?.en)).toEqual([
+    expect(getSlides(article('<!-- slide: this, question Why? -->')).map(({ config }) => config.ask?.en)).toEqual([
       undefined,
       'Why?',
       undefined,
@@ -178,7 +178,7 @@ describe('a comment that begins with slide:', () => {
     const [slide] = getSlides(
       '## A\n\n<!-- slide: minutes 2.5, short, layout quote -->\n<!-- slide: title Said, and done -->\n\none',
     )
-    expect(slide).toMatchObject({ layout: 'quote', plan: { minutes: 2.5, short: true } })
+    expect(slide).toMatchObject({ layout: 'quote', config: { minutes: 2.5, short: true } })
     expect(toPlainText(slide!.title)).toBe('Said, and done')
     expect(getSlides('## A\n\n<!-- slide: layout bullets -->\n\nOne. Two. Three.')[0]).toMatchObject({
       layout: 'bullets',
@@ -242,7 +242,7 @@ describe('a comment that begins with slide:', () => {
     const {
       requests: [request],
     } = collectAssetRequests(article, 'a.md')
-    expect(request).toMatchObject({ line: 3, plan: { scene: 'etcd-raft', input: { members: 5, names: ['a', 'b'] } } })
+    expect(request).toMatchObject({ line: 3, config: { scene: 'etcd-raft', input: { members: 5, names: ['a', 'b'] } } })
     const illustrations = new Map([[request!.key, { markup: '<Scene name="etcd-raft" />' }]])
     expect(request!.key).toBe(getIllustrationKey({ scene: 'etcd-raft', input: { members: 5, names: ['a', 'b'] } }))
     expect(compile(article, { file: 'a.md', illustrations }).slides[1]).toMatchObject({

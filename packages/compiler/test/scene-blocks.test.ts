@@ -8,7 +8,7 @@ const manifest = (body: string) => fence('yaml title="app.yaml"', body)
 const article = (...blocks: string[]) => ['# Talk', ...blocks].join('\n\n')
 
 const readScripts = (source: string) =>
-  collectAssetRequests(source, 'a.md').requests.map(({ plan }) => plan.input as unknown as SceneScript)
+  collectAssetRequests(source, 'a.md').requests.map(({ config }) => config.input as unknown as SceneScript)
 
 function compileWithScenes(source: string) {
   const { requests } = collectAssetRequests(source, 'a.md')
@@ -120,7 +120,7 @@ describe('slides', () => {
     const { passages } = buildReadingView(article('## A', scene(), scene('kubectl get pods', 'title="B"')), {
       file: 'a.md',
     })
-    expect(passages.filter(({ plan }) => plan.scene).map(({ title }) => title)).toEqual(['A', 'B'])
+    expect(passages.filter(({ config }) => config.scene).map(({ title }) => title)).toEqual(['A', 'B'])
   })
 
   it('keeps a block without commands as code, as earlier releases did', () => {

@@ -15,7 +15,7 @@ it.each([
 ])('reports %j, and compiles as if it were missing', (options, severity, message) => {
   expect(checkSlideOptions(createPlan(options)).problems).toMatchObject([{ severity, message }])
   const compileWith = (why: object) =>
-    compile('# Tea\n\n## Why\n\n- Warm\n- Cheap', { file: 'a.md', plan: createPlan(why) })
+    compile('# Tea\n\n## Why\n\n- Warm\n- Cheap', { file: 'a.md', deckConfig: createPlan(why) })
   const deck = compileWith({ ...options, incremental: true })
   expect(deck.text).toBe(compileWith({ incremental: true }).text)
   expect(severity === 'notice' ? deck.notices : deck.warnings).toEqual([

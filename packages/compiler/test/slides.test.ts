@@ -9,13 +9,13 @@ function getSlideLevel(markdown: string): number {
   return buildStructure(readArticle(markdown, 'a.md')).slideLevel
 }
 
-function compileDeck(markdown: string, plan?: Partial<DeckEntry>, short = false) {
-  const full: DeckEntry = { article: 'a.md', language: 'en', output: 'slides.md', ...plan }
-  return compile(markdown, { file: 'a.md', plan: full, short })
+function compileDeck(markdown: string, deckConfig?: Partial<DeckEntry>, short = false) {
+  const full: DeckEntry = { article: 'a.md', language: 'en', output: 'slides.md', ...deckConfig }
+  return compile(markdown, { file: 'a.md', deckConfig: full, short })
 }
 
-function getLayouts(markdown: string, plan?: Partial<DeckEntry>): string[] {
-  return compileDeck(markdown, plan)
+function getLayouts(markdown: string, deckConfig?: Partial<DeckEntry>): string[] {
+  return compileDeck(markdown, deckConfig)
     .slides.slice(1, -1)
     .map(({ layout }) => layout)
 }

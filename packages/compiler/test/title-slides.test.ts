@@ -131,9 +131,11 @@ describe('the ending', () => {
 
 describe('the section name', () => {
   it('is above the title only if the deck config asks for a kicker', () => {
-    const plan = { article: 'a.md', language: 'en', output: 'slides.md' }
+    const deckConfig = { article: 'a.md', language: 'en', output: 'slides.md' }
     expect(compileDeck('title: T', THREE_PARTS).text).not.toContain('kicker')
     for (const options of [{ bareHeadings: 'kicker' as const }, { slides: { 'in-storms': { kicker: { en: 'Now' } } } }])
-      expect(compileDeck('title: T', THREE_PARTS, { plan: { ...plan, ...options } }).text).toContain('\nkicker: true')
+      expect(compileDeck('title: T', THREE_PARTS, { deckConfig: { ...deckConfig, ...options } }).text).toContain(
+        '\nkicker: true',
+      )
   })
 })

@@ -26,14 +26,20 @@ function getWarnings(
   slides: Record<string, SlideConfig>,
   options: { short?: boolean; source?: string } = {},
 ): string[] {
-  const plan = { article: 'a.en.md', language: 'en', output: 'slides.md', bareHeadings: 'kicker', slides } as const
-  return compile(options.source ?? article, { file: 'a.en.md', plan, short: options.short }).warnings.map(
+  const deckConfig = {
+    article: 'a.en.md',
+    language: 'en',
+    output: 'slides.md',
+    bareHeadings: 'kicker',
+    slides,
+  } as const
+  return compile(options.source ?? article, { file: 'a.en.md', deckConfig, short: options.short }).warnings.map(
     formatDiagnostic,
   )
 }
 
 it('does not warn if every entry matches a slide, a heading or an item', () => {
-  const plan = {
+  const config = {
     'cover': {},
     'two-layer': { short: true },
     'parts': {},
@@ -42,8 +48,8 @@ it('does not warn if every entry matches a slide, a heading or an item', () => {
     'deep': {},
     'end': {},
   }
-  expect(getWarnings(plan)).toEqual([])
-  expect(getWarnings(plan, { short: true })).toEqual([])
+  expect(getWarnings(config)).toEqual([])
+  expect(getWarnings(config, { short: true })).toEqual([])
 })
 
 it('reports an unmatched entry with the closest unused id', () => {

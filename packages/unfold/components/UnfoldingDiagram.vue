@@ -17,7 +17,7 @@ import { showStep } from '../src/show-step.ts'
 const props = defineProps<{
   code: string
   /** The highlights of each click, as JSON. */
-  film: string
+  animationJson: string
   /** As in Slidev: a factor on Mermaid's size. Without it, the diagram fills the free space. */
   scale?: number
   /** The first click, as for `v-click`. */
@@ -26,7 +26,7 @@ const props = defineProps<{
   keepDirection?: boolean
 }>()
 
-const film: UnfoldAnimation = JSON.parse(props.film)
+const animation: UnfoldAnimation = JSON.parse(props.animationJson)
 const id = `unfold${useId().replace(/\W/g, '')}`
 const host = useTemplateRef<HTMLElement>('host')
 const elements = shallowRef<DiagramElements>()
@@ -40,8 +40,8 @@ const { isDark } = useDarkMode()
 // Slidev needs the click count before anything is rendered.
 const clicks = shallowRef<ClicksInfo | null>(null)
 onClicksReady($clicksContext, defaultAt => {
-  if (film.steps.length < 2) return
-  clicks.value = $clicksContext.calculateSince(props.at ?? defaultAt, film.steps.length - 1)
+  if (animation.steps.length < 2) return
+  clicks.value = $clicksContext.calculateSince(props.at ?? defaultAt, animation.steps.length - 1)
   $clicksContext.register(id, clicks.value)
 })
 onUnmounted(() => $clicksContext.unregister(id))
@@ -88,7 +88,7 @@ async function render(): Promise<void> {
     const [settings] = await Promise.all([loadSettings(), document.fonts.ready])
     if (elements.value && !isNativeDiagram(props.code, settings)) return
     const root = offscreen.attachShadow({ mode: 'open' })
-    const rendered = await renderUnfoldingDiagram(mermaid, root, props.code, film, {
+    const rendered = await renderUnfoldingDiagram(mermaid, root, props.code, animation, {
       ...(room ??= getAvailableSize(container, configs)),
       id,
       font: getComputedStyle(container).fontFamily,

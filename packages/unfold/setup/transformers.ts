@@ -20,7 +20,10 @@ const unfold: CodeblockTransformer = async fence => {
     () => undefined,
   )
   if (animation) {
-    const attributes = [formatAttribute('code', fence.code), formatAttribute('film', JSON.stringify(animation))]
+    const attributes = [
+      formatAttribute('code', fence.code),
+      formatAttribute('animationJson', JSON.stringify(animation)),
+    ]
     return `<UnfoldingDiagram ${options && `v-bind="${options}"`} ${attributes.join(' ')} />`
   }
   // Leave static or invalid diagrams to Slidev, without the line ranges that it doesn't support.

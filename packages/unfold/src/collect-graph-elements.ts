@@ -42,7 +42,7 @@ export function collectGraphElements(svg: SVGSVGElement, animation: UnfoldAnimat
     way.forEach(element => element.classList.add('way'))
     return way
   })
-  return { svg, film: animation, parts, moveElements: ways, decorations: extras, moveBottoms: [] }
+  return { svg, animation, parts, moveElements: ways, decorations: extras, moveBottoms: [] }
 }
 
 /** Mermaid emits cardinality labels after the edge's label. */

@@ -38,7 +38,7 @@ export function collectSequenceElements(svg: SVGSVGElement, animation: UnfoldAni
       moveElements[move]!.push(endLifeline(line, moveElements[move]![0], moveBottoms[move]!))
   }
   moveElements.flat().forEach(element => element.classList.add('way'))
-  return { svg, film: animation, parts, moveElements, decorations, moveBottoms }
+  return { svg, animation, parts, moveElements, decorations, moveBottoms }
 }
 
 /** Ends a destroyed participant's lifeline with a cross, which it returns. */

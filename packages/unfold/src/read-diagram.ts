@@ -10,8 +10,8 @@ export async function readDiagram(mermaid: any, code: string): Promise<ParsedDia
   const colours = 5
   // Mermaid validates a participant box's colour with browser APIs, so comment out the box's two lines.
   const boxes =
-    /^([ \t]*)box\b.*(\n(?:[ \t]*(?:create[ \t]+)?(?:participant|actor)\b.*\n|[ \t]*(?:%%.*)?\n)*)[ \t]*end\b/gm
-  const { db, type } = await mermaid.mermaidAPI.getDiagramFromText(code.replace(boxes, '%%$2%%'))
+    /^[ \t]*box\b.*(\n(?:[ \t]*(?:create[ \t]+)?(?:participant|actor)\b.*\n|[ \t]*(?:%%.*)?\n)*)[ \t]*end\b/gm
+  const { db, type } = await mermaid.mermaidAPI.getDiagramFromText(code.replace(boxes, '%%$1%%'))
 
   if (type === 'sequence') {
     const moves = db.getMessages().flatMap(({ from, to, type, placement }: any, i: number): Move[] => {

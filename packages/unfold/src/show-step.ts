@@ -12,11 +12,11 @@ export interface StepState {
 
 /**
  * Computes what is visible after a number of clicks.
- * @param film the animation
+ * @param animation the moves and steps
  * @param step the click count, or `whole` for the full diagram without highlights
  */
-export function getStepState(film: UnfoldAnimation, step: number | 'whole'): StepState {
-  const { kind, moves, steps } = film
+export function getStepState(animation: UnfoldAnimation, step: number | 'whole'): StepState {
+  const { kind, moves, steps } = animation
   const highlight: Highlight = step === 'whole' ? 'all' : steps[Math.min(step, steps.length - 1)]!
   const before = step === 'whole' ? [] : steps.slice(0, step)
   const isWhole = highlight === 'all' || before.includes('all')
@@ -49,11 +49,11 @@ function setElementState(element: SVGElement, state: 'past' | 'now' | 'next', wa
  * instant
  */
 export function showStep(drawn: DiagramElements, step: number | 'whole', motion: 'travel' | 'fade' | 'none'): void {
-  const { svg, film, parts, moveElements: ways, decorations: extras, moveBottoms: feet } = drawn
-  const { moves, kind } = film
-  const firstNodeId = getFirstNodeId(film)
-  const createdIds = new Set(film.parts.flatMap(({ id, isCreated }) => (isCreated ? [id] : [])))
-  const { now, past, beats } = getStepState(film, step)
+  const { svg, animation, parts, moveElements: ways, decorations: extras, moveBottoms: feet } = drawn
+  const { moves, kind } = animation
+  const firstNodeId = getFirstNodeId(animation)
+  const createdIds = new Set(animation.parts.flatMap(({ id, isCreated }) => (isCreated ? [id] : [])))
+  const { now, past, beats } = getStepState(animation, step)
   const isShown = (i: number) => past.has(i) || now.has(i)
   // Speed up so that one click takes at most 2.5 s.
   const time = Math.min(EDGE_DURATION, 2500 / (Math.max(0, ...beats.values()) + 1))

@@ -11,15 +11,15 @@ export function storeElements({ svg, parts, moveElements, decorations, moveBotto
 }
 
 /** Reads what `storeElements` recorded. */
-export function restoreElements(svg: SVGSVGElement, film: UnfoldAnimation): DiagramElements {
+export function restoreElements(svg: SVGSVGElement, animation: UnfoldAnimation): DiagramElements {
   const parts: DiagramElements['parts'] = new Map()
   for (const element of queryAll(svg, '[data-part]'))
     parts.set(element.dataset.part!, [...(parts.get(element.dataset.part!) ?? []), element])
-  const moveElements = film.moves.map((): SVGElement[] => [])
+  const moveElements = animation.moves.map((): SVGElement[] => [])
   for (const element of queryAll(svg, '[data-move]')) moveElements[Number(element.dataset.move)]?.push(element)
   const decorations = queryAll(svg, '[data-decoration]').map((element): Decoration => ({
     ...JSON.parse(element.dataset.decoration!),
     element,
   }))
-  return { svg, film, parts, moveElements, decorations, moveBottoms: JSON.parse(svg.dataset.moveBottoms!) }
+  return { svg, animation, parts, moveElements, decorations, moveBottoms: JSON.parse(svg.dataset.moveBottoms!) }
 }

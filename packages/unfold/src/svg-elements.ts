@@ -3,7 +3,7 @@ import type { UnfoldAnimation } from './animation-types.ts'
 /** The elements of a rendered diagram, indexed by node and move. */
 export interface DiagramElements {
   svg: SVGSVGElement
-  film: UnfoldAnimation
+  animation: UnfoldAnimation
   /** Nodes and participants by ID. */
   parts: Map<string, SVGElement[]>
   /** Per move: its line, if any, then its markers and labels. */

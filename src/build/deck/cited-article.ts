@@ -56,7 +56,7 @@ export async function loadCitedArticle(
   source: ArticleSource,
   { language, withDiagrams }: { language?: string; withDiagrams?: boolean } = {},
 ): Promise<LoadedArticle> {
-  const { article: file, path, config: plan } = source
+  const { article: file, path, config: deckConfig } = source
   const { source: text, embedded, sourceWarnings } = await readSource(path, file)
   const outline = readOutline(text, file)
   if (outline)
@@ -67,6 +67,6 @@ export async function loadCitedArticle(
   const requests = withDiagrams || /\bhid/i.test(text) ? collectAssetRequests(text, file, findText).diagrams : []
   const { diagrams } = await renderArticleDiagrams(requests, file, unwritten)
   const findImage = createImageLookup(path, unwritten, embedded).find
-  const options = { file, plan, language, findImage, findText, diagrams, isImported: isImported(file) }
+  const options = { file, deckConfig, language, findImage, findText, diagrams, isImported: isImported(file) }
   return { ...source, text, cited: readCitedArticle(text, options), options, embedded, sourceWarnings }
 }

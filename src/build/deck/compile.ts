@@ -84,7 +84,7 @@ const REVIEW_CODES: readonly DiagnosticCode[] = ['author-addition', 'figure-unus
 export async function compileArticle(input: string | ArticleSource, options: ArticleOptions): Promise<CompiledDeck> {
   const { outDir, name, short, language: lang, warnIfNoLanguage, minutes, headmatter, check } = options
   const language = parseLanguage(lang)
-  const { article, path, config: plan } = typeof input === 'string' ? await resolveArticle(input) : input
+  const { article, path, config: deckConfig } = typeof input === 'string' ? await resolveArticle(input) : input
   const output = join(resolve(outDir), name ?? `${basename(article, extname(article))}.md`)
   if (resolveRealPath(output) === resolveRealPath(path))
     throw new ArticleError(article, 1, 'the deck would overwrite its article. Choose another folder with --output')
@@ -104,17 +104,17 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const assets = collectAssetRequests(source, article, findText)
   const { illustrations, problems } = await resolveIllustrations({
     article,
-    language: plan?.language ?? assets.language ?? language ?? 'en',
+    language: deckConfig?.language ?? assets.language ?? language ?? 'en',
     requests: assets.requests,
-    config: plan,
+    config: deckConfig,
     findText,
     site: assets.site,
   })
   const drawn = await renderArticleDiagrams(assets.diagrams, article, output)
   const compileOptions = {
     file: basename(article),
-    plan,
-    short: plan && short,
+    deckConfig,
+    short: deckConfig && short,
     language,
     minutes,
     illustrations,
@@ -164,7 +164,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   return {
     article,
     path,
-    config: plan,
+    config: deckConfig,
     entry: output,
     language: deck.language,
     title: deck.title,

@@ -19,8 +19,8 @@ export async function replaceVideosWithStills(page: Page): Promise<void> {
               video.addEventListener(event, () => resolve(), { once: true })
               // With `<source>` children, the error event fires on the last of them.
               for (const source of [video, ...video.querySelectorAll('source:last-of-type')])
-                source.addEventListener('error', () => reject(new Error('no film')), { once: true })
-              setTimeout(reject, timeout, new Error('no film'))
+                source.addEventListener('error', () => reject(new Error('no video')), { once: true })
+              setTimeout(reject, timeout, new Error('no video'))
             })
           const url = video.currentSrc || video.src
           const canvas = document.createElement('canvas')

@@ -3,7 +3,9 @@ import { escapeHtml } from '../meta-tags.ts'
 
 interface LineAnnotation {
   line: string
-  says: Record<string, string>
+  label?: Record<string, string>
+  /** The released name of `label`. */
+  says?: Record<string, string>
 }
 
 /**
@@ -21,8 +23,9 @@ export function extractAnnotatedCode(
   if (!annotations || !code) return undefined
   const annotated = code.replace(/<span class="line"[^>]*>(.*)/g, (_, content: string) => {
     const [, indent = '', text = ''] = /^([ -]*)(.*)/.exec(content.replace(/<[^>]+>/g, '')) ?? []
-    const says = annotations.find(annotation => text.startsWith(annotation.line))?.says
-    const attribute = says ? ` data-says="${escapeHtml(says[language] ?? says.en ?? '')}"` : ''
+    const annotation = annotations.find(({ line }) => text.startsWith(line))
+    const label = annotation?.label ?? annotation?.says
+    const attribute = label ? ` data-label="${escapeHtml(label[language] ?? label.en ?? '')}"` : ''
     return `<span class="line" style="--indent:${indent.length + 2}ch"${attribute}>${content}`
   })
   return { code: annotated, rest: bodyHtml.replace(code, '') }

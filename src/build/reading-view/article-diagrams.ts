@@ -59,7 +59,7 @@ export async function renderInlineDiagrams(
           name,
           landscape +
             (portrait
-              ? `<span class="upright">${partIndex === 0 ? portrait.replaceAll('{id}', `${name}-upright-`) : ''}</span>`
+              ? `<span class="portrait">${partIndex === 0 ? portrait.replaceAll('{id}', `${name}-portrait-`) : ''}</span>`
               : ''),
         ] as const
       }),

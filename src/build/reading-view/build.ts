@@ -57,7 +57,7 @@ export async function prepareReading({
   const fences = [...source.matchAll(/^[ \t>]*(?:`{3,}|~{3,})\s*\{?\.?([\w#+-]+)/gm)].map(match =>
     match[1]!.toLowerCase(),
   )
-  const { reading, drawings: planned } = await loadConfigDiagrams(
+  const { reading, drawings: configured } = await loadConfigDiagrams(
     buildReadingView(source, {
       ...options,
       highlight: await createCodeHighlighter(fences),
@@ -65,9 +65,10 @@ export async function prepareReading({
     }),
   )
   const language = knownLanguage(reading.language)
-  const { plan: config, findText } = options
+  const { deckConfig: config, findText } = options
   const hasPlayground = links.cluster !== undefined
-  const isIllustrated = config !== undefined || reading.passages.some(({ plan }) => plan.scene !== undefined)
+  const isIllustrated =
+    config !== undefined || reading.passages.some(({ config: slideConfig }) => slideConfig.scene !== undefined)
   const hooks = isIllustrated || hasPlayground ? await extension.loadReadingView?.() : undefined
   const parts = await hooks?.renderForReadingView(reading, { config, findText, hasPlayground })
   return {
@@ -77,13 +78,13 @@ export async function prepareReading({
       translate: translator(language, readMessages(language)),
       exercises: parts?.exercises ?? new Map(),
       scenes: parts?.scenes ?? new Map(),
-      drawings: new Map([...planned, ...(parts?.drawings ?? [])]),
+      drawings: new Map([...configured, ...(parts?.drawings ?? [])]),
       cover: parts?.cover,
       isDark,
       links,
       getSlideRoute: slideOf,
       address,
-      ...(options.plan?.headmatter?.glossary === true && { glossary: await buildGlossary(reading, language) }),
+      ...(options.deckConfig?.headmatter?.glossary === true && { glossary: await buildGlossary(reading, language) }),
     },
   }
 }
@@ -95,7 +96,7 @@ export async function writeReadingView(
 ): Promise<void> {
   await mkdir(join(out, 'scenes'), { recursive: true })
   for (const { file, scene } of around.scenes.values()) {
-    for (const shape of ['wide', 'upright'] as const) {
+    for (const shape of ['wide', 'portrait'] as const) {
       await writeFile(join(out, 'scenes', `${file}.${shape}.json`), JSON.stringify(scene[shape]))
       await writeFile(join(out, 'scenes', `${file}.${shape}.svg`), await renderStillSvg(scene[shape]))
     }
@@ -105,7 +106,7 @@ export async function writeReadingView(
     `<style>${await getStandaloneColourCss()}:root{--line-weight:1.5px;--font-sans:Inter,system-ui,sans-serif}${diagramCss}` +
     '</style>'
   for (const [id, drawing] of around.drawings) {
-    for (const shape of ['wide', 'upright'] as const) {
+    for (const shape of ['wide', 'portrait'] as const) {
       if (drawing[shape]) {
         await writeFile(
           join(out, 'scenes', getDiagramFileName(id, drawing, shape)),

@@ -7,7 +7,7 @@ import { escapeHtml } from '../meta-tags.ts'
 
 /** The question and answer for a diagram whose labels are replaced with numbers. */
 function getLabelQuiz(svg: string): Pick<ReadingPassage, 'question' | 'answerHtml'> {
-  const { question, steps = [] } = parseDrawing(svg)?.tellings ?? {}
+  const { question, steps = [] } = parseDrawing(svg)?.captions ?? {}
   const numbers = new Map(
     [...svg.matchAll(/<a data-actor="([^"]+)">(?:(?!<a ).)*?class="asked"[^>]*><text[^>]*>(\d+)</gs)].map(
       ([, actor, number]) => [actor, Number(number)],
@@ -25,7 +25,7 @@ function getLabelQuiz(svg: string): Pick<ReadingPassage, 'question' | 'answerHtm
 /** An SVG in landscape, and optionally in portrait for phones. */
 export interface ResponsiveSvg {
   wide: string
-  upright?: string
+  portrait?: string
 }
 
 /**
@@ -40,7 +40,7 @@ export async function loadConfigDiagrams(
   for (const passage of reading.passages) {
     const {
       id,
-      plan: { diagram, numbered, highlight },
+      config: { diagram, numbered, highlight },
     } = passage
     const readSvg = async (name: string) => {
       const path = findNamedDiagram(name, reading.language)
@@ -51,12 +51,12 @@ export async function loadConfigDiagrams(
         .replace(/ data-(?:steps|tellings)="[^"]*"/g, '')
         .replaceAll('{id}', ids)
     // A chapter opener repeats a diagram that the reader has already seen.
-    const [svg, upright] =
+    const [svg, portrait] =
       diagram === undefined || highlight ? [] : await Promise.all([diagram, `${diagram}.upright`].map(readSvg))
     if (svg)
       drawings.set(id, {
         wide: prepareSvg(svg, `${id}-`),
-        ...(upright && { upright: prepareSvg(upright, `${id}-upright-`) }),
+        ...(portrait && { portrait: prepareSvg(portrait, `${id}-portrait-`) }),
       })
     passages.push(svg && numbered ? { ...passage, ...getLabelQuiz(svg) } : passage)
   }

@@ -20,14 +20,14 @@ interface NumberedQuestion {
 /** Splits a terminal session whose title is a question: the commands stay in place, and the rest is the answer. */
 function splitTerminalQuestion({
   title,
-  plan,
+  config,
   question,
   answerHtml,
   leadHtml,
   bodyHtml,
 }: ReadingPassage): { typed: string; answer: string } | undefined {
   const [session] =
-    plan.component === 'TerminalSession' && !question && !answerHtml && title.includes('?')
+    config.component === 'TerminalSession' && !question && !answerHtml && title.includes('?')
       ? (/<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? [])
       : []
   const typed = session?.match(/<b>[\s\S]*?<\/b>/g)
@@ -57,15 +57,15 @@ const MIN_WRITING_LINES = 4
 
 /** Renders all captions of a scene, with an image above some of them. */
 function renderSceneSteps({ scene, isQuestion }: PageScene): string {
-  const { steps, upright } = scene
-  const told = steps.flatMap(({ onPaper }, index) => (onPaper ? [index] : []))
+  const { steps, portrait } = scene
+  const printed = steps.flatMap(({ isPrinted }, index) => (isPrinted ? [index] : []))
   // The column of images shouldn't be longer than the text next to it.
-  const count = Math.min(MAX_SCENE_IMAGES, told.length)
+  const count = Math.min(MAX_SCENE_IMAGES, printed.length)
   const shown = isQuestion
     ? [0]
-    : Array.from({ length: count }, (_, nth) => told[Math.round(((nth + 1) * told.length) / count) - 1]!)
-  const items = steps.map(({ caption, told }, index) => {
-    const still = shown.includes(index) ? renderStepSvg(upright, index, escapeHtml(told || caption)) : ''
+    : Array.from({ length: count }, (_, nth) => printed[Math.round(((nth + 1) * printed.length) / count) - 1]!)
+  const items = steps.map(({ caption, altText }, index) => {
+    const still = shown.includes(index) ? renderStepSvg(portrait, index, escapeHtml(altText || caption)) : ''
     return (
       `<li${shown.includes(index) ? ' class="shown"' : ''}>` +
       `${still}${isQuestion ? '' : `<p>${escapeHtml(caption)}</p>`}</li>`

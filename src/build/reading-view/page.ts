@@ -79,16 +79,16 @@ export function getReadingMinutes({ words }: Pick<ReadingView, 'words'>): number
 
 /** Renders a scene with its captions as a list, which works without JavaScript. */
 function renderScene(
-  { file, scene: { steps, wide, upright, simplified }, isQuestion }: PageScene,
+  { file, scene: { steps, wide, portrait, simplified }, isQuestion }: PageScene,
   { translate, links }: PageContext,
 ): string {
   const formatMessage = (key: string, params = {}) => escapeHtml(translate({ key: `reading.${key}`, params }))
   const [first] = steps
   const stills =
-    `<noscript><picture><source media="(max-width: 640px)" srcset="scenes/${file}.upright.svg">` +
-    `<img src="scenes/${file}.wide.svg" alt="${escapeHtml(first!.told || first!.caption)}" ` +
+    `<noscript><picture><source media="(max-width: 640px)" srcset="scenes/${file}.portrait.svg">` +
+    `<img src="scenes/${file}.wide.svg" alt="${escapeHtml(first!.altText || first!.caption)}" ` +
     `width="${wide.size[0]}" height="${wide.size[1]}"></picture></noscript>`
-  const size = `--wide:${wide.size.join('/')};--upright:${upright.size.join('/')}`
+  const size = `--wide:${wide.size.join('/')};--portrait:${portrait.size.join('/')}`
   const view = `<div class="view" style="${size}"><div class="picture" data-file="${file}">${stills}</div></div>`
   if (isQuestion) return `<figure class="scene still">${view}</figure>`
   const items = steps
@@ -116,27 +116,27 @@ function getSvgSize(svg: string) {
  * load lazily.
  */
 function renderDiagram(diagram: ResponsiveSvg, id: string, isLazy: boolean): string {
-  const { wide, upright } = diagram
+  const { wide, portrait } = diagram
   if (!isLazy) {
     return (
       '<figure class="drawing" ' +
-      `tabindex="0">${wide}</figure>${upright ? `<figure class="drawing upright">${upright}</figure>` : ''}`
+      `tabindex="0">${wide}</figure>${portrait ? `<figure class="drawing portrait">${portrait}</figure>` : ''}`
     )
   }
   const [width, height] = getSvgSize(wide)
   const files = {
     wide: `scenes/${getDiagramFileName(id, diagram, 'wide')}`,
-    upright: `scenes/${getDiagramFileName(id, diagram, 'upright')}`,
+    portrait: `scenes/${getDiagramFileName(id, diagram, 'portrait')}`,
   }
   const still =
-    `<noscript><picture>${upright ? `<source media="(max-width: 640px)" srcset="${files.upright}">` : ''}<img ` +
+    `<noscript><picture>${portrait ? `<source media="(max-width: 640px)" srcset="${files.portrait}">` : ''}<img ` +
     `src="${files.wide}" alt="${/<desc[^>]*>([^<]*)</.exec(wide)?.[1] ?? ''}" width="${width}" height="${height}">` +
     '</picture></noscript>'
-  const uprightFile = upright ? ` data-upright="${files.upright}"` : ''
-  const uprightSize = upright ? `;--upright:${getSvgSize(upright).join('/')}` : ''
+  const portraitFile = portrait ? ` data-portrait="${files.portrait}"` : ''
+  const portraitSize = portrait ? `;--portrait:${getSvgSize(portrait).join('/')}` : ''
   return (
-    `<figure class="drawing" tabindex="0" data-wide="${files.wide}"${uprightFile} ` +
-    `style="--wide:${width}/${height};--height:${height}px${uprightSize}">${still}</figure>`
+    `<figure class="drawing" tabindex="0" data-wide="${files.wide}"${portraitFile} ` +
+    `style="--wide:${width}/${height};--height:${height}px${portraitSize}">${still}</figure>`
   )
 }
 
@@ -203,14 +203,14 @@ function renderQuestion(
 }
 
 function renderPassage(item: PagePassage, context: PageContext, language: string, isLazy: boolean): string {
-  const { id, kind, leadHtml, bodyHtml, plan } = item
+  const { id, kind, leadHtml, bodyHtml, config } = item
   const heading = renderHeading(item, context)
   if (kind === 'name') return heading
   const scene = context.scenes.get(id)
   const drawing = context.drawings.get(id)
   const picture = scene ? renderScene(scene, context) : drawing ? renderDiagram(drawing, id, isLazy) : ''
   const lead = leadHtml && `<div class="lead">${leadHtml}</div>`
-  const marked = extractAnnotatedCode(bodyHtml, plan, language)
+  const marked = extractAnnotatedCode(bodyHtml, config, language)
   // The implicit question is "which line?", and tapping a line answers it.
   if (marked && item.answerHtml && item.question === undefined) {
     const asked = renderQuestion({ ...item, question: context.translate({ key: 'reading.tap' }) }, context)
@@ -218,7 +218,7 @@ function renderPassage(item: PagePassage, context: PageContext, language: string
   }
   // The command's output answers the title, so it comes before the explanation.
   const [session] =
-    plan.component === 'TerminalSession' ? (/<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? []) : []
+    config.component === 'TerminalSession' ? (/<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? []) : []
   const content = session
     ? `<div class="lab">${session}${lead}${bodyHtml.replace(session, '')}</div>`
     : scene?.isQuestion

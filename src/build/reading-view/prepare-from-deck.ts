@@ -37,7 +37,7 @@ export async function prepareDeckReading(
   const {
     article,
     path,
-    config: plan,
+    config: deckConfig,
   } = citedArticle ??
   (located.path === undefined ? await resolveArticle(located.article) : { ...located, path: located.path })
   const { source, embedded } = await readSource(path, article)
@@ -61,7 +61,7 @@ export async function prepareDeckReading(
     source,
     file: article,
     language,
-    plan,
+    deckConfig,
     findImage: find,
     findText,
     diagrams: drawn.diagrams,

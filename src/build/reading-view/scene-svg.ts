@@ -6,9 +6,9 @@ import { projectRoot } from '../run-command.ts'
 export interface SceneStepText {
   caption: string
   /** The step's messages, for screen readers. */
-  told: string
+  altText: string
   /** Whether the step appears in print. */
-  onPaper?: true
+  isPrinted?: true
   /** The live cluster that interactive mode starts from, such as `node-lost/3`. */
   runs?: string
 }
@@ -29,7 +29,7 @@ export interface ReadableScene {
   /** The answer, if the scene is a question. */
   answer?: string
   wide: SceneImages
-  upright: SceneImages
+  portrait: SceneImages
 }
 
 let tokens: Promise<string> | undefined
@@ -64,7 +64,7 @@ export function renderStepSvg(
 ): string {
   const { parts, lines } = steps[step]!
   const marks = [...parts.map(at => all[at]!.marks), ...lines.map(line => line.marks)].join('')
-  return `<svg xmlns="http://www.w3.org/2000/svg" class="board-still" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img"${label && ` aria-label="${label}"`}>${style}${marks}</svg>`
+  return `<svg xmlns="http://www.w3.org/2000/svg" class="view-still" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img"${label && ` aria-label="${label}"`}>${style}${marks}</svg>`
 }
 
 /** Renders the first step as a standalone SVG, for readers without JavaScript. */

@@ -10,7 +10,7 @@ const WORKER_SIGNATURE = "const prefix = 'podium ' + registration.scope"
 const UNLISTED_FILES = {
   start: /^(?:share\.png|desk\.html)$/,
   deck: /^(?:cover\.png|slides\.pdf|handout(?:-letter)?\.pdf|stills\/\d+\.json)$/,
-  read: /^(?:share\.png|scenes\/[^/]+\.(?:wide|upright)\.svg)$/,
+  read: /^(?:share\.png|scenes\/[^/]+\.(?:wide|portrait)\.svg)$/,
   play: /^share(?:\.(?:en|fr))?\.png$/,
   desk: undefined,
 }

@@ -61,7 +61,7 @@ a span { color: var(--ink-soft); }
 .card .night { margin: -18px; width: calc(100% + 36px); background: var(--paper); }
 .typed { display: block; margin: 12px -18px -18px; padding: 12px 18px; background: #1a1f26; color: #fff; font: 16px ui-monospace, monospace; }
 @media (max-width: 640px) { .wide { display: none; } }
-@media (min-width: 641px) { .upright { display: none; } }
+@media (min-width: 641px) { .portrait { display: none; } }
 @media (min-width: 820px) {
   ul { grid-template-columns: 6fr 5fr; }
   li:first-child { grid-row: span 2; }
@@ -112,7 +112,7 @@ function renderScenePreview(
   return viewBox
     ? `${heading}${renderSvg(scene.wide, viewBox)}`
     : `${heading}<span class="wide">${renderSvg(scene.wide)}</span>` +
-        `<span class="upright">${renderSvg(scene.upright, `0 0 ${scene.upright.size[0]} 150`)}</span>`
+        `<span class="portrait">${renderSvg(scene.portrait, `0 0 ${scene.portrait.size[0]} 150`)}</span>`
 }
 
 function renderLanguageSection(

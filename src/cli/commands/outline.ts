@@ -61,7 +61,7 @@ export default defineSubcommand({
     loaded.sourceWarnings.forEach(logWarning)
     if (prompt) {
       process.stdout.write(createOutlinePrompt(loaded.cited, source, minutes))
-      return logProgress(`\nSave the answer as ${output}, then run: podium check ${quoteArgument(output)}`)
+      return logProgress(`\nSave the answer as ${output}, then run: npx podium check ${quoteArgument(output)} --strict`)
     }
     const text = createStarterOutline(loaded.text, loaded.cited, source, {
       ...loaded.options,
@@ -74,7 +74,7 @@ export default defineSubcommand({
       throw new UserError(`${output} already exists. Edit it, or choose another name with --output`, { cause: error })
     })
     logSummary(
-      `Created ${output}. Rewrite its slides in your own words, then run: podium check ${quoteArgument(output)}`,
+      `Created ${output}. Rewrite its slides in your own words, then run: npx podium check ${quoteArgument(output)} --strict`,
     )
   },
 })

@@ -5,13 +5,13 @@ import ActorSymbol from '../symbols/ActorSymbol.vue'
 import { getSymbolColour } from '../symbols/symbols.ts'
 
 /** A step's caption: the actor, in its colour, and what it does. */
-defineProps<{ telling: DiagramStepCaption }>()
+defineProps<{ caption: DiagramStepCaption }>()
 </script>
 
 <template>
-  <ActorSymbol v-if="telling.actor" :name="telling.actor" :size="26" /> <b
-    v-if="telling.name"
-    :style="{ color: telling.actor && getSymbolColour(telling.actor) }"
-    ><CaptionText :text="telling.name"
-  /></b> <CaptionText :text="telling.words" />
+  <ActorSymbol v-if="caption.actor" :name="caption.actor" :size="26" /> <b
+    v-if="caption.name"
+    :style="{ color: caption.actor && getSymbolColour(caption.actor) }"
+    ><CaptionText :text="caption.name"
+  /></b> <CaptionText :text="caption.words" />
 </template>

@@ -8,7 +8,7 @@ import { useExtraPrintPages } from '../slide/useExtraPrintPages.ts'
 import DiagramCaption from './DiagramCaption.vue'
 
 /** In the PDF, adds a page with all captions of a diagram. */
-defineProps<{ tellings: readonly DiagramStepCaption[] }>()
+defineProps<{ captions: readonly DiagramStepCaption[] }>()
 
 const { $frontmatter } = useSlideContext()
 const pages = useExtraPrintPages(useTemplateRef('here'), ['words'])
@@ -21,8 +21,8 @@ const pages = useExtraPrintPages(useTemplateRef('here'), ['words'])
       <h1>{{ $frontmatter.title }}</h1>
       <template #aside>
         <ul class="diagram-words">
-          <li v-for="telling of tellings" :key="telling.name">
-            <DiagramCaption :telling="telling" />
+          <li v-for="caption of captions" :key="caption.name">
+            <DiagramCaption :caption="caption" />
           </li>
         </ul>
       </template>

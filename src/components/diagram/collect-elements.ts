@@ -10,13 +10,15 @@ function getVerticalSpan(shape: Element): [top: number, bottom: number] {
 }
 
 /** Indexes a diagram's elements for unfolding. Mermaid's own drawing has one SVG per colour scheme. */
-export function collectDiagramElements(svg: SVGSVGElement, film: UnfoldAnimation): DiagramElements[] {
+export function collectDiagramElements(svg: SVGSVGElement, animation: UnfoldAnimation): DiagramElements[] {
   const schemes = [...svg.querySelectorAll<SVGSVGElement>('svg[data-move-bottoms]')]
-  return schemes.length > 0 ? schemes.map(scheme => restoreElements(scheme, film)) : [collectOwnElements(svg, film)]
+  return schemes.length > 0
+    ? schemes.map(scheme => restoreElements(scheme, animation))
+    : [collectOwnElements(svg, animation)]
 }
 
 /** Indexes the elements of one of our SVGs, so that `packages/unfold` can animate it like Mermaid's. */
-function collectOwnElements(svg: SVGSVGElement, film: UnfoldAnimation): DiagramElements {
+function collectOwnElements(svg: SVGSVGElement, animation: UnfoldAnimation): DiagramElements {
   const parts: DiagramElements['parts'] = new Map()
   for (const node of svg.querySelectorAll<SVGElement>('.node')) parts.set(node.dataset.node!, [node])
   const edges = [...svg.querySelectorAll<SVGElement>('.edge, .note')]
@@ -31,20 +33,22 @@ function collectOwnElements(svg: SVGSVGElement, film: UnfoldAnimation): DiagramE
     const members = spans.flatMap(([start, end], i) => (end >= top && start <= reaches ? [i] : []))
     return { element, members, ...(element.matches('.bar') ? { bar: { y: top, height: bottom - top } } : {}) }
   })
-  const parentById = new Map(film.parts.map(({ id, group }) => [id, group]))
+  const parentById = new Map(animation.parts.map(({ id, group }) => [id, group]))
   const isWithin = (group: string, id: string | undefined): boolean =>
     id !== undefined && (id === group || isWithin(group, parentById.get(id)))
   const groups =
-    film.kind === 'sequence'
+    animation.kind === 'sequence'
       ? []
       : [...svg.querySelectorAll<SVGElement>('.group, .group-name')].map((element): Decoration => {
           const id = element.dataset.node!
-          const members = film.moves.flatMap(({ from, to }, i) => (isWithin(id, from) || isWithin(id, to) ? [i] : []))
-          return { element, members, isFirst: isWithin(id, getFirstNodeId(film)) }
+          const members = animation.moves.flatMap(({ from, to }, i) =>
+            isWithin(id, from) || isWithin(id, to) ? [i] : [],
+          )
+          return { element, members, isFirst: isWithin(id, getFirstNodeId(animation)) }
         })
   return {
     svg,
-    film,
+    animation,
     parts,
     moveElements: ways,
     decorations: [...frames, ...groups],

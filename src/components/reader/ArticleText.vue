@@ -176,7 +176,7 @@ onUnmounted(() => removeEventListener('keydown', handleKeydown))
     padding: 0 20px 150px;
   }
 
-  body:has(> .board-caption.below) > .article-text {
+  body:has(> .view-caption.below) > .article-text {
     top: calc(var(--caption-end, 100vw * 552 / 980 + 196px) + 16px);
     color: var(--ink-soft);
     font-size: 17px;

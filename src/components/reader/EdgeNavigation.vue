@@ -15,7 +15,7 @@ const isReading = computed(() => isPlaying.value && !isPresenter.value && !isPri
 const unmountController = new AbortController()
 onMounted(() =>
   handleGestures(
-    `${canvas} .slidev-layout, .board-caption.below`,
+    `${canvas} .slidev-layout, .view-caption.below`,
     () => isReading.value && void next(),
     unmountController.signal,
   ),

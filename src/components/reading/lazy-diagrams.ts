@@ -1,7 +1,7 @@
 const narrowScreen = matchMedia('(max-width: 640px)')
 
 async function loadDiagram(figure: HTMLElement): Promise<void> {
-  const { wide, upright: narrow } = figure.dataset
+  const { wide, portrait: narrow } = figure.dataset
   const svg = await fetch((narrowScreen.matches && narrow) || wide!).then(response => response.text())
   // The page's stylesheet provides the colours.
   figure.innerHTML = svg.replace(/<style>[\s\S]*?<\/style>/, '')

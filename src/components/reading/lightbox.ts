@@ -16,14 +16,14 @@ function openLightbox(image: Element, words: Record<string, string>): void {
 
 /** On a phone, tapping an image, or a diagram without a portrait variant, opens it at full size. */
 export function setupLightbox(words: Record<string, string>): void {
-  for (const drawing of document.querySelectorAll<HTMLElement>('span.drawing:not(:has(.upright))')) {
+  for (const drawing of document.querySelectorAll<HTMLElement>('span.drawing:not(:has(.portrait))')) {
     const image = drawing.querySelector('svg')!
     const opener = createButton(words.large!, () => openLightbox(image, words))
     opener.className = 'enlarge'
     drawing.append(opener)
   }
   document.querySelector('main')!.addEventListener('click', ({ target }) => {
-    const image = target instanceof Element ? target.closest('img, span.drawing:not(:has(.upright)) svg') : null
+    const image = target instanceof Element ? target.closest('img, span.drawing:not(:has(.portrait)) svg') : null
     if (
       narrowScreen.matches &&
       image &&

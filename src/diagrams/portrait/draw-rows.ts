@@ -8,9 +8,9 @@ import { PORTRAIT_WIDTH } from './size.ts'
 /** Maximum height in px. */
 const height = 700
 
-/** Draws a flowchart in its `%% upright …` rows. Unlisted nodes are omitted, so one node can represent several. */
+/** Draws a flowchart in its `%% portrait …` rows. Unlisted nodes are omitted, so one node can represent several. */
 export function drawPortraitRows(layout: DiagramLayout, source: string, hash: string): RenderedDiagram {
-  const rows = parseRows(source, 'upright')
+  const rows = parseRows(source, 'portrait')
   const named = new Set(rows.flat())
   const nodes = layout.nodes.filter(({ id }) => named.has(id))
   const groups = layout.groups.filter(({ x, y, width, height }) =>

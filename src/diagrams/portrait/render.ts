@@ -21,7 +21,7 @@ const WRAP_WIDTHS = [14, 10, 7]
 const room = { width: PORTRAIT_WIDTH, height: Infinity, type: 16, spread: { x: 1.3, y: 1.2 } }
 
 /**
- * Renders a diagram for a portrait phone: in its `%% upright` rows if it has any, or else top-down.
+ * Renders a diagram for a portrait phone: in its `%% portrait` rows if it has any, or else top-down.
  * @param page prepared by `preparePage`
  * @param original Mermaid source
  * @param hash identifies the result
@@ -39,7 +39,7 @@ export async function renderPortraitDiagram(
   const isRecognised = isBuiltIn || chooseRenderer(original).renderer === 'podium'
   if (isRecognised && isSequence(source)) return drawPortraitSequence(await parseSequence(page, source), hash)
   const isFlowchart = isRecognised && RE_FLOWCHART.test(source)
-  if (isFlowchart && parseRows(source, 'upright').length > 0) {
+  if (isFlowchart && parseRows(source, 'portrait').length > 0) {
     const layout = await layOutFlowchart(page, source)
     return layout && drawPortraitRows(layout, source, hash)
   }

@@ -3,8 +3,8 @@ import type { DiagramLayout, LayoutGroup, LayoutNode } from '../layout-types.ts'
 /** Node IDs by row, from top to bottom and left to right. */
 export type Rows = string[][]
 
-/** `rows` is for slides, `upright` for portrait phones. */
-export type RowsDirective = 'rows' | 'upright'
+/** `rows` is for slides, `portrait` for portrait phones. */
+export type RowsDirective = 'rows' | 'portrait'
 
 /** A group with its nodes and subgroups. */
 export interface GroupTree {
@@ -15,7 +15,9 @@ export interface GroupTree {
 
 /** Parses `%% rows a b | c | d e` comments. Several comments are concatenated. */
 export function parseRows(source: string, name: RowsDirective = 'rows'): Rows {
-  return [...source.matchAll(new RegExp(`^\\s*%% ${name}[ \\t]+(\\S.*)$`, 'gm'))]
+  // `upright` is the released name.
+  const pattern = name === 'portrait' ? '(?:portrait|upright)' : name
+  return [...source.matchAll(new RegExp(`^\\s*%% ${pattern}[ \\t]+(\\S.*)$`, 'gm'))]
     .flatMap(([, rows]) => rows!.split('|'))
     .map(row => row.trim().split(/\s+/).filter(Boolean))
     .filter(row => row.length > 0)

@@ -19,7 +19,7 @@ async function printCaptions(article: string, lang?: string): Promise<void> {
   const path = resolve(article)
   const findText = createTextLookup(path)
   const { requests, language } = collectAssetRequests((await readSource(path, article)).source, article, findText)
-  const blocks = requests.filter(({ plan }) => plan.scene === SCENE_BLOCK)
+  const blocks = requests.filter(({ config }) => config.scene === SCENE_BLOCK)
   if (blocks.length === 0)
     throw new UserError(`${article}: no scene blocks found. Add a \`\`\`scene code block with kubectl commands`)
   for (const block of blocks) {

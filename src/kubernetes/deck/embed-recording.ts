@@ -17,9 +17,10 @@ interface RecordingDirective {
  * self-contained. The reading view uses this too.
  * @throws UserError if the file is missing or isn't a recording
  */
-export function embedRecording(plan: SlideConfig, findText?: TextLookup): SlideConfig {
-  const { file = '', without = [], cues = [] } = (plan.input ?? {}) as Partial<RecordingDirective>
-  if (plan.scene !== 'cluster-story' || (plan.input as { story?: string } | undefined)?.story !== undefined) return plan
+export function embedRecording(config: SlideConfig, findText?: TextLookup): SlideConfig {
+  const { file = '', without = [], cues = [] } = (config.input ?? {}) as Partial<RecordingDirective>
+  if (config.scene !== 'cluster-story' || (config.input as { story?: string } | undefined)?.story !== undefined)
+    return config
   const text = findText?.(file)
   if (text === undefined) {
     throw new UserError(
@@ -30,7 +31,7 @@ export function embedRecording(plan: SlideConfig, findText?: TextLookup): SlideC
   const lines = cues.map(([line]) => line)
   try {
     const excerpt = sliceByLines(text, lines[0] ?? 0, lines.length ? Math.max(...lines) : Infinity, without)
-    return { ...plan, input: { story: compressRecording(excerpt), cues } as unknown as Json }
+    return { ...config, input: { story: compressRecording(excerpt), cues } as unknown as Json }
   } catch (error) {
     throw new UserError(`${file}: ${(error as Error).message}`, { cause: error })
   }

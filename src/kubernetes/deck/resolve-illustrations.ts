@@ -39,12 +39,12 @@ export async function resolveIllustrations(context: IllustrationContext): Promis
 
 /**
  * Turns the diagrams, scenes and components of a deck config into slide markup. Runs each scene once.
- * @param plan the deck config
+ * @param deckConfig the deck config
  * @param root the folder in which names are resolved
  * @param directiveRequests illustrations that the article's directives also request
  */
 export async function resolveConfigIllustrations(
-  plan: DeckEntry,
+  deckConfig: DeckEntry,
   root: string,
   directiveRequests: readonly IllustrationRequest[] = [],
 ): Promise<ResolvedIllustrations> {
@@ -52,8 +52,8 @@ export async function resolveConfigIllustrations(
   const problems: string[] = []
   const diagrams = new Set(DIAGRAM_FOLDERS.flatMap(folder => [...listFileStems(join(root, folder))]))
   const components = listFileStems(join(root, 'components'))
-  const deck = [...Object.values(plan.slides ?? {}), ...directiveRequests.map(({ plan }) => plan)]
-  for (const [key, planned] of Object.entries(plan.slides ?? {})) {
+  const deck = [...Object.values(deckConfig.slides ?? {}), ...directiveRequests.map(({ config }) => config)]
+  for (const [key, planned] of Object.entries(deckConfig.slides ?? {})) {
     const { slide, notice } = await upgradeSlideConfig(limitToOwnPart(planned, deck)).catch(() => ({
       slide: planned,
       notice: undefined,
@@ -72,7 +72,7 @@ export async function resolveConfigIllustrations(
       continue
     }
     try {
-      const illustration = await createIllustration(slide, plan.language as Language)
+      const illustration = await createIllustration(slide, deckConfig.language as Language)
       if (illustration) illustrations.set(key, illustration)
     } catch (error) {
       problems.push(`deck.config.ts: ${key}: ${getErrorMessage(error)}`)
@@ -100,31 +100,31 @@ export async function resolveArticleIllustrations(
   const illustrations = new Map<string, Illustration>()
   const problems: string[] = []
   const scenes = [...listSceneNames(), 'cluster-story']
-  const deck = [...(context.planned ?? []), ...requests.map(({ plan }) => plan)]
-  for (const { key, line, plan } of requests) {
-    if (plan.scene === SCENE_BLOCK) {
-      const block = await resolveSceneBlock({ key, line, plan }, { article, language, findText: context.findText })
+  const deck = [...(context.planned ?? []), ...requests.map(({ config }) => config)]
+  for (const { key, line, config } of requests) {
+    if (config.scene === SCENE_BLOCK) {
+      const block = await resolveSceneBlock({ key, line, config }, { article, language, findText: context.findText })
       illustrations.set(key, block.illustration)
       continue
     }
-    if (plan.task !== undefined) {
-      const shown = createExerciseIllustration(plan.task, language, context.site)
+    if (config.task !== undefined) {
+      const shown = createExerciseIllustration(config.task, language, context.site)
       if (typeof shown === 'string') problems.push(`${article}:${line}: slide: ${shown}`)
       else illustrations.set(key, shown)
       continue
     }
-    if (!scenes.includes(plan.scene!)) {
-      const closest = closestMatch(plan.scene!, scenes, { maxDistance: 4 })
+    if (!scenes.includes(config.scene!)) {
+      const closest = closestMatch(config.scene!, scenes, { maxDistance: 4 })
       problems.push(
-        `${article}:${line}: slide: unknown scene "${plan.scene}". ` +
+        `${article}:${line}: slide: unknown scene "${config.scene}". ` +
           `${closest ? `Did you mean "${closest}"?` : 'Run "podium scenes" to list them'}`,
       )
       continue
     }
-    const shadowed = getShadowedSceneWarning(plan.scene!)
+    const shadowed = getShadowedSceneWarning(config.scene!)
     if (shadowed) problems.push(`${article}:${line}: slide: ${shadowed}`)
     try {
-      const { slide, notice } = await upgradeSlideConfig(embedRecording(limitToOwnPart(plan, deck), context.findText))
+      const { slide, notice } = await upgradeSlideConfig(embedRecording(limitToOwnPart(config, deck), context.findText))
       if (notice) problems.push(`${article}:${line}: slide: ${notice}`)
       const illustration = await createIllustration(
         slide,
@@ -134,7 +134,7 @@ export async function resolveArticleIllustrations(
     } catch (error) {
       problems.push(
         `${article}:${line}: slide: ` +
-          `${plan.scene === 'cluster-story' ? 'recording' : `scene ${plan.scene}`}: ${getErrorMessage(error)}`,
+          `${config.scene === 'cluster-story' ? 'recording' : `scene ${config.scene}`}: ${getErrorMessage(error)}`,
       )
     }
   }
@@ -207,10 +207,10 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
       return { markup: renderComponentTag('Diagram', { name: slide.diagram, highlight: slide.highlight }) }
     const steps = slide.steps ? ` :steps='${toJsonAttribute(slide.steps)}'` : ''
     const markup = `<Diagram name="${slide.diagram}"${steps}${slide.numbered ? ' numbered' : ''} />`
-    const tellings = slide.steps ? undefined : parseDrawing(readFileSync(drawing, 'utf8'))?.tellings
-    if (!tellings) return { markup }
-    const cues = tellings.steps.map(({ name, words }) => [name, words].filter(Boolean).join(' '))
-    return { markup, cues: ['', ...(slide.numbered ? [tellings.answer ?? ''] : cues)], wide: true, speaks: true }
+    const captions = slide.steps ? undefined : parseDrawing(readFileSync(drawing, 'utf8'))?.captions
+    if (!captions) return { markup }
+    const cues = captions.steps.map(({ name, words }) => [name, words].filter(Boolean).join(' '))
+    return { markup, cues: ['', ...(slide.numbered ? [captions.answer ?? ''] : cues)], wide: true, speaks: true }
   }
   if (slide.component !== undefined) {
     return { markup: renderComponentTag(slide.component, slide.props) }

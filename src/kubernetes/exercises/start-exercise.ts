@@ -1,7 +1,7 @@
 /** Prepares an exercise for the page: its cluster, its initial frame and its completion check. */
 import type { Simulation } from '#cluster/simulation'
 import type { ShortNames } from '../live/short-names.ts'
-import type { BoardFrame } from '../scenes/frame.ts'
+import type { SceneFrame } from '../scenes/frame.ts'
 import type { ExerciseSetup } from './headless.ts'
 import type { Exercise, ExerciseStatus } from './types.ts'
 import { createInitialFrame } from '../live/open-link.ts'
@@ -12,7 +12,7 @@ import { summarizeObjects } from './object-summaries.ts'
 
 export interface StartedExercise {
   cluster: Simulation
-  frame: BoardFrame
+  frame: SceneFrame
   getStatus: (cluster: Simulation, shortNames: ShortNames) => ExerciseStatus
 }
 

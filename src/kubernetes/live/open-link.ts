@@ -1,6 +1,6 @@
 /** Opens a link to a running cluster. The formats are described in `create-link.ts`. */
 import type { Simulation } from '#cluster/simulation'
-import type { BoardFrame } from '../scenes/frame.ts'
+import type { SceneFrame } from '../scenes/frame.ts'
 import type { ClusterAction } from './action-history.ts'
 import type { ClusterRun } from './cluster-run.ts'
 import type { LinkV2 } from './create-link.ts'
@@ -65,12 +65,12 @@ async function openLinkV2({
 }
 
 /** Builds the frame that the page starts from, in place of a scene step. */
-export function createInitialFrame(cluster: Simulation, { cards, actors }: VisibleItems): BoardFrame {
+export function createInitialFrame(cluster: Simulation, { cards, actors }: VisibleItems): SceneFrame {
   const nodes = getSwitches(cluster)
     .filter(({ isNode }) => isNode)
     .map(({ id }) => id)
-  const { cluster: _, ...board } = takeSnapshot(cluster, { actors, cards, nodes })
-  return { index: 0, caption: { key: 'scene.board.name' }, ...board }
+  const { cluster: _, ...content } = takeSnapshot(cluster, { actors, cards, nodes })
+  return { index: 0, caption: { key: 'scene.board.name' }, ...content }
 }
 
 /**
@@ -78,7 +78,7 @@ export function createInitialFrame(cluster: Simulation, { cards, actors }: Visib
  * @returns the cluster and its initial frame, or the reason it can't be opened
  * @throws Error if the baselines can't be fetched
  */
-export async function openLink(text: string): Promise<{ run: ClusterRun; frame: BoardFrame } | LinkError> {
+export async function openLink(text: string): Promise<{ run: ClusterRun; frame: SceneFrame } | LinkError> {
   const version = /^(\d+)\./.exec(text)?.[1]
   if (Number(version) > 2) return 'later'
   await hasBaseline(DEFAULT_CHECKPOINT)

@@ -1,7 +1,7 @@
 /** Advances a cluster with the wall clock, pausing at each visible change so that the audience can follow. */
 import type { ApiRequest, ApiResponse } from '#cluster/apiserver'
 import type { Simulation } from '#cluster/simulation'
-import type { BoardFrame } from '../scenes/frame.ts'
+import type { SceneFrame } from '../scenes/frame.ts'
 import type { ClusterAction, HistoryPosition } from './action-history.ts'
 import type { ClusterRun } from './cluster-run.ts'
 import type { SwitchCommand } from './switches.ts'
@@ -60,7 +60,7 @@ export interface ClusterDriver extends DriverState {
 export function createDriver(
   cluster: Simulation,
   beginning: string,
-  frame: BoardFrame | undefined,
+  frame: SceneFrame | undefined,
   onChange: (state: DriverState, hasChanged: boolean) => void,
 ): ClusterDriver {
   const state: DriverState = {

@@ -2,7 +2,7 @@
 import type { KubernetesObject, Pod } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { Card, Id } from '../scenes/frame-parts.ts'
-import type { Board, BoardFrame } from '../scenes/frame.ts'
+import type { FrameContent, SceneFrame } from '../scenes/frame.ts'
 import type { Writer } from '../scenes/program-by-writer.ts'
 import type { ShortNames } from './short-names.ts'
 import { resourceTypes } from '#cluster/apiserver'
@@ -26,11 +26,11 @@ const VISIBLE_KINDS = [
 ]
 const RESOURCE_BY_KIND = new Map(resourceTypes.map(({ kind, resource }) => [kind, resource]))
 
-type LiveBoard = Board & Required<Pick<Board, 'actors' | 'cards' | 'nodes' | 'messages'>>
+type LiveContent = FrameContent & Required<Pick<FrameContent, 'actors' | 'cards' | 'nodes' | 'messages'>>
 
 /** The view's state, accumulated over the life of the cluster. */
 export interface ViewState {
-  board: LiveBoard
+  content: LiveContent
   /** Cards in the view: those of the original scene step, plus every object that has changed since. */
   visibleIds: Set<Id>
   actors: Set<Writer>
@@ -104,10 +104,10 @@ function buildCards(
   }
 }
 
-function buildBoard(
+function buildFrameContent(
   cluster: Simulation,
-  { visibleIds, sceneCards, actors, allCards, letters }: Omit<ViewState, 'board'>,
-): LiveBoard {
+  { visibleIds, sceneCards, actors, allCards, letters }: Omit<ViewState, 'content'>,
+): LiveContent {
   const { actors: who = [], nodes = [] } = takeSnapshot(cluster, {
     actors: (Object.keys(writers) as Writer[]).filter(id => actors.has(id)),
     cards: [],
@@ -131,13 +131,13 @@ function buildBoard(
  */
 export function createViewState(
   cluster: Simulation,
-  frame: Partial<Pick<BoardFrame, 'cards' | 'actors' | 'nodes' | 'inside' | 'podLetters'>> = {},
+  frame: Partial<Pick<SceneFrame, 'cards' | 'actors' | 'nodes' | 'inside' | 'podLetters'>> = {},
 ): ViewState {
   const letters = new Map(frame.podLetters)
   const { known: allCards, names } = buildCards(cluster, letters)
   const cards = (frame.cards ?? []).filter(({ id }) => allCards.has(id))
   const isNeeded = frame.nodes?.length ? () => false : (id: Id) => /^(?:Deployment|Pod)\//.test(id)
-  const state: Omit<ViewState, 'board'> = {
+  const state: Omit<ViewState, 'content'> = {
     allCards,
     names,
     letters,
@@ -154,7 +154,7 @@ export function createViewState(
       cards.map(({ by, pods, asks, ...card }) => [card.id, { was: serialize(allCards.get(card.id)), card }]),
     ),
   }
-  return { ...state, board: buildBoard(cluster, state) }
+  return { ...state, content: buildFrameContent(cluster, state) }
 }
 
 /** Updates the state after a seek. The same cards stay visible, and no messages are drawn. */
@@ -163,7 +163,7 @@ export function resetViewState(cluster: Simulation, state: ViewState): void {
   state.allCards = allCards
   state.names = names
   state.lastMessageId = cluster.trace.at(-1)?.id ?? 0
-  state.board = buildBoard(cluster, state)
+  state.content = buildFrameContent(cluster, state)
 }
 
 /** Updates the state from the cluster. Returns whether anything visible changed. */
@@ -185,19 +185,20 @@ export function updateViewState(cluster: Simulation, state: ViewState): boolean 
     state.actors.delete('kube-controller-manager')
   }
   state.allCards = allCards
-  const board = buildBoard(cluster, state)
+  const content = buildFrameContent(cluster, state)
   const withWriter = (card: Card): Card => {
     const writer = by.get(card.id)
     return writer ? { ...card, by: writer in writers ? (writer as Writer) : 'kubelet' } : card
   }
-  const before = state.board
-  const notifications = getNodeNotifications(cluster, before.nodes, board.nodes, state.names)
-  const isNew = changed.size > 0 || serialize([board.nodes, board.actors]) !== serialize([before.nodes, before.actors])
+  const before = state.content
+  const notifications = getNodeNotifications(cluster, before.nodes, content.nodes, state.names)
+  const isNew =
+    changed.size > 0 || serialize([content.nodes, content.actors]) !== serialize([before.nodes, before.actors])
   if (isNew) {
-    state.board = {
-      ...board,
+    state.content = {
+      ...content,
       cards: [
-        ...board.cards,
+        ...content.cards,
         ...deleted.map((card): Card => ({ ...card, field: createFieldText('deleted'), state: 'deleting' })),
       ].map(withWriter),
       messages: messages.length ? messages : notifications,

@@ -1,6 +1,6 @@
 import type { ReadableScene } from '../../build/reading-view/scene-svg.ts'
 import type { Translate } from '../../locales/translate.ts'
-import type { BoardFrame } from '../scenes/frame.ts'
+import type { SceneFrame } from '../scenes/frame.ts'
 import type { Chapter } from '../scenes/play-chapter.ts'
 import type { StepDrawing } from '../view/draw/drawing-pieces.ts'
 import type { PackedAnimation } from './scene-animation.ts'
@@ -18,7 +18,7 @@ function toAnimation(drawings: readonly StepDrawing[], [width, height]: PackedAn
   return { size: [width, height], all, steps: drawings.map(({ lines }, index) => ({ parts: ofSteps[index]!, lines })) }
 }
 
-function toPortraitAnimation(frameLists: readonly (readonly BoardFrame[])[], translate: Translate): PackedAnimation {
+function toPortraitAnimation(frameLists: readonly (readonly SceneFrame[])[], translate: Translate): PackedAnimation {
   const all = frameLists.map(frames => drawPortraitScene(frames, translate))
   const getMaxSize = (side: 0 | 1) => Math.max(...all.map(({ size }) => size[side]))
   return toAnimation(
@@ -34,7 +34,7 @@ function toPortraitAnimation(frameLists: readonly (readonly BoardFrame[])[], tra
 export function toReadableScene(
   chapters: readonly Chapter[],
   language: string,
-): ReadableScene & Record<'wide' | 'upright', PackedAnimation> {
+): ReadableScene & Record<'wide' | 'portrait', PackedAnimation> {
   const problem = chapters.find(({ problem }) => problem !== undefined)?.problem
   if (problem !== undefined) throw new UserError(problem)
   const uiLanguage = knownLanguage(language)
@@ -44,16 +44,16 @@ export function toReadableScene(
   const runs = chapters.flatMap(getCheckpointNames)
   const last = drawings.at(-1)!
   return {
-    steps: drawings.map(({ caption, told, onPaper }, index) => ({
+    steps: drawings.map(({ caption, altText, isPrinted }, index) => ({
       // A command that only prints something has no caption.
-      caption: caption || (told.split('\n')[0] ?? ''),
-      told,
-      ...(onPaper && { onPaper }),
+      caption: caption || (altText.split('\n')[0] ?? ''),
+      altText,
+      ...(isPrinted && { isPrinted }),
       ...(runs[index] && { runs: runs[index] }),
     })),
     ...(last.simplified && { simplified: last.simplified }),
     ...(last.answer && { answer: last.answer }),
     wide: toAnimation(drawings, [SCENE_SIZE.width, 366]),
-    upright: toPortraitAnimation(frameLists, translate),
+    portrait: toPortraitAnimation(frameLists, translate),
   }
 }

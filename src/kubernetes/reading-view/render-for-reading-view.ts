@@ -35,19 +35,19 @@ export async function loadIllustrations(): Promise<StaticIllustrations> {
 }
 
 /** An invalid recording was already reported when the slides were compiled. */
-function tryEmbedRecording(plan: SlideConfig, findText?: TextLookup): SlideConfig {
+function tryEmbedRecording(config: SlideConfig, findText?: TextLookup): SlideConfig {
   try {
-    return embedRecording(plan, findText)
+    return embedRecording(config, findText)
   } catch (error) {
     if (!(error instanceof UserError)) throw error
     return {}
   }
 }
 
-function embedBlock(plan: SlideConfig, findText?: TextLookup): Omit<SlideConfig, 'input'> & { input?: unknown } {
-  if (plan.scene !== SCENE_BLOCK) return plan
-  const script = embedFiles(plan.input as unknown as SceneScript, findText)
-  return { ...plan, scene: getBlockName(script), input: script }
+function embedBlock(config: SlideConfig, findText?: TextLookup): Omit<SlideConfig, 'input'> & { input?: unknown } {
+  if (config.scene !== SCENE_BLOCK) return config
+  const script = embedFiles(config.input as unknown as SceneScript, findText)
+  return { ...config, scene: getBlockName(script), input: script }
 }
 
 async function renderScene(name: string, input: unknown, language: string): Promise<ReadableScene> {
@@ -65,10 +65,10 @@ async function renderScenes(
   { passages, language }: ReadingView,
   findText?: TextLookup,
 ): Promise<Map<string, PageScene>> {
-  const plans = passages.map(({ plan }) => plan)
+  const configs = passages.map(({ config }) => config)
   const shown = new Map<string, PageScene>()
-  for (const { id, plan } of passages) {
-    const { scene, input, layout } = embedBlock(tryEmbedRecording(limitToOwnPart(plan, plans), findText), findText)
+  for (const { id, config } of passages) {
+    const { scene, input, layout } = embedBlock(tryEmbedRecording(limitToOwnPart(config, configs), findText), findText)
     if (scene === undefined || !(isBlockName(scene) || resolveSceneFile(scene))) continue
     const drawn = await renderScene(scene, input, language)
     const file = `${scene}-${hashContent(JSON.stringify(drawn)).slice(0, 8)}`
@@ -81,7 +81,7 @@ async function renderScenes(
 function getOfferedExercises({ passages }: ReadingView, language: Language): Map<string, OfferedExercise[]> {
   const known = readBuiltInExercises(language)
   return new Map(
-    passages.map(({ id, plan: { task, scene = '' } }) => [
+    passages.map(({ id, config: { task, scene = '' } }) => [
       id,
       typeof task === 'object'
         ? [{ id: task.id }]
@@ -96,8 +96,8 @@ export const renderForReadingView: ReadingViewHooks['renderForReadingView'] = as
   const language = knownLanguage(reading.language)
   const cover = context.config?.slides?.cover
   const drawings = new Map<string, ResponsiveSvg>()
-  for (const { id, plan } of reading.passages) {
-    const svg = plan.component && (await (await loadIllustrations()).render(plan, language))
+  for (const { id, config } of reading.passages) {
+    const svg = config.component && (await (await loadIllustrations()).render(config, language))
     if (svg) drawings.set(id, svg)
   }
   return {

@@ -13,8 +13,8 @@ export function unpackDrawings({ all, steps }: PackedAnimation): StepDrawing[] {
   return steps.map(({ parts, lines }, index) => ({
     index,
     caption: '',
-    told: '',
-    onPaper: false,
+    altText: '',
+    isPrinted: false,
     parts: parts.map(partIndex => all[partIndex]!),
     lines,
   }))

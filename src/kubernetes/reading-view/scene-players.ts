@@ -15,12 +15,12 @@ interface StepView {
 
 async function mountStepView(container: HTMLElement): Promise<StepView> {
   const animation = (await fetch(
-    `scenes/${container.dataset.file}.${narrowScreen.matches ? 'upright' : 'wide'}.json`,
+    `scenes/${container.dataset.file}.${narrowScreen.matches ? 'portrait' : 'wide'}.json`,
   ).then(response => response.json())) as PackedAnimation
   const drawings = unpackDrawings(animation)
   const [width, height] = animation.size
   const root = document.createElement('div')
-  root.className = 'board-picture live'
+  root.className = 'view-picture live'
   Object.assign(root.style, { width: `${width}px`, height: `${height}px`, transformOrigin: '0 0' })
   container.replaceChildren(root)
   new ResizeObserver(() => (root.style.transform = `scale(${container.clientWidth / width})`)).observe(container)

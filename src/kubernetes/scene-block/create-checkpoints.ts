@@ -1,7 +1,7 @@
 /** Replays a simulated block, to get the cluster at each click. */
 import type { SceneScript } from '#compiler'
 import type { ClusterRun } from '../live/cluster-run.ts'
-import type { BoardFrame } from '../scenes/frame.ts'
+import type { SceneFrame } from '../scenes/frame.ts'
 import type { PlayedBlock } from './play-scene-block.ts'
 import { gzipSync } from 'node:zlib'
 import { serializeSimulation } from '#cluster/checkpoint'
@@ -24,8 +24,8 @@ export function* replaySteps({ nodes }: SceneScript, { steps, actions }: PlayedB
 export function createCheckpoints(
   script: SceneScript,
   played: PlayedBlock,
-): { frames: BoardFrame[]; clusters: string[] } {
-  const frames: BoardFrame[] = []
+): { frames: SceneFrame[]; clusters: string[] } {
+  const frames: SceneFrame[] = []
   const clusters: string[] = []
   const podLetters: Record<string, string> = {}
   for (const run of replaySteps(script, played)) {

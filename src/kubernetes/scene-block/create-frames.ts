@@ -1,6 +1,6 @@
 /** Gives a simulated block its captions and charts in one language. */
 import type { Illustration, SceneCommand, SceneScript } from '#compiler'
-import type { BoardFrame } from '../scenes/frame.ts'
+import type { SceneFrame } from '../scenes/frame.ts'
 import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
 import { readMessages } from '../../locales/read.ts'
 import { knownLanguage, translator } from '../../locales/translate.ts'
@@ -12,7 +12,7 @@ import { formatOutput, MAX_OUTPUT_LINES } from './format-output.ts'
 type BlockDiagnostic = NonNullable<Illustration['diagnostics']>[number]
 
 export interface BlockFrames {
-  frames: BoardFrame[]
+  frames: SceneFrame[]
   /** One per frame. Empty where the command's output says it all. */
   captions: string[]
   /** What the scene leaves out, for the notes. */
@@ -73,11 +73,11 @@ export function createFrames(played: PlayedBlock, script: SceneScript, languageT
   )
   const simplified = script.visitors && translate({ key: 'scene-block.simplified' })
   const toPhrase = (text: string) => ({ key: 'scene-block.text', params: { text } })
-  const frames = played.steps.map((step, index): BoardFrame => ({
+  const frames = played.steps.map((step, index): SceneFrame => ({
     index,
     time: Math.round(step.state.time),
     runs: true,
-    ...(isPrinted(step, script) && { onPaper: true }),
+    ...(isPrinted(step, script) && { isPrinted: true }),
     caption: toPhrase(captions[index] ?? ''),
     ...(simplified && index === played.steps.length - 1 && { simplified: toPhrase(simplified) }),
     chart: charts[index],

@@ -22,11 +22,11 @@ function toInertJson(value: unknown): string {
  * @throws {ArticleError} if it can't be simulated
  */
 export async function resolveSceneBlock(
-  { plan, line }: IllustrationRequest,
+  { config, line }: IllustrationRequest,
   { article, language, findText }: Pick<IllustrationContext, 'article' | 'language'> & Partial<IllustrationContext>,
 ): Promise<ResolvedSceneBlock> {
   try {
-    const script = embedFiles(plan.input as unknown as SceneScript, findText)
+    const script = embedFiles(config.input as unknown as SceneScript, findText)
     const { captions, simplified = '', played, diagnostics } = await loadBlockFrames(script, language)
     const commands = script.commands.map(formatCommand)
     const cues = played.steps.map(({ command }, index) => {

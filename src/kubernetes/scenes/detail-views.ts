@@ -50,7 +50,7 @@ export interface WatchFlowView {
   /** The object in the API server. */
   card: Card
   /** The latest revisions. For those of this object, `says` is its new field value. */
-  changes: readonly (EtcdChange & { says?: Text })[]
+  changes: readonly (EtcdChange & { label?: Text })[]
   /** Who creates the object. */
   writer: Writer
   /**
@@ -84,7 +84,7 @@ export interface RaftView {
   /** The quorum count of this step: how many of the three members have the entry, or voted. */
   count?: { of: 'entry' | 'votes'; number?: number; have: number }
   /** The results of the API server's writes. `unknown`: neither confirmed nor rejected. */
-  told: readonly { name: string; answer: 'written' | 'unknown'; now?: boolean }[]
+  responses: readonly { name: string; answer: 'written' | 'unknown'; now?: boolean }[]
 }
 
 /**
@@ -123,7 +123,7 @@ export interface FanoutView {
   /** A close-up of the last node, with at most four changes that it has received. */
   near: { id: Id; has?: readonly EtcdChange[] }
   /** The revision delivered in this step, and to how many watchers. */
-  told?: { number: number; times: number }
+  delivery?: { number: number; times: number }
 }
 
 /**

@@ -38,7 +38,7 @@ export interface Card {
   /** The resourceVersion. */
   version?: number
   /** Set by the layout, not by scripts: when objects are stacked for lack of space, how many have each field value. */
-  says?: readonly string[]
+  label?: readonly string[]
 }
 
 export interface Amounts {

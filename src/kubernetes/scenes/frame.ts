@@ -19,7 +19,7 @@ import type { Writer } from './program-by-writer.ts'
 import type { Phrase, Text } from './text-types.ts'
 
 /** One step of a scene, as plain JSON. */
-export interface BoardFrame extends Board {
+export interface SceneFrame extends FrameContent {
   /** Zero-based. */
   index: number
   /** Simulation time in ms. */
@@ -27,7 +27,7 @@ export interface BoardFrame extends Board {
   /** The step has a checkpoint, so interactive mode can continue from it. */
   runs?: true
   /** The step is part of the printed summary of the scene. */
-  onPaper?: true
+  isPrinted?: true
   /** One or two short sentences on what happened and why: `scenes.<scene>.captions.<key>`. */
   caption: Phrase
   /** What the scene simplifies. Set on the last frame, or wherever the script provides it. */
@@ -39,7 +39,7 @@ export interface BoardFrame extends Board {
 }
 
 /** The state that a script passes to `show`. Include only what the step needs. */
-export interface Board {
+export interface FrameContent {
   /** The components in this scene. Those idle in this step are grey. */
   actors?: readonly Actor[]
   cards?: readonly Card[]
@@ -80,7 +80,7 @@ export interface Actor {
   /** `works`: busy without sending anything. Writes are derived from the messages. */
   state?: 'works' | 'stopped'
   /** A first-person remark next to its badge: “Evicting B”. */
-  says?: Text
+  label?: Text
 }
 
 /**
@@ -126,3 +126,6 @@ export interface Figure {
   value: number
   bound: Text
 }
+
+/** @public */
+export type { FrameContent as Board, SceneFrame as BoardFrame }

@@ -1,4 +1,4 @@
-import type { BoardFrame } from './frame.ts'
+import type { SceneFrame } from './frame.ts'
 import type { Scene } from './scene.ts'
 import { gzipSync } from 'node:zlib'
 import { playScene, playWithCheckpoints } from './play.ts'
@@ -8,7 +8,7 @@ import { migrateSceneInput } from './upgrade/migrate-input.ts'
 /** The result of playing a scene, as JSON. It has everything needed to render it. */
 export interface Chapter {
   name: string
-  frames: readonly BoardFrame[]
+  frames: readonly SceneFrame[]
   /** Whether the scene ran with its default input. Interactive mode requires this. */
   isOwn: boolean
   /** A warning for the author that the input has an earlier release's format. */

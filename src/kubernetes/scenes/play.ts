@@ -1,15 +1,16 @@
 import type { Simulation } from '#cluster/simulation'
-import type { BoardFrame } from './frame.ts'
+import type { SceneFrame } from './frame.ts'
 import type { Scene } from './scene.ts'
 import type { Phrase } from './text-types.ts'
 import { serializeSimulation } from '#cluster/checkpoint'
 import { convertLegacyFrames } from './upgrade/convert-legacy-frames.ts'
 import { migrateSceneInput } from './upgrade/migrate-input.ts'
+import { renameReleasedFields } from './upgrade/rename-released-fields.ts'
 
 /** Prefix of the message keys that all scenes share. */
 const SHARED_KEY_PREFIX = 'scene.'
 
-const frameCache = new WeakMap<object, Map<string, readonly BoardFrame[]>>()
+const frameCache = new WeakMap<object, Map<string, readonly SceneFrame[]>>()
 
 /**
  * Runs a scene's script against the simulator and returns deep-frozen, JSON-serializable frames. Memoized by scene and
@@ -18,8 +19,8 @@ const frameCache = new WeakMap<object, Map<string, readonly BoardFrame[]>>()
  * @param rawInput the slide's input; defaults to the scene's example
  * @throws SceneInputError if the input is invalid
  */
-export function playScene<Input>(scene: Scene<Input>, rawInput?: unknown): readonly BoardFrame[] {
-  const memo = frameCache.get(scene) ?? new Map<string, readonly BoardFrame[]>()
+export function playScene<Input>(scene: Scene<Input>, rawInput?: unknown): readonly SceneFrame[] {
+  const memo = frameCache.get(scene) ?? new Map<string, readonly SceneFrame[]>()
   frameCache.set(scene, memo)
   const key = JSON.stringify(rawInput) ?? ''
   const frames = memo.get(key) ?? runScript(scene, scene.read(migrateSceneInput(scene, rawInput).input))
@@ -32,7 +33,7 @@ export function playScene<Input>(scene: Scene<Input>, rawInput?: unknown): reado
  * resumes.
  */
 export interface FramesWithCheckpoints {
-  frames: readonly BoardFrame[]
+  frames: readonly SceneFrame[]
   clusters: readonly (string | undefined)[]
 }
 
@@ -49,9 +50,9 @@ function runScript<Input>(
   scene: Scene<Input>,
   input: Input,
   onCheckpoint?: (cluster: Simulation | undefined) => void,
-): readonly BoardFrame[] {
-  const shown: BoardFrame[] = []
-  scene.script(input, (caption, params, { time = 0, cluster, ...board }) => {
+): readonly SceneFrame[] {
+  const shown: SceneFrame[] = []
+  scene.script(input, (caption, params, { time = 0, cluster, ...content }) => {
     onCheckpoint?.(cluster)
     shown.push(
       cloneAsJson(
@@ -60,16 +61,16 @@ function runScript<Input>(
             index: shown.length,
             time,
             ...(cluster && { runs: true }),
-            ...(scene.onPaper?.includes(caption) && { onPaper: true }),
+            ...((scene.printedSteps ?? scene.onPaper)?.includes(caption) && { isPrinted: true }),
             caption: { key: `captions.${caption}`, params },
-            ...board,
+            ...content,
           },
           scene.name,
         ),
       ),
     )
   })
-  const frames = convertLegacyFrames(shown)
+  const frames = convertLegacyFrames(renameReleasedFields(shown))
   const last = frames.at(-1)
   if (!last) throw new Error(`The scene ${scene.name} shows nothing: its script never called show().`)
   // Question scenes have no note on simplifications.

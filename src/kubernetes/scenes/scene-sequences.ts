@@ -44,13 +44,13 @@ export function getScenesToPlay(scene: string, input?: unknown): readonly string
 
 /** Limits a slide's scene to its own part if other slides of the deck show the rest of the sequence. */
 export function limitToOwnPart<Plan extends { scene?: string; input?: unknown }>(
-  plan: Plan,
+  config: Plan,
   deck: Iterable<{ scene?: string }>,
 ): Plan {
-  const others = getSequence(plan.scene ?? '').filter(scene => scene !== plan.scene)
-  return plan.input === undefined && [...deck].some(({ scene = '' }) => others.includes(scene))
-    ? { ...plan, input: SINGLE_PART_INPUT }
-    : plan
+  const others = getSequence(config.scene ?? '').filter(scene => scene !== config.scene)
+  return config.input === undefined && [...deck].some(({ scene = '' }) => others.includes(scene))
+    ? { ...config, input: SINGLE_PART_INPUT }
+    : config
 }
 
 /** Returns each step's checkpoint name, such as `node-lost/3`, or null if it has none. */

@@ -1,5 +1,5 @@
 import type { Simulation } from '#cluster/simulation'
-import type { Board } from './frame.ts'
+import type { FrameContent } from './frame.ts'
 import type { Phrase } from './text-types.ts'
 
 /** An animation driven by the simulated cluster. Its script emits one frame per step (`frame.ts`). */
@@ -17,6 +17,8 @@ export interface Scene<Input = unknown> {
    * Caption keys of the steps that summarize the scene in print. Each caption must stand alone. Defaults to the first
    * step, the last one and two in between.
    */
+  printedSteps?: readonly string[]
+  /** @deprecated Use `printedSteps`. */
   onPaper?: readonly string[]
   script: (input: Input, show: Show) => void
 }
@@ -29,7 +31,7 @@ export interface Scene<Input = unknown> {
 export type Show = (
   caption: string,
   params: NonNullable<Phrase['params']>,
-  board: Board & { time?: number; cluster?: Simulation },
+  content: FrameContent & { time?: number; cluster?: Simulation },
 ) => void
 
 /** A scene's input is invalid. The message is meant for the slide's author. */

@@ -8,7 +8,7 @@
 import type { KubernetesObject } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { Card, Id, Node, Pod as Process } from './frame-parts.ts'
-import type { Board, Message } from './frame.ts'
+import type { FrameContent, Message } from './frame.ts'
 import type { ScriptLine } from './match-trace.ts'
 import type { Writer } from './program-by-writer.ts'
 import type { Text } from './text-types.ts'
@@ -32,7 +32,12 @@ export interface StoryView {
 }
 
 /** The view at a simulation time in ms, with the cluster so that it can be resumed. */
-export type Snapshot = Board & { time: number; cards: readonly Card[]; nodes: readonly Node[]; cluster: Simulation }
+export type Snapshot = FrameContent & {
+  time: number
+  cards: readonly Card[]
+  nodes: readonly Node[]
+  cluster: Simulation
+}
 
 export interface Story {
   cluster: Simulation
@@ -124,8 +129,8 @@ export function tell(cluster: Simulation, view: StoryView): Story {
     messages!
       .filter(({ kind }) => kind !== 'writes')
       .forEach(message => lastShownIds.set(getMessageKey(message), Number(message.id.slice(1))))
-    const board = takeSnapshot(cluster, view)
-    const present = new Map(board.cards.map(card => [card.id, card]))
+    const content = takeSnapshot(cluster, view)
+    const present = new Map(content.cards.map(card => [card.id, card]))
     const cards = [...new Set([...present.keys(), ...shown.keys()])].flatMap((id): Card[] => {
       const by = changed.get(id)
       const before = shown.get(id)
@@ -144,7 +149,7 @@ export function tell(cluster: Simulation, view: StoryView): Story {
     // A pod that the kubelet just removed is drawn as leaving in the step that shows this.
     const isLeaving = ({ id }: Process) =>
       cards.some(card => card.id === `Pod/${id}` && card.by && !present.has(card.id))
-    const nodes = board.nodes.map(node => {
+    const nodes = content.nodes.map(node => {
       const left =
         machines
           .find(({ id }) => id === node.id)
@@ -153,9 +158,9 @@ export function tell(cluster: Simulation, view: StoryView): Story {
         ? { ...node, pods: [...(node.pods ?? []), ...left.map(pod => ({ ...pod, state: 'leaving' as const }))] }
         : node
     })
-    machines = board.nodes
+    machines = content.nodes
     return {
-      ...board,
+      ...content,
       cards: cards.filter(({ id }) => lastShownIds.has(id) || !view.fromFirstWrite?.includes(id)),
       nodes,
       messages: messages!,

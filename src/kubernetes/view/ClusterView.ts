@@ -11,13 +11,13 @@ import { createTransitionPlayer } from './play-transitions.ts'
  * Renders one step of the cluster view. It doesn't depend on Slidev, so other pages can use it. `wayTo` chooses the
  * transition between two steps.
  *
- * `film` lists all steps. They are mounted while the browser is idle, so that a step only toggles visibility, which is
+ * `sequence` lists all steps. They are mounted while the browser is idle, so that a step only toggles visibility, which is
  * 20% faster than parsing and laying out new elements.
  */
 export const ClusterView = defineComponent({
   props: {
     drawing: { type: Object as PropType<StepDrawing>, required: true },
-    film: Array as PropType<readonly StepDrawing[]>,
+    sequence: Array as PropType<readonly StepDrawing[]>,
     wayTo: Function as PropType<TransitionSelector>,
   },
   setup(props, { expose }) {
@@ -46,7 +46,7 @@ export const ClusterView = defineComponent({
       (now, before) => {
         motion.stop()
         const old = mounted.get(before)!
-        if (!mounted.has(now)) mountAll(props.film?.includes(now) ? props.film : [now], old)
+        if (!mounted.has(now)) mountAll(props.sequence?.includes(now) ? props.sequence : [now], old)
         showDrawing(mounted.get(now)!, old)
         const transition = props.wayTo?.(now, before)
         previous = transition === 'messages' ? old : undefined
@@ -71,12 +71,13 @@ export const ClusterView = defineComponent({
     onMounted(() => {
       mounted.set(props.drawing, adoptDrawing(root.value!, props.drawing))
       watch(
-        () => props.film,
-        (film, _, onCleanup) => {
-          if (film) {
+        () => props.sequence,
+        (sequence, _, onCleanup) => {
+          if (sequence) {
             onCleanup(
               runWhenIdle(
-                () => film.every(drawing => mounted.has(drawing)) || mountAll(film, mounted.get(props.drawing)!),
+                () =>
+                  sequence.every(drawing => mounted.has(drawing)) || mountAll(sequence, mounted.get(props.drawing)!),
               ),
             )
           }
@@ -88,9 +89,9 @@ export const ClusterView = defineComponent({
     return () =>
       h('div', {
         'ref': root,
-        'class': ['board-picture', { live: props.film }],
+        'class': ['view-picture', { live: props.sequence }],
         'role': 'img',
-        'aria-label': props.drawing.told || props.drawing.caption,
+        'aria-label': props.drawing.altText || props.drawing.caption,
         'style': { width: `${VIEW_SIZE.width}px`, height: `${VIEW_SIZE.height}px` },
         'innerHTML': first,
       })

@@ -32,7 +32,7 @@ function handleKeydown(event: KeyboardEvent) {
 
 <template>
   <div
-    class="board-controls"
+    class="view-controls"
     role="group"
     :aria-label="words.label"
     @keydown="handleKeydown"
@@ -95,7 +95,7 @@ function handleKeydown(event: KeyboardEvent) {
 </template>
 
 <style scoped>
-.board-controls {
+.view-controls {
   display: flex;
   gap: 2px;
   align-items: center;
@@ -162,7 +162,7 @@ input {
 
 /* Too small for touch screens, which have their own toolbar. */
 @media (hover: none) and (pointer: coarse) {
-  .board-controls {
+  .view-controls {
     display: none;
   }
 }

@@ -35,7 +35,7 @@ const emit = defineEmits<{ go: [step: number]; take: [] }>()
 
 const count = computed(() => props.drawings.length)
 const drawing = computed(() => props.drawings[Math.min(props.step, count.value - 1)]!)
-const printed = computed(() => props.drawings.filter(({ onPaper }) => onPaper || !props.summary))
+const printed = computed(() => props.drawings.filter(({ isPrinted }) => isPrinted || !props.summary))
 const caption = computed(() => drawing.value.caption)
 
 const player = reactive({
@@ -87,15 +87,15 @@ onUnmounted(() => {
   clearTimeout(hideTimer)
 })
 
-const [board, captionElement] = [
-  useTemplateRef<{ again: (slowness: number) => void; open: (slowness?: number) => void }>('board'),
+const [view, captionElement] = [
+  useTemplateRef<{ again: (slowness: number) => void; open: (slowness?: number) => void }>('view'),
   useTemplateRef<HTMLElement>('caption-element'),
 ]
 
 async function playFirstStep(slowness?: number) {
   // The slide sets the step only after this component has mounted.
   await nextTick()
-  if (props.live && props.step === 0 && !reducedMotion?.matches) board.value?.open(slowness)
+  if (props.live && props.step === 0 && !reducedMotion?.matches) view.value?.open(slowness)
 }
 onMounted(() =>
   watch(
@@ -106,7 +106,7 @@ onMounted(() =>
 )
 
 /** The `a` key replays the last step slowly, here and on the audience screen. */
-const replayStep = () => props.live && (props.step === 0 ? playFirstStep(3) : board.value?.again(3))
+const replayStep = () => props.live && (props.step === 0 ? playFirstStep(3) : view.value?.again(3))
 onMounted(() => window.addEventListener('podium:again', replayStep))
 onUnmounted(() => window.removeEventListener('podium:again', replayStep))
 
@@ -117,8 +117,8 @@ const isBelow = usePortrait(
 </script>
 
 <template>
-  <figure class="scene board-scene" :data-step="drawing.index">
-    <ClusterView ref="board" :drawing="drawing" :film="live ? drawings : undefined" :way-to="wayTo" />
+  <figure class="scene view-scene" :data-step="drawing.index">
+    <ClusterView ref="view" :drawing="drawing" :sequence="live ? drawings : undefined" :way-to="wayTo" />
     <i
       v-if="player.waiting"
       :key="player.waiting.number"
@@ -129,7 +129,7 @@ const isBelow = usePortrait(
     <Teleport to="body" :disabled="!isBelow">
       <figcaption
         ref="caption-element"
-        class="board-caption"
+        class="view-caption"
         :class="{ below: isBelow }"
         :aria-live="live ? 'polite' : undefined"
         :aria-atomic="live ? 'true' : undefined"
@@ -138,7 +138,7 @@ const isBelow = usePortrait(
         <slot v-if="isBelow" />
       </figcaption>
     </Teleport>
-    <div v-if="paper" class="board-foot">
+    <div v-if="paper" class="view-foot">
       {{ formatPosition(words, printed.indexOf(drawing), printed.length) }}
     </div>
     <PlayerControls

@@ -13,7 +13,7 @@ const { drawings } = defineProps<{ drawings: readonly StepDrawing[]; words: Play
 
 const { $frontmatter } = useSlideContext()
 const steps = drawings
-  .filter(({ onPaper }) => onPaper)
+  .filter(({ isPrinted }) => isPrinted)
   .slice(1)
   .map(({ index }) => index)
 const pages = useExtraPrintPages(

@@ -58,7 +58,7 @@ export function mountDrawing(
   const lines = elements.splice(fresh.length)
 
   const created = new Map(fresh.map(({ id }, at) => [id, elements[at]!]))
-  let above = root.querySelector(':scope > .board-turn')
+  let above = root.querySelector(':scope > .view-turn')
   for (const { id } of [...drawing.parts].reverse()) {
     const element = created.get(id)
     const other = parts.get(id)

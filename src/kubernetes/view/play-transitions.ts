@@ -116,7 +116,7 @@ export function createTransitionPlayer() {
       }
       for (const way of carries.ways) {
         const word = document.createElement('b')
-        word.className = 'board-carried'
+        word.className = 'view-carried'
         word.textContent = carries.word
         word.style.cssText = `offset-path: path("${way}"); background: ${carries.fill}; color: ${carries.ink}`
         now.lines[0]!.parentElement!.append(word)

@@ -25,7 +25,7 @@ function createPlayedScene({ parts, steps, labels: words, running }: SerializedS
     size: SCENE_SIZE,
     player: markRaw(ScenePlayer),
     story: markRaw(ScenePrintPages),
-    onPaper: drawings.filter(({ onPaper }) => onPaper).map(({ index }) => index),
+    printedSteps: drawings.filter(({ isPrinted }) => isPrinted).map(({ index }) => index),
     running,
     props: { drawings, words, running },
   }

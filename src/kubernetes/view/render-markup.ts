@@ -33,7 +33,7 @@ function renderTurnMarkup(lines: readonly RenderedLine[]): string {
     'x' in grows ? `inset(0 ${x + w - grows.x}px 0 ${grows.x - x}px)` : `inset(${grows.y - y}px 0 ${y + h - grows.y}px)`
   const inside = lines.map(line => renderSvg(line, [x, y], `data-line="${escapeMarkup(line.id)}"`))
   return (
-    `<div class="board-turn" data-turn="${turn}" data-unseen="${unseen}" ` +
+    `<div class="view-turn" data-turn="${turn}" data-unseen="${unseen}" ` +
     `style="left:${x}px;top:${y}px;width:${w}px;height:${h}px">${inside.join('')}</div>`
   )
 }

@@ -1,5 +1,5 @@
 import type { Component } from 'vue'
-import type { BoardFrame } from '../scenes/frame.ts'
+import type { SceneFrame } from '../scenes/frame.ts'
 
 /** A scene that was simulated at build time, ready for a slide. */
 export interface PlayedScene {
@@ -10,7 +10,7 @@ export interface PlayedScene {
   /** Renders one step. Takes `step`, `live`, `controls`, `paper` and `language`, and emits `go`. */
   player: Component
   /** Steps to show when printing one page per slide. Defaults to the last. */
-  onPaper?: readonly number[]
+  printedSteps?: readonly number[]
   /** For each step, the live cluster that interactive mode starts from, such as `node-lost/3`. */
   running?: readonly (string | null)[]
   /** Renders the whole scene when printing one page per slide. */
@@ -27,7 +27,7 @@ export interface SceneProblem {
 
 /** Loads a scene's frames, and loaders for its serialized clusters by zero-based step, gzipped and base64-encoded. */
 export type LiveSceneLoader = () => Promise<{
-  frames: readonly BoardFrame[]
+  frames: readonly SceneFrame[]
   clusters: Readonly<Record<string, () => Promise<{ default: string }>>>
 }>
 

@@ -15,7 +15,7 @@ const joinSchema = z.strictObject({
 const stepSchema = z.strictObject({ ...positionShape, isPresented: z.boolean(), step: z.string().max(100) })
 const videoSchema = z.strictObject({
   slide: z.int().min(1),
-  film: z.int().min(0),
+  index: z.int().min(0),
   time: z.number().min(0),
   isPlaying: z.boolean(),
   isHeard: z.boolean(),
@@ -80,7 +80,7 @@ function relayMessages(ws: WebSocketServer, state: SyncState): void {
     state.screen = parsed.data ?? state.screen
     return parsed.success
   })
-  relay('podium:film', data => videoSchema.safeParse(data).success)
+  relay('podium:video', data => videoSchema.safeParse(data).success)
   if (state.relayed) relay(state.relayed.event, data => state.relayed?.apply(data) ?? false)
 }
 

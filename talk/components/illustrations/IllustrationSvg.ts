@@ -29,9 +29,9 @@ export const IllustrationSvg: FunctionalComponent<{ frame: IllustrationFrame; be
     'svg',
     {
       'class': 'picture-step',
-      'viewBox': `0 0 ${width} ${frame.says ? height.picture : height.alone}`,
+      'viewBox': `0 0 ${width} ${frame.caption ? height.picture : height.alone}`,
       'role': 'img',
-      'aria-label': frame.altText ?? frame.says,
+      'aria-label': frame.altText ?? frame.caption,
     },
     frame.parts.map(part => {
       const { id, at = [0, 0], opacity, turns, scale, typed } = part

@@ -28,7 +28,7 @@ const isWhole = useSinglePagePrint()
 const live = computed(() => isActive.value && !isPrintMode.value && $renderContext.value === 'slide')
 
 /** When a slide prints as one page, it shows the first of these steps, and the others follow on extra pages. */
-const printedFrames = props.frames.filter(({ onPaper }) => onPaper)
+const printedFrames = props.frames.filter(({ isPrinted }) => isPrinted)
 const [first = props.frames.at(-1)!, ...others] = printedFrames
 if (isWhole.value && others.length) printClicksBySlide.set($page.value, props.frames.indexOf(first))
 const pages = useExtraPrintPages(
@@ -47,20 +47,20 @@ watch(step, (now, last) => (before.value = live.value && now === last + 1 ? prop
 const opener = Boolean($frontmatter.opensChapter)
 const actor = useActor()
 
-const isBelow = usePortrait(computed(() => live.value && frame.value.says !== undefined))
+const isBelow = usePortrait(computed(() => live.value && frame.value.caption !== undefined))
 </script>
 
 <template>
   <figure ref="here" class="step-picture takes-height" :class="{ opener, live }">
     <ChapterLocator v-if="opener && actor" :actor />
     <IllustrationSvg :frame="frame" :before="before" />
-    <Teleport v-if="frame.says" to="body" :disabled="!isBelow">
+    <Teleport v-if="frame.caption" to="body" :disabled="!isBelow">
       <figcaption
-        class="picture-says"
-        :class="{ 'below board-caption': isBelow }"
+        class="illustration-caption"
+        :class="{ 'below view-caption': isBelow }"
         :aria-live="live ? 'polite' : undefined"
       >
-        <CaptionText :text="frame.says" />
+        <CaptionText :text="frame.caption" />
       </figcaption>
     </Teleport>
   </figure>
@@ -71,8 +71,8 @@ const isBelow = usePortrait(computed(() => live.value && frame.value.says !== un
         <figure class="step-picture takes-height" :class="{ opener }">
           <ChapterLocator v-if="opener && actor" :actor />
           <IllustrationSvg :frame="others[nth]!" />
-          <figcaption v-if="others[nth]!.says" class="picture-says">
-            <CaptionText :text="others[nth]!.says!" />
+          <figcaption v-if="others[nth]!.caption" class="illustration-caption">
+            <CaptionText :text="others[nth]!.caption!" />
           </figcaption>
         </figure>
       </template>

@@ -159,7 +159,7 @@ export function drawCloudControllers(language: Language): IllustrationFrame[] {
       ...(step === 2 ? loadBalancer : []),
       ...CONTROLLERS.slice(0, step + 1).flatMap((controller, at) => drawMessages(controller, at === step)),
     ],
-    says: t(`captions.step-${step + 1}`),
+    caption: t(`captions.step-${step + 1}`),
     altText: t('description'),
   }))
 }

@@ -143,17 +143,17 @@ export function drawCncfLandscape(language: Language): IllustrationFrame[] {
         ...drawGraduated(getLevelPositions(LEVELS[2]), 1),
         createPart('own-projects', drawOwnProjects()),
       ],
-      says: t('captions.step-1', { total }),
+      caption: t('captions.step-1', { total }),
       altText: `${LEVELS.map(({ level }) => `${projects[level]} ${level}`).join(', ')}. Kubernetes, etcd, containerd, CoreDNS.`,
-      onPaper: true,
+      isPrinted: true,
     },
     {
       parts: [table, ...drawGraduated(inCategories, SMALL.size / LARGE.size)],
-      says: t('captions.step-2', { entries, graduated: projects.graduated }),
+      caption: t('captions.step-2', { entries, graduated: projects.graduated }),
       altText: categories
         .map(({ key, entries, examples }) => `${t(`categories.${key}`)} (${entries}), ${examples}.`)
         .join(' '),
-      onPaper: true,
+      isPrinted: true,
     },
   ]
 }

@@ -1,7 +1,7 @@
 import type { Language } from '../../../src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
 import {
-  boardFill,
+  apiServerFill,
   createPath,
   createRect,
   createSymbol,
@@ -26,7 +26,7 @@ const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
 }
 export const PORTRAIT_WIDTH = 560
 const top = 12
-const board = { y: 246, h: 116 }
+const apiServer = { y: 246, h: 116 }
 const hue = getColour('replicaset-controller')
 
 /** The letters of the pods that exist, and of those that the controller creates. */
@@ -54,18 +54,23 @@ export function drawControlLoop(
   const t = getMessages('illustrations.control-loop', language)
   const wanted = there.length + writes.length
   const all = [...there, ...writes]
-  const ground = createPart('board', [
-    createRect(-80, board.y, 1040, board.h, { r: 0, fill: boardFill, stroke: getColour('kube-apiserver'), width: 3 }),
-    drawCard(x1 - wantedWidth / 2, board.y + 12, wantedWidth, 76, t('desired'), t('pods', { count: wanted }), {
+  const ground = createPart('apiServer', [
+    createRect(-80, apiServer.y, 1040, apiServer.h, {
+      r: 0,
+      fill: apiServerFill,
+      stroke: getColour('kube-apiserver'),
+      width: 3,
+    }),
+    drawCard(x1 - wantedWidth / 2, apiServer.y + 12, wantedWidth, 76, t('desired'), t('pods', { count: wanted }), {
       size: isPortrait ? 22 : 24,
     }),
-    drawLines(x2 + 38, board.y - (isPortrait ? 38 : 12), t('current').replace(' ', isPortrait ? '\n' : ' '), {
+    drawLines(x2 + 38, apiServer.y - (isPortrait ? 38 : 12), t('current').replace(' ', isPortrait ? '\n' : ' '), {
       size: isPortrait ? 22 : 24,
       weight: 700,
     }),
     isPortrait
       ? []
-      : drawLines(0, board.y + 50, t('api-server'), { size: 22, weight: 700, fill: getColour('kube-apiserver') }),
+      : drawLines(0, apiServer.y + 50, t('api-server'), { size: 22, weight: 700, fill: getColour('kube-apiserver') }),
   ])
   const name = createPart('name', [
     createSymbol('kube-controller-manager', crown - 15, 30, 30, hue),
@@ -75,13 +80,13 @@ export function drawControlLoop(
   const looks = createPart(
     'looks',
     [
-      createPath(`M${x1} ${board.y + 13}V${top + radius}a${radius} ${radius} 0 0 1 ${radius} ${-radius}`, strand),
+      createPath(`M${x1} ${apiServer.y + 13}V${top + radius}a${radius} ${radius} 0 0 1 ${radius} ${-radius}`, strand),
       write(x1 - beside, 144, t('observes'), { anchor: 'end', size: beside, weight: 700, fill: hue }),
     ],
     { comes: 'up' },
   )
   const ahead = createPart('ahead', [
-    createPath(`M${crown} ${top}a${radius} ${radius} 0 0 1 ${radius} ${radius}V${board.y - 3}`, {
+    createPath(`M${crown} ${top}a${radius} ${radius} 0 0 1 ${radius} ${radius}V${apiServer.y - 3}`, {
       ...strand,
       opacity: 0.18,
     }),
@@ -89,8 +94,11 @@ export function drawControlLoop(
   const acts = createPart(
     'acts',
     [
-      createPath(`M${crown - 0.5} ${top}a${radius} ${radius} 0 0 1 ${radius + 0.5} ${radius}V${board.y - 6}`, strand),
-      createPath(`M${x2} ${board.y + 16}l-29 -32h58z`, { fill: hue }),
+      createPath(
+        `M${crown - 0.5} ${top}a${radius} ${radius} 0 0 1 ${radius + 0.5} ${radius}V${apiServer.y - 6}`,
+        strand,
+      ),
+      createPath(`M${x2} ${apiServer.y + 16}l-29 -32h58z`, { fill: hue }),
       write(x2 + beside, 144, t('acts'), { size: beside, weight: 700, fill: hue }),
     ],
     { comes: 'down' },
@@ -118,7 +126,7 @@ export function drawControlLoop(
       createPart(
         `pod-${letter}`,
         [
-          drawCard(first + all.indexOf(letter) * (wide + 8), board.y + 12, wide, 76, `Pod ${letter}`, undefined, {
+          drawCard(first + all.indexOf(letter) * (wide + 8), apiServer.y + 12, wide, 76, `Pod ${letter}`, undefined, {
             size: 23,
             ...(isNew && { by: 'replicaset-controller' }),
           }),
@@ -130,24 +138,29 @@ export function drawControlLoop(
     ? drawPods(there)
     : [
         createPart('no-pods', [
-          write(podsAt, board.y + 58, t('pods', { count: 0 }), { ...middle, size: 24, fill: soft }),
+          write(podsAt, apiServer.y + 58, t('pods', { count: 0 }), { ...middle, size: 24, fill: soft }),
         ]),
       ]
   const back = createPart(
     'wakes',
     [
       createPath(
-        `M${first + all.length * (wide + 8) + 10} ${board.y + 102}H${x1 - wantedWidth / 2 - 18}a12 ` +
-          `12 0 0 1 -12 -12V${board.y - 18}a12 12 0 0 1 12 -12`,
+        `M${first + all.length * (wide + 8) + 10} ${apiServer.y + 102}H${x1 - wantedWidth / 2 - 18}a12 ` +
+          `12 0 0 1 -12 -12V${apiServer.y - 18}a12 12 0 0 1 12 -12`,
         { stroke: getColour('kube-apiserver'), width: 5.5, dash: '0.1 10.4' },
       ),
-      drawArrow([x1 - wantedWidth / 2 - 12, board.y - 30], [x1 - 16, board.y - 30], getColour('kube-apiserver'), {
-        width: 5.5,
-        head: 11,
-        dotted: true,
-      }),
-      createRect(crown - 54, board.y + 88, 108, 27, { r: 3, fill: boardFill }),
-      write(crown, board.y + 109, t('notifies'), {
+      drawArrow(
+        [x1 - wantedWidth / 2 - 12, apiServer.y - 30],
+        [x1 - 16, apiServer.y - 30],
+        getColour('kube-apiserver'),
+        {
+          width: 5.5,
+          head: 11,
+          dotted: true,
+        },
+      ),
+      createRect(crown - 54, apiServer.y + 88, 108, 27, { r: 3, fill: apiServerFill }),
+      write(crown, apiServer.y + 109, t('notifies'), {
         ...middle,
         size: 21,
         weight: 700,
@@ -157,17 +170,21 @@ export function drawControlLoop(
     { comes: 'left', turn: 2 },
   )
   return [
-    { parts: [ground, name, looks, ...found], says: t('captions.step-1') },
-    { parts: [ground, name, looks, ahead, drawSum(there.length), ...found], says: t('captions.step-2'), onPaper: true },
+    { parts: [ground, name, looks, ...found], caption: t('captions.step-1') },
+    {
+      parts: [ground, name, looks, ahead, drawSum(there.length), ...found],
+      caption: t('captions.step-2'),
+      isPrinted: true,
+    },
     {
       parts: [ground, name, looks, acts, drawSum(there.length), ...drawPods(there), ...drawPods(writes, true), back],
-      says: t('captions.step-3'),
-      onPaper: true,
+      caption: t('captions.step-3'),
+      isPrinted: true,
     },
     {
       parts: [ground, name, looks, ahead, drawSum(wanted), ...drawPods(all), back],
-      says: t('captions.step-4'),
-      onPaper: true,
+      caption: t('captions.step-4'),
+      isPrinted: true,
     },
   ]
 }

@@ -154,9 +154,9 @@ export function drawControlPlaneOutage(language: Language): IllustrationFrame[] 
         ...history.slice(0, step + 1),
         ...(step === 2 ? [restart] : []),
       ],
-      says: t(`captions.step-${step + 1}`),
+      caption: t(`captions.step-${step + 1}`),
       altText: t(step ? 'descriptions.down' : 'descriptions.up'),
-      onPaper: step % 2 === 1,
+      isPrinted: step % 2 === 1,
     }
   })
 }

@@ -134,5 +134,10 @@ export function drawEtcdKeys(language: Language): IllustrationFrame[] {
   return [
     [onlyClient, drawClients(true), store, keys, segments],
     [stateless, drawClients(false), store, keys, segments, ...backup],
-  ].map((parts, step) => ({ parts, says: t(`captions.step-${step + 1}`), altText: t('description'), onPaper: true }))
+  ].map((parts, step) => ({
+    parts,
+    caption: t(`captions.step-${step + 1}`),
+    altText: t('description'),
+    isPrinted: true,
+  }))
 }

@@ -141,8 +141,8 @@ export function drawEtcdQuorum(language: Language): IllustrationFrame[] {
         ),
         drawCount(alive),
       ],
-      says: t(`captions.step-${step + 1}`),
-      onPaper: step > 0,
+      caption: t(`captions.step-${step + 1}`),
+      isPrinted: step > 0,
     }
   })
 }

@@ -2,7 +2,7 @@ import type { Hue } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
 import type { IllustrationFrame } from './frame-parts.ts'
 import {
-  boardFill,
+  apiServerFill,
   createPath,
   createRect,
   createSymbol,
@@ -33,7 +33,7 @@ export function drawFirstCard(language: Language): IllustrationFrame[] {
   const left = -CARD.w / 2
   const bottom = BAND.top + BAND.h
   const server = createPart('server', [
-    createRect(0, BAND.top, 868, BAND.h, { r: 10, fill: boardFill, stroke: api, width: 3 }),
+    createRect(0, BAND.top, 868, BAND.h, { r: 10, fill: apiServerFill, stroke: api, width: 3 }),
     createSymbol('kube-apiserver', 20, BAND.top + 64, 40, api),
     drawLines(20, BAND.top + 136, t('api-server'), { size: 26, weight: 700, fill: api }),
     createRect(0, bottom + 6, 868, 48, { fill: getColour('etcd') }),
@@ -79,7 +79,7 @@ export function drawFirstCard(language: Language): IllustrationFrame[] {
     { turn: 1 },
   )
   return [
-    { parts: [server, kubectl, ...front], says: t('captions.step-1'), onPaper: true },
-    { parts: [server, kubectl, back, legend], says: t('captions.step-2'), onPaper: true },
+    { parts: [server, kubectl, ...front], caption: t('captions.step-1'), isPrinted: true },
+    { parts: [server, kubectl, back, legend], caption: t('captions.step-2'), isPrinted: true },
   ]
 }

@@ -2,7 +2,7 @@ import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
 import {
-  boardFill,
+  apiServerFill,
   createCross,
   createPath,
   createRect,
@@ -64,7 +64,7 @@ function drawGate(
       ? [
           createPath(`M${x - 16} ${top}a16 16 0 1 1 32 0a16 16 0 1 1 -32 0z`, {
             fill: api,
-            stroke: boardFill,
+            stroke: apiServerFill,
             width: 3,
           }),
           createTick(x + 1, top + 1, getColour('kube-apiserver', 'on'), 15),
@@ -76,14 +76,21 @@ function drawGate(
 }
 
 /** Draws an object centred at `x`. If `on` is given, its field is highlighted with that text colour. */
-function drawRequest(id: string, x: number, head: string, says: string, colour: string, on?: string): IllustrationPart {
+function drawRequest(
+  id: string,
+  x: number,
+  head: string,
+  caption: string,
+  colour: string,
+  on?: string,
+): IllustrationPart {
   return createPart(
     id,
     [
       createRect(-72, 0, 144, 78, { r: 8, fill: paper, stroke: colour, width: 4 }),
       write(0, 33, head, { ...middle, size: 27, weight: 750 }),
       ...(on ? [createRect(-70, 44, 140, 32, { r: 0, fill: colour })] : []),
-      write(0, 67, says, { ...middle, size: 20, weight: on ? 700 : 500, fill: on ?? ink }),
+      write(0, 67, caption, { ...middle, size: 20, weight: on ? 700 : 500, fill: on ?? ink }),
     ],
     { at: [x, 168] },
   )
@@ -94,7 +101,7 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
   const t = getMessages('illustrations.five-checks', language)
   const onApi = getColour('kube-apiserver', 'on')
   const corridor = createPart('corridor', [
-    createRect(-80, ceiling, 1040, floor - ceiling, { r: 0, fill: boardFill }),
+    createRect(-80, ceiling, 1040, floor - ceiling, { r: 0, fill: apiServerFill }),
     createPath(`M-80 ${ceiling}H960M-80 ${floor}H960`, { stroke: api, width: 3, cap: 'butt' }),
   ])
   const drawEtcd = (keeps: boolean): IllustrationPart =>
@@ -126,7 +133,7 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
           drawPod(getCenterX(0), 207, 40, 'B', 'coming'),
         ]),
       ],
-      says: t('captions.step-1'),
+      caption: t('captions.step-1'),
     },
     {
       parts: [
@@ -142,8 +149,8 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
           turn: 1,
         }),
       ],
-      says: t('captions.step-2'),
-      onPaper: true,
+      caption: t('captions.step-2'),
+      isPrinted: true,
     },
     {
       parts: [
@@ -167,8 +174,8 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
           { turn: 1 },
         ),
       ],
-      says: t('captions.step-3'),
-      onPaper: true,
+      caption: t('captions.step-3'),
+      isPrinted: true,
     },
     {
       parts: [
@@ -198,8 +205,8 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
           { turn: 1 },
         ),
       ],
-      says: t('captions.step-4', { revision: facts.number }),
-      onPaper: true,
+      caption: t('captions.step-4', { revision: facts.number }),
+      isPrinted: true,
     },
   ]
 }

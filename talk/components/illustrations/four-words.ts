@@ -1,7 +1,7 @@
 import type { Language } from '../../../src/locales/translate.ts'
 import type { IllustrationFrame } from './frame-parts.ts'
 import {
-  boardFill,
+  apiServerFill,
   createPath,
   createRect,
   edge,
@@ -69,7 +69,7 @@ export function drawFourWords(language: Language, address = '10.244.2.2'): Illus
       createPart('cluster', [
         drawChevron(576),
         createRect(606, 54, 262, 246, { r: 12, stroke: edge, width: 4 }),
-        createRect(620, 70, 234, 48, { r: 7, fill: boardFill, stroke: getColour('kube-apiserver'), width: 2.5 }),
+        createRect(620, 70, 234, 48, { r: 7, fill: apiServerFill, stroke: getColour('kube-apiserver'), width: 2.5 }),
         write(737, 102, t('control-plane'), { ...middle, size: 23, weight: 700, fill: getColour('kube-apiserver') }),
         drawLabel(737, 'cluster'),
       ]),
@@ -91,7 +91,7 @@ export function drawFourWords(language: Language, address = '10.244.2.2'): Illus
       .slice(0, at + 1)
       .flat()
       .map(part => ({ ...part, at: [0, OFFSET_Y] })),
-    says: t(`captions.step-${at + 1}`),
+    caption: t(`captions.step-${at + 1}`),
     altText: descriptions.slice(0, at + 1).join('; '),
   }))
 }

@@ -22,10 +22,10 @@ export interface IllustrationPart {
 export interface IllustrationFrame {
   parts: readonly IllustrationPart[]
   /** The visible caption. A step without one has only alt text. */
-  says?: string
+  caption?: string
   altText?: string
   /** Whether the step gets its own printed page. If no step does, the last one is printed. */
-  onPaper?: boolean
+  isPrinted?: boolean
 }
 
 /** In px of the slide canvas. An illustration without captions also uses their space. */

@@ -68,11 +68,11 @@ function createJarLayout(count: number, floor: number, cpu: number) {
       from: number,
       high: number,
       style: { fill: string; stroke?: string; dash?: string },
-      says: string | readonly string[] = '',
+      caption: string | readonly string[] = '',
       on = ink,
       size = 0,
     ): Shape[] => {
-      const lines = typeof says === 'string' ? [says] : says
+      const lines = typeof caption === 'string' ? [caption] : caption
       const wished = size || (lines[0]!.length === 1 ? 36 : 21)
       const type = Math.min(
         wished,
@@ -176,7 +176,7 @@ export function drawNodeQuestion(language: Language): IllustrationFrame[] {
   return [
     {
       parts: [...all(() => true), promised, createPart('capacities', capacities), createPart('pod', pod)],
-      says: t('captions.question'),
+      caption: t('captions.question'),
     },
   ]
 }
@@ -213,7 +213,7 @@ export function drawNodeChoice(language: Language): IllustrationFrame[] {
   })
   const best = jars[at]!
   return [
-    { parts: [...all(() => true, true), ...attempts], says: t('captions.choice.step-1'), onPaper: true },
+    { parts: [...all(() => true, true), ...attempts], caption: t('captions.choice.step-1'), isPrinted: true },
     {
       parts: [
         ...all(hasRoom),
@@ -242,8 +242,8 @@ export function drawNodeChoice(language: Language): IllustrationFrame[] {
           ),
         ),
       ],
-      says: t('captions.choice.step-2'),
-      onPaper: true,
+      caption: t('captions.choice.step-2'),
+      isPrinted: true,
     },
     {
       parts: [
@@ -261,8 +261,8 @@ export function drawNodeChoice(language: Language): IllustrationFrame[] {
           { comes: 'right' },
         ),
       ],
-      says: t('captions.choice.step-3'),
-      onPaper: true,
+      caption: t('captions.choice.step-3'),
+      isPrinted: true,
     },
   ]
 }
@@ -314,7 +314,7 @@ export function drawNoRoom(language: Language): IllustrationFrame[] {
     { turn: 1 },
   )
   return [
-    { parts: [...nodes, ...ours, old, b(2)], says: t('captions.no-room.step-1') },
+    { parts: [...nodes, ...ours, old, b(2)], caption: t('captions.no-room.step-1') },
     {
       parts: [
         ...nodes,
@@ -337,11 +337,11 @@ export function drawNoRoom(language: Language): IllustrationFrame[] {
           { typed: true },
         ),
       ],
-      says: t('captions.no-room.step-2'),
-      onPaper: true,
+      caption: t('captions.no-room.step-2'),
+      isPrinted: true,
     },
-    { parts: [...nodes, added, ...ours, old, b(2), moved, spare], says: t('captions.no-room.step-3') },
-    { parts: [...nodes, added, ...ours, b(0), moved, spare], says: t('captions.no-room.step-4'), onPaper: true },
+    { parts: [...nodes, added, ...ours, old, b(2), moved, spare], caption: t('captions.no-room.step-3') },
+    { parts: [...nodes, added, ...ours, b(0), moved, spare], caption: t('captions.no-room.step-4'), isPrinted: true },
   ]
 }
 
@@ -350,7 +350,7 @@ export function drawRoomAtNight(language: Language): IllustrationFrame[] {
   const { t, block, ours, jar, added, moved, at } = createEveningParts(language, 330, 38)
   const nodes = jars.map(({ name }, nth) => jar(nth, name === chosen))
   return [
-    { parts: [...nodes, added, ...ours, moved], says: t('captions.night') },
+    { parts: [...nodes, added, ...ours, moved], caption: t('captions.night') },
     {
       parts: [
         ...nodes,
@@ -361,8 +361,8 @@ export function drawRoomAtNight(language: Language): IllustrationFrame[] {
           comes: { from: 'translate(0, -80px)' },
         }),
       ],
-      says: t('captions.night'),
-      onPaper: true,
+      caption: t('captions.night'),
+      isPrinted: true,
     },
   ]
 }

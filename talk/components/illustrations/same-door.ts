@@ -137,12 +137,12 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
             .map((line, nth) => write(420, 296 + nth * 36, line, { size: 27, weight: 600 })),
         ]),
       ],
-      says: t('captions.step-1'),
+      caption: t('captions.step-1'),
     },
     {
       parts: [drawMachines(208), ...drawPods(0, replaced), oldPod, labels, service, targets],
-      onPaper: true,
-      says: t('captions.step-2'),
+      isPrinted: true,
+      caption: t('captions.step-2'),
     },
     {
       parts: [
@@ -153,8 +153,8 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
         route,
         createPart('visitor-2', [drawPerson(getLeft(2) + 25, 288, 92)]),
       ],
-      says: t('captions.step-3'),
-      onPaper: true,
+      caption: t('captions.step-3'),
+      isPrinted: true,
     },
   ]
 }

@@ -2,7 +2,7 @@ import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
 import type { IllustrationFrame } from './frame-parts.ts'
 import {
-  boardFill,
+  apiServerFill,
   createPath,
   createRect,
   createSymbol,
@@ -20,7 +20,7 @@ import { drawArrow, drawLines, drawMachine, drawPerson, drawPod, middle } from '
 
 const api = getColour('kube-apiserver')
 const drawApiServer = (y: number, h: number): Shape =>
-  createRect(18, y, 243, h, { r: 6, fill: boardFill, stroke: api, width: 3 })
+  createRect(18, y, 243, h, { r: 6, fill: apiServerFill, stroke: api, width: 3 })
 
 /** Each is 279 × 168 px. */
 const pictures: readonly (() => (Shape | Shape[])[])[] = [

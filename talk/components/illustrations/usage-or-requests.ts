@@ -133,7 +133,7 @@ export function drawUsageOrRequests(language: Language): IllustrationFrame[] {
     [usage, ...requests, trials],
   ].map((parts, step) => ({
     parts,
-    says: t(`captions.step-${step + 1}`),
+    caption: t(`captions.step-${step + 1}`),
     altText: t(step ? 'descriptions.requests' : 'descriptions.usage'),
   }))
 }

@@ -123,8 +123,8 @@ export function drawWhoRunsWhat(language: Language): IllustrationFrame[] {
     ],
   ].map((parts, step) => ({
     parts,
-    says: t(`captions.step-${step + 1}`, { count: total }),
+    caption: t(`captions.step-${step + 1}`, { count: total }),
     altText: t('description'),
-    onPaper: step > 0,
+    isPrinted: step > 0,
   }))
 }

@@ -3,7 +3,7 @@ import type { Hue } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
 import {
-  boardFill,
+  apiServerFill,
   createPath,
   createRect,
   createSymbol,
@@ -30,7 +30,7 @@ const programs: readonly [hue: Hue, sign: SymbolName][] = [
 const [wide, high, gap, top] = [130, 148, 54.5, 118]
 /** How far the boxes move up when the API server appears. */
 const rise = -114
-const board = { y: 274, h: 104 }
+const apiServer = { y: 274, h: 104 }
 const getLeft = (at: number) => at * (wide + gap)
 
 /** Corrects the idea that components call each other in a chain: they all write to the API server and watch it. */
@@ -91,17 +91,22 @@ export function drawWrongChain(language: Language): IllustrationFrame[] {
 
   const server = [
     createPart(
-      'board',
+      'apiServer',
       [
-        createRect(0, board.y, 868, board.h, { r: 11, fill: boardFill, stroke: getColour('kube-apiserver'), width: 4 }),
+        createRect(0, apiServer.y, 868, apiServer.h, {
+          r: 11,
+          fill: apiServerFill,
+          stroke: getColour('kube-apiserver'),
+          width: 4,
+        }),
         createSymbol(
           'kube-apiserver',
           434 - measureText(t('components.kube-apiserver'), 36, 720) / 2 - 28,
-          board.y + 32,
+          apiServer.y + 32,
           42,
           getColour('kube-apiserver'),
         ),
-        write(434 + 26, board.y + 65, t('components.kube-apiserver'), {
+        write(434 + 26, apiServer.y + 65, t('components.kube-apiserver'), {
           ...middle,
           size: 36,
           weight: 720,
@@ -118,13 +123,13 @@ export function drawWrongChain(language: Language): IllustrationFrame[] {
     return createPart(
       `lines-${at}`,
       [
-        drawArrow([at ? x + 34 : middleOf, bottom + 5], [at ? x + 34 : middleOf, board.y - 4], getColour(hue), {
+        drawArrow([at ? x + 34 : middleOf, bottom + 5], [at ? x + 34 : middleOf, apiServer.y - 4], getColour(hue), {
           width: 11,
           head: 16,
         }),
         ...(at
           ? [
-              drawArrow([x + wide - 34, board.y - 10], [x + wide - 34, bottom + 6], getColour('kube-apiserver'), {
+              drawArrow([x + wide - 34, apiServer.y - 10], [x + wide - 34, bottom + 6], getColour('kube-apiserver'), {
                 width: 9,
                 head: 14,
                 dotted: true,
@@ -146,11 +151,11 @@ export function drawWrongChain(language: Language): IllustrationFrame[] {
     )
   })
   return [
-    { parts: [...boxes, ...passed.map(as => as('said'))], says: t('captions.step-1') },
+    { parts: [...boxes, ...passed.map(as => as('said'))], caption: t('captions.step-1') },
     {
       parts: [...boxes, ...passed.map((as, at) => as(at ? 'wrong' : 'true')), ...strokes],
-      says: t('captions.step-2'),
-      onPaper: true,
+      caption: t('captions.step-2'),
+      isPrinted: true,
     },
     {
       parts: [
@@ -158,8 +163,8 @@ export function drawWrongChain(language: Language): IllustrationFrame[] {
         ...boxes.filter(({ id }) => id !== 'kube-apiserver').map(one => ({ ...one, at: [0, rise] as const })),
         ...talks,
       ],
-      says: t('captions.step-3'),
-      onPaper: true,
+      caption: t('captions.step-3'),
+      isPrinted: true,
     },
   ]
 }

@@ -71,7 +71,7 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
     ),
     { typed: true },
   )
-  const says = createPart('says', [
+  const caption = createPart('says', [
     drawCard(502, type - 21, 170, 42, kind),
     ...Array.from({ length: Math.min(Number(replicas), 3) }, (_, at) =>
       createPath(getHexagonPathData(536 + at * 56, many, 27), { fill: getColour('kubelet') }),
@@ -96,17 +96,17 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
       parts: [
         sheet,
         typed,
-        says,
+        caption,
         createPart('asks', [write(512, where + 18, '?', { size: 52, weight: 750, fill: scheduler })]),
       ],
-      says: t('captions.step-1'),
-      onPaper: true,
+      caption: t('captions.step-1'),
+      isPrinted: true,
     },
     {
       parts: [
         sheet,
         typed,
-        says,
+        caption,
         createPart(
           'nodes',
           [0, 1, 2].map(at => [
@@ -116,8 +116,8 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
           { comes: 'right' },
         ),
       ],
-      says: t('captions.step-2'),
-      onPaper: true,
+      caption: t('captions.step-2'),
+      isPrinted: true,
     },
   ]
 }

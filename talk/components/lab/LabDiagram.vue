@@ -47,7 +47,7 @@ const hexagons = computed(() =>
 
 <template>
   <svg
-    class="lab-board"
+    class="lab-diagram"
     viewBox="0 0 868 118"
     width="868"
     height="118"
@@ -95,88 +95,88 @@ const hexagons = computed(() =>
 </template>
 
 <style>
-.lab-board {
+.lab-diagram {
   display: block;
   overflow: visible;
   font: 600 18px var(--font-sans);
   letter-spacing: -0.01em;
 }
 
-.lab-board .area {
+.lab-diagram .area {
   fill: var(--raised);
   stroke: var(--line-strong);
   stroke-width: var(--line-weight);
 }
 
-.lab-board .sign {
+.lab-diagram .sign {
   color: var(--ink-soft);
 }
 
-.lab-board .sign rect {
+.lab-diagram .sign rect {
   fill: var(--paper);
   stroke: var(--line-strong);
   stroke-width: var(--line-weight);
 }
 
-.lab-board text {
+.lab-diagram text {
   fill: currentColor;
 }
 
-.lab-board .does {
+.lab-diagram .does {
   font-weight: 500;
 }
 
-.lab-board .sign.lit {
+.lab-diagram .sign.lit {
   color: var(--on);
 }
 
-.lab-board .sign.lit rect {
+.lab-diagram .sign.lit rect {
   fill: var(--hue);
   stroke: var(--hue);
 }
 
-.lab-board .line path {
+.lab-diagram .line path {
   fill: none;
   stroke: var(--line-strong);
   stroke-width: var(--line-weight);
 }
 
-.lab-board .line.lit path {
+.lab-diagram .line.lit path {
   stroke: var(--hue);
   stroke-width: 3px;
 }
 
-.lab-board .pod {
+.lab-diagram .pod {
   fill: var(--actor-kubelet);
 }
 
-.lab-board .pod:is(.none, .broken) {
+.lab-diagram .pod:is(.none, .broken) {
   fill: none;
   stroke: var(--line-strong);
   stroke-width: var(--line-weight);
   stroke-dasharray: 4 3;
 }
 
-.lab-board .pod.broken,
-.lab-board .cross {
+.lab-diagram .pod.broken,
+.lab-diagram .cross {
   fill: none;
   stroke: var(--failure);
   stroke-width: 2.5px;
 }
 
-.lab-board .line .head {
+.lab-diagram .line .head {
   fill: var(--line-strong);
   stroke: none;
 }
 
-.lab-board .line.lit .head {
+.lab-diagram .line.lit .head {
   fill: var(--hue);
   stroke: none;
 }
 
 /* Highlight the components in the order in which they are triggered. */
 @media (prefers-reduced-motion: no-preference) {
-  .lab-board .sign.lit {
+  .lab-diagram .sign.lit {
     animation: lab-wakes 300ms var(--ease) calc(var(--order) * 350ms) backwards;
   }
 }

@@ -1,7 +1,7 @@
 import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { StrandLabels } from './labels.ts'
 import {
-  boardFill,
+  apiServerFill,
   createCross,
   createPath,
   createRect,
@@ -24,7 +24,7 @@ import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
  * server on its left and writes on its right. The strand changes colour only there, because components never call each
  * other. Units are px of the slide canvas.
  */
-const board = { y: 190, h: 88 }
+const apiServer = { y: 190, h: 88 }
 const card = { y: 202, h: 64 }
 const cardEnd = card.y + card.h
 const radius = 72
@@ -83,9 +83,9 @@ function drawServerName({ say }: StrandOptions, x: number): Shape[] {
   const hue = getColour('kube-apiserver')
   const lines = layOutServerName(say.api)
   return [
-    createSymbol('kube-apiserver', x, board.y + 24, 18, hue),
+    createSymbol('kube-apiserver', x, apiServer.y + 24, 18, hue),
     ...lines.map((line, at) =>
-      createText(x + line.x - 12, board.y + 39 + at * 22, line.text, { fill: hue, weight: 650 }),
+      createText(x + line.x - 12, apiServer.y + 39 + at * 22, line.text, { fill: hue, weight: 650 }),
     ),
   ]
 }
@@ -100,7 +100,7 @@ export function drawServerNameBetween(options: StrandOptions): Shape[] {
 export function drawApiServer(options: StrandOptions, { etcd = true } = {}): Shape[] {
   const { say, mute, wide } = options
   const [x, end] = wide ? [-900, 1900] : [56, 924]
-  const [hue, on, below] = [getColour('kube-apiserver'), getColour('etcd', 'on'), board.y + board.h]
+  const [hue, on, below] = [getColour('kube-apiserver'), getColour('etcd', 'on'), apiServer.y + apiServer.h]
   const label = wide ? 190 : 72
   return [
     ...(etcd
@@ -116,7 +116,7 @@ export function drawApiServer(options: StrandOptions, { etcd = true } = {}): Sha
               ]),
         ]
       : []),
-    createRect(x, board.y, end - x, board.h, { r: 12, fill: boardFill, stroke: hue, width: 2 }),
+    createRect(x, apiServer.y, end - x, apiServer.h, { r: 12, fill: apiServerFill, stroke: hue, width: 2 }),
     ...(mute || wide ? [] : drawServerName(options, 70)),
   ]
 }

@@ -43,7 +43,7 @@ interface StreetLayout {
 }
 
 /** The portrait layout has four floors, and the machines below the clock. */
-const LAYOUTS: Record<'wide' | 'upright', StreetLayout> = {
+const LAYOUTS: Record<'wide' | 'portrait', StreetLayout> = {
   wide: {
     box: '73 86 1134 567',
     columns: 4,
@@ -53,7 +53,7 @@ const LAYOUTS: Record<'wide' | 'upright', StreetLayout> = {
     moon: [1170, 22],
     machines: { x: 478, y: 492, w: 154, h: 84, gap: 37, r: 36 },
   },
-  upright: {
+  portrait: {
     box: '46 70 611 1058',
     columns: 2,
     right: 657,
@@ -84,13 +84,13 @@ function renderGroup(name: string, shapes: Shape[], key = name): VNode {
 function drawLitWindow(at: number, layout: StreetLayout, language: Language): Shape[] {
   const { x, y } = getWindowPosition(at, layout)
   const { actor, at: second } = neighbours[at]!
-  const { names, says } = getStreetLabels(language)
+  const { names, actions } = getStreetLabels(language)
   const fill = getColour(actor, 'on')
   return [
     createRect(x, y, pane.w, pane.h, { fill: getColour(actor), stroke: getColour(actor), width: 4 }),
     createSymbol(actor, x + 14, y + 12, 30, fill),
     ...drawLines(x + 54, y + 34, names[at]!, { ...bold, size: 26, fill }),
-    createText(x + 14, y + 100, says[at]!, { size: 26, weight: 560, fill }),
+    createText(x + 14, y + 100, actions[at]!, { size: 26, weight: 560, fill }),
     createText(x + 14, y + 130, second, { size: 24, weight: 560, fill }),
   ]
 }
@@ -246,14 +246,14 @@ interface StreetProps {
   view: StreetView
   step: number
   language: Language
-  isUpright?: boolean
+  isPortrait?: boolean
 }
 
 /** One step of the street as SVG. The slide's caption describes it. */
-export const StreetPicture: FunctionalComponent<StreetProps> = ({ view, step, language, isUpright }) => {
+export const StreetPicture: FunctionalComponent<StreetProps> = ({ view, step, language, isPortrait }) => {
   const now = STREET_STEPS[view][step]!
   const isDay = view === 'morning'
-  const layout = LAYOUTS[isUpright ? 'upright' : 'wide']
+  const layout = LAYOUTS[isPortrait ? 'portrait' : 'wide']
   const ground = layout.machines.y + layout.machines.h
   return h('svg', { 'class': 'street-picture', 'viewBox': layout.box, 'aria-hidden': 'true' }, [
     isDay &&
@@ -263,7 +263,7 @@ export const StreetPicture: FunctionalComponent<StreetProps> = ({ view, step, la
     isDay && renderGroup('sun', [createPath(`M22 ${ground}a210 210 0 0 1 420 0z`, { fill: 'var(--sun)' })]),
     !isDay && renderGroup('moon', [drawMoon(layout.moon)]),
     ...renderHouse(now, isDay, layout, language),
-    renderClock(now, isDay && !isUpright ? layout.clock - 16 : layout.clock),
+    renderClock(now, isDay && !isPortrait ? layout.clock - 16 : layout.clock),
     renderGroup('copies', [
       createText(layout.machines.x, layout.machines.y - 14, getStreetLabels(language).copies, {
         ...bold,
@@ -276,4 +276,4 @@ export const StreetPicture: FunctionalComponent<StreetProps> = ({ view, step, la
     isDay && renderGroup('ground', [createPath(`M-100 ${ground}H1400`, { stroke: ink, width: 4 })]),
   ])
 }
-StreetPicture.props = ['view', 'step', 'language', 'isUpright']
+StreetPicture.props = ['view', 'step', 'language', 'isPortrait']

@@ -13,7 +13,7 @@ interface StreetLabels {
   machine: string
   /** The components behind the seven windows, and what each did that night. */
   names: string[]
-  says: string[]
+  actions: string[]
   /** One caption per step. */
   captions: Record<StreetView, string[]>
 }
@@ -43,7 +43,7 @@ export function getStreetLabels(language: Language): StreetLabels {
     copies: t('replicas'),
     machine: t('machine'),
     names: ACTORS.map(actor => t(`actors.${actor}.name`)),
-    says: ACTORS.map(actor => t(`actors.${actor}.action`)),
+    actions: ACTORS.map(actor => t(`actors.${actor}.action`)),
     captions: {
       question: [1, 2, 3].map(step => t(`captions.question.step-${step}`)),
       answer: [...ACTORS.map(() => t('captions.answer.prompt')), t('captions.answer.repaired')],

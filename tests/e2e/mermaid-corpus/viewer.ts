@@ -37,7 +37,7 @@ function addCell(row: Element, isDark: boolean): HTMLElement {
 
 function inspect(svg: Element, drawings: DiagramElements[], paper: string): View {
   const view: View = { steps: [], faint: [], colours: [] }
-  for (let step = 0; step < (drawings[0]?.film.steps.length ?? 1); step++) {
+  for (let step = 0; step < (drawings[0]?.animation.steps.length ?? 1); step++) {
     for (const drawing of drawings) showStep(drawing, step, 'none')
     for (const animation of svg.getAnimations({ subtree: true })) {
       if (animation instanceof CSSTransition) animation.finish()
@@ -53,9 +53,9 @@ function showArticle(cell: HTMLElement, slides: string[], isDark: boolean): View
   const views = slides.map(markup => {
     cell.innerHTML = markup.replaceAll('{id}', `article${count++}-`)
     const svg = cell.querySelector('svg')!
-    const { film } = parseDrawing(markup)!
-    svg.classList.toggle('unfolds', film !== undefined)
-    return inspect(svg, film ? collectDiagramElements(svg, film) : [], isDark ? '#111417' : '#fbfaf7')
+    const { animation } = parseDrawing(markup)!
+    svg.classList.toggle('unfolds', animation !== undefined)
+    return inspect(svg, animation ? collectDiagramElements(svg, animation) : [], isDark ? '#111417' : '#fbfaf7')
   })
   return views.reduce((all, { steps, faint, colours }) => ({
     steps: [...all.steps, ...steps.slice(1).map(labels => [...all.steps.at(-1)!, ...labels])],

@@ -191,7 +191,7 @@ describe('writes at level Request', () => {
     expect(
       buildRecordingSteps(text)
         .steps.slice(1)
-        .map(({ board }) => board.nodes![0]?.pods![0]),
+        .map(({ content }) => content.nodes![0]?.pods![0]),
     ).toMatchObject([undefined, { state: 'running' }, { state: 'dead', reason: 'CrashLoopBackOff' }])
   })
 
@@ -252,7 +252,7 @@ describe('writes at level Request', () => {
     const status = { conditions: [{ type: 'Ready', status: 'Unknown' }] }
     const failure = createEvent(5, 'update', 'nodes/node-2/status', { requestObject: { status } })
     const { text } = await convert(toLines([createPod, createStatusPatch(2, 'True', { running: {} }), failure]))
-    expect(buildRecordingSteps(text).steps.at(-1)!.board.nodes).toMatchObject([
+    expect(buildRecordingSteps(text).steps.at(-1)!.content.nodes).toMatchObject([
       { id: 'node-1', pods: [{ state: 'running' }] },
       { id: 'node-2', refuses: true },
     ])

@@ -47,7 +47,7 @@ describe('a recording in an article', () => {
   it('parses the file, the exclusions and one caption per line', () => {
     expect(parseDirective(mark)).toEqual({
       directive: {
-        plan: {
+        config: {
           scene: 'cluster-story',
           input: {
             file: 'rollout.story',
@@ -70,12 +70,12 @@ describe('a recording in an article', () => {
   })
 
   it('embeds only the selected range in the deck', () => {
-    const { plan } = parseDirective(mark).directive
-    const embedded = embedRecording(plan, name => (name === 'rollout.story' ? rollout : undefined))
+    const { config } = parseDirective(mark).directive
+    const embedded = embedRecording(config, name => (name === 'rollout.story' ? rollout : undefined))
     expect(JSON.stringify(embedded).length).toBeLessThan(rollout.length / 4)
     expect(embedRecording(embedded)).toBe(embedded)
-    expect(() => embedRecording(plan, () => undefined)).toThrow(/^rollout\.story was not found next to the article/)
-    expect(() => embedRecording(plan, () => '{}')).toThrow(/^rollout\.story: not a recording/)
+    expect(() => embedRecording(config, () => undefined)).toThrow(/^rollout\.story was not found next to the article/)
+    expect(() => embedRecording(config, () => '{}')).toThrow(/^rollout\.story: not a recording/)
   })
 
   it('uses its captions in a self-contained page', async () => {

@@ -52,15 +52,15 @@ describe('the cluster view of an exercise', () => {
     const viewState = createViewState(run.cluster)
     for (const line of getExercise('quarantine').solution) await runCommand(run, line)
     updateViewState(run.cluster, viewState)
-    expect(viewState.board.cards.map(({ name }) => name)).toContain('B fvqk5')
+    expect(viewState.content.cards.map(({ name }) => name)).toContain('B fvqk5')
     expect(
-      viewState.board.nodes
+      viewState.content.nodes
         .flatMap(({ pods = [] }) => pods.map(({ name }) => name))
         .filter(name => !/^[A-Z]$/.test(name)),
     ).toEqual([])
 
-    const { board } = createViewState((await setUpExercise(getExercise('typo'), initialCluster)).cluster)
-    expect(board.cards.filter(({ field }) => JSON.stringify(field)?.includes('no-image'))).toHaveLength(2)
+    const { content } = createViewState((await setUpExercise(getExercise('typo'), initialCluster)).cluster)
+    expect(content.cards.filter(({ field }) => JSON.stringify(field)?.includes('no-image'))).toHaveLength(2)
   })
 })
 

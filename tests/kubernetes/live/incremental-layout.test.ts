@@ -21,11 +21,11 @@ it.each([400, 800, 1_200, 1_600, 2_000, 3_000, 5_000])(
     const cluster = deserializeSimulation(clusters[2]!)
     const viewState = createViewState(cluster, frames[2])
     const render = createClusterRenderer(frames, translator('en', readMessages('en')), false)
-    let drawn = render(viewState.board, [], 0)
+    let drawn = render(viewState.content, [], 0)
     const run = (ms: number) => {
       for (const end = cluster.now + ms; cluster.now < end;) {
         pass(cluster, 200)
-        if (updateViewState(cluster, viewState)) drawn = render(viewState.board, [], drawn.drawing.index + 1)
+        if (updateViewState(cluster, viewState)) drawn = render(viewState.content, [], drawn.drawing.index + 1)
       }
     }
     for (const replicas of [1, 2]) {
@@ -60,7 +60,7 @@ it.each(['en', 'fr'] as const)(
     for (let index = 0; index < 100; index++) {
       pass(cluster, 200)
       if (!updateViewState(cluster, viewState)) continue
-      const { parts } = render(viewState.board, [], index).drawing
+      const { parts } = render(viewState.content, [], index).drawing
       const workers = parts.filter(({ id }) => id.endsWith('-controller') || id === 'kube-scheduler')
       for (const { id, x, w, marks } of workers) {
         expect(x, id).toBeGreaterThanOrEqual(0)
@@ -78,10 +78,10 @@ it.each([etcdWatch, schedulerDecision, nodeSilent, nodeLost] as Scene[])(
   scene => {
     const { frames, clusters } = playWithCheckpoints(scene)
     for (const frame of frames) {
-      const { board } = createViewState(deserializeSimulation(clusters[frame.index]!), frame)
+      const { content } = createViewState(deserializeSimulation(clusters[frame.index]!), frame)
       for (const isTall of [false, true]) {
         const render = createClusterRenderer(frames, translator('en', readMessages('en')), isTall)
-        const { parts } = render(board, [], 0).drawing
+        const { parts } = render(content, [], 0).drawing
         expect(parts.map(({ id }) => id)).toEqual(expect.arrayContaining(['api', 'node-2']))
         expect(parts.filter(({ x, y, marks }) => Number.isNaN(x + y) || marks.includes('NaN'))).toEqual([])
       }

@@ -45,10 +45,10 @@ it('makes one step per writer, however many changes are queued', () => {
   builder.push([createScaleChange('web-0', 'client'), createScaleChange('web-1', 'Helm'), createScaleChange('web-2')])
   expect(builder.next()).toMatchObject({
     summary: 'client → Deployment/web-0',
-    board: { messages: [{ kind: 'writes', from: 'kubectl', to: 'Deployment/web-0' }] },
+    content: { messages: [{ kind: 'writes', from: 'kubectl', to: 'Deployment/web-0' }] },
   })
   expect(builder.next()!.summary).toBe('Helm → Deployment/web-1')
-  expect(builder.next()).toMatchObject({ summary: '? → Deployment/web-2', board: { messages: [] } })
+  expect(builder.next()).toMatchObject({ summary: '? → Deployment/web-2', content: { messages: [] } })
   expect(builder.next()).toBeUndefined()
   builder.push(names.slice(3).map((name, at) => createScaleChange(name, at % 2 ? 'client' : 'deployment-controller')))
   const summaries = names.slice(3).map(() => builder.next()!.summary)
@@ -72,7 +72,7 @@ it('shows the trigger of a write, and attributes a pod deletion from its event',
     { type: 'MODIFIED', resource: 'pods', before: waiting, object: bound, by: 'kube-scheduler' },
   ])
   expect(builder.next()!.action).toBe('+ Pod/web-0')
-  expect(builder.next()!.board.messages).toMatchObject([
+  expect(builder.next()!.content.messages).toMatchObject([
     { kind: 'wakes', from: 'Pod/web-0', to: 'kube-scheduler' },
     { kind: 'writes', from: 'kube-scheduler', to: 'Pod/web-0' },
   ])
@@ -102,7 +102,7 @@ it('waits until a writer has finished, and shows a changed image', () => {
   builder.list('Deployment', [before!])
   builder.push([{ type: 'MODIFIED', resource: 'deployments', before: before!, object: object!, by: 'kubectl' }], 1_000)
   expect(builder.next(last => last < 500)).toBeUndefined()
-  expect(builder.next(last => last < 1_500)!.board.cards).toMatchObject([
+  expect(builder.next(last => last < 1_500)!.content.cards).toMatchObject([
     { also: { text: 'nginx:1.26' }, by: 'kubectl' },
   ])
 })
@@ -130,7 +130,7 @@ it('shows each warning once, verbatim', () => {
 it('distinguishes objects with the same name in different namespaces', () => {
   const builder = createStepBuilder('default')
   builder.list('Deployment', [createDeployment('web', 1), createDeployment('web', 1, 'shop')])
-  expect(builder.now().board.cards!.map(({ id }) => id)).toEqual(['Deployment/web', 'Deployment/shop/web'])
+  expect(builder.now().content.cards!.map(({ id }) => id)).toEqual(['Deployment/web', 'Deployment/shop/web'])
 })
 
 /** Starts a mock API server and points KUBECONFIG at it. Without `user`, it uses plain HTTP and no credentials. */

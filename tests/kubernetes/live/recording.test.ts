@@ -124,7 +124,7 @@ describe('a slice of a recording', () => {
     const getNodesAt = (story: string, line: number) =>
       buildRecordingSteps(story)
         .at(line)
-        .board.nodes!.map(({ id, refuses, pods }) => [
+        .content.nodes!.map(({ id, refuses, pods }) => [
           id,
           refuses,
           pods!.map(({ name, state }) => (name.length > 1 ? name : state)),
@@ -155,7 +155,7 @@ describe('a slice of a recording', () => {
       Date.parse('2026-12-22T15:28:00Z'),
       Date.parse('2026-12-22T15:33:10Z'),
     )
-    expect([first!.summary, first!.board.messages]).toEqual(['', []])
+    expect([first!.summary, first!.content.messages]).toEqual(['', []])
     expect(story.at(second!.line).summary).toBe('node-lifecycle-controller → Node/node-2, Pod/b92zq')
     expect(others.at(-1)!.line).toBeLessThan(story.steps.at(-1)!.line)
     expect(getStepsBetween(story, 0, Infinity)).toHaveLength(story.steps.length)
@@ -202,10 +202,10 @@ describe('an overnight audit log', () => {
       events.map(({ requestObject: _, responseObject: __, ...event }) => ({ ...event, level: 'Metadata' })),
       'night',
     )
-    const steps = buildRecordingSteps(blind).steps.map(({ board, summary }) => ({
+    const steps = buildRecordingSteps(blind).steps.map(({ content, summary }) => ({
       summary,
-      cards: board.cards!,
-      nodes: board.nodes!,
+      cards: content.cards!,
+      nodes: content.nodes!,
     }))
     expect(steps.some(({ summary }) => summary === 'kube-scheduler → Pod/gd89z')).toBe(true)
     // No counts, images or readiness; only deletions are known.
@@ -235,7 +235,7 @@ describe('a recording on a slide', async () => {
     play(caption)[0]!.cards!.find(({ kind }) => kind === 'ReplicaSet')!.name
 
   it('prints every step that the author chose', () => {
-    expect(play('A step.').filter(({ onPaper }) => onPaper)).toHaveLength(6)
+    expect(play('A step.').filter(({ isPrinted }) => isPrinted)).toHaveLength(6)
   })
 
   it('hides the hash of the only ReplicaSet, unless a caption mentions it', () => {

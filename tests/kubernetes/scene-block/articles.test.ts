@@ -91,8 +91,8 @@ it("has every click in the reading view, and each command's first and last in pr
   const reading = buildReadingView(createArticle(`${CREATE}\nkubectl get pods`), { file: 'a.md' })
   const { scenes } = await renderForReadingView(reading, { hasPlayground: true })
   const { steps } = scenes.get('demo')!.scene
-  expect(steps.at(-1)).toMatchObject({ caption: 'kubectl get pods', told: expect.stringContaining('Running') })
-  expect(steps.slice(0, -1).map(({ onPaper }) => Boolean(onPaper))).toEqual([true, true, false, false, true])
+  expect(steps.at(-1)).toMatchObject({ caption: 'kubectl get pods', altText: expect.stringContaining('Running') })
+  expect(steps.slice(0, -1).map(({ isPrinted }) => Boolean(isPrinted))).toEqual([true, true, false, false, true])
 })
 
 it('continues from any click with the same pods, letters and files', async () => {

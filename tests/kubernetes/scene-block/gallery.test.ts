@@ -17,12 +17,12 @@ import { resolveProjectPath } from '../../../src/paths.ts'
 
 const page = readFileSync(resolveProjectPath('docs/guide/scene-gallery.md'), 'utf8')
 const scripts = new Map(
-  collectAssetRequests(page, 'gallery.md').requests.map(({ plan, line }) => [
+  collectAssetRequests(page, 'gallery.md').requests.map(({ config, line }) => [
     page
       .split('\n', line)
       .findLast(text => text.startsWith('## '))!
       .slice(3),
-    plan.input as unknown as SceneScript,
+    config.input as unknown as SceneScript,
   ]),
 )
 

@@ -1,10 +1,10 @@
-import type { BoardFrame } from '../../../src/kubernetes/scenes/frame.ts'
+import type { SceneFrame } from '../../../src/kubernetes/scenes/frame.ts'
 import type { RenderedPart, StepDrawing } from '../../../src/kubernetes/view/draw/drawing-pieces.ts'
 import { drawScene } from '../../../src/kubernetes/view/draw/scene.ts'
 import { readMessages } from '../../../src/locales/read.ts'
 import { translator } from '../../../src/locales/translate.ts'
 
-export function drawInEnglish(frames: readonly BoardFrame[]): StepDrawing[] {
+export function drawInEnglish(frames: readonly SceneFrame[]): StepDrawing[] {
   return drawScene(frames, translator('en', readMessages('en')))
 }
 

@@ -25,9 +25,9 @@ const listTexts = ({ marks }: RenderedPart) =>
 
 /** Returns the unchanged parts, and the unchanged texts of changed parts, that fade at some moment. */
 function findVanishing(before: StepDrawing, now: StepDrawing): string[] {
-  const planned = planTweens(before, now)
-  const resting = now.parts.filter(part => !planned.some(track => track.part === part))
-  const tracks = [...planned, ...resting.map((part): TweenTrack => ({ version: 'current', part, tweens: [] }))]
+  const configured = planTweens(before, now)
+  const resting = now.parts.filter(part => !configured.some(track => track.part === part))
+  const tracks = [...configured, ...resting.map((part): TweenTrack => ({ version: 'current', part, tweens: [] }))]
   const end = Math.max(0, ...tracks.flatMap(({ tweens }) => tweens.map(tween => tween[4])))
   const times = Array.from({ length: Math.ceil(end / FRAME_MS) + 1 }, (_, frame) => frame * FRAME_MS)
   const vanishes = (shows: (part: RenderedPart) => boolean) => {

@@ -52,10 +52,10 @@ it("keeps the order of the scene's nodes when others are added", () => {
   joinNode(cluster)
   pass(cluster, 5_000)
   const nodes = ['node-5', 'node-1', 'node-2', 'node-4']
-  const { cluster: _, ...board } = takeSnapshot(cluster, { actors: ['kube-scheduler'], cards: ['Pod/*'], nodes })
-  const frame = { index: 0, caption: { key: 'scene.verb.wakes' }, ...board }
+  const { cluster: _, ...content } = takeSnapshot(cluster, { actors: ['kube-scheduler'], cards: ['Pod/*'], nodes })
+  const frame = { index: 0, caption: { key: 'scene.verb.wakes' }, ...content }
   const { drawing } = createClusterRenderer([frame], translator('en', readMessages('en')), false)(
-    createViewState(cluster, frame).board,
+    createViewState(cluster, frame).content,
     [],
     0,
   )
@@ -79,12 +79,12 @@ describe.each(languages)('a crowded cluster view (%s)', language => {
     createFromManifest(cluster, createManifest(replicas))
     pass(cluster, 20_000)
     const names = Array.from({ length: nodes }, (_, at) => `node-${at + 1}`)
-    const { cluster: _, ...board } = takeSnapshot(cluster, {
+    const { cluster: _, ...content } = takeSnapshot(cluster, {
       actors: ['kubectl', 'kube-scheduler'],
       cards: ['Deployment/*', 'ReplicaSet/*', 'Pod/*'],
       nodes: names,
     })
-    const [drawing] = drawScene([{ index: 0, caption: { key: 'scene.verb.wakes' }, ...board }], translate)
+    const [drawing] = drawScene([{ index: 0, caption: { key: 'scene.verb.wakes' }, ...content }], translate)
     expect(findLayoutProblems(drawing!)).toEqual([])
     expect(countPods(drawing!)).toEqual([replicas, replicas])
   })
@@ -103,11 +103,11 @@ describe.each(languages)('a crowded cluster view (%s)', language => {
     const watch = (ms: number) =>
       Array.from({ length: ms / 100 }).flatMap(() => {
         pass(cluster, 100)
-        return updateViewState(cluster, sight) ? [paint(sight.board, [], 0).drawing] : []
+        return updateViewState(cluster, sight) ? [paint(sight.content, [], 0).drawing] : []
       })
     const getPositions = ({ parts }: StepDrawing) =>
       Object.fromEntries(parts.filter(({ id }) => cardKinds.test(id)).map(({ id, x }) => [id, x]))
-    const before = paint(sight.board, [], 0).drawing
+    const before = paint(sight.content, [], 0).drawing
     scale(30)
     const grown = watch(5_000)
     expect(grown.flatMap(findLayoutProblems)).toEqual([])
@@ -116,7 +116,7 @@ describe.each(languages)('a crowded cluster view (%s)', language => {
     const again = watch(40_000)
     expect(again.flatMap(findLayoutProblems)).toEqual([])
     resetViewState(cluster, sight)
-    const places = getPositions(paint(sight.board, [], 0).drawing)
+    const places = getPositions(paint(sight.content, [], 0).drawing)
     const stayed = Object.entries(getPositions(before)).filter(([id]) => id in places)
     expect(stayed.length).toBeGreaterThan(1)
     expect(places).toMatchObject(Object.fromEntries(stayed))

@@ -1,4 +1,4 @@
-import type { BoardFrame } from '../../../src/kubernetes/scenes/frame.ts'
+import type { SceneFrame } from '../../../src/kubernetes/scenes/frame.ts'
 import { expect, it } from 'vitest'
 import { playScene } from '../../../src/kubernetes/scenes/play.ts'
 import { toIdList } from '../../../src/kubernetes/view/draw/message-order.ts'
@@ -10,7 +10,7 @@ const translate = translator('en', readMessages('en'))
 const counts = { two: 2, three: 3 } as const
 
 /** Returns the labels of the kernel rules that a step's messages point at. */
-function getActiveRules({ nodes = [], messages = [] }: BoardFrame): string[] {
+function getActiveRules({ nodes = [], messages = [] }: SceneFrame): string[] {
   const met = messages.flatMap(({ to }) => toIdList(to))
   return nodes
     .filter(({ id }) => met.includes(`${id}/kernel`))

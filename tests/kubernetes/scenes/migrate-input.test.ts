@@ -84,7 +84,7 @@ describe('a scene that was split in two', () => {
   it('plays only its own part if another slide shows the rest', async () => {
     const illustrateScenes = async (scenes: string[]) => {
       const { illustrations, problems } = await resolveArticleIllustrations(
-        scenes.map((scene, line) => ({ key: scene, line, plan: { scene } })),
+        scenes.map((scene, line) => ({ key: scene, line, config: { scene } })),
         'a.md',
         'en',
       )

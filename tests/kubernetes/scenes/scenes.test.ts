@@ -45,7 +45,7 @@ describe.each(scenes)('the scene %s', (_, scene) => {
   })
 
   it('prints the step that sets up the scene', () => {
-    expect(drawings[0]!.onPaper).toBe(true)
+    expect(drawings[0]!.isPrinted).toBe(true)
   })
 
   it('is JSON-serializable and deterministic', () => {

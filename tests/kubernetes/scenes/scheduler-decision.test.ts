@@ -1,21 +1,21 @@
 import type { SchedulingChart } from '../../../src/kubernetes/scenes/chart-types.ts'
-import type { BoardFrame } from '../../../src/kubernetes/scenes/frame.ts'
+import type { SceneFrame } from '../../../src/kubernetes/scenes/frame.ts'
 import { describe, expect, it } from 'vitest'
 import { playScene } from '../../../src/kubernetes/scenes/play.ts'
 import scene from '../../../talk/scenes/scheduler-decision.ts'
 import { drawInEnglish, getArrivalTime, getStartTime } from './chart-timing.ts'
 
-const getCaptions = (frames: readonly BoardFrame[]) => drawInEnglish(frames).map(({ caption }) => caption)
-const getCharts = (frames: readonly BoardFrame[]) => frames.map(({ chart }) => chart as SchedulingChart)
-const getStages = (frames: readonly BoardFrame[]) => getCharts(frames).map(({ stage }) => stage)
+const getCaptions = (frames: readonly SceneFrame[]) => drawInEnglish(frames).map(({ caption }) => caption)
+const getCharts = (frames: readonly SceneFrame[]) => frames.map(({ chart }) => chart as SchedulingChart)
+const getStages = (frames: readonly SceneFrame[]) => getCharts(frames).map(({ stage }) => stage)
 
-function getTotals(frames: readonly BoardFrame[], stage = 'total'): Record<string, number> {
+function getTotals(frames: readonly SceneFrame[], stage = 'total'): Record<string, number> {
   const { nodes } = getCharts(frames).find(chart => chart.stage === stage)!
   return Object.fromEntries(nodes.flatMap(({ name, score }) => (score ? [[name, score.total]] : [])))
 }
 
 /** Returns the pod's node as the API server has it, and checks that the drawing agrees. */
-function getBoundNode(frames: readonly BoardFrame[]): string {
+function getBoundNode(frames: readonly SceneFrame[]): string {
   const step = getStages(frames).indexOf('bind')
   const node = frames[step]!.cards![0]!.field as string
   const { parts } = drawInEnglish(frames)[step]!

@@ -101,14 +101,14 @@ export function decodeArticle(bytes: Uint8Array, file: string, warn?: (message: 
  * @param rawSource the whole file
  * @param file the name to use in diagnostics
  * @param findText loads included files; without it, nothing is included
- * @param plan slide options by heading id
+ * @param config slide options by heading id
  * @throws {ArticleError} for invalid frontmatter
  */
 export function readArticle(
   rawSource: string,
   file: string,
   findText: TextLookup = () => undefined,
-  plan: DeckEntry['slides'] = {},
+  config: DeckEntry['slides'] = {},
 ): Article {
   const { text: rawText, urls: embeddedImages } = extractEmbeddedImages(rawSource)
   const source = normalizeSource(rawText)
@@ -117,14 +117,14 @@ export function readArticle(
   const report = createReporter(file)
   const formulas: SourceFormula[] = []
   const citations = createCitations(meta, findText, report)
-  const planned = new Set(Object.keys(plan).map(key => key.split('/')[0]!))
+  const configured = new Set(Object.keys(config).map(key => key.split('/')[0]!))
   const { text, tree: read } = reportInlineLimits(source, file, () =>
     readBody(body, {
       file,
       report,
       bodyLine,
       findText,
-      isPlanned: id => planned.has(id),
+      isPlanned: id => configured.has(id),
       formulas,
       citations,
       depth: 0,

@@ -29,7 +29,7 @@ export function attachSpeakerNotes(slides: Slide[], annotations: PositionedDirec
 function createNoteAppender(language: string) {
   return (slide: Slide, { question, notes = [] }: PositionedDirective): Slide => ({
     ...slide,
-    plan: question === undefined ? slide.plan : { ...slide.plan, ask: { [language]: question } },
+    config: question === undefined ? slide.config : { ...slide.config, ask: { [language]: question } },
     notes: [
       ...slide.notes,
       ...notes
@@ -50,7 +50,7 @@ export function buildSlidesWithNotes(
     const slides = buildSlides(section)
     const { blocks, firstLine } = section
     const text =
-      slides.length === 0 && blocks.length > 0 ? [{ plan: {}, notes: blocks, line: firstLine, offset: 0 }] : []
+      slides.length === 0 && blocks.length > 0 ? [{ config: {}, notes: blocks, line: firstLine, offset: 0 }] : []
     const annotations = [...pending, ...text, ...section.annotations]
     pending = slides.length === 0 ? annotations : []
     return slides.length === 0 ? [] : attachSpeakerNotes(slides, annotations, language)

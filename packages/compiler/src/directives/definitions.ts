@@ -18,7 +18,7 @@ interface DirectiveOptions<T> {
   value: ValueParser<T>
   /** `slide`: can follow `this` to target one slide. `section`: always applies up to the next heading or break. */
   scope: 'slide' | 'section'
-  /** Returns the fields that the directive sets. Those under `plan` are the slide options of deck.config.ts. */
+  /** Returns the fields that the directive sets. Those under `config` are the slide options of deck.config.ts. */
   set: (value: T) => Partial<Directive>
 }
 
@@ -37,7 +37,7 @@ function defineDirective<T>({ value: parseValue, scope, set }: DirectiveOptions<
       const fields = set(parsed.value)
       return {
         length: parsed.length,
-        apply: target => Object.assign(target, fields, { plan: { ...target.plan, ...fields.plan } }),
+        apply: target => Object.assign(target, fields, { config: { ...target.config, ...fields.config } }),
       }
     },
   }
@@ -79,27 +79,31 @@ export const DIRECTIVES: ReadonlyMap<string, DirectiveDefinition> = new Map(
     title: defineDirective({ value: parseText, scope: 'slide', set: title => ({ title }) }),
     question: defineDirective({ value: parseText, scope: 'slide', set: question => ({ question }) }),
     file: defineDirective({ value: parseText, scope: 'section', set: file => ({ file }) }),
-    minutes: defineDirective({ value: parseMinutes, scope: 'slide', set: minutes => ({ plan: { minutes } }) }),
-    short: defineDirective({ value: parseFlag, scope: 'slide', set: short => ({ plan: { short } }) }),
-    night: defineDirective({ value: parseFlag, scope: 'slide', set: night => ({ plan: { night } }) }),
-    incremental: defineDirective({ value: parseFlag, scope: 'slide', set: incremental => ({ plan: { incremental } }) }),
+    minutes: defineDirective({ value: parseMinutes, scope: 'slide', set: minutes => ({ config: { minutes } }) }),
+    short: defineDirective({ value: parseFlag, scope: 'slide', set: short => ({ config: { short } }) }),
+    night: defineDirective({ value: parseFlag, scope: 'slide', set: night => ({ config: { night } }) }),
+    incremental: defineDirective({
+      value: parseFlag,
+      scope: 'slide',
+      set: incremental => ({ config: { incremental } }),
+    }),
     layout: defineDirective({
       value: parseLayout,
       scope: 'section',
-      set: layout => ({ plan: { layout } }),
+      set: layout => ({ config: { layout } }),
     }),
     picture: defineDirective({
       value: parseImagePlacement,
       scope: 'section',
-      set: picture => ({ plan: { picture } }),
+      set: picture => ({ config: { picture } }),
     }),
-    scene: defineDirective({ value: parseName, scope: 'section', set: scene => ({ plan: { scene } }) }),
-    input: defineDirective({ value: parseData, scope: 'section', set: input => ({ plan: { input } }) }),
+    scene: defineDirective({ value: parseName, scope: 'section', set: scene => ({ config: { scene } }) }),
+    input: defineDirective({ value: parseData, scope: 'section', set: input => ({ config: { input } }) }),
     recording: defineDirective({
       value: parseRecording,
       scope: 'section',
-      set: input => ({ plan: { scene: 'cluster-story', input } }),
+      set: input => ({ config: { scene: 'cluster-story', input } }),
     }),
-    exercise: defineDirective({ value: parseName, scope: 'section', set: task => ({ plan: { task } }) }),
+    exercise: defineDirective({ value: parseName, scope: 'section', set: task => ({ config: { task } }) }),
   }),
 )

@@ -99,7 +99,7 @@ export function extractDirectives(article: Article): Article {
     if (isBetween && isSlideBreak(block, article))
       directives.push({
         break: true,
-        plan: {},
+        config: {},
         line: getStartLine(block, article),
         offset: block.position!.start.offset!,
       })

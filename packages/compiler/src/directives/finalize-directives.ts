@@ -22,7 +22,7 @@ declare module 'mdast' {
 export function finalizeDirectives(article: Article): Article {
   const original = article.tree.children
   const notes = article.speakerNotes.map((block): PositionedDirective => ({
-    plan: {},
+    config: {},
     notes: [resolveSentinels({ ...block, data: { ...block.data, isSpeakerNote: true } } as RootContent)],
     line: getStartLine(block, article),
     offset: block.position?.start.offset ?? 0,

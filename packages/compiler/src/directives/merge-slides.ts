@@ -70,7 +70,7 @@ function stackSlides(slides: Slide[]): Slide | undefined {
   const images = blocks.filter(isImageBlock)
   const content = rejoinLists(blocks.filter(block => !isImageBlock(block)))
   const whole = rest.reduce(
-    (merged, slide) => joinSlides(merged, slide, { plan: mergeSlideConfigs(merged.plan, slide.plan) }),
+    (merged, slide) => joinSlides(merged, slide, { config: mergeSlideConfigs(merged.config, slide.config) }),
     first,
   )
   const [image] = images

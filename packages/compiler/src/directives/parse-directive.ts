@@ -32,7 +32,7 @@ export interface Directive {
   /** Speaker notes from a `note:` comment. */
   notes?: RootContent[]
   /** The same options as in deck.config.ts. */
-  plan: SlideConfig
+  config: SlideConfig
 }
 
 export interface PositionedDirective extends Directive {
@@ -57,7 +57,7 @@ const RE_REST = /[^\s,][^\n,]*/
  * A text value runs to the end of the comment, so it must come last.
  */
 export function parseDirective(text: string): ParsedDirective {
-  const directive: Directive = { plan: {} }
+  const directive: Directive = { config: {} }
   const problems: string[] = []
   let rest = text.trim()
   if (rest === '') problems.push(`missing directive. Valid directives: ${DIRECTIVE_NAMES.join(', ')}`)
@@ -76,7 +76,7 @@ export function parseDirective(text: string): ParsedDirective {
       problems.push(`"this" can't be used with ${name}, which applies up to the next heading or break. Remove "this"`)
     else apply?.(directive)
   }
-  if (directive.plan.input !== undefined && directive.plan.scene === undefined)
+  if (directive.config.input !== undefined && directive.config.scene === undefined)
     problems.push('input needs a scene. Add scene NAME before it')
   return { directive, problems }
 }

@@ -115,12 +115,16 @@ export function applySlideDirectives(slides: Slide[], language: string): Slide[]
     const sharedTitle = getDirectiveTitle(parts[0]!)
     const title = getDirectiveTitle(slide) ?? sharedTitle
     const part = title === sharedTitle && parts.length > 1 ? ` (${parts.indexOf(slide) + 1}/${parts.length})` : ''
-    const plan = Object.assign({}, slide.plan, ...(slide.directives ?? []).map(({ plan }) => plan)) as Slide['plan']
+    const config = Object.assign(
+      {},
+      slide.config,
+      ...(slide.directives ?? []).map(({ config }) => config),
+    ) as Slide['config']
     const question = slide.directives?.findLast(({ question }) => question !== undefined)?.question
     return {
       ...slide,
       ...(title === undefined ? {} : { title: [createText(`${title}${part}`)] }),
-      plan: question === undefined ? plan : { ...plan, ask: { [language]: question } },
+      config: question === undefined ? config : { ...config, ask: { [language]: question } },
     }
   })
 }

@@ -8,7 +8,7 @@ import { createParagraph } from '../slide.ts'
 
 export function mergeDirectives(directives: PositionedDirective[]): SectionOptions {
   return {
-    plan: Object.assign({}, ...directives.map(({ plan }) => plan)) as SlideConfig,
+    config: Object.assign({}, ...directives.map(({ config }) => config)) as SlideConfig,
     annotations: directives.filter(({ question, notes }) => question !== undefined || notes !== undefined),
     together: directives.find(({ together }) => together)?.line,
   }
@@ -98,7 +98,7 @@ export function removeSkippedSections(sections: Section[], cover: SectionOptions
       ...(isPrivate && { data: { private: true } }),
     }
     const notes = [...(isContinued ? [] : [heading]), ...blocks]
-    ;(before ?? cover).annotations.push({ plan: {}, notes, line: firstLine, offset: 0 }, ...annotations)
+    ;(before ?? cover).annotations.push({ config: {}, notes, line: firstLine, offset: 0 }, ...annotations)
   }
   return remaining
 }

@@ -13,5 +13,5 @@ export function findPublicExercises(source: string, file: string, findText?: Tex
   const hiddenSlides = slideDirectives.some(({ hide }) => hide) ? compile(source, { file, findText }).hidden : []
   return directives
     .filter(({ line }) => !hiddenSlides.some(({ first, last }) => line >= first && line <= last))
-    .flatMap(({ plan: { task } }) => (typeof task === 'object' ? [task] : []))
+    .flatMap(({ config: { task } }) => (typeof task === 'object' ? [task] : []))
 }

@@ -35,12 +35,12 @@ function addFrameProps(slide: Slide): Slide {
 }
 
 function reportUnmetRequests(slides: Slide[], { report }: FitContext): void {
-  const getRequest = ({ id, plan }: Slide) => `${id}\n${plan.layout}`
+  const getRequest = ({ id, config }: Slide) => `${id}\n${config.layout}`
   const settled = new Set(
-    slides.filter(({ layout, plan }) => !plan.layout || layout === resolveLayout(plan.layout)).map(getRequest),
+    slides.filter(({ layout, config }) => !config.layout || layout === resolveLayout(config.layout)).map(getRequest),
   )
   for (const slide of slides) {
-    const name = slide.plan.layout
+    const name = slide.config.layout
     const needs = name && LAYOUTS[resolveLayout(name)].needs
     if (!name || !needs || settled.has(getRequest(slide))) continue
     settled.add(getRequest(slide))

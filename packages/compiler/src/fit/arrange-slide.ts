@@ -21,7 +21,7 @@ export function getSlideSpace(slide: Slide, language: string): SlideSpace {
 /** Lists the layouts to try. A fallback layout that the author requested has no rivals. */
 function listCandidates(slide: Slide, requested: LayoutName | undefined): LayoutName[] {
   // The minimap needs the corner of the standard frame.
-  if (slide.layout === requested || slide.plan.actor || slide.plan.picture) return [slide.layout]
+  if (slide.layout === requested || slide.config.actor || slide.config.picture) return [slide.layout]
   const names = LAYOUT_NAMES.filter(layout => getRole({ layout }) === getRole(slide))
   return requested && names.includes(requested) ? [requested, ...names] : names
 }
@@ -31,9 +31,9 @@ export function arrangeSlide(slide: Slide, language: string): Slide | undefined 
   if (hasFixedLayout(slide)) return undefined
   const content = parseContent(getPlacedBlocks(slide))
   const space = getSlideSpace(slide, language)
-  const requested = slide.plan.layout && resolveLayout(slide.plan.layout)
+  const requested = slide.config.layout && resolveLayout(slide.config.layout)
   for (const layout of listCandidates(slide, requested)) {
-    const isRequested = layout === requested || slide.plan.picture !== undefined
+    const isRequested = layout === requested || slide.config.picture !== undefined
     const arrangement = LAYOUTS[layout].arrange?.(content, { ...space, isRequested })
     if (arrangement) return applyArrangement({ ...slide, layout }, arrangement)
   }

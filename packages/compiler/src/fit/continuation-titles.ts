@@ -30,8 +30,8 @@ export function assignContinuationTitles(slides: Slide[], language: string, isFi
   function retitleAt(slide: Slide, i: number): Slide {
     if (i === 0) return (isFirstContinuation && keepIfTitleFits(deriveSlideTitle(slide))) || slide
     if (slide.id !== slides[0]!.id) return slide
-    const { ask, notes, minutes, ...plan } = slide.plan
-    const later = { ...slide, plan: minutes === undefined ? plan : { ...plan, minutes: 0 } }
+    const { ask, notes, minutes, ...config } = slide.config
+    const later = { ...slide, config: minutes === undefined ? config : { ...config, minutes: 0 } }
     return keepIfTitleFits(deriveSlideTitle(later)) ?? later
   }
 }

@@ -53,9 +53,9 @@ function toFallbackLayout(input: Slide): Slide {
   if (slide.slots.some(({ markup }) => markup)) return slot && fit ? slide : { ...slide, layout: 'picture' }
   const hasImage = slide.slots.length > 0 && slide.slots.every(({ nodes }) => nodes.every(isImageBlock))
   if (hasFixedLayout(slide)) return slide
-  const isPlacedBesideImage = hasImage && slot && fit && (slide.plan.picture || !slide.body.every(isText))
+  const isPlacedBesideImage = hasImage && slot && fit && (slide.config.picture || !slide.body.every(isText))
   const placed = isPlacedBesideImage ? slide : placeBlocks(slide, toCaptionedFigure(getPlacedBlocks(slide)))
-  const requested = slide.plan.layout && resolveLayout(slide.plan.layout)
+  const requested = slide.config.layout && resolveLayout(slide.config.layout)
   const [own, other] = [LAYOUTS[placed.layout], requested && LAYOUTS[requested]]
   const isEquivalent = requested && other?.matches && other.fit === own.fit && other.slot === own.slot
   return isEquivalent ? { ...placed, layout: requested } : placed

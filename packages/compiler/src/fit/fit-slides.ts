@@ -109,7 +109,7 @@ function numberAliases(slides: Slide[]): Slide[] {
     const number = (seen.get(name) ?? 0) + 1
     seen.set(name, number)
     if (number === 1) return slide
-    const { ask, notes, ...plan } = slide.plan
-    return { ...slide, plan, alias: `${slide.alias}-${number}` }
+    const { ask, notes, ...config } = slide.config
+    return { ...slide, config, alias: `${slide.alias}-${number}` }
   })
 }

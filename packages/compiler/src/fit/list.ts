@@ -50,7 +50,7 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
   const above = lead.height
 
   const only =
-    lead.shown.length === 0 && !slide.plan.layout && !slide.reservedHeight ? unwrapSingleItem(list, items) : undefined
+    lead.shown.length === 0 && !slide.config.layout && !slide.reservedHeight ? unwrapSingleItem(list, items) : undefined
   if (only) return fitText({ ...slide, layout: 'statement', body: [only], notes }, context)
   // Choices below an illustration have their own size.
   for (const size of LARGER_SIZES.slice(slide.slots.length > 0 ? 1 : 0)) {

@@ -102,10 +102,10 @@ export function mergeAfterPause(a: Slide, b: Slide): Slide | undefined {
   return isMergeable(a) && tryFitStack({ ...merged, isPart: true }, 'normal') ? merged : undefined
 }
 
-function isMergeable({ layout, plan, slots, props }: Slide): boolean {
+function isMergeable({ layout, config, slots, props }: Slide): boolean {
   return (
     LAYOUTS[layout].canMerge === true &&
-    !plan.layout &&
+    !config.layout &&
     slots.every(({ markup }) => !markup) &&
     Object.keys(props).length === 0
   )
@@ -153,7 +153,7 @@ function mergeBesideImage(a: Slide, b: Slide): Slide | undefined {
     !isMergeable(textSlide) ||
     textSlide.slots.length > 0 ||
     !textSlide.body.every(({ type }) => ['paragraph', 'list', 'blockquote'].includes(type)) ||
-    imageSlide.plan.picture ||
+    imageSlide.config.picture ||
     imageSlide.props.gallery
   ) {
     return undefined
@@ -171,8 +171,8 @@ function mergeBesideImage(a: Slide, b: Slide): Slide | undefined {
   return fits ? merged : undefined
 }
 
-function isImageSlide({ layout, slots, plan }: Slide): boolean {
-  return LAYOUTS[layout].slot === 'picture' && slots.every(({ markup }) => !markup) && !plan.layout
+function isImageSlide({ layout, slots, config }: Slide): boolean {
+  return LAYOUTS[layout].slot === 'picture' && slots.every(({ markup }) => !markup) && !config.layout
 }
 
 function getTextLength(blocks: RootContent[]): number {

@@ -46,7 +46,7 @@ function measureTitleLines(slide: Slide): number {
 
 /** Slides about an actor have a minimap in the corner. */
 function getTitleWidth(slide: Slide): number {
-  return slide.plan.actor ? columns.titleWithMap - 44 : columns.full
+  return slide.config.actor ? columns.titleWithMap - 44 : columns.full
 }
 
 /** Counts the lines of a slide's title, including its part counter. */

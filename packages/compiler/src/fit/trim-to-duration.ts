@@ -71,9 +71,9 @@ export function trimToDuration(
 }
 
 /** Whether the author configured the slide or it has a custom illustration. */
-function isPinned({ plan, body, slots, directives = [] }: Slide): boolean {
+function isPinned({ config, body, slots, directives = [] }: Slide): boolean {
   return (
-    Boolean(plan.short || plan.ask || plan.minutes) ||
+    Boolean(config.short || config.ask || config.minutes) ||
     directives.length > 0 ||
     body.filter(isProse).some(hasKeySentences) ||
     slots.some(({ markup }) => markup)

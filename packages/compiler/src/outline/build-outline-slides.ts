@@ -55,19 +55,19 @@ function listShownBlocks({ blocks }: Section, altTexts: AltTexts): RootContent[]
 
 function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts): Slide {
   const { language, article } = context
-  const plan = resolveSectionConfig(section, context)
+  const config = resolveSectionConfig(section, context)
   const blocks = listShownBlocks(section, altTexts)
   const illustration = findIllustration(section, context)
   const notes = section.blocks.filter(isNotesOnly).map(toNoteBlock)
   if (illustration) {
-    const slide = createIllustratedSlide(section, plan, blocks, illustration, context, section)
+    const slide = createIllustratedSlide(section, config, blocks, illustration, context, section)
     return { ...slide, notes: [...slide.notes, ...notes] }
   }
-  const empty = createSlide(section, plan, { notes, isVerbatim: true }, section)
-  const isDivider = section.level === 1 || getRole(plan) === 'divider'
+  const empty = createSlide(section, config, { notes, isVerbatim: true }, section)
+  const isDivider = section.level === 1 || getRole(config) === 'divider'
   if (isDivider && blocks.length <= 1 && blocks.every(isParagraph)) return { ...empty, layout: 'section', body: blocks }
   if (blocks.length === 0) {
-    if (getRole(plan) === 'question') return { ...empty, layout: 'question' }
+    if (getRole(config) === 'question') return { ...empty, layout: 'question' }
     const message = 'this slide has only a title. Add its content, or write a divider with one #'
     article.report.warn(section.firstLine, message, 'slide-empty')
     return empty
@@ -78,7 +78,7 @@ function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts)
     article.report.warn(section.firstLine, message, 'slide-overflow')
   }
   const hasChoices =
-    getRole(plan) === 'question' &&
+    getRole(config) === 'question' &&
     blocks.every((block, at) => (at < blocks.length - 1 ? isParagraph(block) : isChoiceList(block)))
   return hasChoices ? { ...empty, layout: 'question', body: blocks } : slide
 }
@@ -90,13 +90,13 @@ export function isClosingSlide(slide: Slide): boolean {
 
 /** Builds the cover, exactly one slide for each heading, and the closing slide, which takeaways later replace. */
 export function buildOutlineSlides(structure: ArticleStructure, context: SlideContext, altTexts: AltTexts): Slide[] {
-  const { article, language, plan, illustrations } = context
+  const { article, language, deckConfig, illustrations } = context
   const body = structure.sections.flatMap(section =>
     attachSpeakerNotes([buildSlide(section, context, altTexts)], section.annotations, language),
   )
   const isAppendix = ({ source }: Slide) => source.first >= (structure.appendix ?? Infinity)
-  const cover = createCoverSlide(article, structure, plan, illustrations)
-  const closing = createClosingSlide(article, structure, language, plan, illustrations)
+  const cover = createCoverSlide(article, structure, deckConfig, illustrations)
+  const closing = createClosingSlide(article, structure, language, deckConfig, illustrations)
   return [
     ...attachSpeakerNotes([cover], structure.ends.cover.annotations, language),
     ...body.filter(slide => !isAppendix(slide)),

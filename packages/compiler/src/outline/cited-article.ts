@@ -66,7 +66,7 @@ export const TITLE_DEPTH = 7
  * @throws {ArticleError} if the article can't be read
  */
 export function readCitedArticle(source: string, options: CitedArticleOptions): CitedArticle {
-  const { file, plan } = options
+  const { file, deckConfig } = options
   const texts = [source]
   const findText: TextLookup = url => {
     const text = options.findText?.(url)
@@ -79,10 +79,10 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     if ('url' in found && !url.startsWith('data:')) imagePaths.set(found.url, url)
     return found
   }
-  const original = readArticle(source, file, findText, plan?.slides)
+  const original = readArticle(source, file, findText, deckConfig?.slides)
   const sample = original.tree.children.slice(0, 200).filter(({ type }) => type !== 'code')
   const language =
-    plan?.language ?? original.meta.language ?? options.language ?? guessLanguage(toPlainText(sample)) ?? 'en'
+    deckConfig?.language ?? original.meta.language ?? options.language ?? guessLanguage(toPlainText(sample)) ?? 'en'
   const article = reportInlineLimits(source, file, () =>
     normalizeArticle(original, { language, findImage, diagrams: new Map() }),
   )

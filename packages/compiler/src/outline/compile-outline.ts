@@ -71,7 +71,7 @@ function groupComments(comments: OutlineComment[], article: Article): (line: num
 
 /** A slide takes a minute. The cover and dividers don't count, unless the author times the slides. */
 function countMinutes(slides: Slide[]): number {
-  if (slides.some(({ plan }) => plan.minutes !== undefined)) return getTotalMinutes(slides)
+  if (slides.some(({ config }) => config.minutes !== undefined)) return getTotalMinutes(slides)
   const ending = slides.findIndex(slide => getRole(slide) === 'ending')
   const talk = slides.slice(0, ending < 0 ? undefined : ending + 1)
   return talk.filter(slide => !isClosingSlide(slide) && !['cover', 'divider'].includes(getRole(slide))).length

@@ -20,7 +20,8 @@ const EXAMPLE = `## A shared cache made builds 3× faster
 3. **Save** – Upload it only from the main branch`
 
 const SHAPES = `- Cards: 2–4 items like \`- **Name** – text\`, about 10 words each
-- Big figures: 1–3 items like \`- **64×** what it measures\`
+- Big figures: 1–3 items like \`- **64×** what it measures\`. The bold part is digits and a short unit, 12 characters at
+  most. Put hedges and long units after it
 - Steps: 3–5 items like \`1. **Name** – text\`
 - Timeline: 3–5 items like \`- **2024** – text\`
 - Pros and cons: \`**Pros**\`, a list, \`**Cons**\`, a list

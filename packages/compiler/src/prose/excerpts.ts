@@ -44,8 +44,8 @@ export function hasKeySentences({ data }: Paragraph): boolean {
  * Returns the text shown with a figure, and the rest for the notes. If `groupBlocks` selected nothing, as for an
  * illustration, that is the paragraphs that the author marked, or else the first.
  */
-export function selectLead(blocks: RootContent[], context: SlideContext, plan: SlideConfig = {}): ContentSplit {
-  if (plan.lead === false) return { shown: [], notes: blocks }
+export function selectLead(blocks: RootContent[], context: SlideContext, config: SlideConfig = {}): ContentSplit {
+  if (config.lead === false) return { shown: [], notes: blocks }
   const prose = blocks.filter(isProse)
   const first = prose.find(hasKeySentences) ?? prose[0]
   const leading = prose.filter(

@@ -29,8 +29,8 @@ export function expandQuizzes(article: Article): Article {
   if (groups.every(group => group === undefined)) return article
   const directives: PositionedDirective[] = []
   const speakerNotes = [...article.speakerNotes]
-  const addDirective = (block: RootContent, plan: PositionedDirective['plan']) =>
-    directives.push({ plan, line: getStartLine(block, article), offset: block.position?.start.offset ?? 0 })
+  const addDirective = (block: RootContent, config: PositionedDirective['config']) =>
+    directives.push({ config, line: getStartLine(block, article), offset: block.position?.start.offset ?? 0 })
   /** A question's slide starts at its options, so a `slide: this` on the question moves to their line. */
   const optionLines = new Map<number, number>()
   /** The enclosing heading, and whether a quiz has occurred since. */

@@ -39,7 +39,7 @@ export interface ReadingPassage {
   choices: string[]
   answerHtml: string
   /** Options from the deck config and from directives. */
-  plan: SlideConfig
+  config: SlideConfig
 }
 
 export interface ReadingView {
@@ -55,7 +55,7 @@ export interface ReadingOptions extends Omit<HtmlRenderOptions, 'resolveAnchor'>
   /** The article's name in diagnostics. */
   file: string
   language?: string
-  plan?: DeckEntry
+  deckConfig?: DeckEntry
   findImage?: ImageLookup
   findText?: TextLookup
   diagrams?: RenderedDiagrams
@@ -67,10 +67,10 @@ export interface ReadingOptions extends Omit<HtmlRenderOptions, 'resolveAnchor'>
  */
 export function buildReadingView(
   source: string,
-  { file, plan, findImage, findText, diagrams = new Map(), language: fallbackLanguage, ...means }: ReadingOptions,
+  { file, deckConfig, findImage, findText, diagrams = new Map(), language: fallbackLanguage, ...means }: ReadingOptions,
 ): ReadingView {
-  const original = readArticle(source, file, findText, plan?.slides)
-  const language = plan?.language ?? original.meta.language ?? fallbackLanguage ?? 'en'
+  const original = readArticle(source, file, findText, deckConfig?.slides)
+  const language = deckConfig?.language ?? original.meta.language ?? fallbackLanguage ?? 'en'
   const article = normalizeArticle(original, { language, findImage, diagrams })
   const { title, sections, coverAnchors } = splitIntoSections(article)
   const ids = new Map([
@@ -80,13 +80,13 @@ export function buildReadingView(
   const levels = [...new Set(sections.filter(({ level }) => level > 0).map(({ level }) => level))].sort()
   // The extent of a hidden slide is only known after compiling the deck.
   const hidden = article.slideDirectives.some(({ hide }) => hide)
-    ? compile(source, { file, language: fallbackLanguage, plan, findImage, findText, diagrams }).hidden
+    ? compile(source, { file, language: fallbackLanguage, deckConfig, findImage, findText, diagrams }).hidden
     : []
   const context: ReadingContext = {
     article,
     ...createPublicFilter(article, hidden),
     language,
-    plan,
+    deckConfig,
     levels,
     means: {
       ...means,
@@ -108,7 +108,7 @@ export function buildReadingView(
 interface ReadingContext extends PublicFilter {
   article: Article
   language: string
-  plan?: DeckEntry
+  deckConfig?: DeckEntry
   levels: number[]
   means: HtmlRenderOptions
 }
@@ -139,14 +139,14 @@ function buildPassage(
   { id, level, title, hasChildren }: Section,
   blocks: RootContent[],
   directives: PositionedDirective[],
-  { language, plan: deck, levels, means }: ReadingContext,
+  { language, deckConfig: deck, levels, means }: ReadingContext,
 ): ReadingPassage {
-  const plan: SlideConfig = {
+  const config: SlideConfig = {
     ...(deck?.slides && Object.hasOwn(deck.slides, id) ? deck.slides[id]! : {}),
-    ...(Object.assign({}, ...directives.map(directive => directive.plan)) as SlideConfig),
+    ...(Object.assign({}, ...directives.map(directive => directive.config)) as SlideConfig),
   }
   const choices =
-    getRole(plan) === 'question'
+    getRole(config) === 'question'
       ? blocks.find((block): block is List => block.type === 'list' && isChoiceList(block))
       : undefined
   const { lead, rest } = splitLead(blocks.filter(block => block !== choices))
@@ -160,10 +160,10 @@ function buildPassage(
     leadHtml: lead ? renderHtml([lead], means) : '',
     bodyHtml: renderHtml(rest, means),
     question:
-      directives.findLast(({ question }) => question !== undefined)?.question ?? getTranslation(plan.ask, language),
+      directives.findLast(({ question }) => question !== undefined)?.question ?? getTranslation(config.ask, language),
     choices: choices?.children.map(item => toPlainText(item)) ?? [],
     answerHtml: renderHtml(answer, means),
-    plan,
+    config,
   }
 }
 

@@ -63,10 +63,10 @@ export function expandSceneBlocks(article: Article): Article {
       heading !== undefined &&
       !isArticleTitle(heading, blocks) &&
       !(title || section.hasFigure || section.hasScene) &&
-      !above.some(({ plan, break: breaks }) => breaks || (plan.scene ?? plan.task))
+      !above.some(({ config, break: breaks }) => breaks || (config.scene ?? config.task))
     const opening = isAlone ? [] : [startSection(block, title)]
     section.hasScene = true
-    directives.push({ plan: { scene: SCENE_BLOCK, input }, line, offset: getOffset(block) })
+    directives.push({ config: { scene: SCENE_BLOCK, input }, line, offset: getOffset(block) })
     return opening
   }
 

@@ -116,7 +116,7 @@ export function splitIntoSections(article: Article): RawStructure {
           }),
         firstLine,
         lastLine: getEndLine(blocks.at(-1) ?? heading!, article),
-        plan: {},
+        config: {},
         annotations: [],
       })
     }
@@ -173,8 +173,8 @@ function extractClosingContent(
   if (!owner || content.length === 0) return { sections, words: content }
   const left = { ...owner, blocks: owner.blocks.filter(block => !isBelow(block)) }
   const isIllustrated = directives.some(
-    ({ line, offset, plan }) =>
-      line >= owner.firstLine && offset < mark.offset && (plan.task ?? plan.scene) !== undefined,
+    ({ line, offset, config }) =>
+      line >= owner.firstLine && offset < mark.offset && (config.task ?? config.scene) !== undefined,
   )
   return {
     sections: sections.flatMap(section =>

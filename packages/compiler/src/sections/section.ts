@@ -5,7 +5,7 @@ import type { PositionedDirective } from '../directives/parse-directive.ts'
 /** What directives set for one or more slides. */
 export interface SectionOptions {
   /** The same options as in deck.config.ts. They take precedence. */
-  plan: SlideConfig
+  config: SlideConfig
   /** Questions and notes, each for the slide that covers its line. */
   annotations: PositionedDirective[]
   /** The line of the `slide: together` directive. */

@@ -30,7 +30,7 @@ export function serializeSlide(
   headmatter: { [key: string]: Json } = {},
   timing?: SlideTiming,
 ): SerializedSlide {
-  const { plan, source } = slide
+  const { config, source } = slide
   if (slide.file !== undefined) {
     return {
       frontmatter: {
@@ -44,7 +44,7 @@ export function serializeSlide(
       line: source.first,
     }
   }
-  const ask = getTranslation(plan.ask, language)
+  const ask = getTranslation(config.ask, language)
   const { note, article } = serializeNotes(slide, language, timing)
   const frontmatter: { [key: string]: Json } = {
     ...headmatter,
@@ -54,14 +54,14 @@ export function serializeSlide(
     routeAlias: slide.alias,
     source: source.first === source.last ? `${file}:${source.first}` : `${file}:${source.first}-${source.last}`,
     ...slide.props,
-    ...(plan.opensChapter ? { opensChapter: true } : {}),
-    ...(plan.actor ? { actor: plan.actor } : {}),
-    ...(plan.minutes === undefined ? {} : { minutes: plan.minutes }),
+    ...(config.opensChapter ? { opensChapter: true } : {}),
+    ...(config.actor ? { actor: config.actor } : {}),
+    ...(config.minutes === undefined ? {} : { minutes: config.minutes }),
     ...(ask ? { ask } : {}),
-    ...(plan.short ? { short: true } : {}),
-    ...(plan.night === undefined ? {} : { night: plan.night }),
-    ...(plan.clock === undefined ? {} : { clock: plan.clock }),
-    ...(plan.clockSays === undefined ? {} : { clockSays: getTranslation(plan.clockSays, language)! }),
+    ...(config.short ? { short: true } : {}),
+    ...(config.night === undefined ? {} : { night: config.night }),
+    ...(config.clock === undefined ? {} : { clock: config.clock }),
+    ...(config.clockSays === undefined ? {} : { clockSays: getTranslation(config.clockSays, language)! }),
     ...(article.length ? { articleNotes: article } : {}),
   }
   const parts = [`# ${serializeInline(slide.title, 'slide') || '…'}`, serializeBlocks(slide.body, 'slide')]
@@ -75,8 +75,8 @@ export function serializeSlide(
 }
 
 /** Returns `section`, which a kicker shows, and the footer's `chapter` if that differs. */
-function serializeSection({ section, plan, props }: Slide, language: string): { [key: string]: Json } {
-  const custom = getTranslation(plan.kicker, language)
+function serializeSection({ section, config, props }: Slide, language: string): { [key: string]: Json } {
+  const custom = getTranslation(config.kicker, language)
   const name = custom ?? formatBreadcrumb(section, KICKER_BOX)
   if (props.kicker) return { section: name }
   const chapter = formatBreadcrumb(section, FOOTER_BOX)

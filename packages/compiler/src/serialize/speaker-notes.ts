@@ -20,10 +20,10 @@ export interface SerializedNotes {
  * replace the cues.
  */
 export function serializeNotes(slide: Slide, language: string, timing?: SlideTiming): SerializedNotes {
-  const { plan } = slide
-  const ask = getTranslation(plan.ask, language)
+  const { config } = slide
+  const ask = getTranslation(config.ask, language)
   const question = ask && formatLabel('question', language, { question: ask })
-  const answer = getTranslation(plan.notes, language)
+  const answer = getTranslation(config.notes, language)
   const [articleBlocks, noteBlocks] = [false, true].map(isTold =>
     slide.notes.filter(({ data }) => (data?.isSpeakerNote ?? false) === isTold),
   ) as [RootContent[], RootContent[]]

@@ -71,25 +71,25 @@ function isPartOpener(
 }
 
 function buildSectionSlides(section: Section, structure: PartStructure, context: SlideContext): Slide[] {
-  const plan = resolveSectionConfig(section, context)
+  const config = resolveSectionConfig(section, context)
   const all = mergeShellSessions(skipEmptyBlocks(normalizeBlocks(section.blocks)))
   const reading = all.find(isFurtherReading)
-  if (!reading) return buildSlidesFromBlocks(section, plan, all, structure, context)
+  if (!reading) return buildSlidesFromBlocks(section, config, all, structure, context)
   const [first, ...rest] = buildSlidesFromBlocks(
     section,
-    plan,
+    config,
     all.filter(block => block !== reading),
     structure,
     context,
   )
   const read = findLinks(reading).map(link => ({ text: toPlainText(link), href: link.url }))
-  if (!first) return buildSlidesFromBlocks(section, plan, all, structure, context)
+  if (!first) return buildSlidesFromBlocks(section, config, all, structure, context)
   return [{ ...first, props: { ...first.props, read }, notes: sortByOrder([...first.notes, reading]) }, ...rest]
 }
 
 function buildSlidesFromBlocks(
   section: Section,
-  plan: SlideConfig,
+  config: SlideConfig,
   blocks: RootContent[],
   structure: PartStructure,
   context: SlideContext,
@@ -98,38 +98,38 @@ function buildSlidesFromBlocks(
   // The text after an open question would give away the answer, so it goes to the notes.
   if (
     !illustration &&
-    getRole(plan) === 'question' &&
+    getRole(config) === 'question' &&
     blocks.every(block => ['prose', 'aside'].includes(getBlockKind(block)))
   )
-    return [createSlide(section, plan, { layout: 'question', notes: blocks }, section)]
+    return [createSlide(section, config, { layout: 'question', notes: blocks }, section)]
   if (blocks.length === 0 && !illustration) {
-    return isLabelOnly(section, plan, context) || isEmptySection(section, plan)
+    return isLabelOnly(section, config, context) || isEmptySection(section, config)
       ? []
-      : [createSlide(section, plan, { layout: 'section' }, section)]
+      : [createSlide(section, config, { layout: 'section' }, section)]
   }
   if (
     !illustration &&
-    (getRole(plan) === 'divider' || (structure.hasParts && isPartOpener(section, blocks, structure)))
+    (getRole(config) === 'divider' || (structure.hasParts && isPartOpener(section, blocks, structure)))
   )
-    return [createSectionSlide(section, plan, blocks, context)]
+    return [createSectionSlide(section, config, blocks, context)]
   const isIntroduction = section.level === 0 && structure.sections.some(({ level }) => level > 0)
-  const isAutomatic = !illustration && Object.keys(plan).length === 0 && !hasDirectives(section)
+  const isAutomatic = !illustration && Object.keys(config).length === 0 && !hasDirectives(section)
   if (isAutomatic && (section.hasChildren || isIntroduction)) blocks = skipFinalLeadIn(blocks, context)
   if (isAutomatic && blocks.every(isNotesOnly)) return []
-  const requested = illustration ? undefined : createRequestedSlide(section, plan, blocks, context)
+  const requested = illustration ? undefined : createRequestedSlide(section, config, blocks, context)
   if (requested) return [requested]
-  const pair = plan.columns === undefined ? undefined : createCodePairSlide(section, plan, blocks, context)
+  const pair = config.columns === undefined ? undefined : createCodePairSlide(section, config, blocks, context)
   if (pair) return [pair]
   const buildStep = (step: RootContent[]) => {
     const build = (showsAll: boolean) =>
-      mergeSlides(buildUnmergedSlides(section, plan, step, illustration, context, showsAll))
+      mergeSlides(buildUnmergedSlides(section, config, step, illustration, context, showsAll))
     if (isReading(context)) return build(true)
     const prose = step.filter(isProse)
     const whole = countBlockWords(prose) <= MAX_SLIDE_WORDS && !prose.some(hasKeySentences) ? build(true) : []
     return whole.length === 1 ? whole : build(false)
   }
   const slides =
-    illustration || plan.layout
+    illustration || config.layout
       ? buildStep(blocks)
       : buildSlidesWithPauses(
           breakAtHiddenText(blocks, context.hiddenLines ?? [], context.article),
@@ -142,23 +142,23 @@ function buildSlidesFromBlocks(
 
 function buildUnmergedSlides(
   section: Section,
-  plan: SlideConfig,
+  config: SlideConfig,
   blocks: RootContent[],
   illustration: Illustration | undefined,
   context: SlideContext,
   showsAll: boolean,
 ): Slide[] {
-  const count = illustration ? countIllustratedBlocks(blocks, plan) : 0
+  const count = illustration ? countIllustratedBlocks(blocks, config) : 0
   const [illustrated, rest] = [blocks.slice(0, count), blocks.slice(count)]
-  const runs = illustration || plan.layout ? [{ blocks: rest }] : splitAtColumns(section, plan, rest, context)
+  const runs = illustration || config.layout ? [{ blocks: rest }] : splitAtColumns(section, config, rest, context)
   const span = getLineSpan(illustrated, section, context)
   return [
-    ...(illustration ? [createIllustratedSlide(section, plan, illustrated, illustration, context, span)] : []),
+    ...(illustration ? [createIllustratedSlide(section, config, illustrated, illustration, context, span)] : []),
     ...runs.flatMap(({ blocks, beside }) =>
       beside
         ? [beside]
         : groupBlocks(skipDuplicateCode(blocks), section, context, showsAll).flatMap(group =>
-            buildGroupSlides(section, plan, group, context),
+            buildGroupSlides(section, config, group, context),
           ),
     ),
   ]
@@ -177,22 +177,28 @@ function hasDirectives({ annotations, isNamed, together }: Section): boolean {
 }
 
 /** Whether a heading without content only labels the slides below it. */
-function isLabelOnly(section: Section, plan: SlideConfig, { plan: deck }: SlideContext): boolean {
+function isLabelOnly(section: Section, config: SlideConfig, { deckConfig: deck }: SlideContext): boolean {
   return (
-    section.hasChildren && (plan.slide === false || (deck?.bareHeadings === 'kicker' && getRole(plan) !== 'divider'))
+    section.hasChildren &&
+    (config.slide === false || (deck?.bareHeadings === 'kicker' && getRole(config) !== 'divider'))
   )
 }
 
 /**
  * Whether a section had only non-rendered content. One that the author left empty or gave a directive keeps its slide.
  */
-function isEmptySection({ isEmptied, hasChildren, annotations }: Section, plan: SlideConfig): boolean {
-  return isEmptied === true && !hasChildren && annotations.length === 0 && Object.keys(plan).length === 0
+function isEmptySection({ isEmptied, hasChildren, annotations }: Section, config: SlideConfig): boolean {
+  return isEmptied === true && !hasChildren && annotations.length === 0 && Object.keys(config).length === 0
 }
 
-function createSectionSlide(section: Section, plan: SlideConfig, blocks: RootContent[], context: SlideContext): Slide {
+function createSectionSlide(
+  section: Section,
+  config: SlideConfig,
+  blocks: RootContent[],
+  context: SlideContext,
+): Slide {
   const { shown, notes } = selectLead(blocks, context)
-  const slide = createSlide(section, plan, { layout: 'section', body: shown, notes }, section)
+  const slide = createSlide(section, config, { layout: 'section', body: shown, notes }, section)
   return shown.filter(isProse).every(({ children }) => isShort(children))
     ? slide
     : shortenToSentences(slide, context.language)
@@ -201,17 +207,17 @@ function createSectionSlide(section: Section, plan: SlideConfig, blocks: RootCon
 /** Puts two code blocks on one slide, each under its preceding text: side by side or stacked. */
 function createCodePairSlide(
   section: Section,
-  plan: SlideConfig,
+  config: SlideConfig,
   blocks: RootContent[],
   context: SlideContext,
 ): Slide | undefined {
   const at = blocks.flatMap((block, i) => (block.type === 'code' ? [i] : []))
   const [first, second] = at
   if (first === undefined || second === undefined || at.length > 2 || second - first !== 2) return undefined
-  if (plan.columns === 1) {
+  if (config.columns === 1) {
     return createSlide(
       section,
-      plan,
+      config,
       {
         layout: 'code',
         body: blocks.filter((block, i) => i <= second && getBlockKind(block) !== 'aside'),
@@ -232,23 +238,29 @@ function createCodePairSlide(
   const lead = selectLead(
     blocks.filter((_, i) => !shown.has(i)),
     context,
-    plan,
+    config,
   )
   return createSlide(
     section,
-    plan,
-    { layout: 'comparison', body: lead.shown, slots, notes: lead.notes, props: plan.kind ? { kind: plan.kind } : {} },
+    config,
+    {
+      layout: 'comparison',
+      body: lead.shown,
+      slots,
+      notes: lead.notes,
+      props: config.kind ? { kind: config.kind } : {},
+    },
     getLineSpan(blocks, section, context),
   )
 }
 
-function buildGroupSlides(section: Section, plan: SlideConfig, group: BlockGroup, context: SlideContext): Slide[] {
+function buildGroupSlides(section: Section, config: SlideConfig, group: BlockGroup, context: SlideContext): Slide[] {
   const content = [...group.prose, ...group.after]
   const span = getLineSpan([...content, ...(group.images ?? (group.figure ? [group.figure] : []))], section, context)
   const isAfterFigure = ([first]: RootContent[] = []) =>
     (first?.data?.order ?? 0) > (group.figure?.data?.order ?? Infinity)
   const createSlideWith = (part: Partial<Slide>): Slide =>
-    createSlide(section, plan, { ...part, ...(isAfterFigure(part.body) && { hasTextAfterFigure: true }) }, span)
+    createSlide(section, config, { ...part, ...(isAfterFigure(part.body) && { hasTextAfterFigure: true }) }, span)
   const { figure } = group
   if (!figure) {
     const { shown, notes } = selectLead(content, context)
@@ -256,18 +268,22 @@ function buildGroupSlides(section: Section, plan: SlideConfig, group: BlockGroup
   }
   const gallery = figure.type === 'table' ? parseGallery(figure) : group.images && captionWithAltText(group.images)
   if (gallery && gallery.length > 1) {
-    const lead = selectLead(content, context, plan.picture === 'alone' ? { lead: false } : plan)
+    const lead = selectLead(content, context, config.picture === 'alone' ? { lead: false } : config)
     return [createSlideWith({ ...arrangeGallery(gallery), body: lead.shown, notes: lead.notes })]
   }
   const items = figure.type === 'list' ? parseNamedItems(figure) : undefined
-  if (items && figure.type === 'list' && items.length >= 2 && !plan.layout) {
-    if (items.length === 2) return [createComparisonSlide(content, items, figure, plan, context, createSlideWith)]
-    if (needsSlidePerItem(section, items, plan, context))
+  if (items && figure.type === 'list' && items.length >= 2 && !config.layout) {
+    if (items.length === 2) return [createComparisonSlide(content, items, figure, config, context, createSlideWith)]
+    if (needsSlidePerItem(section, items, config, context))
       return createNamedItemSlides(section, content, items, context, createSlideWith)
   }
-  const lead = selectLead(content, context, plan.picture === 'alone' && isImageBlock(figure) ? { lead: false } : plan)
+  const lead = selectLead(
+    content,
+    context,
+    config.picture === 'alone' && isImageBlock(figure) ? { lead: false } : config,
+  )
   const slide = createSlideWith({ body: lead.shown, notes: lead.notes })
-  return getRole(plan) === 'question' && isChoiceList(figure)
+  return getRole(config) === 'question' && isChoiceList(figure)
     ? [{ ...slide, layout: 'question', body: [...lead.shown, figure] }]
     : [placeBlocks(slide, sortByOrder([...lead.shown, figure]))]
 }

@@ -16,7 +16,7 @@ import { toNoteBlock } from './normalize-blocks.ts'
 export function createCoverSlide(
   article: Article,
   structure: ArticleStructure,
-  plan: DeckEntry | undefined,
+  deckConfig: DeckEntry | undefined,
   illustrations: ReadonlyMap<string, Illustration>,
 ): Slide {
   const { meta } = article
@@ -36,7 +36,7 @@ export function createCoverSlide(
       title,
       { first: 1, last: Math.max(1, article.bodyLine - 1) },
       structure,
-      plan,
+      deckConfig,
       illustrations,
     ),
     props,
@@ -48,7 +48,7 @@ export function createClosingSlide(
   article: Article,
   structure: ArticleStructure,
   language: string,
-  plan: DeckEntry | undefined,
+  deckConfig: DeckEntry | undefined,
   illustrations: ReadonlyMap<string, Illustration>,
 ): Slide {
   const title = structure.ends.end.title ?? findLabel('closing-title', language) ?? structure.title
@@ -57,7 +57,7 @@ export function createClosingSlide(
     [createText(title)],
     { first: article.lines, last: article.lines },
     structure,
-    plan,
+    deckConfig,
     illustrations,
   )
   // An illustration leaves no room for text.
@@ -84,12 +84,12 @@ function createBoundarySlide(
   title: PhrasingContent[],
   source: Slide['source'],
   structure: ArticleStructure,
-  plan: DeckEntry | undefined,
+  deckConfig: DeckEntry | undefined,
   illustrations: ReadonlyMap<string, Illustration>,
 ): Slide {
   const config: SlideConfig = {
-    ...(plan?.slides && Object.hasOwn(plan.slides, id) ? plan.slides[id]! : {}),
-    ...structure.ends[id].plan,
+    ...(deckConfig?.slides && Object.hasOwn(deckConfig.slides, id) ? deckConfig.slides[id]! : {}),
+    ...structure.ends[id].config,
   }
   const illustration = illustrations.get(id)
   return {
@@ -104,7 +104,7 @@ function createBoundarySlide(
     notes: [],
     // Diagrams and `wide` illustrations appear below the title. Any other illustration fills the slide.
     props: config.diagram === undefined && !config.wide ? {} : { framed: true },
-    plan: config,
+    config,
     cues: illustration?.cues ?? [],
   }
 }

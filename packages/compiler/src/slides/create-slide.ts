@@ -11,7 +11,7 @@ import { getEndLine, getStartLine } from '../markdown/nodes.ts'
 export interface SlideContext {
   article: Article
   language: string
-  plan: DeckEntry | undefined
+  deckConfig: DeckEntry | undefined
   /** Rendered diagrams, scenes and components, by key. */
   illustrations: ReadonlyMap<string, Illustration>
   /** The lines that `slide: this, hide` covers. */
@@ -34,8 +34,8 @@ export function getLineSpan(blocks: RootContent[], section: Section, { article }
   }
 }
 
-export function getSlideConfig({ plan }: SlideContext, id: string): SlideConfig {
-  const slides = plan?.slides
+export function getSlideConfig({ deckConfig }: SlideContext, id: string): SlideConfig {
+  const slides = deckConfig?.slides
   return slides && Object.hasOwn(slides, id) ? slides[id]! : {}
 }
 
@@ -45,17 +45,17 @@ export function getSlideConfig({ plan }: SlideContext, id: string): SlideConfig 
  */
 export function resolveSectionConfig(section: Section, context: SlideContext): SlideConfig {
   const { actor, ...config } = getSlideConfig(context, section.id)
-  return { ...(section.isContinued ? {} : config), ...(actor ? { actor } : {}), ...section.plan }
+  return { ...(section.isContinued ? {} : config), ...(actor ? { actor } : {}), ...section.config }
 }
 
 /** Returns the scene or exercise that a directive names, or else the deck config's illustration for the heading. */
 export function findIllustration(section: Section, { illustrations }: SlideContext): Illustration | undefined {
-  const key = getIllustrationKey(section.plan)
+  const key = getIllustrationKey(section.config)
   return key !== undefined ? illustrations.get(key) : section.isContinued ? undefined : illustrations.get(section.id)
 }
 
 /** Creates a slide. Fields missing from `part` default to the section's. */
-export function createSlide(section: Section, plan: SlideConfig, part: Partial<Slide>, span: LineSpan): Slide {
+export function createSlide(section: Section, config: SlideConfig, part: Partial<Slide>, span: LineSpan): Slide {
   return {
     layout: 'statement',
     title: section.title,
@@ -67,7 +67,7 @@ export function createSlide(section: Section, plan: SlideConfig, part: Partial<S
     slots: [],
     notes: [],
     props: {},
-    plan,
+    config,
     cues: [],
     ...part,
   }

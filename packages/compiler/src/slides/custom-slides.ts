@@ -37,7 +37,7 @@ export function insertCustomSlides(
         slots: [],
         notes: [],
         props: {},
-        plan: {},
+        config: {},
         cues: [],
         file: src,
       }

@@ -41,10 +41,10 @@ export function groupBlocks(
  * Counts the blocks on an illustration's slide: the text before the first figure, and a list with one item per step. A
  * wide illustration takes everything.
  */
-export function countIllustratedBlocks(blocks: RootContent[], plan: SlideConfig): number {
-  const isCues = (block: RootContent) => block.type === 'list' && block.children.length === plan.steps?.length
+export function countIllustratedBlocks(blocks: RootContent[], config: SlideConfig): number {
+  const isCues = (block: RootContent) => block.type === 'list' && block.children.length === config.steps?.length
   let end = blocks.findIndex(block => !isCues(block) && !['prose', 'aside', 'picture'].includes(getBlockKind(block)))
-  if (end < 0 || plan.wide === true || getRole(plan) === 'question') return blocks.length
+  if (end < 0 || config.wide === true || getRole(config) === 'question') return blocks.length
   while (isIntroduction(blocks[end - 1])) end--
   return end
 }

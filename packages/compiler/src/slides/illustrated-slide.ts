@@ -15,7 +15,7 @@ import { createSlide } from './create-slide.ts'
 /** Creates a slide that shows its section's illustration. */
 export function createIllustratedSlide(
   section: Section,
-  plan: SlideConfig,
+  config: SlideConfig,
   blocks: RootContent[],
   illustration: Illustration,
   context: SlideContext,
@@ -24,22 +24,22 @@ export function createIllustratedSlide(
   for (const { line, message, code, isNotice } of illustration.diagnostics ?? [])
     context.article.report[isNotice ? 'notify' : 'warn'](line, message, code)
   const cues = blocks.find(
-    (block): block is List => block.type === 'list' && block.children.length === plan.steps?.length,
+    (block): block is List => block.type === 'list' && block.children.length === config.steps?.length,
   )
   // A question's choices appear below the illustration.
-  const choices = getRole(plan) === 'question' ? blocks.filter(isChoiceList) : []
+  const choices = getRole(config) === 'question' ? blocks.filter(isChoiceList) : []
   const lead = selectLead(
     blocks.filter(block => getBlockKind(block) !== 'picture' && block !== cues && !choices.includes(block)),
     context,
   )
   const replaced = blocks.filter(block => getBlockKind(block) === 'picture')
-  const beside = plan.wide === false && !illustration.wide && lead.shown.length > 0
-  const hidesText = plan.lead === false || illustration.speaks
+  const beside = config.wide === false && !illustration.wide && lead.shown.length > 0
+  const hidesText = config.lead === false || illustration.speaks
   return createSlide(
     section,
-    plan,
+    config,
     {
-      layout: plan.layout ?? (beside ? 'picture-text' : 'picture'),
+      layout: config.layout ?? (beside ? 'picture-text' : 'picture'),
       body: [...(hidesText ? [] : lead.shown), ...choices],
       slots: [{ name: 'picture', nodes: [], markup: illustration.markup }],
       notes: sortByOrder([
@@ -48,7 +48,7 @@ export function createIllustratedSlide(
         ...replaced.map(toAltText),
       ]),
       cues: illustration.cues ?? (cues ? ['', ...cues.children.map(item => toPlainText(item))] : []),
-      props: { ...illustration.props, ...(plan.lead === 'below' && { captioned: true }) },
+      props: { ...illustration.props, ...(config.lead === 'below' && { captioned: true }) },
     },
     span,
   )

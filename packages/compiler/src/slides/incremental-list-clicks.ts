@@ -11,12 +11,12 @@ export function addItemClicks(slides: Slide[], { meta, report }: Pick<Article, '
   const warned = new Set<string>()
   return slides.map(slide => {
     const {
-      plan: { incremental = meta.incremental },
+      config: { incremental = meta.incremental },
       id,
       source,
       props,
     } = slide
-    if (slide.plan.incremental && !withList.has(id) && !warned.has(id)) {
+    if (slide.config.incremental && !withList.has(id) && !warned.has(id)) {
       warned.add(id)
       report.warn(
         source.first,

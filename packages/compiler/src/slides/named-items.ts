@@ -20,14 +20,14 @@ export function createComparisonSlide(
   content: RootContent[],
   items: NamedItem[],
   list: List,
-  plan: SlideConfig,
+  config: SlideConfig,
   context: SlideContext,
   createSlideWith: (part: Partial<Slide>) => Slide,
 ): Slide {
-  const lead = selectLead(content, context, plan)
+  const lead = selectLead(content, context, config)
   const names = items.map(({ name }) => toPlainText(name).toLowerCase())
   const kind =
-    plan.kind ??
+    config.kind ??
     (/^(?:wrong|faux)\b/.test(names[0]!) && /^(?:right|juste|vrai)\b/.test(names[1]!) ? 'wrong-right' : undefined)
   if (kind !== 'wrong-right' && items.every(({ rest }) => rest.length === 0))
     return placeBlocks(createSlideWith({ notes: lead.notes }), sortByOrder([...lead.shown, list]))
@@ -64,13 +64,13 @@ function getDescription({ description, item }: NamedItem, order?: number): RootC
 export function needsSlidePerItem(
   section: Section,
   items: NamedItem[],
-  plan: SlideConfig,
-  { plan: deck }: SlideContext,
+  config: SlideConfig,
+  { deckConfig: deck }: SlideContext,
 ): boolean {
-  if (plan.items === false || items.length > MAX_NAMED_SLIDES) return false
-  const planned = Object.keys(deck?.slides ?? {}).some(key => key.startsWith(`${section.id}/`))
+  if (config.items === false || items.length > MAX_NAMED_SLIDES) return false
+  const configured = Object.keys(deck?.slides ?? {}).some(key => key.startsWith(`${section.id}/`))
   const lengths = items.map(({ description }) => toPlainText(description).length)
-  return planned || lengths.reduce((sum, length) => sum + length, 0) > LONG_DESCRIPTION * items.length
+  return configured || lengths.reduce((sum, length) => sum + length, 0) > LONG_DESCRIPTION * items.length
 }
 
 /** An overview of the names, then a slide for each. */

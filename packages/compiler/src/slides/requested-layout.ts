@@ -14,14 +14,14 @@ import { createSlide, getLineSpan } from './create-slide.ts'
  */
 export function createRequestedSlide(
   section: Section,
-  plan: SlideConfig,
+  config: SlideConfig,
   blocks: RootContent[],
   context: SlideContext,
 ): Slide | undefined {
   const createSlideWith = (part: Partial<Slide>) =>
-    createSlide(section, plan, part, getLineSpan(blocks, section, context))
-  if (plan.picture === 'beside') return createImageTextSlide(blocks, context, createSlideWith)
-  const pick = plan.layout && LAYOUTS[resolveLayout(plan.layout)].pick
+    createSlide(section, config, part, getLineSpan(blocks, section, context))
+  if (config.picture === 'beside') return createImageTextSlide(blocks, context, createSlideWith)
+  const pick = config.layout && LAYOUTS[resolveLayout(config.layout)].pick
   const picked = pick?.({ blocks, language: context.language, selectText: () => selectLead(blocks, context) })
   return picked && placeBlocks(createSlideWith({ notes: picked.notes }), picked.shown)
 }

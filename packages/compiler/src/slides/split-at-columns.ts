@@ -26,7 +26,7 @@ const MAX_SIDE_TITLE_LENGTH = 60
 /** Splits a section where the source has two tabs, columns or admonitions that fit side by side on a slide. */
 export function splitAtColumns(
   section: Section,
-  plan: SlideConfig,
+  config: SlideConfig,
   blocks: RootContent[],
   context: SlideContext,
 ): BlockRun[] {
@@ -43,7 +43,7 @@ export function splitAtColumns(
     const hasLeadIn =
       lead !== undefined && isParagraph(lead) && !isImageBlock(lead) && (isLeadIn(lead) || before.blocks.length === 1)
     const createWith = (text: RootContent[]) =>
-      group === undefined ? undefined : createSideBySideSlide(section, plan, text, columnBlocks, context)
+      group === undefined ? undefined : createSideBySideSlide(section, config, text, columnBlocks, context)
     const withLead = hasLeadIn ? createWith([lead]) : undefined
     const isCell = isCodeCell([columnBlocks.slice(0, 1), columnBlocks.slice(1)])
     // A cell stays with its output rather than with the text above it.
@@ -72,7 +72,7 @@ export function splitAtColumns(
 
 function createSideBySideSlide(
   section: Section,
-  plan: SlideConfig,
+  config: SlideConfig,
   lead: RootContent[],
   blocks: RootContent[],
   context: SlideContext,
@@ -91,7 +91,7 @@ function createSideBySideSlide(
   }))
   const slide = createSlide(
     section,
-    plan,
+    config,
     { layout: 'comparison', body: lead, slots, notes: blocks.filter(isNotesOnly) },
     getLineSpan([...lead, ...shown], section, context),
   )

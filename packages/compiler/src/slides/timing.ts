@@ -25,7 +25,7 @@ export function getTotalMinutes(slides: Slide[]): number {
 
 /** Returns undefined for every slide if none has `minutes`. */
 export function getSlideTimings(slides: Slide[]): (SlideTiming | undefined)[] {
-  if (slides.every(({ plan }) => plan.minutes === undefined)) return slides.map(() => undefined)
+  if (slides.every(({ config }) => config.minutes === undefined)) return slides.map(() => undefined)
   const total = getTotalMinutes(slides.slice(1))
   return slides.map((slide, at) => ({
     minutes: roundToHalf(getSlideMinutes(slide)),
@@ -34,8 +34,8 @@ export function getSlideTimings(slides: Slide[]): (SlideTiming | undefined)[] {
   }))
 }
 
-function getSlideMinutes({ plan, layout }: Slide): number {
-  return plan.minutes ?? LAYOUTS[layout].minutes ?? 1
+function getSlideMinutes({ config, layout }: Slide): number {
+  return config.minutes ?? LAYOUTS[layout].minutes ?? 1
 }
 
 function roundToHalf(minutes: number): number {
@@ -45,12 +45,12 @@ function roundToHalf(minutes: number): number {
 /** Keeps the slides marked `short`, their section slides, the cover and the closing slide. */
 export function selectShortVersion(slides: Slide[]): Slide[] {
   const isKept = (slide: Slide): boolean =>
-    slide.plan.short === true || getRole(slide) === 'cover' || getRole(slide) === 'ending'
+    slide.config.short === true || getRole(slide) === 'cover' || getRole(slide) === 'ending'
   const isNeeded = (slide: Slide, i: number): boolean => {
     if (getRole(slide) !== 'divider') return false
     const depth = slide.section.length
     const end = slides.findIndex((next, at) => at > i && getRole(next) === 'divider' && next.section.length <= depth)
-    return slides.slice(i + 1, end < 0 ? undefined : end).some(next => next.plan.short === true)
+    return slides.slice(i + 1, end < 0 ? undefined : end).some(next => next.config.short === true)
   }
   return slides.filter((slide, i) => isKept(slide) || isNeeded(slide, i))
 }

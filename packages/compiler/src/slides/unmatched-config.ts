@@ -12,16 +12,16 @@ const BUILT_IN_IDS = ['cover', 'end']
  * including those outside the short version.
  */
 export function findUnmatchedEntries(
-  plan: DeckEntry | undefined,
+  deckConfig: DeckEntry | undefined,
   { sections, coverAnchors }: ArticleStructure,
   slides: Slide[],
 ): Diagnostic[] {
-  if (!plan?.slides) return []
+  if (!deckConfig?.slides) return []
   const lines = new Map([
     ...slides.map(({ id, source }) => [id, source.first] as const),
     ...sections.map(({ id, firstLine }) => [id, firstLine] as const),
   ])
-  const keys = Object.keys(plan.slides)
+  const keys = Object.keys(deckConfig.slides)
   const unusedIds = [...lines.keys()].filter(id => !keys.includes(id) && !BUILT_IN_IDS.includes(id))
   const suggestFix = (key: string): string => {
     const [heading = '', name] = key.split('/')
@@ -38,6 +38,6 @@ export function findUnmatchedEntries(
     .map(key => ({
       code: 'unmatched-config',
       file: 'deck.config.ts',
-      message: `${key}: no ${key.includes('/') ? 'item' : 'heading'} of ${plan.article} has this id; ${suggestFix(key)}`,
+      message: `${key}: no ${key.includes('/') ? 'item' : 'heading'} of ${deckConfig.article} has this id; ${suggestFix(key)}`,
     }))
 }

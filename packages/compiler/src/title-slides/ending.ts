@@ -105,8 +105,8 @@ function fitTakeaways(slide: Slide): Slide | undefined {
 }
 
 /** Whether the author left the closing slide as it is. */
-function isDefaultEnding({ plan, slots }: Slide, { directives }: Article): boolean {
-  return Object.keys(plan).length === 0 && slots.length === 0 && !directives.some(({ end }) => end)
+function isDefaultEnding({ config, slots }: Slide, { directives }: Article): boolean {
+  return Object.keys(config).length === 0 && slots.length === 0 && !directives.some(({ end }) => end)
 }
 
 /** Ends the deck with the last section, instead of the default closing slide, if that section is a short list. */
@@ -124,7 +124,7 @@ export function endWithTakeaways(
 
   const before = new Set(body.slice(1, start).map(({ id }) => id))
   const isSubsection = first.section.length > 0 && !first.isVerbatim
-  const hasOptions = Object.keys(first.plan).some(key => !NEUTRAL_OPTIONS.has(key))
+  const hasOptions = Object.keys(first.config).some(key => !NEUTRAL_OPTIONS.has(key))
   const hasDirectives =
     extents.some(({ last }) => last >= section.firstLine) ||
     article.slideDirectives.some(({ line, together }) => together || line >= section.firstLine) ||
@@ -147,6 +147,8 @@ export function endWithTakeaways(
       alias: section.id,
       mergedIds: ['end'],
       title: section.title,
+      // They sum up the whole talk, not the part that they follow.
+      section: [],
       source: { first: first.source.first, last: section.lastLine },
       body: shown,
       slots: [],

@@ -1,7 +1,7 @@
 /** Renders a recording as one self-contained, printable HTML file. Without JavaScript, it lists all steps. */
 import type { RecordingCue } from '../../live/recording/cluster-story.ts'
 import type { Exclusions } from '../../live/recording/file-format.ts'
-import type { BoardFrame } from '../../scenes/frame.ts'
+import type { SceneFrame } from '../../scenes/frame.ts'
 import type { StepDrawing } from '../../view/draw/drawing-pieces.ts'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
@@ -38,7 +38,7 @@ export async function readNarration(article: string, file: string): Promise<Reco
   const source = decodeArticle(await readFile(article), article)
   const { requests, language } = collectAssetRequests(source, article)
   const directive = requests.find(
-    ({ plan }) => plan.scene === 'cluster-story' && (plan.input as { file?: string } | undefined)?.file === file,
+    ({ config }) => config.scene === 'cluster-story' && (config.input as { file?: string } | undefined)?.file === file,
   )
   // `slide: this, hide` applies to slides, so only the compiled deck tells whether the recording is shown.
   const markup = '<PublicRecording />'
@@ -49,7 +49,7 @@ export async function readNarration(article: string, file: string): Promise<Reco
   const heading = publicBlocks.findLast(({ block, first }) => block.type === 'heading' && first <= directive.line)
   const title = heading && toPlainText([heading.block]).replace(RE_HEADING_ATTRIBUTES, '').trim()
   return {
-    ...(directive.plan.input as unknown as RecordingNarration),
+    ...(directive.config.input as unknown as RecordingNarration),
     ...(title && { title }),
     ...(language && { language }),
   }
@@ -63,8 +63,8 @@ h1 + p { margin: 4px 0 16px; color: var(--ink-soft) }
 svg { display: block; width: 100%; font: 500 18px Inter, sans-serif; fill: var(--ink); letter-spacing: -.01em }
 figure { margin: 0 0 16px; break-inside: avoid }
 figcaption { min-height: 3em; padding-top: 8px }
-.upright { display: none }
-@media screen and (max-width: 640px) { .wide { display: none } .upright { display: block } }
+.portrait { display: none }
+@media screen and (max-width: 640px) { .wide { display: none } .portrait { display: block } }
 time { color: var(--ink-soft) }
 nav { display: none; gap: 12px; align-items: center }
 nav input { flex: 1 }
@@ -108,13 +108,13 @@ export async function renderRecordingPage(
   const uiLanguage = knownLanguage(language)
   const translate = translator(uiLanguage, readMessages(uiLanguage))
   const frames = shown.map(
-    ({ board, summary, at = 0 }, index): BoardFrame =>
+    ({ content, summary, at = 0 }, index): SceneFrame =>
       ({
         index,
         time: at,
         caption: { key: 'scenes.cluster-story.captions.said', params: { text: summary } },
-        ...board,
-      }) as BoardFrame,
+        ...content,
+      }) as SceneFrame,
   )
   // Parts shared between steps are defined once.
   const parts = new Map<string, number>()
@@ -122,21 +122,21 @@ export async function renderRecordingPage(
   const formatTime = (index: number) =>
     new Date(Date.parse(head.began) + (shown[index]!.at ?? 0)).toISOString().slice(11, 21)
   const renderStep = (
-    { parts, lines, caption, told }: StepDrawing,
-    shape: 'wide' | 'upright',
+    { parts, lines, caption, altText }: StepDrawing,
+    shape: 'wide' | 'portrait',
     [width, height]: readonly [number, number],
   ) => {
     const used = parts.map(({ marks }) => `<use href="#p${getPartId(marks)}"/>`).join('')
     return (
       `<svg class="${shape}" viewBox="-6 -6 ${width + 12} ${height + 12}" role="img" ` +
-      `aria-label="${escapeHtml(told || caption)}">${used}${lines.map(({ marks }) => marks).join('')}</svg>`
+      `aria-label="${escapeHtml(altText || caption)}">${used}${lines.map(({ marks }) => marks).join('')}</svg>`
     )
   }
   const portrait = drawPortraitScene(frames, translate)
   const figures = drawScene(frames, translate).map(
     (drawing, index) =>
       `<figure>${renderStep(drawing, 'wide', [SCENE_SIZE.width, 372])}` +
-      `${renderStep(portrait.drawings[index]!, 'upright', portrait.size)}<figcaption>` +
+      `${renderStep(portrait.drawings[index]!, 'portrait', portrait.size)}<figcaption>` +
       `<time>${formatTime(index)}</time> ${escapeHtml(drawing.caption)}</figcaption></figure>`,
   )
   const from = translate({

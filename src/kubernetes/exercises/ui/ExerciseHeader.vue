@@ -52,7 +52,7 @@ const announcement = computed(() =>
       </svg>
       {{ title }}
     </h1>
-    <p class="told" role="status">
+    <p class="status-message" role="status">
       {{ announcement }}
     </p>
     <template v-if="isSolved">
@@ -122,7 +122,7 @@ h1 {
   letter-spacing: -0.02em;
 }
 
-.told {
+.status-message {
   position: absolute;
   width: 1px;
   height: 1px;

@@ -56,7 +56,7 @@ export function useSlideExercise(
           find(),
           loadExerciseOnSlide(),
         ])
-        if (found && isActive.value && !interactive.taken.value) prepareExercise(found, options)
+        if (found && isActive.value && !interactive.activeSession.value) prepareExercise(found, options)
       },
     },
   )

@@ -1,7 +1,7 @@
 /** Groups the changes of a real cluster into steps of the cluster view, with one writer per step. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { Card, Id } from '../../scenes/frame-parts.ts'
-import type { Board, Message } from '../../scenes/frame.ts'
+import type { FrameContent, Message } from '../../scenes/frame.ts'
 import type { Writer } from '../../scenes/program-by-writer.ts'
 import type { AttributedChange } from '../attribution/writer-tracker.ts'
 import type { TimedChange } from './find-triggering-change.ts'
@@ -24,7 +24,7 @@ const VISIBLE_KINDS = new Set(['Node', 'Service', 'Deployment', 'ReplicaSet', 'P
 
 /** `summary` says who wrote what. `action` describes a change made by a user or tool. */
 export interface ClusterStep {
-  board: Board
+  content: FrameContent
   summary: string
   action?: string
   /** When the change was received, in ms. Omitted for a plain snapshot. */
@@ -97,7 +97,10 @@ export function createStepBuilder(home: string, isMetadataOnly = false, { summar
   const warnings: ClusterStep[] = []
   const warned = new Map<string, string>()
 
-  function buildBoard(changed: ReadonlyMap<string, Card> = new Map(), messages: readonly Message[] = []): Board {
+  function buildFrameContent(
+    changed: ReadonlyMap<string, Card> = new Map(),
+    messages: readonly Message[] = [],
+  ): FrameContent {
     if (summariesOnly) return { actors: [], cards: [], nodes: [], messages }
     const cards = [...shown].flatMap(key => changed.get(key) ?? (objects.has(key) ? toCard(objects.get(key)!) : []))
     const controllers = [...actors].filter(id => writers[id] === 'kube-controller-manager').slice(-MAX_CONTROLLERS)
@@ -148,7 +151,7 @@ export function createStepBuilder(home: string, isMetadataOnly = false, { summar
     warnings.push({
       at,
       ...(line !== undefined && { lines: [line] }),
-      board: buildBoard(),
+      content: buildFrameContent(),
       summary: [by, subject, object.message].filter(Boolean).join(' · '),
     })
   }
@@ -213,7 +216,7 @@ export function createStepBuilder(home: string, isMetadataOnly = false, { summar
     const to = byWriter.map(([, { card }]) => card.id)
     const id = `m${object.metadata.resourceVersion}`
     const cause = to.length ? findTriggeringChange(before, last) : undefined
-    const board = buildBoard(changed, [
+    const content = buildFrameContent(changed, [
       ...(cause ? [{ id: `${id}-`, kind: 'wakes', from: toCard(cause.object).id, to: from! } as const] : []),
       ...(to.length ? [{ id, kind: 'writes', from: from!, to: to.length === 1 ? to[0]! : to } as const] : []),
     ])
@@ -224,7 +227,7 @@ export function createStepBuilder(home: string, isMetadataOnly = false, { summar
     const lines = [...visibleChanges.values()].flatMap(({ change: { line } }) => line ?? [])
     return {
       at: last.at,
-      board,
+      content,
       summary: formatSummary(visibleChanges.values()),
       ...(lines.length && { lines }),
       ...(action && { action: formatAction(action.change.written) }),
@@ -269,7 +272,7 @@ export function createStepBuilder(home: string, isMetadataOnly = false, { summar
       )
     },
     /** Returns the current state without messages. */
-    now: (): ClusterStep => ({ board: buildBoard(), summary: '' }),
+    now: (): ClusterStep => ({ content: buildFrameContent(), summary: '' }),
     /**
      * Returns the next step, or undefined if there is none yet.
      * @param isSettled given the time of the last change in ms, whether its writer has finished

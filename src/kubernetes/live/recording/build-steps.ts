@@ -13,7 +13,7 @@ export interface RecordingStep extends ClusterStep {
 export function removeMessages(step: RecordingStep): RecordingStep {
   return {
     ...step,
-    board: { ...step.board, messages: [], cards: step.board.cards!.map(({ by: _, ...card }) => card) },
+    content: { ...step.content, messages: [], cards: step.content.cards!.map(({ by: _, ...card }) => card) },
   }
 }
 

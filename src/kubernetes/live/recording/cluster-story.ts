@@ -1,5 +1,5 @@
 import type { Card } from '../../scenes/frame-parts.ts'
-import type { Board } from '../../scenes/frame.ts'
+import type { FrameContent } from '../../scenes/frame.ts'
 import type { Writer } from '../../scenes/program-by-writer.ts'
 import type { RecordingStep, RecordingSteps } from './build-steps.ts'
 import { defineScene } from '../../scenes/define-scene.ts'
@@ -79,19 +79,19 @@ export default defineScene<Input>({
     const selected = selectSteps(story, cues)
     // Components that never act are hidden to make room. The others appear in every step.
     const activeIds = new Set(
-      selected.flatMap(({ step }) => step.board.messages!.flatMap(({ from, to }) => [from, to].flat())),
+      selected.flatMap(({ step }) => step.content.messages!.flatMap(({ from, to }) => [from, to].flat())),
     )
     const activeActors = (Object.keys(writers) as Writer[]).filter(id =>
-      selected.some(({ step }) => activeIds.has(id) && step.board.actors!.some(actor => actor.id === id)),
+      selected.some(({ step }) => activeIds.has(id) && step.content.actors!.some(actor => actor.id === id)),
     )
-    const getActors = ({ board }: RecordingStep) =>
-      activeIds.size ? activeActors.map(id => board.actors!.find(actor => actor.id === id) ?? { id }) : board.actors
-    const allCards = selected.flatMap(({ step }) => step.board.cards!)
+    const getActors = ({ content }: RecordingStep) =>
+      activeIds.size ? activeActors.map(id => content.actors!.find(actor => actor.id === id) ?? { id }) : content.actors
+    const allCards = selected.flatMap(({ step }) => step.content.cards!)
     const captions = selected.map(({ words }) => words)
     // The image is hidden if it is the same everywhere throughout.
     const images = new Set(allCards.map(({ also }) => JSON.stringify(also)).filter(Boolean))
     const getCards = (step: RecordingStep) =>
-      step.board.cards!.map(({ also, ...card }) => ({
+      step.content.cards!.map(({ also, ...card }) => ({
         ...card,
         ...(images.size > 1 && also && { also }),
         name: shortenName(card, captions, allCards),
@@ -108,13 +108,13 @@ export default defineScene<Input>({
       // The author's captions make better cues than the list of writes.
       show('said', { text: caption, wrote: cues.length > 0 ? caption : step.summary }, {
         time: step.at ?? 0,
-        ...step.board,
+        ...step.content,
         actors: getActors(step),
         cards: getCards(step),
         // The author chose these steps, so the PDF leaves none out.
-        ...(cues.length > 0 && { onPaper: true }),
+        ...(cues.length > 0 && { isPrinted: true }),
         ...(index === selected.length - 1 && { simplified }),
-      } as Board),
+      } as FrameContent),
     )
   },
 })

@@ -152,7 +152,7 @@ onMounted(async () => {
 
 <template>
   <figure
-    class="scene board-scene live-cluster"
+    class="scene view-scene live-cluster"
     :class="{ tall: isTall }"
     :data-ready="view ? '' : undefined"
     :aria-label="ready ? t('yours') : t('live', { step: Number(beginning.split('/')[1]) + 1 })"
@@ -164,7 +164,7 @@ onMounted(async () => {
   >
     <LoadError v-if="hasFailed && !view" class="over-stage" :t="t" />
     <NodeSilenceTimer v-if="view?.silence && isTall" :silence="view.silence" :t="t" />
-    <LiveStage :view="view" :film="drawing" :is-tall="isTall" :taken="terminalHeight" :t="t">
+    <LiveStage :view="view" :initial-drawing="drawing" :is-tall="isTall" :reserved-height="terminalHeight" :t="t">
       <template v-if="view">
         <NodeSwitches
           :switches="view.switches"

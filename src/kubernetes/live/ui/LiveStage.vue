@@ -12,23 +12,25 @@ import './live.css'
 const props = defineProps<{
   view: LiveView | undefined
   /** The scene's drawing. It is shown first, so that elements animate from their old positions. */
-  film?: StepDrawing | undefined
+  initialDrawing?: StepDrawing | undefined
   isTall?: boolean
   /** Height in px taken by the terminal below. */
-  taken?: number
+  reservedHeight?: number
   t: FormatMessage
 }>()
 
-const showsInitialDrawing = ref(props.film !== undefined)
+const showsInitialDrawing = ref(props.initialDrawing !== undefined)
 onMounted(() => (showsInitialDrawing.value = false))
-const drawing = computed(() => (showsInitialDrawing.value ? props.film : (props.view?.drawing ?? props.film)))
+const drawing = computed(() =>
+  showsInitialDrawing.value ? props.initialDrawing : (props.view?.drawing ?? props.initialDrawing),
+)
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
 /** Animates positions if anything moved; otherwise plays the messages one by one. */
 const selectTransition: TransitionSelector = (now, before) => {
   if (reducedMotion.matches) return undefined
   const old = new Map(before.parts.map(part => [part.id, part]))
   const hasMoved = now.parts.some(({ id, x, y }) => old.has(id) && (old.get(id)!.x !== x || old.get(id)!.y !== y))
-  return hasMoved || before === props.film ? 'places' : props.view?.pace === 1 ? 'messages' : undefined
+  return hasMoved || before === props.initialDrawing ? 'places' : props.view?.pace === 1 ? 'messages' : undefined
 }
 
 const stage = useTemplateRef('stage')
@@ -46,7 +48,7 @@ watch(
 
 const style = computed(() => {
   if (props.isTall) return props.view && { height: `${props.view.size.height}px` }
-  return props.taken ? { transform: `scale(${Math.max(0.4, 1 - props.taken / 366)})` } : undefined
+  return props.reservedHeight ? { transform: `scale(${Math.max(0.4, 1 - props.reservedHeight / 366)})` } : undefined
 })
 </script>
 
@@ -56,7 +58,7 @@ const style = computed(() => {
       v-if="drawing"
       :drawing="drawing"
       :way-to="selectTransition"
-      :aria-label="drawing.told || drawing.caption || t('cluster-view')"
+      :aria-label="drawing.altText || drawing.caption || t('cluster-view')"
     />
     <slot />
   </div>

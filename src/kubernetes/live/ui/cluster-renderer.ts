@@ -1,5 +1,5 @@
 import type { Translate } from '../../../locales/translate.ts'
-import type { Board, BoardFrame } from '../../scenes/frame.ts'
+import type { FrameContent, SceneFrame } from '../../scenes/frame.ts'
 import type { LocalizedFrame, RenderedPart, StepDrawing } from '../../view/draw/drawing-pieces.ts'
 import type { SceneLayout } from '../../view/draw/layout.ts'
 import type { ComponentSwitch } from '../switches.ts'
@@ -21,7 +21,7 @@ export interface RenderedCluster {
 
 /** Draws the current state of the cluster. */
 export type ClusterRenderer = (
-  board: Board,
+  content: FrameContent,
   switches: readonly ComponentSwitch[],
   index: number,
   /** After a seek, elements don't need to keep their positions. */
@@ -29,7 +29,7 @@ export type ClusterRenderer = (
 ) => RenderedCluster
 
 /** The overlay that marks the API server as stopped. */
-function renderApiServerOutage({ board: { x, y, w, h } }: SceneLayout): RenderedPart {
+function renderApiServerOutage({ apiServer: { x, y, w, h } }: SceneLayout): RenderedPart {
   return renderPiece(
     {
       id: 'api/off',
@@ -45,13 +45,13 @@ function renderApiServerOutage({ board: { x, y, w, h } }: SceneLayout): Rendered
 
 /** Creates a renderer that keeps elements where the original scene drew them. `isTall` selects the portrait layout. */
 export function createClusterRenderer(
-  sceneFrames: readonly BoardFrame[],
+  sceneFrames: readonly SceneFrame[],
   translate: Translate,
   isTall: boolean,
 ): ClusterRenderer {
   let sceneLayout: SceneLayout | undefined
   let lastLayout: SceneLayout | undefined
-  const layOut = (localized: LocalizedFrame): { frame: LocalizedFrame; plan: SceneLayout; height: number } => {
+  const layOut = (localized: LocalizedFrame): { frame: LocalizedFrame; layout: SceneLayout; height: number } => {
     if (isTall) {
       const frame = toPortraitFrame(localized)
       return { frame, ...layOutPortrait(frame, translate) }
@@ -70,25 +70,25 @@ export function createClusterRenderer(
     )
     return { ...laid, height: VIEW_SIZE.height }
   }
-  return (board, switches, index, hasSeeked) => {
+  return (content, switches, index, hasSeeked) => {
     lastLayout = hasSeeked ? undefined : lastLayout
-    const { frame, plan, height } = layOut(localize({ index, time: 0, caption: '' as never, ...board }, translate))
-    lastLayout = plan
-    const { parts, lines } = drawCluster(frame, { ...plan, labelsKubelets: true }, translate)
+    const { frame, layout, height } = layOut(localize({ index, time: 0, caption: '' as never, ...content }, translate))
+    lastLayout = layout
+    const { parts, lines } = drawCluster(frame, { ...layout, labelsKubelets: true }, translate)
     const isApiServerDown = switches.some(({ id, state }) => id === 'api-server' && state === 'off')
     return {
       drawing: {
         index,
         caption: '',
-        told: describeMessages(frame, translate),
-        onPaper: false,
+        altText: describeMessages(frame, translate),
+        isPrinted: false,
         parts: [
-          ...parts.map(part => (isTall && part.id === 'api' ? renderPortraitApiServer(plan, translate) : part)),
-          ...(isApiServerDown ? [renderApiServerOutage(plan)] : []),
+          ...parts.map(part => (isTall && part.id === 'api' ? renderPortraitApiServer(layout, translate) : part)),
+          ...(isApiServerDown ? [renderApiServerOutage(layout)] : []),
         ],
         lines,
       },
-      size: { width: plan.board.w, height },
+      size: { width: layout.apiServer.w, height },
     }
   }
 }

@@ -57,7 +57,7 @@ export function createClusterHost(
   function publishView(state: DriverState, hasChanged: boolean): void {
     const {
       run: { cluster, history, done },
-      viewState: { board },
+      viewState: { content },
       pace,
       isLed,
     } = state
@@ -65,9 +65,9 @@ export function createClusterHost(
     const before = lastActionAt
     lastActionAt = history.actions.at(-1)?.at ?? began
     latest = Math.max(lastActionAt === before ? latest : lastActionAt, cluster.now)
-    if (hasChanged || !last) last = render(board, switches, (index += 1), hasSeeked)
+    if (hasChanged || !last) last = render(content, switches, (index += 1), hasSeeked)
     hasSeeked = false
-    const changed = (board.cards ?? []).filter(({ by }) => by).map(({ id }) => id)
+    const changed = (content.cards ?? []).filter(({ by }) => by).map(({ id }) => id)
     const moment = { history, now: cluster.now }
     const silence = getNodeSilence(clock, began, moment, done)
     shown({

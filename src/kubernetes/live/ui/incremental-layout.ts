@@ -1,5 +1,5 @@
 import type { Translate } from '../../../locales/translate.ts'
-import type { BoardFrame } from '../../scenes/frame.ts'
+import type { SceneFrame } from '../../scenes/frame.ts'
 import type { Writer } from '../../scenes/program-by-writer.ts'
 import type { LocalizedFrame } from '../../view/draw/drawing-pieces.ts'
 import type { SceneLayout } from '../../view/draw/layout.ts'
@@ -23,7 +23,7 @@ const RE_LOW_PRIORITY = /^(?:Service|EndpointSlice|Node)\//
 
 /** Reuses the scene's layout, so that elements stay in place. Scenes without plain nodes get a new layout. */
 export function getInitialLayout(
-  sceneFrames: readonly BoardFrame[],
+  sceneFrames: readonly SceneFrame[],
   now: LocalizedFrame,
   translate: Translate,
 ): SceneLayout {
@@ -55,10 +55,10 @@ function findFreeSlot(
 }
 
 /** Adds new nodes on the left. If they don't fit, all nodes are laid out again. */
-function placeNodes(plan: SceneLayout, frame: LocalizedFrame): SceneLayout['nodes'] {
+function placeNodes(layout: SceneLayout, frame: LocalizedFrame): SceneLayout['nodes'] {
   const { nodes = [] } = frame
-  const places = new Map([...plan.nodes].filter(([id]) => nodes.some(node => node.id === id)))
-  const { top, floor, width, pitch = width + 18 } = plan.stage.node
+  const places = new Map([...layout.nodes].filter(([id]) => nodes.some(node => node.id === id)))
+  const { top, floor, width, pitch = width + 18 } = layout.stage.node
   const newcomers = nodes.filter(node => !places.has(node.id))
   for (const { id } of newcomers) {
     const left = Math.min(VIEW_SIZE.width - 6, ...[...places.values()].map(({ x }) => x)) - pitch
@@ -70,12 +70,12 @@ function placeNodes(plan: SceneLayout, frame: LocalizedFrame): SceneLayout['node
             nodes: [
               ...newcomers.toReversed(),
               ...nodes
-                .filter(node => plan.nodes.has(node.id))
-                .sort((a, b) => plan.nodes.get(a.id)!.x - plan.nodes.get(b.id)!.x),
+                .filter(node => layout.nodes.has(node.id))
+                .sort((a, b) => layout.nodes.get(a.id)!.x - layout.nodes.get(b.id)!.x),
             ],
           },
         ],
-        { ...plan.stage.node, pitch },
+        { ...layout.stage.node, pitch },
       )
     }
     places.set(id, { x: left, y: top, w: width, h: floor - top })
@@ -85,11 +85,11 @@ function placeNodes(plan: SceneLayout, frame: LocalizedFrame): SceneLayout['node
 
 /** Gives a newly active component a free slot, or the slot of an idle controller. */
 function placeBadges(
-  plan: SceneLayout,
+  layout: SceneLayout,
   { actors = [], messages = [] }: LocalizedFrame,
   translate: Translate,
 ): SceneLayout['signs'] {
-  const signs = new Map([...plan.signs].filter(([id]) => actors.some(actor => actor.id === id)))
+  const signs = new Map([...layout.signs].filter(([id]) => actors.some(actor => actor.id === id)))
   const activeIds = new Set(messages.flatMap(({ from, to }) => [...toIdList(from), ...toIdList(to)]))
   const order = Object.keys(writers)
   for (const { id } of actors
@@ -97,7 +97,7 @@ function placeBadges(
     .sort((a, b) => Number(activeIds.has(b.id)) - Number(activeIds.has(a.id)))) {
     const lines = wrapBadgeName(translate({ key: `scene.writer.${id}` }))
     const w = getBadgeWidth(lines)
-    const { top: y, height: h } = plan.stage.sign
+    const { top: y, height: h } = layout.stage.sign
     const getPlacedBoxes = () => [...signs.values()].map(({ place }) => place)
     const after = [...signs]
       .filter(([other]) => order.indexOf(other) < order.indexOf(id))
@@ -120,31 +120,31 @@ function placeBadges(
  * Places new cards near their pod's node. If there is no room, packs the important cards together and omits the rest.
  */
 function placeCards(
-  plan: SceneLayout,
+  layout: SceneLayout,
   { cards = [], nodes = [] }: LocalizedFrame,
 ): { cards: SceneLayout['cards']; hasRoom: boolean } {
-  const { isFlat } = plan.stage
+  const { isFlat } = layout.stage
   const placed = new Map<string, Box>()
-  const start = Math.min(...[...plan.cards.values()].map(({ x }) => x), 110)
-  const { y, h } = [...plan.cards.values()][0] ?? { y: plan.board.y + 6, h: plan.board.h - 12 }
+  const start = Math.min(...[...layout.cards.values()].map(({ x }) => x), 110)
+  const { y, h } = [...layout.cards.values()][0] ?? { y: layout.apiServer.y + 6, h: layout.apiServer.h - 12 }
   const room = { x: start, w: VIEW_SIZE.width - 6 - start }
   const getPriority = (id: string) => Number(!RE_LOW_PRIORITY.test(id))
   // Important cards are placed first, and among equals those that already have a position.
-  const hasPosition = ({ id }: { id: string }) => Number(plan.cards.has(id))
+  const hasPosition = ({ id }: { id: string }) => Number(layout.cards.has(id))
   const getPreferredWidth = (card: (typeof cards)[number]) =>
-    Math.max(isFlat || card.says ? 0 : MIN_CARD_WIDTH, getCardWidth(card, isFlat))
+    Math.max(isFlat || card.label ? 0 : MIN_CARD_WIDTH, getCardWidth(card, isFlat))
   const getIdealX = (card: (typeof cards)[number]) => {
     const [home, machine] = [
-      plan.cards.get(card.id),
-      plan.nodes.get(nodes.find(({ pods = [] }) => pods.some(({ id }) => `Pod/${id}` === card.id))?.id ?? ''),
+      layout.cards.get(card.id),
+      layout.nodes.get(nodes.find(({ pods = [] }) => pods.some(({ id }) => `Pod/${id}` === card.id))?.id ?? ''),
     ]
-    if (card.says) return room.x + room.w
+    if (card.label) return room.x + room.w
     return home ? home.x + home.w / 2 : machine ? machine.x + machine.w / 2 : start
   }
   for (const card of cards.toSorted(
     (a, b) => getPriority(b.id) - getPriority(a.id) || hasPosition(b) - hasPosition(a),
   )) {
-    const home = plan.cards.get(card.id)
+    const home = layout.cards.get(card.id)
     if (
       home &&
       home.x + home.w <= room.x + room.w &&
@@ -160,10 +160,10 @@ function placeCards(
         other =>
           other !== card &&
           !placed.has(other.id) &&
-          plan.cards.has(other.id) &&
+          layout.cards.has(other.id) &&
           getPriority(other.id) >= getPriority(card.id),
       )
-      .map(other => plan.cards.get(other.id)!)
+      .map(other => layout.cards.get(other.id)!)
     const taken = [...placed.values(), ...reserved]
     const x = findFreeSlot(taken, room, w, getIdealX(card) - w / 2)
     if (x !== undefined) {
@@ -204,17 +204,17 @@ function placeCards(
 
 /** Extends a layout with a frame's new elements. Elements that don't fit are omitted, along with their arrows. */
 export function extendLayout(
-  plan: SceneLayout,
+  layout: SceneLayout,
   frame: LocalizedFrame,
   translate: Translate,
-): { plan: SceneLayout; frame: LocalizedFrame; hasRoom: boolean } {
-  const nodes = placeNodes(plan, frame)
-  const { cards, hasRoom } = placeCards({ ...plan, nodes }, frame)
-  const signs = placeBadges(plan, frame, translate)
+): { layout: SceneLayout; frame: LocalizedFrame; hasRoom: boolean } {
+  const nodes = placeNodes(layout, frame)
+  const { cards, hasRoom } = placeCards({ ...layout, nodes }, frame)
+  const signs = placeBadges(layout, frame, translate)
   const isDrawn = (id: string) => cards.has(id) || signs.has(id as Writer) || nodes.has(id)
   return {
     hasRoom,
-    plan: { ...plan, nodes, signs, cards },
+    layout: { ...layout, nodes, signs, cards },
     frame: {
       ...frame,
       // The control plane switches take the place of the scene's timer and figures.

@@ -6,14 +6,21 @@ import { writers } from '../../scenes/program-by-writer.ts'
 import { getBadgeWidth } from '../../view/draw/component-badges.ts'
 import { renderPiece } from '../../view/draw/drawing-pieces.ts'
 import { toIdList } from '../../view/draw/message-order.ts'
-import { boardFill, createRect, createSymbol, createText, getColour, splitInTwoLines } from '../../view/draw/shapes.ts'
+import {
+  apiServerFill,
+  createRect,
+  createSymbol,
+  createText,
+  getColour,
+  splitInTwoLines,
+} from '../../view/draw/shapes.ts'
 
 /** Width of the portrait drawing in px. The page scales it to the screen. */
 const VIEW_WIDTH = 404
 const GAP = 6
 const COLUMNS = { cards: 3, nodes: 4 }
 const CARD_SIZE = { w: (VIEW_WIDTH - 12 - (COLUMNS.cards - 1) * GAP) / COLUMNS.cards, h: 82 }
-const TOP = { signs: 0, board: 92 }
+const TOP = { signs: 0, apiServer: 92 }
 const HEADING_HEIGHT = 50
 /** Including padding. */
 const SWITCH_WIDTH = 48
@@ -74,10 +81,10 @@ export function toPortraitFrame(frame: LocalizedFrame): LocalizedFrame {
 export function layOutPortrait(
   { cards = [], nodes = [], actors = [] }: LocalizedFrame,
   translate: Translate,
-): { plan: SceneLayout; height: number } {
+): { layout: SceneLayout; height: number } {
   const rows = Math.max(1, Math.ceil(cards.length / COLUMNS.cards))
-  const board = { x: 0, y: TOP.board, w: VIEW_WIDTH, h: HEADING_HEIGHT + rows * (CARD_SIZE.h + GAP) }
-  const floor = board.y + board.h + ARROW_LANE_HEIGHT + NODE_SIZE.h
+  const apiServer = { x: 0, y: TOP.apiServer, w: VIEW_WIDTH, h: HEADING_HEIGHT + rows * (CARD_SIZE.h + GAP) }
+  const floor = apiServer.y + apiServer.h + ARROW_LANE_HEIGHT + NODE_SIZE.h
   const places = new Map(
     actors.map(({ id }, index) => {
       const name = translate({ key: `scene.writer.${id}` })
@@ -104,14 +111,14 @@ export function layOutPortrait(
   return {
     height:
       floor + NODE_SIZE.below + Math.floor((nodes.length - 1) / COLUMNS.nodes) * (NODE_SIZE.h + NODE_SIZE.below + 14),
-    plan: {
+    layout: {
       stage: {
         sign: { top: 0, height: 44 },
-        board: board.y,
+        apiServer: apiServer.y,
         isFlat: false,
         node: { top: floor - NODE_SIZE.h, floor, width: NODE_SIZE.w, pitch: VIEW_WIDTH / COLUMNS.nodes },
       },
-      board,
+      apiServer,
       name: [],
       signs: places,
       cards: new Map(
@@ -119,7 +126,7 @@ export function layOutPortrait(
           id,
           {
             x: 6 + (index % COLUMNS.cards) * (CARD_SIZE.w + GAP),
-            y: board.y + HEADING_HEIGHT + Math.floor(index / COLUMNS.cards) * (CARD_SIZE.h + GAP),
+            y: apiServer.y + HEADING_HEIGHT + Math.floor(index / COLUMNS.cards) * (CARD_SIZE.h + GAP),
             ...CARD_SIZE,
           },
         ]),
@@ -132,7 +139,10 @@ export function layOutPortrait(
 }
 
 /** Draws the API server's box with its name above the cards. */
-export function renderPortraitApiServer({ board: { x, y, w, h } }: SceneLayout, translate: Translate): RenderedPart {
+export function renderPortraitApiServer(
+  { apiServer: { x, y, w, h } }: SceneLayout,
+  translate: Translate,
+): RenderedPart {
   const hue = getColour('kube-apiserver')
   return renderPiece(
     {
@@ -142,7 +152,7 @@ export function renderPortraitApiServer({ board: { x, y, w, h } }: SceneLayout, 
       w,
       h,
       shapes: [
-        createRect(x, y, w, h, { r: 12, fill: boardFill, stroke: hue, width: 1.5 }),
+        createRect(x, y, w, h, { r: 12, fill: apiServerFill, stroke: hue, width: 1.5 }),
         createSymbol('kube-apiserver', x + 12, y + 16, 18, hue),
         createText(x + 36, y + 31, translate({ key: 'scene.board.name' }), { fill: hue, weight: 650 }),
       ],

@@ -36,9 +36,9 @@ function startLoading<Wrong>(step: string, load: (cluster: ClusterClient) => Pro
 
 function takeOrLoad<Wrong>(step: string, load: (cluster: ClusterClient) => Promise<Wrong>): PreparedCluster<Wrong> {
   discardFailed()
-  const taken = prepared?.step === step ? prepared : startLoading(step, load)
+  const cluster = prepared?.step === step ? prepared : startLoading(step, load)
   prepared = undefined
-  return taken
+  return cluster
 }
 
 /** Preloads a scene step (`node-lost/3`), or only the worker, so that interactive mode starts without delay. */

@@ -1,7 +1,7 @@
 import type { Language } from '../../../locales/translate.ts'
 import type { ExerciseStatus } from '../../exercises/types.ts'
 import type { PageExercise } from '../../exercises/ui/page-exercise.ts'
-import type { BoardFrame } from '../../scenes/frame.ts'
+import type { SceneFrame } from '../../scenes/frame.ts'
 import type { StepDrawing } from '../../view/draw/drawing-pieces.ts'
 import type { HistoryPosition } from '../action-history.ts'
 import type { EditableField } from '../editable-fields.ts'
@@ -15,7 +15,7 @@ interface InitialStep {
   /** For example `node-lost/3`. */
   name: string
   cluster: string
-  frames: readonly BoardFrame[]
+  frames: readonly SceneFrame[]
   step: number
 }
 

@@ -39,7 +39,7 @@ export function useInteractiveMode(
   loader?: CustomLoader,
 ) {
   const load = ({ isTall }: RenderOptions) => (loader ? loader.load() : loadLiveCluster(isTall))
-  const { taken, start, leave, suspend, show, showShell } = useSession(scene, isActive)
+  const { activeSession, start, leave, suspend, show, showShell } = useSession(scene, isActive)
   /** Somebody has asked for it, and it isn't there yet. */
   const isStarting = ref(false)
 
@@ -47,7 +47,7 @@ export function useInteractiveMode(
 
   async function take() {
     // The scene stays visible until its replacement has loaded.
-    if (getBeginning() && !taken.value) {
+    if (getBeginning() && !activeSession.value) {
       const indicatorTimer = setTimeout(() => (isStarting.value = true), LOADING_INDICATOR_DELAY_MS)
       await load(getOptions()).finally(() => {
         clearTimeout(indicatorTimer)
@@ -56,7 +56,7 @@ export function useInteractiveMode(
     }
     const now = getBeginning()
     // An exercise restores its own state.
-    if (now && !taken.value) start(now, getStep() === undefined, !loader)
+    if (now && !activeSession.value) start(now, getStep() === undefined, !loader)
   }
 
   function onKey(event: KeyboardEvent) {
@@ -78,14 +78,15 @@ export function useInteractiveMode(
 
   // A session from another window, or from before a reload, may arrive before anything is loaded.
   watch(
-    () => taken.value !== undefined,
+    () => activeSession.value !== undefined,
     isOpen => isOpen && load(getOptions()),
   )
   // Preload once the step has been visible for a while, unless the device is in data-saving mode.
   watch(
     [getBeginning, getOptions],
     ([name], _, onCleanup) => {
-      if (!name || taken.value || (navigator as { connection?: { saveData?: boolean } }).connection?.saveData) return
+      if (!name || activeSession.value || (navigator as { connection?: { saveData?: boolean } }).connection?.saveData)
+        return
       const timer = setTimeout(async () => {
         if (loader) return void (canPreloadCluster() ? loader.prepare(getOptions()) : loader.load())
         const { prepareCluster } = isRealCluster ? {} : await import('./prepared-cluster.ts')
@@ -96,8 +97,8 @@ export function useInteractiveMode(
     },
     { immediate: true },
   )
-  useClicker(() => taken.value !== undefined, suspend)
+  useClicker(() => activeSession.value !== undefined, suspend)
   onMounted(() => document.addEventListener('keydown', onKey))
   onUnmounted(() => document.removeEventListener('keydown', onKey))
-  return { taken, isStarting, take, leave, show, showShell }
+  return { activeSession, isStarting, take, leave, show, showShell }
 }

@@ -24,7 +24,7 @@ export interface SessionProps {
  * Deactivating or unmounting the scene only hides the session, since editing the deck does both.
  */
 export function useSession(scene: string, isActive: Ref<boolean>) {
-  const taken = shallowRef<SessionProps>()
+  const activeSession = shallowRef<SessionProps>()
   /** ID of the open session. It reaches the store with the cluster's first update. */
   let id = ''
   let isPublished = false
@@ -32,7 +32,7 @@ export function useSession(scene: string, isActive: Ref<boolean>) {
   let shell: ShellState | undefined
 
   function hide() {
-    taken.value = shell = undefined
+    activeSession.value = shell = undefined
     isPublished = false
   }
 
@@ -42,14 +42,14 @@ export function useSession(scene: string, isActive: Ref<boolean>) {
       if (isPublished) hide()
       return
     }
-    const isJoining = !taken.value || session.id !== id
-    const next: SessionProps = { ...taken.value, beginning: session.beginning, isRest: session.isRest }
+    const isJoining = !activeSession.value || session.id !== id
+    const next: SessionProps = { ...activeSession.value, beginning: session.beginning, isRest: session.isRest }
     if (session.leader !== getPresentation().windowId) next.shown = session.shown
     else if (isJoining) next.shown = { ...session.shown, resumes: true }
     if (session.shell && session.shell !== shell) next.shell = shell = session.shell
     id = session.id
     isPublished = true
-    taken.value = next
+    activeSession.value = next
   }
 
   /** With `resumes`, continues the session that a click has ended at this step, if any. */
@@ -57,7 +57,7 @@ export function useSession(scene: string, isActive: Ref<boolean>) {
     id = Math.random().toString(36).slice(2)
     const previous = resumes ? takeSuspendedSession(scene, beginning) : undefined
     shell = previous?.shell
-    taken.value = { beginning, isRest, ...(previous && { shown: { ...previous.shown, resumes: true }, shell }) }
+    activeSession.value = { beginning, isRest, ...(previous && { shown: { ...previous.shown, resumes: true }, shell }) }
   }
 
   function suspend() {
@@ -66,14 +66,14 @@ export function useSession(scene: string, isActive: Ref<boolean>) {
   }
 
   function leave() {
-    if (taken.value) endSession(scene)
+    if (activeSession.value) endSession(scene)
     hide()
   }
 
   function show(shown: PlaybackState) {
-    if (!taken.value) return
+    if (!activeSession.value) return
     const { windowId: leader, canSend } = getPresentation()
-    const { beginning, isRest = false } = taken.value
+    const { beginning, isRest = false } = activeSession.value
     const current = getSession(scene)
     const takesLead = current !== undefined && current.leader !== leader && canSend()
     const term = (current?.term ?? 0) + Number(takesLead)
@@ -88,6 +88,6 @@ export function useSession(scene: string, isActive: Ref<boolean>) {
 
   watch(isActive, active => (active ? syncFromStore() : hide()))
   onMounted(syncFromStore)
-  onUnmounted(registerView({ scene, isOpen: () => taken.value !== undefined, onChange: syncFromStore }))
-  return { taken, start, leave, suspend, show, showShell }
+  onUnmounted(registerView({ scene, isOpen: () => activeSession.value !== undefined, onChange: syncFromStore }))
+  return { activeSession, start, leave, suspend, show, showShell }
 }

@@ -1,11 +1,11 @@
 /** Scenes written for fae557f describe a frame as `pieces`. This converts them to a cluster view or to panels. */
 import type { Panel } from '../chart-types.ts'
-import type { Board, BoardFrame, Message } from '../frame.ts'
+import type { FrameContent, Message, SceneFrame } from '../frame.ts'
 import type { ActorPiece, Piece, PieceMessage } from './legacy-pieces.ts'
 import { SceneInputError } from '../scene.ts'
 import { convertPieceToPanel } from './convert-piece-to-panel.ts'
 
-interface PieceFrame extends Pick<BoardFrame, 'index' | 'time' | 'caption'> {
+interface PieceFrame extends Pick<SceneFrame, 'index' | 'time' | 'caption'> {
   pieces: readonly Piece[]
   messages?: readonly PieceMessage[]
   /** How many messages the script left out. */
@@ -14,10 +14,10 @@ interface PieceFrame extends Pick<BoardFrame, 'index' | 'time' | 'caption'> {
 
 const MESSAGE_KINDS = { request: 'asks', response: 'answers', event: 'delivers' } as const
 
-/** The board represents the API server, but arrows can only end at a card on it. */
+/** The cluster view draws the API server, but arrows can only end at a card on it. */
 const API_CARD = { id: 'API/server', kind: 'API', name: 'server' }
 
-function hasPieces(frame: BoardFrame | PieceFrame): frame is PieceFrame {
+function hasPieces(frame: SceneFrame | PieceFrame): frame is PieceFrame {
   return 'pieces' in frame
 }
 
@@ -46,7 +46,7 @@ function convertMessages(
   }))
 }
 
-function convertToClusterView(frame: PieceFrame): Board {
+function convertToClusterView(frame: PieceFrame): FrameContent {
   const actors = frame.pieces.filter(isActor)
   const apiServer = actors.find(({ actor }) => actor === 'kube-apiserver')
   return {
@@ -55,7 +55,7 @@ function convertToClusterView(frame: PieceFrame): Board {
       .filter(piece => piece !== apiServer)
       .map(({ actor, role, mark }) => ({
         id: actor,
-        ...(role && { says: role }),
+        ...(role && { label: role }),
         ...(mark === 'stopped' && { state: 'stopped' as const }),
       })),
     messages: convertMessages(frame, piece => (piece === apiServer ? API_CARD.id : piece.actor!)),
@@ -73,7 +73,7 @@ function markChanges(panel: Panel, before: Panel | undefined): Panel {
   }
 }
 
-function convertToPanels(frame: PieceFrame, previous: PieceFrame | undefined): Board {
+function convertToPanels(frame: PieceFrame, previous: PieceFrame | undefined): FrameContent {
   const before = new Map(previous?.pieces.map(piece => [piece.id, convertPieceToPanel(piece)]))
   const panels = frame.pieces.map(piece => markChanges(convertPieceToPanel(piece), before.get(piece.id)))
   return { chart: { type: 'panels', panels }, messages: convertMessages(frame, (_, id) => id) }
@@ -83,15 +83,15 @@ function convertToPanels(frame: PieceFrame, previous: PieceFrame | undefined): B
  * Converts all frames of a scene to the same kind of view. Frames without pieces are returned unchanged.
  * @throws SceneInputError for an unknown kind of piece, or a message to a missing one
  */
-export function convertLegacyFrames(frames: readonly (BoardFrame | PieceFrame)[]): BoardFrame[] {
+export function convertLegacyFrames(frames: readonly (SceneFrame | PieceFrame)[]): SceneFrame[] {
   const legacyFrames = frames.filter(hasPieces)
   const isClusterView = legacyFrames.every(fitsClusterView)
   return frames.map(frame => {
     if (!hasPieces(frame)) return frame
     const { pieces: _, messages: __, unshown: ___, ...step } = frame
     const previous = legacyFrames[legacyFrames.indexOf(frame) - 1]
-    const board = isClusterView ? convertToClusterView(frame) : convertToPanels(frame, previous)
+    const content = isClusterView ? convertToClusterView(frame) : convertToPanels(frame, previous)
     // Frames are plain JSON, which has no undefined values.
-    return { ...step, ...JSON.parse(JSON.stringify(board)) }
+    return { ...step, ...JSON.parse(JSON.stringify(content)) }
   })
 }

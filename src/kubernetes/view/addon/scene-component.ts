@@ -15,10 +15,10 @@ import { useSceneSteps } from '../useSceneSteps.ts'
 export interface PackedScene {
   captions: string[]
   /** Each step's messages, for screen readers. */
-  told: string[]
+  altText: string[]
   /** For a question, the answer shown at the last step. */
   answer?: string
-  film: PackedAnimation
+  animation: PackedAnimation
 }
 
 /** All scenes by name. Step counts are inline, because Slidev needs a slide's click count before the scene loads. */
@@ -65,12 +65,12 @@ export function createSceneComponent(scenes: SceneCatalogue) {
 
       onMounted(async () => {
         const {
-          default: { captions, told, film, ...question },
+          default: { captions, altText, animation, ...question },
         } = await scene.load[props.lang ? resolveLanguage(props.lang) : deckLanguage()]!()
-        drawings.value = unpackDrawings(film).map((drawing, at) => ({
+        drawings.value = unpackDrawings(animation).map((drawing, at) => ({
           ...drawing,
           caption: captions[at]!,
-          told: told[at]!,
+          altText: altText[at]!,
         }))
         answer.value = question.answer
       })
@@ -79,16 +79,16 @@ export function createSceneComponent(scenes: SceneCatalogue) {
         const drawing = drawings.value?.[step.value]
         return h(
           'figure',
-          { 'ref': 'box', 'class': 'podium-scene', 'data-step': step.value, 'data-waitfor': '.board-picture' },
+          { 'ref': 'box', 'class': 'podium-scene', 'data-step': step.value, 'data-waitfor': '.view-picture' },
           drawing &&
             h('div', { style: { zoom: scale.value } }, [
               h(ClusterView, {
                 drawing,
-                film: isLive.value ? drawings.value : undefined,
+                sequence: isLive.value ? drawings.value : undefined,
                 wayTo: (now, before) =>
                   isLive.value && !reducedMotion.matches && now.index === before.index + 1 ? 'messages' : undefined,
               }),
-              h('figcaption', { 'class': 'board-caption', 'aria-live': isLive.value ? 'polite' : undefined }, [
+              h('figcaption', { 'class': 'view-caption', 'aria-live': isLive.value ? 'polite' : undefined }, [
                 h(CaptionText, { text: drawing.caption }),
                 answer.value && step.value === scene.steps - 1
                   ? [' ', h('strong', { class: 'podium-answer' }, answer.value)]

@@ -38,7 +38,8 @@ export function layOutBadges(
   const hasCloud = frames.some(({ cloud }) => cloud)
   const controllerCount = ids.filter(isController).length
   // The manager's name needs the line above the badges, which remarks use too.
-  const canGroup = controllerCount > 0 && top >= REMARK_HEIGHT && !actors.some(({ id, says }) => says || id === MANAGER)
+  const canGroup =
+    controllerCount > 0 && top >= REMARK_HEIGHT && !actors.some(({ id, label }) => label || id === MANAGER)
 
   const rows = DENSITIES.map(({ size, gap }) => {
     const isGrouped = canGroup && gap > 0

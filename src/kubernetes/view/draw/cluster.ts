@@ -17,7 +17,7 @@ import { cardHeight, drawCard, REQUESTS_WIDTH } from './object-cards.ts'
 import { drawExtras } from './optional-elements.ts'
 import { drawPod, podRadius } from './pods.ts'
 import { routeAll } from './route-solver.ts'
-import { boardFill, createRect, createSymbol, createText, getColour, layOutServerName, paper } from './shapes.ts'
+import { apiServerFill, createRect, createSymbol, createText, getColour, layOutServerName, paper } from './shapes.ts'
 import { LABEL_SIZES } from './text-metrics.ts'
 import { VIEW_SIZE } from './view-size.ts'
 
@@ -34,14 +34,14 @@ export interface RoutingContext {
 /** Draws one step: components, the API server with its objects, nodes and messages. */
 export function drawCluster(
   frame: LocalizedFrame,
-  plan: SceneLayout,
+  layout: SceneLayout,
   translate: Translate,
   extras: ExtrasRenderer = drawExtras,
   width: number = VIEW_SIZE.width,
 ): { parts: RenderedPart[]; lines: RenderedLine[] } {
   const sent = assignTurns(frame.messages)
   const acting = listActiveIds(sent)
-  const setting: RoutingContext = { pieces: [drawApiServer(plan)], ends: new Map(), obstacles: [] }
+  const setting: RoutingContext = { pieces: [drawApiServer(layout)], ends: new Map(), obstacles: [] }
   const { pieces, ends, obstacles } = setting
   const put: AddPiece = (one, end = {}) => {
     pieces.push(one)
@@ -50,38 +50,38 @@ export function drawCluster(
 
   // Lines to a kubelet leave a card downwards. Others may leave sideways if badges sit on the API server's edge.
   const isKubelet = sent.some(({ to }) => toIdList(to).some(id => id.endsWith('/kubelet')))
-  const onBoard = { sides: plan.stage.sign.onEdge === true && !isKubelet }
+  const inApiServer = { sides: layout.stage.sign.onEdge === true && !isKubelet }
   // A deleted object can still be a message's source.
-  plan.cards.forEach((place, id) => ends.set(id, { ...place, ...onBoard }))
+  layout.cards.forEach((place, id) => ends.set(id, { ...place, ...inApiServer }))
   const eventSources = new Set(sent.flatMap(({ kind, from }) => (kind === 'wakes' ? toIdList(from) : [])))
   for (const one of frame.cards ?? []) {
-    const place = plan.cards.get(one.id)!
+    const place = layout.cards.get(one.id)!
     put(
       {
         ...drawCard(one, place, place.h === cardHeight.flat, {
-          ...(plan.unit && { unit: plan.unit }),
+          ...(layout.unit && { unit: layout.unit }),
           isEventSource: eventSources.has(one.id),
         }),
-        ground: boardFill,
+        ground: apiServerFill,
       },
-      { ...onBoard, ...(one.asks && { foot: place.w - REQUESTS_WIDTH }) },
+      { ...inApiServer, ...(one.asks && { foot: place.w - REQUESTS_WIDTH }) },
     )
     obstacles.push(place)
     one.pods?.forEach((each, _, { length }) =>
       put({
-        ...drawPod(each, plan.hanging.get(each.id)!, plan.hangingAt ?? HANGING_POD_Y),
-        ...(length === 1 && !plan.unit && { ground: paper }),
+        ...drawPod(each, layout.hanging.get(each.id)!, layout.hangingAt ?? HANGING_POD_Y),
+        ...(length === 1 && !layout.unit && { ground: paper }),
       }),
     )
   }
   for (const node of frame.nodes ?? [])
-    drawNodeWithContents(node, plan.nodes.get(node.id)!, { acting, sent, plan, translate, put, ends, obstacles })
-  pieces.push(...drawSchedulerVerdicts(frame.nodes ?? [], plan.nodes))
+    drawNodeWithContents(node, layout.nodes.get(node.id)!, { acting, sent, layout, translate, put, ends, obstacles })
+  pieces.push(...drawSchedulerVerdicts(frame.nodes ?? [], layout.nodes))
   // Hanging pods have no node, so the kubelet that probes one appears beside it.
-  const asked = sent.find(({ from }) => toIdList(from).includes('kubelet') && !plan.signs.has('kubelet'))
+  const asked = sent.find(({ from }) => toIdList(from).includes('kubelet') && !layout.signs.has('kubelet'))
   if (asked) {
     const name = translate({ key: 'scene.writer.kubelet' })
-    const pod = plan.hanging.get(toIdList(asked.to)[0]!)! + podRadius
+    const pod = layout.hanging.get(toIdList(asked.to)[0]!)! + podRadius
     const x = pod + getLabelWidth(asked.word ?? '') + 44
     // On a phone, its request goes below its name.
     const isTight = x + getBadgeWidth([name]) > width
@@ -92,16 +92,16 @@ export function drawCluster(
       drawBadge(
         'kubelet',
         lines,
-        { x: isTight ? width - w : x, y: (plan.hangingAt ?? HANGING_POD_Y) - h / 2, w, h },
+        { x: isTight ? width - w : x, y: (layout.hangingAt ?? HANGING_POD_Y) - h / 2, w, h },
         { state: 'writes' },
       ),
       { sides: true },
     )
   }
-  if (plan.controllerGroup) pieces.push(drawControllerManager(plan.controllerGroup))
-  const activeActors = acting.filter(id => plan.signs.has(id as Writer))
-  for (const { id, state: own, says } of frame.actors ?? []) {
-    const { place, lines } = plan.signs.get(id)!
+  if (layout.controllerGroup) pieces.push(drawControllerManager(layout.controllerGroup))
+  const activeActors = acting.filter(id => layout.signs.has(id as Writer))
+  for (const { id, state: own, label } of frame.actors ?? []) {
+    const { place, lines } = layout.signs.get(id)!
     const state =
       own === 'stopped'
         ? own
@@ -110,16 +110,16 @@ export function drawCluster(
           : activeActors.includes(id)
             ? 'was'
             : 'pale'
-    const isOnEdge = plan.stage.sign.onEdge === true
-    const one = drawBadge(id, lines, place, { state, boxed: isOnEdge || plan.controllerGroup !== undefined })
+    const isOnEdge = layout.stage.sign.onEdge === true
+    const one = drawBadge(id, lines, place, { state, boxed: isOnEdge || layout.controllerGroup !== undefined })
     put(one, { sides: !isOnEdge })
-    if (says !== undefined && (state === 'writes' || state === 'was')) put(drawRemark(id, says, place, width))
+    if (label !== undefined && (state === 'writes' || state === 'was')) put(drawRemark(id, label, place, width))
     obstacles.push(one)
   }
-  extras(frame, plan, translate, put, obstacles)
+  extras(frame, layout, translate, put, obstacles)
   return {
     parts: renderPieces(pieces, id => getUpdateTurn(id, frame, sent)),
-    lines: drawMessageLines(sent, setting, { board: plan.board }, translate),
+    lines: drawMessageLines(sent, setting, { apiServer: layout.apiServer }, translate),
   }
 }
 
@@ -156,13 +156,13 @@ function listOwners(id: string, { nodes = [], cards = [] }: LocalizedFrame): str
   return [...nodes, ...cards].filter(({ pods = [] }) => pods.some(pod => pod.id === id)).map(owner => owner.id)
 }
 
-export function drawApiServer({ board, name }: Pick<SceneLayout, 'board' | 'name'>): Piece {
-  const { x, y, w, h } = board
+export function drawApiServer({ apiServer, name }: Pick<SceneLayout, 'apiServer' | 'name'>): Piece {
+  const { x, y, w, h } = apiServer
   const hue = getColour('kube-apiserver')
   const middle = y + h / 2
   const lines = layOutServerName(name)
-  return createPiece('api', board, [
-    createRect(x, y, w, h, { r: 12, fill: boardFill, stroke: hue, width: 1.5 }),
+  return createPiece('api', apiServer, [
+    createRect(x, y, w, h, { r: 12, fill: apiServerFill, stroke: hue, width: 1.5 }),
     createSymbol('kube-apiserver', x + 12, middle - 22, 18, hue),
     ...lines.map((line, at) => createText(x + line.x, middle - 7 + at * 21, line.text, { fill: hue, weight: 650 })),
   ])
@@ -191,7 +191,7 @@ interface LineDraft {
 export function drawMessageLines(
   sent: readonly TimedMessage[],
   { ends, obstacles }: RoutingContext,
-  { board, width = board.w }: Pick<SceneLayout, 'board'> & { width?: number },
+  { apiServer, width = apiServer.w }: Pick<SceneLayout, 'apiServer'> & { width?: number },
   translate: Translate,
 ): RenderedLine[] {
   const getEndpoint = (id: string): Endpoint => {
@@ -263,7 +263,7 @@ export function drawMessageLines(
       ...(message.failed && { failed: true }),
       ...(message.both && { both: true }),
       ...(enlarged && { size: LABEL_SIZES.large }),
-      ground: isIn(board) ? boardFill : paper,
+      ground: isIn(apiServer) ? apiServerFill : paper,
     })
   })
 }

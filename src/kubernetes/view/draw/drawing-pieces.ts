@@ -1,4 +1,4 @@
-import type { BoardFrame } from '../../scenes/frame.ts'
+import type { SceneFrame } from '../../scenes/frame.ts'
 import type { Localized } from './localize.ts'
 import type { Box, Shape } from './shapes.ts'
 import { renderShape } from './shapes-to-svg.ts'
@@ -61,13 +61,13 @@ export interface StepDrawing {
   /** The answer to an audience question. */
   answer?: string
   /** Text description of the messages, for screen readers. */
-  told: string
-  onPaper: boolean
+  altText: string
+  isPrinted: boolean
   parts: readonly RenderedPart[]
   lines: readonly RenderedLine[]
 }
 
-export type LocalizedFrame = Localized<BoardFrame>
+export type LocalizedFrame = Localized<SceneFrame>
 
 export function createPiece(
   id: string,

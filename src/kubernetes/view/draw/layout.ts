@@ -14,7 +14,7 @@ import { VIEW_SIZE } from './view-size.ts'
 /** Positions for all steps of a scene, in px. An element that a step omits leaves a gap. */
 export interface SceneLayout {
   stage: LayoutPreset
-  board: Box
+  apiServer: Box
   /** The API server's name, in two lines. */
   name: readonly string[]
   signs: ReadonlyMap<Writer, { place: Box; lines: readonly string[] }>
@@ -52,7 +52,7 @@ export function layOutScene(frames: readonly LocalizedFrame[], translate: Transl
   const stage = selectLayoutPreset(frames)
   const height = cardHeight[stage.isFlat ? 'flat' : 'tall']
   const margin = getCardMargin(stage)
-  const board = { x: 0, y: stage.board, w: VIEW_SIZE.width, h: height + 2 * margin }
+  const apiServer = { x: 0, y: stage.apiServer, w: VIEW_SIZE.width, h: height + 2 * margin }
   const name = splitInTwoLines(translate({ key: 'scene.board.name' }))
   const nameWidth = Math.ceil(Math.max(...layOutServerName(name).map(({ x, text }) => x + measureText(text)))) + 10
 
@@ -62,7 +62,7 @@ export function layOutScene(frames: readonly LocalizedFrame[], translate: Transl
   const cards = layOutCardColumns(
     frames,
     stage.hasProxies ? new Map([...nodes].map(([id, box]) => [id, getPodArea(box)])) : nodes,
-    { x: nameWidth, y: board.y + margin, w: VIEW_SIZE.width - (stage.isFlat ? 6 : 12) - nameWidth, h: height },
+    { x: nameWidth, y: apiServer.y + margin, w: VIEW_SIZE.width - (stage.isFlat ? 6 : 12) - nameWidth, h: height },
     { isFlat: stage.isFlat, isTight: stage.node.pitch !== undefined },
   )
   const hanging = new Map(
@@ -71,13 +71,13 @@ export function layOutScene(frames: readonly LocalizedFrame[], translate: Transl
       return pods.map((pod, at) => [pod, x + w / 2 + (at - (pods.length - 1) / 2) * podStep] as const)
     }),
   )
-  const hasRoom = [...cards.values()].every(({ x, w }) => x + w <= board.w)
+  const hasRoom = [...cards.values()].every(({ x, w }) => x + w <= apiServer.w)
   const labelsKubelets = frames.some(({ messages = [] }) =>
     messages.some(({ from, to }) => [from, to].flat().some(id => nodes.has(id))),
   )
   return {
     stage,
-    board,
+    apiServer,
     name,
     cards,
     nodes,

@@ -19,7 +19,7 @@ import { measureText } from './text-metrics.ts'
 interface NodeContext {
   acting: readonly string[]
   sent: readonly TimedMessage[]
-  plan: SceneLayout
+  layout: SceneLayout
   translate: Translate
   put: AddPiece
   ends: Map<string, Endpoint>
@@ -30,7 +30,7 @@ interface NodeContext {
 export function drawNodeWithContents(
   node: Localized<Node>,
   place: Box,
-  { acting, sent, plan: { stage, unit }, translate, put, ends, obstacles }: NodeContext,
+  { acting, sent, layout: { stage, unit }, translate, put, ends, obstacles }: NodeContext,
 ): void {
   const kubelet = `${node.id}/kubelet`
   const acts = acting.includes(node.id) || acting.includes(kubelet)

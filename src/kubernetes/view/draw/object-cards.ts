@@ -17,13 +17,13 @@ const STACK_OFFSET = 4
 export const cardHeight = { tall: 82, flat: 54 } as const
 
 /** In px. */
-export function getCardWidth({ kind, name, field, also, says }: Localized<Card>, isFlat: boolean): number {
-  if (says) {
+export function getCardWidth({ kind, name, field, also, label }: Localized<Card>, isFlat: boolean): number {
+  if (label) {
     return (
       Math.ceil(
         Math.max(
           measureText(`${kind} ${name}`, 18, 700),
-          ...selectStackLines(says, isFlat).map(text => measureText(text, 18, 700)),
+          ...selectStackLines(label, isFlat).map(text => measureText(text, 18, 700)),
         ),
       ) +
       2 * pad +
@@ -49,17 +49,17 @@ export function getMinCardWidth(width: number): number {
 }
 
 /** A stack shows its most common value, then the one that changed. */
-function selectStackLines(says: readonly string[], isFlat: boolean): string[] {
-  return isFlat || says.length < 2 ? says.slice(-1) : [says[0]!, says.at(-1)!]
+function selectStackLines(label: readonly string[], isFlat: boolean): string[] {
+  return isFlat || label.length < 2 ? label.slice(-1) : [label[0]!, label.at(-1)!]
 }
 
 /** Draws objects of one kind that don't fit side by side, as a count and a summary. */
-function drawStack({ id, kind, name, says = [], by }: Localized<Card>, { x, y, w, h }: Box, isFlat: boolean): Piece {
+function drawStack({ id, kind, name, label = [], by }: Localized<Card>, { x, y, w, h }: Box, isFlat: boolean): Piece {
   const top = { x, y, w: w - 2 * STACK_OFFSET, h }
   const edges = [2, 1].map(at =>
     createRect(x + at * STACK_OFFSET, y + at * 3, top.w, h - at * 6, { fill: paper, stroke: edge, width: 1 }),
   )
-  const lines = selectStackLines(says, isFlat)
+  const lines = selectStackLines(label, isFlat)
   const base = y + h - (isFlat ? 7.5 : 9)
   return createPiece(id, { x, y, w, h }, [
     ...edges,
@@ -129,7 +129,7 @@ export function drawCard(
   isFlat: boolean,
   { unit = 0, isEventSource = false, flatSize = 18 } = {},
 ): Piece {
-  if (card.says) return drawStack(card, bounds, isFlat)
+  if (card.label) return drawStack(card, bounds, isFlat)
   const place = card.asks ? { ...bounds, w: bounds.w - REQUESTS_WIDTH } : bounds
   const { x, y, w, h } = place
   const { kind, name, field, also, state, by } = card

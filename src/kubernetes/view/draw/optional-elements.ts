@@ -33,24 +33,24 @@ const floor = 336
 /** Draws a scene's optional elements, such as a clock, counters, visitors and error text. */
 export type ExtrasRenderer = (
   frame: LocalizedFrame,
-  plan: SceneLayout,
+  layout: SceneLayout,
   translate: Translate,
   put: AddPiece,
   obstacles: Box[],
 ) => void
 
 /** The landscape layout. */
-export const drawExtras: ExtrasRenderer = (frame, plan, translate, put, obstacles) => {
-  const left = Math.min(...[...plan.nodes.values()].map(({ x }) => x))
+export const drawExtras: ExtrasRenderer = (frame, layout, translate, put, obstacles) => {
+  const left = Math.min(...[...layout.nodes.values()].map(({ x }) => x))
   if (frame.clock) put(drawClock(frame.clock))
   frame.figures?.forEach((each, at) => put(drawFigure(each, at * 100)))
-  if (frame.cloud && plan.cloud) {
+  if (frame.cloud && layout.cloud) {
     const { name, balancer } = frame.cloud
     const acts = frame.messages?.some(({ from, to }) => [from, to].flat().includes('cloud'))
-    put(drawCloud('cloud', name, plan.cloud, acts), { sides: true })
-    obstacles.push(plan.cloud)
+    put(drawCloud('cloud', name, layout.cloud, acts), { sides: true })
+    obstacles.push(layout.cloud)
     if (balancer) {
-      const place = { ...plan.cloud, y: plan.stage.node.floor - kernelHeights.wide / 2 - plan.cloud.h / 2 }
+      const place = { ...layout.cloud, y: layout.stage.node.floor - kernelHeights.wide / 2 - layout.cloud.h / 2 }
       put(drawCloud('load-balancer', balancer.name, place), { sides: true })
       put(
         createPiece(
@@ -63,27 +63,27 @@ export const drawExtras: ExtrasRenderer = (frame, plan, translate, put, obstacle
     }
   }
   if (frame.memory) {
-    const place = getEtcdBox(frame.memory, plan.board)
+    const place = getEtcdBox(frame.memory, layout.apiServer)
     put(drawEtcd([frame.memory], place))
     obstacles.push(place)
   }
   if (frame.visitor) {
     // Beside the load balancer if there is one, or else below the first node, or left of it if room is short.
-    const { floor, pitch } = plan.stage.node
+    const { floor, pitch } = layout.stage.node
     const [x, y] = frame.cloud
       ? [0, floor - kernelHeights.wide / 2 - 16]
       : pitch
-        ? [left - 78, plan.board.y + plan.board.h + 12]
+        ? [left - 78, layout.apiServer.y + layout.apiServer.h + 12]
         : [0, floor + 28]
     put(drawVisitor(frame.visitor.name, x, y), { x, y, w: 32, h: 32, sides: true })
   }
   if (frame.points) {
     put(drawScoreTable(frame.points, translate, { x: 492, y: 112, w: 376, h: 236 }))
-    drawScoreLegend(frame, plan, translate).forEach(one => put(one))
+    drawScoreLegend(frame, layout, translate).forEach(one => put(one))
   }
-  if (frame.message) put(drawStatusMessage(frame.message, plan))
+  if (frame.message) put(drawStatusMessage(frame.message, layout))
   if (
-    plan.stage.node.pitch === 124 &&
+    layout.stage.node.pitch === 124 &&
     !frame.clock &&
     !frame.figures &&
     frame.nodes?.length &&
@@ -91,11 +91,11 @@ export const drawExtras: ExtrasRenderer = (frame, plan, translate, put, obstacle
     left < VIEW_SIZE.width
   ) {
     const isHighlighted =
-      frame.messages?.some(({ from, to }) => [from, to].flat().some(id => plan.nodes.has(id))) ?? false
+      frame.messages?.some(({ from, to }) => [from, to].flat().some(id => layout.nodes.has(id))) ?? false
     if (frame.programs) {
       put(drawNodeComponents(frame.programs, left - 18, isHighlighted, translate))
-      plan.nodes.forEach((place, id) => put(drawComponentSymbols(`${id}/programs`, frame.programs!, place)))
-    } else if (plan.labelsKubelets) {
+      layout.nodes.forEach((place, id) => put(drawComponentSymbols(`${id}/programs`, frame.programs!, place)))
+    } else if (layout.labelsKubelets) {
       const lines = splitInTwoLines(translate({ key: 'scene.board.kubelets' }))
       put({
         ...drawBadge(
@@ -163,8 +163,8 @@ export function drawCloud(id: string, name: string, place: Box, acts = false): P
   )
 }
 
-export function getEtcdBox(text: string, board: Box): Box {
-  return { x: 0, y: board.y + board.h, w: 48 + measureText(text), h: 34 }
+export function getEtcdBox(text: string, apiServer: Box): Box {
+  return { x: 0, y: apiServer.y + apiServer.h, w: 48 + measureText(text), h: 34 }
 }
 
 /** Draws etcd below the API server, as on the cover. */

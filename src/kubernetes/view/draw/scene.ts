@@ -1,5 +1,5 @@
 import type { Translate } from '../../../locales/translate.ts'
-import type { BoardFrame } from '../../scenes/frame.ts'
+import type { SceneFrame } from '../../scenes/frame.ts'
 import type { LocalizedFrame, StepDrawing } from './drawing-pieces.ts'
 import { drawChart } from './charts/index.ts'
 import { drawCluster } from './cluster.ts'
@@ -19,7 +19,7 @@ const PRINTED_STEPS = 4
  * @param translate translates into the slide's language
  * @returns plain data with everything that a slide needs
  */
-export function drawScene(frames: readonly BoardFrame[], translate: Translate): StepDrawing[] {
+export function drawScene(frames: readonly SceneFrame[], translate: Translate): StepDrawing[] {
   const all = gatherNodes(
     dedupeVerbLabels(frames.map((frame): LocalizedFrame => localize(frame, translate))),
     MAX_NODES,
@@ -29,7 +29,7 @@ export function drawScene(frames: readonly BoardFrame[], translate: Translate): 
     : layOutWithStacking(all, frames => layOutScene(frames, translate))
   const localized = layout?.frames ?? all
   // With other inputs, a scene may end before its key steps.
-  const marked = localized.filter(frame => frame.onPaper)
+  const marked = localized.filter(frame => frame.isPrinted)
   const chosen = marked.length < PRINTED_STEPS - 1 ? pickEvenly(localized) : marked
   const drawFrame = (frame: LocalizedFrame) => {
     if (frame.chart) return drawChart(frame, localized, translate)
@@ -40,8 +40,8 @@ export function drawScene(frames: readonly BoardFrame[], translate: Translate): 
     caption: frame.caption,
     ...(frame.simplified && { simplified: frame.simplified }),
     ...(frame.answer && { answer: frame.answer }),
-    told: describeOutput(frame) ?? describeMessages(frame, translate),
-    onPaper: chosen.includes(frame),
+    altText: describeOutput(frame) ?? describeMessages(frame, translate),
+    isPrinted: chosen.includes(frame),
     ...drawFrame(frame),
   }))
 }

@@ -38,7 +38,7 @@ export function renderShape(shape: Shape): string {
     case 'path': {
       const { d, fill = 'none', stroke, width, dash, cap = 'round', flows } = shape
       return renderElement('path', {
-        'class': flows && 'board-flow',
+        'class': flows && 'view-flow',
         d,
         fill,
         stroke,

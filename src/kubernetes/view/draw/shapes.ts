@@ -83,7 +83,7 @@ export function getColour(owner: Hue, part?: 'on' | 'soft'): string {
 }
 
 /** Background of the API server's area. */
-export const boardFill = getColour('kube-apiserver', 'soft')
+export const apiServerFill = getColour('kube-apiserver', 'soft')
 
 export function getActorId(owner: Writer): ActorId {
   return writers[owner]

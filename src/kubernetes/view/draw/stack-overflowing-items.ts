@@ -58,7 +58,7 @@ function replaceWithStacks(cards: readonly Localized<Card>[], others: ReadonlySe
     ...[...kinds].map((kind): Localized<Card> => {
       const members = cards.filter(card => card.kind === kind && others.has(card.id))
       const by = members.findLast(card => card.by)?.by
-      return { id: getStackId(kind), kind, name: `× ${members.length}`, says: tallyFields(members), ...(by && { by }) }
+      return { id: getStackId(kind), kind, name: `× ${members.length}`, label: tallyFields(members), ...(by && { by }) }
     }),
   ]
 }

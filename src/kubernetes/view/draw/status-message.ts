@@ -39,13 +39,13 @@ export function wrapRuns(text: string, important: string, width: number): TextRu
  */
 export function drawStatusMessage(
   { cards, words: text, important = '', by }: NonNullable<LocalizedFrame['message']>,
-  { board, cards: places }: Pick<SceneLayout, 'board' | 'cards'>,
-  top = board.y + board.h + 9,
+  { apiServer, cards: places }: Pick<SceneLayout, 'apiServer' | 'cards'>,
+  top = apiServer.y + apiServer.h + 9,
 ): Piece {
   const width = important
-    ? Math.min(board.w, Math.ceil(measureText(text.slice(text.indexOf(important)), 18, 750)) + 44)
-    : board.w
-  const left = Math.min(board.w - width, ...cards.map(id => places.get(id)!.x))
+    ? Math.min(apiServer.w, Math.ceil(measureText(text.slice(text.indexOf(important)), 18, 750)) + 44)
+    : apiServer.w
+  const left = Math.min(apiServer.w - width, ...cards.map(id => places.get(id)!.x))
   const runs = wrapRuns(text, important, width - 28)
   const height = 10 + 20 * (Math.max(...runs.map(({ line }) => line)) + 1)
   const hue = getColour(by)

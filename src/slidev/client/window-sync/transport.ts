@@ -17,7 +17,7 @@ const STATE_REQUEST = 'state?'
  * @param getState messages that bring a new window up to date on a static site. The dev server keeps its own copy.
  */
 export function createTransport<Message>(
-  topic: 'film' | 'look' | 'interactive',
+  topic: 'video' | 'look' | 'interactive',
   getState: () => Message[] = () => [],
 ): Transport<Message> {
   const event: string = `podium:${topic}`

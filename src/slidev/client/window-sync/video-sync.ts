@@ -8,7 +8,7 @@ export interface VideoState {
   /** Slide number, 1-based. */
   slide: number
   /** Index of the video on its slide. */
-  film: number
+  index: number
   /** Playback position in seconds. */
   time: number
   isPlaying: boolean
@@ -23,7 +23,7 @@ const findVideos = (slide: Element | null) => [...(slide?.querySelectorAll('vide
  * Mirrors play, pause and seek from the presenter view to the audience window. Pauses videos when their slide is left.
  */
 export function syncVideos(): void {
-  const { send, listen } = createTransport<VideoState>('film')
+  const { send, listen } = createTransport<VideoState>('video')
   // The audience hears the presenter's machine. On a built site, all windows are on one machine.
   const isPresenterMachine = isLocalhost || !import.meta.hot
   const { currentSlideNo, isPresenter } = useNav()
@@ -37,7 +37,7 @@ export function syncVideos(): void {
     if (type === 'play' && !isPresenterMachine) video.muted = true
     send({
       slide: currentSlideNo.value,
-      film: findVideos(slide).indexOf(video),
+      index: findVideos(slide).indexOf(video),
       time: video.currentTime,
       isPlaying: !video.paused,
       isHeard: isPresenterMachine,
@@ -45,7 +45,7 @@ export function syncVideos(): void {
   }
   for (const type of ['play', 'pause', 'seeked']) document.addEventListener(type, broadcastState, true)
 
-  async function applyState({ slide, film: index, time, isPlaying, isHeard }: VideoState): Promise<void> {
+  async function applyState({ slide, index, time, isPlaying, isHeard }: VideoState): Promise<void> {
     const video = isPresenter.value ? undefined : findVideos(document.querySelector(getSlideSelector(slide)))[index]
     if (!video) return
     video.currentTime = time

@@ -49,7 +49,7 @@ watch(view, now => now?.leads && emit('show', { moment: now.moment, pace: now.pa
 
 <template>
   <figure
-    class="scene board-scene live-cluster"
+    class="scene view-scene live-cluster"
     :class="{ tall: isTall }"
     :data-ready="view ? '' : undefined"
     :aria-label="t('your-cluster')"
@@ -58,7 +58,7 @@ watch(view, now => now?.leads && emit('show', { moment: now.moment, pace: now.pa
     @touchstart.stop
     @click.stop
   >
-    <LiveStage :view="view" :film="drawing" :is-tall="isTall" :t="t" />
+    <LiveStage :view="view" :animation="drawing" :is-tall="isTall" :t="t" />
     <p class="said" :class="{ problem: isEnded || problem }" role="status">
       {{ isEnded ? t('ended') : problem || (view ? said || t('read-only') : t('starting')) }}
     </p>

@@ -17,7 +17,7 @@ const isOnScreen = computed(
 )
 const isPortrait = usePortrait(isOnScreen)
 const uiLanguage = getDeckLanguage()
-const { taken, leave, show } = useInteractiveMode(
+const { activeSession, leave, show } = useInteractiveMode(
   isOnScreen,
   props.name,
   () => undefined,
@@ -26,9 +26,15 @@ const { taken, leave, show } = useInteractiveMode(
 </script>
 
 <template>
-  <PortraitCluster v-if="taken && isPortrait" v-bind="taken" :language="uiLanguage" @back="leave" @show="show" />
-  <div v-else-if="taken" class="over-slide">
-    <LiveCluster v-bind="taken" :language="uiLanguage" @back="leave" @show="show" />
+  <PortraitCluster
+    v-if="activeSession && isPortrait"
+    v-bind="activeSession"
+    :language="uiLanguage"
+    @back="leave"
+    @show="show"
+  />
+  <div v-else-if="activeSession" class="over-slide">
+    <LiveCluster v-bind="activeSession" :language="uiLanguage" @back="leave" @show="show" />
   </div>
 </template>
 

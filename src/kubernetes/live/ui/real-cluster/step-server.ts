@@ -78,7 +78,7 @@ export function startStepServer(target: ClusterTarget, report: (line: string) =>
 
   function addStep(
     { paint, steps, pages }: StepFeed,
-    { board: seen, summary, action }: ClusterStep,
+    { content: seen, summary, action }: ClusterStep,
     mark: TimelineMark,
   ): void {
     const step: RenderedStep = {

@@ -28,7 +28,7 @@ export interface VisitorLane {
 
 const DOT_SIZE = 9
 const BEND_RADIUS = 26
-/** Every spacing of dots divides the period of the `board-flow` animation, in px. */
+/** Every spacing of dots divides the period of the `view-flow` animation, in px. */
 const FLOW_PERIOD = 144
 
 /** Draws a lane whose dots keep moving on the current slide. Draw the Service's box after it, to cover its start. */

@@ -4,7 +4,7 @@ import type { Box, Shape } from '../shapes.ts'
 import type { WorkloadLayout } from './workload-layout.ts'
 import type { StagedPiece } from './workloads.ts'
 import {
-  boardFill,
+  apiServerFill,
   createPath,
   createText,
   edge,
@@ -170,7 +170,7 @@ function drawApiServer(
       stage: 'command',
       box,
       shapes: [
-        fillBox({ ...box, x: box.x + 1, w: box.w - 2 }, { fill: boardFill, stroke: colour, width: 1.5 }),
+        fillBox({ ...box, x: box.x + 1, w: box.w - 2 }, { fill: apiServerFill, stroke: colour, width: 1.5 }),
         ...name.map((line, row) =>
           createLabel(box.x + 10, box.y + (isPortrait ? 23 : 29) + row * 21, line, { ...TITLE, fill: colour }),
         ),

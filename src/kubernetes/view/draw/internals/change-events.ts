@@ -11,7 +11,7 @@ import { drawNodeOutline } from '../node-outline.ts'
 import { drawCard } from '../object-cards.ts'
 import { POD_STYLES } from '../pods.ts'
 import {
-  boardFill,
+  apiServerFill,
   createPath,
   createRect,
   createSymbol,
@@ -77,7 +77,7 @@ export function drawChangeEvents(
     Math.max(
       ...all
         .filter(each => each.number === number)
-        .map(({ says }) => 44 + (says ? measureText(says, 18, 500) + 10 : 0)),
+        .map(({ label }) => 44 + (label ? measureText(label, 18, 500) + 10 : 0)),
     )
   const order = [...new Set(all.map(({ number }) => number))].sort((a, b) => a - b)
   const lefts = new Map<number, number>()
@@ -102,20 +102,20 @@ export function drawChangeEvents(
     {},
     true,
   )
-  for (const { number, says, state } of changes) {
+  for (const { number, label, state } of changes) {
     const [x, w] = [lefts.get(number)!, getChangeWidth(number)]
     const isNew = state === 'new'
     scenery.add(
       createPiece(`etcd/${number}`, { x, y: etcd.y + 5, w, h: etcd.h - 10 }, [
         createRect(x, etcd.y + 5, w, etcd.h - 10, { r: 6, fill: paper, stroke: green, width: isNew ? 3 : 1 }),
-        createText(x + 10, etcd.y + 27.5, String(number), { weight: says ? 750 : 500, fill: says ? ink : soft }),
-        ...(says
-          ? [createText(x + 42, etcd.y + 27.5, says, { weight: isNew ? 650 : 500, fill: isNew ? ink : soft })]
+        createText(x + 10, etcd.y + 27.5, String(number), { weight: label ? 750 : 500, fill: label ? ink : soft }),
+        ...(label
+          ? [createText(x + 42, etcd.y + 27.5, label, { weight: isNew ? 650 : 500, fill: isNew ? ink : soft })]
           : []),
       ]),
     )
   }
-  scenery.add({ ...drawCard(object, { ...cardAt, y: api.y + 2, h: api.h - 4 }, true), ground: boardFill }, {}, true)
+  scenery.add({ ...drawCard(object, { ...cardAt, y: api.y + 2, h: api.h - 4 }, true), ground: apiServerFill }, {}, true)
 
   for (const { id, wakes = false } of watchers) {
     const at = nodes.findIndex(each => each.id === id)

@@ -43,7 +43,7 @@ export function drawEtcdMembers(
   { messages = [] }: LocalizedFrame,
   frames: readonly LocalizedFrame[],
   translate: Translate,
-  { rows, left, step, ...plan } = LANDSCAPE_LAYOUT,
+  { rows, left, step, ...layout } = LANDSCAPE_LAYOUT,
 ): PieceCanvas {
   const scenery = new PieceCanvas()
   const first = Math.min(
@@ -58,16 +58,16 @@ export function drawEtcdMembers(
   if (count) {
     const isEnough = count.have > inside.members.length / 2
     const text = translate({ key: 'scene.board.of-members', params: { count: count.have, all: inside.members.length } })
-    const middle = count.number === undefined ? plan.signWidth / 2 : getX(count.number) + noteSize.w / 2
+    const middle = count.number === undefined ? layout.signWidth / 2 : getX(count.number) + noteSize.w / 2
     const [w, x] = [
       measureText(text, 18, 700),
       Math.max(
         20,
-        Math.min(plan.count.end - measureText(text, 18, 700) - 4, middle - measureText(text, 18, 700) / 2 + 10),
+        Math.min(layout.count.end - measureText(text, 18, 700) - 4, middle - measureText(text, 18, 700) / 2 + 10),
       ),
     ]
     scenery.add(
-      createPiece('count', { x: x - 24, y: plan.count.y, w: w + 24, h: 30 }, [
+      createPiece('count', { x: x - 24, y: layout.count.y, w: w + 24, h: 30 }, [
         // Highlight the entry's column, with the number of members that have it below.
         ...(count.number === undefined
           ? []
@@ -77,8 +77,8 @@ export function drawEtcdMembers(
                 fill: getColour('etcd', 'soft'),
               }),
             ]),
-        ...(isEnough ? [createTick(x - 12, plan.count.y + 18, green)] : []),
-        createText(x, plan.count.y + 24, text, { weight: 700, fill: isEnough ? green : soft }),
+        ...(isEnough ? [createTick(x - 12, layout.count.y + 18, green)] : []),
+        createText(x, layout.count.y + 24, text, { weight: 700, fill: isEnough ? green : soft }),
       ]),
     )
   }
@@ -90,7 +90,7 @@ export function drawEtcdMembers(
         ...drawBadge(
           'etcd',
           [id, translate({ key: `scene.role.${role}` })],
-          { x: 0, y: y - 1, w: plan.signWidth, h: 50 },
+          { x: 0, y: y - 1, w: layout.signWidth, h: 50 },
           { state },
         ),
         id,
@@ -119,7 +119,7 @@ export function drawEtcdMembers(
     }
     if (waits) {
       const isOver = waits.seconds >= waits.of
-      const { x, y: top } = { x: plan.waits.x, y: y + plan.waits.y }
+      const { x, y: top } = { x: layout.waits.x, y: y + layout.waits.y }
       scenery.add(
         createPiece(`${id}/waits`, { x, y: top, w: 250, h: 48 }, [
           createText(x, top + 16, translate({ key: 'scene.board.waits', params: { ...waits } }), {
@@ -132,16 +132,16 @@ export function drawEtcdMembers(
       )
     }
   })
-  scenery.add(drawApiServerBox('api', translate({ key: 'scene.board.name' }), plan.api, plan.api.nameY), {
+  scenery.add(drawApiServerBox('api', translate({ key: 'scene.board.name' }), layout.api, layout.api.nameY), {
     sides: true,
   })
-  inside.told.forEach(({ name, answer, now }, at) => {
-    const { x, y, isLong } = plan.getResponsePosition(at)
+  inside.responses.forEach(({ name, answer, now }, at) => {
+    const { x, y, isLong } = layout.getResponsePosition(at)
     const fill = now ? ink : soft
     const all = answer === 'written' ? [name] : [name, translate({ key: 'scene.board.timed-out' })]
     const text = isLong ? [all.join(' ')] : all
     scenery.add(
-      createPiece(`told/${at}`, { x, y: y - 20, w: 160, h: 24 * text.length }, [
+      createPiece(`responses/${at}`, { x, y: y - 20, w: 160, h: 24 * text.length }, [
         answer === 'written' ? createTick(x + 10, y - 6, fill) : createText(x + 5, y, '?', { weight: 750, fill }),
         ...text.map((line, nth) => createText(x + 28, y + nth * 23, line, { fill, weight: now ? 700 : 500 })),
       ]),

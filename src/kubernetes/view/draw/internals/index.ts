@@ -32,10 +32,10 @@ export function drawInternals(
 ): { parts: RenderedPart[]; lines: RenderedLine[] } {
   const canvas = arrange(frame.inside!, frame, frames, translate)
   const sent = assignTurns(frame.messages)
-  const board = canvas.ends.get('api')!
+  const apiServer = canvas.ends.get('api')!
   return {
     parts: renderPieces(canvas.pieces, id => getUpdateTurn(id, sent)),
-    lines: drawMessageLines(sent, canvas, { board, width }, translate),
+    lines: drawMessageLines(sent, canvas, { apiServer, width }, translate),
   }
 }
 
@@ -46,7 +46,7 @@ function getUpdateTurn(id: string, sent: readonly TimedMessage[]): number {
   // A request is rejected or passes the gates.
   if (id === 'refusal' || id.startsWith('gate/')) return getLastTurn(({ kind }) => kind === 'asks')
   // Responses to the API server.
-  if (id.startsWith('told/')) return getLastTurn(({ to }) => to === 'api')
+  if (id.startsWith('responses/')) return getLastTurn(({ to }) => to === 'api')
   // etcd is highlighted when it is written to.
   if (
     id === 'etcd' &&

@@ -9,7 +9,7 @@ import { drawNodeOutline } from '../node-outline.ts'
 import { cardHeight, drawCard, getCardWidth } from '../object-cards.ts'
 import { POD_STYLES } from '../pods.ts'
 import {
-  boardFill,
+  apiServerFill,
   createCross,
   createPath,
   createRect,
@@ -25,7 +25,7 @@ import {
 import { fitLabelSize, LABEL_SIZES, measureText } from '../text-metrics.ts'
 import { drawApiServerBox, PieceCanvas } from './piece-canvas.ts'
 
-const boardHeight = 66
+const apiServerHeight = 66
 const walls = { x: 4, y: 112, w: 636, h: 222 }
 const [signTop, signHeight, kubeletX] = [122, 56, 96]
 const size = LABEL_SIZES.large
@@ -43,8 +43,10 @@ export function drawNodeDetail(
   const [kubelet, runtime] = [node, `${node}/containerd`]
   const isActive = (id: string) =>
     frame.messages?.some(({ from, to }) => [...toIdList(from), ...toIdList(to)].includes(id)) ?? false
-  const boardName = translate({ key: 'scene.board.name' })
-  scenery.add(drawApiServerBox('api', boardName, { x: 0, y: 0, w: 868, h: boardHeight }, boardHeight / 2, size))
+  const apiServerName = translate({ key: 'scene.board.name' })
+  scenery.add(
+    drawApiServerBox('api', apiServerName, { x: 0, y: 0, w: 868, h: apiServerHeight }, apiServerHeight / 2, size),
+  )
   const cardW = Math.max(
     ...frames.map(({ inside }) => (inside?.program === 'machine' ? getCardWidth(inside.card, true) : 0)),
   )
@@ -53,7 +55,7 @@ export function drawNodeDetail(
       ...drawCard(
         object,
         {
-          x: 52 + measureText(boardName, size),
+          x: 52 + measureText(apiServerName, size),
           y: 6,
           w: Math.ceil((cardW * size) / LABEL_SIZES.small),
           h: cardHeight.flat,
@@ -61,7 +63,7 @@ export function drawNodeDetail(
         true,
         { flatSize: size },
       ),
-      ground: boardFill,
+      ground: apiServerFill,
     },
     {},
     true,

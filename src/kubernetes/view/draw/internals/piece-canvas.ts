@@ -5,7 +5,7 @@ import type { Localized } from '../localize.ts'
 import type { Box, Hue, Shape } from '../shapes.ts'
 import { createPiece } from '../drawing-pieces.ts'
 import {
-  boardFill,
+  apiServerFill,
   createCross,
   createRect,
   createSymbol,
@@ -150,7 +150,7 @@ export function drawApiServerBox(
 ): Piece {
   const hue = getColour('kube-apiserver')
   return createPiece(id, { x, y, w, h }, [
-    createRect(x, y, w, h, { r: 12, fill: boardFill, stroke: hue, width: 1.5 }),
+    createRect(x, y, w, h, { r: 12, fill: apiServerFill, stroke: hue, width: 1.5 }),
     createSymbol('kube-apiserver', x + 14, nameY - 10, 20, hue),
     createText(x + 40, nameY + 6.5, name, { size, fill: hue, weight: 650 }),
   ])

@@ -6,7 +6,7 @@ import type { Hue } from '../shapes.ts'
 import { drawBadge, getBadgeWidth } from '../component-badges.ts'
 import { createPiece } from '../drawing-pieces.ts'
 import {
-  boardFill,
+  apiServerFill,
   createCross,
   createPath,
   createRect,
@@ -49,7 +49,7 @@ export function drawRequestStages(
   )
   scenery.add(
     createPiece('api', { x: 0, y: top, w: 868, h: foot - top }, [
-      createRect(0, top, 868, foot - top, { r: 12, fill: boardFill, stroke: blue, width: 1.5 }),
+      createRect(0, top, 868, foot - top, { r: 12, fill: apiServerFill, stroke: blue, width: 1.5 }),
       createSymbol('kube-apiserver', 12, foot - 34, 18, blue),
       createText(34, foot - 19, translate({ key: 'scene.board.name' }), { fill: blue, weight: 650 }),
     ]),
@@ -112,7 +112,7 @@ export function drawRequestStages(
               )
             : []),
         ],
-        boardFill,
+        apiServerFill,
       ),
     )
     scenery.obstacles.push({ x, y: gateY, w, h: 66 })

@@ -6,7 +6,7 @@ import { drawApiServer } from '../cluster.ts'
 import { createPiece } from '../drawing-pieces.ts'
 import { drawCard } from '../object-cards.ts'
 import {
-  boardFill,
+  apiServerFill,
   createCross,
   createRect,
   createSymbol,
@@ -24,8 +24,8 @@ import { measureText } from '../text-metrics.ts'
 import { drawRevision, drawStatusError, noteSize, PieceCanvas } from './piece-canvas.ts'
 
 /** The API server with a lane per watch, and etcd below it with room for messages in between. */
-const board = { x: 0, y: 8, w: 868, h: 140 }
-const lanes = [board.y + 10, board.y + 82]
+const apiServer = { x: 0, y: 8, w: 868, h: 140 }
+const lanes = [apiServer.y + 10, apiServer.y + 82]
 const ground = { x: 0, y: 228, w: 868, h: 108 }
 const cell = { y: ground.y + 10, h: ground.h - 20 }
 
@@ -50,13 +50,13 @@ export function drawRevisionLog(
     inside?.program === 'tape' ? inside.watches.map(({ on }) => measureText(on, 18, 650)) : [],
   )
   const left = laneX + Math.ceil(Math.max(...on)) + 10
-  const step = Math.min(76, (board.w - 8 - left) / (Math.max(...numbers) - first + 1))
+  const step = Math.min(76, (apiServer.w - 8 - left) / (Math.max(...numbers) - first + 1))
   const getX = (number: number) => Math.round(left + (number - first) * step)
   const blue = getColour('kube-apiserver')
   const green = getColour('etcd')
 
   // Writes start at the server's name, since a watch only receives.
-  scenery.add(drawApiServer({ board, name }), { w: laneX - 16 })
+  scenery.add(drawApiServer({ apiServer, name }), { w: laneX - 16 })
   scenery.add(
     createPiece('etcd', ground, [
       createRect(ground.x, ground.y, ground.w, ground.h, {
@@ -79,7 +79,7 @@ export function drawRevisionLog(
     const hue = broken ? red : blue
     const end = getX(Math.max(...has)) + step + 14
     scenery.add(
-      createPiece(id, { ...board, y, h: noteSize.h }, [
+      createPiece(id, { ...apiServer, y, h: noteSize.h }, [
         createText(laneX, y + 20, translate({ key: 'scene.board.watches' }), { fill: hue }),
         createText(laneX, y + 41, on, { fill: hue, weight: 650 }),
         ...(broken
@@ -96,7 +96,7 @@ export function drawRevisionLog(
         drawRevision(`${id}/${number}`, getX(number) + (step - noteSize.w) / 2, y, number, names.get(number) ?? '', {
           isNew: got.includes(number),
           isPale: broken ?? false,
-          ground: boardFill,
+          ground: apiServerFill,
         }),
         {},
         true,
@@ -105,7 +105,7 @@ export function drawRevisionLog(
   })
   if (inside.card) {
     const { id, kind, name, field, number } = inside.card
-    const place = { x: Math.round(getX(number) + step / 2 - 70), y: board.y + board.h / 2 - 27, w: 140, h: 54 }
+    const place = { x: Math.round(getX(number) + step / 2 - 70), y: apiServer.y + apiServer.h / 2 - 27, w: 140, h: 54 }
     scenery.add(drawCard({ id, kind, name, field, by: 'kube-apiserver' }, place, true))
   }
   if (frame.refusal) scenery.add(drawStatusError(frame.refusal, 12, 197))

@@ -7,7 +7,7 @@ import { drawBadge, getBadgeWidth } from '../component-badges.ts'
 import { createPiece } from '../drawing-pieces.ts'
 import { drawNodeOutline } from '../node-outline.ts'
 import {
-  boardFill,
+  apiServerFill,
   createPath,
   createRect,
   createSymbol,
@@ -27,7 +27,7 @@ const node = { x: 708, y: 222, w: 150, h: 108 }
 
 /** Draws one watch from etcd to the API server and thousands from there, with one node enlarged. */
 export function drawWatchFanout(
-  { cache, watchers, crowd, near, told }: Localized<FanoutView>,
+  { cache, watchers, crowd, near, delivery }: Localized<FanoutView>,
   frame: LocalizedFrame,
   frames: readonly LocalizedFrame[],
   translate: Translate,
@@ -60,14 +60,17 @@ export function drawWatchFanout(
   )
   cache.forEach(({ number, name, state }, at) =>
     scenery.add(
-      drawRevision(`api/${number}`, getCellX(at), top + 8, number, name, { isNew: state === 'new', ground: boardFill }),
+      drawRevision(`api/${number}`, getCellX(at), top + 8, number, name, {
+        isNew: state === 'new',
+        ground: apiServerFill,
+      }),
     ),
   )
 
-  if (told) {
-    const from = getCellX(cache.findIndex(({ number }) => number === told.number)) + 34
+  if (delivery) {
+    const from = getCellX(cache.findIndex(({ number }) => number === delivery.number)) + 34
     const columns = Array.from({ length: Math.ceil(crowd.count / rows) }, (_, at) => crowdAt.x + 4 + at * pitch)
-    const text = translate({ key: 'scene.board.times', params: { count: told.times } })
+    const text = translate({ key: 'scene.board.times', params: { count: delivery.times } })
     const w = measureText(text) + 16
     const middle = (from + crowdAt.x + 200) / 2
     scenery.add(
@@ -89,7 +92,7 @@ export function drawWatchFanout(
         id,
         lines,
         { x: -10, y: crowdAt.y + at * 58, w: getBadgeWidth(lines), h: 44 },
-        { state: told ? 'lit' : 'pale', named: true },
+        { state: delivery ? 'lit' : 'pale', named: true },
       ),
     )
   })
@@ -102,8 +105,8 @@ export function drawWatchFanout(
   const [dotX, dotY] = [crowdAt.x + 4 + Math.floor(last / rows) * pitch, crowdAt.y + 4 + (last % rows) * pitch]
   scenery.add(
     createPiece('crowd', { ...crowdAt, w: 400, h: 190 }, [
-      createPath(dots, { stroke: told ? hue : edge, width: told ? 6 : 4.4 }),
-      createText(crowdAt.x, crowdAt.y + 186, crowd.who, { fill: told ? hue : soft, weight: 650 }),
+      createPath(dots, { stroke: delivery ? hue : edge, width: delivery ? 6 : 4.4 }),
+      createText(crowdAt.x, crowdAt.y + 186, crowd.who, { fill: delivery ? hue : soft, weight: 650 }),
       createPath(
         `M${dotX + 7} ${dotY - 2}L${node.x - 6} ${node.y + 6}M${dotX + 7} ` +
           `${dotY + 3}L${node.x - 6} ${node.y + node.h}`,

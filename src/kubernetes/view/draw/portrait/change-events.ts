@@ -12,7 +12,7 @@ import { drawNodeOutline } from '../node-outline.ts'
 import { cardHeight, drawCard } from '../object-cards.ts'
 import { POD_STYLES } from '../pods.ts'
 import {
-  boardFill,
+  apiServerFill,
   createPath,
   createRect,
   createSymbol,
@@ -42,14 +42,14 @@ export function drawPortraitChangeEvents(
   translate: Translate,
 ): PieceCanvas {
   const scenery = new PieceCanvas()
-  const boardName = translate({ key: 'scene.board.name' })
-  const cardAt = { x: api.x + 50 + measureText(boardName), w: 124 }
+  const apiServerName = translate({ key: 'scene.board.name' })
+  const cardAt = { x: api.x + 50 + measureText(apiServerName), w: 124 }
   const acting = listActiveIds(assignTurns(frame.messages))
   const all = frames.flatMap(({ inside }) => (inside?.program === 'news' ? inside.changes : []))
   const order = [...new Set(all.map(({ number }) => number))].sort((a, b) => b - a)
-  const etcdWidth = Math.max(120, getMaxTextWidth(all.map(({ says = '' }) => says)) + 72)
+  const etcdWidth = Math.max(120, getMaxTextWidth(all.map(({ label = '' }) => label)) + 72)
   const etcdBottom = pile.y + 6 + order.length * pile.step + pile.foot
-  scenery.add(drawApiServerBox('api', boardName, api))
+  scenery.add(drawApiServerBox('api', apiServerName, api))
   const getName = (writerId: Writer) => translate({ key: `scene.writer.${writerId}` })
   scenery.add(
     drawActorBadge(writer, writer, getName(writer), { x: cardAt.x, y: 0, w: cardAt.w }, acting.includes(writer)),
@@ -72,7 +72,7 @@ export function drawPortraitChangeEvents(
       createText(pile.x + 36, etcdBottom - 11, 'etcd', { weight: 650, fill: onGreen }),
     ]),
   )
-  for (const { number, says, state } of changes) {
+  for (const { number, label, state } of changes) {
     const place = {
       x: pile.x + 6,
       y: pile.y + 6 + order.indexOf(number) * pile.step,
@@ -83,10 +83,10 @@ export function drawPortraitChangeEvents(
     scenery.add(
       createPiece(`etcd/${number}`, place, [
         createRect(place.x, place.y, place.w, place.h, { r: 6, fill: paper, stroke: green, width: isNew ? 3 : 1 }),
-        createText(place.x + 10, place.y + 21, String(number), { weight: says ? 750 : 500, fill: says ? ink : soft }),
-        ...(says
+        createText(place.x + 10, place.y + 21, String(number), { weight: label ? 750 : 500, fill: label ? ink : soft }),
+        ...(label
           ? [
-              createText(place.x + 22 + measureText(String(number)), place.y + 21, says, {
+              createText(place.x + 22 + measureText(String(number)), place.y + 21, label, {
                 weight: isNew ? 650 : 500,
                 fill: isNew ? ink : soft,
               }),
@@ -96,7 +96,7 @@ export function drawPortraitChangeEvents(
     )
   }
   scenery.add(
-    { ...drawCard(object, { ...cardAt, y: api.y + 2, h: cardHeight.flat }, true), ground: boardFill },
+    { ...drawCard(object, { ...cardAt, y: api.y + 2, h: cardHeight.flat }, true), ground: apiServerFill },
     {},
     true,
   )

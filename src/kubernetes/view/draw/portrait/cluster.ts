@@ -1,5 +1,5 @@
 import type { Translate } from '../../../../locales/translate.ts'
-import type { BoardFrame } from '../../../scenes/frame.ts'
+import type { SceneFrame } from '../../../scenes/frame.ts'
 import type { Writer } from '../../../scenes/program-by-writer.ts'
 import type { LocalizedFrame, RenderedPart, StepDrawing } from '../drawing-pieces.ts'
 import type { Box } from '../shapes.ts'
@@ -9,7 +9,7 @@ import { renderPiece } from '../drawing-pieces.ts'
 import { localize } from '../localize.ts'
 import { assignTurns, listActiveIds, toIdList } from '../message-order.ts'
 import { dedupeVerbLabels, describeMessages } from '../scene.ts'
-import { boardFill, createRect, createSymbol, createText, getColour } from '../shapes.ts'
+import { apiServerFill, createRect, createSymbol, createText, getColour } from '../shapes.ts'
 import { gatherNodes, layOutWithStacking } from '../stack-overflowing-items.ts'
 import { measureText } from '../text-metrics.ts'
 import { width, wrapName } from './drawing-helpers.ts'
@@ -22,12 +22,12 @@ const toBadgeId = (id: string) => (writers[id as Writer] === 'kube-controller-ma
 
 function mergeControllers(frame: LocalizedFrame): LocalizedFrame {
   const statusTexts = new Map(
-    (frame.actors ?? []).flatMap(({ id, says }) => (says ? [[toBadgeId(id), says] as const] : [])),
+    (frame.actors ?? []).flatMap(({ id, label }) => (label ? [[toBadgeId(id), label] as const] : [])),
   )
   const actors = new Map(
     (frame.actors ?? []).map(({ id, state }) => {
-      const [sign, says] = [toBadgeId(id), statusTexts.get(toBadgeId(id))]
-      return [sign, { id: sign as Writer, ...(state && { state }), ...(says && { says }) }]
+      const [sign, label] = [toBadgeId(id), statusTexts.get(toBadgeId(id))]
+      return [sign, { id: sign as Writer, ...(state && { state }), ...(label && { label }) }]
     }),
   )
   return {
@@ -56,7 +56,7 @@ function drawTaggedApiServer({ x, y, w, h }: Box, place: Box, translate: Transla
       w,
       h: h + tag.height,
       shapes: [
-        createRect(x, y, w, h, { r: 12, fill: boardFill, stroke: hue, width: 1.5 }),
+        createRect(x, y, w, h, { r: 12, fill: apiServerFill, stroke: hue, width: 1.5 }),
         createRect(place.x, y + h, place.w, tag.height, { r: 6, fill: hue }),
         ...(place.w < getTagWidths(translate).w
           ? [createText(place.x + place.w / 2, y + h + 20, name, { anchor: 'middle', fill: on, weight: 650 })]
@@ -78,33 +78,35 @@ function getTagWidths(translate: Translate): { w: number; bare: number } {
 
 /** Draws cluster steps from top to bottom: components, rows of objects, nodes and external elements. */
 export function drawPortraitCluster(
-  frames: readonly BoardFrame[],
+  frames: readonly SceneFrame[],
   translate: Translate,
 ): { drawings: StepDrawing[]; height: number } {
   if (!frames.length) return { drawings: [], height: 0 }
   const localized = dedupeVerbLabels(frames.map(frame => mergeControllers(localize(frame, translate))))
-  const layout = layOutWithStacking(gatherNodes(localized, getMaxNodes(localized)), all =>
+  const stacked = layOutWithStacking(gatherNodes(localized, getMaxNodes(localized)), all =>
     layOutPortraitScene(all, { tag: getTagWidths(translate), translate }),
   )
-  const { plan, places, height } = layout
-  const drawings = layout.frames.map((frame, at): StepDrawing => {
+  const { layout, places, height } = stacked
+  const drawings = stacked.frames.map((frame, at): StepDrawing => {
     const sent = assignTurns(frames[at]!.messages as LocalizedFrame['messages'])
     const acting = listActiveIds(sent).findLast(
       id => toBadgeId(id) === 'kube-controller-manager' && id !== 'kube-controller-manager',
     )
     const signs = new Map(
-      [...plan.signs].map(([id, sign]) => {
+      [...layout.signs].map(([id, sign]) => {
         const name = translate({ key: `scene.writer.${id === 'kube-controller-manager' && acting ? acting : id}` })
-        return [id, { ...sign, lines: wrapName(name, plan.stage.sign.height > 44) }] as const
+        return [id, { ...sign, lines: wrapName(name, layout.stage.sign.height > 44) }] as const
       }),
     )
-    const { parts, lines } = drawCluster(frame, { ...plan, signs }, translate, createExtrasRenderer(places), width)
+    const { parts, lines } = drawCluster(frame, { ...layout, signs }, translate, createExtrasRenderer(places), width)
     return {
       index: frame.index,
       caption: frame.caption,
-      told: describeMessages(frame, translate),
-      onPaper: false,
-      parts: parts.map(part => (part.id === 'api' ? drawTaggedApiServer(plan.board, places.tag, translate) : part)),
+      altText: describeMessages(frame, translate),
+      isPrinted: false,
+      parts: parts.map(part =>
+        part.id === 'api' ? drawTaggedApiServer(layout.apiServer, places.tag, translate) : part,
+      ),
       lines,
     }
   })

@@ -26,7 +26,7 @@ const podsInRow = 6
 const order = ['kubectl', 'kube-controller-manager', 'kube-scheduler', 'cloud-controller-manager']
 
 export interface PortraitLayout {
-  plan: SceneLayout
+  layout: SceneLayout
   places: ExtrasLayout
   height: number
   hasRoom: boolean
@@ -37,16 +37,16 @@ export function layOutPortraitScene(
   { tag: tagWidths, translate }: { tag: { w: number; bare: number }; translate: Translate },
 ): PortraitLayout {
   const hasCloud = frames.some(({ cloud }) => cloud)
-  const hasRemarks = frames.some(({ actors = [] }) => actors.some(({ says }) => says))
+  const hasRemarks = frames.some(({ actors = [] }) => actors.some(({ label }) => label))
   const signTop = (hasCloud ? 40 + cloudLane : 0) + (hasRemarks ? REMARK_HEIGHT : 0)
   const { signs, height: signHeight } = layOutBadges(frames, signTop, translate)
-  const board = signs.size ? signTop + signHeight + lane : 0
+  const apiServer = signs.size ? signTop + signHeight + lane : 0
   const kind = getNodeArrangement(frames)
   const isFlat = kind !== 'plain' || hasCloud
   const ids = [...new Set(frames.flatMap(({ nodes = [] }) => nodes.map(({ id }) => id)))]
-  const { cards, bottom, hasRoom } = layOutCardRows(frames, board + edge, ids, isFlat)
-  const boardBox = { x: 0, y: board, w: width, h: Math.max(bottom + edge - board, 60) }
-  const under = board + boardBox.h + tag.height
+  const { cards, bottom, hasRoom } = layOutCardRows(frames, apiServer + edge, ids, isFlat)
+  const apiServerBox = { x: 0, y: apiServer, w: width, h: Math.max(bottom + edge - apiServer, 60) }
+  const under = apiServer + apiServerBox.h + tag.height
 
   const hangs = [...listHangingPods(frames)].flatMap(([id, pods]) => (pods.length ? [[id, pods] as const] : []))
   const hangingAt = under + 26 + podRadius
@@ -66,7 +66,7 @@ export function layOutPortraitScene(
   const { nodes, unit, pitch, bottom: floor } = layOutPortraitNodes(frames, top)
   const end = nodes.size ? floor : count ? hangingAt + podRadius + 30 : under + 4
   const { places, height } = layOutExtras(frames, {
-    board: boardBox,
+    apiServer: apiServerBox,
     tag: { ...tagWidths, h: tag.height },
     cards,
     nodes,
@@ -78,15 +78,15 @@ export function layOutPortraitScene(
     height,
     hasRoom,
     places,
-    plan: {
+    layout: {
       stage: {
         sign: { top: signTop, height: signHeight },
-        board,
+        apiServer,
         isFlat,
         node: { top, floor, width: 106, pitch },
         ...(kind === 'proxies' && { hasProxies: 'above' }),
       },
-      board: boardBox,
+      apiServer: apiServerBox,
       name: ['', ''],
       signs,
       cards,

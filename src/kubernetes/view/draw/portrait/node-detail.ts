@@ -10,7 +10,7 @@ import { toIdList } from '../message-order.ts'
 import { drawNodeOutline } from '../node-outline.ts'
 import { cardHeight, drawCard, getCardWidth } from '../object-cards.ts'
 import {
-  boardFill,
+  apiServerFill,
   createRect,
   createSymbol,
   createText,
@@ -23,7 +23,7 @@ import {
 import { measureText } from '../text-metrics.ts'
 import { width, wrapName } from './drawing-helpers.ts'
 
-const boardHeight = 66
+const apiServerHeight = 66
 const walls = { x: 4, y: 106, w: 316, h: 330 }
 /** From top to bottom: the kubelet, the runtime and the pod. */
 const [middle, kubeletTop, runtimeTop, podY] = [172, 122, 222, 356]
@@ -40,15 +40,15 @@ export function drawPortraitNodeDetail(
   const [kubelet, runtime] = [node, `${node}/containerd`]
   const isActive = (id: string) =>
     frame.messages?.some(({ from, to }) => [...toIdList(from), ...toIdList(to)].includes(id)) ?? false
-  const boardName = translate({ key: 'scene.board.name' })
-  scenery.add(drawApiServerBox('api', boardName, { x: 0, y: 0, w: width, h: boardHeight }))
+  const apiServerName = translate({ key: 'scene.board.name' })
+  scenery.add(drawApiServerBox('api', apiServerName, { x: 0, y: 0, w: width, h: apiServerHeight }))
   const cardW = Math.max(
     ...frames.map(({ inside }) => (inside?.program === 'machine' ? getCardWidth(inside.card, true) : 0)),
   )
   scenery.add(
     {
-      ...drawCard(object, { x: 54 + measureText(boardName), y: 6, w: cardW, h: cardHeight.flat }, true),
-      ground: boardFill,
+      ...drawCard(object, { x: 54 + measureText(apiServerName), y: 6, w: cardW, h: cardHeight.flat }, true),
+      ground: apiServerFill,
     },
     {},
     true,

@@ -24,15 +24,15 @@ export function drawPortraitObjectCopies(
 ): PieceCanvas {
   const scenery = new PieceCanvas()
   const maxHeight = Math.max(...people.map(({ paper }) => getObjectDetailHeight(paper.lines.length)))
-  const board = top + maxHeight + lane
+  const apiServer = top + maxHeight + lane
   const height = getObjectDetailHeight(stored.lines.length)
   scenery.add(
-    drawApiServerBox('api', translate({ key: 'scene.board.name' }), { x: 0, y: board, w: width, h: height + 12 }),
+    drawApiServerBox('api', translate({ key: 'scene.board.name' }), { x: 0, y: apiServer, w: width, h: height + 12 }),
   )
   scenery.add(
     drawObjectDetail(
       stored,
-      { x: (left + 12) / 2 + 36, y: board + 6, w: sheetWidth },
+      { x: (left + 12) / 2 + 36, y: apiServer + 6, w: sheetWidth },
       stored.state === 'new' ? 'ink' : undefined,
     ),
     {},
@@ -47,6 +47,6 @@ export function drawPortraitObjectCopies(
       true,
     )
   })
-  if (frame.refusal) scenery.add(drawWrappedStatusError(frame.refusal, board + height + 20))
+  if (frame.refusal) scenery.add(drawWrappedStatusError(frame.refusal, apiServer + height + 20))
   return scenery
 }

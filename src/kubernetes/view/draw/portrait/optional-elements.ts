@@ -41,7 +41,7 @@ export interface ExtrasLayout {
 }
 
 interface ExtrasContext {
-  board: Box
+  apiServer: Box
   tag: Pick<Box, 'w' | 'h'> & { bare: number }
   cards: ReadonlyMap<string, Box>
   nodes: ReadonlyMap<string, Box>
@@ -55,7 +55,7 @@ const pointsHeight = 236
 /** Places the optional elements, mostly below the nodes, and returns the view's height. */
 export function layOutExtras(
   frames: readonly LocalizedFrame[],
-  { board, tag, cards, nodes, hanging, end, signs }: ExtrasContext,
+  { apiServer, tag, cards, nodes, hanging, end, signs }: ExtrasContext,
 ): { places: ExtrasLayout; height: number } {
   const has = (isIn: (frame: LocalizedFrame) => unknown) => frames.some(frame => Boolean(isIn(frame)))
   const hasCloud = has(({ cloud }) => cloud)
@@ -122,24 +122,24 @@ export function layOutExtras(
     )
   return {
     places: {
-      tag: { ...tagAt, y: board.y + board.h, h: tag.h },
+      tag: { ...tagAt, y: apiServer.y + apiServer.h, h: tag.h },
       cloud: { x: cloudX, y: 0, w: width - cloudX - 4, h: 40 },
       balancer: { x: 112, y: balancer + 54, w: 190, h: 40 },
       visitor: hasCloud
         ? { x: 0, y: balancer + 48 }
         : { x: first.x + first.w * 0.72 - 16, y: visitorTop + visitorHeight - 36 },
-      memory: { x: width - 10, y: board.y + board.h },
+      memory: { x: width - 10, y: apiServer.y + apiServer.h },
       points: pointsTop,
       numbers,
       programs,
-      message: board.y + board.h + tag.h + 6,
+      message: apiServer.y + apiServer.h + tag.h + 6,
     },
     height: bottom,
   }
 }
 
 export function createExtrasRenderer(places: ExtrasLayout): ExtrasRenderer {
-  return (frame, plan, translate, put, obstacles) => {
+  return (frame, layout, translate, put, obstacles) => {
     obstacles.push(places.tag)
     if (frame.clock) put(drawClock(frame.clock, places.numbers))
     frame.figures?.forEach((each, at, { length }) => put(drawFigure(each, (at * width) / length, places.numbers)))
@@ -181,9 +181,9 @@ export function createExtrasRenderer(places: ExtrasLayout): ExtrasRenderer {
     }
     if (frame.points) {
       put(drawScoreTable(frame.points, translate, { x: 40, y: places.points, w: width - 80, h: pointsHeight }))
-      drawScoreLegend(frame, plan, translate).forEach(one => put(one))
+      drawScoreLegend(frame, layout, translate).forEach(one => put(one))
     }
-    if (frame.message) put(drawStatusMessage(frame.message, plan, places.message))
+    if (frame.message) put(drawStatusMessage(frame.message, layout, places.message))
     if (frame.programs) {
       put(
         drawNodeComponents(
@@ -192,7 +192,7 @@ export function createExtrasRenderer(places: ExtrasLayout): ExtrasRenderer {
           places.programs,
         ),
       )
-      plan.nodes.forEach((place, id) => put(drawComponentSymbols(`${id}/programs`, frame.programs!, place)))
+      layout.nodes.forEach((place, id) => put(drawComponentSymbols(`${id}/programs`, frame.programs!, place)))
     }
   }
 }

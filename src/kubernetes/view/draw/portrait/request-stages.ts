@@ -7,7 +7,7 @@ import { drawBadge } from '../component-badges.ts'
 import { createPiece } from '../drawing-pieces.ts'
 import { drawObjectDetail, getObjectDetailHeight, PieceCanvas } from '../internals/piece-canvas.ts'
 import {
-  boardFill,
+  apiServerFill,
   createCross,
   createPath,
   createRect,
@@ -59,7 +59,7 @@ export function drawPortraitRequestStages(
   )
   scenery.add(
     createPiece('api', { x: 0, y: top, w: width, h: bottom - top }, [
-      createRect(0, top, width, bottom - top, { r: 12, fill: boardFill, stroke: blue, width: 1.5 }),
+      createRect(0, top, width, bottom - top, { r: 12, fill: apiServerFill, stroke: blue, width: 1.5 }),
       createSymbol('kube-apiserver', 14, bottom - 31, 18, blue),
       createText(38, bottom - 16, translate({ key: 'scene.board.name' }), { fill: blue, weight: 650 }),
     ]),
@@ -103,7 +103,7 @@ export function drawPortraitRequestStages(
               ? createCross(x, middle)
               : []),
         ],
-        boardFill,
+        apiServerFill,
       ),
       {},
       true,

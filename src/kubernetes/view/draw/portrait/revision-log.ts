@@ -7,7 +7,7 @@ import { drawRevision, noteSize, PieceCanvas } from '../internals/piece-canvas.t
 import { assignTurns, toIdList } from '../message-order.ts'
 import { cardHeight, drawCard } from '../object-cards.ts'
 import {
-  boardFill,
+  apiServerFill,
   createCross,
   createRect,
   createSymbol,
@@ -24,7 +24,7 @@ import { drawWrappedStatusError, width } from './drawing-helpers.ts'
 
 const [head, row] = [76, 51]
 const etcd = { x: 0, w: 130 }
-const board = { x: 222, w: width - 222 }
+const apiServer = { x: 222, w: width - 222 }
 
 /** Each change has a row, so a message with several receivers becomes one message per row. */
 export function splitMessagesByRow(frame: LocalizedFrame): LocalizedFrame {
@@ -67,10 +67,10 @@ export function drawPortraitRevisionLog(
 
   // Writes start at the server's border, in the change's row.
   scenery.add(
-    createPiece('api', { x: board.x, y: 0, w: board.w, h: bottom }, [
-      createRect(board.x, 0.75, board.w - 1, bottom, { r: 12, fill: boardFill, stroke: blue, width: 1.5 }),
-      createSymbol('kube-apiserver', board.x + 12, 9, 18, blue),
-      createText(board.x + 36, 24, translate({ key: 'scene.board.name' }), { fill: blue, weight: 650 }),
+    createPiece('api', { x: apiServer.x, y: 0, w: apiServer.w, h: bottom }, [
+      createRect(apiServer.x, 0.75, apiServer.w - 1, bottom, { r: 12, fill: apiServerFill, stroke: blue, width: 1.5 }),
+      createSymbol('kube-apiserver', apiServer.x + 12, 9, 18, blue),
+      createText(apiServer.x + 36, 24, translate({ key: 'scene.board.name' }), { fill: blue, weight: 650 }),
     ]),
     { y: head, h: bottom - head },
   )
@@ -86,9 +86,9 @@ export function drawPortraitRevisionLog(
   // The busiest watch goes next to etcd, which keeps the path to the other clear.
   const watches = inside.watches.toReversed()
   const needed = watches.map(({ on }) => Math.max(92, measureText(on)))
-  const spacing = (board.w - needed.reduce((sum, w) => sum + w, 0)) / watches.length
+  const spacing = (apiServer.w - needed.reduce((sum, w) => sum + w, 0)) / watches.length
   watches.forEach(({ id, on, has, got = [], broken }, at) => {
-    const x = board.x + needed.slice(0, at).reduce((sum, w) => sum + w + spacing, 0)
+    const x = apiServer.x + needed.slice(0, at).reduce((sum, w) => sum + w + spacing, 0)
     const column = needed[at]! + spacing
     const middle = x + column / 2
     const hue = broken ? red : blue
@@ -114,7 +114,7 @@ export function drawPortraitRevisionLog(
         drawRevision(`${id}/${number}`, middle - noteSize.w / 2, getY(number), number, names.get(number) ?? '', {
           isNew: got.includes(number),
           isPale: broken ?? false,
-          ground: boardFill,
+          ground: apiServerFill,
         }),
         {},
         true,
@@ -131,7 +131,7 @@ export function drawPortraitRevisionLog(
     scenery.add(
       drawCard(
         { id, kind, name, field, by: 'kube-apiserver' },
-        { x: board.x + 12, y: getY(number) - 3, w: 140, h: cardHeight.flat },
+        { x: apiServer.x + 12, y: getY(number) - 3, w: 140, h: cardHeight.flat },
         true,
       ),
     )

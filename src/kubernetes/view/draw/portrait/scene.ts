@@ -1,5 +1,5 @@
 import type { Translate } from '../../../../locales/translate.ts'
-import type { BoardFrame } from '../../../scenes/frame.ts'
+import type { SceneFrame } from '../../../scenes/frame.ts'
 import type { LocalizedFrame, StepDrawing } from '../drawing-pieces.ts'
 import type { PieceCanvas } from '../internals/piece-canvas.ts'
 import { drawChart } from '../charts/index.ts'
@@ -24,7 +24,7 @@ export interface PortraitScene {
 }
 
 /** Draws a scene for a portrait phone, stacking what a slide shows side by side. */
-export function drawPortraitScene(frames: readonly BoardFrame[], translate: Translate): PortraitScene {
+export function drawPortraitScene(frames: readonly SceneFrame[], translate: Translate): PortraitScene {
   const localized = frames.map((frame): LocalizedFrame => localize(frame, translate))
   const viewWidth = frames.some(({ inside }) => inside?.program === 'members') ? membersWidth : width
   const cluster = drawPortraitCluster(
@@ -36,8 +36,8 @@ export function drawPortraitScene(frames: readonly BoardFrame[], translate: Tran
     .map((frame): StepDrawing => ({
       index: frame.index,
       caption: frame.caption,
-      told: describeMessages(frame, translate),
-      onPaper: false,
+      altText: describeMessages(frame, translate),
+      isPrinted: false,
       ...(frame.chart
         ? drawChart(frame, localized, translate, viewWidth)
         : drawInternals(frame.inside?.program === 'tape' ? splitMessagesByRow(frame) : frame, localized, translate, {

@@ -6,7 +6,17 @@ import { drawBadge, getBadgeWidth } from '../component-badges.ts'
 import { createPiece } from '../drawing-pieces.ts'
 import { drawApiServerBox, drawRevision, PieceCanvas } from '../internals/piece-canvas.ts'
 import { addZoomedNode } from '../internals/watch-fanout.ts'
-import { boardFill, createPath, createRect, createSymbol, createText, edge, getColour, paper, soft } from '../shapes.ts'
+import {
+  apiServerFill,
+  createPath,
+  createRect,
+  createSymbol,
+  createText,
+  edge,
+  getColour,
+  paper,
+  soft,
+} from '../shapes.ts'
 import { measureText } from '../text-metrics.ts'
 import { width } from './drawing-helpers.ts'
 
@@ -18,7 +28,7 @@ const node = { x: 290, y: 392, w: 138, h: 108 }
 
 /** Draws one watch from etcd to the API server and thousands from there, with one node enlarged. */
 export function drawPortraitWatchFanout(
-  { cache, watchers, crowd, near, told }: Localized<FanoutView>,
+  { cache, watchers, crowd, near, delivery }: Localized<FanoutView>,
   frame: LocalizedFrame,
   frames: readonly LocalizedFrame[],
   translate: Translate,
@@ -46,7 +56,7 @@ export function drawPortraitWatchFanout(
     scenery.add(
       drawRevision(`api/${number}`, getCellX(at), api.y + 8, number, name, {
         isNew: state === 'new',
-        ground: boardFill,
+        ground: apiServerFill,
       }),
     ),
   )
@@ -57,9 +67,9 @@ export function drawPortraitWatchFanout(
     const name = translate({ key: `scene.writer.${id}` })
     return { id, name, w: getBadgeWidth([name]) - 14 }
   })
-  if (told) {
-    const [from, below] = [getCellX(cache.findIndex(({ number }) => number === told.number)) + 34, api.y + api.h]
-    const text = translate({ key: 'scene.board.times', params: { count: told.times } })
+  if (delivery) {
+    const [from, below] = [getCellX(cache.findIndex(({ number }) => number === delivery.number)) + 34, api.y + api.h]
+    const text = translate({ key: 'scene.board.times', params: { count: delivery.times } })
     const w = measureText(text) + 16
     const targets = [...columns.map(x => [x, crowdAt.y - 5]), ...signs.map((_, at) => [60 + at * 60, watchersAt.y])]
     scenery.add(
@@ -72,7 +82,7 @@ export function drawPortraitWatchFanout(
   }
   signs.forEach(({ id, name, w }, at) => {
     const place = { x: 0, y: watchersAt.y + at * watchersAt.step, w, h: watchersAt.step }
-    const one = drawBadge(id, [name], place, { state: told ? 'lit' : 'pale', named: true })
+    const one = drawBadge(id, [name], place, { state: delivery ? 'lit' : 'pale', named: true })
     scenery.add(
       { ...one, shapes: [createRect(0, place.y, w, place.h, { r: 0, fill: paper }), ...one.shapes] },
       {},
@@ -89,8 +99,8 @@ export function drawPortraitWatchFanout(
   const bottom = crowdAt.y + rows * pitch
   scenery.add(
     createPiece('crowd', { ...crowdAt, w: node.x - 8, h: rows * pitch + 30 }, [
-      createPath(dots, { stroke: told ? hue : edge, width: told ? 6 : 4.4 }),
-      createText(crowdAt.x, bottom + 20, crowd.who, { fill: told ? hue : soft, weight: 650 }),
+      createPath(dots, { stroke: delivery ? hue : edge, width: delivery ? 6 : 4.4 }),
+      createText(crowdAt.x, bottom + 20, crowd.who, { fill: delivery ? hue : soft, weight: 650 }),
       createPath(
         `M${dotX + 6} ${dotY - 3}L${node.x - 4} ${node.y + 6}M${dotX + 6} ` +
           `${dotY + 3}L${node.x - 4} ${node.y + node.h}`,

@@ -66,6 +66,7 @@ it.each([
     '<u>old</u> we \\_\\_\\_\\_\\_\\_ home',
   ],
   ['highlights', paragraph(run('a ') + run('b', '<w:highlight w:val="yellow"/>')), 'a <mark>b</mark>'],
+  ['text with a white highlight plain', paragraph(run('a ') + run('b', '<w:highlight w:val="white"/>')), 'a b'],
   ['emphasis inside a number', paragraph(run('3') + run('4', '<w:i/>') + run('5')), '3<em>4</em>5'],
   [
     'tab columns',

@@ -256,3 +256,19 @@ it('does not enlarge code so much that a multi-line comment wraps', () => {
   const [slide] = compileTopic(`\`\`\`go\n${`// ${'word '.repeat(15)}\n`.repeat(2)}open()\n\`\`\``).slides
   expect(slide!.props.codeSize ?? 16).toBeLessThanOrEqual(18)
 })
+
+it.each([
+  ['highlighted text', '<mark>Visual Studio is an editor that we use.</mark>'],
+  ['italic text', '_Visual Studio is an editor that we use._'],
+  ['a sentence about the author', 'Ann Lee chose an editor that we use.'],
+])('doesn’t take a last section with only %s for a biography', (_, text) => {
+  const { slides } = compile(`---\nauthor: Ann Lee\n---\n# Title\n\n## Start\n\nHello.\n\n## Tools\n\n${text}\n`, { file: 'a.md' })
+  expect(toPlainText(slides.find(({ id }) => id === 'tools')?.body ?? [])).toContain('an editor that we use')
+})
+
+it.each(['mark', 'u'])('doesn’t take <%s> for the italics of a biography or a credit', tag => {
+  for (const text of ['Visual Studio is an editor.', 'Pictures from the trip are due.']) {
+    const { slides } = compile(`# Title\n\n## Tools\n\nHello.\n\n<${tag}>${text}</${tag}>\n`, { file: 'a.md' })
+    expect(toPlainText(slides.flatMap(({ body }) => body))).toContain(text)
+  }
+})

@@ -64,7 +64,7 @@ function readFormat(run: Element, paragraphStyles: Element[], { styles }: WordCo
   const inherited = paragraphStyles.map(style => findChild(style, 'w:rPr'))
   const all = [...own, ...inherited, styles.defaults]
   const isOn = (name: string, sources = own) => readToggle(findProperty(sources, name)) === true
-  const isSet = (name: string) => (readValue(findProperty(own, name)) ?? 'none') !== 'none'
+  const isSet = (name: string, blank = 'none') => !['none', blank].includes(readValue(findProperty(own, name)) ?? 'none')
   const font = readFont(all)
   const bodyFont = readFont([...styles.getChain(undefined).map(style => findChild(style, 'w:rPr')), styles.defaults])
   const position = readScript(run, own)
@@ -74,7 +74,8 @@ function readFormat(run: Element, paragraphStyles: Element[], { styles }: WordCo
     em: isOn('w:i'),
     del: isOn('w:strike', all) || isOn('w:dstrike', all),
     u: isSet('w:u'),
-    mark: isSet('w:highlight') || isColourful(getAttribute(findProperty(own, 'w:shd'), 'w:fill')?.value),
+    // Text pasted into Google Docs often has a white highlight, which nobody sees.
+    mark: isSet('w:highlight', 'white') || isColourful(getAttribute(findProperty(own, 'w:shd'), 'w:fill')?.value),
     sup: position === 'superscript',
     sub: position === 'subscript',
   }

@@ -165,13 +165,12 @@ const RE_CREDIT =
 
 /** Whether a paragraph below an image is its caption: numbered, emphasized, or marked as one in HTML. */
 export function isCaption(block: RootContent): block is Paragraph {
-  const [only, ...rest] = block.type === 'paragraph' ? block.children : []
-  return (
-    block.type === 'paragraph' &&
-    (block.data?.caption === true ||
-      (only?.type === 'emphasis' && rest.length === 0) ||
-      RE_FIGURE.test(toPlainText(block)))
-  )
+  return block.type === 'paragraph' && (block.data?.caption === true || isItalic(block) || RE_FIGURE.test(toPlainText(block)))
+}
+
+/** Whether a whole paragraph is in italics. Highlights and underlines are `emphasis` nodes too, with an `hName`. */
+export function isItalic({ children: [only, ...rest] }: Paragraph): boolean {
+  return only?.type === 'emphasis' && !only.data?.hName && rest.length === 0
 }
 
 /** Whether a caption only credits the image's author. */

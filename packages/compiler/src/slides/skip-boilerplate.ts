@@ -1,7 +1,7 @@
 /** Finds text that is about the article rather than its subject. It stays in the notes and the reading view. */
 import type { Paragraph, RootContent } from 'mdast'
 import type { Section } from '../sections/section.ts'
-import { isImageBlock, isNavigation, isNotesOnly } from '../markdown/blocks.ts'
+import { isImageBlock, isItalic, isNavigation, isNotesOnly } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { isProse } from '../prose/excerpts.ts'
 import { countWords } from '../prose/terms.ts'
@@ -13,6 +13,7 @@ const NAME = String.raw`\p{Lu}[\p{L}.'’-]*(?: [\p{L}.'’-]+){0,2} \p{Lu}[\p{L
 const RE_NAME = new RegExp(`^(?:${NAME})$`, 'u')
 const RE_BIOGRAPHY = new RegExp(`^(?:${NAME}) is (?:an?|the) `, 'u')
 const RE_BIOGRAPHY_HEADING = /^about (?:me|the authors?)$/i
+const RE_AUTHOR_HEADING = /^about$|\b(?:authors?|auteure?s?|autor(?:en|es|in)?|bio(?:graphy)?)\b/i
 const RE_REPUBLISHED =
   /\b(?:this|the) (?:blog )?(?:post|article|piece)\b.{1,20}\b(?:(?:first|originally) (?:appeared|published|posted)|cross-?posted|republished)|^\W*(?:originally (?:appeared|published|posted)|cross-?posted|republished) (?:on|at|in|from|by)\b/i
 /** Bylines and republication notes are among this many blocks at the start or the end of an article. */
@@ -54,10 +55,19 @@ function isRepublicationNote(block: RootContent): boolean {
 function isBiography(block: RootContent, authors: string[]): boolean {
   if (!isProse(block)) return false
   const text = toPlainText(block)
-  const isItalic = block.children.length === 1 && block.children[0]?.type === 'emphasis'
   return (
-    authors.some(name => name.includes(' ') && text.startsWith(`${name} `)) || (isItalic && RE_BIOGRAPHY.test(text))
+    authors.some(name => name.includes(' ') && text.startsWith(`${name} `)) || (isItalic(block) && RE_BIOGRAPHY.test(text))
   )
+}
+
+/** Whether a block is all that its heading has, so that skipping it would drop a topic. */
+function isWholeTopic(block: RootContent, sections: Section[], authors: string[]): boolean {
+  return sections.some(({ title, level, blocks }) => {
+    if (level === 0 || !blocks.includes(block)) return false
+    const heading = toPlainText(title)
+    const isAboutAuthor = RE_AUTHOR_HEADING.test(heading) || authors.includes(heading)
+    return !isAboutAuthor && blocks.every(other => isNotesOnly(other) || isBiography(other, authors))
+  })
 }
 
 /**
@@ -79,7 +89,7 @@ export function skipBoilerplate(
   const skipped = new Set([
     byline,
     ...[...opening, ...closing].filter(isRepublicationNote),
-    ...closing.filter(block => isBiography(block, authors)),
+    ...closing.filter(block => isBiography(block, authors) && !isWholeTopic(block, sections, authors)),
     // In a talk, "About me" near the start is a slide.
     ...sections
       .slice(1)

@@ -2,6 +2,7 @@ import { mount } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { h, nextTick, ref } from 'vue'
 import Bullets from '../../src/slidev/client/layouts/bullets.vue'
+import PictureText from '../../src/slidev/client/layouts/picture-text.vue'
 import Question from '../../src/slidev/client/layouts/question.vue'
 import Stack from '../../src/slidev/client/layouts/stack.vue'
 
@@ -59,6 +60,16 @@ it.each([
   expect(getHiddenItems(slide)).toEqual([])
   isPrintMode.value = false
   delete frontmatter.itemClicks
+})
+
+it('reveals the items of a list below the title, beside an image', async () => {
+  clicks.value = 1
+  Object.assign(frontmatter, { itemClicks: 2, caption: 1 })
+  const slide = mount(PictureText, { slots })
+  await nextTick()
+  delete frontmatter.itemClicks
+  delete frontmatter.caption
+  expect(getHiddenItems(slide)).toEqual(['Bob'])
 })
 
 it('reveals the blocks after each pause on a click, and all in print', async () => {

@@ -145,6 +145,7 @@ export const LAYOUTS = {
     matches: hasTextBesideImage,
     fit: 'text',
     getTextBox: getColumnBox,
+    hasList: true,
     slot: 'picture',
   }),
   'picture': defineLayout({

@@ -266,6 +266,20 @@ describe('a comment that begins with slide:', () => {
     ])
   })
 
+  it('reveals the items of a list beside an image', () => {
+    const source = '# Title\n\n## A\n\n<!-- slide: incremental -->\n\n- one\n- two\n\n![Pond](a.png)'
+    const { slides, warnings } = compile(source, { file: 'a.md', findImage: url => ({ url, width: 640, height: 480 }) })
+    expect(slides[1]).toMatchObject({ layout: 'picture-text', props: { itemClicks: 2 } })
+    expect(warnings).toEqual([])
+  })
+
+  it('doesn’t say that there is no list if the layout can’t reveal it', () => {
+    const column = '::: column\n\n- a\n- b\n\n:::\n\n'
+    expect(getWarnings(`## A\n\n<!-- slide: incremental -->\n\n:::: columns\n\n${column}${column}::::`)).toEqual([
+      expect.stringContaining('this layout shows its list all at once'),
+    ])
+  })
+
   it('applies to the closing slide after end', () => {
     const article = '## A\n\none\n\n<!-- slide: end Your turn -->\n<!-- note: Wait. -->'
     expect(toPlainText(compileDeck(article).slides.at(-1)!.title)).toBe('Your turn')

@@ -86,7 +86,7 @@ function divideBlocks() {
   return { caption: blocks.slice(0, caption), body: blocks.slice(caption, end), closing: blocks.slice(end) }
 }
 
-const Caption: FunctionalComponent = () => divideBlocks().caption.map(preventHyphenBreaks)
+const Caption: FunctionalComponent = () => divideBlocks().caption.map(node => preventHyphenBreaks(withClicks(node)))
 const Rest: FunctionalComponent = () =>
   divideBlocks().body.map(node => preventHyphenBreaks(formatTable(withClicks(format(node)))))
 const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyphenBreaks)

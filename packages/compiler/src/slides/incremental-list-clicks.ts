@@ -1,12 +1,14 @@
 import type { List } from 'mdast'
 import type { Article } from '../article/read-article.ts'
 import type { Slide } from '../slide.ts'
+import { getSlideBlocks } from '../fit/merge-slides.ts'
 import { LAYOUTS } from '../layouts.ts'
 
 /** Sets the click count of slides with an incremental list. Warns about `slide: incremental` without a list. */
 export function addItemClicks(slides: Slide[], { meta, report }: Pick<Article, 'meta' | 'report'>): Slide[] {
-  const countItems = ({ layout, body }: Slide) =>
-    LAYOUTS[layout].hasList ? body.find((block): block is List => block.type === 'list')?.children.length : undefined
+  // An illustration beside a list has its own clicks.
+  const countItems = ({ layout, body, slots }: Slide) =>
+    LAYOUTS[layout].hasList && !slots.some(({ markup }) => markup) ? body.find((block): block is List => block.type === 'list')?.children.length : undefined
   const withList = new Set(slides.flatMap(slide => (countItems(slide) ? [slide.id] : [])))
   const warned = new Set<string>()
   return slides.map(slide => {
@@ -18,9 +20,13 @@ export function addItemClicks(slides: Slide[], { meta, report }: Pick<Article, '
     } = slide
     if (slide.config.incremental && !withList.has(id) && !warned.has(id)) {
       warned.add(id)
+      const hasList = slides.some(other => other.id === id && getSlideBlocks(other).some(({ type }) => type === 'list'))
+      const reason = hasList
+        ? 'this layout shows its list all at once. Give the list a slide of its own'
+        : 'there is no list to reveal here. Add one'
       report.warn(
         source.first,
-        'slide: incremental has no effect: there is no list to reveal here. Add one, or remove the directive',
+        `slide: incremental has no effect: ${reason}, or remove the directive`,
         'directive-not-applied',
       )
     }

@@ -46,6 +46,11 @@ it('embeds a file beside the article, and puts the captions in the notes', async
   expect(text).toMatch(/Le scheduler affecte solo à\snode-1/)
 })
 
+it('watches the files that a block reads', async () => {
+  const { dependencies } = await compileBlock('kubectl apply -f pod.yaml', { 'pod.yaml': POD })
+  expect(dependencies).toContainEqual(expect.stringMatching(/post[\\/]pod\.yaml$/))
+})
+
 it.each([
   ['kubectl apply -f web.yaml', 8, 'no file "web.yaml". Add title="web.yaml"'],
   ['kubectl apply -f ../outside.yaml', 8, 'no file "../outside.yaml"'],

@@ -169,6 +169,59 @@ it('shows all of an exercise’s text', async () => {
   for (const step of steps) expect(slides).toContain(step)
 })
 
+it('shows all of an exercise in an alert box', async () => {
+  const steps = Array.from({ length: 12 }, (_, at) => `Then compute the value number ${at} from the table of stations.`)
+  const box = `<div class="alert alert-success">\n  <b>EXERCISE</b>: ${steps.join('\n')}\n</div>`
+  const { slides } = compile((await importCells(markdown(box))).text, { file: 'a.md' })
+  for (const step of steps) expect(JSON.stringify(slides.map(({ body }) => body))).toContain(step)
+})
+
+it('shows all of an exercise that continues in the next cell', async () => {
+  const steps = Array.from({ length: 12 }, (_, at) => `Then compute the value number ${at} from the table of stations.`)
+  const { text } = await importCells(
+    markdown('### Exercise'),
+    markdown(steps.join(' ')),
+    markdown('### Next'),
+    markdown('Done.'),
+  )
+  for (const step of steps) expect(compileSlides(text).join()).toContain(step)
+  expect(text).toMatch(/\n\nDone\./)
+})
+
+it('keeps a marked slide with a fragment whole, even if it opens a part', async () => {
+  const part = (name: string) => [
+    markdown(`## ${name}\n\nFirst, some context.`, slideType('slide')),
+    markdown('Then the point.', slideType('fragment')),
+    markdown('### Detail\n\nText.', slideType('subslide')),
+  ]
+  const { slides } = compile((await importCells(...part('One'), ...part('Two'))).text, { file: 'a.md' })
+  expect(slides.filter(({ id }) => id === 'one')).toMatchObject([{ props: { blockClicks: [1] } }])
+})
+
+it('keeps a cell whole between a long introduction and a credit', async () => {
+  const table = `<table><tr><th>n</th></tr>${'<tr><td>42</td></tr>'.repeat(5)}</table>`
+  const { text } = await importCells(
+    markdown(`### Frame\n\n${'A frame has columns and rows. '.repeat(4)}`, slideType('slide')),
+    code('import io\n\nframe = load()\nframe', [display({ 'text/html': table })]),
+    markdown('*Source: the weather service*'),
+    markdown('### Next\n\nText.', slideType('slide')),
+  )
+  expect(compileSlides(text).find(slide => slide.includes('load()'))).toContain('| 42 |')
+})
+
+it('tells the layout that a slide has only output', async () => {
+  const { text } = await importCells(
+    code('run()', [print('done')], { tags: ['remove-input'] }),
+    markdown('## Code'),
+    code('run()'),
+  )
+  expect(
+    compile(text, { file: 'a.md' })
+      .slides.slice(1, -1)
+      .map(({ props }) => props.cellOutput),
+  ).toEqual([true, undefined])
+})
+
 it('reads macros, and nothing else, from a skipped cell', async () => {
   const hidden = markdown('ZQ $\\newcommand{\\vel}{\\mathbf{v}}$ and $ZQ$', slideType('skip'))
   const { text } = await importFile(

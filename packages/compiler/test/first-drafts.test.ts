@@ -262,7 +262,9 @@ it.each([
   ['italic text', '_Visual Studio is an editor that we use._'],
   ['a sentence about the author', 'Ann Lee chose an editor that we use.'],
 ])('doesn’t take a last section with only %s for a biography', (_, text) => {
-  const { slides } = compile(`---\nauthor: Ann Lee\n---\n# Title\n\n## Start\n\nHello.\n\n## Tools\n\n${text}\n`, { file: 'a.md' })
+  const { slides } = compile(`---\nauthor: Ann Lee\n---\n# Title\n\n## Start\n\nHello.\n\n## Tools\n\n${text}\n`, {
+    file: 'a.md',
+  })
   expect(toPlainText(slides.find(({ id }) => id === 'tools')?.body ?? [])).toContain('an editor that we use')
 })
 

@@ -9,7 +9,7 @@ const toSet = (names: string) => new Set(names.split(/\s+/))
 const SLIDEV_KEYS = toSet(`clickAnimation clicks clicksStart disabled dragPos hide hideInToc lang layout level name
   preload routeAlias timesplit title transition zoom`)
 const LAYOUT_PROPS = toSet('background backgroundSize image layoutClass scale url')
-const PODIUM_KEYS = toSet(`actor articleNotes authors blockClicks caption captioned chapter clock clockSays
+const PODIUM_KEYS = toSet(`actor articleNotes authors blockClicks caption captioned cellOutput chapter clock clockSays
   closing codeFile codeSize columns credit date denseCode description formulaScale framed gallery grid itemClicks
   kicker kind missing nameSize night opensChapter parts pictureWidth section size source subtitle textSize titleSize
   updated`)

@@ -97,6 +97,7 @@ export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
   const blocks: string[] = []
   const isSlideshow = cells.filter(cell => RE_SLIDE.test(cell.metadata.slideshow?.slide_type ?? '')).length > 1
   const macros: string[] = []
+  const exercise = { isInExercise: false }
   let startsSlide = true
   for (const [index, cell] of removeHiddenContent(cells, execute).entries()) {
     context.warnings.place = index + (frontmatter ? 2 : 1)
@@ -106,7 +107,7 @@ export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
     if (cell.cell_type === 'markdown' && cell.source === '') macros.push(extractMacros(cells[index]?.source ?? ''))
     if (cell.cell_type === 'markdown' && type !== 'notes') {
       markdown = demoteHeadings(markdown, !isSlideshow || blocks.length === 0 ? 'all' : startsSlide ? 'first' : 'none')
-      if (!isSlideshow) markdown = pinExerciseText(markdown)
+      if (!isSlideshow) markdown = pinExerciseText(markdown, exercise)
     }
     markdown = markdown.replace(/^\n+/, '').trimEnd()
     if (markdown === '') continue

@@ -64,7 +64,8 @@ function readFormat(run: Element, paragraphStyles: Element[], { styles }: WordCo
   const inherited = paragraphStyles.map(style => findChild(style, 'w:rPr'))
   const all = [...own, ...inherited, styles.defaults]
   const isOn = (name: string, sources = own) => readToggle(findProperty(sources, name)) === true
-  const isSet = (name: string, blank = 'none') => !['none', blank].includes(readValue(findProperty(own, name)) ?? 'none')
+  const isSet = (name: string, blank = 'none') =>
+    !['none', blank].includes(readValue(findProperty(own, name)) ?? 'none')
   const font = readFont(all)
   const bodyFont = readFont([...styles.getChain(undefined).map(style => findChild(style, 'w:rPr')), styles.defaults])
   const position = readScript(run, own)

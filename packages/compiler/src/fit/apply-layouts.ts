@@ -18,7 +18,7 @@ export function applyLayouts(fitted: Slide[], context: FitContext): Slide[] {
   return slides
 }
 
-/** Tells the layout's component how many blocks are its caption and its closing line. */
+/** Tells the layout's component how many blocks are its caption and its closing line, and whether it shows only output. */
 function addFrameProps(slide: Slide): Slide {
   const { body, slots, props } = slide
   if (slots.some(({ markup }) => markup)) return slide
@@ -31,7 +31,8 @@ function addFrameProps(slide: Slide): Slide {
   const { caption: _, closing: __, ...others } = props
   const used = Object.fromEntries(Object.entries(counts).flatMap(([key, count]) => (count ? [[key, count]] : [])))
   const image = slots.length === 1 ? getImageProps(slots.flatMap(({ nodes }) => nodes)) : {}
-  return { ...slide, props: { ...others, ...used, ...image } }
+  const isOutput = figures.length > 0 && figures.every(block => block.type === 'code' && block.meta === 'output')
+  return { ...slide, props: { ...others, ...used, ...image, ...(isOutput && { cellOutput: true }) } }
 }
 
 function reportUnmetRequests(slides: Slide[], { report }: FitContext): void {

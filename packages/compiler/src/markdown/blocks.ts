@@ -165,7 +165,10 @@ const RE_CREDIT =
 
 /** Whether a paragraph below an image is its caption: numbered, emphasized, or marked as one in HTML. */
 export function isCaption(block: RootContent): block is Paragraph {
-  return block.type === 'paragraph' && (block.data?.caption === true || isItalic(block) || RE_FIGURE.test(toPlainText(block)))
+  return (
+    block.type === 'paragraph' &&
+    (block.data?.caption === true || isItalic(block) || RE_FIGURE.test(toPlainText(block)))
+  )
 }
 
 /** Whether a whole paragraph is in italics. Highlights and underlines are `emphasis` nodes too, with an `hName`. */

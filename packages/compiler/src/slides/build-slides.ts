@@ -107,9 +107,11 @@ function buildSlidesFromBlocks(
       ? []
       : [createSlide(section, config, { layout: 'section' }, section)]
   }
+  // A divider can't reveal text on a click.
+  const hasPause = blocks.slice(1).some(({ data }) => data?.follows === 'pause')
   if (
     !illustration &&
-    (getRole(config) === 'divider' || (structure.hasParts && isPartOpener(section, blocks, structure)))
+    (getRole(config) === 'divider' || (structure.hasParts && !hasPause && isPartOpener(section, blocks, structure)))
   )
     return [createSectionSlide(section, config, blocks, context)]
   const isIntroduction = section.level === 0 && structure.sections.some(({ level }) => level > 0)

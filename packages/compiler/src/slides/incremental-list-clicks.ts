@@ -8,7 +8,9 @@ import { LAYOUTS } from '../layouts.ts'
 export function addItemClicks(slides: Slide[], { meta, report }: Pick<Article, 'meta' | 'report'>): Slide[] {
   // An illustration beside a list has its own clicks.
   const countItems = ({ layout, body, slots }: Slide) =>
-    LAYOUTS[layout].hasList && !slots.some(({ markup }) => markup) ? body.find((block): block is List => block.type === 'list')?.children.length : undefined
+    LAYOUTS[layout].hasList && !slots.some(({ markup }) => markup)
+      ? body.find((block): block is List => block.type === 'list')?.children.length
+      : undefined
   const withList = new Set(slides.flatMap(slide => (countItems(slide) ? [slide.id] : [])))
   const warned = new Set<string>()
   return slides.map(slide => {

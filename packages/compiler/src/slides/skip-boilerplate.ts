@@ -56,7 +56,8 @@ function isBiography(block: RootContent, authors: string[]): boolean {
   if (!isProse(block)) return false
   const text = toPlainText(block)
   return (
-    authors.some(name => name.includes(' ') && text.startsWith(`${name} `)) || (isItalic(block) && RE_BIOGRAPHY.test(text))
+    authors.some(name => name.includes(' ') && text.startsWith(`${name} `)) ||
+    (isItalic(block) && RE_BIOGRAPHY.test(text))
   )
 }
 

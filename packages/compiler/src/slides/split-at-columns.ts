@@ -45,7 +45,7 @@ export function splitAtColumns(
     const createWith = (text: RootContent[]) =>
       group === undefined ? undefined : createSideBySideSlide(section, config, text, columnBlocks, context)
     const withLead = hasLeadIn ? createWith([lead]) : undefined
-    const isCell = isCodeCell([columnBlocks.slice(0, 1), columnBlocks.slice(1)])
+    const isCell = isCodeCell([columnBlocks.slice(0, 1), columnBlocks.slice(1).filter(block => !isNotesOnly(block))])
     // A cell stays with its output rather than with the text above it.
     const beside = withLead ?? (!hasLeadIn || isCell ? createWith([]) : undefined)
     if (beside) {

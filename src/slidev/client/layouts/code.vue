@@ -8,7 +8,7 @@ const { $frontmatter } = useSlideContext()
 </script>
 
 <template>
-  <SlideFrame layout="code" main="panel">
+  <SlideFrame layout="code" :main="$frontmatter.cellOutput ? 'paper' : 'panel'">
     <template v-if="$frontmatter.codeFile" #label>
       <p class="code-file">{{ $frontmatter.codeFile }}</p>
     </template>

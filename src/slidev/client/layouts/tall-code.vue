@@ -8,7 +8,7 @@ const { $frontmatter } = useSlideContext()
 </script>
 
 <template>
-  <SlideFrame layout="tall-code" side="paper" main="panel">
+  <SlideFrame layout="tall-code" side="paper" :main="$frontmatter.cellOutput ? 'paper' : 'panel'">
     <template v-if="$frontmatter.codeFile" #label>
       <p class="code-file">{{ $frontmatter.codeFile }}</p>
     </template>

@@ -23,6 +23,8 @@ export const ENDPOINT_SLICE = 'EndpointSlice/web-rwwm2'
 const UNREACHABLE = 'node.kubernetes.io/unreachable'
 /** How much of the toleration has passed when its step comes to rest. */
 const COUNTDOWN_PAUSE = 0.6
+/** When the power returns, in seconds. */
+const OUTAGE = 540
 /** The CPUs that other teams' pods leave free, all on one node. The simulated cluster doesn't run those pods. */
 const SPARE = { node: 'node-5', cpu: 2 }
 
@@ -139,7 +141,7 @@ export function playNodeFailure(show: Show): void {
   // Jitter only ever lengthens the interval.
   const period = Math.floor((heartbeats.at(-1)! - heartbeats[0]!) / (heartbeats.length - 1))
   /** What the steps have shown so far. */
-  const known: Pick<NodeFailureChart, 'unreachable' | 'evictedAt' | 'replacement'> = {}
+  const known: Pick<NodeFailureChart, 'unreachable' | 'evictedAt' | 'replacement' | 'backAt'> = {}
   let previous = 0
   let backends = listBackends(cluster)
 
@@ -150,7 +152,7 @@ export function playNodeFailure(show: Show): void {
     stage: NodeFailureChart['stage'],
     id: Writer,
   ): void {
-    const now = toSeconds(snapshot.time)
+    const now = known.backAt ?? toSeconds(snapshot.time)
     if (stage === 'rules' || stage === 'running') backends = predictBackends(cluster)
     const chart: NodeFailureChart = {
       type: 'node-failure',
@@ -167,7 +169,7 @@ export function playNodeFailure(show: Show): void {
       spare: SPARE,
       ...known,
     }
-    const label = { key: 'silent', params: { node: NODE } }
+    const label = { key: known.backAt ? 'was-silent' : 'silent', params: { node: NODE } }
     previous = now
     show(
       caption,
@@ -248,4 +250,21 @@ export function playNodeFailure(show: Show): void {
   pass(cluster, 2_000)
   const minutes = Math.round(toSeconds(ready.time) / 60)
   showStep('repaired', { minutes, seconds: unknownAt }, step([]), 'repaired', 'kubelet')
+
+  // The talk stops here, but users' copies of `node-lost` also show the node's return.
+  passUntil(OUTAGE)
+  setPower(cluster, 'start')
+  const back = step([`${NODE} writes ${NODE_CARD}`], { [NODE_CARD]: 'Ready' })
+  known.backAt = toSeconds(back.time)
+  showStep('back', {}, keepMessage(back, 0, { from: 'kubelet' }), 'back', 'kubelet')
+
+  const cleaned = step(
+    [
+      [`${NODE} writes ${POD_CARD}`, deletes],
+      `${POD_CARD} wakes endpointslice-controller`,
+      `endpointslice-controller writes ${ENDPOINT_SLICE}`,
+    ],
+    { [POD_CARD]: undefined },
+  )
+  showStep('cleaned', {}, keepMessage(cleaned, 0, { from: 'kubelet' }), 'removed', 'kubelet')
 }

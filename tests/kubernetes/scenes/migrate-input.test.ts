@@ -56,7 +56,7 @@ describe('a scene with the input of an earlier release', () => {
 
 describe('a scene that was split in two', () => {
   it.each([
-    ['node-lost', 'heartbeat', 'cleaned'],
+    ['node-lost', 'heartbeat', 'repaired'],
     ['etcd-watch', 'created', 'relisted'],
     ['rolling-update', 'wish', 'undone'],
     ['scheduler-unschedulable', 'full', 'takes'],

@@ -61,14 +61,17 @@ function drawWatcher(
   if (program === 'kube-scheduler') return [shape, ...drawStackedName(program, box, colour)]
   const middle = box.y + box.h / 2
   const lines = program === 'kubelet' ? [program, id] : splitInTwoLines(canvas.t(program))
-  const style = { size: 21, fill: colour, maxWidth: box.w - 54 }
+  // A long name takes room from the symbol.
+  const isLong = lines.some(text => measureLabel(text, { size: 20, weight: 700 }) > box.w - 54)
+  const [symbolX, symbolSize, indent] = isLong && !pod ? [7, 22, 33] : [12, 28, 50]
+  const style = { size: 21, fill: colour, maxWidth: box.w - indent - 4 }
   return [
     shape,
     ...(pod
       ? drawPodHexagon(box.x + 26, middle, 21, pod, colour, getColour(program))
-      : [createSymbol(getActorId(program), box.x + 12, middle - 14, 28, colour)]),
+      : [createSymbol(getActorId(program), box.x + symbolX, middle - symbolSize / 2, symbolSize, colour)]),
     ...lines.map((text, row) =>
-      createLabel(box.x + 50, middle - 4 + row * 24, text, {
+      createLabel(box.x + indent, middle - 4 + row * 24, text, {
         ...style,
         weight: row && program === 'kubelet' ? 500 : 700,
       }),

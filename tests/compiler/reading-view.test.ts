@@ -12,6 +12,8 @@ import config from '../../deck.config.ts'
 const root = join(import.meta.dirname, '../..')
 
 function collectText(node: Nodes): string {
+  // A scene draws its block's commands, which tests/talk/scene-blocks.test.ts checks.
+  if (node.type === 'code' && node.lang === 'scene') return ' '
   if ('value' in node)
     return node.type === 'html' || node.type === 'yaml' || (node.type as string) === 'toml' ? ' ' : node.value
   return 'children' in node
@@ -23,7 +25,7 @@ function collectText(node: Nodes): string {
 
 const splitWords = (text: string) => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
 
-/** The article's words, without comments and heading ids. */
+/** The article's words, without speaker notes, comments, scene blocks and heading ids. */
 function getArticleWords(source: string): string[] {
   return splitWords(
     collectText(
@@ -31,7 +33,9 @@ function getArticleWords(source: string): string[] {
         .use(remarkParse)
         .use(remarkGfm)
         .use(remarkFrontmatter, ['toml', 'yaml'])
-        .parse(source.replace(/<!--[\s\S]*?-->/g, '').replace(/ \{#[\w-]+\}$/gm, '')),
+        .parse(
+          source.replace(/<!-- slide: skip -->[\s\S]*?(?=^#)|<!--[\s\S]*?-->/gm, '').replace(/ \{#[\w-]+\}$/gm, ''),
+        ),
     ),
   )
 }

@@ -40,7 +40,7 @@ export function drawScene(frames: readonly SceneFrame[], translate: Translate): 
     caption: frame.caption,
     ...(frame.simplified && { simplified: frame.simplified }),
     ...(frame.answer && { answer: frame.answer }),
-    altText: describeOutput(frame) ?? describeMessages(frame, translate),
+    altText: describeCommand(frame) ?? describeMessages(frame, translate),
     isPrinted: chosen.includes(frame),
     ...drawFrame(frame),
   }))
@@ -62,10 +62,10 @@ function pickEvenly(frames: readonly LocalizedFrame[]): LocalizedFrame[] {
   return Array.from({ length: PRINTED_STEPS }, (_, at) => frames[Math.round(at * stride)]!)
 }
 
-/** A scene block's command and what it printed, one per line. */
-function describeOutput({ chart }: LocalizedFrame): string | undefined {
+/** A scene block's new command and what it printed, one per line. */
+function describeCommand({ chart }: LocalizedFrame): string | undefined {
   const command = chart?.type === 'workloads' ? chart.command : undefined
-  return command?.output.length ? [command.text, ...command.output].join('\n') : undefined
+  return command?.isNew || command?.output.length ? [command.text, ...command.output].join('\n') : undefined
 }
 
 /** Lists a step's messages as text, in order. */

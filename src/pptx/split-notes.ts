@@ -1,5 +1,5 @@
 /** Speaker notes mark a click as `[click]`, or several as `[click:2]`. */
-const RE_CLICK = /\[click(?::(\d+))?\]/g
+const RE_CLICK = /\[click(?::(\d+))?\]/
 
 /**
  * Divides a slide's notes among its pages. Each gets those of its own click, and of the clicks before the next page.

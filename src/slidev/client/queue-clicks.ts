@@ -92,10 +92,9 @@ export function queueClicksWhileLoading(): void {
       }
       if (no === currentSlideNo.value) return
       // Wait until Slidev has clamped the click count.
-      setTimeout(async () => {
+      setTimeout(() => {
         isReplaying = true
-        await go(no, steps)
-        isReplaying = false
+        void Promise.resolve(go(no, steps)).finally(() => (isReplaying = false))
       })
     },
     { flush: 'sync' },

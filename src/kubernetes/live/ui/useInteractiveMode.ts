@@ -87,12 +87,13 @@ export function useInteractiveMode(
     ([name], _, onCleanup) => {
       if (!name || activeSession.value || (navigator as { connection?: { saveData?: boolean } }).connection?.saveData)
         return
-      const timer = setTimeout(async () => {
+      const preload = async (): Promise<void> => {
         if (loader) return void (canPreloadCluster() ? loader.prepare(getOptions()) : loader.load())
         const { prepareCluster } = isRealCluster ? {} : await import('./prepared-cluster.ts')
         if (name === getBeginning()) prepareCluster?.(canPreloadCluster() ? name : undefined, getOptions())
         void load(getOptions())
-      }, PRELOAD_DELAY_MS)
+      }
+      const timer = setTimeout(() => void preload(), PRELOAD_DELAY_MS)
       onCleanup(() => clearTimeout(timer))
     },
     { immediate: true },

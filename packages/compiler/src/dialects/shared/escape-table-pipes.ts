@@ -1,6 +1,6 @@
 /** A table's delimiter row. */
 const RE_DELIMITERS = /^[ \t>|:]*-[ \t|:-]*$/
-const RE_CODE = /(?<!`)(`+)(?!`)(.+?)(?<!`)\1(?!`)/g
+const RE_CODE = /(?<!`)(`+)(?!`).+?(?<!`)\1(?!`)/g
 const RE_PIPE = /(?<!\\)\|/g
 
 /** Detects a pipe in inline code that would split a table cell. Starts at a line's first pipe, to stay linear. */

@@ -1,6 +1,6 @@
 // Generated from packages/compiler/src/deck-config.ts.
 type Exercise = any;
-type LayoutName = 'cover' | 'section' | 'question' | 'timeline' | 'figure' | 'figures' | 'steps' | 'step-rows' | 'cards' | 'pros-cons' | 'short-list' | 'long-list' | 'links' | 'bullets' | 'terminal' | 'tall-code' | 'code' | 'table' | 'quote' | 'formula' | 'photo' | 'picture-text' | 'picture' | 'placeholder' | 'statement' | 'comparison' | 'stack' | 'plain-list' | 'names' | 'name' | 'code-text' | 'end';
+type LayoutName = 'cover' | 'section' | 'question' | 'timeline' | 'figure' | 'figures' | 'steps' | 'step-rows' | 'cards' | 'pros-cons' | 'short-list' | 'long-list' | 'links' | 'bullets' | 'terminal' | 'tall-code' | 'code' | 'table' | 'quote' | 'formula' | 'photo' | 'picture-text' | 'picture' | 'placeholder' | 'statement' | 'comparison' | 'stack' | 'plain-list' | 'names' | 'name' | 'code-text' | 'end' | 'takeaways';
 /** A JSON value, as passed to scenes and components. */
 export type Json = string | number | boolean | null | Json[] | {
     [key: string]: Json;
@@ -55,7 +55,7 @@ export interface SlideConfig {
     lead?: false | 'below';
     /** Starts a chapter in the PDF's outline and the phone's slide menu, as a section slide does. */
     opensChapter?: true;
-    /** Replaces the section names above the title. */
+    /** A line above the title. */
     kicker?: LocalizedText;
     /** Extra speaker notes, below the article's text. */
     notes?: LocalizedText;
@@ -71,7 +71,7 @@ export interface SlideConfig {
     incremental?: boolean;
     /**
      * The time of day in the talk's narrative, such as `18:00`, or one time per click. The footer then shows a timeline
-     * instead of the chapters.
+     * instead of the section.
      */
     clock?: string | string[];
     /** Explains an unexpected first time, such as a flashback or slow motion. */

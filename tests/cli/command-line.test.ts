@@ -56,7 +56,7 @@ it.each([
   ['build a.md --notes=no', "--notes doesn't take a value"],
   ['build a.md b.md', 'unexpected argument "b.md"'],
   ['build -draft.md', 'write ./-draft.md'],
-  ['scenes a.md', 'unexpected argument "a.md"'],
+  ['scenes a.md b.md', 'unexpected argument "b.md"'],
 ])('rejects podium %s', async (line, message) => {
   await expect(parseCommand(line)).rejects.toThrow(message)
 })

@@ -45,7 +45,7 @@ const titles = [
   'Tasks',
 ]
 
-const compileSlides = (text: string) => compile(text, { file: 'lesson.txt' }).slides.slice(0, -1)
+const compileSlides = (text: string) => compile(text, { file: 'lesson.txt' }).slides.filter(({ layout }) => layout !== 'end')
 const getTitles = (text: string) => compileSlides(text).map(({ title }) => toPlainText(title))
 
 const head = 'Biology 7b'

@@ -10,9 +10,9 @@ const SLIDEV_KEYS = toSet(`clickAnimation clicks clicksStart disabled dragPos hi
   preload routeAlias timesplit title transition zoom`)
 const LAYOUT_PROPS = toSet('background backgroundSize image layoutClass scale url')
 const PODIUM_KEYS = toSet(`actor articleNotes authors blockClicks caption captioned cellOutput chapter clock clockSays
-  closing codeFile codeSize columns credit date denseCode description formulaScale framed gallery grid itemClicks
-  kicker kind missing nameSize night opensChapter parts pictureWidth section size source subtitle textSize titleSize
-  updated`)
+  closing codeFile codeSize columns coverImage credit date denseCode description formulaScale framed gallery grid
+  itemClicks kicker kind missing nameSize night opensChapter parts pictureWidth qrCode section sections size source
+  subtitle textSize titleSize updated`)
 /** Slidev passes other keys to the layout's root element as attributes. These have an effect there. */
 const RE_ATTRIBUTE = /^(?:class|style|id|dir|role|(?:data|aria)-.+)$/
 

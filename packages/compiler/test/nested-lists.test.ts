@@ -1,7 +1,8 @@
 import type { Nodes } from 'mdast'
 import process from 'node:process'
 import fc from 'fast-check'
-import { fromMarkdown } from 'mdast-util-from-markdown'
+import remarkParse from 'remark-parse'
+import { unified } from 'unified'
 import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/markdown/nodes.ts'
@@ -67,7 +68,12 @@ it('shows each item of any nested list below the same ancestors and with the sam
   fc.assert(
     fc.property(fc.array(createItemArbitrary(4), { minLength: 1, maxLength: 4 }), fc.boolean(), (items, isOrdered) => {
       const list = writeList(items, isOrdered)
-      const expected = new Set(fromMarkdown(list).children.flatMap(block => listPaths(block)))
+      const expected = new Set(
+        unified()
+          .use(remarkParse)
+          .parse(list)
+          .children.flatMap(block => listPaths(block)),
+      )
       const { slides, text } = compile(`# Title\n\n## Rules\n\n${list}\n`, { file: 'a.md' })
       const blocks = slides.flatMap(({ body, slots, notes }) => [
         ...body,

@@ -45,7 +45,8 @@ const titles = [
   'Tasks',
 ]
 
-const compileSlides = (text: string) => compile(text, { file: 'lesson.txt' }).slides.filter(({ layout }) => layout !== 'end')
+const compileSlides = (text: string) =>
+  compile(text, { file: 'lesson.txt' }).slides.filter(({ layout }) => layout !== 'end')
 const getTitles = (text: string) => compileSlides(text).map(({ title }) => toPlainText(title))
 
 const head = 'Biology 7b'

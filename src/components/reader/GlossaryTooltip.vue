@@ -48,12 +48,13 @@ function handlePointerMove({ pointerType, clientX, clientY, buttons }: PointerEv
   if (pointerType === 'touch') return
   hide()
   if (buttons === 0 && !isPresenter.value && !isPrintMode.value)
-    timer = window.setTimeout(showDefinitionAt, LONG_PRESS_MS, clientX, clientY)
+    timer = window.setTimeout(() => void showDefinitionAt(clientX, clientY), LONG_PRESS_MS)
 }
 
 function handlePointerDown({ pointerType, isPrimary, clientX, clientY }: PointerEvent) {
   hide()
-  if (pointerType === 'touch' && isPrimary) timer = window.setTimeout(showDefinitionAt, LONG_PRESS_MS, clientX, clientY)
+  if (pointerType === 'touch' && isPrimary)
+    timer = window.setTimeout(() => void showDefinitionAt(clientX, clientY), LONG_PRESS_MS)
 }
 
 const unmountController = new AbortController()

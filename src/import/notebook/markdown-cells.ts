@@ -58,6 +58,7 @@ export function demoteHeadings(markdown: string, keeps: 'all' | 'first' | 'none'
  * Marks every sentence of an exercise with `slide: key`, so that none is left off its slide.
  * @param markdown the cell
  * @param state shared by all cells, because an exercise with a heading lasts until the next heading
+ * @param state.isInExercise whether the previous cell ended inside one
  */
 export function pinExerciseText(markdown: string, state: { isInExercise: boolean }): string {
   let isExercise = state.isInExercise

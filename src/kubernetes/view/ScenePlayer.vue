@@ -106,7 +106,7 @@ onMounted(() =>
 )
 
 /** The `a` key replays the last step slowly, here and on the audience screen. */
-const replayStep = () => props.live && (props.step === 0 ? playFirstStep(3) : view.value?.again(3))
+const replayStep = () => void (props.live && (props.step === 0 ? playFirstStep(3) : view.value?.again(3)))
 onMounted(() => window.addEventListener('podium:again', replayStep))
 onUnmounted(() => window.removeEventListener('podium:again', replayStep))
 

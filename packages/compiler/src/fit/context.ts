@@ -19,6 +19,3 @@ export interface FitContext {
 
 /** Fits one part of a split slide, in the layout for its own content. */
 export type Refitter = (part: Slide) => Slide[]
-
-/** Splits a slide into as many slides as its content needs to fit. */
-export type Fitter = (slide: Slide, context: FitContext) => Slide[]

@@ -123,9 +123,8 @@ describe.concurrent('interactive mode', () => {
       page.evaluate(captureClusterText, '.live-cluster[data-ready]'),
       page.keyboard.press('t'),
     ])
-    expect(clusterText.filter(text => sceneText.includes(text))).toEqual(
-      expect.arrayContaining(['Terminating', 'node-5']),
-    )
+    expect(sceneText).toEqual(expect.arrayContaining(['Pod N: Pending, no node', 'B', 'node-5']))
+    expect(clusterText).toEqual(expect.arrayContaining(['Terminating', 'node-5']))
     expect(clusterText).toContain('2 of 3 ready')
     // This step's pods, with their letters and their name suffixes.
     expect(clusterText.filter(text => /^[A-Z] [a-z0-9]{5}$/.test(text))).toEqual(['B fvqk5', 'N h6znr'])

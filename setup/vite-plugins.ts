@@ -15,6 +15,7 @@ import { createMessageCatalogsPlugin } from '../src/slidev/node/message-catalogs
 import { createOptimizeDepsPlugin, createStripSourceMapsPlugin } from '../src/slidev/node/optimize-deps.ts'
 import { createDeckMessagePlugin } from '../src/slidev/node/presenter-message-plugin.ts'
 import { createReconnectPlugin } from '../src/slidev/node/reconnect.ts'
+import { createSkipUnocssPlugin } from '../src/slidev/node/skip-unocss.ts'
 import { createSourceLinesPlugin } from '../src/slidev/node/source-lines.ts'
 import { createStripLocalPathsPlugin } from '../src/slidev/node/strip-local-paths.ts'
 import { createStripPrismStylesPlugin } from '../src/slidev/node/strip-prism-styles.ts'
@@ -42,6 +43,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createGuardPlugin(options),
     createReconnectPlugin(options),
     createDebounceUnocssPlugin(),
+    createSkipUnocssPlugin(),
     createWindowSyncPlugin(options, hooks?.createRelayedState),
     createYamlMessagesPlugin(),
     createMessageCatalogsPlugin(),

@@ -184,7 +184,7 @@ it('starts over after all windows were closed, and starts the timer on the first
   await expect.poll(() => getPosition(projector)).toBe('1.0')
 })
 
-it('applies a click to its slide even if the slide is still loading', async () => {
+it('applies recent clicks to a slide that is still loading, and drops older ones', async () => {
   let arrive = () => {}
   const there = new Promise<void>(resolve => (arrive = resolve))
   await presenter.route(/slides\/5\/md|__slidev_5\.md/, async route => {
@@ -196,6 +196,17 @@ it('applies a click to its slide even if the slide is still loading', async () =
   await presenter.bringToFront()
   for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'Space', 'Space'])
     await presenter.keyboard.press(key)
+  await presenter.locator('#slide-loading').waitFor()
+  await expect.poll(() => new URL(presenter.url()).searchParams.get('clicks')).toBeNull()
+  // Holds the one-second timer, so that a busy machine can't drop the next clicks too.
+  await presenter.evaluate(() => {
+    const schedule = window.setTimeout
+    window.setTimeout = ((run: () => void, delay?: number, ...rest: unknown[]) => {
+      if (delay !== 1_000 || run.name !== 'dropQueuedClicks') return schedule(run, delay, ...rest)
+      return schedule(() => {})
+    }) as typeof schedule
+  })
+  for (const key of ['Space', 'Space']) await presenter.keyboard.press(key)
   arrive()
   await waitForSlide(presenter)
   await expect.poll(() => getPosition(presenter)).toBe('5.2')

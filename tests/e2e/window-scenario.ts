@@ -70,6 +70,8 @@ export async function* runWindowScenario(
 
   await press(presenter, ...Array.from<string>({ length: 4 }).fill('ArrowDown'))
   yield { description: 'the presenter goes on quickly', expected: '5.0', windows }
+  // Clicks on a slide that is slow to load are dropped.
+  await waitForSlide(presenter)
   await press(presenter, 'ArrowRight', 'Space')
   yield { description: 'the presenter steps', expected: '5.2', windows }
 

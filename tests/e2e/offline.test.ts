@@ -136,7 +136,10 @@ it('loads a slide’s cluster from the playground’s files, and caches it', asy
       expect(await page.evaluate(async url => (await fetch(url)).text(), checkpoint)).toMatch(/^export default/)
     },
   )
-  expect((await readdir(join(folder, 'en/assets'))).filter(name => /^(?:checkpoint|cluster-\d)/.test(name))).toEqual([])
+  // The deck has its own clusters only for its scene blocks, which the playground doesn't know.
+  const assets = await readdir(join(folder, 'en/assets'))
+  const count = (pattern: RegExp) => assets.filter(name => pattern.test(name)).length
+  expect([count(/^checkpoint/), count(/^cluster-0-/)]).toEqual([0, count(/^block-/)])
 })
 
 it('reopens the interactive cluster offline on a host with clean URLs', async () => {

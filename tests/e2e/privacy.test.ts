@@ -1,4 +1,5 @@
 /** One article with every privacy marker, through every real output. Private text starts with `ZQ`. */
+import { loadAllCommands } from '../../src/cli/command-list.ts'
 import type { ArgsDef } from 'citty'
 import type { Page } from 'playwright-chromium'
 import type { ExportFormat } from '../../src/build/exporters.ts'
@@ -134,8 +135,8 @@ function expectNotes(text: string): void {
 }
 
 it('knows of every command whether it publishes the article', async () => {
-  const files = await readdir(join(projectRoot, 'src/cli/commands'))
-  expect(files.map(file => basename(file, '.ts')).sort()).toEqual([...PUBLISHING_COMMANDS, ...OTHER_COMMANDS].sort())
+  const commands = await loadAllCommands()
+  expect(commands.map(({ name }) => name).sort()).toEqual([...PUBLISHING_COMMANDS, ...OTHER_COMMANDS].sort())
 })
 
 it('the Slidev file has the notes but no hidden content', async () => {

@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { normalizePdfText, readPdf } from '../../src/build/pdf/read-pdf.ts'
 import { getPageCounter } from '../../src/components/slide/page-counter.ts'
 import { getBuiltSite } from './built-site.ts'
-import { decksToTest, readSourceSlides } from './source-slides.ts'
+import { decksToTest, listPrintedTimes, readSourceSlides } from './source-slides.ts'
 
 /** A CSS pixel in points. */
 const PT_PER_PX = 0.75
@@ -63,7 +63,9 @@ describe.each(decksToTest)('the PDF in $language', ({ language, entry }) => {
   })
 
   it('shows the time of each page’s step in the footer', async () => {
-    const clocks = new Map((await readSourceSlides(entry)).map(({ number, clock }) => [number, clock]))
+    // Pages number only the steps that are printed.
+    const clocks = new Map<number, string[]>()
+    for (const slide of await readSourceSlides(entry)) clocks.set(slide.number, await listPrintedTimes(slide))
     const clockChecks = pdf.pages.flatMap((text, at) => {
       const time = clocks.get(Number.parseInt(pdf.labels[at]!))![Number(/(?:Step|Étape) (\d+) /.exec(text)?.[1]) - 1]
       return time ? [[pdf.labels[at], text.replaceAll(/\s+h\s+/g, ':').includes(time)]] : []

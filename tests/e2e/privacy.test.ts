@@ -1,5 +1,3 @@
-/** One article with every privacy marker, through every real output. Private text starts with `ZQ`. */
-import { loadAllCommands } from '../../src/cli/command-list.ts'
 import type { ArgsDef } from 'citty'
 import type { Page } from 'playwright-chromium'
 import type { ExportFormat } from '../../src/build/exporters.ts'
@@ -21,6 +19,8 @@ import { readPdf } from '../../src/build/pdf/read-pdf.ts'
 import { projectRoot } from '../../src/build/run-command.ts'
 import { buildEditor } from '../../src/build/site/build-editor.ts'
 import { EDITOR_FOLDER } from '../../src/build/site/site-paths.ts'
+/** One article with every privacy marker, through every real output. Private text starts with `ZQ`. */
+import { loadAllCommands } from '../../src/cli/command-list.ts'
 import exportCommand from '../../src/cli/commands/export.ts'
 import { createNotebook } from '../import/helpers.ts'
 import { readPptxText } from '../pptx/read-pptx.ts'

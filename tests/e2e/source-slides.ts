@@ -4,6 +4,8 @@ import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import config from '../../deck.config.ts'
 import { projectRoot } from '../../src/build/run-command.ts'
+import { playScene } from '../../src/kubernetes/scenes/play.ts'
+import { loadScene } from '../../src/kubernetes/scenes/presenter-cues.ts'
 import { getIllustrationFrames } from '../../talk/components/render-static.ts'
 import { isFullRun } from './full-run.ts'
 
@@ -21,6 +23,7 @@ export interface SourceSlide {
   hasPages: boolean
   /** The time shown after each click. Empty if the slide has no clock. */
   clock: string[]
+  content: string
   /** The slide's words, without markup, URLs, components and notes. */
   words: string[]
 }
@@ -57,12 +60,23 @@ function hasStepCaptions(content: string): boolean {
   return existsSync(drawing) && readFileSync(drawing, 'utf8').includes('data-tellings=')
 }
 
+function findIllustrationFrames(content: string) {
+  const [, component = '', tells] = /<([A-Z]\w+)(?: tells="([\w-]+)")? \/>/.exec(content) ?? []
+  return getIllustrationFrames(component, { tells }, 'en') ?? []
+}
+
+/** The time of each step that the PDF prints. */
+export async function listPrintedTimes({ clock, content }: SourceSlide): Promise<string[]> {
+  if (clock.length === 0) return []
+  const scene = /<Scene name="([\w-]+)"/.exec(content)?.[1]
+  const frames = scene ? playScene(await loadScene(scene)) : findIllustrationFrames(content)
+  return clock.filter((_, step) => frames[step]?.isPrinted)
+}
+
 /** Whether a slide's illustration prints on more than one page. */
 function hasExtraPages(content: string): boolean {
-  const [, component = '', tells] = /<([A-Z]\w+)(?: tells="([\w-]+)")? \/>/.exec(content) ?? []
   return (
-    content.includes(' :answer=') ||
-    (getIllustrationFrames(component, { tells }, 'en') ?? []).filter(({ isPrinted }) => isPrinted).length > 1
+    content.includes(' :answer=') || findIllustrationFrames(content).filter(({ isPrinted }) => isPrinted).length > 1
   )
 }
 
@@ -88,6 +102,7 @@ export async function readSourceSlides(entry: string): Promise<SourceSlide[]> {
       hasStepCaptions(content) ||
       hasExtraPages(content),
     clock: Array.isArray(frontmatter.clock) ? frontmatter.clock : [],
+    content,
     words: extractWords(content),
   }))
 }

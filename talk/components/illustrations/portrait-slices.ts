@@ -40,7 +40,7 @@ export const PORTRAIT_SLICES: Readonly<Record<string, readonly PortraitSlice[]>>
   ],
   'EtcdKeys': [
     { x: -2, w: 288 },
-    { x: 307, w: 552 },
+    { x: 311, w: 542 },
   ],
   'EtcdQuorum': [
     { x: -2, w: 446 },

@@ -15,8 +15,10 @@ it('presents, exports, builds and previews the sample article with the commands 
   const browser = await launchBrowser()
   onTestFinished(() => browser.close())
   const covers: (string | null)[] = []
-  for (const command of [...commands].filter(command => RE_BROWSER_COMMAND.test(command))) {
-    if (/^(?:export|build)/.test(command)) {
+  for (const command of [...commands].filter(
+    command => RE_BROWSER_COMMAND.test(command) || command.startsWith('outline'),
+  )) {
+    if (/^(?:export|build|outline)/.test(command)) {
       expect(runPodium(command, folder), command).toMatchObject({ status: 0 })
       continue
     }
@@ -34,6 +36,6 @@ it('presents, exports, builds and previews the sample article with the commands 
     }
   }
   const title = expect.stringMatching(/How\sa\scache\sworks/)
-  expect(covers).toEqual([title, title])
+  expect(covers).toEqual([title, title, title])
   expect(['talk.pdf', 'talk-site/index.html'].filter(file => !existsSync(join(folder, file)))).toEqual([])
 }, 900_000)

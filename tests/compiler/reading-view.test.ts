@@ -34,7 +34,7 @@ function getArticleWords(source: string): string[] {
         .use(remarkGfm)
         .use(remarkFrontmatter, ['toml', 'yaml'])
         .parse(
-          source.replace(/<!-- slide: skip -->[\s\S]*?(?=^#)|<!--[\s\S]*?-->/gm, '').replace(/ \{#[\w-]+\}$/gm, ''),
+          source.replace(/<!-- slide: skip -->[\s\S]+?(?=^#)|<!--[\s\S]*?-->/gm, '').replace(/ \{#[\w-]+\}$/gm, ''),
         ),
     ),
   )

@@ -63,8 +63,8 @@ function isBiography(block: RootContent, authors: string[]): boolean {
 
 /** Whether a block is all that its heading has, so that skipping it would drop a topic. */
 function isWholeTopic(block: RootContent, sections: Section[], authors: string[]): boolean {
-  return sections.some(({ title, level, blocks }) => {
-    if (level === 0 || !blocks.includes(block)) return false
+  return sections.some(({ title, level, blocks, isContinued }) => {
+    if (level === 0 || isContinued || !blocks.includes(block)) return false
     const heading = toPlainText(title)
     const isAboutAuthor = RE_AUTHOR_HEADING.test(heading) || authors.includes(heading)
     return !isAboutAuthor && blocks.every(other => isNotesOnly(other) || isBiography(other, authors))

@@ -16,6 +16,7 @@ export const LAYERS: readonly string[] = [
   'src/slidev',
   'src/diagrams',
   'src/components',
+  'src/site',
   'src/import',
   'src/pptx',
   'src/images',

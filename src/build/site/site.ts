@@ -10,11 +10,24 @@ export interface SiteDeck extends DeckListing, Partial<ArticleSource> {
   citedArticle?: ArticleSource
   /** Set to false to skip `slides.pdf` and the handouts. */
   pdf?: boolean
+  /** In a course: the name that a lesson shares with its translations, and the deck's folder, such as `caching.fr/`. */
+  lesson?: { name: string; folder: string }
+}
+
+/** What a course's home page says in one language. */
+export interface CourseIndex extends DeckListing {
+  description?: string
+  author?: string
+  /** The compiled index.md, whose headmatter has the branding. */
+  entry?: string
 }
 
 /** What a site is built from. */
 export interface Site {
+  /** In a course, in the order of the lessons. A lesson may lack a translation. */
   decks: SiteDeck[]
+  /** One entry per language, starting with the main one. */
+  course?: CourseIndex[]
   /** The public URL, if known. */
   address: string | undefined
   notes: boolean
@@ -22,14 +35,21 @@ export interface Site {
   hasPlayground: boolean
 }
 
-/** A single deck is at the root. Several get one folder per language. */
-export function getDeckFolder({ language }: SiteDeck, { decks }: Site): string {
-  return decks.length > 1 ? `${language}/` : ''
+type SiteLayout = Pick<Site, 'decks'>
+
+/** A single deck is at the root. Several get one folder per lesson or language. */
+export function getDeckFolder({ lesson, language }: SiteDeck, { decks }: SiteLayout): string {
+  return lesson?.folder ?? (decks.length > 1 ? `${language}/` : '')
 }
 
 /** Relative to a deck. */
-export function getPlaygroundUrl({ decks }: Site): string {
-  return `${decks.length > 1 ? '../' : ''}${PLAYGROUND_FOLDER}/`
+export function getRootUrl({ decks }: SiteLayout): string {
+  return decks.length > 1 || decks[0]?.lesson ? '../' : ''
+}
+
+/** Relative to a deck. */
+export function getPlaygroundUrl(site: SiteLayout): string {
+  return `${getRootUrl(site)}${PLAYGROUND_FOLDER}/`
 }
 
 export function getDeckAddress(deck: SiteDeck, site: Site): string | undefined {

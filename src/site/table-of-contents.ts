@@ -1,0 +1,59 @@
+/** What a site's pages know about its lessons. Everything here is JSON, and public. */
+
+export interface Section {
+  /** The heading's ID in the reading view. */
+  id: string
+  title: string
+  /** The route of its first slide. */
+  slide?: string
+}
+
+export interface ExerciseEntry {
+  id: string
+  title: string
+  /** The ID of the first section that offers it. */
+  section: string
+}
+
+export interface Chapter {
+  title: string
+  summary: string
+  minutes: number
+  /** It follows the closing slide, and has no number. */
+  isExtra?: true
+  /** Its first page in slides.pdf. */
+  pdfPage: number
+  /** The first one is the chapter's own heading. */
+  sections: Section[]
+  exercises: ExerciseEntry[]
+}
+
+export interface SearchPassage {
+  /** The ID of its section. */
+  id: string
+  heading: string
+  text: string
+}
+
+/** Describes one deck. It doesn't depend on the other lessons, so it is cached with the lesson's files. */
+export interface LessonContents {
+  /** The lesson's name without its language, so that translations share their progress. Empty outside a course. */
+  lesson: string
+  /** Relative to the site's root: `caching/`, `en/`, or empty. */
+  folder: string
+  language: string
+  title: string
+  description: string
+  minutes: number
+  chapters: Chapter[]
+  passages: SearchPassage[]
+}
+
+/** A lesson, or a chapter if the site has only one lesson. */
+export interface Unit extends Chapter, Pick<LessonContents, 'lesson' | 'folder'> {}
+
+/** A site in one language. */
+export interface TableOfContents {
+  title: string
+  units: Unit[]
+}

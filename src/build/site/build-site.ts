@@ -1,22 +1,22 @@
-import type { Site, SiteDeck } from './site.ts'
+import type { CourseIndex, Site, SiteDeck } from './site.ts'
 import { writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import extension from '#extension'
 import { UserError } from '../../errors.ts'
-import { buildSlides } from '../../slidev/node/slidev-process.ts'
-import { withProgress } from '../progress.ts'
 import { assertCanWriteFolder, writeOutputFolder } from '../safe-write/folder.ts'
 import { readManifest } from '../safe-write/generated-files-manifest.ts'
 import { statEntry } from '../safe-write/real-path.ts'
 import { shareBrowser } from '../shared-browser.ts'
-import { getUnisolatedEnv } from '../temporary-folder.ts'
 import { waitForAll } from '../wait-for-all.ts'
+import { buildDecks } from './build-decks.ts'
 import { listReleasedSiteFiles } from './list-legacy-site-files.ts'
 import { HANDOUT_FILES, PLAYGROUND_FOLDER, READING_FOLDER, SLIDES_PDF } from './site-paths.ts'
-import { getDeckFolder, getPlaygroundUrl } from './site.ts'
+import { getDeckFolder } from './site.ts'
 
 export interface SiteOptions {
   decks: SiteDeck[]
+  /** For decks that are lessons. */
+  course?: CourseIndex[]
   /** Output folder. Only files from an earlier build are replaced. */
   out: string
   /**
@@ -45,44 +45,13 @@ function parseBaseUrl(base: string): string | undefined {
   return host && base
 }
 
-function getSlidevEnv({ article, pdf = true }: SiteDeck, site: Site): NodeJS.ProcessEnv {
-  const { decks, notes, hasPlayground } = site
-  const languages = decks.length > 1 ? decks.map(({ language }) => language) : []
-  return {
-    ...getUnisolatedEnv(),
-    // Overrides the shell's value: a site is always a production build.
-    NODE_ENV: 'production',
-    VITE_PODIUM_LANGUAGES: languages.join(','),
-    VITE_PODIUM_OFFLINE: 'yes',
-    ...(hasPlayground && { VITE_PODIUM_PLAY: getPlaygroundUrl(site) }),
-    ...(article !== undefined && { VITE_PODIUM_READ: `./${READING_FOLDER}` }),
-    ...(!notes && { VITE_PODIUM_READERS: 'only' }),
-    ...(site.address && { VITE_PODIUM_SITE: site.address }),
-    ...(pdf && { VITE_PODIUM_PDF: SLIDES_PDF }),
-  }
-}
-
-/**
- * Runs Slidev for one deck at a time, which leaves a core for the other pages.
- * @returns for each deck, a promise of its folder
- */
-function startSlidevBuilds(site: Site, out: string): Promise<string>[] {
-  const args = site.notes ? [] : ['--without-notes']
-  let previous: Promise<unknown> = Promise.resolve()
-  return site.decks.map(async deck => {
-    const folder = resolve(out, getDeckFolder(deck, site))
-    const build = () => buildSlides(resolve(deck.entry), folder, args, getSlidevEnv(deck, site))
-    previous = previous.then(() => withProgress(`Building the slides of "${deck.title}"`, build))
-    await previous
-    return folder
-  })
-}
-
 async function writeSite(site: Site, out: string): Promise<void> {
-  const slidevBuilds = startSlidevBuilds(site, out)
+  // A separate folder, because Slidev empties its own, and a deck's service worker lists everything in it.
+  const pages = `${out}-pages`
+  const decks = buildDecks(site, { slides: out, pages })
   // Imported late, so that Vite, Playwright and the PDF libraries load while Slidev runs.
-  const pages = import('./build-pages.ts').then(({ buildPages }) => buildPages(site, out, slidevBuilds))
-  await waitForAll([...slidevBuilds, pages])
+  const shared = import('./build-pages.ts').then(({ buildPages }) => buildPages(site, { slides: out, pages }, decks))
+  await waitForAll([decks, shared])
 }
 
 /** GitHub Pages runs Jekyll on a branch, and Jekyll drops the scripts whose names start with an underscore. */
@@ -95,16 +64,17 @@ async function disableJekyll(draft: string, out: string): Promise<void> {
 const PAGE_FILES = ['index.html', 'sw.js']
 
 /** The files with fixed names that a user's own files are most likely to collide with. */
-function listExpectedFiles(decks: readonly SiteDeck[]): string[] {
-  const deckFiles = decks.flatMap(({ language, article, pdf = true }) =>
-    [
+function listExpectedFiles(decks: SiteDeck[]): string[] {
+  const deckFiles = decks.flatMap(deck => {
+    const { article, pdf = true } = deck
+    return [
       ...PAGE_FILES,
       'cover.png',
       ...(pdf ? [SLIDES_PDF] : []),
       ...(article === undefined ? [] : PAGE_FILES.map(name => READING_FOLDER + name)),
       ...(article !== undefined && pdf ? Object.values(HANDOUT_FILES) : []),
-    ].map(name => (decks.length > 1 ? `${language}/${name}` : name)),
-  )
+    ].map(name => getDeckFolder(deck, { decks }) + name)
+  })
   const startFiles = decks.length > 1 ? [...PAGE_FILES, 'favicon.svg', 'share.png', 'start.css', 'start.js'] : []
   return [...deckFiles, ...startFiles, ...PAGE_FILES.map(name => `${PLAYGROUND_FOLDER}/${name}`)]
 }
@@ -120,17 +90,17 @@ export function assertCanWriteSite(out: string, articles: readonly string[]): vo
 }
 
 /**
- * Builds decks into a static site. A single deck is at the root. Several get one folder per language and a start page.
+ * Builds decks into a static site. A single deck is at the root. Several get one folder per language or lesson.
  * The output is replaced only after the whole build succeeds.
  * @throws UserError with Slidev's output if a deck doesn't build
  */
 export async function buildSite(options: SiteOptions): Promise<void> {
-  const { decks, out, base = './', notes = false, playground, onWarning } = options
+  const { decks, course, out, base = './', notes = false, playground, onWarning } = options
   const address = parseBaseUrl(base)
   const hooks = await extension.loadSite?.()
   const hasPlayground = hooks !== undefined && (playground || (await hooks.needsPlayground(decks)))
   const output = { path: out, expectedFiles: listExpectedFiles(decks), listReleasedFiles: listReleasedSiteFiles }
-  const site = { decks, address, notes, hasPlayground, onWarning }
+  const site = { decks, course, address, notes, hasPlayground, onWarning }
   await writeOutputFolder(output, async draft => {
     await shareBrowser(() => writeSite(site, draft))
     await disableJekyll(draft, out)

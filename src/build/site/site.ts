@@ -35,6 +35,14 @@ export interface Site {
   hasPlayground: boolean
 }
 
+/** Where a site or a deck is written, until the two are merged. */
+export interface SiteFolders {
+  /** Slidev's output. */
+  slides: string
+  /** Everything else. */
+  pages: string
+}
+
 type SiteLayout = Pick<Site, 'decks'>
 
 /** A single deck is at the root. Several get one folder per lesson or language. */

@@ -1,0 +1,55 @@
+import type { DeckReading } from '../reading-view/prepare-from-deck.ts'
+import type { Site, SiteDeck } from './site.ts'
+import { join, resolve } from 'node:path'
+import { exportPdf } from '../pdf/export-pdf.ts'
+import { withProgress } from '../progress.ts'
+import { preloadBrowser } from '../shared-browser.ts'
+import { waitForAll } from '../wait-for-all.ts'
+import { buildReadingView } from './build-reading-view.ts'
+import { SLIDES_PDF } from './site-paths.ts'
+import { getDeckAddress } from './site.ts'
+import { writeFirstPage } from './write-first-page.ts'
+
+/** What the shared pages need to know about a deck. A lesson's is cached as JSON. */
+export interface BuiltDeck {
+  reading?: DeckReading
+}
+
+/** Prints a deck's PDF, and inlines its first slide once Slidev has built it. */
+async function finishSlides(deck: SiteDeck, site: Site, out: string, slidevBuild: Promise<string>): Promise<void> {
+  const { entry, language, pdf = true, title } = deck
+  if (pdf)
+    await withProgress(`Printing the slides of "${title}"`, () =>
+      exportPdf({ entry, out: join(out, SLIDES_PDF), site: slidevBuild, onWarning: site.onWarning }),
+    )
+  const address = getDeckAddress(deck, site)
+  await writeFirstPage(await slidevBuild, resolve(entry), { language, pdf: pdf ? SLIDES_PDF : undefined, address })
+}
+
+async function buildDeckReading(deck: SiteDeck, site: Site, out: string): Promise<DeckReading | undefined> {
+  const { article, title, pdf = true } = deck
+  if (article === undefined) return undefined
+  const context = { ...site, address: getDeckAddress(deck, site), pdf }
+  return withProgress(`Building the reading view of "${title}"`, () =>
+    buildReadingView({ ...deck, article }, out, context),
+  )
+}
+
+/**
+ * Writes a deck's PDFs and reading view while Slidev builds its slides.
+ * @param deck the deck
+ * @param site its site
+ * @param out the deck's folder for these files
+ * @param slidevBuild resolves to the folder of Slidev's output
+ */
+export async function buildDeckPages(
+  deck: SiteDeck,
+  site: Site,
+  out: string,
+  slidevBuild: Promise<string>,
+): Promise<BuiltDeck> {
+  await preloadBrowser()
+  const reading = buildDeckReading(deck, site, out)
+  await waitForAll([finishSlides(deck, site, out, slidevBuild), reading])
+  return { reading: await reading }
+}

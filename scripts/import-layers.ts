@@ -17,6 +17,7 @@ export const LAYERS: readonly string[] = [
   'src/diagrams',
   'src/components',
   'src/site',
+  'src/site',
   'src/import',
   'src/pptx',
   'src/images',

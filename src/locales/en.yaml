@@ -388,6 +388,62 @@ remote:
   next-slide: Next slide
   next: Next
   back: Back
+# The header, home page and results of a built site.
+site:
+  home: Home
+  home-of: 'Home: {title}'
+  views: Views
+  read: Read
+  slides: Slides
+  slides-short: Slides
+  exercises: Exercises
+  pdf: PDF
+  dark-mode: Dark mode
+  percent: '{percent}%'
+  search: Search
+  no-results: No results
+  search-failed: Search is unavailable. Check your connection.
+  result-count: '{count, plural, one {# result} other {# results}}'
+  chapters: Chapters
+  lessons: Lessons
+  further-study: Further study
+  minutes: "{count, number}\u00A0min"
+  start: Start
+  chapter-count: '{count, plural, one {# chapter} other {# chapters}}'
+  lesson-count: '{count, plural, one {# lesson} other {# lessons}}'
+  minute-count: '{count, plural, one {# minute} other {# minutes}}'
+  exercise-count: '{count, plural, one {# exercise} other {# exercises}}'
+  continue: Continue
+  continue-chapter: Continue with chapter {number}
+  continue-lesson: Continue with lesson {number}
+  done: Done
+  percent-done: '{percent}% done'
+  solved: Solved
+  solved-count: '{solved} of {count, plural, one {# exercise} other {# exercises}} solved'
+  playground: Playground
+  glossary: Glossary
+  handout: Handout
+  worksheet: Worksheet
+  editor: Make slides from your own lesson
+  results:
+    title: My results
+    name: Name
+    text: Results
+    note: Saved only in this browser. Paste it into a message to your teacher.
+    reset: Reset progress
+    confirm-reset: Delete your progress and unfinished exercises on this site?
+    close: Close
+    copy: Copy my results
+    copied: Copied
+    copy-manually: The text is selected. Copy it with your keyboard or menu.
+    solved: 'Exercises solved: {solved} of {count}'
+    started: started
+    commands: '{count, plural, one {# command} other {# commands}}'
+    hints: '{count, plural, one {# hint} other {# hints}}'
+    not-started: 'Not started: {count}'
+    chapters-finished: 'Chapters finished: {list} (of {count})'
+    lessons-finished: 'Lessons finished: {list} (of {count})'
+    none: none
 no-playground:
   title: This site has no cluster playground
   rebuild: 'Its slides use no simulated cluster, so it was left out. The site’s author can add it with:'

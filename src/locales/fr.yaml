@@ -388,6 +388,61 @@ remote:
   next-slide: Diapo suivante
   next: Suivant
   back: Retour
+site:
+  home: Accueil
+  home-of: "Accueil\u00A0: {title}"
+  views: Vues
+  read: Lire
+  slides: Diapositives
+  slides-short: Diapos
+  exercises: Exercices
+  pdf: PDF
+  dark-mode: Mode sombre
+  percent: "{percent}\u00A0%"
+  search: Rechercher
+  no-results: Aucun résultat
+  search-failed: La recherche est indisponible. Vérifiez votre connexion.
+  result-count: '{count, plural, one {# résultat} other {# résultats}}'
+  chapters: Chapitres
+  lessons: Leçons
+  further-study: Pour aller plus loin
+  minutes: "{count, number}\u00A0min"
+  start: Commencer
+  chapter-count: '{count, plural, one {# chapitre} other {# chapitres}}'
+  lesson-count: '{count, plural, one {# leçon} other {# leçons}}'
+  minute-count: '{count, plural, one {# minute} other {# minutes}}'
+  exercise-count: '{count, plural, one {# exercice} other {# exercices}}'
+  continue: Reprendre
+  continue-chapter: Reprendre au chapitre {number}
+  continue-lesson: Reprendre à la leçon {number}
+  done: Terminé
+  percent-done: "Terminé à {percent}\u00A0%"
+  solved: Résolu
+  solved-count: '{solved, plural, one {# exercice résolu} other {# exercices résolus}} sur {count}'
+  playground: Bac à sable
+  glossary: Glossaire
+  handout: Polycopié
+  worksheet: Fiche d’exercices
+  editor: Transformer votre cours en diapositives
+  results:
+    title: Mes résultats
+    name: Nom
+    text: Résultats
+    note: Enregistrés dans ce navigateur seulement. Collez-les dans un message à votre enseignant.
+    reset: Effacer ma progression
+    confirm-reset: "Effacer votre progression et vos exercices en cours sur ce site\u00A0?"
+    close: Fermer
+    copy: Copier mes résultats
+    copied: Copié
+    copy-manually: Le texte est sélectionné. Copiez-le au clavier ou avec le menu.
+    solved: "Exercices résolus\u00A0: {solved} sur {count}"
+    started: commencé
+    commands: '{count, plural, one {# commande} other {# commandes}}'
+    hints: '{count, plural, one {# indice} other {# indices}}'
+    not-started: "Non commencés\u00A0: {count}"
+    chapters-finished: "Chapitres terminés\u00A0: {list} (sur {count})"
+    lessons-finished: "Leçons terminées\u00A0: {list} (sur {count})"
+    none: —
 no-playground:
   title: Ce site n’a pas de cluster simulé
   rebuild: "Ses diapositives ne l’utilisent pas, il n’a donc pas été inclus. L’auteur du site peut l’ajouter avec\u202F:"

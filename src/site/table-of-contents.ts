@@ -47,13 +47,25 @@ export interface LessonContents {
   minutes: number
   chapters: Chapter[]
   passages: SearchPassage[]
+  /** The SVG above the reading view's title. */
+  cover?: string
+  /** The glossary's ID in the reading view. */
+  glossary?: string
 }
 
 /** A lesson, or a chapter if the site has only one lesson. */
-export interface Unit extends Chapter, Pick<LessonContents, 'lesson' | 'folder'> {}
+export interface Unit extends Chapter, Pick<LessonContents, 'lesson' | 'folder'> {
+  /** Counted from 1. An extra chapter has none. */
+  number?: number
+}
 
 /** A site in one language. */
 export interface TableOfContents {
+  language: string
   title: string
+  /** The units are lessons. */
+  isCourse: boolean
+  /** False for an essay, which is a single lesson without exercises. */
+  hasProgress: boolean
   units: Unit[]
 }

@@ -26,7 +26,7 @@ const INTERNALS: [user: string, source: string, text: string | RegExp][] = [
   ['slidev-internals.ts', read(client, 'internals/SlideLoading.vue'), 'slidev-slide-loading'],
   ['slidev-internals.ts', read(client, 'setup/main.ts'), '#twoslash-container'],
   ['slidev-internals.ts', read(client, 'builtin/CodeBlockWrapper.vue'), 'slidev-code-copy'],
-  ['slidev-internals.ts', read(client, 'logic/dark.ts'), 'slidev-color-schema'],
+  ['preferences.ts', read(client, 'logic/dark.ts'), 'slidev-color-schema'],
   ['skip-unocss.ts', cliSource, '// @unocss-include'],
   ['slidev.css', read(client, 'pages/play.vue'), 'id="page-root"'],
   ...CLIENT_PATCHES.map(([file, search]): [string, string, string] => [

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join, sep } from 'node:path'
+import { LOGO_STYLES, SEARCH_INDEX, SITE_SCRIPT } from './site-paths.ts'
 
 /**
  * Makes a folder of the site available offline. Files with a content hash in their name are cache-first; all others are
@@ -61,7 +62,9 @@ async function keep(names) {
   const cache = await caches.open(name)
   for (const url of names.map(urlOf)) {
     const key = keyOf(url)
-    if (known.has(key) && !await cache.match(key))
+    // The version doesn't cover the files that other folders share, so they are revalidated.
+    const mayChange = !key.startsWith(registration.scope) && !isHashed(key)
+    if (known.has(key) && (mayChange || !await cache.match(key)))
       await load(url).then(response => put(cache, key, response)).catch(() => {})
   }
 }
@@ -114,10 +117,11 @@ const RE_ON_DEMAND = /(?:^|\/)assets\/(?:checkpoint|worker|link-baselines)-[\w-]
  * @param options.asked files to cache only once they are requested
  * @param options.precache files to precache even though they match `asked`
  * @param options.shared files of another page, relative to the folder, to cache once they are requested
+ * @param options.root the site's root, relative to the folder. The header's files there are cached too
  */
 export async function writeServiceWorker(
   folder: string,
-  { flat = false, asked = RE_ON_DEMAND, precache = [] as string[], shared = [] as string[] } = {},
+  { flat = false, asked = RE_ON_DEMAND, precache = [] as string[], shared = [] as string[], root = '' } = {},
 ): Promise<void> {
   const entries = await readdir(folder, { recursive: !flat, withFileTypes: true })
   const names = entries
@@ -135,7 +139,8 @@ export async function writeServiceWorker(
   const files = [
     './',
     ...names.filter(name => name !== 'index.html' && !RE_NEVER_CACHED.test(name) && !isOnDemand(name)),
+    ...(root ? [root + SITE_SCRIPT, root + SEARCH_INDEX] : []),
   ]
-  const onDemand = [...names.filter(isOnDemand), ...shared]
+  const onDemand = [...names.filter(isOnDemand), ...shared, ...(root ? [root + LOGO_STYLES] : [])]
   await writeFile(join(folder, 'sw.js'), generateServiceWorker(files, onDemand, hash.digest('hex')))
 }

@@ -4,6 +4,11 @@ import type { Language } from '../../locales/translate.ts'
 export const PLAYGROUND_FOLDER = 'play'
 export const EDITOR_FOLDER = 'desk'
 
+/** Files at the root that all pages load. The logo's style sheet exists only if the site has a logo. */
+export const SITE_SCRIPT = 'site.js'
+export const SEARCH_INDEX = 'search.json'
+export const LOGO_STYLES = 'site-logo.css'
+
 /** Locations of the PDFs and the reading view, relative to the deck. */
 export const SLIDES_PDF = 'slides.pdf'
 export const HANDOUT_FILES = { a4: 'handout.pdf', letter: 'handout-letter.pdf' }

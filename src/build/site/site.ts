@@ -1,4 +1,5 @@
 import type { ArticleSource } from '../deck/project-config.ts'
+import type { SitePage } from './render-site-header.ts'
 import type { DeckListing } from './start-page.ts'
 import { PLAYGROUND_FOLDER } from './site-paths.ts'
 
@@ -53,6 +54,23 @@ export function getDeckFolder({ lesson, language }: SiteDeck, { decks }: SiteLay
 /** Relative to a deck. */
 export function getRootUrl({ decks }: SiteLayout): string {
   return decks.length > 1 || decks[0]?.lesson ? '../' : ''
+}
+
+/** Relative to the root, where a single deck has its slides. */
+export function getHomePath(site: SiteLayout): string {
+  return getRootUrl(site) ? '' : 'home.html'
+}
+
+/** Describes a deck's slides or reading view for `renderSiteHeader`. */
+export function getDeckPage(deck: SiteDeck, site: SiteLayout, view: 'slides' | 'read'): SitePage {
+  return {
+    view,
+    language: deck.language,
+    root: getRootUrl(site) + (view === 'read' ? '../' : ''),
+    home: getHomePath(site),
+    lesson: deck.lesson?.name ?? '',
+    folder: getDeckFolder(deck, site),
+  }
 }
 
 /** Relative to a deck. */

@@ -19,9 +19,6 @@ export const SLIDEV_SELECTORS = {
   loading: '.slidev-slide-loading',
 } as const
 
-/** The localStorage key of the chosen colour scheme. */
-export const COLOUR_SCHEME_KEY = 'slidev-color-schema'
-
 /** Selects a slide by number, wherever it is mounted. */
 export const getSlideSelector = (number: number): string => `[data-slidev-no="${number}"]`
 

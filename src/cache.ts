@@ -1,8 +1,19 @@
 /** A disk cache whose entries are valid as long as their input files are unchanged. */
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
+import { threadId } from 'node:worker_threads'
 import { rethrowUnlessSystemError } from './errors.ts'
 import { cacheFolder } from './paths.ts'
 
@@ -53,15 +64,46 @@ export function readCache<T>(key: string, state: string | ((entry: T) => string)
   }
 }
 
-/** Writes a cache entry as JSON. Does nothing if the cache isn't writable. */
+/** Writes a cache entry as JSON, readable only by the user. Does nothing if the cache isn't writable. */
 export function writeCache(key: string, state: string, value: unknown): void {
   const file = join(cacheFolder, key)
   // Write and rename: two commands may write at once, and either can be killed.
-  const draft = `${file}.${process.pid}`
+  const draft = `${file}.${process.pid}.${threadId}`
   try {
     mkdirSync(dirname(file), { recursive: true })
-    writeFileSync(draft, JSON.stringify({ state, value }))
+    writeFileSync(draft, JSON.stringify({ state, value }), { mode: 0o600 })
     renameSync(draft, file)
+  } catch (error) {
+    rethrowUnlessSystemError(error)
+  }
+}
+
+/** Marks a cache entry as used, so that {@link pruneCache} keeps it. */
+export function touchCache(key: string): void {
+  try {
+    utimesSync(join(cacheFolder, key), new Date(), new Date())
+  } catch (error) {
+    rethrowUnlessSystemError(error)
+  }
+}
+
+const MAX_UNUSED_MS = 7 * 24 * 3_600_000
+const MAX_FOLDER_BYTES = 64e6
+
+/** Removes a cache folder's files that weren't used for a week, and the least recently used ones above a size limit. */
+export function pruneCache(name: string, maxBytes = MAX_FOLDER_BYTES): void {
+  try {
+    const files = readdirSync(join(cacheFolder, name)).flatMap(entry => {
+      const path = join(cacheFolder, name, entry)
+      // Another command may be pruning too.
+      const stats = statSync(path, { throwIfNoEntry: false })
+      return stats ? [{ path, size: stats.size, usedAt: stats.mtimeMs }] : []
+    })
+    let bytes = 0
+    for (const { path, size, usedAt } of files.sort((a, b) => b.usedAt - a.usedAt)) {
+      bytes += size
+      if (bytes > maxBytes || Date.now() - usedAt > MAX_UNUSED_MS) rmSync(path, { force: true })
+    }
   } catch (error) {
     rethrowUnlessSystemError(error)
   }

@@ -2,16 +2,14 @@ import type { Page } from 'playwright-core'
 import type { DrawnDiagram } from '#compiler'
 import type { RenderedDiagram } from '../../diagrams/svg-utils.ts'
 import type { NodeColours } from '../../diagrams/unify-node-colours.ts'
+import type { RenderResult } from '../diagram-cache.ts'
 import { Buffer } from 'node:buffer'
-import { createHash } from 'node:crypto'
 import { dirname, join } from 'node:path'
 import { getSvgSize } from '#compiler/utils'
+import { hashContent } from '../../cache.ts'
 import { chooseRenderer } from '../../diagrams/choose-renderer.ts'
-import { renderDiagram } from '../../diagrams/render.ts'
 import { unifyNodeColours } from '../../diagrams/unify-node-colours.ts'
-import { formatCount } from '../log.ts'
-import { withProgress } from '../progress.ts'
-import { withIsolatedTmpdir } from '../temporary-folder.ts'
+import { renderWithCache } from '../diagram-cache.ts'
 
 /** An article's rendered diagrams, their files, and warnings for those that failed. */
 export interface ArticleDiagrams {
@@ -22,10 +20,6 @@ export interface ArticleDiagrams {
   colours: NodeColours
   problems: string[]
 }
-
-/** Cached by source, so recompiling an article doesn't render its diagrams again. */
-type RenderResult = RenderedDiagram[] | { problem: string; line: number }
-const resultCache = new Map<string, RenderResult>()
 
 /** In px. Smaller text can't be read from the back of a room. */
 const MIN_READABLE_FONT_SIZE = 11
@@ -42,30 +36,31 @@ export async function renderArticleDiagrams(
   output: string,
 ): Promise<ArticleDiagrams> {
   const drawn: ArticleDiagrams = { diagrams: new Map(), files: new Map(), colours: {}, problems: [] }
-  const uncached = [...new Set(requests.map(({ source }) => source))].filter(source => !resultCache.has(source))
-  if (uncached.length > 0) {
-    try {
-      await withProgress(`Rendering ${formatCount(uncached.length, 'diagram')}`, () =>
-        withIsolatedTmpdir(() => renderAll(uncached)),
-      )
-    } catch (error) {
-      drawn.problems.push(
-        `${article}:${requests[0]!.line - 1}: the diagrams can't be rendered and are shown as code: ` +
-          `${(error as Error).message.split('\n')[0]}`,
-      )
-      return drawn
-    }
+  let results: Map<string, RenderResult<RenderedDiagram[]>>
+  try {
+    results = await renderWithCache(
+      'slide',
+      requests.map(({ source }) => source),
+      renderForSlide,
+    )
+  } catch (error) {
+    drawn.problems.push(
+      `${article}:${requests[0]!.line - 1}: the diagrams can't be rendered and are shown as code: ` +
+        `${(error as Error).message.split('\n')[0]}`,
+    )
+    return drawn
   }
   const svgs = new Map<string, string>()
   for (const { source, line } of requests) {
-    const result = resultCache.get(source)!
-    if ('problem' in result) {
-      drawn.problems.push(`${article}:${line + result.line}: ${result.problem}. The diagram is shown as code`)
+    const { value: result = [], error } = results.get(source)!
+    if (error !== undefined) {
+      const { problem, line: offset } = describeMermaidError(error, source)
+      drawn.problems.push(`${article}:${line + offset}: ${problem}. The diagram is shown as code`)
       continue
     }
     for (const warning of chooseRenderer(source).warnings)
       drawn.problems.push(`${article}:${line + warning.line}: ${warning.message}`)
-    const hash = createHash('sha256').update(source).digest('hex').slice(0, 8)
+    const hash = hashContent(source).slice(0, 8)
     const parts = result.map(({ svg }, i): DrawnDiagram => {
       const name = `diagram-${hash}${i === 0 ? '' : `-${i + 1}`}`
       svgs.set(join(dirname(output), 'images', `${name}.svg`), svg)
@@ -88,28 +83,9 @@ export async function renderArticleDiagrams(
   return { ...drawn, colours, files: new Map([...drawings].map(([path, svg]) => [path, Buffer.from(svg)])) }
 }
 
-async function renderAll(sources: string[]): Promise<void> {
-  // Imported lazily: most articles have no diagram and don't need Playwright or Rolldown.
-  const { launchChromium } = await import('../chromium.ts')
-  const { preparePage } = await import('../../diagrams/prepare-page.ts')
-  const browser = await launchChromium()
-  try {
-    // Offline, so that a diagram can't fetch anything.
-    const context = await browser.newContext({ offline: true })
-    const page = await context.newPage()
-    await preparePage(page)
-    for (const source of sources) resultCache.set(source, await tryRender(page, source))
-  } finally {
-    await browser.close()
-  }
-}
-
-async function tryRender(page: Page, source: string): Promise<RenderResult> {
-  try {
-    return await renderDiagram(page, source, createHash('sha256').update(source).digest('hex').slice(0, 16))
-  } catch (error) {
-    return describeMermaidError((error as Error).message, source)
-  }
+async function renderForSlide(page: Page, source: string): Promise<RenderedDiagram[]> {
+  const { renderDiagram } = await import('../../diagrams/render.ts')
+  return renderDiagram(page, source, hashContent(source))
 }
 
 /** Reduces a Mermaid error to one line, with the zero-based source line that it refers to. */

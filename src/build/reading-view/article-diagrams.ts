@@ -1,33 +1,19 @@
 import type { ArticleDiagrams } from '../deck/render-diagrams.ts'
 import { applyNodeColours } from '../../diagrams/unify-node-colours.ts'
+import { renderWithCache } from '../diagram-cache.ts'
 import { logWarning } from '../log.ts'
-import { withPage } from '../shared-browser.ts'
 
 /** Renders portrait versions for phones. An entry is undefined if the diagram can't be made narrow. */
 async function renderPortraitVariants(sources: readonly string[], article: string): Promise<(string | undefined)[]> {
-  if (sources.length === 0) return []
-  const [{ preparePage }, { renderPortraitDiagram }] = await Promise.all([
-    import('../../diagrams/prepare-page.ts'),
-    import('../../diagrams/portrait/render.ts'),
-  ])
-  // Offline, so that a diagram can't fetch anything.
-  return withPage({ offline: true }, async page => {
-    await preparePage(page)
-    const drawn: (string | undefined)[] = []
-    for (const source of sources) {
-      drawn.push(
-        await renderPortraitDiagram(page, source, '').then(
-          drawing => drawing?.svg,
-          (error: Error) => {
-            logWarning(
-              `a diagram in ${article} has no portrait layout and will be small on phones: ${error.message.split('\n')[0]}`,
-            )
-            return undefined
-          },
-        ),
-      )
-    }
-    return drawn
+  const results = await renderWithCache('portrait', sources, async (page, source) => {
+    const { renderPortraitDiagram } = await import('../../diagrams/portrait/render.ts')
+    return (await renderPortraitDiagram(page, source, ''))?.svg
+  })
+  return sources.map(source => {
+    const { value, error } = results.get(source)!
+    if (error !== undefined)
+      logWarning(`a diagram in ${article} has no portrait layout and will be small on phones: ${error.split('\n')[0]}`)
+    return value
   })
 }
 

@@ -25,14 +25,18 @@ const APPLICATIONS: Record<string, string[]> = {
 }
 
 let cachedPath: string | undefined
+const workingPaths = new Set<string>()
 
 /**
  * Checks that a browser starts. Running `--version` also detects a launcher without a browser (Ubuntu's
  * chromium-browser) and missing system libraries. On Windows it would open a window, so only existence is checked.
  */
 function canLaunch(path: string): boolean {
+  if (workingPaths.has(path)) return true
   if (!existsSync(path)) return false
-  return process.platform === 'win32' || spawnSync(path, ['--version'], { timeout: 20_000 }).status === 0
+  const isWorking = process.platform === 'win32' || spawnSync(path, ['--version'], { timeout: 20_000 }).status === 0
+  if (isWorking) workingPaths.add(path)
+  return isWorking
 }
 
 function getApplicationFolders(): string[] {
@@ -70,6 +74,5 @@ export function findChromium(): string | undefined {
       )
     return configuredPath
   }
-  cachedPath ??= listCandidatePaths().find(canLaunch)
-  return cachedPath
+  return (cachedPath ??= listCandidatePaths().find(canLaunch))
 }

@@ -2,25 +2,17 @@
 import type { Buffer } from 'node:buffer'
 import type subsetFont from 'subset-font'
 import { randomUUID } from 'node:crypto'
-import { mkdir, readdir, readFile, rename, rm, stat, utimes, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, rename, utimes, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { hashContent } from '../../cache.ts'
+import { hashContent, pruneCache } from '../../cache.ts'
 import { rethrowUnlessSystemError } from '../../errors.ts'
 import { cacheFolder } from '../../paths.ts'
 
 type SubsetOptions = Parameters<typeof subsetFont>[2]
 
 const CACHE_FOLDER = join(cacheFolder, 'fonts')
-const KEEP_MS = 7 * 24 * 3_600_000
 
-async function removeUnusedSubsets(): Promise<void> {
-  for (const name of await readdir(CACHE_FOLDER)) {
-    const file = join(CACHE_FOLDER, name)
-    if (Date.now() - (await stat(file)).mtimeMs > KEEP_MS) await rm(file, { force: true })
-  }
-}
-
-let cleanup: Promise<void> | undefined
+let isPruned = false
 
 async function saveSubset(file: string, subset: Buffer): Promise<void> {
   await mkdir(CACHE_FOLDER, { recursive: true })
@@ -28,7 +20,8 @@ async function saveSubset(file: string, subset: Buffer): Promise<void> {
   const draft = `${file}.${randomUUID()}`
   await writeFile(draft, subset)
   await rename(draft, file)
-  await (cleanup ??= removeUnusedSubsets().catch(rethrowUnlessSystemError))
+  if (!isPruned) pruneCache('fonts')
+  isPruned = true
 }
 
 /**

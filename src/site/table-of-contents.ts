@@ -23,7 +23,7 @@ export interface Chapter {
   isExtra?: true
   /** Its first page in slides.pdf. */
   pdfPage: number
-  /** The first one is the chapter's own heading. */
+  /** In reading order, including those of a neighbouring chapter that is too short to list. Several may share a slide. */
   sections: Section[]
   exercises: ExerciseEntry[]
 }

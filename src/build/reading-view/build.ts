@@ -57,13 +57,10 @@ export async function prepareReading({
   const fences = [...source.matchAll(/^[ \t>]*(?:`{3,}|~{3,})\s*\{?\.?([\w#+-]+)/gm)].map(match =>
     match[1]!.toLowerCase(),
   )
-  const { reading, drawings: configured } = await loadConfigDiagrams(
-    buildReadingView(source, {
-      ...options,
-      highlight: await createCodeHighlighter(fences),
-      drawing: name => drawings?.get(name),
-    }),
-  )
+  const highlight = await createCodeHighlighter(fences)
+  const article = buildReadingView(source, { ...options, highlight, drawing: name => drawings?.get(name) })
+  highlight.dispose()
+  const { reading, drawings: configured } = await loadConfigDiagrams(article)
   const language = knownLanguage(reading.language)
   const { deckConfig: config, findText } = options
   const hasPlayground = links.cluster !== undefined

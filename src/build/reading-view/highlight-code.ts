@@ -51,13 +51,17 @@ function renderSession(code: string): string {
 /** Code with line drawings must not wrap. */
 const RE_ASCII_ART = /[\u2500-\u257F]|[+|]--|--[+|>]/
 
+interface CodeHighlighter {
+  (code: string, language: string): string
+  /** Frees the grammars, which would otherwise pile up in a course's build. */
+  dispose: () => void
+}
+
 /**
  * Highlights code with the slides' themes.
  * @param requested the article's languages; unknown ones are plain text
  */
-export async function createCodeHighlighter(
-  requested: Iterable<string>,
-): Promise<(code: string, language: string) => string> {
+export async function createCodeHighlighter(requested: Iterable<string>): Promise<CodeHighlighter> {
   const { themes, transformers } = (await shiki({} as never)) as {
     themes: { light: never; dark: never }
     transformers: ShikiTransformer[]
@@ -67,11 +71,12 @@ export async function createCodeHighlighter(
   const engine = langs.length === 0 ? { engine: createJavaScriptRegexEngine() } : {}
   const highlighter = await createHighlighter({ themes: Object.values(themes), langs, ...engine })
   const loaded = new Set(highlighter.getLoadedLanguages())
-  return (code, language) => {
+  const highlight = (code: string, language: string) => {
     if (SESSION_LANGUAGES.includes(language) && /^\$ /m.test(code)) return renderSession(code)
     const lang = loaded.has(language) ? language : 'text'
     return highlighter
       .codeToHtml(code, { lang, themes, defaultColor: false, tokenizeTimeLimit: 0, transformers })
       .replace(/^<pre class="[^"]*" style="[^"]*"/, `<pre class="code${RE_ASCII_ART.test(code) ? ' drawn' : ''}"`)
   }
+  return Object.assign(highlight, { dispose: () => highlighter.dispose() })
 }

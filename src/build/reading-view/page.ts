@@ -8,16 +8,16 @@ import { hashContent } from '../../cache.ts'
 import { renderInlineCode } from '../../components/inline-code.ts'
 import { escapeHtml, renderMetaTags } from '../meta-tags.ts'
 import { extractAnnotatedCode } from './annotated-code.ts'
-import { getPagePassages } from './passages.ts'
+import { getPagePassages, groupByChapter } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
 
 /** File name of the link preview image, next to the page. */
 export const SHARE_IMAGE = 'share.png'
 
-/** An exercise offered after a passage. An inline one has no title or text here, since the passage shows them. */
+/** An exercise offered after a passage. An inline one has no `story`, since the passage shows it. */
 export interface OfferedExercise {
   id: string
-  title?: string
+  title: string
   story?: string
 }
 
@@ -163,8 +163,8 @@ function renderExerciseLinks(id: string, { exercises: tasks, links, translate }:
   if (!links.cluster) return ''
   const formatMessage = (key: string, params = {}) => escapeHtml(translate({ key: `reading.${key}`, params }))
   return (tasks.get(id) ?? [])
-    .map(({ id, title, story = '' }) => {
-      const words = title
+    .map(({ id, title, story }) => {
+      const words = story
         ? `<p><b>${formatMessage('task', { title })}</b><br>${renderInlineCode(story, escapeHtml)}</p>`
         : ''
       return (
@@ -246,12 +246,7 @@ function renderTableOfContents(passages: readonly ReadingPassage[], last: string
 
 /** Groups passages into one section per chapter, labelled by its heading. */
 function renderChapters(passages: readonly PagePassage[], language: string, context: PageContext): string {
-  const chapters: PagePassage[][] = []
-  for (const item of passages) {
-    if (item.kind === 'chapter' || chapters.length === 0) chapters.push([])
-    chapters.at(-1)!.push(item)
-  }
-  return chapters
+  return groupByChapter(passages)
     .map((chapterPassages, chapterIndex) => {
       const articles = chapterPassages
         .map(

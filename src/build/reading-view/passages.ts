@@ -1,4 +1,5 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
+import type { OfferedExercise, PageContext } from './page.ts'
 
 /** A bold lead that is only the start of a sentence is merged back into its paragraph. */
 function mergePartialLead(passage: ReadingPassage): ReadingPassage {
@@ -27,4 +28,28 @@ export function getPagePassages({ passages, title }: ReadingView): PagePassage[]
     .map((passage, index) =>
       index === 0 && passage.kind !== 'chapter' && passage.title === title ? { ...passage, isUntitled: true } : passage,
     )
+}
+
+/** Starts a group at each chapter heading. Passages before the first one form a group too. */
+export function groupByChapter<T extends ReadingPassage>(passages: readonly T[]): T[][] {
+  const groups: T[][] = []
+  for (const passage of passages) {
+    if (passage.kind === 'chapter' || groups.length === 0) groups.push([])
+    groups.at(-1)!.push(passage)
+  }
+  return groups
+}
+
+/** Returns exercises by passage ID. One that several passages offer belongs to the first. */
+export function listFirstOffers(
+  passages: readonly ReadingPassage[],
+  { exercises }: PageContext,
+): Map<string, OfferedExercise[]> {
+  const listed = new Set<string>()
+  return new Map(
+    passages.map(({ id }) => [
+      id,
+      (exercises.get(id) ?? []).filter(offer => !listed.has(offer.id) && listed.add(offer.id)),
+    ]),
+  )
 }

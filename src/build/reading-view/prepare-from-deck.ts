@@ -1,6 +1,7 @@
 import type { BrandingConfig } from '../../slidev/shared/branding-css.ts'
 import type { ArticleSource } from '../deck/project-config.ts'
 import type { PreparedReading, ReadingViewOptions } from './build.ts'
+import type { SlideIndex } from './index-slides.ts'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { parseSync } from '@slidev/parser'
@@ -14,6 +15,7 @@ import { renderInlineDiagrams } from './article-diagrams.ts'
 import { createBrandingAssets, createTitleFontAssets } from './branding-assets.ts'
 import { prepareReading } from './build.ts'
 import { applyPartColours } from './colour-diagram-terms.ts'
+import { indexSlides } from './index-slides.ts'
 
 /** A compiled deck and its article. */
 export interface ReadableDeck extends Partial<ArticleSource> {
@@ -27,6 +29,7 @@ export interface ReadableDeck extends Partial<ArticleSource> {
 /** A prepared reading view and its assets (path relative to the page → bytes). */
 export interface DeckReading extends PreparedReading {
   files: Map<string, Uint8Array>
+  slides: SlideIndex
 }
 
 /** Compiles a deck's article for the reading view. Without `siteOptions`, the result is only for print. */
@@ -47,14 +50,7 @@ export async function prepareDeckReading(
   const drawn = await renderArticleDiagrams(collectAssetRequests(source, article, findText).diagrams, article, page)
   const { slides: compiled } = parseSync(await readFile(entry, 'utf8'), entry)
   const deck = compiled.map(({ frontmatter }) => frontmatter)
-  // A passage leads to the slide of the same name, or to the first slide of an outline that cites it.
-  const routes = new Map(
-    deck
-      .toReversed()
-      .flatMap(({ routeAlias, cites = [] }) =>
-        ((citedArticle ? cites : [routeAlias]) as unknown[]).map(id => [String(id), String(routeAlias)] as const),
-      ),
-  )
+  const slides = indexSlides(deck, citedArticle !== undefined)
   const look = (deck[0]?.look ?? {}) as BrandingConfig
   const branding = createBrandingAssets(look, dirname(entry), !siteOptions)
   const prepared = await prepareReading({
@@ -67,7 +63,7 @@ export async function prepareDeckReading(
     diagrams: drawn.diagrams,
     drawings: await renderInlineDiagrams(drawn, article, siteOptions !== undefined),
     isDark: deck[0]?.colorSchema === 'dark',
-    slideOf: id => routes.get(id),
+    slideOf: id => slides.findOwn(id)?.route,
     ...(siteOptions ?? { links: {} }),
   })
   const reading = applyPartColours(prepared.reading, (deck[0]?.parts ?? {}) as Record<string, number>)
@@ -80,6 +76,7 @@ export async function prepareDeckReading(
   return {
     ...prepared,
     reading,
+    slides,
     context: { ...prepared.context, brandingCss: branding.style + titleFont.style },
     files: new Map([...images, ...branding.files, ...titleFont.files]),
   }

@@ -84,7 +84,7 @@ function getOfferedExercises({ passages }: ReadingView, language: Language): Map
     passages.map(({ id, config: { task, scene = '' } }) => [
       id,
       typeof task === 'object'
-        ? [{ id: task.id }]
+        ? [{ id: task.id, title: task.title }]
         : known
             .filter(({ id: name, read }) => name === task || read.includes(id) || read.includes(scene))
             .map(({ id, title, story }) => ({ id, title, story })),

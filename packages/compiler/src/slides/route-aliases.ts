@@ -13,6 +13,12 @@ export function assignRouteAliases(slides: Slide[]): Slide[] {
   return slides.map(slide => ({ ...slide, alias: slugger.slug(toRouteName(slide.alias)) || slugger.slug('slide') }))
 }
 
+/** The alias of a section's first slide, unless an earlier heading differs from it only in accents. */
+export function toRouteAlias(id: string): string {
+  const name = slug(toRouteName(id))
+  return RESERVED.includes(name) ? `${name}-1` : name
+}
+
 function toRouteName(id: string): string {
   const name = id.replace(/\//g, '-').normalize('NFKD').replace(/\p{M}/gu, '').normalize('NFC')
   return /^\d+$/.test(name) ? `s-${name}` : name

@@ -1,0 +1,42 @@
+/** Reads and edits the text of HTML that Podium generated, in which every element is closed. */
+
+const RE_TAG_OR_TEXT = /<(?:"[^"]*"|[^">])*>|[^<]+/g
+const RE_BLOCK_END = /<(?:\/(?:p|li|tr|pre|h\d|div)|br)>/g
+const ENTITIES: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"' }
+
+/** Calls `replace` for each run of escaped text, and tells it whether the run is inside one of `elements`. */
+function replaceRuns(
+  html: string,
+  elements: readonly string[],
+  replace: (text: string, isInside: boolean) => string,
+): string {
+  let depth = 0
+  return html.replace(RE_TAG_OR_TEXT, piece => {
+    if (!piece.startsWith('<')) return replace(piece, depth > 0)
+    const [, end, name = ''] = /^<(\/?)([\w-]+)/.exec(piece) ?? []
+    if (elements.includes(name) && !piece.endsWith('/>')) depth += end ? -1 : 1
+    return piece
+  })
+}
+
+/** Replaces each run of escaped text that is outside the `skipped` elements. */
+export function replaceHtmlText(html: string, skipped: readonly string[], replace: (text: string) => string): string {
+  return replaceRuns(html, skipped, (text, isSkipped) => (isSkipped ? text : replace(text)))
+}
+
+/** Returns the visible text, with one line per paragraph, list item, table row or line of code. */
+export function extractHtmlText(html: string): string {
+  const separated = html
+    .replace(/<pre[\s\S]*?<\/pre>|\n/g, match => (match === '\n' ? ' ' : match))
+    .replace(RE_BLOCK_END, '$&\n')
+    .replace(/<\/t[dh]>/g, '$& ')
+  return replaceRuns(separated, ['svg', 'annotation', 'rp', 'rt'], (text, isHidden) => (isHidden ? '' : text))
+    .replace(RE_TAG_OR_TEXT, piece => (piece.startsWith('<') ? '' : piece))
+    .replace(/&(?:#x([\da-f]+)|(amp|lt|gt|quot));/gi, (entity, hex?: string, name?: string) =>
+      hex ? String.fromCodePoint(Number.parseInt(hex, 16)) : (ENTITIES[name ?? ''] ?? entity),
+    )
+    .split('\n')
+    .map(line => line.replace(/[ \t]+/g, ' ').trim())
+    .filter(Boolean)
+    .join('\n')
+}

@@ -1,0 +1,39 @@
+import { toRouteAlias } from '#compiler'
+
+export interface SlidePosition {
+  route: string
+  /** One-based. */
+  number: number
+  /** It follows the closing slide. */
+  isExtra: boolean
+}
+
+/** Finds a deck's slides by passage ID. */
+export interface SlideIndex {
+  /** The slide of the same name, or the first slide of an outline that cites the passage. */
+  findOwn: (id: string) => SlidePosition | undefined
+  /** The slide that replaces a passage without one. */
+  findMoved: (id: string) => SlidePosition | undefined
+}
+
+interface SlideFrontmatter {
+  routeAlias?: string
+  layout?: string
+  cites?: string[]
+  moved?: Record<string, string>
+}
+
+export function indexSlides(deck: readonly SlideFrontmatter[], isOutline: boolean): SlideIndex {
+  const closing = deck.findIndex(({ layout }) => layout === 'end')
+  const slides = new Map<string, SlidePosition>()
+  for (const [index, { routeAlias, cites = [] }] of deck.entries()) {
+    if (routeAlias === undefined) continue
+    const position = { route: routeAlias, number: index + 1, isExtra: closing >= 0 && index > closing }
+    for (const key of isOutline ? cites : [routeAlias]) if (!slides.has(key)) slides.set(key, position)
+  }
+  const moved = new Map(isOutline ? [] : Object.entries(deck[0]?.moved ?? {}))
+  return {
+    findOwn: id => slides.get(id) ?? (isOutline ? undefined : slides.get(toRouteAlias(id))),
+    findMoved: id => slides.get(moved.get(toRouteAlias(id))?.replace(/\?.*/, '') ?? ''),
+  }
+}

@@ -7,6 +7,7 @@ import type { PluginOption } from 'vite'
 import type { Component } from 'vue'
 import type { Illustration, IllustrationRequest, ReadingView, TextLookup } from '#compiler'
 import type { DeckEntry } from '#compiler/config'
+import type { Exercise } from '#compiler/exercises'
 import type { PageContext } from './build/reading-view/page.ts'
 import type { Site, SiteDeck } from './build/site/site.ts'
 import type { Command } from './cli/define-subcommand.ts'
@@ -95,10 +96,29 @@ export interface ReadingViewHooks {
   ) => Promise<ReadingViewParts>
 }
 
+/** What a deck needs from `play/`. It is JSON with only public content, so it can be cached with the deck's files. */
+export interface DeckPlayground {
+  isNeeded: boolean
+  /** The article's name in messages. */
+  file: string
+  /** Shared with the deck's translations. Empty outside a course. */
+  lesson: string
+  language: string
+  /** The exercises that its article defines. */
+  exercises: Omit<Exercise, 'solution' | 'read'>[]
+  /** IDs of the built-in exercises that it offers. */
+  builtInIds: string[]
+}
+
 export interface SiteHooks {
-  needsPlayground: (decks: readonly SiteDeck[]) => Promise<boolean>
+  describePlayground: (deck: SiteDeck) => Promise<DeckPlayground>
+  /** @throws UserError if two lessons use one ID for different exercises */
+  assertUniqueExercises: (playgrounds: readonly DeckPlayground[]) => void
   countExercises: (language: Language) => number
-  /** Writes `play/`. Returns those of its files that the decks load too, relative to that folder. */
+  /**
+   * Writes `play/` from `site.playgrounds`, without reading the decks' files. Returns those of its files that the decks
+   * load too, relative to that folder.
+   */
   writePlayground: (site: Site, out: string) => Promise<string[]>
 }
 

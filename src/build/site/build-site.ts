@@ -98,9 +98,11 @@ export async function buildSite(options: SiteOptions): Promise<void> {
   const { decks, course, out, base = './', notes = false, playground, onWarning } = options
   const address = parseBaseUrl(base)
   const hooks = await extension.loadSite?.()
-  const hasPlayground = hooks !== undefined && (playground || (await hooks.needsPlayground(decks)))
+  const playgrounds = hooks ? await Promise.all(decks.map(hooks.describePlayground)) : []
+  hooks?.assertUniqueExercises(playgrounds)
+  const hasPlayground = hooks !== undefined && (playground || playgrounds.some(({ isNeeded }) => isNeeded))
   const output = { path: out, expectedFiles: listExpectedFiles(decks), listReleasedFiles: listReleasedSiteFiles }
-  const site = { decks, course, address, notes, hasPlayground, onWarning }
+  const site = { decks, course, address, notes, hasPlayground, playgrounds, onWarning }
   await writeOutputFolder(output, async draft => {
     await shareBrowser(() => writeSite(site, draft))
     await disableJekyll(draft, out)

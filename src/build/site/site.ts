@@ -1,3 +1,4 @@
+import type { DeckPlayground } from '../../extension.ts'
 import type { ArticleSource } from '../deck/project-config.ts'
 import type { SitePage } from './render-site-header.ts'
 import type { DeckListing } from './start-page.ts'
@@ -34,6 +35,8 @@ export interface Site {
   notes: boolean
   onWarning?: (warning: string) => void
   hasPlayground: boolean
+  /** What each deck needs from `play/`. */
+  playgrounds?: readonly DeckPlayground[]
 }
 
 /** Where a site or a deck is written, until the two are merged. */

@@ -1,6 +1,7 @@
 import type { Site } from '../../build/site/site.ts'
 import type { ExercisesByLanguage } from '../vite/exercises.ts'
 import { copyCachedBuild } from '../../build/cached-build.ts'
+import { getDeckFolder } from '../../build/site/site.ts'
 import { hashContent } from '../../cache.ts'
 import { knownLanguage } from '../../locales/translate.ts'
 import { listSceneNames } from '../scenes/find-scene-files.ts'
@@ -13,7 +14,7 @@ export async function copyPlayground(
   exercises: ExercisesByLanguage,
   out: string,
 ): Promise<void> {
-  const deckFolders = decks.length > 1 ? decks.map(deck => deck.language) : []
+  const deckFolders = decks.map(deck => [deck.language, getDeckFolder(deck, { decks })] as const)
   const options = [knownLanguage(decks[0]!.language), address, exercises, deckFolders] as const
   // A user's scene may import any file, and the decks expect the playground to have its current cluster states.
   const scenes: string[] = []

@@ -1,6 +1,6 @@
 import type { Rolldown } from 'vite'
-import type { Exercise } from '#compiler/exercises'
 import type { Language } from '../../locales/translate.ts'
+import type { PageExercise } from '../exercises/ui/page-exercise.ts'
 import type { ExercisesByLanguage } from '../vite/exercises.ts'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -16,25 +16,30 @@ import { knownLanguage, languages, translator } from '../../locales/translate.ts
 import { LICENSES_FILE } from '../../slidev/node/strip-unused-client.ts'
 import { createYamlMessagesPlugin } from '../../slidev/node/yaml-messages-plugin.ts'
 import { DEFAULT_CHECKPOINT } from '../scenes/default-checkpoint.ts'
-import { createExercisesPlugin, getSiteExercises } from '../vite/exercises.ts'
+import { createExercisesPlugin } from '../vite/exercises.ts'
 import { createLiveScenesPlugin, getCheckpointFileName } from '../vite/live-scenes-plugin.ts'
 import { simulateChapter } from '../vite/simulate-scene.ts'
 
 /** File name of the link preview image. */
 const getPlaygroundImageName = (language: Language): string => `share.${language}.png`
 
-function renderNoscriptExercises(tasks: readonly Exercise[]): string {
-  const all = tasks.map(
-    ({ title, story, goal }) =>
-      `<li><b>${escapeHtml(title)}</b><br>${renderInlineCode(`${story} ${title ? goal : ''}`.trim(), escapeHtml)}</li>`,
-  )
+function renderNoscriptExercises(tasks: readonly PageExercise[]): string {
+  const all = tasks
+    .filter(({ isUnlisted }) => !isUnlisted)
+    .map(
+      ({ title, story, goal }) =>
+        `<li><b>${escapeHtml(title)}</b><br>${renderInlineCode(`${story} ${title ? goal : ''}`.trim(), escapeHtml)}</li>`,
+    )
   return `<noscript><main><ol>${all.join('\n')}</ol></main></noscript>`
 }
 
 /** Tells the exercise list where the start page and the slides are. A site with one deck has no start page. */
-function renderSiteLinks(language: Language, deckFolders: readonly string[]): string {
-  const folder = deckFolders.find(tag => knownLanguage(tag) === language) ?? deckFolders[0]
-  const links = folder ? { home: '../', slides: `../${folder}/` } : { slides: '../' }
+function renderSiteLinks(
+  language: Language,
+  deckFolders: readonly (readonly [language: string, folder: string])[],
+): string {
+  const folder = (deckFolders.find(([tag]) => knownLanguage(tag) === language) ?? deckFolders[0])?.[1]
+  const links = folder ? { home: '../', slides: `../${folder}` } : { slides: '../' }
   return Object.entries(links)
     .map(([name, href]) => `<meta name="podium-${name}" content="${escapeHtml(href)}">\n`)
     .join('')
@@ -45,14 +50,14 @@ function localizePage(
   language: Language,
   url: string,
   tasks: ExercisesByLanguage,
-  deckFolders: readonly string[],
+  deckFolders: readonly (readonly [language: string, folder: string])[],
 ): string {
   const translate = translator(language, readMessages(language))
   const title = translate({ key: 'start.cluster-title' })
   return html
     .replace(/<html lang="[^"]*"/, `<html lang="${language}"`)
     .replace('</head>', end => `${renderSiteLinks(language, deckFolders)}${end}`)
-    .replace('<div id="page"></div>', page => `${page}\n${renderNoscriptExercises(getSiteExercises(language, tasks))}`)
+    .replace('<div id="page"></div>', page => `${page}\n${renderNoscriptExercises(tasks[language] ?? [])}`)
     .replace(/<title>[^<]*<\/title>/, () => {
       const metaTags = renderMetaTags({
         title,
@@ -76,7 +81,7 @@ async function findExerciseFiles(output: Rolldown.RolldownOutput['output']): Pro
  * @param out the site's folder
  * @param defaultLanguage the language of the link preview for `play/` itself
  * @param url the site's public URL, if known
- * @param tasks the exercises of the site's articles
+ * @param tasks the site's exercises
  * @param deckFolders the decks' folders, named by language, unless the only deck is at the root
  */
 export async function buildPlayground(
@@ -84,7 +89,7 @@ export async function buildPlayground(
   defaultLanguage: Language,
   url?: string,
   tasks: ExercisesByLanguage = {},
-  deckFolders: readonly string[] = [],
+  deckFolders: readonly (readonly [language: string, folder: string])[] = [],
 ): Promise<void> {
   const folder = join(out, PLAYGROUND_FOLDER)
   const {

@@ -1,33 +1,16 @@
-import type { Site, SiteDeck } from '../../build/site/site.ts'
+import type { Site } from '../../build/site/site.ts'
 import type { Language } from '../../locales/translate.ts'
-import type { ExercisesByLanguage } from '../vite/exercises.ts'
-import { readdir, readFile } from 'node:fs/promises'
+import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { withProgress } from '../../build/progress.ts'
 import { PLAYGROUND_FOLDER } from '../../build/site/site-paths.ts'
 import { importInSequence } from '../../import-in-sequence.ts'
 import { knownLanguage } from '../../locales/translate.ts'
-import { readPublicExercises } from '../commands/exercises/read.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
-import { usesCluster } from './uses-cluster.ts'
+import { collectExercises } from './collect-exercises.ts'
 
-/**
- * The public exercises of the decks' articles, by language. Those without a group are listed under the article's title.
- */
-async function collectExercises(decks: readonly SiteDeck[]): Promise<ExercisesByLanguage> {
-  const all = await Promise.all(
-    decks.map(async ({ article, path, language, title }) => {
-      const tasks = article === undefined ? [] : await readPublicExercises(article, path)
-      return [knownLanguage(language), tasks.map(task => ({ ...task, part: task.part || title }))] as const
-    }),
-  )
-  return Object.fromEntries(all.filter(([, tasks]) => tasks.length))
-}
-
-export async function needsPlayground(decks: readonly SiteDeck[]): Promise<boolean> {
-  const sources = await Promise.all(decks.map(({ entry }) => readFile(entry, 'utf8')))
-  return sources.some(usesCluster) || Object.keys(await collectExercises(decks)).length > 0
-}
+export { assertUniqueExercises } from './collect-exercises.ts'
+export { describePlayground } from './describe-playground.ts'
 
 export function countExercises(language: Language): number {
   return readBuiltInExercises(language).length
@@ -41,7 +24,7 @@ export async function writePlayground(site: Site, out: string): Promise<string[]
     return []
   }
   const { copyPlayground } = await importInSequence(() => import('./copy-playground.ts'))
-  const exercises = await collectExercises(site.decks)
+  const exercises = collectExercises(site.playgrounds ?? [], site.course !== undefined)
   await withProgress('Building the playground', () => copyPlayground(site, exercises, out))
   const names = await readdir(join(out, PLAYGROUND_FOLDER, 'assets'))
   return names

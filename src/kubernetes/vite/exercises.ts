@@ -1,5 +1,6 @@
 import type { Plugin } from 'vite'
 import type { Exercise, ExerciseFile } from '#compiler/exercises'
+import type { PageExercise } from '../exercises/ui/page-exercise.ts'
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import { localizeExercises } from '#compiler/exercises'
@@ -14,25 +15,18 @@ export function readBuiltInExercises(language: string): Exercise[] {
   return localizeExercises(parse(readFileSync(resolveProjectPath(EXERCISES_FILE), 'utf8')) as ExerciseFile, language)
 }
 
-/** Exercises defined in a site's articles. */
-export type ExercisesByLanguage = Readonly<Record<string, readonly Exercise[]>>
+/** Solutions are for the author only. */
+export const toPageExercise = ({ solution, read, ...exercise }: Exercise): PageExercise => exercise
 
-/** Returns a site's exercises, the article's first. A language without its own article uses another language's. */
-export function getSiteExercises(language: string, articleExercises: ExercisesByLanguage = {}): Exercise[] {
-  const fromArticle = articleExercises[language] ?? Object.values(articleExercises)[0] ?? []
-  return [
-    ...fromArticle,
-    ...readBuiltInExercises(language).filter(({ id }) => !fromArticle.some(task => task.id === id)),
-  ]
-}
+export type ExercisesByLanguage = Readonly<Record<string, readonly PageExercise[]>>
 
 /**
- * Serves exercises to the live cluster page. `virtual:podium/tasks` exports their count and a lazy loader per language.
+ * Serves exercises to the pages: those of a site, or else the built-in ones. `virtual:podium/tasks` exports a lazy
+ * loader per language.
  */
-export function createExercisesPlugin(articleExercises: ExercisesByLanguage = {}): Plugin {
-  // Solutions are for the author only.
+export function createExercisesPlugin(siteExercises: ExercisesByLanguage = {}): Plugin {
   const getPublicExercises = (language: string) =>
-    getSiteExercises(language, articleExercises).map(({ solution, read, ...task }) => task)
+    siteExercises[language] ?? readBuiltInExercises(language).map(toPageExercise)
   return {
     name: 'podium:tasks',
     resolveId: { filter: { id: /^virtual:podium\/tasks(?:\/|$)/ }, handler: id => `\0${id}` },
@@ -43,7 +37,7 @@ export function createExercisesPlugin(articleExercises: ExercisesByLanguage = {}
         const language = id.slice(prefix.length + 2)
         return language
           ? `export default ${JSON.stringify(getPublicExercises(language))}`
-          : `export const count = ${getPublicExercises('en').length}
+          : `export const count = ${getPublicExercises('en').filter(({ isUnlisted }) => !isUnlisted).length}
 export const tasks = { ${languages.map(code => `'${code}': () => import('${prefix}/${code}')`).join(', ')} }`
       },
     },

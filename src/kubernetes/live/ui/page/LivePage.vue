@@ -17,7 +17,12 @@ const ExercisePage = defineAsyncComponent(async () => {
       import('../../../exercises/ui/ExercisePage.vue'),
       tasks[language]!(),
     ])
-    return (props: { practice: string }) => h(page, { ...props, tasks: exercisesLabel, language })
+    return (props: { practice: string }) =>
+      h(page, {
+        ...props,
+        tasks: exercisesLabel.filter(({ id, isUnlisted }) => !isUnlisted || props.practice === `task/${id}`),
+        language,
+      })
   } catch (error) {
     console.error(error)
     return () => h(LoadError, { t: getInteractiveMessages(language) })

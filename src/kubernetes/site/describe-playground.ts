@@ -1,0 +1,36 @@
+import type { SiteDeck } from '../../build/site/site.ts'
+import type { DeckPlayground } from '../../extension.ts'
+import { readFile } from 'node:fs/promises'
+import { parseSync } from '@slidev/parser'
+import { readPublicExercises } from '../commands/exercises/read.ts'
+import { readBuiltInExercises, toPageExercise } from '../vite/exercises.ts'
+import { usesCluster } from './uses-cluster.ts'
+
+/** The built-in exercises that a Slidev deck shows, or that follow one of its headings or scenes. */
+function findBuiltInIds(deck: string): string[] {
+  const findAll = (pattern: RegExp) => [...deck.matchAll(pattern)].map(([, name]) => name)
+  const shown = findAll(/^<PracticeTask id="([^"]+)"/gm)
+  const topics = new Set([
+    ...parseSync(deck, 'slides.md').slides.map(({ frontmatter }) => frontmatter.routeAlias as unknown),
+    ...findAll(/^<Scene name="([^"]+)"/gm),
+  ])
+  return readBuiltInExercises('en')
+    .filter(({ id, read }) => shown.includes(id) || read.some(topic => topics.has(topic)))
+    .map(({ id }) => id)
+}
+
+/** Exercises without a group are listed under the article's title. */
+export async function describePlayground(deck: SiteDeck): Promise<DeckPlayground> {
+  const { entry, article, path, language, title, lesson } = deck
+  const source = await readFile(entry, 'utf8')
+  const exercises = article === undefined ? [] : await readPublicExercises(article, path)
+  const isNeeded = exercises.length > 0 || usesCluster(source)
+  return {
+    isNeeded,
+    file: article ?? entry,
+    lesson: lesson?.name ?? '',
+    language,
+    exercises: exercises.map(exercise => toPageExercise({ ...exercise, part: exercise.part || title })),
+    builtInIds: isNeeded ? findBuiltInIds(source).filter(id => !exercises.some(own => own.id === id)) : [],
+  }
+}

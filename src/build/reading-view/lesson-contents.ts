@@ -5,7 +5,7 @@ import type { PageContext } from './page.ts'
 import type { DeckReading } from './prepare-from-deck.ts'
 import { countWords } from '#compiler'
 import { extractHtmlText } from './html-text.ts'
-import { getReadingMinutes } from './page.ts'
+import { getReadingMinutes, GLOSSARY_ID } from './page.ts'
 import { getPagePassages, groupByChapter, listFirstOffers } from './passages.ts'
 
 const MIN_CHAPTER_WORDS = 50
@@ -144,5 +144,7 @@ export function createLessonContents(
     passages: entries
       .filter(({ kind }) => kind !== 'name')
       .map(({ id, title, text }): SearchPassage => ({ id, heading: title, text })),
+    ...(context.cover && { cover: context.cover }),
+    ...(context.glossary?.length && { glossary: GLOSSARY_ID }),
   }
 }

@@ -14,6 +14,8 @@ import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
 /** File name of the link preview image, next to the page. */
 export const SHARE_IMAGE = 'share.png'
 
+export const GLOSSARY_ID = 'all-words'
+
 /** An exercise offered after a passage. An inline one has no `story`, since the passage shows it. */
 export interface OfferedExercise {
   id: string
@@ -267,10 +269,10 @@ function renderGlossary({ glossary = [], translate }: PageContext): { link: stri
   const name = escapeHtml(translate({ key: 'reading.words' }))
   const words = glossary.map(([word, meaning]) => `<p><b>${escapeHtml(word)}</b> ${escapeHtml(meaning)}</p>`).join('\n')
   return {
-    link: `<li><a href="#all-words">${name}</a></li>`,
+    link: `<li><a href="#${GLOSSARY_ID}">${name}</a></li>`,
     section:
-      '<section aria-labelledby="all-words">\n<article class="passage chapter-passage">' +
-      `<h2 id="all-words" class="chapter">${name}</h2>\n${words}</article>\n</section>`,
+      `<section aria-labelledby="${GLOSSARY_ID}">\n<article class="passage chapter-passage">` +
+      `<h2 id="${GLOSSARY_ID}" class="chapter">${name}</h2>\n${words}</article>\n</section>`,
   }
 }
 

@@ -1,8 +1,10 @@
+import type { LessonContents } from '../../site/table-of-contents.ts'
 import type { DeckReading } from '../reading-view/prepare-from-deck.ts'
 import type { Site, SiteDeck } from './site.ts'
 import { join, resolve } from 'node:path'
 import { exportPdf } from '../pdf/export-pdf.ts'
 import { withProgress } from '../progress.ts'
+import { resolvePdfPages } from '../reading-view/resolve-pdf-pages.ts'
 import { preloadBrowser } from '../shared-browser.ts'
 import { waitForAll } from '../wait-for-all.ts'
 import { buildReadingView } from './build-reading-view.ts'
@@ -12,6 +14,8 @@ import { writeFirstPage } from './write-first-page.ts'
 
 /** What the shared pages need to know about a deck. A lesson's is cached as JSON. */
 export interface BuiltDeck {
+  /** A deck without an article has none. */
+  contents?: LessonContents
   reading?: DeckReading
 }
 
@@ -26,12 +30,11 @@ async function finishSlides(deck: SiteDeck, site: Site, out: string, slidevBuild
   await writeFirstPage(await slidevBuild, resolve(entry), { language, pdf: pdf ? SLIDES_PDF : undefined, address })
 }
 
-async function buildDeckReading(deck: SiteDeck, site: Site, out: string): Promise<DeckReading | undefined> {
-  const { article, title, pdf = true } = deck
+async function buildDeckReading(deck: SiteDeck, site: Site, out: string) {
+  const { article, title } = deck
   if (article === undefined) return undefined
-  const context = { ...site, address: getDeckAddress(deck, site), pdf }
   return withProgress(`Building the reading view of "${title}"`, () =>
-    buildReadingView({ ...deck, article }, out, context),
+    buildReadingView({ ...deck, article }, site, out),
   )
 }
 
@@ -51,5 +54,8 @@ export async function buildDeckPages(
   await preloadBrowser()
   const reading = buildDeckReading(deck, site, out)
   await waitForAll([finishSlides(deck, site, out, slidevBuild), reading])
-  return { reading: await reading }
+  const built = await reading
+  if (!built) return {}
+  const contents = deck.pdf === false ? built.contents : await resolvePdfPages(built.contents, join(out, SLIDES_PDF))
+  return { contents, reading: built }
 }

@@ -1,6 +1,6 @@
 import type { LessonContents } from '../../site/table-of-contents.ts'
 import type { DeckReading, ReadableDeck } from '../reading-view/prepare-from-deck.ts'
-import type { DeckListing } from './start-page.ts'
+import type { Site, SiteDeck } from './site.ts'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { knownLanguage } from '../../locales/translate.ts'
@@ -12,29 +12,23 @@ import { printHandout } from '../reading-view/print-handout.ts'
 import { waitForAll } from '../wait-for-all.ts'
 import { writeServiceWorker } from './generate-service-worker.ts'
 import { writePreviewImage } from './link-preview-images.ts'
-import { getLocalizedPageName, HANDOUT_FILES, PLAYGROUND_FOLDER, READING_FOLDER } from './site-paths.ts'
+import { getLocalizedPageName, HANDOUT_FILES, READING_FOLDER } from './site-paths.ts'
+import { getDeckAddress, getDeckFolder, getPlaygroundUrl } from './site.ts'
 import { getLanguageName } from './start-page.ts'
-
-interface ReadingViewContext extends Partial<Pick<LessonContents, 'lesson' | 'folder'>> {
-  /** The deck's public URL. */
-  address?: string
-  pdf: boolean
-  /** All decks of the site. */
-  decks: readonly DeckListing[]
-  hasPlayground: boolean
-}
 
 /**
  * Writes a deck's reading view into a subfolder, and prints its handouts. Pass the contents to `resolvePdfPages` once
  * the slides are printed.
  */
 export async function buildReadingView(
-  deck: DeckListing & ReadableDeck,
+  deck: SiteDeck & ReadableDeck,
+  site: Site,
   out: string,
-  context: ReadingViewContext,
 ): Promise<DeckReading & { contents: LessonContents }> {
-  const { address, pdf, decks, hasPlayground, lesson = '' } = context
-  const deckFolder = context.folder ?? (decks.length > 1 ? `${deck.language}/` : '')
+  const { hasPlayground } = site
+  const { pdf = true } = deck
+  const decks = deck.lesson ? [] : site.decks
+  const address = getDeckAddress(deck, site)
   const others = decks
     .filter(({ language }) => language !== deck.language)
     .map(({ language }) => ({
@@ -42,7 +36,7 @@ export async function buildReadingView(
       name: getLanguageName(language),
       address: `../../${language}/${READING_FOLDER}`,
     }))
-  const cluster = `../${deckFolder && '../'}${PLAYGROUND_FOLDER}/${getLocalizedPageName(knownLanguage(deck.language))}`
+  const cluster = `../${getPlaygroundUrl(site)}${getLocalizedPageName(knownLanguage(deck.language))}`
   const reading = await prepareDeckReading(deck, {
     address: address && `${address}${READING_FOLDER}`,
     links: {
@@ -63,5 +57,6 @@ export async function buildReadingView(
     pdf && printHandout(reading, { a4: join(out, HANDOUT_FILES.a4), letter: join(out, HANDOUT_FILES.letter) }),
     writePreviewImage(folder, { path: '', image: SHARE_IMAGE, language: deck.language }),
   ])
-  return { ...reading, contents: createLessonContents(reading, { lesson, folder: deckFolder }) }
+  const location = { lesson: deck.lesson?.name ?? '', folder: getDeckFolder(deck, site) }
+  return { ...reading, contents: createLessonContents(reading, location) }
 }

@@ -1,5 +1,6 @@
 /** Compiles an article to a Slidev deck or a reading view. */
-export { decodeArticle, MAX_ARTICLE_BYTES, readArticle } from './src/article/read-article.ts'
+export type { BaseArticle } from './src/adaptation/adapt-article.ts'
+export { decodeArticle, MAX_ARTICLE_BYTES, readArticle, readArticleMeta } from './src/article/read-article.ts'
 export type { IllustrationRequest } from './src/asset-requests.ts'
 export { collectAssetRequests } from './src/asset-requests.ts'
 export { checkSlideOptions } from './src/check-slide-options.ts'

@@ -23,6 +23,15 @@ it('creates a project that contains its dependency and whose article has no prob
   expect(runPodium(`${scripts.check.replace('podium', '')} --strict`, folder)).toMatchObject({ status: 0, stderr: '' })
 }, 180_000)
 
+it('adds an adaptation of the talk that has no problems, and publishes it', () => {
+  const folder = createProject({ 'package.json': createManifest('github:acme/podium') })
+  const next = expect.stringContaining('npx podium present lessons/01-kubernetes.md')
+  expect(runPodium('init --talk', folder)).toMatchObject({ status: 0, stdout: next })
+  expect(readProject(folder)).not.toHaveProperty(['talk.md'])
+  expect(readProject(folder)['.github/workflows/pages.yml']).toContain('podium build lessons')
+  expect(runPodium('check lessons/01-kubernetes.md --strict', folder)).toMatchObject({ status: 0, stderr: '' })
+}, 180_000)
+
 it('never changes an existing file', () => {
   const existing = { 'talk.md': 'Mine', 'package.json': createManifest('github:acme/podium'), '.gitignore': 'mine' }
   const folder = createProject(existing)

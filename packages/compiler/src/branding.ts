@@ -22,6 +22,8 @@ export interface Branding {
  */
 export type FontLookup = (address: string) => { file: string; weight: string; isItalic?: true }[] | { problem: string }
 
+type Look = { [key: string]: Json }
+
 export const isFontFile = (name: string): boolean => /\.(?:woff2?|ttf|otf)$/i.test(name)
 
 /** Normalizes a hex colour to `#a4123f`. Returns undefined for anything else. */
@@ -38,7 +40,7 @@ export function resolveBranding(
   { theme, logo, colour, font }: Branding = {},
   { findImage, findFont }: { findImage?: ImageLookup; findFont?: FontLookup },
   warn: Reporter['warn'],
-): { look?: Json } {
+): { look?: Look } {
   const found = logo && findImage?.(logo.address)
   if (logo && found && 'problem' in found)
     warn(logo.line, `front matter: logo ${logo.address} ${found.problem}`, 'image-not-loaded')
@@ -53,4 +55,16 @@ export function resolveBranding(
     ...(face && !(typeof face === 'object' && 'problem' in face) && { font: face }),
   }
   return Object.keys(look).length > 0 ? { look } : {}
+}
+
+/**
+ * Applies an article's branding over a deck config's. A theme replaces the config's colours and tokens, which would
+ * otherwise cover it, except for lengths, on which illustrations rely.
+ */
+export function mergeBranding(configured: Json | undefined, own: Look): Look {
+  const { colours, tokens, ...rest } = (configured ?? {}) as Look
+  if (!own.theme) return { ...(configured as Look), ...own }
+  const { light } = (tokens ?? {}) as { light?: Record<string, string> }
+  const lengths = Object.entries(light ?? {}).filter(([, value]) => value.endsWith('px'))
+  return { ...rest, ...(lengths.length > 0 && { tokens: { light: Object.fromEntries(lengths) } }), ...own }
 }

@@ -1,4 +1,5 @@
 import type { RootContent } from 'mdast'
+import type { BaseArticle } from './adaptation/adapt-article.ts'
 import type { Article } from './article/read-article.ts'
 import type { FontLookup } from './branding.ts'
 import type { DeckEntry, Json } from './deck-config.ts'
@@ -12,10 +13,12 @@ import type { TransformContext } from './slide-transforms.ts'
 import type { Slide } from './slide.ts'
 import type { SlideContext } from './slides/create-slide.ts'
 import type { SlideLookup } from './slides/custom-slides.ts'
+import { adaptArticle } from './adaptation/adapt-article.ts'
 import { normalizeArticle } from './article/normalize-article.ts'
-import { readArticle } from './article/read-article.ts'
-import { resolveBranding } from './branding.ts'
+import { locateLine, readArticle } from './article/read-article.ts'
+import { mergeBranding, resolveBranding } from './branding.ts'
 import { checkSlideOptions } from './check-slide-options.ts'
+import { ArticleError } from './diagnostics.ts'
 import { attachSpeakerNotes } from './directives/attach-speaker-notes.ts'
 import { findHiddenExtents, overlaps } from './directives/hidden-extent.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
@@ -42,6 +45,8 @@ export interface CompileOptions {
   /** Fallback language code. The deck config and the frontmatter take precedence. */
   language?: string
   deckConfig?: DeckEntry
+  /** The article that `extends:` names. Pass its config as `deckConfig`. */
+  base?: BaseArticle
   /** Slidev headmatter that overrides the compiler's defaults. */
   headmatter?: { [key: string]: Json }
   /** By slide key of the deck config. */
@@ -94,10 +99,22 @@ export function compile(source: string, { plan, ...rest }: CompileOptions & { pl
   // `plan` is the released name.
   const options = { deckConfig: plan, ...rest }
   const { deck: deckConfig, problems = [] } = options.deckConfig ? checkSlideOptions(options.deckConfig) : {}
-  const deck = compileWithHooks(source, { ...options, deckConfig }, {})
+  const hooks = options.base ? {} : { prepareArticle: assertStandalone }
+  const deck = compileWithHooks(source, { ...options, deckConfig }, hooks)
   const select = (isNotice: boolean) =>
     problems.flatMap(({ severity, ...diagnostic }) => ((severity === 'notice') === isNotice ? [diagnostic] : []))
   return { ...deck, warnings: [...select(false), ...deck.warnings], notices: [...select(true), ...deck.notices] }
+}
+
+function assertStandalone(article: Article): Article {
+  const { file, meta } = article
+  if (!meta.extends) return article
+  throw new ArticleError(
+    file,
+    meta.extends.line,
+    `extends: ${meta.extends.name} works only with the podium command, which includes the talk. ` +
+      'Edit this file in a text editor, and view it with "podium present"',
+  )
 }
 
 /** The steps in which an outline differs from an article. */
@@ -113,17 +130,19 @@ interface CompileHooks {
 
 export function compileWithHooks(source: string, options: CompileOptions, hooks: CompileHooks): Deck {
   const { createSlides = createDraftSlides, getMinutes = getTotalMinutes } = hooks
-  const { file, deckConfig, illustrations = new Map(), findImage, diagrams = new Map() } = options
-  const parsed = readArticle(source, file, options.findText, deckConfig?.slides)
+  const { file, findImage, diagrams = new Map() } = options
+  const parsed = readArticle(source, file, options.findText, options.deckConfig?.slides)
   const original = hooks.prepareArticle?.(parsed) ?? parsed
-  const declaredLanguage = deckConfig?.language ?? original.meta.language ?? options.language
+  const declaredLanguage = options.deckConfig?.language ?? original.meta.language ?? options.language
   const guessed = declaredLanguage === undefined ? guessLanguage(sampleText(original.tree.children)) : undefined
   const language = declaredLanguage ?? guessed ?? 'en'
 
   const normalized = reportInlineLimits(source, file, () =>
     normalizeArticle(original, { language, findImage, diagrams }),
   )
-  const { article, structure, extents } = prepareSections(normalized, language, hooks)
+  const { article: adapted, deckConfig, hiddenIds } = adaptArticle(normalized, language, options)
+  const illustrations = new Map([...(options.illustrations ?? [])].filter(([key]) => !hiddenIds.has(key)))
+  const { article, structure, extents } = prepareSections(adapted, language, hooks)
   const draftSlides = createSlides(structure, { article, language, deckConfig, illustrations, hiddenLines: extents })
   const hidden: Deck['hidden'] = []
   const context: TransformContext = { article, structure, language, options, extents, hidden }
@@ -132,10 +151,12 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
 
   const minutes = getMinutes(slides)
   const moved = options.short ? {} : findMovedSections(structure.sections, slides, hidden)
+  const branding = resolveBranding(article.meta.look, options, article.report.warn)
   const headmatter = {
     ...createHeadmatter(article.meta, language),
-    ...resolveBranding(article.meta.look, options, article.report.warn),
+    ...branding,
     ...deckConfig?.headmatter,
+    ...(branding.look && { look: mergeBranding(deckConfig?.headmatter?.look, branding.look) }),
     ...options.headmatter,
     ...(Object.keys(moved).length > 0 && { moved: Object.assign(moved, deckConfig?.headmatter?.moved) }),
     duration: `${minutes}min`,
@@ -143,8 +164,9 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     totalMinutes: minutes,
   }
   const moments = getSlideTimings(slides)
-  const texts = slides.map((slide, i) =>
-    serializeSlide(slide, file, language, i === 0 ? headmatter : undefined, moments[i]),
+  const located = slides.map(slide => restoreSourceLines(slide, article))
+  const texts = located.map((slide, i) =>
+    serializeSlide(slide, slide.source.file ?? file, language, i === 0 ? headmatter : undefined, moments[i]),
   )
   const text = serializeDeck(texts)
   assertReadsBack(text, texts, file)
@@ -160,7 +182,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     title: structure.title,
     language,
     isLanguageGuessed: declaredLanguage === undefined && guessed === undefined,
-    slides,
+    slides: located,
     blocks: locateBlocks(article, original),
     publicBlocks,
     hidden,
@@ -169,6 +191,14 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     warnings: [...findUnmatchedEntries(deckConfig, structure, draftSlides), ...article.report.warnings],
     notices: article.report.notices,
   }
+}
+
+/** Gives a slide of an adapted talk the lines of its own file. */
+function restoreSourceLines(slide: Slide, article: Article): Slide {
+  if (!article.locateLine) return slide
+  const [first, last] = [locateLine(article, slide.source.first), locateLine(article, slide.source.last)]
+  const lines = { first: first.line, last: last.file === first.file ? Math.max(first.line, last.line) : first.line }
+  return { ...slide, source: { ...lines, ...(first.file !== article.file && { file: first.file }) } }
 }
 
 /** Splits the article into sections, finds its hidden lines, and moves a byline to its authors. */

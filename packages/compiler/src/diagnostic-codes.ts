@@ -32,7 +32,7 @@ export const DIAGNOSTIC_CODES = {
   'invalid-formula': 'KaTeX can’t render a formula',
   'invalid-scene': 'A `scene` block is invalid, or one of its commands fails',
   'invalid-input': 'An option, the deck config or a file is invalid',
-  'language-missing': 'The article’s language is neither declared nor detected',
+  'language-missing': 'The article’s language is neither declared nor detected, or the extended talk lacks it',
   'name-not-in-source':
     'Outline: an identifier isn’t in the cited passage, or a proper name or link isn’t in the article',
   'not-hidden': 'Content looks as if it should be private, but is public',
@@ -52,6 +52,7 @@ export const DIAGNOSTIC_CODES = {
   'scene-clicks-changed': 'A numbered caption in a `scene` block no longer matches the command’s clicks',
   'scene-not-modelled': 'A manifest in a `scene` block has a field that the simulator ignores',
   'scene-text-cut': 'A caption or a command’s output in a `scene` block doesn’t fit',
+  'section-renamed': 'An ID in `hide:` or `slide: after` is that of a slide which the talk has since replaced',
   'slide-dropped': '`--minutes` removes a slide, and keeps its text for presenter mode and readers',
   'subsections-hidden': 'A `slide: hide` also hides subsections',
   'template-tag-omitted': 'A site generator’s tag is left out',
@@ -61,6 +62,7 @@ export const DIAGNOSTIC_CODES = {
   'unclosed-code-block': 'A code block has no closing fence',
   'unclosed-comment': 'A comment has no closing marker',
   'unknown-citation': 'A cited key isn’t in the bibliography, or its entry is invalid',
+  'unknown-section': 'An ID in `hide:` or `slide: after` matches no section of the talk',
   'unmatched-config': 'An entry of deck.config.ts matches no slide',
   'unsupported-markup': 'Markup of another format isn’t converted',
 } as const

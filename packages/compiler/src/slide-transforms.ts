@@ -3,6 +3,7 @@ import type { CompileOptions } from './compile.ts'
 import type { HiddenExtent } from './directives/hidden-extent.ts'
 import type { ArticleStructure } from './sections/build-structure.ts'
 import type { Slide } from './slide.ts'
+import { inheritClocks } from './adaptation/adapt-article.ts'
 import { mergeWithNextSlide } from './directives/single-slide-directives.ts'
 import { applyLayouts } from './fit/apply-layouts.ts'
 import { fitSlides } from './fit/fit-slides.ts'
@@ -38,6 +39,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   (slides, { article: { report }, language }) => applyLayouts(slides, { language, report }),
   (slides, { article }) => addItemClicks(slides, article),
   slides => slides.map(addBlockClicks),
+  (slides, { article }) => inheritClocks(slides, article),
   (slides, { article, options }) =>
     options.short ? selectShortVersion(slides) : insertCustomSlides(slides, article, options.findSlide),
   (slides, { options }) => (options.deckConfig?.bareHeadings === 'kicker' ? slides.map(addKicker) : slides),

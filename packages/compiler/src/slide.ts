@@ -32,8 +32,8 @@ export interface Slide {
   mergedIds?: string[]
   /** Its route alias, unique in the deck. */
   alias: string
-  /** Lines of the article that it comes from. */
-  source: { first: number; last: number }
+  /** Lines of the article that it comes from. `file` is set if that is the base article. */
+  source: { first: number; last: number; file?: string }
   /** Usually a lead paragraph and a figure. */
   body: RootContent[]
   slots: Slot[]

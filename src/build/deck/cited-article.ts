@@ -4,6 +4,7 @@ import { dirname, isAbsolute, join, relative } from 'node:path'
 import { ArticleError, collectAssetRequests } from '#compiler'
 import { readCitedArticle, readOutline } from '#compiler/outline'
 import { isArticle, isImported } from '../../import/accepted-files.ts'
+import { loadBaseArticle } from './base-article.ts'
 import { createImageLookup } from './image-lookup.ts'
 import { createTextLookup, findIncludedFile } from './include-lookup.ts'
 import { resolveArticle } from './project-config.ts'
@@ -61,6 +62,8 @@ export async function loadCitedArticle(
   const outline = readOutline(text, file)
   if (outline)
     throw new ArticleError(file, 1, `this is an outline. Use its article, ${outline.source}`, 'source-not-found')
+  if (await loadBaseArticle(text, source, language))
+    throw new ArticleError(file, 1, "an adapted talk already has its slides, so it can't have an outline. Present it as it is")
   const unwritten = join(dirname(path), 'slides.md')
   const findText = createTextLookup(path)
   // The size of a diagram can change what `slide: this, hide` hides.

@@ -14,6 +14,7 @@ import { UserError } from '../../errors.ts'
 import { getAddonPath, projectRoot } from '../../paths.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
+import { loadBaseArticle } from './base-article.ts'
 import { loadCitedArticle, resolveCitedArticle } from './cited-article.ts'
 import { createSlideLookup } from './custom-slide-lookup.ts'
 import { removeDeckChecksum } from './deck-checksum.ts'
@@ -57,7 +58,7 @@ export interface ArticleOptions {
   outDir: string
   /** File name of the deck. Defaults to the article's. */
   name?: string
-  /** Applies only to an article that the project's deck.config.ts lists. */
+  /** Applies only to an article that the project's deck.config.ts lists, or that extends the talk. */
   short?: boolean
   /** Language code, used if the article declares none. */
   language?: string
@@ -84,13 +85,15 @@ const REVIEW_CODES: readonly DiagnosticCode[] = ['author-addition', 'figure-unus
 export async function compileArticle(input: string | ArticleSource, options: ArticleOptions): Promise<CompiledDeck> {
   const { outDir, name, short, language: lang, warnIfNoLanguage, minutes, headmatter, check } = options
   const language = parseLanguage(lang)
-  const { article, path, config: deckConfig } = typeof input === 'string' ? await resolveArticle(input) : input
+  const { article, path, config } = typeof input === 'string' ? await resolveArticle(input) : input
   const output = join(resolve(outDir), name ?? `${basename(article, extname(article))}.md`)
   if (resolveRealPath(output) === resolveRealPath(path))
     throw new ArticleError(article, 1, 'the deck would overwrite its article. Choose another folder with --output')
   const { source: text, sourceWarnings, embedded } = await readSource(path, article)
   const outline = readOutline(text, article)
   const source = outline?.markdown ?? text
+  const extended = outline ? undefined : await loadBaseArticle(source, { article, config }, language)
+  const deckConfig = extended?.config ?? config
   const citedArticle = outline && (await resolveCitedArticle(outline, { article, path }))
   const loaded = citedArticle && (await loadCitedArticle(citedArticle, { language }))
   if (!check) assertCanOverwrite(output, DECK_FORMAT)
@@ -99,13 +102,14 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const images = owners.map(owner => createImageLookup(owner.path, output, owner.embedded))
   const fonts = owners.map(owner => createFontLookup(owner.path, output))
   const textFiles = createSiteResolver(path)
-  const findText = createTextLookup(path, textFiles)
+  const findOwnText = createTextLookup(path, textFiles)
+  const findText = extended?.extendLookup(findOwnText) ?? findOwnText
   const customSlides = createSlideLookup(path, output)
   const assets = collectAssetRequests(source, article, findText)
   const { illustrations, problems } = await resolveIllustrations({
     article,
     language: deckConfig?.language ?? assets.language ?? language ?? 'en',
-    requests: assets.requests,
+    requests: [...(extended ? collectAssetRequests(extended.base.source, extended.name, findText).requests : []), ...assets.requests],
     config: deckConfig,
     findText,
     site: assets.site,
@@ -114,6 +118,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const compileOptions = {
     file: basename(article),
     deckConfig,
+    base: extended?.base,
     short: deckConfig && short,
     language,
     minutes,
@@ -131,6 +136,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const dependencies = [
     ...textFiles.requestedPaths,
     ...(loaded ? [loaded.path] : []),
+    ...(extended?.listDependencies() ?? []),
     ...[customSlides, ...fonts].flatMap(lookup => [...lookup.dependencies]),
     ...images.flatMap(({ requestedPaths }) => [...requestedPaths]),
   ]
@@ -140,6 +146,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
 
   const names = new Map([[basename(article), { name: article, text: source }]])
   if (loaded) names.set(loaded.article, { name: loaded.article, text: loaded.text })
+  if (extended) names.set(extended.base.file, { name: extended.name, text: extended.base.source })
   const isLanguageMissing = deck.isLanguageGuessed && warnIfNoLanguage
   const nameHint = `${article}:1: this is read as an article. For an outline, end its name with ${OUTLINE_SUFFIX}`
   const allProblems = [
@@ -152,6 +159,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
       'language-missing',
       isLanguageMissing ? getMissingLanguageWarnings(article, source) : [],
     ),
+    ...parseProblems('warning', 'language-missing', extended?.warnings ?? []),
     ...parseProblems('warning', 'illustration', problems),
     ...parseProblems('warning', 'diagram', drawn.problems),
     ...toProblems('warning', deck.warnings, names),

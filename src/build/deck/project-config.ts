@@ -89,10 +89,21 @@ async function validateConfig(config: unknown, isBuiltIn: boolean): Promise<Deck
  */
 export async function loadProject(): Promise<Project> {
   const path = findProjectConfig()
-  const config = path ? importConfig(path) : extension.importDefaultConfig?.()
-  if (!config) throw new UserError(`no article given, and this folder has no ${CONFIG_FILE}`)
-  const decks = await validateConfig(await config.catch(rethrowWithLocation), !path)
-  return { root: path ? process.cwd() : projectRoot, decks, isBuiltIn: !path }
+  if (path) {
+    const decks = await validateConfig(await importConfig(path).catch(rethrowWithLocation), false)
+    return { root: process.cwd(), decks, isBuiltIn: false }
+  }
+  const project = await loadBuiltInProject()
+  if (!project) throw new UserError(`no article given, and this folder has no ${CONFIG_FILE}`)
+  return project
+}
+
+/** Loads the project in Podium's own folder, if the extension has one. */
+export async function loadBuiltInProject(): Promise<Project | undefined> {
+  const config = extension.importDefaultConfig?.()
+  if (!config) return undefined
+  const decks = await validateConfig(await config.catch(rethrowWithLocation), true)
+  return { root: projectRoot, decks, isBuiltIn: true }
 }
 
 export function toArticleSource({ root }: Project, config: DeckEntry): Required<ArticleSource> {

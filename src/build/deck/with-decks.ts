@@ -6,7 +6,7 @@ import { UserError } from '../../errors.ts'
 import { formatCount, logProgress, logWarning } from '../log.ts'
 import { withTemporaryFolder } from '../temporary-folder.ts'
 import { parseMinutes } from './parse-options.ts'
-import { getOutputFolder, loadProject, resolveArticle, selectDecks } from './project-config.ts'
+import { getOutputFolder, loadProject, selectDecks } from './project-config.ts'
 
 /** Options shared by the commands that consume decks. */
 export interface DeckSourceOptions {
@@ -100,10 +100,9 @@ export async function withDecks(
         decks.push(await compile(deck, { ...options, outDir: ownFolder }))
       }
     } else {
-      const located = await resolveArticle(article)
-      if (short && !located.config)
-        throw new UserError('--short needs a deck config. To shorten an article, use --minutes')
-      decks.push(await compileArticle(located, { ...options, outDir }))
+      const deck = await compileArticle(article, { ...options, outDir })
+      if (short && !deck.config) throw new UserError('--short needs a deck config. To shorten an article, use --minutes')
+      decks.push(deck)
     }
     await work(reportWarnings(decks, strict))
   })

@@ -6,6 +6,7 @@ import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { collectAssetRequests } from '#compiler'
+import { loadBaseArticle } from '../deck/base-article.ts'
 import { createImageLookup } from '../deck/image-lookup.ts'
 import { createTextLookup } from '../deck/include-lookup.ts'
 import { resolveArticle } from '../deck/project-config.ts'
@@ -40,13 +41,14 @@ export async function prepareDeckReading(
   const {
     article,
     path,
-    config: deckConfig,
+    config,
   } = citedArticle ??
   (located.path === undefined ? await resolveArticle(located.article) : { ...located, path: located.path })
   const { source, embedded } = await readSource(path, article)
   const page = join(dirname(entry), 'index.html')
   const { find, files } = createImageLookup(path, page, embedded)
-  const findText = createTextLookup(path)
+  const extended = await loadBaseArticle(source, { article, config }, language)
+  const findText = extended?.extendLookup(createTextLookup(path)) ?? createTextLookup(path)
   const drawn = await renderArticleDiagrams(collectAssetRequests(source, article, findText).diagrams, article, page)
   const { slides: compiled } = parseSync(await readFile(entry, 'utf8'), entry)
   const deck = compiled.map(({ frontmatter }) => frontmatter)
@@ -57,7 +59,8 @@ export async function prepareDeckReading(
     source,
     file: article,
     language,
-    deckConfig,
+    deckConfig: extended?.config ?? config,
+    base: extended?.base,
     findImage: find,
     findText,
     diagrams: drawn.diagrams,

@@ -2,7 +2,7 @@ import { relative } from 'node:path'
 import { logSummary, logWarning } from '../../build/log.ts'
 import { quoteArgument } from '../../format-shell-command.ts'
 import { defineSubcommand } from '../define-subcommand.ts'
-import { createProject } from '../init/create-project.ts'
+import { createProject, STARTERS } from '../init/create-project.ts'
 
 export default defineSubcommand({
   name: 'init',
@@ -13,11 +13,14 @@ export default defineSubcommand({
   ],
   examples: [
     ['podium init my-talk', 'Create a project in my-talk/'],
+    ['podium init my-course --talk', 'Start from the Kubernetes talk, with your own name and slides'],
     ['podium init', 'Add the missing files to this folder'],
   ],
-  args: { folder: { type: 'positional', required: false, description: 'Project folder (default: this folder)' } },
-  async run({ folder = '.' }) {
-    const { created, skipped, missingDependency } = await createProject(folder)
+  args: { folder: { type: 'positional', required: false, description: 'Project folder (default: this folder)' },
+ talk: { type: 'boolean', description: 'Write a file that adapts the Kubernetes talk, instead of the sample article' } },
+  async run({ folder = '.', talk }) {
+    const starter = talk ? STARTERS.talk : STARTERS.article
+    const { created, skipped, missingDependency } = await createProject(folder, starter)
     created.forEach(file => logSummary(`Created ${file}`))
     skipped.forEach(file => logSummary(`Skipped ${file}: it already exists`))
     if (skipped.includes('.gitignore') && created.length > 0)
@@ -25,7 +28,7 @@ export default defineSubcommand({
     const steps = [
       ...(relative('.', folder) === '' ? [] : [`cd ${quoteArgument(folder)}`]),
       missingDependency ? `npm install --save-dev ${quoteArgument(missingDependency)}` : 'npm install',
-      skipped.includes('package.json') ? 'npx podium present talk.md' : 'npm run dev',
+      skipped.includes('package.json') ? `npx podium present ${starter.path}` : 'npm run dev',
     ]
     logSummary(`\nNext steps:\n${steps.map(step => `  ${step}\n`).join('')}`)
     logSummary('To publish, push the project to GitHub and set Settings > Pages > Source to "GitHub Actions".')

@@ -16,13 +16,20 @@ export interface CreatedProject {
 
 /** Project path → template. npm leaves a file named .gitignore out of a package. */
 const TEMPLATES = {
-  'talk.md': 'talk.md',
   'AGENTS.md': 'agents.md',
   '.gitignore': 'gitignore',
   '.github/workflows/pages.yml': 'pages.yml',
 }
 
-function formatPackageJson(folder: string, specifier: string): string {
+/** A project's first article: its path, its template, and what `build` publishes. */
+export const STARTERS = {
+  article: { path: 'talk.md', template: 'talk.md', published: 'talk.md' },
+  talk: { path: 'lessons/01-kubernetes.md', template: 'kubernetes.md', published: 'lessons/01-kubernetes.md' },
+}
+
+type Starter = (typeof STARTERS)[keyof typeof STARTERS]
+
+function formatPackageJson(folder: string, specifier: string, { path, published }: Starter): string {
   const words = basename(folder)
     .normalize('NFKD')
     .replace(/\p{M}/gu, '')
@@ -33,11 +40,11 @@ function formatPackageJson(folder: string, specifier: string): string {
     type: 'module',
     private: true,
     scripts: {
-      dev: 'podium present talk.md',
-      check: 'podium check talk.md',
-      build: 'podium build talk.md --output dist',
+      dev: `podium present ${path}`,
+      check: `podium check ${published}`,
+      build: `podium build ${published} --output dist`,
       preview: 'podium preview dist',
-      export: 'podium export talk.md',
+      export: `podium export ${path}`,
     },
     devDependencies: { [readPackageJson().name]: specifier },
   }
@@ -52,19 +59,21 @@ async function hasUsableDependency(folder: string): Promise<boolean> {
 }
 
 /** Adds the files of a new project to a folder. Never changes an existing file. */
-export async function createProject(path: string): Promise<CreatedProject> {
+export async function createProject(path: string, starter: Starter): Promise<CreatedProject> {
   const folder = resolve(path)
   if (existsSync(folder) && !statSync(folder).isDirectory())
     throw new UserError(`${path} is a file. Pass a folder to create the project in`)
   const files = new Map<string, string | Uint8Array>()
+  const readTemplate = (name: string) => readFile(resolveProjectPath(`src/cli/init/template/${name}`), 'utf8')
+  files.set(starter.path, await readTemplate(starter.template))
   for (const [name, template] of Object.entries(TEMPLATES))
-    files.set(name, await readFile(resolveProjectPath(`src/cli/init/template/${template}`)))
+    files.set(name, (await readTemplate(template)).replaceAll(/\btalk\.md\b/g, starter.published))
 
   const { name, version } = readPackageJson()
   const tarball = `vendor/${name}-${version}.tgz`
   const needsDependency = !(await hasUsableDependency(folder))
   const remote = await findRemoteSpecifier()
-  files.set('package.json', formatPackageJson(folder, remote ?? `file:${tarball}`))
+  files.set('package.json', formatPackageJson(folder, remote ?? `file:${tarball}`, starter))
   if (needsDependency && !remote) files.set(tarball, await packPodium())
 
   const project: CreatedProject = { created: [], skipped: [] }

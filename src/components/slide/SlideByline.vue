@@ -13,12 +13,10 @@ const text = computed(() => slides.value[0] && getFrontmatter(slides.value[0]).f
 
 <template>
   <div class="slide-byline">
-    <p v-if="$frontmatter.credit" class="cover-imprint">
-      <span>{{ $frontmatter.credit }}</span>
-    </p>
-    <p v-else class="cover-imprint">
+    <p class="cover-imprint">
       <b v-if="authors">{{ authors }}</b>
       <span v-if="date">{{ date }}</span>
+      <span v-if="$frontmatter.credit">{{ $frontmatter.credit }}</span>
     </p>
     <i class="slide-logo" />
     <p v-if="text" class="byline-text">

@@ -63,6 +63,18 @@ export interface Article {
   slideDirectives: PositionedDirective[]
   /** Speaker notes and answers, with their source positions. They are never part of `tree`. */
   speakerNotes: RootContent[]
+  /** Set if the article was joined from several files, which renumbers its lines. */
+  locateLine?: (line: number) => SourceLocation
+}
+
+export interface SourceLocation {
+  file: string
+  line: number
+}
+
+/** Returns the file and line that a line of an article comes from. */
+export function locateLine(article: Article, line: number): SourceLocation {
+  return article.locateLine?.(line) ?? { file: article.file, line }
 }
 
 /** Size limit for the text, without embedded images: parsing slows down beyond it. */
@@ -97,6 +109,14 @@ export function decodeArticle(bytes: Uint8Array, file: string, warn?: (message: 
 }
 
 /**
+ * Reads only the frontmatter.
+ * @throws {ArticleError} if it is invalid
+ */
+export function readArticleMeta(source: string, file: string): ArticleMeta {
+  return splitFrontMatter(normalizeSource(source), file).meta
+}
+
+/**
  * Parses an article: frontmatter and Markdown (CommonMark and GFM).
  * @param rawSource the whole file
  * @param file the name to use in diagnostics
@@ -113,8 +133,13 @@ export function readArticle(
   const { text: rawText, urls: embeddedImages } = extractEmbeddedImages(rawSource)
   const source = normalizeSource(rawText)
   const { meta, body, bodyLine, raw = '' } = splitFrontMatter(source, file)
-  if (body.trim() === '') throw new ArticleError(file, bodyLine, 'the article is empty: write a heading or a paragraph')
+  const { misspeltExtends: typo } = meta
+  if (body.trim() === '' && !meta.extends) {
+    const message = typo?.message ?? 'the article is empty: write a heading or a paragraph'
+    throw new ArticleError(file, typo?.line ?? bodyLine, message)
+  }
   const report = createReporter(file)
+  if (typo) report.notify(typo.line, typo.message, 'frontmatter-value')
   const formulas: SourceFormula[] = []
   const citations = createCitations(meta, findText, report)
   const configured = new Set(Object.keys(config).map(key => key.split('/')[0]!))

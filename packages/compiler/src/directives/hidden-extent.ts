@@ -7,6 +7,7 @@ import type { Article } from '../article/read-article.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import type { PositionedDirective } from './parse-directive.ts'
+import { locateLine } from '../article/read-article.ts'
 import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 import { getEndLine, getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { hasKeySentences, isProse } from '../prose/excerpts.ts'
@@ -30,6 +31,8 @@ export interface HiddenExtent extends Lines {
   directive: PositionedDirective
   /** It has more than one paragraph or figure, not all of which may have been on the slide. */
   isUncertain: boolean
+  /** Its lines in its own file, for messages. */
+  label: string
 }
 
 /** A paragraph, or a figure with the paragraph before it, which was always on its slide. */
@@ -145,7 +148,8 @@ export function findHiddenExtents(sections: Section[], article: Article, languag
       const last = Math.max(...blocks.map(block => getEndLine(block, article)))
       // `this 99` matched no slide then either.
       if ((directive.nthSlide ?? 1) > last - first + MAX_COLUMN_PARTS) return []
-      return [{ directive, first, last, isUncertain: units.length > 1 }]
+      const label = `${locateLine(article, first).line}–${locateLine(article, last).line}`
+      return [{ directive, first, last, label, isUncertain: units.length > 1 }]
     })
 }
 

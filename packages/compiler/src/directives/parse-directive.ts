@@ -29,6 +29,8 @@ export interface Directive {
   question?: string
   /** The file of a hand-written slide to insert. */
   file?: string
+  /** With `extends:`, the ID of the section that this one follows. */
+  after?: string
   /** Speaker notes from a `note:` comment. */
   notes?: RootContent[]
   /** The same options as in deck.config.ts. */

@@ -66,11 +66,11 @@ export function attachSlideDirectives(
   const targets = directives.map(directive => findTargetSlide(slides, directive))
   const findCovering = (slide: Slide) =>
     isBoundary(slide) ? [] : extents.filter(extent => overlaps(extent, slide.source)).map(({ directive }) => directive)
-  for (const { directive, first, last, isUncertain } of extents) {
+  for (const { directive, label, isUncertain } of extents) {
     if (!isUncertain && slides.filter(slide => findCovering(slide).includes(directive)).length <= 1) continue
     report.notify(
       directive.line,
-      `slide: this, hide hides lines ${first}–${last}, which an earlier release may have put on one slide. ` +
+      `slide: this, hide hides lines ${label}, which an earlier release may have put on one slide. ` +
         'To hide just this slide, write slide: this, hide only',
       'ambiguous-hide',
     )

@@ -43,6 +43,13 @@ export function parseName(text: string): ParsedValue<string> {
     : { length, problem: 'needs a name after it, such as scheduler-decision' }
 }
 
+/** A section's ID, which may be pasted with the rest of its URL. */
+export function parseId(text: string): ParsedValue<string> {
+  const { value, length } = readToken(text)
+  const id = value.replace(/^.*[#/]|\?.*$/g, '')
+  return id ? { value: id, length } : { length, problem: "needs a section's ID after it, such as after two-layers" }
+}
+
 export function parseMinutes(text: string): ParsedValue<number> {
   const { value, length } = readToken(text)
   const minutes = Number(value)

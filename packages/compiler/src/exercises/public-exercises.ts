@@ -1,7 +1,7 @@
 import type { TextLookup } from '../includes/parse-include.ts'
 import type { Exercise } from './schema.ts'
 import { readArticle } from '../article/read-article.ts'
-import { compile } from '../compile.ts'
+import { compileWithHooks } from '../compile.ts'
 import { extractDirectives } from '../directives/extract-directives.ts'
 
 /**
@@ -10,7 +10,7 @@ import { extractDirectives } from '../directives/extract-directives.ts'
  */
 export function findPublicExercises(source: string, file: string, findText?: TextLookup): Exercise[] {
   const { directives, slideDirectives } = extractDirectives(readArticle(source, file, findText))
-  const hiddenSlides = slideDirectives.some(({ hide }) => hide) ? compile(source, { file, findText }).hidden : []
+  const hiddenSlides = slideDirectives.some(({ hide }) => hide) ? compileWithHooks(source, { file, findText }, {}).hidden : []
   return directives
     .filter(({ line }) => !hiddenSlides.some(({ first, last }) => line >= first && line <= last))
     .flatMap(({ config: { task } }) => (typeof task === 'object' ? [task] : []))

@@ -1,4 +1,5 @@
 import type { Branding } from '../branding.ts'
+import type { Extends } from './extends.ts'
 import type { FrontmatterBlock } from './find-frontmatter.ts'
 import type { DeckSettings, DeckTool } from './slidev-headmatter.ts'
 import { parse as parseToml, TomlDate, TomlError } from 'smol-toml'
@@ -11,6 +12,7 @@ import { parseLanguageTag } from '../prose/language-tag.ts'
 import { parseAuthorNames, stripHtml } from './author-names.ts'
 import { parseDate } from './dates.ts'
 import { explainTomlError, explainYamlError } from './error-hints.ts'
+import { readExtends } from './extends.ts'
 import { findFrontmatter } from './find-frontmatter.ts'
 import { parseFooter, parseTitle } from './inline-markup.ts'
 import { normalizeKeySpaces } from './normalize-spaces.ts'
@@ -45,6 +47,9 @@ export interface ArticleMeta {
   density?: 'reading'
   /** Theme, logo, colour and font. */
   look?: Branding
+  /** The built-in talk that the article adapts. */
+  extends?: Extends
+  misspeltExtends?: { line: number; message: string }
   /** The tool that the frontmatter appears to be written for. */
   tool?: DeckTool
   /** Slidev settings that take effect. */
@@ -263,8 +268,9 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
       message: 'front matter: density is left out: use talk or reading',
     })
   }
+  const adaptation = readExtends(data, fence, key => findKeyLine(fence, key))
   const { tool, headmatter, ignored } = readDeckSettings(data)
-  for (const { key, reason } of ignored)
+  for (const { key, reason } of ignored.filter(({ key }) => key !== 'hide' || !adaptation.extends))
     refused.push({ line: findKeyLine(fence, key), message: `front matter: ${key} has no effect. ${reason}` })
   // Site generators have other kinds of values for these keys, such as `false`.
   const readIfText = (key: string) =>
@@ -293,6 +299,7 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
     ...(footer && { footer }),
     ...(image && { image }),
     ...(Object.keys(branding).length > 0 && { look: branding }),
+    ...adaptation,
     ...(tool && { tool }),
     ...(Object.keys(headmatter).length > 0 && { headmatter }),
     refused,

@@ -7,6 +7,8 @@ import { countSlideWords, listSlideLines } from './slide-lines.ts'
 /** A slide as `podium check` lists it. Only the slides of an outline have a citation. */
 export interface SlideSummary extends Partial<SlideCitation> {
   title: string
+  /** Set for a slide of the talk that the article extends. */
+  file?: string
   line: number
   layout: string
   /** With the title, and without code and diagrams. */
@@ -16,6 +18,7 @@ export interface SlideSummary extends Partial<SlideCitation> {
 export function listSlides(deck: Deck | OutlineDeck): SlideSummary[] {
   return deck.slides.map((slide, at) => ({
     title: toPlainText(slide.title),
+    ...(slide.source.file !== undefined && { file: slide.source.file }),
     line: slide.source.first,
     layout: slide.layout,
     words: countSlideWords(

@@ -1,4 +1,5 @@
 import type { List, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { BaseArticle } from '../adaptation/adapt-article.ts'
 import type { Article } from '../article/read-article.ts'
 import type { DeckEntry, SlideConfig } from '../deck-config.ts'
 import type { PositionedDirective } from '../directives/parse-directive.ts'
@@ -9,6 +10,7 @@ import type { TextLookup } from '../includes/parse-include.ts'
 import type { PublicFilter } from '../privacy/public-content.ts'
 import type { Section } from '../sections/section.ts'
 import type { HtmlRenderOptions } from './render-html.ts'
+import { adaptArticle } from '../adaptation/adapt-article.ts'
 import { normalizeArticle } from '../article/normalize-article.ts'
 import { readArticle } from '../article/read-article.ts'
 import { compile } from '../compile.ts'
@@ -56,6 +58,7 @@ export interface ReadingOptions extends Omit<HtmlRenderOptions, 'resolveAnchor'>
   file: string
   language?: string
   deckConfig?: DeckEntry
+  base?: BaseArticle
   findImage?: ImageLookup
   findText?: TextLookup
   diagrams?: RenderedDiagrams
@@ -65,13 +68,12 @@ export interface ReadingOptions extends Omit<HtmlRenderOptions, 'resolveAnchor'>
  * Converts all public content of an article to passages, in source order.
  * @throws {ArticleError} for an article that can't be read
  */
-export function buildReadingView(
-  source: string,
-  { file, deckConfig, findImage, findText, diagrams = new Map(), language: fallbackLanguage, ...means }: ReadingOptions,
-): ReadingView {
+export function buildReadingView(source: string, options: ReadingOptions): ReadingView {
+  const { file, deckConfig, base, findImage, findText, diagrams = new Map(), language: fallbackLanguage, ...means } = options
   const original = readArticle(source, file, findText, deckConfig?.slides)
   const language = deckConfig?.language ?? original.meta.language ?? fallbackLanguage ?? 'en'
-  const article = normalizeArticle(original, { language, findImage, diagrams })
+  const adapted = adaptArticle(normalizeArticle(original, { language, findImage, diagrams }), language, options)
+  const { article } = adapted
   const { title, sections, coverAnchors } = splitIntoSections(article)
   const ids = new Map([
     ...coverAnchors.map(anchor => [anchor, 'top'] as const),
@@ -80,13 +82,13 @@ export function buildReadingView(
   const levels = [...new Set(sections.filter(({ level }) => level > 0).map(({ level }) => level))].sort()
   // The extent of a hidden slide is only known after compiling the deck.
   const hidden = article.slideDirectives.some(({ hide }) => hide)
-    ? compile(source, { file, language: fallbackLanguage, deckConfig, findImage, findText, diagrams }).hidden
+    ? compile(source, { file, language: fallbackLanguage, deckConfig, base, findImage, findText, diagrams }).hidden
     : []
   const context: ReadingContext = {
     article,
     ...createPublicFilter(article, hidden),
     language,
-    deckConfig,
+    deckConfig: adapted.deckConfig,
     levels,
     means: {
       ...means,

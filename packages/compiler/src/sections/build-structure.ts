@@ -3,6 +3,7 @@ import type { Article } from '../article/read-article.ts'
 import type { PositionedDirective } from '../directives/parse-directive.ts'
 import type { Section, SectionOptions } from './section.ts'
 import GithubSlugger from 'github-slugger'
+import { locateLine } from '../article/read-article.ts'
 import {
   findDirectiveTitle,
   markIfSkipped,
@@ -82,7 +83,7 @@ export function splitIntoSections(article: Article): RawStructure {
     if (id !== undefined && slug !== id) {
       article.report.warn(
         firstLine,
-        `id ${id} is already used on line ${takenBy.get(id)}, so this heading gets ${slug}. Rename one of them`,
+        `id ${id} is already used on line ${locateLine(article, takenBy.get(id) ?? 1).line}, so this heading gets ${slug}. Rename one of them`,
         'duplicate-id',
       )
     }
@@ -240,7 +241,7 @@ function humanizeFileName(file: string): string {
 }
 
 /** Returns a heading's visible text, which may be empty, and its Zola-style `{#id}`. */
-function parseHeading(heading: Heading): { title: PhrasingContent[]; id?: string } {
+export function parseHeading(heading: Heading): { title: PhrasingContent[]; id?: string } {
   const { title: all, id } = splitHeadingId(heading)
   const content = removeRepeatedAltText(all.filter(node => !isLogo(node)))
   const isBreak = (node: PhrasingContent) => node.type === 'break' || (node.type === 'text' && node.value.trim() === '')
@@ -274,7 +275,7 @@ function splitHeadingId(heading: Heading): { title: PhrasingContent[]; id?: stri
   return { title: remainder === '' ? rest : [...rest, { ...last, value: remainder }], id: match[1] }
 }
 
-function createUniqueSlug(slugger: GithubSlugger, text: string, id?: string): string {
+export function createUniqueSlug(slugger: GithubSlugger, text: string, id?: string): string {
   if (id && !Object.hasOwn(slugger.occurrences, id)) {
     slugger.occurrences[id] = 0
     return id

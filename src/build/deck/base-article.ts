@@ -1,0 +1,75 @@
+import type { BaseArticle, TextLookup } from '#compiler'
+import type { DeckEntry } from '#compiler/config'
+import type { ArticleSource } from './project-config.ts'
+import { basename, relative } from 'node:path'
+import { ArticleError, readArticleMeta } from '#compiler'
+import { resolveProjectPath } from '../../paths.ts'
+import { createTextLookup } from './include-lookup.ts'
+import { loadBuiltInProject, selectDecks } from './project-config.ts'
+import { readSource } from './read-source.ts'
+import { createSiteResolver } from './resolve-site-generator-paths.ts'
+
+/** The built-in talk, as the base of an article with `extends:`. */
+export interface LoadedBase {
+  base: BaseArticle
+  /** Its path in messages. */
+  name: string
+  /** Its deck config, overridden by the article's. */
+  config: DeckEntry
+  /** Adds its files to the article's lookup. */
+  extendLookup: (findText: TextLookup) => TextLookup
+  /** Its article, its config, and the files that were looked up so far. */
+  listDependencies: () => string[]
+  /** As `file:line: message`. */
+  warnings: string[]
+}
+
+/** Keeps the talk's recordings apart from the author's, which may have the same name. */
+const BASE_PREFIX = 'podium:'
+
+/**
+ * Loads the talk that an article extends. Returns undefined for any other article.
+ * @param language used if the article declares none
+ * @throws {ArticleError} if the front matter is invalid
+ */
+export async function loadBaseArticle(
+  source: string,
+  { article, config: own }: Pick<ArticleSource, 'article' | 'config'>,
+  language?: string,
+): Promise<LoadedBase | undefined> {
+  const meta = /extends/i.test(source) ? readArticleMeta(source, article) : undefined
+  if (!meta?.extends) return undefined
+  const project = await loadBuiltInProject()
+  if (!project) throw new ArticleError(article, meta.extends.line, 'this installation has no talk to extend')
+  const decks = selectDecks(project)
+  const findDeck = (code?: string) => decks.find(({ config }) => config.language === code?.split('-')[0])
+  const requested = own?.language ?? meta.language ?? language
+  const { path, config } = findDeck(requested ?? basename(article).split('.').at(-2)) ?? decks[0]!
+  const site = createSiteResolver(path)
+  const findBaseText = createTextLookup(path, site)
+  const text = (await readSource(path, path)).source.replaceAll(/<!--\s*slide: recording /g, `$&${BASE_PREFIX}`)
+  const ids = Object.keys({ ...config.slides, ...own?.slides })
+  const languages = decks.map(deck => deck.config.language).join(' or ')
+  return {
+    base: { source: text, file: config.article },
+    name: relative('.', path),
+    config: {
+      ...config,
+      ...own,
+      article,
+      language: config.language,
+      headmatter: { ...config.headmatter, ...own?.headmatter },
+      slides: Object.fromEntries(ids.map(id => [id, { ...config.slides?.[id], ...own?.slides?.[id] }])),
+    },
+    extendLookup: findText => url =>
+      url.startsWith(BASE_PREFIX) ? findBaseText(url.slice(BASE_PREFIX.length)) : findText(url),
+    listDependencies: () => [path, resolveProjectPath('deck.config.ts'), ...site.requestedPaths],
+    warnings:
+      requested === undefined || findDeck(requested)
+        ? []
+        : [
+            `${article}:${meta.extends.line}: the talk has no "${requested}" translation, so ` +
+              `"${config.language}" is used. Set lang to ${languages}`,
+          ],
+  }
+}

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { StrandViewName } from '../talk/components/strand/views.ts'
-import { ref, watch } from 'vue'
-import { useIsSlideActive } from '../src/components/slide/client.ts'
+import { computed, ref, watch } from 'vue'
+import { useIsSlideActive, useSlideContext } from '../src/components/slide/client.ts'
 import { getDeckLanguage } from '../src/components/slide/deck-language.ts'
 import { StrandPicture } from '../talk/components/strand/StrandPicture.ts'
 
@@ -11,10 +11,19 @@ defineProps<{ view: StrandViewName }>()
 /** When the slide becomes active, the view zooms in from the whole cluster. */
 const arrives = ref(false)
 watch(useIsSlideActive(), isActive => (arrives.value = isActive))
+
+const { $frontmatter } = useSlideContext()
+/** An adapted talk may have a longer title or description, which must still fit beside the pod. */
+const textSize = computed(() => {
+  const [title = '', subtitle = ''] = [$frontmatter.title, $frontmatter.subtitle].map(text => String(text ?? ''))
+  const length = title.length + Math.max(0, subtitle.length - 42) / 3
+  const longestWord = Math.max(...title.split(/\s/).map(word => word.length))
+  return length > 60 || longestWord > 19 ? 'small' : length > 30 || longestWord > 13 ? 'medium' : undefined
+})
 </script>
 
 <template>
-  <StrandPicture :view="view" :language="getDeckLanguage()" :class="{ arrives }" />
+  <StrandPicture :view="view" :language="getDeckLanguage()" :class="{ arrives }" :data-text-size="textSize" />
 </template>
 
 <style>
@@ -50,13 +59,34 @@ watch(useIsSlideActive(), isActive => (arrives.value = isActive))
     font-size: 27px;
   }
 
+  &:has(> [data-text-size='medium']) h1 {
+    font-size: 46px;
+  }
+
+  &:has(> [data-text-size='small']) h1 {
+    font-size: 34px;
+  }
+
+  &:has(> [data-text-size]) .cover-subtitle {
+    font-size: 22px;
+  }
+
+  /* The logo goes in the corner, below the time. */
   .slide-byline {
+    --logo-height: 32px;
+
     bottom: 30px;
-    max-width: 600px;
+    align-items: end;
+    justify-content: space-between;
     font-size: 21px;
   }
 
+  .slide-byline b {
+    color: var(--kicker, inherit);
+  }
+
   .slide-byline .cover-imprint {
+    max-width: 600px;
     line-height: 1.4;
     text-wrap: wrap;
   }

@@ -22,7 +22,9 @@ export interface Branding {
  */
 export type FontLookup = (address: string) => { file: string; weight: string; isItalic?: true }[] | { problem: string }
 
-type Look = { [key: string]: Json }
+interface Look {
+  [key: string]: Json
+}
 
 export const isFontFile = (name: string): boolean => /\.(?:woff2?|ttf|otf)$/i.test(name)
 
@@ -63,8 +65,13 @@ export function resolveBranding(
  */
 export function mergeBranding(configured: Json | undefined, own: Look): Look {
   const { colours, tokens, ...rest } = (configured ?? {}) as Look
-  if (!own.theme) return { ...(configured as Look), ...own }
-  const { light } = (tokens ?? {}) as { light?: Record<string, string> }
-  const lengths = Object.entries(light ?? {}).filter(([, value]) => value.endsWith('px'))
-  return { ...rest, ...(lengths.length > 0 && { tokens: { light: Object.fromEntries(lengths) } }), ...own }
+  const look = { ...rest, ...(colours && !own.theme && { colours }), ...own }
+  if (!tokens) return look
+  const mergeTokens = (scheme: 'light' | 'dark') => {
+    const entries = Object.entries((tokens as Record<string, Look | undefined>)[scheme] ?? {})
+    const kept = entries.filter(([, value]) => !own.theme || String(value).endsWith('px'))
+    // The config's tokens may leave no other place for the author's colour.
+    return { ...Object.fromEntries(kept), ...(own.colours && { kicker: 'var(--part-0)' }) }
+  }
+  return { ...look, tokens: { light: mergeTokens('light'), dark: mergeTokens('dark') } }
 }

@@ -105,11 +105,20 @@ describe('hide', () => {
 describe('inserted sections', () => {
   it.each([
     [section('## A') + section('## B'), 'cover alpha beta gamma recap a b end appendix'],
-    [section('# A', 'alpha') + section('# B') + section('# C', 'alpha'), 'cover alpha a b c beta gamma recap end appendix'],
+    [
+      section('# A', 'alpha') + section('# B') + section('# C', 'alpha'),
+      'cover alpha a b c beta gamma recap end appendix',
+    ],
     [section('## A', 'one') + section('## B', 'cover'), 'cover b alpha beta a gamma recap end appendix'],
     [section('## A', 'end') + section('## B', 'a'), 'cover alpha beta gamma recap end a b appendix'],
-    [`## Labs\n\n${section('### A', 'beta')}${section('### B', 'alpha')}`, 'cover alpha b beta a gamma recap end appendix'],
-    [section('## A') + section('## Bye', undefined, '<!-- slide: end -->\n\nBye.'), 'cover alpha beta gamma recap a end appendix'],
+    [
+      `## Labs\n\n${section('### A', 'beta')}${section('### B', 'alpha')}`,
+      'cover alpha b beta a gamma recap end appendix',
+    ],
+    [
+      section('## A') + section('## Bye', undefined, '<!-- slide: end -->\n\nBye.'),
+      'cover alpha beta gamma recap a end appendix',
+    ],
   ])('are placed in %j', (body, ids) => {
     expect(adapt('', body)).toMatchObject({ ids, warnings: [] })
   })
@@ -138,11 +147,11 @@ describe('inserted sections', () => {
 
   it('report problems on their own lines', () => {
     const body = section('## A', 'gamma', '[Dead](#nowhere) link.') + section('## B {#beta}', 'alfa')
-    expect(adapt('', body).warnings.map(warning => warning.slice(0, 30)).sort()).toEqual([
-      'own.md:10: link to #nowhere le',
-      'own.md:12: id beta is used by ',
-      'own.md:14: slide: after: no se',
-    ])
+    expect(
+      adapt('', body)
+        .warnings.map(warning => warning.slice(0, 30))
+        .sort(),
+    ).toEqual(['own.md:10: link to #nowhere le', 'own.md:12: id beta is used by ', 'own.md:14: slide: after: no se'])
   })
 
   it('keep includes, formulas and footnotes', () => {
@@ -174,10 +183,13 @@ describe('front matter', () => {
 
   it("merges its branding with a deck config's, with or without extends", () => {
     const text = compile(BASE.replace('title:', 'color: "#a4123f"\ntitle:'), { file: 'base.md', deckConfig }).text
-    expect(parseSync(text, 'slides.md').slides[0]?.frontmatter.look).toEqual({ ...look, colours: ['#a4123f'] })
+    expect(parseSync(text, 'slides.md').slides[0]?.frontmatter.look).toMatchObject({
+      colours: ['#a4123f'],
+      tokens: { light: { ...look.tokens.light, kicker: 'var(--part-0)' } },
+    })
     expect(adapt('theme: journal').slides[0]?.look).toEqual({
       theme: 'journal',
-      tokens: { light: { 'frame-bottom': '52px' } },
+      tokens: { light: { 'frame-bottom': '52px' }, dark: {} },
     })
   })
 

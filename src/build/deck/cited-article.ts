@@ -63,7 +63,11 @@ export async function loadCitedArticle(
   if (outline)
     throw new ArticleError(file, 1, `this is an outline. Use its article, ${outline.source}`, 'source-not-found')
   if (await loadBaseArticle(text, source, language))
-    throw new ArticleError(file, 1, "an adapted talk already has its slides, so it can't have an outline. Present it as it is")
+    throw new ArticleError(
+      file,
+      1,
+      "an adapted talk already has its slides, so it can't have an outline. Present it as it is",
+    )
   const unwritten = join(dirname(path), 'slides.md')
   const findText = createTextLookup(path)
   // The size of a diagram can change what `slide: this, hide` hides.

@@ -109,7 +109,10 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const { illustrations, problems } = await resolveIllustrations({
     article,
     language: deckConfig?.language ?? assets.language ?? language ?? 'en',
-    requests: [...(extended ? collectAssetRequests(extended.base.source, extended.name, findText).requests : []), ...assets.requests],
+    requests: [
+      ...(extended ? collectAssetRequests(extended.base.source, extended.name, findText).requests : []),
+      ...assets.requests,
+    ],
     config: deckConfig,
     findText,
     site: assets.site,

@@ -101,7 +101,8 @@ export async function withDecks(
       }
     } else {
       const deck = await compileArticle(article, { ...options, outDir })
-      if (short && !deck.config) throw new UserError('--short needs a deck config. To shorten an article, use --minutes')
+      if (short && !deck.config)
+        throw new UserError('--short needs a deck config. To shorten an article, use --minutes')
       decks.push(deck)
     }
     await work(reportWarnings(decks, strict))

@@ -38,12 +38,9 @@ export async function prepareDeckReading(
   { entry, language, citedArticle, ...located }: ReadableDeck,
   siteOptions?: Pick<ReadingViewOptions, 'links' | 'address'>,
 ): Promise<DeckReading> {
-  const {
-    article,
-    path,
-    config,
-  } = citedArticle ??
-  (located.path === undefined ? await resolveArticle(located.article) : { ...located, path: located.path })
+  const { article, path, config } =
+    citedArticle ??
+    (located.path === undefined ? await resolveArticle(located.article) : { ...located, path: located.path })
   const { source, embedded } = await readSource(path, article)
   const page = join(dirname(entry), 'index.html')
   const { find, files } = createImageLookup(path, page, embedded)

@@ -16,8 +16,13 @@ export default defineSubcommand({
     ['podium init my-course --talk', 'Start from the Kubernetes talk, with your own name and slides'],
     ['podium init', 'Add the missing files to this folder'],
   ],
-  args: { folder: { type: 'positional', required: false, description: 'Project folder (default: this folder)' },
- talk: { type: 'boolean', description: 'Write a file that adapts the Kubernetes talk, instead of the sample article' } },
+  args: {
+    folder: { type: 'positional', required: false, description: 'Project folder (default: this folder)' },
+    talk: {
+      type: 'boolean',
+      description: 'Write a file that adapts the Kubernetes talk, instead of the sample article',
+    },
+  },
   async run({ folder = '.', talk }) {
     const starter = talk ? STARTERS.talk : STARTERS.article
     const { created, skipped, missingDependency } = await createProject(folder, starter)

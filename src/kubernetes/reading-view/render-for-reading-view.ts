@@ -1,5 +1,5 @@
 import type { ReadingView, SceneScript, TextLookup } from '#compiler'
-import type { SlideConfig } from '#compiler/config'
+import type { DeckEntry, SlideConfig } from '#compiler/config'
 import type { ResponsiveSvg } from '../../build/reading-view/config-diagrams.ts'
 import type { OfferedExercise, PageScene } from '../../build/reading-view/page.ts'
 import type { ReadableScene } from '../../build/reading-view/scene-svg.ts'
@@ -63,9 +63,10 @@ export default story => toReadableScene(story, ${JSON.stringify(language)})`
 /** Returns the scenes by passage ID. */
 async function renderScenes(
   { passages, language }: ReadingView,
-  findText?: TextLookup,
+  { config: deck, findText }: { config?: DeckEntry; findText?: TextLookup },
 ): Promise<Map<string, PageScene>> {
-  const configs = passages.map(({ config }) => config)
+  // A hidden slide's part of a sequence must not return in another scene.
+  const configs = [...passages.map(({ config }) => config), ...Object.values(deck?.slides ?? {})]
   const shown = new Map<string, PageScene>()
   for (const { id, config } of passages) {
     const { scene, input, layout } = embedBlock(tryEmbedRecording(limitToOwnPart(config, configs), findText), findText)
@@ -104,6 +105,6 @@ export const renderForReadingView: ReadingViewHooks['renderForReadingView'] = as
     drawings,
     cover: cover?.component ? await (await loadIllustrations()).renderCover(cover, language) : undefined,
     exercises: context.hasPlayground ? getOfferedExercises(reading, language) : new Map(),
-    scenes: await renderScenes(reading, context.findText),
+    scenes: await renderScenes(reading, context),
   }
 }

@@ -215,15 +215,16 @@ export function adaptArticle(
   const hiddenIds = new Set(parts.flatMap(part => (part.isHidden && part.article === inherited ? part.id : [])))
   if (closing?.isHidden) hiddenIds.add('end')
   const isGone = (id: string) => hiddenIds.has(id) && !sections.some(section => section.id === id)
-  const visible = [basePreamble, preamble, ...title, ...parts.filter(part => !part.isHidden || part === closing)]
-    .map((part): Part => {
+  const visible = [basePreamble, preamble, ...title, ...parts.filter(part => !part.isHidden || part === closing)].map(
+    (part): Part => {
       if (part.article === own) return rewriteLinks(part, id => renamed.get(id) ?? id)
       if (part !== closing || !closing.isHidden) return rewriteLinks(part, id => (isGone(id) ? undefined : id))
       // The default closing slide takes its place, so that the appendix remains one.
       const ends = hasOwnClosing ? [] : part.directives.filter(({ end }) => end)
       const directives = ends.map(({ line, offset }) => ({ end: true as const, config: {}, line, offset }))
       return { ...part, heading: undefined, blocks: [], directives, slideDirectives: [] }
-    })
+    },
+  )
   const meta = {
     ...own.meta,
     title: own.meta.title ?? (title.length > 0 ? undefined : inherited.meta.title),

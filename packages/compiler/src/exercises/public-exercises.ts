@@ -10,7 +10,9 @@ import { extractDirectives } from '../directives/extract-directives.ts'
  */
 export function findPublicExercises(source: string, file: string, findText?: TextLookup): Exercise[] {
   const { directives, slideDirectives } = extractDirectives(readArticle(source, file, findText))
-  const hiddenSlides = slideDirectives.some(({ hide }) => hide) ? compileWithHooks(source, { file, findText }, {}).hidden : []
+  const hiddenSlides = slideDirectives.some(({ hide }) => hide)
+    ? compileWithHooks(source, { file, findText }, {}).hidden
+    : []
   return directives
     .filter(({ line }) => !hiddenSlides.some(({ first, last }) => line >= first && line <= last))
     .flatMap(({ config: { task } }) => (typeof task === 'object' ? [task] : []))

@@ -69,7 +69,16 @@ export interface ReadingOptions extends Omit<HtmlRenderOptions, 'resolveAnchor'>
  * @throws {ArticleError} for an article that can't be read
  */
 export function buildReadingView(source: string, options: ReadingOptions): ReadingView {
-  const { file, deckConfig, base, findImage, findText, diagrams = new Map(), language: fallbackLanguage, ...means } = options
+  const {
+    file,
+    deckConfig,
+    base,
+    findImage,
+    findText,
+    diagrams = new Map(),
+    language: fallbackLanguage,
+    ...means
+  } = options
   const original = readArticle(source, file, findText, deckConfig?.slides)
   const language = deckConfig?.language ?? original.meta.language ?? fallbackLanguage ?? 'en'
   const adapted = adaptArticle(normalizeArticle(original, { language, findImage, diagrams }), language, options)

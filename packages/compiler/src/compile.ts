@@ -4,6 +4,7 @@ import type { Article } from './article/read-article.ts'
 import type { FontLookup } from './branding.ts'
 import type { DeckEntry, Json } from './deck-config.ts'
 import type { Diagnostic } from './diagnostics.ts'
+import type { ArticleDefaults } from './frontmatter/apply-defaults.ts'
 import type { Illustration } from './illustration-types.ts'
 import type { ImageLookup } from './images/image-lookup.ts'
 import type { RenderedDiagrams } from './images/replace-diagrams.ts'
@@ -13,6 +14,8 @@ import type { TransformContext } from './slide-transforms.ts'
 import type { Slide } from './slide.ts'
 import type { SlideContext } from './slides/create-slide.ts'
 import type { SlideLookup } from './slides/custom-slides.ts'
+import type { LinkTargets } from './slides/link-targets.ts'
+import type { LinkLookup } from './slides/resolve-links.ts'
 import { adaptArticle } from './adaptation/adapt-article.ts'
 import { normalizeArticle } from './article/normalize-article.ts'
 import { locateLine, readArticle } from './article/read-article.ts'
@@ -21,6 +24,7 @@ import { checkSlideOptions } from './check-slide-options.ts'
 import { ArticleError } from './diagnostics.ts'
 import { attachSpeakerNotes } from './directives/attach-speaker-notes.ts'
 import { findHiddenExtents, overlaps } from './directives/hidden-extent.ts'
+import { applyDefaults } from './frontmatter/apply-defaults.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
 import { getEndLine, getStartLine, toPlainText } from './markdown/nodes.ts'
 import { createPublicFilter } from './privacy/public-content.ts'
@@ -33,7 +37,8 @@ import { assertReadsBack } from './serialize/verify-round-trip.ts'
 import { SLIDE_TRANSFORMS } from './slide-transforms.ts'
 import { buildSlides } from './slides/build-slides.ts'
 import { createClosingSlide, createCoverSlide } from './slides/cover-and-closing.ts'
-import { findMovedSections } from './slides/route-aliases.ts'
+import { listRelativeLinks, mapAnchorsToPassages, mapLinkTargets } from './slides/link-targets.ts'
+import { createAnchorResolver, findMovedSections } from './slides/route-aliases.ts'
 import { isMarked, isMostlyProse } from './slides/select-text.ts'
 import { skipBoilerplate } from './slides/skip-boilerplate.ts'
 import { getSlideTimings, getTotalMinutes } from './slides/timing.ts'
@@ -59,6 +64,10 @@ export interface CompileOptions {
   findText?: TextLookup
   /** Loads hand-written slides. Without it, none are inserted. */
   findSlide?: SlideLookup
+  /** Resolves links to other lessons of a course. Without it, only their text is kept. */
+  findLink?: LinkLookup
+  /** What the front matter leaves out. The first that has a value wins. */
+  defaults?: readonly ArticleDefaults[]
   /** Rendered Mermaid diagrams. Without them, the source is shown as code. */
   diagrams?: RenderedDiagrams
   /** Keeps only the slides marked `short`. */
@@ -80,6 +89,10 @@ export interface Deck {
   blocks: { line: number; isHeading: boolean; depth?: number }[]
   /** The article without notes and hidden content, with line numbers: for outputs that show more than the slides. */
   publicBlocks: { block: RootContent; first: number; last: number }[]
+  /** Where links from other articles lead. */
+  linkTargets: LinkTargets
+  /** The URLs of its public links to other files. */
+  links: string[]
   /** Source ranges of the slides removed by `slide: this, hide`. */
   hidden: Slide['source'][]
   /** Most of the article is prose that its slides leave out, so an outline would make a better talk. */
@@ -142,7 +155,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   )
   const { article: adapted, deckConfig, hiddenIds } = adaptArticle(normalized, language, options)
   const illustrations = new Map([...(options.illustrations ?? [])].filter(([key]) => !hiddenIds.has(key)))
-  const { article, structure, extents } = prepareSections(adapted, language, hooks)
+  const { article, structure, extents } = prepareSections(adapted, language, hooks, options.defaults)
   const draftSlides = createSlides(structure, { article, language, deckConfig, illustrations, hiddenLines: extents })
   const hidden: Deck['hidden'] = []
   const context: TransformContext = { article, structure, language, options, extents, hidden }
@@ -170,7 +183,8 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   )
   const text = serializeDeck(texts)
   assertReadsBack(text, texts, file)
-  const publicBlocks = createPublicFilter(article, hidden)
+  const filter = createPublicFilter(article, hidden)
+  const publicBlocks = filter
     .filterBlocks(article.tree.children)
     .map(block => ({ block, first: getStartLine(block, article), last: getEndLine(block, article) }))
   reportExposedContent(
@@ -185,6 +199,8 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     slides: located,
     blocks: locateBlocks(article, original),
     publicBlocks,
+    linkTargets: mapLinkTargets(mapAnchorsToPassages(structure, filter), createAnchorResolver(slides, structure)),
+    links: publicBlocks.flatMap(({ block }) => listRelativeLinks(block)),
     hidden,
     isMostlyProse: isMostlyProse(slides),
     minutes,
@@ -206,6 +222,7 @@ function prepareSections(
   article: Article,
   language: string,
   { keepsBoilerplate = false }: CompileHooks,
+  defaults: readonly ArticleDefaults[] = [],
 ): Pick<TransformContext, 'article' | 'structure' | 'extents'> {
   const structure = buildStructure(article)
   const extents = findHiddenExtents(structure.sections, article, language)
@@ -214,7 +231,8 @@ function prepareSections(
     isMarked(block, { article }) ||
     extents.some(extent => overlaps(extent, { first: getStartLine(block, article), last: getEndLine(block, article) }))
   const { sections, authors } = skipBoilerplate(structure.sections, article.meta.authors, isKept)
-  return { article: { ...article, meta: { ...article.meta, authors } }, structure: { ...structure, sections }, extents }
+  const meta = defaults.reduce(applyDefaults, { ...article.meta, authors })
+  return { article: { ...article, meta }, structure: { ...structure, sections }, extents }
 }
 
 /** Creates the cover, the body, the closing slide and the appendix, before fitting. */

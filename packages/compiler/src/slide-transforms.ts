@@ -45,7 +45,8 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   (slides, { options }) => (options.deckConfig?.bareHeadings === 'kicker' ? slides.map(addKicker) : slides),
   assignRouteAliases,
   (slides, { article, options }) => arrangeTitleSlides(slides, article, options.findImage),
-  (slides, { article, structure }) => resolveLinks(slides, createAnchorResolver(slides, structure), article),
+  (slides, { article, structure, options }) =>
+    resolveLinks(slides, createAnchorResolver(slides, structure), article, options.findLink),
 ]
 
 /** Shows the section names above the title instead of in the footer. */

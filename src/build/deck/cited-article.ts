@@ -10,6 +10,7 @@ import { createTextLookup, findIncludedFile } from './include-lookup.ts'
 import { resolveArticle } from './project-config.ts'
 import { readSource } from './read-source.ts'
 import { renderArticleDiagrams } from './render-diagrams.ts'
+import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
 /** An article, read for an outline. */
 export interface LoadedArticle extends ArticleSource {
@@ -20,6 +21,8 @@ export interface LoadedArticle extends ArticleSource {
   options: CitedArticleOptions
   /** The images inside an imported document, by name. */
   embedded?: Map<string, Uint8Array>
+  /** The article, and the files that it refers to. */
+  dependencies: string[]
   /** Warnings about its encoding or its import. */
   sourceWarnings: string[]
 }
@@ -69,11 +72,14 @@ export async function loadCitedArticle(
       "an adapted talk already has its slides, so it can't have an outline. Present it as it is",
     )
   const unwritten = join(dirname(path), 'slides.md')
-  const findText = createTextLookup(path)
+  const textFiles = createSiteResolver(path)
+  const findText = createTextLookup(path, textFiles)
   // The size of a diagram can change what `slide: this, hide` hides.
   const requests = withDiagrams || /\bhid/i.test(text) ? collectAssetRequests(text, file, findText).diagrams : []
   const { diagrams } = await renderArticleDiagrams(requests, file, unwritten)
-  const findImage = createImageLookup(path, unwritten, embedded).find
+  const { find: findImage, requestedPaths } = createImageLookup(path, unwritten, embedded)
   const options = { file, deckConfig, language, findImage, findText, diagrams, isImported: isImported(file) }
-  return { ...source, text, cited: readCitedArticle(text, options), options, embedded, sourceWarnings }
+  const cited = readCitedArticle(text, options)
+  const dependencies = [path, ...textFiles.requestedPaths, ...requestedPaths]
+  return { ...source, text, cited, dependencies, options, embedded, sourceWarnings }
 }

@@ -1,4 +1,4 @@
-import type { Deck, DiagnosticCode } from '#compiler'
+import type { CompileOptions, Deck, DiagnosticCode } from '#compiler'
 import type { Json } from '#compiler/config'
 import type { SlideSummary } from '#compiler/outline'
 import type { IllustrationContext, ResolvedIllustrations } from '../../extension.ts'
@@ -30,7 +30,7 @@ import { renderArticleDiagrams } from './render-diagrams.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 import { DECK_FORMAT, writeDecks } from './write-decks.ts'
 
-export interface CompiledDeck extends ArticleSource {
+export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkTargets'> {
   /** Absolute path of the deck. */
   entry: string
   language: string
@@ -47,13 +47,15 @@ export interface CompiledDeck extends ArticleSource {
   problems: Problem[]
   /** With `check`. */
   slideList?: SlideSummary[]
+  /** With `check`, which writes no file. */
+  text?: string
   /** The article that an outline cites. */
   citedArticle?: ArticleSource
   /** Files it uses besides the article: images (even missing ones), custom slides, and the files those refer to. */
   dependencies: string[]
 }
 
-export interface ArticleOptions {
+export interface ArticleOptions extends Pick<CompileOptions, 'defaults' | 'findLink'> {
   /** Folder for the deck and its images. */
   outDir: string
   /** File name of the deck. Defaults to the article's. */
@@ -115,7 +117,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     ],
     config: deckConfig,
     findText,
-    site: assets.site,
+    site: assets.site ?? options.defaults?.find(({ site }) => site)?.site,
   })
   const drawn = await renderArticleDiagrams(assets.diagrams, article, output)
   const compileOptions = {
@@ -130,6 +132,8 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     findImage: chainLookups(images),
     findText,
     findSlide: customSlides.find,
+    findLink: options.findLink,
+    defaults: options.defaults,
     findFont: chainLookups(fonts),
     headmatter: { ...getAddonHeadmatter(output), ...getPartColourHeadmatter(drawn), ...headmatter },
   }
@@ -138,7 +142,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   )
   const dependencies = [
     ...textFiles.requestedPaths,
-    ...(loaded ? [loaded.path] : []),
+    ...(loaded?.dependencies ?? []),
     ...(extended?.listDependencies() ?? []),
     ...[customSlides, ...fonts].flatMap(lookup => [...lookup.dependencies]),
     ...images.flatMap(({ requestedPaths }) => [...requestedPaths]),
@@ -182,9 +186,12 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     slides: deck.slides.length,
     minutes: deck.minutes,
     isMostlyProse: deck.isMostlyProse,
+    links: deck.links,
+    linkTargets: deck.linkTargets,
     dependencies,
     citedArticle,
     slideList: check ? listSlides(deck) : undefined,
+    text: check ? deck.text : undefined,
     problems: allProblems,
     warnings: listMessages(allProblems, 'warning'),
     notices: listMessages(allProblems, 'notice'),

@@ -29,7 +29,7 @@ export function getSiblingPath(article: string, suffix: string): string {
 const printedNotices = new Set<string>()
 
 /** Prints each notice once, even if its line number changes while `present` watches the article. */
-export function reportNotices(decks: CompiledDeck[]): void {
+export function reportNotices(decks: Pick<CompiledDeck, 'notices'>[]): void {
   const getKey = (notice: string) => notice.replace(/:\d+: /, '')
   const added = decks.flatMap(deck => deck.notices).filter(notice => !printedNotices.has(getKey(notice)))
   for (const notice of added) {
@@ -39,7 +39,10 @@ export function reportNotices(decks: CompiledDeck[]): void {
 }
 
 /** Prints the decks' notices and warnings. In strict mode, throws if there are warnings. */
-export function reportWarnings(decks: CompiledDeck[], isStrict = false): CompiledDeck[] {
+export function reportWarnings<T extends Pick<CompiledDeck, 'notices' | 'warnings'>>(
+  decks: T[],
+  isStrict = false,
+): T[] {
   reportNotices(decks)
   const warnings = decks.flatMap(deck => deck.warnings)
   warnings.forEach(logWarning)

@@ -18,6 +18,7 @@ import { findBrokenSlideNumbers, prepareForPrint } from './prepare-for-print.ts'
 import { startPrintSource } from './print-source.ts'
 import { formatCutOffWarnings, readPrintedSlides } from './read-printed-slides.ts'
 import { replaceVariableFonts } from './replace-variable-fonts.ts'
+import { resolveLessonLinks } from './resolve-lesson-links.ts'
 import { replaceVideosWithStills } from './video-stills.ts'
 
 export interface PrintViewOptions extends PrintSourceOptions {
@@ -30,6 +31,8 @@ export interface PrintViewOptions extends PrintSourceOptions {
   range?: string
   /** Device pixels per CSS pixel, for screenshots. */
   scale?: number
+  /** The deck's public URL, for its links to other lessons. */
+  address?: string
   /** Leaves videos in place of their stills. */
   keepsVideos?: boolean
   /** Called when the output lacks content. Defaults to printing the warning. */
@@ -161,6 +164,7 @@ async function importPdfTools() {
 function printSlides(path: string, options: PrintViewOptions): Promise<number> {
   const { out, onWarning = logWarning } = options
   return withPrintView(options, async ({ page, facts, assertNoFailures }) => {
+    await resolveLessonLinks(page, options.address)
     await replaceVariableFonts(page)
     const expected = await readPrintedSlides(page)
     const printing = page.pdf({ tagged: true, preferCSSPageSize: true, printBackground: true })

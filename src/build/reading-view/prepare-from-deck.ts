@@ -1,5 +1,6 @@
 import type { BrandingConfig } from '../../slidev/shared/branding-css.ts'
 import type { ArticleSource } from '../deck/project-config.ts'
+import type { SiteLesson } from '../site/site.ts'
 import type { PreparedReading, ReadingViewOptions } from './build.ts'
 import type { SlideIndex } from './index-slides.ts'
 import { readFile } from 'node:fs/promises'
@@ -25,6 +26,7 @@ export interface ReadableDeck extends Partial<ArticleSource> {
   language: string
   /** For an outline: the article to show. */
   citedArticle?: ArticleSource
+  lesson?: SiteLesson
 }
 
 /** A prepared reading view and its assets (path relative to the page → bytes). */
@@ -35,7 +37,7 @@ export interface DeckReading extends PreparedReading {
 
 /** Compiles a deck's article for the reading view. Without `siteOptions`, the result is only for print. */
 export async function prepareDeckReading(
-  { entry, language, citedArticle, ...located }: ReadableDeck,
+  { entry, language, citedArticle, lesson, ...located }: ReadableDeck,
   siteOptions?: Pick<ReadingViewOptions, 'links' | 'address'>,
 ): Promise<DeckReading> {
   const { article, path, config } =
@@ -60,6 +62,7 @@ export async function prepareDeckReading(
     base: extended?.base,
     findImage: find,
     findText,
+    lessonLinks: lesson?.links,
     diagrams: drawn.diagrams,
     drawings: await renderInlineDiagrams(drawn, article, siteOptions !== undefined),
     isDark: deck[0]?.colorSchema === 'dark',
@@ -67,6 +70,7 @@ export async function prepareDeckReading(
     ...(siteOptions ?? { links: {} }),
   })
   const reading = applyPartColours(prepared.reading, (deck[0]?.parts ?? {}) as Record<string, number>)
+  if (reading.meta.authors.length === 0) reading.meta = { ...reading.meta, authors: lesson?.authors ?? [] }
   // The lookup also found the images of hidden slides, which must not be published.
   const visibleContent = JSON.stringify(reading.passages)
   const images = [...files]

@@ -10,6 +10,7 @@ import { setPdfCreator } from '../pdf/creator-metadata.ts'
 import { measurePageFill } from '../pdf/measure-page-fill.ts'
 import { findDestinationPages } from '../pdf/read-pdf.ts'
 import { replaceVariableFonts } from '../pdf/replace-variable-fonts.ts'
+import { resolveLessonLinks } from '../pdf/resolve-lesson-links.ts'
 import { replaceVideosWithStills } from '../pdf/video-stills.ts'
 import { withPage } from '../shared-browser.ts'
 import { serveFolder } from '../site/serve-folder.ts'
@@ -89,6 +90,7 @@ export async function printHandout(prepared: DeckReading, outputs: Partial<Recor
           await page.goto(`${server.url}${paper}.html`)
           await page.waitForSelector('html.arranged', { state: 'attached' })
         })
+        await resolveLessonLinks(page, prepared.context.address)
         const pdf = await setPdfCreator(await printPage(page))
         await writeAtomically(resolve(outputs[paper]!), draft => writeFile(draft, pdf))
       }

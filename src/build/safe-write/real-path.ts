@@ -29,3 +29,6 @@ export function resolveRealPath(path: string): string {
       : join(parent, basename(absolute))
   }
 }
+
+/** Follows symbolic links. */
+export const isFolder = (path: string): boolean => statEntry(resolveRealPath(path))?.isDirectory() === true

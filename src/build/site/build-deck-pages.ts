@@ -22,11 +22,11 @@ export interface BuiltDeck {
 /** Prints a deck's PDF, and inlines its first slide once Slidev has built it. */
 async function finishSlides(deck: SiteDeck, site: Site, out: string, slidevBuild: Promise<string>): Promise<void> {
   const { entry, language, pdf = true, title } = deck
+  const address = getDeckAddress(deck, site)
   if (pdf)
     await withProgress(`Printing the slides of "${title}"`, () =>
-      exportPdf({ entry, out: join(out, SLIDES_PDF), site: slidevBuild, onWarning: site.onWarning }),
+      exportPdf({ entry, out: join(out, SLIDES_PDF), site: slidevBuild, address, onWarning: site.onWarning }),
     )
-  const address = getDeckAddress(deck, site)
   await writeFirstPage(await slidevBuild, resolve(entry), { language, pdf: pdf ? SLIDES_PDF : undefined, address })
 }
 

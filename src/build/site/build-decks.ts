@@ -1,10 +1,13 @@
 import type { BuiltDeck } from './build-deck-pages.ts'
 import type { Site, SiteDeck, SiteFolders } from './site.ts'
 import { resolve } from 'node:path'
+import { ArticleError } from '#compiler/utils'
 import { buildSlides } from '../../slidev/node/slidev-process.ts'
+import { logWarning } from '../log.ts'
 import { withProgress } from '../progress.ts'
 import { getUnisolatedEnv } from '../temporary-folder.ts'
 import { waitForAll } from '../wait-for-all.ts'
+import { copyCachedLesson } from './cached-lesson.ts'
 import { READING_FOLDER, SLIDES_PDF } from './site-paths.ts'
 import { getDeckFolder, getPlaygroundUrl } from './site.ts'
 
@@ -39,12 +42,29 @@ async function buildDeck(deck: SiteDeck, site: Site, { slides, pages }: SiteFold
   return built
 }
 
+/** Messages about a deck's output don't say which lesson it is. */
+async function buildLesson(deck: SiteDeck, site: Site, out: SiteFolders): Promise<BuiltDeck> {
+  const { article = deck.title } = deck
+  const locate = (message: string) => (message.startsWith(article) ? message : `${article}: ${message}`)
+  try {
+    const { built, warnings } = await copyCachedLesson(deck, site, out, (own, draft) => buildDeck(deck, own, draft))
+    warnings.map(locate).forEach(site.onWarning ?? logWarning)
+    return built
+  } catch (error) {
+    if (error instanceof Error && !(error instanceof ArticleError)) error.message = locate(error.message)
+    throw error
+  }
+}
+
 /** Builds one deck at a time, so that memory doesn't grow with their number. */
 export async function buildDecks(site: Site, { slides, pages }: SiteFolders): Promise<BuiltDeck[]> {
   const built: BuiltDeck[] = []
-  for (const deck of site.decks) {
+  for (const [at, deck] of site.decks.entries()) {
     const folder = getDeckFolder(deck, site)
-    built.push(await buildDeck(deck, site, { slides: resolve(slides, folder), pages: resolve(pages, folder) }))
+    const out = { slides: resolve(slides, folder), pages: resolve(pages, folder) }
+    // A lesson links to the playground only if it uses it, so that it doesn't depend on the other lessons.
+    const hasPlayground = site.playgrounds?.[at]?.isNeeded ?? false
+    built.push(await (deck.lesson ? buildLesson(deck, { ...site, hasPlayground }, out) : buildDeck(deck, site, out)))
   }
   return built
 }

@@ -8,12 +8,27 @@ import { PLAYGROUND_FOLDER } from './site-paths.ts'
 export interface SiteDeck extends DeckListing, Partial<ArticleSource> {
   /** Path of the deck. */
   entry: string
+  /** The deck, if it isn't on disk. */
+  text?: string
   /** For an outline: the article that the reading view shows. */
   citedArticle?: ArticleSource
   /** Set to false to skip `slides.pdf` and the handouts. */
   pdf?: boolean
-  /** In a course: the name that a lesson shares with its translations, and the deck's folder, such as `caching.fr/`. */
-  lesson?: { name: string; folder: string }
+  /** The files that it was compiled from, besides its article. */
+  dependencies?: string[]
+  lesson?: SiteLesson
+}
+
+/** A deck's place in a course. */
+export interface SiteLesson {
+  /** Shared with its translations. */
+  name: string
+  /** Such as `caching.fr/`. */
+  folder: string
+  /** Where each of its links to another lesson leads in that one's reading view, relative to the deck. */
+  links?: Record<string, string>
+  /** The course's, for a lesson that names none. */
+  authors?: string[]
 }
 
 /** What a course's home page says in one language. */

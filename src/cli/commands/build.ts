@@ -1,9 +1,13 @@
+import type { CompiledDeck } from '../../build/deck/compile.ts'
+import type { CourseIndex, SiteDeck } from '../../build/site/site.ts'
 import { relative, resolve } from 'node:path'
 import process from 'node:process'
-import { getSiblingPath, listArticles, withDecks } from '../../build/deck/with-decks.ts'
+import { listArticles, withDecks } from '../../build/deck/with-decks.ts'
 import { formatCount, logSummary } from '../../build/log.ts'
 import { withOutputWarnings } from '../../build/output-warnings.ts'
 import { assertCanWriteSite, buildSite } from '../../build/site/build-site.ts'
+import { getDefaultSitePath, isCourse } from '../../build/site/default-site-path.ts'
+import { getDeckFolder } from '../../build/site/site.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 
 export default defineSubcommand({
@@ -11,15 +15,22 @@ export default defineSubcommand({
   description: 'Build a static site with the slides, a reading view and PDFs',
   examples: [
     ['podium build talk.md', 'Build into talk-site/'],
+    ['podium build lessons/', 'Build a course into lessons-site/'],
     ['podium build talk.md -o dist --base https://example.org/talk/', 'Build into dist/, with link previews'],
   ],
+  maxPositionals: Infinity,
   args: {
     ...deckArgs,
+    article: {
+      ...deckArgs.article,
+      description:
+        'Path of the article, or the lessons of a course: a folder or several files (default: the decks of your deck.config.ts, or the Kubernetes talk)',
+    },
     output: {
       type: 'string',
       alias: 'o',
       valueHint: 'folder',
-      description: 'Output folder (default: NAME-site next to the article, or dist/site without an article)',
+      description: 'Output folder (default: NAME-site next to the article or folder, or dist/site without one)',
     },
     base: {
       type: 'string',
@@ -29,21 +40,20 @@ export default defineSubcommand({
     notes: { type: 'boolean', description: 'Publish the speaker notes' },
     playground: { type: 'boolean', description: 'Include the simulated cluster even if no slide uses it' },
   },
-  async run({
-    article,
-    output: out = article === undefined ? 'dist/site' : getSiblingPath(article, '-site'),
-    ...options
-  }) {
-    const { base, notes, playground, ...source } = options
-    assertCanWriteSite(out, await listArticles({ article, ...source }))
-    await withDecks({ article, ...source }, decks =>
+  async run({ _: paths, output: out = getDefaultSitePath(paths), base, notes, playground, ...source }) {
+    const build = (decks: (CompiledDeck & SiteDeck)[], course?: CourseIndex[]) =>
       withOutputWarnings(source.strict, async onWarning => {
-        await buildSite({ decks, out, base, notes, playground, onWarning })
-        for (const { language, title, slides } of decks) {
-          const folder = relative(process.cwd(), resolve(out, decks.length > 1 ? language : '.')) || '.'
-          logSummary(`${folder}/  ${title}, ${formatCount(slides, 'slide')}`)
+        await buildSite({ decks, course, out, base, notes, playground, onWarning })
+        for (const deck of decks) {
+          const folder = relative(process.cwd(), resolve(out, getDeckFolder(deck, { decks }))) || '.'
+          logSummary(
+            `${folder}/  ${deck.title}, ${formatCount(deck.slides, 'slide')}${course ? `, from ${deck.article}` : ''}`,
+          )
         }
-      }),
-    )
+      })
+    assertCanWriteSite(out, paths.length > 0 ? paths : await listArticles(source))
+    if (!isCourse(paths)) return withDecks(source, build)
+    const { withCourse } = await import('../../build/course/with-course.ts')
+    await withCourse(paths, source, ({ decks, course }) => build(decks, course))
   },
 })

@@ -1,16 +1,20 @@
-import type { CompiledDeck } from '../../build/deck/compile.ts'
+import type { CompiledCourse } from '../../build/course/compile-course.ts'
+import type { ArticleOptions, CompiledDeck } from '../../build/deck/compile.ts'
 import type { Problem } from '../../build/format-problems.ts'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { reviewLines } from '#compiler/outline'
+import extension from '#extension'
 import { compileArticle, compileProjectDeck } from '../../build/deck/compile.ts'
+import { listMessages } from '../../build/deck/deck-problems.ts'
 import { parseMinutes } from '../../build/deck/parse-options.ts'
 import { loadProject, selectDecks } from '../../build/deck/project-config.ts'
 import { reportNotices } from '../../build/deck/with-decks.ts'
 import { formatError, toProblem } from '../../build/format-error.ts'
 import { compareLocations, formatProblem } from '../../build/format-problems.ts'
 import { formatCount, logSummary } from '../../build/log.ts'
+import { isFolder } from '../../build/safe-write/real-path.ts'
 import { UserError } from '../../errors.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 
@@ -19,10 +23,24 @@ interface CheckOptions {
   minutes?: string
 }
 
+async function checkCourse(folder: string, options: ArticleOptions): Promise<Omit<CompiledCourse, 'course'>> {
+  const { compileCourse } = await import('../../build/course/compile-course.ts')
+  let compiled: Omit<CompiledCourse, 'course'> = { decks: [], problems: [], errors: [] }
+  try {
+    compiled = await compileCourse([folder], options)
+    const hooks = await extension.loadSite?.()
+    hooks?.assertUniqueExercises(await Promise.all(compiled.decks.map(hooks.describePlayground)))
+  } catch (error) {
+    compiled.errors.push(error)
+  }
+  return compiled
+}
+
 /** Compiles in memory. An invalid article doesn't stop the others. */
 async function compileAll(paths: string[], { lang: language, minutes }: CheckOptions) {
   const decks: CompiledDeck[] = []
   const errors: unknown[] = []
+  const courseProblems: Problem[] = []
   try {
     const project = paths.length > 0 ? undefined : await loadProject()
     const isCommitted = project?.isBuiltIn && minutes === undefined
@@ -37,6 +55,13 @@ async function compileAll(paths: string[], { lang: language, minutes }: CheckOpt
       warnIfNoLanguage: true,
     }
     for (const source of project ? selectDecks(project, language) : paths) {
+      if (typeof source === 'string' && isFolder(source)) {
+        const course = await checkCourse(source, options)
+        decks.push(...course.decks)
+        errors.push(...course.errors)
+        courseProblems.push(...course.problems)
+        continue
+      }
       await (typeof source === 'string' ? compileArticle(source, options) : compileProjectDeck(source, options)).then(
         deck => decks.push(deck),
         error => errors.push(error),
@@ -45,7 +70,7 @@ async function compileAll(paths: string[], { lang: language, minutes }: CheckOpt
   } catch (error) {
     errors.push(error)
   }
-  return { decks, errors }
+  return { decks, errors, courseProblems }
 }
 
 /** An error in the config, or in an option, would otherwise appear once per article. */
@@ -94,12 +119,17 @@ export default defineSubcommand({
   ],
   examples: [
     ['podium check talk.md', 'List the problems of an article'],
+    ['podium check lessons/', 'Check a course, with the links between its lessons'],
     ['podium check one.md two.md --strict --json', 'Fail on warnings too, and print JSON'],
     ['podium check talk.outline.md --review', "Compare each line of an outline with the article's words"],
   ],
   maxPositionals: Infinity,
   args: {
-    article: deckArgs.article,
+    article: {
+      ...deckArgs.article,
+      description:
+        'Paths of articles, or the folder of a course (default: the decks of your deck.config.ts, or the Kubernetes talk)',
+    },
     lang: deckArgs.lang,
     minutes: deckArgs.minutes,
     strict: deckArgs.strict,
@@ -107,13 +137,15 @@ export default defineSubcommand({
     review: { type: 'boolean', description: 'Print each line of an outline above the closest sentence that it cites' },
   },
   async run({ _: paths, lang, minutes, strict, json, review }) {
-    const { decks, errors } = await compileAll(paths, { lang, minutes })
+    const { decks, errors, courseProblems } = await compileAll(paths, { lang, minutes })
     const outlines = decks.filter(({ citedArticle }) => citedArticle)
     if (review && outlines.length === 0 && errors.length === 0)
       errors.push(new UserError('--review needs an outline. Start one with "podium outline"'))
-    const found = removeDuplicates([...errors.map(toProblem), ...decks.flatMap(deck => deck.problems)]).sort(
-      compareLocations,
-    )
+    const found = removeDuplicates([
+      ...errors.map(toProblem),
+      ...courseProblems,
+      ...decks.flatMap(deck => deck.problems),
+    ]).sort(compareLocations)
     const problems = found.filter(({ severity }) => severity !== 'notice')
     const errorCount = problems.filter(({ severity }) => severity === 'error').length
     const ok = (strict ? problems.length : errorCount) === 0
@@ -126,7 +158,7 @@ export default defineSubcommand({
       )
     }
     if (review) outlines.forEach(deck => console.log(formatReview(deck)))
-    reportNotices(decks)
+    reportNotices([{ notices: listMessages(courseProblems, 'notice') }, ...decks])
     problems.forEach(problem => console.error(formatProblem(problem)))
     logSummary(
       problems.length === 0

@@ -1,7 +1,7 @@
-import { existsSync, readdirSync, statSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { getSiblingPath } from '../../build/deck/with-decks.ts'
 import { logSummary } from '../../build/log.ts'
+import { getDefaultSitePath, isCourse } from '../../build/site/default-site-path.ts'
 import { UserError } from '../../errors.ts'
 import { defineSubcommand, loopbackPortArg } from '../define-subcommand.ts'
 import { explainListenError, parsePort } from '../parse-option-values.ts'
@@ -11,7 +11,10 @@ const isSite = (folder: string) => existsSync(join(folder, 'index.html'))
 
 function findSite(path: string | undefined): string {
   if (path !== undefined) {
-    const folder = statSync(path, { throwIfNoEntry: false })?.isFile() ? getSiblingPath(path, '-site') : path
+    const built = getDefaultSitePath([path])
+    const isSource =
+      existsSync(path) && !isSite(path) && (!isCourse([path]) || (built !== 'dist/site' && isSite(built)))
+    const folder = isSource ? built : path
     if (isSite(folder)) return folder
     throw new UserError(`${folder} is not a built site: it has no index.html. Run "podium build" first`)
   }
@@ -35,7 +38,8 @@ export default defineSubcommand({
     site: {
       type: 'positional',
       required: false,
-      description: 'Folder of the site, or the article it was built from (default: dist/site, dist or NAME-site)',
+      description:
+        'Folder of the site, or the article or lessons it was built from (default: dist/site, dist or NAME-site)',
     },
     port: loopbackPortArg,
   },

@@ -22,7 +22,7 @@ function findBuiltInIds(deck: string): string[] {
 /** Exercises without a group are listed under the article's title. */
 export async function describePlayground(deck: SiteDeck): Promise<DeckPlayground> {
   const { entry, article, path, language, title, lesson } = deck
-  const source = await readFile(entry, 'utf8')
+  const source = deck.text ?? (await readFile(entry, 'utf8'))
   const exercises = article === undefined ? [] : await readPublicExercises(article, path)
   const isNeeded = exercises.length > 0 || usesCluster(source)
   return {

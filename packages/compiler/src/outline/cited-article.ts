@@ -13,6 +13,7 @@ import { createPublicFilter } from '../privacy/public-content.ts'
 import { reportExposedContent } from '../privacy/report-exposed-content.ts'
 import { guessLanguage } from '../prose/guess-language.ts'
 import { splitIntoSections } from '../sections/build-structure.ts'
+import { mapAnchorsToPassages } from '../slides/link-targets.ts'
 import { skipBoilerplate } from '../slides/skip-boilerplate.ts'
 import { foldText, getLeafText, listLeaves } from './words.ts'
 
@@ -44,6 +45,8 @@ export interface CitedArticle {
   language: string
   meta: ArticleMeta
   blocks: CitableBlock[]
+  /** The ID of each public passage, by anchor. */
+  passages: Map<string, string>
   /** Each image's URL as an outline must write it, by its resolved URL. */
   imagePaths: Map<string, string>
   /** The article and its included files, private text included. Only for detecting leaks: never print it. */
@@ -89,7 +92,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
   // The extent of a hidden slide is only known after compiling the article's own deck.
   const hidden = article.slideDirectives.some(({ hide }) => hide) ? compile(source, options).hidden : []
   const { filterBlocks, isVisible } = createPublicFilter(article, hidden)
-  const { title, sections } = splitIntoSections(article)
+  const { title, sections, coverAnchors } = splitIntoSections(article)
   const blocks: CitableBlock[] = []
   for (const section of sections) {
     const content = filterBlocks(section.blocks)
@@ -128,6 +131,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     language,
     meta,
     blocks,
+    passages: mapAnchorsToPassages({ sections, coverAnchors }, { filterBlocks, isVisible }),
     imagePaths,
     unfilteredText: texts.join('\n'),
     warnings: report.warnings,

@@ -13,6 +13,7 @@ import { compileWithHooks } from '../compile.ts'
 import { DIAGNOSTIC_CODES } from '../diagnostic-codes.ts'
 import { getRole } from '../layouts.ts'
 import { getStartLine } from '../markdown/nodes.ts'
+import { listRelativeLinks, mapLinkTargets } from '../slides/link-targets.ts'
 import { getTotalMinutes } from '../slides/timing.ts'
 import { attachPassage } from './attach-passage.ts'
 import { buildOutlineSlides, isClosingSlide } from './build-outline-slides.ts'
@@ -167,10 +168,21 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     new Set(checked.flatMap(({ passage }) => passage)),
     new Set(shownImages.map(({ url }) => url)),
   )
+  // A heading whose own text no slide cites leads to the closest slide after it.
+  function findCitingSlide(passage: string): string | undefined {
+    const start = cited.blocks.find(({ sectionId }) => sectionId === passage)?.index ?? Infinity
+    const distances = checked.map(slide =>
+      Math.min(...slide.passage.map(({ index }) => (index < start ? Infinity : index - start))),
+    )
+    const closest = Math.min(...distances)
+    return closest === Infinity ? undefined : deck.slides[distances.indexOf(closest)]?.alias
+  }
   const fromArticle = summarizeArticleWarnings(cited)
   return {
     ...deck,
     isMostlyProse: false,
+    linkTargets: mapLinkTargets(cited.passages, findCitingSlide),
+    links: cited.blocks.flatMap(({ node }) => listRelativeLinks(node)),
     citations: checked.map(slide => toCitation(slide, cited.blocks)),
     warnings: [
       ...outline.warnings,

@@ -17,6 +17,8 @@ export interface HtmlRenderOptions {
   highlight?: (code: string, language: string) => string
   /** Returns the SVG of a rendered diagram by name. */
   drawing?: (name: string) => string | undefined
+  /** The URL of each link to another lesson, relative to the deck. */
+  lessonLinks?: Record<string, string>
   /** Returns the page id for an anchor of the article, if there is one. */
   resolveAnchor: (anchor: string) => string | undefined
 }
@@ -113,12 +115,14 @@ export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOp
   return toHtml(tree, { allowDangerousHtml: true })
 }
 
-/** Keeps links to page anchors and to the web. Other links are replaced by their text. */
+/** Keeps links to page anchors, lessons and the web. Other links are replaced by their text. */
 function resolveLinks(node: Nodes, options: HtmlRenderOptions): Nodes[] {
   if (!('children' in node)) return [node]
   const children = (node.children as Nodes[]).flatMap(child => resolveLinks(child, options))
   if (node.type !== 'link') return [{ ...node, children } as Nodes]
   const id = node.url.startsWith('#') ? options.resolveAnchor(node.url.slice(1)) : undefined
-  const url = id === undefined ? toExternalUrl(node.url) : `#${id}`
+  const { lessonLinks = {} } = options
+  const lesson = Object.hasOwn(lessonLinks, node.url) ? `../${lessonLinks[node.url]}` : undefined
+  const url = id === undefined ? (lesson ?? toExternalUrl(node.url)) : `#${id}`
   return url ? [{ ...node, url, children } as Nodes] : children
 }

@@ -186,7 +186,8 @@ function serializeLink(node: Link, _: Parents | undefined, state: State, info: I
   const url = node.url.replace(/[\s<>"'`\\(){}[\]|*_$~@]/g, char =>
     encodeURIComponent(char).replace(/[*'()~_]/g, c => `%${c.charCodeAt(0).toString(16).toUpperCase()}`),
   )
-  return `[${inner}](${url})`
+  // Slidev would take a link to another lesson for a route of this deck.
+  return url.startsWith('../') ? `<a href="${url}">${inner}</a>` : `[${inner}](${url})`
 }
 
 function serializeImage(node: Image): string {

@@ -6,14 +6,18 @@ import { getStartLine } from '../markdown/nodes.ts'
 const RE_WEB = /^(?:https?:\/\/|mailto:|tel:)/i
 const RE_ANY_SCHEME = /^[a-z][a-z0-9+.-]*:/i
 
+/** Resolves a link to another lesson. Returns undefined if it isn't one, and no `href` if its heading is missing. */
+export type LinkLookup = (url: string) => { href?: string } | undefined
+
 /**
- * Points `#anchor` links at their slide and keeps web links. Any other link (a dead anchor, a relative file, a script)
+ * Points `#anchor` links at their slide and keeps links to lessons and the web. Any other link (a dead anchor, a relative file, a script)
  * is replaced by its text, with a warning.
  */
 export function resolveLinks(
   slides: Slide[],
   resolveAnchor: (anchor: string) => string | undefined,
   article: Article,
+  findLink?: LinkLookup,
 ): Slide[] {
   const broken: Record<'to a missing heading' | 'outside the deck', BrokenLink[]> = {
     'to a missing heading': [],
@@ -25,9 +29,10 @@ export function resolveLinks(
     if (node.type !== 'link') return [{ ...node, children } as Nodes]
     // An HTML anchor is parsed as a link without a URL.
     if (node.url === '') return children
-    const url = resolveUrl(node.url, resolveAnchor)
+    const lesson = findLink?.(node.url)
+    const url = lesson ? lesson.href : resolveUrl(node.url, resolveAnchor)
     if (url) return [{ ...node, url, children } as Nodes]
-    broken[node.url.startsWith('#') ? 'to a missing heading' : 'outside the deck'].push({
+    broken[lesson || node.url.startsWith('#') ? 'to a missing heading' : 'outside the deck'].push({
       url: node.url,
       line: getStartLine(node, article),
     })

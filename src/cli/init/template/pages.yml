@@ -27,7 +27,10 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v6
       - run: npm ci
-      - run: npx podium build talk.md --output dist --base "$SITE_URL/"
+      - name: Build the course in lessons/, or else talk.md
+        run: |
+          if [ -d lessons ]; then source=lessons; else source=talk.md; fi
+          npx podium build "$source" --output dist --base "$SITE_URL/"
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5

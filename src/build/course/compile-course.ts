@@ -1,0 +1,153 @@
+import type { LinkTargets } from '#compiler'
+import type { ArticleOptions, CompiledDeck } from '../deck/compile.ts'
+import type { Problem } from '../format-problems.ts'
+import type { CourseIndex, SiteLesson } from '../site/site.ts'
+import type { CompiledIndex } from './course-index.ts'
+import type { CourseFile, Lesson } from './list-lessons.ts'
+import { basename, dirname, join, resolve } from 'node:path'
+import { ArticleError } from '#compiler'
+import { compileArticle } from '../deck/compile.ts'
+import { withProgress } from '../progress.ts'
+import { isFolder, resolveRealPath } from '../safe-write/real-path.ts'
+import { compileIndex, getLessonDefaults } from './course-index.ts'
+import { createLinkResolver } from './lesson-links.ts'
+import { listLessons } from './list-lessons.ts'
+
+export interface CompiledLesson extends CompiledDeck {
+  lesson: SiteLesson
+}
+
+export interface CompiledCourse {
+  decks: CompiledLesson[]
+  course: CourseIndex[]
+  /** About the course itself. Each deck has its own. */
+  problems: Problem[]
+  /** An invalid lesson doesn't stop the others. */
+  errors: unknown[]
+}
+
+function createSkipNotice({ article }: CourseFile, reason: string): Problem {
+  return {
+    severity: 'notice',
+    code: 'lesson-skipped',
+    file: article,
+    line: 1,
+    message: `not published, because ${reason}`,
+  }
+}
+
+/** Returns the index of each language that has a translation. What one leaves out comes from the main one. */
+function describeCourse(decks: CompiledLesson[], indexes: CompiledIndex[], folder: string): CourseIndex[] {
+  const main = indexes.find(({ file }) => !file.language) ?? indexes[0]
+  const isTranslation = ({ lesson }: CompiledLesson) => lesson.folder !== `${lesson.name}/`
+  const originals = decks.filter(deck => !isTranslation(deck)).map(({ language }) => language)
+  const count = (language: string) => originals.filter(one => one === language).length
+  const languages = [
+    ...originals.toSorted((a, b) => count(b) - count(a)).slice(0, 1),
+    ...decks.filter(isTranslation).map(({ language }) => language),
+  ]
+  return [...new Set(languages)].map(language => {
+    const own = indexes.find(index => index.language === language)
+    return {
+      language,
+      title: own?.title ?? main?.title ?? basename(folder),
+      description: own?.description ?? main?.description,
+      author: own?.author ?? main?.author,
+      entry: own?.entry ?? main?.entry,
+    }
+  })
+}
+
+function findDuplicateLanguages(decks: CompiledLesson[]): ArticleError[] {
+  return decks.flatMap(deck => {
+    const first = decks.find(({ lesson, language }) => lesson.name === deck.lesson.name && language === deck.language)
+    const message = `${first?.article} has the same name and language (${deck.language}). Rename this file, or correct its lang`
+    return first === deck ? [] : new ArticleError(deck.article, 1, message, 'lesson-name')
+  })
+}
+
+/**
+ * Compiles every lesson of a course into its own subfolder of `outDir`.
+ * @param paths folders and files
+ * @param options apply to every lesson
+ */
+export async function compileCourse(paths: readonly string[], options: ArticleOptions): Promise<CompiledCourse> {
+  const files = await listLessons(paths)
+  const indexes: CompiledIndex[] = []
+  for (const [at, file] of files.indexes.entries())
+    indexes.push(await compileIndex(file, options.check ? undefined : join(options.outDir, `index.${at}`)))
+  const main = indexes.find(({ file }) => !file.language) ?? indexes[0]
+
+  const targets = new Map<Lesson, LinkTargets>()
+  const results = new Map<Lesson, { deck?: CompiledDeck; error?: unknown; links: Map<string, string | undefined> }>()
+  const getDefaults = (lesson: Lesson) =>
+    [indexes.find(({ language }) => language && language === lesson.language), main].flatMap(index =>
+      index ? getLessonDefaults(index, lesson.path) : [],
+    )
+  let resolveLink = createLinkResolver(files.lessons, files.indexes, targets)
+  async function compileLesson(lesson: Lesson): Promise<void> {
+    const links = new Map<string, string | undefined>()
+    try {
+      const deck = await compileArticle(lesson.article, {
+        ...options,
+        outDir: join(options.outDir, lesson.folder),
+        name: `${lesson.name}.md`,
+        language: lesson.language ?? options.language ?? main?.language,
+        defaults: getDefaults(lesson),
+        findLink(url) {
+          const link = resolveLink(lesson, url)
+          if (link) links.set(url, link.slides)
+          return link && { href: link.slides }
+        },
+      })
+      targets.set(lesson, deck.linkTargets)
+      results.set(lesson, { deck, links })
+    } catch (error) {
+      results.set(lesson, { error, links })
+    }
+  }
+  await withProgress('Compiling the lessons', async setStatus => {
+    for (const [at, lesson] of files.lessons.entries()) {
+      setStatus(`${at} of ${files.lessons.length}`)
+      await compileLesson(lesson)
+    }
+  })
+
+  // A file that a lesson includes is a part of it, and may be private there.
+  const problems = [
+    ...indexes.flatMap(index => index.problems),
+    ...files.drafts.map(file => createSkipNotice(file, 'it has draft: true')),
+  ]
+  const lessons = files.lessons.filter(lesson => {
+    const path = resolveRealPath(lesson.path)
+    const owner = [...results].find(([other, { deck }]) => other !== lesson && deck?.dependencies.includes(path))?.[0]
+    if (!owner || lesson.isNumbered || !lesson.isFound) return true
+    problems.push(createSkipNotice(lesson, `${owner.article} includes it. To make it a lesson, number its name`))
+    return false
+  })
+
+  resolveLink = createLinkResolver(lessons, files.indexes, targets)
+  const decks: CompiledLesson[] = []
+  const errors: unknown[] = []
+  for (const lesson of lessons) {
+    if ([...(results.get(lesson)?.links ?? [])].some(([url, href]) => resolveLink(lesson, url)?.slides !== href))
+      await compileLesson(lesson)
+    const { deck, error } = results.get(lesson) ?? {}
+    if (!deck) {
+      errors.push(error)
+      continue
+    }
+    const links = deck.links.flatMap(url => {
+      const href = resolveLink(lesson, url)?.reading
+      return href === undefined ? [] : [[url, href] as const]
+    })
+    const authors = getDefaults(lesson).find(defaults => defaults.authors?.length)?.authors
+    decks.push({
+      ...deck,
+      lesson: { name: lesson.name, folder: lesson.folder, links: Object.fromEntries(links), authors },
+    })
+  }
+  const [first = '.'] = paths
+  const course = describeCourse(decks, indexes, resolve(isFolder(first) ? first : dirname(first)))
+  return { decks, course, problems, errors: [...errors, ...findDuplicateLanguages(decks)] }
+}

@@ -1,0 +1,70 @@
+import type { BuiltDeck } from './build-deck-pages.ts'
+import type { Site, SiteDeck, SiteFolders } from './site.ts'
+import { readFileSync } from 'node:fs'
+import { cp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import { dirname, join, relative } from 'node:path'
+import { hashContent, hashFiles, listFilesRecursively } from '../../cache.ts'
+import { rethrowUnlessSystemError } from '../../errors.ts'
+import { getCachedBuild } from '../cached-build.ts'
+
+interface LessonRecord {
+  built: BuiltDeck
+  /** Repeated for a cached lesson, so that `--strict` gives the same result. */
+  warnings: string[]
+}
+
+const RECORD_FILE = 'lesson.json'
+const KEEP_MS = 30 * 24 * 3_600_000
+
+const getFolders = (folder: string): SiteFolders => ({ slides: join(folder, 'slides'), pages: join(folder, 'pages') })
+
+/** Each lesson has its own entry, which nothing replaces after its file is renamed or deleted. */
+async function removeUnusedLessons(parent: string): Promise<void> {
+  for (const name of await readdir(parent)) {
+    const builds = (await readdir(join(parent, name))).map(build => stat(join(parent, name, build)))
+    if ((await Promise.all(builds)).every(({ mtimeMs }) => Date.now() - mtimeMs > KEEP_MS) && builds.length > 0)
+      await rm(join(parent, name), { recursive: true, force: true })
+  }
+}
+
+function listInputs(deck: SiteDeck, { address, notes, hasPlayground }: Site): unknown {
+  const { entry, path, citedArticle, dependencies = [], config, lesson, language, pdf } = deck
+  const folder = dirname(entry)
+  // The deck is in a different temporary folder each time.
+  const compiled = listFilesRecursively([folder]).map(file => [relative(folder, file), hashContent(readFileSync(file))])
+  const sources = hashFiles([path ?? entry, ...dependencies])
+  return {
+    compiled,
+    sources,
+    configs: [config, citedArticle?.config],
+    lesson,
+    language,
+    pdf,
+    address,
+    notes,
+    hasPlayground,
+  }
+}
+
+/** Copies a lesson's files from the cache, and builds them first if anything that they depend on has changed. */
+export async function copyCachedLesson(
+  deck: SiteDeck,
+  site: Site,
+  out: SiteFolders,
+  build: (site: Site, out: SiteFolders) => Promise<BuiltDeck>,
+): Promise<LessonRecord> {
+  const folder = await getCachedBuild({
+    name: `lessons/${hashContent(deck.path ?? deck.entry)}`,
+    inputs: listInputs(deck, site),
+    async build(draft) {
+      const warnings: string[] = []
+      const built = await build({ ...site, onWarning: warning => warnings.push(warning) }, getFolders(draft))
+      await writeFile(join(draft, RECORD_FILE), JSON.stringify({ built, warnings } satisfies LessonRecord))
+      await removeUnusedLessons(join(draft, '../../..')).catch(rethrowUnlessSystemError)
+    },
+  })
+  const cached = getFolders(folder)
+  await cp(cached.slides, out.slides, { recursive: true })
+  await cp(cached.pages, out.pages, { recursive: true })
+  return JSON.parse(await readFile(join(folder, RECORD_FILE), 'utf8')) as LessonRecord
+}

@@ -1,0 +1,207 @@
+import { Buffer } from 'node:buffer'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { compileCourse } from '../../src/build/course/compile-course.ts'
+import { parseLessonName } from '../../src/build/course/lesson-name.ts'
+import { formatError } from '../../src/build/format-error.ts'
+import { createProject, runPodium } from '../cli/run-podium.ts'
+
+const createLesson = (title: string, body = 'Text.', frontmatter = 'lang: en') =>
+  `---\n${frontmatter}\n---\n\n# ${title}\n\n## Start\n\n${body}\n`
+const LOGO = '<svg xmlns="http://www.w3.org/2000/svg" width="20" height="10"><path d="M0 0h20v10H0z"/></svg>'
+
+async function compileFolder(files: Record<string, string>, names = ['']) {
+  const folder = join(
+    createProject(Object.fromEntries(Object.entries(files).map(([name, text]) => [`lessons/${name}`, text]))),
+    'lessons',
+  )
+  const compiled = await compileCourse(
+    names.map(name => join(folder, name)),
+    { outDir: `${folder}-decks` },
+  )
+  return {
+    ...compiled,
+    folders: compiled.decks.map(({ lesson }) => lesson.folder),
+    texts: compiled.decks.map(({ entry }) => readFileSync(entry, 'utf8')),
+    messages: [...compiled.problems, ...compiled.decks.flatMap(deck => deck.problems)].map(
+      ({ file, code }) => `${basename(file ?? '')} ${code}`,
+    ),
+  }
+}
+
+it.each([
+  ['03-caching.md', 'caching', undefined],
+  ['3. Load Balancing.docx', 'load-balancing', undefined],
+  ['01.02-numpy_arrays.ipynb', 'numpy-arrays', undefined],
+  ['03-caching.pt_BR.outline.md', 'caching', 'pt-BR'],
+  ['04-Se\u0301curité.fr.md', 'securite', 'fr'],
+  ['05-ネットワーク.md', 'ネットワーク', undefined],
+  ['node.js.md', 'node-js', undefined],
+  ['types.ts.md', 'types-ts', undefined],
+  ['07.md', '07', undefined],
+  ['1-a#b?c%.md', 'a-b-c', undefined],
+])('publishes %s as %s', (file, name, language) => {
+  expect(parseLessonName(file)).toMatchObject({ name, language })
+})
+
+describe('the lessons of a folder', () => {
+  it('are sorted by number, each before its translation', async () => {
+    const { folders, course } = await compileFolder({
+      '10-logs.md': createLesson('Logs'),
+      '2-cache.md': createLesson('Cache'),
+      '2-cache.fr.md': '# Cache\n\nTexte.',
+      '3-dns.en.md': createLesson('DNS'),
+      '4-netz.md': createLesson('Netz', 'Text.', 'lang: de'),
+    })
+    expect(folders).toEqual(['cache/', 'cache.fr/', 'dns/', 'netz/', 'logs/'])
+    expect(course).toMatchObject([{ language: 'en', title: 'lessons' }, { language: 'fr' }])
+  })
+
+  it('keep the order of the command line, where a draft is published', async () => {
+    const files = { 'a.md': createLesson('A'), 'b.md': createLesson('B', 'Text.', 'lang: en\ndraft: true') }
+    expect((await compileFolder(files, ['b.md', 'a.md'])).folders).toEqual(['b/', 'a/'])
+  })
+
+  it('leave out drafts, included files and files that are no lessons', async () => {
+    const others = [
+      'README.md',
+      'readme.fr.md',
+      'AGENTS.md',
+      '_notes.md',
+      '.hidden.md',
+      '~$lesson.docx',
+      'try.slide.md',
+      'requirements.txt',
+      '1-a.backup.md',
+      'exams/final.md',
+    ]
+    const { folders, messages, errors } = await compileFolder({
+      ...Object.fromEntries(others.map(name => [name, createLesson('Secret')])),
+      '1-a.md': createLesson('A', '[Next](2-b.md)\n\n## Answers\n\n<!-- slide: hide -->\n\n{{#include answers.md}}'),
+      '2-b.md': createLesson('B', 'Text.', 'draft: true'),
+      '2-b.outline.md': '---\nsource: 2-b.md\n---\n\n## Start\n\n<!-- from: "Text." -->\n',
+      'answers.md': 'It is 42.',
+    })
+    expect({ folders, errors }).toEqual({ folders: ['a/'], errors: [] })
+    expect(messages).toEqual(['2-b.outline.md lesson-skipped', 'answers.md lesson-skipped', '1-a.md broken-link'])
+  })
+
+  it.each([
+    [{ '1-intro.md': '# A', '2-Intro.md': '# B' }, /2-Intro\.md:1: error: .*1-intro\.md is also published as intro\//],
+    [{ '1-play.md': '# A' }, /1-play\.md:1: error: the site uses play\/ itself/],
+    [{ 'README.md': '# A' }, /no lessons to publish/],
+    [
+      { 'a.md': createLesson('A'), 'a.en.md': createLesson('A') },
+      /a\.en\.md:1: error: .*a\.md has the same name and language/,
+    ],
+  ])('are refused if their names conflict, or there is none', async (files, message) => {
+    const error = await compileFolder(files).then(
+      ({ errors }) => errors[0],
+      thrown => thrown,
+    )
+    expect(formatError(error)).toMatch(message)
+  })
+})
+
+describe('a link to another lesson', () => {
+  const CACHE = createLesson(
+    'Cache',
+    'Entries expire.\n\n## Durée de vie\n\nAn entry lives for an hour.\n\n## Exam\n\n<!-- slide: hide -->\n\nSecret.',
+  )
+
+  it('opens the slide from slides, and the passage from the reading view', async () => {
+    const { decks, texts, messages } = await compileFolder({
+      '1-a.md': createLesson(
+        'A',
+        '[One *hour*](./2%20cache.md#dur%C3%A9e-de-vie), [cache](<2 cache.html>) and [home](index.md).',
+      ),
+      '2 cache.md': CACHE,
+      'index.md': '# Course',
+    })
+    expect(messages).toEqual([])
+    expect(texts[0]).toContain('<a href="../cache/#/duree-de-vie">One')
+    expect(Object.values(decks[0]!.lesson.links ?? {})).toEqual([
+      '../cache/read/#dur%C3%A9e-de-vie',
+      '../cache/read/',
+      '../',
+    ])
+  })
+
+  it("opens the outline's slide that cites the passage", async () => {
+    const { decks, texts, folders } = await compileFolder({
+      '1-a.md': createLesson('A', '[Lifetime](2-cache.md#durée-de-vie)'),
+      '2-cache.md': CACHE,
+      '2-cache.outline.md':
+        '---\nsource: 2-cache.md\ndraft: true\n---\n\n## Entries expire\n\n<!-- from: "Entries expire." -->\n\n## It lives for an hour\n\n<!-- from: "An entry lives" -->\n',
+    })
+    expect(folders).toEqual(['a/', 'cache/'])
+    expect(texts[0]).toContain('href="../cache/#/it-lives-for-an-hour"')
+    expect(Object.values(decks[0]!.lesson.links ?? {})).toEqual(['../cache/read/#dur%C3%A9e-de-vie'])
+  })
+
+  it.each(['typo', 'exam'])('is only text, with a warning, if the lesson has no public heading %s', async anchor => {
+    const { decks, texts } = await compileFolder({
+      '1-a.md': createLesson('A', `[See](2-cache.md#${anchor})`),
+      '2-cache.md': CACHE,
+    })
+    expect(decks[0]!.warnings).toEqual([
+      expect.stringMatching(/1-a\.md:9: link to 2-cache\.md#\w+ leads to a missing heading/),
+    ])
+    expect(texts[0]).not.toContain('../cache')
+    expect(decks[0]!.lesson.links).toEqual({})
+  })
+})
+
+describe('index.md', () => {
+  it('names the course, and gives lessons the author and branding that they lack', async () => {
+    const { course, texts, messages } = await compileFolder({
+      'index.md':
+        '\uFEFF---\r\ntitle: Web services\r\nauthor: Department\r\nlogo: logo.svg\r\ncolor: "#a4123f"\r\n---\r\n',
+      'index.fr.md': '---\ntitle: Services web\n---\n',
+      'logo.svg': LOGO,
+      'a.md': createLesson('A'),
+      'a.fr.md': '# A\n\nTexte.',
+      'b.md': createLesson('B', 'Text.', 'lang: en\nauthor: Guest\ncolor: "#005a9c"'),
+    })
+    expect(messages).toEqual([])
+    expect(course).toMatchObject([
+      { language: 'en', title: 'Web services', author: 'Department' },
+      { language: 'fr', title: 'Services web', author: 'Department', entry: course[0]!.entry },
+    ])
+    const found = texts.map(text =>
+      ['Department', 'Guest', '#a4123f', '#005a9c', 'logoShape'].filter(word => text.includes(word)),
+    )
+    expect(found).toEqual([
+      ['Department', '#a4123f', 'logoShape'],
+      ['Department', '#a4123f', 'logoShape'],
+      ['Guest', '#005a9c', 'logoShape'],
+    ])
+  })
+
+  it('gets one warning for a missing logo, and one for text that is not published', async () => {
+    const { messages, course } = await compileFolder({
+      'index.md': '---\nlogo: missing.png\n---\n\n# Ponds\n\nWelcome.\n',
+      'a.md': createLesson('A'),
+      'b.md': createLesson('B'),
+    })
+    expect(messages).toEqual(['index.md image-not-loaded', 'index.md course-index'])
+    expect(course[0]!.title).toBe('Ponds')
+  })
+})
+
+it('checks every lesson of a folder, although one is invalid', () => {
+  const project = createProject({
+    'lessons/1-a.md': createLesson('A', '[B](2-b.md#start) and [C](4-c.md).'),
+    'lessons/2-b.md': createLesson('B'),
+  })
+  writeFileSync(join(project, 'lessons/3-broken.docx'), Buffer.from('not a ZIP file'))
+  const { status, stdout } = runPodium('check lessons --json', project)
+  const { problems, decks } = JSON.parse(stdout)
+  expect(status).toBe(1)
+  expect(decks).toMatchObject([{ title: 'A' }, { title: 'B' }])
+  expect(problems).toMatchObject([
+    { file: join('lessons', '1-a.md'), code: 'broken-link', message: expect.stringContaining('link to 4-c.md') },
+    { file: join('lessons', '3-broken.docx'), severity: 'error' },
+  ])
+})

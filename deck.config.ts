@@ -43,7 +43,7 @@ function question(scene: string): SlideConfig {
   return { layout: 'question', scene }
 }
 
-// Node IDs of core-components.*.mmd and control-plane.*.mmd in talk/diagrams/.
+// Node IDs of control-plane.*.mmd in talk/diagrams/.
 const CONTROL_PLANE = [
   'kube-apiserver',
   'etcd',
@@ -62,12 +62,7 @@ const slides: Record<string, SlideConfig> = {
   'desired-state': { ...illustration('OrderOrGoal', 2), night: 1, minutes: 1 },
   'four-words': { ...illustration('FourWords', 3), minutes: 1 },
 
-  'control-plane': {
-    ...diagram('core-components', [CONTROL_PLANE, ['kube-proxy', 'kubelet', 'runtime']]),
-    opensChapter: true,
-    short: true,
-    minutes: 1.5,
-  },
+  'control-plane': { diagram: 'core-components', wide: true, opensChapter: true, short: true, minutes: 1.5 },
   'two-doors': {
     ...diagram('macro-architecture', [
       ['kubectl', 'kube-apiserver'],

@@ -52,10 +52,13 @@ const attributes = computed(() =>
     Object.entries(drawing?.attributes ?? {}).map(([key, value]) => [key, value.replaceAll('{id}', id)]),
   ),
 )
+/** An answer without a question sums up the steps, so print needs no page for their captions. */
+const summary = captions?.question ? undefined : captions?.answer
 const caption = computed((): DiagramStepCaption | undefined => {
   if (!captions) return undefined
   if (props.numbered) return { words: (showsNumbers.value ? captions.question : captions.answer) ?? '' }
-  return step.value === 0 || isSinglePagePrint.value ? { words: captions.first ?? '' } : captions.steps[step.value - 1]
+  if (isSinglePagePrint.value) return { words: summary ?? captions.first ?? '' }
+  return step.value === 0 ? { words: captions.first ?? '' } : captions.steps[step.value - 1]
 })
 
 const { $renderContext } = useSlideContext()
@@ -78,7 +81,12 @@ function linkActors() {
 }
 
 function applyHighlight() {
-  if (root.value) highlightNodes(root.value, highlightedIds.value)
+  if (!root.value) return
+  highlightNodes(root.value, highlightedIds.value)
+  const introduced = props.highlight ?? steps.slice(0, step.value).flat()
+  const isComplete = !props.highlight && (isSinglePagePrint.value || steps.length === 0)
+  for (const node of root.value.querySelectorAll<SVGElement>('.subtitled'))
+    node.classList.toggle('upcoming', !isComplete && !introduced.includes(node.dataset.node!))
 }
 
 onMounted(() => {
@@ -101,9 +109,9 @@ const classes = computed(() => ({
   <svg v-if="drawing" ref="root" v-bind="attributes" :class="classes" v-html="content" />
   <p v-else role="alert">No drawing named {{ name }}: run <code>npm run diagrams</code></p>
   <Teleport v-if="caption" to="body" :disabled="!isBelow">
-    <p class="diagram-caption" :class="{ 'below view-caption': isBelow }" aria-live="polite">
+    <p class="diagram-caption step-caption" :class="{ 'below view-caption': isBelow }" aria-live="polite">
       <DiagramCaption :caption="caption" />
     </p>
   </Teleport>
-  <DiagramCaptionsPage v-if="captions && isSinglePagePrint && !numbered" :captions="captions.steps" />
+  <DiagramCaptionsPage v-if="captions && isSinglePagePrint && !numbered && !summary" :captions="captions.steps" />
 </template>

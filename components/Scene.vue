@@ -60,7 +60,7 @@ const isSinglePagePrint = computed(() => isPrintMode.value && !isPrintWithClicks
 const visibleStep = computed(() =>
   isSinglePagePrint.value && scene?.printedSteps ? scene.printedSteps[0]! : step.value,
 )
-if (isSinglePagePrint.value && scene?.printedSteps) printClicksBySlide.set($page.value, scene.printedSteps[0]!)
+if (isSinglePagePrint.value && scene?.printedSteps) printClicksBySlide.set($page.value, scene.printedSteps)
 /** On a portrait phone, the live cluster doesn't fit the slide and takes the whole screen. */
 const isPortrait = usePortrait(controls)
 const spoken = computed(() => resolveLanguage(language.value))

@@ -54,7 +54,7 @@ onMounted(() => {
       <li v-for="at of lit" :key="at">{{ words.names[at - 1] }}: {{ words.actions[at - 1] }}</li>
     </ol>
     <Teleport to="body" :disabled="!isBelow">
-      <p class="street-caption" :class="{ 'below view-caption': isBelow }" aria-live="polite">
+      <p class="street-caption step-caption" :class="{ 'below view-caption': isBelow }" aria-live="polite">
         {{ words.captions[view][step] }}
         <component
           :is="exercisesLink ? 'a' : 'span'"

@@ -65,7 +65,7 @@ const terminalStyle = computed(() => {
     getScreen(at + 1).flatMap(({ command, answer }) => [`$ ${command}`, ...answer]),
   )
   // A lab session shares its height with the diagram and the caption.
-  const { fontSize, lineHeight } = fitTerminal(screens, session.value ? 262 : 428)
+  const { fontSize, lineHeight } = fitTerminal(screens, session.value ? 254 : 416)
   return { fontSize: `${fontSize}px`, lineHeight: `${lineHeight}px` }
 })
 /** When presenting with a real cluster, the commands are typed there. */
@@ -103,7 +103,7 @@ const hasChoices = computed(() => session.value?.choices && !isSinglePagePrint.v
         {{ t(`choices.${of}.${choice}`) }}
       </li>
     </ol>
-    <p v-else-if="session && isAnswerRevealed" class="lab-caption">{{ t(`captions.${of}`) }}</p>
+    <p v-else-if="session && isAnswerRevealed" class="lab-caption step-caption">{{ t(`captions.${of}`) }}</p>
     <component :is="RealClusterOverlay" v-if="RealClusterOverlay" :name="`session ${of}`" />
   </div>
 </template>
@@ -115,6 +115,7 @@ const hasChoices = computed(() => session.value?.choices && !isSinglePagePrint.v
   flex-direction: column;
   gap: 8px;
   height: 434px;
+  padding-top: 12px;
 }
 
 /* 80 columns at 18 px fill the text width, so the background extends into the margins. */
@@ -160,13 +161,7 @@ const hasChoices = computed(() => session.value?.choices && !isSinglePagePrint.v
 }
 
 .slidev-layout.podium .terminal-session .lab-caption {
-  max-width: none;
-  margin: 0;
-  color: var(--ink);
-  font-size: 24px;
-  font-weight: 500;
-  line-height: 32px;
-  letter-spacing: -0.014em;
+  margin-top: 0;
 }
 
 .slidev-layout.podium .lab-choices {
@@ -187,7 +182,7 @@ const hasChoices = computed(() => session.value?.choices && !isSinglePagePrint.v
   line-height: 28px;
 }
 
-/* A, B and C are pods, so choices are numbered. The circle sets the number apart from numeric answers. */
+/* A, B and C are pods, so choices have lowercase letters. */
 .slidev-layout.podium .lab-choices li::before {
   content: counter(choice, lower-alpha);
   counter-increment: choice;

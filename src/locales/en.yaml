@@ -49,6 +49,7 @@ scene:
     amount-adding: '{requested, number} + {adding, number} of {allocatable, number}'
     toleration: '{seconds, number} s toleration'
     spare: "{count, number} CPUs\nfree"
+    others: others
     service-rules: Service rules
     share: '{count, number} of {total, number}'
     served: visitors get the page
@@ -71,9 +72,9 @@ scene:
       bind: Bind
     not-set: not set
     requested: requested
-    free-cpu: '{count, number} CPU free'
+    free-cpu: '{count, plural, one {# CPU} other {# CPUs}} free'
     free: '{count, number} free'
-    pod-cpu: '{pod}: {count, number} CPU'
+    pod-cpu: '{pod}: {count, plural, one {# CPU} other {# CPUs}}'
     memory: memory
     percent: '{value, number}%'
     plugin: '{name, select, NodeResourcesFit {How much stays free?} NodeResourcesBalancedAllocation {CPU and memory balanced?} PodTopologySpread {Away from other replicas?} TaintToleration {No taint to avoid?} ImageLocality {Image already there?} other {Another preference}}'

@@ -49,6 +49,7 @@ scene:
     amount-adding: '{requested, number} + {adding, number} sur {allocatable, number}'
     toleration: tolérance de {seconds, number} s
     spare: "{count, number} CPU\nlibres"
+    others: autres
     service-rules: Règles du Service
     share: '{count, number} sur {total, number}'
     served: visiteurs reçoivent la page

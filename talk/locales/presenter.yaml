@@ -78,7 +78,7 @@ en:
     ready: The kubelet reports, and a controller reacts.
     fits: 'Nobody resubmitted them: the scheduler watches nodes too.'
   preemption:
-    urgent: No node has two CPUs free, so who has to go?
+    urgent: No node has four CPUs free, so who has to go?
     victim: The urgent pod is nominated for that node, not yet bound.
     leaves: The desired state still says twelve replicas.
     takes: The replacement waits until there is room again.
@@ -197,7 +197,7 @@ fr:
     pending: 'En gris, les requests des autres pods : la charge ne compte pas.'
     filter: Si aucun nœud ne passe, kubectl describe pod affiche ces mots.
     free: Chaque plugin note chaque nœud restant de 0 à 100.
-    total: Seuls les plugins dont les points diffèrent font le gagnant.
+    total: Seuls les plugins dont les points diffèrent départagent les nœuds.
     bound: '{pod} reste Pending tant que le kubelet ne l’a pas démarré.'
     spread: Sans cette pénalité, une seule panne emporterait les deux pods.
   scheduler-unschedulable:
@@ -207,7 +207,7 @@ fr:
     ready: Le kubelet signale, un contrôleur réagit.
     fits: 'Personne n’a rien relancé : le scheduler suit aussi les nœuds.'
   preemption:
-    urgent: 'Aucun nœud n’a deux CPU libres : qui doit partir ?'
+    urgent: 'Aucun nœud n’a quatre CPU libres : qui doit partir ?'
     victim: Le pod urgent est pressenti pour ce nœud, pas encore affecté.
     leaves: L’état souhaité dit toujours douze réplicas.
     takes: Le remplaçant attend qu’une place se libère.

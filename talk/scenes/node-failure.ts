@@ -14,6 +14,7 @@ import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { createFieldText, getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter, REPLACEMENT_POD_SUFFIX, WEB_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
 import { tell } from '../../src/kubernetes/scenes/story.ts'
+import { findSpareCapacity } from './spare-capacity.ts'
 import { listBackendPods } from './visitor-requests.ts'
 
 const NODE = 'node-2'
@@ -25,8 +26,6 @@ const UNREACHABLE = 'node.kubernetes.io/unreachable'
 const COUNTDOWN_PAUSE = 0.6
 /** When the power returns, in seconds. */
 const OUTAGE = 540
-/** The CPUs that other teams' pods leave free, all on one node. The simulated cluster doesn't run those pods. */
-const SPARE = { node: 'node-5', cpu: 2 }
 
 /** Shows when a pod is terminating or its node is unreachable. */
 function getCardField(object: KubernetesObject) {
@@ -78,7 +77,7 @@ function startCluster(): Simulation {
       names: { 'web-': ['rwwm2'], 'web-5cc9cc9585-': [...WEB_POD_SUFFIXES.slice(0, 3), REPLACEMENT_POD_SUFFIX] },
     },
   })
-  joinNode(cluster)
+  joinNode(cluster, { capacity: { cpu: '8', memory: '16Gi', pods: '110' } })
   pass(cluster, 5_000)
   return cluster
 }
@@ -125,6 +124,7 @@ export function playNodeFailure(show: Show): void {
   const toSeconds = (time: number) => Math.round((time - off) / 1000)
   const passUntil = (seconds: number) => pass(cluster, off + seconds * 1000 - cluster.now)
 
+  const capacity = findSpareCapacity(cluster, NODE)
   const failed = checkpoint(cluster)
   setPower(failed, 'stop')
   const { at, unreachable } = predictTaint(failed)
@@ -166,7 +166,7 @@ export function playNodeFailure(show: Show): void {
       unknownAt,
       tolerationSeconds,
       backends,
-      spare: SPARE,
+      ...capacity,
       ...known,
     }
     const label = { key: known.backAt ? 'was-silent' : 'silent', params: { node: NODE } }

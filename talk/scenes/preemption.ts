@@ -25,10 +25,10 @@ spec:
   containers:
   - name: nginx
     image: nginx
-    resources: { requests: { cpu: 2, memory: 1Gi } }
+    resources: { requests: { cpu: 4, memory: 1Gi } }
 `
 
-/** All nodes are full, and a high-priority pod preempts another. */
+/** A high-priority pod fits on no node, and preempts another. */
 export default defineScene<null>({
   name: 'preemption',
   example: null,
@@ -36,7 +36,7 @@ export default defineScene<null>({
 
   script(_, show) {
     const { cluster } = overfillCluster()
-    joinNode(cluster, { capacity: { cpu: '6', memory: '12Gi', pods: '110' } })
+    joinNode(cluster, { capacity: { cpu: '8', memory: '16Gi', pods: '110' } })
     pass(cluster, 120_000)
     createFromManifest(cluster, priorityClass)
     const { step, drawn: all } = startCapacityStory(cluster, ['kubectl', 'replicaset-controller', scheduler])

@@ -28,9 +28,9 @@ interface Input extends ClusterInput {
 }
 
 /** Reads the input. By default, other pods already request 2 CPUs on each untainted example node. */
-function readInput(given: unknown): Input {
-  const { pod, nodes, points } = readFields({ value: given, path: '' }, ['pod', 'nodes', 'points'])
-  const ours = EXAMPLE_NODES.map(({ node, capacity: { cpu, memory }, taints = [] }) => ({
+function readInput(input: unknown): Input {
+  const { pod, nodes, points } = readFields({ value: input, path: '' }, ['pod', 'nodes', 'points'])
+  const defaults = EXAMPLE_NODES.map(({ node, capacity: { cpu, memory }, taints = [] }) => ({
     name: node,
     cpu,
     memory,
@@ -40,7 +40,7 @@ function readInput(given: unknown): Input {
   return {
     points: readBoolean(points, true),
     pod: readPod({ ...pod, value: pod.value ?? { cpu: '2', memory: '1Gi' } }),
-    ...readNodes({ ...nodes, value: nodes.value ?? ours }, 5),
+    ...readNodes({ ...nodes, value: nodes.value ?? defaults }, 5),
   }
 }
 
@@ -156,7 +156,7 @@ function isDecidedBySpreading(next: Placement, firstNode: string): boolean {
 export default defineScene<Input>({
   name: 'scheduler-decision',
   example: readInput({}),
-  read: given => readInput(given ?? {}),
+  read: input => readInput(input ?? {}),
   printedSteps: ['pending', 'filter', 'nothing-fits', 'free', 'free-tied', 'total', 'tied', 'bound', 'spread', 'next'],
 
   script(input, show) {

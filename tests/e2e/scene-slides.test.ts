@@ -216,7 +216,7 @@ describe('a scene on a slide', () => {
     captions.forEach((caption, index) => {
       const page = stepped.pages[stepped.labels.indexOf(`3.${index + 1}`)]!
       expect(normalizePdfText(page)).toContain(normalizePdfText(caption))
-      expect(page).toContain(`Step ${index + 1} of ${captions.length}`)
+      expect(page).toContain(`step ${index + 1} of ${captions.length}`)
     })
   })
 

@@ -1,17 +1,33 @@
 import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
+import { withTemporaryFolder } from '../../src/build/temporary-folder.ts'
 
 const root = join(import.meta.dirname, '../..')
 
+const runDeck = (...args: string[]) =>
+  spawnSync(process.execPath, ['--no-warnings', join(root, 'src/cli/podium.ts'), 'deck', ...args], {
+    cwd: root,
+    encoding: 'utf8',
+  })
+
 it('the decks are up to date and the config names only existing headings, diagrams and scenes', () => {
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    ['--no-warnings', join(root, 'src/cli/podium.ts'), 'deck', '--check'],
-    { cwd: root, encoding: 'utf8' },
-  )
+  const { status, stdout, stderr } = runDeck('--check')
   expect(stderr).toBe('')
   expect(stdout).toMatch(/^slides\.md: \d+ slides/)
   expect(status).toBe(0)
+}, 120_000)
+
+it('--minutes says that it can’t shorten the talk, and leaves the committed decks alone', async () => {
+  const before = readFileSync(join(root, 'slides.md'), 'utf8')
+  await withTemporaryFolder(tmpdir(), async folder => {
+    const { status, stdout, stderr } = runDeck('--lang', 'en', '--minutes', '20', '--output', folder)
+    expect(stderr).toMatch(/notice: the slides that can't be removed take 44 min, not 20\. Use --short instead/)
+    expect(stdout).toContain('44 minutes')
+    expect(status).toBe(0)
+  })
+  expect(readFileSync(join(root, 'slides.md'), 'utf8')).toBe(before)
 }, 120_000)

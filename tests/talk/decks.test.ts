@@ -97,7 +97,7 @@ describe.each([
     const captions = all.flatMap(({ caption }) => caption ?? [])
     expect(captions.length).toBeGreaterThan(0)
     const countCaptionLines = (value: string) =>
-      countLines(toTextRuns([{ type: 'text', value }], 26, 500), columns.full)
+      countLines(toTextRuns([{ type: 'text', value }], 24, 500), columns.full)
     expect(captions.filter(caption => countCaptionLines(caption) > 1)).toEqual([])
   })
 

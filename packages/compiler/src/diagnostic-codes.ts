@@ -39,6 +39,7 @@ export const DIAGNOSTIC_CODES = {
   'not-hidden': 'Content looks as if it should be private, but is public',
   'number-not-in-source': 'Outline: a number, version or unit isn’t in the cited passage',
   'outline-name': 'A file has citations, but its name doesn’t end with `.outline.md`',
+  'over-minutes': '`--minutes` can’t remove enough slides',
   'over-time': 'Outline: the slides take longer than `minutes`',
   'passage-not-covered': 'Outline: no slide cites a passage of 100 words or more',
   'possible-secret': 'Public content has a string that is shaped like an API key',

@@ -9,7 +9,7 @@ defineProps<{ caption: DiagramStepCaption }>()
 </script>
 
 <template>
-  <ActorSymbol v-if="caption.actor" :name="caption.actor" :size="26" /> <b
+  <ActorSymbol v-if="caption.actor" :name="caption.actor" :size="24" /> <b
     v-if="caption.name"
     :style="{ color: caption.actor && getSymbolColour(caption.actor) }"
     ><CaptionText :text="caption.name"

@@ -19,12 +19,18 @@ const { $clicks, $clicksContext, $frontmatter, $page, $renderContext } = useSlid
 const { isPrintWithClicks, slides } = useNav()
 
 const t = useMessages('slide.footer')
-/** When printing one page per click, the page's number within its slide. */
-const step = computed(() =>
-  isPrintWithClicks.value && $clicksContext.total > 0
-    ? `${t('step', { step: $clicks.value + 1, count: $clicksContext.total + 1 })} · `
-    : '',
+const isSinglePagePrint = useSinglePagePrint()
+const printedClicks = computed(() => (isSinglePagePrint.value && printClicksBySlide.get($page.value)) || [])
+const effectiveClicks = computed(() =>
+  isSinglePagePrint.value ? (props.clicks ?? printedClicks.value[0] ?? Infinity) : $clicks.value,
 )
+/** In print, the page's number among the pages of its slide. */
+const step = computed(() => {
+  const [index, count] = isPrintWithClicks.value
+    ? [$clicks.value, $clicksContext.total + 1]
+    : [printedClicks.value.indexOf(effectiveClicks.value), printedClicks.value.length]
+  return index >= 0 && count > 1 ? `${t('step', { step: index + 1, count })} · ` : ''
+})
 
 const counter = computed(() =>
   getPageCounter(
@@ -51,10 +57,6 @@ const isVisible = computed(() => {
 })
 
 /** On slides that have a time, the footer shows the story's timeline. */
-const isSinglePagePrint = useSinglePagePrint()
-const effectiveClicks = computed(() =>
-  isSinglePagePrint.value ? (props.clicks ?? printClicksBySlide.get($page.value) ?? Infinity) : $clicks.value,
-)
 const time = computed(() =>
   $frontmatter.clock === undefined ? undefined : getTimeAtClick($frontmatter.clock, effectiveClicks.value),
 )

@@ -1,4 +1,4 @@
 import { reactive } from 'vue'
 
-/** The click that a slide's own print page shows, for slides whose later clicks get extra pages. */
-export const printClicksBySlide = reactive(new Map<number, number>())
+/** The clicks that a slide prints without `--with-clicks`: the first on its own page, the others on extra pages. */
+export const printClicksBySlide = reactive(new Map<number, readonly number[]>())

@@ -112,8 +112,10 @@ export interface NodeFailureChart {
   endpoints?: { before: string; after: string }
   /** The pods in a healthy node's Service rules once the step is over. */
   backends?: readonly string[]
-  /** The room that the replacement will take. */
+  /** The free CPUs that the replacement will take. */
   spare?: { node: string; cpu: number }
+  /** The name of another team's workload, by node. `others` is translated. */
+  neighbours?: Readonly<Record<string, string>>
   evictedAt?: number
   replacement?: { name: string; node?: string }
   backAt?: number

@@ -39,12 +39,12 @@ export function getPodLetter(name: string): string {
  * @param known letters by suffix; updated in place
  */
 export function assignPodLetters(names: readonly string[], known: Map<string, string>): void {
-  const taken = new Set(known.values())
+  const used = new Set(known.values())
   for (const name of names.filter(each => !known.has(each))) {
     let letter = getPodLetter(name)
-    for (let index = 0; letter === name || taken.has(letter); index++)
+    for (let index = 0; letter === name || used.has(letter); index++)
       letter = index < 26 ? toLetter(index) : `${toLetter(Math.floor(index / 26) - 1)}${toLetter(index % 26)}`
-    taken.add(letter)
+    used.add(letter)
     known.set(name, letter)
   }
 }

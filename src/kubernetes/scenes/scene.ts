@@ -12,7 +12,7 @@ export interface Scene<Input = unknown> {
    * Validates a slide's input, which may be partial or missing, and fills in defaults.
    * @throws SceneInputError with a message for the slide's author
    */
-  read: (given: unknown) => Input
+  read: (input: unknown) => Input
   /**
    * Caption keys of the steps that summarize the scene in print. Each caption must stand alone. Defaults to the first
    * step, the last one and two in between.

@@ -7,6 +7,8 @@ import { registerPlayer } from '../../components/slide/active-player.ts'
 import { CaptionText } from '../../components/slide/CaptionText.ts'
 import { usePortrait } from '../../components/slide/usePortrait.ts'
 import { ClusterView } from './ClusterView.ts'
+import { measureText } from './draw/text-metrics.ts'
+import { VIEW_SIZE } from './draw/view-size.ts'
 import { formatPosition } from './player-labels.ts'
 import PlayerControls from './PlayerControls.vue'
 import { usePlayback } from './usePlayback.ts'
@@ -37,6 +39,9 @@ const count = computed(() => props.drawings.length)
 const drawing = computed(() => props.drawings[Math.min(props.step, count.value - 1)]!)
 const printed = computed(() => props.drawings.filter(({ isPrinted }) => isPrinted || !props.summary))
 const caption = computed(() => drawing.value.caption)
+const hasShortCaptions = computed(() =>
+  props.drawings.every(({ caption }) => measureText(caption, 24, 500) <= VIEW_SIZE.width),
+)
 
 const player = reactive({
   ...usePlayback(
@@ -117,7 +122,7 @@ const isBelow = usePortrait(
 </script>
 
 <template>
-  <figure class="scene view-scene" :data-step="drawing.index">
+  <figure class="scene view-scene" :class="{ 'short-captions': hasShortCaptions }" :data-step="drawing.index">
     <ClusterView ref="view" :drawing="drawing" :sequence="live ? drawings : undefined" :way-to="wayTo" />
     <i
       v-if="player.waiting"

@@ -30,7 +30,11 @@ const live = computed(() => isActive.value && !isPrintMode.value && $renderConte
 /** When a slide prints as one page, it shows the first of these steps, and the others follow on extra pages. */
 const printedFrames = props.frames.filter(({ isPrinted }) => isPrinted)
 const [first = props.frames.at(-1)!, ...others] = printedFrames
-if (isWhole.value && others.length) printClicksBySlide.set($page.value, props.frames.indexOf(first))
+if (isWhole.value && others.length)
+  printClicksBySlide.set(
+    $page.value,
+    printedFrames.map(printed => props.frames.indexOf(printed)),
+  )
 const pages = useExtraPrintPages(
   useTemplateRef<HTMLElement>('here'),
   isWhole.value ? others.map((_, at) => `picture-${at + 2}`) : [],
@@ -56,7 +60,7 @@ const isBelow = usePortrait(computed(() => live.value && frame.value.caption !==
     <IllustrationSvg :frame="frame" :before="before" />
     <Teleport v-if="frame.caption" to="body" :disabled="!isBelow">
       <figcaption
-        class="illustration-caption"
+        class="illustration-caption step-caption"
         :class="{ 'below view-caption': isBelow }"
         :aria-live="live ? 'polite' : undefined"
       >
@@ -71,7 +75,7 @@ const isBelow = usePortrait(computed(() => live.value && frame.value.caption !==
         <figure class="step-picture takes-height" :class="{ opener }">
           <ChapterLocator v-if="opener && actor" :actor />
           <IllustrationSvg :frame="others[nth]!" />
-          <figcaption v-if="others[nth]!.caption" class="illustration-caption">
+          <figcaption v-if="others[nth]!.caption" class="illustration-caption step-caption">
             <CaptionText :text="others[nth]!.caption!" />
           </figcaption>
         </figure>

@@ -22,9 +22,9 @@ import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 const HUE = 'cloud-controller-manager'
 /** `target` is the top of what the controller looks up or creates in the cloud. */
 const CONTROLLERS = [
-  { key: 'node', x: 176, w: 228, target: 266, writes: true },
-  { key: 'route', x: 412, w: 208, target: 293, writes: false },
-  { key: 'service', x: 628, w: 230, target: 274, writes: true },
+  { key: 'node', x: 170, w: 254, target: 266, writes: true },
+  { key: 'route', x: 430, w: 198, target: 293, writes: false },
+  { key: 'service', x: 634, w: 226, target: 274, writes: true },
 ] as const
 type Controller = (typeof CONTROLLERS)[number]
 const CLOUD_Y = 309
@@ -151,7 +151,7 @@ export function drawCloudControllers(language: Language): IllustrationFrame[] {
           const { shape, colour } = drawBox(HUE, { x, y: 146, w, h: 44 }, getStateAt(step, at))
           return [
             shape,
-            createText(x + w / 2, 175, t(`controllers.${key}`), { ...text, size: 18.5, weight: 650, fill: colour }),
+            createText(x + w / 2, 175, t(`controllers.${key}`), { ...text, size: 18, weight: 650, fill: colour }),
           ]
         }),
       ),

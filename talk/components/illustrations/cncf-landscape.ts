@@ -13,9 +13,10 @@ import {
   round,
   soft,
 } from '../../../src/kubernetes/view/draw/shapes.ts'
+import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 import { drawComponent, drawDisc } from './component-shapes.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart, width } from './frame-parts.ts'
 import { middle } from './shapes.ts'
 
 /** The CNCF landscape of August 2026. A test checks it against talk/article/landscape.json. */
@@ -117,6 +118,8 @@ export function drawCncfLandscape(language: Language): IllustrationFrame[] {
     'categories',
     [
       createText(0, 42, t('heading', { shown: categories.length, all: categoryCount }), { size: 20, fill: soft }),
+      drawSquares([[width - measureText(t('legend'), 20) - 26, 27]], LARGE.size, highlight),
+      createText(width, 42, t('legend'), { size: 20, weight: 650, fill: highlight, anchor: 'end' }),
       ...categories.map(({ key, entries, graduated, examples }, row) => {
         const baseline = SMALL.y + row * SMALL.rowPitch + 30
         const others = range(entries)

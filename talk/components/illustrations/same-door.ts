@@ -19,8 +19,8 @@ export const facts = {
     ['B', '10.244.2.2'],
     ['C', '10.244.4.2'],
   ],
-  /** B's replacement, which starts on the same node. */
-  replacement: ['N', '10.244.2.3'],
+  /** A replacement for C, as an example. What happens to B is the talk's ending. */
+  replacement: ['D', '10.244.4.3'],
   clusterIp: '10.96.142.207',
   port: 30080,
 } as const
@@ -49,8 +49,8 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
       const comes = { from: `translate(${position[0]}px, 20px)` }
       return createPart(`pod-${letter}`, [drawPod(0, 0, 58, letter)], { at: position, comes })
     })
-  const replaced = [facts.pods[0], facts.replacement, facts.pods[2]]
-  const oldPod = createPart('old-pod', [drawPod(getLeft(1) + 36, 52, 26, facts.pods[1][0], 'gone')])
+  const replaced = [facts.pods[0], facts.pods[1], facts.replacement]
+  const oldPod = createPart('old-pod', [drawPod(getLeft(2) + 36, 52, 26, facts.pods[2][0], 'gone')])
   const getCenterX = (at: number) => getLeft(at) + wide / 2
   /** Draws a tag below each pod. */
   const drawTags = (id: string, texts: readonly string[], colour: string, width = 152) =>
@@ -148,7 +148,7 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
       parts: [
         ground,
         drawMachines(floor),
-        ...drawPods(38, replaced),
+        ...drawPods(38),
         doors,
         route,
         createPart('visitor-2', [drawPerson(getLeft(2) + 25, 288, 92)]),

@@ -36,6 +36,8 @@ it('fails one visitor in three until the rules change, long before the repair', 
 it('runs the replacement in the spare CPUs once the kubelet has started it', () => {
   const { replacement, spare } = charts.at(-1)!
   expect(replacement).toEqual({ name: 'N', node: spare!.node })
+  expect(spare).toEqual({ node: 'node-5', cpu: 2 })
+  expect(readPart('created', 'node-5/neighbour')).toContain('shop')
   expect(readPart('created', 'node-5/pod')).toContain('2 CPUs')
   expect(readPart('scheduled', 'node-5/lane')).toBeUndefined()
   expect(readPart('running', 'actor')).toContain('kubelet, node-5')

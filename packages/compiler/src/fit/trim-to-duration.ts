@@ -67,6 +67,12 @@ export function trimToDuration(
     const message = `to fit ${minutes} min, a slide of "${toPlainText(slide.title)}" was removed`
     report.notify(slide.source.first, message, 'slide-dropped')
   }
+  const remaining = estimateMinutes([...kept])
+  if (remaining > minutes) {
+    const fix = slides.some(({ config }) => config.short) ? 'Use --short instead' : 'Raise --minutes'
+    const message = `the slides that can't be removed take ${Math.round(remaining)} min, not ${minutes}. ${fix}`
+    report.notify(1, message, 'over-minutes')
+  }
   return out
 }
 

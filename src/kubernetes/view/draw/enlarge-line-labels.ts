@@ -30,7 +30,7 @@ export function enlargeLineLabels(
     const w = getLabelWidth(words[index]!, LABEL_SIZES.large)
     return { ...route, word: { ...route.word, x: route.word.x - (w - route.word.w) / 2, w } }
   })
-  const taken = [
+  const occupied = [
     ...obstacles,
     ...routes.flatMap(({ room, tails, heads }) => [
       ...room,
@@ -41,7 +41,7 @@ export function enlargeLineLabels(
     if (!word) return true
     const isInView = word.x >= 0 && word.x + word.w <= viewWidth
     const touchesLabel = enlarged.some((other, at) => at !== index && other.word && intersects(word, other.word, 0))
-    const touchesMore = taken.some(box => intersects(word, box, 0) && !intersects(routes[index]!.word!, box, 0))
+    const touchesMore = occupied.some(box => intersects(word, box, 0) && !intersects(routes[index]!.word!, box, 0))
     return isInView && !touchesLabel && !touchesMore
   })
   return isClear ? enlarged : undefined

@@ -4,7 +4,7 @@ import type { LocalizedFrame, Motion } from '../drawing-pieces.ts'
 import type { Box, Shape } from '../shapes.ts'
 import type { ChartCanvas } from './chart-builder.ts'
 import type { FailureView } from './node-failure-timing.ts'
-import { createPath, getColour, getHexagonPathData, ink, paper, red, round, soft } from '../shapes.ts'
+import { createPath, faint, getColour, getHexagonPathData, ink, paper, red, round, soft } from '../shapes.ts'
 import { centreLabel, createBox, createLabel, drawPodHexagon, fillBox, measureLabel } from './chart-builder.ts'
 import { CHANGE, fadeIn, LEAD, wipe } from './motion-presets.ts'
 import { getStageTiming } from './node-failure-timing.ts'
@@ -12,7 +12,9 @@ import { drawServiceBox, drawTimeStrip, drawVisitorFigure, drawVisitorLane, serv
 
 type Machine = NonNullable<LocalizedFrame['nodes']>[number]
 
-const POD_RADIUS = 40
+const POD_RADIUS = 35
+/** The height that another team's workload takes at the top of a machine. */
+const NEIGHBOUR_HEIGHT = 30
 const DASH = '7 6'
 /** The strip starts this many seconds before the power cut, and ends as long after the eviction. */
 const STRIP_MARGIN = 30
@@ -21,7 +23,7 @@ function layOut({ isPortrait, width }: ChartCanvas): Record<'figure' | 'nodes' |
   return isPortrait
     ? {
         figure: createBox(0, 166, 210, 62),
-        nodes: createBox(2, 276, width - 4, 100),
+        nodes: createBox(2, 276, width - 4, 112),
         service: createBox(1, 444, width - 2, 62),
         strip: createBox(0, 528, width, STRIP_HEIGHT),
       }
@@ -58,7 +60,7 @@ function drawOutlinedPod(x: number, y: number, name: string, style: { fill: stri
   ]
 }
 
-/** What is in a machine: a pod, or the room for one. */
+/** What is in a machine: a pod, or the free CPUs for one. */
 function drawContents(canvas: ChartCanvas, chart: FailureView, { id, pods = [] }: Machine, box: Box): Shape[] {
   const { stage, replacement, spare, evictedAt } = chart
   const [x, y, kubelet] = [box.x + box.w / 2, box.y + box.h / 2 - 2, getColour('kubelet')]
@@ -72,11 +74,11 @@ function drawContents(canvas: ChartCanvas, chart: FailureView, { id, pods = [] }
   if (id !== spare?.node) return []
   const style = { anchor: 'middle', weight: 700, fill: getColour('kube-scheduler') } as const
   return [
-    fillBox(createBox(box.x + 8, box.y + 8, box.w - 16, box.h - 17), { stroke: style.fill, width: 2, dash: DASH }),
+    fillBox(createBox(box.x + 8, box.y + 3, box.w - 16, box.h - 11), { stroke: style.fill, width: 2, dash: DASH }),
     ...canvas
       .t('spare', { count: spare.cpu })
       .split('\n')
-      .map((line, row) => createLabel(x, y - 4 + row * 25, line, style)),
+      .map((line, row) => createLabel(x, y - 5 + row * 24, line, style)),
   ]
 }
 
@@ -96,8 +98,18 @@ function drawMachine(canvas: ChartCanvas, chart: FailureView, machine: Machine, 
     ],
     motion,
   )
-  const contents = drawContents(canvas, chart, machine, box)
-  if (contents.length) canvas.add(`${machine.id}/pod`, box, contents, motion)
+  const neighbour = chart.neighbours?.[machine.id]
+  if (neighbour) {
+    const tag = createBox(box.x + (canvas.isPortrait ? 4 : 8), box.y + 2, box.w - (canvas.isPortrait ? 8 : 16), 26)
+    const name = neighbour === 'others' ? canvas.t('others') : neighbour
+    canvas.add(`${machine.id}/neighbour`, tag, [
+      fillBox(tag, { fill: faint }),
+      centreLabel(tag, name, { size: 18 }),
+    ])
+  }
+  const slot = chart.neighbours ? { ...box, y: box.y + NEIGHBOUR_HEIGHT, h: box.h - NEIGHBOUR_HEIGHT } : box
+  const contents = drawContents(canvas, chart, machine, slot)
+  if (contents.length) canvas.add(`${machine.id}/pod`, slot, contents, motion)
 }
 
 function drawHistory(canvas: ChartCanvas, chart: FailureView, strip: Box, outage: Outage): void {

@@ -18,7 +18,7 @@ const RESCORED_AT = LEAD + 2 * CHANGE
 interface Row {
   node: CandidateNode
   name: Box
-  /** The room for the highest possible score. */
+  /** The space for the highest possible score. */
   bar: Box
   /** One per plugin. */
   segments: Box[]

@@ -34,7 +34,7 @@ const describeEvent = (pod: string, { type, revision }: PodEvent): [string, stri
   `pod/${pod} rv ${revision}`,
 ]
 
-/** ADDED is solid and other types are outlined, so that they differ from the back of the room. */
+/** ADDED is solid and other types are outlined, so that they differ from the back of the space. */
 export function drawEventToken(box: Box, pod: string, event: PodEvent): Shape[] {
   return drawToken(box, describeEvent(pod, event), 'kube-apiserver', event.type === 'ADDED')
 }

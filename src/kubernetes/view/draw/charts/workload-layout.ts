@@ -71,9 +71,9 @@ function assignSlots(charts: readonly WorkloadChart[], perRow: number): Map<stri
   return charts.map(({ pods }) => {
     const slots = new Map(pods.flatMap(({ id }) => (previous.has(id) ? [[id, previous.get(id) ?? 0]] : [])))
     for (const { id, node } of pods.filter(pod => pod.node)) {
-      const taken = pods.filter(other => other.node === node).map(other => slots.get(other.id))
+      const used = pods.filter(other => other.node === node).map(other => slots.get(other.id))
       let free = 0
-      while (taken.includes(free)) free++
+      while (used.includes(free)) free++
       const slot = slots.get(id)
       if (slot === undefined || (slot >= perRow && free < perRow)) slots.set(id, free)
     }

@@ -87,6 +87,7 @@ en:
   pod: One or more containers that run together and share an IP address. The smallest unit that Kubernetes deploys.
   preemption: The scheduler evicts lower-priority pods to make room for a higher-priority one.
   priorityclass: A named priority that you can give to pods.
+  quota: A limit on the resources that all the objects of a namespace can request.
   quorum: A majority of etcd’s members, which every write needs.
   raft: The consensus protocol that keeps etcd’s members in agreement.
   rbac: Role-based access control, which defines who can do what.
@@ -224,6 +225,7 @@ fr:
   pod statique: Un pod que le kubelet démarre à partir d’un fichier local, sans le serveur d’API.
   préemption: Le scheduler évince des pods moins prioritaires pour faire de la place à un pod plus prioritaire.
   priorityclass: Une priorité nommée, que l’on peut attribuer à des pods.
+  quota: Une limite aux ressources que peuvent demander les objets d’un namespace.
   quorum: La majorité des membres d’etcd, nécessaire à toute écriture.
   raft: Le protocole de consensus qui maintient l’accord entre les membres d’etcd.
   rbac: Le contrôle d’accès par rôles, qui définit qui peut faire quoi.

@@ -197,7 +197,7 @@ fr:
     pending: 'En gris, les requests des autres pods : la charge ne compte pas.'
     filter: Si aucun nœud ne passe, kubectl describe pod affiche ces mots.
     free: Chaque plugin note chaque nœud restant de 0 à 100.
-    total: Seuls les plugins dont les points diffèrent départagent les nœuds.
+    total: Seuls les points qui diffèrent départagent les nœuds.
     bound: '{pod} reste Pending tant que le kubelet ne l’a pas démarré.'
     spread: Sans cette pénalité, une seule panne emporterait les deux pods.
   scheduler-unschedulable:

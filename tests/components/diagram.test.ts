@@ -42,6 +42,16 @@ describe('diagram', () => {
     expect(wrapper.get('title').text()).toBe('Two')
   })
 
+  it('reveals a subtitle at its node’s first step, and keeps it', async () => {
+    addDrawing('subtitled', svg.replaceAll('<g data-node', '<g class="subtitled" data-node'))
+    const wrapper = mount(Diagram, { props: { name: 'subtitled' } })
+    const listUpcoming = () => wrapper.findAll('.upcoming').map(node => node.attributes('data-node'))
+    expect(listUpcoming()).toEqual(['a', 'b', 'hub'])
+    offset.value = 1
+    await nextTick()
+    expect(listUpcoming()).toEqual(['hub'])
+  })
+
   it('highlights only each click’s nodes and their edges', async () => {
     const wrapper = mount(Diagram, { props: { name: 'two' } })
     offset.value = 0

@@ -25,7 +25,7 @@ it('--minutes says that it can’t shorten the talk, and leaves the committed de
   const before = readFileSync(join(root, 'slides.md'), 'utf8')
   await withTemporaryFolder(tmpdir(), async folder => {
     const { status, stdout, stderr } = runDeck('--lang', 'en', '--minutes', '20', '--output', folder)
-    expect(stderr).toMatch(/notice: the slides that can't be removed take 44 min, not 20\. Use --short instead/)
+    expect(stderr).toMatch(/note: the slides that can't be removed take 44 min, not 20\. Use --short instead/)
     expect(stdout).toContain('44 minutes')
     expect(status).toBe(0)
   })

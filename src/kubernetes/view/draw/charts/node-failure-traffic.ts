@@ -102,10 +102,7 @@ function drawMachine(canvas: ChartCanvas, chart: FailureView, machine: Machine, 
   if (neighbour) {
     const tag = createBox(box.x + (canvas.isPortrait ? 4 : 8), box.y + 2, box.w - (canvas.isPortrait ? 8 : 16), 26)
     const name = neighbour === 'others' ? canvas.t('others') : neighbour
-    canvas.add(`${machine.id}/neighbour`, tag, [
-      fillBox(tag, { fill: faint }),
-      centreLabel(tag, name, { size: 18 }),
-    ])
+    canvas.add(`${machine.id}/neighbour`, tag, [fillBox(tag, { fill: faint }), centreLabel(tag, name, { size: 18 })])
   }
   const slot = chart.neighbours ? { ...box, y: box.y + NEIGHBOUR_HEIGHT, h: box.h - NEIGHBOUR_HEIGHT } : box
   const contents = drawContents(canvas, chart, machine, slot)

@@ -1,6 +1,7 @@
 import type { ImageRegion } from '../pptx/dom/read-slide.ts'
 import type { PptxSlide, PptxTheme, Shape } from '../pptx/types.ts'
 import { createPptx } from '../pptx/create-pptx.ts'
+import { addAnswerPages } from '../pptx/dom/add-answer-pages.ts'
 import { convertNotesToText, readSlide, readTheme } from '../pptx/dom/read-slide.ts'
 import { HIDE_CONTENT_CSS, HIDE_TEXT_CSS } from '../pptx/hide-css.ts'
 import { loadOriginalImage } from '../pptx/original-media.ts'
@@ -13,6 +14,8 @@ import { deck } from './slidev-client.ts'
 const PPTX_TYPE = 'application/vnd.openxmlformats-officedocument.presentationml.presentation'
 
 interface ConvertedSlide {
+  /** Of the page. It starts with the slide's number. */
+  id: string
   slide: PptxSlide
   isComplete: boolean
 }
@@ -54,9 +57,9 @@ async function convertSlide(page: Element, ids: string[], css: string, theme: Pp
   try {
     const rest = await drawSlide(page, css + HIDE_CONTENT_CSS)
     const backdrop = isPlainColor(rest) ? undefined : (await cropSlide(rest, SLIDE_BOX, 'png')).bytes
-    return { slide: { ...content, shapes, backdrop }, isComplete }
+    return { id: page.id, slide: { ...content, shapes, backdrop }, isComplete }
   } catch {
-    return { slide: { ...content, shapes }, isComplete: false }
+    return { id: page.id, slide: { ...content, shapes }, isComplete: false }
   }
 }
 
@@ -80,15 +83,17 @@ export async function savePptx({ withNotes }: { withNotes: boolean }): Promise<n
   const name = article.name.replace(/\.\w+$/, '') + (withNotes ? '-notes' : '')
   const theme = readTheme()
   const converted = await withPrintedSlides(async (container, css) => {
+    const slideIds = Array.from(container.children, (page, index) => (page.id = `${index + 1}-page`))
+    linkPages(container, slideIds)
+    addAnswerPages([...container.children])
     const pages = [...container.children]
-    const ids = pages.map((_, index) => `page-${index + 1}`)
-    linkPages(container, ids)
+    const ids = pages.map(({ id }) => id)
     const results: ConvertedSlide[] = []
     for (const page of pages) results.push(await convertSlide(page, ids, css, theme))
     return results
   })
-  const slides = converted.map(({ slide }, index) =>
-    withNotes ? { ...slide, notes: convertNotesToText(sources[index]?.note ?? '') } : slide,
+  const slides = converted.map(({ id, slide }) =>
+    withNotes ? { ...slide, notes: convertNotesToText(sources[Number.parseInt(id) - 1]?.note ?? '') } : slide,
   )
   const bytes = await createPptx({ title, language, theme, slides })
   download(`${name}.pptx`, new Blob([bytes as BlobPart], { type: PPTX_TYPE }))

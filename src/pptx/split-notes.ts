@@ -1,3 +1,6 @@
+/** Ends the ID of the page that shows a question's answer. */
+export const ANSWER_SUFFIX = '-answer'
+
 /** Speaker notes mark a click as `[click]`, or several as `[click:2]`. */
 const RE_CLICK = /\[click(?::(\d+))?\]/
 

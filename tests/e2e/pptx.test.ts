@@ -48,6 +48,13 @@ lang: en
 
 - An error
 - The old version
+
+## Review
+
+Which is even?
+
+- [ ] One
+- [x] Two
 `
 
 it('keeps the text around formulas editable, embeds a GIF, and asks a question before it answers', async () => {
@@ -56,7 +63,7 @@ it('keeps the text around formulas editable, embeds a GIF, and asks a question b
   await writeFile(join(folder, 'a.md'), MEDIA_ARTICLE)
   await copyFile(resolveProjectPath('tests/fixtures/image-metadata/blink.gif'), join(folder, 'blink.gif'))
   await runCommand(process.execPath, ['bin/podium.js', 'export', join(folder, 'a.md'), '-o', join(folder, 'a.pptx')])
-  const [, list, table, lamp, question, answer] = readPptx(await readFile(join(folder, 'a.pptx'))).slides
+  const [, list, table, lamp, ...questions] = readPptx(await readFile(join(folder, 'a.pptx'))).slides
   expect(list!.title).toBe('The mean x\u0304 of a sample')
   expect(readParagraphs(list!.root).join('\n')).toMatch(
     /Add all the values together\nDivide by their count:[\s\S]* once/,
@@ -68,5 +75,7 @@ it('keeps the text around formulas editable, embeds a GIF, and asks a question b
   ])
   expect(table!.images).toHaveLength(1)
   expect([...lamp!.images[0]!.bytes]).toEqual([...stripImageMetadata(await readFile(join(folder, 'blink.gif')))])
-  expect([question, answer].map(slide => readParagraphs(slide!.root).join().includes('✓'))).toEqual([false, true])
+  const texts = questions.map(({ root }) => readParagraphs(root).join()).filter(text => /An error|Two/.test(text))
+  expect(texts.map(text => text.includes('✓'))).toEqual([false, true, false, true])
+  expect(texts[3]).toMatch(/Two[^✓]{0,3}✓/)
 })

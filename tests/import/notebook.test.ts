@@ -249,3 +249,36 @@ it.each([
   expect(slides.find(slide => slide.includes('show()'))).toContain(last)
   expect(slides.join()).toContain(lead)
 })
+
+const SENTENCE = 'Sometimes there is other data at the end of the file, so it is important to look at its last rows.'
+
+it.each([
+  ['a data frame between two texts', [markdown(SENTENCE), code('tail()', [createFrame(4, 5)]), markdown(SENTENCE)]],
+  ['a summary of eight rows', [markdown(SENTENCE), code('describe()', [createFrame(4, 8)])]],
+  ['long code and a data frame', [code('step()\n'.repeat(7), [createFrame(4, 5)])]],
+  ['a plot and a tip', [markdown(SENTENCE), code('plot()', [PLOT]), markdown('*Tip: zoom.*', slideType('fragment'))]],
+  ['two cells and a plot', [code('load()', [print('done')]), code('plot()', [PLOT])]],
+  ['six paragraphs', [markdown(`${SENTENCE}\n\n`.repeat(6))]],
+])('keeps a marked slide with %s whole', async (_, cells) => {
+  const slide = (title: string) => markdown(`## ${title}`, slideType('slide'))
+  const { text, warnings } = await importCells(slide('Rows'), ...cells, slide('Next'), markdown('Text.'))
+  const { slides } = compile(text, { file: 'a.md', findImage: url => ({ url, width: 640, height: 480 }) })
+  expect(slides.filter(({ id }) => id === 'rows')).toMatchObject([{ notes: [] }])
+  expect(warnings).toEqual([])
+})
+
+it('keeps a plot beside its code if italic text follows', async () => {
+  const { text } = await importCells(code('plot()', [PLOT]), markdown('*Tip: zoom in.*'))
+  expect(compileSlides(text).find(slide => slide.includes('plot()'))).toContain('<img')
+})
+
+it('keeps a label with the text below it when a marked slide is split', async () => {
+  const { text } = await importCells(
+    markdown('## Rows', slideType('slide')),
+    code('info()', [print('row\n'.repeat(12))]),
+    markdown(`### Exercise 1\n\n${SENTENCE}`),
+    code('# Your code'),
+    markdown('## Next\n\nText.', slideType('slide')),
+  )
+  expect(compileSlides(text).find(slide => slide.includes('Exercise 1'))).toContain(SENTENCE)
+})

@@ -89,3 +89,52 @@ it('renders formulas that touch a word, and labelled arrows', async () => {
   const slides = compileSlides((await importWord({ body: line('Notes', 'Heading1') + body })).text).join()
   expect(slides).toMatch(/\$π\$ to the \$α\$ angle of \$\\xrightarrow\{heat\}\$/)
 })
+
+const TOPIC = 'Work is assigned at the end of each class, and collected at the beginning of the next one.'
+const runIn = (label: string, text = TOPIC) => paragraph(run(`${label}: `, BOLD) + run(text))
+const listHeadings = async (body: string) => (await importWord({ body })).text.match(/^#.*/gm) ?? []
+const lesson = (name: string) => paragraph(run(name, BOLD) + run(': ') + run('Ponds', BOLD)) + line('Text.')
+
+it.each([
+  [
+    'bold labels that open topics',
+    ['Homework', 'Exams', 'Grades'].map(label => runIn(label)).join(''),
+    ['# Homework:', '# Exams:', '# Grades:'],
+  ],
+  ['no speakers', ['Ann', 'Bo', 'Ann'].map(label => runIn(label)).join(''), []],
+  ['no remarks', ['Note', 'Warning', 'Answer'].map(label => runIn(label)).join(''), []],
+  [
+    'nothing that would end speaker notes',
+    line('Speaker notes: Ask.') + ['Homework', 'Exams', 'Grades'].map(label => runIn(label)).join(''),
+    [],
+  ],
+  [
+    'bold lines after a single styled heading',
+    line('Plan', 'Heading1') + line('Text.') + ['One', 'Two', 'Three'].map(lesson).join(''),
+    ['# Plan', '# One: Ponds', '# Two: Ponds', '# Three: Ponds'],
+  ],
+  [
+    'a plain first line',
+    line('Biology 101') + line('One', 'Heading1') + line('Text.') + line('Two', 'Heading1') + line('Text.'),
+    ['# Biology 101', '## One', '## Two'],
+  ],
+])('takes %s for headings', async (_, body, expected) => {
+  expect(await listHeadings(body)).toEqual(expected)
+})
+
+it.each([
+  ['its only line', line('Pond workshop'), '', 'Pond workshop'],
+  ['no hidden text', paragraph(run('Pond workshop') + run(' ZQ', '<w:vanish/>')), '', 'Pond workshop'],
+  ['nothing if the document has a title', line('Pond workshop'), line('Ponds', 'Title'), undefined],
+  ['no form', line('Name: ______'), '', undefined],
+])('takes %s from the page header as the title', async (_, header, title, expected) => {
+  const type = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships/header'
+  const { text } = await importWord({
+    body: `${title}${line('Text.')}<w:sectPr><w:headerReference w:type="default" r:id="h"/></w:sectPr>`,
+    parts: {
+      'word/_rels/document.xml.rels': `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="h" Type="${type}" Target="header1.xml"/></Relationships>`,
+      'word/header1.xml': `<w:hdr xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">${header}</w:hdr>`,
+    },
+  })
+  expect(/^title: "(.*)"/m.exec(text)?.[1]).toBe(expected)
+})

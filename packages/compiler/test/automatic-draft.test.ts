@@ -236,7 +236,7 @@ describe('marked text', () => {
 
 it('warns about an unknown density', () => {
   expect(compileArticle('---\ndensity: high\n---\n\nText.').warnings).toMatchObject([
-    { line: 2, message: expect.stringContaining('talk or reading') },
+    { line: 2, message: expect.stringContaining('talk, reading or slides') },
   ])
 })
 

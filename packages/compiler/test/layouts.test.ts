@@ -67,7 +67,7 @@ describe('the shape of the Markdown', () => {
     ['picture', '![Waves](waves.png)\n\nRetries per second.'],
     ['picture', '![Latency chart](latency.jpg)'],
     ['picture', '![The sea](small.jpg)'],
-    ['photo', '![The sea](sea.jpg)\n\nWe run the drill every month.'],
+    ['picture', '![The sea](sea.jpg)\n\nWe run the drill every month.'],
     ['picture-text', `${SENTENCE}\n\n![Clients](square.png)`],
     ['placeholder', '<img src="https://example.org/layers.png" alt="Layer_Diagram_v2">'],
   ])('picks %s for %j', (layout, markdown) => {
@@ -207,4 +207,12 @@ describe('blocks as written', () => {
       { seed: 1, numRuns: 40 },
     )
   })
+})
+
+it('gives each of two long labelled lists its own title', () => {
+  const list = Array.from({ length: 7 }, (_, at) => `- Explain step number ${at} of the lesson, with an example`).join(
+    '\n',
+  )
+  const { slides } = compileSection(`Some context.\n\n**Lesson one**\n\n${list}\n\n**Lesson two**\n\n${list}`)
+  expect(slides.map(({ title }) => toPlainText(title))).toEqual(['Retries', 'Lesson one', 'Lesson two'])
 })

@@ -81,3 +81,16 @@ describe('a letter in brackets', () => {
     }
   })
 })
+
+it.each([
+  ['- A. One\n- B. Two\n- C. Three\n\nAnswer: B', [1]],
+  ['- A. One\n- B. Two\n- C. Three\n\nAnswer: A and C.', [0, 2]],
+  ['- A. One\n- B. Two\n- C. Three\n\nAnswer: c) because it is odd', [2]],
+  ['- One\n- Two\n\nAnswer: Two.', [1]],
+  ['- [ ] One\n- [x] Two', [1]],
+  ['- A. One\n- B. Two\n\nAnswer: A number that is even.', undefined],
+  ['- A. One\n- B. Two\n\n<!-- slide: skip -->\n\nAnswer: B', undefined],
+])('tells the layout the right choices of %j', (choices, expected) => {
+  const { slides } = compile(`# Review\n\n## Questions\n\nWhich number?\n\n${choices}`, { file: 'a.md' })
+  expect(slides.find(({ layout }) => layout === 'question')?.props.rightChoices).toEqual(expected)
+})

@@ -9,7 +9,7 @@ import { load } from '@slidev/parser/fs'
 import { isUneditedExport } from '../../pptx/checksum.ts'
 import { HIDE_CONTENT_CSS, HIDE_TEXT_CSS } from '../../pptx/hide-css.ts'
 import { loadOriginalImage, loadVideo } from '../../pptx/original-media.ts'
-import { splitNotes } from '../../pptx/split-notes.ts'
+import { ANSWER_SUFFIX, splitNotes } from '../../pptx/split-notes.ts'
 import { renderArticlePassages } from '../../slidev/node/import-article-text.ts'
 import { SLIDEV_SELECTORS } from '../../slidev/shared/slidev-internals.ts'
 import { writeAtomically } from '../atomic-write.ts'
@@ -24,8 +24,6 @@ export interface PptxOptions extends PrintViewOptions {
   /** Includes the speaker notes. */
   notes: boolean
 }
-
-const ANSWER_SUFFIX = '-answer'
 
 /** Refuses to overwrite anything but an export that nobody has edited since. */
 export async function assertCanWritePptx(path: string): Promise<void> {
@@ -49,22 +47,6 @@ async function readNotes(ids: string[], { entry, withClicks }: PptxOptions, read
   })
   const notes = texts.map(text => renderArticlePassages(text, [[1, text.split('\n').length]]))
   return reader.evaluate(({ convertNotesToText }, notes) => notes.map(convertNotesToText), notes)
-}
-
-/** On paper, a question has its answer ticked. A presentation shows it without the tick first. */
-async function addUnansweredPages(page: Page): Promise<void> {
-  await page.evaluate(
-    ({ printed, suffix }) => {
-      for (const answered of document.querySelectorAll(`${printed}:has(.choices .right)`)) {
-        const question = answered.cloneNode(true) as Element
-        question.querySelectorAll('.choices .tick').forEach(tick => tick.remove())
-        question.querySelectorAll('.choices .right').forEach(choice => choice.classList.remove('right'))
-        answered.id += suffix
-        answered.before(question)
-      }
-    },
-    { printed: SLIDEV_SELECTORS.printed, suffix: ANSWER_SUFFIX },
-  )
 }
 
 /**
@@ -106,7 +88,10 @@ async function writePresentation(path: string, view: PrintView, options: PptxOpt
   const { page, facts, assertNoFailures } = view
   const { title, language } = options
   const reader = await view.loadReaders()
-  await addUnansweredPages(page)
+  await reader.evaluate(
+    ({ addAnswerPages }, selector) => addAnswerPages([...document.querySelectorAll(selector)]),
+    SLIDEV_SELECTORS.printed,
+  )
   const ids = await listPageIds(page)
   const notes = options.notes ? await readNotes(ids, options, reader) : []
   const blanks = new Map<string, Buffer>()

@@ -1,3 +1,4 @@
+/** Converts a Jupyter notebook to Markdown. No cell is run: the outputs are those that were saved. */
 import type { ImageFiles } from '../image-files.ts'
 import type { ImportedFile, ImportResult } from '../types.ts'
 import type { WarningLog } from '../warnings.ts'
@@ -9,10 +10,9 @@ import { decodeText } from '#compiler/utils'
 import { createImageFiles, getStem } from '../image-files.ts'
 import { serializeImported } from '../serialize-markdown.ts'
 import { createWarningLog } from '../warnings.ts'
-import { demoteHeadings, extractMacros, pinExerciseText, separateTagsFromText } from './markdown-cells.ts'
+import { demoteHeadings, extractMacros, separateTagsFromText } from './markdown-cells.ts'
 import { convertOutputs, storeImage } from './outputs.ts'
 import { notebookSchema } from './schema.ts'
-/** Converts a Jupyter notebook to Markdown. No cell is run: the outputs are those that were saved. */
 import { removeHiddenContent } from './visibility.ts'
 
 interface NotebookContext {
@@ -75,7 +75,7 @@ function convertCell(cell: NotebookCell, { language, images, warnings }: Noteboo
   const value = cell.source.replace(/^\n+/, '').trimEnd()
   const lang = cell.cell_type === 'code' ? language : 'text'
   const code = value && serializeImported([{ type: 'code', lang, value }]).trim()
-  const outputs = convertOutputs(cell.outputs, store, warnings)
+  const outputs = convertOutputs(cell.outputs, { images: store, warnings, codeLines: value.split('\n').length })
   return isNote
     ? formatNote([code, ...outputs.map(({ content }) => content)].join('\n\n'))
     : formatCodeCell(code, outputs)
@@ -97,7 +97,6 @@ export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
   const blocks: string[] = []
   const isSlideshow = cells.filter(cell => RE_SLIDE.test(cell.metadata.slideshow?.slide_type ?? '')).length > 1
   const macros: string[] = []
-  const exercise = { isInExercise: false }
   let startsSlide = true
   for (const [index, cell] of removeHiddenContent(cells, execute).entries()) {
     context.warnings.place = index + (frontmatter ? 2 : 1)
@@ -107,7 +106,6 @@ export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
     if (cell.cell_type === 'markdown' && cell.source === '') macros.push(extractMacros(cells[index]?.source ?? ''))
     if (cell.cell_type === 'markdown' && type !== 'notes') {
       markdown = demoteHeadings(markdown, !isSlideshow || blocks.length === 0 ? 'all' : startsSlide ? 'first' : 'none')
-      if (!isSlideshow) markdown = pinExerciseText(markdown, exercise)
     }
     markdown = markdown.replace(/^\n+/, '').trimEnd()
     if (markdown === '') continue
@@ -117,10 +115,10 @@ export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
     startsSlide &&= type === 'notes'
     blocks.push(markdown)
   }
-  // The author has chosen each slide's text, so all of it is shown.
+  // The author has chosen each slide's text, so all of it is shown, on one slide if it fits.
   const header =
     isSlideshow && !/^density:/m.test(frontmatter ?? '')
-      ? (frontmatter ?? '---\n---').replace('\n', '\ndensity: reading\n')
+      ? (frontmatter ?? '---\n---').replace('\n', '\ndensity: slides\n')
       : frontmatter
   const text = `${[header, ...macros, ...blocks].filter(Boolean).join('\n\n')}\n`
   return {

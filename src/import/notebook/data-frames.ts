@@ -6,8 +6,8 @@ import { raw } from 'hast-util-raw'
 import { createText } from '#compiler/source'
 import { serializeImported } from '../serialize-markdown.ts'
 
-/** With the header. */
-const MAX_ROWS = 7
+/** Without the header. `head()` has five rows, and `describe()` eight. */
+const ROWS = { min: 5, max: 8, withCode: 11 }
 /** In characters. Each column's padding counts too. */
 const MAX_WIDTH = 74
 const COLUMN_PADDING = 3
@@ -78,23 +78,24 @@ function selectEnds<T>(items: T[], getCost: (item: T) => number, budget: number,
 }
 
 /** Returns undefined if the HTML has no table with rows. */
-export function convertDataFrames(html: string, warnings: WarningSink): string | undefined {
+export function convertDataFrames(html: string, codeLines: number, warnings: WarningSink): string | undefined {
   const page = raw({ type: 'root', children: [{ type: 'raw', value: html }] } as never)
-  const tables = findElements(page, ['table']).flatMap(table => convertTable(table, warnings) ?? [])
+  const maxRows = Math.min(Math.max(ROWS.withCode - codeLines, ROWS.min), ROWS.max)
+  const tables = findElements(page, ['table']).flatMap(table => convertTable(table, maxRows, warnings) ?? [])
   // A styler's rules select cells by id.
   if (tables.length > 0 && /#T_\w+[^{}]{0,5000}\{[^{}]{0,500}(?:color|background)/.test(html))
     warnings.add('simplified-colour')
   return tables.length > 0 ? tables.join('\n\n') : undefined
 }
 
-function convertTable(element: Element, warnings: WarningSink): string | undefined {
+function convertTable(element: Element, maxRows: number, warnings: WarningSink): string | undefined {
   const grid = readGrid(findElements(element, ['tr']))
   const headerCount = findElements(element, ['thead']).flatMap(head => findElements(head, ['tr'])).length
   const body = grid.slice(headerCount || Number(grid[0]?.every(({ isHeader }) => isHeader) ?? 0))
   const header = joinHeaderRows(grid.slice(0, grid.length - body.length))
   const width = grid[0]?.length ?? 0
   if (width === 0) return undefined
-  const rows = [header, ...selectEnds(body, () => 1, MAX_ROWS - 1, 1)]
+  const rows = [header, ...selectEnds(body, () => 1, maxRows, 1)]
   const shorten = (text = '') =>
     text.length > MAX_CELL_LENGTH && width > 2 ? `${text.slice(0, MAX_CELL_LENGTH - 1)}…` : text
   const getWidth = (x: number) => COLUMN_PADDING + Math.max(...rows.map(row => shorten(row?.[x]?.text).length))

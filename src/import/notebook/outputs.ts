@@ -12,6 +12,13 @@ export interface ConvertedOutput {
   content: string
 }
 
+interface OutputContext {
+  images: ImageFiles
+  warnings: WarningSink
+  /** Of the cell. Long code leaves less room for a table. */
+  codeLines: number
+}
+
 const IMAGE_TYPES = {
   'image/png': 'png',
   'image/jpeg': 'jpeg',
@@ -55,7 +62,7 @@ function shortenLog(text: string, warnings: WarningSink): string {
   return [...lines.slice(0, MAX_LINES - LAST_LINES - 1), '…', ...lines.slice(-LAST_LINES)].join('\n')
 }
 
-function convertBundle(bundle: MimeBundle, images: ImageFiles, warnings: WarningSink): ConvertedOutput[] {
+function convertBundle(bundle: MimeBundle, { images, warnings, codeLines }: OutputContext): ConvertedOutput[] {
   const toImages = (urls: (string | undefined)[]) =>
     urls.flatMap((url): ConvertedOutput[] => (url ? [{ kind: 'image', content: `![](${url})` }] : []))
   const own = toImages([storeImage(bundle, images)])
@@ -64,7 +71,7 @@ function convertBundle(bundle: MimeBundle, images: ImageFiles, warnings: Warning
   const embedded = toImages(
     Array.from(html.matchAll(RE_EMBEDDED_IMAGE), ([, type, data]) => storeImage({ [`image/${type}`]: data }, images)),
   )
-  const tables = /<table\b/i.test(html) && convertDataFrames(html.replace(RE_EMBEDDED_IMAGE, ''), warnings)
+  const tables = /<table\b/i.test(html) && convertDataFrames(html.replace(RE_EMBEDDED_IMAGE, ''), codeLines, warnings)
   if (tables || embedded.length > 0) return tables ? [{ kind: 'markdown', content: tables }, ...embedded] : embedded
   const formula = /^\$\\displaystyle ([^$]*)\$$/.exec(readText(bundle, 'text/latex') ?? '')?.[1]
   const markdown = formula ? `$$${formula}$$` : (readText(bundle, 'text/markdown') ?? readText(bundle, 'text/latex'))
@@ -78,16 +85,12 @@ function convertBundle(bundle: MimeBundle, images: ImageFiles, warnings: Warning
 }
 
 /** Converts a cell's outputs. Standard error is left out: it has warnings with local paths, and progress bars. */
-export function convertOutputs(
-  outputs: NotebookOutput[],
-  images: ImageFiles,
-  warnings: WarningSink,
-): ConvertedOutput[] {
+export function convertOutputs(outputs: NotebookOutput[], context: OutputContext): ConvertedOutput[] {
   const converted = outputs
     .filter(({ name }) => name !== 'stderr')
     .flatMap(({ output_type: type, data, text = '', ename, evalue }): ConvertedOutput[] =>
       data
-        ? convertBundle(data, images, warnings)
+        ? convertBundle(data, context)
         : [{ kind: 'text', content: type === 'error' ? `${ename}: ${evalue}\n` : text }],
     )
   const hasPlot = converted.some(({ kind }) => kind === 'image')
@@ -109,7 +112,7 @@ export function convertOutputs(
                 type: 'code',
                 lang: 'text',
                 meta: 'output',
-                value: shortenLog(keepFinalLines(content).trimEnd(), warnings),
+                value: shortenLog(keepFinalLines(content).trimEnd(), context.warnings),
               },
             ])
           : content,

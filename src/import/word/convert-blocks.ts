@@ -11,6 +11,7 @@ import {
   getSpanText,
   groupAdjacent,
   hasText,
+  hasWords,
   isBlank,
   markColours,
   removeMarks,
@@ -45,7 +46,7 @@ function toParagraph({ spans, role }: WordParagraph): Paragraph {
 
 function toHeading(paragraph: WordParagraph): Heading {
   const isUniform = (mark: 'strong' | 'em' | 'u') =>
-    paragraph.spans.filter(hasText).every(span => span.marks.includes(mark))
+    paragraph.spans.filter(hasWords).every(span => span.marks.includes(mark))
   const spans = removeMarks(prependLabel(paragraph), (['strong', 'em', 'u'] as const).filter(isUniform)).map(span =>
     span.node.type === 'break' ? { ...span, node: createText(' ') } : span,
   )

@@ -4,7 +4,7 @@ import type { SizeBudget } from '../size-budget.ts'
 import type { ImportOptions, ImportResult } from '../types.ts'
 import type { WordContext } from './context.ts'
 import type { Role } from './paragraphs.ts'
-import type { Relationships, WordPackage } from './read-docx-parts.ts'
+import type { WordPackage } from './read-docx-parts.ts'
 import { strToU8 } from 'fflate'
 import { createImageFiles, getStem } from '../image-files.ts'
 import { formatFrontmatter, serializeImported } from '../serialize-markdown.ts'
@@ -17,6 +17,7 @@ import { storeImages } from './images.ts'
 import { locateParagraphs } from './locate-warnings.ts'
 import { markNameLine } from './name-lines.ts'
 import { readNumbering } from './numbering.ts'
+import { hasHeaderText, readHeaderTitle } from './page-headers.ts'
 import { readBlocks } from './paragraphs.ts'
 import { findPart, readRelationships, readXmlPart } from './read-docx-parts.ts'
 import { removeInvisibleText } from './remove-invisible-text.ts'
@@ -33,16 +34,6 @@ export const MAX_XML_BYTES = 50_000_000
 
 /** The colour of any other paragraph is decoration. */
 const BODY_ROLES: Role[] = ['text', 'quote', 'caption', 'term']
-
-/** Page numbers alone aren't worth a warning. */
-function hasHeaderText(parts: WordPackage, { entries }: Relationships): boolean {
-  return entries
-    .filter(({ type }) => type === 'header' || type === 'footer')
-    .some(({ target }) => {
-      const root = readXmlPart(parts, target)
-      return root && findDescendants(root, ['w:t']).some(text => /\p{L}{3}/u.test(text.textContent ?? ''))
-    })
-}
 
 /** Returns the document's blocks and frontmatter. Its images are still to be stored. */
 function readDocument(state: DocumentState) {
@@ -92,9 +83,11 @@ function readDocument(state: DocumentState) {
     }
     return { type: 'footnoteReference', identifier }
   })
-  if (!findChild(root, 'w:body')) throw new Error('not a Word document')
-  if (hasHeaderText(parts, related)) warnings.add('dropped-header')
-  const { frontmatter, body } = buildOutline(readBlocks(findChild(root, 'w:body'), context))
+  const content = findChild(root, 'w:body')
+  if (!content) throw new Error('not a Word document')
+  const pageHeader = readHeaderTitle(content, id => openPart(context.targets.get(id) ?? '').root)
+  const { frontmatter, body } = buildOutline(readBlocks(content, context), pageHeader)
+  if (hasHeaderText(parts, related, frontmatter.title ?? '')) warnings.add('dropped-header')
   for (const [element, { role, spans }] of state.paragraphs) {
     if (BODY_ROLES.includes(role) && hasColour(spans)) warnings.add('simplified-colour', element)
   }

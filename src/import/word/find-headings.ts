@@ -1,17 +1,22 @@
-import type { Role, WordBlock, WordParagraph } from './paragraphs.ts'
-import { toPlainText } from '#compiler/source'
 /** Finds a document's title and headings. */
+import type { Role, WordBlock, WordParagraph } from './paragraphs.ts'
+import { RE_SPEAKER_LINE, toPlainText } from '#compiler/source'
 import { markContinuations } from './indentation.ts'
 import { isWordParagraph } from './paragraphs.ts'
-import { getSpanText, hasText, isBlank, toPhrasing } from './spans-to-markdown.ts'
+import { splitRunInHeadings } from './run-in-headings.ts'
+import { getSpanText, hasText, hasWords, isBlank, toPhrasing } from './spans-to-markdown.ts'
 import { convertTypedLists } from './typed-lists.ts'
 
 const MAX_HEADING_LENGTH = 80
 /** How much larger than the body text a line must be to count as a heading. */
 const MIN_HEADING_SCALE = 1.15
+const MIN_BOLD_HEADINGS = 3
 const COVER_ROLES: Role[] = ['title', 'subtitle', 'author', 'date']
 
 const getText = ({ spans }: WordParagraph) => toPlainText(toPhrasing(spans))
+
+const isShortLine = (paragraph: WordParagraph) =>
+  getText(paragraph).length <= MAX_HEADING_LENGTH && !/[.,;]$|___|……/.test(getText(paragraph))
 
 function findBodySize(paragraphs: WordParagraph[]): number {
   const lengths = new Map<number, number>()
@@ -21,7 +26,7 @@ function findBodySize(paragraphs: WordParagraph[]): number {
 }
 
 const isBold = ({ spans }: WordParagraph) =>
-  spans.some(hasText) && spans.filter(hasText).every(span => span.marks.includes('strong'))
+  spans.some(hasWords) && spans.filter(hasWords).every(span => span.marks.includes('strong'))
 
 /** Lists the bold lines above plain content, and a bold first line above one of them. */
 function findBoldHeadings(blocks: WordBlock[]): { headings: Set<WordBlock>; title?: WordBlock } {
@@ -71,11 +76,7 @@ function inferHeadings(paragraphs: WordParagraph[], blocks: WordBlock[]): void {
   }
   const headings = paragraphs.filter(
     paragraph =>
-      paragraph.role === 'text' &&
-      !listContent.has(paragraph) &&
-      getText(paragraph).length <= MAX_HEADING_LENGTH &&
-      !/[.,;]$|___|……/.test(getText(paragraph)) &&
-      getSize(paragraph) > 0,
+      paragraph.role === 'text' && !listContent.has(paragraph) && isShortLine(paragraph) && getSize(paragraph) > 0,
   )
   const sizes = [...new Set(headings.map(getSize))].sort((a, b) => b - a)
   const largest = headings.filter(heading => getSize(heading) === sizes[0])
@@ -90,11 +91,58 @@ function inferHeadings(paragraphs: WordParagraph[], blocks: WordBlock[]): void {
   }
 }
 
-/** Moves the title to the top as the only first-level heading, and extracts the rest of the cover as frontmatter. */
-export function buildOutline(blocks: WordBlock[]): { frontmatter: Record<string, string>; body: WordBlock[] } {
+/** A single line with a heading style doesn't stop the bold lines from being headings. */
+function addBoldHeadings(paragraphs: WordParagraph[], blocks: WordBlock[]): void {
+  const styled = paragraphs.filter(({ role }) => role === 'heading')
+  const [{ headings }, listContent] = [findBoldHeadings(blocks), findListContent(blocks)]
+  const bold = paragraphs.filter(
+    line => line.role === 'text' && headings.has(line) && !listContent.has(line) && isShortLine(line),
+  )
+  if (styled.length > 1 || bold.length < MIN_BOLD_HEADINGS) return
+  for (const line of bold) Object.assign(line, { role: 'heading', level: styled[0]?.level ?? 1 })
+}
+
+/** A short first line above the first heading is the title, unless the headings have one of their own. */
+function findUnstyledTitle(paragraphs: WordParagraph[], blocks: WordBlock[]): WordParagraph | undefined {
+  const [first] = paragraphs
+  if (!first || first.role !== 'text' || first.marker || !isShortLine(first)) return undefined
+  const before = blocks.slice(0, blocks.indexOf(first))
+  const isPlain =
+    first.spans.every(({ node }) => node.type === 'text') &&
+    !/\t|[:?] \S|[?!]$/.test(first.spans.map(getSpanText).join(''))
+  const headings = paragraphs.filter(({ role }) => role === 'heading')
+  const top = headings.filter(({ level }) => level <= (headings[0]?.level ?? 0))
+  return isPlain && before.every(isWordParagraph) && top.length > 1 ? first : undefined
+}
+
+function findHeadings(blocks: WordBlock[]): WordBlock[] {
+  const listParagraphs = (some: WordBlock[]) => some.filter(isWordParagraph).filter(({ spans }) => spans.some(hasText))
+  const paragraphs = listParagraphs(blocks)
+  const hasStyles = paragraphs.some(({ role }) => role === 'heading')
+  if (!hasStyles) inferHeadings(paragraphs, blocks)
+  // Speaker notes last until the next heading, so one more heading could publish their end.
+  if (paragraphs.some(line => RE_SPEAKER_LINE.test(getText(line)))) return blocks
+  if (hasStyles) addBoldHeadings(paragraphs, blocks)
+  const lowest = paragraphs.reduce((max, { role, level }) => (role === 'heading' ? Math.max(max, level) : max), 1)
+  const split = hasStyles ? blocks : splitRunInHeadings(blocks, lowest)
+  const title = !paragraphs.some(({ role }) => role === 'title') && findUnstyledTitle(listParagraphs(split), split)
+  if (title) title.role = 'title'
+  return split
+}
+
+/**
+ * Moves the title to the top as the only first-level heading, and extracts the rest of the cover as frontmatter. A document
+ * without a title takes it from its page header.
+ */
+export function buildOutline(
+  content: WordBlock[],
+  pageHeader: string,
+): { frontmatter: Record<string, string>; body: WordBlock[] } {
+  const blocks = findHeadings(content)
   const paragraphs = blocks.filter(isWordParagraph).filter(({ spans }) => spans.some(hasText))
-  if (!paragraphs.some(({ role }) => role === 'heading')) inferHeadings(paragraphs, blocks)
   const title = paragraphs.find(({ role }) => role === 'title')
+  const [first, ...others] = paragraphs.filter(({ role }) => role === 'heading')
+  const hasTitle = title ?? (first === paragraphs[0] && first && others.every(({ level }) => level > first.level))
   const start = title ? paragraphs.indexOf(title) : 0
   const end = paragraphs.findIndex(
     ({ role }, index) => index > start && (role === 'title' || !COVER_ROLES.includes(role)),
@@ -121,7 +169,12 @@ export function buildOutline(blocks: WordBlock[]): { frontmatter: Record<string,
       return title && isHeading ? { ...block, role: 'heading', level: Math.max(1, block.level) + 1 } : block
     })
   return {
-    frontmatter: { description: read('subtitle', ' '), author: read('author', ', '), date: read('date', ' ') },
+    frontmatter: {
+      title: hasTitle ? '' : pageHeader,
+      description: read('subtitle', ' '),
+      author: read('author', ', '),
+      date: read('date', ' '),
+    },
     body: title ? [{ ...title, role: 'heading', level: 1 }, ...body] : body,
   }
 }

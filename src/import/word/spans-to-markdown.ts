@@ -27,6 +27,9 @@ export const isBlank = (span: Span): boolean => ['text', 'break'].includes(span.
 
 export const hasText = (span: Span): boolean => getSpanText(span).trim() !== ''
 
+/** Punctuation is often formatted differently from the words around it. */
+export const hasWords = (span: Span): boolean => /[\p{L}\p{N}]/u.test(getSpanText(span))
+
 export function removeMarks(spans: Span[], marks: Mark[]): Span[] {
   return spans.map(span => ({ ...span, marks: span.marks.filter(mark => !marks.includes(mark)) }))
 }

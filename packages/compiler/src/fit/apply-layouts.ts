@@ -13,6 +13,7 @@ export function applyLayouts(fitted: Slide[], context: FitContext): Slide[] {
       slide.isArranged ? (arrangeSlide(slide, context.language) ?? fitInFallbackLayout(slide, context)) : slide,
     )
     .map(addFrameProps)
+    .map(addRightChoices)
     .map(slide => ({ ...slide, body: slide.body.map(restoreListItem), notes: slide.notes.map(restoreListItem) }))
   reportUnmetRequests(slides, context)
   return slides
@@ -33,6 +34,14 @@ function addFrameProps(slide: Slide): Slide {
   const image = slots.length === 1 ? getImageProps(slots.flatMap(({ nodes }) => nodes)) : {}
   const isOutput = figures.length > 0 && figures.every(block => block.type === 'code' && block.meta === 'output')
   return { ...slide, props: { ...others, ...used, ...image, ...(isOutput && { cellOutput: true }) } }
+}
+
+/** Tells the question layout which choices are correct, unless they were split over several slides. */
+function addRightChoices(slide: Slide): Slide {
+  const list = slide.layout === 'question' ? slide.body.find(block => block.type === 'list') : undefined
+  const key = list?.data?.answerKey?.length === list?.children.length ? list?.data?.answerKey : undefined
+  const rightChoices = key?.flatMap((isRight, index) => (isRight ? [index] : [])) ?? []
+  return rightChoices.length > 0 ? { ...slide, props: { ...slide.props, rightChoices } } : slide
 }
 
 function reportUnmetRequests(slides: Slide[], { report }: FitContext): void {

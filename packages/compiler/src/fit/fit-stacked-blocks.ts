@@ -36,11 +36,12 @@ export function tryFitStack(slide: Slide, from: SizeName = isShortCode(slide) ? 
   for (const [size, breaks] of [
     ...tried.map(size => [size, false] as const),
     ...tried.slice(-2).map(size => [size, true] as const),
+    ...(slide.props.size === 'dense' ? [['dense', false] as const] : []),
   ]) {
     const width = columns.full / getFontSize(body, size)
     const blocks = breaks ? slide.body.map(block => wrapWideFormula(block, width)) : slide.body
     const scale = getFormulaScale(blocks, width)
-    const spare = size === 'normal' || size === 'small' ? 0 : SPARE_HEIGHT
+    const spare = ['normal', 'small', 'dense'].includes(size) ? 0 : SPARE_HEIGHT
     if (
       scale >= MIN_FORMULA_SCALE * WIDTH_SAFETY_FACTOR &&
       measureBlocks(blocks, columns.full, body, size) + spare <= availableHeight
@@ -48,6 +49,12 @@ export function tryFitStack(slide: Slide, from: SizeName = isShortCode(slide) ? 
       return setSlideSize(applyFormulaScale({ ...slide, body: blocks }, scale), size)
   }
   return undefined
+}
+
+/** Stacks blocks that belong on one slide, with less space around them if necessary. Undefined if they don't fit. */
+export function keepInOneStack(slide: Slide, blocks: RootContent[]): Slide | undefined {
+  const stack: Slide = { ...slide, layout: 'stack', body: blocks, slots: [] }
+  return [stack, setSlideSize(stack, 'dense')].find(candidate => tryFitStack(candidate))
 }
 
 /**
@@ -99,7 +106,7 @@ export function fitStack(slide: Slide, context: FitContext, refit: Refitter): Sl
   ]
 }
 
-function headingToLabel(block: RootContent): RootContent {
+export function headingToLabel(block: RootContent): RootContent {
   return block.type === 'heading' ? createParagraph([{ type: 'strong', children: block.children }], block) : block
 }
 

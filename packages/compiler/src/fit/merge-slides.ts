@@ -3,12 +3,14 @@ import type { Slide } from '../slide.ts'
 import { getLanguageDisplayName } from '../code/resolve-language.ts'
 import { LAYOUTS, placeBlocks } from '../layouts.ts'
 import { isPanorama } from '../layouts/conditions.ts'
-import { isProsAndCons } from '../layouts/pros-cons.ts'
+import { parseContent } from '../layouts/content.ts'
+import { arrangeProsAndCons, isProsAndCons } from '../layouts/pros-cons.ts'
 import { isImageBlock, isLabel } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { body, columns } from '../measure/geometry.ts'
 import { measureBlocks } from '../measure/heights.ts'
 import { hasKeySentences, isProse } from '../prose/excerpts.ts'
+import { getSlideSpace } from './arrange-slide.ts'
 import { tryFitStack } from './fit-stacked-blocks.ts'
 import { getAvailableHeight } from './title.ts'
 
@@ -68,10 +70,15 @@ function mergeWith(slides: Slide[], join: (a: Slide, b: Slide) => Slide | undefi
   return out
 }
 
-/** Always merges pros with cons, and a list item with its code or table. Merges a command with its output if they fit. */
+/** Always merges a list item with its code or table. Merges pros with cons, and a command with its output, if they fit. */
 function mergeRelated(a: Slide, b: Slide): Slide | undefined {
   const blocks = [a, b].flatMap(getSlideBlocks)
-  if (isProsAndCons(blocks) && isMergeable(a) && isMergeable(b)) return placeBlocks(joinSlides(a, b, {}), blocks)
+  if (isProsAndCons(blocks) && isMergeable(a) && isMergeable(b)) {
+    const joined = placeBlocks(joinSlides(a, b, {}), blocks)
+    const fits = arrangeProsAndCons(parseContent(blocks), getSlideSpace(joined, 'en')) ?? tryFitStack(joined)
+    // Split again, the second list would have the first one's label as its title.
+    return fits && joined
+  }
   const [before, after] = [getSlideBlocks(a).at(-1), getSlideBlocks(b)[0]]
   if (before?.data?.leads && isMergeable(a) && isMergeable(b) && (after?.type === 'code' || after?.type === 'table'))
     return joinSlides(a, b, { layout: 'stack', body: blocks, slots: [] })

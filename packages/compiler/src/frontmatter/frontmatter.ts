@@ -44,7 +44,7 @@ export interface ArticleMeta {
   /** The text in the footer of every slide. */
   footer?: string
   /** Shows every paragraph in full instead of selected passages. */
-  density?: 'reading'
+  density?: 'reading' | 'slides'
   /** Theme, logo, colour and font. */
   look?: Branding
   /** The built-in talk that the article adapts. */
@@ -262,10 +262,10 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
     })
   }
   const density = getOwn(data, 'density') ?? 'talk'
-  if (density !== 'talk' && density !== 'reading') {
+  if (density !== 'talk' && density !== 'reading' && density !== 'slides') {
     refused.push({
       line: findKeyLine(fence, 'density'),
-      message: 'front matter: density is left out: use talk or reading',
+      message: 'front matter: density is left out: use talk, reading or slides',
     })
   }
   const adaptation = readExtends(data, fence, key => findKeyLine(fence, key))
@@ -294,7 +294,7 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
     language: parseLanguageTag(readText('language') ?? readText('lang') ?? ''),
     ...(files.length > 0 && { bibliography: { files, line: findKeyLine(fence, 'bibliography'), isListed } }),
     ...(incremental === true && { incremental }),
-    ...(density === 'reading' && { density }),
+    ...((density === 'reading' || density === 'slides') && { density }),
     ...(isSite && { site: site!.replace(/\/*$/, '/') }),
     ...(footer && { footer }),
     ...(image && { image }),

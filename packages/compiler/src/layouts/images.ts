@@ -64,24 +64,11 @@ export function arrangeImageBesideText(content: SlideContent, space: SlideSpace)
   return undefined
 }
 
-/** Cropping one of these would cut off information. */
-const RE_NOT_A_PHOTOGRAPH =
-  /chart|graph(?<!photograph)|diagram|plot|screen|capture|figure|\bfig|table|\bmap\b|schem|schéma|architecture|dashboard|slide|logo|result|bench/i
-const PHOTO = { minWidth: 900, minRatio: 1.45, maxRatio: 3 }
-
-/** A wide photograph, cropped to run from edge to edge above its title. */
+/** An image cropped to run from edge to edge above its title. Only on request: nothing tells a photograph from a chart. */
 export function arrangePhoto({ lead, figure, closing }: SlideContent, space: SlideSpace): Arrangement | undefined {
-  if (!figure || !isImageBlock(figure) || measureCaption([...lead, ...closing]) > getCaptionHeight(2)) return undefined
-  const [image] = figure.children
-  const ratio = getAspectRatio(image)
-  const isPhotograph =
-    /\.jpe?g$/i.test(image.url) &&
-    !RE_NOT_A_PHOTOGRAPH.test(`${image.alt} ${image.url.split('/').at(-1)}`) &&
-    (image.data?.width ?? 0) >= PHOTO.minWidth &&
-    ratio >= PHOTO.minRatio &&
-    ratio <= PHOTO.maxRatio
+  if (!space.isRequested || !figure || !isImageBlock(figure) || figure.children[0].data?.drawing) return undefined
   // All the text is below the photograph.
-  return isPhotograph || (space.isRequested && !image.data?.drawing) ? { sizes: {}, props: { closing: 0 } } : undefined
+  return measureCaption([...lead, ...closing]) <= getCaptionHeight(2) ? { sizes: {}, props: { closing: 0 } } : undefined
 }
 
 /** Largest scale at which a raster image still looks sharp. */

@@ -9,6 +9,8 @@ export const canvas = { width: 980, height: 552 } as const
 export interface TypeScale {
   size: number
   small: number
+  /** Only for a stack that must stay on one slide. */
+  dense?: number
   medium?: number
   large?: number
   huge?: number
@@ -17,9 +19,9 @@ export interface TypeScale {
 
 export const title = { size: 38, lineHeight: 1.1, top: 46, maxLines: 2 } as const
 export const kicker = { size: 15 } as const
-export const body: TypeScale = { size: 22, small: 20, medium: 25, large: 28, huge: 32, lineHeight: 1.4 }
+export const body: TypeScale = { size: 22, small: 20, dense: 18, medium: 25, large: 28, huge: 32, lineHeight: 1.4 }
 export const code: TypeScale = { size: 16, small: 14.5, medium: 17.5, large: 20.5, huge: 25, lineHeight: 1.38 }
-export const table: TypeScale = { size: 20, small: 18, large: 22, huge: 25, lineHeight: 1.35 }
+export const table: TypeScale = { size: 20, small: 18, dense: 16, large: 22, huge: 25, lineHeight: 1.35 }
 /** Text on the two sides of a comparison, and their headings with the rule below. */
 export const comparison: TypeScale = { ...body, lineHeight: 1.32 }
 export const comparisonHeading = { size: 28, below: 35 } as const
@@ -38,6 +40,8 @@ export const gaps = { paragraph: 14, item: 10, mediumItem: 14, largeItem: 18, hu
 export const indents = { list: 28, mediumList: 32, largeList: 36, hugeList: 42, quote: 28 } as const
 /** Padding inside a code block (each side) and a table cell. */
 export const padding = { code: { x: 20, y: 16 }, cell: { x: 12, y: 7, largeY: 9 }, inlineCode: 6 } as const
+/** The spacing of a dense stack: between blocks, and above and below the content of a code block and a table cell. */
+export const denseSpacing = { block: 10, code: 8, cell: 2 } as const
 /** Font sizes for code in px, largest first: short code grows, and long code shrinks before it is split. */
 export const codeSizes = [32, 28, 25, 22, 20, 18, 16, 14.5] as const
 /** Font size of inline code relative to the text. */

@@ -8,6 +8,7 @@ import {
   code as codeType,
   comparison,
   comparisonHeading,
+  denseSpacing,
   gaps,
   indents,
   padding,
@@ -16,10 +17,11 @@ import {
 import { countCodeColumns, countLines, measureContentWidths, RUBY_SCALE, toTextRuns, weights } from './text-metrics.ts'
 
 /** A step of a type scale. */
-export type SizeName = 'huge' | 'large' | 'medium' | 'normal' | 'small'
+export type SizeName = 'huge' | 'large' | 'medium' | 'normal' | 'small' | 'dense'
 
 /** Returns the font size in px for a size name, such as `large`. */
 export function getFontSize(type: TypeScale, size: SizeName): number {
+  if (size === 'dense') return type.dense ?? type.small
   const large = type.large ?? type.size
   return { huge: type.huge ?? large, large, medium: type.medium ?? type.size, normal: type.size, small: type.small }[
     size
@@ -93,6 +95,7 @@ function measureList(list: List, width: number, type: TypeScale, size: SizeName,
 
 /** Space between two items, in px. */
 export function getItemGap(size: SizeName): number {
+  if (size === 'dense') return gaps.item
   return { huge: gaps.hugeItem, large: gaps.largeItem, medium: gaps.mediumItem, normal: gaps.item, small: gaps.item }[
     size
   ]
@@ -106,6 +109,7 @@ function getBulletWidth(size: SizeName): number {
     medium: indents.mediumList,
     normal: indents.list,
     small: indents.list,
+    dense: indents.list,
   }[size]
 }
 
@@ -155,8 +159,8 @@ export function countCodeRows(line: string, columns: number): number {
 }
 
 /** Height of a code block including its padding, in px. */
-export function getCodeHeight(rows: number, size: number): number {
-  return rows * size * codeType.lineHeight + 2 * padding.code.y
+export function getCodeHeight(rows: number, size: number, paddingY: number = padding.code.y): number {
+  return rows * size * codeType.lineHeight + 2 * paddingY
 }
 
 /** Minimum and maximum content widths of a table's columns, in px. */
@@ -198,6 +202,8 @@ export function distributeColumnWidths(extents: { min: number; max: number }[], 
 /** Heights of a table's rows, the header first, in px. */
 export function measureRowHeights(table: Table, widths: number[], size: SizeName): number[] {
   const font = getFontSize(tableType, size)
+  const spacious = size === 'large' || size === 'huge' ? padding.cell.largeY : padding.cell.y
+  const paddingY = size === 'dense' ? denseSpacing.cell : spacious
   return table.children.map((row, i) => {
     const lines = row.children.map((cell, column) =>
       countLines(
@@ -209,7 +215,7 @@ export function measureRowHeights(table: Table, widths: number[], size: SizeName
     return (
       Math.max(1, ...lines) * (i === 0 ? tableType.small : font) * tableType.lineHeight +
       Math.max(0, ...readings) * font +
-      2 * (size === 'large' || size === 'huge' ? padding.cell.largeY : padding.cell.y) +
+      2 * paddingY +
       1
     )
   })
@@ -218,8 +224,8 @@ export function measureRowHeights(table: Table, widths: number[], size: SizeName
 /** Height of stacked blocks including gaps, in px. */
 export function measureBlocks(blocks: RootContent[], width: number, type: TypeScale, size: SizeName): number {
   return blocks.reduce((sum, block, i) => {
-    const gap =
-      i === 0 ? 0 : block.type === 'paragraph' && blocks[i - 1]!.type === 'paragraph' ? gaps.paragraph : gaps.block
+    const spacious = block.type === 'paragraph' && blocks[i - 1]?.type === 'paragraph' ? gaps.paragraph : gaps.block
+    const gap = i === 0 ? 0 : size === 'dense' ? denseSpacing.block : spacious
     return sum + gap + measureBlock(block, width, type, size)
   }, 0)
 }
@@ -250,6 +256,7 @@ function measureBlock(block: RootContent, width: number, type: TypeScale, size: 
       return getCodeHeight(
         block.value.split('\n').reduce((sum, line) => sum + countCodeRows(line, columns), 0),
         getFontSize(codeType, size),
+        size === 'dense' ? denseSpacing.code : padding.code.y,
       )
     }
     default:

@@ -11,11 +11,13 @@ import { selectOpening } from './passages.ts'
 import { flattenInline, sliceInline } from './split-sentences.ts'
 
 declare module 'mdast' {
+  interface Data {
+    /** The author asked for this text, so fitting may move it to another slide but not to the notes. */
+    isPinned?: boolean
+  }
   interface ParagraphData {
     /** What its slide shows of it: a range of its flat text, or nothing. */
     selection?: Sentence | false
-    /** The author asked for this text, so fitting may move it to another slide but not to the notes. */
-    isPinned?: boolean
     /** Leads to a figure, so it is shortened from its start. */
     leadsToFigure?: boolean
   }
@@ -33,7 +35,7 @@ export function isProse(block: RootContent | undefined): block is Paragraph {
 
 /** Whether the article asks for all its text on the slides. */
 export function isReading({ article }: SlideContext): boolean {
-  return article.meta.density === 'reading'
+  return article.meta.density !== undefined
 }
 
 export function hasKeySentences({ data }: Paragraph): boolean {

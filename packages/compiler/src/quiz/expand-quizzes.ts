@@ -6,7 +6,14 @@ import { isLabel } from '../markdown/blocks.ts'
 import { createText, getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { flattenInline, sliceInline } from '../prose/split-sentences.ts'
 import { markAsAnswer } from '../speaker-notes/note-nodes.ts'
-import { RE_ANSWER, RE_ANSWER_OR_EXPLANATION, RE_LETTER } from './patterns.ts'
+import { RE_ANSWER, RE_ANSWER_OR_EXPLANATION, RE_LETTER, RE_LETTERS } from './patterns.ts'
+
+declare module 'mdast' {
+  interface ListData {
+    /** Whether each of a quiz's choices is correct. */
+    answerKey?: boolean[]
+  }
+}
 
 /** A multiple-choice question. */
 interface QuizQuestion {
@@ -96,7 +103,13 @@ function findQuestionsAt(blocks: RootContent[], at: number): { questions: QuizQu
   }
   const end = blocks.findIndex((next, i) => i > at && (next.data?.private || (i > at + 1 && !isAnswerBlock(next))))
   const length = (end < 0 ? blocks.length : end) - at
-  const question = block.type === 'paragraph' && length > 2 ? parseQuestion(blocks.slice(at, at + length)) : undefined
+  const choices = blocks[at + 1]
+  // With several ticks and no answer below, it is more likely a checklist.
+  const hasOneTick = choices?.type === 'list' && choices.children.filter(({ checked }) => checked).length === 1
+  const question =
+    block.type === 'paragraph' && length > (hasOneTick ? 1 : 2)
+      ? parseQuestion(blocks.slice(at, at + length))
+      : undefined
   return question && { questions: [question], length }
 }
 
@@ -154,11 +167,21 @@ function parseQuestion([prompt, ...rest]: RootContent[]): QuizQuestion | undefin
   )
     return undefined
   const answer = answerBlocks.length > 0 ? extractAnswer(answerBlocks, options) : getItemBlocks(checkedOptions)
-  return {
-    prompt,
-    options: { ...list, spread: false, children: options.map(item => ({ ...item, spread: false, checked: null })) },
-    answer,
-  }
+  const children = options.map(item => ({ ...item, spread: false, checked: null }))
+  const answerKey = isBoxed ? options.map(({ checked }) => checked === true) : matchChoices(answer, options)
+  return { prompt, options: { ...list, spread: false, children, data: { ...list.data, answerKey } }, answer }
+}
+
+/** Finds the choices that an answer names: by their letters, as in "b) Because…" and "A and C", or by their text. */
+function matchChoices([first]: RootContent[], options: ListItem[]): boolean[] {
+  const text = toPlainText(first ?? []).toLowerCase()
+  const [named = ''] = RE_LETTERS.exec(text) ?? []
+  const letters: string[] = named.match(/\b[a-h]\b/g) ?? []
+  const normalize = (choice: string) => choice.replace(RE_LETTER, '').replace(/[.!]$/, '').toLowerCase()
+  return options.map(item => {
+    const letter = RE_LETTER.exec(toPlainText(item))?.[1]?.toLowerCase() ?? ''
+    return letters.includes(letter) || normalize(toPlainText(item)) === normalize(text)
+  })
 }
 
 /** Strips the "Answer:" label. A bare letter is expanded to the text of its choice. */

@@ -30,3 +30,5 @@ export const RE_ANSWER_OR_EXPLANATION = new RegExp(
 )
 /** The letter of a choice: `(A)`, `b)`, `C.` */
 export const RE_LETTER = /^\(?([a-h])[).:](?:\s+|$)/i
+/** The letters at the start of an answer: `b) …`, `a, c`, `b and d.` A letter before a word is an article. */
+export const RE_LETTERS = /^\(?[a-h](?:\)?(?:, ?|,? (?:and|et|und|y|&) )\(?[a-h])*(?=[).:]|\s[(–—-]|$)/

@@ -12,6 +12,8 @@ import { buildSlidesWithNotes } from '../directives/attach-speaker-notes.ts'
 import { breakAtHiddenText } from '../directives/hidden-extent.ts'
 import { mergeSections } from '../directives/merge-slides.ts'
 import { assignContinuationTitles } from '../fit/continuation-titles.ts'
+import { fitsOnOneSlide } from '../fit/fit-slide.ts'
+import { pinFigures } from '../fit/keep-pinned-text.ts'
 import { mergeSlides } from '../fit/merge-slides.ts'
 import { shortenToSentences } from '../fit/shorten-text.ts'
 import { getRole, placeBlocks } from '../layouts.ts'
@@ -30,10 +32,12 @@ import { toPlainText } from '../markdown/nodes.ts'
 import { hasKeySentences, isProse, isReading, selectLead } from '../prose/excerpts.ts'
 import { isShort } from '../prose/key-sentence.ts'
 import { isParagraph, sortByOrder } from '../slide.ts'
-import { createSlide, findIllustration, getLineSpan, resolveSectionConfig } from './create-slide.ts'
+import { createSlide, findIllustration, getLineSpan, getSlideConfig, resolveSectionConfig } from './create-slide.ts'
+import { hasExercise } from './detect-exercise.ts'
 import { arrangeGallery, captionWithAltText, parseGallery } from './gallery.ts'
 import { countIllustratedBlocks, groupBlocks } from './group-blocks.ts'
 import { createIllustratedSlide } from './illustrated-slide.ts'
+import { keepSectionWhole } from './keep-section-whole.ts'
 import { createComparisonSlide, createNamedItemSlides, needsSlidePerItem } from './named-items.ts'
 import { normalizeBlocks } from './normalize-blocks.ts'
 import { buildSlidesWithPauses } from './pauses.ts'
@@ -50,9 +54,18 @@ export function buildSlides(structure: ArticleStructure, context: SlideContext):
   )
   const parts: PartStructure = { ...structure, hasParts: opening.length > 1 }
   const slides = buildSlidesWithNotes(structure.sections, context.language, section =>
-    buildSectionSlides(section, parts, context),
+    buildSectionSlides(section, parts, getSectionContext(section, context)),
   )
   return mergeSections(slides, structure.sections, { language: context.language, report: context.article.report })
+}
+
+/** An exercise isn't summarized, unless its author has prepared the slide with key sentences or a deck config. */
+function getSectionContext(section: Section, context: SlideContext): SlideContext {
+  const { article } = context
+  if (isReading(context) || !hasExercise(section) || findIllustration(section, context)) return context
+  const isConfigured = Object.keys(getSlideConfig(context, section.id)).length > 0
+  if (isConfigured || section.blocks.filter(isProse).some(hasKeySentences)) return context
+  return { ...context, article: { ...article, meta: { ...article.meta, density: 'reading' } } }
 }
 
 /** A structure, and whether its headings divide the talk into parts. */
@@ -130,14 +143,17 @@ function buildSlidesFromBlocks(
     const whole = countBlockWords(prose) <= MAX_SLIDE_WORDS && !prose.some(hasKeySentences) ? build(true) : []
     return whole.length === 1 ? whole : build(false)
   }
-  const slides =
-    illustration || config.layout
-      ? buildStep(blocks)
-      : buildSlidesWithPauses(
-          breakAtHiddenText(blocks, context.hiddenLines ?? [], context.article),
-          context.article.slideDirectives,
-          buildStep,
-        )
+  const buildSteps = () => {
+    const steps = breakAtHiddenText(blocks, context.hiddenLines ?? [], context.article)
+    const parts = buildSlidesWithPauses(steps, context.article.slideDirectives, buildStep)
+    const isSplit = () => parts.length > 1 || parts.some(part => !fitsOnOneSlide(part, context.language))
+    if (context.article.meta.density !== 'slides' || !isSplit()) return parts
+    const empty = createSlide(section, config, {}, getLineSpan(blocks, section, context))
+    const whole = keepSectionWhole(empty, steps, context)
+    return whole ? [whole] : parts
+  }
+  const drafts = illustration || config.layout ? buildStep(blocks) : buildSteps()
+  const slides = isReading(context) ? drafts.map(pinFigures) : drafts
   // The introduction would otherwise repeat the cover's title.
   return assignContinuationTitles(slides, context.language, (section.isContinued || isIntroduction) && !section.isNamed)
 }

@@ -1,8 +1,8 @@
+/** Keeps code and its output, as in a notebook cell, on one slide. */
 import type { RootContent } from 'mdast'
 import type { Slide } from '../slide.ts'
 import { fitsBeside } from '../fit/fit-comparison.ts'
-/** Keeps code and its output, as in a notebook cell, on one slide. */
-import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
+import { keepInOneStack } from '../fit/fit-stacked-blocks.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
 
 function isOutput(block: RootContent): boolean {
@@ -22,20 +22,16 @@ export function isCodeCell([input = [], outputs = [], ...others]: RootContent[][
 export function arrangeCodeCell(slide: Slide): Slide | undefined {
   const blocks = slide.slots.flatMap(({ nodes }) => nodes)
   if (!blocks.some(isImageBlock)) {
-    const toStack = (body: RootContent[]): Slide => ({
-      ...slide,
-      layout: 'stack',
-      body: [...body, ...blocks],
-      slots: [],
-    })
     const arrange = (body: RootContent[]) => {
-      if (tryFitStack({ ...toStack(body), isPart: true })) return toStack(body)
+      const stack = keepInOneStack(slide, [...body, ...blocks])
       const [, output] = slide.slots
       const isNarrow =
         output?.nodes.every(({ type }) => type === 'code') && fitsBeside({ ...slide, body, slots: [output] })
-      return isNarrow && fitsBeside({ ...slide, body }, true) ? { ...slide, body } : undefined
+      const beside = isNarrow && fitsBeside({ ...slide, body }, true) ? { ...slide, body } : undefined
+      return stack ?? beside
     }
-    return arrange(slide.body) ?? (slide.body.length > 0 && arrange([]) ? undefined : toStack(slide.body))
+    const tall: Slide = { ...slide, layout: 'stack', body: [...slide.body, ...blocks], slots: [] }
+    return arrange(slide.body) ?? (slide.body.length > 0 && arrange([]) ? undefined : tall)
   }
   const [code, plot] = slide.slots
   const isSinglePlot = plot?.nodes.length === 1 && code?.nodes.every(({ type }) => type === 'code')

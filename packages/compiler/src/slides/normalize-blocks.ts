@@ -49,6 +49,7 @@ function moveCaptionsUp(blocks: RootContent[]): RootContent[] {
       above !== undefined &&
       block !== undefined &&
       isCaption(block) &&
+      !isPlot(above, blocks[at - 2]) &&
       (isImageBlock(above) || (above.type === 'table' && block.data?.caption === true))
     )
   }

@@ -125,9 +125,17 @@ function getShownParagraphs(slides: SlideText[]): Set<Paragraph> {
 export function selectAllText(blocks: RootContent[], context: SlideContext): SlideText[] {
   const slides = selectCaptions(blocks, context, true)
   const captions = getShownParagraphs(slides)
+  const following = new Map(blocks.map((block, at) => [block, blocks[at + 1]]))
+  const owners = new Map<RootContent | undefined, SlideText>(
+    slides.flatMap(slide => [...slide.ranges.keys()].map(block => [block, slide] as const)),
+  )
   for (const run of findRuns(blocks, block => !captions.has(block))) {
+    // A label directly above a caption joins it.
+    const last = run.at(-1)
+    const labelled = last && isLabel(last) && owners.get(following.get(last))
+    if (labelled) labelled.ranges.set(last, WHOLE)
     let words = Infinity
-    for (const block of run) {
+    for (const block of labelled ? run.slice(0, -1) : run) {
       const length = countBlockWords([block])
       // A label stays with the paragraph after it.
       if (words + length > MAX_SLIDE_WORDS && words > 0) {

@@ -4,7 +4,7 @@ import type { Section } from '../sections/section.ts'
 import type { Slide, Slot } from '../slide.ts'
 import type { SlideContext } from './create-slide.ts'
 import { fitsBeside } from '../fit/fit-comparison.ts'
-import { isImageBlock, isLeadIn, isNotesOnly } from '../markdown/blocks.ts'
+import { isImageBlock, isLabel, isLeadIn, isNotesOnly } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { isProse, isReading } from '../prose/excerpts.ts'
 import { isParagraph } from '../slide.ts'
@@ -23,6 +23,10 @@ const MAX_TRAILING_PARAGRAPHS = 2
 /** In characters. */
 const MAX_SIDE_TITLE_LENGTH = 60
 
+function introducesCell(block: RootContent): boolean {
+  return isLabel(block) || /[:：?？]$/.test(toPlainText(block))
+}
+
 /** Splits a section where the source has two tabs, columns or admonitions that fit side by side on a slide. */
 export function splitAtColumns(
   section: Section,
@@ -40,12 +44,15 @@ export function splitAtColumns(
     const columnBlocks = blocks.slice(from, to)
     const before = out.at(-1)!
     const lead = before.blocks.at(-1)
+    const isCell = isCodeCell([columnBlocks.slice(0, 1), columnBlocks.slice(1).filter(block => !isNotesOnly(block))])
     const hasLeadIn =
-      lead !== undefined && isParagraph(lead) && !isImageBlock(lead) && (isLeadIn(lead) || before.blocks.length === 1)
+      lead !== undefined &&
+      isParagraph(lead) &&
+      !isImageBlock(lead) &&
+      (isLeadIn(lead) || before.blocks.length === 1 || (isCell && isProse(lead) && introducesCell(lead)))
     const createWith = (text: RootContent[]) =>
       group === undefined ? undefined : createSideBySideSlide(section, config, text, columnBlocks, context)
     const withLead = hasLeadIn ? createWith([lead]) : undefined
-    const isCell = isCodeCell([columnBlocks.slice(0, 1), columnBlocks.slice(1).filter(block => !isNotesOnly(block))])
     // A cell stays with its output rather than with the text above it.
     const beside = withLead ?? (!hasLeadIn || isCell ? createWith([]) : undefined)
     if (beside) {

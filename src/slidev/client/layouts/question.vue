@@ -18,7 +18,7 @@ import { getText } from '../../../components/slide/vnodes.ts'
 defineOptions({ inheritAttrs: false })
 
 const slots = defineSlots<{ default?: () => VNode[]; picture?: () => VNode[] }>()
-const { $page, $renderContext } = useSlideContext()
+const { $frontmatter, $page, $renderContext } = useSlideContext()
 const { isPrintMode } = useNav()
 const isActive = useIsSlideActive()
 /** On a portrait phone, the choices move below the slide and become large touch targets. */
@@ -47,6 +47,12 @@ const Question: FunctionalComponent = () => {
     ;(event.currentTarget as HTMLElement).blur()
   }
   const isRight = (index: number) => isSinglePagePrint.value && correctAnswers.get($page.value) === choices[index]
+  /** The PowerPoint export adds a slide on which a quiz's answer is ticked. */
+  const isAnswer = (index: number) =>
+    ($renderContext.value !== 'slide' || isPrintMode.value) &&
+    ($frontmatter.rightChoices as number[] | undefined)?.includes(index)
+      ? ''
+      : undefined
   return h(
     SlideFrame,
     {
@@ -65,7 +71,11 @@ const Question: FunctionalComponent = () => {
             items.map((item, index) =>
               h(
                 'li',
-                { key: index, class: { right: isRight(index), waiting: isWaiting(index) } },
+                {
+                  'key': index,
+                  'class': { right: isRight(index), waiting: isWaiting(index) },
+                  'data-right': isAnswer(index),
+                },
                 h(
                   'button',
                   {

@@ -11,7 +11,6 @@ import type { Exercise } from '#compiler/exercises'
 import type { PageContext } from './build/reading-view/page.ts'
 import type { Site, SiteDeck } from './build/site/site.ts'
 import type { Command } from './cli/define-subcommand.ts'
-import type { Language } from './locales/translate.ts'
 import type { PrintDeck } from './renderer/print/protocol.ts'
 import type { SlideScriptGenerator } from './slidev/node/slide-script-generator.ts'
 
@@ -114,7 +113,6 @@ export interface SiteHooks {
   describePlayground: (deck: SiteDeck) => Promise<DeckPlayground>
   /** @throws UserError if two lessons use one ID for different exercises */
   assertUniqueExercises: (playgrounds: readonly DeckPlayground[]) => void
-  countExercises: (language: Language) => number
   /**
    * Writes `play/` from `site.playgrounds`, without reading the decks' files. Returns those of its files that the decks
    * load too, relative to that folder.

@@ -1,5 +1,9 @@
-export function escapeHtml(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;')
+import { escapeHtml } from '../site/escape-html.ts'
+
+export { escapeHtml }
+
+export function isRightToLeft(language: string): boolean {
+  return /^(?:ar|fa|he|ur|ps|yi|dv|ckb|sd|ug)(?:-|$)/i.test(language)
 }
 
 /** Open Graph data for link previews. */

@@ -30,6 +30,7 @@ export interface Nav {
   hasPrev: ComputedRef<boolean>
   isPrintMode: ComputedRef<boolean>
   isPrintWithClicks: ComputedRef<boolean>
+  isEmbedded: ComputedRef<boolean>
   isPresenter: ComputedRef<boolean>
   /** Whether this is the slideshow route. */
   isPlaying: ComputedRef<boolean>

@@ -391,7 +391,7 @@ remote:
   back: Retour
 site:
   home: Accueil
-  home-of: "Accueil\u00A0: {title}"
+  home-of: "Accueil\u202F: {title}"
   views: Vues
   read: Lire
   slides: Diapositives
@@ -431,18 +431,18 @@ site:
     text: Résultats
     note: Enregistrés dans ce navigateur seulement. Collez-les dans un message à votre enseignant.
     reset: Effacer ma progression
-    confirm-reset: "Effacer votre progression et vos exercices en cours sur ce site\u00A0?"
+    confirm-reset: "Effacer votre progression et vos exercices en cours sur ce site\u202F?"
     close: Fermer
     copy: Copier mes résultats
     copied: Copié
     copy-manually: Le texte est sélectionné. Copiez-le au clavier ou avec le menu.
-    solved: "Exercices résolus\u00A0: {solved} sur {count}"
+    solved: "Exercices résolus\u202F: {solved} sur {count}"
     started: commencé
     commands: '{count, plural, one {# commande} other {# commandes}}'
     hints: '{count, plural, one {# indice} other {# indices}}'
-    not-started: "Non commencés\u00A0: {count}"
-    chapters-finished: "Chapitres terminés\u00A0: {list} (sur {count})"
-    lessons-finished: "Leçons terminées\u00A0: {list} (sur {count})"
+    not-started: "Non commencés\u202F: {count}"
+    chapters-finished: "Chapitres terminés\u202F: {list} (sur {count})"
+    lessons-finished: "Leçons terminées\u202F: {list} (sur {count})"
     none: —
 no-playground:
   title: Ce site n’a pas de cluster simulé

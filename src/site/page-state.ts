@@ -18,12 +18,15 @@ export interface Place {
 interface PageState {
   /** In the page's language. Set by site.js. */
   contents?: TableOfContents
+  /** The URLs of the folders to keep offline with this page. Set by site.js. */
+  offlineFolders?: string[]
   place?: Place
   /** Set only while storage is blocked or full. */
   unsavedProgress?: Progress
 }
 
 const CHANGE_EVENT = 'podium:site-change'
+export const OPEN_RESULTS_EVENT = 'podium:open-results'
 
 export function getPageState(): PageState {
   return ((globalThis as { podiumSite?: PageState }).podiumSite ??= {})
@@ -72,4 +75,9 @@ export function loadTableOfContents(): Promise<TableOfContents> {
     }
     check()
   })
+}
+
+/** Opens the dialog with "Copy my results". */
+export function openResults(): void {
+  dispatchEvent(new Event(OPEN_RESULTS_EVENT))
 }

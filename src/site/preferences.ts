@@ -32,3 +32,9 @@ export function chooseLanguage(available: readonly string[]): string | undefined
       .find(Boolean) ?? available[0]
   )
 }
+
+/** Returns a language's name in that language. */
+export function getLanguageName(language: string): string {
+  const name = new Intl.DisplayNames([language], { type: 'language' }).of(language) ?? language
+  return name.charAt(0).toLocaleUpperCase(language) + name.slice(1)
+}

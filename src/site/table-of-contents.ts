@@ -67,5 +67,19 @@ export interface TableOfContents {
   isCourse: boolean
   /** False for an essay, which is a single lesson without exercises. */
   hasProgress: boolean
+  /** The playground's page in this language, if the site has one: `play/en.html`. */
+  playground?: string
+  /** In a deck without an article they have no sections, and in one without a PDF their `pdfPage` is 0. */
   units: Unit[]
+}
+
+/** What the build writes into site.js. */
+export interface SiteData {
+  /** The home page, relative to the site's root. */
+  home: string
+  hasLogo: boolean
+  /** The author's colour in light and in dark mode. */
+  accent?: [string, string]
+  /** Starts with the main language. */
+  translations: TableOfContents[]
 }

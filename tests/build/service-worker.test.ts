@@ -45,7 +45,7 @@ async function startWorker(network: () => Promise<Response>): Promise<(path: str
 }
 
 it('serves hashed assets from the cache, and other files from the network unless it is down', async () => {
-  const unhashed = ['handout.pdf', 'favicon.svg', 'own/my-portrait.png', 'images/my-portrait.png']
+  const unhashed = ['search.json', 'favicon.svg', 'own/my-portrait.png', 'images/my-portrait.png']
   const hashed = ['assets/read-D4x_a-1Z.js', 'images/photo-0a1b2c3d.png', 'scenes/hub-0a1b2c3d.wide.json']
   for (const path of [...unhashed, ...hashed]) {
     await mkdir(dirname(join(folder, path)), { recursive: true })

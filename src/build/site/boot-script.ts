@@ -1,27 +1,18 @@
 export interface BootOptions {
   /** The first slide's route alias. */
   name: string
-  /** `auto`, or the deck's fixed colour scheme. */
-  scheme: string
-  /** The localStorage key of the reader's colour scheme. */
-  schemeKey: string
   /** HTML shown below the slide on a file: URL, where browsers don't load modules. */
   fromDisk: string
 }
 
 /**
- * Runs before anything else loads: applies the colour scheme, hides the first slide if the URL names another, and
- * queues navigation until Slidev is ready (`waitForFirstSlide`). Its source is inlined in the page, so it can't
- * refer to anything outside itself.
+ * Runs before anything else loads: hides the first slide if the URL names another, and queues navigation until Slidev
+ * is ready (`waitForFirstSlide`). Its source is inlined in the page, so it can't refer to anything outside itself.
  */
-export function runBootScript({ name, scheme, schemeKey, fromDisk }: BootOptions): void {
+export function runBootScript({ name, fromDisk }: BootOptions): void {
   const root = document.documentElement
-  let preference = scheme
-  try {
-    if (scheme === 'auto') preference = localStorage.getItem(schemeKey) ?? scheme
-  } catch {}
-  const isDark = preference === 'dark' || (preference !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches)
-  root.classList.add(isDark ? 'dark' : 'light')
+  root.classList.toggle('light', !root.classList.contains('dark'))
+  root.classList.toggle('no-site-header', /^#\/(?:presenter|overview|notes)(?:[/?]|$)/.test(location.hash))
 
   // The fonts are inlined above, but the browser would otherwise load them only after the first layout.
   document.fonts.forEach(font => void font.load())
@@ -37,7 +28,7 @@ export function runBootScript({ name, scheme, schemeKey, fromDisk }: BootOptions
 
   function queueStep(step: string | undefined, event: Event) {
     const slide = document.getElementById('prerendered')
-    if (!step || !slide) return
+    if (!step || !slide || (event.target as Element).id === 'site-header') return
     event.stopImmediatePropagation()
     event.preventDefault()
     slide.dataset.steps = (slide.dataset.steps ?? '') + step

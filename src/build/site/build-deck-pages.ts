@@ -1,5 +1,4 @@
 import type { LessonContents } from '../../site/table-of-contents.ts'
-import type { DeckReading } from '../reading-view/prepare-from-deck.ts'
 import type { Site, SiteDeck } from './site.ts'
 import { join, resolve } from 'node:path'
 import { exportPdf } from '../pdf/export-pdf.ts'
@@ -9,25 +8,25 @@ import { preloadBrowser } from '../shared-browser.ts'
 import { waitForAll } from '../wait-for-all.ts'
 import { buildReadingView } from './build-reading-view.ts'
 import { SLIDES_PDF } from './site-paths.ts'
-import { getDeckAddress } from './site.ts'
+import { getDeckAddress, getDeckPage } from './site.ts'
 import { writeFirstPage } from './write-first-page.ts'
 
 /** What the shared pages need to know about a deck. A lesson's is cached as JSON. */
 export interface BuiltDeck {
   /** A deck without an article has none. */
   contents?: LessonContents
-  reading?: DeckReading
 }
 
 /** Prints a deck's PDF, and inlines its first slide once Slidev has built it. */
 async function finishSlides(deck: SiteDeck, site: Site, out: string, slidevBuild: Promise<string>): Promise<void> {
-  const { entry, language, pdf = true, title } = deck
+  const { entry, pdf = true, title } = deck
   const address = getDeckAddress(deck, site)
   if (pdf)
     await withProgress(`Printing the slides of "${title}"`, () =>
       exportPdf({ entry, out: join(out, SLIDES_PDF), site: slidevBuild, address, onWarning: site.onWarning }),
     )
-  await writeFirstPage(await slidevBuild, resolve(entry), { language, pdf: pdf ? SLIDES_PDF : undefined, address })
+  const page = getDeckPage(deck, site, 'slides')
+  await writeFirstPage(await slidevBuild, resolve(entry), { page, pdf: pdf ? SLIDES_PDF : undefined, address })
 }
 
 async function buildDeckReading(deck: SiteDeck, site: Site, out: string) {
@@ -57,5 +56,5 @@ export async function buildDeckPages(
   const built = await reading
   if (!built) return {}
   const contents = deck.pdf === false ? built.contents : await resolvePdfPages(built.contents, join(out, SLIDES_PDF))
-  return { contents, reading: built }
+  return { contents }
 }

@@ -1,13 +1,10 @@
 import type { BuiltDeck } from './build-deck-pages.ts'
 import type { Site, SiteFolders } from './site.ts'
-import { copyFile, cp } from 'node:fs/promises'
-import { join, resolve } from 'node:path'
+import { cp } from 'node:fs/promises'
 import extension from '#extension'
 import { withProgress } from '../progress.ts'
-import { SHARE_IMAGE } from '../reading-view/page.ts'
-import { writeServiceWorker } from './generate-service-worker.ts'
-import { getDeckFolder, getPlaygroundUrl } from './site.ts'
-import { writeStartPage } from './start-page.ts'
+import { hasEditor } from './site.ts'
+import { writeSharedFiles } from './write-shared-files.ts'
 
 /** Writes what a site's decks share while they are built, then merges the two folders. */
 export async function buildPages(
@@ -15,26 +12,11 @@ export async function buildPages(
   { slides: out, pages }: SiteFolders,
   building: Promise<BuiltDeck[]>,
 ): Promise<void> {
-  const { decks, course, address, hasPlayground } = site
-  const isMultilingual = decks.length > 1 && !course
-  if (isMultilingual)
+  if (hasEditor(site))
     await withProgress('Building the web editor', async () => (await import('./copy-editor.ts')).copyEditor(pages))
   const hooks = await extension.loadSite?.()
-  const shared = ((await hooks?.writePlayground(site, pages)) ?? []).map(file => getPlaygroundUrl(site) + file)
-  const built = await building
-
-  for (const deck of decks) await writeServiceWorker(resolve(out, getDeckFolder(deck, site)), { shared })
+  const playgroundFiles = await hooks?.writePlayground(site, pages)
+  const contents = (await building).map(deck => deck.contents)
   await cp(pages, out, { recursive: true })
-  if (!isMultilingual) return
-  await writeStartPage(
-    out,
-    decks,
-    built.map(({ reading }) => reading),
-    {
-      url: address,
-      countExercises: hasPlayground ? hooks?.countExercises : undefined,
-    },
-  )
-  await copyFile(join(out, decks[0]!.language, 'cover.png'), join(out, SHARE_IMAGE))
-  await writeServiceWorker(out, { flat: true })
+  await writeSharedFiles(out, site, contents, playgroundFiles)
 }

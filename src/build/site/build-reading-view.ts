@@ -4,6 +4,7 @@ import type { Site, SiteDeck } from './site.ts'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { knownLanguage } from '../../locales/translate.ts'
+import { getLanguageName } from '../../site/preferences.ts'
 import { writeReadingView } from '../reading-view/build.ts'
 import { createLessonContents } from '../reading-view/lesson-contents.ts'
 import { SHARE_IMAGE } from '../reading-view/page.ts'
@@ -14,7 +15,6 @@ import { writeServiceWorker } from './generate-service-worker.ts'
 import { writePreviewImage } from './link-preview-images.ts'
 import { getLocalizedPageName, HANDOUT_FILES, READING_FOLDER } from './site-paths.ts'
 import { getDeckAddress, getDeckFolder, getPlaygroundUrl } from './site.ts'
-import { getLanguageName } from './start-page.ts'
 
 /**
  * Writes a deck's reading view into a subfolder, and prints its handouts. Pass the contents to `resolvePdfPages` once

@@ -10,8 +10,15 @@ import { shareBrowser } from '../shared-browser.ts'
 import { waitForAll } from '../wait-for-all.ts'
 import { buildDecks } from './build-decks.ts'
 import { listReleasedSiteFiles } from './list-legacy-site-files.ts'
-import { HANDOUT_FILES, PLAYGROUND_FOLDER, READING_FOLDER, SLIDES_PDF } from './site-paths.ts'
-import { getDeckFolder } from './site.ts'
+import {
+  HANDOUT_FILES,
+  PLAYGROUND_FOLDER,
+  READING_FOLDER,
+  SEARCH_INDEX,
+  SITE_SCRIPT,
+  SLIDES_PDF,
+} from './site-paths.ts'
+import { getDeckFolder, getHomePath, getRootUrl } from './site.ts'
 
 export interface SiteOptions {
   decks: SiteDeck[]
@@ -75,8 +82,9 @@ function listExpectedFiles(decks: SiteDeck[]): string[] {
       ...(article !== undefined && pdf ? Object.values(HANDOUT_FILES) : []),
     ].map(name => getDeckFolder(deck, { decks }) + name)
   })
-  const startFiles = decks.length > 1 ? [...PAGE_FILES, 'favicon.svg', 'share.png', 'start.css', 'start.js'] : []
-  return [...deckFiles, ...startFiles, ...PAGE_FILES.map(name => `${PLAYGROUND_FOLDER}/${name}`)]
+  const homeFiles = getRootUrl({ decks }) ? [...PAGE_FILES, 'share.png'] : [getHomePath({ decks })]
+  const sharedFiles = [...homeFiles, 'favicon.svg', SITE_SCRIPT, SEARCH_INDEX]
+  return [...deckFiles, ...sharedFiles, ...PAGE_FILES.map(name => `${PLAYGROUND_FOLDER}/${name}`)]
 }
 
 /** Rejects an unsafe output folder before the articles are compiled. */

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
-import { join, sep } from 'node:path'
+import { join, relative, sep } from 'node:path'
 import { LOGO_STYLES, SEARCH_INDEX, SITE_SCRIPT } from './site-paths.ts'
 
 /**
@@ -101,8 +101,9 @@ export function generateServiceWorker(files: string[], onDemand: string[], conte
   return `const version = ${JSON.stringify(version)}\n${script}`
 }
 
-/** Link preview images, the PDF, no-JavaScript fallbacks and the downloadable editor. */
-const RE_NEVER_CACHED = /(?:^|\/)(?:cover\.png|desk\.html|share(?:\.\w+)?\.png|slides\.pdf|scenes\/.*\.svg)$/
+/** Link preview images, PDFs, no-JavaScript fallbacks, the downloadable editor and the worker itself. */
+const RE_NEVER_CACHED =
+  /(?:^|\/)(?:cover\.png|desk\.html|share(?:\.\w+)?\.png|(?:slides|handout(?:-letter)?)\.pdf|sw\.js|scenes\/.*\.svg)$/
 /**
  * Cluster states total several megabytes, and a reader uses only one or two. The initial states for links are needed
  * only to open a link.
@@ -113,7 +114,7 @@ const RE_ON_DEMAND = /(?:^|\/)assets\/(?:checkpoint|worker|link-baselines)-[\w-]
  * Writes `sw.js` into a folder of a built site.
  * @param folder the worker's scope
  * @param options what it caches
- * @param options.flat ignores subfolders
+ * @param options.ignore subfolders that have their own worker, such as `read/`
  * @param options.asked files to cache only once they are requested
  * @param options.precache files to precache even though they match `asked`
  * @param options.shared files of another page, relative to the folder, to cache once they are requested
@@ -121,16 +122,13 @@ const RE_ON_DEMAND = /(?:^|\/)assets\/(?:checkpoint|worker|link-baselines)-[\w-]
  */
 export async function writeServiceWorker(
   folder: string,
-  { flat = false, asked = RE_ON_DEMAND, precache = [] as string[], shared = [] as string[], root = '' } = {},
+  { ignore = [] as string[], asked = RE_ON_DEMAND, precache = [] as string[], shared = [] as string[], root = '' } = {},
 ): Promise<void> {
-  const entries = await readdir(folder, { recursive: !flat, withFileTypes: true })
+  const entries = await readdir(folder, { recursive: true, withFileTypes: true })
   const names = entries
     .filter(entry => entry.isFile())
-    .map(entry =>
-      join(entry.parentPath, entry.name)
-        .slice(folder.length + 1)
-        .replaceAll(sep, '/'),
-    )
+    .map(entry => relative(folder, join(entry.parentPath, entry.name)).replaceAll(sep, '/'))
+    .filter(name => !RE_NEVER_CACHED.test(name) && !ignore.some(subfolder => name.startsWith(subfolder)))
     .sort()
   const hash = createHash('sha256').update(names.join('\n'))
   for (const name of names) hash.update(await readFile(join(folder, name)))
@@ -138,7 +136,7 @@ export async function writeServiceWorker(
   // index.html is cached under the folder's URL.
   const files = [
     './',
-    ...names.filter(name => name !== 'index.html' && !RE_NEVER_CACHED.test(name) && !isOnDemand(name)),
+    ...names.filter(name => name !== 'index.html' && !isOnDemand(name)),
     ...(root ? [root + SITE_SCRIPT, root + SEARCH_INDEX] : []),
   ]
   const onDemand = [...names.filter(isOnDemand), ...shared, ...(root ? [root + LOGO_STYLES] : [])]

@@ -32,6 +32,7 @@ export async function writePreviewImage(
       // Allows for a busy machine.
       page.setDefaultTimeout(120_000)
       await page.goto(`${server.url}${path}`, { waitUntil: 'networkidle' })
+      await page.evaluate(() => document.documentElement.classList.add('no-site-header'))
       if (readySelector) await page.locator(readySelector).waitFor()
       await page.screenshot({ path: join(folder, image) })
     },

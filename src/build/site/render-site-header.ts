@@ -41,7 +41,7 @@ const COLOUR_SCHEME_SCRIPT =
 
 /** A page hides the header with the class `no-site-header` on `<html>`. */
 const STYLE = `:root{--site-header:48px}
-#${HEADER_ID}{position:sticky;z-index:30;top:0;display:var(--site-header-display,block);box-sizing:border-box;height:48px;border-bottom:1px solid var(--line);background:var(--paper);color:var(--ink);font:400 15px/24px var(--font-sans)}
+#${HEADER_ID}{position:sticky;z-index:25;top:0;display:var(--site-header-display,block);box-sizing:border-box;height:48px;border-bottom:1px solid var(--line);background:var(--paper);color:var(--ink);font:400 15px/24px var(--font-sans)}
 #${HEADER_ID}>a{display:inline-flex;align-items:center;gap:8px;height:47px;padding:0 20px;color:inherit;font-weight:680;text-decoration:none}
 @media (width<720px){#${HEADER_ID}>a{padding:0 13px}}
 :root.no-site-header{--site-header:0px;--site-header-display:none}
@@ -53,12 +53,14 @@ export function renderSiteHeader({ language, home, ...page }: SitePage): SiteHea
   const data = Object.entries(page).flatMap(([name, value]) =>
     value === undefined ? [] : [` data-${name}="${escapeHtml(value)}"`],
   )
+  // Lessons paint before site.js arrives. The home page waits, to show the right language and the progress at once.
+  const loading = page.view === 'home' ? '' : ' async fetchpriority="low"'
   return {
     head: `<style>${STYLE}</style>\n<script>${COLOUR_SCHEME_SCRIPT}</script>`,
     body:
       `<div id="${HEADER_ID}" role="banner"${data.join('')}>` +
       `<a href="${page.root + home || './'}">${renderIcon('home')}${escapeHtml(t('home'))}</a></div>\n` +
-      `<script async fetchpriority="low" src="${page.root}${SITE_SCRIPT}"></script>`,
+      `<script${loading} src="${page.root}${SITE_SCRIPT}"></script>`,
     scriptHash: `'sha256-${createHash('sha256').update(COLOUR_SCHEME_SCRIPT).digest('base64')}'`,
   }
 }

@@ -1,8 +1,14 @@
 import type { DeckPlayground } from '../../extension.ts'
 import type { ArticleSource } from '../deck/project-config.ts'
 import type { SitePage } from './render-site-header.ts'
-import type { DeckListing } from './start-page.ts'
 import { PLAYGROUND_FOLDER } from './site-paths.ts'
+
+export interface DeckListing {
+  /** BCP 47 tag such as `en`. */
+  language: string
+  /** The title on the cover slide. */
+  title: string
+}
 
 /** A generated deck on disk. Without an article, it gets no reading view. */
 export interface SiteDeck extends DeckListing, Partial<ArticleSource> {
@@ -72,6 +78,11 @@ export function getDeckFolder({ lesson, language }: SiteDeck, { decks }: SiteLay
 /** Relative to a deck. */
 export function getRootUrl({ decks }: SiteLayout): string {
   return decks.length > 1 || decks[0]?.lesson ? '../' : ''
+}
+
+/** Only a site with one deck in several languages includes the web editor. */
+export function hasEditor({ decks, course }: Site): boolean {
+  return decks.length > 1 && !course
 }
 
 /** Relative to the root, where a single deck has its slides. */

@@ -1,4 +1,5 @@
 import type { BootOptions } from './boot-script.ts'
+import type { SitePage } from './render-site-header.ts'
 import { createHash } from 'node:crypto'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -6,16 +7,16 @@ import { parseSync } from '@slidev/parser'
 import { minifySync } from 'rolldown/utils'
 import { getMessages } from '../../locales/messages.ts'
 import { resolveProjectPath } from '../../paths.ts'
-import { COLOUR_SCHEME_KEY } from '../../site/preferences.ts'
 import { renderMetaTags } from '../meta-tags.ts'
 import { runBootScript } from './boot-script.ts'
 import { prerender } from './prerender.ts'
+import { renderSiteHeader } from './render-site-header.ts'
 
 /** Allows the site's own files, and the inline styles that Vue and Shiki write. */
-function createCsp(script: string): string {
+function createCsp(script: string, headerScriptHash: string): string {
   return [
     "default-src 'self'",
-    `script-src 'self' 'sha256-${createHash('sha256').update(script).digest('base64')}'`,
+    `script-src 'self' ${headerScriptHash} 'sha256-${createHash('sha256').update(script).digest('base64')}'`,
     "style-src 'self' 'unsafe-inline'",
     "img-src 'self' data: blob:",
     "font-src 'self' data:",
@@ -25,16 +26,15 @@ function createCsp(script: string): string {
 }
 
 export interface FirstPageOptions {
-  /** BCP 47 tag. */
-  language: string
+  page: SitePage
   /** The deck's PDF, relative to the page. */
   pdf?: string
   /** The page's public URL, needed for the link preview image. */
   address?: string
 }
 
-function renderFallbackMessage(reason: 'no-scripts' | 'from-disk', { language, pdf }: FirstPageOptions): string {
-  const t = getMessages('first-page', language)
+function renderFallbackMessage(reason: 'no-scripts' | 'from-disk', { page, pdf }: FirstPageOptions): string {
+  const t = getMessages('first-page', page.language)
   return `<p class="prerendered-words">${t(reason)}${pdf ? ` <a href="${pdf}">${t('read-pdf')}</a>` : ''}</p>`
 }
 
@@ -43,7 +43,7 @@ function renderFallbackMessage(reason: 'no-scripts' | 'from-disk', { language, p
  * @param folder the output of Slidev's build
  * @param slidesMd path of the deck
  */
-export async function writeFirstPage(folder: string, slidesMd: string, page: FirstPageOptions): Promise<void> {
+export async function writeFirstPage(folder: string, slidesMd: string, options: FirstPageOptions): Promise<void> {
   const [cover] = parseSync(await readFile(slidesMd, 'utf8'), slidesMd).slides
   const { routeAlias, colorSchema = 'auto', info, author } = cover!.frontmatter
   const {
@@ -51,16 +51,15 @@ export async function writeFirstPage(folder: string, slidesMd: string, page: Fir
     style,
     files,
     screenshot: picture,
-  } = await prerender(folder, `<noscript>${renderFallbackMessage('no-scripts', page)}</noscript>`)
+  } = await prerender(folder, `<noscript>${renderFallbackMessage('no-scripts', options)}</noscript>`)
   await writeFile(join(folder, 'cover.png'), picture)
 
   const bootOptions = JSON.stringify({
     name: String(routeAlias ?? 1),
-    scheme: colorSchema,
-    schemeKey: COLOUR_SCHEME_KEY,
-    fromDisk: renderFallbackMessage('from-disk', page),
+    fromDisk: renderFallbackMessage('from-disk', options),
   } satisfies BootOptions)
   const { code: script } = minifySync('before-slidev.js', `(${runBootScript})(${bootOptions})`)
+  const header = renderSiteHeader(options.page)
   const frame = await readFile(resolveProjectPath('src/styles/prerendered.css'), 'utf8')
   const toPlainText = (text: unknown) => (typeof text === 'string' ? text.replaceAll('\u2060', '') : undefined)
   const html = await readFile(join(folder, 'index.html'), 'utf8')
@@ -80,20 +79,25 @@ export async function writeFirstPage(folder: string, slidesMd: string, page: Fir
     )
     .replace(
       '<meta charset="utf-8">',
-      tag => `${tag}\n<meta http-equiv="Content-Security-Policy" content="${createCsp(script)}">`,
+      tag => `${tag}\n<meta http-equiv="Content-Security-Policy" content="${createCsp(script, header.scriptHash)}">`,
     )
+    .replace('<html', tag => (['dark', 'light'].includes(colorSchema) ? `${tag} data-scheme="${colorSchema}"` : tag))
     .replace('</head>', () => {
       const metaTags = renderMetaTags({
         title: toPlainText(cover!.title)!,
         description: toPlainText(info),
         author: toPlainText(author),
-        image: `${page.address ?? './'}cover.png`,
+        image: `${options.address ?? './'}cover.png`,
       })
       return `${metaTags}
+${header.head}
 <style>${style}\n${frame}</style>
 <script>${script}</script>
 </head>`
     })
-    .replace(/<body>\s*/, tag => `${tag}${element}\n${[...modules, ...entry, ...sheets, ...fonts].join('\n')}\n`)
+    .replace(
+      /<body>\s*/,
+      tag => `${tag}${header.body}\n${element}\n${[...modules, ...entry, ...sheets, ...fonts].join('\n')}\n`,
+    )
   await writeFile(join(folder, 'index.html'), stripped)
 }

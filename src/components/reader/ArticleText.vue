@@ -171,7 +171,7 @@ onUnmounted(() => removeEventListener('keydown', handleKeydown))
   .article-text {
     position: fixed;
     z-index: 1;
-    inset: calc(100vw * 552 / 980 + 60px) 0 0;
+    inset: calc(100vw * 552 / 980 + 60px + var(--site-header, 0px)) 0 0;
     display: block;
     padding: 0 20px 150px;
   }
@@ -196,7 +196,7 @@ onUnmounted(() => removeEventListener('keydown', handleKeydown))
   .article-text.beside {
     position: fixed;
     z-index: 1;
-    inset: 0 0 0 auto;
+    inset: var(--site-header, 0px) 0 0 auto;
     display: block;
     width: var(--article-width);
     padding: 0 28px 28px;
@@ -212,7 +212,7 @@ onUnmounted(() => removeEventListener('keydown', handleKeydown))
     position: fixed;
     z-index: 2;
     right: 10px;
-    top: 10px;
+    top: calc(var(--site-header, 0px) + 10px);
     display: block;
     padding: 4px 10px;
     border: 0;

@@ -55,7 +55,7 @@ onUnmounted(() => unmountController.abort())
 .reader-edges button {
   position: fixed;
   z-index: 2;
-  top: calc(50% - 48px);
+  top: calc(50% - 48px + var(--site-header, 0px) / 2);
   left: 0;
   display: grid;
   place-items: center;

@@ -1,3 +1,5 @@
+import { getPageInfo, getPageState, loadTableOfContents } from '../../site/page-state.ts'
+
 /** Precaching waits this long, so that it doesn't compete with the first slides. */
 const PRECACHE_DELAY_MS = 8000
 
@@ -40,8 +42,8 @@ function precacheScope(worker: ServiceWorker): Promise<void> {
 }
 
 /**
- * Makes the site work offline. Visited content is cached immediately. Unless data saver is on, the whole deck follows,
- * then the start page and the other languages.
+ * Makes the site work offline. Visited content is cached immediately. Unless data saver is on, the page's whole folder
+ * follows, then the home page and the lesson's other views and languages.
  * @param delay ms to wait before caching what the page has not loaded itself
  */
 export async function enableOfflineCache(delay = PRECACHE_DELAY_MS): Promise<void> {
@@ -51,11 +53,10 @@ export async function enableOfflineCache(delay = PRECACHE_DELAY_MS): Promise<voi
   const { connection } = navigator as { connection?: { saveData?: boolean } }
   if (connection?.saveData) return
   await new Promise(resolve => setTimeout(resolve, delay))
-  const languages = String(import.meta.env.VITE_PODIUM_LANGUAGES ?? '')
-    .split(',')
-    .filter(Boolean)
-  const site =
-    languages.length > 0 ? ['../', ...languages.flatMap(language => [`../${language}/`, `../${language}/read/`])] : []
-  for (const folder of new Set(['./', ...site].map(path => new URL(path, location.href).href)))
-    await precacheScope(await registerWorker(folder))
+  await precacheScope(await registerWorker('./'))
+  if (!getPageInfo().view) return
+  await loadTableOfContents()
+  const own = new URL('./', location.href).href
+  for (const folder of getPageState().offlineFolders ?? [])
+    if (folder !== own) await precacheScope(await registerWorker(folder))
 }

@@ -2,6 +2,7 @@ import type { SlideInfo } from '@slidev/types'
 import type { ComputedRef } from 'vue'
 import { useNav } from '@slidev/client'
 import { computed } from 'vue'
+import { getLanguageName } from '../../site/preferences.ts'
 import { getDeckLanguage } from '../slide/deck-language.ts'
 
 /** A link to the current slide in another language. */
@@ -25,10 +26,9 @@ export function useOtherLanguages(): ComputedRef<TranslationLink[]> {
       .map(other => {
         const slide = currentSlideRoute.value.meta.slide as SlideInfo | undefined
         const alias = String(slide?.frontmatter.routeAlias ?? currentSlideNo.value)
-        const name = new Intl.DisplayNames([other], { type: 'language' }).of(other) ?? other
         return {
           language: other,
-          name: name.charAt(0).toLocaleUpperCase(other) + name.slice(1),
+          name: getLanguageName(other),
           href: `../${other}/#/${alias}${clicks.value > 0 ? `?clicks=${clicks.value}` : ''}`,
         }
       }),

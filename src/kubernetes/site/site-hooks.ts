@@ -1,20 +1,14 @@
 import type { Site } from '../../build/site/site.ts'
-import type { Language } from '../../locales/translate.ts'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { withProgress } from '../../build/progress.ts'
 import { PLAYGROUND_FOLDER } from '../../build/site/site-paths.ts'
 import { importInSequence } from '../../import-in-sequence.ts'
 import { knownLanguage } from '../../locales/translate.ts'
-import { readBuiltInExercises } from '../vite/exercises.ts'
 import { collectExercises } from './collect-exercises.ts'
 
 export { assertUniqueExercises } from './collect-exercises.ts'
 export { describePlayground } from './describe-playground.ts'
-
-export function countExercises(language: Language): number {
-  return readBuiltInExercises(language).length
-}
 
 /** Returns the playground's cluster states, which the decks load too. */
 export async function writePlayground(site: Site, out: string): Promise<string[]> {

@@ -1,0 +1,95 @@
+import type { SearchIndex, SearchResult } from './search.ts'
+import type { TableOfContents } from './table-of-contents.ts'
+import { getMessages } from '../locales/messages.ts'
+import { escapeHtml } from './escape-html.ts'
+import { renderIcon } from './icons.ts'
+import { formatUnitTitle, getReadingLink } from './links.ts'
+import { getPageInfo, resolveSiteUrl } from './page-state.ts'
+import { createSearch } from './search.ts'
+
+/** A single character is a query only in scripts where it can be a word. */
+const RE_QUERY = /\S.*\S|[\p{Script=Han}\p{Script=Hangul}]/u
+
+function renderResults(results: readonly SearchResult[], siteTitle: string): string {
+  return results
+    .map(({ folder, unit, id, heading, excerpt }, index) => {
+      const [before, match, after] = excerpt.map(escapeHtml)
+      const isNewGroup = index === 0 || results[index - 1]?.unit !== unit
+      const group = isNewGroup ? `<h2 dir="auto">${escapeHtml(unit ? formatUnitTitle(unit) : siteTitle)}</h2>` : ''
+      return (
+        `${group}<a dir="auto" href="${escapeHtml(resolveSiteUrl(getReadingLink(folder, id)))}"><b>${escapeHtml(heading)}</b>` +
+        `${before}${match && `<mark>${match}</mark>`}${after}</a>`
+      )
+    })
+    .join('')
+}
+
+/** Creates the header's search field. The arrow keys move through the results, and Enter opens the first one. */
+export function createSearchBox(contents: TableOfContents, signal: AbortSignal): HTMLElement {
+  const t = getMessages('site', contents.language)
+  const box = Object.assign(document.createElement('div'), { className: 'search', role: 'search' })
+  const label = escapeHtml(t('search'))
+  box.innerHTML =
+    `<label>${renderIcon('search')}<input type="search" placeholder="${label}" aria-label="${label}" autocomplete="off" ` +
+    'autocapitalize="off" spellcheck="false"></label><div class="results" hidden></div><p class="offscreen" role="status"></p>'
+  const input = box.querySelector('input')!
+  const list = box.querySelector<HTMLElement>('.results')!
+  const status = box.querySelector('[role=status]')!
+
+  let loading: Promise<ReturnType<typeof createSearch> | undefined> | undefined
+  function loadSearch() {
+    return (loading ??= fetch(resolveSiteUrl('search.json'))
+      .then(async response => createSearch((await response.json()) as SearchIndex, contents))
+      // The next keystroke tries again.
+      .catch(() => (loading = undefined)))
+  }
+
+  let isOpen = false
+  function close() {
+    isOpen = false
+    list.hidden = true
+  }
+  async function showResults() {
+    isOpen = true
+    const search = await loadSearch()
+    list.hidden = !isOpen || !RE_QUERY.test(input.value)
+    if (list.hidden) return
+    const results = search?.(input.value, getPageInfo().folder) ?? []
+    const count = results.length
+    status.textContent = count > 0 ? t('result-count', { count }) : search ? t('no-results') : t('search-failed')
+    list.innerHTML = renderResults(results, contents.title) || `<p>${escapeHtml(status.textContent)}</p>`
+    list.scrollTop = 0
+  }
+  for (const type of ['focus', 'input']) input.addEventListener(type, () => void showResults())
+
+  box.addEventListener('keydown', event => {
+    if (event.isComposing) return
+    const stops = [input, ...(list.hidden ? [] : list.querySelectorAll('a'))]
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
+    if (step) stops.at((stops.indexOf(event.target as HTMLAnchorElement) + step) % stops.length)?.focus()
+    else if (event.key === 'Enter' && event.target === input) stops[1]?.click()
+    else if (event.key === 'Escape') {
+      // The first press closes the results, and the second one returns the keys to the page.
+      if (list.hidden) input.blur()
+      else input.focus()
+      close()
+    } else return
+    event.preventDefault()
+  })
+  list.addEventListener('click', ({ target }) => {
+    if (!(target as Element).closest('a')) return
+    close()
+    input.blur()
+  })
+  // Not on blur, because Safari doesn't focus a link that is clicked.
+  for (const type of ['pointerdown', 'focusin']) {
+    const closeIfOutside = (event: Event) => event.composedPath().includes(box) || close()
+    addEventListener(type, closeIfOutside, { signal })
+  }
+  // The window doesn't see the focus move within the header's shadow root.
+  box.addEventListener(
+    'focusout',
+    ({ relatedTarget }) => relatedTarget && !box.contains(relatedTarget as Node) && close(),
+  )
+  return box
+}

@@ -1,3 +1,4 @@
+import { parse } from 'yaml'
 import { Buffer } from 'node:buffer'
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
@@ -28,8 +29,11 @@ it('adds an adaptation of the talk that has no problems, and publishes it', () =
   const next = expect.stringContaining('npx podium present lessons/01-kubernetes.md')
   expect(runPodium('init --talk', folder)).toMatchObject({ status: 0, stdout: next })
   expect(readProject(folder)).not.toHaveProperty(['talk.md'])
-  expect(readProject(folder)['.github/workflows/pages.yml']).toContain('podium build lessons')
-  expect(runPodium('check lessons/01-kubernetes.md --strict', folder)).toMatchObject({ status: 0, stderr: '' })
+  const { steps } = parse(readProject(folder)['.github/workflows/pages.yml']!).jobs.build
+  const { run } = steps.find((step: { run?: string }) => step.run?.includes('podium build'))
+  const printed = spawnSync('sh', ['-c', run.replace('npx', 'echo')], { cwd: folder, encoding: 'utf8' }).stdout
+  expect(printed).toContain('podium build lessons --output dist')
+  expect(runPodium('check lessons --strict', folder)).toMatchObject({ status: 0, stderr: '' })
 }, 180_000)
 
 it('never changes an existing file', () => {

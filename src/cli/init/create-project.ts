@@ -24,7 +24,7 @@ const TEMPLATES = {
 /** A project's first article: its path, its template, and what `build` publishes. */
 export const STARTERS = {
   article: { path: 'talk.md', template: 'talk.md', published: 'talk.md' },
-  talk: { path: 'lessons/01-kubernetes.md', template: 'kubernetes.md', published: 'lessons/01-kubernetes.md' },
+  talk: { path: 'lessons/01-kubernetes.md', template: 'kubernetes.md', published: 'lessons' },
 }
 
 type Starter = (typeof STARTERS)[keyof typeof STARTERS]
@@ -66,8 +66,7 @@ export async function createProject(path: string, starter: Starter): Promise<Cre
   const files = new Map<string, string | Uint8Array>()
   const readTemplate = (name: string) => readFile(resolveProjectPath(`src/cli/init/template/${name}`), 'utf8')
   files.set(starter.path, await readTemplate(starter.template))
-  for (const [name, template] of Object.entries(TEMPLATES))
-    files.set(name, (await readTemplate(template)).replaceAll(/\btalk\.md\b/g, starter.published))
+  for (const [name, template] of Object.entries(TEMPLATES)) files.set(name, await readTemplate(template))
 
   const { name, version } = readPackageJson()
   const tarball = `vendor/${name}-${version}.tgz`

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { chromium } from 'playwright-core'
 import { UserError } from '../errors.ts'
-import { findChromium } from '../slidev/node/find-chromium.ts'
+import { findChromium, forgetChromium } from '../slidev/node/find-chromium.ts'
 import { formatError } from './format-error.ts'
 import { isMainModule } from './is-main-module.ts'
 import { logProgress } from './log.ts'
@@ -88,10 +88,18 @@ export async function ensureChromium(): Promise<string> {
  * Playwright disables the sandbox by default, which root and containers need.
  */
 export async function launchChromium(options: LaunchOptions = {}): Promise<Browser> {
-  const executablePath = options.executablePath ?? (await ensureChromium())
+  if (options.executablePath === undefined) {
+    const executablePath = await ensureChromium()
+    return launchChromium({ ...options, executablePath }).catch(async error => {
+      // The browser may have broken since it was checked, and there may be another.
+      forgetChromium()
+      const other = await ensureChromium()
+      if (other === executablePath) throw error
+      return launchChromium({ ...options, executablePath: other })
+    })
+  }
   return chromium.launch({
     ...options,
-    executablePath,
     args: [
       '--disable-background-networking',
       '--disable-component-update',

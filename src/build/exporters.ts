@@ -2,6 +2,8 @@ import type { CompiledDeck } from './deck/compile.ts'
 import { basename } from 'node:path'
 import { formatCount } from './log.ts'
 import { assertCanWritePdf, backUpEditedPdf } from './pdf/creator-metadata.ts'
+import { getPrintPageOptions } from './pdf/print-page-options.ts'
+import { preloadPage } from './shared-browser.ts'
 
 export interface ExportOptions {
   withClicks: boolean
@@ -13,6 +15,9 @@ export interface ExportOptions {
   /** Called when the output lacks content. Defaults to printing the warning. */
   onWarning?: (warning: string) => void
   onProgress?: (done: number, total: number) => void
+  onStatus?: (status: string) => void
+  /** Called when the export no longer needs the browser. */
+  onPrinted?: () => Promise<void>
 }
 
 /** An output format of `podium export`. */
@@ -30,9 +35,13 @@ export interface Exporter {
   assertCanWrite: (path: string) => Promise<void>
   /** Keeps a copy of an earlier export that the user has edited. Called just before `write`. */
   backUpEdits?: (path: string) => Promise<void>
+  /** Starts work that doesn't depend on the deck, to run while the deck compiles. */
+  preload?: (options: ExportOptions) => Promise<void>
   /** Returns the summary that is printed after the path. */
   write: (deck: CompiledDeck, path: string, options: ExportOptions) => Promise<string>
 }
+
+const preloadPrintPage = ({ dark }: ExportOptions) => preloadPage(getPrintPageOptions({ dark }))
 
 const PDF_DEFAULTS = { talkFolder: 'dist/pdf', assertCanWrite: assertCanWritePdf, backUpEdits: backUpEditedPdf }
 
@@ -56,6 +65,7 @@ export const EXPORTERS = {
     includesNotes: false,
     articleSuffix: '.pdf',
     getTalkFileName: (deck, options) => `${getSlidesName(deck, options)}.pdf`,
+    preload: preloadPrintPage,
     async write({ entry, title }, out, options) {
       const { exportPdf } = await import('./pdf/export-pdf.ts')
       const pages = await exportPdf({ ...options, entry, out })
@@ -108,6 +118,7 @@ export const EXPORTERS = {
     getTalkFileName: (deck, options) => `${getSlidesName(deck, { ...options, withClicks: false })}.html`,
     assertCanWrite: async path => (await import('./slide-export/export-html.ts')).assertCanWriteHtml(path),
     backUpEdits: async path => (await import('./slide-export/export-html.ts')).backUpEditedHtml(path),
+    preload: preloadPrintPage,
     async write({ entry, language, title }, out, options) {
       const { exportHtml } = await import('./slide-export/export-html.ts')
       return `${title}, ${formatCount(await exportHtml({ ...options, entry, out, language, title }), 'slide')}`

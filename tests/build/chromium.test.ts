@@ -59,6 +59,17 @@ describe.skipIf(process.platform === 'win32')('finding a browser (needs Linux or
     expect(runFinder({})).toMatchObject({ code: 0, output: chrome })
   })
 
+  it('checks a browser again only if it has changed', async () => {
+    const [path, log] = [join(folder, 'chromium'), join(folder, 'log')]
+    await writeFile(path, `#!/bin/sh\necho checked >> ${log}\n`, { mode: 0o755 })
+    const environment = { PODIUM_CACHE: join(folder, 'cache') }
+    expect([runFinder(environment).output, runFinder(environment).output]).toEqual([path, path])
+    expect(await readFile(log, 'utf8')).toBe('checked\n')
+    await writeExecutable('chromium', 127)
+    const chrome = await writeExecutable('google-chrome', 0)
+    expect(runFinder(environment).output).toBe(chrome)
+  })
+
   it('searches the folders of PATH in order', async () => {
     const chromium = await writeExecutable('chromium', 0)
     expect(runFinder({ PATH: [join(folder, 'empty'), folder].join(delimiter) })).toMatchObject({

@@ -1,14 +1,16 @@
-import type { Font } from 'fontkit'
+import type * as Fontkit from 'fontkit'
 import type { FontLookup } from '#compiler/branding'
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { dirname, extname, join } from 'node:path'
-import * as fontkit from 'fontkit'
 import { findFontFamily } from '#compiler/measure'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
 /** Returns undefined if the file isn't a readable font. */
-function tryOpenFont(path: string): Font | undefined {
+function tryOpenFont(path: string): Fontkit.Font | undefined {
+  // Loaded on demand, because few articles have a font file.
+  const fontkit = createRequire(import.meta.url)('fontkit') as typeof Fontkit
   try {
     return fontkit.create(readFileSync(path))
   } catch {

@@ -14,9 +14,12 @@ const PDF_CREATOR = 'Podium'
 const RE_RELEASED_NAME = /-(?:handout|notes)\.pdf$|^(?:handout|notes)\.[\w-]+\.pdf$/
 const RE_RELEASED_CREATOR = /^Chromium$|HeadlessChrome/
 
-async function loadPdf(bytes: Uint8Array): Promise<PDFDocument> {
+/** By default pdf-lib pauses for a timer every 50 or 100 objects, and a tagged PDF has thousands. */
+const OBJECTS_PER_TICK = 5_000
+
+export async function loadPdf(bytes: Uint8Array): Promise<PDFDocument> {
   const { PDFDocument } = await import('pdf-lib')
-  return PDFDocument.load(bytes, { updateMetadata: false })
+  return PDFDocument.load(bytes, { updateMetadata: false, parseSpeed: OBJECTS_PER_TICK })
 }
 
 /** Releases that wrote no checksum left Chromium as the producer. */
@@ -29,7 +32,7 @@ const MAX_TRAILER_BYTES = 100
 export async function saveGeneratedPdf(pdf: PDFDocument): Promise<Uint8Array> {
   pdf.setCreator(PDF_CREATOR)
   pdf.setProducer(PDF_CREATOR)
-  const bytes = Buffer.from(await pdf.save())
+  const bytes = Buffer.from(await pdf.save({ objectsPerTick: OBJECTS_PER_TICK }))
   const body = bytes.subarray(0, bytes.lastIndexOf('startxref'))
   return Buffer.concat([body, Buffer.from(`%podium:${computeChecksum(body)}\n`), bytes.subarray(body.length)])
 }
@@ -57,8 +60,9 @@ async function inspectPdf(path: string): Promise<{ creator?: string; isAnnotated
   if (!statEntry(resolveRealPath(path))?.isFile()) return {}
   try {
     const bytes = await readFile(path)
+    if (hasValidChecksum(bytes)) return { creator: PDF_CREATOR }
     const pdf = await loadPdf(bytes)
-    const isEdited = !hasValidChecksum(bytes) && !RE_RELEASED_PRODUCER.test(pdf.getProducer() ?? '')
+    const isEdited = !RE_RELEASED_PRODUCER.test(pdf.getProducer() ?? '')
     return { creator: pdf.getCreator(), isAnnotated: await hasUserAnnotations(pdf), isEdited }
   } catch {
     return {}

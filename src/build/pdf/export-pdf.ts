@@ -1,20 +1,23 @@
-import type { BrowserContextOptions, JSHandle, Page } from 'playwright-core'
+import type { JSHandle, Page } from 'playwright-core'
 import type * as Readers from '../../renderer/print/readers.ts'
 import type { PrintSource, PrintSourceOptions } from './print-source.ts'
+import type { PrintedSlide } from './read-printed-slides.ts'
 import { writeFile } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { parseRangeString } from '@slidev/parser/utils'
 import { UserError } from '../../errors.ts'
+import { PROGRESS_MESSAGE } from '../../renderer/print/protocol.ts'
 import { findMissingFont, formatMissingFontWarning } from '../../slidev/client/missing-font.ts'
 import { formatSlideErrors } from '../../slidev/node/slide-errors.ts'
 import { writeAtomically } from '../atomic-write.ts'
 import { withIdleTimeout } from '../idle-timeout.ts'
-import { logWarning } from '../log.ts'
+import { formatCount, logWarning } from '../log.ts'
 import { withPage } from '../shared-browser.ts'
 import { gotoWithRetry } from '../survive-network-change.ts'
 import { withIsolatedTmpdir } from '../temporary-folder.ts'
 import { findBrokenSlideNumbers, prepareForPrint } from './prepare-for-print.ts'
+import { getPrintPageOptions } from './print-page-options.ts'
 import { startPrintSource } from './print-source.ts'
 import { formatCutOffWarnings, readPrintedSlides } from './read-printed-slides.ts'
 import { replaceVariableFonts } from './replace-variable-fonts.ts'
@@ -39,6 +42,10 @@ export interface PrintViewOptions extends PrintSourceOptions {
   onWarning?: (warning: string) => void
   /** Called after each page by the formats that capture pages one by one. */
   onProgress?: (done: number, total: number) => void
+  /** Called with the progress of the other steps, such as "20 of 60 slides rendered". */
+  onStatus?: (status: string) => void
+  /** Called when the PDF export no longer needs the browser. */
+  onPrinted?: () => Promise<void>
 }
 
 export type ReadersHandle = JSHandle<typeof Readers>
@@ -46,6 +53,7 @@ export type ReadersHandle = JSHandle<typeof Readers>
 /** A deck's print view, fully rendered and reduced to the selected slides. */
 export interface PrintView extends Pick<PrintSource, 'facts' | 'renderer'> {
   page: Page
+  pages: PrintedSlide[]
   loadReaders: () => Promise<ReadersHandle>
   /** Throws a UserError if the page reported an error. */
   assertNoFailures: () => void
@@ -99,6 +107,8 @@ async function loadPrintView(page: Page, source: PrintSource, withClicks: boolea
   page.on('pageerror', error => failures.push(error.message))
   page.setDefaultTimeout(0)
   reloadAfterNetworkChange(page)
+  // Once the slides are there, this would compute their styles again.
+  await page.emulateMedia({ media: 'screen' })
   await withIdleTimeout(page, async () => {
     await gotoWithRetry(page, source.url(`print=${withClicks ? 'clicks' : 'true'}`))
     await source.waitUntilRendered(page)
@@ -107,7 +117,6 @@ async function loadPrintView(page: Page, source: PrintSource, withClicks: boolea
   if (broken) throw new UserError(broken)
   const font = await page.evaluate(findMissingFont)
   if (font) logWarning(formatMissingFontWarning(font))
-  await page.emulateMedia({ media: 'screen' })
   return failures
 }
 
@@ -122,31 +131,31 @@ export async function withPrintView<T>(
     scale,
     keepsVideos,
     onWarning = logWarning,
+    onStatus,
     ...sourceOptions
   }: PrintViewOptions,
   work: (view: PrintView) => Promise<T>,
 ): Promise<T> {
-  const pageOptions: BrowserContextOptions = {
-    viewport: { width: 980, height: 552 },
-    deviceScaleFactor: scale,
-    reducedMotion: 'reduce',
-    colorScheme: dark ? 'dark' : 'light',
-    serviceWorkers: 'block',
-  }
   const source = await startPrintSource({ ...sourceOptions, entry: resolve(entry) })
   try {
     const slides = parseSlideRange(range, source.slides)
-    return await withPage(pageOptions, async page => {
+    return await withPage(getPrintPageOptions({ dark, scale }), async page => {
+      onStatus?.(`rendering ${formatCount(source.slides, 'slide')}`)
+      page.on('console', message => {
+        const [prefix, done] = message.text().split(' ')
+        if (prefix === PROGRESS_MESSAGE) onStatus?.(`${done} of ${source.slides} slides rendered`)
+      })
       const failures = await loadPrintView(page, source, withClicks)
       if (!keepsVideos) await replaceVideosWithStills(page)
       await prepareForPrint(page, { aliases: source.aliases, slides })
-      for (const warning of formatCutOffWarnings(await readPrintedSlides(page), source.sources)) onWarning(warning)
+      const pages = await readPrintedSlides(page)
+      for (const warning of formatCutOffWarnings(pages, source.sources)) onWarning(warning)
       const assertNoFailures = () => {
         if (failures.length > 0) throw new UserError(`${basename(out)}: ${failures.join('; ')}`)
       }
       const { facts, renderer, readersUrl } = source
       const loadReaders = () => page.evaluateHandle<typeof Readers>(`import(${JSON.stringify(readersUrl)})`)
-      return work({ page, facts, renderer, loadReaders, assertNoFailures })
+      return work({ page, pages, facts, renderer, loadReaders, assertNoFailures })
     })
   } finally {
     await source.close()
@@ -156,24 +165,28 @@ export async function withPrintView<T>(
 /** Imported while the browser prints, when Node would otherwise be idle. */
 async function importPdfTools() {
   const { finishPdf } = await import('./finish-pdf.ts')
-  const { readPdfText } = await import('./read-pdf.ts')
+  const { preloadPdfParser, readPdfText } = await import('./read-pdf.ts')
+  await preloadPdfParser()
   const { findMissingContent } = await import('./find-missing-content.ts')
   return { finishPdf, readPdfText, findMissingContent }
 }
 
 function printSlides(path: string, options: PrintViewOptions): Promise<number> {
-  const { out, onWarning = logWarning } = options
-  return withPrintView(options, async ({ page, facts, assertNoFailures }) => {
+  const { out, onWarning = logWarning, onStatus, onPrinted } = options
+  return withPrintView(options, async ({ page, pages: expected, facts, assertNoFailures }) => {
+    // Chromium prints all pages in one call, and doesn't report its progress.
+    onStatus?.(`printing ${formatCount(expected.length, 'page')}`)
     await resolveLessonLinks(page, options.address)
     await replaceVariableFonts(page)
-    const expected = await readPrintedSlides(page)
     const printing = page.pdf({ tagged: true, preferCSSPageSize: true, printBackground: true })
     // The pause lets Playwright send the command before the imports block the thread.
     const [printed, tools] = await Promise.all([printing, setImmediate().then(importPdfTools)])
+    await onPrinted?.()
     const pdf = await tools.finishPdf(printed, expected, facts)
     await writeFile(path, pdf)
     assertNoFailures()
-    for (const problem of tools.findMissingContent(expected, await tools.readPdfText(pdf)))
+    const texts = await tools.readPdfText(pdf, (done, total) => onStatus?.(`${done} of ${total} pages checked`))
+    for (const problem of tools.findMissingContent(expected, texts))
       onWarning(`${basename(out)} may be incomplete: ${problem}`)
     return expected.length
   })

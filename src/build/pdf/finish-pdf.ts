@@ -1,15 +1,7 @@
+import type { PDFDocument } from 'pdf-lib'
 import { Buffer } from 'node:buffer'
-import {
-  decodePDFRawStream,
-  PDFDict,
-  PDFDocument,
-  PDFHexString,
-  PDFName,
-  PDFRawStream,
-  PDFRef,
-  PDFString,
-} from 'pdf-lib'
-import { saveGeneratedPdf } from './creator-metadata.ts'
+import { decodePDFRawStream, PDFDict, PDFHexString, PDFName, PDFRawStream, PDFRef, PDFString } from 'pdf-lib'
+import { loadPdf, saveGeneratedPdf } from './creator-metadata.ts'
 
 export interface PdfPageInfo {
   /** One-based. Several pages may show the same slide. */
@@ -124,7 +116,7 @@ export async function finishPdf(
   pages: PdfPageInfo[],
   { author, subject }: PdfMetadata,
 ): Promise<Uint8Array> {
-  const pdf = await PDFDocument.load(bytes, { updateMetadata: false })
+  const pdf = await loadPdf(bytes)
   const outline = pdf.context.register(pdf.context.obj({ Type: 'Outlines' }))
   writeOutline(pdf, outline, buildOutline(pages))
   pdf.catalog.set(PDFName.of('Outlines'), outline)

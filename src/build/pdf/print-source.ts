@@ -9,11 +9,11 @@ import { resolveProjectPath, toViteFsUrl } from '../../paths.ts'
 import { READERS_FILE, STATE_ATTRIBUTE } from '../../renderer/print/protocol.ts'
 import { getPrintInfo } from '../../slidev/node/print-info.ts'
 import { loadPrintInfo, startPrintServer } from '../../slidev/node/print-server.ts'
-import { getCachedBuild } from '../cached-build.ts'
 import { DECK_FORMAT } from '../deck/write-decks.ts'
 import { withProgress } from '../progress.ts'
 import { serveFolder } from '../site/serve-folder.ts'
 import { createPrintDeck } from './prebuilt/create-print-deck.ts'
+import { getRendererFolder } from './prebuilt/renderer-folder.ts'
 import { servePrintPage } from './prebuilt/serve-print-page.ts'
 import { waitForSlides } from './prepare-for-print.ts'
 
@@ -35,24 +35,17 @@ export interface PrintSourceOptions {
   forceSlidev?: boolean
 }
 
-let pendingRenderer: Promise<string> | undefined
-
-/** Returns the folder of the built print page. Concurrent exports share one build. */
-function getRendererFolder(): Promise<string> {
-  async function build(folder: string) {
-    const { buildRenderer } = await import('./prebuilt/build-renderer.ts')
-    await withProgress('Building the renderer (first export only)', () => buildRenderer(folder))
-  }
-  return (pendingRenderer ??= getCachedBuild({ name: 'renderer', build }).finally(() => (pendingRenderer = undefined)))
-}
-
 /** Returns undefined if the deck has hand-written Vue, or if the renderer can't be cached. */
 async function startPrebuiltSource(entry: string): Promise<PrintSource | undefined> {
   const content = await readFile(entry)
   if (!DECK_FORMAT.isGenerated(content)) return undefined
   const { slides } = parseSync(content.toString(), entry)
   const deck = await createPrintDeck(slides, dirname(entry))
-  const folder = deck && (await getRendererFolder().catch(ignoreUnwritableCache))
+  if (!deck) return undefined
+  const variant = deck.components.every(name => name === 'Diagram') ? 'core' : 'full'
+  const folder = await withProgress('Building the renderer (first export only)', () =>
+    getRendererFolder(variant),
+  ).catch(ignoreUnwritableCache)
   if (!folder) return undefined
   const { url, close } = await servePrintPage(folder, deck, dirname(entry))
   return {

@@ -1,5 +1,6 @@
 import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist'
-import { getDocument } from 'pdfjs-dist/legacy/build/pdf.mjs'
+import { setImmediate } from 'node:timers/promises'
+import { getDocument, PDFWorker } from 'pdfjs-dist/legacy/build/pdf.mjs'
 
 /** What a viewer or screen reader finds in a PDF. */
 export interface PdfContent {
@@ -84,14 +85,28 @@ async function readTextItems(page: PDFPageProxy) {
   return items.filter(item => 'str' in item).filter(({ str }) => str.trim() !== '')
 }
 
+/** Loads the half of pdf.js that it would load for the first document. */
+export async function preloadPdfParser(): Promise<void> {
+  const worker = new PDFWorker()
+  await worker.promise
+  worker.destroy()
+}
+
 /** Reads only the text of each page. Throws if the PDF is invalid. */
-export async function readPdfText(bytes: Uint8Array): Promise<string[]> {
+export async function readPdfText(
+  bytes: Uint8Array,
+  onProgress?: (done: number, total: number) => void,
+): Promise<string[]> {
   const task = getDocument({ data: new Uint8Array(bytes), verbosity: 0 })
   try {
     const pdf = await task.promise
     const pages: string[] = []
-    for (let number = 1; number <= pdf.numPages; number++)
+    for (let number = 1; number <= pdf.numPages; number++) {
       pages.push((await readTextItems(await pdf.getPage(number))).map(({ str }) => str).join(' '))
+      onProgress?.(number, pdf.numPages)
+      // pdf.js runs in microtasks, which would keep timers and I/O waiting.
+      await setImmediate()
+    }
     return pages
   } finally {
     await task.destroy()

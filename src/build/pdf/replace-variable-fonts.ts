@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { Buffer } from 'node:buffer'
-import * as fontkit from 'fontkit'
+import { setImmediate } from 'node:timers/promises'
 import { getFontSubset } from '../../slidev/node/font-subset-cache.ts'
 
 /** An `@font-face` rule. */
@@ -105,7 +105,9 @@ function collectTextStyles(): { faces: FontFaceInfo[]; pens: TextStyle[] } {
       .filter(node => node.nodeType === Node.TEXT_NODE)
       .map(node => node.textContent)
       .join('')
-    mark(element, '', own)
+    if (own.trim() !== '') mark(element, '', own)
+    // A formula has hundreds of elements, and its only generated content is a number in one of KaTeX's static fonts.
+    if (element.parentElement?.closest('.katex')) continue
     for (const pseudo of ['::before', '::after'] as const) {
       const { content } = getComputedStyle(element, pseudo)
       if (content !== 'none' && content !== 'normal') mark(element, pseudo, content)
@@ -213,7 +215,7 @@ async function loadVariableFont({ url, unicodeRange }: FontFaceInfo, text: strin
     const { bytes } = await getFontSubset(Buffer.from(await file.arrayBuffer()), characters, {
       targetFormat: 'truetype',
     })
-    const font = fontkit.create(bytes)
+    const font = (await import('fontkit')).create(bytes)
     const axes =
       font.fvar?.axis.map(({ axisTag, minValue, maxValue, defaultValue }) => ({
         tag: axisTag,
@@ -238,7 +240,11 @@ async function loadVariableFont({ url, unicodeRange }: FontFaceInfo, text: strin
  * @param page fully laid out
  */
 export async function replaceVariableFonts(page: Page): Promise<void> {
-  const { faces, pens } = await page.evaluate(collectTextStyles)
+  // The library loads while the browser is busy.
+  const [{ faces, pens }] = await Promise.all([
+    page.evaluate(collectTextStyles),
+    setImmediate().then(() => import('fontkit')),
+  ])
   const all = pens.map(({ text }) => text).join('')
   const fonts = new Map<FontFaceInfo, VariableFont>()
   for (const face of faces.filter(({ family }) => pens.some(({ families }) => families.includes(family)))) {

@@ -5,8 +5,9 @@ import { getSiblingPath, withDecks } from '../../build/deck/with-decks.ts'
 import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../../build/exporters.ts'
 import { logProgress, logSummary, logWarning } from '../../build/log.ts'
 import { withOutputWarnings } from '../../build/output-warnings.ts'
+import { withRendererPreload } from '../../build/pdf/prebuilt/renderer-folder.ts'
 import { withProgress } from '../../build/progress.ts'
-import { preloadBrowser, shareBrowser } from '../../build/shared-browser.ts'
+import { preloadBrowser, releaseBrowser, shareBrowser } from '../../build/shared-browser.ts'
 import { UserError } from '../../errors.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 
@@ -85,7 +86,8 @@ export default defineSubcommand({
         await exporter.backUpEdits?.(path)
         const summary = await withProgress(`Exporting ${basename(path)}`, setStatus => {
           const onProgress = (done: number, total: number) => setStatus(`${done} of ${total} slides`)
-          return exporter.write(deck, path, { ...options, onWarning, onProgress })
+          const onPrinted = deck === decks.at(-1) ? releaseBrowser : undefined
+          return exporter.write(deck, path, { ...options, onWarning, onProgress, onStatus: setStatus, onPrinted })
         })
         logSummary(`${path}  ${summary}`)
         if (article !== undefined && !deck.config && deck.isMostlyProse)
@@ -95,14 +97,20 @@ export default defineSubcommand({
       }
     }
 
+    const isSlides = !(FORMAT_FLAGS as readonly ExportFormat[]).includes(format)
     // Handouts and notes are for paper, so only the slides can be dark.
-    const isDark = dark && !(FORMAT_FLAGS as readonly ExportFormat[]).includes(format)
-    await shareBrowser(async () => {
+    const isDark = dark && isSlides
+    const exportDecks = async () => {
       await preloadBrowser()
       if (articleOutput !== undefined) await exporter.assertCanWrite(articleOutput)
+      // The browser starts while the compiler loads, and opens its page while the compiler runs.
+      await import('../../build/deck/compile.ts')
+      await exporter.preload?.(options)
       await withDecks({ article, lang, short, strict, minutes, dark: isDark }, decks =>
         withOutputWarnings(strict, onWarning => writeDecks(decks, onWarning)),
       )
-    })
+    }
+    const preloadsRenderer = article !== undefined && isSlides
+    await shareBrowser(preloadsRenderer ? () => withRendererPreload(exportDecks) : exportDecks)
   },
 })

@@ -1,14 +1,14 @@
 import type { Component } from 'vue'
 import type { PrintDeck } from './protocol.ts'
-import { createApp, h } from 'vue'
+import { createApp, h, ref } from 'vue'
 /** A print view with the same DOM as Slidev's. It is built once, and loads any deck as data. */
 import extension from '#extension/print'
 import { addDrawing } from '../../components/drawing-registry.ts'
 import { SLIDEV_ELEMENTS_KEY } from '../../components/slide/useSlidevElements.ts'
 import { SLIDEV_SELECTORS } from '../../slidev/shared/slidev-internals.ts'
 import { providePrintClient } from './print-client.ts'
-import { STATE_ATTRIBUTE } from './protocol.ts'
-import { waitUntilSettled } from './wait-until-settled.ts'
+import { PROGRESS_MESSAGE, STATE_ATTRIBUTE } from './protocol.ts'
+import { waitForPaint, waitUntilSettled } from './wait-until-settled.ts'
 // In the order in which Slidev loads them.
 import '../slidev-base.css'
 import './print.css'
@@ -19,6 +19,11 @@ const COMPONENT_FILES = {
   ...import.meta.glob<Component>('../../../components/Diagram.vue', { import: 'default' }),
   ...extension.components,
 }
+
+/** Slides are added in batches, so that a long export can report its progress. */
+const BATCH_SIZE = 30
+
+const reportProgress = (slides: number) => console.debug(`${PROGRESS_MESSAGE} ${slides}`)
 
 async function loadComponents(names: string[]): Promise<Record<string, Component>> {
   const entries = names.map(async name => [
@@ -49,12 +54,19 @@ async function renderDeck(): Promise<void> {
   Object.entries(deck.drawings).forEach(([name, svg]) => addDrawing(name, svg))
   applyHeadmatter(deck)
   providePrintClient(deck, withClicks)
-  const renderSlides = () => deck.slides.map((slide, i) => h(PrintSlide, { slide, no: i + 1, components, withClicks }))
+  const count = ref(BATCH_SIZE)
+  const renderSlides = () =>
+    deck.slides.slice(0, count.value).map((slide, i) => h(PrintSlide, { slide, no: i + 1, components, withClicks }))
   const app = createApp(() => h('div', { id: 'page-root' }, h('div', { id: 'print-content' }, renderSlides())))
   // A production build of Vue would only log the error, and the slide would be printed incomplete.
   app.config.errorHandler = error => reportError(error)
   app.provide(SLIDEV_ELEMENTS_KEY, SLIDEV_SELECTORS).mount('#app')
+  for (; count.value < deck.slides.length; count.value += BATCH_SIZE) {
+    await waitForPaint()
+    reportProgress(count.value)
+  }
   await waitUntilSettled()
+  reportProgress(deck.slides.length)
 }
 
 renderDeck().then(

@@ -15,5 +15,8 @@ export interface PrintDeck {
 /** Set on `<html>` when the page is complete: `ready`, or `failed` after an error. */
 export const STATE_ATTRIBUTE = 'data-print-state'
 
+/** The page logs this word and a number when that many slides are rendered. */
+export const PROGRESS_MESSAGE = 'podium:rendered'
+
 /** The build of readers.ts, relative to the page. */
 export const READERS_FILE = 'assets/readers.js'

@@ -1,10 +1,11 @@
 /** Locates Chromium or Chrome, for Slidev's export and for every CLI command that needs a browser. */
 import { spawnSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { chromium } from 'playwright-core'
+import { readCache, writeCache } from '../../cache.ts'
 import { UserError } from '../../errors.ts'
 
 /** Chromium-based browsers to look for on PATH, in order of preference. */
@@ -25,18 +26,27 @@ const APPLICATIONS: Record<string, string[]> = {
 }
 
 let cachedPath: string | undefined
-const workingPaths = new Set<string>()
+
+/** The last browser that passed the check, which takes a tenth of a second. */
+const CACHE_KEY = 'browser.json'
 
 /**
  * Checks that a browser starts. Running `--version` also detects a launcher without a browser (Ubuntu's
  * chromium-browser) and missing system libraries. On Windows it would open a window, so only existence is checked.
  */
 function canLaunch(path: string): boolean {
-  if (workingPaths.has(path)) return true
   if (!existsSync(path)) return false
-  const isWorking = process.platform === 'win32' || spawnSync(path, ['--version'], { timeout: 20_000 }).status === 0
-  if (isWorking) workingPaths.add(path)
+  const stamp = `${path} ${statSync(path).ctimeMs}`
+  if (process.platform === 'win32' || readCache<boolean>(CACHE_KEY, stamp)) return true
+  const isWorking = spawnSync(path, ['--version'], { timeout: 20_000 }).status === 0
+  if (isWorking) writeCache(CACHE_KEY, stamp, true)
   return isWorking
+}
+
+/** Makes {@link findChromium} check the browsers again. */
+export function forgetChromium(): void {
+  cachedPath = undefined
+  writeCache(CACHE_KEY, '', false)
 }
 
 function getApplicationFolders(): string[] {

@@ -8,9 +8,20 @@ import { createRendererConfig } from '../../site/renderer-config.ts'
 
 const emptyWorkerPlugin: Plugin = { name: 'podium:empty-worker', enforce: 'pre', load: () => '' }
 
-/** Builds the print page. */
-export async function buildRenderer(outDir: string): Promise<void> {
-  const plugins = (await extension.loadPrint?.())?.createVitePlugins() ?? []
+/** `core` lacks the extension's components, which take longer to build than all the rest. */
+export type RendererVariant = 'core' | 'full'
+
+const skipExtensionPlugin: Plugin = {
+  name: 'podium:skip-extension',
+  enforce: 'pre',
+  resolveId: { filter: { id: /^#extension\/print$/ }, handler: () => '\0podium:no-extension' },
+  load: { filter: { id: /^\0podium:no-extension$/ }, handler: () => 'export default {}' },
+}
+
+/** Builds the print page. It runs in bin/renderer.js. */
+export async function buildRenderer(outDir: string, variant: RendererVariant): Promise<void> {
+  const plugins =
+    variant === 'core' ? [skipExtensionPlugin] : ((await extension.loadPrint?.())?.createVitePlugins() ?? [])
   const rolldownOptions: Rolldown.RolldownOptions = {
     input: {
       index: resolveProjectPath('src/renderer/print/index.html'),

@@ -1,36 +1,26 @@
 /**
- * Compares `podium export` of an article with Marp CLI on the same slides, and of the talk with `slidev export`. Set
+ * Compares `podium export` of articles with Marp CLI on the same slides, and of the talk with `slidev export`. Set
  * ARTICLE to measure your own Markdown file.
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { basename, dirname, join, resolve } from 'node:path'
-import process from 'node:process'
+import { readFile, writeFile } from 'node:fs/promises'
+import { basename, dirname, join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { ensureChromium } from '../src/build/chromium.ts'
 import { compileArticle } from '../src/build/deck/compile.ts'
 import { readPdfText } from '../src/build/pdf/read-pdf.ts'
-import { withTemporaryFolder } from '../src/build/temporary-folder.ts'
 import { projectRoot, resolveProjectPath } from '../src/paths.ts'
 import { slidevBin } from '../src/slidev/node/slidev-process.ts'
+import { ARTICLES, compareCommands, podiumBin, reportTimings, runRows } from './compare-commands.ts'
 
 const MARP_VERSION = '4.5.1'
 const MAX_MARP_RATIO = 1.5
 const MAX_SLIDEV_RATIO = 0.6
+const WARM_RUNS = 5
 
-const article = resolve(process.env.ARTICLE ?? resolveProjectPath('src/editor/example/sky.en.md'))
-const podiumBin = resolveProjectPath('bin/podium.js')
 const chromium = await ensureChromium()
-
-interface Tool {
-  name: string
-  /** Node's arguments. The output path is appended. */
-  args: string[]
-  /** The PDF's name, if the output is a folder. */
-  file?: string
-}
+const common = { cwd: projectRoot, env: { PODIUM_CHROMIUM: chromium } }
 
 /** Marp takes 140 MB, so it is installed on first use instead of as a dev dependency. */
 function installMarp(): string {
@@ -53,52 +43,44 @@ async function writeMarpDeck(entry: string): Promise<string> {
   return path
 }
 
-/** Exports once, and returns the seconds it took. The caches in `folder` are empty on a tool's first run. */
-async function measureExport({ name, args }: Tool, folder: string): Promise<number> {
-  const caches = { PODIUM_CACHE: join(folder, `${name}-cache`), TMPDIR: join(folder, `${name}-tmp`) }
-  await Promise.all(Object.values(caches).map(path => mkdir(path, { recursive: true })))
-  const out = join(folder, `${name}.pdf`)
-  await rm(out, { force: true, recursive: true })
-  const env = { ...process.env, ...caches, NODE_COMPILE_CACHE: undefined, PODIUM_CHROMIUM: chromium }
-  const start = performance.now()
-  const { status, stderr } = spawnSync(process.execPath, [...args, out], { cwd: projectRoot, env, encoding: 'utf8' })
-  if (status !== 0) throw new Error(`${name} failed:\n${stderr}`)
-  return (performance.now() - start) / 1000
+/** Both tools must have printed the same slides. */
+async function countPages(ours: string, theirs: string): Promise<number> {
+  const count = async (path: string) => (await readPdfText(await readFile(path))).length
+  const [pages, peerPages] = [await count(ours), await count(theirs)]
+  if (pages !== peerPages) console.warn(`Podium printed ${pages} pages, and its peer ${peerPages}`)
+  return pages
 }
 
-const getMedian = (times: number[]) => times.toSorted((a, b) => a - b)[times.length >> 1]!
-
-/** Alternates between Podium and its peer, so that a change in the machine's load affects both. */
-async function compare(tools: [Tool, Tool], warmRuns: number, limit: number, folder: string): Promise<void> {
-  const times: number[][] = [[], []]
-  for (let run = 0; run <= warmRuns; run++) {
-    for (const [index, tool] of tools.entries()) times[index]!.push(await measureExport(tool, folder))
-  }
-  const format = (seconds: number[]) =>
-    `${tools.map(({ name }, index) => `${name} ${seconds[index]!.toFixed(1)} s`).join(', ')}, ` +
-    `ratio ${(seconds[0]! / seconds[1]!).toFixed(2)}`
-  const warm = times.map(([, ...rest]) => getMedian(rest))
-  for (const { name, file = '' } of tools)
-    console.log(`${name}: ${(await readPdfText(await readFile(join(folder, `${name}.pdf`, file)))).length} pages`)
-  console.log(`cold: ${format(times.map(([first]) => first!))}`)
-  console.log(`warm, median of ${warmRuns}: ${format(warm)} (limit ${limit})`)
-  if (warm[0]! > limit * warm[1]!) {
-    console.error('Over the limit')
-    process.exitCode = 1
-  }
-}
-
-await withTemporaryFolder(tmpdir(), async folder => {
-  console.log(basename(article))
+async function measureArticle(article: string, row: string, folder: string): Promise<void> {
   const { entry } = await compileArticle(article, { outDir: join(folder, 'deck') })
   const marpArgs = ['--pdf', '--html', '--allow-local-files', '--no-stdin', '--browser-path', chromium, '-o']
-  const marp = { name: 'Marp', args: [installMarp(), await writeMarpDeck(entry), ...marpArgs] }
-  await compare([{ name: 'Podium', args: [podiumBin, 'export', article, '-o'] }, marp], 7, MAX_MARP_RATIO, folder)
-})
+  const podium = { ...common, args: [podiumBin, 'export', article, '-o'], out: join(folder, 'podium.pdf') }
+  const marp = {
+    ...common,
+    args: [installMarp(), await writeMarpDeck(entry), ...marpArgs],
+    out: join(folder, 'marp.pdf'),
+  }
+  const timings = await compareCommands(podium, marp, WARM_RUNS)
+  const hasDiagrams = (await readFile(entry, 'utf8')).includes('<Diagram ')
+  reportTimings(timings, {
+    measure: `Export \`${basename(article)}\` (${await countPages(podium.out, marp.out)} pages)`,
+    peer: `Marp CLI ${MARP_VERSION}${hasDiagrams ? ", which doesn't draw Mermaid" : ''}`,
+    benchmark: `export:${row}`,
+    limit: MAX_MARP_RATIO,
+  })
+}
 
-await withTemporaryFolder(tmpdir(), async folder => {
-  console.log('\nThe talk, in English')
-  const podium = { name: 'Podium', args: [podiumBin, 'export', '--lang', 'en', '-o'], file: 'slides.en.pdf' }
-  const slidev = { name: 'Slidev', args: [slidevBin, 'export', 'slides.md', '--output'] }
-  await compare([podium, slidev], 3, MAX_SLIDEV_RATIO, folder)
-})
+/** One warm run is enough for an export this long. */
+async function measureTalk(folder: string): Promise<void> {
+  const podium = { ...common, args: [podiumBin, 'export', '--lang', 'en', '-o'], out: join(folder, 'podium') }
+  const slidev = { ...common, args: [slidevBin, 'export', 'slides.md', '--output'], out: join(folder, 'slidev.pdf') }
+  const timings = await compareCommands(podium, slidev, 1)
+  reportTimings(timings, {
+    measure: `Export the talk in English (${await countPages(join(podium.out, 'slides.en.pdf'), slidev.out)} pages)`,
+    peer: '`slidev export`',
+    benchmark: 'export:talk',
+    limit: MAX_SLIDEV_RATIO,
+  })
+}
+
+await runRows(ARTICLES, measureArticle, { talk: measureTalk })

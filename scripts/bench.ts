@@ -5,20 +5,24 @@ import process from 'node:process'
 import { parseCommandLine, projectRoot, runAndReport } from '../src/build/run-command.ts'
 import { UserError } from '../src/errors.ts'
 
-const usage = `Usage: npm run bench [-- NAME...]
+const usage = `Usage: npm run bench [-- NAME[:ROW]...]
 Run the size and speed benchmarks against comparable tools. Fails if a limit is exceeded.
-  NAME  Run only the benchmarks whose names contain NAME, such as compiler, scheduler, site`
+  NAME  Run only the benchmarks whose names contain NAME, such as compiler, scheduler, site
+  ROW   Run only this row of export (prose, math, diagrams, example, talk) or build (prose, example)`
 
 /** Runs bench/*.bench.ts in sequence, optionally filtered by name. */
 await runAndReport(async () => {
   const { positionals } = parseCommandLine(usage, {})
   const files = (await readdir(join(projectRoot, 'bench'))).filter(name => name.endsWith('.bench.ts')).sort()
-  const selected = files.filter(name => positionals.length === 0 || positionals.some(word => name.includes(word)))
+  const filters = positionals.map(word => word.split(':') as [string, string?])
+  const getFilters = (name: string) => filters.filter(([word]) => name.includes(word))
+  const selected = files.filter(name => filters.length === 0 || getFilters(name).length > 0)
   if (selected.length === 0)
     throw new UserError(`no benchmark matches ${positionals.join(' or ')}. Available benchmarks: ${files.join(', ')}`)
   for (const name of selected) {
     console.log(`\n── ${name}`)
-    const child = spawn(process.execPath, [join('bench', name)], { cwd: projectRoot, stdio: 'inherit' })
+    const rows = getFilters(name).flatMap(([, row]) => row ?? [])
+    const child = spawn(process.execPath, [join('bench', name), ...rows], { cwd: projectRoot, stdio: 'inherit' })
     const code = await new Promise<number | null>((end, reject) => child.on('error', reject).on('close', end))
     if (code !== 0) throw new UserError(`${name} failed`)
   }

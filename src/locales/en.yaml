@@ -508,6 +508,18 @@ interactive:
   did-start: 'Started: {name}'
   did-cut: 'Disconnected: {name}. Its pods keep running. “heal {name}” reconnects it.'
   did-heal: 'Reconnected: {name}'
+  terminal: Terminal
+  output: Output
+  cluster: Cluster
+  objects: Objects
+  hints: Hints
+  panes: Panes
+  playground-intro: Run kubectl commands, click an object to edit it, or stop a component. You can rewind any mistake.
+  to-exercises: All exercises
+  inspect: Inspect {name}
+  state-on: '{name}: running'
+  state-off: '{name}: stopped'
+  state-cut: '{name}: disconnected from the API server'
   enter: Enter
   manifest: Paste the manifest here, then Enter
   collapse: Collapse the output
@@ -560,8 +572,6 @@ loading:
   cluster: The cluster is starting…
 exercises:
   practise: Kubernetes exercises
-  what: '{count} exercises, about an hour. The cluster is simulated, so you can rewind any mistake.'
-  count: '{count} exercises'
   first: First exercise
   here: '{done} of {count} solved. Up next:'
   start: Start
@@ -571,8 +581,6 @@ exercises:
   own: 'Keep experimenting: stop a component, disconnect a node or scale a Deployment.'
   free: Open the playground
   sheet: Printable worksheet
-  home: Home
-  slides: Slides
   reset: Reset progress
   confirm-reset: Reset your progress and discard your saved work on all exercises?
   restart: Restart
@@ -587,12 +595,19 @@ exercises:
   unmet: Not done
   control-plane-stopped: The whole control plane is running
   unstable: The result lasts (it is about to change)
-  objects: Objects ({count})
   solved: 'Solved: {title}'
   again: Replay
-  next: Next
-  next-task: 'Next: {title}'
-  close: Back to the command line
+  what: '{count, plural, one {# exercise} other {# exercises}} on a simulated cluster, where you can rewind any mistake.'
+  place-label: '{nth} of {count}: list all exercises'
+  hint-label: Hint {nth}.
+  show-hint: '{count, plural, one {Show the hint} other {Show hint {nth} of {count}}}'
+  lesson: 'Lesson:'
+  to-lesson: Back to the lesson
+  next-exercise: Next exercise
+  next-unit: 'Next: {title}'
+  results: Copy my results
+  uninspected: Inspect an object to see its state here.
+  no-objects: No objects match.
   scan: Scan a QR code or open {address}. You don’t need to install anything or sign up.
   who: Which components were involved?
   try: Scan to try it

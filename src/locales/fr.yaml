@@ -508,6 +508,18 @@ interactive:
   did-start: 'Démarré : {name}'
   did-cut: 'Déconnecté : {name}. Ses pods continuent. « heal {name} » le reconnecte.'
   did-heal: 'Reconnecté : {name}'
+  terminal: Terminal
+  output: Sortie
+  cluster: Cluster
+  objects: Objets
+  hints: Indices
+  panes: Volets
+  playground-intro: Lancez des commandes kubectl, cliquez sur un objet pour le modifier ou arrêtez un composant. Vous pouvez revenir sur toute erreur.
+  to-exercises: Tous les exercices
+  inspect: Inspecter {name}
+  state-on: '{name} : en marche'
+  state-off: '{name} : à l’arrêt'
+  state-cut: '{name} : déconnecté du serveur d’API'
   enter: Entrée
   manifest: Collez le manifeste ici, puis Entrée
   collapse: Replier la sortie
@@ -558,8 +570,6 @@ interactive:
   expects-memory: « {value} » n’est pas une quantité de mémoire. Écrivez 512Mi ou 2Gi.
 exercises:
   practise: Exercices Kubernetes
-  what: '{count} exercices, environ une heure. Le cluster est simulé : vous pouvez revenir sur toute erreur.'
-  count: '{count} exercices'
   first: Premier exercice
   here: 'Progression : {done} sur {count}. À suivre :'
   start: Commencer
@@ -569,8 +579,6 @@ exercises:
   own: 'Continuez à expérimenter : arrêtez un composant, isolez un nœud ou ajoutez des réplicas.'
   free: Ouvrir le bac à sable
   sheet: Fiche à imprimer
-  home: Accueil
-  slides: Diapositives
   reset: Réinitialiser la progression
   confirm-reset: Réinitialiser votre progression et effacer votre travail sur tous les exercices ?
   restart: Recommencer
@@ -585,12 +593,19 @@ exercises:
   unmet: Non atteint
   control-plane-stopped: Tout le plan de contrôle est en marche
   unstable: Le résultat est durable (il va bientôt changer)
-  objects: Objets ({count})
   solved: 'Résolu : {title}'
   again: Revoir
-  next: Suivant
-  next-task: 'Suivant : {title}'
-  close: Retour à la ligne de commande
+  what: '{count, plural, one {# exercice} other {# exercices}} sur un cluster simulé, où vous pouvez revenir sur toute erreur.'
+  place-label: '{nth} sur {count} : voir tous les exercices'
+  hint-label: Indice {nth}.
+  show-hint: '{count, plural, one {Voir l’indice} other {Voir l’indice {nth} sur {count}}}'
+  lesson: 'Leçon :'
+  to-lesson: Retour à la leçon
+  next-exercise: Exercice suivant
+  next-unit: 'Suite : {title}'
+  results: Copier mes résultats
+  uninspected: Inspectez un objet pour voir son état ici.
+  no-objects: Aucun objet ne correspond.
   scan: Scannez un QR code ou ouvrez {address}. Sans installation ni compte.
   who: Quels composants sont intervenus ?
   try: Scannez pour essayer

@@ -80,6 +80,8 @@ describe.each([webkit, firefox])('the site in $name', ({ name, missing, launch }
     await tab.goto(`${server.url}play/en.html#task/nobody-home`)
     await poll(readText, '.live-cluster[data-ready]').toContain('scheduler')
     await evaluate(() => document.body.dispatchEvent(new PointerEvent('pointerdown', { bubbles: true })))
+    await click('button[aria-label="Inspect scheduler"]')
+    await poll(readText, '.workspace-finding').toBe('scheduler: stopped')
     await click('button[aria-label="Start scheduler again"]')
     await poll(readText, 'h1').toContain('Solved')
   })

@@ -12,8 +12,11 @@ export async function openExercise(page: Page, { id, title }: Pick<Exercise, 'id
   await page.locator('.live-cluster[data-ready]').waitFor()
 }
 
-/** Runs the cluster's clock ten times faster. */
-export const speedUp = (page: Page) => page.getByRole('button', { name: /10×/ }).click()
+/** Runs the cluster's clock ten times faster. On a phone, its controls are in the Cluster tab. */
+export async function speedUp(page: Page): Promise<void> {
+  await page.getByRole('tab', { name: 'Cluster' }).click()
+  await page.getByRole('button', { name: /10×/ }).click()
+}
 
 /** Reads the cluster's time from the page, in seconds. */
 async function readClock(page: Page): Promise<number> {
@@ -24,9 +27,6 @@ async function readClock(page: Page): Promise<number> {
 /** Enters commands, and waits three seconds of cluster time after each. */
 export async function runCommands(page: Page, lines: readonly string[]): Promise<void> {
   for (const line of lines) {
-    // On a phone, the success message or a long output covers the command line.
-    const back = page.getByRole('button', { name: 'Back to the command line' })
-    if (await back.isVisible()) await back.click()
     await page.getByRole('textbox', { name: 'Command line' }).fill(line)
     await page.getByRole('textbox', { name: 'Command line' }).press('Enter')
     const now = await readClock(page)

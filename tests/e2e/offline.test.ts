@@ -174,7 +174,7 @@ it('runs an exercise offline after a visit to the exercise list only', async () 
     },
     async page => {
       await page.reload()
-      await page.getByRole('link', { name: 'Start', exact: true }).click()
+      await page.getByRole('link', { name: 'Start a pod' }).click()
       await page.locator('.live-cluster[data-ready]').waitFor()
       await runCommands(page, ['kubectl run hello --image=nginx'])
       await waitForSolved(page, { title: 'Start a pod' })

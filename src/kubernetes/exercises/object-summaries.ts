@@ -106,17 +106,19 @@ export function summarizeObjects(
   cluster: Simulation,
   show: readonly string[] = [],
   shortNames: ShortNames = new Map(),
+  isInspected: (kind: string, name: string) => boolean = () => true,
 ): ObjectSummary[] {
   const letters = new Map([...shortNames].flatMap(([short, name]) => (/^[A-Z]+$/.test(short) ? [[name, short]] : [])))
   return [...new Set(show.flatMap(line => findShownObjects(cluster, line)))].map(object => {
     const { kind = '', metadata } = object
-    const fields = SUMMARIZERS[kind]?.(object, cluster) ?? { labels: formatLabels(object, 'metadata.labels') }
-    const letter = kind === 'Pod' ? letters.get(metadata.name) : undefined
-    return {
-      kind,
-      name: metadata.name,
-      ...(letter && { letter }),
-      fields: Object.entries(fields).filter(([, value]) => value),
+    const { name, namespace = 'default' } = metadata
+    const letter = kind === 'Pod' ? letters.get(name) : undefined
+    const heading = { kind, name, ...(letter && { letter }) }
+    if (!isInspected(kind, name)) {
+      const scope = namespace === 'default' ? '' : ` -n ${namespace}`
+      return { ...heading, fields: [], inspectCommand: `kubectl describe ${kind.toLowerCase()} ${name}${scope}` }
     }
+    const fields = SUMMARIZERS[kind]?.(object, cluster) ?? { labels: formatLabels(object, 'metadata.labels') }
+    return { ...heading, fields: Object.entries(fields).filter(([, value]) => value) }
   })
 }

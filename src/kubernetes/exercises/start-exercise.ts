@@ -3,16 +3,20 @@ import type { Simulation } from '#cluster/simulation'
 import type { ShortNames } from '../live/short-names.ts'
 import type { SceneFrame } from '../scenes/frame.ts'
 import type { ExerciseSetup } from './headless.ts'
+import type { Inspection } from './inspection.ts'
 import type { Exercise, ExerciseStatus } from './types.ts'
 import { createInitialFrame } from '../live/open-link.ts'
 import { findCardObjects, getCardId } from '../scenes/object-cards.ts'
 import { createGrader } from './grader.ts'
 import { setUpExercise } from './headless.ts'
+import { createInspection } from './inspection.ts'
 import { summarizeObjects } from './object-summaries.ts'
 
 export interface StartedExercise {
   cluster: Simulation
   frame: SceneFrame
+  /** Only if causes are hidden. */
+  inspection?: Inspection
   getStatus: (cluster: Simulation, shortNames: ShortNames) => ExerciseStatus
 }
 
@@ -23,11 +27,15 @@ const SUPPORTING_PATTERNS = ['Service/*', 'ConfigMap/*']
 
 /**
  * Starts an exercise on a copy of the cluster.
+ * @param exercise the exercise
+ * @param from the cluster before the setup
+ * @param hidesCauses whether a diagnostic exercise shows only what the learner has inspected
  * @throws if its setup fails or a condition is invalid
  */
 export async function startExercise(
-  exercise: ExerciseSetup & Pick<Exercise, 'solved' | 'stableSeconds' | 'show'>,
+  exercise: ExerciseSetup & Pick<Exercise, 'solved' | 'stableSeconds' | 'show' | 'diagnostic'>,
   from: Simulation,
+  hidesCauses = false,
 ): Promise<StartedExercise> {
   const { cluster } = await setUpExercise(exercise, from)
   const grade = createGrader(exercise)
@@ -40,9 +48,16 @@ export async function startExercise(
     ),
     ...findCardObjects(cluster, SUPPORTING_PATTERNS).filter(object => !before.has(getCardId(object))),
   ].map(getCardId)
+  const { diagnostic = exercise.begin.length > 0 } = exercise
+  const inspection = hidesCauses && diagnostic ? createInspection() : undefined
   return {
     cluster,
+    ...(inspection && { inspection }),
     frame: createInitialFrame(cluster, { cards, actors: ['kubectl', 'kube-controller-manager', 'kube-scheduler'] }),
-    getStatus: (now, shortNames) => ({ ...grade(now), objects: summarizeObjects(now, exercise.show, shortNames) }),
+    getStatus: (now, shortNames) => ({
+      ...grade(now),
+      objects: summarizeObjects(now, exercise.show, shortNames, inspection?.hasObject),
+      ...(inspection && { inspected: inspection.list() }),
+    }),
   }
 }

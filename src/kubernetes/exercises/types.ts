@@ -16,8 +16,12 @@ export interface ObjectSummary {
   letter?: string
   /** Named as in kubectl's output, and therefore not translated. */
   fields: readonly (readonly [name: string, value: string])[]
+  /** Replaces the fields until the learner has inspected the object. */
+  inspectCommand?: string
 }
 
 export interface ExerciseStatus extends Grade {
   objects: readonly ObjectSummary[]
+  /** What the learner has inspected, if the exercise hides causes. */
+  inspected?: readonly string[]
 }

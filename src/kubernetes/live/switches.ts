@@ -15,7 +15,8 @@ export interface ComponentSwitch {
   /** For example `node-2` or `scheduler`. */
   id: string
   isNode: boolean
-  state: 'on' | 'off' | 'cut'
+  /** `unknown`: in a diagnostic exercise, the learner hasn't inspected it. */
+  state: 'on' | 'off' | 'cut' | 'unknown'
 }
 
 /** Actor names by switch ID. All controllers share one switch. */

@@ -1,7 +1,7 @@
 import type { Site } from '../../build/site/site.ts'
 import type { ExercisesByLanguage } from '../vite/exercises.ts'
 import { copyCachedBuild } from '../../build/cached-build.ts'
-import { getDeckFolder } from '../../build/site/site.ts'
+import { getHomePath } from '../../build/site/site.ts'
 import { hashContent } from '../../cache.ts'
 import { knownLanguage } from '../../locales/translate.ts'
 import { listSceneNames } from '../scenes/find-scene-files.ts'
@@ -9,18 +9,14 @@ import { simulateChapter } from '../vite/simulate-scene.ts'
 import { buildPlayground } from './playground-page.ts'
 
 /** The playground doesn't depend on the articles' text, so its build is cached. */
-export async function copyPlayground(
-  { decks, address }: Site,
-  exercises: ExercisesByLanguage,
-  out: string,
-): Promise<void> {
-  const deckFolders = decks.map(deck => [deck.language, getDeckFolder(deck, { decks })] as const)
-  const options = [knownLanguage(decks[0]!.language), address, exercises, deckFolders] as const
+export async function copyPlayground(site: Site, exercises: ExercisesByLanguage, out: string): Promise<void> {
+  const defaultLanguage = knownLanguage(site.decks[0]!.language)
+  const options = { defaultLanguage, url: site.address, home: getHomePath(site), exercises }
   // A user's scene may import any file, and the decks expect the playground to have its current cluster states.
   const scenes: string[] = []
   for (const name of listSceneNames()) scenes.push(hashContent(JSON.stringify((await simulateChapter(name)).value)))
   await copyCachedBuild(
-    { name: 'playground', inputs: [options, scenes], build: folder => buildPlayground(folder, ...options) },
+    { name: 'playground', inputs: [options, scenes], build: folder => buildPlayground(folder, options) },
     out,
   )
 }

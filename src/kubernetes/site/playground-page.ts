@@ -9,10 +9,11 @@ import { buildForProduction } from '../../build/production-build.ts'
 import { writeServiceWorker } from '../../build/site/generate-service-worker.ts'
 import { writePreviewImage } from '../../build/site/link-preview-images.ts'
 import { createPageConfig } from '../../build/site/page-config.ts'
+import { renderSiteHeader } from '../../build/site/render-site-header.ts'
 import { getLocalizedPageName, PLAYGROUND_FOLDER } from '../../build/site/site-paths.ts'
 import { renderInlineCode } from '../../components/inline-code.ts'
 import { readMessages } from '../../locales/read.ts'
-import { knownLanguage, languages, translator } from '../../locales/translate.ts'
+import { languages, translator } from '../../locales/translate.ts'
 import { LICENSES_FILE } from '../../slidev/node/strip-unused-client.ts'
 import { createYamlMessagesPlugin } from '../../slidev/node/yaml-messages-plugin.ts'
 import { DEFAULT_CHECKPOINT } from '../scenes/default-checkpoint.ts'
@@ -33,36 +34,34 @@ function renderNoscriptExercises(tasks: readonly PageExercise[]): string {
   return `<noscript><main><ol>${all.join('\n')}</ol></main></noscript>`
 }
 
-/** Tells the exercise list where the start page and the slides are. A site with one deck has no start page. */
-function renderSiteLinks(
-  language: Language,
-  deckFolders: readonly (readonly [language: string, folder: string])[],
-): string {
-  const folder = (deckFolders.find(([tag]) => knownLanguage(tag) === language) ?? deckFolders[0])?.[1]
-  const links = folder ? { home: '../', slides: `../${folder}` } : { slides: '../' }
-  return Object.entries(links)
-    .map(([name, href]) => `<meta name="podium-${name}" content="${escapeHtml(href)}">\n`)
-    .join('')
+export interface PlaygroundOptions {
+  /** The language of the link preview for `play/` itself. */
+  defaultLanguage: Language
+  /** The site's public URL, if known. */
+  url: string | undefined
+  /** The home page, relative to the site's root. */
+  home: string
+  exercises: ExercisesByLanguage
 }
 
-function localizePage(
-  html: string,
-  language: Language,
-  url: string,
-  tasks: ExercisesByLanguage,
-  deckFolders: readonly (readonly [language: string, folder: string])[],
-): string {
+function localizePage(html: string, language: Language, { url, home, exercises }: PlaygroundOptions): string {
+  const pageUrl = url === undefined ? './' : `${url}${PLAYGROUND_FOLDER}/`
+  const header = renderSiteHeader({ view: 'exercises', language, root: '../', home })
   const translate = translator(language, readMessages(language))
   const title = translate({ key: 'start.cluster-title' })
   return html
     .replace(/<html lang="[^"]*"/, `<html lang="${language}"`)
-    .replace('</head>', end => `${renderSiteLinks(language, deckFolders)}${end}`)
-    .replace('<div id="page"></div>', page => `${page}\n${renderNoscriptExercises(tasks[language] ?? [])}`)
+    .replace("default-src 'self';", policy => `${policy} script-src 'self' ${header.scriptHash};`)
+    .replace('</title>', end => `${end}\n${header.head}`)
+    .replace(
+      '<div id="page"></div>',
+      page => `${header.body}\n${page}\n${renderNoscriptExercises(exercises[language] ?? [])}`,
+    )
     .replace(/<title>[^<]*<\/title>/, () => {
       const metaTags = renderMetaTags({
         title,
         description: translate({ key: 'start.cluster-what' }),
-        image: `${url}${getPlaygroundImageName(language)}`,
+        image: `${pageUrl}${getPlaygroundImageName(language)}`,
       })
       return `<title>${title}</title>\n${metaTags}`
     })
@@ -76,21 +75,8 @@ async function findExerciseFiles(output: Rolldown.RolldownOutput['output']): Pro
   return [...workers, getCheckpointFileName(clusters[Number(step)]!)]
 }
 
-/**
- * Builds the cluster playground into `play/`.
- * @param out the site's folder
- * @param defaultLanguage the language of the link preview for `play/` itself
- * @param url the site's public URL, if known
- * @param tasks the site's exercises
- * @param deckFolders the decks' folders, named by language, unless the only deck is at the root
- */
-export async function buildPlayground(
-  out: string,
-  defaultLanguage: Language,
-  url?: string,
-  tasks: ExercisesByLanguage = {},
-  deckFolders: readonly (readonly [language: string, folder: string])[] = [],
-): Promise<void> {
+/** Builds the cluster playground into `play/` in the site's folder. */
+export async function buildPlayground(out: string, playground: PlaygroundOptions): Promise<void> {
   const folder = join(out, PLAYGROUND_FOLDER)
   const {
     build: options,
@@ -99,7 +85,7 @@ export async function buildPlayground(
   } = createPageConfig('src/kubernetes/live/ui/page', [
     createYamlMessagesPlugin(),
     createLiveScenesPlugin({ playgroundUrl: './' }),
-    createExercisesPlugin(tasks),
+    createExercisesPlugin(playground.exercises),
   ])
   const { output } = (await buildForProduction({
     ...config,
@@ -107,17 +93,10 @@ export async function buildPlayground(
     build: { ...options, license: { fileName: LICENSES_FILE }, outDir: folder, emptyOutDir: true },
   })) as Rolldown.RolldownOutput
   const html = await readFile(join(folder, 'index.html'), 'utf8')
-  const pageUrl = url === undefined ? './' : `${url}${PLAYGROUND_FOLDER}/`
-  await writeFile(join(folder, 'index.html'), localizePage(html, defaultLanguage, pageUrl, tasks, deckFolders))
-  await Promise.all(
-    languages.map(language =>
-      writeFile(
-        join(folder, getLocalizedPageName(language)),
-        localizePage(html, language, pageUrl, tasks, deckFolders),
-      ),
-    ),
-  )
-  await writeServiceWorker(folder, { precache: await findExerciseFiles(output) })
+  await writeFile(join(folder, 'index.html'), localizePage(html, playground.defaultLanguage, playground))
+  for (const language of languages)
+    await writeFile(join(folder, getLocalizedPageName(language)), localizePage(html, language, playground))
+  await writeServiceWorker(folder, { precache: await findExerciseFiles(output), root: '../' })
   for (const language of languages) {
     await writePreviewImage(folder, {
       path: getLocalizedPageName(language),

@@ -37,8 +37,7 @@ export function createExercisesPlugin(siteExercises: ExercisesByLanguage = {}): 
         const language = id.slice(prefix.length + 2)
         return language
           ? `export default ${JSON.stringify(getPublicExercises(language))}`
-          : `export const count = ${getPublicExercises('en').filter(({ isUnlisted }) => !isUnlisted).length}
-export const tasks = { ${languages.map(code => `'${code}': () => import('${prefix}/${code}')`).join(', ')} }`
+          : `export const tasks = { ${languages.map(code => `'${code}': () => import('${prefix}/${code}')`).join(', ')} }`
       },
     },
   }

@@ -35,6 +35,8 @@ export interface Exercise extends ExerciseText {
   stableSeconds?: number
   /** The objects to list beside the cluster, such as `service/shop` or `pods -l app=shop`. */
   show?: readonly string[]
+  /** Hides the cause until the learner inspects it. By default, an exercise with `begin` is diagnostic. */
+  diagnostic?: boolean
   /** A command or file that one click inserts into the terminal. */
   gives: string
   /** A sample solution, which `podium exercises` runs. */
@@ -69,13 +71,14 @@ const FIELD_TYPES = {
   checklist: 'lines',
   stableSeconds: 'number',
   show: 'lines',
+  diagnostic: 'boolean',
   gives: 'text',
   hints: 'lines',
   notice: 'text',
   why: 'text',
   solution: 'lines',
   read: 'lines',
-} as const satisfies Record<keyof Exercise, 'text' | 'lines' | 'number'>
+} as const satisfies Record<keyof Exercise, 'text' | 'lines' | 'number' | 'boolean'>
 
 const FIELD_NAMES = Object.keys(FIELD_TYPES)
 function isScalar(value: unknown): value is string | number | boolean {
@@ -95,6 +98,7 @@ function validateField(name: keyof Exercise, value: unknown): { value: unknown }
       ? { value }
       : `${name} must be a number of seconds, such as ${name}: 20`
   }
+  if (FIELD_TYPES[name] === 'boolean') return typeof value === 'boolean' ? { value } : `${name} must be true or false`
   if (FIELD_TYPES[name] === 'text') {
     return isScalar(value) ? { value: String(value).trim() } : `${name} must be a string. Quote it if it contains ": "`
   }

@@ -5,7 +5,7 @@ import type { PageExercise } from './page-exercise.ts'
 import { computed } from 'vue'
 import TextWithCode from './TextWithCode.vue'
 
-/** The parts of the goal, ticked as the cluster meets them. */
+/** The parts of the goal, ticked as the cluster meets them. It isn't a `<ul>`, to which a slide would add markers. */
 const props = defineProps<{ task: PageExercise; grade?: Grade; t: FormatExerciseMessage }>()
 
 const items = computed(() => {
@@ -20,39 +20,35 @@ const items = computed(() => {
 </script>
 
 <template>
-  <ul class="exercise-checklist" :aria-label="t('checklist')" aria-live="polite">
-    <li v-for="({ label, isMet }, index) of items" :key="index" :class="{ met: isMet }" aria-atomic="true">
+  <div role="list" class="exercise-checklist" :aria-label="t('checklist')" aria-live="polite">
+    <div
+      v-for="({ label, isMet }, index) of items"
+      :key="index"
+      role="listitem"
+      :class="{ met: isMet }"
+      aria-atomic="true"
+    >
       <svg viewBox="0 0 18 18" role="img" :aria-label="t(isMet ? 'met' : 'unmet')">
         <rect x="1" y="1" width="16" height="16" rx="3" />
         <path v-if="isMet" d="M5 9.5l2.8 2.8L13 6.5" />
       </svg>
       <span><TextWithCode :text="label" /></span>
-    </li>
-  </ul>
+    </div>
+  </div>
 </template>
 
 <style scoped>
-ul {
+.exercise-checklist {
   display: flex;
   flex-wrap: wrap;
   gap: 2px 20px;
-  margin: 0;
-  padding: 0;
   font: 400 16px/22px var(--font-sans);
-  list-style: none;
 }
 
-.exercise-checklist li {
+.exercise-checklist > div {
   display: flex;
   gap: 7px;
-  margin: 0;
-  padding: 0;
-  font: inherit;
   overflow-wrap: anywhere;
-}
-
-.exercise-checklist li::before {
-  content: none;
 }
 
 svg {

@@ -2,157 +2,129 @@
 import type { Language } from '../../../locales/translate.ts'
 import type { FormatExerciseMessage } from './i18n.ts'
 import type { PageExercise } from './page-exercise.ts'
-import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue'
-import LiveCluster from '../../live/ui/LiveCluster.vue'
-import PortraitOverlay from '../../live/ui/PortraitOverlay.vue'
-import { useViewportFit } from '../../live/ui/useViewportFit.ts'
-import { DEFAULT_CHECKPOINT } from '../../scenes/default-checkpoint.ts'
+import type { SiteExercises } from './useSiteExercises.ts'
+import { computed, useTemplateRef, watch } from 'vue'
+import ClusterWorkspace from '../../live/ui/page/ClusterWorkspace.vue'
+import { useWorkspaceLayout } from '../../live/ui/page/useWorkspaceLayout.ts'
+import { recordCommand } from './exercise-progress.ts'
+import ExerciseChecklist from './ExerciseChecklist.vue'
 import ExerciseExplanation from './ExerciseExplanation.vue'
-import ExerciseHeader from './ExerciseHeader.vue'
+import ExerciseHints from './ExerciseHints.vue'
 import ExerciseObjects from './ExerciseObjects.vue'
-import { solvedIds } from './progress.ts'
+import SolvedIcon from './SolvedIcon.vue'
+import TextWithCode from './TextWithCode.vue'
 import { useExercise } from './useExercise.ts'
+import { useExerciseLinks } from './useExerciseLinks.ts'
 
-/** An exercise and its cluster. The layout is chosen once, when the exercise starts. */
-const props = defineProps<{
-  tasks: readonly PageExercise[]
-  nth: number
-  language: Language
-  isTall: boolean
-  t: FormatExerciseMessage
-}>()
-const emit = defineEmits<{ next: []; restart: [] }>()
+/** An exercise and its cluster. Once it is solved, the explanation replaces the goal and the hints. */
+const props = defineProps<{ task: PageExercise; site: SiteExercises; language: Language; t: FormatExerciseMessage }>()
+const emit = defineEmits<{ restart: [] }>()
 
-const task = props.tasks[props.nth]!
-const renderOptions = { language: props.language, isTall: props.isTall }
-const live = useTemplateRef('live')
-const exercise = useExercise(task, renderOptions, live, () => emit('next'))
-const { cluster, begun, problem, status, isSolved, hint, nextHint, put, watchAgain, onEnter } = exercise
+const { task, t } = props
+const { position, lesson, next } = useExerciseLinks(task, props.site, t)
+const workspace = useTemplateRef('workspace')
+const options = { language: props.language, isTall: useWorkspaceLayout().isTall.value, hidesCauses: true }
+const exercise = useExercise(task, options, workspace, () => location.assign(next.value.url))
+const { cluster, problem, status, isSolved, hint, nextHint, put, watchAgain, onEnter } = exercise
 exercise.persistWork()
-const done = computed(() => props.tasks.map(({ id }) => solvedIds.value.includes(id)))
-const next = computed(() => {
-  const after = [...props.tasks.slice(props.nth + 1), ...props.tasks.slice(0, props.nth)]
-  return after.find(({ id }) => !solvedIds.value.includes(id))
-})
 
-const head = useTemplateRef('head')
-const headerHeight = ref(120)
-/** Below this, the cluster's labels are too small to read. */
-const MIN_ZOOM = 0.8
-/** In px, including the gap. In a narrower window, the objects are listed below the cluster. */
-const SIDEBAR_WIDTH = 320
-const wideWindow = matchMedia('(min-width: 1180px)')
-const hasSidebar = ref(Boolean(task.show) && wideWindow.matches)
-const updateSidebar = () => (hasSidebar.value = Boolean(task.show) && wideWindow.matches)
-wideWindow.addEventListener('change', updateSidebar)
-onUnmounted(() => wideWindow.removeEventListener('change', updateSidebar))
-const sidebarWidth = computed(() => (hasSidebar.value ? SIDEBAR_WIDTH : 0))
-const { zoom } = useViewportFit(headerHeight, MIN_ZOOM, sidebarWidth)
-const objects = computed(() => status.value?.objects ?? [])
-const resizeObserver = new ResizeObserver(
-  ([entry]) => (headerHeight.value = entry!.target.getBoundingClientRect().height - 10),
+watch(hint, () => workspace.value?.showHints())
+// The last hint names the cause.
+watch(
+  () => isSolved.value || (hint.value > 0 && hint.value === task.hints.length),
+  isExplained => isExplained && cluster.ask('inspect', ['*']),
+  { immediate: true },
 )
-watch(head, element => element && resizeObserver.observe(element))
-onUnmounted(() => resizeObserver.disconnect())
-// In a short window, the header may be scrolled out of view when it announces the solution.
-watch(isSolved, () => head.value?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
 
-const isFolded = ref(false)
-const headerProps = computed(() => ({
-  task,
-  nth: props.nth,
-  done: done.value,
-  isSolved: isSolved.value,
-  grade: status.value,
-  hint: hint.value,
-  isTall: props.isTall,
-  next: next.value,
-  problem: problem.value,
-  t: props.t,
-}))
+const heading = useTemplateRef('heading')
+// In a short window, the heading may be scrolled out of view when it announces the solution.
+watch(isSolved, () => heading.value?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
+
+const name = (task.title || task.goal).replaceAll('`', '')
+const title = computed(() => (isSolved.value ? t('solved', { title: name }) : name))
+/** For screen readers. Adds a full stop unless the title already ends with punctuation. */
+const announcement = computed(() =>
+  isSolved.value ? `${title.value.replace(/([^.?!])$/, '$1.')} ${task.notice.replaceAll('`', '')}` : '',
+)
 </script>
 
 <template>
-  <PortraitOverlay v-if="isTall" heading="">
-    <div class="task-sheet" :class="{ seen: isSolved && !isFolded }" @keydown.enter.capture="onEnter">
-      <ExerciseHeader v-bind="headerProps" @hint="nextHint" @put="put" @restart="emit('restart')" />
-      <ExerciseObjects v-if="task.show" :objects="objects" :is-open="false" :t="t" />
-      <LiveCluster
-        ref="live"
-        :ready="{ cluster, begun }"
-        :beginning="DEFAULT_CHECKPOINT"
-        :language="language"
-        is-alone
-        is-tall
-      />
-      <ExerciseExplanation
-        v-if="isSolved && !isFolded"
-        :task="task"
-        :has-next="next !== undefined"
-        :t="t"
-        @again="watchAgain"
-        @next="emit('next')"
-        @close="isFolded = true"
-      />
+  <ClusterWorkspace
+    ref="workspace"
+    :cluster="cluster"
+    :language="language"
+    :has-objects="task.show !== undefined"
+    :has-hints="!isSolved && !problem && Boolean(task.hints.length || task.gives || lesson)"
+    @command="recordCommand(task.id)"
+    @keydown.enter.capture="onEnter"
+  >
+    <div ref="heading" class="workspace-title" :class="{ 'while-typing': isSolved || !task.title }">
+      <h1><SolvedIcon v-if="isSolved" class="solved-icon" />{{ title }}</h1>
+      <button type="button" class="text-link task-place" @click="emit('restart')">{{ t('restart') }}</button>
+      <a v-if="position" class="text-link task-place" href="#tasks" :aria-label="t('place-label', position)">
+        {{ t('place', position) }}
+      </a>
     </div>
-  </PortraitOverlay>
-  <div v-else class="task-page" :class="{ 'with-sidebar': hasSidebar }" @keydown.enter.capture="onEnter">
-    <div ref="head" :style="{ width: `${868 * zoom}px` }">
-      <ExerciseHeader
-        v-bind="headerProps"
-        @hint="nextHint"
-        @put="put"
-        @again="watchAgain"
-        @next="emit('next')"
-        @restart="emit('restart')"
-      />
-    </div>
-    <main :style="{ zoom }">
-      <LiveCluster
-        ref="live"
-        :ready="{ cluster, begun }"
-        :beginning="DEFAULT_CHECKPOINT"
-        :language="language"
-        is-alone
-      />
-    </main>
-    <aside v-if="task.show" :style="{ width: `${hasSidebar ? SIDEBAR_WIDTH : 868 * zoom}px` }">
-      <ExerciseObjects :objects="objects" is-open :t="t" />
-    </aside>
-  </div>
+    <p class="announcement while-typing" role="status">{{ announcement }}</p>
+    <ExerciseExplanation
+      v-if="isSolved"
+      :task="task"
+      :next="next"
+      :lesson="lesson"
+      :has-results="site.contents.value?.hasProgress ?? false"
+      :t="t"
+      @put="put"
+      @again="watchAgain"
+    />
+    <p v-else-if="problem" class="story" role="alert">{{ t('broken', { why: problem }) }}</p>
+    <template v-else>
+      <p class="story while-typing">
+        <span><TextWithCode :text="`${task.story} `" /></span>
+        <b v-if="task.title"><TextWithCode :text="task.goal" /></b>
+      </p>
+      <ExerciseChecklist class="checklist" :task="task" :grade="status" :t="t" />
+    </template>
+    <template #hints>
+      <ExerciseHints :task="task" :hint="hint" :lesson="lesson" :t="t" @hint="nextHint" @put="put" />
+    </template>
+    <template #objects>
+      <ExerciseObjects v-if="status" :objects="status.objects" :t="t" @put="put" />
+    </template>
+  </ClusterWorkspace>
 </template>
 
 <style scoped>
-/* The header's height sets the zoom, and the zoom its width. Without a minimum, each would keep shrinking the other. */
-.task-page > div {
-  min-width: min(868px, 100% - 48px);
-  margin: 0 auto;
+.solved-icon {
+  width: 1em;
+  height: 1em;
+  margin-right: 8px;
+  vertical-align: -0.14em;
 }
 
-.task-page > main {
-  padding-top: 4px;
+.announcement {
+  position: fixed;
+  width: 1px;
+  height: 1px;
+  margin: 0;
+  overflow: hidden;
+  clip-path: inset(50%);
 }
 
-aside {
-  box-sizing: border-box;
-  margin: 0 auto;
-  padding-top: 12px;
+.story {
+  margin: 2px 0 6px;
+  color: var(--ink-soft);
 }
 
-.with-sidebar {
-  display: grid;
-  grid-template: 'head objects' auto 'cluster objects' 1fr / auto auto;
-  justify-content: center;
+.story b {
+  color: var(--ink);
+  font-weight: 660;
 }
 
-.with-sidebar > div {
-  min-width: 812px;
+.phone .checklist {
+  font-size: 15px;
 }
 
-.with-sidebar > aside {
-  grid-area: objects;
-  max-height: 100dvh;
-  padding: 14px 0 0 28px;
-  overflow-y: auto;
+.typing.phone .story > span {
+  display: none;
 }
 </style>

@@ -1,81 +1,64 @@
 <script setup lang="ts">
 import type { FormatExerciseMessage } from './i18n.ts'
 import type { PageExercise } from './page-exercise.ts'
+import type { Link } from './useExerciseLinks.ts'
+import { openResults } from '../../../site/page-state.ts'
 import TextWithCode from './TextWithCode.vue'
+import TextWithCommands from './TextWithCommands.vue'
 
-/** In portrait, explains a solved exercise in place of the terminal. */
-defineProps<{ task: PageExercise; hasNext: boolean; t: FormatExerciseMessage }>()
-const emit = defineEmits<{ again: []; next: []; close: [] }>()
+/** Explains a solved exercise, and leads on. */
+defineProps<{
+  task: PageExercise
+  next: Link
+  lesson?: Link | undefined
+  hasResults: boolean
+  t: FormatExerciseMessage
+}>()
+const emit = defineEmits<{ again: []; put: [text: string] }>()
 </script>
 
 <template>
-  <footer class="task-seen">
-    <button type="button" class="close" :aria-label="t('close')" :title="t('close')" @click="emit('close')">
-      <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M3 3l10 10M13 3L3 13" /></svg>
-    </button>
-    <p class="notice">
-      <TextWithCode :text="task.notice" />
-    </p>
-    <p><TextWithCode :text="task.why" /></p>
-    <div class="acts">
-      <button type="button" @click="emit('again')">
-        {{ t('again') }}
-      </button>
-      <button type="button" class="first" @click="emit('next')">
-        {{ t(hasNext ? 'next' : 'all') }}
-      </button>
+  <div class="exercise-explanation">
+    <p class="notice"><TextWithCode :text="task.notice" /></p>
+    <p><TextWithCommands :text="task.why" @put="line => emit('put', line)" /></p>
+    <div class="actions">
+      <a class="page-button primary" :href="next.url">{{ next.label }}</a>
+      <a v-if="lesson" class="page-button" :href="lesson.url">{{ t('to-lesson') }}</a>
+      <button type="button" class="page-button" @click="emit('again')">{{ t('again') }}</button>
+      <button v-if="hasResults" type="button" class="text-link" @click="openResults()">{{ t('results') }}</button>
     </div>
-  </footer>
+  </div>
 </template>
 
 <style scoped>
-.task-seen {
-  position: sticky;
-  z-index: 3;
-  bottom: 0;
-  margin: 0 -12px;
-  padding: 12px 14px 14px;
-  border-top: 1.5px solid var(--ink);
-  background: var(--paper);
-  font-size: 17px;
-  line-height: 24px;
+.exercise-explanation {
+  --button-height: 40px;
+
+  margin: 10px 0 4px;
+  padding: 12px 14px;
+  border-radius: var(--radius);
+  background: var(--raised);
 }
 
 p {
   margin: 0;
-  color: var(--ink-soft);
 }
 
 .notice {
-  padding-right: 36px;
-  color: var(--ink);
-  font-weight: 600;
+  font-weight: 660;
 }
 
-.acts {
+.actions {
   display: flex;
-  gap: 10px;
-  margin-top: 12px;
+  flex-wrap: wrap;
+  gap: 8px 10px;
+  align-items: center;
+  margin-top: 10px;
 }
 
-.acts > * {
-  flex: 1;
-}
-
-.close {
-  position: absolute;
-  top: 0;
-  right: 0;
-  width: 44px;
-  padding: 0;
-  border: 0;
-  background: none;
-}
-
-svg {
-  width: 16px;
-  height: 16px;
-  stroke: currentColor;
-  stroke-width: 1.8;
+.text-link {
+  min-height: 32px;
+  margin-left: auto;
+  font-size: 15px;
 }
 </style>

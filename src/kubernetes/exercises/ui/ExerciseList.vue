@@ -1,84 +1,69 @@
 <script setup lang="ts">
 import type { FormatExerciseMessage } from './i18n.ts'
-import type { PageExercise } from './page-exercise.ts'
+import type { SiteExercises } from './useSiteExercises.ts'
 import { computed } from 'vue'
-import { resetProgress, solvedIds } from './progress.ts'
+import { resetProgress } from '../../../site/progress.ts'
+import SolvedIcon from './SolvedIcon.vue'
 import TextWithCode from './TextWithCode.vue'
 
-/** Lists all exercises with the learner's progress. */
+/** Lists the site's exercises with the learner's progress. */
 const props = defineProps<{
-  tasks: readonly PageExercise[]
+  site: SiteExercises
   /** An ID from the URL that matches no exercise. */
-  unknown?: string
-  language: string
+  unknown?: string | undefined
   t: FormatExerciseMessage
 }>()
 
-const numbered = computed(() =>
-  props.tasks.map((task, index) => ({ ...task, number: index + 1, isSolved: solvedIds.value.includes(task.id) })),
-)
-const parts = computed(() =>
-  [...new Set(props.tasks.map(({ part }) => part))].map(name => ({
-    name,
-    tasks: numbered.value.filter(({ part }) => part === name),
-  })),
-)
-const solvedCount = computed(() => numbered.value.filter(({ isSolved }) => isSolved).length)
+const { groups, listed, isSolved, getLessonUrl } = props.site
+const count = computed(() => listed.value.length)
+const numbers = computed(() => new Map(listed.value.map(({ id }, index) => [id, index + 1])))
+const solvedCount = computed(() => listed.value.filter(({ id }) => isSolved(id)).length)
 /** The first unsolved exercise after the last solved one. Skipped ones come at the end. */
 const next = computed(() => {
-  const last = numbered.value.findLastIndex(({ isSolved }) => isSolved)
-  return (
-    numbered.value.find(({ isSolved, number }) => !isSolved && number > last) ??
-    numbered.value.find(({ isSolved }) => !isSolved)
-  )
-})
-
-/** The site build sets these, because only it knows where the other pages are. */
-const siteLinks = ['home', 'slides'].flatMap(name => {
-  const url = document.querySelector<HTMLMetaElement>(`meta[name="podium-${name}"]`)?.content
-  // Without a server, a folder's URL opens a file listing.
-  return url ? [{ name, url: location.protocol === 'file:' ? `${url}index.html` : url }] : []
+  const later = listed.value.slice(listed.value.findLastIndex(({ id }) => isSolved(id)) + 1)
+  return [...later, ...listed.value].find(({ id }) => !isSolved(id))
 })
 
 function confirmReset() {
   // eslint-disable-next-line no-alert
-  if (confirm(props.t('confirm-reset'))) resetProgress(props.tasks.map(({ id }) => id))
+  if (confirm(props.t('confirm-reset'))) resetProgress()
 }
 </script>
 
 <template>
   <main class="task-list practice-list">
-    <nav v-if="siteLinks.length">
-      <a v-for="{ name, url } of siteLinks" :key="name" :href="url">{{ t(name) }}</a>
-    </nav>
     <h1>{{ t('practise') }}</h1>
     <p class="what">
-      {{ unknown ? t('unknown', { id: unknown }) : t('what', { count: tasks.length }) }}
+      {{ unknown ? t('unknown', { id: unknown }) : t('what', { count }) }}
     </p>
-    <div class="go">
+    <div v-if="count" class="go">
       <div v-if="next">
-        <span>{{ solvedCount ? t('here', { done: solvedCount, count: tasks.length }) : t('first') }}</span>
+        <span>{{ solvedCount ? t('here', { done: solvedCount, count }) : t('first') }}</span>
         <strong>{{ next.title || next.goal }}</strong>
         <span><TextWithCode :text="next.story" /></span>
       </div>
       <div v-else>
-        <span>{{ t('all-solved', { count: tasks.length }) }}</span>
+        <span>{{ t('all-solved', { count }) }}</span>
         <strong>{{ t('everyone') }}</strong>
         <span>{{ t('own') }}</span>
       </div>
-      <a :href="next ? `#task/${next.id}` : '#'">{{ t(solvedCount ? 'go-on' : 'start') }}</a>
+      <a class="page-button primary" :href="next ? `#task/${next.id}` : '#'">{{
+        t(solvedCount ? 'go-on' : 'start')
+      }}</a>
     </div>
     <div class="parts">
-      <section v-for="part of parts" :key="part.name">
-        <h2>{{ part.name }}</h2>
+      <section v-for="({ title: heading, unit, exercises }, index) of groups" :key="index">
+        <h2>
+          <a v-if="unit" class="text-link" :href="getLessonUrl(unit)">{{ heading }}</a>
+          <template v-else>{{ heading }}</template>
+        </h2>
         <ol>
-          <li v-for="{ id, title, goal, number, isSolved } of part.tasks" :key="id">
+          <li v-for="{ id, title, goal } of exercises" :key="id">
             <a :href="`#task/${id}`" :class="{ now: id === next?.id }">
-              <svg v-if="isSolved" viewBox="0 0 28 28" role="img" :aria-label="t('solved', { title: '' })">
-                <circle cx="14" cy="14" r="14" />
-                <path d="M8.5 14.5l3.7 3.7L19.5 10.5" />
-              </svg>
-              <span v-else class="number">{{ number }}</span>
+              <span v-if="isSolved(id)" class="solved" role="img" :aria-label="t('solved', { title: '' })"
+                ><SolvedIcon
+              /></span>
+              <span v-else class="number">{{ numbers.get(id) }}</span>
               <span>{{ title || goal }}</span>
             </a>
           </li>
@@ -86,9 +71,9 @@ function confirmReset() {
       </section>
     </div>
     <p class="foot">
-      <a href="#">{{ t('free') }}</a>
-      <a href="#sheet">{{ t('sheet') }}</a>
-      <button type="button" class="text-button" @click="confirmReset">{{ t('reset') }}</button>
+      <a class="text-link" href="#">{{ t('free') }}</a>
+      <a class="text-link" href="#sheet">{{ t('sheet') }}</a>
+      <button type="button" class="text-link" @click="confirmReset">{{ t('reset') }}</button>
     </p>
   </main>
 </template>
@@ -96,22 +81,17 @@ function confirmReset() {
 <style scoped>
 .task-list {
   box-sizing: border-box;
-  width: auto;
   max-width: 1160px;
+  margin: auto;
   padding: 32px 24px;
   font: 400 18px/26px var(--font-sans);
   text-wrap: pretty;
 }
 
-nav {
-  display: flex;
-  gap: 24px;
-  margin-bottom: 16px;
-}
-
 h1 {
   margin: 0;
   font-size: clamp(32px, 5vw, 44px);
+  font-weight: 680;
   line-height: 1.1;
   letter-spacing: -0.035em;
 }
@@ -151,7 +131,7 @@ h1 {
 
 .parts {
   display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(240px, 1fr));
+  grid-template-columns: repeat(auto-fill, minmax(min(100%, 300px), 1fr));
   gap: 28px;
 }
 
@@ -177,6 +157,7 @@ li a {
   align-items: center;
   min-height: 48px;
   border-bottom: 1px solid var(--line);
+  color: inherit;
   font-size: 17px;
   line-height: 21px;
   text-decoration: none;
@@ -191,7 +172,7 @@ li a:hover {
 }
 
 .number,
-svg {
+.solved {
   flex: none;
   box-sizing: border-box;
   width: 28px;
@@ -204,18 +185,6 @@ svg {
   border: 1.5px solid var(--line-strong);
   border-radius: 50%;
   font: 620 14px/1 var(--font-sans);
-}
-
-svg {
-  fill: var(--ink);
-}
-
-path {
-  fill: none;
-  stroke: var(--paper);
-  stroke-width: 2.6;
-  stroke-linecap: round;
-  stroke-linejoin: round;
 }
 
 .foot {

@@ -1,18 +1,22 @@
 <script setup lang="ts">
 import type { ObjectSummary } from '../types.ts'
 import type { FormatExerciseMessage } from './i18n.ts'
+import CommandButton from './CommandButton.vue'
 
 /** The objects that an exercise is about, with their current state. */
-defineProps<{ objects: readonly ObjectSummary[]; isOpen: boolean; t: FormatExerciseMessage }>()
+defineProps<{ objects: readonly ObjectSummary[]; t: FormatExerciseMessage }>()
+const emit = defineEmits<{ put: [text: string] }>()
 </script>
 
 <template>
-  <details class="exercise-objects" :open="isOpen">
-    <summary>{{ t('objects', { count: objects.length }) }}</summary>
+  <div class="exercise-objects">
+    <p v-if="!objects.length" class="note">{{ t('no-objects') }}</p>
+    <p v-else-if="objects.some(object => object.inspectCommand)" class="note">{{ t('uninspected') }}</p>
     <ul>
-      <li v-for="({ kind, name, letter, fields }, index) of objects" :key="index">
+      <li v-for="({ kind, name, letter, fields, inspectCommand }, index) of objects" :key="index">
         <p>{{ kind }} {{ letter }} <b>{{ name }}</b></p>
-        <dl>
+        <CommandButton v-if="inspectCommand" :command="inspectCommand" @click="emit('put', inspectCommand)" />
+        <dl v-else>
           <div v-for="[field, value] of fields" :key="field">
             <dt>{{ field }}</dt>
             {{ ' ' }}
@@ -21,25 +25,23 @@ defineProps<{ objects: readonly ObjectSummary[]; isOpen: boolean; t: FormatExerc
         </dl>
       </li>
     </ul>
-  </details>
+  </div>
 </template>
 
 <style scoped>
-details {
+.exercise-objects {
   font: 400 14px/20px var(--font-sans);
   overflow-wrap: anywhere;
 }
 
-summary {
-  padding: 6px 0;
-  font-size: 16px;
-  font-weight: 620;
-  cursor: pointer;
+.note {
+  padding-top: 6px;
+  color: var(--ink-soft);
 }
 
 ul {
   display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(270px, 1fr));
+  grid-template-columns: repeat(auto-fill, minmax(min(100%, 420px), 1fr));
   gap: 0 20px;
   margin: 0;
   padding: 0;
@@ -48,7 +50,7 @@ ul {
 
 li {
   padding: 6px 0;
-  border-top: 1px solid var(--line);
+  border-bottom: 1px solid var(--line);
 }
 
 p,

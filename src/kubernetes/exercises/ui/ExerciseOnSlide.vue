@@ -5,12 +5,12 @@ import type { PageExercise } from './page-exercise.ts'
 import { computed, onMounted, onUnmounted, ref, useTemplateRef, watch } from 'vue'
 import { isServed } from '../../live/ui/host-connection.ts'
 import LiveCluster from '../../live/ui/LiveCluster.vue'
+import { recordCommand } from './exercise-progress.ts'
 import ExerciseChecklist from './ExerciseChecklist.vue'
 import { getExerciseMessages } from './i18n.ts'
 import TextWithCode from './TextWithCode.vue'
 import TextWithCommands from './TextWithCommands.vue'
 import { useExercise } from './useExercise.ts'
-import './exercises.css'
 
 /** Runs an exercise on its slide. The goal or hint takes one or two lines, and the cluster gets the rest. */
 const props = defineProps<{
@@ -42,6 +42,8 @@ const EMPTY_SHELL: ShellState = { typed: '', asked: '', printed: [], ahead: [], 
 let localShell = EMPTY_SHELL
 /** Includes the hint, so that all windows show it. */
 function publishShell(now: ShellState) {
+  const knownCount = Math.max(localShell.commandCount ?? 0, props.shell?.commandCount ?? 0)
+  if ((now.commandCount ?? 0) > knownCount) recordCommand(props.task.id)
   localShell = now
   emit('shell', { ...now, hint: hint.value })
 }
@@ -175,6 +177,23 @@ onUnmounted(() => {
 p {
   flex: 1;
   margin: 0;
+}
+
+.head > button {
+  min-height: 32px;
+  padding: 2px 12px;
+  border: 1.5px solid var(--ink);
+  border-radius: var(--radius);
+  background: var(--paper);
+  color: var(--ink);
+  font: 620 16px/1.25 var(--font-sans);
+  white-space: nowrap;
+  cursor: pointer;
+}
+
+.head :deep(button:focus-visible) {
+  outline: 3px solid var(--actor-kube-apiserver);
+  outline-offset: 3px;
 }
 
 .checklist {

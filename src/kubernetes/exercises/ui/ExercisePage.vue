@@ -1,50 +1,50 @@
 <script setup lang="ts">
 import type { Language } from '../../../locales/translate.ts'
 import type { PageExercise } from './page-exercise.ts'
-import { computed, ref } from 'vue'
-import { useViewportFit } from '../../live/ui/useViewportFit.ts'
+import { ref, watchEffect } from 'vue'
+import { setPlace } from '../../../site/progress.ts'
 import ExerciseCluster from './ExerciseCluster.vue'
 import ExerciseList from './ExerciseList.vue'
 import ExerciseSheet from './ExerciseSheet.vue'
 import { getExerciseMessages } from './i18n.ts'
-import { solvedIds } from './progress.ts'
 import { clearWork } from './saved-work.ts'
-import './exercises.css'
+import { useSiteExercises } from './useSiteExercises.ts'
 
-/** Routes between the exercise list (`tasks`), the printable sheet (`sheet`) and a single exercise (`task/typo`). */
+/**
+ * Shows the exercise list (`tasks`), the printable sheet (`sheet`) or a single exercise (`task/typo`). It is mounted
+ * again for each URL.
+ */
 const props = defineProps<{ practice: string; tasks: readonly PageExercise[]; language: Language }>()
 
 const t = getExerciseMessages(props.language)
-const { isTall } = useViewportFit()
-const id = computed(() => /^task\/(.*)$/.exec(props.practice)?.[1])
-const currentIndex = computed(() => props.tasks.findIndex(task => task.id === id.value))
+const site = useSiteExercises(props.tasks)
+const id = /^task\/(.*)$/.exec(props.practice)?.[1]
+const task = props.tasks.find(each => each.id === id)
+
+setPlace(task ? { exercise: task.id } : {})
+watchEffect(() => {
+  document.title = [task ? task.title || task.goal : t('practise'), site.contents.value?.title]
+    .filter(Boolean)
+    .join(' · ')
+})
 
 const restartCount = ref(0)
-function restart() {
-  clearWork(id.value!)
+function restart({ id }: PageExercise) {
+  clearWork(id)
   restartCount.value += 1
-}
-
-/** Opens the next unsolved exercise, or the list if none is left. */
-function openNext() {
-  const after = [...props.tasks.slice(currentIndex.value + 1), ...props.tasks.slice(0, currentIndex.value)]
-  const next = after.find(task => !solvedIds.value.includes(task.id))
-  location.hash = next ? `task/${next.id}` : 'tasks'
 }
 </script>
 
 <template>
   <ExerciseCluster
-    v-if="currentIndex >= 0"
-    :key="`${id} ${isTall} ${restartCount}`"
-    :tasks="tasks"
-    :nth="currentIndex"
+    v-if="task"
+    :key="restartCount"
+    :task="task"
+    :site="site"
     :language="language"
-    :is-tall="isTall"
     :t="t"
-    @next="openNext"
-    @restart="restart"
+    @restart="restart(task)"
   />
-  <ExerciseSheet v-else-if="practice === 'sheet'" :tasks="tasks" :t="t" />
-  <ExerciseList v-else :tasks="tasks" :unknown="id" :language="language" :t="t" />
+  <ExerciseSheet v-else-if="practice === 'sheet'" :tasks="site.listed.value" :t="t" />
+  <ExerciseList v-else :site="site" :unknown="id" :t="t" />
 </template>

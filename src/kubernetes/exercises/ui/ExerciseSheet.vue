@@ -15,8 +15,8 @@ const print = () => window.print()
 <template>
   <main class="task-sheet-page practice-sheet">
     <p class="ways">
-      <a href="#tasks">{{ t('all') }}</a>
-      <button type="button" @click="print">
+      <a class="text-link" href="#tasks">{{ t('all') }}</a>
+      <button type="button" class="page-button" @click="print">
         {{ t('print') }}
       </button>
     </p>
@@ -41,8 +41,8 @@ const print = () => window.print()
 <style scoped>
 .task-sheet-page {
   box-sizing: border-box;
-  width: auto;
   max-width: 760px;
+  margin: auto;
   padding: 24px;
   font: 400 15px/21px var(--font-sans);
   text-wrap: pretty;
@@ -64,6 +64,7 @@ ol {
 h1 {
   margin: 0;
   font-size: 30px;
+  font-weight: 680;
   line-height: 36px;
 }
 

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import CommandButton from './CommandButton.vue'
 import TextWithCode from './TextWithCode.vue'
 
 /** Renders commands in backticks as buttons that insert them into the terminal, and names as code. */
@@ -11,29 +12,6 @@ const RE_COMMAND = /\s|^(?:k|kubectl|help|hint|next|clear|ls|pwd|env|date|events
 
 <template>
   <TextWithCode v-slot="{ code }" :text="text">
-    <button v-if="RE_COMMAND.test(code)" type="button" class="line" @click="emit('put', code)">
-      {{ code }}
-    </button>
+    <CommandButton v-if="RE_COMMAND.test(code)" :command="code" @click="emit('put', code)" />
   </TextWithCode>
 </template>
-
-<style scoped>
-.line {
-  min-height: 36px;
-  margin-block: 2px;
-  padding: 3px 8px;
-  border: 0;
-  border-radius: 4px;
-  background: var(--actor-kubectl-soft);
-  color: var(--ink);
-  font: 500 15.5px/22px var(--font-mono);
-  text-align: start;
-  cursor: pointer;
-}
-
-.line::before {
-  margin-right: 8px;
-  color: var(--ink-soft);
-  content: '$';
-}
-</style>

@@ -3,14 +3,14 @@ import type { PlaybackState, RenderOptions } from '../../live/ui/protocol.ts'
 import type { PageExercise } from './page-exercise.ts'
 import { computed, onMounted, onUnmounted, ref, watch } from 'vue'
 import { takeExercise } from '../../live/ui/prepared-cluster.ts'
-import { markSolved } from './progress.ts'
+import { recordHint, recordSolved } from './exercise-progress.ts'
 import { clearWork, loadWork, saveWork } from './saved-work.ts'
 
 /** A replay starts this long before the action, so that its effects can be seen. */
 const REPLAY_LEAD_MS = 100
 
 /** The cluster component, which can insert text into its terminal. */
-type TerminalRef = Readonly<Ref<{ put: (text: string) => void } | null>>
+type TerminalRef = Readonly<Ref<{ put: (text: string) => unknown } | null>>
 
 /**
  * Runs an exercise: its cluster, the current hint and the solved state.
@@ -50,13 +50,14 @@ export function useExercise(
   watch(view, now => {
     if (!now?.exercise?.isSolved || isSolved.value) return
     isSolved.value = true
-    markSolved(exercise.id)
+    recordSolved(exercise.id)
   })
 
   const hint = ref(0)
   const nextHint = () => (hint.value = (hint.value % exercise.hints.length) + 1)
+  watch(hint, nth => recordHint(exercise.id, nth))
 
-  const put = (text: string) => live.value?.put(text)
+  const put = (text: string) => void live.value?.put(text)
 
   /** Replays from just before the last action. */
   async function watchAgain() {
@@ -84,11 +85,13 @@ export function useExercise(
     void begun.then(async message => {
       if (message) return
       if (saved) await ask('start', { shown: { moment: saved.moment, pace: isStarted ? 1 : 0, resumes: true } })
+      if (saved?.inspected?.length) await ask('inspect', saved.inspected)
       isRestored = true
     })
     watch([view, hint, isSolved], ([now]) => {
       if (isSolved.value) clearWork(exercise.id)
-      else if (isRestored && isStarted && now) saveWork(exercise, { moment: now.moment, hint: hint.value })
+      else if (isRestored && isStarted && now)
+        saveWork(exercise, { moment: now.moment, hint: hint.value, inspected: now.exercise?.inspected })
     })
   }
 

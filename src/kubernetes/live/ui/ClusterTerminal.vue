@@ -147,6 +147,8 @@ defineExpose({ focus, put, typed })
     <TerminalOutput
       ref="output"
       class="output"
+      :tabindex="isExpanded ? 0 : -1"
+      :aria-label="t('output')"
       :command="getFirstLine(command)"
       :scrollback="showsScrollback ? scrollback : []"
       :printed="printed"

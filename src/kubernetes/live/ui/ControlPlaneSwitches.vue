@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import type { RenderedPart } from '../../view/draw/drawing-pieces.ts'
-import type { ComponentSwitch, SwitchVerb } from '../switches.ts'
+import type { ComponentSwitch } from '../switches.ts'
 import type { FormatMessage, MessageKey } from './i18n.ts'
+import type { SwitchAction } from './switch-action.ts'
+import { getSwitchAction } from './switch-action.ts'
 import SwitchIcon from './SwitchIcon.vue'
 
 /**
@@ -14,7 +16,7 @@ const props = defineProps<{
   t: FormatMessage
   isTall?: boolean
 }>()
-const emit = defineEmits<{ turn: [verb: SwitchVerb, id: string] }>()
+const emit = defineEmits<{ turn: [verb: SwitchAction, id: string] }>()
 
 const BADGE_IDS: Readonly<Record<string, string>> = {
   controllers: 'kube-controller-manager',
@@ -36,9 +38,9 @@ function getSwitchStyle(id: string) {
       type="button"
       :class="state"
       :style="getSwitchStyle(id)"
-      :aria-label="t(state === 'off' ? 'start' : 'stop', { name: t(id as MessageKey) })"
-      :title="t(state === 'off' ? 'start' : 'stop', { name: t(id as MessageKey) })"
-      @click="emit('turn', state === 'off' ? 'start' : 'stop', id)"
+      :aria-label="t(getSwitchAction(state), { name: t(id as MessageKey) })"
+      :title="t(getSwitchAction(state), { name: t(id as MessageKey) })"
+      @click="emit('turn', getSwitchAction(state), id)"
     >
       <SwitchIcon :state="state" />
       <span v-if="!isTall">{{ t(id as MessageKey) }}</span>

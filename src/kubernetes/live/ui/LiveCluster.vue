@@ -1,25 +1,20 @@
 <script setup lang="ts">
 import type { StepDrawing } from '../../view/draw/drawing-pieces.ts'
-import type { MessageKey } from './i18n.ts'
 import type { PreparedCluster } from './prepared-cluster.ts'
 import type { PlaybackState, ShellState } from './protocol.ts'
 import { computed, onBeforeUnmount, onMounted, onUnmounted, ref, useTemplateRef, watch } from 'vue'
 import { resolveLanguage } from '../../../locales/messages.ts'
-import { getClusterPageUrl } from './cluster-page-url.ts'
+import ClusterStage from './ClusterStage.vue'
 import ClusterTerminal from './ClusterTerminal.vue'
-import ControlPlaneSwitches from './ControlPlaneSwitches.vue'
 import { isServed } from './host-connection.ts'
 import { getInteractiveMessages } from './i18n.ts'
-import LiveStage from './LiveStage.vue'
-import LoadError from './LoadError.vue'
-import NodeSilenceTimer from './NodeSilenceTimer.vue'
-import NodeSwitches from './NodeSwitches.vue'
-import ObjectEditor from './ObjectEditor.vue'
 import PlaybackBar from './PlaybackBar.vue'
-import { openCluster, releaseCluster, takeCluster } from './prepared-cluster.ts'
+import { releaseCluster, takeCluster } from './prepared-cluster.ts'
 import { isClusterInUse } from './session-store.ts'
 import ShareDialog from './ShareDialog.vue'
+import { useButtonFocus } from './useButtonFocus.ts'
 import { useLiveClusterClass } from './useLiveClusterClass.ts'
+import { usePlaybackActions } from './usePlaybackActions.ts'
 
 /** An interactive simulated cluster: you can query it, change it, break it and rewind it. */
 const props = defineProps<{
@@ -28,16 +23,12 @@ const props = defineProps<{
   /** That step's drawing, shown until the cluster has started. */
   drawing?: StepDrawing
   language: string
-  /** A link whose cluster is opened instead. */
-  link?: string
   /** A cluster that the parent has prepared and will start. */
   ready?: Pick<PreparedCluster<string | undefined>, 'cluster' | 'begun'>
   /** The step has no cluster of its own and uses the default one. */
   isRest?: boolean
   /** Portrait layout. */
   isTall?: boolean
-  /** There is no animation to return to. */
-  isAlone?: boolean
   /** Cluster state mirrored from another window. */
   shown?: PlaybackState
   /** Terminal state mirrored from another window. */
@@ -50,12 +41,8 @@ const t = getInteractiveMessages(language)
 const look = { language, isTall: props.isTall } as const
 const { cluster, begun } = props.ready
   ? { ...props.ready, begun: undefined }
-  : props.link
-    ? openCluster(props.link, props.beginning, look)
-    : takeCluster(props.beginning, look, props.shown !== undefined)
+  : takeCluster(props.beginning, look, props.shown !== undefined)
 const { view, hasFailed, ask } = cluster
-
-const parts = computed(() => new Map(view.value?.drawing.parts.map(part => [part.id, part])))
 
 /** A served cluster sends its views to every window, so other windows only need to know that a session exists. */
 const isFollower = isServed && props.shown !== undefined && !props.shown.resumes
@@ -81,59 +68,19 @@ watch(
   },
 )
 
-let seekTarget: number | undefined
-/** Seeks to a time. During a drag, positions are skipped while a seek is still running. */
-async function seek(time: number) {
-  const isSeeking = seekTarget !== undefined
-  seekTarget = time
-  if (isSeeking) return
-  for (let next: number | undefined; next !== seekTarget;) {
-    next = seekTarget!
-    await ask('go', next)
-  }
-  seekTarget = undefined
-}
-
-const shared = ref<{ address?: string; brief?: string; isCopied: boolean }>()
-/** Copies a link to the cluster's current state. */
-async function share() {
-  const [address, brief] = (await Promise.all([ask('link', false), ask('link', true)])).map(
-    link => link && getClusterPageUrl(link),
-  )
-  const isCopied =
-    address !== undefined &&
-    ((await navigator.clipboard?.writeText(address).then(
-      () => true,
-      () => false,
-    )) ??
-      false)
-  shared.value = { ...(address && { address }), ...(brief && { brief }), isCopied }
-}
-
-const problem = ref<MessageKey>()
+const { seek, shared, share } = usePlaybackActions(cluster)
 
 /** Extra height in px of the expanded terminal. The view shrinks by this much, so that nothing is covered. */
 const terminalHeight = ref(0)
 
 /** Shown in the terminal until the first command. */
 const greeting = computed(() => {
-  if (problem.value) return t(problem.value)
   if (!view.value) return hasFailed.value ? '' : t('starting')
   return props.isRest ? t('rest') : ''
 })
 
 const line = useTemplateRef('line')
-let isMouse = false
-function trackPointerType({ pointerType }: PointerEvent) {
-  isMouse = pointerType === 'mouse'
-}
-/** Keeps the focus in the terminal when a button is clicked. Buttons reached with Tab keep their focus. */
-function keepFocus(event: MouseEvent) {
-  if (!(event.target as Element).closest('button')) return
-  event.preventDefault()
-  // On a phone, focusing would open the keyboard.
-  if (isMouse) line.value?.focus()
-}
+const { trackPointerType, keepFocus } = useButtonFocus(() => line.value?.focus())
 
 useLiveClusterClass()
 
@@ -141,7 +88,7 @@ defineExpose({ put: (text: string) => line.value?.put(text), isTyping: () => Boo
 
 onMounted(async () => {
   await props.ready?.begun
-  problem.value = (await begun) || undefined
+  await begun
   isStarted = true
   // A served cluster keeps running while the slide is remounted, unless the server has restarted.
   const isStillRunning = isServed && props.shown?.resumes && (view.value?.moment.now ?? 0) >= props.shown.moment.now
@@ -162,28 +109,13 @@ onMounted(async () => {
     @touchstart.stop
     @click.stop
   >
-    <LoadError v-if="hasFailed && !view" class="over-stage" :t="t" />
-    <NodeSilenceTimer v-if="view?.silence && isTall" :silence="view.silence" :t="t" />
-    <LiveStage :view="view" :initial-drawing="drawing" :is-tall="isTall" :reserved-height="terminalHeight" :t="t">
-      <template v-if="view">
-        <NodeSwitches
-          :switches="view.switches"
-          :parts="parts"
-          :t="t"
-          :is-tall="isTall"
-          @turn="(verb, id) => ask('turn', { verb, id })"
-        />
-        <ControlPlaneSwitches
-          :switches="view.switches"
-          :parts="parts"
-          :t="t"
-          :is-tall="isTall"
-          @turn="(verb, id) => ask('turn', { verb, id })"
-        />
-        <NodeSilenceTimer v-if="view.silence && !isTall" :silence="view.silence" :t="t" />
-        <ObjectEditor :parts="parts" :width="view.size.width" :t="t" :ask="ask" />
-      </template>
-    </LiveStage>
+    <ClusterStage
+      :cluster="cluster"
+      :initial-drawing="drawing"
+      :is-tall="isTall"
+      :reserved-height="terminalHeight"
+      :t="t"
+    />
     <ShareDialog v-if="shared" v-bind="shared" :t="t" @close="shared = undefined" />
     <ClusterTerminal
       ref="line"
@@ -199,7 +131,6 @@ onMounted(async () => {
       v-if="view"
       :view="view"
       :t="t"
-      :is-alone="isAlone"
       @go="seek"
       @pace="pace => ask('pace', pace)"
       @leap="ask('leap', null)"

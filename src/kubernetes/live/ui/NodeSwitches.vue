@@ -1,10 +1,12 @@
 <script setup lang="ts">
 import type { RenderedPart } from '../../view/draw/drawing-pieces.ts'
-import type { ComponentSwitch, SwitchVerb } from '../switches.ts'
+import type { ComponentSwitch } from '../switches.ts'
 import type { FormatMessage } from './i18n.ts'
+import type { SwitchAction } from './switch-action.ts'
 import { computed } from 'vue'
 import { nameHeight } from '../../view/draw/node-outline.ts'
 import { measureText } from '../../view/draw/text-metrics.ts'
+import { getSwitchAction } from './switch-action.ts'
 import SwitchIcon from './SwitchIcon.vue'
 
 /** Controls on each node: its name stops or starts it, and the corner icon disconnects it from the API server. */
@@ -14,7 +16,7 @@ const props = defineProps<{
   t: FormatMessage
   isTall?: boolean
 }>()
-const emit = defineEmits<{ turn: [verb: SwitchVerb, id: string] }>()
+const emit = defineEmits<{ turn: [verb: SwitchAction, id: string] }>()
 
 const nodes = computed(() =>
   props.switches.flatMap(({ id, isNode, state }) => {
@@ -46,14 +48,14 @@ const nodes = computed(() =>
       class="power"
       type="button"
       :style="name"
-      :aria-label="t(state === 'off' ? 'start' : 'stop', { name: id })"
-      :title="t(state === 'off' ? 'start' : 'stop', { name: id })"
-      @click="emit('turn', state === 'off' ? 'start' : 'stop', id)"
+      :aria-label="t(getSwitchAction(state), { name: id })"
+      :title="t(getSwitchAction(state), { name: id })"
+      @click="emit('turn', getSwitchAction(state), id)"
     >
       <SwitchIcon :state="state" :style="sign" />
     </button>
     <button
-      v-if="state !== 'off'"
+      v-if="state === 'on' || state === 'cut'"
       class="cable"
       type="button"
       :style="cut"

@@ -8,8 +8,6 @@ import PortraitOverlay from './PortraitOverlay.vue'
 const props = defineProps<{
   beginning: string
   language: string
-  link?: string
-  isAlone?: boolean
   isRest?: boolean
   shown?: PlaybackState
   shell?: ShellState

@@ -59,11 +59,11 @@ onUnmounted(() => editor?.destroy())
 
 <template>
   <section class="terminal-editor" @click.stop @keydown.stop>
-    <header>
+    <div class="title-bar">
       <strong>{{ file.name }}</strong>
       <button v-if="!isReadOnly" type="button" class="save" @click="emit('close', true)">{{ t('save') }}</button>
       <button type="button" @click="emit('close', false)">{{ t(isReadOnly ? 'close' : 'editor-discard') }}</button>
-    </header>
+    </div>
     <p v-if="hasFailed" role="alert">{{ t('editor-failed') }}</p>
     <div ref="container" class="text" />
     <input
@@ -92,7 +92,7 @@ onUnmounted(() => editor?.destroy())
   text-align: left;
 }
 
-header {
+.title-bar {
   display: flex;
   align-items: center;
   gap: 8px;
@@ -112,6 +112,7 @@ strong {
 }
 
 button {
+  min-height: 24px;
   padding: 1px 10px;
   border: 1px solid #a9b3c0;
   border-radius: 4px;
@@ -132,6 +133,7 @@ button:focus-visible,
 }
 
 input {
+  min-height: 24px;
   border: 0;
   background: none;
   color: inherit;

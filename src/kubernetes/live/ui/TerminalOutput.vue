@@ -18,7 +18,7 @@ const isTable = (text: string) => /^[A-Z][A-Z\d() /%-]*(?:\n|$)/.test(text)
 </script>
 
 <template>
-  <div role="log" tabindex="-1">
+  <div role="log">
     <div v-for="(entry, index) of scrollback" :key="`earlier ${index}`" aria-live="off">
       <p class="command"><span>$ </span>{{ entry.command.split('\n')[0] }}</p>
       <pre

@@ -58,7 +58,8 @@ export function createCodeEditor({ parent, text, label, isReadOnly, onChange, on
       syntaxHighlighting(highlightStyle),
       theme,
       EditorState.readOnly.of(isReadOnly),
-      EditorView.contentAttributes.of({ 'aria-label': label }),
+      // The tabindex makes the scroller reachable by keyboard, also when the text is read-only.
+      EditorView.contentAttributes.of({ 'aria-label': label, 'tabindex': '0' }),
       EditorView.updateListener.of(({ docChanged, state }) => docChanged && onChange(state.doc.toString())),
     ],
   })

@@ -1,4 +1,5 @@
 /** The host's side of the page's terminal: it runs command lines, and waits for the editor in the page. */
+import type { ApiRequest } from '#cluster/apiserver'
 import type { ClusterDriver } from '../playback-driver.ts'
 import type { FormatMessage } from './i18n.ts'
 import type { HostMessage } from './protocol.ts'
@@ -11,7 +12,8 @@ import { runBuiltinCommand } from './builtin-commands.ts'
 /** The abort reason when the moment at which a command started is gone, so that its changes have no place. */
 const DISCARDED = 'discarded'
 
-export function createHostTerminal() {
+/** @param onRequest called for each request of kubectl, with the command's arguments */
+export function createHostTerminal(onRequest?: (request: ApiRequest, command: string) => void) {
   const runLine = createTerminal()
   let controller = new AbortController()
   let resolveEditor: ((text: string | undefined) => void) | undefined
@@ -36,7 +38,15 @@ export function createHostTerminal() {
     return runLine(line, {
       run: driver.run,
       signal,
-      createApi: name => createKubectlApi(driver, name, signal),
+      createApi(name) {
+        const api = createKubectlApi(driver, name, signal)
+        async function ask(request: ApiRequest) {
+          const response = await api.ask(request)
+          onRequest?.(request, name)
+          return response
+        }
+        return { ...api, ask }
+      },
       getShortNames: () => getAllShortNames(driver.viewState),
       runBuiltin: argv => runBuiltinCommand(argv, getSwitches(driver.run.cluster), driver.toggle, t),
       record: action => signal.reason !== DISCARDED && driver.perform(action),

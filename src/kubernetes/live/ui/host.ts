@@ -4,7 +4,7 @@ import type { Language, Messages } from '../../../locales/translate.ts'
  * real kubectl can reach it too.
  */
 import type { StartedExercise } from '../../exercises/start-exercise.ts'
-import type { Clock } from '../../scenes/frame.ts'
+import type { Clock, SceneFrame } from '../../scenes/frame.ts'
 import type { ClusterDriver, DriverState } from '../playback-driver.ts'
 import type { ClusterRenderer, RenderedCluster } from './cluster-renderer.ts'
 import type { HostMessage, HostRequest, HostRequests, LiveView } from './protocol.ts'
@@ -49,19 +49,35 @@ export function createClusterHost(
   /** Each new action resets the end of the timeline to this time. */
   let lastActionAt = 0
   let index = 0
-  const terminal = createHostTerminal()
   let last: RenderedCluster | undefined
   let hasSeeked = false
   let exercise: StartedExercise | undefined
+  let setLayout: (isTall: boolean) => void
+  const terminal = createHostTerminal((request, command) =>
+    redrawIf(exercise?.inspection?.addRequest(request, command)),
+  )
+
+  function setUpRenderer(frames: readonly SceneFrame[], language: Language, messages: Messages, isTall: boolean): void {
+    setLayout = isPortrait => {
+      t = getInteractiveMessages(language, isPortrait)
+      render = createClusterRenderer(frames, translator(language, messages), isPortrait)
+    }
+    setLayout(isTall)
+  }
+
+  function redrawIf(isOutdated = false): void {
+    if (isOutdated && driver) publishView(driver, true)
+  }
 
   function publishView(state: DriverState, hasChanged: boolean): void {
     const {
       run: { cluster, history, done },
-      viewState: { content },
+      viewState,
       pace,
       isLed,
     } = state
-    const switches = getSwitches(cluster)
+    const actual = { content: viewState.content, switches: getSwitches(cluster) }
+    const { content, switches } = exercise?.inspection?.conceal(actual, state) ?? actual
     const before = lastActionAt
     lastActionAt = history.actions.at(-1)?.at ?? began
     latest = Math.max(lastActionAt === before ? latest : lastActionAt, cluster.now)
@@ -78,7 +94,7 @@ export function createClusterHost(
       began,
       latest,
       ...(silence && { silence }),
-      ...(exercise && { exercise: exercise.getStatus(cluster, getPodShortNames(state.viewState)) }),
+      ...(exercise && { exercise: exercise.getStatus(cluster, getPodShortNames(viewState)) }),
       done,
       pace,
       leads: !isLed,
@@ -103,29 +119,27 @@ export function createClusterHost(
       began = latest = start.now
       last = exercise = undefined
       clock = frames[step]?.clock
-      t = getInteractiveMessages(language, isTall)
-      render = createClusterRenderer(frames, translator(language, messages), isTall)
+      setUpRenderer(frames, language, messages, isTall)
       driver = createDriver(start, name, frames[step], publishView)
       const files = frames[step]?.terminal
       if (files) performAction(driver.run, { does: { terminal: JSON.parse(files) } })
       publishView(driver, true)
     },
-    async practise({ beginning, task, language, isTall, joins }) {
+    async practise({ beginning, task, language, isTall, hidesCauses, joins }) {
       if (joins && driver?.run.history.beginning === `task/${task.id}`) return void publishView(driver, true)
       const [text, messages, { startExercise }] = await Promise.all([
         gunzipBase64(beginning.cluster),
         loadMessages(language),
         import('../../exercises/start-exercise.ts'),
       ])
-      const begun = await startExercise(task, deserializeSimulation(text)).catch((error: Error) => error)
+      const begun = await startExercise(task, deserializeSimulation(text), hidesCauses).catch((error: Error) => error)
       if (begun instanceof Error) return begun.message
       terminal.discard()
       driver?.end()
       began = latest = begun.cluster.now
       last = clock = undefined
       exercise = begun
-      t = getInteractiveMessages(language, isTall)
-      render = createClusterRenderer([begun.frame], translator(language, messages), isTall)
+      setUpRenderer([begun.frame], language, messages, isTall)
       driver = createDriver(begun.cluster, `task/${task.id}`, begun.frame, publishView)
       publishView(driver, true)
       return undefined
@@ -141,8 +155,7 @@ export function createClusterHost(
       driver?.end()
       began = latest = run.checkpoints[0]!.cluster.now
       last = clock = exercise = undefined
-      t = getInteractiveMessages(language, isTall)
-      render = createClusterRenderer([frame], translator(language, messages), isTall)
+      setUpRenderer([frame], language, messages, isTall)
       driver = createDriver(run.cluster, run.history.beginning, frame, publishView)
       Object.assign(driver.run, run)
       publishView(driver, true)
@@ -179,7 +192,15 @@ export function createClusterHost(
       )),
     ],
     turn: turn => void driver!.toggle(turn),
-    fields: card => getEditableFields(driver!.run.cluster, card),
+    inspect: keys => redrawIf(exercise?.inspection?.add(keys)),
+    setLayout({ isTall }) {
+      setLayout(isTall)
+      redrawIf(true)
+    },
+    fields(card) {
+      redrawIf(exercise?.inspection?.addCard(card, driver!.viewState))
+      return getEditableFields(driver!.run.cluster, card)
+    },
     edit({ card, field, value }) {
       if (!isValidFieldValue(field, value)) return t(field === 'cpu' ? 'expects-cpu' : 'expects-memory', { value })
       const request = createEditRequest(driver!.run.cluster, card, field, value)

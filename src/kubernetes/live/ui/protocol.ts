@@ -48,6 +48,8 @@ export interface LiveView {
 export interface RenderOptions {
   language: Language
   isTall: boolean
+  /** A diagnostic exercise shows only what the learner has inspected. */
+  hidesCauses?: boolean
 }
 
 /** The state that windows share. */
@@ -114,6 +116,10 @@ export interface HostRequests {
   /** Returns completions for the last word. */
   complete: (line: string) => string[]
   turn: (turn: SwitchCommand) => void
+  /** Reveals switches or objects, by the keys of `ExerciseStatus.inspected`. `*` reveals everything. */
+  inspect: (keys: readonly string[]) => void
+  /** Redraws the running cluster in the portrait or the landscape layout. */
+  setLayout: (payload: { isTall: boolean }) => void
   /** Returns a card's editable fields. */
   fields: (card: string) => Partial<Record<EditableField, string>>
   /** Returns the API server's message if it rejects the change. */

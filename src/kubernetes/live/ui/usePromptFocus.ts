@@ -6,15 +6,16 @@ import { onMounted, onUnmounted } from 'vue'
  * Space and Enter.
  */
 function isMeantForShell(event: KeyboardEvent): boolean {
-  const { key, ctrlKey, metaKey, target } = event
-  const element = target as Element
+  const { key, ctrlKey, metaKey } = event
+  // The site's header has its fields in a shadow root.
+  const element = event.composedPath()[0] as Element
   const isCharacter =
     (key.length === 1 && !metaKey && (!ctrlKey || event.getModifierState('AltGraph'))) ||
     key === 'Dead' ||
     key === 'Process'
   if (!isCharacter && key !== 'Enter' && key !== 'Backspace') return false
   return (
-    !element.closest('input, textarea, select, [contenteditable], .live-window') &&
+    !element.closest('input, textarea, select, [contenteditable], dialog, .live-window') &&
     !(element.closest('button, a') && (key === ' ' || key === 'Enter'))
   )
 }
@@ -23,6 +24,7 @@ function isMeantForShell(event: KeyboardEvent): boolean {
 export function usePromptFocus(
   input: Readonly<Ref<HTMLTextAreaElement | null | undefined>>,
   onKey: (event: KeyboardEvent) => void,
+  { autofocus = true } = {},
 ): () => void {
   const focus = () => input.value?.focus({ preventScroll: true })
 
@@ -36,7 +38,7 @@ export function usePromptFocus(
 
   onMounted(() => {
     // Focusing in the next frame avoids a forced layout. `redirectKey` catches anything typed before then.
-    requestAnimationFrame(focus)
+    if (autofocus) requestAnimationFrame(focus)
     document.addEventListener('keydown', redirectKey, { capture: true })
   })
   onUnmounted(() => document.removeEventListener('keydown', redirectKey, { capture: true }))

@@ -1,16 +1,11 @@
-import type { Ref } from 'vue'
 import { computed, onMounted, onUnmounted, ref } from 'vue'
 
 /** Size in px of the cluster view in landscape layout. */
 const CLUSTER = { width: 868, height: 470 }
+const HEADING_HEIGHT = 90
 
-/**
- * Fits the cluster view into the window: stacked on a phone in portrait, otherwise laid out as on a slide.
- * @param above height in px of the content above it
- * @param minZoom that content shrinks the cluster view no further than this; the page scrolls instead
- * @param beside width in px of the content beside it
- */
-export function useViewportFit(above: Ref<number> = ref(90), minZoom = 0, beside: Readonly<Ref<number>> = ref(0)) {
+/** Fits the cluster view into the window: stacked on a phone in portrait, otherwise laid out as on a slide. */
+export function useViewportFit() {
   const viewport = ref({ w: innerWidth, h: innerHeight })
   const updateViewport = () => (viewport.value = { w: innerWidth, h: innerHeight })
   onMounted(() => addEventListener('resize', updateViewport))
@@ -20,8 +15,7 @@ export function useViewportFit(above: Ref<number> = ref(90), minZoom = 0, beside
   const zoom = computed(() => {
     const { w, h } = viewport.value
     if (isTall.value) return w / 428
-    const belowContent = Math.max(minZoom, (h - above.value) / CLUSTER.height)
-    return Math.min(2, (w - 48 - beside.value) / CLUSTER.width, h / CLUSTER.height, belowContent)
+    return Math.min(2, (w - 48) / CLUSTER.width, Math.max(0, h - HEADING_HEIGHT) / CLUSTER.height)
   })
   return { isTall, zoom }
 }

@@ -3,7 +3,11 @@ import type { PageRoute } from './route.ts'
 import { createApp, h, shallowRef } from 'vue'
 import { enableOfflineCache } from '../../../../components/reader/offline-cache.ts'
 import LivePage from './LivePage.vue'
+import { language } from './page-language.ts'
 import { resolveRoute } from './route.ts'
+import './page-styles.ts'
+
+document.documentElement.lang = language
 
 const currentRoute = shallowRef<PageRoute & { key: string }>()
 /** Each hash gets a new cluster. */

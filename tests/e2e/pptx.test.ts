@@ -53,8 +53,10 @@ lang: en
 
 Which is even?
 
-- [ ] One
-- [x] Two
+- A. One
+- B. Two
+
+Answer: B
 `
 
 it('keeps the text around formulas editable, embeds a GIF, and asks a question before it answers', async () => {
@@ -78,4 +80,6 @@ it('keeps the text around formulas editable, embeds a GIF, and asks a question b
   const texts = questions.map(({ root }) => readParagraphs(root).join()).filter(text => /An error|Two/.test(text))
   expect(texts.map(text => text.includes('✓'))).toEqual([false, true, false, true])
   expect(texts[3]).toMatch(/Two[^✓]{0,3}✓/)
+  const lettered = questions.flatMap(({ root }) => findAll(root, 'a:buAutoNum'))
+  expect(lettered).toHaveLength(8)
 })

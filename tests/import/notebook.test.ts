@@ -128,6 +128,13 @@ it.each([
     ['shortened-output'],
   ],
   [
+    'one very long line',
+    print(`first ${'0.125, '.repeat(5000)}last`),
+    /first[^\u2026]*\u2026[\s\S]*last/,
+    ['shortened-output'],
+  ],
+  ['lines that wrap', print(`${'word '.repeat(30)}\n`.repeat(12)), /\u2026/, ['shortened-output']],
+  [
     'an image in HTML',
     display({ 'text/html': '<img src="data:image/png;base64,iVBORw0KGgo=">' }),
     /<img src="a-1.png"/,
@@ -281,4 +288,22 @@ it('keeps a label with the text below it when a marked slide is split', async ()
     markdown('## Next\n\nText.', slideType('slide')),
   )
   expect(compileSlides(text).find(slide => slide.includes('Exercise 1'))).toContain(SENTENCE)
+})
+
+it.each([
+  ['a logo', [markdown('<img src="logo.png">\n\n# Ponds')]],
+  ['a licence', [markdown('Licensed under CC BY.'), markdown('# Ponds')]],
+  [
+    'Colab’s badge',
+    [
+      markdown('[![Open](https://example.org/badge.svg)](https://example.org)', { id: 'view-in-github' }),
+      markdown('# Ponds'),
+    ],
+  ],
+])('takes the heading below %s for the title only', async (_, cells) => {
+  const { text } = await importFile('a.ipynb', createNotebook([...cells, markdown('## Frogs\n\nThey croak.')]))
+  const { title, slides } = compile(text, { file: 'a.md' })
+  expect(title).toBe('Ponds')
+  expect(slides.map(({ layout }) => layout)).not.toContain('section')
+  expect(text).not.toContain('badge')
 })

@@ -126,6 +126,7 @@ it.each([
   ['its only line', line('Pond workshop'), '', 'Pond workshop'],
   ['no hidden text', paragraph(run('Pond workshop') + run(' ZQ', '<w:vanish/>')), '', 'Pond workshop'],
   ['nothing if the document has a title', line('Pond workshop'), line('Ponds', 'Title'), undefined],
+  ['no placeholder', line('[Type here]'), '', undefined],
   ['no form', line('Name: ______'), '', undefined],
 ])('takes %s from the page header as the title', async (_, header, title, expected) => {
   const type = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships/header'
@@ -137,4 +138,30 @@ it.each([
     },
   })
   expect(/^title: "(.*)"/m.exec(text)?.[1]).toBe(expected)
+})
+
+it.each([
+  ['11:00 – 11:05', '11:05 - 11:10', false],
+  ['Week 1', 'Week 2', false],
+  ['Room:', 'Time:', false],
+  ['Week', 'Week 1', true],
+])('decides whether %j above %j is a table header', async (first, second, isHeader) => {
+  const { text } = await importWord({ body: table(row(first, 'Ponds'), row(second, 'Frogs')) })
+  expect(text.split('\n')[0]!.includes('Ponds')).toBe(isHeader)
+})
+
+it('reads numbers that were typed with a full stop and a parenthesis', async () => {
+  const { text } = await importWord({ body: line('1.) Ponds') + line('2). Frogs') })
+  expect(text).toBe('1. Ponds\n2. Frogs')
+})
+
+it('keeps the code of a typed question in its item', async () => {
+  const body = [1, 2, 3].map(number => line(`${number}) What is printed?`) + indented('run()', 0, MONO)).join('')
+  expect((await importWord({ body })).text).toMatch(/^1\. What is printed\?\s+```\n {3}run/)
+})
+
+it('nests the choices of a worksheet below its typed question numbers', async () => {
+  const body = [1, 2, 3].map(number => line(`${number}) Which one?`) + item('Frog') + line('')).join('')
+  const { text } = await importWord({ body, numbering })
+  expect(text).toMatch(/^1\. Which one\?\n {3}1\. Frog\n2\. /)
 })

@@ -10,7 +10,7 @@ import { decodeText } from '#compiler/utils'
 import { createImageFiles, getStem } from '../image-files.ts'
 import { serializeImported } from '../serialize-markdown.ts'
 import { createWarningLog } from '../warnings.ts'
-import { demoteHeadings, extractMacros, separateTagsFromText } from './markdown-cells.ts'
+import { demoteHeadings, extractMacros, hoistTitle, separateTagsFromText } from './markdown-cells.ts'
 import { convertOutputs, storeImage } from './outputs.ts'
 import { notebookSchema } from './schema.ts'
 import { removeHiddenContent } from './visibility.ts'
@@ -120,7 +120,7 @@ export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
     isSlideshow && !/^density:/m.test(frontmatter ?? '')
       ? (frontmatter ?? '---\n---').replace('\n', '\ndensity: slides\n')
       : frontmatter
-  const text = `${[header, ...macros, ...blocks].filter(Boolean).join('\n\n')}\n`
+  const text = `${[header, ...macros, ...hoistTitle(blocks)].filter(Boolean).join('\n\n')}\n`
   return {
     files: [{ path: `${getStem(path)}.md`, bytes: strToU8(text) }, ...context.images.files],
     warnings: context.warnings.list(cell => ({ cell })),

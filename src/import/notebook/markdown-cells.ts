@@ -7,6 +7,7 @@ const RE_TAG_LINE = /^((?:<(?:img|br|hr)\b[^<>]*>[ \t]*)+\n)(?=[ \t]*[^\s<])/gim
 const RE_MACRO = /\\(?:(?:re)?newcommand|g?def|DeclareMathOperator)\b/
 /** In characters. */
 const MAX_TITLE_LENGTH = 60
+const MAX_CELLS_BEFORE_TITLE = 2
 
 interface Edit {
   start: number
@@ -49,6 +50,23 @@ export function demoteHeadings(markdown: string, keeps: 'all' | 'first' | 'none'
     return [{ ...getRange(block), text: `\n${isPlain ? content : `**${content}**`}\n` }]
   })
   return applyEdits(markdown, edits)
+}
+
+/**
+ * Moves the first heading above a logo or a licence line, so that it is the title and not a section.
+ * @param cells the Markdown of each cell
+ */
+export function hoistTitle(cells: string[]): string[] {
+  for (const [index, markdown] of cells.slice(0, MAX_CELLS_BEFORE_TITLE + 1).entries()) {
+    const heading = parseCached(markdown).children.find(block => block.type === 'heading')
+    const { start, end } = heading ? getRange(heading) : { start: markdown.length, end: 0 }
+    // A comment may be a directive, whose extent depends on the headings.
+    if (markdown.slice(0, start).includes('<!--')) break
+    if (!heading) continue
+    if (heading.depth > 1 || index + start === 0) break
+    return [markdown.slice(start, end), ...cells.with(index, markdown.slice(0, start) + markdown.slice(end))]
+  }
+  return cells
 }
 
 /** Returns the formulas of a hidden cell that only define macros, which visible cells need. */

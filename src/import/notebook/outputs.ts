@@ -30,8 +30,10 @@ const IMAGE_TYPES = {
 const RE_PLOT_OBJECT = /^[[(]?(?:<(?:matplotlib|Axes|Figure|BarContainer|seaborn)|Text\()/
 const RE_INTERACTIVE = /^application\/(?:vnd\.|javascript|pdf)|^text\/html/
 /** Of text output. More wouldn't fit below a short cell. */
-const MAX_LINES = 12
-const LAST_LINES = 3
+const MAX_ROWS = 12
+const LAST_ROWS = 3
+/** In characters. A longer line wraps. */
+const ROW_LENGTH = 95
 
 const readText = (bundle: MimeBundle, type: string) => multilineSchema.safeParse(bundle[type]).data
 
@@ -54,12 +56,27 @@ function keepFinalLines(text: string): string {
     .join('\n')
 }
 
+const countRows = (line: string) => Math.max(Math.ceil(line.length / ROW_LENGTH), 1)
+
+/** Takes lines while they fit in a number of rows. */
+function takeLines(lines: string[], rows: number): string[] {
+  const end = lines.findIndex(line => (rows -= countRows(line)) < 0)
+  return end < 0 ? lines : lines.slice(0, end)
+}
+
 /** Keeps the start and the end of a long log. */
 function shortenLog(text: string, warnings: WarningSink): string {
   const lines = text.split('\n')
-  if (lines.length <= MAX_LINES) return text
+  if (takeLines(lines, MAX_ROWS).length === lines.length) return text
   warnings.add('shortened-output')
-  return [...lines.slice(0, MAX_LINES - LAST_LINES - 1), '…', ...lines.slice(-LAST_LINES)].join('\n')
+  const firstRows = MAX_ROWS - LAST_ROWS - 1
+  const [start, end] = [takeLines(lines, firstRows), takeLines(lines.toReversed(), LAST_ROWS).toReversed()]
+  const [first, last] = [Array.from(text.slice(0, 1000)), Array.from(text.slice(-1000))]
+  return [
+    start.length > 0 ? start.join('\n') : first.slice(0, (firstRows - 1) * ROW_LENGTH).join(''),
+    '…',
+    end.length > 0 ? end.join('\n') : last.slice((1 - LAST_ROWS) * ROW_LENGTH).join(''),
+  ].join('\n')
 }
 
 function convertBundle(bundle: MimeBundle, { images, warnings, codeLines }: OutputContext): ConvertedOutput[] {

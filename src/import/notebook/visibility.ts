@@ -46,6 +46,8 @@ function getVisibility({ metadata, source, cell_type: type }: NotebookCell, defa
   const isHidden =
     metadata.slideshow?.slide_type === 'skip' ||
     metadata.nbsphinx === 'hidden' ||
+    // The badge that Colab adds when it saves to GitHub, and doesn't show itself.
+    metadata.id === 'view-in-github' ||
     isFoldedSolution ||
     tags.some(tag => RE_HIDING_TAG.test(tag)) ||
     isOff('include')

@@ -75,7 +75,10 @@ export function markContinuations(blocks: WordBlock[]): WordBlock[] {
     const owner =
       isUnmarked(block) && block.indent > body + INDENT_TOLERANCE
         ? open.findLast(item => (item.isHanging ? !isIndentedBelow(item, block) : isIndentedBelow(block, item)))
-        : undefined
+        : isUnmarked(block) && (block.role === 'code' || !block.spans.some(hasText))
+          ? // An image or code between a worksheet's question and its choices.
+            open.slice(-1).find(({ marker }) => marker && marker.level < 0)
+          : undefined
     if (owner?.marker) return { ...(block as WordParagraph), marker: { ...owner.marker, isBullet: true, label: '' } }
     open = []
     body = isWordParagraph(block) && block.role === 'text' && block.spans.some(hasText) ? block.indent : 0

@@ -35,9 +35,9 @@ export function readHeaderTitle(body: Element, openPart: (id: string) => Element
   )
   const root = openPart(getAttribute(reference, 'r:id')?.value ?? '')
   const [line = '', ...others] = listLines(root)
-  // A field is a page number or a date, and a single word is a name or a mark such as "Draft".
+  // A field is a page number or a date, and a single word is a name or a mark such as "Draft". Brackets are a placeholder.
   const hasField = root && findDescendants(root, ['w:fldChar', 'w:fldSimple']).length > 0
-  return others.length === 0 && !hasField && line.length <= MAX_TITLE_LENGTH && /^[^\t_][^\t _]* [^\t_]+$/.test(line)
+  return others.length === 0 && !hasField && line.length <= MAX_TITLE_LENGTH && /^[^\t _[]+ [^\t_[]+$/.test(line)
     ? line
     : ''
 }

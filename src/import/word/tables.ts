@@ -112,15 +112,26 @@ function isBold({ source }: Cell): boolean {
   return source.some(block => 'spans' in block && block.spans.some(span => span.marks.includes('strong')))
 }
 
-/** The first row is the header, unless "Header Row" is off and nothing else sets the row apart. */
-function hasHeaderRow(table: Element, [first = [], ...rest]: Cell[][]): boolean {
+/** Whether the first column starts as it continues: with times or numbered weeks, bullets, or labels that end in a colon. */
+function startsWithData(grid: Cell[][]): boolean {
+  const [first, second] = grid.slice(0, 2).map(([cell]) => {
+    const text = toPlainText(cell?.blocks ?? [])
+    if (cell?.blocks[0]?.type === 'list') return '•'
+    return /\d/.test(text) ? text.replaceAll(/[^\p{L}\d]/gu, '').replaceAll(/\d+/g, '0') : /:$/.exec(text)?.[0]
+  })
+  return first !== undefined && first === second && grid[0]?.[0] !== grid[1]?.[0]
+}
+
+/** "Header Row" is on by default, so the first row is the header unless it is off or the row reads like the next. */
+function hasHeaderRow(table: Element, grid: Cell[][]): boolean {
+  const [first = []] = grid
   const isRepeated = readToggle(findChild(listContent(table, ['w:tr'])[0], 'w:trPr', 'w:tblHeader'))
   const isSetApart = (cell: Cell) => cell.shading !== undefined || isBold(cell)
   return (
     isRepeated ||
-    isEdgeStyled(table, 'firstRow') !== false ||
+    (isEdgeStyled(table, 'firstRow') !== false && !startsWithData(grid)) ||
     first.filter(({ blocks }) => blocks.length > 0).every(isSetApart) ||
-    [...first, ...rest.flat()].some(hasImage)
+    grid.flat().some(hasImage)
   )
 }
 

@@ -4,7 +4,9 @@ import { parseListLabel } from '../list-labels.ts'
 const MAX_START_NUMBER = 32_767
 
 function readLabel(item: Element): string | undefined {
-  return item.querySelector(':scope > .list-marker, :scope > p > .list-marker')?.textContent.trim()
+  return item
+    .querySelector(':scope > .list-marker, :scope > p > .list-marker, :scope > button .list-marker')
+    ?.textContent.trim()
 }
 
 /** Returns an item's marker. A label that PowerPoint can't number, such as `2.1`, stays in the text. */

@@ -299,22 +299,23 @@ reading:
   title: '{title}: the article'
   contents: Contents
   close: Close
-  search: Search the text
-  nothing: No results
   skip: Skip to the text
-  scheme: Toggle dark mode
   minutes: '{count, plural, one {# minute} other {# minutes}}'
-  slides: Slides
   slide: Slide
   paper: Handout
-  cluster: Cluster
   question: Question
   answer: Answer
   run: Run
   tap: Tap the line with the answer.
   try: Try it
-  task: 'Try it: {title}'
+  task: 'Exercise: {title}'
   begin: Start
+  continue: Continue
+  reopen: Open again
+  solved: Solved
+  lessons: Lessons
+  prev: Previous lesson
+  next: Next lesson
   steps: '{count, plural, one {# step} other {# steps}}'
   position: '{step, number} of {count, number}'
   large: Tap to enlarge

@@ -299,22 +299,23 @@ reading:
   title: '{title} : l’article'
   contents: Sommaire
   close: Fermer
-  search: Chercher dans le texte
-  nothing: Aucun résultat
   skip: Aller au texte
-  scheme: Changer de thème
   minutes: '{count, plural, one {# minute} other {# minutes}}'
-  slides: Diapositives
   slide: Diapositive
   paper: Polycopié
-  cluster: Cluster
   question: Question
   answer: Réponse
   run: Exécuter
   tap: Touchez la ligne qui contient la réponse.
   try: Essayer
-  task: 'À vous : {title}'
+  task: 'Exercice : {title}'
   begin: Commencer
+  continue: Continuer
+  reopen: Rouvrir
+  solved: Résolu
+  lessons: Leçons
+  prev: Leçon précédente
+  next: Leçon suivante
   steps: '{count, plural, one {# étape} other {# étapes}}'
   position: '{step, number} sur {count, number}'
   large: Touchez pour agrandir

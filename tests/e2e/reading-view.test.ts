@@ -167,14 +167,14 @@ it('gives each page its own title, description and preview image, in its languag
   expect(metadata.map(({ language }) => language)).toEqual(['en', 'en', 'en', 'en', 'fr', 'fr', 'fr'])
 })
 
-it('has no axe violations on the start page', async () => {
+it('has no axe violations on the home page', async () => {
   expect(await open('', {}, page => findAxeViolations(page, true))).toEqual([])
 })
 
 it('searches the text and scrolls to the match', async () => {
   await open('en/read/', { viewport: { width: 1280, height: 800 } }, async page => {
     await page.getByRole('searchbox').fill('410')
-    const found = page.locator('.found a')
+    const found = page.locator('#site-header .results a')
     await found.first().waitFor()
     await found.first().click()
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(500)

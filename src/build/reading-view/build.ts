@@ -34,7 +34,8 @@ export interface PreparedReading {
 }
 
 /** Messages that the client script formats, so their placeholders are kept. */
-const CLIENT_MESSAGE_KEYS = ['contents', 'close', 'nothing', 'scheme', 'answer', 'run', 'position', 'large'] as const
+const CLIENT_MESSAGE_KEYS =
+  'contents close answer run position large begin continue reopen solved lessons prev next'.split(' ')
 
 function getClientMessages(language: Language): Record<string, string> {
   const messages = readMessages(language).reading as Record<string, string>
@@ -92,9 +93,9 @@ export async function writeReadingView(
   out: string,
 ): Promise<void> {
   await mkdir(join(out, 'scenes'), { recursive: true })
-  for (const { file, scene } of around.scenes.values()) {
+  for (const { file, scene, links } of around.scenes.values()) {
     for (const shape of ['wide', 'portrait'] as const) {
-      await writeFile(join(out, 'scenes', `${file}.${shape}.json`), JSON.stringify(scene[shape]))
+      await writeFile(join(out, 'scenes', `${file}.${shape}.json`), JSON.stringify({ ...scene[shape], links }))
       await writeFile(join(out, 'scenes', `${file}.${shape}.svg`), await renderStillSvg(scene[shape]))
     }
   }

@@ -5,6 +5,7 @@ import type { PageContext } from './page.ts'
 import type { DeckReading } from './prepare-from-deck.ts'
 import { countWords } from '#compiler'
 import { extractHtmlText } from './html-text.ts'
+import { findGlossary, getTermId } from './link-glossary.ts'
 import { getReadingMinutes, GLOSSARY_ID } from './page.ts'
 import { getPagePassages, groupByChapter, listFirstOffers } from './passages.ts'
 
@@ -116,19 +117,30 @@ function toChapter({ own, all, isExtra }: ChapterDraft, articleTitle: string, pd
   }
 }
 
-/** Describes a lesson for the site's other pages. Until `resolvePdfPages` runs, `pdfPage` is a slide number. */
-export function createLessonContents(
-  { reading, context, slides }: DeckReading,
-  location: Pick<LessonContents, 'lesson' | 'folder'>,
-): LessonContents {
+function createEntries({ reading, context, slides }: DeckReading): Entry[] {
   const passages = getPagePassages(reading)
   const offers = listFirstOffers(passages, context)
-  const entries = passages.map((passage, index): Entry => ({
+  return passages.map((passage, index): Entry => ({
     ...passage,
     text: getPassageText(passage, context),
     slide: findFirstSlide(passages, index, slides),
     exercises: (offers.get(passage.id) ?? []).map(({ id, title }) => ({ id, title, section: passage.id })),
   }))
+}
+
+/** Returns the ID of each listed chapter's heading, or of the text before the first heading. */
+export function listChapterIds(prepared: DeckReading): string[] {
+  return mergeShortChapters(draftChapters(createEntries(prepared))).map(({ own }) => own[0]!.id)
+}
+
+/** Describes a lesson for the site's other pages. Until `resolvePdfPages` runs, `pdfPage` is a slide number. */
+export function createLessonContents(
+  prepared: DeckReading,
+  location: Pick<LessonContents, 'lesson' | 'folder'>,
+): LessonContents {
+  const { reading, context } = prepared
+  const entries = createEntries(prepared)
+  const glossary = context.glossary?.length ? GLOSSARY_ID : entries[findGlossary(entries)[0] ?? -1]?.id
   let slideNumber = 1
   const chapters = mergeShortChapters(draftChapters(entries)).map(draft => {
     slideNumber = draft.all.find(({ slide }) => slide)?.slide?.number ?? slideNumber
@@ -141,10 +153,13 @@ export function createLessonContents(
     description: reading.meta.description ?? '',
     minutes: getReadingMinutes(reading),
     chapters,
-    passages: entries
-      .filter(({ kind }) => kind !== 'name')
-      .map(({ id, title, text }): SearchPassage => ({ id, heading: title, text })),
+    passages: [
+      ...entries
+        .filter(({ kind }) => kind !== 'name')
+        .map(({ id, title, text }): SearchPassage => ({ id, heading: title, text })),
+      ...(context.glossary ?? []).map(([term, text]) => ({ id: getTermId(term), heading: term, text })),
+    ],
     ...(context.cover && { cover: context.cover }),
-    ...(context.glossary?.length && { glossary: GLOSSARY_ID }),
+    ...(glossary && { glossary }),
   }
 }

@@ -1,15 +1,17 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { Translate } from '../../locales/translate.ts'
+import type { SiteHeader } from '../site/render-site-header.ts'
 import type { ResponsiveSvg } from './config-diagrams.ts'
 import type { PagePassage } from './passages.ts'
 import type { ReadableScene } from './scene-svg.ts'
-import { createHash } from 'node:crypto'
 import { hashContent } from '../../cache.ts'
 import { renderInlineCode } from '../../components/inline-code.ts'
 import { escapeHtml, renderMetaTags } from '../meta-tags.ts'
 import { extractAnnotatedCode } from './annotated-code.ts'
+import { getTermId, linkGlossaryTerms } from './link-glossary.ts'
 import { getPagePassages, groupByChapter } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
+import { getExerciseUrl, renderSidebar } from './render-sidebar.ts'
 
 /** File name of the link preview image, next to the page. */
 export const SHARE_IMAGE = 'share.png'
@@ -43,8 +45,10 @@ export interface PageContext {
     slides?: string
     paper?: string
     cluster?: string
-    others?: { language: string; name: string; address: string }[]
   }
+  header?: SiteHeader
+  /** The first passage of each chapter in the site's table of contents. */
+  chapterIds?: readonly string[]
   brandingCss?: string
   /** The page's public URL, needed for the link preview image. */
   address?: string
@@ -58,19 +62,20 @@ export interface PageScene {
   scene: ReadableScene
   /** A question shows only its first step. */
   isQuestion: boolean
+  /** Replaces each step's `runs`. They are too long for the page, so they load with the drawing. */
+  links?: readonly (string | null)[]
 }
 
-/** Runs before the first paint: applies the colour scheme and marks that JavaScript is available. */
-const COLOUR_SCHEME_SCRIPT = `(d=>{let s;try{s=localStorage.getItem('podium-scheme')}catch{}d.classList.add('js');d.classList.toggle('dark',s?s=='dark':d.classList.contains('dark')||matchMedia('(prefers-color-scheme: dark)').matches)})(document.documentElement)`
-
-const CONTENT_SECURITY_POLICY = [
-  "default-src 'self'",
-  `script-src 'self' 'sha256-${createHash('sha256').update(COLOUR_SCHEME_SCRIPT).digest('base64')}'`,
-  "style-src 'self' 'unsafe-inline'",
-  "img-src 'self' data:",
-  "object-src 'none'",
-  "base-uri 'self'",
-].join('; ')
+function getContentSecurityPolicy(header?: SiteHeader): string {
+  return [
+    "default-src 'self'",
+    `script-src 'self' ${header?.scriptHash ?? ''}`,
+    "style-src 'self' 'unsafe-inline'",
+    "img-src 'self' data:",
+    "object-src 'none'",
+    "base-uri 'self'",
+  ].join('; ')
+}
 
 /** Reading speed for study material. */
 const WORDS_PER_MINUTE = 180
@@ -81,7 +86,7 @@ export function getReadingMinutes({ words }: Pick<ReadingView, 'words'>): number
 
 /** Renders a scene with its captions as a list, which works without JavaScript. */
 function renderScene(
-  { file, scene: { steps, wide, portrait, simplified }, isQuestion }: PageScene,
+  { file, scene: { steps, wide, portrait, simplified }, isQuestion, links: stepLinks }: PageScene,
   { translate, links }: PageContext,
 ): string {
   const formatMessage = (key: string, params = {}) => escapeHtml(translate({ key: `reading.${key}`, params }))
@@ -97,7 +102,7 @@ function renderScene(
     .map(({ caption, runs }) => `<li${runs ? ` data-runs="${runs}"` : ''}><p>${escapeHtml(caption)}</p></li>`)
     .join('')
   const tryLink =
-    links.cluster && steps.some(({ runs }) => runs)
+    links.cluster && (stepLinks || steps.some(({ runs }) => runs))
       ? ` <a class="try" href="${links.cluster}" hidden>${formatMessage('try')}</a>`
       : ''
   const bar =
@@ -113,18 +118,9 @@ function getSvgSize(svg: string) {
   return /width="([\d.]+)" height="([\d.]+)"/.exec(svg)!.slice(1) as [width: string, height: string]
 }
 
-/**
- * A wide diagram scrolls horizontally on a phone unless it has a portrait version. After the first chapter, diagrams
- * load lazily.
- */
-function renderDiagram(diagram: ResponsiveSvg, id: string, isLazy: boolean): string {
+/** Reserves space for a diagram, which loads lazily. On a phone, it scrolls unless it has a portrait version. */
+function renderDiagram(diagram: ResponsiveSvg, id: string): string {
   const { wide, portrait } = diagram
-  if (!isLazy) {
-    return (
-      '<figure class="drawing" ' +
-      `tabindex="0">${wide}</figure>${portrait ? `<figure class="drawing portrait">${portrait}</figure>` : ''}`
-    )
-  }
   const [width, height] = getSvgSize(wide)
   const files = {
     wide: `scenes/${getDiagramFileName(id, diagram, 'wide')}`,
@@ -142,7 +138,7 @@ function renderDiagram(diagram: ResponsiveSvg, id: string, isLazy: boolean): str
   )
 }
 
-/** File name, with a content hash, of a diagram that isn't inlined in the page. */
+/** File name, with a content hash, of a diagram. */
 export function getDiagramFileName(id: string, diagram: ResponsiveSvg, shape: keyof ResponsiveSvg): string {
   return `diagram-${id}-${hashContent(diagram[shape] ?? '').slice(0, 8)}.${shape}.svg`
 }
@@ -161,19 +157,15 @@ function renderHeading(
   return `<div class="heading"><h${level} id="${escapeHtml(id)}" class="${kind}">${titleHtml}</h${level}>${link}</div>`
 }
 
-function renderExerciseLinks(id: string, { exercises: tasks, links, translate }: PageContext): string {
-  if (!links.cluster) return ''
-  const formatMessage = (key: string, params = {}) => escapeHtml(translate({ key: `reading.${key}`, params }))
-  return (tasks.get(id) ?? [])
-    .map(({ id, title, story }) => {
-      const words = story
-        ? `<p><b>${formatMessage('task', { title })}</b><br>${renderInlineCode(story, escapeHtml)}</p>`
-        : ''
-      return (
-        `<aside class="task">${words}<a href="${links.cluster}#task/${encodeURIComponent(id)}">${formatMessage('begin')}</a>` +
-        '</aside>'
-      )
-    })
+function renderExerciseCards(id: string, context: PageContext): string {
+  const formatMessage = (key: string, params = {}) => escapeHtml(context.translate({ key: `reading.${key}`, params }))
+  return (context.exercises.get(id) ?? [])
+    .map(
+      ({ id, title, story = '' }) =>
+        `<div class="task" data-exercise="${escapeHtml(id)}"><span class="box"></span>` +
+        `<p><b>${formatMessage('task', { title })}</b> ${renderInlineCode(story, escapeHtml)}</p>` +
+        `<a class="start" href="${getExerciseUrl(id, context)}">${formatMessage('begin')}</a></div>`,
+    )
     .join('\n')
 }
 
@@ -204,19 +196,19 @@ function renderQuestion(
     : `<div class="ask"><p class="question">${escapeHtml(question)}</p>${revealed}</div>`
 }
 
-function renderPassage(item: PagePassage, context: PageContext, language: string, isLazy: boolean): string {
+function renderPassage(item: PagePassage, context: PageContext, language: string): string {
   const { id, kind, leadHtml, bodyHtml, config } = item
   const heading = renderHeading(item, context)
   if (kind === 'name') return heading
   const scene = context.scenes.get(id)
   const drawing = context.drawings.get(id)
-  const picture = scene ? renderScene(scene, context) : drawing ? renderDiagram(drawing, id, isLazy) : ''
+  const picture = scene ? renderScene(scene, context) : drawing ? renderDiagram(drawing, id) : ''
   const lead = leadHtml && `<div class="lead">${leadHtml}</div>`
   const marked = extractAnnotatedCode(bodyHtml, config, language)
   // The implicit question is "which line?", and tapping a line answers it.
   if (marked && item.answerHtml && item.question === undefined) {
     const asked = renderQuestion({ ...item, question: context.translate({ key: 'reading.tap' }) }, context)
-    return `${heading}\n${lead}<div class="which">${marked.code}${asked}</div>${marked.rest}\n${renderExerciseLinks(id, context)}`
+    return `${heading}\n${lead}<div class="which">${marked.code}${asked}</div>${marked.rest}\n${renderExerciseCards(id, context)}`
   }
   // The command's output answers the title, so it comes before the explanation.
   const [session] =
@@ -226,34 +218,18 @@ function renderPassage(item: PagePassage, context: PageContext, language: string
     : scene?.isQuestion
       ? `${lead}${bodyHtml}${picture}`
       : `${lead}${picture}${bodyHtml}`
-  return `${heading}\n${content}\n${renderQuestion(item, context)}\n${renderExerciseLinks(id, context)}`
-}
-
-function renderTableOfContents(passages: readonly ReadingPassage[], last: string): string {
-  const chapters = passages.reduce<{ chapter?: ReadingPassage; parts: ReadingPassage[] }[]>((found, item) => {
-    if (item.kind === 'chapter') found.push({ chapter: item, parts: [] })
-    else if (item.kind === 'name' || item.level === 3)
-      (found.at(-1) ?? found[found.push({ parts: [] }) - 1]!).parts.push(item)
-    return found
-  }, [])
-  const link = ({ id, title }: ReadingPassage) => `<a href="#${escapeHtml(id)}">${escapeHtml(title)}</a>`
-  const entries = chapters
-    .map(({ chapter, parts }) => {
-      const below = parts.length > 0 ? `<ul>${parts.map(part => `<li>${link(part)}</li>`).join('')}</ul>` : ''
-      return `<li>${chapter ? link(chapter) : ''}${below}</li>`
-    })
-    .join('')
-  return `<ul>${entries}${last}</ul>`
+  return `${heading}\n${content}\n${renderQuestion(item, context)}\n${renderExerciseCards(id, context)}`
 }
 
 /** Groups passages into one section per chapter, labelled by its heading. */
 function renderChapters(passages: readonly PagePassage[], language: string, context: PageContext): string {
   return groupByChapter(passages)
-    .map((chapterPassages, chapterIndex) => {
+    .map(chapterPassages => {
       const articles = chapterPassages
         .map(
           item =>
-            `<article class="passage ${item.kind}-passage">${renderPassage(item, context, language, chapterIndex > 0)}</article>`,
+            `<article class="passage ${item.kind}-passage"${item.kind === 'name' ? '' : ` data-section="${escapeHtml(item.id)}"`}>` +
+            `${renderPassage(item, context, language)}</article>`,
         )
         .join('\n')
       return (
@@ -264,39 +240,40 @@ function renderChapters(passages: readonly PagePassage[], language: string, cont
     .join('\n')
 }
 
-function renderGlossary({ glossary = [], translate }: PageContext): { link: string; section: string } {
-  if (glossary.length === 0) return { link: '', section: '' }
-  const name = escapeHtml(translate({ key: 'reading.words' }))
-  const words = glossary.map(([word, meaning]) => `<p><b>${escapeHtml(word)}</b> ${escapeHtml(meaning)}</p>`).join('\n')
-  return {
-    link: `<li><a href="#${GLOSSARY_ID}">${name}</a></li>`,
-    section:
-      `<section aria-labelledby="${GLOSSARY_ID}">\n<article class="passage chapter-passage">` +
-      `<h2 id="${GLOSSARY_ID}" class="chapter">${name}</h2>\n${words}</article>\n</section>`,
-  }
+/** Leaves out the terms that the article defines itself. */
+function renderGlossary({ glossary = [], translate }: PageContext, ownIds: ReadonlySet<string>): string {
+  if (glossary.length === 0) return ''
+  const entries = glossary
+    .filter(([term]) => !ownIds.has(getTermId(term)))
+    .map(
+      ([term, meaning]) =>
+        `<p id="${escapeHtml(getTermId(term))}"><b>${escapeHtml(term)}</b> ${escapeHtml(meaning)}</p>`,
+    )
+  return (
+    `<section aria-labelledby="${GLOSSARY_ID}">\n<article class="passage chapter-passage">` +
+    `<h2 id="${GLOSSARY_ID}" class="chapter">${escapeHtml(translate({ key: 'reading.words' }))}</h2>\n` +
+    `${entries.join('\n')}</article>\n</section>`
+  )
 }
 
 /** Renders an article as one scrolling page that is complete without JavaScript. */
 export function renderReadingPage(reading: ReadingView, context: PageContext): string {
   const { title, language, meta } = reading
-  const passages = getPagePassages(reading)
-  const { translate, links, address } = context
+  const { translate, links, address, header, glossary = [] } = context
+  const { passages, ownIds } = linkGlossaryTerms(
+    getPagePassages(reading),
+    glossary.map(([term]) => term),
+  )
   const formatMessage = (key: string, params = {}) => escapeHtml(translate({ key: `reading.${key}`, params }))
   const date = meta.updated ?? meta.date
   const formattedDate =
     date &&
     new Intl.DateTimeFormat(language, { month: 'long', year: 'numeric', timeZone: 'UTC' }).format(new Date(date))
   const byline = [meta.authors.join(', '), formattedDate].filter(Boolean).join(', ')
-  const navLinks = [
-    ...(links.slides ? [`<a href="${links.slides}">${formatMessage('slides')}</a>`] : []),
-    ...(links.paper ? [`<a href="${links.paper}">${formatMessage('paper')}</a>`] : []),
-    ...(links.cluster ? [`<a href="${links.cluster}">${formatMessage('cluster')}</a>`] : []),
-    ...(links.others ?? []).map(
-      other =>
-        `<a href="${other.address}" hreflang="${other.language}" lang="${other.language}">${escapeHtml(other.name)}</a>`,
-    ),
-  ]
-  const words = renderGlossary(context)
+  const sidebar = renderSidebar(passages, context, [
+    ...(glossary.length > 0 ? [[`#${GLOSSARY_ID}`, translate({ key: 'reading.words' })] as const] : []),
+    ...(links.paper ? [[links.paper, translate({ key: 'reading.paper' })] as const] : []),
+  ])
   const minutes = formatMessage('minutes', { count: getReadingMinutes(reading) })
   const tags = renderMetaTags({
     type: 'article',
@@ -314,24 +291,20 @@ export function renderReadingPage(reading: ReadingView, context: PageContext): s
 <html lang="${language}"${/^(?:ar|fa|he|ur|ps|yi|dv|ckb|sd|ug)(?:-|$)/i.test(language) ? ' dir="rtl"' : ''}${context.isDark ? ' class="dark"' : ''}>
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${CONTENT_SECURITY_POLICY}">
+<meta http-equiv="Content-Security-Policy" content="${getContentSecurityPolicy(header)}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${formatMessage('title', { title })}</title>
 ${tags}
 <link rel="icon" href="favicon.svg">
-<script>${COLOUR_SCHEME_SCRIPT}</script>
+${header?.head ?? ''}
 <link rel="stylesheet" href="read.css">${context.brandingCss ? `\n<style>${context.brandingCss}</style>` : ''}
 <script type="module" src="read.js"></script>
 </head>
 <body>
 <a class="skip" href="#text">${formatMessage('skip')}</a>
+${header?.body ?? ''}
 <nav id="contents" aria-label="${formatMessage('contents')}">
-<p class="search"><input type="search" placeholder="${formatMessage('search')}" aria-label="${formatMessage('search')}" hidden></p>
-<div class="found" role="status"></div>
-${renderTableOfContents(
-  passages.filter(({ isUntitled }) => !isUntitled),
-  words.link,
-)}
+${sidebar}
 </nav>
 <main id="text" tabindex="-1">
 <header id="top">
@@ -339,9 +312,8 @@ ${context.cover ?? ''}
 <h1>${escapeHtml(title)}</h1>
 ${meta.description ? `<p class="subtitle">${escapeHtml(meta.description)}</p>` : ''}
 <p class="byline">${byline ? `<bdi>${escapeHtml(byline)}</bdi><br>` : ''}<bdi>${minutes}</bdi></p>
-${navLinks.length > 0 ? `<p class="ways">${navLinks.join(' ')}</p>` : ''}
 </header>
-${preventHyphenBreaks(renderChapters(passages, language, context) + words.section)}
+${preventHyphenBreaks(renderChapters(passages, language, context) + renderGlossary(context, ownIds))}
 </main>
 </body>
 </html>

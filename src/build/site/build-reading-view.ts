@@ -4,17 +4,16 @@ import type { Site, SiteDeck } from './site.ts'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { knownLanguage } from '../../locales/translate.ts'
-import { getLanguageName } from '../../site/preferences.ts'
 import { writeReadingView } from '../reading-view/build.ts'
-import { createLessonContents } from '../reading-view/lesson-contents.ts'
+import { createLessonContents, listChapterIds } from '../reading-view/lesson-contents.ts'
 import { SHARE_IMAGE } from '../reading-view/page.ts'
 import { prepareDeckReading } from '../reading-view/prepare-from-deck.ts'
 import { printHandout } from '../reading-view/print-handout.ts'
 import { waitForAll } from '../wait-for-all.ts'
-import { writeServiceWorker } from './generate-service-worker.ts'
 import { writePreviewImage } from './link-preview-images.ts'
+import { renderSiteHeader } from './render-site-header.ts'
 import { getLocalizedPageName, HANDOUT_FILES, READING_FOLDER } from './site-paths.ts'
-import { getDeckAddress, getDeckFolder, getPlaygroundUrl } from './site.ts'
+import { getDeckAddress, getDeckFolder, getDeckPage, getPlaygroundUrl } from './site.ts'
 
 /**
  * Writes a deck's reading view into a subfolder, and prints its handouts. Pass the contents to `resolvePdfPages` once
@@ -27,32 +26,24 @@ export async function buildReadingView(
 ): Promise<DeckReading & { contents: LessonContents }> {
   const { hasPlayground } = site
   const { pdf = true } = deck
-  const decks = deck.lesson ? [] : site.decks
   const address = getDeckAddress(deck, site)
-  const others = decks
-    .filter(({ language }) => language !== deck.language)
-    .map(({ language }) => ({
-      language,
-      name: getLanguageName(language),
-      address: `../../${language}/${READING_FOLDER}`,
-    }))
   const cluster = `../${getPlaygroundUrl(site)}${getLocalizedPageName(knownLanguage(deck.language))}`
   const reading = await prepareDeckReading(deck, {
     address: address && `${address}${READING_FOLDER}`,
     links: {
       slides: '../',
-      others,
       ...(hasPlayground && { cluster }),
       ...(pdf && { paper: `../${HANDOUT_FILES.a4}` }),
     },
   })
   const folder = resolve(out, READING_FOLDER)
-  await writeReadingView(reading, folder)
+  const header = renderSiteHeader(getDeckPage(deck, site, 'read'))
+  const context = { ...reading.context, header, chapterIds: listChapterIds(reading) }
+  await writeReadingView({ ...reading, context }, folder)
   for (const [name, bytes] of reading.files) {
     await mkdir(dirname(join(folder, name)), { recursive: true })
     await writeFile(join(folder, name), bytes)
   }
-  await writeServiceWorker(folder)
   await waitForAll([
     pdf && printHandout(reading, { a4: join(out, HANDOUT_FILES.a4), letter: join(out, HANDOUT_FILES.letter) }),
     writePreviewImage(folder, { path: '', image: SHARE_IMAGE, language: deck.language }),

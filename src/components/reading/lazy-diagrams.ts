@@ -7,7 +7,7 @@ async function loadDiagram(figure: HTMLElement): Promise<void> {
   figure.innerHTML = svg.replace(/<style>[\s\S]*?<\/style>/, '')
 }
 
-/** Diagrams far down the page are separate files that load as they approach the viewport. */
+/** The deck config's diagrams are separate files that load as they approach the viewport. */
 export function lazyLoadDiagrams(): void {
   const viewportObserver = new IntersectionObserver(
     (entries, observer) => {

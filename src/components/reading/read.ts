@@ -1,11 +1,12 @@
 import extension from '#extension/reading'
 import { enableOfflineCache } from '../reader/offline-cache.ts'
+import { setupGlossaryTooltips } from './glossary-tooltips.ts'
 import { lazyLoadDiagrams } from './lazy-diagrams.ts'
 import { setupLightbox } from './lightbox.ts'
 import { setupQuestions } from './reveal-answers.ts'
-import { setupSearch } from './search.ts'
+import { showExerciseProgress, showSiteContents } from './show-progress.ts'
 import { setupTableOfContents } from './table-of-contents.ts'
-/** Entry point of the reading view: colour scheme, contents, search, questions and scenes. */
+/** Entry point of the reading view: contents, progress, questions and scenes. */
 import '@fontsource-variable/inter/opsz.css'
 import '@fontsource-variable/jetbrains-mono'
 import '../../styles/tokens.css'
@@ -14,8 +15,10 @@ import './shared.css'
 import './read.css'
 
 const words = JSON.parse(document.documentElement.dataset.words!) as Record<string, string>
-const tableOfContents = setupTableOfContents(words)
-setupSearch(tableOfContents, words)
+setupTableOfContents(words)
+showExerciseProgress(words)
+void showSiteContents(words)
+setupGlossaryTooltips()
 setupQuestions(words)
 extension.setupScenes?.(words)
 lazyLoadDiagrams()

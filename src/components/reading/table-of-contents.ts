@@ -1,88 +1,92 @@
+import { subscribe } from '../../site/page-state.ts'
+import { setPlace } from '../../site/progress.ts'
 import { createButton } from './create-button.ts'
 
-/**
- * Highlights the current chapter. On a phone, adds a bottom bar that opens the contents and hides while scrolling down.
- */
-export function setupTableOfContents(words: Record<string, string>): { close: () => void } {
-  const nav = document.getElementById('contents')!
-  const links = new Map(
-    [...nav.querySelectorAll<HTMLAnchorElement>(':scope > ul a')].map(link => [
-      decodeURIComponent(link.hash.slice(1)),
-      link,
-    ]),
-  )
-  const headings = [...links.keys()].flatMap(id => document.getElementById(id) ?? [])
-  const currentTitle = Object.assign(document.createElement('span'), { className: 'here' })
+/** On a phone, the contents are a sheet. A bottom bar opens it, and hides while scrolling down. */
+function setupSheet(nav: HTMLElement, currentTitle: HTMLElement, words: Record<string, string>): void {
   const bar = Object.assign(document.createElement('div'), { id: 'bar' })
-
+  const opener = createButton(words.contents!, () => toggle(!nav.classList.contains('open')))
+  const closer = createButton(words.close!, () => toggle(false))
   function toggle(isOpen: boolean) {
     nav.classList.toggle('open', isOpen)
-    bar.querySelector('.contents')!.setAttribute('aria-expanded', String(isOpen))
-    if (isOpen)
-      (nav.querySelector<HTMLElement>('[aria-current]') ?? nav.querySelector('a'))?.scrollIntoView({ block: 'center' })
+    opener.setAttribute('aria-expanded', String(isOpen))
+    if (isOpen) revealCurrentLink(nav)
   }
-  const opener = createButton(words.contents!, () => toggle(!nav.classList.contains('open')))
   opener.className = 'contents'
   opener.setAttribute('aria-controls', 'contents')
-  bar.append(opener, currentTitle, createSchemeButton(words.scheme!))
-  document.body.append(bar)
-  const closer = createButton(words.close!, () => toggle(false))
   closer.className = 'close'
-  nav.querySelector('.search')!.append(closer)
+  bar.append(opener, currentTitle)
+  document.body.append(bar)
+  nav.prepend(closer)
+  toggle(false)
 
-  const highlightCurrent = () => {
-    const heading = headings.findLast(heading => heading.getBoundingClientRect().top < innerHeight / 3)
-    for (const [id, link] of links) {
-      const isCurrent = id === heading?.id
-      isCurrent ? link.setAttribute('aria-current', 'true') : link.removeAttribute('aria-current')
-      if (isCurrent) {
-        currentTitle.textContent = link.textContent
-        nav
-          .querySelectorAll(':scope > ul > li')
-          .forEach(chapter => chapter.classList.toggle('open', chapter.contains(link)))
-      }
-    }
-  }
   let lastScrollY = scrollY
-  let isWaiting = false
   addEventListener(
     'scroll',
     () => {
-      if (isWaiting) return
-      isWaiting = true
-      requestAnimationFrame(() => {
-        isWaiting = false
-        if (Math.abs(scrollY - lastScrollY) > 6) bar.classList.toggle('away', scrollY > lastScrollY && scrollY > 200)
-        lastScrollY = scrollY
-        highlightCurrent()
-      })
+      if (Math.abs(scrollY - lastScrollY) > 6) bar.classList.toggle('away', scrollY > lastScrollY && scrollY > 200)
+      lastScrollY = scrollY
     },
     { passive: true },
   )
-  highlightCurrent()
-
   nav.addEventListener('click', ({ target }) => target instanceof Element && target.closest('a') && toggle(false))
   addEventListener('keydown', ({ key }) => key === 'Escape' && toggle(false))
   addEventListener(
     'pointerdown',
     ({ target }) => target instanceof Node && !nav.contains(target) && !bar.contains(target) && toggle(false),
   )
-  return { close: () => toggle(false) }
 }
 
-function createSchemeButton(label: string): HTMLButtonElement {
-  const root = document.documentElement
-  const element = createButton('', () => {
-    const isDark = root.classList.toggle('dark')
-    try {
-      localStorage.setItem('podium-scheme', isDark ? 'dark' : 'light')
-    } catch {
-      /* Storage is blocked. The next page uses the system setting. */
-    }
-  })
-  element.setAttribute('aria-label', label)
-  element.innerHTML =
-    '<svg viewBox="0 0 24 24" width="24" height="24" aria-hidden="true"><circle cx="12" cy="12" r="9" fill="none" ' +
-    'stroke="currentColor" stroke-width="2"/><path d="M12 3a9 9 0 0 1 0 18z" fill="currentColor"/></svg>'
-  return element
+/** Scrolls only the sidebar. `scrollIntoView` would interrupt a smooth scroll of the page. */
+function revealCurrentLink(nav: HTMLElement): void {
+  const link = nav.querySelector('[aria-current]')?.getBoundingClientRect()
+  const { top, bottom, height } = nav.getBoundingClientRect()
+  if (link && (link.top < top || link.bottom > bottom - link.height)) nav.scrollTop += link.top - top - height / 2
+}
+
+/** The last passage that starts in the top third of the window, unless a link just led to a shorter one. */
+function findCurrentPassage(passages: readonly HTMLElement[]): HTMLElement | undefined {
+  const isAtEnd = scrollY > 0 && scrollY + innerHeight >= document.documentElement.scrollHeight - 2
+  const limit = isAtEnd ? innerHeight : innerHeight / 3
+  const target = document.querySelector<HTMLElement>('.passage :target')
+  const top = target?.getBoundingClientRect().top ?? -1
+  return top >= 0 && top < limit
+    ? target!.closest<HTMLElement>('.passage')!
+    : passages.findLast(passage => passage.getBoundingClientRect().top < limit)
+}
+
+/** Highlights the section being read, and reports it to the site's header. */
+export function setupTableOfContents(words: Record<string, string>): void {
+  const nav = document.getElementById('contents')!
+  const passages = [...document.querySelectorAll<HTMLElement>('main .passage')]
+  const links = new Map(
+    [...nav.querySelectorAll('a[href^="#"]')].map(link => [
+      document.getElementById(link.getAttribute('href')!.slice(1))?.closest('.passage'),
+      link,
+    ]),
+  )
+  const currentTitle = Object.assign(document.createElement('span'), { className: 'here' })
+  setupSheet(nav, currentTitle, words)
+
+  let current: HTMLElement | undefined
+  function update() {
+    const passage = findCurrentPassage(passages)
+    if (passage === current) return
+    current = passage
+    const index = passage ? passages.indexOf(passage) : -1
+    const link = links.get(passages.slice(0, index + 1).findLast(each => links.has(each)))
+    nav.querySelector('[aria-current]')?.removeAttribute('aria-current')
+    link?.setAttribute('aria-current', 'location')
+    currentTitle.textContent = link?.lastChild?.textContent ?? ''
+    for (const chapter of nav.querySelectorAll('.chapters > li'))
+      chapter.classList.toggle('open', chapter.contains(link ?? null))
+    // A heading that only groups sections stands for the first of them.
+    const section = passage && passages.slice(index).find(({ dataset }) => dataset.section)?.dataset.section
+    setPlace({ section })
+  }
+  addEventListener('scroll', update, { passive: true })
+  addEventListener('hashchange', update)
+  // The link also moves when the other lessons are listed above it.
+  subscribe(() => requestAnimationFrame(() => nav.matches(':hover') || revealCurrentLink(nav)))
+  update()
 }

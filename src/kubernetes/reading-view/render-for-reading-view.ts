@@ -16,6 +16,7 @@ import { evaluateModule } from '../../slidev/node/evaluate-module.ts'
 import { embedRecording } from '../deck/embed-recording.ts'
 import { getBlockName, isBlockName } from '../scene-block/block-name.ts'
 import { embedFiles } from '../scene-block/embed-files.ts'
+import { loadBlockLinks } from '../scene-block/load-scene-block.ts'
 import { resolveSceneFile } from '../scenes/find-scene-files.ts'
 import { limitToOwnPart } from '../scenes/scene-sequences.ts'
 import { ILLUSTRATIONS_FILE } from '../talk-paths.ts'
@@ -52,7 +53,7 @@ function embedBlock(config: SlideConfig, findText?: TextLookup): Omit<SlideConfi
 
 async function renderScene(name: string, input: unknown, language: string): Promise<ReadableScene> {
   const { value } = await simulateStory(name, input, language)
-  // The playground, to which a reader's link leads, has no clusters of scene blocks.
+  // The playground has no clusters of scene blocks, so their links contain the cluster instead of naming it.
   const story = isBlockName(name) ? value.map(chapter => ({ ...chapter, isOwn: false })) : value
   const code = `// Kept for each scene by itself: ${hashContent(JSON.stringify([name, input]))}
 import { toReadableScene } from ${JSON.stringify(join(projectRoot, 'src/kubernetes/reading-view/create-scene-animation.ts'))}
@@ -63,7 +64,7 @@ export default story => toReadableScene(story, ${JSON.stringify(language)})`
 /** Returns the scenes by passage ID. */
 async function renderScenes(
   { passages, language }: ReadingView,
-  { config: deck, findText }: { config?: DeckEntry; findText?: TextLookup },
+  { config: deck, findText, hasPlayground }: { config?: DeckEntry; findText?: TextLookup; hasPlayground: boolean },
 ): Promise<Map<string, PageScene>> {
   // A hidden slide's part of a sequence must not return in another scene.
   const configs = [...passages.map(({ config }) => config), ...Object.values(deck?.slides ?? {})]
@@ -72,8 +73,11 @@ async function renderScenes(
     const { scene, input, layout } = embedBlock(tryEmbedRecording(limitToOwnPart(config, configs), findText), findText)
     if (scene === undefined || !(isBlockName(scene) || resolveSceneFile(scene))) continue
     const drawn = await renderScene(scene, input, language)
-    const file = `${scene}-${hashContent(JSON.stringify(drawn)).slice(0, 8)}`
-    shown.set(id, { file, isQuestion: layout === 'question', scene: drawn })
+    const isQuestion = layout === 'question'
+    const links =
+      hasPlayground && !isQuestion && isBlockName(scene) ? await loadBlockLinks(input as SceneScript) : undefined
+    const file = `${scene}-${hashContent(JSON.stringify([drawn, links])).slice(0, 8)}`
+    shown.set(id, { file, isQuestion, scene: drawn, links })
   }
   return shown
 }
@@ -85,7 +89,7 @@ function getOfferedExercises({ passages }: ReadingView, language: Language): Map
     passages.map(({ id, config: { task, scene = '' } }) => [
       id,
       typeof task === 'object'
-        ? [{ id: task.id, title: task.title }]
+        ? [{ id: task.id, title: task.title || task.goal }]
         : known
             .filter(({ id: name, read }) => name === task || read.includes(id) || read.includes(scene))
             .map(({ id, title, story }) => ({ id, title, story })),

@@ -1,3 +1,4 @@
+import type { PageScene } from '../../build/reading-view/page.ts'
 import type { StepDrawing } from '../view/draw/drawing-pieces.ts'
 import type { MountedDrawing } from '../view/mounted-drawing.ts'
 import type { PackedAnimation } from './scene-animation.ts'
@@ -11,12 +12,13 @@ const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
 /** A mounted scene that shows one step at a time. */
 interface StepView {
   go: (step: number) => void
+  links?: PageScene['links']
 }
 
 async function mountStepView(container: HTMLElement): Promise<StepView> {
   const animation = (await fetch(
     `scenes/${container.dataset.file}.${narrowScreen.matches ? 'portrait' : 'wide'}.json`,
-  ).then(response => response.json())) as PackedAnimation
+  ).then(response => response.json())) as PackedAnimation & Pick<PageScene, 'links'>
   const drawings = unpackDrawings(animation)
   const [width, height] = animation.size
   const root = document.createElement('div')
@@ -30,6 +32,7 @@ async function mountStepView(container: HTMLElement): Promise<StepView> {
   root.innerHTML = renderDrawingMarkup(current)
   const mountedDrawings = new Map<StepDrawing, MountedDrawing>([[current, adoptDrawing(root, current)]])
   return {
+    links: animation.links,
     go(step) {
       const next = drawings[step]!
       if (next === current) return
@@ -56,9 +59,16 @@ function setupScene(figure: HTMLElement, words: Record<string, string>): void {
   let view: StepView | undefined
   let step = -1
 
+  const updateLink = () => {
+    if (!interactiveLink) return
+    const hash = sentences[step]?.dataset.runs ?? view?.links?.[step]
+    interactiveLink.hidden = !hash
+    interactiveLink.hash = hash ?? ''
+  }
   const draw = async () => {
     view = await mountStepView(container)
     view.go(Math.max(step, 0))
+    updateLink()
   }
   new IntersectionObserver(
     (entries, observer) => {
@@ -81,11 +91,7 @@ function setupScene(figure: HTMLElement, words: Record<string, string>): void {
       .position!.replace('{step}', String(next + 1))
       .replace('{count}', String(sentences.length))
     container.setAttribute('aria-label', sentences[next]!.textContent!)
-    if (interactiveLink) {
-      const { runs } = sentences[next]!.dataset
-      interactiveLink.hidden = runs === undefined
-      interactiveLink.hash = runs ?? ''
-    }
+    updateLink()
     view?.go(next)
   }
   /** Selects the first sentence that is more than half below the drawing. */
@@ -124,7 +130,8 @@ function setupScene(figure: HTMLElement, words: Record<string, string>): void {
     if (
       direction &&
       isInView &&
-      !(event.target instanceof HTMLInputElement) &&
+      // The header's search field is in a shadow root.
+      !(event.composedPath()[0] instanceof HTMLInputElement) &&
       !event.altKey &&
       !event.metaKey &&
       !event.ctrlKey

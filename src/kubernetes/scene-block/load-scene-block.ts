@@ -46,3 +46,12 @@ export async function loadBlockCheckpoints(script: SceneScript): Promise<Running
   )
   return { chapter: { name: getBlockName(script), frames, isOwn: true }, clusters }
 }
+
+/** Returns a link to the cluster at each click, for the reading view. */
+export function loadBlockLinks(script: SceneScript): Promise<(string | null)[]> {
+  return computeOnce('links', script, async () =>
+    (await importInSequence(() => import('./create-step-links.ts'))).createStepLinks(
+      await loadBlockCheckpoints(script),
+    ),
+  )
+}

@@ -9,6 +9,8 @@ import { deserializeSimulation } from '#cluster/checkpoint'
 import { list } from '#cluster/simulation'
 import { buildReadingView, collectAssetRequests, parseSceneBlock } from '#compiler'
 import { compileArticle } from '../../../src/build/deck/compile.ts'
+import { openLink } from '../../../src/kubernetes/live/open-link.ts'
+import { getTerminalState } from '../../../src/kubernetes/live/terminal-state.ts'
 import { createViewState, getPodShortNames } from '../../../src/kubernetes/live/view-state.ts'
 import { renderForReadingView } from '../../../src/kubernetes/reading-view/render-for-reading-view.ts'
 import { loadBlockCheckpoints, loadBlockFrames } from '../../../src/kubernetes/scene-block/load-scene-block.ts'
@@ -98,6 +100,17 @@ it("has every click in the reading view, and each command's first and last in pr
   const { steps } = scenes.get('demo')!.scene
   expect(steps.at(-1)).toMatchObject({ caption: 'kubectl get pods', altText: expect.stringContaining('Running') })
   expect(steps.slice(0, -1).map(({ isPrinted }) => Boolean(isPrinted))).toEqual([true, true, false, false, true])
+})
+
+it('links each click in the reading view to its cluster, with the files', async () => {
+  const reading = buildReadingView(createArticle(`${CREATE}\nkubectl apply -f pod.yaml`), { file: 'a.md' })
+  const { scenes } = await renderForReadingView(reading, { hasPlayground: true, findText: () => POD })
+  const { scene, links = [] } = scenes.get('demo')!
+  expect(links).toHaveLength(scene.steps.length)
+  const opened = await openLink(links.at(-1)!)
+  if (typeof opened === 'string') expect.fail(opened)
+  expect(list(opened.run.cluster, 'pods')).toHaveLength(3)
+  expect(JSON.stringify(getTerminalState(opened.run))).toContain('name: solo')
 })
 
 it('continues from any click with the same pods, letters and files', async () => {

@@ -33,7 +33,7 @@ import { guessLanguage } from './prose/guess-language.ts'
 import { buildStructure } from './sections/build-structure.ts'
 import { createHeadmatter } from './serialize/headmatter.ts'
 import { serializeDeck, serializeSlide } from './serialize/serialize-deck.ts'
-import { assertReadsBack } from './serialize/verify-round-trip.ts'
+import { assertChangesReadBack } from './serialize/verify-round-trip.ts'
 import { SLIDE_TRANSFORMS } from './slide-transforms.ts'
 import { buildSlides } from './slides/build-slides.ts'
 import { createClosingSlide, createCoverSlide } from './slides/cover-and-closing.ts'
@@ -182,7 +182,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     serializeSlide(slide, slide.source.file ?? file, language, i === 0 ? headmatter : undefined, moments[i]),
   )
   const text = serializeDeck(texts)
-  assertReadsBack(text, texts, file)
+  assertChangesReadBack(texts, file)
   const filter = createPublicFilter(article, hidden)
   const publicBlocks = filter
     .filterBlocks(article.tree.children)

@@ -29,7 +29,7 @@ const BASE_PREFIX = 'podium:'
 
 /**
  * Loads the talk that an article extends. Returns undefined for any other article.
- * @param language used if the article declares none
+ * `language` is used if the article declares none.
  * @throws {ArticleError} if the front matter is invalid
  */
 export async function loadBaseArticle(

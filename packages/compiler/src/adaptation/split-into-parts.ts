@@ -57,7 +57,7 @@ export function splitIntoParts(article: Article): Part[] {
 /**
  * Joins parts in the given order. The compiler relies on ascending positions, so all are renumbered, and
  * `locateLine` leads back to the original files.
- * @param own the article whose front matter and reporter the result has
+ * The result has the front matter and the reporter of `own`.
  */
 export function joinParts(parts: Part[], own: Article): Article {
   const starts = new Map<Part, Place>()

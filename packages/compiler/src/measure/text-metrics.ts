@@ -32,6 +32,19 @@ export function getCharWidth(face: FontVariant, codePoint: number): number {
   return getAdvanceWidth(face, codePoint) ?? getFallbackWidth(codePoint)
 }
 
+/** The widths of the characters below this code point, which include quotation marks, are looked up once per face. */
+const TABLE_LENGTH = 0x2100
+const widthTables = new Map<number, Float64Array>()
+const FAMILY_NUMBERS = { sans: 0, serif: 1, mono: 2 }
+
+/** An entry is NaN until it is needed. */
+function getWidthTable({ family, weight, opticalSize }: FontVariant): Float64Array {
+  const key = (weight * 100 + opticalSize) * 3 + FAMILY_NUMBERS[family]
+  let table = widthTables.get(key)
+  if (!table) widthTables.set(key, (table = new Float64Array(TABLE_LENGTH).fill(Number.NaN)))
+  return table
+}
+
 function getFallbackWidth(codePoint: number): number {
   let width = fallbackWidthCache.get(codePoint)
   if (width === undefined) {
@@ -112,6 +125,17 @@ export function measureContentWidths(runs: TextRun[]): { min: number; max: numbe
   return { min: longest, max: total }
 }
 
+const [TAB, LINE_FEED, SPACE, HYPHEN, SOFT_HYPHEN] = [0x9, 0xa, 0x20, 0x2d, 0xad]
+
+/** Such a word has at most 12 code units, so a longer one can't match where the excerpt cuts it. */
+function isInUnbreakableWord(text: string, at: number): boolean {
+  const start = Math.max(0, at - 16)
+  for (const { index, 0: word } of text.slice(start, at + 16).matchAll(RE_UNBREAKABLE_WORD)) {
+    if (at > start + index && at < start + index + word.length) return true
+  }
+  return false
+}
+
 function wrap(runs: TextRun[], width: number): { lines: number; longest: number; total: number } {
   let lines = 1
   let line = 0
@@ -141,27 +165,24 @@ function wrap(runs: TextRun[], width: number): { lines: number; longest: number;
     }
     const scale = size * SAFETY
     word += pad
-    const whole = text.includes('-') ? [...text.matchAll(RE_UNBREAKABLE_WORD)] : []
-    let at = -1
-    for (const char of text) {
-      at += char.length
-      const codePoint = char.codePointAt(0)!
-      const advance = Math.max(0, getCharWidth(face, codePoint) + tracking) * scale
-      if (char === ' ' || char === '\n' || char === '\t') {
+    const widths = getWidthTable(face)
+    // Most of the compiler's time is spent in this loop, so it allocates nothing.
+    for (let at = 0; at < text.length; at++) {
+      const codePoint = text.codePointAt(at)!
+      if (codePoint > 0xffff) at++
+      let em = codePoint < TABLE_LENGTH ? widths[codePoint]! : getCharWidth(face, codePoint)
+      if (Number.isNaN(em)) em = widths[codePoint] = getCharWidth(face, codePoint)
+      const advance = Math.max(0, em + tracking) * scale
+      if (codePoint === SPACE || codePoint === LINE_FEED || codePoint === TAB) {
         endWord()
         line += advance
-      } else if (codePoint > 0x2e7f && RE_WIDE.test(char)) {
+      } else if (codePoint > 0x2e7f && RE_WIDE.test(String.fromCodePoint(codePoint))) {
         endWord()
         word = advance
         endWord()
       } else {
         word += advance
-        if (
-          (char === '-' && !whole.some(({ index, 0: unbreakable }) => at > index && at < index + unbreakable.length)) ||
-          char === '\u00AD'
-        ) {
-          endWord()
-        }
+        if ((codePoint === HYPHEN && !isInUnbreakableWord(text, at)) || codePoint === SOFT_HYPHEN) endWord()
       }
     }
   }

@@ -2,6 +2,27 @@ import type { SerializedSlide } from './serialize-deck.ts'
 import { parseSync } from '@slidev/parser'
 import jsonpatch from 'fast-json-patch'
 import { ArticleError } from '../diagnostics.ts'
+import { serializeDeck } from './serialize-deck.ts'
+
+let verified = new Set<string>()
+
+/**
+ * Like `assertReadsBack`, but skips the slides that passed in the previous deck: a slide that ends where it should can't
+ * affect the next. The first and the last slide are special to the parser, so they are always checked.
+ */
+export function assertChangesReadBack(slides: SerializedSlide[], file: string): void {
+  const keys = slides.map(({ frontmatter: { source, ...frontmatter }, content, note }) =>
+    JSON.stringify([file, frontmatter, content, note]),
+  )
+  const changed = slides.filter((_, at) => at === 0 || at === slides.length - 1 || !verified.has(keys[at]!))
+  try {
+    assertReadsBack(serializeDeck(changed), changed, file)
+  } catch {
+    // Reports the slide's number in the whole deck.
+    assertReadsBack(serializeDeck(slides), slides, file)
+  }
+  verified = new Set(keys.slice(1, -1))
+}
 
 /**
  * Parses the deck with Slidev's parser and checks that it yields exactly the slides that were written.

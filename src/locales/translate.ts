@@ -19,6 +19,9 @@ type Readable = string | { key: string; params?: Readonly<Record<string, Readabl
 
 export type Translate = (text: Readable) => string
 
+/** Parsed messages, by language and text. Parsing takes much longer than formatting. */
+const formats = new Map<string, IntlMessageFormat>()
+
 /**
  * Says things in one language.
  *
@@ -27,7 +30,6 @@ export type Translate = (text: Readable) => string
  * @returns a function that throws when a message or one of its parameters is missing: a hole in a caption is a mistake
  */
 export function translator(language: Language, messages: Messages): Translate {
-  const formats = new Map<string, IntlMessageFormat>()
   const translate: Translate = text => {
     if (typeof text === 'string') return text
     const values = Object.entries(text.params ?? {}).map(([name, value]) => [
@@ -37,12 +39,11 @@ export function translator(language: Language, messages: Messages): Translate {
     return insertNonBreakingSpaces(String(formatOf(text.key).format(Object.fromEntries(values))), language)
   }
   function formatOf(key: string) {
-    const known = formats.get(key)
-    if (known) return known
     const message = messageOf(messages, key)
     if (message === undefined) throw new Error(`locales/${language}.yaml has no message ${key}`)
-    const format = new IntlMessageFormat(message, language, undefined, { ignoreTag: true })
-    formats.set(key, format)
+    const id = `${language} ${message}`
+    const format = formats.get(id) ?? new IntlMessageFormat(message, language, undefined, { ignoreTag: true })
+    formats.set(id, format)
     return format
   }
   return translate

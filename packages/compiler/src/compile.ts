@@ -12,11 +12,11 @@ import type { TextLookup } from './includes/parse-include.ts'
 import type { ArticleStructure } from './sections/build-structure.ts'
 import type { TransformContext } from './slide-transforms.ts'
 import type { Slide } from './slide.ts'
-import type { SlideContext } from './slides/create-slide.ts'
+import type { DeckContext } from './slides/create-slide.ts'
 import type { SlideLookup } from './slides/custom-slides.ts'
 import type { LinkTargets } from './slides/link-targets.ts'
 import type { LinkLookup } from './slides/resolve-links.ts'
-import { adaptArticle } from './adaptation/adapt-article.ts'
+import { adaptArticle, adaptIllustrations } from './adaptation/adapt-article.ts'
 import { normalizeArticle } from './article/normalize-article.ts'
 import { locateLine, readArticle } from './article/read-article.ts'
 import { mergeBranding, resolveBranding } from './branding.ts'
@@ -30,6 +30,7 @@ import { getEndLine, getStartLine, toPlainText } from './markdown/nodes.ts'
 import { createPublicFilter } from './privacy/public-content.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
 import { guessLanguage } from './prose/guess-language.ts'
+import { rotateSectionCache } from './section-cache.ts'
 import { buildStructure } from './sections/build-structure.ts'
 import { createHeadmatter } from './serialize/headmatter.ts'
 import { serializeDeck, serializeSlide } from './serialize/serialize-deck.ts'
@@ -50,6 +51,8 @@ export interface CompileOptions {
   /** Fallback language code. The deck config and the frontmatter take precedence. */
   language?: string
   deckConfig?: DeckEntry
+  /** The result of `readArticle` with these options, if the caller has it. It can be compiled only once. */
+  parsed?: Article
   /** The article that `extends:` names. Pass its config as `deckConfig`. */
   base?: BaseArticle
   /** Slidev headmatter that overrides the compiler's defaults. */
@@ -135,7 +138,7 @@ interface CompileHooks {
   prepareArticle?: (article: Article) => Article
   /** Text that looks like a byline or a biography stays on its slide. */
   keepsBoilerplate?: boolean
-  createSlides?: (structure: ArticleStructure, context: SlideContext) => Slide[]
+  createSlides?: (structure: ArticleStructure, context: DeckContext) => Slide[]
   /** Runs after all transforms. */
   finishSlides?: (slides: Slide[]) => Slide[]
   getMinutes?: (slides: Slide[]) => number
@@ -144,7 +147,8 @@ interface CompileHooks {
 export function compileWithHooks(source: string, options: CompileOptions, hooks: CompileHooks): Deck {
   const { createSlides = createDraftSlides, getMinutes = getTotalMinutes } = hooks
   const { file, findImage, diagrams = new Map() } = options
-  const parsed = readArticle(source, file, options.findText, options.deckConfig?.slides)
+  rotateSectionCache()
+  const parsed = options.parsed ?? readArticle(source, file, options.findText, options.deckConfig?.slides)
   const original = hooks.prepareArticle?.(parsed) ?? parsed
   const declaredLanguage = options.deckConfig?.language ?? original.meta.language ?? options.language
   const guessed = declaredLanguage === undefined ? guessLanguage(sampleText(original.tree.children)) : undefined
@@ -154,7 +158,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     normalizeArticle(original, { language, findImage, diagrams }),
   )
   const { article: adapted, deckConfig, hiddenIds } = adaptArticle(normalized, language, options)
-  const illustrations = new Map([...(options.illustrations ?? [])].filter(([key]) => !hiddenIds.has(key)))
+  const illustrations = adaptIllustrations(options.illustrations ?? new Map(), adapted, hiddenIds)
   const { article, structure, extents } = prepareSections(adapted, language, hooks, options.defaults)
   const draftSlides = createSlides(structure, { article, language, deckConfig, illustrations, hiddenLines: extents })
   const hidden: Deck['hidden'] = []
@@ -236,7 +240,7 @@ function prepareSections(
 }
 
 /** Creates the cover, the body, the closing slide and the appendix, before fitting. */
-function createDraftSlides(structure: ArticleStructure, context: SlideContext): Slide[] {
+function createDraftSlides(structure: ArticleStructure, context: DeckContext): Slide[] {
   const { article, language, deckConfig, illustrations } = context
   const body = buildSlides(structure, context)
   const isAppendix = ({ source }: Slide) => source.first >= (structure.appendix ?? Infinity)

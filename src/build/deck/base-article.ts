@@ -1,8 +1,8 @@
-import type { BaseArticle, TextLookup } from '#compiler'
+import type { BaseArticle, IllustrationRequest, TextLookup } from '#compiler'
 import type { DeckEntry } from '#compiler/config'
 import type { ArticleSource } from './project-config.ts'
 import { basename, relative } from 'node:path'
-import { ArticleError, readArticleMeta } from '#compiler'
+import { ArticleError, collectAssetRequests, readArticleMeta } from '#compiler'
 import { resolveProjectPath } from '../../paths.ts'
 import { createTextLookup } from './include-lookup.ts'
 import { loadBuiltInProject, selectDecks } from './project-config.ts'
@@ -12,6 +12,8 @@ import { createSiteResolver } from './resolve-site-generator-paths.ts'
 /** The built-in talk, as the base of an article with `extends:`. */
 export interface LoadedBase {
   base: BaseArticle
+  /** From its directives. */
+  requests: IllustrationRequest[]
   /** Its path in messages. */
   name: string
   /** Its deck config, overridden by the article's. */
@@ -26,6 +28,17 @@ export interface LoadedBase {
 
 /** Keeps the talk's recordings apart from the author's, which may have the same name. */
 const BASE_PREFIX = 'podium:'
+
+/** By path. The talk is parsed once, however often the article that extends it is saved. */
+const parsedBases = new Map<string, Pick<LoadedBase, 'base' | 'requests'>>()
+
+async function readBase(path: string, file: string): Promise<Pick<LoadedBase, 'base' | 'requests'>> {
+  const source = (await readSource(path, file)).source.replaceAll(/<!--\s*slide: recording /g, `$&${BASE_PREFIX}`)
+  let parsed = parsedBases.get(path)
+  if (parsed?.base.source !== source)
+    parsedBases.set(path, (parsed = { base: { source, file }, requests: collectAssetRequests(source, file).requests }))
+  return parsed
+}
 
 /**
  * Loads the talk that an article extends. Returns undefined for any other article.
@@ -47,11 +60,10 @@ export async function loadBaseArticle(
   const { path, config } = findDeck(requested ?? basename(article).split('.').at(-2)) ?? decks[0]!
   const site = createSiteResolver(path)
   const findBaseText = createTextLookup(path, site)
-  const text = (await readSource(path, path)).source.replaceAll(/<!--\s*slide: recording /g, `$&${BASE_PREFIX}`)
   const ids = Object.keys({ ...config.slides, ...own?.slides })
   const languages = decks.map(deck => deck.config.language).join(' or ')
   return {
-    base: { source: text, file: config.article },
+    ...(await readBase(path, config.article)),
     name: relative('.', path),
     config: {
       ...config,

@@ -1,4 +1,4 @@
-import type { CompileOptions, Deck, DiagnosticCode } from '#compiler'
+import type { CompileOptions, DiagnosticCode } from '#compiler'
 import type { Json } from '#compiler/config'
 import type { SlideSummary } from '#compiler/outline'
 import type { IllustrationContext, ResolvedIllustrations } from '../../extension.ts'
@@ -107,12 +107,12 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const findOwnText = createTextLookup(path, textFiles)
   const findText = extended?.extendLookup(findOwnText) ?? findOwnText
   const customSlides = createSlideLookup(path, output)
-  const assets = collectAssetRequests(source, article, findText)
+  const assets = withArticlePath(article, () => collectAssetRequests(source, basename(article), findText, deckConfig?.slides))
   const { illustrations, problems } = await resolveIllustrations({
     article,
     language: deckConfig?.language ?? assets.language ?? language ?? 'en',
     requests: [
-      ...(extended ? collectAssetRequests(extended.base.source, extended.name, findText).requests : []),
+      ...(extended?.requests ?? []),
       ...assets.requests,
     ],
     config: deckConfig,
@@ -138,7 +138,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     headmatter: { ...getAddonHeadmatter(output), ...getPartColourHeadmatter(drawn), ...headmatter },
   }
   const deck = withArticlePath(article, () =>
-    outline && loaded ? compileOutline(outline, loaded.cited, compileOptions) : compile(source, compileOptions),
+    outline && loaded ? compileOutline(outline, loaded.cited, compileOptions) : compile(source, { ...compileOptions, parsed: assets.parsed }),
   )
   const dependencies = [
     ...textFiles.requestedPaths,
@@ -220,7 +220,7 @@ function getPartColourHeadmatter({ colours }: ArticleDiagrams): { [key: string]:
 }
 
 /** Makes an error use the path from the command line. The slides contain only the file name. */
-function withArticlePath(article: string, runCompiler: () => Deck): Deck {
+function withArticlePath<T>(article: string, runCompiler: () => T): T {
   try {
     return runCompiler()
   } catch (error) {

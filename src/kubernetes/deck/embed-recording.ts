@@ -12,6 +12,19 @@ interface RecordingDirective {
   cues: readonly RecordingCue[]
 }
 
+const MAX_CACHED_EXCERPTS = 8
+/** Every save embeds the recordings again. */
+let excerpts: { text: string; range: string; story: string }[] = []
+
+function createExcerpt(text: string, from: number, to: number, without: readonly string[]): string {
+  const range = JSON.stringify([from, to, without])
+  const cached = excerpts.find(each => each.range === range && each.text === text)
+  if (cached) return cached.story
+  const story = compressRecording(sliceByLines(text, from, to, without))
+  excerpts = [{ text, range, story }, ...excerpts].slice(0, MAX_CACHED_EXCERPTS)
+  return story
+}
+
 /**
  * Replaces a recording's file name with its content, from the first cue to the last, so that the deck is
  * self-contained. The reading view uses this too.
@@ -30,8 +43,8 @@ export function embedRecording(config: SlideConfig, findText?: TextLookup): Slid
   }
   const lines = cues.map(([line]) => line)
   try {
-    const excerpt = sliceByLines(text, lines[0] ?? 0, lines.length ? Math.max(...lines) : Infinity, without)
-    return { ...config, input: { story: compressRecording(excerpt), cues } as unknown as Json }
+    const story = createExcerpt(text, lines[0] ?? 0, lines.length ? Math.max(...lines) : Infinity, without)
+    return { ...config, input: { story, cues } as unknown as Json }
   } catch (error) {
     throw new UserError(`${file}: ${(error as Error).message}`, { cause: error })
   }

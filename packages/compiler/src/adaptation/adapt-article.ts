@@ -5,18 +5,19 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../article/read-article.ts'
 import type { DeckEntry } from '../deck-config.ts'
-import type { TextLookup } from '../includes/parse-include.ts'
+import type { Illustration } from '../illustration-types.ts'
 import type { Slide } from '../slide.ts'
 import type { Part } from './split-into-parts.ts'
 import GithubSlugger from 'github-slugger'
 import { closestMatch } from 'leven'
 import { normalizeArticle } from '../article/normalize-article.ts'
 import { readArticle } from '../article/read-article.ts'
+import { getIllustrationKey } from '../illustration-types.ts'
 import { createText, getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { createUniqueSlug, parseHeading } from '../sections/build-structure.ts'
 import { joinParts, splitIntoParts } from './split-into-parts.ts'
 
-/** The article that `extends:` names. Its slide options are those of the deck config. */
+/** The article that `extends:` names. It has no images or includes, and its slide options are those of the deck config. */
 export interface BaseArticle {
   source: string
   /** Its name in diagnostics and in its slides' `source`. */
@@ -26,7 +27,6 @@ export interface BaseArticle {
 interface AdaptOptions {
   base?: BaseArticle
   deckConfig?: DeckEntry
-  findText?: TextLookup
 }
 
 export interface AdaptedArticle {
@@ -41,6 +41,9 @@ interface NamedPart extends Part {
   hadChildren: boolean
   isHidden?: boolean
 }
+
+/** A caller that compiles on every save passes the same object, for one language. */
+const normalizedBases = new WeakMap<BaseArticle, Article>()
 
 const isClosing = ({ directives }: Part) => directives.some(({ end }) => end)
 
@@ -188,14 +191,15 @@ function reportUnusedPlacements(parts: Pick<Part, 'directives'>[], { report }: A
 export function adaptArticle(
   own: Article,
   language: string,
-  { base, deckConfig, findText }: AdaptOptions,
+  { base, deckConfig }: AdaptOptions,
 ): AdaptedArticle {
   if (!base || !own.meta.extends) {
     reportUnusedPlacements([own], own, 'It places a section in a file that has extends: kubernetes')
     return { article: own, deckConfig, hiddenIds: new Set() }
   }
-  const original = readArticle(base.source, base.file, findText, deckConfig?.slides)
-  const inherited = normalizeArticle(original, { language, diagrams: new Map() })
+  const inherited =
+    normalizedBases.get(base) ?? normalizeArticle(readArticle(base.source, base.file), { language, diagrams: new Map() })
+  normalizedBases.set(base, inherited)
   const [basePreamble, parts] = readParts(inherited)
   const [preamble, sections] = readParts(own)
   const title = extractTitle(preamble, sections)
@@ -241,6 +245,24 @@ export function adaptArticle(
     },
     hiddenIds,
   }
+}
+
+/** Leaves out the illustrations of hidden slides, and moves the others' diagnostics to the joined article's lines. */
+export function adaptIllustrations(
+  illustrations: ReadonlyMap<string, Illustration>,
+  { directives, locateLine }: Article,
+  hiddenIds: ReadonlySet<string>,
+): ReadonlyMap<string, Illustration> {
+  if (!locateLine) return illustrations
+  const adapted = new Map([...illustrations].filter(([key]) => !hiddenIds.has(key)))
+  for (const { config, line } of directives) {
+    const key = getIllustrationKey(config) ?? ''
+    const illustration = illustrations.get(key)
+    const shift = line - locateLine(line).line
+    const diagnostics = illustration?.diagnostics?.map(each => ({ ...each, line: each.line + shift }))
+    if (illustration && diagnostics) adapted.set(key, { ...illustration, diagnostics })
+  }
+  return adapted
 }
 
 /** Gives each inserted slide the time at which the previous slide ends, so that the footer's timeline has no gap. */

@@ -40,7 +40,7 @@ export function assignContinuationTitles(slides: Slide[], language: string, isFi
 function isSameDiagram(one: Slide, other: Slide): boolean {
   const [a, b] = [one, other].map(({ slots }) => slots.flatMap(({ nodes }) => nodes).find(isImageBlock)?.children[0])
   const isDrawn = a?.data?.drawing !== undefined && b?.data?.drawing !== undefined
-  return isDrawn && a.position !== undefined && a.position === b.position
+  return isDrawn && a.position !== undefined && a.position.start.offset === b.position?.start.offset
 }
 
 /** Prefixes the title of a diagram's later part with the diagram's title, if both fit on one line. */

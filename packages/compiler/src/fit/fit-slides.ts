@@ -8,6 +8,7 @@ import {
 } from '../directives/single-slide-directives.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { title as titleType } from '../measure/geometry.ts'
+import { replayDiagnostics, reuseResult } from '../section-cache.ts'
 import { getTotalMinutes } from '../slides/timing.ts'
 import { disambiguateTitles } from './disambiguate-titles.ts'
 import { finalizeSlide } from './finalize-slide.ts'
@@ -16,20 +17,36 @@ import { shortenCaption } from './shorten-caption.ts'
 import { appendToTitle, countTitleLines } from './title.ts'
 import { trimToDuration } from './trim-to-duration.ts'
 
-/**
- * Fits every slide and numbers the parts of one that is split. A first, silent pass finds the slides that will be split,
- * because only their titles need room for a part number.
- */
+/** Runs a step only if the slide differs from the previous compilation's. */
+function reuseFit<T>(name: string, fit: (slide: Slide, context: FitContext) => T, slide: Slide, context: FitContext): T {
+  const { first, last } = slide.source
+  const own = {
+    language: context.language,
+    slideDirectives: context.slideDirectives?.filter(({ line }) => line >= first && line <= last),
+  }
+  return reuseResult(`${name} ${slide.id}`, [slide, own], report => fit(slide, { ...own, report }), context.report)
+}
+
+/** A slide that is split is fitted again, because only then does its title need room for a part number. */
+function fitAsParts(slide: Slide, context: FitContext): Slide[] {
+  const report = createReporter('')
+  const { isPart: wasPart = false } = slide
+  const parts = fitWithPinnedText({ ...slide, isPart: wasPart }, { ...context, report })
+  if (parts.length > 1 !== wasPart) return fitWithPinnedText({ ...slide, isPart: !wasPart }, context)
+  replayDiagnostics(report, context.report)
+  return parts
+}
+
+/** Fits every slide and numbers the parts of one that is split. */
 export function fitSlides(input: Slide[], context: FitContext): Slide[] {
   const slides = disambiguateTitles(
-    input.map((slide): Slide => ({ ...shortenCaption(slide, context), originalKey: getPartKey(slide) })),
+    input.map((slide): Slide => ({ ...reuseFit('caption', shortenCaption, slide, context), originalKey: getPartKey(slide) })),
     (slide, title) => countTitleLines({ ...slide, title }) <= titleType.maxLines,
   )
-  const silent: FitContext = { ...context, report: createReporter('') }
   const { language, slideDirectives = [], extents = [] } = context
   const fitted = attachSlideDirectives(
     slides.flatMap(slide =>
-      fitWithPinnedText({ ...slide, isPart: fitWithPinnedText(slide, silent).length > 1 }, context).map(
+      reuseFit('fit', fitAsParts, slide, context).map(
         (part, i, [first]) => ({
           ...part,
           split: { nth: i + 1, line: first!.source.first },

@@ -35,7 +35,7 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
     availableHeight,
     context,
   )
-  const { shown, getNotes } = fitItems(list, availableHeight - lead.height, context)
+  const { shown, getNotes } = fitItems(list, availableHeight - lead.height, context, slide)
   const items = shown.slice(0, shown.count).children
   const measureItems = (width: number, size: SizeName, some = items) =>
     some.map(item => measureListItem(item, width, body, size))
@@ -131,9 +131,10 @@ function fitItems(
   list: List,
   availableHeight: number,
   context: FitContext,
+  slide: Slide,
 ): { shown: Sliceable<List>; getNotes: (from: number, to: number) => List[] } {
   const items = list.children.map(
-    item => fitTallParent(item, availableHeight, context) ?? fitWholeItem(item, availableHeight, context),
+    item => fitTallParent(item, availableHeight, context) ?? fitWholeItem(item, availableHeight, context, slide),
   )
   const shown = items.map(item => item.shown)
   const notes = items.map(({ shown, whole }): Sliceable<ListItem | undefined> => ({
@@ -150,13 +151,13 @@ function fitItems(
   }
 }
 
-function fitWholeItem(item: ListItem, availableHeight: number, { language, report }: FitContext): FittedItem {
+function fitWholeItem(item: ListItem, availableHeight: number, { language, report }: FitContext, slide: Slide): FittedItem {
   const short = restoreMarker(excerptItem(item, availableHeight, language), getItemMarker(item))
   const shown = { count: 1, slice: () => short }
   if (short === item) return { shown }
   if (item.children.length > 1)
     report.warn(
-      item.position?.start.line ?? 1,
+      item.position ? item.position.start.line + getLineOffsetOfBody(slide) : slide.source.first,
       'list item shortened on its slide; the full text is in presenter mode',
       'text-shortened',
     )

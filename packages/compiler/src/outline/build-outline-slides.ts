@@ -2,7 +2,7 @@ import type { Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { ArticleStructure } from '../sections/build-structure.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
-import type { SlideContext } from '../slides/create-slide.ts'
+import type { DeckContext, SlideContext } from '../slides/create-slide.ts'
 import { attachSpeakerNotes } from '../directives/attach-speaker-notes.ts'
 import { getRole } from '../layouts.ts'
 import { isChoiceList } from '../layouts/conditions.ts'
@@ -89,7 +89,7 @@ export function isClosingSlide(slide: Slide): boolean {
 }
 
 /** Builds the cover, exactly one slide for each heading, and the closing slide, which takeaways later replace. */
-export function buildOutlineSlides(structure: ArticleStructure, context: SlideContext, altTexts: AltTexts): Slide[] {
+export function buildOutlineSlides(structure: ArticleStructure, context: DeckContext, altTexts: AltTexts): Slide[] {
   const { article, language, deckConfig, illustrations } = context
   const body = structure.sections.flatMap(section =>
     attachSpeakerNotes([buildSlide(section, context, altTexts)], section.annotations, language),

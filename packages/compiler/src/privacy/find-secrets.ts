@@ -27,6 +27,8 @@ const RE_PLACEHOLDER = /x{6}|example|your|placeholder|redacted|1234567890|abcdef
 
 /** Returns the offsets of the strings that are shaped like API keys, apart from obvious placeholders. */
 export function findSecrets(text: string): number[] {
+  // `matchAll` copies its pattern, which takes longer than searching a short text.
+  if (text.search(RE_KEY) < 0 && text.search(RE_ASSIGNMENT) < 0) return []
   return [...text.matchAll(RE_KEY), ...text.matchAll(RE_ASSIGNMENT)]
     .filter(([key]) => !RE_PLACEHOLDER.test(key))
     .map(({ index }) => index)

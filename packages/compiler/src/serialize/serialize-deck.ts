@@ -5,6 +5,7 @@ import { toPlainText } from '../markdown/nodes.ts'
 import { columns, kicker } from '../measure/geometry.ts'
 import { measureContentWidths, toTextRuns } from '../measure/text-metrics.ts'
 import { truncateInline } from '../prose/key-sentence.ts'
+import { reuseResult } from '../section-cache.ts'
 import { escapeTitle } from './escape.ts'
 import { getTranslation, serializeNotes } from './speaker-notes.ts'
 import { serializeBlocks, serializeInline } from './to-markdown.ts'
@@ -45,12 +46,16 @@ export function serializeSlide(
     }
   }
   const ask = getTranslation(config.ask, language)
-  const { note, article } = serializeNotes(slide, language, timing)
+  const { content, note, article, section } = reuseResult(`serialize ${slide.id}`, [slide, language, timing], () => ({
+    content: serializeContent(slide),
+    ...serializeNotes(slide, language, timing),
+    section: serializeSection(slide, language),
+  }))
   const frontmatter: { [key: string]: Json } = {
     ...headmatter,
     layout: slide.layout,
     title: escapeTitle(toPlainText(slide.title)),
-    ...serializeSection(slide, language),
+    ...section,
     routeAlias: slide.alias,
     source: source.first === source.last ? `${file}:${source.first}` : `${file}:${source.first}-${source.last}`,
     ...slide.props,
@@ -64,14 +69,13 @@ export function serializeSlide(
     ...(config.clockSays === undefined ? {} : { clockSays: getTranslation(config.clockSays, language)! }),
     ...(article.length ? { articleNotes: article } : {}),
   }
+  return { frontmatter, content, note, line: source.first }
+}
+
+function serializeContent(slide: Slide): string {
   const parts = [`# ${serializeInline(slide.title, 'slide') || '…'}`, serializeBlocks(slide.body, 'slide')]
   for (const slot of slide.slots) parts.push(`::${slot.name}::`, slot.markup ?? serializeBlocks(slot.nodes, 'slide'))
-  return {
-    frontmatter,
-    content: parts.filter(Boolean).join('\n\n').trim(),
-    note,
-    line: source.first,
-  }
+  return parts.filter(Boolean).join('\n\n').trim()
 }
 
 /** Returns `section`, which a kicker shows, and the footer's `chapter` if that differs. */

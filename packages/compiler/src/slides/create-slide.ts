@@ -8,14 +8,23 @@ import { getIllustrationKey } from '../illustration-types.ts'
 import { isNotesOnly } from '../markdown/blocks.ts'
 import { getEndLine, getStartLine } from '../markdown/nodes.ts'
 
+/** Slides are reused while this and their section are unchanged, so it holds no more than they need. */
 export interface SlideContext {
-  article: Article
+  article: Pick<Article, 'bodyLine' | 'slideDirectives' | 'report'> & {
+    meta: Pick<Article['meta'], 'title' | 'description' | 'density'>
+  }
   language: string
-  deckConfig: DeckEntry | undefined
+  deckConfig: Pick<DeckEntry, 'slides' | 'bareHeadings'> | undefined
   /** Rendered diagrams, scenes and components, by key. */
   illustrations: ReadonlyMap<string, Illustration>
   /** The lines that `slide: this, hide` covers. */
   hiddenLines?: Slide['source'][]
+}
+
+/** The context of all sections. */
+export interface DeckContext extends SlideContext {
+  article: Article
+  deckConfig: DeckEntry | undefined
 }
 
 /** Lines of the article. */

@@ -1,0 +1,117 @@
+/**
+ * Reuses the work of the previous compilation for the sections and slides that an edit left unchanged, or only moved.
+ * A result is returned only for an equal input, so it can't hold text that the article no longer has.
+ */
+import type { Reporter } from './diagnostics.ts'
+import { createReporter } from './diagnostics.ts'
+
+/** How far an input has moved in the source. A distance is undefined until the first location is compared. */
+interface Shift {
+  line?: number
+  offset?: number
+}
+
+const LINE_FIELDS = new Set(['line', 'firstLine', 'lastLine', 'together'])
+
+/** Returns the unit of a numeric field that is a location in the source. */
+function getUnit(field: string, parent: string): keyof Shift | undefined {
+  return field === 'offset' ? field : LINE_FIELDS.has(field) || parent === 'source' ? 'line' : undefined
+}
+
+/** They hold the author's data, whose fields may have any name. */
+const isOpaque = (field: string) => field === 'config' || field === 'props'
+
+type Fields = Record<string, unknown>
+
+const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null
+
+/** Compares plain data. With `shift`, all locations may differ by one distance, which it receives. */
+function isEqual(before: unknown, after: unknown, shift?: Shift, parent = ''): boolean {
+  if (!isObject(before) || !isObject(after)) return before === after
+  if (Array.isArray(before) || Array.isArray(after)) {
+    if (!Array.isArray(before) || !Array.isArray(after) || before.length !== after.length) return false
+    return before.every((item, at) => isEqual(item, after[at], shift))
+  }
+  // The order of fields can reach the output.
+  const [fields, others] = [Object.keys(before), Object.keys(after)]
+  if (fields.length !== others.length) return false
+  return fields.every((field, at) => {
+    if (field !== others[at]) return false
+    const [a, b] = [before[field], after[field]]
+    if (typeof a !== 'number' || typeof b !== 'number') return isEqual(a, b, isOpaque(field) ? undefined : shift, field)
+    const unit = shift && getUnit(field, parent)
+    return unit ? (shift[unit] ??= b - a) === b - a : a === b
+  })
+}
+
+/** Copies plain data to another location. What was shared within it stays shared. */
+function move<T>(value: T, shift: Shift, copies = new Map<unknown, unknown>(), parent = ''): T {
+  if (!isObject(value)) return value
+  if (Array.isArray(value)) return value.map(item => move(item, shift, copies)) as T
+  if (copies.has(value)) return copies.get(value) as T
+  const copy: Fields = { ...value }
+  for (const field in copy) {
+    const item = copy[field]
+    const unit = typeof item === 'number' && getUnit(field, parent)
+    if (unit) copy[field] = item + (shift[unit] ?? 0)
+    else if (isObject(item) && !isOpaque(field)) copy[field] = move(item, shift, copies, field)
+  }
+  copies.set(value, copy)
+  return copy as T
+}
+
+interface Entry<Output> {
+  input: unknown
+  output: Output
+  diagnostics: Pick<Reporter, 'warnings' | 'notices'>
+}
+
+/** Only two compilations are kept, which bounds the memory. */
+let previous = new Map<string, Entry<unknown>>()
+let current = new Map<string, Entry<unknown>>()
+const uses = new Map<string, number>()
+
+/** Call before each compilation. */
+export function rotateSectionCache(): void {
+  ;[previous, current] = [current, new Map()]
+  uses.clear()
+}
+
+export function clearSectionCache(): void {
+  current.clear()
+  rotateSectionCache()
+}
+
+/**
+ * Runs a step, or returns its result for the same input in the previous compilation. Neither may be mutated.
+ * @param name identifies the step and the section from one compilation to the next
+ * @param input everything that the step reads, as plain data
+ * @param run the step
+ * @param report receives its diagnostics in either case
+ */
+export function reuseResult<Output>(
+  name: string,
+  input: unknown,
+  run: (report: Reporter) => Output,
+  report?: Reporter,
+): Output {
+  const nth = uses.get(name) ?? 0
+  uses.set(name, nth + 1)
+  const key = `${nth} ${name}`
+  const shift: Shift = {}
+  let entry = previous.get(key) as Entry<Output> | undefined
+  if (!entry || !isEqual(entry.input, input, shift)) {
+    const own = createReporter('')
+    entry = { input, output: run(own), diagnostics: { warnings: own.warnings, notices: own.notices } }
+  } else if (shift.line || shift.offset) {
+    entry = { input, output: move(entry.output, shift), diagnostics: move(entry.diagnostics, shift) }
+  }
+  current.set(key, entry)
+  if (report) replayDiagnostics(entry.diagnostics, report)
+  return entry.output
+}
+
+export function replayDiagnostics({ warnings, notices }: Entry<unknown>['diagnostics'], report: Reporter): void {
+  for (const { line = 1, message, code } of warnings) report.warn(line, message, code)
+  for (const { line = 1, message, code } of notices) report.notify(line, message, code)
+}

@@ -1,0 +1,58 @@
+import type { Section } from '../sections/section.ts'
+import type { Slide } from '../slide.ts'
+import type { SlideContext } from './create-slide.ts'
+import { overlaps } from '../directives/hidden-extent.ts'
+import { getIllustrationKey } from '../illustration-types.ts'
+import { getEndLine, getStartLine } from '../markdown/nodes.ts'
+import { reuseResult } from '../section-cache.ts'
+
+/**
+ * Builds a section's slides, unless the previous compilation did. `build` gets only the part of the context that
+ * concerns the section, so that changes elsewhere don't invalidate the result.
+ * @param section the section
+ * @param context that of the whole article
+ * @param shared anything else that `build` reads, as plain data
+ * @param build builds the slides
+ */
+export function reuseSectionSlides(
+  section: Section,
+  { article, language, deckConfig, illustrations, hiddenLines = [] }: SlideContext,
+  shared: unknown,
+  build: (context: SlideContext) => Slide[],
+): Slide[] {
+  // A footnote may be defined outside the section.
+  const lines = section.blocks.reduce(
+    ({ first, last }, block) => ({
+      first: Math.min(first, getStartLine(block, article)),
+      last: Math.max(last, getEndLine(block, article)),
+    }),
+    { first: section.firstLine, last: section.lastLine },
+  )
+  const requested = getIllustrationKey(section.config)
+  const isOwn = ([key]: [string, unknown]) => key === requested || key === section.id || key.startsWith(`${section.id}/`)
+  const { title, description, density } = article.meta
+  const own = {
+    meta: { title, description, density },
+    bodyLine: article.bodyLine,
+    slideDirectives: article.slideDirectives.filter(({ line }) => line >= lines.first && line <= lines.last),
+  }
+  const config = deckConfig && {
+    bareHeadings: deckConfig.bareHeadings,
+    slides: Object.fromEntries(Object.entries(deckConfig.slides ?? {}).filter(isOwn)),
+  }
+  const shown = [...illustrations].filter(isOwn)
+  const hidden = hiddenLines.filter(range => overlaps(range, lines))
+  return reuseResult(
+    `build ${section.id}`,
+    { section, own, language, config, shown, hidden: hidden.map(source => ({ source })), shared },
+    report =>
+      build({
+        article: { ...own, report },
+        language,
+        deckConfig: config,
+        illustrations: new Map(shown),
+        hiddenLines: hidden,
+      }),
+    article.report,
+  )
+}

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { createStarterOutline, readCitedArticle } from '#compiler/outline'
-import { clearParseCache } from '#compiler/source'
+import { clearCaches } from '#compiler/source'
 import { compileArticle } from '../src/build/deck/compile.ts'
 
 const MAX_RATIO = 1.5
@@ -33,7 +33,7 @@ function createArticle(words: number): string {
 async function measureSeconds(path: string): Promise<number> {
   const times: number[] = []
   for (let round = 0; round < ROUNDS; round++) {
-    clearParseCache()
+    clearCaches()
     const start = process.cpuUsage()
     await compileArticle(path, { outDir: join(tmpdir(), 'podium-check'), check: true })
     const { user, system } = process.cpuUsage(start)

@@ -1,10 +1,11 @@
 /** Parses Markdown and maps slides back to their source, for editors. */
+export { clearCaches } from './src/clear-caches.ts'
 export { RE_EMBEDDED_IMAGE } from './src/images/embedded-images.ts'
 export { isImageBlock } from './src/markdown/blocks.ts'
 export { formatOrdinal, separateNestedList } from './src/markdown/list-markers.ts'
 export { hasMergedCells, joinMergedCells } from './src/markdown/merged-cells.ts'
 export { createText, mergeTextNodes, toPlainText } from './src/markdown/nodes.ts'
-export { clearParseCache, parseCached } from './src/markdown/parse.ts'
+export { parseCached } from './src/markdown/parse.ts'
 export { extractFormulas } from './src/math/extract-formulas.ts'
 export { renderFormula } from './src/math/render-formula.ts'
 export { restoreFormulas } from './src/math/restore-formulas.ts'

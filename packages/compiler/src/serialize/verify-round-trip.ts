@@ -6,6 +6,10 @@ import { serializeDeck } from './serialize-deck.ts'
 
 let verified = new Set<string>()
 
+export function clearVerifiedSlides(): void {
+  verified.clear()
+}
+
 /**
  * Like `assertReadsBack`, but skips the slides that passed in the previous deck: a slide that ends where it should can't
  * affect the next. The first and the last slide are special to the parser, so they are always checked.

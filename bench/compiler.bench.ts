@@ -5,6 +5,7 @@ import remarkParse from 'remark-parse'
 import remarkStringify from 'remark-stringify'
 import { unified } from 'unified'
 import { compile, MAX_ARTICLE_BYTES } from '#compiler'
+import { clearCaches } from '#compiler/source'
 
 /** The baseline: parsing and serializing the same Markdown, the minimum for any compiler. */
 const remark = unified().use(remarkParse).use(remarkGfm).use(remarkStringify).freeze()
@@ -21,15 +22,12 @@ function createArticle(bytes: number): string {
   return front + Array.from({ length: times }, (_, i) => body.replace(/\{#([\w-]+)\}/g, `{#$1-${i}}`)).join('\n')
 }
 
-/**
- * Measures CPU seconds, which other load affects less than wall time. Each round changes the text to bypass the
- * compiler's parse cache.
- */
+/** Measures CPU seconds, which other load affects less than wall time. Each round starts with empty caches. */
 function measureSeconds(work: (text: string) => unknown, text: string, rounds: number): number {
-  const times = Array.from({ length: rounds }, (_, round) => {
-    const uniqueText = `${text}\n\nRead ${text.length}.${round} times.\n`
+  const times = Array.from({ length: rounds }, () => {
+    clearCaches()
     const start = process.cpuUsage()
-    work(uniqueText)
+    work(text)
     const { user, system } = process.cpuUsage(start)
     return (user + system) / 1e6
   })

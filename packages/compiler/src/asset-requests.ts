@@ -30,7 +30,12 @@ export interface AssetRequests {
 }
 
 /** @throws {ArticleError} for an article that can't be read. */
-export function collectAssetRequests(source: string, file: string, findText?: TextLookup, config?: DeckEntry['slides']): AssetRequests {
+export function collectAssetRequests(
+  source: string,
+  file: string,
+  findText?: TextLookup,
+  config?: DeckEntry['slides'],
+): AssetRequests {
   const parsed = readArticle(source, file, findText, config)
   const article = reportInlineLimits(source, file, () => extractDirectives(parsed))
   const { directives, meta } = article

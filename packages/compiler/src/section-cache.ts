@@ -2,6 +2,7 @@
  * Reuses the work of the previous compilation for the sections and slides that an edit left unchanged, or only moved.
  * A result is returned only for an equal input, so it can't hold text that the article no longer has.
  */
+import type { Point, Position } from 'unist'
 import type { Reporter } from './diagnostics.ts'
 import { createReporter } from './diagnostics.ts'
 
@@ -25,29 +26,57 @@ type Fields = Record<string, unknown>
 
 const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null
 
+function isShifted(before: Point, after: Point, shift: Shift): boolean {
+  const [lines, characters] = [after.line - before.line, (after.offset ?? 0) - (before.offset ?? 0)]
+  return (
+    before.column === after.column && (shift.line ??= lines) === lines && (shift.offset ??= characters) === characters
+  )
+}
+
 /** Compares plain data. With `shift`, all locations may differ by one distance, which it receives. */
 function isEqual(before: unknown, after: unknown, shift?: Shift, parent = ''): boolean {
   if (!isObject(before) || !isObject(after)) return before === after
+  if (!shift && before === after) return true
+  // Positions are most of the data.
+  if (shift && parent === 'position') {
+    const [a, b] = [before as unknown as Position, after as unknown as Position]
+    return isShifted(a.start, b.start, shift) && isShifted(a.end, b.end, shift)
+  }
   if (Array.isArray(before) || Array.isArray(after)) {
     if (!Array.isArray(before) || !Array.isArray(after) || before.length !== after.length) return false
-    return before.every((item, at) => isEqual(item, after[at], shift))
+    for (let at = 0; at < before.length; at++) if (!isEqual(before[at], after[at], shift)) return false
+    return true
   }
   // The order of fields can reach the output.
-  const [fields, others] = [Object.keys(before), Object.keys(after)]
-  if (fields.length !== others.length) return false
-  return fields.every((field, at) => {
-    if (field !== others[at]) return false
-    const [a, b] = [before[field], after[field]]
-    if (typeof a !== 'number' || typeof b !== 'number') return isEqual(a, b, isOpaque(field) ? undefined : shift, field)
-    const unit = shift && getUnit(field, parent)
-    return unit ? (shift[unit] ??= b - a) === b - a : a === b
-  })
+  const fields = Object.keys(after)
+  let count = 0
+  for (const field in before) {
+    if (field !== fields[count++]) return false
+    const a: unknown = before[field]
+    const b = after[field]
+    const unit = shift && typeof a === 'number' && getUnit(field, parent)
+    if (!unit && !isEqual(a, b, isOpaque(field) ? undefined : shift, field)) return false
+    if (unit && (typeof b !== 'number' || (shift[unit] ??= b - a) !== b - a)) return false
+  }
+  return count === fields.length
 }
 
-/** Copies plain data to another location. What was shared within it stays shared. */
+function movePoint({ line, column, offset }: Point, shift: Shift): Point {
+  return {
+    line: line + (shift.line ?? 0),
+    column,
+    offset: offset === undefined ? offset : offset + (shift.offset ?? 0),
+  }
+}
+
+/** Copies plain data to another location. Nodes that were shared within it stay shared. */
 function move<T>(value: T, shift: Shift, copies = new Map<unknown, unknown>(), parent = ''): T {
   if (!isObject(value)) return value
   if (Array.isArray(value)) return value.map(item => move(item, shift, copies)) as T
+  if (parent === 'position') {
+    const { start, end } = value as unknown as Position
+    return { start: movePoint(start, shift), end: movePoint(end, shift) } as T
+  }
   if (copies.has(value)) return copies.get(value) as T
   const copy: Fields = { ...value }
   for (const field in copy) {

@@ -154,6 +154,17 @@ describe('inserted sections', () => {
     ).toEqual(['own.md:10: link to #nowhere le', 'own.md:12: id beta is used by ', 'own.md:14: slide: after: no se'])
   })
 
+  it('report the problems of a scene and of a long list item on their own lines', () => {
+    const diagnostics = [{ line: 8, message: 'cut', code: 'scene-text-cut' as const }]
+    const illustrations = new Map([['scene ["demo",null]', { markup: '<Scene />', diagnostics }]])
+    const item = `- ${'A long sentence about the cluster. '.repeat(30)}\n\n  ${'Another long sentence about it. '.repeat(30)}`
+    const body = `## A\n\n<!-- slide: after gamma, scene demo -->\n\n## B\n\n- Short\n${item}`
+    expect(adapt('', body, { illustrations }).warnings).toEqual([
+      'own.md:8: cut',
+      expect.stringContaining('own.md:13: list item shortened'),
+    ])
+  })
+
   it('keep includes, formulas and footnotes', () => {
     const body = `${section('## A', 'gamma', '<!-- @include: more.md -->')}${section('## B', 'alpha', 'So $x^2$.[^n]')}[^n]: A remark.`
     const { ids, reading, warnings } = adapt('', body, { findText: () => '## Included\n\nFrom a file.' })

@@ -1,4 +1,4 @@
-import type { CompileOptions, DiagnosticCode } from '#compiler'
+import type { CompileOptions, Deck, DiagnosticCode } from '#compiler'
 import type { Json } from '#compiler/config'
 import type { SlideSummary } from '#compiler/outline'
 import type { IllustrationContext, ResolvedIllustrations } from '../../extension.ts'
@@ -107,14 +107,13 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const findOwnText = createTextLookup(path, textFiles)
   const findText = extended?.extendLookup(findOwnText) ?? findOwnText
   const customSlides = createSlideLookup(path, output)
-  const assets = withArticlePath(article, () => collectAssetRequests(source, basename(article), findText, deckConfig?.slides))
+  const assets = withArticlePath(article, () =>
+    collectAssetRequests(source, basename(article), findText, deckConfig?.slides),
+  )
   const { illustrations, problems } = await resolveIllustrations({
     article,
     language: deckConfig?.language ?? assets.language ?? language ?? 'en',
-    requests: [
-      ...(extended?.requests ?? []),
-      ...assets.requests,
-    ],
+    requests: [...(extended?.requests ?? []), ...assets.requests],
     config: deckConfig,
     findText,
     site: assets.site ?? options.defaults?.find(({ site }) => site)?.site,
@@ -138,7 +137,9 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     headmatter: { ...getAddonHeadmatter(output), ...getPartColourHeadmatter(drawn), ...headmatter },
   }
   const deck = withArticlePath(article, () =>
-    outline && loaded ? compileOutline(outline, loaded.cited, compileOptions) : compile(source, { ...compileOptions, parsed: assets.parsed }),
+    outline && loaded
+      ? compileOutline(outline, loaded.cited, compileOptions)
+      : compile(source, { ...compileOptions, parsed: assets.parsed }),
   )
   const dependencies = [
     ...textFiles.requestedPaths,

@@ -188,17 +188,14 @@ function reportUnusedPlacements(parts: Pick<Part, 'directives'>[], { report }: A
 }
 
 /** Joins a normalized article with its base article. Returns any other article unchanged. */
-export function adaptArticle(
-  own: Article,
-  language: string,
-  { base, deckConfig }: AdaptOptions,
-): AdaptedArticle {
+export function adaptArticle(own: Article, language: string, { base, deckConfig }: AdaptOptions): AdaptedArticle {
   if (!base || !own.meta.extends) {
     reportUnusedPlacements([own], own, 'It places a section in a file that has extends: kubernetes')
     return { article: own, deckConfig, hiddenIds: new Set() }
   }
   const inherited =
-    normalizedBases.get(base) ?? normalizeArticle(readArticle(base.source, base.file), { language, diagrams: new Map() })
+    normalizedBases.get(base) ??
+    normalizeArticle(readArticle(base.source, base.file), { language, diagrams: new Map() })
   normalizedBases.set(base, inherited)
   const [basePreamble, parts] = readParts(inherited)
   const [preamble, sections] = readParts(own)

@@ -26,6 +26,9 @@ declare module 'mdast' {
   }
 }
 
+/** `collectAssetRequests` and `compile` both need the result. */
+const results = new WeakMap<Article, Article>()
+
 const RE_COMMENT = /<!--([\s\S]*?)-->/g
 const RE_DIRECTIVE = /^\s*(slide|note|answer):([\s\S]*)$/
 
@@ -34,6 +37,12 @@ const RE_DIRECTIVE = /^\s*(slide|note|answer):([\s\S]*)$/
  * `speakerNotes`. Hidden sections are removed before quizzes and exercises get their own headings.
  */
 export function extractDirectives(article: Article): Article {
+  const extracted = results.get(article) ?? separateDirectives(article)
+  results.set(article, extracted)
+  return extracted
+}
+
+function separateDirectives(article: Article): Article {
   const directives: PositionedDirective[] = []
   const slideDirectives: PositionedDirective[] = []
   const speakerNotes: RootContent[] = []

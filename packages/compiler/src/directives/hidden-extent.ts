@@ -158,7 +158,11 @@ export function overlaps(a: Lines, b: Lines): boolean {
 }
 
 /** Ends a slide wherever hidden text starts or ends, so that hiding it takes no other text along. */
-export function breakAtHiddenText(blocks: RootContent[], extents: Lines[], article: Pick<Article, 'bodyLine'>): RootContent[] {
+export function breakAtHiddenText(
+  blocks: RootContent[],
+  extents: Lines[],
+  article: Pick<Article, 'bodyLine'>,
+): RootContent[] {
   let wasHidden = false
   return blocks.map(block => {
     if (!block.position || isNotesOnly(block)) return block

@@ -5,13 +5,16 @@ import { parseContent, restoreListItem } from '../layouts/content.ts'
 import { getImageProps } from '../layouts/images.ts'
 import { arrangeSlide } from './arrange-slide.ts'
 import { fitInFallbackLayout } from './fit-slide.ts'
+import { reuseFit } from './reuse-fit.ts'
+
+function arrangeOrFit(slide: Slide, context: FitContext): Slide | Slide[] {
+  return arrangeSlide(slide, context.language) ?? fitInFallbackLayout(slide, context)
+}
 
 /** Gives fitted slides their final layouts, and reports the requests that their content didn't suit. */
 export function applyLayouts(fitted: Slide[], context: FitContext): Slide[] {
   const slides = fitted
-    .flatMap(slide =>
-      slide.isArranged ? (arrangeSlide(slide, context.language) ?? fitInFallbackLayout(slide, context)) : slide,
-    )
+    .flatMap(slide => (slide.isArranged ? reuseFit('arrange', arrangeOrFit, slide, context) : slide))
     .map(addFrameProps)
     .map(addRightChoices)
     .map(slide => ({ ...slide, body: slide.body.map(restoreListItem), notes: slide.notes.map(restoreListItem) }))

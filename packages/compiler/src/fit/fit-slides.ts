@@ -8,24 +8,15 @@ import {
 } from '../directives/single-slide-directives.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { title as titleType } from '../measure/geometry.ts'
-import { replayDiagnostics, reuseResult } from '../section-cache.ts'
+import { replayDiagnostics } from '../section-cache.ts'
 import { getTotalMinutes } from '../slides/timing.ts'
 import { disambiguateTitles } from './disambiguate-titles.ts'
 import { finalizeSlide } from './finalize-slide.ts'
 import { fitWithPinnedText } from './keep-pinned-text.ts'
+import { reuseFit } from './reuse-fit.ts'
 import { shortenCaption } from './shorten-caption.ts'
 import { appendToTitle, countTitleLines } from './title.ts'
 import { trimToDuration } from './trim-to-duration.ts'
-
-/** Runs a step only if the slide differs from the previous compilation's. */
-function reuseFit<T>(name: string, fit: (slide: Slide, context: FitContext) => T, slide: Slide, context: FitContext): T {
-  const { first, last } = slide.source
-  const own = {
-    language: context.language,
-    slideDirectives: context.slideDirectives?.filter(({ line }) => line >= first && line <= last),
-  }
-  return reuseResult(`${name} ${slide.id}`, [slide, own], report => fit(slide, { ...own, report }), context.report)
-}
 
 /** A slide that is split is fitted again, because only then does its title need room for a part number. */
 function fitAsParts(slide: Slide, context: FitContext): Slide[] {
@@ -40,18 +31,19 @@ function fitAsParts(slide: Slide, context: FitContext): Slide[] {
 /** Fits every slide and numbers the parts of one that is split. */
 export function fitSlides(input: Slide[], context: FitContext): Slide[] {
   const slides = disambiguateTitles(
-    input.map((slide): Slide => ({ ...reuseFit('caption', shortenCaption, slide, context), originalKey: getPartKey(slide) })),
+    input.map((slide): Slide => ({
+      ...reuseFit('caption', shortenCaption, slide, context),
+      originalKey: getPartKey(slide),
+    })),
     (slide, title) => countTitleLines({ ...slide, title }) <= titleType.maxLines,
   )
   const { language, slideDirectives = [], extents = [] } = context
   const fitted = attachSlideDirectives(
     slides.flatMap(slide =>
-      reuseFit('fit', fitAsParts, slide, context).map(
-        (part, i, [first]) => ({
-          ...part,
-          split: { nth: i + 1, line: first!.source.first },
-        }),
-      ),
+      reuseFit('fit', fitAsParts, slide, context).map((part, i, [first]) => ({
+        ...part,
+        split: { nth: i + 1, line: first!.source.first },
+      })),
     ),
     slideDirectives,
     extents,

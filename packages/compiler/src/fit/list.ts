@@ -151,7 +151,12 @@ function fitItems(
   }
 }
 
-function fitWholeItem(item: ListItem, availableHeight: number, { language, report }: FitContext, slide: Slide): FittedItem {
+function fitWholeItem(
+  item: ListItem,
+  availableHeight: number,
+  { language, report }: FitContext,
+  slide: Slide,
+): FittedItem {
   const short = restoreMarker(excerptItem(item, availableHeight, language), getItemMarker(item))
   const shown = { count: 1, slice: () => short }
   if (short === item) return { shown }

@@ -42,6 +42,7 @@ import { createComparisonSlide, createNamedItemSlides, needsSlidePerItem } from 
 import { normalizeBlocks } from './normalize-blocks.ts'
 import { buildSlidesWithPauses } from './pauses.ts'
 import { createRequestedSlide } from './requested-layout.ts'
+import { reuseSectionSlides } from './reuse-section-slides.ts'
 import { countBlockWords, isMarked, MAX_SLIDE_WORDS } from './select-text.ts'
 import { skipBlock, skipEmptyBlocks } from './skip-boilerplate.ts'
 import { splitAtColumns } from './split-at-columns.ts'
@@ -52,9 +53,15 @@ export function buildSlides(structure: ArticleStructure, context: SlideContext):
   const opening = structure.sections.filter(section =>
     isPartOpener(section, normalizeBlocks(section.blocks), structure),
   )
-  const parts: PartStructure = { ...structure, hasParts: opening.length > 1 }
+  const outline: PartStructure = {
+    slideLevel: structure.slideLevel,
+    hasParts: opening.length > 1,
+    hasHeadings: structure.sections.some(({ level }) => level > 0),
+  }
   const slides = buildSlidesWithNotes(structure.sections, context.language, section =>
-    buildSectionSlides(section, parts, getSectionContext(section, context)),
+    reuseSectionSlides(section, context, outline, own =>
+      buildSectionSlides(section, outline, getSectionContext(section, own)),
+    ),
   )
   return mergeSections(slides, structure.sections, { language: context.language, report: context.article.report })
 }
@@ -68,16 +75,18 @@ function getSectionContext(section: Section, context: SlideContext): SlideContex
   return { ...context, article: { ...article, meta: { ...article.meta, density: 'reading' } } }
 }
 
-/** A structure, and whether its headings divide the talk into parts. */
-interface PartStructure extends ArticleStructure {
+/** What a section's slides need to know about the other sections. */
+interface PartStructure extends Pick<ArticleStructure, 'slideLevel'> {
+  /** The headings divide the talk into parts. */
   hasParts: boolean
+  hasHeadings: boolean
 }
 
 /** Whether a section has subsections and only a short introduction. */
 function isPartOpener(
   { hasChildren, level }: Section,
   blocks: RootContent[],
-  { slideLevel }: ArticleStructure,
+  { slideLevel }: Pick<ArticleStructure, 'slideLevel'>,
 ): boolean {
   const isPlaced = hasChildren && level > 0 && level <= slideLevel
   return isPlaced && blocks.length <= 2 && blocks.every(block => getBlockKind(block) === 'prose')
@@ -127,7 +136,7 @@ function buildSlidesFromBlocks(
     (getRole(config) === 'divider' || (structure.hasParts && !hasPause && isPartOpener(section, blocks, structure)))
   )
     return [createSectionSlide(section, config, blocks, context)]
-  const isIntroduction = section.level === 0 && structure.sections.some(({ level }) => level > 0)
+  const isIntroduction = section.level === 0 && structure.hasHeadings
   const isAutomatic = !illustration && Object.keys(config).length === 0 && !hasDirectives(section)
   if (isAutomatic && (section.hasChildren || isIntroduction)) blocks = skipFinalLeadIn(blocks, context)
   if (isAutomatic && blocks.every(isNotesOnly)) return []

@@ -29,7 +29,8 @@ export function reuseSectionSlides(
     { first: section.firstLine, last: section.lastLine },
   )
   const requested = getIllustrationKey(section.config)
-  const isOwn = ([key]: [string, unknown]) => key === requested || key === section.id || key.startsWith(`${section.id}/`)
+  const isOwn = ([key]: [string, unknown]) =>
+    key === requested || key === section.id || key.startsWith(`${section.id}/`)
   const { title, description, density } = article.meta
   const own = {
     meta: { title, description, density },

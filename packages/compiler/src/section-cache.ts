@@ -55,8 +55,10 @@ function isEqual(before: unknown, after: unknown, shift?: Shift, parent = ''): b
     const a: unknown = before[field]
     const b = after[field]
     const unit = shift && typeof a === 'number' && getUnit(field, parent)
-    if (!unit && !isEqual(a, b, isOpaque(field) ? undefined : shift, field)) return false
-    if (unit && (typeof b !== 'number' || (shift[unit] ??= b - a) !== b - a)) return false
+    const isSame = unit
+      ? typeof b === 'number' && (shift[unit] ??= b - a) === b - a
+      : isEqual(a, b, isOpaque(field) ? undefined : shift, field)
+    if (!isSame) return false
   }
   return count === fields.length
 }

@@ -9,10 +9,7 @@ import { reuseResult } from '../section-cache.ts'
 /**
  * Builds a section's slides, unless the previous compilation did. `build` gets only the part of the context that
  * concerns the section, so that changes elsewhere don't invalidate the result.
- * @param section the section
- * @param context that of the whole article
- * @param shared anything else that `build` reads, as plain data
- * @param build builds the slides
+ * `shared` is anything else that `build` reads, as plain data.
  */
 export function reuseSectionSlides(
   section: Section,

@@ -68,6 +68,18 @@ export function translatePosition({ unit, section }: Position, from: TableOfCont
   return { unit: other, section: isParallel ? other.sections[unit.sections.indexOf(section)] : undefined }
 }
 
+/** Adds the progress that was made in another language, whose sections may have other IDs. */
+export function translateProgress(progress: Progress, from: TableOfContents, to: TableOfContents): void {
+  function translateId(lesson: string, id: string): string | undefined {
+    const position = findSection(from, lesson, id)
+    return position && translatePosition(position, from, to).section?.id
+  }
+  const { seen, last } = progress
+  for (const [lesson, ids] of Object.entries(seen))
+    seen[lesson] = [...new Set([...ids, ...ids.flatMap(id => translateId(lesson, id) ?? [])])]
+  if (last) last.section = translateId(last.lesson, last.section) ?? last.section
+}
+
 /** Such as "4. Control plane components". */
 export function formatUnitTitle({ number, title }: Unit): string {
   return number ? `${number}. ${title}` : title

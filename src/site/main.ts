@@ -2,8 +2,10 @@
 import type { SiteData, TableOfContents } from './table-of-contents.ts'
 import style from './header.css?inline'
 import { createHeader } from './header.ts'
+import { translateProgress } from './links.ts'
 import { getPageInfo, HEADER_ID, OPEN_RESULTS_EVENT, resolveSiteUrl, subscribe, updatePageState } from './page-state.ts'
 import { chooseLanguage, COLOUR_SCHEME_KEY, readPreference } from './preferences.ts'
+import { updateProgress } from './progress.ts'
 import { showResultsDialog } from './results-dialog.ts'
 import { updateHomePage } from './update-home-page.ts'
 
@@ -65,6 +67,9 @@ function mountHeader(host: HTMLElement, site: SiteData): void {
   }
 
   function show(contents: TableOfContents): HTMLElement {
+    updateProgress(progress => {
+      for (const other of site.translations) if (other !== contents) translateProgress(progress, other, contents)
+    })
     const controller = new AbortController()
     const { signal } = controller
     const header = createHeader(site, contents, {

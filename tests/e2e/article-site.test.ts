@@ -68,7 +68,38 @@ it.each([
   await page.close()
 })
 
-it('shows a slide that was never opened, offline', async () => {
+it('has the header above its slides, which keeps the place and leaves the keys to them', async () => {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 600 }, reducedMotion: 'reduce' })
+  const readCanvas = async () => {
+    const { y, height } = (await page.locator('#slide-content').boundingBox())!
+    return [y, y + height].map(Math.round)
+  }
+  await page.goto(`${server.url}#/frogs`)
+  await waitForSlide(page)
+  expect(await readCanvas()).toEqual([48, 600])
+  expect(await page.getByRole('button', { name: 'My results' }).count()).toBe(0)
+
+  await page.getByRole('button', { name: 'Dark mode', exact: true }).click()
+  await page.locator('html.dark').waitFor()
+  await page.keyboard.press('ArrowRight')
+  await page.waitForURL(url => url.hash === '#/newts')
+  // `o` would open Slidev's overview, and the space would advance.
+  await page.getByRole('searchbox').pressSequentially('frogs lay o')
+  await page.getByRole('link', { name: /Frogs lay eggs/ }).waitFor()
+  expect(new URL(page.url()).hash).toBe('#/newts')
+  const stored = await page.evaluate(() => JSON.parse(localStorage.getItem('podium:/ponds/')!).seen[''])
+  expect(stored).toEqual(expect.arrayContaining(['frogs']))
+
+  await page.setViewportSize({ width: 1280, height: 400 })
+  await expect.poll(readCanvas).toEqual([0, 400])
+  await page.setViewportSize({ width: 1280, height: 600 })
+  await page.getByRole('link', { name: 'Read', exact: true }).click()
+  await page.waitForURL(`${server.url}read/#newts`)
+  expect(await page.locator('html.dark').count()).toBe(1)
+  await page.close()
+})
+
+it('shows a slide that was never opened and the home page, offline', async () => {
   const ownServer = await serveFolder(site, '/ponds/')
   const page = await browser.newPage()
   try {
@@ -88,5 +119,9 @@ it('shows a slide that was never opened, offline', async () => {
   await page.goto(`${ownServer.url}#/newts`)
   await waitForSlide(page)
   expect(await page.locator('#slide-content .slidev-page:visible').textContent()).toContain('tails')
+  await page.getByRole('link', { name: 'Home: Ponds' }).click()
+  await page.waitForURL(`${ownServer.url}home.html`)
+  await page.getByRole('searchbox').fill('tails')
+  await page.getByRole('link', { name: /Newts have tails/ }).waitFor()
   await page.close()
 })

@@ -50,9 +50,10 @@ describe.each([webkit, firefox])('the site in $name', ({ name, missing, launch }
     expect.poll(() => evaluate(run, argument), { timeout: 120_000, interval: 300 })
   const click = (selector: string) => evaluate(target => document.querySelector<HTMLElement>(target)!.click(), selector)
 
-  it('shows the start page in one language', async () => {
+  it('shows the home page in one language, with the header', async () => {
     await tab.goto(server.url)
     await poll(readText, 'main h1').toMatch(/^[^\n]+ B$/)
+    await poll(() => document.getElementById('site-header')?.shadowRoot?.querySelectorAll('nav a[href]').length).toBe(4)
   })
 
   it('fits the prerendered cover into the window', async () => {

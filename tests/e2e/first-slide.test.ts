@@ -54,6 +54,9 @@ const SCRIPTS = /\/assets\/.*\.js$/
 /** Everything except the HTML page. */
 const ASSETS = /\/assets\//
 
+/** The header isn't prerendered. A mask keeps its place and size in the comparison. */
+const maskHeader = (page: Page) => ({ mask: [page.locator('#site-header')] })
+
 const findTitle = (page: Page) => page.locator('#prerendered h1:visible')
 
 it('explains that navigation needs a web server when opened from disk, and links to the PDF', async () => {
@@ -110,13 +113,13 @@ describe.each(decksToTest)('the first slide in $language', ({ language, entry })
         await findTitle(page).waitFor()
         expect(await findTitle(page).textContent()).toBe(cover!.title)
         await page.evaluate(() => document.fonts.ready)
-        return page.screenshot()
+        return page.screenshot(maskHeader(page))
       },
       ASSETS,
     )
     const after = await open(`${language}/`, { colorScheme, ...device }, async page => {
       await waitForSlide(page)
-      return page.screenshot()
+      return page.screenshot(maskHeader(page))
     })
     expect(await countDifferentPixels(before, after)).toBeLessThan(300)
   })

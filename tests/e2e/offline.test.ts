@@ -43,7 +43,8 @@ async function visitThenGoOffline(
 function listCachedUrls(page: Page): Promise<string[]> {
   return page.evaluate(async () => {
     const requests = await Promise.all((await caches.keys()).map(async name => (await caches.open(name)).keys()))
-    return requests.flat().map(({ url }) => url)
+    // Each worker has its own copy of the header's files.
+    return [...new Set(requests.flat().map(({ url }) => url))]
   })
 }
 
@@ -64,7 +65,7 @@ async function waitForPlaygroundCache(page: Page, url: string): Promise<void> {
   await waitForCache(page, urls)
 }
 
-it('works offline to the end, including the start page and the other language', async () => {
+it('works offline to the end, including the home page and the other language', async () => {
   const slides = await readSourceSlides(decks[0]!.entry)
   const scene = slides.findLast(({ hasScene }) => hasScene)!
   await visitThenGoOffline(
@@ -88,7 +89,7 @@ it('works offline to the end, including the start page and the other language', 
       await page.locator(`[data-slidev-no="${scene.number}"] .scene:visible`).waitFor()
       expect(await page.locator(`[data-slidev-no="${scene.number}"] h1`).textContent()).toBe(scene.title)
       await page.goto(url)
-      await page.locator('main:visible a[href="fr/"]').click()
+      await page.locator('main:visible a[href="fr/"]').first().click()
       await page.waitForURL(`${url}fr/**`)
       await page.locator('#slide-content h1:visible').waitFor()
       expect(await page.locator('html').getAttribute('lang')).toBe('fr')

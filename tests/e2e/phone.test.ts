@@ -56,8 +56,8 @@ describe.each(decksToTest)('the site in $language, on a phone', ({ language, ent
       'portrait',
       { width: 390, height: 844 },
       [
-        { x: 250, y: 90 },
-        { x: 250, y: 400 },
+        { x: 250, y: 138 },
+        { x: 250, y: 448 },
         { x: 250, y: 640 },
       ],
     ],
@@ -89,7 +89,7 @@ describe.each(decksToTest)('the site in $language, on a phone', ({ language, ent
         }
         const isPortrait = viewport.width < viewport.height
         if (isPortrait) {
-          for (const x of [60, 250]) await tap(page, { x, y: 520 })
+          for (const x of [60, 250]) await tap(page, { x, y: 568 })
           await expectClicks(places.length, 'taps on the article')
         }
         await pinch(page, { x: 200, y: 150 }, 50, 300)
@@ -99,7 +99,7 @@ describe.each(decksToTest)('the site in $language, on a phone', ({ language, ent
         await pinch(page, { x: 200, y: 150 }, 300, 20)
         await expect.poll(readScale).toBe(1)
         // In portrait, the caption is below the slide.
-        const taps = isPortrait ? [160, 300] : [200]
+        const taps = isPortrait ? [208, 348] : [200]
         for (const [index, y] of taps.entries()) {
           await tap(page, { x: 250, y })
           await expectClicks(places.length + index + 1, `tap at ${y}`)

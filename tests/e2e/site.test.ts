@@ -14,37 +14,20 @@ import { decksToTest, findLongScene, readSourceSlides } from './source-slides.ts
 
 const site = useBuiltSite()
 
-describe('the start page', () => {
-  const readLinks = (page: Page) =>
-    page.locator('main:visible a').evaluateAll(links => links.map(link => link.getAttribute('href')))
-
-  const getExpectedLinks = (language: string) => [
-    `${language}/read/`,
-    `${language}/`,
-    `play/${language}.html#tasks`,
-    `desk/?lang=${language}`,
-  ]
+describe('the home page', () => {
+  const readStartLinks = (page: Page) =>
+    page.locator('main:visible .start').evaluateAll(links => links.map(link => link.getAttribute('href')))
 
   it.each([
     ['fr-CA', 'fr'],
     ['en-GB', 'en'],
     ['de', 'en'],
-  ])('offers a visitor with locale %s three entry points and the editor, in %s', async (locale, language) => {
-    expect(await site.open('', { locale }, readLinks)).toEqual(getExpectedLinks(language))
+  ])('greets a visitor with locale %s in %s', async (locale, language) => {
+    expect(await site.open('', { locale }, readStartLinks)).toEqual([`${language}/read/`])
   })
 
-  it('remembers the chosen language, and shows both without JavaScript', async () => {
-    expect(
-      await site.open('', { locale: 'fr' }, async page => {
-        await page.getByRole('button', { name: 'English' }).click()
-        await page.reload()
-        return readLinks(page)
-      }),
-    ).toEqual(getExpectedLinks('en'))
-    expect(await site.open('', { javaScriptEnabled: false }, readLinks)).toEqual([
-      ...getExpectedLinks('en'),
-      ...getExpectedLinks('fr'),
-    ])
+  it('shows both languages without JavaScript', async () => {
+    expect(await site.open('', { javaScriptEnabled: false }, readStartLinks)).toEqual(['en/read/', 'fr/read/'])
   })
 })
 

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { existsSync } from 'node:fs'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join, relative, sep } from 'node:path'
 import { LOGO_STYLES, SEARCH_INDEX, SITE_SCRIPT } from './site-paths.ts'
@@ -133,11 +134,13 @@ export async function writeServiceWorker(
   const hash = createHash('sha256').update(names.join('\n'))
   for (const name of names) hash.update(await readFile(join(folder, name)))
   const isOnDemand = (name: string) => asked.test(name) && !precache.includes(name)
+  // The playground's worker is written before the logo, so it caches that on demand.
+  const logo = existsSync(join(folder, root, LOGO_STYLES)) ? [LOGO_STYLES] : []
   // index.html is cached under the folder's URL.
   const files = [
     './',
     ...names.filter(name => name !== 'index.html' && !isOnDemand(name)),
-    ...(root ? [root + SITE_SCRIPT, root + SEARCH_INDEX] : []),
+    ...(root ? [SITE_SCRIPT, SEARCH_INDEX, ...logo].map(name => root + name) : []),
   ]
   const onDemand = [...names.filter(isOnDemand), ...shared, ...(root ? [root + LOGO_STYLES] : [])]
   await writeFile(join(folder, 'sw.js'), generateServiceWorker(files, onDemand, hash.digest('hex')))

@@ -324,18 +324,11 @@ reading:
   cover: 'A file’s way through a cluster: kubectl writes it on the API server’s board, controllers and scheduler write on, a kubelet starts the pod, and a visitor reaches it.'
   answer-at: 'Answer {number, number} is on page '
 
-# The site's first page.
+# Link previews.
 start:
-  title: '{title}: read, watch, try'
-  read: Read
   read-what: "The full illustrated article, {minutes, number}\u00A0minutes"
-  slides: See the slides
-  slides-what: Each with the article’s text
-  cluster: 'Try the cluster: {count} exercises'
   cluster-what: Run commands, stop a node and watch the cluster react
   cluster-title: A Kubernetes cluster in this page
-  own: Have a lesson of your own?
-  desk: Turn it into slides in the web editor
 reader:
   article:
     label: Article text

@@ -324,18 +324,11 @@ reading:
   cover: 'Le chemin d’un fichier à travers un cluster : kubectl l’écrit sur le tableau du serveur d’API, les contrôleurs et le scheduler écrivent la suite, un kubelet démarre le pod, et un visiteur y arrive.'
   answer-at: 'Réponse {number, number}, page '
 
-# The site's first page.
+# Link previews.
 start:
-  title: '{title} : lire, voir, essayer'
-  read: Lire
   read-what: "L’article complet illustré, {minutes, number}\u00A0minutes"
-  slides: Voir les diapositives
-  slides-what: Chacune avec le texte de l’article
-  cluster: 'Essayer le cluster : {count} exercices'
   cluster-what: Lancez des commandes, arrêtez un nœud et observez le cluster
   cluster-title: Un cluster Kubernetes dans cette page
-  own: Vous avez votre propre cours ?
-  desk: Transformez-le en diapositives dans l’éditeur web
 reader:
   article:
     label: Texte de l’article

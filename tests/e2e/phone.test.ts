@@ -22,13 +22,15 @@ describe.each(decksToTest)('the site in $language, on a phone', ({ language, ent
         async page => {
           await waitForSlide(page)
           const bar = page.locator('.reader-bar')
-          const boxes = await bar.locator('button, a, label').evaluateAll(targets =>
+          const boxes = await bar.locator(':is(button, a, label):visible').evaluateAll(targets =>
             targets.map(target => {
               const { width, height } = target.getBoundingClientRect()
               return Math.min(width, height)
             }),
           )
-          expect(boxes).toHaveLength(8)
+          // In portrait, the header has the colour scheme and the language.
+          const hasHeader = viewport.width < viewport.height
+          expect(boxes).toHaveLength(hasHeader ? 6 : 8)
           expect(Math.min(...boxes)).toBeGreaterThanOrEqual(44)
 
           await bar.locator('.reader-on').tap()
@@ -36,7 +38,7 @@ describe.each(decksToTest)('the site in $language, on a phone', ({ language, ent
           await page.waitForURL(url => url.hash.includes('clicks=2'))
           await bar.locator('.reader-back').tap()
           await page.waitForURL(url => url.hash.includes('clicks=1'))
-          await bar.locator('.reader-language').tap()
+          await page.locator(hasHeader ? '#site-header .language' : '.reader-language').tap()
           await page.waitForURL(
             url => url.pathname.endsWith(`/${other.language}/`) && url.hash === `#/${scene.alias}?clicks=1`,
           )

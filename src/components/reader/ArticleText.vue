@@ -4,6 +4,7 @@ import { useNav } from '@slidev/client'
 import { computed, onMounted, onUnmounted, ref, watch } from 'vue'
 import { useMessages } from '../slide/useMessages.ts'
 import { articleTexts } from './article-texts.ts'
+import { currentSectionId } from './sync-site-header.ts'
 import { useSwipes } from './useSwipes.ts'
 
 /**
@@ -18,7 +19,7 @@ const readingViewUrl: string | undefined = import.meta.env.VITE_PODIUM_READ
 /** A slide of an outline leads to the first passage that it cites. */
 const anchor = computed(() => {
   const { cites, routeAlias } = (currentSlideRoute.value.meta.slide as SlideInfo | undefined)?.frontmatter ?? {}
-  return (cites as string[] | undefined)?.[0] ?? routeAlias ?? ''
+  return (cites as string[] | undefined)?.[0] ?? currentSectionId.value ?? routeAlias ?? ''
 })
 const text = computed(() => articleTexts.get(currentSlideNo.value))
 const isAvailable = computed(() => isPlaying.value && !isPrintMode.value && articleTexts.size > 0)

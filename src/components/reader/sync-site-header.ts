@@ -6,6 +6,9 @@ import { getPageInfo, loadTableOfContents } from '../../site/page-state.ts'
 import { markSeen, setPlace } from '../../site/progress.ts'
 import { getFrontmatter } from '../slide/frontmatter.ts'
 
+/** The ID of the current slide's section in the reading view. */
+export const currentSectionId = shallowRef<string>()
+
 /** Shows a built site's header only to readers, tells it the current section, and marks sections as seen. */
 export function syncSiteHeader(): void {
   const { view, folder } = getPageInfo()
@@ -36,9 +39,10 @@ export function syncSiteHeader(): void {
     return isReading.value ? sectionsByStart.value.get(start) : undefined
   })
   // Also on each step, because the link to a translation keeps it.
-  watch([current, currentSlideNo, clicks], ([sections = []]) =>
-    setPlace({ section: (sections.find(({ slide }) => slide) ?? sections[0])?.id }),
-  )
+  watch([current, currentSlideNo, clicks], ([sections = []]) => {
+    currentSectionId.value = (sections.find(({ slide }) => slide) ?? sections[0])?.id
+    setPlace({ section: currentSectionId.value })
+  })
   watchEffect(() => {
     const isLastSlide =
       sectionsByStart.value.has(currentSlideNo.value + 1) || currentSlideNo.value === slides.value.length

@@ -163,6 +163,11 @@ describe.concurrent('interactive mode', () => {
     await presenter.keyboard.press('t')
     await waitForCluster(presenter)
     await waitForCluster(projector)
+    // The slide's list markers stay out of the checklist.
+    const markers = await presenter
+      .locator('.exercise-checklist > *')
+      .evaluateAll(items => items.map(item => getComputedStyle(item, '::before').content))
+    test.expect(markers).toEqual(['none', 'none'])
     await presenter.getByRole('button', { name: 'Hint', exact: true }).click()
     await projector.getByText(/The pods have nodes/).waitFor()
     // The "t" in this command must not trigger the shortcut.

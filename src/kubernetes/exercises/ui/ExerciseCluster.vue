@@ -60,10 +60,12 @@ const announcement = computed(() =>
   >
     <div ref="heading" class="workspace-title" :class="{ 'while-typing': isSolved || !task.title }">
       <h1><SolvedIcon v-if="isSolved" class="solved-icon" />{{ title }}</h1>
-      <button type="button" class="text-link task-place" @click="emit('restart')">{{ t('restart') }}</button>
-      <a v-if="position" class="text-link task-place" href="#tasks" :aria-label="t('place-label', position)">
-        {{ t('place', position) }}
-      </a>
+      <div class="task-place">
+        <button type="button" class="text-link" @click="emit('restart')">{{ t('restart') }}</button>
+        <a v-if="position" class="text-link" href="#tasks" :aria-label="t('place-label', position)">
+          {{ t('place', position) }}
+        </a>
+      </div>
     </div>
     <p class="announcement while-typing" role="status">{{ announcement }}</p>
     <ExerciseExplanation

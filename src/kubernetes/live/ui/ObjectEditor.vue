@@ -35,9 +35,10 @@ const formStyle = computed(() => {
   const width = Math.min(props.width, refusal.value && refusal.value.words.length > 160 ? 620 : 330)
   return (
     part && {
-      left: `${Math.min(part.x, props.width - width)}px`,
-      top: `${part.y + part.h + 10}px`,
-      width: `${width}px`,
+      'left': `${Math.min(part.x, props.width - width)}px`,
+      'top': `${part.y + part.h + 10}px`,
+      'width': `${width}px`,
+      '--card-height': `${part.h}px`,
     }
   )
 })

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Language } from '../../../../locales/translate.ts'
 import type { ClusterClient } from '../cluster-client.ts'
-import { refAutoReset, useFocusWithin, useMediaQuery } from '@vueuse/core'
+import { refAutoReset, useElementBounding, useFocusWithin, useMediaQuery } from '@vueuse/core'
 import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue'
 import ClusterStage from '../ClusterStage.vue'
 import { getInteractiveMessages } from '../i18n.ts'
@@ -28,7 +28,8 @@ const { view, hasFailed, ask } = props.cluster
 const { seek, shared, share } = usePlaybackActions(props.cluster)
 onUnmounted(() => releaseCluster(props.cluster))
 
-const { isPhone, isTall, isScrolling, terminalWidth, zoom } = useWorkspaceLayout()
+const { height: headingHeight } = useElementBounding(useTemplateRef('heading'))
+const { isPhone, isTall, isScrolling, terminalWidth, zoom } = useWorkspaceLayout(headingHeight)
 watch(isTall, () => ask('setLayout', { isTall: isTall.value }))
 
 const terminal = useTemplateRef('terminal')
@@ -94,8 +95,10 @@ defineExpose({ put: (text: string) => terminal.value?.put(text), showHints: () =
   >
     <div class="workspace-column">
       <div class="workspace-heading">
-        <slot />
-        <slot v-if="hasHints && !isPhone" name="hints" />
+        <div ref="heading">
+          <slot />
+          <slot v-if="hasHints && !isPhone" name="hints" />
+        </div>
       </div>
       <WorkspaceTabs v-if="panes.length > 1" v-model="pane" class="workspace-tabs" :panes="panes" :t="t" />
       <div class="workspace-panes">

@@ -1,3 +1,4 @@
+import type { Ref } from 'vue'
 import { useWindowSize } from '@vueuse/core'
 import { computed } from 'vue'
 
@@ -8,9 +9,13 @@ const PORTRAIT_WIDTH = 404
 const MIN_LANDSCAPE_COLUMN = 580
 /** A lower window has no room for the goal above the drawing. */
 const MIN_FIXED_HEIGHT = 560
+/** The site's header, the tabs, the playback bar and the drawing's margins. */
+const BARS_HEIGHT = 132
+/** A long hint shrinks the drawing to this, and then scrolls. */
+const MIN_ZOOM = 0.6
 
 /** Divides the window between the terminal and the cluster. Only the cluster's drawing is scaled. */
-export function useWorkspaceLayout() {
+export function useWorkspaceLayout(headingHeight?: Readonly<Ref<number>>) {
   const { width, height } = useWindowSize()
   /** One pane at a time. */
   const isPhone = computed(() => width.value < (width.value > height.value ? 560 : 720))
@@ -22,8 +27,10 @@ export function useWorkspaceLayout() {
   const isScrolling = computed(() => !isPhone.value && (isTall.value || height.value < MIN_FIXED_HEIGHT))
   const zoom = computed(() => {
     if (isTall.value) return Math.min(1.1, (columnWidth.value - 24) / PORTRAIT_WIDTH)
-    const maxHeight = isScrolling.value ? LANDSCAPE.height : height.value * 0.44
-    return Math.min((columnWidth.value - 40) / LANDSCAPE.width, maxHeight / LANDSCAPE.height)
+    const widthZoom = (columnWidth.value - 40) / LANDSCAPE.width
+    if (isScrolling.value) return Math.min(widthZoom, 1)
+    const freeHeight = Math.min(height.value / 2, height.value - BARS_HEIGHT - (headingHeight?.value ?? 0))
+    return Math.min(widthZoom, Math.max(MIN_ZOOM, freeHeight / LANDSCAPE.height))
   })
   return { isPhone, isTall, isScrolling, terminalWidth, zoom }
 }

@@ -15,7 +15,7 @@ export interface Evaluated<T> {
 
 let queueTail: Promise<unknown> = Promise.resolve()
 
-/** Runs jobs one at a time. While one scene runs, Vite's module fetches for another would time out. */
+/** Runs jobs one at a time, because each may replace the shared environment. */
 function enqueue<T>(work: () => Promise<T>): Promise<T> {
   const result = queueTail.then(work)
   queueTail = result.catch(() => {})
@@ -39,6 +39,7 @@ async function getCurrentGraph(): Promise<ModuleGraphCache> {
   await graph?.environment.close()
   // Imported on demand, because most results come from the cache.
   const { createRunnableDevEnvironment, resolveConfig } = await import('vite')
+  const { createNodeImportMeta, ModuleRunner } = await import('vite/module-runner')
   const config = await resolveConfig(
     {
       root: projectRoot,
@@ -57,7 +58,9 @@ async function getCurrentGraph(): Promise<ModuleGraphCache> {
     'serve',
   )
   const environment = createRunnableDevEnvironment('played', config, {
-    runnerOptions: { hmr: { logger: false } },
+    // The default transport gives up after a minute, which a busy machine can spend on other modules of the build.
+    runner: ({ hot }) =>
+      new ModuleRunner({ transport: { invoke: hot.handleInvoke }, hmr: false, createImportMeta: createNodeImportMeta }),
     hot: false,
   })
   await environment.init()

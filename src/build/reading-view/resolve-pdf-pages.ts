@@ -1,10 +1,11 @@
 import type { LessonContents } from '../../site/table-of-contents.ts'
 import { readFile } from 'node:fs/promises'
-import { PDFArray, PDFDict, PDFDocument, PDFHexString, PDFName, PDFNumber } from 'pdf-lib'
+import { PDFArray, PDFDict, PDFHexString, PDFName, PDFNumber } from 'pdf-lib'
+import { loadPdf } from '../pdf/creator-metadata.ts'
 
 /** Reads each slide's first page from the page labels, which start with the slide number. Both are one-based. */
 async function readFirstPages(file: string): Promise<Map<number, number>> {
-  const { catalog } = await PDFDocument.load(await readFile(file), { updateMetadata: false })
+  const { catalog } = await loadPdf(await readFile(file))
   const ranges = catalog.lookup(PDFName.of('PageLabels'), PDFDict).lookup(PDFName.of('Nums'), PDFArray)
   const pages = new Map<number, number>()
   for (let index = 0; index < ranges.size(); index += 2) {

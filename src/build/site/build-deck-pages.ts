@@ -7,6 +7,7 @@ import { resolvePdfPages } from '../reading-view/resolve-pdf-pages.ts'
 import { preloadBrowser } from '../shared-browser.ts'
 import { waitForAll } from '../wait-for-all.ts'
 import { buildReadingView } from './build-reading-view.ts'
+import { preloadPrerenderPage } from './prerender.ts'
 import { SLIDES_PDF } from './site-paths.ts'
 import { getDeckAddress, getDeckPage } from './site.ts'
 import { writeFirstPage } from './write-first-page.ts'
@@ -26,6 +27,7 @@ async function finishSlides(deck: SiteDeck, site: Site, out: string, slidevBuild
       exportPdf({ entry, out: join(out, SLIDES_PDF), site: slidevBuild, address, onWarning: site.onWarning }),
     )
   const page = getDeckPage(deck, site, 'slides')
+  await preloadPrerenderPage()
   await writeFirstPage(await slidevBuild, resolve(entry), { page, pdf: pdf ? SLIDES_PDF : undefined, address })
 }
 

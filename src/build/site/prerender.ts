@@ -3,7 +3,7 @@ import type { BrowserContextOptions, Page } from 'playwright-core'
 import type { RenderedText } from './critical-css.ts'
 import { findRenderedSlide } from '../../slidev/client/wait-for-first-slide.ts'
 import { SLIDEV_SELECTORS } from '../../slidev/shared/slidev-internals.ts'
-import { withPage } from '../shared-browser.ts'
+import { preloadPage, withPage } from '../shared-browser.ts'
 import { proxyPageRequests } from '../survive-network-change.ts'
 import { extractCriticalCss, getSubsetFamily } from './critical-css.ts'
 import { serveFolder } from './serve-folder.ts'
@@ -30,6 +30,9 @@ const PHONE: BrowserContextOptions = {
   colorScheme: 'light',
   serviceWorkers: 'block',
 }
+
+/** Opens the page for {@link prerender} ahead of time. */
+export const preloadPrerenderPage = (): Promise<void> => preloadPage(PHONE)
 
 /** Captures the visible slide, the touch toolbar and their text. The copies list the subset fonts first. */
 async function captureSlide(page: Page): Promise<{ slide: string; bar: string; texts: RenderedText[] }> {

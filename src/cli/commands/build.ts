@@ -5,9 +5,11 @@ import process from 'node:process'
 import { listArticles, withDecks } from '../../build/deck/with-decks.ts'
 import { formatCount, logSummary } from '../../build/log.ts'
 import { withOutputWarnings } from '../../build/output-warnings.ts'
+import { shareBrowser } from '../../build/shared-browser.ts'
 import { assertCanWriteSite, buildSite } from '../../build/site/build-site.ts'
 import { getDefaultSitePath, isCourse } from '../../build/site/default-site-path.ts'
 import { getDeckFolder } from '../../build/site/site.ts'
+import { withSlidevPreload } from '../../slidev/node/slidev-process.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 
 export default defineSubcommand({
@@ -52,8 +54,11 @@ export default defineSubcommand({
         }
       })
     assertCanWriteSite(out, paths.length > 0 ? paths : await listArticles(source))
-    if (!isCourse(paths)) return withDecks(source, build)
-    const { withCourse } = await import('../../build/course/with-course.ts')
-    await withCourse(paths, source, ({ decks, course }) => build(decks, course))
+    const compileAndBuild = async () => {
+      if (!isCourse(paths)) return withDecks(source, build)
+      const { withCourse } = await import('../../build/course/with-course.ts')
+      await withCourse(paths, source, ({ decks, course }) => build(decks, course))
+    }
+    await withSlidevPreload(() => shareBrowser(compileAndBuild))
   },
 })

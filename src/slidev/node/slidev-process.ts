@@ -6,7 +6,7 @@ import { basename, dirname, join } from 'node:path'
 import process from 'node:process'
 import { parseSync } from '@slidev/parser'
 import { UserError } from '../../errors.ts'
-import { cacheFolder } from '../../paths.ts'
+import { cacheFolder, projectRoot } from '../../paths.ts'
 import { findSlideNumbers, formatSlideErrors } from './slide-errors.ts'
 
 /** The script that `npx slidev` runs. */
@@ -53,6 +53,31 @@ export function startSlidev(
   return spawn(process.execPath, [...preloadArgs, script, ...args], { cwd, env: variables, stdio })
 }
 
+const BUILD_STDIO: StdioOptions = ['ignore', 'pipe', 'pipe', 'ipc']
+
+let preloaded: ChildProcess | undefined
+
+/** Runs work while Slidev loads in another process, which the first {@link buildSlides} then uses. */
+export async function withSlidevPreload<T>(work: () => Promise<T>): Promise<T> {
+  const options = { cwd: projectRoot, env: { NODE_ENV: 'production' }, stdio: BUILD_STDIO, waitsForDeck: true }
+  // If it doesn't start, the build starts another one, and reports the error.
+  preloaded = startSlidev([], options).on('error', () => (preloaded = undefined))
+  try {
+    return await work()
+  } finally {
+    preloaded?.kill('SIGKILL')
+    preloaded = undefined
+  }
+}
+
+function startBuild(args: string[], cwd: string, env: NodeJS.ProcessEnv): ChildProcess {
+  const child = preloaded
+  preloaded = undefined
+  if (!child?.connected) return startSlidev(args, { cwd, env, stdio: BUILD_STDIO })
+  child.send({ args, cwd, env })
+  return child
+}
+
 /**
  * Builds a deck into a static site that works under any base path. Runs in a child process, because Slidev caches its
  * roots per process. Prints nothing on success.
@@ -68,11 +93,8 @@ export async function buildSlides(
   options: string[] = [],
   variables: NodeJS.ProcessEnv = {},
 ): Promise<void> {
-  const child = startSlidev(['build', entry, '--out', out, '--base', './', '--router-mode', 'hash', ...options], {
-    cwd: dirname(entry),
-    env: variables,
-    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-  })
+  const args = ['build', entry, '--out', out, '--base', './', '--router-mode', 'hash', ...options]
+  const child = startBuild(args, dirname(entry), variables)
   let output = ''
   child.stdout!.on('data', chunk => (output += chunk))
   child.stderr!.on('data', chunk => (output += chunk))

@@ -301,7 +301,7 @@ ${header?.head ?? ''}
 <script type="module" src="read.js"></script>
 </head>
 <body>
-<a class="skip" href="#text">${formatMessage('skip')}</a>
+<nav aria-label="${formatMessage('skip')}"><a class="skip" href="#text">${formatMessage('skip')}</a></nav>
 ${header?.body ?? ''}
 <nav id="contents" aria-label="${formatMessage('contents')}">
 ${sidebar}

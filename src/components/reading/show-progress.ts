@@ -27,6 +27,9 @@ function listLessons(units: readonly Unit[], current: number): HTMLElement[] {
   const items = units.map((unit, index) =>
     createElement('li', {}, createElement('a', { href: index === current ? '#top' : getLessonUrl(unit) }, unit.title)),
   )
+  // Text before the first heading is listed under the lesson's title, which now has its own entry.
+  const first = chapters.querySelector('a')
+  if (first && first.textContent === units[current]?.title) first.remove()
   items[current]?.append(chapters)
   list.append(...items)
   return items

@@ -55,3 +55,12 @@ it.each([
   const drawing = drawings[findStep(stage)]!
   expect(getStartTime(drawing, id)).toBeGreaterThanOrEqual(getArrivalTime(drawing.lines[0]!))
 })
+
+it('starts the replacement before the kubelet reports it', () => {
+  const drawing = drawings[findStep('running')]!
+  expect(getStartTime(drawing, 'node-5/pod')).toBeLessThan(getArrivalTime(drawing.lines[0]!))
+})
+
+it('shows no failed visitor from before the power cut', () => {
+  expect(readPart('silent', 'strip/past')).toBe(readPart('healthy', 'strip/healthy'))
+})

@@ -80,9 +80,8 @@ function drawActor(canvas: ChartCanvas, chart: FailureView, box: Box, api: Box):
 function drawClock(canvas: ChartCanvas, chart: FailureView, box: Box): void {
   const { clock } = canvas.frame
   if (!clock) return
-  canvas.add('clock/label', { ...box, h: 24 }, [
-    createLabel(box.x, box.y + 18, clock.label, { size: 18, fill: soft, maxWidth: box.w }),
-  ])
+  const label = createLabel(box.x, box.y + 18, clock.label, { size: 18, fill: soft, maxWidth: box.w })
+  canvas.add('clock/label', { ...box, h: 24 }, [label], fadeIn(getStageTiming(chart).runs[0]))
   const time = createBox(box.x, box.y + 24, box.w, 38)
   const draw = (seconds: number): Shape[] => [
     createLabel(time.x, time.y + 32, `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`, {

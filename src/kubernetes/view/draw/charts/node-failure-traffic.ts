@@ -8,7 +8,7 @@ import { createPath, faint, getColour, getHexagonPathData, ink, paper, red, roun
 import { centreLabel, createBox, createLabel, drawPodHexagon, fillBox, measureLabel } from './chart-builder.ts'
 import { CHANGE, fadeIn, LEAD, wipe } from './motion-presets.ts'
 import { getStageTiming } from './node-failure-timing.ts'
-import { drawServiceBox, drawTimeStrip, drawVisitorFigure, drawVisitorLane, served, STRIP_HEIGHT } from './visitors.ts'
+import { drawServiceBox, drawTimeStrip, drawVisitorFigure, drawVisitorLane, floorToColumn, served, STRIP_HEIGHT } from './visitors.ts'
 
 type Machine = NonNullable<LocalizedFrame['nodes']>[number]
 
@@ -106,15 +106,19 @@ function drawMachine(canvas: ChartCanvas, chart: FailureView, machine: Machine, 
   }
   const slot = chart.neighbours ? { ...box, y: box.y + NEIGHBOUR_HEIGHT, h: box.h - NEIGHBOUR_HEIGHT } : box
   const contents = drawContents(canvas, chart, machine, slot)
-  if (contents.length) canvas.add(`${machine.id}/pod`, slot, contents, motion)
+  // The kubelet starts the replacement before it reports it.
+  const podMotion = chart.stage === 'running' ? fadeIn(LEAD) : motion
+  if (contents.length) canvas.add(`${machine.id}/pod`, slot, contents, podMotion)
 }
 
 function drawHistory(canvas: ChartCanvas, chart: FailureView, strip: Box, outage: Outage): void {
   const { stage, now, previous, unknownAt, tolerationSeconds, evictedAt } = chart
   const deadline = unknownAt + tolerationSeconds
-  const toFraction = (seconds: number) => Math.min(1, (seconds + STRIP_MARGIN) / (deadline + 2 * STRIP_MARGIN))
-  // The last column before the power cut must not show a failure yet.
-  const outages = stage === 'healthy' ? [] : [{ ...outage, from: toFraction(outage.from), to: toFraction(outage.to) }]
+  const total = deadline + 2 * STRIP_MARGIN
+  // The power cut is between two columns, so that the one before it shows no failure.
+  const cut = floorToColumn(strip, STRIP_MARGIN / total)
+  const toFraction = (seconds: number) => Math.min(1, cut + seconds / total)
+  const outages = [{ ...outage, from: toFraction(outage.from), to: toFraction(outage.to) }]
   const before = stage === 'healthy' ? 0 : toFraction(previous)
   const segments: [string, ReturnType<typeof drawTimeStrip>, Motion][] = [
     ['strip', drawTimeStrip(strip, [0, 1]), {}],

@@ -8,7 +8,15 @@ import { createPath, faint, getColour, getHexagonPathData, ink, paper, red, roun
 import { centreLabel, createBox, createLabel, drawPodHexagon, fillBox, measureLabel } from './chart-builder.ts'
 import { CHANGE, fadeIn, LEAD, wipe } from './motion-presets.ts'
 import { getStageTiming } from './node-failure-timing.ts'
-import { drawServiceBox, drawTimeStrip, drawVisitorFigure, drawVisitorLane, floorToColumn, served, STRIP_HEIGHT } from './visitors.ts'
+import {
+  drawServiceBox,
+  drawTimeStrip,
+  drawVisitorFigure,
+  drawVisitorLane,
+  floorToColumn,
+  served,
+  STRIP_HEIGHT,
+} from './visitors.ts'
 
 type Machine = NonNullable<LocalizedFrame['nodes']>[number]
 

@@ -183,6 +183,7 @@ defineExpose({ focus, put, blur: () => input.value?.blur() })
   min-height: 0;
   padding: 2px var(--inset) 0;
   overflow: hidden auto;
+  scrollbar-color: #7d8897 transparent;
   scrollbar-width: thin;
 }
 

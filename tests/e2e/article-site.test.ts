@@ -77,10 +77,15 @@ it('has the header above its slides, which keeps the place and leaves the keys t
   await page.goto(`${server.url}#/frogs`)
   await waitForSlide(page)
   expect(await readCanvas()).toEqual([48, 600])
-  expect(await page.getByRole('button', { name: 'My results' }).count()).toBe(0)
-
   await page.getByRole('button', { name: 'Dark mode', exact: true }).click()
   await page.locator('html.dark').waitFor()
+  expect(await page.getByRole('button', { name: 'My results' }).count()).toBe(0)
+  const [firstSlide, header] = await page.evaluate(() =>
+    ['first-slide', new URL('site.js', location.href).href].map(
+      name => performance.getEntriesByName(name)[0]!.startTime,
+    ),
+  )
+  expect(header).toBeGreaterThanOrEqual(firstSlide!)
   await page.keyboard.press('ArrowRight')
   await page.waitForURL(url => url.hash === '#/newts')
   // `o` would open Slidev's overview, and the space would advance.

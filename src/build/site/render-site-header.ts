@@ -53,14 +53,15 @@ export function renderSiteHeader({ language, home, ...page }: SitePage): SiteHea
   const data = Object.entries(page).flatMap(([name, value]) =>
     value === undefined ? [] : [` data-${name}="${escapeHtml(value)}"`],
   )
-  // Lessons paint before site.js arrives. The home page waits, to show the right language and the progress at once.
+  // Other pages paint before site.js arrives. The home page waits, to show the right language and the progress at once.
   const loading = page.view === 'home' ? '' : ' async fetchpriority="low"'
+  // The slides load it themselves, after the first slide (`loadSiteScript`).
+  const script = page.view === 'slides' ? '' : `\n<script${loading} src="${page.root}${SITE_SCRIPT}"></script>`
   return {
     head: `<style>${STYLE}</style>\n<script>${COLOUR_SCHEME_SCRIPT}</script>`,
     body:
       `<div id="${HEADER_ID}" role="banner"${data.join('')}>` +
-      `<a href="${page.root + home || './'}">${renderIcon('home')}${escapeHtml(t('home'))}</a></div>\n` +
-      `<script${loading} src="${page.root}${SITE_SCRIPT}"></script>`,
+      `<a href="${page.root + home || './'}">${renderIcon('home')}${escapeHtml(t('home'))}</a></div>${script}`,
     scriptHash: `'sha256-${createHash('sha256').update(COLOUR_SCHEME_SCRIPT).digest('base64')}'`,
   }
 }

@@ -2,12 +2,18 @@ import type { Section } from '../../site/table-of-contents.ts'
 import { useNav } from '@slidev/client'
 import { computed, shallowRef, watch, watchEffect } from 'vue'
 import { findSlide } from '../../site/links.ts'
-import { getPageInfo, loadTableOfContents } from '../../site/page-state.ts'
+import { getPageInfo, loadTableOfContents, resolveSiteUrl } from '../../site/page-state.ts'
 import { markSeen, setPlace } from '../../site/progress.ts'
 import { getFrontmatter } from '../slide/frontmatter.ts'
 
 /** The ID of the current slide's section in the reading view. */
 export const currentSectionId = shallowRef<string>()
+
+/** Fills in a built site's header. Call it after the first slide, so that the two don't compete for bandwidth. */
+export function loadSiteScript(): void {
+  if (getPageInfo().view === 'slides')
+    document.head.append(Object.assign(document.createElement('script'), { src: resolveSiteUrl('site.js') }))
+}
 
 /** Shows a built site's header only to readers, tells it the current section, and marks sections as seen. */
 export function syncSiteHeader(): void {

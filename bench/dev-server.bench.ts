@@ -1,12 +1,12 @@
 /**
- * Compares `podium present` on an article with plain Slidev on the compiled deck. Set ARTICLE to the path of a Markdown
- * file to measure it instead of the talk. Only that file is copied, so its images are left out on both sides.
+ * Compares `podium present` on an essay and on the talk's article with plain Slidev on the compiled deck. Set ARTICLE to
+ * the path of a Markdown file to measure it instead. Only that file is copied, so its images are left out on both sides.
  */
 import type { DevServerOptions } from './dev-server.ts'
 import { execFileSync } from 'node:child_process'
 import { copyFile, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import process from 'node:process'
 import { compileArticle } from '../src/build/deck/compile.ts'
 import { resolveProjectPath } from '../src/paths.ts'
@@ -24,6 +24,16 @@ const ADDED = 'This sentence is edited by its author.'
 const NAMES = ['Podium', 'Slidev'] as const
 const PORTS = { Podium: '3931', Slidev: '3932' }
 const podiumBin = resolveProjectPath('bin/podium.js')
+
+/** Each input is an article, followed by the files that it needs. */
+const INPUTS: Record<string, string[]> = process.env.ARTICLE
+  ? { [basename(process.env.ARTICLE)]: [process.env.ARTICLE] }
+  : {
+      'An essay': [resolveProjectPath('bench/articles/prose.md')],
+      'The talk': ['introducing-kubernetes-architecture.en.md', 'night.story'].map(name =>
+        resolveProjectPath(`talk/article/${name}`),
+      ),
+    }
 
 const getMedian = (times: number[]) => times.toSorted((a, b) => a - b)[times.length >> 1]!
 
@@ -45,8 +55,11 @@ async function createEmptyCaches(parent: string): Promise<NodeJS.ProcessEnv> {
 }
 
 /** Writes the article with one more slide before its first section, and compiles it to a deck. */
-async function prepareFiles(folder: string): Promise<Record<(typeof NAMES)[number], string>> {
-  const source = process.env.ARTICLE ?? resolveProjectPath('talk/article/introducing-kubernetes-architecture.en.md')
+async function prepareFiles(
+  [source = '', ...others]: string[],
+  folder: string,
+): Promise<Record<(typeof NAMES)[number], string>> {
+  for (const file of others) await copyFile(file, join(folder, basename(file)))
   const [article, deck] = [join(folder, 'article.md'), join(folder, 'deck', 'by-hand.md')]
   const text = await readFile(source, 'utf8')
   await writeFile(article, text.replace(/^(?=## )|(?![\s\S])/m, `\n## First of all\n\n${ADDED}\n\n`))
@@ -111,11 +124,14 @@ async function compareSaves(servers: DevServerOptions[]): Promise<void> {
   report('save to updated slide', times, MAX_SAVE_RATIO)
 }
 
-const folder = await mkdtemp(join(tmpdir(), 'podium-author-'))
-try {
-  const files = await prepareFiles(folder)
-  await compareFirstDeck(files.Podium, folder)
-  await compareSaves(await compareStartup(files, folder))
-} finally {
-  await rm(folder, { recursive: true })
+for (const [name, input] of Object.entries(INPUTS)) {
+  console.log(name)
+  const folder = await mkdtemp(join(tmpdir(), 'podium-author-'))
+  try {
+    const files = await prepareFiles(input, folder)
+    await compareFirstDeck(files.Podium, folder)
+    await compareSaves(await compareStartup(files, folder))
+  } finally {
+    await rm(folder, { recursive: true })
+  }
 }

@@ -10,10 +10,11 @@ export function createLinkComponentPlugin(): Plugin {
     enforce: 'pre',
     resolveId: {
       filter: { id: /\/composables\/useNav$/ },
-      handler: (_, importer) =>
-        importer && /\/builtin\/Link\.vue(?:\?|$)/.test(importer)
-          ? fileURLToPath(new URL('../../components/slide/client.ts', import.meta.url))
-          : undefined,
+      handler(_, importer) {
+        if (!importer || !/\/builtin\/Link\.vue(?:\?|$)/.test(importer)) return undefined
+        // Under node_modules, Vite adds a version to the URL. Without it, the browser would load a second instance.
+        return this.resolve(fileURLToPath(new URL('../../components/slide/client.ts', import.meta.url)), importer)
+      },
     },
   }
 }

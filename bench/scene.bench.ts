@@ -43,7 +43,7 @@ const scenes = [...(await readFile(entry, 'utf8')).matchAll(/<Scene name="([\w-]
 await buildSite({ decks: [{ entry, language: 'en', title: 'Scenes', pdf: false }], out: folder })
 const server = await serveFolder(folder)
 const browser = await launchChromium()
-const page = await browser.newPage({ viewport: { width: 980, height: 552 } })
+const page = await browser.newPage({ viewport: { width: 980, height: 600 } })
 const loaded = new Set<string>()
 page.on('response', response => loaded.add(new URL(response.url()).pathname))
 const devtools = await page.context().newCDPSession(page)

@@ -36,7 +36,7 @@ describe.each(decksToTest)('the deck in $language, stepped through in a browser'
   let errors: PageErrors
 
   beforeAll(async () => {
-    const page = await browser.newPage({ viewport: { width: 980, height: 552 }, reducedMotion: 'reduce' })
+    const page = await browser.newPage({ viewport: { width: 980, height: 600 }, reducedMotion: 'reduce' })
     const url = `${server.url}${language}/`
     errors = await collectPageErrors(page, url)
     await page.goto(url)
@@ -102,7 +102,7 @@ describe('a slide of each layout', () => {
 
   it.each(['light', 'dark'] as const)('has no axe violations in the %s scheme', async colorScheme => {
     const context = await browser.newContext({
-      viewport: { width: 980, height: 552 },
+      viewport: { width: 980, height: 600 },
       reducedMotion: 'reduce',
       colorScheme,
     })

@@ -39,7 +39,7 @@ afterAll(async () => {
 const VISIBLE_SCENE = '.slidev-page:not([style*="display: none"]) .scene'
 
 async function open(path: string, reducedMotion: 'reduce' | 'no-preference' = 'reduce'): Promise<Page> {
-  const page = await browser.newPage({ viewport: { width: 980, height: 552 }, reducedMotion })
+  const page = await browser.newPage({ viewport: { width: 980, height: 600 }, reducedMotion })
   await page.goto(`${server.url}#${path}`)
   // Wait until Slidev has replaced the prerendered slide.
   await page.locator('#prerendered').waitFor({ state: 'detached' })
@@ -80,7 +80,7 @@ describe('a scene on a slide', () => {
     ['Slidev reads the address', '#app *'],
     ['the slide has not been drawn yet', '#page-root'],
   ])('doesn’t lose an early key press while %s', async (_, selector) => {
-    const page = await browser.newPage({ viewport: { width: 980, height: 552 }, reducedMotion: 'reduce' })
+    const page = await browser.newPage({ viewport: { width: 980, height: 600 }, reducedMotion: 'reduce' })
     await page.addInitScript(selector => {
       const observer = new MutationObserver(() => {
         if (!document.querySelector(selector)) return

@@ -29,7 +29,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true })
 })
 
-const small: BrowserContextOptions = { reducedMotion: 'reduce', viewport: { width: 980, height: 552 } }
+const small: BrowserContextOptions = { reducedMotion: 'reduce', viewport: { width: 980, height: 600 } }
 
 const displays: [string, BrowserContextOptions][] = [
   ['in the dark scheme', { ...small, colorScheme: 'dark' }],

@@ -61,7 +61,7 @@ describe.each(decks)('scenes of the deck in $language', ({ language, entry }) =>
     // A question slide shows one frame and has no steps.
     const slides = (await readSourceSlides(entry)).filter(({ hasScene, layout }) => hasScene && layout !== 'question')
     const url = `${server.url}${language}/`
-    const page = await browser.newPage({ viewport: { width: 980, height: 552 }, reducedMotion: 'no-preference' })
+    const page = await browser.newPage({ viewport: { width: 980, height: 600 }, reducedMotion: 'no-preference' })
     const problems: string[] = []
     let moved = 0
     for (const { alias } of slides) {

@@ -165,3 +165,8 @@ it('nests the choices of a worksheet below its typed question numbers', async ()
   const { text } = await importWord({ body, numbering })
   expect(text).toMatch(/^1\. Which one\?\n {3}1\. Frog\n2\. /)
 })
+
+it('keeps open questions at the level of those with choices', async () => {
+  const body = line('1) Which one?') + item('Frog') + line('2) Why?') + line('3) Where?')
+  expect((await importWord({ body, numbering })).text).toMatch(/\n2\. Why\?\n3\. Where\?/)
+})

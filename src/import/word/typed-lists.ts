@@ -73,6 +73,6 @@ export function convertTypedLists(blocks: WordBlock[]): WordBlock[] {
     const isQuestion = members.some(member => questions.has(member))
     const isList = isQuestion || markers.length > 1 || markers.some(marker => marker.includes('\t'))
     // Word's own lists start at level 0, and below a question they are its choices.
-    return isList ? toListItems(members as WordParagraph[], isQuestion && members.length === 1 ? -1 : 0) : members
+    return isList ? toListItems(members as WordParagraph[], isQuestion ? -1 : 0) : members
   })
 }

@@ -170,3 +170,8 @@ it('keeps open questions at the level of those with choices', async () => {
   const body = line('1) Which one?') + item('Frog') + line('2) Why?') + line('3) Where?')
   expect((await importWord({ body, numbering })).text).toMatch(/\n2\. Why\?\n3\. Where\?/)
 })
+
+it('leaves out a typed rule, but not dashes in a cell', async () => {
+  const { text } = await importWord({ body: line('One.') + line('---') + line('Two.') + table(row('A', 'B'), row('C', '***')) })
+  expect(text).toMatch(/^One\.\n\nTwo\.[\s\S]*\*/)
+})

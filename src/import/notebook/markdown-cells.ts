@@ -4,6 +4,7 @@ import { parseCached, toPlainText } from '#compiler/source'
 
 /** A line with only images or line breaks, directly above text. CommonMark would read that text as HTML too. */
 const RE_TAG_LINE = /^((?:<(?:img|br|hr)\b[^<>]*>[ \t]*)+\n)(?=[ \t]*[^\s<])/gim
+const RE_STEP = /^(\p{L}+ \d[\d.]{0,5}?)[.:)] +(?=\p{L})/u
 const RE_MACRO = /\\(?:(?:re)?newcommand|g?def|DeclareMathOperator)\b/
 /** In characters. */
 const MAX_TITLE_LENGTH = 60
@@ -46,6 +47,9 @@ export function demoteHeadings(markdown: string, keeps: 'all' | 'first' | 'none'
     const content = markdown
       .slice(getRange(first).start, getRange(last).end)
       .replace(/^(\d+)([.)] )/, isSentence ? '$1\\$2' : '$&')
+    // "Step 5." remains the title of its cells.
+    const [step, label] = (isInner ? undefined : RE_STEP.exec(content)) ?? []
+    if (step) return [{ ...getRange(block), text: `${'#'.repeat(block.depth)} ${label}\n\n${content.slice(step.length)}\n` }]
     const isPlain = isSentence || block.children.some(({ type }) => type === 'strong')
     return [{ ...getRange(block), text: `\n${isPlain ? content : `**${content}**`}\n` }]
   })

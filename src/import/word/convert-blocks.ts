@@ -70,6 +70,12 @@ function convertGroup(key: string, paragraphs: WordParagraph[]): RootContent[] {
   return coloured.map(toParagraph)
 }
 
+/** A line of dashes or asterisks between two parts. Underscores are a gap to fill in. */
+function isTypedRule(block: WordBlock): boolean {
+  if (!isWordParagraph(block) || block.role !== 'text' || block.marker) return false
+  return block.spans.every(({ node }) => node.type === 'text') && /^\s*([-—=*])\1{2,}\s*$/.test(block.spans.map(getSpanText).join(''))
+}
+
 function isEmptyItem(block: WordBlock | undefined): block is WordParagraph {
   return isWordParagraph(block) && !!block.marker?.label && !block.marker.isBullet && block.spans.every(isBlank)
 }
@@ -89,7 +95,9 @@ function removeEmptyParagraphs(blocks: WordBlock[]): WordBlock[] {
 }
 
 export function convertBlocks(blocks: WordBlock[]): RootContent[] {
-  const paragraphs = removeEmptyParagraphs(blocks).flatMap(splitAtLineBreaks)
+  // Alone in a table cell, dashes mean "none".
+  const content = blocks.length > 1 ? blocks.filter(block => !isTypedRule(block)) : blocks
+  const paragraphs = removeEmptyParagraphs(content).flatMap(splitAtLineBreaks)
   return groupAdjacent(markContinuations(markTerms(convertTypedLists(paragraphs))), getGroupKey).flatMap(
     ({ key, items }) => (key === 'converted' ? (items as RootContent[]) : convertGroup(key, items as WordParagraph[])),
   )

@@ -6,7 +6,8 @@ import { fitsBeside } from '../fit/fit-comparison.ts'
 import { fitsOnOneSlide } from '../fit/fit-slide.ts'
 import { keepInOneStack } from '../fit/fit-stacked-blocks.ts'
 import { getAvailableHeight } from '../fit/title.ts'
-import { parseContent } from '../layouts/content.ts'
+import { placeBlocks } from '../layouts.ts'
+import { parseContent, toCaptionedFigure } from '../layouts/content.ts'
 import { measureCaption, measureClosing } from '../layouts/measure.ts'
 import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 
@@ -20,6 +21,12 @@ function placeBesideImage(slide: Slide, blocks: RootContent[]): Slide | undefine
   // A column can't appear on a click.
   if (images.length > 1 || others.length === 0 || figures.some(({ data }) => data?.startsClick)) return undefined
   if (others.some(({ type }) => type === 'table')) return undefined
+  // A single bullet is a caption, which leaves a wide image the whole width.
+  const [first] = figures
+  if (first?.type === 'list' && first.children.length === 1 && closing.length === 0) {
+    const captioned = toCaptionedFigure(blocks.with(lead.length, { ...first, data: { ...first.data, leads: true } }))
+    if (parseContent(captioned).figure) return placeBlocks(slide, captioned)
+  }
   const beside: Slide = {
     ...slide,
     layout: 'comparison',

@@ -315,7 +315,10 @@ it('keeps the number of a step whose heading is a long sentence as its title', a
 
 it('gives a wide image below a single bullet the whole width of a marked slide', async () => {
   const slide = (source: string) => markdown(source, slideType('slide'))
-  const { text } = await importCells(slide('## Model\n\n* It follows this model:\n\n![](a.png)'), slide('## Next\n\nText.'))
+  const { text } = await importCells(
+    slide('## Model\n\n* It follows this model:\n\n![](a.png)'),
+    slide('## Next\n\nText.'),
+  )
   const { slides } = compile(text, { file: 'a.md', findImage: url => ({ url, width: 1500, height: 500 }) })
   expect(slides.filter(({ id }) => id === 'model')).toMatchObject([{ layout: 'picture' }])
 })

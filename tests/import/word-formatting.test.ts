@@ -172,6 +172,18 @@ it('keeps open questions at the level of those with choices', async () => {
 })
 
 it('leaves out a typed rule, but not dashes in a cell', async () => {
-  const { text } = await importWord({ body: line('One.') + line('---') + line('Two.') + table(row('A', 'B'), row('C', '***')) })
+  const { text } = await importWord({
+    body: line('One.') + line('---') + line('Two.') + table(row('A', 'B'), row('C', '***')),
+  })
   expect(text).toMatch(/^One\.\n\nTwo\.[\s\S]*\*/)
+})
+
+it('makes a list of a schedule that was typed as lines', async () => {
+  const body = ['8-24: Ponds', '8-31: Frogs', 'Sep 7: Newts', 'Week 4 – Review'].map(text => line(text)).join('')
+  expect((await importWord({ body })).text.match(/^- /gm)).toHaveLength(4)
+})
+
+it('takes a bold label for a heading if its colon is plain', async () => {
+  const body = ['Homework', 'Exams', 'Grades'].map(label => paragraph(run(label, BOLD) + run(`: ${TOPIC}`))).join('')
+  expect((await importWord({ body })).text).toContain(`# Exams\n\n${TOPIC}`)
 })

@@ -49,7 +49,8 @@ export function demoteHeadings(markdown: string, keeps: 'all' | 'first' | 'none'
       .replace(/^(\d+)([.)] )/, isSentence ? '$1\\$2' : '$&')
     // "Step 5." remains the title of its cells.
     const [step, label] = (isInner ? undefined : RE_STEP.exec(content)) ?? []
-    if (step) return [{ ...getRange(block), text: `${'#'.repeat(block.depth)} ${label}\n\n${content.slice(step.length)}\n` }]
+    if (step)
+      return [{ ...getRange(block), text: `${'#'.repeat(block.depth)} ${label}\n\n${content.slice(step.length)}\n` }]
     const isPlain = isSentence || block.children.some(({ type }) => type === 'strong')
     return [{ ...getRange(block), text: `\n${isPlain ? content : `**${content}**`}\n` }]
   })

@@ -3,7 +3,7 @@ import type { WordBlock, WordParagraph } from './paragraphs.ts'
 import type { Span } from './spans-to-markdown.ts'
 import { createText } from '#compiler/source'
 /** Groups Word's flat paragraphs into Markdown blocks. */
-import { markContinuations, markTerms, splitAtLineBreaks } from './indentation.ts'
+import { markContinuations, markSchedules, markTerms, splitAtLineBreaks } from './indentation.ts'
 import { buildLists, joinCodeLines } from './lists.ts'
 import { createSpan, isWordParagraph, prependLabel } from './paragraphs.ts'
 import {
@@ -73,7 +73,10 @@ function convertGroup(key: string, paragraphs: WordParagraph[]): RootContent[] {
 /** A line of dashes or asterisks between two parts. Underscores are a gap to fill in. */
 function isTypedRule(block: WordBlock): boolean {
   if (!isWordParagraph(block) || block.role !== 'text' || block.marker) return false
-  return block.spans.every(({ node }) => node.type === 'text') && /^\s*([-—=*])\1{2,}\s*$/.test(block.spans.map(getSpanText).join(''))
+  return (
+    block.spans.every(({ node }) => node.type === 'text') &&
+    /^\s*([-—=*])\1{2,}\s*$/.test(block.spans.map(getSpanText).join(''))
+  )
 }
 
 function isEmptyItem(block: WordBlock | undefined): block is WordParagraph {
@@ -98,7 +101,7 @@ export function convertBlocks(blocks: WordBlock[]): RootContent[] {
   // Alone in a table cell, dashes mean "none".
   const content = blocks.length > 1 ? blocks.filter(block => !isTypedRule(block)) : blocks
   const paragraphs = removeEmptyParagraphs(content).flatMap(splitAtLineBreaks)
-  return groupAdjacent(markContinuations(markTerms(convertTypedLists(paragraphs))), getGroupKey).flatMap(
+  return groupAdjacent(markContinuations(markSchedules(markTerms(convertTypedLists(paragraphs)))), getGroupKey).flatMap(
     ({ key, items }) => (key === 'converted' ? (items as RootContent[]) : convertGroup(key, items as WordParagraph[])),
   )
 }

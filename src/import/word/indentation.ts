@@ -7,6 +7,9 @@ import { getSpanText, groupAdjacent, hasText, isBlank } from './spans-to-markdow
 /** In twips. Indents that were dragged with the mouse differ by less. */
 export const INDENT_TOLERANCE = 100
 const MAX_TERM_LENGTH = 60
+/** A short line that starts with a date, a time or "Week 1", and a colon or a dash. */
+const RE_ENTRY = /^(?:\p{L}{1,12}[.,]? ){0,2}\d[\d/.:-]{0,10}(?::| [–-]) [^\t\n]{1,120}$/u
+const MIN_ENTRIES = 4
 const RE_TYPED_MARKER = /^\s*(?:[•·▪●-]|\d{1,3}[.)]|\(?[a-z]\))\s/i
 
 const getText = (spans: Span[]) => spans.map(getSpanText).join('')
@@ -58,6 +61,16 @@ export function markTerms(blocks: WordBlock[]): WordBlock[] {
       }
   }
   return result
+}
+
+/** Makes bullets of a schedule that was typed as lines, which would otherwise be summarized as prose. */
+export function markSchedules(blocks: WordBlock[]): WordBlock[] {
+  const isEntry = (block: WordBlock) =>
+    isUnmarked(block) && block.role === 'text' && RE_ENTRY.test(getText(block.spans))
+  const marker = { listId: 'typed', level: 0, isBullet: true, label: '•' }
+  return groupAdjacent(blocks, isEntry).flatMap(({ key, items }): WordBlock[] =>
+    key && items.length >= MIN_ENTRIES ? items.map(block => ({ ...(block as WordParagraph), marker })) : items,
+  )
 }
 
 /** A paragraph that is indented as far as a list item's text continues that item. */

@@ -1,7 +1,8 @@
 /** Syllabuses and handouts often start each topic with a bold label in its paragraph: "**Grading:** The grade is…". */
 import type { WordBlock } from './paragraphs.ts'
+import { createText } from '#compiler/source'
 import { isWordParagraph } from './paragraphs.ts'
-import { getSpanText, hasText } from './spans-to-markdown.ts'
+import { getSpanText, hasWords } from './spans-to-markdown.ts'
 
 const MIN_TOPICS = 3
 /** In characters. A shorter text is a fact, such as a room number, and not a topic. */
@@ -12,10 +13,14 @@ const RE_REMARK =
 
 function splitLabel(block: WordBlock) {
   if (!isWordParagraph(block) || block.role !== 'text' || block.marker) return undefined
-  const end = block.spans.findIndex(span => hasText(span) && !span.marks.includes('strong'))
+  const end = block.spans.findIndex(span => hasWords(span) && !span.marks.includes('strong'))
   if (end < 1) return undefined
-  const [label, rest] = [block.spans.slice(0, end), block.spans.slice(end)]
-  const name = /^([^:\n]{2,50}):\s*$/.exec(label.map(getSpanText).join(''))?.[1]
+  const [label, [next, ...others]] = [block.spans.slice(0, end), block.spans.slice(end)]
+  if (!next) return undefined
+  // The colon isn't always bold.
+  const hasColon = getSpanText(next).startsWith(':')
+  const rest = [hasColon ? { ...next, node: createText(getSpanText(next).slice(1)) } : next, ...others]
+  const name = /^([^:\n]{2,50}):\s*$/.exec(label.map(getSpanText).join('') + (hasColon ? ':' : ''))?.[1]
   const isLong = rest.map(getSpanText).join('').length >= MIN_TEXT_LENGTH
   return name && !RE_REMARK.test(name) ? { block, name, label, rest, isLong } : undefined
 }

@@ -2,7 +2,7 @@
 export type { BaseArticle } from './src/adaptation/adapt-article.ts'
 export { decodeArticle, MAX_ARTICLE_BYTES, readArticle, readArticleMeta } from './src/article/read-article.ts'
 export type { IllustrationRequest } from './src/asset-requests.ts'
-export { collectAssetRequests } from './src/asset-requests.ts'
+export { collectAssetRequests, listAssetRequests } from './src/asset-requests.ts'
 export { checkSlideOptions } from './src/check-slide-options.ts'
 export { loadBibtexParser } from './src/citations/bibliography.ts'
 export type { CompileOptions, Deck } from './src/compile.ts'

@@ -167,7 +167,8 @@ describe.concurrent('interactive mode', () => {
     const markers = await presenter
       .locator('.exercise-checklist > *')
       .evaluateAll(items => items.map(item => getComputedStyle(item, '::before').content))
-    test.expect(markers).toEqual(['none', 'none'])
+    const { expect } = test
+    expect(markers).toEqual(['none', 'none'])
     await presenter.getByRole('button', { name: 'Hint', exact: true }).click()
     await projector.getByText(/The pods have nodes/).waitFor()
     // The "t" in this command must not trigger the shortcut.

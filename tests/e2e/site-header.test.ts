@@ -15,7 +15,7 @@ import { findAxeViolations } from './axe.ts'
 import { launchBrowser } from './browser.ts'
 import { serveFolder } from './serve.ts'
 
-/** @param texts each section's text, by its ID */
+/** `texts` has each section's text, by its ID. */
 function createLesson(folder: string, language: string, title: string, texts: Record<string, string>): LessonContents {
   const sections = Object.keys(texts).map(id => ({ id, title: `<${id}>`, slide: id }))
   const exercises = ['hello', 'scale'].map(id => ({ id, title: `Exercise ${id}`, section: 'nodes' }))

@@ -1,5 +1,5 @@
 import type { Article } from './article/read-article.ts'
-import type { DeckEntry, SlideConfig } from './deck-config.ts'
+import type { SlideConfig } from './deck-config.ts'
 import type { TextLookup } from './includes/parse-include.ts'
 import { readArticle } from './article/read-article.ts'
 import { extractDirectives } from './directives/extract-directives.ts'
@@ -25,23 +25,20 @@ export interface AssetRequests {
   language?: string
   /** The site URL from the frontmatter. */
   site?: string
-  /** Pass it to `compile`, which then doesn't read the article again. */
-  parsed: Article
 }
 
 /** @throws {ArticleError} for an article that can't be read. */
-export function collectAssetRequests(
-  source: string,
-  file: string,
-  findText?: TextLookup,
-  config?: DeckEntry['slides'],
-): AssetRequests {
-  const parsed = readArticle(source, file, findText, config)
-  const article = reportInlineLimits(source, file, () => extractDirectives(parsed))
+export function collectAssetRequests(source: string, file: string, findText?: TextLookup): AssetRequests {
+  return listAssetRequests(readArticle(source, file, findText), source)
+}
+
+/** For a caller that passes the parsed article on to `compile`, which then doesn't read it again. */
+export function listAssetRequests(parsed: Article, source: string): AssetRequests {
+  const article = reportInlineLimits(source, parsed.file, () => extractDirectives(parsed))
   const { directives, meta } = article
   const requests = directives.flatMap(({ config, line }) => {
     const key = getIllustrationKey(config)
     return key === undefined ? [] : [{ key, line, config }]
   })
-  return { requests, diagrams: findDiagrams(article), language: meta.language, site: meta.site, parsed }
+  return { requests, diagrams: findDiagrams(article), language: meta.language, site: meta.site }
 }

@@ -7,7 +7,7 @@ import type { ArticleSource } from './project-config.ts'
 import type { ArticleDiagrams } from './render-diagrams.ts'
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, extname, join, relative, resolve } from 'node:path'
-import { ArticleError, collectAssetRequests, compile } from '#compiler'
+import { ArticleError, compile, listAssetRequests, readArticle } from '#compiler'
 import { compileOutline, hasCitations, listSlides, OUTLINE_SUFFIX, readOutline } from '#compiler/outline'
 import extension from '#extension'
 import { UserError } from '../../errors.ts'
@@ -107,9 +107,8 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const findOwnText = createTextLookup(path, textFiles)
   const findText = extended?.extendLookup(findOwnText) ?? findOwnText
   const customSlides = createSlideLookup(path, output)
-  const assets = withArticlePath(article, () =>
-    collectAssetRequests(source, basename(article), findText, deckConfig?.slides),
-  )
+  const parsed = withArticlePath(article, () => readArticle(source, basename(article), findText, deckConfig?.slides))
+  const assets = withArticlePath(article, () => listAssetRequests(parsed, source))
   const { illustrations, problems } = await resolveIllustrations({
     article,
     language: deckConfig?.language ?? assets.language ?? language ?? 'en',
@@ -139,7 +138,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const deck = withArticlePath(article, () =>
     outline && loaded
       ? compileOutline(outline, loaded.cited, compileOptions)
-      : compile(source, { ...compileOptions, parsed: assets.parsed }),
+      : compile(source, { ...compileOptions, parsed }),
   )
   const dependencies = [
     ...textFiles.requestedPaths,

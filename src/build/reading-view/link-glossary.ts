@@ -33,7 +33,7 @@ export const getTermId = (term: string): string => `glossary:${toKey(term).repla
 
 /** "Time to live (TTL):" → "Time to live", "TTL" */
 function splitSpellings(text: string): string[] {
-  const [, name = '', alias = ''] = /^(.*?)(?: \((.+)\))?[\s:.]*$/s.exec(text) ?? []
+  const [, name = '', alias = ''] = /^(.*?)(?: \(([^()]+)\))?$/s.exec(text.replace(/(?<![\s:.])[\s:.]+$/, '')) ?? []
   return countWords(name) > MAX_TERM_WORDS ? [] : [name, ...(/^\p{Lu}{2,}$/u.test(alias) ? [alias] : [])]
 }
 

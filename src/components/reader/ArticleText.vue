@@ -138,7 +138,9 @@ onUnmounted(() => removeEventListener('keydown', handleKeydown))
 .article-text a,
 .article-deferred button {
   color: var(--ink);
-  text-decoration: underline 1.5px var(--line-strong);
+  text-decoration-line: underline;
+  text-decoration-color: var(--line-strong);
+  text-decoration-thickness: 1.5px;
   text-underline-offset: 4px;
 }
 

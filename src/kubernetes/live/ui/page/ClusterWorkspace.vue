@@ -35,7 +35,7 @@ watch(isTall, () => ask('setLayout', { isTall: isTall.value }))
 const terminal = useTemplateRef('terminal')
 const { trackPointerType, keepFocus } = useButtonFocus(() => terminal.value?.focus())
 const isTouch = useMediaQuery('(pointer: coarse)')
-const { focused } = useFocusWithin(terminal)
+const { focused } = useFocusWithin(computed(() => terminal.value?.$el as HTMLElement | undefined))
 const keyboardViewport = useKeyboardViewport(computed(() => isTouch.value && focused.value))
 
 const panes = computed<Pane[]>(() => [

@@ -33,6 +33,8 @@ const RE_PAGE_ERROR = /^page\.evaluate: \w*Error: /
 
 const results = new Map<string, RenderResult<unknown>>()
 
+const isRepeatable = ({ error }: RenderResult<unknown>) => error === undefined || RE_PAGE_ERROR.test(error)
+
 /** Changes when a file is replaced, or when a folder or one below it gains or loses a file. */
 function getStamp(path: string): string {
   try {
@@ -85,7 +87,8 @@ export async function renderWithCache<T>(
 
   function loadResult(source: string): boolean {
     const key = getKey(source)
-    if (results.has(key)) return true
+    const known = results.get(key)
+    if (known && isRepeatable(known)) return true
     const entry = readCache<CacheEntry>(key, stored => hashEntry(source, stored))
     if (!entry) return false
     touchCache(key)
@@ -104,8 +107,7 @@ export async function renderWithCache<T>(
         (error: Error): RenderResult<T> => ({ error: error.message }),
       )
       results.set(getKey(source), result)
-      if (result.error === undefined || RE_PAGE_ERROR.test(result.error))
-        writeCache(getKey(source), hashEntry(source, { browser, result }), { browser, result })
+      if (isRepeatable(result)) writeCache(getKey(source), hashEntry(source, { browser, result }), { browser, result })
       setStatus(`${index + 1} of ${missing.length}`)
     }
     pruneCache(FOLDER)

@@ -16,6 +16,8 @@ function getShownText(markdown: string) {
 
 it.each([
   ['a paragraph', `## Exercise 1\n\n${TEXT}`],
+  ['a numbered assignment', `## Programming assignment 2\n\n${TEXT}`],
+  ['a homework assignment', `## Homework assignment\n\n${TEXT}`],
   ['a subsection', `## Optional exercises\n\n### Rain\n\n${TEXT}`],
   ['a tall list item', `## Exercise\n\n1. Load the file.\n2. ${TEXT}\n3. Plot it.`],
   ['a list item with paragraphs', `## Task 2\n\n- ${STEPS.join('\n\n  ')}`],
@@ -36,7 +38,16 @@ it.each([
   expect(warnings).toEqual([])
 })
 
-it.each(['Problem', 'Challenges', 'Assignment operators', 'Task queues'])('summarizes a section titled %s', title => {
+const TOPICS = [
+  'Problem',
+  'Challenges',
+  'Assignment operators',
+  'Task queues',
+  'Destructuring assignment',
+  'Role assignments',
+]
+
+it.each(TOPICS)('summarizes a section titled %s', title => {
   expect(getShownText(`## ${title}\n\n${TEXT}`).text.length).toBeLessThan(TEXT.length / 2)
 })
 

@@ -70,7 +70,7 @@ export function trimToDuration(
   const remaining = estimateMinutes([...kept])
   if (remaining > minutes) {
     const fix = slides.some(({ config }) => config.short) ? 'Use --short instead' : 'Raise --minutes'
-    const message = `the slides that can't be removed take ${Math.round(remaining)} min, not ${minutes}. ${fix}`
+    const message = `the slides that can't be removed take ${remaining} min, not ${minutes}. ${fix}`
     report.notify(1, message, 'over-minutes')
   }
   return out

@@ -6,8 +6,10 @@ import { toPlainText } from '../markdown/nodes.ts'
 const EXERCISE = '(?:exerci[sc]e|homework|assignment|übung|aufgabe|ejercicio|esercizio|exercício)(?:s|e?n)?'
 /** In an article, "Problem" and "Challenges" are ordinary headings. */
 const TASK = String.raw`your turn\b|(?:task|challenge) ?(?:[#\d:]|$)|problem ?[#\d]`
+/** "Destructuring assignment" is a topic, unlike "Programming assignment 2". */
+const QUALIFIER = String.raw`(?:homework |\p{L}{1,20} (?!assignment(?! ?[#\d])))?`
 /** "Exercise 2", "Optional exercises", but not "Assignment operators". */
-const RE_HEADING = new RegExp(String.raw`^\P{L}{0,12}(?:(?:\p{L}{1,20} )?${EXERCISE}(?! ?\p{L}{2})|${TASK})`, 'iu')
+const RE_HEADING = new RegExp(String.raw`^\P{L}{0,12}(?:${QUALIFIER}${EXERCISE}(?! ?\p{L}{2})|${TASK})`, 'iu')
 const RE_LABEL = new RegExp(String.raw`^\P{L}{0,4}(?:${EXERCISE}(?! ?\p{L}{2})|${TASK})`, 'iu')
 
 function startsWithLabel(node: RootContent): boolean {

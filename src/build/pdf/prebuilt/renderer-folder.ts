@@ -11,10 +11,16 @@ const pendingFolders = new Map<RendererVariant, Promise<string>>()
 /** Uses a process of its own, so that the build runs on another core while this one compiles the deck. */
 async function runBuild(folder: string, variant: RendererVariant, signal?: AbortSignal): Promise<void> {
   const args = [resolveProjectPath('bin/renderer.js'), folder, variant]
-  await promisify(execFile)(process.execPath, args, { signal }).catch((error: Error & { stderr?: string }) => {
-    const reason = error.stderr?.trim().replace(/^error: /, '') || error.message.split('\n')[0]
-    throw new UserError(`the renderer can't be built: ${reason}`)
-  })
+  const build = promisify(execFile)(process.execPath, args, { signal })
+  // After a signal, the build must end before its temporary folder is removed, or it would create the folder again.
+  const stop = () => build.child.kill('SIGKILL')
+  process.prependOnceListener('exit', stop)
+  await build
+    .catch((error: Error & { stderr?: string }) => {
+      const reason = error.stderr?.trim().replace(/^error: /, '') || error.message.split('\n')[0]
+      throw new UserError(`the renderer can't be built: ${reason}`)
+    })
+    .finally(() => process.off('exit', stop))
 }
 
 /**

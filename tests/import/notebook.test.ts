@@ -308,6 +308,18 @@ it.each([
   expect(text).not.toContain('badge')
 })
 
+it.each([
+  ['a hidden section', ['Frogs croak.', '# Secret\n\n<!-- slide: hide -->']],
+  ['a hidden heading', ['Frogs croak.', '# Secret {.hidden}']],
+  ['speaker notes', ['Speaker notes: secret', '# Ponds\n\nFrogs croak.']],
+  ['a hidden element', ['<div hidden>\n\n# Secret\n\n</div>', 'Frogs croak.']],
+])('neither hides nor publishes text by moving the title, with %s', async (_, sources) => {
+  const { text } = await importFile('a.ipynb', createNotebook(sources.map(source => markdown(source))))
+  const published = JSON.stringify(compile(text, { file: 'a.md' }).publicBlocks)
+  expect(published).toContain('Frogs croak.')
+  expect(published).not.toMatch(/secret/i)
+})
+
 it('keeps the number of a step whose heading is a long sentence as its title', async () => {
   const { text } = await importCells(markdown(`### Step 5. ${SENTENCE}`), code('tail()'))
   expect(text).toContain(`### Step 5\n\n${SENTENCE}`)

@@ -1,10 +1,13 @@
 /** Adapts the Markdown of a cell, which Jupyter renders on its own and more leniently. */
 import type { Nodes } from 'mdast'
-import { parseCached, toPlainText } from '#compiler/source'
+import { parseCached, RE_SPEAKER_LINE, toPlainText } from '#compiler/source'
 
 /** A line with only images or line breaks, directly above text. CommonMark would read that text as HTML too. */
 const RE_TAG_LINE = /^((?:<(?:img|br|hr)\b[^<>]*>[ \t]*)+\n)(?=[ \t]*[^\s<])/gim
 const RE_STEP = /^(\p{L}+ \d[\d.]{0,5}?)[.:)] +(?=\p{L})/u
+/** What may start private content, whose extent depends on the headings. */
+const RE_PRIVATE_START = /<!--|%%|:::|<(?:details|aside)\b|\bhidden\b|display: ?none/i
+const RE_HIDES_SECTION = /<!--\s*slide:[^>]*\bhide\b|\{[^{}\n]*hidden/
 const RE_MACRO = /\\(?:(?:re)?newcommand|g?def|DeclareMathOperator)\b/
 /** In characters. */
 const MAX_TITLE_LENGTH = 60
@@ -65,10 +68,13 @@ export function hoistTitle(cells: string[]): string[] {
   for (const [index, markdown] of cells.slice(0, MAX_CELLS_BEFORE_TITLE + 1).entries()) {
     const heading = parseCached(markdown).children.find(block => block.type === 'heading')
     const { start, end } = heading ? getRange(heading) : { start: markdown.length, end: 0 }
-    // A comment may be a directive, whose extent depends on the headings.
-    if (markdown.slice(0, start).includes('<!--')) break
+    const before = markdown.slice(0, start)
+    const hasNotes = before.split('\n').some(line => RE_SPEAKER_LINE.test(line))
+    if (hasNotes || RE_PRIVATE_START.test(before)) break
     if (!heading) continue
-    if (heading.depth > 1 || index + start === 0) break
+    // A hidden section would take the text before it along.
+    const [section = ''] = [markdown.slice(start), ...cells.slice(index + 1)].join('\n').split(/\n#{1,6} /, 1)
+    if (heading.depth > 1 || index + start === 0 || RE_HIDES_SECTION.test(section)) break
     return [markdown.slice(start, end), ...cells.with(index, markdown.slice(0, start) + markdown.slice(end))]
   }
   return cells

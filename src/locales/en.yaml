@@ -585,6 +585,7 @@ exercises:
   take-file: Insert manifest
   take-line: Insert command
   checklist: Checklist
+  nth-condition: Condition {nth}
   met: Done
   unmet: Not done
   control-plane-stopped: The whole control plane is running

@@ -583,6 +583,7 @@ exercises:
   take-file: Insérer le manifeste
   take-line: Insérer la commande
   checklist: Objectifs
+  nth-condition: Condition {nth}
   met: Atteint
   unmet: Non atteint
   control-plane-stopped: Tout le plan de contrôle est en marche

@@ -37,6 +37,14 @@ function getTranslationUrl(site: SiteData, from: TableOfContents, to: TableOfCon
   return other.section?.slide === position.section?.slide ? other.unit.folder + location.hash : links.slides
 }
 
+/** For the slides' own toolbars, which replace the header in short windows and in full screen. */
+export function listTranslations(site: SiteData, contents: TableOfContents): { language: string; href: string }[] {
+  return site.translations.flatMap(other => {
+    const url = other === contents ? undefined : getTranslationUrl(site, contents, other)
+    return url === undefined ? [] : { language: other.language, href: resolveSiteUrl(url) }
+  })
+}
+
 function renderHeader(site: SiteData, contents: TableOfContents): string {
   const t = getMessages('site', contents.language)
   const { view } = getPageInfo()

@@ -1,7 +1,7 @@
 /** Entry point of site.js, which every page of a built site loads. */
 import type { SiteData, TableOfContents } from './table-of-contents.ts'
 import style from './header.css?inline'
-import { createHeader } from './header.ts'
+import { createHeader, listTranslations } from './header.ts'
 import { translateProgress } from './links.ts'
 import { getPageInfo, HEADER_ID, OPEN_RESULTS_EVENT, resolveSiteUrl, subscribe, updatePageState } from './page-state.ts'
 import { chooseLanguage, COLOUR_SCHEME_KEY, readPreference } from './preferences.ts'
@@ -88,7 +88,11 @@ function mountHeader(host: HTMLElement, site: SiteData): void {
     document.addEventListener('DOMContentLoaded', update, { signal })
     addEventListener(OPEN_RESULTS_EVENT, () => showResultsDialog(shadow, contents), { signal })
     shadow.append(header.element)
-    updatePageState({ contents, offlineFolders: listOfflineFolders(site, contents) })
+    updatePageState({
+      contents,
+      offlineFolders: listOfflineFolders(site, contents),
+      listTranslations: () => listTranslations(site, contents),
+    })
     return header.element
   }
   if (view !== 'slides') syncColourScheme()

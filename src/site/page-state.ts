@@ -20,6 +20,8 @@ interface PageState {
   contents?: TableOfContents
   /** The URLs of the folders to keep offline with this page. Set by site.js. */
   offlineFolders?: string[]
+  /** Links to the page's place in each language that it is translated into. Set by site.js. */
+  listTranslations?: () => { language: string; href: string }[]
   place?: Place
   /** Set only while storage is blocked or full. */
   unsavedProgress?: Progress

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { compileCourse } from '../../src/build/course/compile-course.ts'
 import { parseLessonName } from '../../src/build/course/lesson-name.ts'
 import { formatError } from '../../src/build/format-error.ts'
+import { canCacheLesson } from '../../src/build/site/cached-lesson.ts'
 import { createProject, runPodium } from '../cli/run-podium.ts'
 
 const createLesson = (title: string, body = 'Text.', frontmatter = 'lang: en') =>
@@ -56,6 +57,36 @@ describe('the lessons of a folder', () => {
     })
     expect(folders).toEqual(['cache/', 'cache.fr/', 'dns/', 'netz/', 'logs/'])
     expect(course).toMatchObject([{ language: 'en', title: 'lessons' }, { language: 'fr' }])
+  })
+
+  it('stay reachable if one is in another language and translated into the main one', async () => {
+    const { course } = await compileFolder({
+      '1-a.md': createLesson('A'),
+      '2-netz.md': createLesson('Netz', 'Text.', 'lang: de'),
+      '2-netz.en.md': createLesson('Network'),
+    })
+    expect(course.map(({ language }) => language)).toEqual(['en', 'de'])
+  })
+
+  it('leave out a file that only a draft includes', async () => {
+    const { folders, messages } = await compileFolder({
+      '1-a.md': createLesson('A'),
+      '2-exam.md': createLesson('Exam', '{{#include questions.md}}', 'draft: true'),
+      'questions.md': createLesson('Secret'),
+    })
+    expect(folders).toEqual(['a/'])
+    expect(messages).toEqual(['2-exam.md lesson-skipped', 'questions.md lesson-skipped'])
+  })
+
+  it('are cached unless a custom slide imports a module, whose changes the cache would miss', async () => {
+    const { decks } = await compileFolder({
+      '1-a.md': createLesson('A', '<!-- slide: file plain.slide.md -->\n\nText.'),
+      '2-b.md': createLesson('B', '<!-- slide: file counter.slide.md -->\n\nText.'),
+      'plain.slide.md': '# Plain\n',
+      'counter.slide.md': "<script setup>\nimport Counter from './Counter.vue'\n</script>\n\n<Counter />\n",
+      'Counter.vue': '<template>1</template>\n',
+    })
+    expect(decks.map(canCacheLesson)).toEqual([true, false])
   })
 
   it('keep the order of the command line, where a draft is published', async () => {

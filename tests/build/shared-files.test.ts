@@ -110,3 +110,11 @@ it('lists a course’s lessons in each language, and precaches only one lesson p
   expect(await readPrecached('caching/read/')).toEqual(['./', '../../site.js', '../../search.json'])
   expect((await readPrecached('')).filter(name => /^(?!assets|\.).*\//.test(name))).toEqual([])
 })
+
+it('counts an exercise once if two lessons offer it', async () => {
+  const chapters = [createChapter('why', { exercises: [{ id: 'typo', title: 'A typo', section: 'why' }] })]
+  const decks = [createDeck('en', 'morning'), createDeck('en', 'evening')]
+  const course = [{ language: 'en', title: 'Kubernetes' }]
+  const { readData } = await writeSite({ decks, course, hasPlayground: true }, { chapters })
+  expect((await readData()).translations[0]!.units.map(({ exercises }) => exercises.length)).toEqual([1, 0])
+})

@@ -3,7 +3,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { buildReadingView } from '#compiler'
 import { parseExercise } from '#compiler/exercises'
+import talk from '../../deck.config.ts'
+import { renderForReadingView } from '../../src/kubernetes/reading-view/render-for-reading-view.ts'
 import { collectExercises } from '../../src/kubernetes/site/collect-exercises.ts'
 import { describePlayground } from '../../src/kubernetes/site/describe-playground.ts'
 import { readBuiltInExercises } from '../../src/kubernetes/vite/exercises.ts'
@@ -40,7 +43,8 @@ it('rejects an ID that two lessons use, but not one that a translation repeats',
 })
 
 it('finds every built-in exercise in the talk', async () => {
-  const { builtInIds } = await describePlayground({ entry: resolveProjectPath('slides.md'), language: 'en', title: '' })
+  const deck = { entry: resolveProjectPath('slides.md'), config: talk.decks[0], language: 'en', title: '' }
+  const { builtInIds } = await describePlayground(deck)
   expect(builtInIds).toEqual(readBuiltInExercises('en').map(({ id }) => id))
 })
 
@@ -55,4 +59,20 @@ it('describes a deck without the solutions, and offers nothing for a heading in 
   const described = await describePlayground({ ...deck, article: 'a.md', path })
   expect(described).toMatchObject({ isNeeded: true, file: 'a.md', exercises: [{ id: 'mine', part: 'A' }] })
   expect(JSON.stringify(described)).not.toContain('secret')
+  expect(described.builtInIds).toEqual([])
+  const outline = { article: 'a.outline.md', path: entry, citedArticle: { article: 'a.md', path } }
+  expect(await describePlayground({ ...deck, ...outline })).toMatchObject({
+    isNeeded: true,
+    exercises: [{ id: 'mine' }],
+  })
+})
+
+it('offers an exercise after the talk’s heading, but not after an essay’s with the same ID', async () => {
+  const reading = buildReadingView('# Git\n\n## Cheat sheet\n\nCommit often.\n', { file: 'a.md' })
+  const countOffers = async (slides?: Record<string, object>) => {
+    const config = slides && { ...talk.decks[0]!, slides }
+    return (await renderForReadingView(reading, { config, hasPlayground: true })).exercises.get('cheat-sheet')?.length
+  }
+  expect(await countOffers()).toBe(0)
+  expect(await countOffers({ 'cheat-sheet': {} })).toBe(1)
 })

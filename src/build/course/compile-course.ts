@@ -5,8 +5,11 @@ import type { CourseIndex, SiteLesson } from '../site/site.ts'
 import type { CompiledIndex } from './course-index.ts'
 import type { CourseFile, Lesson } from './list-lessons.ts'
 import { basename, dirname, join, resolve } from 'node:path'
-import { ArticleError } from '#compiler'
+import { ArticleError, collectAssetRequests } from '#compiler'
 import { compileArticle } from '../deck/compile.ts'
+import { createTextLookup } from '../deck/include-lookup.ts'
+import { readSource } from '../deck/read-source.ts'
+import { createSiteResolver } from '../deck/resolve-site-generator-paths.ts'
 import { withProgress } from '../progress.ts'
 import { isFolder, resolveRealPath } from '../safe-write/real-path.ts'
 import { compileIndex, getLessonDefaults } from './course-index.ts'
@@ -36,6 +39,17 @@ function createSkipNotice({ article }: CourseFile, reason: string): Problem {
   }
 }
 
+/** For a draft, which isn't compiled and may be invalid. */
+async function listIncludedFiles({ article, path: ownPath, citedPath: path = ownPath }: CourseFile): Promise<string[]> {
+  const site = createSiteResolver(path)
+  try {
+    collectAssetRequests((await readSource(path, article)).source, article, createTextLookup(path, site))
+  } catch (error) {
+    if (!(error instanceof ArticleError)) throw error
+  }
+  return [...site.requestedPaths]
+}
+
 /** Returns the index of each language that has a translation. What one leaves out comes from the main one. */
 function describeCourse(decks: CompiledLesson[], indexes: CompiledIndex[], folder: string): CourseIndex[] {
   const main = indexes.find(({ file }) => !file.language) ?? indexes[0]
@@ -46,6 +60,11 @@ function describeCourse(decks: CompiledLesson[], indexes: CompiledIndex[], folde
     ...originals.toSorted((a, b) => count(b) - count(a)).slice(0, 1),
     ...decks.filter(isTranslation).map(({ language }) => language),
   ]
+  // An original in another language would be unreachable if each of those languages showed a translation instead.
+  for (const { lesson, language } of decks) {
+    const hasVersion = (code: string) => decks.some(deck => deck.lesson.name === lesson.name && deck.language === code)
+    if (languages.every(hasVersion)) languages.push(language)
+  }
   return [...new Set(languages)].map(language => {
     const own = indexes.find(index => index.language === language)
     return {
@@ -118,9 +137,14 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
     ...indexes.flatMap(index => index.problems),
     ...files.drafts.map(file => createSkipNotice(file, 'it has draft: true')),
   ]
+  const dependencies = [...results].map(([lesson, { deck }]): [CourseFile, string[]] => [
+    lesson,
+    deck?.dependencies ?? [],
+  ])
+  for (const draft of files.drafts) dependencies.push([draft, await listIncludedFiles(draft)])
   const lessons = files.lessons.filter(lesson => {
     const path = resolveRealPath(lesson.path)
-    const owner = [...results].find(([other, { deck }]) => other !== lesson && deck?.dependencies.includes(path))?.[0]
+    const owner = dependencies.find(([other, paths]) => other !== lesson && paths.includes(path))?.[0]
     if (!owner || lesson.isNumbered || !lesson.isFound) return true
     problems.push(createSkipNotice(lesson, `${owner.article} includes it. To make it a lesson, number its name`))
     return false

@@ -7,7 +7,7 @@ import { logWarning } from '../log.ts'
 import { withProgress } from '../progress.ts'
 import { getUnisolatedEnv } from '../temporary-folder.ts'
 import { waitForAll } from '../wait-for-all.ts'
-import { copyCachedLesson } from './cached-lesson.ts'
+import { canCacheLesson, copyCachedLesson } from './cached-lesson.ts'
 import { READING_FOLDER, SLIDES_PDF } from './site-paths.ts'
 import { getDeckFolder, getPlaygroundUrl } from './site.ts'
 
@@ -46,9 +46,11 @@ async function buildDeck(deck: SiteDeck, site: Site, { slides, pages }: SiteFold
 async function buildLesson(deck: SiteDeck, site: Site, out: SiteFolders): Promise<BuiltDeck> {
   const { article = deck.title } = deck
   const locate = (message: string) => (message.startsWith(article) ? message : `${article}: ${message}`)
+  const onWarning = (warning: string) => (site.onWarning ?? logWarning)(locate(warning))
   try {
+    if (!canCacheLesson(deck)) return await buildDeck(deck, { ...site, onWarning }, out)
     const { built, warnings } = await copyCachedLesson(deck, site, out, (own, draft) => buildDeck(deck, own, draft))
-    warnings.map(locate).forEach(site.onWarning ?? logWarning)
+    warnings.forEach(onWarning)
     return built
   } catch (error) {
     if (error instanceof Error && !(error instanceof ArticleError)) error.message = locate(error.message)

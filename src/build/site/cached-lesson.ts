@@ -16,6 +16,9 @@ interface LessonRecord {
 const RECORD_FILE = 'lesson.json'
 const KEEP_MS = 30 * 24 * 3_600_000
 
+/** A compiled custom slide imports the author's modules from outside the deck's folder. */
+const RE_MODULE_IMPORT = /\b(?:from|import)\s*\(?["']\.\.\//
+
 const getFolders = (folder: string): SiteFolders => ({ slides: join(folder, 'slides'), pages: join(folder, 'pages') })
 
 /** Each lesson has its own entry, which nothing replaces after its file is renamed or deleted. */
@@ -25,6 +28,13 @@ async function removeUnusedLessons(parent: string): Promise<void> {
     if ((await Promise.all(builds)).every(({ mtimeMs }) => Date.now() - mtimeMs > KEEP_MS) && builds.length > 0)
       await rm(join(parent, name), { recursive: true, force: true })
   }
+}
+
+/** A lesson whose custom slides import modules isn't cached, because those may import any other file. */
+export function canCacheLesson({ entry }: SiteDeck): boolean {
+  return !listFilesRecursively([dirname(entry)]).some(
+    file => file.endsWith('.slide.md') && RE_MODULE_IMPORT.test(readFileSync(file, 'utf8')),
+  )
 }
 
 function listInputs(deck: SiteDeck, { address, notes, hasPlayground }: Site): unknown {

@@ -45,7 +45,11 @@ export function createTableOfContents(
   lessons: readonly Lesson[],
   { language, title }: Pick<TableOfContents, 'language' | 'title'>,
 ): TableOfContents {
-  const units = selectLessons(lessons, language).flatMap(lesson => listUnits(lesson, site))
+  // An exercise that several lessons offer counts once, with the first.
+  const listed = new Set<string>()
+  const units = selectLessons(lessons, language)
+    .flatMap(lesson => listUnits(lesson, site))
+    .map(unit => ({ ...unit, exercises: unit.exercises.filter(({ id }) => !listed.has(id) && listed.add(id)) }))
   const isCourse = site.course !== undefined
   return {
     language,

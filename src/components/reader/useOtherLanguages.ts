@@ -1,7 +1,8 @@
 import type { SlideInfo } from '@slidev/types'
 import type { ComputedRef } from 'vue'
 import { useNav } from '@slidev/client'
-import { computed } from 'vue'
+import { computed, onScopeDispose, shallowRef } from 'vue'
+import { getPageState, subscribe } from '../../site/page-state.ts'
 import { getLanguageName } from '../../site/preferences.ts'
 import { getDeckLanguage } from '../slide/deck-language.ts'
 
@@ -14,11 +15,20 @@ export interface TranslationLink {
   href: string
 }
 
+/** A lesson's files don't depend on its translations, so the links come from site.js. */
+function useLessonTranslations(): ComputedRef<TranslationLink[]> {
+  const readLinks = () => getPageState().listTranslations?.() ?? []
+  const links = shallowRef(readLinks())
+  onScopeDispose(subscribe(() => (links.value = readLinks())))
+  return computed(() => links.value.map(link => ({ ...link, name: getLanguageName(link.language) })))
+}
+
 /** Returns links to the same slide and click in the site's other languages. Empty outside a built site. */
 export function useOtherLanguages(): ComputedRef<TranslationLink[]> {
   const siteLanguages = String(import.meta.env.VITE_PODIUM_LANGUAGES ?? '')
     .split(',')
     .filter(Boolean)
+  if (siteLanguages.length === 0) return useLessonTranslations()
   const { clicks, currentSlideNo, currentSlideRoute } = useNav()
   return computed(() =>
     siteLanguages

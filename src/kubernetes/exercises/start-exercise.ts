@@ -10,6 +10,7 @@ import { findCardObjects, getCardId } from '../scenes/object-cards.ts'
 import { createGrader } from './grader.ts'
 import { setUpExercise } from './headless.ts'
 import { createInspection } from './inspection.ts'
+import { isDiagnostic } from './is-diagnostic.ts'
 import { summarizeObjects } from './object-summaries.ts'
 
 export interface StartedExercise {
@@ -48,8 +49,7 @@ export async function startExercise(
     ),
     ...findCardObjects(cluster, SUPPORTING_PATTERNS).filter(object => !before.has(getCardId(object))),
   ].map(getCardId)
-  const { diagnostic = exercise.begin.length > 0 } = exercise
-  const inspection = hidesCauses && diagnostic ? createInspection() : undefined
+  const inspection = hidesCauses && isDiagnostic(exercise) ? createInspection() : undefined
   return {
     cluster,
     ...(inspection && { inspection }),

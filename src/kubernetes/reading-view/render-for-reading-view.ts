@@ -82,8 +82,15 @@ async function renderScenes(
   return shown
 }
 
-/** The exercises offered after each passage: those it contains or names, and those related to it or its scene. */
-function getOfferedExercises({ passages }: ReadingView, language: Language): Map<string, OfferedExercise[]> {
+/**
+ * The exercises offered after each passage: those it contains or names, and those related to it or its scene. Another
+ * article may share a heading ID with the talk by chance, so only those in the deck config count.
+ */
+function getOfferedExercises(
+  { passages }: ReadingView,
+  language: Language,
+  deck?: DeckEntry,
+): Map<string, OfferedExercise[]> {
   const known = readBuiltInExercises(language)
   return new Map(
     passages.map(({ id, config: { task, scene = '' } }) => [
@@ -91,7 +98,10 @@ function getOfferedExercises({ passages }: ReadingView, language: Language): Map
       typeof task === 'object'
         ? [{ id: task.id, title: task.title || task.goal }]
         : known
-            .filter(({ id: name, read }) => name === task || read.includes(id) || read.includes(scene))
+            .filter(
+              ({ id: name, read }) =>
+                name === task || (deck?.slides?.[id] && read.includes(id)) || read.includes(scene),
+            )
             .map(({ id, title, story }) => ({ id, title, story })),
     ]),
   )
@@ -108,7 +118,7 @@ export const renderForReadingView: ReadingViewHooks['renderForReadingView'] = as
   return {
     drawings,
     cover: cover?.component ? await (await loadIllustrations()).renderCover(cover, language) : undefined,
-    exercises: context.hasPlayground ? getOfferedExercises(reading, language) : new Map(),
+    exercises: context.hasPlayground ? getOfferedExercises(reading, language, context.config) : new Map(),
     scenes: await renderScenes(reading, context),
   }
 }

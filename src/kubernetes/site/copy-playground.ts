@@ -10,7 +10,7 @@ import { buildPlayground } from './playground-page.ts'
 
 /** The playground doesn't depend on the articles' text, so its build is cached. */
 export async function copyPlayground(site: Site, exercises: ExercisesByLanguage, out: string): Promise<void> {
-  const defaultLanguage = knownLanguage(site.decks[0]!.language)
+  const defaultLanguage = knownLanguage((site.course ?? site.decks)[0]!.language)
   const options = { defaultLanguage, url: site.address, home: getHomePath(site), exercises }
   // A user's scene may import any file, and the decks expect the playground to have its current cluster states.
   const scenes: string[] = []

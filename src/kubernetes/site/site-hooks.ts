@@ -14,7 +14,7 @@ export { describePlayground } from './describe-playground.ts'
 export async function writePlayground(site: Site, out: string): Promise<string[]> {
   if (!site.hasPlayground) {
     const { writePlaygroundPlaceholder } = await importInSequence(() => import('./playground-placeholder.ts'))
-    await writePlaygroundPlaceholder(out, knownLanguage(site.decks[0]!.language))
+    await writePlaygroundPlaceholder(out, knownLanguage((site.course ?? site.decks)[0]!.language))
     return []
   }
   const { copyPlayground } = await importInSequence(() => import('./copy-playground.ts'))

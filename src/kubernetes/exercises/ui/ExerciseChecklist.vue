@@ -6,12 +6,18 @@ import { computed } from 'vue'
 import TextWithCode from './TextWithCode.vue'
 
 /** The parts of the goal, ticked as the cluster meets them. It isn't a `<ul>`, to which a slide would add markers. */
-const props = defineProps<{ task: PageExercise; grade?: Grade; t: FormatExerciseMessage }>()
+const props = defineProps<{
+  task: PageExercise
+  grade?: Grade
+  /** Numbers the conditions that have no label, because they could give the answer away. */
+  hidesConditions?: boolean
+  t: FormatExerciseMessage
+}>()
 
 const items = computed(() => {
-  const { task, grade, t } = props
+  const { task, grade, hidesConditions, t } = props
   const checks = task.solved.map((condition, index) => ({
-    label: task.checklist?.[index] ?? `\`${condition}\``,
+    label: task.checklist?.[index] ?? (hidesConditions ? t('nth-condition', { nth: index + 1 }) : `\`${condition}\``),
     isMet: grade?.checks[index] ?? false,
   }))
   // Listed only once it is all that is missing, because it could give the answer away.

@@ -6,6 +6,7 @@ import type { SiteExercises } from './useSiteExercises.ts'
 import { computed, useTemplateRef, watch } from 'vue'
 import ClusterWorkspace from '../../live/ui/page/ClusterWorkspace.vue'
 import { useWorkspaceLayout } from '../../live/ui/page/useWorkspaceLayout.ts'
+import { isDiagnostic } from '../is-diagnostic.ts'
 import { recordCommand } from './exercise-progress.ts'
 import ExerciseChecklist from './ExerciseChecklist.vue'
 import ExerciseExplanation from './ExerciseExplanation.vue'
@@ -35,6 +36,7 @@ watch(
   isExplained => isExplained && cluster.ask('inspect', ['*']),
   { immediate: true },
 )
+const hidesConditions = computed(() => isDiagnostic(task) && !status.value?.inspected?.includes('*'))
 
 const heading = useTemplateRef('heading')
 // In a short window, the heading may be scrolled out of view when it announces the solution.
@@ -84,7 +86,7 @@ const announcement = computed(() =>
         <span><TextWithCode :text="`${task.story} `" /></span>
         <b v-if="task.title"><TextWithCode :text="task.goal" /></b>
       </p>
-      <ExerciseChecklist class="checklist" :task="task" :grade="status" :t="t" />
+      <ExerciseChecklist class="checklist" :task="task" :grade="status" :hides-conditions="hidesConditions" :t="t" />
     </template>
     <template #hints>
       <ExerciseHints :task="task" :hint="hint" :lesson="lesson" :t="t" @hint="nextHint" @put="put" />

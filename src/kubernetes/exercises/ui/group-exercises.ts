@@ -1,5 +1,6 @@
 import type { Section, Unit } from '../../../site/table-of-contents.ts'
 import type { PageExercise } from './page-exercise.ts'
+import { formatUnitTitle } from '../../../site/links.ts'
 
 export interface ListedExercise extends PageExercise {
   /** The section of its unit that teaches it. */
@@ -17,7 +18,7 @@ export interface ExerciseGroup {
 export function groupExercises(exercises: readonly PageExercise[], units: readonly Unit[]): ExerciseGroup[] {
   const remaining = new Map(exercises.map(exercise => [exercise.id, exercise]))
   const byUnit = units.map(unit => ({
-    title: unit.number === undefined ? unit.title : `${unit.number}. ${unit.title}`,
+    title: formatUnitTitle(unit),
     unit,
     exercises: unit.exercises.flatMap(({ id, section }) => {
       const exercise = remaining.get(id)

@@ -50,7 +50,8 @@ async function readClusterState(page: Page, expect: ExpectStatic) {
   await page.getByLabel('Command line').press('Enter')
   const log = page.getByRole('log')
   await expect.poll(async () => await log.textContent()).toContain('node/node-5')
-  return await log.textContent()
+  // A slide's terminal has line breaks where the playground's has one element per line.
+  return (await log.textContent())?.replaceAll('\n', '')
 }
 
 /**

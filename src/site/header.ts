@@ -34,7 +34,9 @@ function getTranslationUrl(site: SiteData, from: TableOfContents, to: TableOfCon
   const links = getLinks(to, other)
   if (view === 'read') return links.read
   // The same route also keeps the step.
-  return other.section?.slide === position.section?.slide ? other.unit.folder + location.hash : links.slides
+  if (other.section?.slide !== position.section?.slide) return links.slides
+  const slide = getPageState().place?.slide
+  return other.unit.folder + (slide ? location.hash.replace(/^[^?]*/, `#/${encodeURIComponent(slide)}`) : location.hash)
 }
 
 /** For the slides' own toolbars, which replace the header in short windows and in full screen. */

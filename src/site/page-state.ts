@@ -12,6 +12,8 @@ export type View = 'home' | 'read' | 'slides' | 'exercises'
 /** What the page shows. The header's tabs keep it. */
 export interface Place {
   section?: string
+  /** The slide's route alias. The URL may have its number instead, which differs in a translation. */
+  slide?: string
   exercise?: string
 }
 

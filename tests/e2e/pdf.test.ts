@@ -67,7 +67,7 @@ describe.each(decksToTest)('the PDF in $language', ({ language, entry }) => {
     const clocks = new Map<number, string[]>()
     for (const slide of await readSourceSlides(entry)) clocks.set(slide.number, await listPrintedTimes(slide))
     const clockChecks = pdf.pages.flatMap((text, at) => {
-      const time = clocks.get(Number.parseInt(pdf.labels[at]!))![Number(/(?:Step|Étape) (\d+) /.exec(text)?.[1]) - 1]
+      const time = clocks.get(Number.parseInt(pdf.labels[at]!))![Number(/(?:step|étape) (\d+) /.exec(text)?.[1]) - 1]
       return time ? [[pdf.labels[at], text.replaceAll(/\s+h\s+/g, ':').includes(time)]] : []
     })
     expect(clockChecks.length).toBeGreaterThan(0)

@@ -1,3 +1,4 @@
+import { parseDrawing } from '../../src/components/drawing-registry.ts'
 import { existsSync, readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -57,7 +58,9 @@ function extractWords(markdown: string): string[] {
 function hasStepCaptions(content: string): boolean {
   const name = /<Diagram name="([\w-]+)"(?! numbered| :steps| :highlight)/.exec(content)?.[1]
   const drawing = join(projectRoot, 'talk/diagrams/drawn', `${name}.en.svg`)
-  return existsSync(drawing) && readFileSync(drawing, 'utf8').includes('data-tellings=')
+  const captions = existsSync(drawing) ? parseDrawing(readFileSync(drawing, 'utf8'))?.captions : undefined
+  // An answer without a question replaces the page of captions.
+  return captions !== undefined && (captions.question !== undefined || captions.answer === undefined)
 }
 
 function findIllustrationFrames(content: string) {

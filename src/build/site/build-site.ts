@@ -1,5 +1,5 @@
 import type { CourseIndex, Site, SiteDeck } from './site.ts'
-import { writeFile } from 'node:fs/promises'
+import { mkdir, writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import extension from '#extension'
 import { UserError } from '../../errors.ts'
@@ -55,6 +55,8 @@ function parseBaseUrl(base: string): string | undefined {
 async function writeSite(site: Site, out: string): Promise<void> {
   // A separate folder, because Slidev empties its own, and a deck's service worker lists everything in it.
   const pages = `${out}-pages`
+  // Concurrent copies would each try to create it.
+  await mkdir(pages)
   const decks = buildDecks(site, { slides: out, pages })
   // Imported late, so that Vite, Playwright and the PDF libraries load while Slidev runs.
   const shared = import('./build-pages.ts').then(({ buildPages }) => buildPages(site, { slides: out, pages }, decks))

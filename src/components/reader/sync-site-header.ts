@@ -47,7 +47,11 @@ export function syncSiteHeader(): void {
   // Also on each step, because the link to a translation keeps it.
   watch([current, currentSlideNo, clicks], ([sections = []]) => {
     currentSectionId.value = (sections.find(({ slide }) => slide) ?? sections[0])?.id
-    setPlace({ section: currentSectionId.value })
+    const slide = slides.value[currentSlideNo.value - 1]
+    setPlace({
+      section: currentSectionId.value,
+      slide: slide && (getFrontmatter(slide).routeAlias as string | undefined),
+    })
   })
   watchEffect(() => {
     const isLastSlide =

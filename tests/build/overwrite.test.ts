@@ -171,9 +171,10 @@ it('replaces only PDFs that Podium exported', async () => {
 
 it('refuses to replace an exported PDF that has been annotated', async () => {
   const writeAnnotated = async (Subtype: string) => {
-    const pdf = await PDFDocument.create()
-    pdf.addPage().node.addAnnot(pdf.context.register(pdf.context.obj({ Type: 'Annot', Subtype })))
-    return write('talk.pdf', await setPdfCreator(await pdf.save()))
+    const exported = await setPdfCreator(await (await PDFDocument.create()).save())
+    const pdf = await PDFDocument.load(exported, { updateMetadata: false })
+    pdf.getPage(0).node.addAnnot(pdf.context.register(pdf.context.obj({ Type: 'Annot', Subtype })))
+    return write('talk.pdf', await pdf.save())
   }
   await expect(assertCanWritePdf(await writeAnnotated('Link'))).resolves.toBeUndefined()
   await expect(assertCanWritePdf(await writeAnnotated('Ink'))).rejects.toThrow('has comments or drawings')

@@ -23,7 +23,7 @@ const id = computed(() => `${String(props.no).padStart(3, '0')}-${String(clicks.
 const lang = props.slide.frontmatter.lang as string | undefined
 
 /** Like Slidev's `<Link>` in print. */
-const resolveLink = (href: string) => (/^[./#]|^\d+$/.test(href) ? `#${href}` : href)
+const resolveLink = (href: string) => (/^(?!\.\.\/)[./#]|^\d+$/.test(href) ? `#${href}` : href)
 const Content = () => renderSlide(props.slide, { components: props.components, resolveLink })
 </script>
 

@@ -54,7 +54,7 @@ it.each([
   ['build a.md -o', '-o needs a value'],
   ['build a.md --base --notes', '--base needs a value'],
   ['build a.md --notes=no', "--notes doesn't take a value"],
-  ['build a.md b.md', 'unexpected argument "b.md"'],
+  ['export a.md b.md', 'unexpected argument "b.md"'],
   ['build -draft.md', 'write ./-draft.md'],
   ['scenes a.md b.md', 'unexpected argument "b.md"'],
 ])('rejects podium %s', async (line, message) => {

@@ -11,8 +11,8 @@ const SLIDEV_KEYS = toSet(`clickAnimation clicks clicksStart disabled dragPos hi
 const LAYOUT_PROPS = toSet('background backgroundSize image layoutClass scale url')
 const PODIUM_KEYS = toSet(`actor articleNotes authors blockClicks caption captioned cellOutput chapter clock clockSays
   closing codeFile codeSize columns coverImage credit date denseCode description formulaScale framed gallery grid
-  itemClicks kicker kind missing nameSize night opensChapter parts pictureWidth qrCode section sections size source
-  subtitle textSize titleSize updated`)
+  itemClicks kicker kind missing nameSize night opensChapter parts pictureWidth qrCode rightChoices section
+  sections size source subtitle textSize titleSize updated`)
 /** Slidev passes other keys to the layout's root element as attributes. These have an effect there. */
 const RE_ATTRIBUTE = /^(?:class|style|id|dir|role|(?:data|aria)-.+)$/
 

@@ -44,14 +44,20 @@ async function typeCommand(page: Page, line: string) {
 
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 
-/** Reads the state of a window's cluster with kubectl. */
-async function readClusterState(page: Page, expect: ExpectStatic) {
-  await page.getByLabel('Command line').fill('kubectl get deployments,replicasets,pods,nodes -o wide')
+/** Reads the state of a window's cluster with kubectl. `step` tells the command from earlier ones in the scrollback. */
+async function readClusterState(page: Page, expect: ExpectStatic, step: number) {
+  // The selector matches every object.
+  const command = `kubectl get deployments,replicasets,pods,nodes -o wide -l step!=${step}`
+  await page.getByLabel('Command line').fill(command)
   await page.getByLabel('Command line').press('Enter')
-  const log = page.getByRole('log')
-  await expect.poll(async () => await log.textContent()).toContain('node/node-5')
+  const readOutput = async () => (await page.getByRole('log').textContent())?.split(command)[1] ?? ''
+  await expect.poll(readOutput).toContain('node/node-5')
+  const output = await readOutput()
+  // On a phone, the output has replaced the playground's cluster and its history.
+  const clusterTab = page.getByRole('tab', { name: 'Cluster', selected: false })
+  if (await clusterTab.isVisible()) await clusterTab.click()
   // A slide's terminal has line breaks where the playground's has one element per line.
-  return (await log.textContent())?.replaceAll('\n', '')
+  return output.replaceAll('\n', '')
 }
 
 /**
@@ -59,6 +65,7 @@ async function readClusterState(page: Page, expect: ExpectStatic) {
  * scaling web to 4.
  */
 async function expectSameHistory(windows: Page[], expect: ExpectStatic) {
+  let step = 0
   for (const [key, moment, replicas] of [
     ['Home', 'scene', 'replicas: 3'],
     ['ArrowRight', 'start node-2', 'replicas: 3'],
@@ -70,7 +77,8 @@ async function expectSameHistory(windows: Page[], expect: ExpectStatic) {
       await expect.poll(async () => await line.getAttribute('aria-valuetext')).toMatch(new RegExp(`, ${moment}$`))
       await waitForObjectText(page, 'Deployment/web', replicas)
     }
-    const [one, other] = await Promise.all(windows.map(page => readClusterState(page, expect)))
+    step++
+    const [one, other] = await Promise.all(windows.map(page => readClusterState(page, expect, step)))
     expect(other).toBe(one)
   }
   // The time after the last action is still there.

@@ -1,6 +1,7 @@
 /** Small helpers that don't load the Markdown parser. */
 export type { DecodedText } from './src/article/decode-text.ts'
 export { decodeIncludedText, decodeText } from './src/article/decode-text.ts'
+export { decodeUrl } from './src/article/decode-url.ts'
 export { ArticleError, formatDiagnostic } from './src/diagnostics.ts'
 export { getPlayerSize, isMediaFile } from './src/images/media.ts'
 export { getSvgSize } from './src/images/svg-size.ts'

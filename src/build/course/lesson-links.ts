@@ -1,3 +1,4 @@
+import { decodeUrl } from '#compiler/utils'
 import type { LinkTargets } from '#compiler'
 import type { CourseFile, Lesson } from './list-lessons.ts'
 import { dirname, resolve } from 'node:path'
@@ -12,15 +13,6 @@ export interface LessonLink {
 /** Site generators link to a page with its source's extension, with `.html`, or with neither. */
 const toPageKey = (path: string) =>
   path.normalize('NFC').replace(/\.(?:md|markdown|mdx|qmd|rmd|html?|docx|ipynb|rst|tex|rtf|odt)$/i, '')
-
-function decodeUrl(url: string): string {
-  try {
-    return decodeURIComponent(url)
-  } catch (error) {
-    if (!(error instanceof URIError)) throw error
-    return url
-  }
-}
 
 /**
  * Returns a function that resolves a link in a lesson, or returns undefined if it leads to no lesson.

@@ -1,3 +1,4 @@
+import { decodeUrl } from '#compiler/utils'
 import type { SourceSlideInfo } from '@slidev/types'
 import type { SlideLookup } from '#compiler'
 import { Buffer } from 'node:buffer'
@@ -136,14 +137,5 @@ function readSlideFile(path: string, warnings: Set<string>): string | { problem:
   } catch (error) {
     if (!(error instanceof ArticleError)) throw error
     return { problem: `can't be read (line ${error.line}): ${error.message}` }
-  }
-}
-
-function decodeUrl(url: string): string {
-  try {
-    return decodeURIComponent(url)
-  } catch (error) {
-    if (!(error instanceof URIError)) throw error
-    return url
   }
 }

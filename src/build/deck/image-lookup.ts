@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, extname, join, sep } from 'node:path'
 import { imageSize } from 'image-size'
-import { getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
+import { decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
 import { rethrowUnlessSystemError } from '../../errors.ts'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
@@ -107,13 +107,4 @@ function toSlug(path: string, extension: string): string {
       .replace(/^-|-$/g, '')
       .slice(0, 40) || 'image'
   )
-}
-
-function decodeUrl(url: string): string {
-  try {
-    return decodeURIComponent(url)
-  } catch (error) {
-    if (!(error instanceof URIError)) throw error
-    return url
-  }
 }

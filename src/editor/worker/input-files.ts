@@ -8,7 +8,7 @@ import { strToU8 } from 'fflate'
 import { imageSize } from 'image-size'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
-import { decodeIncludedText, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
+import { decodeUrl, decodeIncludedText, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
 
 const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i
@@ -110,15 +110,6 @@ function describeImage(path: string, original: Uint8Array): FoundImage {
   const bytes = stripMediaMetadata(original)
   const url = `./images/${toFileSlug(path)}-${bytesToHex(sha256(bytes)).slice(0, 8)}${extension}`
   return { url, ...getMediaSize(bytes, extension) }
-}
-
-function decodeUrl(url: string): string {
-  try {
-    return decodeURIComponent(url)
-  } catch {
-    // A file name can contain a literal `%`.
-    return url
-  }
 }
 
 /** @throws {Error} if the bytes aren't an image */

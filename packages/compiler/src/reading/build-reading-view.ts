@@ -1,3 +1,4 @@
+import { decodeUrl } from '../article/decode-url.ts'
 import type { List, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { BaseArticle } from '../adaptation/adapt-article.ts'
 import type { Article } from '../article/read-article.ts'
@@ -101,7 +102,7 @@ export function buildReadingView(source: string, options: ReadingOptions): Readi
     levels,
     means: {
       ...means,
-      resolveAnchor: anchor => ids.get(decodeAnchor(anchor)) ?? ids.get(decodeAnchor(anchor).toLowerCase()),
+      resolveAnchor: anchor => ids.get(decodeUrl(anchor)) ?? ids.get(decodeUrl(anchor).toLowerCase()),
     },
   }
   const passages = sections.flatMap((section, at) =>
@@ -193,12 +194,4 @@ function splitLead(blocks: RootContent[]): { lead?: Paragraph; rest: RootContent
 
 function renderInlineHtml(children: PhrasingContent[], means: HtmlRenderOptions): string {
   return renderHtml([{ type: 'paragraph', children }], means).replace(/^<p>|<\/p>$/g, '')
-}
-
-function decodeAnchor(anchor: string): string {
-  try {
-    return decodeURIComponent(anchor)
-  } catch {
-    return anchor
-  }
 }

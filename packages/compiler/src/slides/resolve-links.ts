@@ -1,3 +1,4 @@
+import { decodeUrl } from '../article/decode-url.ts'
 import type { Nodes, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../article/read-article.ts'
 import type { Slide } from '../slide.ts'
@@ -85,7 +86,7 @@ function unwrapLinks(node: PhrasingContent): PhrasingContent[] {
 function resolveUrl(url: string, resolveAnchor: (anchor: string) => string | undefined): string | undefined {
   const clean = stripControlCharacters(url)
   if (clean.startsWith('#')) {
-    const alias = resolveAnchor(decodeAnchor(clean.slice(1)))
+    const alias = resolveAnchor(decodeUrl(clean.slice(1)))
     return alias && `/${encodeURIComponent(alias)}`
   }
   return toExternalUrl(url)
@@ -102,14 +103,6 @@ export function toExternalUrl(url: string): string | undefined {
   if (RE_WEB.test(clean)) return clean.replace(/ /g, '%20')
   if (clean.startsWith('//')) return `https:${clean.replace(/ /g, '%20')}`
   return !RE_ANY_SCHEME.test(clean) && /^[\w.-]+@[\w-]+\.[\w.-]+$/.test(clean) ? `mailto:${clean}` : undefined
-}
-
-function decodeAnchor(anchor: string): string {
-  try {
-    return decodeURIComponent(anchor)
-  } catch {
-    return anchor
-  }
 }
 
 function truncateUrl(url: string): string {

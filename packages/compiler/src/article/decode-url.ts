@@ -1,0 +1,8 @@
+/** Percent-decodes a URL or a part of one. Malformed input is returned unchanged, because a file name can contain `%`. */
+export function decodeUrl(url: string): string {
+  try {
+    return decodeURIComponent(url)
+  } catch {
+    return url
+  }
+}

@@ -44,6 +44,7 @@ export function adaptPandocMarkdown(markdown: string): string {
     author: readLine('author'),
     date: readLine('date'),
     lang: readLine('lang'),
+    published: /^(?:true|yes)$/i.test(read('draft')) || /^(?:false|no)$/i.test(read('published')) ? 'false' : '',
   }
   const body = [read('title') && `# ${readLine('title')}`, read('abstract'), text.slice(header.length)]
   return formatFrontmatter(fields) + encodeBrackets(body.filter(Boolean).join('\n\n'))

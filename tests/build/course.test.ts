@@ -89,9 +89,50 @@ describe('the lessons of a folder', () => {
     expect(decks.map(canCacheLesson)).toEqual([true, false])
   })
 
-  it('keep the order of the command line, where a draft is published', async () => {
-    const files = { 'a.md': createLesson('A'), 'b.md': createLesson('B', 'Text.', 'lang: en\ndraft: true') }
-    expect((await compileFolder(files, ['b.md', 'a.md'])).folders).toEqual(['b/', 'a/'])
+  it('keep the order of the command line, which may come from a shell pattern', async () => {
+    const files = {
+      'b.md': createLesson('B', '{{#include answers.md}}'),
+      'a.md': createLesson('A'),
+      'exam.md': createLesson('Secret', 'Text.', 'draft: true'),
+      '_index.md': createLesson('Secret'),
+      'README.md': createLesson('Secret'),
+      'answers.md': 'It is 42.',
+    }
+    const { folders, messages, course } = await compileFolder(files, Object.keys(files))
+    expect(folders).toEqual(['b/', 'a/'])
+    expect(course).toMatchObject([{ title: 'lessons' }])
+    expect(messages).toEqual(['exam.md', '_index.md', 'README.md', 'answers.md'].map(name => `${name} lesson-skipped`))
+  })
+
+  const DRAFT = createLesson('Secret', 'Text.', 'draft: true')
+  const createOutline = (source: string) => `---\nsource: ${source}\n---\n\n## Start\n\n<!-- from: "Text." -->\n`
+  const createNotebook = (...texts: string[]) =>
+    JSON.stringify({
+      nbformat: 4,
+      metadata: {},
+      cells: texts.map(source => ({ cell_type: 'markdown', metadata: {}, source })),
+    })
+
+  it.each<[string, Record<string, string>, string[]]>([
+    ["Jekyll's draft", { '2-b.md': createLesson('Secret', 'Text.', 'published: false') }, ['2-b.md']],
+    ['a draft notebook', { '2-b.ipynb': createNotebook('---\ndraft: true\n---', '# Secret') }, ['2-b.ipynb']],
+    ["a draft's translation", { '2-b.md': DRAFT, '2-b.fr.md': '# Secret' }, ['2-b.fr.md', '2-b.md']],
+    ["an English draft's translation", { '2-b.en.md': DRAFT, '2-b.fr.md': '# Secret' }, ['2-b.en.md', '2-b.fr.md']],
+    ['a draft translation, but not its original', { '1-a.fr.md': DRAFT }, ['1-a.fr.md']],
+    [
+      'the outline of a draft in a subfolder',
+      { 'exams/b.md': DRAFT, '2-b.outline.md': createOutline('exams/b.md') },
+      ['2-b.outline.md'],
+    ],
+    [
+      "the outline of a draft's translation",
+      { '2-b.md': DRAFT, '2-b.fr.md': createLesson('Secret'), '2-b.fr.outline.md': createOutline('2-b.fr.md') },
+      ['2-b.fr.outline.md', '2-b.md'],
+    ],
+  ])('leave out %s', async (_, files, skipped) => {
+    const { folders, messages, errors } = await compileFolder({ '1-a.md': createLesson('A'), ...files })
+    expect({ folders, errors }).toEqual({ folders: ['a/'], errors: [] })
+    expect(messages).toEqual(skipped.map(name => `${name} lesson-skipped`))
   })
 
   it('leave out drafts, included files and files that are no lessons', async () => {

@@ -29,7 +29,7 @@ export interface CompiledCourse {
   errors: unknown[]
 }
 
-function createSkipNotice({ article }: CourseFile, reason: string): Problem {
+function createSkipNotice({ article, skipReason }: CourseFile, reason = skipReason): Problem {
   return {
     severity: 'notice',
     code: 'lesson-skipped',
@@ -39,7 +39,7 @@ function createSkipNotice({ article }: CourseFile, reason: string): Problem {
   }
 }
 
-/** For a draft, which isn't compiled and may be invalid. */
+/** For a skipped file, which isn't compiled and may be invalid. */
 async function listIncludedFiles({ article, path: ownPath, citedPath: path = ownPath }: CourseFile): Promise<string[]> {
   const site = createSiteResolver(path)
   try {
@@ -133,19 +133,16 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
   })
 
   // A file that a lesson includes is a part of it, and may be private there.
-  const problems = [
-    ...indexes.flatMap(index => index.problems),
-    ...files.drafts.map(file => createSkipNotice(file, 'it has draft: true')),
-  ]
+  const problems = [...indexes.flatMap(index => index.problems), ...files.skipped.map(file => createSkipNotice(file))]
   const dependencies = [...results].map(([lesson, { deck }]): [CourseFile, string[]] => [
     lesson,
     deck?.dependencies ?? [],
   ])
-  for (const draft of files.drafts) dependencies.push([draft, await listIncludedFiles(draft)])
+  for (const file of files.skipped) dependencies.push([file, await listIncludedFiles(file)])
   const lessons = files.lessons.filter(lesson => {
     const path = resolveRealPath(lesson.path)
     const owner = dependencies.find(([other, paths]) => other !== lesson && paths.includes(path))?.[0]
-    if (!owner || lesson.isNumbered || !lesson.isFound) return true
+    if (!owner || lesson.isNumbered) return true
     problems.push(createSkipNotice(lesson, `${owner.article} includes it. To make it a lesson, number its name`))
     return false
   })

@@ -2,7 +2,7 @@ import type { ArticleMeta } from '#compiler'
 import type { ArticleSource } from '../deck/project-config.ts'
 import type { LessonName } from './lesson-name.ts'
 import { readdirSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import { ArticleError, splitFrontMatter } from '#compiler'
 import { readOutline } from '#compiler/outline'
 import { UserError } from '../../errors.ts'
@@ -14,13 +14,12 @@ import { EDITOR_FOLDER, PLAYGROUND_FOLDER } from '../site/site-paths.ts'
 import { parseLessonName } from './lesson-name.ts'
 
 export interface CourseFile extends LessonName, Pick<ArticleSource, 'article' | 'path'> {
-  /** It was found in a folder, rather than named on the command line. */
-  isFound: boolean
-  /** Markdown only. */
   text?: string
   meta?: ArticleMeta
   /** For an outline: the real path of its article. */
   citedPath?: string
+  /** Why it isn't published. */
+  skipReason?: string
 }
 
 export interface Lesson extends CourseFile {
@@ -32,7 +31,7 @@ export interface CourseFiles {
   lessons: Lesson[]
   /** index.md and its translations. */
   indexes: CourseFile[]
-  drafts: CourseFile[]
+  skipped: CourseFile[]
 }
 
 const RESERVED_NAMES = [PLAYGROUND_FOLDER, EDITOR_FOLDER, 'read', 'assets']
@@ -49,14 +48,32 @@ function listFolder(folder: string): string[] {
     .filter(path => !isFolder(path))
 }
 
-async function readCourseFile(article: string, isFound: boolean): Promise<CourseFile> {
-  const file: CourseFile = { ...parseLessonName(article), article, path: resolve(article), isFound }
-  if (isImported(article)) return file
+function getDraftReason({ draft, published }: ArticleMeta, subject: string): string | undefined {
+  if (draft || published === false) return `${subject} has ${draft ? 'draft: true' : 'published: false'}`
+}
+
+async function readText(path: string, article: string): Promise<string> {
+  return (await readSource(path, article)).source.replace(/^\uFEFF+/, '').replace(/\r\n?/g, '\n')
+}
+
+async function readCourseFile(article: string): Promise<CourseFile> {
+  const file: CourseFile = { ...parseLessonName(article), article, path: resolve(article) }
+  // A shell pattern such as `*.md` lists these files too.
+  if (RE_NOT_A_LESSON.test(basename(article)))
+    return { ...file, skipReason: "its name isn't a lesson's. To publish it, rename it" }
+  // A Word file has no front matter, and is slow to read.
+  if (/\.docx$/i.test(article)) return file
   try {
-    file.text = (await readSource(file.path, article)).source.replace(/^\uFEFF+/, '').replace(/\r\n?/g, '\n')
+    file.text = await readText(file.path, article)
     const outline = readOutline(file.text, article)
-    if (outline) file.citedPath = (await resolveCitedArticle(outline, file)).path
     file.meta = splitFrontMatter(outline?.markdown ?? file.text, article).meta
+    if (!outline) return { ...file, skipReason: getDraftReason(file.meta, 'it') }
+    // An outline's own `draft` is for site generators.
+    const cited = await resolveCitedArticle(outline, file)
+    file.citedPath = cited.path
+    const { meta } = splitFrontMatter(await readText(cited.path, cited.article), cited.article)
+    file.meta.language ??= meta.language
+    file.skipReason = getDraftReason(meta, cited.article)
   } catch (error) {
     // Compiling the file reports it.
     if (!(error instanceof ArticleError)) throw error
@@ -64,28 +81,42 @@ async function readCourseFile(article: string, isFound: boolean): Promise<Course
   return file
 }
 
-/** An outline takes the place of its article, and is a draft if the article is. Its own `draft` is for site generators. */
+/** An outline takes the place of its article. */
 function mergeOutlines(files: CourseFile[]): CourseFile[] {
   const realPaths = files.map(({ path }) => resolveRealPath(path))
   return files.flatMap((file, at) => {
     if (file.citedPath && realPaths.includes(file.citedPath)) return []
-    const draft = !file.citedPath && file.meta?.draft === true
     const outlines = files.filter(({ citedPath }) => citedPath === realPaths[at])
-    return (outlines.length > 0 ? outlines : [file]).map(one => ({
-      ...one,
-      meta: one.meta && { ...one.meta, language: one.meta.language ?? file.meta?.language, draft },
-    }))
+    return outlines.length > 0 ? outlines : [file]
+  })
+}
+
+/** Returns the files that aren't translations. */
+function listOriginals(files: CourseFile[], index?: CourseFile): CourseFile[] {
+  const untagged = files.filter(({ language }) => !language)
+  const hasEnglish = untagged.length > 0 || files.some(({ language }) => language === 'en')
+  const main = index?.meta?.language ?? untagged[0]?.meta?.language ?? (hasEnglish ? 'en' : files[0]?.language)
+  return files.filter(
+    file => !file.language || (file.language === main && !untagged.some(({ name }) => name === file.name)),
+  )
+}
+
+/** A translation is as private as its original. */
+function skipTranslationsOfDrafts(files: CourseFile[], index?: CourseFile): CourseFile[] {
+  const originals = listOriginals(files, index)
+  return files.map(file => {
+    const draft = originals.find(({ name, meta, skipReason }) => name === file.name && meta && skipReason)
+    if (!draft || file.skipReason || originals.includes(file)) return file
+    return { ...file, skipReason: `it translates ${draft.article}, which is a draft` }
   })
 }
 
 function assignFolders(files: CourseFile[], index?: CourseFile): Lesson[] {
-  const untagged = files.filter(({ language }) => !language)
-  const hasEnglish = untagged.length > 0 || files.some(({ language }) => language === 'en')
-  const main = index?.meta?.language ?? untagged[0]?.meta?.language ?? (hasEnglish ? 'en' : files[0]?.language)
-  const lessons = files.map(file => {
-    const isOriginal = !file.language || (file.language === main && !untagged.some(({ name }) => name === file.name))
-    return { ...file, folder: isOriginal ? `${file.name}/` : `${file.name}.${file.language}/` }
-  })
+  const originals = listOriginals(files, index)
+  const lessons = files.map(file => ({
+    ...file,
+    folder: originals.includes(file) ? `${file.name}/` : `${file.name}.${file.language}/`,
+  }))
   // A translation follows its lesson, however the two file names sort.
   const names = [...new Set(lessons.map(({ name }) => name))]
   const getRank = ({ name, folder }: Lesson) => names.indexOf(name) * 2 + Number(folder !== `${name}/`)
@@ -114,21 +145,30 @@ function assertValidFolders(lessons: Lesson[]): void {
 export async function listLessons(paths: readonly string[]): Promise<CourseFiles> {
   const found: CourseFile[] = []
   for (const path of paths) {
-    for (const article of isFolder(path) ? listFolder(path) : [path])
-      found.push(await readCourseFile(article, article !== path))
+    for (const article of isFolder(path) ? listFolder(path) : [path]) found.push(await readCourseFile(article))
   }
-  const files = mergeOutlines(found)
-  const isIndex = ({ name, article, isNumbered }: CourseFile) => name === 'index' && !isNumbered && isArticle(article)
-  const indexes = files.filter(isIndex)
-  const drafts = files.filter(file => !isIndex(file) && file.isFound && file.meta?.draft)
+  const merged = mergeOutlines(found)
+  const indexes = merged.filter(
+    ({ name, article, isNumbered }) =>
+      name === 'index' && !isNumbered && isArticle(article) && !RE_NOT_A_LESSON.test(basename(article)),
+  )
+  const index = indexes.find(({ language }) => !language)
+  const files = skipTranslationsOfDrafts(
+    merged.filter(file => !indexes.includes(file)),
+    index,
+  )
+  const skipped = files.filter(({ skipReason }) => skipReason)
   const lessons = assignFolders(
-    files.filter(file => !isIndex(file) && !drafts.includes(file)),
-    indexes.find(({ language }) => !language),
+    files.filter(({ skipReason }) => !skipReason),
+    index,
   )
   if (lessons.length === 0) {
-    const fix = drafts.length > 0 ? 'Remove draft: true from one' : 'Add a Markdown file, a Word file or a notebook'
+    const [first] = skipped
+    const fix = first
+      ? `${first.article} is skipped, because ${first.skipReason}`
+      : 'Add a Markdown file, a Word file or a notebook'
     throw new UserError(`${paths.join(', ')}: no lessons to publish. ${fix}`)
   }
   assertValidFolders(lessons)
-  return { lessons, indexes, drafts }
+  return { lessons, indexes, skipped }
 }

@@ -33,6 +33,8 @@ export interface ArticleMeta {
   authors: string[]
   tags: string[]
   draft: boolean
+  /** Jekyll's key. Like `draft`, it keeps the article out of a course, but it doesn't mark the cover. */
+  published?: false
   /** BCP 47 tag. */
   language?: string
   /** The site's URL, with a trailing slash. */
@@ -254,6 +256,8 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
   const draft =
     typeof rawDraft === 'string' && /^(?:true|false|yes|no)$/i.test(rawDraft) ? /^[ty]/i.test(rawDraft) : rawDraft
   if (typeof draft !== 'boolean') throwTypeError('draft', 'true or false')
+  const published = getOwn(data, 'published')
+  const isUnpublished = published === false || (typeof published === 'string' && /^(?:false|no|off)$/i.test(published))
   const incremental = getOwn(data, 'incremental') ?? false
   if (typeof incremental !== 'boolean') {
     refused.push({
@@ -291,6 +295,7 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
     ),
     tags: readTextList('tags', getOwn(data, 'tags') ?? getOwn(taxonomies, 'tags')),
     draft: draft === true,
+    ...(isUnpublished && { published: false }),
     language: parseLanguageTag(readText('language') ?? readText('lang') ?? ''),
     ...(files.length > 0 && { bibliography: { files, line: findKeyLine(fence, 'bibliography'), isListed } }),
     ...(incremental === true && { incremental }),

@@ -47,6 +47,11 @@ function saveCheckpoint(run: ClusterRun): void {
     run.checkpoints = checkpoints.filter((_, at) => at % 2 === 0 || at > MAX_CHECKPOINTS / 2)
 }
 
+/** Saves the current state unless one is already saved after `time`, so that a seek doesn't replay what came before. */
+export function saveCheckpointAfter(run: ClusterRun, time: number): void {
+  if (run.cluster.now > time && run.checkpoints.at(-1)!.cluster.now <= time) saveCheckpoint(run)
+}
+
 /** Applies the next action after all events due by then, so that every replay has the same order. */
 function applyNextAction(run: ClusterRun): void {
   const { at, does } = run.history.actions[run.done]!

@@ -9,7 +9,7 @@ import type { Change } from './diff-states.ts'
 import { list } from '#cluster/simulation'
 import { SceneBlockError } from '#compiler'
 import { COMMAND_GAP_MS, runCommand } from '../exercises/headless.ts'
-import { advanceRun, seekRun } from '../live/cluster-run.ts'
+import { advanceRun, saveCheckpointAfter, seekRun } from '../live/cluster-run.ts'
 import { countReadyPods, getErrorRate } from './cluster-state.ts'
 import { diffStates } from './diff-states.ts'
 import { getStateVersion, readClusterState, WORKLOAD_RESOURCES } from './read-cluster-state.ts'
@@ -167,6 +167,8 @@ export async function recordCommand(
     const interval = cluster.now < lastStep + POLL_MS ? POLL_MS / 4 : POLL_MS
     if (hasChanged || (isPolling && cluster.now > previous.time + interval)) recordState()
     seen = now
+    // The run returns to just after the last change.
+    saveCheckpointAfter(run, lastChange + SETTLE_MS / 2)
     return fixedEnd === undefined && (cluster.now > lastChange + quiet || lastChange > lastStep + MAX_WAIT_MS)
   })
   if (fixedEnd === undefined && lastChange > lastStep + MAX_WAIT_MS)

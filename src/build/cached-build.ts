@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
-import { cp, mkdir, readdir, rename, rm, stat, utimes } from 'node:fs/promises'
-import { join } from 'node:path'
+import { cp, mkdir, readdir, rename, stat, utimes } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
 import { hashContent } from '../cache.ts'
 import { rethrowUnlessSystemError } from '../errors.ts'
 import { getInstallationHash } from '../installation-hash.ts'
@@ -19,10 +19,15 @@ export interface CachedBuild {
   build: (folder: string) => Promise<unknown>
 }
 
+/** Renames it first, because a half-deleted build would count as a hit. */
+export async function removeCachedBuild(folder: string): Promise<void> {
+  await withTemporaryFolder(dirname(folder), trash => rename(folder, join(trash, 'out')))
+}
+
 async function removeUnusedBuilds(parent: string): Promise<void> {
   for (const name of await readdir(parent)) {
     const folder = join(parent, name)
-    if (Date.now() - (await stat(folder)).mtimeMs > KEEP_MS) await rm(folder, { recursive: true, force: true })
+    if (Date.now() - (await stat(folder)).mtimeMs > KEEP_MS) await removeCachedBuild(folder)
   }
 }
 

@@ -3,13 +3,10 @@
  * get another's diagram, or a hidden slide's.
  */
 import type { Page } from 'playwright-core'
-import { readdirSync, statSync } from 'node:fs'
-import { homedir } from 'node:os'
-import { join } from 'node:path'
 import process from 'node:process'
 import { hashContent, pruneCache, readCache, touchCache, writeCache } from '../cache.ts'
-import { rethrowUnlessSystemError } from '../errors.ts'
 import { getInstallationHash } from '../installation-hash.ts'
+import { getFontStamp, getPathStamp } from './environment-stamp.ts'
 import { formatCount } from './log.ts'
 import { withProgress } from './progress.ts'
 import { withPage } from './shared-browser.ts'
@@ -35,37 +32,15 @@ const results = new Map<string, RenderResult<unknown>>()
 
 const isRepeatable = ({ error }: RenderResult<unknown>) => error === undefined || RE_PAGE_ERROR.test(error)
 
-/** Changes when a file is replaced, or when a folder or one below it gains or loses a file. */
-function getStamp(path: string): string {
-  try {
-    const stats = statSync(path)
-    const children = stats.isDirectory() ? readdirSync(path, { withFileTypes: true }) : []
-    const folders = children.filter(child => child.isDirectory())
-    return [stats.ctimeMs, ...folders.map(({ name }) => getStamp(join(path, name)))].join()
-  } catch (error) {
-    return rethrowUnlessSystemError(error) ?? ''
-  }
-}
-
-function listFontFolders(): string[] {
-  const { WINDIR = '', LOCALAPPDATA = '', XDG_DATA_HOME = join(homedir(), '.local/share') } = process.env
-  if (process.platform === 'win32') return [join(WINDIR, 'Fonts'), join(LOCALAPPDATA, 'Microsoft/Windows/Fonts')]
-  if (process.platform === 'darwin') return ['/System', '/', homedir()].map(root => join(root, 'Library/Fonts'))
-  return [
-    ...['/etc', '/usr/share', '/usr/local/share', XDG_DATA_HOME].map(root => join(root, 'fonts')),
-    join(homedir(), '.fonts'),
-  ]
-}
-
 let environment: string | undefined
 
 /** Hashes an entry's inputs, and its content so that a damaged one doesn't match. */
 function hashEntry(source: string, entry: CacheEntry): string {
   // Mermaid measures text that Inter lacks in the system's fonts.
-  environment ??= [getInstallationHash(), ...listFontFolders().map(getStamp)].join()
+  environment ??= getInstallationHash() + getFontStamp()
   // A Gantt chart marks today, and its dates are in the local time zone.
   const today = /\bgantt\b/.test(source) ? new Date(new Date().toDateString()).toString() : ''
-  const browser = [process.env.PODIUM_CHROMIUM, getStamp(entry.browser)]
+  const browser = [process.env.PODIUM_CHROMIUM, getPathStamp(entry.browser)]
   return hashContent(JSON.stringify([source, today, environment, browser, entry]))
 }
 

@@ -33,8 +33,13 @@ export function logSummary(text: string): void {
   if (!isQuiet()) console.log(text)
 }
 
+let warningCount = 0
+
+export const countLoggedWarnings = (): number => warningCount
+
 /** Prints a warning, which may start with `file:line: `. */
 export function logWarning(text: string): void {
+  warningCount++
   clearStatusLine()
   console.warn(formatProblem(parseProblem('warning', text)))
 }

@@ -1,11 +1,15 @@
 import type { BuiltDeck } from './build-deck-pages.ts'
 import type { Site, SiteDeck, SiteFolders } from './site.ts'
 import { readFileSync } from 'node:fs'
-import { cp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import { cp, readdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { dirname, join, relative } from 'node:path'
+import process from 'node:process'
+import { isDeepStrictEqual } from 'node:util'
 import { hashContent, hashFiles, listFilesRecursively } from '../../cache.ts'
 import { rethrowUnlessSystemError } from '../../errors.ts'
-import { getCachedBuild } from '../cached-build.ts'
+import { getCachedBuild, removeCachedBuild } from '../cached-build.ts'
+import { getFontStamp, getPathStamp } from '../environment-stamp.ts'
+import { countLoggedWarnings } from '../log.ts'
 
 interface LessonRecord {
   built: BuiltDeck
@@ -26,7 +30,7 @@ async function removeUnusedLessons(parent: string): Promise<void> {
   for (const name of await readdir(parent)) {
     const builds = (await readdir(join(parent, name))).map(build => stat(join(parent, name, build)))
     if ((await Promise.all(builds)).every(({ mtimeMs }) => Date.now() - mtimeMs > KEEP_MS) && builds.length > 0)
-      await rm(join(parent, name), { recursive: true, force: true })
+      await removeCachedBuild(join(parent, name))
   }
 }
 
@@ -37,7 +41,9 @@ export function canCacheLesson({ entry }: SiteDeck): boolean {
   )
 }
 
-function listInputs(deck: SiteDeck, { address, notes, hasPlayground }: Site): unknown {
+async function listInputs(deck: SiteDeck, { address, notes, hasPlayground }: Site): Promise<unknown> {
+  // It loads Playwright, which a build without lessons does only after it has started Slidev.
+  const { findChromium } = await import('../../slidev/node/find-chromium.ts')
   const { entry, path, citedArticle, dependencies = [], config, lesson, language, pdf } = deck
   const folder = dirname(entry)
   // The deck is in a different temporary folder each time.
@@ -53,6 +59,7 @@ function listInputs(deck: SiteDeck, { address, notes, hasPlayground }: Site): un
     address,
     notes,
     hasPlayground,
+    environment: [getFontStamp(), getPathStamp(findChromium() ?? ''), process.env.PODIUM_RENDERER],
   }
 }
 
@@ -63,12 +70,17 @@ export async function copyCachedLesson(
   out: SiteFolders,
   build: (site: Site, out: SiteFolders) => Promise<BuiltDeck>,
 ): Promise<LessonRecord> {
+  const inputs = await listInputs(deck, site)
+  let isReusable = true
   const folder = await getCachedBuild({
     name: `lessons/${hashContent(deck.path ?? deck.entry)}`,
-    inputs: listInputs(deck, site),
+    inputs,
     async build(draft) {
       const warnings: string[] = []
+      const logged = countLoggedWarnings()
       const built = await build({ ...site, onWarning: warning => warnings.push(warning) }, getFolders(draft))
+      // A file that was saved during the build may have had other text in it. Unrecorded warnings must be repeated too.
+      isReusable = isDeepStrictEqual(inputs, await listInputs(deck, site)) && countLoggedWarnings() === logged
       await writeFile(join(draft, RECORD_FILE), JSON.stringify({ built, warnings } satisfies LessonRecord))
       await removeUnusedLessons(join(draft, '../../..')).catch(rethrowUnlessSystemError)
     },
@@ -76,5 +88,7 @@ export async function copyCachedLesson(
   const cached = getFolders(folder)
   await cp(cached.slides, out.slides, { recursive: true })
   await cp(cached.pages, out.pages, { recursive: true })
-  return JSON.parse(await readFile(join(folder, RECORD_FILE), 'utf8')) as LessonRecord
+  const record = JSON.parse(await readFile(join(folder, RECORD_FILE), 'utf8')) as LessonRecord
+  if (!isReusable) await removeCachedBuild(folder)
+  return record
 }

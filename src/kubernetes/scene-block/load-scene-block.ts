@@ -3,7 +3,7 @@ import type { SceneScript } from '#compiler'
 import type { RunningChapter } from '../scenes/play-chapter.ts'
 import type { BlockFrames } from './create-frames.ts'
 import type { PlayedBlock } from './play-scene-block.ts'
-import { hashContent, readCache, writeCache } from '../../cache.ts'
+import { hashContent, pruneCache, readCache, touchCache, writeCache } from '../../cache.ts'
 import { importInSequence } from '../../import-in-sequence.ts'
 import { getInstallationHash } from '../../installation-hash.ts'
 import { getBlockName } from './block-name.ts'
@@ -14,10 +14,14 @@ async function computeOnce<T>(kind: string, script: SceneScript, compute: () => 
   const inputs = JSON.stringify(script, (key, value) => (key === 'captions' && Array.isArray(value) ? true : value))
   const key = `scene-blocks/${hashContent(inputs)}.${kind}.json`
   const cached = readCache<T>(key, getInstallationHash())
-  if (cached) return cached
+  if (cached) {
+    touchCache(key)
+    return cached
+  }
   // The round trip makes a fresh result equal to a cached one.
   const value = JSON.parse(JSON.stringify(await compute())) as T
   writeCache(key, getInstallationHash(), value)
+  pruneCache('scene-blocks')
   return value
 }
 

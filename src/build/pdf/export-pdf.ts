@@ -44,6 +44,8 @@ export interface PrintViewOptions extends PrintSourceOptions {
   onProgress?: (done: number, total: number) => void
   /** Called with the progress of the other steps, such as "20 of 60 slides rendered". */
   onStatus?: (status: string) => void
+  /** Called once the page has its slides, when Node is idle until they are laid out. */
+  onRendering?: () => void
   /** Called when the PDF export no longer needs the browser. */
   onPrinted?: () => Promise<void>
 }
@@ -132,6 +134,7 @@ export async function withPrintView<T>(
     keepsVideos,
     onWarning = logWarning,
     onStatus,
+    onRendering,
     ...sourceOptions
   }: PrintViewOptions,
   work: (view: PrintView) => Promise<T>,
@@ -143,7 +146,9 @@ export async function withPrintView<T>(
       onStatus?.(`rendering ${formatCount(source.slides, 'slide')}`)
       page.on('console', message => {
         const [prefix, done] = message.text().split(' ')
-        if (prefix === PROGRESS_MESSAGE) onStatus?.(`${done} of ${source.slides} slides rendered`)
+        if (prefix !== PROGRESS_MESSAGE) return
+        if (done === '0') onRendering?.()
+        else onStatus?.(`${done} of ${source.slides} slides rendered`)
       })
       const failures = await loadPrintView(page, source, withClicks)
       if (!keepsVideos) await replaceVideosWithStills(page)
@@ -162,10 +167,12 @@ export async function withPrintView<T>(
   }
 }
 
-/** Imported while the browser prints, when Node would otherwise be idle. */
+/** Pauses after each import, so that the page's requests for fonts and images are answered. */
 async function importPdfTools() {
-  const { finishPdf } = await import('./finish-pdf.ts')
-  const { preloadPdfParser, readPdfText } = await import('./read-pdf.ts')
+  const pauseAfter = async <T>(module: Promise<T>) => setImmediate(await module)
+  await pauseAfter(import('fontkit'))
+  const { finishPdf } = await pauseAfter(import('./finish-pdf.ts'))
+  const { preloadPdfParser, readPdfText } = await pauseAfter(import('./read-pdf.ts'))
   await preloadPdfParser()
   const { findMissingContent } = await import('./find-missing-content.ts')
   return { finishPdf, readPdfText, findMissingContent }
@@ -173,14 +180,17 @@ async function importPdfTools() {
 
 function printSlides(path: string, options: PrintViewOptions): Promise<number> {
   const { out, onWarning = logWarning, onStatus, onPrinted } = options
-  return withPrintView(options, async ({ page, pages: expected, facts, assertNoFailures }) => {
+  let loading: ReturnType<typeof importPdfTools> | undefined
+  const loadTools = () => (loading ??= importPdfTools())
+  const onRendering = () => void loadTools().catch(() => {})
+  return withPrintView({ ...options, onRendering }, async ({ page, pages: expected, facts, assertNoFailures }) => {
     // Chromium prints all pages in one call, and doesn't report its progress.
     onStatus?.(`printing ${formatCount(expected.length, 'page')}`)
     await resolveLessonLinks(page, options.address)
     await replaceVariableFonts(page)
     const printing = page.pdf({ tagged: true, preferCSSPageSize: true, printBackground: true })
     // The pause lets Playwright send the command before the imports block the thread.
-    const [printed, tools] = await Promise.all([printing, setImmediate().then(importPdfTools)])
+    const [printed, tools] = await Promise.all([printing, setImmediate().then(loadTools)])
     await onPrinted?.()
     const pdf = await tools.finishPdf(printed, expected, facts)
     await writeFile(path, pdf)

@@ -58,11 +58,8 @@ export interface PrintPreparation {
  * @param page Slidev's print page
  */
 export async function prepareForPrint(page: Page, { aliases, slides }: PrintPreparation): Promise<void> {
-  await page.addStyleTag({
-    content: `${SLIDEV_SELECTORS.printed}:last-child { break-after: auto !important } ${SLIDEV_SELECTORS.popups}, ${SLIDEV_SELECTORS.copyButton} { display: none }`,
-  })
   await page.evaluate(
-    ({ aliases, slides, printed }) => {
+    ({ aliases, slides, printed, popups, copyButton }) => {
       const firstPage = new Map<number, string>()
       let hasChapter = false
       for (const container of document.querySelectorAll(printed)) {
@@ -86,6 +83,11 @@ export async function prepareForPrint(page: Page, { aliases, slides }: PrintPrep
             .forEach(heading => heading.setAttribute('aria-level', String(Number(heading.tagName[1]) + 1)))
         }
       }
+      // Inline styles, because a new style sheet would restyle every element.
+      for (const last of document.querySelectorAll<HTMLElement>(`${printed}:last-child`))
+        last.style.setProperty('break-after', 'auto', 'important')
+      for (const element of document.querySelectorAll<HTMLElement>(`${popups}, ${copyButton}`))
+        element.style.display = 'none'
       // Chromium writes alternative text only for figures.
       for (const drawing of document.querySelectorAll('svg[role="group"]')) {
         const labels = [
@@ -113,6 +115,6 @@ export async function prepareForPrint(page: Page, { aliases, slides }: PrintPrep
         else link.removeAttribute('href')
       }
     },
-    { aliases, slides, printed: SLIDEV_SELECTORS.printed },
+    { aliases, slides, ...SLIDEV_SELECTORS },
   )
 }

@@ -58,11 +58,13 @@ function collectTextStyles(): { faces: FontFaceInfo[]; pens: TextStyle[] } {
         .replace('bold', '700')
         .split(' ')
         .map(Number)
-      return url === undefined
+      const family = style.getPropertyValue('font-family').replaceAll(/^["']|["']$/g, '')
+      // KaTeX's fonts are static, and have thousands of elements.
+      return url === undefined || family.startsWith('KaTeX_')
         ? []
         : [
             {
-              family: style.getPropertyValue('font-family').replaceAll(/^["']|["']$/g, ''),
+              family,
               weights: [weights[0]!, weights.at(-1)!] as [number, number],
               isItalic: /italic|oblique/.test(style.getPropertyValue('font-style')),
               unicodeRange: style.getPropertyValue('unicode-range') || 'U+0-10FFFF',

@@ -43,13 +43,25 @@ function applyHeadmatter({ title, slides, brandingCss }: PrintDeck): void {
   document.head.append(Object.assign(document.createElement('style'), { textContent: brandingCss }))
 }
 
+/** Each font that arrives after the first layout repeats it, which is slow for formulas. */
+async function preloadMathFonts({ slides }: PrintDeck): Promise<void> {
+  if (!slides.some(({ parts }) => Object.values(parts).some(html => html.includes('class="katex"')))) return
+  const faces = [...document.fonts].filter(({ family }) => /^"?KaTeX_(?:Main|Math|Size|AMS|Caligraphic)/.test(family))
+  await Promise.allSettled([...faces.map(face => face.load()), document.fonts.load('1em "Inter Variable"')])
+}
+
 async function renderDeck(): Promise<void> {
   // The layouts are imported last, so that their styles come after the shared ones.
   const [deck, { default: PrintSlide }] = await Promise.all([
     fetch('./deck.json').then(response => response.json() as Promise<PrintDeck>),
     import('./PrintSlide.vue'),
   ])
-  const [components] = await Promise.all([loadComponents(deck.components), extension.registerScenes?.(deck.scenes)])
+  const [components] = await Promise.all([
+    loadComponents(deck.components),
+    extension.registerScenes?.(deck.scenes),
+    preloadMathFonts(deck),
+  ])
+  reportProgress(0)
   const withClicks = new URLSearchParams(location.search).get('print') === 'clicks'
   Object.entries(deck.drawings).forEach(([name, svg]) => addDrawing(name, svg))
   applyHeadmatter(deck)

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import module from 'node:module'
 import { join, sep } from 'node:path'
 import process from 'node:process'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { threadId } from 'node:worker_threads'
 
 /** Mutes the ExperimentalWarning that `stripTypeScriptTypes` emits synchronously, and no other warning. */
@@ -18,6 +18,8 @@ function stripTypes(source) {
     process.emitWarning = emitWarning
   }
 }
+
+const RE_RELATIVE_SOURCE = /^\.\.?\/.*\.ts$/
 
 const hash = text => createHash('sha256').update(text).digest('hex').slice(0, 32)
 
@@ -57,11 +59,19 @@ function readStripped(path, cache) {
 /**
  * Node doesn't strip types under node_modules, so a load hook does. It is limited to Podium's own folders, because
  * `podium-slides/cluster` runs in other programs, which may have a TypeScript loader of their own.
- * @param {string[]} folders absolute paths
+ * @param {string[]} folders absolute paths, starting with the package's
  * @param {string} cache the folder for stripped files
  */
 export function registerTypeStripping(folders, cache) {
+  const ownUrls = ['src', 'packages'].map(name => pathToFileURL(join(folders[0], name, sep)).href)
   module.registerHooks({
+    // Node would stat and resolve the real path of each of these thousands of imports. Podium's sources have no links.
+    resolve(specifier, context, nextResolve) {
+      const { parentURL = '' } = context
+      if (!RE_RELATIVE_SOURCE.test(specifier) || !ownUrls.some(url => parentURL.startsWith(url)))
+        return nextResolve(specifier, context)
+      return { url: new URL(specifier, parentURL).href, format: 'module', shortCircuit: true }
+    },
     load(url, context, nextLoad) {
       const path = url.startsWith('file:') ? fileURLToPath(url) : ''
       if (!path.endsWith('.ts') || !folders.some(folder => path.startsWith(join(folder, sep))))

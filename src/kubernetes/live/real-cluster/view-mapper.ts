@@ -52,6 +52,7 @@ export function createViewMapper(home: string, isMetadataOnly: boolean) {
   const letters = new Map<string, string>()
   /** Objects are immutable, so their cards can be cached. */
   const cards = new WeakMap<Unstructured, Card>()
+  const podViews = new WeakMap<Unstructured, Pod>()
 
   /** Returns a unique name: namespaces can reuse names, and every StatefulSet has a pod 0. */
   function getDisplayName(object: Unstructured): string {
@@ -82,6 +83,15 @@ export function createViewMapper(home: string, isMetadataOnly: boolean) {
     return result
   }
 
+  function toPod(object: Unstructured): Pod {
+    const known = podViews.get(object)
+    if (known) return known
+    const { id } = toCard(object)
+    const pod = { id: id.slice('Pod/'.length), name: letters.get(id) ?? object.metadata.name, ...getPodState(object) }
+    podViews.set(object, pod)
+    return pod
+  }
+
   /** Returns all nodes. Without permission to list them, they are derived from the pods. */
   function toNodes(objects: Iterable<Unstructured>): Node[] {
     const all = [...objects]
@@ -97,10 +107,7 @@ export function createViewMapper(home: string, isMetadataOnly: boolean) {
         }))
     return known.map(({ metadata: { name }, status }) => ({
       id: name,
-      pods: (pods.get(name) ?? []).map(pod => {
-        const { id } = toCard(pod)
-        return { id: id.slice('Pod/'.length), name: letters.get(id) ?? pod.metadata.name, ...getPodState(pod) }
-      }),
+      pods: (pods.get(name) ?? []).map(toPod),
       // A NotReady node isn't drawn as off, because its pods may still be running.
       ...(!isMetadataOnly && !hasReadyCondition(status) && { refuses: true }),
     }))

@@ -134,12 +134,11 @@ function placeCards(
   const getPreferredWidth = (card: (typeof cards)[number]) =>
     Math.max(isFlat || card.label ? 0 : MIN_CARD_WIDTH, getCardWidth(card, isFlat))
   const getIdealX = (card: (typeof cards)[number]) => {
-    const [home, machine] = [
-      layout.cards.get(card.id),
-      layout.nodes.get(nodes.find(({ pods = [] }) => pods.some(({ id }) => `Pod/${id}` === card.id))?.id ?? ''),
-    ]
     if (card.label) return room.x + room.w
-    return home ? home.x + home.w / 2 : machine ? machine.x + machine.w / 2 : start
+    const podId = card.id.startsWith('Pod/') && card.id.slice('Pod/'.length)
+    const findNode = () => nodes.find(({ pods = [] }) => podId && pods.some(({ id }) => id === podId))
+    const box = layout.cards.get(card.id) ?? layout.nodes.get(findNode()?.id ?? '')
+    return box ? box.x + box.w / 2 : start
   }
   for (const card of cards.toSorted(
     (a, b) => getPriority(b.id) - getPriority(a.id) || hasPosition(b) - hasPosition(a),

@@ -26,18 +26,15 @@ function computeImportance(frames: readonly LocalizedFrame[]): Map<Id, number> {
   return found
 }
 
-/** Returns all but the `loose` most important IDs; ties keep their order. Never returns just one. */
-function selectLeastImportant(
-  ids: Iterable<Id>,
-  loose: number,
-  frames: readonly LocalizedFrame[],
-  favourites: ReadonlySet<Id>,
-): Id[] {
-  const weight = computeImportance(frames)
-  const ranked = [...new Set(ids)]
-    .map(id => ({ id, weight: (weight.get(id) ?? 0) + (favourites.has(id) ? 0.5 : 0) }))
-    .sort((a, b) => b.weight - a.weight)
-  return ranked.length > loose + 1 ? ranked.slice(loose).map(({ id }) => id) : []
+/** Sorts IDs with the most important first. Ties keep their order. */
+function rankByImportance(ids: Iterable<Id>, frames: readonly LocalizedFrame[], favourites: ReadonlySet<Id>): Id[] {
+  const weights = computeImportance(frames)
+  for (const id of favourites) weights.set(id, (weights.get(id) ?? 0) + 0.5)
+  const unique = [...new Set(ids)]
+  return [
+    ...unique.filter(id => weights.has(id)).sort((a, b) => weights.get(b)! - weights.get(a)!),
+    ...unique.filter(id => !weights.has(id)),
+  ]
 }
 
 /** Counts cards by field value, most frequent first. The value that just changed goes last, in the highlighted band. */
@@ -51,12 +48,16 @@ function tallyFields(cards: readonly Localized<Card>[]): string[] {
     .map(([field, count]) => `${count}× ${field}`)
 }
 
-function replaceWithStacks(cards: readonly Localized<Card>[], others: ReadonlySet<Id>): readonly Localized<Card>[] {
-  const kinds = new Set(cards.filter(({ id }) => others.has(id)).map(({ kind }) => kind))
+function replaceWithStacks(cards: readonly Localized<Card>[], isStacked: (card: Localized<Card>) => boolean) {
+  const loose: Localized<Card>[] = []
+  const stacks = new Map<string, Localized<Card>[]>()
+  for (const card of cards) {
+    if (!isStacked(card)) loose.push(card)
+    else if (!stacks.get(card.kind)?.push(card)) stacks.set(card.kind, [card])
+  }
   return [
-    ...cards.filter(({ id }) => !others.has(id)),
-    ...[...kinds].map((kind): Localized<Card> => {
-      const members = cards.filter(card => card.kind === kind && others.has(card.id))
+    ...loose,
+    ...[...stacks].map(([kind, members]): Localized<Card> => {
       const by = members.findLast(card => card.by)?.by
       return { id: getStackId(kind), kind, name: `× ${members.length}`, label: tallyFields(members), ...(by && { by }) }
     }),
@@ -78,38 +79,49 @@ function mergeMessages(messages: readonly Localized<Message>[], mapId: (id: Id) 
     })
 }
 
-/** Keeps at most `loose` cards per kind and stacks the rest. Rounds down for pods, which also appear on their nodes. */
-function stackCards(
+/**
+ * Ranks the cards once, and returns a function that keeps at most `loose` per kind and stacks the rest. It rounds down
+ * for pods, which also appear on their nodes, and never stacks just one card.
+ */
+function createCardStacker(
   frames: readonly LocalizedFrame[],
-  loose: number,
   favourites: ReadonlySet<Id> = new Set(),
-): LocalizedFrame[] {
+): (loose: number) => LocalizedFrame[] {
   const all = frames.flatMap(({ cards = [] }) => cards)
-  const others = new Set(
-    [...new Set(all.map(({ kind }) => kind))].flatMap(kind =>
-      selectLeastImportant(
-        all.filter(card => card.kind === kind).map(({ id }) => id),
-        kind === 'Pod' ? Math.floor(loose) : Math.ceil(loose),
-        frames,
-        favourites,
-      ),
+  const rankings = [...new Set(all.map(({ kind }) => kind))].map(kind => ({
+    kind,
+    ids: rankByImportance(
+      all.filter(card => card.kind === kind).map(({ id }) => id),
+      frames,
+      favourites,
     ),
-  )
-  const kindById = new Map(all.map(({ id, kind }) => [id, kind]))
-  return frames.map(frame => ({
-    ...frame,
-    ...(frame.cards && { cards: replaceWithStacks(frame.cards, others) }),
-    ...(frame.messages && {
-      messages: mergeMessages(frame.messages, id => (others.has(id) ? getStackId(kindById.get(id)!) : id)),
-    }),
   }))
+  const kindById = new Map<Id, string>()
+  for (const { id, kind } of all) kindById.set(id, kind)
+  return loose => {
+    const looseIds = new Map<string, Id[]>()
+    for (const { kind, ids } of rankings) {
+      const count = kind === 'Pod' ? Math.floor(loose) : Math.ceil(loose)
+      if (ids.length > count + 1) looseIds.set(kind, ids.slice(0, count))
+    }
+    const isStacked = ({ id, kind }: { id: Id; kind: string }) => looseIds.get(kind)?.includes(id) === false
+    const mapId = (id: Id) => {
+      const kind = kindById.get(id)
+      return kind !== undefined && isStacked({ id, kind }) ? getStackId(kind) : id
+    }
+    return frames.map(frame => ({
+      ...frame,
+      ...(frame.cards && { cards: replaceWithStacks(frame.cards, isStacked) }),
+      ...(frame.messages && { messages: mergeMessages(frame.messages, mapId) }),
+    }))
+  }
 }
 
 const isCrowded = (frames: readonly LocalizedFrame[]) => frames.some(({ cards = [] }) => cards.length > CROWD_THRESHOLD)
 
 /** Stacks cards if there are too many. */
 export const gatherCards = (frames: readonly LocalizedFrame[]) =>
-  isCrowded(frames) ? stackCards(frames, MAX_LOOSE_CARDS) : frames
+  isCrowded(frames) ? createCardStacker(frames)(MAX_LOOSE_CARDS) : frames
 
 /** Limits the number of nodes by merging the rest, with their pods, into one. */
 export function gatherNodes(
@@ -119,7 +131,7 @@ export function gatherNodes(
 ): readonly LocalizedFrame[] {
   const ids = new Set(frames.flatMap(({ nodes = [] }) => nodes.map(({ id }) => id)))
   if (ids.size <= room) return frames
-  const others = new Set(selectLeastImportant(ids, room - 1, frames, favourites))
+  const others = new Set(rankByImportance(ids, frames, favourites).slice(room - 1))
   return frames.map(frame => ({
     ...frame,
     ...(frame.nodes && { nodes: mergeNodes(frame.nodes, others) }),
@@ -149,14 +161,15 @@ export function layOutWithStacking<Laid extends { hasRoom: boolean }>(
   favourites?: ReadonlySet<Id>,
 ): Laid & { frames: readonly LocalizedFrame[] } {
   const fit = (frames: readonly LocalizedFrame[]) => {
-    const first = isCrowded(frames) ? stackCards(frames, MAX_LOOSE_CARDS, favourites) : frames
+    const stackCards = createCardStacker(frames, favourites)
+    const first = isCrowded(frames) ? stackCards(MAX_LOOSE_CARDS) : frames
     let result = { ...layOut(first), frames: first }
     for (
       let loose = first === frames ? MAX_LOOSE_CARDS : MAX_LOOSE_CARDS - 1;
       !result.hasRoom && loose >= 0;
       loose -= 0.5
     ) {
-      const fewer = stackCards(frames, loose, favourites)
+      const fewer = stackCards(loose)
       result = { ...layOut(fewer), frames: fewer }
     }
     return result

@@ -1,5 +1,5 @@
 import type { Site, SiteDeck } from '../../src/build/site/site.ts'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { afterEach, expect, it, vi } from 'vitest'
@@ -36,6 +36,14 @@ it('builds an unchanged lesson once', async () => {
   const { publish } = createLesson()
   expect(await publish()).toEqual({ isBuilt: true, text: 'Public' })
   expect(await publish()).toEqual({ isBuilt: false, text: 'Public' })
+})
+
+it('reuses a build during which Slidev wrote its own files next to the deck', async () => {
+  const { folder, publish } = createLesson()
+  const generated = join(folder, 'deck/generated.ts')
+  await publish(() => writeFileSync(generated, ''))
+  rmSync(generated)
+  expect((await publish()).isBuilt).toBe(false)
 })
 
 it("doesn't publish text again that was saved during a build and then removed", async () => {

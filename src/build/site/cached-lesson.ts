@@ -41,17 +41,18 @@ export function canCacheLesson({ entry }: SiteDeck): boolean {
   )
 }
 
+/** The deck is in a different temporary folder each time, and Slidev adds its own files to it during the build. */
+function hashCompiledDeck({ entry }: SiteDeck): string[][] {
+  const folder = dirname(entry)
+  return listFilesRecursively([folder]).map(file => [relative(folder, file), hashContent(readFileSync(file))])
+}
+
 async function listInputs(deck: SiteDeck, { address, notes, hasPlayground }: Site): Promise<unknown> {
   // It loads Playwright, which a build without lessons does only after it has started Slidev.
   const { findChromium } = await import('../../slidev/node/find-chromium.ts')
   const { entry, path, citedArticle, dependencies = [], config, lesson, language, pdf } = deck
-  const folder = dirname(entry)
-  // The deck is in a different temporary folder each time.
-  const compiled = listFilesRecursively([folder]).map(file => [relative(folder, file), hashContent(readFileSync(file))])
-  const sources = hashFiles([path ?? entry, ...dependencies])
   return {
-    compiled,
-    sources,
+    sources: hashFiles([path ?? entry, ...dependencies]),
     configs: [config, citedArticle?.config],
     lesson,
     language,
@@ -74,7 +75,7 @@ export async function copyCachedLesson(
   let isReusable = true
   const folder = await getCachedBuild({
     name: `lessons/${hashContent(deck.path ?? deck.entry)}`,
-    inputs,
+    inputs: [inputs, hashCompiledDeck(deck)],
     async build(draft) {
       const warnings: string[] = []
       const logged = countLoggedWarnings()

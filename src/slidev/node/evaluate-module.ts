@@ -1,6 +1,6 @@
 import type { RunnableDevEnvironment } from 'vite'
 import { existsSync } from 'node:fs'
-import { hashContent, hashFiles, readCache, writeCache } from '../../cache.ts'
+import { hashContent, hashFiles, pruneCache, readCache, touchCache, writeCache } from '../../cache.ts'
 import { listCatalogFiles } from '../../locales/read.ts'
 import { projectRoot, resolveProjectPath } from '../../paths.ts'
 
@@ -100,10 +100,14 @@ export async function evaluateModule<T>(code: string, argument?: unknown): Promi
   const getInputHash = ({ dependencies }: Evaluated<T>) =>
     hashFiles(dependencies) + hashContent(JSON.stringify(argument) ?? '')
   const cached = readCache(name, getInputHash)
-  if (cached) return cached
+  if (cached) {
+    touchCache(name)
+    return cached
+  }
   const { value, files } = await enqueue(() => runModule(code))
   const text = JSON.stringify(typeof value === 'function' ? value(argument) : value)
   const result = { value: JSON.parse(text) as T, dependencies: [...files, ...IMPLICIT_DEPENDENCIES] }
   writeCache(name, getInputHash(result), result)
+  pruneCache('played')
   return result
 }

@@ -53,7 +53,8 @@ function replaceWithStacks(cards: readonly Localized<Card>[], isStacked: (card: 
   const stacks = new Map<string, Localized<Card>[]>()
   for (const card of cards) {
     if (!isStacked(card)) loose.push(card)
-    else if (!stacks.get(card.kind)?.push(card)) stacks.set(card.kind, [card])
+    else if (stacks.has(card.kind)) stacks.get(card.kind)!.push(card)
+    else stacks.set(card.kind, [card])
   }
   return [
     ...loose,

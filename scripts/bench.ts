@@ -19,11 +19,13 @@ await runAndReport(async () => {
   const selected = files.filter(name => filters.length === 0 || getFilters(name).length > 0)
   if (selected.length === 0)
     throw new UserError(`no benchmark matches ${positionals.join(' or ')}. Available benchmarks: ${files.join(', ')}`)
+  const failed: string[] = []
   for (const name of selected) {
     console.log(`\n── ${name}`)
     const rows = getFilters(name).flatMap(([, row]) => row ?? [])
     const child = spawn(process.execPath, [join('bench', name), ...rows], { cwd: projectRoot, stdio: 'inherit' })
     const code = await new Promise<number | null>((end, reject) => child.on('error', reject).on('close', end))
-    if (code !== 0) throw new UserError(`${name} failed`)
+    if (code !== 0) failed.push(name)
   }
+  if (failed.length > 0) throw new UserError(`${failed.join(', ')} failed`)
 })

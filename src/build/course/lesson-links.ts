@@ -1,7 +1,7 @@
-import { decodeUrl } from '#compiler/utils'
 import type { LinkTargets } from '#compiler'
 import type { CourseFile, Lesson } from './list-lessons.ts'
 import { dirname, resolve } from 'node:path'
+import { decodeUrl } from '#compiler/utils'
 import { READING_FOLDER } from '../site/site-paths.ts'
 
 /** Where a link to another lesson leads, relative to a deck. Both are missing if the lesson has no such heading. */

@@ -8,7 +8,7 @@ import { strToU8 } from 'fflate'
 import { imageSize } from 'image-size'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
-import { decodeUrl, decodeIncludedText, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
+import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
 
 const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i

@@ -1,7 +1,7 @@
-import { decodeUrl } from '../article/decode-url.ts'
 import type { Nodes, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../article/read-article.ts'
 import type { Slide } from '../slide.ts'
+import { decodeUrl } from '../article/decode-url.ts'
 import { getStartLine } from '../markdown/nodes.ts'
 
 const RE_WEB = /^(?:https?:\/\/|mailto:|tel:)/i

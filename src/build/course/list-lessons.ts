@@ -49,7 +49,8 @@ function listFolder(folder: string): string[] {
 }
 
 function getDraftReason({ draft, published }: ArticleMeta, subject: string): string | undefined {
-  if (draft || published === false) return `${subject} has ${draft ? 'draft: true' : 'published: false'}`
+  if (draft) return `${subject} has draft: true`
+  return published === false ? `${subject} has published: false` : undefined
 }
 
 async function readText(path: string, article: string): Promise<string> {

@@ -27,15 +27,27 @@ const MARGINS = { top: 45, bottom: 62 }
 const MIN_PAGE_FILL = 0.2
 const LINE_HEIGHT_FACTORS = [1, 0.985, 0.97, 0.955]
 
+/** In px. Less than the height of a page's content on either paper size. */
+const ONE_PAGE_HEIGHT = 800
+
+/** The answers and the glossary start a new page. If they fit on it, no line height can save that page. */
+function hasOneBackPage(page: Page): Promise<boolean> {
+  return page.evaluate(maxHeight => {
+    const boxes = [...document.querySelectorAll('.back')].map(section => section.getBoundingClientRect())
+    return boxes.length > 0 && boxes.at(-1)!.bottom - boxes[0]!.top < maxHeight
+  }, ONE_PAGE_HEIGHT)
+}
+
 async function printWithFewestShortPages(page: Page, print: () => Promise<Uint8Array>): Promise<Uint8Array> {
   const setLineHeight = (lines: number) =>
     page.evaluate(lines => document.documentElement.style.setProperty('--lines', String(lines)), lines)
+  const end = (await hasOneBackPage(page)) ? -1 : undefined
   let best: { lines: number; short: number; printed: Uint8Array } | undefined
   for (const lines of LINE_HEIGHT_FACTORS) {
     await setLineHeight(lines)
     const printed = await print()
     // The first page may be a title page.
-    const short = (await measurePageFill(printed, MARGINS)).slice(1).filter(fill => fill < MIN_PAGE_FILL).length
+    const short = (await measurePageFill(printed, MARGINS)).slice(1, end).filter(fill => fill < MIN_PAGE_FILL).length
     if (!best || short < best.short) best = { lines, short, printed }
     if (short === 0) break
   }

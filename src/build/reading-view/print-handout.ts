@@ -30,7 +30,7 @@ const LINE_HEIGHT_FACTORS = [1, 0.985, 0.97, 0.955]
 /** In px. Less than the height of a page's content on either paper size. */
 const ONE_PAGE_HEIGHT = 800
 
-/** The answers and the glossary start a new page. If they fit on it, no line height can save that page. */
+/** Whether the back matter, which is the answers and the glossary, fits on one page. */
 function hasOneBackPage(page: Page): Promise<boolean> {
   return page.evaluate(maxHeight => {
     const boxes = [...document.querySelectorAll('.back')].map(section => section.getBoundingClientRect())
@@ -41,6 +41,7 @@ function hasOneBackPage(page: Page): Promise<boolean> {
 async function printWithFewestShortPages(page: Page, print: () => Promise<Uint8Array>): Promise<Uint8Array> {
   const setLineHeight = (lines: number) =>
     page.evaluate(lines => document.documentElement.style.setProperty('--lines', String(lines)), lines)
+  // The back matter always starts a new page, so a smaller line height can't remove that page.
   const end = (await hasOneBackPage(page)) ? -1 : undefined
   let best: { lines: number; short: number; printed: Uint8Array } | undefined
   for (const lines of LINE_HEIGHT_FACTORS) {

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import type { StepDrawing } from '../src/kubernetes/view/draw/drawing-pieces.ts'
 import { computed, useTemplateRef } from 'vue'
-import { correctAnswers } from '../src/components/reader/answer-store.ts'
-import ReaderAnswer from '../src/components/reader/ReaderAnswer.vue'
+import { correctAnswers } from '../src/components/slide-viewer/answer-store.ts'
+import ReaderAnswer from '../src/components/slide-viewer/ReaderAnswer.vue'
 import { useIsSlideActive, useNav, useSlideContext } from '../src/components/slide/client.ts'
 import { getDeckLanguage as deckLanguage } from '../src/components/slide/deck-language.ts'
 import { printClicksBySlide } from '../src/components/slide/print-clicks.ts'

@@ -1,5 +1,5 @@
 import { defineAppSetup } from '@slidev/types'
-import { enableOfflineCache } from '../src/components/reader/offline-cache.ts'
+import { enableOfflineCache } from '../src/components/slide-viewer/offline-cache.ts'
 import { useMessages } from '../src/components/slide/useMessages.ts'
 import { SLIDEV_ELEMENTS_KEY } from '../src/components/slide/useSlidevElements.ts'
 import { findMissingFont, formatMissingFontWarning } from '../src/slidev/client/missing-font.ts'

@@ -4,7 +4,7 @@ import { configs, useIsSlideActive, useNav, useSlideContext } from '@slidev/clie
 import { defineRootSetup } from '@slidev/types'
 import { watch } from 'vue'
 import extension from '#extension/client'
-import { loadSiteScript, syncSiteHeader } from '../src/components/reader/sync-site-header.ts'
+import { loadSiteScript, syncSiteHeader } from '../src/components/slide-viewer/sync-site-header.ts'
 import { provideSlidevClient } from '../src/components/slide/client.ts'
 import { getDeckLanguage } from '../src/components/slide/deck-language.ts'
 import { useMessages } from '../src/components/slide/useMessages.ts'

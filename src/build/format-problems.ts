@@ -1,5 +1,5 @@
 import type { DiagnosticCode } from '#compiler'
-import { isImported } from '../import/accepted-files.ts'
+import { isImported } from '../converters/accepted-files.ts'
 
 /** An error, a warning or a notice, as the terminal and `podium check --json` report it. */
 export interface Problem {

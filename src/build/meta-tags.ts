@@ -1,4 +1,4 @@
-import { escapeHtml } from '../site/escape-html.ts'
+import { escapeHtml } from '../site-client/escape-html.ts'
 
 export { escapeHtml }
 

@@ -2,7 +2,7 @@
 import type { SaveTarget } from './article-state.ts'
 import type { FileHandle } from './file-save-target.ts'
 import type { InputFile } from './worker/types.ts'
-import { isAcceptedFile, isArticle, isOutline } from '../import/accepted-files.ts'
+import { isAcceptedFile, isArticle, isOutline } from '../converters/accepted-files.ts'
 import { createFileSaveTarget } from './file-save-target.ts'
 
 export interface FileSelection {

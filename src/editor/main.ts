@@ -1,5 +1,5 @@
 import { createApp } from 'vue'
-import { enableOfflineCache } from '../components/reader/offline-cache.ts'
+import { enableOfflineCache } from '../components/slide-viewer/offline-cache.ts'
 import { applyBranding } from './apply-branding.ts'
 import EditorPage from './EditorPage.vue'
 import { pageLanguage } from './i18n.ts'

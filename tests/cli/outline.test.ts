@@ -5,7 +5,7 @@ import { ARTICLE } from '../../packages/compiler/test/outline-fixtures.ts'
 import { compileArticle } from '../../src/build/deck/compile.ts'
 import { prepareDeckReading } from '../../src/build/reading-view/prepare-from-deck.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
-import { createNotebook } from '../import/helpers.ts'
+import { createNotebook } from '../converters/helpers.ts'
 import { createProject, readProject, runPodium } from './run-podium.ts'
 
 const createSvg = (width: number) => `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="300"/>`

@@ -1,4 +1,4 @@
-import type { Unit } from '../../src/site/table-of-contents.ts'
+import type { Unit } from '../../src/site-client/table-of-contents.ts'
 import { readFileSync } from 'node:fs'
 import { beforeEach, expect, it } from 'vitest'
 import { parse } from 'yaml'
@@ -6,7 +6,7 @@ import { localizeExercises } from '#compiler/exercises'
 import { recordCommand, recordHint, recordSolved } from '../../src/kubernetes/exercises/ui/exercise-progress.ts'
 import { groupExercises } from '../../src/kubernetes/exercises/ui/group-exercises.ts'
 import { clearWork, loadWork, saveWork } from '../../src/kubernetes/exercises/ui/saved-work.ts'
-import { readProgress } from '../../src/site/progress.ts'
+import { readProgress } from '../../src/site-client/progress.ts'
 import releasedStorage from '../fixtures/released/79d6fb1c.exercise-storage.json' with { type: 'json' }
 
 const exercises = localizeExercises(parse(readFileSync('talk/tasks.yaml', 'utf8')), 'en')

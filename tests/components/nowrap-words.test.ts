@@ -1,7 +1,7 @@
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { h } from 'vue'
-import { preventHyphenBreaks } from '../../src/components/reader/prevent-hyphen-breaks.ts'
+import { preventHyphenBreaks } from '../../src/components/slide-viewer/prevent-hyphen-breaks.ts'
 
 function renderParagraph(...children: Parameters<typeof h>[2][]) {
   return mount({ render: () => preventHyphenBreaks(h('p', { class: 'text' }, children as string[])) }).html()

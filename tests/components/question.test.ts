@@ -1,8 +1,8 @@
 import { mount } from '@vue/test-utils'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { h } from 'vue'
-import { correctAnswers, readerAnswers } from '../../src/components/reader/answer-store.ts'
-import ReaderAnswer from '../../src/components/reader/ReaderAnswer.vue'
+import { correctAnswers, readerAnswers } from '../../src/components/slide-viewer/answer-store.ts'
+import ReaderAnswer from '../../src/components/slide-viewer/ReaderAnswer.vue'
 import Question from '../../src/slidev/client/layouts/question.vue'
 
 const page = vi.hoisted(() => ({ value: 4 }))

@@ -22,7 +22,7 @@ import { EDITOR_FOLDER } from '../../src/build/site/site-paths.ts'
 /** One article with every privacy marker, through every real output. Private text starts with `ZQ`. */
 import { loadAllCommands } from '../../src/cli/command-list.ts'
 import exportCommand from '../../src/cli/commands/export.ts'
-import { createNotebook } from '../import/helpers.ts'
+import { createNotebook } from '../converters/helpers.ts'
 import { readPptxText } from '../pptx/read-pptx.ts'
 import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'

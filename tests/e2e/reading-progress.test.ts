@@ -1,6 +1,6 @@
 /** A lesson's reading view in a site. It is built without Slidev, and site.js only provides the table of contents. */
 import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
-import type { LessonContents, TableOfContents } from '../../src/site/table-of-contents.ts'
+import type { LessonContents, TableOfContents } from '../../src/site-client/table-of-contents.ts'
 import type { FileServer } from './serve.ts'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

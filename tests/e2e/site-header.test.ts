@@ -1,7 +1,7 @@
 /** The header, home page and results. The lessons' pages are stand-ins with only the header, so nothing is built. */
 import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
 import type { Site } from '../../src/build/site/site.ts'
-import type { LessonContents } from '../../src/site/table-of-contents.ts'
+import type { LessonContents } from '../../src/site-client/table-of-contents.ts'
 import type { FileServer } from './serve.ts'
 import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

@@ -1,4 +1,4 @@
-import { isImported } from '../../import/accepted-files.ts'
+import { isImported } from '../../converters/accepted-files.ts'
 
 /** Common English words that related languages don't share. */
 const ENGLISH_STOP_WORDS = new Set([

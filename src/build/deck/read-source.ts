@@ -1,7 +1,7 @@
 import type { Diagnostic } from '#compiler'
 import { readFile } from 'node:fs/promises'
 import { ArticleError, decodeArticle } from '#compiler'
-import { isImported } from '../../import/accepted-files.ts'
+import { isImported } from '../../converters/accepted-files.ts'
 
 export interface ArticleSource {
   /** The article as Markdown. */

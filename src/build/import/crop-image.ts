@@ -1,4 +1,4 @@
-import type { ImportOptions } from '../../import/types.ts'
+import type { ImportOptions } from '../../converters/types.ts'
 import { Buffer } from 'node:buffer'
 import { imageSize } from 'image-size'
 

@@ -1,4 +1,4 @@
-import { RE_SHORT_HYPHENATED } from '../../components/reader/prevent-hyphen-breaks.ts'
+import { RE_SHORT_HYPHENATED } from '../../components/slide-viewer/prevent-hyphen-breaks.ts'
 import { replaceHtmlText } from './html-text.ts'
 
 const VERBATIM_ELEMENTS = ['code', 'pre', 'svg', 'math', 'style', 'script', 'noscript']

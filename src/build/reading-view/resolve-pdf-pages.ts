@@ -1,4 +1,4 @@
-import type { LessonContents } from '../../site/table-of-contents.ts'
+import type { LessonContents } from '../../site-client/table-of-contents.ts'
 import { readFile } from 'node:fs/promises'
 import { PDFArray, PDFDict, PDFHexString, PDFName, PDFNumber } from 'pdf-lib'
 import { loadPdf } from '../pdf/creator-metadata.ts'

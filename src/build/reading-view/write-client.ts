@@ -9,7 +9,7 @@ import { buildForProduction } from '../production-build.ts'
 /** The reading view or the handout. */
 type ClientEntry = 'read' | 'paper'
 
-const CLIENT_FOLDER = resolveProjectPath('src/components/reading')
+const CLIENT_FOLDER = resolveProjectPath('src/components/reading-view-client')
 
 async function bundleClient(outDir: string, entry: ClientEntry, text: string): Promise<void> {
   await buildForProduction({

@@ -1,4 +1,4 @@
-import type { LessonContents } from '../../site/table-of-contents.ts'
+import type { LessonContents } from '../../site-client/table-of-contents.ts'
 import type { Site, SiteDeck } from './site.ts'
 import { join, resolve } from 'node:path'
 import { exportPdf } from '../pdf/export-pdf.ts'

@@ -1,4 +1,4 @@
-import type { LessonContents } from '../../site/table-of-contents.ts'
+import type { LessonContents } from '../../site-client/table-of-contents.ts'
 import type { DeckReading, ReadableDeck } from '../reading-view/prepare-from-deck.ts'
 import type { Site, SiteDeck } from './site.ts'
 import { mkdir, writeFile } from 'node:fs/promises'

@@ -1,4 +1,4 @@
-import type { LessonContents, TableOfContents, Unit } from '../../site/table-of-contents.ts'
+import type { LessonContents, TableOfContents, Unit } from '../../site-client/table-of-contents.ts'
 import type { Site, SiteDeck } from './site.ts'
 import { knownLanguage } from '../../locales/translate.ts'
 import { getLocalizedPageName, PLAYGROUND_FOLDER } from './site-paths.ts'

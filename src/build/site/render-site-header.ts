@@ -1,9 +1,9 @@
-import type { View } from '../../site/page-state.ts'
+import type { View } from '../../site-client/page-state.ts'
 import { createHash } from 'node:crypto'
 import { getMessages } from '../../locales/messages.ts'
-import { renderIcon } from '../../site/icons.ts'
-import { HEADER_ID } from '../../site/page-state.ts'
-import { COLOUR_SCHEME_KEY } from '../../site/preferences.ts'
+import { renderIcon } from '../../site-client/icons.ts'
+import { HEADER_ID } from '../../site-client/page-state.ts'
+import { COLOUR_SCHEME_KEY } from '../../site-client/preferences.ts'
 import { escapeHtml } from '../meta-tags.ts'
 import { SITE_SCRIPT } from './site-paths.ts'
 

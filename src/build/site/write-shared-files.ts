@@ -1,5 +1,5 @@
-import type { SearchIndex } from '../../site/search.ts'
-import type { LessonContents, SiteData } from '../../site/table-of-contents.ts'
+import type { SearchIndex } from '../../site-client/search.ts'
+import type { LessonContents, SiteData } from '../../site-client/table-of-contents.ts'
 import type { BrandingConfig } from '../../slidev/shared/branding-css.ts'
 import type { Lesson } from './create-table-of-contents.ts'
 import type { HomeSection } from './render-home-page.ts'
@@ -10,7 +10,7 @@ import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { resolveProjectPath } from '../../paths.ts'
-import { getReadingLink } from '../../site/links.ts'
+import { getReadingLink } from '../../site-client/links.ts'
 import { readTrimmedLogo } from '../../slidev/node/branding-plugin.ts'
 import { createMessageCatalogsPlugin } from '../../slidev/node/message-catalogs-plugin.ts'
 import { listPageCodePoints, subsetFontFaces } from '../../slidev/node/subset-fonts.ts'
@@ -49,7 +49,7 @@ async function readClientBundle(): Promise<string> {
   const build = (outDir: string) =>
     buildForProduction({
       configFile: false,
-      root: resolveProjectPath('src/site'),
+      root: resolveProjectPath('src/site-client'),
       logLevel: 'error',
       publicDir: false,
       plugins: [createMessageCatalogsPlugin()],
@@ -59,7 +59,7 @@ async function readClientBundle(): Promise<string> {
         target: 'es2022',
         modulePreload: false,
         rollupOptions: {
-          input: resolveProjectPath('src/site/main.ts'),
+          input: resolveProjectPath('src/site-client/main.ts'),
           output: { format: 'iife', entryFileNames: SITE_SCRIPT },
         },
       },
@@ -95,7 +95,7 @@ async function writeHomeStyles(out: string, branding: BrandingConfig, text: stri
   await mkdir(join(out, 'assets'), { recursive: true })
   for (const [name, file] of fonts) await copyFile(file, join(out, name))
   const sheets = await Promise.all(
-    ['src/styles/tokens.css', 'src/site/home.css'].map(path => readFile(resolveProjectPath(path), 'utf8')),
+    ['src/styles/tokens.css', 'src/site-client/home.css'].map(path => readFile(resolveProjectPath(path), 'utf8')),
   )
   return [faces, ...sheets, generateThemeCss(branding)]
     .join('\n')

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { FunctionalComponent, VNode } from 'vue'
-import { preventHyphenBreaks } from '../reader/prevent-hyphen-breaks.ts'
+import { preventHyphenBreaks } from '../slide-viewer/prevent-hyphen-breaks.ts'
 import { useSlideContext } from './client.ts'
 import QrCode from './QrCode.vue'
 import SlideByline from './SlideByline.vue'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import type { TimedSlide } from './story-clock.ts'
 import { computed } from 'vue'
-import { readerAnswers } from '../reader/answer-store.ts'
-import ReaderAnswer from '../reader/ReaderAnswer.vue'
+import { readerAnswers } from '../slide-viewer/answer-store.ts'
+import ReaderAnswer from '../slide-viewer/ReaderAnswer.vue'
 import { useNav, useSlideContext } from './client.ts'
 import DayBar from './DayBar.vue'
 import { getFrontmatter } from './frontmatter.ts'

@@ -1,4 +1,4 @@
-import type { Crop } from '../../import/types.ts'
+import type { Crop } from '../../converters/types.ts'
 
 const JPEG_QUALITY = 0.92
 

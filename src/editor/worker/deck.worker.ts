@@ -2,9 +2,9 @@ import type { EditorDiagnostic, RenderedDiagram, WorkerRequest, WorkerResponse }
 /** Runs the compiler in a worker, so that a long article never blocks typing. */
 import { loadBibtexParser } from '#compiler'
 import { ArticleError } from '#compiler/utils'
-import { htmlToMarkdown } from '../../import/html-to-markdown.ts'
-import { SizeLimitError } from '../../import/size-budget.ts'
-import { unpack } from '../../import/unpack.ts'
+import { htmlToMarkdown } from '../../converters/html-to-markdown.ts'
+import { SizeLimitError } from '../../converters/size-budget.ts'
+import { unpack } from '../../converters/unpack.ts'
 import { buildEditorDeck } from './build-deck.ts'
 import { cropImage } from './crop-image.ts'
 import { InputFiles } from './input-files.ts'

@@ -1,6 +1,6 @@
 import type { DiagnosticCode, DrawnDiagram } from '#compiler'
 import type { DirectivePosition, SourcePassage } from '#compiler/source'
-import type { ImportResult } from '../../import/types.ts'
+import type { ImportResult } from '../../converters/types.ts'
 
 /** A slide, rendered to HTML. */
 export interface EditorSlide {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { useOtherLanguages } from '../../components/reader/useOtherLanguages.ts'
+import { useOtherLanguages } from '../../components/slide-viewer/useOtherLanguages.ts'
 import { useMessages } from '../../components/slide/useMessages.ts'
 
 const translations = useOtherLanguages()

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue'
-import ArticleText from '../../components/reader/ArticleText.vue'
-import EdgeNavigation from '../../components/reader/EdgeNavigation.vue'
-import GlossaryTooltip from '../../components/reader/GlossaryTooltip.vue'
-import TouchToolbar from '../../components/reader/TouchToolbar.vue'
+import ArticleText from '../../components/slide-viewer/ArticleText.vue'
+import EdgeNavigation from '../../components/slide-viewer/EdgeNavigation.vue'
+import GlossaryTooltip from '../../components/slide-viewer/GlossaryTooltip.vue'
+import TouchToolbar from '../../components/slide-viewer/TouchToolbar.vue'
 import { usePhoneRemote } from './remote/usePhoneRemote.ts'
 
 const PhoneRemote = defineAsyncComponent(() => import('./remote/PhoneRemote.vue'))

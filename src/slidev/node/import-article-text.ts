@@ -58,7 +58,7 @@ export const importArticleText: SlideScriptGenerator = ({ slide, options }) => {
   const literal = JSON.stringify(text).replaceAll('<', '\\u003C')
   return text
     ? [
-        `import { addText } from ${JSON.stringify(toViteFsUrl(resolveProjectPath('src/components/reader/article-texts.ts')))}`,
+        `import { addText } from ${JSON.stringify(toViteFsUrl(resolveProjectPath('src/components/slide-viewer/article-texts.ts')))}`,
         `addText(${slide.index + 1}, ${literal})`,
       ]
     : []

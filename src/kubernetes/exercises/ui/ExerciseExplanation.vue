@@ -2,7 +2,7 @@
 import type { FormatExerciseMessage } from './i18n.ts'
 import type { PageExercise } from './page-exercise.ts'
 import type { Link } from './useExerciseLinks.ts'
-import { openResults } from '../../../site/page-state.ts'
+import { openResults } from '../../../site-client/page-state.ts'
 import TextWithCode from './TextWithCode.vue'
 import TextWithCommands from './TextWithCommands.vue'
 

@@ -2,7 +2,7 @@
 import type { FormatExerciseMessage } from './i18n.ts'
 import type { SiteExercises } from './useSiteExercises.ts'
 import { computed } from 'vue'
-import { resetProgress } from '../../../site/progress.ts'
+import { resetProgress } from '../../../site-client/progress.ts'
 import SolvedIcon from './SolvedIcon.vue'
 import TextWithCode from './TextWithCode.vue'
 

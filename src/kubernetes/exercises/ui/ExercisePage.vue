@@ -2,7 +2,7 @@
 import type { Language } from '../../../locales/translate.ts'
 import type { PageExercise } from './page-exercise.ts'
 import { ref, watchEffect } from 'vue'
-import { setPlace } from '../../../site/progress.ts'
+import { setPlace } from '../../../site-client/progress.ts'
 import ExerciseCluster from './ExerciseCluster.vue'
 import ExerciseList from './ExerciseList.vue'
 import ExerciseSheet from './ExerciseSheet.vue'

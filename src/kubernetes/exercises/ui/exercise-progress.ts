@@ -1,5 +1,5 @@
-import type { ExerciseProgress } from '../../../site/progress.ts'
-import { formatDate, updateProgress } from '../../../site/progress.ts'
+import type { ExerciseProgress } from '../../../site-client/progress.ts'
+import { formatDate, updateProgress } from '../../../site-client/progress.ts'
 
 /** The results describe the way to the first solution, so later attempts don't change them. */
 function updateUnsolved(id: string, change: (entry: ExerciseProgress) => void): void {

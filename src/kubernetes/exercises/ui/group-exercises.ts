@@ -1,6 +1,6 @@
-import type { Section, Unit } from '../../../site/table-of-contents.ts'
+import type { Section, Unit } from '../../../site-client/table-of-contents.ts'
 import type { PageExercise } from './page-exercise.ts'
-import { formatUnitTitle } from '../../../site/links.ts'
+import { formatUnitTitle } from '../../../site-client/links.ts'
 
 export interface ListedExercise extends PageExercise {
   /** The section of its unit that teaches it. */

@@ -1,8 +1,8 @@
-import type { Section, Unit } from '../../../site/table-of-contents.ts'
+import type { Section, Unit } from '../../../site-client/table-of-contents.ts'
 import type { PageExercise } from './page-exercise.ts'
 import { computed, onUnmounted, shallowRef } from 'vue'
-import { getPageState, resolveSiteUrl, subscribe } from '../../../site/page-state.ts'
-import { readProgress } from '../../../site/progress.ts'
+import { getPageState, resolveSiteUrl, subscribe } from '../../../site-client/page-state.ts'
+import { readProgress } from '../../../site-client/progress.ts'
 import { groupExercises } from './group-exercises.ts'
 
 /** Places the exercises in the site's table of contents, which may arrive after the page has been shown. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import type { FunctionalComponent, VNode } from 'vue'
 import { computed, h, isVNode, Teleport } from 'vue'
-import { correctAnswers, getChoiceLetter, readerAnswers } from '../../../components/reader/answer-store.ts'
-import { preventHyphenBreaks } from '../../../components/reader/prevent-hyphen-breaks.ts'
+import { correctAnswers, getChoiceLetter, readerAnswers } from '../../../components/slide-viewer/answer-store.ts'
+import { preventHyphenBreaks } from '../../../components/slide-viewer/prevent-hyphen-breaks.ts'
 import { useIsSlideActive, useNav, useSlideContext } from '../../../components/slide/client.ts'
 import SlideFrame from '../../../components/slide/SlideFrame.vue'
 import { splitTitle } from '../../../components/slide/split-title.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Language } from '../../../../locales/translate.ts'
 import { onMounted, ref } from 'vue'
-import { setPlace } from '../../../../site/progress.ts'
+import { setPlace } from '../../../../site-client/progress.ts'
 import { getInteractiveMessages } from '../i18n.ts'
 import { openCluster, takeCluster } from '../prepared-cluster.ts'
 import ClusterWorkspace from './ClusterWorkspace.vue'

@@ -1,5 +1,5 @@
 import { languages, resolveLanguage } from '../../../../locales/messages.ts'
-import { chooseLanguage } from '../../../../site/preferences.ts'
+import { chooseLanguage } from '../../../../site-client/preferences.ts'
 
 /** `fr.html` forces French regardless of the reader's preference. Many hosts serve it as `fr`. */
 const pageName = location.pathname.replace(/^.*\/|\.html$/g, '')

@@ -1,9 +1,9 @@
-import type { Section } from '../../site/table-of-contents.ts'
+import type { Section } from '../../site-client/table-of-contents.ts'
 import { useNav } from '@slidev/client'
 import { computed, shallowRef, watch, watchEffect } from 'vue'
-import { findSlide } from '../../site/links.ts'
-import { getPageInfo, loadTableOfContents, resolveSiteUrl } from '../../site/page-state.ts'
-import { markSeen, setPlace } from '../../site/progress.ts'
+import { findSlide } from '../../site-client/links.ts'
+import { getPageInfo, loadTableOfContents, resolveSiteUrl } from '../../site-client/page-state.ts'
+import { markSeen, setPlace } from '../../site-client/progress.ts'
 import { getFrontmatter } from '../slide/frontmatter.ts'
 
 /** The ID of the current slide's section in the reading view. */

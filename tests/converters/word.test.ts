@@ -1,10 +1,10 @@
-import type { ImportOptions } from '../../src/import/types.ts'
+import type { ImportOptions } from '../../src/converters/types.ts'
 import { readFileSync } from 'node:fs'
 import { strFromU8, strToU8 } from 'fflate'
 import { describe, expect, it, vi } from 'vitest'
+import { htmlToMarkdown } from '../../src/converters/html-to-markdown.ts'
+import { unpack } from '../../src/converters/unpack.ts'
 import { readJpegOrientation } from '../../src/images/strip-jpeg.ts'
-import { htmlToMarkdown } from '../../src/import/html-to-markdown.ts'
-import { unpack } from '../../src/import/unpack.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { createWordDocument } from '../e2e/word-document.ts'
 

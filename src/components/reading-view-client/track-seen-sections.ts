@@ -1,4 +1,4 @@
-import { markSeen } from '../../site/progress.ts'
+import { markSeen } from '../../site-client/progress.ts'
 
 const SEEN_AFTER_MS = 1000
 

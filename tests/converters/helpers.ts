@@ -4,7 +4,7 @@ import { parseSync } from '@slidev/parser'
 import { strFromU8, strToU8 } from 'fflate'
 import { compile } from '#compiler'
 import { cropImage } from '../../src/build/import/crop-image.ts'
-import { unpack } from '../../src/import/unpack.ts'
+import { unpack } from '../../src/converters/unpack.ts'
 import { createWordDocument } from '../e2e/word-document.ts'
 
 export const hasPandoc = spawnSync('pandoc', ['--version']).status === 0

@@ -1,4 +1,4 @@
-import { getPageInfo, getPageState, loadTableOfContents } from '../../site/page-state.ts'
+import { getPageInfo, getPageState, loadTableOfContents } from '../../site-client/page-state.ts'
 
 /** Precaching waits this long, so that it doesn't compete with the first slides. */
 const PRECACHE_DELAY_MS = 8000

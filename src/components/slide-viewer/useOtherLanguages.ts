@@ -2,8 +2,8 @@ import type { SlideInfo } from '@slidev/types'
 import type { ComputedRef } from 'vue'
 import { useNav } from '@slidev/client'
 import { computed, onScopeDispose, shallowRef } from 'vue'
-import { getPageState, subscribe } from '../../site/page-state.ts'
-import { getLanguageName } from '../../site/preferences.ts'
+import { getPageState, subscribe } from '../../site-client/page-state.ts'
+import { getLanguageName } from '../../site-client/preferences.ts'
 import { getDeckLanguage } from '../slide/deck-language.ts'
 
 /** A link to the current slide in another language. */

@@ -1,5 +1,5 @@
-import { subscribe } from '../../site/page-state.ts'
-import { setPlace } from '../../site/progress.ts'
+import { subscribe } from '../../site-client/page-state.ts'
+import { setPlace } from '../../site-client/progress.ts'
 import { createButton } from './create-button.ts'
 
 /** On a phone, the contents are a sheet. A bottom bar opens it, and hides while scrolling down. */

@@ -1,5 +1,5 @@
 import extension from '#extension/reading'
-import { enableOfflineCache } from '../reader/offline-cache.ts'
+import { enableOfflineCache } from '../slide-viewer/offline-cache.ts'
 import { setupGlossaryTooltips } from './glossary-tooltips.ts'
 import { lazyLoadDiagrams } from './lazy-diagrams.ts'
 import { setupLightbox } from './lightbox.ts'

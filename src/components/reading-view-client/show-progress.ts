@@ -1,8 +1,8 @@
-import type { Progress } from '../../site/progress.ts'
-import type { TableOfContents, Unit } from '../../site/table-of-contents.ts'
-import { renderIcon } from '../../site/icons.ts'
-import { getPageInfo, loadTableOfContents, resolveSiteUrl, subscribe } from '../../site/page-state.ts'
-import { getPercentDone, readProgress } from '../../site/progress.ts'
+import type { Progress } from '../../site-client/progress.ts'
+import type { TableOfContents, Unit } from '../../site-client/table-of-contents.ts'
+import { renderIcon } from '../../site-client/icons.ts'
+import { getPageInfo, loadTableOfContents, resolveSiteUrl, subscribe } from '../../site-client/page-state.ts'
+import { getPercentDone, readProgress } from '../../site-client/progress.ts'
 import { trackSeenSections } from './track-seen-sections.ts'
 
 type Messages = Record<string, string>

@@ -56,7 +56,6 @@ export default antfu(
     stylistic: false,
     ignores: [
       'dist/**',
-      'reports/**',
       'slides*.md',
       'talk/article/**',
       '.podium/**',

@@ -1,3 +1,4 @@
+import type { TestProjectInlineConfiguration } from 'vitest/config'
 import type { TestSpecification } from 'vitest/node'
 import { availableParallelism } from 'node:os'
 import process from 'node:process'
@@ -26,7 +27,9 @@ const SLOW_FILES = [
     'editor',
     'offline',
   ].map(name => `e2e/${name}`),
-  ...['live/tutorials', 'etcd/real-etcd', 'compiler/deck', 'cli/talk-compiler', 'build/chromium', 'cli/shutdown'],
+  ...['without-extension', 'tutorials', 'real-etcd', 'deck', 'every-directive', 'project-compiler', 'chromium'].map(
+    name => `${name}.integration`,
+  ),
 ]
 
 class SlowFirstSequencer extends BaseSequencer {
@@ -49,6 +52,27 @@ function getExternalizedSources(): RegExp[] {
   return process.argv.includes('run') ? [new RegExp(`${root}/${RE_NATIVE_SOURCE.source.slice(1)}`)] : []
 }
 
+/** Test files that start other programs or old releases. */
+const INTEGRATION_FILES = '{tests,packages/*/test}/**/*.integration.test.ts'
+
+function defineNodeProject(name: string, include: string, exclude: string[] = []): TestProjectInlineConfiguration {
+  return {
+    extends: true,
+    // Use micromark's production build; its development build is much slower.
+    ssr: { resolve: { conditions: ['node'] } },
+    test: {
+      name,
+      include: [include],
+      exclude: [...exclude, '**/node_modules/**'],
+      setupFiles: ['tests/seed.ts'],
+      // Reloading the sources for each file would cost a third of the CPU time.
+      isolate: false,
+      // `npm run test:full` checks each property thousands of times.
+      testTimeout: process.env.FC_RUNS === undefined ? 120_000 : 1_800_000,
+    },
+  }
+}
+
 export default defineConfig({
   plugins: [vue(), createYamlMessagesPlugin(), createMessageCatalogsPlugin()],
   test: {
@@ -61,21 +85,12 @@ export default defineConfig({
     expect: { poll: { timeout: 60_000 } },
     server: { deps: { external: getExternalizedSources() } },
     projects: [
-      {
-        extends: true,
-        // Use micromark's production build; its development build is much slower.
-        ssr: { resolve: { conditions: ['node'] } },
-        test: {
-          name: 'unit',
-          include: ['{tests,packages/*/test}/**/*.test.ts'],
-          exclude: ['tests/{components,smoke,e2e,package,full}/**', '**/recordings/**', '**/node_modules/**'],
-          setupFiles: ['tests/seed.ts'],
-          // Reloading the sources for each file would cost a third of the CPU time.
-          isolate: false,
-          // `npm run test:full` checks each property thousands of times.
-          testTimeout: process.env.FC_RUNS === undefined ? 120_000 : 1_800_000,
-        },
-      },
+      defineNodeProject('unit', '{tests,packages/*/test}/**/*.test.ts', [
+        INTEGRATION_FILES,
+        'tests/{components,smoke,e2e,package,full}/**',
+        '**/recordings/**',
+      ]),
+      defineNodeProject('integration', INTEGRATION_FILES),
       {
         extends: true,
         test: {
@@ -89,6 +104,7 @@ export default defineConfig({
         test: {
           name: 'recordings',
           include: ['{tests/kubernetes,packages/cluster/test}/recordings/**/*.test.ts'],
+          exclude: [INTEGRATION_FILES],
           isolate: false,
         },
       },

@@ -17,10 +17,11 @@ const FAST_PROJECTS = ['unit', 'components', 'recordings', 'smoke']
 
 const SUITES: Record<string, Suite> = {
   default: { projects: FAST_PROJECTS },
+  integration: { projects: ['integration'] },
   e2e: { projects: ['e2e'] },
   package: { projects: ['package'] },
   // FC_RUNS also tells the browser tests to cover their repetitive cases.
-  full: { projects: [...FAST_PROJECTS, 'e2e', 'package', 'full'], env: { FC_RUNS: '2000' } },
+  full: { projects: [...FAST_PROJECTS, 'integration', 'e2e', 'package', 'full'], env: { FC_RUNS: '2000' } },
 }
 
 await runAndReport(async () => {

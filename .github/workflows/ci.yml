@@ -10,8 +10,18 @@ permissions:
 
 jobs:
   test:
+    name: ${{ matrix.name }}
     runs-on: ubuntu-latest
     timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: Static checks, script: check }
+          - { name: Unit tests, script: test }
+          - { name: Integration tests, script: 'test:integration' }
+          - { name: Browser tests, script: 'test:e2e' }
+          - { name: Package tests, script: 'test:package' }
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
@@ -19,4 +29,4 @@ jobs:
           node-version-file: .node-version
           cache: npm
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server pandoc
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.script }}

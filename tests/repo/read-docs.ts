@@ -11,7 +11,7 @@ export const GETTING_STARTED = 'docs/guide/getting-started.md'
 /** The pages whose commands the tests run. */
 export const QUICK_STARTS: readonly string[] = ['README.md', GETTING_STARTED]
 
-/** Matches the commands that tests/e2e/docs.test.ts runs. tests/repo/docs.test.ts runs the others. */
+/** Matches the commands that tests/e2e/docs.test.ts runs. tests/repo/docs.integration.test.ts runs the others. */
 export const RE_BROWSER_COMMAND = /^(?:present|export|build|preview)\b/
 
 /** Lists the documentation pages, relative to the project root. */

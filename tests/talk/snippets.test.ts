@@ -144,7 +144,7 @@ describe('what the talk shows of a real control plane', () => {
   })
 })
 
-/** The lab's sessions are replayed in tests/kubernetes/live/lab.test.ts. */
+/** The lab's sessions are replayed in tests/kubernetes/live/lab.integration.test.ts. */
 describe('terminal sessions', () => {
   const typed = new Map<string, string>()
   for (const { mark, out } of readJsonLines<{ mark: string; out?: string }>('cluster/scale/commands.jsonl')) {

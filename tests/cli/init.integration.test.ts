@@ -63,7 +63,9 @@ it.each([
 
 const hasActionlint = spawnSync('actionlint', ['-version']).status === 0
 
-it.skipIf(!hasActionlint)('has GitHub Pages workflows that pass actionlint (needs actionlint)', () => {
-  const workflows = ['src/cli/init/template/pages.yml', '.github/workflows/pages.yml'].map(resolveProjectPath)
+it.skipIf(!hasActionlint)('has GitHub workflows that pass actionlint (needs actionlint)', () => {
+  const workflows = ['src/cli/init/template/pages.yml', '.github/workflows/pages.yml', '.github/workflows/ci.yml'].map(
+    resolveProjectPath,
+  )
   expect(spawnSync('actionlint', workflows, { encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' })
 })

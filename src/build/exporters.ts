@@ -1,4 +1,4 @@
-import type { CompiledDeck } from './deck/compile.ts'
+import type { CompiledDeck } from './deck/types.ts'
 import { basename } from 'node:path'
 import { formatCount } from './log.ts'
 import { assertCanWritePdf, backUpEditedPdf } from './pdf/creator-metadata.ts'

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import process from 'node:process'
 import ts from 'typescript'
 import { expect, expectTypeOf, it } from 'vitest'
-import { ArticleError, compile, LAYOUT_NAMES } from '#compiler'
+import { ArticleError, compile } from '#compiler'
 import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
 
 it('exports compile and defineDecks to plain Node', () => {
@@ -25,12 +25,10 @@ expectTypeOf(ArticleError).toExtend<typeof PublicApi.ArticleError>()
 
 it('ships current deck config types (update them with `npx vitest run public-api --update`)', async () => {
   const source = readFileSync(resolveProjectPath('packages/compiler/src/deck-config.ts'), 'utf8')
-  const layouts = LAYOUT_NAMES.map(name => `'${name}'`)
-  // Users' compilers can't follow imports of .ts files, so the two imported types are inlined.
+  // Users' compilers can't follow imports of .ts files, so the imported type is inlined.
   const declarations = ts
     .transpileDeclaration(source, { compilerOptions: { newLine: ts.NewLineKind.LineFeed } })
     .outputText.replace(/^import type \{ Exercise \}.*/m, 'type Exercise = any;')
-    .replace(/^import type \{ LayoutName \}.*/m, `type LayoutName = ${layouts.join(' | ')};`)
   expect(declarations).not.toMatch(/^import /m)
   await expect(`// Generated from packages/compiler/src/deck-config.ts.\n${declarations}`).toMatchFileSnapshot(
     '../../bin/config.d.ts',

@@ -1,4 +1,4 @@
-import type { Article } from './article/read-article.ts'
+import type { Article } from './article/article.ts'
 import type { SlideConfig } from './deck-config.ts'
 import type { TextLookup } from './includes/parse-include.ts'
 import { readArticle } from './article/read-article.ts'

@@ -1,24 +1,18 @@
 import type { RootContent } from 'mdast'
-import type { BaseArticle } from './adaptation/adapt-article.ts'
-import type { Article } from './article/read-article.ts'
-import type { FontLookup } from './branding.ts'
-import type { DeckEntry, Json } from './deck-config.ts'
+import type { Article } from './article/article.ts'
+import type { CompileOptions } from './compile-options.ts'
+import type { DeckEntry } from './deck-config.ts'
 import type { Diagnostic } from './diagnostics.ts'
 import type { ArticleDefaults } from './frontmatter/apply-defaults.ts'
-import type { Illustration } from './illustration-types.ts'
-import type { ImageLookup } from './images/image-lookup.ts'
-import type { RenderedDiagrams } from './images/replace-diagrams.ts'
-import type { TextLookup } from './includes/parse-include.ts'
 import type { ArticleStructure } from './sections/build-structure.ts'
-import type { TransformContext } from './slide-transforms.ts'
 import type { Slide } from './slide.ts'
 import type { DeckContext } from './slides/create-slide.ts'
-import type { SlideLookup } from './slides/custom-slides.ts'
 import type { LinkTargets } from './slides/link-targets.ts'
-import type { LinkLookup } from './slides/resolve-links.ts'
+import type { TransformContext } from './transform-context.ts'
 import { adaptArticle, adaptIllustrations } from './adaptation/adapt-article.ts'
+import { locateLine } from './article/article.ts'
 import { normalizeArticle } from './article/normalize-article.ts'
-import { locateLine, readArticle } from './article/read-article.ts'
+import { readArticle } from './article/read-article.ts'
 import { mergeBranding, resolveBranding } from './branding.ts'
 import { checkSlideOptions } from './check-slide-options.ts'
 import { ArticleError } from './diagnostics.ts'
@@ -44,40 +38,6 @@ import { isMarked, isMostlyProse } from './slides/select-text.ts'
 import { skipBoilerplate } from './slides/skip-boilerplate.ts'
 import { getSlideTimings, getTotalMinutes } from './slides/timing.ts'
 import { findUnmatchedEntries } from './slides/unmatched-config.ts'
-
-export interface CompileOptions {
-  /** The article's name in diagnostics and in each slide's `source`. */
-  file: string
-  /** Fallback language code. The deck config and the frontmatter take precedence. */
-  language?: string
-  deckConfig?: DeckEntry
-  /** The result of `readArticle` with these options, if the caller has it. It can be compiled only once. */
-  parsed?: Article
-  /** The article that `extends:` names. Pass its config as `deckConfig`. */
-  base?: BaseArticle
-  /** Slidev headmatter that overrides the compiler's defaults. */
-  headmatter?: { [key: string]: Json }
-  /** By slide key of the deck config. */
-  illustrations?: ReadonlyMap<string, Illustration>
-  /** Resolves local images. Without it, images are replaced by their alt text. */
-  findImage?: ImageLookup
-  /** Resolves a custom font file. Without it, only system fonts are available. */
-  findFont?: FontLookup
-  /** Loads included files. Without it, nothing is included. */
-  findText?: TextLookup
-  /** Loads hand-written slides. Without it, none are inserted. */
-  findSlide?: SlideLookup
-  /** Resolves links to other lessons of a course. Without it, only their text is kept. */
-  findLink?: LinkLookup
-  /** What the front matter leaves out. The first that has a value wins. */
-  defaults?: readonly ArticleDefaults[]
-  /** Rendered Mermaid diagrams. Without them, the source is shown as code. */
-  diagrams?: RenderedDiagrams
-  /** Keeps only the slides marked `short`. */
-  short?: boolean
-  /** Target duration. Slides that don't fit are moved to the notes. */
-  minutes?: number
-}
 
 /** A compiled deck. */
 export interface Deck {
@@ -162,7 +122,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const { article, structure, extents } = prepareSections(adapted, language, hooks, options.defaults)
   const draftSlides = createSlides(structure, { article, language, deckConfig, illustrations, hiddenLines: extents })
   const hidden: Deck['hidden'] = []
-  const context: TransformContext = { article, structure, language, options, extents, hidden }
+  const context: TransformContext = { article, report: article.report, structure, language, options, extents, hidden }
   const transformed = SLIDE_TRANSFORMS.reduce((current, transform) => transform(current, context), draftSlides)
   const slides = hooks.finishSlides?.(transformed) ?? transformed
 

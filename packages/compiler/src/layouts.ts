@@ -1,4 +1,5 @@
 import type { RootContent } from 'mdast'
+import type { LayoutName } from './deck-config.ts'
 import type { LayoutDefinition, LayoutRole, SlideContent, TextBox } from './layouts/definition.ts'
 import type { TypeScale } from './measure/geometry.ts'
 import type { Slide } from './slide.ts'
@@ -42,7 +43,7 @@ export function getColumnBox({ height }: { height: number }): TextBox {
 }
 
 /** Every layout, in the order in which they are tried. Each needs a Vue component of the same name. */
-export const LAYOUTS = {
+export const LAYOUTS: Record<LayoutName, LayoutDefinition> = {
   'cover': defineLayout({
     role: 'cover',
     fit: 'text',
@@ -188,8 +189,6 @@ export const LAYOUTS = {
     getTextBox: () => ({ width: columns.full, height: Infinity, type: NOTE_TYPE }),
   }),
 }
-
-export type LayoutName = keyof typeof LAYOUTS
 
 export const LAYOUT_NAMES = Object.keys(LAYOUTS) as LayoutName[]
 

@@ -1,7 +1,7 @@
 import type { BlockContent, DefinitionContent, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Position } from 'unist'
 import type { Json, LayoutName, SlideConfig } from './deck-config.ts'
-import type { PositionedDirective } from './directives/parse-directive.ts'
+import type { PositionedDirective } from './directives/types.ts'
 
 declare module 'mdast' {
   interface Data {

@@ -1,4 +1,4 @@
-import type { CompileOptions } from '../src/compile.ts'
+import type { CompileOptions } from '../src/compile-options.ts'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'

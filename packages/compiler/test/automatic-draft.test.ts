@@ -1,4 +1,5 @@
-import type { CompileOptions, Deck } from '../src/compile.ts'
+import type { CompileOptions } from '../src/compile-options.ts'
+import type { Deck } from '../src/compile.ts'
 import type { Slide } from '../src/slide.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'

@@ -1,4 +1,4 @@
-import type { CompileOptions } from '../src/compile.ts'
+import type { CompileOptions } from '../src/compile-options.ts'
 import { describe, expect, it, vi } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/markdown/nodes.ts'

@@ -1,5 +1,5 @@
 import type { LinkTargets } from '#compiler'
-import type { ArticleOptions, CompiledDeck } from '../deck/compile.ts'
+import type { ArticleOptions, CompiledDeck } from '../deck/types.ts'
 import type { Problem } from '../format-problems.ts'
 import type { CourseIndex, SiteLesson } from '../site/site.ts'
 import type { CompiledIndex } from './course-index.ts'

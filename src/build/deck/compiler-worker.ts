@@ -1,4 +1,4 @@
-import type { CompiledDeck } from './compile.ts'
+import type { CompiledDeck } from './types.ts'
 import type { CompileJob, CompileResponse } from './warm-compiler.ts'
 import { parentPort } from 'node:worker_threads'
 import { UserError } from '../../errors.ts'

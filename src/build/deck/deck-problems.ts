@@ -1,10 +1,42 @@
-import type { Diagnostic, DiagnosticCode } from '#compiler'
+import type { Deck, Diagnostic, DiagnosticCode } from '#compiler'
 import type { Problem } from '../format-problems.ts'
+import type { DeckSources } from './load-deck-sources.ts'
+import type { ArticleOptions } from './types.ts'
+import { basename } from 'node:path'
+import { hasCitations, OUTLINE_SUFFIX } from '#compiler/outline'
 import { compareLocations, parseProblem } from '../format-problems.ts'
+import { getMissingLanguageWarnings } from './missing-language-warnings.ts'
 import { locateInDocument } from './read-source.ts'
 
 /** A file's name in messages and its Markdown, by its name in the compiler. */
 export type CompiledFiles = ReadonlyMap<string, { name: string; text: string }>
+
+/** Every talk has these notices, so only `podium check` prints them. */
+const REVIEW_CODES: readonly DiagnosticCode[] = ['author-addition', 'figure-unused', 'passage-not-covered']
+
+/** Lists the problems of a deck's sources, of its assets and of the compiler. */
+export function collectProblems(
+  { article, source, sourceWarnings, outline, extended, cited }: DeckSources,
+  deck: Deck,
+  assetWarnings: Problem[],
+  { check, warnIfNoLanguage }: ArticleOptions,
+): Problem[] {
+  const names = new Map([[basename(article), { name: article, text: source }]])
+  if (cited) names.set(cited.article, { name: cited.article, text: cited.text })
+  if (extended) names.set(extended.base.file, { name: extended.name, text: extended.base.source })
+  const languageWarnings = deck.isLanguageGuessed && warnIfNoLanguage ? getMissingLanguageWarnings(article, source) : []
+  const nameHint = `${article}:1: this is read as an article. For an outline, end its name with ${OUTLINE_SUFFIX}`
+  const notices = deck.notices.filter(({ code }) => check || !REVIEW_CODES.includes(code))
+  return [
+    ...parseProblems('warning', 'import', sourceWarnings),
+    ...parseProblems('notice', 'import', cited?.sourceWarnings ?? []),
+    ...parseProblems('notice', 'outline-name', !outline && hasCitations(source) ? [nameHint] : []),
+    ...parseProblems('warning', 'language-missing', [...languageWarnings, ...(extended?.warnings ?? [])]),
+    ...assetWarnings,
+    ...toProblems('warning', deck.warnings, names),
+    ...toProblems('notice', notices, names),
+  ]
+}
 
 /** Converts the compiler's diagnostics, so that they use the paths from the command line. */
 export function toProblems(severity: Problem['severity'], diagnostics: Diagnostic[], files: CompiledFiles): Problem[] {

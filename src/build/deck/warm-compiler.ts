@@ -1,5 +1,5 @@
 import type { SerializedError } from '../format-error.ts'
-import type { ArticleOptions, CompiledDeck } from './compile.ts'
+import type { ArticleOptions, CompiledDeck } from './types.ts'
 import { Worker } from 'node:worker_threads'
 import { resolveProjectPath } from '../../paths.ts'
 import { deserializeError } from '../format-error.ts'

@@ -1,5 +1,5 @@
-import type { CompiledDeck } from './compile.ts'
 import type { ArticleSource, Project } from './project-config.ts'
+import type { CompiledDeck } from './types.ts'
 import { tmpdir } from 'node:os'
 import { basename, dirname, extname, join } from 'node:path'
 import { UserError } from '../../errors.ts'

@@ -1,4 +1,4 @@
-import type { CompiledDeck } from '../../build/deck/compile.ts'
+import type { CompiledDeck } from '../../build/deck/types.ts'
 import type { CourseIndex, SiteDeck } from '../../build/site/site.ts'
 import { relative, resolve } from 'node:path'
 import process from 'node:process'

@@ -1,5 +1,5 @@
 import type { CompiledCourse } from '../../build/course/compile-course.ts'
-import type { ArticleOptions, CompiledDeck } from '../../build/deck/compile.ts'
+import type { ArticleOptions, CompiledDeck } from '../../build/deck/types.ts'
 import type { Problem } from '../../build/format-problems.ts'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-import type { ArticleOptions, CompiledDeck } from '../../build/deck/compile.ts'
+import type { ArticleOptions, CompiledDeck } from '../../build/deck/types.ts'
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path'

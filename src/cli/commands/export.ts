@@ -1,4 +1,4 @@
-import type { CompiledDeck } from '../../build/deck/compile.ts'
+import type { CompiledDeck } from '../../build/deck/types.ts'
 import type { Exporter, ExportFormat, FormatFlag } from '../../build/exporters.ts'
 import { basename, extname, join } from 'node:path'
 import { getSiblingPath, withDecks } from '../../build/deck/with-decks.ts'

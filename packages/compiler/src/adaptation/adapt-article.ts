@@ -3,7 +3,7 @@
  * are resolved, exactly as in an ordinary article. Only then are their sections joined.
  */
 import type { Nodes, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 import type { DeckEntry } from '../deck-config.ts'
 import type { Illustration } from '../illustration-types.ts'
 import type { Slide } from '../slide.ts'
@@ -263,7 +263,8 @@ export function adaptIllustrations(
 }
 
 /** Gives each inserted slide the time at which the previous slide ends, so that the footer's timeline has no gap. */
-export function inheritClocks(slides: Slide[], { file, locateLine }: Article): Slide[] {
+export function inheritClocks(slides: Slide[], { article }: { article: Article }): Slide[] {
+  const { file, locateLine } = article
   if (!locateLine) return slides
   let clock: string | undefined
   return slides.map(slide => {

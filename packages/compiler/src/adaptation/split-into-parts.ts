@@ -1,9 +1,9 @@
 /** Cuts a normalized article at its headings, and joins parts of several articles into one. */
 import type { Heading, Nodes, RootContent } from 'mdast'
 import type { Point } from 'unist'
-import type { Article, SourceLocation } from '../article/read-article.ts'
+import type { Article, SourceLocation } from '../article/article.ts'
 import type { Reporter } from '../diagnostics.ts'
-import type { PositionedDirective } from '../directives/parse-directive.ts'
+import type { PositionedDirective } from '../directives/types.ts'
 
 /** A heading and everything up to the next one. */
 export interface Part {

@@ -1,5 +1,5 @@
 import type { BlockContent, DefinitionContent, Html, Nodes, Paragraph, Parents, RootContent } from 'mdast'
-import type { Article } from './read-article.ts'
+import type { Article } from './article.ts'
 import { ArticleError } from '../diagnostics.ts'
 import { restoreEmbeddedImages } from '../images/embedded-images.ts'
 import { getStartLine, setPosition } from '../markdown/nodes.ts'

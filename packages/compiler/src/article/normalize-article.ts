@@ -1,7 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { ImageLookup } from '../images/image-lookup.ts'
 import type { RenderedDiagrams } from '../images/replace-diagrams.ts'
-import type { Article } from './read-article.ts'
+import type { Article } from './article.ts'
 import { resolveCitations } from '../citations/resolve-citations.ts'
 import { extractDirectives } from '../directives/extract-directives.ts'
 import { finalizeDirectives } from '../directives/finalize-directives.ts'

@@ -1,12 +1,12 @@
-import type { Nodes as Node, Root, RootContent } from 'mdast'
+import type { Nodes as Node, Root } from 'mdast'
 import type { Citations } from '../citations/citations.ts'
 import type { DeckEntry } from '../deck-config.ts'
 import type { Reporter } from '../diagnostics.ts'
 import type { HasSlideConfig } from '../dialects/rewrite-lines.ts'
-import type { PositionedDirective } from '../directives/parse-directive.ts'
 import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
 import type { TextLookup } from '../includes/parse-include.ts'
 import type { ExtractedFormulas, SourceFormula } from '../math/extract-formulas.ts'
+import type { Article } from './article.ts'
 import { createCitations } from '../citations/citations.ts'
 import { unwrapIndentedFences } from '../code/fences-in-html.ts'
 import { createCodeLookup } from '../code/find-code-regions.ts'
@@ -37,45 +37,6 @@ import { createNoteNode, insertNoteNodes } from '../speaker-notes/note-nodes.ts'
 import { decodeText } from './decode-text.ts'
 import { markSolutions } from './mark-solutions.ts'
 import { findUnsupportedMarkup } from './unsupported-markup.ts'
-
-/** A parsed article: its frontmatter, and its Markdown as a syntax tree with the line numbers preserved. */
-export interface Article {
-  /** The file name as the caller gave it. Used in diagnostics and in each slide's `source`. */
-  file: string
-  meta: ArticleMeta
-  tree: Root
-  /** The Markdown that was parsed, without formulas and template tags. */
-  text: string
-  /** The line on which the Markdown starts in the file. */
-  bodyLine: number
-  /** Number of lines of the file. */
-  lines: number
-  report: Reporter
-  /** The formulas that placeholders in the Markdown refer to. */
-  formulas: SourceFormula[]
-  /** Undefined without a bibliography. */
-  citations?: Citations
-  /** The data URLs that names in raw HTML refer to. */
-  embeddedImages: string[]
-  /** The `slide:` directives that apply to sections, in source order. */
-  directives: PositionedDirective[]
-  /** The `slide: this` directives. `line` is that of the content on the targeted slide. */
-  slideDirectives: PositionedDirective[]
-  /** Speaker notes and answers, with their source positions. They are never part of `tree`. */
-  speakerNotes: RootContent[]
-  /** Set if the article was joined from several files, which renumbers its lines. */
-  locateLine?: (line: number) => SourceLocation
-}
-
-export interface SourceLocation {
-  file: string
-  line: number
-}
-
-/** Returns the file and line that a line of an article comes from. */
-export function locateLine(article: Article, line: number): SourceLocation {
-  return article.locateLine?.(line) ?? { file: article.file, line }
-}
 
 /** Size limit for the text, without embedded images: parsing slows down beyond it. */
 export const MAX_ARTICLE_BYTES = 1_000_000

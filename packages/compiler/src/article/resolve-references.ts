@@ -1,5 +1,5 @@
 import type { FootnoteDefinition, Nodes, RootContent } from 'mdast'
-import type { Article } from './read-article.ts'
+import type { Article } from './article.ts'
 import { definitions } from 'mdast-util-definitions'
 import { createText } from '../markdown/nodes.ts'
 

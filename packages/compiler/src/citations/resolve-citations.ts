@@ -1,5 +1,5 @@
 import type { Heading, List, Nodes, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 import type { CslItem } from './bibliography.ts'
 import { findFootnoteReferences } from '../article/resolve-references.ts'
 import { formatLabel } from '../generated-labels.ts'

@@ -1,7 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
-import type { PositionedDirective } from './parse-directive.ts'
+import type { PositionedDirective } from './types.ts'
 import { formatLabel } from '../generated-labels.ts'
 import { createText } from '../markdown/nodes.ts'
 import { toNoteBlock } from '../slides/normalize-blocks.ts'

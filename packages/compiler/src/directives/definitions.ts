@@ -1,4 +1,4 @@
-import type { Directive } from './parse-directive.ts'
+import type { Directive } from './types.ts'
 import type { ValueParser } from './value-parsers.ts'
 import { SELECTABLE_LAYOUTS } from '../layouts.ts'
 import {

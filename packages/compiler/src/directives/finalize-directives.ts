@@ -1,6 +1,6 @@
 import type { Nodes, Paragraph, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
-import type { PositionedDirective } from './parse-directive.ts'
+import type { Article } from '../article/article.ts'
+import type { PositionedDirective } from './types.ts'
 import { findLinks, isLeadIn } from '../markdown/blocks.ts'
 import { getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { flattenInline } from '../prose/split-sentences.ts'

@@ -1,5 +1,5 @@
 import type { RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 
 /**
  * Whether `slide: end` is between two blocks. The second one then belongs to the closing slide, and a generated heading

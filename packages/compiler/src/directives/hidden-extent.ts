@@ -3,11 +3,11 @@
  * the directive hides everything that such a slide could have held. `hide only` hides just the current slide.
  */
 import type { RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
-import type { PositionedDirective } from './parse-directive.ts'
-import { locateLine } from '../article/read-article.ts'
+import type { PositionedDirective } from './types.ts'
+import { locateLine } from '../article/article.ts'
 import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 import { getEndLine, getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { hasKeySentences, isProse } from '../prose/excerpts.ts'

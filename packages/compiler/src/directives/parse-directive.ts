@@ -1,48 +1,6 @@
-import type { RootContent } from 'mdast'
-import type { SlideConfig } from '../deck-config.ts'
+import type { Directive } from './types.ts'
 import { closestMatch } from 'leven'
 import { DIRECTIVE_ALIASES, DIRECTIVES } from './definitions.ts'
-
-/** The content of one directive comment, such as `<!-- slide: minutes 2, short -->`. */
-export interface Directive {
-  /** Set by `this`: targets only the nth slide that shows the following content, 1-based. */
-  nthSlide?: number
-  /** Starts a new slide. */
-  break?: true
-  /** What follows belongs to the closing slide. */
-  end?: true
-  /** What follows appears on a click. */
-  pause?: true
-  /** Shows the next sentence on the slide. */
-  key?: true
-  /** Excludes the section from all output. */
-  hide?: true
-  /** Set by `hide only`: with `this`, hides one slide and none of the text around it. */
-  isExact?: true
-  /** What follows, up to the next directive or heading, is for the presenter only. */
-  skip?: true
-  /** What follows, up to the next directive or heading, is left off the slides but stays in the reading view. */
-  text?: true
-  /** Merges the next section into the same slide. */
-  together?: true
-  title?: string
-  question?: string
-  /** The file of a hand-written slide to insert. */
-  file?: string
-  /** With `extends:`, the ID of the section that this one follows. */
-  after?: string
-  /** Speaker notes from a `note:` comment. */
-  notes?: RootContent[]
-  /** The same options as in deck.config.ts. */
-  config: SlideConfig
-}
-
-export interface PositionedDirective extends Directive {
-  /** Line of the file. */
-  line: number
-  /** Offset in the article's Markdown, comparable with block positions. */
-  offset: number
-}
 
 /** Each problem includes a suggested fix. */
 export interface ParsedDirective {

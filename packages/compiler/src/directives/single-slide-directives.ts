@@ -1,9 +1,9 @@
 /** `slide: this` directives, which target one slide and leave the rest of the deck unchanged. */
 import type { Reporter } from '../diagnostics.ts'
-import type { FitContext } from '../fit/context.ts'
 import type { Slide } from '../slide.ts'
+import type { TransformContext } from '../transform-context.ts'
 import type { HiddenExtent } from './hidden-extent.ts'
-import type { PositionedDirective } from './parse-directive.ts'
+import type { PositionedDirective } from './types.ts'
 import { convertSlideToNotes } from '../fit/trim-to-duration.ts'
 import { getRole } from '../layouts.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
@@ -28,9 +28,8 @@ function findTargetSlide(slides: Slide[], { line, nthSlide = 1 }: PositionedDire
 }
 
 /** Applies `slide: this, together`. Warns if the two slides don't fit on one. */
-export function mergeWithNextSlide(slides: Slide[], directives: PositionedDirective[], context: FitContext): Slide[] {
-  const { report } = context
-  return directives
+export function mergeWithNextSlide(slides: Slide[], { article, language, report }: TransformContext): Slide[] {
+  return article.slideDirectives
     .filter(({ together }) => together)
     .reduce((all, directive) => {
       const { line } = directive
@@ -42,7 +41,7 @@ export function mergeWithNextSlide(slides: Slide[], directives: PositionedDirect
       }
       const merged =
         [slide, next].every(({ slots }) => slots.every(({ markup }) => !markup)) &&
-        mergeSlides([slide, next], line, context)
+        mergeSlides([slide, next], line, { language, report })
       if (!merged) {
         report.warn(
           line,

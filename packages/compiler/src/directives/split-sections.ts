@@ -1,7 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
 import type { Section, SectionOptions } from '../sections/section.ts'
-import type { PositionedDirective } from './parse-directive.ts'
+import type { PositionedDirective } from './types.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
 import { createParagraph } from '../slide.ts'

@@ -1,6 +1,6 @@
 import type { Code, Heading, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
-import type { PositionedDirective } from '../directives/parse-directive.ts'
+import type { Article } from '../article/article.ts'
+import type { PositionedDirective } from '../directives/types.ts'
 import type { Exercise } from './schema.ts'
 import GithubSlugger from 'github-slugger'
 import { hasEndBetween } from '../directives/has-end-between.ts'

@@ -12,7 +12,8 @@ function arrangeOrFit(slide: Slide, context: FitContext): Slide | Slide[] {
 }
 
 /** Gives fitted slides their final layouts, and reports the requests that their content didn't suit. */
-export function applyLayouts(fitted: Slide[], context: FitContext): Slide[] {
+export function applyLayouts(fitted: Slide[], { language, report }: FitContext): Slide[] {
+  const context = { language, report }
   const slides = fitted
     .flatMap(slide => (slide.isArranged ? reuseFit('arrange', arrangeOrFit, slide, context) : slide))
     .map(addFrameProps)

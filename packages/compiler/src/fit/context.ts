@@ -1,6 +1,6 @@
 import type { Reporter } from '../diagnostics.ts'
 import type { HiddenExtent } from '../directives/hidden-extent.ts'
-import type { PositionedDirective } from '../directives/parse-directive.ts'
+import type { PositionedDirective } from '../directives/types.ts'
 import type { Slide } from '../slide.ts'
 
 /** Deck-wide inputs for fitting a slide. */

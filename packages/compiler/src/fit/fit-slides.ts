@@ -1,4 +1,5 @@
 import type { Slide } from '../slide.ts'
+import type { TransformContext } from '../transform-context.ts'
 import type { FitContext } from './context.ts'
 import { createReporter } from '../diagnostics.ts'
 import {
@@ -29,7 +30,12 @@ function fitAsParts(slide: Slide, context: FitContext): Slide[] {
 }
 
 /** Fits every slide and numbers the parts of one that is split. */
-export function fitSlides(input: Slide[], context: FitContext): Slide[] {
+export function fitSlides(
+  input: Slide[],
+  { article, language, report, options, extents, hidden }: TransformContext,
+): Slide[] {
+  const { slideDirectives } = article
+  const context: FitContext = { language, report, minutes: options.minutes, slideDirectives, extents, hidden }
   const slides = disambiguateTitles(
     input.map((slide): Slide => ({
       ...reuseFit('caption', shortenCaption, slide, context),
@@ -37,7 +43,6 @@ export function fitSlides(input: Slide[], context: FitContext): Slide[] {
     })),
     (slide, title) => countTitleLines({ ...slide, title }) <= titleType.maxLines,
   )
-  const { language, slideDirectives = [], extents = [] } = context
   const fitted = attachSlideDirectives(
     slides.flatMap(slide =>
       reuseFit('fit', fitAsParts, slide, context).map((part, i, [first]) => ({

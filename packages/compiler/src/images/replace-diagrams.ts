@@ -1,5 +1,5 @@
 import type { Code, Image, Nodes, Paragraph, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 import { getStartLine } from '../markdown/nodes.ts'
 
 /** A rendered diagram, or one part of it. */

@@ -1,5 +1,5 @@
 import type { Heading, Image, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 import type { ImageBlock } from '../markdown/blocks.ts'
 import type { FoundImage, ImageLookup } from './image-lookup.ts'
 import { LOCAL_PATH } from '../dialects/local-images.ts'

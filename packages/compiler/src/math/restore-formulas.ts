@@ -1,5 +1,5 @@
 import type { Literal, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 import type { SourceFormula } from './extract-formulas.ts'
 import type { Macros, RenderedFormula } from './render-formula.ts'
 import { createText, getStartLine, mergeTextNodes } from '../markdown/nodes.ts'

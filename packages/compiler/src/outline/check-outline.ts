@@ -1,5 +1,5 @@
 import type { RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 import type { Slide } from '../slide.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { OutlineComment } from './read-outline.ts'

@@ -1,5 +1,5 @@
 import type { RootContent } from 'mdast'
-import type { CompileOptions } from '../compile.ts'
+import type { CompileOptions } from '../compile-options.ts'
 import type { Diagnostic } from '../diagnostics.ts'
 import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
 import type { ImageLookup } from '../images/image-lookup.ts'

@@ -1,5 +1,5 @@
 import type { RootContent } from 'mdast'
-import type { CompileOptions } from '../compile.ts'
+import type { CompileOptions } from '../compile-options.ts'
 import type { Slide } from '../slide.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import { stringify } from 'yaml'

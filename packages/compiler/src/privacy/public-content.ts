@@ -1,5 +1,5 @@
 import type { Nodes, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 import type { Slide } from '../slide.ts'
 import { getEndLine, getStartLine } from '../markdown/nodes.ts'
 

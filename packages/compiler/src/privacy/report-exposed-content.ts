@@ -1,6 +1,6 @@
 /** Warns about public content that looks private. No message quotes it. */
 import type { Nodes, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 import { getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { privateTitles } from '../word-lists/privacy.ts'
 import { buildWordPattern } from '../word-lists/word-pattern.ts'

@@ -1,7 +1,7 @@
 /** Applies `slide: hide` and `slide: skip` to parsed blocks, before anything derives quizzes or slides from them. */
 import type { Nodes, RootContent } from 'mdast'
 import type { Reporter } from '../diagnostics.ts'
-import type { PositionedDirective } from '../directives/parse-directive.ts'
+import type { PositionedDirective } from '../directives/types.ts'
 import { findFootnoteReferences } from '../article/resolve-references.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { findDefinitions, removeOrphanedFootnotes } from './remove-orphaned-footnotes.ts'

@@ -1,6 +1,6 @@
 import type { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
-import type { PositionedDirective } from '../directives/parse-directive.ts'
+import type { Article } from '../article/article.ts'
+import type { PositionedDirective } from '../directives/types.ts'
 import { hasEndBetween } from '../directives/has-end-between.ts'
 import { isLabel } from '../markdown/blocks.ts'
 import { createText, getStartLine, toPlainText } from '../markdown/nodes.ts'

@@ -1,9 +1,9 @@
 import type { Heading, PhrasingContent, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
-import type { PositionedDirective } from '../directives/parse-directive.ts'
+import type { Article } from '../article/article.ts'
+import type { PositionedDirective } from '../directives/types.ts'
 import type { Section, SectionOptions } from './section.ts'
 import GithubSlugger from 'github-slugger'
-import { locateLine } from '../article/read-article.ts'
+import { locateLine } from '../article/article.ts'
 import {
   findDirectiveTitle,
   markIfSkipped,

@@ -1,6 +1,6 @@
 import type { PhrasingContent, RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
-import type { PositionedDirective } from '../directives/parse-directive.ts'
+import type { PositionedDirective } from '../directives/types.ts'
 
 /** What directives set for one or more slides. */
 export interface SectionOptions {

@@ -1,5 +1,5 @@
 import type { PhrasingContent, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 import type { DeckEntry, Json, SlideConfig } from '../deck-config.ts'
 import type { Illustration } from '../illustration-types.ts'
 import type { ArticleStructure } from '../sections/build-structure.ts'

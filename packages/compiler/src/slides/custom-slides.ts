@@ -1,18 +1,12 @@
-import type { Article } from '../article/read-article.ts'
 import type { Slide } from '../slide.ts'
+import type { TransformContext } from '../transform-context.ts'
 import { getRole } from '../layouts.ts'
 
-/** Loads hand-written slides. Returns their paths relative to the deck, or a problem with the file. */
-export type SlideLookup = (path: string) => { slides: { src: string; title?: string }[] } | { problem: string }
-
 /** Inserts hand-written Slidev slides after the slide that has the `slide: file` directive. */
-export function insertCustomSlides(
-  slides: Slide[],
-  { directives, report }: Article,
-  find: SlideLookup | undefined,
-): Slide[] {
-  return directives.reduce((all, { file, line }) => {
-    const found = file === undefined ? undefined : find?.(file)
+export function insertCustomSlides(slides: Slide[], { article, report, options }: TransformContext): Slide[] {
+  if (options.short) return slides
+  return article.directives.reduce((all, { file, line }) => {
+    const found = file === undefined ? undefined : options.findSlide?.(file)
     if (file === undefined || !found) return all
     if ('problem' in found) {
       report.warn(line, `slide: file ${file} ${found.problem}`, 'custom-slide')

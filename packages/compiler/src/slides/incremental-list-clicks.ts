@@ -1,11 +1,11 @@
 import type { List } from 'mdast'
-import type { Article } from '../article/read-article.ts'
 import type { Slide } from '../slide.ts'
+import type { TransformContext } from '../transform-context.ts'
 import { getSlideBlocks } from '../fit/merge-slides.ts'
 import { LAYOUTS } from '../layouts.ts'
 
 /** Sets the click count of slides with an incremental list. Warns about `slide: incremental` without a list. */
-export function addItemClicks(slides: Slide[], { meta, report }: Pick<Article, 'meta' | 'report'>): Slide[] {
+export function addItemClicks(slides: Slide[], { article: { meta }, report }: TransformContext): Slide[] {
   // An illustration beside a list has its own clicks.
   const countItems = ({ layout, body, slots }: Slide) =>
     LAYOUTS[layout].hasList && !slots.some(({ markup }) => markup)

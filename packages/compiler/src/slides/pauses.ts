@@ -1,6 +1,6 @@
 /** Reveals the content after `slide: pause`, or a solution, on a click. */
 import type { RootContent } from 'mdast'
-import type { PositionedDirective } from '../directives/parse-directive.ts'
+import type { PositionedDirective } from '../directives/types.ts'
 import type { Slide } from '../slide.ts'
 import { mergeAfterPause } from '../fit/merge-slides.ts'
 import { isNotesOnly } from '../markdown/blocks.ts'
@@ -60,7 +60,9 @@ export function buildSlidesWithPauses(
 }
 
 /** Lists the indexes of the body blocks at which a click starts, for the layout. */
-export function addBlockClicks(slide: Slide): Slide {
-  const blockClicks = slide.body.flatMap(({ data }, index) => (data?.startsClick ? [index] : []))
-  return blockClicks.length > 0 ? { ...slide, props: { ...slide.props, blockClicks } } : slide
+export function addBlockClicks(slides: Slide[]): Slide[] {
+  return slides.map(slide => {
+    const blockClicks = slide.body.flatMap(({ data }, index) => (data?.startsClick ? [index] : []))
+    return blockClicks.length > 0 ? { ...slide, props: { ...slide.props, blockClicks } } : slide
+  })
 }

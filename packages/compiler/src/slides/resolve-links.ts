@@ -1,25 +1,20 @@
 import type { Nodes, PhrasingContent, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 import type { Slide } from '../slide.ts'
+import type { TransformContext } from '../transform-context.ts'
 import { decodeUrl } from '../article/decode-url.ts'
 import { getStartLine } from '../markdown/nodes.ts'
+import { createAnchorResolver } from './route-aliases.ts'
 
 const RE_WEB = /^(?:https?:\/\/|mailto:|tel:)/i
 const RE_ANY_SCHEME = /^[a-z][a-z0-9+.-]*:/i
-
-/** Resolves a link to another lesson. Returns undefined if it isn't one, and no `href` if its heading is missing. */
-export type LinkLookup = (url: string) => { href?: string } | undefined
 
 /**
  * Points `#anchor` links at their slide and keeps links to lessons and the web. Any other link (a dead anchor, a relative file, a script)
  * is replaced by its text, with a warning.
  */
-export function resolveLinks(
-  slides: Slide[],
-  resolveAnchor: (anchor: string) => string | undefined,
-  article: Article,
-  findLink?: LinkLookup,
-): Slide[] {
+export function resolveLinks(slides: Slide[], { article, structure, options }: TransformContext): Slide[] {
+  const resolveAnchor = createAnchorResolver(slides, structure)
   const broken: Record<'to a missing heading' | 'outside the deck', BrokenLink[]> = {
     'to a missing heading': [],
     'outside the deck': [],
@@ -30,7 +25,7 @@ export function resolveLinks(
     if (node.type !== 'link') return [{ ...node, children } as Nodes]
     // An HTML anchor is parsed as a link without a URL.
     if (node.url === '') return children
-    const lesson = findLink?.(node.url)
+    const lesson = options.findLink?.(node.url)
     const url = lesson ? lesson.href : resolveUrl(node.url, resolveAnchor)
     if (url) return [{ ...node, url, children } as Nodes]
     broken[lesson || node.url.startsWith('#') ? 'to a missing heading' : 'outside the deck'].push({

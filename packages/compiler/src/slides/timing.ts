@@ -1,4 +1,5 @@
 import type { Slide } from '../slide.ts'
+import type { TransformContext } from '../transform-context.ts'
 import { getRole, LAYOUTS } from '../layouts.ts'
 
 /**
@@ -42,8 +43,9 @@ function roundToHalf(minutes: number): number {
   return Math.round(minutes * 2) / 2
 }
 
-/** Keeps the slides marked `short`, their section slides, the cover and the closing slide. */
-export function selectShortVersion(slides: Slide[]): Slide[] {
+/** With `short`, keeps the slides marked so, their section slides, the cover and the closing slide. */
+export function selectShortVersion(slides: Slide[], { options }: TransformContext): Slide[] {
+  if (!options.short) return slides
   const isKept = (slide: Slide): boolean =>
     slide.config.short === true || getRole(slide) === 'cover' || getRole(slide) === 'ending'
   const isNeeded = (slide: Slide, i: number): boolean => {

@@ -1,6 +1,5 @@
-import type { Article } from '../article/read-article.ts'
-import type { ImageLookup } from '../images/image-lookup.ts'
 import type { Slide } from '../slide.ts'
+import type { TransformContext } from '../transform-context.ts'
 import { getRole } from '../layouts.ts'
 import { arrangeCover } from './cover.ts'
 import { arrangeDivider, listSections } from './dividers.ts'
@@ -10,7 +9,7 @@ import { arrangeClosing } from './ending.ts'
  * Sizes the cover, the dividers and the closing slide, except those with an illustration. They name other slides, so the
  * deck must be final.
  */
-export function arrangeTitleSlides(slides: Slide[], article: Article, findImage?: ImageLookup): Slide[] {
+export function arrangeTitleSlides(slides: Slide[], { article, options: { findImage } }: TransformContext): Slide[] {
   const end = slides.findIndex(slide => getRole(slide) === 'ending')
   // The appendix has its own numbers, and isn't on the agenda.
   const [talk, appendix] = end < 0 ? [slides, []] : [slides.slice(0, end + 1), slides.slice(end + 1)]

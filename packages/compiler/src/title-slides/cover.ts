@@ -1,5 +1,5 @@
 /** Chooses the cover's variant and font sizes. The lengths, in px, are those of title-slides.css. */
-import type { Article } from '../article/read-article.ts'
+import type { Article } from '../article/article.ts'
 import type { ImageLookup } from '../images/image-lookup.ts'
 import type { Slide } from '../slide.ts'
 import type { SectionList } from './dividers.ts'

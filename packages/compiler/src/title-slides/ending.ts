@@ -1,8 +1,8 @@
 /** The last slide: the takeaways, or a closing title. The lengths, in px, are those of title-slides.css. */
 import type { List, Paragraph, RootContent } from 'mdast'
-import type { Article } from '../article/read-article.ts'
-import type { TransformContext } from '../slide-transforms.ts'
+import type { Article } from '../article/article.ts'
 import type { Slide } from '../slide.ts'
+import type { TransformContext } from '../transform-context.ts'
 import { arrangeSlide } from '../fit/arrange-slide.ts'
 import { isOptionalSection } from '../fit/optional-sections.ts'
 import { getRole } from '../layouts.ts'

@@ -1,0 +1,49 @@
+import type { BaseArticle } from './adaptation/adapt-article.ts'
+import type { Article } from './article/article.ts'
+import type { FontLookup } from './branding.ts'
+import type { DeckEntry, Json } from './deck-config.ts'
+import type { ArticleDefaults } from './frontmatter/apply-defaults.ts'
+import type { Illustration } from './illustration-types.ts'
+import type { ImageLookup } from './images/image-lookup.ts'
+import type { RenderedDiagrams } from './images/replace-diagrams.ts'
+import type { TextLookup } from './includes/parse-include.ts'
+
+/** Loads hand-written slides. Returns their paths relative to the deck, or a problem with the file. */
+export type SlideLookup = (path: string) => { slides: { src: string; title?: string }[] } | { problem: string }
+
+/** Resolves a link to another lesson. Returns undefined if it isn't one, and no `href` if its heading is missing. */
+export type LinkLookup = (url: string) => { href?: string } | undefined
+
+export interface CompileOptions {
+  /** The article's name in diagnostics and in each slide's `source`. */
+  file: string
+  /** Fallback language code. The deck config and the frontmatter take precedence. */
+  language?: string
+  deckConfig?: DeckEntry
+  /** The result of `readArticle` with these options, if the caller has it. It can be compiled only once. */
+  parsed?: Article
+  /** The article that `extends:` names. Pass its config as `deckConfig`. */
+  base?: BaseArticle
+  /** Slidev headmatter that overrides the compiler's defaults. */
+  headmatter?: { [key: string]: Json }
+  /** By slide key of the deck config. */
+  illustrations?: ReadonlyMap<string, Illustration>
+  /** Resolves local images. Without it, images are replaced by their alt text. */
+  findImage?: ImageLookup
+  /** Resolves a custom font file. Without it, only system fonts are available. */
+  findFont?: FontLookup
+  /** Loads included files. Without it, nothing is included. */
+  findText?: TextLookup
+  /** Loads hand-written slides. Without it, none are inserted. */
+  findSlide?: SlideLookup
+  /** Resolves links to other lessons of a course. Without it, only their text is kept. */
+  findLink?: LinkLookup
+  /** What the front matter leaves out. The first that has a value wins. */
+  defaults?: readonly ArticleDefaults[]
+  /** Rendered Mermaid diagrams. Without them, the source is shown as code. */
+  diagrams?: RenderedDiagrams
+  /** Keeps only the slides marked `short`. */
+  short?: boolean
+  /** Target duration. Slides that don't fit are moved to the notes. */
+  minutes?: number
+}

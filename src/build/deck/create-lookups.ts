@@ -1,0 +1,53 @@
+import type { CompileOptions } from '#compiler'
+import type { DeckSources } from './load-deck-sources.ts'
+import { createSlideLookup } from './custom-slide-lookup.ts'
+import { createFontLookup } from './font-lookup.ts'
+import { createImageLookup } from './image-lookup.ts'
+import { createTextLookup } from './include-lookup.ts'
+import { createSiteResolver } from './resolve-site-generator-paths.ts'
+
+/** How the compiler finds the files that an article names, and what it has asked for so far. */
+export interface DeckLookups {
+  finders: Required<Pick<CompileOptions, 'findImage' | 'findFont' | 'findText' | 'findSlide'>>
+  listDependencies: () => string[]
+  /** The files to write beside the deck. */
+  listAssets: () => [path: string, content: Uint8Array][]
+  listSlideWarnings: () => string[]
+}
+
+export function createLookups({ path, embedded, extended, cited }: DeckSources, output: string): DeckLookups {
+  // An outline names images and fonts as its article does, and may add its own.
+  const owners = [...(cited ? [cited] : []), { path, embedded }]
+  const images = owners.map(owner => createImageLookup(owner.path, output, owner.embedded))
+  const fonts = owners.map(owner => createFontLookup(owner.path, output))
+  const textFiles = createSiteResolver(path)
+  const findOwnText = createTextLookup(path, textFiles)
+  const customSlides = createSlideLookup(path, output)
+  return {
+    finders: {
+      findImage: chainLookups(images),
+      findFont: chainLookups(fonts),
+      findText: extended?.extendLookup(findOwnText) ?? findOwnText,
+      findSlide: customSlides.find,
+    },
+    listDependencies: () => [
+      ...textFiles.requestedPaths,
+      ...(cited?.dependencies ?? []),
+      ...(extended?.listDependencies() ?? []),
+      ...[customSlides, ...fonts].flatMap(lookup => [...lookup.dependencies]),
+      ...images.flatMap(({ requestedPaths }) => [...requestedPaths]),
+    ],
+    listAssets: () => [...images, customSlides, ...fonts].flatMap(lookup => [...lookup.files]),
+    listSlideWarnings: () => [...customSlides.warnings],
+  }
+}
+
+/** Returns the first result that isn't a problem, or else the last problem. */
+function chainLookups<Result extends object>(lookups: { find: (url: string) => Result }[]): (url: string) => Result {
+  return lookups
+    .map(({ find }) => find)
+    .reduce((first, second) => url => {
+      const result = first(url)
+      return 'problem' in result ? second(url) : result
+    })
+}

@@ -1,0 +1,50 @@
+import type { CompileOptions, Deck } from '#compiler'
+import type { Json } from '#compiler/config'
+import type { SlideSummary } from '#compiler/outline'
+import type { Problem } from '../format-problems.ts'
+import type { ArticleSource } from './project-config.ts'
+
+export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkTargets'> {
+  /** Absolute path of the deck. */
+  entry: string
+  language: string
+  title: string
+  slides: number
+  minutes: number
+  /** The slides leave most of the article's prose to the notes. */
+  isMostlyProse: boolean
+  /** `file:line: message`, in line order. */
+  warnings: string[]
+  /** `file:line: note: message`. Unlike warnings, they never fail `--strict`. */
+  notices: string[]
+  /** The warnings and notices, with their codes. */
+  problems: Problem[]
+  /** With `check`. */
+  slideList?: SlideSummary[]
+  /** With `check`, which writes no file. */
+  text?: string
+  /** The article that an outline cites. */
+  citedArticle?: ArticleSource
+  /** Files it uses besides the article: images (even missing ones), custom slides, and the files those refer to. */
+  dependencies: string[]
+}
+
+export interface ArticleOptions extends Pick<CompileOptions, 'defaults' | 'findLink'> {
+  /** Folder for the deck and its images. */
+  outDir: string
+  /** File name of the deck. Defaults to the article's. */
+  name?: string
+  /** Applies only to an article that the project's deck.config.ts lists, or that extends the talk. */
+  short?: boolean
+  /** Language code, used if the article declares none. */
+  language?: string
+  warnIfNoLanguage?: boolean
+  /** Target length of the talk. */
+  minutes?: number
+  /** Compile without writing anything. */
+  check?: boolean
+  /** With `check`, fails unless the deck on disk is up to date. */
+  isCommitted?: boolean
+  /** Extra Slidev headmatter. */
+  headmatter?: { [key: string]: Json }
+}

@@ -2,24 +2,24 @@ import * as fs from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
-import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
+import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
 
 /** By fixture folder: the caption key of each step of each scene. */
 const releasedSteps: Record<string, Record<string, string>> = JSON.parse(readText(FIXTURES, 'scene-steps.json'))
 
 /** Saves each of a release's scripts as `my-NAME.ts`, as a user does who starts from a shipped scene. */
-function copyScripts(release: string, clone: string, names: string[]): void {
+function copyScripts(talk: string, clone: string, names: string[]): void {
   for (const name of names) {
-    const source = readText(FIXTURES, release, 'talk/scenes', `${name}.ts`)
+    const source = readText(talk, 'talk/scenes', `${name}.ts`)
       .replace(`  name: '${name}',`, `  name: 'my-${name}',`)
       .replace(/(?<=from '\.\/)[\w-]+/g, imported => (names.includes(imported) ? `my-${imported}` : imported))
     fs.writeFileSync(join(clone, 'talk/scenes', `my-${name}.ts`), source)
   }
 }
 
-function copyCaptions(release: string, clone: string, scenes: string[]): void {
+function copyCaptions(talk: string, clone: string, scenes: string[]): void {
   for (const file of ['talk/locales/en.yaml', 'talk/locales/fr.yaml']) {
-    const [released, current] = [parse(readText(FIXTURES, release, file)), parse(readText(clone, file))]
+    const [released, current] = [parse(readText(talk, file)), parse(readText(clone, file))]
     for (const name of scenes) current.scenes[`my-${name}`] = released.scenes[name]
     fs.writeFileSync(join(clone, file), stringify(current))
   }
@@ -27,15 +27,16 @@ function copyCaptions(release: string, clone: string, scenes: string[]): void {
 
 describe.each(Object.entries(releasedSteps))("a user's copies of the scenes of %s", (release, steps) => {
   const scenes = Object.keys(steps)
-  const allScripts = fs.readdirSync(join(FIXTURES, release, 'talk/scenes')).map(file => basename(file, '.ts'))
 
   it.each([
-    { helpers: "the talk's current helpers", scripts: scenes },
-    { helpers: 'their own copies of the helpers', scripts: allScripts },
-  ])('play and draw with $helpers', ({ scripts }) => {
+    { helpers: "the talk's current helpers", copiesHelpers: false },
+    { helpers: 'their own copies of the helpers', copiesHelpers: true },
+  ])('play and draw with $helpers', ({ copiesHelpers }) => {
+    const talk = getReleasedTalk(release)
+    const allScripts = fs.readdirSync(join(talk, 'talk/scenes')).map(file => basename(file, '.ts'))
     const clone = createClone()
-    copyScripts(release, clone, scripts)
-    copyCaptions(release, clone, scenes)
+    copyScripts(talk, clone, copiesHelpers ? allScripts : scenes)
+    copyCaptions(talk, clone, scenes)
     const inspected = runNode(clone, 'tests/compat/inspect-scenes.ts', ...scenes.map(name => `my-${name}`))
     expect(inspected.status, inspected.stderr).toBe(0)
     expect(JSON.parse(inspected.stdout)).toEqual(Object.fromEntries(scenes.map(name => [`my-${name}`, steps[name]])))

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { compile } from '#compiler'
 import { projectRoot } from '../../src/paths.ts'
 import { findParentSlide, resolveMovedSlide } from '../../src/slidev/client/resolve-moved-slide.ts'
-import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
+import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
 
 const RELEASE = join(FIXTURES, '79d6fb1c')
 const ARTICLE = join(RELEASE, 'lesson/directives.md')
@@ -105,19 +105,23 @@ describe('an article that uses every directive of 79d6fb1c', () => {
   })
 })
 
-it("compiles the talk's config and article of 79d6fb1c", () => {
+it.each([
+  ['79d6fb1c', 'control-plane'],
+  ['8beba6ae', 'core-components'],
+])("compiles the talk's config and article of %s", (release, diagram) => {
+  const talk = getReleasedTalk(release)
   const clone = createClone()
   for (const path of ['deck.config.ts', 'talk/article'])
-    fs.cpSync(join(RELEASE, path), join(clone, path), { recursive: true })
+    fs.cpSync(join(talk, path), join(clone, path), { recursive: true })
   const { status, stderr } = runNode(clone, 'src/cli/podium.ts', 'deck', '--lang', 'en', '--strict', '--out', 'out')
   expect(status, stderr).toBe(0)
   const { open } = readDeck(join(clone, 'out'), 'slides.md')
-  const ids: string[] = JSON.parse(readText(FIXTURES, 'slides.json'))['79d6fb1c']
+  const ids: string[] = JSON.parse(readText(FIXTURES, 'slides.json'))[release]
   expect(ids.filter(id => !open(id))).toEqual([])
   expect(open('who-gets-up')).toMatchObject({
     content: expect.stringContaining('<Street'),
     frontmatter: { night: true, clock: ['3:06', '3:07', '3:13'] },
   })
   expect(open('node-lost')?.content).toContain('<Scene name="node-lost"')
-  expect(open('control-plane')?.content).toContain('<Diagram name="control-plane"')
+  expect(open('control-plane')?.content).toContain(`<Diagram name="${diagram}"`)
 })

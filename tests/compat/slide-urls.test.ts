@@ -6,7 +6,7 @@ import config from '../../deck.config.ts'
 import { findParentSlide, resolveMovedSlide } from '../../src/slidev/client/resolve-moved-slide.ts'
 import { movedSlides } from '../../talk/article/moved-slides.ts'
 
-/** The slide ids of each release, as used in URLs: `#/hub`. */
+/** The slide ids of each release, as used in URLs: `#/hub`. From 8beba6ae on, only the new ones. */
 const released: Record<string, string[]> = JSON.parse(
   readFileSync(join(import.meta.dirname, '../fixtures/released/slides.json'), 'utf8'),
 )

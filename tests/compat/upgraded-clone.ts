@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,10 +10,25 @@ export const FIXTURES = resolveProjectPath('tests/fixtures/released')
 
 export const readText = (...path: string[]) => fs.readFileSync(join(...path), 'utf8')
 
+function createTempFolder(): string {
+  const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'upgraded-clone-')))
+  onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true }))
+  return folder
+}
+
+/** Returns a folder with a release's config, article, scenes and captions. 8beba6ae's are a patch on 79d6fb1c's. */
+export function getReleasedTalk(release: string): string {
+  if (release !== '8beba6ae') return join(FIXTURES, release)
+  const folder = createTempFolder()
+  fs.cpSync(join(FIXTURES, '79d6fb1c'), folder, { recursive: true })
+  const patch = join(FIXTURES, release, 'talk.patch')
+  execFileSync('git', ['-c', 'core.autocrlf=false', 'apply', '--unidiff-zero', patch], { cwd: folder })
+  return folder
+}
+
 /** Copies the current Podium and the scripts that inspect it to a folder, which is removed after the test. */
 export function createClone(): string {
-  const clone = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'upgraded-clone-')))
-  onTestFinished(() => fs.rmSync(clone, { recursive: true, force: true }))
+  const clone = createTempFolder()
   const { files } = JSON.parse(readText(resolveProjectPath('package.json'))) as { files: string[] }
   for (const path of new Set([...files.map(pattern => pattern.split('/')[0]!), 'package.json', 'tests/compat']))
     fs.cpSync(resolveProjectPath(path), join(clone, path), { recursive: true })

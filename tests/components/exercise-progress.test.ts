@@ -7,6 +7,7 @@ import { recordCommand, recordHint, recordSolved } from '../../src/kubernetes/ex
 import { groupExercises } from '../../src/kubernetes/exercises/ui/group-exercises.ts'
 import { clearWork, loadWork, saveWork } from '../../src/kubernetes/exercises/ui/saved-work.ts'
 import { readProgress } from '../../src/site-client/progress.ts'
+import siteStorage from '../fixtures/released/8beba6ae/local-storage.json' with { type: 'json' }
 import releasedStorage from '../fixtures/released/79d6fb1c.exercise-storage.json' with { type: 'json' }
 
 const exercises = localizeExercises(parse(readFileSync('talk/tasks.yaml', 'utf8')), 'en')
@@ -27,6 +28,20 @@ it('opens the unfinished work that 79d6fb1c saved, for every built-in exercise',
   }
   clearWork(hello.id)
   expect(loadWork(hello)).toBeUndefined()
+})
+
+it('opens the progress and the unfinished work that 8beba6ae saved for a site', () => {
+  for (const [key, value] of Object.entries(siteStorage)) localStorage.setItem(key, value)
+  expect(readProgress()).toEqual({
+    name: 'Zoé',
+    last: { lesson: 'replicas', section: 'scale', view: 'read' },
+    seen: { replicas: ['why', 'scale'] },
+    exercises: { 'five-pods': { commands: 1, hints: 1, solved: '2026-12-27' }, 'hello': { commands: 1, hints: 0 } },
+  })
+  const { moment } = JSON.parse(siteStorage['podium:/course/ exercise:hello'])
+  expect(loadWork(hello)).toEqual({ moment, hint: 1, inspected: ['node-3'] })
+  visitSite('/other/')
+  expect(readProgress()).toEqual({ seen: {}, exercises: {} })
 })
 
 it('keeps the work of two sites on one origin apart', () => {

@@ -1,0 +1,50 @@
+/** The tags that a custom slide or a saved deck of 8beba6ae can contain. */
+import { existsSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { compileScript, parse } from 'vue/compiler-sfc'
+import { listSceneNames } from '../../src/kubernetes/scenes/find-scene-files.ts'
+import { simulateStory } from '../../src/kubernetes/vite/simulate-scene.ts'
+import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
+import { FIXTURES, readText } from './upgraded-clone.ts'
+
+const releasedProps: Record<string, string[]> = JSON.parse(readText(FIXTURES, '8beba6ae/component-props.json'))
+
+/** Each tag's attributes. Bound ones are JSON. */
+function listTags(component: string): Record<string, any>[] {
+  const lines = readText(FIXTURES, '8beba6ae/tags.md').split('\n')
+  return lines
+    .filter(line => line.startsWith(`<${component} `))
+    .map(line => [...line.matchAll(/ (\w+)="([^"]*)"| :(\w+)='([^']*)'/g)])
+    .map(matches => matches.map(([, name, text, bound, json]) => (name ? [name, text] : [bound, JSON.parse(json!)])))
+    .map(entries => Object.fromEntries(entries))
+}
+
+it.each(Object.entries(releasedProps))('<%s> still takes %j', (component, props) => {
+  const { descriptor } = parse(readText(projectRoot, `components/${component}.vue`))
+  const script = descriptor.scriptSetup ? compileScript(descriptor, { id: component }).content : ''
+  expect(props.filter(name => !script.includes(` ${name}: { type: `))).toEqual([])
+})
+
+it.each(listTags('Diagram'))('finds the diagram $name and its nodes', ({ name, steps = [], highlight = [] }) => {
+  const drawing = readText(projectRoot, `talk/diagrams/drawn/${name}.en.svg`)
+  expect([...steps.flat(), ...highlight].filter(id => !drawing.includes(`data-node="${id}"`))).toEqual([])
+})
+
+it('finds the snippets', () => {
+  const files = [
+    ...listTags('TerminalSession').map(({ of }) => `${of}.console`),
+    ...listTags('MarkedFile').map(({ of }) => of),
+  ]
+  expect(files.filter(file => !existsSync(resolveProjectPath(`snippets/${file}`)))).toEqual([])
+})
+
+it('finds every scene', () => {
+  const released = Object.keys(JSON.parse(readText(FIXTURES, 'scene-steps.json'))['8beba6ae'])
+  expect(listSceneNames()).toEqual(expect.arrayContaining(released))
+})
+
+it('plays a compiled scene block', async () => {
+  const { name, input } = listTags('Scene')[0]!
+  const { value } = await simulateStory(name, input)
+  expect(value[0]!.frames.length).toBeGreaterThan(3)
+})

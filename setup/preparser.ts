@@ -1,5 +1,6 @@
 import process from 'node:process'
 import { definePreparserSetup } from '@slidev/types'
+import { createDeckPreparser } from '../src/slidev/node/deck-preparser.ts'
 import { stripLineRange } from '../src/slidev/node/source-lines.ts'
 
 /** How long Slidev waits for a page during export. Its default of 30 s is too short on a busy machine. */
@@ -10,7 +11,7 @@ const EXPORT_TIMEOUT_MS = 600_000
  * downloaded. A site built without notes has no presenter view or presenter buttons. A site with a PDF gets a download
  * button.
  */
-export default definePreparserSetup(async ({ mode }) => {
+export default definePreparserSetup(async ({ filepath, mode }) => {
   const overrides: Record<string, unknown> = {}
   if (mode === 'export') {
     const { findChromium } = await import('../src/slidev/node/find-chromium.ts')
@@ -21,6 +22,7 @@ export default definePreparserSetup(async ({ mode }) => {
   if (mode === 'build' && process.env.VITE_PODIUM_PDF) overrides.download = process.env.VITE_PODIUM_PDF
   let isHeadmatter = true
   return [
+    createDeckPreparser(filepath),
     {
       name: 'podium:headmatter',
       async transformSlide(_, frontmatter) {

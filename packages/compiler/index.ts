@@ -32,6 +32,8 @@ export type { ReadingOptions, ReadingPassage, ReadingView } from './src/reading/
 export { buildReadingView } from './src/reading/build-reading-view.ts'
 export type { SceneCommand, SceneScript } from './src/scene-blocks/parse-scene-block.ts'
 export { parseSceneBlock, SCENE_BLOCK, SceneBlockError } from './src/scene-blocks/parse-scene-block.ts'
+export { serializeDeck } from './src/serialize/serialize-deck.ts'
 export type { Slide } from './src/slide.ts'
 export type { LinkTargets } from './src/slides/link-targets.ts'
 export { toRouteAlias } from './src/slides/route-aliases.ts'
+export { getSlideMinutes } from './src/slides/timing.ts'

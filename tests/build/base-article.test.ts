@@ -1,15 +1,19 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
 import { compileArticle } from '../../src/build/deck/compile.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
+import { readSlides } from '../../src/slidev/node/restore-deck.ts'
 import { createProject } from '../cli/run-podium.ts'
 
-const readSlides = (path: string) =>
-  parseSync(readFileSync(path, 'utf8'), path)
-    .slides.slice(1)
-    .map(({ content, note, frontmatter: { source, ...frontmatter } }) => ({ content, note, frontmatter }))
+const decodeEntities = (text = '') => text.replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code))
+
+/** The committed decks must lose nothing but their line numbers. */
+const readComparable = async (path: string) =>
+  (await readSlides(path)).slice(1).map(({ content, note, frontmatter: { source, ...frontmatter } }) => ({
+    content,
+    note: decodeEntities(note),
+    frontmatter,
+  }))
 
 it.each([
   ['en', 'slides.md'],
@@ -21,7 +25,9 @@ it.each([
   })
   const deck = await compileArticle(join(folder, 'own.md'), { outDir: join(folder, 'out') })
   expect(deck.problems).toEqual([])
-  expect(readSlides(deck.entry)).toEqual(readSlides(resolveProjectPath(committed)))
+  expect(await readComparable(deck.entry)).toEqual(await readComparable(resolveProjectPath(committed)))
+  const [[own], [talk]] = await Promise.all([readSlides(deck.entry), readSlides(resolveProjectPath(committed))])
+  expect(talk!.frontmatter).toMatchObject({ look: own!.frontmatter.look, moved: own!.frontmatter.moved })
   const article = `talk/article/introducing-kubernetes-architecture.${language.slice(0, 2)}.md`
   const inputs = [article, 'deck.config.ts', 'talk/article/night.story'].map(resolveProjectPath)
   expect(deck.dependencies).toEqual(expect.arrayContaining(inputs))

@@ -21,7 +21,7 @@ async function readContents(files: Record<string, string>) {
   const reading = await prepareDeckReading(deck, { links: { cluster: '../play/' } })
   const contents = createLessonContents(reading, { lesson: 'bees', folder: 'bees/' })
   expect(JSON.parse(JSON.stringify(contents))).toStrictEqual(contents)
-  const routes = [...(await readFile(deck.entry, 'utf8')).matchAll(/^routeAlias: "(.*)"/gm)].map(match => match[1])
+  const routes = [...(await readFile(deck.entry, 'utf8')).matchAll(/^routeAlias: "?([^"\n]*)/gm)].map(match => match[1])
   const sections = contents.chapters.flatMap(chapter => chapter.sections)
   expect(sections.map(({ id }) => id)).toEqual(contents.passages.map(({ id }) => id))
   for (const { slide } of sections) if (slide) expect(routes).toContain(slide)

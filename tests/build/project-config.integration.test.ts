@@ -31,7 +31,7 @@ it('is used without an article, and for an article that it lists', () => {
       status: 0,
       stderr: expect.stringMatching(/^deck\.config\.ts: warning: toads/),
     })
-    expect(readProject(folder)[output]).toMatch(/^lang: "de"$[\s\S]+^minutes: 7$/m)
+    expect(readProject(folder)[output]).toMatch(/^lang: de$[\s\S]+^minutes: 7$/m)
   }
 })
 

@@ -81,7 +81,7 @@ it('watches the article, publishes only the images that slides show, and links t
   expect(deck).toMatchObject({ warnings: [], notices: [] })
   expect(deck.dependencies).toContain(join(folder, 'posts/builds.md'))
   expect(Object.keys(readProject(outDir)).join()).toMatch(/^(?!.*other).*times-/)
-  expect(readProject(outDir)['a.outline.md']).toContain('cites: ["measurements"]')
+  expect(readProject(outDir)['a.outline.md']).toContain('cites: [measurements]')
   const { reading, context } = await prepareDeckReading(deck)
   expect(reading.passages.map(({ id }) => [id, context.getSlideRoute(id)]).slice(1, 3)).toEqual([
     ['measurements', 'builds-got-faster'],

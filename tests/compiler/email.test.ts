@@ -59,7 +59,7 @@ describe.each(Object.entries(mails))('an email: %s', (_, mail) => {
     const deck = compile(mail.replaceAll('\n', end), { file: 'a.md', language: 'en' })
     expect(deck.title).toBe('The field trip')
     expect(deck.slides).toHaveLength(4)
-    expect(deck.text).toContain('authors: ["Ann Lee"]')
+    expect(deck.text).toContain('authors:\n  - Ann Lee\n')
     expect(deck.text).not.toMatch(/school\\?\.example|0123|Dear|Bonjour|regards|cordialement/)
     expect(deck.warnings).toEqual([])
   })

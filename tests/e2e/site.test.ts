@@ -3,10 +3,10 @@ import type { Language } from '../../src/locales/translate.ts'
 import { readFileSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { projectRoot } from '../../src/build/run-command.ts'
 import { getSceneCaptions } from '../../src/kubernetes/scenes/presenter-cues.ts'
+import { readSlides } from '../../src/slidev/node/restore-deck.ts'
 import { findAxeViolations } from './axe.ts'
 import { useBuiltSite } from './built-site.ts'
 import { waitForSlide } from './geometry.ts'
@@ -89,7 +89,7 @@ describe.each(decksToTest)('the site in $language', ({ language, entry }) => {
   })
 
   it('shows readers the article text but no speaker notes', async () => {
-    const { slides } = parseSync(await readFile(entry, 'utf8'), entry)
+    const slides = await readSlides(entry)
     const slide = slides.find(({ frontmatter }) => frontmatter.routeAlias === 'who-runs-what')!
     // The text appears at the last click; Slidev clamps the number.
     const at = `${language}/#/${slide.frontmatter.routeAlias}?clicks=99`

@@ -78,8 +78,8 @@ describe('front matter', () => {
   it.each(THEME_NAMES)('accepts theme: %s', name => {
     const { text, warnings } = compileWith(`theme: ${name}`)
     expect(warnings).toEqual([])
-    expect(text).toContain(`\nlook: {"theme":"${name}"}`)
-    expect(text).toContain(`\ncolorSchema: "${name === 'night' ? 'dark' : 'auto'}"`)
+    expect(text).toContain(`\nlook: { theme: ${name} }`)
+    expect(text).toContain(`\ncolorSchema: ${name === 'night' ? 'dark' : 'auto'}\n`)
   })
 
   it.each(['seriph', 'constructor', '[night]'])('warns about theme: %s', name => {
@@ -89,7 +89,7 @@ describe('front matter', () => {
   })
 
   it('reads a footer, and ignores the values of site generators', () => {
-    expect(compileWith('footer: Example Conf 2027').text).toContain('\nfooter: "Example Conf 2027"')
+    expect(compileWith('footer: Example Conf 2027').text).toContain('\nfooter: Example Conf 2027\n')
     for (const value of ['false', '{ left: a }']) {
       const { text, warnings } = compileWith(`footer: ${value}`)
       expect(warnings).toEqual([])

@@ -1,10 +1,10 @@
 import type { SlideConfig } from '#compiler/config'
-import { readFileSync } from 'node:fs'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { compile } from '#compiler'
 import config from '../../deck.config.ts'
 import { renderArticlePassages } from '../../src/slidev/node/import-article-text.ts'
+import { readSlides } from '../../src/slidev/node/restore-deck.ts'
 
 /** Returns the article text that the site shows next to slide "A". */
 function renderArticleText(markdown: string, config: SlideConfig = {}): string {
@@ -64,8 +64,8 @@ describe('links in the text of a slide', () => {
     expect(html).not.toContain('&quot;#/b')
   })
 
-  it.each(config.decks)('all lead to an existing slide or to the web in $output', ({ output }) => {
-    const { slides } = parseSync(readFileSync(output, 'utf8'), output)
+  it.each(config.decks)('all lead to an existing slide or to the web in $output', async ({ output }) => {
+    const slides = await readSlides(output)
     const routes = slides.map(({ frontmatter }) => `#/${encodeURIComponent(frontmatter.routeAlias)}`)
     const internal = slides
       .flatMap(({ note = '', frontmatter }) => findLinks(renderArticlePassages(note, frontmatter.articleNotes ?? [])))

@@ -1,7 +1,6 @@
 import type { Messages } from '../../src/locales/translate.ts'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseSync } from '@slidev/parser'
 import remarkFrontmatter from 'remark-frontmatter'
 import remarkGfm from 'remark-gfm'
 import remarkParse from 'remark-parse'
@@ -10,6 +9,7 @@ import { visit } from 'unist-util-visit'
 import { describe, expect, it } from 'vitest'
 import { flattenMessages, readMessages } from '../../src/locales/read.ts'
 import { translator } from '../../src/locales/translate.ts'
+import { readSlides } from '../../src/slidev/node/restore-deck.ts'
 
 const root = join(import.meta.dirname, '../..')
 const parser = unified().use(remarkParse).use(remarkFrontmatter, ['toml']).use(remarkGfm)
@@ -178,12 +178,9 @@ describe('french typography', () => {
     expect(words.flatMap(findSpacingErrors)).toEqual([])
   })
 
-  it('applies to the whole French deck, including questions, captions and cues', () => {
+  it('applies to the whole French deck, including questions, captions and cues', async () => {
     const wrong: string[] = []
-    for (const { frontmatter, content, note = '' } of parseSync(
-      readFileSync(join(root, 'slides.fr.md'), 'utf8'),
-      'slides.fr.md',
-    ).slides) {
+    for (const { frontmatter, content, note = '' } of await readSlides(join(root, 'slides.fr.md'))) {
       const words = `${frontmatter.title}\n${frontmatter.ask ?? ''}\n${content}\n${note}`.replace(
         /```[\s\S]*?```|<pre[\s\S]*?<\/pre>|`[^`]*`|<[^>]*>|\]\([^)]*\)|^::.*::$/gm,
         '',

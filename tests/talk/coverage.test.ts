@@ -138,7 +138,7 @@ describe.each([
       // The container runtime isn't on the map. It is covered with its only client, the kubelet.
       expect(role?.frontmatter.actor, 'its lamp on the map').toBe(name === 'container-runtime' ? 'kubelet' : name)
       // In French it is the "runtime de conteneurs".
-      expect(`${role?.frontmatter.section} ${role?.frontmatter.title} ${role?.content} ${role?.note}`).toContain(
+      expect(`${role?.frontmatter.section} ${role?.title} ${role?.content} ${role?.note}`).toContain(
         name === 'container-runtime' ? 'runtime' : name,
       )
       for (const id of component.scenes) {

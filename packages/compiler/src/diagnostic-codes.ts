@@ -13,6 +13,7 @@ export const DIAGNOSTIC_CODES = {
   'code-shortened': 'Long lines of code are cut on the slide',
   'course-index': 'A course’s index.md has text, which isn’t published',
   'custom-slide': 'A hand-written slide, or a file that it uses, has a problem',
+  'deck-edited': 'A generated deck of the Kubernetes talk was edited by hand',
   'diagram': 'A Mermaid diagram can’t be rendered, or loses a part',
   'directive-not-applied': 'A valid directive has no effect where it is',
   'duplicate-id': 'Two headings have the same id',

@@ -324,7 +324,7 @@ describe('text about the article', () => {
 
   it('keeps the URL of a section that has no slide', () => {
     const { text } = compileArticle('# T\n\n## Benefits\n\nThere are several:\n\n### Speed\n\nIt is fast.')
-    expect(text).toContain('moved: {"benefits":"speed"}')
+    expect(text).toContain('moved: { benefits: speed }')
   })
 })
 

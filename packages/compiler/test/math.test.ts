@@ -110,7 +110,7 @@ describe('math', () => {
   })
 
   it('converts math to plain text in titles', () => {
-    expect(compileDeck('## Why $\\frac{a}{b} \\le x^2$\n\none').text).toContain('title: "Why a/b≤x²"')
+    expect(compileDeck('## Why $\\frac{a}{b} \\le x^2$\n\none').text).toContain('title: Why a/b≤x²')
   })
 
   it('leaves a margin for browsers that render formulas wider', () => {

@@ -157,7 +157,7 @@ describe('the deck config', () => {
   it('turns bare headings into kickers on request', () => {
     const { slides, text } = compileDeck(article, { bareHeadings: 'kicker' })
     expect(slides.map(({ id }) => id)).toEqual(['cover', 'b', 'c', 'e', 'end'])
-    expect(text).toContain('section: "A"')
+    expect(text).toContain('section: A\n')
   })
 })
 

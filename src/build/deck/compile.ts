@@ -6,17 +6,17 @@ import type { DeckSources } from './load-deck-sources.ts'
 import type { ArticleSource } from './project-config.ts'
 import type { ArticleDiagrams } from './render-diagrams.ts'
 import type { ArticleOptions, CompiledDeck } from './types.ts'
-import { existsSync, readFileSync } from 'node:fs'
-import { basename, dirname, extname, join, relative, resolve } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { basename, dirname, extname, join, resolve } from 'node:path'
 import { ArticleError, compile, listAssetRequests, readArticle } from '#compiler'
 import { compileOutline, listSlides } from '#compiler/outline'
 import extension from '#extension'
-import { UserError } from '../../errors.ts'
 import { getAddonPath, projectRoot } from '../../paths.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
+import { assertFresh, describeEdits, findCommittedDeck } from './committed-deck.ts'
+import { compactDeck } from './compact-deck.ts'
 import { createLookups } from './create-lookups.ts'
-import { removeDeckChecksum } from './deck-checksum.ts'
 import { collectProblems, listMessages, parseProblems } from './deck-problems.ts'
 import { loadDeckSources } from './load-deck-sources.ts'
 import { parseLanguage } from './parse-options.ts'
@@ -39,15 +39,21 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   if (resolveRealPath(output) === resolveRealPath(path))
     throw new ArticleError(article, 1, 'the deck would overwrite its article. Choose another folder with --output')
   const sources = await loadDeckSources(requested, language)
-  if (!check) assertCanOverwrite(output, DECK_FORMAT)
+  const committed = findCommittedDeck(requested)
+  const isCommittedOutput = output === committed?.path
+  const hasEdits = committed?.isEdited && !options.replacesEdits
+  const isWritten = !check && !(isCommittedOutput && hasEdits)
+  if (isWritten) assertCanOverwrite(output, DECK_FORMAT)
   const lookups = createLookups(sources, output)
   const { deck, drawn, illustrationWarnings } = await compileSources(sources, lookups, output, { ...options, language })
   const dependencies = lookups.listDependencies()
   const assets = new Map([...lookups.listAssets(), ...drawn.files])
-  if (!check) await writeDecks([{ path: output, text: deck.text, assets, inputs: [path, ...dependencies] }])
-  else if (options.isCommitted) assertFresh(output, deck.text)
+  const text = isCommittedOutput ? await compactDeck(deck, sources.config!) : deck.text
+  if (isWritten) await writeDecks([{ path: output, text, assets, inputs: [path, ...dependencies] }])
+  else if (check && options.isCommitted) assertFresh(output, text)
 
   const assetWarnings = [
+    ...parseProblems('warning', 'deck-edited', hasEdits ? [describeEdits(committed, output)] : []),
     ...parseProblems('warning', 'custom-slide', lookups.listSlideWarnings()),
     ...parseProblems('warning', 'illustration', illustrationWarnings),
     ...parseProblems('warning', 'diagram', drawn.problems),
@@ -144,11 +150,6 @@ function getAddonHeadmatter(output: string): { [key: string]: Json } {
   // Slidev doesn't serve an addon's public/ folder, so the icon is inlined.
   const icon = readFileSync(join(projectRoot, 'public', 'favicon.svg'), 'utf8')
   return { addons: [getAddonPath(folder, projectRoot)], favicon: `data:image/svg+xml,${encodeURIComponent(icon)}` }
-}
-
-function assertFresh(output: string, text: string): void {
-  if (!existsSync(output) || removeDeckChecksum(readFileSync(output, 'utf8')) !== text)
-    throw new UserError(`${relative(projectRoot, output)} is out of date. Run "npm run deck" and commit the result`)
 }
 
 /** Compiles a deck of a project to the file that its config names. */

@@ -1,3 +1,4 @@
+import { isCompactDeck } from '../../slidev/node/restore-deck.ts'
 import { computeChecksum } from '../safe-write/backup.ts'
 
 /** A YAML comment at the top of the headmatter. Slidev ignores it, so a new checksum doesn't reload the first slide. */
@@ -12,9 +13,13 @@ export function removeDeckChecksum(text: string): string {
   return text.replace(RE_CHECKSUM_LINE, '')
 }
 
-/** False for a deck without a checksum. Git may change the line endings, which isn't an edit. */
+export function hasDeckChecksum(text: string): boolean {
+  return RE_CHECKSUM_LINE.test(text.replaceAll('\r\n', '\n'))
+}
+
+/** False for a deck of an earlier release, which may have no checksum. Git may change the line endings, which isn't an edit. */
 export function isEditedDeck(content: string): boolean {
   const text = content.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
   const checksum = RE_CHECKSUM_LINE.exec(text)?.[1]
-  return checksum !== undefined && checksum !== computeChecksum(removeDeckChecksum(text))
+  return checksum === undefined ? isCompactDeck(text) : checksum !== computeChecksum(removeDeckChecksum(text))
 }

@@ -45,6 +45,8 @@ export interface ArticleOptions extends Pick<CompileOptions, 'defaults' | 'findL
   check?: boolean
   /** With `check`, fails unless the deck on disk is up to date. */
   isCommitted?: boolean
+  /** Regenerates a committed deck that was edited by hand, after a backup. Otherwise it is used as it is. */
+  replacesEdits?: boolean
   /** Extra Slidev headmatter. */
   headmatter?: { [key: string]: Json }
 }

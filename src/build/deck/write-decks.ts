@@ -2,8 +2,8 @@ import type { OutputFormat } from '../safe-write/overwrite.ts'
 import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
-import { dirname, join, relative, resolve, sep } from 'node:path'
-import { projectRoot } from '../../paths.ts'
+import { dirname, join, relative, sep } from 'node:path'
+import { isCompactDeck } from '../../slidev/node/restore-deck.ts'
 import { writeAtomically } from '../atomic-write.ts'
 import { backUpFile, computeChecksum } from '../safe-write/backup.ts'
 import {
@@ -15,7 +15,7 @@ import {
 } from '../safe-write/generated-files-manifest.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath, statEntry } from '../safe-write/real-path.ts'
-import { addDeckChecksum, isEditedDeck } from './deck-checksum.ts'
+import { addDeckChecksum, hasDeckChecksum, isEditedDeck } from './deck-checksum.ts'
 
 export interface DeckFiles {
   /** Path of the deck's Markdown file. */
@@ -79,11 +79,12 @@ function listChanges(deck: DeckFiles): Changes {
   const { path, inputs } = deck
   assertCanOverwrite(path, DECK_FORMAT, { inputs })
   const changes = listAssetChanges(deck)
-  // The talk's decks are committed, where a checksum would conflict in every merge.
-  const text = dirname(path) === resolve(projectRoot) ? deck.text : addDeckChecksum(deck.text)
+  const text = addDeckChecksum(deck.text)
   const previous = readIfFile(path)?.toString()
   if (previous !== text) changes.files.push([path, Buffer.from(text)])
-  if (previous && isEditedDeck(previous)) changes.edited.push(path)
+  // Earlier releases wrote the talk's decks without a checksum, so those may have been edited.
+  const isUnknown = (content: string) => isCompactDeck(text) && !hasDeckChecksum(content)
+  if (previous && (isEditedDeck(previous) || isUnknown(previous))) changes.edited.push(path)
   return changes
 }
 

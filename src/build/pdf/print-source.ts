@@ -3,12 +3,13 @@ import type { PrintServer } from '../../slidev/node/print-server.ts'
 import { readFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import process from 'node:process'
-import { parseSync } from '@slidev/parser'
 import { rethrowUnlessSystemError, UserError } from '../../errors.ts'
 import { resolveProjectPath, toViteFsUrl } from '../../paths.ts'
 import { READERS_FILE, STATE_ATTRIBUTE } from '../../renderer/print/protocol.ts'
 import { getPrintInfo } from '../../slidev/node/print-info.ts'
 import { loadPrintInfo, startPrintServer } from '../../slidev/node/print-server.ts'
+import { readSlides } from '../../slidev/node/restore-deck.ts'
+import { isEditedDeck } from '../deck/deck-checksum.ts'
 import { DECK_FORMAT } from '../deck/write-decks.ts'
 import { withProgress } from '../progress.ts'
 import { serveFolder } from '../site/serve-folder.ts'
@@ -38,8 +39,8 @@ export interface PrintSourceOptions {
 /** Returns undefined if the deck has hand-written Vue, or if the renderer can't be cached. */
 async function startPrebuiltSource(entry: string): Promise<PrintSource | undefined> {
   const content = await readFile(entry)
-  if (!DECK_FORMAT.isGenerated(content)) return undefined
-  const { slides } = parseSync(content.toString(), entry)
+  if (!DECK_FORMAT.isGenerated(content) || isEditedDeck(content.toString())) return undefined
+  const slides = await readSlides(entry)
   const deck = await createPrintDeck(slides, dirname(entry))
   if (!deck) return undefined
   const variant = deck.components.every(name => name === 'Diagram') ? 'core' : 'full'

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
-import { dirname, resolve } from 'node:path'
-import { load } from '@slidev/parser/fs'
+import { resolve } from 'node:path'
 import { renderArticlePassages } from '../../slidev/node/import-article-text.ts'
+import { loadSlides } from '../../slidev/node/restore-deck.ts'
 import { writeAtomically } from '../atomic-write.ts'
 import { withPage } from '../shared-browser.ts'
 import { setPdfCreator } from './creator-metadata.ts'
@@ -24,8 +24,7 @@ export async function renderNotesPage({
   language,
   title,
 }: Pick<NotesPdfOptions, 'entry' | 'language' | 'title'>): Promise<string> {
-  const path = resolve(entry)
-  const { slides } = await load({ userRoot: dirname(path), roots: [] } as never, path)
+  const slides = await loadSlides(entry)
   const sections = slides.map(({ title, note = '' }, index) => {
     const text = note.replace(/\[click(?::[^\]]*)?\]/g, '▸')
     const html = renderArticlePassages(text, [[1, text.split('\n').length]])

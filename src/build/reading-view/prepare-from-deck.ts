@@ -3,10 +3,9 @@ import type { ArticleSource } from '../deck/project-config.ts'
 import type { SiteLesson } from '../site/site.ts'
 import type { PreparedReading, ReadingViewOptions } from './build.ts'
 import type { SlideIndex } from './index-slides.ts'
-import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
-import { parseSync } from '@slidev/parser'
 import { collectAssetRequests } from '#compiler'
+import { readSlides } from '../../slidev/node/restore-deck.ts'
 import { loadBaseArticle } from '../deck/base-article.ts'
 import { createImageLookup } from '../deck/image-lookup.ts'
 import { createTextLookup } from '../deck/include-lookup.ts'
@@ -49,7 +48,7 @@ export async function prepareDeckReading(
   const extended = await loadBaseArticle(source, { article, config }, language)
   const findText = extended?.extendLookup(createTextLookup(path)) ?? createTextLookup(path)
   const drawn = await renderArticleDiagrams(collectAssetRequests(source, article, findText).diagrams, article, page)
-  const { slides: compiled } = parseSync(await readFile(entry, 'utf8'), entry)
+  const compiled = await readSlides(entry)
   const deck = compiled.map(({ frontmatter }) => frontmatter)
   const slides = indexSlides(deck, citedArticle !== undefined)
   const look = (deck[0]?.look ?? {}) as BrandingConfig

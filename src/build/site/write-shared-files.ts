@@ -8,11 +8,11 @@ import { existsSync } from 'node:fs'
 import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
-import { parseSync } from '@slidev/parser'
 import { resolveProjectPath } from '../../paths.ts'
 import { getReadingLink } from '../../site-client/links.ts'
 import { readTrimmedLogo } from '../../slidev/node/branding-plugin.ts'
 import { createMessageCatalogsPlugin } from '../../slidev/node/message-catalogs-plugin.ts'
+import { readSlides } from '../../slidev/node/restore-deck.ts'
 import { listPageCodePoints, subsetFontFaces } from '../../slidev/node/subset-fonts.ts'
 import { generateThemeCss, paintLogo } from '../../slidev/shared/branding-css.ts'
 import { resolveTheme } from '../../slidev/shared/themes.ts'
@@ -41,7 +41,7 @@ interface Headmatter {
 }
 
 async function readHeadmatter(entry: string | undefined): Promise<Headmatter> {
-  return entry === undefined ? {} : (parseSync(await readFile(entry, 'utf8'), entry).slides[0]?.frontmatter ?? {})
+  return entry === undefined ? {} : ((await readSlides(entry))[0]?.frontmatter ?? {})
 }
 
 /** A classic script, which also runs from a file: URL. It doesn't depend on the site, so its build is cached. */

@@ -4,13 +4,13 @@ import type { PptxSlide, Shape } from '../../pptx/types.ts'
 import type { PrintView, PrintViewOptions, ReadersHandle } from '../pdf/export-pdf.ts'
 import { Buffer } from 'node:buffer'
 import { writeFile } from 'node:fs/promises'
-import { dirname, resolve } from 'node:path'
-import { load } from '@slidev/parser/fs'
+import { resolve } from 'node:path'
 import { isUneditedExport } from '../../pptx/checksum.ts'
 import { HIDE_CONTENT_CSS, HIDE_TEXT_CSS } from '../../pptx/hide-css.ts'
 import { loadOriginalImage, loadVideo } from '../../pptx/original-media.ts'
 import { ANSWER_SUFFIX, splitNotes } from '../../pptx/split-notes.ts'
 import { renderArticlePassages } from '../../slidev/node/import-article-text.ts'
+import { loadSlides } from '../../slidev/node/restore-deck.ts'
 import { SLIDEV_SELECTORS } from '../../slidev/shared/slidev-internals.ts'
 import { writeAtomically } from '../atomic-write.ts'
 import { withPrintView } from '../pdf/export-pdf.ts'
@@ -39,8 +39,7 @@ function getClick(id: string, withClicks: boolean | undefined): number {
 
 /** Returns each page's notes as plain text. ▸ marks a click that has no page of its own. */
 async function readNotes(ids: string[], { entry, withClicks }: PptxOptions, reader: ReadersHandle): Promise<string[]> {
-  const path = resolve(entry)
-  const { slides } = await load({ userRoot: dirname(path), roots: [] } as never, path)
+  const slides = await loadSlides(entry)
   const texts = slides.flatMap(({ note = '' }, index) => {
     const clicks = ids.filter(id => Number.parseInt(id) === index + 1).map(id => getClick(id, withClicks))
     return clicks.length > 0 ? splitNotes(note, clicks) : []

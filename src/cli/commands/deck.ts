@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path'
 import process from 'node:process'
+import { parse } from 'yaml'
 import { compileArticle, compileProjectDeck } from '../../build/deck/compile.ts'
 import { parseMinutes } from '../../build/deck/parse-options.ts'
 import { getDeckOutputPath, getOutputFolder, loadProject, selectDecks } from '../../build/deck/project-config.ts'
@@ -22,9 +23,10 @@ async function findConflictingArticle(folder: string, article: string): Promise<
   const deck = await readFile(join(folder, `${getStem(article)}.md`), 'utf8').catch(
     error => rethrowUnlessSystemError(error) ?? '',
   )
-  const [, quoted] = /^article: (".*")$/m.exec(deck) ?? []
-  const origin = quoted && (JSON.parse(quoted) as string)
-  return origin && origin !== getArticleOrigin(article, folder) && existsSync(resolve(folder, origin))
+  const origin: unknown = parse(/^article: .+$/m.exec(deck)?.[0] ?? '', { logLevel: 'silent' })?.article
+  return typeof origin === 'string' &&
+    origin !== getArticleOrigin(article, folder) &&
+    existsSync(resolve(folder, origin))
     ? relative(process.cwd(), resolve(folder, origin))
     : undefined
 }
@@ -98,7 +100,7 @@ async function compileSelection(
   return compileAll(selectDecks(project, options.language), source => {
     const folder = dirname(getDeckOutputPath(source.config, { outDir }))
     const headmatter = isBuiltIn ? undefined : { article: getArticleOrigin(source.path, folder) }
-    return compileProjectDeck(source, { ...options, outDir, headmatter, isCommitted: isBuiltIn })
+    return compileProjectDeck(source, { ...options, outDir, headmatter, isCommitted: isBuiltIn, replacesEdits: true })
   })
 }
 

@@ -8,6 +8,7 @@ import { parseSync } from '@slidev/parser'
 import { resolveProjectPath } from '../../paths.ts'
 import { createLogoBackground, generateBrandingCss, usesNewsreader } from '../shared/branding-css.ts'
 import { findContentBounds, parsePng } from '../shared/png-bounds.ts'
+import { restoreHeadmatter } from './restore-deck.ts'
 import { RE_NEWSREADER_CSS } from './title-font-plugin.ts'
 
 const STYLESHEET_PATH = resolveProjectPath('src/styles/branding.css')
@@ -40,26 +41,27 @@ export function buildBrandingCss(
 
 /** Serves the deck's theme, logo, colour and font as src/styles/branding.css, and updates it when the deck changes. */
 export function createBrandingPlugin({ entry }: Pick<ResolvedSlidevOptions, 'entry'>): Plugin {
-  const readBranding = () => {
+  const readBranding = async () => {
     // This runs on every save, so parse only the headmatter.
     const [headmatter = ''] = /^[\s\S]*?\n---.*/.exec(readFileSync(entry, 'utf8')) ?? []
-    return parseSync(headmatter, entry).slides[0]?.frontmatter.look as BrandingConfig | undefined
+    const { look } = await restoreHeadmatter(parseSync(headmatter, entry).slides[0]?.frontmatter ?? {}, entry)
+    return (look ?? {}) as BrandingConfig
   }
-  const readCss = () => buildBrandingCss(readBranding() ?? {}, dirname(entry))
+  const readCss = async () => buildBrandingCss(await readBranding(), dirname(entry))
   let style = ''
   return {
     name: 'podium:branding',
     enforce: 'pre',
     load: {
       filter: { id: [/\/styles\/branding\.css$/, RE_NEWSREADER_CSS] },
-      handler(id) {
-        if (id.endsWith('branding.css')) return (style = readCss())
+      async handler(id) {
+        if (id.endsWith('branding.css')) return (style = await readCss())
         // A site has only its own theme's fonts. While presenting, the theme can change.
-        return this.environment.mode === 'build' && !usesNewsreader(readBranding() ?? {}) ? '' : undefined
+        return this.environment.mode === 'build' && !usesNewsreader(await readBranding()) ? '' : undefined
       },
     },
     async handleHotUpdate({ file: changed, server }) {
-      if (resolve(changed) !== resolve(entry) || readCss() === style) return
+      if (resolve(changed) !== resolve(entry) || (await readCss()) === style) return
       for (const module of server.moduleGraph.getModulesByFile(STYLESHEET_PATH.replaceAll('\\', '/')) ?? [])
         await server.reloadModule(module)
     },

@@ -1,5 +1,6 @@
 // The child process of print-server.ts. Arguments: Slidev's script and the deck.
 import process from 'node:process'
+import { createJiti } from 'jiti'
 import { createLogger } from 'vite'
 
 const [slidevBin, entry] = process.argv.slice(2)
@@ -8,7 +9,10 @@ async function serve() {
   // Slidev resolves themes and its client relative to the running script. For a deck outside the project, that is the
   // only place to find them.
   process.argv = [process.argv[0], slidevBin]
-  const { createServer, resolveOptions } = await import('@slidev/cli')
+  const { createServer, parser, resolveOptions } = await import('@slidev/cli')
+  // Only Slidev's CLI loads setup/preparser.ts.
+  const { createDeckPreparser } = await createJiti(import.meta.url).import('./deck-preparser.ts')
+  parser.injectPreparserExtensionLoader(async () => [createDeckPreparser(entry)])
   const options = await resolveOptions({ entry }, 'export')
   const customLogger = createLogger('error')
   // The parent reports errors with the article's line instead of Vite's code frame.

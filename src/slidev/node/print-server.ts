@@ -1,10 +1,10 @@
 import type { DeckPrintInfo } from './print-info.ts'
-import { basename, dirname } from 'node:path'
+import { basename } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { load } from '@slidev/parser/fs'
 import { UserError } from '../../errors.ts'
 import { getPrintInfo } from './print-info.ts'
+import { loadSlides } from './restore-deck.ts'
 import { slidevBin, startSlidev } from './slidev-process.ts'
 
 /** A dev server for printing a deck in a browser. */
@@ -27,7 +27,7 @@ type ChildMessage = ReadyMessage | { type: 'log' | 'failed'; error: string }
 
 /** Loads the metadata for printing a deck's built site, including the slides that the deck imports. */
 export async function loadPrintInfo(entry: string): Promise<DeckPrintInfo> {
-  return getPrintInfo((await load({ userRoot: dirname(entry), roots: [] } as never, entry)).slides)
+  return getPrintInfo(await loadSlides(entry))
 }
 
 /**

@@ -1,7 +1,8 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
+import { parse } from 'yaml'
 
-const RE_SOURCE = /^source: (".+")$/m
+const RE_SOURCE = /^source: .+$/m
 const RE_LINES = /:\d+(?:-\d+)?$/
 
 /**
@@ -16,7 +17,7 @@ export function stripLineRange(source: unknown): unknown {
 export function createSourceLinesPlugin({ data }: ResolvedSlidevOptions): Plugin {
   const getSources = () =>
     data.slides.map(
-      ({ frontmatterRaw }) => JSON.parse(RE_SOURCE.exec(frontmatterRaw ?? '')?.[1] ?? 'null') as string | null,
+      ({ frontmatterRaw }): string | null => parse(RE_SOURCE.exec(frontmatterRaw ?? '')?.[0] ?? '')?.source ?? null,
     )
   return {
     name: 'podium:source-lines',

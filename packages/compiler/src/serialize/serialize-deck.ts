@@ -1,17 +1,20 @@
 import type { Json } from '../deck-config.ts'
 import type { Slide } from '../slide.ts'
-import type { SlideTiming } from '../slides/timing.ts'
+import type { SlideTiming } from '../slides/running-times.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { columns, kicker } from '../measure/geometry.ts'
 import { measureContentWidths, toTextRuns } from '../measure/text-metrics.ts'
 import { truncateInline } from '../prose/key-sentence.ts'
 import { reuseResult } from '../section-cache.ts'
 import { escapeTitle } from './escape.ts'
+import { formatYaml } from './format-yaml.ts'
 import { getTranslation, serializeNotes } from './speaker-notes.ts'
 import { serializeBlocks, serializeInline } from './to-markdown.ts'
 
 /** A slide as Slidev's parser will read it back. */
 export interface SerializedSlide {
+  /** Lines of a comment at the top of the frontmatter. */
+  comment?: string[]
   frontmatter: { [key: string]: Json }
   content: string
   note: string
@@ -107,19 +110,12 @@ function truncateToWidth(content: string, width: number, size: number): string {
 }
 
 /** Every slide gets frontmatter. Otherwise Slidev would take a leading YAML code block for it. */
-export function serializeDeck(slides: SerializedSlide[]): string {
+export function serializeDeck(slides: Omit<SerializedSlide, 'line'>[]): string {
   return `${slides.map(formatSlide).join('\n\n')}\n`
 }
 
-function formatSlide({ frontmatter, content, note }: SerializedSlide): string {
-  const lines = Object.entries(frontmatter).map(([key, value]) => `${key}: ${toYaml(value)}`)
+function formatSlide({ comment = [], frontmatter, content, note }: Omit<SerializedSlide, 'line'>): string {
+  const lines = [...comment.map(line => `# ${line.replace(/-{3,}|\n/g, ' ')}`), ...formatYaml(frontmatter)]
   const body = note === '' ? content : `${content}\n\n<!--\n${note}\n-->`
   return `---\n${lines.join('\n')}\n---\n\n${body}`
-}
-
-/** JSON is valid YAML. Dashes and line separators are escaped because they would end the frontmatter or the line. */
-function toYaml(value: Json): string {
-  return JSON.stringify(value)
-    .replace(/--/g, '\\u002d\\u002d')
-    .replace(/[\u007F-\u009F\u2028\u2029\uFEFF]/g, char => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }

@@ -1,10 +1,11 @@
 import type { RootContent } from 'mdast'
 import type { LocalizedText } from '../deck-config.ts'
 import type { Slide } from '../slide.ts'
-import type { SlideTiming } from '../slides/timing.ts'
+import type { SlideTiming } from '../slides/running-times.ts'
 import { formatLabel } from '../generated-labels.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { buildSpeakerCues, getCue } from '../prose/speaker-cues.ts'
+import { formatTiming } from '../slides/running-times.ts'
 import { escapeText } from './escape.ts'
 import { serializeBlocks } from './to-markdown.ts'
 
@@ -95,22 +96,4 @@ function escapeLine(...content: (string | undefined)[]): string {
 
 export function getTranslation(content: LocalizedText | undefined, language: string): string | undefined {
   return content && Object.hasOwn(content, language) ? content[language] : undefined
-}
-
-function formatTiming({ minutes, until, total }: SlideTiming, language: string): string {
-  const duration = formatLabel('duration', language, {
-    minutes,
-    whole: Math.floor(minutes),
-    seconds: (minutes % 1) * 60,
-  })
-  if (until === undefined) return formatLabel('timing-optional', language, { duration })
-  return until === 0
-    ? formatLabel('timing-first', language, { duration })
-    : formatLabel('timing', language, { duration, until: formatTimer(until), total: formatTimer(total) })
-}
-
-/** Formats half minutes like the presenter view's timer: 4:30, 1:04:30. */
-function formatTimer(minutes: number): string {
-  const [hours, rest, seconds] = [Math.floor(minutes / 60), Math.floor(minutes % 60), minutes % 1 ? '30' : '00']
-  return hours ? `${hours}:${String(rest).padStart(2, '0')}:${seconds}` : `${rest}:${seconds}`
 }

@@ -1,16 +1,8 @@
 import type { Slide } from '../slide.ts'
 import type { TransformContext } from '../transform-context.ts'
+import type { SlideTiming } from './running-times.ts'
 import { getRole, LAYOUTS } from '../layouts.ts'
-
-/**
- * In half minutes: a slide's duration, the timer at its end (undefined in the appendix), and the timer at the end of
- * the talk. The timer starts with the first step, so the first slide doesn't count.
- */
-export interface SlideTiming {
-  minutes: number
-  until?: number
-  total: number
-}
+import { listTimings, roundToHalf } from './running-times.ts'
 
 /** Whether a slide follows the closing slide, and is shown only on request. */
 export function isInAppendix(slides: Slide[], at: number): boolean {
@@ -27,20 +19,11 @@ export function getTotalMinutes(slides: Slide[]): number {
 /** Returns undefined for every slide if none has `minutes`. */
 export function getSlideTimings(slides: Slide[]): (SlideTiming | undefined)[] {
   if (slides.every(({ config }) => config.minutes === undefined)) return slides.map(() => undefined)
-  const total = getTotalMinutes(slides.slice(1))
-  return slides.map((slide, at) => ({
-    minutes: roundToHalf(getSlideMinutes(slide)),
-    until: isInAppendix(slides, at) ? undefined : getTotalMinutes(slides.slice(1, at + 1)),
-    total,
-  }))
+  return listTimings(slides.map(slide => ({ minutes: getSlideMinutes(slide), isEnding: getRole(slide) === 'ending' })))
 }
 
-function getSlideMinutes({ config, layout }: Slide): number {
+export function getSlideMinutes({ config, layout }: Slide): number {
   return config.minutes ?? LAYOUTS[layout].minutes ?? 1
-}
-
-function roundToHalf(minutes: number): number {
-  return Math.round(minutes * 2) / 2
 }
 
 /** With `short`, keeps the slides marked so, their section slides, the cover and the closing slide. */

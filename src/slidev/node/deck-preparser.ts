@@ -1,0 +1,14 @@
+import type { SlidevPreparserExtension } from '@slidev/types'
+import { restoreDeck } from './restore-deck.ts'
+
+/** Completes a deck while Slidev parses it. */
+export function createDeckPreparser(path: string): SlidevPreparserExtension {
+  return {
+    name: 'podium:deck',
+    async transformRawLines(lines) {
+      const text = lines.join('\n')
+      const restored = await restoreDeck(text, path)
+      if (restored !== text) lines.splice(0, lines.length, ...restored.split('\n'))
+    },
+  }
+}

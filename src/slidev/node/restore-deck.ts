@@ -1,0 +1,97 @@
+/** The committed decks leave out what would clutter them or change with every new slide. This module puts it back. */
+import type { SlidevData, SourceSlideInfo } from '@slidev/types'
+import type { DeckConfig, DeckEntry } from '#compiler/config'
+import { readFile } from 'node:fs/promises'
+import { basename, dirname, resolve } from 'node:path'
+import { parseSync } from '@slidev/parser'
+import { load } from '@slidev/parser/fs'
+import extension from '#extension'
+
+/** The headmatter of a deck that takes its theme tokens and redirects from the config. */
+export const CONFIG_REFERENCE = { config: 'deck.config.ts' }
+/** Lines that enclose the public text in a note. Unlike line numbers, they are still right after an edit. */
+export const [ARTICLE_START, ARTICLE_END] = ['<article>', '</article>']
+
+const RE_CONFIG_REFERENCE = /^config: ["']?deck\.config\.ts/m
+
+export function isCompactDeck(text: string): boolean {
+  return RE_CONFIG_REFERENCE.test(text.split(/\n---/, 1)[0]!)
+}
+
+async function findDeckEntry(path: string, language: string): Promise<DeckEntry | undefined> {
+  const { decks = [] } = ((await extension.importDefaultConfig?.()) ?? {}) as Partial<DeckConfig>
+  return decks.find(({ output }) => output === basename(path)) ?? decks.find(deck => deck.language === language)
+}
+
+/** Returns the headmatter with the config's theme tokens and redirects. */
+export async function restoreHeadmatter(headmatter: Record<string, any>, path: string): Promise<Record<string, any>> {
+  const { config, ...own } = headmatter
+  if (config !== CONFIG_REFERENCE.config) return headmatter
+  const { look, moved } = (await findDeckEntry(path, own.lang))?.headmatter ?? {}
+  return { look, ...own, moved: { ...(moved as object), ...own.moved } }
+}
+
+/** Removes the markers from a note, and returns the 1-based ranges that they enclosed. */
+function extractArticleRanges(note: string): { note: string; ranges: [number, number][] } {
+  const lines: string[] = []
+  const ranges: [number, number][] = []
+  let first: number | undefined
+  for (const line of note.split('\n')) {
+    if (line === ARTICLE_START) {
+      first = lines.length + 1
+    } else if (line === ARTICLE_END) {
+      if (first !== undefined) ranges.push([first, lines.length])
+      first = undefined
+    } else {
+      lines.push(line)
+    }
+  }
+  return { note: lines.join('\n'), ranges }
+}
+
+function restoreSlide({ frontmatter, title, content, note: written }: SourceSlideInfo, time: string): string {
+  const isImport = 'src' in frontmatter
+  const { note, ranges } = extractArticleRanges(isImport ? '' : [time, written].filter(Boolean).join('\n\n'))
+  const lines = Object.entries({ title, ...frontmatter, articleNotes: ranges.length > 0 ? ranges : undefined })
+    .filter(([, value]) => value !== undefined)
+    .map(([key, value]) => `${JSON.stringify(key)}: ${JSON.stringify(value)}`.replaceAll('--', '\\u002d\\u002d'))
+  const body = note ? `${content}\n\n<!--\n${note}\n-->` : content
+  return lines.length > 0 ? `---\n${lines.join('\n')}\n---\n\n${body}\n` : `---\n\n${body}\n`
+}
+
+/** Returns the first line of each slide's notes. A hidden slide takes no time. */
+export async function listRunningTimes(slides: readonly Record<string, any>[]): Promise<string[]> {
+  if (slides.every(({ minutes }) => minutes === undefined)) return slides.map(() => '')
+  const { formatTiming, listTimings } = await import('#compiler/timing')
+  const timings = listTimings(
+    slides.map(({ minutes, layout, hide, disabled }) => ({
+      minutes: hide || disabled ? 0 : typeof minutes === 'number' ? minutes : 1,
+      isEnding: layout === 'end',
+    })),
+  )
+  return timings.map(timing => (timing.minutes ? formatTiming(timing, slides[0]!.lang ?? 'en') : ''))
+}
+
+/** Restores a committed deck's theme tokens, redirects, titles and running times. Returns any other deck as it is. */
+export async function restoreDeck(text: string, path: string): Promise<string> {
+  if (!isCompactDeck(text)) return text
+  const { slides } = parseSync(text.replace(/^\uFEFF/, ''), path)
+  slides[0]!.frontmatter = await restoreHeadmatter(slides[0]!.frontmatter, path)
+  const times = await listRunningTimes(slides.map(({ frontmatter }) => frontmatter))
+  return slides.map((slide, at) => restoreSlide(slide, times[at]!)).join('\n')
+}
+
+async function readRestored(path: string): Promise<string> {
+  return restoreDeck(await readFile(path, 'utf8'), path)
+}
+
+/** Reads the slides in a deck's file, as Slidev sees them. */
+export async function readSlides(entry: string): Promise<SourceSlideInfo[]> {
+  return parseSync(await readRestored(entry), entry).slides
+}
+
+/** Like `readSlides`, but with the slides that the deck imports, and without hidden ones. */
+export async function loadSlides(entry: string): Promise<SlidevData['slides']> {
+  const path = resolve(entry)
+  return (await load({ userRoot: dirname(path), roots: [] } as never, path, readRestored)).slides
+}

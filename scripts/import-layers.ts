@@ -30,6 +30,9 @@ export const LAYERS: readonly string[] = [
 /** The web editor renders these tags too, so they count as toolkit components and may not import the talk. */
 const TOOLKIT_TAGS = ['components/Diagram.vue']
 
+/** Code for the scenes of earlier releases. Only its index and its tests may import its other files. */
+const COMPAT = 'src/kubernetes/compat/'
+
 const RE_PACKAGE = /^packages\/[^/]+/
 const RE_PACKAGE_INTERNALS = /^packages\/[^/]+\/(?!test\/|README)/
 
@@ -44,11 +47,17 @@ function getLayer(file: string): string | undefined {
 /** Resolves a relative or `#package` import to a path in the project. Returns undefined for npm packages. */
 function resolveImport(specifier: string, importer: string): string | undefined {
   if (specifier.startsWith('.')) return toProjectPath(resolve(dirname(importer), specifier))
+  if (specifier === '#scene') return 'src/kubernetes/scenes/scene-api.ts'
   const name = /^#(cluster|compiler|unfold)(?:\/|$)/.exec(specifier)?.[1]
   return name && `packages/${name}/`
 }
 
-function findViolation(file: string, imported: string): 'upwards' | 'internals' | 'leavesPackage' | undefined {
+function findViolation(
+  file: string,
+  imported: string,
+): 'upwards' | 'internals' | 'leavesPackage' | 'compat' | undefined {
+  const mayImportCompat = file.startsWith(COMPAT) || file.startsWith('tests/compat/')
+  if (imported.startsWith(COMPAT) && imported !== `${COMPAT}index.ts` && !mayImportCompat) return 'compat'
   const [ownPackage, importedPackage] = [file, imported].map(path => RE_PACKAGE.exec(path)?.[0])
   if (ownPackage) return ownPackage === importedPackage ? undefined : 'leavesPackage'
   if (importedPackage)
@@ -69,6 +78,7 @@ export const layerImportsRule: Rule.RuleModule = {
     messages: {
       upwards: '{{imported}} is in a higher layer. See docs/architecture.md.',
       internals: '{{imported}} is internal to its package. Import it through an entry point, such as #cluster/etcd.',
+      compat: '{{imported}} is only for the scenes of earlier releases. Use the hook in compat/index.ts.',
       leavesPackage: 'A package must not import {{imported}} or anything else outside its folder.',
     },
   },

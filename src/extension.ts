@@ -122,6 +122,8 @@ export interface SiteHooks {
 
 /** `#extension/content`: paths relative to Podium's folder. It imports nothing, because scenes bundle it. */
 export interface ExtensionContent {
+  /** Entry points that a user's scripts import, and their files. The project may not have Podium installed. */
+  aliases?: Readonly<Record<string, string>>
   /** Folders of `NAME.LANGUAGE.mmd` files, whose SVGs are in `drawn/`. The first match wins. */
   diagrams?: string[]
   /** A folder of message catalogues that override the toolkit's. */

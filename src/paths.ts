@@ -8,6 +8,9 @@ export const projectRoot: string = path.resolve(fileURLToPath(new URL('..', impo
 /** Resolves a path relative to Podium's package folder. */
 export const resolveProjectPath = (name: string): string => path.join(projectRoot, name)
 
+/** The folder in which the user ran Podium. Slidev's process runs in another one. */
+export const workingDirectory: string = process.env.PODIUM_WORKING_DIRECTORY ?? process.cwd()
+
 /** The cache folder. bin/load.js sets PODIUM_CACHE when Podium is installed as a package. */
 export const cacheFolder: string = process.env.PODIUM_CACHE ?? resolveProjectPath('node_modules/.cache/podium')
 

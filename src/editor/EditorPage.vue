@@ -184,7 +184,7 @@ useEventListener('keydown', (event: KeyboardEvent) => {
         </button>
       </header>
       <div class="messages">
-        <p v-if="isExportingPptx" class="given" role="status">
+        <p v-if="isExportingPptx" class="file-status" role="status">
           {{ translate('pptx-progress') }}
         </p>
         <p v-else-if="pptxWarning" class="failure" role="alert">
@@ -203,10 +203,10 @@ useEventListener('keydown', (event: KeyboardEvent) => {
               : article.problem.message
           }}
         </p>
-        <p v-else-if="article.download" class="given" role="status">
+        <p v-else-if="article.download" class="file-status" role="status">
           {{ translate('downloaded', { name: article.download }) }}
         </p>
-        <p v-else-if="article.notices.length" class="given" role="status">
+        <p v-else-if="article.notices.length" class="file-status" role="status">
           {{ article.notices.join(' ') }}
         </p>
       </div>

@@ -6,28 +6,29 @@ export { resolveLanguage as knownLanguage, languages } from './messages.ts'
 /** The name of a catalogue file without its extension, such as `fr`. */
 export type Language = string
 
-/**
- * Messages in ICU syntax, by nested keys: what the toolkit says, from `src/locales/`, and the talk's captions,
- * from its registered locales folder.
- */
+/** ICU messages by nested keys: the UI text from `src/locales/`, and the talk's captions. */
 export interface Messages {
   [key: string]: string | Messages
 }
 
-/** Literal text, or the dotted key of a message with its parameters, which may be readable things themselves. */
-type Readable = string | { key: string; params?: Readonly<Record<string, Readable | number>> }
+/** A message's dotted key and its parameters, which can be messages too. */
+interface MessageDescriptor {
+  key: string
+  params?: Readonly<Record<string, string | number | MessageDescriptor>>
+  /** The message by language, if it isn't in a catalogue. */
+  messages?: Readonly<Record<Language, string>>
+}
 
-export type Translate = (text: Readable) => string
+/** Formats a message. Returns a string unchanged. */
+export type Translate = (text: string | MessageDescriptor) => string
 
 /** Parsed messages, by language and text. Parsing takes much longer than formatting. */
 const formats = new Map<string, IntlMessageFormat>()
 
 /**
- * Says things in one language.
- *
- * @param language decides how numbers and plurals are written
- * @param messages that language's own
- * @returns a function that throws when a message or one of its parameters is missing: a hole in a caption is a mistake
+ * Creates the `translate` function of a language, which throws if a message or one of its parameters is missing.
+ * @param language selects the number format and plural rules
+ * @param messages the language's catalogue
  */
 export function translator(language: Language, messages: Messages): Translate {
   const translate: Translate = text => {
@@ -36,10 +37,10 @@ export function translator(language: Language, messages: Messages): Translate {
       name,
       typeof value === 'number' ? value : translate(value),
     ])
-    return insertNonBreakingSpaces(String(formatOf(text.key).format(Object.fromEntries(values))), language)
+    return insertNonBreakingSpaces(String(getFormat(text).format(Object.fromEntries(values))), language)
   }
-  function formatOf(key: string) {
-    const message = messageOf(messages, key)
+  function getFormat({ key, messages: own }: MessageDescriptor) {
+    const message = own ? (own[language] ?? own.en ?? Object.values(own)[0]) : findMessage(messages, key)
     if (message === undefined) throw new Error(`locales/${language}.yaml has no message ${key}`)
     const id = `${language} ${message}`
     const format = formats.get(id) ?? new IntlMessageFormat(message, language, undefined, { ignoreTag: true })
@@ -49,7 +50,7 @@ export function translator(language: Language, messages: Messages): Translate {
   return translate
 }
 
-function messageOf(messages: Messages, key: string): string | undefined {
+function findMessage(messages: Messages, key: string): string | undefined {
   let at: string | Messages | undefined = messages
   for (const name of key.split('.')) at = typeof at === 'object' ? at[name] : undefined
   return typeof at === 'string' ? at : undefined

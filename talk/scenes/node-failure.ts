@@ -211,12 +211,12 @@ export function playNodeFailure(show: Show): void {
   )
 
   const removed = step([
-    `${POD_CARD} wakes endpointslice-controller`,
+    `${POD_CARD} notifies endpointslice-controller`,
     `endpointslice-controller writes ${ENDPOINT_SLICE}`,
   ])
   showStep('out-of-service', {}, keepMessage(removed, 1), 'endpoints', 'endpointslice-controller')
   // kube-proxy runs on every node, but only one is shown.
-  const notified = keepMessage(step([`${ENDPOINT_SLICE} wakes node-1/kube-proxy`]), 0, { to: 'kube-proxy' })
+  const notified = keepMessage(step([`${ENDPOINT_SLICE} notifies node-1/kube-proxy`]), 0, { to: 'kube-proxy' })
   const [one = '', other = ''] = predictBackends(cluster)
   showStep('rules', { one, other }, notified, 'rules', 'kube-proxy')
 
@@ -228,11 +228,14 @@ export function playNodeFailure(show: Show): void {
   known.evictedAt = toSeconds(evicted.time)
   showStep('evicted', {}, evicted, 'evicted', 'taint-eviction-controller')
 
-  const replaced = step([`${POD_CARD} wakes replicaset-controller`, `replicaset-controller writes ${REPLACEMENT_CARD}`])
+  const replaced = step([
+    `${POD_CARD} notifies replicaset-controller`,
+    `replicaset-controller writes ${REPLACEMENT_CARD}`,
+  ])
   known.replacement = { name: next }
   showStep('replaced', {}, keepMessage(replaced, 1), 'created', 'replicaset-controller')
 
-  const bound = step([`${REPLACEMENT_CARD} wakes kube-scheduler`, `kube-scheduler writes ${REPLACEMENT_CARD}`])
+  const bound = step([`${REPLACEMENT_CARD} notifies kube-scheduler`, `kube-scheduler writes ${REPLACEMENT_CARD}`])
   const target = findPod(cluster, REPLACEMENT_POD_SUFFIX).spec.nodeName!
   known.replacement = { name: next, node: target }
   showStep('bound', { target }, keepMessage(bound, 1), 'scheduled', 'kube-scheduler')
@@ -240,7 +243,7 @@ export function playNodeFailure(show: Show): void {
   const ready = step(
     [
       `${target} writes ${REPLACEMENT_CARD}`,
-      `${REPLACEMENT_CARD} wakes endpointslice-controller`,
+      `${REPLACEMENT_CARD} notifies endpointslice-controller`,
       `endpointslice-controller writes ${ENDPOINT_SLICE}`,
     ],
     { [REPLACEMENT_CARD]: 'Ready' },
@@ -261,7 +264,7 @@ export function playNodeFailure(show: Show): void {
   const cleaned = step(
     [
       [`${NODE} writes ${POD_CARD}`, deletes],
-      `${POD_CARD} wakes endpointslice-controller`,
+      `${POD_CARD} notifies endpointslice-controller`,
       `endpointslice-controller writes ${ENDPOINT_SLICE}`,
     ],
     { [POD_CARD]: undefined },

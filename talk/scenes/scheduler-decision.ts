@@ -169,7 +169,7 @@ export default defineScene<Input>({
     })
     const pod = addReplica(cluster, 1)
     const card = `Pod/${getShortName(pod)}`
-    const notified = step([`${card} wakes kube-scheduler`], { [card]: createFieldText('no-node') })
+    const notified = step([`${card} notifies kube-scheduler`], { [card]: createFieldText('no-node') })
     const first = waitForDecision(cluster, pod, FIRST_POD, input.nodes)
     const { decision, feasible } = first
     const { chosen } = first.chart

@@ -1,5 +1,5 @@
+import type { Piece, PieceMessage } from '../../src/kubernetes/compat/legacy-pieces.ts'
 import type { FrameContent } from '../../src/kubernetes/scenes/frame.ts'
-import type { Piece, PieceMessage } from '../../src/kubernetes/scenes/upgrade/legacy-pieces.ts'
 import { expect, it } from 'vitest'
 import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
 import { playScene } from '../../src/kubernetes/scenes/play.ts'

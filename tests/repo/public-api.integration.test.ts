@@ -1,11 +1,13 @@
 import type * as PublicApi from '../../bin/index.js'
 import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
 import process from 'node:process'
 import ts from 'typescript'
 import { expect, expectTypeOf, it } from 'vitest'
 import { ArticleError, compile } from '#compiler'
 import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
+import { createProject } from '../cli/run-podium.ts'
 
 it('exports compile and defineDecks to plain Node', () => {
   const program = `
@@ -17,6 +19,24 @@ it('exports compile and defineDecks to plain Node', () => {
     encoding: 'utf8',
   })
   expect(JSON.parse(output)).toEqual(['Ponds', true, { decks: [] }])
+})
+
+/** Each of these is a promise to every later release. */
+it.each(['#scene', 'podium-slides/scene'])('exports exactly the scene API from %s', entry => {
+  const program = `console.log(Object.keys(await import('${entry}')).join(' '))`
+  expect(
+    execFileSync(process.execPath, ['--input-type=module', '-e', program], { cwd: projectRoot, encoding: 'utf8' }),
+  ).toBe('defineScene getShortName listObjects observeCluster sendRequest startExampleCluster withVerb\n')
+})
+
+it("has types for the guide's scene that need no other file", () => {
+  const guide = readFileSync(resolveProjectPath('docs/contributing/writing-a-scene.md'), 'utf8')
+  const project = createProject({ 'scene.mts': /^```ts\n([\s\S]*?)^```/m.exec(guide)![1]! })
+  mkdirSync(join(project, 'node_modules'))
+  symlinkSync(projectRoot, join(project, 'node_modules/podium-slides'), 'junction')
+  const options = { strict: true, module: ts.ModuleKind.NodeNext, lib: ['lib.es2022.d.ts'], types: [] }
+  const problems = ts.getPreEmitDiagnostics(ts.createProgram([join(project, 'scene.mts')], options))
+  expect(problems.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, ' '))).toEqual([])
 })
 
 // The type checker enforces these.

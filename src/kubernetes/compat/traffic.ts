@@ -1,7 +1,7 @@
 /** `scenes/traffic.ts` as released in fae557f: turns the simulation's trace into the arrows of a frame. */
 import type { Simulation, TracedMessage } from '#cluster/simulation'
 import type { Text } from '../scenes/text-types.ts'
-import type { PieceMessage } from '../scenes/upgrade/legacy-pieces.ts'
+import type { PieceMessage } from './legacy-pieces.ts'
 
 interface Traffic {
   messages: PieceMessage[]

@@ -2,6 +2,7 @@ import type { Language } from '../../locales/translate.ts'
 import { hashFiles, listFilesRecursively, readCache, writeCache } from '../../cache.ts'
 import { LOCALE_FOLDERS } from '../../locales/read.ts'
 import { resolveProjectPath } from '../../paths.ts'
+import { hashProjectScene } from '../scenes/find-scene-files.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
 
 /** Inputs that affect a scene's cues. */
@@ -24,7 +25,7 @@ export async function getCachedCues(scene: string, input: unknown, language: Lan
     const state = hashFiles(listFilesRecursively(SOURCES))
     cueCache = { state, cues: readCache('cues.json', state) ?? {} }
   }
-  const key = `${language} ${scene} ${JSON.stringify(input) ?? ''}`
+  const key = `${language} ${scene} ${JSON.stringify(input) ?? ''} ${hashProjectScene(scene) ?? ''}`
   const cached = cueCache.cues[key]
   if (cached) return cached
   // Imported lazily because the simulator is large.

@@ -13,7 +13,7 @@ import { knownLanguage, languages } from '../../locales/translate.ts'
 import { DIAGRAM_FOLDERS, findNamedDiagram } from '../../named-diagrams.ts'
 import { projectRoot } from '../../paths.ts'
 import { resolveSceneBlock } from '../scene-block/resolve-scene-block.ts'
-import { getShadowedSceneWarning, listSceneNames } from '../scenes/find-scene-files.ts'
+import { getShadowedSceneWarning, hashProjectScene, listSceneNames } from '../scenes/find-scene-files.ts'
 import { limitToOwnPart } from '../scenes/scene-sequences.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
 import { getCachedCues } from './cached-scene-cues.ts'
@@ -192,12 +192,14 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
     const input = slide.input === undefined ? '' : ` :input='${toJsonAttribute(slide.input)}'`
     // Running the scene here reports invalid input at compile time. A question slide shows only the first step.
     const cues = await getCachedCues(slide.scene, slide.input, language)
+    // With it, the deck changes when the script does, so a course doesn't reuse the lesson's cached build.
+    const sceneHash = hashProjectScene(slide.scene)
     return {
       markup: `<Scene name="${slide.scene}"${input} />`,
       cues: slide.layout === 'question' ? [] : cues,
       wide: true,
       speaks: true,
-      props: { preload: false },
+      props: { preload: false, ...(sceneHash && { sceneHash }) },
     }
   }
   if (slide.diagram !== undefined) {

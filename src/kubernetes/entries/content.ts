@@ -3,6 +3,7 @@ import type { ExtensionContent } from '../../extension.ts'
 /** Releases up to ce69fc2 told users to add their files to top-level folders, so those are searched too. */
 const content: ExtensionContent = {
   diagrams: ['talk/diagrams', 'diagrams'],
+  aliases: { 'podium-slides/scene': 'src/kubernetes/scenes/scene-api.ts' },
   locales: 'talk/locales',
   glossary: 'talk/locales/glossary.yaml',
   texts: [

@@ -1,6 +1,6 @@
-import type { ActorId } from './actors.ts'
-import type { Writer } from './program-by-writer.ts'
 /** Charts: drawings made for one mechanism, with their own choreography. They replace the cluster view in a frame. */
+import type { PanelChart } from '../compat/index.ts'
+import type { Writer } from './program-by-writer.ts'
 import type { Text } from './text-types.ts'
 import type { WorkloadChart } from './workload-chart-types.ts'
 
@@ -119,40 +119,4 @@ export interface NodeFailureChart {
   evictedAt?: number
   replacement?: { name: string; node?: string }
   backAt?: number
-}
-
-export type PanelMark = 'yes' | 'no' | 'wait' | 'chosen' | 'stopped'
-
-export interface PanelCell {
-  id: string
-  /** In px of the view. */
-  box: { x: number; y: number; w: number; h: number }
-  text?: Text
-  /** A second, smaller line. */
-  under?: Text
-  mark?: PanelMark
-  /** Fractions of the cell's width. */
-  bar?: { total: number; used: number; added: number }
-  tone?: 'strong' | 'quiet'
-  align?: 'start' | 'center' | 'end'
-  mono?: boolean
-  border?: 'top' | 'all'
-  /** Differs from the previous step. */
-  isChanged?: boolean
-}
-
-export interface Panel {
-  id: string
-  box: PanelCell['box']
-  /** Gives the panel its colour. */
-  actor?: ActorId
-  /** The panel represents the actor itself, and shows its symbol. */
-  isActor?: boolean
-  cells: readonly PanelCell[]
-}
-
-/** Boxes of text at fixed positions, for the tables and logs of scenes from fae557f. Ids: `panel`, `panel/cell`. */
-export interface PanelChart {
-  type: 'panels'
-  panels: readonly Panel[]
 }

@@ -1,4 +1,4 @@
-import type { Card, Id, Node, Pod } from './frame-parts.ts'
+import type { Card, Id, Pod } from './frame-parts.ts'
 import type { Writer } from './program-by-writer.ts'
 import type { Phrase, Text } from './text-types.ts'
 
@@ -39,26 +39,6 @@ export interface EtcdLogView {
   watches: readonly { id: Id; on: string; has: readonly number[]; got?: readonly number[]; broken?: boolean }[]
   /** The object that the API server is writing. */
   card?: { id: Id; kind: string; name: string; field: Text; number: number }
-}
-
-/**
- * A change travelling from its writer through etcd to the watchers. Ids: the card's, the writer's, the watchers',
- * `etcd/75`, `api`, and `api/node-2` for the start of a watch.
- */
-export interface WatchFlowView {
-  program: 'news'
-  /** The object in the API server. */
-  card: Card
-  /** The latest revisions. For those of this object, `says` is its new field value. */
-  changes: readonly (EtcdChange & { label?: Text })[]
-  /** Who creates the object. */
-  writer: Writer
-  /**
-   * The scheduler and the kubelets (by node), with the revisions they have received. `wakes`: the watcher has work to
-   * do.
-   */
-  watchers: readonly { id: Id; heard: readonly number[]; wakes?: boolean }[]
-  nodes: readonly Node[]
 }
 
 /**
@@ -138,19 +118,4 @@ export interface NodeDetailView {
   pod?: { name: string; address: string; container?: { name: string; state: Pod['state'] } }
   /** What the kubelet does periodically on its own. */
   habit?: Text
-}
-
-/** The scheduler's scores: one row per rule, in order, and the total. */
-export interface ScoreTable {
-  nodes: readonly Id[]
-  /** Feasible nodes left out of the comparison: `node-4 fits too`. */
-  others?: Text
-  rows: readonly {
-    id: Id
-    rule: Text
-    points: readonly number[]
-    /** Highlighted in this step. */
-    now?: boolean
-    sum?: boolean
-  }[]
 }

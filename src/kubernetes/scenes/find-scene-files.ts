@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { projectRoot, resolveProjectPath } from '../../paths.ts'
+import { hashFiles, listFilesRecursively } from '../../cache.ts'
+import { projectRoot, resolveProjectPath, workingDirectory } from '../../paths.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
 import { rewriteReleasedImports } from './upgrade/rewrite-imports.ts'
 
@@ -8,10 +9,31 @@ const RE_DEFAULT_EXPORT = /^\s*export default\b/m
 
 const isSceneName = (name: string) => /^[a-z\d]+(?:-[a-z\d]+)*$/.test(name)
 
-/** Lists the talk's scenes and those in `scenes/`, where earlier releases told users to put them. */
+const listFolder = (folder: string) =>
+  statSync(folder, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(folder).map(file => join(folder, file)) : []
+
+const PROJECT_FOLDER = join(workingDirectory, 'scenes')
+
+/** Finds a scene in the user's project. Its folder may have unrelated code, which must not run. */
+export function findProjectScene(name: string): string | undefined {
+  const file = join(PROJECT_FOLDER, `${name}.ts`)
+  return isSceneName(name) && existsSync(file) && readFileSync(file, 'utf8').includes('podium-slides/scene')
+    ? file
+    : undefined
+}
+
+/** Changes whenever a scene in the user's project may have changed. Undefined for any other scene. */
+export function hashProjectScene(name: string): string | undefined {
+  return findProjectScene(name) && hashFiles(listFilesRecursively([PROJECT_FOLDER]))
+}
+
+/** Lists the scenes of the talk, of the user's project, and of `scenes/` in a clone. */
 export function listSceneNames(): string[] {
-  const folders = SCENE_FOLDERS.map(resolveProjectPath).filter(existsSync)
-  const files = folders.flatMap(folder => readdirSync(folder).map(file => join(folder, file)))
+  const folders = SCENE_FOLDERS.map(resolveProjectPath)
+  const files = [
+    ...folders.flatMap(listFolder),
+    ...listFolder(PROJECT_FOLDER).filter(file => findProjectScene(basename(file, '.ts'))),
+  ]
   const scenes = files.filter(file => file.endsWith('.ts') && RE_DEFAULT_EXPORT.test(readFileSync(file, 'utf8')))
   return [...new Set(scenes.map(file => basename(file, '.ts')))].sort()
 }
@@ -27,8 +49,10 @@ export function getShadowedSceneWarning(name: string, root = projectRoot): strin
 /** The scene that plays recordings is next to the code that reads them. */
 const BUILTIN_SCENES: Record<string, string> = { 'cluster-story': 'src/kubernetes/live/recording/cluster-story.ts' }
 
-/** Returns an importable path for a scene, or undefined if there is no such scene. */
+/** Returns an importable path for a scene, or undefined if there is none. The project's own scene comes first. */
 export function resolveSceneFile(name: string): string | undefined {
+  const own = findProjectScene(name)
+  if (own) return own
   const file = Object.hasOwn(BUILTIN_SCENES, name)
     ? resolveProjectPath(BUILTIN_SCENES[name]!)
     : SCENE_FOLDERS.map(folder => resolveProjectPath(`${folder}/${name}.ts`)).find(existsSync)

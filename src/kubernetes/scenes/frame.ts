@@ -3,6 +3,7 @@
  * below. A script or a running cluster describes state and messages. The renderer computes positions and keeps them
  * stable between steps.
  */
+import type { ScoreTable, WatchFlowView } from '../compat/index.ts'
 import type { Chart } from './chart-types.ts'
 import type {
   ConflictView,
@@ -11,8 +12,6 @@ import type {
   NodeDetailView,
   RaftView,
   RequestStagesView,
-  ScoreTable,
-  WatchFlowView,
 } from './detail-views.ts'
 import type { Card, Id, Node } from './frame-parts.ts'
 import type { Writer } from './program-by-writer.ts'

@@ -3,9 +3,8 @@ import type { SceneFrame } from './frame.ts'
 import type { Scene } from './scene.ts'
 import type { Phrase } from './text-types.ts'
 import { serializeSimulation } from '#cluster/checkpoint'
-import { convertLegacyFrames } from './upgrade/convert-legacy-frames.ts'
+import { upgradeFrames } from '../compat/index.ts'
 import { migrateSceneInput } from './upgrade/migrate-input.ts'
-import { renameReleasedFields } from './upgrade/rename-released-fields.ts'
 
 /** Prefix of the message keys that all scenes share. */
 const SHARED_KEY_PREFIX = 'scene.'
@@ -54,28 +53,38 @@ function runScript<Input>(
   const shown: SceneFrame[] = []
   scene.script(input, (caption, params, { time = 0, cluster, ...content }) => {
     onCheckpoint?.(cluster)
-    shown.push(
-      cloneAsJson(
-        prefixKeys(
-          {
-            index: shown.length,
-            time,
-            ...(cluster && { runs: true }),
-            ...((scene.printedSteps ?? scene.onPaper)?.includes(caption) && { isPrinted: true }),
-            caption: { key: `captions.${caption}`, params },
-            ...content,
-          },
-          scene.name,
-        ),
-      ),
-    )
+    const frame = {
+      index: shown.length,
+      time,
+      ...(cluster && { runs: true as const }),
+      ...((scene.printedSteps ?? scene.onPaper)?.includes(caption) && { isPrinted: true as const }),
+      caption: { key: `captions.${caption}`, params, messages: findMessages(scene, caption) },
+      ...content,
+    }
+    shown.push(cloneAsJson(prefixKeys(frame, scene.name)))
   })
-  const frames = convertLegacyFrames(renameReleasedFields(shown))
+  const frames = upgradeFrames(shown)
   const last = frames.at(-1)
   if (!last) throw new Error(`The scene ${scene.name} shows nothing: its script never called show().`)
-  // Question scenes have no note on simplifications.
-  if (!last.answer) frames[frames.length - 1] = { simplified: { key: `scenes.${scene.name}.simplified` }, ...last }
+  const messages = scene.captions && listTranslations(scene.captions, 'simplified')
+  // The note on simplifications is optional in a scene with its own captions, and a question scene has none.
+  if (!last.answer && (!scene.captions || messages)) {
+    const simplified = cloneAsJson({ key: `scenes.${scene.name}.simplified`, messages })
+    frames[frames.length - 1] = { simplified, ...last }
+  }
   return deepFreeze(frames)
+}
+
+function listTranslations(captions: NonNullable<Scene['captions']>, key: string): Phrase['messages'] {
+  const entries = Object.entries(captions).filter(([, messages]) => Object.hasOwn(messages, key))
+  return entries.length > 0 ? Object.fromEntries(entries.map(([language, all]) => [language, all[key]!])) : undefined
+}
+
+/** Returns a caption in each language, unless the scene keeps its captions in the catalogues. */
+function findMessages({ captions }: Pick<Scene, 'captions'>, key: string): Phrase['messages'] {
+  const messages = captions && listTranslations(captions, key)
+  if (captions && !messages) throw new Error(`show() uses the caption "${key}". Add it to captions`)
+  return messages
 }
 
 function cloneAsJson<T>(value: T): T {
@@ -86,11 +95,12 @@ function cloneAsJson<T>(value: T): T {
 function prefixKeys<T>(value: T, scene: string): T {
   if (Array.isArray(value)) return value.map(item => prefixKeys(item, scene)) as T
   if (typeof value !== 'object' || value === null) return value
-  const { key, params } = value as Partial<Phrase>
+  const { key, params, messages } = value as Partial<Phrase>
   if (typeof key === 'string') {
     return {
       key: key.startsWith(SHARED_KEY_PREFIX) ? key : `scenes.${scene}.${key}`,
       ...(params && { params: prefixKeysInValues(params, scene) }),
+      messages,
     } as T
   }
   return prefixKeysInValues(value, scene)

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url'
 import { readMessages, readPresenter } from '../../locales/read.ts'
 import { translator } from '../../locales/translate.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
-import { resolveSceneFile } from './find-scene-files.ts'
+import { findProjectScene, resolveSceneFile } from './find-scene-files.ts'
 import { playScene } from './play.ts'
 import { getScenesToPlay } from './scene-sequences.ts'
 
@@ -44,12 +44,24 @@ export async function getPresenterCues(name: string, input: unknown, language: L
   )
 }
 
+/** Like a deck config, it loads with any version of Node, with a global installation, and again after each edit. */
+async function importProjectScene(file: string): Promise<{ default?: Scene }> {
+  const { createJiti } = await import('jiti')
+  const virtualModules = { 'podium-slides/scene': await import('./scene-api.ts') }
+  return createJiti(file, { fsCache: false, moduleCache: false, virtualModules }).import(file)
+}
+
 /** Imports a scene by name. */
 export async function loadScene(name: string): Promise<Scene> {
   const file = resolveSceneFile(name)
-  const module: { default?: Scene } = file ? await import(pathToFileURL(file).href) : {}
-  if (module.default?.name !== name)
-    throw new Error(`unknown scene "${name}". Make it the default export of ${SCENE_FOLDERS[0]}/${name}.ts`)
+  const isOwn = findProjectScene(name) !== undefined
+  const module: { default?: Scene } = file
+    ? await (isOwn ? importProjectScene(file) : import(pathToFileURL(file).href))
+    : {}
+  if (module.default?.name !== name) {
+    const path = `${isOwn ? 'scenes' : SCENE_FOLDERS[0]}/${name}.ts`
+    throw new Error(`unknown scene "${name}". Make it the default export of ${path}, with name: '${name}'`)
+  }
   return module.default
 }
 

@@ -6,6 +6,8 @@ import type { Phrase } from './text-types.ts'
 export interface Scene<Input = unknown> {
   /** The file name, the key of its captions, and the name that slides use: `scheduler-decision`. */
   name: string
+  /** Messages by language and caption key, instead of those in the locale files. */
+  captions?: Readonly<Record<string, Readonly<Record<string, string>>>>
   /** The default input. */
   example: Input
   /**

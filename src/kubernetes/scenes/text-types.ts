@@ -5,4 +5,6 @@ export type Text = string | Phrase
 export interface Phrase {
   key: string
   params?: Readonly<Record<string, Text | number>>
+  /** The message by language, if a script has it instead of the locale files. */
+  messages?: Readonly<Record<string, string>>
 }

@@ -1,5 +1,6 @@
 import type { RunnableDevEnvironment } from 'vite'
 import { existsSync } from 'node:fs'
+import content from '#extension/content'
 import { hashContent, hashFiles, pruneCache, readCache, touchCache, writeCache } from '../../cache.ts'
 import { listCatalogFiles } from '../../locales/read.ts'
 import { projectRoot, resolveProjectPath } from '../../paths.ts'
@@ -46,6 +47,12 @@ async function getCurrentGraph(): Promise<ModuleGraphCache> {
       configFile: false,
       envDir: false,
       logLevel: 'error',
+      resolve: {
+        alias: Object.entries(content.aliases ?? {}).map(([find, path]) => ({
+          find,
+          replacement: resolveProjectPath(path),
+        })),
+      },
       environments: { played: { consumer: 'server', resolve: { external: true } } },
       plugins: [
         {

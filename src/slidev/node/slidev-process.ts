@@ -6,7 +6,7 @@ import { basename, dirname, join } from 'node:path'
 import process from 'node:process'
 import { parseSync } from '@slidev/parser'
 import { UserError } from '../../errors.ts'
-import { cacheFolder, projectRoot } from '../../paths.ts'
+import { cacheFolder, projectRoot, workingDirectory } from '../../paths.ts'
 import { findSlideNumbers, formatSlideErrors } from './slide-errors.ts'
 
 /** The script that `npx slidev` runs. */
@@ -49,7 +49,7 @@ export function startSlidev(
     ...(waitsForDeck ? ['./hide-banner.js', './wait-for-deck.js'] : []),
   ]
   const preloadArgs = preloads.flatMap(file => ['--import', new URL(file, import.meta.url).href])
-  const variables = { ...COMPILE_CACHE_ENV, ...process.env, ...env }
+  const variables = { ...COMPILE_CACHE_ENV, ...process.env, PODIUM_WORKING_DIRECTORY: workingDirectory, ...env }
   return spawn(process.execPath, [...preloadArgs, script, ...args], { cwd, env: variables, stdio })
 }
 

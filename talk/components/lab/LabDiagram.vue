@@ -23,7 +23,7 @@ const height = 46
 
 /** Includes the symbol. */
 const estimateLabelWidth = (name: string) => 24 + name.length * 9.2
-const signs = computed(() =>
+const badges = computed(() =>
   places.map(([who, x, y, width], order) => {
     const [name, does] = [t(`components.${who}`), props.said[who]]
     return { who, x, y, width, order, name, does, start: does ? x + 9 : x + (width - estimateLabelWidth(name)) / 2 }
@@ -52,7 +52,7 @@ const hexagons = computed(() =>
     width="868"
     height="118"
     role="img"
-    :aria-label="signs.map(({ name, does }) => (does ? `${name}: ${does}` : name)).join('. ')"
+    :aria-label="badges.map(({ name, does }) => (does ? `${name}: ${does}` : name)).join('. ')"
   >
     <rect class="area" x="158" y="1" width="450" height="116" rx="6" />
     <rect class="area" x="624" y="1" width="243" height="116" rx="6" />
@@ -80,7 +80,7 @@ const hexagons = computed(() =>
       :d="`M${x - 6} 24l12 12m0 -12l-12 12`"
     />
     <g
-      v-for="{ who, x, y, width, order, name, does, start } of signs"
+      v-for="{ who, x, y, width, order, name, does, start } of badges"
       :key="who"
       class="sign"
       :class="{ lit: does }"
@@ -177,11 +177,11 @@ const hexagons = computed(() =>
 /* Highlight the components in the order in which they are triggered. */
 @media (prefers-reduced-motion: no-preference) {
   .lab-diagram .sign.lit {
-    animation: lab-wakes 300ms var(--ease) calc(var(--order) * 350ms) backwards;
+    animation: lab-badge-in 300ms var(--ease) calc(var(--order) * 350ms) backwards;
   }
 }
 
-@keyframes lab-wakes {
+@keyframes lab-badge-in {
   from {
     opacity: 0.25;
   }

@@ -119,12 +119,12 @@ it.skipIf(spawnSync(KUBECTL_PATH, ['version', '--client']).status !== 0)(
         {
           call: 1,
           name: 'begin',
-          given: { beginning: { name: 'the-board/2', cluster, frames: [], step: 2 }, language: 'en', isTall: false },
+          payload: { beginning: { name: 'the-board/2', cluster, frames: [], step: 2 }, language: 'en', isTall: false },
         },
         () => {},
       )
       expect(await getNodes()).toContain('node/node-1')
-      await answer({ call: 2, name: 'leave', given: 'the-board/2' }, () => {})
+      await answer({ call: 2, name: 'leave', payload: 'the-board/2' }, () => {})
       expect(await getNodes()).toBe(expectedError)
     } finally {
       await close()

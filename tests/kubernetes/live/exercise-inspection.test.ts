@@ -25,8 +25,8 @@ async function open(task: Exercise, hidesCauses = true) {
     async language => readMessages(language),
   )
   onTestFinished(() => host.driver()?.end())
-  const ask = <N extends RequestName>(name: N, given: RequestPayload<N>) =>
-    host.answer({ call: 0, name, given } as HostRequest, () => {})
+  const ask = <N extends RequestName>(name: N, payload: RequestPayload<N>) =>
+    host.answer({ call: 0, name, payload } as HostRequest, () => {})
   const beginning = { name: '', cluster, frames: [], step: 0 }
   await ask('practise', { beginning, task, language: 'en', isTall: false, hidesCauses })
   return {

@@ -52,7 +52,7 @@ export type FlowEffect =
   /** Records request details. Returns nothing. */
   | { ask: 'note'; known: RequestDetails }
   /** Takes a fixed value for something random (random-overrides.ts). Returns undefined if there is none. */
-  | { ask: 'given'; kind: keyof RandomOverrides; key: string }
+  | { ask: 'override'; kind: keyof RandomOverrides; key: string }
   /** Returns random characters, from the generated-name alphabet or hexadecimal. */
   | { ask: 'random'; length: number; hex?: boolean }
 
@@ -153,7 +153,7 @@ export function* generateRandomString(length: number, hex = false): Flow<string>
 
 /** Returns the fixed value for something random, if one is configured. */
 export function* getOverride(kind: keyof RandomOverrides, key: string): Flow<string | undefined> {
-  return yield { ask: 'given', kind, key }
+  return yield { ask: 'override', kind, key }
 }
 
 export function* generateUuid(): Flow<string> {

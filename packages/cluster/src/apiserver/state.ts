@@ -88,7 +88,7 @@ export function resolveLocalEffect(
         ),
       }
     }
-    case 'given':
+    case 'override':
       return { answer: takeOverride(state.drawn, effect.kind, effect.key) }
     case 'note':
       return { answer: undefined }

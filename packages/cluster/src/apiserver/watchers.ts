@@ -34,7 +34,7 @@ export interface Watcher extends WatchRequest {
   closesAt?: number
   closed: boolean
   /** Whether an event has been sent. Only the first Table includes the columns. */
-  told?: boolean
+  hasSentEvent?: boolean
 }
 
 /** Bookmark interval, and how long before the timeout the last bookmark is sent, in ms. */
@@ -78,8 +78,8 @@ export function convertWatchEvent(watcher: Watcher, event: WatchEvent, now: numb
   const { form, newerGroup, resource } = watcher
   if (!form && !newerGroup) return event
   const { type, object } = event
-  const first = !watcher.told
-  watcher.told = true
+  const first = !watcher.hasSentEvent
+  watcher.hasSentEvent = true
   return {
     type,
     object: form

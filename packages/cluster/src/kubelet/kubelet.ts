@@ -58,7 +58,7 @@ function createKubeletState(options: KubeletOptions, now: number): Kubelet {
     runtimeKnown: false,
     ended: [],
     startedAt: now,
-    node: { registered: false, failures: 0, writtenAt: 0, told: [] },
+    node: { registered: false, failures: 0, writtenAt: 0, recordedConditions: [] },
   }
 }
 

@@ -190,11 +190,13 @@ export function syncNodeStatus(kubelet: Kubelet, context: ActorContext): void {
     { status: { conditions: now } },
     context,
   )
-  for (const { type, status } of now.filter(each => !state.told.includes(each.type) || changed.includes(each))) {
+  for (const { type, status } of now.filter(
+    each => !state.recordedConditions.includes(each.type) || changed.includes(each),
+  )) {
     const reason = type === 'Ready' && status === 'False' ? 'NodeNotReady' : eventReasons[type]!
     recordNodeEvent(kubelet, reason, `Node ${node} status is now: ${reason}`, context)
   }
-  state.told = now.map(({ type }) => type)
+  state.recordedConditions = now.map(({ type }) => type)
 }
 
 /** Renews the node's Lease (its heartbeat), creating it if needed. */

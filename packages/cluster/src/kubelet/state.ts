@@ -140,8 +140,8 @@ export interface Kubelet {
   ended: RuntimeContainer[]
   /** When it started, ms. */
   startedAt: number
-  /** `told` lists the condition types whose events were recorded. */
-  node: { registered: boolean; failures: number; writtenAt: number; told: string[] }
+  /** `recordedConditions` lists the condition types whose events were recorded. */
+  node: { registered: boolean; failures: number; writtenAt: number; recordedConditions: string[] }
   lease?: Lease
   /** Number of rejected pods, by the UID of their controller. */
   rejections?: Record<string, number>

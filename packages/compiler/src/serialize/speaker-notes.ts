@@ -25,8 +25,8 @@ export function serializeNotes(slide: Slide, language: string, timing?: SlideTim
   const ask = getTranslation(config.ask, language)
   const question = ask && formatLabel('question', language, { question: ask })
   const answer = getTranslation(config.notes, language)
-  const [articleBlocks, noteBlocks] = [false, true].map(isTold =>
-    slide.notes.filter(({ data }) => (data?.isSpeakerNote ?? false) === isTold),
+  const [articleBlocks, noteBlocks] = [false, true].map(isNote =>
+    slide.notes.filter(({ data }) => (data?.isSpeakerNote ?? false) === isNote),
   ) as [RootContent[], RootContent[]]
   const [segments, authorNotes] = [splitByVisibility(articleBlocks), serializeBlocks(noteBlocks, 'notes')]
   // An answer continues on its question's line.
@@ -45,13 +45,13 @@ export function serializeNotes(slide: Slide, language: string, timing?: SlideTim
     (cue, i) => cue && (i === 0 ? escapeLine(cue) : `[click] ${escapeText(cue, 'notes', false)}`),
   )
   if (!cues) return assembleNotes(segments, [time], [questionLine, ...clicks])
-  const isTold = slide.cues.some(Boolean)
+  const hasClickCues = slide.cues.some(Boolean)
   const shortClicks = slide.cues.map(
     (cue, i) => cue && `${i === 0 ? '' : '[click] '}${escapeText(getCue(cue), 'notes', i === 0)}`,
   )
   const answerText = answer ?? noteBlocks.map(block => toPlainText(block)).join(' ')
   const isTruncated = (content: string) => getCue(content) !== content
-  const above = [time, !isTold && cues, escapeLine(question, getCue(answerText)), ...shortClicks, '***']
+  const above = [time, !hasClickCues && cues, escapeLine(question, getCue(answerText)), ...shortClicks, '***']
   return assembleNotes(segments, above, [
     isTruncated(answerText) && questionLine,
     ...slide.cues.map(cue => isTruncated(cue) && escapeLine(cue)),

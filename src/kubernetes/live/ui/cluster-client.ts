@@ -60,7 +60,7 @@ export function createClusterClient() {
     const call = (lastCallId += 1)
     return await new Promise(resolve => {
       pendingCalls.set(call, resolve)
-      host.send({ call, name, given: payload } as HostRequest)
+      host.send({ call, name, payload } as HostRequest)
     })
   }
 

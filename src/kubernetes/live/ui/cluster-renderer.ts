@@ -59,7 +59,7 @@ export function createClusterRenderer(
     sceneLayout ??= getInitialLayout(sceneFrames, gatherCards([localized])[0]!, translate)
     const before = {
       ...sceneLayout,
-      signs: lastLayout?.signs ?? sceneLayout.signs,
+      badges: lastLayout?.badges ?? sceneLayout.badges,
       cards: new Map([...(lastLayout?.cards ?? []), ...sceneLayout.cards]),
     }
     const known = new Set([...before.cards.keys(), ...before.nodes.keys()])

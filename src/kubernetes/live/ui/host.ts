@@ -226,7 +226,7 @@ export function createClusterHost(
     /** Returns the current driver, if a cluster has started. */
     driver: () => driver,
     /** Handles a request from the page. Sends any terminal output, then the result. */
-    async answer({ call, name, given: payload }: HostRequest, send: SendMessage): Promise<void> {
+    async answer({ call, name, payload }: HostRequest, send: SendMessage): Promise<void> {
       // A window may still send requests after another has closed the cluster.
       if (!driver && name !== 'begin' && name !== 'practise' && name !== 'open')
         return send({ call, answer: undefined })

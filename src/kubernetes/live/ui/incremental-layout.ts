@@ -88,32 +88,32 @@ function placeBadges(
   layout: SceneLayout,
   { actors = [], messages = [] }: LocalizedFrame,
   translate: Translate,
-): SceneLayout['signs'] {
-  const signs = new Map([...layout.signs].filter(([id]) => actors.some(actor => actor.id === id)))
+): SceneLayout['badges'] {
+  const badges = new Map([...layout.badges].filter(([id]) => actors.some(actor => actor.id === id)))
   const activeIds = new Set(messages.flatMap(({ from, to }) => [...toIdList(from), ...toIdList(to)]))
   const order = Object.keys(writers)
   for (const { id } of actors
-    .filter(actor => !signs.has(actor.id))
+    .filter(actor => !badges.has(actor.id))
     .sort((a, b) => Number(activeIds.has(b.id)) - Number(activeIds.has(a.id)))) {
     const lines = wrapBadgeName(translate({ key: `scene.writer.${id}` }))
     const w = getBadgeWidth(lines)
-    const { top: y, height: h } = layout.stage.sign
-    const getPlacedBoxes = () => [...signs.values()].map(({ place }) => place)
-    const after = [...signs]
+    const { top: y, height: h } = layout.stage.badge
+    const getPlacedBoxes = () => [...badges.values()].map(({ place }) => place)
+    const after = [...badges]
       .filter(([other]) => order.indexOf(other) < order.indexOf(id))
       .map(([, { place }]) => place.x + place.w)
     const findSlot = () => findFreeSlot(getPlacedBoxes(), { x: 0, w: VIEW_SIZE.width }, w, Math.max(0, ...after), 0)
     let x = findSlot()
-    const idleControllers = [...signs.keys()].filter(
+    const idleControllers = [...badges.keys()].filter(
       other => writers[other] === 'kube-controller-manager' && !activeIds.has(other),
     )
     while (x === undefined && activeIds.has(id) && idleControllers.length) {
-      signs.delete(idleControllers.shift()!)
+      badges.delete(idleControllers.shift()!)
       x = findSlot()
     }
-    if (x !== undefined) signs.set(id, { lines, place: { x, y, w, h } })
+    if (x !== undefined) badges.set(id, { lines, place: { x, y, w, h } })
   }
-  return signs
+  return badges
 }
 
 /**
@@ -209,17 +209,17 @@ export function extendLayout(
 ): { layout: SceneLayout; frame: LocalizedFrame; hasRoom: boolean } {
   const nodes = placeNodes(layout, frame)
   const { cards, hasRoom } = placeCards({ ...layout, nodes }, frame)
-  const signs = placeBadges(layout, frame, translate)
-  const isDrawn = (id: string) => cards.has(id) || signs.has(id as Writer) || nodes.has(id)
+  const badges = placeBadges(layout, frame, translate)
+  const isDrawn = (id: string) => cards.has(id) || badges.has(id as Writer) || nodes.has(id)
   return {
     hasRoom,
-    layout: { ...layout, nodes, signs, cards },
+    layout: { ...layout, nodes, badges, cards },
     frame: {
       ...frame,
       // The control plane switches take the place of the scene's timer and figures.
       figures: [],
       cards: frame.cards?.filter(({ id }) => cards.has(id)) ?? [],
-      actors: frame.actors?.filter(({ id }) => signs.has(id)) ?? [],
+      actors: frame.actors?.filter(({ id }) => badges.has(id)) ?? [],
       messages: frame.messages?.filter(({ from, to }) => [...toIdList(from), ...toIdList(to)].every(isDrawn)) ?? [],
     },
   }

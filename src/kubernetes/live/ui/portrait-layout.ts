@@ -20,7 +20,7 @@ const VIEW_WIDTH = 404
 const GAP = 6
 const COLUMNS = { cards: 3, nodes: 4 }
 const CARD_SIZE = { w: (VIEW_WIDTH - 12 - (COLUMNS.cards - 1) * GAP) / COLUMNS.cards, h: 82 }
-const TOP = { signs: 0, apiServer: 92 }
+const TOP = { badges: 0, apiServer: 92 }
 const HEADING_HEIGHT = 50
 /** Including padding. */
 const SWITCH_WIDTH = 48
@@ -90,7 +90,7 @@ export function layOutPortrait(
       const name = translate({ key: `scene.writer.${id}` })
       const lines = name.length > 18 ? splitInTwoLines(name) : [name]
       const w = getBadgeWidth(lines)
-      return [id, { lines, place: { x: index ? VIEW_WIDTH - SWITCH_WIDTH - w : 0, y: TOP.signs, w, h: 44 } }] as const
+      return [id, { lines, place: { x: index ? VIEW_WIDTH - SWITCH_WIDTH - w : 0, y: TOP.badges, w, h: 44 } }] as const
     }),
   )
   const nodeBoxes = new Map(
@@ -113,14 +113,14 @@ export function layOutPortrait(
       floor + NODE_SIZE.below + Math.floor((nodes.length - 1) / COLUMNS.nodes) * (NODE_SIZE.h + NODE_SIZE.below + 14),
     layout: {
       stage: {
-        sign: { top: 0, height: 44 },
+        badge: { top: 0, height: 44 },
         apiServer: apiServer.y,
         isFlat: false,
         node: { top: floor - NODE_SIZE.h, floor, width: NODE_SIZE.w, pitch: VIEW_WIDTH / COLUMNS.nodes },
       },
       apiServer,
       name: [],
-      signs: places,
+      badges: places,
       cards: new Map(
         cards.map(({ id }, index) => [
           id,

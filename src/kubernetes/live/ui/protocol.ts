@@ -138,7 +138,7 @@ export type RequestName = keyof HostRequests
 export type RequestPayload<N extends RequestName> = Parameters<HostRequests[N]>[0]
 export type RequestResult<N extends RequestName> = ReturnType<HostRequests[N]>
 
-export type HostRequest = { [N in RequestName]: { call: number; name: N; given: RequestPayload<N> } }[RequestName]
+export type HostRequest = { [N in RequestName]: { call: number; name: N; payload: RequestPayload<N> } }[RequestName]
 export type HostMessage =
   | { view: LiveView }
   | { editor: EditorFile | null }

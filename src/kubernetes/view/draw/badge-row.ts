@@ -30,9 +30,9 @@ const isController = (id?: Writer) => id !== undefined && id !== MANAGER && writ
 export function layOutBadges(
   frames: readonly LocalizedFrame[],
   cards: ReadonlyMap<string, Box>,
-  { top, height }: LayoutPreset['sign'],
+  { top, height }: LayoutPreset['badge'],
   translate: Translate,
-): Pick<SceneLayout, 'signs' | 'cloud' | 'controllerGroup'> {
+): Pick<SceneLayout, 'badges' | 'cloud' | 'controllerGroup'> {
   const actors = frames.flatMap(({ actors = [] }) => actors)
   const ids = (Object.keys(writers) as Writer[]).filter(id => actors.some(actor => actor.id === id))
   const hasCloud = frames.some(({ cloud }) => cloud)
@@ -72,7 +72,7 @@ export function layOutBadges(
   const cloud = placed.find(({ id }) => !id)?.place
   const controllers = placed.filter(({ id }) => isController(id)).map(({ place }) => place)
   return {
-    signs: new Map(placed.flatMap(({ id, ...rest }) => (id ? [[id, rest] as const] : []))),
+    badges: new Map(placed.flatMap(({ id, ...rest }) => (id ? [[id, rest] as const] : []))),
     ...(cloud && { cloud }),
     ...(isGrouped && { controllerGroup: getGroupBox(controllers) }),
   }

@@ -50,7 +50,7 @@ export function drawCluster(
 
   // Lines to a kubelet leave a card downwards. Others may leave sideways if badges sit on the API server's edge.
   const isKubelet = sent.some(({ to }) => toIdList(to).some(id => id.endsWith('/kubelet')))
-  const inApiServer = { sides: layout.stage.sign.onEdge === true && !isKubelet }
+  const inApiServer = { sides: layout.stage.badge.onEdge === true && !isKubelet }
   // A deleted object can still be a message's source.
   layout.cards.forEach((place, id) => ends.set(id, { ...place, ...inApiServer }))
   const eventSources = new Set(sent.flatMap(({ kind, from }) => (kind === 'wakes' ? toIdList(from) : [])))
@@ -78,7 +78,7 @@ export function drawCluster(
     drawNodeWithContents(node, layout.nodes.get(node.id)!, { acting, sent, layout, translate, put, ends, obstacles })
   pieces.push(...drawSchedulerVerdicts(frame.nodes ?? [], layout.nodes))
   // Hanging pods have no node, so the kubelet that probes one appears beside it.
-  const asked = sent.find(({ from }) => toIdList(from).includes('kubelet') && !layout.signs.has('kubelet'))
+  const asked = sent.find(({ from }) => toIdList(from).includes('kubelet') && !layout.badges.has('kubelet'))
   if (asked) {
     const name = translate({ key: 'scene.writer.kubelet' })
     const pod = layout.hanging.get(toIdList(asked.to)[0]!)! + podRadius
@@ -99,9 +99,9 @@ export function drawCluster(
     )
   }
   if (layout.controllerGroup) pieces.push(drawControllerManager(layout.controllerGroup))
-  const activeActors = acting.filter(id => layout.signs.has(id as Writer))
+  const activeActors = acting.filter(id => layout.badges.has(id as Writer))
   for (const { id, state: own, label } of frame.actors ?? []) {
-    const { place, lines } = layout.signs.get(id)!
+    const { place, lines } = layout.badges.get(id)!
     const state =
       own === 'stopped'
         ? own
@@ -110,7 +110,7 @@ export function drawCluster(
           : activeActors.includes(id)
             ? 'was'
             : 'pale'
-    const isOnEdge = layout.stage.sign.onEdge === true
+    const isOnEdge = layout.stage.badge.onEdge === true
     const one = drawBadge(id, lines, place, { state, boxed: isOnEdge || layout.controllerGroup !== undefined })
     put(one, { sides: !isOnEdge })
     if (label !== undefined && (state === 'writes' || state === 'was')) put(drawRemark(id, label, place, width))

@@ -3,7 +3,7 @@ import type { LocalizedFrame } from './drawing-pieces.ts'
 /** Vertical division of the view, in px from its top. */
 export interface LayoutPreset {
   /** Component badges. `onEdge` puts them on the API server's border instead of in their own row. */
-  sign: { top: number; height: 32 | 34 | 44 | 50 | 64; onEdge?: boolean }
+  badge: { top: number; height: 32 | 34 | 44 | 50 | 64; onEdge?: boolean }
   apiServer: number
   /** Cards show kind and name on one line. */
   isFlat: boolean
@@ -16,23 +16,23 @@ export interface LayoutPreset {
 const PRESETS = {
   /** Focus on objects. A pod's node is directly below its card. */
   cards: {
-    sign: { top: 26, height: 50 },
+    badge: { top: 26, height: 50 },
     apiServer: 126,
     isFlat: false,
     node: { top: 260, floor: 336, width: 106, pitch: 124 },
   },
   /** Node heights show CPU capacity. */
-  sizes: { sign: { top: 26, height: 50 }, apiServer: 126, isFlat: true, node: { top: 208, floor: 336, width: 126 } },
+  sizes: { badge: { top: 26, height: 50 }, apiServer: 126, isFlat: true, node: { top: 208, floor: 336, width: 126 } },
   /** Like `sizes`, with a scheduler verdict under each node. */
   verdicts: {
-    sign: { top: 9, height: 34, onEdge: true },
+    badge: { top: 9, height: 34, onEdge: true },
     apiServer: 26,
     isFlat: true,
     node: { top: 112, floor: 298, width: 140 },
   },
   /** Visitor traffic enters at the bottom of the nodes. */
   visitors: {
-    sign: { top: 0, height: 32 },
+    badge: { top: 0, height: 32 },
     apiServer: 72,
     isFlat: true,
     node: { top: 168, floor: 286, width: 272 },
@@ -40,7 +40,7 @@ const PRESETS = {
   },
   /** Like `visitors`, with the cloud above and a load balancer beside the nodes. */
   cloud: {
-    sign: { top: 8, height: 50 },
+    badge: { top: 8, height: 50 },
     apiServer: 108,
     isFlat: true,
     node: { top: 200, floor: 336, width: 122, pitch: 140 },

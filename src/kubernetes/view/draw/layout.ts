@@ -17,7 +17,7 @@ export interface SceneLayout {
   apiServer: Box
   /** The API server's name, in two lines. */
   name: readonly string[]
-  signs: ReadonlyMap<Writer, { place: Box; lines: readonly string[] }>
+  badges: ReadonlyMap<Writer, { place: Box; lines: readonly string[] }>
   cards: ReadonlyMap<string, Box>
   nodes: ReadonlyMap<string, Box>
   /** Centre x of the pods that hang under cards. */
@@ -84,7 +84,7 @@ export function layOutScene(frames: readonly LocalizedFrame[], translate: Transl
     hanging,
     hasRoom,
     labelsKubelets,
-    ...layOutBadges(frames, cards, stage.sign, translate),
+    ...layOutBadges(frames, cards, stage.badge, translate),
     ...(unit && { unit }),
   }
 }

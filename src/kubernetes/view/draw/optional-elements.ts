@@ -6,10 +6,10 @@ import type { AddPiece } from './edge-routing.ts'
 import type { SceneLayout } from './layout.ts'
 import type { Localized } from './localize.ts'
 import type { Box } from './shapes.ts'
+import { drawScoreLegend, drawScoreTable } from '../../compat/index.ts'
 import { drawBadge } from './component-badges.ts'
 import { createPiece } from './drawing-pieces.ts'
 import { kernelHeights } from './node-outline.ts'
-import { drawScoreLegend, drawScoreTable } from './scheduler-scores.ts'
 import {
   createPath,
   createRect,

@@ -28,7 +28,7 @@ function getCidrAtIndex(cluster: string, index: number): string {
  */
 function* allocateNextCidr(name: string): Sync<string | undefined> {
   const cluster = yield* getSetting('cluster-cidr', '10.244.0.0/16')
-  const allocated = (yield* readMemory<Record<string, string>>('given')) ?? {}
+  const allocated = (yield* readMemory<Record<string, string>>('allocated')) ?? {}
   const used = new Set([
     ...(yield* listCached<Node>('nodes')).map(({ spec }) => spec?.podCIDR),
     ...Object.values(allocated),
@@ -40,7 +40,7 @@ function* allocateNextCidr(name: string): Sync<string | undefined> {
     const range = getCidrAtIndex(cluster, index)
     if (used.has(range)) continue
     yield* writeMemory('next', index + 1)
-    yield* writeMemory('given', { ...allocated, [name]: range })
+    yield* writeMemory('allocated', { ...allocated, [name]: range })
     return range
   }
   return undefined
@@ -48,10 +48,10 @@ function* allocateNextCidr(name: string): Sync<string | undefined> {
 
 function* sync(name: string): Sync {
   const node = yield* getCached<Node>('nodes', name)
-  const allocated = (yield* readMemory<Record<string, string>>('given')) ?? {}
+  const allocated = (yield* readMemory<Record<string, string>>('allocated')) ?? {}
   if (!node || node.spec?.podCIDR) {
     const { [name]: _, ...others } = allocated
-    return yield* writeMemory('given', others)
+    return yield* writeMemory('allocated', others)
   }
   if (!(yield* getSetting('allocate-node-cidrs', true))) return
   const podCIDR = allocated[name] ?? (yield* allocateNextCidr(name))

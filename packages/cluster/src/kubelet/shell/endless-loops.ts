@@ -29,10 +29,10 @@ export function extrapolateOutput(
   [previous, latest]: readonly [IterationStart, IterationStart],
 ): RepeatingOutput {
   const [first, second] = [
-    joinOutputLines(machine.says.slice(previous.line, latest.line)),
-    joinOutputLines(machine.says.slice(latest.line)),
+    joinOutputLines(machine.output.slice(previous.line, latest.line)),
+    joinOutputLines(machine.output.slice(latest.line)),
   ]
-  machine.says.length = previous.line
+  machine.output.length = previous.line
   return {
     from: previous.at,
     every: Math.max(latest.at - previous.at, 1),

@@ -192,13 +192,13 @@ function runLoop(shell: Shell, node: ShellNode & { do: 'loop' }, io: ShellIo): n
   const starts: IterationStart[] = []
   let code = 0
   for (;;) {
-    starts.push({ at: machine.time, line: machine.says.length })
+    starts.push({ at: machine.time, line: machine.output.length })
     // A checkpoint holds no files or working directory, so a script that changes them is always replayed from the
     // start.
     if (node === machine.last && !machine.wrote.length && machine.cwd === '/') {
       machine.round = {
         at: machine.time,
-        says: machine.says.slice(-MAX_CHECKPOINT_LINES),
+        says: machine.output.slice(-MAX_CHECKPOINT_LINES),
         variables: { ...shell.scope.variables },
         asked: machine.asked(),
       }

@@ -47,12 +47,12 @@ export function executeCommand(
   const machine = createMachine(environment)
   const io: ShellIo = {
     input,
-    out: text => void machine.says.push({ at: machine.time, text }),
-    err: text => void machine.says.push({ at: machine.time, text, isError: true }),
+    out: text => void machine.output.push({ at: machine.time, text }),
+    err: text => void machine.output.push({ at: machine.time, text, isError: true }),
   }
   const shell = createShell(machine, io)
   const createResult = (rest: Partial<ShellResult>): ShellResult => ({
-    says: raw ? machine.says : joinOutputLines(machine.says),
+    says: raw ? machine.output : joinOutputLines(machine.output),
     time: machine.time,
     wrote: machine.wrote,
     ...(raw && { state: { cwd: machine.cwd, variables: machine.variables } }),

@@ -201,7 +201,7 @@ export function createMachine({
     runs,
     /** In ms since the container started. */
     deadline: Infinity,
-    says: [...(round?.says ?? [])] as OutputChunk[],
+    output: [...(round?.says ?? [])] as OutputChunk[],
     /** The script's final loop. `round` is the checkpoint of its latest iteration. */
     last: undefined as object | undefined,
     round,
@@ -292,7 +292,7 @@ export function createMachine({
       const reply = replies[asked++]
       const timeoutMs = Math.min(patience, machine.deadline - time)
       if (!reply && replies.length >= MAX_REPLIES) {
-        machine.says.push({
+        machine.output.push({
           at: time,
           text: `not modelled: what a program is answered after its ${MAX_REPLIES}th question\n`,
           isError: true,

@@ -4,6 +4,7 @@ import type { FileEdit, LoopCheckpoint, RepeatingOutput } from './machine-state.
 
 /** If `code` is absent, the program runs until it is terminated. */
 export interface ShellResult {
+  /** Its output. Cluster links store the field under this name. */
   says: { at: number; text: string; isError?: boolean }[]
   time: number
   code?: number

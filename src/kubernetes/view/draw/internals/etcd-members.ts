@@ -45,7 +45,7 @@ export function drawEtcdMembers(
   translate: Translate,
   { rows, left, step, ...layout } = LANDSCAPE_LAYOUT,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const first = Math.min(
     ...frames.flatMap(({ inside }) =>
       inside?.program === 'members' ? inside.members.flatMap(({ log }) => log.map(({ number }) => number)) : [],
@@ -66,7 +66,7 @@ export function drawEtcdMembers(
         Math.min(layout.count.end - measureText(text, 18, 700) - 4, middle - measureText(text, 18, 700) / 2 + 10),
       ),
     ]
-    scenery.add(
+    canvas.add(
       createPiece('count', { x: x - 24, y: layout.count.y, w: w + 24, h: 30 }, [
         // Highlight the entry's column, with the number of members that have it below.
         ...(count.number === undefined
@@ -85,7 +85,7 @@ export function drawEtcdMembers(
   inside.members.forEach(({ id, role, log, waits }, at) => {
     const y = rows[at]!
     const state = role === 'stopped' ? 'stopped' : role === 'leads' ? 'writes' : 'lit'
-    scenery.add(
+    canvas.add(
       {
         ...drawBadge(
           'etcd',
@@ -113,14 +113,14 @@ export function drawEtcdMembers(
         )
       ) {
         const { shapes, ...noted } = drawEntry({ isOpen: true })
-        scenery.add({ ...noted, id: `${entryId}/noted`, shapes: shapes.slice(0, 1) })
+        canvas.add({ ...noted, id: `${entryId}/noted`, shapes: shapes.slice(0, 1) })
       }
-      scenery.add(drawEntry({ isNew: entry.state === 'new', isOpen: entry.state === 'noted' }), { sides: true }, true)
+      canvas.add(drawEntry({ isNew: entry.state === 'new', isOpen: entry.state === 'noted' }), { sides: true }, true)
     }
     if (waits) {
       const isOver = waits.seconds >= waits.of
       const { x, y: top } = { x: layout.waits.x, y: y + layout.waits.y }
-      scenery.add(
+      canvas.add(
         createPiece(`${id}/waits`, { x, y: top, w: 250, h: 48 }, [
           createText(x, top + 16, translate({ key: 'scene.board.waits', params: { ...waits } }), {
             weight: isOver ? 700 : 500,
@@ -132,7 +132,7 @@ export function drawEtcdMembers(
       )
     }
   })
-  scenery.add(drawApiServerBox('api', translate({ key: 'scene.board.name' }), layout.api, layout.api.nameY), {
+  canvas.add(drawApiServerBox('api', translate({ key: 'scene.board.name' }), layout.api, layout.api.nameY), {
     sides: true,
   })
   inside.responses.forEach(({ name, answer, now }, at) => {
@@ -140,12 +140,12 @@ export function drawEtcdMembers(
     const fill = now ? ink : soft
     const all = answer === 'written' ? [name] : [name, translate({ key: 'scene.board.timed-out' })]
     const text = isLong ? [all.join(' ')] : all
-    scenery.add(
+    canvas.add(
       createPiece(`responses/${at}`, { x, y: y - 20, w: 160, h: 24 * text.length }, [
         answer === 'written' ? createTick(x + 10, y - 6, fill) : createText(x + 5, y, '?', { weight: 750, fill }),
         ...text.map((line, nth) => createText(x + 28, y + nth * 23, line, { fill, weight: now ? 700 : 500 })),
       ]),
     )
   })
-  return scenery
+  return canvas
 }

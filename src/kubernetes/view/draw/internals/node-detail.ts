@@ -27,7 +27,7 @@ import { drawApiServerBox, PieceCanvas } from './piece-canvas.ts'
 
 const apiServerHeight = 66
 const walls = { x: 4, y: 112, w: 636, h: 222 }
-const [signTop, signHeight, kubeletX] = [122, 56, 96]
+const [badgeTop, badgeHeight, kubeletX] = [122, 56, 96]
 const size = LABEL_SIZES.large
 /** Centre x of the runtime, and the pod that hangs below it. */
 const [runtimeX, podY, podRadius] = [554, 258, 68]
@@ -39,18 +39,18 @@ export function drawNodeDetail(
   frames: readonly LocalizedFrame[],
   translate: Translate,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const [kubelet, runtime] = [node, `${node}/containerd`]
   const isActive = (id: string) =>
     frame.messages?.some(({ from, to }) => [...toIdList(from), ...toIdList(to)].includes(id)) ?? false
   const apiServerName = translate({ key: 'scene.board.name' })
-  scenery.add(
+  canvas.add(
     drawApiServerBox('api', apiServerName, { x: 0, y: 0, w: 868, h: apiServerHeight }, apiServerHeight / 2, size),
   )
   const cardW = Math.max(
     ...frames.map(({ inside }) => (inside?.program === 'machine' ? getCardWidth(inside.card, true) : 0)),
   )
-  scenery.add(
+  canvas.add(
     {
       ...drawCard(
         object,
@@ -68,15 +68,15 @@ export function drawNodeDetail(
     {},
     true,
   )
-  scenery.add({ ...drawNodeOutline({ id: node }, walls, { acts: false, isOpen: true }), id: 'walls' })
+  canvas.add({ ...drawNodeOutline({ id: node }, walls, { acts: false, isOpen: true }), id: 'walls' })
 
   const name = translate({ key: 'scene.writer.kubelet' })
-  scenery.add(
+  canvas.add(
     {
       ...drawBadge(
         'kubelet',
         [name],
-        { x: kubeletX, y: signTop, w: getLargeBadgeWidth([name]), h: signHeight },
+        { x: kubeletX, y: badgeTop, w: getLargeBadgeWidth([name]), h: badgeHeight },
         { state: isActive(kubelet) ? 'writes' : 'pale', boxed: true },
       ),
       id: kubelet,
@@ -85,12 +85,12 @@ export function drawNodeDetail(
     true,
   )
   if (habit) {
-    scenery.add(
+    canvas.add(
       createPiece(
         'habit',
-        { x: walls.x + 4, y: signTop + signHeight + 4, w: 240, h: 22 },
+        { x: walls.x + 4, y: badgeTop + badgeHeight + 4, w: 240, h: 22 },
         [
-          createText(kubeletX + getLargeBadgeWidth([name]) / 2, signTop + signHeight + 22, habit, {
+          createText(kubeletX + getLargeBadgeWidth([name]) / 2, badgeTop + badgeHeight + 22, habit, {
             anchor: 'middle',
             weight: 650,
             fill: getColour('kubelet'),
@@ -103,17 +103,17 @@ export function drawNodeDetail(
 
   const lines = splitInTwoLines(translate({ key: 'scene.writer.container-runtime' }))
   const runtimeW = getLargeBadgeWidth(lines)
-  const place = { x: runtimeX - runtimeW / 2, y: signTop, w: runtimeW, h: signHeight }
+  const place = { x: runtimeX - runtimeW / 2, y: badgeTop, w: runtimeW, h: badgeHeight }
   const runtimeSign = drawBadge('container-runtime', lines, place, {
     state: isActive(runtime) ? 'writes' : 'pale',
     boxed: true,
   })
-  scenery.add(
+  canvas.add(
     {
       ...runtimeSign,
       id: runtime,
       shapes: [
-        ...(pod ? drawPodDetail(pod, { x: runtimeX, y: podY, top: signTop + signHeight }, size) : []),
+        ...(pod ? drawPodDetail(pod, { x: runtimeX, y: podY, top: badgeTop + badgeHeight }, size) : []),
         ...runtimeSign.shapes,
       ],
     },
@@ -123,14 +123,14 @@ export function drawNodeDetail(
 
   const isAsked = isActive('registry')
   const hue = isAsked ? ink : soft
-  scenery.add(
+  canvas.add(
     createPiece(
       'registry',
-      { x: 746, y: signTop, w: 121, h: signHeight },
+      { x: 746, y: badgeTop, w: 121, h: badgeHeight },
       [
-        createRect(746, signTop, 121, signHeight, { fill: paper, stroke: hue, width: isAsked ? 2 : 1.5 }),
-        createSymbol('internet', 756, signTop + 18, size, hue),
-        createText(782, signTop + 35, translate({ key: 'scene.board.registry' }), {
+        createRect(746, badgeTop, 121, badgeHeight, { fill: paper, stroke: hue, width: isAsked ? 2 : 1.5 }),
+        createSymbol('internet', 756, badgeTop + 18, size, hue),
+        createText(782, badgeTop + 35, translate({ key: 'scene.board.registry' }), {
           size,
           fill: hue,
           weight: isAsked ? 650 : 500,
@@ -139,7 +139,7 @@ export function drawNodeDetail(
       paper,
     ),
   )
-  return scenery
+  return canvas
 }
 
 /** Draws a pod and its container, dashed until it runs. `top` is the bottom of the runtime's badge, in px. */

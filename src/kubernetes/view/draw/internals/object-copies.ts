@@ -21,25 +21,25 @@ export function drawObjectCopies(
   _frames: readonly LocalizedFrame[],
   translate: Translate,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const height = getObjectDetailHeight(stored.lines.length)
-  scenery.add(
+  canvas.add(
     drawApiServerBox('api', translate({ key: 'scene.board.name' }), { x: 0, y: low - 6, w: 868, h: height + 12 }),
   )
-  scenery.obstacles.push({
+  canvas.obstacles.push({
     x: 14,
     y: low + height / 2 - 14,
     w: 26 + measureText(translate({ key: 'scene.board.name' })),
     h: 28,
   })
-  scenery.add(
+  canvas.add(
     drawObjectDetail(stored, { x: 224, y: low, w: 420 }, stored.state === 'new' ? 'ink' : undefined),
     { sides: true },
     true,
   )
   people.forEach(({ id, name, paper }, at) => {
-    scenery.add(drawPerson(id, name, at ? 824 : 0, top + 14))
-    scenery.add(
+    canvas.add(drawPerson(id, name, at ? 824 : 0, top + 14))
+    canvas.add(
       drawObjectDetail(
         paper,
         { x: at ? 528 : 60, y: top, w: width },
@@ -49,6 +49,6 @@ export function drawObjectCopies(
       true,
     )
   })
-  if (frame.refusal) scenery.add(drawStatusError(frame.refusal, 0, 352))
-  return scenery
+  if (frame.refusal) canvas.add(drawStatusError(frame.refusal, 0, 352))
+  return canvas
 }

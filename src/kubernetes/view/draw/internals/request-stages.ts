@@ -32,11 +32,11 @@ export function drawRequestStages(
   _frames: readonly LocalizedFrame[],
   translate: Translate,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const blue = getColour('kube-apiserver')
   const isStored = frame.messages?.some(({ to }) => to === 'etcd') ?? false
   const onGreen = getColour('etcd', isStored ? 'on' : undefined)
-  scenery.add(
+  canvas.add(
     createPiece('etcd', { x: 0, y: foot, w: 868, h: 34 }, [
       createPath(`M0 ${foot - 14}v36a12 12 0 0 0 12 12h844a12 12 0 0 0 12 -12v-36z`, {
         fill: getColour('etcd', isStored ? undefined : 'soft'),
@@ -47,7 +47,7 @@ export function drawRequestStages(
       createText(36, foot + 23, 'etcd', { fill: onGreen, weight: 650 }),
     ]),
   )
-  scenery.add(
+  canvas.add(
     createPiece('api', { x: 0, y: top, w: 868, h: foot - top }, [
       createRect(0, top, 868, foot - top, { r: 12, fill: apiServerFill, stroke: blue, width: 1.5 }),
       createSymbol('kube-apiserver', 12, foot - 34, 18, blue),
@@ -72,7 +72,7 @@ export function drawRequestStages(
           ? blue
           : soft
     if (!isOpen) closed.push(middle)
-    scenery.add(
+    canvas.add(
       createPiece(
         id,
         { x, y: gateY, w, h: 232 },
@@ -115,7 +115,7 @@ export function drawRequestStages(
         apiServerFill,
       ),
     )
-    scenery.obstacles.push({ x, y: gateY, w, h: 66 })
+    canvas.obstacles.push({ x, y: gateY, w, h: 66 })
     x += w + 4
   }
   // In steps without messages, show the object's path so far.
@@ -124,22 +124,22 @@ export function drawRequestStages(
   const by: Hue | undefined =
     object.state === 'new' ? 'etcd' : (object.lines.find(({ by }) => by && by !== 'user')?.by as Hue | undefined)
   if (outcome) {
-    scenery.add(
+    canvas.add(
       createPiece('outcome', { x: at, y: foot - 34, w: paperWidth, h: 20 }, [
         createText(at + paperWidth / 2, foot - 19, outcome, { anchor: 'middle', weight: 650, fill: blue }),
       ]),
     )
   }
   if (isUnderWay) {
-    scenery.add(
+    canvas.add(
       createPiece('way', { x: 52, y: top, w: at - 52, h: 130 }, [
         createPath(`M52 ${top + 17}V${paperY + 39}a9 9 0 0 0 9 9H${at}`, { stroke: edge, width: 2 }),
       ]),
     )
   }
-  scenery.add(drawObjectDetail(object, { x: at, y: paperY, w: paperWidth }, by), { sides: true })
+  canvas.add(drawObjectDetail(object, { x: at, y: paperY, w: paperWidth }, by), { sides: true })
   const acts = frame.messages?.some(({ from }) => from === 'kubectl')
-  scenery.add(
+  canvas.add(
     drawBadge(
       'kubectl',
       ['kubectl'],
@@ -147,6 +147,6 @@ export function drawRequestStages(
       { state: acts ? 'writes' : 'pale', boxed: true },
     ),
   )
-  if (frame.refusal) scenery.add(drawStatusError(frame.refusal, 154, foot - 19))
-  return scenery
+  if (frame.refusal) canvas.add(drawStatusError(frame.refusal, 154, foot - 19))
+  return canvas
 }

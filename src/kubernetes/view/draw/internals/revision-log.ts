@@ -39,7 +39,7 @@ export function drawRevisionLog(
   frames: readonly LocalizedFrame[],
   translate: Translate,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const all = frames.flatMap(({ inside }) => (inside?.program === 'tape' ? inside.changes : []))
   const numbers = all.map(({ number }) => number)
   const first = Math.min(...numbers)
@@ -56,8 +56,8 @@ export function drawRevisionLog(
   const green = getColour('etcd')
 
   // Writes start at the server's name, since a watch only receives.
-  scenery.add(drawApiServer({ apiServer, name }), { w: laneX - 16 })
-  scenery.add(
+  canvas.add(drawApiServer({ apiServer, name }), { w: laneX - 16 })
+  canvas.add(
     createPiece('etcd', ground, [
       createRect(ground.x, ground.y, ground.w, ground.h, {
         r: 12,
@@ -72,13 +72,13 @@ export function drawRevisionLog(
   )
 
   inside.changes.forEach(({ number, kind, name, state }) =>
-    scenery.add(drawChange(number, kind, name, state, getX(number), step), {}, true),
+    canvas.add(drawChange(number, kind, name, state, getX(number), step), {}, true),
   )
   inside.watches.forEach(({ id, on, has, got = [], broken }, at) => {
     const y = lanes[at]!
     const hue = broken ? red : blue
     const end = getX(Math.max(...has)) + step + 14
-    scenery.add(
+    canvas.add(
       createPiece(id, { ...apiServer, y, h: noteSize.h }, [
         createText(laneX, y + 20, translate({ key: 'scene.board.watches' }), { fill: hue }),
         createText(laneX, y + 41, on, { fill: hue, weight: 650 }),
@@ -92,7 +92,7 @@ export function drawRevisionLog(
       { x: laneX, w: left - laneX },
     )
     for (const number of has) {
-      scenery.add(
+      canvas.add(
         drawRevision(`${id}/${number}`, getX(number) + (step - noteSize.w) / 2, y, number, names.get(number) ?? '', {
           isNew: got.includes(number),
           isPale: broken ?? false,
@@ -106,10 +106,10 @@ export function drawRevisionLog(
   if (inside.card) {
     const { id, kind, name, field, number } = inside.card
     const place = { x: Math.round(getX(number) + step / 2 - 70), y: apiServer.y + apiServer.h / 2 - 27, w: 140, h: 54 }
-    scenery.add(drawCard({ id, kind, name, field, by: 'kube-apiserver' }, place, true))
+    canvas.add(drawCard({ id, kind, name, field, by: 'kube-apiserver' }, place, true))
   }
-  if (frame.refusal) scenery.add(drawStatusError(frame.refusal, 12, 197))
-  return scenery
+  if (frame.refusal) canvas.add(drawStatusError(frame.refusal, 12, 197))
+  return canvas
 }
 
 function drawChange(

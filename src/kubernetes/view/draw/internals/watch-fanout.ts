@@ -32,10 +32,10 @@ export function drawWatchFanout(
   frames: readonly LocalizedFrame[],
   translate: Translate,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const blue = getColour('kube-apiserver')
   const isSending = frame.messages?.some(({ from }) => from === 'etcd') ?? false
-  scenery.add(
+  canvas.add(
     createPiece('etcd', { x: 0, y: top, w: 112, h: height }, [
       createRect(0, top, 112, height, {
         r: 12,
@@ -48,18 +48,18 @@ export function drawWatchFanout(
     ]),
     { sides: true },
   )
-  scenery.add(drawApiServerBox('api', translate({ key: 'scene.board.name' }), { x: 324, y: top, w: 544, h: height }), {
+  canvas.add(drawApiServerBox('api', translate({ key: 'scene.board.name' }), { x: 324, y: top, w: 544, h: height }), {
     sides: true,
   })
   const maxCacheSize = Math.max(...frames.map(({ inside }) => (inside?.program === 'fanout' ? inside.cache.length : 0)))
   const getCellX = (at: number) => 868 - 8 - (maxCacheSize - at) * 71
-  scenery.add(
+  canvas.add(
     createPiece('cache', { x: getCellX(0), y: 0, w: 140, h: 22 }, [
       createText(getCellX(0), 18, 'watch cache', { fill: blue, weight: 650 }),
     ]),
   )
   cache.forEach(({ number, name, state }, at) =>
-    scenery.add(
+    canvas.add(
       drawRevision(`api/${number}`, getCellX(at), top + 8, number, name, {
         isNew: state === 'new',
         ground: apiServerFill,
@@ -73,7 +73,7 @@ export function drawWatchFanout(
     const text = translate({ key: 'scene.board.times', params: { count: delivery.times } })
     const w = measureText(text) + 16
     const middle = (from + crowdAt.x + 200) / 2
-    scenery.add(
+    canvas.add(
       createPiece('fan', { x: 20, y: top + height, w: from, h: 90 }, [
         createPath([...columns, 40, 90, 140].map(x => `M${from} ${top + height}L${x} ${crowdAt.y - 5}`).join(''), {
           stroke: blue,
@@ -87,7 +87,7 @@ export function drawWatchFanout(
   watchers.forEach((id, at) => {
     const name = translate({ key: `scene.writer.${id}` })
     const lines = name.length > 18 ? splitInTwoLines(name) : [name]
-    scenery.add(
+    canvas.add(
       drawBadge(
         id,
         lines,
@@ -103,7 +103,7 @@ export function drawWatchFanout(
   const hue = getColour('kubelet')
   const last = crowd.count - 1
   const [dotX, dotY] = [crowdAt.x + 4 + Math.floor(last / rows) * pitch, crowdAt.y + 4 + (last % rows) * pitch]
-  scenery.add(
+  canvas.add(
     createPiece('crowd', { ...crowdAt, w: 400, h: 190 }, [
       createPath(dots, { stroke: delivery ? hue : edge, width: delivery ? 6 : 4.4 }),
       createText(crowdAt.x, crowdAt.y + 186, crowd.who, { fill: delivery ? hue : soft, weight: 650 }),
@@ -115,23 +115,23 @@ export function drawWatchFanout(
       createPath(`M${dotX - 5} ${dotY}a5 5 0 1 1 10 0a5 5 0 1 1 -10 0z`, { fill: paper, stroke: hue, width: 2.5 }),
     ]),
   )
-  addZoomedNode(scenery, near, frame, { node, left: 6, step: 70 })
-  return scenery
+  addZoomedNode(canvas, near, frame, { node, left: 6, step: 70 })
+  return canvas
 }
 
 /** Adds the enlarged node with the events it received, in two columns: `left` px from its wall and `step` px apart. */
 export function addZoomedNode(
-  scenery: PieceCanvas,
+  canvas: PieceCanvas,
   near: Localized<FanoutView>['near'],
   frame: LocalizedFrame,
   { node, left, step }: { node: Box; left: number; step: number },
 ): void {
   const acts = frame.messages?.some(({ from, to }) => [from, to].flat().includes(near.id)) ?? false
-  scenery.add(drawNodeOutline({ id: near.id }, node, { acts }), { ...node, depth: 4 })
+  canvas.add(drawNodeOutline({ id: near.id }, node, { acts }), { ...node, depth: 4 })
   const has = near.has ?? []
   has.forEach(({ number, name, state }, at) => {
     const [column, row] = [has.length > 1 ? at % 2 : 0.5, Math.floor(at / 2)]
-    scenery.add(
+    canvas.add(
       drawRevision(
         `${near.id}/has/${name}`,
         node.x + left + column * step,

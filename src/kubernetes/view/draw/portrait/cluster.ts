@@ -26,8 +26,8 @@ function mergeControllers(frame: LocalizedFrame): LocalizedFrame {
   )
   const actors = new Map(
     (frame.actors ?? []).map(({ id, state }) => {
-      const [sign, label] = [toBadgeId(id), statusTexts.get(toBadgeId(id))]
-      return [sign, { id: sign as Writer, ...(state && { state }), ...(label && { label }) }]
+      const [badge, label] = [toBadgeId(id), statusTexts.get(toBadgeId(id))]
+      return [badge, { id: badge as Writer, ...(state && { state }), ...(label && { label }) }]
     }),
   )
   return {
@@ -92,13 +92,13 @@ export function drawPortraitCluster(
     const acting = listActiveIds(sent).findLast(
       id => toBadgeId(id) === 'kube-controller-manager' && id !== 'kube-controller-manager',
     )
-    const signs = new Map(
-      [...layout.signs].map(([id, sign]) => {
+    const badges = new Map(
+      [...layout.badges].map(([id, badge]) => {
         const name = translate({ key: `scene.writer.${id === 'kube-controller-manager' && acting ? acting : id}` })
-        return [id, { ...sign, lines: wrapName(name, layout.stage.sign.height > 44) }] as const
+        return [id, { ...badge, lines: wrapName(name, layout.stage.badge.height > 44) }] as const
       }),
     )
-    const { parts, lines } = drawCluster(frame, { ...layout, signs }, translate, createExtrasRenderer(places), width)
+    const { parts, lines } = drawCluster(frame, { ...layout, badges }, translate, createExtrasRenderer(places), width)
     return {
       index: frame.index,
       caption: frame.caption,

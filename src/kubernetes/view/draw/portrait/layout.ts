@@ -38,9 +38,9 @@ export function layOutPortraitScene(
 ): PortraitLayout {
   const hasCloud = frames.some(({ cloud }) => cloud)
   const hasRemarks = frames.some(({ actors = [] }) => actors.some(({ label }) => label))
-  const signTop = (hasCloud ? 40 + cloudLane : 0) + (hasRemarks ? REMARK_HEIGHT : 0)
-  const { signs, height: signHeight } = layOutBadges(frames, signTop, translate)
-  const apiServer = signs.size ? signTop + signHeight + lane : 0
+  const badgeTop = (hasCloud ? 40 + cloudLane : 0) + (hasRemarks ? REMARK_HEIGHT : 0)
+  const { badges, height: badgeHeight } = layOutBadges(frames, badgeTop, translate)
+  const apiServer = badges.size ? badgeTop + badgeHeight + lane : 0
   const kind = getNodeArrangement(frames)
   const isFlat = kind !== 'plain' || hasCloud
   const ids = [...new Set(frames.flatMap(({ nodes = [] }) => nodes.map(({ id }) => id)))]
@@ -72,7 +72,7 @@ export function layOutPortraitScene(
     nodes,
     hanging,
     end,
-    signs,
+    badges,
   })
   return {
     height,
@@ -80,7 +80,7 @@ export function layOutPortraitScene(
     places,
     layout: {
       stage: {
-        sign: { top: signTop, height: signHeight },
+        badge: { top: badgeTop, height: badgeHeight },
         apiServer,
         isFlat,
         node: { top, floor, width: 106, pitch },
@@ -88,7 +88,7 @@ export function layOutPortraitScene(
       },
       apiServer: apiServerBox,
       name: ['', ''],
-      signs,
+      badges,
       cards,
       nodes,
       hanging,
@@ -124,7 +124,7 @@ function layOutBadges(
   frames: readonly LocalizedFrame[],
   y: number,
   translate: Translate,
-): { signs: Map<Writer, { lines: readonly string[]; place: Box }>; height: 44 | typeof narrowHeight } {
+): { badges: Map<Writer, { lines: readonly string[]; place: Box }>; height: 44 | typeof narrowHeight } {
   const present = [...new Set(frames.flatMap(({ actors = [] }) => actors.map(({ id }) => id)))].sort(
     (a, b) => ((order.indexOf(a) + 9) % 9) - ((order.indexOf(b) + 9) % 9),
   )
@@ -137,7 +137,7 @@ function layOutBadges(
   const all = sumWidths(needed)
   const height = isTight ? narrowHeight : 44
   const widths = needed.every(w => w <= pitch) ? needed.map(() => pitch) : needed.map(w => (w * width) / all)
-  const signs = new Map(
+  const badges = new Map(
     present.map((id, at) => {
       const w = Math.min(widths[at]! - (isTight ? 2 : 8), MAX_BADGE_WIDTH)
       return [
@@ -149,5 +149,5 @@ function layOutBadges(
       ] as const
     }),
   )
-  return { signs, height }
+  return { badges, height }
 }

@@ -36,16 +36,16 @@ export function drawPortraitNodeDetail(
   frames: readonly LocalizedFrame[],
   translate: Translate,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const [kubelet, runtime] = [node, `${node}/containerd`]
   const isActive = (id: string) =>
     frame.messages?.some(({ from, to }) => [...toIdList(from), ...toIdList(to)].includes(id)) ?? false
   const apiServerName = translate({ key: 'scene.board.name' })
-  scenery.add(drawApiServerBox('api', apiServerName, { x: 0, y: 0, w: width, h: apiServerHeight }))
+  canvas.add(drawApiServerBox('api', apiServerName, { x: 0, y: 0, w: width, h: apiServerHeight }))
   const cardW = Math.max(
     ...frames.map(({ inside }) => (inside?.program === 'machine' ? getCardWidth(inside.card, true) : 0)),
   )
-  scenery.add(
+  canvas.add(
     {
       ...drawCard(object, { x: 54 + measureText(apiServerName), y: 6, w: cardW, h: cardHeight.flat }, true),
       ground: apiServerFill,
@@ -53,11 +53,11 @@ export function drawPortraitNodeDetail(
     {},
     true,
   )
-  scenery.add({ ...drawNodeOutline({ id: node }, walls, { acts: false, isOpen: true }), id: 'walls' })
+  canvas.add({ ...drawNodeOutline({ id: node }, walls, { acts: false, isOpen: true }), id: 'walls' })
 
   const name = translate({ key: 'scene.writer.kubelet' })
   const kubeletW = getBadgeWidth([name])
-  scenery.add(
+  canvas.add(
     {
       ...drawBadge(
         'kubelet',
@@ -72,7 +72,7 @@ export function drawPortraitNodeDetail(
   )
   if (habit) {
     const right = middle - kubeletW / 2 - 8
-    scenery.add(
+    canvas.add(
       createPiece(
         'habit',
         { x: walls.x + 4, y: kubeletTop - 9, w: right - walls.x - 4, h: 62 },
@@ -91,7 +91,7 @@ export function drawPortraitNodeDetail(
     state: isActive(runtime) ? 'writes' : 'pale',
     boxed: true,
   })
-  scenery.add(
+  canvas.add(
     {
       ...runtimeSign,
       id: runtime,
@@ -104,7 +104,7 @@ export function drawPortraitNodeDetail(
   const isAsked = isActive('registry')
   const hue = isAsked ? ink : soft
   const x = width - registryWidth
-  scenery.add(
+  canvas.add(
     createPiece(
       'registry',
       { x, y: runtimeTop, w: registryWidth, h: 44 },
@@ -120,5 +120,5 @@ export function drawPortraitNodeDetail(
     ),
     { sides: true },
   )
-  return scenery
+  return canvas
 }

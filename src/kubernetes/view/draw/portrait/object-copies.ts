@@ -22,14 +22,14 @@ export function drawPortraitObjectCopies(
   _frames: readonly LocalizedFrame[],
   translate: Translate,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const maxHeight = Math.max(...people.map(({ paper }) => getObjectDetailHeight(paper.lines.length)))
   const apiServer = top + maxHeight + lane
   const height = getObjectDetailHeight(stored.lines.length)
-  scenery.add(
+  canvas.add(
     drawApiServerBox('api', translate({ key: 'scene.board.name' }), { x: 0, y: apiServer, w: width, h: height + 12 }),
   )
-  scenery.add(
+  canvas.add(
     drawObjectDetail(
       stored,
       { x: (left + 12) / 2 + 36, y: apiServer + 6, w: sheetWidth },
@@ -40,13 +40,13 @@ export function drawPortraitObjectCopies(
   )
   people.forEach(({ id, name, paper }, at) => {
     const x = at ? left : 12
-    scenery.add(drawPerson(id, name, x + sheetWidth / 2 - 20, 0))
-    scenery.add(
+    canvas.add(drawPerson(id, name, x + sheetWidth / 2 - 20, 0))
+    canvas.add(
       drawObjectDetail(paper, { x, y: top, w: sheetWidth }, paper.state === 'new' ? 'kube-apiserver' : undefined),
       {},
       true,
     )
   })
-  if (frame.refusal) scenery.add(drawWrappedStatusError(frame.refusal, apiServer + height + 20))
-  return scenery
+  if (frame.refusal) canvas.add(drawWrappedStatusError(frame.refusal, apiServer + height + 20))
+  return canvas
 }

@@ -4,10 +4,10 @@ import type { LocalizedFrame, Piece } from '../drawing-pieces.ts'
 import type { Localized } from '../localize.ts'
 import type { ExtrasRenderer } from '../optional-elements.ts'
 import type { Box } from '../shapes.ts'
+import { drawScoreLegend, drawScoreTable } from '../../../compat/index.ts'
 import { createPiece } from '../drawing-pieces.ts'
 import { REQUESTS_WIDTH } from '../object-cards.ts'
 import { drawCloud, drawComponentSymbols, drawEtcd, drawVisitor, formatDuration } from '../optional-elements.ts'
-import { drawScoreLegend, drawScoreTable } from '../scheduler-scores.ts'
 import {
   createPath,
   createRect,
@@ -47,7 +47,7 @@ interface ExtrasContext {
   nodes: ReadonlyMap<string, Box>
   hanging: ReadonlyMap<string, number>
   end: number
-  signs: ReadonlyMap<Writer, { place: Box }>
+  badges: ReadonlyMap<Writer, { place: Box }>
 }
 
 const pointsHeight = 236
@@ -55,12 +55,12 @@ const pointsHeight = 236
 /** Places the optional elements, mostly below the nodes, and returns the view's height. */
 export function layOutExtras(
   frames: readonly LocalizedFrame[],
-  { apiServer, tag, cards, nodes, hanging, end, signs }: ExtrasContext,
+  { apiServer, tag, cards, nodes, hanging, end, badges }: ExtrasContext,
 ): { places: ExtrasLayout; height: number } {
   const has = (isIn: (frame: LocalizedFrame) => unknown) => frames.some(frame => Boolean(isIn(frame)))
   const hasCloud = has(({ cloud }) => cloud)
   const first = [...nodes.values()][0] ?? { x: 0, w: 142 }
-  const outside = signs.get('cloud-controller-manager')?.place ?? { x: width / 2, w: width / 2 }
+  const outside = badges.get('cloud-controller-manager')?.place ?? { x: width / 2, w: width / 2 }
   const cloudX = Math.min(outside.x, width / 2)
   // Steps with scores show only some of the nodes.
   const judged = frames

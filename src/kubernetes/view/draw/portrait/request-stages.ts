@@ -40,13 +40,13 @@ export function drawPortraitRequestStages(
   _frames: readonly LocalizedFrame[],
   translate: Translate,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const blue = getColour('kube-apiserver')
   const getGateY = (at: number) => top + 14 + at * pitch
   const bottom = getGateY(gates.length) + foot - 14
   const isStored = frame.messages?.some(({ to }) => to === 'etcd') ?? false
   const onGreen = getColour('etcd', isStored ? 'on' : undefined)
-  scenery.add(
+  canvas.add(
     createPiece('etcd', { x: 0, y: bottom, w: width, h: 36 }, [
       createPath(`M0 ${bottom - 14}v38a12 12 0 0 0 12 12h${width - 24}a12 12 0 0 0 12 -12v-38z`, {
         fill: getColour('etcd', isStored ? undefined : 'soft'),
@@ -57,7 +57,7 @@ export function drawPortraitRequestStages(
       createText(36, bottom + 24.5, 'etcd', { fill: onGreen, weight: 650 }),
     ]),
   )
-  scenery.add(
+  canvas.add(
     createPiece('api', { x: 0, y: top, w: width, h: bottom - top }, [
       createRect(0, top, width, bottom - top, { r: 12, fill: apiServerFill, stroke: blue, width: 1.5 }),
       createSymbol('kube-apiserver', 14, bottom - 31, 18, blue),
@@ -77,7 +77,7 @@ export function drawPortraitRequestStages(
           ? blue
           : soft
     const [x, middle] = [gate.x + gate.w, y + gateHeight / 2]
-    scenery.add(
+    canvas.add(
       createPiece(
         id,
         { ...gate, y, h: gateHeight },
@@ -116,9 +116,9 @@ export function drawPortraitRequestStages(
   const y = Math.min(getGateY(Math.max(0, reached)), bottom - (outcome ? 54 : arrow) - height)
   const by: Hue | undefined =
     stored.state === 'new' ? 'etcd' : (stored.lines.find(({ by }) => by && by !== 'user')?.by as Hue | undefined)
-  scenery.add(drawObjectDetail(stored, { ...object, y }, by))
+  canvas.add(drawObjectDetail(stored, { ...object, y }, by))
   if (outcome) {
-    scenery.add(
+    canvas.add(
       createPiece(
         'outcome',
         { ...object, y: y + height + 6, h: 20 },
@@ -133,9 +133,9 @@ export function drawPortraitRequestStages(
     )
   }
   const acts = frame.messages?.some(({ from }) => from === 'kubectl')
-  scenery.add(
+  canvas.add(
     drawBadge('kubectl', ['kubectl'], { ...object, y: 0, h: 44 }, { state: acts ? 'writes' : 'pale', boxed: true }),
   )
-  if (frame.refusal) scenery.add(drawWrappedStatusError(frame.refusal, bottom + 44))
-  return scenery
+  if (frame.refusal) canvas.add(drawWrappedStatusError(frame.refusal, bottom + 44))
+  return canvas
 }

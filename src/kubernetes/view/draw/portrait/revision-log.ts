@@ -56,7 +56,7 @@ export function drawPortraitRevisionLog(
   frames: readonly LocalizedFrame[],
   translate: Translate,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const all = frames.flatMap(({ inside }) => (inside?.program === 'tape' ? inside.changes : []))
   const numbers = all.map(({ number }) => number)
   const first = Math.min(...numbers)
@@ -66,7 +66,7 @@ export function drawPortraitRevisionLog(
   const [blue, green] = [getColour('kube-apiserver'), getColour('etcd')]
 
   // Writes start at the server's border, in the change's row.
-  scenery.add(
+  canvas.add(
     createPiece('api', { x: apiServer.x, y: 0, w: apiServer.w, h: bottom }, [
       createRect(apiServer.x, 0.75, apiServer.w - 1, bottom, { r: 12, fill: apiServerFill, stroke: blue, width: 1.5 }),
       createSymbol('kube-apiserver', apiServer.x + 12, 9, 18, blue),
@@ -74,7 +74,7 @@ export function drawPortraitRevisionLog(
     ]),
     { y: head, h: bottom - head },
   )
-  scenery.add(
+  canvas.add(
     createPiece('etcd', { ...etcd, y: 0, h: bottom }, [
       createRect(0.75, 0.75, etcd.w, bottom, { r: 12, fill: getColour('etcd', 'soft'), stroke: green, width: 1.5 }),
       createSymbol('etcd', 12, 9, 18, green),
@@ -82,7 +82,7 @@ export function drawPortraitRevisionLog(
     ]),
     { w: etcd.w - 16, h: head },
   )
-  inside.changes.forEach(each => scenery.add(drawChange(each, getY(each.number)), {}, true))
+  inside.changes.forEach(each => canvas.add(drawChange(each, getY(each.number)), {}, true))
   // The busiest watch goes next to etcd, which keeps the path to the other clear.
   const watches = inside.watches.toReversed()
   const needed = watches.map(({ on }) => Math.max(92, measureText(on)))
@@ -93,7 +93,7 @@ export function drawPortraitRevisionLog(
     const middle = x + column / 2
     const hue = broken ? red : blue
     const end = getY(Math.max(...has)) + row
-    scenery.add(
+    canvas.add(
       createPiece(id, { x, y: 34, w: column, h: 38 }, [
         createText(middle, 60, on, { anchor: 'middle', fill: hue, weight: 650 }),
         ...(broken
@@ -108,9 +108,9 @@ export function drawPortraitRevisionLog(
           : []),
       ]),
     )
-    scenery.ends.set(id, { x: middle - measureText(on) / 2 - 4, y: 34, w: measureText(on) + 8, h: 38 })
+    canvas.ends.set(id, { x: middle - measureText(on) / 2 - 4, y: 34, w: measureText(on) + 8, h: 38 })
     for (const number of has) {
-      scenery.add(
+      canvas.add(
         drawRevision(`${id}/${number}`, middle - noteSize.w / 2, getY(number), number, names.get(number) ?? '', {
           isNew: got.includes(number),
           isPale: broken ?? false,
@@ -123,12 +123,12 @@ export function drawPortraitRevisionLog(
     // A broken watch resumes from the next row.
     if (broken) {
       const last = `${id}/${Math.max(...has)}`
-      scenery.ends.set(last, { x: x + 2, y: end, w: column - 4, h: row })
+      canvas.ends.set(last, { x: x + 2, y: end, w: column - 4, h: row })
     }
   })
   if (inside.card) {
     const { id, kind, name, field, number } = inside.card
-    scenery.add(
+    canvas.add(
       drawCard(
         { id, kind, name, field, by: 'kube-apiserver' },
         { x: apiServer.x + 12, y: getY(number) - 3, w: 140, h: cardHeight.flat },
@@ -136,8 +136,8 @@ export function drawPortraitRevisionLog(
       ),
     )
   }
-  if (frame.refusal) scenery.add(drawWrappedStatusError(frame.refusal, bottom + 6))
-  return scenery
+  if (frame.refusal) canvas.add(drawWrappedStatusError(frame.refusal, bottom + 6))
+  return canvas
 }
 
 function drawChange({ number, kind, name, state }: Localized<EtcdChange>, y: number): Piece {

@@ -33,11 +33,11 @@ export function drawPortraitWatchFanout(
   frames: readonly LocalizedFrame[],
   translate: Translate,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const blue = getColour('kube-apiserver')
   const isSending = frame.messages?.some(({ from }) => from === 'etcd') ?? false
   const onGreen = getColour('etcd', isSending ? 'on' : undefined)
-  scenery.add(
+  canvas.add(
     createPiece('etcd', etcd, [
       createRect(0.75, 0.75, etcd.w, etcd.h - 1, {
         r: 12,
@@ -49,11 +49,11 @@ export function drawPortraitWatchFanout(
       createText(45, 26.5, 'etcd', { weight: 650, fill: onGreen }),
     ]),
   )
-  scenery.add(drawApiServerBox('api', translate({ key: 'scene.board.name' }), api))
+  canvas.add(drawApiServerBox('api', translate({ key: 'scene.board.name' }), api))
   const maxCacheSize = Math.max(...frames.map(({ inside }) => (inside?.program === 'fanout' ? inside.cache.length : 0)))
   const getCellX = (at: number) => width - 4 - (maxCacheSize - at) * 67
   cache.forEach(({ number, name, state }, at) =>
-    scenery.add(
+    canvas.add(
       drawRevision(`api/${number}`, getCellX(at), api.y + 8, number, name, {
         isNew: state === 'new',
         ground: apiServerFill,
@@ -63,7 +63,7 @@ export function drawPortraitWatchFanout(
 
   const crowdAt = { x: 0, y: watchersAt.y + watchers.length * watchersAt.step + 12 }
   const columns = Array.from({ length: Math.ceil(crowd.count / rows) }, (_, at) => crowdAt.x + 4 + at * pitch)
-  const signs = watchers.map(id => {
+  const badges = watchers.map(id => {
     const name = translate({ key: `scene.writer.${id}` })
     return { id, name, w: getBadgeWidth([name]) - 14 }
   })
@@ -71,8 +71,8 @@ export function drawPortraitWatchFanout(
     const [from, below] = [getCellX(cache.findIndex(({ number }) => number === delivery.number)) + 34, api.y + api.h]
     const text = translate({ key: 'scene.board.times', params: { count: delivery.times } })
     const w = measureText(text) + 16
-    const targets = [...columns.map(x => [x, crowdAt.y - 5]), ...signs.map((_, at) => [60 + at * 60, watchersAt.y])]
-    scenery.add(
+    const targets = [...columns.map(x => [x, crowdAt.y - 5]), ...badges.map((_, at) => [60 + at * 60, watchersAt.y])]
+    canvas.add(
       createPiece('fan', { x: 0, y: below, w: width, h: crowdAt.y - below }, [
         createPath(targets.map(([x, y]) => `M${from} ${below}L${x} ${y}`).join(''), { stroke: blue, width: 1 }),
         createRect(from / 2 - w / 2 + 60, below + 18, w, 25, { r: 6, fill: paper }),
@@ -80,14 +80,10 @@ export function drawPortraitWatchFanout(
       ]),
     )
   }
-  signs.forEach(({ id, name, w }, at) => {
+  badges.forEach(({ id, name, w }, at) => {
     const place = { x: 0, y: watchersAt.y + at * watchersAt.step, w, h: watchersAt.step }
     const one = drawBadge(id, [name], place, { state: delivery ? 'lit' : 'pale', named: true })
-    scenery.add(
-      { ...one, shapes: [createRect(0, place.y, w, place.h, { r: 0, fill: paper }), ...one.shapes] },
-      {},
-      true,
-    )
+    canvas.add({ ...one, shapes: [createRect(0, place.y, w, place.h, { r: 0, fill: paper }), ...one.shapes] }, {}, true)
   })
   const hue = getColour('kubelet')
   const dots = Array.from(
@@ -97,7 +93,7 @@ export function drawPortraitWatchFanout(
   const last = crowd.count - 1
   const [dotX, dotY] = [columns[Math.floor(last / rows)]!, crowdAt.y + 4 + (last % rows) * pitch]
   const bottom = crowdAt.y + rows * pitch
-  scenery.add(
+  canvas.add(
     createPiece('crowd', { ...crowdAt, w: node.x - 8, h: rows * pitch + 30 }, [
       createPath(dots, { stroke: delivery ? hue : edge, width: delivery ? 6 : 4.4 }),
       createText(crowdAt.x, bottom + 20, crowd.who, { fill: delivery ? hue : soft, weight: 650 }),
@@ -109,6 +105,6 @@ export function drawPortraitWatchFanout(
       createPath(`M${dotX - 5} ${dotY}a5 5 0 1 1 10 0a5 5 0 1 1 -10 0z`, { fill: paper, stroke: hue, width: 2.5 }),
     ]),
   )
-  addZoomedNode(scenery, near, frame, { node, left: 1, step: 68 })
-  return scenery
+  addZoomedNode(canvas, near, frame, { node, left: 1, step: 68 })
+  return canvas
 }

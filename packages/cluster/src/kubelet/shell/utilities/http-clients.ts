@@ -22,7 +22,7 @@ export interface HttpCall {
 }
 
 interface ParsedOptions {
-  given: Readonly<Record<string, string>>
+  options: Readonly<Record<string, string>>
   headers: readonly string[]
   rest: readonly string[]
   unknown?: string
@@ -44,7 +44,7 @@ function parseOptions(
     const [, long, inlineValue] = /^--([\w-]+)(?:=(.*))?$/.exec(arg) ?? []
     if (long !== undefined) {
       const letter = alias[long]
-      if (!letter) return { given: options, headers, rest, unknown: arg }
+      if (!letter) return { options, headers, rest, unknown: arg }
       set(letter, valueFlags.includes(letter) ? (inlineValue ?? queue.shift() ?? '') : '')
     } else if (arg.length > 1 && arg.startsWith('-')) {
       for (let at = 1; at < arg.length; at++) {
@@ -53,14 +53,14 @@ function parseOptions(
           set(letter, arg.slice(at + 1) || (queue.shift() ?? ''))
           break
         }
-        if (!booleanFlags.includes(letter)) return { given: options, headers, rest, unknown: `-${letter}` }
+        if (!booleanFlags.includes(letter)) return { options, headers, rest, unknown: `-${letter}` }
         set(letter, '')
       }
     } else {
       rest.push(arg)
     }
   }
-  return { given: options, headers, rest }
+  return { options, headers, rest }
 }
 
 /** Splits a URL such as `http://web:8080/x`. Returns undefined unless it is plain HTTP. */
@@ -120,7 +120,7 @@ const curlAliases = {
 /** Parses curl's arguments. Returns a result directly if no request is needed. */
 export function parseCurl(args: readonly string[]): HttpCall | HttpClientResult {
   const {
-    given: options,
+    options,
     headers,
     rest: [rawUrl],
     unknown,
@@ -233,7 +233,7 @@ const wgetAliases = {
 /** Parses the arguments of BusyBox wget. */
 export function parseWget(args: readonly string[]): HttpCall | HttpClientResult {
   const {
-    given: options,
+    options,
     headers,
     rest: [rawUrl],
     unknown,

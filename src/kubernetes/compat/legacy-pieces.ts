@@ -1,7 +1,7 @@
 /** What a scene written for fae557f shows in a frame. Positions are in px on a stage of 868 × 308. */
-import type { ActorId, Point } from '../actors.ts'
-import type { PanelMark } from '../chart-types.ts'
-import type { Text } from '../text-types.ts'
+import type { ActorId, Point } from '../scenes/actors.ts'
+import type { Text } from '../scenes/text-types.ts'
+import type { PanelMark } from './legacy-views.ts'
 
 export interface ActorPiece {
   kind: 'actor'

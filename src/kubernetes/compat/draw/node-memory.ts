@@ -1,11 +1,11 @@
 import type { Translate } from '../../../locales/translate.ts'
 import type { Node } from '../../scenes/frame-parts.ts'
-import type { Piece } from './drawing-pieces.ts'
-import type { Localized } from './localize.ts'
-import type { Box } from './shapes.ts'
-import { createPiece } from './drawing-pieces.ts'
-import { memoryWidth } from './layout.ts'
-import { createPath, createRect, createText, faint, getColour, ink, paper, soft } from './shapes.ts'
+import type { Piece } from '../../view/draw/drawing-pieces.ts'
+import type { Localized } from '../../view/draw/localize.ts'
+import type { Box } from '../../view/draw/shapes.ts'
+import { createPiece } from '../../view/draw/drawing-pieces.ts'
+import { memoryWidth } from '../../view/draw/layout.ts'
+import { createPath, createRect, createText, faint, getColour, ink, paper, soft } from '../../view/draw/shapes.ts'
 
 /** A node's capacity, and its allocation before and after the candidate pod. */
 function getAllocation({ capacity, pods = [] }: Localized<Node>) {

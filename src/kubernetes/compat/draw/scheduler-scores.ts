@@ -1,13 +1,22 @@
 import type { Translate } from '../../../locales/translate.ts'
-import type { ScoreTable } from '../../scenes/detail-views.ts'
-import type { LocalizedFrame, Piece } from './drawing-pieces.ts'
-import type { SceneLayout } from './layout.ts'
-import type { Localized } from './localize.ts'
-import type { Box } from './shapes.ts'
-import { createPiece } from './drawing-pieces.ts'
-import { memoryWidth } from './layout.ts'
+import type { LocalizedFrame, Piece } from '../../view/draw/drawing-pieces.ts'
+import type { SceneLayout } from '../../view/draw/layout.ts'
+import type { Localized } from '../../view/draw/localize.ts'
+import type { Box } from '../../view/draw/shapes.ts'
+import type { ScoreTable } from '../legacy-views.ts'
+import { createPiece } from '../../view/draw/drawing-pieces.ts'
+import { memoryWidth } from '../../view/draw/layout.ts'
+import {
+  createRect,
+  createSymbol,
+  createText,
+  getColour,
+  ink,
+  paper,
+  soft,
+  splitInTwoLines,
+} from '../../view/draw/shapes.ts'
 import { getFreeLabelY } from './node-memory.ts'
-import { createRect, createSymbol, createText, getColour, ink, paper, soft, splitInTwoLines } from './shapes.ts'
 
 const rowHeight = 41
 

@@ -1,8 +1,8 @@
-/** Scenes written for fae557f describe a frame as `pieces`. This converts them to a cluster view or to panels. */
-import type { Panel } from '../chart-types.ts'
-import type { FrameContent, Message, SceneFrame } from '../frame.ts'
+import type { FrameContent, Message, SceneFrame } from '../scenes/frame.ts'
 import type { ActorPiece, Piece, PieceMessage } from './legacy-pieces.ts'
-import { SceneInputError } from '../scene.ts'
+/** Scenes written for fae557f describe a frame as `pieces`. This converts them to a cluster view or to panels. */
+import type { Panel } from './legacy-views.ts'
+import { SceneInputError } from '../scenes/scene.ts'
 import { convertPieceToPanel } from './convert-piece-to-panel.ts'
 
 interface PieceFrame extends Pick<SceneFrame, 'index' | 'time' | 'caption'> {

@@ -1,8 +1,8 @@
-/** Lays out the pieces of fae557f as panels, with that release's positions and sizes. */
-import type { Panel, PanelCell } from '../chart-types.ts'
 import type { ActorPiece, ListPiece, LogsPiece, Piece, ResourceBar, StagesPiece, TablePiece } from './legacy-pieces.ts'
-import { actors } from '../actors.ts'
-import { SceneInputError } from '../scene.ts'
+/** Lays out the pieces of fae557f as panels, with that release's positions and sizes. */
+import type { Panel, PanelCell } from './legacy-views.ts'
+import { actors } from '../scenes/actors.ts'
+import { SceneInputError } from '../scenes/scene.ts'
 
 /** A piece's cells, relative to the corner below its title. */
 interface Content {

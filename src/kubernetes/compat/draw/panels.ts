@@ -1,11 +1,13 @@
 /** The panel chart: boxes of text at fixed positions, with numbered arrows whose labels are listed below. */
-import type { Point } from '../../../scenes/actors.ts'
-import type { Panel, PanelCell, PanelChart, PanelMark } from '../../../scenes/chart-types.ts'
-import type { RenderedPart } from '../drawing-pieces.ts'
-import type { Localized } from '../localize.ts'
-import type { TimedMessage } from '../message-order.ts'
-import type { Box, Shape } from '../shapes.ts'
-import type { ChartCanvas, LabelStyle } from './chart-builder.ts'
+import type { Point } from '../../scenes/actors.ts'
+import type { ChartCanvas, LabelStyle } from '../../view/draw/charts/chart-builder.ts'
+import type { RenderedPart } from '../../view/draw/drawing-pieces.ts'
+import type { Localized } from '../../view/draw/localize.ts'
+import type { TimedMessage } from '../../view/draw/message-order.ts'
+import type { Box, Shape } from '../../view/draw/shapes.ts'
+import type { Panel, PanelCell, PanelChart, PanelMark } from '../legacy-views.ts'
+import { createBox, fillBox, measureLabel } from '../../view/draw/charts/chart-builder.ts'
+import { fadeIn, LEAD, TRIP } from '../../view/draw/charts/motion-presets.ts'
 import {
   createCross,
   createPath,
@@ -22,10 +24,8 @@ import {
   red,
   round,
   soft,
-} from '../shapes.ts'
-import { VIEW_SIZE } from '../view-size.ts'
-import { createBox, fillBox, measureLabel } from './chart-builder.ts'
-import { fadeIn, LEAD, TRIP } from './motion-presets.ts'
+} from '../../view/draw/shapes.ts'
+import { VIEW_SIZE } from '../../view/draw/view-size.ts'
 
 const FONT_SIZES = [16, 15, 14, 13, 12, 11, 10]
 const LINE_HEIGHT = 1.15

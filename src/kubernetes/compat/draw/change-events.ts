@@ -1,15 +1,16 @@
-import type { Translate } from '../../../../locales/translate.ts'
-import type { WatchFlowView } from '../../../scenes/detail-views.ts'
-import type { Writer } from '../../../scenes/program-by-writer.ts'
-import type { LocalizedFrame, Piece } from '../drawing-pieces.ts'
-import type { Localized } from '../localize.ts'
-import type { Box } from '../shapes.ts'
-import { drawBadge, getLargeBadgeWidth } from '../component-badges.ts'
-import { createPiece } from '../drawing-pieces.ts'
-import { assignTurns, listActiveIds } from '../message-order.ts'
-import { drawNodeOutline } from '../node-outline.ts'
-import { drawCard } from '../object-cards.ts'
-import { POD_STYLES } from '../pods.ts'
+import type { Translate } from '../../../locales/translate.ts'
+import type { Writer } from '../../scenes/program-by-writer.ts'
+import type { LocalizedFrame, Piece } from '../../view/draw/drawing-pieces.ts'
+import type { Localized } from '../../view/draw/localize.ts'
+import type { Box } from '../../view/draw/shapes.ts'
+import type { WatchFlowView } from '../legacy-views.ts'
+import { drawBadge, getLargeBadgeWidth } from '../../view/draw/component-badges.ts'
+import { createPiece } from '../../view/draw/drawing-pieces.ts'
+import { drawApiServerBox, PieceCanvas } from '../../view/draw/internals/piece-canvas.ts'
+import { assignTurns, listActiveIds } from '../../view/draw/message-order.ts'
+import { drawNodeOutline } from '../../view/draw/node-outline.ts'
+import { drawCard } from '../../view/draw/object-cards.ts'
+import { POD_STYLES } from '../../view/draw/pods.ts'
 import {
   apiServerFill,
   createPath,
@@ -22,17 +23,16 @@ import {
   ink,
   paper,
   soft,
-} from '../shapes.ts'
-import { measureText } from '../text-metrics.ts'
-import { drawApiServerBox, PieceCanvas } from './piece-canvas.ts'
+} from '../../view/draw/shapes.ts'
+import { measureText } from '../../view/draw/text-metrics.ts'
 
 /** The writer is above the API server and the nodes are below. */
 const api = { x: 0, y: 88, w: 868, h: 58 }
 const etcd = { x: api.x, y: 188, h: 42 }
 const node = { y: 262, w: 230, h: 66, gap: 16 }
 const cardAt = { x: 404, w: 130 }
-const signHeight = 44
-const signTop = 6
+const badgeHeight = 44
+const badgeTop = 6
 
 /** Draws a writer or watcher, named only while it is active. */
 export function drawActorBadge(
@@ -43,7 +43,7 @@ export function drawActorBadge(
   isHighlighted: boolean,
 ): Piece {
   return {
-    ...drawBadge(writerId, [name], { x, y, w, h: signHeight }, { state: isHighlighted ? 'writes' : 'pale' }),
+    ...drawBadge(writerId, [name], { x, y, w, h: badgeHeight }, { state: isHighlighted ? 'writes' : 'pale' }),
     id,
   }
 }
@@ -55,17 +55,17 @@ export function drawChangeEvents(
   frames: readonly LocalizedFrame[],
   translate: Translate,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const acting = listActiveIds(assignTurns(frame.messages))
   const getName = (writerId: Writer) => translate({ key: `scene.writer.${writerId}` })
-  scenery.add(drawApiServerBox('api', translate({ key: 'scene.board.name' }), api, api.y + 18))
+  canvas.add(drawApiServerBox('api', translate({ key: 'scene.board.name' }), api, api.y + 18))
   const first = getLargeBadgeWidth([getName(writer)])
-  scenery.add(
+  canvas.add(
     drawActorBadge(
       writer,
       writer,
       getName(writer),
-      { x: cardAt.x - first - 20, y: signTop, w: first },
+      { x: cardAt.x - first - 20, y: badgeTop, w: first },
       acting.includes(writer),
     ),
     { sides: true },
@@ -88,7 +88,7 @@ export function drawChangeEvents(
   }
   const writes = changes.some(({ state }) => state === 'new')
   const green = getColour('etcd')
-  scenery.add(
+  canvas.add(
     createPiece('etcd', { ...etcd, w: end - etcd.x + 3 }, [
       createRect(etcd.x, etcd.y, end - etcd.x + 3, etcd.h, {
         r: 12,
@@ -105,7 +105,7 @@ export function drawChangeEvents(
   for (const { number, label, state } of changes) {
     const [x, w] = [lefts.get(number)!, getChangeWidth(number)]
     const isNew = state === 'new'
-    scenery.add(
+    canvas.add(
       createPiece(`etcd/${number}`, { x, y: etcd.y + 5, w, h: etcd.h - 10 }, [
         createRect(x, etcd.y + 5, w, etcd.h - 10, { r: 6, fill: paper, stroke: green, width: isNew ? 3 : 1 }),
         createText(x + 10, etcd.y + 27.5, String(number), { weight: label ? 750 : 500, fill: label ? ink : soft }),
@@ -115,7 +115,7 @@ export function drawChangeEvents(
       ]),
     )
   }
-  scenery.add({ ...drawCard(object, { ...cardAt, y: api.y + 2, h: api.h - 4 }, true), ground: apiServerFill }, {}, true)
+  canvas.add({ ...drawCard(object, { ...cardAt, y: api.y + 2, h: api.h - 4 }, true), ground: apiServerFill }, {}, true)
 
   for (const { id, wakes = false } of watchers) {
     const at = nodes.findIndex(each => each.id === id)
@@ -123,22 +123,22 @@ export function drawChangeEvents(
     const w = getLargeBadgeWidth([getName(writerId)])
     const left = 866 - (nodes.length - at) * (node.w + node.gap) + node.gap
     const place =
-      at < 0 ? { x: cardAt.x + cardAt.w + 8, y: signTop, w } : { x: left + node.w - w - 5, y: node.y + 10, w }
+      at < 0 ? { x: cardAt.x + cardAt.w + 8, y: badgeTop, w } : { x: left + node.w - w - 5, y: node.y + 10, w }
     // A watch is an open connection: a dotted line along which events travel.
     const x = at < 0 ? place.x + w / 2 : Math.max(place.x + w / 2, end + 22)
-    const [from, to] = at < 0 ? [api.y, place.y + signHeight] : [api.y + api.h, place.y]
-    scenery.add(
+    const [from, to] = at < 0 ? [api.y, place.y + badgeHeight] : [api.y + api.h, place.y]
+    canvas.add(
       createPiece(`watch/${id}`, { x: x - 2, y: Math.min(from, to), w: 4, h: Math.abs(to - from) }, [
         createPath(`M${x} ${from}V${to}`, { stroke: edge, width: 3, dash: '.1 7' }),
       ]),
     )
-    scenery.ends.set(`api/${id}`, { x: x - 15, y: api.y, w: 30, h: api.h })
+    canvas.ends.set(`api/${id}`, { x: x - 15, y: api.y, w: 30, h: api.h })
     if (at >= 0) {
       const machine = { x: left, y: node.y, w: node.w, h: node.h }
-      scenery.add(drawNodeOutline({ id }, machine, { acts: false, isOpen: true }))
+      canvas.add(drawNodeOutline({ id }, machine, { acts: false, isOpen: true }))
       for (const { id: pod, name: letter, state } of nodes[at]!.pods ?? []) {
         const [middle, y, look] = [left + 27, node.y + 34, POD_STYLES[state]]
-        scenery.add(
+        canvas.add(
           createPiece(`${id}/has/${pod}`, { x: middle - 26, y: y - 26, w: 52, h: 52 }, [
             createPath(getHexagonPathData(middle, y, 26), {
               fill: look.fill,
@@ -151,7 +151,7 @@ export function drawChangeEvents(
         )
       }
     }
-    scenery.add(
+    canvas.add(
       drawActorBadge(
         at < 0 ? id : `${id}/has/kubelet`,
         writerId,
@@ -160,7 +160,7 @@ export function drawChangeEvents(
         wakes || acting.includes(id),
       ),
     )
-    scenery.ends.set(id, { ...place, x: x - 15, w: 30, h: signHeight })
+    canvas.ends.set(id, { ...place, x: x - 15, w: 30, h: badgeHeight })
   }
-  return scenery
+  return canvas
 }

@@ -1,16 +1,16 @@
-import type { Translate } from '../../../../locales/translate.ts'
-import type { WatchFlowView } from '../../../scenes/detail-views.ts'
-import type { Writer } from '../../../scenes/program-by-writer.ts'
-import type { LocalizedFrame } from '../drawing-pieces.ts'
-import type { Localized } from '../localize.ts'
-import { getLargeBadgeWidth } from '../component-badges.ts'
-import { createPiece } from '../drawing-pieces.ts'
-import { drawActorBadge } from '../internals/change-events.ts'
-import { drawApiServerBox, PieceCanvas } from '../internals/piece-canvas.ts'
-import { assignTurns, listActiveIds } from '../message-order.ts'
-import { drawNodeOutline } from '../node-outline.ts'
-import { cardHeight, drawCard } from '../object-cards.ts'
-import { POD_STYLES } from '../pods.ts'
+import type { Translate } from '../../../locales/translate.ts'
+import type { Writer } from '../../scenes/program-by-writer.ts'
+import type { LocalizedFrame } from '../../view/draw/drawing-pieces.ts'
+import type { Localized } from '../../view/draw/localize.ts'
+import type { WatchFlowView } from '../legacy-views.ts'
+import { getLargeBadgeWidth } from '../../view/draw/component-badges.ts'
+import { createPiece } from '../../view/draw/drawing-pieces.ts'
+import { drawApiServerBox, PieceCanvas } from '../../view/draw/internals/piece-canvas.ts'
+import { assignTurns, listActiveIds } from '../../view/draw/message-order.ts'
+import { drawNodeOutline } from '../../view/draw/node-outline.ts'
+import { cardHeight, drawCard } from '../../view/draw/object-cards.ts'
+import { POD_STYLES } from '../../view/draw/pods.ts'
+import { getMaxTextWidth, width } from '../../view/draw/portrait/drawing-helpers.ts'
 import {
   apiServerFill,
   createPath,
@@ -23,12 +23,12 @@ import {
   ink,
   paper,
   soft,
-} from '../shapes.ts'
-import { measureText } from '../text-metrics.ts'
-import { getMaxTextWidth, width } from './drawing-helpers.ts'
+} from '../../view/draw/shapes.ts'
+import { measureText } from '../../view/draw/text-metrics.ts'
+import { drawActorBadge } from './change-events.ts'
 
-const signHeight = 44
-const signTop = 56
+const badgeHeight = 44
+const badgeTop = 56
 const api = { x: 8, y: 148, w: width - 16, h: 58 }
 /** etcd's changes are stacked with the newest on top. */
 const pile = { x: 8, y: 246, step: 33, foot: 32 }
@@ -41,7 +41,7 @@ export function drawPortraitChangeEvents(
   frames: readonly LocalizedFrame[],
   translate: Translate,
 ): PieceCanvas {
-  const scenery = new PieceCanvas()
+  const canvas = new PieceCanvas()
   const apiServerName = translate({ key: 'scene.board.name' })
   const cardAt = { x: api.x + 50 + measureText(apiServerName), w: 124 }
   const acting = listActiveIds(assignTurns(frame.messages))
@@ -49,18 +49,18 @@ export function drawPortraitChangeEvents(
   const order = [...new Set(all.map(({ number }) => number))].sort((a, b) => b - a)
   const etcdWidth = Math.max(120, getMaxTextWidth(all.map(({ label = '' }) => label)) + 72)
   const etcdBottom = pile.y + 6 + order.length * pile.step + pile.foot
-  scenery.add(drawApiServerBox('api', apiServerName, api))
+  canvas.add(drawApiServerBox('api', apiServerName, api))
   const getName = (writerId: Writer) => translate({ key: `scene.writer.${writerId}` })
-  scenery.add(
+  canvas.add(
     drawActorBadge(writer, writer, getName(writer), { x: cardAt.x, y: 0, w: cardAt.w }, acting.includes(writer)),
   )
   // Its line runs beside the scheduler, whose badge may extend over the card.
-  scenery.ends.set(writer, { x: cardAt.x, y: 0, w: 44, h: signHeight })
+  canvas.ends.set(writer, { x: cardAt.x, y: 0, w: 44, h: badgeHeight })
 
   const writes = changes.some(({ state }) => state === 'new')
   const green = getColour('etcd')
   const onGreen = writes ? getColour('etcd', 'on') : green
-  scenery.add(
+  canvas.add(
     createPiece('etcd', { x: pile.x, y: pile.y, w: etcdWidth, h: etcdBottom - pile.y }, [
       createRect(pile.x, pile.y, etcdWidth, etcdBottom - pile.y, {
         r: 12,
@@ -80,7 +80,7 @@ export function drawPortraitChangeEvents(
       h: pile.step - 4,
     }
     const isNew = state === 'new'
-    scenery.add(
+    canvas.add(
       createPiece(`etcd/${number}`, place, [
         createRect(place.x, place.y, place.w, place.h, { r: 6, fill: paper, stroke: green, width: isNew ? 3 : 1 }),
         createText(place.x + 10, place.y + 21, String(number), { weight: label ? 750 : 500, fill: label ? ink : soft }),
@@ -95,7 +95,7 @@ export function drawPortraitChangeEvents(
       ]),
     )
   }
-  scenery.add(
+  canvas.add(
     { ...drawCard(object, { ...cardAt, y: api.y + 2, h: cardHeight.flat }, true), ground: apiServerFill },
     {},
     true,
@@ -108,21 +108,21 @@ export function drawPortraitChangeEvents(
     const writerId = at < 0 ? (id as Writer) : 'kubelet'
     const w = getLargeBadgeWidth([getName(writerId)])
     const left = 4 + at * (nodeWidth + nodeGap)
-    const place = at < 0 ? { x: width - 10 - w, y: signTop, w } : { x: left + nodeWidth - w - 4, y: nodeTop + 10, w }
+    const place = at < 0 ? { x: width - 10 - w, y: badgeTop, w } : { x: left + nodeWidth - w - 4, y: nodeTop + 10, w }
     // Lines to a node run beside etcd.
     const x = Math.min(place.x + w - 15, Math.max(place.x + w / 2, at < 0 ? 0 : pile.x + etcdWidth + 22))
-    const [from, to] = at < 0 ? [api.y, place.y + signHeight] : [api.y + api.h, place.y]
-    scenery.add(
+    const [from, to] = at < 0 ? [api.y, place.y + badgeHeight] : [api.y + api.h, place.y]
+    canvas.add(
       createPiece(`watch/${id}`, { x: x - 2, y: Math.min(from, to), w: 4, h: Math.abs(to - from) }, [
         createPath(`M${x} ${from}V${to}`, { stroke: edge, width: 3, dash: '.1 7' }),
       ]),
     )
-    scenery.ends.set(`api/${id}`, { x: x - 15, y: api.y, w: 30, h: api.h })
+    canvas.ends.set(`api/${id}`, { x: x - 15, y: api.y, w: 30, h: api.h })
     if (at >= 0) {
-      scenery.add(drawNodeOutline({ id }, { x: left, y: nodeTop, w: nodeWidth, h: 64 }, { acts: false, isOpen: true }))
+      canvas.add(drawNodeOutline({ id }, { x: left, y: nodeTop, w: nodeWidth, h: 64 }, { acts: false, isOpen: true }))
       for (const { id: pod, name: letter, state } of nodes[at]!.pods ?? []) {
         const [middle, y, look] = [left + 27, nodeTop + 33, POD_STYLES[state]]
-        scenery.add(
+        canvas.add(
           createPiece(`${id}/has/${pod}`, { x: middle - 24, y: y - 24, w: 48, h: 48 }, [
             createPath(getHexagonPathData(middle, y, 24), {
               fill: look.fill,
@@ -135,7 +135,7 @@ export function drawPortraitChangeEvents(
         )
       }
     }
-    scenery.add(
+    canvas.add(
       drawActorBadge(
         at < 0 ? id : `${id}/has/kubelet`,
         writerId,
@@ -144,7 +144,7 @@ export function drawPortraitChangeEvents(
         wakes || acting.includes(id),
       ),
     )
-    scenery.ends.set(id, { ...place, x: x - 15, w: 30, h: signHeight })
+    canvas.ends.set(id, { ...place, x: x - 15, w: 30, h: badgeHeight })
   }
-  return scenery
+  return canvas
 }

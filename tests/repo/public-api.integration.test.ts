@@ -6,6 +6,7 @@ import process from 'node:process'
 import ts from 'typescript'
 import { expect, expectTypeOf, it } from 'vitest'
 import { ArticleError, compile } from '#compiler'
+import * as sceneApi from '#scene'
 import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
 import { createProject } from '../cli/run-podium.ts'
 
@@ -22,11 +23,12 @@ it('exports compile and defineDecks to plain Node', () => {
 })
 
 /** Each of these is a promise to every later release. */
-it.each(['#scene', 'podium-slides/scene'])('exports exactly the scene API from %s', entry => {
-  const program = `console.log(Object.keys(await import('${entry}')).join(' '))`
-  expect(
-    execFileSync(process.execPath, ['--input-type=module', '-e', program], { cwd: projectRoot, encoding: 'utf8' }),
-  ).toBe('defineScene getShortName listObjects observeCluster sendRequest startExampleCluster withVerb\n')
+it('exports exactly the scene API from #scene and podium-slides/scene', () => {
+  const names = 'defineScene getShortName listObjects observeCluster sendRequest startExampleCluster withVerb'
+  expect(Object.keys(sceneApi).sort().join(' ')).toBe(names)
+  const program = `console.log(Object.keys(await import('podium-slides/scene')).join(' '))`
+  const options = { cwd: projectRoot, encoding: 'utf8' } as const
+  expect(execFileSync(process.execPath, ['--input-type=module', '-e', program], options)).toBe(`${names}\n`)
 })
 
 it("has types for the guide's scene that need no other file", () => {

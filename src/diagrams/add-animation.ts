@@ -3,15 +3,13 @@ import type { Highlight, ParsedDiagram, UnfoldAnimation } from '#unfold'
 import type { PageGlobals } from './page/index.ts'
 import type { RenderedDiagram } from './svg-utils.ts'
 import { BLOCK_CLOSERS, createUnfoldAnimation } from '#unfold'
-import { isActor } from '../components/symbols/symbols.ts'
 import { escapeXml } from './svg-utils.ts'
-import { createColourStyle } from './unify-node-colours.ts'
 
 /** Line ranges to highlight, from the code fence. */
 const RE_CLICKS = /^%% clicks (.+)$/m
 
 /**
- * Makes an article's diagram unfold line by line, and colours its nodes.
+ * Makes an article's diagram unfold line by line.
  * @param page prepared by `preparePage`
  * @param source Mermaid source; one with `%% step` comments defines its own steps
  * @param drawings the diagram's pages in order
@@ -32,7 +30,8 @@ export async function addUnfoldAnimation(
   let before = 0
   return drawings.map((drawing, i) => {
     const moveIndexes = order.slice(before, (before += edgeKeys[i]!.length))
-    return { ...drawing, svg: embedAnimation(drawing.svg, sliceAnimation(animation, moveIndexes)) }
+    const film = escapeXml(JSON.stringify(sliceAnimation(animation, moveIndexes)))
+    return { ...drawing, svg: drawing.svg.replace('<svg ', () => `<svg data-film="${film}" `) }
   })
 }
 
@@ -96,26 +95,4 @@ function sliceAnimation({ steps, moves, ...animation }: UnfoldAnimation, moveInd
   )
   const some = highlights.filter((step, i) => isWhole || i === 0 || step.length > 0)
   return { ...animation, moves: moveIndexes.map(i => moves[i]!), steps: some }
-}
-
-/** A node's palette style. */
-function getNodeStyle(parts: UnfoldAnimation['parts'], id: string): string {
-  const colour = parts.find(part => escapeXml(part.id) === id)?.colour
-  return colour === undefined ? '' : createColourStyle(colour)
-}
-
-/** Writes the animation and the node colours into the SVG. */
-function embedAnimation(svg: string, animation: UnfoldAnimation): string {
-  const createOpeningTag = (classes: string, id: string) => {
-    const style = classes.split(' ').some(isActor) ? '' : getNodeStyle(animation.parts, id)
-    return `<g class="${classes}"${style && ` style="${style}"`}`
-  }
-  return svg
-    .replace('<svg ', () => `<svg data-film="${escapeXml(JSON.stringify(animation))}" `)
-    .replace(/<g class="(node[^"]*)"(?= data-node="([^"]*)")/g, (_, classes: string, id: string) =>
-      createOpeningTag(classes, id),
-    )
-    .replace(/<g class="(edge[^"]*)"(?= data-from="([^"]*)")/g, (_, classes: string, id: string) =>
-      createOpeningTag(classes, id),
-    )
 }

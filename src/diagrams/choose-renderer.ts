@@ -1,4 +1,5 @@
 import type { DiagramWarning } from './find-omissions.ts'
+import { splitDiagramContext } from '#compiler/utils'
 import { findUnrecognisedLine } from '#unfold/mermaid'
 import { convertStateDiagram } from './convert-state-diagram.ts'
 import { findOmissions } from './find-omissions.ts'
@@ -20,9 +21,28 @@ function hasDirectives(source: string): boolean {
   })
 }
 
+/** A `rect` block with only messages in it. */
+const RE_FOCUS = /^[ \t]*rect\b.*((?:\n.*(?:->|-x|-\))[^\n\r:\u2028\u2029]*:.*)+\n)[ \t]*end[ \t]*$/m
+
+/** Whether a sequence diagram has exactly one `rect`, which in an outline marks the messages that matter. */
+export function hasFocusBlock(source: string): boolean {
+  return source.match(/^[ \t]*rect\b/gm)?.length === 1 && RE_FOCUS.test(source)
+}
+
+/** Blanks out what Podium's renderer can draw although the addon can't: that block, and `<` or `>` in a quoted label. */
+function maskOwnSyntax(source: string, isOutline?: boolean): string {
+  if (/^\s*sequenceDiagram\b/m.test(source))
+    return isOutline && hasFocusBlock(source) ? source.replace(RE_FOCUS, '$1') : source
+  return source.replace(/"[^"\n]*"/g, label =>
+    label.replace(/(<\/?[a-z][^<>]*>)|[<>]/gi, (_, tag?: string) => tag ?? ' '),
+  )
+}
+
 /** Our renderer draws only the syntax that it recognises, unless a comment directive asks for it. */
-export function chooseRenderer(source: string): RendererChoice {
-  const line = findUnrecognisedLine(source)
+export function chooseRenderer(text: string): RendererChoice {
+  const { source, isOutline } = splitDiagramContext(text)
+  const hasTables = /^\s*(?:class|er|requirement)Diagram\b/m.test(source)
+  const line = hasTables ? 0 : findUnrecognisedLine(maskOwnSyntax(source, isOutline))
   if (line === undefined) {
     const isUnconvertible = /^\s*stateDiagram/m.test(source) && convertStateDiagram(source) === undefined
     return { renderer: isUnconvertible ? 'mermaid' : 'podium', warnings: [] }

@@ -21,6 +21,7 @@ const RE_CLASS = new RegExp(`^class (${name}(?: ?, ?${name})*) ([\\w-]+)$`, 'u')
  * src/styles/diagram.css.
  */
 const ids = { start: 'state-start', end: 'state-end', note: 'state-note', bar: 'state-bar' } as const
+const RE_DOT = /^state-(?:start|end)[-\d]*$/
 
 const ESCAPES: Record<string, string> = { '"': '#quot;', '<': '#lt;', '>': '#gt;', '\\n': '<br>' }
 const quoteLabel = (words: string) => `"${words.replace(/<br ?\/?>|["<>]|\\n/g, sign => ESCAPES[sign] ?? sign)}"`
@@ -95,7 +96,7 @@ export function convertStateDiagram(source: string): string | undefined {
     return `${toNodeId(state)}${own}${style}`
   }
   const formatNote = (state: string, words: string) =>
-    `${formatNode(state, 'start')} -.- ${ids.note}-${notes++}[${quoteLabel(words)}]`
+    `${formatNode(state, 'start')} -.- ${ids.note}-${notes++}[${quoteLabel(words)}]:::remark`
   const formatRegion = () => `subgraph state-part-${parts}[" "]`
 
   const converted = lines.map((line, i): string | undefined => {
@@ -144,7 +145,7 @@ export function resizeForkBars(layout: DiagramLayout): DiagramLayout {
   return {
     ...layout,
     nodes: layout.nodes.map(node => {
-      if (/^state-(?:start|end)[-\d]*$/.test(node.id)) return { ...node, isDot: true }
+      if (RE_DOT.test(node.id)) return { ...node, isDot: true }
       if (!node.id.startsWith(ids.bar)) return node
       const points = layout.edges.find(({ from, to }) => from === node.id || to === node.id)?.points ?? []
       const [first, second] = points
@@ -154,10 +155,9 @@ export function resizeForkBars(layout: DiagramLayout): DiagramLayout {
   }
 }
 
-/** Draws start and end markers as dots in the states' colour, and marks notes. */
-export function styleStateMarkers(svg: string): string {
-  return svg
-    .replaceAll('--part-4', '--part-0')
-    .replace(/(data-node="state-(?:start|end)[-\d]*"><ellipse [^>]*?)rx="[\d.]+" ry="[\d.]+"/g, '$1rx="8" ry="8"')
-    .replace(/<g class="node"(?=[^>]* data-node="state-note)/g, '<g class="node remark"')
+/** The size on the stage of a start or end dot, or of a fork or join bar. Undefined for other nodes. */
+export function getMarkerSize(id: string, isHorizontal: boolean): { width: number; height: number } | undefined {
+  if (RE_DOT.test(id)) return { width: 22, height: 22 }
+  if (id.startsWith(ids.bar)) return isHorizontal ? { width: 10, height: 96 } : { width: 120, height: 10 }
+  return undefined
 }

@@ -1,7 +1,6 @@
 import type { DiagramLayout, LayoutEdge, LayoutGroup, LayoutNode, Point } from './layout-types.ts'
 import type { DiagramMetadata, RenderedDiagram } from './svg-utils.ts'
 import { isActor } from '../components/symbols/symbols.ts'
-import { drawCardinalities, drawTable } from './draw-table-node.ts'
 import { EDGE_FONT_SCALE, LAYOUT_FONT_SIZE } from './layout.ts'
 import {
   applyTransform,
@@ -15,7 +14,7 @@ import {
   symbolGap,
   symbolSize,
 } from './scale.ts'
-import { drawNodeShape } from './shapes.ts'
+import { drawBadge, drawNodeShape } from './shapes.ts'
 import {
   createNodeGroup,
   createSvgDocument,
@@ -31,7 +30,6 @@ import {
 /** Draws a node with its label. `number` replaces the name in quiz mode. */
 export function drawNode(node: LayoutNode, scale: number, number?: number): string {
   const fontSize = LAYOUT_FONT_SIZE * scale
-  if (node.table) return drawTable(node, node.table, scale)
   if (isRunningPod(node)) {
     return createNodeGroup(
       ['node', 'running', ...node.classes],
@@ -62,7 +60,7 @@ export function drawNode(node: LayoutNode, scale: number, number?: number): stri
     node.id,
     isActor(symbol) ? symbol : undefined,
     `${drawNodeShape(node, node.x - node.width / 2, node.y - node.height / 2)}` +
-      `${numberLabel ? `<g class="named">${labelMarkup}</g>${numberLabel}` : labelMarkup}`,
+      `${numberLabel ? `<g class="named">${labelMarkup}</g>${numberLabel}` : labelMarkup}${drawBadge(node, 9)}`,
     node.colour,
   )
 }
@@ -120,7 +118,7 @@ export function drawGroupLabel(group: LayoutGroup, nested: boolean, scale: numbe
 }
 
 /** Builds an orthogonal path with rounded corners. */
-function createRoundedPath(points: Point[], corner: number): string {
+export function createRoundedPath(points: Point[], corner: number): string {
   return points
     .map((point, index) => {
       const before = points[index - 1]
@@ -156,10 +154,10 @@ export function drawEdge(edge: LayoutEdge, scale: number, groups: LayoutGroup[])
       `height="${formatNumber(labelHeight)}"/>${drawLines(label.lines, label.x, label.y, fontSize, 'middle')}`
     : ''
   return (
-    `<g class="edge${edge.dashed ? ' dashed' : ''}${edge.thick ? ' thick' : ''}" ` +
+    `<g class="edge${edge.dashed ? ' dashed' : ''}${heads.includes('cross') ? ' bad' : edge.thick ? ' thick' : ''}" ` +
     `data-from="${escapeXml(edge.from)}" data-to="${escapeXml(edge.to)}"${label ? ` font-size="${formatNumber(fontSize)}"` : ''}>` +
     `<path class="line" d="${createRoundedPath(points, 7)}"/>${drawHead(heads[0], first, second)}` +
-    `${drawHead(heads[1], last, beforeLast)}${edge.ends ? drawCardinalities(edge.ends, points, fontSize) : ''}${labelMarkup}</g>`
+    `${drawHead(heads[1], last, beforeLast)}${labelMarkup}</g>`
   )
 }
 

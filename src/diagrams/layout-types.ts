@@ -16,18 +16,7 @@ export type NodeShape =
   | 'hopper'
 
 /** The marker at an end of an edge. */
-export type ArrowHead = 'none' | 'arrow' | 'open' | 'circle' | 'cross' | RelationHead
-
-/** The marker at an end of an edge between classes, entities or requirements. */
-export type RelationHead =
-  | 'triangle'
-  | 'diamond'
-  | 'full-diamond'
-  | 'ring'
-  | 'one'
-  | 'zero-or-one'
-  | 'one-or-more'
-  | 'zero-or-more'
+export type ArrowHead = 'none' | 'arrow' | 'open' | 'circle' | 'cross'
 
 /** A point in Mermaid's layout units. */
 export interface Point {
@@ -43,20 +32,20 @@ export interface Label {
   isWrapped?: boolean
 }
 
-/** The texts and dividers of a class or entity, relative to the centre of its box. */
-export interface NodeTable {
-  texts: (Point & { words: string; isCentred: boolean; isName: boolean; isAbstract: boolean; isStatic: boolean })[]
-  rules: (Point & { across?: number; down?: number })[]
+/** A node's outline around its centre. */
+export interface Shape extends Point {
+  width: number
+  height: number
+  shape: NodeShape
+  /** Replaces the default corner radius. */
+  radius?: number
 }
 
-export interface LayoutNode extends Point {
+export interface LayoutNode extends Shape {
   /** The id in the source. */
   id: string
   /** The source's classes (`:::etcd`). */
   classes: string[]
-  width: number
-  height: number
-  shape: NodeShape
   label: Label
   /** Colour set in the source, as #rrggbb. */
   colour?: string
@@ -64,7 +53,6 @@ export interface LayoutNode extends Point {
   isRounded?: boolean
   /** The start or end of a state diagram, which has the same size at any scale. */
   isDot?: boolean
-  table?: NodeTable
 }
 
 export interface LayoutGroup extends Point {
@@ -84,8 +72,6 @@ export interface LayoutEdge {
   dashed: boolean
   thick?: boolean
   label?: Label & Point
-  /** Cardinality labels. */
-  ends?: [string, string]
 }
 
 /** Mermaid's layout. `x` and `y` are centres for nodes and labels, and top left corners for groups. */

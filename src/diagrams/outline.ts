@@ -1,10 +1,10 @@
-import type { LayoutNode, Point } from './layout-types.ts'
+import type { Point, Shape } from './layout-types.ts'
 import { corners, getCornerRadii } from './shapes.ts'
 
 const SEGMENTS_PER_CORNER = 12
 
 /** A node's outline as a polygon, with curves flattened. */
-function getOutline(node: LayoutNode): Point[] {
+function getOutline(node: Shape): Point[] {
   const { shape, x, y, width, height } = node
   if (shape in corners) {
     return corners[shape as keyof typeof corners].map(([across = 0, down = 0]) => ({
@@ -25,7 +25,7 @@ function getOutline(node: LayoutNode): Point[] {
 }
 
 /** Finds where a line that runs from `from` through `through` enters a node. Undefined if it misses. */
-export function findOutlinePoint(node: LayoutNode, from: Point, through: Point): Point | undefined {
+export function findOutlinePoint(node: Shape, from: Point, through: Point): Point | undefined {
   const [dx, dy] = [through.x - from.x, through.y - from.y]
   const outline = getOutline(node)
   const distances = outline.flatMap((start, index) => {

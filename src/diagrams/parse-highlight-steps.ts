@@ -22,6 +22,8 @@ export interface DiagramCaptions {
   answer?: string
 }
 
+type NamedNode = Pick<LayoutNode, 'id' | 'classes'> & { label: { lines: string[] } }
+
 const RE_STEP = /^\s*%% step ([^:\n]+?)(?::[ \t]+(\S.*))?$/gm
 
 /** Parses one `%% step ID ID …` or `%% step ID ID …: caption` comment per click. */
@@ -32,7 +34,7 @@ export function parseSteps(source: string): DiagramSteps {
 /**
  * Parses step captions, `%% words …`, `%% question …` and `%% answer …`. Returns undefined if no step has a caption.
  */
-export function parseCaptions(source: string, nodes: LayoutNode[]): DiagramCaptions | undefined {
+export function parseCaptions(source: string, nodes: NamedNode[]): DiagramCaptions | undefined {
   const matches = [...source.matchAll(RE_STEP)]
   if (!matches.some(([, , words]) => words)) return undefined
   const readDirective = (name: string) => new RegExp(`^\\s*%% ${name}[ \\t]+(\\S.*)$`, 'm').exec(source)?.[1]?.trim()
@@ -50,6 +52,6 @@ export function parseCaptions(source: string, nodes: LayoutNode[]): DiagramCapti
 }
 
 /** Joins a label into one line, without a space after a hyphen. */
-export function getNodeName({ label }: LayoutNode): string {
+export function getNodeName({ label }: NamedNode): string {
   return label.lines.reduce((name, line) => name + (name === '' || name.endsWith('-') ? '' : ' ') + line, '')
 }

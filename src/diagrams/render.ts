@@ -1,22 +1,27 @@
 import type { Page } from 'playwright-core'
 import type { DiagramLayout, Label, LayoutNode } from './layout-types.ts'
 import type { RenderedDiagram } from './svg-utils.ts'
+import { columns } from '#compiler/measure'
+import { getSvgSize, splitDiagramContext } from '#compiler/utils'
 import { hasFixedDirection } from '#unfold/mermaid'
-import { symbols } from '../components/symbols/symbols.ts'
 import { addUnfoldAnimation } from './add-animation.ts'
-import { chooseRenderer } from './choose-renderer.ts'
-import { convertStateDiagram, resizeForkBars, styleStateMarkers } from './convert-state-diagram.ts'
+import { chooseRenderer, hasFocusBlock } from './choose-renderer.ts'
+import { convertStateDiagram, resizeForkBars } from './convert-state-diagram.ts'
 import { drawFlowchart } from './draw-flowchart.ts'
-import { drawTableDiagram } from './draw-table-diagram.ts'
 import { LAYOUT_FONT_SIZE, layOutFlowchart } from './layout.ts'
 import { drawWithMermaid } from './mermaid-fallback.ts'
 import { parseSteps } from './parse-highlight-steps.ts'
-import { drawSequence } from './sequence/draw.ts'
+import { drawStagedSequence } from './sequence/draw.ts'
 import { isSequence, parseSequence } from './sequence/parse.ts'
-import { MIN_FONT_SIZE } from './svg-utils.ts'
+import { isKnownClass } from './shapes.ts'
+import { drawOnStage } from './stage/render.ts'
+import { addClasses, MIN_FONT_SIZE } from './svg-utils.ts'
 import { FONT_WEIGHTS, measureLabel, wrapText } from './text-metrics.ts'
 
 export const RE_FLOWCHART = /^(\s*(?:flowchart|graph)(?:-elk)?[ \t]+)(TB|TD|BT|LR|RL)\b/m
+export const RE_GRID = /^\s*block(?:-beta)?\s/m
+/** Comments that place nodes relative to Mermaid's layout. */
+const RE_OWN_LAYOUT = /^\s*%% (?:rows|row|left|below|reverse) /m
 /** Direction to try when a chart is too long on one axis. */
 const ROTATED_DIRECTIONS: Record<string, string> = { TB: 'LR', TD: 'LR', BT: 'RL', LR: 'TD', RL: 'BT' }
 /** Label wrap widths to try, in em. */
@@ -26,41 +31,69 @@ const WRAP_WIDTHS = [14, 9]
 const RE_TAGS = /<\/?(?:[biu]|big|code|em|small|strong)>/g
 
 /**
- * Converts a flowchart or state diagram to a flowchart that Mermaid can lay out without HTML labels. Escapes `>`, which
- * Mermaid would drop.
+ * Converts a flowchart or state diagram to a flowchart that Mermaid can lay out without HTML labels. Escapes `<` and
+ * `>`, which Mermaid would drop.
  */
 export function normalizeChartSource(source: string): string {
   return (
     convertStateDiagram(source) ??
-    (RE_FLOWCHART.test(source)
+    (RE_FLOWCHART.test(source) || RE_GRID.test(source)
       ? source.replace(/"[^"\n]*"|\|[^|\n]*\|/g, label =>
-          label.replace(RE_TAGS, '').replace(/(<br ?\/?>)|>/g, (_, br?: string) => br ?? '#gt;'),
+          label
+            .replace(RE_TAGS, '')
+            .replace(
+              /(<br ?\/?>)|<(?!\/?[a-z][^<>]*>)|>/gi,
+              (sign, br?: string) => br ?? (sign === '<' ? '#lt;' : '#gt;'),
+            ),
         )
       : source)
   )
 }
 
-/**
- * Renders any Mermaid diagram. Recognised syntax uses our renderer, and anything else Mermaid's own drawing. A
- * long sequence is split into several SVGs, and a flowchart that would be too small is rotated.
- * @throws Error with Mermaid's message if the source is invalid
- */
-export async function renderDiagram(page: Page, source: string, hash: string): Promise<RenderedDiagram[]> {
-  if (chooseRenderer(source).renderer === 'mermaid') return [await drawWithMermaid(page, source, hash)]
-  if (isSequence(source))
-    return addUnfoldAnimation(page, source, drawSequence(await parseSequence(page, source), hash, parseSteps(source)))
-  const chart = normalizeChartSource(source)
-  const flowchart = RE_FLOWCHART.test(chart)
-    ? await layOutAndDraw(page, chart, hash)
-    : await drawTableDiagram(page, chart, hash)
-  if (!flowchart) return [await drawWithMermaid(page, source, hash)]
-  const unfolded = await addUnfoldAnimation(page, chart, [flowchart])
-  return RE_FLOWCHART.test(source)
-    ? unfolded
-    : unfolded.map(drawing => ({ ...drawing, svg: styleStateMarkers(drawing.svg) }))
+/** An outline's labels get typographic apostrophes, like the rest of its slides. */
+function curlApostrophes(source: string, isOutline?: boolean): string {
+  return isOutline ? source.replace(/(?<=\p{L})'(?=\p{L})/gu, '’') : source
 }
 
-/** Returns the first layout whose font is large enough, or else the one with the largest font. */
+/**
+ * Renders any Mermaid diagram. Recognised syntax uses our renderer, and anything else Mermaid's own drawing. A
+ * long sequence is split into several SVGs.
+ * @param page prepared by `preparePage`
+ * @param text Mermaid source, with the compiler's context
+ * @param hash identifies the result
+ * @throws Error with Mermaid's message if the source is invalid
+ */
+export async function renderDiagram(page: Page, text: string, hash: string): Promise<RenderedDiagram[]> {
+  const { source: original, isOutline, isNearHiddenSlide, series = [original] } = splitDiagramContext(text)
+  const { renderer, warnings } = chooseRenderer(text)
+  if (renderer === 'mermaid') return [await drawWithMermaid(page, original, hash)]
+  const source = curlApostrophes(original, isOutline)
+  if (isSequence(source)) {
+    const sequence = await parseSequence(page, source, isOutline && hasFocusBlock(source))
+    const pages = drawStagedSequence(sequence, hash, parseSteps(source))
+    return addUnfoldAnimation(
+      page,
+      source,
+      pages.map(drawing => addClasses(drawing, 'inked staged')),
+    )
+  }
+  const chart = normalizeChartSource(source)
+  const drawCompact = async (): Promise<RenderedDiagram> => {
+    const drawing = RE_FLOWCHART.test(chart) ? await layOutAndDraw(page, chart, hash) : undefined
+    return drawing ? addClasses(drawing, 'inked') : drawWithMermaid(page, original, hash)
+  }
+  // A narrow diagram shares its slide with text. A wider one would move that text off the hidden slide.
+  let drawing = isNearHiddenSlide ? await drawCompact() : undefined
+  const isNarrow = drawing && getSvgSize(drawing.svg)!.width <= columns.picture
+  if (!isNarrow && warnings.length === 0 && !RE_OWN_LAYOUT.test(source)) {
+    const charts = series.map(other => normalizeChartSource(curlApostrophes(other, isOutline)))
+    drawing = await drawOnStage(page, chart, charts, { hash, isOutline, canTurn: !hasFixedDirection(source) })
+  }
+  drawing ??= await drawCompact()
+  return drawing.svg.includes('class="foreign-diagram"') ? [drawing] : addUnfoldAnimation(page, chart, [drawing])
+}
+
+/** Scales Mermaid's layout, which needs less room than the stage's. Returns the first layout whose font is large enough, or else the one with the largest font. */
 async function layOutAndDraw(page: Page, source: string, hash: string): Promise<RenderedDiagram | undefined> {
   let best: RenderedDiagram | undefined
   const rotated = source.replace(
@@ -79,9 +112,8 @@ async function layOutAndDraw(page: Page, source: string, hash: string): Promise<
   return best
 }
 
-/** Wraps labels and drops every class that isn't a symbol name, since it could collide with the page's CSS. */
+/** Wraps labels and drops unknown classes. */
 export function normalizeLayout(layout: DiagramLayout): DiagramLayout {
-  const filterSymbolClasses = (classes: string[]) => classes.filter(name => name in symbols)
   const wrapLabel = ({ shape, label }: LayoutNode): Label => {
     if (shape !== 'diamond') return { ...label, isWrapped: true }
     // A diamond has little room for one long line.
@@ -103,9 +135,9 @@ export function normalizeLayout(layout: DiagramLayout): DiagramLayout {
     nodes: layout.nodes.map(node => ({
       ...node,
       shape: node.isRounded ? 'rounded' : node.shape,
-      classes: filterSymbolClasses(node.classes),
+      classes: node.classes.filter(isKnownClass),
       label: wrapLabel(node),
     })),
-    groups: layout.groups.map(group => ({ ...group, classes: filterSymbolClasses(group.classes) })),
+    groups: layout.groups.map(group => ({ ...group, classes: group.classes.filter(isKnownClass) })),
   })
 }

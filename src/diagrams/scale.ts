@@ -16,7 +16,7 @@ export function findSymbol(classes: string[]): SymbolName | undefined {
 }
 
 /** A pod with a name of one or two characters is drawn as a running pod, as in the cluster view. */
-export function isRunningPod({ classes, label }: LayoutNode): boolean {
+export function isRunningPod({ classes, label }: { classes: string[]; label: { lines: string[] } }): boolean {
   return classes.includes('pod') && label.lines.length === 1 && [...label.lines[0]!].length <= 2
 }
 
@@ -55,8 +55,6 @@ const paddingInBox = 0.75
 
 /** Transforms a node. It is at least as large as its label, and larger if there is room. */
 function fitNodeToLabel(node: LayoutNode, fit: ScaleTransform): LayoutNode {
-  if (node.table)
-    return { ...applyTransform(node, fit), width: node.width * fit.scale, height: node.height * fit.scale }
   const content = getContentWidth(node, fit.scale)
   const minWidth = Math.min(node.width * fit.x, content + 2 * paddingInBox * LAYOUT_FONT_SIZE * fit.scale)
   const width = Math.max(minWidth, node.width * Math.min(fit.x, fit.scale * stretch.boxWidth))
@@ -77,7 +75,6 @@ const DOT_SIZE = 16
 /** Transforms a node, and enlarges it until the edges, whose gaps stretch more than it does, all point at it. */
 export function scaleNode(node: LayoutNode, edges: LayoutEdge[], fit: ScaleTransform): LayoutNode {
   const scaled = fitNodeToLabel(node, fit)
-  if (node.table) return scaled
   if (node.isDot) return { ...scaled, width: DOT_SIZE, height: DOT_SIZE }
   const needed = { width: 0, height: 0 }
   for (const { from, to, points } of edges) {

@@ -1,10 +1,23 @@
-import type { LayoutNode, NodeShape } from './layout-types.ts'
+import type { NodeShape, Shape } from './layout-types.ts'
+import { symbols } from '../components/symbols/symbols.ts'
 import { formatNumber, radius } from './svg-utils.ts'
+
+const CLASSES = ['focus', 'good', 'bad', 'muted', 'plain', 'optional', 'compact', 'subtitled', 'remark']
+
+/** Any other class of an article's node is dropped, since it could collide with the page's CSS. */
+export function isKnownClass(name: string): boolean {
+  return Object.hasOwn(symbols, name) || CLASSES.includes(name)
+}
 
 /** Supported shapes, by their names in Mermaid's parser. */
 export const shapes: Record<string, NodeShape> = {
   square: 'box',
+  squareRect: 'box',
   rect: 'box',
+  roundedRect: 'box',
+  na: 'box',
+  composite: 'box',
+  rect_left_inv_arrow: 'flag',
   round: 'box',
   rounded: 'box',
   stadium: 'pill',
@@ -80,19 +93,19 @@ export const corners = {
 }
 
 /** The horizontal and vertical corner radius of a shape that isn't a polygon. */
-export function getCornerRadii({ shape, width, height }: LayoutNode): [number, number] {
+export function getCornerRadii({ shape, width, height, radius: own }: Shape): [number, number] {
   if (shape === 'ellipse') return [width / 2, height / 2]
-  if (shape === 'cylinder') return [width / 2, Math.min(7, height / 6)]
+  if (shape === 'cylinder') return [width / 2, Math.min(own ?? 7, height / 6)]
   const radii: Partial<Record<NodeShape, number>> = {
-    rounded: Math.min(radius * 2.5, height / 3),
+    rounded: Math.min((own ?? radius) * 2.5, height / 3),
     pill: height / 2,
     double: 2,
   }
-  return [radii[shape] ?? radius, radii[shape] ?? radius]
+  return [radii[shape] ?? own ?? radius, radii[shape] ?? own ?? radius]
 }
 
 /** Draws a node's outline with its top left corner at x, y. */
-export function drawNodeShape(node: LayoutNode, x: number, y: number): string {
+export function drawNodeShape(node: Shape, x: number, y: number): string {
   const { shape, width, height } = node
   const [rx, ry] = getCornerRadii(node)
   const rect =
@@ -128,4 +141,17 @@ export function drawNodeShape(node: LayoutNode, x: number, y: number): string {
       return `<path class="box" d="M${points}Z"/>`
     }
   }
+}
+
+const MARKS: Record<string, string> = { good: 'M-6.5 .5l4.5 4.5l8.5 -9.5', bad: 'M-5.5 -5.5l11 11m0 -11l-11 11' }
+
+/** Draws the ✓ or ✕ of a `good` or `bad` node at its top right, so that colour isn't the only sign. */
+export function drawBadge(node: Shape & { classes: string[] }, radius: number, isInside = false): string {
+  const mark = node.classes.map(name => MARKS[name]).findLast(Boolean)
+  if (!mark) return ''
+  const share = node.shape === 'diamond' ? 0.5 : node.shape === 'ellipse' ? 0.75 : 1
+  const inset = node.classes.includes('plain') ? -radius / 2 : isInside ? radius + 4 : radius / 3
+  const x = formatNumber(node.x + (node.width / 2) * share - inset)
+  const y = formatNumber(node.y - (node.height / 2) * share + Math.abs(inset))
+  return `<g class="badge" transform="translate(${x} ${y}) scale(${(radius / 15).toFixed(2)})"><circle r="15"/><path d="${mark}"/></g>`
 }

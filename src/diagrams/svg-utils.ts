@@ -1,5 +1,5 @@
 import type { SymbolName } from '../components/symbols/symbols.ts'
-import type { ArrowHead, RelationHead } from './layout-types.ts'
+import type { ArrowHead, Point } from './layout-types.ts'
 import type { DiagramCaptions, DiagramSteps } from './parse-highlight-steps.ts'
 import { symbols } from '../components/symbols/symbols.ts'
 
@@ -8,6 +8,9 @@ import { symbols } from '../components/symbols/symbols.ts'
  * when the caption is the slide's only text.
  */
 export const DIAGRAM_BOX = { width: 868, height: 336, type: 20, rowsHeight: 352, captionedHeight: 380 } as const
+
+/** The room on a diagram slide above a closing line, and without one. Matches src/styles/layouts/picture.css. */
+export const STAGE = { width: 868, height: 316, fullHeight: 374 } as const
 
 /** Stored in the SVG's data attributes. */
 export interface DiagramMetadata {
@@ -69,29 +72,15 @@ export function drawLines(
     .join('')
 }
 
-/** Outlined markers, which cover the edge. The tip is at 0 and the edge comes from the left. */
-const outlines: Record<RelationHead, string> = {
-  'triangle': 'M0 0L-12 -7V7Z',
-  'diamond': 'M0 0L-9 -5.5L-18 0L-9 5.5Z',
-  'full-diamond': 'M0 0L-9 -5.5L-18 0L-9 5.5Z',
-  'ring': 'M0 0a5 5 0 1 1 -10 0a5 5 0 1 1 10 0z',
-  'one': 'M-5 -6V6M-10 -6V6',
-  'zero-or-one': 'M-5 -6V6M-9 0a4 4 0 1 1 -8 0a4 4 0 1 1 8 0z',
-  'one-or-more': 'M0 -6L-11 0L0 6M-11 0H0M-14 -6V6',
-  'zero-or-more': 'M0 -6L-11 0L0 6M-11 0H0M-11 0a4 4 0 1 1 -8 0a4 4 0 1 1 8 0z',
-}
-
 /** Draws an edge's marker at `tip`, pointing away from `from`. */
-export function drawHead(head: ArrowHead, tip: { x: number; y: number }, from: { x: number; y: number }): string {
+export function drawHead(head: ArrowHead, tip: Point, from: Point, scale = 1): string {
   if (head === 'none') return ''
   const angle = (Math.atan2(tip.y - from.y, tip.x - from.x) * 180) / Math.PI
-  const place = `transform="translate(${formatNumber(tip.x)} ${formatNumber(tip.y)}) rotate(${formatNumber(angle)})"`
-  if (head in outlines) {
-    const className = head === 'full-diamond' ? 'head' : 'line outlined'
-    return `<path class="${className}" ${place} d="${outlines[head as RelationHead]}"/>`
-  }
-  if (head === 'open') return `<path class="line" ${place} style="stroke-dasharray:none" d="M-9 -5.5L0 0L-9 5.5"/>`
-  if (head === 'cross') return `<path class="line" ${place} d="M-12 -5l10 10m0 -10l-10 10"/>`
+  const place = `transform="translate(${formatNumber(tip.x)} ${formatNumber(tip.y)}) rotate(${formatNumber(angle)})${scale === 1 ? '' : ` scale(${scale})`}"`
+  // A large marker keeps a thin line.
+  const style = `style="stroke-dasharray:none${scale === 1 ? '' : `;stroke-width:${formatNumber(3.5 / scale)}`}"`
+  if (head === 'open') return `<path class="line" ${place} ${style} d="M-9 -5.5L0 0L-9 5.5"/>`
+  if (head === 'cross') return `<path class="line" ${place} ${style} d="M-12 -5l10 10m0 -10l-10 10"/>`
   const pathData = head === 'arrow' ? 'M0 0L-8.5 -4.5V4.5Z' : 'M0 0a4.5 4.5 0 1 1 -9 0a4.5 4.5 0 1 1 9 0z'
   return `<path class="head" ${place} d="${pathData}"/>`
 }
@@ -126,4 +115,9 @@ export function createNodeGroup(
   const style = colour ? ` style="--hue:${colour};--tint:color-mix(in oklab,${colour} 18%,var(--paper))"` : ''
   const group = `<g class="${classes.join(' ')}"${style} data-node="${escapeXml(id)}">${content}</g>`
   return actor ? `<a data-actor="${escapeXml(actor)}">${group}</a>` : group
+}
+
+/** Adds classes to one of our SVGs. src/styles/diagram.css explains them. */
+export function addClasses(drawing: RenderedDiagram, names: string): RenderedDiagram {
+  return { ...drawing, svg: drawing.svg.replace('class="diagram', `$& ${names}`) }
 }

@@ -1,7 +1,7 @@
 import { getCharWidth, getFontVariant } from '#compiler/measure'
 
 /** Must match the font weights in the diagram CSS. */
-export const FONT_WEIGHTS = { box: 560, words: 500 } as const
+export const FONT_WEIGHTS = { bold: 640, box: 560, words: 500 } as const
 
 /** Width of a line on the slide, in px. */
 export function measureLabel(line: string, size: number, weight: number): number {

@@ -56,12 +56,7 @@ function reuseUnchangedSlides(compiledDeck: EditorDeck): EditorDeck {
       parts,
       note,
     } = slide
-    const markup = JSON.stringify(parts)
-    // Part of the key, because editing another diagram can change this one's colours.
-    const svgs = Object.entries(compiledDeck.drawings)
-      .filter(([name]) => markup.includes(name))
-      .map(([, svg]) => svg)
-    let key = [JSON.stringify(rest), markup, note, ...svgs].join('\n')
+    let key = [JSON.stringify(rest), JSON.stringify(parts), note].join('\n')
     while (next.has(key)) key += '+'
     const old = slidesByKey.get(key)
     const serializePosition = ({ lines, place }: EditorSlide) => JSON.stringify([lines, place])

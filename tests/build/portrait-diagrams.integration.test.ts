@@ -45,3 +45,10 @@ it('returns undefined if the text would be too small', async () => {
   const months = Array.from({ length: 9 }, (_, i) => `  Task ${i} :2026-0${i + 1}-01, 30d`).join('\n')
   expect(await renderPortraitDiagram(page, `gantt\n  dateFormat YYYY-MM-DD\n${months}`, 'hash')).toBeUndefined()
 })
+
+it('keeps the cells of a grid in place, or leaves it wide', async () => {
+  const { svg } = (await renderPortraitDiagram(page, 'block-beta\n  a["App"] b["Cache"]\n  class b good', 'hash'))!
+  expect(svg).toMatch(new RegExp(`width="${PORTRAIT_WIDTH}"[\\s\\S]*class="badge"`))
+  const cells = [...'abcdefgh'].map(id => `${id}["Replication"]`).join(' ')
+  expect(await renderPortraitDiagram(page, `block-beta\n  ${cells}`, 'hash')).toBeUndefined()
+})

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { collectAssetRequests } from '#compiler'
 import { renderArticleDiagrams } from '../../src/build/deck/render-diagrams.ts'
 import { parseDrawing } from '../../src/components/drawing-registry.ts'
 
@@ -61,7 +62,7 @@ it('renders diagrams, reports the line of a broken one, and removes external lin
   expect(getSteps(stepped)).toEqual([undefined])
   expect(getSteps(states)).toEqual([[[], [0], [1]]])
   expect(getSteps(classes)).toEqual([[[], [0], [1]]])
-  expect(svgs[0]).toMatch(/class="name">Animal<[\s\S]*>\+int age</)
+  expect(svgs[0]).toMatch(/foreign-diagram[\s\S]*>Animal<[\s\S]*>\+int age</)
 })
 
 it("uses Mermaid's drawing for unrecognised syntax, and warns about what it leaves out", async () => {
@@ -72,7 +73,7 @@ it("uses Mermaid's drawing for unrecognised syntax, and warns about what it leav
   const svgs = [...files.values()].map(String)
   expect(svgs.map(svg => parseDrawing(svg)!.attributes.class)).toEqual([
     'foreign-diagram',
-    'diagram',
+    'diagram inked',
     'foreign-diagram',
   ])
   expect(parseDrawing(svgs[0]!)!.animation!.steps).toEqual([[], [0], [1, 2]])
@@ -81,4 +82,38 @@ it("uses Mermaid's drawing for unrecognised syntax, and warns about what it leav
     expect.stringMatching(/^a\.md:13: .*simplified/),
     expect.stringMatching(/^a\.md:11: .*images/),
   ])
+})
+
+async function renderArticle(file: string, ...sections: string[]): Promise<string[]> {
+  const text = sections.map((section, i) => `## Part ${i}\n\n${section}\n`).join('\n')
+  const { files, problems } = await renderArticleDiagrams(collectAssetRequests(text, file).diagrams, file, '/deck/a.md')
+  expect(problems).toEqual([])
+  return [...files.values()].map(String)
+}
+const fence = (code: string): string => `\`\`\`mermaid\n${code}\n\`\`\``
+
+it("draws classes, grids and an outline's subtitles and highlight", async () => {
+  const retry = "sequenceDiagram\n  A--xB: It's lost\n  rect rgba(0,0,255,0.1)\n  A->>B: Again\n  end"
+  const sources = [
+    'flowchart LR\n  a[Cache<br>in memory]:::good --> b["x < 5"]:::optional',
+    'stateDiagram-v2\n  Open --> Shut\n  class Shut bad',
+    'block-beta\n  columns 2\n  block:g["Page"]:2\n  a["A"] b["B"]\n  end\n  class a focus',
+    'block-beta\n  a b c\n  a --> c',
+    retry,
+  ]
+  const [classes, state, grid, crossed, sequence] = await renderArticle('a.outline.md', ...sources.map(fence))
+  expect(classes).toMatch(/class="node good".*class="detail"[^>]*>in memory<.*class="badge"/)
+  expect(classes).toMatch(/class="node optional".*>x &lt; 5</)
+  expect(state).toMatch(/class="node bad".*>Shut<.*class="badge"/)
+  expect(grid).toMatch(/class="group-name".*>Page<[\s\S]*class="node focus"/)
+  expect(crossed).toContain('foreign-diagram')
+  expect(sequence).toMatch(/class="highlight"[\s\S]*class="edge bad.*>It’s lost<[\s\S]*class="edge focused".*>Again</)
+  // In an article, the colour of a `rect` is the author's.
+  expect((await renderArticle('a.md', fence(retry)))[0]).toContain('foreign-diagram')
+})
+
+it('keeps a narrow diagram narrow if the text beside it may be hidden', async () => {
+  const diagram = fence('flowchart TB\n  a --> b & c')
+  const svgs = await renderArticle('a.md', diagram, `<!-- slide: this, hide only -->\n\n${diagram}\n\n- A secret`)
+  expect(svgs.map(svg => Number(parseDrawing(svg)!.attributes.width) > 460)).toEqual([true, false])
 })

@@ -85,6 +85,26 @@ describe('%% rows', () => {
     expect(Math.abs(routes[3]![0]!.x - store.x)).toBeGreaterThan(store.width / 2)
   })
 
+  it('draw edges to groups, whose nodes get equal widths', () => {
+    const createGroup = (id: string, x: number) => ({ ...layout.groups[0]!, id, x, label: { lines: [], width: 0 } })
+    const pumps = {
+      ...layout,
+      nodes: [
+        createNode('gateway', 0, 0),
+        createNode('a', 300, 60),
+        createNode('b', 550, 60),
+        createNode('c', 650, 60),
+      ],
+      groups: [createGroup('running', 200), createGroup('spare', 500)],
+      edges: [createEdge('gateway', 'running'), createEdge('gateway', 'spare')],
+    }
+    const placed = placeInRows(pumps, [['gateway'], ['a', 'b', 'c']], size)
+    expect(routeEdges(pumps.edges, placed).map(route => route.at(-1)?.y)).toEqual(
+      placed.groups.map(({ y }) => expect.closeTo(y)),
+    )
+    expect(new Set(placed.nodes.slice(1).map(({ width }) => Math.round(width))).size).toBe(1)
+  })
+
   it('give each component a number that can replace its name', () => {
     const named = {
       ...layout,

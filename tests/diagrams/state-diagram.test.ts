@@ -61,7 +61,7 @@ s_On -->|"x #gt; 3"| state-bar-split[" "]
 
 
 
-s_On -.- state-note-0["it hums<br>all day"]
+s_On -.- state-note-0["it hums<br>all day"]:::remark
 class s_On loud`)
 })
 

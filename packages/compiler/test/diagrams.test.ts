@@ -2,6 +2,7 @@ import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { collectAssetRequests } from '../src/asset-requests.ts'
 import { compile } from '../src/compile.ts'
+import { splitDiagramContext } from '../src/images/diagram-context.ts'
 import { toPlainText } from '../src/markdown/nodes.ts'
 
 const article = `# A talk
@@ -27,6 +28,34 @@ const drawing = { name: 'diagram-1', width: 800, height: 200, title: '' }
 describe('mermaid diagrams in an article', () => {
   it('requests a diagram with the line where its source starts', () => {
     expect(collectAssetRequests(article, 'a.md').diagrams).toEqual([{ source, line: 8 }])
+  })
+
+  it('tells a diagram which of its neighbours repeat its picture', () => {
+    const sources = [
+      'block-beta\n  columns 2\n  a["App"] b["Zone A"]:2\n  a -- "writes" --> b',
+      'block-beta\n  columns 2\n  a["App"] b["Zone A<br>down"]\n  class b bad',
+      'block-beta\n  columns 3\n  a["App"] b["Zone A"]',
+      'flowchart LR\n  a[User] -->|asks| b[Primary]:::focus',
+      'flowchart LR\n  a[User] --x b[Primary<br>down]:::bad',
+      'flowchart LR\n  a[Oven] --> b[Bread]',
+    ]
+    const text = sources.map((code, i) => `## Step ${i}\n\n\`\`\`mermaid\n${code}\n\`\`\`\n`).join('\n')
+    const contexts = collectAssetRequests(text, 'a.md').diagrams.map(({ source }) => splitDiagramContext(source))
+    expect(contexts.map(({ source }) => source)).toEqual(sources)
+    expect(contexts.map(({ series }) => series?.map(other => sources.indexOf(other)).join())).toEqual([
+      '0,1',
+      '0,1',
+      undefined,
+      '3,4',
+      '3,4',
+      undefined,
+    ])
+  })
+
+  it('shrinks a long title instead of the diagram', () => {
+    const text = `# A talk\n\n## When the primary fails, the standby takes over its work\n\n\`\`\`mermaid\n${source}\n\`\`\`\n`
+    const [, slide] = compile(text, { file: 'a.md', diagrams: new Map([[source, [drawing]]]) }).slides
+    expect(slide!.props.titleSize).toBeLessThan(38)
   })
 
   it('shows the diagram below its lead and puts the source in the notes', () => {

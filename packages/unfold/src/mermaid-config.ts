@@ -31,7 +31,8 @@ export function createLayoutConfig(code: string, font: string, size: number): Me
       width: 226,
       actorMargin: DEFAULT_ACTOR_MARGIN,
       messageMargin: 3,
-      boxMargin: hasFrames ? 11 : 6,
+      // Mermaid leaves no room for the line of a message that has a formula.
+      boxMargin: code.includes('$$') ? size + 8 : hasFrames ? 11 : 6,
       noteMargin: 8,
       diagramMarginX: 4,
       diagramMarginY: 2,
@@ -52,6 +53,7 @@ export function createNativeTheme(code: string, { paper, ink, accent, isDark }: 
     themeCSS: `.edge-thickness-normal, .messageLine0, .messageLine1 { stroke-width: 2px }
       .edge-thickness-thick { stroke-width: 5px }
       .edgeLabel, .edgeLabel p, .labelBkg { background-color: ${paper} }
+      foreignObject > div > div:has(math) { white-space: pre !important; padding-bottom: 8px }
       marker circle[fill=white] { fill: ${paper} }
       [class$=TitleText] { font-size: 1.1em; font-weight: 680; fill: ${ink} }`,
     themeVariables: {

@@ -6,6 +6,7 @@
 const ID = String.raw`[\p{L}\p{N}_]+(?:[-.][\p{L}\p{N}_]+)*`
 const DIRECTION = '(?:TB|TD|BT|LR|RL)'
 const CLASS_SUFFIX = String.raw`(?::::[\w-]+)?`
+const CLASS_STATEMENT = String.raw`class [^ ]+(?: ?, [^ ]+)* [\w-]+`
 /** Links are not part of the drawing. */
 const LINK = `(?:click|link|callback) ${ID} .+`
 
@@ -32,7 +33,7 @@ const RE_FLOWCHART_STATEMENT = anyOf(
   `subgraph (?:${ID} ?\\[${LABEL}\\]|${LABEL})`,
   'end',
   `direction ${DIRECTION}`,
-  String.raw`class [^ ]+(?: ?, [^ ]+)* [\w-]+`,
+  CLASS_STATEMENT,
   LINK,
 )
 
@@ -77,6 +78,13 @@ const RE_STATE_STATEMENT = anyOf(
   `note (?:left|right) of ${STATE}(?: ?:[^<>]+)?`,
   `direction ${DIRECTION}`,
   String.raw`\}|--|end note`,
+  CLASS_STATEMENT,
+)
+
+/** A cell or an arrow of a block diagram. */
+const RE_BLOCK_PART = new RegExp(
+  String.raw` ?(?:(?:block:)?[\p{L}\p{N}_]+(?:${SHAPES.join('|')})?(?::\d+)?|[<xo]?(?:(?:--|==|-\.) ?"[^"<>]*" ?)?${ARROW})`,
+  'guy',
 )
 
 /** Marks a member as static or abstract. */
@@ -129,6 +137,11 @@ const GRAMMARS: Grammar[] = [
     isStatement: line => RE_CLASS_STATEMENT.test(line),
     blockStart: /^class .*\{$/,
     exception: RE_CLASSIFIER,
+  },
+  {
+    header: /^block(?:-beta)?(?: |$)/,
+    isStatement: line => anyOf(CLASS_STATEMENT).test(line) || line.replace(RE_BLOCK_PART, '') === '',
+    exception: /^(?:style|classDef|linkStyle) |~~~/,
   },
   { header: /^erDiagram$/, isStatement: line => RE_ENTITY_STATEMENT.test(line), blockStart: /\{$/ },
   { header: /^requirementDiagram$/, isStatement: line => RE_REQUIREMENT_STATEMENT.test(line), blockStart: /\{$/ },

@@ -112,7 +112,7 @@ async function compileSources(
     diagrams: drawn.diagrams,
     findLink: options.findLink,
     defaults: options.defaults,
-    headmatter: { ...getAddonHeadmatter(output), ...getPartColourHeadmatter(drawn), ...options.headmatter },
+    headmatter: { ...getAddonHeadmatter(output), ...options.headmatter },
   }
   const deck = withArticlePath(article, () =>
     outline && cited
@@ -126,11 +126,6 @@ async function compileSources(
 async function resolveIllustrations(context: IllustrationContext): Promise<ResolvedIllustrations> {
   const hooks = context.config || context.requests.length > 0 ? await extension.loadIllustrations?.() : undefined
   return hooks?.resolveIllustrations(context) ?? { illustrations: new Map(), problems: [] }
-}
-
-/** The colours of diagram nodes, so that tables and code can use the same ones. */
-function getPartColourHeadmatter({ colours }: ArticleDiagrams): { [key: string]: Json } {
-  return Object.keys(colours).length > 0 ? { parts: colours } : {}
 }
 
 /** Makes an error use the path from the command line. The slides contain only the file name. */

@@ -1,14 +1,12 @@
 import type { Page } from 'playwright-core'
 import type { DrawnDiagram } from '#compiler'
 import type { RenderedDiagram } from '../../diagrams/svg-utils.ts'
-import type { NodeColours } from '../../diagrams/unify-node-colours.ts'
 import type { RenderResult } from '../diagram-cache.ts'
 import { Buffer } from 'node:buffer'
 import { dirname, join } from 'node:path'
 import { getSvgSize } from '#compiler/utils'
 import { hashContent } from '../../cache.ts'
 import { chooseRenderer } from '../../diagrams/choose-renderer.ts'
-import { unifyNodeColours } from '../../diagrams/unify-node-colours.ts'
 import { renderWithCache } from '../diagram-cache.ts'
 
 /** An article's rendered diagrams, their files, and warnings for those that failed. */
@@ -16,8 +14,6 @@ export interface ArticleDiagrams {
   diagrams: Map<string, DrawnDiagram[]>
   /** Absolute path → bytes. */
   files: Map<string, Uint8Array>
-  /** The colour of each participant. */
-  colours: NodeColours
   problems: string[]
 }
 
@@ -35,7 +31,7 @@ export async function renderArticleDiagrams(
   article: string,
   output: string,
 ): Promise<ArticleDiagrams> {
-  const drawn: ArticleDiagrams = { diagrams: new Map(), files: new Map(), colours: {}, problems: [] }
+  const drawn: ArticleDiagrams = { diagrams: new Map(), files: new Map(), problems: [] }
   let results: Map<string, RenderResult<RenderedDiagram[]>>
   try {
     results = await renderWithCache(
@@ -50,7 +46,6 @@ export async function renderArticleDiagrams(
     )
     return drawn
   }
-  const svgs = new Map<string, string>()
   for (const { source, line } of requests) {
     const { value: result = [], error } = results.get(source)!
     if (error !== undefined) {
@@ -63,7 +58,7 @@ export async function renderArticleDiagrams(
     const hash = hashContent(source).slice(0, 8)
     const parts = result.map(({ svg }, i): DrawnDiagram => {
       const name = `diagram-${hash}${i === 0 ? '' : `-${i + 1}`}`
-      svgs.set(join(dirname(output), 'images', `${name}.svg`), svg)
+      drawn.files.set(join(dirname(output), 'images', `${name}.svg`), Buffer.from(svg))
       return {
         name,
         ...getSvgSize(svg)!,
@@ -79,8 +74,7 @@ export async function renderArticleDiagrams(
     }
     drawn.diagrams.set(source, parts)
   }
-  const { drawings, colours } = unifyNodeColours(svgs)
-  return { ...drawn, colours, files: new Map([...drawings].map(([path, svg]) => [path, Buffer.from(svg)])) }
+  return drawn
 }
 
 async function renderForSlide(page: Page, source: string): Promise<RenderedDiagram[]> {

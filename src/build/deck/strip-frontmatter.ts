@@ -10,8 +10,8 @@ const SLIDEV_KEYS = toSet(`clickAnimation clicks clicksStart disabled dragPos hi
   preload routeAlias timesplit title transition zoom`)
 const LAYOUT_PROPS = toSet('background backgroundSize image layoutClass scale url')
 const PODIUM_KEYS = toSet(`actor articleNotes authors blockClicks caption captioned cellOutput chapter clock clockSays
-  closing codeFile codeSize columns coverImage credit date denseCode description formulaScale framed gallery grid
-  itemClicks kicker kind missing nameSize night opensChapter parts pictureWidth qrCode rightChoices section
+  closing closingSize codeFile codeSize columns coverImage credit date denseCode description formulaScale framed gallery grid
+  itemClicks kicker kind missing nameSize night opensChapter pictureWidth qrCode rightChoices section
   sections size source subtitle textSize titleSize updated`)
 /** Slidev passes other keys to the layout's root element as attributes. These have an effect there. */
 const RE_ATTRIBUTE = /^(?:class|style|id|dir|role|(?:data|aria)-.+)$/

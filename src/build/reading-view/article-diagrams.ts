@@ -1,5 +1,4 @@
 import type { ArticleDiagrams } from '../deck/render-diagrams.ts'
-import { applyNodeColours } from '../../diagrams/unify-node-colours.ts'
 import { renderWithCache } from '../diagram-cache.ts'
 import { logWarning } from '../log.ts'
 
@@ -23,12 +22,11 @@ async function renderPortraitVariants(sources: readonly string[], article: strin
  * @param drawn the diagrams of the slides
  * @param drawn.diagrams their names, by source
  * @param drawn.files their SVG files
- * @param drawn.colours their node colours
  * @param article its name in messages
  * @param includePortrait false for print
  */
 export async function renderInlineDiagrams(
-  { diagrams, files, colours }: ArticleDiagrams,
+  { diagrams, files }: ArticleDiagrams,
   article: string,
   includePortrait: boolean,
 ): Promise<Map<string, string>> {
@@ -39,7 +37,7 @@ export async function renderInlineDiagrams(
   return new Map(
     [...diagrams.values()].flatMap((parts, diagramIndex) =>
       parts.map(({ name }, partIndex) => {
-        const portrait = portraits[diagramIndex] && applyNodeColours(portraits[diagramIndex], colours)
+        const portrait = portraits[diagramIndex]
         const landscape = `<span class="wide">${wide.get(name)!.replaceAll('{id}', `${name}-`)}</span>`
         return [
           name,

@@ -15,7 +15,6 @@ import { renderArticleDiagrams } from '../deck/render-diagrams.ts'
 import { renderInlineDiagrams } from './article-diagrams.ts'
 import { createBrandingAssets, createTitleFontAssets } from './branding-assets.ts'
 import { prepareReading } from './build.ts'
-import { applyPartColours } from './colour-diagram-terms.ts'
 import { indexSlides } from './index-slides.ts'
 
 /** A compiled deck and its article. */
@@ -68,7 +67,7 @@ export async function prepareDeckReading(
     slideOf: id => slides.findOwn(id)?.route,
     ...(siteOptions ?? { links: {} }),
   })
-  const reading = applyPartColours(prepared.reading, (deck[0]?.parts ?? {}) as Record<string, number>)
+  const reading = { ...prepared.reading }
   if (reading.meta.authors.length === 0) reading.meta = { ...reading.meta, authors: lesson?.authors ?? [] }
   // The lookup also found the images of hidden slides, which must not be published.
   const visibleContent = JSON.stringify(reading.passages)

@@ -27,12 +27,14 @@ function collectOwnElements(svg: SVGSVGElement, animation: UnfoldAnimation): Dia
   edges.filter(way => notes.has(way.dataset.to)).forEach(way => way.firstElementChild?.classList.add('to-note'))
   const spans = ways.map(([shape]) => getVerticalSpan(shape!))
 
-  const frames = [...svg.querySelectorAll<SVGElement>('.frame, .frame-name, .bar')].map((element): Decoration => {
-    const [top, bottom] = getVerticalSpan(element.firstElementChild ?? element)
-    const reaches = element.matches('.frame-name') ? Infinity : bottom
-    const members = spans.flatMap(([start, end], i) => (end >= top && start <= reaches ? [i] : []))
-    return { element, members, ...(element.matches('.bar') ? { bar: { y: top, height: bottom - top } } : {}) }
-  })
+  const frames = [...svg.querySelectorAll<SVGElement>('.frame, .frame-name, .bar, .highlight')].map(
+    (element): Decoration => {
+      const [top, bottom] = getVerticalSpan(element.firstElementChild ?? element)
+      const reaches = element.matches('.frame-name') ? Infinity : bottom
+      const members = spans.flatMap(([start, end], i) => (end >= top && start <= reaches ? [i] : []))
+      return { element, members, ...(element.matches('.bar') ? { bar: { y: top, height: bottom - top } } : {}) }
+    },
+  )
   const parentById = new Map(animation.parts.map(({ id, group }) => [id, group]))
   const isWithin = (group: string, id: string | undefined): boolean =>
     id !== undefined && (id === group || isWithin(group, parentById.get(id)))

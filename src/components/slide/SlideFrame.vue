@@ -1,11 +1,9 @@
 <script setup lang="ts">
-import type { SlideInfo } from '@slidev/types'
 import type { FunctionalComponent, VNode } from 'vue'
-import { computed, Text, useTemplateRef } from 'vue'
+import { computed, Text } from 'vue'
 import decorations from '#extension/decorations'
 import { preventHyphenBreaks } from '../slide-viewer/prevent-hyphen-breaks.ts'
-import { useNav, useSlideContext } from './client.ts'
-import { usePartColours } from './colour-diagram-terms.ts'
+import { useSlideContext } from './client.ts'
 import { formatTable } from './format-table.ts'
 import { splitTitle } from './split-title.ts'
 import { useActor } from './useActor.ts'
@@ -47,13 +45,6 @@ const { $frontmatter } = useSlideContext()
 const actor = useActor()
 const { hidePendingItems: withClicks } = useItemClicks(revealsItems)
 const hidePendingBlocks = useBlockClicks()
-const { slides } = useNav()
-const root = useTemplateRef('root')
-// The first slide's front matter is the deck's headmatter.
-usePartColours(
-  root,
-  () => (slides.value[0]?.meta.slide as SlideInfo | undefined)?.frontmatter.parts as Record<string, number> | undefined,
-)
 
 /** The CSS variable for each length in px that the compiler fits. */
 const LENGTHS = {
@@ -61,6 +52,7 @@ const LENGTHS = {
   nameSize: '--name',
   textSize: '--type-body',
   codeSize: '--type-code',
+  closingSize: '--closing',
   pictureWidth: '--picture-width',
 }
 const sizes = computed(() => ({
@@ -94,7 +86,6 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
 
 <template>
   <div
-    ref="root"
     class="slidev-layout podium framed"
     :class="[
       layout,

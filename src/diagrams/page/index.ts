@@ -2,7 +2,22 @@
 import { readDiagram } from '#unfold/mermaid'
 import { renderNative } from './render-native.ts'
 
-const globals = { readDiagram, renderNative, measured: SVGTextContentElement.prototype.getComputedTextLength }
+/** Restores the entities that Mermaid's parser replaces with placeholders. */
+function decodeText(text: unknown): string {
+  const reader = document.createElement('textarea')
+  reader.innerHTML = String(text ?? '')
+    .replaceAll('ﬂ°°', '&#')
+    .replaceAll('ﬂ°', '&')
+    .replaceAll('¶ß', ';')
+  return reader.value.trim()
+}
+
+const globals = {
+  decodeText,
+  readDiagram,
+  renderNative,
+  measured: SVGTextContentElement.prototype.getComputedTextLength,
+}
 
 export type PageGlobals = typeof globals & { mermaid: any }
 

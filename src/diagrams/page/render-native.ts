@@ -13,7 +13,7 @@ import {
   readDiagram,
 } from '#unfold/mermaid'
 import { filterThemeVariables, FORBIDDEN_ATTRIBUTES, FORBIDDEN_TAGS, sanitizeSvg } from './sanitize.ts'
-import { createChartSettings, getThemeColours } from './theme.ts'
+import { createChartSettings, createClassStyles, getThemeColours } from './theme.ts'
 
 const FONT = "'Inter Variable', sans-serif"
 
@@ -66,8 +66,11 @@ export async function renderNative({ source, id, scheme, animation, isNarrow }: 
       })
     : createChartSettings(scheme, diagramType, isNarrow)
   const themeVariables = filterThemeVariables(config?.themeVariables ?? {})
-  mermaid.initialize(mergeSettings(BASE_SETTINGS, settings, { themeVariables }))
+  const themeCSS = `${settings.themeCSS}\n${createClassStyles(source, scheme)}`
+  mermaid.initialize(mergeSettings(BASE_SETTINGS, settings, { themeVariables, themeCSS }))
 
+  // Mermaid measures a sequence's formulas in the body's font.
+  document.body.style.font = `${NATIVE_FONT_SIZE}px ${FONT}`
   const main = document.querySelector('main')!
   main.innerHTML = (await mermaid.render(id, source)).svg
   const svg = main.querySelector('svg')!

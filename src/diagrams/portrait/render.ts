@@ -1,15 +1,19 @@
 import type { Page } from 'playwright-core'
 import type { DiagramLayout } from '../layout-types.ts'
 import type { RenderedDiagram } from '../svg-utils.ts'
+import { splitDiagramContext } from '#compiler/utils'
 import { chooseRenderer } from '../choose-renderer.ts'
 import { drawLayout } from '../draw-layout.ts'
 import { EDGE_FONT_SCALE, LAYOUT_FONT_SIZE, layOutFlowchart } from '../layout.ts'
 import { drawWithMermaid } from '../mermaid-fallback.ts'
-import { normalizeChartSource, normalizeLayout, RE_FLOWCHART } from '../render.ts'
+import { normalizeChartSource, normalizeLayout, RE_FLOWCHART, RE_GRID } from '../render.ts'
 import { parseRows } from '../rows/parse.ts'
 import { margin } from '../scale.ts'
 import { isSequence, parseSequence } from '../sequence/parse.ts'
-import { formatNumber } from '../svg-utils.ts'
+import { drawPlacement } from '../stage/draw.ts'
+import { placeGrids } from '../stage/place-grid.ts'
+import { readGraph } from '../stage/read-graph.ts'
+import { addClasses, formatNumber } from '../svg-utils.ts'
 import { drawPortraitRows } from './draw-rows.ts'
 import { drawPortraitSequence } from './draw-sequence.ts'
 import { drawFlowchartList } from './flowchart-list.ts'
@@ -23,7 +27,7 @@ const room = { width: PORTRAIT_WIDTH, height: Infinity, type: 16, spread: { x: 1
 /**
  * Renders a diagram for a portrait phone: in its `%% portrait` rows if it has any, or else top-down.
  * @param page prepared by `preparePage`
- * @param original Mermaid source
+ * @param text Mermaid source
  * @param hash identifies the result
  * @param isBuiltIn whether it belongs to the talk, so that its classes match our CSS
  * @returns undefined if the font would be too small
@@ -31,13 +35,32 @@ const room = { width: PORTRAIT_WIDTH, height: Infinity, type: 16, spread: { x: 1
  */
 export async function renderPortraitDiagram(
   page: Page,
-  original: string,
+  text: string,
   hash: string,
   isBuiltIn = false,
 ): Promise<RenderedDiagram | undefined> {
+  const drawing = await drawPortrait(page, text, hash, isBuiltIn)
+  return drawing && !isBuiltIn ? addClasses(drawing, 'inked') : drawing
+}
+
+async function drawPortrait(
+  page: Page,
+  text: string,
+  hash: string,
+  isBuiltIn: boolean,
+): Promise<RenderedDiagram | undefined> {
+  const { source: original } = splitDiagramContext(text)
   const source = normalizeChartSource(original)
-  const isRecognised = isBuiltIn || chooseRenderer(original).renderer === 'podium'
+  const isRecognised = isBuiltIn || chooseRenderer(text).renderer === 'podium'
   if (isRecognised && isSequence(source)) return drawPortraitSequence(await parseSequence(page, source), hash)
+  const grid = isRecognised && RE_GRID.test(source) && (await readGraph(page, source, false))
+  if (grid) {
+    // Rearranging a grid would change what it says.
+    const [placement] = [16, 14, 13].flatMap(
+      size => placeGrids([grid], size, { width: PORTRAIT_WIDTH, height: 2000 }) ?? [],
+    )
+    return placement && addClasses(drawPlacement(grid, placement, { hash, steps: [] }), 'staged')
+  }
   const isFlowchart = isRecognised && RE_FLOWCHART.test(source)
   if (isFlowchart && parseRows(source, 'portrait').length > 0) {
     const layout = await layOutFlowchart(page, source)

@@ -66,7 +66,9 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Point[][] {
 
   function routeWithinRow(from: PlacedNode, to: PlacedNode): Point[] {
     const [left, right] = from.x < to.x ? [from, to] : [to, from]
-    const between = placed.nodes.filter(({ row, x }) => row === from.row && x > left.x && x < right.x)
+    const between = placed.nodes.filter(
+      ({ row, x }) => row === from.row && x > left.x + left.width / 2 && x < right.x - right.width / 2,
+    )
     if (!between.length) {
       return [
         { x: from.x + (Math.sign(to.x - from.x) * from.width) / 2, y: from.y },
@@ -101,7 +103,8 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Point[][] {
     for (let row = upper.row; row < lower.row; row++) {
       const channel = placed.channels[row]!
       for (const share of [0.5, 0.3, 0.7]) {
-        const y = channel.top + (channel.bottom - channel.top) * share
+        const start = Math.max(channel.top, top)
+        const y = start + (Math.min(channel.bottom, bottom) - start) * share
         for (const x1 of listPorts(upper)) {
           const first = costs.bend * 2 + Math.abs(x1 - upper.x) / 2 + getVerticalCost(x1, top, y, ends)
           if (first >= best.cost) continue
@@ -123,12 +126,25 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Point[][] {
     return best.way
   }
 
+  /** A group counts as a node in its row that is nearest to the edge's other end. */
+  function findEnd(id: string, otherId: string): PlacedNode {
+    const group = placed.groups.find(group => group.id === id)
+    if (!group) return nodes.get(id)!
+    const other = nodes.get(otherId) ?? placed.groups.find(group => group.id === otherId)!
+    const box = { ...group, x: group.x + group.width / 2, y: group.y + group.height / 2, shape: 'box' as const }
+    const [nearest] = placed.nodes
+      .filter(({ x, y }) => Math.abs(x - box.x) < box.width / 2 && Math.abs(y - box.y) < box.height / 2)
+      .sort((a, b) => Math.abs(a.y - other.y) - Math.abs(b.y - other.y))
+    const isBeside = other.y >= group.y && other.y < group.y + group.height
+    return { ...nearest!, ...box, ...(isBeside && { y: nearest!.y, height: nearest!.height }) }
+  }
+
   const routes = new Map<LayoutEdge, Point[]>()
   // Route the most constrained edges first.
   const getMinNodeWidth = ({ from, to }: LayoutEdge) => Math.min(nodes.get(from)?.width ?? 0, nodes.get(to)?.width ?? 0)
   for (const edge of [...edges].sort((a, b) => getMinNodeWidth(a) - getMinNodeWidth(b))) {
-    const [from, to] = [nodes.get(edge.from), nodes.get(edge.to)]
-    if (!from || !to) continue
+    const from = findEnd(edge.from, edge.to)
+    const to = findEnd(edge.to, edge.from)
     const way =
       from.row === to.row
         ? routeWithinRow(from, to)

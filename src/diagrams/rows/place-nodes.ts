@@ -1,7 +1,7 @@
 import type { DiagramLayout, LayoutEdge, LayoutGroup, LayoutNode } from '../layout-types.ts'
 import type { GroupTree, Rows } from './parse.ts'
 import { EDGE_FONT_SCALE, LAYOUT_FONT_SIZE } from '../layout.ts'
-import { getContentWidth, isRunningPod, margin } from '../scale.ts'
+import { findSymbol, getContentWidth, isRunningPod, margin } from '../scale.ts'
 import { buildGroupTrees } from './parse.ts'
 
 /** A placed node, in slide px. `x` and `y` are its centre, `type` its font size. */
@@ -25,6 +25,8 @@ export const FONT_SIZES = { most: 21, least: 12, name: 18 } as const
 const space = { apart: 10, joined: 26, inGroup: 9, name: 26 } as const
 /** Gap between rows: empty, with edges, with labelled edges, and the maximum. */
 const between = { rows: 11, lines: 22, words: 30, most: 56 } as const
+
+const sum = (numbers: number[]): number => numbers.reduce((total, number) => total + number, 0)
 
 function keepsWidth(node: LayoutNode): boolean {
   return (
@@ -153,6 +155,8 @@ export function placeInRows(layout: DiagramLayout, rows: Rows, size: { width: nu
   const listRows = ({ nodes }: GroupTree) => [...nodes].map(id => rowById.get(id)!)
   const getFirstRow = (box: GroupTree) => Math.min(...listRows(box))
   const getLastRow = (box: GroupTree) => Math.max(...listRows(box))
+  // For the edges that end on a group.
+  for (const box of all) rowById.set(box.group.id, getFirstRow(box))
   const getTopPadding = (box: GroupTree): number =>
     (box.group.label.lines.length ? space.name : space.inGroup) +
     Math.max(0, ...box.boxes.filter(inner => getFirstRow(inner) === getFirstRow(box)).map(getTopPadding))
@@ -182,12 +186,15 @@ export function placeInRows(layout: DiagramLayout, rows: Rows, size: { width: nu
         Math.min(rowById.get(from)!, rowById.get(to)!) <= row && Math.max(rowById.get(from)!, rowById.get(to)!) > row,
     )
     const labelled = passing.some(({ label }) => label)
+    // An edge that ends on a group has only the gap to show in.
+    const endsOnGroup = passing.some(({ from, to }) => !known.has(from) || !known.has(to))
     return {
-      least: labelled
-        ? between.words
-        : passing.length
-          ? Math.max(between.rows, between.lines - topPaddings[row + 1]! - bottomPaddings[row]!)
-          : between.rows,
+      least:
+        labelled || endsOnGroup
+          ? between.words
+          : passing.length
+            ? Math.max(between.rows, between.lines - topPaddings[row + 1]! - bottomPaddings[row]!)
+            : between.rows,
       passing: passing.length > 0,
     }
   })
@@ -235,6 +242,7 @@ export function placeInRows(layout: DiagramLayout, rows: Rows, size: { width: nu
       x += itemWidth
     })
   }
+  const hasSymbols = layout.nodes.some(({ classes }) => findSymbol(classes))
   function placeAll(container: Pick<GroupTree, 'nodes' | 'boxes'>, left: number, width: number) {
     const bands = listBands(container).map(band => ({ band, lanes: listLanes(container, band) }))
     // Ungrouped nodes left of several groups share one column.
@@ -251,10 +259,16 @@ export function placeInRows(layout: DiagramLayout, rows: Rows, size: { width: nu
       const widths = lanes.map((lane, at) => (at === 0 && !lane.box ? first : getLaneWidth(lane)))
       const gaps = lanes.map((lane, at) => (at ? getLaneGap(lanes[at - 1]!, lane, band) : 0))
       const spare = width - [...widths, ...gaps].reduce((sum, one) => sum + one, 0)
+      // Groups side by side give each of their nodes the same width, if everything still fits.
+      const counts = lanes.map(({ box }) => (box ? Math.max(...band.rows.map(row => listIds(box, row).length)) : 0))
+      const frames = counts.map((count, at) => (count ? (count - 1) * space.apart + 2 * space.inGroup : widths[at]!))
+      const nodeWidth = (width - sum([...frames, ...gaps])) / sum(counts)
+      const even = counts.map((count, at) => frames[at]! + count * nodeWidth)
+      const isEven = !hasSymbols && even.every((laneWidth, at) => laneWidth >= widths[at]!)
       let x = left
       lanes.forEach(({ box, parts }, at) => {
         x += gaps[at]!
-        const itemWidth = widths[at]! + (box ? spare / band.boxes.length : 0)
+        const itemWidth = isEven ? even[at]! : widths[at]! + (box ? spare / band.boxes.length : 0)
         if (box) {
           sides.set(box.group, { x, width: itemWidth })
           placeAll(box, x + space.inGroup, itemWidth - 2 * space.inGroup)

@@ -20,6 +20,8 @@ export interface SequenceColumns {
   headerLines: string[][]
   headerHeight: number
   top: number
+  /** On the stage: the height added to each message. */
+  spacing?: number
 }
 
 export function isSymbol(name: string | undefined): name is SymbolName {
@@ -31,6 +33,7 @@ export function layOutColumns(
   { participants, rows }: Sequence,
   type: number,
   maxWidth: number = DIAGRAM_BOX.width,
+  maxColumnWidth = MAX_COLUMN_WIDTH,
 ): SequenceColumns {
   const hasSideNote = (side: 'left' | 'right', participant: number) =>
     rows.some(row => row.kind === 'note' && row.side === side && row.from === participant)
@@ -38,7 +41,7 @@ export function layOutColumns(
     hasSideNote('left', 0) ? margin : 0,
     hasSideNote('right', participants.length - 1) ? margin : 0,
   ]
-  const room = Math.min(maxWidth - left - right, participants.length * MAX_COLUMN_WIDTH)
+  const room = Math.min(maxWidth - left - right, participants.length * maxColumnWidth)
   const natural = participants.map(
     ({ text }) =>
       Math.max(
@@ -80,7 +83,7 @@ export function layOutColumns(
 /** Wraps a row's text. A message wraps at its arrow's length, and may overhang a short arrow. */
 export function wrapRowText(
   row: SequenceRow,
-  { fontSize: type, width, edges, centres: middles }: SequenceColumns,
+  { fontSize: type, width, edges, centres: middles, spacing }: SequenceColumns,
 ): string[] {
   if (row.kind === 'message') {
     const [start, end] = [middles[row.from]!, middles[row.to]!]
@@ -90,7 +93,7 @@ export function wrapRowText(
       type,
       FONT_WEIGHTS.words,
       row.from === row.to
-        ? Math.max(width - start, start) - 34
+        ? Math.max(width - start, start) - (spacing === undefined ? 34 : 50)
         : Math.min(free - 8, Math.max(Math.abs(end - start) - 20, 190)),
     )
   }
@@ -112,6 +115,7 @@ export function getRowHeight(row: SequenceRow, columns: SequenceColumns): number
   switch (row.kind) {
     case 'message':
       return (
+        (columns.spacing ?? 0) +
         type * (wrapRowText(row, columns).length * em.line + (row.from === row.to ? em.self - em.line / 2 : em.message))
       )
     case 'note':

@@ -2,9 +2,9 @@ import type { DiagramSteps } from '../parse-highlight-steps.ts'
 import type { RenderedDiagram } from '../svg-utils.ts'
 import type { SequenceColumns } from './column-layout.ts'
 import type { Sequence, SequenceRow } from './parse.ts'
-import { createSvgDocument, DIAGRAM_BOX, drawLines, escapeXml, formatNumber } from '../svg-utils.ts'
+import { createSvgDocument, DIAGRAM_BOX, drawLines, escapeXml, formatNumber, STAGE } from '../svg-utils.ts'
 import { FONT_WEIGHTS, measureLabel } from '../text-metrics.ts'
-import { getRowHeight, layOutColumns, wrapRowText } from './column-layout.ts'
+import { getRowHeight, head, layOutColumns, wrapRowText } from './column-layout.ts'
 import { drawMessage, drawNote, drawParticipant } from './draw-rows.ts'
 import { paginateRows } from './paginate.ts'
 
@@ -14,8 +14,13 @@ const FONT_SIZES = [17, 16, 15, 14] as const
 const BOTTOM_PADDING = 8
 
 /** Draws a sequence diagram to fit a slide. A long one is split into pages that each show all participants. */
-export function drawSequence(sequence: Sequence, hash: string, steps: DiagramSteps = []): RenderedDiagram[] {
-  const candidates = FONT_SIZES.map(type => layOutColumns(sequence, type))
+export function drawSequence(
+  sequence: Sequence,
+  hash: string,
+  steps: DiagramSteps = [],
+  createColumns = (size: number): SequenceColumns => layOutColumns(sequence, size),
+): RenderedDiagram[] {
+  const candidates = FONT_SIZES.map(size => createColumns(size))
   const getAvailableHeight = ({ top, headerHeight: headHeight }: SequenceColumns) =>
     DIAGRAM_BOX.height - top - headHeight - BOTTOM_PADDING
   const getRowsHeight = (columns: SequenceColumns) =>
@@ -29,6 +34,53 @@ export function drawSequence(sequence: Sequence, hash: string, steps: DiagramSte
   const at = paginations.findIndex(parts => parts.length === fewest)
   const [columns, parts] = [candidates[at]!, paginations[at]!]
   return parts.map(rows => drawSequencePage({ ...sequence, rows }, columns, hash, steps))
+}
+
+/** Space in px between the highlight and the messages inside and outside it. */
+const FOCUS_PADDING = 12
+const MAX_ROW_HEIGHT = 76
+/** Font sizes with the height that they may take, best first. */
+const STAGE_SIZES = [
+  ...[24, 22, 20].map(size => [size, STAGE.height]),
+  [20, STAGE.fullHeight],
+  [18, STAGE.height],
+  [18, STAGE.fullHeight],
+] as [number, number][]
+
+/** Whether each name fits its box, and each message its arrow in two lines. */
+function fitsColumns({ rows }: Pick<Sequence, 'rows'>, columns: SequenceColumns): boolean {
+  const { fontSize, edges, centres, headerLines } = columns
+  const fits = (lines: string[], width: number, weight: number): boolean =>
+    lines.length <= 2 && lines.every(line => measureLabel(line, fontSize, weight) <= width)
+  return (
+    headerLines.every((lines, i) => fits(lines, edges[i + 1]! - edges[i]! - 8 - head.padding, FONT_WEIGHTS.bold)) &&
+    rows.every(row => {
+      if (row.kind === 'note')
+        return (
+          fits(wrapRowText(row, columns).slice(0, 2), STAGE.width / centres.length, FONT_WEIGHTS.words) ||
+          row.to > row.from
+        )
+      if (row.kind === 'opens' || row.kind === 'goes-on') return fits([row.text], STAGE.width - 120, FONT_WEIGHTS.box)
+      const span = row.kind === 'message' && Math.abs(centres[row.from]! - centres[row.to]!)
+      return !span || fits(wrapRowText(row, columns), span - 16, FONT_WEIGHTS.words)
+    })
+  )
+}
+
+/** Draws a sequence diagram across the stage, with the largest text that fits and its rows spread out. */
+export function drawStagedSequence(sequence: Sequence, hash: string, steps: DiagramSteps): RenderedDiagram[] {
+  const { rows } = sequence
+  const messages = rows.filter(row => row.kind === 'message')
+  const createColumns = (size: number) => ({ ...layOutColumns(sequence, size, STAGE.width, Infinity), spacing: 0 })
+  for (const [size, height] of STAGE_SIZES) {
+    const columns = createColumns(size)
+    const padding = BOTTOM_PADDING + size * 0.2 + (messages.some(row => row.isFocused) ? 2 * FOCUS_PADDING : 0)
+    const used = rows.reduce((sum, row) => sum + getRowHeight(row, columns), columns.top + columns.headerHeight)
+    const spacing = Math.min((height - used - padding) / (messages.length || 1), MAX_ROW_HEIGHT - size * 1.8)
+    if (spacing >= 0 && fitsColumns(sequence, columns))
+      return [drawSequencePage(sequence, { ...columns, spacing }, hash, steps)]
+  }
+  return drawSequence(sequence, hash, steps, createColumns)
 }
 
 /** Draws one page of a sequence diagram. */
@@ -47,11 +99,21 @@ export function drawSequencePage(
   const activations: { who: number; y: number }[] = []
   const bars: string[] = []
   let y = top + headHeight + type * 0.2
+  const focused = rows.filter(row => row.kind === 'message').filter(row => row.isFocused)
+  let focusTop = 0
   for (const row of rows) {
     const height = getRowHeight(row, columns)
     const lines = wrapRowText(row, columns)
     if (row.kind === 'message') {
+      if (row === focused[0]) {
+        focusTop = y + (columns.spacing ?? 0) + FOCUS_PADDING / 2
+        y += FOCUS_PADDING
+      }
       above.push(drawMessage(row, lines, ids, columns, y + height - type * 0.2))
+      if (row === focused.at(-1)) {
+        y += FOCUS_PADDING
+        bars.push(drawFocus(focused, columns, focusTop, y + height))
+      }
     } else if (row.kind === 'note') {
       above.push(drawNote(row, lines, columns, y, height))
     } else if (row.kind === 'opens') {
@@ -98,6 +160,24 @@ export function drawSequencePage(
     svg: createSvgDocument(sequence, { width, height: bottom, type }, { hash, steps }, parts),
     minFontSize: type,
   }
+}
+
+/** Draws the highlight behind messages. It takes the full width if a label may be beside its arrow. */
+function drawFocus(
+  rows: (SequenceRow & { kind: 'message' })[],
+  columns: SequenceColumns,
+  top: number,
+  bottom: number,
+): string {
+  const xs = rows.flatMap(({ from, to }) => [columns.centres[from]!, columns.centres[to]!])
+  const isNarrow = rows.every(row => row.from !== row.to) && fitsColumns({ rows }, columns)
+  const [left, right] = isNarrow ? [Math.min(...xs) - 28, Math.max(...xs) + 28] : [0, columns.width]
+  const [y, height] = [top, bottom - top].map(formatNumber)
+  const lifelines = columns.centres.filter(x => x > left && x < right).map(x => `M${formatNumber(x)} ${y}v${height}`)
+  return (
+    `<g class="highlight"><rect x="${formatNumber(left)}" y="${y}" width="${formatNumber(right - left)}" ` +
+    `height="${height}" rx="12"/><path d="${lifelines.join('')}"/></g>`
+  )
 }
 
 /** Inset of a nested frame, in px. */

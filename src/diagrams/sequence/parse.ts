@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core'
 import type { ArrowHead } from '../layout-types.ts'
+import type { PageGlobals } from '../page/index.ts'
 
 /** A column of a sequence diagram. */
 export interface Participant {
@@ -13,7 +14,15 @@ export interface Participant {
 
 /** A row of a sequence diagram. `from` and `to` are participant indexes. */
 export type SequenceRow =
-  | { kind: 'message'; from: number; to: number; text: string; dashed: boolean; heads: [ArrowHead, ArrowHead] }
+  | {
+      kind: 'message'
+      from: number
+      to: number
+      text: string
+      dashed: boolean
+      heads: [ArrowHead, ArrowHead]
+      isFocused?: boolean
+    }
   | { kind: 'note'; from: number; to: number; side: 'left' | 'right' | 'over'; text: string }
   /** A frame (`loop`, `alt`…) opens, continues with another condition, or ends. */
   | { kind: 'opens'; name: string; text: string }
@@ -48,22 +57,17 @@ interface MermaidMessage {
 
 /**
  * Parses a sequence diagram with Mermaid.
+ * @param page prepared by `preparePage`
+ * @param source Mermaid source
+ * @param hasFocus whether its `rect` marks the messages that matter
  * @throws Error with Mermaid's message if the source is invalid
  */
-export async function parseSequence(page: Page, source: string): Promise<Sequence> {
+export async function parseSequence(page: Page, source: string, hasFocus = false): Promise<Sequence> {
   const { actors, messages, title, description } = await page.evaluate(async source => {
-    const { mermaid } = globalThis as any
+    const { mermaid, decodeText } = globalThis as unknown as PageGlobals
     await mermaid.parse(source)
     const { db } = await mermaid.mermaidAPI.getDiagramFromText(source)
     const types = Object.fromEntries(Object.entries(db.LINETYPE).map(([name, type]) => [type, name]))
-    const decodeText = (text: unknown) => {
-      const reader = document.createElement('textarea')
-      reader.innerHTML = String(text ?? '')
-        .replaceAll('ﬂ°°', '&#')
-        .replaceAll('ﬂ°', '&')
-        .replaceAll('¶ß', ';')
-      return reader.value.trim()
-    }
     return {
       actors: [...db.getActors().values()].map(({ name, description, type, box }: any) => ({
         id: String(name),
@@ -84,6 +88,9 @@ export async function parseSequence(page: Page, source: string): Promise<Sequenc
   }, source)
   const symbols = parseParticipantSymbols(source)
   const findIndex = (id: unknown) => actors.findIndex(actor => actor.id === id)
+  const [start, end] = ['RECT_START', 'RECT_END'].map(name =>
+    messages.findIndex(({ type }: MermaidMessage) => type === name),
+  )
   return {
     title,
     description,
@@ -93,7 +100,9 @@ export async function parseSequence(page: Page, source: string): Promise<Sequenc
       box,
       symbol: symbols[id] ?? (type === 'actor' ? 'user' : undefined),
     })),
-    rows: applyAutonumber(messages).flatMap(message => toRows(message, findIndex)),
+    rows: applyAutonumber(messages).flatMap((message, i) =>
+      toRows(message, findIndex).map(row => (hasFocus && start! < i && i < end! ? { ...row, isFocused: true } : row)),
+    ),
   }
 }
 

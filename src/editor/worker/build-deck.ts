@@ -6,7 +6,6 @@ import { collectAssetRequests, compile, formatDiagnostic } from '#compiler'
 import { compileOutline } from '#compiler/outline'
 import { findDirectivePositions, findSourcePassages } from '#compiler/source'
 import { findOmissions } from '../../diagrams/find-omissions.ts'
-import { unifyNodeColours } from '../../diagrams/unify-node-colours.ts'
 import { highlightCode } from '../../renderer/highlight-code.ts'
 import { renderSlots } from '../../renderer/render-markdown.ts'
 import { buildLesson, buildOutlineLesson } from './lesson.ts'
@@ -30,7 +29,6 @@ export async function buildEditorDeck(
   const findText = (address: string) => files.readText(address)
   const assetRequests = collectAssetRequests(source, file, findText)
   const drawn = assetRequests.diagrams.flatMap(({ source }) => diagrams.get(source) ?? [])
-  const { drawings, colours } = unifyNodeColours(new Map(drawn.map(({ name, svg }) => [name, svg])))
   await files.loadFontParser()
   const options: CompileOptions = {
     file,
@@ -40,7 +38,6 @@ export async function buildEditorDeck(
     findFont: files.createFontLookup(assets, missing),
     findText,
     findSlide: () => ({ problem: notHere }),
-    headmatter: Object.keys(colours).length > 0 ? { parts: colours } : {},
   }
   const outlineDeck = opened && compileOutline(opened.outline, opened.cited, options)
   const deck = outlineDeck ?? compile(source, options)
@@ -78,6 +75,6 @@ export async function buildEditorDeck(
     pendingDiagrams: assetRequests.diagrams.filter(({ source }) => !diagrams.has(source)),
     text: deck.text,
     assets,
-    drawings: Object.fromEntries(drawings),
+    drawings: Object.fromEntries(drawn.map(({ name, svg }) => [name, svg])),
   }
 }

@@ -2,7 +2,7 @@ import type { Slide } from '../slide.ts'
 import type { FitContext } from './context.ts'
 import { LAYOUTS, resolveLayout } from '../layouts.ts'
 import { parseContent, restoreListItem } from '../layouts/content.ts'
-import { getImageProps } from '../layouts/images.ts'
+import { getDiagramProps, getImageProps } from '../layouts/images.ts'
 import { arrangeSlide } from './arrange-slide.ts'
 import { fitInFallbackLayout } from './fit-slide.ts'
 import { reuseFit } from './reuse-fit.ts'
@@ -36,8 +36,9 @@ function addFrameProps(slide: Slide): Slide {
   const { caption: _, closing: __, ...others } = props
   const used = Object.fromEntries(Object.entries(counts).flatMap(([key, count]) => (count ? [[key, count]] : [])))
   const image = slots.length === 1 ? getImageProps(slots.flatMap(({ nodes }) => nodes)) : {}
+  const diagram = getDiagramProps(slide, body.slice(body.length - below))
   const isOutput = figures.length > 0 && figures.every(block => block.type === 'code' && block.meta === 'output')
-  return { ...slide, props: { ...others, ...used, ...image, ...(isOutput && { cellOutput: true }) } }
+  return { ...slide, props: { ...others, ...used, ...image, ...diagram, ...(isOutput && { cellOutput: true }) } }
 }
 
 /** Tells the question layout which choices are correct, unless they were split over several slides. */

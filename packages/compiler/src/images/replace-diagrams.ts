@@ -1,6 +1,8 @@
 import type { Code, Image, Nodes, Paragraph, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
 import { getStartLine } from '../markdown/nodes.ts'
+import { hasOutlineName } from '../outline/read-outline.ts'
+import { appendDiagramContext, findDiagramSeries, splitDiagramContext } from './diagram-context.ts'
 
 /** A rendered diagram, or one part of it. */
 export interface DrawnDiagram {
@@ -27,20 +29,40 @@ declare module 'mdast' {
   }
 }
 
-/** Finds an article's Mermaid diagrams and the line where each source starts. */
-export function findDiagrams(article: Article): { source: string; line: number }[] {
+/** Returns each Mermaid block's source, with its context. */
+function listDiagrams(article: Article): Map<Nodes, string> {
   const find = (node: Nodes): Code[] => {
     if (node.data?.private) return []
     return isDiagram(node) ? [node] : 'children' in node ? (node.children as Nodes[]).flatMap(find) : []
   }
-  return find(article.tree).map(node => ({ source: getDiagramSource(node), line: getStartLine(node, article) + 1 }))
+  const nodes = find(article.tree)
+  const sources = nodes.map(getDiagramSource)
+  const series = findDiagramSeries(sources)
+  const isOutline = hasOutlineName(article.file) || undefined
+  const headings = article.tree.children.flatMap(node => (node.type === 'heading' ? getStartLine(node, article) : []))
+  const findSection = (line: number): number => headings.findLastIndex(start => start <= line)
+  const hiding = new Set(article.slideDirectives.flatMap(({ hide, line }) => (hide ? findSection(line) : [])))
+  return new Map(
+    nodes.map((node, i) => {
+      const isNearHiddenSlide = (!isOutline && hiding.has(findSection(getStartLine(node, article)))) || undefined
+      return [node, appendDiagramContext(sources[i]!, { isOutline, isNearHiddenSlide, series: series[i] })]
+    }),
+  )
+}
+
+/** Finds an article's Mermaid diagrams and the line where each source starts. */
+export function findDiagrams(article: Article): { source: string; line: number }[] {
+  return [...listDiagrams(article)].map(([node, source]) => ({ source, line: getStartLine(node, article) + 1 }))
 }
 
 /** Replaces diagrams with their renderings and moves the sources to the notes. Unrendered diagrams remain code. */
 export function replaceDiagrams(article: Article, drawn: RenderedDiagrams): Article {
+  const sources = listDiagrams(article)
+  // An adapted talk may have other neighbours by now.
+  const withoutContext = new Map([...drawn].map(([key, drawings]) => [splitDiagramContext(key).source, drawings]))
   const replace = (node: Nodes): Nodes[] => {
     if (node.data?.private) return [node]
-    const drawings = isDiagram(node) ? drawn.get(getDiagramSource(node)) : undefined
+    const drawings = isDiagram(node) && (drawn.get(sources.get(node)!) ?? withoutContext.get(getDiagramSource(node)))
     if (drawings) {
       return [
         ...drawings.map(drawing => createDiagramImage(drawing, node as Code)),

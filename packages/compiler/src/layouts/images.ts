@@ -1,5 +1,6 @@
 import type { Image, Paragraph, RootContent } from 'mdast'
 import type { Json } from '../deck-config.ts'
+import type { Slide } from '../slide.ts'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import { formatLabel } from '../generated-labels.ts'
 import { isMediaFile } from '../images/media.ts'
@@ -8,7 +9,14 @@ import { createText } from '../markdown/nodes.ts'
 import { body, columns } from '../measure/geometry.ts'
 import { measureBlocks } from '../measure/heights.ts'
 import { isPanorama } from './conditions.ts'
-import { FULL_HEIGHT, getCaptionHeight, getFigureHeight, measureCaption, measureDisplay } from './measure.ts'
+import {
+  FULL_HEIGHT,
+  getCaptionHeight,
+  getFigureHeight,
+  measureCaption,
+  measureDisplay,
+  measureText,
+} from './measure.ts'
 
 function getAspectRatio({ data }: Image): number {
   return (data?.width ?? 1) / (data?.height ?? 1)
@@ -79,6 +87,16 @@ export function getImageProps([block, ...others]: RootContent[]): { [key: string
   const image = block && isImageBlock(block) && others.length === 0 ? block.children[0] : undefined
   const isRaster = image && !image.data?.drawing && !/\.svg$/i.test(image.url)
   return isRaster && image.data?.width ? { pictureWidth: Math.floor(image.data.width * MAX_IMAGE_SCALE) } : {}
+}
+
+/** Shrinks a diagram's title and closing line to one line each, because a second line would shrink the diagram. */
+export function getDiagramProps({ title, slots, layout }: Slide, closing: RootContent[]): { [key: string]: Json } {
+  const [block] = slots[0]?.nodes ?? []
+  if (layout !== 'picture' || !block || !isImageBlock(block) || !block.children[0].data?.drawing) return {}
+  const titleSize = [38, 34].find(px => measureDisplay(title, px, columns.full, { maxLines: 1 }) < Infinity) ?? 32
+  const line = closing.flatMap(block => (block.type === 'paragraph' ? block.children : []))
+  const closingSize = [25, 22].find(px => measureText(line, px, columns.full, 1) < 2 * px) ?? 20
+  return { ...(titleSize < 38 && { titleSize }), ...(closingSize < 25 && { closingSize }) }
 }
 
 /** The frame around a placeholder's text, on each side. */

@@ -1,0 +1,124 @@
+import type { Page } from 'playwright-core'
+import type { ArrowHead } from '../layout-types.ts'
+import type { PageGlobals } from '../page/index.ts'
+import type { Graph, GraphEdge, GraphNode } from './types.ts'
+import { isRunningPod } from '../scale.ts'
+import { isKnownClass, shapes } from '../shapes.ts'
+
+/** What Mermaid's parsers return for a flowchart's node (`flowDb.ts`) and for a block (`blockDB.ts`). */
+interface MermaidNode {
+  id: string
+  label?: string[]
+  shape?: string
+  type?: string
+  cssClasses?: string
+  classes?: string[]
+  parentId?: string
+  isGroup?: boolean
+  dir?: string
+  columns?: number
+  widthInColumns?: number
+  children?: MermaidNode[]
+}
+
+interface MermaidEdge {
+  start: string
+  end: string
+  label?: string[]
+  thickness?: string
+  pattern?: string
+  arrowTypeStart?: string
+  arrowTypeEnd?: string
+}
+
+const HEADS: Record<string, ArrowHead> = { arrow_point: 'arrow', arrow_cross: 'cross', arrow_circle: 'circle' }
+
+function toEdge(edge: MermaidEdge): GraphEdge {
+  return {
+    from: edge.start,
+    to: edge.end,
+    lines: edge.label?.filter(Boolean) ?? [],
+    heads: [HEADS[edge.arrowTypeStart!] ?? 'none', HEADS[edge.arrowTypeEnd!] ?? 'none'],
+    dashed: edge.pattern === 'dotted',
+    thick: edge.thickness === 'thick',
+    isInvisible: edge.thickness === 'invisible',
+  }
+}
+
+/** Its shape is undefined if Podium doesn't draw it. */
+function toNode(node: MermaidNode, _: number, all: MermaidNode[]): GraphNode {
+  const name = (node.shape ?? node.type)!
+  // Boxes have round corners, so the difference only matters next to square ones.
+  const isRounded = name.startsWith('round') && all.some(other => (other.shape ?? other.type)!.startsWith('square'))
+  const classes = (node.classes ?? node.cssClasses?.split(' ') ?? []).map(name => name.trim()).filter(isKnownClass)
+  const lines = node.label?.some(Boolean) ? node.label : []
+  return {
+    id: node.id,
+    lines,
+    shape: isRunningPod({ classes, label: { lines } }) ? 'pod' : isRounded ? 'rounded' : shapes[name]!,
+    classes,
+    parent: node.parentId,
+    isGroup: node.isGroup ?? name === 'composite',
+  }
+}
+
+/** Fills rows as Mermaid does: a cell that is too wide ends with its row. */
+function listCells({ children = [], columns: declared = -1 }: MermaidNode, parent?: string): GraphNode[] {
+  const getSpan = (block: MermaidNode): number => block.widthInColumns ?? 1
+  const columns = declared > 0 ? declared : children.reduce((sum, block) => sum + getSpan(block), 0)
+  let next = 0
+  const cells = children.map(block => {
+    const column = next % columns
+    const cell = { column, row: Math.floor(next / columns), span: Math.min(getSpan(block), columns - column) }
+    next += cell.span
+    return cell
+  })
+  const rows = Math.ceil(next / columns)
+  return children.flatMap((block, i) =>
+    block.type === 'space'
+      ? []
+      : [
+          { ...toNode(block, i, children), parent, cell: { ...cells[i]!, columns, rows } },
+          ...listCells(block, block.id),
+        ],
+  )
+}
+
+/**
+ * Parses a flowchart or a block diagram with Mermaid.
+ * @returns undefined if it has something that Podium's layouts can't show
+ * @throws Error with Mermaid's message if the source is invalid
+ */
+export async function readGraph(page: Page, source: string, hasSubtitles: boolean): Promise<Graph | undefined> {
+  const json = await page.evaluate(async source => {
+    const { mermaid, decodeText } = globalThis as unknown as PageGlobals
+    await mermaid.parse(source)
+    const { db, type } = await mermaid.mermaidAPI.getDiagramFromText(source)
+    const { nodes, edges } = type === 'block' ? { nodes: [db.getBlock('root')], edges: db.getEdges() } : db.getData()
+    const title = decodeText(db.getAccTitle?.())
+    const description = decodeText(db.getAccDescription?.())
+    return JSON.stringify({ nodes, edges, title, description, direction: db.getDirection?.() }, (key, value) =>
+      key === 'label' && typeof value === 'string' ? value.split(/<br ?\/?>/i).map(decodeText) : value,
+    )
+  }, source)
+  const parsed: Pick<Graph, 'title' | 'description'> & {
+    nodes: MermaidNode[]
+    edges: MermaidEdge[]
+    direction?: string
+  } = JSON.parse(json)
+  const direction = parsed.direction?.replace('TD', 'TB') as Graph['direction']
+  const nodes = direction ? parsed.nodes.map(toNode) : listCells(parsed.nodes[0]!)
+  const edges = parsed.edges.map(toEdge)
+  const byId = new Map(nodes.map(node => [node.id, node]))
+  const isWithin = (id: string | undefined, group: string): boolean =>
+    id !== undefined && (id === group || isWithin(byId.get(id)?.parent, group))
+  const canDrawNode = ({ id, shape, isGroup, cell, parent }: GraphNode): boolean =>
+    shape !== undefined && (!isGroup || (nodes.some(node => node.parent === id) && !(cell && parent)))
+  const canDrawEdge = ({ from, to }: GraphEdge): boolean =>
+    byId.has(from) &&
+    byId.has(to) &&
+    (from === to ? direction !== undefined && !byId.get(from)!.isGroup : !isWithin(from, to) && !isWithin(to, from))
+  const hasOwnDirection = parsed.nodes.some(({ dir }) => dir !== undefined)
+  if (nodes.length === 0 || hasOwnDirection || !nodes.every(canDrawNode) || !edges.every(canDrawEdge)) return undefined
+  return { title: parsed.title, description: parsed.description, direction, hasSubtitles, nodes, edges }
+}

@@ -1,0 +1,70 @@
+import type { ArrowHead, NodeShape, Point } from '../layout-types.ts'
+
+export interface GraphNode {
+  id: string
+  /** The label, split at `<br>`. */
+  lines: string[]
+  shape: NodeShape
+  classes: string[]
+  /** ID of its group. */
+  parent?: string
+  isGroup?: boolean
+  /** Its place in a grid, and the size of that grid. */
+  cell?: { column: number; row: number; span: number; columns: number; rows: number }
+}
+
+export interface GraphEdge {
+  from: string
+  to: string
+  lines: string[]
+  heads: [ArrowHead, ArrowHead]
+  dashed: boolean
+  thick: boolean
+  /** `~~~` only affects the layout. */
+  isInvisible: boolean
+}
+
+/** A flowchart or a grid, as Mermaid parsed it. */
+export interface Graph {
+  title: string
+  description: string
+  /** Undefined for a grid. */
+  direction?: 'TB' | 'BT' | 'LR' | 'RL'
+  /** Whether the lines after a label's first are its subtitle. */
+  hasSubtitles: boolean
+  nodes: GraphNode[]
+  edges: GraphEdge[]
+}
+
+export interface Size {
+  width: number
+  height: number
+}
+
+/** `x` and `y` are the centre. */
+export type Box = Point & Size
+
+export interface TextBlock extends Size {
+  lines: { text: string; size: number; isSubtitle?: boolean }[]
+}
+
+export interface PlacedNode extends GraphNode, Box {
+  /** A group's text has its own position. */
+  text: TextBlock & Partial<Point>
+  /** Has no room for a badge outside its box. */
+  isTight?: boolean
+  /** The side on which a `plain` label has a bracket. */
+  bracket?: 'top' | 'bottom'
+}
+
+export interface PlacedEdge extends GraphEdge {
+  points: Point[]
+  text?: TextBlock & Point
+}
+
+/** A graph at its final size, in px. */
+export interface Placement extends Size {
+  fontSize: number
+  nodes: PlacedNode[]
+  edges: PlacedEdge[]
+}

@@ -7,9 +7,16 @@ import { launchBrowser } from './browser.ts'
 
 type CaptureOptions = Omit<PrintViewOptions, 'out'>
 
+/**
+ * Chromium caches a font by its size on screen, so scaled SVG text gets the optical size of whichever text came first,
+ * and Slidev loads slides in any order. An axis that no font has makes Chromium create them again, in document order.
+ */
+const RESET_FONT_CACHE = ":root { font-variation-settings: 'NONE' 1 }"
+
 /** Returns what a deck's print view shows on each page, and the structure that becomes the PDF's tags and links. */
 export function capturePrintView(options: CaptureOptions) {
   return withPrintView({ ...options, out: 'capture' }, async ({ page, renderer, facts, assertNoFailures }) => {
+    await page.addStyleTag({ content: RESET_FONT_CACHE })
     const head = await page.evaluate(() => {
       const { lang, dir } = document.documentElement
       return { title: document.title, lang, dir }

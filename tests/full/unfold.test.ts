@@ -55,7 +55,7 @@ classDiagram
 
 # Animals
 
-\`\`\`mermaid {all}
+\`\`\`mermaid {all} {scale: 0.8}
 pie
   "Dogs" : 3
   "Cats" : 4
@@ -147,6 +147,7 @@ it('prints a page per click', async () => {
   expect(pages.slice(0, 8).map(text => words.filter(word => text.includes(word)))).toEqual(
     [0, 1, 2, 3, 0, 0, 0, 0].map(count => words.slice(0, count)),
   )
+  expect(pages[4 + 3 + 3]).toMatch(/Animals.*Dogs/s)
 })
 
 it('unfolds in a plain deck: forwards, backwards, from a link and by line ranges', async () => {

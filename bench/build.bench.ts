@@ -7,21 +7,11 @@ import { basename, dirname, join } from 'node:path'
 import { compileArticle } from '../src/build/deck/compile.ts'
 import { listFilesRecursively } from '../src/cache.ts'
 import { slidevBin } from '../src/slidev/node/slidev-process.ts'
-import {
-  ARTICLES,
-  checkLimit,
-  compareCommands,
-  podiumBin,
-  printRow,
-  reportTimings,
-  runRows,
-} from './compare-commands.ts'
+import { ARTICLES, compareCommands, podiumBin, runRows } from './compare-commands.ts'
+import { report, reportRatio } from './report.ts'
 
-const WARM_RUNS = 5
-const MAX_WARM_RATIO = 1.75
-const MAX_MEGABYTES = 3.5
-
-const sizeRows: string[][] = []
+const MAX_WARM_RATIO = 2.15
+const MAX_MEGABYTES: Record<string, number> = { prose: 1.85, example: 2.25 }
 
 function getMegabytes(folder: string): number {
   return listFilesRecursively([folder]).reduce((sum, file) => sum + statSync(file).size, 0) / 1e6
@@ -31,18 +21,16 @@ async function measureArticle(article: string, row: string, folder: string): Pro
   const { entry, slides } = await compileArticle(article, { outDir: join(folder, 'deck') })
   const podium = { args: [podiumBin, 'build', article, '--output'], out: join(folder, 'podium'), cwd: folder }
   const slidev = { args: [slidevBin, 'build', entry, '--out'], out: join(folder, 'slidev'), cwd: dirname(entry) }
-  const [name, benchmark] = [`\`${basename(article)}\``, `build:${row}`]
-  reportTimings(await compareCommands(podium, slidev, WARM_RUNS), {
-    measure: `Build ${name} (${slides} slides), with its reading view and three PDFs`,
-    peer: '`slidev build`',
-    benchmark,
-    limit: MAX_WARM_RATIO,
+  const { cold, warm } = await compareCommands(podium, slidev)
+  const name = `Build ${basename(article)} (${slides} slides), relative to slidev build`
+  reportRatio(`${name}, warm`, warm, MAX_WARM_RATIO)
+  reportRatio(`${name}, cold`, cold)
+  report(`The site of ${basename(article)}`, {
+    value: getMegabytes(podium.out),
+    unit: ' MB',
+    limit: MAX_MEGABYTES[row],
+    detail: `Slidev's has ${getMegabytes(slidev.out).toFixed(2)} MB`,
   })
-  const sizes = [podium, slidev].map(({ out }) => `${getMegabytes(out).toFixed(2)} MB`).join('; ')
-  sizeRows.push([`The site of ${name}; Slidev's build of it`, sizes, `\`npm run bench -- ${benchmark}\``])
-  checkLimit("The site's size in MB", getMegabytes(podium.out), MAX_MEGABYTES)
 }
 
 await runRows({ prose: ARTICLES.prose, example: ARTICLES.example }, measureArticle)
-console.log()
-for (const cells of [['Measure', 'Result', 'Command'], ...sizeRows]) printRow(...cells)

@@ -1,4 +1,4 @@
-/** Times a Podium command and its peer, and prints the result as a row of docs/contributing/benchmarks.md. */
+/** Times a Podium command and its peer. */
 import { spawnSync } from 'node:child_process'
 import { mkdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -29,11 +29,7 @@ export interface Command {
 /** In seconds, Podium's first. */
 type Pair = [number, number]
 
-export interface Timings {
-  cold: Pair
-  /** Medians. */
-  warm: Pair
-}
+const WARM_RUNS = 2
 
 /** Returns the seconds of one run. The command has caches of its own, which are empty on its first run. */
 async function measureRun({ args, out, cwd, env }: Command): Promise<number> {
@@ -47,35 +43,20 @@ async function measureRun({ args, out, cwd, env }: Command): Promise<number> {
   return (performance.now() - start) / 1000
 }
 
-/** Alternates between the two commands, so that a change in the machine's load affects both. */
-export async function compareCommands(podium: Command, peer: Command, warmRuns: number): Promise<Timings> {
-  const measurePair = async (): Promise<Pair> => [await measureRun(podium), await measureRun(peer)]
-  const cold = await measurePair()
+export async function measurePair(podium: Command, peer: Command): Promise<Pair> {
+  return [await measureRun(podium), await measureRun(peer)]
+}
+
+/**
+ * Alternates between the two commands, so that a change in the machine's load affects both. Other load can only add
+ * time, so the fastest warm run counts.
+ */
+export async function compareCommands(podium: Command, peer: Command): Promise<{ cold: Pair; warm: Pair }> {
+  const cold = await measurePair(podium, peer)
   const runs: Pair[] = []
-  while (runs.length < warmRuns) runs.push(await measurePair())
-  const getMedian = (side: 0 | 1) => runs.map(run => run[side]).sort((a, b) => a - b)[warmRuns >> 1]!
-  return { cold, warm: [getMedian(0), getMedian(1)] }
-}
-
-export function printRow(...cells: string[]): void {
-  console.log(`| ${cells.join(' | ')} |`)
-}
-
-/** Fails the benchmark if the value is over its limit. */
-export function checkLimit(name: string, value: number, limit: number): void {
-  if (value <= limit) return
-  console.error(`${name} is ${value.toFixed(2)}, over the limit of ${limit}`)
-  process.exitCode = 1
-}
-
-/** Prints a row, and checks its warm ratio. */
-export function reportTimings(
-  { warm, cold }: Timings,
-  { measure, peer, benchmark, limit }: { measure: string; peer: string; benchmark: string; limit: number },
-): void {
-  const times = warm.map(seconds => `${seconds.toFixed(1)} s`).join(', ')
-  printRow(measure, peer, times, (warm[0] / warm[1]).toFixed(2), (cold[0] / cold[1]).toFixed(2), `\`${benchmark}\``)
-  checkLimit('The warm ratio', warm[0] / warm[1], limit)
+  while (runs.length < WARM_RUNS) runs.push(await measurePair(podium, peer))
+  const getFastest = (side: 0 | 1) => Math.min(...runs.map(run => run[side]))
+  return { cold, warm: [getFastest(0), getFastest(1)] }
 }
 
 /**
@@ -101,6 +82,5 @@ export async function runRows(
   const names = process.argv.length > 2 ? process.argv.slice(2) : [...rows.keys()]
   const unknown = names.find(name => !rows.has(name))
   if (unknown) throw new Error(`unknown row "${unknown}". Available rows: ${[...rows.keys()].join(', ')}`)
-  printRow('Measure', 'Peer', 'Warm: Podium, peer', 'Warm ratio', 'Cold ratio', 'Benchmark')
   for (const name of names) await withTemporaryFolder(tmpdir(), rows.get(name)!)
 }

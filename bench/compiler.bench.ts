@@ -6,6 +6,11 @@ import remarkStringify from 'remark-stringify'
 import { unified } from 'unified'
 import { compile, MAX_ARTICLE_BYTES } from '#compiler'
 import { clearCaches } from '#compiler/source'
+import { report, reportRatio } from './report.ts'
+
+const MAX_REMARK_RATIO = 5.6
+/** The time per byte of the largest article, relative to that of the talk. */
+const MAX_GROWTH = 2
 
 /** The baseline: parsing and serializing the same Markdown, the minimum for any compiler. */
 const remark = unified().use(remarkParse).use(remarkGfm).use(remarkStringify).freeze()
@@ -38,30 +43,17 @@ const small = createArticle(0)
 compile(small, { file: 'warm-up.md' })
 remark.processSync(small)
 
-const compileTime = measureSeconds(text => compile(text, { file: 'article.md' }), small, 5)
-const remarkTime = measureSeconds(text => remark.processSync(text), small, 5)
-console.log(
-  `compiler: ${(1 / compileTime).toFixed(1)} articles/s of ${(small.length / 1000).toFixed(0)} kB; ` +
-    `${(compileTime / remarkTime).toFixed(2)} times remark's parse and stringify (${(1 / remarkTime).toFixed(1)}/s)`,
-)
-
-const sizes = [0.125, 0.25, 0.5, 0.98].map(share => share * MAX_ARTICLE_BYTES)
-const rates = sizes.map(size => {
-  const text = createArticle(size)
-  const took = measureSeconds(text => compile(text, { file: 'article.md' }), text, size > 400_000 ? 1 : 2)
-  const remarkTook = measureSeconds(text => remark.processSync(text), text, 1)
-  const rate = text.length / 1e6 / took
-  console.log(
-    `compiler: ${(text.length / 1e6).toFixed(2)} MB in ${took.toFixed(2)} s, ${rate.toFixed(2)} MB/s; ` +
-      `${(took / remarkTook).toFixed(2)} times remark`,
-  )
-  return rate
-})
-const growth = rates[0]! / rates.at(-1)!
-console.log(
-  `compiler: a byte of the largest takes ${growth.toFixed(2)} times what one of the smallest takes (1 = linear)`,
-)
-if (!(growth < 2)) {
-  console.error('compiler: time grows faster than the article')
-  process.exitCode = 1
+/** Returns the seconds per character. */
+function compareWithRemark(text: string, rounds: number): number {
+  const time = measureSeconds(text => compile(text, { file: 'article.md' }), text, rounds)
+  const baseline = measureSeconds(text => remark.processSync(text), text, rounds)
+  reportRatio(`Compiling ${Math.round(text.length / 1000)} kB, relative to remark`, [time, baseline], MAX_REMARK_RATIO)
+  return time / text.length
 }
+
+const smallRate = compareWithRemark(small, 5)
+const largeRate = compareWithRemark(createArticle(0.98 * MAX_ARTICLE_BYTES), 1)
+report('Time per byte of the large article, relative to the small one', {
+  value: largeRate / smallRate,
+  limit: MAX_GROWTH,
+})

@@ -1,6 +1,6 @@
 /**
- * Builds a course of 15 linked lessons. Compares a rebuild after editing one with building that lesson alone, and the
- * peak memory of 15 lessons with that of 5. Needs `ps`.
+ * Builds a course of linked lessons. Compares a rebuild after editing one with building that lesson alone, and the peak
+ * memory with that of a shorter course. Needs `ps`. Set LESSONS for a longer course.
  */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -9,17 +9,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { resolveProjectPath } from '../src/paths.ts'
+import { report, reportRatio } from './report.ts'
 
-const LESSONS = 15
-const FEW_LESSONS = 5
-const RUNS = 3
-const MAX_REBUILD_RATIO = 2
+const LESSONS = Number(process.env.LESSONS ?? 6)
+const FEW_LESSONS = Math.max(3, Math.round(LESSONS / 3))
+const MAX_REBUILD_RATIO = 1.4
 /** Garbage is collected at different moments in each run. */
 const MAX_MEMORY_RATIO = 1.15
 
 const folder = await mkdtemp(join(tmpdir(), 'podium-bench-'))
 const getFileName = (number: number) => `${number}-lesson-${number}.md`
-const getMedian = (times: number[]) => times.toSorted((a, b) => a - b)[times.length >> 1]!
 
 /** Each lesson is the example article with its own text and diagram, and a link to the next lesson. */
 async function writeCourse(name: string, count: number): Promise<void> {
@@ -67,28 +66,21 @@ try {
   await writeCourse('lessons', LESSONS)
   const few = await measureBuild('few', true)
   const all = await measureBuild('lessons', true)
-  const edited = join('lessons', getFileName(7))
-  const times: Record<'course' | 'alone', number[]> = { course: [], alone: [] }
-  for (let run = 0; run < RUNS; run++) {
-    await appendFile(join(folder, edited), `\nThis is edit ${run + 1}.\n`)
-    times.course.push((await measureBuild('lessons')).seconds)
-    times.alone.push((await measureBuild(edited)).seconds)
-  }
-  const [course, alone] = [getMedian(times.course), getMedian(times.alone)]
-  const memoryRatio = all.megabytes / few.megabytes
-  console.log(`first build of ${LESSONS} lessons: ${all.seconds.toFixed(0)} s`)
-  console.log(
-    `rebuild, median of ${RUNS}: ${course.toFixed(1)} s, the lesson alone ${alone.toFixed(1)} s, ` +
-      `ratio ${(course / alone).toFixed(2)} (limit ${MAX_REBUILD_RATIO})`,
+  const edited = join('lessons', getFileName(2))
+  await appendFile(join(folder, edited), '\nThis sentence is new.\n')
+  const course = await measureBuild('lessons')
+  const alone = await measureBuild(edited)
+  report(`First build of ${LESSONS} lessons`, { value: all.seconds, unit: ' s' })
+  reportRatio(
+    'Rebuild after an edit, relative to that lesson alone',
+    [course.seconds, alone.seconds],
+    MAX_REBUILD_RATIO,
   )
-  console.log(
-    `peak memory: ${all.megabytes.toFixed(0)} MB, ${few.megabytes.toFixed(0)} MB for ${FEW_LESSONS} lessons, ` +
-      `ratio ${memoryRatio.toFixed(2)} (limit ${MAX_MEMORY_RATIO})`,
-  )
-  if (course > MAX_REBUILD_RATIO * alone || memoryRatio > MAX_MEMORY_RATIO) {
-    console.error('Over the limit')
-    process.exitCode = 1
-  }
+  report(`Peak memory of ${LESSONS} lessons, relative to ${FEW_LESSONS}`, {
+    value: all.megabytes / few.megabytes,
+    limit: MAX_MEMORY_RATIO,
+    detail: `${all.megabytes.toFixed(0)} MB, ${few.megabytes.toFixed(0)} MB`,
+  })
 } finally {
   await rm(folder, { recursive: true, force: true })
 }

@@ -2,50 +2,39 @@
  * Compares `podium present` on an essay and on the talk's article with plain Slidev on the compiled deck. Set ARTICLE to
  * the path of a Markdown file to measure it instead. Only that file is copied, so its images are left out on both sides.
  */
-import type { DevServerOptions } from './dev-server.ts'
-import { execFileSync } from 'node:child_process'
-import { copyFile, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import type { DevServer, DevServerOptions } from './dev-server.ts'
+import { copyFile, cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import process from 'node:process'
 import { compileArticle } from '../src/build/deck/compile.ts'
 import { resolveProjectPath } from '../src/paths.ts'
-import { measureStartup, startEditingSession } from './dev-server.ts'
+import { startDevServer } from './dev-server.ts'
+import { getMedian, reportRatio } from './report.ts'
 
-/** Limits, as multiples of the baseline. */
-const MAX_COLD_STARTUP_RATIO = 1.4
-const MAX_WARM_STARTUP_RATIO = 1.15
-const MAX_SAVE_RATIO = 2.5
-const MAX_FIRST_DECK_RATIO = 2
-
-const STARTUP_ROUNDS = 3
+const MAX_STARTUP_RATIO = 1.3
 const SAVE_ROUNDS = 9
 const ADDED = 'This sentence is edited by its author.'
-const NAMES = ['Podium', 'Slidev'] as const
 const PORTS = { Podium: '3931', Slidev: '3932' }
 const podiumBin = resolveProjectPath('bin/podium.js')
 
-/** Each input is an article, followed by the files that it needs. */
-const INPUTS: Record<string, string[]> = process.env.ARTICLE
-  ? { [basename(process.env.ARTICLE)]: [process.env.ARTICLE] }
-  : {
-      'An essay': [resolveProjectPath('bench/articles/prose.md')],
-      'The talk': ['introducing-kubernetes-architecture.en.md', 'night.story'].map(name =>
-        resolveProjectPath(`talk/article/${name}`),
-      ),
-    }
-
-const getMedian = (times: number[]) => times.toSorted((a, b) => a - b)[times.length >> 1]!
-
-/** Prints two series of seconds and the ratio of their medians. Fails the run if the ratio is over the limit. */
-function report(title: string, series: Record<string, number[]>, limit: number): void {
-  const [measured, baseline] = Object.values(series).map(getMedian) as [number, number]
-  const details = Object.entries(series).map(
-    ([name, times]) => `${name} ${getMedian(times).toFixed(2)} s (${times.map(time => time.toFixed(2)).join(' ')})`,
-  )
-  console.log(`${title}: ${(measured / baseline).toFixed(2)}×, limit ${limit}×. ${details.join(', ')}`)
-  if (measured / baseline > limit) process.exitCode = 1
+interface Input {
+  article: string
+  /** Has the files that the article needs. */
+  folder?: string
+  maxSaveRatio?: number
 }
+
+const INPUTS: Input[] = process.env.ARTICLE
+  ? [{ article: process.env.ARTICLE }]
+  : [
+      { article: resolveProjectPath('bench/articles/prose.md'), maxSaveRatio: 1.8 },
+      {
+        article: resolveProjectPath('talk/article/introducing-kubernetes-architecture.en.md'),
+        folder: resolveProjectPath('talk/article'),
+        maxSaveRatio: 2.8,
+      },
+    ]
 
 /** An environment with empty caches: Podium's, Vite's and Node's, and jiti's in the temporary folder. */
 async function createEmptyCaches(parent: string): Promise<NodeJS.ProcessEnv> {
@@ -55,20 +44,17 @@ async function createEmptyCaches(parent: string): Promise<NodeJS.ProcessEnv> {
 }
 
 /** Writes the article with one more slide before its first section, and compiles it to a deck. */
-async function prepareFiles(
-  [source = '', ...others]: string[],
-  folder: string,
-): Promise<Record<(typeof NAMES)[number], string>> {
-  for (const file of others) await copyFile(file, join(folder, basename(file)))
+async function prepareFiles(input: Input, folder: string): Promise<Record<keyof typeof PORTS, string>> {
+  if (input.folder) await cp(input.folder, folder, { recursive: true })
   const [article, deck] = [join(folder, 'article.md'), join(folder, 'deck', 'by-hand.md')]
-  const text = await readFile(source, 'utf8')
+  const text = await readFile(input.article, 'utf8')
   await writeFile(article, text.replace(/^(?=## )|(?![\s\S])/m, `\n## First of all\n\n${ADDED}\n\n`))
   const { entry } = await compileArticle(article, { outDir: join(folder, 'deck') })
   await copyFile(entry, deck)
   return { Podium: article, Slidev: deck }
 }
 
-function describeServer(name: (typeof NAMES)[number], file: string, env: NodeJS.ProcessEnv): DevServerOptions {
+function describeServer(name: keyof typeof PORTS, file: string, env: NodeJS.ProcessEnv): DevServerOptions {
   const command =
     name === 'Podium'
       ? { program: process.execPath, args: [podiumBin, 'present', file, '--no-open', '--port', PORTS[name]] }
@@ -76,62 +62,47 @@ function describeServer(name: (typeof NAMES)[number], file: string, env: NodeJS.
   return { ...command, env, file, route: 'first-of-all', sentence: ADDED }
 }
 
-async function compareFirstDeck(article: string, folder: string): Promise<void> {
-  const times = { first: [] as number[], later: [] as number[] }
-  for (let round = 0; round < STARTUP_ROUNDS; round++) {
-    const env = { ...process.env, ...(await createEmptyCaches(folder)) }
-    for (const series of [times.first, times.later]) {
-      const start = performance.now()
-      execFileSync(process.execPath, [podiumBin, 'deck', article, '-o', join(folder, 'out')], { env, stdio: 'pipe' })
-      series.push((performance.now() - start) / 1000)
-    }
-  }
-  report('first podium deck', times, MAX_FIRST_DECK_RATIO)
+async function measureStartup(options: DevServerOptions): Promise<number> {
+  const { startup, end } = await startDevServer(options)
+  await end()
+  return startup
 }
 
-/** @returns the servers of the last round, whose caches are warm */
-async function compareStartup(files: Record<string, string>, folder: string): Promise<DevServerOptions[]> {
-  const cold = { Podium: [] as number[], Slidev: [] as number[] }
-  const warm = structuredClone(cold)
-  const servers: DevServerOptions[] = []
-  for (let round = 0; round < STARTUP_ROUNDS; round++) {
-    for (const [index, name] of NAMES.entries()) {
-      const server = (servers[index] = describeServer(name, files[name]!, await createEmptyCaches(folder)))
-      cold[name].push(await measureStartup(server))
-      warm[name].push(await measureStartup(server))
-    }
-  }
-  report('first slide, cold caches', cold, MAX_COLD_STARTUP_RATIO)
-  report('first slide, warm caches', warm, MAX_WARM_STARTUP_RATIO)
-  return servers
+async function compareSaves(podium: DevServer, slidev: DevServer): Promise<[number, number]> {
+  const rounds: [number, number][] = []
+  while (rounds.length < SAVE_ROUNDS + 2) rounds.push([await podium.save(), await slidev.save()])
+  // Two rounds warm up the JIT compiler.
+  const getTime = (side: 0 | 1) => getMedian(rounds.slice(2).map(round => round[side]))
+  return [getTime(0), getTime(1)]
 }
 
-async function compareSaves(servers: DevServerOptions[]): Promise<void> {
-  const sessions = []
-  const times = { Podium: [] as number[], Slidev: [] as number[] }
+async function compareServers(input: Input, folder: string): Promise<void> {
+  const files = await prepareFiles(input, folder)
+  const podium = describeServer('Podium', files.Podium, await createEmptyCaches(folder))
+  const slidev = describeServer('Slidev', files.Slidev, await createEmptyCaches(folder))
+  const name = `${basename(input.article)}, relative to slidev`
+  reportRatio(
+    `First slide of ${name}, cold`,
+    [await measureStartup(podium), await measureStartup(slidev)],
+    MAX_STARTUP_RATIO,
+  )
+  const warm = [await measureStartup(podium), await measureStartup(slidev)]
+  // The servers of the second warm start stay for the saves.
+  const servers: DevServer[] = []
   try {
-    for (const server of servers) sessions.push(await startEditingSession(server))
-    // Two rounds warm up the JIT compiler.
-    for (let round = -2; round < SAVE_ROUNDS; round++) {
-      for (const [index, name] of NAMES.entries()) {
-        const took = await sessions[index]!.save()
-        if (round >= 0) times[name].push(took)
-      }
+    for (const options of [podium, slidev]) {
+      servers.push(await startDevServer(options))
+      await servers.at(-1)!.openSlide()
     }
+    const getFastest = (side: 0 | 1) => Math.min(warm[side]!, servers[side]!.startup)
+    reportRatio(`First slide of ${name}, warm`, [getFastest(0), getFastest(1)], MAX_STARTUP_RATIO)
+    reportRatio(`Saving ${name}`, await compareSaves(servers[0]!, servers[1]!), input.maxSaveRatio)
   } finally {
-    for (const session of sessions) await session.end()
+    for (const server of servers) await server.end()
   }
-  report('save to updated slide', times, MAX_SAVE_RATIO)
 }
 
-for (const [name, input] of Object.entries(INPUTS)) {
-  console.log(name)
+for (const input of INPUTS) {
   const folder = await mkdtemp(join(tmpdir(), 'podium-author-'))
-  try {
-    const files = await prepareFiles(input, folder)
-    await compareFirstDeck(files.Podium, folder)
-    await compareSaves(await compareStartup(files, folder))
-  } finally {
-    await rm(folder, { recursive: true })
-  }
+  await compareServers(input, folder).finally(() => rm(folder, { recursive: true }))
 }

@@ -25,36 +25,15 @@ const PAUSE_MS = 1_000
 async function waitForText(page: Page, text: string): Promise<void> {
   await page.waitForFunction(text => document.querySelector('#slide-content')?.textContent?.includes(text), text, {
     polling: 10,
-    timeout: TIMEOUT_MS,
   })
 }
 
-/** Measures the seconds from starting the command to its first slide, with the browser already open. */
-export async function measureStartup({
-  program,
-  args,
-  env,
-}: Pick<DevServerOptions, 'program' | 'args' | 'env'>): Promise<number> {
-  const browser = await launchChromium()
-  const page = await browser.newPage()
-  const start = performance.now()
-  const talk = await startTalk(program, args, env)
-  try {
-    await page.goto(talk.url, { waitUntil: 'commit', timeout: TIMEOUT_MS })
-    await page.waitForFunction(
-      () => [...document.querySelectorAll('#slide-content .slidev-layout')].some(slide => slide.checkVisibility()),
-      undefined,
-      { polling: 10, timeout: TIMEOUT_MS },
-    )
-    return (performance.now() - start) / 1000
-  } finally {
-    await browser.close()
-    await talk.end()
-  }
-}
-
-/** A running server whose source can be edited repeatedly. */
-export interface EditingSession {
+/** A running server with a browser, whose source can be edited repeatedly. */
+export interface DevServer {
+  /** The seconds from starting the command to its first slide, with the browser already open. */
+  startup: number
+  /** Opens the slide to edit, and waits until the server is idle. */
+  openSlide: () => Promise<void>
   /**
    * Edits the sentence.
    * @returns the seconds until the browser shows the change
@@ -63,38 +42,52 @@ export interface EditingSession {
   end: () => Promise<void>
 }
 
-export async function startEditingSession({
+export async function startDevServer({
   program,
   args,
   env,
   file,
   route,
   sentence,
-}: DevServerOptions): Promise<EditingSession> {
-  const talk = await startTalk(program, args, env)
+}: DevServerOptions): Promise<DevServer> {
   const browser = await launchChromium()
   const page = await browser.newPage()
-  await page.goto(talk.url + route, { timeout: TIMEOUT_MS })
-  await waitForText(page, sentence)
-  // The page loads the other slides in the background.
-  await page.waitForLoadState('networkidle', { timeout: TIMEOUT_MS })
+  page.setDefaultTimeout(TIMEOUT_MS)
+  const start = performance.now()
+  const talk = await startTalk(program, args, env)
+  const end = () => browser.close().then(talk.end)
+  try {
+    await page.goto(talk.url, { waitUntil: 'commit' })
+    await page.waitForFunction(
+      () => [...document.querySelectorAll('#slide-content .slidev-layout')].some(slide => slide.checkVisibility()),
+      undefined,
+      { polling: 10 },
+    )
+  } catch (error) {
+    await end()
+    throw error
+  }
   let written = sentence
   let times = 0
   return {
+    startup: (performance.now() - start) / 1000,
+    async openSlide() {
+      await page.goto(talk.url + route)
+      await waitForText(page, sentence)
+      // The page loads the other slides in the background.
+      await page.waitForLoadState('networkidle')
+    },
     async save() {
       await wait(PAUSE_MS)
       // Like most edits, each one changes the file's size.
       const next = `${sentence} Edit ${++times}${times % 2 === 0 ? ' is done' : ''}.`
       const text = (await readFile(file, 'utf8')).replace(written, next)
       written = next
-      const start = performance.now()
+      const savedAt = performance.now()
       await writeFile(file, text)
       await waitForText(page, next)
-      return (performance.now() - start) / 1000
+      return (performance.now() - savedAt) / 1000
     },
-    async end() {
-      await browser.close()
-      await talk.end()
-    },
+    end,
   }
 }

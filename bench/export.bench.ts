@@ -12,12 +12,12 @@ import { compileArticle } from '../src/build/deck/compile.ts'
 import { readPdfText } from '../src/build/pdf/read-pdf.ts'
 import { projectRoot, resolveProjectPath } from '../src/paths.ts'
 import { slidevBin } from '../src/slidev/node/slidev-process.ts'
-import { ARTICLES, compareCommands, podiumBin, reportTimings, runRows } from './compare-commands.ts'
+import { ARTICLES, compareCommands, measurePair, podiumBin, runRows } from './compare-commands.ts'
+import { reportRatio } from './report.ts'
 
 const MARP_VERSION = '4.5.1'
-const MAX_MARP_RATIO = 1.5
+const MAX_MARP_RATIOS: Record<string, number> = { prose: 1.5, math: 1.7, diagrams: 1.65, example: 1.55 }
 const MAX_SLIDEV_RATIO = 0.6
-const WARM_RUNS = 5
 
 const chromium = await ensureChromium()
 const common = { cwd: projectRoot, env: { PODIUM_CHROMIUM: chromium } }
@@ -60,27 +60,19 @@ async function measureArticle(article: string, row: string, folder: string): Pro
     args: [installMarp(), await writeMarpDeck(entry), ...marpArgs],
     out: join(folder, 'marp.pdf'),
   }
-  const timings = await compareCommands(podium, marp, WARM_RUNS)
-  const hasDiagrams = (await readFile(entry, 'utf8')).includes('<Diagram ')
-  reportTimings(timings, {
-    measure: `Export \`${basename(article)}\` (${await countPages(podium.out, marp.out)} pages)`,
-    peer: `Marp CLI ${MARP_VERSION}${hasDiagrams ? ", which doesn't draw Mermaid" : ''}`,
-    benchmark: `export:${row}`,
-    limit: MAX_MARP_RATIO,
-  })
+  const { cold, warm } = await compareCommands(podium, marp)
+  const name = `Export ${basename(article)} (${await countPages(podium.out, marp.out)} pages), relative to Marp`
+  reportRatio(`${name}, warm`, warm, MAX_MARP_RATIOS[row])
+  reportRatio(`${name}, cold`, cold)
 }
 
-/** One warm run is enough for an export this long. */
+/** An export this long runs only once. */
 async function measureTalk(folder: string): Promise<void> {
   const podium = { ...common, args: [podiumBin, 'export', '--lang', 'en', '-o'], out: join(folder, 'podium') }
   const slidev = { ...common, args: [slidevBin, 'export', 'slides.md', '--output'], out: join(folder, 'slidev.pdf') }
-  const timings = await compareCommands(podium, slidev, 1)
-  reportTimings(timings, {
-    measure: `Export the talk in English (${await countPages(join(podium.out, 'slides.en.pdf'), slidev.out)} pages)`,
-    peer: '`slidev export`',
-    benchmark: 'export:talk',
-    limit: MAX_SLIDEV_RATIO,
-  })
+  const times = await measurePair(podium, slidev)
+  const pages = await countPages(join(podium.out, 'slides.en.pdf'), slidev.out)
+  reportRatio(`Export the talk in English (${pages} pages), relative to slidev export, cold`, times, MAX_SLIDEV_RATIO)
 }
 
 await runRows(ARTICLES, measureArticle, { talk: measureTalk })

@@ -1,53 +1,52 @@
-/** Main-thread time from pressing `t` on a scene until its cluster is ready, with the CPU throttled. */
+/**
+ * Compares the main-thread time from pressing `t` until the cluster is ready with that of loading the slide. Uses the
+ * browser tests' site of scenes.
+ */
 import type { Page } from 'playwright-chromium'
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import process from 'node:process'
 import { launchChromium } from '../src/build/chromium.ts'
-import { buildSite } from '../src/build/site/build-site.ts'
-import { serveFolder } from '../src/build/site/serve-folder.ts'
-import { resolveProjectPath } from '../src/paths.ts'
+import { getSceneSite } from '../tests/e2e/built-site.ts'
+import { serveFolder } from '../tests/e2e/serve.ts'
+import { reportRatio } from './report.ts'
 
-const MAX_MS = 500
-const SLOWDOWN = 4
-const RUNS = 5
+const MAX_RATIO = 0.9
+const CPU_SLOWDOWN = 4
+const RUNS = 3
 
-async function measureStart(page: Page, url: string): Promise<number> {
-  await page.goto(`${url}#/12?clicks=7`)
-  await page.locator('.view-scene:visible').waitFor()
-  // The cluster is preloaded while the slide is shown.
-  await page.waitForTimeout(3_000)
+/** Returns seconds of main-thread time. */
+async function measureStart(page: Page, url: string): Promise<{ load: number; start: number }> {
   const devtools = await page.context().newCDPSession(page)
-  await devtools.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN })
+  await devtools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN })
   await devtools.send('Performance.enable', { timeDomain: 'threadTicks' })
   const readTaskTime = async () => {
     const { metrics } = await devtools.send('Performance.getMetrics')
-    return metrics.find(({ name }) => name === 'TaskDuration')!.value * 1000
+    return metrics.find(({ name }) => name === 'TaskDuration')!.value
   }
+  await page.goto(`${url}#/12?clicks=7`)
+  await page.locator('.view-scene:visible').waitFor()
+  const load = await readTaskTime()
+  // The cluster is preloaded while the slide is shown.
+  await page.waitForTimeout(5_000)
   const before = await readTaskTime()
   await page.keyboard.press('t')
   await page.locator('.live-cluster[data-ready]').waitFor()
-  return (await readTaskTime()) - before
+  return { load, start: (await readTaskTime()) - before }
 }
 
-const folder = await mkdtemp(join(tmpdir(), 'podium-bench-'))
-const entry = resolveProjectPath('tests/fixtures/scenes/slides.md')
-await buildSite({ decks: [{ entry, language: 'en', title: 'Scenes', pdf: false }], out: folder })
-const server = await serveFolder(folder)
+const server = await serveFolder(await getSceneSite())
 const browser = await launchChromium()
 try {
-  // Other load can only add time, so the best run counts.
-  let best = Infinity
-  for (let run = 0; run < RUNS; run++) {
-    const page = await browser.newPage()
-    best = Math.min(best, await measureStart(page, server.url))
+  const runs = []
+  while (runs.length < RUNS) {
+    const page = await browser.newPage({ serviceWorkers: 'block' })
+    runs.push(await measureStart(page, server.url))
     await page.close()
   }
-  console.log(`Interactive mode starts in ${best.toFixed(0)} ms (limit: ${MAX_MS} ms, CPU ${SLOWDOWN}× slower)`)
-  if (best >= MAX_MS) process.exitCode = 1
+  reportRatio(
+    'From pressing t to a running cluster, relative to loading the slide',
+    [Math.min(...runs.map(({ start }) => start)), Math.min(...runs.map(({ load }) => load))],
+    MAX_RATIO,
+  )
 } finally {
   await browser.close()
   await server.close()
-  await rm(folder, { recursive: true, force: true })
 }

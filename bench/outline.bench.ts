@@ -1,4 +1,4 @@
-/** Checking an outline must take at most 1.5 times as long as checking its article, also at ten times the size. */
+/** Compares checking an outline with checking its article, at a usual size and at ten times that. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -6,9 +6,9 @@ import process from 'node:process'
 import { createStarterOutline, readCitedArticle } from '#compiler/outline'
 import { clearCaches } from '#compiler/source'
 import { compileArticle } from '../src/build/deck/compile.ts'
+import { reportRatio } from './report.ts'
 
-const MAX_RATIO = 1.5
-const ROUNDS = 5
+const MAX_RATIO = 1.1
 /** A usual blog post, and a 10-minute talk about it. */
 const USUAL_WORDS = 2500
 const USUAL_MINUTES = 10
@@ -30,9 +30,9 @@ function createArticle(words: number): string {
 }
 
 /** The least CPU time of `podium check`, without starting Node, which would hide any difference. */
-async function measureSeconds(path: string): Promise<number> {
+async function measureSeconds(path: string, rounds: number): Promise<number> {
   const times: number[] = []
-  for (let round = 0; round < ROUNDS; round++) {
+  for (let round = 0; round < rounds; round++) {
     clearCaches()
     const start = process.cpuUsage()
     await compileArticle(path, { outDir: join(tmpdir(), 'podium-check'), check: true })
@@ -44,23 +44,19 @@ async function measureSeconds(path: string): Promise<number> {
 
 const folder = mkdtempSync(join(tmpdir(), 'podium-bench-'))
 try {
-  for (const scale of [1, 10]) {
+  for (const { scale, rounds } of [
+    { scale: 1, rounds: 5 },
+    { scale: 10, rounds: 2 },
+  ]) {
     const article = createArticle(USUAL_WORDS * scale)
     const options = { file: 'post.md', minutes: USUAL_MINUTES * scale }
     const outline = createStarterOutline(article, readCitedArticle(article, options), 'post.md', options)
     writeFileSync(join(folder, 'post.md'), article)
     writeFileSync(join(folder, 'post.outline.md'), outline)
-    const articleTime = await measureSeconds(join(folder, 'post.md'))
-    const outlineTime = await measureSeconds(join(folder, 'post.outline.md'))
-    const ratio = outlineTime / articleTime
-    console.log(
-      `outline: ${outline.match(/^## /gm)?.length} slides for ${USUAL_WORDS * scale} words in ${outlineTime.toFixed(2)} s; ` +
-        `${ratio.toFixed(2)} times checking the article`,
-    )
-    if (!(ratio <= MAX_RATIO)) {
-      console.error(`outline: checking it takes more than ${MAX_RATIO} times as long as checking its article`)
-      process.exitCode = 1
-    }
+    const articleTime = await measureSeconds(join(folder, 'post.md'), rounds)
+    const outlineTime = await measureSeconds(join(folder, 'post.outline.md'), rounds)
+    const name = `Checking an outline, relative to its article of ${USUAL_WORDS * scale} words`
+    reportRatio(name, [outlineTime, articleTime], MAX_RATIO)
   }
 } finally {
   rmSync(folder, { recursive: true, force: true })

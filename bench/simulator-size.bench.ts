@@ -1,17 +1,29 @@
-import { measureSimulatorSize } from './simulator-size.ts'
+/** The size of the simulator code that the talk's scenes use, with its dependencies. */
+import type { Rolldown } from 'vite'
+import { globSync, readFileSync } from 'node:fs'
+import { gzipSync } from 'node:zlib'
+import { build } from 'vite'
+import { isWithin, projectRoot, resolveProjectPath } from '../src/paths.ts'
+import { report } from './report.ts'
 
-/** Gzipped kB of @ngrok/webernetes 0.3.5, another in-browser control plane, measured in November 2026. */
-const webernetes = 140
+const MAX_KILOBYTES = 282
 
-const { scenes, minified, gzipped, gzippedInChunks, parts } = await measureSimulatorSize()
-const formatKilobytes = (bytes: number) => (bytes / 1000).toFixed(1)
-console.log(
-  `the model in the site: ${formatKilobytes(gzipped)} kB gzipped (${formatKilobytes(minified)} kB minified), ` +
-    `${formatKilobytes(gzippedInChunks)} kB in the chunks that it comes in, for ${scenes.join(', ')}`,
-)
-for (const [part, bytes] of Object.entries(parts).sort(([, a], [, b]) => b - a))
-  console.log(`  ${part}: ${formatKilobytes(bytes)} kB before minification`)
-console.log(
-  `the model / @ngrok/webernetes (about ${webernetes} kB): ` +
-    `${(gzipped / 1000 / webernetes).toFixed(2)} of the bytes`,
-)
+const scenes = globSync('talk/scenes/*.ts', { cwd: projectRoot })
+  .map(resolveProjectPath)
+  .filter(file => readFileSync(file, 'utf8').includes('export default defineScene'))
+const group = { name: 'simulator', test: (id: string) => isWithin(resolveProjectPath('packages/cluster/src'), id) }
+const { output } = (await build({
+  root: projectRoot,
+  configFile: false,
+  logLevel: 'error',
+  build: {
+    write: false,
+    rolldownOptions: {
+      input: scenes,
+      preserveEntrySignatures: 'strict',
+      output: { codeSplitting: { groups: [group] } },
+    },
+  },
+})) as Rolldown.RolldownOutput
+const { code } = output.filter(file => file.type === 'chunk').find(({ name }) => name === group.name)!
+report('Simulator, gzipped', { value: gzipSync(code).length / 1000, unit: ' kB', limit: MAX_KILOBYTES })

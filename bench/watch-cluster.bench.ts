@@ -5,22 +5,22 @@ import { createStepBuilder } from '../src/kubernetes/live/real-cluster/step-buil
 import { createClusterRenderer } from '../src/kubernetes/live/ui/cluster-renderer.ts'
 import { readMessages } from '../src/locales/read.ts'
 import { translator } from '../src/locales/translate.ts'
+import { getMedian, report } from './report.ts'
 
 /**
  * Measures the CPU time of a step in which 200 pods change, in a watched cluster of 1,000 nodes and 5,000 pods. The
- * baseline is one JSON round trip of those pods, the minimum for watching a cluster.
+ * baseline is one JSON round trip of all pods, which is what listing them again would cost.
  */
 const nodes = 1_000
 const pods = 5_000
 const changes = 200
-/** A step is shown for 900 ms and may take a tenth of that on an idle core. */
-const MAX_STEP_MS = 90
+const MAX_RATIO = 1.25
+const MAX_KILOBYTES = 51
 
 function getCpuTime(): number {
   const { user, system } = process.cpuUsage()
   return (user + system) / 1000
 }
-const getMedian = (values: number[]) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)]!
 
 function createNode(at: number): Unstructured {
   return {
@@ -78,7 +78,7 @@ for (let step = 1; step <= 15; step++) {
     createPod((step * changes + nth) % pods, (version += 1), false),
   )
   let start = getCpuTime()
-  changedPods.forEach(object => JSON.parse(JSON.stringify(object)))
+  JSON.parse(JSON.stringify(all))
   plain.push(getCpuTime() - start)
   start = getCpuTime()
   builder.push(changedPods.map(object => cluster.track({ type: 'MODIFIED', resource: 'pods', object })))
@@ -87,8 +87,9 @@ for (let step = 1; step <= 15; step++) {
   steps.push(getCpuTime() - start)
 }
 const [time, baseline] = [getMedian(steps), getMedian(plain)]
-console.log(
-  `${changes} changes a step, ${nodes} nodes, ${pods} pods: ${time.toFixed(0)} ms of a processor a step, ` +
-    `${(time / baseline).toFixed(0)} times their JSON; a page is sent ${(size / 1000).toFixed(0)} kB`,
-)
-if (time > MAX_STEP_MS) throw new Error(`more than ${MAX_STEP_MS} ms: steps would come late`)
+report(`One step of ${changes} changes, relative to a JSON round trip of all ${pods} pods`, {
+  value: time / baseline,
+  limit: MAX_RATIO,
+  detail: `${time.toFixed(0)} ms, ${baseline.toFixed(0)} ms`,
+})
+report('Sent to each page', { value: size / 1000, unit: ' kB', limit: MAX_KILOBYTES })

@@ -7,7 +7,7 @@ import { UserError } from '../src/errors.ts'
 
 const usage = `Usage: npm run bench [-- NAME[:ROW]...]
 Run the size and speed benchmarks against comparable tools. Fails if a limit is exceeded.
-  NAME  Run only the benchmarks whose names contain NAME, such as compiler, scheduler, site
+  NAME  Run only the benchmarks whose names contain NAME, such as compiler, export, site
   ROW   Run only this row of export (prose, math, diagrams, example, talk) or build (prose, example)`
 
 /** Runs bench/*.bench.ts in sequence, optionally filtered by name. */
@@ -20,12 +20,17 @@ await runAndReport(async () => {
   if (selected.length === 0)
     throw new UserError(`no benchmark matches ${positionals.join(' or ')}. Available benchmarks: ${files.join(', ')}`)
   const failed: string[] = []
+  const formatDuration = (start: number) => `${Math.round((performance.now() - start) / 1000)} s`
+  const runStart = performance.now()
   for (const name of selected) {
+    const start = performance.now()
     console.log(`\n── ${name}`)
     const rows = getFilters(name).flatMap(([, row]) => row ?? [])
     const child = spawn(process.execPath, [join('bench', name), ...rows], { cwd: projectRoot, stdio: 'inherit' })
     const code = await new Promise<number | null>((end, reject) => child.on('error', reject).on('close', end))
+    console.log(`${code === 0 ? 'Passed' : 'Failed'} in ${formatDuration(start)}`)
     if (code !== 0) failed.push(name)
   }
+  console.log(`\nTotal: ${formatDuration(runStart)}`)
   if (failed.length > 0) throw new UserError(`${failed.join(', ')} failed`)
 })

@@ -1,0 +1,29 @@
+import process from 'node:process'
+
+export interface Figure {
+  value: number
+  /** Defaults to `×`, for a ratio. */
+  unit?: string
+  /** The benchmark fails if the value is higher. */
+  limit?: number
+  /** Such as the two times of a ratio. */
+  detail?: string
+}
+
+export const getMedian = (values: number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1]!
+
+export const formatSeconds = (...times: number[]): string => times.map(time => `${time.toFixed(2)} s`).join(', ')
+
+/** Prints a figure, and fails the benchmark if it is over its limit. */
+export function report(name: string, { value, unit = '×', limit, detail }: Figure): void {
+  const isOver = limit !== undefined && !(value <= limit)
+  const notes = [detail, limit !== undefined && `${isOver ? 'OVER THE LIMIT of' : 'limit'} ${limit}${unit}`]
+  const text = notes.filter(Boolean).join('; ')
+  console.log(`${name}: ${Number(value.toFixed(2))}${unit}${text && ` (${text})`}`)
+  if (isOver) process.exitCode = 1
+}
+
+/** Reports the ratio of a time to its baseline, both in seconds. */
+export function reportRatio(name: string, [time, baseline]: [number, number], limit?: number): void {
+  report(name, { value: time / baseline, limit, detail: formatSeconds(time, baseline) })
+}

@@ -36,6 +36,8 @@ async function listFiles(path: string): Promise<string[]> {
   return files ? files.filter(file => !isIgnored(file)).sort() : [path]
 }
 
+let sourceHash: Promise<string> | undefined
+
 async function hashSources(): Promise<string> {
   const hash = createHash('sha256')
   for (const path of SOURCES.map(name => join(projectRoot, name)).filter(existsSync)) {
@@ -66,7 +68,7 @@ async function withLock(lock: string, work: () => Promise<unknown>): Promise<voi
  */
 async function buildCached(name: string, build: (out: string) => Promise<unknown>): Promise<string> {
   const cache = join(projectRoot, 'node_modules', '.cache', 'podium')
-  const site = join(cache, `${name}-${await hashSources()}`)
+  const site = join(cache, `${name}-${await (sourceHash ??= hashSources())}`)
   await mkdir(cache, { recursive: true })
   await withLock(join(cache, `building-${name}`), async () => {
     if (existsSync(site)) return
@@ -108,7 +110,7 @@ export interface SiteFixture {
   folder: () => string
   /** The base URL, with a trailing slash. */
   url: () => string
-  /** Opens a page in a new browser context. */
+  /** Opens a page in a new browser context. Service workers are blocked by default, since they download the whole site. */
   open: <T>(path: string, options: BrowserContextOptions, inspect: (page: Page) => Promise<T>) => Promise<T>
 }
 
@@ -131,7 +133,7 @@ export function useBuiltSite(): SiteFixture {
     folder: () => folder,
     url: () => server.url,
     async open(path, options, inspect) {
-      const context = await browser.newContext(options)
+      const context = await browser.newContext({ serviceWorkers: 'block', ...options })
       try {
         const page = await context.newPage()
         await page.goto(server.url + path)

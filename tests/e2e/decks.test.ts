@@ -105,6 +105,7 @@ describe('a slide of each layout', () => {
       viewport: { width: 980, height: 600 },
       reducedMotion: 'reduce',
       colorScheme,
+      serviceWorkers: 'block',
     })
     const page = await context.newPage()
     const found: string[] = []

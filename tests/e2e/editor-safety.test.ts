@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
 import { imageSize } from 'image-size'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
-import { buildEditor } from '../../src/build/site/build-editor.ts'
+import { copyEditor } from '../../src/build/site/copy-editor.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { expectPondSlides, POND_ARTICLE } from '../pptx/pond-article.ts'
 import { readParagraphs, readPptx, readPptxText } from '../pptx/read-pptx.ts'
@@ -23,7 +23,7 @@ let page: Page
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-editor-'))
-  await buildEditor(folder)
+  await copyEditor(folder)
   server = await serveFolder(folder)
   browser = await launchBrowser()
 })

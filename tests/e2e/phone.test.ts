@@ -154,7 +154,7 @@ describe.each(decksToTest)('the site in $language, on a phone', ({ language, ent
   it('fits the screen and logs no errors', async () => {
     await site.open(
       `${language}/`,
-      { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true },
+      { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true, serviceWorkers: 'allow' },
       async page => {
         const errors = await collectPageErrors(page, site.url())
         await page.reload()

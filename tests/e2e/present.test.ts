@@ -8,6 +8,7 @@ import { claimViteCacheDir } from '../../src/slidev/node/vite-cache-dir.ts'
 import { launchBrowser } from './browser.ts'
 import { waitForSlide } from './geometry.ts'
 import { createSampleArticle, presentArticle, SLIDE_TITLES } from './present-article.ts'
+import { matchVisits, recordSteps } from './step-recorder.ts'
 import { getPosition, runWindowScenario, waitForSlideCount } from './window-scenario.ts'
 
 /** Includes the cover and the closing slide. */
@@ -142,6 +143,25 @@ it('shows the audience the pointer, zoom and a black screen but no toolbar, and 
   await presenterPage.getByText('The audience’s screen is black').waitFor({ state: 'detached' })
   await expect.poll(readPixel).not.toBe(black)
   await Promise.all([presenterPage, audience].map(page => page.context().close()))
+})
+
+it('shows the presenter’s steps in order in a slow audience window', async () => {
+  const presenterPage = await open(await browser.newContext(), 'presenter/1')
+  const audience = await open(await browser.newContext(), '')
+  const windows = [presenterPage, audience]
+  onTestFinished(async () => void (await Promise.all(windows.map(page => page.context().close()))))
+  await Promise.all(windows.map(page => page.waitForLoadState('networkidle')))
+  const devtools = await audience.context().newCDPSession(audience)
+  await devtools.send('Emulation.setCPUThrottlingRate', { rate: 2 })
+
+  const { led, followed } = await recordSteps(presenterPage, audience)
+
+  expect(
+    matchVisits(led, followed).filter(({ cause }) => !cause),
+    'visits out of order',
+  ).toEqual([])
+  expect(followed.length).toBeGreaterThan(1)
+  expect(followed.at(-1)?.position).toBe(led.at(-1)?.position)
 })
 
 /** Runs in the page: counts the frames without a slide in sessionStorage, so that the count survives a reload. */

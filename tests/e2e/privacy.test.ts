@@ -17,7 +17,7 @@ import {
 import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../../src/build/exporters.ts'
 import { readPdf } from '../../src/build/pdf/read-pdf.ts'
 import { projectRoot } from '../../src/build/run-command.ts'
-import { buildEditor } from '../../src/build/site/build-editor.ts'
+import { copyEditor } from '../../src/build/site/copy-editor.ts'
 import { EDITOR_FOLDER } from '../../src/build/site/site-paths.ts'
 /** One article with every privacy marker, through every real output. Private text starts with `ZQ`. */
 import { loadAllCommands } from '../../src/cli/command-list.ts'
@@ -214,7 +214,7 @@ async function dropArticle(page: Page): Promise<void> {
 }
 
 it('the web editor hands out only public content unless you ask for the notes, and saves everything', async () => {
-  await buildEditor(join(folder, 'editor'))
+  await copyEditor(join(folder, 'editor'))
   const server = await serveFolder(join(folder, 'editor'))
   const browser = await launchBrowser()
   onTestFinished(async () => {

@@ -1,8 +1,7 @@
 import type { Page } from 'playwright-chromium'
 
-/** A slide and step, such as `5.2`, and when a window reached it (ms since the epoch). */
+/** A slide and step, such as `5.2`, that a window showed. */
 export interface Visit {
-  time: number
   position: string
 }
 
@@ -24,7 +23,7 @@ function startRecording(page: Page): Promise<void> {
     const sample = () => {
       const { currentSlideNo, clicks } = window.__slidev__.nav
       const position = `${currentSlideNo}.${clicks}`
-      if (window.visits.at(-1)?.position !== position) window.visits.push({ time: Date.now(), position })
+      if (window.visits.at(-1)?.position !== position) window.visits.push({ position })
     }
     // The first key press can arrive before the first interval.
     sample()

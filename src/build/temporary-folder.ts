@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { rethrowUnlessSystemError, UserError } from '../errors.ts'
 import { REUSABLE_FOLDER_PREFIX } from '../paths.ts'
+import { exitOnSignal } from './signals.ts'
 
 /**
  * Temporary folder names contain the owner's PID: `.making-4711-x8Yz0a`, or `podium-4711-x8Yz0a` in the system's
@@ -16,6 +17,7 @@ const RE_NAME = /^(?:\.making|podium)-(\d+)-\w{6}$/
 const PID_FILE = 'owner.pid'
 const REUSABLE_NAMES = Array.from({ length: 8 }, (_, slot) => `${REUSABLE_FOLDER_PREFIX}${slot}`)
 const activeFolders = new Set<string>()
+let unsubscribeFromSignals: (() => void) | undefined
 
 /**
  * Creates a folder and its parents. Node's `recursive` option never returns under /proc.
@@ -88,12 +90,14 @@ async function removeStaleFolders(parent: string): Promise<void> {
 }
 
 function removeActiveFolders(): void {
-  for (const folder of activeFolders) rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
-}
-
-/** Exits on a signal unless another listener handles it. The exit handler removes the folders. */
-function handleSignal(signal: NodeJS.Signals, number: number): void {
-  if (process.listenerCount(signal) === 1) process.exit(128 + number)
+  for (const folder of activeFolders) {
+    try {
+      rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
+    } catch (error) {
+      // A child process may still be writing there. The next run removes the rest.
+      rethrowUnlessSystemError(error)
+    }
+  }
 }
 
 /**
@@ -141,25 +145,15 @@ async function runInFolder<T>(
 ): Promise<T> {
   await createFolder(parent)
   await removeStaleFolders(parent)
-  if (activeFolders.size === 0)
-    process
-      .once('exit', removeActiveFolders)
-      .on('SIGINT', handleSignal)
-      .on('SIGTERM', handleSignal)
-      .on('SIGHUP', handleSignal)
   const folder = await create(parent)
+  if (activeFolders.size === 0) unsubscribeFromSignals = exitOnSignal(removeActiveFolders)
   activeFolders.add(folder)
   try {
     return await work(folder)
   } finally {
     await rm(folder, { recursive: true, force: true, maxRetries: 5 })
     activeFolders.delete(folder)
-    if (activeFolders.size === 0)
-      process
-        .off('exit', removeActiveFolders)
-        .off('SIGINT', handleSignal)
-        .off('SIGTERM', handleSignal)
-        .off('SIGHUP', handleSignal)
+    if (activeFolders.size === 0) unsubscribeFromSignals?.()
   }
 }
 

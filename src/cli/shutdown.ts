@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import process from 'node:process'
 import { isProcessAlive } from '../build/temporary-folder.ts'
+import { stopOnSignal } from '../build/signals.ts'
 
 /** Returns a process's name and parent PID, or undefined if the system doesn't provide them. */
 function getProcessInfo(pid: number): { name: string; parent: number } | undefined {
@@ -27,8 +28,6 @@ function findNpmPid(): number | undefined {
 const parentPid = process.ppid
 const npmPid = findNpmPid()
 
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
-
 /**
  * Calls `stop`, possibly more than once, on a signal or when the parent exits.
  * @returns a function that unsubscribes
@@ -38,9 +37,9 @@ export function onShutdown(stop: () => void): () => void {
   const isOrphaned = () =>
     process.ppid !== parentPid || !isProcessAlive(parentPid) || (npmPid !== undefined && !isProcessAlive(npmPid))
   const timer = setInterval(() => isOrphaned() && stop(), 1_000)
-  SIGNALS.forEach(signal => process.on(signal, stop))
+  const unsubscribe = stopOnSignal(stop)
   return () => {
     clearInterval(timer)
-    SIGNALS.forEach(signal => process.off(signal, stop))
+    unsubscribe()
   }
 }

@@ -1,10 +1,9 @@
 /** The style sheet for the author's logo, colour and font. The CLI generates the same one. */
-import type { BrandingConfig, LogoBackground } from '../slidev/shared/branding-css.ts'
+import type { BrandingConfig } from '../slidev/shared/branding-css.ts'
 import { computed, ref, shallowRef, watch } from 'vue'
 import { toDataUrl } from '../renderer/standalone/inline-assets.ts'
 import { findMissingFont } from '../slidev/client/missing-font.ts'
 import { createLogoBackground, generateBrandingCss } from '../slidev/shared/branding-css.ts'
-import { findContentBounds, parsePng } from '../slidev/shared/png-bounds.ts'
 import { getAsset } from './asset-store.ts'
 import { deck } from './slidev-client.ts'
 
@@ -14,19 +13,12 @@ export const missingFontName = ref<string>()
 
 const styleElement = Object.assign(document.createElement('style'), { id: 'own-look' })
 
-async function readLogo(file: File, shape: number): Promise<LogoBackground> {
-  const png = parsePng(new Uint8Array(await file.arrayBuffer()))
-  const rows = png && new Blob([png.compressedRows]).stream().pipeThrough(new DecompressionStream('deflate'))
-  const ink = png && findContentBounds(png, new Uint8Array(await new Response(rows).arrayBuffer()))
-  return createLogoBackground(await toDataUrl(file), shape, ink)
-}
-
 async function createBrandingStyle({ logo, logoShape = 1, ...look }: BrandingConfig): Promise<string> {
   const files = Array.isArray(look.font) ? look.font.map(({ file }) => file) : []
   const urls = new Map<string, string>()
   for (const file of files) urls.set(file, await toDataUrl(getAsset(file)!))
   return generateBrandingCss(look, {
-    logo: logo ? await readLogo(getAsset(logo)!, logoShape) : undefined,
+    logo: logo ? createLogoBackground(await toDataUrl(getAsset(logo)!), logoShape) : undefined,
     resolveUrl: file => urls.get(file)!,
   })
 }

@@ -1,26 +1,7 @@
 import type { InputFile } from './worker/types.ts'
 import { stripDataUrl, stripMediaMetadata } from '../images/strip-metadata.ts'
 import { deck } from './slidev-client.ts'
-
-const MIME_TYPES: Record<string, string> = {
-  svg: 'image/svg+xml',
-  png: 'image/png',
-  jpg: 'image/jpeg',
-  jpeg: 'image/jpeg',
-  gif: 'image/gif',
-  webp: 'image/webp',
-  avif: 'image/avif',
-  mp4: 'video/mp4',
-  webm: 'video/webm',
-  mp3: 'audio/mpeg',
-  m4a: 'audio/mp4',
-  ogg: 'audio/ogg',
-  wav: 'audio/wav',
-  woff2: 'font/woff2',
-  woff: 'font/woff',
-  ttf: 'font/ttf',
-  otf: 'font/otf',
-}
+import { getMimeType } from '../mime-types.ts'
 
 const files = new Map<string, Uint8Array>()
 /** The input files as `File` objects, created on first use. */
@@ -55,7 +36,7 @@ export function getAsset(name: string): File | undefined {
   if (sharedAssets.has(name)) return sharedAssets.get(name)
   const path = deck.value?.assets[name]
   if (path !== undefined && !assetsByPath.has(path)) {
-    const type = MIME_TYPES[getFileName(path).split('.').at(-1)!.toLowerCase()] ?? 'application/octet-stream'
+    const type = getMimeType(path)
     // Every output reads images from here. `files` keeps the originals, which are saved with the article.
     assetsByPath.set(path, new File([stripMediaMetadata(files.get(path)!) as BlobPart], getFileName(path), { type }))
   }

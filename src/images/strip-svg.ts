@@ -21,7 +21,7 @@ const GLOBAL_ELEMENTS = new Set(['style', 'font', 'font-face'])
 /** Root attributes in which draw.io stores the diagram's source, with all its pages. */
 const SOURCE_ATTRIBUTES = new Set(['content', 'host', 'agent'])
 
-interface Token {
+export interface Token {
   text: string
   /** Set for start tags and self-closing tags, like the next two. */
   name?: string
@@ -31,7 +31,7 @@ interface Token {
   end: number
 }
 
-function tokenize(svg: string): Token[] {
+export function tokenize(svg: string): Token[] {
   const tokens: Token[] = []
   const open: Token[] = []
   for (const [text, slash, name] of svg.matchAll(RE_TOKEN)) {

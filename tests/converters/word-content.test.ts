@@ -147,6 +147,11 @@ it.each([
     paragraph(run('a ') + field('begin') + instruction('FORMTEXT') + field('separate') + run('\u2002') + field('end')),
     `a \u2002${GAP}`,
   ],
+  [
+    'a drop cap that Word has lowered',
+    paragraph(run('A', '<w:position w:val="-11"/><w:sz w:val="117"/>'), '<w:framePr w:dropCap="drop"/>') + line('nd'),
+    'And',
+  ],
   ['an exponent that was raised by hand', paragraph(run('10') + run('2', '<w:position w:val="6"/>')), '10²'],
   [
     'insertions, smart tags and content controls, but no comments',

@@ -7,6 +7,7 @@ import { backUpEditedHtml } from '../../src/build/slide-export/export-html.ts'
 import exportCommand from '../../src/cli/commands/export.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { launchBrowser } from './browser.ts'
+import { swipe } from './touch.ts'
 
 const ARTICLE = `---
 title: Ponds </title> & lakes
@@ -31,6 +32,14 @@ $$\\frac{dN}{dt} = rN$$
 ## After
 
 ![The same pond](photo.jpg)
+
+## Clip
+
+![A clip](clip.webm)
+
+## Sound
+
+![A sound](clip.wav)
 `
 
 it('exports one HTML file that plays its clicks from disk, without a request', async () => {
@@ -43,10 +52,12 @@ it('exports one HTML file that plays its clicks from disk, without a request', a
   const out = join(folder, 'ponds.html')
   await writeFile(join(folder, 'ponds.md'), ARTICLE)
   await copyFile(resolveProjectPath('tests/fixtures/image-metadata/photo.jpg'), join(folder, 'photo.jpg'))
+  await copyFile(resolveProjectPath('tests/fixtures/red-rectangle.webm'), join(folder, 'clip.webm'))
+  await copyFile(resolveProjectPath('tests/fixtures/media-metadata/clip.wav'), join(folder, 'clip.wav'))
   await exportCommand.execute([join(folder, 'ponds.md'), '--format', 'html'])
   expect((await readFile(out, 'utf8')).match(/data:image\/jpeg/g)).toHaveLength(1)
 
-  const page = await browser.newPage()
+  const page = await browser.newPage({ hasTouch: true })
   const requests: string[] = []
   page.on('request', request => requests.push(request.url()))
   await page.goto(`${pathToFileURL(out).href}#2`)
@@ -70,6 +81,29 @@ it('exports one HTML file that plays its clicks from disk, without a request', a
   const listFonts = () => [...document.fonts].filter(({ status }) => status === 'loaded').map(({ family }) => family)
   await expect.poll(() => page.evaluate(listFonts)).toEqual(expect.arrayContaining(['KaTeX_Math', 'Inter Variable']))
   expect(requests.filter(url => !url.startsWith('data:'))).toHaveLength(1)
+
+  const getTitle = () => current.locator('h1').textContent()
+  await page.goto(`${pathToFileURL(out).href}#6`)
+  await expect.poll(getTitle).toBe('Clip')
+  const player = current.locator('video')
+  const hasPlayed = () => player.evaluate((media: HTMLVideoElement) => media.played.length > 0)
+  await player.click()
+  await expect.poll(hasPlayed).toBe(true)
+  await page.keyboard.press('Space')
+  expect(await getTitle()).toBe('Sound')
+  // Someone who tabs to a player starts it with Space, and the clicker's keys still work.
+  await page.keyboard.press('Tab')
+  await player.focus()
+  await page.keyboard.press('Space')
+  await expect.poll(hasPlayed).toBe(true)
+  await page.keyboard.press('PageUp')
+  expect(await getTitle()).toBe('Clip')
+  await page.keyboard.press('Shift+Space')
+  expect(await getTitle()).toBe('After')
+  await swipe(page, { x: 600, y: 300 }, -200)
+  await expect.poll(getTitle).toBe('Clip')
+  await swipe(page, { x: 600, y: 300 }, 200)
+  await expect.poll(getTitle).toBe('After')
 
   await backUpEditedHtml(out)
   expect(await readdir(folder)).not.toContain('ponds.backup.html')

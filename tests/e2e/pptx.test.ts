@@ -37,6 +37,7 @@ lang: en
 | Function | Derivative |
 | --- | --- |
 | $x^2$ | $\frac{1}{2}$ |
+| $d_{\max}$ | $2^{\log n}$ |
 
 ## Lamp
 
@@ -74,7 +75,10 @@ it('keeps the text around formulas editable, embeds a GIF, and asks a question b
   expect(findAll(table!.root, 'a:tr').map(readParagraphs)).toEqual([
     ['Function', 'Derivative'],
     ['x2', ''],
+    ['dmax', '2log\u2009n'],
   ])
+  const scripts = findAll(table!.root, 'a:r').filter(run => findAll(run, 'a:rPr')[0]?.getAttribute('baseline'))
+  expect(scripts.map(({ textContent }) => textContent).join('')).toBe('2maxlog\u2009n')
   expect(table!.images).toHaveLength(1)
   expect([...lamp!.images[0]!.bytes]).toEqual([...stripImageMetadata(await readFile(join(folder, 'blink.gif')))])
   const texts = questions.map(({ root }) => readParagraphs(root).join()).filter(text => /An error|Two/.test(text))

@@ -1,5 +1,5 @@
 import type { AddressInfo } from 'node:net'
-import type { FileServer } from '../../src/build/site/serve-folder.ts'
+import type { LocalServer as FileServer } from '../../src/build/local-server.ts'
 import { createServer } from 'node:http'
 import { serveFolder } from '../../src/build/site/serve-folder.ts'
 

@@ -17,6 +17,8 @@ const BIBTEX = String.raw`% Kept by me@example.org
   title = {{DNA} of \emph{E. coli} \& <script>}, journal = cacm, date = {2020-03}, volume = 3, number = 2, pages = {1--10},
   doi = {10.1000/x_y}}
 @book{muller20b, author = {M{\"u}ller, J. and others}, title = {Toads}, publisher = {Pond Press}, year = 2020}
+@article{abs2004, author = {Abs, Tim}, title = {A $5 pond}, journal = {Ponds}, year = 2004, abstract = {It costs $5},
+  note = {$ 1 $ 2 $}, url = {https://example.org/a\_b{\_}c?d=1\&e=\%20\#f}}
 @misc{who, author = {{World Health Organization}}, title = {ZQ Report}}
 `
 
@@ -46,6 +48,13 @@ it.each([
   const { texts, warnings } = compileArticle(source)
   expect(texts[0]).toBe(expected)
   expect(warnings).toEqual([])
+})
+
+it('ignores fields that no reference shows, and unescapes a URL', () => {
+  const { texts, warnings, view } = compileArticle('Cheap [@abs2004].')
+  expect(warnings).toEqual([])
+  expect(texts.at(-1)).toBe('Abs, T. (2004) A $5 pond, Ponds.')
+  expect(view).toMatch(/https:\/\/example\.org\/a_b_c\?d=1&(?:#x26;|amp;)e=%20#f/)
 })
 
 it('uses the language of the article', () => {

@@ -8,6 +8,7 @@ import { decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/uti
 import { rethrowUnlessSystemError } from '../../errors.ts'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
+import { hasLightInk } from '../../images/light-ink.ts'
 
 /** An image lookup, and the files to write next to the deck (absolute path → bytes). */
 export interface ImageFiles {
@@ -23,6 +24,9 @@ const RE_UNSUPPORTED_VIDEO = /^\.(?:mov|avi|mkv|wmv|mpe?g|3gp|flv|mts)$/
 const RE_DATA = /^data:image\/(png|jpe?g|gif|webp);base64,([\w+/=\s]+)$/i
 const MAX_BYTES = 20_000_000
 const MAX_VIDEO_BYTES = 300_000_000
+
+/** `podium present` would otherwise decode each image on every save. The names contain a content hash. */
+const lightInkByFile = new Map<string, boolean>()
 
 /**
  * Resolves an article's images: files of its site, and data URLs. They are copied without metadata to images/ next to
@@ -58,7 +62,9 @@ export function createImageLookup(
     const hash = createHash('sha256').update(bytes).digest('hex').slice(0, 8)
     const file = `${name}-${hash}${extension}`
     files.set(join(dirname(output), 'images', file), bytes)
-    return { url: `./images/${file}`, width: size.width, height: size.height }
+    if (!lightInkByFile.has(file)) lightInkByFile.set(file, hasLightInk(bytes))
+    const ink = lightInkByFile.get(file) ? { hasLightInk: true } : {}
+    return { url: `./images/${file}`, width: size.width, height: size.height, ...ink }
   }
   const lookup: ImageLookup = url => {
     const data = RE_DATA.exec(url)

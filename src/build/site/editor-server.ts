@@ -1,19 +1,20 @@
 /** Serves the web editor for a local article, on localhost only. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import type { Rolldown } from 'vite'
 import { Buffer } from 'node:buffer'
 import { createHash, randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
-import { basename, dirname, extname, join, relative, sep } from 'node:path'
+import { basename, dirname, join, relative, sep } from 'node:path'
 import { editorProtocol } from '../../editor/server-protocol.ts'
 import { getErrorCode, isExpectedSystemError } from '../../errors.ts'
 import { isCrossOriginRequest } from '../../slidev/node/guard/cross-origin-check.ts'
 import { formatError } from '../format-error.ts'
 import { projectRoot } from '../run-command.ts'
 import { saveArticle } from './save-article.ts'
-import { MIME_TYPES } from './serve-folder.ts'
+import { getMimeType } from '../../mime-types.ts'
+import { startLocalServer } from '../local-server.ts'
+import type { LocalServer } from '../local-server.ts'
 
 type Files = Map<string, string | Uint8Array>
 
@@ -71,7 +72,7 @@ async function handleArticleRequest(request: IncomingMessage, response: ServerRe
 export async function serveEditor(
   article: EditedArticle,
   page: () => Promise<Files> = buildPage,
-): Promise<{ url: string; close: () => void }> {
+): Promise<LocalServer> {
   const root = `/${randomBytes(18).toString('base64url')}/`
   let built: Promise<Files> | undefined
 
@@ -90,7 +91,7 @@ export async function serveEditor(
           .join('/'),
       )
       return void response
-        .writeHead(200, { 'content-type': MIME_TYPES['.json'], 'cache-control': 'no-store' })
+        .writeHead(200, { 'content-type': 'application/json', 'cache-control': 'no-store' })
         .end(JSON.stringify({ article: basename(article.path), names }))
     }
     const number = name.startsWith(`${editorProtocol.files}/`)
@@ -103,7 +104,7 @@ export async function serveEditor(
           ? await readFile(join(projectRoot, 'public/favicon.svg'))
           : (await (built ??= page())).get(name || 'index.html')
     if (!file) return void response.writeHead(404).end()
-    const type = number === undefined ? MIME_TYPES[extname(name || 'index.html')] : undefined
+    const type = number === undefined ? getMimeType(name || 'index.html') : undefined
     const text =
       name === ''
         ? String(file).replace('<html', `<html ${editorProtocol.attribute}`).replace('../favicon.svg', 'favicon.svg')
@@ -129,12 +130,5 @@ export async function serveEditor(
       else response.writeHead(404).end()
     })
   })
-  await new Promise<void>((resolve, reject) => server.once('error', reject).listen(0, '127.0.0.1', resolve))
-  return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${root}`,
-    close() {
-      server.close()
-      server.closeAllConnections()
-    },
-  }
+  return startLocalServer(server, { base: root })
 }

@@ -1,6 +1,6 @@
 import type { AddressInfo } from 'node:net'
 import type { Connect } from 'vite'
-import type { FileServer } from './serve-folder.ts'
+import type { LocalServer } from '../local-server.ts'
 import { realpath, stat } from 'node:fs/promises'
 import { relative } from 'node:path'
 import { preview } from 'vite'
@@ -24,7 +24,7 @@ function createPathGuard(root: string): Connect.NextHandleFunction {
 }
 
 /** Serves a built site on 127.0.0.1. Vite provides content types, range requests and the DNS rebinding check. */
-export async function servePreview(folder: string, port: number): Promise<FileServer> {
+export async function servePreview(folder: string, port: number): Promise<LocalServer> {
   const root = await realpath(folder)
   const server = await preview({
     root,

@@ -1,22 +1,13 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { readFile, stat } from 'node:fs/promises'
 import { createServer } from 'node:http'
-import path, { extname, posix } from 'node:path'
+import path, { posix } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { isWithin } from '../../paths.ts'
 import { toRequestListener } from '../request-listener.ts'
-
-export const MIME_TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript',
-  '.css': 'text/css',
-  '.svg': 'image/svg+xml',
-  '.png': 'image/png',
-  '.jpg': 'image/jpeg',
-  '.webp': 'image/webp',
-  '.json': 'application/json',
-  '.woff2': 'font/woff2',
-}
+import { getMimeType } from '../../mime-types.ts'
+import type { LocalServer } from '../local-server.ts'
+import { startLocalServer } from '../local-server.ts'
 
 /**
  * Maps a request path to a file, which may not exist. Returns undefined if it is malformed or outside the folder.
@@ -42,18 +33,12 @@ export function resolveRequestPath(
   return normalized.startsWith(base) && isWithin(folder, file, platformPath) ? file : undefined
 }
 
-export interface FileServer {
-  /** Ends with a slash. */
-  url: string
-  close: () => Promise<void>
-}
-
 /**
  * Serves a folder like a minimal static host: gzipped text, index.html for folders, 404 otherwise, and no rewrites.
  * @param folder what to serve
  * @param base URL path, with a slash at both ends
  */
-export async function serveFolder(folder: string, base = '/'): Promise<FileServer> {
+export async function serveFolder(folder: string, base = '/'): Promise<LocalServer> {
   /** Keyed by modification time and path. */
   const gzipCache = new Map<string, Uint8Array>()
   async function readGzipped(file: string) {
@@ -74,21 +59,10 @@ export async function serveFolder(folder: string, base = '/'): Promise<FileServe
       response.writeHead(404, { 'content-type': 'text/plain' }).end('not found')
       return
     }
-    const type = MIME_TYPES[extname(file)] ?? 'application/octet-stream'
+    const type = getMimeType(file)
     const shouldGzip = /text|json|svg/.test(type) && /\bgzip\b/.test(String(request.headers['accept-encoding']))
     const content = await (shouldGzip ? readGzipped(file) : readFile(file))
     response.writeHead(200, { 'content-type': type, ...(shouldGzip && { 'content-encoding': 'gzip' }) }).end(content)
   }
-  const server = createServer(toRequestListener(respond))
-  await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-  const address = server.address()
-  if (address === null || typeof address === 'string') throw new Error('The file server has no port')
-  return {
-    url: `http://127.0.0.1:${address.port}${base}`,
-    close: () =>
-      new Promise(resolve => {
-        server.closeAllConnections()
-        server.close(() => resolve())
-      }),
-  }
+  return startLocalServer(createServer(toRequestListener(respond)), { base })
 }

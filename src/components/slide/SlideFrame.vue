@@ -13,7 +13,11 @@ import { useItemClicks } from './useItemClicks.ts'
 /** See src/styles/surfaces.css. */
 type Surface = 'paper' | 'tint' | 'field' | 'panel'
 
-const { format = (node: VNode) => node, revealsItems = true } = defineProps<{
+const {
+  side,
+  format = (node: VNode) => node,
+  revealsItems = true,
+} = defineProps<{
   /** The layout's name, used as a CSS class. */
   layout: string
   /** The surface of the whole slide. */
@@ -43,6 +47,8 @@ const slots = defineSlots<{
 
 const { $frontmatter } = useSlideContext()
 const actor = useActor()
+/** Beside a side column, the body fills the map's corner. */
+const mapActor = computed(() => (side ? undefined : actor.value))
 const { hidePendingItems: withClicks } = useItemClicks(revealsItems)
 const hidePendingBlocks = useBlockClicks()
 
@@ -93,7 +99,7 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
       surface && `on-${surface}`,
       {
         'split': side,
-        'has-map': actor,
+        'has-map': mapActor,
         'opens-chapter': $frontmatter.opensChapter,
         'dense-code': $frontmatter.denseCode,
       },
@@ -116,7 +122,13 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
         <Caption />
       </div>
     </header>
-    <component :is="decorations.ActorMap" v-if="actor && decorations.ActorMap" class="slide-map" :at="actor" mini />
+    <component
+      :is="decorations.ActorMap"
+      v-if="mapActor && decorations.ActorMap"
+      class="slide-map"
+      :at="mapActor"
+      mini
+    />
     <div class="slide-body" :class="[main && `on-${main}`, { 'captioned takes-height': $frontmatter.captioned }]">
       <slot name="label" />
       <div class="slide-text">

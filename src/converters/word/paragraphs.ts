@@ -93,6 +93,11 @@ function readPosition(
   return { indent: (readIndent(properties) ?? 0) + firstLine, isHanging: read('w:hanging') > 0 }
 }
 
+/** Word enlarges a drop cap and lowers it, which makes it neither a heading nor a subscript. */
+function toOrdinaryLetter(span: Span): Span {
+  return { ...span, size: 0, marks: span.marks.filter(mark => mark !== 'sub' && mark !== 'sup') }
+}
+
 export function readBlocks(container: Element | undefined, context: WordContext): WordBlock[] {
   const blocks: WordBlock[] = []
   /** A drop cap, or a paragraph whose end is a tracked deletion, joins the next paragraph. */
@@ -116,12 +121,12 @@ export function readBlocks(container: Element | undefined, context: WordContext)
     const spans = markGaps([...carried, ...own])
     const next = elements[index + 1]
     const isEndDeleted = findChild(direct, 'w:rPr', 'w:del') ?? findChild(direct, 'w:rPr', 'w:moveFrom')
-    const isDropCap = /drop|margin/.test(getAttribute(findChild(direct, 'w:framePr'), 'w:dropCap')?.value ?? '')
+    const properties = [direct, ...chain.map(style => findChild(style, 'w:pPr'))]
+    const isDropCap = /drop|margin/.test(getAttribute(findProperty(properties, 'w:framePr'), 'w:dropCap')?.value ?? '')
     const isJoined = (isEndDeleted || isDropCap) && next && getName(next) === 'w:p'
     const isEndHidden = readToggle(findProperty([direct, ...chain], 'w:rPr', 'w:vanish'))
-    carried = isJoined ? spans : []
+    carried = isJoined ? spans.map(span => (isDropCap ? toOrdinaryLetter(span) : span)) : []
     if (!isJoined && !((isEndDeleted || isEndHidden) && spans.every(isBlank))) {
-      const properties = [direct, ...chain.map(style => findChild(style, 'w:pPr'))]
       const marker = context.numbering.advance(properties, styleId)
       const { role, level } = readRole(chain, properties, spans)
       const paragraph: WordParagraph = {

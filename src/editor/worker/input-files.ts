@@ -10,6 +10,7 @@ import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
 import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
+import { hasLightInk } from '../../images/light-ink.ts'
 
 const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i
 
@@ -92,7 +93,7 @@ export class InputFiles {
       if (path === undefined) return { problem: missing }
       try {
         // It has no file, so the deck keeps the URL. The asset store removes its metadata.
-        if (data) return { url, ...getMediaSize(strToU8(atob(data), true), `.${type}`) }
+        if (data) return { url, ...describeMedia(strToU8(atob(data), true), `.${type}`) }
         const image = this.#images.get(path) ?? describeImage(path, this.#bytes.get(path)!)
         this.#images.set(path, image)
         found[image.url] = path
@@ -109,15 +110,15 @@ function describeImage(path: string, original: Uint8Array): FoundImage {
   const extension = /\.\w+$/.exec(path)?.[0].toLowerCase() ?? ''
   const bytes = stripMediaMetadata(original)
   const url = `./images/${toFileSlug(path)}-${bytesToHex(sha256(bytes)).slice(0, 8)}${extension}`
-  return { url, ...getMediaSize(bytes, extension) }
+  return { url, ...describeMedia(bytes, extension) }
 }
 
 /** @throws {Error} if the bytes aren't an image */
-function getMediaSize(bytes: Uint8Array, extension: string): Pick<FoundImage, 'width' | 'height'> {
+function describeMedia(bytes: Uint8Array, extension: string): Omit<FoundImage, 'url'> {
   if (isMediaFile(extension)) return getPlayerSize(extension)
   const vectorSize = extension === '.svg' ? getSvgSize(new TextDecoder().decode(bytes)) : undefined
   const { width, height } = vectorSize ?? imageSize(bytes)
-  return { width, height }
+  return { width, height, hasLightInk: hasLightInk(bytes) }
 }
 
 function toFileSlug(path: string): string {

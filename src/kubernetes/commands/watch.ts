@@ -39,7 +39,7 @@ export default defineSubcommand({
     const unsubscribe = onShutdown(end)
     await ended.finally(() => {
       unsubscribe()
-      close()
+      return close()
     })
   },
 })

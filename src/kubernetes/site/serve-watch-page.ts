@@ -1,14 +1,14 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import type { Rolldown } from 'vite'
 import { randomBytes } from 'node:crypto'
 import { createServer } from 'node:http'
-import { extname } from 'node:path'
 import { buildForProduction } from '../../build/production-build.ts'
 /** Serves the page of `podium watch` on localhost, at an unguessable path. */
 import { toRequestListener } from '../../build/request-listener.ts'
 import { createPageConfig } from '../../build/site/page-config.ts'
-import { MIME_TYPES } from '../../build/site/serve-folder.ts'
+import { getMimeType } from '../../mime-types.ts'
+import { startLocalServer } from '../../build/local-server.ts'
+import type { LocalServer } from '../../build/local-server.ts'
 import { STEPS_PATH } from '../live/ui/real-cluster/protocol.ts'
 
 /** Builds the page in memory and returns its files by name. */
@@ -27,7 +27,7 @@ async function buildWatchPage(): Promise<Map<string, string | Uint8Array>> {
 export async function serveWatchPage(
   handleStepsRequest: (request: IncomingMessage, response: ServerResponse) => void,
   port = 0,
-): Promise<{ url: string; close: () => void }> {
+): Promise<LocalServer> {
   const root = `/${randomBytes(18).toString('base64url')}/`
   let files: Promise<Map<string, string | Uint8Array>> | undefined
   async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -43,22 +43,15 @@ export async function serveWatchPage(
     if (file === undefined) return void response.writeHead(404).end()
     response
       .writeHead(200, {
-        'content-type': MIME_TYPES[extname(name)] ?? 'application/octet-stream',
+        'content-type': getMimeType(name),
         'referrer-policy': 'no-referrer',
         'x-frame-options': 'DENY',
         'cache-control': 'no-store',
       })
       .end(file)
   }
-  const server = createServer(toRequestListener(respond))
-  await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, '127.0.0.1', resolve))
+  const server = await startLocalServer(createServer(toRequestListener(respond)), { port, base: root })
   files = buildWatchPage()
   await files
-  return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${root}`,
-    close() {
-      server.close()
-      server.closeAllConnections()
-    },
-  }
+  return server
 }

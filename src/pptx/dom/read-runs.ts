@@ -96,17 +96,19 @@ function readFormula(formula: Element, base: TextRun): TextRun[] {
     if (token.parentElement?.closest(MATH_TOKENS) || getAccent(token)) return []
     // Invisible operators, such as function application, have no glyph.
     const text = token.textContent.replaceAll(/[\u2061-\u2064]/g, '')
-    const scriptParent = token.closest(':is(msup, msub) > :last-child')?.parentElement
+    // KaTeX puts a function's name and its invisible operator side by side, so a script may be two elements.
+    const scriptParent = token.closest(':is(msup, msub) > :not(:first-child)')?.parentElement
     const script = scriptParent ? (scriptParent.matches('msup') ? 'super' : 'sub') : undefined
     const isSpaced =
       !script && token.previousElementSibling?.matches(':not(mo), [stretchy]') && RE_SPACED_OPERATOR.test(text)
-    const isFunction = token.nextElementSibling?.textContent === '\u2061'
-    const suffix = !script && (isFunction || (token.matches('mo') && text === ',')) ? '\u2009' : ''
+    const next = token.nextElementSibling
+    const hasArgument = next?.textContent === '\u2061' && next.nextElementSibling !== null
+    const suffix = hasArgument || (!script && token.matches('mo') && text === ',') ? '\u2009' : ''
     const isItalic = token.matches('mi:not([mathvariant])') && [...text].length === 1
     return [
       {
         ...base,
-        text: isSpaced ? ` ${text} ` : text + (getAccent(token.nextElementSibling) ?? '') + suffix,
+        text: isSpaced ? ` ${text} ` : text + (getAccent(next) ?? '') + suffix,
         isItalic,
         script,
       },

@@ -16,20 +16,43 @@ function showHash() {
   const page = pages.find(page => page.dataset.slide === name) ?? document.getElementById(name)?.closest('.podium-page')
   show(page ? pages.indexOf(page) : current)
 }
-function fit() {
-  const { clientWidth, clientHeight, style } = document.documentElement
-  style.setProperty('--page-scale', Math.min(clientWidth / 980, clientHeight / 552))
+function getScale() {
+  const { clientWidth, clientHeight } = document.documentElement
+  return Math.min(clientWidth / 980, clientHeight / 552)
 }
+function fit() {
+  document.documentElement.style.setProperty('--page-scale', getScale())
+}
+// A click focuses a video too, but only someone who tabbed to it wants its keys. A clicker sends the same ones.
+let isTabbing = false
+addEventListener('pointerdown', () => (isTabbing = false), true)
 addEventListener('keydown', event => {
-  const { key, target, altKey, ctrlKey, metaKey } = event
-  if (altKey || ctrlKey || metaKey || target.closest('video, audio') || (key === 'Enter' && target.closest('a'))) return
-  if (['ArrowRight', 'ArrowDown', ' ', 'PageDown', 'Enter'].includes(key)) show(current + 1)
+  const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event
+  isTabbing ||= key === 'Tab'
+  const isForMedia = isTabbing && !shiftKey && target.matches('.podium-page:not([inert]) :is(video, audio)') && (key === ' ' || key === 'Enter')
+  if (altKey || ctrlKey || metaKey || isForMedia || (key === 'Enter' && target.closest('a'))) return
+  if (key === ' ' && shiftKey) show(current - 1)
+  else if (['ArrowRight', 'ArrowDown', ' ', 'PageDown', 'Enter'].includes(key)) show(current + 1)
   else if (['ArrowLeft', 'ArrowUp', 'PageUp', 'Backspace'].includes(key)) show(current - 1)
   else if (key === 'Home') show(0)
   else if (key === 'End') show(pages.length - 1)
   else if (key === 'f') document.documentElement.requestFullscreen()
   else return
   event.preventDefault()
+  event.stopPropagation()
+}, true)
+let swipeStart
+addEventListener('touchstart', ({ touches, target }) => {
+  // The bottom of a player is its seek bar, and a drag pans a zoomed page.
+  const bottom = target.closest('video, audio')?.getBoundingClientRect().bottom
+  const isSeeking = bottom - touches[0].clientY < 80 * getScale()
+  const isSwipe = touches.length === 1 && !isSeeking && visualViewport.scale < 1.05
+  swipeStart = isSwipe && { x: touches[0].clientX, y: touches[0].clientY }
+})
+addEventListener('touchend', ({ changedTouches: [{ clientX, clientY }] }) => {
+  if (!swipeStart) return
+  const distance = swipeStart.x - clientX
+  if (Math.abs(distance) > Math.max(40, Math.abs(swipeStart.y - clientY))) show(current + Math.sign(distance))
 })
 document.body.addEventListener('click', ({ clientX, target }) => {
   if (target.closest('a[href], video, audio, summary') || !getSelection().isCollapsed) return
@@ -49,7 +72,7 @@ html, body { margin: 0 !important; height: auto !important; overflow: visible !i
 .podium-page > * { break-after: auto !important }
 .podium-page.is-partial { position: fixed; top: 0; left: -200vw; transform: translateX(-100%) }
 @media screen {
-  html.podium-player, .podium-player body { height: 100% !important; overflow: hidden !important }
+  html.podium-player, .podium-player body { height: 100% !important; overflow: hidden !important; overscroll-behavior: none }
   .podium-player .podium-page {
     position: fixed; top: calc(50% - 276px); left: calc(50% - 490px); transform: scale(var(--page-scale))
   }

@@ -2,26 +2,19 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
 import type { BrandingConfig, LogoBackground } from '../shared/branding-css.ts'
 import { readFileSync } from 'node:fs'
-import { dirname, extname, join, relative, resolve, sep } from 'node:path'
-import { inflateSync } from 'node:zlib'
+import { dirname, join, relative, resolve, sep } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { resolveProjectPath } from '../../paths.ts'
 import { createLogoBackground, generateBrandingCss, usesNewsreader } from '../shared/branding-css.ts'
-import { findContentBounds, parsePng } from '../shared/png-bounds.ts'
 import { restoreHeadmatter } from './restore-deck.ts'
+import { getMimeType } from '../../mime-types.ts'
 import { RE_NEWSREADER_CSS } from './title-font-plugin.ts'
 
 const STYLESHEET_PATH = resolveProjectPath('src/styles/branding.css')
 
-const IMAGE_SUBTYPES: Record<string, string> = { '.svg': 'svg+xml', '.jpg': 'jpeg' }
-
 /** Reads a logo file and crops its margins. */
 export function readTrimmedLogo(path: string, shape: number): LogoBackground {
-  const extension = extname(path)
-  const bytes = readFileSync(path)
-  const png = parsePng(bytes)
-  const dataUrl = `data:image/${IMAGE_SUBTYPES[extension] ?? extension.slice(1)};base64,${bytes.toString('base64')}`
-  return createLogoBackground(dataUrl, shape, png && findContentBounds(png, inflateSync(png.compressedRows)))
+  return createLogoBackground(`data:${getMimeType(path)};base64,${readFileSync(path, 'base64')}`, shape)
 }
 
 /**

@@ -1,7 +1,10 @@
 import type { ThemeName } from '#compiler/branding'
-import type { ContentBounds } from './png-bounds.ts'
 import type { Tokens } from './themes.ts'
 import { resolveTheme } from './themes.ts'
+import { encodeLatin1 } from '../../images/bytes.ts'
+import { findContentBounds } from '../../images/content-bounds.ts'
+import { hasLightInk } from '../../images/light-ink.ts'
+import { parsePng } from '../../images/png-pixels.ts'
 
 /** The `look` field of a deck's headmatter, as the compiler writes it. */
 export interface BrandingConfig {
@@ -21,6 +24,8 @@ export interface LogoBackground {
   shape: number
   /** It has one neutral colour, so it can take the text's. */
   isMonochrome: boolean
+  /** It was made for a dark background. */
+  hasLightInk: boolean
 }
 
 const RE_SVG_PAINT = /\b(?:fill|stroke|color)\s*[=:]\s*["']?([^"';}\s]+)/gi
@@ -41,18 +46,24 @@ function isMonochromeSvg(dataUrl: string): boolean {
 }
 
 /**
- * @param dataUrl the logo file
+ * Crops a logo to its content.
+ * @param dataUrl the logo file, in base64
  * @param shape the file's aspect ratio
- * @param bounds the content area, if known
  */
-export function createLogoBackground(dataUrl: string, shape: number, bounds?: ContentBounds): LogoBackground {
+export function createLogoBackground(dataUrl: string, shape: number): LogoBackground {
+  const bytes = encodeLatin1(atob(dataUrl.slice(dataUrl.indexOf(',') + 1)))
+  const png = parsePng(bytes)
+  const isLight = hasLightInk(bytes)
+  const bounds = png && findContentBounds(png, !isLight)
+  const isAllWhite = isLight && png !== undefined && !findContentBounds(png)
   const { left, top, width, height } = bounds ?? { left: 0, top: 0, width: 1, height: 1 }
   const toPosition = (before: number, size: number) => `${size < 1 ? (100 * before) / (1 - size) : 0}%`
   const size = `${100 / width}% ${100 / height}%`
   return {
     background: `url('${dataUrl}') ${toPosition(left, width)} ${toPosition(top, height)} / ${size} no-repeat`,
     shape: (shape * width) / height,
-    isMonochrome: isMonochromeSvg(dataUrl),
+    isMonochrome: isAllWhite || isMonochromeSvg(dataUrl),
+    hasLightInk: isLight,
   }
 }
 
@@ -102,11 +113,12 @@ export function generateThemeCss({ theme, colours, tokens }: BrandingConfig): st
   ].join('\n')
 }
 
-/** Returns the declarations that paint a logo: in the text's colour if it is monochrome, and otherwise on white. */
-export function paintLogo({ background, isMonochrome }: LogoBackground): string {
+/** Returns the declarations that paint a logo: in the text's colour if it is monochrome, and otherwise on a plate. */
+export function paintLogo({ background, isMonochrome, hasLightInk }: LogoBackground): string {
+  const plate = hasLightInk ? '#17191f' : '#fff'
   return isMonochrome
     ? `background: currentColor; mask: ${background}`
-    : `background: ${background} #fff; border-radius: 1px; box-shadow: 0 0 0 3px #fff`
+    : `background: ${background} ${plate}; color-scheme: light; border-radius: 1px; box-shadow: 0 0 0 3px ${plate}`
 }
 
 /**

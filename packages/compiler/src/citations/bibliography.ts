@@ -58,6 +58,37 @@ function trimEntry(text: string): string {
   return entry.slice(0, entry.lastIndexOf(/^\s*@\w+\s*\(/.test(entry) ? ')' : '}') + 1)
 }
 
+/** The fields from which Citation.js fills a `CslItem`. */
+const RE_SHOWN_FIELD = new RegExp(
+  '^(?:(?:book|main|journal|issue)?(?:sub)?title(?:addon)?|author|editor|date|year|month|journal|publisher|' +
+    'organization|institution|school|howpublished|volume|number|issue|pages|eid|doi|url|language|langid|crossref|' +
+    'type|entrysubtype)$',
+)
+const RE_DOLLAR = /(?<!\\)\$/g
+
+/** Reference managers escape a URL for LaTeX, although it is a verbatim field. */
+function unescapeUrl(value: string): string {
+  return value
+    .replace(/^\s*\\url\b/, '')
+    .replaceAll(/\\textunderscore\b ?/g, '_')
+    .replaceAll(/\\textasciitilde\b ?/g, '~')
+    .replaceAll(/\\(?=[_%&#$~])|[{}]/g, '')
+    .trim()
+}
+
+/** Leaves out the fields that no reference shows: an abstract is often not valid LaTeX, which BibTeX never notices. */
+function prepareFields(fields: Record<string, string | number>): Record<string, string> {
+  const shown = Object.entries(fields).filter(([name]) => RE_SHOWN_FIELD.test(name))
+  return Object.fromEntries(
+    shown.map(([name, field]) => {
+      const value = String(field)
+      if (name === 'url' || name === 'doi') return [name, unescapeUrl(value)]
+      // A single dollar sign is a price, not a formula.
+      return [name, value.match(RE_DOLLAR)?.length === 1 ? value.replace(RE_DOLLAR, '\\$$') : value]
+    }),
+  )
+}
+
 /** @param files each file's name and text. The first definition of a key wins */
 export function createBibliography(files: { name: string; text: string }[]): Bibliography {
   const entries = new Map<string, { name: string; text: string }>()
@@ -77,7 +108,11 @@ export function createBibliography(files: { name: string; text: string }[]): Bib
     try {
       const text = [strings, trimEntry(entry.text), trimEntry(parent)].join('\n')
       // With a fixed type, Citation.js never takes the text for a URL to fetch.
-      const [item] = parser.input.chain(text, { forceType: '@biblatex/text', generateGraph: false })
+      const raw = parser.input.data(text, '@biblatex/text').map(entry => ({
+        ...entry,
+        properties: prepareFields(entry.properties),
+      }))
+      const [item] = parser.input.chain(raw, { forceType: '@biblatex/entries+list', generateGraph: false })
       return { ...item, id: key }
     } catch {
       // Its errors have no common type, and quote the file.

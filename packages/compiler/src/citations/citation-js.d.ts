@@ -1,6 +1,10 @@
 declare module '@citation-js/core' {
   export const plugins: {
-    input: { chain: (input: string, options: { forceType: string; generateGraph: boolean }) => object[] }
+    input: {
+      /** Runs one step of parsing. */
+      data: (input: string, type: '@biblatex/text') => { properties: Record<string, string | number> }[]
+      chain: (input: object[], options: { forceType: string; generateGraph: boolean }) => object[]
+    }
   }
 }
 

@@ -43,7 +43,7 @@ export function formatYear({ issued }: CslItem, language: string): string {
 /** `Ongaro, D. and Ousterhout, J. (2014) Title, Journal, 3(2), 1–10.` The title links to the DOI or the URL. */
 export function formatReference(item: CslItem, year: string, language: string): PhrasingContent[] {
   const names = joinNames(item, language, MAX_LISTED_NAMES, getNameWithInitials)
-  const doi = item.DOI?.replace(/^https?:\/\/(?:dx\.)?doi\.org\//, '').replaceAll('\\', '')
+  const doi = item.DOI?.replace(/^https?:\/\/(?:dx\.)?doi\.org\//, '')
   const url = doi ? `https://doi.org/${doi}` : /^https?:\/\/\S+$/.exec(item.URL ?? '')?.[0]
   const container = stripTags(item['container-title'])
   const name = createText(stripTags(item.title) || item.id)

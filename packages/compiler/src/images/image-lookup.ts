@@ -5,6 +5,8 @@ export interface FoundImage {
   /** Size in px, as stated in the file. */
   width: number
   height: number
+  /** It has light text or lines on a transparent background, so it needs a dark one. */
+  hasLightInk?: boolean
 }
 
 /** Resolves an article's image, or returns why it can't be used. */

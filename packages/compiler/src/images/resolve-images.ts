@@ -12,6 +12,7 @@ declare module 'mdast' {
   interface ImageData {
     width?: number
     height?: number
+    hasLightInk?: boolean
   }
   interface Data {
     /** Set on the placeholder for a missing image, which is shown only if the slide has no other text. */
@@ -37,8 +38,7 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
         .replace(/^bg\b.*/, '')
         .trim() || getFileName(image.url)
     const localCopy = RE_REMOTE.test(image.url) && !isBadge(image) ? findLocalCopy(image.url, locate) : undefined
-    if (localCopy)
-      return { ...image, url: localCopy.url, data: { ...image.data, width: localCopy.width, height: localCopy.height } }
+    if (localCopy) return withFile(image, localCopy)
     if (RE_REMOTE.test(image.url)) {
       if (!isBadge(image)) {
         article.report.warn(
@@ -65,12 +65,7 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
       )
       return createText(label)
     }
-    return {
-      ...image,
-      alt: image.alt && getAltText(image),
-      url: found.url,
-      data: { ...image.data, width: found.width, height: found.height },
-    }
+    return withFile({ ...image, alt: image.alt && getAltText(image) }, found)
   }
   const isOnWeb = ({ url }: Image) => RE_REMOTE.test(url) && !findLocalCopy(url, locate)
   const resolve = (node: Nodes, linked: boolean): Nodes[] => {
@@ -96,6 +91,10 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
     ),
   ) as RootContent[]
   return { ...article, tree: { ...article.tree, children } }
+}
+
+function withFile(image: Image, { url, ...data }: FoundImage): Image {
+  return { ...image, url, data: { ...image.data, ...data } }
 }
 
 /** Trailing URL segments that must match to identify a local file. */

@@ -78,7 +78,8 @@ function renderImage(node: Image, { drawing }: HtmlRenderOptions): ElementConten
       [],
     )
   }
-  return createElement('img', { src: node.url, alt: node.alt ?? '', loading: 'lazy', ...size }, [])
+  const className = node.data?.hasLightInk ? ['light-ink'] : undefined
+  return createElement('img', { src: node.url, alt: node.alt ?? '', loading: 'lazy', ...size, className }, [])
 }
 
 /** Renders blocks as HTML. Text is escaped: the only markup is what the Markdown structure produces. */

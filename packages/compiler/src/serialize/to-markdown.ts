@@ -201,7 +201,8 @@ function serializeImage(node: Image): string {
       isAudioFile(node.url) ? 'class="audio" ' : ''
     }controls playsinline preload="metadata"></video>`
   }
-  return `<img src="${escapeAttribute(node.url)}" alt="${escapeHtml(node.alt ?? '')}"${size}>`
+  const ink = node.data?.hasLightInk ? ' class="light-ink"' : ''
+  return `<img src="${escapeAttribute(node.url)}" alt="${escapeHtml(node.alt ?? '')}"${size}${ink}>`
 }
 
 /** Escapes only quotes, braces and HTML syntax, so that file names stay intact. */

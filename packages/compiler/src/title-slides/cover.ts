@@ -80,9 +80,10 @@ function addImage(cover: Slide, article: Article, findImage?: ImageLookup): Slid
   const sizes = image && !isMediaFile(image) && !image.startsWith('//') && fitCover(cover, article, BESIDE_IMAGE)
   const found = sizes ? findImage?.(image) : undefined
   if (!sizes || !found || 'problem' in found) return undefined
+  const data = { hasLightInk: found.hasLightInk }
   return {
     ...withProps(cover, { ...sizes, coverImage: RE_PHOTO.test(found.url) ? 'cropped' : 'whole' }),
-    slots: [{ name: 'picture', nodes: [createParagraph([{ type: 'image', url: found.url, alt: '' }])] }],
+    slots: [{ name: 'picture', nodes: [createParagraph([{ type: 'image', url: found.url, alt: '', data }])] }],
   }
 }
 

@@ -3,24 +3,21 @@ import type { PrintDeck } from '../../../renderer/print/protocol.ts'
 import { randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
-import { extname, join } from 'node:path'
+import { join } from 'node:path'
 import { toRequestListener } from '../../request-listener.ts'
-import { MIME_TYPES, resolveRequestPath } from '../../site/serve-folder.ts'
+import { resolveRequestPath } from '../../site/serve-folder.ts'
+import { getMimeType } from '../../../mime-types.ts'
+import type { LocalServer } from '../../local-server.ts'
+import { startLocalServer } from '../../local-server.ts'
 
 /** The folders next to a deck that hold its images and fonts. */
 const ASSET_FOLDERS = ['images', 'own']
-
-export interface PrintPageServer {
-  /** Ends with a slash. */
-  url: string
-  close: () => Promise<void>
-}
 
 /**
  * Serves the print page with a deck's data and images. The path is random, so that other users of the machine can't
  * read the slides.
  */
-export async function servePrintPage(renderer: string, deck: PrintDeck, deckFolder: string): Promise<PrintPageServer> {
+export async function servePrintPage(renderer: string, deck: PrintDeck, deckFolder: string): Promise<LocalServer> {
   const base = `/${randomUUID()}/`
   async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const [path = ''] = request.url!.split('?')
@@ -31,17 +28,7 @@ export async function servePrintPage(renderer: string, deck: PrintDeck, deckFold
       : resolveRequestPath(renderer, base, path)
     const content = file && (await readFile(file).catch(() => undefined))
     if (!content) return void response.writeHead(404).end()
-    response.writeHead(200, { 'content-type': MIME_TYPES[extname(file)] ?? 'application/octet-stream' }).end(content)
+    response.writeHead(200, { 'content-type': getMimeType(file) }).end(content)
   }
-  const server = createServer(toRequestListener(respond))
-  await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-  const { port } = server.address() as { port: number }
-  return {
-    url: `http://127.0.0.1:${port}${base}`,
-    close: () =>
-      new Promise(resolve => {
-        server.closeAllConnections()
-        server.close(() => resolve())
-      }),
-  }
+  return startLocalServer(createServer(toRequestListener(respond)), { base })
 }

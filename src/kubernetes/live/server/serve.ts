@@ -25,6 +25,7 @@ import { checkAccess } from './authenticate.ts'
 import { isExecRequest, serveExec } from './exec.ts'
 import { isPortForwardRequest, servePortForward } from './port-forward.ts'
 import { createSelfSignedCertificate } from './self-signed-certificate.ts'
+import { startLocalServer } from '../../../build/local-server.ts'
 
 export interface ServedCluster {
   url: string
@@ -219,21 +220,17 @@ export async function serveConnection(line: RemoteConnection, port = 0): Promise
     else if (!rejection && isPortForwardRequest(request)) servePortForward(sendAsCaller, request, socket, head)
     else rejectUpgrade(socket, request, rejection)
   }
-  await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, '127.0.0.1', resolve)).catch(
-    error => {
-      line.stop()
-      throw error
-    },
-  )
+  const { close } = await startLocalServer(server, { port }).catch(error => {
+    line.stop()
+    throw error
+  })
   return {
     url: `https://127.0.0.1:${getPort()}`,
     certificate: certificate.cert,
     token,
-    close: () =>
-      new Promise(resolve => {
-        line.stop()
-        server.close(() => resolve())
-        server.closeAllConnections()
-      }),
+    close() {
+      line.stop()
+      return close()
+    },
   }
 }

@@ -3,6 +3,7 @@ import { createSocket } from 'node:dgram'
 import module from 'node:module'
 import { networkInterfaces } from 'node:os'
 import { renderUnicodeCompact } from 'uqr'
+import { once } from 'node:events'
 
 /**
  * Finds this machine's IP address on the default route. Connecting a UDP socket reveals it without sending anything.
@@ -10,7 +11,9 @@ import { renderUnicodeCompact } from 'uqr'
 async function findLanAddress(): Promise<string | undefined> {
   const socket = createSocket('udp4')
   try {
-    await new Promise<void>((resolve, reject) => socket.once('error', reject).connect(9, '192.0.2.1', resolve))
+    // Without a route, `connect` emits an error, but only if it has no callback.
+    socket.connect(9, '192.0.2.1')
+    await once(socket, 'connect')
     return socket.address().address
   } catch {
     return Object.values(networkInterfaces())

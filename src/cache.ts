@@ -1,21 +1,10 @@
 /** A disk cache whose entries are valid as long as their input files are unchanged. */
 import { createHash } from 'node:crypto'
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs'
-import { dirname, join } from 'node:path'
-import process from 'node:process'
-import { threadId } from 'node:worker_threads'
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimesSync } from 'node:fs'
+import { join } from 'node:path'
 import { rethrowUnlessSystemError } from './errors.ts'
 import { cacheFolder } from './paths.ts'
+import { writeAndRename } from './write-and-rename.ts'
 
 /** First 16 hex digits of the SHA-256. */
 export function hashContent(text: string | Uint8Array): string {
@@ -66,13 +55,8 @@ export function readCache<T>(key: string, state: string | ((entry: T) => string)
 
 /** Writes a cache entry as JSON, readable only by the user. Does nothing if the cache isn't writable. */
 export function writeCache(key: string, state: string, value: unknown): void {
-  const file = join(cacheFolder, key)
-  // Write and rename: two commands may write at once, and either can be killed.
-  const draft = `${file}.${process.pid}.${threadId}`
   try {
-    mkdirSync(dirname(file), { recursive: true })
-    writeFileSync(draft, JSON.stringify({ state, value }), { mode: 0o600 })
-    renameSync(draft, file)
+    writeAndRename(join(cacheFolder, key), JSON.stringify({ state, value }), { mode: 0o600 })
   } catch (error) {
     rethrowUnlessSystemError(error)
   }

@@ -1,27 +1,9 @@
-import { renameSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import process from 'node:process'
 import { UserError } from '../errors.ts'
+import { renameWithRetry } from '../write-and-rename.ts'
 import { resolveRealPath } from './safe-write/real-path.ts'
 import { withTemporaryFolder } from './temporary-folder.ts'
-
-/**
- * Renames a file, retrying while Windows reports it as locked: a virus scanner releases it soon, a viewer doesn't.
- * It is synchronous so that no signal handler can end the process in the middle of a series of renames.
- */
-export function renameWithRetry(from: string, to: string): void {
-  for (let delay = 20; ; delay *= 2) {
-    try {
-      return renameSync(from, to)
-    } catch (error) {
-      const { code = '' } = error as NodeJS.ErrnoException
-      if (process.platform !== 'win32' || !['EPERM', 'EACCES', 'EBUSY'].includes(code)) throw error
-      if (delay > 1000)
-        throw new UserError(`${to}: another program has it open. Close it there and try again`, { cause: error })
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, delay)
-    }
-  }
-}
 
 /**
  * Writes a file under a temporary name and renames it into place, so that a failure leaves the previous version.

@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs'
-import { cp, mkdir, readdir, rename, stat, utimes } from 'node:fs/promises'
+import { cp, mkdir, readdir, stat, utimes } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { hashContent } from '../cache.ts'
 import { rethrowUnlessSystemError } from '../errors.ts'
 import { getInstallationHash } from '../installation-hash.ts'
 import { cacheFolder } from '../paths.ts'
+import { renameUnlessExists, renameWithRetry } from '../write-and-rename.ts'
 import { withTemporaryFolder } from './temporary-folder.ts'
 
 /** A running command may still be using an earlier build, so it is kept for a while after its last use. */
@@ -21,7 +22,7 @@ export interface CachedBuild {
 
 /** Renames it first, because a half-deleted build would count as a hit. */
 export async function removeCachedBuild(folder: string): Promise<void> {
-  await withTemporaryFolder(dirname(folder), trash => rename(folder, join(trash, 'out')))
+  await withTemporaryFolder(dirname(folder), async trash => renameWithRetry(folder, join(trash, 'out')))
 }
 
 async function removeUnusedBuilds(parent: string): Promise<void> {
@@ -42,9 +43,7 @@ export async function getCachedBuild({ name, inputs, build }: CachedBuild): Prom
       await mkdir(out)
       await build(out)
       await removeUnusedBuilds(parent).catch(rethrowUnlessSystemError)
-      await rename(out, folder).catch(error => {
-        if (!existsSync(folder)) throw error
-      })
+      renameUnlessExists(out, folder)
     })
   }
   await utimes(folder, new Date(), new Date()).catch(rethrowUnlessSystemError)

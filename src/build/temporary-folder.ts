@@ -1,11 +1,12 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { mkdir, mkdtemp, readdir, realpath, rename, rm } from 'node:fs/promises'
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdir, mkdtemp, readdir, realpath, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { rethrowUnlessSystemError, UserError } from '../errors.ts'
 import { REUSABLE_FOLDER_PREFIX } from '../paths.ts'
+import { renameWithRetry } from '../write-and-rename.ts'
 import { exitOnSignal } from './signals.ts'
 
 /**
@@ -68,7 +69,7 @@ function removeStaleReusableFolder(parent: string, name: string): void {
     if (!isTemporaryFolder(parent, name)) return
     if (isProcessAlive(Number(readFileSync(join(parent, name, PID_FILE), 'utf8')))) return
     const stale = join(parent, `podium-${process.pid}-unused`)
-    renameSync(join(parent, name), stale)
+    renameWithRetry(join(parent, name), stale)
     rmSync(stale, { recursive: true, force: true, maxRetries: 5 })
   } catch (error) {
     rethrowUnlessSystemError(error)
@@ -83,7 +84,7 @@ async function removeStaleFolders(parent: string): Promise<void> {
     if (pid === undefined || isProcessAlive(Number(pid)) || !isTemporaryFolder(parent, name)) continue
     const before = join(parent, name, 'before')
     for (const entry of await readdir(before).catch(error => rethrowUnlessSystemError(error) ?? [])) {
-      if (!existsSync(join(parent, entry))) await rename(join(before, entry), join(parent, entry))
+      if (!existsSync(join(parent, entry))) renameWithRetry(join(before, entry), join(parent, entry))
     }
     await rm(join(parent, name), { recursive: true, force: true, maxRetries: 5 })
   }

@@ -1,7 +1,7 @@
 import type { InputFile } from './worker/types.ts'
 import { stripDataUrl, stripMediaMetadata } from '../images/strip-metadata.ts'
-import { deck } from './slidev-client.ts'
 import { getMimeType } from '../mime-types.ts'
+import { deck } from './slidev-client.ts'
 
 const files = new Map<string, Uint8Array>()
 /** The input files as `File` objects, created on first use. */

@@ -1,6 +1,7 @@
+import type { IntlMessageFormat } from 'intl-messageformat'
 /** Catalogue lookup in Node. In a browser, `createMessageCatalogsPlugin` replaces this module. */
 import type { Language } from './translate.ts'
-import { IntlMessageFormat } from 'intl-messageformat'
+import { parseMessage } from './parse-message.ts'
 import { listLanguages, readNamespace } from './read.ts'
 
 /** Plain text, or the parsed form of an ICU message with parameters. */
@@ -14,7 +15,7 @@ export const languages: readonly Language[] = listLanguages()
 
 function compileMessage(message: string, key: string, language: Language): CompiledMessage {
   try {
-    const ast = new IntlMessageFormat(message, language, undefined, { ignoreTag: true }).getAst()
+    const ast = parseMessage(message, language).getAst()
     const [first] = ast
     const isPlainText = ast.length === 1 && first?.type === 0
     return isPlainText ? first.value : ast

@@ -1,5 +1,5 @@
-import { IntlMessageFormat } from 'intl-messageformat'
 import { insertNonBreakingSpaces } from '#compiler/typography'
+import { parseMessage } from './parse-message.ts'
 
 export { resolveLanguage as knownLanguage, languages } from './messages.ts'
 
@@ -22,9 +22,6 @@ interface MessageDescriptor {
 /** Formats a message. Returns a string unchanged. */
 export type Translate = (text: string | MessageDescriptor) => string
 
-/** Parsed messages, by language and text. Parsing takes much longer than formatting. */
-const formats = new Map<string, IntlMessageFormat>()
-
 /**
  * Creates the `translate` function of a language, which throws if a message or one of its parameters is missing.
  * @param language selects the number format and plural rules
@@ -42,10 +39,7 @@ export function translator(language: Language, messages: Messages): Translate {
   function getFormat({ key, messages: own }: MessageDescriptor) {
     const message = own ? (own[language] ?? own.en ?? Object.values(own)[0]) : findMessage(messages, key)
     if (message === undefined) throw new Error(`locales/${language}.yaml has no message ${key}`)
-    const id = `${language} ${message}`
-    const format = formats.get(id) ?? new IntlMessageFormat(message, language, undefined, { ignoreTag: true })
-    formats.set(id, format)
-    return format
+    return parseMessage(message, language)
   }
   return translate
 }

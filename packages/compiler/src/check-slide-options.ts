@@ -2,6 +2,7 @@
 import type { DeckEntry, SlideConfig } from './deck-config.ts'
 import type { Diagnostic } from './diagnostics.ts'
 import { closestMatch } from 'leven'
+import { isObject } from './is-object.ts'
 import { LAYOUT_NAMES } from './layouts.ts'
 
 interface OptionRule {
@@ -18,8 +19,6 @@ export interface OptionProblem extends Diagnostic {
 }
 
 const isString = (value: unknown) => typeof value === 'string'
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 const isListOf = (test: OptionRule['test']) => (value: unknown) => Array.isArray(value) && value.every(test)
 const oneOf = (...choices: unknown[]): OptionRule => ({
   test: value => choices.includes(value),
@@ -30,7 +29,7 @@ const oneOf = (...choices: unknown[]): OptionRule => ({
 const flag: OptionRule = { test: value => typeof value === 'boolean', expected: 'true or false' }
 const name: OptionRule = { test: isString, expected: 'a name in quotes', isEssential: true }
 const localized: OptionRule = {
-  test: value => isRecord(value) && Object.values(value).every(text => text === undefined || isString(text)),
+  test: value => isObject(value) && Object.values(value).every(text => text === undefined || isString(text)),
   expected: "a text for each language, such as { en: '…' }",
 }
 
@@ -42,7 +41,7 @@ const RULES: Record<keyof SlideConfig, OptionRule> = {
   picture: oneOf('beside', 'alone'),
   scene: name,
   input: { test: () => true, expected: 'JSON' },
-  task: { ...name, test: value => isString(value) || isRecord(value) },
+  task: { ...name, test: value => isString(value) || isObject(value) },
   ask: localized,
   notes: localized,
   night: {
@@ -52,7 +51,7 @@ const RULES: Record<keyof SlideConfig, OptionRule> = {
   kicker: localized,
   opensChapter: flag,
   component: name,
-  props: { test: isRecord, expected: 'an object', isEssential: true },
+  props: { test: isObject, expected: 'an object', isEssential: true },
   wide: flag,
   lead: oneOf(false, 'below', true),
   slide: flag,

@@ -24,7 +24,7 @@ const isOpaque = (field: string) => field === 'config' || field === 'props'
 
 type Fields = Record<string, unknown>
 
-const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null
+const isContainer = (value: unknown): value is Fields => typeof value === 'object' && value !== null
 
 function isShifted(before: Point, after: Point, shift: Shift): boolean {
   const [lines, characters] = [after.line - before.line, (after.offset ?? 0) - (before.offset ?? 0)]
@@ -35,7 +35,7 @@ function isShifted(before: Point, after: Point, shift: Shift): boolean {
 
 /** Compares plain data. With `shift`, all locations may differ by one distance, which it receives. */
 function isEqual(before: unknown, after: unknown, shift?: Shift, parent = ''): boolean {
-  if (!isObject(before) || !isObject(after)) return before === after
+  if (!isContainer(before) || !isContainer(after)) return before === after
   if (!shift && before === after) return true
   // Positions are most of the data.
   if (shift && parent === 'position') {
@@ -73,7 +73,7 @@ function movePoint({ line, column, offset }: Point, shift: Shift): Point {
 
 /** Copies plain data to another location. Nodes that were shared within it stay shared. */
 function move<T>(value: T, shift: Shift, copies = new Map<unknown, unknown>(), parent = ''): T {
-  if (!isObject(value)) return value
+  if (!isContainer(value)) return value
   if (Array.isArray(value)) return value.map(item => move(item, shift, copies)) as T
   if (parent === 'position') {
     const { start, end } = value as unknown as Position
@@ -85,7 +85,7 @@ function move<T>(value: T, shift: Shift, copies = new Map<unknown, unknown>(), p
     const item = copy[field]
     const unit = typeof item === 'number' && getUnit(field, parent)
     if (unit) copy[field] = item + (shift[unit] ?? 0)
-    else if (isObject(item) && !isOpaque(field)) copy[field] = move(item, shift, copies, field)
+    else if (isContainer(item) && !isOpaque(field)) copy[field] = move(item, shift, copies, field)
   }
   copies.set(value, copy)
   return copy as T

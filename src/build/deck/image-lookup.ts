@@ -6,9 +6,9 @@ import { dirname, extname, join, sep } from 'node:path'
 import { imageSize } from 'image-size'
 import { decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
 import { rethrowUnlessSystemError } from '../../errors.ts'
+import { hasLightInk } from '../../images/light-ink.ts'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
-import { hasLightInk } from '../../images/light-ink.ts'
 
 /** An image lookup, and the files to write next to the deck (absolute path → bytes). */
 export interface ImageFiles {

@@ -1,6 +1,5 @@
-import type { ShikiTransformer } from 'shiki'
-import { bundledLanguages, createHighlighter, createJavaScriptRegexEngine } from 'shiki'
-import shiki from '../../../setup/shiki.ts'
+import { bundledLanguages, createOnigurumaEngine } from 'shiki'
+import { createHighlighter } from '../../renderer/create-highlighter.ts'
 
 /** Shell sessions are rendered separately, to distinguish commands from output. */
 const SESSION_LANGUAGES = ['console', 'shell-session', 'shellsession', 'terminal']
@@ -62,21 +61,16 @@ interface CodeHighlighter {
  * @param requested the article's languages; unknown ones are plain text
  */
 export async function createCodeHighlighter(requested: Iterable<string>): Promise<CodeHighlighter> {
-  const { themes, transformers } = (await shiki({} as never)) as {
-    themes: { light: never; dark: never }
-    transformers: ShikiTransformer[]
-  }
-  const langs = [...new Set(requested)].filter(language => Object.hasOwn(bundledLanguages, language))
-  // Plain text needs no regular expressions, and the default engine takes long to compile its WebAssembly.
-  const engine = langs.length === 0 ? { engine: createJavaScriptRegexEngine() } : {}
-  const highlighter = await createHighlighter({ themes: Object.values(themes), langs, ...engine })
-  const loaded = new Set(highlighter.getLoadedLanguages())
+  const languages = [...new Set(requested)].filter(language => Object.hasOwn(bundledLanguages, language))
+  // Plain text needs no regular expressions, and this engine takes long to compile its WebAssembly.
+  const engine = languages.length > 0 ? await createOnigurumaEngine(import('shiki/wasm')) : undefined
+  const highlighter = await createHighlighter(engine)
+  for (const language of languages) await highlighter.loadLanguage(language)
   const highlight = (code: string, language: string) => {
     if (SESSION_LANGUAGES.includes(language) && /^\$ /m.test(code)) return renderSession(code)
-    const lang = loaded.has(language) ? language : 'text'
     return highlighter
-      .codeToHtml(code, { lang, themes, defaultColor: false, tokenizeTimeLimit: 0, transformers })
+      .highlight(code, language)
       .replace(/^<pre class="[^"]*" style="[^"]*"/, `<pre class="code${RE_ASCII_ART.test(code) ? ' drawn' : ''}"`)
   }
-  return Object.assign(highlight, { dispose: () => highlighter.dispose() })
+  return Object.assign(highlight, { dispose: highlighter.dispose })
 }

@@ -2,7 +2,7 @@ import * as fs from 'node:fs'
 import { dirname, join, relative, sep } from 'node:path'
 import { rethrowUnlessSystemError, UserError } from '../../errors.ts'
 import { isWithin } from '../../paths.ts'
-import { renameWithRetry } from '../atomic-write.ts'
+import { renameWithRetry } from '../../write-and-rename.ts'
 import { withTemporaryFolder } from '../temporary-folder.ts'
 import { backUpFile, computeChecksum } from './backup.ts'
 import {

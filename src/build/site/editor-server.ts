@@ -1,6 +1,7 @@
 /** Serves the web editor for a local article, on localhost only. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Rolldown } from 'vite'
+import type { LocalServer } from '../local-server.ts'
 import { Buffer } from 'node:buffer'
 import { createHash, randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
@@ -8,13 +9,12 @@ import { createServer } from 'node:http'
 import { basename, dirname, join, relative, sep } from 'node:path'
 import { editorProtocol } from '../../editor/server-protocol.ts'
 import { getErrorCode, isExpectedSystemError } from '../../errors.ts'
+import { getMimeType } from '../../mime-types.ts'
 import { isCrossOriginRequest } from '../../slidev/node/guard/cross-origin-check.ts'
 import { formatError } from '../format-error.ts'
+import { startLocalServer } from '../local-server.ts'
 import { projectRoot } from '../run-command.ts'
 import { saveArticle } from './save-article.ts'
-import { getMimeType } from '../../mime-types.ts'
-import { startLocalServer } from '../local-server.ts'
-import type { LocalServer } from '../local-server.ts'
 
 type Files = Map<string, string | Uint8Array>
 

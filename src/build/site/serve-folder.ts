@@ -1,13 +1,13 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { LocalServer } from '../local-server.ts'
 import { readFile, stat } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import path, { posix } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { isWithin } from '../../paths.ts'
-import { toRequestListener } from '../request-listener.ts'
 import { getMimeType } from '../../mime-types.ts'
-import type { LocalServer } from '../local-server.ts'
+import { isWithin } from '../../paths.ts'
 import { startLocalServer } from '../local-server.ts'
+import { toRequestListener } from '../request-listener.ts'
 
 /**
  * Maps a request path to a file, which may not exist. Returns undefined if it is malformed or outside the folder.

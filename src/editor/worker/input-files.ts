@@ -9,8 +9,8 @@ import { imageSize } from 'image-size'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
 import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
-import { stripMediaMetadata } from '../../images/strip-metadata.ts'
 import { hasLightInk } from '../../images/light-ink.ts'
+import { stripMediaMetadata } from '../../images/strip-metadata.ts'
 
 const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i
 

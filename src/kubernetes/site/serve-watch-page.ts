@@ -1,14 +1,14 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Rolldown } from 'vite'
+import type { LocalServer } from '../../build/local-server.ts'
 import { randomBytes } from 'node:crypto'
 import { createServer } from 'node:http'
+import { startLocalServer } from '../../build/local-server.ts'
 import { buildForProduction } from '../../build/production-build.ts'
 /** Serves the page of `podium watch` on localhost, at an unguessable path. */
 import { toRequestListener } from '../../build/request-listener.ts'
 import { createPageConfig } from '../../build/site/page-config.ts'
 import { getMimeType } from '../../mime-types.ts'
-import { startLocalServer } from '../../build/local-server.ts'
-import type { LocalServer } from '../../build/local-server.ts'
 import { STEPS_PATH } from '../live/ui/real-cluster/protocol.ts'
 
 /** Builds the page in memory and returns its files by name. */

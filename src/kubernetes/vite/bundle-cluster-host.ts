@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite'
 import { existsSync } from 'node:fs'
-import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { build, normalizePath } from 'vite'
@@ -8,6 +8,7 @@ import { hashFiles } from '../../cache.ts'
 import { listCatalogFiles } from '../../locales/read.ts'
 import { cacheFolder, resolveProjectPath } from '../../paths.ts'
 import { createMessageCatalogsPlugin } from '../../slidev/node/message-catalogs-plugin.ts'
+import { renameUnlessExists } from '../../write-and-rename.ts'
 
 /** The module that runs a cluster in the browser, and the worker that imports it. */
 const HOST_ENTRY = resolveProjectPath('src/kubernetes/live/ui/host.ts')
@@ -75,11 +76,11 @@ async function buildBundle(): Promise<HostBundle> {
   })
   const bundle = describeBundle(sources.sort())
   await writeFile(join(tempFolder, SOURCES_FILE), JSON.stringify(sources))
-  // Another process may have built the same bundle first.
-  await rename(tempFolder, dirname(bundle.file)).catch(async error => {
+  try {
+    renameUnlessExists(tempFolder, dirname(bundle.file))
+  } finally {
     await rm(tempFolder, { recursive: true, force: true })
-    if (!existsSync(bundle.file)) throw error
-  })
+  }
   return bundle
 }
 

@@ -4,10 +4,10 @@ import type { BrandingConfig, LogoBackground } from '../shared/branding-css.ts'
 import { readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { parseSync } from '@slidev/parser'
+import { getMimeType } from '../../mime-types.ts'
 import { resolveProjectPath } from '../../paths.ts'
 import { createLogoBackground, generateBrandingCss, usesNewsreader } from '../shared/branding-css.ts'
 import { restoreHeadmatter } from './restore-deck.ts'
-import { getMimeType } from '../../mime-types.ts'
 import { RE_NEWSREADER_CSS } from './title-font-plugin.ts'
 
 const STYLESHEET_PATH = resolveProjectPath('src/styles/branding.css')

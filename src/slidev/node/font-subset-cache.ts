@@ -1,12 +1,12 @@
 /** Subsetting runs in WebAssembly, which costs a second or two per command, and an edit rarely changes a subset. */
 import type { Buffer } from 'node:buffer'
 import type subsetFont from 'subset-font'
-import { randomUUID } from 'node:crypto'
-import { mkdir, readFile, rename, utimes, writeFile } from 'node:fs/promises'
+import { readFile, utimes } from 'node:fs/promises'
 import { join } from 'node:path'
 import { hashContent, pruneCache } from '../../cache.ts'
 import { rethrowUnlessSystemError } from '../../errors.ts'
 import { cacheFolder } from '../../paths.ts'
+import { writeAndRename } from '../../write-and-rename.ts'
 
 type SubsetOptions = Parameters<typeof subsetFont>[2]
 
@@ -15,11 +15,7 @@ const CACHE_FOLDER = join(cacheFolder, 'fonts')
 let isPruned = false
 
 async function saveSubset(file: string, subset: Buffer): Promise<void> {
-  await mkdir(CACHE_FOLDER, { recursive: true })
-  // Write and rename: the slides and the reading view are built at the same time, with the same fonts.
-  const draft = `${file}.${randomUUID()}`
-  await writeFile(draft, subset)
-  await rename(draft, file)
+  writeAndRename(file, subset)
   if (!isPruned) pruneCache('fonts')
   isPruned = true
 }

@@ -1,10 +1,10 @@
 import type { ThemeName } from '#compiler/branding'
 import type { Tokens } from './themes.ts'
-import { resolveTheme } from './themes.ts'
 import { encodeLatin1 } from '../../images/bytes.ts'
 import { findContentBounds } from '../../images/content-bounds.ts'
 import { hasLightInk } from '../../images/light-ink.ts'
 import { parsePng } from '../../images/png-pixels.ts'
+import { resolveTheme } from './themes.ts'
 
 /** The `look` field of a deck's headmatter, as the compiler writes it. */
 export interface BrandingConfig {

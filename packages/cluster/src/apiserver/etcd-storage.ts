@@ -6,7 +6,7 @@ import type { KeyValue, ResponseOp } from '../etcd/kv.ts'
 import type { ResourceType } from './registry/resource-type.ts'
 import type { Flow } from './request-effects.ts'
 import type { Unstructured } from './status-errors.ts'
-import { cloneJson, isDeepEqual } from './clone-and-compare-json.ts'
+import { cloneJson, isDeepEqual } from '../json.ts'
 import { getStoreName } from './registry/resource-type.ts'
 import { enterStage, getCached, readRange, runTxn } from './request-effects.ts'
 import {

@@ -6,7 +6,7 @@ import type { WriteOptions } from './parse-request-options.ts'
  */
 import type { ResourceContext } from './request-context.ts'
 import type { Unstructured } from './status-errors.ts'
-import { isDeepEqual } from './clone-and-compare-json.ts'
+import { isDeepEqual } from '../json.ts'
 import { isApplied, updateManagedFields } from './patch/managed-fields.ts'
 import { getApiVersion } from './registry/resource-type.ts'
 import { formatTimestamp } from './request-context.ts'

@@ -9,7 +9,7 @@ import type { ResourceContext } from './request-context.ts'
 import type { Flow } from './request-effects.ts'
 import type { ApiResponse, Unstructured } from './status-errors.ts'
 import { parse } from 'yaml'
-import { isDeepEqual } from './clone-and-compare-json.ts'
+import { isDeepEqual, isObject } from '../json.ts'
 import { handleCreate } from './create.ts'
 import { createRequiredError } from './field-error.ts'
 import { parseWriteOptions } from './parse-request-options.ts'
@@ -18,7 +18,6 @@ import {
   getFieldSet,
   getLeafPaths,
   getValueAtPath,
-  isObject,
   removeAtPath,
   subtractPaths,
 } from './patch/field-set.ts'

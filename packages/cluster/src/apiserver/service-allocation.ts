@@ -5,7 +5,7 @@
 import type { ResourceContext } from './request-context.ts'
 import type { Flow } from './request-effects.ts'
 import type { StatusError, Unstructured } from './status-errors.ts'
-import { cloneJson } from './clone-and-compare-json.ts'
+import { cloneJson } from '../json.ts'
 import { createInvalidValueError } from './field-error.ts'
 import { getNodePorts, updateNodePorts } from './node-ports.ts'
 import { setDefaults } from './registry/defaults.ts'

@@ -16,6 +16,7 @@ import {
   send,
   writeMemory,
 } from '../controllers/controller-interface.ts'
+import { isDeepEqual } from '../json.ts'
 import { callCloud } from './call-cloud.ts'
 import { isInitialized } from './node-controller.ts'
 
@@ -79,8 +80,6 @@ function* ensureLoadBalancer(key: string, service: Service, spec: LoadBalancerSp
   yield* writeMemory(key, spec)
 }
 
-const isSameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
-
 /** Whether a Service changed in a field that this controller doesn't write itself. */
 function needsUpdate(before: Service, now: Service): boolean {
   const getRelevantFields = ({ metadata: { annotations, deletionTimestamp, uid }, spec }: Service) => [
@@ -89,7 +88,7 @@ function needsUpdate(before: Service, now: Service): boolean {
     uid,
     spec,
   ]
-  return !isSameJson(getRelevantFields(before), getRelevantFields(now))
+  return !isDeepEqual(getRelevantFields(before), getRelevantFields(now))
 }
 
 function* syncService(key: string, service: Service): Sync {
@@ -103,8 +102,8 @@ function* syncService(key: string, service: Service): Sync {
     .sort()
   const ports = Object.fromEntries((service.spec!.ports ?? []).map(({ port, nodePort = 0 }) => [port, nodePort]))
   const cached = yield* readMemory<LoadBalancerSpec>(key)
-  if (!cached || !isSameJson(cached.ports, ports)) return yield* ensureLoadBalancer(key, service, { ports, nodes })
-  if (!isSameJson(cached.nodes, nodes)) {
+  if (!cached || !isDeepEqual(cached.ports, ports)) return yield* ensureLoadBalancer(key, service, { ports, nodes })
+  if (!isDeepEqual(cached.nodes, nodes)) {
     yield* callCloud('UpdateLoadBalancer', { name: service.metadata.uid!, nodes })
     yield* writeMemory(key, { ports, nodes })
     yield* recordServiceEvent(service, 'UpdatedLoadBalancer', 'Updated load balancer with new hosts')

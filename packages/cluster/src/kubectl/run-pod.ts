@@ -1,6 +1,7 @@
 /** `kubectl run`. Models staging/src/k8s.io/kubectl/pkg/cmd/run/run.go */
 import type { Unstructured } from '../apiserver/status-errors.ts'
 import type { CommandContext } from './command-context.ts'
+import { applyMergePatch } from '../json.ts'
 import { createObject, createObjectFlags } from './create/create-object.ts'
 import { ArgumentError, UsageError } from './errors.ts'
 import { getOutputFormat } from './output.ts'
@@ -12,18 +13,6 @@ export const runFlags = `image= port= env= labels/l= annotations= restart= comma
 
 /** `[HOST[:PORT]/]PATH[:TAG][@DIGEST]`. Only the path must be in lower case. */
 const RE_IMAGE = /^(?:[a-zA-Z\d.-]+(?::\d+)?\/)?[a-z\d]+(?:(?:[./]|__?|-+)[a-z\d]+)*(?::\w[\w.-]*)?(?:@\w+:[\da-f]+)?$/
-
-function applyMergePatch(object: unknown, patch: unknown): unknown {
-  const isObject = (value: unknown): value is Unstructured =>
-    typeof value === 'object' && value !== null && !Array.isArray(value)
-  if (!isObject(patch)) return patch
-  const result = isObject(object) ? { ...object } : {}
-  for (const [key, value] of Object.entries(patch)) {
-    if (value === null) delete result[key]
-    else result[key] = applyMergePatch(result[key], value)
-  }
-  return result
-}
 
 function parseOverrides(text: string): unknown {
   try {

@@ -6,14 +6,10 @@
 import type { FieldType, StructField } from '../apiserver/schema/parse-struct-definition.ts'
 import type { Unstructured } from '../apiserver/status-errors.ts'
 import { getStruct } from '../apiserver/schema/struct-registry.ts'
-import { toGoJson } from './printers.ts'
+import { isDeepEqual, isObject } from '../json.ts'
 
 /** Which differences to include: additions and changes, or deletions. */
 type DiffMode = 'changes' | 'deletions'
-
-const isObject = (value: unknown): value is Unstructured =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-const isEqual = (a: unknown, b: unknown) => toGoJson(a) === toGoJson(b)
 
 /** Diffs a list with a merge key. Returns the changed items with their keys, and the desired order. */
 function diffItems(
@@ -38,7 +34,8 @@ function diffItems(
   const getSharedKeys = (list: Unstructured[], other: Unstructured[]) =>
     list.filter(item => findByKey(other, item)).map(item => item[mergeKey])
   const items = [...changes, ...removed]
-  if (!items.length && (mode === 'deletions' || isEqual(getSharedKeys(from, to), getSharedKeys(to, from)))) return {}
+  if (!items.length && (mode === 'deletions' || isDeepEqual(getSharedKeys(from, to), getSharedKeys(to, from))))
+    return {}
   return {
     [`$setElementOrder/${key}`]: to.map(item => ({ [mergeKey]: item[mergeKey] })),
     ...(items.length && { [key]: items }),
@@ -75,7 +72,7 @@ function diffField(
       ? diffItems(key, from, to, field.mergeKey, (field.type as { of: FieldType }).of, mode)
       : diffPrimitiveLists(key, from, to, mode)
   }
-  return mode === 'changes' && !isEqual(from, to) ? { [key]: to } : {}
+  return mode === 'changes' && !isDeepEqual(from, to) ? { [key]: to } : {}
 }
 
 function diffObjects(from: Unstructured, to: Unstructured, type: FieldType | undefined, mode: DiffMode): Unstructured {

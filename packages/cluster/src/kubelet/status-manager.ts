@@ -8,9 +8,8 @@ import type { ContainerState } from '../objects/container.ts'
 import type { ActorContext } from '../simulation.ts'
 import type { Kubelet, PodWorker } from './state.ts'
 import { getResourcePath, sendRequest } from '../informer/send-api-request.ts'
+import { isDeepEqual } from '../json.ts'
 import { generatePodStatus } from './pod-status.ts'
-
-const isJsonEqual = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 
 /** Returns the patch for a changed condition, with fields in a fixed order and removed fields set to null. */
 function diffCondition(now: Condition, before?: Condition): Condition | undefined {
@@ -63,7 +62,7 @@ function createStatusPatch({ metadata: { uid }, status: before = {} }: Pod, now:
   const changes: Record<string, unknown> = {}
   for (const [field, value] of Object.entries(otherFields)) {
     const old = (before as Record<string, unknown>)[field]
-    if (isJsonEqual(value, old)) continue
+    if (isDeepEqual(value, old)) continue
     // IP lists are merged, so a removed IP needs an explicit delete directive.
     const removed =
       Array.isArray(value) && Array.isArray(old) ? old.filter(({ ip }) => !value.some(each => each.ip === ip)) : []
@@ -85,9 +84,9 @@ function createStatusPatch({ metadata: { uid }, status: before = {} }: Pod, now:
     ].map(({ type }) => ({ type }))
     changes.conditions = changedConditions
   }
-  if (!isJsonEqual(normalizeStatuses(containerStatuses), normalizeStatuses(before.containerStatuses)))
+  if (!isDeepEqual(normalizeStatuses(containerStatuses), normalizeStatuses(before.containerStatuses)))
     changes.containerStatuses = containerStatuses
-  if (!isJsonEqual(normalizeStatuses(initContainerStatuses), normalizeStatuses(before.initContainerStatuses)))
+  if (!isDeepEqual(normalizeStatuses(initContainerStatuses), normalizeStatuses(before.initContainerStatuses)))
     changes.initContainerStatuses = initContainerStatuses
   return Object.keys(changes).length ? { metadata: { uid }, status: changes } : undefined
 }

@@ -6,6 +6,7 @@ import { parse as parseToml, TomlDate, TomlError } from 'smol-toml'
 import { isMap, LineCounter, parseDocument } from 'yaml'
 import { isFontFile, parseColour, THEME_NAMES } from '../branding.ts'
 import { ArticleError } from '../diagnostics.ts'
+import { isObject } from '../is-object.ts'
 import { findInlineComments } from '../privacy/find-comments.ts'
 import { removeSpans } from '../privacy/source-ranges.ts'
 import { parseLanguageTag } from '../prose/language-tag.ts'
@@ -178,7 +179,7 @@ function getErrorSummary(error: unknown): string {
 
 function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: string): ArticleMeta {
   const getOwn = (from: unknown, key: string): unknown =>
-    isRecord(from) && Object.hasOwn(from, key) ? from[key] : undefined
+    isObject(from) && Object.hasOwn(from, key) ? from[key] : undefined
   const throwTypeError = (key: string, expected: string): never => {
     throw new ArticleError(file, findKeyLine(fence, key), `front matter: ${key} must be ${expected}`)
   }
@@ -311,17 +312,13 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
   }
 }
 
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
 /** An author is a string or an object with a `name`. */
 function getAuthorName(item: unknown): string | undefined {
   if (typeof item === 'string') return cleanText(item)
   if (typeof item === 'number') return String(item)
-  const name = isRecord(item) && Object.hasOwn(item, 'name') ? item.name : undefined
+  const name = isObject(item) && Object.hasOwn(item, 'name') ? item.name : undefined
   // Quarto splits a name into parts.
-  const parts = isRecord(name)
+  const parts = isObject(name)
     ? [name.given, name['non-dropping-particle'], name.family].filter(part => typeof part === 'string').join(' ') ||
       name.literal
     : name

@@ -2,6 +2,7 @@ import type { Heading, Image, Nodes, Paragraph, PhrasingContent, RootContent } f
 import type { Article } from '../article/article.ts'
 import type { ImageBlock } from '../markdown/blocks.ts'
 import type { FoundImage, ImageLookup } from './image-lookup.ts'
+import { decodeUrl } from '../article/decode-url.ts'
 import { LOCAL_PATH } from '../dialects/local-images.ts'
 import { formatLabel } from '../generated-labels.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
@@ -181,16 +182,12 @@ function getAltText({ alt }: Image): string {
 function getFileName(url: string): string {
   if (url.startsWith('data:')) return 'image'
   const path = RE_LOCAL_PATH.test(url) ? url.replace(/\?.*/, '') : url.replace(/[?#].*/s, '')
-  return decodePath(path).split(/[/\\]/).at(-1) || 'image'
-}
-
-function decodePath(path: string): string {
-  try {
-    return decodeURIComponent(path)
-  } catch {
-    // A file name can contain a literal `%`.
-    return path.replaceAll(/%(?:5C|2F)/gi, '/')
-  }
+  // A name with a literal `%` stays encoded.
+  return (
+    decodeUrl(path)
+      .split(/[/\\]|%5C|%2F/i)
+      .at(-1) || 'image'
+  )
 }
 
 function truncateUrl(url: string): string {

@@ -1,14 +1,14 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { PrintDeck } from '../../../renderer/print/protocol.ts'
+import type { LocalServer } from '../../local-server.ts'
 import { randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
+import { getMimeType } from '../../../mime-types.ts'
+import { startLocalServer } from '../../local-server.ts'
 import { toRequestListener } from '../../request-listener.ts'
 import { resolveRequestPath } from '../../site/serve-folder.ts'
-import { getMimeType } from '../../../mime-types.ts'
-import type { LocalServer } from '../../local-server.ts'
-import { startLocalServer } from '../../local-server.ts'
 
 /** The folders next to a deck that hold its images and fonts. */
 const ASSET_FOLDERS = ['images', 'own']

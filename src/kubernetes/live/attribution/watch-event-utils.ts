@@ -1,5 +1,6 @@
 /** Helpers for watch events, which show an object's old and new state but not its writer. */
 import type { Unstructured } from '#cluster/apiserver'
+import { isDeepEqual, isObject } from '#cluster/json'
 
 /** A change to one object, with access to the rest of the cluster at that moment. */
 export interface WatchChange {
@@ -27,10 +28,6 @@ export interface ClusterLookup {
   hasAutoscalers?: boolean
 }
 
-const isMap = (value: unknown): value is Unstructured =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-const isSame = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
-
 /** Bookkeeping fields that accompany any change. */
 const IGNORED_FIELDS = new Set([
   'kind',
@@ -53,14 +50,14 @@ export function getChangedFields(before: Unstructured = {}, object: Unstructured
   return [...new Set([...Object.keys(before), ...Object.keys(object)])].flatMap(key => {
     const path = prefix ? `${prefix}.${key}` : key
     const [old, now] = [before[key], object[key]]
-    if (IGNORED_FIELDS.has(path) || isSame(old, now)) return []
+    if (IGNORED_FIELDS.has(path) || isDeepEqual(old, now)) return []
     if (path === 'status.conditions') {
       const indexByType = (list?: Unstructured[] | null) =>
         Object.fromEntries((list ?? []).map(each => [each.type, each]))
       return getChangedFields(indexByType(old), indexByType(now), path)
     }
-    return SHARED_MAPS.has(path) && (isMap(old) || isMap(now))
-      ? getChangedFields(isMap(old) ? old : {}, isMap(now) ? now : {}, path)
+    return SHARED_MAPS.has(path) && (isObject(old) || isObject(now))
+      ? getChangedFields(isObject(old) ? old : {}, isObject(now) ? now : {}, path)
       : [path]
   })
 }
@@ -72,8 +69,8 @@ export function getChangedItems(
 ): unknown[] {
   const [old, current] = [before ?? [], now ?? []]
   return [
-    ...old.filter(item => !current.some(other => isSame(item, other))),
-    ...current.filter(item => !old.some(other => isSame(item, other))),
+    ...old.filter(item => !current.some(other => isDeepEqual(item, other))),
+    ...current.filter(item => !old.some(other => isDeepEqual(item, other))),
   ]
 }
 

@@ -5,6 +5,7 @@ import type { FrameContent, Message } from '../../scenes/frame.ts'
 import type { Writer } from '../../scenes/program-by-writer.ts'
 import type { AttributedChange } from '../attribution/writer-tracker.ts'
 import type { TimedChange } from './find-triggering-change.ts'
+import { isDeepEqual } from '#cluster/json'
 import { createFieldText } from '../../scenes/object-cards.ts'
 import { writers } from '../../scenes/program-by-writer.ts'
 import { findTriggeringChange } from './find-triggering-change.ts'
@@ -39,7 +40,6 @@ export interface StepOptions {
 }
 
 const getKey = ({ kind, metadata }: Unstructured) => `${kind}/${metadata.namespace ?? ''}/${metadata.name}`
-const isSame = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 
 /** Returns the element that represents a writer, if any. A kubelet is represented by its node. */
 function getActorId(by: string | undefined, object: Unstructured): Id | undefined {
@@ -118,7 +118,7 @@ export function createStepBuilder(home: string, isMetadataOnly = false, { summar
       (isMetadataOnly ||
         type !== 'MODIFIED' ||
         !before ||
-        !isSame(toCard(before), toCard(object)) ||
+        !isDeepEqual(toCard(before), toCard(object)) ||
         (!isPodStarted(before) && isPodStarted(object)))
     )
   }

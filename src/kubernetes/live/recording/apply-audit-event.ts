@@ -4,7 +4,7 @@
  */
 import type { Unstructured } from '#cluster/apiserver'
 import { applyPatch, StatusError } from '#cluster/apiserver'
-import { isMap } from './merge-patch.ts'
+import { isObject } from '#cluster/json'
 import { RECORDED_KINDS } from './parse-audit-log.ts'
 
 /**
@@ -128,7 +128,7 @@ function applyRequest(event: Unstructured, last: Unstructured | undefined): Writ
       : { object: normalizeObject(requestObject, event), isComplete: true }
   }
   const desired = verb === 'patch' ? patchObject(last, requestObject) : requestObject
-  if (!isMap(desired)) return 'unknown'
+  if (!isObject(desired)) return 'unknown'
   // A status request can't change the spec, and other requests can't change the status.
   const { spec } = subresource === 'status' ? last : desired
   const { status } = subresource === 'status' ? desired : last

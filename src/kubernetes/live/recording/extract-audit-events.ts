@@ -1,6 +1,6 @@
 /** Finds audit events in the records that cloud providers export, and converts them to `audit.k8s.io/v1`. */
 import type { Unstructured } from '#cluster/apiserver'
-import { isMap } from './merge-patch.ts'
+import { isObject } from '#cluster/json'
 
 /** How many objects, arrays and JSON strings may surround an event. */
 const MAX_WRAPPERS = 8
@@ -70,7 +70,7 @@ export function extractAuditEvents(value: unknown, onInvalidJson: () => void, de
   const extract = (inner: unknown) => extractAuditEvents(inner, onInvalidJson, depth + 1)
   try {
     if (typeof value === 'string') return RE_JSON_START.test(value) ? extract(JSON.parse(value)) : []
-    if (!isMap(value)) return Array.isArray(value) ? value.flatMap(extract) : []
+    if (!isObject(value)) return Array.isArray(value) ? value.flatMap(extract) : []
     if (value.auditID !== undefined && value.verb !== undefined) return [value]
     if (value.AuditId !== undefined && value.Verb !== undefined) return [convertAksRow(value)]
     if (RE_GKE_METHOD.test(value.protoPayload?.methodName)) return [convertGkeEntry(value)]

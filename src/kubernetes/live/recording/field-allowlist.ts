@@ -1,5 +1,6 @@
 /** The allowlist of fields in a recording: only those that the view shows. Nothing else leaves the cluster. */
 import type { Unstructured } from '#cluster/apiserver'
+import { isObject } from '#cluster/json'
 import { redactCredentials } from './redact-credentials.ts'
 
 /** `true` keeps the whole value. An array mask applies to each item. */
@@ -70,13 +71,10 @@ export const RECORDED_FIELD_NAMES: readonly string[] = [COMMON_MASK, ...Object.v
   listFieldNames,
 )
 
-const isMap = (value: unknown): value is Unstructured =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-
 function applyMask(value: unknown, mask: Mask): unknown {
   if (mask === true) return value
   if (Array.isArray(mask)) return Array.isArray(value) ? value.map(item => applyMask(item, mask[0])) : undefined
-  if (!isMap(value)) return undefined
+  if (!isObject(value)) return undefined
   const fields = Object.entries(mask).flatMap(([field, fieldMask]): [string, unknown][] => {
     const inner =
       value[field] === undefined || value[field] === null ? undefined : applyMask(value[field], fieldMask as Mask)
@@ -90,7 +88,7 @@ function mergeDeep(a: Unstructured, b: Unstructured): Unstructured {
   return Object.fromEntries(
     [...new Set([...Object.keys(a), ...Object.keys(b)])].map(key => [
       key,
-      isMap(a[key]) && isMap(b[key]) ? mergeDeep(a[key], b[key]) : (b[key] ?? a[key]),
+      isObject(a[key]) && isObject(b[key]) ? mergeDeep(a[key], b[key]) : (b[key] ?? a[key]),
     ]),
   )
 }

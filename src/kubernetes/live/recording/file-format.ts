@@ -4,10 +4,11 @@
  * hand. See docs/guide/recordings.md.
  */
 import type { Unstructured } from '#cluster/apiserver'
+import { applyMergePatch, isObject } from '#cluster/json'
 import { UserError } from '../../../errors.ts'
 import { excludeFromHead, excludeObjects } from './exclude-objects.ts'
 import { pickRecordedFields } from './field-allowlist.ts'
-import { applyMergePatch, createMergePatch, isMap } from './merge-patch.ts'
+import { createMergePatch } from './merge-patch.ts'
 
 /** The first line. */
 export interface RecordingHeader {
@@ -100,7 +101,7 @@ function parseLine(text: string, line: number, isLast: boolean): Unstructured | 
   const message = `line ${line}: expected a JSON object`
   try {
     const parsed: unknown = JSON.parse(text)
-    if (isMap(parsed)) return parsed
+    if (isObject(parsed)) return parsed
   } catch (error) {
     // The recorder may have been killed mid-line.
     if (isLast) return undefined
@@ -138,7 +139,7 @@ export function parseRecording(text: string): { head: RecordingHeader; changes: 
   const head = parseHeader(first?.entry)
   const last = new Map<string, Unstructured>()
   const changes = entries.flatMap(({ entry: { at, by, of, is }, line }): RecordedChange[] => {
-    if (typeof of !== 'string' || (is !== null && !isMap(is)))
+    if (typeof of !== 'string' || (is !== null && !isObject(is)))
       throw new UserError(`line ${line}: expected an object reference in "of" and its state in "is"`)
     const before = last.get(of)
     const change = {
@@ -157,7 +158,7 @@ export function parseRecording(text: string): { head: RecordingHeader; changes: 
       spec: {},
       metadata: { name: parts.at(-1)!, ...(parts.length > 2 && { namespace: parts[1]! }) },
     }
-    const object = applyMergePatch(before ?? identity, is)
+    const object = applyMergePatch(before ?? identity, is) as Unstructured
     last.set(of, object)
     return [{ ...change, type: before ? 'MODIFIED' : 'ADDED', object }]
   })

@@ -5,10 +5,10 @@
 import type { Unstructured } from '#cluster/apiserver'
 import type { RecordedChange } from './file-format.ts'
 import type { AuditWrite } from './parse-audit-log.ts'
+import { isObject } from '#cluster/json'
 import { applyAuditEvent } from './apply-audit-event.ts'
 import { createLineWriter, formatRecording } from './file-format.ts'
 import { inferChangesFromMetadata } from './infer-changes-from-metadata.ts'
-import { isMap } from './merge-patch.ts'
 import { getAuditWriter, sortAuditEvents } from './parse-audit-log.ts'
 import { resolveGeneratedNames } from './resolve-generated-names.ts'
 
@@ -23,7 +23,7 @@ function omitPatchedFields(object: Unstructured, request: Unstructured): Unstruc
   return Object.fromEntries(
     Object.entries(object).flatMap(([key, value]) => {
       if (!Object.hasOwn(request, key) || ['kind', 'name', 'namespace', 'uid'].includes(key)) return [[key, value]]
-      return isMap(value) && isMap(request[key]) ? [[key, omitPatchedFields(value, request[key])]] : []
+      return isObject(value) && isObject(request[key]) ? [[key, omitPatchedFields(value, request[key])]] : []
     }),
   )
 }
@@ -47,7 +47,7 @@ function inferInitialState(object: Unstructured, { time, event }: AuditWrite): U
     objectRef: { subresource },
     requestObject,
   } = event
-  const isPatch = isMap(requestObject) && verb === 'patch' && !subresource
+  const isPatch = isObject(requestObject) && verb === 'patch' && !subresource
   return revertConditions(isPatch ? omitPatchedFields(object, requestObject) : object, time)
 }
 

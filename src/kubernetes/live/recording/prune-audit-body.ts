@@ -1,7 +1,7 @@
 /** Reduces request and response bodies as a log is read, so that memory holds only what a recording needs. */
 import type { Unstructured } from '#cluster/apiserver'
+import { isObject } from '#cluster/json'
 import { RECORDED_FIELD_NAMES } from './field-allowlist.ts'
-import { isMap } from './merge-patch.ts'
 
 /** The recorded fields, and those needed to order and apply requests. Matched by name, so that it works on patches. */
 const FIELD_NAMES: ReadonlySet<string> = new Set([
@@ -49,9 +49,9 @@ function isNeededOperation({ op, path }: Unstructured): boolean {
 
 /** Returns the needed part of an object or a JSON patch, or undefined if the body wasn't logged. */
 export function pruneBody(body: unknown): Unstructured | undefined {
-  if (!Array.isArray(body)) return isMap(body) ? (pruneValue(body) as Unstructured) : undefined
+  if (!Array.isArray(body)) return isObject(body) ? (pruneValue(body) as Unstructured) : undefined
   return body
-    .filter(isMap)
+    .filter(isObject)
     .filter(isNeededOperation)
     .map(({ op, path, from, value }) => ({ op, path, ...(from && { from }), value: pruneValue(value) }))
 }

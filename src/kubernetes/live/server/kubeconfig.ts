@@ -2,12 +2,12 @@
 import type { Document } from 'yaml'
 import type { ServedCluster } from './serve.ts'
 import { Buffer } from 'node:buffer'
-import { randomUUID } from 'node:crypto'
-import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { isMap, isSeq, parseDocument } from 'yaml'
 import { UserError } from '../../../errors.ts'
 import { formatSetVariable } from '../../../format-shell-command.ts'
+import { writeAndRename } from '../../../write-and-rename.ts'
 
 /** Name of the cluster, user and context entries. */
 const CONTEXT_NAME = 'podium'
@@ -66,10 +66,7 @@ export function writeKubeconfig(path: string, { url, certificate, token }: Serve
   upsertEntry(document, 'contexts', { context: { cluster: CONTEXT_NAME, user: CONTEXT_NAME } })
   if (!document.get('current-context')) document.set('current-context', CONTEXT_NAME)
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 })
-  // Write to a temporary file and rename it, so that readers never see a partial file.
-  const tempFile = `${file}.${randomUUID()}.tmp`
-  writeFileSync(tempFile, document.toString({ lineWidth: 0 }), { mode: 0o600 })
-  renameSync(tempFile, file)
+  writeAndRename(file, document.toString({ lineWidth: 0 }), { mode: 0o600 })
   return document.get('current-context') === CONTEXT_NAME
 }
 

@@ -19,13 +19,13 @@ import {
 } from '#cluster/apiserver'
 import { loadDescriptions } from '#cluster/openapi'
 import { connect, followLog } from '#cluster/simulation'
+import { startLocalServer } from '../../../build/local-server.ts'
 import { followWallClock } from '../run-in-real-time.ts'
 import { isAttachRequest, serveAttach } from './attach.ts'
 import { checkAccess } from './authenticate.ts'
 import { isExecRequest, serveExec } from './exec.ts'
 import { isPortForwardRequest, servePortForward } from './port-forward.ts'
 import { createSelfSignedCertificate } from './self-signed-certificate.ts'
-import { startLocalServer } from '../../../build/local-server.ts'
 
 export interface ServedCluster {
   url: string

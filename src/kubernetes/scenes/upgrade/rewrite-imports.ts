@@ -1,9 +1,8 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
-import process from 'node:process'
 import { pathToFileURL } from 'node:url'
-import { threadId } from 'node:worker_threads'
 import { projectRoot, resolveProjectPath } from '../../../paths.ts'
+import { writeAndRename } from '../../../write-and-rename.ts'
 import { RELEASED_IMPORTS, RENAMED_EXPORTS } from './released-imports.ts'
 
 const RE_RELATIVE_IMPORT = /(?<=\b(?:from|import|import\()\s*['"])\.{1,2}\/[^'"\n]+/g
@@ -96,10 +95,7 @@ function getCopyPath(file: string): string {
 function writeIfChanged(file: string, content: string): void {
   if (existsSync(file) && readFileSync(file, 'utf8') === content) return
   // The compiler thread and the server can load the same copy at the same time.
-  const draft = `${file}.${process.pid}-${threadId}.tmp`
-  mkdirSync(dirname(file), { recursive: true })
-  writeFileSync(draft, content)
-  renameSync(draft, file)
+  writeAndRename(file, content)
 }
 
 /**

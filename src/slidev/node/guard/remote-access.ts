@@ -1,9 +1,9 @@
 import type { ResolveHookSync } from 'node:module'
 import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
 import module from 'node:module'
 import { networkInterfaces } from 'node:os'
 import { renderUnicodeCompact } from 'uqr'
-import { once } from 'node:events'
 
 /**
  * Finds this machine's IP address on the default route. Connecting a UDP socket reveals it without sending anything.

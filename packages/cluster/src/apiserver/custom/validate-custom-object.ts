@@ -4,10 +4,8 @@
  */
 import type { FieldError } from '../field-error.ts'
 import type { Unstructured } from '../status-errors.ts'
+import { isObject } from '../../json.ts'
 import { createInvalidValueError, createRequiredError, createUnsupportedError } from '../field-error.ts'
-
-const isObject = (value: unknown): value is Unstructured =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 function getAdditionalPropertiesSchema(additionalProperties: unknown): Unstructured | undefined {
   if (additionalProperties === true) return { 'x-kubernetes-preserve-unknown-fields': true }

@@ -5,7 +5,7 @@
  */
 import type { FieldType, StructField } from '../schema/parse-struct-definition.ts'
 import type { Unstructured } from '../status-errors.ts'
-import { isDeepEqual } from '../clone-and-compare-json.ts'
+import { isDeepEqual, isObject } from '../../json.ts'
 import { getStruct } from '../schema/struct-registry.ts'
 
 /**
@@ -14,10 +14,6 @@ import { getStruct } from '../schema/struct-registry.ts'
  */
 export interface FieldSet {
   [step: string]: FieldSet
-}
-
-export function isObject(value: unknown): value is Unstructured {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 function collectValueFields(value: unknown, type: FieldType, mergeKey?: string): FieldSet {

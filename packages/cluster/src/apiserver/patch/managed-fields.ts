@@ -1,7 +1,7 @@
 /** Maintains `metadata.managedFields`. Ownership is tracked per field after an object's first apply. */
 import type { Unstructured } from '../status-errors.ts'
 import type { FieldPath, FieldSet } from './field-set.ts'
-import { isDeepEqual } from '../clone-and-compare-json.ts'
+import { isDeepEqual } from '../../json.ts'
 import {
   buildFieldSet,
   formatFieldPath,

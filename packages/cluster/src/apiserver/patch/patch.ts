@@ -4,6 +4,7 @@
  */
 import type { ApiRequest } from '../request-info.ts'
 import type { Unstructured } from '../status-errors.ts'
+import { applyMergePatch } from '../../json.ts'
 import { createRequiredError } from '../field-error.ts'
 import { parseJson } from '../parse-json.ts'
 import { createBadRequest, createInvalid, createStatusError, throwNotModelled } from '../status-errors.ts'
@@ -66,18 +67,6 @@ function readDocument(type: (typeof types)[keyof typeof types], body: unknown): 
     )
   if (typeof value !== 'object' || value === null || Array.isArray(value)) throwNotModelled('a patch that is no object')
   return { type, document: value as Unstructured }
-}
-
-/** Models evanphx/json-patch: `null` deletes, objects merge, all else replaces. */
-function applyMergePatch(object: unknown, patch: unknown): unknown {
-  if (typeof patch !== 'object' || patch === null || Array.isArray(patch)) return patch
-  const result: Unstructured =
-    typeof object === 'object' && object !== null && !Array.isArray(object) ? { ...object } : {}
-  for (const [key, value] of Object.entries(patch)) {
-    if (value === null) delete result[key]
-    else result[key] = applyMergePatch(result[key], value)
-  }
-  return result
 }
 
 /** The patched object, not yet decoded. */

@@ -4,15 +4,13 @@
  */
 import type { FieldType, StructField } from '../schema/parse-struct-definition.ts'
 import type { Unstructured } from '../status-errors.ts'
+import { isObject } from '../../json.ts'
 import { getStruct } from '../schema/struct-registry.ts'
 import { createInternalError, throwNotModelled } from '../status-errors.ts'
 import { formatGoValue } from './format-go-value.ts'
 
 const orderPrefix = '$setElementOrder/'
 const deletePrefix = '$deleteFromPrimitiveList/'
-
-const isObject = (value: unknown): value is Unstructured =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** An item's identity: its merge key's value, or the item itself if there is no merge key. */
 function getItemKey(item: unknown, mergeKey: string): unknown {

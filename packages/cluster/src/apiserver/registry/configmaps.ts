@@ -2,7 +2,7 @@
 import type { FieldError } from '../field-error.ts'
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
-import { isDeepEqual } from '../clone-and-compare-json.ts'
+import { isDeepEqual } from '../../json.ts'
 import { createForbiddenFieldError, createInvalidValueError } from '../field-error.ts'
 import { throwNotModelled } from '../status-errors.ts'
 import { configMapKey, dnsSubdomain } from '../validation/names.ts'

@@ -1,7 +1,7 @@
 /** Models pkg/registry/apps/{daemonset,statefulset,controllerrevision}/strategy.go and pkg/apis/apps/v1/defaults.go */
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
-import { isDeepEqual } from '../clone-and-compare-json.ts'
+import { isDeepEqual } from '../../json.ts'
 import { createForbiddenFieldError, createUnsupportedError } from '../field-error.ts'
 import { setDefaults, setPodSpecDefaults } from './defaults.ts'
 import {

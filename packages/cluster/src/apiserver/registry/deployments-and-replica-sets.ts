@@ -2,8 +2,8 @@
 import type { FieldError } from '../field-error.ts'
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
+import { isDeepEqual } from '../../json.ts'
 import { compileLabelSelector, matchesSelector } from '../../selectors.ts'
-import { isDeepEqual } from '../clone-and-compare-json.ts'
 import {
   createForbiddenFieldError,
   createInvalidValueError,

@@ -1,7 +1,7 @@
 /** Models pkg/registry/{policy,discovery}/…/strategy.go */
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
-import { isDeepEqual } from '../clone-and-compare-json.ts'
+import { isDeepEqual } from '../../json.ts'
 import { throwNotModelled } from '../status-errors.ts'
 import { dnsSubdomain } from '../validation/names.ts'
 import { isValidSelector } from '../validation/selectors-and-tolerations.ts'

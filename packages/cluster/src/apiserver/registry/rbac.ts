@@ -2,7 +2,7 @@
 import type { FieldError } from '../field-error.ts'
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
-import { isDeepEqual } from '../clone-and-compare-json.ts'
+import { isDeepEqual } from '../../json.ts'
 import { createInvalidValueError, createRequiredError, createUnsupportedError } from '../field-error.ts'
 import { pathSegment } from '../validation/names.ts'
 import { setDefaults } from './defaults.ts'

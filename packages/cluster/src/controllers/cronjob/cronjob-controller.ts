@@ -3,6 +3,7 @@ import type { CronJob, Job } from '../../objects.ts'
 import type { Controller, Sync } from '../controller-interface.ts'
 import { formatTimestamp } from '../../apiserver/request-context.ts'
 import { getNextScheduleTime, parseCronSchedule } from '../../cron-schedule.ts'
+import { isDeepEqual } from '../../json.ts'
 import { findCondition } from '../conditions.ts'
 import {
   buildCreateRequest,
@@ -17,7 +18,6 @@ import {
   sendAll,
 } from '../controller-interface.ts'
 import { createControllerRef, getOwnerKeys } from '../controller-ref.ts'
-import { isEqual } from '../is-equal.ts'
 
 function getFinishedType({ status }: Job) {
   return ['Complete', 'Failed'].find(type => findCondition(status?.conditions, type)?.status === 'True')
@@ -142,7 +142,7 @@ function* sync(key: string): Sync {
       : status.lastScheduleTime && { lastScheduleTime: status.lastScheduleTime }),
     ...(completed && { lastSuccessfulTime: completed }),
   }
-  if (!isEqual(next, status))
+  if (!isDeepEqual(next, status))
     yield* send(buildUpdateRequest('cronjobs', { ...cronJob, status: next } as CronJob, 'status'))
   const schedule = parseCronSchedule(spec.schedule)
   const nextRun = schedule && getNextScheduleTime(schedule, time)

@@ -2,6 +2,7 @@
 import type { DaemonSet, Node, Pod } from '../../objects.ts'
 import type { Controller, RequestError, Sync } from '../controller-interface.ts'
 import { listFromStore } from '../../informer/store.ts'
+import { isDeepEqual } from '../../json.ts'
 import {
   buildDeleteRequest,
   buildUpdateRequest,
@@ -15,7 +16,6 @@ import {
 import { claimObjects, getOwnerKeys } from '../controller-ref.ts'
 import { buildPodFromTemplate, createInBatches } from '../create-pods.ts'
 import { resolveIntOrPercent } from '../deployment/surge-and-unavailable.ts'
-import { isEqual } from '../is-equal.ts'
 import { getAvailableTime, isPodFinished, isPodReady } from '../pod-utils.ts'
 import { revisionLabel, syncCurrentRevision } from './controller-revisions.ts'
 import { createPodTemplate, getTargetNodeName, shouldRunDaemonPod } from './node-placement.ts'
@@ -133,7 +133,7 @@ function* sync(key: string): Sync {
   const isAvailable = (pod: Pod) => (getAvailableTime(pod, set.spec.minReadySeconds) ?? Infinity) <= time
   const error = yield* manageDaemonPods(set, placements, hash, isAvailable)
   const status = calculateStatus(set, placements, hash, isAvailable)
-  if (!isEqual(status, set.status))
+  if (!isDeepEqual(status, set.status))
     yield* send(buildUpdateRequest('daemonsets', { ...set, status } as DaemonSet, 'status'))
   if (error) throw error
 }

@@ -2,7 +2,7 @@
  * Helpers to classify and count a Deployment's ReplicaSets. Models pkg/controller/deployment/util/deployment_util.go
  */
 import type { Deployment, PodTemplateSpec, ReplicaSet } from '../../objects.ts'
-import { isEqual } from '../is-equal.ts'
+import { isDeepEqual } from '../../json.ts'
 
 export const hashLabel = 'pod-template-hash'
 
@@ -36,7 +36,7 @@ export function splitReplicaSets(
 ): { current?: ReplicaSet; old: ReplicaSet[] } {
   const sorted = [...replicaSets].sort(compareByCreationTime)
   const desired = removeHashLabel(template)
-  const current = sorted.find(({ spec }) => isEqual(removeHashLabel(spec!.template!), desired))
+  const current = sorted.find(({ spec }) => isDeepEqual(removeHashLabel(spec!.template!), desired))
   return { current, old: sorted.filter(replicaSet => replicaSet !== current) }
 }
 

@@ -5,8 +5,8 @@
 import type { Deployment, ReplicaSet } from '../../objects.ts'
 import type { Sync } from '../controller-interface.ts'
 import type { Rollout } from './replicaset-utils.ts'
+import { isDeepEqual } from '../../json.ts'
 import { buildUpdateRequest, emitEvent, send } from '../controller-interface.ts'
-import { isEqual } from '../is-equal.ts'
 import { buildReplicasAnnotations, readReplicasAnnotations } from './annotations.ts'
 import { compareByCreationTime, getSpecReplicas, hasReplicas, sumReplicas } from './replicaset-utils.ts'
 import { getDesiredReplicas, isRolling, resolveFenceposts } from './surge-and-unavailable.ts'
@@ -27,7 +27,7 @@ export function* scaleReplicaSet(deployment: Deployment, replicaSet: ReplicaSet,
   const { metadata, spec } = replicaSet
   const before = getSpecReplicas(replicaSet)
   const annotations = { ...metadata.annotations, ...buildReplicasAnnotations(deployment) }
-  if (size === before && isEqual(annotations, metadata.annotations)) return replicaSet
+  if (size === before && isDeepEqual(annotations, metadata.annotations)) return replicaSet
   const changed = yield* send<ReplicaSet>(
     buildUpdateRequest('replicasets', {
       ...replicaSet,

@@ -6,9 +6,9 @@ import type { Condition, Deployment, ReplicaSet } from '../../objects.ts'
 import type { Sync } from '../controller-interface.ts'
 import { formatTimestamp } from '../../apiserver/request-context.ts'
 import { getObjectKey } from '../../informer/store.ts'
+import { isDeepEqual } from '../../json.ts'
 import { findCondition, removeCondition, setCondition } from '../conditions.ts'
 import { buildUpdateRequest, getNow, requeueAfter, send } from '../controller-interface.ts'
-import { isEqual } from '../is-equal.ts'
 import { getSpecReplicas, sumReplicas } from './replicaset-utils.ts'
 import { getDesiredReplicas, resolveFenceposts } from './surge-and-unavailable.ts'
 
@@ -181,7 +181,7 @@ export function* syncRolloutStatus(
     ...counted,
     conditions: applyReplicaFailure(applyProgressCondition(deployment, counted, current, time), all, current),
   }
-  if (isEqual(status, deployment.status)) yield* requeueStuckDeployment(deployment, status, time)
+  if (isDeepEqual(status, deployment.status)) yield* requeueStuckDeployment(deployment, status, time)
   else yield* send(buildUpdateRequest('deployments', { ...deployment, status } as Deployment, 'status'))
 }
 
@@ -192,6 +192,6 @@ export function* syncStatusOnly(
   current: ReplicaSet | undefined,
 ): Sync {
   const status = calculateStatus(deployment, all, current, yield* getNow())
-  if (!isEqual(status, deployment.status))
+  if (!isDeepEqual(status, deployment.status))
     yield* send(buildUpdateRequest('deployments', { ...deployment, status } as Deployment, 'status'))
 }

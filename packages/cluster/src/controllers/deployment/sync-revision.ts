@@ -6,6 +6,7 @@ import type { Deployment, ReplicaSet } from '../../objects.ts'
 import type { Sync } from '../controller-interface.ts'
 import type { Rollout } from './replicaset-utils.ts'
 import { getObjectKey } from '../../informer/store.ts'
+import { isDeepEqual } from '../../json.ts'
 import { findCondition, setCondition } from '../conditions.ts'
 import {
   buildCreateRequest,
@@ -18,7 +19,6 @@ import {
   sendAll,
 } from '../controller-interface.ts'
 import { createControllerRef, getControllerOwner } from '../controller-ref.ts'
-import { isEqual } from '../is-equal.ts'
 import {
   buildNewReplicaSetAnnotations,
   buildReplicasAnnotations,
@@ -66,7 +66,7 @@ function* syncNewReplicaSet(
   const { annotations = {}, name } = replicaSet.metadata
   const { minReadySeconds } = deployment.spec
   const desired = buildNewReplicaSetAnnotations(deployment, annotations, revision)
-  if (!isEqual(desired, annotations) || replicaSet.spec!.minReadySeconds !== minReadySeconds) {
+  if (!isDeepEqual(desired, annotations) || replicaSet.spec!.minReadySeconds !== minReadySeconds) {
     const { minReadySeconds: _, ...spec } = replicaSet.spec!
     const changed = {
       ...replicaSet,

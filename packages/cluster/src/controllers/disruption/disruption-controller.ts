@@ -6,6 +6,7 @@ import type { Pod, PodDisruptionBudget, ReplicaSet } from '../../objects.ts'
 import type { Controller, Sync } from '../controller-interface.ts'
 import { formatTimestamp } from '../../apiserver/request-context.ts'
 import { getObjectKey, listFromStore } from '../../informer/store.ts'
+import { isDeepEqual } from '../../json.ts'
 import { compileLabelSelector, matchesSelector } from '../../selectors.ts'
 import { findCondition } from '../conditions.ts'
 import {
@@ -19,7 +20,6 @@ import {
 } from '../controller-interface.ts'
 import { getControllerOwner } from '../controller-ref.ts'
 import { resolveIntOrPercent } from '../deployment/surge-and-unavailable.ts'
-import { isEqual } from '../is-equal.ts'
 import { isPodReady } from '../pod-utils.ts'
 
 /** After this time, an evicted pod that was never deleted counts as healthy again. */
@@ -99,7 +99,7 @@ function* sync(key: string): Sync {
     conditions: [condition],
   }
   if (disrupted.length) yield* requeueAfter(key, DELETION_TIMEOUT_MS)
-  if (!isEqual(next, status))
+  if (!isDeepEqual(next, status))
     yield* send(
       buildUpdateRequest('poddisruptionbudgets', { ...budget, status: next } as PodDisruptionBudget, 'status'),
     )

@@ -4,6 +4,7 @@
  */
 import type { Endpoints, Pod, Service } from '../../objects.ts'
 import type { Controller, Sync } from '../controller-interface.ts'
+import { isDeepEqual } from '../../json.ts'
 import {
   buildCreateRequest,
   buildDeleteRequest,
@@ -22,7 +23,6 @@ import {
   shouldPodBeInEndpoints,
 } from '../endpointslice/service-pods.ts'
 import { computeTriggerTime, forgetTriggerTime, setTriggerTime } from '../endpointslice/trigger-time.ts'
-import { isEqual } from '../is-equal.ts'
 import { isPodReady } from '../pod-utils.ts'
 import { repackSubsets } from './subsets.ts'
 
@@ -72,7 +72,7 @@ function* sync(key: string): Sync {
     [managerLabel]: 'endpoint-controller',
   }
   const before = yield* getCached<Endpoints>('endpoints', key)
-  if (before && isEqual(before.subsets ?? [], subsets) && isEqual(before.metadata.labels, labels)) return
+  if (before && isDeepEqual(before.subsets ?? [], subsets) && isDeepEqual(before.metadata.labels, labels)) return
   const { subsets: _, ...rest }: Endpoints = before ?? {
     apiVersion: 'v1',
     kind: 'Endpoints',

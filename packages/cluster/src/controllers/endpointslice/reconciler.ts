@@ -3,8 +3,8 @@
  * staging/src/k8s.io/endpointslice/reconciler.go
  */
 import type { Endpoint, EndpointPort, EndpointSlice, Labels, Service } from '../../objects.ts'
+import { isDeepEqual } from '../../json.ts'
 import { createControllerRef } from '../controller-ref.ts'
-import { isEqual } from '../is-equal.ts'
 
 const MAX_ENDPOINTS_PER_SLICE = 100
 export const managedBy = 'endpointslice-controller.k8s.io'
@@ -89,9 +89,9 @@ function planGroup(
     })
     const isSame =
       retained.length === countEndpoints(slice) &&
-      retained.every((endpoint, index) => isEqual(endpoint, slice.endpoints![index]))
+      retained.every((endpoint, index) => isDeepEqual(endpoint, slice.endpoints![index]))
     if (retained.length === 0) plan.remove.push(slice)
-    else if (isSame && isEqual(labels, slice.metadata.labels)) unchanged.push(slice)
+    else if (isSame && isDeepEqual(labels, slice.metadata.labels)) unchanged.push(slice)
     else plan.update.push({ ...slice, metadata: { ...slice.metadata, labels }, endpoints: retained })
   }
   const remaining = [...desired.values()]
@@ -129,7 +129,7 @@ export function planSlices(
       remove.length === 1 &&
       !countEndpoints(only!) &&
       !only!.ports?.length &&
-      isEqual(only!.metadata.labels, empty.metadata.labels)
+      isDeepEqual(only!.metadata.labels, empty.metadata.labels)
     ) {
       return { create, update, remove: [] }
     }

@@ -4,6 +4,7 @@ import type { Controller, Sync } from '../controller-interface.ts'
 import type { FinishedCondition } from './finished-condition.ts'
 import type { JobStatus } from './track-finished-pods.ts'
 import { formatTimestamp } from '../../apiserver/request-context.ts'
+import { isDeepEqual } from '../../json.ts'
 import { findCondition, setCondition } from '../conditions.ts'
 import {
   buildDeleteRequest,
@@ -18,7 +19,6 @@ import {
 } from '../controller-interface.ts'
 import { claimObjects, getControllerOwner, getOwnerKeys } from '../controller-ref.ts'
 import { createInBatches, createPods } from '../create-pods.ts'
-import { isEqual } from '../is-equal.ts'
 import { isPodActive, isPodReady, isPodTerminating } from '../pod-utils.ts'
 import { getBackoffEndTime, getFinishedCondition } from './finished-condition.ts'
 import { buildIndexedPods, isIndexed } from './indexed-job.ts'
@@ -72,7 +72,7 @@ function* writeStatus(job: Job, before: Job, status: JobStatus): Sync {
   const counted = Object.fromEntries(
     Object.entries(status).filter(([name, value]) => value !== 0 || name === 'ready' || name === 'terminating'),
   )
-  if (!isEqual(counted, before.status))
+  if (!isDeepEqual(counted, before.status))
     yield* send(buildUpdateRequest('jobs', { ...job, status: counted } as Job, 'status'))
 }
 

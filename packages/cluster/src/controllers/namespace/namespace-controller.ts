@@ -9,6 +9,7 @@ import type { Controller, Sync } from '../controller-interface.ts'
 import type { RemainingContent } from './conditions.ts'
 import { formatTimestamp } from '../../apiserver/request-context.ts'
 import { getResourcePath } from '../../informer/send-api-request.ts'
+import { isDeepEqual } from '../../json.ts'
 import {
   buildDeleteRequest,
   buildGetRequest,
@@ -20,7 +21,6 @@ import {
   send,
   sendAll,
 } from '../controller-interface.ts'
-import { isEqual } from '../is-equal.ts'
 import { isPodFinished } from '../pod-utils.ts'
 import { buildDeletionConditions } from './conditions.ts'
 
@@ -124,7 +124,7 @@ function* deleteContent({ metadata }: Namespace, resources: readonly string[]): 
 function* updateDeletionConditions(namespace: Namespace, remaining: RemainingContent): Sync {
   const { status } = namespace
   const conditions = buildDeletionConditions(status?.conditions, remaining, formatTimestamp(yield* getNow()))
-  if (!isEqual(conditions, status?.conditions)) {
+  if (!isDeepEqual(conditions, status?.conditions)) {
     yield* send(
       buildUpdateRequest(
         'namespaces',

@@ -8,6 +8,7 @@ import type { Condition, KubernetesObject } from '../../objects.ts'
 import type { Controller, Sync } from '../controller-interface.ts'
 import { formatTimestamp } from '../../apiserver/request-context.ts'
 import { getResourcePath } from '../../informer/send-api-request.ts'
+import { isDeepEqual } from '../../json.ts'
 import { setCondition } from '../conditions.ts'
 import {
   buildUpdateRequest,
@@ -18,7 +19,6 @@ import {
   send,
   sendAll,
 } from '../controller-interface.ts'
-import { isEqual } from '../is-equal.ts'
 
 interface Metric {
   type: string
@@ -87,7 +87,7 @@ function* reconcile(autoscaler: Autoscaler): Sync {
   }
   function* writeStatus(changes: object = {}): Sync {
     const status = { ...before, ...changes, conditions }
-    if (!isEqual(status, autoscaler.status))
+    if (!isDeepEqual(status, autoscaler.status))
       yield* send(buildUpdateRequest('horizontalpodautoscalers', { ...autoscaler, status } as Autoscaler, 'status'))
   }
   const path = getResourcePath(resources[kind] ?? `${kind.toLowerCase()}s`, namespace, name, 'scale')

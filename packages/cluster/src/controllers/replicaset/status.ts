@@ -2,10 +2,10 @@
 import type { Pod, ReplicaSet } from '../../objects.ts'
 import type { RequestError, Sync } from '../controller-interface.ts'
 import { formatTimestamp } from '../../apiserver/request-context.ts'
+import { isDeepEqual } from '../../json.ts'
 import { compileLabelSelector, matchesSelector } from '../../selectors.ts'
 import { findCondition, removeCondition, setCondition } from '../conditions.ts'
 import { buildGetRequest, buildUpdateRequest, getNow, send, sendAll } from '../controller-interface.ts'
-import { isEqual } from '../is-equal.ts'
 import { getAvailableTime, isPodReady } from '../pod-utils.ts'
 
 type ReplicaSetStatus = NonNullable<ReplicaSet['status']>
@@ -59,7 +59,7 @@ export function* updateReplicaSetStatus(
   failure: RequestError | undefined,
 ): Sync {
   const status = calculateStatus(replicaSet, active, terminating, failure, yield* getNow())
-  if (isEqual(status, replicaSet.status)) return
+  if (isDeepEqual(status, replicaSet.status)) return
   const [{ error } = {}] = yield* sendAll([
     buildUpdateRequest('replicasets', { ...replicaSet, status } as ReplicaSet, 'status'),
   ])

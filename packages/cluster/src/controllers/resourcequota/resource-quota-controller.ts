@@ -6,9 +6,9 @@ import type { KubernetesObject, Pod } from '../../objects.ts'
 import type { Controller, Sync } from '../controller-interface.ts'
 import { countedResources, getQuotaUsage } from '../../apiserver/admission/quota-usage.ts'
 import { getObjectKey, listFromStore } from '../../informer/store.ts'
+import { isDeepEqual } from '../../json.ts'
 import { addQuantities, formatQuantity, parseQuantity } from '../../quantity.ts'
 import { buildUpdateRequest, getCached, listCached, send } from '../controller-interface.ts'
-import { isEqual } from '../is-equal.ts'
 import { isPodFinished } from '../pod-utils.ts'
 
 type QuotaAmounts = Record<string, string>
@@ -32,7 +32,7 @@ function* sync(key: string): Sync {
     used[name] = formatQuantity(sum)
   }
   const status = { hard, used }
-  if (!isEqual(status, quota.status))
+  if (!isDeepEqual(status, quota.status))
     yield* send(buildUpdateRequest('resourcequotas', { ...quota, status } as ResourceQuota, 'status'))
 }
 
@@ -41,7 +41,9 @@ export const resourceQuotaController: Controller = {
   watches: ['resourcequotas', ...countedResources],
   getKeys({ resource, key, before, object }, stores) {
     if (resource === 'resourcequotas')
-      return before && object && isEqual((object as ResourceQuota).spec, (before as ResourceQuota).spec) ? [] : [key]
+      return before && object && isDeepEqual((object as ResourceQuota).spec, (before as ResourceQuota).spec)
+        ? []
+        : [key]
     const isFreed =
       !object || (resource === 'pods' && before && isPodFinished(object as Pod) && !isPodFinished(before as Pod))
     return isFreed

@@ -4,8 +4,8 @@
  */
 import type { KubernetesObject } from '../../objects.ts'
 import type { Controller, Sync } from '../controller-interface.ts'
+import { isDeepEqual } from '../../json.ts'
 import { buildUpdateRequest, getCached, getSetting, send } from '../controller-interface.ts'
-import { isEqual } from '../is-equal.ts'
 import { ensureInNamespace } from './service-accounts-controller.ts'
 
 const name = 'kube-root-ca.crt'
@@ -21,7 +21,7 @@ function* sync(namespace: string): Sync {
       'No other usage is guaranteed across distributions of Kubernetes clusters.',
   }
   const existing = yield* getCached<KubernetesObject & { data?: object }>('configmaps', `${namespace}/${name}`)
-  if (existing && !isEqual(existing.data, data)) {
+  if (existing && !isDeepEqual(existing.data, data)) {
     yield* send(buildUpdateRequest('configmaps', { ...existing, data } as KubernetesObject))
   } else {
     yield* ensureInNamespace('configmaps', {

@@ -4,6 +4,7 @@
  */
 import type { ControllerRevision, Pod, StatefulSet } from '../../objects.ts'
 import type { Controller, Sync } from '../controller-interface.ts'
+import { isDeepEqual } from '../../json.ts'
 import {
   buildCreateRequest,
   buildDeleteRequest,
@@ -16,7 +17,6 @@ import {
 import { claimObjects, getOwnerKeys } from '../controller-ref.ts'
 import { buildPodFromTemplate } from '../create-pods.ts'
 import { revisionLabel, syncCurrentRevision } from '../daemon/controller-revisions.ts'
-import { isEqual } from '../is-equal.ts'
 import { isPodFinished, isPodReady } from '../pod-utils.ts'
 
 const getOrdinal = ({ metadata }: Pod) => Number(/-(\d+)$/.exec(metadata.name!)?.[1] ?? -1)
@@ -190,7 +190,7 @@ function* sync(key: string): Sync {
     collisionCount: 0,
     availableReplicas: ready,
   }
-  if (!isEqual(status, set.status))
+  if (!isDeepEqual(status, set.status))
     yield* send(buildUpdateRequest('statefulsets', { ...set, status } as StatefulSet, 'status'))
   yield* managePods(set, pods, hash)
 }

@@ -6,10 +6,10 @@
 import type { Node, Pod, Taint } from '../../objects.ts'
 import type { Controller, Sync } from '../controller-interface.ts'
 import { getObjectKey, listFromStore } from '../../informer/store.ts'
+import { isDeepEqual } from '../../json.ts'
 import { toleratesTaint } from '../../scheduler/tolerations.ts'
 import { emitEvent, getCached, getNow, readMemory, requeueAfter, writeMemory } from '../controller-interface.ts'
 import { deleteDisruptedPod } from '../delete-disrupted-pod.ts'
-import { isEqual } from '../is-equal.ts'
 
 /** A scheduled eviction. `since` is in Unix ms; `uid` is the pod's. */
 interface Eviction {
@@ -62,12 +62,12 @@ export const taintEvictionController: Controller = {
   watches: ['pods', 'nodes'],
   getKeys({ resource, key, before, object }, stores) {
     if (resource === 'nodes')
-      return isEqual(getNoExecuteTaints(before), getNoExecuteTaints(object))
+      return isDeepEqual(getNoExecuteTaints(before), getNoExecuteTaints(object))
         ? []
         : listFromStore<Pod>(stores('pods'), 'node', key).map(getObjectKey)
     const [oldPod, newPod] = [before, object] as (Pod | undefined)[]
     return newPod?.spec.nodeName === oldPod?.spec.nodeName &&
-      isEqual(newPod?.spec.tolerations, oldPod?.spec.tolerations)
+      isDeepEqual(newPod?.spec.tolerations, oldPod?.spec.tolerations)
       ? []
       : [key]
   },

@@ -11,7 +11,7 @@ export interface PageRoute {
 }
 
 /** Percent-decodes text, and returns malformed input unchanged. */
-function tryDecode(text: string): string {
+function decodeUrl(text: string): string {
   try {
     return decodeURIComponent(text)
   } catch (error) {
@@ -38,7 +38,7 @@ export async function resolveRoute(hash: string): Promise<PageRoute> {
     return {
       beginning: DEFAULT_CHECKPOINT,
       link: '',
-      practice: practice[1] === undefined ? text : `task/${tryDecode(practice[1])}`,
+      practice: practice[1] === undefined ? text : `task/${decodeUrl(practice[1])}`,
     }
   if (/^[a-z-]+\/\d+$/.test(text)) {
     for (const step of listStepCandidates(text)) {

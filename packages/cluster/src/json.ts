@@ -1,4 +1,8 @@
-/** Clones and compares JSON values. Both run on every write and are much faster than serializing. */
+/** Helpers for JSON values. Cloning and comparing run on every write, and are much faster than serializing. */
+
+export function isObject(value: unknown): value is Record<string, any> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
 
 export function cloneJson<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value
@@ -30,4 +34,15 @@ export function isDeepEqual(a: unknown, b: unknown): boolean {
     if (right[key] !== undefined && left![key] === undefined) return false
   }
   return true
+}
+
+/** JSON Merge Patch, as in `kubectl patch --type merge`: `null` deletes, objects merge, all else replaces. */
+export function applyMergePatch(object: unknown, patch: unknown): unknown {
+  if (!isObject(patch)) return patch
+  const result = isObject(object) ? { ...object } : {}
+  for (const [key, value] of Object.entries(patch)) {
+    if (value === null) delete result[key]
+    else result[key] = applyMergePatch(result[key], value)
+  }
+  return result
 }

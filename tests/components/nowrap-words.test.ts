@@ -14,9 +14,16 @@ describe('short hyphenated words', () => {
     )
   })
 
-  it('are wrapped inside emphasis but not inside code', () => {
-    expect(renderParagraph(h('em', 'through CRI-O'), h('code', 'cri-o'))).toBe(
-      '<p class="text"><em>through <span class="whole">CRI-O</span></em><code>cri-o</code></p>',
+  it('are wrapped inside emphasis', () => {
+    expect(renderParagraph(h('em', 'through CRI-O'))).toBe(
+      '<p class="text"><em>through <span class="whole">CRI-O</span></em></p>',
     )
   })
+})
+
+it('inline code breaks only at spaces, unless a word may be longer than a line', () => {
+  const long = 'a-'.repeat(20)
+  expect(renderParagraph(h('code', `apply --dry-run=client ${long}`))).toBe(
+    `<p class="text"><code>apply <span class="whole">--dry-run=client</span> ${long}</code></p>`,
+  )
 })

@@ -51,6 +51,11 @@ const SHAPES: [layout: string, create: (write: Write, n: number) => string][] = 
     (write, n) =>
       `| ${write(2)} | ${write(1)} |\n| - | - |\n| **${write(1)}** | **1** |\n${repeat(n, i => `| ${write(1, i)} | ${write(12, i)} |`)}`,
   ],
+  [
+    'bars',
+    (write, n) =>
+      `<!-- slide: layout bars -->\n\n| ${write(1)} | ${write(2)} |\n| - | - |\n${repeat(4, i => `| ${write(n, i)} | ${i * 125} ms |`)}`,
+  ],
   ['terminal', toFence('console {1}', '$ drill pause orders-db --for 9s')],
   ['code', toFence('py [retry.py]', 'delay = random() * min(10_000, 100 * 2 ** attempt_number) + 1')],
   ['tall-code', (write, n) => toFence('py [retry.py]', 'delay = random()')(write, n + 14)],

@@ -21,6 +21,7 @@ export type LayoutName =
   | 'terminal'
   | 'tall-code'
   | 'code'
+  | 'bars'
   | 'table'
   | 'quote'
   | 'formula'

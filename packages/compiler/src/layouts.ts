@@ -3,6 +3,7 @@ import type { LayoutName } from './deck-config.ts'
 import type { LayoutDefinition, LayoutRole, SlideContent, TextBox } from './layouts/definition.ts'
 import type { TypeScale } from './measure/geometry.ts'
 import type { Slide } from './slide.ts'
+import { arrangeBars } from './layouts/bars.ts'
 import { arrangeCards } from './layouts/cards.ts'
 import { arrangeTallCode, arrangeTerminal } from './layouts/code.ts'
 import { parseContent } from './layouts/content.ts'
@@ -116,6 +117,11 @@ export const LAYOUTS: Record<LayoutName, LayoutDefinition> = {
     fit: 'code',
     hasCaption: true,
     canMerge: true,
+  }),
+  'bars': defineLayout({
+    needs: 'a two-column table with short labels, and two to six non-negative values of one unit',
+    arrange: arrangeBars,
+    hasCaption: true,
   }),
   'table': defineLayout({
     needs: 'a table',

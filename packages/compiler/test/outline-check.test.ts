@@ -175,6 +175,73 @@ describe('facts', () => {
   })
 })
 
+describe('false alarms', () => {
+  const article = `# Cellar
+
+## Pumps
+
+The cellar has pumps P1, P2 and P3. The Gateway reads their sensors and starts one.
+
+## Power
+
+The first way is to run at night. The second way is to run slowly. We wrote it in Go, Rust and Python.
+
+\`\`\`sql
+select level from sensors
+\`\`\`
+
+## Protocol
+
+OTLP over HTTP/2 carries the levels of 7 tanks.
+
+OTLP needs HTTP/2.
+
+OTLP and HTTP/2 are open.
+`
+  const toDiagram = (source: string) => `\`\`\`mermaid\n${source}\n\`\`\``
+  const listWarnings = (body: string) => check(body, '"Pumps", "Power"', article).warnings
+
+  it.each([
+    'Three pumps keep it dry',
+    'Two ways, in three languages',
+    'Step 4 starts a pump',
+    'It speaks OTLP over HTTP/2',
+    '| Step | Action |\n| - | - |\n| 1 | Read |\n| 2 | Start |\n\n- Then\n- it\n- runs',
+    toDiagram('graph LR\n  a["1. Read"] -->|level| n9\n  n9 -->|"starts"| q8[P1<br>Spare]'),
+    toDiagram('sequenceDiagram\n  rect rgba(0, 0, 255, 0.1)\n  P1->>P2: <font color="#F90">start</font>\n  end'),
+    '```sql\n-- The old query\nselect level from sensors -- slow\n```',
+    `| A | B |\n| - | - |\n${`| ${'go '.repeat(6)} | ${'go '.repeat(6)} |\n`.repeat(4)}`,
+    `${'go '.repeat(40)}$a + b + c + d + e + f$`,
+  ])('accepts %j', body => {
+    expect(listWarnings(body)).toEqual([])
+  })
+
+  it.each([
+    ['Five pumps keep it dry', 'number-not-in-source'],
+    ['Two pumps keep it dry', 'number-not-in-source'],
+    ['Four languages', 'number-not-in-source'],
+    ['It speaks HTTP/3', 'number-not-in-source'],
+    ['It starts P4', 'name-not-in-source'],
+    [toDiagram('block-beta\n  a["P1"] b["P2"]\n  a -- "9 ms" --> b'), 'number-not-in-source'],
+    ['```sql\n-- Takes 9 ms\nselect level from sensors\n```', 'number-not-in-source'],
+    ['```sql\nselect depth from sensors -- slow\n```', 'code-not-in-source'],
+  ])('still reports %j', (body, code) => {
+    expect(listWarnings(body)).toMatchObject([{ code }])
+  })
+
+  it('suggests a passage only if it shares more than a digit', () => {
+    expect(listWarnings('It has 7 tanks')[0]?.message).toContain('If you mean that one')
+    expect(listWarnings('It has 7 valves')[0]?.message).toMatch(/^"7" is not in the cited passage\. Correct it/)
+  })
+
+  it("doesn't check a quiz's wrong choices", () => {
+    const listLines = (choices: string) =>
+      compileSlides(`## How long?\n<!-- from: "Measurements" -->\n\n${choices}`).warnings.map(({ line }) => line)
+    expect(listLines('- [ ] 81 minutes\n- [x] 18 minutes')).toEqual([])
+    expect(listLines('- [x] 81 minutes\n- [ ] 18 minutes')).toEqual([8])
+  })
+})
+
 it('gives notices for additions, unused figures and long uncited passages', () => {
   const article = `${ARTICLE}\n## History\n\n${'It was long ago. '.repeat(30)}\n`
   const { warnings, notices } = check('<!-- adds: 3× -->\n3× faster', '"Lessons"', article)

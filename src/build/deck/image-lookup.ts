@@ -6,6 +6,7 @@ import { dirname, extname, join, sep } from 'node:path'
 import { imageSize } from 'image-size'
 import { decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
 import { rethrowUnlessSystemError } from '../../errors.ts'
+import { cropImage } from '../../images/crop-image.ts'
 import { hasLightInk } from '../../images/light-ink.ts'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
@@ -94,11 +95,19 @@ export function createImageLookup(
       return { problem: "can't be read. Check its permissions" }
     }
   }
+  const lookupRegion: ImageLookup = url => {
+    const whole = lookup(url)
+    if ('problem' in whole) return whole
+    const crop = cropImage(url, files.get(join(dirname(output), whole.url))!, whole)
+    if (!crop) return whole
+    const detail = addFile(Buffer.from(crop.svg), 'detail', '.svg')
+    return { ...detail, hasLightInk: whole.hasLightInk, wholeUrl: whole.url }
+  }
   return {
     files,
     requestedPaths: site.requestedPaths,
     find: url => {
-      if (!results.has(url)) results.set(url, lookup(url))
+      if (!results.has(url)) results.set(url, lookupRegion(url))
       return results.get(url)!
     },
   }

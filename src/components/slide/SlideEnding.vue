@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { FunctionalComponent, VNode } from 'vue'
+import { h } from 'vue'
 import { preventHyphenBreaks } from '../slide-viewer/prevent-hyphen-breaks.ts'
 import { useSlideContext } from './client.ts'
 import QrCode from './QrCode.vue'
@@ -19,14 +20,15 @@ const { hidePendingItems } = useItemClicks()
 
 const Content: FunctionalComponent = () => {
   const { title, rest } = splitTitle(slots.default?.())
-  return [...title, ...rest.map(hidePendingItems).map(preventHyphenBreaks)]
+  const blocks = rest.map(hidePendingItems).map(preventHyphenBreaks)
+  return [...title, ...blocks.map(block => (block.type === 'table' ? h('div', { class: 'slide-text' }, block) : block))]
 }
 </script>
 
 <template>
   <div
     class="slidev-layout podium ending on-field"
-    :class="[layout, { 'with-link': $frontmatter.qrCode }]"
+    :class="[layout, $frontmatter.size, { 'with-link': $frontmatter.qrCode }]"
     :style="getTitleSlideStyle($frontmatter)"
     data-footer-start="field"
     :data-footer-end="$frontmatter.qrCode ? 'paper' : 'field'"

@@ -55,6 +55,7 @@ export function countItems(nodes: VNode[] | undefined): number {
 
 /** Makes the unit in "350 ms" smaller than its number. */
 export function shrinkUnit(name: VNodeArrayChildren): VNodeArrayChildren {
-  const [, number, unit] = (name.length === 1 && /^(.*\d)\s(\D+)$/.exec(String(name[0]))) || []
-  return number && unit ? [number, h('small', `\u00A0${unit}`)] : name
+  const last = name.at(-1)
+  const [, number, unit] = /^(.*\d)\s(\D+)$/.exec(typeof last === 'string' ? last : '') ?? []
+  return number && unit ? [...name.slice(0, -1), number, h('small', { class: 'unit' }, `\u00A0${unit}`)] : name
 }

@@ -1,5 +1,6 @@
 import type { VNode } from 'vue'
 import { Comment, Fragment, isVNode } from 'vue'
+import { preventHyphenBreaks } from '../slide-viewer/prevent-hyphen-breaks.ts'
 
 /** A slide's heading and its remaining content. */
 export interface SlideContent {
@@ -19,5 +20,5 @@ function flatten(nodes: unknown): VNode[] {
 export function splitTitle(nodes: VNode[] | undefined): SlideContent {
   const flat = flatten(nodes ?? [])
   const title = flat.find(node => node.type === 'h1')
-  return { title: title ? [title] : [], rest: flat.filter(node => node !== title) }
+  return { title: title ? [preventHyphenBreaks(title)] : [], rest: flat.filter(node => node !== title) }
 }

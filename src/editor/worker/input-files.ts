@@ -9,6 +9,7 @@ import { imageSize } from 'image-size'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
 import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
+import { cropImage } from '../../images/crop-image.ts'
 import { hasLightInk } from '../../images/light-ink.ts'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
 
@@ -97,7 +98,10 @@ export class InputFiles {
         const image = this.#images.get(path) ?? describeImage(path, this.#bytes.get(path)!)
         this.#images.set(path, image)
         found[image.url] = path
-        return image
+        const crop = url.includes('#') && cropImage(url, stripMediaMetadata(this.#bytes.get(path)!), image)
+        if (!crop) return image
+        const { svg, ...size } = crop
+        return { ...image, ...size, url: `data:image/svg+xml;base64,${btoa(svg)}`, wholeUrl: image.url }
       } catch {
         // The image parsers have no common error type for a damaged file.
         return { problem: 'is not a readable image. Convert it to PNG or SVG' }

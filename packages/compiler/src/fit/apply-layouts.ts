@@ -1,8 +1,11 @@
+import type { RootContent } from 'mdast'
 import type { Slide } from '../slide.ts'
 import type { FitContext } from './context.ts'
+import { findCodeLabel } from '../code/file-name.ts'
 import { LAYOUTS, resolveLayout } from '../layouts.ts'
 import { parseContent, restoreListItem } from '../layouts/content.ts'
 import { getDiagramProps, getImageProps } from '../layouts/images.ts'
+import { escapeHtml } from '../serialize/escape.ts'
 import { arrangeSlide } from './arrange-slide.ts'
 import { fitInFallbackLayout } from './fit-slide.ts'
 import { reuseFit } from './reuse-fit.ts'
@@ -17,6 +20,7 @@ export function applyLayouts(fitted: Slide[], { language, report }: FitContext):
   const slides = fitted
     .flatMap(slide => (slide.isArranged ? reuseFit('arrange', arrangeOrFit, slide, context) : slide))
     .map(addFrameProps)
+    .map(addCodeTitles)
     .map(addRightChoices)
     .map(slide => ({ ...slide, body: slide.body.map(restoreListItem), notes: slide.notes.map(restoreListItem) }))
   reportUnmetRequests(slides, context)
@@ -46,7 +50,29 @@ function addRightChoices(slide: Slide): Slide {
   const list = slide.layout === 'question' ? slide.body.find(block => block.type === 'list') : undefined
   const key = list?.data?.answerKey?.length === list?.children.length ? list?.data?.answerKey : undefined
   const rightChoices = key?.flatMap((isRight, index) => (isRight ? [index] : [])) ?? []
-  return rightChoices.length > 0 ? { ...slide, props: { ...slide.props, rightChoices } } : slide
+  if (rightChoices.length === 0) return slide
+  return { ...slide, props: { ...slide.props, rightChoices, ...(slide.isVerbatim && { revealsAnswer: true }) } }
+}
+
+/** Puts a label above each titled code block that shares its slide. The code layouts have a bar for theirs. */
+function addCodeTitles(slide: Slide): Slide {
+  if (slide.layout !== 'stack' && slide.layout !== 'comparison') return slide
+  const addTitles = (blocks: RootContent[]) =>
+    blocks.flatMap((block, at): RootContent[] => {
+      const title = findCodeLabel(block, blocks[at - 1])
+      if (!title) return [block]
+      const { startsClick, ...data } = block.data ?? {}
+      const label = `<p class="code-title">${escapeHtml(title)}</p>`
+      return [
+        { type: 'html', value: label, data: { order: data.order, startsClick } },
+        { ...block, data } as RootContent,
+      ]
+    })
+  return {
+    ...slide,
+    body: addTitles(slide.body),
+    slots: slide.slots.map(slot => ({ ...slot, nodes: addTitles(slot.nodes) })),
+  }
 }
 
 function reportUnmetRequests(slides: Slide[], { report }: FitContext): void {
@@ -62,7 +88,7 @@ function reportUnmetRequests(slides: Slide[], { report }: FitContext): void {
     const message = `layout ${name} doesn't suit this content, so ${slide.layout} is used. It needs ${needs}`
     // Earlier releases accepted the fallback layouts and the aliases for any content.
     const isReleased = LAYOUTS[name].fit ?? LAYOUTS[name].aliasOf
-    if (isReleased) report.notify(slide.source.first, message, 'layout-not-suitable')
+    if (isReleased || slide.isVerbatim) report.notify(slide.source.first, message, 'layout-not-suitable')
     else report.warn(slide.source.first, message, 'layout-not-suitable')
   }
 }

@@ -15,7 +15,8 @@ export function hasFixedLayout({ body, slots, props }: Slide): boolean {
 }
 
 export function getSlideSpace(slide: Slide, language: string): SlideSpace {
-  return { title: getMeasuredTitle(slide), height: getAvailableHeight(slide), language, isRequested: false }
+  const { isVerbatim } = slide
+  return { title: getMeasuredTitle(slide), height: getAvailableHeight(slide), language, isRequested: false, isVerbatim }
 }
 
 /** Lists the layouts to try. A fallback layout that the author requested has no rivals. */

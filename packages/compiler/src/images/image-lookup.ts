@@ -7,6 +7,8 @@ export interface FoundImage {
   height: number
   /** It has light text or lines on a transparent background, so it needs a dark one. */
   hasLightInk?: boolean
+  /** Set if `#xywh=` cropped it: the URL that the whole image has. */
+  wholeUrl?: string
 }
 
 /** Resolves an article's image, or returns why it can't be used. */

@@ -14,6 +14,8 @@ declare module 'mdast' {
     width?: number
     height?: number
     hasLightInk?: boolean
+    /** Set on a detail of an image: the URL of the whole one. */
+    wholeUrl?: string
   }
   interface Data {
     /** Set on the placeholder for a missing image, which is shown only if the slide has no other text. */
@@ -21,6 +23,7 @@ declare module 'mdast' {
   }
 }
 
+export const RE_CROP = /#xywh=.*/
 const RE_REMOTE = /^(?:https?:)?\/\//i
 /** README status badges, such as build status or version. */
 const RE_BADGE = /shields\.io|badge|travis-ci|codecov|coveralls|appveyor|\/actions\/workflows\//i
@@ -65,6 +68,10 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
         'image-not-loaded',
       )
       return createText(label)
+    }
+    if (RE_CROP.test(image.url) && !found.wholeUrl) {
+      const fix = 'Name a region inside an image file, such as #xywh=percent:50,0,50,100'
+      article.report.notify(line, `${truncateUrl(image.url)} isn't cropped. ${fix}`, 'image-not-cropped')
     }
     return withFile({ ...image, alt: image.alt && getAltText(image) }, found)
   }
@@ -191,7 +198,7 @@ function getFileName(url: string): string {
 }
 
 function truncateUrl(url: string): string {
-  const line = url.replace(/\s+/g, ' ')
+  const line = url.replace(RE_CROP, '').replace(/\s+/g, ' ')
   return line.length > 80 ? `${line.slice(0, 79)}…` : line
 }
 

@@ -1,24 +1,13 @@
 import type { Code } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
+import { getCodeFileName } from '../code/file-name.ts'
 import { resolveCodeLanguage } from '../code/resolve-language.ts'
 import { code as codeType, columns } from '../measure/geometry.ts'
 import { countCodeColumns } from '../measure/text-metrics.ts'
 import { findSideTitleSize, getFigureHeight, measureClosing } from './measure.ts'
 
-/** Brackets with only numbers are reveal.js's line highlights. */
-const RE_FILE_NAME = /\[(?![\d\s,|:-]*\])([^\]]+)\]|\b(?:title|filename|file)=(?:"([^"]+)"|'([^']+)'|([^\s"'}]+))/
-const MAX_FILE_NAME_LENGTH = 50
 /** The height that the bar with the file name adds. */
 const FILE_BAR_HEIGHT = 38
-
-/** Reads `ts [retry.ts]` or `ts title="retry.ts"`. */
-export function getCodeFileName({ meta }: Code): string | undefined {
-  const name = RE_FILE_NAME.exec(meta ?? '')
-    ?.slice(1)
-    .find(Boolean)
-    ?.trim()
-  return name && countCodeColumns(name) <= MAX_FILE_NAME_LENGTH ? name : undefined
-}
 
 export function measureFileBar(code: Code): number {
   return getCodeFileName(code) ? FILE_BAR_HEIGHT : 0

@@ -24,6 +24,8 @@ export interface SlideSpace {
   language: string
   /** The author asked for this layout, so it may take content that it wouldn't choose. */
   isRequested: boolean
+  /** The content was written for this slide, in an outline. */
+  isVerbatim?: boolean
 }
 
 /** How a layout shows the whole content on one slide. */

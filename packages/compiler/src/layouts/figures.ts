@@ -1,9 +1,12 @@
 /** Large numbers. */
+import type { PhrasingContent } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import type { FlatList, Item } from './items.ts'
-import { toPlainText } from '../markdown/nodes.ts'
+import { createText, mergeTextNodes, toPlainText } from '../markdown/nodes.ts'
 import { measureDisplayWidths } from '../measure/display-text.ts'
 import { columns } from '../measure/geometry.ts'
+import { usesReleasedRules } from '../measure/released-rules.ts'
+import { RE_HEDGE } from '../word-lists/hedges.ts'
 import { findFlatList, readBoldItems, writeItems } from './items.ts'
 import { findSizes, getFigureHeight, measureText } from './measure.ts'
 import { isDate } from './timeline.ts'
@@ -15,15 +18,49 @@ const MAX_FIGURE_LENGTH = 12
 /** "1. Setup" and "2FA" are names. */
 const RE_NUMBERED_NAME = /^\d+[.)]\s|^\d(?:FA|D|G)$/
 
-function readFigures(flat: FlatList | undefined, { isRequested, language }: SlideSpace): Item[] | undefined {
-  const items = flat && (isRequested || !flat.list.ordered) ? readBoldItems(flat) : undefined
+/** The size of a hedge, relative to its number. */
+const HEDGE_SCALE = 0.4
+
+interface Figure extends Item {
+  /** Such as "up to ". */
+  hedge: string
+}
+
+/** Moves the hedge of `up to **40%**` into the bold text. */
+function joinHedge(row: PhrasingContent[]): PhrasingContent[] {
+  const [first, second, ...rest] = row
+  if (first?.type !== 'text' || second?.type !== 'strong' || first.value.replace(RE_HEDGE, '') !== '') return row
+  return [{ ...second, children: mergeTextNodes([first, ...second.children]) }, ...rest]
+}
+
+function splitHedge({ name, text }: Item): Figure {
+  const [first, ...rest] = name
+  const value = first?.type === 'text' ? first.value : ''
+  const [hedge = ''] = RE_HEDGE.exec(value) ?? []
+  return { hedge, text, name: hedge ? mergeTextNodes([createText(value.slice(hedge.length)), ...rest]) : name }
+}
+
+function readFigures(flat: FlatList | undefined, { isRequested, language }: SlideSpace): Figure[] | undefined {
+  if (!flat || (flat.list.ordered && !isRequested)) return undefined
+  const items = readBoldItems({ ...flat, rows: flat.rows.map(joinHedge) })?.map(splitHedge)
+  if (usesReleasedRules() && items?.some(({ hedge }) => hedge) && !isRequested) return undefined
   const isFigure = (name: string) =>
     name.length <= MAX_FIGURE_LENGTH && RE_FIGURE.test(name) && !RE_NUMBERED_NAME.test(name) && !isDate(name, language)
   return isRequested || items?.every(({ name }) => isFigure(toPlainText(name))) ? items : undefined
 }
 
-function measureWidest(items: Item[], size: number): number {
-  return Math.max(...items.map(({ name }) => measureDisplayWidths(name, size).max))
+function toItem({ hedge, name, text }: Figure): Item {
+  const small: PhrasingContent = { type: 'emphasis', children: [createText(hedge)], data: { hName: 'small' } }
+  return { name: hedge ? [small, ...name] : name, text }
+}
+
+function measureWidest(figures: Figure[], size: number): number {
+  return Math.max(
+    ...figures.map(
+      ({ hedge, name }) =>
+        measureDisplayWidths([createText(hedge)], size * HEDGE_SCALE).max + measureDisplayWidths(name, size).max,
+    ),
+  )
 }
 
 const TEXT_WIDTH = 760
@@ -37,7 +74,7 @@ export function arrangeFigure(content: SlideContent, space: SlideSpace): Arrange
       ? -Infinity
       : getFigureHeight(content, space) - name - measureText(item.text, text, TEXT_WIDTH, 1.28),
   )
-  return sizes && { sizes, body: writeItems(content, flat, [item]) }
+  return sizes && { sizes, body: writeItems(content, flat, [toItem(item)]) }
 }
 
 const COLUMN_GAP = 48
@@ -54,5 +91,5 @@ export function arrangeFigures(content: SlideContent, space: SlideSpace): Arrang
     if (name > height || width < MIN_TEXT_WIDTH) return -Infinity
     return height - Math.max(...items.map(item => measureText(item.text, text, width, 1.28)))
   })
-  return sizes && { sizes, body: writeItems(content, flat, items) }
+  return sizes && { sizes, body: writeItems(content, flat, items.map(toItem)) }
 }

@@ -85,7 +85,7 @@ const MAX_IMAGE_SCALE = 1.6
 /** Limits how far a low-resolution image is enlarged. */
 export function getImageProps([block, ...others]: RootContent[]): { [key: string]: Json } {
   const image = block && isImageBlock(block) && others.length === 0 ? block.children[0] : undefined
-  const isRaster = image && !image.data?.drawing && !/\.svg$/i.test(image.url)
+  const isRaster = image && !image.data?.drawing && !image.data?.wholeUrl && !/\.svg$/i.test(image.url)
   return isRaster && image.data?.width ? { pictureWidth: Math.floor(image.data.width * MAX_IMAGE_SCALE) } : {}
 }
 

@@ -4,9 +4,9 @@ import type { DisplayWeight } from '../measure/display-text.ts'
 import type { SlideContent, SlideSpace } from './definition.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { countDisplayLines, measureDisplayWidths } from '../measure/display-text.ts'
-import { bodyBottom, caption, closingLine, columns, title } from '../measure/geometry.ts'
+import { body, bodyBottom, caption, closingLine, columns, title } from '../measure/geometry.ts'
 import { measureExtraHeight, measureInlineHeight } from '../measure/heights.ts'
-import { countLines, measureContentWidths, toTextRuns, weights } from '../measure/text-metrics.ts'
+import { countLines, measureContentWidths, measureLongestPhrase, toTextRuns, weights } from '../measure/text-metrics.ts'
 
 /** The height between the top and bottom margins. */
 export const FULL_HEIGHT = bodyBottom - title.top
@@ -31,7 +31,8 @@ export function measureText(
 ): number {
   if (children.length === 0) return 0
   const runs = toTextRuns(children, size, weight)
-  if (measureContentWidths(runs).min > width) return Infinity
+  // Only the smallest size may break a Japanese phrase.
+  if ((size > body.small ? measureLongestPhrase(runs) : measureContentWidths(runs).min) > width) return Infinity
   const lines = countLines(runs, getUsableWidth(children, size, width))
   return (lines * leading + measureExtraHeight(children, lines, leading)) * size
 }

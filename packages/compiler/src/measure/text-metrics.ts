@@ -2,6 +2,7 @@ import type { Nodes, PhrasingContent } from 'mdast'
 import type { FontVariant } from './font-metrics.ts'
 import { getAdvanceWidth, getFontVariant } from './font-metrics.ts'
 import { inlineCodeScale, padding } from './geometry.ts'
+import { usesReleasedRules } from './released-rules.ts'
 
 /** Font weights used by the style sheets. */
 export const weights = { text: 400, strong: 640, title: 680, code: 450 } as const
@@ -114,21 +115,47 @@ const SAFETY = 1.02
 export const RE_UNBREAKABLE_WORD =
   /(?<![\p{L}\p{N}-])(?=[\p{L}\p{N}-]{3,6}(?![\p{L}\p{N}-]))[\p{L}\p{N}]+(?:-[\p{L}\p{N}]+)+/gu
 
-/** Counts lines at a width in px, breaking at spaces, between wide characters, and inside words longer than a line. */
+/** The layouts also keep a word of inline code on one line, up to this length. */
+const MAX_CODE_WORD_LENGTH = 30
+
+const RE_KANA = /[\p{Script=Hiragana}\p{Script=Katakana}]/u
+/** Approximates where `word-break: auto-phrase` breaks Japanese: after a particle, an ending or a punctuation mark. */
+const RE_PHRASE_START = /(?<=\p{Script=Hiragana})[^\p{Script=Hiragana}ー、。！？」）]|(?<=[、。！？を])[^、。」）]/uy
+
+/**
+ * Counts lines at a width in px, breaking at spaces, between wide characters or Japanese phrases, and inside words
+ * longer than a line.
+ */
 export function countLines(runs: TextRun[], width: number): number {
-  return wrap(runs, width).lines
+  return wrap(runs, width, isJapanese(runs)).lines
 }
 
 /** Returns the width in px of the longest word (`min`) and of the unwrapped text (`max`). */
 export function measureContentWidths(runs: TextRun[]): { min: number; max: number } {
-  const { longest, total } = wrap(runs, Infinity)
+  const { longest, total } = wrap(runs, Infinity, false)
   return { min: longest, max: total }
+}
+
+/** Returns the width in px of the longest word or Japanese phrase. */
+export function measureLongestPhrase(runs: TextRun[]): number {
+  return wrap(runs, Infinity, isJapanese(runs)).longest
+}
+
+function isJapanese(runs: TextRun[]): boolean {
+  return !usesReleasedRules() && runs.some(({ text }) => RE_KANA.test(text))
 }
 
 const [TAB, LINE_FEED, SPACE, HYPHEN, SOFT_HYPHEN] = [0x9, 0xa, 0x20, 0x2d, 0xad]
 
 /** Such a word has at most 12 code units, so a longer one can't match where the excerpt cuts it. */
-function isInUnbreakableWord(text: string, at: number): boolean {
+function isInUnbreakableWord(text: string, at: number, isCode: boolean): boolean {
+  if (isCode && !usesReleasedRules()) {
+    const before = text
+      .slice(Math.max(0, at - MAX_CODE_WORD_LENGTH), at)
+      .split(/\s/)
+      .at(-1)!
+    return before.length + text.slice(at, at + MAX_CODE_WORD_LENGTH + 1).split(/\s/)[0]!.length <= MAX_CODE_WORD_LENGTH
+  }
   const start = Math.max(0, at - 16)
   for (const { index, 0: word } of text.slice(start, at + 16).matchAll(RE_UNBREAKABLE_WORD)) {
     if (at > start + index && at < start + index + word.length) return true
@@ -136,7 +163,7 @@ function isInUnbreakableWord(text: string, at: number): boolean {
   return false
 }
 
-function wrap(runs: TextRun[], width: number): { lines: number; longest: number; total: number } {
+function wrap(runs: TextRun[], width: number, byPhrase: boolean): { lines: number; longest: number; total: number } {
   let lines = 1
   let line = 0
   let word = 0
@@ -176,13 +203,21 @@ function wrap(runs: TextRun[], width: number): { lines: number; longest: number;
       if (codePoint === SPACE || codePoint === LINE_FEED || codePoint === TAB) {
         endWord()
         line += advance
+      } else if (byPhrase && codePoint > 0x2e7f) {
+        RE_PHRASE_START.lastIndex = at
+        if (at === 0 || RE_PHRASE_START.test(text)) endWord()
+        word += advance
       } else if (codePoint > 0x2e7f && RE_WIDE.test(String.fromCodePoint(codePoint))) {
         endWord()
         word = advance
         endWord()
       } else {
         word += advance
-        if ((codePoint === HYPHEN && !isInUnbreakableWord(text, at)) || codePoint === SOFT_HYPHEN) endWord()
+        if (
+          (codePoint === HYPHEN && !isInUnbreakableWord(text, at, face.family === 'mono')) ||
+          codePoint === SOFT_HYPHEN
+        )
+          endWord()
       }
     }
   }

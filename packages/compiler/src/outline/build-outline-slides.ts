@@ -9,17 +9,19 @@ import { isChoiceList } from '../layouts/conditions.ts'
 import { layOutBlocks } from '../layouts/lay-out-blocks.ts'
 import { isNotesOnly } from '../markdown/blocks.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
+import { parseQuiz } from '../quiz/expand-quizzes.ts'
 import { isParagraph } from '../slide.ts'
 import { createClosingSlide, createCoverSlide } from '../slides/cover-and-closing.ts'
 import { createSlide, findIllustration, resolveSectionConfig } from '../slides/create-slide.ts'
 import { createIllustratedSlide } from '../slides/illustrated-slide.ts'
 import { normalizeBlocks, toNoteBlock } from '../slides/normalize-blocks.ts'
+import { getFigureUrl } from './words.ts'
 
 /** The article's alt text, by resolved image URL. */
 export type AltTexts = ReadonlyMap<string, string>
 
 function addAltText<T extends Nodes>(node: T, altTexts: AltTexts): T {
-  if (node.type === 'image') return { ...node, alt: node.alt || altTexts.get(node.url) }
+  if (node.type === 'image') return { ...node, alt: node.alt || altTexts.get(getFigureUrl(node)) }
   if (!('children' in node)) return node
   return { ...node, children: (node.children as Nodes[]).map(child => addAltText(child, altTexts)) }
 }
@@ -42,9 +44,8 @@ function splitAfterImage(block: Paragraph): Paragraph[] {
 }
 
 /** Blocks are normalized one by one, so that none changes its place. */
-function listShownBlocks({ blocks }: Section, altTexts: AltTexts): RootContent[] {
+function listShownBlocks(blocks: RootContent[], altTexts: AltTexts): RootContent[] {
   return blocks
-    .filter(block => !isNotesOnly(block))
     .flatMap((block): RootContent[] => (isParagraph(block) ? splitAfterImage(block) : [block]))
     .flatMap(block => normalizeBlocks([addAltText(block, altTexts)]))
     .map((block, order) => {
@@ -56,8 +57,11 @@ function listShownBlocks({ blocks }: Section, altTexts: AltTexts): RootContent[]
 function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts): Slide {
   const { language, article } = context
   const config = resolveSectionConfig(section, context)
-  const blocks = listShownBlocks(section, altTexts)
   const illustration = findIllustration(section, context)
+  const written = section.blocks.filter(block => !isNotesOnly(block) && block.type !== 'html')
+  const asks = getRole(config) === 'question'
+  const quiz = !illustration && (asks || !config.layout) ? parseQuiz(section.title, written, asks) : undefined
+  const blocks = listShownBlocks(quiz ?? written, altTexts)
   const notes = section.blocks.filter(isNotesOnly).map(toNoteBlock)
   if (illustration) {
     const slide = createIllustratedSlide(section, config, blocks, illustration, context, section)
@@ -67,7 +71,7 @@ function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts)
   const isDivider = section.level === 1 || getRole(config) === 'divider'
   if (isDivider && blocks.length <= 1 && blocks.every(isParagraph)) return { ...empty, layout: 'section', body: blocks }
   if (blocks.length === 0) {
-    if (getRole(config) === 'question') return { ...empty, layout: 'question' }
+    if (asks) return { ...empty, layout: 'question' }
     const message = 'this slide has only a title. Add its content, or write a divider with one #'
     article.report.warn(section.firstLine, message, 'slide-empty')
     return empty
@@ -77,9 +81,13 @@ function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts)
     const message = "this slide's content doesn't fit. Shorten it, or move a part below a new ## heading"
     article.report.warn(section.firstLine, message, 'slide-overflow')
   }
+  if (quiz) {
+    // The answer has a click of its own.
+    const body = blocks.map(block => ({ ...block, data: { ...block.data, startsClick: false } }) as RootContent)
+    return { ...empty, layout: 'question', body }
+  }
   const hasChoices =
-    getRole(config) === 'question' &&
-    blocks.every((block, at) => (at < blocks.length - 1 ? isParagraph(block) : isChoiceList(block)))
+    asks && blocks.every((block, at) => (at < blocks.length - 1 ? isParagraph(block) : isChoiceList(block)))
   return hasChoices ? { ...empty, layout: 'question', body: blocks } : slide
 }
 

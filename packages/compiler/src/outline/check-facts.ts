@@ -1,14 +1,15 @@
 /** Compares the numbers, names, quotations, code and links of a slide with the article. Meaning isn't checked. */
-import type { Nodes } from 'mdast'
+import type { Code, Nodes } from 'mdast'
 import type { DiagnosticCode } from '../diagnostic-codes.ts'
 import type { Reporter } from '../diagnostics.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { FoundNumber } from './numbers.ts'
 import type { SlideLine } from './slide-lines.ts'
 import { CITATION_WORDS } from './citations.ts'
+import { countsNamedItems, createStepRemover } from './counting.ts'
 import { findNumbers, isSameNumber, isUnit } from './numbers.ts'
 import { RE_PART_COUNTER } from './slide-lines.ts'
-import { findNodes, foldText, splitWords, takeWords } from './words.ts'
+import { findNodes, foldText, listStems, splitWords, takeWords } from './words.ts'
 
 /** What a slide says, and what it may rely on. */
 export interface SlideClaims {
@@ -26,6 +27,11 @@ const RE_TOKEN = /(?<![\p{sc=Latin}\d])[A-Za-z][A-Za-z\d]*(?:[_.][A-Za-z\d]+)*(?
 const RE_PROPER_NAME = /(?<=[\p{Ll},] )\p{Lu}\p{Ll}{2,}(?![\p{L}\d…])/gu
 const RE_QUOTATION = /"([^"]+)"|[“„]([^“”„]+)[”“]|«([^«»]+)»|「([^「」]+)」/g
 const RE_CUT = /\[?(?:…|\.\.\.)\]?/
+
+/** Such as `HTTP/2` or `GPT-4`. */
+const RE_NUMBERED_NAME = /(?<!\p{L})\p{Lu}\p{L}*[/-]\d+(?:\.\d+)*/gu
+/** A name that this many blocks use is known throughout the article. */
+const MIN_NAME_USES = 3
 
 function findIdentifiers(text: string): string[] {
   return (text.match(RE_TOKEN) ?? []).filter(
@@ -79,6 +85,24 @@ function splitCode(code: string): { text: string; offset: number; pattern: RegEx
   )
 }
 
+/** Splits off a comment of plain words. In some languages, `//`, `--` and `#` are operators or a prompt. */
+function splitLabel(row: string, language: string): { code: string; label: string } {
+  const markers = [
+    String.raw`/\*|<!--`,
+    ...(language.startsWith('py') ? [] : ['//']),
+    ...(/sql|lua|haskell/.test(language) ? ['--'] : []),
+    ...(/console|session/.test(language) ? [] : ['#']),
+  ]
+  const match = new RegExp(String.raw`(?<!\S)(?:${markers.join('|')}) ([^=;{}$"\\]+)$`).exec(row)
+  return { code: row.slice(0, match?.index), label: match?.[1]?.replace(/\*\/|-->/, '').trim() ?? '' }
+}
+
+/** Whether two texts share a word, other than a number or a short one. */
+function areRelated(text: string, other: string): boolean {
+  const stems = listStems(other)
+  return [...listStems(text)].some(stem => /^\p{L}{4}|^\p{sc=Han}/u.test(stem) && stems.has(stem))
+}
+
 function findQuotations({ text, isQuoted }: SlideLine): string[] {
   const quotations = isQuoted ? [text] : [...text.matchAll(RE_QUOTATION)].map(match => match.slice(1).join(''))
   return quotations.flatMap(quotation => quotation.split(RE_CUT)).filter(foldText)
@@ -121,20 +145,33 @@ export function createFactChecker(
         text.match(/[\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}]+/gu)?.map(word => foldText(word).replace(/s$/, '')),
       ),
   )
+  const isUsedThroughout = memoize((name: string) => {
+    const pattern = createNamePattern(name)
+    return blocks.filter(({ text }) => pattern.test(text)).length >= MIN_NAME_USES
+  })
   const urls = new Set(blocks.flatMap(({ node }) => listWebLinks(node)).map(normalizeUrl))
 
   return ({ lines, passage, additions, counts }) => {
     const texts = [...new Set([byline, additions, ...passage.flatMap(({ text, headings }) => [text, ...headings])])]
     const joined = passage.map(({ text }) => text).join('\n')
 
-    /** Warns unless the passage has the fact, and says where else the article has it. */
-    const requireFact = (code: DiagnosticCode, label: string, line: number, isIn: (text: string) => boolean) => {
+    const removeSteps = createStepRemover(lines, texts.join('\n'))
+
+    /** Warns unless the passage has the fact, and says where else the article has it, if that is likely to be meant. */
+    const requireFact = (
+      code: DiagnosticCode,
+      label: string,
+      line: number,
+      isIn: (text: string) => boolean,
+      isLikely = isIn,
+    ) => {
       if (texts.some(isIn) || (code === 'quote-not-in-source' && isIn(joined))) return
-      const other = blocks.find(({ text }) => isIn(text))
+      const others = blocks.filter(({ text }) => isIn(text))
+      const other = others.find(({ text }) => isLikely(text))
       const message = other
         ? `${label} is not in the cited passage, but ${other.place}. ` +
           `If you mean that one, add "${takeWords(other.text, CITATION_WORDS)}" to from:`
-        : `${label} is not in the article. Correct it, or declare it with <!-- adds: … -->`
+        : `${label} is not in the ${others.length > 0 ? 'cited passage' : 'article'}. Correct it, or declare it with <!-- adds: … -->`
       report.warn(line, message, code)
     }
     const isExempt = (number: FoundNumber) =>
@@ -143,27 +180,24 @@ export function createFactChecker(
       (number.unit === undefined && counts.includes(Number(number.value))) ||
       findNumbers(additions, language).some(added => isSameNumber(number, added))
 
-    for (const slideLine of lines) {
-      const { node, text, line } = slideLine
-      if (node.type === 'code' && !slideLine.isDiagram) {
-        for (const { text: code, offset, pattern } of splitCode(
-          node.lang === 'diff' ? node.value.replace(/^[+-]/gm, '') : node.value,
-        ))
-          requireFact('code-not-in-source', `\`${code}\``, line + 1 + offset, other => pattern.test(getCode(other)))
-        continue
-      }
+    function checkProse(text: string, line: number, inlineCode: string[] = []): void {
       const prose = text.replace(/https?:\/\/\S+/g, '').replace(RE_PART_COUNTER, '')
-      for (const number of findNumbers(prose, language).filter(number => !isExempt(number)))
-        requireFact('number-not-in-source', `"${number.text}"`, line, other =>
-          getNumbers(other).some(known => isSameNumber(number, known)),
-        )
-      const identifiers = [
-        ...findNodes(node, 'inlineCode').flatMap(({ value }) => value.split(RE_CUT)),
-        ...findIdentifiers(prose),
-      ]
+      const withoutNames = prose.replace(RE_NUMBERED_NAME, name => (isUsedThroughout(name) ? '' : name))
+      for (const number of findNumbers(withoutNames, language)) {
+        const isIn = (other: string) => getNumbers(other).some(known => isSameNumber(number, known))
+        if (isExempt(number) || texts.some(isIn) || countsNamedItems(number, prose, passage, article.language)) continue
+        // A small number without its unit is in many passages.
+        const isLikely = (other: string) =>
+          number.value.length > 2 ||
+          getNumbers(other).some(known => isSameNumber(number, known) && known.unit && number.unit) ||
+          areRelated(prose.replace(number.text, ''), other)
+        requireFact('number-not-in-source', `"${number.text}"`, line, isIn, isLikely)
+      }
+      const identifiers = [...inlineCode.flatMap(code => code.split(RE_CUT)), ...findIdentifiers(prose)]
       for (const name of identifiers.map(name => name.trim()).filter(foldText)) {
         const pattern = createNamePattern(name)
-        requireFact('name-not-in-source', `"${name}"`, line, other => pattern.test(other))
+        const isIn = (other: string) => pattern.test(other)
+        if (!texts.some(isIn) && !isUsedThroughout(name)) requireFact('name-not-in-source', `"${name}"`, line, isIn)
       }
       // A slide may name who or what the whole article is about.
       for (const name of findProperNames(prose, language)) {
@@ -171,6 +205,29 @@ export function createFactChecker(
         if (!getWords(wholeText).has(stem))
           requireFact('name-not-in-source', `"${name}"`, line, other => getWords(other).has(stem))
       }
+    }
+
+    function checkCode({ value, lang }: Code, line: number): void {
+      const rows = (lang === 'diff' ? value.replace(/^[+-]/gm, '') : value).split('\n')
+      const parts = rows.map(row => splitLabel(row, lang?.toLowerCase() ?? ''))
+      parts.forEach(
+        ({ label }, offset) => label && checkProse(label.replace(/^(?:step )?\d\d?[.):] /i, ''), line + 1 + offset),
+      )
+      for (const { text, offset, pattern } of splitCode(parts.map(({ code }) => code).join('\n')))
+        requireFact('code-not-in-source', `\`${text}\``, line + 1 + offset, other => pattern.test(getCode(other)))
+    }
+
+    for (const slideLine of lines) {
+      const { node, line } = slideLine
+      if (node.type === 'code' && !slideLine.isDiagram) {
+        checkCode(node, line)
+        continue
+      }
+      checkProse(
+        removeSteps(slideLine),
+        line,
+        findNodes(node, 'inlineCode').map(({ value }) => value),
+      )
       for (const url of listWebLinks(node).filter(url => !urls.has(normalizeUrl(url)))) {
         const isIn = (other: string) => other.toLowerCase().includes(normalizeUrl(url))
         if (!isIn(wholeText)) requireFact('name-not-in-source', `the link ${url}`, line, isIn)

@@ -1,4 +1,4 @@
-import type { RootContent } from 'mdast'
+import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
 import type { Slide } from '../slide.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
@@ -11,7 +11,7 @@ import { createFactChecker } from './check-facts.ts'
 import { CITATION_WORDS, resolveCitations } from './citations.ts'
 import { createPrivateTextFinder } from './find-private-text.ts'
 import { countSlideWords, listSlideLines } from './slide-lines.ts'
-import { findNodes, takeWords } from './words.ts'
+import { findNodes, getFigureUrl, listLeaves, takeWords } from './words.ts'
 
 /** What a slide shows, and the article's blocks that it cites. */
 export interface CheckedSlide {
@@ -33,6 +33,16 @@ function countItems(blocks: readonly RootContent[]): number[] {
   ])
 }
 
+/** A quiz's wrong choices are meant to differ from the article. */
+function listWrongChoices(blocks: readonly RootContent[]): Nodes[] {
+  return blocks
+    .filter(block => block.type === 'list')
+    .flatMap(({ children, data }) =>
+      data?.answerKey?.includes(true) ? children.filter((_, at) => !data.answerKey![at]) : [],
+    )
+    .flatMap(listLeaves)
+}
+
 /**
  * Creates the check of an outline's slides against the article. It reports to the outline's reporter.
  * @returns a function that takes a slide and the comments below its heading
@@ -45,17 +55,20 @@ export function createSlideChecker(
   const { blocks, imagePaths } = cited
   const checkFacts = createFactChecker(cited, language, report)
   const findPrivateText = createPrivateTextFinder(cited)
-  const figures = blocks.flatMap(({ node }, at) => findNodes(node, 'image').map(({ url }) => ({ url, at })))
+  const figures = blocks.flatMap(({ node }, at) =>
+    findNodes(node, 'image').map(image => ({ url: getFigureUrl(image), at })),
+  )
   let dividers = 0
 
   /** Returns the indexes of the blocks with the slide's images. */
   function checkFigures(lines: SlideLine[], indexes: Set<number>, additions: string): number[] {
     const isNear = (at: number) => [...indexes].some(index => Math.abs(index - at) <= MAX_FIGURE_DISTANCE)
     return lines.flatMap(({ node, line }) =>
-      findNodes(node, 'image').flatMap(({ url, data }) => {
+      findNodes(node, 'image').flatMap(image => {
+        const url = getFigureUrl(image)
         const places = figures.filter(figure => figure.url === url).map(({ at }) => at)
         const near = places.find(isNear)
-        if (near !== undefined || data?.drawing) return near ?? []
+        if (near !== undefined || image.data?.drawing) return near ?? []
         const [first] = places
         const name = imagePaths.get(url) ?? 'this image'
         const beside = first === undefined ? undefined : blocks.findLast(({ key }, at) => at <= first && key !== '')
@@ -95,7 +108,8 @@ export function createSlideChecker(
         'this repeats private text of the article. Remove it, or make it public there',
         'private-text',
       )
-    const claims = lines.filter(one => !leaks.includes(one))
+    const wrongChoices = listWrongChoices(shown)
+    const claims = lines.filter(one => !leaks.includes(one) && !wrongChoices.includes(one.node))
     const words = countSlideWords(lines)
     if (words > MAX_WORDS && role !== 'cover')
       report.warn(line, `this slide has ${words} words, more than ${MAX_WORDS}. Aim for 25`, 'too-many-words')
@@ -103,6 +117,12 @@ export function createSlideChecker(
       report.notify(
         comment.line,
         `not checked: ${isNone(comment) ? 'the whole slide' : comment.value}`,
+        'author-addition',
+      )
+    if (slide.slots.some(({ markup }) => markup))
+      report.notify(
+        line,
+        "scenes and exercises aren't checked. Compare this one with the article yourself",
         'author-addition',
       )
     if (citations.length > 0 && citations.every(isNone)) return { lines, passage: [] }

@@ -12,15 +12,16 @@ import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { Outline, OutlineComment } from './read-outline.ts'
 import { compileWithHooks } from '../compile.ts'
 import { DIAGNOSTIC_CODES } from '../diagnostic-codes.ts'
-import { getRole } from '../layouts.ts'
+import { RE_CROP } from '../images/resolve-images.ts'
 import { getStartLine } from '../markdown/nodes.ts'
 import { listRelativeLinks, mapLinkTargets } from '../slides/link-targets.ts'
-import { getTotalMinutes } from '../slides/timing.ts'
 import { attachPassage } from './attach-passage.ts'
 import { buildOutlineSlides, isClosingSlide } from './build-outline-slides.ts'
 import { createSlideChecker } from './check-outline.ts'
+import { countMinutes } from './count-minutes.ts'
 import { reportCoverage } from './report-coverage.ts'
-import { findNodes } from './words.ts'
+import { reportNearMisses } from './report-near-misses.ts'
+import { findNodes, getFigureUrl } from './words.ts'
 
 /** What a slide of an outline says and cites. */
 export interface SlideCitation {
@@ -71,14 +72,6 @@ function groupComments(comments: OutlineComment[], article: Article): (line: num
   }
 }
 
-/** A slide takes a minute. The cover and dividers don't count, unless the author times the slides. */
-function countMinutes(slides: Slide[]): number {
-  if (slides.some(({ config }) => config.minutes !== undefined)) return getTotalMinutes(slides)
-  const ending = slides.findIndex(slide => getRole(slide) === 'ending')
-  const talk = slides.slice(0, ending < 0 ? undefined : ending + 1)
-  return talk.filter(slide => !isClosingSlide(slide) && !['cover', 'divider'].includes(getRole(slide))).length
-}
-
 function toCitation({ lines, passage }: CheckedSlide, blocks: readonly CitableBlock[]): SlideCitation {
   const cites: SlideCitation['cites'] = []
   passage.forEach((block, at) => {
@@ -122,10 +115,12 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
   const imagePaths = new Map(cited.imagePaths)
   const findImage: ImageLookup = url => {
     const found = options.findImage?.(url) ?? { problem: "can't be found" }
-    if ('url' in found && !url.startsWith('data:')) imagePaths.set(found.url, url)
+    if ('url' in found && !url.startsWith('data:'))
+      imagePaths.set(found.wholeUrl ?? found.url, url.replace(RE_CROP, ''))
     return found
   }
   let findComments: (line: number) => OutlineComment[] = () => []
+  let reportMisses: (slides: Slide[]) => void = () => {}
   const results = new Map<string, CheckedSlide>()
   const getKey = ({ id, source }: Slide) => `${source.first} ${id}`
   const getResult = (slide: Slide) => results.get(getKey(slide)) ?? { lines: [], passage: [] }
@@ -148,9 +143,13 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
         const check = createSlideChecker(context.article, { ...cited, imagePaths }, context.language)
         for (const slide of slides)
           results.set(getKey(slide), check(slide, isClosingSlide(slide) ? [] : findComments(slide.source.first)))
+        reportMisses = final => reportNearMisses(final, structure.sections, context)
         return slides
       },
-      finishSlides: slides => slides.map(slide => attachPassage(slide, getResult(slide).passage)),
+      finishSlides(slides) {
+        reportMisses(slides)
+        return slides.map(slide => attachPassage(slide, getResult(slide).passage))
+      },
       getMinutes: countMinutes,
     },
   )
@@ -161,13 +160,13 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     code: 'over-time',
     file: options.file,
     line: outline.minutes?.line ?? 1,
-    message: `the slides take ${deck.minutes} minutes, more than ${limit}. Plan one ## slide a minute, at most`,
+    message: `the slides take ${deck.minutes} minutes, more than ${limit}. A ## slide takes a minute, or half if it repeats a picture`,
   }
   const shownImages = checked.flatMap(({ lines }) => lines.flatMap(({ node }) => findNodes(node, 'image')))
   const coverage = reportCoverage(
     cited,
     new Set(checked.flatMap(({ passage }) => passage)),
-    new Set(shownImages.map(({ url }) => url)),
+    new Set(shownImages.map(getFigureUrl)),
   )
   // A heading whose own text no slide cites leads to the closest slide after it.
   function findCitingSlide(passage: string): string | undefined {

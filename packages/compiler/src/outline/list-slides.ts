@@ -11,7 +11,7 @@ export interface SlideSummary extends Partial<SlideCitation> {
   file?: string
   line: number
   layout: string
-  /** With the title, and without code and diagrams. */
+  /** With the title, and without code, diagrams, tables and formulas. */
   words: number
 }
 

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../diagnostics.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import { createReporter } from '../diagnostics.ts'
-import { countWords, findNodes, takeWords } from './words.ts'
+import { countWords, findNodes, getFigureUrl, takeWords } from './words.ts'
 
 const MIN_PASSAGE_WORDS = 100
 
@@ -23,7 +23,7 @@ export function reportCoverage(
   for (const block of blocks) {
     if (block.depth !== undefined || cited.has(block)) endRun()
     else if (block.node.type !== 'code') run.push(block)
-    for (const { url } of findNodes(block.node, 'image').filter(({ url }) => !shownImages.has(url)))
+    for (const { url } of findNodes(block.node, 'image').filter(image => !shownImages.has(getFigureUrl(image))))
       notify(block.first, `no slide shows ${imagePaths.get(url) ?? 'this image'}`, 'figure-unused')
   }
   endRun()

@@ -1,17 +1,10 @@
 import { splitSentences } from '../prose/split-sentences.ts'
-import { foldText, splitWords } from './words.ts'
+import { listStems } from './words.ts'
 
 /** A line of a slide, and the cited sentence that shares the most words with it. */
 export interface ReviewedLine {
   text: string
   closest?: string
-}
-
-/** Comparing only the start of each word ignores most inflections. */
-const STEM_LENGTH = 5
-
-function listStems(text: string): Set<string> {
-  return new Set(splitWords(text).map(word => foldText(word).slice(0, STEM_LENGTH)))
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Nodes, RootContent } from 'mdast'
 import { getStartLine } from '../markdown/nodes.ts'
-import { countWords, getLeafText, listLeaves } from './words.ts'
+import { countWords, findNodes, getLeafText, listLeaves } from './words.ts'
 
 /** A title, paragraph, list item, table row, code block or diagram of a slide. */
 export interface SlideLine {
@@ -13,9 +13,12 @@ export interface SlideLine {
   isDiagram: boolean
 }
 
-/** A node's label, an edge's label, or a message or alias in a sequence diagram. */
-const RE_DIAGRAM_LABEL = /(?<=[[({|]|: | as )[^[\](){}|\n]+(?=[\])}|]|$)/gm
-const RE_DIAGRAM_SETTING = /^\s*(?:%%|style |classDef |linkStyle ).*/gm
+/** Front matter, directives, comments, colours and classes. */
+const RE_DIAGRAM_SETTING =
+  /^\s*---\n[\s\S]*?\n---|%%\{[\s\S]*?\}%%|^\s*(?:%%|(?:style|classDef|class|linkStyle|click|rect) ).*|\b(?:rgb|hsl)a?\([^)]*\)/gm
+/** Each form of label takes both its delimiters, so that the ID between two labels isn't read as one. */
+const RE_DIAGRAM_LABEL =
+  /@\{(?:[^}"]*"([^"]*)")?[^}]*\}|"([^"]*)"|\|([^|"\n]+)\||[[({]([^[\](){}"\n]+)[\])}]|(?:: |^\s*(?:participant|actor) \S+ as )(.*)|[-=]{2} ([^"\n>|[\]]+?) [-=]{2}/gm
 const RE_ATTRIBUTION = /(?:^|\n)\s*(?:[—–―]|--? ).*$/
 
 /** As in "Results (2/3)". */
@@ -26,8 +29,21 @@ export function isDiagram(node: Nodes): boolean {
 }
 
 function getDiagramLabels(source: string): string {
-  const labels = source.replace(RE_DIAGRAM_SETTING, '').match(RE_DIAGRAM_LABEL) ?? []
-  return labels.map(label => label.replace(/<br\s*\/?>|"/g, ' ').trim()).join(' | ')
+  const text = source
+    .replace(RE_DIAGRAM_SETTING, '')
+    .replace(/\|("[^"]*")\|/g, '$1')
+    .replace(/<\/?(?!br\b)[a-z][^<>\n]*>|#\w+;/gi, '')
+  return [...text.matchAll(RE_DIAGRAM_LABEL)]
+    .flatMap(match =>
+      match
+        .slice(1)
+        .join('')
+        .replaceAll('"', '')
+        .split(/<br\s*\/?>/i),
+    )
+    .map(label => label.trim())
+    .filter(Boolean)
+    .join(' | ')
 }
 
 /** Alt text isn't shown, and a line break may start an attribution. */
@@ -71,7 +87,10 @@ export function listSlideLines(
   )
 }
 
-/** Counts the words to read, without code and diagrams. */
+/** Counts the words of prose: not those of code, diagrams, tables and formulas. */
 export function countSlideWords(lines: readonly SlideLine[]): number {
-  return lines.reduce((sum, { text, isDiagram }) => sum + (isDiagram ? 0 : countWords(text)), 0)
+  const prose = lines.filter(({ node, isDiagram }) => !isDiagram && node.type !== 'tableRow' && node.type !== 'math')
+  const removeFormulas = ({ node, text }: SlideLine) =>
+    findNodes(node, 'inlineMath').reduce((rest, formula) => rest.replace(getLeafText(formula), ' '), text)
+  return prose.reduce((sum, line) => sum + countWords(removeFormulas(line)), 0)
 }

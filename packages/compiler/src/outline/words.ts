@@ -1,5 +1,5 @@
 /** Text comparison for outlines. It uses no dictionary, so it gives the same result in every language and runtime. */
-import type { Nodes } from 'mdast'
+import type { Image, Nodes } from 'mdast'
 import { toPlainText } from '../markdown/nodes.ts'
 
 const UNSPACED = String.raw`\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー`
@@ -68,4 +68,22 @@ export function listLeaves(node: Nodes): Nodes[] {
 export function getLeafText(leaf: Nodes): string {
   if (leaf.type === 'code') return leaf.value
   return leaf.type === 'tableRow' ? leaf.children.map(cell => toPlainText(cell)).join(' | ') : toPlainText(leaf)
+}
+
+/** Identifies a figure, whichever detail of it an image shows. */
+export function getFigureUrl({ url, data }: Image): string {
+  return data?.wholeUrl ?? url
+}
+
+/** Comparing only the start of each word ignores most inflections. */
+const STEM_LENGTH = 5
+
+export function listStems(text: string): Set<string> {
+  return new Set(
+    splitWords(text).map(word =>
+      foldText(word)
+        .replace(/(?<=...)s$/, '')
+        .slice(0, STEM_LENGTH),
+    ),
+  )
 }

@@ -2,9 +2,11 @@ import type { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent }
 import type { Article } from '../article/article.ts'
 import type { PositionedDirective } from '../directives/types.ts'
 import { hasEndBetween } from '../directives/has-end-between.ts'
+import { isText } from '../layouts/content.ts'
 import { isLabel } from '../markdown/blocks.ts'
 import { createText, getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { flattenInline, sliceInline } from '../prose/split-sentences.ts'
+import { createParagraph } from '../slide.ts'
 import { markAsAnswer } from '../speaker-notes/note-nodes.ts'
 import { RE_ANSWER, RE_ANSWER_OR_EXPLANATION, RE_LETTER, RE_LETTERS } from './patterns.ts'
 
@@ -111,6 +113,33 @@ function findQuestionsAt(blocks: RootContent[], at: number): { questions: QuizQu
       ? parseQuestion(blocks.slice(at, at + length))
       : undefined
   return question && { questions: [question], length }
+}
+
+/**
+ * Parses a slide whose title asks: text, the choices, and text that explains the answer.
+ * @returns the slide's blocks, or undefined if they aren't a quiz with a known answer
+ */
+export function parseQuiz(
+  title: PhrasingContent[],
+  blocks: RootContent[],
+  isRequested: boolean,
+): RootContent[] | undefined {
+  const at = blocks.findIndex(block => !isText(block))
+  const after = blocks.slice(at + 1)
+  const list = blocks[at]
+  if (list?.type !== 'list' || !after.every(isText)) return undefined
+  const prompt = createParagraph(isRequested ? [createText('?')] : title)
+  const answers = after.filter(isAnswerBlock)
+  const { options, answer = [] } = parseQuestion([prompt, list, ...answers]) ?? {}
+  const count = options?.data?.answerKey?.filter(Boolean).length ?? 0
+  // With several ticks and no answer below, it is more likely a checklist.
+  if (!options || count === 0 || (count > 1 && answers.length === 0 && !isRequested)) return undefined
+  const hasAnswerItem = options.children.length < list.children.length
+  return [
+    ...blocks.slice(0, at),
+    options,
+    ...(hasAnswerItem ? [...answer, ...after.filter(block => !answers.includes(block))] : after),
+  ]
 }
 
 /** Whether a block after the choices gives the answer or its explanation. */

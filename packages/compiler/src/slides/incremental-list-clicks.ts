@@ -26,7 +26,7 @@ export function addItemClicks(slides: Slide[], { article: { meta }, report }: Tr
       const reason = hasList
         ? 'this layout shows its list all at once. Give the list a slide of its own'
         : 'there is no list to reveal here. Add one'
-      report.warn(
+      report[slide.isVerbatim ? 'notify' : 'warn'](
         source.first,
         `slide: incremental has no effect: ${reason}, or remove the directive`,
         'directive-not-applied',

@@ -7,10 +7,11 @@ import { arrangeSlide } from '../fit/arrange-slide.ts'
 import { isOptionalSection } from '../fit/optional-sections.ts'
 import { getRole } from '../layouts.ts'
 import { isText, parseContent } from '../layouts/content.ts'
+import { sum } from '../layouts/measure.ts'
 import { findLinks, getBlockKind, isLinkList, isNotesOnly } from '../markdown/blocks.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
 import { columns } from '../measure/geometry.ts'
-import { measureBlocks, measureInlineHeight } from '../measure/heights.ts'
+import { measureBlocks, measureColumns, measureInlineHeight } from '../measure/heights.ts'
 import { countLines, toTextRuns } from '../measure/text-metrics.ts'
 import { isParagraph } from '../slide.ts'
 import { normalizeBlocks } from '../slides/normalize-blocks.ts'
@@ -31,6 +32,14 @@ const TAKEAWAY_SIZES = [
   { title: 38, text: 22, gap: 10 },
   { title: 32, text: 22, gap: 10 },
 ]
+/** The title's size in px, and the table's. */
+const TABLE_SIZES = [
+  [56, 'huge'],
+  [44, 'huge'],
+  [44, 'large'],
+  [38, 'normal'],
+  [32, 'small'],
+] as const
 const CLOSING_SIZES = [112, 88, 72, 56, 44, 38]
 const BYLINE_HEIGHT = 113
 const ITEMS = { min: 2, max: 4 }
@@ -39,7 +48,7 @@ const MIN_SECTIONS_BEFORE = 2
 /** A longer URL makes a QR code that can't be scanned from a seat. */
 const MAX_URL_LENGTH = 200
 
-const RE_DATA_LAYOUT = /^(?:timeline|figures)$/
+const RE_DATA_LAYOUT = /^(?:timeline|figures|bars)$/
 
 /** Options that don't choose a slide's content or layout. */
 const NEUTRAL_OPTIONS = new Set(['minutes', 'ask', 'notes', 'short', 'incremental', 'night'])
@@ -79,6 +88,30 @@ function getPlainItems(list: List): Paragraph[] | undefined {
   return items.length === list.children.length && !isLinkList(list) ? items : undefined
 }
 
+function measureNotes(paragraphs: Paragraph[], width: number): number {
+  return paragraphs.reduce(
+    (sum, { children }) => sum + 14 + measureInlineHeight(children, width, 22, NOTE_TYPE.lineHeight),
+    0,
+  )
+}
+
+/** Only an outline's table with a link below it is an ending. An article's last table is rarely a summary. */
+function fitTable(slide: Slide): Slide | undefined {
+  const { lead, figure, closing } = parseContent(slide.body)
+  if (figure?.type !== 'table' || !slide.isVerbatim || !slide.props.qrCode) return undefined
+  const width = getTextWidth(slide)
+  const room = HEIGHT - 20 - measureNotes([...lead, ...closing], width)
+  const [title, size] =
+    TABLE_SIZES.find(
+      ([title, size]) =>
+        sum(measureColumns(figure, size).map(({ min }) => min)) <= width &&
+        measureTitle(slide.title, title, width, 2) + measureBlocks([figure], width, NOTE_TYPE, size) <= room,
+    ) ?? []
+  return title && size
+    ? { ...slide, props: { ...slide.props, ...createTitleProps(slide.title, title), size } }
+    : undefined
+}
+
 /** Returns undefined if the slide isn't a short list, with at most a line before and after it. */
 function fitTakeaways(slide: Slide): Slide | undefined {
   const { lead, figure, closing } = parseContent(slide.body)
@@ -86,10 +119,7 @@ function fitTakeaways(slide: Slide): Slide | undefined {
   if (!items || items.length < ITEMS.min || items.length > ITEMS.max || lead.length > 1 || closing.length > 1)
     return undefined
   const width = getTextWidth(slide)
-  const notesHeight = [...lead, ...closing].reduce(
-    (sum, { children }) => sum + 14 + measureInlineHeight(children, width, 22, NOTE_TYPE.lineHeight),
-    0,
-  )
+  const notesHeight = measureNotes([...lead, ...closing], width)
   const sizes = TAKEAWAY_SIZES.find(({ title, text, gap }) => {
     const rows = items.map(({ children }) => {
       const lines = countLines(toTextRuns(children, text, 500), width - ROW.indent)
@@ -109,7 +139,7 @@ function isDefaultEnding({ config, slots }: Slide, { directives }: Article): boo
   return Object.keys(config).length === 0 && slots.length === 0 && !directives.some(({ end }) => end)
 }
 
-/** Ends the deck with the last section, instead of the default closing slide, if that section is a short list. */
+/** Ends the deck with the last section, instead of the default closing slide, if it is a short list or a table. */
 export function endWithTakeaways(
   slides: Slide[],
   { structure, article, extents, language }: TransformContext,
@@ -139,23 +169,22 @@ export function endWithTakeaways(
   const shown = normalizeBlocks(section.blocks).filter(block => !isNotesOnly(block) && getBlockKind(block) !== 'aside')
   const texts = new Set(shown.map(block => toPlainText(block)))
   const isShown = (block: RootContent) => !isNotesOnly(block) && texts.has(toPlainText(block))
-  const takeaways = fitTakeaways(
-    extractLink({
-      ...first,
-      layout: 'takeaways',
-      id: section.id,
-      alias: section.id,
-      mergedIds: ['end'],
-      title: section.title,
-      // They sum up the whole talk, not the part that they follow.
-      section: [],
-      source: { first: first.source.first, last: section.lastLine },
-      body: shown,
-      slots: [],
-      notes: [...own, ...(closing ? [closing] : [])].flatMap(({ notes }) => notes).filter(block => !isShown(block)),
-      props: createByline(article),
-    }),
-  )
+  const ending = extractLink({
+    ...first,
+    layout: 'takeaways',
+    id: section.id,
+    alias: section.id,
+    mergedIds: ['end'],
+    title: section.title,
+    // They sum up the whole talk, not the part that they follow.
+    section: [],
+    source: { first: first.source.first, last: section.lastLine },
+    body: shown,
+    slots: [],
+    notes: [...own, ...(closing ? [closing] : [])].flatMap(({ notes }) => notes).filter(block => !isShown(block)),
+    props: createByline(article),
+  })
+  const takeaways = fitTakeaways(ending) ?? fitTable(ending)
   return takeaways ? [...body.slice(0, start), takeaways] : slides
 }
 

@@ -9,6 +9,7 @@ import { splitTitle } from '../../../components/slide/split-title.ts'
 import { useItemClicks } from '../../../components/slide/useItemClicks.ts'
 import { usePortrait } from '../../../components/slide/usePortrait.ts'
 import { useSinglePagePrint } from '../../../components/slide/useSinglePagePrint.ts'
+import { useSteps } from '../../../components/slide/useSteps.ts'
 import { getText } from '../../../components/slide/vnodes.ts'
 
 /**
@@ -28,6 +29,9 @@ const isBelow = usePortrait(computed(() => isActive.value && !isPrintMode.value 
 const isSinglePagePrint = useSinglePagePrint()
 
 const { isWaiting } = useItemClicks()
+/** A quiz in an outline shows its answer, and the text below its choices, on a click. */
+const answerStep = useSteps($frontmatter.revealsAnswer ? 1 : 0)
+const isRevealed = computed(() => $frontmatter.revealsAnswer && (answerStep.value > 0 || isSinglePagePrint.value))
 
 const Question: FunctionalComponent = () => {
   const { title, rest } = splitTitle(slots.default?.())
@@ -46,13 +50,15 @@ const Question: FunctionalComponent = () => {
     // A focused button would capture the arrow keys.
     ;(event.currentTarget as HTMLElement).blur()
   }
-  const isRight = (index: number) => isSinglePagePrint.value && correctAnswers.get($page.value) === choices[index]
+  const rightChoices: number[] = $frontmatter.rightChoices ?? []
+  const isRight = (index: number) =>
+    isRevealed.value
+      ? rightChoices.includes(index)
+      : isSinglePagePrint.value && correctAnswers.get($page.value) === choices[index]
+  const explanation = $frontmatter.revealsAnswer ? rest.slice(rest.indexOf(lists[0]!) + 1) : []
   /** The PowerPoint export adds a slide on which a quiz's answer is ticked. */
   const isAnswer = (index: number) =>
-    ($renderContext.value !== 'slide' || isPrintMode.value) &&
-    ($frontmatter.rightChoices as number[] | undefined)?.includes(index)
-      ? ''
-      : undefined
+    ($renderContext.value !== 'slide' || isPrintMode.value) && rightChoices.includes(index) ? '' : undefined
   return h(
     SlideFrame,
     {
@@ -61,7 +67,7 @@ const Question: FunctionalComponent = () => {
       ...(slots.picture ? { class: 'illustrated' } : items.length > 0 ? { main: 'tint' } : { surface: 'field' }),
     },
     {
-      default: () => [...title, ...rest.filter(node => !lists.includes(node))],
+      default: () => [...title, ...rest.filter(node => !lists.includes(node) && !explanation.includes(node))],
       aside: () => [
         slots.picture?.(),
         h(Teleport, { to: 'body', disabled: !isBelow.value }, [
@@ -93,6 +99,12 @@ const Question: FunctionalComponent = () => {
             ),
           ),
         ]),
+        explanation.length > 0 &&
+          h(
+            'div',
+            { class: ['quiz-answer', { 'pending-block': !isRevealed.value }] },
+            explanation.map(preventHyphenBreaks),
+          ),
       ],
     },
   )

@@ -1,0 +1,41 @@
+import type { Slide } from '../slide.ts'
+import { getPlacedBlocks, getRole } from '../layouts.ts'
+import { getTotalMinutes } from '../slides/timing.ts'
+import { isClosingSlide } from './build-outline-slides.ts'
+import { isDiagram } from './slide-lines.ts'
+import { findNodes, getFigureUrl } from './words.ts'
+
+/** Mermaid's own words, which unrelated diagrams share. */
+const RE_SYNTAX =
+  /^\s*(?:%%|class|style|linkStyle|rect|direction).*|:::\w+|<br\s*\/?>|\b(?:participant|actor|as|space|subgraph|block|end|note|over)\b/gim
+
+/** Returns the files of a slide's images, or the words of its diagram, each with the diagram's type. */
+function listPictureParts(slide: Slide): Set<string> {
+  const blocks = getPlacedBlocks(slide)
+  const diagram = [...blocks, ...slide.notes.filter(note => note.type === 'code' && note.data?.drawn)].find(isDiagram)
+  if (diagram?.type !== 'code') return new Set(blocks.flatMap(block => findNodes(block, 'image')).map(getFigureUrl))
+  const [type = '', ...rows] = diagram.value.replace(RE_SYNTAX, '').trim().split('\n')
+  // A grid is repeated with other labels, so its columns and cells identify it.
+  const columns = /\bcolumns \d+/.exec(diagram.value)?.[0] ?? ''
+  const text = rows.join('\n').replace(columns ? /"[^"]*"|columns \d+/g : /^$/, '')
+  return new Set(text.match(/[\p{L}\p{N}]+/gu)?.map(word => `${type} ${columns} ${word}`))
+}
+
+function repeatsPicture(slide: Slide, previous: Slide): boolean {
+  const parts = listPictureParts(slide)
+  const before = listPictureParts(previous)
+  return [...parts].filter(part => before.has(part)).length > Math.max(parts.size, before.size) / 2
+}
+
+/**
+ * A slide takes a minute, or half if it repeats the previous picture. The cover and dividers don't count. The author's
+ * own timing replaces all this.
+ */
+export function countMinutes(slides: Slide[]): number {
+  if (slides.some(({ config }) => config.minutes !== undefined)) return getTotalMinutes(slides)
+  const ending = slides.findIndex(slide => getRole(slide) === 'ending')
+  return slides.slice(0, ending < 0 ? undefined : ending + 1).reduce((sum, slide, at) => {
+    if (isClosingSlide(slide) || ['cover', 'divider'].includes(getRole(slide))) return sum
+    return sum + (at > 0 && repeatsPicture(slide, slides[at - 1]!) ? 0.5 : 1)
+  }, 0)
+}

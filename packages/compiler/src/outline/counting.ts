@@ -1,0 +1,95 @@
+/** Numbers on a slide that count or order things, and so needn't be written in the article. */
+import type { CitableBlock } from './cited-article.ts'
+import type { FoundNumber } from './numbers.ts'
+import type { SlideLine } from './slide-lines.ts'
+import { findNumbers } from './numbers.ts'
+import { listStems, splitWords } from './words.ts'
+
+const RE_SENTENCE_END = /[.!?]\s|[;\n。]/
+const RE_CONJUNCTION = /,? (?:and|or|et|ou|und|oder|y) /
+/** What precedes a sentence's first comma may be an opening phrase instead of an item. */
+const RE_OPENING = /^(?:in|on|at|for|with|by|after|before|if|when|however|then|today|here|so|also|finally)\b/i
+const MAX_ITEM_WORDS = 6
+/** From the second. */
+const ORDINALS = [
+  'second|deuxième|zweite|segund',
+  'third|troisième|dritte|tercer',
+  'fourth|quatrième|vierte|cuart',
+  'fifth|cinquième|fünfte|quint',
+].map(words => new RegExp(String.raw`(?<!\d |\bper |\ba )\b(?:${words})[aeonr]?\b`, 'i'))
+
+/** Counts the items of each "A, B and C" in a sentence. */
+function countEnumerations(sentence: string): number[] {
+  return sentence
+    .split(RE_CONJUNCTION)
+    .slice(0, -1)
+    .flatMap(clause => {
+      const parts = clause.replace(/^.*: |\([^()]*\)/g, '').split(', ')
+      const start = Math.max(
+        0,
+        parts.findLastIndex(part => splitWords(part).length > MAX_ITEM_WORDS),
+      )
+      const count = parts.length - start + 1
+      return start === 0 && count > 2 && RE_OPENING.test(parts[0]!) ? [count, count - 1] : [count]
+    })
+}
+
+/** Returns the stems of the words after a number, which say what it counts. */
+function findNouns(text: string, number: FoundNumber): string[] {
+  const after = text.slice(text.indexOf(number.text) + number.text.length)
+  const words = splitWords(after.split(/[|.,:;]/)[0]!).slice(0, 2)
+  return [...listStems(words.filter(word => word.length > 3).join(' '))]
+}
+
+/** Whether the passage names as many items as a number in `text` says, and gives no number of its own for them. */
+export function countsNamedItems(
+  number: FoundNumber,
+  text: string,
+  passage: readonly CitableBlock[],
+  language: string,
+): boolean {
+  const nouns = findNouns(text, number)
+  if (number.unit !== undefined || nouns.length === 0) return false
+  const sentences = passage.flatMap(block => (block.node.type === 'code' ? [] : block.text.split(RE_SENTENCE_END)))
+  const related = sentences.filter(sentence => nouns.some(noun => listStems(sentence).has(noun)))
+  const isStated = related.some(sentence =>
+    findNumbers(sentence, language).some(
+      other => Number(other.value) > 1 && findNouns(sentence, other).some(noun => nouns.includes(noun)),
+    ),
+  )
+  if (isStated) return false
+  const counts = related.flatMap(countEnumerations)
+  const value = Number(number.value)
+  // Almost every passage has an "and", so pairs count last.
+  if (!number.isSpelled || counts.some(count => count > 2)) return value > 2 && counts.includes(value)
+  // A pair in another sentence counts only if it joins two names.
+  const unrelated = sentences.flatMap(sentence =>
+    countEnumerations(sentence).filter(count => count > 2 || /\p{Lu}\S* (?:and|or|et|ou|y) \p{Lu}/u.test(sentence)),
+  )
+  const ordinals = ORDINALS.findLastIndex(pattern => sentences.some(sentence => pattern.test(sentence))) + 2
+  const deepest = Math.max(...passage.map(({ headings }) => headings.length))
+  const sections = passage.filter(({ depth, headings }) => depth !== undefined && headings.length === deepest).length
+  return [...counts, ...unrelated, ordinals, sections].includes(value)
+}
+
+const RE_NAMED_STEP = /(?<!\p{L})(step|stage|phase|part|round|étape|schritt|paso|ステップ|步骤) ?\d\d?(?!\d|[.,]\d)/giu
+const RE_MARKED_STEP = /(?<=^|\| )\(?\d\d?[.):] |[\u2460-\u2473]/gu
+/** A cell or label that is a number, or starts with one before a capital letter. */
+const RE_BARE_STEP = /(?<=^|\| )\d\d?(?= \p{Lu}\p{Ll}| \||$)/gu
+
+/** Returns a function that removes the numbers of steps from a line's text, unless the passage numbers such steps itself. */
+export function createStepRemover(lines: readonly SlideLine[], passage: string): (line: SlideLine) => string {
+  const numbered = new Set([...passage.matchAll(RE_NAMED_STEP)].map(([, word = '']) => word.toLowerCase()))
+  // In a table, only the first column can number the rows.
+  const listBare = ({ node, text }: SlideLine) =>
+    (node.type === 'tableRow' ? text.split(' | ')[0]! : text).match(RE_BARE_STEP) ?? []
+  const bare = lines.flatMap(listBare)
+  const isSequence = bare.length > 1 && bare.every((number, at) => Number(number) === at + 1)
+  return line => {
+    let left = isSequence ? listBare(line).length : 0
+    return line.text
+      .replace(RE_BARE_STEP, number => (left-- > 0 ? '' : number))
+      .replace(RE_MARKED_STEP, '')
+      .replace(RE_NAMED_STEP, (step, word: string) => (numbered.has(word.toLowerCase()) ? step : word))
+  }
+}

@@ -1,0 +1,141 @@
+import { describe, expect, it } from 'vitest'
+import { compile } from '../src/compile.ts'
+import { withReleasedRules } from '../src/measure/released-rules.ts'
+import { measureContentWidths, toTextRuns } from '../src/measure/text-metrics.ts'
+import { compileSlides } from './outline-fixtures.ts'
+
+const toSlide = (body: string, title = 'A title') => `## ${title}\n<!-- from: none -->\n\n${body}\n\n`
+const toTable = (values: string[], header = 'Cost') =>
+  `| Step | ${header} |\n| - | - |\n${values.map(value => `| Run | ${value} |`).join('\n')}`
+const toDiagram = (source: string) => `\`\`\`mermaid\n${source}\n\`\`\``
+
+function compileSlide(body: string, title?: string) {
+  const { slides, text, warnings, notices } = compileSlides(toSlide(body, title))
+  const codes = notices.map(({ code }) => code).filter(code => /^(?:layout|directive|image)-/.test(code))
+  return { ...slides[1]!, text, warnings, codes }
+}
+
+describe('bars', () => {
+  it.each([
+    [
+      ['60 ms', '**240 ms**', '0'],
+      [0.25, 1, 0],
+    ],
+    [
+      ['1.2M', '600k'],
+      [1, 0.5],
+    ],
+    [
+      ['$1,000', '~$250'],
+      [1, 0.25],
+    ],
+    [
+      ['1 worker', '4 workers'],
+      [0.25, 1],
+    ],
+    [
+      ['30', '60'],
+      [0.5, 1],
+    ],
+  ])('draws %j from zero', (values, shares) => {
+    expect(compileSlide(toTable(values))).toMatchObject({ layout: 'bars', props: { bars: { shares } } })
+  })
+
+  it.each([
+    [['5 min', '30 s']],
+    [['5 req/s', '30 req/min']],
+    [['-5 ms', '30 ms']],
+    [['5–8 ms', '30 ms']],
+    [['0 ms', '0 ms']],
+    [['2009', '2015']],
+    [['v1.2', 'v1.4']],
+    [['80', '443'], 'Port'],
+    [['5 ms']],
+    [[...'1234567']],
+  ])('leaves %j a table', (values, header?: string) => {
+    expect(compileSlide(toTable(values, header)).layout).toBe('table')
+  })
+
+  it('follows slide: layout, and needs it in an article', () => {
+    const table = toTable(['1 s', '2 s'])
+    const getLayout = (body: string) => compile(`# A\n\n## B\n\n${body}`, { file: 'a.md' }).slides[1]?.layout
+    expect(compileSlide(`<!-- slide: layout table -->\n\n${table}`).layout).toBe('table')
+    expect([table, `<!-- slide: layout bars -->\n\n${table}`].map(getLayout)).toEqual(['table', 'bars'])
+  })
+})
+
+it.each(['**Up to 40%**', 'Up to **40%**'])('sets the hedge of %s small', figure => {
+  const { layout, text } = compileSlide(`- ${figure} less power\n- **5%** more time`)
+  expect(layout).toBe('figures')
+  expect(text).toContain('<small>Up to </small>40%')
+})
+
+it.each([
+  ['- [ ] Yes\n- [x] No', [1]],
+  ['- A. Yes\n- B. No\n\nAnswer: A. It is stored.', [0]],
+])('reveals the answer of %j on a click', (body, rightChoices) => {
+  const { layout, props, text } = compileSlide(body, 'Is it kept?')
+  expect({ layout, props }).toMatchObject({ layout: 'question', props: { rightChoices, revealsAnswer: true } })
+  expect(text).not.toMatch(/[☑☐]/)
+})
+
+it('keeps a checklist', () => {
+  expect(compileSlide('- [x] Tests\n- [x] Docs\n- [ ] Release', 'What is done?').text).toContain('☑ Tests')
+})
+
+it('shows the titles of two code blocks as text', () => {
+  const { text } = compileSlide('```sql [Before]\nselect 1\n```\n\n```sql title="{{ After }}"\nselect 2\n```')
+  expect(text).toMatch(/code-title">Before<[\s\S]*select 1[\s\S]*code-title">&#123;&#123; After[\s\S]*select 2/)
+})
+
+it('ends with a table and the QR code of the link below it', () => {
+  const ending = toSlide(`${toTable(['Pin it', 'Test it'])}\n\n<https://example.org/lock>`, 'Who does what')
+  const { slides } = compileSlides(toSlide('One.') + toSlide('Two.') + ending)
+  expect(slides.at(-1)).toMatchObject({
+    layout: 'takeaways',
+    body: [{ type: 'table' }],
+    props: { qrCode: 'https://example.org/lock' },
+  })
+})
+
+it.each([
+  ['- **40% of all requests** fail\n- **5%** retry', 'layout-missed'],
+  ['- **Key** – The lockfile\n- **Age** – A week\n- Never secrets', 'layout-missed'],
+  [toTable(['5 min', '30 s']), 'layout-missed'],
+  ['<!-- slide: layout cards -->\n\nOne sentence.', 'layout-not-suitable'],
+  ['<!-- slide: incremental -->\n\nOne sentence.', 'directive-not-applied'],
+  ['<!-- slide: together -->\n\nOne sentence.', 'directive-not-applied'],
+  ['<!-- slide: key -->\nOne sentence. Another.', 'directive-not-applied'],
+  ['Look.\n\n<!-- slide: pause -->\n\n![](times.png)', 'directive-not-applied'],
+  ['![](times.png#xywh=half)', 'image-not-cropped'],
+  ['Look.\n\n<!-- slide: pause -->\n\n- **Keep** it\n- **Drop** it', undefined],
+  [toTable(['80', '443'], 'Port'), undefined],
+])('for %j, gives the notice %s and no warning', (body, code) => {
+  expect(compileSlide(body)).toMatchObject({ warnings: [], codes: code ? [code] : [] })
+})
+
+it.each([
+  ['![](times.png)', '![](times.png)', 1.5],
+  ['![](times.png)', '![](other.png)', 2],
+  [
+    toDiagram('block-beta\ncolumns 2\na["Up"] b["Idle"]'),
+    toDiagram('block-beta\ncolumns 2\na["Down"] b["Busy"]\nclass a bad'),
+    1.5,
+  ],
+  [toDiagram('graph LR\na[App] --> b[Cache]'), toDiagram('graph LR\na[App] --x b[Cache]:::bad'), 1.5],
+  [toDiagram('graph LR\na[App] --> b[Cache]'), toDiagram('graph LR\na[Build] --> b[Deploy]'), 2],
+])('counts %j and %j as %d minutes', (first, second, minutes) => {
+  expect(compileSlides(toSlide(first) + toSlide(second)).minutes).toBe(minutes)
+})
+
+it('makes Japanese text smaller instead of breaking a phrase', () => {
+  const getSize = (text: string) =>
+    compileSlide(`- **監視** – ${text}\n- **判断** – 選ぶ\n- **記録** – 残す`).props.textSize
+  expect([getSize('値を送る'), getSize('データベースサーバーが送る')]).toEqual([25, 20])
+})
+
+it('measures a hyphenated word of code as unbreakable, except by the rules of 8beba6ae', () => {
+  const measure = () => measureContentWidths(toTextRuns([{ type: 'inlineCode', value: 'kube-proxy' }], 20))
+  expect(measure().min).toBe(measure().max)
+  expect(withReleasedRules(measure).min).toBeLessThan(measure().max)
+})

@@ -48,6 +48,17 @@ it('never changes an existing file', () => {
   expect(runPodium('init talk.md', folder)).toMatchObject({ status: 1, stderr: expect.stringContaining('is a file') })
 })
 
+it('prints the line to add to an existing AGENTS.md, until it is there', () => {
+  const files = { 'AGENTS.md': '# Mine\n', 'package.json': createManifest('github:acme/podium') }
+  const folder = createProject(files)
+  const line = /AGENTS\.md:\n {2}(.*SKILL\.md.*)/.exec(runPodium('init', folder).stdout)?.[1]
+  expect(line).toContain('node_modules/podium-slides/skills/podium/SKILL.md')
+  expect(readProject(folder)['AGENTS.md']).toBe('# Mine\n')
+  expect(runPodium('init', createProject({ ...files, 'AGENTS.md': `# Mine\n${line}\n` })).stdout).not.toContain(
+    'SKILL.md',
+  )
+})
+
 it.each([
   ['git+https://example.org/podium.git#v1', true],
   ['git+ssh://git@example.org/podium.git', true],

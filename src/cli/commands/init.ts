@@ -1,8 +1,17 @@
-import { relative } from 'node:path'
+import { readFile } from 'node:fs/promises'
+import { join, relative } from 'node:path'
 import { logSummary, logWarning } from '../../build/log.ts'
+import { rethrowUnlessSystemError } from '../../errors.ts'
 import { quoteArgument } from '../../format-shell-command.ts'
 import { defineSubcommand } from '../define-subcommand.ts'
 import { createProject, STARTERS } from '../init/create-project.ts'
+
+const SKILL_PATH = 'node_modules/podium-slides/skills/podium/SKILL.md'
+
+async function mentionsSkill(folder: string): Promise<boolean> {
+  const instructions = await readFile(join(folder, 'AGENTS.md'), 'utf8').catch(rethrowUnlessSystemError)
+  return instructions?.includes(SKILL_PATH) === true
+}
 
 export default defineSubcommand({
   name: 'init',
@@ -30,6 +39,10 @@ export default defineSubcommand({
     skipped.forEach(file => logSummary(`Skipped ${file}: it already exists`))
     if (skipped.includes('.gitignore') && created.length > 0)
       logWarning('.gitignore was not changed. Make sure that it lists node_modules/ and dist/')
+    if (skipped.includes('AGENTS.md') && !(await mentionsSkill(folder)))
+      logSummary(
+        `\nFor coding agents, add this line to AGENTS.md:\n  Before you make or edit a talk, read \`${SKILL_PATH}\` and follow it.`,
+      )
     const steps = [
       ...(relative('.', folder) === '' ? [] : [`cd ${quoteArgument(folder)}`]),
       missingDependency ? `npm install --save-dev ${quoteArgument(missingDependency)}` : 'npm install',

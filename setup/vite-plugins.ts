@@ -1,6 +1,8 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { PluginOption } from 'vite'
+import { relative } from 'node:path'
 import { defineVitePluginsSetup } from '@slidev/types'
+import { normalizePath } from 'vite'
 import extension from '#extension'
 import { projectRoot, resolveProjectPath } from '../src/paths.ts'
 import { createAccessibleControlsPlugin } from '../src/slidev/node/accessible-controls.ts'
@@ -31,8 +33,10 @@ import { createYamlMessagesPlugin } from '../src/slidev/node/yaml-messages-plugi
  * from earlier releases list only Podium's root, and Slidev has no portable path for an addon's addon.
  */
 function addClientRoot({ roots }: ResolvedSlidevOptions): void {
-  const folder = resolveProjectPath('src/slidev/client')
-  if (!roots.includes(folder)) roots.splice(Math.max(0, roots.indexOf(projectRoot)), 0, folder)
+  // Slidev's roots have forward slashes on Windows too.
+  const folder = normalizePath(resolveProjectPath('src/slidev/client'))
+  const podium = roots.findIndex(root => relative(root, projectRoot) === '')
+  if (!roots.includes(folder)) roots.splice(Math.max(0, podium), 0, folder)
 }
 
 async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOption[]> {

@@ -7,6 +7,7 @@ import process from 'node:process'
 import { rethrowUnlessSystemError, UserError } from '../errors.ts'
 import { REUSABLE_FOLDER_PREFIX } from '../paths.ts'
 import { renameWithRetry } from '../write-and-rename.ts'
+import { createDeckTmpdir, resolveDeckTmpdir } from './deck-tmpdir.ts'
 import { exitOnSignal } from './signals.ts'
 
 /**
@@ -36,7 +37,8 @@ export async function createFolder(path: string): Promise<void> {
     cause = await tryCreate()
   }
   const code = cause?.code
-  if (code === 'EEXIST' ? !statSync(path).isDirectory() : code !== undefined) {
+  // Windows reports EPERM for a drive's root, although it exists.
+  if (code !== undefined && !(existsSync(path) && statSync(path).isDirectory())) {
     throw new UserError(
       `${path}: can't create the folder ` +
         `(${code === 'EEXIST' || code === 'ENOTDIR' ? 'a file is in the way' : code}). ` +
@@ -55,11 +57,13 @@ export function isProcessAlive(pid: number): boolean {
   }
 }
 
+const isTmpdir = (folder: string): boolean => folder === tmpdir() || folder === resolveDeckTmpdir()
+
 /** A user's `podium-2024-slides` has a matching name too, so check the location and the mode that mkdtemp sets. */
 function isTemporaryFolder(parent: string, name: string): boolean {
   if (name.startsWith('.making-')) return true
   const stats = statSync(join(parent, name), { throwIfNoEntry: false })
-  if (parent !== tmpdir() || !stats?.isDirectory()) return false
+  if (!isTmpdir(parent) || !stats?.isDirectory()) return false
   return process.platform === 'win32' || ((stats.mode & 0o777) === 0o700 && stats.uid === process.getuid?.())
 }
 
@@ -111,16 +115,16 @@ export async function withTemporaryFolder<T>(parent: string, work: (folder: stri
 }
 
 /**
- * Like {@link withTemporaryFolder} in the system's temporary folder, but successive runs get the same path. Vite's
+ * Like {@link withTemporaryFolder} for a deck, but successive runs get the same path. Vite's
  * dependency cache is valid for one path only.
  */
 export async function withReusableFolder<T>(work: (folder: string) => Promise<T>): Promise<T> {
-  return runInFolder(tmpdir(), claimReusableFolder, work)
+  return runInFolder(createDeckTmpdir(), claimReusableFolder, work)
 }
 
 // On macOS the temporary folder is a symlink, which Vite would resolve to a different path.
 async function createUniqueFolder(parent: string): Promise<string> {
-  return mkdtemp(join(await realpath(parent), `${parent === tmpdir() ? 'podium' : '.making'}-${process.pid}-`))
+  return mkdtemp(join(await realpath(parent), `${isTmpdir(parent) ? 'podium' : '.making'}-${process.pid}-`))
 }
 
 /** The names are predictable, so an existing folder is never used: it may be another user's. */

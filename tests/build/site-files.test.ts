@@ -1,8 +1,10 @@
 import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import process from 'node:process'
 import { describe, expect, it } from 'vitest'
 import { getSvgSize } from '#compiler/utils'
+import { compileArticle } from '../../src/build/deck/compile.ts'
 import { createTextLookup } from '../../src/build/deck/include-lookup.ts'
 import { createSiteResolver } from '../../src/build/deck/resolve-site-generator-paths.ts'
 
@@ -28,6 +30,27 @@ describe('resolving an image', () => {
   ])('is found %s', (_, image, article, url) => {
     const root = createProject(image, article)
     expect(createSiteResolver(join(root, article)).find(url)).toBe(join(root, image))
+  })
+
+  it.each([
+    ['img/Pond.PNG', 'img/pond.png'],
+    ['../Post/IMG/pond.png', '../post/img/pond.png'],
+    ['/Logo.png', 'logo.png'],
+    ['img/pond.png', undefined],
+    ['img/lake.png', undefined],
+  ])('corrects the letter case of %s to %s', (url, corrected) => {
+    const root = createProject('post/a.md', 'post/img/pond.png', 'static/logo.png')
+    expect(createSiteResolver(join(root, 'post/a.md')).correctLetterCase(url)).toBe(corrected)
+  })
+
+  it('warns about the wrong letter case, whether or not this file system finds the image', async () => {
+    const root = createProject('pond.svg')
+    writeFileSync(join(root, 'pond.svg'), '<svg xmlns="http://www.w3.org/2000/svg" width="400" height="300"/>')
+    writeFileSync(join(root, 'a.md'), '# Ponds\n\n## One\n\n![A pond](Pond.SVG)\n')
+    const { warnings } = await compileArticle(join(root, 'a.md'), { outDir: join(root, 'out'), check: true })
+    expect(warnings).toEqual([
+      expect.stringMatching(/a\.md:5: image Pond\.SVG has the wrong letter case.* Write pond\.svg$/),
+    ])
   })
 
   it('never leaves the project or returns hidden files', () => {
@@ -61,19 +84,19 @@ describe('resolving included text', () => {
     expect(createTextLookup(join(top, 'talk', 'a.md'))('../other.txt')).toBe('other')
   })
 
-  it('rejects hidden files, keys and symlinks that lead outside', () => {
+  it('rejects hidden files and keys', () => {
     const top = createFolder()
     const article = write(join(top, 'talk', 'a.md'), '')
     write(join(top, 'talk', '.env'), 'x')
     write(join(top, 'talk', 'server.pem'), 'x')
-    write(join(top, 'outside.txt'), 'x')
-    symlinkSync(join(top, 'outside.txt'), join(top, 'talk', 'link.txt'))
-    expect(['.env', 'server.pem', 'link.txt', 'none.txt'].map(createTextLookup(article))).toEqual([
-      undefined,
-      undefined,
-      undefined,
-      undefined,
-    ])
+    expect(['.env', 'server.pem', 'none.txt'].map(createTextLookup(article))).toEqual([undefined, undefined, undefined])
+  })
+
+  it.skipIf(process.platform === 'win32')('rejects a symlink that leads outside (needs symlinks: not Windows)', () => {
+    const top = createFolder()
+    const article = write(join(top, 'talk', 'a.md'), '')
+    symlinkSync(write(join(top, 'outside.txt'), 'x'), join(top, 'talk', 'link.txt'))
+    expect(createTextLookup(article)('link.txt')).toBeUndefined()
   })
 })
 

@@ -59,23 +59,26 @@ describe('the editor server', () => {
     expect(await readFile(path, 'utf8')).toBe('# Wasps\n')
   })
 
-  it('replaces the file atomically, keeping its permissions and following symlinks', async () => {
-    const targetFolder = join(folder, 'kept')
-    await mkdir(targetFolder)
-    await rename(path, join(targetFolder, 'wasps.md'))
-    await symlink(join('kept', 'wasps.md'), path)
-    await chmod(path, 0o640)
-    const before = await stat(path)
-    const { headers } = await request('article')
-    expect((await save('# Hornets\n', headers.get('etag')!)).status).toBe(204)
-    const after = await stat(path)
-    expect((await lstat(path)).isSymbolicLink()).toBe(true)
-    expect([after.mode, after.uid, after.gid]).toEqual([before.mode, before.uid, before.gid])
-    expect(after.ino).not.toBe(before.ino)
-    expect(await readdir(targetFolder)).toEqual(['wasps.md'])
-    expect(await readFile(path, 'utf8')).toBe('# Hornets\n')
-    await writeFile(path, '# Wasps\n')
-  })
+  it.skipIf(process.platform === 'win32')(
+    'replaces the file atomically, keeping its permissions and following symlinks (needs symlinks: not Windows)',
+    async () => {
+      const targetFolder = join(folder, 'kept')
+      await mkdir(targetFolder)
+      await rename(path, join(targetFolder, 'wasps.md'))
+      await symlink(join('kept', 'wasps.md'), path)
+      await chmod(path, 0o640)
+      const before = await stat(path)
+      const { headers } = await request('article')
+      expect((await save('# Hornets\n', headers.get('etag')!)).status).toBe(204)
+      const after = await stat(path)
+      expect((await lstat(path)).isSymbolicLink()).toBe(true)
+      expect([after.mode, after.uid, after.gid]).toEqual([before.mode, before.uid, before.gid])
+      expect(after.ino).not.toBe(before.ino)
+      expect(await readdir(targetFolder)).toEqual(['wasps.md'])
+      expect(await readFile(path, 'utf8')).toBe('# Hornets\n')
+      await writeFile(path, '# Wasps\n')
+    },
+  )
 
   // File permissions don't apply to root.
   it.skipIf(process.platform === 'win32' || process.getuid?.() === 0)(

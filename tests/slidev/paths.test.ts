@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { posix, win32 } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { resolveDeckTmpdir } from '../../src/build/deck-tmpdir.ts'
 import { resolveRequestPath } from '../../src/build/site/serve-folder.ts'
 import { getAddonPath, isWithin, resolveProjectPath, toViteFsUrl } from '../../src/paths.ts'
 
@@ -24,6 +25,15 @@ describe('cross-platform paths', () => {
     expect(getAddonPath('/srv/podium/decks', '/srv/podium', posix)).toBe('./')
     expect(getAddonPath('C:\\talks\\decks', 'C:\\podium', win32)).toBe('../podium')
     expect(getAddonPath('C:\\talks\\decks', 'D:\\podium', win32)).toBe('D:/podium')
+  })
+
+  it.each([
+    ['c:\\podium', 'C:\\Temp'],
+    ['E:\\podium', 'E:\\podium\\.podium\\tmp'],
+    ['E:\\talk\\node_modules\\.pnpm\\p\\node_modules\\podium-slides', 'E:\\talk\\.podium\\tmp'],
+    ['E:\\node_modules\\podium-slides', 'E:\\.podium\\tmp'],
+  ])('puts temporary decks on the drive of %s, outside node_modules', (podium, folder) => {
+    expect(resolveDeckTmpdir('C:\\Temp', podium, win32)).toBe(folder)
   })
 
   it('resolves a URL to a file and never leaves the site folder', () => {

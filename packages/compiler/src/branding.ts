@@ -44,8 +44,8 @@ export function resolveBranding(
   warn: Reporter['warn'],
 ): { look?: Look } {
   const found = logo && findImage?.(logo.address)
-  if (logo && found && 'problem' in found)
-    warn(logo.line, `front matter: logo ${logo.address} ${found.problem}`, 'image-not-loaded')
+  const problem = found && ('problem' in found ? found.problem : found.warning)
+  if (logo && problem) warn(logo.line, `front matter: logo ${logo.address} ${problem}`, 'image-not-loaded')
   const face = font && (isFontFile(font.name) ? findFont?.(font.name) : font.name)
   if (font && typeof face === 'object' && 'problem' in face)
     warn(font.line, `front matter: font ${font.name} ${face.problem}`, 'font-not-loaded')

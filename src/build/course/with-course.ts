@@ -1,8 +1,8 @@
 import type { DeckSourceOptions } from '../deck/with-decks.ts'
 import type { CompiledCourse } from './compile-course.ts'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { UserError } from '../../errors.ts'
+import { createDeckTmpdir } from '../deck-tmpdir.ts'
 import { listMessages } from '../deck/deck-problems.ts'
 import { parseMinutes } from '../deck/parse-options.ts'
 import { reportWarnings } from '../deck/with-decks.ts'
@@ -22,7 +22,7 @@ export async function withCourse(
 ): Promise<void> {
   const { lang: language, short, strict } = source
   const options = { language, short, minutes: parseMinutes(source.minutes), warnIfNoLanguage: true }
-  await withTemporaryFolder(tmpdir(), async folder => {
+  await withTemporaryFolder(createDeckTmpdir(), async folder => {
     const compiled = await compileCourse(paths, { ...options, outDir: join(folder, 'lessons') })
     const { decks, errors, problems } = compiled
     if (errors.length > 0) throw errors[0]

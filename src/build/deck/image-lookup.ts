@@ -84,12 +84,14 @@ export function createImageLookup(
     const embeddedImage = embedded?.get(requestedPath)
     if (embeddedImage) return addFile(embeddedImage, toSlug(requestedPath, extension), extension)
     const path = site.find(requestedPath)
-    if (!path) return { problem: 'not found. Add the file, or fix the path' }
+    const spelling = site.correctLetterCase(requestedPath)
+    const warning = spelling && `has the wrong letter case, so Linux doesn't find it. Write ${spelling}`
+    if (!path) return { problem: warning ?? 'not found. Add the file, or fix the path' }
     try {
       const maxBytes = isMediaFile(extension) ? MAX_VIDEO_BYTES : MAX_BYTES
       if (statSync(path).size > maxBytes) return { problem: `is larger than ${maxBytes / 1e6} MB. Reduce its size` }
       const bytes = readFileSync(path)
-      return addFile(bytes, toSlug(path, extension), extension)
+      return { ...addFile(bytes, toSlug(path, extension), extension), warning }
     } catch (error) {
       rethrowUnlessSystemError(error)
       return { problem: "can't be read. Check its permissions" }

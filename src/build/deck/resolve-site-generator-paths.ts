@@ -2,6 +2,7 @@ import { existsSync, realpathSync, statSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { basename, dirname, extname, join, parse, relative, resolve, sep } from 'node:path'
 import { isWithin } from '../../paths.ts'
+import { createSpellingLookup } from './letter-case.ts'
 
 /** Folders from which Hugo, Zola, Jekyll, Astro, Docusaurus, Hexo, Gatsby and VitePress serve images. */
 const STATIC_FOLDERS = [
@@ -51,6 +52,8 @@ export interface SiteFiles {
    * site or project root above it.
    */
   findInProject: (url: string) => string | undefined
+  /** Returns a URL's file as it is spelled on disk, if the URL has the wrong letter case. */
+  correctLetterCase: (url: string) => string | undefined
   /** Absolute paths of all requested files. A missing one is assumed to be next to the article. */
   requestedPaths: Set<string>
 }
@@ -64,15 +67,18 @@ export function createSiteResolver(article: string): SiteFiles {
   const folder = realpathSync(dirname(resolve(article)))
   const roots = listCandidateRoots(folder)
   const requestedPaths = new Set<string>()
-  const search = (url: string, roots: string[], folders: string[]): string | undefined => {
+  const listCandidates = (url: string, roots: string[], folders: string[]): { parents: string[]; name: string } => {
     const normalized = url.replace(/^(?:@site|@|~)\//, '/')
-    const relativePath = normalized.replace(/^\/+/, '')
-    const siblings = normalized.startsWith('/')
-      ? []
-      : [resolve(folder, normalized), resolve(folder, basename(article, extname(article)), normalized)]
-    const served = roots.flatMap(root => folders.map(name => join(root, name, relativePath)))
+    const siblings = normalized.startsWith('/') ? [] : [folder, join(folder, basename(article, extname(article)))]
+    const served = roots.flatMap(root => folders.map(name => join(root, name)))
+    return { parents: [...siblings, ...served], name: normalized.replace(/^\/+/, '') }
+  }
+  const findSpelling = createSpellingLookup()
+  const search = (url: string, roots: string[], folders: string[]): string | undefined => {
+    const { parents, name } = listCandidates(url, roots, folders)
+    const paths = parents.map(parent => resolve(parent, name))
     // Article text is NFC, but macOS stores file names as NFD.
-    for (const path of [...siblings, ...served].flatMap(path => [...new Set([path, path.normalize('NFD')])])) {
+    for (const path of paths.flatMap(path => [...new Set([path, path.normalize('NFD')])])) {
       if (!existsSync(path)) continue
       const real = realpathSync(path)
       if (isVisibleUnder(roots.at(-1)!, real) && statSync(real).isFile()) return real
@@ -98,6 +104,11 @@ export function createSiteResolver(article: string): SiteFiles {
   return {
     requestedPaths,
     find: url => find(url, roots, STATIC_FOLDERS),
+    correctLetterCase(url) {
+      const { parents, name } = listCandidates(url, roots, STATIC_FOLDERS)
+      const spellings = parents.flatMap(parent => findSpelling(parent, name) ?? [])
+      return spellings.includes(name.normalize()) ? undefined : spellings[0]
+    },
     findInProject(url) {
       const path = find(url, isProject && !isHome ? roots : own, [...STATIC_FOLDERS, ...SNIPPET_FOLDERS])
       return path !== undefined && isHome && dirname(path) !== folder ? undefined : path

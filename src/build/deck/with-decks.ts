@@ -1,8 +1,8 @@
 import type { ArticleSource, Project } from './project-config.ts'
 import type { CompiledDeck } from './types.ts'
-import { tmpdir } from 'node:os'
 import { basename, dirname, extname, join } from 'node:path'
 import { UserError } from '../../errors.ts'
+import { createDeckTmpdir } from '../deck-tmpdir.ts'
 import { formatCount, logProgress, logWarning } from '../log.ts'
 import { withTemporaryFolder } from '../temporary-folder.ts'
 import { parseMinutes } from './parse-options.ts'
@@ -90,7 +90,7 @@ export async function withDecks(
     warnIfNoLanguage: true,
     headmatter: dark ? { colorSchema: 'dark' } : undefined,
   }
-  await withTemporaryFolder(tmpdir(), async folder => {
+  await withTemporaryFolder(createDeckTmpdir(), async folder => {
     const outDir = join(folder, 'deck')
     const decks: CompiledDeck[] = []
     if (article === undefined) {

@@ -96,7 +96,8 @@ function moveFiles(draft: string, root: string, names: readonly string[]): void 
       const target = join(root, name)
       const backup = fs.existsSync(target) ? `${draft}-backup-${moved.length}` : undefined
       if (backup) fs.copyFileSync(target, backup, fs.constants.COPYFILE_FICLONE)
-      fs.mkdirSync(dirname(target), { recursive: true })
+      // Windows refuses to create a drive's root, even with `recursive`.
+      if (!fs.existsSync(dirname(target))) fs.mkdirSync(dirname(target), { recursive: true })
       renameWithRetry(join(draft, name), target)
       moved.push({ name, backup })
     }

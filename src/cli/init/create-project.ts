@@ -1,6 +1,7 @@
 import { existsSync, statSync } from 'node:fs'
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
+import { createFolder } from '../../build/temporary-folder.ts'
 import { getErrorCode, UserError } from '../../errors.ts'
 import { isWithin, resolveProjectPath } from '../../paths.ts'
 import { readPackageJson } from '../package-json.ts'
@@ -78,7 +79,7 @@ export async function createProject(path: string, starter: Starter): Promise<Cre
   const project: CreatedProject = { created: [], skipped: [] }
   for (const [file, content] of files) {
     const target = join(folder, file)
-    await mkdir(dirname(target), { recursive: true })
+    await createFolder(dirname(target))
     try {
       // `wx` fails for anything that exists, even a dangling symbolic link.
       await writeFile(target, content, { flag: 'wx' })

@@ -2,6 +2,7 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { DevEnvironment, Plugin } from 'vite'
 import type { SlidevHooks } from '../../extension.ts'
 import process from 'node:process'
+import { toViteFsUrl } from '../../paths.ts'
 
 interface WarmUpStage {
   slides: number
@@ -64,7 +65,7 @@ export function createWarmUpPlugin(
 ): Plugin {
   async function warmUp(client: DevEnvironment) {
     for (const stage of STAGES)
-      await transformRecursively(client, `/@fs${clientRoot.replace(/^(?!\/)/, '/')}/main.ts`, {
+      await transformRecursively(client, toViteFsUrl(`${clientRoot}/main.ts`), {
         ...stage,
         isLazyModule,
       })

@@ -275,7 +275,8 @@ describe('the kubeconfig', () => {
   it('is created readable only by its owner', () => {
     const file = join(folder, 'new', 'config')
     expect(writeKubeconfig(file, served)).toBe(true)
-    expect(statSync(file).mode & 0o777).toBe(0o600)
+    // Windows has no file modes.
+    if (process.platform !== 'win32') expect(statSync(file).mode & 0o777).toBe(0o600)
     expect(parse(readFileSync(file, 'utf8'))).toMatchObject({
       'kind': 'Config',
       'current-context': 'podium',

@@ -9,6 +9,8 @@ export interface FoundImage {
   hasLightInk?: boolean
   /** Set if `#xywh=` cropped it: the URL that the whole image has. */
   wholeUrl?: string
+  /** Why another machine may not find it. */
+  warning?: string
 }
 
 /** Resolves an article's image, or returns why it can't be used. */

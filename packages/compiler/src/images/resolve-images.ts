@@ -69,6 +69,7 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
       )
       return createText(label)
     }
+    if (found.warning) article.report.warn(line, `image ${truncateUrl(image.url)} ${found.warning}`, 'image-not-loaded')
     if (RE_CROP.test(image.url) && !found.wholeUrl) {
       const fix = 'Name a region inside an image file, such as #xywh=percent:50,0,50,100'
       article.report.notify(line, `${truncateUrl(image.url)} isn't cropped. ${fix}`, 'image-not-cropped')

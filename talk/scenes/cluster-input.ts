@@ -45,7 +45,9 @@ function readNode(input: InputValue): { node: Node; pod?: Pod } {
   const amounts = readFields(used, ['cpu', 'memory'])
   return {
     node,
-    pod: createPod(`job-${nodeName}`, readQuantity(amounts.cpu), readQuantity(amounts.memory), { nodeName }),
+    pod: createPod(`job-${nodeName}`, readQuantityOr(amounts.cpu, '0'), readQuantityOr(amounts.memory, '0'), {
+      nodeName,
+    }),
   }
 }
 
@@ -55,10 +57,14 @@ function readNode(input: InputValue): { node: Node; pod?: Pod } {
  */
 export function readPod(input: InputValue): Pod {
   const { cpu, memory, tolerations } = readFields(input, ['cpu', 'memory', 'tolerations'])
-  return createPod('web', readQuantity(cpu), readQuantity(memory), {
+  return createPod('web', readQuantityOr(cpu, '2'), readQuantityOr(memory, '1Gi'), {
     tolerations:
       tolerations.value === undefined ? [] : readList(tolerations, 0, 4).map(({ value }) => value as Toleration),
   })
+}
+
+function readQuantityOr(input: InputValue, fallback: string): string {
+  return input.value === undefined ? fallback : readQuantity(input)
 }
 
 function createPod(name: string, cpu: string, memory: string, spec: Partial<Pod['spec']>): Pod {

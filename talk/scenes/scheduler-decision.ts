@@ -39,7 +39,7 @@ function readInput(input: unknown): Input {
   }))
   return {
     points: readBoolean(points, true),
-    pod: readPod({ ...pod, value: pod.value ?? { cpu: '2', memory: '1Gi' } }),
+    pod: readPod({ ...pod, value: pod.value ?? {} }),
     ...readNodes({ ...nodes, value: nodes.value ?? defaults }, 5),
   }
 }

@@ -143,7 +143,7 @@ describe('real-world Markdown', () => {
   it('detects the language and text direction from the script', () => {
     const { language, isLanguageGuessed, text, slides } = compileFixture('hebrew')
     expect([language, isLanguageGuessed]).toEqual(['he', false])
-    expect(text).toContain('"dir":"rtl"')
+    expect(text).toContain('dir: rtl')
     expect(summarizeSlides(slides).map(([title]) => title)).toEqual(['מה הוא עושה', 'מה צריך'])
   })
 

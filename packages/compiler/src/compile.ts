@@ -3,6 +3,7 @@ import type { Article } from './article/article.ts'
 import type { CompileOptions } from './compile-options.ts'
 import type { DeckEntry } from './deck-config.ts'
 import type { Diagnostic } from './diagnostics.ts'
+import type { HiddenExtent } from './directives/hidden-extent.ts'
 import type { ArticleDefaults } from './frontmatter/apply-defaults.ts'
 import type { ArticleStructure } from './sections/build-structure.ts'
 import type { Slide } from './slide.ts'
@@ -13,19 +14,24 @@ import { adaptArticle, adaptIllustrations } from './adaptation/adapt-article.ts'
 import { locateLine } from './article/article.ts'
 import { normalizeArticle } from './article/normalize-article.ts'
 import { readArticle } from './article/read-article.ts'
+import { restoreReleasedContent } from './article/restore-released-content.ts'
 import { mergeBranding, resolveBranding } from './branding.ts'
 import { checkSlideOptions } from './check-slide-options.ts'
-import { ArticleError } from './diagnostics.ts'
+import { ArticleError, createReporter } from './diagnostics.ts'
 import { attachSpeakerNotes } from './directives/attach-speaker-notes.ts'
 import { findHiddenExtents, overlaps } from './directives/hidden-extent.ts'
+import { mergeWithNextSlide } from './directives/single-slide-directives.ts'
+import { splitToFit } from './fit/fit-slides.ts'
 import { applyDefaults } from './frontmatter/apply-defaults.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
 import { getEndLine, getStartLine, toPlainText } from './markdown/nodes.ts'
+import { withReleasedRules } from './measure/released-rules.ts'
 import { createPublicFilter } from './privacy/public-content.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
 import { guessLanguage } from './prose/guess-language.ts'
 import { rotateSectionCache } from './section-cache.ts'
 import { buildStructure } from './sections/build-structure.ts'
+import { joinMarpPages } from './sections/join-marp-pages.ts'
 import { createHeadmatter } from './serialize/headmatter.ts'
 import { serializeDeck, serializeSlide } from './serialize/serialize-deck.ts'
 import { assertChangesReadBack } from './serialize/verify-round-trip.ts'
@@ -33,6 +39,7 @@ import { SLIDE_TRANSFORMS } from './slide-transforms.ts'
 import { buildSlides } from './slides/build-slides.ts'
 import { createClosingSlide, createCoverSlide } from './slides/cover-and-closing.ts'
 import { listRelativeLinks, mapAnchorsToPassages, mapLinkTargets } from './slides/link-targets.ts'
+import { reportOmittedContent } from './slides/report-omitted-content.ts'
 import { createAnchorResolver, findMovedSections } from './slides/route-aliases.ts'
 import { isMarked, isMostlyProse } from './slides/select-text.ts'
 import { skipBoilerplate } from './slides/skip-boilerplate.ts'
@@ -119,12 +126,20 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   )
   const { article: adapted, deckConfig, hiddenIds } = adaptArticle(normalized, language, options)
   const illustrations = adaptIllustrations(options.illustrations ?? new Map(), adapted, hiddenIds)
-  const { article, structure, extents } = prepareSections(adapted, language, hooks, options.defaults)
-  const draftSlides = createSlides(structure, { article, language, deckConfig, illustrations, hiddenLines: extents })
+  const shared = { language, deckConfig, illustrations }
+  const { extents, releasedSlides } = withReleasedRules(() =>
+    findHiddenText({ ...shared, article: adapted }, options, hooks),
+  )
+  const paged = hooks.createSlides ? adapted : joinMarpPages(adapted, extents, deckConfig?.slides)
+  const keepsBoilerplate = hooks.keepsBoilerplate ?? paged !== adapted
+  const { article, structure } = prepareSections(paged, extents, keepsBoilerplate, options.defaults)
+  const draftSlides = createSlides(structure, { ...shared, article, hiddenLines: extents })
   const hidden: Deck['hidden'] = []
-  const context: TransformContext = { article, report: article.report, structure, language, options, extents, hidden }
+  const { report } = article
+  const context: TransformContext = { article, report, structure, language, options, extents, releasedSlides, hidden }
   const transformed = SLIDE_TRANSFORMS.reduce((current, transform) => transform(current, context), draftSlides)
   const slides = hooks.finishSlides?.(transformed) ?? transformed
+  reportOmittedContent(slides, draftSlides, illustrations, context)
 
   const minutes = getMinutes(slides)
   const moved = options.short ? {} : findMovedSections(structure.sections, slides, hidden)
@@ -147,9 +162,9 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   )
   const text = serializeDeck(texts)
   assertChangesReadBack(texts, file)
-  const filter = createPublicFilter(article, hidden)
+  const filter = createPublicFilter(adapted, hidden)
   const publicBlocks = filter
-    .filterBlocks(article.tree.children)
+    .filterBlocks(adapted.tree.children)
     .map(block => ({ block, first: getStartLine(block, article), last: getEndLine(block, article) }))
   reportExposedContent(
     publicBlocks.map(({ block }) => block),
@@ -181,22 +196,49 @@ function restoreSourceLines(slide: Slide, article: Article): Slide {
   return { ...slide, source: { ...lines, ...(first.file !== article.file && { file: first.file }) } }
 }
 
-/** Splits the article into sections, finds its hidden lines, and moves a byline to its authors. */
+/** Finds what `slide: this, hide` covers. Earlier releases hid text by their own layout, which must stay hidden. */
+function findHiddenText(
+  deck: DeckContext,
+  options: CompileOptions,
+  hooks: CompileHooks,
+): Pick<TransformContext, 'extents' | 'releasedSlides'> {
+  const { language } = deck
+  if (!deck.article.slideDirectives.some(({ hide }) => hide)) return { extents: [], releasedSlides: [] }
+  const report = createReporter(deck.article.file)
+  const released = restoreReleasedContent({ ...deck.article, report })
+  const extents = findHiddenExtents(buildStructure(released).sections, released, language)
+  // The slides of an outline break only at its headings.
+  if (hooks.createSlides) return { extents, releasedSlides: [] }
+  const { article, structure } = prepareSections(released, extents, false)
+  const context: TransformContext = {
+    article,
+    report,
+    structure,
+    language,
+    options,
+    extents,
+    releasedSlides: [],
+    hidden: [],
+  }
+  const drafts = createDraftSlides(structure, { ...deck, article, hiddenLines: extents })
+  return { extents, releasedSlides: splitToFit(mergeWithNextSlide(drafts, context), context) }
+}
+
+/** Splits the article into sections, and moves a byline to its authors. */
 function prepareSections(
   article: Article,
-  language: string,
-  { keepsBoilerplate = false }: CompileHooks,
+  extents: HiddenExtent[],
+  keepsBoilerplate: boolean,
   defaults: readonly ArticleDefaults[] = [],
-): Pick<TransformContext, 'article' | 'structure' | 'extents'> {
+): Pick<TransformContext, 'article' | 'structure'> {
   const structure = buildStructure(article)
-  const extents = findHiddenExtents(structure.sections, article, language)
   const isKept = (block: RootContent) =>
     keepsBoilerplate ||
     isMarked(block, { article }) ||
     extents.some(extent => overlaps(extent, { first: getStartLine(block, article), last: getEndLine(block, article) }))
   const { sections, authors } = skipBoilerplate(structure.sections, article.meta.authors, isKept)
   const meta = defaults.reduce(applyDefaults, { ...article.meta, authors })
-  return { article: { ...article, meta }, structure: { ...structure, sections }, extents }
+  return { article: { ...article, meta }, structure: { ...structure, sections } }
 }
 
 /** Creates the cover, the body, the closing slide and the appendix, before fitting. */

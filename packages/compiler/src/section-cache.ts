@@ -5,6 +5,7 @@
 import type { Point, Position } from 'unist'
 import type { Reporter } from './diagnostics.ts'
 import { createReporter } from './diagnostics.ts'
+import { usesReleasedRules } from './measure/released-rules.ts'
 
 /** How far an input has moved in the source. A distance is undefined until the first location is compared. */
 interface Shift {
@@ -126,9 +127,10 @@ export function reuseResult<Output>(
   run: (report: Reporter) => Output,
   report?: Reporter,
 ): Output {
-  const nth = uses.get(name) ?? 0
-  uses.set(name, nth + 1)
-  const key = `${nth} ${name}`
+  const step = `${usesReleasedRules()} ${name}`
+  const nth = uses.get(step) ?? 0
+  uses.set(step, nth + 1)
+  const key = `${nth} ${step}`
   const shift: Shift = {}
   let entry = previous.get(key) as Entry<Output> | undefined
   if (!entry || !isEqual(entry.input, input, shift)) {

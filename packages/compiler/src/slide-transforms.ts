@@ -1,9 +1,11 @@
 import type { Slide } from './slide.ts'
 import type { TransformContext } from './transform-context.ts'
 import { inheritClocks } from './adaptation/adapt-article.ts'
+import { reportPartlyHidden } from './directives/hide-only.ts'
 import { mergeWithNextSlide } from './directives/single-slide-directives.ts'
 import { applyLayouts } from './fit/apply-layouts.ts'
-import { fitSlides } from './fit/fit-slides.ts'
+import { assignDirectives, finalizeSlides, splitToFit } from './fit/fit-slides.ts'
+import { addFootnotes, reserveFootnoteSpace } from './fit/footnotes.ts'
 import { insertCustomSlides } from './slides/custom-slides.ts'
 import { addItemClicks } from './slides/incremental-list-clicks.ts'
 import { addBlockClicks } from './slides/pauses.ts'
@@ -19,8 +21,13 @@ type SlideTransform = (slides: Slide[], context: TransformContext) => Slide[]
 export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   endWithTakeaways,
   mergeWithNextSlide,
-  fitSlides,
+  splitToFit,
+  assignDirectives,
+  reserveFootnoteSpace,
+  finalizeSlides,
+  reportPartlyHidden,
   applyLayouts,
+  addFootnotes,
   addItemClicks,
   addBlockClicks,
   inheritClocks,

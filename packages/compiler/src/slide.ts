@@ -62,6 +62,10 @@ export interface Slide {
   isArranged?: boolean
   /** Height in px that its closing line takes from the body, while the rest is fitted. */
   reservedHeight?: number
+  /** Footnotes and image credits, at the foot of the slide. */
+  footnotes?: RootContent[]
+  /** Height in px that they may take from the body. */
+  footnoteHeight?: number
 }
 
 /** Creates a paragraph with the position and order of `from`. */
@@ -70,7 +74,11 @@ export function createParagraph(children: PhrasingContent[], from?: RootContent,
     type: 'paragraph',
     children,
     position: from?.position,
-    data: { order: from?.data?.order, ...(excerpt ? { excerpt } : {}) },
+    data: {
+      order: from?.data?.order,
+      ...(excerpt && { excerpt }),
+      ...(from?.data?.isReleased && { isReleased: true }),
+    },
   }
 }
 

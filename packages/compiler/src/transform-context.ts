@@ -13,6 +13,8 @@ export interface TransformContext {
   options: CompileOptions
   /** What each `slide: this, hide` covers. */
   extents: HiddenExtent[]
+  /** The slides as release 8beba6ae would split them. Empty without `slide: this, hide`. */
+  releasedSlides: Slide[]
   /** Receives the source ranges of the slides that `slide: this, hide` removes. */
   hidden: Slide['source'][]
 }

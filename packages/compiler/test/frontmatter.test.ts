@@ -40,6 +40,7 @@ describe('front matter', () => {
       'draft',
       'language',
       'refused',
+      'subtitle',
       'tags',
       'title',
       'updated',

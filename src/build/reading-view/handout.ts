@@ -165,7 +165,7 @@ ${look}
 <header${isLong ? ' class="alone"' : ''}>
 ${cover?.replace('aria-hidden="true"', () => `role="img" aria-label="${formatMessage('cover')}"`) ?? ''}
 <h1>${escapeHtml(title)}</h1>
-${meta.description ? `<p class="subtitle">${escapeHtml(meta.description)}</p>` : ''}
+${meta.subtitle ? `<p class="subtitle">${escapeHtml(meta.subtitle)}</p>` : ''}
 <p class="byline">${escapeHtml(meta.authors.join(', '))}</p>
 ${chapters && isLong ? `<ol class="contents">${chapters}</ol>` : ''}
 </header>

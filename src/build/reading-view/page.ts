@@ -310,7 +310,7 @@ ${sidebar}
 <header id="top">
 ${context.cover ?? ''}
 <h1>${escapeHtml(title)}</h1>
-${meta.description ? `<p class="subtitle">${escapeHtml(meta.description)}</p>` : ''}
+${meta.subtitle ? `<p class="subtitle">${escapeHtml(meta.subtitle)}</p>` : ''}
 <p class="byline">${byline ? `<bdi>${escapeHtml(byline)}</bdi><br>` : ''}<bdi>${minutes}</bdi></p>
 </header>
 ${preventHyphenBreaks(renderChapters(passages, language, context) + renderGlossary(context, ownIds))}

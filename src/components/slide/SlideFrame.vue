@@ -60,6 +60,7 @@ const LENGTHS = {
   codeSize: '--type-code',
   closingSize: '--closing',
   pictureWidth: '--picture-width',
+  footnoteHeight: '--footnotes',
 }
 const sizes = computed(() => ({
   ...Object.fromEntries(
@@ -75,9 +76,12 @@ const actorColours = computed(
 
 const Title: FunctionalComponent = () => splitTitle(slots.default?.()).title
 
+const isFootnotes = ({ props }: VNode) => props?.class === 'slide-footnotes'
+const Footnotes: FunctionalComponent = () => splitTitle(slots.default?.()).rest.filter(isFootnotes)
+
 /** The front matter counts the blocks of the caption, at the start, and of the closing line, at the end. */
 function divideBlocks() {
-  const { rest } = splitTitle(slots.default?.())
+  const rest = splitTitle(slots.default?.()).rest.filter(node => !isFootnotes(node))
   const { caption = 0, closing = 0 } = $frontmatter
   const blocks = hidePendingBlocks(caption || closing ? rest.filter(({ type }) => type !== Text) : rest)
   const end = blocks.length - closing
@@ -102,11 +106,12 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
         'has-map': mapActor,
         'opens-chapter': $frontmatter.opensChapter,
         'dense-code': $frontmatter.denseCode,
+        'has-footnotes': $frontmatter.footnoteHeight,
       },
     ]"
     :data-columns="$frontmatter.columns"
-    :data-footer-start="footer?.[0] ?? side ?? main ?? surface"
-    :data-footer-end="footer?.[1] ?? main ?? surface"
+    :data-footer-start="$frontmatter.footnoteHeight ? undefined : (footer?.[0] ?? side ?? main ?? surface)"
+    :data-footer-end="$frontmatter.footnoteHeight ? undefined : (footer?.[1] ?? main ?? surface)"
     :style="[sizes, actorColours]"
   >
     <header class="slide-head" :class="side && `on-${side}`">
@@ -140,6 +145,9 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
       <div v-if="$frontmatter.closing" class="slide-closing">
         <Closing />
       </div>
+    </div>
+    <div v-if="$frontmatter.footnoteHeight" class="slide-foot on-paper">
+      <Footnotes />
     </div>
   </div>
 </template>

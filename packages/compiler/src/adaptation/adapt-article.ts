@@ -230,6 +230,7 @@ export function adaptArticle(own: Article, language: string, { base, deckConfig 
     ...own.meta,
     title: own.meta.title ?? (title.length > 0 ? undefined : inherited.meta.title),
     description: own.meta.description ?? inherited.meta.description,
+    subtitle: own.meta.subtitle ?? inherited.meta.subtitle,
   }
   const filter = <T>(table: Record<string, T>, isKept: (key: string, value: T) => boolean) =>
     Object.fromEntries(Object.entries(table).filter(([key, value]) => isKept(key, value)))

@@ -9,6 +9,7 @@ import { replaceDiagrams } from '../images/replace-diagrams.ts'
 import { replaceImagesWithAlt, resolveImages } from '../images/resolve-images.ts'
 import { restoreFormulas } from '../math/restore-formulas.ts'
 import { convertHtml } from './convert-html.ts'
+import { numberFigures } from './number-figures.ts'
 import { resolveReferences } from './resolve-references.ts'
 
 interface NormalizeOptions {
@@ -22,7 +23,7 @@ interface NormalizeOptions {
  * formulas. Speaker notes are processed separately, so no pass can merge them into public text.
  */
 export function normalizeArticle(original: Article, { language, findImage, diagrams }: NormalizeOptions): Article {
-  const article = resolveCitations(extractDirectives(original), language)
+  const article = numberFigures(resolveCitations(extractDirectives(original), language), language)
   const createSubArticle = (children: RootContent[]): Article => ({ ...article, tree: { type: 'root', children } })
   const resolveHtmlAndImages = (input: Article) => resolveImages(convertHtml(input), language, findImage)
   const visible = restoreFormulas(replaceDiagrams(resolveHtmlAndImages(resolveReferences(article)), diagrams))

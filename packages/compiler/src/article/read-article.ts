@@ -120,7 +120,9 @@ export function readArticle(
   )
   const children = inferHeadings(preserveVerse(read.children, text), meta.title !== undefined)
   const tree = restoreEmbeddedImages({ ...read, children }, embeddedImages)
-  meta.refused?.forEach(({ line, message }) => report.warn(line, message, 'frontmatter-value'))
+  meta.refused?.forEach(({ line, message, isNotice }) =>
+    report[isNotice ? 'notify' : 'warn'](line, message, 'frontmatter-value'),
+  )
   findUnclosedFences(tree, text.split('\n')).forEach(line =>
     report.warn(line + bodyLine - 1, 'unclosed code block. Add ``` on a line after it', 'unclosed-code-block'),
   )

@@ -7,6 +7,8 @@ declare module 'mdast' {
   interface Data {
     /** The number of the footnote that this block belongs to. It goes to the notes. */
     footnote?: number
+    /** Nothing refers to this footnote, so its number isn't its own. */
+    isUnreferenced?: boolean
   }
 }
 
@@ -106,6 +108,7 @@ function numberFootnote(blocks: RootContent[], number: number, label = String(nu
       ? [{ ...first, children: [prefix, ...first.children] }]
       : [{ type: 'paragraph', children: [prefix], position: first?.position }, ...blocks.slice(0, 1)]
   return [...opened, ...rest].map(
-    block => ({ ...block, data: { ...block.data, footnote: number || 1 } }) as RootContent,
+    block =>
+      ({ ...block, data: { ...block.data, footnote: number || 1, isUnreferenced: number === 0 } }) as RootContent,
   )
 }

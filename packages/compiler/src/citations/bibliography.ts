@@ -36,7 +36,7 @@ let parser: typeof plugins | undefined
 
 /** The parser is large, so it is loaded only for an article with a bibliography. A browser must do so before compiling. */
 export async function loadBibtexParser(source: string): Promise<void> {
-  if (parser || !source.includes('bibliography')) return
+  if (parser || !/bibliography/i.test(source)) return
   const [core] = await Promise.all([import('@citation-js/core'), import('@citation-js/plugin-bibtex')])
   parser = core.plugins
 }

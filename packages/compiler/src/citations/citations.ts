@@ -43,7 +43,11 @@ export function createCitations(
       report.warn(bibliography.line, `bibliography ${name} ${problem}`, 'bibliography-not-loaded')
       return []
     })
-    return files.length > 0 ? createBibliography(files) : undefined
+    const { items } = bibliography
+    if (files.length + items.length === 0) return undefined
+    const { keys, find } = createBibliography(files)
+    const inline = new Map(items.map(item => [item.id, item]))
+    return { keys: [...inline.keys(), ...keys], find: (key: string) => inline.get(key) ?? find(key) }
   }
   let cached: { value?: Bibliography } | undefined
   return { getBibliography: () => (cached ??= { value: readFiles() }).value, uses: [], hasListPlaceholder: false }

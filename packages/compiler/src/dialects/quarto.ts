@@ -4,6 +4,16 @@ const KIND = '(?:fig|tbl|tab|sec|eq|lst|thm|lem|def|exm|exr|prp|cor)[-:]'
 const LABEL = `${KIND}[\\w:-]*\\w`
 export const RE_CROSS_REFERENCE: RegExp = new RegExp(`^${KIND}`)
 
+/** Sentinels around a figure's ID, at the end of its alt text and in a reference. `numberFigures` replaces them. */
+export const FIGURE_ID = '\uFDE3'
+export const FIGURE_REFERENCE = '\uFDE4'
+export const ID_END = '\uFDE5'
+
+/** `fig-queue-length` → `queue length` */
+export function humanizeId(id: string): string {
+  return id.replace(RE_CROSS_REFERENCE, '').replace(/[-_:]+/g, ' ')
+}
+
 /** Maps explicit heading IDs to titles: `## Ponds {#sec-ponds}`. */
 export function findTitlesById(text: string): Map<string, string> {
   return new Map(
@@ -13,12 +23,10 @@ export function findTitlesById(text: string): Map<string, string> {
   )
 }
 
-/** Formats `sec-ponds` as a link to its heading. Other references, such as figures, become the words of their ID. */
+/** Formats `sec-ponds` as a link to its heading. Other references become the words of their ID. */
 function formatReference(name: string, titlesById: Map<string, string>): string {
   const title = titlesById.get(name)
-  return title === undefined
-    ? name.replace(RE_CROSS_REFERENCE, '').replace(/[-_:]+/g, ' ')
-    : `[${title.replace(/[[\]]/g, '')}](#${name})`
+  return title === undefined ? humanizeId(name) : `[${title.replace(/[[\]]/g, '')}](#${name})`
 }
 
 let lastResult = { text: '', hasCitations: false }
@@ -34,7 +42,18 @@ export const quarto: Dialect = {
   inline: [
     {
       pattern: new RegExp(`\\[-?@(${LABEL})\\](?![([:])|(?<![\\w@./\\\\[-])@(${LABEL})`, 'g'),
-      replace: ({ match: [, bracketed, bare], getTitles }) => formatReference(bracketed ?? bare!, getTitles()),
+      replace({ match: [, bracketed, bare], getTitles }) {
+        const id = bracketed ?? bare!
+        const isFigure = /^(?:fig|tbl)/.test(id) && !getTitles().has(id)
+        return isFigure ? `${FIGURE_REFERENCE}${id}${ID_END}` : formatReference(id, getTitles())
+      },
+    },
+    {
+      pattern: /(?<=(\]\([^()\s]*\)))\{(?:[^{}#\n]* )?#(fig[-:][\w:-]*\w)/g,
+      replace({ match: { 1: destination = '', 2: id, index } }) {
+        const altEnd = index - destination.length
+        return { start: altEnd, end: altEnd, replacement: `${FIGURE_ID}${id}${ID_END}` }
+      },
     },
     {
       pattern: /\\@ref\(([\w:-]+)\)|\\(?:auto|name|page|eq|[cC])?ref\{([\w:-]+)\}/g,

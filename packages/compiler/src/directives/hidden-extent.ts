@@ -1,6 +1,6 @@
 /**
  * In release 79d6fb1c, `slide: this, hide` hid one slide, which often had more text than today's. To publish none of it,
- * the directive hides everything that such a slide could have held. `hide only` hides just the current slide.
+ * the directive hides everything that such a slide could have held. For `hide only`, see hide-only.ts.
  */
 import type { RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
@@ -138,7 +138,7 @@ export function findHiddenExtents(sections: Section[], article: Article, languag
     return findUnitsAround(listUnits(section, language), line, article) ?? findUnits(at - 1, line)
   }
   return article.slideDirectives
-    .filter(({ hide, isExact }) => hide && !isExact)
+    .filter(({ hide, isExact }) => hide && (!isExact || article.meta.hasNewKeys))
     .flatMap(directive => {
       const at = sections.findLastIndex(({ firstLine }) => firstLine <= directive.line)
       const units = findUnits(at, directive.line)
@@ -148,9 +148,12 @@ export function findHiddenExtents(sections: Section[], article: Article, languag
       const last = Math.max(...blocks.map(block => getEndLine(block, article)))
       // `this 99` matched no slide then either.
       if ((directive.nthSlide ?? 1) > last - first + MAX_COLUMN_PARTS) return []
-      const label = `${locateLine(article, first).line}–${locateLine(article, last).line}`
-      return [{ directive, first, last, label, isUncertain: units.length > 1 }]
+      return [{ directive, first, last, label: formatLines({ first, last }, article), isUncertain: units.length > 1 }]
     })
+}
+
+export function formatLines({ first, last }: Lines, article: Article): string {
+  return `${locateLine(article, first).line}–${locateLine(article, last).line}`
 }
 
 export function overlaps(a: Lines, b: Lines): boolean {

@@ -18,7 +18,7 @@ function isBoundary(slide: Slide): boolean {
  * Returns the index of the targeted slide, or -1: the last slide that starts at or before the directive (the first, if
  * several start together), or its nth continuation.
  */
-function findTargetSlide(slides: Slide[], { line, nthSlide = 1 }: PositionedDirective): number {
+export function findTargetSlide(slides: Slide[], { line, nthSlide = 1 }: PositionedDirective): number {
   const starts = slides.map(slide => (isBoundary(slide) || slide.source.first > line ? 0 : slide.source.first))
   const latest = Math.max(...starts)
   const first = latest === 0 ? -1 : starts.indexOf(latest)
@@ -69,8 +69,10 @@ export function attachSlideDirectives(
     if (!isUncertain && slides.filter(slide => findCovering(slide).includes(directive)).length <= 1) continue
     report.notify(
       directive.line,
-      `slide: this, hide hides lines ${label}, which an earlier release may have put on one slide. ` +
-        'To hide just this slide, write slide: this, hide only',
+      directive.isExact
+        ? `slide: this, hide only hides every slide with lines ${label}, which an earlier release may have put on one`
+        : `slide: this, hide hides lines ${label}, which an earlier release may have put on one slide. ` +
+            'To hide just this slide, write slide: this, hide only',
       'ambiguous-hide',
     )
   }

@@ -15,8 +15,14 @@ export function hasFixedLayout({ body, slots, props }: Slide): boolean {
 }
 
 export function getSlideSpace(slide: Slide, language: string): SlideSpace {
-  const { isVerbatim } = slide
-  return { title: getMeasuredTitle(slide), height: getAvailableHeight(slide), language, isRequested: false, isVerbatim }
+  return {
+    title: getMeasuredTitle(slide),
+    height: getAvailableHeight(slide),
+    footnoteHeight: slide.footnoteHeight ?? 0,
+    language,
+    isRequested: false,
+    isVerbatim: slide.isVerbatim,
+  }
 }
 
 /** Lists the layouts to try. A fallback layout that the author requested has no rivals. */

@@ -11,7 +11,7 @@ const RE_ENDING = /[\s.:;,。：…،؛]+$/
 
 export function getFigureTitle(figure: RootContent): PhrasingContent[] | undefined {
   if (figure.type === 'code') return getCodeTitle(figure)
-  return isImageBlock(figure) ? getImageTitle(figure.children[0]) : undefined
+  return isImageBlock(figure) && !figure.data?.hasCaption ? getImageTitle(figure.children[0]) : undefined
 }
 
 /** Alt text that an editor or a screenshot tool wrote. */

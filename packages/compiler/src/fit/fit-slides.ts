@@ -2,6 +2,7 @@ import type { Slide } from '../slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import type { FitContext } from './context.ts'
 import { createReporter } from '../diagnostics.ts'
+import { findMovedExtents } from '../directives/hide-only.ts'
 import {
   applySlideDirectives,
   attachSlideDirectives,
@@ -29,13 +30,9 @@ function fitAsParts(slide: Slide, context: FitContext): Slide[] {
   return parts
 }
 
-/** Fits every slide and numbers the parts of one that is split. */
-export function fitSlides(
-  input: Slide[],
-  { article, language, report, options, extents, hidden }: TransformContext,
-): Slide[] {
-  const { slideDirectives } = article
-  const context: FitContext = { language, report, minutes: options.minutes, slideDirectives, extents, hidden }
+/** Fits every slide, and splits those that need it. */
+export function splitToFit(input: Slide[], { article, language, report }: TransformContext): Slide[] {
+  const context: FitContext = { language, report, slideDirectives: article.slideDirectives }
   const slides = disambiguateTitles(
     input.map((slide): Slide => ({
       ...reuseFit('caption', shortenCaption, slide, context),
@@ -43,25 +40,33 @@ export function fitSlides(
     })),
     (slide, title) => countTitleLines({ ...slide, title }) <= titleType.maxLines,
   )
-  const fitted = attachSlideDirectives(
-    slides.flatMap(slide =>
-      reuseFit('fit', fitAsParts, slide, context).map((part, i, [first]) => ({
-        ...part,
-        split: { nth: i + 1, line: first!.source.first },
-      })),
-    ),
-    slideDirectives,
-    extents,
-    context.report,
+  return slides.flatMap(slide =>
+    reuseFit('fit', fitAsParts, slide, context).map((part, i, [first]) => ({
+      ...part,
+      split: { nth: i + 1, line: first!.source.first },
+    })),
   )
-  context.hidden?.push(
+}
+
+/** Gives each slide its `slide: this` directives, and records the lines that they hide. */
+export function assignDirectives(slides: Slide[], context: TransformContext): Slide[] {
+  const extents = [...context.extents, ...findMovedExtents(slides, context)]
+  const assigned = attachSlideDirectives(slides, context.article.slideDirectives, extents, context.report)
+  context.hidden.push(
     ...extents.map(({ first, last }) => ({ first, last })),
-    ...fitted.filter(({ directives }) => directives?.some(({ hide }) => hide)).map(({ source }) => source),
+    ...assigned.filter(({ directives }) => directives?.some(({ hide }) => hide)).map(({ source }) => source),
   )
+  return assigned
+}
+
+/** Removes the slides that directives or `--minutes` exclude, and numbers the parts of one that is split. */
+export function finalizeSlides(fitted: Slide[], { article, language, report, options }: TransformContext): Slide[] {
+  const { slideDirectives } = article
+  const context: FitContext = { language, report, slideDirectives }
   const numbered = numberParts(
-    context.minutes === undefined
+    options.minutes === undefined
       ? fitted
-      : trimToDuration(fitted, context.minutes, some => getTotalMinutes(removeExcludedSlides(some)), context.report),
+      : trimToDuration(fitted, options.minutes, some => getTotalMinutes(removeExcludedSlides(some)), report),
   )
   if (slideDirectives.length === 0) return numbered.map(finalizeSlide)
   // A longer title leaves less room, so the slide is fitted again.

@@ -4,7 +4,7 @@ import type { FitContext } from './context.ts'
 import { createReporter } from '../diagnostics.ts'
 import { isLabel } from '../markdown/blocks.ts'
 import { excludeExcerpts, isProse } from '../prose/excerpts.ts'
-import { listSentences } from '../prose/passages.ts'
+import { listSentences, needsPrevious } from '../prose/passages.ts'
 import { createParagraph, sortByOrder } from '../slide.ts'
 import { fitSlide, fitsOnOneSlide } from './fit-slide.ts'
 
@@ -17,7 +17,8 @@ export function shortenCaption(slide: Slide, context: FitContext): Slide {
   const sentences = caption.flatMap(block => listSentences(block, language))
   const last = sentences.at(-1)
   const isOneFigure = slide.body.filter(block => !isProse(block)).length === 1
-  if (!last || sentences.length === 1 || !isOneFigure || fitsOnOneSlide(slide, language)) return slide
+  if (!last || sentences.length === 1 || needsPrevious(last) || !isOneFigure || fitsOnOneSlide(slide, language))
+    return slide
   const ending = last.opensParagraph ? last.block : createParagraph(last.nodes, last.block, true)
   const moved: RootContent[] = caption.filter(block => block !== ending)
   const shorter = {

@@ -1,7 +1,7 @@
 import type { List, Paragraph, RootContent } from 'mdast'
 import type { Slide } from '../slide.ts'
 import { selectKeySentences, truncateInline } from '../prose/key-sentence.ts'
-import { listSentences } from '../prose/passages.ts'
+import { listSentences, needsPrevious } from '../prose/passages.ts'
 import { flattenInline, sliceInline } from '../prose/split-sentences.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../slide.ts'
 
@@ -27,7 +27,9 @@ export function condense(
   for (const [i, block] of blocks.entries()) {
     if (!isParagraph(block) || !block.data?.leadsToFigure || fits(getShown())) continue
     const [, ...later] = listSentences(block, language)
-    const endings = later.map(({ start }) => createParagraph(sliceInline(block.children, start, Infinity), block, true))
+    const endings = later
+      .filter(sentence => !needsPrevious(sentence))
+      .map(({ start }) => createParagraph(sliceInline(block.children, start, Infinity), block, true))
     versions[i] = endings.find(ending => fits(versions.with(i, ending).filter(block => block !== undefined)))
   }
   for (const cap of LENGTH_CAPS) {
@@ -44,7 +46,8 @@ export function condense(
 export function shortenToSentences(slide: Slide, language: string): Slide {
   const body = slide.body.map(block => {
     const sentences = isParagraph(block) && !block.data?.isPinned ? listSentences(block, language) : []
-    const sentence = sentences.at(isParagraph(block) && block.data?.leadsToFigure ? -1 : 0)
+    const ending = isParagraph(block) && block.data?.leadsToFigure ? sentences.at(-1) : undefined
+    const sentence = ending && !needsPrevious(ending) ? ending : sentences[0]
     return sentence && sentences.length > 1 ? createParagraph(sentence.nodes, block, true) : block
   })
   const moved = slide.body.filter((block, i) => block !== body[i] && !block.data?.excerpt)

@@ -60,6 +60,7 @@ export function getAvailableHeight(slide: Slide): number {
   return (
     getBodyHeight(lines) -
     (slide.reservedHeight ?? 0) -
+    (slide.footnoteHeight ?? 0) -
     measureInlineHeight(slide.title, Infinity, title.size, title.lineHeight) +
     title.size * title.lineHeight
   )

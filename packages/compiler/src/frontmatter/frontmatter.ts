@@ -1,10 +1,13 @@
 import type { Branding } from '../branding.ts'
+import type { CslItem } from '../citations/bibliography.ts'
+import type { FoundImage } from '../images/image-lookup.ts'
 import type { Extends } from './extends.ts'
 import type { FrontmatterBlock } from './find-frontmatter.ts'
 import type { DeckSettings, DeckTool } from './slidev-headmatter.ts'
 import { parse as parseToml, TomlDate, TomlError } from 'smol-toml'
 import { isMap, LineCounter, parseDocument } from 'yaml'
 import { isFontFile, parseColour, THEME_NAMES } from '../branding.ts'
+import { readInlineReferences } from '../citations/inline-references.ts'
 import { ArticleError } from '../diagnostics.ts'
 import { isObject } from '../is-object.ts'
 import { findInlineComments } from '../privacy/find-comments.ts'
@@ -16,6 +19,7 @@ import { explainTomlError, explainYamlError } from './error-hints.ts'
 import { readExtends } from './extends.ts'
 import { findFrontmatter } from './find-frontmatter.ts'
 import { parseFooter, parseTitle } from './inline-markup.ts'
+import { normalizeKeys } from './normalize-keys.ts'
 import { normalizeKeySpaces } from './normalize-spaces.ts'
 import { quoteValues } from './quote-values.ts'
 import { readDeckSettings } from './slidev-headmatter.ts'
@@ -27,6 +31,10 @@ export interface ArticleMeta {
   markedTitle?: string
   /** The cover's image, as written. */
   image?: string
+  /** Set if that image comes from the article's text, where it was resolved already. */
+  coverImage?: FoundImage
+  /** Defaults to the description. */
+  subtitle?: string
   description?: string
   /** ISO date, without time. */
   date?: string
@@ -40,8 +48,8 @@ export interface ArticleMeta {
   language?: string
   /** The site's URL, with a trailing slash. */
   site?: string
-  /** BibTeX files, the key's line, and whether the cited works are listed. */
-  bibliography?: { files: string[]; line: number; isListed: boolean }
+  /** BibTeX files, the works in the front matter, the key's line, and whether the cited works are listed. */
+  bibliography?: { files: string[]; items: CslItem[]; line: number; isListed: boolean }
   /** Reveals the items of all lists one click at a time. */
   incremental?: true
   /** The text in the footer of every slide. */
@@ -58,7 +66,9 @@ export interface ArticleMeta {
   /** Slidev settings that take effect. */
   headmatter?: DeckSettings['headmatter']
   /** Warnings about unsupported or invalid keys. */
-  refused?: { line: number; message: string }[]
+  refused?: { line: number; message: string; isNotice?: boolean }[]
+  /** It has keys that release 8beba6ae ignored, and that can move slide breaks. */
+  hasNewKeys?: true
 }
 
 /** `bodyLine` is the 1-based line on which `body` starts in the file. */
@@ -177,7 +187,8 @@ function getErrorSummary(error: unknown): string {
   return line.replace(/^Invalid TOML document: /, '').trim()
 }
 
-function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: string): ArticleMeta {
+function readMeta(written: Record<string, unknown>, fence: FrontmatterBlock, file: string): ArticleMeta {
+  const { data, renamed } = normalizeKeys(written)
   const getOwn = (from: unknown, key: string): unknown =>
     isObject(from) && Object.hasOwn(from, key) ? from[key] : undefined
   const throwTypeError = (key: string, expected: string): never => {
@@ -284,10 +295,15 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
   const files = [getOwn(data, 'bibliography')]
     .flat()
     .filter(file => typeof file === 'string' && file !== '') as string[]
+  const items = readInlineReferences(getOwn(data, 'references'))
   const isListed = getOwn(data, 'suppress-bibliography') !== true
   const taxonomies = getOwn(data, 'taxonomies')
+  // These keys may be meant for another tool.
+  const renamedLines = renamed.map(key => findKeyLine(fence, key))
+  for (const problem of refused.filter(({ line }) => renamedLines.includes(line))) problem.isNotice = true
   return {
     ...parseTitle(readText('title')),
+    subtitle: parseTitle(readIfText('subtitle')).title || readText('description'),
     description: readText('description'),
     date: readDate('date'),
     updated: readDate('updated'),
@@ -298,7 +314,9 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
     draft: draft === true,
     ...(isUnpublished && { published: false }),
     language: parseLanguageTag(readText('language') ?? readText('lang') ?? ''),
-    ...(files.length > 0 && { bibliography: { files, line: findKeyLine(fence, 'bibliography'), isListed } }),
+    ...(files.length + items.length > 0 && {
+      bibliography: { files, items, line: findKeyLine(fence, 'bibliography'), isListed },
+    }),
     ...(incremental === true && { incremental }),
     ...((density === 'reading' || density === 'slides') && { density }),
     ...(isSite && { site: site!.replace(/\/*$/, '/') }),
@@ -308,6 +326,7 @@ function readMeta(data: Record<string, unknown>, fence: FrontmatterBlock, file: 
     ...adaptation,
     ...(tool && { tool }),
     ...(Object.keys(headmatter).length > 0 && { headmatter }),
+    ...(renamed.length + items.length > 0 && { hasNewKeys: true }),
     refused,
   }
 }
@@ -340,6 +359,8 @@ function cleanText(text: string): string {
 }
 
 function findKeyLine(fence: FrontmatterBlock, key: string): number {
-  const found = fence.raw.split('\n').findIndex(line => new RegExp(`^\\s*["']?${key}["']?\\s*[:=]`).test(line))
+  const lines = fence.raw.split('\n')
+  const find = (flags: string) => lines.findIndex(line => new RegExp(`^\\s*["']?${key}["']?\\s*[:=]`, flags).test(line))
+  const found = find('') < 0 ? find('i') : find('')
   return fence.firstLine + Math.max(found, 0)
 }

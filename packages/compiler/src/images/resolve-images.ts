@@ -36,11 +36,7 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
   const locate: ImageLookup = find ?? (() => ({ problem: "can't be found" }))
   const replaceImage = (image: Image, linked: boolean): PhrasingContent => {
     const line = getStartLine(image, article)
-    // Marp uses the alt text for background options.
-    const label =
-      getAltText(image)
-        .replace(/^bg\b.*/, '')
-        .trim() || getFileName(image.url)
+    const label = getAltText(image).trim() || getFileName(image.url)
     const localCopy = RE_REMOTE.test(image.url) && !isBadge(image) ? findLocalCopy(image.url, locate) : undefined
     if (localCopy) return withFile(image, localCopy)
     if (RE_REMOTE.test(image.url)) {
@@ -182,9 +178,13 @@ function createPlaceholder(block: ImageBlock, altText: PhrasingContent, language
 
 const RE_LOCAL_PATH = new RegExp(`^${LOCAL_PATH}`, 'i')
 
-/** Word and Typora use an image's path as its alt text. */
+/** `bg right:40% contain`, `w:300` */
+const RE_MARP_OPTIONS =
+  /^(?:bg|[wh]:\S+|width:\S+|height:\S+)(?: +(?:left|right|contain|cover|fit|auto|vertical|[a-z-]+:\S+|[\d.]+%))*$/
+
+/** Word and Typora use an image's path as its alt text, and Marp its options. */
 function getAltText({ alt }: Image): string {
-  return alt && RE_LOCAL_PATH.test(alt) ? getFileName(alt) : (alt ?? '')
+  return alt && RE_LOCAL_PATH.test(alt) ? getFileName(alt) : (alt ?? '').replace(RE_MARP_OPTIONS, '')
 }
 
 function getFileName(url: string): string {

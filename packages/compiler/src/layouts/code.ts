@@ -48,7 +48,7 @@ export function arrangeTallCode(content: SlideContent, space: SlideSpace): Arran
   const code = findWholeCode(content)
   if (!code) return undefined
   const bar = measureFileBar(code)
-  const height = TALL.height - bar - measureClosing(content.closing, TALL.width)
+  const height = TALL.height - space.footnoteHeight - bar - measureClosing(content.closing, TALL.width)
   const size = findSize(code, [25, 22, 20, 18, 16], TALL.width, height)
   if (!size) return undefined
   const fitsBelow = findSize(

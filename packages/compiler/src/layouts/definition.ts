@@ -21,6 +21,8 @@ export interface SlideSpace {
   title: PhrasingContent[]
   /** Height below a title at the top, in px. */
   height: number
+  /** What footnotes take from the whole slide, in px. `height` excludes it already. */
+  footnoteHeight: number
   language: string
   /** The author asked for this layout, so it may take content that it wouldn't choose. */
   isRequested: boolean

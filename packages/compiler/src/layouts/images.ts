@@ -10,9 +10,9 @@ import { body, columns } from '../measure/geometry.ts'
 import { measureBlocks } from '../measure/heights.ts'
 import { isPanorama } from './conditions.ts'
 import {
-  FULL_HEIGHT,
   getCaptionHeight,
   getFigureHeight,
+  getFullHeight,
   measureCaption,
   measureDisplay,
   measureText,
@@ -65,7 +65,7 @@ export function arrangeImageBesideText(content: SlideContent, space: SlideSpace)
     ['normal', 22],
     ['small', 20],
   ] as const) {
-    const height = FULL_HEIGHT - BESIDE.gap - measureBlocks(blocks, BESIDE.width - 8, body, size)
+    const height = getFullHeight(space) - BESIDE.gap - measureBlocks(blocks, BESIDE.width - 8, body, size)
     const title = [38, 32].find(px => measureDisplay(space.title, px, BESIDE.width) <= height)
     if (title) return { sizes: { title, text }, props: { size, caption: blocks.length, closing: 0 } }
   }

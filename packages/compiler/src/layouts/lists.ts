@@ -39,7 +39,7 @@ export function arrangeShortList(content: SlideContent, space: SlideSpace): Arra
   const title = findSideTitleSize(content, space)
   const text = [38, 32, 28, 25].find(size => {
     const heights = flat.rows.map(row => measureText(row, size, SIDE.body - BULLET_WIDTH, 1.16, 500))
-    return Math.max(...heights) < 3 * size && measureRows(heights, 0.9 * size) <= getSideFigureHeight(content)
+    return Math.max(...heights) < 3 * size && measureRows(heights, 0.9 * size) <= getSideFigureHeight(content, space)
   })
   return title && text ? { sizes: { title, text } } : undefined
 }
@@ -62,7 +62,7 @@ function arrangeRows(
   const title = findSideTitleSize(content, space, SIDE.title, [38, 32])
   const text = [32, 28, 25, 22].find(size => {
     const heights = rows.map(row => measureText(row, size, SIDE.body, 1.36))
-    return measureRows(heights, size) <= getSideFigureHeight(content) * (size > 25 ? LARGE_TEXT_SHARE : 1)
+    return measureRows(heights, size) <= getSideFigureHeight(content, space) * (size > 25 ? LARGE_TEXT_SHARE : 1)
   })
   return title && text ? { sizes: { title, text } } : undefined
 }

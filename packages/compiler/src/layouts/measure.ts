@@ -9,7 +9,9 @@ import { measureExtraHeight, measureInlineHeight } from '../measure/heights.ts'
 import { countLines, measureContentWidths, measureLongestPhrase, toTextRuns, weights } from '../measure/text-metrics.ts'
 
 /** The height between the top and bottom margins. */
-export const FULL_HEIGHT = bodyBottom - title.top
+export function getFullHeight({ footnoteHeight }: SlideSpace): number {
+  return bodyBottom - title.top - footnoteHeight
+}
 
 /** The text widths of the frame that has its title at the side. */
 export const SIDE = { title: 284, body: 504 } as const
@@ -92,8 +94,8 @@ export function getFigureHeight({ lead, closing }: SlideContent, { height }: Sli
 }
 
 /** The height that the closing line leaves next to a title at the side. */
-export function getSideFigureHeight({ closing }: SlideContent): number {
-  return FULL_HEIGHT - measureClosing(closing, SIDE.body)
+export function getSideFigureHeight({ closing }: SlideContent, space: SlideSpace): number {
+  return getFullHeight(space) - measureClosing(closing, SIDE.body)
 }
 
 /** The extra space between a title at the side and its caption. */
@@ -111,7 +113,8 @@ export function findSideTitleSize(
   const below = SIDE_CAPTION_GAP + Math.max(measureCaption(lead, width), ...captionWords)
   return sizes.find(
     size =>
-      measureDisplay(space.title, size, width, { maxLines: size === sizes.at(-1) ? 6 : 4 }) + below <= FULL_HEIGHT,
+      measureDisplay(space.title, size, width, { maxLines: size === sizes.at(-1) ? 6 : 4 }) + below <=
+      getFullHeight(space),
   )
 }
 

@@ -5,7 +5,7 @@ import { columns } from '../measure/geometry.ts'
 import { measureInlineHeight } from '../measure/heights.ts'
 import { flattenInline, sliceInline } from '../prose/split-sentences.ts'
 import { isParagraph } from '../slide.ts'
-import { FULL_HEIGHT, measureCaption, measureClosing, measureDisplay, measureLabel, sum } from './measure.ts'
+import { getFullHeight, measureCaption, measureClosing, measureDisplay, measureLabel, sum } from './measure.ts'
 import { getDisplayLeading } from './statement.ts'
 
 /** The start of an attribution. The layout uses the same pattern (src/components/slide/format-quote.ts). */
@@ -56,7 +56,7 @@ export function arrangeQuote(
   const { paragraphs, attribution } = parseQuote(figure)
   const { size, lineHeight, gap } = ATTRIBUTION
   const height =
-    FULL_HEIGHT -
+    getFullHeight(space) -
     reserved -
     measureLabel(space, WIDTH) -
     measureCaption(lead, WIDTH) -

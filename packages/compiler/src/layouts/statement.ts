@@ -1,7 +1,7 @@
 import type { Paragraph } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import { columns } from '../measure/geometry.ts'
-import { FULL_HEIGHT, measureDisplay, measureLabel } from './measure.ts'
+import { getFullHeight, measureDisplay, measureLabel } from './measure.ts'
 
 const SIZES = [88, 72, 56, 44, 38, 32, 28, 25, 22]
 /** The smallest size at which a paragraph still reads as one statement, in `MAX_LINES`. */
@@ -14,7 +14,7 @@ export function getDisplayLeading(size: number): number {
 }
 
 function findStatementSize({ children }: Paragraph, space: SlideSpace): number | undefined {
-  const height = FULL_HEIGHT - measureLabel(space, columns.full)
+  const height = getFullHeight(space) - measureLabel(space, columns.full)
   return SIZES.find(
     size =>
       measureDisplay(children, size, columns.full, {

@@ -47,7 +47,10 @@ export function arrangeStepRows(content: SlideContent, space: SlideSpace): Arran
     // A row's first line is centred on its circle.
     const padding = ROW.circle - size * ROW.leading
     const heights = flat.rows.map(row => measureText(row, size, SIDE.body - ROW.indent, ROW.leading) + padding / 2)
-    return sum(heights.map(height => Math.max(height, ROW.circle) + ROW.gap)) - ROW.gap <= getSideFigureHeight(content)
+    return (
+      sum(heights.map(height => Math.max(height, ROW.circle) + ROW.gap)) - ROW.gap <=
+      getSideFigureHeight(content, space)
+    )
   })
   return title && text ? { sizes: { title, text } } : undefined
 }

@@ -134,7 +134,7 @@ export function createFactChecker(
   report: Reporter,
 ): (slide: SlideClaims) => void {
   const { title, meta, blocks } = article
-  const byline = [title, meta.description, meta.date, meta.site, ...meta.authors].join('\n')
+  const byline = [title, meta.subtitle, meta.description, meta.date, meta.site, ...meta.authors].join('\n')
   const wholeText = [byline, ...blocks.map(({ text }) => text)].join('\n')
   const getNumbers = memoize((text: string) => findNumbers(text, article.language))
   const getKey = memoize(foldText)

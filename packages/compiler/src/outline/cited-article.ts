@@ -6,6 +6,7 @@ import type { ImageLookup } from '../images/image-lookup.ts'
 import type { TextLookup } from '../includes/parse-include.ts'
 import { normalizeArticle } from '../article/normalize-article.ts'
 import { readArticle } from '../article/read-article.ts'
+import { restoreReleasedContent } from '../article/restore-released-content.ts'
 import { compile } from '../compile.ts'
 import { reportInlineLimits } from '../markdown/inline-limits.ts'
 import { getEndLine, getStartLine, toPlainText } from '../markdown/nodes.ts'
@@ -87,7 +88,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
   const language =
     deckConfig?.language ?? original.meta.language ?? options.language ?? guessLanguage(toPlainText(sample)) ?? 'en'
   const article = reportInlineLimits(source, file, () =>
-    normalizeArticle(original, { language, findImage, diagrams: new Map() }),
+    restoreReleasedContent(normalizeArticle(original, { language, findImage, diagrams: new Map() })),
   )
   // The extent of a hidden slide is only known after compiling the article's own deck.
   const hidden = article.slideDirectives.some(({ hide }) => hide) ? compile(source, options).hidden : []

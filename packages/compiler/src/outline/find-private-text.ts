@@ -21,7 +21,9 @@ function listRuns(text: string): string[] {
 /** Returns a function that finds the lines that repeat five consecutive words which the article has, but not in its public text. */
 export function createPrivateTextFinder(article: CitedArticle): (lines: readonly SlideLine[]) => SlideLine[] {
   const { title, meta, blocks, unfilteredText } = article
-  const publicText = [title, meta.description, ...meta.authors, ...blocks.map(({ text }) => text)].join('\n')
+  const publicText = [title, meta.subtitle, meta.description, ...meta.authors, ...blocks.map(({ text }) => text)].join(
+    '\n',
+  )
   const privateRuns = new Set(listRuns(unfilteredText.replace(/https?:\/\/[^\s)>"]+/g, '')))
   for (const run of listRuns(publicText)) privateRuns.delete(run)
   // Markup inside a word splits it in the file, but not in the public text.

@@ -60,7 +60,7 @@ export function createPublicFilter(article: Article, hiddenSlides: Slide['source
   }
 }
 
-function findFootnoteNumbers(node: Nodes): number[] {
+export function findFootnoteNumbers(node: Nodes): number[] {
   if (node.type === 'footnoteReference') return [Number(node.label)]
   return 'children' in node ? (node.children as Nodes[]).flatMap(findFootnoteNumbers) : []
 }

@@ -38,7 +38,7 @@ export function reportExposedContent(blocks: RootContent[], article: Article): v
     if ('children' in node) node.children.forEach(child => visit(child, line))
   }
 
-  if (findSecrets(`${meta.title} ${meta.description}`).length > 0) warnAboutKey(1)
+  if (findSecrets(`${meta.title} ${meta.subtitle} ${meta.description}`).length > 0) warnAboutKey(1)
   blocks.forEach((block, at) => {
     const line = getStartLine(block, article)
     visit(block, line)

@@ -4,7 +4,7 @@ import type { Sentence } from './split-sentences.ts'
 import type { TermWeights } from './terms.ts'
 import { findLinks } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
-import { backReferences, dependentOpenings } from '../word-lists/sentences.ts'
+import { backPhrases, backReferences, dependentOpenings } from '../word-lists/sentences.ts'
 import { buildWordPattern } from '../word-lists/word-pattern.ts'
 import { flattenInline, sliceInline, splitSentences } from './split-sentences.ts'
 import { countWords, getTerms, scoreTerms } from './terms.ts'
@@ -20,6 +20,7 @@ const RE_REFERS_BACK = new RegExp(
   `^[^\\p{L}\\p{N}]*(?:(?:\\S+ ){0,3}${buildWordPattern(backReferences)}|${buildWordPattern(dependentOpenings)})(?!\\p{L})`,
   'iu',
 )
+const RE_BACK_PHRASE = new RegExp(`(?<!\\p{L})${buildWordPattern(backPhrases)}(?!\\p{L})`, 'iu')
 const RE_FULL_STOP = /(?![?？؟])\p{Sentence_Terminal}[\s"”»'’)）」]*$/u
 
 interface ParagraphSentence extends Sentence {
@@ -69,15 +70,27 @@ export function continuesSentence({ children: [first] }: Paragraph): boolean {
   return first?.type === 'text' && /^\s*\p{Ll}+[\s,]/u.test(first.value)
 }
 
+/** Whether a sentence misleads without the one before it. With a final colon, "this way" points ahead instead. */
+export function needsPrevious({ text, block }: ParagraphSentence): boolean {
+  return !block.data?.isReleased && RE_BACK_PHRASE.test(text) && !/[:：]$/.test(text)
+}
+
 function refersBack({ first }: Passage): boolean {
-  return RE_REFERS_BACK.test(first.text)
+  return RE_REFERS_BACK.test(first.text) || needsPrevious(first)
+}
+
+/** Whether a passage points back to something that it doesn't include, directly or through its first sentence. */
+function isDangling(passage: Passage): boolean {
+  const { first, sentences } = passage
+  return needsPrevious(first) || (!first.opensParagraph && refersBack(passage) && sentences.some(needsPrevious))
 }
 
 /** Returns the factor for a passage's position and form, or 0 if it can't fill a slide. */
 function rateForm(passage: Passage): number {
   const { sentences, first, last, words } = passage
   const isWhole = RE_FULL_STOP.test(last.text) && !(first.opensParagraph && continuesSentence(first.block))
-  if (!isWhole || words < MIN_WORDS || words > (sentences.length > 1 ? MAX_PASSAGE_WORDS : HARD_MAX_WORDS)) return 0
+  if (!isWhole || isDangling(passage)) return 0
+  if (words < MIN_WORDS || words > (sentences.length > 1 ? MAX_PASSAGE_WORDS : HARD_MAX_WORDS)) return 0
   const nodes = sentences.flatMap(({ nodes }) => nodes)
   return (
     (nodes.some(({ type }) => type === 'strong' || type === 'emphasis') ? 1.3 : 1) *
@@ -112,18 +125,21 @@ export function selectBestPassages(passages: Passage[], weights: TermWeights, co
 
 /**
  * Selects the text that leads to a figure: the last of `paragraphs` if it is short, otherwise the shortest passage that
- * ends there and stands alone.
+ * ends there and stands alone. If that would lack what it points to, it is the paragraph's opening instead.
  */
 export function selectCaption(paragraphs: Paragraph[], language: string): Passage | undefined {
   const block = paragraphs.at(-1)
   const endings = listPassages(paragraphs, language).filter(({ last }) => last.block === block && last.closesParagraph)
   const standalone = endings.filter(passage => passage.words >= MIN_WORDS && !refersBack(passage))
   const isOwn = ({ first }: Passage) => first.block === block
-  return (
+  const caption =
     standalone.find(passage => isOwn(passage) && passage.first.opensParagraph && passage.words <= MAX_PASSAGE_WORDS) ??
     standalone.at(-1) ??
     endings.find(isOwn)
-  )
+  if (!block || !caption || !isDangling(caption)) return caption
+  const opening = selectOpening(block, language)
+  // The first of the paragraphs points to the figure above it, which is always shown.
+  return opening && (paragraphs.length === 1 || !isDangling(opening)) ? opening : undefined
 }
 
 /** Selects as many of a paragraph's first sentences as make a passage. */

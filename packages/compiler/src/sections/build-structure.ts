@@ -11,6 +11,7 @@ import {
   removeSkippedSections,
   splitSection,
 } from '../directives/split-sections.ts'
+import { getIllustrationKey } from '../illustration-types.ts'
 import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 import { getEndLine, getStartLine, hasVisibleText, toPlainText } from '../markdown/nodes.ts'
 import { isParagraph } from '../slide.ts'
@@ -44,9 +45,16 @@ export function buildStructure(article: Article): ArticleStructure {
   return { ...cut, ...applyDirectives(cut.sections, article) }
 }
 
-/** Whether Markdown contains more than comments and the inline footnotes that `readArticle` appends. */
-function hasContent(markdown: string): boolean {
-  return markdown.replace(/<!--[\s\S]*?(?:-->|$)|\n\n\[\^note-\d+\]: [\s\S]*$/g, '').trim() !== ''
+/** Comments, and the inline footnotes that `readArticle` appends. */
+const RE_NO_CONTENT = /<!--[\s\S]*?(?:-->|$)|\n\n\[\^note-\d+\]: [\s\S]*$/g
+const RE_RULE = /^ {0,3}[-*_][-*_ ]{2,}$/gm
+
+/** Whether the Markdown below a heading has content, up to the next section that is hidden. */
+function hasContent(markdown: string, { depth, data }: Heading): boolean {
+  const text = markdown.replace(RE_RULE, '')
+  if (data?.isReleased) return text.trim() !== ''
+  const [own = ''] = text.split(new RegExp(`\\n#{1,${depth}}[ \\t]`), 1)
+  return own.replace(RE_NO_CONTENT, '').trim() !== ''
 }
 
 /** Splits an article at its headings, keeping all content in source order. */
@@ -98,7 +106,10 @@ export function splitIntoSections(article: Article): RawStructure {
     ]
     const asTitle = isTitle(section)
     if (asTitle) coverAnchors.push(...anchors)
-    if (!(asTitle && blocks.length === 0)) {
+    const end = next ? getStartLine(next, article) : Infinity
+    const isIllustrated = ({ line, config }: PositionedDirective) =>
+      line >= firstLine && line < end && getIllustrationKey(config) !== undefined
+    if (!asTitle || blocks.length > 0 || article.directives.some(isIllustrated)) {
       sections.push({
         title:
           headingTitle.length > 0 && toPlainText(headingTitle) !== ''
@@ -112,7 +123,7 @@ export function splitIntoSections(article: Article): RawStructure {
         hasChildren: !asTitle && next !== undefined && next.depth > level,
         ...(blocks.length === 0 &&
           heading &&
-          hasContent(article.text.slice(heading.position!.end.offset, next?.position?.start.offset)) && {
+          hasContent(article.text.slice(heading.position!.end.offset, next?.position?.start.offset), heading) && {
             isEmptied: true,
           }),
         firstLine,
@@ -211,7 +222,7 @@ function findTitleHeading(sections: RawSection[]): RawSection | undefined {
   const { depth } = first.heading!
   const isLone = rest.every(({ heading }) => heading!.depth > depth)
   const isTitleSlide = depth === 1 && first.blocks.length === 0 && rest[0]?.heading!.depth === 1 && rest.length > 1
-  return isLone || isTitleSlide ? first : undefined
+  return isLone || isTitleSlide || first.heading!.data?.isTitle ? first : undefined
 }
 
 /** A subheading below the opening text names only its section, so a file name like time-server.md is preferred. */

@@ -77,6 +77,7 @@ export function serializeSlide(
 
 function serializeContent(slide: Slide): string {
   const parts = [`# ${serializeInline(slide.title, 'slide') || '…'}`, serializeBlocks(slide.body, 'slide')]
+  if (slide.footnotes) parts.push('<div class="slide-footnotes">', serializeBlocks(slide.footnotes, 'slide'), '</div>')
   for (const slot of slide.slots) parts.push(`::${slot.name}::`, slot.markup ?? serializeBlocks(slot.nodes, 'slide'))
   return parts.filter(Boolean).join('\n\n').trim()
 }

@@ -21,7 +21,7 @@ export function createCoverSlide(
 ): Slide {
   const { meta } = article
   const props: { [key: string]: Json } = {}
-  if (meta.description) props.subtitle = meta.description
+  if (meta.subtitle) props.subtitle = meta.subtitle
   if (meta.authors.length > 0) props.authors = meta.authors
   if (meta.date) props.date = meta.date
   if (meta.updated && meta.updated !== meta.date) props.updated = meta.updated

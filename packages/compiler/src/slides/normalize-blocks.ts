@@ -1,10 +1,21 @@
-import type { Blockquote, Image, Link, List, ListItem, Nodes, Paragraph, RootContent } from 'mdast'
+import type { Blockquote, Image, Link, List, ListItem, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { ImageBlock } from '../markdown/blocks.ts'
 import { repeatBlock } from '../fit/list-slices.ts'
 import { replaceImagesWithAlt } from '../images/resolve-images.ts'
 import { isCaption, isCredit, isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 import { createText, mergeTextNodes, toPlainText } from '../markdown/nodes.ts'
 import { canShareSlide, splitIntoGalleries } from './gallery.ts'
+
+declare module 'mdast' {
+  interface Data {
+    /** The text that followed the next images in their paragraph. */
+    describesNext?: boolean
+    /** The image has its own caption, so no other text is taken for one. */
+    hasCaption?: boolean
+    /** The image's source or author, for the foot of its slide. */
+    credit?: PhrasingContent[]
+  }
+}
 
 /**
  * Normalizes a section's blocks for slides: images get their own block, quotes with more than prose are unwrapped,
@@ -13,10 +24,17 @@ import { canShareSlide, splitIntoGalleries } from './gallery.ts'
 export function normalizeBlocks(blocks: RootContent[]): RootContent[] {
   return moveCaptionsUp(
     blocks.flatMap((block, at) => (isPlot(block, blocks[at - 1]) ? [block] : keepPause(block, normalizeBlock(block)))),
-  ).map(
-    (block, order) =>
-      ({ ...block, data: { ...block.data, order, ...(isCredit(block) ? { skipped: true } : {}) } }) as RootContent,
-  )
+  ).map((block, order, all) => {
+    const data = { ...block.data, order, ...(isCredit(block) && { skipped: true }) }
+    return { ...block, data: isImageBlock(block) ? { ...data, ...describeImage(all[order - 1]) } : data } as RootContent
+  })
+}
+
+/** Returns what the block above an image says about it. */
+function describeImage(above: RootContent | undefined): RootContent['data'] {
+  if (above?.type !== 'paragraph' || isImageBlock(above) || isNotesOnly(above)) return {}
+  if (isCredit(above)) return { credit: above.children }
+  return above.data?.releasedText === '' ? { hasCaption: true } : {}
 }
 
 /** A pause belongs before the first of the blocks that `original` became. */
@@ -49,6 +67,7 @@ function moveCaptionsUp(blocks: RootContent[]): RootContent[] {
       above !== undefined &&
       block !== undefined &&
       isCaption(block) &&
+      !block.data?.describesNext &&
       !isPlot(above, blocks[at - 2]) &&
       (isImageBlock(above) || (above.type === 'table' && block.data?.caption === true))
     )
@@ -62,7 +81,7 @@ function normalizeBlock(block: RootContent): RootContent[] {
   if (block.type === 'thematicBreak' || block.type === 'html' || block.type === 'yaml' || block.type === 'definition')
     return []
   if (isNotesOnly(block)) return [toNoteBlock(block)]
-  if (block.type === 'paragraph') return splitImages(block)
+  if (block.type === 'paragraph') return splitAfterCaptions(block).flatMap(splitImages)
   if (block.type === 'heading')
     return [{ ...block, type: 'paragraph', children: [{ type: 'strong', children: block.children }] } as Paragraph]
   if (block.type === 'blockquote') return unwrapQuote(block)
@@ -83,6 +102,34 @@ export function toNoteBlock(block: RootContent): RootContent {
   return { ...replaceImagesWithAlt(block), data: block.data } as RootContent
 }
 
+/** Whether a paragraph has an image before any text, so that its text is a caption. */
+function startsWithImage({ children, data }: Paragraph): boolean {
+  const first = children.find(child => child.type === 'image' || toPlainText(child).trim() !== '')
+  return first?.type === 'image' && !data?.isReleased
+}
+
+/** Splits a paragraph of images and captions before each image that starts a line after a caption. */
+function splitAfterCaptions(block: Paragraph): Paragraph[] {
+  if (!startsWithImage(block)) return [block]
+  const runs: PhrasingContent[][] = [[]]
+  let hasCaption = false
+  let startsLine = false
+  for (const child of block.children) {
+    if (child.type === 'image' && hasCaption && startsLine) runs.push([])
+    runs.at(-1)!.push(child)
+    hasCaption = child.type !== 'image' && (hasCaption || toPlainText(child).trim() !== '')
+    startsLine = child.type === 'break' || (child.type === 'text' && /\n\s*$/.test(child.value))
+  }
+  return runs.map(children => ({ ...block, children }))
+}
+
+/** Removes the line breaks and spaces that were around a caption's images. */
+function trimCaption(block: Paragraph): Paragraph {
+  const hasText = (child: PhrasingContent) => child.type === 'footnoteReference' || toPlainText(child).trim() !== ''
+  const children = block.children.slice(block.children.findIndex(hasText), block.children.findLastIndex(hasText) + 1)
+  return { ...block, children, data: { ...block.data, describesNext: true } }
+}
+
 /** Splits a paragraph into its text, then one block per image. */
 function splitImages(block: Paragraph): RootContent[] {
   const images = findImages(block)
@@ -97,10 +144,14 @@ function splitImages(block: Paragraph): RootContent[] {
     only && link
       ? { ...block, children: [{ ...link, children: [createText(images[0]!.alt || link.url)] }] }
       : { ...block, children: mergeTextNodes(dropImages(block).children) }
-  const prose = toPlainText(content) === '' ? [] : [content]
-  const isRow = canShareSlide(images) && !block.children.some(({ type }) => type === 'break')
-  const row = isRow ? { data: { imageRow: Symbol('image row') } } : {}
-  return [...prose, ...images.map(image => ({ ...createImageBlock(image, block), ...row }))]
+  const isCaptioned = startsWithImage(block) && toPlainText(content).trim() !== ''
+  const prose = isCaptioned ? [trimCaption(content)] : toPlainText(content) === '' ? [] : [content]
+  const isRow = canShareSlide(images) && (isCaptioned || !block.children.some(({ type }) => type === 'break'))
+  const data = {
+    ...(isRow && { imageRow: Symbol('image row') }),
+    ...(isCaptioned && !prose.some(isCredit) && { hasCaption: true }),
+  }
+  return [...prose, ...images.map(image => ({ ...createImageBlock(image, block), data }))]
 }
 
 function createImageBlock(image: Image, from: RootContent): ImageBlock {

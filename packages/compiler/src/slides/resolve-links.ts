@@ -40,6 +40,7 @@ export function resolveLinks(slides: Slide[], { article, structure, options }: T
     title: slide.title.flatMap(unwrapLinks),
     body: resolveAll(slide.body),
     notes: resolveAll(slide.notes),
+    footnotes: slide.footnotes && resolveAll(slide.footnotes),
     slots: slide.slots.map(slot => ({ ...slot, nodes: resolveAll(slot.nodes) })),
   }))
   for (const [where, links] of Object.entries(broken)) reportBrokenLinks(links, where, article)

@@ -39,7 +39,12 @@ export function findMovedSections(
       ? [[name, target.alias] as const]
       : []
   })
-  return Object.fromEntries(entries)
+  const labels = slides.flatMap(({ body, slots, alias }) =>
+    [...body, ...slots.flatMap(({ nodes }) => nodes)].flatMap(({ data }) =>
+      data?.formerId && !taken.has(toRouteAlias(data.formerId)) ? [[toRouteAlias(data.formerId), alias] as const] : [],
+    ),
+  )
+  return Object.fromEntries([...entries, ...labels])
 }
 
 /** Returns a function that maps an anchor (a heading id, an alternative slug or an item key) to a route alias. */

@@ -80,7 +80,8 @@ function selectLeadingText(before: Paragraph[], figure: RootContent, language: s
   if (!last) return new Map()
   // The author's bold sentence says more than the paragraph's end, unless that introduces the figure.
   const bold = isUnfinishedSentence(last) || isShort(last.children) ? undefined : findBoldSentence(last, language)
-  if (isImageBlock(figure) && isCaption(last)) return getRanges(selectOpening(last, language))
+  if (isImageBlock(figure) && (last.data?.describesNext || isCaption(last)))
+    return getRanges(selectOpening(last, language))
   // A label, such as a file name, stays with the sentence that introduces it.
   if (isLabel(last)) return getWholeRanges([...before.slice(-2, -1).filter(isLeadIn), last])
   if (bold) return new Map([[last, bold]])
@@ -93,7 +94,7 @@ function selectCaptions(blocks: RootContent[], { language }: SlideContext, isWho
   let before: Paragraph[] = []
   const addTextAfter = (next?: RootContent) => {
     const [slide, [first]] = [slides.at(-1), before]
-    if (!slide?.figure || !first) return
+    if (!slide?.figure || !first || slide.figure.data?.hasCaption) return
     const leadsOn = next !== undefined && before.length === 1
     const isWanted =
       slide.figure.type === 'math'

@@ -78,7 +78,7 @@ function withProps(slide: Slide, props: Slide['props']): Slide {
 function addImage(cover: Slide, article: Article, findImage?: ImageLookup): Slide | undefined {
   const { image } = article.meta
   const sizes = image && !isMediaFile(image) && !image.startsWith('//') && fitCover(cover, article, BESIDE_IMAGE)
-  const found = sizes ? findImage?.(image) : undefined
+  const found = sizes ? (article.meta.coverImage ?? findImage?.(image)) : undefined
   if (!sizes || !found || 'problem' in found) return undefined
   const data = { hasLightInk: found.hasLightInk }
   return {

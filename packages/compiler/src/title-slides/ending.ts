@@ -163,6 +163,7 @@ export function endWithTakeaways(
     return slides
   if (isOptionalSection(toPlainText(section.title)) || own.some(({ slots }) => slots.some(({ markup }) => markup)))
     return slides
+  if (section.blocks.some(({ data }) => data?.footnote)) return slides
   // Dates and big figures lose more than they gain as takeaways.
   if (own.some(slide => RE_DATA_LAYOUT.test(arrangeSlide(slide, language)?.layout ?? ''))) return slides
 

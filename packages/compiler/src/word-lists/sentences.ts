@@ -8,6 +8,15 @@ export const backReferences = {
   es: 'esta, este, esto, estas, estos',
 }
 
+/** Phrases that point to the previous sentence from anywhere in their own. */
+export const backPhrases = {
+  en: `in this case, in that case, in these cases, in those cases, in such cases, in such a case, in which case,
+    in this situation, in that situation, in this mode, in that mode, with this option, with that option, this way, that way`,
+  fr: 'dans ce cas, dans ces cas, de cette façon, de cette manière',
+  de: 'in diesem Fall, in diesen Fällen, auf diese Weise',
+  es: 'en este caso, en ese caso, en estos casos, de esta forma, de esta manera',
+}
+
 /** Openings that continue the previous sentence. */
 export const dependentOpenings = {
   en: 'that, he, she, but, and, so, then, however, instead, thus, therefore, otherwise, another, for example',

@@ -1,6 +1,13 @@
 import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
 import { toPlainText } from '../../markdown/nodes.ts'
 
+declare module 'mdast' {
+  interface ParagraphData {
+    /** The ID of the table that this caption belongs to: `tbl-ponds`. */
+    tableId?: string
+  }
+}
+
 /** A caption prefix: Pandoc's colon, optionally after the word "Table". */
 const RE_OPENING = /^(?:(?:table|tableau|tabelle|tabla|tabella|tabel)\s?)?:\s+/i
 /** A numbered prefix stays part of the caption. */
@@ -21,5 +28,6 @@ function toCaption(block: Paragraph): Paragraph {
   const children: PhrasingContent[] = [{ ...first, value: first.value.replace(RE_OPENING, '') }, ...rest]
   const last = children.at(-1)!
   if (last.type === 'text') children.splice(-1, 1, { ...last, value: last.value.replace(RE_ATTRIBUTES, '') })
-  return { ...block, children, data: { ...block.data, caption: true } }
+  const tableId = /#(tbl[-:][\w:-]*\w)/.exec(RE_ATTRIBUTES.exec(content)?.[0] ?? '')?.[1]
+  return { ...block, children, data: { ...block.data, caption: true, tableId } }
 }

@@ -1,0 +1,155 @@
+/** In Marp, a slide is everything between two rules, however many headings it has. */
+import type { Heading, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Article } from '../article/article.ts'
+import type { DeckEntry } from '../deck-config.ts'
+import type { PositionedDirective } from '../directives/types.ts'
+import type { Slide } from '../slide.ts'
+import { slug } from 'github-slugger'
+import { overlaps } from '../directives/hidden-extent.ts'
+import { getIllustrationKey } from '../illustration-types.ts'
+import { isMediaFile } from '../images/media.ts'
+import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
+import { createText, getEndLine, getStartLine, toPlainText } from '../markdown/nodes.ts'
+import { parseHeading } from './build-structure.ts'
+
+declare module 'mdast' {
+  interface Data {
+    /** The heading is the cover's title. */
+    isTitle?: boolean
+    /** The ID of the heading that this label was. */
+    formerId?: string
+  }
+}
+
+interface Page {
+  rule?: RootContent
+  blocks: RootContent[]
+}
+
+/** In characters. */
+const MAX_SUBTITLE_LENGTH = 160
+const RE_FINAL_RULE = /\n {0,3}([-*_])\1{2,}\s*$/
+
+const getOffset = (block: RootContent | undefined) => block?.position?.start.offset
+
+function splitIntoPages({ tree, text }: Article): Page[] {
+  const pages: Page[] = [{ blocks: [] }]
+  for (const block of tree.children) {
+    const offset = getOffset(block) ?? 0
+    // A hidden section takes the rule at its end with it.
+    const lostRule = block.type === 'heading' && RE_FINAL_RULE.test(text.slice(Math.max(0, offset - 40), offset))
+    if (block.type === 'thematicBreak') pages.push({ rule: block, blocks: [] })
+    else if (lostRule && pages.at(-1)!.blocks.length > 0) pages.push({ blocks: [block] })
+    else pages.at(-1)!.blocks.push(block)
+  }
+  return pages
+}
+
+/** Whether a directive needs the heading above it, or the next one, to stay a heading. */
+function needsHeadings({ skip, text, end, together, title, config }: PositionedDirective): boolean {
+  return Boolean(skip || text || end || together || title || config.layout || getIllustrationKey(config))
+}
+
+function getId(heading: Heading): string {
+  const { title, id } = parseHeading(heading)
+  return id ?? slug(toPlainText(title))
+}
+
+function toLabel(heading: Heading): Paragraph {
+  const id = getId(heading)
+  return {
+    type: 'paragraph',
+    children: [{ type: 'strong', children: parseHeading(heading).title }],
+    position: heading.position,
+    data: { ...heading.data, formerId: id, anchors: [id, ...(heading.data?.anchors ?? [])] },
+  }
+}
+
+/** Marp keeps the line breaks of a paragraph. */
+function keepLineBreaks(block: RootContent): RootContent {
+  if (block.type !== 'paragraph' || block.children.some(({ type }) => type === 'image')) return block
+  const children = block.children.flatMap((node): PhrasingContent[] =>
+    node.type === 'text' && node.value.includes('\n')
+      ? node.value.split(/(\n)/).map(part => (part === '\n' ? { type: 'break' } : createText(part)))
+      : [node],
+  )
+  return { ...block, children }
+}
+
+/** Puts the first heading first, and turns the others into labels. */
+function joinHeadings(blocks: RootContent[], isConfigured: (id: string) => boolean): RootContent[] {
+  const title = blocks.find(block => block.type === 'heading')
+  const rest = blocks
+    .filter(block => block !== title)
+    .map(block => (block.type === 'heading' && !isConfigured(getId(block)) ? toLabel(block) : block))
+  return title ? [title, ...rest] : rest
+}
+
+/** A subtitle is a string, so it can't keep a formula, a footnote or a link's target. */
+function isPlainText(node: Nodes): boolean {
+  if (node.type === 'link') return node.url.endsWith(toPlainText(node))
+  if (['image', 'inlineMath', 'footnoteReference'].includes(node.type)) return false
+  return !('children' in node) || node.children.every(isPlainText)
+}
+
+function listLines({ children }: Paragraph): string[] {
+  const lines: PhrasingContent[][] = [[]]
+  for (const node of children) {
+    if (node.type === 'break') lines.push([])
+    else lines.at(-1)!.push(node)
+  }
+  return lines.map(line => toPlainText(line)).filter(Boolean)
+}
+
+/** Returns the cover's front matter, if a page has only the title, a few short lines and at most one image. */
+function readCover([heading, ...blocks]: RootContent[], { meta }: Article): Article['meta'] | undefined {
+  if (heading?.type !== 'heading' || blocks.some(isNotesOnly)) return undefined
+  const title = toPlainText(parseHeading(heading).title)
+  const image = blocks.find(isImageBlock)?.children[0]
+  const rest = blocks.filter(block => block !== blocks.find(isImageBlock))
+  const paragraphs = rest.filter((block): block is Paragraph => block.type === 'paragraph' && isPlainText(block))
+  const subtitle = paragraphs.flatMap(listLines).join(' · ')
+  const isTaken = (meta.title ?? title) !== title || (subtitle !== '' && meta.subtitle !== meta.description)
+  if (isTaken || paragraphs.length < rest.length || subtitle.length > MAX_SUBTITLE_LENGTH) return undefined
+  if (image && (image.data?.drawing || isMediaFile(image.url))) return undefined
+  return {
+    ...meta,
+    subtitle: subtitle || meta.subtitle,
+    ...(image && { image: image.url, coverImage: { width: 0, height: 0, ...image.data, url: image.url } }),
+  }
+}
+
+/**
+ * Makes one section of each page of a Marp deck, and the cover of its first page.
+ * @param article any normalized article
+ * @param hidden the lines that `slide: this, hide` covers
+ * @param config slide options by heading ID
+ */
+export function joinMarpPages(article: Article, hidden: Slide['source'][], config: DeckEntry['slides'] = {}): Article {
+  const pages = article.meta.tool === 'marp' ? splitIntoPages(article) : []
+  if (pages.length < 2) return article
+  const starts = pages.map(({ rule, blocks }, at) => (at === 0 ? 0 : (getOffset(rule ?? blocks[0]) ?? 0)))
+  const directives = [...article.directives]
+  let meta = article.meta
+  const children = pages.flatMap(({ rule, blocks }, at): RootContent[] => {
+    const start = starts[at]!
+    const isInside = ({ offset }: PositionedDirective) => offset >= start && offset < (starts[at + 1] ?? Infinity)
+    const own = article.directives.filter(isInside)
+    const lines = blocks.map(keepLineBreaks)
+    const joined = own.some(needsHeadings) ? lines : joinHeadings(lines, id => Object.hasOwn(config, id))
+    if (rule && joined[0]?.type !== 'heading' && !own.some(({ offset }) => offset === start))
+      directives.push({ break: true, config: {}, line: getStartLine(rule, article), offset: start })
+    if (at > 0 || own.some(needsHeadings) || article.slideDirectives.some(isInside)) return joined
+    const last = Math.max(...blocks.map(block => getEndLine(block, article)))
+    const cover = hidden.some(range => overlaps(range, { first: 1, last })) ? undefined : readCover(joined, article)
+    if (!cover) return joined
+    meta = cover
+    return [{ ...joined[0], data: { ...joined[0]?.data, isTitle: true } } as Heading]
+  })
+  return {
+    ...article,
+    meta: { ...meta, density: meta.density ?? 'slides' },
+    directives: directives.sort((a, b) => a.offset - b.offset),
+    tree: { ...article.tree, children },
+  }
+}

@@ -1,0 +1,51 @@
+import { describe, expect, it } from 'vitest'
+import { compile } from '../src/compile.ts'
+import hiddenByRelease from './hidden-by-8beba6ae.json' with { type: 'json' }
+import { createHidingArticle, listMarkers } from './hiding-articles.ts'
+
+const HIDE = '<!-- slide: this, hide only -->'
+
+function compileArticle(source: string) {
+  const deck = compile(source, { file: 'a.md', language: 'en', findImage: url => ({ url, width: 800, height: 500 }) })
+  const blocks = JSON.stringify(deck.publicBlocks, (key, value) => (key === 'data' ? undefined : value))
+  return { ...deck, publicMarkers: listMarkers(blocks), slideMarkers: listMarkers(deck.text) }
+}
+
+function createList(count: number, suffix: (at: number) => string = () => ''): string {
+  const item = (at: number) => `- Item m${at}m is long enough to need the whole width of its slide${suffix(at)}`
+  return Array.from({ length: count }, (_, at) => item(at)).join('\n')
+}
+
+describe('slide: this, hide only', () => {
+  it('hides everything that release 8beba6ae hid', () => {
+    const leaks = hiddenByRelease.flatMap((markers, seed) => {
+      const { publicMarkers } = compileArticle(createHidingArticle(seed))
+      return publicMarkers.filter(marker => markers.split(' ').includes(marker)).map(marker => `${seed}: ${marker}`)
+    })
+    expect(leaks).toEqual([])
+  })
+
+  it('hides all of a list that only its footnotes would split', () => {
+    const body = `${createList(9, at => (at < 3 ? `[^${at}]` : ''))}\n\n[^0]: A.\n[^1]: B.\n[^2]: C.`
+    expect(compileArticle(`# T\n\n## A\n\n${body}`).slides).toHaveLength(4)
+    expect(compileArticle(`# T\n\n## A\n\n${HIDE}\n\n${body}`)).toMatchObject({ slideMarkers: [], notices: [] })
+  })
+
+  it('reports a list that it hides only in part', () => {
+    const { slideMarkers, notices, warnings } = compileArticle(`# T\n\n## A\n\n${HIDE}\n\n${createList(12)}`)
+    expect(slideMarkers).toEqual(['m6m', 'm7m', 'm8m', 'm9m', 'm10m', 'm11m'])
+    expect({ notices, warnings }).toMatchObject({ notices: [{ code: 'partly-hidden', line: 7 }], warnings: [] })
+  })
+
+  it("keeps the footnote of a hidden part out of the other part's notes", () => {
+    const list = createList(12, at => (at === 11 ? '[^1]' : ''))
+    const { text } = compileArticle(`# T\n\n## A\n\n<!-- slide: this 2, hide only -->\n\n${list}\n\n[^1]: ZQ`)
+    expect(text).toContain('m0m')
+    expect(text).not.toContain('ZQ')
+  })
+
+  it("doesn't turn a hidden first page of a Marp deck into the cover", () => {
+    const source = `---\nmarp: true\n---\n\n# T\n\n${HIDE}\n\nZQ\n\n---\n\n# B\n\nText.`
+    expect(compileArticle(source).text).not.toContain('ZQ')
+  })
+})

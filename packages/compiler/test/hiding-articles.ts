@@ -1,0 +1,64 @@
+/** Generates articles with a `slide: this, hide only`. Release 8beba6ae's results for them are recorded: don't change it. */
+const WORDS = 'queue worker retries slowly every message with its own deadline and a much larger budget'.split(' ')
+
+/** Each sentence, item, row, line and image has a marker such as `m12m`. */
+export function createHidingArticle(seed: number): string {
+  let state = seed * 7919 + 1
+  let count = 0
+  let footnotes = ''
+  const pick = (limit: number) => (state = (state * 48271) % 2147483647) % limit
+  const choose = <T>(...options: T[]) => options[pick(options.length)]!
+  const repeat = (max: number, create: () => string, separator = '\n') =>
+    Array.from({ length: 1 + pick(max) }, create).join(separator)
+  const mark = () => `m${count++}m`
+  const phrase = (max: number) => `The ${mark()} ${repeat(max, () => choose(...WORDS), ' ')}`
+  const footnote = () => {
+    const id = count
+    footnotes += `\n\n[^${id}]: ${phrase(40)}.`
+    return `[^${id}]`
+  }
+  const ending = () =>
+    choose(
+      footnote,
+      () => ' in this case',
+      () => ' as @fig-a shows',
+      ...Array.from({ length: 9 }, () => () => ''),
+    )()
+  const sentence = () => `${phrase(22)}${ending()}.`
+  const paragraph = () => repeat(4, sentence, ' ')
+  const list = () => repeat(16, () => `- ${phrase(12)}${ending()}`)
+  const block = () =>
+    choose(
+      paragraph,
+      paragraph,
+      paragraph,
+      list,
+      list,
+      () => repeat(6, () => `1. **${mark()}** – ${phrase(9)}`),
+      () => repeat(4, () => `- **${choose('', 'Up to ')}${pick(90)}%** ${phrase(6)}`),
+      () => `| Name | Count |\n| - | - |\n${repeat(18, () => `| ${phrase(3)} | ${pick(99)} |`)}`,
+      () => `\`\`\`js\n${repeat(choose(4, 40), () => `call(${mark()})`)}\n\`\`\``,
+      () => `> ${sentence()}`,
+      () => `![${phrase(8)}](${mark()}.png)${choose('', '{#fig-a}', `\n\n*Source: ${mark()}*`)}`,
+      () => `![](${mark()}.png) ![](${mark()}.png)<br>\n${sentence()}`,
+      () => `### ${phrase(2)}`,
+      () => `---\n\n## ${phrase(2)}`,
+    )()
+  const blocks = Array.from({ length: 2 + pick(6) }, block)
+  blocks.splice(pick(blocks.length), 0, `<!-- slide: this${choose('', '', '', ' 2')}, hide only -->`)
+  const key = choose(
+    '',
+    '',
+    '',
+    'font: wide.ttf',
+    'marp: true',
+    'density: reading',
+    'Density: slides',
+    'subtitle: Queue',
+  )
+  return `---\ntitle: Talk\nlang: en\n${key}\n---\n\n## Start\n\n${blocks.join('\n\n')}\n\n## End\n\nBye.${footnotes}\n`
+}
+
+export function listMarkers(text: string): string[] {
+  return [...new Set(text.match(/\bm\d+m\b/g))]
+}

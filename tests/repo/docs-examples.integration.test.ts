@@ -1,0 +1,46 @@
+import { copyFileSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseSync } from '@slidev/parser'
+import { expect, it } from 'vitest'
+import { compileArticle } from '../../src/build/deck/compile.ts'
+import { resolveProjectPath } from '../../src/paths.ts'
+import { createProject } from '../cli/run-podium.ts'
+import { listPages, readCodeBlocks } from './read-docs.ts'
+
+/** A custom slide, a course's index, a link to another lesson and an outline aren't articles of their own. */
+const RE_INCOMPLETE = /^layout: |^---\n(?:.+\n)+---(?![\s\S])|\]\(\d\d-[\w-]+\.md|^source: /m
+const RE_FIGURE = /^```(?:scene|exercise|mermaid)$|slide: (?:scene|exercise|recording) /gm
+const RE_HEADING_OR_ITEM = /^(?:#{1,6}|-|\d\.) (?:\*\*)?([^*{\n]+)/gm
+
+const examples = listPages().flatMap(page => {
+  const inline = readFileSync(resolveProjectPath(page), 'utf8').match(/(?<=`)slide: scene [a-z-]+, input [^`]+/g) ?? []
+  return [...readCodeBlocks(page, 'markdown'), ...inline.map(directive => `<!-- ${directive} -->`)]
+    .filter(source => !RE_INCOMPLETE.test(source))
+    .map((source, at) => ({ name: `${page}, example ${at + 1}`, source }))
+})
+
+it.each(examples)('compiles $name without a warning, and shows its content', async ({ source }) => {
+  const folder = createProject({
+    // A directive needs a heading to apply to.
+    'a.md': /^<!--[^>]*-->$/.test(source) ? `## Example\n\n${source}` : source,
+    'refs.bib': '@misc{ongaro2014, author = {Diego Ongaro}, title = {Consensus}, year = 2014}',
+    'try.slide.md': '# Your turn',
+  })
+  copyFileSync(resolveProjectPath('tests/fixtures/articles/red.png'), join(folder, 'logo.png'))
+  copyFileSync(
+    resolveProjectPath('tests/fixtures/released/79d6fb1c/lesson/rollout.story'),
+    join(folder, 'rollout.story'),
+  )
+  const { text = '', warnings } = await compileArticle(join(folder, 'a.md'), {
+    outDir: join(folder, 'decks'),
+    language: 'en',
+    check: true,
+  })
+  expect(warnings).toEqual([])
+
+  const shown = parseSync(text, 'a.md').slides.map(({ content }) => content)
+  const prose = source.replace(/^```[\s\S]+?^```/gm, '')
+  for (const [, words = ''] of prose.matchAll(RE_HEADING_OR_ITEM)) expect(shown.join('\n')).toContain(words.trim())
+  const figures = shown.filter(content => /^<[A-Z]/m.test(content))
+  expect(figures.length).toBeGreaterThanOrEqual(source.match(RE_FIGURE)?.length ?? 0)
+})

@@ -3,7 +3,7 @@ import { defineDecks } from '#compiler/config'
 import { movedSlides } from './talk/article/moved-slides.ts'
 import { look } from './talk/tokens.ts'
 
-/** A full-slide component. The article's list with one item per click becomes the speaker's cues. */
+/** A full-slide component. Its captions are the article's `slide: captions` list. */
 function illustration(component: string, clicks: number, props?: SlideConfig['props']): SlideConfig {
   return {
     component,
@@ -53,7 +53,7 @@ const CONTROL_PLANE = [
 ]
 
 /**
- * Slide options for both languages, by heading id, in the talk's order. Titles, notes and questions are in the articles.
+ * Slide options for both languages, by heading id, in the talk's order. Titles, captions and notes are in the articles.
  * The slides up to `end` take about 44 minutes with their eight audience questions, and those marked `short` about 20.
  */
 const slides: Record<string, SlideConfig> = {
@@ -73,27 +73,7 @@ const slides: Record<string, SlideConfig> = {
   'hub': { ...illustration('WrongChain', 2), minutes: 1.5 },
 
   'lab-cluster': { ...illustration('ClusterInfo', 0), actor: 'kubectl', opensChapter: true, minutes: 1 },
-  'the-thread': {
-    ...illustration('MarkedFile', 1),
-    props: {
-      of: 'web.yaml',
-      drawn: true,
-      marks: [
-        { line: 'replicas:', label: { en: 'how many', fr: 'combien' } },
-        { line: 'image:', label: { en: 'what', fr: 'quoi' } },
-        { line: 'resources:', label: { en: 'reserved', fr: 'réservé' } },
-      ],
-      answer: {
-        actor: 'kube-scheduler',
-        words: {
-          en: 'No line here does: the scheduler chooses, pod by pod.',
-          fr: 'Aucune ici : c’est le scheduler qui choisit, pod par pod.',
-        },
-        label: { en: 'where', fr: 'où' },
-      },
-    },
-    minutes: 1,
-  },
+  'the-thread': { ...illustration('MarkedFile', 1, { of: 'web.yaml', drawn: true }), minutes: 1 },
   'two-layers': { ...illustration('FirstCard', 1), minutes: 1 },
 
   'map-controllers': {
@@ -111,11 +91,11 @@ const slides: Record<string, SlideConfig> = {
   },
 
   'map-etcd': { ...illustration('EtcdKeys', 1), ...componentOpener('etcd', 3), minutes: 1 },
-  'etcd-watch': { scene: 'etcd-watch', wide: true, actor: 'etcd', short: true, minutes: 2.5 },
+  'etcd-watch': { component: 'EtcdWatch', wide: true, actor: 'etcd', short: true, minutes: 2.5 },
 
   'map-scheduler': { ...illustration('UsageOrRequests', 2), ...componentOpener('kube-scheduler', 4), minutes: 1 },
   'which-node': { ...illustration('NodeJars', 0, { tells: 'question' }), actor: 'kube-scheduler', minutes: 1 },
-  'scheduler-decision': { scene: 'scheduler-decision', actor: 'kube-scheduler', short: true, minutes: 2.5 },
+  'scheduler-decision': { component: 'SchedulerDecision', actor: 'kube-scheduler', short: true, minutes: 2.5 },
 
   'worker-node': { ...illustration('WorkerNode', 3), actor: 'kubelet', opensChapter: true, minutes: 1.5 },
   'the-service': { ...illustration('SameDoor', 2), minutes: 1 },

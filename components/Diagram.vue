@@ -6,9 +6,11 @@ import DiagramCaption from '../src/components/diagram/DiagramCaption.vue'
 import DiagramCaptionsPage from '../src/components/diagram/DiagramCaptionsPage.vue'
 import { highlightNodes } from '../src/components/diagram/highlight-nodes.ts'
 import { selectLabels } from '../src/components/diagram/quiz-labels.ts'
+import { replaceCaptions } from '../src/components/diagram/replace-captions.ts'
 import { useUnfolding } from '../src/components/diagram/useUnfolding.ts'
 import { findDrawing } from '../src/components/drawing-registry.ts'
 import { useIsSlideActive, useNav, useSlideContext } from '../src/components/slide/client.ts'
+import { useCaptions } from '../src/components/slide/useCaptions.ts'
 import { usePortrait } from '../src/components/slide/usePortrait.ts'
 import { useSinglePagePrint } from '../src/components/slide/useSinglePagePrint.ts'
 import { useSlideLinks } from '../src/components/slide/useSlideLinks.ts'
@@ -31,7 +33,10 @@ const props = defineProps<{
 const id = `${useId()}-`
 const drawing = findDrawing(props.name)
 const steps = props.numbered || props.highlight ? [] : (props.steps ?? drawing?.steps ?? [])
-const captions = props.steps || props.highlight ? undefined : drawing?.captions
+const written = useCaptions(`Diagram/${props.name}`)
+const captions = computed(() =>
+  props.steps || props.highlight ? undefined : drawing?.captions && replaceCaptions(drawing.captions, written.value),
+)
 const step = useSteps(props.numbered ? 1 : steps.length, props.at)
 const findActorLink = useSlideLinks()
 const root = useTemplateRef<SVGSVGElement>('root')
@@ -53,12 +58,13 @@ const attributes = computed(() =>
   ),
 )
 /** An answer without a question sums up the steps, so print needs no page for their captions. */
-const summary = captions?.question ? undefined : captions?.answer
+const summary = computed(() => (captions.value?.question ? undefined : captions.value?.answer))
 const caption = computed((): DiagramStepCaption | undefined => {
-  if (!captions) return undefined
-  if (props.numbered) return { words: (showsNumbers.value ? captions.question : captions.answer) ?? '' }
-  if (isSinglePagePrint.value) return { words: summary ?? captions.first ?? '' }
-  return step.value === 0 ? { words: captions.first ?? '' } : captions.steps[step.value - 1]
+  if (!captions.value) return undefined
+  const { first = '', steps, question, answer } = captions.value
+  if (props.numbered) return { words: (showsNumbers.value ? question : answer) ?? '' }
+  if (isSinglePagePrint.value) return { words: summary.value ?? first }
+  return step.value === 0 ? { words: first } : steps[step.value - 1]
 })
 
 const { $renderContext } = useSlideContext()
@@ -98,7 +104,7 @@ watch(content, linkActors, { flush: 'post' })
 
 const classes = computed(() => ({
   'numbered': showsNumbers.value,
-  'takes-height': captions,
+  'takes-height': captions.value,
   'unfolds': animation,
   'opener': props.highlight,
 }))

@@ -15,16 +15,19 @@ type Words = Record<string, string>
 /** `says` is the released name. */
 type Labelled = { label: Words } | { says: Words }
 
-const props = defineProps<{
-  /** Name of a file in snippets/. */
-  of: string
-  /** `line` is the start of the line to annotate, without indentation. */
-  marks: ({ line: string } & Labelled)[]
-  /** Shown at the last click, in the responsible actor's colour. */
-  answer?: { actor: SymbolName; words: Words } & Labelled
-  /** Shows a Deployment schematically: its desired state is drawn and all other lines become grey bars. */
-  drawn?: boolean
-}>()
+const props = withDefaults(
+  defineProps<{
+    /** Name of a file in snippets/. */
+    of: string
+    /** `line` is the start of the line to annotate, without indentation. */
+    marks?: ({ line: string } & Labelled)[]
+    /** Shown at the last click, in the responsible actor's colour. */
+    answer?: { actor: SymbolName; words: Words } & Labelled
+    /** Shows a Deployment schematically: its desired state is drawn and all other lines become grey bars. */
+    drawn?: boolean
+  }>(),
+  { marks: () => [] },
+)
 
 const files = import.meta.glob<string>('../snippets/*.yaml', { query: '?raw', import: 'default', eager: true })
 
@@ -49,7 +52,7 @@ const lines = computed(() =>
 </script>
 
 <template>
-  <SteppedIllustration v-if="drawn" :frames="drawYourGoal(getDeckLanguage(), file)" />
+  <SteppedIllustration v-if="drawn" name="MarkedFile" :frames="drawYourGoal(getDeckLanguage(), file)" />
   <div v-else class="marked-file takes-height" :class="{ marked: step > 0, short: lines.length <= 10 }">
     <pre><code><span
       v-for="({ at, pieces, label }, index) of lines" :key="index" class="line"

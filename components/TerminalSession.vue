@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
 import { getDeckLanguage } from '../src/components/slide/deck-language.ts'
+import { useCaptions } from '../src/components/slide/useCaptions.ts'
 import { useMessages } from '../src/components/slide/useMessages.ts'
 import { useSinglePagePrint } from '../src/components/slide/useSinglePagePrint.ts'
 import { useSteps } from '../src/components/slide/useSteps.ts'
@@ -40,6 +41,8 @@ const exchanges = computed(() =>
 )
 
 const t = useMessages('illustrations.lab')
+const captions = useCaptions(`TerminalSession/${props.of}`)
+const caption = computed(() => captions.value?.[0] ?? (t.has(`captions.${props.of}`) ? t(`captions.${props.of}`) : ''))
 const session = computed(() => LAB_SESSIONS[props.of])
 const executedCount = useSteps(exchanges.value.length)
 const isSinglePagePrint = useSinglePagePrint()
@@ -65,7 +68,7 @@ const terminalStyle = computed(() => {
     getScreen(at + 1).flatMap(({ command, answer }) => [`$ ${command}`, ...answer]),
   )
   // A lab session shares its height with the diagram and the caption.
-  const { fontSize, lineHeight } = fitTerminal(screens, session.value ? 254 : 416)
+  const { fontSize, lineHeight } = fitTerminal(screens, session.value ? 254 : caption.value ? 372 : 416)
   return { fontSize: `${fontSize}px`, lineHeight: `${lineHeight}px` }
 })
 /** When presenting with a real cluster, the commands are typed there. */
@@ -103,7 +106,7 @@ const hasChoices = computed(() => session.value?.choices && !isSinglePagePrint.v
         {{ t(`choices.${of}.${choice}`) }}
       </li>
     </ol>
-    <p v-else-if="session && isAnswerRevealed" class="lab-caption step-caption">{{ t(`captions.${of}`) }}</p>
+    <p v-else-if="caption && isAnswerRevealed" class="lab-caption step-caption">{{ caption }}</p>
     <component :is="RealClusterOverlay" v-if="RealClusterOverlay" :name="`session ${of}`" />
   </div>
 </template>

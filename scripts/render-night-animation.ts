@@ -9,9 +9,9 @@ import { renderToString } from 'vue/server-renderer'
 import { readColourTokens } from '../src/build/reading-view/scene-svg.ts'
 import { renderShape } from '../src/kubernetes/view/draw/shapes-to-svg.ts'
 import { createText, ink } from '../src/kubernetes/view/draw/shapes.ts'
-import { getStreetLabels } from '../talk/components/street/labels.ts'
-import { STREET_STEPS } from '../talk/components/street/steps.ts'
 import { StreetPicture } from '../talk/components/street/StreetPicture.ts'
+import { findTalkCaptions } from '../src/slidev/node/borrow-captions.ts'
+import { getStreetCaption, STREET_STEPS } from '../talk/components/street/steps.ts'
 
 /** Text is converted to paths, because an SVG shown as an image can't load fonts. */
 type FontsByWeight = Map<string, fontkit.Font>
@@ -84,7 +84,9 @@ async function renderFrames(view: StreetView, step: number, lasts: number, capti
 
 /** Renders the talk's night scene as an animated SVG: the question, then each component that reacted. */
 export async function renderNightAnimation(): Promise<string> {
-  const { question, answer } = getStreetLabels('en').captions
+  const [question, answer] = (['question', 'answer'] as const).map(view =>
+    STREET_STEPS[view].map((_, step) => getStreetCaption(view, step, findTalkCaptions('Street', { view }, 'en'))),
+  ) as [string[], string[]]
   const frames = (
     await Promise.all([
       ...question.map((caption, step) => renderFrames('question', step, [2.4, 2, 3][step]!, caption)),

@@ -1,23 +1,6 @@
-apiVersion: v1
-kind: Node
-metadata: { name: node-1, labels: { kubernetes.io/hostname: node-1 } }
-status:
-  allocatable: { cpu: "4", memory: 8Gi, pods: "110" }
----
-apiVersion: v1
-kind: Node
-metadata: { name: node-2, labels: { kubernetes.io/hostname: node-2 } }
-status:
-  allocatable: { cpu: "8", memory: 16Gi, pods: "110" }
----
-apiVersion: v1
-kind: Node
-metadata: { name: node-3, labels: { kubernetes.io/hostname: node-3 } }
-status:
-  allocatable: { cpu: "2", memory: 4Gi, pods: "110" }
----
-apiVersion: v1
-kind: Node
-metadata: { name: node-4, labels: { kubernetes.io/hostname: node-4 } }
-status:
-  allocatable: { cpu: "4", memory: 16Gi, pods: "110" }
+# The scheduler's nodes. "used" is what other pods already request.
+- { name: node-1, cpu: 4, memory: 8Gi, used: { cpu: 2, memory: 1Gi } }
+- { name: node-2, cpu: 8, memory: 16Gi, used: { cpu: 2, memory: 1Gi } }
+- { name: node-3, cpu: 2, memory: 4Gi, used: { cpu: 2, memory: 1Gi } }
+- { name: node-4, cpu: 4, memory: 16Gi, used: { cpu: 2, memory: 1Gi } }
+- { name: gpu-1, cpu: 4, memory: 16Gi, taints: ["gpu:NoSchedule"] }

@@ -10,4 +10,5 @@ spec:
       containers:
         - name: nginx
           image: nginx
+          ports: [{ containerPort: 80 }]
           resources: { requests: { cpu: "2", memory: 1Gi } }

@@ -43,6 +43,8 @@ export interface IllustrationContext {
 /** Illustrations by slide key, and warnings for those that couldn't be resolved. */
 export interface ResolvedIllustrations {
   illustrations: Map<string, Illustration>
+  /** For a committed deck: the lines of a comment that says where a slide's text comes from. */
+  comments?: Map<string, string[]>
   problems: string[]
 }
 
@@ -83,6 +85,7 @@ export interface SlidevHooks {
 
 export interface PrintHooks {
   createVitePlugins: () => PluginOption[]
+  /** Returns the scenes that the tags in the markup play. */
   loadScenes: (markup: string, language?: string) => Promise<PrintDeck['scenes']>
 }
 
@@ -126,6 +129,10 @@ export interface ExtensionContent {
   aliases?: Readonly<Record<string, string>>
   /** Folders of `NAME.LANGUAGE.mmd` files, whose SVGs are in `drawn/`. The first match wins. */
   diagrams?: string[]
+  /** The default project's decks by language. Other decks borrow their captions. */
+  decks?: Record<string, string>
+  /** Files that scenes read instead of importing them. */
+  sceneInputs?: string[]
   /** A folder of message catalogues that override the toolkit's. */
   locales?: string
   /** A YAML file of definitions, by language and term. */

@@ -22,8 +22,6 @@ export interface DiagramSource {
   /** File name without extension: name and language, `ovh-kaas.en`. */
   name: string
   text: string
-  /** Hash of the source and the renderer. */
-  hash: string
   /** Path of the rendered SVG. */
   drawing: string
   /** Whether this is the variant for portrait phones. */
@@ -31,7 +29,7 @@ export interface DiagramSource {
 }
 
 /** Directives that the portrait variant ignores: slide rows, steps and captions. */
-const RE_SLIDE_DIRECTIVES = /^\s*%% (?:rows|step|words|question|answer)\b.*\n/gm
+const RE_SLIDE_DIRECTIVES = /^\s*%% (?:rows|step|captions|words|question|answer)\b.*\n/gm
 
 const mermaidVersion = (createRequire(import.meta.url)('mermaid/package.json') as { version: string }).version
 
@@ -40,16 +38,15 @@ function readText(path: string): string {
   return readFileSync(path, 'utf8').replaceAll('\r\n', '\n')
 }
 
+function hashText(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 8)
+}
+
 /** Lists the talk's diagrams by name, each in a slide and a portrait variant. */
 export function listDiagramSources(): DiagramSource[] {
-  const rendererHashes = [mermaidVersion, hashModuleGraph(RENDERER_ENTRIES)]
   const createSource = (folder: string, name: string, text: string): DiagramSource => ({
     name,
     text,
-    hash: createHash('sha256')
-      .update([...rendererHashes, text].join('\0'))
-      .digest('hex')
-      .slice(0, 16),
     drawing: `${folder}drawn/${name}.svg`,
   })
   return folders.flatMap(folder =>
@@ -75,9 +72,25 @@ function listFiles(folder: string, extension: string): string[] {
     : []
 }
 
+let rendererHash: string | undefined
+
+/** The `data-source` of an SVG: a hash of its source, followed by one of the renderer. */
+export function getDrawingHash({ text }: DiagramSource): string {
+  return hashText(text) + (rendererHash ??= hashText(mermaidVersion + hashModuleGraph(RENDERER_ENTRIES)))
+}
+
+function startsWithHash({ drawing }: DiagramSource, hash: string): boolean {
+  return existsSync(drawing) && readText(drawing).includes(`data-source="${hash}`)
+}
+
+/** Whether the SVG is missing, or its source has changed. */
+export function isEdited(source: DiagramSource): boolean {
+  return !startsWithHash(source, hashText(source.text))
+}
+
 /** Whether the SVG is missing, or its source or the renderer has changed. */
-export function isStale({ drawing, hash }: DiagramSource): boolean {
-  return !existsSync(drawing) || !readText(drawing).includes(`data-source="${hash}"`)
+export function isStale(source: DiagramSource): boolean {
+  return !startsWithHash(source, getDrawingHash(source))
 }
 
 /** Lists generated SVGs whose source is gone. Never lists a file that Podium didn't generate. */

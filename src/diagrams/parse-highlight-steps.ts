@@ -32,11 +32,12 @@ export function parseSteps(source: string): DiagramSteps {
 }
 
 /**
- * Parses step captions, `%% words …`, `%% question …` and `%% answer …`. Returns undefined if no step has a caption.
+ * Parses step captions, `%% words …`, `%% question …` and `%% answer …`. Returns undefined if no step has a caption,
+ * unless `%% captions` says that the slide has them.
  */
 export function parseCaptions(source: string, nodes: NamedNode[]): DiagramCaptions | undefined {
   const matches = [...source.matchAll(RE_STEP)]
-  if (!matches.some(([, , words]) => words)) return undefined
+  if (!matches.some(([, , words]) => words) && !/^\s*%% captions\s*$/m.test(source)) return undefined
   const readDirective = (name: string) => new RegExp(`^\\s*%% ${name}[ \\t]+(\\S.*)$`, 'm').exec(source)?.[1]?.trim()
   const [first, question, answer] = ['words', 'question', 'answer'].map(readDirective)
   return {

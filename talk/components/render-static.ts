@@ -8,6 +8,8 @@ import type { StreetView } from './street/steps.ts'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
 import { escapeHtml } from '../../src/build/meta-tags.ts'
+import { findTalkCaptions } from '../../src/slidev/node/borrow-captions.ts'
+import { readDefaultNodes, readDefaultPod } from '../scenes/read-snippets.ts'
 import { drawCloudControllers } from './illustrations/cloud-controllers.ts'
 import { drawClusterInfo } from './illustrations/cluster-info.ts'
 import { drawCncfLandscape } from './illustrations/cncf-landscape.ts'
@@ -19,7 +21,7 @@ import { drawExamOverview } from './illustrations/exam-overview.ts'
 import { drawFirstCard } from './illustrations/first-card.ts'
 import { drawFiveChecks } from './illustrations/five-checks.ts'
 import { drawFourWords } from './illustrations/four-words.ts'
-import { height as pictureHeight } from './illustrations/frame-parts.ts'
+import { addCaptions, height as pictureHeight } from './illustrations/frame-parts.ts'
 import { IllustrationSvg } from './illustrations/IllustrationSvg.ts'
 import { drawNodeChoice, drawNodeQuestion, drawNoRoom, drawRoomAtNight } from './illustrations/node-jars.ts'
 import { drawOrderOrGoal } from './illustrations/order-or-goal.ts'
@@ -33,7 +35,7 @@ import { drawWorkerNode } from './illustrations/worker-node.ts'
 import { drawWrongChain } from './illustrations/wrong-chain.ts'
 import { StrandPicture } from './strand/StrandPicture.ts'
 import { getStreetLabels } from './street/labels.ts'
-import { STREET_STEPS } from './street/steps.ts'
+import { getStreetCaption, STREET_STEPS } from './street/steps.ts'
 import { StreetPicture } from './street/StreetPicture.ts'
 
 /** The talk's cover, which is a night scene in both colour schemes. */
@@ -46,11 +48,16 @@ async function renderCover({ component }: SlideConfig, language: Language): Prom
 }
 
 /** The street in its slide's final state: the question, the answer, or the morning. */
-async function renderStreet(view: StreetView, language: Language, isPortrait: boolean): Promise<string> {
+async function renderStreet(
+  view: StreetView,
+  language: Language,
+  isPortrait: boolean,
+  captions?: string[],
+): Promise<string> {
   const step = STREET_STEPS[view].length - 1
-  const { captions, names, actions } = getStreetLabels(language)
+  const { names, actions } = getStreetLabels(language)
   const description = [
-    captions[view][step]!,
+    getStreetCaption(view, step, captions),
     ...(view === 'answer' ? names.map((name, at) => `${name.replace('\n', ' ')}: ${actions[at]}.`) : []),
   ].join(' ')
   const svg = await renderToString(h(StreetPicture, { view, step, language, isPortrait }))
@@ -74,7 +81,12 @@ type FrameFactories = Readonly<
 
 const toLoop = ({ there = [], writes = ['A', 'B', 'C'] }: Record<string, unknown>) => ({ there, writes }) as LoopPods
 
-const jars = { 'question': drawNodeQuestion, 'choice': drawNodeChoice, 'no-room': drawNoRoom, 'night': drawRoomAtNight }
+const jars = {
+  'question': (language: Language) => drawNodeQuestion(language, readDefaultNodes(), readDefaultPod()),
+  'choice': drawNodeChoice,
+  'no-room': drawNoRoom,
+  'night': drawRoomAtNight,
+}
 
 /** The talk's stepped illustrations, by component name. */
 const FRAME_FACTORIES: FrameFactories = {
@@ -105,8 +117,10 @@ export function getIllustrationFrames(
   component: string,
   props: Record<string, unknown>,
   language: Language,
+  captions = findTalkCaptions(component, props, language),
 ): IllustrationFrame[] | undefined {
-  return Object.hasOwn(FRAME_FACTORIES, component) ? FRAME_FACTORIES[component]!(language, props) : undefined
+  if (!Object.hasOwn(FRAME_FACTORIES, component)) return undefined
+  return addCaptions(FRAME_FACTORIES[component]!(language, props), captions)
 }
 
 /** Illustrations that extend into the slide's 56 px margins. */
@@ -154,7 +168,12 @@ async function renderPortrait(
   if (component === 'ControlLoop' || component === 'SixPictures') {
     const [width, height] = component === 'ControlLoop' ? [loopWidth, 372] : sixSize
     const portraitFrames =
-      component === 'ControlLoop' ? drawControlLoop(language, toLoop(props), true) : drawSixPictures(language, true)
+      component === 'ControlLoop'
+        ? addCaptions(
+            drawControlLoop(language, toLoop(props), true),
+            frames.map(({ caption = '' }) => caption),
+          )
+        : drawSixPictures(language, true)
     return wrapSvg(
       width,
       height,
@@ -179,16 +198,17 @@ async function renderPortrait(
 async function renderIllustration(
   { component = '', props = {}, night }: SlideConfig,
   language: Language,
+  captions = findTalkCaptions(component, props, language),
 ): ReturnType<StaticIllustrations['render']> {
   if (component === 'Street') {
     const { view } = props as { view: StreetView }
     const [wide, portrait] = await Promise.all([
-      renderStreet(view, language, false),
-      renderStreet(view, language, true),
+      renderStreet(view, language, false, captions),
+      renderStreet(view, language, true, captions),
     ])
     return { wide, portrait }
   }
-  const steps = getIllustrationFrames(component, props as Record<string, unknown>, language)
+  const steps = getIllustrationFrames(component, props as Record<string, unknown>, language, captions)
   if (!steps) return undefined
   const portrait = await renderPortrait(
     component,

@@ -2,6 +2,28 @@ import type { Node, Pod, Taint, TaintEffect, Toleration } from '#cluster/objects
 import type { InputValue } from '../../src/kubernetes/scenes/input.ts'
 import { createInputError, readFields, readList, readQuantity, readString } from '../../src/kubernetes/scenes/input.ts'
 
+/** A Kubernetes quantity: `2`, `'500m'` or `'1Gi'`. */
+type Quantity = number | string
+
+export interface NodeInput {
+  name: string
+  /** Allocatable. */
+  cpu: Quantity
+  memory: Quantity
+  /** The sum of the requests of the pods that already run there. */
+  used?: { cpu: Quantity; memory: Quantity }
+  /** As for `kubectl taint`: `key=value:NoSchedule`. */
+  taints?: string[]
+  labels?: Record<string, string>
+}
+
+/** A pod's requests, by default 2 CPUs and 1Gi, and its tolerations. */
+export interface PodInput {
+  cpu?: Quantity
+  memory?: Quantity
+  tolerations?: Toleration[]
+}
+
 /** The nodes and the pod to schedule, as Kubernetes objects. */
 export interface ClusterInput {
   pod: Pod
@@ -10,12 +32,7 @@ export interface ClusterInput {
   pods: Pod[]
 }
 
-/**
- * Reads nodes from their short form:
- * `{ name, cpu, memory, used: { cpu, memory }, taints: ['key=value:NoSchedule'], labels }`.
- * `used` is the sum of the requests of what runs there.
- * @throws SceneInputError
- */
+/** Reads a list of `NodeInput`. @throws SceneInputError */
 export function readNodes(input: InputValue, max: number): Pick<ClusterInput, 'nodes' | 'pods'> {
   const read = readList(input, 1, max).map(readNode)
   const names = read.map(({ node }) => node.metadata.name)
@@ -51,10 +68,7 @@ function readNode(input: InputValue): { node: Node; pod?: Pod } {
   }
 }
 
-/**
- * Reads a pod from its short form, `{ cpu, memory, tolerations }`. The name is generated later.
- * @throws SceneInputError
- */
+/** Reads a `PodInput`. The name is generated later. @throws SceneInputError */
 export function readPod(input: InputValue): Pod {
   const { cpu, memory, tolerations } = readFields(input, ['cpu', 'memory', 'tolerations'])
   return createPod('web', readQuantityOr(cpu, '2'), readQuantityOr(memory, '1Gi'), {

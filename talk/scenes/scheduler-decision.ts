@@ -9,16 +9,13 @@ import { readManifests } from '#cluster/objects'
 import { getKubeScheduler } from '#cluster/scheduler'
 import { clusterHandlers, kubectl, list, pass, runUntil } from '#cluster/simulation'
 import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
-import {
-  createExampleCluster,
-  DEPLOYMENT_MANIFEST,
-  EXAMPLE_NODES,
-} from '../../src/kubernetes/scenes/example-cluster.ts'
+import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { readBoolean, readFields } from '../../src/kubernetes/scenes/input.ts'
 import { createFieldText, getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter, WEB_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
 import { tell } from '../../src/kubernetes/scenes/story.ts'
 import { readNodes, readPod } from './cluster-input.ts'
+import { readDefaultNodes, readDefaultPod } from './read-snippets.ts'
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments'
 
@@ -27,20 +24,13 @@ interface Input extends ClusterInput {
   points: boolean
 }
 
-/** Reads the input. By default, other pods already request 2 CPUs on each untainted example node. */
+/** Reads the input. The defaults are in snippets/. */
 function readInput(input: unknown): Input {
   const { pod, nodes, points } = readFields({ value: input, path: '' }, ['pod', 'nodes', 'points'])
-  const defaults = EXAMPLE_NODES.map(({ node, capacity: { cpu, memory }, taints = [] }) => ({
-    name: node,
-    cpu,
-    memory,
-    taints: taints.map(({ key, effect }) => `${key}:${effect}`),
-    ...(taints.length === 0 && { used: { cpu: '2', memory: '1Gi' } }),
-  }))
   return {
     points: readBoolean(points, true),
-    pod: readPod({ ...pod, value: pod.value ?? {} }),
-    ...readNodes({ ...nodes, value: nodes.value ?? defaults }, 5),
+    pod: readPod({ ...pod, value: pod.value ?? readDefaultPod() }),
+    ...readNodes({ ...nodes, value: nodes.value ?? readDefaultNodes() }, 5),
   }
 }
 
@@ -155,7 +145,10 @@ function isDecidedBySpreading(next: Placement, firstNode: string): boolean {
 /** How the scheduler places a pod: filter, score, bind. Every number comes from the simulated scheduler. */
 export default defineScene<Input>({
   name: 'scheduler-decision',
-  example: readInput({}),
+  // A mistake in the snippets must not break a slide that has its own input.
+  get example() {
+    return readInput({})
+  },
   read: input => readInput(input ?? {}),
   printedSteps: ['pending', 'filter', 'nothing-fits', 'free', 'free-tied', 'total', 'tied', 'bound', 'spread', 'next'],
 

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { collectAssetRequests, compile } from '#compiler'
+import { findComponentFile } from '../../src/component-files.ts'
 import {
   resolveArticleIllustrations,
   resolveConfigIllustrations,
@@ -70,10 +71,9 @@ describe.each(Object.keys(EXPECTED_NOTICES))('content written for %s', release =
 
   it('finds every layout and component that the deck uses', () => {
     const { slides } = parseSync(read('slides.md'), 'slides.md')
-    const names = slides.flatMap(({ frontmatter, content }) => [
-      `src/slidev/client/layouts/${frontmatter.layout}`,
-      ...[...content.matchAll(/<([A-Z]\w+)/g)].map(([, name]) => `components/${name}`),
-    ])
-    expect(names.filter(name => !existsSync(join(projectRoot, `${name}.vue`)))).toEqual([])
+    const layouts = slides.map(({ frontmatter }) => `src/slidev/client/layouts/${frontmatter.layout}.vue`)
+    const tags = slides.flatMap(({ content }) => [...content.matchAll(/<([A-Z]\w+)/g)].map(([, name]) => name!))
+    expect(layouts.filter(file => !existsSync(join(projectRoot, file)))).toEqual([])
+    expect(tags.filter(tag => !findComponentFile(tag))).toEqual([])
   })
 })

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { compileScript, parse } from 'vue/compiler-sfc'
+import { findComponentFile } from '../../src/component-files.ts'
 import { listSceneNames } from '../../src/kubernetes/scenes/find-scene-files.ts'
 import { simulateStory } from '../../src/kubernetes/vite/simulate-scene.ts'
 import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
@@ -20,7 +21,7 @@ function listTags(component: string): Record<string, any>[] {
 }
 
 it.each(Object.entries(releasedProps))('<%s> still takes %j', (component, props) => {
-  const { descriptor } = parse(readText(projectRoot, `components/${component}.vue`))
+  const { descriptor } = parse(readText(findComponentFile(component)!))
   const script = descriptor.scriptSetup ? compileScript(descriptor, { id: component }).content : ''
   expect(props.filter(name => !script.includes(` ${name}: { type: `))).toEqual([])
 })

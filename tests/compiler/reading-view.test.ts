@@ -8,6 +8,7 @@ import { unified } from 'unified'
 import { describe, expect, it } from 'vitest'
 import { buildReadingView } from '#compiler'
 import config from '../../deck.config.ts'
+import { createTextLookup } from '../../src/build/deck/include-lookup.ts'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -85,9 +86,15 @@ describe('a hidden slide', () => {
 
 describe('the reading view', () => {
   it.each(config.decks)('has every word of the article in $language', deckConfig => {
-    const source = readFileSync(join(root, deckConfig.article), 'utf8')
+    const path = join(root, deckConfig.article)
+    const source = readFileSync(path, 'utf8')
+    const findText = createTextLookup(path)
+    const expanded = source.replace(/^<<< (.*)/gm, (_, file) => `\`\`\`\n${findText(file)}\`\`\``)
     expect(
-      findMissingWords(getArticleWords(source), getPageWords(source, { file: deckConfig.article, deckConfig })),
+      findMissingWords(
+        getArticleWords(expanded),
+        getPageWords(source, { file: deckConfig.article, deckConfig, findText }),
+      ),
     ).toEqual([])
   })
 

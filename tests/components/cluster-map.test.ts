@@ -1,7 +1,7 @@
 import { mount } from '@vue/test-utils'
 import { describe, expect, it, vi } from 'vitest'
 import { ref } from 'vue'
-import ClusterMap from '../../components/ClusterMap.vue'
+import ClusterMap from '../../components/illustrations/ClusterMap.vue'
 import { actors, symbols } from '../../src/components/symbols/symbols.ts'
 import { actorIds } from '../../src/kubernetes/scenes/actors.ts'
 

@@ -9,6 +9,7 @@ const navigate = vi.fn()
 
 vi.mock('../../src/components/slide/client.ts', () => ({
   useSlideContext: () => ({
+    $frontmatter: {},
     $renderContext: ref('slide'),
     $clicksContext: { calculateSince: () => ({ currentOffset: offset }), register: () => {}, unregister: () => {} },
   }),

@@ -4,9 +4,11 @@ import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import config from '../../deck.config.ts'
 import { projectRoot } from '../../src/build/run-command.ts'
+import { replaceCaptions } from '../../src/components/diagram/replace-captions.ts'
 import { parseDrawing } from '../../src/components/drawing-registry.ts'
 import { playScene } from '../../src/kubernetes/scenes/play.ts'
 import { loadScene } from '../../src/kubernetes/scenes/presenter-cues.ts'
+import { findSceneRequests } from '../../src/kubernetes/vite/scene-imports.ts'
 import { getIllustrationFrames } from '../../talk/components/render-static.ts'
 import { isFullRun } from './full-run.ts'
 
@@ -55,12 +57,12 @@ function extractWords(markdown: string): string[] {
  * Whether a slide's diagram has a caption per click. A numbered diagram, whose parts the audience names, prints on one
  * page.
  */
-function hasStepCaptions(content: string): boolean {
+function hasStepCaptions(content: string, written: string[] = []): boolean {
   const name = /<Diagram name="([\w-]+)"(?! numbered| :steps| :highlight)/.exec(content)?.[1]
   const drawing = join(projectRoot, 'talk/diagrams/drawn', `${name}.en.svg`)
   const captions = existsSync(drawing) ? parseDrawing(readFileSync(drawing, 'utf8'))?.captions : undefined
   // An answer without a question replaces the page of captions.
-  return captions !== undefined && (captions.question !== undefined || captions.answer === undefined)
+  return captions !== undefined && (captions.question !== undefined || !replaceCaptions(captions, written).answer)
 }
 
 function findIllustrationFrames(content: string) {
@@ -71,7 +73,7 @@ function findIllustrationFrames(content: string) {
 /** The time of each step that the PDF prints. */
 export async function listPrintedTimes({ clock, content }: SourceSlide): Promise<string[]> {
   if (clock.length === 0) return []
-  const scene = /<Scene name="([\w-]+)"/.exec(content)?.[1]
+  const scene = findSceneRequests(content)[0]?.name
   const frames = scene ? playScene(await loadScene(scene)) : findIllustrationFrames(content)
   return clock.filter((_, step) => frames[step]?.isPrinted)
 }
@@ -79,7 +81,7 @@ export async function listPrintedTimes({ clock, content }: SourceSlide): Promise
 /** Whether a slide's illustration prints on more than one page. */
 function hasExtraPages(content: string): boolean {
   return (
-    content.includes(' :answer=') || findIllustrationFrames(content).filter(({ isPrinted }) => isPrinted).length > 1
+    content.includes('<MarkedFile ') || findIllustrationFrames(content).filter(({ isPrinted }) => isPrinted).length > 1
   )
 }
 
@@ -98,11 +100,11 @@ export async function readSourceSlides(entry: string): Promise<SourceSlide[]> {
     alias: String(frontmatter.routeAlias),
     layout: String(frontmatter.layout),
     opensChapter: frontmatter.layout === 'section' || frontmatter.opensChapter === true,
-    hasScene: content.includes('<Scene '),
+    hasScene: findSceneRequests(content).length > 0,
     // A question slide shows only the first frame of its scene.
     hasPages:
-      (content.includes('<Scene ') && frontmatter.layout !== 'question') ||
-      hasStepCaptions(content) ||
+      (findSceneRequests(content).length > 0 && frontmatter.layout !== 'question') ||
+      hasStepCaptions(content, frontmatter.captions) ||
       hasExtraPages(content),
     clock: Array.isArray(frontmatter.clock) ? frontmatter.clock : [],
     content,

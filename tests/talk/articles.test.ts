@@ -22,7 +22,7 @@ function readArticle(language: string): string {
 function extractProse(source: string): string[] {
   const found: string[] = []
   visit(parser.parse(source), 'text', ({ value }) => {
-    found.push(value.replace(/\{#[\w-]+\}/g, ''))
+    if (!value.startsWith('<<< ')) found.push(value.replace(/\{#[\w-]+\}/g, ''))
   })
   return found
 }
@@ -43,16 +43,8 @@ function extractStructure(source: string): string[] {
     } else if (node.type === 'code') {
       found.push(`${node.lang} ${node.value}`)
     } else if (node.type === 'paragraph') {
-      found.push('paragraph')
+      found.push(/^<<< .*/.exec(source.slice(node.position?.start.offset))?.[0] ?? 'paragraph')
     }
-  })
-  return found
-}
-
-function extractCodeBlocks(source: string): string[] {
-  const found: string[] = []
-  visit(parser.parse(source), 'code', ({ lang, value }) => {
-    if (lang !== 'scene') found.push(`${value}\n`)
   })
   return found
 }
@@ -92,13 +84,6 @@ describe('the articles', () => {
       .map(line => line.replace(/^#+ /, ''))
     expect(ids).not.toContain('undefined')
     expect(new Set(ids).size).toBe(ids.length)
-  })
-
-  it.each(['en', 'fr'])('show only code that is a file of snippets/ (%s)', language => {
-    const snippets = readdirSync(join(root, 'snippets')).map(file => readFileSync(join(root, 'snippets', file), 'utf8'))
-    const shown = extractCodeBlocks(readArticle(language))
-    expect(shown.length).toBeGreaterThan(4)
-    for (const fence of shown) expect(snippets).toContain(fence)
   })
 
   it('write English with typographic quotes', () => {
@@ -181,10 +166,11 @@ describe('french typography', () => {
   it('applies to the whole French deck, including questions, captions and cues', async () => {
     const wrong: string[] = []
     for (const { frontmatter, content, note = '' } of await readSlides(join(root, 'slides.fr.md'))) {
-      const words = `${frontmatter.title}\n${frontmatter.ask ?? ''}\n${content}\n${note}`.replace(
-        /```[\s\S]*?```|<pre[\s\S]*?<\/pre>|`[^`]*`|<[^>]*>|\]\([^)]*\)|^::.*::$/gm,
-        '',
-      )
+      const words =
+        `${frontmatter.title}\n${frontmatter.ask ?? ''}\n${frontmatter.captions?.join('\n') ?? ''}\n${content}\n${note}`.replace(
+          /```[\s\S]*?```|<pre[\s\S]*?<\/pre>|`[^`]*`|<[^>]*>|\]\([^)]*\)|^::.*::$/gm,
+          '',
+        )
       wrong.push(...findSpacingErrors(words))
     }
     expect(wrong).toEqual([])

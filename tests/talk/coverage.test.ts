@@ -9,6 +9,7 @@ import { visit } from 'unist-util-visit'
 import { describe, expect, it } from 'vitest'
 import { actorIds } from '../../src/kubernetes/scenes/actors.ts'
 import { getSceneCaptions } from '../../src/kubernetes/scenes/presenter-cues.ts'
+import { findSceneRequests } from '../../src/kubernetes/vite/scene-imports.ts'
 import { getIllustrationFrames } from '../../talk/components/render-static.ts'
 
 const root = join(import.meta.dirname, '../..')
@@ -84,7 +85,12 @@ function readSlideTexts(deck: string): Map<string, string> {
   const texts = new Map<string, string>()
   for (const { frontmatter, content, note } of parseSync(readFileSync(join(root, deck), 'utf8'), deck).slides) {
     const id = String(frontmatter.routeAlias).replace(/-\d+$/, match => (frontmatter.part ? '' : match))
-    texts.set(id, normalizeText(`${texts.get(id) ?? ''} ${content} ${note ?? ''}`.replace(/[`*]/g, '')))
+    texts.set(
+      id,
+      normalizeText(
+        `${texts.get(id) ?? ''} ${content} ${frontmatter.captions ?? ''} ${note ?? ''}`.replace(/[`*]/g, ''),
+      ),
+    )
   }
   return texts
 }
@@ -105,7 +111,7 @@ describe.each([
 
 /** Counts the clicks of a scene, an illustration or a diagram. */
 async function countClicks(content: string, note: string, language: 'en' | 'fr'): Promise<number> {
-  const scene = /<Scene name="([\w-]+)"/.exec(content)?.[1]
+  const scene = findSceneRequests(content)[0]?.name
   if (scene) return (await getSceneCaptions(scene, undefined, language)).length - 1
   const frames = getIllustrationFrames(/^<(\w+) \/>$/m.exec(content)?.[1] ?? '', {}, language)
   if (frames) return frames.length - 1

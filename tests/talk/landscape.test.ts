@@ -65,7 +65,8 @@ describe.each(['en', 'fr'])('figures of the article (%s)', language => {
   const { Distribution, Hosted, Installer } = landscape.certifiedKubernetes
 
   it('match the landscape counts', () => {
-    for (const figure of [landscape.items, ...Object.values(landscape.maturity)])
+    const { graduated, incubating, sandbox } = landscape.maturity
+    for (const figure of [landscape.items, graduated + incubating + sandbox, ...Object.values(landscape.maturity)])
       expect(text).toMatch(new RegExp(`\\b${figure}\\b`))
   })
 

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import config from '../../deck.config.ts'
 import { playScene } from '../../src/kubernetes/scenes/play.ts'
 import { getSceneCaptions, loadScene } from '../../src/kubernetes/scenes/presenter-cues.ts'
+import { findSceneRequests } from '../../src/kubernetes/vite/scene-imports.ts'
 import { readPresenter } from '../../src/locales/read.ts'
 import { getIllustrationFrames } from '../../talk/components/render-static.ts'
 
@@ -16,7 +17,7 @@ describe.each(config.decks.map(({ language, output }) => [language as 'en' | 'fr
     const scenes = parseSync(readFileSync(join(root, output), 'utf8'), output)
       .slides.filter(({ frontmatter }) => frontmatter.layout !== 'question')
       .flatMap(({ content, frontmatter, note = '' }) => {
-        const [, name, input] = /<Scene name="([\w-]+)"(?: :input='([^']*)')?/.exec(content) ?? []
+        const { name, input } = findSceneRequests(content)[0] ?? {}
         // The cues of scene blocks and recordings are their captions.
         return name && !/^block-|^cluster-story$/.test(name)
           ? [{ id: String(frontmatter.routeAlias), name, input: input && JSON.parse(input), note }]
@@ -60,8 +61,7 @@ describe.each(config.decks.map(({ language, output }) => [language as 'en' | 'fr
 
 describe.each(config.decks)('presenter cues for illustrations and diagrams ($language)', deck => {
   const { slides } = parseSync(readFileSync(join(root, deck.output), 'utf8'), deck.output)
-  // The closing slide has no section in the article, and so no list of cues.
-  const stepped = Object.entries(deck.slides!).filter(([id, { steps }]) => steps && id !== 'end')
+  const stepped = Object.entries(deck.slides!).filter(([, { steps }]) => steps)
 
   it.each(stepped)('%s has one cue per click at the top of its notes', (id, { component = '', props = {}, steps }) => {
     const frames = getIllustrationFrames(component, props, deck.language as 'en' | 'fr')

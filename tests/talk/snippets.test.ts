@@ -1,11 +1,11 @@
-import type { ClusterInput } from '../../talk/scenes/cluster-input.ts'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Deployment } from 'kubernetes-models/apps/v1'
-import { Node, Service } from 'kubernetes-models/v1'
+import { Service } from 'kubernetes-models/v1'
 import { describe, expect, it } from 'vitest'
-import { parseAllDocuments } from 'yaml'
-import schedulerDecision from '../../talk/scenes/scheduler-decision.ts'
+import { parse, parseAllDocuments } from 'yaml'
+import { DEPLOYMENT_MANIFEST, EXAMPLE_NODES } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { readDefaultNodes } from '../../talk/scenes/read-snippets.ts'
 
 const root = join(import.meta.dirname, '../..')
 const recordings = join(root, 'packages/cluster/test/fixtures/recordings')
@@ -30,7 +30,6 @@ interface Write {
 const validators: Record<string, (manifest: object) => void> = {
   Deployment: manifest => new Deployment(manifest as ConstructorParameters<typeof Deployment>[0]).validate(),
   Service: manifest => new Service(manifest as ConstructorParameters<typeof Service>[0]).validate(),
-  Node: manifest => new Node(manifest as ConstructorParameters<typeof Node>[0]).validate(),
 }
 
 function read(path: string): string {
@@ -52,7 +51,7 @@ function readJsonLines<T>(path: string): T[] {
 }
 
 const files = readdirSync(join(root, 'snippets'))
-const yamlFiles = files.filter(file => file.endsWith('.yaml'))
+const yamlFiles = files.filter(file => file.endsWith('.yaml') && file !== 'nodes.yaml')
 const deployed = readJsonLines<Write>('cluster/deploy/writes.jsonl')
 
 /** The recorded Service, with the type and the ports of one that was recorded as a NodePort. */
@@ -99,17 +98,11 @@ describe.each(yamlFiles)('snippets/%s', file => {
 })
 
 describe('the running example', () => {
-  it("is the same in the manifests and in the scheduler's scene", () => {
-    const { nodes, pod } = schedulerDecision.example as ClusterInput
-    const written = readManifestFile('nodes.yaml') as unknown as typeof nodes
-    // The recorded cluster had no tainted node.
-    expect(
-      nodes.filter(({ spec }) => !spec?.taints?.length).map(node => [node.metadata.name, node.status?.allocatable]),
-    ).toMatchObject(written.map(node => [node.metadata.name, node.status?.allocatable]))
-    const [web] = readManifestFile('web.yaml') as unknown as { spec: { template: { spec: typeof pod.spec } } }[]
-    expect(pod.spec?.containers[0]?.resources?.requests).toEqual(
-      web?.spec.template.spec?.containers[0]?.resources?.requests,
+  it('has the nodes and the Deployment of the scenes with a fixed cluster', () => {
+    expect(readDefaultNodes().map(({ name, cpu, memory }) => [name, String(cpu), memory])).toEqual(
+      EXAMPLE_NODES.map(({ node, capacity }) => [node, capacity.cpu, capacity.memory]),
     )
+    expect(readManifestFile('web.yaml')).toEqual([parse(DEPLOYMENT_MANIFEST.replace('cpu: 2', 'cpu: "2"'))])
   })
 })
 

@@ -7,6 +7,7 @@ export const DIAGNOSTIC_CODES = {
     'Outline: a slide has facts that aren’t checked, in a scene or declared with `adds:` or `from: none`',
   'bibliography-not-loaded': 'The bibliography file can’t be read',
   'broken-link': 'A link leads nowhere, so only its text is kept',
+  'caption-count': 'A list of captions doesn’t match its slide’s clicks',
   'citation-ambiguous': 'Outline: a cited phrase is in several places',
   'citation-missing': 'Outline: a slide has no `from:` comment',
   'citation-not-found': 'Outline: a cited phrase isn’t in the article’s public text',

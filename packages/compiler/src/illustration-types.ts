@@ -7,6 +7,8 @@ export interface Illustration {
   markup: string
   /** Speaker cues: one when the slide appears, then one per click. */
   cues?: string[]
+  /** The valid lengths of a `slide: captions` list, or empty if any is. Undefined if it can't show one. */
+  captionCounts?: number[]
   /** Needs the full slide width. */
   wide?: boolean
   /** Contains its own text, so none is shown next to it. */

@@ -35,8 +35,11 @@ const parsedBases = new Map<string, Pick<LoadedBase, 'base' | 'requests'>>()
 async function readBase(path: string, file: string): Promise<Pick<LoadedBase, 'base' | 'requests'>> {
   const source = (await readSource(path, file)).source.replaceAll(/<!--\s*slide: recording /g, `$&${BASE_PREFIX}`)
   let parsed = parsedBases.get(path)
-  if (parsed?.base.source !== source)
-    parsedBases.set(path, (parsed = { base: { source, file }, requests: collectAssetRequests(source, file).requests }))
+  if (parsed?.base.source !== source) {
+    const findText = createTextLookup(path)
+    parsed = { base: { source, file, findText }, requests: collectAssetRequests(source, file, findText).requests }
+    parsedBases.set(path, parsed)
+  }
   return parsed
 }
 

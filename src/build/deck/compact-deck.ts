@@ -3,6 +3,7 @@ import type { DeckEntry } from '#compiler/config'
 import { isDeepStrictEqual } from 'node:util'
 import { parseSync } from '@slidev/parser'
 import { getSlideMinutes, serializeDeck } from '#compiler'
+import { findCaptionsOfTag } from '../../slidev/node/borrow-captions.ts'
 import { ARTICLE_END, ARTICLE_START, CONFIG_REFERENCE, listRunningTimes } from '../../slidev/node/restore-deck.ts'
 
 /** In a note's `<pre>`, these are safe as they are. Two dashes could end the note. */
@@ -60,8 +61,14 @@ export async function compactDeck(
   return serializeDeck(
     slides.map(({ frontmatter: { source, articleNotes = [], ...frontmatter }, content, note = '' }, at) => {
       const isTitleRepeated = content.split('\n', 1)[0] === `# ${frontmatter.title}`
+      // An article from an earlier release has no captions, so its slides keep those of the previous deck.
+      const kept = frontmatter.captions ? undefined : findCaptionsOfTag(content.split('\n').at(-1)!, config.language)
+      frontmatter.captions ??= kept
+      const comment = kept
+        ? ['These captions are from the previous deck, because the article has none.']
+        : comments.get(deck.slides[at]!.id)
       return {
-        comment: at === 0 ? header : comments.get(deck.slides[at]!.id),
+        comment: at === 0 ? header : comment,
         frontmatter:
           at === 0
             ? compactHeadmatter(frontmatter, config)

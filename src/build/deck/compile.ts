@@ -8,6 +8,7 @@ import type { ArticleDiagrams } from './render-diagrams.ts'
 import type { ArticleOptions, CompiledDeck } from './types.ts'
 import { readFileSync } from 'node:fs'
 import { basename, dirname, extname, join, resolve } from 'node:path'
+import process from 'node:process'
 import { ArticleError, compile, listAssetRequests, readArticle } from '#compiler'
 import { compileOutline, listSlides } from '#compiler/outline'
 import extension from '#extension'
@@ -21,6 +22,7 @@ import { collectProblems, listMessages, parseProblems } from './deck-problems.ts
 import { loadDeckSources } from './load-deck-sources.ts'
 import { parseLanguage } from './parse-options.ts'
 import { getDeckOutputPath, resolveArticle } from './project-config.ts'
+import { redrawChangedDiagrams } from './redraw-diagrams.ts'
 import { renderArticleDiagrams } from './render-diagrams.ts'
 import { DECK_FORMAT, writeDecks } from './write-decks.ts'
 
@@ -44,11 +46,17 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const hasEdits = committed?.isEdited && !options.replacesEdits
   const isWritten = !check && !(isCommittedOutput && hasEdits)
   if (isWritten) assertCanOverwrite(output, DECK_FORMAT)
+  // An installed package is read-only.
+  const isCheckout = isCommittedOutput || !process.env.PODIUM_CACHE
+  const redrawWarnings = committed && isCheckout && !check ? await redrawChangedDiagrams() : []
   const lookups = createLookups(sources, output)
-  const { deck, drawn, illustrationWarnings } = await compileSources(sources, lookups, output, { ...options, language })
+  const { deck, drawn, illustrationWarnings, comments } = await compileSources(sources, lookups, output, {
+    ...options,
+    language,
+  })
   const dependencies = lookups.listDependencies()
   const assets = new Map([...lookups.listAssets(), ...drawn.files])
-  const text = isCommittedOutput ? await compactDeck(deck, sources.config!) : deck.text
+  const text = isCommittedOutput ? await compactDeck(deck, sources.config!, comments) : deck.text
   if (isWritten) await writeDecks([{ path: output, text, assets, inputs: [path, ...dependencies] }])
   else if (check && options.isCommitted) assertFresh(output, text)
 
@@ -56,7 +64,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     ...parseProblems('warning', 'deck-edited', hasEdits ? [describeEdits(committed, output)] : []),
     ...parseProblems('warning', 'custom-slide', lookups.listSlideWarnings()),
     ...parseProblems('warning', 'illustration', illustrationWarnings),
-    ...parseProblems('warning', 'diagram', drawn.problems),
+    ...parseProblems('warning', 'diagram', [...redrawWarnings, ...drawn.problems]),
   ]
   const problems = collectProblems(sources, deck, assetWarnings, options)
   return {
@@ -87,11 +95,13 @@ async function compileSources(
   { finders }: DeckLookups,
   output: string,
   options: ArticleOptions,
-): Promise<{ deck: Deck; drawn: ArticleDiagrams; illustrationWarnings: string[] }> {
+): Promise<
+  { deck: Deck; drawn: ArticleDiagrams; illustrationWarnings: string[] } & Pick<ResolvedIllustrations, 'comments'>
+> {
   const file = basename(article)
   const parsed = withArticlePath(article, () => readArticle(source, file, finders.findText, config?.slides))
   const assets = withArticlePath(article, () => listAssetRequests(parsed, source))
-  const { illustrations, problems } = await resolveIllustrations({
+  const { illustrations, problems, comments } = await resolveIllustrations({
     article,
     language: config?.language ?? assets.language ?? options.language ?? 'en',
     requests: [...(extended?.requests ?? []), ...assets.requests],
@@ -119,7 +129,7 @@ async function compileSources(
       ? compileOutline(outline, cited.cited, compileOptions)
       : compile(source, { ...compileOptions, parsed }),
   )
-  return { deck, drawn, illustrationWarnings: problems }
+  return { deck, drawn, illustrationWarnings: problems, comments }
 }
 
 /** The extension is loaded only for a deck that needs it. */

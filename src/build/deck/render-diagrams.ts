@@ -83,7 +83,7 @@ async function renderForSlide(page: Page, source: string): Promise<RenderedDiagr
 }
 
 /** Reduces a Mermaid error to one line, with the zero-based source line that it refers to. */
-function describeMermaidError(message: string, source: string): { problem: string; line: number } {
+export function describeMermaidError(message: string, source: string): { problem: string; line: number } {
   const [, at] = /(?:Parse|Lexical) error on line (\d+)/.exec(message) ?? []
   if (at === undefined) {
     return {

@@ -1,4 +1,6 @@
 import type { Language } from '../../locales/translate.ts'
+import type { SceneSummary } from '../scenes/presenter-cues.ts'
+import content from '#extension/content'
 import { hashFiles, listFilesRecursively, readCache, writeCache } from '../../cache.ts'
 import { LOCALE_FOLDERS } from '../../locales/read.ts'
 import { resolveProjectPath } from '../../paths.ts'
@@ -13,14 +15,15 @@ const SOURCES = [
   'packages/cluster/src',
   ...LOCALE_FOLDERS,
   'src/kubernetes/compat',
+  ...(content.sceneInputs ?? []),
   'package.json',
   'package-lock.json',
 ].map(resolveProjectPath)
 
-let cueCache: { state: string; cues: Record<string, string[]> } | undefined
+let cueCache: { state: string; cues: Record<string, SceneSummary> } | undefined
 
-/** Returns a scene's presenter cues. The scene runs only if its sources changed since they were cached. */
-export async function getCachedCues(scene: string, input: unknown, language: Language): Promise<string[]> {
+/** Returns a scene's captions and presenter cues. The scene runs only if its sources changed since they were cached. */
+export async function getSceneSummary(scene: string, input: unknown, language: Language): Promise<SceneSummary> {
   if (!cueCache) {
     const state = hashFiles(listFilesRecursively(SOURCES))
     cueCache = { state, cues: readCache('cues.json', state) ?? {} }
@@ -29,8 +32,8 @@ export async function getCachedCues(scene: string, input: unknown, language: Lan
   const cached = cueCache.cues[key]
   if (cached) return cached
   // Imported lazily because the simulator is large.
-  const { getPresenterCues } = await import('../scenes/presenter-cues.ts')
-  const cues = (cueCache.cues[key] = await getPresenterCues(scene, input, language))
+  const { summarizeScene } = await import('../scenes/presenter-cues.ts')
+  const cues = (cueCache.cues[key] = await summarizeScene(scene, input, language))
   writeCache('cues.json', cueCache.state, cueCache.cues)
   return cues
 }

@@ -7,23 +7,28 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { closestMatch } from 'leven'
 import { SCENE_BLOCK } from '#compiler'
+import content from '#extension/content'
+import { findComponentFile } from '../../component-files.ts'
 import { parseDrawing } from '../../components/drawing-registry.ts'
 import { UserError } from '../../errors.ts'
 import { knownLanguage, languages } from '../../locales/translate.ts'
 import { DIAGRAM_FOLDERS, findNamedDiagram } from '../../named-diagrams.ts'
 import { projectRoot } from '../../paths.ts'
+import { findTalkCaptions } from '../../slidev/node/borrow-captions.ts'
 import { resolveSceneBlock } from '../scene-block/resolve-scene-block.ts'
 import { getShadowedSceneWarning, hashProjectScene, listSceneNames } from '../scenes/find-scene-files.ts'
 import { limitToOwnPart } from '../scenes/scene-sequences.ts'
+import { isSceneTag, withTagScene } from '../scenes/scene-tags.ts'
+import { STORY_PLACEMENT } from '../talk-paths.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
-import { getCachedCues } from './cached-scene-cues.ts'
+import { getSceneSummary } from './cached-scene-cues.ts'
 import { embedRecording } from './embed-recording.ts'
 import { upgradeSlideConfig } from './upgrade-slide-config.ts'
 
 /** Turns the illustrations of an article's directives and of its deck config into slide markup. */
 export async function resolveIllustrations(context: IllustrationContext): Promise<ResolvedIllustrations> {
   const { article, language, requests, config, findText, site } = context
-  const planned = Object.values(config?.slides ?? {})
+  const planned = Object.values(config?.slides ?? {}).map(withTagScene)
   const own = await resolveArticleIllustrations(requests, article, language, { planned, findText, site })
   if (!config) return own
   const configured = await resolveConfigIllustrations(
@@ -33,6 +38,7 @@ export async function resolveIllustrations(context: IllustrationContext): Promis
   )
   return {
     illustrations: new Map([...own.illustrations, ...configured.illustrations]),
+    comments: configured.comments,
     problems: [...own.problems, ...configured.problems],
   }
 }
@@ -51,8 +57,12 @@ export async function resolveConfigIllustrations(
   const illustrations = new Map<string, Illustration>()
   const problems: string[] = []
   const diagrams = new Set(DIAGRAM_FOLDERS.flatMap(folder => [...listFileStems(join(root, folder))]))
-  const components = listFileStems(join(root, 'components'))
-  const deck = [...Object.values(deckConfig.slides ?? {}), ...directiveRequests.map(({ config }) => config)]
+  const comments = new Map<string, string[]>()
+  const language = deckConfig.language as Language
+  const deck = [
+    ...Object.values(deckConfig.slides ?? {}).map(withTagScene),
+    ...directiveRequests.map(({ config }) => config),
+  ]
   for (const [key, planned] of Object.entries(deckConfig.slides ?? {})) {
     const { slide, notice } = await upgradeSlideConfig(limitToOwnPart(planned, deck)).catch(() => ({
       slide: planned,
@@ -64,7 +74,7 @@ export async function resolveConfigIllustrations(
     const missing =
       slide.diagram !== undefined && !diagrams.has(slide.diagram)
         ? `diagram ${slide.diagram}`
-        : slide.component !== undefined && !components.has(slide.component)
+        : slide.component !== undefined && !findComponentFile(slide.component, root)
           ? `component ${slide.component}`
           : undefined
     if (missing) {
@@ -72,13 +82,25 @@ export async function resolveConfigIllustrations(
       continue
     }
     try {
-      const illustration = await createIllustration(slide, deckConfig.language as Language)
+      const illustration = await createIllustration(slide, language)
       if (illustration) illustrations.set(key, illustration)
+      const { scene, input, layout } = withTagScene(slide)
+      if (scene === undefined || layout === 'question') continue
+      const { captions, chosenNode = 'no node' } = await getSceneSummary(scene, input, language)
+      const source = `The captions are computed from scenes.${scene} in ${content.locales}/${language}.yaml:`
+      comments.set(key, [source, ...captions.map(caption => `  ${caption}`)])
+      const isStory = key === STORY_PLACEMENT.slide && scene === key && input === undefined
+      if (isStory && chosenNode !== STORY_PLACEMENT.node) {
+        problems.push(
+          `snippets/nodes.yaml: the scheduler now picks ${chosenNode}, but the story continues on ` +
+            `${STORY_PLACEMENT.node}. Change the nodes, or the requests in snippets/web.yaml`,
+        )
+      }
     } catch (error) {
       problems.push(`deck.config.ts: ${key}: ${getErrorMessage(error)}`)
     }
   }
-  return { illustrations, problems }
+  return { illustrations, comments, problems }
 }
 
 /**
@@ -191,7 +213,7 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
   if (slide.scene !== undefined) {
     const input = slide.input === undefined ? '' : ` :input='${toJsonAttribute(slide.input)}'`
     // Running the scene here reports invalid input at compile time. A question slide shows only the first step.
-    const cues = await getCachedCues(slide.scene, slide.input, language)
+    const { cues } = await getSceneSummary(slide.scene, slide.input, language)
     // With it, the deck changes when the script does, so a course doesn't reuse the lesson's cached build.
     const sceneHash = hashProjectScene(slide.scene)
     return {
@@ -211,13 +233,31 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
     const markup = `<Diagram name="${slide.diagram}"${steps}${slide.numbered ? ' numbered' : ''} />`
     const captions = slide.steps ? undefined : parseDrawing(readFileSync(drawing, 'utf8'))?.captions
     if (!captions) return { markup }
-    const cues = captions.steps.map(({ name, words }) => [name, words].filter(Boolean).join(' '))
-    return { markup, cues: ['', ...(slide.numbered ? [captions.answer ?? ''] : cues)], wide: true, speaks: true }
+    const count = captions.steps.length + 1
+    const isWritten = captions.steps.some(({ words }) => words)
+    const cues = isWritten
+      ? captions.steps.map(({ name, words }) => [name, words].filter(Boolean).join(' '))
+      : (findTalkCaptions('Diagram', { name: slide.diagram }, language)?.slice(1, count) ?? [])
+    return {
+      markup,
+      cues: ['', ...(slide.numbered ? [captions.answer ?? ''] : cues)],
+      // One more caption replaces the others in a PDF without clicks.
+      captionCounts: [count, count + 1],
+      wide: true,
+      speaks: true,
+    }
   }
-  if (slide.component !== undefined) {
-    return { markup: renderComponentTag(slide.component, slide.props) }
-  }
-  return undefined
+  if (slide.component === undefined) return undefined
+  const markup = renderComponentTag(slide.component, slide.props)
+  if (isSceneTag(slide.component)) return { ...(await createIllustration(withTagScene(slide), language)), markup }
+  return { markup, captionCounts: getCaptionCounts(slide) }
+}
+
+/** A component has a caption before its first click and one per click, unless its clicks lead up to one answer. */
+function getCaptionCounts({ component, props, steps }: SlideConfig): number[] {
+  if (component === 'TerminalSession') return [1]
+  if (component === 'Street' && props?.view === 'answer') return [2]
+  return steps ? [steps.length + 1] : []
 }
 
 function renderComponentTag(name: string, props: SlideConfig['props'] = {}): string {

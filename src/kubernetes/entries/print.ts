@@ -3,7 +3,7 @@ import type { PrintExtension } from '../../extension.ts'
 import type { SceneData } from '../view/played-scene.ts'
 
 const extension: PrintExtension = {
-  components: import.meta.glob<Component>('../../../components/*.vue', { import: 'default' }),
+  components: import.meta.glob<Component>('../../../components/**/*.vue', { import: 'default' }),
   async registerScenes(scenes) {
     if (scenes.length === 0) return
     const { registerScene } = await import('../view/played-scene.ts')

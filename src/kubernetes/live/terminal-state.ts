@@ -2,24 +2,9 @@
 import type { TerminalState } from '#cluster/terminal'
 import type { ClusterRun } from './cluster-run.ts'
 import { applyTerminalChanges, createTerminalState } from '#cluster/terminal'
+import webManifest from '#web-manifest'
 
-/** A copy of snippets/web.yaml, because this module also runs where there is no file system. */
-const WEB_MANIFEST = `apiVersion: apps/v1
-kind: Deployment
-metadata: { name: web, labels: { app: web } }
-spec:
-  replicas: 3
-  selector: { matchLabels: { app: web } }
-  template:
-    metadata: { labels: { app: web } }
-    spec:
-      containers:
-        - name: nginx
-          image: nginx
-          resources: { requests: { cpu: "2", memory: 1Gi } }
-`
-
-export const INITIAL_TERMINAL_STATE = createTerminalState({ 'web.yaml': WEB_MANIFEST })
+export const INITIAL_TERMINAL_STATE = createTerminalState({ 'web.yaml': webManifest.replace(/^\uFEFF|\r/g, '') })
 
 /** Returns the terminal's state at the run's current position. */
 export function getTerminalState({ history, done }: Pick<ClusterRun, 'history' | 'done'>): TerminalState {

@@ -19,6 +19,7 @@ import { embedFiles } from '../scene-block/embed-files.ts'
 import { loadBlockLinks } from '../scene-block/load-scene-block.ts'
 import { resolveSceneFile } from '../scenes/find-scene-files.ts'
 import { limitToOwnPart } from '../scenes/scene-sequences.ts'
+import { withTagScene } from '../scenes/scene-tags.ts'
 import { ILLUSTRATIONS_FILE } from '../talk-paths.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
 import { simulateStory } from '../vite/simulate-scene.ts'
@@ -28,7 +29,7 @@ export interface StaticIllustrations {
   /** Returns undefined if the slide's component is not one of the talk's covers. */
   renderCover: (slide: SlideConfig, language: Language) => Promise<string | undefined>
   /** Returns undefined if the slide's component has no static version. */
-  render: (slide: SlideConfig, language: Language) => Promise<ResponsiveSvg | undefined>
+  render: (slide: SlideConfig, language: Language, captions?: string[]) => Promise<ResponsiveSvg | undefined>
 }
 
 export async function loadIllustrations(): Promise<StaticIllustrations> {
@@ -107,12 +108,13 @@ function getOfferedExercises(
   )
 }
 
-export const renderForReadingView: ReadingViewHooks['renderForReadingView'] = async (reading, context) => {
+export const renderForReadingView: ReadingViewHooks['renderForReadingView'] = async (view, context) => {
+  const reading = { ...view, passages: view.passages.map(each => ({ ...each, config: withTagScene(each.config) })) }
   const language = knownLanguage(reading.language)
   const cover = context.config?.slides?.cover
   const drawings = new Map<string, ResponsiveSvg>()
-  for (const { id, config } of reading.passages) {
-    const svg = config.component && (await (await loadIllustrations()).render(config, language))
+  for (const { id, config, captions } of reading.passages) {
+    const svg = config.component && (await (await loadIllustrations()).render(config, language, captions))
     if (svg) drawings.set(id, svg)
   }
   return {

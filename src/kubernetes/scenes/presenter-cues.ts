@@ -22,26 +22,34 @@ export async function getSceneCaptions(name: string, input: unknown, language: L
     .map(frame => translate(frame.caption))
 }
 
-/**
- * Returns the presenter's cue for each frame, or an empty string. The last one includes what the scene simplifies.
- * Takes the same parameters as `getSceneCaptions`.
- */
-export async function getPresenterCues(name: string, input: unknown, language: Language): Promise<string[]> {
+/** What a deck needs to know about a scene's steps. */
+export interface SceneSummary {
+  captions: string[]
+  /** The presenter's cue for each frame, or an empty string. The last one includes what the scene simplifies. */
+  cues: string[]
+  /** The node that a scheduling chart picks first. */
+  chosenNode?: string
+}
+
+/** Takes the same parameters as `getSceneCaptions`. */
+export async function summarizeScene(name: string, input: unknown, language: Language): Promise<SceneSummary> {
   const lines = readPresenter(language)
   const translate = translator(language, lines)
   const translateScene = translator(language, readMessages(language))
-  return (await loadSceneSequence(name, input)).flatMap(scene =>
-    playScene(scene, input).map(({ caption, simplified }) => {
-      // Throws for a missing caption now, while the compiler can still report it with the slide's line.
-      translateScene(caption)
+  const summary: SceneSummary = { captions: [], cues: [] }
+  for (const scene of await loadSceneSequence(name, input)) {
+    for (const { caption, simplified, chart } of playScene(scene, input)) {
       const step = caption.key.split('.').at(-1)!
       const cue =
         lines[scene.name]?.[step] === undefined
           ? ''
           : translate({ key: `${scene.name}.${step}`, params: caption.params ?? {} })
-      return [cue, simplified ? translateScene(simplified) : ''].filter(Boolean).join(' ')
-    }),
-  )
+      summary.captions.push(translateScene(caption))
+      summary.cues.push([cue, simplified ? translateScene(simplified) : ''].filter(Boolean).join(' '))
+      if (chart?.type === 'scheduling') summary.chosenNode ??= chart.chosen
+    }
+  }
+  return summary
 }
 
 /** Like a deck config, it loads with any version of Node, with a global installation, and again after each edit. */

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { parseSync } from '@slidev/parser'
 import { readPublicExercises } from '../commands/exercises/read.ts'
 import { readBuiltInExercises, toPageExercise } from '../vite/exercises.ts'
+import { findSceneRequests } from '../vite/scene-imports.ts'
 import { usesCluster } from './uses-cluster.ts'
 
 /** The built-in exercises that a Slidev deck shows, or that follow one of its scenes or configured slides. */
@@ -14,7 +15,7 @@ function findBuiltInIds(deck: string, { config }: SiteDeck): string[] {
     ...parseSync(deck, 'slides.md')
       .slides.map(({ frontmatter }) => String(frontmatter.routeAlias))
       .filter(id => config?.slides?.[id]),
-    ...findAll(/^<Scene name="([^"]+)"/gm),
+    ...findSceneRequests(findAll(/^(<[A-Z].*)/gm).join('\n')).map(({ name }) => name),
   ])
   return readBuiltInExercises('en')
     .filter(({ id, read }) => shown.includes(id) || read.some(topic => topics.has(topic)))

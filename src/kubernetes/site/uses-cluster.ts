@@ -1,7 +1,10 @@
 import { parseSync } from '@slidev/parser'
+import { SCENE_TAGS } from '../scenes/scene-tags.ts'
 
 /** Scenes, which include recordings, exercises, and the illustration that links to the exercise list. */
-const RE_CLUSTER_COMPONENT = /<(?:Scene|PracticeTask|Street|scene|practice-task|street)[\s/>]/
+const RE_CLUSTER_COMPONENT = new RegExp(
+  `<(?:${['Scene', ...Object.keys(SCENE_TAGS)].join('|')}|PracticeTask|Street|scene|practice-task|street)[\\s/>]`,
+)
 const RE_CODE_BLOCK = /^[ \t>]*(`{3,}(?!`)|~{3,}(?!~))[\s\S]+?^[ \t>]*\1/gm
 const RE_INLINE_CODE = /`[^`\n]*`/g
 

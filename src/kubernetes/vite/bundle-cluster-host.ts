@@ -61,7 +61,10 @@ async function buildBundle(): Promise<HostBundle> {
     publicDir: false,
     plugins: [
       createMessageCatalogsPlugin(),
-      { name: 'podium:sources', moduleParsed: ({ id }) => void (existsSync(id) && sources.push(id)) },
+      {
+        name: 'podium:sources',
+        moduleParsed: ({ id }) => void sources.push(...[id.replace('?raw', '')].filter(existsSync)),
+      },
     ],
     build: {
       outDir: tempFolder,

@@ -1,6 +1,6 @@
 import type { SlideScriptGenerator } from '../../slidev/node/slide-script-generator.ts'
 
-/** Removed components and their closest replacements. `components/NAME.vue` renders the replacement. */
+/** Removed components and their closest replacements. `components/deprecated/NAME.vue` renders the replacement. */
 export const DEPRECATED_COMPONENTS: Readonly<Record<string, { component: string; props?: Record<string, string> }>> = {
   ClusterStar: { component: 'ClusterStrand', props: { view: 'whole' } },
   Landscape: { component: 'LandscapeLayers' },

@@ -4,6 +4,7 @@ import { logWarning } from '../../build/log.ts'
 import { createExercisesPlugin } from './exercises.ts'
 import { loadScene } from './load-scene.ts'
 import { findSceneRequests } from './scene-imports.ts'
+import { createYamlDataPlugin } from './yaml-data-plugin.ts'
 
 /** Modules that only interactive mode loads. They include the simulator, which would triple the build time. */
 const RE_INTERACTIVE = /\/kubernetes\/live\/ui\/|\/ExerciseOnSlide\.vue$|^virtual:podium\/running/
@@ -18,7 +19,7 @@ const skipInteractiveModePlugin: Plugin = {
 }
 
 export function createVitePlugins(): PluginOption[] {
-  return [skipInteractiveModePlugin, createExercisesPlugin()]
+  return [skipInteractiveModePlugin, createExercisesPlugin(), createYamlDataPlugin()]
 }
 
 export async function loadScenes(markup: string, language?: string): Promise<PrintDeck['scenes']> {

@@ -1,12 +1,15 @@
 import type { SlideScriptGenerator } from '../../slidev/node/slide-script-generator.ts'
+import type { SceneTag } from '../scenes/scene-tags.ts'
 import type { SceneRequest } from './load-scene.ts'
+import { parseDocument } from 'yaml'
 import { isBlockName } from '../scene-block/block-name.ts'
 import { DEFAULT_CHECKPOINT } from '../scenes/default-checkpoint.ts'
 import { listSceneNames } from '../scenes/find-scene-files.ts'
 import { getScenesToPlay } from '../scenes/scene-sequences.ts'
+import { getTagInput, isSceneTag, SCENE_TAGS } from '../scenes/scene-tags.ts'
 import { getSceneModuleId } from './scenes-plugin.ts'
 
-const RE_SCENE_TAG = /<Scene\s([^>]*?)\/?>/g
+const RE_SCENE_TAG = new RegExp(`<(Scene|${Object.keys(SCENE_TAGS).join('|')})(?=[\\s/>])([^>]*)>`, 'g')
 
 /** Returns an attribute's value with HTML entities decoded. */
 function readAttribute(tag: string, name: string): string | undefined {
@@ -18,13 +21,31 @@ function readAttribute(tag: string, name: string): string | undefined {
     .replaceAll('&amp;', '&')
 }
 
-/** Parses the `<Scene>` tags of a slide. */
+/** Reads a prop that is JSON, or a JavaScript literal such as `{ cpu: 4 }`. The scene reports any other value. */
+function readLiteral(attributes: string, name: string): unknown {
+  const text = readAttribute(attributes, name)
+  if (text === undefined) return new RegExp(`\\s${name}(?=[\\s/]|$)`).test(attributes) || undefined
+  try {
+    return JSON.parse(text)
+  } catch {
+    // YAML's flow style reads such a literal, provided that a space follows each key.
+    const literal = parseDocument(text.replace(/\s+/g, ' ').replace(/([{,] ?\w+:)(?=\S)/g, '$1 '))
+    return literal.errors.length > 0 ? text : literal.toJS()
+  }
+}
+
+/** Parses a slide's `<Scene>` tags, and the tags that wrap one. */
 export function findSceneRequests(markup: string, deckLanguage = 'en'): SceneRequest[] {
-  return [...markup.matchAll(RE_SCENE_TAG)].flatMap(({ 1: tag = '' }) => {
-    const name = readAttribute(tag, 'name')
-    return name
-      ? [{ name, input: readAttribute(tag, 'input'), language: readAttribute(tag, 'lang') ?? deckLanguage }]
-      : []
+  return [...markup.matchAll(RE_SCENE_TAG)].flatMap(([, tag = '', attributes = '']) => {
+    const language = readAttribute(attributes, 'lang') ?? deckLanguage
+    const read = (prop: string) => readLiteral(attributes, prop)
+    if (isSceneTag(tag)) {
+      const { scene, props = [] }: SceneTag = SCENE_TAGS[tag]
+      const input = getTagInput(tag, Object.fromEntries(props.map(prop => [prop, read(prop)])))
+      return [{ name: scene, input: JSON.stringify(input), language }]
+    }
+    const name = readAttribute(attributes, 'name')
+    return name ? [{ name, input: JSON.stringify(read('input')), language }] : []
   })
 }
 

@@ -8,11 +8,13 @@ import { createBundleClusterHostPlugin } from './bundle-cluster-host.ts'
 import { warnAboutDeprecatedComponents } from './deprecated-components.ts'
 import { createExercisesPlugin } from './exercises.ts'
 import { createLiveScenesPlugin, getLiveSceneModuleId } from './live-scenes-plugin.ts'
+import { createMovedComponentsPlugin } from './moved-components-plugin.ts'
 import { createRealClusterPlugin } from './real-cluster-plugin.ts'
-import { findBlockRequests, findLiveSceneNames, importScenes } from './scene-imports.ts'
+import { findBlockRequests, findLiveSceneNames, findSceneRequests, importScenes } from './scene-imports.ts'
 import { createScenesPlugin } from './scenes-plugin.ts'
 import { createServedClusterPlugin } from './served-cluster-plugin.ts'
 import { isSessionMessage } from './session-schema.ts'
+import { createYamlDataPlugin } from './yaml-data-plugin.ts'
 
 const RE_LIVE_CLUSTER_MODULE =
   /\/kubernetes\/(?:live\/ui\/(?:lazy-components\.ts|.*\.vue)|exercises\/ui\/.*\.vue)|virtual:podium\/running/
@@ -31,6 +33,8 @@ export function createVitePlugins(options: ResolvedSlidevOptions): PluginOption[
         : { findBlock },
     ),
     createExercisesPlugin(),
+    createYamlDataPlugin(),
+    createMovedComponentsPlugin(),
     createServedClusterPlugin(options),
     createRealClusterPlugin(),
     createBundleClusterHostPlugin(),
@@ -53,7 +57,7 @@ export function isLazyModule(url: string): boolean {
 
 /** The live clusters of the deck's scenes. Simulating one mid-talk would keep the audience waiting. */
 export function listSlowModules(slides: readonly { content: string }[]): string[] {
-  const hasScenes = slides.some(({ content }) => content.includes('<Scene'))
+  const hasScenes = slides.some(({ content }) => findSceneRequests(content).length > 0)
   const blocks = findBlockRequests(slides).map(({ name }) => name)
   return hasScenes ? [...blocks, ...findLiveSceneNames(slides)].map(getLiveSceneModuleId) : []
 }

@@ -28,7 +28,7 @@ const reportProgress = (slides: number) => console.debug(`${PROGRESS_MESSAGE} ${
 async function loadComponents(names: string[]): Promise<Record<string, Component>> {
   const entries = names.map(async name => [
     `podium-${name.toLowerCase()}`,
-    await COMPONENT_FILES[`../../../components/${name}.vue`]!(),
+    await Object.entries(COMPONENT_FILES).find(([path]) => path.endsWith(`/${name}.vue`))![1](),
   ])
   return Object.fromEntries(await Promise.all(entries))
 }

@@ -5,8 +5,12 @@ import { hashContent, hashFiles, pruneCache, readCache, touchCache, writeCache }
 import { listCatalogFiles } from '../../locales/read.ts'
 import { projectRoot, resolveProjectPath } from '../../paths.ts'
 
+/** A scene may read these while it loads. */
+const SCENE_INPUTS = (content.sceneInputs ?? []).map(resolveProjectPath)
 /** Inputs of every scene that aren't imports: the package versions, and the captions, which are read as files. */
-const IMPLICIT_DEPENDENCIES = [resolveProjectPath('package.json'), ...listCatalogFiles()].filter(existsSync)
+const IMPLICIT_DEPENDENCIES = [resolveProjectPath('package.json'), ...listCatalogFiles(), ...SCENE_INPUTS].filter(
+  existsSync,
+)
 
 export interface Evaluated<T> {
   value: T
@@ -91,7 +95,7 @@ async function runModule(code: string): Promise<{ value: unknown; files: string[
       .map(id => modules.get(id)!)
       .filter(({ file, meta }) => existsSync(file) && !(meta && 'externalize' in meta))
       .map(({ file }) => file)
-  graph.files = getFiles(modules.keys())
+  graph.files = [...getFiles(modules.keys()), ...SCENE_INPUTS]
   graph.state = hashFiles(graph.files)
   return { value, files: getFiles(imported) }
 }

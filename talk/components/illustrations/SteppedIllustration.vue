@@ -7,15 +7,19 @@ import { printClicksBySlide } from '../../../src/components/slide/print-clicks.t
 import SlideFooter from '../../../src/components/slide/SlideFooter.vue'
 import SlideFrame from '../../../src/components/slide/SlideFrame.vue'
 import { useActor } from '../../../src/components/slide/useActor.ts'
+import { useCaptions } from '../../../src/components/slide/useCaptions.ts'
 import { useExtraPrintPages } from '../../../src/components/slide/useExtraPrintPages.ts'
 import { usePortrait } from '../../../src/components/slide/usePortrait.ts'
 import { useSinglePagePrint } from '../../../src/components/slide/useSinglePagePrint.ts'
 import { useSteps } from '../../../src/components/slide/useSteps.ts'
 import { ChapterLocator } from './ChapterLocator.ts'
+import { addCaptions } from './frame-parts.ts'
 import { IllustrationSvg } from './IllustrationSvg.ts'
 
 /** An illustration that advances one step per click, with a caption below it. */
 const props = defineProps<{
+  /** The key of its captions in the talk. See `useCaptions`. */
+  name: string
   frames: readonly IllustrationFrame[]
   /** The click at which it starts. */
   at?: string | number
@@ -27,23 +31,26 @@ const isActive = useIsSlideActive()
 const isWhole = useSinglePagePrint()
 const live = computed(() => isActive.value && !isPrintMode.value && $renderContext.value === 'slide')
 
+const captions = useCaptions(props.name)
+const steps = computed(() => addCaptions(props.frames, captions.value))
+
 /** When a slide prints as one page, it shows the first of these steps, and the others follow on extra pages. */
-const printedFrames = props.frames.filter(({ isPrinted }) => isPrinted)
-const [first = props.frames.at(-1)!, ...others] = printedFrames
+const printedFrames = steps.value.filter(({ isPrinted }) => isPrinted)
+const [first = steps.value.at(-1)!, ...others] = printedFrames
 if (isWhole.value && others.length)
   printClicksBySlide.set(
     $page.value,
-    printedFrames.map(printed => props.frames.indexOf(printed)),
+    printedFrames.map(printed => steps.value.indexOf(printed)),
   )
 const pages = useExtraPrintPages(
   useTemplateRef<HTMLElement>('here'),
   isWhole.value ? others.map((_, at) => `picture-${at + 2}`) : [],
 )
 
-const step = useSteps(props.frames.length - 1, props.at)
-const frame = computed(() => (isWhole.value ? first : props.frames[step.value]!))
+const step = useSteps(steps.value.length - 1, props.at)
+const frame = computed(() => (isWhole.value ? first : steps.value[step.value]!))
 const before = shallowRef<IllustrationFrame>()
-watch(step, (now, last) => (before.value = live.value && now === last + 1 ? props.frames[last] : undefined), {
+watch(step, (now, last) => (before.value = live.value && now === last + 1 ? steps.value[last] : undefined), {
   flush: 'sync',
 })
 
@@ -81,7 +88,7 @@ const isBelow = usePortrait(computed(() => live.value && frame.value.caption !==
         </figure>
       </template>
     </SlideFrame>
-    <SlideFooter :clicks="frames.indexOf(others[nth]!)" />
+    <SlideFooter :clicks="steps.indexOf(others[nth]!)" />
   </Teleport>
 </template>
 

@@ -159,7 +159,6 @@ export function drawCloudControllers(language: Language): IllustrationFrame[] {
       ...(step === 2 ? loadBalancer : []),
       ...CONTROLLERS.slice(0, step + 1).flatMap((controller, at) => drawMessages(controller, at === step)),
     ],
-    caption: t(`captions.step-${step + 1}`),
     altText: t('description'),
   }))
 }

@@ -56,5 +56,5 @@ export function drawClusterInfo(language: Language): IllustrationFrame[] {
       { typed: true },
     ),
   ]
-  return [{ parts, caption: t('caption'), altText: t('description') }]
+  return [{ parts, altText: t('description') }]
 }

@@ -97,7 +97,7 @@ function drawOwnProjects(): Shape[][] {
 /** The CNCF's projects by maturity level, and then the landscape's main categories. A square is one entry. */
 export function drawCncfLandscape(language: Language): IllustrationFrame[] {
   const t = getMessages('illustrations.landscape-layers', language)
-  const { entries, categoryCount, projects, categories } = LANDSCAPE
+  const { categoryCount, projects, categories } = LANDSCAPE
   const getLevelPositions = ({ level, x }: (typeof LEVELS)[number]) =>
     range(projects[level]).map(index => getLevelPosition(x, index))
   const maturity = createPart('maturity', [
@@ -138,7 +138,6 @@ export function drawCncfLandscape(language: Language): IllustrationFrame[] {
   const inCategories = categories.flatMap(({ graduated }, row) =>
     range(graduated).map(index => getCategoryPosition(row, index)),
   )
-  const total = projects.graduated + projects.incubating + projects.sandbox
   return [
     {
       parts: [
@@ -146,13 +145,11 @@ export function drawCncfLandscape(language: Language): IllustrationFrame[] {
         ...drawGraduated(getLevelPositions(LEVELS[2]), 1),
         createPart('own-projects', drawOwnProjects()),
       ],
-      caption: t('captions.step-1', { total }),
       altText: `${LEVELS.map(({ level }) => `${projects[level]} ${level}`).join(', ')}. Kubernetes, etcd, containerd, CoreDNS.`,
       isPrinted: true,
     },
     {
       parts: [table, ...drawGraduated(inCategories, SMALL.size / LARGE.size)],
-      caption: t('captions.step-2', { entries, graduated: projects.graduated }),
       altText: categories
         .map(({ key, entries, examples }) => `${t(`categories.${key}`)} (${entries}), ${examples}.`)
         .join(' '),

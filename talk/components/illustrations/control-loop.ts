@@ -170,20 +170,17 @@ export function drawControlLoop(
     { comes: 'left', turn: 2 },
   )
   return [
-    { parts: [ground, name, looks, ...found], caption: t('captions.step-1') },
+    { parts: [ground, name, looks, ...found] },
     {
       parts: [ground, name, looks, ahead, drawSum(there.length), ...found],
-      caption: t('captions.step-2'),
       isPrinted: true,
     },
     {
       parts: [ground, name, looks, acts, drawSum(there.length), ...drawPods(there), ...drawPods(writes, true), back],
-      caption: t('captions.step-3'),
       isPrinted: true,
     },
     {
       parts: [ground, name, looks, ahead, drawSum(wanted), ...drawPods(all), back],
-      caption: t('captions.step-4'),
       isPrinted: true,
     },
   ]

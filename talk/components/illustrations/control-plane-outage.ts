@@ -154,7 +154,6 @@ export function drawControlPlaneOutage(language: Language): IllustrationFrame[] 
         ...history.slice(0, step + 1),
         ...(step === 2 ? [restart] : []),
       ],
-      caption: t(`captions.step-${step + 1}`),
       altText: t(step ? 'descriptions.down' : 'descriptions.up'),
       isPrinted: step % 2 === 1,
     }

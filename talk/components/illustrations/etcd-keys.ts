@@ -134,9 +134,8 @@ export function drawEtcdKeys(language: Language): IllustrationFrame[] {
   return [
     [onlyClient, drawClients(true), store, keys, segments],
     [stateless, drawClients(false), store, keys, segments, ...backup],
-  ].map((parts, step) => ({
+  ].map(parts => ({
     parts,
-    caption: t(`captions.step-${step + 1}`),
     altText: t('description'),
     isPrinted: true,
   }))

@@ -141,7 +141,6 @@ export function drawEtcdQuorum(language: Language): IllustrationFrame[] {
         ),
         drawCount(alive),
       ],
-      caption: t(`captions.step-${step + 1}`),
       isPrinted: step > 0,
     }
   })

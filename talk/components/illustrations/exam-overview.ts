@@ -67,5 +67,5 @@ export function drawExamOverview(language: Language): IllustrationFrame[] {
     `${t('cka')}.`,
     ...Object.entries(CKA_DOMAINS).map(([key, weight]) => `${t(`domains.${key}`)} ${t('percent', { weight })}.`),
   ].join(' ')
-  return [{ parts: [exams, kubestronaut, domains, course], caption: t('caption'), altText }]
+  return [{ parts: [exams, kubestronaut, domains, course], altText }]
 }

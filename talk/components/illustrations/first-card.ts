@@ -79,7 +79,7 @@ export function drawFirstCard(language: Language): IllustrationFrame[] {
     { turn: 1 },
   )
   return [
-    { parts: [server, kubectl, ...front], caption: t('captions.step-1'), isPrinted: true },
-    { parts: [server, kubectl, back, legend], caption: t('captions.step-2'), isPrinted: true },
+    { parts: [server, kubectl, ...front], isPrinted: true },
+    { parts: [server, kubectl, back, legend], isPrinted: true },
   ]
 }

@@ -133,7 +133,6 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
           drawPod(getCenterX(0), 207, 40, 'B', 'coming'),
         ]),
       ],
-      caption: t('captions.step-1'),
     },
     {
       parts: [
@@ -149,7 +148,6 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
           turn: 1,
         }),
       ],
-      caption: t('captions.step-2'),
       isPrinted: true,
     },
     {
@@ -174,7 +172,6 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
           { turn: 1 },
         ),
       ],
-      caption: t('captions.step-3'),
       isPrinted: true,
     },
     {
@@ -205,7 +202,6 @@ export function drawFiveChecks(language: Language): IllustrationFrame[] {
           { turn: 1 },
         ),
       ],
-      caption: t('captions.step-4', { revision: facts.number }),
       isPrinted: true,
     },
   ]

@@ -91,7 +91,6 @@ export function drawFourWords(language: Language, address = '10.244.2.2'): Illus
       .slice(0, at + 1)
       .flat()
       .map(part => ({ ...part, at: [0, OFFSET_Y] })),
-    caption: t(`captions.step-${at + 1}`),
     altText: descriptions.slice(0, at + 1).join('; '),
   }))
 }

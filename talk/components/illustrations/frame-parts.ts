@@ -21,7 +21,7 @@ export interface IllustrationPart {
 /** One step of an illustration. */
 export interface IllustrationFrame {
   parts: readonly IllustrationPart[]
-  /** The visible caption. A step without one has only alt text. */
+  /** The visible caption. It comes from the slide, except in the variants that the talk doesn't use. */
   caption?: string
   altText?: string
   /** Whether the step gets its own printed page. If no step does, the last one is printed. */
@@ -37,3 +37,7 @@ export const createPart = (
   shapes: IllustrationPart['shapes'],
   more: Partial<IllustrationPart> = {},
 ): IllustrationPart => ({ id, shapes, ...more })
+
+export function addCaptions(frames: readonly IllustrationFrame[], captions?: readonly string[]): IllustrationFrame[] {
+  return frames.map((frame, step) => ({ ...frame, caption: captions?.[step] ?? frame.caption }))
+}

@@ -1,6 +1,8 @@
 import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
+import type { NodeInput, PodInput } from '../../scenes/cluster-input.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
+import { parseQuantity, toMilliValue } from '#cluster/quantity'
 import {
   createCross,
   createPath,
@@ -28,7 +30,7 @@ export interface Jar {
   lid?: boolean
 }
 
-/** The nodes at 18:00, before the example's pods arrive. Other pods request two CPUs on four of them. */
+/** The story's fixed nodes at 18:00, before the example's pods arrive. Other pods request two CPUs on four of them. */
 export const jars: readonly Jar[] = [
   { name: 'node-1', cpu: 4, promised: 2 },
   { name: 'node-2', cpu: 8, promised: 2 },
@@ -148,37 +150,49 @@ function createChoiceParts(language: Language) {
         opacity: isIn(one) ? 1 : 0.32,
       }),
     )
-  const promised = createPart(
-    'promised',
-    jars.flatMap((one, at) =>
-      one.promised
-        ? [write(middleOf(at), floor - 32, t('requested'), { ...middle, size: 21, weight: 600, fill: soft })]
-        : [],
-    ),
-  )
-  return { t, block, all, promised, isChosen, getLeft: leftOf, getCenterX: middleOf, getTop: topOf, w, floor }
+  return { t, block, all, isChosen, getLeft: leftOf, getCenterX: middleOf, getTop: topOf, w, floor }
 }
 
-/** The question: which node should B run on? */
-export function drawNodeQuestion(language: Language): IllustrationFrame[] {
-  const { t, all, promised, getCenterX, getTop } = createChoiceParts(language)
-  const capacities = jars.map((jar, at) =>
-    write(getCenterX(at), getTop(jar) - (jar.lid ? 37 : 10), t('allocatable', { count: jar.cpu }), {
-      ...middle,
-      size: 20,
-      weight: 650,
-    }),
-  )
-  const pod = [
-    createRect(560, 14, 286, asks * 39.5 - 6, { r: 3, ...mine }),
-    write(703, 60, t('pod-request', { count: asks }), { ...middle, size: 26, weight: 720, fill: onMine }),
-  ]
-  return [
-    {
-      parts: [...all(() => true), promised, createPart('capacities', capacities), createPart('pod', pod)],
-      caption: t('captions.question'),
-    },
-  ]
+const toCpus = (quantity: number | string = 0) => toMilliValue(parseQuantity(quantity)) / 1000
+
+/** The question: which of these nodes should B run on? */
+export function drawNodeQuestion(language: Language, nodes: readonly NodeInput[], pod: PodInput): IllustrationFrame[] {
+  const t = getMessages('illustrations.node-jars', language)
+  const shown = nodes.map(({ name, cpu, used, taints = [] }) => ({
+    name,
+    cpu: toCpus(cpu),
+    promised: toCpus(used?.cpu),
+    lid: taints.length > 0,
+    taint: taints[0]?.split(/[=:]/)[0],
+  }))
+  // The pod is drawn above the jars on the right.
+  const getRoom = ({ lid }: Jar, at: number) => ((at + 0.87) / shown.length > 560 / 868 ? 220 : 316) - (lid ? 27 : 0)
+  const scale = Math.min(39.5, ...shown.map((jar, at) => getRoom(jar, at) / jar.cpu))
+  const { jar: drawJar, getCenterX, getTop, floor } = createJarLayout(shown.length, 344, scale)
+  const note = { ...middle, size: 21, weight: 600, fill: soft }
+  const parts = shown.map((jar, at) => {
+    const x = getCenterX(at)
+    const requested = jar.promised * scale
+    const free = (jar.cpu - jar.promised) * scale
+    const taint = jar.taint && free >= 70 ? (jar.taint === 'gpu' ? t('gpu-only') : jar.taint).split('\n') : []
+    return createPart(jar.name, [
+      drawJar(at, jar),
+      taint.map((line, nth) => write(x, floor - requested - Math.min(70, free - 28) + nth * 25, line, note)),
+      requested >= 28 ? [write(x, floor - requested / 2 + 7.5, t('requested'), note)] : [],
+      write(x, getTop(jar) - (jar.lid ? 37 : 10), t('allocatable', { count: jar.cpu }), {
+        ...middle,
+        size: 20,
+        weight: 650,
+      }),
+    ])
+  })
+  const count = toCpus(pod.cpu)
+  const height = Math.min(73, Math.max(40, count * scale - 6))
+  const request = createPart('pod', [
+    createRect(560, 14, 286, height, { r: 3, ...mine }),
+    write(703, 23.5 + height / 2, t('pod-request', { count }), { ...middle, size: 26, weight: 720, fill: onMine }),
+  ])
+  return [{ parts: [...parts, request] }]
 }
 
 /** Filter, score and bind: which nodes are excluded, which keeps the most room, and the node name on the pod. */
@@ -314,7 +328,7 @@ export function drawNoRoom(language: Language): IllustrationFrame[] {
     { turn: 1 },
   )
   return [
-    { parts: [...nodes, ...ours, old, b(2)], caption: t('captions.no-room.step-1') },
+    { parts: [...nodes, ...ours, old, b(2)] },
     {
       parts: [
         ...nodes,
@@ -337,11 +351,10 @@ export function drawNoRoom(language: Language): IllustrationFrame[] {
           { typed: true },
         ),
       ],
-      caption: t('captions.no-room.step-2'),
       isPrinted: true,
     },
-    { parts: [...nodes, added, ...ours, old, b(2), moved, spare], caption: t('captions.no-room.step-3') },
-    { parts: [...nodes, added, ...ours, b(0), moved, spare], caption: t('captions.no-room.step-4'), isPrinted: true },
+    { parts: [...nodes, added, ...ours, old, b(2), moved, spare] },
+    { parts: [...nodes, added, ...ours, b(0), moved, spare], isPrinted: true },
   ]
 }
 

@@ -85,7 +85,6 @@ export function drawOrderOrGoal(language: Language): IllustrationFrame[] {
         ...drawMachines('goal', second, [a, b, c, undefined], false),
         ...drawLabels('evening'),
       ],
-      caption: t('captions.step-1'),
       altText: t('descriptions.step-1'),
     },
     {
@@ -98,7 +97,6 @@ export function drawOrderOrGoal(language: Language): IllustrationFrame[] {
         ...drawMachines('goal', second, [a, lostB, c, undefined], true),
         ...drawLabels('night'),
       ],
-      caption: t('captions.step-2'),
       altText: t('descriptions.step-2'),
     },
     {
@@ -114,7 +112,6 @@ export function drawOrderOrGoal(language: Language): IllustrationFrame[] {
         }),
         createPart('asleep', [drawSleeper(second + 112, 328, 1.6)], { turn: 1 }),
       ],
-      caption: t('captions.step-3'),
       altText: t('descriptions.step-3'),
     },
   ]

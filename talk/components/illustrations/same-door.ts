@@ -137,12 +137,10 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
             .map((line, nth) => write(420, 296 + nth * 36, line, { size: 27, weight: 600 })),
         ]),
       ],
-      caption: t('captions.step-1'),
     },
     {
       parts: [drawMachines(208), ...drawPods(0, replaced), oldPod, labels, service, targets],
       isPrinted: true,
-      caption: t('captions.step-2'),
     },
     {
       parts: [
@@ -153,7 +151,6 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
         route,
         createPart('visitor-2', [drawPerson(getLeft(2) + 25, 288, 92)]),
       ],
-      caption: t('captions.step-3'),
       isPrinted: true,
     },
   ]

@@ -100,7 +100,7 @@ export function drawStaticPods(language: Language): IllustrationFrame[] {
     { comes: 'right', turn: 1 },
   )
   return [
-    { parts: [node, drawPods(false), circle], caption: t('captions.step-1') },
-    { parts: [node, files, starts, drawPods(true)], caption: t('captions.step-2'), altText: t('description') },
+    { parts: [node, drawPods(false), circle] },
+    { parts: [node, files, starts, drawPods(true)], altText: t('description') },
   ]
 }

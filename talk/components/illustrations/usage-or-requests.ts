@@ -133,7 +133,6 @@ export function drawUsageOrRequests(language: Language): IllustrationFrame[] {
     [usage, ...requests, trials],
   ].map((parts, step) => ({
     parts,
-    caption: t(`captions.step-${step + 1}`),
     altText: t(step ? 'descriptions.requests' : 'descriptions.usage'),
   }))
 }

@@ -38,7 +38,6 @@ function drawOwnArea(column: number, bottom: number, w = COLUMN.w, top = 100): S
 /** Who runs each layer of a cluster, by kind of offering, followed by the article's two examples. */
 export function drawWhoRunsWhat(language: Language): IllustrationFrame[] {
   const t = getMessages('illustrations.who-runs-what', language)
-  const total = Object.values(CERTIFIED_OFFERINGS).reduce((sum, count) => sum + count)
   const wide = { x: getLeft(1), w: COLUMN.pitch + COLUMN.w }
   const areas = createPart('areas', [
     Object.entries(ROWS).map(([key, y]) => createText(0, y, t(`parts.${key}`), { size: 19, weight: 600, fill: soft })),
@@ -123,7 +122,6 @@ export function drawWhoRunsWhat(language: Language): IllustrationFrame[] {
     ],
   ].map((parts, step) => ({
     parts,
-    caption: t(`captions.step-${step + 1}`, { count: total }),
     altText: t('description'),
     isPrinted: step > 0,
   }))

@@ -215,11 +215,7 @@ export function drawWorkerNode(language: Language): IllustrationFrame[] {
   }
   return [0, 1, 2, 3].map(step => ({
     parts: drawParts(step),
-    caption: t(`captions.step-${step + 1}`),
-    altText: [1, 2, 3, 4]
-      .slice(0, step + 1)
-      .map(each => t(`captions.step-${each}`))
-      .join(' '),
+    altText: step === 3 ? t('description') : undefined,
     isPrinted: step % 2 === 1,
   }))
 }

@@ -151,10 +151,9 @@ export function drawWrongChain(language: Language): IllustrationFrame[] {
     )
   })
   return [
-    { parts: [...boxes, ...passed.map(as => as('said'))], caption: t('captions.step-1') },
+    { parts: [...boxes, ...passed.map(as => as('said'))] },
     {
       parts: [...boxes, ...passed.map((as, at) => as(at ? 'wrong' : 'true')), ...strokes],
-      caption: t('captions.step-2'),
       isPrinted: true,
     },
     {
@@ -163,7 +162,6 @@ export function drawWrongChain(language: Language): IllustrationFrame[] {
         ...boxes.filter(({ id }) => id !== 'kube-apiserver').map(one => ({ ...one, at: [0, rise] as const })),
         ...talks,
       ],
-      caption: t('captions.step-3'),
       isPrinted: true,
     },
   ]

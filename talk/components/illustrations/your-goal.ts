@@ -99,7 +99,6 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
         caption,
         createPart('asks', [write(512, where + 18, '?', { size: 52, weight: 750, fill: scheduler })]),
       ],
-      caption: t('captions.step-1'),
       isPrinted: true,
     },
     {
@@ -116,7 +115,6 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
           { comes: 'right' },
         ),
       ],
-      caption: t('captions.step-2'),
       isPrinted: true,
     },
   ]

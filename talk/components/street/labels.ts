@@ -1,5 +1,4 @@
 import type { Language } from '../../../src/locales/translate.ts'
-import type { StreetView } from './steps.ts'
 import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 
@@ -14,8 +13,6 @@ interface StreetLabels {
   /** The components behind the seven windows, and what each did that night. */
   names: string[]
   actions: string[]
-  /** One caption per step. */
-  captions: Record<StreetView, string[]>
 }
 
 const ACTORS = ['node-controller', 'endpointslice', 'kube-proxy', 'eviction', 'replicaset', 'scheduler', 'kubelet']
@@ -44,10 +41,5 @@ export function getStreetLabels(language: Language): StreetLabels {
     machine: t('machine'),
     names: ACTORS.map(actor => t(`actors.${actor}.name`)),
     actions: ACTORS.map(actor => t(`actors.${actor}.action`)),
-    captions: {
-      question: [1, 2, 3].map(step => t(`captions.question.step-${step}`)),
-      answer: [...ACTORS.map(() => t('captions.answer.prompt')), t('captions.answer.repaired')],
-      morning: [1, 2].map(step => t(`captions.morning.step-${step}`)),
-    },
   }
 }

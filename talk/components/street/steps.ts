@@ -55,3 +55,8 @@ export const STREET_STEPS: Record<StreetView, StreetStep[]> = {
     { clock: '8:00', pods: [createPod('A'), createPod('B', 'gone'), createPod('C'), createPod('N')] },
   ],
 }
+
+/** The answer has two captions: its question, which stays while the windows light up, and its conclusion. */
+export function getStreetCaption(view: StreetView, step: number, captions: readonly string[] = []): string {
+  return captions[view === 'answer' ? Number(step === neighbours.length) : step] ?? ''
+}

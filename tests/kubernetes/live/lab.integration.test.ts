@@ -34,8 +34,8 @@ const SECTION_IDS = ['lab-apply', 'lab-delete', 'lab-image', 'lab-mend', 'lab-dr
 function readLab(language: string): Exchange[] {
   const sections = read(`talk/article/introducing-kubernetes-architecture.${language}.md`).split(/^(?=#+ )/m)
   const lab = SECTION_IDS.map(id => sections.find(section => section.split('\n', 1)[0]!.includes(`{#${id}}`))).join('')
-  return [...lab.matchAll(/^```console\n([\s\S]*?)^```$/gm)].flatMap(([, session = '']) =>
-    session
+  return [...lab.matchAll(/^<<< \S*(snippets\/.*\.console)$/gm)].flatMap(([, file = '']) =>
+    read(file)
       .split(/^\$ kubectl /m)
       .slice(1)
       .map(exchange => {

@@ -6,6 +6,7 @@ import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
 import type { DeckEntry } from '../deck-config.ts'
 import type { Illustration } from '../illustration-types.ts'
+import type { TextLookup } from '../includes/parse-include.ts'
 import type { Slide } from '../slide.ts'
 import type { Part } from './split-into-parts.ts'
 import GithubSlugger from 'github-slugger'
@@ -17,11 +18,13 @@ import { createText, getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { createUniqueSlug, parseHeading } from '../sections/build-structure.ts'
 import { joinParts, splitIntoParts } from './split-into-parts.ts'
 
-/** The article that `extends:` names. It has no images or includes, and its slide options are those of the deck config. */
+/** The article that `extends:` names. It has no images, and its slide options are those of the deck config. */
 export interface BaseArticle {
   source: string
   /** Its name in diagnostics and in its slides' `source`. */
   file: string
+  /** Loads the files that it includes. */
+  findText?: TextLookup
 }
 
 interface AdaptOptions {
@@ -195,7 +198,7 @@ export function adaptArticle(own: Article, language: string, { base, deckConfig 
   }
   const inherited =
     normalizedBases.get(base) ??
-    normalizeArticle(readArticle(base.source, base.file), { language, diagrams: new Map() })
+    normalizeArticle(readArticle(base.source, base.file, base.findText), { language, diagrams: new Map() })
   normalizedBases.set(base, inherited)
   const [basePreamble, parts] = readParts(inherited)
   const [preamble, sections] = readParts(own)

@@ -69,6 +69,7 @@ export const DIRECTIVES: ReadonlyMap<string, DirectiveDefinition> = new Map(
     }),
     pause: defineDirective({ value: parseFlag, scope: 'section', set: pause => ({ pause }) }),
     key: defineDirective({ value: parseFlag, scope: 'section', set: key => ({ key }) }),
+    captions: defineDirective({ value: parseFlag, scope: 'section', set: captions => ({ captions }) }),
     hide: defineDirective({
       value: parseOnly,
       scope: 'slide',

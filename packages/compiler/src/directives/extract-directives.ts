@@ -12,6 +12,7 @@ import { applyVisibility } from '../privacy/visibility.ts'
 import { expandQuizzes } from '../quiz/expand-quizzes.ts'
 import { expandSceneBlocks } from '../scene-blocks/expand-scene-blocks.ts'
 import { markAsAnswer } from '../speaker-notes/note-nodes.ts'
+import { markCaptionLists } from './captions.ts'
 import { parseDirective } from './parse-directive.ts'
 import { KEY_SENTENCE } from './sentinel-characters.ts'
 
@@ -121,6 +122,7 @@ function separateDirectives(article: Article): Article {
       speakerNotes: speakerNotes.splice(0),
     }
   })
+  markCaptionLists(sourceBlocks, article.report)
   const { nodes: children, ...extracted } = applyVisibility(sourceBlocks, article.report)
   return expandSceneBlocks(
     expandExercises(expandQuizzes({ ...article, ...extracted, tree: { ...article.tree, children } })),

@@ -13,6 +13,8 @@ export interface Directive {
   pause?: true
   /** Shows the next sentence on the slide. */
   key?: true
+  /** The next list has the captions of the slide's illustration. */
+  captions?: true
   /** Excludes the section from all output. */
   hide?: true
   /** Set by `hide only`: with `this`, hides one slide and none of the text around it. */

@@ -15,6 +15,7 @@ import { decodeUrl } from '../article/decode-url.ts'
 import { normalizeArticle } from '../article/normalize-article.ts'
 import { readArticle } from '../article/read-article.ts'
 import { compile } from '../compile.ts'
+import { isCaptionList, readCaptions } from '../directives/captions.ts'
 import { getRole } from '../layouts.ts'
 import { isChoiceList } from '../layouts/conditions.ts'
 import { toPlainText } from '../markdown/nodes.ts'
@@ -36,6 +37,8 @@ export interface ReadingPassage {
   /** The first sentence, if it is bold. */
   leadHtml: string
   bodyHtml: string
+  /** The captions of its illustration. */
+  captions?: string[]
   /** A question to think about. */
   question?: string
   /** Answers to choose from. */
@@ -173,6 +176,7 @@ function buildPassage(
     bodyHtml: renderHtml(rest, means),
     question:
       directives.findLast(({ question }) => question !== undefined)?.question ?? getTranslation(config.ask, language),
+    captions: blocks.filter(isCaptionList).map(readCaptions)[0],
     choices: choices?.children.map(item => toPlainText(item)) ?? [],
     answerHtml: renderHtml(answer, means),
     config,

@@ -9,6 +9,7 @@ import type { BlockGroup } from './group-blocks.ts'
 import { mergeShellSessions } from '../code/shell-sessions.ts'
 import { skipDuplicateCode } from '../code/skip-language-variants.ts'
 import { buildSlidesWithNotes } from '../directives/attach-speaker-notes.ts'
+import { isCaptionList } from '../directives/captions.ts'
 import { breakAtHiddenText } from '../directives/hidden-extent.ts'
 import { mergeSections } from '../directives/merge-slides.ts'
 import { assignContinuationTitles } from '../fit/continuation-titles.ts'
@@ -34,6 +35,7 @@ import { isShort } from '../prose/key-sentence.ts'
 import { isParagraph, sortByOrder } from '../slide.ts'
 import { createSlide, findIllustration, getLineSpan, getSlideConfig, resolveSectionConfig } from './create-slide.ts'
 import { hasExercise } from './detect-exercise.ts'
+import { findCaptionList } from './find-captions.ts'
 import { arrangeGallery, captionWithAltText, parseGallery } from './gallery.ts'
 import { countIllustratedBlocks, groupBlocks } from './group-blocks.ts'
 import { createIllustratedSlide } from './illustrated-slide.ts'
@@ -117,6 +119,7 @@ function buildSlidesFromBlocks(
   context: SlideContext,
 ): Slide[] {
   const illustration = findIllustration(section, context)
+  if (!illustration) findCaptionList(blocks, undefined, context.article)
   // The text after an open question would give away the answer, so it goes to the notes.
   if (
     !illustration &&
@@ -176,7 +179,8 @@ function buildUnmergedSlides(
   showsAll: boolean,
 ): Slide[] {
   const count = illustration ? countIllustratedBlocks(blocks, config) : 0
-  const [illustrated, rest] = [blocks.slice(0, count), blocks.slice(count)]
+  const illustrated = blocks.filter((block, at) => at < count || (illustration && isCaptionList(block)))
+  const rest = blocks.slice(count).filter(block => !illustrated.includes(block))
   const runs = illustration || config.layout ? [{ blocks: rest }] : splitAtColumns(section, config, rest, context)
   const span = getLineSpan(illustrated, section, context)
   return [

@@ -4,12 +4,14 @@ import type { DeckEntry, Json, SlideConfig } from '../deck-config.ts'
 import type { Illustration } from '../illustration-types.ts'
 import type { ArticleStructure } from '../sections/build-structure.ts'
 import type { Slide } from '../slide.ts'
+import { readCaptionCues, readCaptions } from '../directives/captions.ts'
 import { emphasizeTitle } from '../frontmatter/inline-markup.ts'
 import { findLabel } from '../generated-labels.ts'
 import { LAYOUTS } from '../layouts.ts'
 import { getBlockKind } from '../markdown/blocks.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
 import { measureBlocks } from '../measure/heights.ts'
+import { findCaptionList } from './find-captions.ts'
 import { toNoteBlock } from './normalize-blocks.ts'
 
 /** Creates the first slide from the frontmatter. */
@@ -62,7 +64,12 @@ export function createClosingSlide(
   )
   // An illustration leaves no room for text.
   const count = slide.slots.length > 0 ? 0 : countClosingParagraphs(structure.closingBlocks)
-  const blocks = structure.closingBlocks.map(toNoteBlock)
+  const captions = findCaptionList(structure.closingBlocks, illustrations.get('end'), article)
+  const blocks = structure.closingBlocks.filter(block => block !== captions).map(toNoteBlock)
+  if (captions) {
+    slide.props.captions = readCaptions(captions)
+    slide.cues = readCaptionCues(captions)
+  }
   return { ...slide, body: blocks.slice(0, count), notes: blocks.slice(count) }
 }
 

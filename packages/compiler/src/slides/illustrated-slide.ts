@@ -4,6 +4,7 @@ import type { Illustration } from '../illustration-types.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import type { LineSpan, SlideContext } from './create-slide.ts'
+import { readCaptionCues, readCaptions } from '../directives/captions.ts'
 import { getRole } from '../layouts.ts'
 import { isChoiceList } from '../layouts/conditions.ts'
 import { getBlockKind } from '../markdown/blocks.ts'
@@ -11,21 +12,26 @@ import { toPlainText } from '../markdown/nodes.ts'
 import { excludeExcerpts, selectLead } from '../prose/excerpts.ts'
 import { createParagraph, sortByOrder } from '../slide.ts'
 import { createSlide } from './create-slide.ts'
+import { findCaptionList } from './find-captions.ts'
 
 /** Creates a slide that shows its section's illustration. */
 export function createIllustratedSlide(
   section: Section,
   config: SlideConfig,
-  blocks: RootContent[],
+  all: RootContent[],
   illustration: Illustration,
   context: SlideContext,
   span: LineSpan,
 ): Slide {
   for (const { line, message, code, isNotice } of illustration.diagnostics ?? [])
     context.article.report[isNotice ? 'notify' : 'warn'](line, message, code)
+  const captions = findCaptionList(all, illustration, context.article)
+  const blocks = all.filter(block => block !== captions)
   const cues = blocks.find(
     (block): block is List => block.type === 'list' && block.children.length === config.steps?.length,
   )
+  const ownCues = cues ? ['', ...cues.children.map(item => toPlainText(item))] : undefined
+  const captionCues = captions && (ownCues ?? readCaptionCues(captions).slice(0, illustration.captionCounts?.[0]))
   // A question's choices appear below the illustration.
   const choices = getRole(config) === 'question' ? blocks.filter(isChoiceList) : []
   const lead = selectLead(
@@ -47,8 +53,12 @@ export function createIllustratedSlide(
         ...(hidesText ? excludeExcerpts(lead.shown) : []),
         ...replaced.map(toAltText),
       ]),
-      cues: illustration.cues ?? (cues ? ['', ...cues.children.map(item => toPlainText(item))] : []),
-      props: { ...illustration.props, ...(config.lead === 'below' && { captioned: true }) },
+      cues: captionCues ?? illustration.cues ?? ownCues ?? [],
+      props: {
+        ...illustration.props,
+        ...(config.lead === 'below' && { captioned: true }),
+        ...(captions && { captions: readCaptions(captions) }),
+      },
     },
     span,
   )

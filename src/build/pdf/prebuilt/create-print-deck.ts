@@ -6,8 +6,10 @@ import type { BrandingConfig } from '../../../slidev/shared/branding-css.ts'
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import extension from '#extension'
+import { findComponentFile } from '../../../component-files.ts'
 import { resolveProjectPath } from '../../../paths.ts'
 import { renderSlots } from '../../../renderer/render-markdown.ts'
+import { borrowCaptions } from '../../../slidev/node/borrow-captions.ts'
 import { buildBrandingCss } from '../../../slidev/node/branding-plugin.ts'
 import { findDrawingFiles } from '../../../slidev/node/drawing-imports.ts'
 
@@ -43,17 +45,18 @@ export async function createPrintDeck(sources: SourceSlideInfo[], folder: string
   const slides: HtmlSlide[] = []
   for (const { frontmatter, content } of sources) {
     if (SLIDEV_ONLY_KEYS.some(key => key in frontmatter) || !hasLayout(frontmatter)) return undefined
+    borrowCaptions(content, frontmatter, sources[0]!.frontmatter.htmlAttrs?.lang)
     slides.push({ frontmatter, parts: await renderSlots(content, highlightLazily) })
   }
   const html = slides.flatMap(({ parts }) => Object.values(parts)).join('\n')
   const components = [...new Set(Array.from(html.matchAll(/<podium-([A-Z]\w*)/g), match => match[1]!))]
-  const isKnown = (name: string) => existsSync(resolveProjectPath(`components/${name}.vue`))
+  const isKnown = (name: string) => findComponentFile(name)?.endsWith('.vue')
   if (RE_VUE_SYNTAX.test(html) || !components.every(isKnown)) return undefined
 
   const { title = '', htmlAttrs, look } = sources[0]!.frontmatter
   // Only real tags count, not those in a code sample.
   const tags = (html.match(/<podium-[A-Z](?:"[^"]*"|'[^']*'|[^"'>])*>/g) ?? []).join('\n').replaceAll('<podium-', '<')
-  const hooks = components.includes('Scene') ? await extension.loadPrint?.() : undefined
+  const hooks = components.some(name => name !== 'Diagram') ? await extension.loadPrint?.() : undefined
   return {
     title,
     slides,

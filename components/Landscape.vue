@@ -1,9 +1,0 @@
-<script setup lang="ts">
-import LandscapeLayers from './LandscapeLayers.vue'
-
-/** Deprecated alias of LandscapeLayers. */
-</script>
-
-<template>
-  <LandscapeLayers />
-</template>

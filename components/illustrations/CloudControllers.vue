@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawCloudControllers } from '../../talk/components/illustrations/cloud-controllers.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** The three jobs of the cloud-controller-manager. */
+</script>
+
+<template>
+  <SteppedIllustration name="CloudControllers" :frames="drawCloudControllers(getDeckLanguage())" />
+</template>

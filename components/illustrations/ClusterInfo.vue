@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawClusterInfo } from '../../talk/components/illustrations/cluster-info.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** kubectl's first request to a cluster, and its output. */
+</script>
+
+<template>
+  <SteppedIllustration name="ClusterInfo" :frames="drawClusterInfo(getDeckLanguage())" />
+</template>

@@ -1,0 +1,16 @@
+<script setup lang="ts">
+import type { ActorName } from '../../src/components/symbols/symbols.ts'
+import ActorMap from '../../src/kubernetes/view/ActorMap.vue'
+
+/** A map that shows an actor's position in the cluster. */
+defineProps<{
+  /** The highlighted actor. */
+  at: ActorName
+  /** Compact variant for a slide's corner, without labels. */
+  mini?: boolean
+}>()
+</script>
+
+<template>
+  <ActorMap :at :mini />
+</template>

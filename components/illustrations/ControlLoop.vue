@@ -1,0 +1,17 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawControlLoop } from '../../talk/components/illustrations/control-loop.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** Illustrates a control loop: observe, diff, create what is missing, repeat. */
+const { there = [], writes = ['A', 'B', 'C'] } = defineProps<{
+  /** Labels of the existing pods. */
+  there?: string[]
+  /** Labels of the pods to create. */
+  writes?: string[]
+}>()
+</script>
+
+<template>
+  <SteppedIllustration name="ControlLoop" :frames="drawControlLoop(getDeckLanguage(), { there, writes })" />
+</template>

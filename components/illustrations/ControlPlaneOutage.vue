@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawControlPlaneOutage } from '../../talk/components/illustrations/control-plane-outage.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** What visitors notice while the control plane is down. */
+</script>
+
+<template>
+  <SteppedIllustration name="ControlPlaneOutage" :frames="drawControlPlaneOutage(getDeckLanguage())" />
+</template>

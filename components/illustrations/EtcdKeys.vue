@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawEtcdKeys } from '../../talk/components/illustrations/etcd-keys.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** How etcd stores an object, and why it needs a backup. */
+</script>
+
+<template>
+  <SteppedIllustration name="EtcdKeys" :frames="drawEtcdKeys(getDeckLanguage())" />
+</template>

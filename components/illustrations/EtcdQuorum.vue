@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawEtcdQuorum } from '../../talk/components/illustrations/etcd-quorum.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** Three etcd members that fail one after the other. */
+</script>
+
+<template>
+  <SteppedIllustration name="EtcdQuorum" :frames="drawEtcdQuorum(getDeckLanguage())" />
+</template>

@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawExamOverview } from '../../talk/components/illustrations/exam-overview.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** The five Kubernetes certifications, and what the CKA covers. */
+</script>
+
+<template>
+  <SteppedIllustration name="ExamOverview" :frames="drawExamOverview(getDeckLanguage())" />
+</template>

@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawFirstCard } from '../../talk/components/illustrations/first-card.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** An object in the API server, with its spec and status. */
+</script>
+
+<template>
+  <SteppedIllustration name="FirstCard" :frames="drawFirstCard(getDeckLanguage())" />
+</template>

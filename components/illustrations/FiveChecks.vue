@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawFiveChecks } from '../../talk/components/illustrations/five-checks.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** The API server's five request stages: validation rejects one object, and admission adds a toleration to another. */
+</script>
+
+<template>
+  <SteppedIllustration name="FiveChecks" :frames="drawFiveChecks(getDeckLanguage())" />
+</template>

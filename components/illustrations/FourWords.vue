@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawFourWords } from '../../talk/components/illustrations/four-words.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** Container, pod, node, cluster: each click wraps one in the next. */
+</script>
+
+<template>
+  <SteppedIllustration name="FourWords" :frames="drawFourWords(getDeckLanguage())" />
+</template>

@@ -1,0 +1,30 @@
+<script setup lang="ts">
+import nodes from '../../snippets/nodes.yaml?data'
+import web from '../../snippets/web.yaml?data'
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import {
+  drawNodeChoice,
+  drawNodeQuestion,
+  drawNoRoom,
+  drawRoomAtNight,
+} from '../../talk/components/illustrations/node-jars.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+import { getPodInput } from '../../talk/scenes/pod-input.ts'
+
+/** Draws nodes as jars, filled to the level of their CPU requests. */
+const { tells } = defineProps<{
+  /** The sequence to show: the opening question, filtering and scoring, no capacity left, or rescheduling at night. */
+  tells: 'question' | 'choice' | 'no-room' | 'night'
+}>()
+
+const stories = {
+  'question': (language: string) => drawNodeQuestion(language, nodes, getPodInput(web)),
+  'choice': drawNodeChoice,
+  'no-room': drawNoRoom,
+  'night': drawRoomAtNight,
+}
+</script>
+
+<template>
+  <SteppedIllustration :name="`NodeJars/${tells}`" :frames="stories[tells](getDeckLanguage())" />
+</template>

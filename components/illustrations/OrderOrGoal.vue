@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawOrderOrGoal } from '../../talk/components/illustrations/order-or-goal.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** Imperative versus declarative: a command runs once, while desired state persists. */
+</script>
+
+<template>
+  <SteppedIllustration name="OrderOrGoal" :frames="drawOrderOrGoal(getDeckLanguage())" />
+</template>

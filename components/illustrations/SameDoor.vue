@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawSameDoor } from '../../talk/components/illustrations/same-door.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** Pod IP addresses, then a Service's ClusterIP and NodePort. */
+</script>
+
+<template>
+  <SteppedIllustration name="SameDoor" :frames="drawSameDoor(getDeckLanguage())" />
+</template>

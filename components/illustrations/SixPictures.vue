@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawSixPictures } from '../../talk/components/illustrations/six-pictures.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** Six thumbnails that review the talk. A click adds their captions. */
+</script>
+
+<template>
+  <SteppedIllustration name="SixPictures" :frames="drawSixPictures(getDeckLanguage())" />
+</template>

@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawStaticPods } from '../../talk/components/illustrations/static-pods.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** How the kubelet starts the control plane from files. */
+</script>
+
+<template>
+  <SteppedIllustration name="StaticPods" :frames="drawStaticPods(getDeckLanguage())" />
+</template>

@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+import { drawUsageOrRequests } from '../../talk/components/illustrations/usage-or-requests.ts'
+
+/** A busy node that has room, and an idle one that is full. */
+</script>
+
+<template>
+  <SteppedIllustration name="UsageOrRequests" :frames="drawUsageOrRequests(getDeckLanguage())" />
+</template>

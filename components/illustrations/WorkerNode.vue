@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+import { drawWorkerNode } from '../../talk/components/illustrations/worker-node.ts'
+
+/** The kubelet, the runtime, the CNI plugin, CoreDNS and kube-proxy, one after the other. */
+</script>
+
+<template>
+  <SteppedIllustration name="WorkerNode" :frames="drawWorkerNode(getDeckLanguage())" />
+</template>

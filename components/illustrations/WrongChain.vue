@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+import { drawWrongChain } from '../../talk/components/illustrations/wrong-chain.ts'
+
+/** Components don't call each other in a chain: they all go through the API server. */
+</script>
+
+<template>
+  <SteppedIllustration name="WrongChain" :frames="drawWrongChain(getDeckLanguage())" />
+</template>

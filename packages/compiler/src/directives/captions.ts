@@ -1,0 +1,49 @@
+import type { List, ListItem, RootContent } from 'mdast'
+import type { Reporter } from '../diagnostics.ts'
+import type { SourceBlock } from '../privacy/visibility.ts'
+import { toPlainText } from '../markdown/nodes.ts'
+
+declare module 'mdast' {
+  interface ListData {
+    /** Follows `slide: captions`. */
+    isCaptions?: boolean
+  }
+}
+
+/** Marks the list that follows each `slide: captions`. */
+export function markCaptionLists(blocks: SourceBlock[], report: Reporter): void {
+  blocks.forEach(({ directives }, at) => {
+    const directive = directives.find(({ captions }) => captions)
+    if (!directive) return
+    const nodes = blocks.find((next, i) => i > at && next.nodes.length > 0)?.nodes
+    const list = nodes?.[0]
+    if (list?.type === 'list') nodes![0] = { ...list, data: { ...list.data, isCaptions: true } }
+    else report.warn(directive.line, 'slide: captions needs a list right below it', 'directive-not-applied')
+  })
+}
+
+/** A list that is a speaker note stays one. */
+export function isCaptionList(block: RootContent): block is List {
+  return block.type === 'list' && block.data?.isCaptions === true && !block.data.skipped
+}
+
+function joinText({ children }: ListItem, isNested: boolean): string {
+  const parts = children.filter(({ type }) => (type === 'list') === isNested)
+  return parts
+    .flatMap((part): RootContent[] => (part.type === 'list' ? part.children : [part]))
+    .map(part =>
+      toPlainText(part)
+        .replace(/[\n ]+/g, ' ')
+        .trim(),
+    )
+    .join(' ')
+}
+
+export function readCaptions(list: List): string[] {
+  return list.children.map(item => joinText(item, false))
+}
+
+/** A nested item is the presenter's cue. A click without one has its caption as its cue. */
+export function readCaptionCues(list: List): string[] {
+  return list.children.map((item, at) => joinText(item, true) || (at > 0 ? joinText(item, false) : ''))
+}

@@ -1,0 +1,32 @@
+import type { List, RootContent } from 'mdast'
+import type { Article } from '../article/article.ts'
+import type { Illustration } from '../illustration-types.ts'
+import { isCaptionList } from '../directives/captions.ts'
+import { getStartLine } from '../markdown/nodes.ts'
+
+/** Returns the list that captions a slide's illustration. Warns about one that can't, or that has the wrong length. */
+export function findCaptionList(
+  blocks: RootContent[],
+  illustration: Illustration | undefined,
+  article: Pick<Article, 'bodyLine' | 'report'>,
+): List | undefined {
+  const lists = blocks.filter(isCaptionList)
+  const counts = illustration?.captionCounts
+  const used = counts && lists.shift()
+  for (const list of lists) {
+    const reason = used
+      ? 'this slide already has captions. Merge the lists'
+      : 'only a component or a diagram with "%% captions" in deck.config.ts shows them. Remove the directive'
+    article.report.warn(
+      getStartLine(list, article),
+      `slide: captions has no effect: ${reason}`,
+      'directive-not-applied',
+    )
+  }
+  if (used && counts.length > 0 && !counts.includes(used.children.length)) {
+    const fix = used.children.length < counts[0]! ? 'Add' : 'Remove'
+    const message = `this slide needs ${counts[0]} caption${counts[0] === 1 ? '' : 's'}, but the list has ${used.children.length}. ${fix} an item`
+    article.report.warn(getStartLine(used, article), message, 'caption-count')
+  }
+  return used
+}

@@ -1,0 +1,85 @@
+import type { Page } from 'playwright-core'
+import type { DiagramSource } from '../../diagrams/find-stale-diagrams.ts'
+import type { RenderedDiagram } from '../../diagrams/svg-utils.ts'
+import { writeFile } from 'node:fs/promises'
+import { join, relative } from 'node:path'
+import { drawFlowchart } from '../../diagrams/draw-flowchart.ts'
+import { getDrawingHash } from '../../diagrams/find-stale-diagrams.ts'
+import { layOutFlowchart } from '../../diagrams/layout.ts'
+import { parseSteps } from '../../diagrams/parse-highlight-steps.ts'
+import { renderPortraitDiagram } from '../../diagrams/portrait/render.ts'
+import { preparePage } from '../../diagrams/prepare-page.ts'
+import { drawSequence } from '../../diagrams/sequence/draw.ts'
+import { isSequence, parseSequence } from '../../diagrams/sequence/parse.ts'
+
+import { MIN_FONT_SIZE } from '../../diagrams/svg-utils.ts'
+import { UserError } from '../../errors.ts'
+import { projectRoot } from '../../paths.ts'
+import { writeAtomically } from '../atomic-write.ts'
+import { launchChromium } from '../chromium.ts'
+import { describeMermaidError } from './render-diagrams.ts'
+
+async function renderSource(page: Page, source: DiagramSource): Promise<RenderedDiagram> {
+  const { text, isPortrait } = source
+  const hash = getDrawingHash(source)
+  if (isPortrait) {
+    const portrait = await renderPortraitDiagram(page, text, hash, true)
+    if (!portrait) {
+      throw new UserError(`too wide for a phone. Define its portrait rows with %% portrait`)
+    }
+    return portrait
+  }
+  const layout = isSequence(text) ? undefined : await layOutFlowchart(page, text)
+  const [drawing, more] = layout
+    ? [drawFlowchart(layout, text, hash)]
+    : isSequence(text)
+      ? drawSequence(await parseSequence(page, text), hash, parseSteps(text))
+      : []
+  if (!drawing || more) {
+    const reason = more
+      ? 'too long for one slide. Split the diagram'
+      : 'unsupported shape. See src/diagrams/shapes.ts for the supported ones'
+    throw new UserError(`${reason}`)
+  }
+  if (drawing.minFontSize < MIN_FONT_SIZE) {
+    throw new UserError(
+      `the text is ${drawing.minFontSize.toFixed(1)} px on the slide, below the minimum of ${MIN_FONT_SIZE}. ` +
+        'Use fewer nodes per row, or shorter labels',
+    )
+  }
+  if (!/<title[^>]*>[^<]/.test(drawing.svg) || !/<desc[^>]*>[^<]/.test(drawing.svg))
+    throw new UserError(`accTitle or accDescr is missing. Screen readers need both`)
+  return drawing
+}
+
+/**
+ * Writes the SVG of each diagram. One that fails keeps its previous SVG.
+ * @returns the problems, as `file: message`
+ */
+export async function drawNamedDiagrams(
+  sources: DiagramSource[],
+  onDrawn?: (path: string, minFontSize: number) => void,
+): Promise<string[]> {
+  const problems = new Map<string, string>()
+  const browser = await launchChromium()
+  try {
+    const page = await browser.newPage()
+    await preparePage(page)
+    for (const source of sources) {
+      const file = relative(projectRoot, join(source.drawing, `../../${source.name.replace('.upright', '')}.mmd`))
+      try {
+        const { svg, minFontSize } = await renderSource(page, source)
+        await writeAtomically(source.drawing, draft => writeFile(draft, svg))
+        onDrawn?.(source.drawing, minFontSize)
+      } catch (error) {
+        const { message } = error as Error
+        const { problem, line } = describeMermaidError(message, source.text)
+        if (!problems.has(file))
+          problems.set(file, error instanceof UserError ? `${file}: ${message}` : `${file}:${line + 1}: ${problem}`)
+      }
+    }
+  } finally {
+    await browser.close()
+  }
+  return [...problems.values()]
+}

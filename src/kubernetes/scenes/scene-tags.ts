@@ -1,0 +1,36 @@
+import type { Json, SlideConfig } from '#compiler/config'
+import { SINGLE_PART_INPUT } from './scene-sequences.ts'
+
+export interface SceneTag {
+  scene: string
+  /** The props that make up its input. */
+  props?: readonly string[]
+  /** Its input if it has no such props. */
+  input?: Json
+}
+
+/** The components that wrap `<Scene>`. */
+export const SCENE_TAGS = {
+  EtcdWatch: { scene: 'etcd-watch', input: SINGLE_PART_INPUT },
+  SchedulerDecision: { scene: 'scheduler-decision', props: ['nodes', 'pod', 'points'] },
+} satisfies Record<string, SceneTag>
+
+export type SceneTagName = keyof typeof SCENE_TAGS
+
+export function isSceneTag(name: string): name is SceneTagName {
+  return Object.hasOwn(SCENE_TAGS, name)
+}
+
+/** The build and the browser must get the same JSON, because it identifies the simulated scene. */
+export function getTagInput(name: SceneTagName, values: Readonly<Record<string, unknown>> = {}): Json | undefined {
+  const { props = [], input }: SceneTag = SCENE_TAGS[name]
+  const entries = props.filter(prop => values[prop] !== undefined).map(prop => [prop, values[prop]])
+  return entries.length > 0 ? Object.fromEntries(entries) : input
+}
+
+/** Adds the scene and the input that a slide's component stands for. */
+export function withTagScene(config: SlideConfig): SlideConfig {
+  const { component = '', props } = config
+  if (config.scene !== undefined || !isSceneTag(component)) return config
+  return { ...config, scene: SCENE_TAGS[component].scene, input: getTagInput(component, props) }
+}

@@ -1,0 +1,4 @@
+declare module '*.yaml?data' {
+  const data: any
+  export default data
+}

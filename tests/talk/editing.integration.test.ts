@@ -1,0 +1,101 @@
+/** The edits in docs/contributing/editing-the-talk.md, made in a copy of the repository. */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { readPdf } from '../../src/build/pdf/read-pdf.ts'
+import { readSlides } from '../../src/slidev/node/restore-deck.ts'
+import { createClone, readText } from '../compat/upgraded-clone.ts'
+import { spawnSync } from 'node:child_process'
+import process from 'node:process'
+
+const ARTICLE = 'talk/article/introducing-kubernetes-architecture.en.md'
+
+function openClone() {
+  const clone = createClone()
+  const edit = (file: string, from: string, to: string) => {
+    expect(readText(clone, file)).toContain(from)
+    writeFileSync(join(clone, file), readText(clone, file).replace(from, to))
+  }
+  const podium = (...args: string[]) =>
+    spawnSync(process.execPath, ['src/cli/podium.ts', ...args], { cwd: clone, encoding: 'utf8' })
+  const exportSlides = async (ids: string[]) => {
+    const slides = await readSlides(join(clone, 'slides.md'))
+    const range = ids.map(id => slides.findIndex(({ frontmatter }) => frontmatter.routeAlias === id) + 1).join(',')
+    const { status, stderr } = podium('export', '--lang', 'en', '--with-clicks', '--range', range, '-o', 'dist')
+    expect(status, stderr).toBe(0)
+    const { pages } = await readPdf(readFileSync(join(clone, 'dist/slides.with-clicks.en.pdf')))
+    return { stderr, text: pages.join(' ').replace(/\s+/g, ' ') }
+  }
+  return { clone, edit, podium, exportSlides }
+}
+
+it('shows each of the six edits on its slide', { timeout: 600_000 }, async () => {
+  const { clone, edit, exportSlides } = openClone()
+  edit(ARTICLE, 'etcd: where is B stored?', 'Where does B live?')
+  edit(ARTICLE, 'Like every object, B has its own key.', 'One object, one key.')
+  edit('talk/locales/en.yaml', 'A single watch on etcd feeds', 'Just one watch feeds')
+  edit('talk/diagrams/macro-architecture.en.mmd', 'kubectl:::kubectl', 'kubectl["your CI"]:::kubectl')
+  edit('snippets/nodes.yaml', 'name: node-4, cpu: 4, memory: 16Gi', 'name: big-1, cpu: 16, memory: 64Gi')
+  edit('snippets/web.yaml', 'cpu: "2"', 'cpu: "3"')
+  edit('deck.config.ts', "illustration('FourWords', 3), minutes: 1 ", "illustration('FourWords', 3), minutes: 3 ")
+
+  const ids = ['two-doors', 'the-thread', 'map-etcd', 'etcd-watch', 'which-node', 'scheduler-decision']
+  const { text, stderr } = await exportSlides(ids)
+  for (const words of [
+    'Where does B live?',
+    'One object, one key.',
+    'Just one watch feeds',
+    'your CI',
+    'allocatable: 16',
+    'big-1 wins',
+    'cpu: "3"',
+    'B requests 3 CPUs',
+    'It requests 3 CPUs',
+  ])
+    expect(text).toContain(words)
+  expect(stderr).toContain('the scheduler now picks big-1, but the story continues on node-2')
+  expect((await readSlides(join(clone, 'slides.md')))[3]!.note).toMatch(/^3 min, until 5:30 of 45:30/)
+})
+
+it('uses slides.md as its owner wrote it, until "npm run deck" backs it up', { timeout: 600_000 }, async () => {
+  const { clone, edit, podium, exportSlides } = openClone()
+  const generated = readText(clone, 'slides.md')
+  edit('slides.md', '# Four words you’ll need', '# Vocabulary')
+  const nodes = "[{ name: 'small', cpu: 4, memory: '8Gi' }, { name: 'large', cpu: 32, memory: '64Gi' }]"
+  const edited = `${readText(clone, 'slides.md')}
+---
+layout: picture
+routeAlias: own-nodes-slide
+---
+
+# My nodes
+
+::picture::
+
+<SchedulerDecision :nodes="${nodes}" />
+
+---
+layout: picture
+routeAlias: borrowed
+---
+
+# Again
+
+::picture::
+
+<EtcdKeys />
+`
+  writeFileSync(join(clone, 'slides.md'), edited)
+
+  const { text, stderr } = await exportSlides(['four-words', 'own-nodes-slide', 'borrowed'])
+  expect(text).toContain('Vocabulary')
+  expect(text).toContain('large wins')
+  expect(text).toContain('Like every object, B has its own key.')
+  expect(stderr).toContain('slides.md: edited by hand')
+  expect(readText(clone, 'slides.md')).toBe(edited)
+  expect(existsSync(join(clone, 'slides.backup.md'))).toBe(false)
+
+  expect(podium('deck', '--lang', 'en').stderr).toContain('a copy is kept as slides.backup.md')
+  expect(readText(clone, 'slides.backup.md')).toBe(edited)
+  expect(readText(clone, 'slides.md')).toBe(generated)
+})

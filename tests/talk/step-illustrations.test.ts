@@ -1,0 +1,201 @@
+import type { Deployment, Pod } from '#cluster/objects'
+import type { WatchChart } from '../../src/kubernetes/scenes/chart-types.ts'
+import type { IllustrationFrame } from '../../talk/components/illustrations/frame-parts.ts'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { switchNode } from '#cluster/kubelet'
+import { createFromManifest, joinNode, kubectl, list, operate, pass } from '#cluster/simulation'
+import {
+  createExampleCluster,
+  DEPLOYMENT_MANIFEST,
+  EXAMPLE_NODES,
+  running,
+} from '../../src/kubernetes/scenes/example-cluster.ts'
+import { playScene } from '../../src/kubernetes/scenes/play.ts'
+import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { measureText } from '../../src/kubernetes/view/draw/text-metrics.ts'
+import { findTalkCaptions } from '../../src/slidev/node/borrow-captions.ts'
+import { facts as checks } from '../../talk/components/illustrations/five-checks.ts'
+import { addCaptions } from '../../talk/components/illustrations/frame-parts.ts'
+import { asks, chosen, jars, shop } from '../../talk/components/illustrations/node-jars.ts'
+import { facts as doors } from '../../talk/components/illustrations/same-door.ts'
+import { drawYourGoal } from '../../talk/components/illustrations/your-goal.ts'
+import { getIllustrationFrames } from '../../talk/components/render-static.ts'
+import watch from '../../talk/scenes/etcd-watch.ts'
+
+const file = readFileSync(join(import.meta.dirname, '../../snippets/web.yaml'), 'utf8')
+const drawTag =
+  (component: string, props = {}) =>
+  (language: 'en' | 'fr') =>
+    getIllustrationFrames(component, props, language)!
+const illustrations: Record<string, (language: 'en' | 'fr') => IllustrationFrame[]> = {
+  fourWords: drawTag('FourWords'),
+  wrongChain: drawTag('WrongChain'),
+  controlLoop: drawTag('ControlLoop', { there: ['A', 'C'], writes: ['N'] }),
+  orderOrGoal: drawTag('OrderOrGoal'),
+  whichNode: drawTag('NodeJars', { tells: 'question' }),
+  chooseNode: drawTag('NodeJars', { tells: 'choice' }),
+  noRoom: drawTag('NodeJars', { tells: 'no-room' }),
+  roomAtNight: drawTag('NodeJars', { tells: 'night' }),
+  cncfLandscape: drawTag('LandscapeLayers'),
+  firstCard: drawTag('FirstCard'),
+  fiveChecks: drawTag('FiveChecks'),
+  sameDoor: drawTag('SameDoor'),
+  sixPictures: drawTag('SixPictures'),
+  whoRunsWhat: drawTag('WhoRunsWhat'),
+  examOverview: drawTag('ExamOverview'),
+  clusterInfo: drawTag('ClusterInfo'),
+  etcdKeys: drawTag('EtcdKeys'),
+  usageOrRequests: drawTag('UsageOrRequests'),
+  workerNode: drawTag('WorkerNode'),
+  cloudControllers: drawTag('CloudControllers'),
+  controlPlaneOutage: drawTag('ControlPlaneOutage'),
+  etcdQuorum: drawTag('EtcdQuorum'),
+  staticPods: drawTag('StaticPods'),
+  yourGoal: language => addCaptions(drawYourGoal(language, file), findTalkCaptions('MarkedFile', {}, language)),
+}
+
+describe.each(Object.entries(illustrations))('illustration %s', (_, draw) => {
+  it.each(['en', 'fr'] as const)('has large type, short captions and text for screen readers (%s)', language => {
+    const frames = draw(language)
+    const small = frames
+      .flatMap(({ parts }) => parts.filter(({ typed }) => !typed).flatMap(({ shapes }) => shapes.flat()))
+      .flatMap(shape => (shape.is === 'text' && (shape.size ?? 18) < 18 ? [shape.text] : []))
+    expect(small).toEqual([])
+    expect(frames.filter(({ caption, altText }) => !caption && !altText)).toEqual([])
+    expect(
+      frames.flatMap(({ caption = '' }) =>
+        caption.split(/\s+/).filter(word => /[\p{L}\p{N}]/u.test(word)).length > 12 ? [caption] : [],
+      ),
+    ).toEqual([])
+  })
+
+  it.each(['en', 'fr'] as const)('has captions that fit on one line (%s)', language => {
+    expect(
+      draw(language).flatMap(({ caption = '' }) => (measureText(caption, 24, 560) > 868 ? [caption] : [])),
+    ).toEqual([])
+  })
+
+  it('has unique part IDs in each step', () => {
+    for (const { parts } of draw('en')) expect(new Set(parts.map(({ id }) => id)).size).toBe(parts.length)
+  })
+})
+
+/** Maps a Deployment's pods to their nodes, excluding terminating pods. */
+function getPodPlacements(cluster: ReturnType<typeof createExampleCluster>, name: string) {
+  return Object.fromEntries(
+    list<Pod>(cluster, 'pods')
+      .filter(({ metadata }) => metadata.name!.startsWith(name) && !metadata.deletionTimestamp)
+      .map(({ metadata, spec }) => [getPodLetter(metadata.name!.split('-').at(-1)!), spec.nodeName]),
+  )
+}
+
+it('jars: placement, the unschedulable shop and rescheduling match the simulator', () => {
+  expect(jars.map(({ name, cpu, lid = false }) => [name, cpu, lid])).toEqual(
+    EXAMPLE_NODES.map(({ node, capacity, taints = [] }) => [node, Number(capacity.cpu), taints.length > 0]),
+  )
+  const cluster = createExampleCluster({ serviceType: 'NodePort' })
+  // Two CPUs are requested on each of four nodes. On node-2, the neighbours' shop requests them.
+  for (const { name, promised } of jars.filter(({ name, promised }) => promised && name !== chosen)) {
+    kubectl(cluster, {
+      method: 'POST',
+      path: '/api/v1/namespaces/default/pods',
+      body: {
+        apiVersion: 'v1',
+        kind: 'Pod',
+        metadata: { name: `other-${name}` },
+        spec: {
+          nodeName: name,
+          containers: [
+            { name: 'other', image: 'nginx', resources: { requests: { cpu: String(promised), memory: '1Gi' } } },
+          ],
+        },
+      },
+    })
+  }
+  pass(cluster, 20_000)
+  createFromManifest(cluster, DEPLOYMENT_MANIFEST.replaceAll('web', 'shop').replace('replicas: 3', 'replicas: 1'))
+  pass(cluster, 20_000)
+  createFromManifest(cluster, DEPLOYMENT_MANIFEST)
+  pass(cluster, 20_000)
+  expect(Object.values(getPodPlacements(cluster, 'shop'))).toEqual([chosen])
+  expect(getPodPlacements(cluster, 'web')).toEqual({ A: 'node-1', B: chosen, C: 'node-4' })
+
+  const updatedShop = structuredClone(
+    list<Deployment>(cluster, 'deployments').find(({ metadata }) => metadata.name === 'shop')!,
+  )
+  Object.assign(updatedShop.spec!.template.spec!.containers[0]!, {
+    image: 'nginx:1.27',
+    resources: { requests: { cpu: String(shop.asks), memory: '1Gi' } },
+  })
+  kubectl(cluster, {
+    method: 'PUT',
+    path: '/apis/apps/v1/namespaces/default/deployments/shop',
+    body: updatedShop as never,
+  })
+  pass(cluster, 10_000)
+  const waiting = list<Pod>(cluster, 'pods').find(({ spec }) => !spec.nodeName)!
+  expect(waiting.status!.conditions![0]!.message).toContain(shop.refusal)
+  joinNode(cluster, { capacity: { cpu: String(shop.cpu), memory: '16Gi', pods: '110' } })
+  pass(cluster, 60_000)
+  expect(Object.values(getPodPlacements(cluster, 'shop'))).toEqual([shop.node])
+
+  switchNode(cluster, chosen, 'stop').forEach(operation => operate(cluster, operation))
+  pass(cluster, 400_000)
+  const { A, C, B, ...fresh } = getPodPlacements(cluster, 'web')
+  expect([A, B, C, ...Object.values(fresh)]).toEqual(['node-1', undefined, 'node-4', shop.node])
+  expect(shop.cpu - shop.asks).toBe(asks)
+}, 60_000)
+
+it('checks: validation, defaults and resource version match the API server', () => {
+  const cluster = running()
+  expect(() =>
+    createFromManifest(cluster, DEPLOYMENT_MANIFEST.replaceAll('web', 'shop').replace('replicas: 3', 'replicas: -1')),
+  ).toThrow(checks.refusal)
+  const [pod] = list<Pod>(cluster, 'pods')
+  expect(pod!.spec.tolerations!.map(({ tolerationSeconds }) => tolerationSeconds)).toEqual([
+    checks.seconds,
+    checks.seconds,
+  ])
+  // The next slide continues from this number.
+  for (const language of ['en', 'fr'] as const)
+    expect(illustrations.fiveChecks!(language).at(-1)!.caption).toContain(`${checks.number}.`)
+  expect((playScene(watch)[1]!.chart as WatchChart).revisions.at(-1)!.number).toBe(checks.number)
+})
+
+it('doors: pod IPs, the ClusterIP and the NodePort match the simulator', () => {
+  const cluster = running({ serviceType: 'NodePort' })
+  const pods = list<Pod>(cluster, 'pods').map(({ metadata, status }) => [
+    getPodLetter(metadata.name!.split('-').at(-1)!),
+    status!.podIP,
+  ])
+  expect(pods.sort()).toEqual(doors.pods.map(pod => [...pod]))
+  expect(JSON.stringify(list(cluster, 'services'))).toContain(`"nodePort":${doors.port}`)
+  expect(JSON.stringify(list(cluster, 'services'))).toContain(`"clusterIP":"${doors.clusterIp}"`)
+})
+
+it.each([
+  ['orderOrGoal', ['Imperative', 'Declarative', 'desired state']],
+  ['yourGoal', ['manifest', 'kind: Deployment', 'requests:']],
+  ['firstCard', ['object', 'spec', 'status']],
+  ['controlLoop', ['observe', 'compare', 'act', 'reconciliation', 'API server']],
+  ['wrongChain', ['watches']],
+  ['fiveChecks', ['toleration', 'unreachable node for 300 s', 'resourceVersion']],
+  ['whichNode', ['allocatable', 'requested', 'taint']],
+  ['noRoom', ['Pending', 'FailedScheduling']],
+  ['sameDoor', ['ClusterIP', 'NodePort', 'label selector']],
+])('the printed pages of %s use the Kubernetes terms', (name, terms) => {
+  const frames = illustrations[name]!('en')
+  const printed = frames.some(({ isPrinted }) => isPrinted)
+    ? frames.filter(({ isPrinted }) => isPrinted)
+    : frames.slice(-1)
+  const text = printed
+    .flatMap(({ caption, parts }) => [
+      caption,
+      ...parts.flatMap(({ shapes }) => shapes.flat()).map(shape => (shape.is === 'text' ? shape.text : '')),
+    ])
+    .join(' ')
+    .replace(/\s+/g, ' ')
+  expect(terms.filter(term => !text.includes(term))).toEqual([])
+})

@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest'
+import { switchNode } from '#cluster/kubelet'
+import { operate, pass } from '#cluster/simulation'
+import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { measureText } from '../../src/kubernetes/view/draw/text-metrics.ts'
+import { findTalkCaptions } from '../../src/slidev/node/borrow-captions.ts'
+import { getExercisesLabel, getStreetLabels } from '../../talk/components/street/labels.ts'
+import { getStreetCaption, STREET_STEPS } from '../../talk/components/street/steps.ts'
+
+/** Each window's name and action, and the message in the simulator's trace that it stands for. */
+const WINDOWS = [
+  ['node lifecycle controller taints node-2', 'node-controller patch nodes'],
+  ['EndpointSlice controller marks B not ready', 'endpoint-slice-controller update endpointslices'],
+  ['kube-proxy stops traffic to B', 'kube-proxy iptables-restore'],
+  ['taint-eviction controller evicts B', 'delete pods'],
+  ['ReplicaSet controller creates pod N', 'replicaset-controller create pods'],
+  ['kube-scheduler binds N to node-5', 'kube-scheduler create pods/binding'],
+  ['kubelet starts N', 'kubelet patch pods/status'],
+] as const
+
+it('lights the windows in the order in which the simulated components act', () => {
+  const { names, actions } = getStreetLabels('en')
+  expect(names.map((name, at) => `${name.replace('\n', ' ')} ${actions[at]}`)).toEqual(WINDOWS.map(([label]) => label))
+
+  const cluster = running({ serviceType: 'NodePort' })
+  const start = cluster.trace.at(-1)!.id
+  switchNode(cluster, 'node-2', 'stop').forEach(operation => operate(cluster, operation))
+  pass(cluster, 400_000)
+  const messages = cluster.trace
+    .filter(({ id }) => id > start)
+    .map(({ from, kind, summary: { by, verb, resource } }) =>
+      [by ?? from.split('/')[0], ...(kind === 'Request' ? [verb, resource] : [kind])].join(' '),
+    )
+  const positions = WINDOWS.map(([, action]) => messages.findIndex(message => message.endsWith(action)))
+  expect(positions).not.toContain(-1)
+  expect(positions).toEqual(positions.toSorted((a, b) => a - b))
+})
+
+it.each(['en', 'fr'] as const)('has one caption per step, and labels that fit the windows (%s)', language => {
+  const { names, actions } = getStreetLabels(language)
+  for (const view of ['question', 'answer', 'morning'] as const) {
+    const captions = findTalkCaptions('Street', { view }, language)
+    const shown = STREET_STEPS[view].map((_, step) => getStreetCaption(view, step, captions))
+    expect([...new Set(shown)], view).toEqual(captions)
+  }
+  expect(names.flatMap(name => name.split('\n')).filter(line => measureText(line, 26, 700) > 208)).toEqual([])
+  expect(actions.filter(action => measureText(action, 26, 560) > 248)).toEqual([])
+})
+
+it('points to the exercises with a URL that fits, a link without it, or a hint if the deck isn’t hosted', () => {
+  expect(getExercisesLabel('en', 'example.org/play')).toBe('Exercises: example.org/play')
+  expect(getExercisesLabel('en', 'training.example.org/courses/kubernetes/architecture/play')).toBe('Try the exercises')
+  expect(getExercisesLabel('en')).toBe('Exercises are on the talk’s website')
+})
+
+it('also points to the handout in print', () => {
+  expect(getExercisesLabel('en', 'a.org/play', true)).toBe('Handout, exercises: a.org/play')
+  expect(getExercisesLabel('en', undefined, true)).toBe('Handout and exercises on the site')
+})

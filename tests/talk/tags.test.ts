@@ -1,0 +1,51 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { basename } from 'node:path'
+import { expect, it } from 'vitest'
+import { usesCluster } from '../../src/kubernetes/site/uses-cluster.ts'
+import { findSceneRequests } from '../../src/kubernetes/vite/scene-imports.ts'
+import { resolveProjectPath } from '../../src/paths.ts'
+import { borrowCaptions } from '../../src/slidev/node/borrow-captions.ts'
+import { restoreDeck } from '../../src/slidev/node/restore-deck.ts'
+
+it.each([
+  ['<EtcdWatch/>', 'etcd-watch', { part: true }],
+  ['<SchedulerDecision />', 'scheduler-decision', undefined],
+  [
+    '<SchedulerDecision\n  points\n  :pod="{ cpu:4, memory: \'1Gi\', }"\n/>',
+    'scheduler-decision',
+    { pod: { cpu: 4, memory: '1Gi' }, points: true },
+  ],
+  ['<Scene name="scheduler-decision" :input="{ points: false }" />', 'scheduler-decision', { points: false }],
+])('%j plays its scene', (tag, name, input) => {
+  expect(findSceneRequests(tag)).toEqual([{ name, input: JSON.stringify(input), language: 'en' }])
+  expect(usesCluster(tag)).toBe(true)
+})
+
+it.each([
+  ['<EtcdKeys />', 'fr-CA', 'EtcdKeys', 'Comme chaque objet'],
+  ['<etcd-keys />', 'de', 'EtcdKeys', 'Like every object'],
+  ['<Street view="morning" />', 'en', 'Street/morning', 'One pod is only'],
+  ['<Landscape />', 'en', 'LandscapeLayers', 'The CNCF hosts'],
+  ['<Diagram name="own-nodes" />', 'en', 'Diagram/own-nodes', 'High availability'],
+  ['<MarkedFile of="workshop.yaml" drawn />', 'en', 'MarkedFile', 'This is a manifest'],
+])('%s borrows the talk’s captions (%s)', (tag, language, key, opening) => {
+  const frontmatter: Record<string, any> = {}
+  borrowCaptions(tag, frontmatter, language)
+  expect(Object.keys(frontmatter.borrowedCaptions)).toEqual([key])
+  expect(frontmatter.borrowedCaptions[key][0]).toContain(opening)
+})
+
+it('publishes only the marked lines of a note that was edited by hand', async () => {
+  const deck =
+    '---\nconfig: deck.config.ts\n---\n\n# A\n\n<!--\nMine\nand more\n<article>\nPublic\n</article>\nPrivate\n-->\n'
+  const restored = await restoreDeck(deck.replaceAll('\n', '\r\n'), 'slides.md')
+  expect(restored).toContain('"articleNotes": [[3,3]]')
+  expect(restored).toContain('Mine\nand more\nPublic\nPrivate')
+})
+
+it('components.md lists every tag', () => {
+  const page = readFileSync(resolveProjectPath('docs/reference/components.md'), 'utf8')
+  const files = readdirSync(resolveProjectPath('components'), { recursive: true, encoding: 'utf8' })
+  const tags = files.filter(file => file.endsWith('.vue')).map(file => basename(file, '.vue'))
+  expect(tags.filter(tag => !new RegExp(`[\`<]${tag}\\b`).test(page))).toEqual([])
+})

@@ -1,7 +1,7 @@
 /** The simulated kubelet and container runtime. */
 export { getContainerdState, killProgram } from './src/kubelet/containerd.ts'
 export type { RuntimeContainer, Sandbox } from './src/kubelet/cri.ts'
-export { createFakeDigest } from './src/kubelet/image-registry.ts'
+export { createFakeDigest, isKnownImage } from './src/kubelet/image-registry.ts'
 export { getKubeletState } from './src/kubelet/kubelet.ts'
 export type { NodeOptions } from './src/kubelet/node-actors.ts'
 export { addNode, cutNode, getNodeActors, switchNode } from './src/kubelet/node-actors.ts'

@@ -159,6 +159,7 @@ scene-block:
   elapsed: after {duration}
   pending: no node yet
   endpoints: '{count, plural, =0 {no endpoints} one {# endpoint} other {# endpoints}}'
+  named: '{name}: {details}'
   exit-code: exit code {code}
   node: '{node}: {state, select, notready {NotReady} off {off} cut {cut off} cordoned {cordoned} tainted {tainted} other {deleted}}'
   simplified: 'Simplified: visitors follow the Service’s endpoints at once. kube-proxy takes up to a second, so without a preStop hook, some requests fail when a pod stops.'
@@ -242,6 +243,13 @@ scene-block:
     created: '{pods} {count, plural, one {is} other {are}} created.'
     replace: '{actor} creates {pods} as {count, plural, one {a replacement} other {replacements}}.'
     recreate: 'Once the old {count, plural, one {pod is} other {pods are}} gone, {actor} creates {pods} again, with the same {count, plural, one {name} other {names}}.'
+    in-order: '{actor} {actions}.'
+    creates: creates {pods}
+    deletes: deletes {pods}
+    in-turns: '{actor} deletes and creates pods in turns.'
+    unschedulable-short: '{pods} {count, plural, one {stays} other {stay}} Pending.'
+    refused-short: The API server refuses to create another pod.
+    warning-short: '{object} reports {reason}.'
     create-next: Only now does {actor} create {pods}.
     retry: After a back-off of {delay}, {actor} creates {pods}.
     no-node: '{count, plural, one {It has} other {They have}} no node yet.'

@@ -159,6 +159,7 @@ scene-block:
   elapsed: après {duration}
   pending: sans nœud
   endpoints: '{count, plural, =0 {aucun endpoint} one {# endpoint} other {# endpoints}}'
+  named: '{name} : {details}'
   exit-code: code de sortie {code}
   node: '{node} : {state, select, notready {NotReady} off {éteint} cut {isolé} cordoned {cordon} tainted {taint} other {supprimé}}'
   simplified: 'Simplifié : les visiteurs suivent aussitôt les endpoints du Service. kube-proxy met jusqu’à une seconde : sans hook preStop, des requêtes échouent à l’arrêt d’un pod.'
@@ -242,6 +243,13 @@ scene-block:
     created: '{pods} {count, plural, one {est créé} other {sont créés}}.'
     replace: '{actor} crée {pods} {count, plural, one {pour remplacer un pod} other {pour remplacer des pods}}.'
     recreate: 'Une fois {count, plural, one {l’ancien pod disparu} other {les anciens pods disparus}}, {actor} recrée {pods}, sous le même nom.'
+    in-order: '{actor} {actions}.'
+    creates: crée {pods}
+    deletes: supprime {pods}
+    in-turns: '{actor} supprime et crée des pods tour à tour.'
+    unschedulable-short: '{pods} {count, plural, one {reste} other {restent}} Pending.'
+    refused-short: Le serveur d’API refuse de créer un pod de plus.
+    warning-short: '{object} signale {reason}.'
     create-next: Alors seulement, {actor} crée {pods}.
     retry: Après un délai de {delay}, {actor} crée {pods}.
     no-node: '{count, plural, one {Il n’a} other {Ils n’ont}} pas encore de nœud.'

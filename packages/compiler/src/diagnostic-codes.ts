@@ -61,7 +61,9 @@ export const DIAGNOSTIC_CODES = {
   'source-not-found': 'Outline: `source:` is missing, or names no readable article',
   'scene-as-code': 'A `scene` block is shown as code, not as an animation',
   'scene-clicks-changed': 'A numbered caption in a `scene` block no longer matches the command’s clicks',
-  'scene-not-modelled': 'A manifest in a `scene` block has a field that the simulator ignores',
+  'scene-not-modelled':
+    'A `scene` block uses something that the simulator doesn’t model. A notice if no slide shows its effect',
+  'scene-prompt-missing': 'A command in a `scene` block doesn’t run, because other lines have a `$` prompt',
   'scene-text-cut': 'A caption or a command’s output in a `scene` block doesn’t fit',
   'section-renamed': 'An ID in `hide:` or `slide: after` is that of a slide which the talk has since replaced',
   'slide-dropped': '`--minutes` removes a slide, and keeps its text for presenter mode and readers',

@@ -66,6 +66,8 @@ export interface NodeState {
   isCordoned: boolean
   /** As in `key=value:NoSchedule`, without those that Kubernetes adds itself. */
   taints: string[]
+  /** As in `key=value`, without those that the kubelet sets. */
+  labels: string[]
 }
 
 export interface WarningEvent {
@@ -87,6 +89,8 @@ export interface ClusterState {
   pods: Record<string, PodState>
   /** By object and reason. */
   warnings: Record<string, WarningEvent>
+  /** The UIDs of each Service's ready pods, by its name. */
+  services: Record<string, string[]>
   /** For each pod that the visitors' Service selects, whether it answers. Undefined without that Service. */
   endpoints?: Record<string, boolean>
 }

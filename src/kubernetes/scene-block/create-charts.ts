@@ -43,7 +43,10 @@ const APPEARANCES: Readonly<Record<PodStatus, PodAppearance>> = {
 const hasErrors = ({ steps }: PlayedBlock) => steps.some(({ state }) => getErrorRate(state) > 0)
 const isDown = ({ node = '' }: PodState, { switches }: ClusterState) => switches[node] === 'off'
 
-function createPods(state: ClusterState, { played, groups }: ChartContext): ChartPod[] {
+const listEndpoints = ({ services }: ClusterState, name: string) =>
+  Object.hasOwn(services, name) ? services[name]! : []
+
+function createPods({ state, service = '' }: SceneStep, { played, groups }: ChartContext): ChartPod[] {
   return Object.entries(played.labels).flatMap(([id, { label, short }]): ChartPod[] => {
     const pod = state.pods[id]
     if (!pod) return []
@@ -51,7 +54,8 @@ function createPods(state: ClusterState, { played, groups }: ChartContext): Char
     const isServed = state.endpoints?.[id]
     const appearance = isDown(pod, state) ? 'down' : APPEARANCES[pod.status]
     const visitors = isServed === undefined ? undefined : isServed ? 'served' : 'failing'
-    return [{ id, label, short, tag, colour, node: pod.node, appearance, visitors }]
+    const isEndpoint = state.endpoints ? visitors !== undefined : listEndpoints(state, service).includes(id)
+    return [{ id, label, short, tag, colour, node: pod.node, appearance, visitors, isEndpoint }]
   })
 }
 
@@ -62,9 +66,11 @@ function createNodes({ nodes, switches }: ClusterState, { t }: ChartContext): Ch
     const problem = !node ? 'deleted' : !node.isReady ? 'notready' : switches[id] !== 'on' && switches[id]
     const restriction = node?.isCordoned ? 'cordoned' : Boolean(node?.taints.length) && 'tainted'
     const state = problem || restriction
+    const details = node?.labels.join(', ')
+    const status = state && t('node', { node: id, state })
     return {
       id,
-      label: state ? t('node', { node: id, state }) : id,
+      label: status ? [status, details].filter(Boolean).join(', ') : details ? t('named', { name: id, details }) : id,
       isOff: switches[id] === 'off',
       isFailing: Boolean(problem),
       isClosed: Boolean(restriction),
@@ -105,7 +111,8 @@ function createCards({ state, changed }: SceneStep, context: ChartContext, shows
         : (schedule ?? t('card.ready', { ready: countReadyPods(state, id), desired }))
     const ownsChanged = !hasSetCards && changed.some(other => state.workloads[other]?.owner === id)
     const source = kind === 'Deployment' ? (findReplicaSets(state, id).current ?? groups.listSets(id).at(-1) ?? id) : id
-    const swatch = hasSetCards ? undefined : groups.ofWorkload(source, image)
+    const group = hasSetCards ? undefined : groups.ofWorkload(source, image)
+    const swatch = group && { colour: group.colour, tag: group.tag }
     const title = owner ? kind : `${kind} ${name}`
     return [
       {
@@ -170,15 +177,17 @@ function createLegend(state: ClusterState, pods: readonly ChartPod[], context: C
   ]
 }
 
-/** The share that gets an answer if any click has errors, and otherwise the share of the newest group. */
+/** The share that gets an answer if any click has errors, and otherwise the share of the newest group so far. */
 function createFigure(
-  state: ClusterState,
+  step: number,
   pods: readonly ChartPod[],
   { played, groups, t }: ChartContext,
 ): WorkloadChart['figure'] {
+  const { state } = played.steps[step]!
   const serving = pods.filter(({ visitors }) => visitors)
   const getShare = (colour?: number) => serving.filter(pod => pod.colour === colour).length / (serving.length || 1)
-  const newest = groups.serving.length > 1 ? groups.serving.at(-1) : undefined
+  const [, ...later] = groups.serving.length > 1 ? groups.candidates : []
+  const newest = later.findLast(({ firstStep }) => firstStep <= step) ?? later[0]
   const shares = newest
     ? groups.serving.map(({ colour }) => ({ colour, share: getShare(colour) })).filter(({ share }) => share > 0)
     : []
@@ -186,8 +195,12 @@ function createFigure(
   const rate = getErrorRate(state)
   if (rate > 0 || (!newest && hasErrors(played)))
     return { value: formatShare(1 - rate), label: t('figure.served'), colour: rate > 0 ? 'failing' : 'served', shares }
-  if (!newest || (state === played.steps[0]?.state && getShare(newest.colour) === 0)) return undefined
-  const isOnlyVersion = newest.tag && groups.serving.every(group => group === newest || group.tag !== newest.tag)
+  if (!newest || (step === 0 && getShare(newest.colour) === 0)) return undefined
+  const isOnlyVersion = newest.tag && groups.candidates.every(group => group === newest || group.tag !== newest.tag)
+  // After a rollback, the new pods are those of an older ReplicaSet.
+  const root = state.workloads[newest.owner]?.owner
+  const isReplaced = root !== undefined && findReplicaSets(state, root).old.includes(newest.owner)
+  if (!isOnlyVersion && !newest.name && isReplaced) return undefined
   const label = isOnlyVersion
     ? t('figure.version', { tag: newest.tag ?? '' })
     : newest.name
@@ -219,29 +232,45 @@ function createStrip(step: number, { played, t, translate }: ChartContext): Work
   }
 }
 
+function formatEndpoints(pods: readonly ChartPod[], { t }: ChartContext): string {
+  const labels = pods.map(({ label }) => label)
+  const isListed = labels.length > 0 && labels.length <= MAX_LISTED_ENDPOINTS && labels.join(' ').length <= 15
+  return isListed ? labels.join(labels.join('').length > 4 ? ' ' : ' · ') : t('endpoints', { count: labels.length })
+}
+
+/** Names the objects that the picture has no place for, and a Service's pods. */
+function listWrittenObjects(
+  { state, written = [] }: SceneStep,
+  pods: readonly ChartPod[],
+  context: ChartContext,
+): WorkloadChart['legend'] {
+  return written.map(({ kind, name }) => {
+    const endpoints = pods.filter(({ id }) => kind === 'Service' && listEndpoints(state, name).includes(id))
+    const title = `${kind} ${name}`
+    return {
+      text:
+        endpoints.length > 0
+          ? context.t('named', { name: title, details: formatEndpoints(endpoints, context) })
+          : title,
+    }
+  })
+}
+
 function getProgram(actor: string): Writer {
   return actor === 'kubectl' || actor === 'kubelet' || actor === 'kube-scheduler' ? actor : 'kube-controller-manager'
 }
 
-export function createCharts(
-  played: PlayedBlock,
-  commands: readonly string[],
-  service: string | undefined,
-  translate: Translate,
-): WorkloadChart[] {
+export function createCharts(played: PlayedBlock, commands: readonly string[], translate: Translate): WorkloadChart[] {
   const t: Format = (key, params = {}) => translate({ key: `scene-block.${key}`, params })
   const context: ChartContext = { played, groups: findPodGroups(played), t, translate }
   const showsSets = played.steps.every(
     ({ state }) => listCards(state, context, true).filter(id => !isEmptySet(state, id)).length <= MAX_FULL_CARDS,
   )
   return played.steps.map((step, index): WorkloadChart => {
-    const { state, command, actor, output } = step
-    const pods = createPods(state, context)
+    const { state, command, actor, output, service = '' } = step
+    const pods = createPods(step, context)
     const cards = createCards(step, context, showsSets)
     const podCards = createPodCards(step, context, MAX_FULL_CARDS - cards.length)
-    const endpoints = pods.filter(({ visitors }) => visitors).map(({ label }) => label)
-    const isListed =
-      endpoints.length > 0 && endpoints.length <= MAX_LISTED_ENDPOINTS && endpoints.join(' ').length <= 15
     return {
       type: 'workloads',
       command: command && {
@@ -259,21 +288,25 @@ export function createCharts(
       cards: [...cards, ...podCards],
       nodes: createNodes(state, context),
       pods,
-      ...(state.endpoints && {
+      ...(Object.hasOwn(state.services, service) && {
         service: {
           name: `Service ${service}`,
-          endpoints: isListed
-            ? endpoints.join(endpoints.join('').length > 4 ? ' ' : ' · ')
-            : t('endpoints', { count: endpoints.length }),
+          endpoints: formatEndpoints(
+            pods.filter(pod => pod.isEndpoint),
+            context,
+          ),
         },
-        figure: createFigure(state, pods, context),
       }),
+      ...(state.endpoints && { figure: createFigure(index, pods, context) }),
       strip: createStrip(index, context),
-      legend: createLegend(
-        state,
-        pods.filter(pod => output ?? (pod.appearance === 'down' || !podCards.some(({ id }) => id === pod.id))),
-        context,
-      ),
+      legend: [
+        ...createLegend(
+          state,
+          pods.filter(pod => output ?? (pod.appearance === 'down' || !podCards.some(({ id }) => id === pod.id))),
+          context,
+        ),
+        ...listWrittenObjects(step, pods, context),
+      ],
     }
   })
 }

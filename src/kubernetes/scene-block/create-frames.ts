@@ -44,13 +44,29 @@ function isPrinted(step: SceneStep, script: SceneScript): boolean {
   return click === 1 || click === total || isHalfway || hasCause || findAuthorCaption(step, script) !== undefined
 }
 
-function findProblems({ steps, labels, warnings: unmodelled }: PlayedBlock, script: SceneScript): BlockDiagnostic[] {
-  const diagnostics = unmodelled.map((warning): BlockDiagnostic => ({ ...warning, code: 'scene-not-modelled' }))
+function findProblems({ steps, labels, unmodelled }: PlayedBlock, script: SceneScript): BlockDiagnostic[] {
+  const diagnostics = unmodelled.map(({ line, message, isVisible }): BlockDiagnostic => ({
+    line,
+    message,
+    code: 'scene-not-modelled',
+    ...(!isVisible && { isNotice: true }),
+  }))
+  const [unprompted, ...others] = script.unpromptedLines ?? []
+  if (unprompted !== undefined) {
+    const subject = others.length > 0 ? `this command and ${others.length} more don't` : "this command doesn't"
+    const message = `${subject} run: in a block with a "$" prompt, other lines are output. Start every command with "$ ", or none`
+    diagnostics.push({ line: unprompted, message, code: 'scene-prompt-missing' })
+  }
   script.commands.forEach(({ line, captions = [] }, index) => {
     const clicks = steps.filter(({ command }) => command?.index === index)
-    if (clicks.some(({ output }) => output && !output.isError && formatOutput(output, labels).isCut)) {
+    const output = clicks[0]?.output
+    const { isCut, droppedColumns = [] } = output && !output.isError ? formatOutput(output, labels) : {}
+    if (isCut) {
       const message = `the output is cut: ${MAX_OUTPUT_LINES} short lines fit. Name one object, or pipe it to grep or head`
       diagnostics.push({ line, message, code: 'scene-text-cut' })
+    } else if (droppedColumns.length > 0) {
+      const message = `the output is too wide, so the slide leaves out ${droppedColumns.join(', ')}`
+      diagnostics.push({ line, message, code: 'scene-text-cut', isNotice: true })
     }
     for (const { line, text, total = clicks.length } of captions) {
       if (total !== clicks.length) {
@@ -67,7 +83,7 @@ function findProblems({ steps, labels, warnings: unmodelled }: PlayedBlock, scri
 export function createFrames(played: PlayedBlock, script: SceneScript, languageTag: string): BlockFrames {
   const language = knownLanguage(languageTag)
   const translate = translator(language, readMessages(language))
-  const charts = createCharts(played, script.commands.map(formatCommand), script.visitors?.service, translate)
+  const charts = createCharts(played, script.commands.map(formatCommand), translate)
   const captions = played.steps.map(
     step => findAuthorCaption(step, script)?.text ?? formatCaption(step.statements, language, translate),
   )

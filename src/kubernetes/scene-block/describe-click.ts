@@ -6,9 +6,8 @@ import { resourceTypes } from '#cluster/apiserver'
 import { countReadyPods, getErrorRate, getRootId } from './cluster-state.ts'
 import {
   describeBlockedEvictions,
-  describePodCreations,
-  describePodDeletions,
   describePodReports,
+  describePodTurnover,
   describeScheduling,
 } from './describe-pods.ts'
 import {
@@ -135,7 +134,7 @@ export function describeClick(context: ClickContext): Statement[] {
     ...describeWorkloadChanges(context),
     ...describeReplicaSets(context),
     // The picture shows which pods a round of a rollout replaces.
-    ...[...describePodDeletions(context), ...describePodCreations(context)].filter(each => !isRound || isByUser(each)),
+    ...describePodTurnover(context).filter(each => !isRound || isByUser(each)),
   ]
   const gone = findPodChanges(context, 'pod-gone').filter(({ pod }) => pod.status === 'terminating')
   const isOnlyCleanup = changes.every(({ type }) => type === 'pod-gone' || type === 'endpoint-removed')
@@ -147,7 +146,7 @@ export function describeClick(context: ClickContext): Statement[] {
     ...describePodReports(context),
     ...(isOnlyCleanup && !isRollout && gone.length > 0 ? [say(0, 'gone', { pods: getLabels(gone) })] : []),
     ...decisions.filter(statement => !isByUser(statement)),
-    ...describeScheduling(context).filter(({ priority }) => !isRound || priority === 0),
+    ...describeScheduling(context).filter(({ priority }) => !(isRound || context.isMerged) || priority === 0),
     ...describeWarnings(context),
     ...describeResults(context),
     ...describeVisitors(context, isRollout && !isOnlyCleanup),

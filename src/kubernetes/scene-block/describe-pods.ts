@@ -4,13 +4,15 @@ import type { ClickContext, PodChange, Statement } from './statement.ts'
 import { describeGroups, findPodChanges, getLabels, createStatement as say } from './statement.ts'
 
 const MAX_LISTED_BINDINGS = 4
+const MAX_LISTED_ACTIONS = 5
 /** Shorter waits are ordinary latency. */
 const MIN_DELAY_MS = 5_000
 
 const getOrdinal = ({ name }: PodState) => Number(/\d+$/.exec(name)?.[0])
 
 /** `0/3 nodes are available: 3 Insufficient cpu. preemption: …` without the part about preemption. */
-const shortenSchedulerMessage = (message = '') => message.replace(/\.? (?:no new claims|preemption:).*|\.$/s, '')
+const shortenSchedulerMessage = (message = '') =>
+  message.replace(/\.? (?:no new claims|preemption:|(?<=\. )not found).*|\.$/s, '')
 
 function describeExit({ pod }: PodChange, pods: string[], key: string): Statement {
   const { exitCode, reason = 'Failed' } = pod
@@ -22,7 +24,10 @@ function describeExit({ pod }: PodChange, pods: string[], key: string): Statemen
 export function describePodReports(context: ClickContext): Statement[] {
   const { before, after, isMerged } = context
   const find = (type: PodChange['type']) => findPodChanges(context, type)
-  const [ready, restarted, completed] = [find('pod-ready'), find('pod-restarted'), find('pod-completed')]
+  // Reports come first in a caption, so a merged click leaves out those that follow its decisions.
+  const ready = find('pod-ready').filter(({ id }) => !isMerged || before.pods[id])
+  const restarted = find('pod-restarted')
+  const completed = find('pod-completed')
   const hasOtherReady = Object.values(after.pods).filter(({ status }) => status === 'ready').length > ready.length
   const unready = find('pod-unready').filter(
     ({ pod }) => after.nodes[pod.node ?? '']?.isReady && pod.ownerKind !== 'Job',
@@ -66,7 +71,7 @@ export function describePodReports(context: ClickContext): Statement[] {
   ]
 }
 
-export function describePodDeletions(context: ClickContext): Statement[] {
+function describePodDeletions(context: ClickContext): Statement[] {
   const { before, after, getLabel } = context
   return describeGroups(
     // In a merged click, a StatefulSet's pod may already be back under the same name.
@@ -142,7 +147,7 @@ function findCreationCause({ id, pod }: PodChange, context: ClickContext): [key:
   return [owner?.kind === 'ReplicaSet' && owner.desired === ownerAtStart?.desired && hasLostPod ? 'replace' : 'create']
 }
 
-export function describePodCreations(context: ClickContext): Statement[] {
+function describePodCreations(context: ClickContext): Statement[] {
   const created = findPodChanges(context, 'pod-created')
   const creations = describeGroups(
     created,
@@ -157,6 +162,30 @@ export function describePodCreations(context: ClickContext): Statement[] {
   )
   const isWaiting = created.length > 0 && created.every(({ pod }) => pod.status === 'pending')
   return [...creations, ...(isWaiting ? [say(3, 'no-node', { pods: getLabels(created) })] : [])]
+}
+
+/** Deletions and creations, in the order in which they happened. */
+export function describePodTurnover(context: ClickContext): Statement[] {
+  const deletions = describePodDeletions(context)
+  const creations = describePodCreations(context)
+  const changes = [...findPodChanges(context, 'pod-terminating'), ...findPodChanges(context, 'pod-created')]
+    .filter(({ write }) => write?.by !== 'kubectl')
+    .sort((a, b) => a.time - b.time)
+  const runs: PodChange[][] = []
+  for (const change of changes) {
+    if (runs.at(-1)?.[0]?.type === change.type) runs.at(-1)!.push(change)
+    else runs.push([change])
+  }
+  const actor = changes[0]?.write?.by
+  if (runs.length <= 2 || !actor || changes.some(({ write }) => write?.by !== actor))
+    return changes[0]?.type === 'pod-created' ? [...creations, ...deletions] : [...deletions, ...creations]
+  const actions = runs.map(run =>
+    say(0, run[0]!.type === 'pod-created' ? 'creates' : 'deletes', { pods: getLabels(run).sort() }),
+  )
+  return [
+    ...[...deletions, ...creations].filter(({ params }) => params.actor === 'kubectl'),
+    runs.length > MAX_LISTED_ACTIONS ? say(0, 'in-turns', { actor }) : say(0, 'in-order', { actor, actions }),
+  ]
 }
 
 export function describeScheduling(context: ClickContext): Statement[] {

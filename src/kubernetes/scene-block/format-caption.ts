@@ -54,24 +54,25 @@ function formatStatement({ key, params }: Statement, language: Language, transla
   return startsWithArticle ? text.charAt(0).toUpperCase() + text.slice(1) : text
 }
 
-/** Joins statements into a caption of at most two lines, leaving out the least important. */
+/** Shortens a statement's message from the cluster by its last clause, or removes a message that has only one. */
+function shortenMessage({ key, params, priority }: Statement): Statement {
+  const start = /^(.*\S)[,:;.] /s.exec(String(params.message))?.[1]
+  // The other statements have a full stop after their message.
+  const message = start && key === 'warning' ? `${start}.` : start
+  return { key: message ? key : `${key}-short`, params: { ...params, message }, priority }
+}
+
+/** Joins whole sentences into a caption of at most two lines, leaving out the least important. */
 export function formatCaption(statements: readonly Statement[], language: Language, translate: Translate): string {
-  const sentences = statements.map(statement => ({
-    ...statement,
-    text: formatStatement(statement, language, translate),
-  }))
-  const join = () => sentences.map(({ text }) => text).join(' ')
-  while (sentences.length > 1) {
-    const lowest = Math.max(...sentences.map(({ priority }) => priority))
-    if (fitsCaption(join()) && sentences.length <= MAX_SENTENCES - Number(lowest >= FILLER_PRIORITY)) break
-    // A message from the cluster is a cause, so it is shortened rather than left out.
-    if (lowest === 0 && sentences.length === 2 && sentences[1]?.params.message) break
-    sentences.splice(
-      sentences.findLastIndex(({ priority }) => priority === lowest),
-      1,
-    )
+  let kept = [...statements]
+  const join = () => kept.map(statement => formatStatement(statement, language, translate)).join(' ')
+  while (kept.length > 0) {
+    const lowest = Math.max(...kept.map(({ priority }) => priority))
+    if (fitsCaption(join()) && kept.length <= MAX_SENTENCES - Number(lowest >= FILLER_PRIORITY)) break
+    // A message from the cluster is a cause, so it goes last, and is shortened rather than left out.
+    const candidates = kept.filter(({ priority }) => priority === lowest)
+    const spare = candidates.findLast(({ params }) => !params.message) ?? candidates.at(-1)!
+    kept = kept.length === 1 && spare.params.message ? [shortenMessage(spare)] : kept.filter(each => each !== spare)
   }
-  let caption = join()
-  while (!fitsCaption(caption)) caption = `${caption.replace(/\s*\S{0,30}…?$/, '')}…`
-  return caption
+  return join()
 }

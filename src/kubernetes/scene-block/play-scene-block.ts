@@ -4,10 +4,12 @@ import type { SceneCommand, SceneScript } from '#compiler'
 import type { ClusterAction } from '../live/action-history.ts'
 import type { ClusterRun } from '../live/cluster-run.ts'
 import type { ClusterState } from './cluster-state.ts'
+import type { ExecutedCommand, UnmodelledFeature } from './find-unmodelled.ts'
 import type { Topic } from './group-clicks.ts'
 import type { PodLabel } from './pod-labels.ts'
 import type { CommandRecord } from './record-command.ts'
 import type { Statement } from './statement.ts'
+import { resourceTypes } from '#cluster/apiserver'
 import { list } from '#cluster/simulation'
 import { createTerminalState, diffTerminalStates } from '#cluster/terminal'
 import { SceneBlockError } from '#compiler'
@@ -16,9 +18,10 @@ import { INITIAL_TERMINAL_STATE } from '../live/terminal-state.ts'
 import { getErrorRate } from './cluster-state.ts'
 import { describeClick, describeStart, findActor } from './describe-click.ts'
 import { diffStates } from './diff-states.ts'
+import { findUnmodelledFeatures, listObjects, RE_NOT_MODELLED_WARNING } from './find-unmodelled.ts'
 import { groupClicks } from './group-clicks.ts'
 import { assignPodLabels, hasLetter } from './pod-labels.ts'
-import { readClusterState } from './read-cluster-state.ts'
+import { readClusterState, WORKLOAD_RESOURCES } from './read-cluster-state.ts'
 import { recordCommand } from './record-command.ts'
 import { startSceneRun } from './start-cluster.ts'
 import { createStatement } from './statement.ts'
@@ -34,7 +37,16 @@ export interface SceneStep {
   /** The workloads and pods that the click changes. */
   changed: string[]
   /** What the command printed, if the picture can't show it. */
-  output?: { text: string; isError: boolean }
+  output?: {
+    text: string
+    isError: boolean
+    /** The names of the objects that the latest change affected. */
+    changed?: string[]
+  }
+  /** The Service to draw: the one with visitors, or else the one that kubectl wrote last. */
+  service?: string
+  /** The other objects that the command wrote, and that have no place in the picture. */
+  written?: { kind: string; name: string }[]
 }
 
 /** A simulated block, as JSON and in no particular language. */
@@ -46,15 +58,12 @@ export interface PlayedBlock {
   errorRates: [time: number, rate: number][]
   /** Replaying these on the empty cluster gives the cluster at any click. */
   actions: readonly ClusterAction[]
-  /** Parts of the manifests that have no effect in the simulator. */
-  warnings: { line: number; message: string }[]
+  unmodelled: UnmodelledFeature[]
 }
 
 const MAX_CLICKS = 20
 const MAX_PODS_PER_NODE = 6
 const MAX_WORKLOADS = 3
-
-const RE_NOT_MODELLED_WARNING = /^Warning: not modelled: .*/
 
 function quoteCommand({ text }: SceneCommand): string {
   const [line = ''] = text.split('\n')
@@ -66,13 +75,30 @@ function getErrorText(output: string): string {
   return /^(?:error|The \w+ "[^"]*" is invalid).*(?:\n\* .*)*/im.exec(output)?.[0] ?? output
 }
 
+/** Says what to write instead, for the mistakes that come from copying a command from elsewhere. */
+function suggestFix({ output, states: [{ nodes }] }: CommandRecord): string | undefined {
+  if (output.includes('manifests from a URL')) return 'Save the file beside the article, and pass its name to -f'
+  const kind = /no matches for kind "(\w+)"/.exec(output)?.[1]
+  const type = kind && resourceTypes.find(each => each.kind.toLowerCase() === kind.toLowerCase())
+  if (type)
+    return `Write "apiVersion: ${[type.group, type.version].filter(Boolean).join('/')}" and "kind: ${type.kind}"`
+  const node = /\bnodes? "([^"]*)" not found/.exec(output)?.[1]
+  if (node === undefined) return undefined
+  const closest = `node-${Number(/\d+$/.exec(node)?.[0])}`
+  return nodes[closest] ? `Write ${closest}` : `Use one of ${Object.keys(nodes).join(', ')}`
+}
+
 /** @throws {SceneBlockError} if the command's result isn't the expected one, or isn't modelled */
-function checkResult(command: SceneCommand, { output, isError }: CommandRecord, { cluster }: ClusterRun): void {
+function checkResult(command: SceneCommand, record: CommandRecord, { cluster }: ClusterRun): void {
+  const { output, isError } = record
+  const fix = suggestFix(record)
   const fail = (message: string) => new SceneBlockError(command.line, message)
   const messages = [...output.split('\n'), ...list<CoreEvent>(cluster, 'events').map(({ message = '' }) => message)]
   const unmodelled = messages.find(line => line.includes('not modelled') && !RE_NOT_MODELLED_WARNING.test(line))
-  if (unmodelled)
-    throw fail(`${quoteCommand(command)} can't be simulated: ${unmodelled.replace(/.*(?=not modelled)/, '')}`)
+  if (unmodelled) {
+    const reason = unmodelled.replace(/.*(?=not modelled)/, '')
+    throw fail(`${quoteCommand(command)} can't be simulated: ${reason}${fix ? `. ${fix}` : ''}`)
+  }
   const missing = /the path "(.*?)" does not exist/.exec(output)?.[1]
   if (missing)
     throw fail(`no file "${missing}". Add title="${missing}" to a YAML block above, or put the file beside the article`)
@@ -84,7 +110,10 @@ function checkResult(command: SceneCommand, { output, isError }: CommandRecord, 
       /\.$/,
       '',
     )
-    throw fail(`${quoteCommand(command)} fails: ${reason}. To show the failure, start the line with "! "`)
+    const advice = fix ?? 'To show the failure, start the line with "! "'
+    throw fail(
+      `${quoteCommand(command)} fails: ${reason.replace(/^resource mapping not found .*: (?=no matches)/, '')}. ${advice}`,
+    )
   }
   if (!isError && command.mustFail) throw fail(`${quoteCommand(command)} succeeds. Remove the "! "`)
 }
@@ -108,6 +137,28 @@ interface SceneContext {
   service?: string
   explained: Set<Topic>
   labels: Map<string, PodLabel>
+  /** The Service that kubectl wrote last. */
+  lastService?: string
+  /** The names of the objects that the latest command with an effect changed. */
+  changed: string[]
+}
+
+const PICTURED_RESOURCES = new Set(['pods', 'nodes', ...Object.values(WORKLOAD_RESOURCES)])
+
+function listUnpicturedWrites({ writes }: CommandRecord, service?: string): NonNullable<SceneStep['written']> {
+  const objects = writes.flatMap(({ verb, resource, name }) => {
+    const isPictured = PICTURED_RESOURCES.has(resource) || (resource === 'services' && name === service)
+    if (isPictured || verb === 'delete' || resource.includes('/')) return []
+    return [{ kind: resourceTypes.find(type => type.resource === resource)?.kind ?? resource, name }]
+  })
+  return [...new Map(objects.map(object => [`${object.kind} ${object.name}`, object])).values()]
+}
+
+function listChangedNames({ facts, writes, states }: CommandRecord): string[] {
+  const { pods, workloads } = states.at(-1)!
+  return [
+    ...new Set([...facts.map(({ id }) => (pods[id] ?? workloads[id])?.name ?? id), ...writes.map(({ name }) => name)]),
+  ]
 }
 
 function createSteps(command: SceneCommand, index: number, record: CommandRecord, scene: SceneContext): SceneStep[] {
@@ -122,7 +173,9 @@ function createSteps(command: SceneCommand, index: number, record: CommandRecord
       const fact = facts.findLast(
         ({ type, id, time }) => type === change.type && id === change.id && time <= after.time,
       )
-      return fact?.isRepeat && command.seconds === undefined ? [] : [{ ...change, write: fact?.write }]
+      return fact?.isRepeat && command.seconds === undefined
+        ? []
+        : [{ ...change, write: fact?.write, time: fact?.time ?? after.time }]
     })
     const context = {
       ...scene,
@@ -138,6 +191,7 @@ function createSteps(command: SceneCommand, index: number, record: CommandRecord
       state: after,
       statements: describeClick(context),
       actor: click === 0 && record.writes.length > 0 ? 'kubectl' : findActor(context),
+      service: scene.service ?? scene.lastService,
       changed: changes.filter(({ type }) => /^(?:workload|pod)-/.test(type)).map(({ id }) => id),
     }
   })
@@ -156,7 +210,8 @@ function createSteps(command: SceneCommand, index: number, record: CommandRecord
   }
   const isWait = /^(?:kubectl |k )?(?:rollout status|wait)\b/.test(command.text)
   const isExplained = hasActed && !program && facts.some(({ write }) => write?.by === 'kubectl')
-  if (first && text && (isError || !isExplained)) first.output = { text, isError }
+  if (first && text && (isError || !isExplained)) first.output = { text, isError, changed: scene.changed }
+  if (!first?.output) steps.forEach(step => (step.written = listUnpicturedWrites(record, step.service)))
   if (isError) first?.statements.push(createStatement(0, first.statements.length > 0 ? 'then-fails' : 'fails'))
   const isIdle = !hasActed && !program && !isError && !command.captions && first?.statements.length === 0
   if (isIdle && (isWait || !text)) steps.shift()
@@ -169,8 +224,13 @@ function createSteps(command: SceneCommand, index: number, record: CommandRecord
 /** @throws {SceneBlockError} if a command fails, isn't modelled, or the result doesn't fit on a slide */
 export async function playSceneBlock(script: SceneScript): Promise<PlayedBlock> {
   const run = startSceneRun(script.nodes)
-  const scene: SceneContext = { service: script.visitors?.service, explained: new Set(), labels: new Map() }
-  const warnings: PlayedBlock['warnings'] = []
+  const scene: SceneContext = {
+    service: script.visitors?.service,
+    explained: new Set(),
+    labels: new Map(),
+    changed: [],
+  }
+  const executed: ExecutedCommand[] = []
   // This also removes the terminal's sample manifest, which would hide a missing file.
   const terminal = diffTerminalStates(INITIAL_TERMINAL_STATE, createTerminalState(script.files))
   if (terminal) performAction(run, { does: { terminal } })
@@ -179,8 +239,11 @@ export async function playSceneBlock(script: SceneScript): Promise<PlayedBlock> 
     const shortNames = new Map([...scene.labels.values()].filter(hasLetter).map(({ short, name }) => [short, name]))
     const record = await recordCommand(run, command, { service: scene.service, shortNames })
     checkResult(command, record, run)
-    for (const line of record.output.split('\n').filter(line => RE_NOT_MODELLED_WARNING.test(line)))
-      warnings.push({ line: command.line, message: line.replace('Warning: ', '') })
+    executed.push({ command, record, isSetup: script.begin.includes(command), ...listObjects(run.cluster) })
+    if (record.hasActed) scene.changed = listChangedNames(record)
+    scene.lastService =
+      record.writes.findLast(({ verb, resource }) => resource === 'services' && verb !== 'delete')?.name ??
+      scene.lastService
     return record
   }
 
@@ -188,7 +251,9 @@ export async function playSceneBlock(script: SceneScript): Promise<PlayedBlock> 
   const start = readClusterState(run.cluster, scene.service)
   checkSize(start, script.begin.at(-1)?.line ?? 0)
   assignPodLabels(start, scene.labels)
-  const steps: SceneStep[] = [{ state: start, statements: describeStart(start), changed: [] }]
+  const steps: SceneStep[] = [
+    { state: start, statements: describeStart(start), changed: [], service: scene.service ?? scene.lastService },
+  ]
   const states = [start]
   for (const [index, command] of script.commands.entries()) {
     const record = await execute(command)
@@ -211,6 +276,6 @@ export async function playSceneBlock(script: SceneScript): Promise<PlayedBlock> 
       .map((state): [number, number] => [state.time, getErrorRate(state)])
       .filter(([, rate], index, all) => rate !== all[index - 1]?.[1]),
     actions: run.history.actions,
-    warnings,
+    unmodelled: findUnmodelledFeatures(executed),
   }
 }

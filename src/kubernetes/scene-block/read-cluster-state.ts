@@ -53,6 +53,9 @@ function readNode(node: Node): NodeState {
     taints: (node.spec?.taints ?? [])
       .filter(({ key }) => !key.startsWith('node.kubernetes.io/'))
       .map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`),
+    labels: Object.entries(node.metadata.labels ?? {})
+      .filter(([key]) => !/^(?:beta\.)?kubernetes\.io\//.test(key))
+      .map(([key, value]) => (value ? `${key}=${value}` : key)),
   }
 }
 
@@ -165,6 +168,19 @@ function readEndpoints(cluster: Simulation, name: string): ClusterState['endpoin
   )
 }
 
+function readServices(cluster: Simulation): ClusterState['services'] {
+  const slices = list<EndpointSlice>(cluster, 'endpointslices')
+  return Object.fromEntries(
+    list<Service>(cluster, 'services').map(({ metadata: { name, uid } }) => [
+      name,
+      slices
+        .filter(({ metadata }) => metadata.ownerReferences?.[0]?.uid === uid)
+        .flatMap(({ endpoints }) => endpoints ?? [])
+        .flatMap(({ conditions, targetRef }) => (conditions?.ready && targetRef?.uid) || []),
+    ]),
+  )
+}
+
 /** `service` is the Service that gets visitors. */
 export function readClusterState(cluster: Simulation, service?: string): ClusterState {
   const events = list<CoreEvent>(cluster, 'events')
@@ -188,6 +204,7 @@ export function readClusterState(cluster: Simulation, service?: string): Cluster
           { kind, uid, name, reason, message } satisfies WarningEvent,
         ]),
     ),
+    services: readServices(cluster),
     endpoints: service === undefined ? undefined : readEndpoints(cluster, service),
   }
 }

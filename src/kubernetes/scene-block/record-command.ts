@@ -126,6 +126,9 @@ export async function recordCommand(
   // Actions must come strictly after the first state, or the rewind would include them.
   advanceRun(run, start + 1)
   const { printed, isError } = await runCommand(run, text, undefined, shortNames)
+  // Replaying hundreds of calls would take longer than running them.
+  const isTooLong = /^not modelled: (?:more than \d+ program calls|a script that runs this long)/m.test(printed)
+  if (isTooLong) throw new SceneBlockError(line, 'the command runs too long to be simulated. Shorten its loop')
   const returned = run.cluster.now - COMMAND_GAP_MS
   const lastAction = run.history.actions.slice(doneBefore).findLast(({ does }) => !('terminal' in does))?.at
   const lastStep = Math.max(run.history.actions.at(-1)?.at ?? 0, lastAction ?? returned)

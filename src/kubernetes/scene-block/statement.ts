@@ -27,6 +27,8 @@ export function createStatement(priority: number, key: string, params: Statement
 export interface ClickChange {
   type: ChangeType
   id: string
+  /** When it last happened, in ms. */
+  time: number
   /** Undefined if the trace doesn't say who caused it. */
   write?: ApiWrite
 }

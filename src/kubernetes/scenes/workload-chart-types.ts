@@ -19,6 +19,8 @@ export interface ChartPod {
   appearance: PodAppearance
   /** Set if the Service sends it visitors. */
   visitors?: 'served' | 'failing'
+  /** The Service sends it requests, whether or not the scene has visitors. */
+  isEndpoint: boolean
 }
 
 export interface ChartCard {
@@ -35,7 +37,7 @@ export interface ChartCard {
 
 export interface ChartNode {
   id: string
-  /** The name, and the node's state if that is unusual. */
+  /** The name, the node's state if that is unusual, and its own labels. */
   label: string
   isOff: boolean
   isFailing: boolean

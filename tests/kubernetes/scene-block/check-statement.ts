@@ -103,6 +103,9 @@ export function isStatementTrue({ key, params }: Statement, clusters: ClickClust
     'result': () => object.status.conditions.some(({ reason }: any) => reason === p.reason),
     'create-pod': () => isNew() && everyPod(pod => !getOwner(pod)),
     'create': () => isNew() && everyPod(pod => `${getOwner(pod).kind.toLowerCase()}-controller` === p.actor),
+    'in-order': () => p.actions.every((action: Statement) => isStatementTrue(action, clusters)),
+    'creates': isNew,
+    'deletes': () => everyPod((pod, old) => (pod ?? old) && (!isSame(pod, old) || pod.metadata.deletionTimestamp)),
     'replace': () => isNewFrom('ReplicaSet'),
     'recreate create-next': () => isNewFrom('StatefulSet'),
     'retry': () => isNewFrom('Job'),
@@ -153,7 +156,7 @@ export function isStatementTrue({ key, params }: Statement, clusters: ClickClust
       return Math.round((100 * failing.length) / listEndpoints(now).length) === p.percent
     },
     // These name no pod, node or number.
-    'dots rollout-repeats fails then-fails': () => true,
+    'dots in-turns rollout-repeats fails then-fails': () => true,
   }
   const check = Object.entries(checks).find(([keys]) => keys.split(' ').includes(key))?.[1]
   if (!check) throw new Error(`no check for the statement "${key}"`)

@@ -5,8 +5,9 @@
 import type { Unstructured } from '../apiserver/status-errors.ts'
 import type { KubectlApi } from './api.ts'
 import type { CommandContext } from './command-context.ts'
+import { unmodelledKinds } from '../apiserver/registry/unserved-kinds.ts'
 import { callApi, formatQuery } from './command-context.ts'
-import { isNotFound, UsageError } from './errors.ts'
+import { isNotFound, NotModelledError, UsageError } from './errors.ts'
 
 export interface DiscoveredResource {
   group: string
@@ -102,6 +103,10 @@ export async function resolveObjectResource(
   const found = all.find(
     each => each.kind === kind && [each.group, each.version].filter(Boolean).join('/') === apiVersion,
   )
+  if (!found && unmodelledKinds.some(each => each.kind === kind && `${each.group}/${each.version}` === apiVersion)) {
+    const other = all.find(each => each.kind === kind)
+    throw new NotModelledError(`${kind} in ${apiVersion}${other ? `. Use ${other.group}/${other.version}` : ''}`)
+  }
   if (!found) {
     throw new UsageError(
       `resource mapping not found for name: ${JSON.stringify(metadata?.name ?? '')} namespace: ` +

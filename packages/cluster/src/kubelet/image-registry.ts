@@ -337,3 +337,9 @@ export function findImage(image: string, customImages: CustomImages = {}): Known
   }
   return { name: full, id: `${repository}@sha256:${createFakeDigest(full)}`, size: 50 * MB, image: plainServer }
 }
+
+/** Whether the simulator imitates an image's program. A plain web server stands in for any other. */
+export function isKnownImage(image: string): boolean {
+  const found = parseImageReference(image) && findImage(image)
+  return !found || 'error' in found || !found.image.plain
+}

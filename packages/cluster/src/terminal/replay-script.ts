@@ -47,6 +47,8 @@ export interface ReplayResult {
   state: TerminalState
   code: number
   pending?: PendingProgram
+  /** The number of words in the `for` loops that it has started. */
+  loopWords: number
 }
 
 const MAX_MEMORY_BYTES = 10_000_000
@@ -155,6 +157,7 @@ export function replayScript({ script, state, lastCode, records, isProgram }: Re
     output,
     code,
     pending,
+    loopWords: machine.loopWords,
     state: { files: getFiles(state.files, machine), variables: machine.variables, aliases, settings },
   }
 }

@@ -27,6 +27,8 @@ export interface TerminalHost {
 
 /** Each call replays the script, so their number is limited. */
 const MAX_PROGRAM_CALLS = 300
+/** Each replay also expands the words of its `for` loops again, so a long list allows fewer calls. */
+const MAX_REPLAYED_WORDS = 1_000_000
 /** The state is copied to other windows with every update. */
 const MAX_STATE_LENGTH = 200_000
 
@@ -102,14 +104,15 @@ export async function runTerminalLine(
   }
 
   let result = replay()
-  while (result.pending && !signal.aborted && records.length < MAX_PROGRAM_CALLS) {
+  const getMaxCalls = () => Math.min(MAX_PROGRAM_CALLS, Math.ceil(MAX_REPLAYED_WORDS / result.loopWords))
+  while (result.pending && !signal.aborted && records.length < getMaxCalls()) {
     printOutput(result.output, false)
     await runPending(result.pending)
     result = replay()
   }
   printOutput(result.output, true)
   if (result.pending && !signal.aborted)
-    print(`not modelled: more than ${MAX_PROGRAM_CALLS} program calls in one command line`, true)
+    print(`not modelled: more than ${getMaxCalls()} program calls in one command line`, true)
   const next = { ...result.state, settings: { ...result.state.settings, namespace } }
   if (JSON.stringify(next).length > MAX_STATE_LENGTH) {
     print(

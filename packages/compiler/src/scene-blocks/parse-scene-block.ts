@@ -28,6 +28,8 @@ export interface SceneScript {
   visitors?: { service: string; line: number }
   begin: SceneCommand[]
   commands: SceneCommand[]
+  /** Lines that look like commands, but count as pasted output because other lines have a prompt. */
+  unpromptedLines?: number[]
   /** The files that the commands read, by name. */
   files: Record<string, string>
 }
@@ -57,15 +59,16 @@ export function parseSceneBlock(source: string): SceneScript {
   const hasFields = /^\w+:(?:\s|$)/.test(lines.find(([, text]) => /^[^#\s]/.test(text))?.[1] ?? '')
   const end = hasFields ? lines.findIndex(([, text]) => text.trimEnd() === '---') : -1
   if (hasFields && end < 0) throw new SceneBlockError(1, 'add a line with --- between the fields and the commands')
-  const fields = parseFields(source.split('\n', Math.max(end, 0)).join('\n'))
-  const commands = parseCommands(lines.slice(end + 1))
+  const unpromptedLines: number[] = []
+  const fields = parseFields(source.split('\n', Math.max(end, 0)).join('\n'), unpromptedLines)
+  const commands = parseCommands(lines.slice(end + 1), unpromptedLines)
   if (commands.length === 0) throw new SceneBlockError(end + 1, 'there is no command. Add a kubectl command')
   const excess = [...fields.begin, ...commands][MAX_COMMANDS]
   if (excess) throw new SceneBlockError(excess.line, `more than ${MAX_COMMANDS} commands. Split the scene`)
-  return { ...fields, commands, files: {} }
+  return { ...fields, commands, ...(unpromptedLines.length > 0 && { unpromptedLines }), files: {} }
 }
 
-function parseFields(source: string): SceneFields {
+function parseFields(source: string, unpromptedLines: number[]): SceneFields {
   const lineCounter = new LineCounter()
   const { contents, errors } = parseDocument(source, { lineCounter, prettyErrors: false })
   const getLine = (node: unknown) => lineCounter.linePos((node as { range?: number[] } | null)?.range?.[0] ?? 0).line
@@ -87,7 +90,10 @@ function parseFields(source: string): SceneFields {
           throw new SceneBlockError(getLine(item), 'begin must be a list of commands. Quote one that contains ": "')
         return item.value.split('\n').map((text): SourceLine => [getLine(item), text])
       })
-      fields.begin = parseCommands(items.filter(([, text]) => !text.startsWith('#')))
+      fields.begin = parseCommands(
+        items.filter(([, text]) => !text.startsWith('#')),
+        unpromptedLines,
+      )
     } else {
       throw new SceneBlockError(line, `unknown field "${name}". Valid fields: nodes, visitors, begin`)
     }
@@ -95,7 +101,11 @@ function parseFields(source: string): SceneFields {
   return fields
 }
 
-function parseCommands(lines: readonly SourceLine[]): SceneCommand[] {
+/** The start of a command, which no command prints at the start of a line. */
+const RE_COMMAND_START =
+  /^(?:! +)?(?:(?:kubectl|k) (?!controls )[a-z-]|(?:stop|start|cut|heal) (?:node-?\d|scheduler|controllers|api-server)|sleep \d|curl )/
+
+function parseCommands(lines: readonly SourceLine[], unpromptedLines: number[]): SceneCommand[] {
   const hasPrompts = lines.some(([, text]) => /^\s*\$ /.test(text))
   const commands: SceneCommand[] = []
   let captions: SceneCaption[] = []
@@ -103,6 +113,7 @@ function parseCommands(lines: readonly SourceLine[]): SceneCommand[] {
   for (const [line, written] of rest) {
     const trimmed = written.trim()
     if (trimmed.startsWith('#')) addCaption(captions, trimmed.replace(/^#+\s*/, ''), line)
+    if (hasPrompts && RE_COMMAND_START.test(written)) unpromptedLines.push(line)
     if (trimmed === '' || trimmed.startsWith('#') || (hasPrompts && !trimmed.startsWith('$ '))) continue
     const text = readCommand([line, trimmed.replace(/^\$\s+/, '')], rest)
     if (/^sleep [^;&|]*$/.test(text)) {

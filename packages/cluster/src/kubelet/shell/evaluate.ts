@@ -259,7 +259,9 @@ function evaluateNode(shell: Shell, node: ShellNode, io: ShellIo): number {
     }
     case 'for': {
       let code = 0
-      for (const word of expandWords(node.words, scope)) {
+      const words = expandWords(node.words, scope)
+      shell.machine.loopWords += words.length
+      for (const word of words) {
         scope.variables[node.name] = word
         try {
           code = runNode(shell, node.body, io)

@@ -201,6 +201,8 @@ export function createMachine({
     runs,
     /** In ms since the container started. */
     deadline: Infinity,
+    /** The number of words in the `for` loops so far. */
+    loopWords: 0,
     output: [...(round?.says ?? [])] as OutputChunk[],
     /** The script's final loop. `round` is the checkpoint of its latest iteration. */
     last: undefined as object | undefined,

@@ -18,6 +18,8 @@ export interface VisitorLane {
   /** Where it meets the pod, from below. The lane runs to the right and then up, or straight up. */
   to: [x: number, y: number]
   isFailing: boolean
+  /** Without visitors, the lane is a plain line. */
+  isIdle?: boolean
   /** Defaults to green. */
   colour?: DotColour
   /** Shifts the dots by this fraction of their spacing, so that neighbouring lanes don't move in step. */
@@ -32,7 +34,7 @@ const BEND_RADIUS = 26
 const FLOW_PERIOD = 144
 
 /** Draws a lane whose dots keep moving on the current slide. Draw the Service's box after it, to cover its start. */
-export function drawVisitorLane({ from, to, isFailing, colour, phase = 0, sharedBy = 1 }: VisitorLane): {
+export function drawVisitorLane({ from, to, isFailing, isIdle, colour, phase = 0, sharedBy = 1 }: VisitorLane): {
   box: Box
   shapes: Shape[]
 } {
@@ -50,12 +52,14 @@ export function drawVisitorLane({ from, to, isFailing, colour, phase = 0, shared
   const dots = { dash: `0.01 ${spacing - 0.01}`, flows: true }
   return {
     box: createBox(Math.min(fromX, x - DOT_SIZE), y, Math.max(x - fromX, DOT_SIZE) + DOT_SIZE, fromY - y + DOT_SIZE),
-    shapes: [
-      createPath(d, { stroke: isFailing ? red : edge, width: 1.2, opacity: 0.6 }),
-      createPath(d, { ...dots, stroke, width: DOT_SIZE + 1 }),
-      ...(fill === stroke ? [] : [createPath(d, { ...dots, stroke: fill, width: DOT_SIZE - 1.5 })]),
-      ...(isFailing ? createCross(x, y + 7, 10) : []),
-    ],
+    shapes: isIdle
+      ? [createPath(d, { stroke: getColour('kube-proxy'), width: 2.2 })]
+      : [
+          createPath(d, { stroke: isFailing ? red : edge, width: 1.2, opacity: 0.6 }),
+          createPath(d, { ...dots, stroke, width: DOT_SIZE + 1 }),
+          ...(fill === stroke ? [] : [createPath(d, { ...dots, stroke: fill, width: DOT_SIZE - 1.5 })]),
+          ...(isFailing ? createCross(x, y + 7, 10) : []),
+        ],
   }
 }
 

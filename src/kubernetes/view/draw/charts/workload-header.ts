@@ -85,16 +85,26 @@ function drawActor({ actor }: WorkloadChart, { actor: box, apiServer, isPortrait
   return [{ id: 'actor', stage: 'command', box, shapes: [createPath(arrow, { fill: hue }), shape, ...labels] }]
 }
 
-const getSwatchWidth = ({ swatch }: ChartCard) => (swatch ? (swatch.tag ? 56 : 40) : 10)
+/** A hexagon has room for a tag such as `1.28`. A longer one gets a box. */
+const TAG_WIDTH = { hexagon: 42, max: 110 }
+
+const getTagWidth = (tag: string) =>
+  Math.min(TAG_WIDTH.max, Math.max(TAG_WIDTH.hexagon, measureLabel(tag, { size: 18 })))
+const getSwatchWidth = ({ swatch }: ChartCard) =>
+  swatch ? (swatch.tag ? Math.ceil(getTagWidth(swatch.tag)) + 14 : 40) : 10
 
 function drawSwatch({ swatch }: ChartCard, x: number, y: number, isPortrait: boolean): Shape[] {
   if (!swatch) return []
   const { fill, stroke, text } = getGroupStyle(swatch.colour)
-  const outline =
-    swatch.tag && isPortrait
-      ? fillBox(createBox(x - 23, y - 12, 46, 24), { fill, stroke, width: 1.5 })
-      : createPath(getHexagonPathData(x, y, swatch.tag ? 24.5 : 13), { fill, stroke, width: 1.5 })
-  return [outline, ...(swatch.tag ? [createText(x, round(y + 6.3), swatch.tag, { anchor: 'middle', fill: text })] : [])]
+  const style = { fill, stroke, width: 1.5 }
+  if (!swatch.tag) return [createPath(getHexagonPathData(x, y, 13), style)]
+  const maxWidth = getTagWidth(swatch.tag)
+  return [
+    isPortrait || maxWidth > TAG_WIDTH.hexagon
+      ? fillBox(createBox(x - maxWidth / 2 - 2, y - 12, maxWidth + 4, 24), style)
+      : createPath(getHexagonPathData(x, y, 24.5), style),
+    createLabel(x, y + 6.3, swatch.tag, { size: 18, anchor: 'middle', fill: text, maxWidth }),
+  ]
 }
 
 /** Lays cards out in a row. If it is full, empty ReplicaSets shrink to their swatch, and then names are shortened. */

@@ -74,6 +74,9 @@ function drawBadge(appearance: PodAppearance, x: number, y: number, r: number): 
 /** Smaller pods have no room for a tag. */
 const MIN_TAGGED_RADIUS = 30
 
+export const fitsTag = (tag: string, r: number): boolean =>
+  r >= MIN_TAGGED_RADIUS && measureLabel(tag, { size: 18 }) <= r * 1.4
+
 /** Draws a pod as a hexagon, with `r` from its centre to a corner. Without a label, it is a symbol for the legend. */
 export function drawGroupPod(
   { label = '', short = label, tag, colour, appearance }: Pick<ChartPod, 'appearance'> & Partial<ChartPod>,
@@ -84,7 +87,7 @@ export function drawGroupPod(
   const isDashed = appearance === 'starting' || appearance === 'down'
   const maxWidth = r * 1.6
   const name = measureLabel(label, { size: 18, weight: 750 }) <= maxWidth ? label : short
-  const hasTag = tag !== undefined && r >= MIN_TAGGED_RADIUS
+  const hasTag = tag !== undefined && fitsTag(tag, r)
   const wanted = Math.min(32, hasTag ? r * 0.66 : r)
   const size = Math.max(
     18,

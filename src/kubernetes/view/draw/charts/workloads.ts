@@ -19,7 +19,7 @@ import {
 } from './visitors.ts'
 import { drawHeader } from './workload-header.ts'
 import { getSlotCentre, layOutWorkloads, LEGEND_LINE_HEIGHT } from './workload-layout.ts'
-import { drawGroupPod, getGroupStyle } from './workload-pods.ts'
+import { drawGroupPod, fitsTag, getGroupStyle } from './workload-pods.ts'
 
 /** When each part changes, in ms from the click: what pods report, what controllers decide, and its effects. */
 const STAGES = { command: 0, time: LEAD, reports: LEAD, cards: 700, pods: 950, visitors: 1_400 }
@@ -135,9 +135,9 @@ function drawPods(chart: WorkloadChart, layout: WorkloadLayout, step: number): S
 function drawLanes({ pods }: WorkloadChart, layout: WorkloadLayout, step: number, isColoured: boolean): StagedPiece[] {
   const { service, nodes, slots, isPortrait } = layout
   const { perRow, rows } = layout.pods
-  return pods.flatMap(({ id, node = '', visitors, colour }): StagedPiece[] => {
+  return pods.flatMap(({ id, node = '', visitors, isEndpoint, colour }): StagedPiece[] => {
     const box = nodes.get(node)
-    if (!box || !visitors) return []
+    if (!box || !isEndpoint) return []
     const slot = slots[step]?.get(id) ?? 0
     const [x] = getSlotCentre(layout, box, slot)
     const spacing = Math.min(15, (service.h - 12) / Math.max(1, nodes.size - 1))
@@ -147,6 +147,7 @@ function drawLanes({ pods }: WorkloadChart, layout: WorkloadLayout, step: number
       from: isPortrait ? [x, service.y] : [service.x + service.w, y],
       to: [x, round(box.y + box.h - (rows > 1 ? 0 : 5))],
       isFailing: visitors === 'failing',
+      isIdle: !visitors,
       ...(isColoured && { colour: getGroupStyle(colour) }),
       phase: (slot % perRow) / perRow + Math.floor(slot / perRow) / (perRow * rows) + position * 0.37,
       sharedBy: perRow * rows,
@@ -190,8 +191,17 @@ function drawStrip({ strip }: WorkloadChart, { strip: box }: WorkloadLayout): St
   return parts.flatMap((part, index) => (part ? [{ id: `strip/${index}`, stage: 'time', ...part }] : []))
 }
 
+/** Lists the pods of each version whose tag doesn't fit in a pod, so that colour isn't the only sign. */
+function listVersions(pods: WorkloadChart['pods'], radius: number): WorkloadChart['legend'] {
+  const untagged = pods.filter(({ tag }) => tag !== undefined && !fitsTag(tag, radius))
+  return [...new Set(untagged.map(({ colour }) => colour))].map(colour => {
+    const group = untagged.filter(pod => pod.colour === colour)
+    return { text: `${group.map(({ short }) => short).join(' ')} = ${group[0]!.tag}`, appearance: 'ready', colour }
+  })
+}
+
 /** Also names the state of a node whose label has no room for it. A slide has one line, and a phone several. */
-function drawLegend({ legend, nodes, strip }: WorkloadChart, layout: WorkloadLayout): StagedPiece[] {
+function drawLegend({ legend, nodes, pods, strip }: WorkloadChart, layout: WorkloadLayout): StagedPiece[] {
   const pieces: StagedPiece[] = []
   let [x, y] = [0, layout.legendY]
   const add = (id: string, width: number, shapes: Shape[]) => {
@@ -205,7 +215,11 @@ function drawLegend({ legend, nodes, strip }: WorkloadChart, layout: WorkloadLay
   const notes = nodes.filter(
     node => !fitsAbove(node, layout.nodes.get(node.id) ?? layout.side) && node.label !== node.id,
   )
-  const items: WorkloadChart['legend'] = [...notes.map(({ label }) => ({ text: label })), ...legend]
+  const items: WorkloadChart['legend'] = [
+    ...notes.map(({ label }) => ({ text: label })),
+    ...legend,
+    ...listVersions(pods, layout.pods.radius),
+  ]
   for (const { text, appearance, colour } of items) {
     const indent = appearance ? 26 : 0
     const width = Math.min(layout.width, indent + measureLabel(text, { size: 18 }))

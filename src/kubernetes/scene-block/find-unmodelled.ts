@@ -1,0 +1,128 @@
+/** Finds where a scene differs from a real cluster. docs/reference/simulator.md lists these cases. */
+import type { KubernetesObject, Pod } from '#cluster/objects'
+import type { Simulation } from '#cluster/simulation'
+import type { SceneCommand } from '#compiler'
+import type { CommandRecord } from './record-command.ts'
+import { isKnownImage } from '#cluster/kubelet'
+import { list } from '#cluster/simulation'
+
+/** A command that has run, and the cluster's objects afterwards. */
+export interface ExecutedCommand {
+  command: SceneCommand
+  record: CommandRecord
+  /** It is in `begin`, so the audience doesn't see it. */
+  isSetup: boolean
+  pods: Pod[]
+  claims: (KubernetesObject & { spec?: { storageClassName?: string }; status?: { phase?: string } })[]
+  autoscalers: KubernetesObject[]
+}
+
+/** `isVisible`: a slide shows its effect. */
+export interface UnmodelledFeature {
+  line: number
+  message: string
+  isVisible: boolean
+}
+
+export const RE_NOT_MODELLED_WARNING = /^Warning: not modelled: .*/
+
+/** Fields that change nothing but what a command can find out from inside a container or over the network. */
+const RE_INTERNAL_FIELD =
+  /\b(?:securityContext|dns\w+|host(?:Aliases|IPC|PID|Port|Users|nameOverride)|setHostnameAsFQDN|shareProcessNamespace|terminationMessage\w+|volumeMounts|volumeDevices|readOnly|imagePullSecrets|allocateLoadBalancerNodePorts|trafficDistribution)\b/
+const RE_INSPECTION = /\b(?:exec|logs|curl)\b/
+
+export function listObjects(cluster: Simulation): Pick<ExecutedCommand, 'pods' | 'claims' | 'autoscalers'> {
+  return structuredClone({
+    pods: list<Pod>(cluster, 'pods'),
+    claims: list(cluster, 'persistentvolumeclaims'),
+    autoscalers: list(cluster, 'horizontalpodautoscalers'),
+  })
+}
+
+/** Checks one command. `later` has it and the commands after it. */
+type Rule = (executed: ExecutedCommand, later: readonly ExecutedCommand[]) => [message: string, isVisible: boolean][]
+
+const isInspection = ({ command, isSetup }: ExecutedCommand) => !isSetup && RE_INSPECTION.test(command.text)
+const isSame = (a: KubernetesObject) => (b: KubernetesObject) => a.metadata.uid === b.metadata.uid
+
+const findIgnoredFields: Rule = ({ record }, later) =>
+  record.output
+    .split('\n')
+    .filter(line => RE_NOT_MODELLED_WARNING.test(line))
+    .map(line => line.replace('Warning: not modelled: ', ''))
+    .map(message => [message, !RE_INTERNAL_FIELD.test(message.replace(/: .*/, '')) || later.some(isInspection)])
+
+/** A claim that names a class, or that a later command gives a volume, behaves as in a real cluster. */
+const findUnboundClaims: Rule = ({ claims }, later) =>
+  claims
+    .filter(claim => claim.spec?.storageClassName === undefined)
+    .filter(claim => later.every(({ claims }) => claims.find(isSame(claim))?.status?.phase !== 'Bound'))
+    .map(({ metadata: { name = '' } }) => [
+      `a default StorageClass: the claim "${name}" stays Pending, but most clusters would bind it. Create a PersistentVolume for it`,
+      later.some(
+        ({ pods, record, isSetup }) =>
+          !isSetup &&
+          (record.output.includes(`${name}  `) ||
+            pods.some(({ spec }) => spec.volumes?.some(volume => volume.persistentVolumeClaim?.claimName === name))),
+      ),
+    ])
+
+/** Probes pass in a healthy program too, so this matters only if the scene is about the pod, or waits for it. */
+const findUnknownProbes: Rule = ({ pods }, later) =>
+  pods.flatMap(({ metadata, spec }) =>
+    spec.containers
+      .filter(container => container.livenessProbe ?? container.readinessProbe ?? container.startupProbe)
+      .filter(
+        ({ image = '', command = [], args = [] }) =>
+          !isKnownImage(image) && !/\b(?:ba)?sh$/.test(command[0] ?? args[0] ?? ''),
+      )
+      .map(({ image }): [string, boolean] => [
+        `the program in ${image}: a plain web server answers its probes. To make one fail, use busybox with a script`,
+        !metadata.ownerReferences?.length ||
+          later.some(({ command, isSetup }) => !isSetup && (command.seconds ?? 0) >= 10),
+      ]),
+  )
+
+/** A real kubelet doesn't update a `subPath` mount either. */
+function mountsObject({ spec }: Pod, resource: string, name: string): boolean {
+  const mounts = spec.containers.flatMap(({ volumeMounts = [] }) => volumeMounts).filter(({ subPath }) => !subPath)
+  return (spec.volumes ?? [])
+    .filter(volume => mounts.some(mount => mount.name === volume.name))
+    .flatMap((volume: any) => volume.projected?.sources ?? [volume])
+    .some(
+      ({ configMap, secret }) =>
+        name === (resource === 'configmaps' ? configMap?.name : (secret?.secretName ?? secret?.name)),
+    )
+}
+
+const findStaleVolumes: Rule = ({ record, pods }, later) =>
+  record.writes
+    .filter(({ verb, resource }) => /^(?:update|patch) (?:configmaps|secrets)$/.test(`${verb} ${resource}`))
+    .flatMap(({ resource, name }) => {
+      const stale = pods.filter(
+        pod => record.states[0].pods[pod.metadata.uid ?? ''] && mountsObject(pod, resource, name),
+      )
+      const isRead = later.some(each => isInspection(each) && stale.some(pod => each.pods.some(isSame(pod))))
+      const message = `updates of a mounted volume: running pods keep the old "${name}", but a real kubelet would refresh it. Restart them`
+      return stale.length > 0 ? [[message, isRead]] : []
+    })
+
+const findAutoscalers: Rule = ({ autoscalers, isSetup }, later) =>
+  autoscalers.map(({ metadata }) => [
+    `metrics: the autoscaler "${metadata.name}" only enforces its bounds. Show the scaling with kubectl scale`,
+    !isSetup || later.some(({ command, isSetup }) => !isSetup && /\bhpa\b|autoscal/i.test(command.text)),
+  ])
+
+const RULES = [findIgnoredFields, findUnboundClaims, findUnknownProbes, findStaleVolumes, findAutoscalers]
+
+/** Reports each feature once, at the first command that uses it. */
+export function findUnmodelledFeatures(commands: readonly ExecutedCommand[]): UnmodelledFeature[] {
+  const features = new Map<string, UnmodelledFeature>()
+  commands.forEach((executed, index) => {
+    for (const [text, isVisible] of RULES.flatMap(rule => rule(executed, commands.slice(index)))) {
+      if (!features.has(text))
+        features.set(text, { line: executed.command.line, message: `not modelled: ${text}`, isVisible })
+    }
+  })
+  return [...features.values()]
+}

@@ -6,6 +6,7 @@ import { build } from 'vite'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { compile } from '#compiler'
 import { compileArticle } from '../../src/build/deck/compile.ts'
+import { createFontLookup } from '../../src/build/deck/font-lookup.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { createBrandingPlugin } from '../../src/slidev/node/branding-plugin.ts'
 
@@ -84,6 +85,17 @@ describe('branding', () => {
     expect(
       (await compileToFolder(createArticle('font: bad.ttf'))).warnings.map(line => line.replace(/^.*talk\.md:/, '')),
     ).toEqual(['3: front matter: font bad.ttf is not a valid font. Use a WOFF2, TTF or OTF file'])
+  })
+
+  it('measures a font file at the size that the slides give it', async () => {
+    // Every character is 0.525 em wide, and its x-height is 0.431 em.
+    await copyFile(
+      resolveProjectPath('node_modules/katex/dist/fonts/KaTeX_Typewriter-Regular.woff2'),
+      join(folder, 'typewriter.woff2'),
+    )
+    const faces = createFontLookup(join(folder, 'talk.md'), join(folder, 'deck.md')).find('typewriter.woff2')
+    const widths = Array.isArray(faces) && [0x69, 0x4e00].map(codePoint => faces[0]!.measure!(codePoint, 400))
+    expect(widths).toEqual([expect.closeTo((0.525 * 0.546) / 0.431), undefined])
   })
 
   it('includes the bold face if it is in the same folder', async () => {

@@ -19,6 +19,12 @@ describe('a slide in the web editor', () => {
     expect((await mountSlide('# Night', { night: true })).classes()).toContain('night')
   })
 
+  it('has the corner map only where the body leaves the corner free', async () => {
+    const hasMap = async (layout: string) =>
+      (await mountSlide('# etcd\n\n- One', { layout, title: 'etcd' })).find('.has-map').exists()
+    expect([await hasMap('bullets'), await hasMap('long-list')]).toEqual([true, false])
+  })
+
   it('highlights lines of code click by click', async () => {
     const view = await mountSlide('# Code\n\n```text {1|2-3}\none\ntwo\nthree\n```')
     const readHighlighted = () => view.findAll('.line.highlighted').map(line => line.text())

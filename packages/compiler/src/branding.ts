@@ -17,10 +17,19 @@ export interface Branding {
   font?: { name: string; line: number }
 }
 
-/**
- * Resolves a font from one of its files. Returns each face's path relative to the deck and its weights, or a problem.
- */
-export type FontLookup = (address: string) => { file: string; weight: string; isItalic?: true }[] | { problem: string }
+/** One file of the author's font. */
+export interface FontFace {
+  /** Relative to the deck. It changes with the file's content. */
+  file: string
+  /** A weight, or the range of a variable font. */
+  weight: string
+  isItalic?: true
+  /** Returns a character's width on a slide in em, or undefined if the font lacks it. */
+  measure?: (codePoint: number, weight: number) => number | undefined
+}
+
+/** Resolves a font from one of its files. Returns its faces, or a problem. */
+export type FontLookup = (address: string) => FontFace[] | { problem: string }
 
 interface Look {
   [key: string]: Json
@@ -35,28 +44,30 @@ export function parseColour(input: string): string | undefined {
 }
 
 /**
- * Returns the `look` headmatter from which the branding styles are generated, or nothing for the default theme. Warns
- * about a logo or font that can't be used.
+ * Returns the `look` headmatter from which the branding styles are generated, which the default theme doesn't need, and
+ * the faces of a font file. Warns about a logo or font that can't be used.
  */
 export function resolveBranding(
   { theme, logo, colour, font }: Branding = {},
   { findImage, findFont }: { findImage?: ImageLookup; findFont?: FontLookup },
   warn: Reporter['warn'],
-): { look?: Look } {
+): { look?: Look; faces: FontFace[] } {
   const found = logo && findImage?.(logo.address)
   const problem = found && ('problem' in found ? found.problem : found.warning)
   if (logo && problem) warn(logo.line, `front matter: logo ${logo.address} ${problem}`, 'image-not-loaded')
   const face = font && (isFontFile(font.name) ? findFont?.(font.name) : font.name)
   if (font && typeof face === 'object' && 'problem' in face)
     warn(font.line, `front matter: font ${font.name} ${face.problem}`, 'font-not-loaded')
+  const faces = Array.isArray(face) ? face : []
   const look = {
     ...(theme && { theme }),
     ...(found &&
       'url' in found && { logo: found.url, logoShape: Math.round((found.width / found.height) * 100) / 100 }),
     ...(colour && { colours: [colour] }),
-    ...(face && !(typeof face === 'object' && 'problem' in face) && { font: face }),
+    ...(typeof face === 'string' && { font: face }),
+    ...(faces.length > 0 && { font: faces.map(({ measure, ...files }) => files) }),
   }
-  return Object.keys(look).length > 0 ? { look } : {}
+  return Object.keys(look).length > 0 ? { look, faces } : { faces }
 }
 
 /**

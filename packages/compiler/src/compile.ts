@@ -25,6 +25,7 @@ import { splitToFit } from './fit/fit-slides.ts'
 import { applyDefaults } from './frontmatter/apply-defaults.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
 import { getEndLine, getStartLine, toPlainText } from './markdown/nodes.ts'
+import { withAuthorFont } from './measure/author-font.ts'
 import { withReleasedRules } from './measure/released-rules.ts'
 import { createPublicFilter } from './privacy/public-content.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
@@ -133,17 +134,19 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const paged = hooks.createSlides ? adapted : joinMarpPages(adapted, extents, deckConfig?.slides)
   const keepsBoilerplate = hooks.keepsBoilerplate ?? paged !== adapted
   const { article, structure } = prepareSections(paged, extents, keepsBoilerplate, options.defaults)
-  const draftSlides = createSlides(structure, { ...shared, article, hiddenLines: extents })
+  const { faces, ...branding } = resolveBranding(article.meta.look, options, article.report.warn)
+  const draftSlides = withAuthorFont(faces, () => createSlides(structure, { ...shared, article, hiddenLines: extents }))
   const hidden: Deck['hidden'] = []
   const { report } = article
   const context: TransformContext = { article, report, structure, language, options, extents, releasedSlides, hidden }
-  const transformed = SLIDE_TRANSFORMS.reduce((current, transform) => transform(current, context), draftSlides)
-  const slides = hooks.finishSlides?.(transformed) ?? transformed
+  const slides = withAuthorFont(faces, () => {
+    const transformed = SLIDE_TRANSFORMS.reduce((current, transform) => transform(current, context), draftSlides)
+    return hooks.finishSlides?.(transformed) ?? transformed
+  })
   reportOmittedContent(slides, draftSlides, illustrations, context)
 
   const minutes = getMinutes(slides)
   const moved = options.short ? {} : findMovedSections(structure.sections, slides, hidden)
-  const branding = resolveBranding(article.meta.look, options, article.report.warn)
   const headmatter = {
     ...createHeadmatter(article.meta, language),
     ...branding,

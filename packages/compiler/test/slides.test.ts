@@ -85,6 +85,14 @@ describe('layouts', () => {
     expect(slides.slice(2, 5).map(({ title }) => toPlainText(title))).toEqual(['etcd', 'kubelet', 'kube-proxy'])
     expect(slides.slice(2, 5).map(({ id }) => id)).toEqual(['parts/etcd', 'parts/kubelet', 'parts/kube-proxy'])
   })
+
+  it('shorten a description that is too long for a text slide, and keep all of it in the notes', () => {
+    const sentence = 'This program receives every request that people and other programs send to it, day and night. '
+    const item = `${sentence.repeat(6)}It ends here.`
+    const [, , slide] = compileDeck(`## Parts\n\n- etcd - ${item}\n- kubelet - ${item}\n- kube-proxy - ${item}`).slides
+    expect(toPlainText(slide!.body)).toBe(sentence.repeat(2).trim())
+    expect(toPlainText(slide!.notes)).toBe(item)
+  })
 })
 
 describe('sections', () => {

@@ -5,6 +5,7 @@ import { ArticleError, collectAssetRequests } from '#compiler'
 import { readCitedArticle, readOutline } from '#compiler/outline'
 import { isArticle, isImported } from '../../converters/accepted-files.ts'
 import { loadBaseArticle } from './base-article.ts'
+import { createFontLookup } from './font-lookup.ts'
 import { createImageLookup } from './image-lookup.ts'
 import { createTextLookup, findIncludedFile } from './include-lookup.ts'
 import { resolveArticle } from './project-config.ts'
@@ -78,7 +79,8 @@ export async function loadCitedArticle(
   const requests = withDiagrams || /\bhid/i.test(text) ? collectAssetRequests(text, file, findText).diagrams : []
   const { diagrams } = await renderArticleDiagrams(requests, file, unwritten)
   const { find: findImage, requestedPaths } = createImageLookup(path, unwritten, embedded)
-  const options = { file, deckConfig, language, findImage, findText, diagrams, isImported: isImported(file) }
+  const { find: findFont } = createFontLookup(path, unwritten)
+  const options = { file, deckConfig, language, findImage, findFont, findText, diagrams, isImported: isImported(file) }
   const cited = readCitedArticle(text, options)
   const dependencies = [path, ...textFiles.requestedPaths, ...requestedPaths]
   return { ...source, text, cited, dependencies, options, embedded, sourceWarnings }

@@ -41,12 +41,12 @@ export function createFontLookup(article: string, deck: string): CustomFonts {
       tryOpenFont,
     )
     if (!family) return { problem: 'is not a valid font. Use a WOFF2, TTF or OTF file' }
-    return family.map(({ path, weight, isItalic }) => {
+    return family.map(({ path, weight, isItalic, measure }) => {
       const bytes = readFileSync(path)
       dependencies.add(path)
       const name = `font-${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}${extname(path).toLowerCase()}`
       files.set(join(dirname(deck), 'own', name), bytes)
-      return { file: `./own/${name}`, weight, ...(isItalic && { isItalic }) }
+      return { file: `./own/${name}`, weight, ...(isItalic && { isItalic }), measure }
     })
   }
   return { find, files, dependencies }

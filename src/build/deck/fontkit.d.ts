@@ -5,10 +5,10 @@ declare module 'fontkit' {
     readonly 'familyName': string
     readonly 'characterSet': number[]
     readonly 'italicAngle': number
-    readonly 'OS/2': { usWeightClass: number }
+    readonly 'OS/2': { usWeightClass: number; xHeight?: number }
     readonly 'fvar'?: { axis: { axisTag: string; minValue: number; maxValue: number; defaultValue: number }[] }
     'hasGlyphForCodePoint': (codePoint: number) => boolean
-    'glyphForCodePoint': (codePoint: number) => { advanceWidth: number }
+    'glyphForCodePoint': (codePoint: number) => { advanceWidth: number; bbox: { maxY: number } }
     'layout': (text: string) => { glyphs: { path: Path }[]; positions: { xAdvance: number }[] }
   }
   export interface Path {

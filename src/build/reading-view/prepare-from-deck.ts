@@ -7,6 +7,7 @@ import { basename, dirname, join } from 'node:path'
 import { collectAssetRequests } from '#compiler'
 import { readSlides } from '../../slidev/node/restore-deck.ts'
 import { loadBaseArticle } from '../deck/base-article.ts'
+import { createFontLookup } from '../deck/font-lookup.ts'
 import { createImageLookup } from '../deck/image-lookup.ts'
 import { createTextLookup } from '../deck/include-lookup.ts'
 import { resolveArticle } from '../deck/project-config.ts'
@@ -52,6 +53,8 @@ export async function prepareDeckReading(
   const slides = indexSlides(deck, citedArticle !== undefined)
   const look = (deck[0]?.look ?? {}) as BrandingConfig
   const branding = createBrandingAssets(look, dirname(entry), !siteOptions)
+  // The font decides what a hidden slide holds. The deck has a copy of it, even if a course chose it.
+  const fontFile = !citedArticle && Array.isArray(look.font) ? look.font[0]?.file : undefined
   const prepared = await prepareReading({
     source,
     file: article,
@@ -59,6 +62,8 @@ export async function prepareDeckReading(
     deckConfig: extended?.config ?? config,
     base: extended?.base,
     findImage: find,
+    findFont: url => createFontLookup(url === fontFile ? entry : path, page).find(url),
+    defaults: fontFile ? [{ look: { font: { name: fontFile, line: 1 } } }] : [],
     findText,
     lessonLinks: lesson?.links,
     diagrams: drawn.diagrams,

@@ -23,13 +23,13 @@ export async function buildEditorDeck(
   diagrams: ReadonlyMap<string, RenderedDiagram[]>,
 ): Promise<EditorDeck> {
   const { file, missing, notHere } = request
+  await files.loadFontParser()
   const opened = openOutline(request.source, file, files, missing)
   const source = opened?.outline.markdown ?? request.source
   const assets: Record<string, string> = {}
   const findText = (address: string) => files.readText(address)
   const assetRequests = collectAssetRequests(source, file, findText)
   const drawn = assetRequests.diagrams.flatMap(({ source }) => diagrams.get(source) ?? [])
-  await files.loadFontParser()
   const options: CompileOptions = {
     file,
     diagrams,

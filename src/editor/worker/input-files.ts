@@ -68,11 +68,11 @@ export class InputFiles {
       const siblings = [...this.#bytes.keys()].filter(other => other.slice(0, other.lastIndexOf('/') + 1) === folder)
       const family = findFontFamily(path, siblings, read)
       if (!family) return { problem: 'is not a readable font. Convert it to WOFF2, TTF or OTF' }
-      return family.map(({ path, weight, isItalic }) => {
+      return family.map(({ path, weight, isItalic, measure }) => {
         const hash = bytesToHex(sha256(this.#bytes.get(path)!)).slice(0, 8)
         const file = `./own/font-${hash}${/\.\w+$/.exec(path)![0].toLowerCase()}`
         found[file] = path
-        return { file, weight, ...(isItalic && { isItalic }) }
+        return { file, weight, ...(isItalic && { isItalic }), measure }
       })
     }
   }

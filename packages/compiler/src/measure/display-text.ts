@@ -1,5 +1,6 @@
 import type { PhrasingContent } from 'mdast'
 import type { TextRun } from './text-metrics.ts'
+import { getAuthorFont } from './author-font.ts'
 import { getFontVariant } from './font-metrics.ts'
 import { countLines, measureContentWidths, toTextRuns } from './text-metrics.ts'
 
@@ -17,7 +18,8 @@ const TITLE_FONTS = [
 const OPTICAL_SIZE = 32
 
 function toRunsByFont(children: PhrasingContent[], size: number, weight: DisplayWeight): TextRun[][] {
-  return TITLE_FONTS.map(font => {
+  // The author's font replaces every theme's.
+  return TITLE_FONTS.slice(0, getAuthorFont() ? 1 : undefined).map(font => {
     const face = getFontVariant(font.family, font[weight], OPTICAL_SIZE)
     return toTextRuns(children, size * font.scale).map(run =>
       run.face.family === 'mono' ? run : { ...run, face, tracking: font.tracking },

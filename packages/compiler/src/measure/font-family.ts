@@ -1,11 +1,15 @@
+import type { FontFace } from '../branding.ts'
 import { isFontFile } from '../branding.ts'
 
 /** Font metadata, as read by fontkit. */
 export interface FontFile {
   'familyName': string
   'italicAngle': number
-  'OS/2': { usWeightClass: number }
-  'fvar'?: { axis: { axisTag: string }[] }
+  'unitsPerEm': number
+  'OS/2': { usWeightClass: number; xHeight?: number }
+  'fvar'?: { axis: { axisTag: string; defaultValue: number }[] }
+  'hasGlyphForCodePoint': (codePoint: number) => boolean
+  'glyphForCodePoint': (codePoint: number) => { advanceWidth: number; bbox: { maxY: number } }
 }
 
 /** Only files that share a name prefix of this length are read, since a folder may hold hundreds of fonts. */
@@ -13,9 +17,28 @@ const SHARED_PREFIX_LENGTH = 4
 
 const getBaseName = (path: string) => path.split(/[\\/]/).at(-1)!
 
+/** `font-size-adjust` in the branding styles, which gives every font Inter's x-height. */
+const X_HEIGHT = 0.546
+/** fontkit can't vary a WOFF2 file, so a heavier weight is estimated. Inter widens by a little less. */
+const WIDENING_PER_WEIGHT = 0.1 / 300
+
+const findWeightAxis = (font: FontFile) => font.fvar?.axis.find(({ axisTag }) => axisTag.trim() === 'wght')
+
 function getFontWeight(font: FontFile): string {
-  const isVariable = font.fvar?.axis.some(({ axisTag }) => axisTag.trim() === 'wght')
-  return isVariable ? '100 900' : `${font['OS/2'].usWeightClass}`
+  return findWeightAxis(font) ? '100 900' : `${font['OS/2'].usWeightClass}`
+}
+
+function measureCharacter(font: FontFile, codePoint: number, weight: number): number | undefined {
+  try {
+    if (!font.hasGlyphForCodePoint(codePoint)) return undefined
+    const xHeight = font['OS/2'].xHeight || (font.hasGlyphForCodePoint(0x78) && font.glyphForCodePoint(0x78).bbox.maxY)
+    const scale = xHeight && xHeight > 0 ? X_HEIGHT / xHeight : 1 / font.unitsPerEm
+    const extraWeight = Math.max(0, weight - (findWeightAxis(font)?.defaultValue ?? weight))
+    return font.glyphForCodePoint(codePoint).advanceWidth * scale * (1 + extraWeight * WIDENING_PER_WEIGHT)
+  } catch {
+    // fontkit reads a table on first use, and has no error type for a damaged one.
+    return undefined
+  }
 }
 
 /**
@@ -29,13 +52,14 @@ export function findFontFamily(
   path: string,
   siblings: readonly string[],
   read: (path: string) => FontFile | undefined,
-): { path: string; weight: string; isItalic: boolean }[] | undefined {
+): ({ path: string; isItalic: boolean } & Required<Pick<FontFace, 'weight' | 'measure'>>)[] | undefined {
   const named = read(path)
   if (!named) return undefined
   const getStyle = (path: string, font: FontFile) => ({
     path,
     weight: getFontWeight(font),
     isItalic: font.italicAngle !== 0,
+    measure: (codePoint: number, weight: number) => measureCharacter(font, codePoint, weight),
   })
   const family = [getStyle(path, named)]
   const prefix = getBaseName(path).slice(0, SHARED_PREFIX_LENGTH)

@@ -1,5 +1,6 @@
 import type { Nodes, PhrasingContent } from 'mdast'
 import type { FontVariant } from './font-metrics.ts'
+import { getAuthorFont, measureInAuthorFont } from './author-font.ts'
 import { getAdvanceWidth, getFontVariant } from './font-metrics.ts'
 import { inlineCodeScale, padding } from './geometry.ts'
 import { usesReleasedRules } from './released-rules.ts'
@@ -30,16 +31,21 @@ const fallbackWidthCache = new Map<number, number>()
 
 /** Returns a character's width in em, or an estimate if the deck's font lacks it. */
 export function getCharWidth(face: FontVariant, codePoint: number): number {
-  return getAdvanceWidth(face, codePoint) ?? getFallbackWidth(codePoint)
+  const own = face.family === 'mono' ? undefined : measureInAuthorFont(codePoint, face.weight)
+  return own ?? getAdvanceWidth(face, codePoint) ?? getFallbackWidth(codePoint)
 }
 
 /** The widths of the characters below this code point, which include quotation marks, are looked up once per face. */
 const TABLE_LENGTH = 0x2100
 const widthTables = new Map<number, Float64Array>()
+/** The author's font that the tables were filled in. */
+let tablesFontId: string | undefined
 const FAMILY_NUMBERS = { sans: 0, serif: 1, mono: 2 }
 
 /** An entry is NaN until it is needed. */
 function getWidthTable({ family, weight, opticalSize }: FontVariant): Float64Array {
+  if (tablesFontId !== getAuthorFont()?.id) widthTables.clear()
+  tablesFontId = getAuthorFont()?.id
   const key = (weight * 100 + opticalSize) * 3 + FAMILY_NUMBERS[family]
   let table = widthTables.get(key)
   if (!table) widthTables.set(key, (table = new Float64Array(TABLE_LENGTH).fill(Number.NaN)))

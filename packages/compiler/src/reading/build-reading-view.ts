@@ -1,6 +1,7 @@
 import type { List, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { BaseArticle } from '../adaptation/adapt-article.ts'
 import type { Article } from '../article/article.ts'
+import type { CompileOptions } from '../compile-options.ts'
 import type { DeckEntry, SlideConfig } from '../deck-config.ts'
 import type { PositionedDirective } from '../directives/types.ts'
 import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
@@ -57,7 +58,8 @@ export interface ReadingView {
   words: number
 }
 
-export interface ReadingOptions extends Omit<HtmlRenderOptions, 'resolveAnchor'> {
+export interface ReadingOptions
+  extends Omit<HtmlRenderOptions, 'resolveAnchor'>, Pick<CompileOptions, 'findFont' | 'defaults'> {
   /** The article's name in diagnostics. */
   file: string
   language?: string
@@ -79,6 +81,8 @@ export function buildReadingView(source: string, options: ReadingOptions): Readi
     base,
     findImage,
     findText,
+    findFont,
+    defaults,
     diagrams = new Map(),
     language: fallbackLanguage,
     ...means
@@ -95,7 +99,17 @@ export function buildReadingView(source: string, options: ReadingOptions): Readi
   const levels = [...new Set(sections.filter(({ level }) => level > 0).map(({ level }) => level))].sort()
   // The extent of a hidden slide is only known after compiling the deck.
   const hidden = article.slideDirectives.some(({ hide }) => hide)
-    ? compile(source, { file, language: fallbackLanguage, deckConfig, base, findImage, findText, diagrams }).hidden
+    ? compile(source, {
+        file,
+        language: fallbackLanguage,
+        deckConfig,
+        base,
+        findImage,
+        findText,
+        findFont,
+        defaults,
+        diagrams,
+      }).hidden
     : []
   const context: ReadingContext = {
     article,

@@ -1,15 +1,18 @@
 import type { Heading, List, RootContent } from 'mdast'
 import type { SlideConfig } from '../deck-config.ts'
 import type { NamedItem } from '../markdown/blocks.ts'
+import type { ContentSplit } from '../prose/excerpts.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide, Slot } from '../slide.ts'
 import type { SlideContext } from './create-slide.ts'
 import { placeBlocks } from '../layouts.ts'
 import { stripNameMarkup } from '../markdown/blocks.ts'
 import { createText, mergeTextNodes, toPlainText } from '../markdown/nodes.ts'
-import { selectLead } from '../prose/excerpts.ts'
+import { usesReleasedRules } from '../measure/released-rules.ts'
+import { excerptParagraphs, selectLead } from '../prose/excerpts.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../slide.ts'
 import { createSlide, getLineSpan, getSlideConfig } from './create-slide.ts'
+import { countBlockWords, MAX_SLIDE_WORDS } from './select-text.ts'
 
 /** Items longer than this on average, in characters, are each worth a slide. */
 const LONG_DESCRIPTION = 160
@@ -60,6 +63,13 @@ function getDescription({ description, item }: NamedItem, order?: number): RootC
   return description.length > 0 ? [{ ...block, data: { order, keys: from?.data?.keys } }] : []
 }
 
+/** A description that is too long for a text slide shows its opening, like any other paragraph. */
+function shortenDescription(item: NamedItem, context: SlideContext): ContentSplit {
+  const blocks = getDescription(item)
+  if (usesReleasedRules() || countBlockWords(blocks) <= MAX_SLIDE_WORDS) return { shown: blocks, notes: [] }
+  return excerptParagraphs(blocks.filter(isParagraph), context)
+}
+
 /** Whether each item of a name–description list gets a slide: the deck config has an entry for one, or they're long. */
 export function needsSlidePerItem(
   section: Section,
@@ -100,6 +110,7 @@ export function createNamedItemSlides(
     const illustration = context.illustrations.get(id)
     const rest = item.rest.map(block => ({ ...block, data: { ...block.data, order: 1 } }) as RootContent)
     const span = getLineSpan([item.item as unknown as RootContent], section, context)
+    const { shown, notes } = shortenDescription(item, context)
     const slide = createSlide(
       inner,
       config,
@@ -107,7 +118,8 @@ export function createNamedItemSlides(
         layout: config.layout ?? (illustration ? 'picture-text' : 'name'),
         id,
         title: stripNameMarkup(item.name),
-        body: [...getDescription(item), ...rest],
+        body: [...shown, ...rest],
+        notes,
         slots: illustration ? [{ name: 'picture', nodes: [], markup: illustration.markup }] : [],
         cues: illustration?.cues ?? [],
         props: illustration?.props ?? {},

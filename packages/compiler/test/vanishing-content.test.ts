@@ -53,6 +53,11 @@ describe('the safeguard', () => {
     ])
   })
 
+  it('warns about a heading that has only a footnote', () => {
+    const { warnings } = compileSlides('# T\n\n## A[^1]\n\n## B\n\nText.\n\n[^1]: Survey.')
+    expect(warnings).toMatchObject([{ code: 'content-omitted', line: 3 }])
+  })
+
   it.each(['text', 'skip', 'hide', 'this, text', 'this, hide only'])('is silent about `slide: %s`', directive => {
     const source = `# T\n\n## A\n\nText.\n\n## B\n\n<!-- slide: ${directive} -->\n\n![](a.png)\n\n## C\n\nText.`
     const { slides, warnings } = compileSlides(source)

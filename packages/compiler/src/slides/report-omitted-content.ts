@@ -22,7 +22,7 @@ function getImageKey({ url, position }: Image): string {
 
 /** Whether the author or a rule keeps all of a section's content off the slides. */
 function isSkipped({ blocks, isEmptied }: Section): boolean {
-  return isEmptied === true || (blocks.length > 0 && blocks.every(isNotesOnly))
+  return isEmptied === true || (blocks.length > 0 && blocks.every(({ data }) => data?.skipped || data?.isUnreferenced))
 }
 
 /**

@@ -3,6 +3,7 @@ import type { SiteData, TableOfContents } from './table-of-contents.ts'
 import style from './header.css?inline'
 import { createHeader, listTranslations } from './header.ts'
 import { translateProgress } from './links.ts'
+import { syncOfflineCopies } from './offline-copies.ts'
 import { getPageInfo, HEADER_ID, OPEN_RESULTS_EVENT, resolveSiteUrl, subscribe, updatePageState } from './page-state.ts'
 import { chooseLanguage, COLOUR_SCHEME_KEY, readPreference } from './preferences.ts'
 import { updateProgress } from './progress.ts'
@@ -112,6 +113,7 @@ function start(site: SiteData): void {
     document.head.append(Object.assign(document.createElement('style'), { textContent }))
   }
   mountHeader(host, site)
+  syncOfflineCopies(site).catch(error => console.warn('The offline copies were not updated:', error))
 }
 
 start(PODIUM_SITE)

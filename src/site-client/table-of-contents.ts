@@ -75,6 +75,8 @@ export interface TableOfContents {
 
 /** What the build writes into site.js. */
 export interface SiteData {
+  /** Changes with the site's lessons and their text. */
+  version?: string
   /** The home page, relative to the site's root. */
   home: string
   hasLogo: boolean

@@ -180,6 +180,7 @@ it.each([
   'ZQ paragraph\n{: .hidden}',
   '![ZQ](ZQ.png){.hidden}',
   'Text\n[//]: # (ZQ)',
+  '<!--\n=== "Tab"\n\n    ZQ\n\n{{< tabs >}}\n{{< tab "ZQ" >}}\nZQ\n{{< /tab >}}\n{{< /tabs >}}\n\nZQ\n-->',
   '> **Speaker notes:** ZQ\n> ZQ\n>\n> ZQ',
   '<ul>\n<li hidden>ZQ\n<li>Shown\n</ul>',
   'A stray %% ZQ ` ZQ %% and `code`.',
@@ -204,6 +205,35 @@ it.each(['paragraph', 'list', 'table', 'code', 'quiz', 'exercise', 'footnote'] a
     expect(findLeaks({ ...texts, exercises, deck: deck.text })).toEqual([])
   },
 )
+
+describe.each(['hide', 'hide only'])('slide: this, %s', directive => {
+  const marker = `<!-- slide: this, ${directive} -->`
+
+  it.each(['', 'ZQ leads in.\n\n'])('hides all of an included file: %j', lead => {
+    const long = `# ZQ\n\n${'- ZQ item\n'.repeat(30)}\n## ZQ next\n\nZQ ends.\n`
+    const { deck, texts } = render(createArticle(`## Test\n\n${marker}\n\n${lead}{{#include a.md}}`), { 'a.md': long })
+    expect(findLeaks({ ...texts, deck: deck.text })).toEqual([])
+    expect(deck.text).toMatch(/Publicbefore[\s\S]*Publicafter/)
+  })
+
+  it.each([
+    '```yaml title="my app.yaml"\na: ZQ\n```',
+    '- Item\n\n  ```yaml title="my app.yaml"\n  a: ZQ\n  ```',
+    '{{#include manifest.md}}',
+  ])('keeps a scene from publishing %j', block => {
+    const source = createArticle(
+      `## Answer\n\n${marker}\n\n${block}\n\n## Demo\n\n\`\`\`scene\nkubectl apply -f 'my app.yaml'\n\`\`\``,
+    )
+    expect(() => render(source, { 'manifest.md': '```yaml title="my app.yaml"\na: ZQ\n```' })).toThrow(
+      'the scene would publish "my app.yaml", which is private',
+    )
+  })
+})
+
+it('ends a hidden section of an included file at the next file’s heading', () => {
+  const files = { 'a.md': '## A\n\nOne.\n\n## ZQ\n\n<!-- slide: hide -->\n\nZQ', 'b.md': '## B\n\nKept.' }
+  expect(expectPrivate(createArticle('{{#include a.md}}\n\n{{#include b.md}}'), files).text).toContain('Kept')
+})
 
 it.each([
   '<!-- markdownlint-disable -->\n---\ntitle: Ponds\nreviewer: ZQ\n---',

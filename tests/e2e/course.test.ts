@@ -1,11 +1,13 @@
 /** A folder of lessons, built with the command and served under a path. The tests run in order. */
-import type { Browser } from 'playwright-chromium'
+import type { AddressInfo } from 'node:net'
+import type { Browser, Page } from 'playwright-chromium'
 import type { FileServer } from './serve.ts'
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { copyFile, mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { createServer, get } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { hashContent, hashFiles, listFilesRecursively } from '../../src/cache.ts'
 import { cacheFolder } from '../../src/paths.ts'
 import { launchBrowser } from './browser.ts'
@@ -17,7 +19,7 @@ const BASE = 'https://example.org/ponds/'
 const FILES = {
   'index.md': '---\ntitle: Pond life\nauthor: Biology\nlang: en\n---\n',
   '2-frogs.md':
-    '# Frogs\n\n## Eggs\n\nFrogs lay eggs, like [newts](10-newts.md#tails).\n\n<!-- note: Secret-note -->\n',
+    '# Frogs\n\n## Eggs\n\nFrogs lay eggs, like [newts](10-newts.md#tails).\n\n<!-- note: Secret-note -->\n\n## Call\n\n![A call](clip.wav)\n\n## Jump\n\n![A jump](clip.webm)\n',
   '10-newts.md': '# Newts\n\n## Skin\n\nNewts are smooth.\n\n## Tails\n\n{{#include _tails.md}}\n',
   '_tails.md': 'Newts keep their tails.\n',
 }
@@ -38,6 +40,8 @@ beforeAll(async () => {
   site = join(folder, 'lessons-site')
   await mkdir(join(folder, 'lessons'))
   for (const [name, text] of Object.entries(FILES)) await writeFile(getLessonPath(name), text)
+  for (const name of ['clip.wav', 'clip.webm'])
+    await copyFile(`tests/fixtures/media-metadata/${name}`, getLessonPath(name))
   summary = await build()
   server = await serveFolder(site, '/ponds/')
   browser = await launchBrowser()
@@ -88,13 +92,129 @@ it.each([
   expect(urls.filter(url => !url.startsWith(BASE))).toEqual([])
 })
 
-it('rebuilds only the lesson whose included file has changed', async () => {
+/** A student's browser, on a network that can be cut. `setOffline` doesn't reliably reach service workers. */
+async function openAsStudent() {
+  const network = { isUp: true }
+  const proxy = createServer((request, response) => {
+    if (!network.isUp) return void request.destroy()
+    get(new URL(request.url!, server.url), answer =>
+      answer.pipe(response.writeHead(answer.statusCode!, answer.headers)),
+    )
+  })
+  await new Promise<void>(resolve => proxy.listen(0, '127.0.0.1', resolve))
+  const context = await browser.newContext()
+  onTestFinished(async () => {
+    await context.close()
+    proxy.close().closeAllConnections()
+  })
+  return {
+    network,
+    page: await context.newPage(),
+    url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}/ponds/`,
+  }
+}
+
+/** Lists the cached files, or those that contain a text. Each is named as `FOLDER: PATH`, relative to the site. */
+function listCached(page: Page, text = ''): Promise<string[]> {
+  return page.evaluate(async text => {
+    const found: string[] = []
+    for (const cacheName of await caches.keys()) {
+      // `caches.open` would create a cache again that was just deleted.
+      const scope = cacheName.split(' ')[1]!
+      const worker = await fetch(`${scope}sw.js`).then(response => response.text())
+      const names = Array.from(
+        worker.matchAll(/^const (?:files|asked) = (.*)/gm),
+        ([, list]) => JSON.parse(list!) as string[],
+      )
+      for (const name of ['./', ...names.flat()]) {
+        const url = new URL(name, scope).href
+        if ((await (await caches.match(url, { cacheName }))?.text())?.includes(text))
+          found.push(`${scope}: ${url}`.replaceAll(`${location.origin}/ponds/`, ''))
+      }
+    }
+    return found
+  }, text)
+}
+
+const CACHE_POLL_OPTIONS = { timeout: 240_000, interval: 1000 }
+
+it('keeps audio offline and serves its ranges, but keeps a video only once it has been watched', async () => {
+  const { network, page, url } = await openAsStudent()
+  await page.goto(`${url}frogs/read/`)
+  // The slides come last.
+  await expect.poll(() => listCached(page), CACHE_POLL_OPTIONS).toContain('frogs/: search.json')
+  const listMedia = async () =>
+    (await listCached(page)).flatMap(name => /^frogs\/read\/: .*\.(wav|webm)$/.exec(name)?.[1] ?? [])
+  expect((await listCached(page)).filter(name => name.endsWith('.webm'))).toEqual([])
+  expect(await listMedia()).toEqual(['wav'])
+  const video = page.locator('video[src$=".webm"]')
+  const play = () =>
+    video.evaluate(async (element: HTMLVideoElement) => {
+      element.muted = true
+      await Promise.all([element.play(), new Promise(resolve => element.addEventListener('ended', resolve))])
+    })
+  await play()
+  await expect.poll(listMedia, CACHE_POLL_OPTIONS).toContain('webm')
+
+  network.isUp = false
+  await page.reload()
+  await play()
+  const answers = await page.locator('video[src$=".wav"]').evaluate(async ({ src }: HTMLVideoElement) => {
+    const size = (await (await fetch(src)).blob()).size
+    const responses = await Promise.all(
+      ['0-3', `${size - 2}-`, '-2', `${size}-`].map(range => fetch(src, { headers: { range: `bytes=${range}` } })),
+    )
+    const ranges = responses.map(({ status, headers }) => `${status} ${headers.get('content-range')}`)
+    return { size, ranges, start: await responses[0]!.text() }
+  })
+  const { size } = answers
+  const end = `206 bytes ${size - 2}-${size - 1}/${size}`
+  expect(answers).toEqual({ size, start: 'RIFF', ranges: [`206 bytes 0-3/${size}`, end, end, `416 bytes */${size}`] })
+})
+
+it('rebuilds only the lesson whose included file has changed, and updates its offline copies', async () => {
+  const { network, page, url } = await openAsStudent()
+  await page.goto(`${url}newts/`)
+  await expect.poll(() => listCached(page, 'Newts keep'), CACHE_POLL_OPTIONS).toContain('newts/read/: search.json')
+  await page.goto('about:blank')
   await writeFile(getLessonPath('_tails.md'), 'Newts regrow their tails.\n')
   await build()
   expect(await readdir(getCacheEntry('2-frogs.md'))).toHaveLength(1)
   expect(await readdir(getCacheEntry('10-newts.md'))).toHaveLength(2)
   for (const name of ['search.json', 'newts/read/index.html'])
     expect(await readFile(join(site, name), 'utf8')).toContain('regrow')
+
+  await page.goto(`${url}newts/`)
+  await expect.poll(() => listCached(page, 'regrow'), CACHE_POLL_OPTIONS).toContain('newts/read/: search.json')
+  network.isUp = false
+  await page.goto(`${url}newts/read/`)
+  expect(await page.locator('main').textContent()).toContain('Newts regrow')
+})
+
+it('deletes the offline copies of a withdrawn lesson, from the home page or from its own URL', async () => {
+  const students = [await openAsStudent(), await openAsStudent()] as const
+  for (const { page, url } of students) await page.goto(`${url}frogs/read/`)
+  for (const { page } of students)
+    await expect.poll(() => listCached(page), CACHE_POLL_OPTIONS).toContain('frogs/: search.json')
+  const [first, second] = students
+  await first.page.goto(`${first.url}newts/read/`)
+  await expect.poll(() => listCached(first.page), CACHE_POLL_OPTIONS).toContain('newts/: search.json')
+  for (const { page } of students) await page.goto('about:blank')
+  await rename(getLessonPath('2-frogs.md'), getLessonPath('_2-frogs.md'))
+  await build()
+
+  await first.page.goto(first.url)
+  await expect.poll(() => listCached(first.page, 'Frogs lay'), CACHE_POLL_OPTIONS).toEqual([])
+  await second.page.goto(`${second.url}frogs/`)
+  const listLeft = async () => (await listCached(second.page)).filter(name => name.startsWith('frogs/'))
+  await expect.poll(listLeft, CACHE_POLL_OPTIONS).toEqual([])
+  for (const { network, page, url } of students) {
+    network.isUp = false
+    for (const path of ['frogs/', 'frogs/read/'])
+      await expect((await page.context().newPage()).goto(url + path)).rejects.toThrow('net::')
+  }
+  await first.page.goto(`${first.url}newts/read/`)
+  expect(await first.page.locator('main').textContent()).toContain('Newts regrow')
 })
 
 it('names the lesson that fails to build, and keeps the previous site', async () => {

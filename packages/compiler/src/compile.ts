@@ -30,6 +30,7 @@ import { withReleasedRules } from './measure/released-rules.ts'
 import { createPublicFilter } from './privacy/public-content.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
 import { guessLanguage } from './prose/guess-language.ts'
+import { assertPublicSceneFiles } from './scene-blocks/scene-files.ts'
 import { rotateSectionCache } from './section-cache.ts'
 import { buildStructure } from './sections/build-structure.ts'
 import { joinMarpPages } from './sections/join-marp-pages.ts'
@@ -169,10 +170,8 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const publicBlocks = filter
     .filterBlocks(adapted.tree.children)
     .map(block => ({ block, first: getStartLine(block, article), last: getEndLine(block, article) }))
-  reportExposedContent(
-    publicBlocks.map(({ block }) => block),
-    article,
-  )
+  assertPublicSceneFiles(article, hidden, filter.isVisible)
+  reportExposedContent(article, filter)
   return {
     text,
     title: structure.title,

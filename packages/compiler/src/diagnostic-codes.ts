@@ -19,6 +19,8 @@ export const DIAGNOSTIC_CODES = {
   'deck-edited': 'A generated deck of the Kubernetes talk was edited by hand',
   'diagram': 'A Mermaid diagram can’t be rendered, or loses a part',
   'directive-not-applied': 'A valid directive has no effect where it is',
+  'draft-included': 'A lesson of a course includes a draft, and so publishes its text',
+  'draft-marker': 'A lesson’s front matter looks like `draft: true`, but the lesson is published',
   'duplicate-id': 'Two headings have the same id',
   'figure-not-in-source': 'Outline: an image isn’t within two blocks of the cited passage',
   'figure-unused': 'Outline: no slide shows one of the article’s images',
@@ -61,6 +63,7 @@ export const DIAGNOSTIC_CODES = {
   'source-not-found': 'Outline: `source:` is missing, or names no readable article',
   'scene-as-code': 'A `scene` block is shown as code, not as an animation',
   'scene-clicks-changed': 'A numbered caption in a `scene` block no longer matches the command’s clicks',
+  'scene-files': 'A `scene` block publishes the files that its commands read',
   'scene-not-modelled':
     'A `scene` block uses something that the simulator doesn’t model. A notice if no slide shows its effect',
   'scene-prompt-missing': 'A command in a `scene` block doesn’t run, because other lines have a `$` prompt',

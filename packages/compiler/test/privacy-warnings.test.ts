@@ -136,6 +136,14 @@ describe('a string shaped like an API key', () => {
   })
 
   it.each([
+    `\`\`\`scene\nkubectl get pods\nkubectl run a --env=A=${key}\n\`\`\``,
+    `\`\`\`exercise\ngoal: Run it\nbegin: [kubectl run a --env=A=${key}]\nsolved: [1 pods -l run=a ready]\n\`\`\``,
+  ])('is found in a scene and an exercise: %#', block => {
+    expect(getWarnings(block)).toEqual([['possible-secret', 2]])
+    expect(getWarnings(`<!-- slide: hide -->\n\n${block}`)).toEqual([])
+  })
+
+  it.each([
     `<!-- note: ${key} -->`,
     `<!-- slide: skip -->\n\n${key}`,
     `\`sk-${'x'.repeat(40)}1\` and AKIAIOSFODNN7${'EXAMPLE'}`,

@@ -19,6 +19,10 @@ export const BLOCKS = {
   'numbered quiz': '1. Is it X?\n   - [x] X\n   - [ ] no\n\n2. Or X?\n   - [ ] X\n   - [x] no',
   'exercise': '```exercise\ngoal: X\nsolved:\n- 3 pods -l app=shop ready\n```',
   'include': '{{#include private.md}}',
+  'include with headings': '{{#include chapter.md}}',
+  'include after text': 'X is first.\n\n--8<-- "chapter.md"\n\nX is last.',
+  'include in code': '```js\n{{#include private.md}}\n```',
+  'scene': '```yaml title="a.yaml"\na: X\n```\n\n```scene\nkubectl apply -f a.yaml -l X\n```',
 }
 
 export interface Marker {
@@ -87,7 +91,12 @@ export const INLINE_MARKERS = [
 ]
 
 /** Files that an article in the matrix can include. */
-export const INCLUDES: Record<string, string> = { 'private.md': 'ZQ is included.\n' }
+export const INCLUDES: Record<string, string> = {
+  'private.md': 'ZQ is included.\n',
+  'chapter.md': '# ZQ title\n\nZQ opens.\n\n## ZQ part\n\n<!-- slide: title ZQ -->\n\nZQ.\n\n![[nested]]\n',
+  'nested.md':
+    '<h2>ZQ</h2>\n\nZQ too.\n\n<!-- slide: break -->\n\nZQ?\n\n<!-- answer: ZQ -->\n\n<!-- slide: text -->\n\nZQ ends.\n',
+}
 
 /** Wraps a fragment in public sections, with the footnote that private blocks refer to. */
 export function createArticle(fragment: string): string {

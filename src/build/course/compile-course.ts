@@ -3,15 +3,12 @@ import type { ArticleOptions, CompiledDeck } from '../deck/types.ts'
 import type { Problem } from '../format-problems.ts'
 import type { CourseIndex, SiteLesson } from '../site/site.ts'
 import type { CompiledIndex } from './course-index.ts'
-import type { CourseFile, Lesson } from './list-lessons.ts'
+import type { Lesson } from './list-lessons.ts'
 import { basename, dirname, join, resolve } from 'node:path'
-import { ArticleError, collectAssetRequests } from '#compiler'
+import { ArticleError } from '#compiler'
 import { compileArticle } from '../deck/compile.ts'
-import { createTextLookup } from '../deck/include-lookup.ts'
-import { readSource } from '../deck/read-source.ts'
-import { createSiteResolver } from '../deck/resolve-site-generator-paths.ts'
 import { withProgress } from '../progress.ts'
-import { isFolder, resolveRealPath } from '../safe-write/real-path.ts'
+import { isFolder } from '../safe-write/real-path.ts'
 import { compileIndex, getLessonDefaults } from './course-index.ts'
 import { createLinkResolver } from './lesson-links.ts'
 import { listLessons } from './list-lessons.ts'
@@ -27,27 +24,6 @@ export interface CompiledCourse {
   problems: Problem[]
   /** An invalid lesson doesn't stop the others. */
   errors: unknown[]
-}
-
-function createSkipNotice({ article, skipReason }: CourseFile, reason = skipReason): Problem {
-  return {
-    severity: 'notice',
-    code: 'lesson-skipped',
-    file: article,
-    line: 1,
-    message: `not published, because ${reason}`,
-  }
-}
-
-/** For a skipped file, which isn't compiled and may be invalid. */
-async function listIncludedFiles({ article, path: ownPath, citedPath: path = ownPath }: CourseFile): Promise<string[]> {
-  const site = createSiteResolver(path)
-  try {
-    collectAssetRequests((await readSource(path, article)).source, article, createTextLookup(path, site))
-  } catch (error) {
-    if (!(error instanceof ArticleError)) throw error
-  }
-  return [...site.requestedPaths]
 }
 
 /** Returns the index of each language that has a translation. What one leaves out comes from the main one. */
@@ -103,7 +79,7 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
     [indexes.find(({ language }) => language && language === lesson.language), main].flatMap(index =>
       index ? getLessonDefaults(index, lesson.path) : [],
     )
-  let resolveLink = createLinkResolver(files.lessons, files.indexes, targets)
+  const resolveLink = createLinkResolver(files.lessons, files.indexes, targets)
   async function compileLesson(lesson: Lesson): Promise<void> {
     const links = new Map<string, string | undefined>()
     try {
@@ -132,25 +108,9 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
     }
   })
 
-  // A file that a lesson includes is a part of it, and may be private there.
-  const problems = [...indexes.flatMap(index => index.problems), ...files.skipped.map(file => createSkipNotice(file))]
-  const dependencies = [...results].map(([lesson, { deck }]): [CourseFile, string[]] => [
-    lesson,
-    deck?.dependencies ?? [],
-  ])
-  for (const file of files.skipped) dependencies.push([file, await listIncludedFiles(file)])
-  const lessons = files.lessons.filter(lesson => {
-    const path = resolveRealPath(lesson.path)
-    const owner = dependencies.find(([other, paths]) => other !== lesson && paths.includes(path))?.[0]
-    if (!owner || lesson.isNumbered) return true
-    problems.push(createSkipNotice(lesson, `${owner.article} includes it. To make it a lesson, number its name`))
-    return false
-  })
-
-  resolveLink = createLinkResolver(lessons, files.indexes, targets)
   const decks: CompiledLesson[] = []
   const errors: unknown[] = []
-  for (const lesson of lessons) {
+  for (const lesson of files.lessons) {
     if ([...(results.get(lesson)?.links ?? [])].some(([url, href]) => resolveLink(lesson, url)?.slides !== href))
       await compileLesson(lesson)
     const { deck, error } = results.get(lesson) ?? {}
@@ -170,5 +130,6 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
   }
   const [first = '.'] = paths
   const course = describeCourse(decks, indexes, resolve(isFolder(first) ? first : dirname(first)))
+  const problems = [...indexes.flatMap(index => index.problems), ...files.problems]
   return { decks, course, problems, errors: [...errors, ...findDuplicateLanguages(decks)] }
 }

@@ -1,7 +1,7 @@
 import type { ArticleDefaults } from '#compiler'
 import type { Problem } from '../format-problems.ts'
 import type { CourseIndex } from '../site/site.ts'
-import type { CourseFile } from './list-lessons.ts'
+import type { CourseFile } from './course-file.ts'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { compile, splitFrontMatter } from '#compiler'
 import { toProblems } from '../deck/deck-problems.ts'

@@ -1,5 +1,6 @@
 import type { LinkTargets } from '#compiler'
-import type { CourseFile, Lesson } from './list-lessons.ts'
+import type { CourseFile } from './course-file.ts'
+import type { Lesson } from './list-lessons.ts'
 import { dirname, resolve } from 'node:path'
 import { decodeUrl } from '#compiler/utils'
 import { READING_FOLDER } from '../site/site-paths.ts'
@@ -29,13 +30,13 @@ export function createLinkResolver(
     lessons
       .toReversed()
       .flatMap(lesson =>
-        [lesson.path, lesson.citedPath ?? lesson.path].map(path => [toPageKey(path), lesson] as const),
+        [lesson.path, lesson.cited?.path ?? lesson.path].map(path => [toPageKey(path), lesson] as const),
       ),
   )
   return (from, url) => {
     const [, file = '', hash = ''] = /^([^#?]*)(?:\?[^#]*)?(?:#(.*))?$/s.exec(url) ?? []
     if (file === '' || /^(?:[a-z][a-z\d+.-]*:|\/)/i.test(file)) return undefined
-    const keys = [from.path, from.citedPath ?? from.path].map(path =>
+    const keys = [from.path, from.cited?.path ?? from.path].map(path =>
       toPageKey(resolve(dirname(path), decodeUrl(file))),
     )
     if (indexes.some(({ path }) => keys.includes(toPageKey(path)))) return { slides: '../', reading: '../' }

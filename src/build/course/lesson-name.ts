@@ -8,15 +8,37 @@ export interface LessonName {
   /** From a suffix such as `.fr`. */
   language?: string
   isNumbered: boolean
+  /** Its digits, such as `1.2` for `01.02-arrays.md`. */
+  number?: string
 }
 
 /** `.ts` and `.sh` are language codes too, but in a lesson's name they are file types. */
 const RE_LANGUAGE_SUFFIX = /\.(?!(?:ts|sh)$)([a-z]{2}(?:[-_][a-z]{2,4})?)$/i
 const RE_NUMBER = /^(?:\d+[-_.) ]+)+(?=\S)/
 
+/** Hidden files, Word's lock files, custom slides, Podium's backups, plain text and a repository's own documents. */
+const RE_NOT_A_LESSON =
+  /^[_.~]|\.(?:slide\.md|backup(?:-\d+)?\.\w+|txt)$|^(?:readme|agents|claude|licen[cs]e|changelog|contributing)(?:\.[\w-]+)?\.\w+$/i
+/** What an author puts before a name. Programs leave `~$…`, `.~…`, `.#…` and `._…` next to the file that they open. */
+const RE_WITHDRAWN = /^(?:_+|[.~])[- ]*(?=[\p{L}\p{N}])/u
+/** What Finder, Explorer, browsers and Jupyter add to the name of a copy. */
+const RE_COPY = /^cop(?:y of|ie de) |(?:[-_ ]+\(?cop(?:y|ie)\)? ?\d*| ?\(\d+\))+(?=\.)/gi
+
+export const hasLessonName = (path: string): boolean => !RE_NOT_A_LESSON.test(basename(path))
+
+export const isWithdrawn = (path: string): boolean => RE_WITHDRAWN.test(basename(path))
+
+/** Returns a file's lesson name, and that of the lesson which it may be a copy of: `exam` for `04-exam.v2 (1).docx`. */
+export function listCopiedNames(path: string): string[] {
+  const original = basename(path).replaceAll(RE_COPY, '')
+  return [path, original, original.replace(/(?<=\p{L}\d*)\..*(?=\.)/u, '')].map(name => parseLessonName(name).name)
+}
+
 /** `03-Caching.fr.outline.md` → `caching`, in French. */
 export function parseLessonName(path: string): LessonName {
-  const stem = basename(path, extname(path)).replace(/\.outline$/i, '')
+  const stem = basename(path, extname(path))
+    .replace(RE_WITHDRAWN, '')
+    .replace(/\.outline$/i, '')
   const language = parseLanguageTag(RE_LANGUAGE_SUFFIX.exec(stem)?.[1] ?? '')
   const words = (language ? stem.replace(RE_LANGUAGE_SUFFIX, '') : stem)
     .replace(RE_NUMBER, '')
@@ -25,5 +47,6 @@ export function parseLessonName(path: string): LessonName {
     .normalize('NFC')
     .toLowerCase()
     .match(/[\p{L}\p{M}\p{N}]+/gu)
-  return { name: words?.join('-') ?? '', language, isNumbered: /^\d/.test(stem) }
+  const number = RE_NUMBER.exec(stem)?.[0].match(/\d+/g)?.map(Number).join('.')
+  return { name: words?.join('-') ?? '', language, isNumbered: /^\d/.test(stem), number }
 }

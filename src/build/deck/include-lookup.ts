@@ -1,18 +1,14 @@
 import type { TextLookup } from '#compiler'
 import { readFileSync } from 'node:fs'
-import { MAX_ARTICLE_BYTES } from '#compiler'
+import { isSecretFile, MAX_ARTICLE_BYTES } from '#compiler'
 import { decodeIncludedText } from '#compiler/utils'
 import { rethrowUnlessSystemError } from '../../errors.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
-/** Keys and credentials are never included, wherever they are. */
-const RE_SECRET =
-  /\.(?:pem|key|p12|pfx|jks|keystore|kdbx|asc|gpg)$|(?:^|[/\\])(?:id_\w+|kubeconfig|credentials?|secrets?)(?:\.\w+)?$/i
-
 /** Returns the real path of a file that an article or outline may read, or undefined. */
 export function findIncludedFile(article: string, url: string, site = createSiteResolver(article)): string | undefined {
   const path = site.findInProject(url)
-  return path && !RE_SECRET.test(path) ? path : undefined
+  return path && !isSecretFile(path) ? path : undefined
 }
 
 /**

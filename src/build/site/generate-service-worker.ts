@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join, relative, sep } from 'node:path'
+import { isVideoFile } from '../../site-client/offline-copies.ts'
 import { LOGO_STYLES, SEARCH_INDEX, SITE_SCRIPT } from './site-paths.ts'
 
 /**
@@ -12,6 +13,8 @@ import { LOGO_STYLES, SEARCH_INDEX, SITE_SCRIPT } from './site-paths.ts'
  * Many hosts answer `en.html` with a redirect to `en`: both are one page here. A browser takes no redirected answer for
  * a page from a worker (https://fetch.spec.whatwg.org/#http-fetch), so a plain copy is kept. What comes from any other
  * place, such as a login, isn't the file.
+ *
+ * If its page is gone from the server, it deletes its cache and that of the lesson's other view, and unregisters.
  */
 const WORKER = `
 const prefix = 'podium ' + registration.scope + ' '
@@ -74,7 +77,7 @@ async function answer(event, key) {
   const cache = await caches.open(name)
   const kept = await cache.match(key)
   if (kept && isHashed(key))
-    return kept
+    return toRange(event.request, kept)
   // Bypasses a stale HTTP cache. Options would turn a navigation into an ordinary request.
   const options = isHashed(key) || event.request.mode === 'navigate' ? undefined : { cache: 'no-cache' }
   const response = await fetch(event.request, options).catch((error) => {
@@ -82,10 +85,36 @@ async function answer(event, key) {
       return kept
     throw error
   })
-  // A full disk, say, is no reason to show nothing.
-  if (response !== kept)
+  if (response === kept)
+    return toRange(event.request, kept)
+  if (key === registration.scope && [404, 410].includes(response.status))
+    event.waitUntil(withdraw())
+  // A player stops reading when it has enough, and a clone would download the rest.
+  else if (!event.request.headers.has('range'))
+    // A full disk, say, is no reason to show nothing.
     event.waitUntil(put(cache, key, response.clone()).catch(() => {}))
   return response
+}
+
+async function withdraw() {
+  const lesson = 'podium ' + registration.scope.replace(/\\/read\\/$/, '/')
+  const names = (await caches.keys()).filter(other => other.startsWith(lesson + ' ') || other.startsWith(lesson + 'read/ '))
+  await Promise.all([registration.unregister(), ...names.map(other => caches.delete(other))])
+}
+
+// Safari plays no media if its range request gets the whole file.
+async function toRange(request, response) {
+  const [, from, to] = /^bytes=(\\d*)-(\\d*)$/.exec(request.headers.get('range')) ?? []
+  if (!from && !to)
+    return response
+  const file = await response.blob()
+  const start = from ? Number(from) : Math.max(0, file.size - to)
+  const end = from && to ? Math.min(Number(to) + 1, file.size) : file.size
+  if (start >= end)
+    return new Response(null, { status: 416, headers: { 'content-range': 'bytes */' + file.size } })
+  const range = 'bytes ' + start + '-' + (end - 1) + '/' + file.size
+  const headers = { 'content-type': file.type, 'content-length': end - start, 'content-range': range, 'accept-ranges': 'bytes' }
+  return new Response(file.slice(start, end), { status: 206, headers })
 }
 `
 
@@ -133,7 +162,7 @@ export async function writeServiceWorker(
     .sort()
   const hash = createHash('sha256').update(names.join('\n'))
   for (const name of names) hash.update(await readFile(join(folder, name)))
-  const isOnDemand = (name: string) => asked.test(name) && !precache.includes(name)
+  const isOnDemand = (name: string) => (asked.test(name) || isVideoFile(name)) && !precache.includes(name)
   // The playground's worker is written before the logo, so it caches that on demand.
   const logo = existsSync(join(folder, root, LOGO_STYLES)) ? [LOGO_STYLES] : []
   // index.html is cached under the folder's URL.

@@ -8,6 +8,7 @@ import { existsSync } from 'node:fs'
 import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
+import { hashContent } from '../../cache.ts'
 import { resolveProjectPath } from '../../paths.ts'
 import { getReadingLink } from '../../site-client/links.ts'
 import { readTrimmedLogo } from '../../slidev/node/branding-plugin.ts'
@@ -168,6 +169,7 @@ export async function writeSharedFiles(
   const index: SearchIndex = Object.fromEntries(
     lessons.map(({ deck, contents }) => [getDeckFolder(deck, site), contents?.passages ?? []]),
   )
+  data.version = hashContent(JSON.stringify([data, index]))
   const page = renderHomePage(sections, {
     ...data,
     image: (site.address ?? './') + (data.home ? 'cover.png' : SHARE_IMAGE),

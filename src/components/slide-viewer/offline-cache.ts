@@ -1,3 +1,4 @@
+import { isSavingData, isVideoFile, refreshOfflineCopy } from '../../site-client/offline-copies.ts'
 import { getPageInfo, getPageState, loadTableOfContents } from '../../site-client/page-state.ts'
 
 /** Precaching waits this long, so that it doesn't compete with the first slides. */
@@ -5,40 +6,27 @@ const PRECACHE_DELAY_MS = 8000
 
 /**
  * Reports every resource that the page loads to its service worker, including those loaded before the worker took
- * control.
+ * control. A player loads only the start of a video, so that is reported once it has played to its end.
  */
 function reportLoadedResources(): void {
+  const report = (urls: string[]) => navigator.serviceWorker.controller?.postMessage(urls)
+  addEventListener('ended', ({ target }) => isSavingData() || report([(target as HTMLMediaElement).currentSrc]), true)
   let observer: PerformanceObserver | undefined
   function observe() {
     observer?.disconnect()
-    observer = new PerformanceObserver(entries =>
-      navigator.serviceWorker.controller?.postMessage(entries.getEntries().map(({ name }) => name)),
-    )
+    observer = new PerformanceObserver(entries => {
+      const urls = entries.getEntries().map(({ name }) => name)
+      report(urls.filter(url => !isVideoFile(url.replace(/[?#].*/, ''))))
+    })
     observer.observe({ type: 'resource', buffered: true })
   }
   navigator.serviceWorker.addEventListener('controllerchange', observe)
   if (navigator.serviceWorker.controller) observe()
 }
 
-/** Registers the service worker of a site folder and waits until it is active. */
-async function registerWorker(folder: string): Promise<ServiceWorker> {
-  const { installing, waiting, active } = await navigator.serviceWorker.register(`${folder}sw.js`)
-  const worker = (installing ?? waiting ?? active)!
-  await new Promise<void>(resolve => {
-    const checkState = () => ['activated', 'redundant'].includes(worker.state) && resolve()
-    worker.addEventListener('statechange', checkState)
-    checkState()
-  })
-  return worker
-}
-
-/** Asks a worker to cache its whole folder and waits for it to finish. */
-function precacheScope(worker: ServiceWorker): Promise<void> {
-  return new Promise(resolve => {
-    const { port1, port2 } = new MessageChannel()
-    port1.onmessage = () => resolve()
-    worker.postMessage('keep', [port2])
-  })
+/** Registering a worker that is already there doesn't check for a new version. */
+async function precacheFolder(folder: string): Promise<void> {
+  await refreshOfflineCopy(await navigator.serviceWorker.register(`${folder}sw.js`))
 }
 
 /**
@@ -49,14 +37,12 @@ function precacheScope(worker: ServiceWorker): Promise<void> {
 export async function enableOfflineCache(delay = PRECACHE_DELAY_MS): Promise<void> {
   if (!('serviceWorker' in navigator)) return
   reportLoadedResources()
-  await registerWorker('./')
-  const { connection } = navigator as { connection?: { saveData?: boolean } }
-  if (connection?.saveData) return
+  await navigator.serviceWorker.register('./sw.js')
+  if (isSavingData()) return
   await new Promise(resolve => setTimeout(resolve, delay))
-  await precacheScope(await registerWorker('./'))
+  await precacheFolder('./')
   if (!getPageInfo().view) return
   await loadTableOfContents()
   const own = new URL('./', location.href).href
-  for (const folder of getPageState().offlineFolders ?? [])
-    if (folder !== own) await precacheScope(await registerWorker(folder))
+  for (const folder of getPageState().offlineFolders ?? []) if (folder !== own) await precacheFolder(folder)
 }

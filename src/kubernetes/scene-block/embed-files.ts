@@ -1,9 +1,6 @@
-import type { SceneScript, TextLookup } from '#compiler'
-import { SceneBlockError } from '#compiler'
+import type { Illustration, SceneCommand, SceneScript, TextLookup } from '#compiler'
+import { findSecrets, isSecretFile, listFileArguments, SceneBlockError, SECRET_WARNING } from '#compiler'
 
-/** Manifests after `-f`, and the files of a ConfigMap or Secret. */
-const RE_FILE_ARGUMENT =
-  /\s(?:-f|--filename)[ =]['"]?([^\s'";|&]+\.(?:ya?ml|json))\b|\s--from-(?:env-)?file[ =]['"]?(?:[\w.-]+=)?([^\s'";|&]+)/g
 /** Less than the terminal's own limit, which includes what the commands write. */
 const MAX_FILES_LENGTH = 100_000
 
@@ -17,8 +14,7 @@ const MAX_FILES_LENGTH = 100_000
 export function embedFiles(script: SceneScript, findText?: TextLookup): SceneScript {
   const files = new Map(Object.entries(script.files))
   for (const { text, line } of [...script.begin, ...script.commands]) {
-    for (const [, manifest, data] of text.matchAll(RE_FILE_ARGUMENT)) {
-      const name = (manifest ?? data ?? '').replace(/^\.\//, '')
+    for (const name of listFileArguments(text)) {
       const content = files.get(name) ?? (/^(?:\w+:)?\//.test(name) ? undefined : findText?.(name))
       if (content !== undefined) files.set(name, content.replace(/\r\n?/g, '\n'))
       if ([...files.values()].join('').length > MAX_FILES_LENGTH)
@@ -29,4 +25,44 @@ export function embedFiles(script: SceneScript, findText?: TextLookup): SceneScr
     }
   }
   return { ...script, files: Object.fromEntries(files) }
+}
+
+/**
+ * Says which files a block publishes besides the article's own text. Lines count from the opening fence.
+ * @param written the block as the article has it
+ * @param embedded the result of {@link embedFiles}
+ */
+export function reportEmbeddedFiles(
+  written: SceneScript,
+  embedded: SceneScript,
+): NonNullable<Illustration['diagnostics']> {
+  const files = Object.entries(embedded.files).filter(([name]) => !Object.hasOwn(written.files, name))
+  if (files.length === 0) return []
+  const names = files.map(([name]) => `"${name}"`).join(', ')
+  const keys = files.flatMap(([name, text]) => {
+    const [offset] = findSecrets(text)
+    return offset === undefined ? [] : `line ${text.slice(0, offset).split('\n').length} of "${name}" ${SECRET_WARNING}`
+  })
+  return [
+    { line: 0, message: `the deck and its site contain all of ${names}`, code: 'scene-files', isNotice: true },
+    ...keys.map(message => ({ line: 0, message, code: 'possible-secret' as const })),
+  ]
+}
+
+/**
+ * Explains why a command couldn't read a file. Returns undefined if that isn't its problem.
+ */
+export function explainUnreadFile({ text, mustFail }: SceneCommand, output: string): string | undefined {
+  const [, manifest, data] = /the path "(.*?)" does not exist|error reading (.*?): no such file/.exec(output) ?? []
+  const isEmptyFolder = output.includes('no objects passed to apply') && /(?:-f|--filename)[ =]\.\/?(?:\s|$)/.test(text)
+  const name = isEmptyFolder ? '.' : (manifest ?? data)
+  if (name === undefined || (mustFail && !manifest)) return undefined
+  const addBlock = `title="${name}" to a ${data ? 'code' : 'YAML'} block above`
+  if (!data && /(?:^|\/)[^./]*$|^\.$|\*/.test(name))
+    return `a scene reads no folder or pattern. Name each file, as in -f ${name.replace(/\/?(?:[^*/]*\*[^\n\r/\u2028\u2029]*(?:[\n\r\u2028\u2029][^*/]*\*[^\n\r/\u2028\u2029]*)*(?:\/.*)?)?$/, '') || '.'}/app.yaml`
+  if (isSecretFile(name) || /(?:^|\/)\.[^./]/.test(name))
+    return `"${name}" isn't read: scenes publish their files, and this one may hold secrets. Add ${addBlock}, with made-up values`
+  if (!data && !/\.(?:ya?ml|json)$/i.test(name))
+    return `"${name}" isn't read. End its name with .yaml, or add ${addBlock}`
+  return `no file "${name}". Add ${addBlock}, or put the file beside the article`
 }

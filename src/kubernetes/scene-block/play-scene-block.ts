@@ -18,6 +18,7 @@ import { INITIAL_TERMINAL_STATE } from '../live/terminal-state.ts'
 import { getErrorRate } from './cluster-state.ts'
 import { describeClick, describeStart, findActor } from './describe-click.ts'
 import { diffStates } from './diff-states.ts'
+import { explainUnreadFile } from './embed-files.ts'
 import { findUnmodelledFeatures, listObjects, RE_NOT_MODELLED_WARNING } from './find-unmodelled.ts'
 import { groupClicks } from './group-clicks.ts'
 import { assignPodLabels, hasLetter } from './pod-labels.ts'
@@ -99,9 +100,8 @@ function checkResult(command: SceneCommand, record: CommandRecord, { cluster }: 
     const reason = unmodelled.replace(/.*(?=not modelled)/, '')
     throw fail(`${quoteCommand(command)} can't be simulated: ${reason}${fix ? `. ${fix}` : ''}`)
   }
-  const missing = /the path "(.*?)" does not exist/.exec(output)?.[1]
-  if (missing)
-    throw fail(`no file "${missing}". Add title="${missing}" to a YAML block above, or put the file beside the article`)
+  const unread = explainUnreadFile(command, output)
+  if (unread) throw fail(unread)
   if (isError && !command.mustFail) {
     const [first = '', second] = getErrorText(output)
       .replace(/^(?:error|Error from server(?: \(\w+\))?): /, '')

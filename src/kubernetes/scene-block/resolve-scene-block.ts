@@ -3,7 +3,7 @@ import type { IllustrationContext } from '../../extension.ts'
 import { ArticleError, SceneBlockError } from '#compiler'
 import { getBlockName } from './block-name.ts'
 import { formatCommand } from './create-frames.ts'
-import { embedFiles } from './embed-files.ts'
+import { embedFiles, reportEmbeddedFiles } from './embed-files.ts'
 import { loadBlockFrames } from './load-scene-block.ts'
 
 export interface ResolvedSceneBlock {
@@ -26,7 +26,8 @@ export async function resolveSceneBlock(
   { article, language, findText }: Pick<IllustrationContext, 'article' | 'language'> & Partial<IllustrationContext>,
 ): Promise<ResolvedSceneBlock> {
   try {
-    const script = embedFiles(config.input as unknown as SceneScript, findText)
+    const written = config.input as unknown as SceneScript
+    const script = embedFiles(written, findText)
     const { captions, simplified = '', played, diagnostics } = await loadBlockFrames(script, language)
     const commands = script.commands.map(formatCommand)
     const cues = played.steps.map(({ command }, index) => {
@@ -47,7 +48,11 @@ export async function resolveSceneBlock(
         wide: true,
         speaks: true,
         props: { preload: false },
-        diagnostics: diagnostics.map(each => ({ ...each, line: line + each.line, message: `scene: ${each.message}` })),
+        diagnostics: [...reportEmbeddedFiles(written, script), ...diagnostics].map(each => ({
+          ...each,
+          line: line + each.line,
+          message: `scene: ${each.message}`,
+        })),
       },
       listing,
     }

@@ -53,10 +53,37 @@ it('watches the files that a block reads', async () => {
   expect(dependencies).toContainEqual(expect.stringMatching(/post[\\/]pod\.yaml$/))
 })
 
+it.each(['-f "my pod.yaml"', "--filename='./my pod.yaml'", '-f my\\ pod.yaml', '-f b.yaml,"my pod.yaml"'])(
+  'reads %s, and says that it is published',
+  async argument => {
+    const files = { 'my pod.yaml': POD, 'b.yaml': POD.replace('solo', 'b') }
+    const { text, notices } = await compileBlock(`kubectl apply ${argument}`, files)
+    expect(text).toContain('name: solo')
+    expect(notices).toEqual([expect.stringMatching(/a\.md:7: .*its site contain all of .*"my pod\.yaml"$/)])
+  },
+)
+
+it('warns about an API key in a block, and in a file that it reads', async () => {
+  const key = `ghp_${'a1B2'.repeat(9)}`
+  const { warnings } = await compileBlock(
+    `kubectl apply -f pod.yaml\nkubectl create secret generic a --from-literal=a=${key}`,
+    { 'pod.yaml': `${POD}# ${key}\n` },
+  )
+  expect(warnings).toEqual([
+    expect.stringMatching(/a\.md:7: scene: line 5 of "pod\.yaml" looks like an API key/),
+    expect.stringMatching(/a\.md:9: this looks like an API key/),
+  ])
+})
+
 it.each([
+  ['kubectl apply -f secret.yaml', 8, 'scenes publish their files'],
+  ['kubectl create secret generic a --from-env-file=.env', 8, 'scenes publish their files'],
+  ['kubectl apply -f k8s/', 8, 'Name each file, as in -f k8s/app.yaml'],
+  ['kubectl apply -f k8s', 8, 'Name each file, as in -f k8s/app.yaml'],
+  ['kubectl apply -f .', 8, 'Name each file, as in -f ./app.yaml'],
   ['kubectl apply -f web.yaml', 8, 'no file "web.yaml". Add title="web.yaml"'],
   ['kubectl apply -f ../outside.yaml', 8, 'no file "../outside.yaml"'],
-  ['kubectl apply -f .hidden.yaml', 8, 'no file ".hidden.yaml"'],
+  ['kubectl apply -f .hidden.yaml', 8, '".hidden.yaml" isn\'t read'],
   [
     `${CREATE}\nkubectl scale deployment wbe --replicas=1`,
     9,
@@ -70,7 +97,9 @@ it.each([
   ["kubectl create cronjob a --image=busybox --schedule='* * * * *' -- date", 8, 'Add "sleep SECONDS"'],
   ['kubectl get nodes\n'.repeat(21), 28, 'more than 20 clicks'],
 ])('reports %j at its line', async (block, line, message) => {
-  await expect(compileBlock(block, { '../outside.yaml': POD, '.hidden.yaml': POD })).rejects.toMatchObject({
+  await expect(
+    compileBlock(block, { '../outside.yaml': POD, '.hidden.yaml': POD, 'secret.yaml': POD }),
+  ).rejects.toMatchObject({
     line,
     message: expect.stringContaining(message),
   })

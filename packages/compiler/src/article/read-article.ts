@@ -29,7 +29,7 @@ import { resolveIncludes } from '../includes/resolve-includes.ts'
 import { reportInlineLimits } from '../markdown/inline-limits.ts'
 import { parseCached, parseMarkdown } from '../markdown/parse.ts'
 import { extractFormulas } from '../math/extract-formulas.ts'
-import { classifySource } from '../privacy/classify.ts'
+import { classifySource, restoreCommentLines } from '../privacy/classify.ts'
 import { hidesChunksByDefault } from '../privacy/private-code-chunks.ts'
 import { removeOrphanedFootnotes } from '../privacy/remove-orphaned-footnotes.ts'
 import { getLineOffsets } from '../speaker-notes/line-index.ts'
@@ -184,19 +184,15 @@ const MAX_INCLUDE_DEPTH = 3
 function readBody(body: string, context: ReadContext): { text: string; tree: Root } {
   const { file, report, bodyLine, findText, formulas, depth } = context
   const gathered = createCollectedContent(context.citations)
-  const {
-    text: publicText,
-    notes,
-    doubtful,
-    privateFootnotes,
-    warnings,
-  } = classifySource(
+  const classified = classifySource(
     normalizeMarkerSpaces(replaceSentinels(body)),
     context.isNote,
     depth === 0 && !context.isNote ? context.tool : undefined,
   )
+  const { text: publicText, notes, doubtful, privateFootnotes, warnings } = classified
+  const rewritten = rewriteLines(rewriteTags(publicText, gathered), gathered, context.isPlanned)
   const { text: hidden, formulas: found } = maskFormulas(
-    guardInlineDirectives(rewriteLines(rewriteTags(publicText, gathered), gathered, context.isPlanned)),
+    guardInlineDirectives(restoreCommentLines(rewritten, classified)),
     formulas.length,
   )
   formulas.push(

@@ -1,6 +1,6 @@
 import type { List, ListItem, RootContent } from 'mdast'
 import type { Reporter } from '../diagnostics.ts'
-import type { SourceBlock } from '../privacy/visibility.ts'
+import type { SourceBlock } from '../privacy/source-block.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 
 declare module 'mdast' {

@@ -1,6 +1,6 @@
 import type { Html, Nodes, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
-import type { SourceBlock } from '../privacy/visibility.ts'
+import type { SourceBlock } from '../privacy/source-block.ts'
 import type { PositionedDirective } from './types.ts'
 import { resolveReferences } from '../article/resolve-references.ts'
 import { expandExercises } from '../exercises/expand-exercises.ts'
@@ -48,6 +48,8 @@ function separateDirectives(article: Article): Article {
   const slideDirectives: PositionedDirective[] = []
   const speakerNotes: RootContent[] = []
   let isKeyNext = false
+  /** All of a file that a note includes is a note, so its answers and titles aren't published. */
+  let isIncludedInNote = false
 
   /** A note's references are resolved within the note only. */
   const resolveNoteBlocks = (children: RootContent[], { position }: Html) =>
@@ -55,8 +57,12 @@ function separateDirectives(article: Article): Article {
 
   const extractFromHtml = (node: Html, isBlock: boolean): Nodes[] => {
     if (node.data?.note) {
-      for (const block of resolveNoteBlocks(node.data.note, node))
+      for (const block of resolveNoteBlocks(node.data.note, node)) {
+        const wasInNote = isIncludedInNote
+        isIncludedInNote ||= block.data?.includes !== undefined
         speakerNotes.push(...(extract(block, true) as RootContent[]))
+        isIncludedInNote = wasInNote
+      }
       return []
     }
     let isKey = false
@@ -67,9 +73,10 @@ function separateDirectives(article: Article): Article {
       const line = getStartLine(node, article) + node.value.slice(0, at).split('\n').length - 1
       if (kind !== 'slide') {
         const blocks = resolveNoteBlocks(parseMarkdown(content.trim()).children, node)
-        speakerNotes.push(...(kind === 'answer' ? markAsAnswer(blocks) : blocks))
+        speakerNotes.push(...(kind === 'answer' && !isIncludedInNote ? markAsAnswer(blocks) : blocks))
         return ''
       }
+      if (isIncludedInNote) return ''
       const { directive, problems } = parseDirective(content)
       problems.forEach(problem => article.report.warn(line, `slide: ${problem}`, 'invalid-directive'))
       const offset = (start?.offset ?? 0) + at
@@ -117,13 +124,14 @@ function separateDirectives(article: Article): Article {
     return {
       nodes,
       position: block.position,
+      includePath: (block.data?.includes ?? []).map(({ line }) => `${line}/`).join(''),
       directives: directives.splice(0),
       slideDirectives: slideDirectives.splice(0),
       speakerNotes: speakerNotes.splice(0),
     }
   })
   markCaptionLists(sourceBlocks, article.report)
-  const { nodes: children, ...extracted } = applyVisibility(sourceBlocks, article.report)
+  const { nodes: children, ...extracted } = applyVisibility(sourceBlocks, article)
   return expandSceneBlocks(
     expandExercises(expandQuizzes({ ...article, ...extracted, tree: { ...article.tree, children } })),
   )

@@ -42,4 +42,6 @@ export interface PositionedDirective extends Directive {
   line: number
   /** Offset in the article's Markdown, comparable with block positions. */
   offset: number
+  /** The text of the `scene` or `exercise` block that it replaces. */
+  code?: string
 }

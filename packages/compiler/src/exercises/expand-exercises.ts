@@ -64,7 +64,7 @@ export function expandExercises(article: Article): Article {
     if (fence?.task) {
       const { task, line } = fence
       const { title, goal, story, solution } = task
-      directives.push({ config: { task }, line, offset: block.position?.start.offset ?? 0 })
+      directives.push({ config: { task }, line, offset: block.position?.start.offset ?? 0, code: fence.node.value })
       isAfterExercise = true
       const description = [story, title ? `**${goal}**` : ''].filter(Boolean).join('\n\n')
       if (solution.length > 0)

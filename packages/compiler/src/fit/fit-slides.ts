@@ -8,6 +8,7 @@ import {
   attachSlideDirectives,
   removeExcludedSlides,
 } from '../directives/single-slide-directives.ts'
+import { hideWholeIncludes } from '../includes/hide-whole-includes.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { title as titleType } from '../measure/geometry.ts'
 import { replayDiagnostics } from '../section-cache.ts'
@@ -51,7 +52,8 @@ export function splitToFit(input: Slide[], { article, language, report }: Transf
 /** Gives each slide its `slide: this` directives, and records the lines that they hide. */
 export function assignDirectives(slides: Slide[], context: TransformContext): Slide[] {
   const extents = [...context.extents, ...findMovedExtents(slides, context)]
-  const assigned = attachSlideDirectives(slides, context.article.slideDirectives, extents, context.report)
+  const attached = attachSlideDirectives(slides, context.article.slideDirectives, extents, context.report)
+  const assigned = hideWholeIncludes(attached, context.article)
   context.hidden.push(
     ...extents.map(({ first, last }) => ({ first, last })),
     ...assigned.filter(({ directives }) => directives?.some(({ hide }) => hide)).map(({ source }) => source),

@@ -17,6 +17,13 @@ export interface Include {
 /** Loads a text file of the article's site. Returns undefined if it is missing or not allowed. */
 export type TextLookup = (address: string) => string | undefined
 
+/** Keys and credentials are never read, wherever they are. */
+export function isSecretFile(path: string): boolean {
+  return /\.(?:pem|key|p12|pfx|jks|keystore|kdbx|asc|gpg)$|(?:^|[/\\])(?:id_\w+|kubeconfig|credentials?|secrets?)(?:\.\w+)?$/i.test(
+    path,
+  )
+}
+
 /**
  * Delimit the index of an include in the Markdown. On its own line the placeholder is wrapped in a comment, so it can't
  * merge with adjacent blocks.

@@ -3,6 +3,13 @@ import type { Include, TextLookup } from './parse-include.ts'
 import { createText, setPosition } from '../markdown/nodes.ts'
 import { extractRegion, getFileLanguage, INCLUDE_END, INCLUDE_START, parseInclude } from './parse-include.ts'
 
+declare module 'mdast' {
+  interface Data {
+    /** The includes that the node's content comes from, outermost first. */
+    includes?: Pick<Include, 'address' | 'line'>[]
+  }
+}
+
 const RE_PLACEHOLDER = new RegExp(`${INCLUDE_START}(\\d+)${INCLUDE_END}`, 'g')
 const RE_BLOCK_PLACEHOLDER = new RegExp(`^<!--${INCLUDE_START}(\\d+)${INCLUDE_END}-->$`)
 const RE_MARKDOWN = /\.(?:md|mdx|markdown|mkd|qmd|rmd)$/i
@@ -20,6 +27,12 @@ export interface IncludeContext {
   reportMissing: (inclusion: Include) => void
 }
 
+function markIncluded<T extends Nodes>(node: T, inclusions: Include[]): T {
+  if (inclusions.length === 0) return node
+  const includes = [...inclusions.map(({ address, line }) => ({ address, line })), ...(node.data?.includes ?? [])]
+  return { ...node, data: { ...node.data, includes } }
+}
+
 /** Replaces include placeholders: Markdown files with their blocks, other files with a code block. */
 export function resolveIncludes(blocks: RootContent[], context: IncludeContext): RootContent[] {
   const { inclusions, findText, parseBlocks: blocksOf, reportMissing: leaveOut } = context
@@ -34,7 +47,8 @@ export function resolveIncludes(blocks: RootContent[], context: IncludeContext):
     const content = loadText(inclusion)
     if (content === undefined) return []
     const code: Code = { type: 'code', lang: inclusion.lang ?? getFileLanguage(inclusion.address), value: content }
-    return setPosition(RE_MARKDOWN.test(inclusion.address) && !inclusion.lang ? blocksOf(content) : [code], position)
+    const nodes = RE_MARKDOWN.test(inclusion.address) && !inclusion.lang ? blocksOf(content) : [code]
+    return setPosition(nodes, position).map(node => markIncluded(node, [inclusion]))
   }
 
   const includeInline = (_: string, number: string): string => {
@@ -51,12 +65,14 @@ export function resolveIncludes(blocks: RootContent[], context: IncludeContext):
   const includeInCode = (node: Code): Code[] => {
     const lines = node.value.split('\n').map((line, i) => {
       const inclusion = parseInclude(line, (node.position?.start.line ?? 1) + i)
-      return { line, found: inclusion && RE_IN_CODE.test(inclusion.tag) ? (loadText(inclusion) ?? '') : undefined }
+      const found = inclusion && RE_IN_CODE.test(inclusion.tag) ? (loadText(inclusion) ?? '') : undefined
+      return { line, found, inclusion }
     })
     const isEmpty = lines.every(({ line, found }) => found === '' || line.trim() === '')
-    return isEmpty && !RE_EXAMPLE_LANGUAGE.test(node.lang ?? '')
-      ? []
-      : [{ ...node, value: lines.map(({ line, found }) => found || line).join('\n') }]
+    if (isEmpty && !RE_EXAMPLE_LANGUAGE.test(node.lang ?? '')) return []
+    const value = lines.map(({ line, found }) => found || line).join('\n')
+    const used = lines.flatMap(({ found, inclusion }) => (found && inclusion) || [])
+    return [markIncluded({ ...node, value }, used)]
   }
 
   const resolveNode = (node: Nodes): Nodes[] => {
@@ -65,8 +81,10 @@ export function resolveIncludes(blocks: RootContent[], context: IncludeContext):
       return number === undefined ? [node] : includeBlocks(inclusions[Number(number)]!, node)
     }
     if (node.type === 'code') return /\{\{#|-8<-|\{[!*]/.test(node.value) ? includeInCode(node) : [node]
-    if (node.type === 'text')
-      return [node.value.includes(INCLUDE_START) ? createText(node.value.replace(RE_PLACEHOLDER, includeInline)) : node]
+    if (node.type === 'text' && node.value.includes(INCLUDE_START)) {
+      const used = [...node.value.matchAll(RE_PLACEHOLDER)].map(([, number]) => inclusions[Number(number)]!)
+      return [markIncluded(createText(node.value.replace(RE_PLACEHOLDER, includeInline)), used)]
+    }
     return 'children' in node
       ? [{ ...node, children: (node.children as Nodes[]).flatMap(resolveNode) } as Nodes]
       : [node]

@@ -122,7 +122,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     for (const node of content.filter(({ data }) => !data?.missing && (!data?.skipped || data.footnote !== undefined)))
       addBlock(node, getStartLine(node, article), getEndLine(node, article))
   }
-  reportExposedContent(filterBlocks(article.tree.children), article)
+  reportExposedContent(article, { filterBlocks, isVisible })
   const { report } = article
   const publicSections = sections.map(section => ({ ...section, blocks: filterBlocks(section.blocks) }))
   const meta = { ...article.meta, authors: skipBoilerplate(publicSections, article.meta.authors, () => false).authors }

@@ -33,6 +33,8 @@ import { maskSpans, mergeSpans, removeSpans } from './source-ranges.ts'
 export interface ClassifiedSource extends ExtractedNotes {
   /** Labels of the footnotes that hidden content, comments or notes refer to. */
   privateFootnotes: string[]
+  /** The lines, from 0, that start inside an HTML comment. */
+  commentLines: Set<number>
   /** Lines count from 0. */
   warnings: { line: number; message: string; code: DiagnosticCode }[]
 }
@@ -65,12 +67,27 @@ export function classifySource(source: string, isNote = false, tool?: DeckTool):
   const lineAt = createLineLookup(markdown)
   return {
     ...split,
+    commentLines: new Set(
+      htmlComments.flatMap(({ start, end }) =>
+        Array.from({ length: lineAt(end) - lineAt(start) }, (_, at) => lineAt(end) - at),
+      ),
+    ),
     privateFootnotes: [...privateText.matchAll(/\[\^([^[\]\s]+)\]/g)].map(([, label = '']) => label.toLowerCase()),
     warnings: [...unclosed, ...(isNote ? [] : nearMisses)].map(({ offset, ...rest }) => ({
       line: lineAt(offset),
       ...rest,
     })),
   }
+}
+
+/** Dialects mark includes and tabs with comments. Inside another comment, one would end it and publish the rest. */
+export function restoreCommentLines(rewritten: string, { text, commentLines }: ClassifiedSource): string {
+  if (commentLines.size === 0) return rewritten
+  const lines = text.split('\n')
+  return rewritten
+    .split('\n')
+    .map((line, at) => (commentLines.has(at) && /<!--[\uFDD0-\uFDEF]/.test(line) ? (lines[at] ?? '') : line))
+    .join('\n')
 }
 
 function createCodeLookup(text: string): (offset: number) => number | undefined {

@@ -25,6 +25,8 @@ const RE_ASSIGNMENT =
   /(?:api[_-]?(?:key|token|secret)|(?:secret|access)[_-]?(?:key|token)|client[_-]?secret)["']?\]?[ \t]{0,9}[:=][ \t]{0,9}["']?(?=[a-z+/]{0,200}\d)(?=[\d+/]{0,200}[a-z])[a-z\d+/]{32,}/gi
 const RE_PLACEHOLDER = /x{6}|example|your|placeholder|redacted|1234567890|abcdefgh/i
 
+export const SECRET_WARNING = 'looks like an API key, and it is public. Replace it with a placeholder'
+
 /** Returns the offsets of the strings that are shaped like API keys, apart from obvious placeholders. */
 export function findSecrets(text: string): number[] {
   // `matchAll` copies its pattern, which takes longer than searching a short text.

@@ -1,10 +1,11 @@
 /** Warns about public content that looks private. No message quotes it. */
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
+import type { PublicFilter } from './public-content.ts'
 import { getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { privateTitles } from '../word-lists/privacy.ts'
 import { buildWordPattern } from '../word-lists/word-pattern.ts'
-import { findSecrets } from './find-secrets.ts'
+import { findSecrets, SECRET_WARNING } from './find-secrets.ts'
 
 const RE_PRIVATE_TITLE = new RegExp(
   `^(?:\\p{L}+: )?\\P{L}{0,9}${buildWordPattern(privateTitles)}(?:\\s?[:(].*|\\P{L}{0,9})$`,
@@ -12,11 +13,10 @@ const RE_PRIVATE_TITLE = new RegExp(
 )
 const RE_SOLUTION_MARKER = /^\W{1,12}BEGIN (?:SOLUTION|HIDDEN TESTS)\W*$/m
 
-/** @param blocks the article's public blocks */
-export function reportExposedContent(blocks: RootContent[], article: Article): void {
+export function reportExposedContent(article: Article, { filterBlocks, isVisible }: PublicFilter): void {
   const { report, meta } = article
-  const warnAboutKey = (line: number) =>
-    report.warn(line, 'this looks like an API key, and it is public. Replace it with a placeholder', 'possible-secret')
+  const blocks = filterBlocks(article.tree.children)
+  const warnAboutKey = (line: number) => report.warn(line, `this ${SECRET_WARNING}`, 'possible-secret')
 
   function visit(node: Nodes, parentLine: number): void {
     const line = node.position ? getStartLine(node, article) : parentLine
@@ -39,6 +39,11 @@ export function reportExposedContent(blocks: RootContent[], article: Article): v
   }
 
   if (findSecrets(`${meta.title} ${meta.subtitle} ${meta.description}`).length > 0) warnAboutKey(1)
+  for (const { code = '', config, line } of article.directives) {
+    const [secret] = findSecrets(code || JSON.stringify(config.input ?? ''))
+    if (secret !== undefined && isVisible(line))
+      warnAboutKey(code ? line + code.slice(0, secret).split('\n').length : line)
+  }
   blocks.forEach((block, at) => {
     const line = getStartLine(block, article)
     visit(block, line)

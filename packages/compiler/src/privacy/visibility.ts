@@ -1,26 +1,17 @@
 /** Applies `slide: hide` and `slide: skip` to parsed blocks, before anything derives quizzes or slides from them. */
 import type { Nodes, RootContent } from 'mdast'
+import type { Article } from '../article/article.ts'
 import type { Reporter } from '../diagnostics.ts'
-import type { PositionedDirective } from '../directives/types.ts'
+import type { SourceBlock } from './source-block.ts'
 import { findFootnoteReferences } from '../article/resolve-references.ts'
 import { toPlainText } from '../markdown/nodes.ts'
+import { extendHideToIncludes, flattenBlock } from './private-includes.ts'
 import { findDefinitions, removeOrphanedFootnotes } from './remove-orphaned-footnotes.ts'
-
-/**
- * A top-level block and what was extracted from it. Directives are tied to blocks rather than to offsets, because all
- * blocks of an included file have the same position.
- */
-export interface SourceBlock {
-  /** Empty if the block contained only directives or notes. */
-  nodes: RootContent[]
-  position?: RootContent['position']
-  directives: PositionedDirective[]
-  slideDirectives: PositionedDirective[]
-  speakerNotes: RootContent[]
-}
+import { getHeadingDepth, isBlank, isIncludedBy } from './source-block.ts'
 
 /** Removes hidden sections, and flags the blocks that are only for the presenter as `private`. */
-export function applyVisibility(blocks: SourceBlock[], report: Reporter): Omit<SourceBlock, 'position'> {
+export function applyVisibility(blocks: SourceBlock[], article: Article): Omit<SourceBlock, 'position'> {
+  const { report } = article
   const hidden = findHiddenBlocks(blocks, report)
   reportMisplacedDirectives(
     blocks.filter(block => !hidden.has(block)),
@@ -34,7 +25,8 @@ export function applyVisibility(blocks: SourceBlock[], report: Reporter): Omit<S
     slideDirectives: [],
     speakerNotes: [],
   })
-  const visible = flagSkippedBlocks(blocks.map(block => (hidden.has(block) ? keepDefinitions(block) : block)))
+  const kept = blocks.map(block => (hidden.has(block) ? keepDefinitions(block) : block))
+  const visible = extendHideToIncludes(flagSkippedBlocks(kept), article)
   const removed = [...hidden].flatMap(({ nodes }) => nodes)
   const footnotes = findDefinitions(removed).flatMap(node =>
     node.type === 'footnoteDefinition' ? node.identifier : [],
@@ -53,23 +45,33 @@ function findLinkLabels(node: Nodes): string[] {
   return 'children' in node ? [...own, ...(node.children as Nodes[]).flatMap(findLinkLabels)] : own
 }
 
-/** Returns 0 if the block is not a heading. */
-function getHeadingDepth({ nodes: [node] }: SourceBlock): number {
-  if (node?.type === 'html') return Number(/^\s*<h([1-6])[\s>]/i.exec(node.value)?.[1] ?? 0)
-  return node?.type === 'heading' ? node.depth : 0
+/**
+ * Finds the section around a block. `end` is exclusive.
+ * @param depths of each block, 0 unless it is a heading
+ * @param index the block's
+ */
+function findSection(depths: number[], index: number): { heading: number; depth: number; end: number } | undefined {
+  let heading = index
+  while (depths[heading] === 0) heading--
+  if (heading < 0) return undefined
+  const isTitle = depths.findIndex(depth => depth > 0) === heading && depths.lastIndexOf(1) === heading
+  // Below the article's title it hides the introduction, not the whole article.
+  const depth = isTitle ? 6 : depths[heading]!
+  let end = heading + 1
+  while (depths[end] === 0 || depths[end]! > depth) end++
+  return { heading, depth, end }
 }
 
 function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBlock> {
   const depths = blocks.map(getHeadingDepth)
-  const first = depths.findIndex(depth => depth > 0)
-  const hasTitle = depths[first] === 1 && depths.lastIndexOf(1) === first
+  const hasIncludes = blocks.some(({ includePath }) => includePath)
   const hidden = new Set<SourceBlock>()
-  let heading = -1
+  let sectionEnd = 0
   blocks.forEach((block, index) => {
-    heading = depths[index] ? index : heading
     const directive = block.directives.find(({ hide }) => hide)
-    if (!directive || hidden.has(block)) return
-    if (heading < 0) {
+    if (!directive || index < sectionEnd) return
+    const section = findSection(depths, index)
+    if (!section) {
       report.warn(
         directive.line,
         'slide: hide has no heading above it: move it below the heading to hide',
@@ -77,11 +79,20 @@ function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBl
       )
       return
     }
-    // Below the article's title it hides the introduction, not the whole article.
-    const depth = hasTitle && heading === first ? 6 : depths[heading]!
+    const { heading, depth } = section
+    // The author sees the section in their own file, where the headings of the files that it includes don't end it.
+    const own = hasIncludes
+      ? findSection(
+          depths.map((depth, at) => (isIncludedBy(blocks[at]!, block) ? 0 : depth)),
+          index,
+        )
+      : undefined
+    sectionEnd = section.end
+    const end = Math.max(section.end, own?.end ?? 0)
     const isCloserToNext = touchesNextBlock(block, blocks[index + 1]) && !touchesNextBlock(blocks[heading]!, block)
     const missesNext = index > heading && depths[index + 1]! <= depth && isCloserToNext
-    if (depths[index + 1] && (missesNext || blocks.slice(heading + 1, index).some(({ nodes }) => nodes.length > 0))) {
+    const isAboveHeading = depths[index + 1] && !isIncludedBy(blocks[index + 1]!, block)
+    if (isAboveHeading && (missesNext || blocks.slice(heading + 1, index).some(({ nodes }) => nodes.length > 0))) {
       report.warn(
         directive.line,
         `slide: hide is above a heading, so it hides the previous section, ` +
@@ -90,10 +101,8 @@ function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBl
         'ambiguous-hide',
       )
     }
-    let next = heading
-    do hidden.add(blocks[next++]!)
-    while (next < blocks.length && (depths[next] === 0 || depths[next]! > depth))
-    const count = countUnmarkedSubsections(blocks.slice(index + 1, next))
+    for (const other of blocks.slice(own?.heading ?? heading, end)) hidden.add(other)
+    const count = countUnmarkedSubsections(blocks.slice(index + 1, end))
     if (count > 0) {
       report.notify(
         directive.line,
@@ -123,7 +132,7 @@ function reportMisplacedDirectives(blocks: SourceBlock[], report: Reporter): voi
     const hide = block.slideDirectives.find(({ hide }) => hide)
     if ((!skip && !hide) || (hasContent(block) && !getHeadingDepth(block))) return
     const next = following[index]
-    if (next && !getHeadingDepth(next)) return
+    if (next && (!getHeadingDepth(next) || isIncludedBy(next, block))) return
     if (skip && block.speakerNotes.length === 0) {
       const message = next
         ? 'slide: skip ends at the next heading, so that section is public: move it directly below the heading'
@@ -137,12 +146,6 @@ function reportMisplacedDirectives(blocks: SourceBlock[], report: Reporter): voi
         'ambiguous-hide',
       )
   })
-}
-
-function isBlank(node: Nodes): boolean {
-  if (node.type === 'html') return node.value.replaceAll(/<!--[\s\S]*?-->/g, '').trim() === ''
-  if (node.type === 'text') return !/[^\s\uFDD0-\uFDEF]/.test(node.value)
-  return node.type === 'thematicBreak' || (node.type === 'paragraph' && node.children.every(isBlank))
 }
 
 /** Counts the headings that have no `slide: hide` of their own. */
@@ -162,20 +165,27 @@ function flagPrivate(node: RootContent): RootContent {
 
 function flagSkippedBlocks(blocks: SourceBlock[]): SourceBlock[] {
   let isSkipping = false
+  let skipper: SourceBlock | undefined
   return blocks.map(block => {
+    // Neither a heading nor a directive in an included file makes the rest of that file public.
+    if (isSkipping && skipper && isIncludedBy(block, skipper)) return flagBlock(flattenBlock(block))
     const isHeading = getHeadingDepth(block) > 0
     const directives = block.directives.filter(mark => mark.skip || mark.text || mark.break)
     const wasSkipping = isSkipping && !isHeading
     isSkipping = directives.length > 0 ? directives.at(-1)!.skip === true : wasSkipping
+    if (directives.length > 0) skipper = block
     // A directive inside a block ends the skipped range after that block.
     const endsBefore = directives.length > 0 && block.nodes.every(({ type }) => type === 'thematicBreak')
     const isPrivate = directives.some(({ skip }) => skip) || (wasSkipping && !endsBefore)
-    if (!isPrivate || block.nodes[0]?.type === 'heading') return block
-    const speakerNotes = block.speakerNotes.map(
-      node => ({ ...node, data: { ...node.data, answer: false } }) as RootContent,
-    )
-    return { ...block, nodes: block.nodes.map(flagPrivate), speakerNotes }
+    return !isPrivate || block.nodes[0]?.type === 'heading' ? block : flagBlock(block)
   })
+}
+
+function flagBlock(block: SourceBlock): SourceBlock {
+  const speakerNotes = block.speakerNotes.map(
+    node => ({ ...node, data: { ...node.data, answer: false } }) as RootContent,
+  )
+  return { ...block, nodes: block.nodes.map(flagPrivate), speakerNotes }
 }
 
 /** Moves private code chunks out of lists and quotes: outputs check the flag on top-level blocks. */

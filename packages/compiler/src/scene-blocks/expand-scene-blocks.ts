@@ -8,6 +8,7 @@ import { hasEndBetween } from '../directives/has-end-between.ts'
 import { getBlockKind } from '../markdown/blocks.ts'
 import { createText, getStartLine } from '../markdown/nodes.ts'
 import { parseSceneBlock, SCENE_BLOCK, SceneBlockError } from './parse-scene-block.ts'
+import { describePrivateFile, findCodeBlocks, listFileArguments, readCodeTitle } from './scene-files.ts'
 
 /** A block without such a command is ordinary code, as it was in earlier releases. */
 const RE_COMMAND = /\bkubectl\b|^\W*(?:k|stop|start|cut|heal) [a-z]/m
@@ -16,15 +17,6 @@ const getOffset = ({ position }: Nodes): number => position?.start.offset ?? 0
 
 function isSceneBlock(node: Nodes): node is Code {
   return node.type === 'code' && /^(?:scene|\{\.?scene\})$/i.test(node.lang ?? '') && !node.data?.private
-}
-
-function readTitle({ meta }: Code): string | undefined {
-  const [, quoted, bare] = /\b(?:title|filename)=(?:["']([^"']*)["']|([^\s}]+))/.exec(meta ?? '') ?? []
-  return quoted ?? bare
-}
-
-function findCodeBlocks(node: Nodes): Code[] {
-  return node.type === 'code' ? [node] : 'children' in node ? (node.children as Nodes[]).flatMap(findCodeBlocks) : []
 }
 
 /** Whether a block can share its section with a scene. Its text then goes to the notes and the reading view. */
@@ -58,7 +50,7 @@ export function expandSceneBlocks(article: Article): Article {
     const line = getStartLine(block, article)
     const input = readScript(block, titledCode, article) as unknown as Json
     const above = findDirectives(block)
-    const title = readTitle(block) ?? above.findLast(directive => directive.break)?.title
+    const title = readCodeTitle(block) ?? above.findLast(directive => directive.break)?.title
     const isAlone =
       heading !== undefined &&
       !isArticleTitle(heading, blocks) &&
@@ -66,7 +58,7 @@ export function expandSceneBlocks(article: Article): Article {
       !above.some(({ config, break: breaks }) => breaks || (config.scene ?? config.task))
     const opening = isAlone ? [] : [startSection(block, title)]
     section.hasScene = true
-    directives.push({ config: { scene: SCENE_BLOCK, input }, line, offset: getOffset(block) })
+    directives.push({ config: { scene: SCENE_BLOCK, input }, line, offset: getOffset(block), code: block.value })
     return opening
   }
 
@@ -79,7 +71,7 @@ export function expandSceneBlocks(article: Article): Article {
     const isOffSlides = () => findDirectives(block).findLast(({ text, break: breaks }) => text || breaks)?.text
     if (isSceneBlock(block) && RE_COMMAND.test(block.value) && !isOffSlides()) return expandBlock(block)
     for (const code of findCodeBlocks(block)) {
-      const title = readTitle(code)
+      const title = readCodeTitle(code)
       if (title) titledCode.set(title, { text: code.value, isPrivate: block.data?.private === true })
       if (isSceneBlock(code) && !block.data?.private && !isOffSlides()) {
         const reason = code === block ? 'has no kubectl command' : 'is inside a list or a quote'
@@ -111,11 +103,10 @@ function readScript(
   try {
     const script = parseSceneBlock(block.value)
     for (const { text, line } of [...script.begin, ...script.commands]) {
-      for (const word of text.split(/[\s=,'"<;|&]+/)) {
+      for (const word of [...text.split(/[\s=,'"<;|&]+/), ...listFileArguments(text)]) {
         const name = word.replace(/^\.\//, '')
         const code = titledCode.get(name)
-        if (code?.isPrivate)
-          throw new SceneBlockError(line, `the scene would publish "${name}", which is private. Use slide: text for it`)
+        if (code?.isPrivate) throw new SceneBlockError(line, describePrivateFile(name))
         if (code) script.files[name] = `${code.text}\n`
       }
     }

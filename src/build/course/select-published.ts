@@ -1,0 +1,173 @@
+/** Decides what a course publishes, and nothing else does. In doubt, a file is held back. See docs/guide/courses.md. */
+import type { DiagnosticCode } from '#compiler'
+import type { Problem } from '../format-problems.ts'
+import type { CourseFile } from './course-file.ts'
+import type { TracedInclude } from './trace-includes.ts'
+import { basename, extname } from 'node:path'
+import { findPublicIncludes } from '#compiler'
+import { isImported, isOutline, isPandocDocument } from '../../converters/accepted-files.ts'
+import { createTextLookup, findIncludedFile } from '../deck/include-lookup.ts'
+import { ignoreInvalid, listOriginals } from './course-file.ts'
+import { hasLessonName, isWithdrawn, listCopiedNames } from './lesson-name.ts'
+import { toFileKey, traceIncludes } from './trace-includes.ts'
+
+export interface Selection {
+  published: CourseFile[]
+  /** A notice for each candidate that isn't, and warnings about private text that is public after all. */
+  problems: Problem[]
+  /** Why the first of them isn't. */
+  firstReason?: string
+}
+
+export interface CourseFolder {
+  /** The candidates, the articles that they cite, and the documents next to them. */
+  documents: CourseFile[]
+  /** The articles in subfolders. */
+  nested: CourseFile[]
+  /** The course's index.md. */
+  index?: CourseFile
+}
+
+interface Folder extends CourseFolder {
+  includes: TracedInclude[]
+}
+
+const getDraft = ({ cited, draft = cited?.draft }: CourseFile) => (draft?.isCertain ? draft : undefined)
+const isSameFile = (a: CourseFile, b: CourseFile) =>
+  a === b || (a.name === b.name && toFileKey(a.path) === toFileKey(b.path))
+
+/** Whether a document is a lesson that its author holds back: a draft, or one that was renamed to `_…`. */
+function isHeldBack(file: CourseFile, { documents, includes }: Folder): boolean {
+  if (hasLessonName(file.article)) return getDraft(file) !== undefined
+  if (!isWithdrawn(file.article) || isOutline(file.article)) return false
+  const isReplacedBy = (other: CourseFile) =>
+    hasLessonName(other.article) &&
+    !isOutline(other.article) &&
+    other.name === file.name &&
+    other.language === file.language &&
+    extname(other.path) === extname(file.path)
+  // Such a name is also usual for an old version of a lesson, for a part of one, and for an outline's article.
+  const isPart = includes.some(one => one.file === file && (!file.isNumbered || one.owner.name === file.name))
+  const isSource = !file.isNumbered && documents.some(({ cited }) => cited && isSameFile(cited, file))
+  return !isPart && !isSource && !documents.some(isReplacedBy)
+}
+
+/** Whether a file is a translation of a document, or the same text in another format or under a copy's name. */
+function isVersionOf(file: CourseFile, document: CourseFile, { documents, index }: Folder): boolean {
+  const hasName = listCopiedNames(file.article).includes(document.name)
+  if (!hasName && !(file.language && file.number && file.number === document.number)) return false
+  const lessons = documents.filter(
+    other => other === document || (hasLessonName(other.article) && other.name !== 'index'),
+  )
+  const originals = listOriginals(lessons, index)
+  if (!originals.includes(document)) return hasName && file.language === document.language
+  // A translation's name may be translated too.
+  return hasName || !originals.some(({ name }) => name === file.name)
+}
+
+/** Explains why all of a file's text is private, if it is. */
+function explainDraft(file: CourseFile, folder: Folder, heldBack: CourseFile[]): string | undefined {
+  const draft = getDraft(file)
+  if (draft) return `${file.cited?.article ?? 'it'} has ${draft.text}`
+  for (const version of file.cited ? [file, file.cited] : [file]) {
+    const original = heldBack.find(other => other !== file && isVersionOf(version, other, folder))
+    if (!original) continue
+    const state = isWithdrawn(original.article) ? 'whose name holds it back' : 'which is a draft'
+    return `it is a version of ${original.article}, ${state}. If it is another lesson, rename it`
+  }
+  const hasName = ({ name }: CourseFile) => name === file.name
+  const lessons = folder.documents.filter(({ article }) => hasLessonName(article))
+  const moved = folder.nested.find(other => hasName(other) && other.language !== file.language)
+  if (!moved || listOriginals(lessons, folder.index).some(hasName)) return undefined
+  return `it translates ${moved.article}, which is in a subfolder. If it is another lesson, rename it`
+}
+
+/** Explains why an unnumbered file is a part of another document, if it is. */
+function explainPart(file: CourseFile, { includes }: Folder): string | undefined {
+  if (file.isNumbered) return undefined
+  const fix = 'To make it a lesson, number its name'
+  const own = includes.find(one => isSameFile(one.file, file) || (file.cited && isSameFile(one.file, file.cited)))
+  if (own) return `${own.owner.article} includes ${file.cited?.article ?? 'it'}. ${fix}`
+  const names = [file, file.cited ?? file].flatMap(({ article }) => listCopiedNames(article))
+  const other = includes.find(
+    one => !one.file.isNumbered && names.includes(one.file.name) && !names.includes(one.owner.name),
+  )
+  return other && `it is a version of ${other.file.article}, which ${other.owner.article} includes. ${fix}`
+}
+
+function createWarning({ article }: CourseFile, line: number, message: string, code: DiagnosticCode): Problem {
+  return { severity: 'warning', code, file: article, line: isImported(article) ? undefined : line, message }
+}
+
+/** Warns about a draft that public text includes, and about a lesson that only hidden text does. */
+async function checkIncludes(
+  owner: CourseFile,
+  includes: TracedInclude[],
+  isPublic: (file: CourseFile) => boolean,
+  isDraft: (file: CourseFile) => boolean,
+): Promise<Problem[]> {
+  const doubtful = includes.filter(one => one.owner === owner && (isPublic(one.file) || isDraft(one.file)))
+  if (doubtful.length === 0) return []
+  const found = isPublic(owner)
+    ? await ignoreInvalid(() => findPublicIncludes(owner.text ?? '', owner.article, createTextLookup(owner.path)))
+    : { included: [], quoted: [] }
+  if (!found) return []
+  return doubtful.flatMap(({ file, line, address }) => {
+    const shown = found.included.find(
+      one => toFileKey(findIncludedFile(owner.path, one.address) ?? '') === toFileKey(file.path),
+    )
+    if (!isPublic(file)) {
+      const message = `this include publishes the text of the draft ${file.article}. Hide the include, or finish the draft`
+      return shown ? createWarning(owner, shown.line, message, 'draft-included') : []
+    }
+    if (shown || found.quoted.includes(address) || isPandocDocument(owner.article)) return []
+    const message = `hidden text includes ${file.article}, which is published as a lesson. To hold it back, rename it to _${basename(file.article)}`
+    return createWarning(owner, line, message, 'not-hidden')
+  })
+}
+
+/**
+ * @param candidates the files that could be lessons, with outlines in place of their articles
+ * @param course the documents around them
+ */
+export async function selectPublished(candidates: CourseFile[], course: CourseFolder): Promise<Selection> {
+  const { documents, nested } = course
+  const folder: Folder = { ...course, includes: await traceIncludes(documents, nested) }
+  const heldBack = documents.filter(file => isHeldBack(file, folder))
+  const reasons = new Map<CourseFile, string>()
+  for (const file of candidates) {
+    const reason = hasLessonName(file.article)
+      ? (explainDraft(file, folder, heldBack) ?? explainPart(file, folder))
+      : "its name isn't a lesson's. To publish it, rename it"
+    if (reason) reasons.set(file, reason)
+  }
+  const published = candidates.filter(file => !reasons.has(file))
+  const publicFiles = new Set(published.flatMap(file => (file.cited ? [file, file.cited] : [file])))
+  const isPublic = (file: CourseFile) => publicFiles.has(file)
+  const isDraft = (file: CourseFile) =>
+    getDraft(file) !== undefined ||
+    (hasLessonName(file.article) && documents.includes(file) && explainDraft(file, folder, heldBack) !== undefined)
+
+  const problems: Problem[] = []
+  for (const file of documents) {
+    if (isPublic(file) || (heldBack.includes(file) && (file.isNumbered || hasLessonName(file.article))))
+      problems.push(...(await checkIncludes(file, folder.includes, isPublic, isDraft)))
+    if (!isPublic(file) || !file.draft) continue
+    const message = `"${file.draft.text}" doesn't hold this lesson back here. To do so, write draft: true in its front matter; otherwise remove it`
+    problems.push(createWarning(file, file.draft.line, message, 'draft-marker'))
+  }
+  const isIncluded = (file: CourseFile) => folder.includes.some(one => one.file === file && isPublic(one.owner))
+  const notices = [...reasons].map(([file, reason]): Problem => ({
+    severity: 'notice',
+    code: 'lesson-skipped',
+    file: file.article,
+    line: 1,
+    message: `not published${isIncluded(file) ? ' as a lesson' : ''}, because ${reason}`,
+  }))
+  const [first] = reasons
+  return {
+    published,
+    problems: [...notices, ...problems],
+    firstReason: first && `${first[0].article} is skipped, because ${first[1]}`,
+  }
+}

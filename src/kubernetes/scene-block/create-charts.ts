@@ -22,6 +22,8 @@ interface ChartContext {
 
 const MAX_FULL_CARDS = 3
 const MAX_EMPTY_CARDS = 2
+/** A longer tag would squeeze the row of cards, so it becomes a ReplicaSet's title. */
+const MAX_SWATCH_TAG_LENGTH = 7
 const MAX_LISTED_ENDPOINTS = 6
 /** A command that takes less shows no elapsed time. */
 const MIN_ELAPSED_MS = 10_000
@@ -112,8 +114,9 @@ function createCards({ state, changed }: SceneStep, context: ChartContext, shows
     const ownsChanged = !hasSetCards && changed.some(other => state.workloads[other]?.owner === id)
     const source = kind === 'Deployment' ? (findReplicaSets(state, id).current ?? groups.listSets(id).at(-1) ?? id) : id
     const group = hasSetCards ? undefined : groups.ofWorkload(source, image)
-    const swatch = group && { colour: group.colour, tag: group.tag }
-    const title = owner ? kind : `${kind} ${name}`
+    const longTag = (group?.tag?.length ?? 0) > MAX_SWATCH_TAG_LENGTH ? group?.tag : undefined
+    const swatch = group && { colour: group.colour, tag: longTag ? undefined : group.tag }
+    const title = owner ? (longTag ?? kind) : `${kind} ${name}`
     return [
       {
         id,

@@ -66,6 +66,7 @@ describe('the picture', () => {
     )
     expect(texts[0]).toContain('A B = 1.27-alpine')
     expect(texts.at(-1)).toContain('C D = 1.28-alpine')
+    expect(texts.flat().filter(text => text.includes('…'))).toEqual([])
   })
 
   it("shows Services with their pods, a node's label, and the names of other objects", async () => {

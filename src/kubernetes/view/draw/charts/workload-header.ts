@@ -86,10 +86,9 @@ function drawActor({ actor }: WorkloadChart, { actor: box, apiServer, isPortrait
 }
 
 /** A hexagon has room for a tag such as `1.28`. A longer one gets a box. */
-const TAG_WIDTH = { hexagon: 42, max: 110 }
+const HEXAGON_TAG_WIDTH = 42
 
-const getTagWidth = (tag: string) =>
-  Math.min(TAG_WIDTH.max, Math.max(TAG_WIDTH.hexagon, measureLabel(tag, { size: 18 })))
+const getTagWidth = (tag: string) => Math.max(HEXAGON_TAG_WIDTH, measureLabel(tag, { size: 18 }))
 const getSwatchWidth = ({ swatch }: ChartCard) =>
   swatch ? (swatch.tag ? Math.ceil(getTagWidth(swatch.tag)) + 14 : 40) : 10
 
@@ -98,12 +97,12 @@ function drawSwatch({ swatch }: ChartCard, x: number, y: number, isPortrait: boo
   const { fill, stroke, text } = getGroupStyle(swatch.colour)
   const style = { fill, stroke, width: 1.5 }
   if (!swatch.tag) return [createPath(getHexagonPathData(x, y, 13), style)]
-  const maxWidth = getTagWidth(swatch.tag)
+  const width = getTagWidth(swatch.tag)
   return [
-    isPortrait || maxWidth > TAG_WIDTH.hexagon
-      ? fillBox(createBox(x - maxWidth / 2 - 2, y - 12, maxWidth + 4, 24), style)
+    isPortrait || width > HEXAGON_TAG_WIDTH
+      ? fillBox(createBox(x - width / 2 - 2, y - 12, width + 4, 24), style)
       : createPath(getHexagonPathData(x, y, 24.5), style),
-    createLabel(x, y + 6.3, swatch.tag, { size: 18, anchor: 'middle', fill: text, maxWidth }),
+    createLabel(x, y + 6.3, swatch.tag, { size: 18, anchor: 'middle', fill: text }),
   ]
 }
 

@@ -313,6 +313,10 @@ reading:
   paper: Handout
   question: Question
   answer: Answer
+  check: Check
+  right: That’s right.
+  wrong: That’s not right.
+  right-choice: Right answer
   run: Run
   tap: Tap the line with the answer.
   try: Try it

@@ -313,6 +313,10 @@ reading:
   paper: Polycopié
   question: Question
   answer: Réponse
+  check: Vérifier
+  right: C’est juste.
+  wrong: Ce n’est pas la bonne réponse.
+  right-choice: Bonne réponse
   run: Exécuter
   tap: Touchez la ligne qui contient la réponse.
   try: Essayer

@@ -126,13 +126,7 @@ export function getIllustrationFrames(
 /** Illustrations that extend into the slide's 56 px margins. */
 const FULL_BLEED_COMPONENTS = new Set(['FiveChecks'])
 
-/** Renders the last printable step, which shows the most. */
-async function renderLastFrame(
-  frames: readonly IllustrationFrame[],
-  isNight: boolean,
-  isWide: boolean,
-): Promise<string> {
-  const frame = frames.findLast(({ isPrinted }) => isPrinted) ?? frames.at(-1)!
+async function renderFrame(frame: IllustrationFrame, isNight: boolean, isWide: boolean): Promise<string> {
   const svg = await renderToString(h(IllustrationSvg, { frame }))
   return svg
     .replace(
@@ -217,8 +211,17 @@ async function renderIllustration(
     language,
     night !== undefined,
   )
+  const marked = steps.filter(({ isPrinted }) => isPrinted)
+  const printed = await Promise.all(
+    (marked.length > 0 ? marked : steps.slice(-1)).map(async frame => ({
+      svg: await renderFrame(frame, night !== undefined, FULL_BLEED_COMPONENTS.has(component)),
+      caption: frame.caption,
+    })),
+  )
   return {
-    wide: await renderLastFrame(steps, night !== undefined, FULL_BLEED_COMPONENTS.has(component)),
+    // The last step shows the most.
+    wide: printed.at(-1)!.svg,
+    steps: printed,
     ...(portrait && { portrait }),
   }
 }

@@ -80,3 +80,22 @@ it('shows the title once, keeps a partly bold sentence together, and leaves form
   expect(html).toContain('<p><strong>A file</strong> is a name with bytes.</p>')
   expect(/<math[\s\S]*<\/math>/.exec(html)![0]).not.toContain('<span')
 })
+
+it("shows the text above a scene, its commands, the PDF's steps and the text below it, in that order", () => {
+  const source =
+    '# Pods\n\n## Scale\n\nAbove.\n\n```scene\nbegin:\n- kubectl run a --image=nginx\n---\nkubectl get pods\n```\n\nBelow.\n'
+  const reading = buildReadingView(source, { file: 'a.md' })
+  const steps = ['First', 'Between', 'Last'].map((caption, at) => ({
+    caption,
+    altText: 'A pod',
+    isPrinted: at === 1 ? undefined : (true as const),
+  }))
+  const images = { size: [9, 9] as [number, number], all: [], steps: steps.map(() => ({ parts: [], lines: [] })) }
+  const scenes = new Map([
+    ['scale', { file: 'a', isQuestion: false, scene: { steps, wide: images, portrait: images } }],
+  ])
+  const handout = renderHandout(reading, { ...around, scenes }, 'a4')
+  for (const html of [handout, renderReadingPage(reading, { ...around, scenes })])
+    expect(html).toMatch(/Above\..*kubectl run a.*kubectl get pods.*First.*Last.*Below\./s)
+  expect(handout).not.toContain('Between')
+})

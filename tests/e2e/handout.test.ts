@@ -5,8 +5,8 @@ import { normalizePdfText, readPdf } from '../../src/build/pdf/read-pdf.ts'
 import { getBuiltSite } from './built-site.ts'
 import { decksToTest, readSourceSlides } from './source-slides.ts'
 
-/** Size of diagram labels in points. If a line is too wide for the page, the browser shrinks everything. */
-const MIN_FONT_SIZE = 5.9
+/** In points. If a line is too wide for the page, the browser shrinks everything. */
+const MIN_FONT_SIZE = 6.95
 
 let site: string
 beforeAll(async () => {

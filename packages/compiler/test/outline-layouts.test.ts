@@ -72,6 +72,7 @@ it.each(['**Up to 40%**', 'Up to **40%**'])('sets the hedge of %s small', figure
 
 it.each([
   ['- [ ] Yes\n- [x] No', [1]],
+  ['Even at night?\n\n- [ ] Yes\n- [x] No', [1]],
   ['- A. Yes\n- B. No\n\nAnswer: A. It is stored.', [0]],
 ])('reveals the answer of %j on a click', (body, rightChoices) => {
   const { layout, props, text } = compileSlide(body, 'Is it kept?')

@@ -16,7 +16,7 @@ function summarizeSlides(markdown: string) {
 }
 
 describe('the questions of a quiz', () => {
-  const expected = ['question', 'Who sailed first?', 'A. Columbus B. Magellan', 'Answer: B. Magellan']
+  const expected = ['question', 'Questions', 'Who sailed first?,A. Columbus B. Magellan', 'Answer: B. Magellan']
 
   it.each([
     ['in a list', '1. **Who sailed first?**\n   - A. Columbus\n   - B. Magellan\n   - **Correct answer:** B'],
@@ -93,4 +93,24 @@ it.each([
 ])('tells the layout the right choices of %j', (choices, expected) => {
   const { slides } = compile(`# Review\n\n## Questions\n\nWhich number?\n\n${choices}`, { file: 'a.md' })
   expect(slides.find(({ layout }) => layout === 'question')?.props.rightChoices).toEqual(expected)
+})
+
+describe('a heading above', () => {
+  const quiz = 'Who sailed first?\n\n- [ ] Columbus\n- [x] Magellan\n\n'
+  const listSlides = (markdown: string) =>
+    compile(`# Review\n\n${markdown}`, { file: 'a.md' })
+      .slides.slice(1, -1)
+      .map(({ layout, title, body }) => [layout, toPlainText(title), toPlainText(body.slice(0, -1))])
+
+  it('one quiz is its title', () => {
+    expect(listSlides(`## Ships\n\n${quiz}## Maps\n\n${quiz}`)).toEqual([
+      ['question', 'Ships', 'Who sailed first?'],
+      ['question', 'Maps', 'Who sailed first?'],
+    ])
+  })
+
+  it('several quizzes, or text and a quiz, is no divider', () => {
+    const layouts = listSlides(`## Ships\n\n${quiz}${quiz}## Maps\n\nThink hard.\n\n${quiz}`).map(([layout]) => layout)
+    expect(layouts).toEqual(['question', 'question', 'statement', 'question'])
+  })
 })

@@ -35,7 +35,9 @@ export interface PreparedReading {
 
 /** Messages that the client script formats, so their placeholders are kept. */
 const CLIENT_MESSAGE_KEYS =
-  'contents close answer run position large begin continue reopen solved lessons prev next'.split(' ')
+  'contents close answer check right wrong right-choice run position large begin continue reopen solved lessons prev next'.split(
+    ' ',
+  )
 
 function getClientMessages(language: Language): Record<string, string> {
   const messages = readMessages(language).reading as Record<string, string>

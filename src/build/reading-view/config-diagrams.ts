@@ -26,6 +26,8 @@ function getLabelQuiz(svg: string): Pick<ReadingPassage, 'question' | 'answerHtm
 export interface ResponsiveSvg {
   wide: string
   portrait?: string
+  /** The steps that the slides' PDF prints. */
+  steps?: { svg: string; caption?: string }[]
 }
 
 /**

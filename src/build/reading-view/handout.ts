@@ -1,14 +1,17 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { Translate } from '../../locales/translate.ts'
+import type { ResponsiveSvg } from './config-diagrams.ts'
 import type { PageContext, PageScene } from './page.ts'
 import { escapeHtml } from '../meta-tags.ts'
-import { getPagePassages } from './passages.ts'
+import { getPagePassages, insertPicture, renderChoices } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
 import { renderStepSvg } from './scene-svg.ts'
 
 /** In mm. */
 export const PAPER_SIZES = { a4: { width: 210, height: 297 }, letter: { width: 215.9, height: 279.4 } } as const
 export type PaperSize = keyof typeof PAPER_SIZES
+
+type PrintedStep = NonNullable<ResponsiveSvg['steps']>[number]
 
 interface NumberedQuestion {
   id: string
@@ -51,27 +54,30 @@ function collectQuestions(passages: readonly ReadingPassage[], scenes: PageConte
 
 /** Longer articles get a title page and a table of contents. */
 const LONG_ARTICLE_WORDS = 1000
-const MAX_SCENE_IMAGES = 4
-/** More are added if images leave room next to them. */
-const MIN_WRITING_LINES = 4
+const WRITING_LINES = 4
 
-/** Renders all captions of a scene, with an image above some of them. */
-function renderSceneSteps({ scene, isQuestion }: PageScene): string {
-  const { steps, portrait } = scene
-  const printed = steps.flatMap(({ isPrinted }, index) => (isPrinted ? [index] : []))
-  // The column of images shouldn't be longer than the text next to it.
-  const count = Math.min(MAX_SCENE_IMAGES, printed.length)
-  const shown = isQuestion
-    ? [0]
-    : Array.from({ length: count }, (_, nth) => printed[Math.round(((nth + 1) * printed.length) / count) - 1]!)
-  const items = steps.map(({ caption, altText }, index) => {
-    const still = shown.includes(index) ? renderStepSvg(portrait, index, escapeHtml(altText || caption)) : ''
-    return (
-      `<li${shown.includes(index) ? ' class="shown"' : ''}>` +
-      `${still}${isQuestion ? '' : `<p>${escapeHtml(caption)}</p>`}</li>`
-    )
+/** A question shows only the step that asks it. */
+function listSceneSteps({ scene: { steps, portrait }, isQuestion }: PageScene): PrintedStep[] {
+  return steps.flatMap(({ caption, altText, isPrinted }, index) =>
+    (isQuestion ? index === 0 : isPrinted)
+      ? { svg: renderStepSvg(portrait, index, escapeHtml(altText || caption)), caption: isQuestion ? '' : caption }
+      : [],
+  )
+}
+
+/** The browser divides the steps into rows, once it knows the size of their text. */
+function renderSteps(steps: readonly PrintedStep[]): string {
+  const figures = steps.map(({ svg, caption }, at) => {
+    const number = steps.length > 1 ? `<b>${at + 1}</b> ` : ''
+    return `<figure>${svg}${caption ? `<figcaption>${number}<span>${escapeHtml(caption)}</span></figcaption>` : ''}</figure>`
   })
-  return `<ol class="story">${(isQuestion ? items.slice(0, 1) : items).join('')}</ol>`
+  return `<div class="steps">${figures.join('')}</div>`
+}
+
+function renderPicture(scene: PageScene | undefined, drawing: ResponsiveSvg | undefined): string {
+  if (scene) return renderSteps(listSceneSteps(scene))
+  if (drawing?.steps) return renderSteps(drawing.steps)
+  return drawing ? `<div class="drawing">${flattenSvgLabel(drawing.wide)}</div>` : ''
 }
 
 /** Merges an SVG's title and description into one label, which is all that a PDF keeps. */
@@ -85,20 +91,22 @@ function flattenSvgLabel(svg: string): string {
 
 function renderAnswerSpace(passage: ReadingPassage, asked: NumberedQuestion | undefined, translate: Translate): string {
   const { question, choices } = passage
-  if (!question && !asked) return ''
-  const rows = choices.map(choice => `<li>${escapeHtml(choice)}</li>`).join('')
+  if (!question && !asked && choices.length === 0) return ''
+  const rows = renderChoices(choices)
+    .map(choice => `<li>${choice}</li>`)
+    .join('')
   const answerLink = asked
     ? `<p class="where">${escapeHtml(translate({ key: 'reading.answer-at', params: { number: asked.number } }))} ` +
       `<a href="#answer-${asked.number}" data-page="answer-${asked.number}">0</a></p>`
     : ''
   return (
     `<div class="ask">${question ? `<p class="question">${escapeHtml(question)}</p>` : ''}` +
-    `${rows ? `<ul class="choices">${rows}</ul>` : `<div class="lines">${'<i></i>'.repeat(MIN_WRITING_LINES)}</div>`}` +
+    `${rows ? `<ul class="choices">${rows}</ul>` : `<div class="lines">${'<i></i>'.repeat(WRITING_LINES)}</div>`}` +
     `${answerLink}</div>`
   )
 }
 
-/** Renders the handout: text next to images, space to write, and answers and the glossary at the end. */
+/** Renders the handout: text and pictures, space to write, and answers and the glossary at the end. */
 export function renderHandout(
   reading: ReadingView,
   { translate, scenes, drawings, cover, brandingCss: look = '', glossary = [] }: PageContext,
@@ -110,25 +118,23 @@ export function renderHandout(
   const asked = collectQuestions(passages, scenes)
   const body = passages
     .map(passage => {
-      const { id, kind, level, titleHtml, leadHtml, bodyHtml, isUntitled } = passage
+      const { id, kind, level, titleHtml, isUntitled } = passage
       const scene = scenes.get(id)
       const heading = isUntitled
         ? `<span id="${escapeHtml(id)}"></span>`
         : `<h${level} id="${escapeHtml(id)}" class="${kind}">${titleHtml}</h${level}>`
       if (kind === 'name') return heading
-      const drawing = drawings.get(id)
-      const words =
-        splitTerminalQuestion(passage)?.typed ?? `${leadHtml && `<div class="lead">${leadHtml}</div>`}${bodyHtml}`
-      const text = `<div class="text">${words}${renderAnswerSpace(
+      const picture = renderPicture(scene, drawings.get(id))
+      const typed = splitTerminalQuestion(passage)?.typed
+      const content = typed ? picture + typed : insertPicture(passage, picture, scene?.isQuestion)
+      const space = renderAnswerSpace(
         passage,
         asked.find(one => one.id === id),
         translate,
-      )}</div>`
-      return (
-        `<section class="${kind}-passage${scene?.isQuestion ? ' asking-passage' : ''}">${heading}` +
-        `${drawing ? `<div class="drawing">${flattenSvgLabel(drawing.wide)}</div>` : ''}<div ` +
-        `class="columns">${scene ? `<div class="beside">${renderSceneSteps(scene)}</div>` : ''}${text}</div></section>`
       )
+      // If the heading asks, the space for the answer must be on its page.
+      const asks = space !== '' && !passage.question
+      return `<section class="${kind}-passage${asks ? ' asking-passage' : ''}">${heading}${content}${space}</section>`
     })
     .join('\n')
   const answers = asked

@@ -9,7 +9,7 @@ import { renderInlineCode } from '../../components/inline-code.ts'
 import { escapeHtml, renderMetaTags } from '../meta-tags.ts'
 import { extractAnnotatedCode } from './annotated-code.ts'
 import { getTermId, linkGlossaryTerms } from './link-glossary.ts'
-import { getPagePassages, groupByChapter } from './passages.ts'
+import { getPagePassages, groupByChapter, insertPicture, renderChoices } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
 import { getExerciseUrl, renderSidebar } from './render-sidebar.ts'
 
@@ -139,7 +139,7 @@ function renderDiagram(diagram: ResponsiveSvg, id: string): string {
 }
 
 /** File name, with a content hash, of a diagram. */
-export function getDiagramFileName(id: string, diagram: ResponsiveSvg, shape: keyof ResponsiveSvg): string {
+export function getDiagramFileName(id: string, diagram: ResponsiveSvg, shape: 'wide' | 'portrait'): string {
   return `diagram-${id}-${hashContent(diagram[shape] ?? '').slice(0, 8)}.${shape}.svg`
 }
 
@@ -170,7 +170,7 @@ function renderExerciseCards(id: string, context: PageContext): string {
 }
 
 function renderQuestion(
-  { id, question, choices, answerHtml }: ReadingPassage,
+  { id, question, choices, answerKey, answerHtml }: ReadingPassage,
   { scenes, translate }: PageContext,
 ): string {
   const sceneAnswer = scenes.get(id)?.scene.answer
@@ -178,10 +178,12 @@ function renderQuestion(
   const label = escapeHtml(translate({ key: 'reading.answer' }))
   const revealed = answer ? `<div class="answer"><p class="label">${label}</p>${answer}</div>` : ''
   if (choices.length > 0) {
-    const rows = choices
+    const key = answerKey ?? choices.map(choice => choice === sceneAnswer)
+    const type = key.filter(Boolean).length > 1 ? 'checkbox' : 'radio'
+    const rows = renderChoices(choices)
       .map(
         (choice, index) =>
-          `<label><input type="radio" name="${escapeHtml(id)}" value="${index}"><span>${escapeHtml(choice)}</span></label>`,
+          `<label${key[index] ? ' data-right' : ''}><input type="${type}" name="${escapeHtml(id)}" value="${index}">${choice}</label>`,
       )
       .join('')
     return (
@@ -215,9 +217,7 @@ function renderPassage(item: PagePassage, context: PageContext, language: string
     config.component === 'TerminalSession' ? (/<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? []) : []
   const content = session
     ? `<div class="lab">${session}${lead}${bodyHtml.replace(session, '')}</div>`
-    : scene?.isQuestion
-      ? `${lead}${bodyHtml}${picture}`
-      : `${lead}${picture}${bodyHtml}`
+    : insertPicture(item, picture, scene?.isQuestion)
   return `${heading}\n${content}\n${renderQuestion(item, context)}\n${renderExerciseCards(id, context)}`
 }
 

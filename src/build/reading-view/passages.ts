@@ -1,5 +1,7 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { OfferedExercise, PageContext } from './page.ts'
+import { SCENE_POSITION } from '#compiler'
+import { escapeHtml } from '../meta-tags.ts'
 
 /** A bold lead that is only the start of a sentence is merged back into its paragraph. */
 function mergePartialLead(passage: ReadingPassage): ReadingPassage {
@@ -51,5 +53,21 @@ export function listFirstOffers(
       id,
       (exercises.get(id) ?? []).filter(offer => !listed.has(offer.id) && listed.add(offer.id)),
     ]),
+  )
+}
+
+/** Puts a passage's picture where its `scene` block was, or else between its lead and its text. */
+export function insertPicture({ leadHtml, bodyHtml }: ReadingPassage, picture: string, isLast = false): string {
+  const lead = leadHtml && `<div class="lead">${leadHtml}</div>`
+  if (bodyHtml.includes(SCENE_POSITION)) return lead + bodyHtml.replace(SCENE_POSITION, () => picture)
+  return isLast ? lead + bodyHtml + picture : lead + picture + bodyHtml
+}
+
+/** Labels choices with letters as the slides do, in place of the article's own. Returns HTML. */
+export function renderChoices(choices: readonly string[]): string[] {
+  const parts = choices.map(choice => /^\(?([a-h])[).:]\s+(.*)/is.exec(choice))
+  const hasLetters = parts.every((match, at) => match?.[1]?.toLowerCase() === 'abcdefgh'[at])
+  return choices.map(
+    (choice, at) => `<b>${'abcdefgh'[at]}</b> <span>${escapeHtml(hasLetters ? parts[at]![2]! : choice)}</span>`,
   )
 }

@@ -1,79 +1,48 @@
-/** Limit on the ruled lines added to a question to fill the space next to its images. */
-const MAX_ANSWER_LINES = 11
+/** In px: the smallest text of a picture is at least 7 pt, and pictures grow until it is 7.5 pt. */
+const TEXT_SIZE = { min: 7.05 * (4 / 3), max: 7.5 * (4 / 3) }
+/** In px, as in handout.css. */
+const COLUMN_GAP = 20
+/** A picture without text, in px of the slide canvas. */
+const DEFAULT_TEXT_SIZE = 18
+const MARGIN = 4
 
-/** All steps of a scene have the same height. In print, each is cropped to its content. */
-export function cropToContent(svg: SVGSVGElement): void {
-  const { y, height } = svg.getBBox()
-  const { width } = svg.viewBox.baseVal
-  svg.setAttribute('viewBox', `0 ${y - 4} ${width} ${height + 8}`)
-  svg.setAttribute('height', String(height + 8))
-}
-
-/** Groups sentences with the image that follows them, so that they stay together. */
-function groupByImage(story: Element): HTMLElement[][] {
-  const groups: HTMLElement[][] = [[]]
-  for (const item of story.children as HTMLCollectionOf<HTMLElement>) {
-    if (groups.at(-1)!.at(-1)?.matches('.shown')) groups.push([])
-    groups.at(-1)!.push(item)
+/** Removes the empty bands that all steps have. */
+function cropToContent(svgs: SVGSVGElement[]): void {
+  const boxes = svgs.map(svg => svg.getBBox())
+  const top = Math.min(...boxes.map(({ y }) => y)) - MARGIN
+  const height = Math.max(...boxes.map(({ y, height }) => y + height)) + MARGIN - top
+  for (const svg of svgs) {
+    const { x, width } = svg.viewBox.baseVal
+    svg.setAttribute('viewBox', `${x} ${top} ${width} ${height}`)
+    svg.setAttribute('height', String(height))
   }
-  const last = groups.at(-1)!
-  if (groups.length > 1 && !last.at(-1)!.matches('.shown')) groups.at(-2)!.push(...groups.pop()!)
-  return groups
 }
 
-function measureHeight(group: HTMLElement[]) {
-  return group.at(-1)!.getBoundingClientRect().bottom - group[0]!.getBoundingClientRect().top
+/** Returns the size of the smallest text as a share of its picture's width. */
+function measureSmallestText(svg: SVGSVGElement): number {
+  const sizes = [...svg.querySelectorAll<SVGTextContentElement>('text, tspan')].map(text => {
+    const { a = 1, b = 0 } = text.getScreenCTM() ?? {}
+    return (Number.parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b)) / svg.getBoundingClientRect().width
+  })
+  return Math.min(DEFAULT_TEXT_SIZE / svg.viewBox.baseVal.width, ...sizes.filter(size => size > 0))
 }
 
-/**
- * Keeps images next to the text while it lasts. The rest, three at most, move to a row below, so that no page is half
- * empty.
- */
-export function arrangeColumns(columns: HTMLElement): void {
-  const story = columns.querySelector<HTMLElement>('.story')
-  const text = columns.querySelector<HTMLElement>('.text')
-  if (!story || !text) return
-  const lines = text.querySelector('.lines')
-  const line = lines?.firstElementChild as HTMLElement | undefined
-  /** Height in px that extra ruled lines could fill. */
-  const spare = lines && line ? (MAX_ANSWER_LINES - lines.children.length) * line.offsetHeight : 0
-  const groups = groupByImage(story)
-  const heights = groups.map(measureHeight)
-  const textHeight = text.offsetHeight
-  let beside = 1
-  let used = heights[0]!
-  while (beside < groups.length) {
-    const isLast = beside === groups.length - 1
-    if (used + heights[beside]! > textHeight + Math.max(isLast ? spare : 0, heights[beside]! / 3)) break
-    used += heights[beside++]!
+/** Puts a picture's steps in even rows, with as many in each as leaves their text readable. A row stays on one page. */
+export function arrangeSteps(steps: HTMLElement): void {
+  const figures = [...steps.children]
+  const svgs = [...steps.querySelectorAll<SVGSVGElement>(':scope > figure > svg')]
+  // A night picture's background fills its box.
+  cropToContent(svgs.filter(svg => !svg.matches('.night')))
+  const share = Math.min(...svgs.map(measureSmallestText))
+  const getWidth = (count: number) => (steps.clientWidth + COLUMN_GAP) / count - COLUMN_GAP
+  // Four steps are two rows of two.
+  const counts = figures.length === 4 ? [2] : [3, 2].filter(count => count <= figures.length)
+  const columns = counts.find(count => getWidth(count) * share >= TEXT_SIZE.min) ?? 1
+  steps.style.setProperty('--columns', String(columns))
+  steps.style.setProperty('--width', `${Math.min(getWidth(columns), TEXT_SIZE.max / share)}px`)
+  for (let at = 0; at < figures.length; at += columns) {
+    const row = Object.assign(document.createElement('div'), { className: 'row' })
+    row.append(...figures.slice(at, at + columns))
+    steps.append(row)
   }
-  if (lines && line && used > textHeight) {
-    const more = Math.min(MAX_ANSWER_LINES - lines.children.length, Math.floor((used - textHeight) / line.offsetHeight))
-    lines.append(...Array.from({ length: more }, () => line.cloneNode()))
-  }
-  if (beside < groups.length) columns.after(createRow(groups.slice(beside), [...story.children]))
-}
-
-function createRow(groups: HTMLElement[][], items: Element[]): HTMLElement {
-  const row = document.createElement('div')
-  row.className = 'row'
-  for (const group of groups) {
-    const cell = document.createElement('ol')
-    cell.className = 'story'
-    cell.start = items.indexOf(group[0]!) + 1
-    cell.style.counterReset = `step ${cell.start - 1}`
-    cell.append(...group)
-    row.append(cell)
-  }
-  return row
-}
-
-/** Aligns the images in a row, which the sentences above them push down by different amounts. */
-export function alignRow(row: HTMLElement): void {
-  const images = [...row.querySelectorAll('svg')]
-  const bottoms = images.map(image => image.getBoundingClientRect().bottom)
-  images.forEach(
-    (image, index) =>
-      (image.closest<HTMLElement>('.story')!.style.paddingTop = `${Math.max(...bottoms) - bottoms[index]!}px`),
-  )
 }

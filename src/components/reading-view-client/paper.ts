@@ -1,5 +1,5 @@
-/** Entry point of the handout. Layout runs in the browser, because it needs measured heights. */
-import { alignRow, arrangeColumns, cropToContent } from './handout-layout.ts'
+/** Entry point of the handout. Layout runs in the browser, because it needs measured text. */
+import { arrangeSteps } from './handout-layout.ts'
 import '@fontsource-variable/inter/opsz.css'
 import '@fontsource-variable/jetbrains-mono'
 import '../../styles/tokens.css'
@@ -8,8 +8,6 @@ import './shared.css'
 import './handout.css'
 
 void document.fonts.ready.then(() => {
-  document.querySelectorAll<SVGSVGElement>('.story svg').forEach(cropToContent)
-  document.querySelectorAll<HTMLElement>('.columns').forEach(arrangeColumns)
-  document.querySelectorAll<HTMLElement>('.row').forEach(alignRow)
+  document.querySelectorAll<HTMLElement>('.steps').forEach(arrangeSteps)
   document.documentElement.classList.add('arranged')
 })

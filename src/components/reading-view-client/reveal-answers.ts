@@ -9,7 +9,7 @@ export function setupQuestions(words: Record<string, string>): void {
     const answer = question.querySelector<HTMLElement>('.answer')
     if (!answer) continue
     answer.hidden = true
-    if (question.matches('.choices')) setupChoices(question, answer)
+    if (question.matches('.choices')) setupChoices(question, answer, words)
     else answer.before(createRevealButton(words.answer!, answer))
     const code = question.closest('.which')
     code?.querySelectorAll('.line').forEach(line =>
@@ -34,23 +34,44 @@ function createRevealButton(label: string, hidden: HTMLElement, ...more: HTMLEle
   return show
 }
 
-/** Picking a choice reveals the answer and marks the correct one. */
-function setupChoices(question: HTMLElement, answer: HTMLElement): void {
-  const normalize = (text: string) =>
-    text
+/** Returns the labels of the correct choices: those that the page marks, or else those that start the answer. */
+function findRightChoices(labels: HTMLLabelElement[], answer: HTMLElement): HTMLLabelElement[] {
+  const normalize = (text = '') =>
+    `${text
       .toLowerCase()
       .replace(/[\s\p{P}]+/gu, ' ')
-      .trim()
-  const answerText = normalize(answer.textContent!.replace(answer.querySelector('.label')?.textContent ?? '', ''))
-  question.addEventListener(
-    'change',
-    () => {
-      answer.hidden = false
-      for (const label of question.querySelectorAll('label'))
-        label.classList.toggle('right', answerText.startsWith(normalize(label.textContent!)))
-    },
-    { once: true },
-  )
+      .trim()} `
+  const text = normalize(answer.textContent.replace(answer.querySelector('.label')?.textContent ?? '', ''))
+  const marked = labels.filter(label => label.hasAttribute('data-right'))
+  return marked.length > 0
+    ? marked
+    : labels.filter(label => text.startsWith(normalize(label.querySelector('span')?.textContent)))
+}
+
+/** The answer waits for a button or Enter, because an arrow key already selects a radio button. */
+function setupChoices(question: HTMLElement, answer: HTMLElement, words: Record<string, string>): void {
+  const labels = [...question.querySelectorAll('label')]
+  const isChosen = (label: Element) => label.querySelector('input')!.checked
+  const createText = (tag: string, className: string, textContent?: string) =>
+    Object.assign(document.createElement(tag), { className, textContent })
+  const check = createRevealButton(words.check!, answer)
+  check.disabled = !labels.some(isChosen)
+  check.addEventListener('click', () => {
+    const right = findRightChoices(labels, answer)
+    for (const label of labels) label.querySelector('input')!.disabled = true
+    if (right.length === 0) return
+    for (const label of right) {
+      label.classList.add('right')
+      label.append(createText('em', 'mark', `✓ ${words['right-choice']}`))
+    }
+    const verdict = labels.every(label => isChosen(label) === right.includes(label)) ? 'right' : 'wrong'
+    answer.prepend(createText('p', `verdict ${verdict}`, words[verdict]))
+  })
+  question.addEventListener('change', () => (check.disabled = !labels.some(isChosen)))
+  question.addEventListener('keydown', ({ key, target }) => {
+    if (key === 'Enter' && target instanceof HTMLInputElement) check.click()
+  })
+  answer.before(check)
 }
 
 /** Shows only the command until the reader runs it, then reveals the output and explanation. */

@@ -73,6 +73,7 @@ export function expandExercises(article: Article): Article {
         type: 'heading',
         depth: Math.min(6, (parentHeading?.depth ?? 1) + 1) as Heading['depth'],
         children: [{ type: 'text', value: title || goal }],
+        data: { isActivity: true },
         position: block.position,
       }
       return [heading, ...setPosition(parseMarkdown(description).children, block.position)]

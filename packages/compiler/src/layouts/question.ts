@@ -2,17 +2,24 @@ import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import { columns } from '../measure/geometry.ts'
 import { measureInlineHeight } from '../measure/heights.ts'
 import { isParagraph } from '../slide.ts'
-import { getFigureHeight, sum } from './measure.ts'
+import { getFigureHeight, measureText, sum } from './measure.ts'
 
 /** The width that a button's number and padding take. Its vertical padding and the gap below it are in em. */
 const BUTTON = { x: 120, padding: 0.8, gap: 0.45, border: 6, leading: 1.25 }
+const PROMPT = { size: 28, leading: 1.25, gap: 18 }
 
 /** Sizes the buttons of a question's choices. */
 export function arrangeQuestion(content: SlideContent, space: SlideSpace): Arrangement | undefined {
   const { figure, lead, closing } = content
   if (figure?.type !== 'list') return undefined
-  const height = getFigureHeight({ ...content, lead: [...lead, ...closing], closing: [] }, space)
-  const text = [32, 28, 25, 22, 20].find(size => {
+  const prompts = lead.filter(({ data }) => data?.isPrompt)
+  const others = [...lead, ...closing].filter(block => !prompts.includes(block))
+  const height =
+    getFigureHeight({ ...content, lead: others, closing: [] }, space) -
+    sum(
+      prompts.map(({ children }) => measureText(children, PROMPT.size, columns.full, PROMPT.leading, 560) + PROMPT.gap),
+    )
+  const text = [...(prompts.length > 0 ? [] : [32, 28]), 25, 22, 20].find(size => {
     const measureChoice = ({ children }: (typeof figure.children)[number]) =>
       sum(
         children

@@ -3,7 +3,7 @@ import type { ArticleStructure } from '../sections/build-structure.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import type { DeckContext, SlideContext } from '../slides/create-slide.ts'
-import { attachSpeakerNotes } from '../directives/attach-speaker-notes.ts'
+import { attachSpeakerNotes, buildSlidesWithNotes } from '../directives/attach-speaker-notes.ts'
 import { getRole } from '../layouts.ts'
 import { isChoiceList } from '../layouts/conditions.ts'
 import { layOutBlocks } from '../layouts/lay-out-blocks.ts'
@@ -11,6 +11,7 @@ import { isNotesOnly } from '../markdown/blocks.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
 import { parseQuiz } from '../quiz/expand-quizzes.ts'
 import { isParagraph } from '../slide.ts'
+import { applyActivityTitles, markActivityHeadings } from '../slides/activity-headings.ts'
 import { createClosingSlide, createCoverSlide } from '../slides/cover-and-closing.ts'
 import { createSlide, findIllustration, resolveSectionConfig } from '../slides/create-slide.ts'
 import { createIllustratedSlide } from '../slides/illustrated-slide.ts'
@@ -99,9 +100,13 @@ export function isClosingSlide(slide: Slide): boolean {
 /** Builds the cover, exactly one slide for each heading, and the closing slide, which takeaways later replace. */
 export function buildOutlineSlides(structure: ArticleStructure, context: DeckContext, altTexts: AltTexts): Slide[] {
   const { article, language, deckConfig, illustrations } = context
-  const body = structure.sections.flatMap(section =>
-    attachSpeakerNotes([buildSlide(section, context, altTexts)], section.annotations, language),
+  const sections = markActivityHeadings(structure.sections, context)
+  const slides = buildSlidesWithNotes(sections, language, section =>
+    section.level > 1 && section.activityIds && section.blocks.length === 0
+      ? []
+      : [buildSlide(section, context, altTexts)],
   )
+  const body = applyActivityTitles(slides, sections, language)
   const isAppendix = ({ source }: Slide) => source.first >= (structure.appendix ?? Infinity)
   const cover = createCoverSlide(article, structure, deckConfig, illustrations)
   const closing = createClosingSlide(article, structure, language, deckConfig, illustrations)

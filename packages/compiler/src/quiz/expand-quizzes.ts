@@ -11,6 +11,14 @@ import { markAsAnswer } from '../speaker-notes/note-nodes.ts'
 import { RE_ANSWER, RE_ANSWER_OR_EXPLANATION, RE_LETTER, RE_LETTERS } from './patterns.ts'
 
 declare module 'mdast' {
+  interface HeadingData {
+    /** Generated for a quiz or an exercise. */
+    isActivity?: boolean
+  }
+  interface ParagraphData {
+    /** A quiz's question, on a slide that has another title. */
+    isPrompt?: boolean
+  }
   interface ListData {
     /** Whether each of a quiz's choices is correct. */
     answerKey?: boolean[]
@@ -57,7 +65,7 @@ export function expandQuizzes(article: Article): Article {
       for (const { prompt, options, answer } of group.questions) {
         addDirective(prompt, { layout: 'question' })
         optionLines.set(getStartLine(prompt, article), getStartLine(options, article))
-        blocks.push(toHeading(prompt, depth + 1), options)
+        blocks.push({ ...toHeading(prompt, depth + 1), data: { isActivity: true } }, options)
         speakerNotes.push(...markAsAnswer(answer))
       }
       isAfterQuiz = true

@@ -1,4 +1,4 @@
-import type { List, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Code, List, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { BaseArticle } from '../adaptation/adapt-article.ts'
 import type { Article } from '../article/article.ts'
 import type { CompileOptions } from '../compile-options.ts'
@@ -9,6 +9,7 @@ import type { ImageLookup } from '../images/image-lookup.ts'
 import type { RenderedDiagrams } from '../images/replace-diagrams.ts'
 import type { TextLookup } from '../includes/parse-include.ts'
 import type { PublicFilter } from '../privacy/public-content.ts'
+import type { SceneScript } from '../scene-blocks/parse-scene-block.ts'
 import type { Section } from '../sections/section.ts'
 import type { HtmlRenderOptions } from './render-html.ts'
 import { adaptArticle } from '../adaptation/adapt-article.ts'
@@ -21,9 +22,12 @@ import { getRole } from '../layouts.ts'
 import { isChoiceList } from '../layouts/conditions.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { createPublicFilter } from '../privacy/public-content.ts'
+import { SCENE_BLOCK } from '../scene-blocks/parse-scene-block.ts'
 import { splitIntoSections } from '../sections/build-structure.ts'
 import { getTranslation } from '../serialize/speaker-notes.ts'
 import { renderHtml } from './render-html.ts'
+
+export const SCENE_POSITION = '<!-- scene -->'
 
 /** One section of the reading view. Fields that end in `Html` contain markup with escaped article text. */
 export interface ReadingPassage {
@@ -37,6 +41,7 @@ export interface ReadingPassage {
   titleHtml: string
   /** The first sentence, if it is bold. */
   leadHtml: string
+  /** Has {@link SCENE_POSITION} where a `scene` block was, after its commands. */
   bodyHtml: string
   /** The captions of its illustration. */
   captions?: string[]
@@ -44,6 +49,8 @@ export interface ReadingPassage {
   question?: string
   /** Answers to choose from. */
   choices: string[]
+  /** Whether each choice is correct, if the article says. */
+  answerKey?: boolean[]
   answerHtml: string
   /** Options from the deck config and from directives. */
   config: SlideConfig
@@ -178,7 +185,13 @@ function buildPassage(
     getRole(config) === 'question'
       ? blocks.find((block): block is List => block.type === 'list' && isChoiceList(block))
       : undefined
-  const { lead, rest } = splitLead(blocks.filter(block => block !== choices))
+  const text = blocks.filter(block => block !== choices)
+  const scene = directives.findLast(directive => directive.config.scene === SCENE_BLOCK)
+  const split = scene
+    ? text.findIndex(({ position, data }) => !data?.footnote && (position?.start.offset ?? 0) > scene.offset)
+    : -1
+  const { lead, rest } = splitLead(split < 0 ? text : text.slice(0, split))
+  const below = split < 0 ? [] : text.slice(split)
   const answer = directives.flatMap(({ notes = [] }) => notes).filter(({ data }) => data?.answer)
   return {
     id,
@@ -187,14 +200,24 @@ function buildPassage(
     title: toPlainText(title),
     titleHtml: renderInlineHtml(title, means),
     leadHtml: lead ? renderHtml([lead], means) : '',
-    bodyHtml: renderHtml(rest, means),
+    bodyHtml: scene
+      ? renderHtml([...rest, listCommands(scene.config)], means) + SCENE_POSITION + renderHtml(below, means)
+      : renderHtml(rest, means),
     question:
       directives.findLast(({ question }) => question !== undefined)?.question ?? getTranslation(config.ask, language),
     captions: blocks.filter(isCaptionList).map(readCaptions)[0],
     choices: choices?.children.map(item => toPlainText(item)) ?? [],
+    answerKey: choices?.data?.answerKey,
     answerHtml: renderHtml(answer, means),
     config,
   }
+}
+
+/** A scene's commands as a terminal session, starting with those that prepare its cluster. */
+function listCommands({ input }: SlideConfig): Code {
+  const { begin, commands } = input as unknown as SceneScript
+  const groups = [begin, commands].map(group => group.map(({ text }) => `$ ${text}`).join('\n'))
+  return { type: 'code', lang: 'console', value: groups.filter(Boolean).join('\n\n') }
 }
 
 /** Splits off the bold sentence that opens a passage. */

@@ -99,6 +99,7 @@ export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOp
           : createElement('pre', {}, [createElement('code', {}, [{ type: 'text', value }])]),
     list(state: State, node: List) {
       const list = defaultHandlers.list(state, node)
+      if (node.data?.isCaptions) list.properties.className = ['captions']
       return hasOwnMarkers(node) ? { ...list, properties: { style: 'list-style: none' } } : list
     },
     // A wide table scrolls by touch or keyboard.

@@ -126,6 +126,7 @@ export function splitIntoSections(article: Article): RawStructure {
           hasContent(article.text.slice(heading.position!.end.offset, next?.position?.start.offset), heading) && {
             isEmptied: true,
           }),
+        ...(heading?.data?.isActivity && { isActivity: true }),
         firstLine,
         lastLine: getEndLine(blocks.at(-1) ?? heading!, article),
         config: {},

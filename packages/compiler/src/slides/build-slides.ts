@@ -33,6 +33,7 @@ import { toPlainText } from '../markdown/nodes.ts'
 import { hasKeySentences, isProse, isReading, selectLead } from '../prose/excerpts.ts'
 import { isShort } from '../prose/key-sentence.ts'
 import { isParagraph, sortByOrder } from '../slide.ts'
+import { applyActivityTitles, markActivityHeadings } from './activity-headings.ts'
 import { createSlide, findIllustration, getLineSpan, getSlideConfig, resolveSectionConfig } from './create-slide.ts'
 import { hasExercise } from './detect-exercise.ts'
 import { findCaptionList } from './find-captions.ts'
@@ -51,21 +52,21 @@ import { splitAtColumns } from './split-at-columns.ts'
 
 /** Builds the slides of every section. They aren't fitted yet, and their aliases aren't unique yet. */
 export function buildSlides(structure: ArticleStructure, context: SlideContext): Slide[] {
+  const sections = markActivityHeadings(structure.sections, context)
   // A deck needs at least two parts: a single section slide would only interrupt the talk.
-  const opening = structure.sections.filter(section =>
-    isPartOpener(section, normalizeBlocks(section.blocks), structure),
-  )
+  const opening = sections.filter(section => isPartOpener(section, normalizeBlocks(section.blocks), structure))
   const outline: PartStructure = {
     slideLevel: structure.slideLevel,
     hasParts: opening.length > 1,
     hasHeadings: structure.sections.some(({ level }) => level > 0),
   }
-  const slides = buildSlidesWithNotes(structure.sections, context.language, section =>
+  const slides = buildSlidesWithNotes(sections, context.language, section =>
     reuseSectionSlides(section, context, outline, own =>
       buildSectionSlides(section, outline, getSectionContext(section, own)),
     ),
   )
-  return mergeSections(slides, structure.sections, { language: context.language, report: context.article.report })
+  const titled = applyActivityTitles(slides, sections, context.language)
+  return mergeSections(titled, structure.sections, { language: context.language, report: context.article.report })
 }
 
 /** An exercise isn't summarized, unless its author has prepared the slide with key sentences or a deck config. */
@@ -86,11 +87,11 @@ interface PartStructure extends Pick<ArticleStructure, 'slideLevel'> {
 
 /** Whether a section has subsections and only a short introduction. */
 function isPartOpener(
-  { hasChildren, level }: Section,
+  { hasChildren, level, activityIds }: Section,
   blocks: RootContent[],
   { slideLevel }: Pick<ArticleStructure, 'slideLevel'>,
 ): boolean {
-  const isPlaced = hasChildren && level > 0 && level <= slideLevel
+  const isPlaced = hasChildren && !activityIds && level > 0 && level <= slideLevel
   return isPlaced && blocks.length <= 2 && blocks.every(block => getBlockKind(block) === 'prose')
 }
 
@@ -128,7 +129,7 @@ function buildSlidesFromBlocks(
   )
     return [createSlide(section, config, { layout: 'question', notes: blocks }, section)]
   if (blocks.length === 0 && !illustration) {
-    return isLabelOnly(section, config, context) || isEmptySection(section, config)
+    return section.activityIds || isLabelOnly(section, config, context) || isEmptySection(section, config)
       ? []
       : [createSlide(section, config, { layout: 'section' }, section)]
   }

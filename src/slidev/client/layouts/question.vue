@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { FunctionalComponent, VNode } from 'vue'
+import type { FunctionalComponent, VNode, VNodeArrayChildren } from 'vue'
 import { computed, h, isVNode, Teleport } from 'vue'
 import { correctAnswers, getChoiceLetter, readerAnswers } from '../../../components/slide-viewer/answer-store.ts'
 import { preventHyphenBreaks } from '../../../components/slide-viewer/prevent-hyphen-breaks.ts'
@@ -10,7 +10,7 @@ import { useItemClicks } from '../../../components/slide/useItemClicks.ts'
 import { usePortrait } from '../../../components/slide/usePortrait.ts'
 import { useSinglePagePrint } from '../../../components/slide/useSinglePagePrint.ts'
 import { useSteps } from '../../../components/slide/useSteps.ts'
-import { getText } from '../../../components/slide/vnodes.ts'
+import { getChildren, getText } from '../../../components/slide/vnodes.ts'
 
 /**
  * A question for the audience, shown before the slide that answers it. The title is the question and the list holds the
@@ -33,6 +33,13 @@ const { isWaiting } = useItemClicks()
 const answerStep = useSteps($frontmatter.revealsAnswer ? 1 : 0)
 const isRevealed = computed(() => $frontmatter.revealsAnswer && (answerStep.value > 0 || isSinglePagePrint.value))
 
+/** The compiler puts a choice's own letter in an element. On a hand-written slide, it is text. */
+function removeLetter(item: VNode): VNodeArrayChildren {
+  const [first, ...rest] = getChildren(item)
+  if (typeof first === 'string') return [first.replace(/^\s*\S+\s/, ''), ...rest]
+  return isVNode(first) && first.props?.class === 'list-marker' ? rest : [first, ...rest]
+}
+
 const Question: FunctionalComponent = () => {
   const { title, rest } = splitTitle(slots.default?.())
   const lists = rest.filter(({ type }) => type === 'ul' || type === 'ol')
@@ -41,7 +48,7 @@ const Question: FunctionalComponent = () => {
     .filter(isVNode)
     .filter(({ type }) => type === 'li')
   const choices = items.map(item => getText(item).trim())
-  /** Choices that start with a letter label don't get another. */
+  /** Choices that start with a letter label get the standard one instead. */
   const hasLetters = choices.every(
     (choice, index) => /^\(?([a-h])[).:]\s/i.exec(choice)?.[1]?.toLowerCase() === 'abcdefgh'[index],
   )
@@ -64,7 +71,8 @@ const Question: FunctionalComponent = () => {
     {
       layout: 'question',
       revealsItems: false,
-      ...(slots.picture ? { class: 'illustrated' } : items.length > 0 ? { main: 'tint' } : { surface: 'field' }),
+      class: { 'illustrated': slots.picture, 'has-prompt': $frontmatter.prompt },
+      ...(slots.picture ? {} : items.length > 0 ? { main: 'tint' } : { surface: 'field' }),
     },
     {
       default: () => [...title, ...rest.filter(node => !lists.includes(node) && !explanation.includes(node))],
@@ -90,8 +98,8 @@ const Question: FunctionalComponent = () => {
                     'onClick': (event: MouseEvent) => choose(index, event),
                   },
                   [
-                    ...(hasLetters ? [] : [h('b', getChoiceLetter(index))]),
-                    h('span', preventHyphenBreaks(h('span', item.children as VNode[]))),
+                    h('b', getChoiceLetter(index)),
+                    h('span', preventHyphenBreaks(h('span', hasLetters ? removeLetter(item) : getChildren(item)))),
                     isRight(index) && h('span', { class: 'tick' }, '✓'),
                   ],
                 ),

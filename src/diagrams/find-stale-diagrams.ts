@@ -83,9 +83,9 @@ function startsWithHash({ drawing }: DiagramSource, hash: string): boolean {
   return existsSync(drawing) && readText(drawing).includes(`data-source="${hash}`)
 }
 
-/** Whether the SVG is missing, or its source has changed. */
+/** Whether the SVG is missing, or its source has changed. False for an SVG that Podium didn't draw. */
 export function isEdited(source: DiagramSource): boolean {
-  return !startsWithHash(source, hashText(source.text))
+  return !existsSync(source.drawing) || (startsWithHash(source, '') && !startsWithHash(source, hashText(source.text)))
 }
 
 /** Whether the SVG is missing, or its source or the renderer has changed. */

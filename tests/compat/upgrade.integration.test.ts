@@ -72,13 +72,13 @@ describe.each([
   })
 })
 
-it('reports a missing caption and a diagram that was never drawn', () => {
+it('reports a missing caption, and draws a diagram that was never drawn', () => {
   const clone = createUpgradedClone('ce69fc2')
   fs.writeFileSync(join(clone, 'locales/en.yaml'), readText(clone, 'locales/en.yaml').replace('placed:', 'other:'))
   fs.rmSync(join(clone, 'diagrams/drawn'), { recursive: true })
   const { stderr, status } = compileDecks(clone)
   expect(stderr).toMatch(/my-scene: .* scenes\.pod-deleted\.captions\.placed/)
-  expect(stderr).toMatch(/my-diagram: .*npm run diagrams/)
+  expect(readText(clone, 'diagrams/drawn/exam-path.en.svg')).toContain('<svg ')
   expect(status).toBe(1)
 })
 

@@ -1,5 +1,5 @@
 /** The edits in docs/contributing/editing-the-talk.md, made in a copy of the repository. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readPdf } from '../../src/build/pdf/read-pdf.ts'
@@ -23,7 +23,8 @@ function openClone() {
     const range = ids.map(id => slides.findIndex(({ frontmatter }) => frontmatter.routeAlias === id) + 1).join(',')
     const { status, stderr } = podium('export', '--lang', 'en', '--with-clicks', '--range', range, '-o', 'dist')
     expect(status, stderr).toBe(0)
-    const { pages } = await readPdf(readFileSync(join(clone, 'dist/slides.with-clicks.en.pdf')))
+    const [file] = readdirSync(join(clone, 'dist'))
+    const { pages } = await readPdf(readFileSync(join(clone, 'dist', file!)))
     return { stderr, text: pages.join(' ').replace(/\s+/g, ' ') }
   }
   return { clone, edit, podium, exportSlides }

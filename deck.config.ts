@@ -121,7 +121,7 @@ const slides: Record<string, SlideConfig> = {
   'exams': { ...illustration('ExamOverview', 0), minutes: 1 },
 
   'when-something-breaks': {
-    ...map('control-plane', [...CONTROL_PLANE, 'kubelet-1', 'runtime-1', 'proxy-1']),
+    ...map('control-plane', [...CONTROL_PLANE, 'kubelet-1', 'runtime-1', 'proxy-1', 'pod-a']),
     night: true,
   },
   'node-silent': {

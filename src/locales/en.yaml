@@ -38,7 +38,7 @@ scene:
     remembers: etcd stores every object
     cloud: cloud API
     load-balancer: load balancer
-    port: port {port}
+    port: nodePort {port}
     rule: 'web → one of {count, number}'
     before: before
     after: after

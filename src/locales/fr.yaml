@@ -38,7 +38,7 @@ scene:
     remembers: etcd stocke tous les objets
     cloud: API du cloud
     load-balancer: load balancer
-    port: port {port}
+    port: nodePort {port}
     rule: 'web → l’un des {count, number}'
     before: avant
     after: après
@@ -51,8 +51,8 @@ scene:
     spare: "{count, number} CPU\nlibres"
     others: autres
     service-rules: Règles du Service
-    share: '{count, number} sur {total, number}'
-    served: visiteurs reçoivent la page
+    share: '{count, number} visiteurs sur {total, number}'
+    served: reçoivent la page
     node-lifecycle-controller: contrôleur de nœuds
     night:
       healthy: Lease renouvelé toutes les {seconds, number} s

@@ -15,7 +15,7 @@ export default defineScene<null>({
   name: 'node-lost',
   example: null,
   read: noInput,
-  printedSteps: ['tolerated', 'evicted', 'bound', 'repaired'],
+  printedSteps: ['tolerated', 'evicted', 'replaced', 'bound', 'repaired'],
 
   script(_, show) {
     playNodeFailure(

@@ -10,7 +10,7 @@ export default defineScene<null>({
   name: 'node-silent',
   example: null,
   read: noInput,
-  printedSteps: ['heartbeat', 'off', 'not-ready', 'rules'],
+  printedSteps: ['heartbeat', 'off', 'not-ready', 'out-of-service', 'rules'],
 
   script(_, show) {
     playNodeFailure(

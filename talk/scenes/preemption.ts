@@ -67,7 +67,7 @@ export default defineScene<null>({
       { pod: getPodLetter(pod), next: getPodLetter(LATE_POD) },
       drawn(
         mergeSnapshots(
-          step([`${victim} notifies node-5`]),
+          step([[`${victim} notifies node-5`, { word: '' }]]),
           step([
             `${victim} notifies replicaset-controller`,
             withVerb('creates', `replicaset-controller writes ${replaced}`),
@@ -82,7 +82,7 @@ export default defineScene<null>({
       drawn(
         step(
           [
-            withVerb('deletes', `node-5 writes ${victim}`),
+            [`node-5 writes ${victim}`, { word: '' }],
             `${victim} notifies ${scheduler}`,
             withVerb('binds', `${scheduler} writes ${urgent}`),
           ],

@@ -25,7 +25,7 @@ export default defineScene<null>({
       actors: [],
       cards: ['Service/web'],
       nodes: ['node-1', 'node-2', 'node-4'],
-      field: object => `port ${(object as Service).spec!.ports![0]!.nodePort}`,
+      field: object => `nodePort ${(object as Service).spec!.ports![0]!.nodePort}`,
     })
 
     const later = checkpoint(cluster)

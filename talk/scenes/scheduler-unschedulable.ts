@@ -46,7 +46,7 @@ export default defineScene<null>({
     show(
       'joins',
       { node: 'node-5' },
-      drawn(step([withVerb('creates', 'node-5 writes Node/node-5')]), [...waiting, 'Node/node-5']),
+      drawn(step([['node-5 writes Node/node-5', { word: '' }]]), [...waiting, 'Node/node-5']),
     )
     show(
       'ready',
@@ -54,7 +54,7 @@ export default defineScene<null>({
       drawn(
         step(
           [
-            ['node-5 writes Node/node-5', { word: 'Ready' }],
+            ['node-5 writes Node/node-5', { word: '' }],
             'Node/node-5 notifies node-lifecycle-controller',
             'node-lifecycle-controller writes Node/node-5',
           ],

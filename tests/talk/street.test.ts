@@ -10,7 +10,7 @@ import { getStreetCaption, STREET_STEPS } from '../../talk/components/street/ste
 /** Each window's name and action, and the message in the simulator's trace that it stands for. */
 const WINDOWS = [
   ['node lifecycle controller taints node-2', 'node-controller patch nodes'],
-  ['EndpointSlice controller marks B not ready', 'endpoint-slice-controller update endpointslices'],
+  ['EndpointSlice controller marks B’s endpoint', 'endpoint-slice-controller update endpointslices'],
   ['kube-proxy stops traffic to B', 'kube-proxy iptables-restore'],
   ['taint-eviction controller evicts B', 'delete pods'],
   ['ReplicaSet controller creates pod N', 'replicaset-controller create pods'],

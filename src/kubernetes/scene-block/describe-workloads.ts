@@ -125,7 +125,8 @@ export function describeOutcome(context: ClickContext): Statement[] {
     )
       return [
         say(0, 'rollout-complete', { name, desired, image }),
-        ...explainOnce(context, 'rollback', say(2, 'rollback')),
+        // After an undo, the emptied ReplicaSet is the newer one.
+        ...(start.workloads[current] ? [] : explainOnce(context, 'rollback', say(2, 'rollback'))),
       ]
     if (isRollout && oldReady > 0) return [say(1, 'rollout-unfinished', { name, ready: oldReady })]
     return [say(3, 'tally', { kind, name, ready, desired })]

@@ -155,7 +155,7 @@ export function drawControlPlaneOutage(language: Language): IllustrationFrame[] 
         ...(step === 2 ? [restart] : []),
       ],
       altText: t(step ? 'descriptions.down' : 'descriptions.up'),
-      isPrinted: step % 2 === 1,
+      isPrinted: step > 0,
     }
   })
 }

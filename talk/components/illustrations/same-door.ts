@@ -146,7 +146,7 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
       parts: [
         ground,
         drawMachines(floor),
-        ...drawPods(38),
+        ...drawPods(38, replaced),
         doors,
         route,
         createPart('visitor-2', [drawPerson(getLeft(2) + 25, 288, 92)]),

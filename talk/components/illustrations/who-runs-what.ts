@@ -1,6 +1,6 @@
 import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
+import type { IllustrationFrame } from './frame-parts.ts'
 import { HIGHLIGHT } from '../../../src/kubernetes/view/draw/charts/chart-builder.ts'
 import {
   createPath,
@@ -39,6 +39,7 @@ function drawOwnArea(column: number, bottom: number, w = COLUMN.w, top = 100): S
 export function drawWhoRunsWhat(language: Language): IllustrationFrame[] {
   const t = getMessages('illustrations.who-runs-what', language)
   const wide = { x: getLeft(1), w: COLUMN.pitch + COLUMN.w }
+  const note = { ...middle, size: 19, fill: soft }
   const areas = createPart('areas', [
     Object.entries(ROWS).map(([key, y]) => createText(0, y, t(`parts.${key}`), { size: 19, weight: 600, fill: soft })),
     createRect(getLeft(0), 130, COLUMN.w, 246, { fill: faint }),
@@ -54,7 +55,7 @@ export function drawWhoRunsWhat(language: Language): IllustrationFrame[] {
       const phoneX = round(centre - measureText(operator, 20, 650) / 2 - 12)
       return [
         createText(centre, 38, t(`offers.${kind}.name`), { ...middle, size: 25, weight: 720 }),
-        createText(centre, 63, t(`offers.${kind}.examples`), { ...middle, size: 19, fill: soft }),
+        ...(column ? [createText(centre, 63, t(`offers.${kind}.examples`), note)] : []),
         createPath(`M${x} 116V86q0 -9 9 -9h${COLUMN.w - 18}q9 0 9 9V116z`, { fill: HIGHLIGHT.fill }),
         createRect(phoneX, 87, 11, 20, { r: 2, stroke: HIGHLIGHT.text, width: 2 }),
         createPath(`M${phoneX - 5} 92q-3 5 0 10m21 -10q3 5 0 10`, { stroke: HIGHLIGHT.text, width: 2 }),
@@ -68,24 +69,26 @@ export function drawWhoRunsWhat(language: Language): IllustrationFrame[] {
       ]
     }),
   )
-  function drawCase(
-    key: string,
-    symbol: 'cloud-provider' | 'node',
-    { x, w }: typeof wide,
-    isNew: boolean,
-  ): IllustrationPart {
-    const [fill, colour] = isNew ? [ink, paper] : [paper, ink]
-    return createPart(
-      key,
-      [
-        createRect(x + 9, 304, w - 18, 63, { fill }),
-        drawName(symbol, [x + w / 2, 324], t(`cases.${key}.name`), colour, 22),
-        createText(x + w / 2, 356, t(`cases.${key}.text`), { ...middle, size: 18, fill: colour }),
-      ],
-      { turn: key === 'bare-metal' ? 1 : 0 },
-    )
-  }
-  const managed = { x: getLeft(0), w: COLUMN.w }
+  const bareMetal = createPart(
+    'bare-metal',
+    [
+      createRect(wide.x + 9, 304, wide.w - 18, 63, { fill: ink }),
+      drawName('node', [wide.x + wide.w / 2, 324], t('cases.bare-metal.name'), paper, 22),
+      createText(wide.x + wide.w / 2, 356, t('cases.bare-metal.text'), { ...middle, size: 18, fill: paper }),
+    ],
+    { turn: 1 },
+  )
+  const examples = t('offers.managed.examples')
+  const managed = createPart('managed', [createText(getLeft(0) + COLUMN.w / 2, 63, examples, note)])
+  // OVHcloud joins the managed offerings. The column's left is free, so the longer list extends there.
+  const ovhcloud = t('cases.ovhcloud.name')
+  const ovhcloudWidth = measureText(ovhcloud, 19, 700) + 14
+  const ovhcloudX = getLeft(0) + COLUMN.w - ovhcloudWidth
+  const withOvhcloud = createPart('with-ovhcloud', [
+    createText(ovhcloudX - 4, 63, `${examples},`, { ...note, anchor: 'end' }),
+    createRect(ovhcloudX, 45, ovhcloudWidth, 26, { fill: ink }),
+    createText(ovhcloudX + ovhcloudWidth / 2, 64, ovhcloud, { ...note, weight: 700, fill: paper }),
+  ])
   const provider = createPart('provider', [
     drawName('cloud-provider', [getLeft(0) + COLUMN.w / 2, 336], t('provider'), ink, 22),
   ])
@@ -111,18 +114,12 @@ export function drawWhoRunsWhat(language: Language): IllustrationFrame[] {
     { comes: 'down' },
   )
   return [
-    [areas, columns, provider, anyHardware],
-    [areas, columns, drawCase('ovhcloud', 'cloud-provider', managed, true), anyHardware],
-    [
-      areas,
-      ownHardware,
-      columns,
-      drawCase('ovhcloud', 'cloud-provider', managed, false),
-      drawCase('bare-metal', 'node', wide, true),
-    ],
+    [areas, columns, managed, provider, anyHardware],
+    [areas, columns, withOvhcloud, provider, anyHardware],
+    [areas, ownHardware, columns, withOvhcloud, provider, bareMetal],
   ].map((parts, step) => ({
     parts,
     altText: t('description'),
-    isPrinted: step > 0,
+    isPrinted: step !== 1,
   }))
 }

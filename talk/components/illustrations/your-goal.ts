@@ -28,21 +28,21 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
     [/^kind:/, `kind: ${kind}`],
     [/replicas:/, `replicas: ${replicas}`],
     [/image:/, `image: ${image}`],
-    [/cpu:/, `requests: { cpu: "${cpu}" }`],
+    [/cpu:/, 'resources:'],
   ] as const
   const marked = lines.map(line => marks.findIndex(([pattern]) => pattern.test(line)))
   const getIndent = (line: string) => line.length - line.trimStart().length
 
   // Key lines get a readable height, and the grey bars share the rest.
-  const high = 46
-  const low = (FILE_HEIGHT - 12 - high * marks.length) / (lines.length - marks.length)
+  const heights = [40, 40, 40, 66]
+  const low = (FILE_HEIGHT - 12 - heights.reduce((sum, height) => sum + height)) / (lines.length - marks.length)
   let y = 6
   const tops = marked.map(mark => {
     const top = y
-    y += mark < 0 ? low : high
+    y += mark < 0 ? low : heights[mark]!
     return top
   })
-  const middles = marks.map((_, mark) => tops[marked.indexOf(mark)]! + high / 2)
+  const middles = marks.map((_, mark) => tops[marked.indexOf(mark)]! + heights[mark]! / 2)
   const [type = 0, many = 0, what = 0, much = 0] = middles
   const where = FILE_HEIGHT + 42
   const drawLabel = (y: number, text: string, fill?: string) =>
@@ -54,21 +54,32 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
         ? [
             createRect(
               22 + getIndent(line) * 7,
-              tops[at]! + low / 2 - 4.5,
+              tops[at]! + low / 2 - 3,
               Math.min(line.trim().length * 7, 380 - getIndent(line) * 7),
-              9,
-              { r: 4.5, fill: faint },
+              6,
+              { r: 3, fill: faint },
             ),
           ]
-        : [createRect(0, tops[at]! + 2, 430, high - 4, { r: 5, fill: getColour('kube-scheduler', 'soft') })],
+        : [
+            createRect(0, tops[at]! + 2, 430, heights[marked[at]!]! - 4, {
+              r: 5,
+              fill: getColour('kube-scheduler', 'soft'),
+            }),
+          ],
     ),
     ...middles.map(y => createPath(`M440 ${y}H496`, { stroke: edge, width: 4 })),
   ])
   const typed = createPart(
     'lines',
-    marks.map(([, text], mark) =>
-      write(22 + getIndent(lines[marked.indexOf(mark)]!) * 7, middles[mark]! + 9, text, { size: 24, weight: 600 }),
-    ),
+    marks.map(([, text], mark) => {
+      const x = 22 + getIndent(lines[marked.indexOf(mark)]!) * 7
+      const y = tops[marked.indexOf(mark)]! + 28
+      const style = { size: 24, weight: 600 }
+      return [
+        write(x, y, text, style),
+        ...(text === 'resources:' ? [write(x + 14, y + 27, `requests: { cpu: "${cpu}" }`, style)] : []),
+      ]
+    }),
     { typed: true },
   )
   const caption = createPart('says', [

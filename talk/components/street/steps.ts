@@ -51,8 +51,8 @@ export const STREET_STEPS: Record<StreetView, StreetStep[]> = {
   ],
   answer: Array.from({ length: neighbours.length + 1 }, (_, lit) => ({ ...createRecoveredStep('N'), lit })),
   morning: [
-    { clock: '8:00', pods: [createPod('A'), undefined, createPod('C'), createPod('N')] },
-    { clock: '8:00', pods: [createPod('A'), createPod('B', 'gone'), createPod('C'), createPod('N')] },
+    { clock: '8:00', pods: [createPod('A'), undefined, createPod('C'), createPod('N')], isOff: true },
+    { clock: '8:00', pods: [createPod('A'), createPod('B', 'gone'), createPod('C'), createPod('N')], isOff: true },
   ],
 }
 

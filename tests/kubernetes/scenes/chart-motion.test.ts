@@ -2,6 +2,7 @@ import type { Scene } from '../../../src/kubernetes/scenes/scene.ts'
 import type { RenderedPart } from '../../../src/kubernetes/view/draw/drawing-pieces.ts'
 import { describe, expect, it } from 'vitest'
 import { playScene } from '../../../src/kubernetes/scenes/play.ts'
+import { planTweens } from '../../../src/kubernetes/view/plan-tweens.ts'
 import etcdWatch from '../../../talk/scenes/etcd-watch.ts'
 import nodeLost from '../../../talk/scenes/node-lost.ts'
 import nodeSilent from '../../../talk/scenes/node-silent.ts'
@@ -53,5 +54,26 @@ it.each([
   for (const { parts } of drawInEnglish(playScene(scene))) {
     const marks = parts.map(part => part.marks).join('')
     expect(names.filter(name => !marks.includes(`>${name}<`))).toEqual([])
+  }
+})
+
+it.each([nodeSilent, nodeLost])('$name shows its cluster from the first frame', scene => {
+  const [opening] = drawInEnglish(playScene(scene))
+  const still = planTweens(undefined, opening!).filter(({ part }) => /^(?:node-\d\/|figure|service)/.test(part.id))
+  expect(still.length).toBeGreaterThan(8)
+  expect(still.filter(({ tweens }) => tweens.length > 0).map(({ part }) => part.id)).toEqual([])
+})
+
+it('keeps a watch event out of the streams of those who don’t get it', () => {
+  const { parts } = drawInEnglish(playScene(etcdWatch))[2]!
+  const closed = parts.filter(({ id }) => id.startsWith('shutter/'))
+  const tokens = parts.flatMap(({ motion }) => motion?.overlays ?? [])
+  expect([closed.length, tokens.length]).toEqual([2, 2])
+  for (const { x, y, w, h, motion } of tokens) {
+    for (const [, , to] of motion!.tweens!.filter(([property]) => property === 'transform')) {
+      const [dx = 0, dy = 0] = to.match(/-?[\d.]+/g)?.map(Number) ?? []
+      const entered = closed.filter(box => x + dx + w > box.x + 20 && y + dy < box.y + box.h && y + dy + h > box.y)
+      expect(entered.map(({ id }) => id)).toEqual([])
+    }
   }
 })

@@ -4,8 +4,8 @@ import type { ChartCanvas } from './chart-builder.ts'
 import type { FailureView } from './node-failure-timing.ts'
 import { createSymbol, getColour, ink, soft } from '../shapes.ts'
 import { centreLabel, createBox, createLabel, drawArrow, drawComponentBox } from './chart-builder.ts'
-import { CHANGE, count, fadeIn, wipe } from './motion-presets.ts'
-import { getStageTiming } from './node-failure-timing.ts'
+import { CHANGE, count, createOverlay, fadeIn, wipe } from './motion-presets.ts'
+import { getStageTiming, isOpeningStage } from './node-failure-timing.ts'
 import { drawTraffic } from './node-failure-traffic.ts'
 
 function layOut({ isPortrait, width }: ChartCanvas): Record<'actor' | 'api' | 'state' | 'clock', Box> {
@@ -80,8 +80,9 @@ function drawActor(canvas: ChartCanvas, chart: FailureView, box: Box, api: Box):
 function drawClock(canvas: ChartCanvas, chart: FailureView, box: Box): void {
   const { clock } = canvas.frame
   if (!clock) return
+  const [start, duration] = getStageTiming(chart).runs
   const label = createLabel(box.x, box.y + 18, clock.label, { size: 18, fill: soft, maxWidth: box.w })
-  canvas.add('clock/label', { ...box, h: 24 }, [label], fadeIn(getStageTiming(chart).runs[0]))
+  canvas.add('clock/label', { ...box, h: 24 }, [label], !isOpeningStage(chart) && fadeIn(start))
   const time = createBox(box.x, box.y + 24, box.w, 38)
   const draw = (seconds: number): Shape[] => [
     createLabel(time.x, time.y + 32, `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`, {
@@ -89,12 +90,10 @@ function drawClock(canvas: ChartCanvas, chart: FailureView, box: Box): void {
       weight: 700,
     }),
   ]
-  canvas.add(
-    'clock',
-    time,
-    draw(clock.seconds),
-    clock.seconds > chart.previous && count(time, draw, [chart.previous, clock.seconds], ...getStageTiming(chart).runs),
-  )
+  const motion = clock.seconds > chart.previous && count(time, draw, [chart.previous, clock.seconds], start, duration)
+  // On a new slide, no previous step shows the time until it starts to run.
+  const waiting = isOpeningStage(chart) ? [createOverlay(time, draw(chart.previous), [0, start])] : []
+  canvas.add('clock', time, draw(clock.seconds), motion && { ...motion, overlays: [...waiting, ...motion.overlays!] })
 }
 
 export function drawNodeTimeline(canvas: ChartCanvas, chart: FailureView): void {

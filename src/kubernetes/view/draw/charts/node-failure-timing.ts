@@ -20,3 +20,8 @@ export function getStageTiming({ stage, now, previous }: FailureView): StageTimi
   const sent = start + duration + CHANGE
   return { runs: [start, duration], sent, arrived: sent + MESSAGE_MS }
 }
+
+/** A slide opens on these stages, and nothing changes in the cluster during them. */
+export function isOpeningStage({ stage }: FailureView): boolean {
+  return stage === 'healthy' || stage === 'tolerated'
+}

@@ -7,7 +7,7 @@ import type { FailureView } from './node-failure-timing.ts'
 import { createPath, faint, getColour, getHexagonPathData, ink, paper, red, round, soft } from '../shapes.ts'
 import { centreLabel, createBox, createLabel, drawPodHexagon, fillBox, measureLabel } from './chart-builder.ts'
 import { CHANGE, fadeIn, LEAD, wipe } from './motion-presets.ts'
-import { getStageTiming } from './node-failure-timing.ts'
+import { getStageTiming, isOpeningStage } from './node-failure-timing.ts'
 import {
   drawServiceBox,
   drawTimeStrip,
@@ -148,7 +148,13 @@ function drawHistory(canvas: ChartCanvas, chart: FailureView, strip: Box, outage
       width,
       28,
     )
-    canvas.add(`axis/${id}`, box, [centreLabel(box, text, { fill })], fadeIn(getStageTiming(chart).sent - CHANGE))
+    const isKnown = isOpeningStage(chart) && seconds <= previous
+    canvas.add(
+      `axis/${id}`,
+      box,
+      [centreLabel(box, text, { fill })],
+      isKnown ? {} : fadeIn(getStageTiming(chart).sent - CHANGE),
+    )
   }
   if (stage !== 'healthy') addLabel('cut', 0, '0')
   if (chart.unreachable) addLabel('unknown', unknownAt, `${unknownAt} s`)
@@ -162,7 +168,7 @@ export function drawTraffic(canvas: ChartCanvas, chart: FailureView): void {
   const machines = canvas.frame.nodes!
   const { stage } = chart
   const changedAt = stage === 'silent' ? LEAD : getStageTiming(chart).arrived
-  const motion = fadeIn(changedAt)
+  const motion = isOpeningStage(chart) ? {} : fadeIn(changedAt)
   const backends = getBackends(chart, machines)
   const isFailing = stage !== 'healthy' && backends.includes(chart.pod)
 
@@ -190,7 +196,7 @@ export function drawTraffic(canvas: ChartCanvas, chart: FailureView): void {
     'service',
     service,
     drawServiceBox(service, canvas.t('service-rules'), backends.join(' · '), stage === 'rules'),
-    stage === 'rules' || stage === 'running' ? motion : fadeIn(0),
+    stage === 'rules' || stage === 'running' || isOpeningStage(chart) ? motion : fadeIn(0),
   )
   const value = canvas.t('share', { count: isFailing ? 2 : 3, total: 3 })
   canvas.add(

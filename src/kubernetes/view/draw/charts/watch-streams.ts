@@ -140,19 +140,38 @@ function drawWrite(canvas: ChartCanvas, { watchers }: View, [request, store]: re
 /** When an event sets off. A later turn is held back to show that its selector matches now. */
 const getDepartureTime = ({ turn }: TimedMessage) => LEAD + TRIP + 100 + (turn - 1) * (TRIP + 700)
 
+/** The highest place at which a token is still clear of the API server's name. */
+const BELOW_NAME = 78
+
 /**
- * The latest event's copy for a watcher that gets it. It leaves the cache sideways, so that it never covers the API
- * server's name, and then moves to the start of its stream.
+ * Moves a token from the cache to the start of its stream. It changes rows inside the API server, so that it never
+ * enters another watcher's stream. On a phone, the streams are below the API server.
  */
-function createCopies({ cache, pod }: View, { event }: Watcher, start: Box, message?: TimedMessage): RenderedPart[] {
-  if (!message || !event) return []
-  const [cached, slot] = [cache.at(-1)!, getCacheSlot(cache.length - 1)]
-  const shapes = drawEventToken(start, pod, cached)
-  const [outside, turnAt] = [`translate(0px, ${slot.y - start.y}px)`, LEAD + TRIP / 2]
-  const travel: Tween[] = [
-    ['transform', `translate(${slot.x - start.x}px, ${slot.y - start.y}px)`, outside, LEAD, turnAt],
-    ['transform', outside, 'none', turnAt, LEAD + TRIP],
+function planTravel({ isPortrait }: ChartCanvas, slot: Box, start: Box): Tween[] {
+  const exit = isPortrait ? slot.y : Math.max(start.y, BELOW_NAME)
+  const places = [
+    [slot.x, slot.y],
+    [slot.x, exit],
+    [start.x, exit],
+    [start.x, start.y],
   ]
+  const stops = [...new Set(places.map(([x, y]) => `translate(${x! - start.x}px, ${y! - start.y}px)`))]
+  const leg = TRIP / (stops.length - 1)
+  return stops.slice(1).map((to, at) => ['transform', stops[at]!, to, LEAD + at * leg, LEAD + (at + 1) * leg])
+}
+
+/** The latest event's copy for a watcher that gets it. */
+function createCopies(
+  canvas: ChartCanvas,
+  { cache, pod }: View,
+  { event }: Watcher,
+  start: Box,
+  message?: TimedMessage,
+): RenderedPart[] {
+  if (!message || !event) return []
+  const cached = cache.at(-1)!
+  const shapes = drawEventToken(start, pod, cached)
+  const travel = planTravel(canvas, getCacheSlot(cache.length - 1), start)
   const departure = getDepartureTime(message)
   if (event.type === cached.type) return [createOverlay(start, shapes, [LEAD, departure + 100], travel)]
   const flipAt = departure - CHANGE
@@ -198,7 +217,7 @@ function drawRow(canvas: ChartCanvas, chart: View, watcher: Watcher, index: numb
   const departure = message && getDepartureTime(message)
 
   const style = event ? { weight: 700, fill: getColour('kube-apiserver') } : { fill: soft }
-  const overlays = isDelivering && { overlays: createCopies(chart, watcher, start, message) }
+  const overlays = isDelivering && { overlays: createCopies(canvas, chart, watcher, start, message) }
   canvas.add(
     `stream/${id}`,
     stream,

@@ -113,7 +113,7 @@ it("draws classes, grids and an outline's subtitles and highlight", async () => 
 })
 
 it('keeps a narrow diagram narrow if the text beside it may be hidden', async () => {
-  const diagram = fence('flowchart TB\n  a --> b & c')
+  const diagram = fence('flowchart TB\n  a --> b --> c --> d --> e')
   const svgs = await renderArticle('a.md', diagram, `<!-- slide: this, hide only -->\n\n${diagram}\n\n- A secret`)
   expect(svgs.map(svg => Number(parseDrawing(svg)!.attributes.width) > 460)).toEqual([true, false])
 })

@@ -143,3 +143,9 @@ it("keeps a group's name inside it and clear of arrows", async () => {
   expect(Math.abs(name.x - x) + name.width / 2).toBeLessThan(width / 2)
   expect(placement!.edges.filter(({ points }) => crosses(points, name, 2))).toEqual([])
 })
+
+it('lets a label spread into empty cells instead of shrinking all text', async () => {
+  const grid = createGrid(['  p       ', 'abcdefghij'], [createEdge('p', 'c')], { p: 'checkpoint' })
+  grid.nodes[0]!.classes.push('plain')
+  expect((await fitGraphs([grid], true))![0]!.fontSize).toBe(30)
+})

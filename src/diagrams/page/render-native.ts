@@ -66,11 +66,13 @@ export async function renderNative({ source, id, scheme, animation, isNarrow }: 
       })
     : createChartSettings(scheme, diagramType, isNarrow)
   const themeVariables = filterThemeVariables(config?.themeVariables ?? {})
-  const themeCSS = `${settings.themeCSS}\n${createClassStyles(source, scheme)}`
+  // Mermaid fixes the size of cardinalities and relationship labels, whatever the font size.
+  const small = `.edgeTerminals${diagramType === 'er' ? ', .edgeLabel .label' : ''} { font-size: 20px }`
+  const themeCSS = [settings.themeCSS, small, createClassStyles(source, scheme)].join('\n')
   mermaid.initialize(mergeSettings(BASE_SETTINGS, settings, { themeVariables, themeCSS }))
 
   // Mermaid measures a sequence's formulas in the body's font.
-  document.body.style.font = `${NATIVE_FONT_SIZE}px ${FONT}`
+  document.body.style.font = source.includes('$$') ? `${NATIVE_FONT_SIZE}px ${FONT}` : ''
   const main = document.querySelector('main')!
   main.innerHTML = (await mermaid.render(id, source)).svg
   const svg = main.querySelector('svg')!

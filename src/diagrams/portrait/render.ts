@@ -53,7 +53,8 @@ async function drawPortrait(
   const source = normalizeChartSource(original)
   const isRecognised = isBuiltIn || chooseRenderer(text).renderer === 'podium'
   if (isRecognised && isSequence(source)) return drawPortraitSequence(await parseSequence(page, source), hash)
-  const grid = isRecognised && RE_GRID.test(source) && (await readGraph(page, source, false))
+  const grid =
+    isRecognised && RE_GRID.test(source) && !RE_FLOWCHART.test(source) && (await readGraph(page, source, false))
   if (grid) {
     // Rearranging a grid would change what it says.
     const [placement] = [16, 14, 13].flatMap(

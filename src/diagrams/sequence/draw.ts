@@ -151,8 +151,8 @@ export function drawSequencePage(
   )
   const parts = [
     ...drawParticipantBoxes(sequence, columns, bottom),
-    ...drawnFrames,
     ...participants.map((participant, index) => drawParticipant(participant, index, columns, bottom)),
+    ...drawnFrames,
     ...bars,
     ...above,
   ]

@@ -187,7 +187,8 @@ function placeCells(
     const maxHeight = parent ? Infinity : Math.min(132, Math.max(1.1 * widest, 88), fontSize * 5.5)
     const ys = spreadTracks(tracks.y, top, height, maxHeight, 32)
     const isTight = parent !== undefined || [...tracks.x, ...tracks.y].some(t => t.units > 0 && t.gap === GAP.tight)
-    for (const node of graph.nodes.filter(node => node.parent === parent)) {
+    const cells = graph.nodes.filter(node => node.parent === parent)
+    for (const node of cells) {
       const { column, row, span } = node.cell!
       const [x0, x1, y0, y1] = [xs[column]![0]!, xs[column + span - 1]![1]!, ys[row]![0]!, ys[row]![1]!]
       const box = { x: (x0 + x1) / 2, y: (y0 + y1) / 2, width: x1 - x0, height: y1 - y0 }
@@ -198,12 +199,19 @@ function placeCells(
         placeLevel(node.id, x0 + GAP.group, y0 + padding, inner)
         continue
       }
-      const textWidth = box.width - getSymbolWidth(node, fontSize) - (isPlain(node) ? 0 : GROUP_PADDING + 4)
+      // A label between two empty cells may take half of each.
+      const isAlone = !cells.some(
+        ({ cell }) => cell!.row === row && (cell!.column + cell!.span === column || cell!.column === column + span),
+      )
+      const canSpread = isPlain(node) && isAlone && span === 1 && column > 0 && column < xs.length - 1
+      const cellWidth =
+        box.width + (canSpread ? Math.min(...[-1, 1].map(d => xs[column + d]![1]! - xs[column + d]![0]!)) : 0)
+      const textWidth = cellWidth - getSymbolWidth(node, fontSize) - (isPlain(node) ? 0 : GROUP_PADDING + 4)
       const text = measureNodeText(node, graph.hasSubtitles, fontSize, textWidth)
       const size = measureBox(node, text, fontSize, 10)
       const hasBadge = node.classes.some(name => name === 'good' || name === 'bad')
       const isUnderBadge = hasBadge && isTight && box.width - text.width < 56 && box.height - text.height < 44
-      fits &&= size.width <= box.width + (isPlain(node) ? 12 : 0) && size.height <= box.height + 0.5
+      fits &&= size.width <= cellWidth + (isPlain(node) ? 12 : 0) && size.height <= box.height + 0.5
       fits &&= (fontSize <= 24 || text.lines.length === node.lines.length) && (fontSize <= 20 || !isUnderBadge)
       const placed = { ...node, ...box, text, isTight }
       nodes.push(isPlain(node) ? fitPlainCell(placed, graph, size) : placed)

@@ -74,14 +74,13 @@ function listCells({ children = [], columns: declared = -1 }: MermaidNode, paren
     return cell
   })
   const rows = Math.ceil(next / columns)
-  return children.flatMap((block, i) =>
-    block.type === 'space'
-      ? []
-      : [
-          { ...toNode(block, i, children), parent, cell: { ...cells[i]!, columns, rows } },
-          ...listCells(block, block.id),
-        ],
-  )
+  return children.flatMap((block, i) => {
+    if (block.type === 'space') return []
+    // Mermaid gives a block without a name a random ID.
+    const id = /^id-/.test(block.id) ? `block-${i}` : block.id
+    const cell = { ...cells[i]!, columns, rows }
+    return [{ ...toNode(block, i, children), id, parent, cell }, ...listCells(block, id)]
+  })
 }
 
 /**

@@ -31,7 +31,7 @@ export async function drawOnStage(
   const graph = await readGraph(page, source, isOutline)
   if (!graph) return undefined
   const graphs: Graph[] = []
-  for (const other of new Set(series)) {
+  for (const other of series) {
     // An invalid neighbour reports its own error.
     const parsed = other === source ? graph : await readGraph(page, other, isOutline).catch(() => undefined)
     if (parsed && canShareLayout(graph, parsed)) graphs.push(parsed)

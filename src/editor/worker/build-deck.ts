@@ -5,6 +5,7 @@ import { parseSync } from '@slidev/parser'
 import { collectAssetRequests, compile, formatDiagnostic } from '#compiler'
 import { compileOutline } from '#compiler/outline'
 import { findDirectivePositions, findSourcePassages } from '#compiler/source'
+import { splitDiagramContext } from '#compiler/utils'
 import { findOmissions } from '../../diagrams/find-omissions.ts'
 import { highlightCode } from '../../renderer/highlight-code.ts'
 import { renderSlots } from '../../renderer/render-markdown.ts'
@@ -23,13 +24,16 @@ export async function buildEditorDeck(
   diagrams: ReadonlyMap<string, RenderedDiagram[]>,
 ): Promise<EditorDeck> {
   const { file, missing, notHere } = request
-  await files.loadFontParser()
   const opened = openOutline(request.source, file, files, missing)
   const source = opened?.outline.markdown ?? request.source
   const assets: Record<string, string> = {}
   const findText = (address: string) => files.readText(address)
   const assetRequests = collectAssetRequests(source, file, findText)
-  const drawn = assetRequests.diagrams.flatMap(({ source }) => diagrams.get(source) ?? [])
+  // Until a diagram is redrawn for its new neighbours, the compiler uses its last drawing.
+  const latest = new Map([...diagrams].map(([key, drawings]) => [splitDiagramContext(key).source, drawings]))
+  const drawn = assetRequests.diagrams.flatMap(
+    ({ source }) => diagrams.get(source) ?? latest.get(splitDiagramContext(source).source) ?? [],
+  )
   const options: CompileOptions = {
     file,
     diagrams,

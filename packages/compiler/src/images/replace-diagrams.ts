@@ -58,7 +58,7 @@ export function findDiagrams(article: Article): { source: string; line: number }
 /** Replaces diagrams with their renderings and moves the sources to the notes. Unrendered diagrams remain code. */
 export function replaceDiagrams(article: Article, drawn: RenderedDiagrams): Article {
   const sources = listDiagrams(article)
-  // An adapted talk may have other neighbours by now.
+  // A diagram's neighbours may have changed since it was drawn.
   const withoutContext = new Map([...drawn].map(([key, drawings]) => [splitDiagramContext(key).source, drawings]))
   const replace = (node: Nodes): Nodes[] => {
     if (node.data?.private) return [node]

@@ -24,6 +24,7 @@ export async function buildEditorDeck(
   diagrams: ReadonlyMap<string, RenderedDiagram[]>,
 ): Promise<EditorDeck> {
   const { file, missing, notHere } = request
+  await files.loadFontParser()
   const opened = openOutline(request.source, file, files, missing)
   const source = opened?.outline.markdown ?? request.source
   const assets: Record<string, string> = {}

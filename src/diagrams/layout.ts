@@ -36,7 +36,9 @@ function insertSymbolPlaceholders(source: string, hasSymbol: (name: string) => b
     .replace(
       /([\w-])(\[\(|\(\[|\[|\()([^[\]()]+)(\)\]|\]\)|\]|\)):::([\w-]+)/g,
       (whole, before: string, open: string, label: string, close: string, name: string) =>
-        hasSymbol(name) ? `${before}${open}${SYMBOL_PLACEHOLDER} ${label}${close}:::${name}` : whole,
+        hasSymbol(name)
+          ? `${before}${open}${label.replace(/^(?:"`?)?/, `$&${SYMBOL_PLACEHOLDER} `)}${close}:::${name}`
+          : whole,
     )
 }
 

@@ -77,7 +77,7 @@ function listCells({ children = [], columns: declared = -1 }: MermaidNode, paren
   return children.flatMap((block, i) => {
     if (block.type === 'space') return []
     // Mermaid gives a block without a name a random ID.
-    const id = /^id-/.test(block.id) ? `block-${i}` : block.id
+    const id = block.id?.startsWith('id-') ? `block-${i}` : block.id
     const cell = { ...cells[i]!, columns, rows }
     return [{ ...toNode(block, i, children), id, parent, cell }, ...listCells(block, id)]
   })

@@ -9,9 +9,9 @@ import { renderToString } from 'vue/server-renderer'
 import { readColourTokens } from '../src/build/reading-view/scene-svg.ts'
 import { renderShape } from '../src/kubernetes/view/draw/shapes-to-svg.ts'
 import { createText, ink } from '../src/kubernetes/view/draw/shapes.ts'
-import { StreetPicture } from '../talk/components/street/StreetPicture.ts'
 import { findTalkCaptions } from '../src/slidev/node/borrow-captions.ts'
 import { getStreetCaption, STREET_STEPS } from '../talk/components/street/steps.ts'
+import { StreetPicture } from '../talk/components/street/StreetPicture.ts'
 
 /** Text is converted to paths, because an SVG shown as an image can't load fonts. */
 type FontsByWeight = Map<string, fontkit.Font>

@@ -1,12 +1,12 @@
+import { spawnSync } from 'node:child_process'
 /** The edits in docs/contributing/editing-the-talk.md, made in a copy of the repository. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import process from 'node:process'
 import { expect, it } from 'vitest'
 import { readPdf } from '../../src/build/pdf/read-pdf.ts'
 import { readSlides } from '../../src/slidev/node/restore-deck.ts'
 import { createClone, readText } from '../compat/upgraded-clone.ts'
-import { spawnSync } from 'node:child_process'
-import process from 'node:process'
 
 const ARTICLE = 'talk/article/introducing-kubernetes-architecture.en.md'
 

@@ -49,3 +49,12 @@ describe('slide: this, hide only', () => {
     expect(compileArticle(source).text).not.toContain('ZQ')
   })
 })
+
+it('hides the list that release 8beba6ae showed beside a class diagram, which is now wider', () => {
+  const diagram = 'classDiagram\n  Pond <|-- Lake'
+  const source = `# T\n\n## A\n\n- ZQ\n- Two\n- Three\n\n${HIDE}\n\n\`\`\`mermaid\n${diagram}\n\`\`\`\n\n## B\n\nPublic.`
+  const diagrams = new Map([[diagram, [{ name: 'a', width: 868, height: 316, title: '' }]]])
+  const deck = compile(source, { file: 'a.md', language: 'en', diagrams })
+  expect(deck.text + JSON.stringify(deck.publicBlocks)).not.toContain('ZQ')
+  expect(deck.text).toContain('Public.')
+})

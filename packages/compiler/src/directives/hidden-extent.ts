@@ -138,9 +138,12 @@ export function findHiddenExtents(sections: Section[], article: Article, languag
     return findUnitsAround(listUnits(section, language), line, article) ?? findUnits(at - 1, line)
   }
   return article.slideDirectives
-    .filter(({ hide, isExact }) => hide && (!isExact || article.meta.hasNewKeys))
+    .filter(({ hide }) => hide)
     .flatMap(directive => {
       const at = sections.findLastIndex(({ firstLine }) => firstLine <= directive.line)
+      // `hide only` stays exact if the slide that it hid in release 8beba6ae can be computed.
+      const isResized = sections[at]?.blocks.some(block => block.type === 'code' && block.data?.isResized)
+      if (directive.isExact && !article.meta.hasNewKeys && !isResized) return []
       const units = findUnits(at, directive.line)
       if (units.length === 0) return []
       const blocks = units.flatMap(unit => unit.blocks)

@@ -31,13 +31,13 @@ export function findMovedSections(
   hidden: Slide['source'][],
 ): Record<string, string> {
   const taken = new Set(slides.flatMap(({ id, alias }) => [id, alias]))
-  const entries = sections.flatMap(({ id, level, blocks, firstLine, lastLine }) => {
+  const entries = sections.flatMap(({ id, level, blocks, firstLine, lastLine }, at) => {
+    // A heading above a quiz or an exercise was a divider in earlier releases.
+    const hadSlide = blocks.length > 0 || sections[at + 1]?.isActivity
     const name = slug(toRouteName(id))
     const isHidden = hidden.some(({ first, last }) => first <= lastLine && last >= firstLine)
     const target = level === 0 ? slides[0] : (slides.find(({ source }) => source.first >= firstLine) ?? slides.at(-1))
-    return target && blocks.length > 0 && !isHidden && !taken.has(id) && !taken.has(name)
-      ? [[name, target.alias] as const]
-      : []
+    return target && hadSlide && !isHidden && !taken.has(id) && !taken.has(name) ? [[name, target.alias] as const] : []
   })
   const labels = slides.flatMap(({ body, slots, alias }) =>
     [...body, ...slots.flatMap(({ nodes }) => nodes)].flatMap(({ data }) =>

@@ -2,7 +2,7 @@ import type { DiagramWarning } from './find-omissions.ts'
 import { splitDiagramContext } from '#compiler/utils'
 import { findUnrecognisedLine } from '#unfold/mermaid'
 import { convertStateDiagram } from './convert-state-diagram.ts'
-import { findOmissions } from './find-omissions.ts'
+import { findOmissions, findReservedId } from './find-omissions.ts'
 
 /** Comments that only our renderer understands. IDs follow those that could also begin a sentence. */
 const RE_DIRECTIVE = /^[ \t]*%% (?:rows|portrait|upright|step|row|left|below|reverse|symbol) ([^:\n]+)/gm
@@ -41,6 +41,8 @@ function maskOwnSyntax(source: string, isOutline?: boolean): string {
 /** Our renderer draws only the syntax that it recognises, unless a comment directive asks for it. */
 export function chooseRenderer(text: string): RendererChoice {
   const { source, isOutline } = splitDiagramContext(text)
+  const reserved = findReservedId(source)
+  if (reserved.length > 0) return { renderer: 'mermaid', warnings: [...reserved, ...findOmissions(source)] }
   const hasTables = /^\s*(?:class|er|requirement)Diagram\b/m.test(source)
   const line = hasTables ? 0 : findUnrecognisedLine(maskOwnSyntax(source, isOutline))
   if (line === undefined) {

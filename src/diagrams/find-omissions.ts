@@ -12,6 +12,19 @@ const RE_ICON =
   /\bfa[bklrs]?:fa-[\w-]+|(?<=::icon\()[^)]+|(?<=\bicon:\s*["'])[\w-]+:[\w-]+|(?<=^\s*(?:service|group) [\w-]+\()[\w-]+:[\w-]+/
 const RE_IMAGE = /<img\b|@\{[^}]*\bimg:\s*["'](?!data:)/i
 
+const RE_LABEL = /"[^"]*"|[[({][^\])}]*[\])}]/g
+
+/** Mermaid stores a whole grid under the ID `root`, and drops a cell that has it too. */
+export function findReservedId(source: string): DiagramWarning[] {
+  if (!/^\s*block(?:-beta)?\s/m.test(source)) return []
+  const line = source
+    .split('\n')
+    .findIndex(
+      text => !/^\s*(?:%%|acc)/.test(text) && /(?:^|[\s,:>])root(?![\w.]|-\w)/.test(text.replace(RE_LABEL, '')),
+    )
+  return line < 0 ? [] : [{ line, message: 'the cell "root" is left out, because Mermaid reserves that ID. Rename it' }]
+}
+
 /** Warns about the first image and the first icon. Both would have to be loaded from elsewhere. */
 export function findOmissions(source: string): DiagramWarning[] {
   const lines = source.split('\n').map(line => (/^\s*%%/.test(line) ? '' : line))

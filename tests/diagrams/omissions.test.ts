@@ -7,12 +7,15 @@ it.each([
   ['mindmap\n  ::icon(fa fa-book)', 'fa fa-book'],
   ['architecture-beta\n  service db(logos:aws-aurora)[Database]', 'logos:aws-aurora'],
   ['flowchart LR\n  a@{ img: "frog.png" }', 'images'],
+  ['block-beta\n  a root["Services"]:2', 'root'],
 ])('warns about what is left out of %j', (source, name) => {
   expect(chooseRenderer(source).warnings).toEqual([{ line: 1, message: expect.stringContaining(name) }])
 })
 
 it.each([
   'architecture-beta\n  service db(database)[Database]',
+  'block-beta\n  a["The root user"] rooted',
+  'flowchart LR\n  root --> leaf',
   'sequenceDiagram\n  a->>b: fa:fa-user',
   'flowchart LR\n  %% fa:fa-user\n  a --> b\n  style a fill:red',
 ])('has no warning for %j', source => {

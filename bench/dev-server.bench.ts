@@ -20,8 +20,8 @@ const podiumBin = resolveProjectPath('bin/podium.js')
 
 interface Input {
   article: string
-  /** Has the files that the article needs. */
-  folder?: string
+  /** The article's folder, then the folders that it includes. */
+  copies?: string[]
   maxSaveRatio?: number
 }
 
@@ -31,7 +31,7 @@ const INPUTS: Input[] = process.env.ARTICLE
       { article: resolveProjectPath('bench/articles/prose.md'), maxSaveRatio: 1.8 },
       {
         article: resolveProjectPath('talk/article/introducing-kubernetes-architecture.en.md'),
-        folder: resolveProjectPath('talk/article'),
+        copies: ['talk/article', 'snippets'],
         maxSaveRatio: 2.8,
       },
     ]
@@ -45,8 +45,11 @@ async function createEmptyCaches(parent: string): Promise<NodeJS.ProcessEnv> {
 
 /** Writes the article with one more slide before its first section, and compiles it to a deck. */
 async function prepareFiles(input: Input, folder: string): Promise<Record<keyof typeof PORTS, string>> {
-  if (input.folder) await cp(input.folder, folder, { recursive: true })
-  const [article, deck] = [join(folder, 'article.md'), join(folder, 'deck', 'by-hand.md')]
+  for (const path of input.copies ?? []) await cp(resolveProjectPath(path), join(folder, path), { recursive: true })
+  // Includes are read only inside a project.
+  if (input.copies) await mkdir(join(folder, '.git'))
+  const article = join(folder, input.copies?.[0] ?? '', 'article.md')
+  const deck = join(folder, 'deck', 'by-hand.md')
   const text = await readFile(input.article, 'utf8')
   await writeFile(article, text.replace(/^(?=## )|(?![\s\S])/m, `\n## First of all\n\n${ADDED}\n\n`))
   const { entry } = await compileArticle(article, { outDir: join(folder, 'deck') })

@@ -15,6 +15,7 @@ it('finds illustrations by component name', async () => {
   expect(await render({ component: 'FourWords' }, 'fr')).toEqual({
     wide: expect.stringContaining('conteneur'),
     portrait: expect.stringContaining('conteneur'),
+    steps: [{ caption: expect.stringContaining('Les pods'), svg: expect.stringContaining('conteneur') }],
   })
   expect((await render({ component: 'FourWords' }, 'en'))!.wide).toContain('<title>container, ')
   expect(await renderCover({ component: 'ClusterStrand' }, 'en')).toContain('class="strand night"')

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { parse, parseAllDocuments } from 'yaml'
+import { parse } from 'yaml'
 import { createPodInfo } from '../../src/scheduler/node-info.ts'
 import { interleaveByZone } from '../../src/scheduler/node-tree.ts'
 import { computePodRequests } from '../../src/scheduler/pod-requests.ts'
@@ -43,11 +43,29 @@ describe('the article’s example: 2 CPUs and 1 GiB', () => {
   })
 
   it('goes to node-2 of the nodes on the slide', () => {
-    const nodes = parseAllDocuments(readProjectFile('snippets/nodes.yaml')).map(document => document.toJS())
+    const inputs: { name: string; cpu: number; memory: string; used?: object; taints?: string[] }[] = parse(
+      readProjectFile('snippets/nodes.yaml'),
+    )
+    const nodes = inputs.map(({ name, cpu, memory, taints }) =>
+      makeNode(name, {
+        allocatable: { cpu: String(cpu), memory },
+        taints: taints?.map(taint => ({ key: taint.split(':')[0]!, effect: 'NoSchedule' })),
+      }),
+    )
+    const pods = inputs.flatMap(({ name, used }) =>
+      used
+        ? makePod(`on-${name}`, {
+            nodeName: name,
+            containers: [
+              makeContainer(Object.fromEntries(Object.entries(used).map(([key, value]) => [key, String(value)]))),
+            ],
+          })
+        : [],
+    )
     const {
       spec: { template },
     } = parse(readProjectFile('snippets/web.yaml'))
-    const decision = scheduleOn({ ...template, metadata: { ...template.metadata, name: 'web' } }, { nodes })
+    const decision = scheduleOn({ ...template, metadata: { ...template.metadata, name: 'web' } }, { nodes, pods })
     expect(decision.chosen).toBe('node-2')
   })
 })

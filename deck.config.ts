@@ -73,7 +73,19 @@ const slides: Record<string, SlideConfig> = {
   'hub': { ...illustration('WrongChain', 2), minutes: 1.5 },
 
   'lab-cluster': { ...illustration('ClusterInfo', 0), actor: 'kubectl', opensChapter: true, minutes: 1 },
-  'the-thread': { ...illustration('MarkedFile', 1, { of: 'web.yaml', drawn: true }), minutes: 1 },
+  'the-thread': {
+    ...illustration('MarkedFile', 1, {
+      of: 'web.yaml',
+      drawn: true,
+      // The reading view labels these lines once the reader has answered.
+      marks: [
+        { line: 'replicas:', label: { en: 'how many', fr: 'combien' } },
+        { line: 'image:', label: { en: 'what', fr: 'quoi' } },
+        { line: 'resources:', label: { en: 'reserved', fr: 'réservé' } },
+      ],
+    }),
+    minutes: 1,
+  },
   'two-layers': { ...illustration('FirstCard', 1), minutes: 1 },
 
   'map-controllers': {

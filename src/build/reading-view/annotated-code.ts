@@ -28,5 +28,6 @@ export function extractAnnotatedCode(
     const attribute = label ? ` data-label="${escapeHtml(label[language] ?? label.en ?? '')}"` : ''
     return `<span class="line" style="--indent:${indent.length + 2}ch"${attribute}>${content}`
   })
-  return { code: annotated, rest: bodyHtml.replace(code, '') }
+  // The slide's captions would give the answer away.
+  return { code: annotated, rest: bodyHtml.replace(code, '').replace(/<ol class="captions"[\s\S]*?<\/ol>/, '') }
 }

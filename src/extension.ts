@@ -129,8 +129,8 @@ export interface ExtensionContent {
   aliases?: Readonly<Record<string, string>>
   /** Folders of `NAME.LANGUAGE.mmd` files, whose SVGs are in `drawn/`. The first match wins. */
   diagrams?: string[]
-  /** The default project's decks by language. Other decks borrow their captions. */
-  decks?: Record<string, string>
+  /** The default project's deck in a language. Other decks borrow its captions. */
+  getDeckPath?: (language: string) => string
   /** Files that scenes read instead of importing them. */
   sceneInputs?: string[]
   /** A folder of message catalogues that override the toolkit's. */

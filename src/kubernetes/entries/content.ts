@@ -4,7 +4,7 @@ import type { ExtensionContent } from '../../extension.ts'
 const content: ExtensionContent = {
   diagrams: ['talk/diagrams', 'diagrams'],
   aliases: { 'podium-slides/scene': 'src/kubernetes/scenes/scene-api.ts' },
-  decks: { en: 'slides.md', fr: 'slides.fr.md' },
+  getDeckPath: language => (language === 'en' ? 'slides.md' : `slides.${language}.md`),
   sceneInputs: ['snippets/nodes.yaml', 'snippets/web.yaml'],
   locales: 'talk/locales',
   glossary: 'talk/locales/glossary.yaml',

@@ -18,7 +18,7 @@ const RE_VARIANT = / (?:name|of|tells|view)="([\w-]+)"/
 /** Every export calls this, so it doesn't parse the whole deck. */
 function listCaptionedTags(language: string): CaptionedTag[] {
   const path = [language.slice(0, 2), 'en']
-    .flatMap(code => content.decks?.[code] ?? [])
+    .flatMap(code => content.getDeckPath?.(code) ?? [])
     .map(resolveProjectPath)
     .find(existsSync)
   const deck = path ? readFileSync(path, 'utf8').replaceAll('\r\n', '\n') : ''

@@ -46,7 +46,9 @@ it('prints the stack and the causes in debug mode, even circular ones', () => {
   const cause = new RangeError('inner')
   const error = new TypeError('outer', { cause })
   cause.cause = error
-  expect(formatError(error, true)).toMatch(/outer\n +at .*format-error\.test\.ts[\s\S]*Caused by: RangeError: inner/)
+  expect(formatError(error, true)).toMatch(
+    /outer\n +at .*format-error\.integration\.test\.ts[\s\S]*Caused by: RangeError: inner/,
+  )
 })
 
 it('swallows system errors only', async () => {

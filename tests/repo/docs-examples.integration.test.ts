@@ -7,10 +7,10 @@ import { resolveProjectPath } from '../../src/paths.ts'
 import { createProject } from '../cli/run-podium.ts'
 import { listPages, readCodeBlocks } from './read-docs.ts'
 
-/** A custom slide, a course's index, a link to another lesson and an outline aren't articles of their own. */
-const RE_INCOMPLETE = /^layout: |^---\n(?:.+\n)+---(?![\s\S])|\]\(\d\d-[\w-]+\.md|^source: /m
+/** Not articles of their own: a custom slide, a course's index, a link to a lesson, an outline, a part of the talk. */
+const RE_INCOMPLETE = /^layout: |^---\n(?:.+\n)+---(?![\s\S])|\]\(\d\d-[\w-]+\.md|^source: |slide: captions/m
 const RE_FIGURE = /^```(?:scene|exercise|mermaid)$|slide: (?:scene|exercise|recording) /gm
-const RE_HEADING_OR_ITEM = /^(?:#{1,6}|-|\d\.) (?:\*\*)?([^*{\n]+)/gm
+const RE_HEADING_OR_ITEM = /^(?:#{1,6}|-|\d\.) (?:\*\*|\[[ x]\] )?([^*{\n]+)/gm
 
 const examples = listPages().flatMap(page => {
   const inline = readFileSync(resolveProjectPath(page), 'utf8').match(/(?<=`)slide: scene [a-z-]+, input [^`]+/g) ?? []

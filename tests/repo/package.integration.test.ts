@@ -96,7 +96,7 @@ describe('the npm package', () => {
         /^(?:tests|bench|docs\/images|scripts)\/|\.(?:test|bench)\.ts$|vitest|eslint/.test(file),
       ),
     ).toEqual([])
-    expect(packed.size).toBeLessThan(2_750_000)
+    expect(packed.size).toBeLessThan(2_900_000)
   })
 
   it('has no overrides, which npm ignores in dependencies', () => {

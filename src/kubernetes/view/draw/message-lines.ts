@@ -102,8 +102,9 @@ export function drawLine(
     // An etcd revision travels along the line as a badge.
     const isNumber = kind === 'delivers' && /^\d+$/.test(word)
     const [fill, ink] = isNumber ? [colour, getColour(hue, 'on')] : [ground, colour]
-    // A full-height background would cut the outline of the box below its line.
-    const inset = isNumber ? 0 : 2.5
+    // On a horizontal line, a full-height background would cut the outline of the box below.
+    const isOnHorizontal = route.paths.some(points => points.some(point => Math.abs(point[1] - y - h / 2) < 1))
+    const inset = isOnHorizontal && !isNumber ? 2.5 : 0
     shapes.push(
       createRect(round(x), round(y + inset), w, h - 2 * inset, { r: isNumber ? 11 : 6, fill }),
       createText(round(x + w / 2), round(y + h / 2 + 6.3), word, {

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -27,12 +27,25 @@ async function bundlePageScript(): Promise<string> {
   return output[0].code
 }
 
+/** Mermaid's ES modules load each diagram type on demand, which saves half a second over its single script. */
+async function loadMermaid(page: Page): Promise<void> {
+  const folder = join(dirname(require.resolve('mermaid/package.json')), 'dist')
+  await page.route('https://mermaid.invalid/**', route => {
+    const path = join(folder, new URL(route.request().url()).pathname)
+    const isModule = path.endsWith('.mjs') && existsSync(path)
+    return isModule ? route.fulfill({ path, headers: { 'access-control-allow-origin': '*' } }) : route.abort()
+  })
+  await page.evaluate(
+    `import('https://mermaid.invalid/mermaid.esm.min.mjs').then(module => { globalThis.mermaid = module.default })`,
+  )
+}
+
 /** Loads Mermaid, our page script and the fonts into a browser page, without network requests. */
 export async function preparePage(page: Page): Promise<void> {
   await page.setContent(
     `<style>${createFontFaceCss()}</style><p style="font: 560 20px 'Inter Variable'">é</p><main></main>`,
   )
-  await page.addScriptTag({ path: join(dirname(require.resolve('mermaid/package.json')), 'dist/mermaid.min.js') })
-  await page.addScriptTag({ content: await bundlePageScript() })
+  const [content] = await Promise.all([bundlePageScript(), loadMermaid(page)])
+  await page.addScriptTag({ content })
   await page.evaluate(async () => void (await document.fonts.ready))
 }

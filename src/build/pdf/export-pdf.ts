@@ -170,7 +170,6 @@ export async function withPrintView<T>(
 /** Pauses after each import, so that the page's requests for fonts and images are answered. */
 async function importPdfTools() {
   const pauseAfter = async <T>(module: Promise<T>) => setImmediate(await module)
-  await pauseAfter(import('fontkit'))
   const { finishPdf } = await pauseAfter(import('./finish-pdf.ts'))
   const { preloadPdfParser, readPdfText } = await pauseAfter(import('./read-pdf.ts'))
   await preloadPdfParser()

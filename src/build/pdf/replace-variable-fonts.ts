@@ -1,7 +1,8 @@
 import type { Page } from 'playwright-core'
+import type { FontAxis } from './describe-font.ts'
 import { Buffer } from 'node:buffer'
-import { setImmediate } from 'node:timers/promises'
 import { getFontSubset } from '../../slidev/node/font-subset-cache.ts'
+import { describeFont } from './describe-font.ts'
 
 /** An `@font-face` rule. */
 interface FontFaceInfo {
@@ -24,14 +25,6 @@ interface TextStyle {
   /** `font-variation-settings`, such as `"wght" 650, "opsz" 20`. */
   settings: string
   text: string
-}
-
-/** An axis of a variable font, such as `wght`. */
-interface FontAxis {
-  tag: string
-  least: number
-  most: number
-  usual: number
 }
 
 /** A static font subset for one text style. */
@@ -194,7 +187,10 @@ function getAxisValues(
   const requested: Record<string, number> = { wght: clamp(weight, weights), ...(size !== undefined && { opsz: size }) }
   for (const [, tag, value] of settings.matchAll(/"(\w{4})" (-?[\d.]+)/g)) requested[tag!] = Number(value)
   return Object.fromEntries(
-    axes.map(({ tag, least, most, usual }) => [tag, clamp(requested[tag] ?? usual, [least, most])]),
+    axes.map(({ axisTag, minValue, maxValue, defaultValue }) => [
+      axisTag,
+      clamp(requested[axisTag] ?? defaultValue, [minValue, maxValue]),
+    ]),
   )
 }
 
@@ -217,18 +213,9 @@ async function loadVariableFont({ url, unicodeRange }: FontFaceInfo, text: strin
     const { bytes } = await getFontSubset(Buffer.from(await file.arrayBuffer()), characters, {
       targetFormat: 'truetype',
     })
-    const font = (await import('fontkit')).create(bytes)
-    const axes =
-      font.fvar?.axis.map(({ axisTag, minValue, maxValue, defaultValue }) => ({
-        tag: axisTag,
-        least: minValue,
-        most: maxValue,
-        usual: defaultValue,
-      })) ?? []
+    const { axes, codePoints } = await describeFont(bytes)
     const letters = new Set(
-      [...characters].filter(
-        character => character.trim() !== '' && font.hasGlyphForCodePoint(character.codePointAt(0)!),
-      ),
+      [...characters].filter(character => character.trim() !== '' && codePoints.includes(character.codePointAt(0)!)),
     )
     return axes.length > 0 && letters.size > 0 ? { bytes, axes, supportedCharacters: letters } : undefined
   } catch {
@@ -242,11 +229,7 @@ async function loadVariableFont({ url, unicodeRange }: FontFaceInfo, text: strin
  * @param page fully laid out
  */
 export async function replaceVariableFonts(page: Page): Promise<void> {
-  // The library loads while the browser is busy.
-  const [{ faces, pens }] = await Promise.all([
-    page.evaluate(collectTextStyles),
-    setImmediate().then(() => import('fontkit')),
-  ])
+  const { faces, pens } = await page.evaluate(collectTextStyles)
   const all = pens.map(({ text }) => text).join('')
   const fonts = new Map<FontFaceInfo, VariableFont>()
   for (const face of faces.filter(({ family }) => pens.some(({ families }) => families.includes(family)))) {

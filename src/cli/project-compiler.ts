@@ -1,5 +1,6 @@
 import type { ArticleSource, Project } from '../build/deck/project-config.ts'
 import type { CompileFunction, PresentOptions } from './present.ts'
+import { statSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import content from '#extension/content'
 import { createPartialSaveGuard } from '../build/deck/partial-save-guard.ts'
@@ -17,6 +18,14 @@ const SOURCES = [...(content.sources ?? []), 'src/locales', 'packages/compiler/s
 const TOOLCHAIN_FILES = ['src/build/deck', 'package.json', 'package-lock.json'].map(resolveProjectPath)
 
 type ProjectDeck = Required<ArticleSource>
+
+const CHECKOUT_DURATION_MS = 10_000
+
+/** Whether files are as a checkout wrote them, all at about the same time. */
+function isFreshCheckout(files: string[]): boolean {
+  const times = files.map(file => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? Infinity)
+  return Math.max(...times) - Math.min(...times) < CHECKOUT_DURATION_MS
+}
 
 /**
  * Compiles the built-in project for `present`: the shown deck first, and each deck only if its inputs changed. The
@@ -36,10 +45,11 @@ export function createProjectCompiler(
   const outcomes = new Map<ProjectDeck, string[] | Error>()
 
   const getOutputPath = ({ config }: ProjectDeck) => getDeckOutputPath(config, options)
-  function hashSources({ path }: ProjectDeck): string {
-    const files = listFilesRecursively([...SOURCES, ...TOOLCHAIN_FILES, dirname(path)])
-    return `${hashFiles(files.filter(file => file === path || !articles.includes(file)))} ${options.minutes}`
-  }
+  const listSources = ({ path }: ProjectDeck) =>
+    listFilesRecursively([...SOURCES, ...TOOLCHAIN_FILES, dirname(path)]).filter(
+      file => file === path || !articles.includes(file),
+    )
+  const hashSources = (deck: ProjectDeck) => `${hashFiles(listSources(deck))} ${options.minutes}`
   const getCacheKey = (deck: ProjectDeck) => `decks/${basename(getOutputPath(deck))}.json`
 
   /** Returns undefined unless the deck on disk is up to date. */
@@ -71,12 +81,14 @@ export function createProjectCompiler(
     for (const deck of decks) {
       if (changed.some(path => path === deck.path || !articles.includes(path))) stale.add(deck)
     }
-    // The first deck came from the cache. Compile it now, while idle, to warm up the compiler.
+    // The first deck was shown as it was. Compile it now, while idle, which also warms up the compiler.
     if (!isFirst && !isWarm) stale.add(decks[0]!)
     const next = decks.find(deck => stale.has(deck))
     if (!next) return collectWarnings()
     stale.delete(next)
-    const cached = isFirst || next !== decks[0] ? readCachedWarnings(next) : undefined
+    let cached = isFirst || next !== decks[0] ? readCachedWarnings(next) : undefined
+    // A new clone has no cache, but its committed deck is up to date.
+    if (isFirst && !cached && isFreshCheckout([getOutputPath(next), ...listSources(next)])) cached = []
     isFirst = false
     isWarm ||= !cached
     outcomes.set(next, cached ?? (await compileDeck(next).catch((error: Error) => error)))

@@ -1,12 +1,14 @@
-import { existsSync } from 'node:fs'
+import { appendFileSync, existsSync, readdirSync, utimesSync } from 'node:fs'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { loadProject, selectDecks } from '../../src/build/deck/project-config.ts'
+import { listFilesRecursively } from '../../src/cache.ts'
 import { createProjectCompiler } from '../../src/cli/project-compiler.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
+import { createClone, runNode } from '../compat/upgraded-clone.ts'
 
 /** A cold compile takes a few seconds, or a minute on a busy machine. */
 const TIMEOUT_MS = 300_000
@@ -70,4 +72,27 @@ it(
 it('starts no worker if the deck is up to date', async () => {
   await createCompiler()([], () => {})
   expect(threads).toBe(0)
+})
+
+it("shows a new clone's committed deck without compiling it, unless a source was edited", () => {
+  const clone = createClone()
+  const checkout = new Date(Date.now() - 60_000)
+  const paths = readdirSync(clone).filter(name => name !== 'node_modules')
+  for (const file of listFilesRecursively(paths.map(name => join(clone, name)))) utimesSync(file, checkout, checkout)
+  const program = `
+    import { loadProject, selectDecks } from './src/build/deck/project-config.ts'
+    import { createProjectCompiler } from './src/cli/project-compiler.ts'
+    const project = await loadProject()
+    const { compile } = createProjectCompiler(project, selectDecks(project)[0], { outDir: '.' })
+    process.on('worker', () => {
+      console.log('compiling')
+      process.exit()
+    })
+    await compile([], () => {})
+    console.log('shown')
+    await compile([], () => {})`
+  const start = () => runNode(clone, '--input-type=module', '-e', program).stdout
+  expect(start()).toBe('shown\ncompiling\n')
+  appendFileSync(join(clone, project.decks[0]!.article), '\nOne more sentence.\n')
+  expect(start()).toBe('compiling\n')
 })

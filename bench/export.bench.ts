@@ -1,18 +1,19 @@
 /**
- * Compares `podium export` of articles with Marp CLI on the same slides, and of the talk with `slidev export`. Set
- * ARTICLE to measure your own Markdown file.
+ * Compares `podium export` of articles with Marp CLI on the same slides, and of the talk with `slidev export`. Podium
+ * is packed and installed first, because that is what users run. Set ARTICLE to measure your own Markdown file.
  */
-import { spawnSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
+import { execSync } from 'node:child_process'
 import { readFile, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { ensureChromium } from '../src/build/chromium.ts'
 import { compileArticle } from '../src/build/deck/compile.ts'
 import { readPdfText } from '../src/build/pdf/read-pdf.ts'
+import { withTemporaryFolder } from '../src/build/temporary-folder.ts'
 import { projectRoot, resolveProjectPath } from '../src/paths.ts'
 import { slidevBin } from '../src/slidev/node/slidev-process.ts'
-import { ARTICLES, compareCommands, measurePair, podiumBin, runRows } from './compare-commands.ts'
+import { ARTICLES, compareCommands, measurePair, runRows } from './compare-commands.ts'
 import { reportRatio } from './report.ts'
 
 const MARP_VERSION = '4.5.1'
@@ -20,19 +21,26 @@ const MAX_MARP_RATIOS: Record<string, number> = { prose: 1.5, math: 1.7, diagram
 const MAX_SLIDEV_RATIO = 0.6
 
 const chromium = await ensureChromium()
-const common = { cwd: projectRoot, env: { PODIUM_CHROMIUM: chromium } }
+const env = { PODIUM_CHROMIUM: chromium }
 
-/** Marp takes 140 MB, so it is installed on first use instead of as a dev dependency. */
-function installMarp(): string {
-  const prefix = resolveProjectPath(`node_modules/.cache/marp-${MARP_VERSION}`)
-  const bin = join(prefix, 'node_modules/@marp-team/marp-cli/marp-cli.js')
-  if (!existsSync(bin)) {
-    const args = ['install', '--prefix', JSON.stringify(prefix), `@marp-team/marp-cli@${MARP_VERSION}`]
-    if (spawnSync(['npm', ...args].join(' '), { shell: true, stdio: 'inherit' }).status !== 0)
-      throw new Error('Marp CLI could not be installed')
-  }
-  return bin
+function runNpm(...args: string[]): string {
+  return execSync(['npm', ...args.map(arg => JSON.stringify(arg))].join(' '), { cwd: projectRoot, encoding: 'utf8' })
 }
+
+/** Installs a package in a folder that later runs reuse, and returns its node_modules. */
+function install(name: string, specifier: string): string {
+  const prefix = resolveProjectPath(`node_modules/.cache/bench-${name}`)
+  runNpm('install', '--prefix', prefix, '--no-save', specifier)
+  return join(prefix, 'node_modules')
+}
+
+// Marp takes 140 MB, so it isn't a dev dependency.
+const marpBin = join(install('marp', `@marp-team/marp-cli@${MARP_VERSION}`), '@marp-team/marp-cli/marp-cli.js')
+
+const podiumBin = await withTemporaryFolder(tmpdir(), async folder => {
+  const [{ filename }] = JSON.parse(runNpm('pack', '--json', '--pack-destination', folder))
+  return join(install('podium', join(folder, filename)), 'podium-slides/bin/podium.js')
+})
 
 /** Writes the compiled deck's slides as a Marp deck next to it, without Slidev's front matter and slot markers. */
 async function writeMarpDeck(entry: string): Promise<string> {
@@ -54,10 +62,11 @@ async function countPages(ours: string, theirs: string): Promise<number> {
 async function measureArticle(article: string, row: string, folder: string): Promise<void> {
   const { entry } = await compileArticle(article, { outDir: join(folder, 'deck') })
   const marpArgs = ['--pdf', '--html', '--allow-local-files', '--no-stdin', '--browser-path', chromium, '-o']
-  const podium = { ...common, args: [podiumBin, 'export', article, '-o'], out: join(folder, 'podium.pdf') }
+  const podium = { env, cwd: folder, args: [podiumBin, 'export', article, '-o'], out: join(folder, 'podium.pdf') }
   const marp = {
-    ...common,
-    args: [installMarp(), await writeMarpDeck(entry), ...marpArgs],
+    env,
+    cwd: folder,
+    args: [marpBin, await writeMarpDeck(entry), ...marpArgs],
     out: join(folder, 'marp.pdf'),
   }
   const { cold, warm } = await compareCommands(podium, marp)
@@ -68,8 +77,13 @@ async function measureArticle(article: string, row: string, folder: string): Pro
 
 /** An export this long runs only once. */
 async function measureTalk(folder: string): Promise<void> {
-  const podium = { ...common, args: [podiumBin, 'export', '--lang', 'en', '-o'], out: join(folder, 'podium') }
-  const slidev = { ...common, args: [slidevBin, 'export', 'slides.md', '--output'], out: join(folder, 'slidev.pdf') }
+  const podium = { env, cwd: folder, args: [podiumBin, 'export', '--lang', 'en', '-o'], out: join(folder, 'podium') }
+  const slidev = {
+    env,
+    cwd: projectRoot,
+    args: [slidevBin, 'export', 'slides.md', '--output'],
+    out: join(folder, 'slidev.pdf'),
+  }
   const times = await measurePair(podium, slidev)
   const pages = await countPages(join(podium.out, 'slides.en.pdf'), slidev.out)
   reportRatio(`Export the talk in English (${pages} pages), relative to slidev export, cold`, times, MAX_SLIDEV_RATIO)

@@ -1,11 +1,5 @@
-// The `podium-slides` entry point. It is JavaScript because Node doesn't run TypeScript in node_modules.
+// Entry point of `podium-slides`.
 import { load } from './load.js'
 
-// eslint-disable-next-line antfu/no-top-level-await -- importers need the exports synchronously
-const [compiler, config] = await Promise.all([
-  load('../packages/compiler/index.ts'),
-  load('../packages/compiler/config.ts'),
-])
-
-export const { ArticleError, compile } = compiler
-export const { defineDecks } = config
+// eslint-disable-next-line antfu/no-top-level-await -- the exports must be ready on import
+export const { ArticleError, compile, defineDecks } = await load('src/index.ts')

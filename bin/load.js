@@ -1,9 +1,10 @@
+// A package runs the bundle that scripts/build-package.ts makes. A clone runs its sources, so it has no stale build.
+import { existsSync } from 'node:fs'
 import module from 'node:module'
-import { dirname, join } from 'node:path'
+import { dirname, join, relative, resolve } from 'node:path'
 import process from 'node:process'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { getCacheFolder } from './cache-folder.js'
-import { registerTypeStripping } from './strip-types.js'
 import './node-20.js'
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..')
@@ -12,20 +13,34 @@ if (userCache) process.env.PODIUM_CACHE = userCache
 
 export const cacheFolder = userCache ?? join(root, 'node_modules', '.cache', 'podium')
 
-const canStripTypes = Boolean(process.features.typescript && module.registerHooks && module.stripTypeScriptTypes)
-if (canStripTypes) registerTypeStripping([root, cacheFolder], join(cacheFolder, 'stripped'))
+const typescriptLoader = join(root, 'scripts', 'typescript.js')
 
-/** Caches V8's bytecode from Node 22.8 on. It affects the whole thread, so library entry points don't call it. */
+export const isPackage = !existsSync(typescriptLoader)
+
 export function enableCompileCache() {
   module.enableCompileCache?.(join(cacheFolder, 'node'))
 }
 
-/**
- * Imports a TypeScript module: with Node's type stripping from 22.18 on, and with jiti before that.
- * @param {string} path relative to this folder
- */
-export async function load(path) {
-  if (canStripTypes) return import(path)
-  const { createJiti } = await import('jiti')
-  return createJiti(import.meta.url, { fsCache: join(cacheFolder, 'jiti') }).import(path)
+export function getEntryName(source) {
+  return relative(root, resolve(root, source)).replace(/\.ts$/, '').replaceAll(/[\\/]/g, '.')
+}
+
+export function findBundledEntry(source) {
+  const file = join(root, 'dist', 'node', `${getEntryName(source)}.js`)
+  return isPackage && existsSync(file) ? file : undefined
+}
+
+export async function load(source, version) {
+  if (isPackage) {
+    const file = findBundledEntry(source)
+    if (!file)
+      throw new Error(`the package has no build of ${source}. Pack and install Podium without --ignore-scripts`)
+    return import(pathToFileURL(file).href)
+  }
+  await import(pathToFileURL(typescriptLoader).href)
+  return import(pathToFileURL(resolve(root, source)).href + (version ? `?version=${version}` : ''))
+}
+
+export function createSetup(name) {
+  return async (...args) => (await load(`src/slidev/node/setup/${name}.ts`)).default(...args)
 }

@@ -6,4 +6,4 @@ import { getOldNodeNotice } from './old-node.js'
 const notice = getOldNodeNotice(process.versions.node, cacheFolder)
 if (notice) console.error(notice)
 enableCompileCache()
-void load('../src/cli/podium.ts')
+void load('src/cli/podium.ts')

@@ -22,7 +22,9 @@ const isInstalled = Object.entries({ ...dependencies, ...devDependencies }).ever
 if (!isInstalled) {
   console.log('Installing dependencies…')
   const command = existsSync(join(root, 'node_modules')) ? 'install' : 'ci'
-  const { status } = spawnSync('npm', [command, '--include=dev'], {
+  // The npm command that runs this script passes its own flags on, through the environment.
+  const flags = ['--include=dev', '--global=false', '--install-links=false', '--dry-run=false']
+  const { status } = spawnSync('npm', [command, ...flags], {
     cwd: root,
     stdio: 'inherit',
     shell: process.platform === 'win32',

@@ -1,10 +1,14 @@
-import { readFile } from 'node:fs/promises'
+import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { transformSync } from 'amaro'
 
-/** Leaves the types out of a module: https://nodejs.org/api/module.html#loadurl-context-nextload */
+/** Strips a module's types, unless another loader handles it: https://nodejs.org/api/module.html#loadurl-context-nextload */
 export async function load(url, context, nextLoad) {
-  if (!/^file:.*\.ts$/.test(url)) return nextLoad(url, context)
-  const { code } = transformSync(await readFile(fileURLToPath(url), 'utf8'), { mode: 'strip-only' })
-  return { format: 'module', shortCircuit: true, source: code }
+  try {
+    return await nextLoad(url, context)
+  } catch (error) {
+    if (error.code !== 'ERR_UNKNOWN_FILE_EXTENSION' || !fileURLToPath(url).endsWith('.ts')) throw error
+    const { code } = transformSync(readFileSync(fileURLToPath(url), 'utf8'), { mode: 'strip-only' })
+    return { format: 'module', shortCircuit: true, source: code }
+  }
 }

@@ -1,24 +1,3 @@
-import type { MarkdownTransformContext } from '@slidev/types'
-import type { SlideScriptGenerator } from '../src/slidev/node/slide-script-generator.ts'
-import { defineTransformersSetup } from '@slidev/types'
-import extension from '#extension'
-import { importDrawings } from '../src/slidev/node/drawing-imports.ts'
-import { importArticleText } from '../src/slidev/node/import-article-text.ts'
+import { createSetup } from '../bin/load.js'
 
-/** Adds generated imports to a slide. A slide can have only one `<script setup>`, so an existing one is reused. */
-function injectImports(context: MarkdownTransformContext, generators: SlideScriptGenerator[]): void {
-  const { s } = context
-  const lines = generators.flatMap(generate => generate(context)).join('\n')
-  if (!lines) return
-  const fencePattern = /^(`{3}|~{3})[\s\S]+?^\1/gm
-  const authorScript = /^<script (?:[^>]* )?setup\b[^>]*>/m.exec(
-    s.original.replace(fencePattern, fence => ' '.repeat(fence.length)),
-  )
-  if (authorScript) s.appendLeft(authorScript.index + authorScript[0].length, `\n${lines}\n`)
-  else s.append(`\n\n<script setup>\n${lines}\n</script>\n`)
-}
-
-export default defineTransformersSetup(async () => {
-  const generators = [importDrawings, importArticleText, ...((await extension.loadSlidev?.())?.scriptGenerators ?? [])]
-  return { pre: [context => injectImports(context, generators)], preCodeblock: [], postCodeblock: [], post: [] }
-})
+export default createSetup('transformers')

@@ -1,6 +1,7 @@
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import content from '#extension/content'
+import { isPackage } from '../bin/load.js'
 import { hashContent } from './cache.ts'
 import { resolveProjectPath } from './paths.ts'
 
@@ -29,5 +30,6 @@ let hash: string | undefined
 
 /** Changes when Podium is updated, or a source file of a clone is edited. It is computed once per process. */
 export function getInstallationHash(): string {
-  return (hash ??= hashContent([...SOURCES].map(resolveProjectPath).flatMap(listFileStamps).join('\n')))
+  const sources = isPackage ? ['package.json', 'dist/node'] : [...SOURCES]
+  return (hash ??= hashContent(sources.map(resolveProjectPath).flatMap(listFileStamps).join('\n')))
 }

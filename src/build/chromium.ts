@@ -7,8 +7,6 @@ import process from 'node:process'
 import { chromium } from 'playwright-core'
 import { UserError } from '../errors.ts'
 import { findChromium, forgetChromium } from '../slidev/node/find-chromium.ts'
-import { formatError } from './format-error.ts'
-import { isMainModule } from './is-main-module.ts'
 import { logProgress } from './log.ts'
 
 const INSTALL_HINT = 'install Chromium or Chrome, or set PODIUM_CHROMIUM to the path of one'
@@ -113,13 +111,4 @@ export async function launchChromium(options: LaunchOptions = {}): Promise<Brows
       ...(options.args ?? []),
     ],
   })
-}
-
-if (isMainModule(import.meta.url)) {
-  try {
-    console.log(await ensureChromium())
-  } catch (error) {
-    console.error(formatError(error))
-    process.exitCode = 1
-  }
 }

@@ -35,9 +35,6 @@ export async function loadCommand(nameOrAlias: string): Promise<Command> {
   return (await COMMANDS[name]!()).default
 }
 
-export async function loadAllCommands(): Promise<Command[]> {
-  const commands: Command[] = []
-  // In sequence: jiti, which Node 20 uses, can expose a half-evaluated module to parallel imports.
-  for (const name of Object.keys(COMMANDS)) commands.push(await loadCommand(name))
-  return commands
+export function loadAllCommands(): Promise<Command[]> {
+  return Promise.all(Object.keys(COMMANDS).map(loadCommand))
 }

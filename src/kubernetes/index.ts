@@ -1,5 +1,4 @@
 import type { Extension } from '../extension.ts'
-import { importInSequence } from '../import-in-sequence.ts'
 
 const extension: Extension = {
   commands: {
@@ -11,12 +10,12 @@ const extension: Extension = {
   },
   commandAliases: { story: 'recording', tasks: 'exercises' },
   importDefaultConfig: async () => (await import('./deck/import-talk-config.ts')).importTalkConfig(),
-  loadIllustrations: () => importInSequence(() => import('./deck/resolve-illustrations.ts')),
-  loadPresent: () => importInSequence(() => import('./commands/present-hooks.ts')),
-  loadSlidev: () => importInSequence(() => import('./vite/slidev-hooks.ts')),
-  loadPrint: () => importInSequence(() => import('./vite/print-hooks.ts')),
-  loadReadingView: () => importInSequence(() => import('./reading-view/render-for-reading-view.ts')),
-  loadSite: () => importInSequence(() => import('./site/site-hooks.ts')),
+  loadIllustrations: () => import('./deck/resolve-illustrations.ts'),
+  loadPresent: () => import('./commands/present-hooks.ts'),
+  loadSlidev: () => import('./vite/slidev-hooks.ts'),
+  loadPrint: () => import('./vite/print-hooks.ts'),
+  loadReadingView: () => import('./reading-view/render-for-reading-view.ts'),
+  loadSite: () => import('./site/site-hooks.ts'),
 }
 
 export default extension

@@ -16,9 +16,15 @@ async function writeExecutable(name: string, exitCode: number): Promise<string> 
   return path
 }
 
-/** Runs `src/build/chromium.ts` with only the test folder on PATH. */
+const FINDER = `
+  import { ensureChromium } from './src/build/chromium.ts'
+  import { runAndReport } from './src/build/run-command.ts'
+  await runAndReport(async () => console.log(await ensureChromium()))`
+
+/** Runs `ensureChromium` with only the test folder on PATH. */
 function runFinder(environment: NodeJS.ProcessEnv) {
-  const result = spawnSync(process.execPath, [join(projectRoot, 'src/build/chromium.ts')], {
+  const result = spawnSync(process.execPath, ['--input-type=module', '-e', FINDER], {
+    cwd: projectRoot,
     encoding: 'utf8',
     env: {
       NODE_OPTIONS: process.env.NODE_OPTIONS,

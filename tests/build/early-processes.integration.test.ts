@@ -24,7 +24,7 @@ it.skipIf(process.platform === 'win32')("ends the renderer's build when the comm
   const script = `
     import { subscribe } from 'node:diagnostics_channel'
     import { load } from ${JSON.stringify(toUrl('bin/load.js'))}
-    const { getRendererFolder } = await load('../src/build/pdf/prebuilt/renderer-folder.ts')
+    const { getRendererFolder } = await load('src/build/pdf/prebuilt/renderer-folder.ts')
     subscribe('child_process', ({ process: child }) => {
       process.on('exit', () => console.log(child.killed))
       child.once('spawn', () => process.kill(process.pid))

@@ -20,7 +20,8 @@ it('creates a project that contains its dependency and whose article has no prob
   expect(name).toBe('cafe-talk')
   expect(Object.keys(files)).toEqual(expect.arrayContaining(['.gitignore', '.github/workflows/pages.yml']))
   const tarball = gunzipSync(readFileSync(join(folder, devDependencies['podium-slides'].replace('file:', ''))))
-  expect(tarball.includes(Buffer.from('package/src/cli/init/template/gitignore'))).toBe(true)
+  for (const file of ['src/cli/init/template/gitignore', 'dist/node/src.cli.podium.js'])
+    expect(tarball.includes(Buffer.from(`package/${file}`)), file).toBe(true)
   expect(runPodium(`${scripts.check.replace('podium', '')} --strict`, folder)).toMatchObject({ status: 0, stderr: '' })
 }, 180_000)
 

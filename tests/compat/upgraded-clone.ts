@@ -30,7 +30,8 @@ export function getReleasedTalk(release: string): string {
 export function createClone(): string {
   const clone = createTempFolder()
   const { files } = JSON.parse(readText(resolveProjectPath('package.json'))) as { files: string[] }
-  for (const path of new Set([...files.map(pattern => pattern.split('/')[0]!), 'package.json', 'tests/compat']))
+  const sources = files.map(pattern => pattern.split('/')[0]!).filter(path => path !== 'dist')
+  for (const path of new Set([...sources, 'package.json', 'scripts', 'tests/compat']))
     fs.cpSync(resolveProjectPath(path), join(clone, path), { recursive: true })
   fs.symlinkSync(resolveProjectPath('node_modules'), join(clone, 'node_modules'), 'junction')
   return clone

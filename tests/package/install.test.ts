@@ -1,16 +1,19 @@
 import type { ChildProcess } from 'node:child_process'
 import type { Page } from 'playwright-chromium'
 import { execFile, spawn } from 'node:child_process'
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { promisify, stripVTControlCharacters } from 'node:util'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { launchChromium } from '../../src/build/chromium.ts'
+import { readPdfText } from '../../src/build/pdf/read-pdf.ts'
 import { projectRoot } from '../../src/paths.ts'
+import { FIXTURES, readText } from '../compat/upgraded-clone.ts'
 import { isFullRun } from '../e2e/full-run.ts'
+import { forbidSources } from './forbid-sources.ts'
 
 /** Variables that the test runner sets. The machine's trusted certificates must be kept. */
 const RE_TEST_RUNNER_ENV = /^(?:npm_|NODE_(?!EXTRA_CA_CERTS$)|VITE|PODIUM_CACHE)/
@@ -82,6 +85,7 @@ const installMethods: [way: string, place: string, install: Install][] = [
     'été à Paris',
     async directory => {
       await run('npm', ['install', await getTarball()], { cwd: directory, ...execOptions })
+      forbidSources(join(directory, 'node_modules/podium-slides'))
       return ['npx', 'podium']
     },
   ],
@@ -185,6 +189,66 @@ describe.each(isFullRun ? installMethods : installMethods.slice(0, 1))('installe
   it('exports an article to PDF', async () => {
     await runPodium('export', 'pods.md')
     expect((await readFile(join(directory, 'pods.pdf'))).subarray(0, 5).toString()).toBe('%PDF-')
+  })
+
+  it("exports a project's own scene and a diagram", async () => {
+    const guide = readText(projectRoot, 'docs/contributing/writing-a-scene.md')
+    await mkdir(join(directory, 'scenes'))
+    await writeFile(join(directory, 'scenes/pod-deleted.ts'), /^```ts\n([\s\S]*?)^```/m.exec(guide)![1]!)
+    const slides =
+      '## Deleted\n\n<!-- slide: scene pod-deleted -->\n\n## Flow\n\n```mermaid\nflowchart LR\n  Ask --> Answer\n```\n'
+    await writeFile(join(directory, 'own.md'), `# Own\n\n${slides}`)
+    await runPodium('export', 'own.md', '--lang', 'en', '--strict')
+    const text = (await readPdfText(await readFile(join(directory, 'own.pdf')))).join(' ')
+    expect(text).toContain('no node yet')
+    expect(text).toMatch(/Ask\s+Answer/)
+  })
+
+  it.each([
+    ['79d6fb1c/lesson', 'directives.md'],
+    ['8beba6ae/course', ''],
+  ])('accepts the released %s without a warning', async (fixture, file) => {
+    await cp(join(FIXTURES, fixture), join(directory, fixture), { recursive: true })
+    const { stderr } = await runPodium('check', join(fixture, file), '--strict')
+    expect(stderr).not.toContain('warning:')
+  })
+
+  it("loads a user's deck.config.ts, and migrates its released scene inputs", async () => {
+    const config = join(directory, 'deck.config.ts')
+    onTestFinished(() => rm(config))
+    await cp(join(FIXTURES, 'fae557f.article.md'), join(directory, 'old.md'))
+    const slides = JSON.parse(readText(FIXTURES, 'fae557f.plan.json'))
+    const decks = [{ article: 'old.md', language: 'en', output: 'old.slides.md', slides }]
+    await writeFile(
+      config,
+      `import { defineDecks } from 'podium-slides'\nexport default defineDecks(${JSON.stringify({ decks })})`,
+    )
+    const { stderr } = await runPodium('deck', '--output', 'decks')
+    expect(stderr).toContain('the scene etcd-raft no longer supports members in this form')
+    expect(readText(directory, 'decks/old.slides.md')).toContain('etcd-raft')
+  })
+
+  it('creates a project that contains the bundle', async () => {
+    await runPodium('init', 'new')
+    const { stdout } = await run('tar', ['-tf', 'new/vendor/podium-slides-0.1.0.tgz'], { cwd: directory })
+    expect(stdout).toContain('package/dist/node/src.cli.podium.js')
+    expect(stdout).toContain('package/dist/renderer/index.html')
+  })
+
+  // A global package can't be imported.
+  if (name.includes('everywhere')) return
+
+  it('provides every library entry point', async () => {
+    const program = `
+      import { ArticleError, compile, defineDecks } from 'podium-slides'
+      import { startCluster } from 'podium-slides/cluster'
+      import { listObjects, startExampleCluster } from 'podium-slides/scene'
+      const cluster = startCluster({ nodes: 2 })
+      const { title } = compile('# Ponds\\n\\n## Frogs\\n\\nFrogs lay eggs.', { file: 'ponds.md', language: 'en' })
+      const counts = [cluster.list('nodes').length, listObjects(startExampleCluster(), 'pods').length]
+      console.log(JSON.stringify([title, ArticleError.name, defineDecks({ decks: [] }), ...counts]))`
+    const { stdout } = await run('node', ['--input-type=module', '-e', program], { cwd: directory, ...execOptions })
+    expect(JSON.parse(stdout)).toEqual(['Ponds', 'ArticleError', { decks: [] }, 2, 3])
   })
 })
 

@@ -9,7 +9,7 @@ import { listPages } from './read-docs.ts'
 const manifest = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8'))
 const lock = JSON.parse(readFileSync(join(projectRoot, 'package-lock.json'), 'utf8'))
 const [packed] = JSON.parse(
-  execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
+  execFileSync('npm', ['pack', '--dry-run', '--json'], {
     cwd: projectRoot,
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'ignore'],
@@ -28,6 +28,10 @@ interface LockEntry {
 
 function getRuntimeImports(file: string): string[] {
   const text = readFileSync(join(projectRoot, file), 'utf8')
+  if (file.startsWith('dist/'))
+    return [...text.matchAll(/(?:^import (?:.* from )?|\b(?:import|__require)\()"([\w@./-]+)"/gm)].map(
+      match => match[1]!,
+    )
   const statements = text.matchAll(/^(?:import|export)\s(?!type\b)(?:[^'"\n;]*?\sfrom\s)?'([^'$]+)'/gm)
   const lazily = text.matchAll(/\bimport\('([^'$]+)'\)/g)
   const sheets = file.endsWith('.css') ? text.matchAll(/@import '([^']+)'/g) : []
@@ -96,7 +100,18 @@ describe('the npm package', () => {
         /^(?:tests|bench|docs\/images|scripts)\/|\.(?:test|bench)\.ts$|vitest|eslint/.test(file),
       ),
     ).toEqual([])
-    expect(packed.size).toBeLessThan(2_900_000)
+    expect(packed.size).toBeLessThan(7_000_000)
+  })
+
+  it.each([
+    ['node', ['pdf-lib', 'remark-parse', 'zod']],
+    ['renderer', ['@vue/runtime-core', '@fontsource-variable/inter', 'katex']],
+  ])('has the licences of what dist/%s bundles, and no local path', (folder, names) => {
+    const read = (file: string) => readFileSync(join(projectRoot, file), 'utf8')
+    expect(files).toContain(`dist/${folder}/licenses.txt`)
+    for (const name of names) expect(read(`dist/${folder}/licenses.txt`)).toContain(`## ${name}`)
+    const built = [...files].filter(file => file.startsWith(`dist/${folder}/`))
+    expect(built.filter(file => read(file).includes(join(projectRoot, 'src')))).toEqual([])
   })
 
   it('has no overrides, which npm ignores in dependencies', () => {
@@ -120,9 +135,7 @@ describe('the npm package', () => {
   })
 
   it('has no install scripts and downloads no browser', () => {
-    expect(Object.keys(manifest.scripts).filter(name => /^(?:pre|post)?(?:install|pack|prepare)$/.test(name))).toEqual(
-      [],
-    )
+    expect(Object.keys(manifest.scripts).filter(name => /^(?:pre|post)?install$/.test(name))).toEqual([])
     expect(Object.keys(manifest.dependencies)).not.toContain('playwright-chromium')
     expect(existsSync(join(projectRoot, manifest.bin.podium))).toBe(true)
   })

@@ -32,16 +32,18 @@ export async function findRemoteSpecifier(root = projectRoot): Promise<string | 
   return specifier && isPortable(specifier) ? specifier : undefined
 }
 
-/** Packs this copy of Podium. A project that contains the tarball also installs in CI. */
+/** Packs this copy of Podium, which builds a clone first. A project that contains the tarball also installs in CI. */
 export async function packPodium(): Promise<Uint8Array> {
   let tarball: Uint8Array | undefined
   await withTemporaryFolder(tmpdir(), async folder => {
     // npm is a .cmd file on Windows and needs a shell. The path goes through the environment, so it needs no quoting.
     const env = { ...process.env, npm_config_pack_destination: folder }
-    await promisify(exec)('npm pack --ignore-scripts --loglevel=error', { cwd: projectRoot, env }).catch(error => {
-      const reason = String(error.stderr || error.message).split('\n')[0]
-      throw new UserError(`"npm pack" failed: ${reason}. Check that npm is installed`, { cause: error })
-    })
+    await promisify(exec)('npm pack --ignore-scripts=false --loglevel=error', { cwd: projectRoot, env }).catch(
+      error => {
+        const reason = String(error.stderr || error.message).split('\n')[0]
+        throw new UserError(`"npm pack" failed: ${reason}. Check that it works in ${projectRoot}`, { cause: error })
+      },
+    )
     const name = (await readdir(folder)).find(file => file.endsWith('.tgz'))
     if (name) tarball = await readFile(join(folder, name))
   })

@@ -1,6 +1,7 @@
 import type { DeckConfig } from '#compiler/config'
 import { existsSync } from 'node:fs'
-import { pathToFileURL } from 'node:url'
+import { load } from '../../../bin/load.js'
+import { hashFiles } from '../../cache.ts'
 import { resolveProjectPath } from '../../paths.ts'
 import { rewriteReleasedImports } from '../scenes/upgrade/rewrite-imports.ts'
 import { TALK_FOLDER } from '../talk-paths.ts'
@@ -13,7 +14,7 @@ function findArticle(article: string): string {
 
 /** Imports the deck.config.ts in Podium's folder. In a clone, a user may have written it for an earlier release. */
 export async function importTalkConfig(): Promise<DeckConfig> {
-  const url = pathToFileURL(rewriteReleasedImports(resolveProjectPath('deck.config.ts'))).href
-  const { default: config }: { default: DeckConfig } = await import(url)
+  const file = rewriteReleasedImports(resolveProjectPath('deck.config.ts'))
+  const { default: config } = await load<{ default: DeckConfig }>(file, hashFiles([file]))
   return { ...config, decks: config.decks.map(deck => ({ ...deck, article: findArticle(deck.article) })) }
 }

@@ -6,12 +6,12 @@ import type { ReadableScene } from '../../build/reading-view/scene-svg.ts'
 import type { ReadingViewHooks } from '../../extension.ts'
 import type { Language } from '../../locales/translate.ts'
 import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import { SCENE_BLOCK } from '#compiler'
+import { load } from '../../../bin/load.js'
 import { hashContent } from '../../cache.ts'
 import { UserError } from '../../errors.ts'
 import { knownLanguage } from '../../locales/translate.ts'
-import { projectRoot, resolveProjectPath } from '../../paths.ts'
+import { projectRoot } from '../../paths.ts'
 import { evaluateModule } from '../../slidev/node/evaluate-module.ts'
 import { embedRecording } from '../deck/embed-recording.ts'
 import { getBlockName, isBlockName } from '../scene-block/block-name.ts'
@@ -33,7 +33,7 @@ export interface StaticIllustrations {
 }
 
 export async function loadIllustrations(): Promise<StaticIllustrations> {
-  return (await import(pathToFileURL(resolveProjectPath(ILLUSTRATIONS_FILE)).href)).default
+  return (await load<{ default: StaticIllustrations }>(ILLUSTRATIONS_FILE)).default
 }
 
 /** An invalid recording was already reported when the slides were compiled. */

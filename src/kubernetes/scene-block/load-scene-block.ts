@@ -4,7 +4,6 @@ import type { RunningChapter } from '../scenes/play-chapter.ts'
 import type { BlockFrames } from './create-frames.ts'
 import type { PlayedBlock } from './play-scene-block.ts'
 import { hashContent, pruneCache, readCache, touchCache, writeCache } from '../../cache.ts'
-import { importInSequence } from '../../import-in-sequence.ts'
 import { getInstallationHash } from '../../installation-hash.ts'
 import { getBlockName } from './block-name.ts'
 import { createFrames } from './create-frames.ts'
@@ -26,9 +25,7 @@ async function computeOnce<T>(kind: string, script: SceneScript, compute: () => 
 }
 
 function loadPlayedBlock(script: SceneScript): Promise<PlayedBlock> {
-  return computeOnce('steps', script, async () =>
-    (await importInSequence(() => import('./play-scene-block.ts'))).playSceneBlock(script),
-  )
+  return computeOnce('steps', script, async () => (await import('./play-scene-block.ts')).playSceneBlock(script))
 }
 
 /** @throws {SceneBlockError} if the block can't be simulated */
@@ -43,10 +40,7 @@ export async function loadBlockFrames(
 /** Returns the cluster at each click, for interactive mode. */
 export async function loadBlockCheckpoints(script: SceneScript): Promise<RunningChapter> {
   const { frames, clusters } = await computeOnce('clusters', script, async () =>
-    (await importInSequence(() => import('./create-checkpoints.ts'))).createCheckpoints(
-      script,
-      await loadPlayedBlock(script),
-    ),
+    (await import('./create-checkpoints.ts')).createCheckpoints(script, await loadPlayedBlock(script)),
   )
   return { chapter: { name: getBlockName(script), frames, isOwn: true }, clusters }
 }
@@ -54,8 +48,6 @@ export async function loadBlockCheckpoints(script: SceneScript): Promise<Running
 /** Returns a link to the cluster at each click, for the reading view. */
 export function loadBlockLinks(script: SceneScript): Promise<(string | null)[]> {
   return computeOnce('links', script, async () =>
-    (await importInSequence(() => import('./create-step-links.ts'))).createStepLinks(
-      await loadBlockCheckpoints(script),
-    ),
+    (await import('./create-step-links.ts')).createStepLinks(await loadBlockCheckpoints(script)),
   )
 }

@@ -1,6 +1,6 @@
 import type { Language } from '../../locales/translate.ts'
 import type { Scene } from './scene.ts'
-import { pathToFileURL } from 'node:url'
+import { load } from '../../../bin/load.js'
 import { readMessages, readPresenter } from '../../locales/read.ts'
 import { translator } from '../../locales/translate.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
@@ -63,9 +63,7 @@ async function importProjectScene(file: string): Promise<{ default?: Scene }> {
 export async function loadScene(name: string): Promise<Scene> {
   const file = resolveSceneFile(name)
   const isOwn = findProjectScene(name) !== undefined
-  const module: { default?: Scene } = file
-    ? await (isOwn ? importProjectScene(file) : import(pathToFileURL(file).href))
-    : {}
+  const module = file ? await (isOwn ? importProjectScene(file) : load<{ default?: Scene }>(file)) : {}
   if (module.default?.name !== name) {
     const path = `${isOwn ? 'scenes' : SCENE_FOLDERS[0]}/${name}.ts`
     throw new Error(`unknown scene "${name}". Make it the default export of ${path}, with name: '${name}'`)

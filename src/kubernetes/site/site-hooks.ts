@@ -3,7 +3,6 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { withProgress } from '../../build/progress.ts'
 import { PLAYGROUND_FOLDER } from '../../build/site/site-paths.ts'
-import { importInSequence } from '../../import-in-sequence.ts'
 import { knownLanguage } from '../../locales/translate.ts'
 import { collectExercises } from './collect-exercises.ts'
 
@@ -13,11 +12,11 @@ export { describePlayground } from './describe-playground.ts'
 /** Returns the playground's cluster states, which the decks load too. */
 export async function writePlayground(site: Site, out: string): Promise<string[]> {
   if (!site.hasPlayground) {
-    const { writePlaygroundPlaceholder } = await importInSequence(() => import('./playground-placeholder.ts'))
+    const { writePlaygroundPlaceholder } = await import('./playground-placeholder.ts')
     await writePlaygroundPlaceholder(out, knownLanguage((site.course ?? site.decks)[0]!.language))
     return []
   }
-  const { copyPlayground } = await importInSequence(() => import('./copy-playground.ts'))
+  const { copyPlayground } = await import('./copy-playground.ts')
   const exercises = collectExercises(site.playgrounds ?? [], site.course !== undefined)
   await withProgress('Building the playground', () => copyPlayground(site, exercises, out))
   const names = await readdir(join(out, PLAYGROUND_FOLDER, 'assets'))

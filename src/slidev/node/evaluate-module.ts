@@ -1,7 +1,10 @@
 import type { RunnableDevEnvironment } from 'vite'
 import { existsSync } from 'node:fs'
+import { pathToFileURL } from 'node:url'
 import content from '#extension/content'
+import { findBundledEntry, isPackage } from '../../../bin/load.js'
 import { hashContent, hashFiles, pruneCache, readCache, touchCache, writeCache } from '../../cache.ts'
+import { getInstallationHash } from '../../installation-hash.ts'
 import { listCatalogFiles } from '../../locales/read.ts'
 import { projectRoot, resolveProjectPath } from '../../paths.ts'
 
@@ -37,6 +40,15 @@ interface ModuleGraphCache {
 }
 
 let graph: ModuleGraphCache | undefined
+
+/** In a package, Node imports Podium's modules from the bundle, and Vite compiles only the user's. */
+function externalizeBundledModules(environment: RunnableDevEnvironment): void {
+  const fetchModule = environment.fetchModule.bind(environment)
+  environment.fetchModule = async (url, ...rest) => {
+    const file = findBundledEntry(resolveProjectPath(url.replace(/\?.*/, '')))
+    return file ? { externalize: pathToFileURL(file).href, type: 'module' } : fetchModule(url, ...rest)
+  }
+}
 
 /** Scenes share most modules, so the environment is reused until one of its files changes. */
 async function getCurrentGraph(): Promise<ModuleGraphCache> {
@@ -74,6 +86,7 @@ async function getCurrentGraph(): Promise<ModuleGraphCache> {
       new ModuleRunner({ transport: { invoke: hot.handleInvoke }, hmr: false, createImportMeta: createNodeImportMeta }),
     hot: false,
   })
+  externalizeBundledModules(environment)
   await environment.init()
   return (graph = { environment, files: [], state: hashFiles([]) })
 }
@@ -109,7 +122,7 @@ async function runModule(code: string): Promise<{ value: unknown; files: string[
 export async function evaluateModule<T>(code: string, argument?: unknown): Promise<Evaluated<T>> {
   const name = `played/${hashContent(code)}.json`
   const getInputHash = ({ dependencies }: Evaluated<T>) =>
-    hashFiles(dependencies) + hashContent(JSON.stringify(argument) ?? '')
+    hashFiles(dependencies) + hashContent(JSON.stringify(argument) ?? '') + (isPackage ? getInstallationHash() : '')
   const cached = readCache(name, getInputHash)
   if (cached) {
     touchCache(name)

@@ -1,7 +1,7 @@
 // The child process of print-server.ts. Arguments: Slidev's script and the deck.
 import process from 'node:process'
-import { createJiti } from 'jiti'
 import { createLogger } from 'vite'
+import { load } from '../../../bin/load.js'
 
 const [slidevBin, entry] = process.argv.slice(2)
 
@@ -11,7 +11,7 @@ async function serve() {
   process.argv = [process.argv[0], slidevBin]
   const { createServer, parser, resolveOptions } = await import('@slidev/cli')
   // Only Slidev's CLI loads setup/preparser.ts.
-  const { createDeckPreparser } = await createJiti(import.meta.url).import('./deck-preparser.ts')
+  const { createDeckPreparser } = await load('src/slidev/node/deck-preparser.ts')
   parser.injectPreparserExtensionLoader(async () => [createDeckPreparser(entry)])
   const options = await resolveOptions({ entry }, 'export')
   const customLogger = createLogger('error')

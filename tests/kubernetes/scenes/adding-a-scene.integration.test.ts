@@ -16,7 +16,7 @@ let copy: string
 
 beforeAll(() => {
   copy = mkdtempSync(join(tmpdir(), 'adding-a-scene-'))
-  for (const path of ['bin', 'packages', 'src', 'talk/scenes', 'talk/locales', 'package.json'])
+  for (const path of ['bin', 'packages', 'scripts', 'src', 'talk/scenes', 'talk/locales', 'package.json'])
     cpSync(join(root, path), join(copy, path), { recursive: true })
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'))
   cpSync(join(root, LEGACY, 'locales'), join(copy, 'locales'), { recursive: true })

@@ -3,6 +3,7 @@ import { mergeConfig } from 'vite'
 import extension from '#extension'
 import { resolveProjectPath } from '../../../paths.ts'
 import { READERS_FILE } from '../../../renderer/print/protocol.ts'
+import { LICENSES_FILE } from '../../../slidev/node/strip-unused-client.ts'
 import { buildForProduction } from '../../production-build.ts'
 import { createRendererConfig } from '../../site/renderer-config.ts'
 
@@ -18,7 +19,7 @@ const skipExtensionPlugin: Plugin = {
   load: { filter: { id: /^\0podium:no-extension$/ }, handler: () => 'export default {}' },
 }
 
-/** Builds the print page. It runs in bin/renderer.js. */
+/** Builds the print page. */
 export async function buildRenderer(outDir: string, variant: RendererVariant): Promise<void> {
   const plugins =
     variant === 'core' ? [skipExtensionPlugin] : ((await extension.loadPrint?.())?.createVitePlugins() ?? [])
@@ -33,7 +34,14 @@ export async function buildRenderer(outDir: string, variant: RendererVariant): P
   await buildForProduction(
     mergeConfig(await createRendererConfig('src/renderer/print', plugins), {
       worker: { plugins: () => [emptyWorkerPlugin] },
-      build: { outDir, rolldownOptions, minify: false, cssMinify: false, reportCompressedSize: false },
+      build: {
+        outDir,
+        rolldownOptions,
+        license: { fileName: LICENSES_FILE },
+        minify: false,
+        cssMinify: false,
+        reportCompressedSize: false,
+      },
     } satisfies InlineConfig),
   )
 }

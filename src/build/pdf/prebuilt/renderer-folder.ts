@@ -2,6 +2,7 @@ import type { RendererVariant } from './build-renderer.ts'
 import { execFile } from 'node:child_process'
 import process from 'node:process'
 import { promisify } from 'node:util'
+import { isPackage } from '../../../../bin/load.js'
 import { UserError } from '../../../errors.ts'
 import { resolveProjectPath } from '../../../paths.ts'
 import { getCachedBuild } from '../../cached-build.ts'
@@ -24,11 +25,13 @@ async function runBuild(folder: string, variant: RendererVariant, signal?: Abort
 }
 
 /**
- * Returns the folder of the built print page. Concurrent exports share one build.
+ * Returns the folder of the built print page. A package ships the full variant. In a clone, concurrent exports share
+ * one build.
  * @param variant which components it has
  * @param signal cancels a build that this call starts
  */
 export function getRendererFolder(variant: RendererVariant, signal?: AbortSignal): Promise<string> {
+  if (isPackage) return Promise.resolve(resolveProjectPath('dist/renderer'))
   const pending =
     pendingFolders.get(variant) ??
     getCachedBuild({ name: `renderer-${variant}`, build: folder => runBuild(folder, variant, signal) }).finally(() =>

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { isPackage } from '../../../../bin/load.js'
 import { projectRoot, resolveProjectPath } from '../../../paths.ts'
 import { writeAndRename } from '../../../write-and-rename.ts'
 import { RELEASED_IMPORTS, RENAMED_EXPORTS } from './released-imports.ts'
@@ -103,6 +104,8 @@ function writeIfChanged(file: string, content: string): void {
  * @returns the file itself if its imports are current, otherwise a copy with rewritten imports
  */
 export function rewriteReleasedImports(entry: string): string {
+  // Its bundle was built from the rewritten files.
+  if (isPackage) return entry
   const modules = collectUserModules(entry)
   const outdated = findOutdatedModules(modules)
   const getImportable = (file: string) => (outdated.has(file) ? getCopyPath(file) : file)

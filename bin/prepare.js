@@ -1,0 +1,18 @@
+// Builds what the package ships. `npm pack` runs it as `prepack`, and an installation from a git URL as `prepare`.
+import { execFileSync } from 'node:child_process'
+import { relative } from 'node:path'
+import process from 'node:process'
+import { fileURLToPath } from 'node:url'
+import { isPackage, load } from './load.js'
+
+const root = fileURLToPath(new URL('..', import.meta.url))
+const { npm_lifecycle_event: event, npm_config_local_prefix: project = root } = process.env
+// `npm ci` in a clone runs `prepare` too, but a clone needs no build.
+const isOwnInstall = event === 'prepare' && relative(root, project) === ''
+
+if (!isPackage && !isOwnInstall) {
+  // For a global installation, npm hasn't installed the dependencies (https://github.com/npm/cli/issues/8440).
+  // Standard output is left to `npm pack --json`.
+  execFileSync(process.execPath, ['scripts/ensure-installed.js'], { cwd: root, stdio: ['ignore', 2, 2] })
+  void load('scripts/build-package.ts')
+}

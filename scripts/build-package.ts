@@ -1,0 +1,47 @@
+/** Builds the bundle and the renderer that the package ships, unless they are up to date. */
+import { appendFileSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { buildRenderer } from '../src/build/pdf/prebuilt/build-renderer.ts'
+import { buildForProduction } from '../src/build/production-build.ts'
+import { runAndReport } from '../src/build/run-command.ts'
+import { withTemporaryFolder } from '../src/build/temporary-folder.ts'
+import { hashFiles, listFilesRecursively, readCache, writeCache } from '../src/cache.ts'
+import { getInstallationHash } from '../src/installation-hash.ts'
+import { resolveProjectPath } from '../src/paths.ts'
+import { LICENSES_FILE } from '../src/slidev/node/strip-unused-client.ts'
+import { renameUnlessExists } from '../src/write-and-rename.ts'
+import { createBundleConfig } from './bundle-config.ts'
+
+async function updateFolder(name: string, build: (outDir: string) => Promise<unknown>): Promise<void> {
+  const folder = resolveProjectPath(`dist/${name}`)
+  const key = `package/${name}.json`
+  const getState = () =>
+    getInstallationHash() + hashFiles(listFilesRecursively([folder, ...['bin', 'scripts'].map(resolveProjectPath)]))
+  if (readCache(key, getState())) return
+  await withTemporaryFolder(resolveProjectPath('dist'), async draft => {
+    await build(join(draft, name))
+    // Another `npm pack` may have built it meanwhile, and be reading it.
+    if (readCache(key, getState())) return
+    rmSync(folder, { recursive: true, force: true })
+    renameUnlessExists(join(draft, name), folder)
+    writeCache(key, getState(), true)
+  })
+}
+
+/** Vite's list of licences leaves out the packages that a style sheet imports. */
+function addStyleLicenses(outDir: string): void {
+  const css = readFileSync(resolveProjectPath('src/renderer/slidev-base.css'), 'utf8')
+  for (const name of new Set(css.match(/(?<=@import ')(?:@[\w-]+\/)?[\w-]+/g))) {
+    const folder = resolveProjectPath(`node_modules/${name}`)
+    const file = readdirSync(folder).find(entry => /^licen[cs]e/i.test(entry))!
+    appendFileSync(join(outDir, LICENSES_FILE), `\n## ${name}\n\n${readFileSync(join(folder, file), 'utf8')}`)
+  }
+}
+
+await runAndReport(async () => {
+  await updateFolder('node', outDir => buildForProduction(createBundleConfig(outDir)))
+  await updateFolder('renderer', async outDir => {
+    await buildRenderer(outDir, 'full')
+    addStyleLicenses(outDir)
+  })
+})

@@ -1,0 +1,81 @@
+import type { InlineConfig, Plugin } from 'vite'
+import { existsSync } from 'node:fs'
+import { relative, resolve } from 'node:path'
+import { normalizePath } from 'vite'
+import { getEntryName } from '../bin/load.js'
+import { listFilesRecursively } from '../src/cache.ts'
+import { listSceneNames } from '../src/kubernetes/scenes/find-scene-files.ts'
+import { rewriteReleasedImports } from '../src/kubernetes/scenes/upgrade/rewrite-imports.ts'
+import { ILLUSTRATIONS_FILE, SCENE_FOLDERS } from '../src/kubernetes/talk-paths.ts'
+import { projectRoot, resolveProjectPath } from '../src/paths.ts'
+import { LICENSES_FILE } from '../src/slidev/node/strip-unused-client.ts'
+
+/** Every module that is imported by path, with `load` or `evaluateModule`. */
+const ENTRIES = [
+  // Processes and threads
+  'src/cli/podium.ts',
+  'src/build/deck/compiler-worker.ts',
+  // Libraries
+  'src/index.ts',
+  'packages/cluster/index.ts',
+  'src/kubernetes/scenes/scene-api.ts',
+  // Slidev's process
+  'src/slidev/node/deck-preparser.ts',
+  ...listFilesRecursively([resolveProjectPath('src/slidev/node/setup')]),
+  // Scenes and the talk
+  'src/kubernetes/live/recording/cluster-story.ts',
+  'src/kubernetes/reading-view/create-scene-animation.ts',
+  'src/kubernetes/scenes/play-chapter.ts',
+  'src/kubernetes/vite/draw-scene-data.ts',
+  'deck.config.ts',
+  ILLUSTRATIONS_FILE,
+  ...listSceneNames()
+    .map(name => resolveProjectPath(`${SCENE_FOLDERS[0]}/${name}.ts`))
+    .filter(existsSync),
+]
+
+/** These have native code or WebAssembly, read their own files, are bundles already, or are shared with Slidev. */
+const RE_EXTERNAL =
+  /^(?:@(?:citation-js|napi-rs|vitejs)|@slidev\/(?:cli|client)|chokidar|elkjs|fontkit|jiti|katex|mermaid|pdfjs-dist|playwright-core|postcss|pptxgenjs|rolldown|selfsigned|shiki|subset-font|vite|vue|ws)(?:\/|$)/
+
+/** The sources ship too, for Slidev and Vite to compile, so the bundle finds its files as they do. */
+const sourcePathsPlugin: Plugin = {
+  name: 'podium:source-paths',
+  enforce: 'pre',
+  resolveId: { filter: { id: /\/bin\/load\.js$/ }, handler: () => ({ id: '../../bin/load.js', external: true }) },
+  transform: {
+    filter: { id: /\.ts$/, code: 'import.meta.url' },
+    handler(code, id) {
+      const path = JSON.stringify(`../../${normalizePath(relative(projectRoot, id))}`)
+      return code.replaceAll('import.meta.url', () => `new URL(${path}, import.meta.url).href`)
+    },
+  },
+}
+
+/** The config of dist/node: Podium's Node code, with its pure JavaScript dependencies and their licences. */
+export function createBundleConfig(outDir: string): InlineConfig {
+  return {
+    configFile: false,
+    root: projectRoot,
+    publicDir: false,
+    logLevel: 'error',
+    plugins: [sourcePathsPlugin],
+    ssr: { noExternal: true },
+    build: {
+      outDir,
+      ssr: true,
+      target: 'node20',
+      // Keeps stack traces readable.
+      minify: false,
+      license: { fileName: LICENSES_FILE },
+      rolldownOptions: {
+        input: Object.fromEntries(
+          ENTRIES.map(path => [getEntryName(path), rewriteReleasedImports(resolve(projectRoot, path))]),
+        ),
+        external: RE_EXTERNAL,
+        makeAbsoluteExternalsRelative: false,
+        output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js', comments: false },
+      },
+    },
+  }
+}

@@ -1,0 +1,39 @@
+import process from 'node:process'
+import { definePreparserSetup } from '@slidev/types'
+import { createDeckPreparser } from '../deck-preparser.ts'
+import { stripLineRange } from '../source-lines.ts'
+
+/** How long Slidev waits for a page during export. Its default of 30 s is too short on a busy machine. */
+const EXPORT_TIMEOUT_MS = 600_000
+
+/**
+ * Adds options to the deck's headmatter. A plain `slidev export` uses the system browser if Playwright's was never
+ * downloaded. A site built without notes has no presenter view or presenter buttons. A site with a PDF gets a download
+ * button.
+ */
+export default definePreparserSetup(async ({ filepath, mode }) => {
+  const overrides: Record<string, unknown> = {}
+  if (mode === 'export') {
+    const { findChromium } = await import('../find-chromium.ts')
+    const executablePath = findChromium()
+    overrides.export = { timeout: EXPORT_TIMEOUT_MS, ...(executablePath ? { executablePath } : {}) }
+  }
+  if (mode === 'build' && process.env.VITE_PODIUM_READERS) overrides.presenter = 'dev'
+  if (mode === 'build' && process.env.VITE_PODIUM_PDF) overrides.download = process.env.VITE_PODIUM_PDF
+  let isHeadmatter = true
+  return [
+    createDeckPreparser(filepath),
+    {
+      name: 'podium:headmatter',
+      async transformSlide(_, frontmatter) {
+        if (isHeadmatter) {
+          for (const [key, value] of Object.entries(overrides))
+            frontmatter[key] = typeof value === 'object' ? { ...value, ...frontmatter[key] } : value
+        }
+        isHeadmatter = false
+        if (mode === 'dev' && 'source' in frontmatter) frontmatter.source = stripLineRange(frontmatter.source)
+        return undefined
+      },
+    },
+  ]
+})

@@ -1,0 +1,75 @@
+import type { ResolvedSlidevOptions } from '@slidev/types'
+import type { PluginOption } from 'vite'
+import { relative } from 'node:path'
+import { defineVitePluginsSetup } from '@slidev/types'
+import { normalizePath } from 'vite'
+import extension from '#extension'
+import { projectRoot, resolveProjectPath } from '../../../paths.ts'
+import { createAccessibleControlsPlugin } from '../accessible-controls.ts'
+import { createBrandingPlugin } from '../branding-plugin.ts'
+import { createClientDepsPlugin } from '../client-deps.ts'
+import { createDebounceUnocssPlugin } from '../debounce-unocss.ts'
+import { createGuardPlugin } from '../guard/plugin.ts'
+import { createHoldExportPlugin } from '../hold-export.ts'
+import { createInvalidateSlidesPlugin } from '../invalidate-slides.ts'
+import { createLinkComponentPlugin } from '../link-component.ts'
+import { createMessageCatalogsPlugin } from '../message-catalogs-plugin.ts'
+import { createOptimizeDepsPlugin, createStripSourceMapsPlugin } from '../optimize-deps.ts'
+import { createDeckMessagePlugin } from '../presenter-message-plugin.ts'
+import { createReconnectPlugin } from '../reconnect.ts'
+import { createSkipUnocssPlugin } from '../skip-unocss.ts'
+import { createSourceLinesPlugin } from '../source-lines.ts'
+import { createStripLocalPathsPlugin } from '../strip-local-paths.ts'
+import { createStripPrismStylesPlugin } from '../strip-prism-styles.ts'
+import { createStripUnusedClientPlugin } from '../strip-unused-client.ts'
+import { createSubsetFontsPlugin } from '../subset-fonts.ts'
+import { createTitleFontPlugin } from '../title-font-plugin.ts'
+import { createWarmUpPlugin } from '../warm-up.ts'
+import { createWindowSyncPlugin } from '../window-sync.ts'
+import { createYamlMessagesPlugin } from '../yaml-messages-plugin.ts'
+
+/**
+ * Registers the folder of layouts, styles and global layers as a Slidev root. It can't be listed as an addon: decks
+ * from earlier releases list only Podium's root, and Slidev has no portable path for an addon's addon.
+ */
+function addClientRoot({ roots }: ResolvedSlidevOptions): void {
+  // Slidev's roots have forward slashes on Windows too.
+  const folder = normalizePath(resolveProjectPath('src/slidev/client'))
+  const podium = roots.findIndex(root => relative(root, projectRoot) === '')
+  if (!roots.includes(folder)) roots.splice(Math.max(0, podium), 0, folder)
+}
+
+async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOption[]> {
+  const hooks = await extension.loadSlidev?.()
+  return [
+    createWarmUpPlugin(options, hooks),
+    createAccessibleControlsPlugin(options),
+    createGuardPlugin(options),
+    createReconnectPlugin(options),
+    createDebounceUnocssPlugin(),
+    createSkipUnocssPlugin(),
+    createWindowSyncPlugin(options, hooks?.createRelayedState),
+    createYamlMessagesPlugin(),
+    createMessageCatalogsPlugin(),
+    hooks?.createVitePlugins(options),
+    createDeckMessagePlugin(),
+    createSourceLinesPlugin(options),
+    createInvalidateSlidesPlugin(options),
+    createLinkComponentPlugin(),
+    createClientDepsPlugin(options),
+    createOptimizeDepsPlugin(options),
+    createStripSourceMapsPlugin(),
+    createStripUnusedClientPlugin(options),
+    createStripPrismStylesPlugin(),
+    createStripLocalPathsPlugin(options),
+    createBrandingPlugin(options),
+    createTitleFontPlugin(),
+    createSubsetFontsPlugin(() => options.data.slides.map(({ source }) => source.raw)),
+    createHoldExportPlugin(options),
+  ]
+}
+
+export default defineVitePluginsSetup(options => {
+  addClientRoot(options)
+  return createPlugins(options)
+})

@@ -1,0 +1,13 @@
+import { appendFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { listFilesRecursively } from '../../src/cache.ts'
+import { listTransitiveImports } from '../../src/module-graph.ts'
+
+/** Makes an installed package's sources throw in Node, which must run only the bundle. Browsers can still run them. */
+export function forbidSources(root: string): void {
+  const sources = listFilesRecursively(['deck.config.ts', 'packages', 'src', 'talk'].map(path => join(root, path)))
+  // Slidev loads this setup file in the browser too, so it can't import the bundle.
+  const allowed = listTransitiveImports([join(root, 'setup/shiki.ts')])
+  for (const file of sources.filter(file => /(?<!\.d)\.ts$/.test(file) && !allowed.includes(file)))
+    appendFileSync(file, `\nif (globalThis.process?.pid) throw new Error('Node loaded a source file')\n`)
+}

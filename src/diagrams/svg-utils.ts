@@ -4,8 +4,8 @@ import type { DiagramCaptions, DiagramSteps } from './parse-highlight-steps.ts'
 import { symbols } from '../components/symbols/symbols.ts'
 
 /**
- * A diagram's box on the slide in CSS px, and its maximum font size. `rowsHeight` applies to row layouts, `toldHeight`
- * when the caption is the slide's only text.
+ * A diagram's box on the slide in CSS px, and its maximum font size. `rowsHeight` applies to row layouts,
+ * `captionedHeight` when the caption is the slide's only text.
  */
 export const DIAGRAM_BOX = { width: 868, height: 336, type: 20, rowsHeight: 352, captionedHeight: 380 } as const
 

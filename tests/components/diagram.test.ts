@@ -110,8 +110,8 @@ describe('diagram', () => {
         answer: 'These two.',
       }).replaceAll('"', '&quot;')}" data-steps`,
     )
-    addDrawing('told', captionedSvg)
-    const wrapper = mount(Diagram, { props: { name: 'told' } })
+    addDrawing('captioned', captionedSvg)
+    const wrapper = mount(Diagram, { props: { name: 'captioned' } })
     const getCaption = () => wrapper.get('.diagram-caption').text()
     expect(getCaption()).toBe('Two parts.')
     offset.value = 0
@@ -124,13 +124,13 @@ describe('diagram', () => {
 
   it('shows numbers first and reveals the names at the next click', async () => {
     addDrawing(
-      'told',
+      'captioned',
       svg.replace(
         'data-steps',
         `data-tellings="${JSON.stringify({ steps: [], question: 'Who?', answer: 'These two.' }).replaceAll('"', '&quot;')}" data-steps`,
       ),
     )
-    const wrapper = mount(Diagram, { props: { name: 'told', numbered: true } })
+    const wrapper = mount(Diagram, { props: { name: 'captioned', numbered: true } })
     expect(wrapper.get('svg').classes()).toContain('numbered')
     expect(wrapper.get('.diagram-caption').text()).toBe('Who?')
     offset.value = 0

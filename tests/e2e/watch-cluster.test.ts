@@ -145,12 +145,12 @@ it.runIf(hasKubectl)(
 async function recordCaptions(page: Page): Promise<() => Promise<string[]>> {
   await page.evaluate(() => {
     const caption = document.querySelector('.said')!
-    const all: string[] = ((globalThis as any).told = [])
+    const all: string[] = ((globalThis as any).seenCaptions = [])
     new MutationObserver(
       () => caption.textContent!.trim() !== all.at(-1) && all.push(caption.textContent!.trim()),
     ).observe(caption, { childList: true, characterData: true, subtree: true })
   })
-  return () => page.evaluate(() => (globalThis as any).told)
+  return () => page.evaluate(() => (globalThis as any).seenCaptions)
 }
 
 it.runIf(hasKubectl)(

@@ -27,8 +27,8 @@ export default { said, played: Math.random() }`
 })
 
 it('reruns a function only for a different argument', async () => {
-  const code = `// ${folder}\nexport default given => [given, Math.random()]`
-  const play = async (given: string) => (await evaluateModule<[string, number]>(code, given)).value
+  const code = `// ${folder}\nexport default input => [input, Math.random()]`
+  const play = async (input: string) => (await evaluateModule<[string, number]>(code, input)).value
   const first = await play('one')
   expect(await play('one')).toEqual(first)
   expect([first[0], (await play('two'))[0]]).toEqual(['one', 'two'])

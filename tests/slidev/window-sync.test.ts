@@ -4,7 +4,7 @@ import type { Session } from '../../src/kubernetes/live/ui/session-state.ts'
 import { describe, expect, it, vi } from 'vitest'
 import { createRelayedState } from '../../src/kubernetes/vite/slidev-hooks.ts'
 
-type Listener = (payload: unknown, client: { send: (event: string, told: unknown) => void }) => void
+type Listener = (payload: unknown, client: { send: (event: string, data: unknown) => void }) => void
 
 /** Loads the plugin afresh for a deck with these slides, as Slidev does on every start. */
 async function startServer(slides: string[], entry = '/talk/slides.md') {

@@ -1,7 +1,7 @@
 import { basename, extname } from 'node:path'
 import { parseLanguageTag } from '#compiler/utils'
 
-/** What a lesson's file name says. */
+/** The parts of a lesson's file name. */
 export interface LessonName {
   /** Its folder on the site. The number is left out, so that renumbering breaks no link. */
   name: string

@@ -18,7 +18,7 @@ export function findCommittedDeck({ path: article, config }: ArticleSource): Com
   return { path, isEdited: existsSync(path) && isEditedDeck(readFileSync(path, 'utf8')) }
 }
 
-/** Says whether an output has the edits that were made in the committed deck. */
+/** Reports whether an output has the edits that were made in the committed deck. */
 export function describeEdits({ path }: CommittedDeck, output: string): string {
   const effect =
     output === path

@@ -9,7 +9,7 @@ import { escapeHtml, isRightToLeft, renderMetaTags } from '../meta-tags.ts'
 import { renderSiteHeader } from './render-site-header.ts'
 import { EDITOR_FOLDER, LOGO_STYLES } from './site-paths.ts'
 
-/** What the home page says in one language. URLs are relative to the site's root. */
+/** The home page's content in one language. URLs are relative to the site's root. */
 export interface HomeSection {
   contents: TableOfContents
   description?: string

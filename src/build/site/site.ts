@@ -37,7 +37,7 @@ export interface SiteLesson {
   authors?: string[]
 }
 
-/** What a course's home page says in one language. */
+/** The text of a course's home page in one language. */
 export interface CourseIndex extends DeckListing {
   description?: string
   author?: string

@@ -56,7 +56,7 @@ async function drawPortrait(
   const grid =
     isRecognised && RE_GRID.test(source) && !RE_FLOWCHART.test(source) && (await readGraph(page, source, false))
   if (grid) {
-    // Rearranging a grid would change what it says.
+    // Rearranging a grid would change its meaning.
     const [placement] = [16, 14, 13].flatMap(
       size => placeGrids([grid], size, { width: PORTRAIT_WIDTH, height: 2000 }) ?? [],
     )

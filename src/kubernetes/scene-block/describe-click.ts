@@ -17,7 +17,7 @@ import {
   describeWorkloadChanges,
   isRolloutRound,
 } from './describe-workloads.ts'
-import { findPodChanges, getLabels, createStatement as say } from './statement.ts'
+import { createStatement, findPodChanges, getLabels } from './statement.ts'
 
 function describeNodes({ before, after, changes }: ClickContext): Statement[] {
   return changes.flatMap(({ type, id: node, write }): Statement[] => {
@@ -27,21 +27,23 @@ function describeNodes({ before, after, changes }: ClickContext): Statement[] {
     if (type === 'switched') {
       const state = after.switches[node]
       if (/^(?:controllers|scheduler|api-server)$/.test(node))
-        return [say(0, 'switch-component', { component: node.replace('-', ''), state })]
+        return [createStatement(0, 'switch-component', { component: node.replace('-', ''), state })]
       const isUnnoticed = state !== 'on' && now?.isReady
       const key = state === 'on' && before.switches[node] === 'cut' ? 'node-healed' : `node-${state}`
-      return [say(0, key, { node }), ...(isUnnoticed ? [say(2, 'still-ready', { node })] : [])]
+      return [createStatement(0, key, { node }), ...(isUnnoticed ? [createStatement(2, 'still-ready', { node })] : [])]
     }
-    if (type === 'node-ready') return [say(0, type, { node })]
+    if (type === 'node-ready') return [createStatement(0, type, { node })]
     if (type === 'node-lost') {
       return write?.by === 'node-controller'
-        ? [say(0, type, { node, delay: write.time - before.time })]
-        : [say(0, 'node-not-ready', { node })]
+        ? [createStatement(0, type, { node, delay: write.time - before.time })]
+        : [createStatement(0, 'node-not-ready', { node })]
     }
     if (!actor) return []
-    if (type === 'node-tainted') return [say(0, type, { actor, node, taints: findNew(now?.taints, old?.taints) })]
-    if (type === 'node-untainted') return [say(0, type, { actor, node, taints: findNew(old?.taints, now?.taints) })]
-    return type.startsWith('node-') ? [say(0, type, { actor, node })] : []
+    if (type === 'node-tainted')
+      return [createStatement(0, type, { actor, node, taints: findNew(now?.taints, old?.taints) })]
+    if (type === 'node-untainted')
+      return [createStatement(0, type, { actor, node, taints: findNew(old?.taints, now?.taints) })]
+    return type.startsWith('node-') ? [createStatement(0, type, { actor, node })] : []
   })
 }
 
@@ -64,7 +66,7 @@ function describeOtherWrites({ before, after, changes, record, getLabel }: Click
       const podId = kind === 'Pod' && Object.keys(after.pods).find(id => after.pods[id]?.name === name)
       if (!kind || !action) return []
       return [
-        say(changes.length > 0 ? 2 : 0, `${action}-object`, {
+        createStatement(changes.length > 0 ? 2 : 0, `${action}-object`, {
           actor: 'kubectl',
           kind,
           name: podId ? getLabel(podId) : name,
@@ -79,9 +81,9 @@ function describeWarnings({ after, changes, getLabel }: ClickContext): Statement
   const onePerReason = new Map(warnings.map(warning => [warning.reason, warning]))
   return [...onePerReason.values()].map(({ kind, uid, name, reason, message }) => {
     const refusal = reason === 'FailedCreate' && /is forbidden: (.*?)(?:, requested:.*)?$/.exec(message)?.[1]
-    if (refusal) return say(0, 'refused', { message: refusal })
+    if (refusal) return createStatement(0, 'refused', { message: refusal })
     const object = after.pods[uid] ? getLabel(uid) : after.workloads[uid]?.owner ? kind : `${kind} ${name}`
-    return say(0, 'warning', { object, reason, message })
+    return createStatement(0, 'warning', { object, reason, message })
   })
 }
 
@@ -110,15 +112,23 @@ function describeVisitors(context: ClickContext, isRollout: boolean): Statement[
   const statements = isRollout
     ? []
     : [
-        ...(added.length > 0 ? [say(priority, 'endpoints-added', { service, pods: getLabels(added) })] : []),
-        ...(removed.length > 0 ? [say(priority, 'endpoints-removed', { service, pods: getLabels(removed) })] : []),
+        ...(added.length > 0
+          ? [createStatement(priority, 'endpoints-added', { service, pods: getLabels(added) })]
+          : []),
+        ...(removed.length > 0
+          ? [createStatement(priority, 'endpoints-removed', { service, pods: getLabels(removed) })]
+          : []),
       ]
   if (Object.keys(after.endpoints).length === 0) {
-    if (removed.length > 0 || !before.endpoints) statements.push(say(1, 'no-endpoints', { service }))
+    if (removed.length > 0 || !before.endpoints) statements.push(createStatement(1, 'no-endpoints', { service }))
   } else if (percent && percent !== percentBefore) {
-    statements.push(say(1, 'errors', { percent }))
+    statements.push(createStatement(1, 'errors', { percent }))
   } else if (!percent && shares.length > 0 && added.length + removed.length > 0) {
-    statements.push(say(1, 'shares', { shares: shares.map(([name, percent]) => say(0, 'share', { name, percent })) }))
+    statements.push(
+      createStatement(1, 'shares', {
+        shares: shares.map(([name, percent]) => createStatement(0, 'share', { name, percent })),
+      }),
+    )
   }
   return statements
 }
@@ -144,7 +154,7 @@ export function describeClick(context: ClickContext): Statement[] {
     ...describeBlockedEvictions(context),
     ...describeOtherWrites(context),
     ...describePodReports(context),
-    ...(isOnlyCleanup && !isRollout && gone.length > 0 ? [say(0, 'gone', { pods: getLabels(gone) })] : []),
+    ...(isOnlyCleanup && !isRollout && gone.length > 0 ? [createStatement(0, 'gone', { pods: getLabels(gone) })] : []),
     ...decisions.filter(statement => !isByUser(statement)),
     ...describeScheduling(context).filter(({ priority }) => !(isRound || context.isMerged) || priority === 0),
     ...describeWarnings(context),
@@ -158,9 +168,14 @@ export function describeClick(context: ClickContext): Statement[] {
 export function describeStart(state: ClusterState): Statement[] {
   const tallies = Object.entries(state.workloads)
     .filter(([, { owner, kind }]) => !owner && !kind.endsWith('Job'))
-    .map(([id, { kind, name, desired }]) => say(1, 'tally', { kind, name, ready: countReadyPods(state, id), desired }))
+    .map(([id, { kind, name, desired }]) =>
+      createStatement(1, 'tally', { kind, name, ready: countReadyPods(state, id), desired }),
+    )
   const size = { nodes: Object.keys(state.nodes).length, total: Object.keys(state.pods).length }
-  return [...(tallies.length > 0 ? tallies : [say(0, 'cluster', size)]), ...(state.endpoints ? [say(1, 'dots')] : [])]
+  return [
+    ...(tallies.length > 0 ? tallies : [createStatement(0, 'cluster', size)]),
+    ...(state.endpoints ? [createStatement(1, 'dots')] : []),
+  ]
 }
 
 /** Changes in order of importance. The first that a click contains decides who is shown to act. */

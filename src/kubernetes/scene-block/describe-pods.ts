@@ -1,7 +1,7 @@
 /** Statements about pods: what they report, and who deletes, creates and binds them. */
 import type { PodState } from './cluster-state.ts'
 import type { ClickContext, PodChange, Statement } from './statement.ts'
-import { describeGroups, findPodChanges, getLabels, createStatement as say } from './statement.ts'
+import { createStatement, describeGroups, findPodChanges, getLabels } from './statement.ts'
 
 const MAX_LISTED_BINDINGS = 4
 const MAX_LISTED_ACTIONS = 5
@@ -17,8 +17,8 @@ const shortenSchedulerMessage = (message = '') =>
 function describeExit({ pod }: PodChange, pods: string[], key: string): Statement {
   const { exitCode, reason = 'Failed' } = pod
   return exitCode !== undefined && /^(?:Error|Completed)$/.test(reason)
-    ? say(0, `${key}-code`, { pods, code: exitCode })
-    : say(0, `${key}-reason`, { pods, reason })
+    ? createStatement(0, `${key}-code`, { pods, code: exitCode })
+    : createStatement(0, `${key}-reason`, { pods, reason })
 }
 
 export function describePodReports(context: ClickContext): Statement[] {
@@ -39,34 +39,40 @@ export function describePodReports(context: ClickContext): Statement[] {
       restarted,
       ({ pod }) => [pod.restarts, pod.killedByProbe],
       ({ pod: { restarts, killedByProbe: probe } }, pods) =>
-        probe ? say(0, 'probe-restart', { pods, restarts, probe }) : say(0, 'restart', { pods, restarts }),
+        probe
+          ? createStatement(0, 'probe-restart', { pods, restarts, probe })
+          : createStatement(0, 'restart', { pods, restarts }),
     ),
     ...(ready.length > 0
-      ? [say(isMerged ? 3 : 1, hasOtherReady && ready.length > 4 ? 'more-ready' : 'ready', { pods: getLabels(ready) })]
+      ? [
+          createStatement(isMerged ? 3 : 1, hasOtherReady && ready.length > 4 ? 'more-ready' : 'ready', {
+            pods: getLabels(ready),
+          }),
+        ]
       : []),
     ...describeGroups(
       unready,
       ({ id, pod }) => [pod.failsReadinessProbe, before.pods[id]?.status === 'ready'],
       ({ id, pod }, pods) =>
-        say(
+        createStatement(
           before.pods[id]?.status === 'ready' || context.isLast ? 0 : 3,
           pod.failsReadinessProbe ? 'probe-unready' : 'unready',
           { pods },
         ),
     ),
-    ...(initializing.length > 0 ? [say(0, 'initializing', { pods: getLabels(initializing) })] : []),
+    ...(initializing.length > 0 ? [createStatement(0, 'initializing', { pods: getLabels(initializing) })] : []),
     ...describeGroups(find('pod-error'), getExit, ({ pod }, pods) =>
-      say(0, 'cannot-start', { pods, reason: pod.reason }),
+      createStatement(0, 'cannot-start', { pods, reason: pod.reason }),
     ),
     ...describeGroups(find('pod-crashed'), getExit, (first, pods) =>
       describeExit(first, pods, String(pods) === String(getLabels(restarted)) ? 'exit-again' : 'exit'),
     ),
     ...describeGroups(find('pod-failed'), getExit, (first, pods) => describeExit(first, pods, 'fail')),
-    ...(completed.length > 0 ? [say(0, 'complete', { pods: getLabels(completed) })] : []),
+    ...(completed.length > 0 ? [createStatement(0, 'complete', { pods: getLabels(completed) })] : []),
     ...describeGroups(
       find('pod-released'),
       () => '',
-      (_, pods) => say(0, 'released', { pods }),
+      (_, pods) => createStatement(0, 'released', { pods }),
     ),
   ]
 }
@@ -80,13 +86,15 @@ function describePodDeletions(context: ClickContext): Statement[] {
     ),
     ({ write }) => [write?.by, write?.resource],
     ({ pod, write }, pods, group) => {
-      if (!write) return say(0, 'deleted', { pods })
+      if (!write) return createStatement(0, 'deleted', { pods })
       const actor = write.by
-      if (actor === 'kube-scheduler') return say(0, 'preempt', { pods })
+      if (actor === 'kube-scheduler') return createStatement(0, 'preempt', { pods })
       if (actor === 'taint-eviction-controller') {
         const delay = write.time - before.time
         const wasLost = group.every(({ pod }) => before.nodes[pod.node ?? '']?.isReady === false)
-        return wasLost && delay > MIN_DELAY_MS ? say(0, 'toleration', { pods, delay }) : say(0, 'taint-evict', { pods })
+        return wasLost && delay > MIN_DELAY_MS
+          ? createStatement(0, 'toleration', { pods, delay })
+          : createStatement(0, 'taint-evict', { pods })
       }
       if (write.resource === 'pods/eviction') {
         const staying = Object.entries(after.pods)
@@ -94,20 +102,26 @@ function describePodDeletions(context: ClickContext): Statement[] {
             ([, { node, ownerKind, status }]) => node === pod.node && ownerKind === 'DaemonSet' && status === 'ready',
           )
           .map(([id]) => getLabel(id))
-        return [say(0, 'evict', { actor, pods }), ...(staying.length > 0 ? [say(2, 'stays', { pods: staying })] : [])]
+        return [
+          createStatement(0, 'evict', { actor, pods }),
+          ...(staying.length > 0 ? [createStatement(2, 'stays', { pods: staying })] : []),
+        ]
       }
       const isCascade = group.every(
         ({ pod: { owner = '' } }) =>
           before.workloads[owner]?.kind === 'ReplicaSet' && !after.workloads[owner] && owner === pod.owner,
       )
       if (actor === 'garbage-collector' && isCascade && before.workloads[pod.owner ?? '']?.owner)
-        return say(0, 'delete-cascade', { actor, pods })
+        return createStatement(0, 'delete-cascade', { actor, pods })
       const siblings = Object.values(before.pods).filter(
         ({ owner, status }) => owner === pod.owner && status !== 'terminating',
       )
       const isHighest =
         pods.length === 1 && siblings.length > 1 && siblings.every(other => getOrdinal(other) <= getOrdinal(pod))
-      return say(0, actor === 'statefulset-controller' && isHighest ? 'delete-highest' : 'delete', { actor, pods })
+      return createStatement(0, actor === 'statefulset-controller' && isHighest ? 'delete-highest' : 'delete', {
+        actor,
+        pods,
+      })
     },
   )
 }
@@ -118,7 +132,7 @@ export function describeBlockedEvictions({ before, after, record, getLabel }: Cl
   const pods = Object.entries(after.pods)
     .filter(([, { name, status }]) => status !== 'terminating' && refusals.some(line => line.includes(`"${name}"`)))
     .map(([id]) => getLabel(id))
-  return before === record.states[0] && pods.length > 0 ? [say(0, 'budget', { pods })] : []
+  return before === record.states[0] && pods.length > 0 ? [createStatement(0, 'budget', { pods })] : []
 }
 
 /** Why a controller creates a pod now, as a message key and its parameters. */
@@ -156,12 +170,12 @@ function describePodCreations(context: ClickContext): Statement[] {
       const [key, delay] = findCreationCause(first, context)
       const actor = first.write?.by
       return actor
-        ? say(0, actor === 'kubectl' ? 'create-pod' : key, { actor, pods, delay })
-        : say(0, 'created', { pods })
+        ? createStatement(0, actor === 'kubectl' ? 'create-pod' : key, { actor, pods, delay })
+        : createStatement(0, 'created', { pods })
     },
   )
   const isWaiting = created.length > 0 && created.every(({ pod }) => pod.status === 'pending')
-  return [...creations, ...(isWaiting ? [say(3, 'no-node', { pods: getLabels(created) })] : [])]
+  return [...creations, ...(isWaiting ? [createStatement(3, 'no-node', { pods: getLabels(created) })] : [])]
 }
 
 /** Deletions and creations, in the order in which they happened. */
@@ -180,11 +194,13 @@ export function describePodTurnover(context: ClickContext): Statement[] {
   if (runs.length <= 2 || !actor || changes.some(({ write }) => write?.by !== actor))
     return changes[0]?.type === 'pod-created' ? [...creations, ...deletions] : [...deletions, ...creations]
   const actions = runs.map(run =>
-    say(0, run[0]!.type === 'pod-created' ? 'creates' : 'deletes', { pods: getLabels(run).sort() }),
+    createStatement(0, run[0]!.type === 'pod-created' ? 'creates' : 'deletes', { pods: getLabels(run).sort() }),
   )
   return [
     ...[...deletions, ...creations].filter(({ params }) => params.actor === 'kubectl'),
-    runs.length > MAX_LISTED_ACTIONS ? say(0, 'in-turns', { actor }) : say(0, 'in-order', { actor, actions }),
+    runs.length > MAX_LISTED_ACTIONS
+      ? createStatement(0, 'in-turns', { actor })
+      : createStatement(0, 'in-order', { actor, actions }),
   ]
 }
 
@@ -199,18 +215,18 @@ export function describeScheduling(context: ClickContext): Statement[] {
     )
   const waited = findPodChanges(context, 'pod-bound')
   const bound = [...waited, ...findPodChanges(context, 'pod-created')].filter(isBoundByScheduler)
-  const bindings = bound.map(({ label, pod }) => say(0, 'binding', { pods: [label], node: pod.node }))
+  const bindings = bound.map(({ label, pod }) => createStatement(0, 'binding', { pods: [label], node: pod.node }))
   const priority = waited.length > 0 ? 0 : 3
   return [
     ...(bound.length > MAX_LISTED_BINDINGS
-      ? [say(priority, 'bind-many', { pods: getLabels(bound) })]
+      ? [createStatement(priority, 'bind-many', { pods: getLabels(bound) })]
       : bound.length > 0
-        ? [say(priority, 'bind', { bindings })]
+        ? [createStatement(priority, 'bind', { bindings })]
         : []),
     ...describeGroups(
       findPodChanges(context, 'pod-unschedulable'),
       ({ pod }) => shortenSchedulerMessage(pod.reason),
-      ({ pod }, pods) => say(0, 'unschedulable', { pods, message: shortenSchedulerMessage(pod.reason) }),
+      ({ pod }, pods) => createStatement(0, 'unschedulable', { pods, message: shortenSchedulerMessage(pod.reason) }),
     ),
   ]
 }

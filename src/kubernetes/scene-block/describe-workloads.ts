@@ -2,7 +2,7 @@
 import type { ClusterState } from './cluster-state.ts'
 import type { ClickChange, ClickContext, Statement } from './statement.ts'
 import { countReadyPods, findReplicaSets, getRootId, listPodsOf } from './cluster-state.ts'
-import { explainOnce, createStatement as say } from './statement.ts'
+import { createStatement, explainOnce } from './statement.ts'
 
 const sumDesired = ({ workloads }: ClusterState, ids: readonly string[]) =>
   ids.reduce((sum, id) => sum + (workloads[id]?.desired ?? 0), 0)
@@ -20,20 +20,26 @@ export function describeWorkloadChanges({ before, after, changes, record }: Clic
     const params = { actor: change.write.by, kind, name }
     switch (change.type) {
       case 'workload-created':
-        if (schedule) return [say(0, 'create-cronjob', { ...params, schedule })]
-        if (workload.owner) return [say(1, 'create-job', params)]
+        if (schedule) return [createStatement(0, 'create-cronjob', { ...params, schedule })]
+        if (workload.owner) return [createStatement(1, 'create-job', params)]
         return [
-          /Job|Daemon/.test(kind) ? say(0, 'create-object', params) : say(0, 'create-workload', { ...params, desired }),
+          /Job|Daemon/.test(kind)
+            ? createStatement(0, 'create-object', params)
+            : createStatement(0, 'create-workload', { ...params, desired }),
         ]
       case 'workload-scaled':
-        return kind === 'Job' ? [] : [say(0, 'scale', { ...params, from: old?.desired, desired })]
+        return kind === 'Job' ? [] : [createStatement(0, 'scale', { ...params, from: old?.desired, desired })]
       case 'workload-template':
-        if (/^\S+ rolled back$/m.test(record.output)) return [say(0, 'undo', { ...params, image })]
-        return [old?.image === image ? say(0, 'template', params) : say(0, 'image', { ...params, image })]
+        if (/^\S+ rolled back$/m.test(record.output)) return [createStatement(0, 'undo', { ...params, image })]
+        return [
+          old?.image === image
+            ? createStatement(0, 'template', params)
+            : createStatement(0, 'image', { ...params, image }),
+        ]
       case 'workload-paused':
-        return [say(0, workload.isPaused ? 'pause' : 'resume', params)]
+        return [createStatement(0, workload.isPaused ? 'pause' : 'resume', params)]
       case 'workload-deleted':
-        if (!workload.owner) return [say(0, 'delete-object', params)]
+        if (!workload.owner) return [createStatement(0, 'delete-object', params)]
         // The statement about its pods says enough.
         if (
           listPodsOf(before, change.id).length > 0 &&
@@ -42,8 +48,8 @@ export function describeWorkloadChanges({ before, after, changes, record }: Clic
           return []
         return [
           kind === 'ReplicaSet'
-            ? say(2, 'delete-replicaset', { actor: params.actor })
-            : say(2, 'delete-object', params),
+            ? createStatement(2, 'delete-replicaset', { actor: params.actor })
+            : createStatement(2, 'delete-object', params),
         ]
       default:
         return []
@@ -70,10 +76,10 @@ export function describeReplicaSets(context: ClickContext): Statement[] {
     const [up, down] = [sumDesired(after, [current]), sumDesired(after, old)]
     const [upBefore, downBefore] = [sumDesired(before, [current]), sumDesired(before, old)]
     if (downBefore === 0 && down === 0) {
-      if (!before.workloads[current]) return [say(1, 'create-replicaset')]
-      return up === upBefore ? [] : [say(1, 'scale-replicaset', { desired: up })]
+      if (!before.workloads[current]) return [createStatement(1, 'create-replicaset')]
+      return up === upBefore ? [] : [createStatement(1, 'scale-replicaset', { desired: up })]
     }
-    if (up < upBefore || down > downBefore) return [say(0, 'rollout-share', { up, down })]
+    if (up < upBefore || down > downBefore) return [createStatement(0, 'rollout-share', { up, down })]
     const params = {
       up,
       down,
@@ -84,9 +90,9 @@ export function describeReplicaSets(context: ClickContext): Statement[] {
       up > upBefore ? (down < downBefore ? 'rollout-both' : 'rollout-up') : down < downBefore && 'rollout-down'
     const limits = after.workloads[id]?.limits
     return [
-      ...(isMerged ? [say(1, 'rollout-repeats')] : []),
-      ...(key ? [say(0, key, params)] : []),
-      ...(limits ? explainOnce(context, 'limits', say(2, 'rollout-limits', limits)) : []),
+      ...(isMerged ? [createStatement(1, 'rollout-repeats')] : []),
+      ...(key ? [createStatement(0, key, params)] : []),
+      ...(limits ? explainOnce(context, 'limits', createStatement(2, 'rollout-limits', limits)) : []),
     ]
   })
 }
@@ -96,8 +102,12 @@ export function describeResults({ after, changes }: ClickContext): Statement[] {
     const workload = type === 'workload-finished' ? after.workloads[id] : undefined
     if (!workload) return []
     const { kind, name, result, backoffLimit } = workload
-    if (result === 'BackoffLimitExceeded') return [say(0, 'job-backoff', { name, backoffLimit })]
-    return [result === 'Complete' ? say(0, 'job-complete', { name }) : say(0, 'result', { kind, name, reason: result })]
+    if (result === 'BackoffLimitExceeded') return [createStatement(0, 'job-backoff', { name, backoffLimit })]
+    return [
+      result === 'Complete'
+        ? createStatement(0, 'job-complete', { name })
+        : createStatement(0, 'result', { kind, name, reason: result }),
+    ]
   })
 }
 
@@ -116,7 +126,7 @@ export function describeOutcome(context: ClickContext): Statement[] {
     const { current = '', old } = findReplicaSets(after, id)
     const oldReady = old.reduce((sum, set) => sum + countReadyPods(after, set), 0)
     const isRollout = old.some(set => listPodsOf(start, set).length > 0)
-    if (isRollout && workload.isPaused) return [say(1, 'rollout-paused', { ready: oldReady })]
+    if (isRollout && workload.isPaused) return [createStatement(1, 'rollout-paused', { ready: oldReady })]
     if (
       isRollout &&
       desired > 0 &&
@@ -124,11 +134,11 @@ export function describeOutcome(context: ClickContext): Statement[] {
       listPodsOf(after, id).length === desired
     )
       return [
-        say(0, 'rollout-complete', { name, desired, image }),
+        createStatement(0, 'rollout-complete', { name, desired, image }),
         // After an undo, the emptied ReplicaSet is the newer one.
-        ...(start.workloads[current] ? [] : explainOnce(context, 'rollback', say(2, 'rollback'))),
+        ...(start.workloads[current] ? [] : explainOnce(context, 'rollback', createStatement(2, 'rollback'))),
       ]
-    if (isRollout && oldReady > 0) return [say(1, 'rollout-unfinished', { name, ready: oldReady })]
-    return [say(3, 'tally', { kind, name, ready, desired })]
+    if (isRollout && oldReady > 0) return [createStatement(1, 'rollout-unfinished', { name, ready: oldReady })]
+    return [createStatement(3, 'tally', { kind, name, ready, desired })]
   })
 }

@@ -28,7 +28,7 @@ export function embedFiles(script: SceneScript, findText?: TextLookup): SceneScr
 }
 
 /**
- * Says which files a block publishes besides the article's own text. Lines count from the opening fence.
+ * Reports which files a block publishes besides the article's own text. Lines count from the opening fence.
  * @param written the block as the article has it
  * @param embedded the result of {@link embedFiles}
  */

@@ -76,7 +76,7 @@ function getErrorText(output: string): string {
   return /^(?:error|The \w+ "[^"]*" is invalid).*(?:\n\* .*)*/im.exec(output)?.[0] ?? output
 }
 
-/** Says what to write instead, for the mistakes that come from copying a command from elsewhere. */
+/** Suggests a fix for the errors that come from copying a command from elsewhere. */
 function suggestFix({ output, states: [{ nodes }] }: CommandRecord): string | undefined {
   if (output.includes('manifests from a URL')) return 'Save the file beside the article, and pass its name to -f'
   const kind = /no matches for kind "(\w+)"/.exec(output)?.[1]

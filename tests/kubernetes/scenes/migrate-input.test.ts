@@ -49,7 +49,7 @@ describe('a scene with the input of an earlier release', () => {
   })
 
   it('receives it unchanged if it accepts it', () => {
-    const again: Scene = { name: 'etcd-raft', example: {}, read: given => given, script: () => {} }
+    const again: Scene = { name: 'etcd-raft', example: {}, read: input => input, script: () => {} }
     expect(migrateSceneInput(again, { members: 5 })).toEqual({ input: { members: 5 } })
   })
 })

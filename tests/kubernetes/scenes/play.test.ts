@@ -8,8 +8,8 @@ function createCounterScene(performed: () => void = () => {}): Scene<{ to: numbe
   return {
     name: 'counting',
     example: { to: 2 },
-    read: given => {
-      const { to } = (given ?? { to: 2 }) as { to: unknown }
+    read: input => {
+      const { to } = (input ?? { to: 2 }) as { to: unknown }
       if (typeof to !== 'number') throw new SceneInputError('to: expected a number')
       return { to }
     },

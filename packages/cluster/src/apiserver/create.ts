@@ -15,13 +15,7 @@ import { confirmNoEscalation } from './rbac-escalation-check.ts'
 import { getApiVersion } from './registry/resource-type.ts'
 import { formatWarningHeader, readBody } from './request-body.ts'
 import { formatTimestamp } from './request-context.ts'
-import {
-  enterStage,
-  generateRandomString,
-  generateUuid,
-  getOverride as givenFor,
-  recordDetails,
-} from './request-effects.ts'
+import { enterStage, generateRandomString, generateUuid, getOverride, recordDetails } from './request-effects.ts'
 import { allocateService } from './service-allocation.ts'
 import {
   createAlreadyExists,
@@ -36,13 +30,13 @@ import { getUnmodelledWarnings } from './validation/unmodelled-fields.ts'
 function* fillSystemFields({ type, info, now }: ResourceContext, object: Unstructured): Flow<void> {
   const { metadata } = object
   if (!metadata.name && metadata.generateName)
-    metadata.name = `${metadata.generateName}${(yield* givenFor('names', metadata.generateName)) ?? (yield* generateRandomString(5))}`
+    metadata.name = `${metadata.generateName}${(yield* getOverride('names', metadata.generateName)) ?? (yield* generateRandomString(5))}`
   if (type.namespaced) metadata.namespace = info.namespace
   delete metadata.deletionTimestamp
   delete metadata.deletionGracePeriodSeconds
   delete metadata.generation
   metadata.uid =
-    (yield* givenFor('uids', [type.resource, metadata.namespace, metadata.name].filter(Boolean).join('/'))) ??
+    (yield* getOverride('uids', [type.resource, metadata.namespace, metadata.name].filter(Boolean).join('/'))) ??
     (yield* generateUuid())
   metadata.creationTimestamp = formatTimestamp(now)
   if (type.getGenerationFields) metadata.generation = 1

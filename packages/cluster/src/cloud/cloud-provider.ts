@@ -58,7 +58,7 @@ export interface Cloud {
   routes: Record<string, string>
   takes: Partial<Record<CloudCall, number>>
   refuses: Partial<Record<CloudCall, string | null>>
-  /** Number of load balancer IPs allocated so far. */
+  /** Number of load balancer IPs allocated so far. Cluster links store the field under this name. */
   given: number
   address?: string
   /** Node → when a connection to it last failed, in ms. */

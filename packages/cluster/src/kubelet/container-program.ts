@@ -139,7 +139,7 @@ export function execInContainer(
   const { config, startedAt = now } = container
   const image = getContainerImage(runtime, container)
   const problem = getStartError(image, command)
-  if (problem) return { says: [], time: 0, code: 126, wrote: [], error: problem }
+  if (problem) return { output: [], time: 0, code: 126, wrote: [], error: problem }
   const variables = Object.fromEntries((config.env ?? []).map(({ name, value = '' }) => [name, value]))
   const first = [...(config.command ?? []), ...(config.args ?? [])].join(' ') || (image.runs?.[0] ?? 'sh')
   const elapsed = now - startedAt

@@ -41,6 +41,7 @@ export interface ExecRequest {
   attached?: true
 }
 export interface ExecResult {
+  /** The output. Traces have the field under this name. */
   says: { text: string; isError?: boolean }[]
   code?: number
   error?: string

@@ -7,7 +7,7 @@ import type { Volume, VolumeProjection } from '../objects/volume.ts'
 import type { PodWorker } from './state.ts'
 import { parseQuantity, toWholeValue } from '../quantity.ts'
 import { getPodFieldValue, getResourceFieldValue } from './downward-api.ts'
-import { DIRECTORY_MARKER as emptyFolder } from './shell/machine-state.ts'
+import { DIRECTORY_MARKER } from './shell/machine-state.ts'
 
 /** Returns the files of a volume source, by their path in the volume. */
 function getProjectedFiles(
@@ -65,7 +65,7 @@ export function getRuntimeOptions(worker: PodWorker, container: Container): Cont
     const folder = mountPath.replace(/\/+$/, '')
     if (!volume) continue
     // The mount point exists even if the volume is empty.
-    if (!subPath) files[folder] = emptyFolder
+    if (!subPath) files[folder] = DIRECTORY_MARKER
     const volumeId = getVolumeId(worker, volume)
     if (volumeId) {
       volumes[folder] = subPath ? `${volumeId}/${subPath}` : volumeId

@@ -21,7 +21,7 @@ export function runExecCommand(runtime: Containerd, command: ExecCommand, contex
     })
   if (container?.state !== 'running') return respond({ error: 'container not running' })
   const {
-    says,
+    output,
     code,
     error,
     wrote,
@@ -43,7 +43,7 @@ export function runExecCommand(runtime: Containerd, command: ExecCommand, contex
   respond(
     {
       result: {
-        says: says.map(({ text, isError }) => ({
+        says: output.map(({ text, isError }) => ({
           text: shiftTimes(text, container.startedAt!),
           ...(isError && { isError }),
         })),

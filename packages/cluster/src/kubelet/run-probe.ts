@@ -16,10 +16,10 @@ function runExecProbe(
   command: readonly string[],
   now: number,
 ): CriMethods['Probe'][1] {
-  const { says, code, error } = execInContainer(runtime, container, command, now)
+  const { output: chunks, code, error } = execInContainer(runtime, container, command, now)
   const output =
     error ??
-    says
+    chunks
       .map(({ text }) => text)
       .join('')
       .trim()

@@ -17,6 +17,7 @@ export interface ImageBehavior {
   site?: string
   /** Known HTTP paths. Other paths return 404. If absent, every path succeeds. */
   paths?: readonly string[]
+  /** Its log lines. Cluster links store the field under this name. */
   says?: readonly string[]
   /** Set if it exits by itself. */
   exits?: { after: number; code: number }
@@ -69,13 +70,13 @@ function getListeningPorts(
 }
 
 function createImageProgram(image: ImageBehavior, config: ProgramConfig): ContainerProgram {
-  const { startsAfter = 0, paths, says = [], exits, endsAfter, site, needs, shell, runs } = image
+  const { startsAfter = 0, paths, says: logs = [], exits, endsAfter, site, needs, shell, runs } = image
   const { env = [], command = [], args = [], stdin } = config
   const listens = getListeningPorts(image, config)
   const toLogLines = (texts: readonly string[]) =>
     texts.map(text => ({ at: Math.min(startsAfter, exits?.after ?? Infinity), text }))
   if (needs && !env.some(({ name }) => needs.variables.includes(name)))
-    return { ...emptyProgram, says: toLogLines(needs.says).map(line => ({ ...line, at: 200 })), time: 250, code: 1 }
+    return { ...emptyProgram, output: toLogLines(needs.says).map(line => ({ ...line, at: 200 })), time: 250, code: 1 }
   // A shell without stdin exits immediately.
   const end = exits ?? (shell && !runs && !listens.length && !stdin ? { after: 10, code: 0 } : undefined)
   return {
@@ -85,7 +86,7 @@ function createImageProgram(image: ImageBehavior, config: ProgramConfig): Contai
     ...(paths && { paths }),
     ...(site && { site, words: [...command, ...args] }),
     ...(endsAfter !== undefined && { endsAfter }),
-    says: toLogLines(says),
+    output: toLogLines(logs),
     time: end?.after ?? 0,
     ...(end && { code: end.code }),
   }
@@ -134,7 +135,7 @@ function appendImageProgram(
     getCommandName(becomes) === 'httpd' && !image.runs?.includes('httpd')
       ? Number(becomes[becomes.indexOf('-p') + 1]) || 80
       : undefined
-  const { says, time, startsAfter, ...own } = createImageProgram(port ? { ...webServer, listens: [port] } : image, {
+  const { output, time, startsAfter, ...own } = createImageProgram(port ? { ...webServer, listens: [port] } : image, {
     ...config,
     command: [...becomes],
     args: [],
@@ -145,7 +146,7 @@ function appendImageProgram(
     ...outcome,
     startsAfter: later + startsAfter,
     time: later + time,
-    says: [...outcome.says, ...says.map(line => ({ ...line, at: line.at + later }))],
+    output: [...outcome.output, ...output.map(line => ({ ...line, at: line.at + later }))],
     ...(own.code !== undefined && { code: own.code }),
   }
 }
@@ -166,7 +167,7 @@ export function createProgram(
   if (usesServiceVariables && !serviceReply)
     return {
       ...emptyProgram,
-      says: [],
+      output: [],
       time: 0,
       asks: { question: { host: '', services: true }, at: 0, patience: 5_000 },
     }
@@ -191,11 +192,11 @@ export function createProgram(
   // The main program receives the remaining words as arguments.
   if (!argv.length || runs(argv) || (!command.length && (name.startsWith('-') || !image.shell))) {
     return name === 'httpd'
-      ? appendImageProgram({ says: [], time: 0, wrote: [], becomes: argv }, image, config)
+      ? appendImageProgram({ output: [], time: 0, wrote: [], becomes: argv }, image, config)
       : createImageProgram(image, config)
   }
   const error = getStartError(image, argv)
-  if (error) return { ...emptyProgram, says: [], time: 0, error }
+  if (error) return { ...emptyProgram, output: [], time: 0, error }
   return appendImageProgram(
     executeCommand(argv, {
       ...environment,
@@ -221,17 +222,17 @@ export function expandReferences(text: string, variables: Readonly<Record<string
 
 /** Returns the last `maxLines` lines that a program has logged `elapsed` ms after its start. */
 export function getLogLines(
-  { says, repeats }: Pick<ContainerProgram, 'says' | 'repeats'>,
+  { output, repeats }: Pick<ContainerProgram, 'output' | 'repeats'>,
   elapsed: number,
   maxLines = 1_000,
 ): { at: number; text: string }[] {
-  const lines: { at: number; text: string }[] = says.filter(({ at }) => at <= elapsed)
+  const lines: { at: number; text: string }[] = output.filter(({ at }) => at <= elapsed)
   if (!repeats || elapsed < repeats.from) return lines.slice(-maxLines)
   const rounds = Math.floor((elapsed - repeats.from) / repeats.every)
-  const first = Math.max(0, rounds - Math.ceil(maxLines / Math.max(1, repeats.says.length)))
-  for (let round = first; repeats.says.length && round <= rounds; round++) {
+  const first = Math.max(0, rounds - Math.ceil(maxLines / Math.max(1, repeats.output.length)))
+  for (let round = first; repeats.output.length && round <= rounds; round++) {
     lines.push(
-      ...repeats.says
+      ...repeats.output
         .map(({ at, text }) => ({ at: at + repeats.from + round * repeats.every, text: resolveCounters(text, round) }))
         .filter(({ at }) => at <= elapsed),
     )

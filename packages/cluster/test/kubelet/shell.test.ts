@@ -9,7 +9,7 @@ import { getLogLines } from '../../src/kubelet/simulate-program.ts'
 const runScript = (script: string, environment: ShellEnvironment = {}) =>
   executeCommand(['sh', '-c', script], { host: 'web-0', ...environment })
 const getOutput = (script: string, environment?: ShellEnvironment) =>
-  runScript(script, environment).says.map(({ text }) => text)
+  runScript(script, environment).output.map(({ text }) => text)
 
 it('round-trips binary files', () => {
   fc.assert(

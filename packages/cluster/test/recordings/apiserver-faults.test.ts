@@ -207,11 +207,11 @@ describe.skipIf(!existsSync(join(recordingsRoot, 'apiserver/restart.jsonl')))(
           continue
         }
         const path = line.req!.split(' ')[1]!
-        const given = path.includes('continue=')
+        const requestPath = path.includes('continue=')
           ? `/api/v1/namespaces?limit=1&continue=${encodeContinueToken(old, '/default\0')}`
           : substituteRevisions(path, own)
         if (line.events) {
-          const exchange = watchOnce(simulation, given)
+          const exchange = watchOnce(simulation, requestPath)
           expect(exchange.response?.status, line.title).toBe(line.status)
           expect(
             exchange.events.map(({ event }) => ({ ...event })),
@@ -221,7 +221,7 @@ describe.skipIf(!existsSync(join(recordingsRoot, 'apiserver/restart.jsonl')))(
           )
           expect(exchange.closed, `${line.title}: closed`).toBeDefined()
         } else {
-          const response = send(simulation, 'GET', given)
+          const response = send(simulation, 'GET', requestPath)
           expect(response.status, line.title).toBe(line.status)
           const body = getBody(response)
           if (line.resp.message) expect(body.message, line.title).toBe(line.resp.message)

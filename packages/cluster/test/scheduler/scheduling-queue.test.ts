@@ -102,7 +102,7 @@ describe('queueing hints', () => {
       plugins.filter(({ name }) => name === refusedBy),
       event,
     )
-  const makeNodeAdded = (given: object = {}) => ({ kind: 'node' as const, node: makeNode('n', given) })
+  const makeNodeAdded = (overrides: object = {}) => ({ kind: 'node' as const, node: makeNode('n', overrides) })
   const makeNodeChanged = (from: object, to: object) => ({
     kind: 'node' as const,
     node: makeNode('n', to),

@@ -13,7 +13,7 @@ export interface Citations {
   getBibliography: () => Bibliography | undefined
   /** What the placeholders refer to. */
   uses: { key: string; part: 'author' | 'year' }[]
-  /** The article says where the references go. */
+  /** The article marks where the references go. */
   hasListPlaceholder: boolean
 }
 

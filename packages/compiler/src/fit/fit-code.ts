@@ -10,7 +10,7 @@ import { measureFileBar, RE_BLANK_RUN } from '../layouts/code.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { code as codeType, padding } from '../measure/geometry.ts'
 import { countCodeRows, getCodeLineLength } from '../measure/heights.ts'
-import { excludeExcerpts as wholeOf } from '../prose/excerpts.ts'
+import { excludeExcerpts } from '../prose/excerpts.ts'
 import { getLineOffsetOfBody, sortByOrder } from '../slide.ts'
 import {
   CODE_COSTS,
@@ -72,7 +72,9 @@ function fitCodeBlock(slide: Slide, code: Code, context: FitContext): Slide[] {
   // A key sentence chosen by the author always stays on the slide.
   const isChosen = slide.body.some(block => block.type === 'paragraph' && block.data?.keys)
   const canMoveLead = !isChosen && lead.height > 0 && lead.shown.every(({ type }) => type === 'paragraph')
-  const leads = canMoveLead ? [lead, { shown: [], moved: [...wholeOf(lead.shown), ...lead.moved], height: 0 }] : [lead]
+  const leads = canMoveLead
+    ? [lead, { shown: [], moved: [...excludeExcerpts(lead.shown), ...lead.moved], height: 0 }]
+    : [lead]
   const texts = [getCodeLines(code), shortenComments(getCodeLines(code).lines, code.lang ?? '')]
   const layouts = texts.flatMap((text, isShort) =>
     leads.map((lead, canMoveLead): CodeLayout => {

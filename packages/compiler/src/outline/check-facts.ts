@@ -11,7 +11,7 @@ import { findNumbers, isSameNumber, isUnit } from './numbers.ts'
 import { RE_PART_COUNTER } from './slide-lines.ts'
 import { findNodes, foldText, listStems, splitWords, takeWords } from './words.ts'
 
-/** What a slide says, and what it may rely on. */
+/** A slide's content, and the sources to check it against. */
 export interface SlideClaims {
   lines: SlideLine[]
   passage: readonly CitableBlock[]

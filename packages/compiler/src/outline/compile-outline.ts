@@ -23,7 +23,7 @@ import { reportCoverage } from './report-coverage.ts'
 import { reportNearMisses } from './report-near-misses.ts'
 import { findNodes, getFigureUrl } from './words.ts'
 
-/** What a slide of an outline says and cites. */
+/** The content and citations of an outline's slide. */
 export interface SlideCitation {
   /** Line ranges of the article. */
   cites: { first: number; last: number }[]

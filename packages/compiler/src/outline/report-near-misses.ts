@@ -40,7 +40,7 @@ function guessLayout(slide: Slide, language: string): LayoutName | undefined {
   return labelled.length === 2 ? 'pros-cons' : undefined
 }
 
-/** Says why a directive below a heading does nothing for its slide. */
+/** Explains why a directive below a heading does nothing for its slide. */
 function listIdleDirectives({ config, together, blocks }: Section, slide: Slide): string[] {
   const pauses = blocks.filter(({ data }) => data?.follows === 'pause').length
   const paragraphs = blocks.flatMap(block => findNodes(block, 'paragraph'))

@@ -49,7 +49,7 @@ export interface ReadingPassage {
   question?: string
   /** Answers to choose from. */
   choices: string[]
-  /** Whether each choice is correct, if the article says. */
+  /** Whether each choice is correct, if the article has the answer. */
   answerKey?: boolean[]
   answerHtml: string
   /** Options from the deck config and from directives. */

@@ -36,7 +36,7 @@ export function extrapolateOutput(
   return {
     from: previous.at,
     every: Math.max(latest.at - previous.at, 1),
-    says: first.map(({ at, text }, index) => ({
+    output: first.map(({ at, text }, index) => ({
       at: at - previous.at,
       text: createCounterPlaceholders(text, second[index]?.text ?? text),
     })),

@@ -52,7 +52,7 @@ export function executeCommand(
   }
   const shell = createShell(machine, io)
   const createResult = (rest: Partial<ShellResult>): ShellResult => ({
-    says: raw ? machine.output : joinOutputLines(machine.output),
+    output: raw ? machine.output : joinOutputLines(machine.output),
     time: machine.time,
     wrote: machine.wrote,
     ...(raw && { state: { cwd: machine.cwd, variables: machine.variables } }),

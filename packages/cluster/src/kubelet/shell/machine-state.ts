@@ -27,6 +27,7 @@ export type TimedReply = NetworkReply & { at: number }
  */
 export interface LoopCheckpoint {
   at: number
+  /** The output so far. Cluster links store the field under this name. */
   says: readonly OutputChunk[]
   variables: Readonly<Record<string, string>>
   asked: number
@@ -82,7 +83,7 @@ export class ControlFlowSignal extends Error {
 export interface RepeatingOutput {
   from: number
   every: number
-  says: { at: number; text: string }[]
+  output: { at: number; text: string }[]
 }
 
 /** Thrown when the deadline of `timeout` passes. */

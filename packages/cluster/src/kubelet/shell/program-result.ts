@@ -4,8 +4,7 @@ import type { FileEdit, LoopCheckpoint, RepeatingOutput } from './machine-state.
 
 /** If `code` is absent, the program runs until it is terminated. */
 export interface ShellResult {
-  /** Its output. Cluster links store the field under this name. */
-  says: { at: number; text: string; isError?: boolean }[]
+  output: { at: number; text: string; isError?: boolean }[]
   time: number
   code?: number
   reason?: 'OOMKilled'
@@ -24,10 +23,10 @@ export interface ShellResult {
 }
 
 /** Joins output chunks into log lines, separately for stdout and stderr. */
-export function joinOutputLines(says: ShellResult['says']): ShellResult['says'] {
-  const lines: ShellResult['says'] = []
-  const partialLines: Record<string, ShellResult['says'][number] | undefined> = {}
-  for (const { at, text, isError } of says) {
+export function joinOutputLines(output: ShellResult['output']): ShellResult['output'] {
+  const lines: ShellResult['output'] = []
+  const partialLines: Record<string, ShellResult['output'][number] | undefined> = {}
+  for (const { at, text, isError } of output) {
     const key = isError ? 'err' : 'out'
     text.split('\n').forEach((part, index, parts) => {
       if (index > 0) partialLines[key] = undefined

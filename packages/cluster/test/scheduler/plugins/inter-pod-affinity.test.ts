@@ -312,7 +312,7 @@ describe('interPodAffinity score', () => {
   })
 
   it('applies hardPodAffinityWeight and ignorePreferredTermsOfExistingPods', () => {
-    const makeProfile = (given: object) => ({ pluginConfig: [{ name: 'InterPodAffinity', args: given }] })
+    const makeProfile = (args: object) => ({ pluginConfig: [{ name: 'InterPodAffinity', args }] })
     const wishing = [makeRunningPod('db', 'a', 'db', requireAffinity(makeTerm('web')))]
     expect(getRawScores({}, wishing, makeProfile({ hardPodAffinityWeight: 50 })).a).toBe(50)
     expect(runScheduler({}, wishing, makeProfile({ hardPodAffinityWeight: 0 })).preScoreSkipped).toContain(

@@ -3,7 +3,7 @@ import { getFilterResults, makeContainer, makeNode, makePod, scheduleOn } from '
 
 describe('nodePorts', () => {
   const taken = `NodePorts U: node(s) didn't have free ports for the requested pod ports`
-  const makePortsSpec = (...given: object[]) => ({ containers: [makeContainer({}, { ports: given })] })
+  const makePortsSpec = (...ports: object[]) => ({ containers: [makeContainer({}, { ports })] })
   const runFilter = (requested: object, used: object) =>
     getFilterResults(
       scheduleOn(makePod('p', makePortsSpec(requested)), {

@@ -12,6 +12,8 @@ const PAGES_PER_SHEET = 12
 /** In px. */
 const TILE_WIDTH = 640
 const GAP = 16
+/** Lower than one row, so a sheet is as high as its content. In a tiny window, a screenshot can hang. */
+const VIEWPORT = { width: COLUMNS * (TILE_WIDTH + GAP) + GAP, height: 400 }
 
 const STYLE = `
   body { display: grid; grid-template-columns: repeat(${COLUMNS}, ${TILE_WIDTH}px); gap: ${GAP}px; margin: ${GAP}px;
@@ -33,7 +35,7 @@ export async function exportSheets(options: PrintViewOptions): Promise<number> {
   await writeOutputFolder({ path: options.out, keepsEdits: true }, async draft => {
     await mkdir(draft)
     await capturePages({ ...options, scale: 1 }, addTile)
-    await withPage({ viewport: { width: COLUMNS * (TILE_WIDTH + GAP) + GAP, height: 1 } }, async page => {
+    await withPage({ viewport: VIEWPORT }, async page => {
       while (tiles.length > 0) {
         await page.setContent(`<!doctype html><style>${STYLE}</style>${tiles.splice(0, PAGES_PER_SHEET).join('')}`)
         await writeFile(join(draft, `sheet-${++count}.png`), await page.screenshot({ fullPage: true }))

@@ -30,14 +30,14 @@ async function bundlePageScript(): Promise<string> {
 /** Mermaid's ES modules load each diagram type on demand, which saves half a second over its single script. */
 async function loadMermaid(page: Page): Promise<void> {
   const folder = join(dirname(require.resolve('mermaid/package.json')), 'dist')
-  await page.route('https://mermaid.invalid/**', route => {
+  // The route answers every request to this reserved name.
+  const origin = 'https://mermaid.invalid'
+  await page.route(`${origin}/**`, route => {
     const path = join(folder, new URL(route.request().url()).pathname)
     const isModule = path.endsWith('.mjs') && existsSync(path)
     return isModule ? route.fulfill({ path, headers: { 'access-control-allow-origin': '*' } }) : route.abort()
   })
-  await page.evaluate(
-    `import('https://mermaid.invalid/mermaid.esm.min.mjs').then(module => { globalThis.mermaid = module.default })`,
-  )
+  await page.evaluate(`import('${origin}/mermaid.esm.min.mjs').then(module => { globalThis.mermaid = module.default })`)
 }
 
 /** Loads Mermaid, our page script and the fonts into a browser page, without network requests. */

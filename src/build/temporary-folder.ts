@@ -162,6 +162,9 @@ async function runInFolder<T>(
   }
 }
 
+/** The environment variable that `os.tmpdir()` reads first. */
+export const TMPDIR_VARIABLE = process.platform === 'win32' ? 'TEMP' : 'TMPDIR'
+
 const originalEnv = new AsyncLocalStorage<NodeJS.ProcessEnv>()
 
 /** The variables that {@link withIsolatedTmpdir} has replaced, for a child process that should keep its caches. */
@@ -173,10 +176,10 @@ export const getUnisolatedEnv = (): NodeJS.ProcessEnv => originalEnv.getStore() 
  */
 export async function withIsolatedTmpdir<T>(work: () => Promise<T>): Promise<T> {
   if (originalEnv.getStore()) return work()
-  const before = { TMPDIR: process.env.TMPDIR, JITI_FS_CACHE: process.env.JITI_FS_CACHE }
+  const before = { [TMPDIR_VARIABLE]: process.env[TMPDIR_VARIABLE], JITI_FS_CACHE: process.env.JITI_FS_CACHE }
   return withTemporaryFolder(tmpdir(), async folder => {
     // Slidev loads its setup files with jiti, which would keep using a cache in this folder after it is removed.
-    Object.assign(process.env, { TMPDIR: folder, JITI_FS_CACHE: 'false' })
+    Object.assign(process.env, { [TMPDIR_VARIABLE]: folder, JITI_FS_CACHE: 'false' })
     return originalEnv.run(before, work)
   }).finally(() => {
     for (const [name, value] of Object.entries(before)) {

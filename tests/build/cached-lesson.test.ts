@@ -60,7 +60,7 @@ it('repeats a build that printed a warning', async () => {
   expect((await publish()).isBuilt).toBe(true)
 })
 
-it.runIf(process.platform === 'linux')('builds a lesson again after a font is installed', async () => {
+it.runIf(process.platform === 'linux')('builds a lesson again after a font is installed (needs Linux)', async () => {
   const { folder, publish } = createLesson()
   vi.stubEnv('XDG_DATA_HOME', folder)
   await publish()

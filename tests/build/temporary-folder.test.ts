@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import {
   getUnisolatedEnv,
+  TMPDIR_VARIABLE,
   withIsolatedTmpdir,
   withReusableFolder,
   withTemporaryFolder,
@@ -12,7 +13,7 @@ import {
 let folder: string
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-test-'))
-  vi.stubEnv('TMPDIR', folder)
+  vi.stubEnv(TMPDIR_VARIABLE, folder)
 })
 afterEach(async () => {
   vi.unstubAllEnvs()
@@ -37,7 +38,7 @@ it('keeps the folder for a nested task that outlasts another', async () => {
     const short = withIsolatedTmpdir(async () => tmpdir())
     const long = withIsolatedTmpdir(() => short.then(() => tmpdir()))
     expect(await Promise.all([short, long])).toEqual([tmpdir(), tmpdir()])
-    expect(getUnisolatedEnv().TMPDIR).toBe(folder)
+    expect(getUnisolatedEnv()[TMPDIR_VARIABLE]).toBe(folder)
   })
   expect(tmpdir()).toBe(folder)
 })

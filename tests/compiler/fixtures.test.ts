@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { ArticleError, compile, decodeArticle, readArticle } from '#compiler'
 import { restoreFormulas, toPlainText } from '#compiler/source'
@@ -9,9 +10,11 @@ const files = ['hostile', 'articles'].flatMap(folder => {
   const path = new URL(`../fixtures/${folder}/`, import.meta.url)
   return readdirSync(path)
     .filter(file => file.endsWith('.md'))
-    .map(file => new URL(file, path).pathname)
+    .map(file => fileURLToPath(new URL(file, path)))
 })
-const original = new URL('../../../shared/article/introducing-kubernetes-architecture.md', import.meta.url).pathname
+const original = fileURLToPath(
+  new URL('../../../shared/article/introducing-kubernetes-architecture.md', import.meta.url),
+)
 
 /** Fixtures that must fail to compile. */
 const INVALID = ['09-unclosed-toml.md', '11-yaml-bomb.md', '35-only-front-matter.md']

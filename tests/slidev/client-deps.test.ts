@@ -33,7 +33,9 @@ it('pre-bundles every package that slides and live clusters import', () => {
     .filter(({ parentPath }) => !parentPath.endsWith(join('live', 'ui', 'page')))
     // The static renderer runs only in Node.
     .filter(({ name }) => name !== 'render-static.ts')
-    .filter(({ name, parentPath }) => /\.(?:ts|vue)$/.test(name) && !/live\/(?:server|your-cluster)/.test(parentPath))
+    .filter(
+      ({ name, parentPath }) => /\.(?:ts|vue)$/.test(name) && !/live[\\/](?:server|your-cluster)/.test(parentPath),
+    )
   const imported = new Set(
     files
       .flatMap(({ name, parentPath }) => listPackageImports(join(parentPath, name)))

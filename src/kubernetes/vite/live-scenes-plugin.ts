@@ -1,5 +1,6 @@
 import type { Plugin } from 'vite'
 import type { BlockLookup } from './scenes-plugin.ts'
+import { normalize } from 'node:path'
 import { hashContent } from '../../cache.ts'
 import { isBlockName } from '../scene-block/block-name.ts'
 import { loadBlockCheckpoints } from '../scene-block/load-scene-block.ts'
@@ -55,7 +56,7 @@ export function createLiveScenesPlugin({
     resolveId: { filter: { id: /^virtual:podium\/running(?:\/|$)/ }, handler: id => `\0${id}` },
     async watchChange(file) {
       for (const [name, scene] of scenes) {
-        if ((await scene).dependencies.includes(file)) scenes.delete(name)
+        if ((await scene).dependencies.includes(normalize(file))) scenes.delete(name)
       }
     },
     load: {

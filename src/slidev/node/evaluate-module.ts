@@ -1,5 +1,6 @@
 import type { RunnableDevEnvironment } from 'vite'
 import { existsSync } from 'node:fs'
+import { normalize } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import content from '#extension/content'
 import { findBundledEntry, isPackage } from '../../../bin/load.js'
@@ -17,7 +18,7 @@ const IMPLICIT_DEPENDENCIES = [resolveProjectPath('package.json'), ...listCatalo
 
 export interface Evaluated<T> {
   value: T
-  /** The files that the value was computed from. */
+  /** Native paths of the files that the value was computed from. */
   dependencies: string[]
 }
 
@@ -130,7 +131,8 @@ export async function evaluateModule<T>(code: string, argument?: unknown): Promi
   }
   const { value, files } = await enqueue(() => runModule(code))
   const text = JSON.stringify(typeof value === 'function' ? value(argument) : value)
-  const result = { value: JSON.parse(text) as T, dependencies: [...files, ...IMPLICIT_DEPENDENCIES] }
+  const dependencies = [...files, ...IMPLICIT_DEPENDENCIES].map(file => normalize(file))
+  const result = { value: JSON.parse(text) as T, dependencies }
   writeCache(name, getInputHash(result), result)
   pruneCache('played')
   return result

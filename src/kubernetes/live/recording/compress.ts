@@ -8,7 +8,7 @@ export function compressRecording(text: string): string {
   return btoa(Array.from(deflateSync(strToU8(text), { level: 9, mem: 12 }), byte => String.fromCharCode(byte)).join(''))
 }
 
-/** @throws Error if the input is damaged or too large */
+/** @throws Error if the input is damaged */
 export function decompressRecording(base64: string): string {
   const bytes = Uint8Array.from(atob(base64), char => char.charCodeAt(0))
   // Longer output is truncated, and the parser then drops the incomplete last line.

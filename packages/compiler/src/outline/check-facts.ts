@@ -153,9 +153,8 @@ export function createFactChecker(
 
   return ({ lines, passage, additions, counts }) => {
     const texts = [...new Set([byline, additions, ...passage.flatMap(({ text, headings }) => [text, ...headings])])]
-    const joined = passage.map(({ text }) => text).join('\n')
-
-    const removeSteps = createStepRemover(lines, texts.join('\n'))
+    const joinPassage = () => passage.map(({ text }) => text).join('\n')
+    const removeSteps = createStepRemover(lines, texts)
 
     /** Warns unless the passage has the fact, and says where else the article has it, if that is likely to be meant. */
     const requireFact = (
@@ -165,7 +164,7 @@ export function createFactChecker(
       isIn: (text: string) => boolean,
       isLikely = isIn,
     ) => {
-      if (texts.some(isIn) || (code === 'quote-not-in-source' && isIn(joined))) return
+      if (texts.some(isIn) || (code === 'quote-not-in-source' && isIn(joinPassage()))) return
       const others = blocks.filter(({ text }) => isIn(text))
       const other = others.find(({ text }) => isLikely(text))
       const message = other

@@ -78,8 +78,13 @@ const RE_MARKED_STEP = /(?<=^|\| )\(?\d\d?[.):] |[\u2460-\u2473]/gu
 const RE_BARE_STEP = /(?<=^|\| )\d\d?(?= \p{Lu}\p{Ll}| \||$)/gu
 
 /** Returns a function that removes the numbers of steps from a line's text, unless the passage numbers such steps itself. */
-export function createStepRemover(lines: readonly SlideLine[], passage: string): (line: SlideLine) => string {
-  const numbered = new Set([...passage.matchAll(RE_NAMED_STEP)].map(([, word = '']) => word.toLowerCase()))
+export function createStepRemover(
+  lines: readonly SlideLine[],
+  passage: readonly string[],
+): (line: SlideLine) => string {
+  // Searched on demand, because a passage can be the whole article.
+  const isNumbered = (word: string) =>
+    passage.some(text => [...text.matchAll(RE_NAMED_STEP)].some(match => match[1]!.toLowerCase() === word))
   // In a table, only the first column can number the rows.
   const listBare = ({ node, text }: SlideLine) =>
     (node.type === 'tableRow' ? text.split(' | ')[0]! : text).match(RE_BARE_STEP) ?? []
@@ -90,6 +95,6 @@ export function createStepRemover(lines: readonly SlideLine[], passage: string):
     return line.text
       .replace(RE_BARE_STEP, number => (left-- > 0 ? '' : number))
       .replace(RE_MARKED_STEP, '')
-      .replace(RE_NAMED_STEP, (step, word: string) => (numbered.has(word.toLowerCase()) ? step : word))
+      .replace(RE_NAMED_STEP, (step, word: string) => (isNumbered(word.toLowerCase()) ? step : word))
   }
 }

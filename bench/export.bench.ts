@@ -17,7 +17,12 @@ import { ARTICLES, compareCommands, measurePair, runRows } from './compare-comma
 import { reportRatio } from './report.ts'
 
 const MARP_VERSION = '4.5.1'
-const MAX_MARP_RATIOS: Record<string, number> = { prose: 1.5, math: 1.7, diagrams: 1.65, example: 1.55 }
+const MAX_MARP_RATIOS: Record<string, { warm: number; cold: number }> = {
+  prose: { warm: 1.3, cold: 1.6 },
+  math: { warm: 1.45, cold: 1.6 },
+  diagrams: { warm: 1.5, cold: 3.4 },
+  example: { warm: 1.3, cold: 1.95 },
+}
 const MAX_SLIDEV_RATIO = 0.6
 
 const chromium = await ensureChromium()
@@ -71,8 +76,8 @@ async function measureArticle(article: string, row: string, folder: string): Pro
   }
   const { cold, warm } = await compareCommands(podium, marp)
   const name = `Export ${basename(article)} (${await countPages(podium.out, marp.out)} pages), relative to Marp`
-  reportRatio(`${name}, warm`, warm, MAX_MARP_RATIOS[row])
-  reportRatio(`${name}, cold`, cold)
+  reportRatio(`${name}, warm`, warm, MAX_MARP_RATIOS[row]?.warm)
+  reportRatio(`${name}, cold`, cold, MAX_MARP_RATIOS[row]?.cold)
 }
 
 /** An export this long runs only once. */

@@ -14,6 +14,9 @@ import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 
+/** Windows has no file mode that tells a temporary folder from a user's `podium-2024-slides`, so its name must. */
+export const TEMPORARY_PREFIX = process.platform === 'win32' ? 'podium-tmp-pid' : 'podium'
+
 function getUserCacheRoot() {
   const { XDG_CACHE_HOME, LOCALAPPDATA } = process.env
   if (process.platform === 'win32' && LOCALAPPDATA) return LOCALAPPDATA
@@ -52,6 +55,6 @@ export function getCacheFolder(root) {
     return folder
   } catch {
     // No home folder, or a full disk. A later run finds this folder by name and deletes it (src/build/temporary-folder.ts).
-    return mkdtempSync(join(tmpdir(), `podium-${process.pid}-`))
+    return mkdtempSync(join(tmpdir(), `${TEMPORARY_PREFIX}-${process.pid}-`))
   }
 }

@@ -1,6 +1,6 @@
 import type { InlineConfig, Plugin } from 'vite'
 import { existsSync } from 'node:fs'
-import { relative, resolve } from 'node:path'
+import { basename, relative, resolve } from 'node:path'
 import { normalizePath } from 'vite'
 import { getEntryName } from '../bin/load.js'
 import { listFilesRecursively } from '../src/cache.ts'
@@ -42,7 +42,10 @@ const RE_EXTERNAL =
 const sourcePathsPlugin: Plugin = {
   name: 'podium:source-paths',
   enforce: 'pre',
-  resolveId: { filter: { id: /\/bin\/load\.js$/ }, handler: () => ({ id: '../../bin/load.js', external: true }) },
+  resolveId: {
+    filter: { id: /\/bin\/(?:cache-folder|load)\.js$/ },
+    handler: id => ({ id: `../../bin/${basename(id)}`, external: true }),
+  },
   transform: {
     filter: { id: /\.ts$/, code: 'import.meta.url' },
     handler(code, id) {

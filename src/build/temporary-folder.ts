@@ -4,6 +4,7 @@ import { mkdir, mkdtemp, readdir, realpath, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
+import { TEMPORARY_PREFIX } from '../../bin/cache-folder.js'
 import { rethrowUnlessSystemError, UserError } from '../errors.ts'
 import { REUSABLE_FOLDER_PREFIX } from '../paths.ts'
 import { renameWithRetry } from '../write-and-rename.ts'
@@ -14,7 +15,7 @@ import { exitOnSignal } from './signals.ts'
  * Temporary folder names contain the owner's PID: `.making-4711-x8Yz0a`, or `podium-4711-x8Yz0a` in the system's
  * temporary folder.
  */
-const RE_NAME = /^(?:\.making|podium)-(\d+)-\w{6}$/
+const RE_NAME = new RegExp(String.raw`^(?:\.making|${TEMPORARY_PREFIX})-(\d+)-\w{6}$`)
 /** A reusable folder has its owner's PID in this file instead. */
 const PID_FILE = 'owner.pid'
 const REUSABLE_NAMES = Array.from({ length: 8 }, (_, slot) => `${REUSABLE_FOLDER_PREFIX}${slot}`)
@@ -72,7 +73,7 @@ function removeStaleReusableFolder(parent: string, name: string): void {
   try {
     if (!isTemporaryFolder(parent, name)) return
     if (isProcessAlive(Number(readFileSync(join(parent, name, PID_FILE), 'utf8')))) return
-    const stale = join(parent, `podium-${process.pid}-unused`)
+    const stale = join(parent, `${TEMPORARY_PREFIX}-${process.pid}-unused`)
     renameWithRetry(join(parent, name), stale)
     rmSync(stale, { recursive: true, force: true, maxRetries: 5 })
   } catch (error) {
@@ -124,7 +125,7 @@ export async function withReusableFolder<T>(work: (folder: string) => Promise<T>
 
 // On macOS the temporary folder is a symlink, which Vite would resolve to a different path.
 async function createUniqueFolder(parent: string): Promise<string> {
-  return mkdtemp(join(await realpath(parent), `${isTmpdir(parent) ? 'podium' : '.making'}-${process.pid}-`))
+  return mkdtemp(join(await realpath(parent), `${isTmpdir(parent) ? TEMPORARY_PREFIX : '.making'}-${process.pid}-`))
 }
 
 /** The names are predictable, so an existing folder is never used: it may be another user's. */

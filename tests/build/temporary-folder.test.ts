@@ -2,6 +2,7 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { TEMPORARY_PREFIX } from '../../bin/cache-folder.js'
 import {
   getUnisolatedEnv,
   TMPDIR_VARIABLE,
@@ -45,7 +46,7 @@ it('keeps the folder for a nested task that outlasts another', async () => {
 
 it('removes the folder of a killed run', async () => {
   // No process has this PID: the maximum on Linux is 4194304.
-  await mkdir(join(await mkdtemp(join(folder, 'podium-99999999-')), 'profile'))
+  await mkdir(join(await mkdtemp(join(folder, `${TEMPORARY_PREFIX}-99999999-`)), 'profile'))
   await withIsolatedTmpdir(async () => {})
   expect(await readdir(folder)).toEqual([])
 })

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { createContext, runInContext } from 'node:vm'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { getCacheFolder } from '../../bin/cache-folder.js'
+import { getCacheFolder, TEMPORARY_PREFIX } from '../../bin/cache-folder.js'
 import { getOldNodeNotice } from '../../bin/old-node.js'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { RE_NON_SLIDEV_PACKAGE } from '../../src/slidev/shared/slidev-internals.ts'
@@ -43,7 +43,7 @@ it('an installed package uses the user cache folder, and empties it after a rein
 it('falls back to a temporary folder that a later run can clean up', async () => {
   await writeFile(join(folder, 'home'), 'no folder')
   const cache = getCacheFolder(getPackageFolder())!
-  expect(cache).toMatch(new RegExp(`podium-${process.pid}-\\w+$`))
+  expect(cache).toMatch(new RegExp(`${TEMPORARY_PREFIX}-${process.pid}-\\w+$`))
   expect(dirname(cache)).toBe(tmpdir())
   await rm(cache, { recursive: true })
 })

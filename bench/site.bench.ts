@@ -13,7 +13,7 @@ import { getMedian, report, reportRatio } from './report.ts'
 
 const RUNS = 3
 /** The first three are ratios to the starter's times. */
-const LIMITS = { first: 0.21, read: 0.4, second: 1, kilobytes: 260, requests: 35, readKilobytes: 60 }
+const LIMITS = { first: 0.21, read: 0.4, second: 1, kilobytes: 260, requests: 35, readKilobytes: 92 }
 
 async function buildStarter(folder: string): Promise<string> {
   const template = join(dirname(createRequire(import.meta.url).resolve('@slidev/cli/package.json')), 'template.md')

@@ -1,19 +1,24 @@
 /** Builds the bundle and the renderer that the package ships, unless they are up to date. */
-import { appendFileSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { buildRenderer } from '../src/build/pdf/prebuilt/build-renderer.ts'
 import { buildForProduction } from '../src/build/production-build.ts'
 import { runAndReport } from '../src/build/run-command.ts'
 import { withTemporaryFolder } from '../src/build/temporary-folder.ts'
 import { hashFiles, listFilesRecursively, readCache, writeCache } from '../src/cache.ts'
+import { UserError } from '../src/errors.ts'
 import { getInstallationHash } from '../src/installation-hash.ts'
 import { resolveProjectPath } from '../src/paths.ts'
+import { READERS_FILE } from '../src/renderer/print/protocol.ts'
 import { LICENSES_FILE } from '../src/slidev/node/strip-unused-client.ts'
 import { renameUnlessExists } from '../src/write-and-rename.ts'
 import { createBundleConfig } from './bundle-config.ts'
 
-async function updateFolder(name: string, build: (outDir: string) => Promise<unknown>): Promise<void> {
+/** Replaces a folder in dist/ only if it has the `entry` file of an earlier build. */
+async function updateFolder(name: string, entry: string, build: (outDir: string) => Promise<unknown>): Promise<void> {
   const folder = resolveProjectPath(`dist/${name}`)
+  if (existsSync(folder) && !existsSync(join(folder, entry)))
+    throw new UserError(`dist/${name} is not a build of Podium's package. Move it and try again`)
   const key = `package/${name}.json`
   const getState = () =>
     getInstallationHash() + hashFiles(listFilesRecursively([folder, ...['bin', 'scripts'].map(resolveProjectPath)]))
@@ -39,8 +44,8 @@ function addStyleLicenses(outDir: string): void {
 }
 
 await runAndReport(async () => {
-  await updateFolder('node', outDir => buildForProduction(createBundleConfig(outDir)))
-  await updateFolder('renderer', async outDir => {
+  await updateFolder('node', 'src.cli.podium.js', outDir => buildForProduction(createBundleConfig(outDir)))
+  await updateFolder('renderer', READERS_FILE, async outDir => {
     await buildRenderer(outDir, 'full')
     addStyleLicenses(outDir)
   })

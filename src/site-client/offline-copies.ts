@@ -9,21 +9,15 @@ export function isSavingData(): boolean {
   return (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true
 }
 
-function waitUntilSettled(worker: ServiceWorker): Promise<void> {
-  return new Promise(resolve => {
-    const checkState = () => ['activated', 'redundant'].includes(worker.state) && resolve()
-    worker.addEventListener('statechange', checkState)
-    checkState()
-  })
-}
-
 /** Updates a folder's worker, and waits until it has cached the whole folder. */
 export async function refreshOfflineCopy(registration: ServiceWorkerRegistration): Promise<void> {
   // It rejects without a network, and the copy stays as it is.
   await registration.update().catch(() => {})
-  const newest = registration.installing ?? registration.waiting ?? registration.active
-  if (newest) await waitUntilSettled(newest)
-  const worker = registration.active
+  const { installing } = registration
+  while (installing?.state === 'parsed' || installing?.state === 'installing')
+    await new Promise(resolve => installing.addEventListener('statechange', resolve, { once: true }))
+  // Despite `skipWaiting()`, Chromium delays activation by up to five minutes while the old worker is busy.
+  const worker = registration.waiting ?? registration.active
   if (!worker) return
   await new Promise<unknown>(resolve => {
     const { port1, port2 } = new MessageChannel()

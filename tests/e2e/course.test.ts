@@ -97,6 +97,7 @@ async function openAsStudent() {
   const network = { isUp: true }
   const proxy = createServer((request, response) => {
     if (!network.isUp) return void request.destroy()
+    if (request.url!.endsWith('?stalled')) return
     get(new URL(request.url!, server.url), answer =>
       answer.pipe(response.writeHead(answer.statusCode!, answer.headers)),
     )
@@ -199,6 +200,10 @@ it('deletes the offline copies of a withdrawn lesson, from the home page or from
   const [first, second] = students
   await first.page.goto(`${first.url}newts/read/`)
   await expect.poll(() => listCached(first.page), CACHE_POLL_OPTIONS).toContain('newts/: search.json')
+  // A pending request keeps the home page's old worker active, so that the new one has to wait.
+  const otherTab = await first.page.context().newPage()
+  await otherTab.goto(first.url)
+  await otherTab.evaluate(() => void fetch('favicon.svg?stalled'))
   for (const { page } of students) await page.goto('about:blank')
   await rename(getLessonPath('2-frogs.md'), getLessonPath('_2-frogs.md'))
   await build()

@@ -27,7 +27,7 @@ const isHashed = key => hashedName.test(known.get(key))
 
 addEventListener('install', (event) => {
   skipWaiting()
-  event.waitUntil(keepPage())
+  event.waitUntil(keepPage().then(deleteOldSearchIndexes))
 })
 addEventListener('activate', event => event.waitUntil(takeOver()))
 addEventListener('message', (event) => {
@@ -45,9 +45,20 @@ async function keepPage() {
     throw new Error('The page can\\'t be kept')
 }
 
+async function listOldCaches() {
+  return (await caches.keys()).filter(other => other.startsWith(prefix) && other !== name)
+}
+
+// They may quote a withdrawn lesson, and activation can take minutes.
+async function deleteOldSearchIndexes() {
+  for (const other of await listOldCaches()) {
+    for (const file of files.filter(file => file.replaceAll('../', '') === '${SEARCH_INDEX}'))
+      await (await caches.open(other)).delete(urlOf(file))
+  }
+}
+
 async function takeOver() {
-  const names = await caches.keys()
-  await Promise.all(names.filter(other => other.startsWith(prefix) && other !== name).map(other => caches.delete(other)))
+  await Promise.all((await listOldCaches()).map(other => caches.delete(other)))
   await clients.claim()
 }
 

@@ -1,16 +1,22 @@
-import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { getSvgSize } from '#compiler/utils'
 import { compileArticle } from '../../src/build/deck/compile.ts'
 import { createTextLookup } from '../../src/build/deck/include-lookup.ts'
 import { createSiteResolver } from '../../src/build/deck/resolve-site-generator-paths.ts'
 
+function createFolder(): string {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'podium-test-')))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  return folder
+}
+
 /** Creates a project with these empty files. */
 function createProject(...files: string[]): string {
-  const root = join(mkdtempSync(join(tmpdir(), 'podium-site-')), 'site')
+  const root = join(createFolder(), 'site')
   for (const file of ['.git/HEAD', ...files]) {
     mkdirSync(dirname(join(root, file)), { recursive: true })
     writeFileSync(join(root, file), '')
@@ -62,7 +68,6 @@ describe('resolving an image', () => {
 })
 
 describe('resolving included text', () => {
-  const createFolder = () => mkdtempSync(join(tmpdir(), 'podium-texts-'))
   const write = (path: string, text: string) => {
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, text)
@@ -82,6 +87,15 @@ describe('resolving included text', () => {
     ]).toEqual(['print(1)', 'print(1)', undefined, undefined])
     write(join(top, 'mkdocs.yml'), '')
     expect(createTextLookup(join(top, 'talk', 'a.md'))('../other.txt')).toBe('other')
+  })
+
+  it('reads the files of a package that pnpm has installed in a project', () => {
+    const folder = 'node_modules/.pnpm/talk@1/node_modules/talk'
+    const files = ['package.json', '.env', 'article/a.md', 'article/a.story', 'snippets/a.py']
+    const root = createProject('outside.py', ...files.map(file => `${folder}/${file}`))
+    const findText = createTextLookup(join(root, folder, 'article/a.md'))
+    expect(['a.story', '../snippets/a.py'].map(findText)).toEqual(['', ''])
+    expect(['../.env', '/outside.py'].map(findText)).toEqual([undefined, undefined])
   })
 
   it('rejects hidden files and keys', () => {

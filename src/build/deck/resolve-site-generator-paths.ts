@@ -134,7 +134,8 @@ function listCandidateRoots(folder: string): string[] {
   const found = [folder]
   while (!boundaries.has(folder) && found.length < MAX_DEPTH && !existsSync(join(found.at(-1)!, '.git'))) {
     const parent = dirname(found.at(-1)!)
-    if (boundaries.has(parent) || dirname(parent) === parent) break
+    // An installed package is a project of its own. From further up, pnpm's .pnpm would make all of its files hidden.
+    if (boundaries.has(parent) || dirname(parent) === parent || basename(parent) === 'node_modules') break
     found.push(parent)
   }
   return found

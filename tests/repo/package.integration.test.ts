@@ -1,9 +1,10 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { builtinModules } from 'node:module'
 import { join, posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { projectRoot } from '../../src/paths.ts'
+import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
 import { listPages } from './read-docs.ts'
 
 const manifest = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8'))
@@ -132,6 +133,15 @@ describe('the npm package', () => {
         .filter(peer => users.some(user => user.name !== peer && !user.dependencies?.[peer]))
     })
     expect(unresolvedPeers.filter(name => !(name in manifest.dependencies))).toEqual([])
+  })
+
+  it("isn't built over a user's files", () => {
+    const clone = createClone()
+    mkdirSync(join(clone, 'dist/node'), { recursive: true })
+    writeFileSync(join(clone, 'dist/node/index.html'), 'A lesson on Node')
+    const { status, stderr } = runNode(clone, '--import', './scripts/typescript.js', 'scripts/build-package.ts')
+    expect([status, stderr]).toEqual([1, expect.stringContaining('dist/node is not a build')])
+    expect(readText(clone, 'dist/node/index.html')).toBe('A lesson on Node')
   })
 
   it('has no install scripts and downloads no browser', () => {

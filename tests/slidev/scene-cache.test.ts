@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, realpath, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -6,7 +6,8 @@ import { evaluateModule } from '../../src/slidev/node/evaluate-module.ts'
 
 let folder: string
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'played-'))
+  // On macOS, the temporary folder is behind a symbolic link.
+  folder = await realpath(await mkdtemp(join(tmpdir(), 'played-')))
 })
 afterAll(() => rm(folder, { recursive: true }))
 

@@ -9,6 +9,7 @@ import { compileArticle } from '../src/build/deck/compile.ts'
 import { reportRatio } from './report.ts'
 
 const MAX_RATIO = 1.1
+const ROUNDS = 7
 /** A usual blog post, and a 10-minute talk about it. */
 const USUAL_WORDS = 2500
 const USUAL_MINUTES = 10
@@ -29,32 +30,30 @@ function createArticle(words: number): string {
   return text
 }
 
-/** The least CPU time of `podium check`, without starting Node, which would hide any difference. */
-async function measureSeconds(path: string, rounds: number): Promise<number> {
-  const times: number[] = []
-  for (let round = 0; round < rounds; round++) {
-    clearCaches()
-    const start = process.cpuUsage()
-    await compileArticle(path, { outDir: join(tmpdir(), 'podium-check'), check: true })
-    const { user, system } = process.cpuUsage(start)
-    times.push((user + system) / 1e6)
-  }
-  return Math.min(...times)
+/** The CPU time of `podium check`, without starting Node, which would hide any difference. */
+async function measureSeconds(path: string): Promise<number> {
+  clearCaches()
+  const start = process.cpuUsage()
+  await compileArticle(path, { outDir: join(tmpdir(), 'podium-check'), check: true })
+  const { user, system } = process.cpuUsage(start)
+  return (user + system) / 1e6
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'podium-bench-'))
 try {
-  for (const { scale, rounds } of [
-    { scale: 1, rounds: 5 },
-    { scale: 10, rounds: 2 },
-  ]) {
+  for (const scale of [1, 10]) {
     const article = createArticle(USUAL_WORDS * scale)
     const options = { file: 'post.md', minutes: USUAL_MINUTES * scale }
     const outline = createStarterOutline(article, readCitedArticle(article, options), 'post.md', options)
     writeFileSync(join(folder, 'post.md'), article)
     writeFileSync(join(folder, 'post.outline.md'), outline)
-    const articleTime = await measureSeconds(join(folder, 'post.md'), rounds)
-    const outlineTime = await measureSeconds(join(folder, 'post.outline.md'), rounds)
+    let articleTime = Infinity
+    let outlineTime = Infinity
+    // They take turns, so that a change in the machine's speed affects both.
+    for (let round = 0; round < ROUNDS; round++) {
+      articleTime = Math.min(articleTime, await measureSeconds(join(folder, 'post.md')))
+      outlineTime = Math.min(outlineTime, await measureSeconds(join(folder, 'post.outline.md')))
+    }
     const name = `Checking an outline, relative to its article of ${USUAL_WORDS * scale} words`
     reportRatio(name, [outlineTime, articleTime], MAX_RATIO)
   }

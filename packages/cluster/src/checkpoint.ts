@@ -2,29 +2,28 @@ import type { Simulation } from './simulation.ts'
 import { parse, stringify } from 'devalue'
 import { truncateTrace } from './message-trace.ts'
 
+/** V8 clones a whole object much faster than it adds the properties one by one. */
+function copyShallow(value: object): unknown[] | Map<unknown, unknown> | Set<unknown> | Record<string, unknown> {
+  if (Array.isArray(value)) return value.slice()
+  if (value instanceof Map) return new Map(value)
+  return value instanceof Set ? new Set(value) : { ...value }
+}
+
 /** Deep-copies plain data (objects, arrays, Map, Set). Frozen values are immutable, so they are shared. */
 export function deepCopy<T>(value: T, copies = new Map<object, object>()): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value
   const known = copies.get(value)
   if (known) return known as T
-  const remember = <C extends object>(copy: C): C => {
-    copies.set(value, copy)
-    return copy
+  const copy = copyShallow(value)
+  copies.set(value, copy)
+  if (Array.isArray(copy)) {
+    for (let at = 0; at < copy.length; at++) copy[at] = deepCopy(copy[at], copies)
+  } else if (copy instanceof Map) {
+    for (const [key, item] of copy) copy.set(key, deepCopy(item, copies))
+  } else if (!(copy instanceof Set)) {
+    for (const key in copy) if (typeof copy[key] === 'object') copy[key] = deepCopy(copy[key], copies)
   }
-  if (Array.isArray(value)) {
-    const list = remember([] as unknown[])
-    for (const item of value) list.push(deepCopy(item, copies))
-    return list as T
-  }
-  if (value instanceof Map) {
-    const map = remember(new Map())
-    for (const [key, item] of value) map.set(key, deepCopy(item, copies))
-    return map as T
-  }
-  if (value instanceof Set) return remember(new Set(value)) as T
-  const object = remember({} as Record<string, unknown>)
-  for (const [key, item] of Object.entries(value)) object[key] = deepCopy(item, copies)
-  return object as T
+  return copy as T
 }
 
 /** Returns an independent copy of a simulation, for use as a checkpoint or a fork. */

@@ -1,3 +1,4 @@
+import type { Plugin } from 'vite'
 import type { TestProjectInlineConfiguration } from 'vitest/config'
 import type { TestSpecification } from 'vitest/node'
 import { availableParallelism } from 'node:os'
@@ -30,12 +31,12 @@ const SLOW_FILES = [
     'cluster-view',
     'privacy',
     'exercises',
+    'engines',
+    'export-problems',
     'editor',
     'offline',
   ].map(name => `e2e/${name}`),
-  ...['without-extension', 'tutorials', 'real-etcd', 'deck', 'every-directive', 'project-compiler', 'chromium'].map(
-    name => `${name}.integration`,
-  ),
+  ...['kubectl-sessions', 'editing', 'upgrade', 'copied-scenes', 'docs'].map(name => `${name}.integration`),
 ]
 
 class SlowFirstSequencer extends BaseSequencer {
@@ -58,14 +59,23 @@ function getExternalizedSources(): RegExp[] {
   return process.argv.includes('run') ? [new RegExp(`${root}/${RE_NATIVE_SOURCE.source.slice(1)}`)] : []
 }
 
+/**
+ * Loads the builds that users get. Vitest adds the `development` condition to any configured ones, which selects
+ * micromark's much slower debug build.
+ */
+const nodeConditionsPlugin: Plugin = {
+  name: 'podium:node-conditions',
+  configEnvironment(name, { resolve }) {
+    if (name === 'ssr' && resolve) resolve.conditions = ['node']
+  },
+}
+
 /** Test files that start other programs or old releases. */
 const INTEGRATION_FILES = '{tests,packages/*/test}/**/*.integration.test.ts'
 
 function defineNodeProject(name: string, include: string, exclude: string[] = []): TestProjectInlineConfiguration {
   return {
     extends: true,
-    // Use micromark's production build; its development build is much slower.
-    ssr: { resolve: { conditions: ['node'] } },
     test: {
       name,
       include: [include],
@@ -80,7 +90,7 @@ function defineNodeProject(name: string, include: string, exclude: string[] = []
 }
 
 export default defineConfig({
-  plugins: [vue(), createYamlMessagesPlugin(), createMessageCatalogsPlugin()],
+  plugins: [vue(), createYamlMessagesPlugin(), createMessageCatalogsPlugin(), nodeConditionsPlugin],
   test: {
     // By default Vitest leaves one core idle, which is half of a small machine.
     maxWorkers: availableParallelism(),

@@ -1,4 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
 import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,8 +11,10 @@ export const FIXTURES = resolveProjectPath('tests/fixtures/released')
 
 export const readText = (...path: string[]) => fs.readFileSync(join(...path), 'utf8')
 
-function createTempFolder(): string {
-  const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'upgraded-clone-')))
+const createTempPath = () => join(fs.realpathSync(tmpdir()), `upgraded-clone-${randomUUID().slice(0, 8)}`)
+
+function createTestFolder(folder: string): string {
+  fs.mkdirSync(folder, { mode: 0o700 })
   onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true }))
   return folder
 }
@@ -19,16 +22,19 @@ function createTempFolder(): string {
 /** Returns a folder with a release's config, article, scenes and captions. 8beba6ae's are a patch on 79d6fb1c's. */
 export function getReleasedTalk(release: string): string {
   if (release !== '8beba6ae') return join(FIXTURES, release)
-  const folder = createTempFolder()
+  const folder = createTestFolder(createTempPath())
   fs.cpSync(join(FIXTURES, '79d6fb1c'), folder, { recursive: true })
   const patch = join(FIXTURES, release, 'talk.patch')
   execFileSync('git', ['-c', 'core.autocrlf=false', 'apply', '--unidiff-zero', patch], { cwd: folder })
   return folder
 }
 
+/** A worker reuses one path, because Node's compile cache is keyed by it. A test can therefore have only one clone. */
+const CLONE_PATH = createTempPath()
+
 /** Copies the current Podium and the scripts that inspect it to a folder, which is removed after the test. */
 export function createClone(): string {
-  const clone = createTempFolder()
+  const clone = createTestFolder(CLONE_PATH)
   const { files } = JSON.parse(readText(resolveProjectPath('package.json'))) as { files: string[] }
   const sources = files.map(pattern => pattern.split('/')[0]!).filter(path => path !== 'dist')
   for (const path of new Set([...sources, 'package.json', 'scripts', 'tests/compat']))

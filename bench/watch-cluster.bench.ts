@@ -4,7 +4,7 @@ import { createWriterTracker } from '../src/kubernetes/live/attribution/writer-t
 import { createStepBuilder } from '../src/kubernetes/live/real-cluster/step-builder.ts'
 import { createClusterRenderer } from '../src/kubernetes/live/ui/cluster-renderer.ts'
 import { readMessages } from '../src/locales/read.ts'
-import { translator } from '../src/locales/translate.ts'
+import { createTranslator } from '../src/locales/translate.ts'
 import { getMedian, report } from './report.ts'
 
 /**
@@ -57,7 +57,7 @@ function createPod(at: number, version: number, isReady: boolean): Unstructured 
 
 const cluster = createWriterTracker()
 const builder = createStepBuilder('default')
-const paint = createClusterRenderer([], translator('en', readMessages('en')), false)
+const paint = createClusterRenderer([], createTranslator('en', readMessages('en')), false)
 const all = Array.from({ length: pods }, (_, at) => createPod(at, at + 1, true))
 for (const [resource, kind, objects] of [
   ['nodes', 'Node', Array.from({ length: nodes }, (_, at) => createNode(at))],

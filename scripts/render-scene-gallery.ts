@@ -16,7 +16,7 @@ import { renderShape } from '../src/kubernetes/view/draw/shapes-to-svg.ts'
 import { createText } from '../src/kubernetes/view/draw/shapes.ts'
 import { SCENE_SIZE, VIEW_SIZE } from '../src/kubernetes/view/draw/view-size.ts'
 import { readMessages } from '../src/locales/read.ts'
-import { translator } from '../src/locales/translate.ts'
+import { createTranslator } from '../src/locales/translate.ts'
 import { resolveProjectPath } from '../src/paths.ts'
 
 const PAGE = resolveProjectPath('docs/guide/scene-gallery.md')
@@ -25,7 +25,7 @@ const TABLE_HEADER = '| Scene | Image |\n'
 const MARGIN = 20
 
 async function writeImage(name: string, frames: readonly SceneFrame[], step: number): Promise<void> {
-  const { parts, lines, caption } = drawScene(frames, translator('en', readMessages('en')))[step]!
+  const { parts, lines, caption } = drawScene(frames, createTranslator('en', readMessages('en')))[step]!
   const captionLines = wrapText(caption, VIEW_SIZE.width, { size: 24 }).map((line, row) =>
     renderShape(createText(0, VIEW_SIZE.height + 31 + row * 30, line, { size: 24 })),
   )

@@ -16,7 +16,7 @@ import { playScene } from '../src/kubernetes/scenes/play.ts'
 import { ClusterView } from '../src/kubernetes/view/ClusterView.ts'
 import { drawScene } from '../src/kubernetes/view/draw/scene.ts'
 import { readMessages } from '../src/locales/read.ts'
-import { translator } from '../src/locales/translate.ts'
+import { createTranslator } from '../src/locales/translate.ts'
 
 const usage = `Usage: npm run scene -- SCENE... [--lang CODE] [--dark] [--step N]
 Render every step of a scene to dist/sheet/SCENE.png, without Slidev. SCENE is a name in talk/scenes/ or a path.
@@ -72,7 +72,7 @@ async function main(): Promise<void> {
     step: { type: 'string' },
   })
   if (!positionals.length) return console.log(usage)
-  const translate = translator(values.lang as Language, readMessages(values.lang as Language))
+  const translate = createTranslator(values.lang as Language, readMessages(values.lang as Language))
   const out = join(projectRoot, 'dist/sheet')
   await mkdir(out, { recursive: true })
   const browser = await launchChromium()

@@ -4,7 +4,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toReadableScene } from '../../src/kubernetes/reading-view/create-scene-animation.ts'
 import { simulateStory } from '../../src/kubernetes/vite/simulate-scene.ts'
-import { languages } from '../../src/locales/translate.ts'
+import { languages } from '../../src/locales/messages.ts'
 
 /** A scene, rendered in each language. */
 export interface AddonScene {

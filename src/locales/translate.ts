@@ -1,8 +1,6 @@
 import { insertNonBreakingSpaces } from '#compiler/typography'
 import { parseMessage } from './parse-message.ts'
 
-export { resolveLanguage as knownLanguage, languages } from './messages.ts'
-
 /** The name of a catalogue file without its extension, such as `fr`. */
 export type Language = string
 
@@ -27,7 +25,7 @@ export type Translate = (text: string | MessageDescriptor) => string
  * @param language selects the number format and plural rules
  * @param messages the language's catalogue
  */
-export function translator(language: Language, messages: Messages): Translate {
+export function createTranslator(language: Language, messages: Messages): Translate {
   const translate: Translate = text => {
     if (typeof text === 'string') return text
     const values = Object.entries(text.params ?? {}).map(([name, value]) => [

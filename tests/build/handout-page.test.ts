@@ -9,10 +9,10 @@ import { renderHandout } from '../../src/build/reading-view/handout.ts'
 import { createCodeHighlighter } from '../../src/build/reading-view/highlight-code.ts'
 import { renderReadingPage } from '../../src/build/reading-view/page.ts'
 import { readMessages } from '../../src/locales/read.ts'
-import { translator } from '../../src/locales/translate.ts'
+import { createTranslator } from '../../src/locales/translate.ts'
 
 const around: PageContext = {
-  translate: translator('en', readMessages('en')),
+  translate: createTranslator('en', readMessages('en')),
   scenes: new Map(),
   drawings: new Map(),
   getSlideRoute: () => undefined,

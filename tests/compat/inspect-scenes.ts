@@ -4,13 +4,13 @@ import { playChapter } from '../../src/kubernetes/scenes/play-chapter.ts'
 import { loadScene } from '../../src/kubernetes/scenes/presenter-cues.ts'
 import { drawSceneData } from '../../src/kubernetes/vite/draw-scene-data.ts'
 import { readMessages } from '../../src/locales/read.ts'
-import { translator } from '../../src/locales/translate.ts'
+import { createTranslator } from '../../src/locales/translate.ts'
 
 async function inspectScene(name: string): Promise<string> {
   const { chapter } = playChapter(await loadScene(name))
   if (chapter.problem !== undefined) throw new Error(chapter.problem)
   for (const language of ['en', 'fr'] as const) {
-    const translate = translator(language, readMessages(language))
+    const translate = createTranslator(language, readMessages(language))
     const drawn = JSON.stringify(drawSceneData([chapter], { name, input: '', language }).data)
     const texts = [drawn, ...chapter.frames.map(({ caption }) => translate(caption))].join('\n')
     if (!drawn.includes('</text>')) throw new Error('nothing is drawn')

@@ -6,7 +6,7 @@ import { playScene } from '../../src/kubernetes/scenes/play.ts'
 import { drawPortraitScene } from '../../src/kubernetes/view/draw/portrait/scene.ts'
 import { drawScene } from '../../src/kubernetes/view/draw/scene.ts'
 import { readMessages } from '../../src/locales/read.ts'
-import { translator } from '../../src/locales/translate.ts'
+import { createTranslator } from '../../src/locales/translate.ts'
 
 const place = { id: 'piece', at: { x: 10, y: 80 }, width: 600 }
 const etcd: Piece = { kind: 'actor', id: 'etcd', actor: 'etcd', place: { x: 75, y: 20 } }
@@ -74,7 +74,7 @@ it.each(CASES)('draws the text and messages of a fae557f piece, case %#', (piece
     },
   })
   const old = { nodes: 'Nœuds', simplified: 'Simple', captions: { step: 'Step' } }
-  const translate = translator('fr', { ...readMessages('fr'), scenes: { old } })
+  const translate = createTranslator('fr', { ...readMessages('fr'), scenes: { old } })
   const frames = playScene(scene)
   for (const [first, second] of [drawScene(frames, translate), drawPortraitScene(frames, translate).drawings]) {
     const markup = [...second!.parts, ...second!.lines].map(({ marks }) => marks).join('')

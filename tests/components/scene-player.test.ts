@@ -6,12 +6,12 @@ import { drawScene } from '../../src/kubernetes/view/draw/scene.ts'
 import { getPlayerLabels } from '../../src/kubernetes/view/player-labels.ts'
 import ScenePlayer from '../../src/kubernetes/view/ScenePlayer.vue'
 import messages from '../../src/locales/en.yaml'
-import { translator } from '../../src/locales/translate.ts'
+import { createTranslator } from '../../src/locales/translate.ts'
 import captions from '../../talk/locales/en.yaml'
 import deploymentLife from '../../talk/scenes/deployment-life.ts'
 import scene from '../../talk/scenes/scheduler-decision.ts'
 
-const english = translator('en', { ...messages, ...captions })
+const english = createTranslator('en', { ...messages, ...captions })
 const drawings = drawScene(playScene(scene), english)
 const words = getPlayerLabels(english)
 const count = drawings.length

@@ -5,8 +5,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { renderSceneSheet } from '../../scripts/render-scene-sheet.ts'
 import { playScene } from '../../src/kubernetes/scenes/play.ts'
 import { drawScene } from '../../src/kubernetes/view/draw/scene.ts'
+import { languages } from '../../src/locales/messages.ts'
 import { readMessages } from '../../src/locales/read.ts'
-import { languages, translator } from '../../src/locales/translate.ts'
+import { createTranslator } from '../../src/locales/translate.ts'
 import { allScenes, sceneVariants } from '../kubernetes/scenes/all-scenes.ts'
 import { launchBrowser } from './browser.ts'
 import { findLowContrast } from './contrast.ts'
@@ -35,7 +36,7 @@ describe.each(scenes)('every step of %s', (title, scene) => {
   const frames = playScene(scene)
 
   it.each(languages)('is legible in both colour schemes, with each label on its own edge (%s)', async language => {
-    const drawings = drawScene(frames, translator(language, readMessages(language)))
+    const drawings = drawScene(frames, createTranslator(language, readMessages(language)))
     await layOut(drawings, language, title)
     const findings: string[] = []
     for (const { index } of drawings) {
@@ -62,7 +63,7 @@ describe.each(scenes)('every step of %s', (title, scene) => {
 it('has no axe violations in the most complex scene', async () => {
   const drawings = drawScene(
     playScene(allScenes.find(({ name }) => name === 'deployment-life')!),
-    translator('en', readMessages('en')),
+    createTranslator('en', readMessages('en')),
   )
   await layOut(drawings, 'en', 'deployment-life')
   await page.evaluate(axe.source)

@@ -8,7 +8,7 @@ import { unified } from 'unified'
 import { visit } from 'unist-util-visit'
 import { describe, expect, it } from 'vitest'
 import { flattenMessages, readMessages } from '../../src/locales/read.ts'
-import { translator } from '../../src/locales/translate.ts'
+import { createTranslator } from '../../src/locales/translate.ts'
 import { readSlides } from '../../src/slidev/node/restore-deck.ts'
 
 const root = join(import.meta.dirname, '../..')
@@ -115,7 +115,7 @@ describe('french typography', () => {
 
   it('applies to rendered scene captions and labels', () => {
     const messages = readMessages('fr')
-    const translate = translator('fr', messages)
+    const translate = createTranslator('fr', messages)
     const shown = listMessages(messages).map(({ key, names }) =>
       translate({ key, params: Object.fromEntries(names.map(name => [name, 2])) }),
     )

@@ -6,7 +6,7 @@ import config from '../../deck.config.ts'
 import { playScene } from '../../src/kubernetes/scenes/play.ts'
 import { loadScene } from '../../src/kubernetes/scenes/presenter-cues.ts'
 import { readMessages } from '../../src/locales/read.ts'
-import { translator } from '../../src/locales/translate.ts'
+import { createTranslator } from '../../src/locales/translate.ts'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -26,7 +26,7 @@ describe.each(config.decks.map(({ language, output }) => ({ language: language a
   ({ language, output }) => {
     it.each(readQuestions(output))('$id offers the exact answer that $scene computes', async ({ scene, choices }) => {
       const [first] = playScene(await loadScene(scene))
-      const right = translator(language, readMessages(language))(first!.answer!)
+      const right = createTranslator(language, readMessages(language))(first!.answer!)
       expect(choices.filter(choice => choice === right)).toHaveLength(1)
     })
   },

@@ -5,8 +5,9 @@ import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { buildReadingView } from '#compiler'
 import extension from '#extension'
+import { resolveLanguage } from '../../locales/messages.ts'
 import { readMessages } from '../../locales/read.ts'
-import { knownLanguage, translator } from '../../locales/translate.ts'
+import { createTranslator } from '../../locales/translate.ts'
 import { projectRoot } from '../run-command.ts'
 import { buildGlossary } from './build-glossary.ts'
 import { loadConfigDiagrams } from './config-diagrams.ts'
@@ -64,7 +65,7 @@ export async function prepareReading({
   const article = buildReadingView(source, { ...options, highlight, drawing: name => drawings?.get(name) })
   highlight.dispose()
   const { reading, drawings: configured } = await loadConfigDiagrams(article)
-  const language = knownLanguage(reading.language)
+  const language = resolveLanguage(reading.language)
   const { deckConfig: config, findText } = options
   const hasPlayground = links.cluster !== undefined
   const isIllustrated =
@@ -75,7 +76,7 @@ export async function prepareReading({
     reading,
     language,
     context: {
-      translate: translator(language, readMessages(language)),
+      translate: createTranslator(language, readMessages(language)),
       exercises: parts?.exercises ?? new Map(),
       scenes: parts?.scenes ?? new Map(),
       drawings: new Map([...configured, ...(parts?.drawings ?? [])]),

@@ -3,7 +3,7 @@ import type { DeckReading, ReadableDeck } from '../reading-view/prepare-from-dec
 import type { Site, SiteDeck } from './site.ts'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { knownLanguage } from '../../locales/translate.ts'
+import { resolveLanguage } from '../../locales/messages.ts'
 import { writeReadingView } from '../reading-view/build.ts'
 import { createLessonContents, listChapterIds } from '../reading-view/lesson-contents.ts'
 import { SHARE_IMAGE } from '../reading-view/page.ts'
@@ -27,7 +27,7 @@ export async function buildReadingView(
   const { hasPlayground } = site
   const { pdf = true } = deck
   const address = getDeckAddress(deck, site)
-  const cluster = `../${getPlaygroundUrl(site)}${getLocalizedPageName(knownLanguage(deck.language))}`
+  const cluster = `../${getPlaygroundUrl(site)}${getLocalizedPageName(resolveLanguage(deck.language))}`
   const reading = await prepareDeckReading(deck, {
     address: address && `${address}${READING_FOLDER}`,
     links: {

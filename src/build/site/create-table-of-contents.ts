@@ -1,6 +1,6 @@
 import type { LessonContents, TableOfContents, Unit } from '../../site-client/table-of-contents.ts'
 import type { Site, SiteDeck } from './site.ts'
-import { knownLanguage } from '../../locales/translate.ts'
+import { resolveLanguage } from '../../locales/messages.ts'
 import { getLocalizedPageName, PLAYGROUND_FOLDER } from './site-paths.ts'
 import { getDeckFolder } from './site.ts'
 
@@ -57,7 +57,7 @@ export function createTableOfContents(
     isCourse,
     hasProgress: isCourse || units.some(({ exercises }) => exercises.length > 0),
     playground: site.hasPlayground
-      ? `${PLAYGROUND_FOLDER}/${getLocalizedPageName(knownLanguage(language))}`
+      ? `${PLAYGROUND_FOLDER}/${getLocalizedPageName(resolveLanguage(language))}`
       : undefined,
     units: [
       ...units.filter(({ isExtra }) => !isExtra).map((unit, index) => ({ ...unit, number: index + 1 })),

@@ -1,8 +1,7 @@
 import type { MessageFormatter } from '../../locales/messages.ts'
 import type { TableOfContents, Unit } from '../../site-client/table-of-contents.ts'
 import { editorFileName } from '../../editor/start-single-file-editor.ts'
-import { getMessages } from '../../locales/messages.ts'
-import { knownLanguage } from '../../locales/translate.ts'
+import { getMessages, resolveLanguage } from '../../locales/messages.ts'
 import { renderIcon } from '../../site-client/icons.ts'
 import { getExerciseLink, getLinks, TABS } from '../../site-client/links.ts'
 import { escapeHtml, isRightToLeft, renderMetaTags } from '../meta-tags.ts'
@@ -96,7 +95,7 @@ function renderFooter({ contents, glossary, handout }: HomeSection, hasEditor: b
   )
   if (hasEditor) {
     // Without a server, only the single-file editor works.
-    const query = `?lang=${knownLanguage(language)}`
+    const query = `?lang=${resolveLanguage(language)}`
     links.push(
       `<a href="${EDITOR_FOLDER}/${query}" data-file="${editorFileName}${query}">${escapeHtml(t('editor'))}</a>`,
     )

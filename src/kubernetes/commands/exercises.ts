@@ -2,7 +2,7 @@ import process from 'node:process'
 import { logSummary } from '../../build/log.ts'
 import { deckArgs, defineSubcommand } from '../../cli/define-subcommand.ts'
 import { UserError } from '../../errors.ts'
-import { knownLanguage } from '../../locales/translate.ts'
+import { resolveLanguage } from '../../locales/messages.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
 import { readExercises } from './exercises/read.ts'
 import { verifyExercises } from './exercises/verify.ts'
@@ -19,7 +19,7 @@ export default defineSubcommand({
     lang: { type: 'string', valueHint: 'code', description: 'Language of the built-in exercises' },
   },
   async run({ article, lang = 'en' }) {
-    const tasks = article === undefined ? readBuiltInExercises(knownLanguage(lang)) : await readExercises(article)
+    const tasks = article === undefined ? readBuiltInExercises(resolveLanguage(lang)) : await readExercises(article)
     if (tasks.length === 0) {
       throw new UserError(`${article}: no exercises found. Add an \`\`\`exercise code block with "goal" and "solved"`)
     }

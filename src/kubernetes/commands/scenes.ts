@@ -5,13 +5,13 @@ import { readSource } from '../../build/deck/read-source.ts'
 import { logSummary } from '../../build/log.ts'
 import { deckArgs, defineSubcommand } from '../../cli/define-subcommand.ts'
 import { UserError } from '../../errors.ts'
-import { knownLanguage, languages } from '../../locales/translate.ts'
+import { languages, resolveLanguage } from '../../locales/messages.ts'
 import { resolveSceneBlock } from '../scene-block/resolve-scene-block.ts'
 import { describeScene } from '../scenes/describe-scene.ts'
 import { listSceneNames } from '../scenes/find-scene-files.ts'
 
 async function printBuiltInScenes(lang = 'en'): Promise<void> {
-  for (const name of listSceneNames()) console.log(`${name}\n  ${await describeScene(name, knownLanguage(lang))}`)
+  for (const name of listSceneNames()) console.log(`${name}\n  ${await describeScene(name, resolveLanguage(lang))}`)
   logSummary('\nTo use one, write <!-- slide: scene NAME -->. To animate your own commands, write a ```scene block')
 }
 

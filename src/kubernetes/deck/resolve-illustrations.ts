@@ -11,7 +11,7 @@ import content from '#extension/content'
 import { findComponentFile } from '../../component-files.ts'
 import { parseDrawing } from '../../components/drawing-registry.ts'
 import { UserError } from '../../errors.ts'
-import { knownLanguage, languages } from '../../locales/translate.ts'
+import { languages, resolveLanguage } from '../../locales/messages.ts'
 import { DIAGRAM_FOLDERS, findNamedDiagram } from '../../named-diagrams.ts'
 import { projectRoot } from '../../paths.ts'
 import { findTalkCaptions } from '../../slidev/node/borrow-captions.ts'
@@ -32,7 +32,7 @@ export async function resolveIllustrations(context: IllustrationContext): Promis
   const own = await resolveArticleIllustrations(requests, article, language, { planned, findText, site })
   if (!config) return own
   const configured = await resolveConfigIllustrations(
-    { ...config, language: knownLanguage(config.language) },
+    { ...config, language: resolveLanguage(config.language) },
     projectRoot,
     requests,
   )
@@ -172,7 +172,7 @@ function createExerciseIllustration(
   language: string,
   site?: string,
 ): Illustration | string {
-  const known = readBuiltInExercises(knownLanguage(language))
+  const known = readBuiltInExercises(resolveLanguage(language))
   const task = typeof requested === 'string' ? known.find(({ id }) => id === requested) : requested
   if (!task) {
     const closest = closestMatch(

@@ -5,8 +5,9 @@ import type { Chapter } from '../scenes/play-chapter.ts'
 import type { StepDrawing } from '../view/draw/drawing-pieces.ts'
 import type { PackedAnimation } from './scene-animation.ts'
 import { UserError } from '../../errors.ts'
+import { resolveLanguage } from '../../locales/messages.ts'
 import { readMessages } from '../../locales/read.ts'
-import { knownLanguage, translator } from '../../locales/translate.ts'
+import { createTranslator } from '../../locales/translate.ts'
 import { getCheckpointNames } from '../scenes/scene-sequences.ts'
 import { dedupeParts } from '../view/dedupe-parts.ts'
 import { drawPortraitScene } from '../view/draw/portrait/scene.ts'
@@ -37,8 +38,8 @@ export function toReadableScene(
 ): ReadableScene & Record<'wide' | 'portrait', PackedAnimation> {
   const problem = chapters.find(({ problem }) => problem !== undefined)?.problem
   if (problem !== undefined) throw new UserError(problem)
-  const uiLanguage = knownLanguage(language)
-  const translate = translator(uiLanguage, readMessages(uiLanguage))
+  const uiLanguage = resolveLanguage(language)
+  const translate = createTranslator(uiLanguage, readMessages(uiLanguage))
   const frameLists = chapters.map(({ frames }) => frames)
   const drawings = frameLists.flatMap(frames => drawScene(frames, translate))
   const runs = chapters.flatMap(getCheckpointNames)

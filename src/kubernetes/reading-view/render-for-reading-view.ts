@@ -10,7 +10,7 @@ import { SCENE_BLOCK } from '#compiler'
 import { load } from '../../../bin/load.js'
 import { hashContent } from '../../cache.ts'
 import { UserError } from '../../errors.ts'
-import { knownLanguage } from '../../locales/translate.ts'
+import { resolveLanguage } from '../../locales/messages.ts'
 import { projectRoot } from '../../paths.ts'
 import { evaluateModule } from '../../slidev/node/evaluate-module.ts'
 import { embedRecording } from '../deck/embed-recording.ts'
@@ -110,7 +110,7 @@ function getOfferedExercises(
 
 export const renderForReadingView: ReadingViewHooks['renderForReadingView'] = async (view, context) => {
   const reading = { ...view, passages: view.passages.map(each => ({ ...each, config: withTagScene(each.config) })) }
-  const language = knownLanguage(reading.language)
+  const language = resolveLanguage(reading.language)
   const cover = context.config?.slides?.cover
   const drawings = new Map<string, ResponsiveSvg>()
   for (const { id, config, captions } of reading.passages) {

@@ -2,8 +2,9 @@
 import type { Illustration, SceneCommand, SceneScript } from '#compiler'
 import type { SceneFrame } from '../scenes/frame.ts'
 import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
+import { resolveLanguage } from '../../locales/messages.ts'
 import { readMessages } from '../../locales/read.ts'
-import { knownLanguage, translator } from '../../locales/translate.ts'
+import { createTranslator } from '../../locales/translate.ts'
 import { createCharts } from './create-charts.ts'
 import { fitsCaption, formatCaption } from './format-caption.ts'
 import { formatOutput, MAX_OUTPUT_LINES } from './format-output.ts'
@@ -81,8 +82,8 @@ function findProblems({ steps, labels, unmodelled }: PlayedBlock, script: SceneS
 }
 
 export function createFrames(played: PlayedBlock, script: SceneScript, languageTag: string): BlockFrames {
-  const language = knownLanguage(languageTag)
-  const translate = translator(language, readMessages(language))
+  const language = resolveLanguage(languageTag)
+  const translate = createTranslator(language, readMessages(language))
   const charts = createCharts(played, script.commands.map(formatCommand), translate)
   const captions = played.steps.map(
     step => findAuthorCaption(step, script)?.text ?? formatCaption(step.statements, language, translate),

@@ -1,11 +1,11 @@
 import type { Language } from '../../locales/translate.ts'
 import { readNamespace } from '../../locales/read.ts'
-import { translator } from '../../locales/translate.ts'
+import { createTranslator } from '../../locales/translate.ts'
 
 /** Returns what a scene shows, in one line. A scene without a `description` message is run for its first caption. */
 export async function describeScene(name: string, language: Language): Promise<string> {
   const { description } = readNamespace(`scenes.${name}`, language)
-  if (description) return translator(language, { description })({ key: 'description' })
+  if (description) return createTranslator(language, { description })({ key: 'description' })
   const { getSceneCaptions } = await import('./presenter-cues.ts')
   return (await getSceneCaptions(name, undefined, language))[0] ?? ''
 }

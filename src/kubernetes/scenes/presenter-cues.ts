@@ -2,7 +2,7 @@ import type { Language } from '../../locales/translate.ts'
 import type { Scene } from './scene.ts'
 import { load } from '../../../bin/load.js'
 import { readMessages, readPresenter } from '../../locales/read.ts'
-import { translator } from '../../locales/translate.ts'
+import { createTranslator } from '../../locales/translate.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
 import { findProjectScene, resolveSceneFile } from './find-scene-files.ts'
 import { playScene } from './play.ts'
@@ -16,7 +16,7 @@ import { getScenesToPlay } from './scene-sequences.ts'
  * @throws Error if there is no such scene
  */
 export async function getSceneCaptions(name: string, input: unknown, language: Language): Promise<string[]> {
-  const translate = translator(language, readMessages(language))
+  const translate = createTranslator(language, readMessages(language))
   return (await loadSceneSequence(name, input))
     .flatMap(scene => playScene(scene, input))
     .map(frame => translate(frame.caption))
@@ -34,8 +34,8 @@ export interface SceneSummary {
 /** Takes the same parameters as `getSceneCaptions`. */
 export async function summarizeScene(name: string, input: unknown, language: Language): Promise<SceneSummary> {
   const lines = readPresenter(language)
-  const translate = translator(language, lines)
-  const translateScene = translator(language, readMessages(language))
+  const translate = createTranslator(language, lines)
+  const translateScene = createTranslator(language, readMessages(language))
   const summary: SceneSummary = { captions: [], cues: [] }
   for (const scene of await loadSceneSequence(name, input)) {
     for (const { caption, simplified, chart } of playScene(scene, input)) {

@@ -2,7 +2,7 @@ import type { DeckPlayground } from '../../extension.ts'
 import type { PageExercise } from '../exercises/ui/page-exercise.ts'
 import type { ExercisesByLanguage } from '../vite/exercises.ts'
 import { UserError } from '../../errors.ts'
-import { languages } from '../../locales/translate.ts'
+import { languages } from '../../locales/messages.ts'
 import { readBuiltInExercises, toPageExercise } from '../vite/exercises.ts'
 
 /**

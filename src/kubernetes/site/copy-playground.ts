@@ -3,14 +3,14 @@ import type { ExercisesByLanguage } from '../vite/exercises.ts'
 import { copyCachedBuild } from '../../build/cached-build.ts'
 import { getHomePath } from '../../build/site/site.ts'
 import { hashContent } from '../../cache.ts'
-import { knownLanguage } from '../../locales/translate.ts'
+import { resolveLanguage } from '../../locales/messages.ts'
 import { listSceneNames } from '../scenes/find-scene-files.ts'
 import { simulateChapter } from '../vite/simulate-scene.ts'
 import { buildPlayground } from './playground-page.ts'
 
 /** The playground doesn't depend on the articles' text, so its build is cached. */
 export async function copyPlayground(site: Site, exercises: ExercisesByLanguage, out: string): Promise<void> {
-  const defaultLanguage = knownLanguage((site.course ?? site.decks)[0]!.language)
+  const defaultLanguage = resolveLanguage((site.course ?? site.decks)[0]!.language)
   const options = { defaultLanguage, url: site.address, home: getHomePath(site), exercises }
   // A user's scene may import any file, and the decks expect the playground to have its current cluster states.
   const scenes: string[] = []

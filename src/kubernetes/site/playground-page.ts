@@ -12,8 +12,9 @@ import { createPageConfig } from '../../build/site/page-config.ts'
 import { renderSiteHeader } from '../../build/site/render-site-header.ts'
 import { getLocalizedPageName, PLAYGROUND_FOLDER } from '../../build/site/site-paths.ts'
 import { renderInlineCode } from '../../components/inline-code.ts'
+import { languages } from '../../locales/messages.ts'
 import { readMessages } from '../../locales/read.ts'
-import { languages, translator } from '../../locales/translate.ts'
+import { createTranslator } from '../../locales/translate.ts'
 import { LICENSES_FILE } from '../../slidev/node/strip-unused-client.ts'
 import { createYamlMessagesPlugin } from '../../slidev/node/yaml-messages-plugin.ts'
 import { DEFAULT_CHECKPOINT } from '../scenes/default-checkpoint.ts'
@@ -47,7 +48,7 @@ export interface PlaygroundOptions {
 function localizePage(html: string, language: Language, { url, home, exercises }: PlaygroundOptions): string {
   const pageUrl = url === undefined ? './' : `${url}${PLAYGROUND_FOLDER}/`
   const header = renderSiteHeader({ view: 'exercises', language, root: '../', home })
-  const translate = translator(language, readMessages(language))
+  const translate = createTranslator(language, readMessages(language))
   const title = translate({ key: 'start.cluster-title' })
   return html
     .replace(/<html lang="[^"]*"/, `<html lang="${language}"`)

@@ -4,8 +4,7 @@ import { join } from 'node:path'
 import { escapeHtml } from '../../build/meta-tags.ts'
 import { writeServiceWorker } from '../../build/site/generate-service-worker.ts'
 import { getLocalizedPageName, PLAYGROUND_FOLDER } from '../../build/site/site-paths.ts'
-import { getMessages } from '../../locales/messages.ts'
-import { languages } from '../../locales/translate.ts'
+import { getMessages, languages } from '../../locales/messages.ts'
 
 const STYLE = `
 :root { color-scheme: light dark; font: 18px/1.5 system-ui, sans-serif; }

@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { withProgress } from '../../build/progress.ts'
 import { PLAYGROUND_FOLDER } from '../../build/site/site-paths.ts'
-import { knownLanguage } from '../../locales/translate.ts'
+import { resolveLanguage } from '../../locales/messages.ts'
 import { collectExercises } from './collect-exercises.ts'
 
 export { assertUniqueExercises } from './collect-exercises.ts'
@@ -13,7 +13,7 @@ export { describePlayground } from './describe-playground.ts'
 export async function writePlayground(site: Site, out: string): Promise<string[]> {
   if (!site.hasPlayground) {
     const { writePlaygroundPlaceholder } = await import('./playground-placeholder.ts')
-    await writePlaygroundPlaceholder(out, knownLanguage((site.course ?? site.decks)[0]!.language))
+    await writePlaygroundPlaceholder(out, resolveLanguage((site.course ?? site.decks)[0]!.language))
     return []
   }
   const { copyPlayground } = await import('./copy-playground.ts')

@@ -4,7 +4,7 @@ import type { PageExercise } from '../exercises/ui/page-exercise.ts'
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import { localizeExercises } from '#compiler/exercises'
-import { languages } from '../../locales/translate.ts'
+import { languages } from '../../locales/messages.ts'
 import { resolveProjectPath } from '../../paths.ts'
 import { EXERCISES_FILE } from '../talk-paths.ts'
 

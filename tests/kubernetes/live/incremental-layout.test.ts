@@ -8,19 +8,21 @@ import { createViewState, updateViewState } from '../../../src/kubernetes/live/v
 import { playWithCheckpoints } from '../../../src/kubernetes/scenes/play.ts'
 import { VIEW_SIZE } from '../../../src/kubernetes/view/draw/view-size.ts'
 import { readMessages } from '../../../src/locales/read.ts'
-import { translator } from '../../../src/locales/translate.ts'
+import { createTranslator } from '../../../src/locales/translate.ts'
 import etcdWatch from '../../../talk/scenes/etcd-watch.ts'
 import nodeLost from '../../../talk/scenes/node-lost.ts'
 import nodeSilent from '../../../talk/scenes/node-silent.ts'
 import schedulerDecision from '../../../talk/scenes/scheduler-decision.ts'
 
+const playedNodeLost = playWithCheckpoints(nodeLost)
+
 it.each([400, 800, 1_200, 1_600, 2_000, 3_000, 5_000])(
   'shows the card of a restarted node even if its slot was taken (%i ms)',
   time => {
-    const { frames, clusters } = playWithCheckpoints(nodeLost)
+    const { frames, clusters } = playedNodeLost
     const cluster = deserializeSimulation(clusters[2]!)
     const viewState = createViewState(cluster, frames[2])
-    const render = createClusterRenderer(frames, translator('en', readMessages('en')), false)
+    const render = createClusterRenderer(frames, createTranslator('en', readMessages('en')), false)
     let drawn = render(viewState.content, [], 0)
     const run = (ms: number) => {
       for (const end = cluster.now + ms; cluster.now < end;) {
@@ -46,10 +48,10 @@ it.each([400, 800, 1_200, 1_600, 2_000, 3_000, 5_000])(
 it.each(['en', 'fr'] as const)(
   'labels every component within the view, including idle and newly added ones (%s)',
   language => {
-    const { frames, clusters } = playWithCheckpoints(nodeLost)
+    const { frames, clusters } = playedNodeLost
     const cluster = deserializeSimulation(clusters[2]!)
     const viewState = createViewState(cluster, frames[2])
-    const render = createClusterRenderer(frames, translator(language, readMessages(language)), false)
+    const render = createClusterRenderer(frames, createTranslator(language, readMessages(language)), false)
     kubectl(cluster, {
       method: 'PATCH',
       path: '/apis/apps/v1/namespaces/default/deployments/web',
@@ -80,7 +82,7 @@ it.each([etcdWatch, schedulerDecision, nodeSilent, nodeLost] as Scene[])(
     for (const frame of frames) {
       const { content } = createViewState(deserializeSimulation(clusters[frame.index]!), frame)
       for (const isTall of [false, true]) {
-        const render = createClusterRenderer(frames, translator('en', readMessages('en')), isTall)
+        const render = createClusterRenderer(frames, createTranslator('en', readMessages('en')), isTall)
         const { parts } = render(content, [], 0).drawing
         expect(parts.map(({ id }) => id)).toEqual(expect.arrayContaining(['api', 'node-2']))
         expect(parts.filter(({ x, y, marks }) => Number.isNaN(x + y) || marks.includes('NaN'))).toEqual([])

@@ -9,9 +9,9 @@ import { loadBlockFrames } from '../../../src/kubernetes/scene-block/load-scene-
 import { createStatement } from '../../../src/kubernetes/scene-block/statement.ts'
 import { drawScene } from '../../../src/kubernetes/view/draw/scene.ts'
 import { readMessages } from '../../../src/locales/read.ts'
-import { translator } from '../../../src/locales/translate.ts'
+import { createTranslator } from '../../../src/locales/translate.ts'
 
-const translate = translator('en', readMessages('en'))
+const translate = createTranslator('en', readMessages('en'))
 
 async function play(...lines: string[]) {
   const block = await loadBlockFrames(parseSceneBlock(lines.join('\n')), 'en')
@@ -107,7 +107,7 @@ describe('a caption', () => {
   it.each(['en', 'fr'])('fits without an ellipsis in %s, however long the message from the cluster is', language => {
     const word = fc.stringMatching(/^[a-z]{1,40}[,:.]?$/)
     const message = fc.array(word, { minLength: 1, maxLength: 40 }).map(words => words.join(' '))
-    const translateTo = translator(language, readMessages(language))
+    const translateTo = createTranslator(language, readMessages(language))
     fc.assert(
       fc.property(fc.constantFrom('unschedulable', 'warning', 'refused'), message, (key, message) => {
         const cause = createStatement(0, key, { pods: ['A'], object: 'A', reason: 'Failed', message })

@@ -12,7 +12,7 @@ import { drawScene } from '../../../src/kubernetes/view/draw/scene.ts'
 import { VIEW_SIZE } from '../../../src/kubernetes/view/draw/view-size.ts'
 import { planTweens } from '../../../src/kubernetes/view/plan-tweens.ts'
 import { readMessages } from '../../../src/locales/read.ts'
-import { translator } from '../../../src/locales/translate.ts'
+import { createTranslator } from '../../../src/locales/translate.ts'
 import { resolveProjectPath } from '../../../src/paths.ts'
 
 const page = readFileSync(resolveProjectPath('docs/guide/scene-gallery.md'), 'utf8')
@@ -54,7 +54,7 @@ describe.each([...scripts])('%s', (_, script) => {
   it.each(['en', 'fr'])('fits a slide and a phone in %s, and moves only what changes', async language => {
     const { frames, diagnostics } = await loadBlockFrames(script, language)
     expect(diagnostics).toEqual([])
-    const translate = translator(language, readMessages(language))
+    const translate = createTranslator(language, readMessages(language))
     const wide = drawScene(frames, translate)
     const portrait = drawPortraitScene(frames, translate)
     expect(findMisplaced(wide, VIEW_SIZE.width, VIEW_SIZE.height)).toEqual([])
@@ -98,7 +98,7 @@ it.each([
 
 it('shows no error in the time strip before it happens', async () => {
   const { frames } = await loadBlockFrames(scripts.get('A node fails at night')!, 'en')
-  const hasErrors = drawScene(frames, translator('en', readMessages('en'))).map(({ parts }) =>
+  const hasErrors = drawScene(frames, createTranslator('en', readMessages('en'))).map(({ parts }) =>
     parts.some(({ id, marks }) => id.startsWith('strip/') && marks.includes('--failure')),
   )
   expect([hasErrors[0], hasErrors.at(-1)]).toEqual([false, true])

@@ -2,10 +2,10 @@ import type { SceneFrame } from '../../../src/kubernetes/scenes/frame.ts'
 import type { RenderedPart, StepDrawing } from '../../../src/kubernetes/view/draw/drawing-pieces.ts'
 import { drawScene } from '../../../src/kubernetes/view/draw/scene.ts'
 import { readMessages } from '../../../src/locales/read.ts'
-import { translator } from '../../../src/locales/translate.ts'
+import { createTranslator } from '../../../src/locales/translate.ts'
 
 export function drawInEnglish(frames: readonly SceneFrame[]): StepDrawing[] {
-  return drawScene(frames, translator('en', readMessages('en')))
+  return drawScene(frames, createTranslator('en', readMessages('en')))
 }
 
 /** When a part starts to appear, in ms from the click. */

@@ -7,8 +7,9 @@ import { DEPLOYMENT_MANIFEST, running } from '../../../src/kubernetes/scenes/exa
 import { takeSnapshot } from '../../../src/kubernetes/scenes/story.ts'
 import { drawScene } from '../../../src/kubernetes/view/draw/scene.ts'
 import { VIEW_SIZE } from '../../../src/kubernetes/view/draw/view-size.ts'
+import { languages } from '../../../src/locales/messages.ts'
 import { readMessages } from '../../../src/locales/read.ts'
-import { languages, translator } from '../../../src/locales/translate.ts'
+import { createTranslator } from '../../../src/locales/translate.ts'
 
 const cardKinds = /^(?:Deployment|ReplicaSet|EndpointSlice|Pod|Node)\//
 
@@ -54,7 +55,7 @@ it("keeps the order of the scene's nodes when others are added", () => {
   const nodes = ['node-5', 'node-1', 'node-2', 'node-4']
   const { cluster: _, ...content } = takeSnapshot(cluster, { actors: ['kube-scheduler'], cards: ['Pod/*'], nodes })
   const frame = { index: 0, caption: { key: 'scene.verb.wakes' }, ...content }
-  const { drawing } = createClusterRenderer([frame], translator('en', readMessages('en')), false)(
+  const { drawing } = createClusterRenderer([frame], createTranslator('en', readMessages('en')), false)(
     createViewState(cluster, frame).content,
     [],
     0,
@@ -67,7 +68,7 @@ it("keeps the order of the scene's nodes when others are added", () => {
 })
 
 describe.each(languages)('a crowded cluster view (%s)', language => {
-  const translate = translator(language, readMessages(language))
+  const translate = createTranslator(language, readMessages(language))
 
   it.each([
     [3, 5],

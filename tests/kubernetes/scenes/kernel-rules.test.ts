@@ -3,10 +3,10 @@ import { expect, it } from 'vitest'
 import { playScene } from '../../../src/kubernetes/scenes/play.ts'
 import { toIdList } from '../../../src/kubernetes/view/draw/message-order.ts'
 import { readMessages } from '../../../src/locales/read.ts'
-import { translator } from '../../../src/locales/translate.ts'
+import { createTranslator } from '../../../src/locales/translate.ts'
 import { allScenes } from './all-scenes.ts'
 
-const translate = translator('en', readMessages('en'))
+const translate = createTranslator('en', readMessages('en'))
 const counts = { two: 2, three: 3 } as const
 
 /** Returns the labels of the kernel rules that a step's messages point at. */

@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest'
 import { playScene } from '../../../src/kubernetes/scenes/play.ts'
 import { drawScene } from '../../../src/kubernetes/view/draw/scene.ts'
+import { languages } from '../../../src/locales/messages.ts'
 import { readMessages } from '../../../src/locales/read.ts'
-import { languages, translator } from '../../../src/locales/translate.ts'
+import { createTranslator } from '../../../src/locales/translate.ts'
 import { allScenes } from './all-scenes.ts'
 
 it.each(['etcd-watch', 'scheduler-decision', 'pod-starts'])('has no label under 20 px in %s', name => {
   const frames = playScene(allScenes.find(scene => scene.name === name)!)
   const labels = languages
-    .flatMap(language => drawScene(frames, translator(language, readMessages(language))))
+    .flatMap(language => drawScene(frames, createTranslator(language, readMessages(language))))
     .flatMap(({ parts, lines }) => [...parts, ...lines])
     .flatMap(({ marks }) => [...marks.matchAll(/<text([^>]*)>([^<]*)/g)])
     .map(([, attributes, text]) => ({ text, size: Number(/font-size="([\d.]+)"/.exec(attributes!)?.[1] ?? 18) }))

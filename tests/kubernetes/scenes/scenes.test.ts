@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { playScene } from '../../../src/kubernetes/scenes/play.ts'
 import { assignTurns, toIdList } from '../../../src/kubernetes/view/draw/message-order.ts'
 import { drawScene } from '../../../src/kubernetes/view/draw/scene.ts'
+import { languages } from '../../../src/locales/messages.ts'
 import { readMessages } from '../../../src/locales/read.ts'
-import { languages, translator } from '../../../src/locales/translate.ts'
+import { createTranslator } from '../../../src/locales/translate.ts'
 import { allScenes, collectPhrases, sceneVariants } from './all-scenes.ts'
 
 /** Allows a tolerance of 4 px. */
@@ -15,7 +16,9 @@ const scenes = [...allScenes.map(scene => [scene.name, scene] as const), ...scen
 
 describe.each(scenes)('the scene %s', (_, scene) => {
   const frames = playScene(scene)
-  const drawingsByLanguage = languages.map(language => drawScene(frames, translator(language, readMessages(language))))
+  const drawingsByLanguage = languages.map(language =>
+    drawScene(frames, createTranslator(language, readMessages(language))),
+  )
   const drawings = drawingsByLanguage[languages.indexOf('en')]!
 
   it('has no label below 18 px', () => {
@@ -36,7 +39,7 @@ describe.each(scenes)('the scene %s', (_, scene) => {
         .map(([, text]) => text)
         .join(' ')
         .replaceAll('- ', '-')
-    const translate = translator('en', readMessages('en'))
+    const translate = createTranslator('en', readMessages('en'))
     for (const { index, inside, chart, actors = [], cards = [] } of frames) {
       if (inside || chart) continue
       for (const { id } of actors) expect(getText(index, id)).toContain(translate({ key: `scene.writer.${id}` }))
@@ -146,14 +149,14 @@ describe.each(scenes)('the scene %s', (_, scene) => {
   })
 
   it.each(languages)('has at most twelve words per caption in %s', language => {
-    const captions = frames.map(({ caption }) => translator(language, readMessages(language))(caption))
+    const captions = frames.map(({ caption }) => createTranslator(language, readMessages(language))(caption))
     expect(
       captions.filter(caption => caption.split(/\s+/).filter(word => /[\p{L}\p{N}]/u.test(word)).length > 12),
     ).toEqual([])
   })
 
   it.each(languages)('has a complete translation in %s', language => {
-    const translate = translator(language, readMessages(language))
+    const translate = createTranslator(language, readMessages(language))
     expect(
       collectPhrases(frames)
         .map(translate)

@@ -4,7 +4,7 @@ import { playScene } from '../../../src/kubernetes/scenes/play.ts'
 import { drawPortraitScene } from '../../../src/kubernetes/view/draw/portrait/scene.ts'
 import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
 import { readMessages } from '../../../src/locales/read.ts'
-import { translator } from '../../../src/locales/translate.ts'
+import { createTranslator } from '../../../src/locales/translate.ts'
 import { sceneVariants } from '../scenes/all-scenes.ts'
 
 const scenes = Object.entries(
@@ -48,7 +48,7 @@ describe('the portrait cluster view', () => {
       const {
         drawings,
         size: [width, height],
-      } = drawPortraitScene(frames, translator(language, readMessages(language)))
+      } = drawPortraitScene(frames, createTranslator(language, readMessages(language)))
       // 18 px labels scale to 16 px on a 390 px phone.
       expect(width).toBe(frames.some(({ inside }) => inside?.program === 'members') ? 456 : 430)
       expect(drawings.map(({ index }) => index)).toEqual(frames.map(({ index }) => index))

@@ -10,8 +10,9 @@ import { toPlainText } from '#compiler/source'
 import { escapeHtml } from '../../../build/meta-tags.ts'
 import { getStandaloneColourCss } from '../../../build/reading-view/scene-svg.ts'
 import { UserError } from '../../../errors.ts'
+import { resolveLanguage } from '../../../locales/messages.ts'
 import { readMessages } from '../../../locales/read.ts'
-import { knownLanguage, translator } from '../../../locales/translate.ts'
+import { createTranslator } from '../../../locales/translate.ts'
 import { buildRecordingSteps, removeMessages } from '../../live/recording/build-steps.ts'
 import { drawPortraitScene } from '../../view/draw/portrait/scene.ts'
 import { drawScene } from '../../view/draw/scene.ts'
@@ -105,8 +106,8 @@ export async function renderRecordingPage(
   const shown = cues.length
     ? cues.map(([line, words], index) => ({ ...(index ? at(line) : removeMessages(at(line))), summary: words }))
     : steps
-  const uiLanguage = knownLanguage(language)
-  const translate = translator(uiLanguage, readMessages(uiLanguage))
+  const uiLanguage = resolveLanguage(language)
+  const translate = createTranslator(uiLanguage, readMessages(uiLanguage))
   const frames = shown.map(
     ({ content, summary, at = 0 }, index): SceneFrame =>
       ({

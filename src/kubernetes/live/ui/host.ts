@@ -9,7 +9,7 @@ import type { ClusterDriver, DriverState } from '../playback-driver.ts'
 import type { ClusterRenderer, RenderedCluster } from './cluster-renderer.ts'
 import type { HostMessage, HostRequest, HostRequests, LiveView } from './protocol.ts'
 import { deserializeSimulation } from '#cluster/checkpoint'
-import { translator } from '../../../locales/translate.ts'
+import { createTranslator } from '../../../locales/translate.ts'
 import { performAction } from '../cluster-run.ts'
 import { completeLine } from '../complete-line.ts'
 import { createEditRequest, getEditableFields, isValidFieldValue } from '../editable-fields.ts'
@@ -60,7 +60,7 @@ export function createClusterHost(
   function setUpRenderer(frames: readonly SceneFrame[], language: Language, messages: Messages, isTall: boolean): void {
     setLayout = isPortrait => {
       t = getInteractiveMessages(language, isPortrait)
-      render = createClusterRenderer(frames, translator(language, messages), isPortrait)
+      render = createClusterRenderer(frames, createTranslator(language, messages), isPortrait)
     }
     setLayout(isTall)
   }

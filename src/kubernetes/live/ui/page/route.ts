@@ -10,7 +10,7 @@ export interface PageRoute {
   link: string
 }
 
-/** Percent-decodes text, and returns malformed input unchanged. */
+/** Percent-decodes text, and returns malformed input unchanged. This layer may not import the compiler's helper. */
 function decodeUrl(text: string): string {
   try {
     return decodeURIComponent(text)

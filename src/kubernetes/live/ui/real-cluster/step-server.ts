@@ -10,8 +10,9 @@ import type { ClusterRenderer } from '../cluster-renderer.ts'
 import type { FormatMessage } from '../i18n.ts'
 import type { RenderOptions } from '../protocol.ts'
 import type { RenderedStep, StepMessage, TimelineMark } from './protocol.ts'
+import { languages } from '../../../../locales/messages.ts'
 import { readMessages } from '../../../../locales/read.ts'
-import { languages, translator } from '../../../../locales/translate.ts'
+import { createTranslator } from '../../../../locales/translate.ts'
 import { createWriterTracker } from '../../attribution/writer-tracker.ts'
 import { KIND_BY_RESOURCE, watchCluster } from '../../real-cluster/list-watch.ts'
 import { createStepBuilder } from '../../real-cluster/step-builder.ts'
@@ -39,7 +40,7 @@ interface StepFeed {
 }
 
 function createRenderer({ language, isTall }: RenderOptions): ClusterRenderer {
-  const [translate, t] = [translator(language, readMessages(language)), getInteractiveMessages(language)]
+  const [translate, t] = [createTranslator(language, readMessages(language)), getInteractiveMessages(language)]
   // A real cluster rarely says which client wrote, so kubectl's badge gets a generic label.
   return createClusterRenderer(
     [],

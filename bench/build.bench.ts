@@ -21,7 +21,7 @@ async function measureArticle(article: string, row: string, folder: string): Pro
   const { entry, slides } = await compileArticle(article, { outDir: join(folder, 'deck') })
   const podium = { args: [podiumBin, 'build', article, '--output'], out: join(folder, 'podium'), cwd: folder }
   const slidev = { args: [slidevBin, 'build', entry, '--out'], out: join(folder, 'slidev'), cwd: dirname(entry) }
-  const { cold, warm } = await compareCommands(podium, slidev)
+  const { cold, warm } = await compareCommands(podium, slidev, { cold: 1, warm: 3 })
   const name = `Build ${basename(article)} (${slides} slides), relative to slidev build`
   reportRatio(`${name}, warm`, warm, MAX_WARM_RATIO)
   reportRatio(`${name}, cold`, cold)

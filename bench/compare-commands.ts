@@ -1,4 +1,5 @@
 /** Times a Podium command and its peer. */
+import type { Pair } from './compare-times.ts'
 import { spawnSync } from 'node:child_process'
 import { mkdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -6,6 +7,7 @@ import { resolve } from 'node:path'
 import process from 'node:process'
 import { withTemporaryFolder } from '../src/build/temporary-folder.ts'
 import { resolveProjectPath } from '../src/paths.ts'
+import { measureMedianPair } from './compare-times.ts'
 
 export const podiumBin = resolveProjectPath('bin/podium.js')
 
@@ -26,14 +28,11 @@ export interface Command {
   env?: NodeJS.ProcessEnv
 }
 
-/** In seconds, Podium's first. */
-type Pair = [number, number]
-
-const WARM_RUNS = 2
+const getCaches = (out: string) => ({ PODIUM_CACHE: `${out}-cache`, TMPDIR: `${out}-tmp` })
 
 /** Returns the seconds of one run. The command has caches of its own, which are empty on its first run. */
 async function measureRun({ args, out, cwd, env }: Command): Promise<number> {
-  const caches = { PODIUM_CACHE: `${out}-cache`, TMPDIR: `${out}-tmp` }
+  const caches = getCaches(out)
   await Promise.all(Object.values(caches).map(path => mkdir(path, { recursive: true })))
   await rm(out, { force: true, recursive: true })
   const variables = { ...process.env, ...caches, NODE_COMPILE_CACHE: undefined, ...env }
@@ -47,16 +46,17 @@ export async function measurePair(podium: Command, peer: Command): Promise<Pair>
   return [await measureRun(podium), await measureRun(peer)]
 }
 
-/**
- * Alternates between the two commands, so that a change in the machine's load affects both. Other load can only add
- * time, so the fastest warm run counts.
- */
-export async function compareCommands(podium: Command, peer: Command): Promise<{ cold: Pair; warm: Pair }> {
-  const cold = await measurePair(podium, peer)
-  const runs: Pair[] = []
-  while (runs.length < WARM_RUNS) runs.push(await measurePair(podium, peer))
-  const getFastest = (side: 0 | 1) => Math.min(...runs.map(run => run[side]))
-  return { cold, warm: [getFastest(0), getFastest(1)] }
+export async function compareCommands(
+  podium: Command,
+  peer: Command,
+  rounds: { cold: number; warm: number },
+): Promise<{ cold: Pair; warm: Pair }> {
+  const cold = await measureMedianPair(rounds.cold, async () => {
+    for (const path of [podium, peer].flatMap(({ out }) => Object.values(getCaches(out))))
+      await rm(path, { force: true, recursive: true })
+    return measurePair(podium, peer)
+  })
+  return { cold, warm: await measureMedianPair(rounds.warm, () => measurePair(podium, peer)) }
 }
 
 /**

@@ -2,6 +2,7 @@
  * Compares `podium present` on an essay and on the talk's article with plain Slidev on the compiled deck. Set ARTICLE to
  * the path of a Markdown file to measure it instead. Only that file is copied, so its images are left out on both sides.
  */
+import type { Pair } from './compare-times.ts'
 import type { DevServer, DevServerOptions } from './dev-server.ts'
 import { copyFile, cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -9,8 +10,9 @@ import { basename, join } from 'node:path'
 import process from 'node:process'
 import { compileArticle } from '../src/build/deck/compile.ts'
 import { resolveProjectPath } from '../src/paths.ts'
+import { measureMedianPair } from './compare-times.ts'
 import { startDevServer } from './dev-server.ts'
-import { getMedian, reportRatio } from './report.ts'
+import { reportRatio } from './report.ts'
 
 const MAX_STARTUP_RATIO = 1.3
 const SAVE_ROUNDS = 9
@@ -71,12 +73,11 @@ async function measureStartup(options: DevServerOptions): Promise<number> {
   return startup
 }
 
-async function compareSaves(podium: DevServer, slidev: DevServer): Promise<[number, number]> {
-  const rounds: [number, number][] = []
-  while (rounds.length < SAVE_ROUNDS + 2) rounds.push([await podium.save(), await slidev.save()])
+async function compareSaves(podium: DevServer, slidev: DevServer): Promise<Pair> {
+  const measure = async (): Promise<Pair> => [await podium.save(), await slidev.save()]
   // Two rounds warm up the JIT compiler.
-  const getTime = (side: 0 | 1) => getMedian(rounds.slice(2).map(round => round[side]))
-  return [getTime(0), getTime(1)]
+  await measureMedianPair(2, measure)
+  return measureMedianPair(SAVE_ROUNDS, measure)
 }
 
 async function compareServers(input: Input, folder: string): Promise<void> {

@@ -74,7 +74,7 @@ async function measureArticle(article: string, row: string, folder: string): Pro
     args: [marpBin, await writeMarpDeck(entry), ...marpArgs],
     out: join(folder, 'marp.pdf'),
   }
-  const { cold, warm } = await compareCommands(podium, marp)
+  const { cold, warm } = await compareCommands(podium, marp, { cold: 3, warm: 5 })
   const name = `Export ${basename(article)} (${await countPages(podium.out, marp.out)} pages), relative to Marp`
   reportRatio(`${name}, warm`, warm, MAX_MARP_RATIOS[row]?.warm)
   reportRatio(`${name}, cold`, cold, MAX_MARP_RATIOS[row]?.cold)

@@ -6,6 +6,7 @@ import type { Page } from 'playwright-chromium'
 import { launchChromium } from '../src/build/chromium.ts'
 import { getSceneSite } from '../tests/e2e/built-site.ts'
 import { serveFolder } from '../tests/e2e/serve.ts'
+import { measureMedianPair } from './compare-times.ts'
 import { reportRatio } from './report.ts'
 
 const MAX_RATIO = 0.9
@@ -35,17 +36,13 @@ async function measureStart(page: Page, url: string): Promise<{ load: number; st
 const server = await serveFolder(await getSceneSite())
 const browser = await launchChromium()
 try {
-  const runs = []
-  while (runs.length < RUNS) {
+  const times = await measureMedianPair(RUNS, async () => {
     const page = await browser.newPage({ serviceWorkers: 'block' })
-    runs.push(await measureStart(page, server.url))
+    const { start, load } = await measureStart(page, server.url)
     await page.close()
-  }
-  reportRatio(
-    'From pressing t to a running cluster, relative to loading the slide',
-    [Math.min(...runs.map(({ start }) => start)), Math.min(...runs.map(({ load }) => load))],
-    MAX_RATIO,
-  )
+    return [start, load]
+  })
+  reportRatio('From pressing t to a running cluster, relative to loading the slide', times, MAX_RATIO)
 } finally {
   await browser.close()
   await server.close()

@@ -2,14 +2,14 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import process from 'node:process'
 import { createStarterOutline, readCitedArticle } from '#compiler/outline'
 import { clearCaches } from '#compiler/source'
 import { compileArticle } from '../src/build/deck/compile.ts'
+import { measureCpuTime, measureMedianPair } from './compare-times.ts'
 import { reportRatio } from './report.ts'
 
 const MAX_RATIO = 1.1
-const ROUNDS = 7
+const ROUNDS = 11
 /** A usual blog post, and a 10-minute talk about it. */
 const USUAL_WORDS = 2500
 const USUAL_MINUTES = 10
@@ -31,12 +31,9 @@ function createArticle(words: number): string {
 }
 
 /** The CPU time of `podium check`, without starting Node, which would hide any difference. */
-async function measureSeconds(path: string): Promise<number> {
+function measureSeconds(path: string): Promise<number> {
   clearCaches()
-  const start = process.cpuUsage()
-  await compileArticle(path, { outDir: join(tmpdir(), 'podium-check'), check: true })
-  const { user, system } = process.cpuUsage(start)
-  return (user + system) / 1e6
+  return measureCpuTime(() => compileArticle(path, { outDir: join(tmpdir(), 'podium-check'), check: true }))
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'podium-bench-'))
@@ -47,15 +44,12 @@ try {
     const outline = createStarterOutline(article, readCitedArticle(article, options), 'post.md', options)
     writeFileSync(join(folder, 'post.md'), article)
     writeFileSync(join(folder, 'post.outline.md'), outline)
-    let articleTime = Infinity
-    let outlineTime = Infinity
-    // They take turns, so that a change in the machine's speed affects both.
-    for (let round = 0; round < ROUNDS; round++) {
-      articleTime = Math.min(articleTime, await measureSeconds(join(folder, 'post.md')))
-      outlineTime = Math.min(outlineTime, await measureSeconds(join(folder, 'post.outline.md')))
-    }
+    const times = await measureMedianPair(ROUNDS, async () => [
+      await measureSeconds(join(folder, 'post.outline.md')),
+      await measureSeconds(join(folder, 'post.md')),
+    ])
     const name = `Checking an outline, relative to its article of ${USUAL_WORDS * scale} words`
-    reportRatio(name, [outlineTime, articleTime], MAX_RATIO)
+    reportRatio(name, times, MAX_RATIO)
   }
 } finally {
   rmSync(folder, { recursive: true, force: true })

@@ -1,11 +1,11 @@
 import type { Unstructured } from '#cluster/apiserver'
-import process from 'node:process'
 import { createWriterTracker } from '../src/kubernetes/live/attribution/writer-tracker.ts'
 import { createStepBuilder } from '../src/kubernetes/live/real-cluster/step-builder.ts'
 import { createClusterRenderer } from '../src/kubernetes/live/ui/cluster-renderer.ts'
 import { readMessages } from '../src/locales/read.ts'
 import { createTranslator } from '../src/locales/translate.ts'
-import { getMedian, report } from './report.ts'
+import { measureCpuTime, measureMedianPair } from './compare-times.ts'
+import { report } from './report.ts'
 
 /**
  * Measures the CPU time of a step in which 200 pods change, in a watched cluster of 1,000 nodes and 5,000 pods. The
@@ -14,13 +14,10 @@ import { getMedian, report } from './report.ts'
 const nodes = 1_000
 const pods = 5_000
 const changes = 200
-const MAX_RATIO = 1.25
+/** Enough that the median is a step without JIT compilation, which counts as CPU time. */
+const STEPS = 75
+const MAX_RATIO = 1.07
 const MAX_KILOBYTES = 51
-
-function getCpuTime(): number {
-  const { user, system } = process.cpuUsage()
-  return (user + system) / 1000
-}
 
 function createNode(at: number): Unstructured {
   return {
@@ -69,27 +66,25 @@ for (const [resource, kind, objects] of [
 }
 paint(builder.now().content, [], 0)
 
-const steps: number[] = []
-const plain: number[] = []
 let version = pods
 let size = 0
-for (let step = 1; step <= 15; step++) {
+const [time, baseline] = await measureMedianPair(STEPS, async round => {
+  const step = round + 1
+  // Each pass over the pods flips their readiness.
+  const isReady = Math.floor((round * changes) / pods) % 2 === 1
   const changedPods = Array.from({ length: changes }, (_, nth) =>
-    createPod((step * changes + nth) % pods, (version += 1), false),
+    createPod((step * changes + nth) % pods, (version += 1), isReady),
   )
-  let start = getCpuTime()
-  JSON.parse(JSON.stringify(all))
-  plain.push(getCpuTime() - start)
-  start = getCpuTime()
-  builder.push(changedPods.map(object => cluster.track({ type: 'MODIFIED', resource: 'pods', object })))
-  const next = builder.next()
-  size = JSON.stringify(paint(next!.content, [], step)).length
-  steps.push(getCpuTime() - start)
-}
-const [time, baseline] = [getMedian(steps), getMedian(plain)]
+  const roundTripTime = await measureCpuTime(() => JSON.parse(JSON.stringify(all)))
+  const stepTime = await measureCpuTime(() => {
+    builder.push(changedPods.map(object => cluster.track({ type: 'MODIFIED', resource: 'pods', object })))
+    size = JSON.stringify(paint(builder.next()!.content, [], step)).length
+  })
+  return [stepTime, roundTripTime]
+})
 report(`One step of ${changes} changes, relative to a JSON round trip of all ${pods} pods`, {
   value: time / baseline,
   limit: MAX_RATIO,
-  detail: `${time.toFixed(0)} ms, ${baseline.toFixed(0)} ms`,
+  detail: `${(time * 1000).toFixed(0)} ms, ${(baseline * 1000).toFixed(0)} ms`,
 })
 report('Sent to each page', { value: size / 1000, unit: ' kB', limit: MAX_KILOBYTES })

@@ -1,3 +1,4 @@
+/** Runs the official JavaScript client's informer against the generated kubeconfig. */
 import type { KubernetesListObject, V1ConfigMap } from '@kubernetes/client-node'
 import type { Simulation } from '#cluster/simulation'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -9,14 +10,14 @@ import { writeKubeconfig } from '../../../src/kubernetes/live/server/kubeconfig.
 import { serveCluster } from '../../../src/kubernetes/live/server/serve.ts'
 import { createTestCluster, onDemandClock } from './kubectl-session.ts'
 
-/** Runs the official JavaScript client's informer against the generated kubeconfig. */
-const folder = mkdtempSync(join(tmpdir(), 'podium-informer-'))
 /** The client's packages need Node 22. */
 const client = Number.parseInt(process.versions.node) < 22 ? undefined : await import('@kubernetes/client-node')
+let folder: string
 let cluster: Simulation
 let close: () => Promise<void>
 
 beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'podium-informer-'))
   cluster = createTestCluster()
   const served = await serveCluster(cluster, { clock: onDemandClock })
   close = served.close

@@ -15,6 +15,7 @@ import { startDevServer } from './dev-server.ts'
 import { reportRatio } from './report.ts'
 
 const MAX_STARTUP_RATIO = 1.3
+const STARTUP_ROUNDS = 3
 const SAVE_ROUNDS = 9
 const ADDED = 'This sentence is edited by its author.'
 const PORTS = { Podium: '3931', Slidev: '3932' }
@@ -82,24 +83,29 @@ async function compareSaves(podium: DevServer, slidev: DevServer): Promise<Pair>
 
 async function compareServers(input: Input, folder: string): Promise<void> {
   const files = await prepareFiles(input, folder)
-  const podium = describeServer('Podium', files.Podium, await createEmptyCaches(folder))
-  const slidev = describeServer('Slidev', files.Slidev, await createEmptyCaches(folder))
   const name = `${basename(input.article)}, relative to slidev`
-  reportRatio(
-    `First slide of ${name}, cold`,
-    [await measureStartup(podium), await measureStartup(slidev)],
-    MAX_STARTUP_RATIO,
-  )
-  const warm = [await measureStartup(podium), await measureStartup(slidev)]
-  // The servers of the second warm start stay for the saves.
+  let options: DevServerOptions[] = []
+  const measureBoth = async (): Promise<Pair> => [await measureStartup(options[0]!), await measureStartup(options[1]!)]
+  const cold = await measureMedianPair(STARTUP_ROUNDS, async () => {
+    options = [
+      describeServer('Podium', files.Podium, await createEmptyCaches(folder)),
+      describeServer('Slidev', files.Slidev, await createEmptyCaches(folder)),
+    ]
+    return measureBoth()
+  })
+  reportRatio(`First slide of ${name}, cold`, cold, MAX_STARTUP_RATIO)
   const servers: DevServer[] = []
   try {
-    for (const options of [podium, slidev]) {
-      servers.push(await startDevServer(options))
-      await servers.at(-1)!.openSlide()
-    }
-    const getFastest = (side: 0 | 1) => Math.min(warm[side]!, servers[side]!.startup)
-    reportRatio(`First slide of ${name}, warm`, [getFastest(0), getFastest(1)], MAX_STARTUP_RATIO)
+    const warm = await measureMedianPair(STARTUP_ROUNDS, async round => {
+      if (round < STARTUP_ROUNDS - 1) return measureBoth()
+      // The last round's servers stay for the saves.
+      for (const each of options) {
+        servers.push(await startDevServer(each))
+        await servers.at(-1)!.openSlide()
+      }
+      return [servers[0]!.startup, servers[1]!.startup]
+    })
+    reportRatio(`First slide of ${name}, warm`, warm, MAX_STARTUP_RATIO)
     reportRatio(`Saving ${name}`, await compareSaves(servers[0]!, servers[1]!), input.maxSaveRatio)
   } finally {
     for (const server of servers) await server.end()

@@ -9,7 +9,7 @@ import { serveFolder } from '../tests/e2e/serve.ts'
 import { measureMedianPair } from './compare-times.ts'
 import { reportRatio } from './report.ts'
 
-const MAX_RATIO = 0.9
+const MAX_RATIO = 0.55
 const CPU_SLOWDOWN = 4
 const RUNS = 3
 

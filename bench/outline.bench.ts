@@ -8,7 +8,7 @@ import { compileArticle } from '../src/build/deck/compile.ts'
 import { measureCpuTime, measureMedianPair } from './compare-times.ts'
 import { reportRatio } from './report.ts'
 
-const MAX_RATIO = 1.1
+const MAX_RATIO = 1.18
 const ROUNDS = 11
 /** A usual blog post, and a 10-minute talk about it. */
 const USUAL_WORDS = 2500

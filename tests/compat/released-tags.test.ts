@@ -1,14 +1,21 @@
-/** The tags that a custom slide or a saved deck of 8beba6ae can contain. */
+/** The tags that a custom slide or a saved deck of 8beba6ae or 9d3ebe8a can contain. */
 import { existsSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { compileScript, parse } from 'vue/compiler-sfc'
+import { parse as parseYaml } from 'yaml'
 import { findComponentFile } from '../../src/component-files.ts'
 import { listSceneNames } from '../../src/kubernetes/scenes/find-scene-files.ts'
+import { findSceneRequests } from '../../src/kubernetes/vite/scene-imports.ts'
 import { simulateStory } from '../../src/kubernetes/vite/simulate-scene.ts'
 import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
-const releasedProps: Record<string, string[]> = JSON.parse(readText(FIXTURES, '8beba6ae/component-props.json'))
+/** A later release lists only its new props. */
+const releasedProps = ['8beba6ae', '9d3ebe8a'].flatMap(release =>
+  Object.entries<string[]>(JSON.parse(readText(FIXTURES, release, 'component-props.json'))),
+)
+
+const sceneTags: { tag: string; steps: string }[] = parseYaml(readText(FIXTURES, '9d3ebe8a/scene-tags.yaml'))
 
 /** Each tag's attributes. Bound ones are JSON. */
 function listTags(component: string): Record<string, any>[] {
@@ -20,7 +27,7 @@ function listTags(component: string): Record<string, any>[] {
     .map(entries => Object.fromEntries(entries))
 }
 
-it.each(Object.entries(releasedProps))('<%s> still takes %j', (component, props) => {
+it.each(releasedProps)('<%s> still takes %j', (component, props) => {
   const { descriptor } = parse(readText(findComponentFile(component)!))
   const script = descriptor.scriptSetup ? compileScript(descriptor, { id: component }).content : ''
   expect(props.filter(name => !script.includes(` ${name}: { type: `))).toEqual([])
@@ -48,4 +55,14 @@ it('plays a compiled scene block', async () => {
   const { name, input } = listTags('Scene')[0]!
   const { value } = await simulateStory(name, input)
   expect(value[0]!.frames.length).toBeGreaterThan(3)
+})
+
+it.each(sceneTags)('plays the released steps of $tag', async ({ tag, steps }) => {
+  const { name, input } = findSceneRequests(tag)[0]!
+  const { value: chapters } = await simulateStory(name, input && JSON.parse(input))
+  expect(chapters.flatMap(({ problem, notice }) => problem ?? notice ?? [])).toEqual([])
+
+  const captions = chapters.flatMap(({ frames }) => frames.map(({ caption }) => caption))
+  const played = captions.map(({ key, params }) => [key.split('.').at(-1), params?.node].filter(Boolean).join(':'))
+  expect(played.join(' ')).toBe(steps)
 })

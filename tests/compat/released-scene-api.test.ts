@@ -1,0 +1,18 @@
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { playChapter } from '../../src/kubernetes/scenes/play-chapter.ts'
+import { drawSceneData } from '../../src/kubernetes/vite/draw-scene-data.ts'
+import { FIXTURES } from './upgraded-clone.ts'
+
+it('plays and draws a script that calls every #scene export of 9d3ebe8a', async () => {
+  const { default: scene } = await import(join(FIXTURES, '9d3ebe8a/pod-deleted.ts'))
+  const { chapter } = playChapter(scene)
+  expect(chapter.frames).toHaveLength(3)
+
+  const draw = (language: string) =>
+    JSON.stringify(drawSceneData([chapter], { name: chapter.name, input: '', language }))
+  const english = draw('en')
+  expect(english).toContain('You delete B.')
+  expect(english).toContain('deletes')
+  expect(draw('fr')).toContain('On supprime B.')
+})

@@ -16,6 +16,7 @@ import './scripts/typescript.js'
  * other tests share; the files after it don't need that site.
  */
 const SLOW_FILES = [
+  'smoke/export',
   ...[
     'decks',
     'present',
@@ -37,6 +38,9 @@ const SLOW_FILES = [
     'offline',
   ].map(name => `e2e/${name}`),
   ...['kubectl-sessions', 'editing', 'upgrade', 'copied-scenes', 'docs'].map(name => `${name}.integration`),
+  ...['exercise-grading', 'articles', 'privacy-matrix', 'incremental', 'true-captions', 'commonmark-examples'].map(
+    name => `${name}.sweep`,
+  ),
 ]
 
 class SlowFirstSequencer extends BaseSequencer {
@@ -45,7 +49,8 @@ class SlowFirstSequencer extends BaseSequencer {
     const first = SLOW_FILES.flatMap(name => sorted.filter(({ moduleId }) => moduleId.endsWith(`/${name}.test.ts`)))
     const all = [...new Set([...first, ...sorted])]
     // Group by project, because a worker keeps its module cache only within one.
-    return [...new Set(sorted.map(({ project }) => project))].flatMap(one => all.filter(file => file.project === one))
+    const projects = new Set(all.map(({ project }) => project))
+    return [...projects].flatMap(project => all.filter(file => file.project === project))
   }
 }
 
@@ -73,12 +78,15 @@ const nodeConditionsPlugin: Plugin = {
 /** Test files that start other programs or old releases. */
 const INTEGRATION_FILES = '{tests,packages/*/test}/**/*.integration.test.ts'
 
-function defineNodeProject(name: string, include: string, exclude: string[] = []): TestProjectInlineConfiguration {
+/** Sweeps are unit tests when `npm test` samples them, and otherwise integration tests, so no run has them twice. */
+const FULL_SWEEP_FILES = process.env.SWEEPS === 'sample' ? [] : ['{tests,packages/*/test}/**/*.sweep.test.ts']
+
+function defineNodeProject(name: string, include: string[], exclude: string[] = []): TestProjectInlineConfiguration {
   return {
     extends: true,
     test: {
       name,
-      include: [include],
+      include,
       exclude: [...exclude, '**/node_modules/**'],
       setupFiles: ['tests/seed.ts'],
       // Reloading the sources for each file would cost a third of the CPU time.
@@ -101,12 +109,12 @@ export default defineConfig({
     expect: { poll: { timeout: 60_000 } },
     server: { deps: { external: getExternalizedSources() } },
     projects: [
-      defineNodeProject('unit', '{tests,packages/*/test}/**/*.test.ts', [
-        INTEGRATION_FILES,
-        'tests/{components,smoke,e2e,package,full}/**',
-        '**/recordings/**',
-      ]),
-      defineNodeProject('integration', INTEGRATION_FILES),
+      defineNodeProject(
+        'unit',
+        ['{tests,packages/*/test}/**/*.test.ts'],
+        [INTEGRATION_FILES, ...FULL_SWEEP_FILES, 'tests/{components,smoke,e2e,package,full}/**', '**/recordings/**'],
+      ),
+      defineNodeProject('integration', [INTEGRATION_FILES, ...FULL_SWEEP_FILES]),
       {
         extends: true,
         test: {

@@ -11,17 +11,29 @@ interface Suite {
   /** Projects of vitest.config.ts. */
   projects: string[]
   env?: NodeJS.ProcessEnv
+  /** Whether its tests that need a browser skip themselves without one. */
+  isBrowserOptional?: boolean
 }
 
 const FAST_PROJECTS = ['unit', 'components', 'recordings', 'smoke']
 
 const SUITES: Record<string, Suite> = {
-  default: { projects: FAST_PROJECTS },
+  default: { projects: FAST_PROJECTS, env: { SWEEPS: 'sample' }, isBrowserOptional: true },
   integration: { projects: ['integration'] },
   e2e: { projects: ['e2e'] },
   package: { projects: ['package'] },
   // FC_RUNS also tells the browser tests to cover their repetitive cases.
   full: { projects: [...FAST_PROJECTS, 'integration', 'e2e', 'package', 'full'], env: { FC_RUNS: '2000' } },
+}
+
+async function prepareBrowser({ isBrowserOptional }: Suite): Promise<string | undefined> {
+  try {
+    return await ensureChromium()
+  } catch (error) {
+    if (!isBrowserOptional || process.env.CI || process.env.PODIUM_CHROMIUM) throw error
+    console.warn(`warning: ${(error as Error).message}. Skipping the tests that need a browser`)
+    return undefined
+  }
 }
 
 await runAndReport(async () => {
@@ -34,7 +46,7 @@ await runAndReport(async () => {
     ...suite.env,
     ...process.env,
     PATH: [join(projectRoot, 'node_modules', '.bin'), process.env.PATH].join(delimiter),
-    PODIUM_CHROMIUM: await ensureChromium(),
+    PODIUM_CHROMIUM: await prepareBrowser(suite),
   }
   const vitest = join(projectRoot, 'node_modules/vitest/vitest.mjs')
   const projects = suite.projects.flatMap(project => ['--project', project])

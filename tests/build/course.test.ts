@@ -1,12 +1,11 @@
-import { Buffer } from 'node:buffer'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { compileCourse } from '../../src/build/course/compile-course.ts'
 import { parseLessonName } from '../../src/build/course/lesson-name.ts'
 import { formatError } from '../../src/build/format-error.ts'
 import { canCacheLesson } from '../../src/build/site/cached-lesson.ts'
-import { createProject, runPodium } from '../cli/run-podium.ts'
+import { createProject } from '../cli/run-podium.ts'
 
 const createLesson = (title: string, body = 'Text.', frontmatter = 'lang: en') =>
   `---\n${frontmatter}\n---\n\n# ${title}\n\n## Start\n\n${body}\n`
@@ -260,20 +259,4 @@ describe('index.md', () => {
     expect(messages).toEqual(['index.md image-not-loaded', 'index.md course-index'])
     expect(course[0]!.title).toBe('Ponds')
   })
-})
-
-it('checks every lesson of a folder, although one is invalid', () => {
-  const project = createProject({
-    'lessons/1-a.md': createLesson('A', '[B](2-b.md#start) and [C](4-c.md).'),
-    'lessons/2-b.md': createLesson('B'),
-  })
-  writeFileSync(join(project, 'lessons/3-broken.docx'), Buffer.from('not a ZIP file'))
-  const { status, stdout } = runPodium('check lessons --json', project)
-  const { problems, decks } = JSON.parse(stdout)
-  expect(status).toBe(1)
-  expect(decks).toMatchObject([{ title: 'A' }, { title: 'B' }])
-  expect(problems).toMatchObject([
-    { file: join('lessons', '1-a.md'), code: 'broken-link', message: expect.stringContaining('link to 4-c.md') },
-    { file: join('lessons', '3-broken.docx'), severity: 'error' },
-  ])
 })

@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { createProject, readProject, runPodium } from './run-podium.ts'
 
@@ -54,4 +55,20 @@ it('notes that slide: hide covers subsections, without failing --strict', () => 
     stderr:
       'implicit.md:7: note: slide: hide also hides 1 subsection. To hide only one slide, use slide: this, hide only\n',
   })
+})
+
+it('checks every lesson of a folder, although one is invalid', () => {
+  const project = createProject({
+    'lessons/1-a.md': '---\nlang: en\n---\n\n# A\n\n## Start\n\n[B](2-b.md#start) and [C](4-c.md).\n',
+    'lessons/2-b.md': '---\nlang: en\n---\n\n# B\n\n## Start\n\nText.\n',
+    'lessons/3-broken.docx': 'not a ZIP file',
+  })
+  const { status, stdout } = runPodium('check lessons --json', project)
+  const { problems, decks } = JSON.parse(stdout)
+  expect(status).toBe(1)
+  expect(decks).toMatchObject([{ title: 'A' }, { title: 'B' }])
+  expect(problems).toMatchObject([
+    { file: join('lessons', '1-a.md'), code: 'broken-link', message: expect.stringContaining('link to 4-c.md') },
+    { file: join('lessons', '3-broken.docx'), severity: 'error' },
+  ])
 })

@@ -1,12 +1,16 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import process from 'node:process'
 import { expect, it } from 'vitest'
 import { readPdf } from '../../src/build/pdf/read-pdf.ts'
+import { findChromium } from '../../src/slidev/node/find-chromium.ts'
 import { runCommand } from '../e2e/command.ts'
 import { getFontSubtypes } from './pdf-fonts.ts'
 
-it('exports an article’s PDF next to it', async () => {
+it('exports an article’s PDF next to it', async ({ skip }) => {
+  skip(!process.env.CI && !findChromium(), 'needs Chromium')
+
   const folder = await mkdtemp(join(tmpdir(), 'podium-pdf-'))
   try {
     await writeFile(

@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { getSlideBlocks } from '../src/fit/merge-slides.ts'
 import { toPlainText } from '../src/markdown/nodes.ts'
+import { sampleRuns } from './sweep.ts'
 
 const KEY = '<!-- slide: key -->'
 const IMAGE = '![](storm.png)'
@@ -64,7 +65,7 @@ const figureSpec = fc.constantFrom(
   '> Wet.',
   '### Sub',
 )
-const PROPERTY_OPTIONS = { seed: 62, numRuns: 60 }
+const PROPERTY_OPTIONS = { seed: 62, numRuns: sampleRuns(60) }
 
 /** Numbers the sentences of generated blocks. */
 function writeArticle(blocks: (string | { words: number; isKey: boolean }[])[], hasKeys: boolean) {

@@ -2,6 +2,7 @@
 import type { RenderedPart, StepDrawing, Tween } from '../../../src/kubernetes/view/draw/drawing-pieces.ts'
 import type { TweenTrack } from '../../../src/kubernetes/view/plan-tweens.ts'
 import { describe, expect, it } from 'vitest'
+import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { playScene } from '../../../src/kubernetes/scenes/play.ts'
 import { planTweens } from '../../../src/kubernetes/view/plan-tweens.ts'
 import { allScenes, sceneVariants } from './all-scenes.ts'
@@ -43,7 +44,9 @@ function findVanishing(before: StepDrawing, now: StepDrawing): string[] {
   })
 }
 
-describe.each([...allScenes.map(scene => [scene.name, scene] as const), ...sceneVariants])('%s', (_, scene) => {
+const scenes = [...allScenes.map(scene => [scene.name, scene] as const), ...sceneVariants]
+
+describe.each(sampleCases(scenes))('%s', (_, scene) => {
   const drawings = drawInEnglish(playScene(scene))
 
   it('keeps what is unchanged visible during every click', () => {

@@ -1,18 +1,18 @@
 import type { Unstructured } from '#cluster/apiserver'
 import { Buffer } from 'node:buffer'
-import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import process from 'node:process'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
+import { isSampling } from '../../../packages/compiler/test/sweep.ts'
 import { readAuditLog } from '../../../src/kubernetes/commands/recording/read-audit.ts'
 import { buildRecordingSteps } from '../../../src/kubernetes/live/recording/build-steps.ts'
 import { parseRecording } from '../../../src/kubernetes/live/recording/file-format.ts'
 import { convertAuditLog } from '../../../src/kubernetes/live/recording/from-audit-log.ts'
 import { createRecordSplitter } from '../../../src/kubernetes/live/recording/split-json-records.ts'
+import { createEvent } from './audit-event.ts'
 
 const root = join(import.meta.dirname, '../../..')
 const folder = mkdtempSync(join(tmpdir(), 'podium-audit-'))
@@ -38,21 +38,6 @@ async function convert(content: string | Buffer, namespace = 'default') {
   const text = await readAuditLog(writeLog('audit.log', content), namespace, warning => warnings.push(warning))
   const { changes } = parseRecording(text)
   return { text, changes, warnings: warnings.map(warning => warning.slice(folder.length + 1)) }
-}
-
-/** `target` is `RESOURCE/NAME[/SUBRESOURCE]`. */
-function createEvent(second: number, verb: string, target: string, fields: Unstructured = {}): Unstructured {
-  const [resource, name, subresource] = target.split('/')
-  return {
-    auditID: `id-${second}`,
-    stage: 'ResponseComplete',
-    stageTimestamp: new Date(Date.UTC(2026, 11, 22, 3, 0, second)).toISOString(),
-    verb,
-    user: { username: 'ada' },
-    objectRef: { resource, name, subresource, ...(resource !== 'nodes' && { namespace: 'default' }) },
-    responseStatus: { code: 200 },
-    ...fields,
-  }
 }
 
 const pod = { kind: 'Pod', spec: { nodeName: 'node-1', containers: [{ name: 'web', image: 'nginx:1.27' }] } }
@@ -327,25 +312,10 @@ it('keeps secrets out of the recording', async () => {
   expect(text).not.toContain(secret)
 })
 
-it('converts and lists more writes than a function call takes arguments', { timeout: 120_000 }, () => {
-  const events = Array.from({ length: 130_000 }, (_, second) => createEvent(second, 'update', 'services/web'))
-  const { steps } = buildRecordingSteps(convertAuditLog(events, 'default'), [], { summariesOnly: true })
-  expect(steps.at(-1)!.line).toBe(130_001)
-})
-
-it('merges repeated options, folders, extra arguments and standard input', { timeout: 120_000 }, () => {
-  const createLog = (second: number) =>
-    toLines([createEvent(second, 'create', `pods/web-${second}`, { requestObject: pod })])
-  mkdirSync(join(folder, 'export/stream'), { recursive: true })
-  writeLog('export/stream/000000.gz', gzipSync(createLog(0)))
-  writeLog('a.log', createLog(10))
-  writeLog('b.log', createLog(20))
-  const args = 'story all.story --from-audit - --from-audit export --from-audit a.log b.log'.split(' ')
-  const { stdout, stderr, status } = spawnSync(process.execPath, [join(root, 'bin/podium.js'), ...args], {
-    cwd: folder,
-    input: gzipSync(createLog(30)),
-    encoding: 'utf8',
+if (!isSampling()) {
+  it('converts and lists more writes than a function call takes arguments', { timeout: 120_000 }, () => {
+    const events = Array.from({ length: 130_000 }, (_, second) => createEvent(second, 'update', 'services/web'))
+    const { steps } = buildRecordingSteps(convertAuditLog(events, 'default'), [], { summariesOnly: true })
+    expect(steps.at(-1)!.line).toBe(130_001)
   })
-  expect(status, stderr).toBe(0)
-  expect(stdout.match(/web-\d+/g)).toEqual(['web-0', 'web-10', 'web-20', 'web-30'])
-})
+}

@@ -4,6 +4,7 @@ import { collectAssetRequests } from '../src/asset-requests.ts'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/markdown/nodes.ts'
 import { buildReadingView } from '../src/reading/build-reading-view.ts'
+import { sampleCases, sampleRuns } from './sweep.ts'
 
 const NOTE_TEXT = 'Ask the back row first, since they have not said a word all week.'
 
@@ -83,7 +84,7 @@ function getPublishedOutput(source: string, includedText = ''): string {
 }
 
 it.each(shapes)('publishes no note that looks like %j', shape => {
-  for (const syntax of NOTE_SYNTAXES) {
+  for (const syntax of sampleCases(NOTE_SYNTAXES, shapes.indexOf(shape))) {
     const note = syntax.replace('X', () => shape.replaceAll('X', 'Secret'))
     for (const place of PLACES)
       expect(getPublishedOutput(`## Bees\n\nThey fly.\n\n${place.replace('X', () => note)}\n`, note)).not.toContain(
@@ -108,7 +109,7 @@ it('publishes no note, whatever it and the text around it look like', () => {
         'Secret',
       )
     }),
-    { numRuns: Number(process.env.FC_RUNS ?? 100) },
+    { numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 100)) },
   )
 })
 
@@ -119,7 +120,7 @@ it('publishes nothing after `slide: skip`', () => {
       const source = `## Bees\n\n${above}\n\n<!-- slide: skip -->\n\n${content}\n\n## Honey\n\n${below}\n`
       expect(getPublishedOutput(source)).not.toContain('Secret')
     }),
-    { numRuns: Number(process.env.FC_RUNS ?? 100) },
+    { numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 100)) },
   )
 })
 

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { imageSize } from 'image-size'
 import { describe, expect, it } from 'vitest'
 import { buildReadingView } from '#compiler'
+import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
 import { cropImage } from '../../src/build/import/crop-image.ts'
 import { unpack } from '../../src/converters/unpack.ts'
 import { formatImportWarning } from '../../src/converters/warnings.ts'
@@ -283,6 +284,6 @@ it('never reads text as Markdown or as another tool’s markup', async () => {
         `<p>${expected}</p>`,
       )
     }),
-    { seed: 55, numRuns: 400 },
+    { seed: 55, numRuns: sampleRuns(400) },
   )
 })

@@ -1,5 +1,6 @@
 import type { Scene } from '../../../src/kubernetes/scenes/scene.ts'
 import { describe, expect, it } from 'vitest'
+import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { playScene } from '../../../src/kubernetes/scenes/play.ts'
 import { drawPortraitScene } from '../../../src/kubernetes/view/draw/portrait/scene.ts'
 import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
@@ -42,7 +43,8 @@ describe('the portrait cluster view', () => {
     expect(scenes.length).toBeGreaterThan(20)
   })
 
-  it.each([...scenes, ...sceneVariants])('%s keeps all steps, messages and text within the view', (_, scene) => {
+  const cases = sampleCases([...scenes, ...sceneVariants])
+  it.each(cases)('%s keeps all steps, messages and text within the view', (_, scene) => {
     const frames = playScene(scene)
     for (const language of ['en', 'fr'] as const) {
       const {

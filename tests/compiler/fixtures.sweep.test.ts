@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { ArticleError, compile, decodeArticle, readArticle } from '#compiler'
 import { restoreFormulas, toPlainText } from '#compiler/source'
 import { listPlacedContent } from '../../packages/compiler/test/content-placement.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 
 const files = ['hostile', 'articles'].flatMap(folder => {
   const path = new URL(`../fixtures/${folder}/`, import.meta.url)
@@ -32,7 +33,7 @@ function getArticleWords(source: string, file: string): string[] {
     .flatMap(block => splitWords(toPlainText(block).replace(/\{#[^}]*\}$/, '')))
 }
 
-describe.each(files.map(file => [basename(file), file]))('%s', (name, file) => {
+describe.each(sampleCases(files).map(file => [basename(file), file]))('%s', (name, file) => {
   const source = decodeArticle(readFileSync(file), name)
   if (INVALID.includes(name)) {
     it('fails with an ArticleError', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { playScene } from '../../../src/kubernetes/scenes/play.ts'
 import { assignTurns, toIdList } from '../../../src/kubernetes/view/draw/message-order.ts'
 import { drawScene } from '../../../src/kubernetes/view/draw/scene.ts'
@@ -14,7 +15,7 @@ function isOutsideRange(place: number, start: number, length: number): boolean {
 
 const scenes = [...allScenes.map(scene => [scene.name, scene] as const), ...sceneVariants]
 
-describe.each(scenes)('the scene %s', (_, scene) => {
+describe.each(sampleCases(scenes))('the scene %s', (_, scene) => {
   const frames = playScene(scene)
   const drawingsByLanguage = languages.map(language =>
     drawScene(frames, createTranslator(language, readMessages(language))),

@@ -11,6 +11,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { compile } from '#compiler'
 import { THEME_NAMES } from '#compiler/branding'
 import { getContrastRatio } from '#unfold/colors'
+import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
 import { createTitleFontAssets } from '../../src/build/reading-view/branding-assets.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { createBrandingPlugin } from '../../src/slidev/node/branding-plugin.ts'
@@ -61,7 +62,7 @@ describe('theme colours', () => {
     expect(findFailures()).toEqual([])
     fc.assert(
       fc.property(anyColour, brand => void expect(findFailures(brand)).toEqual([])),
-      { seed: 1, numRuns: 1000 },
+      { seed: 1, numRuns: sampleRuns(1000) },
     )
   })
 

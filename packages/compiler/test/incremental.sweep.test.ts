@@ -16,8 +16,9 @@ import { createReporter } from '../src/diagnostics.ts'
 import { clearParseCache, parseCached } from '../src/markdown/parse.ts'
 import { reparseSection } from '../src/markdown/reparse-section.ts'
 import { reuseResult, rotateSectionCache } from '../src/section-cache.ts'
+import { sampleRuns } from './sweep.ts'
 
-const numRuns = Number(process.env.FC_RUNS ?? 200)
+const numRuns = sampleRuns(Number(process.env.FC_RUNS ?? 200))
 
 const processor = unified().use(remarkParse).use(remarkGfm).use(remarkFencesInHtml).freeze()
 const parse = (text: string) => processor.parse(text)

@@ -1,6 +1,7 @@
 import type { Graph, GraphEdge, GraphNode, Placement } from '../../src/diagrams/stage/types.ts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
 import { fitGraphs } from '../../src/diagrams/stage/fit-graphs.ts'
 import { crosses, overlaps } from '../../src/diagrams/stage/geometry.ts'
 import { STAGE } from '../../src/diagrams/svg-utils.ts'
@@ -66,7 +67,7 @@ it('joins exactly the nodes of each arrow, and keeps boxes and labels apart', as
       expect(placement!.edges).toHaveLength(edges.length)
       expectReadable(placement!)
     }),
-    { numRuns: 12 },
+    { numRuns: sampleRuns(12) },
   )
 })
 

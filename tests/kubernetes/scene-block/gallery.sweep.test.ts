@@ -4,6 +4,7 @@ import type { StepDrawing } from '../../../src/kubernetes/view/draw/drawing-piec
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { collectAssetRequests } from '#compiler'
+import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { loadBlockFrames } from '../../../src/kubernetes/scene-block/load-scene-block.ts'
 import { describeScene } from '../../../src/kubernetes/scenes/describe-scene.ts'
 import { listSceneNames } from '../../../src/kubernetes/scenes/find-scene-files.ts'
@@ -50,7 +51,7 @@ function findMisplaced(drawings: readonly StepDrawing[], width: number, height: 
   })
 }
 
-describe.each([...scripts])('%s', (_, script) => {
+describe.each(sampleCases([...scripts]))('%s', (_, script) => {
   it.each(['en', 'fr'])('fits a slide and a phone in %s, and moves only what changes', async language => {
     const { frames, diagnostics } = await loadBlockFrames(script, language)
     expect(diagnostics).toEqual([])
@@ -75,7 +76,7 @@ describe.each([...scripts])('%s', (_, script) => {
   })
 })
 
-it.each([
+const CAUSES: [title: string, sentence: string][] = [
   [
     'A rolling update and a rollback',
     'scales the new ReplicaSet up to 2 and the old one down to 3. Its limits: at least 3 available, at most 5 in total.',
@@ -92,7 +93,9 @@ it.each([
   ['A quota limits the pods', 'refuses to create another pod: exceeded quota: small.'],
   ['A wrong image stalls a rollout', 'D can’t start: ErrImagePull.'],
   ['An init container waits for a Service', 'app waits for its init container'],
-])('names the cause in "%s"', async (title, sentence) => {
+]
+
+it.each(sampleCases(CAUSES))('names the cause in "%s"', async (title, sentence) => {
   expect((await loadBlockFrames(scripts.get(title)!, 'en')).captions.join(' ').replace(/\s/g, ' ')).toContain(sentence)
 })
 

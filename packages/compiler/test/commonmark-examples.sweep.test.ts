@@ -8,6 +8,7 @@ import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/markdown/nodes.ts'
 import { listPlacedContent } from './content-placement.ts'
 import { getVisibleText, normalizeText, renderNotesContent, renderSlideContent } from './render-slide.ts'
+import { sampleCases } from './sweep.ts'
 
 interface Example {
   name: string
@@ -80,7 +81,7 @@ describe('the examples of CommonMark and GFM, each as an article', () => {
   })
 
   it('keep their text, in order, on slides and in notes', () => {
-    const failures = examples.filter(({ name, markdown, html }) => {
+    const failures = sampleCases(examples).filter(({ name, markdown, html }) => {
       if (transformed.has(name)) return false
       const { slides } = compile(markdown, { file: 'example.md' })
       const deck = toComparableText(
@@ -101,7 +102,7 @@ describe('the examples of CommonMark and GFM, each as an article', () => {
 
   it('render in Slidev with the same text and no active content', async () => {
     const failures: string[] = []
-    for (const { name, markdown } of examples) {
+    for (const { name, markdown } of sampleCases(examples)) {
       const { text, slides } = compile(markdown, { file: 'example.md' })
       for (const [i, { content, note }] of parseSync(text, 'slides.md').slides.entries()) {
         const slide = slides[i]!

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { blankHeadersAndFooters, pdf } from '../src/dialects/pdf/pdf.ts'
 import { toPlainText } from '../src/markdown/nodes.ts'
+import { sampleRuns } from './sweep.ts'
 
 /** Two and a half pages of copied text, with nothing to mark headings, paragraphs or page breaks. */
 const pages = [
@@ -104,7 +105,7 @@ describe('text copied from a PDF', () => {
     expect(blankHeadersAndFooters(sections)).toBe(sections)
   })
 
-  const settings = { numRuns: Number(process.env.FC_RUNS ?? 100), seed: Number(process.env.FC_SEED ?? 7) }
+  const settings = { numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 100)), seed: Number(process.env.FC_SEED ?? 7) }
 
   it('never applies to text with a Markdown heading or fence', () => {
     const line = fc.constantFrom(...pages.join('\n').split('\n'), head, '', '1', '2', '3', '\f')

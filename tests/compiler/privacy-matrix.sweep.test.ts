@@ -19,6 +19,7 @@ import {
   INCLUDES,
   INLINE_MARKERS,
 } from '../../packages/compiler/test/private-content.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { buildLesson } from '../../src/editor/worker/lesson.ts'
 
 /** The slides as a site without `--notes` has them: with only the public lines of their notes. */
@@ -99,9 +100,11 @@ function expectPrivate(source: string, includes?: Record<string, string>): Deck 
 
 const indent = (text: string, prefix: string) => text.replaceAll(/^/gm, prefix)
 
-describe.each(Object.entries(BLOCK_MARKERS))('%s', (_, { template, isNote = false }) => {
+describe.each(Object.entries(BLOCK_MARKERS))('%s', (marker, { template, isNote = false }) => {
+  const row = Object.keys(BLOCK_MARKERS).indexOf(marker)
+
   it('keeps every kind of block out of every output', () => {
-    for (const [name, block] of Object.entries(BLOCKS)) {
+    for (const [name, block] of sampleCases(Object.entries(BLOCKS), row)) {
       const source = createArticle(fill(template, fill(block, 'ZQ')))
       const deck = expectPrivate(source)
       if (!isNote || name === 'paragraph') expect.soft(deck.text.includes('ZQ'), source).toBe(isNote)
@@ -149,7 +152,7 @@ const INLINE_PLACES = [
 
 describe.each(INLINE_MARKERS)('%s', marker => {
   it('is removed wherever it appears, and the text around it stays', () => {
-    for (const place of INLINE_PLACES) {
+    for (const place of sampleCases(INLINE_PLACES, INLINE_MARKERS.indexOf(marker))) {
       const source = createArticle(fill(place, marker))
       expectPrivate(source)
       expect.soft(render(source).texts.readingView, source).toMatch(/Left[\s\S]*right/)

@@ -6,6 +6,7 @@ import { compile } from '../src/compile.ts'
 import { ArticleError } from '../src/diagnostics.ts'
 import { toPlainText } from '../src/markdown/nodes.ts'
 import { normalizeText, renderNotesContent, renderSlideContent } from './render-slide.ts'
+import { sampleRuns } from './sweep.ts'
 
 /** Fixed by default. A long sweep uses a new seed each time. */
 const anySeed = process.env.FC_RUNS === undefined ? 1 : Math.trunc(Math.random() * 2 ** 31)
@@ -183,7 +184,7 @@ describe('any text as an article', () => {
         }
       }),
       {
-        numRuns: Number(process.env.FC_RUNS ?? 400),
+        numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 400)),
         seed: Number(process.env.FC_SEED ?? anySeed),
         examples: [['Words.\n\n<aside class="notes">\n\n### A heading in a note\n\n##\n\n</aside>']],
       },

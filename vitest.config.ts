@@ -17,6 +17,8 @@ import './scripts/typescript.js'
  */
 const SLOW_FILES = [
   'smoke/export',
+  'live/exam',
+  'cli/addon',
   ...[
     'decks',
     'present',
@@ -38,9 +40,16 @@ const SLOW_FILES = [
     'offline',
   ].map(name => `e2e/${name}`),
   ...['kubectl-sessions', 'editing', 'upgrade', 'copied-scenes', 'docs'].map(name => `${name}.integration`),
-  ...['exercise-grading', 'articles', 'privacy-matrix', 'incremental', 'true-captions', 'commonmark-examples'].map(
-    name => `${name}.sweep`,
-  ),
+  ...[
+    'base-article',
+    'scene-blocks',
+    'exercise-grading',
+    'articles',
+    'privacy-matrix',
+    'incremental',
+    'true-captions',
+    'commonmark-examples',
+  ].map(name => `${name}.sweep`),
 ]
 
 class SlowFirstSequencer extends BaseSequencer {

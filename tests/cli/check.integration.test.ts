@@ -53,7 +53,7 @@ it('notes that slide: hide covers subsections, without failing --strict', () => 
   expect(runPodium('check implicit.md explicit.md --strict', folder)).toMatchObject({
     status: 0,
     stderr:
-      'implicit.md:7: note: slide: hide also hides 1 subsection. To hide only one slide, use slide: this, hide only\n',
+      'implicit.md:7: note: slide: hide also hides 1 subsection. To hide less, use slide: hide start and slide: hide end\n',
   })
 })
 

@@ -26,6 +26,7 @@ export const DIAGNOSTIC_CODES = {
   'figure-unused': 'Outline: no slide shows one of the article’s images',
   'font-not-loaded': 'The font file is missing or unusable',
   'frontmatter-value': 'A front matter value is ignored',
+  'hidden-range': 'A `slide: hide start` leaves the rest of its section public',
   'html-omitted': 'HTML that slides can’t show is left out',
   'illustration': 'A scene, recording or exercise can’t be shown',
   'image-not-cropped': 'An `#xywh=` fragment names no region of the image, so all of it is shown',

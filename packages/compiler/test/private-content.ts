@@ -36,6 +36,10 @@ export const BLOCK_MARKERS: Record<string, Marker> = {
   'slide: hide': { template: '## ZQ title\n\n<!-- slide: hide -->\n\nX' },
   'slide: hide, at the end': { template: '## ZQ title\n\nX\n\n<!-- slide: hide -->' },
   'slide: hide, with subsections': { template: '## ZQ title <!-- slide: hide -->\n\n### ZQ subtitle\n\nX' },
+  'hidden range': { template: '<!-- slide: hide start -->\nX\n<!-- slide: hide end -->' },
+  'hidden range, autocorrected, across a heading': {
+    template: 'Text. <!— Slide\u00A0: Hide Start —> ZQ\n\n## ZQ title\n\nX\n\n<!— Slide: Hide End —>',
+  },
   'slide: skip': { template: '<!-- slide: skip -->\n\nX', isNote: true },
   'slide: skip, whole section': { template: '## ZQ title\n\n<!-- slide: skip -->\n\nX', isNote: true },
   'note comment': { template: '<!-- note:\nX\n-->', isNote: true },
@@ -72,6 +76,7 @@ export const BLOCK_MARKERS: Record<string, Marker> = {
 export const INLINE_MARKERS = [
   '<!-- ZQ -->',
   '<!-- note: ZQ -->',
+  '<!-- slide: hide start -->ZQ<!-- slide: hide end -->',
   '%% ZQ %%',
   '%%ZQ%% %%ZQ%%',
   '{>> ZQ <<}',

@@ -215,7 +215,8 @@ function readBody(body: string, context: ReadContext): { text: string; tree: Roo
   )
   const warn: Reporter['warn'] = (line, message, code) =>
     report.warn(depth === 0 ? line + bodyLine : bodyLine, message, code)
-  for (const { line, message, code } of warnings) warn(line, message, code)
+  for (const { line, message, code, isNotice } of warnings)
+    report[isNotice ? 'notify' : 'warn'](depth === 0 ? line + bodyLine : bodyLine, message, code)
   for (const { line, message } of findUnsupportedMarkup(publicText)) warn(line, message, 'unsupported-markup')
   for (const { line, message, isNotice } of gathered.citationProblems)
     report[isNotice ? 'notify' : 'warn'](depth === 0 ? line + bodyLine : bodyLine, message, 'unknown-citation')

@@ -42,6 +42,8 @@ export function parseDirective(text: string): ParsedDirective {
 }
 
 function describeUnknownDirective(name: string): string {
+  if (/^(?:hide[_-]?)?(?:start|begin|stop|end)$/i.test(name))
+    return `unknown directive "${name}". To hide a range, write exactly <!-- slide: hide start --> and <!-- slide: hide end -->`
   const suggestion = closestMatch(name.toLowerCase(), DIRECTIVE_NAMES, { maxDistance: 2 })
   const hint = suggestion ? `Did you mean "${suggestion}"?` : `Valid directives: ${DIRECTIVE_NAMES.join(', ')}`
   return `unknown directive "${name}". ${hint}`

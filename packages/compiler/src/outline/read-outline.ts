@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../diagnostics.ts'
 import { ArticleError } from '../diagnostics.ts'
 import { findCodeSpans } from '../privacy/code-spans.ts'
+import { createHiddenLineTest } from '../privacy/hidden-ranges.ts'
 import { maskSpans } from '../privacy/source-ranges.ts'
 
 /** A `<!-- from: … -->` or `<!-- adds: … -->` comment. */
@@ -101,7 +102,8 @@ function extractComments(text: string): Pick<Outline, 'markdown' | 'comments'> {
     })
     return `<!-- ${comment.replace(/[^\n]/g, '')} -->`
   })
-  return { markdown, comments }
+  const isHiddenLine = createHiddenLineTest(markdown)
+  return { markdown, comments: comments.filter(comment => !isHiddenLine(comment.line - 1)) }
 }
 
 /**

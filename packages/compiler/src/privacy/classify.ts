@@ -9,12 +9,11 @@ import type { DeckTool } from '../frontmatter/slidev-headmatter.ts'
 import type { ExtractedNotes } from '../speaker-notes/extract-notes.ts'
 import type { SourceWarning } from './near-misses.ts'
 import type { HiddenSpan, Span } from './source-ranges.ts'
-import { createRegionLookup } from '../code/find-code-regions.ts'
 import { rewriteBlocks } from '../dialects/apply-dialect-rules.ts'
 import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import { extractSpeakerNotes } from '../speaker-notes/extract-notes.ts'
-import { findCodeSpans } from './code-spans.ts'
+import { createCodeLookup, findCodeSpans } from './code-spans.ts'
 import { markDeckComments } from './comments-as-speaker-notes.ts'
 import { findComments, findInlineComments, findSubstitutions } from './find-comments.ts'
 import {
@@ -26,6 +25,7 @@ import {
 } from './hidden-blocks.ts'
 import { findHiddenElements } from './hidden-elements.ts'
 import { removeHiddenLines } from './hidden-lines-in-other-formats.ts'
+import { createHiddenLineTest, removeHiddenRanges } from './hidden-ranges.ts'
 import { findNearMisses } from './near-misses.ts'
 import { repairComments } from './repair-comments.ts'
 import { maskSpans, mergeSpans, removeSpans } from './source-ranges.ts'
@@ -36,7 +36,7 @@ export interface ClassifiedSource extends ExtractedNotes {
   /** The lines, from 0, that start inside an HTML comment. */
   commentLines: Set<number>
   /** Lines count from 0. */
-  warnings: { line: number; message: string; code: DiagnosticCode }[]
+  warnings: { line: number; message: string; code: DiagnosticCode; isNotice?: boolean }[]
 }
 
 /**
@@ -49,11 +49,13 @@ export function classifySource(source: string, isNote = false, tool?: DeckTool):
   const { text: visibleLines, removed } = removeHiddenLines(repairComments(source))
   const markdown = markDeckComments(rewriteBlocks(visibleLines), tool)
   const { spans, htmlComments, nearMisses } = findHiddenSpans(markdown)
-  const visible = spans.length > 0 ? removeSpans(markdown, spans) : markdown
+  const withRanges = spans.length > 0 ? removeSpans(markdown, spans) : markdown
+  const { text: visible, ...ranges } = removeHiddenRanges(withRanges)
   const outermost = mergeSpans(spans)
   const split = isNote ? { text: visible, notes: [], doubtful: [] } : extractSpeakerNotes(visible, createCodeLookup)
   const privateText = [
     removed,
+    ranges.removed,
     ...[...outermost, ...htmlComments].map(({ start, end }) => markdown.slice(start, end)),
     ...split.notes.map(({ text }) => text),
   ].join('\n')
@@ -65,6 +67,8 @@ export function classifySource(source: string, isNote = false, tool?: DeckTool):
       code: 'unclosed-comment',
     }))
   const lineAt = createLineLookup(markdown)
+  const isHiddenLine = createHiddenLineTest(withRanges)
+  const publicMisses = isNote ? [] : nearMisses.filter(({ offset }) => !isHiddenLine(lineAt(offset)))
   return {
     ...split,
     commentLines: new Set(
@@ -73,11 +77,16 @@ export function classifySource(source: string, isNote = false, tool?: DeckTool):
       ),
     ),
     privateFootnotes: [...privateText.matchAll(/\[\^([^[\]\s]+)\]/g)].map(([, label = '']) => label.toLowerCase()),
-    warnings: [...unclosed, ...(isNote ? [] : nearMisses)].map(({ offset, ...rest }) => ({
-      line: lineAt(offset),
-      ...rest,
-    })),
+    warnings: [
+      ...locateWarnings([...unclosed, ...publicMisses], markdown),
+      ...locateWarnings(ranges.warnings, withRanges),
+    ],
   }
+}
+
+function locateWarnings(warnings: SourceWarning[], text: string): ClassifiedSource['warnings'] {
+  const lineAt = createLineLookup(text)
+  return warnings.map(({ offset, ...rest }) => ({ line: lineAt(offset), ...rest }))
 }
 
 /** Dialects mark includes and tabs with comments. Inside another comment, one would end it and publish the rest. */
@@ -88,11 +97,6 @@ export function restoreCommentLines(rewritten: string, { text, commentLines }: C
     .split('\n')
     .map((line, at) => (commentLines.has(at) && /<!--[\uFDD0-\uFDEF]/.test(line) ? (lines[at] ?? '') : line))
     .join('\n')
-}
-
-function createCodeLookup(text: string): (offset: number) => number | undefined {
-  const { blocks, inline } = findCodeSpans(text)
-  return createRegionLookup(mergeSpans([...blocks, ...inline]).map(({ start, end }) => [start, end]))
 }
 
 const FINDERS = [

@@ -1,9 +1,10 @@
 import type { Nodes } from 'mdast'
 import type { Span } from './source-ranges.ts'
+import { createRegionLookup } from '../code/find-code-regions.ts'
 import { visitFences } from '../dialects/shared/fences.ts'
 import { parseCached } from '../markdown/parse.ts'
 import { getLineOffsets } from '../speaker-notes/line-index.ts'
-import { createSearch, maskSpans } from './source-ranges.ts'
+import { createSearch, maskSpans, mergeSpans } from './source-ranges.ts'
 
 /** The parts of a text in which privacy markers are literal text. */
 export interface CodeSpans {
@@ -26,6 +27,12 @@ export function findCodeSpans(text: string): CodeSpans {
   const { blocks, inline } = findParsedCode(text)
   const allBlocks = [...blocks, ...findIndentedFences(maskSpans(text, blocks))]
   return { blocks: [...allBlocks, ...findWrappedCode(maskSpans(text, [...allBlocks, ...inline]))], inline }
+}
+
+/** Returns a function that gives the end of the code around an offset, if any. */
+export function createCodeLookup(text: string): (offset: number) => number | undefined {
+  const { blocks, inline } = findCodeSpans(text)
+  return createRegionLookup(mergeSpans([...blocks, ...inline]).map(({ start, end }) => [start, end]))
 }
 
 function findParsedCode(text: string): CodeSpans {

@@ -8,6 +8,7 @@ export interface SourceWarning {
   offset: number
   message: string
   code: DiagnosticCode
+  isNotice?: boolean
 }
 
 const HIDING = buildWordPattern(hidingWords)
@@ -19,6 +20,8 @@ const RE_HIDING_COMMENT = new RegExp(
     '|^(?:begin|start)[ :_-]+(?:solution|answer)s?$|^(?:solution|answer)s?[ :_-]+(?:begin|start)$',
   'iu',
 )
+/** A misspelt range marker. After a lowercase `slide:`, the directive's parser reports it. */
+const RE_RANGE_COMMENT = /^sl\w{2,4}\W+(?:hid(?:e|den)[\W_]*(?:start|begin)|(?:start|begin)[\W_]*hide)\b/i
 const MAX_MARKER_LENGTH = 80
 const HIDING_FIX = 'To hide a section, put <!-- slide: hide --> below its heading'
 
@@ -54,6 +57,7 @@ export function findNearMisses(text: string, markup: string, comments: Comments)
   const markers = [...comments.html, ...comments.hidden].filter(({ start, end }) => {
     const content = end - start > MAX_MARKER_LENGTH ? '' : text.slice(start, end)
     const words = content.replace(/^\P{L}+|\P{L}+$/gu, '')
+    if (RE_RANGE_COMMENT.test(words)) return !/^<!--\s*slide:/.test(content)
     // `<!-- note: -->` is an empty speaker note.
     return RE_HIDING_COMMENT.test(words) && !/^<!--\s*note:/.test(content)
   })

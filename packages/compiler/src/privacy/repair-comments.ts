@@ -9,6 +9,7 @@ const RE_SMART_OPENING = /<![–—]/
 const RE_SMART_CLOSING = /[–—]>|-->|[→\uF0E0](?=[ \t]*$)/m
 /** Such as `<!-- Slide : Hide -->`. The whole comment must match: `Slide: hidden costs` is prose. */
 const RE_LOOSE_DIRECTIVE = /<!-{2,}[^\S\n]*slides?[^\S\n]*(?::[^\S\n]*)?(hide|hidden|skip)(?: this)?\.?[^\S\n]*-{2,}>/gi
+const RE_LOOSE_RANGE_MARKER = /<!-{2,}\s*slides?\s*(?::\s*)?hide\s+(start|end)\.?\s*-{2,}>/gi
 /** A `-->` in the middle of a note, followed by the one that was meant to end it. */
 const RE_NOTE_WITH_ARROW = /(?<=<!--\s{0,9}note:)(?:(?!<!--|\n\s*\n)[\s\S]){0,2000}(?=-->[ \t]*$)/gm
 /** Captures whether an opening starts its line, and whether a closing ends it. */
@@ -31,6 +32,13 @@ function findLooseDirectives(text: string): TextEdit[] {
     // This form is valid, and selects one slide.
     if (/slide:\s*hide this/.test(comment)) return []
     const replacement = `<!-- slide: ${name.toLowerCase() === 'skip' ? 'skip' : 'hide'} -->`
+    return replacement === comment ? [] : [{ start, end: start + comment.length, replacement }]
+  })
+}
+
+function findLooseRangeMarkers(text: string): TextEdit[] {
+  return [...text.matchAll(RE_LOOSE_RANGE_MARKER)].flatMap(({ 0: comment, 1: side = '', index: start }) => {
+    const replacement = `<!-- slide: hide ${side.toLowerCase()} -->`
     return replacement === comment ? [] : [{ start, end: start + comment.length, replacement }]
   })
 }
@@ -67,7 +75,7 @@ function findNestedComments(text: string): TextEdit[] {
   return edits
 }
 
-const REPAIRS = [findSmartDashes, findLooseDirectives, findArrowsInNotes, findNestedComments]
+const REPAIRS = [findSmartDashes, findLooseDirectives, findLooseRangeMarkers, findArrowsInNotes, findNestedComments]
 
 export function repairComments(source: string): string {
   return REPAIRS.reduce((text, findEdits) => {

@@ -17,7 +17,7 @@ export interface SourceBlock {
 }
 
 /** Returns 0 if the block is not a heading. */
-export function getHeadingDepth({ nodes: [node] }: SourceBlock): number {
+export function getHeadingDepth({ nodes: [node] }: Pick<SourceBlock, 'nodes'>): number {
   if (node?.type === 'html') return Number(/^\s*<h([1-6])[\s>]/i.exec(node.value)?.[1] ?? 0)
   return node?.type === 'heading' ? node.depth : 0
 }

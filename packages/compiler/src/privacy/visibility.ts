@@ -50,7 +50,10 @@ function findLinkLabels(node: Nodes): string[] {
  * @param depths of each block, 0 unless it is a heading
  * @param index the block's
  */
-function findSection(depths: number[], index: number): { heading: number; depth: number; end: number } | undefined {
+export function findSection(
+  depths: number[],
+  index: number,
+): { heading: number; depth: number; end: number } | undefined {
   let heading = index
   while (depths[heading] === 0) heading--
   if (heading < 0) return undefined
@@ -107,7 +110,7 @@ function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBl
       report.notify(
         directive.line,
         `slide: hide also hides ${count === 1 ? '1 subsection' : `${count} subsections`}. ` +
-          'To hide only one slide, use slide: this, hide only',
+          'To hide less, use slide: hide start and slide: hide end',
         'subsections-hidden',
       )
     }

@@ -43,12 +43,7 @@ export function extractSpeakerNotes(
   text: string,
   createCodeLookup: (text: string) => (offset: number) => number | undefined,
 ): ExtractedNotes {
-  if (!RE_ANY.test(text)) return { text, notes: [], doubtful: [] }
-  const codeAt = createCodeLookup(text)
-  const lines = createLineIndex(text, codeAt)
-  const { notes: inLines, doubtful } = findLineNotes(lines)
-  const found = [...inLines, ...findFencedDivNotes(lines), ...findElementNotes(lines), ...findBeamerNotes(lines)]
-  const spans = removeNestedNotes(found.filter(({ start }) => codeAt(start) === undefined))
+  const { spans, doubtful } = findNoteSpans(text, createCodeLookup)
   const lineAt = createLineLookup(text)
   const notes = spans.map(({ start, words }) => ({ text: dedentNote(words), line: lineAt(start) }))
   const remaining = applyEdits(
@@ -62,6 +57,20 @@ export function extractSpeakerNotes(
     ),
     doubtful,
   }
+}
+
+/** Finds the notes that `extractSpeakerNotes` takes out. */
+export function findNoteSpans(
+  text: string,
+  createCodeLookup: (text: string) => (offset: number) => number | undefined,
+): { spans: NoteSpan[]; doubtful: number[] } {
+  if (!RE_ANY.test(text)) return { spans: [], doubtful: [] }
+  const codeAt = createCodeLookup(text)
+  const lines = createLineIndex(text, codeAt)
+  const { notes: inLines, doubtful } = findLineNotes(lines)
+  const found = [...inLines, ...findFencedDivNotes(lines), ...findElementNotes(lines), ...findBeamerNotes(lines)]
+  const spans = removeNestedNotes(found.filter(({ start }) => codeAt(start) === undefined))
+  return { spans, doubtful }
 }
 
 function removeNestedNotes(notes: NoteSpan[]): NoteSpan[] {

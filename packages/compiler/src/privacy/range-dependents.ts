@@ -1,0 +1,91 @@
+/** Private text outside a hidden range whose marker would stop working once the range is removed. */
+import type { Nodes, Root } from 'mdast'
+import type { Span } from './source-ranges.ts'
+import { createLineLookup } from '../dialects/shared/collected-content.ts'
+import { parseDirective } from '../directives/parse-directive.ts'
+import { findNoteSpans } from '../speaker-notes/extract-notes.ts'
+import { createCodeLookup } from './code-spans.ts'
+import { RANGE_END, RANGE_START } from './range-markers.ts'
+import { getHeadingDepth } from './source-block.ts'
+import { removeSpans } from './source-ranges.ts'
+import { findSection } from './visibility.ts'
+
+export function getSpan({ position }: Nodes): Span {
+  return { start: position?.start.offset ?? 0, end: position?.end.offset ?? 0 }
+}
+
+/** Replaces the range markers with spaces. */
+export function blankMarkers(text: string): string {
+  return [RANGE_START, RANGE_END].reduce((rest, marker) => rest.replaceAll(marker, ' '.repeat(marker.length)), text)
+}
+
+/** Finds the speaker notes that are no longer recognized without the ranges. */
+export function findDependentNotes(text: string, ranges: Span[]): Span[] {
+  const remaining = removeSpans(text, ranges)
+  const lineAt = createLineLookup(text)
+  const remainingLineAt = createLineLookup(remaining)
+  const kept = findNoteSpans(remaining, createCodeLookup).spans
+  const isInRange = (offset: number) => ranges.some(({ start, end }) => start <= offset && offset < end)
+
+  return findNoteSpans(blankMarkers(text), () => createCodeLookup(text)).spans.filter(
+    ({ start }) => isInRange(start) || !kept.some(note => remainingLineAt(note.start) === lineAt(start)),
+  )
+}
+
+/** Finds the text of each `slide: hide`, `slide: this, hide` and `slide: skip` that the ranges interfere with. */
+export function findDependentSections(text: string, tree: Root, ranges: Span[], comments: Span[]): Span[] {
+  const content = blankMarkers(text)
+  const blocks = tree.children.map(getSpan)
+  const depths = tree.children.map(node => getHeadingDepth({ nodes: [node] }))
+  const headings = blocks.filter((_, index) => depths[index])
+  const directives = comments.flatMap(span => {
+    const [, options] = /^<!--\s*slide:([\s\S]*)-->$/.exec(text.slice(span.start, span.end)) ?? []
+    return options ? [{ span, ...parseDirective(options).directive }] : []
+  })
+  const skipEnds = [
+    ...headings,
+    ...tree.children
+      .filter(({ type }) => type === 'thematicBreak')
+      .map(getSpan)
+      .filter(({ start }) => text.startsWith('---', start)),
+    ...directives.filter(mark => !mark.nthSlide && !mark.skip && (mark.break || mark.text)).map(({ span }) => span),
+  ]
+
+  const isCut = ({ start, end }: Span) =>
+    ranges.some(range => /\S/.test(content.slice(Math.max(start, range.start), Math.min(end, range.end))))
+  const isSwallowed = ({ start }: Span) => isCut({ start, end: start + 1 })
+
+  return directives.flatMap(({ span, hide, skip, nthSlide }): Span[] => {
+    if (!hide && !skip) return []
+    const index = blocks.findLastIndex(({ start }) => start <= span.start)
+    if (!hide) {
+      const next = blocks.slice(index + 1).find(block => skipEnds.some(({ start }) => start === block.start))
+      const { start } = tree.children[index]?.type === 'table' ? blocks[index]! : span
+      return isSwallowed(span) ? [{ start, end: next?.start ?? text.length }] : []
+    }
+
+    const ownText = {
+      start: headings.findLast(({ start }) => start <= span.start)?.start ?? 0,
+      end: headings.find(({ start }) => start > span.start)?.start ?? text.length,
+    }
+    // Any change to the section moves its slide breaks.
+    if (nthSlide)
+      return isCut(ownText) || (isSwallowed({ start: ownText.end, end: text.length }) && isFollowedByText(ownText.end))
+        ? [ownText]
+        : []
+
+    const section = findSection(depths, index)
+    const extent = section ? { start: ownText.start, end: blocks[section.end]?.start ?? text.length } : ownText
+    // The only remaining `#` heading is the title, where the directive hides no subsections.
+    const mayBecomeTitle = section?.depth === 1 && headings.some(isSwallowed)
+    return isSwallowed(span) || isSwallowed(extent) || mayBecomeTitle ? [extent] : []
+  })
+
+  /** Whether the range around an offset ends in the middle of a section, whose rest joins the previous one. */
+  function isFollowedByText(offset: number): boolean {
+    const next = blocks.find(
+      block => block.start > offset && /\S/.test(content.slice(block.start, block.end)) && !isCut(block),
+    )
+    return next !== undefined && !headings.includes(next)
+  }
+}

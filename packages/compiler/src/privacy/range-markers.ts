@@ -1,0 +1,39 @@
+import type { HiddenSpan, Span } from './source-ranges.ts'
+import { findCodeSpans } from './code-spans.ts'
+import { findComments } from './find-comments.ts'
+import { repairComments } from './repair-comments.ts'
+import { maskSpans } from './source-ranges.ts'
+
+export const RANGE_START = '<!-- slide: hide start -->'
+export const RANGE_END = '<!-- slide: hide end -->'
+
+export interface RangeMarkers {
+  /** From each start marker to its end marker, nested ranges included, in source order. */
+  ranges: HiddenSpan[]
+  strayEnds: Span[]
+  /** The HTML comments that neither open nor close a range. */
+  otherComments: Span[]
+}
+
+/** Pairs `slide: hide start` with `slide: hide end`, in any tolerated spelling. Markers in code are text. */
+export function findRangeMarkers(text: string): RangeMarkers {
+  const { blocks, inline } = findCodeSpans(text)
+  const withInlineCode = maskSpans(text, blocks)
+  const markers: RangeMarkers = { ranges: [], strayEnds: [], otherComments: [] }
+  const open: HiddenSpan[] = []
+
+  for (const comment of findComments(maskSpans(withInlineCode, inline), withInlineCode).html) {
+    const source = repairComments(text.slice(comment.start, comment.end))
+    if (source === RANGE_START) {
+      const range = { start: comment.start, end: text.length, unclosed: source }
+      open.push(range)
+      markers.ranges.push(range)
+    } else if (source === RANGE_END && open.length > 0) {
+      Object.assign(open.pop()!, { end: comment.end, unclosed: undefined })
+    } else {
+      markers.otherComments.push(comment)
+      if (source === RANGE_END) markers.strayEnds.push(comment)
+    }
+  }
+  return markers
+}

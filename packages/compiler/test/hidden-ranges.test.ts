@@ -1,0 +1,92 @@
+import { describe, expect, it } from 'vitest'
+import { compile } from '../src/compile.ts'
+import { readOutline } from '../src/outline/read-outline.ts'
+
+/** `«` and `»` stand for the markers. Private text is `ZQ`, and public text is `Pub` with a digit. */
+function expand(text: string): string {
+  return text.replaceAll('«', '<!-- slide: hide start -->').replaceAll('»', '<!-- slide: hide end -->')
+}
+
+function compileBody(body: string, included = '') {
+  return compile(expand(`# Ponds\n\n## Frogs\n\n${body}\n`), { file: 'a.md', findText: () => expand(included) })
+}
+
+function expectHidden(body: string, codes: string[], included?: string): void {
+  const { text, publicBlocks, warnings } = compileBody(body, included)
+  const published = JSON.stringify(publicBlocks)
+  expect(text + published).not.toContain('ZQ')
+  for (const [word] of body.matchAll(/Pub\d/g)) expect(published).toContain(word)
+  expect(warnings.map(({ code }) => code)).toEqual(codes)
+}
+
+describe('a hidden range', () => {
+  it.each([
+    'Pub1 « ZQ » Pub2.',
+    '«ZQ» Pub1.',
+    'Pub1.\r\n\r\n«\r\nZQ\r\n»\r\n\r\nPub2.',
+    '- Pub1\n  «\n- ZQ\n  »\n- Pub2',
+    '> Pub1\n> «\n> ZQ\n> »\n> Pub2',
+    'Pub1 « ZQ\n\n## ZQ\n\n---\n\nZQ » Pub2',
+    '«\nZQ\n«\nZQ\n»\nZQ\n»\nPub1',
+    '«\n```\n»\n```\nZQ `»` ZQ\n»\nPub1',
+    'Write `«`. Pub1\n\n```\n«\n```\n\nPub2',
+    '<!–Slide : HIDE  Start–>\nZQ\n<!--slide:hide end-->\nPub1',
+    'Pub1\n\n«\nZQ\n\n<!-- note: ZQ -->\n<!-- private -->\n\nSpeaker notes: ZQ\n»\n\n## Toads\n\nPub2',
+    'Pub1\n\n«\n## ZQ\n\n<!-- slide: hide -->\n\nZQ\n»\n\n## Toads\n\nPub2',
+    'Pub1[^a] [link][b]\n\n«\nZQ[^c]\n\n[^a]: Pub2[^d]\n\n[b]: https://example.org/Pub3\n\n[^c]: ZQ\n\n[^d]: Pub4\n»',
+    'Pub1 <!-- [^a] -->\n\n«\n[^a]: ZQ\n»',
+    'Pub1 `[^a]`\n\n«\n[^a]: ZQ\n»',
+  ])('hides exactly its text in %j', body => expectHidden(body, []))
+
+  it.each(['', '> '])('keeps a table whole after the prefix %j', prefix => {
+    const rows = ['| a | b |', '| - | - |', '«', '| ZQ | 0 |', '»', '| c | d |', '«| ZQ | 0 |»', '| e | f |']
+    const { publicBlocks } = compileBody(rows.map(row => prefix + row).join('\n'))
+    expect(
+      JSON.stringify(publicBlocks)
+        .match(/"table(?:Row)?"|ZQ/g)
+        ?.join(' '),
+    ).toBe('"table" "tableRow" "tableRow" "tableRow"')
+  })
+
+  it('hides the rest of its own file if it is unclosed', () => {
+    expectHidden('Pub1\n\n«\nZQ\n\n## ZQ\n\nZQ', ['unclosed-comment'])
+    expectHidden('{{#include b.md}}\n\nPub1', ['unclosed-comment'], '«\nZQ\n\n## ZQ\n')
+  })
+
+  it.each([
+    '«\n<!-- slide: skip -->\nZQ\n»\n\nZQ',
+    '«\nSpeaker notes: ZQ\n»\n\nZQ',
+    '«\n::: notes\nZQ\n»\nZQ\n:::',
+    'ZQ\n\n«\n<!-- slide: hide -->\n»\n\n### ZQ\n\nZQ',
+    '### Eggs\n\nPub2\n\n«\n## ZQ\n»\n\n<!-- slide: hide -->\n\n### ZQ\n\nZQ',
+    '<!-- slide: this, hide only -->\n\n«\nZQ\n»\n\nZQ',
+  ])('keeps private what a marker that it cuts off covered: %j', body => {
+    expectHidden(`${body}\n\n## Toads\n\nPub1`, ['ambiguous-hide'])
+  })
+
+  it('keeps the notes of a deck private when it takes the separators', () => {
+    expectHidden(`Pub1\n\n«\n\n${'---\n\nZQ\n\n'.repeat(5)}»\n\nPub2\n\nNote: ZQ`, ['ambiguous-hide'])
+  })
+
+  it.each([
+    ['»', 'ambiguous-hide'],
+    ['<!-- slide: hide begin -->', 'invalid-directive'],
+    ['<!-- slide: hide start here -->', 'invalid-directive'],
+  ])('hides the section of %s, with a warning', (marker, code) => {
+    expectHidden(`ZQ\n\n${marker}\n\nZQ\n\n## Toads\n\nPub1`, [code])
+  })
+
+  it.each(['slide: hide-start', 'Slide: Hide Begin', 'hide start', 'slide: start hide'])('warns about %s', marker => {
+    expect(compileBody(`<!-- ${marker} -->\n\nText.`).warnings).toMatchObject([{ line: 5 }])
+  })
+
+  it('reports once that the rest of a section is public', () => {
+    expect(compileBody('A «b» c «d».').notices).toMatchObject([{ code: 'hidden-range', line: 5 }])
+    expect(compileBody('A.\n\n«\n## B\n\nC.\n»').notices).toEqual([])
+  })
+
+  it('takes the citations of an outline with it', () => {
+    const text = '---\nsource: a.md\n---\n\n## A\n<!-- from: "a" -->\n\n«\n## B\n<!-- from: "b" -->\n»\n'
+    expect(readOutline(expand(text), 'a.outline.md')?.comments).toMatchObject([{ value: '"a"' }])
+  })
+})

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { article, setArticleText } from './article-state.ts'
-import { removeDirective } from './edits/edit-directives.ts'
+import { removeDirective, removeRangeMarkers } from './edits/edit-directives.ts'
 import { getDirectiveLabel, translate } from './i18n.ts'
 import PassageText from './PassageText.vue'
 import { deck } from './slidev-client.ts'
@@ -27,11 +27,22 @@ const directives = computed(() =>
     const [word = '', ...rest] = body!
       .replace(/^\s*this\b[\s\d,]*/, '')
       .trim()
+      .replace(/^hide (?=start$|end$)/, 'hide-')
       .split(/\s+/)
     const [name, words] = kind === 'slide' ? [word, rest.join(' ')] : [kind, body!.trim()]
     return [{ at: index, length: comment.length, name: getDirectiveLabel(name), words }]
   }),
 )
+
+/** The markers of a hidden range go together: either one alone would hide more. */
+function remove(mark: Directive) {
+  const range = deck.value?.hiddenRanges.find(({ start, end }) => start === mark.at || end === mark.at + mark.length)
+  // The deck lags behind the text while it compiles.
+  const isCurrent = range && article.text.startsWith('<!--', range.start) && article.text.endsWith('-->', range.end)
+  setArticleText(
+    isCurrent ? removeRangeMarkers(article.text, range) : removeDirective(article.text, mark.at, mark.length),
+  )
+}
 
 /** Passages and directives, in source order. */
 const parts = computed(() =>
@@ -94,7 +105,7 @@ watch(
             type="button"
             :aria-label="`${translate('remove')}: ${mark.name}`"
             :title="translate('remove')"
-            @click="setArticleText(removeDirective(article.text, mark.at, mark.length))"
+            @click="remove(mark)"
           >
             ×
           </button>

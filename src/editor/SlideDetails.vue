@@ -5,7 +5,7 @@ import type { SentenceSelection } from './edits/actions.ts'
 import { computed, ref, watch } from 'vue'
 import { applyEdit, article, canApplyEdit } from './article-state.ts'
 import CitedPassage from './CitedPassage.vue'
-import { addSentence, getSlideActions, pickSentence, splitSlideAt } from './edits/actions.ts'
+import { addSentence, getSlideActions, hideSlide, pickSentence, splitSlideAt } from './edits/actions.ts'
 import { translate } from './i18n.ts'
 import PassageText from './PassageText.vue'
 import SlideCanvas from './SlideCanvas.vue'
@@ -108,11 +108,11 @@ async function addQuestion() {
         </button>
         <button
           type="button"
-          :disabled="!actions?.hide"
-          :title="translate('hide-hint')"
-          @click="applyEdit(actions!.hide!())"
+          :disabled="!slide.range"
+          :title="translate(slide.range?.isShared ? 'hide-block-hint' : 'hide-hint')"
+          @click="applyEdit(hideSlide(article.text, deck!, at)!)"
         >
-          {{ translate('hide') }}
+          {{ translate(slide.range?.isShared ? 'hide-block' : 'hide') }}
         </button>
       </div>
       <form v-if="question !== undefined" class="ask" @submit.prevent="addQuestion">

@@ -59,7 +59,7 @@ function reuseUnchangedSlides(compiledDeck: EditorDeck): EditorDeck {
     let key = [JSON.stringify(rest), JSON.stringify(parts), note].join('\n')
     while (next.has(key)) key += '+'
     const old = slidesByKey.get(key)
-    const serializePosition = ({ lines, place }: EditorSlide) => JSON.stringify([lines, place])
+    const serializePosition = ({ lines, place, range }: EditorSlide) => JSON.stringify([lines, place, range])
     const same = old && serializePosition(old) === serializePosition(slide) ? old : slide
     next.set(key, same)
     keys.set(same, key)

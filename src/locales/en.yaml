@@ -737,6 +737,8 @@ editor:
   question: Your question
   add-question: Add public question
   hide: Hide
+  hide-block: Hide the whole block
+  hide-block-hint: This slide shares a block, such as a table, code or an included file, with other slides. All of it is left out until you restore it
   hide-hint: Left out of all output until you restore it
   previous: Previous slide
   next: Next slide
@@ -759,6 +761,8 @@ editor:
   directive-text: Article text (public)
   directive-skip: Speaker notes (private)
   directive-hide: Hidden
+  directive-hide-start: Hidden from here
+  directive-hide-end: Hidden up to here
   directive-together: Merged with next
   directive-break: New slide
   directive-minutes: Minutes

@@ -735,6 +735,8 @@ editor:
   question: Votre question
   add-question: Ajouter la question publique
   hide: Cacher
+  hide-block: Cacher tout le bloc
+  hide-block-hint: Cette diapo partage un bloc (tableau, code, fichier inclus…) avec d’autres. Il est exclu en entier jusqu’à ce que vous le rétablissiez
   hide-hint: Exclue de tous les exports jusqu’à ce que vous la rétablissiez
   previous: Diapo précédente
   next: Diapo suivante
@@ -757,6 +759,8 @@ editor:
   directive-text: Texte de l’article (public)
   directive-skip: Notes d’orateur (privées)
   directive-hide: Caché
+  directive-hide-start: Caché à partir d’ici
+  directive-hide-end: Caché jusqu’ici
   directive-together: Fusionnée avec la suivante
   directive-break: Nouvelle diapo
   directive-minutes: Minutes

@@ -172,7 +172,7 @@ describe('the web editor', () => {
     await page.getByRole('button', { name: 'Hide', exact: true }).click()
     const left = ['The school garden', 'Why bees come', 'When they sleep', 'Where they drink', 'Questions?']
     await expect.poll(() => readTitles(page)).toEqual(left)
-    await expect.poll(() => page.evaluate(() => Object.values(sessionStorage).join())).toContain('slide: hide')
+    await expect.poll(() => page.evaluate(() => Object.values(sessionStorage).join())).toContain('slide: hide start')
     await page.reload()
     await expect.poll(() => readTitles(page)).toEqual(left)
     await expect.poll(async () => (await readSlides(page.locator('.thumb')))[1]!.pictures).toEqual([300])
@@ -217,6 +217,11 @@ describe('the web editor', () => {
     await page.getByRole('button', { name: /^Slide 4:/ }).click()
     await page.getByRole('button', { name: 'Hide', exact: true }).click()
     const editedTitles = ['The school garden', 'Why bees come', 'Pollen travels', 'Where they drink', 'Questions?']
+    await expect.poll(() => readTitles(page)).toEqual(editedTitles)
+    // Removing one marker restores the slide.
+    await page.getByRole('button', { name: /: Hidden up to here$/ }).click()
+    await expect.poll(() => readTitles(page)).toEqual(editedTitles.toSpliced(3, 0, 'When they sleep'))
+    await page.getByRole('button', { name: 'Hide', exact: true }).click()
     await expect.poll(() => readTitles(page)).toEqual(editedTitles)
 
     // The presentation starts at the open slide.

@@ -1,6 +1,6 @@
 import type { ArticleEdit } from '../../src/editor/edits/actions.ts'
 import { describe, expect, it } from 'vitest'
-import { addSentence, getSlideActions, pickSentence } from '../../src/editor/edits/actions.ts'
+import { addSentence, getSlideActions, hideSlide, pickSentence } from '../../src/editor/edits/actions.ts'
 import { removeDirective } from '../../src/editor/edits/edit-directives.ts'
 import { compileEditorDeck, getEditOutcome } from './helpers.ts'
 
@@ -29,7 +29,7 @@ describe('slide actions', () => {
     const deck = compileEditorDeck(article)
     const actions = getSlideActions(article, deck, 2)!
     expect(getTitles(actions.setTitle('Patience').text)).toEqual(['Bread', 'Knead', 'Patience', 'Bake', 'Questions?'])
-    expect(getTitles(actions.hide!().text)).toEqual(['Bread', 'Knead', 'Bake', 'Questions?'])
+    expect(getTitles(hideSlide(article, deck, 2)!.text)).toEqual(['Bread', 'Knead', 'Bake', 'Questions?'])
     const toNotes = actions.keepAsText!()
     expect(toNotes.text).toContain('## Wait\n\n<!-- slide: text -->')
     expect(getEditOutcome(toNotes, deck)).toBe('right')
@@ -130,13 +130,13 @@ describe('slide actions', () => {
 
   it('fail verification if the deck changes in an unintended way', () => {
     const deck = compileEditorDeck(article)
-    const { verify } = getSlideActions(article, deck, 1)!.hide!()
+    const { verify } = hideSlide(article, deck, 1)!
     expect(verify(deck, compileEditorDeck(article.replace(/## Knead[\s\S]*?(?=## Bake)/, '')))).toBe(false)
   })
 
   it('pass verification when the cover art appears or disappears', () => {
     const deck = compileEditorDeck(article)
-    const { text, verify } = getSlideActions(article, deck, 2)!.hide!()
+    const { text, verify } = getSlideActions(article, deck, 2)!.keepAsText!()
     const [cover, ...others] = compileEditorDeck(text).slides
     const withImage = { ...cover!, parts: { ...cover!.parts, picture: '<i></i>' } }
     expect(verify(deck, { ...deck, slides: [withImage, ...others] })).toBe(true)
@@ -160,15 +160,18 @@ describe('slide actions', () => {
     )
     const outcomes = deck.slides.slice(3, -1).flatMap((_, i) => {
       const actions = getSlideActions(long, deck, i + 3)!
-      return [actions.setTitle('Crust'), actions.addQuestion('Why?'), actions.keepAsText!(), actions.hide!()].map(
-        edit => getEditOutcome(edit, deck),
-      )
+      return [
+        actions.setTitle('Crust'),
+        actions.addQuestion('Why?'),
+        actions.keepAsText!(),
+        hideSlide(long, deck, i + 3)!,
+      ].map(edit => getEditOutcome(edit, deck))
     })
     expect(outcomes.length).toBeGreaterThan(16)
     expect(new Set(outcomes)).toEqual(new Set(['right']))
-    // A code continuation can still be hidden after its first part was.
-    const hidden = getSlideActions(long, deck, 4)!.hide!().text
+    // The slide that takes a hidden one's place can be hidden too.
+    const hidden = hideSlide(long, deck, 4)!.text
     const rest = compileEditorDeck(hidden)
-    expect(getEditOutcome(getSlideActions(hidden, rest, 4)!.hide!(), rest)).toBe('right')
+    expect(getEditOutcome(hideSlide(hidden, rest, 4)!, rest)).toBe('right')
   })
 })

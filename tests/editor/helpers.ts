@@ -5,8 +5,14 @@ import { readFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { ArticleError, compile } from '#compiler'
-import { findDirectivePositions, findSourcePassages } from '#compiler/source'
-import { getSlideActions, showSentences } from '../../src/editor/edits/actions.ts'
+import {
+  findDirectivePositions,
+  findRangeMarkers,
+  findSlideRanges,
+  findSourcePassages,
+  listPublicLines,
+} from '#compiler/source'
+import { getSlideActions, hideSlide, showSentences } from '../../src/editor/edits/actions.ts'
 import { buildLesson } from '../../src/editor/worker/lesson.ts'
 import { toEditorPassages } from '../../src/editor/worker/passage-text.ts'
 
@@ -15,6 +21,7 @@ export function compileEditorDeck(source: string): EditorDeck & Pick<Deck, 'noti
   const deck = compile(source, { file: 'a.md', findImage: () => ({ problem: 'is missing' }) })
   const passages = findSourcePassages(source, deck)
   const places = findDirectivePositions(source, passages, deck)
+  const ranges = findSlideRanges(source, passages, deck)
   return {
     ...deck,
     slides: parseSync(deck.text, 'slides.md').slides.map(({ frontmatter, content, note = '' }, i) => {
@@ -25,9 +32,12 @@ export function compileEditorDeck(source: string): EditorDeck & Pick<Deck, 'noti
         note,
         lines: [first, last],
         place: places[i],
+        range: ranges[i],
       }
     }),
     passages: passages.flatMap(passage => toEditorPassages(source, passage)),
+    publicLines: listPublicLines(deck),
+    hiddenRanges: findRangeMarkers(source).ranges.filter(({ unclosed }) => !unclosed),
     lesson: buildLesson(deck),
     pendingDiagrams: [],
     assets: {},
@@ -85,7 +95,7 @@ export async function tryAllEdits(path: string, maxSlides = Infinity): Promise<E
       title: actions?.setTitle('Quite another title'),
       ask: actions?.addQuestion('Who knows why?'),
       // The cover and the closing slide can't be removed.
-      ...(isContent && { tell: actions?.keepAsText?.(), hide: actions?.hide?.(), join: actions?.join?.() }),
+      ...(isContent && { tell: actions?.keepAsText?.(), hide: hideSlide(source, deck, at), join: actions?.join?.() }),
       ...(isContent &&
         passage && {
           sentence: showSentences(source, { passage, sentences: passage.sentences.slice(-1) }),

@@ -14,7 +14,9 @@ it.each(['builds.md', '../posts/builds.docx'])('shows the cited passage of %s an
   const deck = await build(source, { 'posts/builds.md': ARTICLE })
   expect(deck.citedPassages?.[1]).toEqual(['The tests take 40 minutes.'])
   expect(deck.lesson[1]).toMatchObject([{ texts: ['The tests take 40 minutes.'] }])
-  expect(deck.warnings).toEqual([{ line: 8, message: expect.stringContaining('"41 minutes" is not in the article') }])
+  expect(deck.warnings).toMatchObject([
+    { line: 8, message: expect.stringContaining('"41 minutes" is not in the article') },
+  ])
   expect(JSON.stringify(deck)).not.toContain('bonus')
 })
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { getSlideActions } from '../../src/editor/edits/actions.ts'
+import { getSlideActions, hideSlide } from '../../src/editor/edits/actions.ts'
 import { compileEditorDeck, getEditOutcome } from './helpers.ts'
 
 /** It has no blank lines, and a page break in the middle of a sentence. */
@@ -34,9 +34,12 @@ it('edits slides of text that was copied from a PDF', () => {
   ])
   const outcomes = [1, 2, 3].flatMap(at => {
     const actions = getSlideActions(text, deck, at)!
-    return [actions.setTitle('Leaves'), actions.addQuestion('Why?'), actions.keepAsText!(), actions.hide!()].map(edit =>
-      getEditOutcome(edit, deck),
-    )
+    return [
+      actions.setTitle('Leaves'),
+      actions.addQuestion('Why?'),
+      actions.keepAsText!(),
+      hideSlide(text, deck, at)!,
+    ].map(edit => getEditOutcome(edit, deck))
   })
   expect(new Set(outcomes)).toEqual(new Set(['right']))
 })

@@ -1,8 +1,9 @@
 import type { DirectivePosition, SourcePassage, SourceRange } from '#compiler/source'
 import type { EditorDeck } from '../worker/types.ts'
 import type { EditCheck } from './verify-edit.ts'
-import { countKeySentences, insertBreak, setDirective, setKeySentences } from './edit-directives.ts'
+import { countKeySentences, insertBreak, insertRangeMarkers, setDirective, setKeySentences } from './edit-directives.ts'
 import {
+  createHidingCheck,
   createJoinCheck,
   createQuestionCheck,
   createRemovalCheck,
@@ -24,7 +25,6 @@ export interface SlideActions {
   setTitle: (value: string) => ArticleEdit
   addQuestion: (value: string) => ArticleEdit
   keepAsText?: () => ArticleEdit
-  hide?: () => ArticleEdit
   join?: () => ArticleEdit
 }
 
@@ -49,20 +49,21 @@ export function getSlideActions(text: string, deck: EditorDeck, at: number): Sli
     }),
   }
   if (isEnd || place.of === 'cover') return commonActions
-  const hideAt = place.hideAt ?? place
   return {
     ...commonActions,
     keepAsText: () => ({ text: setDirective(text, place, 'text'), verify: createRemovalCheck(at) }),
-    hide: () => ({
-      text: setDirective(text, hideAt, 'hide', hideAt.of === 'one' ? 'only' : ''),
-      verify: createRemovalCheck(at),
-    }),
     ...(place.nth > 1 || deck.slides[at + 1]?.place?.of === 'end'
       ? {}
       : {
           join: () => ({ text: setDirective(text, { ...place, of: 'one' }, 'together'), verify: createJoinCheck(at) }),
         }),
   }
+}
+
+/** Puts a slide in a hidden range. Returns undefined for the cover and the closing slide. */
+export function hideSlide(text: string, deck: EditorDeck, index: number): ArticleEdit | undefined {
+  const { range } = deck.slides[index]!
+  return range && { text: insertRangeMarkers(text, range), verify: createHidingCheck(range) }
 }
 
 /** Adds a question below the `slide: end` directive, where it goes into the closing slide's notes. */

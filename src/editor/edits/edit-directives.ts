@@ -1,4 +1,4 @@
-import type { DirectivePosition, SourcePassage, SourceRange } from '#compiler/source'
+import type { DirectivePosition, SlideRange, SourcePassage, SourceRange } from '#compiler/source'
 
 /**
  * Inserts and removes the directives of docs/reference/directives.md. The functions take the article's text and
@@ -55,6 +55,31 @@ export function setKeySentences(text: string, passage: SourcePassage, sentences:
 export function insertBreak(text: string, { start }: SourcePassage): string {
   const line = text.lastIndexOf('\n', start - 1) + 1
   return splice(text, line, line, '<!-- slide: break -->\n\n')
+}
+
+/** Adds a line with `slide: hide start` above a range, and one with `slide: hide end` below it. */
+export function insertRangeMarkers(text: string, { first, last }: SlideRange): string {
+  const lines = text.split(/(?<=\n)/)
+  const newline = text.includes('\r\n') ? '\r\n' : '\n'
+  const hidden = lines.slice(first - 1, last).join('')
+  const [ending = ''] = /\r?\n$/.exec(hidden) ?? []
+  const marked = [
+    '<!-- slide: hide start -->',
+    hidden.slice(0, hidden.length - ending.length),
+    '<!-- slide: hide end -->',
+  ]
+  return [...lines.slice(0, first - 1), marked.join(newline), ending, ...lines.slice(last)].join('')
+}
+
+/** Removes both markers of a hidden range, and the lines that they have to themselves. */
+export function removeRangeMarkers(text: string, { start, end }: SourceRange): string {
+  let content = text.slice(text.indexOf('-->', start) + '-->'.length, text.lastIndexOf('<!--', end - 1))
+  if (/(?:^|\n)[ \t>]*$/.test(text.slice(0, start))) {
+    const indent = start - text.lastIndexOf('\n', start) - 1
+    content = content.replace(new RegExp(`^\\r?\\n[ \\t>]{${indent}}`), '')
+  }
+  if (/^(?:\r?\n|$)/.test(text.slice(end))) content = content.replace(/\r?\n[ \t>]*$/, '')
+  return splice(text, start, end, content)
 }
 
 /** Removes a directive, and its blank line if it was on a line of its own. */

@@ -2,6 +2,7 @@
  * Checks that an edit had its intended effect. Only the compiler knows what ends up on a slide, so the editor compiles
  * the edited text first and keeps it only if the check passes.
  */
+import type { SlideRange } from '#compiler/source'
 import type { EditorDeck, EditorSlide } from '../worker/types.ts'
 import { toAlphanumeric, toSearchFragments } from '../normalize-text.ts'
 
@@ -58,6 +59,25 @@ export function createRemovalCheck(at: number): EditCheck {
       others.every((slide, i) => getBodyText(slide) === getBodyText(after.slides[i]!))
     )
   }
+}
+
+/** Checks that exactly the range stopped being public, and that nothing became public. Slide breaks may move. */
+export function createHidingCheck({ first, last }: SlideRange): EditCheck {
+  return (before, after) => {
+    const kept = before.publicLines.filter(line => line < first || line > last)
+    // Each of the two markers adds a line.
+    const expected = new Set(kept.map(line => (line > last ? line + 2 : line)))
+    const actual = new Set(after.publicLines)
+    return (
+      expected.size === actual.size &&
+      [...actual].every(line => expected.has(line)) &&
+      countHidingWarnings(after) <= countHidingWarnings(before)
+    )
+  }
+}
+
+function countHidingWarnings({ warnings }: EditorDeck): number {
+  return warnings.filter(({ code }) => code === 'ambiguous-hide' || code === 'unclosed-comment').length
 }
 
 /** Checks that two slides became one with the text of both. */

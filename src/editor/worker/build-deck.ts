@@ -4,7 +4,13 @@ import type { EditorDeck, EditorDiagnostic, EditorSlide, RenderedDiagram, Worker
 import { parseSync } from '@slidev/parser'
 import { collectAssetRequests, compile, formatDiagnostic } from '#compiler'
 import { compileOutline } from '#compiler/outline'
-import { findDirectivePositions, findSourcePassages } from '#compiler/source'
+import {
+  findDirectivePositions,
+  findRangeMarkers,
+  findSlideRanges,
+  findSourcePassages,
+  listPublicLines,
+} from '#compiler/source'
 import { splitDiagramContext } from '#compiler/utils'
 import { findOmissions } from '../../diagrams/find-omissions.ts'
 import { highlightCode } from '../../renderer/highlight-code.ts'
@@ -50,6 +56,7 @@ export async function buildEditorDeck(
   const passages = findSourcePassages(request.source, deck)
   // An outline is edited as text, not with directives.
   const places = opened ? [] : findDirectivePositions(source, passages, deck)
+  const ranges = opened ? [] : findSlideRanges(source, passages, deck)
   const slides: EditorSlide[] = []
   for (const { frontmatter, content, note } of parseSync(deck.text, 'slides.md').slides) {
     const { first, last } = deck.slides[slides.length]!.source
@@ -60,6 +67,7 @@ export async function buildEditorDeck(
       note: noteHtml,
       lines: [first, last],
       place: places[slides.length],
+      range: ranges[slides.length],
     })
   }
   const omissions = assetRequests.diagrams.flatMap(({ source, line }) =>
@@ -72,9 +80,13 @@ export async function buildEditorDeck(
     slides,
     warnings: [...deck.warnings, ...omissions.map(omission => ({ ...omission, file }))].map(
       ({ line, message, ...warning }): EditorDiagnostic =>
-        warning.file === file ? { line, message } : { message: formatDiagnostic({ ...warning, line, message }) },
+        warning.file === file
+          ? { ...warning, line, message }
+          : { message: formatDiagnostic({ ...warning, line, message }) },
     ),
     passages: passages.flatMap(passage => toEditorPassages(request.source, passage)),
+    publicLines: listPublicLines(deck),
+    hiddenRanges: findRangeMarkers(request.source).ranges.filter(({ unclosed }) => !unclosed),
     lesson: citedPassages ? buildOutlineLesson(citedPassages) : buildLesson(deck),
     citedPassages,
     pendingDiagrams: assetRequests.diagrams.filter(({ source }) => !diagrams.has(source)),

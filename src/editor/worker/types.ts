@@ -1,5 +1,5 @@
 import type { DiagnosticCode, DrawnDiagram } from '#compiler'
-import type { DirectivePosition, SourcePassage } from '#compiler/source'
+import type { DirectivePosition, SlideRange, SourcePassage, SourceRange } from '#compiler/source'
 import type { ImportResult } from '../../converters/types.ts'
 
 /** A slide, rendered to HTML. */
@@ -13,6 +13,8 @@ export interface EditorSlide {
   lines: [first: number, last: number]
   /** Where its directives go. Undefined if no directive can target it. */
   place?: DirectivePosition
+  /** What hiding it covers. */
+  range?: SlideRange
 }
 
 /** A block of the article with its plain text. */
@@ -40,6 +42,10 @@ export interface EditorDeck {
   warnings: EditorDiagnostic[]
   /** The whole source, private content included: for the author's own view, never for an output. */
   passages: EditorPassage[]
+  /** The lines on which public text starts. */
+  publicLines: number[]
+  /** From each `slide: hide start` to its `slide: hide end`. */
+  hiddenRanges: SourceRange[]
   /** The public text that goes with each slide. */
   lesson: LessonBlock[][]
   /** For an outline: the paragraphs of the article that each slide cites. */

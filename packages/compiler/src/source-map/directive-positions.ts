@@ -18,11 +18,6 @@ export interface DirectivePosition {
   of: 'cover' | 'end' | 'heading' | 'one'
   /** Which of the slides that start from this position, 1-based. Directives can't be placed inside code or a table. */
   nth: number
-  /**
-   * Where to hide the slide, if `slide: hide` here would hide others too: subsections, or the section around a quiz or
-   * an exercise.
-   */
-  hideAt?: DirectivePosition
 }
 
 const RE_CONTAINER_START = /^\s*(?:<[A-Z]|:::|\{[{%])/i
@@ -58,14 +53,6 @@ export function findDirectivePositions(
     return first && { ...first, of: 'one', nth: split.nth }
   })
 
-  function findHidePosition({ first, end }: SourcePassage): Pick<DirectivePosition, 'hideAt'> {
-    const [heading, next] = blocks.filter(({ isHeading, line }) => isHeading && line >= first)
-    if (heading?.depth === undefined)
-      return { hideAt: { at: getLineOffset(source, first), side: 'above', of: 'one', nth: 1 } }
-    const isParent = next && (next.depth ?? Infinity) > heading.depth
-    return isParent ? { hideAt: { at: end, side: 'below', of: 'one', nth: 1 } } : {}
-  }
-
   /**
    * Finds the position for a slide that starts on line `first`. With `isLater`, the slide only continues that block.
    */
@@ -91,7 +78,7 @@ export function findDirectivePositions(
       split?.nth === 1 &&
       slides.every((slide, at) => at === i || (slide.id !== id && !slide.id.startsWith(`${id}/`)))
     if (isFirstUnderHeading && (isAlone || heading.first === first))
-      return { at: heading.end, side: 'below', of: isAlone ? 'heading' : 'one', nth: 1, ...findHidePosition(heading) }
+      return { at: heading.end, side: 'below', of: isAlone ? 'heading' : 'one', nth: 1 }
     // A directive puts the paragraph below it on a slide, so it goes above one that is already there.
     const opener = isLater ? slides[i + 1 - (split?.nth ?? 1)] : slides[i]
     const shown = findFirstVisibleLine(opener) ?? first

@@ -1,9 +1,9 @@
 import type { RootContent } from 'mdast'
 import type { Article } from './article/article.ts'
+import type { FontFace } from './branding.ts'
 import type { CompileOptions } from './compile-options.ts'
 import type { DeckEntry } from './deck-config.ts'
 import type { Diagnostic } from './diagnostics.ts'
-import type { HiddenExtent } from './directives/hidden-extent.ts'
 import type { ArticleDefaults } from './frontmatter/apply-defaults.ts'
 import type { ArticleStructure } from './sections/build-structure.ts'
 import type { Slide } from './slide.ts'
@@ -14,19 +14,16 @@ import { adaptArticle, adaptIllustrations } from './adaptation/adapt-article.ts'
 import { locateLine } from './article/article.ts'
 import { normalizeArticle } from './article/normalize-article.ts'
 import { readArticle } from './article/read-article.ts'
-import { restoreReleasedContent } from './article/restore-released-content.ts'
 import { mergeBranding, resolveBranding } from './branding.ts'
 import { checkSlideOptions } from './check-slide-options.ts'
-import { ArticleError, createReporter } from './diagnostics.ts'
+import { CURRENT_RULES } from './compat/layout-rules.ts'
+import { resolveHideDirectives } from './compat/resolve-hide-directives.ts'
+import { ArticleError } from './diagnostics.ts'
 import { attachSpeakerNotes } from './directives/attach-speaker-notes.ts'
-import { findHiddenExtents, overlaps } from './directives/hidden-extent.ts'
-import { mergeWithNextSlide } from './directives/single-slide-directives.ts'
-import { splitToFit } from './fit/fit-slides.ts'
 import { applyDefaults } from './frontmatter/apply-defaults.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
 import { getEndLine, getStartLine, toPlainText } from './markdown/nodes.ts'
 import { withAuthorFont } from './measure/author-font.ts'
-import { withReleasedRules } from './measure/released-rules.ts'
 import { createPublicFilter } from './privacy/public-content.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
 import { guessLanguage } from './prose/guess-language.ts'
@@ -37,7 +34,8 @@ import { joinMarpPages } from './sections/join-marp-pages.ts'
 import { createHeadmatter } from './serialize/headmatter.ts'
 import { serializeDeck, serializeSlide } from './serialize/serialize-deck.ts'
 import { assertChangesReadBack } from './serialize/verify-round-trip.ts'
-import { SLIDE_TRANSFORMS } from './slide-transforms.ts'
+import { SLIDE_TRANSFORMS, SPLIT_TRANSFORMS } from './slide-transforms.ts'
+import { overlaps } from './slide.ts'
 import { buildSlides } from './slides/build-slides.ts'
 import { createClosingSlide, createCoverSlide } from './slides/cover-and-closing.ts'
 import { listRelativeLinks, mapAnchorsToPassages, mapLinkTargets } from './slides/link-targets.ts'
@@ -114,7 +112,7 @@ interface CompileHooks {
 }
 
 export function compileWithHooks(source: string, options: CompileOptions, hooks: CompileHooks): Deck {
-  const { createSlides = createDraftSlides, getMinutes = getTotalMinutes } = hooks
+  const { getMinutes = getTotalMinutes } = hooks
   const { file, findImage, diagrams = new Map() } = options
   rotateSectionCache()
   const parsed = options.parsed ?? readArticle(source, file, options.findText, options.deckConfig?.slides)
@@ -128,18 +126,16 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   )
   const { article: adapted, deckConfig, hiddenIds } = adaptArticle(normalized, language, options)
   const illustrations = adaptIllustrations(options.illustrations ?? new Map(), adapted, hiddenIds)
-  const shared = { language, deckConfig, illustrations }
-  const { extents, releasedSlides } = withReleasedRules(() =>
-    findHiddenText({ ...shared, article: adapted }, options, hooks),
+  const deck: DeckContext = { article: adapted, language, deckConfig, illustrations, rules: CURRENT_RULES }
+  // The slides of an outline break only at its headings, under any rules.
+  const hideDirectives = resolveHideDirectives(deck, other =>
+    hooks.createSlides ? [] : splitIntoSlides(other, options, hooks),
   )
-  const paged = hooks.createSlides ? adapted : joinMarpPages(adapted, extents, deckConfig?.slides)
-  const keepsBoilerplate = hooks.keepsBoilerplate ?? paged !== adapted
-  const { article, structure } = prepareSections(paged, extents, keepsBoilerplate, options.defaults)
-  const { faces, ...branding } = resolveBranding(article.meta.look, options, article.report.warn)
-  const draftSlides = withAuthorFont(faces, () => createSlides(structure, { ...shared, article, hiddenLines: extents }))
-  const hidden: Deck['hidden'] = []
-  const { report } = article
-  const context: TransformContext = { article, report, structure, language, options, extents, releasedSlides, hidden }
+
+  const draft = createDraft({ ...deck, hiddenLines: hideDirectives?.hiddenLines }, options, hooks)
+  const { slides: draftSlides, faces, branding } = draft
+  const context: TransformContext = { ...draft.context, hideDirectives }
+  const { article, structure, hidden } = context
   const slides = withAuthorFont(faces, () => {
     const transformed = SLIDE_TRANSFORMS.reduce((current, transform) => transform(current, context), draftSlides)
     return hooks.finishSlides?.(transformed) ?? transformed
@@ -198,38 +194,48 @@ function restoreSourceLines(slide: Slide, article: Article): Slide {
   return { ...slide, source: { ...lines, ...(first.file !== article.file && { file: first.file }) } }
 }
 
-/** Finds what `slide: this, hide` covers. Earlier releases hid text by their own layout, which must stay hidden. */
-function findHiddenText(
-  deck: DeckContext,
-  options: CompileOptions,
-  hooks: CompileHooks,
-): Pick<TransformContext, 'extents' | 'releasedSlides'> {
-  const { language } = deck
-  if (!deck.article.slideDirectives.some(({ hide }) => hide)) return { extents: [], releasedSlides: [] }
-  const report = createReporter(deck.article.file)
-  const released = restoreReleasedContent({ ...deck.article, report })
-  const extents = findHiddenExtents(buildStructure(released).sections, released, language)
-  // The slides of an outline break only at its headings.
-  if (hooks.createSlides) return { extents, releasedSlides: [] }
-  const { article, structure } = prepareSections(released, extents, false)
-  const context: TransformContext = {
-    article,
-    report,
-    structure,
-    language,
-    options,
-    extents,
-    releasedSlides: [],
-    hidden: [],
+/** The slides before fitting, and what the transforms need. */
+interface Draft {
+  slides: Slide[]
+  context: TransformContext
+  /** The author's font, in which the text is measured. */
+  faces: FontFace[]
+  branding: Omit<ReturnType<typeof resolveBranding>, 'faces'>
+}
+
+function createDraft(deck: DeckContext, options: CompileOptions, hooks: CompileHooks): Draft {
+  const { language, deckConfig, rules, hiddenLines = [] } = deck
+  const { createSlides = createDraftSlides } = hooks
+
+  const joinsPages = rules.joinsMarpPages && !hooks.createSlides
+  const paged = joinsPages ? joinMarpPages(deck.article, hiddenLines, deckConfig?.slides) : deck.article
+  const keepsBoilerplate = hooks.keepsBoilerplate ?? paged !== deck.article
+  const { article, structure } = prepareSections(paged, hiddenLines, keepsBoilerplate, options.defaults)
+  const { report } = article
+
+  const { faces: authorFaces, ...branding } = resolveBranding(article.meta.look, options, report.warn)
+  const faces = rules.measuresAuthorFont ? authorFaces : []
+  const slides = withAuthorFont(faces, () => createSlides(structure, { ...deck, article }))
+
+  return {
+    slides,
+    faces,
+    branding,
+    context: { article, report, structure, language, options, hiddenLines, hidden: [] },
   }
-  const drafts = createDraftSlides(structure, { ...deck, article, hiddenLines: extents })
-  return { extents, releasedSlides: splitToFit(mergeWithNextSlide(drafts, context), context) }
+}
+
+function splitIntoSlides(deck: DeckContext, options: CompileOptions, hooks: CompileHooks): Slide[] {
+  const { slides, faces, context } = createDraft(deck, options, hooks)
+  return withAuthorFont(faces, () =>
+    SPLIT_TRANSFORMS.reduce((current, transform) => transform(current, context), slides),
+  )
 }
 
 /** Splits the article into sections, and moves a byline to its authors. */
 function prepareSections(
   article: Article,
-  extents: HiddenExtent[],
+  hiddenLines: Slide['source'][],
   keepsBoilerplate: boolean,
   defaults: readonly ArticleDefaults[] = [],
 ): Pick<TransformContext, 'article' | 'structure'> {
@@ -237,7 +243,9 @@ function prepareSections(
   const isKept = (block: RootContent) =>
     keepsBoilerplate ||
     isMarked(block, { article }) ||
-    extents.some(extent => overlaps(extent, { first: getStartLine(block, article), last: getEndLine(block, article) }))
+    hiddenLines.some(lines =>
+      overlaps(lines, { first: getStartLine(block, article), last: getEndLine(block, article) }),
+    )
   const { sections, authors } = skipBoilerplate(structure.sections, article.meta.authors, isKept)
   const meta = defaults.reduce(applyDefaults, { ...article.meta, authors })
   return { article: { ...article, meta }, structure: { ...structure, sections } }

@@ -6,7 +6,6 @@ import type { Point, Position } from 'unist'
 import type { Reporter } from './diagnostics.ts'
 import { createReporter } from './diagnostics.ts'
 import { getAuthorFont } from './measure/author-font.ts'
-import { usesReleasedRules } from './measure/released-rules.ts'
 
 /** How far an input has moved in the source. A distance is undefined until the first location is compared. */
 interface Shift {
@@ -129,7 +128,7 @@ export function reuseResult<Output>(
   report?: Reporter,
 ): Output {
   // Any step may measure text.
-  const step = `${usesReleasedRules()} ${getAuthorFont()?.id} ${name}`
+  const step = `${getAuthorFont()?.id} ${name}`
   const nth = uses.get(step) ?? 0
   uses.set(step, nth + 1)
   const key = `${nth} ${step}`

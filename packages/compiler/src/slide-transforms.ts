@@ -1,10 +1,9 @@
 import type { Slide } from './slide.ts'
 import type { TransformContext } from './transform-context.ts'
 import { inheritClocks } from './adaptation/adapt-article.ts'
-import { reportPartlyHidden } from './directives/hide-only.ts'
-import { mergeWithNextSlide } from './directives/single-slide-directives.ts'
+import { attachSlideDirectives, markHiddenSlides, mergeWithNextSlide } from './directives/single-slide-directives.ts'
 import { applyLayouts } from './fit/apply-layouts.ts'
-import { assignDirectives, finalizeSlides, splitToFit } from './fit/fit-slides.ts'
+import { finalizeSlides, splitToFit } from './fit/fit-slides.ts'
 import { addFootnotes, reserveFootnoteSpace } from './fit/footnotes.ts'
 import { insertCustomSlides } from './slides/custom-slides.ts'
 import { addItemClicks } from './slides/incremental-list-clicks.ts'
@@ -17,15 +16,20 @@ import { endWithTakeaways } from './title-slides/ending.ts'
 
 type SlideTransform = (slides: Slide[], context: TransformContext) => Slide[]
 
-/** The steps from draft slides to final slides, in order. */
-export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
+/** The steps that decide which slide a `slide: this` targets. */
+export const SPLIT_TRANSFORMS: readonly SlideTransform[] = [
   endWithTakeaways,
   mergeWithNextSlide,
   splitToFit,
-  assignDirectives,
+  attachSlideDirectives,
+]
+
+/** The steps from draft slides to final slides, in order. */
+export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
+  ...SPLIT_TRANSFORMS,
+  markHiddenSlides,
   reserveFootnoteSpace,
   finalizeSlides,
-  reportPartlyHidden,
   applyLayouts,
   addFootnotes,
   addItemClicks,

@@ -2,6 +2,7 @@ import type { BlockContent, DefinitionContent, Paragraph, PhrasingContent, RootC
 import type { Position } from 'unist'
 import type { Json, LayoutName, SlideConfig } from './deck-config.ts'
 import type { PositionedDirective } from './directives/types.ts'
+import { inheritRules } from './compat/layout-rules.ts'
 
 declare module 'mdast' {
   interface Data {
@@ -70,16 +71,12 @@ export interface Slide {
 
 /** Creates a paragraph with the position and order of `from`. */
 export function createParagraph(children: PhrasingContent[], from?: RootContent, excerpt = false): Paragraph {
-  return {
-    type: 'paragraph',
-    children,
-    position: from?.position,
-    data: {
-      order: from?.data?.order,
-      ...(excerpt && { excerpt }),
-      ...(from?.data?.isReleased && { isReleased: true }),
-    },
-  }
+  const data = { order: from?.data?.order, ...(excerpt && { excerpt }) }
+  return inheritRules<Paragraph>({ type: 'paragraph', children, position: from?.position, data }, from)
+}
+
+export function overlaps(a: Slide['source'], b: Slide['source']): boolean {
+  return a.first <= b.last && b.first <= a.last
 }
 
 export function isParagraph(block: RootContent): block is Paragraph {

@@ -1,7 +1,7 @@
 import type { Article } from './article/article.ts'
+import type { HideDirectives } from './compat/resolve-hide-directives.ts'
 import type { CompileOptions } from './compile-options.ts'
 import type { Reporter } from './diagnostics.ts'
-import type { HiddenExtent } from './directives/hidden-extent.ts'
 import type { ArticleStructure } from './sections/build-structure.ts'
 import type { Slide } from './slide.ts'
 
@@ -11,10 +11,9 @@ export interface TransformContext {
   structure: ArticleStructure
   language: string
   options: CompileOptions
-  /** What each `slide: this, hide` covers. */
-  extents: HiddenExtent[]
-  /** The slides as release 8beba6ae would split them. Empty without `slide: this, hide`. */
-  releasedSlides: Slide[]
+  /** The lines that `slide: this, hide` covers in any layout. */
+  hiddenLines: Slide['source'][]
+  hideDirectives?: HideDirectives
   /** Receives the source ranges of the slides that `slide: this, hide` removes. */
   hidden: Slide['source'][]
 }

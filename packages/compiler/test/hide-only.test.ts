@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import hiddenByRelease from './hidden-by-8beba6ae.json' with { type: 'json' }
-import { createHidingArticle, listMarkers } from './hiding-articles.ts'
+import variedHidden from './hidden-by-9d3ebe8a.json' with { type: 'json' }
+import { createHidingArticle, createVariedHidingArticle, listMarkers } from './hiding-articles.ts'
 
 const HIDE = '<!-- slide: this, hide only -->'
 
@@ -23,6 +24,23 @@ describe('slide: this, hide only', () => {
       return publicMarkers.filter(marker => markers.split(' ').includes(marker)).map(marker => `${seed}: ${marker}`)
     })
     expect(leaks).toEqual([])
+  })
+
+  it('hides everything that release 9d3ebe8a hid, and rarely more', () => {
+    const leaks: string[] = []
+    let widened = 0
+
+    for (const [seed, recorded] of variedHidden.entries()) {
+      const source = createVariedHidingArticle(seed)
+      const { publicMarkers } = compileArticle(source)
+      const wasHidden = (marker: string) => recorded.split(' ').includes(marker.slice(1, -1))
+
+      leaks.push(...publicMarkers.filter(wasHidden).map(marker => `${seed}: ${marker}`))
+      if (listMarkers(source).some(marker => !wasHidden(marker) && !publicMarkers.includes(marker))) widened++
+    }
+
+    expect(leaks).toEqual([])
+    expect(widened).toBeLessThanOrEqual(variedHidden.length / 10)
   })
 
   it('hides all of a list that only its footnotes would split', () => {
@@ -57,4 +75,13 @@ it('hides the list that release 8beba6ae showed beside a class diagram, which is
   const deck = compile(source, { file: 'a.md', language: 'en', diagrams })
   expect(deck.text + JSON.stringify(deck.publicBlocks)).not.toContain('ZQ')
   expect(deck.text).toContain('Public.')
+})
+
+it('hides a quiz that release 79d6fb1c showed as a checklist on the hidden slide', () => {
+  const source =
+    '# T\n\n## A\n\nWhich m1m?\n\n- [x] m2m\n- [ ] m3m\n\n<!-- slide: this, hide -->\n\nm4m.\n\n## B\n\nm5m.'
+  const { slideMarkers, publicMarkers, notices } = compileArticle(source)
+
+  expect({ slideMarkers, publicMarkers }).toEqual({ slideMarkers: ['m5m'], publicMarkers: ['m5m'] })
+  expect(notices).toMatchObject([{ message: expect.stringMatching(/lines 5–12.*slide: hide start/) }])
 })

@@ -1,4 +1,4 @@
-/** Generates articles with a `slide: this, hide only`. Release 8beba6ae's results for them are recorded: don't change it. */
+/** Generates articles with a `slide: this, hide only`. Releases' results for them are recorded: don't change it. */
 const WORDS = 'queue worker retries slowly every message with its own deadline and a much larger budget'.split(' ')
 
 /** Each sentence, item, row, line and image has a marker such as `m12m`. */
@@ -61,4 +61,21 @@ export function createHidingArticle(seed: number): string {
 
 export function listMarkers(text: string): string[] {
   return [...new Set(text.match(/\bm\d+m\b/g))]
+}
+
+/** Content that releases have measured or grouped differently. */
+const VARIANTS: ((source: string) => string)[] = [
+  source => source,
+  source => source.replace(/\b(?:worker|message|deadline|budget)\b/g, '`--max-$&-count`'),
+  source => source.replace(/ (?:worker|retries|every|message|deadline|larger|budget)\b/g, 'メッセージの処理期限を'),
+  source => source.replaceAll('```js', '```js [queue.js]'),
+  source => source.replaceAll('| Name | Count |', '| Name of the queue that the worker reads | Count of all retries |'),
+  source => source.replace(/^- The (m\d+m) (.*)/gm, '- **$1**: $2. Then $2. Then $2. Then $2.'),
+  source => source.replace(/^> (.*)\.$/gm, '## Check\n\n$1?\n\n- [x] Yes\n- [ ] No'),
+]
+
+/** Like `createHidingArticle`, with more kinds of content, and a third of the directives without `only`. */
+export function createVariedHidingArticle(seed: number): string {
+  const source = VARIANTS[seed % VARIANTS.length]!(createHidingArticle(1000 + seed))
+  return seed % 3 === 0 ? source.replace('hide only', 'hide') : source
 }

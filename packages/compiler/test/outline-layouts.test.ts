@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { attachRules, RELEASED_RULES } from '../src/compat/layout-rules.ts'
 import { compile } from '../src/compile.ts'
-import { withReleasedRules } from '../src/measure/released-rules.ts'
 import { measureContentWidths, toTextRuns } from '../src/measure/text-metrics.ts'
 import { compileSlides } from './outline-fixtures.ts'
 
@@ -136,7 +136,9 @@ it('makes Japanese text smaller instead of breaking a phrase', () => {
 })
 
 it('measures a hyphenated word of code as unbreakable, except by the rules of 8beba6ae', () => {
-  const measure = () => measureContentWidths(toTextRuns([{ type: 'inlineCode', value: 'kube-proxy' }], 20))
-  expect(measure().min).toBe(measure().max)
-  expect(withReleasedRules(measure).min).toBeLessThan(measure().max)
+  const code = { type: 'inlineCode', value: 'kube-proxy' } as const
+  const current = measureContentWidths(toTextRuns([code], 20))
+  const released = measureContentWidths(toTextRuns([attachRules(code, RELEASED_RULES[0]!)], 20))
+  expect(current.min).toBe(current.max)
+  expect(released.min).toBeLessThan(current.max)
 })

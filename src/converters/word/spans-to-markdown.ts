@@ -80,7 +80,9 @@ function splitEdges(nodes: PhrasingContent[]): PhrasingContent[][] {
   const pieces = mergeTextNodes(nodes).flatMap((node): PhrasingContent[] => {
     if (node.type !== 'text' || node.value.trim() === '') return [node]
     const [start, end] = [node.value.length - node.value.trimStart().length, node.value.trimEnd().length]
-    return [node.value.slice(0, start), node.value.slice(start, end), node.value.slice(end)].map(createText)
+    return [node.value.slice(0, start), node.value.slice(start, end), node.value.slice(end)].map(text =>
+      createText(text),
+    )
   })
   const isContent = (node: PhrasingContent) => (node.type === 'text' ? node.value.trim() !== '' : node.type !== 'break')
   const [start, end] = [pieces.findIndex(isContent), pieces.findLastIndex(isContent) + 1]

@@ -6,6 +6,15 @@ import { formatLabel } from '../generated-labels.ts'
 import { isCaption, isImageBlock } from '../markdown/blocks.ts'
 import { createText } from '../markdown/nodes.ts'
 
+declare module 'mdast' {
+  interface Data {
+    /** A figure's number or caption, which the source doesn't have. */
+    isFigureLabel?: boolean
+    /** The figure that this text refers to. */
+    figureId?: string
+  }
+}
+
 const RE_ID = new RegExp(`${FIGURE_ID}([^${ID_END}]*)${ID_END}`, 'g')
 const RE_REFERENCE = new RegExp(`${FIGURE_REFERENCE}([^${ID_END}]*)${ID_END}`, 'g')
 /** In these files, an image's alt text is its caption. */
@@ -58,13 +67,13 @@ export function numberFigures(article: Article, language: string): Article {
     return parts.map((part, at) =>
       at % 2 === 0
         ? { ...node, value: part }
-        : { ...node, value: formatReference(part, parts[at - 1]), data: { releasedText: humanizeId(part) } },
+        : { ...node, value: formatReference(part, parts[at - 1]), data: { figureId: part } },
     )
   }
 
   function createLabel(id = '', hasText = true): PhrasingContent[] {
     if (!numbers.has(id)) return []
-    return [{ ...createText(formatReference(id) + (hasText ? '. ' : '')), data: { releasedText: '' } }]
+    return [{ ...createText(formatReference(id) + (hasText ? '. ' : '')), data: { isFigureLabel: true } }]
   }
 
   function addCaption(block: Paragraph, id: string | undefined, next: Nodes | undefined): Paragraph[] {
@@ -73,7 +82,7 @@ export function numberFigures(article: Article, language: string): Article {
     const children = [...createLabel(id, Boolean(image.alt)), ...(image.alt ? [createText(image.alt)] : [])]
     const hasOwnCaption = next?.type === 'paragraph' && !isImageBlock(next) && isCaption(next) && !numbers.has(id ?? '')
     if (children.length === 0 || hasOwnCaption) return [block]
-    return [block, { ...block, children, data: { ...block.data, caption: true, releasedText: '' } }]
+    return [block, { ...block, children, data: { ...block.data, caption: true, isFigureLabel: true } }]
   }
 
   function resolve(node: Nodes, at: number, siblings: Nodes[]): Nodes[] {
@@ -94,4 +103,15 @@ export function numberFigures(article: Article, language: string): Article {
     tree: { ...article.tree, children: resolveAll(article.tree.children) },
     speakerNotes: resolveAll(article.speakerNotes),
   }
+}
+
+function removeLabels(node: Nodes): Nodes[] {
+  if (node.data?.isFigureLabel) return []
+  if (node.type === 'text' && node.data?.figureId) return [{ ...node, value: humanizeId(node.data.figureId) }]
+  return ['children' in node ? ({ ...node, children: node.children.flatMap(removeLabels) } as Nodes) : node]
+}
+
+/** Removes what `numberFigures` added. Each reference becomes the words of its ID. */
+export function removeFigureNumbers(article: Article): Article {
+  return { ...article, tree: removeLabels(article.tree)[0] as Article['tree'] }
 }

@@ -1,4 +1,5 @@
 import type { Code, PhrasingContent } from 'mdast'
+import { inheritRules } from '../compat/layout-rules.ts'
 import { createText } from '../markdown/nodes.ts'
 
 const RE_COMMENT = /^\s*(?:\/{2,}|#+|--|;+|\/\*+|<!--)\s*(["'`“]?\p{L}.*)$/u
@@ -18,7 +19,11 @@ const RE_FILE = /^[\w./-]+\.\w{1,5}$/
 const RE_KIND = /^kind:\s*([A-Z]\w+)/gm
 
 /** Derives a title from an opening comment, or from the only thing that the code defines. */
-export function getCodeTitle({ value }: Pick<Code, 'value'>): PhrasingContent[] | undefined {
+export function getCodeTitle({ value, data }: Pick<Code, 'value' | 'data'>): PhrasingContent[] | undefined {
+  return findTitle(value)?.map(node => inheritRules(node, { data }))
+}
+
+function findTitle(value: string): PhrasingContent[] | undefined {
   const lines = value.split('\n').filter(line => line.trim() !== '')
   const name = findOnlyDefinition(lines)
   const comment = parseComment(lines[0] ?? '') ?? ''

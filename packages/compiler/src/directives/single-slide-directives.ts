@@ -2,15 +2,13 @@
 import type { Reporter } from '../diagnostics.ts'
 import type { Slide } from '../slide.ts'
 import type { TransformContext } from '../transform-context.ts'
-import type { HiddenExtent } from './hidden-extent.ts'
 import type { PositionedDirective } from './types.ts'
 import { convertSlideToNotes } from '../fit/trim-to-duration.ts'
 import { getRole } from '../layouts.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
-import { overlaps } from './hidden-extent.ts'
 import { mergeSlides } from './merge-slides.ts'
 
-function isBoundary(slide: Slide): boolean {
+export function isBoundary(slide: Slide): boolean {
   return ['cover', 'ending'].includes(getRole(slide))
 }
 
@@ -18,7 +16,7 @@ function isBoundary(slide: Slide): boolean {
  * Returns the index of the targeted slide, or -1: the last slide that starts at or before the directive (the first, if
  * several start together), or its nth continuation.
  */
-export function findTargetSlide(slides: Slide[], { line, nthSlide = 1 }: PositionedDirective): number {
+function findTargetSlide(slides: Slide[], { line, nthSlide = 1 }: PositionedDirective): number {
   const starts = slides.map(slide => (isBoundary(slide) || slide.source.first > line ? 0 : slide.source.first))
   const latest = Math.max(...starts)
   const first = latest === 0 ? -1 : starts.indexOf(latest)
@@ -55,49 +53,53 @@ export function mergeWithNextSlide(slides: Slide[], { article, language, report 
     }, slides)
 }
 
-/** Attaches each directive to the slide that it targets, and `hide` to every slide in its extent. */
-export function attachSlideDirectives(
-  slides: Slide[],
-  directives: PositionedDirective[],
-  extents: HiddenExtent[],
-  report: Reporter,
-): Slide[] {
-  const targets = directives.map(directive => findTargetSlide(slides, directive))
-  const findCovering = (slide: Slide) =>
-    isBoundary(slide) ? [] : extents.filter(extent => overlaps(extent, slide.source)).map(({ directive }) => directive)
-  for (const { directive, label, isUncertain } of extents) {
-    if (!isUncertain && slides.filter(slide => findCovering(slide).includes(directive)).length <= 1) continue
-    report.notify(
-      directive.line,
-      directive.isExact
-        ? `slide: this, hide only hides every slide with lines ${label}, which an earlier release may have put on one`
-        : `slide: this, hide hides lines ${label}, which an earlier release may have put on one slide. ` +
-            'To hide just this slide, write slide: this, hide only',
-      'ambiguous-hide',
-    )
-  }
-  directives
-    .filter((directive, at) => targets[at] === -1 && !extents.some(extent => extent.directive === directive))
-    .forEach(({ line, nthSlide = 1, hide, text }) =>
-      // A figure may need fewer slides than in an earlier release, which loses nothing.
-      (nthSlide > 1 && !hide && !text ? report.notify : report.warn)(
-        line,
-        `slide: this${nthSlide > 1 ? ` ${nthSlide}` : ''} matches no slide. ` +
-          'Move it above the slide’s text, or remove it',
-        'directive-not-applied',
-      ),
-    )
-  return slides.map((slide, i): Slide => ({
+/** Attaches each directive to the slide that it targets. */
+export function attachSlideDirectives(slides: Slide[], { article }: TransformContext): Slide[] {
+  const targets = article.slideDirectives.map(directive => findTargetSlide(slides, directive))
+  return slides.map((slide, slideIndex) => ({
     ...slide,
-    directives: [...directives.filter((_, at) => targets[at] === i), ...findCovering(slide)],
+    directives: article.slideDirectives.filter((_, index) => targets[index] === slideIndex),
   }))
+}
+
+export function findHideDirective({ directives }: Slide): PositionedDirective | undefined {
+  return directives?.find(({ hide }) => hide)
+}
+
+function reportUnmatched({ line, nthSlide = 1, hide, text }: PositionedDirective, report: Reporter): void {
+  // A figure may need fewer slides than in an earlier release, which loses nothing.
+  const log = nthSlide > 1 && !hide && !text ? report.notify : report.warn
+  const name = nthSlide > 1 ? `this ${nthSlide}` : 'this'
+  log(line, `slide: ${name} matches no slide. Move it above the slide’s text, or remove it`, 'directive-not-applied')
+}
+
+/** Records the lines that `slide: this, hide` hides, and reports the directives that are left without a target. */
+export function markHiddenSlides(
+  input: Slide[],
+  { article, report, hideDirectives, hidden }: TransformContext,
+): Slide[] {
+  const { slides, extents } = hideDirectives?.apply(input, article) ?? { slides: input, extents: [] }
+  hidden.push(
+    ...extents.map(({ first, last }) => ({ first, last })),
+    ...slides.filter(findHideDirective).map(({ source }) => source),
+  )
+
+  const applied = new Set([
+    ...slides.flatMap(slide => slide.directives ?? []),
+    ...extents.map(extent => extent.directive),
+  ])
+  for (const directive of article.slideDirectives) {
+    if (!applied.has(directive)) reportUnmatched(directive, report)
+  }
+
+  return slides
 }
 
 /** Removes slides with `hide` or `text`. For `text`, the content moves to the previous slide's notes. */
 export function removeExcludedSlides(slides: Slide[]): Slide[] {
   return slides.reduce<Slide[]>((out, slide) => {
     const before = out.at(-1)
-    if (slide.directives?.some(({ hide }) => hide)) return out
+    if (findHideDirective(slide)) return out
     if (before && slide.directives?.some(({ text }) => text))
       return [...out.slice(0, -1), { ...before, notes: [...before.notes, ...convertSlideToNotes(slide)] }]
     return [...out, slide]

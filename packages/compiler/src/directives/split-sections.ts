@@ -68,7 +68,7 @@ export function splitSection(section: Section, directives: PositionedDirective[]
     return {
       ...section,
       ...mergeDirectives(partDirectives),
-      ...(title === undefined ? {} : { title: [createText(title)], isNamed: true }),
+      ...(title === undefined ? {} : { title: [createText(title, section.title[0])], isNamed: true }),
       ...(opens
         ? { id: title === undefined ? section.id : `${section.id}/${i + 1}`, anchors: [], firstLine: opens.line }
         : {}),

@@ -87,8 +87,8 @@ function reportUnmetRequests(slides: Slide[], { report }: FitContext): void {
     settled.add(getRequest(slide))
     const message = `layout ${name} doesn't suit this content, so ${slide.layout} is used. It needs ${needs}`
     // Earlier releases accepted the fallback layouts and the aliases for any content.
-    const isReleased = LAYOUTS[name].fit ?? LAYOUTS[name].aliasOf
-    if (isReleased || slide.isVerbatim) report.notify(slide.source.first, message, 'layout-not-suitable')
+    const isFallback = LAYOUTS[name].fit ?? LAYOUTS[name].aliasOf
+    if (isFallback || slide.isVerbatim) report.notify(slide.source.first, message, 'layout-not-suitable')
     else report.warn(slide.source.first, message, 'layout-not-suitable')
   }
 }

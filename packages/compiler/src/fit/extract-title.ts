@@ -19,11 +19,11 @@ const RE_PLACEHOLDER =
   /^(?:alt text|image description|enter image|screen ?shot \d|pasted image)|\.(?:png|jpe?g|gif|svg)$/i
 
 /** Derives a title from alt text, unless it is a file name. */
-function getImageTitle({ alt }: Image): PhrasingContent[] | undefined {
-  const phrase = alt?.replace(/\s+/g, ' ').trim() ?? ''
+function getImageTitle(image: Image): PhrasingContent[] | undefined {
+  const phrase = image.alt?.replace(/\s+/g, ' ').trim() ?? ''
   const name = phrase.replace(RE_ENDING, '')
   const isName = /\p{L}{2,}\s+\p{L}/u.test(name) && getWeightedLength(name) <= MAX_TITLE && !RE_PLACEHOLDER.test(name)
-  return isName ? capitalizeInline([createText(name)]) : undefined
+  return isName ? capitalizeInline([createText(name, image)]) : undefined
 }
 
 export function stripTrailingColon(bold: PhrasingContent | undefined): PhrasingContent[] {

@@ -2,13 +2,7 @@ import type { Slide } from '../slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import type { FitContext } from './context.ts'
 import { createReporter } from '../diagnostics.ts'
-import { findMovedExtents } from '../directives/hide-only.ts'
-import {
-  applySlideDirectives,
-  attachSlideDirectives,
-  removeExcludedSlides,
-} from '../directives/single-slide-directives.ts'
-import { hideWholeIncludes } from '../includes/hide-whole-includes.ts'
+import { applySlideDirectives, removeExcludedSlides } from '../directives/single-slide-directives.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { title as titleType } from '../measure/geometry.ts'
 import { replayDiagnostics } from '../section-cache.ts'
@@ -47,18 +41,6 @@ export function splitToFit(input: Slide[], { article, language, report }: Transf
       split: { nth: i + 1, line: first!.source.first },
     })),
   )
-}
-
-/** Gives each slide its `slide: this` directives, and records the lines that they hide. */
-export function assignDirectives(slides: Slide[], context: TransformContext): Slide[] {
-  const extents = [...context.extents, ...findMovedExtents(slides, context)]
-  const attached = attachSlideDirectives(slides, context.article.slideDirectives, extents, context.report)
-  const assigned = hideWholeIncludes(attached, context.article)
-  context.hidden.push(
-    ...extents.map(({ first, last }) => ({ first, last })),
-    ...assigned.filter(({ directives }) => directives?.some(({ hide }) => hide)).map(({ source }) => source),
-  )
-  return assigned
 }
 
 /** Removes the slides that directives or `--minutes` exclude, and numbers the parts of one that is split. */

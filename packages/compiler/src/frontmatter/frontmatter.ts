@@ -67,8 +67,8 @@ export interface ArticleMeta {
   headmatter?: DeckSettings['headmatter']
   /** Warnings about unsupported or invalid keys. */
   refused?: { line: number; message: string; isNotice?: boolean }[]
-  /** It has keys that release 8beba6ae ignored, and that can move slide breaks. */
-  hasNewKeys?: true
+  /** A key was written in another letter case. */
+  hasNormalizedKeys?: true
 }
 
 /** `bodyLine` is the 1-based line on which `body` starts in the file. */
@@ -326,7 +326,7 @@ function readMeta(written: Record<string, unknown>, fence: FrontmatterBlock, fil
     ...adaptation,
     ...(tool && { tool }),
     ...(Object.keys(headmatter).length > 0 && { headmatter }),
-    ...(renamed.length + items.length > 0 && { hasNewKeys: true }),
+    ...(renamed.length > 0 && { hasNormalizedKeys: true }),
     refused,
   }
 }

@@ -26,8 +26,8 @@ declare module 'mdast' {
   interface CodeData {
     /** Set on the source of a diagram that was rendered. */
     drawn?: boolean
-    /** Release 8beba6ae may have drawn it at another width or split it elsewhere, so its slides there are unknown. */
-    isResized?: boolean
+    /** It was rendered as several images. */
+    isSplit?: boolean
   }
 }
 
@@ -57,8 +57,6 @@ export function findDiagrams(article: Article): { source: string; line: number }
   return [...listDiagrams(article)].map(([node, source]) => ({ source, line: getStartLine(node, article) + 1 }))
 }
 
-const RE_RESIZED_TYPE = /^\s*(?:classDiagram|erDiagram|requirementDiagram|block(?:-beta)?\s)/m
-
 /** Replaces diagrams with their renderings and moves the sources to the notes. Unrendered diagrams remain code. */
 export function replaceDiagrams(article: Article, drawn: RenderedDiagrams): Article {
   const sources = listDiagrams(article)
@@ -68,10 +66,9 @@ export function replaceDiagrams(article: Article, drawn: RenderedDiagrams): Arti
     if (node.data?.private) return [node]
     const drawings = isDiagram(node) && (drawn.get(sources.get(node)!) ?? withoutContext.get(getDiagramSource(node)))
     if (drawings) {
-      const isResized = drawings.length > 1 || RE_RESIZED_TYPE.test(node.value)
       return [
         ...drawings.map(drawing => createDiagramImage(drawing, node as Code)),
-        { ...node, data: { ...node.data, drawn: true, skipped: true, isResized } } as Code,
+        { ...node, data: { ...node.data, drawn: true, skipped: true, isSplit: drawings.length > 1 } } as Code,
       ]
     }
     if (isDiagram(node)) return [{ ...node, value: stripComments(node.value) }]

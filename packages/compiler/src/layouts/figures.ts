@@ -2,10 +2,10 @@
 import type { PhrasingContent } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import type { FlatList, Item } from './items.ts'
+import { getRules } from '../compat/layout-rules.ts'
 import { createText, mergeTextNodes, toPlainText } from '../markdown/nodes.ts'
 import { measureDisplayWidths } from '../measure/display-text.ts'
 import { columns } from '../measure/geometry.ts'
-import { usesReleasedRules } from '../measure/released-rules.ts'
 import { RE_HEDGE } from '../word-lists/hedges.ts'
 import { findFlatList, readBoldItems, writeItems } from './items.ts'
 import { findSizes, getFigureHeight, measureText } from './measure.ts'
@@ -37,13 +37,13 @@ function splitHedge({ name, text }: Item): Figure {
   const [first, ...rest] = name
   const value = first?.type === 'text' ? first.value : ''
   const [hedge = ''] = RE_HEDGE.exec(value) ?? []
-  return { hedge, text, name: hedge ? mergeTextNodes([createText(value.slice(hedge.length)), ...rest]) : name }
+  return { hedge, text, name: hedge ? mergeTextNodes([createText(value.slice(hedge.length), first), ...rest]) : name }
 }
 
 function readFigures(flat: FlatList | undefined, { isRequested, language }: SlideSpace): Figure[] | undefined {
   if (!flat || (flat.list.ordered && !isRequested)) return undefined
   const items = readBoldItems({ ...flat, rows: flat.rows.map(joinHedge) })?.map(splitHedge)
-  if (usesReleasedRules() && items?.some(({ hedge }) => hedge) && !isRequested) return undefined
+  if (!getRules(flat.list).readsHedgedFigures && items?.some(({ hedge }) => hedge) && !isRequested) return undefined
   const isFigure = (name: string) =>
     name.length <= MAX_FIGURE_LENGTH && RE_FIGURE.test(name) && !RE_NUMBERED_NAME.test(name) && !isDate(name, language)
   return isRequested || items?.every(({ name }) => isFigure(toPlainText(name))) ? items : undefined

@@ -1,4 +1,4 @@
-import type { Image, Link, List, ListItem, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Image, Link, List, ListItem, Nodes, Paragraph, PhrasingContent, RootContent, Text } from 'mdast'
 import { createText, toPlainText } from './nodes.ts'
 
 /** The block categories that layout selection distinguishes. */
@@ -82,7 +82,7 @@ function parseNamedItem(item: ListItem): NamedItem | undefined {
     if (!match) return undefined
     return {
       name: [first],
-      description: trimStart(second.value.slice(match[0].length), head.children.slice(2)),
+      description: trimStart(second, match[0].length, head.children.slice(2)),
       rest,
       item,
     }
@@ -90,15 +90,16 @@ function parseNamedItem(item: ListItem): NamedItem | undefined {
   const match = first.type === 'text' ? RE_PLAIN_NAME.exec(first.value) : null
   if (!match || first.type !== 'text' || match[1]!.split(/\s+/).length > MAX_NAME_WORDS) return undefined
   return {
-    name: [createText(match[1]!)],
-    description: trimStart(first.value.slice(match[0].length), head.children.slice(1)),
+    name: [createText(match[1]!, first)],
+    description: trimStart(first, match[0].length, head.children.slice(1)),
     rest,
     item,
   }
 }
 
-function trimStart(value: string, others: PhrasingContent[]): PhrasingContent[] {
-  return value === '' ? others : [createText(value), ...others]
+function trimStart(text: Text, length: number, others: PhrasingContent[]): PhrasingContent[] {
+  const value = text.value.slice(length)
+  return value === '' ? others : [createText(value, text), ...others]
 }
 
 /** Whether every item of a list is a link and little else. */

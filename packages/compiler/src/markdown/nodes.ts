@@ -1,4 +1,5 @@
 import type { Nodes, Parent, PhrasingContent, Text } from 'mdast'
+import { inheritRules } from '../compat/layout-rules.ts'
 import { toSubscript, toSuperscript } from '../prose/superscripts-and-subscripts.ts'
 
 /** A superscript or subscript, as in 10⁹ or H₂O. */
@@ -100,8 +101,9 @@ export function setPosition<T extends Nodes>(blocks: T[], position: Nodes['posit
   }))
 }
 
-export function createText(value: string): Text {
-  return { type: 'text', value }
+/** Pass the node that the text comes from, if any, so that it is measured by the same rules. */
+export function createText(value: string, from?: Pick<Nodes, 'data'>): Text {
+  return inheritRules<Text>({ type: 'text', value }, from)
 }
 
 /** Merges adjacent text nodes and removes empty ones. */
@@ -110,7 +112,7 @@ export function mergeTextNodes(children: PhrasingContent[]): PhrasingContent[] {
   for (const child of children) {
     const last = joined.at(-1)
     if (child.type === 'text' && last?.type === 'text')
-      joined[joined.length - 1] = { ...last, value: last.value + child.value }
+      joined[joined.length - 1] = inheritRules({ ...last, value: last.value + child.value }, child)
     else if (child.type !== 'text' || child.value !== '') joined.push(child)
   }
   return joined

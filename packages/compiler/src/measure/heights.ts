@@ -4,6 +4,7 @@ import type { TypeScale } from './geometry.ts'
 import type { TextRun } from './text-metrics.ts'
 import { findCodeLabel } from '../code/file-name.ts'
 import { getHangingIndent } from '../code/hanging-indent.ts'
+import { getRules } from '../compat/layout-rules.ts'
 import { countDisplayLines } from './display-text.ts'
 import {
   code as codeType,
@@ -15,7 +16,6 @@ import {
   padding,
   table as tableType,
 } from './geometry.ts'
-import { usesReleasedRules } from './released-rules.ts'
 import { countCodeColumns, countLines, measureContentWidths, RUBY_SCALE, toTextRuns, weights } from './text-metrics.ts'
 
 /** A step of a type scale. */
@@ -181,15 +181,15 @@ export function measureColumns(table: Table, size: SizeName): { min: number; max
 }
 
 /** The header doesn't shrink in a dense stack. */
-function getHeaderSize(font: number): number {
-  return usesReleasedRules() ? tableType.small : Math.max(font, tableType.small)
+function getHeaderSize(header: Nodes, font: number): number {
+  return getRules(header).scalesTableHeaders ? Math.max(font, tableType.small) : tableType.small
 }
 
 /** The header and the first column use a heavier weight. */
 function getCellRuns(cell: Nodes | undefined, font: number, head: boolean, first: boolean): TextRun[] {
   if (!cell || cell.type !== 'tableCell') return []
   return head
-    ? toTextRuns(cell.children, getHeaderSize(font), 500)
+    ? toTextRuns(cell.children, getHeaderSize(cell, font), 500)
     : toTextRuns(cell.children, font, first ? 560 : weights.text)
 }
 
@@ -220,7 +220,7 @@ export function measureRowHeights(table: Table, widths: number[], size: SizeName
     )
     const readings = row.children.map((cell, column) => measureReadings(cell.children, lines[column]!))
     return (
-      Math.max(1, ...lines) * (i === 0 ? getHeaderSize(font) : font) * tableType.lineHeight +
+      Math.max(1, ...lines) * (i === 0 ? getHeaderSize(row, font) : font) * tableType.lineHeight +
       Math.max(0, ...readings) * font +
       2 * paddingY +
       1
@@ -235,7 +235,7 @@ export function measureBlocks(blocks: RootContent[], width: number, type: TypeSc
   return blocks.reduce((sum, block, i) => {
     const spacious = block.type === 'paragraph' && blocks[i - 1]?.type === 'paragraph' ? gaps.paragraph : gaps.block
     const gap = i === 0 ? 0 : size === 'dense' ? denseSpacing.block : spacious
-    const label = !usesReleasedRules() && findCodeLabel(block, blocks[i - 1]) ? CODE_LABEL_HEIGHT : 0
+    const label = getRules(block).labelsCodeBlocks && findCodeLabel(block, blocks[i - 1]) ? CODE_LABEL_HEIGHT : 0
     return sum + gap + label + measureBlock(block, width, type, size)
   }, 0)
 }

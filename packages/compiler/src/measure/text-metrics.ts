@@ -1,9 +1,9 @@
 import type { Nodes, PhrasingContent } from 'mdast'
 import type { FontVariant } from './font-metrics.ts'
+import { getRules } from '../compat/layout-rules.ts'
 import { getAuthorFont, measureInAuthorFont } from './author-font.ts'
 import { getAdvanceWidth, getFontVariant } from './font-metrics.ts'
 import { inlineCodeScale, padding } from './geometry.ts'
-import { usesReleasedRules } from './released-rules.ts'
 
 /** Font weights used by the style sheets. */
 export const weights = { text: 400, strong: 640, title: 680, code: 450 } as const
@@ -13,6 +13,7 @@ export const RUBY_SCALE = 0.5
 
 const RE_WIDE =
   /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Script=Bopomofo}\p{Script=Yi}\u3000-\u303F\uFF01-\uFF60\uFFE0-\uFFE6]/u
+const RE_KANA = /[\p{Script=Hiragana}\p{Script=Katakana}]/u
 const RE_PICTOGRAM = /\p{Extended_Pictographic}|\p{Regional_Indicator}/u
 const RE_ZERO_WIDTH = /[\p{Mn}\p{Me}\p{Cf}\p{Cc}]/u
 /** Estimated widths of system fallback fonts by script, in em. They err on the wide side. */
@@ -71,6 +72,10 @@ export interface TextRun {
   breaks?: boolean
   /** Letter spacing, in em. */
   tracking?: number
+  /** Japanese text, which breaks only between phrases. */
+  hasPhrases?: boolean
+  /** Inline code, whose words don't break at hyphens. */
+  hasCodeWords?: boolean
 }
 
 /** Converts inline content to text runs at a font size. */
@@ -80,8 +85,10 @@ export function toTextRuns(children: PhrasingContent[], size: number, weight: nu
 
 function convertNodeToRuns(node: Nodes, size: number, weight: number): TextRun[] {
   switch (node.type) {
-    case 'text':
-      return [{ text: node.value, face: getFontVariant('sans', weight, size), size, pad: 0 }]
+    case 'text': {
+      const hasPhrases = RE_KANA.test(node.value) && getRules(node).wrapsJapanesePhrases
+      return [{ text: node.value, face: getFontVariant('sans', weight, size), size, pad: 0, hasPhrases }]
+    }
     case 'inlineCode':
       return [
         {
@@ -89,6 +96,8 @@ function convertNodeToRuns(node: Nodes, size: number, weight: number): TextRun[]
           face: getFontVariant('mono', weights.code, size),
           size: size * inlineCodeScale,
           pad: 2 * padding.inlineCode,
+          hasPhrases: RE_KANA.test(node.value) && getRules(node).wrapsJapanesePhrases,
+          hasCodeWords: getRules(node).keepsCodeWordsWhole,
         },
       ]
     case 'inlineMath':
@@ -104,7 +113,7 @@ function convertNodeToRuns(node: Nodes, size: number, weight: number): TextRun[]
       return toTextRuns(node.children, size * 0.75, weight)
     case 'ruby': {
       const base = toTextRuns(node.children, size, weight)
-      const reading = toTextRuns([{ type: 'text', value: node.reading }], size * RUBY_SCALE, weight)
+      const reading = toTextRuns([{ type: 'text', value: node.reading, data: node.data }], size * RUBY_SCALE, weight)
       return measureContentWidths(reading).max > measureContentWidths(base).max ? reading : base
     }
     case 'strong':
@@ -124,7 +133,6 @@ export const RE_UNBREAKABLE_WORD =
 /** The layouts also keep a word of inline code on one line, up to this length. */
 const MAX_CODE_WORD_LENGTH = 30
 
-const RE_KANA = /[\p{Script=Hiragana}\p{Script=Katakana}]/u
 /** Approximates where `word-break: auto-phrase` breaks Japanese: after a particle, an ending or a punctuation mark. */
 const RE_PHRASE_START = /(?<=\p{Script=Hiragana})[^\p{Script=Hiragana}ー、。！？」）]|(?<=[、。！？を])[^、。」）]/uy
 
@@ -148,14 +156,14 @@ export function measureLongestPhrase(runs: TextRun[]): number {
 }
 
 function isJapanese(runs: TextRun[]): boolean {
-  return !usesReleasedRules() && runs.some(({ text }) => RE_KANA.test(text))
+  return runs.some(({ hasPhrases }) => hasPhrases)
 }
 
 const [TAB, LINE_FEED, SPACE, HYPHEN, SOFT_HYPHEN] = [0x9, 0xa, 0x20, 0x2d, 0xad]
 
 /** Such a word has at most 12 code units, so a longer one can't match where the excerpt cuts it. */
 function isInUnbreakableWord(text: string, at: number, isCode: boolean): boolean {
-  if (isCode && !usesReleasedRules()) {
+  if (isCode) {
     const before = text
       .slice(Math.max(0, at - MAX_CODE_WORD_LENGTH), at)
       .split(/\s/)
@@ -190,7 +198,7 @@ function wrap(runs: TextRun[], width: number, byPhrase: boolean): { lines: numbe
     line += word
     word = 0
   }
-  for (const { text, face, size, pad, breaks, tracking = 0 } of runs) {
+  for (const { text, face, size, pad, breaks, tracking = 0, hasCodeWords = false } of runs) {
     if (breaks) {
       endWord()
       lines++
@@ -219,10 +227,7 @@ function wrap(runs: TextRun[], width: number, byPhrase: boolean): { lines: numbe
         endWord()
       } else {
         word += advance
-        if (
-          (codePoint === HYPHEN && !isInUnbreakableWord(text, at, face.family === 'mono')) ||
-          codePoint === SOFT_HYPHEN
-        )
+        if ((codePoint === HYPHEN && !isInUnbreakableWord(text, at, hasCodeWords)) || codePoint === SOFT_HYPHEN)
           endWord()
       }
     }

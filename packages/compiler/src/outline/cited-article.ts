@@ -5,8 +5,8 @@ import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
 import type { ImageLookup } from '../images/image-lookup.ts'
 import type { TextLookup } from '../includes/parse-include.ts'
 import { normalizeArticle } from '../article/normalize-article.ts'
+import { removeFigureNumbers } from '../article/number-figures.ts'
 import { readArticle } from '../article/read-article.ts'
-import { restoreReleasedContent } from '../article/restore-released-content.ts'
 import { compile } from '../compile.ts'
 import { reportInlineLimits } from '../markdown/inline-limits.ts'
 import { getEndLine, getStartLine, toPlainText } from '../markdown/nodes.ts'
@@ -87,8 +87,9 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
   const sample = original.tree.children.slice(0, 200).filter(({ type }) => type !== 'code')
   const language =
     deckConfig?.language ?? original.meta.language ?? options.language ?? guessLanguage(toPlainText(sample)) ?? 'en'
+  // A citation quotes the source, which has no figure numbers.
   const article = reportInlineLimits(source, file, () =>
-    restoreReleasedContent(normalizeArticle(original, { language, findImage, diagrams: new Map() })),
+    removeFigureNumbers(normalizeArticle(original, { language, findImage, diagrams: new Map() })),
   )
   // The extent of a hidden slide is only known after compiling the article's own deck.
   const hidden = article.slideDirectives.some(({ hide }) => hide) ? compile(source, options).hidden : []

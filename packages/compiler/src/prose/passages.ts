@@ -2,6 +2,7 @@
 import type { Paragraph, PhrasingContent } from 'mdast'
 import type { Sentence } from './split-sentences.ts'
 import type { TermWeights } from './terms.ts'
+import { getRules } from '../compat/layout-rules.ts'
 import { findLinks } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { backPhrases, backReferences, dependentOpenings } from '../word-lists/sentences.ts'
@@ -72,7 +73,7 @@ export function continuesSentence({ children: [first] }: Paragraph): boolean {
 
 /** Whether a sentence misleads without the one before it. With a final colon, "this way" points ahead instead. */
 export function needsPrevious({ text, block }: ParagraphSentence): boolean {
-  return !block.data?.isReleased && RE_BACK_PHRASE.test(text) && !/[:：]$/.test(text)
+  return getRules(block).keepsDependentSentences && RE_BACK_PHRASE.test(text) && !/[:：]$/.test(text)
 }
 
 function refersBack({ first }: Passage): boolean {

@@ -130,7 +130,7 @@ export function sliceInline(children: PhrasingContent[], start: number, end: num
     const to = Math.min(end - at, length)
     at += length
     if (to <= from && !(length === 0 && at > start && at <= end)) continue
-    if (child.type === 'text') out.push(createText(child.value.slice(from, to)))
+    if (child.type === 'text') out.push(createText(child.value.slice(from, to), child))
     // A reading belongs to its whole text.
     else if ('children' in child && child.type !== 'ruby')
       out.push({ ...child, children: sliceInline(child.children as PhrasingContent[], from, to) } as PhrasingContent)

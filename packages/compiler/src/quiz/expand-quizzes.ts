@@ -22,6 +22,8 @@ declare module 'mdast' {
   interface ListData {
     /** Whether each of a quiz's choices is correct. */
     answerKey?: boolean[]
+    /** Only a question above it and a single tick make it a quiz. */
+    isChecklist?: boolean
   }
 }
 
@@ -120,7 +122,10 @@ function findQuestionsAt(blocks: RootContent[], at: number): { questions: QuizQu
     block.type === 'paragraph' && length > (hasOneTick ? 1 : 2)
       ? parseQuestion(blocks.slice(at, at + length))
       : undefined
-  return question && { questions: [question], length }
+  if (!question) return undefined
+
+  const options = { ...question.options, data: { ...question.options.data, isChecklist: length === 2 } }
+  return { questions: [{ ...question, options }], length }
 }
 
 /**

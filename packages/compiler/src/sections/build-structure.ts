@@ -4,6 +4,7 @@ import type { PositionedDirective } from '../directives/types.ts'
 import type { Section, SectionOptions } from './section.ts'
 import GithubSlugger from 'github-slugger'
 import { locateLine } from '../article/article.ts'
+import { getRules } from '../compat/layout-rules.ts'
 import {
   findDirectiveTitle,
   markIfSkipped,
@@ -13,7 +14,7 @@ import {
 } from '../directives/split-sections.ts'
 import { getIllustrationKey } from '../illustration-types.ts'
 import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
-import { getEndLine, getStartLine, hasVisibleText, toPlainText } from '../markdown/nodes.ts'
+import { createText, getEndLine, getStartLine, hasVisibleText, toPlainText } from '../markdown/nodes.ts'
 import { isParagraph } from '../slide.ts'
 
 /** An article as its sections, in reading order. */
@@ -50,10 +51,10 @@ const RE_NO_CONTENT = /<!--[\s\S]*?(?:-->|$)|\n\n\[\^note-\d+\]: [\s\S]*$/g
 const RE_RULE = /^ {0,3}[-*_][-*_ ]{2,}$/gm
 
 /** Whether the Markdown below a heading has content, up to the next section that is hidden. */
-function hasContent(markdown: string, { depth, data }: Heading): boolean {
+function hasContent(markdown: string, heading: Heading): boolean {
   const text = markdown.replace(RE_RULE, '')
-  if (data?.isReleased) return text.trim() !== ''
-  const [own = ''] = text.split(new RegExp(`\\n#{1,${depth}}[ \\t]`), 1)
+  if (!getRules(heading).ignoresCommentsInEmptySections) return text.trim() !== ''
+  const [own = ''] = text.split(new RegExp(`\\n#{1,${heading.depth}}[ \\t]`), 1)
   return own.replace(RE_NO_CONTENT, '').trim() !== ''
 }
 
@@ -114,7 +115,7 @@ export function splitIntoSections(article: Article): RawStructure {
         title:
           headingTitle.length > 0 && toPlainText(headingTitle) !== ''
             ? headingTitle
-            : [{ type: 'text', value: path.at(-1)?.text ?? title }],
+            : [createText(path.at(-1)?.text ?? title, article.tree)],
         level: asTitle ? 0 : level,
         id: slug,
         anchors,

@@ -5,11 +5,11 @@ import type { DeckEntry } from '../deck-config.ts'
 import type { PositionedDirective } from '../directives/types.ts'
 import type { Slide } from '../slide.ts'
 import { slug } from 'github-slugger'
-import { overlaps } from '../directives/hidden-extent.ts'
 import { getIllustrationKey } from '../illustration-types.ts'
 import { isMediaFile } from '../images/media.ts'
 import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 import { createText, getEndLine, getStartLine, toPlainText } from '../markdown/nodes.ts'
+import { overlaps } from '../slide.ts'
 import { parseHeading } from './build-structure.ts'
 
 declare module 'mdast' {
@@ -70,7 +70,7 @@ function keepLineBreaks(block: RootContent): RootContent {
   if (block.type !== 'paragraph' || block.children.some(({ type }) => type === 'image')) return block
   const children = block.children.flatMap((node): PhrasingContent[] =>
     node.type === 'text' && node.value.includes('\n')
-      ? node.value.split(/(\n)/).map(part => (part === '\n' ? { type: 'break' } : createText(part)))
+      ? node.value.split(/(\n)/).map(part => (part === '\n' ? { type: 'break' } : createText(part, node)))
       : [node],
   )
   return { ...block, children }

@@ -5,13 +5,12 @@ import type { Slide } from '../slide.ts'
 import type { SlideContext } from './create-slide.ts'
 import { arrangeSlide } from '../fit/arrange-slide.ts'
 import { toPlainText } from '../markdown/nodes.ts'
-import { usesReleasedRules } from '../measure/released-rules.ts'
 
 /** Sets `activityIds`, unless the author gave the heading's own slide a directive. */
-export function markActivityHeadings(sections: Section[], { article }: SlideContext): Section[] {
+export function markActivityHeadings(sections: Section[], { article, rules }: SlideContext): Section[] {
   return sections.map((section, at) => {
     if (
-      usesReleasedRules() ||
+      !rules.titlesActivities ||
       !section.hasChildren ||
       !sections[at + 1]?.isActivity ||
       Object.keys(section.config).length > 0

@@ -1,5 +1,6 @@
 import type { RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
+import type { LayoutRules } from '../compat/layout-rules.ts'
 import type { DeckEntry, SlideConfig } from '../deck-config.ts'
 import type { Illustration } from '../illustration-types.ts'
 import type { Section } from '../sections/section.ts'
@@ -17,6 +18,7 @@ export interface SlideContext {
   deckConfig: Pick<DeckEntry, 'slides' | 'bareHeadings'> | undefined
   /** Rendered diagrams, scenes and components, by key. */
   illustrations: ReadonlyMap<string, Illustration>
+  rules: LayoutRules
   /** The lines that `slide: this, hide` covers. */
   hiddenLines?: Slide['source'][]
 }

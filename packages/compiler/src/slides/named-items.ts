@@ -8,7 +8,6 @@ import type { SlideContext } from './create-slide.ts'
 import { placeBlocks } from '../layouts.ts'
 import { stripNameMarkup } from '../markdown/blocks.ts'
 import { createText, mergeTextNodes, toPlainText } from '../markdown/nodes.ts'
-import { usesReleasedRules } from '../measure/released-rules.ts'
 import { excerptParagraphs, selectLead } from '../prose/excerpts.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../slide.ts'
 import { createSlide, getLineSpan, getSlideConfig } from './create-slide.ts'
@@ -60,13 +59,14 @@ export function createComparisonSlide(
 function getDescription({ description, item }: NamedItem, order?: number): RootContent[] {
   const from = item.children.find(isParagraph)
   const block = createParagraph(description, from)
-  return description.length > 0 ? [{ ...block, data: { order, keys: from?.data?.keys } }] : []
+  return description.length > 0 ? [{ ...block, data: { ...block.data, order, keys: from?.data?.keys } }] : []
 }
 
 /** A description that is too long for a text slide shows its opening, like any other paragraph. */
 function shortenDescription(item: NamedItem, context: SlideContext): ContentSplit {
   const blocks = getDescription(item)
-  if (usesReleasedRules() || countBlockWords(blocks) <= MAX_SLIDE_WORDS) return { shown: blocks, notes: [] }
+  if (!context.rules.shortensDescriptions || countBlockWords(blocks) <= MAX_SLIDE_WORDS)
+    return { shown: blocks, notes: [] }
   return excerptParagraphs(blocks.filter(isParagraph), context)
 }
 

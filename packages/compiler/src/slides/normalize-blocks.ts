@@ -1,5 +1,6 @@
 import type { Blockquote, Image, Link, List, ListItem, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { ImageBlock } from '../markdown/blocks.ts'
+import { getRules } from '../compat/layout-rules.ts'
 import { repeatBlock } from '../fit/list-slices.ts'
 import { replaceImagesWithAlt } from '../images/resolve-images.ts'
 import { isCaption, isCredit, isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
@@ -34,7 +35,7 @@ export function normalizeBlocks(blocks: RootContent[]): RootContent[] {
 function describeImage(above: RootContent | undefined): RootContent['data'] {
   if (above?.type !== 'paragraph' || isImageBlock(above) || isNotesOnly(above)) return {}
   if (isCredit(above)) return { credit: above.children }
-  return above.data?.releasedText === '' ? { hasCaption: true } : {}
+  return above.data?.isFigureLabel ? { hasCaption: true } : {}
 }
 
 /** A pause belongs before the first of the blocks that `original` became. */
@@ -94,7 +95,7 @@ function normalizeBlock(block: RootContent): RootContent[] {
   if (block.type === 'code' || block.type === 'math') return [block]
   return toPlainText(block) === ''
     ? []
-    : [{ type: 'paragraph', children: [createText(toPlainText(block))], position: block.position }]
+    : [{ type: 'paragraph', children: [createText(toPlainText(block), block)], position: block.position }]
 }
 
 /** Replaces images with text, because notes can't show them. */
@@ -103,9 +104,9 @@ export function toNoteBlock(block: RootContent): RootContent {
 }
 
 /** Whether a paragraph has an image before any text, so that its text is a caption. */
-function startsWithImage({ children, data }: Paragraph): boolean {
-  const first = children.find(child => child.type === 'image' || toPlainText(child).trim() !== '')
-  return first?.type === 'image' && !data?.isReleased
+function startsWithImage(block: Paragraph): boolean {
+  const first = block.children.find(child => child.type === 'image' || toPlainText(child).trim() !== '')
+  return first?.type === 'image' && getRules(block).captionsLeadingImages
 }
 
 /** Splits a paragraph of images and captions before each image that starts a line after a caption. */
@@ -142,7 +143,7 @@ function splitImages(block: Paragraph): RootContent[] {
   if (only && !link) return [createImageBlock(images[0]!, block)]
   const content =
     only && link
-      ? { ...block, children: [{ ...link, children: [createText(images[0]!.alt || link.url)] }] }
+      ? { ...block, children: [{ ...link, children: [createText(images[0]!.alt || link.url, link)] }] }
       : { ...block, children: mergeTextNodes(dropImages(block).children) }
   const isCaptioned = startsWithImage(block) && toPlainText(content).trim() !== ''
   const prose = isCaptioned ? [trimCaption(content)] : toPlainText(content) === '' ? [] : [content]

@@ -4,11 +4,11 @@ import type { Illustration } from '../illustration-types.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import type { TransformContext } from '../transform-context.ts'
-import { overlaps } from '../directives/hidden-extent.ts'
 import { getSlideBlocks } from '../fit/merge-slides.ts'
 import { getIllustrationKey } from '../illustration-types.ts'
 import { isNotesOnly } from '../markdown/blocks.ts'
 import { getStartLine, toPlainText } from '../markdown/nodes.ts'
+import { overlaps } from '../slide.ts'
 
 function findImages(node: Nodes): Image[] {
   if (node.type === 'image') return [node]

@@ -1,10 +1,10 @@
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import type { SlideContext } from './create-slide.ts'
-import { overlaps } from '../directives/hidden-extent.ts'
 import { getIllustrationKey } from '../illustration-types.ts'
 import { getEndLine, getStartLine } from '../markdown/nodes.ts'
 import { reuseResult } from '../section-cache.ts'
+import { overlaps } from '../slide.ts'
 
 /**
  * Builds a section's slides, unless the previous compilation did. `build` gets only the part of the context that
@@ -13,7 +13,7 @@ import { reuseResult } from '../section-cache.ts'
  */
 export function reuseSectionSlides(
   section: Section,
-  { article, language, deckConfig, illustrations, hiddenLines = [] }: SlideContext,
+  { article, language, deckConfig, illustrations, rules, hiddenLines = [] }: SlideContext,
   shared: unknown,
   build: (context: SlideContext) => Slide[],
 ): Slide[] {
@@ -42,13 +42,14 @@ export function reuseSectionSlides(
   const hidden = hiddenLines.filter(range => overlaps(range, lines))
   return reuseResult(
     `build ${section.id}`,
-    { section, own, language, config, shown, hidden: hidden.map(source => ({ source })), shared },
+    { section, own, language, config, shown, rules, hidden: hidden.map(source => ({ source })), shared },
     report =>
       build({
         article: { ...own, report },
         language,
         deckConfig: config,
         illustrations: new Map(shown),
+        rules,
         hiddenLines: hidden,
       }),
     article.report,

@@ -1,20 +1,21 @@
 /**
  * In release 79d6fb1c, `slide: this, hide` hid one slide, which often had more text than today's. To publish none of it,
- * the directive hides everything that such a slide could have held. For `hide only`, see hide-only.ts.
+ * the directive hides everything that such a slide could have held.
  */
 import type { RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
+import type { PositionedDirective } from '../directives/types.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
-import type { PositionedDirective } from './types.ts'
-import { locateLine } from '../article/article.ts'
 import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 import { getEndLine, getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { hasKeySentences, isProse } from '../prose/excerpts.ts'
 import { isShort, truncateInline } from '../prose/key-sentence.ts'
 import { listSentences } from '../prose/passages.ts'
+import { buildStructure } from '../sections/build-structure.ts'
 import { normalizeBlocks } from '../slides/normalize-blocks.ts'
 import { skipEmptyBlocks } from '../slides/skip-boilerplate.ts'
+import { restoreChecklists } from './restore-checklists.ts'
 
 /** What a merged slide held at most: figures in lines of code, text in characters, and paragraphs without a figure. */
 const MERGED = { rows: 18, characters: 480, paragraphs: 6 }
@@ -31,8 +32,6 @@ export interface HiddenExtent extends Lines {
   directive: PositionedDirective
   /** It has more than one paragraph or figure, not all of which may have been on the slide. */
   isUncertain: boolean
-  /** Its lines in its own file, for messages. */
-  label: string
 }
 
 /** A paragraph, or a figure with the paragraph before it, which was always on its slide. */
@@ -127,8 +126,21 @@ function findJoinedSections(sections: Section[], at: number, article: Article): 
   return sections.slice(from, to + 1)
 }
 
-/** Returns the lines that each `slide: this, hide` covers. */
-export function findHiddenExtents(sections: Section[], article: Article, language: string): HiddenExtent[] {
+const RE_RESIZED_TYPE = /^\s*(?:classDiagram|erDiagram|requirementDiagram|block(?:-beta)?\s)/m
+
+/** Whether release 8beba6ae may have drawn a diagram at another width, or split it elsewhere. */
+function isResizedDiagram(block: RootContent): boolean {
+  if (block.type !== 'code' || !block.data?.drawn) return false
+  return block.data.isSplit === true || RE_RESIZED_TYPE.test(block.value)
+}
+
+/** Whether the layout rules reproduce a section's slides in 8beba6ae, which ignored some front matter keys. */
+function canReproduceSlides(section: Section | undefined, { meta }: Article): boolean {
+  return !meta.hasNormalizedKeys && !meta.bibliography?.items.length && !section?.blocks.some(isResizedDiagram)
+}
+
+function findExtents(article: Article, language: string): HiddenExtent[] {
+  const { sections } = buildStructure(article)
   const findUnits = (at: number, line: number): Unit[] => {
     const section = sections[at]
     if (!section) return []
@@ -141,9 +153,7 @@ export function findHiddenExtents(sections: Section[], article: Article, languag
     .filter(({ hide }) => hide)
     .flatMap(directive => {
       const at = sections.findLastIndex(({ firstLine }) => firstLine <= directive.line)
-      // `hide only` stays exact if the slide that it hid in release 8beba6ae can be computed.
-      const isResized = sections[at]?.blocks.some(block => block.type === 'code' && block.data?.isResized)
-      if (directive.isExact && !article.meta.hasNewKeys && !isResized) return []
+      if (directive.isExact && canReproduceSlides(sections[at], article)) return []
       const units = findUnits(at, directive.line)
       if (units.length === 0) return []
       const blocks = units.flatMap(unit => unit.blocks)
@@ -151,30 +161,17 @@ export function findHiddenExtents(sections: Section[], article: Article, languag
       const last = Math.max(...blocks.map(block => getEndLine(block, article)))
       // `this 99` matched no slide then either.
       if ((directive.nthSlide ?? 1) > last - first + MAX_COLUMN_PARTS) return []
-      return [{ directive, first, last, label: formatLines({ first, last }, article), isUncertain: units.length > 1 }]
+      return [{ directive, first, last, isUncertain: units.length > 1 }]
     })
 }
 
-export function formatLines({ first, last }: Lines, article: Article): string {
-  return `${locateLine(article, first).line}–${locateLine(article, last).line}`
-}
+/** Returns the lines that each `slide: this, hide` covers. */
+export function findHiddenExtents(article: Article, language: string): HiddenExtent[] {
+  const extents = findExtents(article, language)
+  const isCovered = ({ first, last }: Lines) => extents.some(extent => extent.first <= first && last <= extent.last)
+  const aroundChecklists = findExtents(restoreChecklists(article), language).filter(
+    extent => !extent.directive.isExact && !isCovered(extent),
+  )
 
-export function overlaps(a: Lines, b: Lines): boolean {
-  return a.first <= b.last && b.first <= a.last
-}
-
-/** Ends a slide wherever hidden text starts or ends, so that hiding it takes no other text along. */
-export function breakAtHiddenText(
-  blocks: RootContent[],
-  extents: Lines[],
-  article: Pick<Article, 'bodyLine'>,
-): RootContent[] {
-  let wasHidden = false
-  return blocks.map(block => {
-    if (!block.position || isNotesOnly(block)) return block
-    const lines = { first: getStartLine(block, article), last: getEndLine(block, article) }
-    if (extents.some(extent => overlaps(extent, lines)) === wasHidden) return block
-    wasHidden = !wasHidden
-    return { ...block, data: { ...block.data, follows: 'break' } } as RootContent
-  })
+  return [...extents, ...aroundChecklists]
 }

@@ -4,7 +4,6 @@ import { getStartLine } from '../markdown/nodes.ts'
 
 /** Extends `slide: this, hide` from a slide with a part of an included file to the file's other slides. */
 export function hideWholeIncludes(slides: Slide[], article: Article): Slide[] {
-  if (!article.slideDirectives.some(({ hide }) => hide)) return slides
   const lines = new Set(
     article.tree.children.flatMap(block => (block.data?.includes ? getStartLine(block, article) : [])),
   )

@@ -1,0 +1,55 @@
+import type { Article } from '../article/article.ts'
+import type { Slide } from '../slide.ts'
+import type { HiddenExtent } from './find-hidden-extents.ts'
+import { findHideDirective, isBoundary } from '../directives/single-slide-directives.ts'
+import { getSlideBlocks } from '../fit/merge-slides.ts'
+import { toPlainText } from '../markdown/nodes.ts'
+import { overlaps } from '../slide.ts'
+import { hideWholeIncludes } from './hide-whole-includes.ts'
+
+export interface HidingResult {
+  /** All slides of a layout. The hidden ones have a `hide` directive. */
+  slides: Slide[]
+  /** The lines that are hidden whichever slides they are on. */
+  extents: HiddenExtent[]
+}
+
+/** Several slides can have the same lines, such as the columns of a wide table. */
+function getFingerprint(slide: Slide): string {
+  return `${slide.source.first} ${slide.source.last} ${toPlainText(getSlideBlocks(slide))}`
+}
+
+function isInExtent(slide: Slide, extent: HiddenExtent): boolean {
+  return !isBoundary(slide) && overlaps(extent, slide.source)
+}
+
+function hideExtents(slides: Slide[], extents: HiddenExtent[], article: Article): Slide[] {
+  const marked = slides.map(slide => {
+    const covering = extents.filter(extent => isInExtent(slide, extent)).map(({ directive }) => directive)
+    return { ...slide, directives: [...(slide.directives ?? []), ...covering] }
+  })
+
+  return hideWholeIncludes(marked, article)
+}
+
+/** Returns the lines of each slide that the previous layout hid, unless the same slide is still hidden. */
+function findMovedExtents(slides: Slide[], previous: HidingResult): HiddenExtent[] {
+  const stillHidden = new Set(slides.filter(findHideDirective).map(getFingerprint))
+
+  return previous.slides.flatMap(slide => {
+    const directive = findHideDirective(slide)
+    if (!directive || stillHidden.has(getFingerprint(slide))) return []
+
+    const { first, last } = slide.source
+    const isCovered = previous.extents.some(extent => extent.first <= first && last <= extent.last)
+    return isCovered ? [] : [{ first, last, directive, isUncertain: false }]
+  })
+}
+
+/** Hides the slides with any text that the previous layout hid. */
+export function hideSlides(slides: Slide[], previous: HidingResult, article: Article): HidingResult {
+  const moved = findMovedExtents(hideExtents(slides, previous.extents, article), previous)
+  const extents = [...previous.extents, ...moved]
+
+  return { slides: hideExtents(slides, extents, article), extents }
+}

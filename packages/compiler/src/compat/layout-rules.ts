@@ -1,0 +1,56 @@
+import type { Nodes } from 'mdast'
+
+/** The releases whose slide breaks can be reproduced, oldest first. */
+const RELEASES = ['8beba6ae', '9d3ebe8a'] as const
+
+/** Every rule that has moved slide breaks, and the last release without it. */
+const ADDED_AFTER = {
+  captionsLeadingImages: '8beba6ae',
+  ignoresCommentsInEmptySections: '8beba6ae',
+  joinsMarpPages: '8beba6ae',
+  keepsCodeWordsWhole: '8beba6ae',
+  keepsDependentSentences: '8beba6ae',
+  labelsCodeBlocks: '8beba6ae',
+  measuresAuthorFont: '8beba6ae',
+  numbersFigures: '8beba6ae',
+  readsHedgedFigures: '8beba6ae',
+  scalesTableHeaders: '8beba6ae',
+  shortensDescriptions: '8beba6ae',
+  titlesActivities: '8beba6ae',
+  wrapsJapanesePhrases: '8beba6ae',
+} satisfies Record<string, (typeof RELEASES)[number]>
+
+export type LayoutRules = Readonly<Record<keyof typeof ADDED_AFTER, boolean>>
+
+declare module 'mdast' {
+  interface Data {
+    /** The rules to lay this node out by, unless they are the current ones. */
+    rules?: LayoutRules
+  }
+}
+
+function createRules(releaseIndex: number): LayoutRules {
+  const entries = Object.entries(ADDED_AFTER).map(([rule, release]) => [rule, RELEASES.indexOf(release) < releaseIndex])
+  return Object.fromEntries(entries) as LayoutRules
+}
+
+export const CURRENT_RULES: LayoutRules = createRules(RELEASES.length)
+
+/** Oldest first. */
+export const RELEASED_RULES: readonly LayoutRules[] = RELEASES.map((_, index) => createRules(index))
+
+/** Passes the rules along with the content, for the functions that receive only nodes. */
+export function attachRules<T extends Nodes>(node: T, rules: LayoutRules): T {
+  const copy = { ...node, data: { ...node.data, rules } }
+  return 'children' in node ? { ...copy, children: node.children.map(child => attachRules(child, rules)) } : copy
+}
+
+/** Gives a new node the rules of the one that it was made from. */
+export function inheritRules<T extends Nodes>(node: T, from: Pick<Nodes, 'data'> | undefined): T {
+  const rules = from?.data?.rules
+  return rules ? { ...node, data: { ...node.data, rules } } : node
+}
+
+export function getRules(node: Nodes): LayoutRules {
+  return node.data?.rules ?? CURRENT_RULES
+}

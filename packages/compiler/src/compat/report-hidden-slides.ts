@@ -1,0 +1,61 @@
+import type { RootContent } from 'mdast'
+import type { Article } from '../article/article.ts'
+import type { HidingResult } from './hide-slides.ts'
+import { locateLine } from '../article/article.ts'
+import { findHideDirective, isBoundary } from '../directives/single-slide-directives.ts'
+import { getEndLine, getStartLine } from '../markdown/nodes.ts'
+import { overlaps } from '../slide.ts'
+
+const EXACT_FORM = 'between <!-- slide: hide start --> and <!-- slide: hide end -->'
+
+const BLOCK_NAMES: Partial<Record<RootContent['type'], string>> = {
+  list: 'list',
+  table: 'table',
+  code: 'code block',
+  blockquote: 'quotation',
+  paragraph: 'paragraph',
+}
+
+/** Reports each directive that hides more than one slide, or more than a release may have hidden. */
+function reportWidened({ slides, extents }: HidingResult, article: Article): void {
+  for (const directive of new Set(extents.map(extent => extent.directive))) {
+    const own = extents.filter(extent => extent.directive === directive)
+    const hidden = slides.filter(slide => slide.directives?.includes(directive))
+    if (hidden.length <= 1 && !own.some(({ isUncertain }) => isUncertain)) continue
+
+    const ranges = [...own, ...hidden.map(({ source }) => source)]
+    const first = locateLine(article, Math.min(...ranges.map(range => range.first))).line
+    const last = locateLine(article, Math.max(...ranges.map(range => range.last))).line
+    article.report.notify(
+      directive.line,
+      `slide: this, hide${directive.isExact ? ' only' : ''} hides lines ${first}–${last}, ` +
+        `which an earlier release may have put on one slide. To choose the lines, put them ${EXACT_FORM} instead`,
+      'ambiguous-hide',
+    )
+  }
+}
+
+/** Reports each block that is on a hidden slide and on a visible one. */
+function reportPartlyHidden({ slides, extents }: HidingResult, article: Article): void {
+  const hidden = [...extents, ...slides.filter(findHideDirective).map(({ source }) => source)]
+  const visible = slides.filter(slide => !findHideDirective(slide) && !isBoundary(slide))
+
+  for (const block of article.tree.children) {
+    const name = BLOCK_NAMES[block.type]
+    const lines = { first: getStartLine(block, article), last: getEndLine(block, article) }
+    if (!name || block.data?.footnote || !hidden.some(range => overlaps(range, lines))) continue
+    if (!visible.some(({ source }) => overlaps(source, lines))) continue
+
+    article.report.notify(
+      lines.first,
+      `this ${name} takes several slides, and slide: this, hide only leaves some of them public. ` +
+        `To hide all of it, put it ${EXACT_FORM} instead`,
+      'partly-hidden',
+    )
+  }
+}
+
+export function reportHiddenSlides(result: HidingResult, article: Article): void {
+  reportWidened(result, article)
+  if (article.slideDirectives.some(({ isExact }) => isExact)) reportPartlyHidden(result, article)
+}

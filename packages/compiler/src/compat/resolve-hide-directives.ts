@@ -1,0 +1,55 @@
+/**
+ * `slide: this, hide` and `hide only` name a slide, so what they hide depends on where slides break. To keep private what
+ * any release hid, the article is laid out by each release's rules, and each layout hides what the one before it hid.
+ */
+import type { Article } from '../article/article.ts'
+import type { Slide } from '../slide.ts'
+import type { DeckContext } from '../slides/create-slide.ts'
+import type { HidingResult } from './hide-slides.ts'
+import type { LayoutRules } from './layout-rules.ts'
+import { removeFigureNumbers } from '../article/number-figures.ts'
+import { createReporter } from '../diagnostics.ts'
+import { findHiddenExtents } from './find-hidden-extents.ts'
+import { hideSlides } from './hide-slides.ts'
+import { attachRules, RELEASED_RULES } from './layout-rules.ts'
+import { reportHiddenSlides } from './report-hidden-slides.ts'
+
+export interface HideDirectives {
+  /** Hidden in any layout. Slides break where these lines start and end. */
+  hiddenLines: Slide['source'][]
+  /** Adds a `hide` directive to every slide that must stay hidden, and reports what the author may not expect. */
+  apply: (slides: Slide[], article: Article) => HidingResult
+}
+
+/** Returns a copy whose diagnostics are discarded. */
+function applyRules(article: Article, rules: LayoutRules): Article {
+  const { tree } = rules.numbersFigures ? article : removeFigureNumbers(article)
+  return { ...article, tree: attachRules(tree, rules), report: createReporter(article.file) }
+}
+
+/**
+ * Returns undefined if the article has none of these directives.
+ * @param deck the normalized article and its context
+ * @param splitIntoSlides returns the fitted slides, with the directives that target them
+ */
+export function resolveHideDirectives(
+  deck: DeckContext,
+  splitIntoSlides: (deck: DeckContext) => Slide[],
+): HideDirectives | undefined {
+  if (!deck.article.slideDirectives.some(({ hide }) => hide)) return undefined
+
+  const releases = RELEASED_RULES.map(rules => ({ ...deck, rules, article: applyRules(deck.article, rules) }))
+  const hiddenLines = findHiddenExtents(releases[0]!.article, deck.language)
+
+  let previous: HidingResult = { slides: [], extents: hiddenLines }
+  for (const release of releases)
+    previous = hideSlides(splitIntoSlides({ ...release, hiddenLines }), previous, release.article)
+
+  function apply(slides: Slide[], article: Article): HidingResult {
+    const result = hideSlides(slides, previous, article)
+    reportHiddenSlides(result, article)
+    return result
+  }
+
+  return { hiddenLines, apply }
+}

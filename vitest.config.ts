@@ -39,7 +39,9 @@ const SLOW_FILES = [
     'editor',
     'offline',
   ].map(name => `e2e/${name}`),
-  ...['kubectl-sessions', 'editing', 'upgrade', 'copied-scenes', 'docs'].map(name => `${name}.integration`),
+  ...['kubectl-sessions', 'editing', 'edited-deck', 'upgrade', 'copied-scenes', 'docs'].map(
+    name => `${name}.integration`,
+  ),
   ...[
     'base-article',
     'scene-blocks',

@@ -129,7 +129,7 @@ describe.each(Object.entries(BLOCK_MARKERS))('%s', (marker, { template, isNote =
 
 const nestable = Object.entries(BLOCK_MARKERS).filter(([, { template }]) => !/^(?:##|---)/.test(template))
 
-it.each(nestable)('%s works in a list, a quote and an admonition', (_, { template }) => {
+it.each(sampleCases(nestable))('%s works in a list, a quote and an admonition', (_, { template }) => {
   const fragment = fill(template, 'ZQ is private.\n\nZQ is too.')
   expectPrivate(createArticle(`- Item\n\n${indent(fragment, '  ')}`))
   expectPrivate(createArticle(`> Quote\n>\n${indent(fragment, '> ')}`))

@@ -3,6 +3,7 @@ import { compile } from '../src/compile.ts'
 import hiddenByRelease from './hidden-by-8beba6ae.json' with { type: 'json' }
 import variedHidden from './hidden-by-9d3ebe8a.json' with { type: 'json' }
 import { createHidingArticle, createVariedHidingArticle, listMarkers } from './hiding-articles.ts'
+import { sampleCases } from './sweep.ts'
 
 const HIDE = '<!-- slide: this, hide only -->'
 
@@ -19,7 +20,7 @@ function createList(count: number, suffix: (at: number) => string = () => ''): s
 
 describe('slide: this, hide only', () => {
   it('hides everything that release 8beba6ae hid', () => {
-    const leaks = hiddenByRelease.flatMap((markers, seed) => {
+    const leaks = sampleCases([...hiddenByRelease.entries()]).flatMap(([seed, markers]) => {
       const { publicMarkers } = compileArticle(createHidingArticle(seed))
       return publicMarkers.filter(marker => markers.split(' ').includes(marker)).map(marker => `${seed}: ${marker}`)
     })
@@ -27,10 +28,11 @@ describe('slide: this, hide only', () => {
   })
 
   it('hides everything that release 9d3ebe8a hid, and rarely more', () => {
+    const cases = sampleCases([...variedHidden.entries()])
     const leaks: string[] = []
     let widened = 0
 
-    for (const [seed, recorded] of variedHidden.entries()) {
+    for (const [seed, recorded] of cases) {
       const source = createVariedHidingArticle(seed)
       const { publicMarkers } = compileArticle(source)
       const wasHidden = (marker: string) => recorded.split(' ').includes(marker.slice(1, -1))
@@ -40,7 +42,7 @@ describe('slide: this, hide only', () => {
     }
 
     expect(leaks).toEqual([])
-    expect(widened).toBeLessThanOrEqual(variedHidden.length / 10)
+    expect(widened).toBeLessThanOrEqual(cases.length / 10)
   })
 
   it('hides all of a list that only its footnotes would split', () => {

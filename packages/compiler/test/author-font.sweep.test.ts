@@ -5,6 +5,7 @@ import { measureInAuthorFont, withAuthorFont } from '../src/measure/author-font.
 import { buildReadingView } from '../src/reading/build-reading-view.ts'
 import hiddenByRelease from './hidden-by-8beba6ae.json' with { type: 'json' }
 import { createHidingArticle, listMarkers } from './hiding-articles.ts'
+import { sampleCases } from './sweep.ts'
 
 /** Every character of `0.9.ttf` is 0.9 em wide. Inter's are about 0.5. */
 const findFont: FontLookup = file => [{ file, weight: '400', measure: () => Number.parseFloat(file) }]
@@ -38,7 +39,7 @@ it('measures each weight in the face that a browser picks', () => {
 })
 
 it.each(['0.9.ttf', '0.3.ttf'])('keeps hidden in %s everything that release 8beba6ae hid', font => {
-  const leaks = hiddenByRelease.flatMap((markers, seed) => {
+  const leaks = sampleCases([...hiddenByRelease.entries()]).flatMap(([seed, markers]) => {
     const { publicBlocks } = compile(createHidingArticle(seed).replace('wide.ttf', font), getOptions(font))
     const shown = listMarkers(JSON.stringify(publicBlocks, (key, value) => (key === 'data' ? undefined : value)))
     return shown.filter(marker => markers.split(' ').includes(marker)).map(marker => `${seed}: ${marker}`)

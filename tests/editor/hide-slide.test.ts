@@ -78,6 +78,11 @@ it.each(['---', '<!-- slide: break -->'])('keeps the heading for the slide on th
   }
 })
 
+it('leaves no empty page in a Marp deck', () => {
+  const source = '---\nmarp: true\n---\n\n# Ponds\n\n---\n\n## Frogs\n\nEggs float.\n\n---\n\nLegs grow.\n'
+  expect(hideSlideWith(source, 'Eggs')).toMatchObject({ titles: ['Frogs'], isAccepted: true })
+})
+
 it('hides all of a table that takes several slides', () => {
   const rows = Array.from({ length: 40 }, (_, index) => `| Pond${index} | ${index} |`)
   const { range, titles, isAccepted } = hideSlideWith(

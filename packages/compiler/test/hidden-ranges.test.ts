@@ -36,6 +36,8 @@ describe('a hidden range', () => {
     'Pub1[^a] [link][b]\n\n«\nZQ[^c]\n\n[^a]: Pub2[^d]\n\n[b]: https://example.org/Pub3\n\n[^c]: ZQ\n\n[^d]: Pub4\n»',
     'Pub1 <!-- [^a] -->\n\n«\n[^a]: ZQ\n»',
     'Pub1 `[^a]`\n\n«\n[^a]: ZQ\n»',
+    'Pub1\n\n<!-- note:\nSay\n«\nZQ « ZQ » ZQ\n»\nthis\n-->',
+    '<!-- slide: title Eggs «ZQ» -->\n\nPub1',
   ])('hides exactly its text in %j', body => expectHidden(body, []))
 
   it.each(['', '> '])('keeps a table whole after the prefix %j', prefix => {
@@ -79,6 +81,34 @@ describe('a hidden range', () => {
   it.each(['slide: hide-start', 'Slide: Hide Begin', 'hide start', 'slide: start hide'])('warns about %s', marker => {
     expect(compileBody(`<!-- ${marker} -->\n\nText.`).warnings).toMatchObject([{ line: 5 }])
   })
+
+  it.each(['4:4', '1:4', '4:9', 'exam'])('applies to the part %s of an included file', part => {
+    const included = 'Eggs.\n«\n<!-- ANCHOR: exam -->\nZQ\n<!-- ANCHOR_END: exam -->\n»\n\nLegs.'
+    expectHidden(`Pub1\n\n{{#include b.md:${part}}}\n\nPub2`, [], included)
+  })
+
+  it.each(['title: "Ponds «ZQ»"', 'title: Ponds\n«\nsubtitle: ZQ\n»'])('works in the front matter %j', keys => {
+    const deck = compile(expand(`---\n${keys}\n---\n\nText.`), { file: 'a.md' })
+    expect(deck).toMatchObject({ title: 'Ponds', warnings: [] })
+    expect(deck.text).not.toContain('ZQ')
+  })
+
+  it('warns if it crosses the edge of the front matter', () => {
+    const { warnings } = compile(expand('«\n---\ntitle: Ponds\n---\n»\n\nText.'), { file: 'a.md' })
+    expect(warnings).toMatchObject([{ code: 'frontmatter-value' }])
+  })
+
+  it.each(['```js\n«\nsolve()\n»\n```', '$$\n«\nx\n»\n$$', '\n    «\nText.\n\n    »'])(
+    'warns that %j is public',
+    body => {
+      expect(compileBody(body).warnings).toMatchObject([{ code: 'not-hidden', line: 6 }])
+    },
+  )
+
+  it.each([
+    '<!-- slide: hide -->\n\nZQ\n\n«\n## ZQ\n»\n\n### Pub1\n\nPub2',
+    '<!-- slide: skip -->\n\nZQ\n\n«\n## ZQ\n»\n\nPub1',
+  ])('keeps the text below it out of the private text above it: %j', body => expectHidden(body, ['ambiguous-hide']))
 
   it('reports once that the rest of a section is public', () => {
     expect(compileBody('A «b» c «d».').notices).toMatchObject([{ code: 'hidden-range', line: 5 }])

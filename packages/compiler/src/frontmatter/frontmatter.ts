@@ -9,8 +9,10 @@ import { isMap, LineCounter, parseDocument } from 'yaml'
 import { isFontFile, parseColour, THEME_NAMES } from '../branding.ts'
 import { readInlineReferences } from '../citations/inline-references.ts'
 import { ArticleError } from '../diagnostics.ts'
+import { applyEdits } from '../dialects/shared/collected-content.ts'
 import { isObject } from '../is-object.ts'
 import { findInlineComments } from '../privacy/find-comments.ts'
+import { findRangeMarkers } from '../privacy/range-markers.ts'
 import { removeSpans } from '../privacy/source-ranges.ts'
 import { parseLanguageTag } from '../prose/language-tag.ts'
 import { parseAuthorNames, stripHtml } from './author-names.ts'
@@ -87,8 +89,9 @@ export interface SplitArticle {
  */
 export function splitFrontMatter(source: string, file: string): SplitArticle {
   const lines = source.split('\n')
-  const fence = findFrontmatter(lines, file)
-  if (!fence) return { meta: { authors: [], tags: [], draft: false }, body: source, bodyLine: 1 }
+  const written = findFrontmatter(lines, file)
+  if (!written) return { meta: { authors: [], tags: [], draft: false }, body: source, bodyLine: 1 }
+  const fence = { ...written, raw: removeClosedRanges(written.raw) }
   const read = fence.kind === 'TOML' ? { data: readToml(fence, file), quoted: [] } : readYaml(fence, file)
   if (!read) return { meta: { authors: [], tags: [], draft: false }, body: source, bodyLine: 1 }
   const meta = readMeta(read.data, fence, file)
@@ -98,6 +101,13 @@ export function splitFrontMatter(source: string, file: string): SplitArticle {
       message: 'front matter: this value is not valid YAML and was read as plain text. Put it in quotes',
     })),
   )
+  if (findRangeMarkers(lines.slice(0, fence.bodyLine - 1).join('\n')).ranges.some(({ unclosed }) => unclosed)) {
+    meta.refused?.push({
+      line: fence.firstLine,
+      message:
+        'front matter: a hidden range crosses its edge, so some text stays public. Put both markers inside it, or below it',
+    })
+  }
   fence.unread?.forEach(at => (lines[at] = ''))
   return {
     meta,
@@ -109,6 +119,14 @@ export function splitFrontMatter(source: string, file: string): SplitArticle {
           bodyLine: 1,
         }),
   }
+}
+
+function removeClosedRanges(raw: string): string {
+  const closed = findRangeMarkers(raw).ranges.filter(({ unclosed }) => !unclosed)
+  return applyEdits(
+    raw,
+    closed.map(range => ({ ...range, replacement: '' })),
+  )
 }
 
 function readToml(fence: FrontmatterBlock, file: string): Record<string, unknown> {

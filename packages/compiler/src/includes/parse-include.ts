@@ -72,7 +72,11 @@ const RE_REGION_START = /(?:#\s?region|ANCHOR:|--8<-- \[start:|#docregion|\[STAR
 const RE_REGION_END = /#\s?endregion|ANCHOR_END:|--8<-- \[end:|#enddocregion|\[END|end::|snippet-end/i
 
 /** Returns the requested part of a file, dedented and without region markers. */
-export function extractRegion(text: string, part: string | undefined): string | undefined {
+export function extractRegion(
+  text: string,
+  part: string | undefined,
+  slice = (lines: string[], from: number, to?: number) => lines.slice(from, to),
+): string | undefined {
   const lines = text
     .replace(/^\uFEFF/, '')
     .replace(/\r\n?/g, '\n')
@@ -82,7 +86,7 @@ export function extractRegion(text: string, part: string | undefined): string | 
   const range = /^(\d*)(?:(:)(\d*))?$/.exec(part)
   if (range) {
     const first = Number(range[1] || 1)
-    return dedent(lines.slice(first - 1, range[2] ? Number(range[3] || lines.length) : first))
+    return dedent(slice(lines, first - 1, range[2] ? Number(range[3] || lines.length) : first))
   }
   const start = lines.findIndex(line => RE_REGION_START.exec(line)?.[1] === part)
   if (start < 0) return undefined
@@ -92,7 +96,7 @@ export function extractRegion(text: string, part: string | undefined): string | 
       RE_REGION_END.test(line) &&
       (line.includes(part) || !/[\w-]+\s*(?:(?:\]|-->|\*\/)\s*)?$/.test(line.replace(RE_REGION_END, ''))),
   )
-  return dedent(lines.slice(start + 1, end < 0 ? undefined : end))
+  return dedent(slice(lines, start + 1, end < 0 ? undefined : end))
 }
 
 function dedent(lines: string[]): string {

@@ -1,6 +1,7 @@
 import type { Code, Nodes, RootContent } from 'mdast'
 import type { Include, TextLookup } from './parse-include.ts'
 import { createText, setPosition } from '../markdown/nodes.ts'
+import { sliceWithMarkers } from '../privacy/range-markers.ts'
 import { extractRegion, getFileLanguage, INCLUDE_END, INCLUDE_START, parseInclude } from './parse-include.ts'
 
 declare module 'mdast' {
@@ -36,18 +37,20 @@ function markIncluded<T extends Nodes>(node: T, inclusions: Include[]): T {
 /** Replaces include placeholders: Markdown files with their blocks, other files with a code block. */
 export function resolveIncludes(blocks: RootContent[], context: IncludeContext): RootContent[] {
   const { inclusions, findText, parseBlocks: blocksOf, reportMissing: leaveOut } = context
-  const loadText = (inclusion: Include): string | undefined => {
+  const loadText = (inclusion: Include, isMarkdown = false): string | undefined => {
     const found = findText(inclusion.address)
-    const part = found === undefined ? undefined : extractRegion(found, inclusion.part)
+    const slice = isMarkdown ? sliceWithMarkers : undefined
+    const part = found === undefined ? undefined : extractRegion(found, inclusion.part, slice)
     if (part === undefined) leaveOut(inclusion)
     return part
   }
 
   const includeBlocks = (inclusion: Include, { position }: Nodes): RootContent[] => {
-    const content = loadText(inclusion)
+    const isMarkdown = RE_MARKDOWN.test(inclusion.address) && !inclusion.lang
+    const content = loadText(inclusion, isMarkdown)
     if (content === undefined) return []
     const code: Code = { type: 'code', lang: inclusion.lang ?? getFileLanguage(inclusion.address), value: content }
-    const nodes = RE_MARKDOWN.test(inclusion.address) && !inclusion.lang ? blocksOf(content) : [code]
+    const nodes = isMarkdown ? blocksOf(content) : [code]
     return setPosition(nodes, position).map(node => markIncluded(node, [inclusion]))
   }
 

@@ -61,7 +61,8 @@ export function findDependentSections(text: string, tree: Root, ranges: Span[], 
     if (!hide) {
       const next = blocks.slice(index + 1).find(block => skipEnds.some(({ start }) => start === block.start))
       const { start } = tree.children[index]?.type === 'table' ? blocks[index]! : span
-      return isSwallowed(span) ? [{ start, end: next?.start ?? text.length }] : []
+      const skipped = { start, end: next?.start ?? text.length }
+      return isSwallowed(span) || losesEnd(skipped, skipEnds) ? [skipped] : []
     }
 
     const ownText = {
@@ -69,23 +70,22 @@ export function findDependentSections(text: string, tree: Root, ranges: Span[], 
       end: headings.find(({ start }) => start > span.start)?.start ?? text.length,
     }
     // Any change to the section moves its slide breaks.
-    if (nthSlide)
-      return isCut(ownText) || (isSwallowed({ start: ownText.end, end: text.length }) && isFollowedByText(ownText.end))
-        ? [ownText]
-        : []
+    if (nthSlide) return isCut(ownText) || losesEnd(ownText, headings) ? [ownText] : []
 
     const section = findSection(depths, index)
     const extent = section ? { start: ownText.start, end: blocks[section.end]?.start ?? text.length } : ownText
     // The only remaining `#` heading is the title, where the directive hides no subsections.
     const mayBecomeTitle = section?.depth === 1 && headings.some(isSwallowed)
-    return isSwallowed(span) || isSwallowed(extent) || mayBecomeTitle ? [extent] : []
+    const sectionEnds = blocks.filter((_, other) => depths[other] && depths[other]! <= (section?.depth ?? Infinity))
+    return isSwallowed(span) || isSwallowed(extent) || mayBecomeTitle || losesEnd(extent, sectionEnds) ? [extent] : []
   })
 
-  /** Whether the range around an offset ends in the middle of a section, whose rest joins the previous one. */
-  function isFollowedByText(offset: number): boolean {
+  /** Whether a range takes the block that ends a span, so that the text after the range would join the span. */
+  function losesEnd({ end }: Span, possibleEnds: Span[]): boolean {
+    if (!isSwallowed({ start: end, end: text.length })) return false
     const next = blocks.find(
-      block => block.start > offset && /\S/.test(content.slice(block.start, block.end)) && !isCut(block),
+      block => block.start > end && /\S/.test(content.slice(block.start, block.end)) && !isCut(block),
     )
-    return next !== undefined && !headings.includes(next)
+    return next !== undefined && !possibleEnds.some(({ start }) => start === next.start)
   }
 }

@@ -1,4 +1,5 @@
 import type { HiddenSpan, Span } from './source-ranges.ts'
+import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { findCodeSpans } from './code-spans.ts'
 import { findComments } from './find-comments.ts'
 import { repairComments } from './repair-comments.ts'
@@ -17,9 +18,11 @@ export interface RangeMarkers {
 
 /** Pairs `slide: hide start` with `slide: hide end`, in any tolerated spelling. Markers in code are text. */
 export function findRangeMarkers(text: string): RangeMarkers {
+  const markers: RangeMarkers = { ranges: [], strayEnds: [], otherComments: [] }
+  if (!text.includes('<!--')) return markers
+
   const { blocks, inline } = findCodeSpans(text)
   const withInlineCode = maskSpans(text, blocks)
-  const markers: RangeMarkers = { ranges: [], strayEnds: [], otherComments: [] }
   const open: HiddenSpan[] = []
 
   for (const comment of findComments(maskSpans(withInlineCode, inline), withInlineCode).html) {
@@ -36,4 +39,15 @@ export function findRangeMarkers(text: string): RangeMarkers {
     }
   }
   return markers
+}
+
+/** Slices lines, and adds the markers of the hidden ranges that start above the slice or end below it. */
+export function sliceWithMarkers(lines: string[], from: number, to = lines.length): string[] {
+  const text = repairComments(lines.join('\n'))
+  const lineAt = createLineLookup(text)
+  const { ranges } = findRangeMarkers(text)
+  const findOpen = (line: number) => ranges.filter(({ start, end }) => lineAt(start) < line && line <= lineAt(end))
+
+  const slice = lines.slice(from, to)
+  return [...findOpen(from).map(() => RANGE_START), ...slice, ...findOpen(from + slice.length).map(() => RANGE_END)]
 }

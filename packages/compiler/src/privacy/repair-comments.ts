@@ -56,6 +56,18 @@ function findArrowsInNotes(text: string): TextEdit[] {
   )
 }
 
+/** Makes the removal of a hidden range's start marker take the whole range. */
+function extendOverRanges(removals: TextEdit[], text: string): TextEdit[] {
+  const extended = removals.map(removal => ({ ...removal }))
+  const open: TextEdit[] = []
+  for (const removal of extended) {
+    const [match] = text.slice(removal.start, removal.end).matchAll(RE_LOOSE_RANGE_MARKER)
+    if (match?.[1] === 'start') open.push(removal)
+    else if (match && open.length > 0) open.pop()!.end = removal.end
+  }
+  return extended
+}
+
 /** HTML comments don't nest, so commenting out a passage that has a note or directive would hide only its beginning. */
 function findNestedComments(text: string): TextEdit[] {
   const edits: TextEdit[] = []
@@ -69,7 +81,7 @@ function findNestedComments(text: string): TextEdit[] {
     const comment = open.pop()
     if (!comment) continue
     const end = index + '-->'.length
-    if (comment.isOnOwnLine && lineEnd !== undefined) edits.push(...comment.inner)
+    if (comment.isOnOwnLine && lineEnd !== undefined) edits.push(...extendOverRanges(comment.inner, text))
     open.at(-1)?.inner.push({ start: comment.start, end, replacement: '' })
   }
   return edits

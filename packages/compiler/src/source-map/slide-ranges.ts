@@ -34,7 +34,8 @@ interface SourceOutline {
 }
 
 const RE_BREAK = /^(?:-{3,}\s*$|<!--\s*slide:\s*(?:break|end)\b)/
-const RE_PLAIN_BREAK = /^<!--\s*slide:\s*break\s*-->\s*$/
+const RE_PLAIN_BREAK = /^(?:-{3,}|<!--\s*slide:\s*break\s*-->)\s*$/
+const RE_PROPERTY = /^[\w-]+:/
 /** A blank line, or a directive that applies to the text below it. */
 const RE_LEADING = /^\s*(?:<!--\s*slide:\s*(?:this|key|pause|file|captions|hide start)\b[^>]*-->\s*)?$/
 /** A blank line, or a directive that the other slides of the section need too. */
@@ -156,12 +157,13 @@ function findNeighbour(from: number, step: -1 | 1, { getLine, lineCount }: Sourc
   return line
 }
 
-/** A `slide: break` that ends up right below a heading would leave an empty slide. */
+/** A break that ends up right below a heading would leave an empty slide. */
 function includeSpareBreak(range: Lines, outline: SourceOutline): Lines {
   const above = findNeighbour(range.first, -1, outline)
   const below = findNeighbour(range.last, 1, outline)
   const isSpare = outline.headings.some(({ last }) => last === above) && RE_PLAIN_BREAK.test(outline.getLine(below))
-  return isSpare ? { ...range, last: below } : range
+  // A `---` may also open a slide's front matter.
+  return isSpare && !RE_PROPERTY.test(outline.getLine(below + 1)) ? { ...range, last: below } : range
 }
 
 function isBreak(line: number, { getLine, atoms }: SourceOutline): boolean {

@@ -19,7 +19,7 @@ export function blankMarkers(text: string): string {
   return [RANGE_START, RANGE_END].reduce((rest, marker) => rest.replaceAll(marker, ' '.repeat(marker.length)), text)
 }
 
-/** Finds the speaker notes that are no longer recognized without the ranges. */
+/** Finds the speaker notes that are no longer recognized, or end early, without the ranges. */
 export function findDependentNotes(text: string, ranges: Span[]): Span[] {
   const remaining = removeSpans(text, ranges)
   const lineAt = createLineLookup(text)
@@ -27,9 +27,27 @@ export function findDependentNotes(text: string, ranges: Span[]): Span[] {
   const kept = findNoteSpans(remaining, createCodeLookup).spans
   const isInRange = (offset: number) => ranges.some(({ start, end }) => start <= offset && offset < end)
 
-  return findNoteSpans(blankMarkers(text), () => createCodeLookup(text)).spans.filter(
-    ({ start }) => isInRange(start) || !kept.some(note => remainingLineAt(note.start) === lineAt(start)),
+  const findKept = ({ start }: Span) => kept.find(note => remainingLineAt(note.start) === lineAt(start))
+  const lost = findNoteSpans(blankMarkers(text), () => createCodeLookup(text)).spans.filter(
+    note => isInRange(note.start) || !findKept(note),
   )
+
+  // A range leaves blank lines, which end a note that is a paragraph or a quote.
+  const joined = joinAroundRanges(text, ranges)
+  const shortened = findNoteSpans(joined, () => createCodeLookup(text)).spans.filter(note => {
+    const rest = findKept(note)
+    return rest && remainingLineAt(rest.end) < lineAt(joined.slice(0, note.end).trimEnd().length)
+  })
+
+  return [...lost, ...shortened]
+}
+
+/** Replaces each range with spaces, including the line break above it if it has its lines to itself. */
+function joinAroundRanges(text: string, ranges: Span[]): string {
+  return ranges.reduce((joined, { start, end }) => {
+    const from = text[start - 1] === '\n' && text[end] === '\n' ? start - 1 : start
+    return joined.slice(0, from) + ' '.repeat(end - from) + joined.slice(end)
+  }, text)
 }
 
 /** Finds the text of each `slide: hide`, `slide: this, hide` and `slide: skip` that the ranges interfere with. */

@@ -52,6 +52,7 @@ export const DIAGNOSTIC_CODES = {
   'partly-hidden': 'A `slide: this, hide only` hides only some slides of a list, a table or a code block',
   'passage-not-covered': 'Outline: no slide cites a passage of 100 words or more',
   'possible-secret': 'Public content has a string that is shaped like an API key',
+  'private-reference': 'An include or a cross-reference names private text, which is left out',
   'private-text': 'Outline: a slide repeats five consecutive words of the article’s private text',
   'quote-not-in-source': 'Outline: a quotation isn’t in the cited passage',
   'layout-missed': 'Outline: a slide nearly has the shape of another layout',

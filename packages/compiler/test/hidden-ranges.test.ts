@@ -84,9 +84,14 @@ describe('a hidden range', () => {
     expect(compileBody(`<!-- ${marker} -->\n\nText.`).warnings).toMatchObject([{ line: 5 }])
   })
 
-  it.each(['4:4', '1:4', '4:9', 'exam'])('applies to the part %s of an included file', part => {
+  it.each([
+    ['4:4', ['private-reference']],
+    ['1:4', []],
+    ['4:9', ['private-reference']],
+    ['exam', ['private-reference']],
+  ])('applies to the part %s of an included file', (part, codes) => {
     const included = 'Eggs.\n«\n<!-- ANCHOR: exam -->\nZQ\n<!-- ANCHOR_END: exam -->\n»\n\nLegs.'
-    expectHidden(`Pub1\n\n{{#include b.md:${part}}}\n\nPub2`, [], included)
+    expectHidden(`Pub1\n\n{{#include b.md:${part}}}\n\nPub2`, codes, included)
   })
 
   it.each(['title: "Ponds «ZQ»"', 'title: Ponds\n«\nsubtitle: ZQ\n»'])('works in the front matter %j', keys => {

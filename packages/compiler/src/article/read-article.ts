@@ -2,10 +2,13 @@ import type { Nodes as Node, Root } from 'mdast'
 import type { Citations } from '../citations/citations.ts'
 import type { DeckEntry } from '../deck-config.ts'
 import type { Reporter } from '../diagnostics.ts'
+import type { PrivateIds } from '../dialects/dialect.ts'
 import type { HasSlideConfig } from '../dialects/rewrite-lines.ts'
 import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
 import type { TextLookup } from '../includes/parse-include.ts'
 import type { ExtractedFormulas, SourceFormula } from '../math/extract-formulas.ts'
+import type { ClassifiedSource } from '../privacy/classify.ts'
+import type { PublicLinesReader } from '../privacy/public-lines.ts'
 import type { Article } from './article.ts'
 import { createCitations } from '../citations/citations.ts'
 import { unwrapIndentedFences } from '../code/fences-in-html.ts'
@@ -30,7 +33,9 @@ import { reportInlineLimits } from '../markdown/inline-limits.ts'
 import { parseCached, parseMarkdown } from '../markdown/parse.ts'
 import { extractFormulas } from '../math/extract-formulas.ts'
 import { classifySource, restoreCommentLines } from '../privacy/classify.ts'
+import { findPrivateTargets } from '../privacy/find-private-targets.ts'
 import { hidesChunksByDefault } from '../privacy/private-code-chunks.ts'
+import { listPublicLines } from '../privacy/public-lines.ts'
 import { removeOrphanedFootnotes } from '../privacy/remove-orphaned-footnotes.ts'
 import { getLineOffsets } from '../speaker-notes/line-index.ts'
 import { createNoteNode, insertNoteNodes } from '../speaker-notes/note-nodes.ts'
@@ -177,15 +182,54 @@ interface ReadContext {
   tool?: ArticleMeta['tool']
 }
 
+interface Body {
+  text: string
+  tree: Root
+  classified: ClassifiedSource
+}
+
 /** Stops circular includes. */
 const MAX_INCLUDE_DEPTH = 3
 
 /** Parses Markdown, converts other tools' syntax and resolves includes. */
-function readBody(body: string, context: ReadContext): { text: string; tree: Root } {
+function readBody(body: string, context: ReadContext): Body {
+  const { report, bodyLine, depth } = context
+  const targets = findPrivateTargets(body, markdown => readPublicLines(markdown, context))
+
+  for (const [id, line] of targets) {
+    const message = `section ${id} has private content, so cross-references show its ID instead of its title`
+    report.notify(depth === 0 ? line + bodyLine : bodyLine, message, 'private-reference')
+  }
+
+  return parseBody(body, context, new Set(targets.keys()))
+}
+
+/** Parses Markdown without its includes, and without effects on the article. */
+function readPublicLines(markdown: string, context: ReadContext): string[] {
+  const report = createReporter(context.file)
+  const isolated = { ...context, report, formulas: [], citations: undefined, findText: () => undefined }
+  const { text, tree, classified } = parseBody(markdown, isolated, new Set())
+
+  return listPublicLines(classified, { text, tree, report, bodyLine: 1 })
+}
+
+/** Reads included files, each once, however many of its parts an article includes. */
+function createPublicLinesReader(context: ReadContext): PublicLinesReader {
+  const results = new Map<string, string[]>()
+
+  return source => {
+    const lines = results.get(source) ?? readPublicLines(normalizeSource(source), { ...context, tool: undefined })
+    results.set(source, lines)
+    return lines
+  }
+}
+
+function parseBody(body: string, context: ReadContext, privateIds: PrivateIds): Body {
   const { file, report, bodyLine, findText, formulas, depth } = context
   const gathered = createCollectedContent(context.citations)
   const classified = classifySource(
     normalizeMarkerSpaces(replaceSentinels(body)),
+    privateIds,
     context.isNote,
     depth === 0 && !context.isNote ? context.tool : undefined,
   )
@@ -202,7 +246,7 @@ function readBody(body: string, context: ReadContext): { text: string; tree: Roo
       source: stripPlaceholders(formula.source),
     })),
   )
-  const convertInlineSyntax = (markdown: string) => rewriteInline(markdown, gathered)
+  const convertInlineSyntax = (markdown: string) => rewriteInline(markdown, gathered, privateIds)
   const converted = convertInlineSyntax(hidden)
   // Inline footnotes can contain dialect syntax too.
   for (let i = 0; i < gathered.footnotes.length; i++)
@@ -239,6 +283,11 @@ function readBody(body: string, context: ReadContext): { text: string; tree: Roo
     findText: url => (depth < MAX_INCLUDE_DEPTH ? findText(url) : undefined),
     parseBlocks: markdown =>
       readBody(splitFrontMatter(markdown, file).body, { ...context, depth: depth + 1 }).tree.children,
+    readPublicLines: createPublicLinesReader(context),
+    reportPrivate({ tag, address, line }) {
+      const fix = 'To publish it, move it out of the hidden text or note'
+      warn(line, `${truncateTag(tag)} leaves out text that is private in ${address}. ${fix}`, 'private-reference')
+    },
     reportMissing({ tag, address: url, line }) {
       isIncomplete = true
       warn(
@@ -258,7 +307,11 @@ function readBody(body: string, context: ReadContext): { text: string; tree: Roo
   })
   if (doubtful.length > 0)
     warn(doubtful[0]!, formatAmbiguousNoteWarning(doubtful.slice(1).map(line => line + bodyLine)), 'ambiguous-note')
-  return { text, tree: { ...tree, children: insertNoteNodes(markSolutions(visibleBlocks, publicText), noteNodes) } }
+  return {
+    text,
+    classified,
+    tree: { ...tree, children: insertNoteNodes(markSolutions(visibleBlocks, publicText), noteNodes) },
+  }
 }
 
 /** In an article, "Note:" can address readers or the speaker. `others` lists further such lines. */

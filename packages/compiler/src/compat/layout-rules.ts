@@ -18,6 +18,7 @@ const ADDED_AFTER = {
   shortensDescriptions: '8beba6ae',
   titlesActivities: '8beba6ae',
   wrapsJapanesePhrases: '8beba6ae',
+  keepsHeadingsOfHiddenPages: '9d3ebe8a',
 } satisfies Record<string, (typeof RELEASES)[number]>
 
 export type LayoutRules = Readonly<Record<keyof typeof ADDED_AFTER, boolean>>

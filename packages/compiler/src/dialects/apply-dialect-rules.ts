@@ -1,4 +1,4 @@
-import type { CodeLineTest, CodeLookup, InlineMatch } from './dialect.ts'
+import type { CodeLineTest, CodeLookup, InlineMatch, PrivateIds } from './dialect.ts'
 import type { CollectedContent, TextEdit } from './shared/collected-content.ts'
 import { createCodeLookup, createNonTextLookup } from '../code/find-code-regions.ts'
 import { parseCached } from '../markdown/parse.ts'
@@ -9,12 +9,12 @@ import { applyEdits, createLineLookup } from './shared/collected-content.ts'
 /**
  * Converts whole documents in other formats, and blocks that Markdown would misparse: tables, admonitions and slides.
  */
-export function rewriteBlocks(text: string): string {
+export function rewriteBlocks(text: string, privateIds: PrivateIds): string {
   return dialects
     .flatMap(({ blocks = [] }) => blocks)
     .reduce((text, { detect, rewrite }) => {
       const isDetected = typeof detect === 'function' ? detect(text) : detect.test(text)
-      return isDetected ? rewrite(text, createCodeLineTest(text)) : text
+      return isDetected ? rewrite(text, createCodeLineTest(text), privateIds) : text
     }, text)
 }
 
@@ -46,7 +46,7 @@ const inlineRules = dialects.flatMap(({ inline = [] }) => inline)
  * Rewrites inline syntax such as wikilinks, highlights, footnotes, superscripts and subscripts. Skips code, URLs and
  * HTML.
  */
-export function rewriteInline(text: string, collected: CollectedContent): string {
+export function rewriteInline(text: string, collected: CollectedContent, privateIds: PrivateIds): string {
   const found = inlineRules.flatMap(({ pattern, replace }) =>
     [...text.matchAll(pattern)].map(match => ({ match, replace })),
   )
@@ -58,7 +58,7 @@ export function rewriteInline(text: string, collected: CollectedContent): string
     text,
     collected,
     lineAt,
-    getTitles: () => (cached ??= findTitlesById(text)),
+    getTitles: () => (cached ??= new Map([...findTitlesById(text)].filter(([id]) => !privateIds.has(id)))),
   }
   return applyEdits(
     text,

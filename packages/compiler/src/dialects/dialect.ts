@@ -4,11 +4,16 @@ import type { CollectedContent, TextEdit } from './shared/collected-content.ts'
 export type CodeLookup = (offset: number) => number | undefined
 /** Whether a zero-based line is inside code. */
 export type CodeLineTest = (line: number) => boolean
+/** The IDs of the headings whose titles a cross-reference must not show. */
+export type PrivateIds = ReadonlySet<string>
 
 /** A tool's Markdown extensions and how to convert them to standard Markdown. Every rule must preserve line numbers. */
 export interface Dialect {
   /** Rewrites for whole documents and multi-line blocks. Each runs only if `detect` matches. */
-  blocks?: { detect: RegExp | ((text: string) => boolean); rewrite: (text: string, isCode: CodeLineTest) => string }[]
+  blocks?: {
+    detect: RegExp | ((text: string) => boolean)
+    rewrite: (text: string, isCode: CodeLineTest, privateIds: PrivateIds) => string
+  }[]
   /** Edits for tags that wrap content, over any number of lines. */
   tags?: (text: string, codeAt: CodeLookup, collected: CollectedContent) => TextEdit[]
   /** Rewrites one line. Returns undefined if the line is not this dialect's syntax. */
@@ -42,7 +47,7 @@ export interface InlineMatch {
   text: string
   collected: CollectedContent
   lineAt: (offset: number) => number
-  /** Returns heading titles by explicit ID. */
+  /** Returns the titles of public headings by explicit ID. */
   getTitles: () => Map<string, string>
 }
 

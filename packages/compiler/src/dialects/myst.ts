@@ -1,5 +1,5 @@
 import type { List, ListItem } from 'mdast'
-import type { Dialect } from './dialect.ts'
+import type { Dialect, PrivateIds } from './dialect.ts'
 import type { Fence } from './shared/fences.ts'
 import { parseCached } from '../markdown/parse.ts'
 import { isNotesName } from '../speaker-notes/patterns.ts'
@@ -32,9 +32,9 @@ const RE_LABELLED = /^(?:solution|exercise)$/
 const RE_PANE_GROUP = /^(?:tab-set|tab-item|grid|grid-item-card|card)$/
 
 /** Converts admonitions, code, math, tables and images to Markdown, preserving line numbers. */
-function convertMyst(text: string): string {
+function convertMyst(text: string, privateIds: PrivateIds): string {
   const lines = text.split('\n')
-  const titles = findTargetTitles(lines)
+  const titles = new Map([...findTargetTitles(lines)].filter(([id]) => !privateIds.has(id)))
   const code = new Set<number>()
   visitFences(lines, fence => {
     const isCode = rewriteDirective(lines, fence)
@@ -179,5 +179,5 @@ function convertRoles(line: string, titles: Map<string, string>): string {
 
 /** MyST, Jupyter Book and Sphinx. */
 export const myst: Dialect = {
-  blocks: [{ detect: RE_MYST, rewrite: convertMyst }],
+  blocks: [{ detect: RE_MYST, rewrite: (text, _, privateIds) => convertMyst(text, privateIds) }],
 }

@@ -44,6 +44,18 @@ export function extractDirectives(article: Article): Article {
 }
 
 function separateDirectives(article: Article): Article {
+  const sourceBlocks = createSourceBlocks(article)
+  markCaptionLists(sourceBlocks, article.report)
+  const { nodes: children, ...extracted } = applyVisibility(sourceBlocks, article)
+  return expandSceneBlocks(
+    expandExercises(expandQuizzes({ ...article, ...extracted, tree: { ...article.tree, children } })),
+  )
+}
+
+export type ParsedBody = Pick<Article, 'text' | 'tree' | 'bodyLine' | 'report'>
+
+/** Takes the directives and speaker notes out of each top-level block. */
+export function createSourceBlocks(article: ParsedBody): SourceBlock[] {
   const directives: PositionedDirective[] = []
   const slideDirectives: PositionedDirective[] = []
   const speakerNotes: RootContent[] = []
@@ -110,7 +122,7 @@ function separateDirectives(article: Article): Article {
     const next = children[at]?.type === 'html' ? children.slice(at).find(({ type }) => type !== 'html') : undefined
     return next && next.type !== 'heading' ? getStartLine(next, article) : undefined
   }
-  const sourceBlocks = blocks.map((block, i): SourceBlock => {
+  return blocks.map((block, i): SourceBlock => {
     // A rule next to a heading doesn't start another slide.
     const isBetween = [i - 1, i + 1].every(at => blocks[at] && blocks[at].type !== 'heading')
     if (isBetween && isSlideBreak(block, article))
@@ -130,11 +142,6 @@ function separateDirectives(article: Article): Article {
       speakerNotes: speakerNotes.splice(0),
     }
   })
-  markCaptionLists(sourceBlocks, article.report)
-  const { nodes: children, ...extracted } = applyVisibility(sourceBlocks, article)
-  return expandSceneBlocks(
-    expandExercises(expandQuizzes({ ...article, ...extracted, tree: { ...article.tree, children } })),
-  )
 }
 
 /** A speaker note or an ordinary comment, as opposed to a `slide:` or `answer:` directive. */
@@ -146,7 +153,7 @@ function isNoteOrComment(block: RootContent): boolean {
  * Images and notes between a slide separator and a heading belong to that heading: `![bg](pond.png)` in Marp and
  * Deckset. A note is assigned to a slide by its line, so it takes the heading's position.
  */
-function moveHeadingsToSlideStart(article: Article): RootContent[] {
+function moveHeadingsToSlideStart(article: ParsedBody): RootContent[] {
   const blocks = [...article.tree.children]
   blocks.forEach((block, at) => {
     if (!isSlideBreak(block, article)) return
@@ -162,6 +169,6 @@ function moveHeadingsToSlideStart(article: Article): RootContent[] {
 }
 
 /** Whether a block is `---`, Slidev's slide separator. Other rules only separate paragraphs. */
-function isSlideBreak({ type, position }: RootContent, { text: markdown }: Article): boolean {
+function isSlideBreak({ type, position }: RootContent, { text: markdown }: ParsedBody): boolean {
   return type === 'thematicBreak' && position !== undefined && markdown.startsWith('---', position.start.offset)
 }

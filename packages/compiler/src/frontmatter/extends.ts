@@ -12,6 +12,18 @@ export interface Extends {
   hide: { id: string; line: number }[]
 }
 
+/** The parts of a page that Material for MkDocs hides with the same key. */
+const MKDOCS_PARTS = new Set(['navigation', 'toc', 'footer', 'path', 'tags', 'feedback'])
+
+/** Lists the values of `hide:` that may be meant as a section's ID or title. */
+export function listHideNames(hide: unknown): string[] {
+  return [hide]
+    .flat()
+    .flatMap(item => (typeof item === 'string' ? [item, ...item.split(/[\s,]+/)] : []))
+    .map(name => name.replace(/^#/, ''))
+    .filter(name => name !== '' && !MKDOCS_PARTS.has(name))
+}
+
 /** Reads `extends:` and `hide:`. A value that is nearly the name of a base article yields `misspeltExtends`. */
 export function readExtends(
   { extends: value, hide }: Record<string, unknown>,

@@ -18,7 +18,7 @@ import { parseLanguageTag } from '../prose/language-tag.ts'
 import { parseAuthorNames, stripHtml } from './author-names.ts'
 import { parseDate } from './dates.ts'
 import { explainTomlError, explainYamlError } from './error-hints.ts'
-import { readExtends } from './extends.ts'
+import { listHideNames, readExtends } from './extends.ts'
 import { findFrontmatter } from './find-frontmatter.ts'
 import { parseFooter, parseTitle } from './inline-markup.ts'
 import { normalizeKeys } from './normalize-keys.ts'
@@ -63,6 +63,8 @@ export interface ArticleMeta {
   /** The built-in talk that the article adapts. */
   extends?: Extends
   misspeltExtends?: { line: number; message: string }
+  /** The values of `hide:`, which has no effect without `extends:`. */
+  ignoredHide?: { line: number; names: string[] }
   /** The tool that the frontmatter appears to be written for. */
   tool?: DeckTool
   /** Slidev settings that take effect. */
@@ -303,6 +305,7 @@ function readMeta(written: Record<string, unknown>, fence: FrontmatterBlock, fil
     })
   }
   const adaptation = readExtends(data, fence, key => findKeyLine(fence, key))
+  const hideNames = adaptation.extends ? [] : listHideNames(data.hide)
   const { tool, headmatter, ignored } = readDeckSettings(data)
   for (const { key, reason } of ignored.filter(({ key }) => key !== 'hide' || !adaptation.extends))
     refused.push({ line: findKeyLine(fence, key), message: `front matter: ${key} has no effect. ${reason}` })
@@ -342,6 +345,7 @@ function readMeta(written: Record<string, unknown>, fence: FrontmatterBlock, fil
     ...(image && { image }),
     ...(Object.keys(branding).length > 0 && { look: branding }),
     ...adaptation,
+    ...(hideNames.length > 0 && { ignoredHide: { line: findKeyLine(fence, 'hide'), names: hideNames } }),
     ...(tool && { tool }),
     ...(Object.keys(headmatter).length > 0 && { headmatter }),
     ...(renamed.length > 0 && { hasNormalizedKeys: true }),

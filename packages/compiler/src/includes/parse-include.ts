@@ -71,12 +71,14 @@ export function getFileLanguage(address: string): string {
 const RE_REGION_START = /(?:#\s?region|ANCHOR:|--8<-- \[start:|#docregion|\[START|tag::|snippet-start:?)\s*\[?([\w-]*)/i
 const RE_REGION_END = /#\s?endregion|ANCHOR_END:|--8<-- \[end:|#enddocregion|\[END|end::|snippet-end/i
 
+export interface RegionLine {
+  text: string
+  /** In the whole file, from 0. */
+  line: number
+}
+
 /** Returns the requested part of a file, dedented and without region markers. */
-export function extractRegion(
-  text: string,
-  part: string | undefined,
-  slice = (lines: string[], from: number, to?: number) => lines.slice(from, to),
-): string | undefined {
+export function extractRegion(text: string, part: string | undefined): RegionLine[] | undefined {
   const lines = text
     .replace(/^\uFEFF/, '')
     .replace(/\r\n?/g, '\n')
@@ -86,7 +88,7 @@ export function extractRegion(
   const range = /^(\d*)(?:(:)(\d*))?$/.exec(part)
   if (range) {
     const first = Number(range[1] || 1)
-    return dedent(slice(lines, first - 1, range[2] ? Number(range[3] || lines.length) : first))
+    return dedent(lines.slice(first - 1, range[2] ? Number(range[3] || lines.length) : first), first - 1)
   }
   const start = lines.findIndex(line => RE_REGION_START.exec(line)?.[1] === part)
   if (start < 0) return undefined
@@ -96,13 +98,17 @@ export function extractRegion(
       RE_REGION_END.test(line) &&
       (line.includes(part) || !/[\w-]+\s*(?:(?:\]|-->|\*\/)\s*)?$/.test(line.replace(RE_REGION_END, ''))),
   )
-  return dedent(slice(lines, start + 1, end < 0 ? undefined : end))
+  return dedent(lines.slice(start + 1, end < 0 ? undefined : end), start + 1)
 }
 
-function dedent(lines: string[]): string {
-  const contentLines = lines.filter(
-    line => !(RE_REGION_START.test(line) || RE_REGION_END.test(line)) || !/^\s*(?:\/\/|[#;%*]|--|\/\*|<!--)/.test(line),
-  )
-  const margin = Math.min(...contentLines.filter(line => line.trim() !== '').map(line => /^\s*/.exec(line)![0].length))
-  return contentLines.map(line => line.slice(Math.min(margin, /^\s*/.exec(line)![0].length))).join('\n')
+function isRegionMarker(text: string): boolean {
+  return (RE_REGION_START.test(text) || RE_REGION_END.test(text)) && /^\s*(?:\/\/|[#;%*]|--|\/\*|<!--)/.test(text)
+}
+
+function dedent(lines: string[], firstLine = 0): RegionLine[] {
+  const getIndent = (text: string) => text.length - text.trimStart().length
+  const content = lines.flatMap((text, index) => (isRegionMarker(text) ? [] : [{ text, line: firstLine + index }]))
+  const margin = Math.min(...content.filter(({ text }) => text.trim() !== '').map(({ text }) => getIndent(text)))
+
+  return content.map(({ text, line }) => ({ text: text.slice(Math.min(margin, getIndent(text))), line }))
 }

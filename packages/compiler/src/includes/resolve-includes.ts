@@ -1,7 +1,9 @@
 import type { Code, Nodes, RootContent } from 'mdast'
+import type { PublicLinesReader } from '../privacy/public-lines.ts'
 import type { Include, TextLookup } from './parse-include.ts'
 import { createText, setPosition } from '../markdown/nodes.ts'
-import { sliceWithMarkers } from '../privacy/range-markers.ts'
+import { findExposedLines } from '../privacy/find-exposed-lines.ts'
+import { balanceRangeMarkers } from '../privacy/range-markers.ts'
 import { extractRegion, getFileLanguage, INCLUDE_END, INCLUDE_START, parseInclude } from './parse-include.ts'
 
 declare module 'mdast' {
@@ -25,7 +27,9 @@ export interface IncludeContext {
   findText: TextLookup
   /** Parses an included Markdown file. */
   parseBlocks: (markdown: string) => RootContent[]
+  readPublicLines: PublicLinesReader
   reportMissing: (inclusion: Include) => void
+  reportPrivate: (inclusion: Include) => void
 }
 
 function markIncluded<T extends Nodes>(node: T, inclusions: Include[]): T {
@@ -37,20 +41,27 @@ function markIncluded<T extends Nodes>(node: T, inclusions: Include[]): T {
 /** Replaces include placeholders: Markdown files with their blocks, other files with a code block. */
 export function resolveIncludes(blocks: RootContent[], context: IncludeContext): RootContent[] {
   const { inclusions, findText, parseBlocks: blocksOf, reportMissing: leaveOut } = context
-  const loadText = (inclusion: Include, isMarkdown = false): string | undefined => {
+  const loadText = (inclusion: Include): string | undefined => {
     const found = findText(inclusion.address)
-    const slice = isMarkdown ? sliceWithMarkers : undefined
-    const part = found === undefined ? undefined : extractRegion(found, inclusion.part, slice)
-    if (part === undefined) leaveOut(inclusion)
-    return part
+    const part = found === undefined ? undefined : extractRegion(found, inclusion.part)
+    if (found === undefined || part === undefined) {
+      leaveOut(inclusion)
+      return undefined
+    }
+
+    const isPartOfMarkdown = Boolean(inclusion.part) && RE_MARKDOWN.test(inclusion.address)
+    const exposed = new Set(isPartOfMarkdown ? findExposedLines(found, part, context.readPublicLines) : [])
+    if (exposed.size > 0) context.reportPrivate(inclusion)
+
+    return part.map(line => (exposed.has(line) ? '' : line.text)).join('\n')
   }
 
   const includeBlocks = (inclusion: Include, { position }: Nodes): RootContent[] => {
-    const isMarkdown = RE_MARKDOWN.test(inclusion.address) && !inclusion.lang
-    const content = loadText(inclusion, isMarkdown)
+    const content = loadText(inclusion)
     if (content === undefined) return []
     const code: Code = { type: 'code', lang: inclusion.lang ?? getFileLanguage(inclusion.address), value: content }
-    const nodes = isMarkdown ? blocksOf(content) : [code]
+    const isMarkdown = RE_MARKDOWN.test(inclusion.address) && !inclusion.lang
+    const nodes = isMarkdown ? blocksOf(inclusion.part ? balanceRangeMarkers(content) : content) : [code]
     return setPosition(nodes, position).map(node => markIncluded(node, [inclusion]))
   }
 

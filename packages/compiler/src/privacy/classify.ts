@@ -5,6 +5,7 @@ import type { Nodes } from 'mdast'
  * The rules are in docs/guide/private-content.md.
  */
 import type { DiagnosticCode } from '../diagnostic-codes.ts'
+import type { PrivateIds } from '../dialects/dialect.ts'
 import type { DeckTool } from '../frontmatter/slidev-headmatter.ts'
 import type { ExtractedNotes } from '../speaker-notes/extract-notes.ts'
 import type { SourceWarning } from './near-misses.ts'
@@ -42,12 +43,18 @@ export interface ClassifiedSource extends ExtractedNotes {
 /**
  * Classifies Markdown. Line numbers are preserved.
  * @param source Markdown without its frontmatter
+ * @param privateIds of the headings that are known to be private
  * @param isNote all of the text is a speaker note already
  * @param tool the presentation tool that the frontmatter suggests
  */
-export function classifySource(source: string, isNote = false, tool?: DeckTool): ClassifiedSource {
+export function classifySource(
+  source: string,
+  privateIds: PrivateIds,
+  isNote = false,
+  tool?: DeckTool,
+): ClassifiedSource {
   const { text: visibleLines, removed } = removeHiddenLines(repairComments(source))
-  const markdown = markDeckComments(rewriteBlocks(visibleLines), tool)
+  const markdown = markDeckComments(rewriteBlocks(visibleLines, privateIds), tool)
   const { spans, htmlComments, nearMisses } = findHiddenSpans(markdown)
   const withRanges = spans.length > 0 ? removeSpans(markdown, spans) : markdown
   const { text: visible, ...ranges } = removeHiddenRanges(withRanges)

@@ -1,5 +1,4 @@
 import type { HiddenSpan, Span } from './source-ranges.ts'
-import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { findCodeSpans } from './code-spans.ts'
 import { findComments } from './find-comments.ts'
 import { repairComments } from './repair-comments.ts'
@@ -41,13 +40,11 @@ export function findRangeMarkers(text: string): RangeMarkers {
   return markers
 }
 
-/** Slices lines, and adds the markers of the hidden ranges that start above the slice or end below it. */
-export function sliceWithMarkers(lines: string[], from: number, to = lines.length): string[] {
-  const text = repairComments(lines.join('\n'))
-  const lineAt = createLineLookup(text)
-  const { ranges } = findRangeMarkers(text)
-  const findOpen = (line: number) => ranges.filter(({ start, end }) => lineAt(start) < line && line <= lineAt(end))
+/** Pairs the markers in a part of a file, where the other marker of a range may be outside. */
+export function balanceRangeMarkers(part: string): string {
+  const { ranges, strayEnds } = findRangeMarkers(part)
+  const starts = strayEnds.map(() => RANGE_START)
+  const ends = ranges.filter(({ unclosed }) => unclosed).map(() => RANGE_END)
 
-  const slice = lines.slice(from, to)
-  return [...findOpen(from).map(() => RANGE_START), ...slice, ...findOpen(from + slice.length).map(() => RANGE_END)]
+  return [...starts, part, ...ends].join('\n')
 }

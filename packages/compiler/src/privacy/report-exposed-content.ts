@@ -2,7 +2,9 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
 import type { PublicFilter } from './public-content.ts'
+import { slug } from 'github-slugger'
 import { getStartLine, toPlainText } from '../markdown/nodes.ts'
+import { parseHeading } from '../sections/build-structure.ts'
 import { privateTitles } from '../word-lists/privacy.ts'
 import { buildWordPattern } from '../word-lists/word-pattern.ts'
 import { findSecrets, SECRET_WARNING } from './find-secrets.ts'
@@ -38,6 +40,7 @@ export function reportExposedContent(article: Article, { filterBlocks, isVisible
     if ('children' in node) node.children.forEach(child => visit(child, line))
   }
 
+  reportIgnoredHide(blocks, article)
   if (findSecrets(`${meta.title} ${meta.subtitle} ${meta.description}`).length > 0) warnAboutKey(1)
   for (const { code = '', config, line } of article.directives) {
     const [secret] = findSecrets(code || JSON.stringify(config.input ?? ''))
@@ -55,6 +58,25 @@ export function reportExposedContent(article: Article, { filterBlocks, isVisible
       )
     }
   })
+}
+
+/** Warns about each public section that `hide:` names. */
+function reportIgnoredHide(blocks: RootContent[], article: Article): void {
+  const { ignoredHide } = article.meta
+  if (!ignoredHide) return
+
+  const names = new Set(ignoredHide.names.map(name => slug(name)))
+  for (const heading of blocks.filter(block => block.type === 'heading')) {
+    const { title, id } = parseHeading(heading)
+    if (![toPlainText(title), id].some(name => name && names.has(slug(name)))) continue
+
+    article.report.warn(
+      ignoredHide.line,
+      `front matter: hide works only with extends, so the section on line ${getStartLine(heading, article)} is public. ` +
+        'Write <!-- slide: hide --> below its heading',
+      'not-hidden',
+    )
+  }
 }
 
 /** Whether a heading or a paragraph's first line announces private text, and public text follows. */

@@ -32,3 +32,7 @@ export function isBlank(node: Nodes): boolean {
   if (node.type === 'text') return !/[^\s\uFDD0-\uFDEF]/.test(node.value)
   return node.type === 'thematicBreak' || (node.type === 'paragraph' && node.children.every(isBlank))
 }
+
+export function flagPrivate(node: RootContent): RootContent {
+  return { ...node, data: { ...node.data, skipped: true, private: true } } as RootContent
+}

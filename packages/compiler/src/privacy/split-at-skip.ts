@@ -1,5 +1,6 @@
 import type { Nodes, RootContent } from 'mdast'
 import { parseDirective } from '../directives/parse-directive.ts'
+import { flagPrivate } from './source-block.ts'
 
 /** Returns the offset of the first `slide: skip` directive in HTML, or -1. */
 function findSkipDirective(html: string): number {
@@ -9,10 +10,11 @@ function findSkipDirective(html: string): number {
 
 /**
  * Splits a block at a `slide: skip` inside it, so that every block is entirely public or entirely private. The
- * directive ends up in the second part. A table isn't split: all of it becomes private.
+ * directive ends up in the second part. A table isn't split: all of it becomes private. A footnote stays whole
+ * too, with its private blocks flagged.
  */
 export function splitAtSkip(block: RootContent): RootContent[] {
-  const parts = block.type === 'heading' || block.type === 'footnoteDefinition' ? undefined : split(block)
+  const parts = block.type === 'heading' ? undefined : split(block)
   return parts ? ([...parts.before, parts.after] as RootContent[]) : [block]
 }
 
@@ -30,11 +32,17 @@ function split(node: Nodes): { before: Nodes[]; after: Nodes } | undefined {
     if (!parts) continue
     if (node.type === 'table') return { before: [], after: node }
     const before = [...children.slice(0, index), ...parts.before]
+    const after = [parts.after, ...children.slice(index + 1)]
+    if (node.type === 'footnoteDefinition') {
+      const flagged = (after as RootContent[]).map(flagPrivate)
+      return { before: [], after: { ...node, children: [...before, ...flagged] } as Nodes }
+    }
+
     const start = parts.after.position?.start
     const position = node.position && start && { start, end: node.position.end }
     return {
       before: before.length > 0 ? [{ ...node, children: before } as Nodes] : [],
-      after: { ...node, position, children: [parts.after, ...children.slice(index + 1)] } as Nodes,
+      after: { ...node, position, children: after } as Nodes,
     }
   }
   return undefined

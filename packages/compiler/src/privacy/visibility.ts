@@ -7,7 +7,7 @@ import { findFootnoteReferences } from '../article/resolve-references.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { extendHideToIncludes, flattenBlock } from './private-includes.ts'
 import { findDefinitions, removeOrphanedFootnotes } from './remove-orphaned-footnotes.ts'
-import { getHeadingDepth, isBlank, isIncludedBy } from './source-block.ts'
+import { flagPrivate, getHeadingDepth, isBlank, isIncludedBy } from './source-block.ts'
 
 /** Removes hidden sections, and flags the blocks that are only for the presenter as `private`. */
 export function applyVisibility(blocks: SourceBlock[], article: Article): Omit<SourceBlock, 'position'> {
@@ -65,7 +65,7 @@ export function findSection(
   return { heading, depth, end }
 }
 
-function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBlock> {
+export function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBlock> {
   const depths = blocks.map(getHeadingDepth)
   const hasIncludes = blocks.some(({ includePath }) => includePath)
   const hidden = new Set<SourceBlock>()
@@ -162,11 +162,7 @@ function countUnmarkedSubsections(blocks: SourceBlock[]): number {
   return unmarked.size
 }
 
-function flagPrivate(node: RootContent): RootContent {
-  return { ...node, data: { ...node.data, skipped: true, private: true } } as RootContent
-}
-
-function flagSkippedBlocks(blocks: SourceBlock[]): SourceBlock[] {
+export function flagSkippedBlocks(blocks: SourceBlock[]): SourceBlock[] {
   let isSkipping = false
   let skipper: SourceBlock | undefined
   return blocks.map(block => {
@@ -197,6 +193,8 @@ function hoistPrivateCode(block: RootContent): RootContent[] {
   const extract = <T extends Nodes>(node: T): T => {
     if (!('children' in node)) return node
     const children: Nodes[] = node.children
+    // The blocks of a footnote become top-level blocks.
+    if (node.type === 'footnoteDefinition') return { ...node, children: children.map(extract) }
     chunks.push(...(children.filter(({ data }) => data?.private) as RootContent[]))
     return { ...node, children: children.filter(({ data }) => !data?.private).map(extract) }
   }

@@ -5,6 +5,7 @@ import type { DeckEntry } from '../deck-config.ts'
 import type { PositionedDirective } from '../directives/types.ts'
 import type { Slide } from '../slide.ts'
 import { slug } from 'github-slugger'
+import { getRules } from '../compat/layout-rules.ts'
 import { getIllustrationKey } from '../illustration-types.ts'
 import { isMediaFile } from '../images/media.ts'
 import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
@@ -130,13 +131,20 @@ export function joinMarpPages(article: Article, hidden: Slide['source'][], confi
   if (pages.length < 2) return article
   const starts = pages.map(({ rule, blocks }, at) => (at === 0 ? 0 : (getOffset(rule ?? blocks[0]) ?? 0)))
   const directives = [...article.directives]
+  const isHidden = (block: RootContent) =>
+    hidden.some(range => overlaps(range, { first: getStartLine(block, article), last: getEndLine(block, article) }))
   let meta = article.meta
   const children = pages.flatMap(({ rule, blocks }, at): RootContent[] => {
     const start = starts[at]!
     const isInside = ({ offset }: PositionedDirective) => offset >= start && offset < (starts[at + 1] ?? Infinity)
     const own = article.directives.filter(isInside)
     const lines = blocks.map(keepLineBreaks)
-    const joined = own.some(needsHeadings) ? lines : joinHeadings(lines, id => Object.hasOwn(config, id))
+    // The first heading would name the rest of the page, even if its own slide is hidden.
+    const hasHiddenSlide =
+      blocks.some(isHidden) || article.slideDirectives.some(directive => directive.hide && isInside(directive))
+    const keepsHeadings =
+      own.some(needsHeadings) || (hasHiddenSlide && getRules(article.tree).keepsHeadingsOfHiddenPages)
+    const joined = keepsHeadings ? lines : joinHeadings(lines, id => Object.hasOwn(config, id))
     if (rule && joined[0]?.type !== 'heading' && !own.some(({ offset }) => offset === start))
       directives.push({ break: true, config: {}, line: getStartLine(rule, article), offset: start })
     if (at > 0 || own.some(needsHeadings) || article.slideDirectives.some(isInside)) return joined

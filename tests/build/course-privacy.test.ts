@@ -25,7 +25,9 @@ async function select(files: Files, pattern?: RegExp) {
   const paths = pattern ? readdirSync(folder).flatMap(name => (pattern.test(name) ? join(folder, name) : [])) : [folder]
   const { lessons, problems } = await listLessons(paths)
   const format = (severity: string) =>
-    problems.flatMap(one => (one.severity === severity ? `${basename(one.file!)}:${one.line} ${one.code}` : []))
+    problems
+      .filter(({ code }) => code !== 'lesson-list')
+      .flatMap(one => (one.severity === severity ? `${basename(one.file!)}:${one.line} ${one.code}` : []))
   return {
     published: lessons.slice(1).map(({ article }) => basename(article)),
     warnings: format('warning'),

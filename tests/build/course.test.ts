@@ -24,9 +24,9 @@ async function compileFolder(files: Record<string, string>, names = ['']) {
     ...compiled,
     folders: compiled.decks.map(({ lesson }) => lesson.folder),
     texts: compiled.decks.map(({ entry }) => readFileSync(entry, 'utf8')),
-    messages: [...compiled.problems, ...compiled.decks.flatMap(deck => deck.problems)].map(
-      ({ file, code }) => `${basename(file ?? '')} ${code}`,
-    ),
+    messages: [...compiled.problems, ...compiled.decks.flatMap(deck => deck.problems)]
+      .filter(({ code }) => code !== 'lesson-list')
+      .map(({ file, code }) => `${basename(file ?? '')} ${code}`),
   }
 }
 

@@ -34,7 +34,10 @@ it('adds an adaptation of the talk that has no problems, and publishes it', () =
   const { run } = steps.find((step: { run?: string }) => step.run?.includes('podium build'))
   const printed = spawnSync('sh', ['-c', run.replace('npx', 'echo')], { cwd: folder, encoding: 'utf8' }).stdout
   expect(printed).toContain('podium build lessons --output dist')
-  expect(runPodium('check lessons --strict', folder)).toMatchObject({ status: 0, stderr: '' })
+  expect(runPodium('check lessons --strict', folder)).toMatchObject({
+    status: 0,
+    stderr: expect.stringMatching(/^.*\nlessons:\n {2}- 01-kubernetes\.md\n$/),
+  })
 }, 180_000)
 
 it('never changes an existing file', () => {

@@ -55,6 +55,7 @@ afterAll(async () => {
 
 it('prints what it publishes, and publishes no speaker note', async () => {
   expect(summary).toMatch(/frogs\/ +Frogs, \d+ slides, from .*2-frogs\.md\n.*newts\/ +Newts, \d+ slides/)
+  expect(summary).toMatch(/Included: .*_tails\.md, in .*10-newts\.md/)
   for (const file of listFilesRecursively([site]))
     expect(await readFile(file, 'utf8'), file).not.toContain('Secret-note')
 })

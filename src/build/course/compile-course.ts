@@ -3,12 +3,13 @@ import type { ArticleOptions, CompiledDeck } from '../deck/types.ts'
 import type { Problem } from '../format-problems.ts'
 import type { CourseIndex, SiteLesson } from '../site/site.ts'
 import type { CompiledIndex } from './course-index.ts'
-import type { Lesson } from './list-lessons.ts'
+import type { CourseFiles, Lesson } from './list-lessons.ts'
 import { basename, dirname, join, resolve } from 'node:path'
 import { ArticleError } from '#compiler'
 import { compileArticle } from '../deck/compile.ts'
 import { withProgress } from '../progress.ts'
 import { isFolder } from '../safe-write/real-path.ts'
+import { checkTranslations } from './check-translations.ts'
 import { compileIndex, getLessonDefaults } from './course-index.ts'
 import { createLinkResolver } from './lesson-links.ts'
 import { listLessons } from './list-lessons.ts'
@@ -17,7 +18,7 @@ export interface CompiledLesson extends CompiledDeck {
   lesson: SiteLesson
 }
 
-export interface CompiledCourse {
+export interface CompiledCourse extends Pick<CourseFiles, 'summary'> {
   decks: CompiledLesson[]
   course: CourseIndex[]
   /** About the course itself. Each deck has its own. */
@@ -130,6 +131,6 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
   }
   const [first = '.'] = paths
   const course = describeCourse(decks, indexes, resolve(isFolder(first) ? first : dirname(first)))
-  const problems = [...indexes.flatMap(index => index.problems), ...files.problems]
-  return { decks, course, problems, errors: [...errors, ...findDuplicateLanguages(decks)] }
+  const problems = [...indexes.flatMap(index => index.problems), ...files.problems, ...checkTranslations(targets)]
+  return { decks, course, problems, summary: files.summary, errors: [...errors, ...findDuplicateLanguages(decks)] }
 }

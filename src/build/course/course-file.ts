@@ -1,5 +1,6 @@
-import type { ArticleMeta, NamedFile } from '#compiler'
+import type { ArticleMeta, DiagnosticCode, NamedFile } from '#compiler'
 import type { ArticleSource } from '../deck/project-config.ts'
+import type { Problem } from '../format-problems.ts'
 import type { DraftMarker } from './draft-marker.ts'
 import type { LessonName } from './lesson-name.ts'
 import { readFile } from 'node:fs/promises'
@@ -7,7 +8,7 @@ import { resolve } from 'node:path'
 import { ArticleError, listNamedFiles, splitFrontMatter } from '#compiler'
 import { readOutline } from '#compiler/outline'
 import { decodeIncludedText } from '#compiler/utils'
-import { isArticle, isOutline } from '../../converters/accepted-files.ts'
+import { isArticle, isImported, isOutline } from '../../converters/accepted-files.ts'
 import { rethrowUnlessSystemError } from '../../errors.ts'
 import { resolveCitedArticle } from '../deck/cited-article.ts'
 import { readSource } from '../deck/read-source.ts'
@@ -38,6 +39,22 @@ export async function ignoreInvalid<T>(read: () => T | Promise<T>): Promise<T | 
 
 const normalizeText = (text: string) => text.replace(/^\uFEFF+/, '').replace(/\r\n?/g, '\n')
 
+/** Reads a document as Markdown. */
+export async function readText(article: string): Promise<string> {
+  return normalizeText((await readSource(resolve(article), article)).source)
+}
+
+/** An outline publishes its article too. */
+export const listWithArticle = (file: CourseFile): CourseFile[] => (file.cited ? [file, file.cited] : [file])
+
+export function createWarning({ article }: CourseFile, line: number, message: string, code: DiagnosticCode): Problem {
+  return { severity: 'warning', code, file: article, line: isImported(article) ? undefined : line, message }
+}
+
+export function createNotice(file: string, message: string, code: DiagnosticCode): Problem {
+  return { severity: 'notice', code, file, line: 1, message }
+}
+
 /** Importing drops a notebook's hidden cells, and the includes of LaTeX and reStructuredText. */
 async function listUnconvertedFiles(path: string): Promise<NamedFile[]> {
   if (!/\.(?:ipynb|tex|rst)$/i.test(path)) return []
@@ -60,7 +77,7 @@ export async function readCourseFile(
   const path = resolve(article)
   const file: CourseFile = { ...parseLessonName(article), article, path, namedFiles: await listUnconvertedFiles(path) }
   if (isSibling && !isArticle(article) && !/\.ipynb$/i.test(article)) return file
-  const text = await ignoreInvalid(async () => normalizeText((await readSource(path, article)).source))
+  const text = await ignoreInvalid(() => readText(article))
   if (text === undefined) return file
   file.text = text
   file.namedFiles.unshift(...listNamedFiles(text))

@@ -1,5 +1,6 @@
 import { basename, extname } from 'node:path'
 import { parseLanguageTag } from '#compiler/utils'
+import { isArticle } from '../../converters/accepted-files.ts'
 
 /** The parts of a lesson's file name. */
 export interface LessonName {
@@ -27,6 +28,14 @@ const RE_COPY = /^cop(?:y of|ie de) |(?:[-_ ]+\(?cop(?:y|ie)\)? ?\d*| ?\(\d+\))+
 export const hasLessonName = (path: string): boolean => !RE_NOT_A_LESSON.test(basename(path))
 
 export const isWithdrawn = (path: string): boolean => RE_WITHDRAWN.test(basename(path))
+
+export const hasSameName = (a: LessonName, b: LessonName): boolean => a.name === b.name && a.language === b.language
+
+/** Whether a file is index.md or one of its translations. */
+export function isIndex(path: string): boolean {
+  const { name, isNumbered } = parseLessonName(path)
+  return name === 'index' && !isNumbered && isArticle(path) && hasLessonName(path)
+}
 
 /** Returns a file's lesson name, and that of the lesson which it may be a copy of: `exam` for `04-exam.v2 (1).docx`. */
 export function listCopiedNames(path: string): string[] {

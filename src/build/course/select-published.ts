@@ -1,14 +1,15 @@
-/** Decides what a course publishes, and nothing else does. In doubt, a file is held back. See docs/guide/courses.md. */
-import type { DiagnosticCode } from '#compiler'
+/** Decides which of a course's candidates are published. In doubt, a file is held back. See docs/reference/course-files.md. */
 import type { Problem } from '../format-problems.ts'
 import type { CourseFile } from './course-file.ts'
 import type { TracedInclude } from './trace-includes.ts'
-import { basename, extname } from 'node:path'
+import { basename, dirname, extname } from 'node:path'
 import { findPublicIncludes } from '#compiler'
-import { isImported, isOutline, isPandocDocument } from '../../converters/accepted-files.ts'
+import { isArticle, isOutline, isPandocDocument } from '../../converters/accepted-files.ts'
 import { createTextLookup, findIncludedFile } from '../deck/include-lookup.ts'
-import { ignoreInvalid, listOriginals } from './course-file.ts'
-import { hasLessonName, isWithdrawn, listCopiedNames } from './lesson-name.ts'
+import { createNotice, createWarning, ignoreInvalid, listOriginals, listWithArticle } from './course-file.ts'
+import { findNameMatches } from './find-name-matches.ts'
+import { hasLessonName, isIndex, isWithdrawn, listCopiedNames } from './lesson-name.ts'
+import { hasDocumentExtension } from './list-documents.ts'
 import { toFileKey, traceIncludes } from './trace-includes.ts'
 
 export interface Selection {
@@ -17,15 +18,20 @@ export interface Selection {
   problems: Problem[]
   /** Why the first of them isn't. */
   firstReason?: string
+  /** The published files that have a held-back lesson's name. */
+  doubtful: CourseFile[]
+  includes: TracedInclude[]
 }
 
 export interface CourseFolder {
   /** The candidates, the articles that they cite, and the documents next to them. */
   documents: CourseFile[]
-  /** The articles in subfolders. */
+  /** The documents in subfolders. */
   nested: CourseFile[]
   /** The course's index.md. */
   index?: CourseFile
+  /** The candidates come from the list in index.md. */
+  hasList: boolean
 }
 
 interface Folder extends CourseFolder {
@@ -36,20 +42,25 @@ const getDraft = ({ cited, draft = cited?.draft }: CourseFile) => (draft?.isCert
 const isSameFile = (a: CourseFile, b: CourseFile) =>
   a === b || (a.name === b.name && toFileKey(a.path) === toFileKey(b.path))
 
-/** Whether a document is a lesson that its author holds back: a draft, or one that was renamed to `_…`. */
-function isHeldBack(file: CourseFile, { documents, includes }: Folder): boolean {
-  if (hasLessonName(file.article)) return getDraft(file) !== undefined
+/** Whether a document is a lesson that was renamed to `_…`. */
+function isWithdrawnLesson(file: CourseFile, { documents, includes }: Folder): boolean {
   if (!isWithdrawn(file.article) || isOutline(file.article)) return false
+  // Such a name is also usual for a part of a lesson, and for an outline's article.
+  const isPart = includes.some(one => one.file === file && (!file.isNumbered || one.owner.name === file.name))
+  const isSource = !file.isNumbered && documents.some(({ cited }) => cited && isSameFile(cited, file))
+  return !isPart && !isSource
+}
+
+/** Whether a document is a lesson that its author holds back: a draft, or a withdrawn one that nothing replaces. */
+function isHeldBack(file: CourseFile, folder: Folder): boolean {
+  if (hasLessonName(file.article)) return getDraft(file) !== undefined
   const isReplacedBy = (other: CourseFile) =>
     hasLessonName(other.article) &&
     !isOutline(other.article) &&
     other.name === file.name &&
     other.language === file.language &&
     extname(other.path) === extname(file.path)
-  // Such a name is also usual for an old version of a lesson, for a part of one, and for an outline's article.
-  const isPart = includes.some(one => one.file === file && (!file.isNumbered || one.owner.name === file.name))
-  const isSource = !file.isNumbered && documents.some(({ cited }) => cited && isSameFile(cited, file))
-  return !isPart && !isSource && !documents.some(isReplacedBy)
+  return isWithdrawnLesson(file, folder) && !folder.documents.some(isReplacedBy)
 }
 
 /** Whether a file is a translation of a document, or the same text in another format or under a copy's name. */
@@ -69,7 +80,7 @@ function isVersionOf(file: CourseFile, document: CourseFile, { documents, index 
 function explainDraft(file: CourseFile, folder: Folder, heldBack: CourseFile[]): string | undefined {
   const draft = getDraft(file)
   if (draft) return `${file.cited?.article ?? 'it'} has ${draft.text}`
-  for (const version of file.cited ? [file, file.cited] : [file]) {
+  for (const version of listWithArticle(file)) {
     const original = heldBack.find(other => other !== file && isVersionOf(version, other, folder))
     if (!original) continue
     const state = isWithdrawn(original.article) ? 'whose name holds it back' : 'which is a draft'
@@ -77,14 +88,14 @@ function explainDraft(file: CourseFile, folder: Folder, heldBack: CourseFile[]):
   }
   const hasName = ({ name }: CourseFile) => name === file.name
   const lessons = folder.documents.filter(({ article }) => hasLessonName(article))
-  const moved = folder.nested.find(other => hasName(other) && other.language !== file.language)
+  const moved = folder.nested.find(other => isArticle(other.path) && hasName(other) && other.language !== file.language)
   if (!moved || listOriginals(lessons, folder.index).some(hasName)) return undefined
   return `it translates ${moved.article}, which is in a subfolder. If it is another lesson, rename it`
 }
 
 /** Explains why an unnumbered file is a part of another document, if it is. */
-function explainPart(file: CourseFile, { includes }: Folder): string | undefined {
-  if (file.isNumbered) return undefined
+function explainPart(file: CourseFile, { includes, hasList }: Folder): string | undefined {
+  if (file.isNumbered || hasList) return undefined
   const fix = 'To make it a lesson, number its name'
   const own = includes.find(one => isSameFile(one.file, file) || (file.cited && isSameFile(one.file, file.cited)))
   if (own) return `${own.owner.article} includes ${file.cited?.article ?? 'it'}. ${fix}`
@@ -93,10 +104,6 @@ function explainPart(file: CourseFile, { includes }: Folder): string | undefined
     one => !one.file.isNumbered && names.includes(one.file.name) && !names.includes(one.owner.name),
   )
   return other && `it is a version of ${other.file.article}, which ${other.owner.article} includes. ${fix}`
-}
-
-function createWarning({ article }: CourseFile, line: number, message: string, code: DiagnosticCode): Problem {
-  return { severity: 'warning', code, file: article, line: isImported(article) ? undefined : line, message }
 }
 
 /** Warns about a draft that public text includes, and about a lesson that only hidden text does. */
@@ -117,7 +124,10 @@ async function checkIncludes(
       one => toFileKey(findIncludedFile(owner.path, one.address) ?? '') === toFileKey(file.path),
     )
     if (!isPublic(file)) {
-      const message = `this include publishes the text of the draft ${file.article}. Hide the include, or finish the draft`
+      const message =
+        isWithdrawn(file.article) && !getDraft(file)
+          ? `this include publishes the text of the held-back lesson ${file.article}. Hide the include, or remove the number from that file's name`
+          : `this include publishes the text of the draft ${file.article}. Hide the include, or finish the draft`
       return shown ? createWarning(owner, shown.line, message, 'draft-included') : []
     }
     if (shown || found.quoted.includes(address) || isPandocDocument(owner.article)) return []
@@ -126,13 +136,45 @@ async function checkIncludes(
   })
 }
 
+/** Reports the lessons whose author may not expect them to be public. A list leaves no such doubt. */
+function checkGuesses(
+  published: CourseFile[],
+  drafts: CourseFile[],
+  folder: Folder,
+): Pick<Selection, 'problems' | 'doubtful'> {
+  if (folder.hasList) return { problems: [], doubtful: [] }
+
+  const publicFiles = published.flatMap(listWithArticle)
+  const isLesson = (file: CourseFile) => file.name !== '' && !isIndex(file.path) && !publicFiles.includes(file)
+  const isUnused = (file: CourseFile) => !folder.includes.some(include => isSameFile(include.file, file))
+  const nested = folder.nested.filter(file => hasLessonName(file.path) && !isOutline(file.path) && isUnused(file))
+  const matches = findNameMatches(published, drafts.filter(isLesson), nested.filter(isLesson))
+  const problems = [...matches].map(([file, held]) => {
+    const message = `this file is published, but is named like ${held.article}, which is held back. List the lessons to publish in index.md`
+    return createWarning(file, 1, message, 'held-back-name')
+  })
+
+  for (const { article, path, cited } of published) {
+    if (!cited || (hasLessonName(cited.path) && toFileKey(dirname(cited.path)) === toFileKey(dirname(path)))) continue
+    const message = `this outline publishes all of ${cited.article}, in the reading view and the handouts`
+    problems.push(createNotice(article, message, 'source-published'))
+  }
+  return { problems, doubtful: [...matches.keys()] }
+}
+
 /**
  * @param candidates the files that could be lessons, with outlines in place of their articles
  * @param course the documents around them
  */
 export async function selectPublished(candidates: CourseFile[], course: CourseFolder): Promise<Selection> {
   const { documents, nested } = course
-  const folder: Folder = { ...course, includes: await traceIncludes(documents, nested) }
+  const folder: Folder = {
+    ...course,
+    includes: await traceIncludes(
+      documents,
+      nested.filter(({ path }) => isArticle(path)),
+    ),
+  }
   const heldBack = documents.filter(file => isHeldBack(file, folder))
   const reasons = new Map<CourseFile, string>()
   for (const file of candidates) {
@@ -142,10 +184,11 @@ export async function selectPublished(candidates: CourseFile[], course: CourseFo
     if (reason) reasons.set(file, reason)
   }
   const published = candidates.filter(file => !reasons.has(file))
-  const publicFiles = new Set(published.flatMap(file => (file.cited ? [file, file.cited] : [file])))
+  const publicFiles = new Set(published.flatMap(listWithArticle))
   const isPublic = (file: CourseFile) => publicFiles.has(file)
   const isDraft = (file: CourseFile) =>
     getDraft(file) !== undefined ||
+    (hasDocumentExtension(file.path) && isWithdrawnLesson(file, folder)) ||
     (hasLessonName(file.article) && documents.includes(file) && explainDraft(file, folder, heldBack) !== undefined)
 
   const problems: Problem[] = []
@@ -157,17 +200,20 @@ export async function selectPublished(candidates: CourseFile[], course: CourseFo
     problems.push(createWarning(file, file.draft.line, message, 'draft-marker'))
   }
   const isIncluded = (file: CourseFile) => folder.includes.some(one => one.file === file && isPublic(one.owner))
-  const notices = [...reasons].map(([file, reason]): Problem => ({
-    severity: 'notice',
-    code: 'lesson-skipped',
-    file: file.article,
-    line: 1,
-    message: `not published${isIncluded(file) ? ' as a lesson' : ''}, because ${reason}`,
-  }))
+  const notices = [...reasons].map(([file, reason]) =>
+    createNotice(
+      file.article,
+      `not published${isIncluded(file) ? ' as a lesson' : ''}, because ${reason}`,
+      'lesson-skipped',
+    ),
+  )
+  const guesses = checkGuesses(published, documents.filter(isDraft), folder)
   const [first] = reasons
   return {
     published,
-    problems: [...notices, ...problems],
+    problems: [...notices, ...problems, ...guesses.problems],
+    doubtful: guesses.doubtful,
+    includes: folder.includes,
     firstReason: first && `${first[0].article} is skipped, because ${first[1]}`,
   }
 }

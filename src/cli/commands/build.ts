@@ -57,7 +57,10 @@ export default defineSubcommand({
     const compileAndBuild = async () => {
       if (!isCourse(paths)) return withDecks(source, build)
       const { withCourse } = await import('../../build/course/with-course.ts')
-      await withCourse(paths, source, ({ decks, course }) => build(decks, course))
+      await withCourse(paths, source, async ({ decks, course, summary }) => {
+        await build(decks, course)
+        summary.forEach(logSummary)
+      })
     }
     await withSlidevPreload(() => shareBrowser(compileAndBuild))
   },

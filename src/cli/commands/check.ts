@@ -25,7 +25,7 @@ interface CheckOptions {
 
 async function checkCourse(folder: string, options: ArticleOptions): Promise<Omit<CompiledCourse, 'course'>> {
   const { compileCourse } = await import('../../build/course/compile-course.ts')
-  let compiled: Omit<CompiledCourse, 'course'> = { decks: [], problems: [], errors: [] }
+  let compiled: Omit<CompiledCourse, 'course'> = { decks: [], problems: [], summary: [], errors: [] }
   try {
     compiled = await compileCourse([folder], options)
     const hooks = await extension.loadSite?.()
@@ -41,6 +41,7 @@ async function compileAll(paths: string[], { lang: language, minutes }: CheckOpt
   const decks: CompiledDeck[] = []
   const errors: unknown[] = []
   const courseProblems: Problem[] = []
+  const summary: string[] = []
   try {
     const project = paths.length > 0 ? undefined : await loadProject()
     const isCommitted = project?.isBuiltIn && minutes === undefined
@@ -60,6 +61,7 @@ async function compileAll(paths: string[], { lang: language, minutes }: CheckOpt
         decks.push(...course.decks)
         errors.push(...course.errors)
         courseProblems.push(...course.problems)
+        summary.push(...course.summary)
         continue
       }
       await (typeof source === 'string' ? compileArticle(source, options) : compileProjectDeck(source, options)).then(
@@ -70,7 +72,7 @@ async function compileAll(paths: string[], { lang: language, minutes }: CheckOpt
   } catch (error) {
     errors.push(error)
   }
-  return { decks, errors, courseProblems }
+  return { decks, errors, courseProblems, summary }
 }
 
 /** An error in the config, or in an option, would otherwise appear once per article. */
@@ -137,7 +139,7 @@ export default defineSubcommand({
     review: { type: 'boolean', description: 'Print each line of an outline above the closest sentence that it cites' },
   },
   async run({ _: paths, lang, minutes, strict, json, review }) {
-    const { decks, errors, courseProblems } = await compileAll(paths, { lang, minutes })
+    const { decks, errors, courseProblems, summary } = await compileAll(paths, { lang, minutes })
     const outlines = decks.filter(({ citedArticle }) => citedArticle)
     if (review && outlines.length === 0 && errors.length === 0)
       errors.push(new UserError('--review needs an outline. Start one with "podium outline"'))
@@ -160,6 +162,7 @@ export default defineSubcommand({
     if (review) outlines.forEach(deck => console.log(formatReview(deck)))
     reportNotices([{ notices: listMessages(courseProblems, 'notice') }, ...decks])
     problems.forEach(problem => console.error(formatProblem(problem)))
+    summary.forEach(logSummary)
     logSummary(
       problems.length === 0
         ? `No problems found in ${decks.map(({ article }) => article).join(', ')}`

@@ -82,6 +82,8 @@ export interface SplitArticle {
   bodyLine: number
   /** The frontmatter's source. */
   raw?: string
+  /** All of its keys, as written. */
+  data?: Record<string, unknown>
 }
 
 /**
@@ -114,6 +116,7 @@ export function splitFrontMatter(source: string, file: string): SplitArticle {
   return {
     meta,
     raw: fence.raw,
+    data: read.data,
     ...(fence.opens === undefined
       ? { body: lines.slice(fence.bodyLine - 1).join('\n'), bodyLine: fence.bodyLine }
       : {

@@ -33,6 +33,9 @@ async function startWorker(network: () => Promise<Response>): Promise<(path: str
   await writeServiceWorker(folder, { shared: [SHARED_FILE] })
   runInNewContext(await readFile(join(folder, 'sw.js'), 'utf8'), {
     URL,
+    // No request times out, however busy the machine is.
+    setTimeout() {},
+    clearTimeout() {},
     registration: { scope },
     fetch: network,
     caches: { open: async () => ({ match: async () => new Response('cached'), put: async () => {} }) },

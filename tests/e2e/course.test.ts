@@ -187,6 +187,7 @@ it('rebuilds only the lesson whose included file has changed, and updates its of
     expect(await readFile(join(site, name), 'utf8')).toContain('regrow')
 
   await page.goto(`${url}newts/`)
+  await expect.poll(() => listCached(page, 'Newts keep'), CACHE_POLL_OPTIONS).toEqual([])
   await expect.poll(() => listCached(page, 'regrow'), CACHE_POLL_OPTIONS).toContain('newts/read/: search.json')
   network.isUp = false
   await page.goto(`${url}newts/read/`)
@@ -204,7 +205,11 @@ it('deletes the offline copies of a withdrawn lesson, from the home page or from
   // A pending request keeps the home page's old worker active, so that the new one has to wait.
   const otherTab = await first.page.context().newPage()
   await otherTab.goto(first.url)
-  await otherTab.evaluate(() => void fetch('favicon.svg?stalled'))
+  await otherTab.evaluate(async () => {
+    // A request for a cached file would time out.
+    for (const name of await caches.keys()) await (await caches.open(name)).delete('favicon.svg')
+    void fetch('favicon.svg?stalled')
+  })
   for (const { page } of students) await page.goto('about:blank')
   await rename(getLessonPath('2-frogs.md'), getLessonPath('_2-frogs.md'))
   await build()

@@ -2,6 +2,7 @@ import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { COMPLETE_MARKER } from '../../src/site-client/offline-copies.ts'
 import { launchBrowser } from './browser.ts'
 import { getBuiltSite } from './built-site.ts'
 import { runCommands, waitForSolved } from './exercise-page.ts'
@@ -39,13 +40,14 @@ async function visitThenGoOffline(
   }
 }
 
-/** Lists the URLs in all of the site's caches. */
-function listCachedUrls(page: Page): Promise<string[]> {
-  return page.evaluate(async () => {
+/** Lists the URLs of the files in all of the site's caches. */
+async function listCachedUrls(page: Page): Promise<string[]> {
+  const urls = await page.evaluate(async () => {
     const requests = await Promise.all((await caches.keys()).map(async name => (await caches.open(name)).keys()))
     // Each worker has its own copy of the header's files.
     return [...new Set(requests.flat().map(({ url }) => url))]
   })
+  return urls.filter(url => !url.endsWith(COMPLETE_MARKER))
 }
 
 /** Waits until these URLs are cached. The service worker stores pages without their extension. */

@@ -2,13 +2,16 @@ import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join, relative, sep } from 'node:path'
-import { isVideoFile } from '../../site-client/offline-copies.ts'
+import { COMPLETE_MARKER, isVideoFile } from '../../site-client/offline-copies.ts'
 import { LOGO_STYLES, SEARCH_INDEX, SITE_SCRIPT } from './site-paths.ts'
 
 /**
  * Makes a folder of the site available offline. Files with a content hash in their name are cache-first; all others are
  * network-first, so that an update arrives. It caches the folder's page on install, then each file that is requested or
  * that the page reports as loaded, and all of `files` when the page sends "keep". It ignores other URLs.
+ *
+ * An update installs only once it has all of `files`. Until then, the previous worker serves its own cache, and the
+ * next attempt resumes the download.
  *
  * Many hosts answer `en.html` with a redirect to `en`: both are one page here. A browser takes no redirected answer for
  * a page from a worker (https://fetch.spec.whatwg.org/#http-fetch), so a plain copy is kept. What comes from any other
@@ -24,36 +27,72 @@ const keyOf = url => url.replace(/[?#].*/, '').replace(/\\.html$/, '').replace(/
 const hashedName = /^(?:(?:(?:\\.\\.\\/)?play\\/)?assets\\/.*-[\\w-]{8}|(?:images|scenes)\\/.*-[\\da-f]{8})\\.[\\w.]+$/
 const known = new Map([...files, ...asked].map(file => [keyOf(urlOf(file)), file]))
 const isHashed = key => hashedName.test(known.get(key))
+// The version doesn't cover the files that other folders share.
+const mayChange = key => !key.startsWith(registration.scope) && !isHashed(key)
+const findSiteFile = path => files.filter(file => file.replaceAll('../', '') === path).map(urlOf)[0]
+const siteScript = findSiteFile('${SITE_SCRIPT}')
+const searchIndex = findSiteFile('${SEARCH_INDEX}')
+const marker = urlOf('${COMPLETE_MARKER}')
+
+const FALLBACK_TIMEOUT_MS = 3000
+const BACKGROUND_TIMEOUT_MS = 30000
+
+// Only a navigation tries the server again, so that a page waits once, not once per file.
+let isServerDown = false
 
 addEventListener('install', (event) => {
   skipWaiting()
-  event.waitUntil(keepPage().then(deleteOldSearchIndexes))
+  event.waitUntil(install())
 })
 addEventListener('activate', event => event.waitUntil(takeOver()))
 addEventListener('message', (event) => {
   const { data, ports } = event
-  event.waitUntil(keep(data === 'keep' ? files : data).then(() => ports[0]?.postMessage('kept')))
+  const download = caches.open(name).then(cache => data === 'keep' ? precache(cache) : cacheFiles(cache, data))
+  event.waitUntil(download.finally(() => ports[0]?.postMessage('kept')))
 })
 addEventListener('fetch', (event) => {
-  const { method, url } = event.request
-  if (method === 'GET' && known.has(keyOf(url)))
-    event.respondWith(answer(event, keyOf(url)))
+  const { method, url, cache } = event.request
+  const key = keyOf(url)
+  const isVersionCheck = key === siteScript && cache === 'no-store'
+  if (method === 'GET' && known.has(key) && !isVersionCheck)
+    event.respondWith(answer(event, key))
 })
 
-async function keepPage() {
-  if (!await put(await caches.open(name), registration.scope, await load(registration.scope)))
-    throw new Error('The page can\\'t be kept')
+async function install() {
+  const cache = await caches.open(name)
+  const oldCaches = await Promise.all((await listOldCaches()).map(other => caches.open(other)))
+  const needsAllFiles = (await Promise.all(oldCaches.map(isFullCopy))).includes(true)
+
+  await Promise.all(oldCaches.map(replaceSearchIndex))
+  for (const oldCache of oldCaches)
+    await copyOnDemandFiles(oldCache, cache)
+  await (needsAllFiles ? precache(cache) : cacheFiles(cache, ['./']))
+
+  // By name, because a worker that activated meanwhile has deleted this cache.
+  if (!await caches.match(needsAllFiles ? marker : registration.scope, { cacheName: name }))
+    throw new Error('The offline copy is incomplete')
 }
 
 async function listOldCaches() {
   return (await caches.keys()).filter(other => other.startsWith(prefix) && other !== name)
 }
 
-// They may quote a withdrawn lesson, and activation can take minutes.
-async function deleteOldSearchIndexes() {
-  for (const other of await listOldCaches()) {
-    for (const file of files.filter(file => file.replaceAll('../', '') === '${SEARCH_INDEX}'))
-      await (await caches.open(other)).delete(urlOf(file))
+// With data saver, a copy may hold only what was shown. Releases without the marker cached the search index last.
+async function isFullCopy(cache) {
+  return !navigator.connection?.saveData || (await cache.keys()).some(({ url }) => url === marker || url === searchIndex)
+}
+
+// It may quote a withdrawn lesson, and the update can fail, or wait minutes for activation.
+async function replaceSearchIndex(cache) {
+  if (searchIndex && await cache.delete(searchIndex))
+    await cacheFiles(cache, [searchIndex])
+}
+
+async function copyOnDemandFiles(source, target) {
+  for (const url of asked.map(urlOf).filter(isHashed)) {
+    const response = await source.match(url)
+    if (response)
+      await target.put(url, response)
   }
 }
 
@@ -62,8 +101,11 @@ async function takeOver() {
   await clients.claim()
 }
 
-function load(url) {
-  return fetch(url, isHashed(keyOf(url)) ? {} : { cache: 'no-cache' })
+function withTimeout(promise, delay) {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new DOMException('The server has stalled', 'TimeoutError')), delay)
+    promise.then(resolve, reject).finally(() => clearTimeout(timer))
+  })
 }
 
 async function put(cache, key, response) {
@@ -73,37 +115,81 @@ async function put(cache, key, response) {
   return isFile
 }
 
-async function keep(names) {
-  const cache = await caches.open(name)
-  for (const url of names.map(urlOf)) {
-    const key = keyOf(url)
-    // The version doesn't cover the files that other folders share, so they are revalidated.
-    const mayChange = !key.startsWith(registration.scope) && !isHashed(key)
-    if (known.has(key) && (mayChange || !await cache.match(key)))
-      await load(url).then(response => put(cache, key, response)).catch(() => {})
+async function precache(cache) {
+  if (!await cacheFiles(cache, files))
+    return
+  const script = siteScript && await cache.match(siteScript)
+  await cache.put(marker, script ?? new Response())
+}
+
+// Returns whether nothing is left to retry.
+async function cacheFiles(cache, names) {
+  const controller = new AbortController()
+  let isComplete = true
+  for (const url of names.map(urlOf).filter(url => known.has(keyOf(url)))) {
+    try {
+      await cacheFile(cache, url, controller.signal)
+    }
+    catch (error) {
+      isComplete = false
+      if (error.name === 'TimeoutError')
+        break
+    }
   }
+  // Frees a stalled connection.
+  if (!isComplete)
+    controller.abort()
+  return isComplete
+}
+
+async function cacheFile(cache, url, signal) {
+  const key = keyOf(url)
+  if (!mayChange(key) && await cache.match(key))
+    return
+
+  const request = fetch(url, { signal, cache: isHashed(key) ? 'default' : 'no-cache' })
+  const response = await withTimeout(request, BACKGROUND_TIMEOUT_MS)
+  if (await put(cache, key, response))
+    return
+
+  // A file that the host never serves, such as _redirects, must not block every update.
+  const isNeverServed = [403, 404].includes(response.status) && !isHashed(key) && !await caches.match(key)
+  if (!isNeverServed)
+    throw new Error('Failed to download ' + url)
 }
 
 async function answer(event, key) {
+  const { request } = event
+  const isNavigation = request.mode === 'navigate'
   const cache = await caches.open(name)
-  const kept = await cache.match(key)
-  if (kept && isHashed(key))
-    return toRange(event.request, kept)
+  const cached = await cache.match(key)
+  if (cached && (isHashed(key) || (isServerDown && !isNavigation)))
+    return toRange(request, cached)
+
   // Bypasses a stale HTTP cache. Options would turn a navigation into an ordinary request.
-  const options = isHashed(key) || event.request.mode === 'navigate' ? undefined : { cache: 'no-cache' }
-  const response = await fetch(event.request, options).catch((error) => {
-    if (kept)
-      return kept
-    throw error
-  })
-  if (response === kept)
-    return toRange(event.request, kept)
-  if (key === registration.scope && [404, 410].includes(response.status))
-    event.waitUntil(withdraw())
+  const network = fetch(request, isHashed(key) || isNavigation ? undefined : { cache: 'no-cache' })
   // A player stops reading when it has enough, and a clone would download the rest.
-  else if (!event.request.headers.has('range'))
-    // A full disk, say, is no reason to show nothing.
-    event.waitUntil(put(cache, key, response.clone()).catch(() => {}))
+  const canClone = !request.headers.has('range')
+  const update = network.then((response) => {
+    if (key === registration.scope && [404, 410].includes(response.status))
+      return withdraw()
+    // A newer page would need assets that this cache doesn't have.
+    if (canClone && (!cached || mayChange(key)))
+      return put(cache, key, response.clone())
+  })
+  // A full disk, say, is no reason to show nothing.
+  event.waitUntil(withTimeout(update, BACKGROUND_TIMEOUT_MS).catch(() => {}))
+  if (!cached)
+    return network
+
+  const response = await withTimeout(canClone ? network.then(waitForBody) : network, FALLBACK_TIMEOUT_MS).catch(() => {})
+  isServerDown = !response || response.status === 429 || response.status >= 500
+  return isServerDown ? toRange(request, cached) : response
+}
+
+// A connection can also stall or drop after the headers.
+async function waitForBody(response) {
+  await response.clone().arrayBuffer()
   return response
 }
 
@@ -130,7 +216,7 @@ async function toRange(request, response) {
 `
 
 /**
- * Generates the service worker. A new version deletes the previous version's cache.
+ * Generates the service worker. Each version has its own cache.
  * @param files paths to precache
  * @param onDemand paths to cache once they are requested
  * @param content a hash that changes whenever a file does

@@ -138,7 +138,8 @@ function listCached(page: Page, text = ''): Promise<string[]> {
   }, text)
 }
 
-const CACHE_POLL_OPTIONS = { timeout: 240_000, interval: 1000 }
+/** Chromium can delay a new worker's activation by five minutes. */
+const CACHE_POLL_OPTIONS = { timeout: 400_000, interval: 1000 }
 
 it('keeps audio offline and serves its ranges, but keeps a video only once it has been watched', async () => {
   const { network, page, url } = await openAsStudent()

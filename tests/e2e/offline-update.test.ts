@@ -2,7 +2,7 @@
 import type { ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Browser, Page } from 'playwright-chromium'
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { appendFile, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -167,8 +167,8 @@ it.each([
   await publish('v2')
   breakServer(fault, 'plain.js')
   await sync('v2')
-  expect(await readLessonOffline()).toBe('v1 v1 v1')
   expect(await readCached('search.json')).toEqual(['index v2', 'index v2'])
+  expect(await readLessonOffline()).toBe('v1 v1 v1')
 
   await syncUntilUpdated('v2')
   expect(await readLessonOffline()).toBe('v2 v2 v2')
@@ -212,6 +212,22 @@ it('updates on a host that never serves one of the files, and keeps a watched vi
   await waitForActivation()
   expect(await readLessonOffline()).toBe('v2 v2 v2')
   expect(await readCached(VIDEO)).toEqual(['video'])
+})
+
+it.each([
+  ['a complete copy in full', true, 'v2 v2 v2'],
+  ['only the page of a partial copy', false, 'v2'],
+])('with data saver, updates %s', async (_, isComplete, expected) => {
+  await publish('v1')
+  await home.evaluate(async () => void (await navigator.serviceWorker.register('lesson/sw.js')))
+  await (isComplete ? downloadLesson() : waitForActivation())
+
+  await publish('v2')
+  const enableDataSaver = `Object.defineProperty(navigator, 'connection', { value: { saveData: true } })`
+  await appendFile(join(folder, 'lesson/sw.js'), enableDataSaver)
+  await home.evaluate(async () => void (await (await navigator.serviceWorker.getRegistration('lesson/'))!.update()))
+  await waitForActivation()
+  expect(await readLessonOffline()).toBe(expected)
 })
 
 it.each([

@@ -119,7 +119,7 @@ export const LAYOUTS: Record<LayoutName, LayoutDefinition> = {
     canMerge: true,
   }),
   'bars': defineLayout({
-    needs: 'a two-column table with short labels, and two to six non-negative values of one unit',
+    needs: 'a two-column table with short labels, and two to six plain, non-negative amounts of one unit',
     arrange: arrangeBars,
     hasCaption: true,
   }),

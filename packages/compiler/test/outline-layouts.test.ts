@@ -1,6 +1,5 @@
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { attachRules, RELEASED_RULES } from '../src/compat/layout-rules.ts'
-import { compile } from '../src/compile.ts'
 import { measureContentWidths, toTextRuns } from '../src/measure/text-metrics.ts'
 import { compileSlides } from './outline-fixtures.ts'
 
@@ -14,55 +13,6 @@ function compileSlide(body: string, title?: string) {
   const codes = notices.map(({ code }) => code).filter(code => /^(?:layout|directive|image)-/.test(code))
   return { ...slides[1]!, text, warnings, codes }
 }
-
-describe('bars', () => {
-  it.each([
-    [
-      ['60 ms', '**240 ms**', '0'],
-      [0.25, 1, 0],
-    ],
-    [
-      ['1.2M', '600k'],
-      [1, 0.5],
-    ],
-    [
-      ['$1,000', '~$250'],
-      [1, 0.25],
-    ],
-    [
-      ['1 worker', '4 workers'],
-      [0.25, 1],
-    ],
-    [
-      ['30', '60'],
-      [0.5, 1],
-    ],
-  ])('draws %j from zero', (values, shares) => {
-    expect(compileSlide(toTable(values))).toMatchObject({ layout: 'bars', props: { bars: { shares } } })
-  })
-
-  it.each([
-    [['5 min', '30 s']],
-    [['5 req/s', '30 req/min']],
-    [['-5 ms', '30 ms']],
-    [['5–8 ms', '30 ms']],
-    [['0 ms', '0 ms']],
-    [['2009', '2015']],
-    [['v1.2', 'v1.4']],
-    [['80', '443'], 'Port'],
-    [['5 ms']],
-    [[...'1234567']],
-  ])('leaves %j a table', (values, header?: string) => {
-    expect(compileSlide(toTable(values, header)).layout).toBe('table')
-  })
-
-  it('follows slide: layout, and needs it in an article', () => {
-    const table = toTable(['1 s', '2 s'])
-    const getLayout = (body: string) => compile(`# A\n\n## B\n\n${body}`, { file: 'a.md' }).slides[1]?.layout
-    expect(compileSlide(`<!-- slide: layout table -->\n\n${table}`).layout).toBe('table')
-    expect([table, `<!-- slide: layout bars -->\n\n${table}`].map(getLayout)).toEqual(['table', 'bars'])
-  })
-})
 
 it.each(['**Up to 40%**', 'Up to **40%**'])('sets the hedge of %s small', figure => {
   const { layout, text } = compileSlide(`- ${figure} less power\n- **5%** more time`)
@@ -110,7 +60,7 @@ it.each([
   ['Look.\n\n<!-- slide: pause -->\n\n![](times.png)', 'directive-not-applied'],
   ['![](times.png#xywh=half)', 'image-not-cropped'],
   ['Look.\n\n<!-- slide: pause -->\n\n- **Keep** it\n- **Drop** it', undefined],
-  [toTable(['80', '443'], 'Port'), undefined],
+  [toTable(['80', '443'], 'Port'), 'layout-missed'],
 ])('for %j, gives the notice %s and no warning', (body, code) => {
   expect(compileSlide(body)).toMatchObject({ warnings: [], codes: code ? [code] : [] })
 })

@@ -14,6 +14,7 @@ const ADDED_AFTER = {
   measuresAuthorFont: '8beba6ae',
   numbersFigures: '8beba6ae',
   readsHedgedFigures: '8beba6ae',
+  readsPlainBarValues: '9d3ebe8a',
   scalesTableHeaders: '8beba6ae',
   shortensDescriptions: '8beba6ae',
   titlesActivities: '8beba6ae',

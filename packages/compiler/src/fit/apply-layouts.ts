@@ -3,6 +3,7 @@ import type { Slide } from '../slide.ts'
 import type { FitContext } from './context.ts'
 import { findCodeLabel } from '../code/file-name.ts'
 import { LAYOUTS, resolveLayout } from '../layouts.ts'
+import { readBarValues } from '../layouts/bar-values.ts'
 import { parseContent, restoreListItem } from '../layouts/content.ts'
 import { getDiagramProps, getImageProps } from '../layouts/images.ts'
 import { escapeHtml } from '../serialize/escape.ts'
@@ -75,7 +76,7 @@ function addCodeTitles(slide: Slide): Slide {
   }
 }
 
-function reportUnmetRequests(slides: Slide[], { report }: FitContext): void {
+function reportUnmetRequests(slides: Slide[], { language, report }: FitContext): void {
   const getRequest = ({ id, config }: Slide) => `${id}\n${config.layout}`
   const settled = new Set(
     slides.filter(({ layout, config }) => !config.layout || layout === resolveLayout(config.layout)).map(getRequest),
@@ -85,10 +86,14 @@ function reportUnmetRequests(slides: Slide[], { report }: FitContext): void {
     const needs = name && LAYOUTS[resolveLayout(name)].needs
     if (!name || !needs || settled.has(getRequest(slide))) continue
     settled.add(getRequest(slide))
-    const message = `layout ${name} doesn't suit this content, so ${slide.layout} is used. It needs ${needs}`
+
+    const unreadable = name === 'bars' ? readBarValues(parseContent(slide.body).figure, language).unreadable : undefined
+    const problem = unreadable ? `can't read "${unreadable}" as a number` : "doesn't suit this content"
+    const message = `layout ${name} ${problem}, so ${slide.layout} is used. It needs ${needs}`
     // Earlier releases accepted the fallback layouts and the aliases for any content.
     const isFallback = LAYOUTS[name].fit ?? LAYOUTS[name].aliasOf
-    if (isFallback || slide.isVerbatim) report.notify(slide.source.first, message, 'layout-not-suitable')
+    if (isFallback || (slide.isVerbatim && !unreadable))
+      report.notify(slide.source.first, message, 'layout-not-suitable')
     else report.warn(slide.source.first, message, 'layout-not-suitable')
   }
 }

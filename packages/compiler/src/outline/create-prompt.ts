@@ -44,7 +44,8 @@ const PICTURES = `- A \`mermaid\` picture. Labels have 1–3 words, and \`<br>\`
   - \`class a focus\` marks what the title is about. \`good\` is what works, \`bad\` what fails, and \`muted\` what is empty or
     gone. \`plain\` is a label, or a bracket if it spans columns. Never set colours.
   - To show a change, repeat the grid on the next slide with other labels, classes and arrows.
-- Bars: a two-column table of 2–6 values with the same unit. Make one row bold.
+- Bars: a two-column table of 2–6 plain numbers with the same unit of measure, currency or %, as in \`240 ms\`. Make one
+  row bold. For counts, put \`<!-- slide: layout bars -->\` above the table. Never chart versions, years, IDs, ranges or powers.
 - A detail of a figure that you have seen: \`![](a.png#xywh=percent:50,0,50,100)\` is its right half.`
 
 function listRules(minutes: number): string {

@@ -61,6 +61,7 @@ Gbps
 £|GBP`.split('\n')
 
 const END = String.raw`(?![\p{sc=Latin}\d])`
+const RE_SCALE = new RegExp(`^(?:${SCALES.map(([scale]) => scale).join('|')})${END}`, 'u')
 const RE_TAIL = new RegExp(
   `(?:[ -]?(?:${SCALES.map(([scale]) => `(${scale})`).join('|')})${END})?` +
     `(?:[ -]?(?:${UNITS.map(unit => `(${unit})`).join('|')})${END})?`,
@@ -75,6 +76,12 @@ function readTail(text: string, at: number): { text: string; scale?: number; uni
     scale: SCALES.find((_, index) => groups[index])?.[1],
     unit: UNITS.find((_, index) => groups[SCALES.length + index]),
   }
+}
+
+/** Splits what follows a number, such as `k€/day`, into its scale, its unit and the rest. */
+export function readUnit(suffix: string): { scale?: number; unscaled: string; unit?: string; rest: string } {
+  const { text, scale, unit } = readTail(suffix, 0)
+  return { scale, unscaled: suffix.replace(RE_SCALE, '').trim(), unit, rest: suffix.slice(text.length).trim() }
 }
 
 /** Whether a word is a unit or a scale, such as MiB. */

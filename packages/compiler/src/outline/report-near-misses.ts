@@ -4,12 +4,14 @@ import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import type { DeckContext } from '../slides/create-slide.ts'
 import { getPlacedBlocks, getRole, LAYOUTS } from '../layouts.ts'
-import { listValueCells } from '../layouts/bars.ts'
+import { listValueCells } from '../layouts/bar-values.ts'
 import { parseContent } from '../layouts/content.ts'
 import { isDate } from '../layouts/timeline.ts'
 import { isImageBlock, isLabel, parseNamedItems } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { findNodes } from './words.ts'
+
+const RE_NUMERIC_CELL = /^(?:v|[^\p{L}\d]{0,3})\d.{0,20}$/u
 
 /** Returns the layout that all items of a list are shaped for, or all but one. */
 function guessListLayout(list: List, language: string): LayoutName | undefined {
@@ -33,9 +35,7 @@ function guessLayout(slide: Slide, language: string): LayoutName | undefined {
   const { figure, figures } = parseContent(blocks)
   if (figure?.type === 'list') return guessListLayout(figure, language)
   const cells = listValueCells(figure) ?? []
-  // Bare numbers that didn't become bars are years, ports or the like.
-  if (cells.length > 1 && cells.every(cell => /^\P{L}?\d.{0,20}$/u.test(cell)) && /[^\d.,]/.test(cells.join('')))
-    return 'bars'
+  if (cells.length > 1 && cells.every(cell => RE_NUMERIC_CELL.test(cell))) return 'bars'
   const labelled = figures.filter(block => block.type === 'list' && isLabel(blocks[blocks.indexOf(block) - 1] ?? block))
   return labelled.length === 2 ? 'pros-cons' : undefined
 }
@@ -66,7 +66,8 @@ export function reportNearMisses(slides: Slide[], sections: Section[], { article
       article.report.notify(line, `slide: ${problem}. Remove the directive`, 'directive-not-applied')
     const meant = getRole(slide) === 'content' && !slide.config.layout ? guessLayout(slide, language) : undefined
     if (!meant || meant === slide.layout || ['timeline', 'figure', 'figures'].includes(slide.layout)) continue
-    const message = `this slide's layout is ${slide.layout}. To get ${meant}, write ${LAYOUTS[meant].needs}`
+    const request = meant === 'bars' ? '<!-- slide: layout bars --> above ' : ''
+    const message = `this slide's layout is ${slide.layout}. To get ${meant}, write ${request}${LAYOUTS[meant].needs}`
     article.report.notify(line, message, 'layout-missed')
   }
 }

@@ -4,12 +4,22 @@ import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
+import { stripVTControlCharacters } from 'node:util'
 import { chromium } from 'playwright-core'
 import { UserError } from '../errors.ts'
-import { findChromium, forgetChromium } from '../slidev/node/find-chromium.ts'
+import {
+  describeBrokenBrowser,
+  findChromium,
+  forgetChromium,
+  formatLaunchFailure,
+} from '../slidev/node/find-chromium.ts'
 import { logProgress } from './log.ts'
 
 const INSTALL_HINT = 'install Chromium or Chrome, or set PODIUM_CHROMIUM to the path of one'
+const REPAIR_HINT = 'Repair it, or set PODIUM_CHROMIUM to the path of another browser'
+
+/** A line of the browser's standard error, as Playwright quotes it. */
+const RE_BROWSER_ERROR = /(?<=\[pid=\d+\]\[err\] ).+/g
 
 /** Chromium uses only the last `--disable-features` flag, so ours must repeat Playwright's list. */
 const PLAYWRIGHT_DISABLED_FEATURES = [
@@ -72,13 +82,24 @@ function installWithPlaywright(): boolean {
 export async function ensureChromium(): Promise<string> {
   const existing = findChromium()
   if (existing) return existing
-  logProgress('Chromium or Chrome not found. Installing Chromium...')
+
+  logProgress(`${describeBrokenBrowser() ?? 'Chromium or Chrome not found'}. Installing Chromium...`)
   const installed =
     (isDebianAsRoot() && installWithApt() ? findChromium() : undefined) ??
     (installWithPlaywright() ? findChromium() : undefined)
-  if (!installed)
-    throw new UserError(`Chromium or Chrome not found, and the automatic installation failed: ${INSTALL_HINT}`)
-  return installed
+  if (installed) return installed
+
+  const broken = describeBrokenBrowser()
+  if (broken) throw new UserError(`${broken}. ${REPAIR_HINT}`)
+  throw new UserError(`Chromium or Chrome not found, and the automatic installation failed: ${INSTALL_HINT}`)
+}
+
+function createLaunchError(path: string, cause: Error): UserError {
+  const log = stripVTControlCharacters(cause.message)
+  const lines = [...new Set(log.match(RE_BROWSER_ERROR))]
+  // Harmless errors come before a fatal one, and a stack trace after it.
+  const reason = lines.find(line => line.includes('FATAL')) ?? (lines.slice(-3).join(' ') || log.split('\n')[0]!)
+  return new UserError(`${formatLaunchFailure(path, reason)}. ${REPAIR_HINT}`, { cause })
 }
 
 /**
@@ -96,7 +117,9 @@ export async function launchChromium(options: LaunchOptions = {}): Promise<Brows
       return launchChromium({ ...options, executablePath: other })
     })
   }
-  return chromium.launch({
+
+  const path = options.executablePath
+  const launch = chromium.launch({
     ...options,
     args: [
       '--disable-background-networking',
@@ -110,5 +133,8 @@ export async function launchChromium(options: LaunchOptions = {}): Promise<Brows
       '--font-render-hinting=none',
       ...(options.args ?? []),
     ],
+  })
+  return launch.catch(error => {
+    throw createLaunchError(path, error)
   })
 }

@@ -16,6 +16,8 @@ async function writeExecutable(name: string, exitCode: number): Promise<string> 
   return path
 }
 
+const BROKEN_BROWSER = '#!/bin/sh\necho libnss3.so: >&2\necho no such file >&2\nexit 127\n'
+
 const FINDER = `
   import { ensureChromium } from './src/build/chromium.ts'
   import { runAndReport } from './src/build/run-command.ts'
@@ -30,7 +32,8 @@ function runFinder(environment: NodeJS.ProcessEnv) {
       NODE_OPTIONS: process.env.NODE_OPTIONS,
       HOME: folder,
       PLAYWRIGHT_BROWSERS_PATH: join(folder, 'none'),
-      PLAYWRIGHT_DOWNLOAD_HOST: 'http://127.0.0.1:9',
+      // The download fails without opening a connection.
+      PLAYWRIGHT_DOWNLOAD_HOST: 'not-a-url',
       PATH: folder,
       ...environment,
     },
@@ -63,6 +66,22 @@ describe.skipIf(process.platform === 'win32')('finding a browser (needs Linux or
     await writeExecutable('chromium', 127)
     const chrome = await writeExecutable('google-chrome', 0)
     expect(runFinder({})).toMatchObject({ code: 0, output: chrome })
+  })
+
+  it.skipIf(process.platform === 'darwin')('prints the error of a broken browser (needs Linux)', async () => {
+    const path = join(folder, 'chromium')
+    await writeFile(path, BROKEN_BROWSER, { mode: 0o755 })
+    const failure = { code: 1, error: expect.stringContaining(`${path} failed to start: libnss3.so: no such file. `) }
+    expect(runFinder({})).toMatchObject(failure)
+    expect(runFinder({ PODIUM_CHROMIUM: path })).toMatchObject(failure)
+  })
+
+  it('reports the error of a browser that crashes at launch', async () => {
+    const executablePath = join(folder, 'chromium')
+    await writeFile(executablePath, BROKEN_BROWSER, { mode: 0o755 })
+    await expect(launchChromium({ executablePath })).rejects.toThrow(
+      'failed to start: libnss3.so: no such file. Repair',
+    )
   })
 
   it('checks a browser again only if it has changed', async () => {

@@ -25,7 +25,14 @@ const APPLICATIONS: Record<string, string[]> = {
   ],
 }
 
+const MAX_REASON_LENGTH = 500
+const RE_SPACES = /\s+/g
+const RE_FULL_STOP = /\.$/
+
 let cachedPath: string | undefined
+
+/** Why browsers failed the check, by path. */
+const failures = new Map<string, string>()
 
 /** The last browser that passed the check, which takes a tenth of a second. */
 const CACHE_KEY = 'browser.json'
@@ -38,14 +45,32 @@ function canLaunch(path: string): boolean {
   if (!existsSync(path)) return false
   const stamp = `${path} ${statSync(path).ctimeMs}`
   if (process.platform === 'win32' || readCache<boolean>(CACHE_KEY, stamp)) return true
-  const isWorking = spawnSync(path, ['--version'], { timeout: 20_000 }).status === 0
-  if (isWorking) writeCache(CACHE_KEY, stamp, true)
-  return isWorking
+
+  const { status, signal, error, stderr, stdout } = spawnSync(path, ['--version'], {
+    encoding: 'utf8',
+    timeout: 20_000,
+  })
+  if (status === 0) writeCache(CACHE_KEY, stamp, true)
+  else failures.set(path, error?.message ?? (stderr.trim() || stdout.trim() || signal || `exit code ${status}`))
+  return status === 0
+}
+
+/** Puts a browser's own error on one line. */
+export function formatLaunchFailure(path: string, output: string): string {
+  const reason = output.trim().replace(RE_SPACES, ' ').slice(0, MAX_REASON_LENGTH).replace(RE_FULL_STOP, '')
+  return `${path} failed to start: ${reason}`
+}
+
+/** Describes the first browser that {@link findChromium} found but couldn't start. */
+export function describeBrokenBrowser(): string | undefined {
+  const [failure] = failures
+  return failure && formatLaunchFailure(...failure)
 }
 
 /** Makes {@link findChromium} check the browsers again. */
 export function forgetChromium(): void {
   cachedPath = undefined
+  failures.clear()
   writeCache(CACHE_KEY, '', false)
 }
 
@@ -78,11 +103,9 @@ function listCandidatePaths(): string[] {
 export function findChromium(): string | undefined {
   const configuredPath = process.env.PODIUM_CHROMIUM
   if (configuredPath) {
-    if (!canLaunch(configuredPath))
-      throw new UserError(
-        `PODIUM_CHROMIUM: ${configuredPath} is not a working browser. Fix the path or unset the variable`,
-      )
-    return configuredPath
+    if (canLaunch(configuredPath)) return configuredPath
+    const problem = describeBrokenBrowser() ?? `${configuredPath} is not a working browser`
+    throw new UserError(`PODIUM_CHROMIUM: ${problem}. Fix the path or unset the variable`)
   }
   return (cachedPath ??= listCandidatePaths().find(canLaunch))
 }

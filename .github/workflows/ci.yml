@@ -28,6 +28,10 @@ jobs:
         with:
           node-version-file: .node-version
           cache: npm
+      # The recorded output is that of kubectl 1.34.
+      - uses: azure/setup-kubectl@v4
+        with:
+          version: v1.34.3
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server pandoc
       - run: .ci/run ${{ matrix.script }}
 

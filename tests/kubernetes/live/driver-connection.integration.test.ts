@@ -10,7 +10,7 @@ import { createDriver } from '../../../src/kubernetes/live/playback-driver.ts'
 import { connectToDriver } from '../../../src/kubernetes/live/server/driver-connection.ts'
 import { serveDeckCluster } from '../../../src/kubernetes/live/ui/serve-deck-cluster.ts'
 import { running } from '../../../src/kubernetes/scenes/example-cluster.ts'
-import { KUBECTL_PATH } from './real-kubectl.ts'
+import { createKubectlEnv, KUBECTL_PATH } from './real-kubectl.ts'
 
 const driver = createDriver(running(), 'test', undefined, () => {})
 const connection = connectToDriver(() => driver)
@@ -105,7 +105,7 @@ it.skipIf(spawnSync(KUBECTL_PATH, ['version', '--client']).status !== 0)(
         execFile(
           KUBECTL_PATH,
           ['get', 'nodes', '-o', 'name'],
-          { env: { HOME: folder, KUBECONFIG: kubeconfig } },
+          { env: createKubectlEnv(folder, kubeconfig) },
           (_, output, errors) => resolve(output + errors),
         ),
       )

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster } from '#cluster/simulation'
 import { serveCluster } from '../../../src/kubernetes/live/server/serve.ts'
 import { onDemandClock, settleCluster } from './kubectl-session.ts'
-import { createKubectlRunner, hasKubectlSince, KUBECTL_PATH } from './real-kubectl.ts'
+import { createKubectlEnv, createKubectlRunner, hasKubectlSince, KUBECTL_PATH } from './real-kubectl.ts'
 
 describe.runIf(hasKubectlSince(31))('a real kubectl (needs kubectl 1.31)', () => {
   const cluster = startCluster()
@@ -32,7 +32,7 @@ describe.runIf(hasKubectlSince(31))('a real kubectl (needs kubectl 1.31)', () =>
     ...paths: string[]
   ): Promise<{ answers: (string | undefined)[]; said: string }> {
     const child = spawn(KUBECTL_PATH, ['port-forward', 'deploy/web', `:${port}`], {
-      env: { HOME: kubectl.home, KUBECONFIG: join(kubectl.home, 'config') },
+      env: createKubectlEnv(kubectl.home, join(kubectl.home, 'config')),
     })
     let said = ''
     const local = await new Promise<string>(resolve =>

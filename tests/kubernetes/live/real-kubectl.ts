@@ -26,6 +26,11 @@ export function hasKubectlSince(oldest: number): boolean {
 /** Whether the installed kubectl is new enough to match the built-in one. */
 export const hasKubectl: boolean = hasKubectlSince(34)
 
+/** Without PATH, the system's default path could find another kubectl than the one whose version was checked. */
+export function createKubectlEnv(home: string, kubeconfig: string): NodeJS.ProcessEnv {
+  return { PATH: process.env.PATH, HOME: home, KUBECONFIG: kubeconfig }
+}
+
 export interface CommandResult {
   line: string
   output: string
@@ -44,7 +49,7 @@ export function createKubectlRunner(served: ServedCluster): {
   writeKubeconfig(config, served)
   const run = ({ line, input }: SessionCommand, args = splitWords(line)) =>
     new Promise<CommandResult>((resolve, reject) => {
-      const child = spawn(KUBECTL_PATH, args, { cwd: home, env: { HOME: home, KUBECONFIG: config }, timeout: 60_000 })
+      const child = spawn(KUBECTL_PATH, args, { cwd: home, env: createKubectlEnv(home, config), timeout: 60_000 })
       const printed = { line, output: '', errors: '', code: 0 }
       child.stdout.on('data', data => (printed.output += data))
       child.stderr.on('data', data => (printed.errors += data))

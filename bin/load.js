@@ -34,7 +34,7 @@ export async function load(source, version) {
   if (isPackage) {
     const file = findBundledEntry(source)
     if (!file)
-      throw new Error(`the package has no build of ${source}. Pack and install Podium without --ignore-scripts`)
+      throw new Error(`the package has no build of ${source}. Pack and install Podium with --ignore-scripts=false`)
     return import(pathToFileURL(file).href)
   }
   await import(pathToFileURL(typescriptLoader).href)

@@ -1,4 +1,5 @@
 // Installs the dependencies if they are missing or outdated, so `npm start` and `npm test` work in a fresh clone.
+// They run it themselves, because `ignore-scripts` skips `prestart` and `pretest`.
 // Plain JavaScript without imports from node_modules, because nothing may be installed yet.
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
@@ -23,7 +24,7 @@ if (!isInstalled) {
   console.log('Installing dependencies…')
   const command = existsSync(join(root, 'node_modules')) ? 'install' : 'ci'
   // The npm command that runs this script passes its own flags on, through the environment.
-  const flags = ['--include=dev', '--global=false', '--install-links=false', '--dry-run=false']
+  const flags = ['--include=dev', '--global=false', '--install-links=false', '--dry-run=false', '--ignore-scripts']
   const { status } = spawnSync('npm', [command, ...flags], {
     cwd: root,
     stdio: 'inherit',

@@ -22,6 +22,8 @@ it('creates a project that contains its dependency and whose article has no prob
   const tarball = gunzipSync(readFileSync(join(folder, devDependencies['podium-slides'].replace('file:', ''))))
   for (const file of ['src/cli/init/template/gitignore', 'dist/node/src.cli.podium.js'])
     expect(tarball.includes(Buffer.from(`package/${file}`)), file).toBe(true)
+  // npm would warn about it.
+  expect(tarball.includes('"prepare": "node')).toBe(false)
   expect(runPodium(`${scripts.check.replace('podium', '')} --strict`, folder)).toMatchObject({ status: 0, stderr: '' })
 }, 180_000)
 

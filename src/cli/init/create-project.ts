@@ -48,6 +48,8 @@ function formatPackageJson(folder: string, specifier: string, { path, published 
       export: `podium export ${path}`,
     },
     devDependencies: { [readPackageJson().name]: specifier },
+    // A git dependency is built by its `prepare` script. A key with a branch or a tag would match nothing.
+    allowScripts: specifier.startsWith('git') ? { [specifier.split('#')[0]!]: true } : undefined,
   }
   return `${JSON.stringify(manifest, undefined, 2)}\n`
 }

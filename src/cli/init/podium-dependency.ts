@@ -1,9 +1,9 @@
 /** How a new project depends on Podium, which isn't on npm. */
 import { exec } from 'node:child_process'
-import { readdir, readFile } from 'node:fs/promises'
+import { cpSync } from 'node:fs'
+import { readFile, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import process from 'node:process'
 import { promisify } from 'node:util'
 import { withTemporaryFolder } from '../../build/temporary-folder.ts'
 import { UserError } from '../../errors.ts'
@@ -32,20 +32,35 @@ export async function findRemoteSpecifier(root = projectRoot): Promise<string | 
   return specifier && isPortable(specifier) ? specifier : undefined
 }
 
+interface PackResult {
+  filename: string
+  files: { path: string }[]
+}
+
+async function runNpmPack(cwd: string, flags: string): Promise<PackResult> {
+  // npm is a .cmd file on Windows and needs a shell.
+  const command = `npm pack --json --loglevel=error ${flags}`
+  const { stdout } = await promisify(exec)(command, { cwd, maxBuffer: Infinity }).catch(error => {
+    const reason = String(error.stderr || error.message).split('\n')[0]
+    throw new UserError(`"npm pack" failed: ${reason}. Check that it works in ${projectRoot}`, { cause: error })
+  })
+  return Object.values<PackResult>(JSON.parse(stdout))[0]!
+}
+
 /** Packs this copy of Podium, which builds a clone first. A project that contains the tarball also installs in CI. */
 export async function packPodium(): Promise<Uint8Array> {
+  const { files } = await runNpmPack(projectRoot, '--dry-run --ignore-scripts=false')
+  const manifest = JSON.parse(await readFile(join(projectRoot, 'package.json'), 'utf8'))
+  // Only a git URL needs it. npm warns about it in a tarball, which `allowScripts` can name only by its absolute path.
+  delete manifest.scripts.prepare
+
   let tarball: Uint8Array | undefined
   await withTemporaryFolder(tmpdir(), async folder => {
-    // npm is a .cmd file on Windows and needs a shell. The path goes through the environment, so it needs no quoting.
-    const env = { ...process.env, npm_config_pack_destination: folder }
-    await promisify(exec)('npm pack --ignore-scripts=false --loglevel=error', { cwd: projectRoot, env }).catch(
-      error => {
-        const reason = String(error.stderr || error.message).split('\n')[0]
-        throw new UserError(`"npm pack" failed: ${reason}. Check that it works in ${projectRoot}`, { cause: error })
-      },
-    )
-    const name = (await readdir(folder)).find(file => file.endsWith('.tgz'))
-    if (name) tarball = await readFile(join(folder, name))
+    for (const { path } of files.filter(file => file.path !== 'package.json'))
+      cpSync(join(projectRoot, path), join(folder, path))
+    await writeFile(join(folder, 'package.json'), `${JSON.stringify(manifest, undefined, 2)}\n`)
+    const { filename } = await runNpmPack(folder, '--ignore-scripts --pack-destination=.')
+    tarball = await readFile(join(folder, filename))
   })
   if (!tarball) throw new Error('npm pack wrote no tarball')
   return tarball

@@ -32,6 +32,30 @@ describe('a part of an included file', () => {
     expect(warnings).toMatchObject([{ code: 'private-reference', line: 7 }])
   })
 
+  describe.each([
+    ['a MyST role', '{term}`Frogs` jump.\n\n:::{note}\nText.\n:::', 1, 1],
+    ['a MyST code block', '```{code-block} text\n:caption: Pond\n\nFrogs\n```', 2, 4],
+    ['a list table', '```{list-table}\n* - Name\n  - Legs\n* - Frogs\n  - Four\n```', 2, 5],
+    ['a grid table', '+-----+---+\n|Name |Leg|\n|Frogs|4  |\n+-----+---+', 2, 3],
+  ])('with %s', (_, block, first, last) => {
+    const source = include(`${first + 4}:${last + 4}`)
+
+    it('is kept without a warning if it is public', () => {
+      const { published, warnings } = render(source, `## B\n\nText.\n\n${block}\n\n% A comment`)
+
+      expect(published).toContain('Frogs')
+      expect(warnings).toEqual([])
+    })
+
+    it.each(['hide', 'skip', 'hide start'])('is left out below slide: %s', directive => {
+      expect(render(source, `## B\n\n<!-- slide: ${directive} -->\n\n${block}`).published).not.toMatch(/Frogs|Pond/)
+    })
+  })
+
+  it.each(['%%\nZQ %% Kept %% ZQ\n%%', ':::{note}\n% ZQ\n:::'])('leaves out the comment in %j', file => {
+    expect(render(include('2'), file).published).not.toContain('ZQ')
+  })
+
   it('keeps public lines, and applies the markers that it contains without a warning', () => {
     const file = '## Key\n\n<!-- slide: hide -->\n\nZQ\n\n## Task\n\nKept %% ZQ %% too.\n\n<!-- note: Ask. -->'
     const { published, text, warnings } = render(include('7:11'), file)

@@ -36,6 +36,8 @@ export interface ClassifiedSource extends ExtractedNotes {
   privateFootnotes: string[]
   /** The lines, from 0, that start inside an HTML comment. */
   commentLines: Set<number>
+  /** The text before and after other tools' blocks became Markdown. Both have private content. */
+  conversion: { before: string; after: string }
   /** Lines count from 0. */
   warnings: { line: number; message: string; code: DiagnosticCode; isNotice?: boolean }[]
 }
@@ -78,6 +80,7 @@ export function classifySource(
   const publicMisses = isNote ? [] : nearMisses.filter(({ offset }) => !isHiddenLine(lineAt(offset)))
   return {
     ...split,
+    conversion: { before: visibleLines, after: markdown },
     commentLines: new Set(
       htmlComments.flatMap(({ start, end }) =>
         Array.from({ length: lineAt(end) - lineAt(start) }, (_, at) => lineAt(end) - at),

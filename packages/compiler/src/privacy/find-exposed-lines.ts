@@ -3,6 +3,15 @@ import type { PublicLinesReader } from './public-lines.ts'
 
 const RE_NOT_TEXT = /<!--.*?-->|[^\p{L}\p{N}]/gu
 
+function isSubsequence(part: string, whole: string): boolean {
+  let offset = 0
+  for (const character of part) {
+    offset = whole.indexOf(character, offset) + 1
+    if (offset === 0) return false
+  }
+  return true
+}
+
 /** Finds the lines of a part of a file that are private in the whole file, through a marker outside the part. */
 export function findExposedLines(file: string, part: RegionLine[], readPublicLines: PublicLinesReader): RegionLine[] {
   const inFile = readPublicLines(file)
@@ -11,7 +20,6 @@ export function findExposedLines(file: string, part: RegionLine[], readPublicLin
   return part.filter(({ line }, index) => {
     const allowed = (inFile[line] ?? '').replace(RE_NOT_TEXT, '')
     const shown = (alone[index] ?? '').replace(RE_NOT_TEXT, '')
-    // Such a marker takes the start or the end of a line. Other differences come from converting its syntax.
-    return shown !== allowed && (shown.startsWith(allowed) || shown.endsWith(allowed))
+    return !isSubsequence(shown, allowed)
   })
 }

@@ -2,6 +2,7 @@ import type { ParsedBody } from '../directives/extract-directives.ts'
 import type { ClassifiedSource } from './classify.ts'
 import type { SourceBlock } from './source-block.ts'
 import { createSourceBlocks } from '../directives/extract-directives.ts'
+import { restoreConvertedLines } from './restore-converted-lines.ts'
 import { getHeadingDepth, isBlank } from './source-block.ts'
 import { findHiddenBlocks, flagSkippedBlocks } from './visibility.ts'
 
@@ -25,7 +26,8 @@ function findPrivateBlocks(section: SourceBlock[], next: SourceBlock | undefined
   return isAllPrivate && !hasSubsections ? section : found
 }
 
-export function listPublicLines({ text, commentLines }: ClassifiedSource, body: ParsedBody): string[] {
+export function listPublicLines(classified: ClassifiedSource, body: ParsedBody): string[] {
+  const { text, commentLines } = classified
   const lines = text.split('\n').map((line, index) => (commentLines.has(index) ? '' : line))
 
   const blocks = createSourceBlocks(body)
@@ -36,5 +38,5 @@ export function listPublicLines({ text, commentLines }: ClassifiedSource, body: 
   for (const { position } of [...hidden, ...privateBlocks]) {
     if (position) lines.fill('', position.start.line - 1, position.end.line)
   }
-  return lines
+  return restoreConvertedLines(lines, classified)
 }

@@ -36,11 +36,14 @@ it('adds an adaptation of the talk that has no problems, and publishes it', () =
   const { run } = steps.find((step: { run?: string }) => step.run?.includes('podium build'))
   const printed = spawnSync('sh', ['-c', run.replace('npx', 'echo')], { cwd: folder, encoding: 'utf8' }).stdout
   expect(printed).toContain('podium build lessons --output dist')
-  expect(runPodium('check lessons --strict', folder)).toMatchObject({
-    status: 0,
-    stderr: expect.stringMatching(/^.*\nlessons:\n {2}- 01-kubernetes\.md\n$/),
-  })
+  expect(runPodium('check lessons --strict', folder)).toMatchObject({ status: 0, stderr: '' })
 }, 180_000)
+
+it('adds no list of lessons to an existing course', () => {
+  const folder = createProject({ 'lessons/02-mine.md': 'Mine', 'package.json': createManifest('github:acme/podium') })
+  expect(runPodium('init --talk', folder)).toMatchObject({ status: 0 })
+  expect(readProject(folder)).not.toHaveProperty(['lessons/index.md'])
+})
 
 it('never changes an existing file', () => {
   const existing = { 'talk.md': 'Mine', 'package.json': createManifest('github:acme/podium'), '.gitignore': 'mine' }

@@ -69,6 +69,9 @@ export async function createProject(path: string, starter: Starter): Promise<Cre
   const files = new Map<string, string | Uint8Array>()
   const readTemplate = (name: string) => readFile(resolveProjectPath(`src/cli/init/template/${name}`), 'utf8')
   files.set(starter.path, await readTemplate(starter.template))
+  // In an existing course, a new list would withdraw the other lessons.
+  if (starter === STARTERS.talk && !existsSync(join(folder, starter.published)))
+    files.set(`${starter.published}/index.md`, `---\nlessons:\n  - ${basename(starter.path)}\n---\n`)
   for (const [name, template] of Object.entries(TEMPLATES)) files.set(name, await readTemplate(template))
 
   const { name, version } = readPackageJson()

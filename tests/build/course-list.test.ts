@@ -151,8 +151,14 @@ describe('the list in index.md', () => {
     },
   )
 
-  it('is not a table of contents in the text', async () => {
-    expect((await select({ 'index.md': '# Ponds\n\nLessons:\n\n- [Frogs](1-frogs.md)\n' })).published).toHaveLength(2)
+  it.each([
+    'Lessons:\n\n- [Frogs](1-frogs.md)',
+    'Lessons:\n\n- frogs\n- toads',
+    'Lessons\n\n* `1-frogs.md` is about frogs',
+    'Lesson: read notes.txt first',
+  ])('is not the text %j', async text => {
+    for (const start of ['# Ponds\n', createIndex('title: Ponds')])
+      expect((await select({ 'index.md': `${start}\n${text}\n` })).published).toHaveLength(2)
   })
 
   it('is not set by a translation', async () => {
@@ -180,6 +186,8 @@ describe('a course without a list', () => {
     ['Final_key.md', { '_4-final.md': TEXT }],
     ['7-final.md', { '_4-final.md': TEXT }],
     ['4-final-key.md', { '_4-final.md': TEXT, '4-final.md': TEXT, '4-final.fr.md': TEXT }],
+    ['4-final-key.md', { 'later/final.md': DRAFT }],
+    ['4-final-key.md', { 'later/_4-final.md': TEXT }],
     ['04-key.md', { '04.md': DRAFT }],
     ['4-final.ipynb', { 'later/4-final.md': TEXT }],
     ['4-final-key.md', { 'later/4-final.docx': '' }],
@@ -192,6 +200,7 @@ describe('a course without a list', () => {
 
   it.each<Files>([
     { '3-frog.md': DRAFT },
+    { '_3-lab.md': TEXT, '3-lab.en.md': '{{#include _3-lab.md}}', '3-lab.fr.md': '{{#include _3-lab.md}}' },
     { '1-frogs.fr.md': DRAFT, '3-frogs-abroad.md': TEXT },
     { 'solutions/1-frogs.md': TEXT, 'word/2-toads.docx': '' },
     { 'notes/newts.md': TEXT, '3-newts-abroad.md': TEXT },
@@ -279,13 +288,26 @@ it.each<Files>([{}, { 'index.md': createList('1-frogs.md') }])(
   },
 )
 
+it('warns if a translation includes its withdrawn original', async () => {
+  const { warnings } = await select({ '_4-exam.md': TEXT, '4-exam.fr.md': '{{#include _4-exam.md}}' })
+  expect(warnings).toEqual(['4-exam.fr.md:1 draft-included', '4-exam.fr.md:1 held-back-name'])
+})
+
+it.each(['<!-- slide: skip -->\n\n{{#include _key.md}}', '::: notes\n{{#include _key.md}}\n:::'])(
+  'names the document that the note %j includes',
+  async note => {
+    const { summary } = await select({ '1-frogs.md': `${TEXT}\n${note}`, '_key.md': TEXT })
+    expect(summary).toEqual(['Included only with --notes: _key.md, in 1-frogs.md'])
+  },
+)
+
 describe('a section that one language hides', () => {
   const HIDDEN = '## Key {#key}\n\n<!-- slide: hide -->\n\nZQ'
   const PUBLIC = '## Corrigé {#key}\n\nZQ'
 
-  async function check(english: string, french: string): Promise<string[]> {
+  async function check(english: string, french: string, frontmatter = ''): Promise<string[]> {
     const folder = createProject({
-      '1-a.md': `${TEXT}\n${english}`,
+      '1-a.md': `${frontmatter}${TEXT}\n${english}`,
       '1-a.fr.md': `${TEXT}\n${french}`,
       '_key.md': HIDDEN,
     })
@@ -307,7 +329,11 @@ describe('a section that one language hides', () => {
     expect(await check(hidden, HIDDEN)).toEqual([])
   })
 
-  it.each(['', PUBLIC, '```sh\n# key\n```'])('is not %j', async english => {
+  it('is not a comment in the front matter', async () => {
+    expect(await check('', PUBLIC, createIndex('# Key\ntitle: A'))).toEqual([])
+  })
+
+  it.each(['', PUBLIC, '## Key #1\n\nText.', '```sh\n# key\n```'])('is not %j', async english => {
     expect(await check(english, PUBLIC)).toEqual([])
   })
 })

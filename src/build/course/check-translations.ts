@@ -10,16 +10,20 @@ const RE_FENCE = /^\s*(`{3,}(?=[^`]*$)|~{3,})/
 const RE_HEADING_MARKER = /^ {0,3}#{1,6}\s/
 const RE_UNDERLINE = /^(?:={3,}|-{3,})\s*$/
 const RE_HEADING_ID = /\{(?:[^{}#]*[ :])?#([^\s{}]+)/
-const RE_AFTER_TITLE = /\{|<!--|\s#/
+const RE_AFTER_TITLE = /\{|<!--|\s#+\s*$/
+const RE_FRONTMATTER = /^(---|\+\+\+)\n\S[\s\S]*?\n\1(?=\n)/
 
 /** Scans the text, because the compiler removes some hidden headings before it parses an article. */
 function findHeadingIds(text: string): [id: string, line: number][] {
   const slugger = new GithubSlugger()
   const lines = text.normalize('NFC').split('\n')
+  const bodyStart = RE_FRONTMATTER.exec(text)?.[0].split('\n').length ?? 0
   const headings: [string, number][] = []
   let fence: string | undefined
 
   for (const [index, line] of lines.entries()) {
+    if (index < bodyStart) continue
+
     const marker = RE_FENCE.exec(line)?.[1]
     if (marker && marker.startsWith(fence ?? '')) fence = fence ? undefined : marker
     if (fence || !(RE_HEADING_MARKER.test(line) || RE_UNDERLINE.test(lines[index + 1] ?? ''))) continue

@@ -43,8 +43,8 @@ export function findNameMatches(
 
   function isMatch(file: CourseFile, held: CourseFile): boolean {
     if (!startsWithName(file, held) || isReplacement(file, held, publicFiles)) return false
-    // Among numbered lessons, an unnumbered file in a subfolder never was one.
-    if (moved.includes(held) && file.isNumbered && !held.isNumbered) return false
+    // Among numbered lessons, an unnumbered file in a subfolder never was one, unless it says so.
+    if (moved.includes(held) && file.isNumbered && !held.isNumbered && !held.draft?.isCertain) return false
     // An unfinished translation says nothing about the other languages.
     return !held.language || held.language === file.language || !publicFiles.some(({ name }) => name === held.name)
   }

@@ -18,6 +18,7 @@ export type ParsedList =
 
 const RE_KEY = /^[\s"'[{]*(l[\p{L}_-]+)["'\]]*\s*(?:[:=：]|(?=\[)|$)/iu
 const RE_CONTINUATION = /^(?:[\s"'*+[\]]|-(?!--)|$)|^[^:=]+\.\w+$/
+const RE_FENCE = /^\s*(?:---|\+\+\+)/
 const RE_COMMENT = /(?:^|\s)#.*/
 const RE_URL = /https?:\/\/\S+/g
 const RE_LINK = /\]\(|\[\[/
@@ -49,6 +50,12 @@ function namesDocument(written: string, documents: string[]): boolean {
   })
 }
 
+/** The page's text may describe the lessons, so only a file name on its own counts there. */
+function hasFileEntry(text: string, documents: string[]): boolean {
+  const items = text.split(RE_ITEM_SEPARATOR).map(item => item.trim())
+  return items.some(item => isFileName(item) && documents.some(path => toStem(path) === toStem(item)))
+}
+
 /** Finds `lessons` keys in the text, so also those that are misspelt, indented or outside the front matter. */
 function findKeys(lines: string[]): { line: number; values: string[] }[] {
   return lines.flatMap((text, index) => {
@@ -65,24 +72,26 @@ function findKeys(lines: string[]): { line: number; values: string[] }[] {
 
 /** Returns undefined if the index has nothing like a list of lessons. */
 export async function parseLessonList(text: string, index: string): Promise<ParsedList | undefined> {
-  const { data = {} } = (await ignoreInvalid(() => splitFrontMatter(text, index))) ?? {}
+  const { data = {}, bodyLine = Infinity } = (await ignoreInvalid(() => splitFrontMatter(text, index))) ?? {}
   const value =
     'lessons' in data ? data.lessons : Object.entries(data).find(([key]) => key.toLowerCase() === 'lessons')?.[1]
   const lines = text.split('\n').map(line => line.replace(RE_COMMENT, ''))
   const keys = findKeys(lines)
   const line = keys[0]?.line ?? 1
 
-  const findLine = (name: string) =>
-    line +
-    Math.max(
-      lines.slice(line - 1).findIndex(written => written.includes(name)),
-      0,
-    )
+  const findLine = (name: string) => {
+    const distance = lines.slice(line - 1).findIndex(written => written.includes(name))
+    return line + Math.max(distance, 0)
+  }
   if (Array.isArray(value) && value.every(isFileName))
     return { kind: 'list', line, entries: value.map(name => ({ name, line: findLine(name) })) }
 
   const documents = [...listDocuments(dirname(index)), ...listNestedDocuments(dirname(index))]
-  const attempt = keys.find(({ values }) => values.some(written => namesDocument(written, documents)))
+  const isInText = (keyLine: number) => keyLine >= bodyLine && (bodyLine > 1 || !RE_FENCE.test(text))
+  const attempt = keys.find(key => {
+    const isEntry = isInText(key.line) ? hasFileEntry : namesDocument
+    return key.values.some(written => isEntry(written, documents))
+  })
   if (attempt) return { kind: 'malformed', line: attempt.line }
   if (value === undefined) return undefined
   if (isEmpty(value)) return { kind: 'list', line, entries: [] }

@@ -51,6 +51,14 @@ function isWithdrawnLesson(file: CourseFile, { documents, includes }: Folder): b
   return !isPart && !isSource
 }
 
+/** Whether `_04-exam.md` lives on only in its translations, which include it. */
+function isWithdrawnOriginal(file: CourseFile, { documents, index }: Folder): boolean {
+  if (!isWithdrawn(file.article) || isOutline(file.article) || !file.isNumbered || file.language) return false
+
+  const lessons = documents.filter(({ article }) => hasLessonName(article) && !isIndex(article))
+  return !listOriginals(lessons, index).some(({ name }) => name === file.name)
+}
+
 /** Whether a document is a lesson that its author holds back: a draft, or a withdrawn one that nothing replaces. */
 function isHeldBack(file: CourseFile, folder: Folder): boolean {
   if (hasLessonName(file.article)) return getDraft(file) !== undefined
@@ -147,7 +155,8 @@ function checkGuesses(
   const publicFiles = published.flatMap(listWithArticle)
   const isLesson = (file: CourseFile) => file.name !== '' && !isIndex(file.path) && !publicFiles.includes(file)
   const isUnused = (file: CourseFile) => !folder.includes.some(include => isSameFile(include.file, file))
-  const nested = folder.nested.filter(file => hasLessonName(file.path) && !isOutline(file.path) && isUnused(file))
+  const wasLesson = ({ path, isNumbered }: CourseFile) => hasLessonName(path) || (isNumbered && isWithdrawn(path))
+  const nested = folder.nested.filter(file => wasLesson(file) && !isOutline(file.path) && isUnused(file))
   const matches = findNameMatches(published, drafts.filter(isLesson), nested.filter(isLesson))
   const problems = [...matches].map(([file, held]) => {
     const message = `this file is published, but is named like ${held.article}, which is held back. List the lessons to publish in index.md`
@@ -188,7 +197,7 @@ export async function selectPublished(candidates: CourseFile[], course: CourseFo
   const isPublic = (file: CourseFile) => publicFiles.has(file)
   const isDraft = (file: CourseFile) =>
     getDraft(file) !== undefined ||
-    (hasDocumentExtension(file.path) && isWithdrawnLesson(file, folder)) ||
+    (hasDocumentExtension(file.path) && (isWithdrawnLesson(file, folder) || isWithdrawnOriginal(file, folder))) ||
     (hasLessonName(file.article) && documents.includes(file) && explainDraft(file, folder, heldBack) !== undefined)
 
   const problems: Problem[] = []

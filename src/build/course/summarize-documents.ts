@@ -4,21 +4,29 @@ import { basename } from 'node:path'
 import { findPublicIncludes } from '#compiler'
 import { createTextLookup, findIncludedFile } from '../deck/include-lookup.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
-import { ignoreInvalid } from './course-file.ts'
+import { ignoreInvalid, listWithArticle } from './course-file.ts'
 import { hasDocumentExtension } from './list-documents.ts'
 
 /** Lock files, and what a lesson can use without an include: custom slides and plain text. */
 const RE_NOT_A_DOCUMENT = /^(?:~\$|\.[~#_])|\.(?:slide\.md|txt)$/i
 
-async function listIncludedDocuments(owner: CourseFile, includes: TracedInclude[]): Promise<CourseFile[]> {
+interface IncludedDocuments {
+  inText: CourseFile[]
+  inNotes: CourseFile[]
+}
+
+async function listIncludedDocuments(owner: CourseFile, includes: TracedInclude[]): Promise<IncludedDocuments> {
   const named = includes.filter(include => include.owner === owner && hasDocumentExtension(include.file.path))
-  if (named.length === 0) return []
+  if (named.length === 0) return { inText: [], inNotes: [] }
 
   const found = await ignoreInvalid(() =>
     findPublicIncludes(owner.text ?? '', owner.article, createTextLookup(owner.path)),
   )
-  const shown = new Set(found?.included.map(({ address }) => findIncludedFile(owner.path, address)))
-  return named.map(({ file }) => file).filter(({ path }) => shown.has(resolveRealPath(path)))
+  const findFiles = (addresses: string[] = []) => {
+    const paths = new Set(addresses.map(address => findIncludedFile(owner.path, address)))
+    return named.map(({ file }) => file).filter(({ path }) => paths.has(resolveRealPath(path)))
+  }
+  return { inText: findFiles(found?.included.map(({ address }) => address)), inNotes: findFiles(found?.inNotes) }
 }
 
 /**
@@ -35,11 +43,12 @@ export async function summarizeDocuments(
   const lines: string[] = []
   const publicPaths = new Set(lessons.map(({ path }) => resolveRealPath(path)))
   for (const lesson of lessons) {
-    const parts = await listIncludedDocuments(lesson, includes)
-    if (lesson.cited) parts.push(lesson.cited, ...(await listIncludedDocuments(lesson.cited, includes)))
-    for (const { article, path } of new Set(parts)) {
-      lines.push(`Included: ${article}, in ${lesson.article}`)
-      publicPaths.add(resolveRealPath(path))
+    const found = await Promise.all(listWithArticle(lesson).map(file => listIncludedDocuments(file, includes)))
+    const parts = [lesson.cited ?? [], ...found.map(({ inText }) => inText)].flat()
+    for (const file of new Set([...parts, ...found.flatMap(({ inNotes }) => inNotes)])) {
+      const label = parts.includes(file) ? 'Included' : 'Included only with --notes'
+      lines.push(`${label}: ${file.article}, in ${lesson.article}`)
+      publicPaths.add(resolveRealPath(file.path))
     }
   }
 

@@ -13,6 +13,13 @@ export interface PublicIncludes {
   included: NamedFile[]
   /** The paths in includes that readers see as they are written, such as an example in code. */
   quoted: string[]
+  /** The paths of the files that speaker notes include. */
+  inNotes: string[]
+}
+
+function listAddresses(node: Nodes): string[] {
+  const own = node.data?.includes?.map(({ address }) => address) ?? []
+  return 'children' in node ? [...own, ...(node.children as Nodes[]).flatMap(listAddresses)] : own
 }
 
 /**
@@ -32,5 +39,11 @@ export function findPublicIncludes(source: string, file: string, findText: TextL
     if ('children' in node) node.children.forEach(child => visit(child, line))
   }
   for (const block of filterBlocks(article.tree.children)) visit(block, getStartLine(block, article))
-  return { included, quoted: listNamedFiles(texts.join('\n')).map(({ address }) => address) }
+
+  const notes = [...article.speakerNotes, ...article.tree.children.filter(({ data }) => data?.private)]
+  return {
+    included,
+    inNotes: notes.flatMap(listAddresses),
+    quoted: listNamedFiles(texts.join('\n')).map(({ address }) => address),
+  }
 }

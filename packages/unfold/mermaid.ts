@@ -1,5 +1,6 @@
 /** Reads a diagram with Mermaid's parser, and prepares Mermaid's own drawing for unfolding. */
 export type { ThemeColours } from './src/colours.ts'
+export { getDiagramType } from './src/diagram-type.ts'
 export { fixContrast } from './src/fix-contrast.ts'
 export type { MermaidSettings } from './src/mermaid-config.ts'
 export { createLayoutConfig, createNativeTheme, mergeSettings, NATIVE_FONT_SIZE } from './src/mermaid-config.ts'
@@ -7,3 +8,4 @@ export { prepareNativeDiagram } from './src/prepare-native-diagram.ts'
 export { readDiagram } from './src/read-diagram.ts'
 export { findUnrecognisedLine } from './src/restylable-syntax.ts'
 export { hasFixedDirection, rotateDiagram } from './src/rotate-diagram.ts'
+export { assertDiagramSize } from './src/size-limit.ts'

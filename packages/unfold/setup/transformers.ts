@@ -1,7 +1,9 @@
 import type { CodeblockTransformer, TransformersSetup } from '@slidev/types'
 import { createUnfoldAnimation } from '../src/build-animation-steps.ts'
+import { getDiagramBody } from '../src/diagram-type.ts'
 import { loadMermaid } from '../src/load-mermaid.ts'
 import { readDiagram } from '../src/read-diagram.ts'
+import { assertDiagramSize } from '../src/size-limit.ts'
 
 /** ```` ```mermaid {6|7-8|all} {scale: 0.8} ````: lines as for Slidev's code, then its options for a diagram. */
 const RE_FENCE = /^mermaid(?:\s*\{([\w,|\-* ]+)\})?(?:\s*(\{.*\}))?$/
@@ -16,6 +18,16 @@ const unfold: CodeblockTransformer = async fence => {
   const [whole, lineRanges, options = ''] = fence.info.match(RE_FENCE) ?? []
   if (whole === undefined) return undefined
   mermaid ??= loadMermaid(fence.options.clientRoot)
+
+  try {
+    await assertDiagramSize(mermaid, fence.code)
+  } catch (error) {
+    const place = fence.slide ? `slide ${fence.slide.index + 1}: ` : ''
+    console.warn(`[unfold] ${place}${(error as Error).message}. The diagram is shown as code`)
+    // Readers of the drawing would never see its comments.
+    return `<pre class="slidev-code" ${formatAttribute('v-text', JSON.stringify(getDiagramBody(fence.code)))}></pre>`
+  }
+
   const animation = await createUnfoldAnimation(fence.code, lineRanges, text => readDiagram(mermaid, text)).catch(
     () => undefined,
   )

@@ -79,6 +79,18 @@ it('hides the list that release 8beba6ae showed beside a class diagram, which is
   expect(deck.text).toContain('Public.')
 })
 
+it.each([
+  { change: 'has its whole label', diagram: 'graph LR\n  a["?x&region=eu"]' },
+  { change: 'is over the size limit', diagram: `graph TB${'\n  a --> b'.repeat(300)}`, isDrawn: false },
+])('hides the list that was beside a diagram that $change', ({ diagram, isDrawn = true }) => {
+  const source = `# T\n\n## A\n\n\`\`\`mermaid\n${diagram}\n\`\`\`\n\n${HIDE}\n\n- ZQ\n- Two\n- Three\n\n## B\n\nPublic.`
+  const diagrams = new Map([[diagram, [{ name: 'a', width: 868, height: 316, title: '' }]]])
+  const deck = compile(source, { file: 'a.md', language: 'en', diagrams: isDrawn ? diagrams : undefined })
+
+  expect(deck.text + JSON.stringify(deck.publicBlocks)).not.toMatch(/ZQ|a --> b/)
+  expect(deck.text).toContain('Public.')
+})
+
 it('hides a quiz that release 79d6fb1c showed as a checklist on the hidden slide', () => {
   const source =
     '# T\n\n## A\n\nWhich m1m?\n\n- [x] m2m\n- [ ] m3m\n\n<!-- slide: this, hide -->\n\nm4m.\n\n## B\n\nm5m.'

@@ -7,6 +7,7 @@ import type { Article } from '../article/article.ts'
 import type { PositionedDirective } from '../directives/types.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
+import { isUndrawnDiagram } from '../images/replace-diagrams.ts'
 import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 import { getEndLine, getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { hasKeySentences, isProse } from '../prose/excerpts.ts'
@@ -15,6 +16,7 @@ import { listSentences } from '../prose/passages.ts'
 import { buildStructure } from '../sections/build-structure.ts'
 import { normalizeBlocks } from '../slides/normalize-blocks.ts'
 import { skipEmptyBlocks } from '../slides/skip-boilerplate.ts'
+import { isResizedDiagram } from './is-resized-diagram.ts'
 import { restoreChecklists } from './restore-checklists.ts'
 
 /** What a merged slide held at most: figures in lines of code, text in characters, and paragraphs without a figure. */
@@ -44,6 +46,8 @@ interface Unit {
 
 /** A lower bound for a figure's height, in lines of code. */
 function countRows(block: RootContent): number {
+  // A release may have drawn it as an image.
+  if (isUndrawnDiagram(block)) return 1
   if (block.type === 'code') return block.value.split('\n').length + 1
   return block.type === 'table' || block.type === 'list' ? block.children.length : 1
 }
@@ -89,7 +93,8 @@ function listUnits(section: Section, language: string): Unit[] {
     }
     const runStart = blocks.findLastIndex((_, i) => i < at && isFigure(i)) + 1
     // An image could show the text after it instead.
-    const lead = isLead(at - 1) && !isImageBlock(block) ? Math.min(...lengths.slice(runStart, at)) : 0
+    const isImage = isImageBlock(block) || isUndrawnDiagram(block)
+    const lead = isLead(at - 1) && !isImage ? Math.min(...lengths.slice(runStart, at)) : 0
     const own = block.type === 'list' || block.type === 'blockquote' ? toPlainText(block).length : 0
     return [{ blocks: blocks.slice(isLead(at - 1) ? at - 1 : at, at + 1), figure: block, characters: lead + own }]
   })
@@ -124,14 +129,6 @@ function findJoinedSections(sections: Section[], at: number, article: Article): 
   while (joinsNext(from - 1)) from--
   while (to + 1 < sections.length && joinsNext(to)) to++
   return sections.slice(from, to + 1)
-}
-
-const RE_RESIZED_TYPE = /^\s*(?:classDiagram|erDiagram|requirementDiagram|block(?:-beta)?\s)/m
-
-/** Whether release 8beba6ae may have drawn a diagram at another width, or split it elsewhere. */
-function isResizedDiagram(block: RootContent): boolean {
-  if (block.type !== 'code' || !block.data?.drawn) return false
-  return block.data.isSplit === true || RE_RESIZED_TYPE.test(block.value)
 }
 
 /** Whether the layout rules reproduce a section's slides in 8beba6ae, which ignored some front matter keys. */

@@ -91,6 +91,11 @@ function isDiagram(node: Nodes): node is Code {
   )
 }
 
+/** Whether a block is a diagram that is shown as code. */
+export function isUndrawnDiagram(node: Nodes): boolean {
+  return isDiagram(node) && !node.data?.drawn
+}
+
 /** Appends the fence's highlight ranges (`{6-7|8-11|all}`) as a comment, because they affect rendering. */
 function getDiagramSource({ value, meta }: Code): string {
   const clickRanges = /^\{([\w,|\-* ]+)\}/.exec(meta ?? '')?.[1]

@@ -1,3 +1,5 @@
+import { getDiagramType } from '#unfold/mermaid'
+
 /** What a drawing will lack, with a zero-based source line. */
 export interface DiagramWarning {
   line: number
@@ -5,8 +7,7 @@ export interface DiagramWarning {
 }
 
 /** Other types, such as sequence diagrams and pie charts, show `fa:fa-user` as text. */
-const RE_TYPE_WITH_ICONS =
-  /^\s*(?:flowchart|graph|stateDiagram|classDiagram|erDiagram|block|mindmap|kanban|architecture)/m
+const RE_TYPE_WITH_ICONS = /^(?:flowchart|graph|stateDiagram|classDiagram|erDiagram|block|mindmap|kanban|architecture)$/
 /** In a label, a mindmap node, a shape, and an architecture diagram. Mermaid's built-in icons have no prefix. */
 const RE_ICON =
   /\bfa[bklrs]?:fa-[\w-]+|(?<=::icon\()[^)]+|(?<=\bicon:\s*["'])[\w-]+:[\w-]+|(?<=^\s*(?:service|group) [\w-]+\()[\w-]+:[\w-]+/
@@ -16,7 +17,7 @@ const RE_LABEL = /"[^"]*"|[[({][^\])}]*[\])}]/g
 
 /** Mermaid stores a whole grid under the ID `root`, and drops a cell that has it too. */
 export function findReservedId(source: string): DiagramWarning[] {
-  if (!/^\s*block(?:-beta)?\s/m.test(source)) return []
+  if (getDiagramType(source) !== 'block') return []
   const line = source
     .split('\n')
     .findIndex(
@@ -29,7 +30,7 @@ export function findReservedId(source: string): DiagramWarning[] {
 export function findOmissions(source: string): DiagramWarning[] {
   const lines = source.split('\n').map(line => (/^\s*%%/.test(line) ? '' : line))
   const imageLine = lines.findIndex(line => RE_IMAGE.test(line))
-  const iconLine = RE_TYPE_WITH_ICONS.test(source) ? lines.findIndex(line => RE_ICON.test(line)) : -1
+  const iconLine = RE_TYPE_WITH_ICONS.test(getDiagramType(source)) ? lines.findIndex(line => RE_ICON.test(line)) : -1
   const icon = RE_ICON.exec(lines[iconLine] ?? '')?.[0]
   return [
     { line: imageLine, message: 'images in diagram labels are left out. Put the image next to the diagram' },

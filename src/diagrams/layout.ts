@@ -24,8 +24,8 @@ export const MERMAID_CONFIG = {
   themeVariables: { fontFamily: "'Inter Variable'", fontSize: `${LAYOUT_FONT_SIZE}px` },
 }
 
-/** Prefixed to a label during measuring to reserve room for the symbol. */
-const SYMBOL_PLACEHOLDER = 'MMi'
+/** Prefixed to a label during measuring to reserve room for the symbol. The word joiner tells it from real text. */
+const SYMBOL_PLACEHOLDER = 'MMi\u2060'
 
 /** Adds the placeholder to every node whose class names a symbol. */
 function insertSymbolPlaceholders(source: string, hasSymbol: (name: string) => boolean): string {
@@ -53,7 +53,7 @@ function insertSymbolPlaceholders(source: string, hasSymbol: (name: string) => b
 export async function layOutFlowchart(page: Page, source: string, widest?: number): Promise<DiagramLayout | undefined> {
   const layout = await page.evaluate(
     async ({ source, settings, size, room, share, optical, widest, shapes }) => {
-      const { mermaid, measured } = globalThis as any
+      const { mermaid, measured, decodeSplitEntities } = globalThis as any
       SVGTextContentElement.prototype.getComputedTextLength = widest === undefined ? () => 0 : measured
       mermaid.initialize({
         ...settings,
@@ -76,9 +76,10 @@ export async function layOutFlowchart(page: Page, source: string, widest?: numbe
       const round = (value: number) => Math.round(value * 10) / 10
 
       function label(element: Element | null, weight: number, part = 1) {
-        const lines = [...(element?.querySelectorAll('.row') ?? [])]
-          .map(row => row.textContent!.replace(room, '').trim())
-          .filter(Boolean)
+        const rows = [...(element?.querySelectorAll('.row') ?? [])].map(row =>
+          row.textContent!.replace(room, '').trim(),
+        )
+        const lines: string[] = decodeSplitEntities(rows).filter(Boolean)
         context.font = `${weight} ${size * part}px 'Inter Variable'`
         return { lines, width: round(optical * Math.max(0, ...lines.map(line => context.measureText(line).width))) }
       }

@@ -4,6 +4,7 @@ import type { NativeDrawing, NativeRequest } from './page/render-native.ts'
 import type { RenderedDiagram } from './svg-utils.ts'
 import { rotateDiagram } from '#unfold/mermaid'
 import { readAnimation } from './add-animation.ts'
+import { escapeLabels } from './escape-labels.ts'
 import { DIAGRAM_BOX, escapeXml, formatNumber, MIN_FONT_SIZE } from './svg-utils.ts'
 
 /**
@@ -25,7 +26,7 @@ export async function drawWithMermaid(
   const animation = isNarrow ? undefined : await readAnimation(page, source)
   const render = (text: string, scheme: NativeRequest['scheme']): Promise<NativeDrawing> =>
     page.evaluate(request => (globalThis as unknown as PageGlobals).renderNative(request), {
-      source: text,
+      source: escapeLabels(text),
       id: `podium-${scheme}`,
       scheme,
       animation,

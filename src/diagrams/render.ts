@@ -1,25 +1,26 @@
 import type { Page } from 'playwright-core'
 import type { DiagramLayout, Label, LayoutNode } from './layout-types.ts'
 import type { RenderedDiagram } from './svg-utils.ts'
-import { columns } from '#compiler/measure'
-import { getSvgSize, splitDiagramContext } from '#compiler/utils'
-import { hasFixedDirection } from '#unfold/mermaid'
+import { splitDiagramContext } from '#compiler/utils'
+import { getDiagramType, hasFixedDirection } from '#unfold/mermaid'
 import { addUnfoldAnimation } from './add-animation.ts'
+import { checkSize } from './check-size.ts'
 import { chooseRenderer, hasFocusBlock } from './choose-renderer.ts'
 import { convertStateDiagram, resizeForkBars } from './convert-state-diagram.ts'
 import { drawFlowchart } from './draw-flowchart.ts'
+import { escapeLabels } from './escape-labels.ts'
+import { isNarrow, shrinkToColumn, wasNarrowOnStage } from './keep-released-width.ts'
 import { LAYOUT_FONT_SIZE, layOutFlowchart } from './layout.ts'
 import { drawWithMermaid } from './mermaid-fallback.ts'
 import { parseSteps } from './parse-highlight-steps.ts'
 import { drawStagedSequence } from './sequence/draw.ts'
 import { isSequence, parseSequence } from './sequence/parse.ts'
 import { isKnownClass } from './shapes.ts'
-import { drawOnStage } from './stage/render.ts'
+import { drawOnStage, readSeries } from './stage/render.ts'
 import { addClasses, MIN_FONT_SIZE } from './svg-utils.ts'
 import { FONT_WEIGHTS, measureLabel, wrapText } from './text-metrics.ts'
 
 export const RE_FLOWCHART = /^(\s*(?:flowchart|graph)(?:-elk)?[ \t]+)(TB|TD|BT|LR|RL)\b/m
-export const RE_GRID = /^\s*block(?:-beta)?\s/m
 /** Comments that place nodes relative to Mermaid's layout. */
 const RE_OWN_LAYOUT = /^\s*%% (?:rows|row|left|below|reverse) /m
 /** Direction to try when a chart is too long on one axis. */
@@ -35,18 +36,18 @@ const RE_TAGS = /<\/?(?:[biu]|big|code|em|small|strong)>/g
  * `>`, which Mermaid would drop.
  */
 export function normalizeChartSource(source: string): string {
-  return (
+  return escapeLabels(
     convertStateDiagram(source) ??
-    (RE_FLOWCHART.test(source) || RE_GRID.test(source)
-      ? source.replace(/"[^"\n]*"|\|[^|\n]*\|/g, label =>
-          label
-            .replace(RE_TAGS, '')
-            .replace(
-              /(<br ?\/?>)|<(?!\/?[a-z][^<>]*>)|>/gi,
-              (sign, br?: string) => br ?? (sign === '<' ? '#lt;' : '#gt;'),
-            ),
-        )
-      : source)
+      (RE_FLOWCHART.test(source) || getDiagramType(source) === 'block'
+        ? source.replace(/"[^"\n]*"|\|[^|\n]*\|/g, label =>
+            label
+              .replace(RE_TAGS, '')
+              .replace(
+                /(<br ?\/?>)|<(?!\/?[a-z][^<>]*>)|>/gi,
+                (sign, br?: string) => br ?? (sign === '<' ? '#lt;' : '#gt;'),
+              ),
+          )
+        : source),
   )
 }
 
@@ -61,10 +62,12 @@ function curlApostrophes(source: string, isOutline?: boolean): string {
  * @param page prepared by `preparePage`
  * @param text Mermaid source, with the compiler's context
  * @param hash identifies the result
- * @throws Error with Mermaid's message if the source is invalid
+ * @throws Error with Mermaid's message if the source is invalid, or with the size limit that it exceeds
  */
 export async function renderDiagram(page: Page, text: string, hash: string): Promise<RenderedDiagram[]> {
   const { source: original, isOutline, isNearHiddenSlide, series = [original] } = splitDiagramContext(text)
+  await checkSize(page, original)
+
   const { renderer, warnings } = chooseRenderer(text)
   if (renderer === 'mermaid') return [await drawWithMermaid(page, original, hash)]
   const source = curlApostrophes(original, isOutline)
@@ -82,14 +85,21 @@ export async function renderDiagram(page: Page, text: string, hash: string): Pro
     const drawing = RE_FLOWCHART.test(chart) ? await layOutAndDraw(page, chart, hash) : undefined
     return drawing ? addClasses(drawing, 'inked') : drawWithMermaid(page, original, hash)
   }
-  // A narrow diagram shares its slide with text. A wider one would move that text off the hidden slide.
-  let drawing = isNearHiddenSlide ? await drawCompact() : undefined
-  const isNarrow = drawing && getSvgSize(drawing.svg)!.width <= columns.picture
-  if (!isNarrow && warnings.length === 0 && !RE_OWN_LAYOUT.test(source)) {
-    const charts = series.map(other => normalizeChartSource(curlApostrophes(other, isOutline)))
-    drawing = await drawOnStage(page, chart, charts, { hash, isOutline, canTurn: !hasFixedDirection(source) })
+
+  const charts = series.map(other => normalizeChartSource(curlApostrophes(other, isOutline)))
+  const canStage = warnings.length === 0 && !RE_OWN_LAYOUT.test(source)
+  const canTurn = !hasFixedDirection(source)
+  const parsed = canStage ? await readSeries(page, chart, charts, isOutline) : undefined
+  const staged = parsed && (await drawOnStage(parsed, hash, canTurn))
+
+  const drawAtReleasedWidth = async (): Promise<RenderedDiagram> => {
+    const compact = await drawCompact()
+    if (!parsed || isNarrow(compact)) return compact
+    if (await wasNarrowOnStage(parsed.graph, parsed.series, canTurn)) return shrinkToColumn(staged ?? compact)
+    return staged && !isNarrow(staged) ? staged : compact
   }
-  drawing ??= await drawCompact()
+
+  const drawing = isNearHiddenSlide ? await drawAtReleasedWidth() : (staged ?? (await drawCompact()))
   return drawing.svg.includes('class="foreign-diagram"') ? [drawing] : addUnfoldAnimation(page, chart, [drawing])
 }
 

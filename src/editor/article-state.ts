@@ -39,8 +39,8 @@ export const isChanged = computed(() => article.text !== article.saved)
 const undoStack = reactive<string[]>([])
 export const canUndo = computed(() => undoStack.length > 0)
 
-/** Mermaid sources that failed to render. */
-export const invalidDiagrams = reactive(new Set<string>())
+/** The error of each Mermaid source that failed to render. */
+export const invalidDiagrams = reactive(new Map<string, string>())
 
 let slidesByKey = new Map<string, EditorSlide>()
 const keys = new WeakMap<EditorSlide, string>()
@@ -89,7 +89,8 @@ async function renderNextDiagrams(budget: number): Promise<void> {
   const deadline = performance.now() + budget
   for (const source of new Set(deck.value!.pendingDiagrams.map(({ source }) => source))) {
     if (invalidDiagrams.has(source)) continue
-    if (await renderDiagramInFrame(source)) invalidDiagrams.add(source)
+    const problem = await renderDiagramInFrame(source)
+    if (problem) invalidDiagrams.set(source, problem)
     isStale = true
     if (performance.now() >= deadline) return
   }

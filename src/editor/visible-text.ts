@@ -1,6 +1,7 @@
 import type { SourcePassage, SourceRange } from '#compiler/source'
 import { computed } from 'vue'
 import { buildWordPattern, contextDependentOpenings } from '#compiler/utils'
+import { parseSizeError } from '#unfold'
 import { missingFontName } from './apply-branding.ts'
 import { article, invalidDiagrams } from './article-state.ts'
 import { translate } from './i18n.ts'
@@ -58,11 +59,18 @@ const danglingSentences = computed(() => {
   )
 })
 
+function describeDiagramError(source: string): string {
+  const sizeError = parseSizeError(invalidDiagrams.get(source) ?? '')
+  if (!sizeError) return translate('invalid-diagram')
+
+  return translate('large-diagram', { limit: sizeError.limit, unit: translate(`diagram-${sizeError.unit}`) })
+}
+
 /** Compiler warnings, and diagrams that failed to render and are shown as code. */
 const warnings = computed(() => {
   const { warnings = [], pendingDiagrams = [] } = deck.value ?? {}
   const failed = pendingDiagrams.filter(({ source }) => invalidDiagrams.has(source))
-  return [...warnings, ...failed.map(({ line }) => ({ line, message: translate('invalid-diagram') }))]
+  return [...warnings, ...failed.map(({ source, line }) => ({ line, message: describeDiagramError(source) }))]
 })
 
 /** Finds the slide for a source line. The line of omitted content, such as a missing image, is in no slide's range. */

@@ -650,6 +650,12 @@ editor:
   line-message: 'Line {line}: {message}'
   review-count: '{count} to review'
   dangling-reference: “{word} …” refers to a sentence that isn’t on the slide.
+  large-diagram: This diagram is over the limit of {limit} {unit}, so it is shown as code. Split it.
+  diagram-characters: characters
+  diagram-lines: lines
+  diagram-nodes: nodes
+  diagram-arrows: arrows
+  diagram-cells: cells
   invalid-diagram: This diagram can’t be drawn, so it is shown as code. Check its syntax.
   undo: Undo
   save: Save

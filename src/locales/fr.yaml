@@ -648,6 +648,12 @@ editor:
   line-message: 'Ligne {line} : {message}'
   review-count: '{count} à vérifier'
   dangling-reference: « {word} … » renvoie à une phrase absente de la diapo.
+  large-diagram: Ce diagramme dépasse la limite de {limit} {unit} et s’affiche comme du code. Divisez-le.
+  diagram-characters: caractères
+  diagram-lines: lignes
+  diagram-nodes: nœuds
+  diagram-arrows: flèches
+  diagram-cells: cellules
   invalid-diagram: Ce diagramme ne peut pas être dessiné et s’affiche comme du code. Vérifiez sa syntaxe.
   undo: Annuler
   save: Enregistrer

@@ -117,3 +117,52 @@ it('keeps a narrow diagram narrow if the text beside it may be hidden', async ()
   const svgs = await renderArticle('a.md', diagram, `<!-- slide: this, hide only -->\n\n${diagram}\n\n- A secret`)
   expect(svgs.map(svg => Number(parseDrawing(svg)!.attributes.width) > 460)).toEqual([true, false])
 })
+
+it('shares a layout only between diagrams whose nodes keep their order', async () => {
+  const tree = 'flowchart TB\n  4 --> 2 & 5\n  2 --> 1 & 3'
+  const rotated = 'flowchart TB\n  2 --> 1 & 4\n  4 --> 3 & 5'
+  const mirrored = 'flowchart TB\n  4 --> 5 & 2\n  2 --> 3 & 1'
+  const healthy = 'flowchart LR\n  app --> primary --> replica'
+  const failedOver = 'flowchart LR\n  primary:::bad\n  app --> replica'
+  const sources = [tree, rotated, `${rotated}\n  class 2 focus`, mirrored, healthy, failedOver]
+
+  const svgs = await renderArticle('a.md', ...sources.map(fence))
+  expect(svgs.map(svg => svg.includes('staged repeated'))).toEqual([false, true, true, false, true, true])
+})
+
+it.each([
+  ['a --- b & c & d', 6],
+  ['b & c & d --- a', 6],
+  ['a <--> b & c & d', 6],
+  ['a --> b & c & d', 4],
+])('draws %s with %i line ends', async (links, count) => {
+  const [svg] = await renderArticle('a.md', fence(`graph LR\n  ${links}`))
+  const paths = Array.from(svg!.matchAll(/class="line" d="([^"]*)"/g), ([, path]) => path!.match(/[\d.]+/g)!)
+
+  expect(new Set(paths.flatMap(numbers => [numbers.slice(0, 2).join(), numbers.slice(-2).join()])).size).toBe(count)
+})
+
+it('keeps two boxes with one name apart', async () => {
+  const boxes = ['A', 'B'].map(id => `box Node\nparticipant ${id}\nend`).join('\n')
+  const [svg] = await renderArticle('a.md', fence(`sequenceDiagram\n${boxes}\nA->>B: hello`))
+
+  expect(svg!.match(/>Node</g)).toHaveLength(2)
+})
+
+it('keeps the span of a cell that sticks out of its row', async () => {
+  const [svg] = await renderArticle('a.md', fence('block-beta\n  columns 4\n  k l:2 m:3\n  n:4'))
+  const widths = Array.from(svg!.matchAll(/<rect [^>]*width="([\d.]+)"/g), ([, width]) => Number(width))
+
+  expect(widths.map(width => Math.round(width / widths[0]!))).toEqual([1, 2, 3, 4])
+})
+
+it('shows a diagram over the size limit as code, and draws the rest of its series', async () => {
+  const text = ['2', '9000000'].map(span => fence(`block-beta\n  a space:${span} b`)).join('\n\n')
+  const requests = collectAssetRequests(text, 'a.md').diagrams
+  const { files, problems } = await renderArticleDiagrams(requests, 'a.md', '/deck/a.md')
+
+  expect(files.size).toBe(1)
+  expect(problems).toEqual([
+    'a.md:7: this diagram is over the limit of 1000 cells. Split it. The diagram is shown as code',
+  ])
+})

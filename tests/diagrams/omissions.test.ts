@@ -16,6 +16,8 @@ it.each([
   'architecture-beta\n  service db(database)[Database]',
   'block-beta\n  a["The root user"] rooted',
   'flowchart LR\n  root --> leaf',
+  'flowchart TB\n  root --> block\n  block --> leaf',
+  'sequenceDiagram\n  title T\n  graph->>b: fa:fa-user',
   'sequenceDiagram\n  a->>b: fa:fa-user',
   'flowchart LR\n  %% fa:fa-user\n  a --> b\n  style a fill:red',
 ])('has no warning for %j', source => {

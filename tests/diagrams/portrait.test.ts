@@ -71,7 +71,7 @@ describe('a sequence diagram in portrait', () => {
     ]
     const boxed = createSequence(2, rows)
     const { svg } = drawSequenceList(
-      { ...boxed, participants: boxed.participants.map(one => ({ ...one, box: 'Ours' })) },
+      { ...boxed, participants: boxed.participants.map(one => ({ ...one, box: { index: 0, name: 'Ours' } })) },
       'hash',
       PORTRAIT_WIDTH,
     )

@@ -3,6 +3,7 @@ import type { DiagramSource } from '../../diagrams/find-stale-diagrams.ts'
 import type { RenderedDiagram } from '../../diagrams/svg-utils.ts'
 import { writeFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
+import { checkSize } from '../../diagrams/check-size.ts'
 import { drawFlowchart } from '../../diagrams/draw-flowchart.ts'
 import { getDrawingHash } from '../../diagrams/find-stale-diagrams.ts'
 import { layOutFlowchart } from '../../diagrams/layout.ts'
@@ -21,6 +22,8 @@ import { describeMermaidError } from './render-diagrams.ts'
 
 async function renderSource(page: Page, source: DiagramSource): Promise<RenderedDiagram> {
   const { text, isPortrait } = source
+  await checkSize(page, text)
+
   const hash = getDrawingHash(source)
   if (isPortrait) {
     const portrait = await renderPortraitDiagram(page, text, hash, true)

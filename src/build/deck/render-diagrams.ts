@@ -5,6 +5,7 @@ import type { RenderResult } from '../diagram-cache.ts'
 import { Buffer } from 'node:buffer'
 import { dirname, join } from 'node:path'
 import { getSvgSize } from '#compiler/utils'
+import { parseSizeError } from '#unfold'
 import { hashContent } from '../../cache.ts'
 import { chooseRenderer } from '../../diagrams/choose-renderer.ts'
 import { renderWithCache } from '../diagram-cache.ts'
@@ -84,6 +85,9 @@ async function renderForSlide(page: Page, source: string): Promise<RenderedDiagr
 
 /** Reduces a Mermaid error to one line, with the zero-based source line that it refers to. */
 export function describeMermaidError(message: string, source: string): { problem: string; line: number } {
+  const sizeError = parseSizeError(message)
+  if (sizeError) return { line: 0, problem: sizeError.message }
+
   const [, at] = /(?:Parse|Lexical) error on line (\d+)/.exec(message) ?? []
   if (at === undefined) {
     return {

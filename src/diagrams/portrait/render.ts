@@ -2,11 +2,12 @@ import type { Page } from 'playwright-core'
 import type { DiagramLayout } from '../layout-types.ts'
 import type { RenderedDiagram } from '../svg-utils.ts'
 import { splitDiagramContext } from '#compiler/utils'
+import { getDiagramType } from '#unfold/mermaid'
 import { chooseRenderer } from '../choose-renderer.ts'
 import { drawLayout } from '../draw-layout.ts'
 import { EDGE_FONT_SCALE, LAYOUT_FONT_SIZE, layOutFlowchart } from '../layout.ts'
 import { drawWithMermaid } from '../mermaid-fallback.ts'
-import { normalizeChartSource, normalizeLayout, RE_FLOWCHART, RE_GRID } from '../render.ts'
+import { normalizeChartSource, normalizeLayout, RE_FLOWCHART } from '../render.ts'
 import { parseRows } from '../rows/parse.ts'
 import { margin } from '../scale.ts'
 import { isSequence, parseSequence } from '../sequence/parse.ts'
@@ -53,8 +54,7 @@ async function drawPortrait(
   const source = normalizeChartSource(original)
   const isRecognised = isBuiltIn || chooseRenderer(text).renderer === 'podium'
   if (isRecognised && isSequence(source)) return drawPortraitSequence(await parseSequence(page, source), hash)
-  const grid =
-    isRecognised && RE_GRID.test(source) && !RE_FLOWCHART.test(source) && (await readGraph(page, source, false))
+  const grid = isRecognised && getDiagramType(source) === 'block' && (await readGraph(page, source, false))
   if (grid) {
     // Rearranging a grid would change its meaning.
     const [placement] = [16, 14, 13].flatMap(

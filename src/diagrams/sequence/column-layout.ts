@@ -76,7 +76,7 @@ export function layOutColumns(
     centres: shares.map((_, i) => (edges[i]! + edges[i + 1]!) / 2),
     headerLines: heads,
     headerHeight: headHeight,
-    top: participants.some(({ box }) => box) ? type * 1.6 : 0,
+    top: participants.some(({ box }) => box?.name) ? type * 1.6 : 0,
   }
 }
 

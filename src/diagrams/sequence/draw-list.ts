@@ -13,6 +13,7 @@ import {
 } from '../svg-utils.ts'
 import { FONT_WEIGHTS, measureLabel, wrapText } from '../text-metrics.ts'
 import { isSymbol } from './column-layout.ts'
+import { listBoxes } from './parse.ts'
 
 const FONT_SIZE = 15
 const LINE_HEIGHT = FONT_SIZE * 1.2
@@ -154,16 +155,8 @@ export function drawSequenceList(
     y += lines.length * LINE_HEIGHT + 14
   }
 
-  for (const box of new Set(participants.flatMap(({ box }) => (box ? [box] : [])))) {
-    const lines = wrapText(
-      `${box}: ${participants
-        .filter(one => one.box === box)
-        .map(getName)
-        .join(', ')}`,
-      FONT_SIZE,
-      FONT_WEIGHTS.words,
-      width - 2,
-    )
+  for (const { name, members } of listBoxes(participants).filter(box => box.name)) {
+    const lines = wrapText(`${name}: ${members.map(getName).join(', ')}`, FONT_SIZE, FONT_WEIGHTS.words, width - 2)
     parts.push(drawTextBlock(lines, 1, y))
     y += lines.length * LINE_HEIGHT + 8
   }

@@ -7,6 +7,7 @@ import { FONT_WEIGHTS, measureLabel } from '../text-metrics.ts'
 import { getRowHeight, head, layOutColumns, wrapRowText } from './column-layout.ts'
 import { drawMessage, drawNote, drawParticipant } from './draw-rows.ts'
 import { paginateRows } from './paginate.ts'
+import { listBoxes } from './parse.ts'
 
 /** Font sizes to try. The largest that gives the fewest pages wins. */
 const FONT_SIZES = [17, 16, 15, 14] as const
@@ -230,13 +231,9 @@ function drawParticipantBoxes(
   { fontSize: type, edges, top }: SequenceColumns,
   bottom: number,
 ): string[] {
-  const names = [...new Set(participants.flatMap(({ box }) => (box === undefined ? [] : [box])))]
-  return names.map(name => {
-    const [first, last] = [
-      participants.findIndex(({ box }) => box === name),
-      participants.findLastIndex(({ box }) => box === name),
-    ]
-    const [left, right] = [edges[first]!, edges[last + 1]!]
+  return listBoxes(participants).map(({ name, members }) => {
+    const left = edges[participants.indexOf(members[0]!)]!
+    const right = edges[participants.indexOf(members.at(-1)!) + 1]!
     return (
       `<g class="group" data-node="${escapeXml(name)}"><rect class="area" x="${formatNumber(left)}" ` +
       `y="0" width="${formatNumber(right - left)}" height="${formatNumber(bottom)}" rx="6"/>` +

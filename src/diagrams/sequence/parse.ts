@@ -8,8 +8,8 @@ export interface Participant {
   /** Set by a `%% symbol ID NAME` comment. */
   symbol?: string
   text: string
-  /** Name of the box that groups it with other participants. */
-  box?: string
+  /** The box that groups it with other participants. Several boxes can have one name. */
+  box?: { index: number; name: string }
 }
 
 /** A row of a sequence diagram. `from` and `to` are participant indexes. */
@@ -40,6 +40,14 @@ export interface Sequence {
 
 export function isSequence(source: string): boolean {
   return /^\s*sequenceDiagram\b/m.test(source)
+}
+
+export function listBoxes(participants: Participant[]): { name: string; members: Participant[] }[] {
+  const names = new Map(participants.flatMap(({ box }) => (box ? [[box.index, box.name] as const] : [])))
+  return Array.from(names, ([index, name]) => ({
+    name,
+    members: participants.filter(({ box }) => box?.index === index),
+  }))
 }
 
 function parseParticipantSymbols(source: string): Record<string, string> {
@@ -73,7 +81,7 @@ export async function parseSequence(page: Page, source: string, hasFocus = false
         id: String(name),
         text: decodeText(description),
         type: String(type),
-        box: box ? decodeText(box.name) : undefined,
+        box: box ? { index: Number(db.getBoxes().indexOf(box)), name: decodeText(box.name) } : undefined,
       })),
       messages: db.getMessages().map(({ type, from, to, message, placement }: any) => ({
         type: types[type]!,

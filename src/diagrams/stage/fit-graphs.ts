@@ -21,6 +21,10 @@ const GROWTH = [
   ['gap', { width: 130, height: 56 }],
 ] as const
 
+export function isTooLargeForStage({ direction, nodes, edges }: Graph): boolean {
+  return direction !== undefined && nodes.length + edges.length > MAX_PARTS
+}
+
 function fitsInto(room: Size, placements: Placement[] | undefined): placements is Placement[] {
   return (
     placements !== undefined && placements[0]!.width <= room.width + 0.5 && placements[0]!.height <= room.height + 0.5
@@ -88,8 +92,9 @@ async function fillRoom(
  * @param canTurn whether a flowchart may be rotated or folded
  */
 export async function fitGraphs(series: Graph[], canTurn: boolean): Promise<Placement[] | undefined> {
-  const { direction: wanted, nodes, edges } = series[0]!
-  if (wanted && nodes.length + edges.length > MAX_PARTS) return undefined
+  if (isTooLargeForStage(series[0]!)) return undefined
+
+  const wanted = series[0]!.direction
   const grids = wanted ? (canTurn ? foldChain(series) : undefined) : series
   const known = new Map<string, Placement[] | undefined>()
   async function findFlowchart(direction: FlowchartOptions['direction'], fontSize: number, room: Size) {

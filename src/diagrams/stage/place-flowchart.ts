@@ -97,6 +97,11 @@ function sizeNodes(series: Graph[], links: Link[], options: FlowchartOptions): M
   return new Map(nodes.map(node => [node.id, node.isBox ? { width: getWidth(node.id), height } : node]))
 }
 
+/** Any other line can be followed both ways, so a shared trunk would join the far ends too. */
+function isOneWay({ heads }: GraphEdge): boolean {
+  return heads[0] === 'none' && heads[1] !== 'none'
+}
+
 /** Builds ELK's input. `paddings` has the extra room at the left and right of groups. */
 function createElkGraph(
   series: Graph[],
@@ -133,6 +138,7 @@ function createElkGraph(
     }
     // Sharing both a trunk and a head would suggest connections that don't exist. Different heads would overprint.
     const canShare = versions.every((edge, at) => {
+      if (edge && !edge.isInvisible && !isOneWay(edge) && !series[0]!.joinsTwoWayLinks) return false
       const others = edge ? forward.filter(other => other !== link && other.versions[at]) : []
       return !others.some(other => other.from === from) || !others.some(other => other.to === to)
     })

@@ -62,18 +62,19 @@ function toNode(node: MermaidNode, _: number, all: MermaidNode[]): GraphNode {
   }
 }
 
-/** Fills rows as Mermaid does: a cell that is too wide ends with its row. */
+/** Fills rows as Mermaid does: a cell that is too wide sticks out of its row. */
 function listCells({ children = [], columns: declared = -1 }: MermaidNode, parent?: string): GraphNode[] {
   const getSpan = (block: MermaidNode): number => block.widthInColumns ?? 1
-  const columns = declared > 0 ? declared : children.reduce((sum, block) => sum + getSpan(block), 0)
+  const rowLength = declared > 0 ? declared : children.reduce((sum, block) => sum + getSpan(block), 0)
   let next = 0
   const cells = children.map(block => {
-    const column = next % columns
-    const cell = { column, row: Math.floor(next / columns), span: Math.min(getSpan(block), columns - column) }
-    next += cell.span
+    const cell = { column: next % rowLength, row: Math.floor(next / rowLength), span: getSpan(block) }
+    next += Math.min(cell.span, rowLength - cell.column)
     return cell
   })
-  const rows = Math.ceil(next / columns)
+  const rows = Math.ceil(next / rowLength)
+  const columns = Math.max(rowLength, ...cells.map(({ column, span }) => column + span))
+
   return children.flatMap((block, i) => {
     if (block.type === 'space') return []
     // Mermaid gives a block without a name a random ID.

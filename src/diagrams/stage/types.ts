@@ -32,6 +32,8 @@ export interface Graph {
   direction?: 'TB' | 'BT' | 'LR' | 'RL'
   /** Whether the lines after a label's first are its subtitle. */
   hasSubtitles: boolean
+  /** Lets any link share a trunk. Only for measuring what release 9d3ebe8a drew. */
+  joinsTwoWayLinks?: boolean
   nodes: GraphNode[]
   edges: GraphEdge[]
 }

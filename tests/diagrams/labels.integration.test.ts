@@ -1,0 +1,73 @@
+import type { Browser, Page } from 'playwright-core'
+import fc from 'fast-check'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { launchChromium } from '../../src/build/chromium.ts'
+import { preparePage } from '../../src/diagrams/prepare-page.ts'
+import { renderDiagram } from '../../src/diagrams/render.ts'
+
+let browser: Browser
+let page: Page
+
+beforeAll(async () => {
+  browser = await launchChromium()
+  page = await browser.newPage({ offline: true })
+  await preparePage(page)
+})
+afterAll(() => browser.close())
+
+/** Draws a diagram, and returns the lines of each label: first those of the arrows, then those of the nodes. */
+async function drawLabels(source: string): Promise<string[][]> {
+  const [drawing] = await renderDiagram(page, source, 'hash')
+
+  return page.evaluate(svg => {
+    const { body } = new DOMParser().parseFromString(svg, 'text/html')
+    const root = body.querySelector('.scheme-light') ?? body
+    const parts = [...root.querySelectorAll('g.edge, g.edgeLabel'), ...root.querySelectorAll('g.node')]
+    return parts.map(part => Array.from(part.querySelectorAll('text, foreignObject'), line => line.textContent))
+  }, drawing!.svg)
+}
+
+/** Joins wrapped lines, with a space only where the label has one. */
+function unwrap(lines: string[], label: string): string {
+  return lines.reduce((text, line) => (label.startsWith(`${text} `) ? `${text} ${line}` : text + line), '')
+}
+
+const WORDS = ['a', 'Z9', 'é', '10³', 'ﬁ', '日本', '🐸', 'COMMit', '&region', '&copy', '&lt', '&#65', ' > ', '<x']
+const anyLine = fc
+  .array(fc.oneof(fc.constantFrom(...WORDS), fc.constantFrom(..." &#%=?!:,.'/|+-~^()[]{}")), {
+    minLength: 1,
+    maxLength: 5,
+  })
+  .map(pieces => pieces.join('').replace(/ +/g, ' ').trim())
+  .filter(Boolean)
+const anyLabel = fc
+  .array(anyLine, { minLength: 1, maxLength: 2 })
+  // Tags and init directives are markup.
+  .filter(lines => !/<[^<>]*>|%%\{/.test(lines.join('')))
+  .map(lines => lines.join('<br>'))
+
+it.each([
+  ["Podium's layout", ''],
+  ["Mermaid's layout", 'subgraph group\ndirection LR\na\nb\nend'],
+  ["Mermaid's drawing", 'style a fill:#eee'],
+])('keeps the labels of a flowchart, character for character, in %s', async (_, ending) => {
+  const property = fc.asyncProperty(anyLabel, anyLabel, anyLabel, async (arrow, start, end) => {
+    const labels = [arrow, start, end].map(label => label.replace('<br>', ''))
+    const drawn = await drawLabels(`flowchart LR\na["${start}"] -->|"${arrow}"| b("${end}")\n${ending}`)
+
+    expect(drawn.map((lines, index) => unwrap(lines, labels[index]!))).toEqual(labels)
+  })
+
+  await fc.assert(property, { seed: 1, numRuns: 20 })
+})
+
+it.each([
+  ['sequenceDiagram\nA->>B: ?a&region=eu&times=2', '?a&region=eu&times=2'],
+  ['stateDiagram-v2\nA --> B: get<br>?a&region', '?a&region'],
+  ['block-beta\na["get<br>?a&region"]', '?a&region'],
+  ['flowchart LR\na[get<br>?a&region] & b --> c', '?a&region'],
+  ['flowchart LR\na -- get<br>?a&region --> b', '?a&region'],
+  ['flowchart LR\na["#copy; &amp; #9829;"]', '© & ♥'],
+])('decodes only complete entities in %j', async (source, line) => {
+  expect((await drawLabels(source)).flat()).toContain(line)
+})

@@ -355,6 +355,19 @@ describe('the web editor', () => {
     await context.close()
   })
 
+  it.each([
+    ['en', 'over the limit of 1000 cells'],
+    ['fr', 'dépasse la limite de 1000 cellules'],
+  ])('names the size limit of a diagram in %s', async (language, message) => {
+    const page = await browser.newPage({ offline: true })
+    await page.goto(`${pathToFileURL(join(site, editorFileName)).href}?lang=${language}`)
+    await dropFiles(page, { 'grid.md': '# Grids\n\n## Wide\n\n```mermaid\nblock-beta\n  a space:9000000 b\n```\n' })
+
+    await page.locator('.thumb', { hasText: 'space:9000000' }).click()
+    await page.getByText(message).first().waitFor()
+    await page.close()
+  })
+
   it('compiles the same decks as the CLI', async () => {
     const [name] = (await readdir(join(site, 'desk/assets'))).filter(file => file.startsWith('deck.worker'))
     const articles = await Promise.all((await listFixtureArticles('articles')).map(path => readFile(path, 'utf8')))

@@ -5,6 +5,7 @@ import { getDeckLanguage } from '../src/components/slide/deck-language.ts'
 import { useSinglePagePrint } from '../src/components/slide/useSinglePagePrint.ts'
 import { useSteps } from '../src/components/slide/useSteps.ts'
 import ActorSymbol from '../src/components/symbols/ActorSymbol.vue'
+import { selectMarkedText } from '../src/kubernetes/compat/talk/nodes.ts'
 import SteppedIllustration from '../talk/components/illustrations/SteppedIllustration.vue'
 import { drawYourGoal } from '../talk/components/illustrations/your-goal.ts'
 
@@ -38,13 +39,17 @@ const clicks = useSteps(props.drawn ? 0 : count)
 const isSinglePagePrint = useSinglePagePrint()
 const step = computed(() => (isSinglePagePrint.value ? count + 1 : clicks.value))
 
-const file = files[`../snippets/${props.of}`] ?? ''
+const RE_INDENT = /^\s*(?:- )?/
+const findMark = (text: string) => props.marks.findIndex(({ line }) => text.replace(RE_INDENT, '').startsWith(line))
+const hasMarkedLine = (text: string) => text.split('\n').some(line => findMark(line) >= 0)
+
+const file = selectMarkedText(props.of, files[`../snippets/${props.of}`] ?? '', hasMarkedLine)
 const lines = computed(() =>
   file
     .trimEnd()
     .split('\n')
     .map(text => {
-      const at = props.marks.findIndex(({ line }) => text.trimStart().replace(/^- /, '').startsWith(line))
+      const at = findMark(text)
       // Split out the YAML keys, which are shown in bold.
       return { at, pieces: text.split(/([\w-]+:)(?= |$)/), label: at < 0 ? undefined : getLabel(props.marks[at]!) }
     }),

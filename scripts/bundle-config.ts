@@ -6,7 +6,7 @@ import { getEntryName } from '../bin/load.js'
 import { listFilesRecursively } from '../src/cache.ts'
 import { listSceneNames } from '../src/kubernetes/scenes/find-scene-files.ts'
 import { rewriteReleasedImports } from '../src/kubernetes/scenes/upgrade/rewrite-imports.ts'
-import { ILLUSTRATIONS_FILE, SCENE_FOLDERS } from '../src/kubernetes/talk-paths.ts'
+import { ILLUSTRATIONS_FILE, SCENE_FOLDERS, SNIPPET_READER_FILE } from '../src/kubernetes/talk-paths.ts'
 import { projectRoot, resolveProjectPath } from '../src/paths.ts'
 import { LICENSES_FILE } from '../src/slidev/node/strip-unused-client.ts'
 
@@ -29,6 +29,7 @@ const ENTRIES = [
   'src/kubernetes/vite/draw-scene-data.ts',
   'deck.config.ts',
   ILLUSTRATIONS_FILE,
+  SNIPPET_READER_FILE,
   ...listSceneNames()
     .map(name => resolveProjectPath(`${SCENE_FOLDERS[0]}/${name}.ts`))
     .filter(existsSync),

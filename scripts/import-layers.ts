@@ -30,7 +30,7 @@ export const LAYERS: readonly string[] = [
 /** The web editor renders these tags too, so they count as toolkit components and may not import the talk. */
 const TOOLKIT_TAGS = ['components/Diagram.vue']
 
-/** Code for the scenes of earlier releases. Only its index and its tests may import its other files. */
+/** Code for earlier releases. Its entry points are the index, for scenes, and the files in talk/. */
 const COMPAT = 'src/kubernetes/compat/'
 
 const RE_PACKAGE = /^packages\/[^/]+/
@@ -57,7 +57,8 @@ function findViolation(
   imported: string,
 ): 'upwards' | 'internals' | 'leavesPackage' | 'compat' | undefined {
   const mayImportCompat = file.startsWith(COMPAT) || file.startsWith('tests/compat/')
-  if (imported.startsWith(COMPAT) && imported !== `${COMPAT}index.ts` && !mayImportCompat) return 'compat'
+  const isCompatEntry = imported === `${COMPAT}index.ts` || imported.startsWith(`${COMPAT}talk/`)
+  if (imported.startsWith(COMPAT) && !isCompatEntry && !mayImportCompat) return 'compat'
   const [ownPackage, importedPackage] = [file, imported].map(path => RE_PACKAGE.exec(path)?.[0])
   if (ownPackage) return ownPackage === importedPackage ? undefined : 'leavesPackage'
   if (importedPackage)

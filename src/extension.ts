@@ -5,7 +5,7 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { PluginOption } from 'vite'
 import type { Component } from 'vue'
-import type { Illustration, IllustrationRequest, ReadingView, TextLookup } from '#compiler'
+import type { Illustration, IllustrationRequest, ReadingPassage, ReadingView, TextLookup } from '#compiler'
 import type { DeckEntry } from '#compiler/config'
 import type { Exercise } from '#compiler/exercises'
 import type { PageContext } from './build/reading-view/page.ts'
@@ -141,6 +141,18 @@ export interface ExtensionContent {
   texts?: string[]
   /** Files and folders other than its articles that the default project is compiled from. */
   sources?: string[]
+}
+
+/** `#extension/captions`, for Node: captions that users keep where earlier releases had them. */
+export interface CaptionExtension {
+  /** The illustrations that had captions, by the ID that `useCaptions` takes. */
+  ids?: string[]
+  /**
+   * Applies those captions to a slide's list, or supplies the list if there is none.
+   * `isUntranslated` says that the list is from a deck in another language.
+   */
+  upgradeCaptions?: (id: string, language: string, written?: string[], isUntranslated?: boolean) => string[] | undefined
+  upgradePassage?: (passage: ReadingPassage, language: string) => ReadingPassage
 }
 
 /** `#extension/client`, for Slidev's pages. */

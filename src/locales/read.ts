@@ -42,8 +42,14 @@ export function listLanguages(): Language[] {
 
 /** Reads the UI text and scene captions of a language. A missing key falls back to the base language, then English. */
 export function readMessages(language: Language): Messages {
-  const fallbacks = new Set(['en', language.replace(/-.*/, ''), language])
-  return [...fallbacks].map(name => readMerged(`${name}.yaml`)).reduce(merge)
+  const english = readMerged('en.yaml')
+  return language === 'en' ? english : merge(english, readTranslatedMessages(language))
+}
+
+/** Like `readMessages`, without the fallback to English. */
+export function readTranslatedMessages(language: Language): Messages {
+  const names = new Set([language.split('-')[0], language])
+  return [...names].map(name => readMerged(`${name}.yaml`)).reduce(merge)
 }
 
 /** Reads the messages under a dotted namespace, by their dotted keys within it. */

@@ -42,8 +42,8 @@ export function createTranslator(language: Language, messages: Messages): Transl
   return translate
 }
 
-function findMessage(messages: Messages, key: string): string | undefined {
+export function findMessage(messages: Messages, key: string): string | undefined {
   let at: string | Messages | undefined = messages
-  for (const name of key.split('.')) at = typeof at === 'object' ? at[name] : undefined
+  for (const name of key.split('.')) at = typeof at === 'object' ? at?.[name] : undefined
   return typeof at === 'string' ? at : undefined
 }

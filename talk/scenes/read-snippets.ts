@@ -1,8 +1,8 @@
 import type { NodeInput, PodInput } from './cluster-input.ts'
 import { readFileSync } from 'node:fs'
-import { parse } from 'yaml'
 import { UserError } from '../../src/errors.ts'
 import { readQuantity } from '../../src/kubernetes/scenes/input.ts'
+import { parseSnippet } from '../../src/kubernetes/scenes/parse-snippet.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { readNodes } from './cluster-input.ts'
 import { getPodInput } from './pod-input.ts'
@@ -10,7 +10,7 @@ import { getPodInput } from './pod-input.ts'
 function readSnippet<T>(name: string, read: (value: any) => T): T {
   const path = `snippets/${name}`
   try {
-    return read(parse(readFileSync(resolveProjectPath(path), 'utf8')))
+    return read(parseSnippet(name, readFileSync(resolveProjectPath(path), 'utf8')))
   } catch (error) {
     throw new UserError(`${path}: ${(error as Error).message.split('\n')[0]}`, { cause: error })
   }

@@ -9,6 +9,8 @@ export interface Illustration {
   cues?: string[]
   /** The valid lengths of a `slide: captions` list, or empty if any is. Undefined if it can't show one. */
   captionCounts?: number[]
+  /** Captions that it shows in other words. A cue that repeats one uses those words too. */
+  replacedCaptions?: Record<string, string>
   /** Needs the full slide width. */
   wide?: boolean
   /** Contains its own text, so none is shown next to it. */

@@ -5,6 +5,7 @@ import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { buildReadingView } from '#compiler'
 import extension from '#extension'
+import legacy from '#extension/captions'
 import { resolveLanguage } from '../../locales/messages.ts'
 import { readMessages } from '../../locales/read.ts'
 import { createTranslator } from '../../locales/translate.ts'
@@ -64,7 +65,8 @@ export async function prepareReading({
   const highlight = await createCodeHighlighter(fences)
   const article = buildReadingView(source, { ...options, highlight, drawing: name => drawings?.get(name) })
   highlight.dispose()
-  const { reading, drawings: configured } = await loadConfigDiagrams(article)
+  const passages = article.passages.map(passage => legacy.upgradePassage?.(passage, article.language) ?? passage)
+  const { reading, drawings: configured } = await loadConfigDiagrams({ ...article, passages })
   const language = resolveLanguage(reading.language)
   const { deckConfig: config, findText } = options
   const hasPlayground = links.cluster !== undefined

@@ -1,5 +1,5 @@
 /**
- * What only the scenes of earlier releases need. The rest of Podium may import this file, and no other in this folder.
+ * What only the scenes of earlier releases need. The rest of Podium may import only this file and those in talk/.
  * Those scenes import `control-plane.ts` and `traffic.ts` themselves.
  */
 import type { SceneFrame } from '../scenes/frame.ts'

@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { closestMatch } from 'leven'
 import { SCENE_BLOCK } from '#compiler'
 import content from '#extension/content'
+import { load } from '../../../bin/load.js'
 import { findComponentFile } from '../../component-files.ts'
 import { parseDrawing } from '../../components/drawing-registry.ts'
 import { UserError } from '../../errors.ts'
@@ -15,11 +16,12 @@ import { languages, resolveLanguage } from '../../locales/messages.ts'
 import { DIAGRAM_FOLDERS, findNamedDiagram } from '../../named-diagrams.ts'
 import { projectRoot } from '../../paths.ts'
 import { findTalkCaptions } from '../../slidev/node/borrow-captions.ts'
+import { getReplacedCaptions } from '../compat/talk/captions.ts'
 import { resolveSceneBlock } from '../scene-block/resolve-scene-block.ts'
 import { getShadowedSceneWarning, hashProjectScene, listSceneNames } from '../scenes/find-scene-files.ts'
 import { limitToOwnPart } from '../scenes/scene-sequences.ts'
 import { isSceneTag, withTagScene } from '../scenes/scene-tags.ts'
-import { STORY_PLACEMENT } from '../talk-paths.ts'
+import { SNIPPET_READER_FILE, STORY_PLACEMENT } from '../talk-paths.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
 import { getSceneSummary } from './cached-scene-cues.ts'
 import { embedRecording } from './embed-recording.ts'
@@ -81,6 +83,7 @@ export async function resolveConfigIllustrations(
       problems.push(`deck.config.ts: ${key}: unknown ${missing}`)
       continue
     }
+    if (slide.component === 'NodeJars' && slide.props?.tells === 'question') await checkNodes()
     try {
       const illustration = await createIllustration(slide, language)
       if (illustration) illustrations.set(key, illustration)
@@ -205,6 +208,12 @@ function toPublicExercise({ solution, read, part, ...task }: Exercise): Json {
   return Object.fromEntries(Object.entries(task).filter(([, value]) => String(value) !== '')) as Json
 }
 
+/** The browser draws these nodes, and can't report a mistake in them. @throws UserError */
+async function checkNodes(): Promise<void> {
+  const { readDefaultNodes } = await load<{ readDefaultNodes: () => unknown }>(SNIPPET_READER_FILE)
+  readDefaultNodes()
+}
+
 function getErrorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
@@ -243,6 +252,7 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
       cues: ['', ...(slide.numbered ? [captions.answer ?? ''] : cues)],
       // One more caption replaces the others in a PDF without clicks.
       captionCounts: [count, count + 1],
+      replacedCaptions: getReplacedCaptions(slide, language),
       wide: true,
       speaks: true,
     }
@@ -250,7 +260,7 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
   if (slide.component === undefined) return undefined
   const markup = renderComponentTag(slide.component, slide.props)
   if (isSceneTag(slide.component)) return { ...(await createIllustration(withTagScene(slide), language)), markup }
-  return { markup, captionCounts: getCaptionCounts(slide) }
+  return { markup, captionCounts: getCaptionCounts(slide), replacedCaptions: getReplacedCaptions(slide, language) }
 }
 
 /** A component has a caption before its first click and one per click, unless its clicks lead up to one answer. */

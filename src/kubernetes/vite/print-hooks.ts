@@ -2,6 +2,7 @@ import type { Plugin, PluginOption } from 'vite'
 import type { PrintDeck } from '../../renderer/print/protocol.ts'
 import { logWarning } from '../../build/log.ts'
 import { createExercisesPlugin } from './exercises.ts'
+import { createMovedComponentsPlugin } from './moved-components-plugin.ts'
 import { loadScene } from './load-scene.ts'
 import { findSceneRequests } from './scene-imports.ts'
 import { createYamlDataPlugin } from './yaml-data-plugin.ts'
@@ -19,7 +20,7 @@ const skipInteractiveModePlugin: Plugin = {
 }
 
 export function createVitePlugins(): PluginOption[] {
-  return [skipInteractiveModePlugin, createExercisesPlugin(), createYamlDataPlugin()]
+  return [skipInteractiveModePlugin, createExercisesPlugin(), createMovedComponentsPlugin(), createYamlDataPlugin()]
 }
 
 export async function loadScenes(markup: string, language?: string): Promise<PrintDeck['scenes']> {

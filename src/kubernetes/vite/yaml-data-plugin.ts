@@ -1,6 +1,18 @@
 import type { Plugin } from 'vite'
 import { readFile } from 'node:fs/promises'
-import { parse } from 'yaml'
+import { basename } from 'node:path'
+import { parseSnippet } from '../scenes/parse-snippet.ts'
+
+/** Every deck's build has this module, so a mistake must break only the slides that import it. */
+async function generateModule(file: string): Promise<string> {
+  const name = basename(file)
+  try {
+    return `export default ${JSON.stringify(parseSnippet(name, await readFile(file, 'utf8')))}`
+  } catch (error) {
+    const message = `${name}: ${(error as Error).message}`
+    return `throw new Error(${JSON.stringify(message)})\nexport default undefined`
+  }
+}
 
 /** Imports `FILE.yaml?data` as parsed data, so that a slide doesn't load a YAML parser. */
 export function createYamlDataPlugin(): Plugin {
@@ -12,8 +24,7 @@ export function createYamlDataPlugin(): Plugin {
       async handler(id) {
         const file = id.split('?')[0]!
         this.addWatchFile(file)
-        const code = `export default ${JSON.stringify(parse(await readFile(file, 'utf8')))}`
-        return { code, map: null, moduleType: 'js' }
+        return { code: await generateModule(file), map: null, moduleType: 'js' }
       },
     },
   }

@@ -84,10 +84,12 @@ export function drawWhoRunsWhat(language: Language): IllustrationFrame[] {
   const ovhcloud = t('cases.ovhcloud.name')
   const ovhcloudWidth = measureText(ovhcloud, 19, 700) + 14
   const ovhcloudX = getLeft(0) + COLUMN.w - ovhcloudWidth
+  const remark = t('cases.ovhcloud.text')
   const withOvhcloud = createPart('with-ovhcloud', [
     createText(ovhcloudX - 4, 63, `${examples},`, { ...note, anchor: 'end' }),
     createRect(ovhcloudX, 45, ovhcloudWidth, 26, { fill: ink }),
     createText(ovhcloudX + ovhcloudWidth / 2, 64, ovhcloud, { ...note, weight: 700, fill: paper }),
+    remark ? [createText(getLeft(0) + COLUMN.w / 2, 369, `${ovhcloud} ${remark}`, { ...note, size: 18 })] : [],
   ])
   const provider = createPart('provider', [
     drawName('cloud-provider', [getLeft(0) + COLUMN.w / 2, 336], t('provider'), ink, 22),

@@ -215,7 +215,8 @@ export function drawWorkerNode(language: Language): IllustrationFrame[] {
   }
   return [0, 1, 2, 3].map(step => ({
     parts: drawParts(step),
-    altText: step === 3 ? t('description') : undefined,
+    // A catalogue that still has the captions has no translation of the description.
+    altText: step === 3 && !t.has('captions.step-4') ? t('description') : undefined,
     isPrinted: step % 2 === 1,
   }))
 }

@@ -44,6 +44,8 @@ export function readCaptions(list: List): string[] {
 }
 
 /** A nested item is the presenter's cue. A click without one has its caption as its cue. */
-export function readCaptionCues(list: List): string[] {
-  return list.children.map((item, at) => joinText(item, true) || (at > 0 ? joinText(item, false) : ''))
+export function readCaptionCues(list: List, replacedCaptions: Record<string, string> = {}): string[] {
+  const replaced = new Map(Object.entries(replacedCaptions))
+  const captions = readCaptions(list).map(caption => replaced.get(caption) ?? caption)
+  return list.children.map((item, step) => joinText(item, true) || (step > 0 ? captions[step]! : ''))
 }

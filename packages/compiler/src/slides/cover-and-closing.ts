@@ -68,7 +68,7 @@ export function createClosingSlide(
   const blocks = structure.closingBlocks.filter(block => block !== captions).map(toNoteBlock)
   if (captions) {
     slide.props.captions = readCaptions(captions)
-    slide.cues = readCaptionCues(captions)
+    slide.cues = readCaptionCues(captions, illustrations.get('end')?.replacedCaptions)
   }
   return { ...slide, body: blocks.slice(0, count), notes: blocks.slice(count) }
 }

@@ -31,7 +31,9 @@ export function createIllustratedSlide(
     (block): block is List => block.type === 'list' && block.children.length === config.steps?.length,
   )
   const ownCues = cues ? ['', ...cues.children.map(item => toPlainText(item))] : undefined
-  const captionCues = captions && (ownCues ?? readCaptionCues(captions).slice(0, illustration.captionCounts?.[0]))
+  const captionCues =
+    captions &&
+    (ownCues ?? readCaptionCues(captions, illustration.replacedCaptions).slice(0, illustration.captionCounts?.[0]))
   // A question's choices appear below the illustration.
   const choices = getRole(config) === 'question' ? blocks.filter(isChoiceList) : []
   const lead = selectLead(

@@ -1,0 +1,28 @@
+/** Runs in a clone. Prints the text of a compiled deck's captions and notes, and of its reading view. */
+import { readFileSync } from 'node:fs'
+import process from 'node:process'
+import talk from '../../deck.config.ts'
+import { prepareReading } from '../../src/build/reading-view/build.ts'
+import { borrowCaptions } from '../../src/slidev/node/borrow-captions.ts'
+import { readSlides } from '../../src/slidev/node/restore-deck.ts'
+
+const deck = talk.decks.find(({ language }) => language === process.argv[2])!
+const slides = await readSlides(deck.output)
+for (const { content, frontmatter } of slides) borrowCaptions(content, frontmatter, deck.language)
+
+const captioned = slides.filter(({ frontmatter }) => frontmatter.captions ?? frontmatter.borrowedCaptions)
+const { reading, context } = await prepareReading({
+  source: readFileSync(deck.article, 'utf8'),
+  file: deck.article,
+  deckConfig: deck,
+  links: {},
+  slideOf: () => undefined,
+})
+
+const outputs = {
+  slides: JSON.stringify(captioned.map(({ frontmatter }) => frontmatter.captions ?? frontmatter.borrowedCaptions)),
+  notes: slides.map(({ note }) => note).join('\n'),
+  reading: reading.passages.map(({ bodyHtml }) => bodyHtml).join('\n'),
+  handout: [...context.drawings.values()].flatMap(({ steps = [] }) => steps.map(({ caption }) => caption)).join('\n'),
+}
+process.stdout.write(JSON.stringify(outputs))

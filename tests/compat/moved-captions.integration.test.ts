@@ -1,0 +1,90 @@
+/** Captions that a user edited or translated where 8beba6ae had them. */
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { Document, parse } from 'yaml'
+import { flattenMessages } from '../../src/locales/read.ts'
+import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
+
+type Outputs = Record<'slides' | 'notes' | 'reading' | 'handout', string>
+
+/** Scenes are slow to simulate, and their captions didn't move. */
+const REMOVE_SCENES = 'for (const id in slides) if (!slides[id].steps && !slides[id].diagram) delete slides[id]'
+
+const getArticle = (language: string) => `talk/article/introducing-kubernetes-architecture.${language}.md`
+
+function edit(clone: string, file: string, from: string, to: string): void {
+  expect(readText(clone, file)).toContain(from)
+  writeFileSync(join(clone, file), readText(clone, file).replace(from, to))
+}
+
+/** Writes each message that only the release had, after its key, and returns those keys. */
+function writeMovedMessages(clone: string, file: string): string[] {
+  const released = flattenMessages(parse(readText(FIXTURES, '8beba6ae/moved-captions.yaml')))
+  const keys = Object.keys(released)
+  expect(keys).toHaveLength(70)
+
+  const catalog = new Document({})
+  for (const key of keys) catalog.setIn(key.split('.'), `${key} ${released[key]}`)
+  mkdirSync(join(clone, 'locales'), { recursive: true })
+  writeFileSync(join(clone, file), String(catalog))
+  return keys
+}
+
+function inspect(clone: string, language: string): Outputs {
+  edit(clone, 'deck.config.ts', 'export default', `${REMOVE_SCENES}\nexport default`)
+  const article = readText(clone, getArticle(language))
+  writeFileSync(join(clone, getArticle(language)), article.replaceAll('```scene', '```text'))
+
+  const compiled = runNode(clone, 'src/cli/podium.ts', 'deck', '--out', '.', '--lang', language)
+  expect(compiled.status, compiled.stderr).toBe(0)
+
+  const { status, stdout, stderr } = runNode(clone, 'tests/compat/inspect-captions.ts', language)
+  expect(status, stderr).toBe(0)
+  return JSON.parse(stdout)
+}
+
+it.each(['en', 'fr'])('shows every edited caption in every output (%s)', language => {
+  const clone = createClone()
+  const keys = writeMovedMessages(clone, `locales/${language}.yaml`)
+  const { slides, notes, reading, handout } = inspect(clone, language)
+
+  const hint = 'If you reworded a caption, do the same in src/kubernetes/compat/talk/moved-captions.json'
+  expect(
+    keys.filter(key => !slides.includes(key)),
+    hint,
+  ).toEqual([])
+  expect(keys.filter(key => !reading.includes(key))).toEqual([])
+  expect(notes).toContain('four-words.captions.step-2')
+  expect(notes).toContain('street.captions.morning.step-2')
+  expect(handout).toContain('five-checks.captions.step-4 B passes all five checks, and etcd stores it as revision 74.')
+})
+
+it('keeps a translated talk in its language', () => {
+  const clone = createClone()
+  const released = getReleasedTalk('8beba6ae')
+  const keys = writeMovedMessages(clone, 'talk/locales/de.yaml')
+  copyFileSync(join(released, getArticle('en')), join(clone, getArticle('de')))
+  copyFileSync(join(released, 'deck.config.ts'), join(clone, 'deck.config.ts'))
+  edit(clone, 'deck.config.ts', 'decks: [', "decks: [createDeck('de', 'slides.de.md', 'Quelle'),")
+
+  const diagram = 'flowchart TB\n  a --> b\n  %% words Drei Kopien.\n  %% step a: antwortet.\n'
+  writeFileSync(join(clone, 'talk/diagrams/own-nodes.de.mmd'), diagram)
+
+  const { slides, handout } = inspect(clone, 'de')
+  expect(keys.filter(key => !slides.includes(key))).toEqual([])
+  expect(slides).toContain('Drei Kopien.')
+  expect(slides).not.toContain('High availability')
+  expect(handout).toContain('etcd-keys.captions.step-2')
+})
+
+it('prefers a reworded article, and keeps English edits out of the French talk', () => {
+  const clone = createClone()
+  writeMovedMessages(clone, 'locales/en.yaml')
+  edit(clone, getArticle('en'), 'Like every object, B has its own key.', 'One object, one key.')
+
+  const { slides, reading } = inspect(clone, 'en')
+  expect(slides).toContain('"One object, one key.","illustrations.etcd-keys.captions.step-2')
+  expect(reading).toContain('One object, one key.')
+  expect(JSON.stringify(inspect(clone, 'fr'))).not.toContain('.captions.')
+})

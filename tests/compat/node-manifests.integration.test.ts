@@ -1,0 +1,62 @@
+/** snippets/nodes.yaml in the format of 8beba6ae. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { selectMarkedText } from '../../src/kubernetes/compat/talk/nodes.ts'
+import { parseSnippet } from '../../src/kubernetes/scenes/parse-snippet.ts'
+import { projectRoot } from '../../src/paths.ts'
+import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
+
+const released = readText(FIXTURES, '8beba6ae/nodes.yaml')
+const current = readText(projectRoot, 'snippets/nodes.yaml')
+
+const SLIDES = {
+  'which-node': { component: 'NodeJars', props: { tells: 'question' } },
+  'scheduler-decision': { component: 'SchedulerDecision' },
+}
+
+/** Compiles the talk's two slides that use the nodes. */
+function compileTalk(nodes: string): ReturnType<typeof runNode> {
+  const clone = createClone()
+  writeFileSync(join(clone, 'snippets/nodes.yaml'), nodes)
+  const decks = [{ article: 'nodes.md', language: 'en', output: 'nodes.slides.md', slides: SLIDES }]
+  const sections = Object.keys(SLIDES).map(id => `## ${id}\n\nText.\n`)
+  writeFileSync(join(clone, 'nodes.md'), ['# Nodes\n', ...sections].join('\n'))
+  writeFileSync(join(clone, 'deck.config.ts'), `export default ${JSON.stringify({ decks })}`)
+
+  return runNode(clone, 'src/cli/podium.ts', 'deck', '--strict', '--lang', 'en')
+}
+
+it.each([
+  ['as released', released],
+  ['with one node', released.split('---')[0]!],
+  ['with eight nodes', `${released}---\n${released}`],
+  ['with a BOM, CRLF and empty documents', `\uFEFF---\n${released}---\n`.replaceAll('\n', '\r\n')],
+])('keeps the story’s nodes for manifests %s', (_, text) => {
+  expect(parseSnippet('nodes.yaml', text)).toEqual(parseSnippet('nodes.yaml', current))
+})
+
+it('compiles the talk with edited manifests', () => {
+  expect(compileTalk(released.replace('"2"', '"64"'))).toMatchObject({ status: 0, stderr: '' })
+})
+
+it.each(['', '- { name: a', '- { name: a, cpu: many, memory: 1Gi }', 'kind: Node\n---\nname: a'])(
+  'reports %j in one line',
+  text => {
+    const { status, stderr } = compileTalk(text)
+    expect(stderr.trim().split('\n')).toEqual([expect.stringContaining('snippets/nodes.yaml: ')])
+    expect(stderr).not.toContain('bug')
+    expect(status).toBe(1)
+  },
+)
+
+it('shows the text that a slide’s marks were written for', () => {
+  const select = (text: string, mark: string) => selectMarkedText('nodes.yaml', text, shown => shown.includes(mark))
+  expect(select(current, 'allocatable:')).toBe(released)
+  expect(select(current, '{ name: node-2')).toBe(current)
+  expect(select('kind: Node\n', 'allocatable:')).toBe('kind: Node\n')
+})
+
+it('finds the Deployment in a web.yaml with several manifests', () => {
+  expect(parseSnippet('web.yaml', 'kind: Service\n---\nkind: Deployment\n')).toEqual({ kind: 'Deployment' })
+})

@@ -1,0 +1,27 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { readPdf } from '../../src/build/pdf/read-pdf.ts'
+import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
+
+const SLIDES = { mine: { component: 'Mine' }, nodes: { component: 'NodeJars', props: { tells: 'question' } } }
+const DECKS = [{ article: 'mine.md', language: 'en', output: 'decks/mine.md', slides: SLIDES }]
+
+const FILES = {
+  'components/Mine.vue': "<script setup>import Words from './FourWords.vue'</script><template><Words /></template>",
+  'deck.config.ts': `export default ${JSON.stringify({ decks: DECKS })}`,
+  'mine.md': '# Title\n\n## Mine\n\nText.\n\n## Nodes\n\nText.\n',
+  'snippets/nodes.yaml': readText(FIXTURES, '8beba6ae/nodes.yaml'),
+}
+
+it('exports a clone of 8beba6ae with a wrapped illustration and Node manifests', { timeout: 600_000 }, async () => {
+  const clone = createClone()
+  for (const [file, text] of Object.entries(FILES)) writeFileSync(join(clone, file), text)
+
+  const { status, stderr } = runNode(clone, 'src/cli/podium.ts', 'export', '--lang', 'en', '-o', 'mine.pdf')
+  expect(status, stderr).toBe(0)
+
+  const { pages } = await readPdf(readFileSync(join(clone, 'mine.pdf')))
+  expect(pages.join(' ')).toContain('Containers run in pods')
+  expect(pages.join(' ')).toContain('gpu-1')
+})

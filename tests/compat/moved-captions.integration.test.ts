@@ -55,8 +55,8 @@ it.each(['en', 'fr'])('shows every edited caption in every output (%s)', languag
     hint,
   ).toEqual([])
   expect(keys.filter(key => !reading.includes(key))).toEqual([])
-  expect(notes).toContain('four-words.captions.step-2')
-  expect(notes).toContain('street.captions.morning.step-2')
+  expect(notes).toContain('step-2 A pod is one or more containers')
+  expect(notes).toContain('step-2 Pod B')
   expect(handout).toContain('five-checks.captions.step-4 B passes all five checks, and etcd stores it as revision 74.')
 })
 
@@ -68,8 +68,9 @@ it('keeps a translated talk in its language', () => {
   copyFileSync(join(released, 'deck.config.ts'), join(clone, 'deck.config.ts'))
   edit(clone, 'deck.config.ts', 'decks: [', "decks: [createDeck('de', 'slides.de.md', 'Quelle'),")
 
-  const diagram = 'flowchart TB\n  a --> b\n  %% words Drei Kopien.\n  %% step a: antwortet.\n'
-  writeFileSync(join(clone, 'talk/diagrams/own-nodes.de.mmd'), diagram)
+  const diagram = readText(clone, 'talk/diagrams/own-nodes.en.mmd').split('%% captions')[0]
+  const steps = '%% words Drei Kopien.\n  %% step api-1: antwortet.\n'
+  writeFileSync(join(clone, 'talk/diagrams/own-nodes.de.mmd'), diagram + steps)
 
   const { slides, handout } = inspect(clone, 'de')
   expect(keys.filter(key => !slides.includes(key))).toEqual([])

@@ -18,10 +18,10 @@ it('exports a clone of 8beba6ae with a wrapped illustration and Node manifests',
   const clone = createClone()
   for (const [file, text] of Object.entries(FILES)) writeFileSync(join(clone, file), text)
 
-  const { status, stderr } = runNode(clone, 'src/cli/podium.ts', 'export', '--lang', 'en', '-o', 'mine.pdf')
+  const { status, stderr } = runNode(clone, 'src/cli/podium.ts', 'export', '--lang', 'en', '-o', 'out')
   expect(status, stderr).toBe(0)
 
-  const { pages } = await readPdf(readFileSync(join(clone, 'mine.pdf')))
+  const { pages } = await readPdf(readFileSync(join(clone, 'out/mine.en.pdf')))
   expect(pages.join(' ')).toContain('Containers run in pods')
   expect(pages.join(' ')).toContain('gpu-1')
 })

@@ -17,7 +17,7 @@ interface CaptionedTag {
 
 const RE_CAPTIONED_SLIDE = /^(captions:.*\n(?: .*\n)*)(?:(?!---).*\n)*---\n(?:(?!---|<[A-Z]).*\n)*(<([A-Z]\w*) .*)/gm
 const RE_VARIANT = / (?:name|of|tells|view)="([\w-]+)"/
-const RE_CODE = /(?<!`)(`+)(?!`)[\s\S]*?(?<!`)\1(?!`)/g
+const RE_CODE = /(?<!`)(`+)[^`][\s\S]*?(?<!`)\1(?!`)/g
 const RE_TAG = /(?<=<)(?!v-)[a-z][\w-]*/gi
 const RE_WORD_START = /(?:^|-)(\w)/g
 const RE_HTML_NAME = /^[a-z\d]+$/

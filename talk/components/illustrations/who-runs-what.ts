@@ -84,7 +84,7 @@ export function drawWhoRunsWhat(language: Language): IllustrationFrame[] {
   const ovhcloud = t('cases.ovhcloud.name')
   const ovhcloudWidth = measureText(ovhcloud, 19, 700) + 14
   const ovhcloudX = getLeft(0) + COLUMN.w - ovhcloudWidth
-  const remark = t('cases.ovhcloud.text')
+  const remark = t.has('cases.ovhcloud.text') && t('cases.ovhcloud.text')
   const withOvhcloud = createPart('with-ovhcloud', [
     createText(ovhcloudX - 4, 63, `${examples},`, { ...note, anchor: 'end' }),
     createRect(ovhcloudX, 45, ovhcloudWidth, 26, { fill: ink }),

@@ -7,7 +7,7 @@ const RE_LABEL = /"[^"]*"|\|[^"|\n]*\||[[({][^"[\](){}\n]*[\])}]|(?<![-=.])(?:--
 const RE_TEXT = new RegExp(`(${RE_PLAIN_TEXT.source})|${RE_LABEL.source}`, 'gm')
 
 /** A formula, which stays, or else an `&` or `<` whose entity or tag is never closed. */
-const RE_UNCLOSED = /\$\$.*?\$\$|&(?=[a-z]{2}|#\w)(?!#?\w+;)|<(?=[a-z/!?])(?![^<>]*>)/gi
+const RE_UNCLOSED = /\$\$.*?\$\$|&(?=[a-z]{2}|#\w)(?!#?\w+;)|<(?=[a-z/!?])(?![^<>]+>)/gi
 const ESCAPES: Record<string, string> = { '&': '&amp;', '<': '&lt;' }
 /** The quotes of an attribute would be mistaken for the end of a label. */
 const RE_QUOTED_ATTRIBUTE = /<\w+\s[^<>"]*="/

@@ -164,3 +164,9 @@ it('draws a flowchart that is too wide as a list', () => {
   const { svg } = drawFlowchartList({ ...layout, nodes: [...layout.nodes, createNode('alone', 260)] }, 'hash')
   expect(readTexts(svg)).toEqual(['front', 'one', 'front', 'two', 'asks', 'front', 'three', 'alone'])
 })
+
+it('names a subgraph in the list of a flowchart’s edges', () => {
+  const label = { lines: ['Backend'], width: 80 }
+  const group = { id: 'backend', classes: [], x: -1000, y: -1000, width: 3000, height: 3000, label }
+  expect(drawFlowchartList({ ...layout, groups: [group] }, 'hash').svg).toContain('Backend')
+})

@@ -62,10 +62,6 @@ beforeAll(async () => {
   url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
   browser = await launchBrowser()
 })
-afterAll(async () => {
-  await browser?.close()
-  server.close().closeAllConnections()
-})
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-test-'))
   requests = []
@@ -77,6 +73,10 @@ beforeEach(async () => {
 afterEach(async () => {
   await home.context().close()
   await rm(folder, { recursive: true, force: true })
+})
+afterAll(async () => {
+  await browser?.close()
+  server.close().closeAllConnections()
 })
 
 /** Publishes a lesson that shows its version once for its page, its hashed script and its other script. */

@@ -125,7 +125,7 @@ async function checkIncludes(
   if (doubtful.length === 0) return []
   const found = isPublic(owner)
     ? await ignoreInvalid(() => findPublicIncludes(owner.text ?? '', owner.article, createTextLookup(owner.path)))
-    : { included: [], quoted: [] }
+    : { included: [], quoted: [] as string[] }
   if (!found) return []
   return doubtful.flatMap(({ file, line, address }) => {
     const shown = found.included.find(

@@ -14,8 +14,9 @@ export function drawFlowchartList(layout: DiagramLayout, hash: string): Rendered
     ...layout.groups.filter(({ id }) => layout.edges.some(({ from, to }) => from === id || to === id)),
   ]
   const participants = parts.map(({ id, classes, label }): Participant => {
-    const [symbol, box] = [findSymbol(classes), boxes.find(({ nodes }) => nodes.has(id))?.group.label.lines.join(' ')]
-    return { id, text: label.lines.join('<br>'), ...(symbol && { symbol }), ...(box && { box }) }
+    const index = boxes.findIndex(({ nodes }) => nodes.has(id))
+    const name = boxes[index]?.group.label.lines.join(' ')
+    return { id, text: label.lines.join('<br>'), symbol: findSymbol(classes), box: name ? { index, name } : undefined }
   })
   const findIndex = (id: string) => parts.findIndex(part => part.id === id)
   const rows = layout.edges.map(({ from, to, heads, dashed, label }): SequenceRow => ({

@@ -33,6 +33,12 @@ it.each([
   'en|Area|5 m²|10 m²',
   'en|Rate|500 req/s|1k req/s',
   'en|Time (s)|1000|2000',
+  'en|Latency (p99) (ms)|1|2',
+  'en|Cost ($M)|1|2',
+  'en|Timeout|30s|60s',
+  'en|Model size|1 GB|2 GB',
+  'fr|Durée|2 h|4 h',
+  'fr|Taille en Go|1|2',
   'en|Mass in kg|1|2',
   'en|% of users|1|2',
   'en|Seconds|1|2',
@@ -90,6 +96,27 @@ it.each(['5 min|30 s', '5 req/s|3 req/min', '5m|3M', '5 Mb|3 MB', '5 GB|3 GiB', 
   cells => {
     for (const directive of ['', REQUEST])
       expect(compileColumn(`en|Cost|${cells}`, directive)).toMatchObject({ layout: 'table', warnings: [] })
+  },
+)
+
+it.each([
+  'Added in Go|1.9|1.30',
+  'Version (min)|1.9|1.30',
+  'HTTP status|40x|50x',
+  'Model|5s|6s',
+  'Rank by %|1|2',
+  'From/To|1999|2004',
+  'A/B|1|2',
+  'Start (h)|0900|1400',
+  'Time (min/sec)|1.30|1.59',
+])('sees no unit in %s', column => {
+  expect(compileColumn(`en|${column}`)).toMatchObject(MISSED)
+})
+
+it.each(['Cost (k€)|900|1.2M', 'Users (thousands)|900|1.2M', 'Time|~~5~~3 ms|6 ms', 'Version|1.9.x|1.30.x'])(
+  'keeps the table %s even on request',
+  column => {
+    expect(compileColumn(`en|${column}`, REQUEST).layout).toBe('table')
   },
 )
 

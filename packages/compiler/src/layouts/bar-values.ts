@@ -28,9 +28,10 @@ interface Amount {
 /** Spaces, the micro sign and wide forms. NFKC on the whole text would turn 10³ into 103. */
 const RE_VARIANT = /[\p{Zs}\xB5\u3300-\u33FF\uFF01-\uFFE6]/gu
 const RE_AMOUNT = /^(?:[~≈+] ?)?(?:([A-Z]{0,2}\p{Sc}|USD|EUR|GBP|CHF) ?)?(\d+(?:[., '’]\d+)*)/u
-/** An ordinal, a time of day, a power, a factorial, a remark or a second number. m² is a unit. */
-const RE_NOT_A_UNIT = /^(?:st|nd|rd|th|[ap]\.?m\.?)$|^[\p{Lm}^_!⁺⁻]|[,;(]|(?!(?<=m)[²³])\p{N}/u
+/** An ordinal, a time of day, a power, a factorial, a version's .x, a remark or a second number. m² is a unit. */
+const RE_NOT_A_UNIT = /^(?:st|nd|rd|th|[ap]\.?m\.?)$|^\.[x*]|^[\p{Lm}^_!⁺⁻]|[,;(]|(?!(?<=m)[²³])\p{N}/u
 const RE_PLURAL = /(?<=\p{L}{3})s$/u
+const RE_NON_LETTERS = /\P{L}+/u
 const MAX_UNIT_LENGTH = 16
 
 /** By decimal separator. */
@@ -58,6 +59,18 @@ export function listValueCells(block: RootContent | undefined): string[] | undef
 function countNumberParts(node: Nodes): number {
   if ('children' in node) return node.children.map(countNumberParts).reduce((sum, count) => sum + count, 0)
   return readText(node).replace(RE_NON_DIGIT, '') ? 1 : 0
+}
+
+function hasDeletion(node: Nodes): boolean {
+  return node.type === 'delete' || ('children' in node && node.children.some(hasDeletion))
+}
+
+/** Under `Cost (k€)`, 900 has the header's scale, and 1.2M its own. */
+function hasMixedScales(amounts: Amount[], header: string): boolean {
+  const isHeaderScaled = header.split(RE_NON_LETTERS).some(word => readUnit(word.replace(RE_PLURAL, '')).scale)
+  return (
+    isHeaderScaled && amounts.some(({ scale }) => scale > 1) && amounts.some(({ scale, unit }) => scale === 1 && !unit)
+  )
 }
 
 function parseAmount(cell: string, language: string): Amount | undefined {
@@ -118,13 +131,16 @@ export function readBarValues(block: RootContent | undefined, language: string):
   const amounts: Amount[] = []
   for (const [index, cell] of cells.entries()) {
     const amount = parseAmount(cell, language)
-    if (!amount || (amount.digits.includes(' ') && countNumberParts(nodes[index]!) > 1)) return { unreadable: cell }
+    const node = nodes[index]!
+    const mayBeJoined = amount?.digits.includes(' ') || hasDeletion(node)
+    if (!amount || (mayBeJoined && countNumberParts(node) > 1)) return { unreadable: cell }
     amounts.push(amount)
   }
 
   // Zero needs no unit.
   const measured = amounts.filter(({ digits, unit }) => unit || RE_NON_ZERO.test(digits))
   if (new Set(measured.map(({ unitKey }) => unitKey)).size !== 1) return {}
+  if (hasMixedScales(measured, readText(header!))) return {}
 
   const values = readShares(amounts, language)
   // Beside 100 ms, +20 ms may be 120 ms.

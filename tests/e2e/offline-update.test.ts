@@ -272,3 +272,52 @@ it('deletes an unlisted lesson only if the list is current', async () => {
   await sync('v2', [])
   expect(await readCached('lesson/')).toEqual([])
 })
+
+it('skips a version whose update failed', async () => {
+  await publish('v1')
+  await downloadLesson()
+
+  await publish('v2')
+  breakServer(drop, 'plain.js')
+  await sync('v2')
+
+  await publish('v3')
+  await syncUntilUpdated('v3')
+  expect(await readLessonOffline()).toBe('v3 v3 v3')
+  expect(await readCached('lesson/')).toHaveLength(1)
+})
+
+it('keeps the copy if a login page interrupts an update', async () => {
+  await publish('v1')
+  await downloadLesson()
+
+  await publish('v2')
+  breakServer(response => response.writeHead(302, { location: '/' }).end(), 'plain.js')
+  await sync('v2')
+  expect(await readLessonOffline()).toBe('v1 v1 v1')
+})
+
+it('keeps the copy if the host answers a missing script with its home page', async () => {
+  await publish('v1')
+  await downloadLesson()
+
+  await publish('v2')
+  breakServer(response => response.writeHead(200, { 'content-type': 'text/html' }).end('<p>Home'), 'assets/v2')
+  await sync('v2')
+  expect(await readCached('lesson/assets/v2-0a1b2c3d.js')).toEqual([])
+  expect(await readLessonOffline()).toBe('v1 v1 v1')
+
+  await syncUntilUpdated('v2')
+  expect(await readLessonOffline()).toBe('v2 v2 v2')
+})
+
+it('keeps the copy if its update exceeds the quota', async () => {
+  await publish('v1')
+  await downloadLesson()
+
+  await publish('v2')
+  const fillQuota = `Cache.prototype.put = () => Promise.reject(new DOMException('Full', 'QuotaExceededError'))`
+  await appendFile(join(folder, 'lesson/sw.js'), fillQuota)
+  await sync('v2')
+  expect(await readLessonOffline()).toBe('v1 v1 v1')
+})

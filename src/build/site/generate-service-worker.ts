@@ -109,7 +109,9 @@ function withTimeout(promise, delay) {
 }
 
 async function put(cache, key, response) {
-  const isFile = response.ok && keyOf(response.url) === key
+  // Some hosts answer a missing file with their home page, and a cached asset is never requested again.
+  const isFallbackPage = /\\.(?:js|css)$/.test(key) && response.headers.get('content-type')?.startsWith('text/html')
+  const isFile = response.ok && keyOf(response.url) === key && !isFallbackPage
   if (isFile)
     await cache.put(key, response.redirected ? new Response(response.body, response) : response)
   return isFile

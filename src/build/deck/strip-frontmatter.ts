@@ -3,6 +3,7 @@ import type { SourceSlideInfo } from '@slidev/types'
 import { existsSync, readdirSync } from 'node:fs'
 import { stringify } from 'yaml'
 import { LAYOUT_NAMES } from '#compiler'
+import { SLIDEV_LAYOUTS } from '../../slidev/shared/slidev-layouts.ts'
 
 const toSet = (names: string) => new Set(names.split(/\s+/))
 
@@ -17,8 +18,7 @@ const PODIUM_KEYS = toSet(`actor articleNotes authors bars blockClicks borrowedC
 /** Slidev passes other keys to the layout's root element as attributes. These have an effect there. */
 const RE_ATTRIBUTE = /^(?:class|style|id|dir|role|(?:data|aria)-.+)$/
 
-const KNOWN_LAYOUTS = toSet(`center default fact full iframe iframe-left iframe-right image image-left image-right intro
-  none two-cols two-cols-header ${LAYOUT_NAMES.join(' ')}`)
+const KNOWN_LAYOUTS = new Set([...SLIDEV_LAYOUTS, ...LAYOUT_NAMES])
 /** HTML elements and components that read only the keys above, in lower case and without hyphens. */
 const KNOWN_TAGS =
   toSet(`a abbr audio b blockquote br button circle code dd del details div dl dt em figcaption figure g

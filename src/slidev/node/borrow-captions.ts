@@ -6,6 +6,7 @@ import legacy from '#extension/captions'
 import content from '#extension/content'
 import { findComponentFile } from '../../component-files.ts'
 import { resolveProjectPath } from '../../paths.ts'
+import { SLIDEV_LAYOUTS } from '../shared/slidev-layouts.ts'
 
 interface CaptionedTag {
   markup: string
@@ -17,11 +18,12 @@ interface CaptionedTag {
 
 const RE_CAPTIONED_SLIDE = /^(captions:.*\n(?: .*\n)*)(?:(?!---).*\n)*---\n(?:(?!---|<[A-Z]).*\n)*(<([A-Z]\w*) .*)/gm
 const RE_VARIANT = / (?:name|of|tells|view)="([\w-]+)"/
-const RE_CODE = /(?<!`)(`+)[^`][\s\S]*?(?<!`)\1(?!`)/g
-const RE_TAG = /(?<=<)(?!v-)[a-z][\w-]*/gi
+const RE_CODE = /^(`{3,}(?!`)|~{3,}(?!~))[\s\S]+?^\1|`[^`\n]+`/gm
+/** The name in an HTML tag or a Comark block. */
+const RE_TAG = /(?<=<|^:{2,9})(?!v-)[a-z][\w-]*/gim
 const RE_WORD_START = /(?:^|-)(\w)/g
 const RE_HTML_NAME = /^[a-z\d]+$/
-const RE_DYNAMIC = /\.vue["']|:(?:is|name|of|tells|view)=|v-bind=/
+const RE_DYNAMIC = /\.vue["']|<component\s|:(?:name|of|tells|view)=|v-bind=/
 
 /** Podium's tags that contain no captioned illustration. */
 const UNCAPTIONED_TAGS = new Set([
@@ -39,7 +41,9 @@ const UNCAPTIONED_TAGS = new Set([
 
 /** Every export calls this, so it doesn't parse the whole deck. */
 function listCaptionedTags(language: string): CaptionedTag[] {
-  const paths = [language.slice(0, 2), 'en'].flatMap(code => content.getDeckPath?.(code) ?? []).map(resolveProjectPath)
+  const paths = [language.slice(0, 2).toLowerCase(), 'en']
+    .flatMap(code => content.getDeckPath?.(code) ?? [])
+    .map(resolveProjectPath)
   const path = paths.find(existsSync)
   const deck = path ? readFileSync(path, 'utf8').replaceAll('\r\n', '\n') : ''
   return [...deck.matchAll(RE_CAPTIONED_SLIDE)].map(([, yaml, markup, name]) => ({
@@ -84,12 +88,17 @@ function listComponents(markup: string): string[] {
   })
 }
 
+function isCustomLayout(layout: unknown): boolean {
+  if (typeof layout !== 'string' || SLIDEV_LAYOUTS.includes(layout)) return false
+  return !existsSync(resolveProjectPath(`src/slidev/client/layouts/${layout}.vue`))
+}
+
 /** Adds `borrowedCaptions`, which `useCaptions` reads, to a slide that may show the talk's tags but has no captions. */
 export function borrowCaptions(source: string, frontmatter: Record<string, unknown>, language = 'en'): void {
   const markup = source.replace(RE_CODE, '')
   const used = listComponents(markup).filter(name => !UNCAPTIONED_TAGS.has(name))
-  const isDynamic = markup.includes('<') && RE_DYNAMIC.test(markup)
-  if (used.length === 0 && !isDynamic) return
+  const mayShowAny = isCustomLayout(frontmatter.layout) || (markup.includes('<') && RE_DYNAMIC.test(markup))
+  if (used.length === 0 && !mayShowAny) return
 
   const tags = listCaptionedTags(language)
   const ids = listIds(tags)
@@ -107,6 +116,6 @@ export function borrowCaptions(source: string, frontmatter: Record<string, unkno
 
   // A user's component can wrap any illustration.
   const hasWrapper = used.some(name => !ids.some(id => id.split('/')[0] === name))
-  const borrowed = (hasWrapper || isDynamic ? ids : shown).map(id => [id, readTalkCaptions(tags, id, language)])
+  const borrowed = (hasWrapper || mayShowAny ? ids : shown).map(id => [id, readTalkCaptions(tags, id, language)])
   if (borrowed.length > 0) frontmatter.borrowedCaptions = Object.fromEntries(borrowed)
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { Document, parse } from 'yaml'
 import { flattenMessages } from '../../src/locales/read.ts'
+import { findTalkCaptions } from '../../src/slidev/node/borrow-captions.ts'
 import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
 
 type Outputs = Record<'slides' | 'notes' | 'reading' | 'handout', string>
@@ -16,6 +17,25 @@ const getArticle = (language: string) => `talk/article/introducing-kubernetes-ar
 function edit(clone: string, file: string, from: string, to: string): void {
   expect(readText(clone, file)).toContain(from)
   writeFileSync(join(clone, file), readText(clone, file).replace(from, to))
+}
+
+/** Undoes any rewording since 9d3ebe8a, because a reworded caption takes precedence over the catalogue. */
+function createCloneWithReleasedCaptions(): string {
+  const clone = createClone()
+  const released: Record<string, Record<string, string>[]> = JSON.parse(
+    readText(clone, 'src/kubernetes/compat/talk/moved-captions.json'),
+  )
+
+  for (const language of ['en', 'fr']) {
+    let article = readText(clone, getArticle(language))
+    for (const [id, captions] of Object.entries(released)) {
+      const current = findTalkCaptions(id, {}, language)!
+      for (const [step, caption] of captions.entries())
+        article = article.replace(`. ${current[step]}\n`, `. ${caption[language]}\n`)
+    }
+    writeFileSync(join(clone, getArticle(language)), article)
+  }
+  return clone
 }
 
 /** Writes each message that only the release had, after its key, and returns those keys. */
@@ -45,15 +65,11 @@ function inspect(clone: string, language: string): Outputs {
 }
 
 it.each(['en', 'fr'])('shows every edited caption in every output (%s)', language => {
-  const clone = createClone()
+  const clone = createCloneWithReleasedCaptions()
   const keys = writeMovedMessages(clone, `locales/${language}.yaml`)
   const { slides, notes, reading, handout } = inspect(clone, language)
 
-  const hint = 'If you reworded a caption, do the same in src/kubernetes/compat/talk/moved-captions.json'
-  expect(
-    keys.filter(key => !slides.includes(key)),
-    hint,
-  ).toEqual([])
+  expect(keys.filter(key => !slides.includes(key))).toEqual([])
   expect(keys.filter(key => !reading.includes(key))).toEqual([])
   expect(notes).toContain('step-2 A pod is one or more containers')
   expect(notes).toContain('step-2 Pod B')
@@ -61,7 +77,7 @@ it.each(['en', 'fr'])('shows every edited caption in every output (%s)', languag
 })
 
 it('keeps a translated talk in its language', () => {
-  const clone = createClone()
+  const clone = createCloneWithReleasedCaptions()
   const released = getReleasedTalk('8beba6ae')
   const keys = writeMovedMessages(clone, 'talk/locales/de.yaml')
   copyFileSync(join(released, getArticle('en')), join(clone, getArticle('de')))
@@ -80,7 +96,7 @@ it('keeps a translated talk in its language', () => {
 })
 
 it('prefers a reworded article, and keeps English edits out of the French talk', () => {
-  const clone = createClone()
+  const clone = createCloneWithReleasedCaptions()
   writeMovedMessages(clone, 'locales/en.yaml')
   edit(clone, getArticle('en'), 'Like every object, B has its own key.', 'One object, one key.')
 
@@ -88,4 +104,22 @@ it('prefers a reworded article, and keeps English edits out of the French talk',
   expect(slides).toContain('"One object, one key.","illustrations.etcd-keys.captions.step-2')
   expect(reading).toContain('One object, one key.')
   expect(JSON.stringify(inspect(clone, 'fr'))).not.toContain('.captions.')
+})
+
+it('keeps the order and the number of a slide’s captions', () => {
+  const clone = createClone()
+  mkdirSync(join(clone, 'locales'))
+  writeFileSync(join(clone, 'locales/en.yaml'), 'illustrations: { etcd-keys: { captions: { step-1: A, step-2: B } } }')
+
+  const first = 'Like every object, B has its own key.'
+  const second = 'etcd is the only stateful component. Back it up.'
+  const lists = JSON.stringify([[second, first], ['Mine', first], [second], []])
+  const script = `import { load } from './bin/load.js'
+const { upgradeCaptions } = await load('src/kubernetes/compat/talk/captions.ts')
+console.log(JSON.stringify(${lists}.map(list => upgradeCaptions('EtcdKeys', 'en', list))))`
+  writeFileSync(join(clone, 'upgrade.js'), script)
+
+  const { status, stdout, stderr } = runNode(clone, 'upgrade.js')
+  expect(status, stderr).toBe(0)
+  expect(JSON.parse(stdout)).toEqual([['B', 'A'], ['Mine', 'A'], ['B'], []])
 })

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readPdf } from '../../src/build/pdf/read-pdf.ts'
+import { findTalkCaptions } from '../../src/slidev/node/borrow-captions.ts'
 import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
 
 const SLIDES = { mine: { component: 'Mine' }, nodes: { component: 'NodeJars', props: { tells: 'question' } } }
@@ -22,6 +23,6 @@ it('exports a clone of 8beba6ae with a wrapped illustration and Node manifests',
   expect(status, stderr).toBe(0)
 
   const { pages } = await readPdf(readFileSync(join(clone, 'out/mine.en.pdf')))
-  expect(pages.join(' ')).toContain('Containers run in pods')
+  expect(pages.join(' ')).toContain(findTalkCaptions('FourWords', {}, 'en')!.at(-1))
   expect(pages.join(' ')).toContain('gpu-1')
 })

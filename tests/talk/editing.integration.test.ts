@@ -5,10 +5,12 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
 import { readPdf } from '../../src/build/pdf/read-pdf.ts'
+import { findTalkCaptions } from '../../src/slidev/node/borrow-captions.ts'
 import { readSlides } from '../../src/slidev/node/restore-deck.ts'
 import { createClone, readText } from '../compat/upgraded-clone.ts'
 
 const ARTICLE = 'talk/article/introducing-kubernetes-architecture.en.md'
+const CAPTION = findTalkCaptions('EtcdKeys', {}, 'en')![0]!
 
 function openClone() {
   const clone = createClone()
@@ -33,7 +35,7 @@ function openClone() {
 it('shows each of the six edits on its slide', { timeout: 600_000 }, async () => {
   const { clone, edit, exportSlides } = openClone()
   edit(ARTICLE, 'etcd: where is B stored?', 'Where does B live?')
-  edit(ARTICLE, 'Like every object, B has its own key.', 'One object, one key.')
+  edit(ARTICLE, CAPTION, 'One object, one key.')
   edit('talk/locales/en.yaml', 'A single watch on etcd feeds', 'Just one watch feeds')
   edit('talk/diagrams/macro-architecture.en.mmd', 'kubectl:::kubectl', 'kubectl["your CI"]:::kubectl')
   edit('snippets/nodes.yaml', 'name: node-4, cpu: 4, memory: 16Gi', 'name: big-1, cpu: 16, memory: 64Gi')
@@ -91,7 +93,7 @@ routeAlias: borrowed
   const { text, stderr } = await exportSlides(['four-words', 'own-nodes-slide', 'borrowed'])
   expect(text).toContain('Vocabulary')
   expect(text).toContain('large wins')
-  expect(text).toContain('Like every object, B has its own key.')
+  expect(text).toContain(CAPTION)
   expect(stderr).toContain('slides.md: edited by hand')
   expect(readText(clone, 'slides.md')).toBe(edited)
   expect(existsSync(join(clone, 'slides.backup.md'))).toBe(false)

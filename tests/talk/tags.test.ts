@@ -5,7 +5,7 @@ import { usesCluster } from '../../src/kubernetes/site/uses-cluster.ts'
 import { findSceneRequests } from '../../src/kubernetes/vite/scene-imports.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { borrowCaptions } from '../../src/slidev/node/borrow-captions.ts'
-import { restoreDeck } from '../../src/slidev/node/restore-deck.ts'
+import { readSlides, restoreDeck } from '../../src/slidev/node/restore-deck.ts'
 
 it.each([
   ['<EtcdWatch/>', 'etcd-watch', { part: true }],
@@ -22,17 +22,22 @@ it.each([
 })
 
 it.each([
-  ['<EtcdKeys />', 'fr-CA', 'EtcdKeys', 'Comme chaque objet'],
-  ['<etcd-keys />', 'de', 'EtcdKeys', 'Like every object'],
-  ['<Street view="morning" />', 'en', 'Street/morning', 'One pod is only'],
-  ['<Landscape />', 'en', 'LandscapeLayers', 'The CNCF hosts'],
-  ['<Diagram name="own-nodes" />', 'en', 'Diagram/own-nodes', 'High availability'],
-  ['<MarkedFile of="workshop.yaml" drawn />', 'en', 'MarkedFile', 'This is a manifest'],
-])('%s borrows the talk’s captions (%s)', (tag, language, key, opening) => {
+  ['<EtcdKeys />', 'fr-CA', 'EtcdKeys', 'slides.fr.md'],
+  ['<EtcdKeys />', 'FR', 'EtcdKeys', 'slides.fr.md'],
+  ['<etcd-keys />', 'de', 'EtcdKeys', 'slides.md'],
+  ['<Street view="morning" />', 'en', 'Street/morning', 'slides.md'],
+  ['<Landscape />', 'en', 'LandscapeLayers', 'slides.md'],
+  ['<Diagram name="own-nodes" />', 'en', 'Diagram/own-nodes', 'slides.md'],
+  ['<MarkedFile of="workshop.yaml" drawn />', 'en', 'MarkedFile', 'slides.md'],
+])('%s borrows the talk’s captions (%s)', async (tag, language, key, deck) => {
+  const [name, variant = ''] = key.split('/')
+  const slides = await readSlides(resolveProjectPath(deck))
+  const lender = slides.find(({ content }) => content.includes(`<${name} `) && content.includes(variant))!
+
   const frontmatter: Record<string, any> = {}
   borrowCaptions(tag, frontmatter, language)
   expect(Object.keys(frontmatter.borrowedCaptions)).toEqual([key])
-  expect(frontmatter.borrowedCaptions[key][0]).toContain(opening)
+  expect(frontmatter.borrowedCaptions[key]).toEqual([...lender.frontmatter.captions])
 })
 
 it('publishes only the marked lines of a note that was edited by hand', async () => {

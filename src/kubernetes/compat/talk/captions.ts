@@ -6,6 +6,7 @@ import type { ReadingPassage } from '#compiler'
 import type { SlideConfig } from '#compiler/config'
 import type { Language } from '../../../locales/translate.ts'
 import { readFileSync } from 'node:fs'
+import { isDeepStrictEqual } from 'node:util'
 import { parseDrawing } from '../../../components/drawing-registry.ts'
 import { UserError } from '../../../errors.ts'
 import { resolveLanguage } from '../../../locales/messages.ts'
@@ -16,10 +17,10 @@ import { findNamedDiagram } from '../../../named-diagrams.ts'
 import { resolveProjectPath } from '../../../paths.ts'
 import { escapeHtml } from '../../../site-client/escape-html.ts'
 
-/** Its former key under `illustrations`, and its wording in the talk's articles, by language. */
+/** Its former key under `illustrations`, and its wording in the articles of 9d3ebe8a, by language. */
 type MovedCaption = { key?: string; en: string } & Record<Language, string>
 
-/** By the ID that `useCaptions` takes. */
+/** By the ID that `useCaptions` takes. It records a release, so it doesn't follow later edits to the talk. */
 const MOVED_CAPTIONS = new Map<string, MovedCaption[]>(
   Object.entries(
     JSON.parse(readFileSync(resolveProjectPath('src/kubernetes/compat/talk/moved-captions.json'), 'utf8')),
@@ -44,7 +45,7 @@ function readCatalogCaption(key: string, language: Language): string | undefined
   try {
     return String(parseMessage(message, language).format(PARAMS))
   } catch (cause) {
-    throw new UserError(`locales/${language}.yaml: ${key} is not a valid ICU message. Check its braces.`, { cause })
+    throw new UserError(`locales/${language}.yaml: ${key} has an unmatched brace or an unknown placeholder`, { cause })
   }
 }
 
@@ -83,14 +84,17 @@ export function upgradeCaptions(
 
   const legacy = readLegacyCaptions(id, language)
   const captions = written ?? moved.map(caption => caption[language.split('-')[0]!] ?? caption.en)
-  const wordings = moved.flatMap(listWordings)
-  const isReplaceable = (caption: string) => isUntranslated || wordings.includes(caption)
+  // A slide may have the captions in another order, or only some of them.
+  const steps = captions.map((caption, step) =>
+    isUntranslated ? step : moved.findIndex(candidate => listWordings(candidate).includes(caption)),
+  )
 
   // The user's diagram may have more or fewer steps.
+  const isUnedited = isUntranslated || isDeepStrictEqual(steps, [...moved.keys()])
   const isComplete = legacy.length > 0 && !legacy.includes(undefined)
-  if (isComplete && captions.every(isReplaceable)) return legacy as string[]
+  if (isUnedited && isComplete) return legacy as string[]
 
-  return captions.map((caption, step) => (isReplaceable(caption) ? (legacy[step] ?? caption) : caption))
+  return captions.map((caption, index) => legacy[steps[index]!] ?? caption)
 }
 
 /** Maps Podium's wording of a slide's captions to the user's. */

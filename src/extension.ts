@@ -46,6 +46,8 @@ export interface ResolvedIllustrations {
   /** For a committed deck: the lines of a comment that says where a slide's text comes from. */
   comments?: Map<string, string[]>
   problems: string[]
+  /** About files in the format of an earlier release. */
+  notices?: string[]
 }
 
 export interface IllustrationHooks {

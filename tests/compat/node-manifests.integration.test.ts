@@ -4,11 +4,10 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { selectMarkedText } from '../../src/kubernetes/compat/talk/nodes.ts'
 import { parseSnippet } from '../../src/kubernetes/scenes/parse-snippet.ts'
-import { projectRoot } from '../../src/paths.ts'
 import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
 
 const released = readText(FIXTURES, '8beba6ae/nodes.yaml')
-const current = readText(projectRoot, 'snippets/nodes.yaml')
+const current = readText(FIXTURES, '9d3ebe8a/nodes.yaml')
 
 const SLIDES = {
   'which-node': { component: 'NodeJars', props: { tells: 'question' } },
@@ -36,8 +35,10 @@ it.each([
   expect(parseSnippet('nodes.yaml', text)).toEqual(parseSnippet('nodes.yaml', current))
 })
 
-it('compiles the talk with edited manifests', () => {
-  expect(compileTalk(released.replace('"2"', '"64"'))).toMatchObject({ status: 0, stderr: '' })
+it('compiles the talk with edited manifests, and says that the scheduler doesn’t read them', () => {
+  const { status, stderr } = compileTalk(released.replace('"2"', '"64"'))
+  expect(stderr.trim().split('\n')).toEqual([expect.stringContaining('snippets/nodes.yaml:1: note: Node manifests')])
+  expect(status).toBe(0)
 })
 
 it.each(['', '- { name: a', '- { name: a, cpu: many, memory: 1Gi }', 'kind: Node\n---\nname: a'])(

@@ -58,6 +58,7 @@ export const DIAGNOSTIC_CODES = {
   'quote-not-in-source': 'Outline: a quotation isn’t in the cited passage',
   'layout-missed': 'Outline: a slide nearly has the shape of another layout',
   'layout-not-suitable': 'The content doesn’t suit the layout that you requested, so another is used',
+  'legacy-format': 'A file has the format of an earlier release, so a newer feature doesn’t read it',
   'lesson-list': 'The `lessons` list of a course’s index.md is missing, ignored or invalid',
   'lesson-name': 'A lesson’s name is taken by another lesson, or by the site',
   'lesson-skipped': 'A file in a course’s folder isn’t published as a lesson',

@@ -50,20 +50,21 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const isCheckout = isCommittedOutput || !process.env.PODIUM_CACHE
   const redrawWarnings = committed && isCheckout && !check ? await redrawChangedDiagrams() : []
   const lookups = createLookups(sources, output)
-  const { deck, drawn, illustrationWarnings, comments } = await compileSources(sources, lookups, output, {
+  const { deck, drawn, resolved } = await compileSources(sources, lookups, output, {
     ...options,
     language,
   })
   const dependencies = lookups.listDependencies()
   const assets = new Map([...lookups.listAssets(), ...drawn.files])
-  const text = isCommittedOutput ? await compactDeck(deck, sources.config!, comments) : deck.text
+  const text = isCommittedOutput ? await compactDeck(deck, sources.config!, resolved.comments) : deck.text
   if (isWritten) await writeDecks([{ path: output, text, assets, inputs: [path, ...dependencies] }])
   else if (check && options.isCommitted) assertFresh(output, text)
 
   const assetWarnings = [
     ...parseProblems('warning', 'deck-edited', hasEdits ? [describeEdits(committed, output)] : []),
     ...parseProblems('warning', 'custom-slide', lookups.listSlideWarnings()),
-    ...parseProblems('warning', 'illustration', illustrationWarnings),
+    ...parseProblems('warning', 'illustration', resolved.problems),
+    ...parseProblems('notice', 'legacy-format', resolved.notices ?? []),
     ...parseProblems('warning', 'diagram', [...redrawWarnings, ...drawn.problems]),
   ]
   const problems = collectProblems(sources, deck, assetWarnings, options)
@@ -95,13 +96,11 @@ async function compileSources(
   { finders }: DeckLookups,
   output: string,
   options: ArticleOptions,
-): Promise<
-  { deck: Deck; drawn: ArticleDiagrams; illustrationWarnings: string[] } & Pick<ResolvedIllustrations, 'comments'>
-> {
+): Promise<{ deck: Deck; drawn: ArticleDiagrams; resolved: ResolvedIllustrations }> {
   const file = basename(article)
   const parsed = withArticlePath(article, () => readArticle(source, file, finders.findText, config?.slides))
   const assets = withArticlePath(article, () => listAssetRequests(parsed, source))
-  const { illustrations, problems, comments } = await resolveIllustrations({
+  const resolved = await resolveIllustrations({
     article,
     language: config?.language ?? assets.language ?? options.language ?? 'en',
     requests: [...(extended?.requests ?? []), ...assets.requests],
@@ -118,7 +117,7 @@ async function compileSources(
     short: config && options.short,
     language: options.language,
     minutes: options.minutes,
-    illustrations,
+    illustrations: resolved.illustrations,
     diagrams: drawn.diagrams,
     findLink: options.findLink,
     defaults: options.defaults,
@@ -129,7 +128,7 @@ async function compileSources(
       ? compileOutline(outline, cited.cited, compileOptions)
       : compile(source, { ...compileOptions, parsed }),
   )
-  return { deck, drawn, illustrationWarnings: problems, comments }
+  return { deck, drawn, resolved }
 }
 
 /** The extension is loaded only for a deck that needs it. */

@@ -17,6 +17,7 @@ import { DIAGRAM_FOLDERS, findNamedDiagram } from '../../named-diagrams.ts'
 import { projectRoot } from '../../paths.ts'
 import { findTalkCaptions } from '../../slidev/node/borrow-captions.ts'
 import { getReplacedCaptions } from '../compat/talk/captions.ts'
+import { listNodeNotices } from '../compat/talk/nodes.ts'
 import { resolveSceneBlock } from '../scene-block/resolve-scene-block.ts'
 import { getShadowedSceneWarning, hashProjectScene, listSceneNames } from '../scenes/find-scene-files.ts'
 import { limitToOwnPart } from '../scenes/scene-sequences.ts'
@@ -41,6 +42,7 @@ export async function resolveIllustrations(context: IllustrationContext): Promis
   return {
     illustrations: new Map([...own.illustrations, ...configured.illustrations]),
     comments: configured.comments,
+    notices: configured.notices,
     problems: [...own.problems, ...configured.problems],
   }
 }
@@ -65,6 +67,7 @@ export async function resolveConfigIllustrations(
     ...Object.values(deckConfig.slides ?? {}).map(withTagScene),
     ...directiveRequests.map(({ config }) => config),
   ]
+  const notices = deck.some(isNodeQuestion) ? await checkNodes() : []
   for (const [key, planned] of Object.entries(deckConfig.slides ?? {})) {
     const { slide, notice } = await upgradeSlideConfig(limitToOwnPart(planned, deck)).catch(() => ({
       slide: planned,
@@ -83,7 +86,6 @@ export async function resolveConfigIllustrations(
       problems.push(`deck.config.ts: ${key}: unknown ${missing}`)
       continue
     }
-    if (slide.component === 'NodeJars' && slide.props?.tells === 'question') await checkNodes()
     try {
       const illustration = await createIllustration(slide, language)
       if (illustration) illustrations.set(key, illustration)
@@ -103,7 +105,7 @@ export async function resolveConfigIllustrations(
       problems.push(`deck.config.ts: ${key}: ${getErrorMessage(error)}`)
     }
   }
-  return { illustrations, comments, problems }
+  return { illustrations, comments, problems, notices }
 }
 
 /**
@@ -208,10 +210,18 @@ function toPublicExercise({ solution, read, part, ...task }: Exercise): Json {
   return Object.fromEntries(Object.entries(task).filter(([, value]) => String(value) !== '')) as Json
 }
 
-/** The browser draws these nodes, and can't report a mistake in them. @throws UserError */
-async function checkNodes(): Promise<void> {
+function isNodeQuestion({ component, props }: SlideConfig): boolean {
+  return component === 'NodeJars' && props?.tells === 'question'
+}
+
+/**
+ * Returns the notices about nodes.yaml.
+ * @throws UserError for a mistake in it, which the browser that draws the nodes can't report
+ */
+async function checkNodes(): Promise<string[]> {
   const { readDefaultNodes } = await load<{ readDefaultNodes: () => unknown }>(SNIPPET_READER_FILE)
   readDefaultNodes()
+  return listNodeNotices(readFileSync(join(projectRoot, 'snippets/nodes.yaml'), 'utf8'))
 }
 
 function getErrorMessage(error: unknown): string {

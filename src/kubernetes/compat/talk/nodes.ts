@@ -20,7 +20,17 @@ status:
 `,
 ).join('---\n')
 
-const RE_MANIFEST = /^kind:/m
+/** A manifest in block style or JSON. */
+const RE_MANIFEST = /^\uFEFF?(?:kind:|\{)/m
+
+const NOTICE =
+  "snippets/nodes.yaml:1: Node manifests don't set the scheduler's nodes. " +
+  'To set them, write a list such as "- { name: node-1, cpu: 4, memory: 8Gi }"'
+
+/** Returns a notice if the text of nodes.yaml has manifests. */
+export function listNodeNotices(text: string): string[] {
+  return RE_MANIFEST.test(text) ? [NOTICE] : []
+}
 
 /** Returns the scheduler's nodes if the documents of nodes.yaml are manifests. */
 export function getLegacyNodes(documents: readonly { kind?: unknown }[]): object[] | undefined {

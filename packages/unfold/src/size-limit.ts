@@ -2,6 +2,8 @@ import { getDiagramBody, getDiagramType } from './diagram-type.ts'
 
 /** Far more than a slide can show. Larger diagrams take minutes or gigabytes to draw. */
 const LIMITS = { characters: 40_000, lines: 500, nodes: 150, arrows: 250, cells: 1000 } as const
+/** A packet counts in bytes, because a single key or signature can have thousands of bits. */
+const BITS_PER_CELL = 8
 
 type Unit = keyof typeof LIMITS
 type Counts = Partial<Record<Unit, number>>
@@ -20,7 +22,7 @@ function countDeclaredCells(type: string, syntax: string): number {
   const sumNumbers = (pattern: RegExp): number => listNumbers(pattern).reduce((sum, number) => sum + number, 0)
 
   if (type === 'block') return Math.max(sumNumbers(RE_SPAN), ...listNumbers(RE_COLUMNS))
-  if (type === 'packet') return Math.max(sumNumbers(RE_BIT_COUNT), ...listNumbers(RE_LAST_BIT))
+  if (type === 'packet') return Math.max(sumNumbers(RE_BIT_COUNT), ...listNumbers(RE_LAST_BIT)) / BITS_PER_CELL
   return 0
 }
 

@@ -29,7 +29,7 @@ it.each([
   ['a span', '1000 cells', '---\ntitle: T\n---\nblock\na space:9000000 b'],
   ['cells', '1000 cells', `block-beta\n${repeat(1001, 'c#', ' ')}`],
   ['a range of bits', '1000 cells', 'packet-beta\n0-9000000: "Data"'],
-  ['a count of bits', '1000 cells', 'packet\n+900: "Head"\n+900: "Data"'],
+  ['a count of bits', '1000 cells', 'packet\n+7200: "Head"\n+7200: "Data"'],
 ])('refuses %s over the limit of %s', async (_, limit, code) => {
   await expect(assertDiagramSize(mermaid, code)).rejects.toThrow(limit)
 })
@@ -42,6 +42,7 @@ it.each([
     'block-beta\n%% a:9000\na["localhost:8080"] %% or :9090\nstyle a stroke-dasharray:2000',
   ],
   ['a number in a title', 'packet\ntitle RFC 9293: TCP\n0-15: "Port"'],
+  ['a packet with a key', 'packet\n0-15: "Length"\n+2048: "Key"'],
   ['a node named block', 'flowchart LR\nblock --> b[localhost:8080]'],
   ['a syntax error', 'flowchart LR\na -->'],
 ])('accepts %s', async (_, code) => {

@@ -147,6 +147,9 @@ it('keeps two boxes with one name apart', async () => {
   const [svg] = await renderArticle('a.md', fence(`sequenceDiagram\n${boxes}\nA->>B: hello`))
 
   expect(svg!.match(/>Node</g)).toHaveLength(2)
+
+  const [first, second] = svg!.matchAll(/class="area" x="([\d.]+)" y="0" width="([\d.]+)"/g)
+  expect(Number(second![1]) - Number(first![1]) - Number(first![2])).toBeGreaterThan(3)
 })
 
 it('keeps the span of a cell that sticks out of its row', async () => {

@@ -9,6 +9,9 @@ import { drawMessage, drawNote, drawParticipant } from './draw-rows.ts'
 import { paginateRows } from './paginate.ts'
 import { listBoxes } from './parse.ts'
 
+/** Separates neighbouring boxes, within the 4 px that a column leaves beside its participant. */
+const BOX_INSET = 2
+
 /** Font sizes to try. The largest that gives the fewest pages wins. */
 const FONT_SIZES = [17, 16, 15, 14] as const
 /** Space in px below the last row. */
@@ -232,8 +235,8 @@ function drawParticipantBoxes(
   bottom: number,
 ): string[] {
   return listBoxes(participants).map(({ name, members }) => {
-    const left = edges[participants.indexOf(members[0]!)]!
-    const right = edges[participants.indexOf(members.at(-1)!) + 1]!
+    const left = edges[participants.indexOf(members[0]!)]! + BOX_INSET
+    const right = edges[participants.indexOf(members.at(-1)!) + 1]! - BOX_INSET
     return (
       `<g class="group" data-node="${escapeXml(name)}"><rect class="area" x="${formatNumber(left)}" ` +
       `y="0" width="${formatNumber(right - left)}" height="${formatNumber(bottom)}" rx="6"/>` +

@@ -71,3 +71,24 @@ it.each([
 ])('decodes only complete entities in %j', async (source, line) => {
   expect((await drawLabels(source)).flat()).toContain(line)
 })
+
+it.each([
+  'flowchart LR\na["LABEL"]',
+  'stateDiagram-v2\nstate c <<choice>>\nc --> B: LABEL',
+  'classDiagram\nclass A {\n<<interface>>\n}\nA <|-- B : LABEL',
+  'erDiagram\nA ||--o{ B : "LABEL"',
+  'mindmap\n  root\n    LABEL',
+  'kanban\n  todo\n    task[LABEL]',
+])('keeps text that only looks like HTML in %j', async template => {
+  const label = 'x&region List<String> a<b && c>d n<max'
+  expect((await drawLabels(template.replace('LABEL', label))).flat()).toContain(label)
+})
+
+it.each([
+  ['flowchart LR\na>x&region]', 'x&region'],
+  ['flowchart LR\na["H<sub>2</sub>O<!-- draft --> <span class=\'x\'>is</span> <b>wet"]', 'H2O is wet'],
+  ['stateDiagram-v2\nA --> B: H<sub>2</sub>O', 'H2O'],
+  ['erDiagram\n"R&Dept" ||--o{ B : has', 'R&Dept'],
+])('tells markup from text in %j', async (source, line) => {
+  expect((await drawLabels(source)).flat()).toContain(line)
+})

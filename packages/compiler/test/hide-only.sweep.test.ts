@@ -81,6 +81,7 @@ it('hides the list that release 8beba6ae showed beside a class diagram, which is
 
 it.each([
   { change: 'has its whole label', diagram: 'graph LR\n  a["?x&region=eu"]' },
+  { change: 'has its type parameter', diagram: 'graph LR\n  a["List<String>"]' },
   { change: 'is over the size limit', diagram: `graph TB${'\n  a --> b'.repeat(300)}`, isDrawn: false },
 ])('hides the list that was beside a diagram that $change', ({ diagram, isDrawn = true }) => {
   const source = `# T\n\n## A\n\n\`\`\`mermaid\n${diagram}\n\`\`\`\n\n${HIDE}\n\n- ZQ\n- Two\n- Three\n\n## B\n\nPublic.`

@@ -5,6 +5,8 @@ import { isUndrawnDiagram } from '../images/replace-diagrams.ts'
 const RE_RESIZED_TYPE = /^\s*(?:classDiagram|erDiagram|requirementDiagram|block(?:-beta)?\s)/m
 /** Release 9d3ebe8a dropped characters from labels with one of these. */
 const RE_SHORTENED_LABEL = /&(?:[A-Za-z]{2}|#)|<[A-Za-z/!?](?![^<>"\n]*>)|MMi/
+/** It also dropped what only looks like a tag, as in `List<String>`. */
+const RE_FALSE_TAG = /<(?!(?:[biu]|br|choice|fork|join)\s*\/?>)([a-z]\w*)\b(?![^<>&|]*>[^<]*<\/\1>)/i
 
 /** Whether a release may have drawn a diagram at another size, or split it elsewhere. */
 export function isResizedDiagram(block: RootContent): boolean {
@@ -12,5 +14,8 @@ export function isResizedDiagram(block: RootContent): boolean {
   if (isUndrawnDiagram(block)) return true
   if (block.type !== 'code' || !block.data?.drawn) return false
 
-  return block.data.isSplit === true || RE_RESIZED_TYPE.test(block.value) || RE_SHORTENED_LABEL.test(block.value)
+  return (
+    block.data.isSplit === true ||
+    [RE_RESIZED_TYPE, RE_SHORTENED_LABEL, RE_FALSE_TAG].some(pattern => pattern.test(block.value))
+  )
 }

@@ -84,8 +84,8 @@ it.each([
   { change: 'has its type parameter', diagram: 'graph LR\n  a["List<String>"]' },
   { change: 'is over the size limit', diagram: `graph TB${'\n  a --> b'.repeat(300)}`, isDrawn: false },
 ])('hides the list that was beside a diagram that $change', ({ diagram, isDrawn = true }) => {
-  const source = `# T\n\n## A\n\n\`\`\`mermaid\n${diagram}\n\`\`\`\n\n${HIDE}\n\n- ZQ\n- Two\n- Three\n\n## B\n\nPublic.`
-  const diagrams = new Map([[diagram, [{ name: 'a', width: 868, height: 316, title: '' }]]])
+  const source = `# T\n\n## A\n\n\`\`\`mermaid\n${diagram}\n\`\`\`\n\n${HIDE}\n\n- ZQ\n- Two\n- Three\n- Four\n- Five\n- Six\n\n## B\n\nPublic.`
+  const diagrams = new Map([[diagram, [{ name: 'a', width: 868, height: 316, title: 'ZQ' }]]])
   const deck = compile(source, { file: 'a.md', language: 'en', diagrams: isDrawn ? diagrams : undefined })
 
   expect(deck.text + JSON.stringify(deck.publicBlocks)).not.toMatch(/ZQ|a --> b/)

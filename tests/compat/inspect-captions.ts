@@ -7,10 +7,12 @@ import { borrowCaptions } from '../../src/slidev/node/borrow-captions.ts'
 import { readSlides } from '../../src/slidev/node/restore-deck.ts'
 
 const deck = talk.decks.find(({ language }) => language === process.argv[2])!
+// eslint-disable-next-line antfu/no-top-level-await -- this file is a script
 const slides = await readSlides(deck.output)
 for (const { content, frontmatter } of slides) borrowCaptions(content, frontmatter, deck.language)
 
 const captioned = slides.filter(({ frontmatter }) => frontmatter.captions ?? frontmatter.borrowedCaptions)
+// eslint-disable-next-line antfu/no-top-level-await -- this file is a script
 const { reading, context } = await prepareReading({
   source: readFileSync(deck.article, 'utf8'),
   file: deck.article,

@@ -14,6 +14,7 @@ import {
 } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { playScene } from '../../src/kubernetes/scenes/play.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { getColour } from '../../src/kubernetes/view/draw/shapes.ts'
 import { measureText } from '../../src/kubernetes/view/draw/text-metrics.ts'
 import { findTalkCaptions } from '../../src/slidev/node/borrow-captions.ts'
 import { facts as checks } from '../../talk/components/illustrations/five-checks.ts'
@@ -198,4 +199,16 @@ it.each([
     .join(' ')
     .replace(/\s+/g, ' ')
   expect(terms.filter(term => !text.includes(term))).toEqual([])
+})
+
+it.each([
+  { replicas: 5, cpu: '"1"', pods: 5, labels: ['1 CPU'] },
+  { replicas: 1, cpu: '500m', pods: 1, labels: ['0.5 CPUs'] },
+  { replicas: 20, cpu: `'3'`, pods: 1, labels: ['× 20', '3 CPUs'] },
+])('draws an edited manifest with $replicas replicas and $cpu CPU', ({ replicas, cpu, pods, labels }) => {
+  const edited = file.replace(/replicas: \d+/, `replicas: ${replicas}`).replace(/cpu: [^,]+/, `cpu: ${cpu}`)
+  const shapes = drawYourGoal('en', edited)[0]!.parts[2]!.shapes.flat()
+
+  expect(shapes.filter(shape => shape.is === 'path' && shape.fill === getColour('kubelet'))).toHaveLength(pods)
+  expect(shapes.map(shape => shape.is === 'text' && shape.text)).toEqual(expect.arrayContaining(labels))
 })

@@ -1,3 +1,4 @@
+import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
 import type { IllustrationFrame } from './frame-parts.ts'
 import {
@@ -17,12 +18,36 @@ import { drawCard, drawMachine, drawPod, middle } from './shapes.ts'
 const scheduler = getColour('kube-scheduler')
 const FILE_HEIGHT = 304
 
+/** More pods than this are drawn as one, with their number. */
+const MAX_DRAWN_REPLICAS = 6
+
+function parseCpu(quantity: string): number {
+  return Number.parseFloat(quantity) / (quantity.endsWith('m') ? 1000 : 1)
+}
+
+function drawReplicas(count: number, y: number): Shape[] {
+  const isAbridged = count > MAX_DRAWN_REPLICAS
+  const length = isAbridged ? 1 : count
+  const width = Math.min(56, 196 / length)
+  const pods = Array.from({ length }, (_, index) =>
+    createPath(getHexagonPathData(508 + (index + 0.5) * width, y, width / 2 - 1), { fill: getColour('kubelet') }),
+  )
+
+  return isAbridged || count === 0
+    ? [...pods, write(512 + length * 62, y + 9, `× ${count}`, { size: 26, weight: 700 })]
+    : pods
+}
+
 /** A Deployment manifest with four key lines, grey bars for the rest, and the question it leaves open: where. */
 export function drawYourGoal(language: Language, file: string): IllustrationFrame[] {
   const t = getMessages('illustrations.your-goal', language)
   const lines = file.trimEnd().split('\n')
   const findValue = (pattern: RegExp) => pattern.exec(file)?.[1] ?? ''
-  const [replicas, image, cpu] = [findValue(/replicas: (\d+)/), findValue(/image: (\S+)/), findValue(/cpu: "?([\w.]+)/)]
+  const [replicas, image, cpu] = [
+    findValue(/replicas: (\d+)/),
+    findValue(/image: (\S+)/),
+    findValue(/cpu: ["']?([\w.]+)/),
+  ]
   const kind = findValue(/kind: (\w+)/)
   const marks = [
     [/^kind:/, `kind: ${kind}`],
@@ -84,9 +109,7 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
   )
   const caption = createPart('says', [
     drawCard(502, type - 21, 170, 42, kind),
-    ...Array.from({ length: Math.min(Number(replicas), 3) }, (_, at) =>
-      createPath(getHexagonPathData(536 + at * 56, many, 27), { fill: getColour('kubelet') }),
-    ),
+    ...drawReplicas(Number(replicas), many),
     createRect(512, what - 20, 130, 40, {
       r: 6,
       fill: getColour('container-runtime', 'soft'),
@@ -95,7 +118,7 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
     }),
     write(577, what + 8, image, { ...middle, size: 25, weight: 700, fill: getColour('container-runtime') }),
     createRect(512, much - 19, 130, 38, { r: 4, fill: faint }),
-    write(577, much + 8, t('cpus', { count: cpu }), { ...middle, size: 23, weight: 700 }),
+    write(577, much + 8, t('cpus', { count: parseCpu(cpu) }), { ...middle, size: 23, weight: 700 }),
     drawLabel(type, t('kind')),
     drawLabel(many, t('replicas')),
     drawLabel(what, t('image')),

@@ -25,10 +25,10 @@ async function main(args: string[]): Promise<number> {
   }
   for (const file of orphaned) rmSync(file)
   if (stale.length === 0) return 0
-  const problems = await drawNamedDiagrams(stale, (path, size) =>
+  const { problems, notices } = await drawNamedDiagrams(stale, (path, size) =>
     console.log(`${relative('.', path)}  font size ${size.toFixed(1)} px`),
   )
-  for (const problem of problems) console.error(problem)
+  for (const message of [...notices, ...problems]) console.error(message)
   return problems.length > 0 ? 1 : 0
 }
 

@@ -2,8 +2,8 @@ import type { DiagramLayout } from './layout-types.ts'
 import type { RenderedDiagram } from './svg-utils.ts'
 import { drawLayout } from './draw-layout.ts'
 import { parseCaptions, parseSteps } from './parse-highlight-steps.ts'
+import { completeRows } from './rows/complete-rows.ts'
 import { drawRows } from './rows/draw.ts'
-import { parseRows } from './rows/parse.ts'
 import { DIAGRAM_BOX } from './svg-utils.ts'
 
 /**
@@ -20,13 +20,9 @@ export function drawFlowchart(
   hasTextAbove = false,
 ): RenderedDiagram {
   const metadata = { hash, steps: parseSteps(source), captions: parseCaptions(source, layout.nodes) }
-  const rows = parseRows(source)
-  return rows.length
-    ? drawRows(
-        layout,
-        rows,
-        metadata,
-        metadata.captions && !hasTextAbove ? DIAGRAM_BOX.captionedHeight : DIAGRAM_BOX.rowsHeight,
-      )
-    : drawLayout(layout, metadata)
+  const { rows, notice } = completeRows(source, layout)
+  if (rows.length === 0) return drawLayout(layout, metadata)
+
+  const height = metadata.captions && !hasTextAbove ? DIAGRAM_BOX.captionedHeight : DIAGRAM_BOX.rowsHeight
+  return { ...drawRows(layout, rows, metadata, height), notice }
 }

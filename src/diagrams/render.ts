@@ -94,6 +94,8 @@ export async function renderDiagram(page: Page, text: string, hash: string): Pro
 
   const drawAtReleasedWidth = async (): Promise<RenderedDiagram> => {
     const compact = await drawCompact()
+    // Releases showed a diagram with incomplete rows as code, which decided what its slide hid.
+    if (compact.notice) throw new Error('%% rows must name every node in a section with a hidden slide')
     if (!parsed || isNarrow(compact)) return compact
     if (await wasNarrowOnStage(parsed.graph, parsed.series, canTurn)) return shrinkToColumn(staged ?? compact)
     return staged && !isNarrow(staged) ? staged : compact

@@ -25,10 +25,17 @@ export const MIN_FONT_SIZE = 14
 
 export const radius = 6
 
+/** Advice for the author. `line` is zero-based. */
+export interface DiagramNotice {
+  line: number
+  message: string
+}
+
 /** SVG markup and its smallest font size on the slide, in CSS px. */
 export interface RenderedDiagram {
   svg: string
   minFontSize: number
+  notice?: DiagramNotice | undefined
 }
 
 const escapes: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { selectLabels } from '../../src/components/diagram/quiz-labels.ts'
 import { drawFlowchart } from '../../src/diagrams/draw-flowchart.ts'
 import { drawPortraitRows } from '../../src/diagrams/portrait/draw-rows.ts'
+import { completeRows } from '../../src/diagrams/rows/complete-rows.ts'
 import { routeEdges } from '../../src/diagrams/rows/edge-routing.ts'
 import { parseRows } from '../../src/diagrams/rows/parse.ts'
 import { placeInRows } from '../../src/diagrams/rows/place-nodes.ts'
@@ -131,10 +132,21 @@ describe('%% rows', () => {
 
   it.each([
     ['flowchart TB\n%% rows loop | client hub | store worker ghost', /no part ghost/],
-    ['flowchart TB\n%% rows loop | client hub | store', /worker is in no row/],
     ['flowchart TB\n%% rows loop loop | client hub | store worker', /loop is named twice/],
   ])('%j gives a one-line error', (source, message) => {
     expect(() => drawFlowchart(layout, source, 'hash')).toThrow(message)
+  })
+
+  it.each(layout.nodes.map(({ id }) => id))('places the omitted node %s on its side of the group’s border', id => {
+    const source = 'flowchart TB\n\n%% rows loop | client hub | store | worker'.replace(id, '')
+    const { svg, notice } = drawFlowchart(layout, source, 'hash')
+    expect(svg).toContain(`>${id}<`)
+    expect(notice).toEqual({ line: 2, message: expect.stringContaining(`omits ${id}`) })
+
+    const { nodes, groups } = placeInRows(layout, completeRows(source, layout).rows, size)
+    const { x, y, width, height } = groups[0]!
+    const inside = nodes.filter(node => node.x > x && node.x < x + width && node.y > y && node.y < y + height)
+    expect(inside.map(node => node.id).sort()).toEqual(['hub', 'loop', 'store'])
   })
 
   it('keep nodes apart and inside the diagram for any labels', () => {

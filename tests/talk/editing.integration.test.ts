@@ -38,6 +38,7 @@ it('shows each of the six edits on its slide', { timeout: 600_000 }, async () =>
   edit(ARTICLE, CAPTION, 'One object, one key.')
   edit('talk/locales/en.yaml', 'A single watch on etcd feeds', 'Just one watch feeds')
   edit('talk/diagrams/macro-architecture.en.mmd', 'kubectl:::kubectl', 'kubectl["your CI"]:::kubectl')
+  edit('talk/diagrams/macro-architecture.en.mmd', 'rules --> pods', 'rules --> pods\n  dns(CoreDNS) --> kube-apiserver')
   edit('snippets/nodes.yaml', 'name: node-4, cpu: 4, memory: 16Gi', 'name: big-1, cpu: 16, memory: 64Gi')
   edit('snippets/web.yaml', 'cpu: "2"', 'cpu: "3"')
   edit('deck.config.ts', "illustration('FourWords', 3), minutes: 1 ", "illustration('FourWords', 3), minutes: 3 ")
@@ -49,6 +50,7 @@ it('shows each of the six edits on its slide', { timeout: 600_000 }, async () =>
     'One object, one key.',
     'Just one watch feeds',
     'your CI',
+    'CoreDNS',
     'allocatable: 16',
     'big-1 wins',
     'cpu: "3"',
@@ -56,6 +58,7 @@ it('shows each of the six edits on its slide', { timeout: 600_000 }, async () =>
     'It requests 3 CPUs',
   ])
     expect(text).toContain(words)
+  expect(stderr).toMatch(/macro-architecture\.en\.mmd:\d+: notice: %% rows omits dns/)
   expect(stderr).toContain('the scheduler now picks big-1, but the story continues on node-2')
   expect((await readSlides(join(clone, 'slides.md')))[3]!.note).toMatch(/^3 min, until 5:30 of 45:30/)
 })

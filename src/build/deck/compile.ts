@@ -48,7 +48,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   if (isWritten) assertCanOverwrite(output, DECK_FORMAT)
   // An installed package is read-only.
   const isCheckout = isCommittedOutput || !process.env.PODIUM_CACHE
-  const redrawWarnings = committed && isCheckout && !check ? await redrawChangedDiagrams() : []
+  const redrawn = committed && isCheckout && !check ? await redrawChangedDiagrams() : { problems: [], notices: [] }
   const lookups = createLookups(sources, output)
   const { deck, drawn, resolved } = await compileSources(sources, lookups, output, {
     ...options,
@@ -65,7 +65,8 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     ...parseProblems('warning', 'custom-slide', lookups.listSlideWarnings()),
     ...parseProblems('warning', 'illustration', resolved.problems),
     ...parseProblems('notice', 'legacy-format', resolved.notices ?? []),
-    ...parseProblems('warning', 'diagram', [...redrawWarnings, ...drawn.problems]),
+    ...parseProblems('warning', 'diagram', [...redrawn.problems, ...drawn.problems]),
+    ...parseProblems('notice', 'diagram', [...redrawn.notices, ...drawn.notices]),
   ]
   const problems = collectProblems(sources, deck, assetWarnings, options)
   return {

@@ -55,15 +55,19 @@ async function renderSource(page: Page, source: DiagramSource): Promise<Rendered
   return drawing
 }
 
-/**
- * Writes the SVG of each diagram. One that fails keeps its previous SVG.
- * @returns the problems, as `file: message`
- */
+/** Each message starts with its file. */
+export interface DiagramMessages {
+  problems: string[]
+  notices: string[]
+}
+
+/** Writes the SVG of each diagram. One that fails keeps its previous SVG. */
 export async function drawNamedDiagrams(
   sources: DiagramSource[],
   onDrawn?: (path: string, minFontSize: number) => void,
-): Promise<string[]> {
+): Promise<DiagramMessages> {
   const problems = new Map<string, string>()
+  const notices: string[] = []
   const browser = await launchChromium()
   try {
     const page = await browser.newPage()
@@ -71,8 +75,9 @@ export async function drawNamedDiagrams(
     for (const source of sources) {
       const file = relative(projectRoot, join(source.drawing, `../../${source.name.replace('.upright', '')}.mmd`))
       try {
-        const { svg, minFontSize } = await renderSource(page, source)
+        const { svg, minFontSize, notice } = await renderSource(page, source)
         await writeAtomically(source.drawing, draft => writeFile(draft, svg))
+        if (notice) notices.push(`${file}:${notice.line + 1}: ${notice.message}`)
         onDrawn?.(source.drawing, minFontSize)
       } catch (error) {
         const { message } = error as Error
@@ -84,5 +89,5 @@ export async function drawNamedDiagrams(
   } finally {
     await browser.close()
   }
-  return [...problems.values()]
+  return { problems: [...problems.values()], notices }
 }

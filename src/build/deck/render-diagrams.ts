@@ -16,6 +16,7 @@ export interface ArticleDiagrams {
   /** Absolute path → bytes. */
   files: Map<string, Uint8Array>
   problems: string[]
+  notices: string[]
 }
 
 /** In px. Smaller text can't be read from the back of a room. */
@@ -32,7 +33,7 @@ export async function renderArticleDiagrams(
   article: string,
   output: string,
 ): Promise<ArticleDiagrams> {
-  const drawn: ArticleDiagrams = { diagrams: new Map(), files: new Map(), problems: [] }
+  const drawn: ArticleDiagrams = { diagrams: new Map(), files: new Map(), problems: [], notices: [] }
   let results: Map<string, RenderResult<RenderedDiagram[]>>
   try {
     results = await renderWithCache(
@@ -56,6 +57,9 @@ export async function renderArticleDiagrams(
     }
     for (const warning of chooseRenderer(source).warnings)
       drawn.problems.push(`${article}:${line + warning.line}: ${warning.message}`)
+    const notice = result[0]?.notice
+    if (notice) drawn.notices.push(`${article}:${line + notice.line}: ${notice.message}`)
+
     const hash = hashContent(source).slice(0, 8)
     const parts = result.map(({ svg }, i): DrawnDiagram => {
       const name = `diagram-${hash}${i === 0 ? '' : `-${i + 1}`}`

@@ -23,7 +23,7 @@ export function parseRows(source: string, name: RowsDirective = 'rows'): Rows {
     .filter(row => row.length > 0)
 }
 
-/** @throws Error unless the rows name every node exactly once */
+/** @throws Error if the rows name an unknown node, or a node twice */
 export function validateRows(rows: Rows, { nodes }: DiagramLayout): void {
   const named = rows.flat()
   const ids = nodes.map(({ id }) => id)
@@ -31,10 +31,6 @@ export function validateRows(rows: Rows, { nodes }: DiagramLayout): void {
   if (unknown !== undefined) throw new Error(`%% rows: the diagram has no part ${unknown}: it has ${ids.join(', ')}`)
   const duplicate = named.find((id, at) => named.indexOf(id) !== at)
   if (duplicate !== undefined) throw new Error(`%% rows: ${duplicate} is named twice: name each part once`)
-  const missing = ids.filter(id => !named.includes(id))
-  if (missing.length) {
-    throw new Error(`%% rows: ${missing.join(', ')} ${missing.length > 1 ? 'are' : 'is'} in no row: name every part`)
-  }
 }
 
 /** Derives group membership from Mermaid's positions. */

@@ -38,6 +38,16 @@ function drawReplicas(count: number, y: number): Shape[] {
     : pods
 }
 
+function drawPlacedReplicas(count: number, y: number): Shape[][] {
+  const length = Math.min(count, MAX_DRAWN_REPLICAS)
+  const scale = Math.min(1, 3 / length)
+
+  return Array.from({ length }, (_, index) => [
+    ...drawMachine(512 + index * 68 * scale, y - 28 * scale, 54 * scale, 48 * scale),
+    ...drawPod(512 + (27 + index * 68) * scale, y - 6 * scale, 18 * scale, ''),
+  ])
+}
+
 /** A Deployment manifest with four key lines, grey bars for the rest, and the question it leaves open: where. */
 export function drawYourGoal(language: Language, file: string): IllustrationFrame[] {
   const t = getMessages('illustrations.your-goal', language)
@@ -140,14 +150,7 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
         sheet,
         typed,
         caption,
-        createPart(
-          'nodes',
-          [0, 1, 2].map(at => [
-            ...drawMachine(512 + at * 68, where - 28, 54, 48),
-            ...drawPod(539 + at * 68, where - 6, 18, ''),
-          ]),
-          { comes: 'right' },
-        ),
+        createPart('nodes', drawPlacedReplicas(Number(replicas), where), { comes: 'right' }),
       ],
       isPrinted: true,
     },

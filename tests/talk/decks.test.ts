@@ -22,9 +22,12 @@ interface Slide {
   note: string
 }
 
+/** Reads the generated slides. A custom slide is only a `src` reference here. */
 function readSlides(deck: string): Slide[] {
-  return parseSync(readFileSync(join(root, deck), 'utf8'), deck).slides.map(
-    ({ frontmatter, content, note = '', title = '' }) => ({
+  const { slides } = parseSync(readFileSync(join(root, deck), 'utf8'), deck)
+  return slides
+    .filter(({ frontmatter }) => !frontmatter.src)
+    .map(({ frontmatter, content, note = '', title = '' }) => ({
       id: String(frontmatter.routeAlias ?? ''),
       layout: String(frontmatter.layout),
       section: String(frontmatter.section),
@@ -38,8 +41,7 @@ function readSlides(deck: string): Slide[] {
       title,
       ask: String(frontmatter.ask ?? ''),
       note,
-    }),
-  )
+    }))
 }
 
 const english = readSlides('slides.md')
@@ -101,8 +103,10 @@ describe.each([
     expect(captions.filter(caption => countCaptionLines(caption) > 1)).toEqual([])
   })
 
-  it('takes about 44 minutes, including time for the audience to answer', () => {
-    expect(Math.round(sumMinutes(deck))).toBe(44)
+  it('takes the time that the README states, including time for the audience to answer', () => {
+    expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(
+      `takes about ${Math.round(sumMinutes(deck))} minutes`,
+    )
     // Two more questions are slide titles.
     expect(deck.filter(({ ask }) => ask !== '')).toHaveLength(6)
   })

@@ -34,6 +34,14 @@ function openClone() {
 
 it('shows each of the six edits on its slide', { timeout: 600_000 }, async () => {
   const { clone, edit, exportSlides } = openClone()
+  /** A slide's duration, its end and the talk's end, in whole minutes. */
+  const readTiming = async () => {
+    const slides = await readSlides(join(clone, 'slides.md'))
+    const { note } = slides.find(({ content }) => content.includes('<FourWords'))!
+    return /^(\d+) min, until (\d+):\d+ of (\d+):/.exec(note!)!.slice(1).map(Number)
+  }
+  const timing = await readTiming()
+
   edit(ARTICLE, 'etcd: where is B stored?', 'Where does B live?')
   edit(ARTICLE, CAPTION, 'One object, one key.')
   edit('talk/locales/en.yaml', 'A single watch on etcd feeds', 'Just one watch feeds')
@@ -58,9 +66,9 @@ it('shows each of the six edits on its slide', { timeout: 600_000 }, async () =>
     'It requests 3 CPUs',
   ])
     expect(text).toContain(words)
-  expect(stderr).toMatch(/macro-architecture\.en\.mmd:\d+: notice: %% rows omits dns/)
+  expect(stderr).toMatch(/macro-architecture\.en\.mmd:\d+: note: %% rows omits dns/)
   expect(stderr).toContain('the scheduler now picks big-1, but the story continues on node-2')
-  expect((await readSlides(join(clone, 'slides.md')))[3]!.note).toMatch(/^3 min, until 5:30 of 45:30/)
+  expect(await readTiming()).toEqual(timing.map(minutes => minutes + 2))
 })
 
 it('uses slides.md as its owner wrote it, until "npm run deck" backs it up', { timeout: 600_000 }, async () => {

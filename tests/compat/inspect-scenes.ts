@@ -7,7 +7,7 @@ import { readMessages } from '../../src/locales/read.ts'
 import { createTranslator } from '../../src/locales/translate.ts'
 
 async function inspectScene(name: string): Promise<string> {
-  const { chapter } = playChapter(await loadScene(name))
+  const { chapter } = await playChapter(await loadScene(name))
   if (chapter.problem !== undefined) throw new Error(chapter.problem)
   for (const language of ['en', 'fr'] as const) {
     const translate = createTranslator(language, readMessages(language))

@@ -6,7 +6,7 @@ import { FIXTURES } from './upgraded-clone.ts'
 
 it('plays and draws a script that calls every #scene export of 9d3ebe8a', async () => {
   const { default: scene } = await import(join(FIXTURES, '9d3ebe8a/pod-deleted.ts'))
-  const { chapter } = playChapter(scene)
+  const { chapter } = await playChapter(scene)
   expect(chapter.frames).toHaveLength(3)
 
   const draw = (language: string) =>

@@ -1,8 +1,8 @@
 import type { SceneFrame } from './frame.ts'
 import type { Scene } from './scene.ts'
 import { gzipSync } from 'node:zlib'
-import { playScene, playWithCheckpoints } from './play.ts'
-import { SceneInputError } from './scene.ts'
+import { playInput, toFailedChapter } from './play-input.ts'
+import { playWithCheckpoints } from './play.ts'
 import { migrateSceneInput } from './upgrade/migrate-input.ts'
 
 /** The result of playing a scene, as JSON. It has everything needed to render it. */
@@ -30,17 +30,14 @@ const compressCheckpoint = (text: string | undefined) => (text ? gzipSync(text, 
  * @param scene the scene
  * @param input the slide's input; defaults to the scene's example
  */
-export function playChapter(scene: Scene, input?: unknown): RunningChapter {
+export async function playChapter(scene: Scene, input?: unknown): Promise<RunningChapter> {
   try {
     const { input: currentInput, notice } = migrateSceneInput(scene, input)
-    const isOwn = currentInput === undefined
-    const { frames, clusters } = isOwn
-      ? playWithCheckpoints(scene)
-      : { frames: playScene(scene, currentInput), clusters: [] }
-    return { chapter: { name: scene.name, frames, isOwn, notice }, clusters: clusters.map(compressCheckpoint) }
+    if (currentInput !== undefined) return { chapter: await playInput(scene, input), clusters: [] }
+
+    const { frames, clusters } = playWithCheckpoints(scene)
+    return { chapter: { name: scene.name, frames, isOwn: true, notice }, clusters: clusters.map(compressCheckpoint) }
   } catch (error) {
-    if (error instanceof SceneInputError)
-      return { chapter: { name: scene.name, frames: [], isOwn: false, problem: error.message }, clusters: [] }
-    throw error
+    return { chapter: toFailedChapter(scene, error), clusters: [] }
   }
 }

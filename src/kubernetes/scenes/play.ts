@@ -45,7 +45,8 @@ export function playWithCheckpoints<Input>(scene: Scene<Input>, rawInput?: unkno
   }
 }
 
-function runScript<Input>(
+/** Runs a scene's script with input that has been read and prepared. */
+export function runScript<Input>(
   scene: Scene<Input>,
   input: Input,
   onCheckpoint?: (cluster: Simulation | undefined) => void,

@@ -16,6 +16,12 @@ export interface Scene<Input = unknown> {
    */
   read: (input: unknown) => Input
   /**
+   * Does the asynchronous work that a slide's input needs before the script runs, such as running kubectl. The
+   * default input must play without it.
+   * @throws SceneInputError
+   */
+  prepare?: (input: Input) => Promise<Input>
+  /**
    * Caption keys of the steps that summarize the scene in print. Each caption must stand alone. Defaults to the first
    * step, the last one and two in between.
    */

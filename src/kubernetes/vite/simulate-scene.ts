@@ -26,7 +26,7 @@ export async function simulateChapter(name: string, input?: unknown): Promise<Ev
 function simulateSceneFile(file: string, input: string | undefined): Promise<Evaluated<RunningChapter>> {
   return evaluateModule(`import { playChapter } from ${JSON.stringify(resolveProjectPath('src/kubernetes/scenes/play-chapter.ts'))}
 import scene from ${JSON.stringify(file)}
-export default playChapter(scene${input === undefined ? '' : `, JSON.parse(${JSON.stringify(input)})`})`)
+export default await playChapter(scene${input === undefined ? '' : `, JSON.parse(${JSON.stringify(input)})`})`)
 }
 
 /** Simulates the sequence of scenes that a slide refers to by one name. Only a scene block needs the language. */

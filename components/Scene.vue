@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { StepDrawing } from '../src/kubernetes/view/draw/drawing-pieces.ts'
-import { computed, useTemplateRef } from 'vue'
+import type { PlayedScene } from '../src/kubernetes/view/scene-registry.ts'
+import { computed, useTemplateRef, watchEffect } from 'vue'
 import { correctAnswers } from '../src/components/slide-viewer/answer-store.ts'
 import ReaderAnswer from '../src/components/slide-viewer/ReaderAnswer.vue'
 import { useIsSlideActive, useNav, useSlideContext } from '../src/components/slide/client.ts'
@@ -9,14 +10,19 @@ import { printClicksBySlide } from '../src/components/slide/print-clicks.ts'
 import { usePortrait } from '../src/components/slide/usePortrait.ts'
 import { LiveCluster, PortraitCluster } from '../src/kubernetes/live/ui/lazy-components.ts'
 import { useInteractiveMode } from '../src/kubernetes/live/ui/useInteractiveMode.ts'
-import { VIEW_SIZE } from '../src/kubernetes/view/draw/view-size.ts'
-import { findScene } from '../src/kubernetes/view/scene-registry.ts'
+import { getMaxSteps, isReactiveScene } from '../src/kubernetes/scenes/reactive-scenes.ts'
+import { SCENE_SIZE, VIEW_SIZE } from '../src/kubernetes/view/draw/view-size.ts'
+import { browserSimulator, findScene } from '../src/kubernetes/view/scene-registry.ts'
 import SceneProblem from '../src/kubernetes/view/SceneProblem.vue'
 import { useFitScale } from '../src/kubernetes/view/useFitScale.ts'
 import { useSceneSteps } from '../src/kubernetes/view/useSceneSteps.ts'
+import { useSimulatedScene } from '../src/kubernetes/view/useSimulatedScene.ts'
 import { getMessages, resolveLanguage } from '../src/locales/messages.ts'
 
-/** Shows a scene on a slide: `<Scene name="scheduler-decision" />`. Scenes are simulated at build time. */
+/**
+ * Shows a scene on a slide: `<Scene name="scheduler-decision" />`. Literal props are simulated at build time. Other
+ * input is simulated in the browser whenever it changes, for `scheduler-decision` and `etcd-watch`.
+ */
 const props = defineProps<{
   /** Name of a file in `scenes/`, without extension. */
   name: string
@@ -26,12 +32,27 @@ const props = defineProps<{
   lang?: string
   /** The click at which the scene starts, as for `v-click`. */
   at?: string | number
+  /** The steps to reserve clicks for until the browser has simulated the scene. */
+  maxSteps?: number
 }>()
 
-const sceneOrProblem = findScene(props.name, props.input)
-const scene = sceneOrProblem && 'player' in sceneOrProblem ? sceneOrProblem : undefined
-const problem =
-  sceneOrProblem && 'problem' in sceneOrProblem ? sceneOrProblem : { title: props.name, problem: 'input: JSON?' }
+const LITERALS_ONLY =
+  'Write this <Scene> on the slide itself, with a literal name and input. Only scheduler-decision and etcd-watch accept variables.'
+
+const language = computed(() => props.lang ?? deckLanguage())
+const spoken = computed(() => resolveLanguage(language.value))
+const { result, isPending } = useSimulatedScene<PlayedScene>(
+  () => ({ name: props.name, input: props.input, language: spoken.value }),
+  {
+    find({ name, input }) {
+      const canSimulate = isReactiveScene(name) && browserSimulator.simulate
+      return findScene(name, input) ?? (canSimulate ? undefined : { title: name, problem: LITERALS_ONLY })
+    },
+    simulate: request => browserSimulator.simulate!(request),
+  },
+)
+const scene = computed(() => (result.value && 'player' in result.value ? result.value : undefined))
+const problem = computed(() => (result.value && 'problem' in result.value ? result.value : undefined))
 
 const { $frontmatter, $page, $renderContext } = useSlideContext()
 /**
@@ -39,48 +60,54 @@ const { $frontmatter, $page, $renderContext } = useSlideContext()
  * answer.
  */
 const isQuestion = $frontmatter.layout === 'question'
-const [first] = (scene?.props.drawings ?? []) as StepDrawing[]
-if (isQuestion && first?.answer) correctAnswers.set($page.value, first.answer)
+watchEffect(() => {
+  const [first] = (scene.value?.props.drawings ?? []) as StepDrawing[]
+  if (isQuestion && first?.answer) correctAnswers.set($page.value, first.answer)
+})
 
-const size = isQuestion ? VIEW_SIZE : (scene?.size ?? { width: 868, height: 394 })
+const size = isQuestion ? VIEW_SIZE : (scene.value?.size ?? SCENE_SIZE)
 const box = useTemplateRef('box')
 const scale = useFitScale(box, size)
 
 const { isPrintMode, isPrintWithClicks } = useNav()
 const isActive = useIsSlideActive()
 
-const language = computed(() => props.lang ?? deckLanguage())
-const { step, go } = useSceneSteps(isQuestion ? 1 : (scene?.count ?? 1), props.at)
+const stepCount = computed(() =>
+  isQuestion || problem.value ? 1 : (scene.value?.count ?? props.maxSteps ?? getMaxSteps(props.name)),
+)
+const { step, go } = useSceneSteps(stepCount, props.at)
 const live = computed(
   () => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value),
 )
 const controls = computed(() => live.value && $renderContext.value === 'slide' && !isQuestion)
 /** When printing one page per slide, a few key steps summarize the scene. The slide's own page shows the first. */
 const isSinglePagePrint = computed(() => isPrintMode.value && !isPrintWithClicks.value && !isQuestion)
-const visibleStep = computed(() =>
-  isSinglePagePrint.value && scene?.printedSteps ? scene.printedSteps[0]! : step.value,
-)
-if (isSinglePagePrint.value && scene?.printedSteps) printClicksBySlide.set($page.value, scene.printedSteps)
+const printedSteps = computed(() => (isSinglePagePrint.value ? scene.value?.printedSteps : undefined))
+const visibleStep = computed(() => printedSteps.value?.[0] ?? step.value)
+watchEffect(() => {
+  if (printedSteps.value) printClicksBySlide.set($page.value, printedSteps.value)
+})
 /** On a portrait phone, the live cluster doesn't fit the slide and takes the whole screen. */
 const isPortrait = usePortrait(controls)
-const spoken = computed(() => resolveLanguage(language.value))
 const loadingText = computed(() => getMessages('loading', language.value)('cluster'))
 const { activeSession, isStarting, take, leave, show, showShell } = useInteractiveMode(
   live,
   props.name,
-  () => scene?.running?.[step.value] ?? undefined,
+  () => scene.value?.running?.[step.value] ?? undefined,
   () => ({ language: spoken.value, isTall: isPortrait.value }),
 )
 </script>
 
 <template>
+  <SceneProblem v-if="problem" v-bind="problem" />
   <div
-    v-if="scene"
+    v-else
     ref="box"
     class="scene-box"
+    :aria-busy="isPending || undefined"
     :style="{ maxWidth: `${size.width}px`, maxHeight: `${size.height}px`, aspectRatio: size.width / size.height }"
   >
-    <div class="fitted" :style="{ zoom: scale }">
+    <div v-if="scene" class="fitted" :style="{ zoom: scale }">
       <PortraitCluster
         v-if="activeSession && isPortrait"
         :key="activeSession.beginning"
@@ -120,9 +147,10 @@ const { activeSession, isStarting, take, leave, show, showShell } = useInteracti
         {{ loadingText }}
       </p>
     </div>
-    <component :is="scene.story" v-if="isSinglePagePrint" v-bind="scene.props" :language="language" />
+    <!-- Exports wait until this class is gone. -->
+    <div v-if="isPending" class="slidev-slide-loading" />
+    <component :is="scene.story" v-else-if="scene && isSinglePagePrint" v-bind="scene.props" :language="language" />
   </div>
-  <SceneProblem v-else v-bind="problem" />
 </template>
 
 <style scoped>

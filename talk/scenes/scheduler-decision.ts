@@ -8,6 +8,7 @@ import type { ClusterInput } from './cluster-input.ts'
 import { readManifests } from '#cluster/objects'
 import { getKubeScheduler } from '#cluster/scheduler'
 import { clusterHandlers, kubectl, list, pass, runUntil } from '#cluster/simulation'
+import { readDefaultNodes, readDefaultPod } from '#snippets'
 import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
 import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { readBoolean, readFields } from '../../src/kubernetes/scenes/input.ts'
@@ -15,7 +16,6 @@ import { createFieldText, getShortName } from '../../src/kubernetes/scenes/objec
 import { getPodLetter, WEB_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
 import { tell } from '../../src/kubernetes/scenes/story.ts'
 import { readNodes, readPod } from './cluster-input.ts'
-import { readDefaultNodes, readDefaultPod } from './read-snippets.ts'
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments'
 

@@ -1,10 +1,8 @@
 import { parseSync } from '@slidev/parser'
-import { SCENE_TAGS } from '../scenes/scene-tags.ts'
+import { SCENE_TAG_PATTERN } from '../vite/parse-scene-tags.ts'
 
 /** Scenes, which include recordings, exercises, and the illustration that links to the exercise list. */
-const RE_CLUSTER_COMPONENT = new RegExp(
-  `<(?:${['Scene', ...Object.keys(SCENE_TAGS)].join('|')}|PracticeTask|Street|scene|practice-task|street)[\\s/>]`,
-)
+const RE_CLUSTER_COMPONENT = new RegExp(`<(?:${SCENE_TAG_PATTERN}|PracticeTask|Street|practice-task|street)[\\s/>]`)
 const RE_CODE_BLOCK = /^[ \t>]*(`{3,}(?!`)|~{3,}(?!~))[\s\S]+?^[ \t>]*\1/gm
 const RE_INLINE_CODE = /`[^`\n]*`/g
 

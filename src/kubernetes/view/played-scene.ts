@@ -18,7 +18,7 @@ interface SerializedScene {
 
 export type SceneData = SerializedScene | SceneProblem
 
-function createPlayedScene({ parts, steps, labels: words, running }: SerializedScene): PlayedScene {
+export function createPlayedScene({ parts, steps, labels: words, running }: SerializedScene): PlayedScene {
   const drawings: StepDrawing[] = steps.map(step => ({ ...step, parts: step.parts.map(index => parts[index]!) }))
   return {
     count: drawings.length,

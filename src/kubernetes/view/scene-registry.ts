@@ -1,7 +1,8 @@
 import type { Component } from 'vue'
 import type { SceneFrame } from '../scenes/frame.ts'
+import type { SimulationRequest } from './useSimulatedScene.ts'
 
-/** A scene that was simulated at build time, ready for a slide. */
+/** A simulated scene, ready for a slide. */
 export interface PlayedScene {
   /** Number of steps. */
   count: number
@@ -33,6 +34,9 @@ export type LiveSceneLoader = () => Promise<{
 
 /** For scene blocks, by name. `virtual:podium/running` lists the other scenes. */
 export const liveSceneLoaders = new Map<string, LiveSceneLoader>()
+
+/** Filled in by `register-simulator.ts`. */
+export const browserSimulator: { simulate?: (request: SimulationRequest) => Promise<PlayedScene | SceneProblem> } = {}
 
 const scenes = new Map<string, PlayedScene | SceneProblem>()
 

@@ -1,5 +1,5 @@
 import type { Ref } from 'vue'
-import { onBeforeUnmount, onMounted, ref } from 'vue'
+import { onBeforeUnmount, onMounted, ref, watch } from 'vue'
 
 /**
  * Returns the scale, at most 1, at which content fits its container. Remeasures only when the container is resized.
@@ -18,13 +18,16 @@ export function useFitScale(box: Ref<HTMLElement | null>, size: { width: number;
     if (clientWidth && clientHeight) scale.value = Math.min(1, clientWidth / size.width, clientHeight / size.height)
   }
 
-  onMounted(() => {
+  function observe() {
+    observer?.disconnect()
     measure()
     if (box.value) {
       observer = new ResizeObserver(measure)
       observer.observe(box.value)
     }
-  })
+  }
+
+  onMounted(() => watch(box, observe, { immediate: true, flush: 'post' }))
   onBeforeUnmount(() => observer?.disconnect())
   return scale
 }

@@ -4,10 +4,7 @@ import type { SceneRequest } from './load-scene.ts'
 import { languages } from '../../locales/messages.ts'
 import { readMessages } from '../../locales/read.ts'
 import { createTranslator } from '../../locales/translate.ts'
-import { getCheckpointNames } from '../scenes/scene-sequences.ts'
-import { dedupeParts } from '../view/dedupe-parts.ts'
-import { drawScene } from '../view/draw/scene.ts'
-import { getPlayerLabels } from '../view/player-labels.ts'
+import { drawStory } from '../view/draw-story.ts'
 
 export interface DrawnScene {
   data: SceneData
@@ -19,17 +16,5 @@ export interface DrawnScene {
 export function drawSceneData(story: readonly Chapter[], { name, language }: SceneRequest): DrawnScene {
   const supportedLanguage = languages.find(item => item === language) ?? 'en'
   const translate = createTranslator(supportedLanguage, readMessages(supportedLanguage))
-  const problem = story.find(({ problem }) => problem !== undefined)?.problem
-  if (problem !== undefined) return { data: { title: translate({ key: 'scene.problem', params: { name } }), problem } }
-  const drawings = story.flatMap(({ frames }) => drawScene(frames, translate))
-  const { all, ofSteps } = dedupeParts(drawings)
-  return {
-    data: {
-      parts: all,
-      steps: drawings.map((drawing, index) => ({ ...drawing, index, parts: ofSteps[index]! })),
-      labels: getPlayerLabels(translate),
-      running: story.every(({ isOwn }) => isOwn) ? story.flatMap(getCheckpointNames) : [],
-    },
-    notice: story.find(({ notice }) => notice)?.notice,
-  }
+  return { data: drawStory(story, name, translate), notice: story.find(({ notice }) => notice)?.notice }
 }

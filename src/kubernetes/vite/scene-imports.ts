@@ -1,52 +1,31 @@
 import type { SlideScriptGenerator } from '../../slidev/node/slide-script-generator.ts'
-import type { SceneTag } from '../scenes/scene-tags.ts'
 import type { SceneRequest } from './load-scene.ts'
-import { parseDocument } from 'yaml'
+import { resolveProjectPath, toViteFsUrl } from '../../paths.ts'
 import { isBlockName } from '../scene-block/block-name.ts'
 import { DEFAULT_CHECKPOINT } from '../scenes/default-checkpoint.ts'
 import { listSceneNames } from '../scenes/find-scene-files.ts'
 import { getScenesToPlay } from '../scenes/scene-sequences.ts'
-import { getTagInput, isSceneTag, SCENE_TAGS } from '../scenes/scene-tags.ts'
+import { parseSceneTags, SCENE_TAG_PATTERN } from './parse-scene-tags.ts'
 import { getSceneModuleId } from './scenes-plugin.ts'
 
-const RE_SCENE_TAG = new RegExp(`<(Scene|${Object.keys(SCENE_TAGS).join('|')})(?=[\\s/>])([^>]*)>`, 'g')
+const SIMULATOR_URL = toViteFsUrl(resolveProjectPath('src/kubernetes/view/register-simulator.ts'))
+export const SIMULATOR_IMPORT = `import ${JSON.stringify(SIMULATOR_URL)}`
 
-/** Returns an attribute's value with HTML entities decoded. */
-function readAttribute(tag: string, name: string): string | undefined {
-  const value = new RegExp(`(?:^|\\s):?${name}=(?:"([^"]*)"|'([^']*)')`).exec(tag)
-  return (value?.[1] ?? value?.[2])
-    ?.replaceAll('&lt;', '<')
-    .replaceAll('&#39;', "'")
-    .replaceAll('&quot;', '"')
-    .replaceAll('&amp;', '&')
+/** Matches code that imports or resolves one of the components that show a scene. */
+export const RE_SCENE_COMPONENT = new RegExp(
+  `/(?:${SCENE_TAG_PATTERN})\\.vue["'?]|resolveComponent\\(["'](?:${SCENE_TAG_PATTERN})["']`,
+)
+const RE_CODE_BLOCK = /^[ \t>]*(`{3,}(?!`)|~{3,}(?!~))[\s\S]+?^[ \t>]*\1/gm
+
+/** Lists the scenes of a slide that the build can simulate. */
+export function findSceneRequests(markup: string, deckLanguage?: string): SceneRequest[] {
+  return parseSceneTags(markup, deckLanguage).flatMap(({ request }) => request ?? [])
 }
 
-/** Reads a prop that is JSON, or a JavaScript literal such as `{ cpu: 4 }`. The scene reports any other value. */
-function readLiteral(attributes: string, name: string): unknown {
-  const text = readAttribute(attributes, name)
-  if (text === undefined) return new RegExp(`\\s${name}(?=[\\s/]|$)`).test(attributes) || undefined
-  try {
-    return JSON.parse(text)
-  } catch {
-    // YAML's flow style reads such a literal, provided that a space follows each key.
-    const literal = parseDocument(text.replace(/\s+/g, ' ').replace(/([{,] ?\w+:)(?=\S)/g, '$1 '))
-    return literal.errors.length > 0 ? text : literal.toJS()
-  }
-}
-
-/** Parses a slide's `<Scene>` tags, and the tags that wrap one. */
-export function findSceneRequests(markup: string, deckLanguage = 'en'): SceneRequest[] {
-  return [...markup.matchAll(RE_SCENE_TAG)].flatMap(([, tag = '', attributes = '']) => {
-    const language = readAttribute(attributes, 'lang') ?? deckLanguage
-    const read = (prop: string) => readLiteral(attributes, prop)
-    if (isSceneTag(tag)) {
-      const { scene, props = [] }: SceneTag = SCENE_TAGS[tag]
-      const input = getTagInput(tag, Object.fromEntries(props.map(prop => [prop, read(prop)])))
-      return [{ name: scene, input: JSON.stringify(input), language }]
-    }
-    const name = readAttribute(attributes, 'name')
-    return name ? [{ name, input: JSON.stringify(read('input')), language }] : []
-  })
+/** Whether a slide has a scene whose input is known only at run time. */
+export function needsSimulator(markup: string): boolean {
+  const rendered = markup.replace(RE_CODE_BLOCK, '')
+  return RE_SCENE_COMPONENT.test(rendered) || parseSceneTags(rendered).some(({ isReactive }) => isReactive)
 }
 
 export function findBlockRequests(slides: readonly { content: string }[]): SceneRequest[] {
@@ -67,5 +46,6 @@ export function findLiveSceneNames(slides: readonly { content: string }[]): stri
 export const importScenes: SlideScriptGenerator = ({ s, options }) => {
   const deckLanguage = (options.data.config.htmlAttrs as Record<string, string> | undefined)?.lang
   const modules = new Set(findSceneRequests(s.toString(), deckLanguage).map(getSceneModuleId))
-  return [...modules].map(id => `import ${JSON.stringify(id)}`)
+  const imports = [...modules].map(id => `import ${JSON.stringify(id)}`)
+  return needsSimulator(s.toString()) ? [...imports, SIMULATOR_IMPORT] : imports
 }

@@ -11,6 +11,7 @@ import { createLiveScenesPlugin, getLiveSceneModuleId } from './live-scenes-plug
 import { createMovedComponentsPlugin } from './moved-components-plugin.ts'
 import { createRealClusterPlugin } from './real-cluster-plugin.ts'
 import { findBlockRequests, findLiveSceneNames, findSceneRequests, importScenes } from './scene-imports.ts'
+import { createSceneWrappersPlugin } from './scene-wrappers-plugin.ts'
 import { createScenesPlugin } from './scenes-plugin.ts'
 import { createServedClusterPlugin } from './served-cluster-plugin.ts'
 import { isSessionMessage } from './session-schema.ts'
@@ -26,6 +27,7 @@ export function createVitePlugins(options: ResolvedSlidevOptions): PluginOption[
   const findBlock = (name: string) => findBlockRequests(options.data.slides).find(block => block.name === name)?.input
   return [
     createScenesPlugin(findBlock),
+    createSceneWrappersPlugin(),
     // In dev, offer all scenes, because the author may add any of them.
     createLiveScenesPlugin(
       options.mode === 'build'

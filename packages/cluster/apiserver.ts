@@ -23,4 +23,6 @@ export {
   StatusError,
 } from './src/apiserver/status-errors.ts'
 export { createStreamingError } from './src/apiserver/unserved-resources.ts'
+export { isQualifiedName } from './src/apiserver/validation/names.ts'
+export { isValidLabelValue } from './src/apiserver/validation/selectors-and-tolerations.ts'
 export type { WatchEvent } from './src/apiserver/watchers.ts'

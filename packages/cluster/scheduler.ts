@@ -2,6 +2,7 @@
 export type { NodeVerdict, SchedulingDecision } from './src/scheduler/decision-types.ts'
 export { addKubeScheduler, getKubeScheduler, schedulerHandlers } from './src/scheduler/kube-scheduler.ts'
 export { addPod, createPodInfo } from './src/scheduler/node-info.ts'
+export { matchesNodeSelectorTerm } from './src/scheduler/node-selector.ts'
 export type { SchedulerProfile } from './src/scheduler/profile.ts'
 export { createSchedulerProfile } from './src/scheduler/profile.ts'
 export type { SchedulerConfig } from './src/scheduler/scheduler.ts'

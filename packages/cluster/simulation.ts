@@ -8,6 +8,7 @@ export {
   kubectl,
   list,
   pass,
+  RefusedError,
   startCluster,
 } from './src/cluster.ts'
 export type { ClusterConnection, RemoteConnection } from './src/connection.ts'

@@ -77,8 +77,10 @@ scene:
     pod-cpu: '{pod}: {count, plural, one {# CPU} other {# CPUs}}'
     memory: memory
     percent: '{value, number}%'
-    plugin: '{name, select, NodeResourcesFit {How much stays free?} NodeResourcesBalancedAllocation {CPU and memory balanced?} PodTopologySpread {Away from other replicas?} TaintToleration {No taint to avoid?} ImageLocality {Image already there?} other {Another preference}}'
-    plugin-heading: '{name, select, NodeResourcesFit {Free} NodeResourcesBalancedAllocation {Balance} PodTopologySpread {Spread} TaintToleration {No taints} ImageLocality {Image} other {Other}}'
+    plugin: '{name, select, NodeResourcesFit {How much stays free?} NodeResourcesBalancedAllocation {CPU and memory balanced?} PodTopologySpread {Away from other replicas?} TaintToleration {No taint to avoid?} ImageLocality {Image already there?} NodeAffinity {Preferred labels?} other {Another preference}}'
+    plugin-heading: '{name, select, NodeResourcesFit {Free} NodeResourcesBalancedAllocation {Balance} PodTopologySpread {Spread} TaintToleration {No taints} ImageLocality {Image} NodeAffinity {Affinity} other {Other}}'
+    label-rule: '{source, select, required {Required affinity} preferred {Preferred, weight {weight}} alternative {or} other {nodeSelector}}'
+    no-label: no {name} label
     nothing-runs: One write. Nothing runs yet.
     revisions: revisions
     watch-cache: watch cache

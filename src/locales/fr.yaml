@@ -77,8 +77,10 @@ scene:
     pod-cpu: '{pod} : {count, number} CPU'
     memory: mémoire
     percent: '{value, number} %'
-    plugin: '{name, select, NodeResourcesFit {Que reste-t-il de libre ?} NodeResourcesBalancedAllocation {CPU et mémoire équilibrés ?} PodTopologySpread {Loin des autres réplicas ?} TaintToleration {Aucun taint à éviter ?} ImageLocality {Image déjà présente ?} other {Autre préférence}}'
-    plugin-heading: '{name, select, NodeResourcesFit {Libre} NodeResourcesBalancedAllocation {Équilibre} PodTopologySpread {Répartition} TaintToleration {Sans taint} ImageLocality {Image} other {Autre}}'
+    plugin: '{name, select, NodeResourcesFit {Que reste-t-il de libre ?} NodeResourcesBalancedAllocation {CPU et mémoire équilibrés ?} PodTopologySpread {Loin des autres réplicas ?} TaintToleration {Aucun taint à éviter ?} ImageLocality {Image déjà présente ?} NodeAffinity {Labels préférés ?} other {Autre préférence}}'
+    plugin-heading: '{name, select, NodeResourcesFit {Libre} NodeResourcesBalancedAllocation {Équilibre} PodTopologySpread {Répartition} TaintToleration {Sans taint} ImageLocality {Image} NodeAffinity {Affinité} other {Autre}}'
+    label-rule: '{source, select, required {Affinité requise} preferred {Préférence, poids {weight}} alternative {ou} other {nodeSelector}}'
+    no-label: sans label {name}
     nothing-runs: Une écriture. Rien ne tourne.
     revisions: révisions
     watch-cache: watch cache

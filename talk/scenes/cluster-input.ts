@@ -1,6 +1,7 @@
-import type { Node, Pod, Taint, TaintEffect, Toleration } from '#cluster/objects'
+import type { Node, NodeAffinity, Pod, Taint, TaintEffect, Toleration } from '#cluster/objects'
 import type { InputValue } from '../../src/kubernetes/scenes/input.ts'
 import { createInputError, readFields, readList, readQuantity, readString } from '../../src/kubernetes/scenes/input.ts'
+import { readAffinity, readNodeSelector, rejectUnsupported } from './placement-input.ts'
 
 /** A Kubernetes quantity: `2`, `'500m'` or `'1Gi'`. */
 type Quantity = number | string
@@ -17,11 +18,15 @@ export interface NodeInput {
   labels?: Record<string, string>
 }
 
-/** A pod's requests, by default 2 CPUs and 1Gi, and its tolerations. */
+/** A pod's requests, by default 2 CPUs and 1Gi, and the fields of its spec that choose a node. */
 export interface PodInput {
+  /** Shown instead of a letter. */
+  name?: string
   cpu?: Quantity
   memory?: Quantity
   tolerations?: Toleration[]
+  nodeSelector?: Record<string, string>
+  affinity?: { nodeAffinity?: NodeAffinity }
 }
 
 /** The nodes and the pod to schedule, as Kubernetes objects. */
@@ -68,12 +73,24 @@ function readNode(input: InputValue): { node: Node; pod?: Pod } {
   }
 }
 
-/** Reads a `PodInput`. The name is generated later. @throws SceneInputError */
-export function readPod(input: InputValue): Pod {
-  const { cpu, memory, tolerations } = readFields(input, ['cpu', 'memory', 'tolerations'])
-  return createPod('web', readQuantityOr(cpu, '2'), readQuantityOr(memory, '1Gi'), {
+/** Reads a `PodInput`. @throws SceneInputError */
+export function readPod(input: InputValue, defaultName = 'web'): Pod {
+  rejectUnsupported(input, ['topologySpreadConstraints'])
+  const { name, cpu, memory, tolerations, nodeSelector, affinity } = readFields(input, [
+    'name',
+    'cpu',
+    'memory',
+    'tolerations',
+    'nodeSelector',
+    'affinity',
+  ])
+  const podName = name.value === undefined ? defaultName : readString(name)
+
+  return createPod(podName, readQuantityOr(cpu, '2'), readQuantityOr(memory, '1Gi'), {
     tolerations:
       tolerations.value === undefined ? [] : readList(tolerations, 0, 4).map(({ value }) => value as Toleration),
+    nodeSelector: readNodeSelector(nodeSelector),
+    affinity: readAffinity(affinity),
   })
 }
 

@@ -1,23 +1,31 @@
-import type { Node as KubeNode, Pod } from '#cluster/objects'
+import type { Deployment, Node as KubeNode, Pod } from '#cluster/objects'
 import type { SchedulingDecision } from '#cluster/scheduler'
 import type { Simulation } from '#cluster/simulation'
-import type { CandidateNode, SchedulingChart } from '../../src/kubernetes/scenes/chart-types.ts'
+import type { CandidateNode, LabelComparison, SchedulingChart } from '../../src/kubernetes/scenes/chart-types.ts'
 import type { Snapshot } from '../../src/kubernetes/scenes/story.ts'
 import type { Phrase } from '../../src/kubernetes/scenes/text-types.ts'
 import type { ClusterInput } from './cluster-input.ts'
 import { readManifests } from '#cluster/objects'
 import { getKubeScheduler } from '#cluster/scheduler'
-import { clusterHandlers, kubectl, list, pass, runUntil } from '#cluster/simulation'
+import { clusterHandlers, kubectl, list, pass, RefusedError, runUntil } from '#cluster/simulation'
 import { readDefaultNodes, readDefaultPod } from '#snippets'
 import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
 import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { readBoolean, readFields } from '../../src/kubernetes/scenes/input.ts'
 import { createFieldText, getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter, WEB_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { SceneInputError } from '../../src/kubernetes/scenes/scene.ts'
 import { tell } from '../../src/kubernetes/scenes/story.ts'
 import { readNodes, readPod } from './cluster-input.ts'
+import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
+
+export type { NodeInput, PodInput } from './cluster-input.ts'
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments'
+
+/** What the replicas are called unless the input names the pod. */
+const [FIRST_POD, SECOND_POD] = WEB_POD_SUFFIXES.map(getPodLetter) as [string, string]
+const RE_ORDINAL = /-(\d{1,4})$/
 
 /** If `points` is false and free resources alone explain the choice, the other scores are left out. */
 interface Input extends ClusterInput {
@@ -29,8 +37,17 @@ function readInput(input: unknown): Input {
   const { pod, nodes, points } = readFields({ value: input, path: '' }, ['pod', 'nodes', 'points'])
   return {
     points: readBoolean(points, true),
-    pod: readPod({ ...pod, value: pod.value ?? readDefaultPod() }),
+    pod: readPod({ ...pod, value: pod.value ?? readDefaultPod() }, FIRST_POD),
     ...readNodes({ ...nodes, value: nodes.value ?? readDefaultNodes() }, 5),
+  }
+}
+
+/** @throws SceneInputError if the API server refuses the object that the input's `field` describes */
+function createObject(cluster: Simulation, path: string, body: Pod | Deployment, field: string): void {
+  try {
+    kubectl(cluster, { method: 'POST', path, body })
+  } catch (error) {
+    throw error instanceof RefusedError ? new SceneInputError(`${field}: ${error.message}`) : error
   }
 }
 
@@ -46,13 +63,22 @@ function startInputCluster({ nodes, pods, pod }: ClusterInput) {
       taints: spec!.taints!,
     })),
   })
-  pods.forEach(body => kubectl(cluster, { method: 'POST', path: '/api/v1/namespaces/default/pods', body }))
+  pods.forEach(body => createObject(cluster, '/api/v1/namespaces/default/pods', body, 'nodes'))
+
   const [manifest] = readManifests(DEPLOYMENT_MANIFEST) as any[]
   manifest.spec.replicas = 0
-  manifest.spec.template.spec.tolerations = pod.spec.tolerations
+  const { tolerations, nodeSelector, affinity } = pod.spec
+  Object.assign(manifest.spec.template.spec, { tolerations, nodeSelector, affinity })
   manifest.spec.template.spec.containers[0].resources = pod.spec.containers[0]!.resources
-  kubectl(cluster, { method: 'POST', path: deployments, body: manifest })
+  createObject(cluster, deployments, manifest, 'pod')
   pass(cluster, 60_000)
+
+  const registered = list(cluster, 'nodes').map(({ metadata }) => metadata.name)
+  const refused = nodes.findIndex(({ metadata }) => !registered.includes(metadata.name))
+  if (refused >= 0)
+    throw new SceneInputError(
+      `nodes[${refused}]: the API server refuses this node. Use a lowercase name such as node-1, and valid labels and taints`,
+    )
   return cluster
 }
 
@@ -63,8 +89,16 @@ const [TAINTS, FIT, SPREAD] = ['TaintToleration', 'NodeResourcesFit', 'PodTopolo
 /** From the left of a bar to its right. Any other plugin comes after these. */
 const PLUGIN_ORDER = [FIT, 'NodeResourcesBalancedAllocation', TAINTS, SPREAD]
 
-/** Another input gives the pods other names, but they keep these letters. */
-const [FIRST_POD, SECOND_POD] = WEB_POD_SUFFIXES.map(getPodLetter) as [string, string]
+/** `web-1` is followed by `web-2`, and `api` by `api-2`. */
+function nameNextReplica(name: string): string {
+  if (name === FIRST_POD) return SECOND_POD
+  return RE_ORDINAL.test(name) ? name.replace(RE_ORDINAL, (_, ordinal) => `-${Number(ordinal) + 1}`) : `${name}-2`
+}
+
+/** Keeps a caption within its two lines. */
+function shortenName(name: string): string {
+  return name.length > 32 ? `${name.slice(0, 20)}…${name.slice(-10)}` : name
+}
 
 /** Adds a replica, and returns the pod as soon as it exists. */
 function addReplica(cluster: Simulation, replicas: number): Pod {
@@ -96,7 +130,10 @@ function describeNode(decision: SchedulingDecision, { metadata, spec }: KubeNode
     cpu: toAmounts(allocatable).cpu,
     requested: toAmounts(requested).cpu,
     ...(taint && { taint: taint.key }),
-    ...(firstFailure && { rejection: { plugin: firstFailure.plugin, reasons: firstFailure.reasons } }),
+    // A node that `matchFields` excludes in PreFilter is rejected without a plugin's name.
+    ...(firstFailure && {
+      rejection: { plugin: firstFailure.plugin || 'NodeAffinity', reasons: firstFailure.reasons },
+    }),
     ...(feasible && {
       score: { plugins: weighted, total, freeCpu: getFreePercentage('cpu'), freeMemory: getFreePercentage('memory') },
     }),
@@ -104,7 +141,7 @@ function describeNode(decision: SchedulingDecision, { metadata, spec }: KubeNode
 }
 
 /** Runs the cluster until the scheduler has decided on a pod. */
-function waitForDecision(cluster: Simulation, pod: Pod, letter: string, inputNodes: readonly KubeNode[]) {
+function waitForDecision(cluster: Simulation, pod: Pod, podName: string, inputNodes: readonly KubeNode[]) {
   const key = `default/${pod.metadata.name}`
   const getScheduler = () => getKubeScheduler(cluster).scheduler
   runUntil(cluster, clusterHandlers, () => getScheduler().decisions[key] !== undefined)
@@ -116,7 +153,7 @@ function waitForDecision(cluster: Simulation, pod: Pod, letter: string, inputNod
   const chart: Omit<SchedulingChart, 'stage'> = {
     type: 'scheduling',
     pod: {
-      name: letter,
+      name: podName,
       phase: pod.status!.phase!,
       cpu: toAmounts(decision.request).cpu,
       requests: `cpu ${cpu}, memory ${memory}`,
@@ -129,6 +166,12 @@ function waitForDecision(cluster: Simulation, pod: Pod, letter: string, inputNod
     ...(chosen && { chosen }),
   }
   return { decision, chart, feasible: nodes.filter(({ score }) => score) }
+}
+
+/** The Node objects, which also have the labels that a kubelet adds. */
+function getNodeObjects(cluster: Simulation, nodes: readonly CandidateNode[]): KubeNode[] {
+  const objects = list<KubeNode>(cluster, 'nodes')
+  return nodes.map(({ name }) => objects.find(({ metadata }) => metadata.name === name)!)
 }
 
 type Placement = ReturnType<typeof waitForDecision>
@@ -150,7 +193,20 @@ export default defineScene<Input>({
     return readInput({})
   },
   read: input => readInput(input ?? {}),
-  printedSteps: ['pending', 'filter', 'nothing-fits', 'free', 'free-tied', 'total', 'tied', 'bound', 'spread', 'next'],
+  printedSteps: [
+    'pending',
+    'required',
+    'filter',
+    'nothing-fits',
+    'free',
+    'free-tied',
+    'preferred',
+    'total',
+    'tied',
+    'bound',
+    'spread',
+    'next',
+  ],
 
   script(input, show) {
     const cluster = startInputCluster(input)
@@ -163,14 +219,14 @@ export default defineScene<Input>({
     const pod = addReplica(cluster, 1)
     const card = `Pod/${getShortName(pod)}`
     const notified = step([`${card} notifies kube-scheduler`], { [card]: createFieldText('no-node') })
-    const first = waitForDecision(cluster, pod, FIRST_POD, input.nodes)
+    const first = waitForDecision(cluster, pod, input.pod.metadata.name!, input.nodes)
     const { decision, feasible } = first
     const { chosen } = first.chart
 
     const showStep = (caption: string, params: Phrase['params'], snapshot: Snapshot, chart: SchedulingChart) =>
       show(
         caption,
-        { pod: chart.pod.name, ...params },
+        { pod: shortenName(chart.pod.name), ...params },
         {
           ...snapshot,
           actors: [{ id: 'kube-scheduler', state: 'works' }],
@@ -180,7 +236,16 @@ export default defineScene<Input>({
         },
       )
     const deciding = { ...notified, messages: [] }
+    const showLabels = (stage: 'required' | 'preferred', labels: LabelComparison) => {
+      const count = labels.nodes.filter(({ isMatch }) => isMatch).length
+      const best = Math.max(0, ...feasible.map(({ score }) => score!.plugins.NodeAffinity ?? 0))
+      showStep(stage, { count, best }, deciding, { ...first.chart, stage, labels })
+    }
+    const required = compareRequiredLabels(pod, getNodeObjects(cluster, first.chart.nodes))
+    const preferred = comparePreferredLabels(pod, getNodeObjects(cluster, feasible))
+
     showStep('pending', { cpu: first.chart.pod.cpu }, notified, { ...first.chart, stage: 'pending' })
+    if (required) showLabels('required', required)
     showStep('filter', { count: input.nodes.length - feasible.length }, deciding, { ...first.chart, stage: 'filter' })
     if (!chosen) {
       const chart = { ...first.chart, stage: 'unschedulable', failure: decision.message! } as const
@@ -191,7 +256,8 @@ export default defineScene<Input>({
     const isScored = feasible.length > 1
     const getFitScore = ({ score }: CandidateNode) => score!.plugins[FIT] ?? 0
     const [freest, tied] = feasible.filter(node => feasible.every(other => getFitScore(other) <= getFitScore(node)))
-    const showsTotals = isScored && (input.points || tied !== undefined || freest!.name !== chosen)
+    const showsTotals =
+      isScored && (input.points || preferred !== undefined || tied !== undefined || freest!.name !== chosen)
     const fitOnly = isScored ? first.chart.plugins.filter(({ name }) => name === FIT) : []
     if (isScored)
       showStep(tied ? 'free-tied' : 'free', { node: freest!.name }, deciding, {
@@ -200,6 +266,7 @@ export default defineScene<Input>({
         plugins: fitOnly,
       })
     if (showsTotals) {
+      if (preferred) showLabels('preferred', preferred)
       const params = { node: chosen, total: getWinner(first).score!.total }
       showStep(decision.best.length > 1 ? 'tied' : 'total', params, deciding, { ...first.chart, stage: 'total' })
     }
@@ -211,7 +278,7 @@ export default defineScene<Input>({
     })
     if (!showsTotals) return
 
-    const next = waitForDecision(cluster, addReplica(cluster, 2), SECOND_POD, input.nodes)
+    const next = waitForDecision(cluster, addReplica(cluster, 2), nameNextReplica(first.chart.pod.name), input.nodes)
     if (next.feasible.length < 2) return
     showStep(
       isDecidedBySpreading(next, chosen) ? 'spread' : 'next',

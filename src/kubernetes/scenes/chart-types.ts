@@ -56,15 +56,38 @@ export interface CandidateNode {
   score?: { plugins: Readonly<Record<string, number>>; total: number; freeCpu: number; freeMemory: number }
 }
 
+/** A pod's `nodeSelector`, its required node affinity, or one of its preferences. */
+export interface LabelRule {
+  source: 'nodeSelector' | 'required' | 'preferred'
+  weight?: number
+  /** Alternatives, each a list of requirements such as `zone In a, b`. */
+  terms: readonly (readonly string[])[]
+}
+
+export interface ComparedNode {
+  name: string
+  /** Whether it meets all the required rules, or any of the preferred ones. */
+  isMatch: boolean
+  /** The labels that the rules name. One that the node lacks has no value. */
+  labels: readonly { name: string; value?: string; isDeciding: boolean }[]
+}
+
+export interface LabelComparison {
+  rules: readonly LabelRule[]
+  nodes: readonly ComparedNode[]
+}
+
 /**
  * One scheduling decision. `score` shows NodeResourcesFit alone, `total` all plugins, and `next` the totals for the
  * following replica. Ids: the nodes', `api` and `kube-scheduler`.
  */
 export interface SchedulingChart {
   type: 'scheduling'
-  stage: 'pending' | 'filter' | 'unschedulable' | 'score' | 'total' | 'bind' | 'next'
+  stage: 'pending' | 'required' | 'filter' | 'unschedulable' | 'score' | 'preferred' | 'total' | 'bind' | 'next'
   pod: { name: string; phase: string; cpu: number; requests: string }
   nodes: readonly CandidateNode[]
+  /** For the stages `required` and `preferred`. */
+  labels?: LabelComparison
   /** The score plugins whose points are shown, from the left of a bar to its right. */
   plugins: readonly { name: string; weight: number }[]
   chosen?: string

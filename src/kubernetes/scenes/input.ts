@@ -1,3 +1,4 @@
+import { closestMatch } from 'leven'
 import { parseQuantity, QuantityError } from '#cluster/quantity'
 import { SceneInputError } from './scene.ts'
 
@@ -22,7 +23,7 @@ export function readFields<Name extends string>(input: InputValue, names: readon
   if (unknown !== undefined)
     throw createInputError(
       { value, path: path ? `${path}.${unknown}` : unknown },
-      `unknown field. Valid fields: ${names.join(', ')}`,
+      `unknown field. ${suggestName(unknown, names)}Valid fields: ${names.join(', ')}`,
     )
   return Object.fromEntries(
     names.map(name => [
@@ -54,6 +55,17 @@ export function readString(input: InputValue): string {
   return input.value
 }
 
+/** Reads one of the given strings. @throws SceneInputError */
+export function readChoice<Choice extends string>(input: InputValue, choices: readonly Choice[]): Choice {
+  const text = readString(input)
+  const choice = choices.find(candidate => candidate === text)
+  if (choice !== undefined) return choice
+  throw createInputError(
+    input,
+    `unknown value ${formatValue(text)}. ${suggestName(text, choices)}Valid values: ${choices.join(', ')}`,
+  )
+}
+
 /** Reads an optional boolean. @throws SceneInputError */
 export function readBoolean(input: InputValue, defaultValue: boolean): boolean {
   const { value = defaultValue } = input
@@ -80,6 +92,13 @@ export function readQuantity(input: InputValue): string {
     throw error
   }
   return String(input.value)
+}
+
+function suggestName(typed: string, names: readonly string[]): string {
+  const closest =
+    names.find(name => name.toLowerCase().startsWith(typed.toLowerCase())) ??
+    closestMatch(typed, names, { maxDistance: Math.min(2, typed.length - 1) })
+  return closest ? `Did you mean "${closest}"? ` : ''
 }
 
 function formatValue(value: unknown): string {

@@ -1,5 +1,5 @@
 /** The scenes that the browser can simulate, and the most steps that each can have. */
-const MAX_STEPS: Readonly<Record<string, number>> = { 'etcd-watch': 12, 'scheduler-decision': 6 }
+const MAX_STEPS: Readonly<Record<string, number>> = { 'etcd-watch': 12, 'scheduler-decision': 8 }
 
 export function isReactiveScene(name: string): boolean {
   return Object.hasOwn(MAX_STEPS, name)

@@ -9,8 +9,52 @@ export const allScenes = Object.values(modules).flatMap(module => module.default
 
 const createNode = (name: string, cpu: number | string, memory: string, more = {}) => ({ name, cpu, memory, ...more })
 
+const ZONE = 'topology.kubernetes.io/zone'
+
+export const LABELLED_NODES = [
+  createNode('node-1', 4, '8Gi', { labels: { [ZONE]: 'eu-west-1a', disk: 'ssd' }, used: { cpu: 2, memory: '6Gi' } }),
+  createNode('node-2', 8, '16Gi', { labels: { [ZONE]: 'eu-west-1b', disk: 'ssd' } }),
+  createNode('node-3', 8, '32Gi', { labels: { [ZONE]: 'eu-west-1a', disk: 'hdd' } }),
+  createNode('node-4', 4, '16Gi'),
+  createNode('gpu-1', 4, '16Gi', { labels: { disk: 'ssd', gpus: '4' }, taints: ['gpu:NoSchedule'] }),
+]
+
+export function createTerm(key: string, operator: string, ...values: unknown[]) {
+  return { matchExpressions: [{ key, operator, values }] }
+}
+
+export function createAffinity(required?: object[], preferred?: [weight: number, preference: object][]) {
+  return {
+    nodeAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: required && { nodeSelectorTerms: required },
+      preferredDuringSchedulingIgnoredDuringExecution: preferred?.map(([weight, preference]) => ({
+        weight,
+        preference,
+      })),
+    },
+  }
+}
+
 /** Inputs that stress the scheduler's chart. */
 const SCHEDULER_INPUTS = {
+  'a named pod with a selector and affinities': {
+    nodes: LABELLED_NODES,
+    pod: {
+      name: 'checkout-api',
+      nodeSelector: { disk: 'ssd' },
+      affinity: createAffinity(
+        [createTerm(ZONE, 'In', 'eu-west-1a', 'eu-west-1b'), createTerm('gpus', 'Gt', '2')],
+        [
+          [80, createTerm(ZONE, 'In', 'eu-west-1a')],
+          [20, createTerm('disk', 'Exists')],
+        ],
+      ),
+    },
+  },
+  'the longest name and four reasons to fail': {
+    nodes: LABELLED_NODES,
+    pod: { name: 'payments-'.repeat(28).padEnd(253, '0'), cpu: 12, memory: '12Gi', nodeSelector: { disk: 'ssd' } },
+  },
   'no node that fits': { pod: { cpu: 16, memory: '32Gi' } },
   'five feasible nodes with long names': {
     pod: { cpu: '100m', memory: '128Mi' },

@@ -34,7 +34,10 @@ describe('node and pod input', () => {
     [[], 'nodes: expected 1 to 4 items, but got 0'],
     [[node, node], 'nodes: two nodes are called node-1'],
     [[{ ...node, cpu: '4x' }], 'nodes[0].cpu: "4x" is not a quantity such as 2, 500m or 1Gi'],
-    [[{ ...node, cpus: '4' }], 'nodes[0].cpus: unknown field. Valid fields: name, cpu, memory, used, taints, labels'],
+    [
+      [{ ...node, cpus: '4' }],
+      'nodes[0].cpus: unknown field. Did you mean "cpu"? Valid fields: name, cpu, memory, used, taints, labels',
+    ],
     [[{ name: 'node-1', cpu: 4 }], 'nodes[0].memory: expected a quantity such as 2, 500m or 1Gi, but got nothing'],
     [[{ ...node, taints: ['gpu'] }], 'nodes[0].taints[0]: a taint is written key=value:NoSchedule, not "gpu"'],
     [[{ ...node, labels: { zone: 1 } }], 'nodes[0].labels: expected labels, as in { "zone": "a" }'],

@@ -42,7 +42,7 @@ function matchesNodeRequirement(
 /** Whether the node satisfies every requirement of the term. An empty term matches nothing. */
 export function matchesNodeSelectorTerm(
   { matchExpressions = [], matchFields = [] }: NodeSelectorTerm,
-  node: NodeInfo,
+  node: Pick<NodeInfo, 'name' | 'labels'>,
 ): boolean {
   if (!matchExpressions.length && !matchFields.length) return false
   return (

@@ -31,13 +31,14 @@ const RELEASED_INPUTS: Readonly<
   'scheduler-decision': {
     fields: ['pod', 'nodes'],
     nearest({ pod, nodes }) {
-      const { name: _, priority: __, ...asks } = (pod ?? {}) as Fields
+      const { priority: _, ...asks } = (pod ?? {}) as Fields
+      if (typeof asks.name !== 'string' || asks.name === '') delete asks.name
       return {
         input: {
           ...(pod !== undefined && { pod: asks }),
           ...(nodes !== undefined && { nodes: Array.isArray(nodes) ? nodes.slice(0, 5) : nodes }),
         },
-        instead: 'the pod has a name of its own and no priority, and at most five nodes are compared',
+        instead: 'the pod has no priority, its name must be a string, and at most five nodes are compared',
       }
     },
   },

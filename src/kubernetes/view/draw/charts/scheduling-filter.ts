@@ -45,6 +45,11 @@ export function getCpuBlock(node: Box, unit: number, from: number, to: number, t
   return createBox(node.x + 5, bottom - height, node.w - 10, height)
 }
 
+/** The first label that fits a pod's block. The header has the name, so a stub of it would add nothing. */
+export function fitPodLabel(block: Box, labels: readonly string[], fallback: string): string {
+  return labels.find(label => measureLabel(label, { size: 18, weight: 700 }) <= block.w - 6) ?? fallback
+}
+
 /** The pod, tried on a node. */
 export function drawTrialPod(box: Box, label: string, size: number, fits = true): Shape[] {
   const hue = fits ? 'kube-scheduler' : 'failure'
@@ -170,12 +175,13 @@ function drawRejectionList(canvas: ChartCanvas, nodes: readonly CandidateNode[],
   let y = getNodeArea(canvas).floor + 44
   for (const { name, rejection } of nodes) {
     if (!rejection) continue
-    const box = createBox(1, y, canvas.width - 2, 34 + rejection.reasons.length * LINE_HEIGHT)
+    const lines = rejection.reasons.flatMap(reason => wrapText(reason, canvas.width - 22, { mono: true }))
+    const box = createBox(1, y, canvas.width - 2, 34 + lines.length * LINE_HEIGHT)
     const shapes = [
       fillBox(box, { fill: getColour('failure', 'soft'), stroke: red, width: 2 }),
       createLabel(12, y + 24, name, { weight: 700, maxWidth: 190 }),
       createLabel(box.w - 10, y + 24, rejection.plugin, { anchor: 'end', fill: soft, maxWidth: 210 }),
-      ...rejection.reasons.map((reason, row) =>
+      ...lines.map((reason, row) =>
         createLabel(12, y + 48 + row * LINE_HEIGHT, reason, {
           mono: true,
           weight: 700,
@@ -253,7 +259,8 @@ function drawNode(canvas: ChartCanvas, { stage }: SchedulingChart, layout: NodeL
 function drawTrial(canvas: ChartCanvas, { pod }: SchedulingChart, layout: NodeLayout, covers: readonly Box[]): void {
   const { node, trial, lid, isRepelled } = layout
   const isCovered = covers.some(cover => overlaps(cover, trial))
-  const label = canvas.isPortrait ? pod.name : canvas.t('pod-cpu', { pod: pod.name, count: pod.cpu })
+  const describe = (name: string) => (canvas.isPortrait ? name : canvas.t('pod-cpu', { pod: name, count: pod.cpu }))
+  const label = fitPodLabel(trial, [describe(pod.name), pod.name, describe('pod')], 'pod')
   const drop = (box: Box) => `translate(0px, ${Math.min(-30, getNodeArea(canvas).top - 30 - box.y)}px)`
   const marked = getMarkedBox(layout)
   const falling = isRepelled && lid ? { ...trial, y: lid.y - trial.h } : trial

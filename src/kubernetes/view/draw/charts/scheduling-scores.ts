@@ -9,12 +9,14 @@ import {
   drawNodeName,
   drawNodeOutline,
   drawTrialPod,
+  fitPodLabel,
   getCpuBlock,
   getCpuHeight,
   getNodeArea,
 } from './scheduling-filter.ts'
 
 export const FIT = 'NodeResourcesFit'
+export const AFFINITY = 'NodeAffinity'
 
 /** When the bar of the nth node grows in the `score` stage. */
 export const getScoreTime = (index: number) => LEAD + TRIP + index * 450
@@ -78,8 +80,9 @@ function drawNarrowNode(
     canvas.add(`${node.name}/requested`, used, [fillBox(used, { r: 4, fill: faint })], motion)
   }
   const block = getCpuBlock(outline, unit, node.requested, node.requested + pod.cpu)
-  if (stage === 'score') canvas.add(`${node.name}/trial`, block, drawTrialPod(block, pod.name, 26), motion)
-  else if (!isFaded) canvas.add(`${node.name}/bound`, block, drawBoundPod(block, pod.name), popIn(BOUND_AT + CHANGE))
+  const label = fitPodLabel(block, [pod.name], 'pod')
+  if (stage === 'score') canvas.add(`${node.name}/trial`, block, drawTrialPod(block, label, 26), motion)
+  else if (!isFaded) canvas.add(`${node.name}/bound`, block, drawBoundPod(block, label), popIn(BOUND_AT + CHANGE))
 }
 
 const getTotalBox = (bar: Box, top: number) => createBox(bar.x - 3, top - TOTAL_HEIGHT - 3, bar.w + 6, TOTAL_HEIGHT)

@@ -6,11 +6,15 @@ import type { ChartCanvas } from './chart-builder.ts'
 import { createPath, faint, getColour, getHexagonPathData, ink, paper, raised, soft } from '../shapes.ts'
 import { centreLabel, createBox, createLabel, fillBox, measureLabel } from './chart-builder.ts'
 import { CHANGE, fadeIn, LEAD, morph, popIn, TRIP, wipe } from './motion-presets.ts'
-import { BOUND_AT, FIT, getPoints } from './scheduling-scores.ts'
+import { AFFINITY, BOUND_AT, FIT, getPoints } from './scheduling-scores.ts'
 
 const SPREAD = 'PodTopologySpread'
 const SCHEDULER = 'kube-scheduler'
 const TOTAL_WIDTH = 68
+/** Room for a pod's name in a stretched hexagon. */
+const POD_NAME_WIDTH = 104
+/** Room for two digits. */
+const NUMBER_WIDTH = 32
 const SEGMENT_MS = 350
 /** When the next replica's scores replace the first one's. */
 const RESCORED_AT = LEAD + 2 * CHANGE
@@ -22,36 +26,60 @@ interface Row {
   bar: Box
   /** One per plugin. */
   segments: Box[]
+  /** In px per point. */
+  pointWidth: number
+  /** What every segment gets besides its points, in px. */
+  padding: number
 }
 
-function layOutRows({ isPortrait, width }: ChartCanvas, { nodes, plugins }: SchedulingChart): Row[] {
+/** How much wider than a regular hexagon the pods are, in px. */
+function getPodStretch({ pod }: SchedulingChart): number {
+  return pod.name.length > 1 ? POD_NAME_WIDTH : 0
+}
+
+function layOutRows({ isPortrait, width }: ChartCanvas, chart: SchedulingChart): Row[] {
+  const { nodes, plugins } = chart
+  const stretch = getPodStretch(chart)
   const feasible = nodes.filter(({ score }) => score)
-  const [top, bottom, left] = isPortrait ? [228, 640, 1] : [138, 324, 146]
+  const [top, bottom, left] = isPortrait ? [228, 640, 1] : [138, 324, 146 + stretch]
   const pitch = Math.min(isPortrait ? 104 : 62, (bottom - top) / feasible.length)
   const nameHeight = isPortrait ? 38 : 0
   const barWidth = width - left - TOTAL_WIDTH - 6
-  const pointWidth = barWidth / plugins.reduce((sum, { weight }) => sum + 100 * weight, 0)
+  // A name or a further plugin leaves small scores no room for their numbers. Equal padding keeps the bars' order.
+  const padding = stretch > 0 || plugins.some(({ name }) => name === AFFINITY) ? NUMBER_WIDTH : 0
+  const pointWidth = (barWidth - padding * plugins.length) / plugins.reduce((sum, { weight }) => sum + 100 * weight, 0)
+
   return feasible.map((node, index) => {
     const y = top + index * pitch
     const bar = createBox(left, y + nameHeight, barWidth, Math.min(52, pitch - nameHeight - 8))
-    const nameWidth = Math.min(isPortrait ? 360 : 96, measureLabel(node.name, { size: 22, weight: 700 }) + 8)
+    const nameWidth = Math.min(isPortrait ? 360 - stretch : 96, measureLabel(node.name, { size: 22, weight: 700 }) + 8)
     let x = left
     const segments = plugins.map(({ name }) => {
-      const segment = createBox(x, bar.y, getPoints(node, name) * pointWidth - 2, bar.h)
-      x += getPoints(node, name) * pointWidth
+      const segment = createBox(x, bar.y, padding + getPoints(node, name) * pointWidth - 2, bar.h)
+      x += padding + getPoints(node, name) * pointWidth
       return segment
     })
-    return { node, bar, segments, name: createBox(0, isPortrait ? y + 6 : bar.y + bar.h / 2 - 12, nameWidth, 25) }
+    return {
+      node,
+      bar,
+      segments,
+      pointWidth,
+      padding,
+      name: createBox(0, isPortrait ? y + 6 : bar.y + bar.h / 2 - 12, nameWidth, 25),
+    }
   })
 }
 
 /** The plugin whose points differ the most between the nodes. */
-function findDecidingPlugin({ plugins }: SchedulingChart, rows: readonly Row[]): string {
+function findDecidingPlugin({ plugins, nodes, chosen }: SchedulingChart, rows: readonly Row[]): string {
+  // Replicas have the same affinity, so it never explains why the next one goes elsewhere.
+  const goesElsewhere = nodes.some(({ name, replica }) => replica && name !== chosen)
+  const candidates = plugins.filter(({ name }) => !goesElsewhere || name !== AFFINITY)
   const getRange = (plugin: string) => {
     const points = rows.map(({ node }) => getPoints(node, plugin))
     return Math.max(...points) - Math.min(...points)
   }
-  return plugins.reduce((best, plugin) => (getRange(plugin.name) > getRange(best.name) ? plugin : best)).name
+  return candidates.reduce((best, plugin) => (getRange(plugin.name) > getRange(best.name) ? plugin : best)).name
 }
 
 /** When the nth plugin's points have been added in the `total` stage. */
@@ -62,11 +90,16 @@ function getMotion({ stage }: SchedulingChart, addedAt: number): Motion {
   return fadeIn(stage === 'total' ? addedAt : stage === 'bind' ? LEAD : RESCORED_AT)
 }
 
-function drawSegments(canvas: ChartCanvas, chart: SchedulingChart, { node, segments }: Row, deciding: string): void {
+function drawSegments(
+  canvas: ChartCanvas,
+  chart: SchedulingChart,
+  { node, segments, padding }: Row,
+  deciding: string,
+): void {
   const { stage, chosen, plugins } = chart
   plugins.forEach(({ name }, index) => {
     const [box, points] = [segments[index]!, getPoints(node, name)]
-    if (!points) return
+    if (!points && !padding) return
     const isActive = stage === 'bind' ? node.name === chosen : name === deciding
     const isFaded = stage === 'bind' && !isActive
     const growing = name === FIT ? morph(LEAD) : wipe('right', getAddedTime(index - 1), SEGMENT_MS, 'linear')
@@ -84,9 +117,14 @@ function drawSegments(canvas: ChartCanvas, chart: SchedulingChart, { node, segme
 function drawPenalty(canvas: ChartCanvas, { plugins }: SchedulingChart, row: Row, rows: readonly Row[]): void {
   const penalty = Math.max(...rows.map(({ node }) => getPoints(node, SPREAD))) - getPoints(row.node, SPREAD)
   if (!penalty) return
-  const pointWidth = row.bar.w / plugins.reduce((sum, { weight }) => sum + 100 * weight, 0)
+  const { pointWidth, padding } = row
   const { x, y, h } = row.bar
-  const box = createBox(x + row.node.score!.total * pointWidth + 1, y + 1, penalty * pointWidth - 4, h - 2)
+  const box = createBox(
+    x + padding * plugins.length + row.node.score!.total * pointWidth + 1,
+    y + 1,
+    penalty * pointWidth - 4,
+    h - 2,
+  )
   const style = { weight: 700, fill: getColour(SCHEDULER) }
   const shapes = [
     fillBox(box, { r: 3, stroke: style.fill, width: 2, dash: '6 5' }),
@@ -95,18 +133,29 @@ function drawPenalty(canvas: ChartCanvas, { plugins }: SchedulingChart, row: Row
   canvas.add(`${row.node.name}/penalty`, box, shapes, fadeIn(RESCORED_AT + CHANGE))
 }
 
+function getStretchedHexagonPathData({ x, y, w, h }: Box): string {
+  return `M${x} ${y + h / 2}l9 ${-h / 2}h${w - 18}l9 ${h / 2}l-9 ${h / 2}h${18 - w}z`
+}
+
 /** The pod that is bound to the row's node, but doesn't run yet. */
-function drawBoundPod(canvas: ChartCanvas, { stage, chosen, pod }: SchedulingChart, { node, name, bar }: Row): void {
+function drawBoundPod(canvas: ChartCanvas, chart: SchedulingChart, { node, name, bar }: Row): void {
+  const { stage, chosen, pod } = chart
   const isChosen = stage !== 'total' && node.name === chosen
-  const letter = isChosen ? pod.name : node.replica
-  if (!letter) return
+  const podName = isChosen ? pod.name : node.replica
+  if (!podName) return
+
+  const stretch = getPodStretch(chart)
   const r = canvas.isPortrait ? 17 : Math.min(23, bar.h / 2)
-  const [x, y] = [canvas.isPortrait ? name.w + 26 : bar.x - 27, name.y + name.h / 2]
-  const box = createBox(x - r, y - r, 2 * r, 2 * r)
+  const [x, y] = [canvas.isPortrait ? name.w + 26 : bar.x - 27 - stretch, name.y + name.h / 2]
+  const box = createBox(x - r, y - r, 2 * r + stretch, 2 * r)
   const colour = getColour('kubelet')
   const shapes = [
-    createPath(getHexagonPathData(x, y, r), { stroke: colour, width: 2, dash: '5 4' }),
-    centreLabel(box, letter, { weight: 700, fill: colour }),
+    createPath(stretch ? getStretchedHexagonPathData(box) : getHexagonPathData(x, y, r), {
+      stroke: colour,
+      width: 2,
+      dash: '5 4',
+    }),
+    centreLabel(box, podName, { weight: 700, fill: colour, maxWidth: box.w - (stretch ? 16 : 6) }),
   ]
   const shownAt = stage === 'bind' ? BOUND_AT + CHANGE : RESCORED_AT + TRIP + CHANGE
   canvas.add(`${node.name}/bound`, box, shapes, isChosen && popIn(shownAt))
@@ -155,8 +204,9 @@ function drawNote(canvas: ChartCanvas, chart: SchedulingChart, last: Row, decidi
   const fill = getColour(SCHEDULER)
   const y = last.bar.y + last.bar.h + 4
   if (chart.stage === 'bind') {
-    const box = isPortrait ? createBox(0, y + 8, width, 27) : createBox(250, 72, 305, 27)
-    const style = { mono: true, weight: 700, fill, ...(!isPortrait && { anchor: 'end' as const }) }
+    const left = getPodStretch(chart) ? 0 : 250
+    const box = isPortrait ? createBox(0, y + 8, width, 27) : createBox(left, 72, 555 - left, 27)
+    const style = { mono: true, weight: 700, fill, maxWidth: box.w - 2, ...(!isPortrait && { anchor: 'end' as const }) }
     const label = createLabel(isPortrait ? 1 : box.x + box.w, box.y + 21, `POST pods/${chart.pod.name}/binding`, style)
     return canvas.add('binding', box, [label], fadeIn(LEAD + CHANGE))
   }

@@ -12,15 +12,22 @@ import {
   drawStackedName,
   fillBox,
   HIGHLIGHT,
+  measureLabel,
   wrapText,
 } from './chart-builder.ts'
 import { CHANGE, createOverlay, fadeIn, LEAD, slideIn, TRIP, wipe } from './motion-presets.ts'
 import { drawFilterStage, getNodeArea } from './scheduling-filter.ts'
+import { drawLabelStage } from './scheduling-labels.ts'
 import { BOUND_AT, drawScoreStage, FIT, getScoreTime } from './scheduling-scores.ts'
 import { drawTotals } from './scheduling-totals.ts'
 
 const SCHEDULER = 'kube-scheduler'
-const STAGES = { filter: ['filter', 'unschedulable'], score: ['score', 'total', 'next'], bind: ['bind'] }
+const MAX_FAILURE_LINES = 5
+const STAGES = {
+  filter: ['required', 'filter', 'unschedulable'],
+  score: ['score', 'preferred', 'total', 'next'],
+  bind: ['bind'],
+}
 
 function layOutHeader({ isPortrait }: ChartCanvas): Record<'api' | 'card' | 'scheduler' | 'stages' | 'panel', Box> {
   return isPortrait
@@ -41,12 +48,21 @@ function layOutHeader({ isPortrait }: ChartCanvas): Record<'api' | 'card' | 'sch
 }
 
 function drawPodCard(canvas: ChartCanvas, { pod, stage, chosen }: SchedulingChart, card: Box): void {
-  const left = card.x + (canvas.isPortrait ? 88 : 104)
+  const titleStyle = { size: 24, weight: 700 }
+  const letterWidth = canvas.isPortrait ? 88 : 104
+  // A long name gets a line of its own, and takes room from the fields.
+  const isLong = measureLabel(`Pod ${pod.name}`, titleStyle) > letterWidth - 14
+  const nameWidth = Math.min(Math.max(140, measureLabel(pod.name, titleStyle) + 20), card.w - 256)
+  const left = card.x + (isLong ? nameWidth : letterWidth)
+  const maxWidth = left - card.x - (isLong ? 18 : 14)
+  const requestsText = canvas.isPortrait || isLong ? pod.requests : `requests: ${pod.requests}`
+  const nodeField = isLong ? 'nodeName' : 'spec.nodeName'
+
   const isNew = stage === 'pending' || stage === 'next'
   const shapes = [
     fillBox(card, { fill: paper, stroke: edge, width: 1.5 }),
-    createLabel(card.x + 9, card.y + 25, `Pod ${pod.name}`, { size: 24, weight: 700 }),
-    createLabel(card.x + 9, card.y + 50, pod.phase, { fill: soft, maxWidth: left - card.x - 14 }),
+    createLabel(card.x + 9, card.y + 25, isLong ? pod.name : `Pod ${pod.name}`, { ...titleStyle, maxWidth }),
+    createLabel(card.x + 9, card.y + 50, isLong ? `Pod, ${pod.phase}` : pod.phase, { fill: soft, maxWidth }),
     createPath(`M${left - 4} ${card.y + 8}v${card.h - 16}`, { stroke: faint, width: 1.5 }),
   ]
   canvas.add('pod', card, shapes, isNew && fadeIn(stage === 'next' ? LEAD : 0))
@@ -55,8 +71,8 @@ function drawPodCard(canvas: ChartCanvas, { pod, stage, chosen }: SchedulingChar
     const label = createLabel(box.x + 6, box.y + 20, text, { mono: true, fill: colours.text, maxWidth: box.w - 8 })
     return [box, colours.fill ? [fillBox(box, { r: 5, fill: colours.fill }), label] : [label]]
   }
-  const requests = drawField(0, canvas.isPortrait ? pod.requests : `requests: ${pod.requests}`, { text: ink })
-  const highlighted = drawField(0, canvas.isPortrait ? pod.requests : `requests: ${pod.requests}`, HIGHLIGHT)
+  const requests = drawField(0, requestsText, { text: ink })
+  const highlighted = drawField(0, requestsText, HIGHLIGHT)
   if (stage === 'pending') {
     const litAt = LEAD + TRIP + CHANGE
     canvas.add('pod/requests', ...highlighted, {
@@ -66,8 +82,8 @@ function drawPodCard(canvas: ChartCanvas, { pod, stage, chosen }: SchedulingChar
   } else canvas.add('pod/requests', ...requests)
   const nodeName =
     stage === 'bind'
-      ? drawField(1, `spec.nodeName: ${chosen}`, { fill: getColour(SCHEDULER), text: getColour(SCHEDULER, 'on') })
-      : drawField(1, `spec.nodeName: ${canvas.t('not-set')}`, { text: soft })
+      ? drawField(1, `${nodeField}: ${chosen}`, { fill: getColour(SCHEDULER), text: getColour(SCHEDULER, 'on') })
+      : drawField(1, `${nodeField}: ${canvas.t('not-set')}`, { text: soft })
   canvas.add('pod/node', ...nodeName, (stage === 'bind' && fadeIn(BOUND_AT)) || (stage === 'next' && fadeIn(LEAD)))
 }
 
@@ -171,15 +187,21 @@ function drawFitTable(canvas: ChartCanvas, { plugins, nodes }: SchedulingChart, 
 }
 
 /** A titled box of verbatim text. */
-function drawDocument(box: Box, hue: typeof SCHEDULER | 'failure', title: string, lines: readonly string[]): Shape[] {
-  const style = { mono: true, size: 23, maxWidth: box.w - 28 }
+function drawDocument(
+  box: Box,
+  hue: typeof SCHEDULER | 'failure',
+  title: string,
+  lines: readonly string[],
+  size = 23,
+): Shape[] {
+  const style = { mono: true, size, maxWidth: box.w - 28 }
   return [
     fillBox(box, { r: 10, fill: paper, stroke: getColour(hue), width: 3 }),
     createPath(`M${box.x} ${box.y + 46}v-36q0-10 10-10h${box.w - 20}q10 0 10 10v36z`, { fill: getColour(hue) }),
     createLabel(box.x + 16, box.y + 31, title, { ...style, weight: 700, fill: getColour(hue, 'on') }),
     ...lines.map((line, row) => {
       const indent = (line.length - line.trimStart().length) * 13
-      return createLabel(box.x + 16 + indent, box.y + 80 + row * 32, line.trimStart(), {
+      return createLabel(box.x + 16 + indent, box.y + 80 + row * (size + 9), line.trimStart(), {
         ...style,
         maxWidth: style.maxWidth - indent,
       })
@@ -206,9 +228,16 @@ function drawBinding(canvas: ChartCanvas, { pod, chosen }: SchedulingChart, pane
 }
 
 function drawFailure(canvas: ChartCanvas, failure: string): void {
-  const lines = wrapText(failure, canvas.width - 34, { mono: true, size: canvas.isPortrait ? 18 : 23 })
-  const box = createBox(2, getNodeArea(canvas).top + 8, canvas.width - 4, 68 + lines.length * 32)
-  canvas.add('failure', box, drawDocument(box, 'failure', 'FailedScheduling', lines), slideIn(0, 20, BOUND_AT - CHANGE))
+  const wrap = (size: number) => wrapText(failure, canvas.width - 34, { mono: true, size })
+  const size = canvas.isPortrait || wrap(23).length > MAX_FAILURE_LINES ? 18 : 23
+  const lines = wrap(size)
+  const box = createBox(2, getNodeArea(canvas).top + 8, canvas.width - 4, 68 + lines.length * (size + 9))
+  canvas.add(
+    'failure',
+    box,
+    drawDocument(box, 'failure', 'FailedScheduling', lines, size),
+    slideIn(0, 20, BOUND_AT - CHANGE),
+  )
 }
 
 export function drawScheduling(canvas: ChartCanvas, chart: SchedulingChart): void {
@@ -228,6 +257,7 @@ export function drawScheduling(canvas: ChartCanvas, chart: SchedulingChart): voi
 
   const { stage } = chart
   if (stage === 'pending' || stage === 'filter') return drawFilterStage(canvas, chart)
+  if (stage === 'required' || stage === 'preferred') return drawLabelStage(canvas, chart)
   if (stage === 'unschedulable') return drawFailure(canvas, chart.failure!)
   if (stage !== 'score' && (stage !== 'bind' || chart.plugins.length > 1)) return drawTotals(canvas, chart)
   drawScoreStage(canvas, chart)

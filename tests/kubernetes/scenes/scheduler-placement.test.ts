@@ -1,0 +1,131 @@
+import type { SchedulingChart } from '../../../src/kubernetes/scenes/chart-types.ts'
+import { describe, expect, it } from 'vitest'
+import { playScene } from '../../../src/kubernetes/scenes/play.ts'
+import { getMaxSteps } from '../../../src/kubernetes/scenes/reactive-scenes.ts'
+import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
+import { drawPortraitScene } from '../../../src/kubernetes/view/draw/portrait/scene.ts'
+import { readMessages } from '../../../src/locales/read.ts'
+import { createTranslator } from '../../../src/locales/translate.ts'
+import scene from '../../../talk/scenes/scheduler-decision.ts'
+import { createAffinity, createTerm, LABELLED_NODES } from './all-scenes.ts'
+import { drawInEnglish } from './chart-timing.ts'
+
+const RE_TAG = /<[^>]+>/g
+
+const play = (pod: object) => playScene(scene, { nodes: LABELLED_NODES, pod })
+const requireTerms = (...terms: object[]) => ({ affinity: createAffinity(terms) })
+
+function getChart(pod: object, stage: SchedulingChart['stage']): SchedulingChart {
+  return play(pod)
+    .map(({ chart }) => chart as SchedulingChart)
+    .find(chart => chart.stage === stage)!
+}
+
+describe('required labels', () => {
+  it.each([
+    [{ nodeSelector: { disk: 'ssd' } }, ['node-1', 'node-2', 'gpu-1']],
+    [{ nodeSelector: { 'kubernetes.io/hostname': 'node-4' } }, ['node-4']],
+    [{ nodeSelector: { disk: 'tape' } }, []],
+    [requireTerms(createTerm('disk', 'NotIn', 'ssd')), ['node-3', 'node-4']],
+    [requireTerms(createTerm('disk', 'DoesNotExist'), createTerm('gpus', 'Gt', '2')), ['node-4', 'gpu-1']],
+    [{ nodeSelector: { disk: 'hdd' }, ...requireTerms(createTerm('disk', 'Exists')) }, ['node-3']],
+    [requireTerms({ matchFields: [{ key: 'metadata.name', operator: 'In', values: ['node-1'] }] }), ['node-1']],
+  ])('agree with the filter for %j', (placement, expected) => {
+    const { labels, nodes } = getChart({ ...placement, tolerations: [{ operator: 'Exists' }] }, 'required')
+    expect(labels!.nodes.filter(({ isMatch }) => isMatch).map(({ name }) => name)).toEqual(expected)
+    expect(nodes.filter(({ rejection }) => rejection?.plugin !== 'NodeAffinity').map(({ name }) => name)).toEqual(
+      expected,
+    )
+  })
+
+  it('blame only the label that fails', () => {
+    const { labels } = getChart({ nodeSelector: { disk: 'ssd', gpus: '4' } }, 'required')
+    expect(labels!.nodes[0]!.labels).toEqual([
+      { name: 'disk', value: 'ssd', isDeciding: false },
+      { name: 'gpus', isDeciding: true },
+    ])
+  })
+})
+
+describe('preferred labels', () => {
+  const pod = {
+    affinity: createAffinity(undefined, [
+      [80, createTerm('disk', 'DoesNotExist')],
+      [20, createTerm('disk', 'In', 'hdd')],
+    ]),
+  }
+
+  it('change the winner', () => {
+    const { chosen, nodes } = getChart(pod, 'preferred')
+    expect(nodes.map(({ score }) => score?.plugins.NodeAffinity)).toEqual([0, 0, 50, 200, undefined])
+    expect(chosen).toBe('node-4')
+    expect(getChart({}, 'bind').chosen).not.toBe('node-4')
+  })
+
+  it('show numbers that add up to each total, also on a phone', () => {
+    const portrait = drawPortraitScene(play(pod), createTranslator('en', readMessages('en'))).drawings
+    for (const { parts } of [...drawInEnglish(play(pod)).slice(-3), ...portrait.slice(-3)]) {
+      const addUp = (node: string, suffix: string) =>
+        parts
+          .filter(({ id }) => id.startsWith(node) && id.endsWith(suffix))
+          .reduce((sum, { marks }) => sum + Number(marks.replace(RE_TAG, '')), 0)
+      for (const node of ['node-1', 'node-2', 'node-3', 'node-4']) {
+        expect(addUp(node, '/total')).toBeGreaterThan(0)
+        expect(addUp(node, '/points')).toBe(addUp(node, '/total'))
+      }
+    }
+  })
+
+  it('aren’t credited when spreading sends the next replica elsewhere', () => {
+    const nodes = ['hdd', 'hdd', 'ssd'].map((disk, index) => ({
+      name: `n${index}`,
+      cpu: index === 0 ? 64 : 8,
+      memory: '8Gi',
+      labels: { disk },
+    }))
+    const affinity = createAffinity(undefined, [[1, createTerm('disk', 'In', 'hdd')]])
+    const { caption, parts } = drawInEnglish(playScene(scene, { nodes, pod: { affinity, cpu: 4 } })).at(-1)!
+    expect(caption).toContain('Spreading')
+    expect(parts.find(({ id }) => id === 'deciding')!.marks).toContain('PodTopologySpread')
+  })
+
+  it('make the longest scene, for which the component reserves clicks', () => {
+    const { length } = play({ ...pod, nodeSelector: { 'kubernetes.io/os': 'linux' } })
+    expect(getMaxSteps('scheduler-decision')).toBe(length)
+  })
+})
+
+it.each([
+  ['api', 'api-2'],
+  ['db-0', 'db-1'],
+])('calls the pod %s and the next replica %s', (name, next) => {
+  expect(drawInEnglish(play({ name }))[0]!.caption).toContain(`Pod ${name} is Pending`)
+  expect(getChart({ name }, 'next').pod.name).toBe(next)
+})
+
+it.each([
+  [{ nodeSelecter: {} }, 'pod.nodeSelecter: unknown field. Did you mean "nodeSelector"?'],
+  [{ nodeSelector: 'disk=ssd' }, 'pod.nodeSelector: expected labels'],
+  [{ nodeSelector: { gpu: true } }, 'pod.nodeSelector.gpu: expected a quoted string'],
+  [{ nodeSelector: { 'my disk': 'ssd' } }, '"my disk" is not a label key'],
+  [{ nodeSelector: { disk: 'very fast' } }, '"very fast" is not a label value'],
+  [{ affinity: { nodeAffinity: { required: {} } } }, 'Did you mean "requiredDuringSchedulingIgnoredDuringExecution"?'],
+  [requireTerms(), 'nodeSelectorTerms: expected 1 to 20 items'],
+  [requireTerms({}), 'an empty term matches no node'],
+  [requireTerms(createTerm('disk', 'notin', 'ssd')), 'Did you mean "NotIn"?'],
+  [requireTerms(createTerm('disk', 'In')), 'In needs at least one value'],
+  [requireTerms(createTerm('disk', 'Exists', 'ssd')), 'Exists takes no values'],
+  [requireTerms(createTerm('gpus', 'Gt', '1', '2')), 'Gt needs one whole number'],
+  [{ affinity: createAffinity(undefined, [[101, createTerm('disk', 'Exists')]]) }, 'from 1 to 100'],
+  [{ affinity: { podAntiAffinity: {} } }, 'pod.affinity.podAntiAffinity: not supported'],
+  [{ cpu: -1 }, 'must be greater than or equal to 0'],
+  [{ topologySpreadConstraints: [] }, 'pod.topologySpreadConstraints: not supported'],
+])('reports the pod %j', (pod, message) => {
+  expect(() => play(pod)).toThrow(SceneInputError)
+  expect(() => play(pod)).toThrow(message)
+})
+
+it.each([{ name: 'Big' }, { labels: { disk: 'very fast' } }])('reports a node with %j', fields => {
+  const nodes = [{ ...LABELLED_NODES[1], ...fields }]
+  expect(() => playScene(scene, { nodes })).toThrow('nodes[0]: the API server refuses this node')
+})

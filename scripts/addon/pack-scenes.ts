@@ -1,4 +1,5 @@
-import type { PackedScene } from '../../src/kubernetes/view/addon/scene-component.ts'
+import type { Chapter } from '../../src/kubernetes/scenes/play-chapter.ts'
+import type { PackedScene, StepRange } from '../../src/kubernetes/view/addon/load-addon-scene.ts'
 import type { Language } from '../../src/locales/translate.ts'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -9,6 +10,7 @@ import { languages } from '../../src/locales/messages.ts'
 /** A scene, rendered in each language. */
 export interface AddonScene {
   name: string
+  part: StepRange
   packed: Record<Language, PackedScene>
 }
 
@@ -20,6 +22,11 @@ function appendAnswerStep({ captions, altText, animation }: PackedScene, answer:
     answer: `${answer}.`,
     animation: { ...animation, steps: [...animation.steps, { ...animation.steps.at(-1)!, lines: [] }] },
   }
+}
+
+function findOwnSteps(story: readonly Chapter[], name: string): StepRange {
+  const owners = story.flatMap(chapter => chapter.frames.map(() => chapter.name))
+  return [owners.indexOf(name), owners.lastIndexOf(name) + 1]
 }
 
 /** Runs and renders scenes. */
@@ -38,7 +45,7 @@ export async function packScenes(names: readonly string[]): Promise<AddonScene[]
         return [language, answer ? appendAnswerStep(packed, answer) : packed]
       }),
     ) as AddonScene['packed']
-    result.push({ name, packed })
+    result.push({ name, part: findOwnSteps(story, name), packed })
   }
   return result
 }
@@ -51,8 +58,8 @@ export async function writeScenes(folder: string, scenes: readonly AddonScene[])
       await writeFile(join(folder, language, `${name}.json`), JSON.stringify(packed[language]))
   }
   const entries = scenes.map(
-    ({ name, packed }) =>
-      `  '${name}': { steps: ${packed.en!.captions.length}, ` +
+    ({ name, part, packed }) =>
+      `  '${name}': { steps: ${packed.en!.captions.length}, part: [${part.join(', ')}], ` +
       `load: { ${languages.map(language => `'${language}': () => import('./${language}/${name}.json')`).join(', ')} } },\n`,
   )
   await writeFile(join(folder, 'index.js'), `export const scenes = {\n${entries.join('')}}\n`)

@@ -1,16 +1,17 @@
-import type { PackedScene } from '../../src/kubernetes/view/addon/scene-component.ts'
+import type { PackedScene } from '../../src/kubernetes/view/addon/load-addon-scene.ts'
 import type { AddonScene } from './pack-scenes.ts'
 import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { buildForProduction } from '../../src/build/production-build.ts'
 import { projectRoot } from '../../src/build/run-command.ts'
-import { createMessageCatalogsPlugin } from '../../src/slidev/node/message-catalogs-plugin.ts'
-import { buildSceneCss, subsetSceneFont } from './build-scene-css.ts'
+import { SCENE_TAGS } from '../../src/kubernetes/scenes/scene-tags.ts'
+import { buildSceneCss } from './build-scene-css.ts'
+import { bundleComponents } from './bundle-components.ts'
+import { copyFonts } from './copy-fonts.ts'
 import { writeScenes } from './pack-scenes.ts'
 
 const name = 'slidev-addon-podium'
 
-/** Slidev registers every file in `components/`, so this must be the only one there. */
+/** Slidev registers every file in `components/`, so everything else is in `lib/`. */
 const SCENE_COMPONENT = `import { createSceneComponent } from '../lib/podiumScene.js'
 import { scenes } from '../scenes/index.js'
 import '../lib/scene.css'
@@ -31,25 +32,6 @@ function createManifest({ version, license }: { version: string; license: string
   }
 }
 
-/** Bundles the component and its Podium imports into one file. */
-async function bundle(outDir: string): Promise<void> {
-  await buildForProduction({
-    root: projectRoot,
-    configFile: false,
-    publicDir: false,
-    logLevel: 'warn',
-    plugins: [createMessageCatalogsPlugin()],
-    build: {
-      outDir,
-      emptyOutDir: true,
-      minify: false,
-      target: 'es2022',
-      lib: { entry: 'src/kubernetes/view/addon/scene-component.ts', formats: ['es'], fileName: () => 'podiumScene.js' },
-      rolldownOptions: { external: ['vue', '@slidev/client'] },
-    },
-  })
-}
-
 const describeLength = ({ captions, answer }: PackedScene) =>
   answer ? 'The next click answers.' : `${captions.length} steps.`
 
@@ -68,11 +50,12 @@ export async function writeAddon(folder: string, scenes: readonly AddonScene[]):
     await mkdir(dirname(join(folder, path)), { recursive: true })
     await writeFile(join(folder, path), content)
   }
-  await bundle(join(folder, 'lib'))
+  await bundleComponents(join(folder, 'lib'))
   await writeScenes(join(folder, 'scenes'), scenes)
   await write('components/Scene.js', SCENE_COMPONENT)
-  await write('lib/scene.css', await buildSceneCss())
-  await write('lib/inter.woff2', await subsetSceneFont(scenes.map(({ packed }) => JSON.stringify(packed))))
+  for (const tag of Object.keys(SCENE_TAGS))
+    await write(`components/${tag}.js`, `export { default } from '../lib/${tag}.js'\n`)
+  await write('lib/scene.css', (await copyFonts(join(folder, 'lib'))) + (await buildSceneCss()))
   await write('package.json', `${JSON.stringify(createManifest(packageJson), null, 2)}\n`)
   await write(
     'README.md',
@@ -84,7 +67,7 @@ export async function writeAddon(folder: string, scenes: readonly AddonScene[]):
   )
   await copyFile(join(projectRoot, 'LICENSE'), join(folder, 'LICENSE'))
   await copyFile(
-    join(projectRoot, 'node_modules/@fontsource-variable/inter/LICENSE'),
-    join(folder, 'lib/inter.LICENSE'),
+    join(projectRoot, 'packages/cluster/src/descriptions.LICENSE'),
+    join(folder, 'lib/descriptions.LICENSE'),
   )
 }

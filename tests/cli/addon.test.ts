@@ -12,8 +12,12 @@ beforeAll(async () => {
 }, 120_000)
 afterAll(() => rm(folder, { recursive: true, force: true }))
 
-it('contains one component and nothing that Slidev would load as layouts, styles or setup', async () => {
-  expect(await readdir(join(folder, 'components'))).toEqual(['Scene.js'])
+it('contains three components and nothing that Slidev would load as layouts, styles or setup', async () => {
+  expect((await readdir(join(folder, 'components'))).sort()).toEqual([
+    'EtcdWatch.js',
+    'Scene.js',
+    'SchedulerDecision.js',
+  ])
   expect((await readdir(folder)).sort()).toEqual([
     'LICENSE',
     'README.md',
@@ -24,13 +28,26 @@ it('contains one component and nothing that Slidev would load as layouts, styles
   ])
 })
 
-it('contains rendered scenes and captions, but not the simulator or compiler', async () => {
+it('contains rendered scenes and captions, and loads the simulator only on demand', async () => {
   const component = await readFile(join(folder, 'lib/podiumScene.js'), 'utf8')
-  expect([...component.matchAll(/from "([^"]+)"/g)].map(([, name]) => name).sort()).toEqual(['@slidev/client', 'vue'])
+  const imports = [...component.matchAll(/from "([^"]+)"/g)].map(([, name]) => name!)
+  const chunks = imports.filter(name => name.startsWith('./'))
+  expect(imports.filter(name => !chunks.includes(name)).sort()).toEqual(['@slidev/client', 'vue'])
   expect(component.length).toBeLessThan(40_000)
+
+  const shared = (await Promise.all(chunks.map(name => readFile(join(folder, 'lib', name), 'utf8')))).join('')
+  expect(shared).not.toContain(' from "')
+  expect(shared.length).toBeLessThan(20_000)
+
   const { captions, animation } = JSON.parse(await readFile(join(folder, 'scenes/fr/api-conflict.json'), 'utf8'))
   expect(animation.steps).toHaveLength(captions.length)
   expect(await readFile(join(folder, 'scenes/index.js'), 'utf8')).toContain(`steps: ${captions.length}`)
+})
+
+it('leaves out the compiler’s Markdown parser', async () => {
+  const licenses = await readFile(join(folder, 'lib/licenses.txt'), 'utf8')
+  expect(licenses).toContain('## yaml')
+  expect(licenses).not.toContain('micromark')
 })
 
 it('scopes all styles to the scene', async () => {

@@ -2,7 +2,7 @@ import type { Buffer } from 'node:buffer'
 import type { Browser, Page } from 'playwright-core'
 import type { TalkServer } from '../e2e/talk-server.ts'
 import { execFile } from 'node:child_process'
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { copyFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -34,6 +34,10 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-addon-'))
   browser = await launchChromium()
   await runCommand('npm', ['run', 'addon'])
+
+  await writeFile(join(folder, 'package.json'), '{ "private": true }')
+  const [packed] = (await readdir(join(projectRoot, 'dist'))).filter(file => /^slidev-addon-podium-.*\.tgz$/.test(file))
+  await promisify(execFile)('npm', ['install', '--offline', join(projectRoot, 'dist', packed!)], { cwd: folder })
 }, 1_800_000)
 afterAll(async () => {
   await browser?.close()
@@ -87,16 +91,37 @@ async function takeScreenshots(entry: string): Promise<Map<string, Buffer>> {
   return screenshots
 }
 
+/** Returns the text of each page of `slidev export --with-clicks`. */
+async function exportWithClicks(entry: string, options: string[] = []): Promise<string[]> {
+  const out = join(folder, 'scene.pdf')
+  let pages: string[] = []
+  // Slidev prints when the network is idle, which on a busy machine can be before the slides have rendered.
+  for (const wait of ['10000', '60000', '240000']) {
+    await runCommand('slidev', [
+      'export',
+      entry,
+      ...options,
+      '--with-clicks',
+      '--wait',
+      wait,
+      '--output',
+      out,
+      '--timeout',
+      `${PAGE_LOAD_TIMEOUT}`,
+      '--executable-path',
+      await ensureChromium(),
+    ])
+    pages = (await readPdf(await readFile(out))).pages
+    if (!pages.some(page => page.includes('Loading slide'))) break
+  }
+  return pages
+}
+
 describe("the addon in Slidev's starter deck", () => {
   const entries = { plain: '', scene: '' }
   let talk: TalkServer
   let last: number
   beforeAll(async () => {
-    await writeFile(join(folder, 'package.json'), '{ "private": true }')
-    const [packed] = (await readdir(join(projectRoot, 'dist'))).filter(file =>
-      /^slidev-addon-podium-.*\.tgz$/.test(file),
-    )
-    await promisify(execFile)('npm', ['install', '--offline', join(projectRoot, 'dist', packed!)], { cwd: folder })
     // On a busy machine, Shiki hits its time limit and leaves the rest of a line unhighlighted.
     await mkdir(join(folder, 'setup'))
     await writeFile(join(folder, 'setup/shiki.ts'), 'export default () => ({ tokenizeTimeLimit: 0 })\n')
@@ -146,28 +171,7 @@ describe("the addon in Slidev's starter deck", () => {
 
   it('is exported with a page for each step', async () => {
     const { captions } = JSON.parse(await readFile(join(projectRoot, 'dist/addon/scenes/en/node-lost.json'), 'utf8'))
-    const out = join(folder, 'scene.pdf')
-    let pages: string[] = []
-    // Slidev prints when the network is idle, which on a busy machine can be before the slides have rendered.
-    for (const wait of ['10000', '60000', '240000']) {
-      await runCommand('slidev', [
-        'export',
-        entries.scene,
-        '--range',
-        `${last}`,
-        '--with-clicks',
-        '--wait',
-        wait,
-        '--output',
-        out,
-        '--timeout',
-        `${PAGE_LOAD_TIMEOUT}`,
-        '--executable-path',
-        await ensureChromium(),
-      ])
-      pages = (await readPdf(await readFile(out))).pages
-      if (!pages.some(page => page.includes('Loading slide'))) break
-    }
+    const pages = await exportWithClicks(entries.scene, ['--range', `${last}`])
     const stripWhitespace = (text: string) => text.replace(/\s/g, '')
     // Slidev may also print the preceding slides.
     const steps = pages.slice(-captions.length)
@@ -175,5 +179,50 @@ describe("the addon in Slidev's starter deck", () => {
     captions.forEach((caption: string, at: number) =>
       expect(stripWhitespace(steps[at]!)).toContain(stripWhitespace(caption)),
     )
+  })
+})
+
+describe('the addon with a deck’s own props', () => {
+  let entry: string
+  let talk: TalkServer
+  beforeAll(async () => {
+    entry = join(folder, 'props.md')
+    await copyFile(join(projectRoot, 'tests/fixtures/addon/slides.md'), entry)
+    talk = await startTalk('slidev', [entry, '--port', `${await findFreePort()}`])
+  })
+  afterAll(() => talk?.end())
+
+  it('keeps utility classes', async () => {
+    const page = await openSlide(talk.url, '1', 'light')
+    const padded = page.locator('.slidev-page-1 .p-4')
+    await expect.poll(() => padded.evaluate(element => getComputedStyle(element).padding)).toBe('16px')
+    await page.close()
+  })
+
+  it('schedules the pod again when a slider moves', async () => {
+    const page = await openSlide(talk.url, '4?clicks=3', 'light')
+    const waitForNode = (name: string) =>
+      page.locator('[data-part="pod/node"]:not([data-away])', { hasText: `nodeName: ${name}` }).waitFor()
+    await waitForNode('small')
+    await page.getByRole('slider', { name: 'CPU' }).fill('6')
+    await waitForNode('big')
+    await page.close()
+  })
+
+  it('exports exactly the steps that each input has', async () => {
+    const pages = await exportWithClicks(entry)
+    const expected = [
+      ['Stock watch', 6, 'etcd'],
+      ['Own watch', 2, 'DELETED'],
+      ['Slider', 4, 'nodeName: small'],
+      ['Scene input', 4, 'nodeName: node-4'],
+      ['Pasted block', 4, 'kubectl run x'],
+      ['Mistake', 1, 'Did you mean "nodeSelector"?'],
+    ] as const
+    for (const [title, count, ending] of expected) {
+      const steps = pages.filter(page => page.includes(title))
+      expect(steps, title).toHaveLength(count)
+      expect(steps.at(-1)).toContain(ending)
+    }
   })
 })

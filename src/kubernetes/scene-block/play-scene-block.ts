@@ -21,6 +21,7 @@ import { diffStates } from './diff-states.ts'
 import { explainUnreadFile } from './embed-files.ts'
 import { findUnmodelledFeatures, listObjects, RE_NOT_MODELLED_WARNING } from './find-unmodelled.ts'
 import { groupClicks } from './group-clicks.ts'
+import { MAX_CLICKS } from './max-clicks.ts'
 import { assignPodLabels, hasLetter } from './pod-labels.ts'
 import { readClusterState, WORKLOAD_RESOURCES } from './read-cluster-state.ts'
 import { recordCommand } from './record-command.ts'
@@ -62,7 +63,6 @@ export interface PlayedBlock {
   unmodelled: UnmodelledFeature[]
 }
 
-const MAX_CLICKS = 20
 const MAX_PODS_PER_NODE = 6
 const MAX_WORKLOADS = 3
 

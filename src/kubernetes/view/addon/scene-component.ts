@@ -1,31 +1,56 @@
-import type { PackedAnimation } from '../../reading-view/scene-animation.ts'
+import type { VNode } from 'vue'
+import type { SceneProblem } from '../scene-registry.ts'
+import type { SimulationRequest } from '../useSimulatedScene.ts'
+import type { LoadedScene, SceneCatalogue } from './load-addon-scene.ts'
 import { configs, useIsSlideActive, useNav, useSlideContext } from '@slidev/client'
-import { computed, defineComponent, h, onMounted, shallowRef, useTemplateRef } from 'vue'
+import { computed, defineComponent, h, useTemplateRef } from 'vue'
 import { CaptionText } from '../../../components/slide/CaptionText.ts'
 import { provideSlidevClient } from '../../../components/slide/client.ts'
 import { getDeckLanguage as deckLanguage } from '../../../components/slide/deck-language.ts'
 import { resolveLanguage } from '../../../locales/messages.ts'
-import { unpackDrawings } from '../../reading-view/scene-animation.ts'
+import { MAX_CLICKS } from '../../scene-block/max-clicks.ts'
+import { getMaxSteps } from '../../scenes/reactive-scenes.ts'
 import { ClusterView } from '../ClusterView.ts'
 import { SCENE_SIZE } from '../draw/view-size.ts'
 import { useFitScale } from '../useFitScale.ts'
 import { useSceneSteps } from '../useSceneSteps.ts'
+import { useSimulatedScene } from '../useSimulatedScene.ts'
+import { findPackedRange, isPastedBlock, loadAddonScene } from './load-addon-scene.ts'
 
-/** A scene in one language, as shipped in the addon package. */
-export interface PackedScene {
-  captions: string[]
-  /** Each step's messages, for screen readers. */
-  altText: string[]
-  /** For a question, the answer shown at the last step. */
-  answer?: string
-  animation: PackedAnimation
+function checkName(scenes: SceneCatalogue, request: SimulationRequest): SceneProblem | undefined {
+  if (Object.hasOwn(scenes, request.name) || isPastedBlock(request)) return undefined
+  return {
+    title: `<Scene name="${request.name}">: there is no such scene.`,
+    problem: `There are: ${Object.keys(scenes).join(', ')}`,
+  }
 }
 
-/** All scenes by name. Step counts are inline, because Slidev needs a slide's click count before the scene loads. */
-export type SceneCatalogue = Record<
-  string,
-  { steps: number; load: Record<string, () => Promise<{ default: PackedScene }>> }
->
+/** The steps to reserve clicks for until the scene has loaded. */
+function countReservedSteps(scenes: SceneCatalogue, request: SimulationRequest, maxSteps?: number): number {
+  const range = findPackedRange(scenes, request)
+  if (range) return range[1] - range[0]
+  return maxSteps ?? (isPastedBlock(request) ? MAX_CLICKS + 1 : getMaxSteps(request.name))
+}
+
+function renderProblem({ title, problem }: SceneProblem): VNode {
+  return h('div', { class: 'podium-problem', role: 'alert' }, [h('strong', title), h('br'), problem])
+}
+
+function renderStep({ drawings, answer }: LoadedScene, step: number, isLive: boolean): VNode[] {
+  const drawing = drawings[step]!
+  const isAnimated = isLive && !matchMedia('(prefers-reduced-motion: reduce)').matches
+  return [
+    h(ClusterView, {
+      drawing,
+      sequence: isLive ? drawings : undefined,
+      wayTo: (now, before) => (isAnimated && now.index === before.index + 1 ? 'messages' : undefined),
+    }),
+    h('figcaption', { 'class': 'view-caption', 'aria-live': isLive ? 'polite' : undefined }, [
+      h(CaptionText, { text: drawing.caption }),
+      answer && step === drawings.length - 1 ? [' ', h('strong', { class: 'podium-answer' }, answer)] : undefined,
+    ]),
+  ]
+}
 
 /** Creates the addon's `<Scene name="node-lost" />` component, for decks that don't otherwise use Podium. */
 export function createSceneComponent(scenes: SceneCatalogue) {
@@ -33,69 +58,51 @@ export function createSceneComponent(scenes: SceneCatalogue) {
   return defineComponent({
     name: 'PodiumScene',
     props: {
-      name: String,
+      name: { type: String, default: '' },
+      /** Simulated in the browser whenever it changes. */
+      input: Object,
       /** A language tag such as `fr`; the deck's by default. */
       lang: String,
       /** The click at which the scene starts, as for `v-click`. */
       at: [String, Number],
+      /** The steps to reserve clicks for until the input has been simulated. */
+      maxSteps: Number,
     },
     setup(props) {
-      const scene = props.name && Object.hasOwn(scenes, props.name) ? scenes[props.name] : undefined
-      if (!scene) {
-        return () =>
-          h(
-            'p',
-            { class: 'podium-problem' },
-            `<Scene name="${props.name ?? ''}">: there is no such scene. ` +
-              `There are: ${Object.keys(scenes).join(', ')}`,
-          )
-      }
+      const getRequest = (): SimulationRequest => ({
+        name: props.name,
+        input: props.input,
+        language: resolveLanguage(props.lang || deckLanguage()),
+      })
+      const { result, isPending } = useSimulatedScene<LoadedScene>(getRequest, {
+        find: request => checkName(scenes, request),
+        simulate: request => loadAddonScene(scenes, request),
+      })
+      // Slidev mounts the next slide early, which is the time to download its scene.
+      if (findPackedRange(scenes, getRequest())) void loadAddonScene(scenes, getRequest())
 
-      const drawings = shallowRef<ReturnType<typeof unpackDrawings>>()
-      const answer = shallowRef<string>()
-      const { step } = useSceneSteps(scene.steps, props.at)
+      const stepCount = computed(() => {
+        if (!result.value) return countReservedSteps(scenes, getRequest(), props.maxSteps)
+        return 'problem' in result.value ? 1 : result.value.drawings.length
+      })
+      const { step } = useSceneSteps(stepCount, props.at)
       const scale = useFitScale(useTemplateRef<HTMLElement>('box'), SCENE_SIZE)
+
       const { $renderContext } = useSlideContext()
       const { isPrintMode } = useNav()
       const isActive = useIsSlideActive()
       const isLive = computed(
         () => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value),
       )
-      const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
-
-      onMounted(async () => {
-        const {
-          default: { captions, altText, animation, ...question },
-        } = await scene.load[props.lang ? resolveLanguage(props.lang) : deckLanguage()]!()
-        drawings.value = unpackDrawings(animation).map((drawing, at) => ({
-          ...drawing,
-          caption: captions[at]!,
-          altText: altText[at]!,
-        }))
-        answer.value = question.answer
-      })
 
       return () => {
-        const drawing = drawings.value?.[step.value]
-        return h(
-          'figure',
-          { 'ref': 'box', 'class': 'podium-scene', 'data-step': step.value, 'data-waitfor': '.view-picture' },
-          drawing &&
-            h('div', { style: { zoom: scale.value } }, [
-              h(ClusterView, {
-                drawing,
-                sequence: isLive.value ? drawings.value : undefined,
-                wayTo: (now, before) =>
-                  isLive.value && !reducedMotion.matches && now.index === before.index + 1 ? 'messages' : undefined,
-              }),
-              h('figcaption', { 'class': 'view-caption', 'aria-live': isLive.value ? 'polite' : undefined }, [
-                h(CaptionText, { text: drawing.caption }),
-                answer.value && step.value === scene.steps - 1
-                  ? [' ', h('strong', { class: 'podium-answer' }, answer.value)]
-                  : undefined,
-              ]),
-            ]),
-        )
+        const scene = result.value
+        if (scene && 'problem' in scene) return renderProblem(scene)
+        return h('figure', { 'ref': 'box', 'class': 'podium-scene', 'data-step': step.value }, [
+          scene && h('div', { style: { zoom: scale.value } }, renderStep(scene, step.value, isLive.value)),
+          // Slidev's export waits until this class is gone.
+          isPending.value && h('span', { class: 'slidev-slide-loading' }),
+        ])
       }
     },
   })

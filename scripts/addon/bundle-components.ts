@@ -1,0 +1,58 @@
+import type { Plugin } from 'vite'
+import vue from '@vitejs/plugin-vue'
+import { normalizePath } from 'vite'
+import { buildForProduction } from '../../src/build/production-build.ts'
+import { SCENE_TAGS } from '../../src/kubernetes/scenes/scene-tags.ts'
+import { createYamlDataPlugin } from '../../src/kubernetes/vite/yaml-data-plugin.ts'
+import { listLanguages, readMessages } from '../../src/locales/read.ts'
+import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
+import { createMessageCatalogsPlugin } from '../../src/slidev/node/message-catalogs-plugin.ts'
+import { LICENSES_FILE } from '../../src/slidev/node/strip-unused-client.ts'
+
+const MESSAGE_READER = normalizePath(resolveProjectPath('src/locales/read.ts'))
+const RE_COMPILER = /[\\/]packages[\\/]compiler[\\/]/
+
+function generateMessageReader(): string {
+  const catalogs = listLanguages().map(language => {
+    const { scene, scenes, 'scene-block': block } = readMessages(language)
+    return [language, { scene, scenes, 'scene-block': block }]
+  })
+  return `const catalogs = ${JSON.stringify(Object.fromEntries(catalogs))}
+export const readMessages = language => catalogs[language]`
+}
+
+/** Makes the tags wrap the addon's `<Scene>`, and inlines the messages that Node reads from disk. */
+function createAddonPlugin(): Plugin {
+  return {
+    name: 'podium:addon',
+    enforce: 'pre',
+    resolveId: id => (id === './Scene.vue' ? { id: '../components/Scene.js', external: true } : undefined),
+    load: id => (id === MESSAGE_READER ? generateMessageReader() : undefined),
+  }
+}
+
+/** Bundles `<Scene>` and the tags that wrap it. The simulator goes into chunks that load on demand. */
+export async function bundleComponents(outDir: string): Promise<void> {
+  const tags = Object.fromEntries(Object.keys(SCENE_TAGS).map(tag => [tag, `components/${tag}.vue`]))
+  await buildForProduction({
+    root: projectRoot,
+    configFile: false,
+    publicDir: false,
+    logLevel: 'warn',
+    plugins: [createAddonPlugin(), vue(), createYamlDataPlugin(), createMessageCatalogsPlugin()],
+    build: {
+      outDir,
+      emptyOutDir: true,
+      minify: false,
+      target: 'es2022',
+      license: { fileName: LICENSES_FILE },
+      lib: { entry: { podiumScene: 'src/kubernetes/view/addon/scene-component.ts', ...tags }, formats: ['es'] },
+      rolldownOptions: {
+        external: ['vue', '@slidev/client'],
+        makeAbsoluteExternalsRelative: false,
+        // Scene blocks import an error class from the compiler's entry point.
+        treeshake: { moduleSideEffects: [{ test: RE_COMPILER, sideEffects: false }] },
+      },
+    },
+  })
+}

@@ -1,0 +1,2 @@
+/** The most clicks that a scene block may have. */
+export const MAX_CLICKS = 20

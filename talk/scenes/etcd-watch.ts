@@ -2,16 +2,23 @@ import type { Pod } from '#cluster/objects'
 import type { Simulation, TracedMessage } from '#cluster/simulation'
 import type { PodEvent, PodWatcher, WatchChart } from '../../src/kubernetes/scenes/chart-types.ts'
 import type { Message } from '../../src/kubernetes/scenes/frame.ts'
+import type { Show } from '../../src/kubernetes/scenes/scene.ts'
 import type { Phrase } from '../../src/kubernetes/scenes/text-types.ts'
+import type { RecordedWrite } from './record-writes.ts'
+import type { WatchInput } from './watch-input.ts'
 import { addApiClient, ask, getApiServer } from '#cluster/apiserver'
 import { checkpoint } from '#cluster/checkpoint'
 import { readManifests } from '#cluster/objects'
 import { clusterHandlers, pass, runUntil } from '#cluster/simulation'
 import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
 import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { recordWrites } from './record-writes.ts'
+import { showWrites } from './show-writes.ts'
+import { readWatchInput } from './watch-input.ts'
+
+export type { WatchedResource, WatcherInput } from './watch-input.ts'
 
 const CONTROLLER = 'replicaset-controller'
 const SCHEDULER = 'kube-scheduler'
@@ -105,88 +112,91 @@ function deliverEvents(watchers: readonly PodWatcher[], events: readonly TracedM
   }
 }
 
+/** The talk's example: a pod is created and bound, then a thousand kubelets watch. */
+function showExample(show: Show): void {
+  const cluster = createExampleCluster({ serviceType: 'none' })
+  const largeCluster = checkpoint(cluster)
+  const watchers: PodWatcher[] = [
+    { id: CONTROLLER, program: CONTROLLER, selector: { key: 'all-pods' } },
+    { id: SCHEDULER, program: SCHEDULER, selector: { key: 'unfinished-pods' } },
+    ...['node-1', 'node-2'].map((id): PodWatcher => {
+      const selector = listKubeletSelectors(cluster).find(fields => fields === NODE_SELECTOR + id)!
+      return { id, program: 'kubelet', selector }
+    }),
+  ]
+  createDeployment(cluster)
+
+  const created = waitForWrite(cluster, 0)
+  const pod = getPodLetter(getShortName(created.pod))
+  const first = created.event.revision
+  const revisions: WatchChart['revisions'][number][] = [
+    { number: first - 2 },
+    { number: first - 1 },
+    { number: first, node: { key: 'no-node' } },
+  ]
+  const cache: PodEvent[] = []
+  const showStep = (caption: string, params: Phrase['params'], messages: Message[], more: Partial<WatchChart> = {}) => {
+    const chart: WatchChart = { type: 'watch', pod, revisions, cache, watchers, ...more }
+    show(caption, { pod, ...params }, { cluster, time: Math.round(cluster.now), messages, chart })
+  }
+  const describeWrite = ({ request, stored }: typeof created, from: string, word: Message['word']): Message[] => [
+    { id: `m${request.id}`, kind: 'writes', from, to: 'api', word },
+    { id: `m${stored.id}`, kind: 'writes', from: 'api', to: 'etcd' },
+  ]
+  const cacheWrite = ({ event, put }: typeof created): Message => {
+    cache.push(event)
+    return { id: `m${put.id}`, kind: 'delivers', from: 'etcd', to: 'api', word: `PUT ${event.revision}` }
+  }
+  const showDelivery = (caption: string, revision: number, recipient: string) => {
+    const watcher = watchers.find(({ id }) => id === recipient)!
+    const { type } = toPodEvent(
+      waitForMessage(
+        cluster,
+        ({ kind, to, summary }) =>
+          kind === 'WatchEvent' && to === getClientName(watcher) && summary.resourceVersion === String(revision),
+      ),
+    )
+    const { messages, ...more } = deliverEvents(watchers, listWatchEvents(cluster, revision))
+    showStep(caption, { type, node: recipient }, messages, more)
+  }
+
+  showStep(
+    'created',
+    { revision: String(first) },
+    describeWrite(created, CONTROLLER, { key: 'create', params: { pod } }),
+  )
+  showStep('cached', {}, [cacheWrite(created)])
+  showDelivery('added', first, SCHEDULER)
+
+  const bound = waitForWrite(cluster, 1)
+  const [{ revision }, node] = [bound.event, bound.pod.spec.nodeName!]
+  revisions.push({ number: revision, node })
+  showStep('bound', { node, revision: String(revision) }, [
+    ...describeWrite(bound, SCHEDULER, { key: 'bind', params: { node } }),
+    cacheWrite(bound),
+  ])
+  showDelivery('matched', revision, node)
+
+  const { events, ...fanOut } = simulateFanOut(largeCluster, revision)
+  if (events.length !== 1) throw new Error(`${events.length} kubelets received revision ${revision}, not one`)
+  const { messages, ...more } = deliverEvents(
+    watchers.filter(({ id }) => id === node),
+    events,
+  )
+  showStep('fan-out', { count: fanOut.kubelets }, messages, { ...more, fanOut })
+}
+
 /** Watches: a write gets a revision in etcd, and the API server sends it to the watchers whose selector matches. */
-export default defineScene<null>({
+export default defineScene<(WatchInput & { recording?: RecordedWrite[] }) | null>({
   name: 'etcd-watch',
   example: null,
-  read: noInput,
-  printedSteps: ['created', 'cached', 'added', 'bound', 'matched', 'fan-out'],
+  read: readWatchInput,
+  prepare: async input => input && { ...input, recording: await recordWrites(input) },
+  printedSteps: ['created', 'cached', 'added', 'bound', 'matched', 'fan-out', 'delivered'],
 
-  script(_, show) {
-    const cluster = createExampleCluster({ serviceType: 'none' })
-    const largeCluster = checkpoint(cluster)
-    const watchers: PodWatcher[] = [
-      { id: CONTROLLER, program: CONTROLLER, selector: { key: 'all-pods' } },
-      { id: SCHEDULER, program: SCHEDULER, selector: { key: 'unfinished-pods' } },
-      ...['node-1', 'node-2'].map((id): PodWatcher => {
-        const selector = listKubeletSelectors(cluster).find(fields => fields === NODE_SELECTOR + id)!
-        return { id, program: 'kubelet', selector }
-      }),
-    ]
-    createDeployment(cluster)
-
-    const created = waitForWrite(cluster, 0)
-    const pod = getPodLetter(getShortName(created.pod))
-    const first = created.event.revision
-    const revisions: WatchChart['revisions'][number][] = [
-      { number: first - 2 },
-      { number: first - 1 },
-      { number: first, node: { key: 'no-node' } },
-    ]
-    const cache: PodEvent[] = []
-    const showStep = (
-      caption: string,
-      params: Phrase['params'],
-      messages: Message[],
-      more: Partial<WatchChart> = {},
-    ) => {
-      const chart: WatchChart = { type: 'watch', pod, revisions, cache, watchers, ...more }
-      show(caption, { pod, ...params }, { cluster, time: Math.round(cluster.now), messages, chart })
-    }
-    const describeWrite = ({ request, stored }: typeof created, from: string, word: Message['word']): Message[] => [
-      { id: `m${request.id}`, kind: 'writes', from, to: 'api', word },
-      { id: `m${stored.id}`, kind: 'writes', from: 'api', to: 'etcd' },
-    ]
-    const cacheWrite = ({ event, put }: typeof created): Message => {
-      cache.push(event)
-      return { id: `m${put.id}`, kind: 'delivers', from: 'etcd', to: 'api', word: `PUT ${event.revision}` }
-    }
-    const showDelivery = (caption: string, revision: number, recipient: string) => {
-      const watcher = watchers.find(({ id }) => id === recipient)!
-      const { type } = toPodEvent(
-        waitForMessage(
-          cluster,
-          ({ kind, to, summary }) =>
-            kind === 'WatchEvent' && to === getClientName(watcher) && summary.resourceVersion === String(revision),
-        ),
-      )
-      const { messages, ...more } = deliverEvents(watchers, listWatchEvents(cluster, revision))
-      showStep(caption, { type, node: recipient }, messages, more)
-    }
-
-    showStep(
-      'created',
-      { revision: String(first) },
-      describeWrite(created, CONTROLLER, { key: 'create', params: { pod } }),
-    )
-    showStep('cached', {}, [cacheWrite(created)])
-    showDelivery('added', first, SCHEDULER)
-
-    const bound = waitForWrite(cluster, 1)
-    const [{ revision }, node] = [bound.event, bound.pod.spec.nodeName!]
-    revisions.push({ number: revision, node })
-    showStep('bound', { node, revision: String(revision) }, [
-      ...describeWrite(bound, SCHEDULER, { key: 'bind', params: { node } }),
-      cacheWrite(bound),
-    ])
-    showDelivery('matched', revision, node)
-
-    const { events, ...fanOut } = simulateFanOut(largeCluster, revision)
-    if (events.length !== 1) throw new Error(`${events.length} kubelets received revision ${revision}, not one`)
-    const { messages, ...more } = deliverEvents(
-      watchers.filter(({ id }) => id === node),
-      events,
-    )
-    showStep('fan-out', { count: fanOut.kubelets }, messages, { ...more, fanOut })
+  script(input, show) {
+    if (!input) return showExample(show)
+    if (!input.recording) throw new Error('The writes have not run yet. Play this input with prepareAndPlay().')
+    showWrites(input, input.recording, show)
   },
 })

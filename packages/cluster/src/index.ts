@@ -85,7 +85,7 @@ function setPower(cluster: Simulation, name: string, op: 'stop' | 'start'): void
     applyOperation(cluster, operation)
 }
 
-function createPublicCluster(cluster: Simulation): Cluster {
+export function createPublicCluster(cluster: Simulation): Cluster {
   return {
     get now() {
       return cluster.now

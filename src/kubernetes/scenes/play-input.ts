@@ -1,6 +1,6 @@
 import type { Chapter } from './play-chapter.ts'
 import type { Scene } from './scene.ts'
-import { playScene, runScript } from './play.ts'
+import { prepareAndPlay } from './play.ts'
 import { SceneInputError } from './scene.ts'
 import { migrateSceneInput } from './upgrade/migrate-input.ts'
 
@@ -8,9 +8,7 @@ import { migrateSceneInput } from './upgrade/migrate-input.ts'
 export async function playInput(scene: Scene, input: unknown): Promise<Chapter> {
   try {
     const { input: currentInput, notice } = migrateSceneInput(scene, input)
-    const frames = scene.prepare
-      ? runScript(scene, await scene.prepare(scene.read(currentInput)))
-      : playScene(scene, currentInput)
+    const frames = await prepareAndPlay(scene, currentInput)
     return { name: scene.name, frames, isOwn: false, notice }
   } catch (error) {
     return toFailedChapter(scene, error)

@@ -27,6 +27,13 @@ export function playScene<Input>(scene: Scene<Input>, rawInput?: unknown): reado
   return frames
 }
 
+/** Like `playScene`, but runs the scene's `prepare` first, so it takes any slide's input. */
+export async function prepareAndPlay<Input>(scene: Scene<Input>, rawInput?: unknown): Promise<readonly SceneFrame[]> {
+  const { input } = migrateSceneInput(scene, rawInput)
+  if (!scene.prepare || input === undefined) return playScene(scene, input)
+  return runScript(scene, await scene.prepare(scene.read(input)))
+}
+
 /**
  * A scene's frames and each step's serialized cluster (see `deserializeSimulation`), from which interactive mode
  * resumes.
@@ -45,8 +52,7 @@ export function playWithCheckpoints<Input>(scene: Scene<Input>, rawInput?: unkno
   }
 }
 
-/** Runs a scene's script with input that has been read and prepared. */
-export function runScript<Input>(
+function runScript<Input>(
   scene: Scene<Input>,
   input: Input,
   onCheckpoint?: (cluster: Simulation | undefined) => void,

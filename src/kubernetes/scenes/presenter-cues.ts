@@ -5,7 +5,7 @@ import { readMessages, readPresenter } from '../../locales/read.ts'
 import { createTranslator } from '../../locales/translate.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
 import { findProjectScene, resolveSceneFile } from './find-scene-files.ts'
-import { playScene } from './play.ts'
+import { prepareAndPlay } from './play.ts'
 import { getScenesToPlay } from './scene-sequences.ts'
 
 /**
@@ -17,9 +17,9 @@ import { getScenesToPlay } from './scene-sequences.ts'
  */
 export async function getSceneCaptions(name: string, input: unknown, language: Language): Promise<string[]> {
   const translate = createTranslator(language, readMessages(language))
-  return (await loadSceneSequence(name, input))
-    .flatMap(scene => playScene(scene, input))
-    .map(frame => translate(frame.caption))
+  const scenes = await loadSceneSequence(name, input)
+  const frames = await Promise.all(scenes.map(scene => prepareAndPlay(scene, input)))
+  return frames.flat().map(frame => translate(frame.caption))
 }
 
 /** What a deck needs to know about a scene's steps. */
@@ -38,7 +38,7 @@ export async function summarizeScene(name: string, input: unknown, language: Lan
   const translateScene = createTranslator(language, readMessages(language))
   const summary: SceneSummary = { captions: [], cues: [] }
   for (const scene of await loadSceneSequence(name, input)) {
-    for (const { caption, simplified, chart } of playScene(scene, input)) {
+    for (const { caption, simplified, chart } of await prepareAndPlay(scene, input)) {
       const step = caption.key.split('.').at(-1)!
       const cue =
         lines[scene.name]?.[step] === undefined

@@ -11,7 +11,7 @@ export interface SceneTag {
 
 /** The components that wrap `<Scene>`. */
 export const SCENE_TAGS = {
-  EtcdWatch: { scene: 'etcd-watch', input: SINGLE_PART_INPUT },
+  EtcdWatch: { scene: 'etcd-watch', props: ['watchers', 'setup', 'writes', 'resource'], input: SINGLE_PART_INPUT },
   SchedulerDecision: { scene: 'scheduler-decision', props: ['nodes', 'pod', 'points'] },
 } satisfies Record<string, SceneTag>
 

@@ -5,6 +5,7 @@ import { VIEW_SIZE } from '../view-size.ts'
 import { createCanvas } from './chart-builder.ts'
 import { drawNodeTimeline } from './node-failure-chart.ts'
 import { drawScheduling } from './scheduling.ts'
+import { drawCommandWatch } from './watch-command.ts'
 import { drawWatchStreams } from './watch-streams.ts'
 import { drawWorkloads } from './workloads.ts'
 
@@ -18,6 +19,7 @@ export function drawChart(
   const canvas = createCanvas(frame, translate, portraitWidth ?? VIEW_SIZE.width, portraitWidth !== undefined)
   const chart = frame.chart!
   if (chart.type === 'watch') drawWatchStreams(canvas, chart)
+  else if (chart.type === 'command-watch') drawCommandWatch(canvas, chart, frames)
   else if (chart.type === 'scheduling') drawScheduling(canvas, chart)
   else if (chart.type === 'workloads') drawWorkloads(canvas, frames)
   else if (chart.type === 'panels') drawPanels(canvas, chart)

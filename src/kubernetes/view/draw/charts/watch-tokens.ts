@@ -15,16 +15,20 @@ function drawTwoLines({ x, y, w, h }: Box, [first, second]: [string, string], co
   ]
 }
 
+export function getTokenOutline({ x, y, w, h }: Box): string {
+  const body = w - TOKEN.tip
+  return `M${x + 8} ${y}h${body - 8}l${TOKEN.tip} ${h / 2}l${-TOKEN.tip} ${h / 2}h${8 - body}q-8 0-8-8v${16 - h}q0-8 8-8z`
+}
+
 /** A message that points in its direction of travel. */
 export function drawToken(box: Box, lines: [string, string], program: Writer, isSolid: boolean): Shape[] {
   const { x, y, w, h } = box
   const [hue, body] = [getColour(program), w - TOKEN.tip]
-  const outline = `M${x + 8} ${y}h${body - 8}l${TOKEN.tip} ${h / 2}l${-TOKEN.tip} ${h / 2}h${8 - body}q-8 0-8-8v${16 - h}q0-8 8-8z`
   const onHue = getColour(program, 'on')
   return [
     // The stretch of the stream that the token covers.
     createPath(`M${x + 4} ${y + h / 2}h${w - 8}`, { stroke: hue, width: 2 }),
-    createPath(outline, { fill: isSolid ? hue : paper, stroke: hue, width: 3 }),
+    createPath(getTokenOutline(box), { fill: isSolid ? hue : paper, stroke: hue, width: 3 }),
     ...drawTwoLines({ ...box, w: body + 4 }, lines, isSolid ? [onHue, onHue] : [hue, ink]),
   ]
 }

@@ -1,0 +1,2 @@
+/** Gives an existing simulation the public API, which includes kubectl. */
+export { createPublicCluster } from './src/index.ts'

@@ -1,0 +1,88 @@
+/** The steps of a teacher's own watch: etcd stores a write, then the watchers get their events. */
+import type { CommandWatchChart, CommandWatcher, ObjectEvent } from '../../src/kubernetes/scenes/chart-types.ts'
+import type { Message } from '../../src/kubernetes/scenes/frame.ts'
+import type { Show } from '../../src/kubernetes/scenes/scene.ts'
+import type { RecordedWrite } from './record-writes.ts'
+import type { WatchInput } from './watch-input.ts'
+import { explainDelivery, explainWrite } from './watch-captions.ts'
+
+/** The chart has more only if each watcher's event has its own revision. */
+const VISIBLE_REVISIONS = 4
+
+/** The watch cache has DELETED for etcd's DELETE, and ADDED or MODIFIED for its PUT. */
+const getOperation = ({ type }: ObjectEvent) => (type === 'DELETED' ? 'DELETE' : 'PUT')
+
+/** Picks the first event or, if the command deletes that object, its last. */
+function pickEvent(events: readonly ObjectEvent[], { changes }: RecordedWrite): ObjectEvent | undefined {
+  const [first] = events
+  const isDeleted = changes.some(({ type, name }) => type === 'DELETED' && name === first?.name)
+  const deletion = events.find(({ type, name }) => type === 'DELETED' && name === first?.name)
+  return (isDeleted && deletion) || first
+}
+
+/** Picks the revisions that the captions and the watchers refer to, then one per object while there is room. */
+function pickChanges(write: RecordedWrite): ObjectEvent[] {
+  const { changes, received } = write
+  const picked = new Set([changes, ...received].flatMap(events => pickEvent(events, write)?.revision ?? []))
+  for (const { name } of changes) {
+    if (picked.size >= VISIBLE_REVISIONS) break
+    const ownChanges = changes.filter(change => change.name === name)
+    picked.add(pickEvent(ownChanges, write)!.revision)
+  }
+  return changes.filter(({ revision }) => picked.has(revision))
+}
+
+function listWatchers({ resource, watchers }: WatchInput): CommandWatcher[] {
+  return watchers.map(({ name, labelSelector, fieldSelector }) => {
+    const selectors = [labelSelector, fieldSelector].filter(Boolean)
+    return { name, selectors: selectors.length > 0 ? selectors : [{ key: 'all', params: { resource } }] }
+  })
+}
+
+function listWriteMessages({ command }: RecordedWrite, change: ObjectEvent): Message[] {
+  const { revision } = change
+  return [
+    { id: `request-${revision}`, kind: 'writes', from: 'kubectl', to: 'api', word: `(${command})` },
+    { id: `store-${revision}`, kind: 'writes', from: 'api', to: 'etcd' },
+    { id: `cache-${revision}`, kind: 'delivers', from: 'etcd', to: 'api', word: `${getOperation(change)} ${revision}` },
+  ]
+}
+
+function listEventMessages(watchers: readonly CommandWatcher[]): Message[] {
+  return watchers.flatMap(({ name, event }, index): Message[] => {
+    if (!event) return []
+    const id = `event-${event.revision}-${index}`
+    return [{ id, kind: 'delivers', from: 'api', to: `watcher/${name}`, word: `${event.type} ${event.name}`, turn: 1 }]
+  })
+}
+
+export function showWrites(input: WatchInput, recording: readonly RecordedWrite[], show: Show): void {
+  const idleWatchers = listWatchers(input)
+  const history: ObjectEvent[] = []
+
+  for (const write of recording) {
+    const { command, time } = write
+    const picked = pickChanges(write)
+    history.push(...picked)
+    const revisions = history
+      .slice(-Math.max(VISIBLE_REVISIONS, picked.length))
+      .map(event => ({ ...event, operation: getOperation(event), isNew: picked.includes(event) }))
+    const chart: CommandWatchChart = { type: 'command-watch', command, revisions, watchers: idleWatchers }
+
+    const change = pickEvent(write.changes, write)!
+    show('stored', explainWrite(write, change), { time, chart, messages: listWriteMessages(write, change) })
+
+    const watchers = write.received.map((events, index) => ({
+      ...idleWatchers[index]!,
+      event: pickEvent(events, write),
+      eventCount: events.length,
+    }))
+    const reasons = explainDelivery(write, watchers)
+    const note = write === recording.at(-1) && { simplified: { key: 'one-event' } }
+    show(
+      'delivered',
+      { reasons },
+      { ...note, time, chart: { ...chart, watchers }, messages: listEventMessages(watchers) },
+    )
+  }
+}

@@ -1,6 +1,7 @@
 import type { Plugin } from 'vite'
 import type { SceneData } from '../view/played-scene.ts'
 import type { SceneRequest } from './load-scene.ts'
+import { Buffer } from 'node:buffer'
 import { resolveProjectPath, toViteFsUrl } from '../../paths.ts'
 import { isBlockName } from '../scene-block/block-name.ts'
 import { getLiveSceneModuleId } from './live-scenes-plugin.ts'
@@ -13,16 +14,20 @@ export type BlockLookup = (name: string) => string | undefined
 
 /** Returns the ID of the virtual module that a slide imports to show a scene. A block's input is too long for a URL. */
 export function getSceneModuleId({ name, input = '', language }: SceneRequest): string {
-  return `${prefix}${[language.slice(0, 2), name, isBlockName(name) ? '' : input].map(encodeURIComponent).join('/')}`
+  // The dev server decodes URLs, which would corrupt a percent sign in the input.
+  const data = isBlockName(name) ? '' : Buffer.from(input).toString('base64url')
+  // A chunk that slides share is named after the last segment, and the input may be too long for a file name.
+  const segments = [language.slice(0, 2), name, ...(data ? [data, name] : [''])]
+  return prefix + segments.map(encodeURIComponent).join('/')
 }
 
 function parseSceneModuleId(id: string): SceneRequest | undefined {
   if (!id.startsWith(`\0${prefix}`)) return undefined
-  const [language = 'en', name = '', input] = id
+  const [language = 'en', name = '', data = ''] = id
     .slice(prefix.length + 1)
     .split('/')
     .map(decodeURIComponent)
-  return { name, language, input }
+  return { name, language, input: Buffer.from(data, 'base64url').toString() }
 }
 
 /** Generates the module that registers a scene. A browser parses JSON faster than an object literal. */

@@ -1,0 +1,15 @@
+import { posix } from 'node:path'
+import { expect, it } from 'vitest'
+import { getSceneModuleId } from '../../../src/kubernetes/vite/scenes-plugin.ts'
+import { OWN_WATCHES } from './own-watches.ts'
+
+const getId = (input: object) => getSceneModuleId({ name: 'etcd-watch', input: JSON.stringify(input), language: 'en' })
+
+it('names a shared chunk after the scene, however long its input is', () => {
+  expect(posix.basename(getId(OWN_WATCHES.long))).toBe('etcd-watch')
+})
+
+it('survives the URL decoding of the dev server', () => {
+  const id = getId({ writes: ['kubectl annotate pod a load=50%'] })
+  expect(decodeURI(id)).toBe(id)
+})

@@ -27,9 +27,11 @@ const GAP = 5
 const ARROW_LENGTH = 26
 const MAX_SLOT_PITCH = 62
 const MAX_ROW_HEIGHT = 104
-const PORTRAIT_ROW_PITCH = 80
+const PORTRAIT_SLOT_PITCH = 50
+/** Leaves a margin above a caption of two lines. */
+const BOTTOM = VIEW_SIZE.height - 6
 const STREAM = { w: 218, h: 32 }
-const TOKEN = { w: 178, h: 54 }
+const TOKEN = { w: 178, h: 52 }
 
 function layOutCommand({ width, isPortrait }: ChartCanvas, charts: readonly View[]): Box {
   const style = { mono: true, size: 18 }
@@ -79,7 +81,7 @@ export function layOutCommandWatch(canvas: ChartCanvas, charts: readonly View[])
 
   const slotCount = Math.max(2, ...charts.map(({ revisions }) => revisions.length))
   const top = command.y + command.h + ARROW_LENGTH
-  const height = isPortrait ? HEADER.total + slotCount * 54 : VIEW_SIZE.height - 1 - top
+  const height = isPortrait ? HEADER.total + slotCount * PORTRAIT_SLOT_PITCH : BOTTOM - top
   const etcd = createBox(1, top, 168, height)
   const apiServer = createBox(247, top, 182, height)
 
@@ -91,10 +93,9 @@ export function layOutCommandWatch(canvas: ChartCanvas, charts: readonly View[])
     cached: getSlot(apiServer, index),
   }))
 
-  const count = charts[0]!.watchers.length
   const wall = apiServer.x + apiServer.w
   const area = isPortrait
-    ? createBox(8, top + height + 30, width - 9, count * PORTRAIT_ROW_PITCH)
+    ? createBox(8, top + height + 30, width - 9, sum(measureRows(charts[0]!, width - 9)))
     : createBox(wall, top, width - 1 - wall, height)
   return { command, etcd, apiServer, slots, rows: layOutRows(area, charts[0]!) }
 }

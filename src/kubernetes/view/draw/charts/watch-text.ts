@@ -12,7 +12,7 @@ export interface Paragraph {
 const SIZES = [20, 19, 18, 17, 16, 15, 14]
 const LINE_HEIGHT = 1.12
 /** Where a line may break, best first. */
-const BREAKS = [/(?<=[ ,])/, /(?<=[=/-])/, /(?<=.)/u]
+const BREAKS = [/(?<=[ ,])/, /(?<=[=/-])/, /(?<=\.)/, /(?<=.)/u]
 
 function splitToFit(text: string, fits: (text: string) => boolean, level = 0): string[] {
   const pattern = BREAKS[level]

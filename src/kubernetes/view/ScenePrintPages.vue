@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { StepDrawing } from './draw/drawing-pieces.ts'
 import type { PlayerLabels } from './player-labels.ts'
-import { useTemplateRef } from 'vue'
+import { computed, useTemplateRef } from 'vue'
 import { useSlideContext } from '../../components/slide/client.ts'
 import SlideFooter from '../../components/slide/SlideFooter.vue'
 import SlideFrame from '../../components/slide/SlideFrame.vue'
@@ -12,12 +12,17 @@ import ScenePlayer from './ScenePlayer.vue'
 const { drawings } = defineProps<{ drawings: readonly StepDrawing[]; words: PlayerLabels; language?: string }>()
 
 const { $frontmatter } = useSlideContext()
+const here = useTemplateRef<HTMLElement>('here')
+/** A hand-written slide has its title only in a heading. */
+const title = computed(
+  () => $frontmatter.title ?? here.value?.closest('.slidev-layout')?.querySelector('h1')?.textContent,
+)
 const steps = drawings
   .filter(({ isPrinted }) => isPrinted)
   .slice(1)
   .map(({ index }) => index)
 const pages = useExtraPrintPages(
-  useTemplateRef('here'),
+  here,
   steps.map(step => `step-${step + 1}`),
 )
 </script>
@@ -26,7 +31,7 @@ const pages = useExtraPrintPages(
   <span ref="here" hidden />
   <Teleport v-for="(page, at) of pages" :key="page.id" :to="page">
     <SlideFrame layout="picture">
-      <h1>{{ $frontmatter.title }}</h1>
+      <h1>{{ title }}</h1>
       <template #aside>
         <ScenePlayer :drawings="drawings" :words="words" :step="steps[at]!" paper summary />
       </template>

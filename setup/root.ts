@@ -14,6 +14,7 @@ import { createPresenterNotifier } from '../src/slidev/client/presenter-message.
 import { queueClicksWhileLoading } from '../src/slidev/client/queue-clicks.ts'
 import { watchDroppedRequests } from '../src/slidev/client/reconnect/dropped-requests.ts'
 import { findParentSlide, resolveMovedSlide } from '../src/slidev/client/resolve-moved-slide.ts'
+import { handleSliderInput } from '../src/slidev/client/slider-input.ts'
 import { syncSourceLines } from '../src/slidev/client/source-lines.ts'
 import { showFooterBanner } from '../src/slidev/client/status-banner.ts'
 import { replacePrerenderedSlide } from '../src/slidev/client/wait-for-first-slide.ts'
@@ -87,6 +88,7 @@ export default defineRootSetup(() => {
   if (__SLIDEV_FEATURE_PRESENTER__) syncWindows()
   else extension.syncWindows?.()
   syncVideos()
+  handleSliderInput()
   queueClicksWhileLoading()
   const isLoaded = prefetchSlides(slides => {
     // Slides with a scene are marked `preload: false`.

@@ -37,14 +37,15 @@ export interface PresentedArticle {
 }
 
 /**
- * Presents an article like `podium present`.
+ * Presents an article like `podium present`, with other files beside it.
  * @throws {Error} with the process's output if it exits before serving
  */
-export async function presentArticle(text: string): Promise<PresentedArticle> {
+export async function presentArticle(text: string, files: Record<string, string> = {}): Promise<PresentedArticle> {
   const folder = await mkdtemp(join(tmpdir(), 'podium-present-'))
   const [path, outDir] = [join(folder, 'article.md'), join(folder, 'deck')]
   const save = (text: string) => writeFile(path, text)
   await save(text)
+  for (const [name, content] of Object.entries(files)) await writeFile(join(folder, name), content)
   const port = await findFreePort()
   const code = `
     import { compileArticle } from ${JSON.stringify(join(projectRoot, 'src/build/deck/compile.ts'))}

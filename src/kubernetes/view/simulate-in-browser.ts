@@ -1,29 +1,20 @@
 import type { Messages } from '../../locales/translate.ts'
 import type { Chapter } from '../scenes/play-chapter.ts'
-import type { Scene } from '../scenes/scene.ts'
 import type { SceneData } from './played-scene.ts'
 import type { SimulationRequest } from './useSimulatedScene.ts'
+import { BROWSER_SCRIPTS } from '#browser-scripts'
 import { createTranslator } from '../../locales/translate.ts'
 import { playInput } from '../scenes/play-input.ts'
 import { getScenesToPlay, isSinglePartInput } from '../scenes/scene-sequences.ts'
 import { drawStory } from './draw-story.ts'
-
-const SCRIPTS: Readonly<Record<string, () => Promise<{ default: Scene<any> }>>> = {
-  'etcd-watch': () => import('../../../talk/scenes/etcd-watch.ts'),
-  'scheduler-decision': () => import('../../../talk/scenes/scheduler-decision.ts'),
-  // Without input, `etcd-watch` continues with this scene.
-  'watch-breaks': () => import('../../../talk/scenes/watch-breaks.ts'),
-}
 
 /** A PDF with clicks mounts a slide once per page, and a slider returns to earlier values. */
 const cache = new Map<string, Promise<Chapter[]>>()
 const CACHE_SIZE = 50
 
 async function playScript(name: string, input: unknown): Promise<Chapter> {
-  const { default: scene } = await SCRIPTS[name]!()
-  const chapter = await playInput(scene, isSinglePartInput(name, input) ? undefined : input)
-  // Only the build saves the checkpoints that interactive mode resumes.
-  return { ...chapter, isOwn: false }
+  const { default: scene } = await BROWSER_SCRIPTS[name]!()
+  return playInput(scene, isSinglePartInput(name, input) ? undefined : input)
 }
 
 function playStory(name: string, input: unknown): Promise<Chapter[]> {

@@ -18,7 +18,7 @@ import { isSessionMessage } from './session-schema.ts'
 import { createYamlDataPlugin } from './yaml-data-plugin.ts'
 
 const RE_LIVE_CLUSTER_MODULE =
-  /\/kubernetes\/(?:live\/ui\/(?:lazy-components\.ts|.*\.vue)|exercises\/ui\/.*\.vue)|virtual:podium\/running/
+  /\/kubernetes\/(?:live\/ui\/(?:lazy-components\.ts|.*\.vue)|exercises\/ui\/.*\.vue)|virtual:podium\/running|\/simulate-in-browser\.ts/
 
 export const scriptGenerators: SlideScriptGenerator[] = [importScenes, warnAboutDeprecatedComponents]
 

@@ -4,8 +4,8 @@ import { resolveProjectPath } from '../../paths.ts'
 import { SCENE_TAGS } from '../scenes/scene-tags.ts'
 import { RE_SCENE_COMPONENT, SIMULATOR_IMPORT } from './scene-imports.ts'
 
-/** Podium's own wrappers get their props from a slide, which imports what they need. */
-const OWN_PATHS = ['src', ...Object.keys(SCENE_TAGS).map(tag => `components/${tag}.vue`)].map(path =>
+/** Podium's own components get their props from a slide, which imports what they need. */
+const OWN_PATHS = ['src', ...['Scene', ...Object.keys(SCENE_TAGS)].map(tag => `components/${tag}.vue`)].map(path =>
   normalizePath(resolveProjectPath(path)),
 )
 

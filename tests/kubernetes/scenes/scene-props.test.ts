@@ -1,9 +1,13 @@
 import { inspect } from 'node:util'
+import vue from '@vitejs/plugin-vue'
 import fc from 'fast-check'
+import { build, normalizePath } from 'vite'
 import { expect, it } from 'vitest'
 import { usesCluster } from '../../../src/kubernetes/site/uses-cluster.ts'
 import { parseLiteral } from '../../../src/kubernetes/vite/parse-literal.ts'
 import { findSceneRequests, needsSimulator } from '../../../src/kubernetes/vite/scene-imports.ts'
+import { createSceneWrappersPlugin } from '../../../src/kubernetes/vite/scene-wrappers-plugin.ts'
+import { resolveProjectPath } from '../../../src/paths.ts'
 
 it('reads any JSON value that is written as JavaScript', () => {
   const roundTrip = fc.property(fc.json(), json => {
@@ -45,4 +49,26 @@ it.each([
   ['```vue\n<SchedulerDecision :nodes />\n```', false],
 ])('%j needs the simulator: %s', (markup, expected) => {
   expect(needsSimulator(markup)).toBe(expected)
+})
+
+it.each([
+  ['components/Scene.vue', false],
+  ['components/EtcdWatch.vue', false],
+  ['components/SchedulerDecision.vue', false],
+  ['tests/fixtures/SchedulerWrapper.vue', true],
+])('%s is built with the simulator: %s', async (file, expected) => {
+  const entry = normalizePath(resolveProjectPath(file))
+  const imports: string[] = []
+  function isExternal(id: string): boolean {
+    imports.push(id)
+    return !id.includes(file)
+  }
+
+  await build({
+    configFile: false,
+    logLevel: 'silent',
+    plugins: [vue(), createSceneWrappersPlugin()],
+    build: { write: false, rolldownOptions: { input: entry, external: isExternal } },
+  })
+  expect(imports.some(id => id.endsWith('/register-simulator.ts'))).toBe(expected)
 })

@@ -5,6 +5,10 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { packScenes } from '../../scripts/addon/pack-scenes.ts'
 import { writeAddon } from '../../scripts/addon/write-addon.ts'
 
+const RE_IMPORT = /from "([^"]+)"/g
+
+const listImports = (code: string) => [...code.matchAll(RE_IMPORT)].map(([, name]) => name!)
+
 let folder: string
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-addon-'))
@@ -30,14 +34,18 @@ it('contains three components and nothing that Slidev would load as layouts, sty
 
 it('contains rendered scenes and captions, and loads the simulator only on demand', async () => {
   const component = await readFile(join(folder, 'lib/podiumScene.js'), 'utf8')
-  const imports = [...component.matchAll(/from "([^"]+)"/g)].map(([, name]) => name!)
-  const chunks = imports.filter(name => name.startsWith('./'))
-  expect(imports.filter(name => !chunks.includes(name)).sort()).toEqual(['@slidev/client', 'vue'])
   expect(component.length).toBeLessThan(40_000)
 
-  const shared = (await Promise.all(chunks.map(name => readFile(join(folder, 'lib', name), 'utf8')))).join('')
-  expect(shared).not.toContain(' from "')
-  expect(shared.length).toBeLessThan(20_000)
+  const imports = new Set(listImports(component))
+  let sharedSize = 0
+  for (const name of imports) {
+    if (!name.startsWith('./')) continue
+    const chunk = await readFile(join(folder, 'lib', name), 'utf8')
+    sharedSize += chunk.length
+    listImports(chunk).forEach(nested => imports.add(nested))
+  }
+  expect([...imports].filter(name => !name.startsWith('./')).sort()).toEqual(['@slidev/client', 'vue'])
+  expect(sharedSize).toBeLessThan(20_000)
 
   const { captions, animation } = JSON.parse(await readFile(join(folder, 'scenes/fr/api-conflict.json'), 'utf8'))
   expect(animation.steps).toHaveLength(captions.length)

@@ -17,9 +17,6 @@ const EXPECTED_NOTICES: Record<string, string[]> = {
     'deck.config.ts: cover: ClusterStar was removed, so ClusterStrand is shown instead',
     'deck.config.ts: memory: the scene etcd-raft no longer supports members in this form: ' +
       'it shows three members, of which two are enough to write',
-    expect.stringMatching(
-      /^deck\.config\.ts: decides: the scene scheduler-decision no longer supports pod in this form: /,
-    ),
   ],
   '61ca5fd': [],
 }

@@ -2,7 +2,9 @@ import type { Scene } from '../../../src/kubernetes/scenes/scene.ts'
 import type { Phrase } from '../../../src/kubernetes/scenes/text-types.ts'
 import schedulerDecision from '../../../talk/scenes/scheduler-decision.ts'
 
-const modules = import.meta.glob<{ default?: Scene }>('../../../talk/scenes/*.ts', { eager: true })
+const modules = import.meta.glob<{ default?: Scene }>(['../../../talk/scenes/*.ts', '!**/*.browser.ts'], {
+  eager: true,
+})
 
 /** The default exports of the scene files. */
 export const allScenes = Object.values(modules).flatMap(module => module.default ?? [])

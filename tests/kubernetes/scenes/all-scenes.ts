@@ -39,7 +39,7 @@ export function createAffinity(required?: object[], preferred?: [weight: number,
 
 /** Inputs that stress the scheduler's chart. */
 const SCHEDULER_INPUTS = {
-  'a named pod with a selector and affinities': {
+  'label rules': {
     nodes: LABELLED_NODES,
     pod: {
       name: 'checkout-api',
@@ -53,7 +53,7 @@ const SCHEDULER_INPUTS = {
       ),
     },
   },
-  'the longest name and four reasons to fail': {
+  'the longest pod name': {
     nodes: LABELLED_NODES,
     pod: { name: 'payments-'.repeat(28).padEnd(253, '0'), cpu: 12, memory: '12Gi', nodeSelector: { disk: 'ssd' } },
   },

@@ -50,16 +50,16 @@ describe('required labels', () => {
 describe('preferred labels', () => {
   const pod = {
     affinity: createAffinity(undefined, [
-      [80, createTerm('disk', 'DoesNotExist')],
-      [20, createTerm('disk', 'In', 'hdd')],
+      [20, createTerm('disk', 'DoesNotExist')],
+      [80, createTerm('disk', 'In', 'hdd')],
     ]),
   }
 
   it('change the winner', () => {
     const { chosen, nodes } = getChart(pod, 'preferred')
-    expect(nodes.map(({ score }) => score?.plugins.NodeAffinity)).toEqual([0, 0, 50, 200, undefined])
-    expect(chosen).toBe('node-4')
-    expect(getChart({}, 'bind').chosen).not.toBe('node-4')
+    expect(nodes.map(({ score }) => score?.plugins.NodeAffinity)).toEqual([0, 0, 200, 50, undefined])
+    expect(chosen).toBe('node-3')
+    expect(getChart({}, 'bind').chosen).not.toBe('node-3')
   })
 
   it('show numbers that add up to each total, also on a phone', () => {

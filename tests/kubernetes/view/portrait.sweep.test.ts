@@ -6,15 +6,9 @@ import { drawPortraitScene } from '../../../src/kubernetes/view/draw/portrait/sc
 import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
 import { readMessages } from '../../../src/locales/read.ts'
 import { createTranslator } from '../../../src/locales/translate.ts'
-import { sceneVariants } from '../scenes/all-scenes.ts'
+import { allScenes, sceneVariants } from '../scenes/all-scenes.ts'
 
-const scenes = Object.entries(
-  import.meta.glob<Record<string, unknown>>('../../../talk/scenes/*.ts', { eager: true }),
-).flatMap(([path, { default: scene }]) =>
-  scene && typeof scene === 'object' && 'script' in scene
-    ? [[path.replace(/.*\/|\.ts$/g, ''), scene as Scene] as const]
-    : [],
-)
+const scenes = allScenes.map((scene): [string, Scene] => [scene.name, scene])
 
 /** The horizontal extent and baseline of each text, in px. */
 function listTextBounds(marks: string) {

@@ -1,5 +1,7 @@
-import { copyFile, readFile } from 'node:fs/promises'
+import type { Buffer } from 'node:buffer'
+import { copyFile, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import subsetFont from 'subset-font'
 import { resolveProjectPath } from '../../src/paths.ts'
 
 /** The fonts in which scenes are measured. They have separate names, so that they don't override a deck's own. */
@@ -11,6 +13,19 @@ export const SCENE_FONTS = {
 /** Whole subsets, because props can contain any name. A browser downloads only those that a slide uses. */
 const SUBSETS = ['latin-ext', 'latin']
 
+/** Shares its glyph with ’, which it would replace in a PDF's text. */
+const MODIFIER_APOSTROPHE = '\u02BC'
+
+/** Keeps the characters, but only the weights and features that scenes use. */
+function trimFont(source: Buffer): Promise<Buffer> {
+  const characters = Array.from({ length: 0x3000 }, (_, code) => String.fromCodePoint(code)).join('')
+  return subsetFont(source, characters.replace(MODIFIER_APOSTROPHE, ''), {
+    targetFormat: 'woff2',
+    keepFeatures: ['ccmp', 'kern', 'tnum', 'calt'],
+    variationAxes: { wght: { min: 400, max: 720 } },
+  })
+}
+
 /** Copies the fonts and their licences, and returns their `@font-face` rules. */
 export async function copyFonts(outDir: string): Promise<string> {
   const rules: string[] = []
@@ -21,7 +36,7 @@ export async function copyFonts(outDir: string): Promise<string> {
 
     for (const subset of SUBSETS) {
       const file = `${id}-${subset}-${axis}-normal.woff2`
-      await copyFile(join(folder, 'files', file), join(outDir, file))
+      await writeFile(join(outDir, file), await trimFont(await readFile(join(folder, 'files', file))))
       rules.push(
         `@font-face { font-family: '${family}'; font-weight: 400 720; font-display: swap; ` +
           `src: url('./${file}') format('woff2'); unicode-range: ${ranges[subset]}; }\n`,

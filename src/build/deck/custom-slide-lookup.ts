@@ -17,6 +17,10 @@ export interface CustomSlides {
   find: SlideLookup
   files: Map<string, Uint8Array>
   dependencies: Set<string>
+  /** The custom slide files that have a visible slide (absolute path → decoded text). */
+  sources: Map<string, string>
+  /** Absolute paths of the folders that `slidevRoot: true` turns on. */
+  roots: Set<string>
   /** Warnings about the encoding and metadata of the files. */
   warnings: Set<string>
 }
@@ -44,6 +48,8 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
   const site = createSiteResolver(article)
   const files = new Map<string, Uint8Array>()
   const dependencies = new Set<string>()
+  const sources = new Map<string, string>()
+  const roots = new Set<string>()
   const warnings = new Set<string>()
   const folders: string[] = []
   const addFile = (path: string, folder = 'own', isCode = false): string => {
@@ -67,7 +73,12 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
     const slides = parseSync(text, path).slides
     if (slides.some(({ frontmatter }) => frontmatter.src))
       return { problem: 'imports another file with src:, which is not supported. Reference that file from the article' }
+    if (slides.every(isHidden)) return { problem: 'has no visible slides' }
+
     const folder = dirname(path)
+    sources.set(path, text)
+    if (slides[0]?.frontmatter.slidevRoot === true) roots.add(folder)
+
     if (!folders.includes(folder)) folders.push(folder)
     const segments = ['own', ...(folders.indexOf(folder) > 0 ? [`${folders.indexOf(folder) + 1}`] : [])]
     const ownPrefix = segments.length > 1 ? '../' : './'
@@ -100,9 +111,9 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
         ? []
         : [{ src: `./${[...segments, basename(path)].join('/')}#${i + 1}`, title }],
     )
-    return visible.length > 0 ? { slides: visible } : { problem: 'has no visible slides' }
+    return { slides: visible }
   }
-  return { find, files, dependencies, warnings }
+  return { find, files, dependencies, sources, roots, warnings }
 }
 
 /**

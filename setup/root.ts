@@ -4,6 +4,7 @@ import { configs, useIsSlideActive, useNav, useSlideContext } from '@slidev/clie
 import { defineRootSetup } from '@slidev/types'
 import { watch } from 'vue'
 import extension from '#extension/client'
+import { GlobalTop } from '#slidev/global-layers'
 import { loadSiteScript, syncSiteHeader } from '../src/components/slide-viewer/sync-site-header.ts'
 import { provideSlidevClient } from '../src/components/slide/client.ts'
 import { getDeckLanguage } from '../src/components/slide/deck-language.ts'
@@ -82,7 +83,7 @@ function syncWindows() {
 }
 
 export default defineRootSetup(() => {
-  provideSlidevClient({ configs, useIsSlideActive, useNav, useSlideContext })
+  provideSlidevClient({ configs, GlobalTop, useIsSlideActive, useNav, useSlideContext })
   syncSourceLines(useNav().slides)
   redirectMovedSlides()
   if (__SLIDEV_FEATURE_PRESENTER__) syncWindows()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { DiagramStepCaption } from '../drawing-registry.ts'
 import { useTemplateRef } from 'vue'
-import { useSlideContext } from '../slide/client.ts'
+import { getGlobalTop, useSlideContext } from '../slide/client.ts'
 import SlideFooter from '../slide/SlideFooter.vue'
 import SlideFrame from '../slide/SlideFrame.vue'
 import { useExtraPrintPages } from '../slide/useExtraPrintPages.ts'
@@ -28,5 +28,6 @@ const pages = useExtraPrintPages(useTemplateRef('here'), ['words'])
       </template>
     </SlideFrame>
     <SlideFooter />
+    <component :is="getGlobalTop()" v-if="getGlobalTop()" />
   </Teleport>
 </template>

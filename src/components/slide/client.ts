@@ -1,8 +1,9 @@
-import type { ComputedRef } from 'vue'
+import type { Component, ComputedRef } from 'vue'
 import type { Nav, SlideContext } from '../slidev-client.d.ts'
 
 interface SlidevClient {
   configs: { htmlAttrs?: Record<string, string>; author?: string }
+  GlobalTop?: Component
   useIsSlideActive: () => ComputedRef<boolean>
   useNav: () => Nav
   useSlideContext: () => SlideContext
@@ -21,6 +22,8 @@ export function provideSlidevClient(slidev: SlidevClient): void {
 
 /** The deck's configuration. */
 export const configs = (): SlidevClient['configs'] => client.configs
+/** The `global-top.vue` layers. Only Slidev has them. */
+export const getGlobalTop = (): Component | undefined => client.GlobalTop
 export const useIsSlideActive: SlidevClient['useIsSlideActive'] = () => client.useIsSlideActive()
 export const useNav: SlidevClient['useNav'] = () => client.useNav()
 export const useSlideContext: SlidevClient['useSlideContext'] = () => client.useSlideContext()

@@ -2,7 +2,7 @@
 import type { StepDrawing } from './draw/drawing-pieces.ts'
 import type { PlayerLabels } from './player-labels.ts'
 import { computed, useTemplateRef } from 'vue'
-import { useSlideContext } from '../../components/slide/client.ts'
+import { getGlobalTop, useSlideContext } from '../../components/slide/client.ts'
 import SlideFooter from '../../components/slide/SlideFooter.vue'
 import SlideFrame from '../../components/slide/SlideFrame.vue'
 import { useExtraPrintPages } from '../../components/slide/useExtraPrintPages.ts'
@@ -37,5 +37,6 @@ const pages = useExtraPrintPages(
       </template>
     </SlideFrame>
     <SlideFooter :clicks="steps[at]" />
+    <component :is="getGlobalTop()" v-if="getGlobalTop()" />
   </Teleport>
 </template>

@@ -1,8 +1,8 @@
 import type { BrowserContext, Page } from 'playwright-chromium'
 import { spawn } from 'node:child_process'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { projectRoot } from '../../src/build/run-command.ts'
 import { findFreePort } from '../free-port.ts'
@@ -24,7 +24,7 @@ export function createSampleArticle(title: string, titles = SLIDE_TITLES): strin
 
 /** An article that is being presented. */
 export interface PresentedArticle {
-  /** Contains `article.md`, and the compiled deck in `deck/`. */
+  /** Contains `article.md`, and by default the compiled deck in `deck/`. */
   folder: string
   /** Returns the URL of a page, including the password. */
   address: (path: string) => string
@@ -37,15 +37,22 @@ export interface PresentedArticle {
 }
 
 /**
- * Presents an article like `podium present`, with other files beside it.
+ * Presents an article like `podium present`.
  * @throws {Error} with the process's output if it exits before serving
  */
-export async function presentArticle(text: string, files: Record<string, string> = {}): Promise<PresentedArticle> {
+export async function presentArticle(
+  text: string,
+  files: Record<string, string> = {},
+  deckFolder = 'deck',
+): Promise<PresentedArticle> {
   const folder = await mkdtemp(join(tmpdir(), 'podium-present-'))
-  const [path, outDir] = [join(folder, 'article.md'), join(folder, 'deck')]
+  const [path, outDir] = [join(folder, 'article.md'), join(folder, deckFolder)]
   const save = (text: string) => writeFile(path, text)
   await save(text)
-  for (const [name, content] of Object.entries(files)) await writeFile(join(folder, name), content)
+  for (const [name, content] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, name)), { recursive: true })
+    await writeFile(join(folder, name), content)
+  }
   const port = await findFreePort()
   const code = `
     import { compileArticle } from ${JSON.stringify(join(projectRoot, 'src/build/deck/compile.ts'))}

@@ -27,6 +27,9 @@ const INTERNALS: [user: string, source: string, text: string | RegExp][] = [
   ['slidev-internals.ts', read(client, 'setup/main.ts'), '#twoslash-container'],
   ['slidev-internals.ts', read(client, 'builtin/CodeBlockWrapper.vue'), 'slidev-code-copy'],
   ['preferences.ts', read(client, 'logic/dark.ts'), 'slidev-color-schema'],
+  ['root.ts', read(client, 'internals/PrintSlideClick.vue'), "GlobalTop } from '#slidev/global-layers'"],
+  ['stubs-plugin.ts', cliSource, 'now - _layouts_cache_time < 2e3'],
+  ['scan-edited-deck.ts', read(resolvePackageFolder('@unocss/vite'), 'dist/index.mjs'), 'name: "unocss:api"'],
   ['skip-unocss.ts', cliSource, '// @unocss-include'],
   ['slidev.css', read(client, 'pages/play.vue'), 'id="page-root"'],
   ...CLIENT_PATCHES.map(([file, search]): [string, string, string] => [

@@ -18,6 +18,7 @@ import { resolveRealPath } from '../safe-write/real-path.ts'
 import { assertFresh, describeEdits, findCommittedDeck } from './committed-deck.ts'
 import { compactDeck } from './compact-deck.ts'
 import { createLookups } from './create-lookups.ts'
+import { createRootStubs } from './create-stubs.ts'
 import { collectProblems, listMessages, parseProblems } from './deck-problems.ts'
 import { loadDeckSources } from './load-deck-sources.ts'
 import { parseLanguage } from './parse-options.ts'
@@ -56,8 +57,9 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   })
   const dependencies = lookups.listDependencies()
   const assets = new Map([...lookups.listAssets(), ...drawn.files])
+  const { stubs, warnings: stubWarnings } = createRootStubs(lookups.slidevRoots, dirname(output))
   const text = isCommittedOutput ? await compactDeck(deck, sources.config!, resolved.comments) : deck.text
-  if (isWritten) await writeDecks([{ path: output, text, assets, inputs: [path, ...dependencies] }])
+  if (isWritten) await writeDecks([{ path: output, text, assets, stubs, inputs: [path, ...dependencies] }])
   else if (check && options.isCommitted) assertFresh(output, text)
 
   const assetWarnings = [
@@ -67,6 +69,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     ...parseProblems('notice', 'legacy-format', resolved.notices ?? []),
     ...parseProblems('warning', 'diagram', [...redrawn.problems, ...drawn.problems]),
     ...parseProblems('notice', 'diagram', [...redrawn.notices, ...drawn.notices]),
+    ...parseProblems('warning', 'custom-slide', stubWarnings),
   ]
   const problems = collectProblems(sources, deck, assetWarnings, options)
   return {
@@ -82,6 +85,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     links: deck.links,
     linkTargets: deck.linkTargets,
     dependencies,
+    slidevRoots: [...lookups.slidevRoots],
     citedArticle: sources.citedArticle,
     slideList: check ? listSlides(deck) : undefined,
     text: check ? deck.text : undefined,

@@ -9,6 +9,8 @@ import { createSiteResolver } from './resolve-site-generator-paths.ts'
 /** How the compiler finds the files that an article names, and what it has asked for so far. */
 export interface DeckLookups {
   finders: Required<Pick<CompileOptions, 'findImage' | 'findFont' | 'findText' | 'findSlide'>>
+  /** The folders that `slidevRoot` turns on. */
+  slidevRoots: ReadonlySet<string>
   listDependencies: () => string[]
   /** The files to write beside the deck. */
   listAssets: () => [path: string, content: Uint8Array][]
@@ -30,6 +32,7 @@ export function createLookups({ path, embedded, extended, cited }: DeckSources, 
       findText: extended?.extendLookup(findOwnText) ?? findOwnText,
       findSlide: customSlides.find,
     },
+    slidevRoots: customSlides.roots,
     listDependencies: () => [
       ...textFiles.requestedPaths,
       ...(cited?.dependencies ?? []),

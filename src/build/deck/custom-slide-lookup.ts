@@ -7,8 +7,10 @@ import { basename, dirname, extname, join, relative, sep } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { ArticleError, decodeArticle } from '#compiler'
 import { decodeUrl } from '#compiler/utils'
+import { hashContent } from '../../cache.ts'
 import { readLatin1 } from '../../images/bytes.ts'
 import { stripDataUrl, stripMediaMetadata } from '../../images/strip-metadata.ts'
+import { createImportStub } from './create-stubs.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 import { mayReadAnyKey, stripUnusedFrontmatter } from './strip-frontmatter.ts'
 
@@ -26,6 +28,7 @@ export interface CustomSlides {
 }
 
 const RE_IMAGE = /\.(?:png|jpe?g|gif|svg|webp|avif)$/i
+const RE_MODULE = /\.(?:vue|m?[jt]s|json)$/
 const RE_MEDIA = /\.(?:png|jpe?g|gif|svg|webp|avif|mp4|m4v|mov|webm|ogv|mp3|m4a|ogg|wav|pdf|vtt)$/i
 const RE_PDF_AUTHOR = /\/Author\s*(?:\([^)]|<(?!FEFF>)\w)|<dc:creator>\s*<rdf:Seq>\s*<rdf:li>[^<]/
 /**
@@ -63,27 +66,29 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
     files.set(join(dirname(deck), folder, name), bytes)
     return name
   }
-  const find: SlideLookup = url => {
-    if (!url.endsWith('.slide.md')) return { problem: 'is not a custom slide. Its name must end in .slide.md' }
-    const path = site.findInProject(url)
-    if (!path) return { problem: 'not found. Put the file next to the article, or fix the path' }
-    dependencies.add(path)
-    const text = readSlideFile(path, warnings)
-    if (typeof text !== 'string') return text
-    const slides = parseSync(text, path).slides
-    if (slides.some(({ frontmatter }) => frontmatter.src))
-      return { problem: 'imports another file with src:, which is not supported. Reference that file from the article' }
-    if (slides.every(isHidden)) return { problem: 'has no visible slides' }
+  const addImportStub = (module: string): string => {
+    const folder = join(dirname(deck), 'own')
+    const stub = createImportStub(folder, module)
+    const name = `import-${hashContent(stub).slice(0, 8)}.ts`
+    files.set(join(folder, name), Buffer.from(stub))
+    return name
+  }
 
+  /** Returns the path of the copy, relative to the deck. */
+  const copySlides = (path: string, text: string): string => {
     const folder = dirname(path)
-    sources.set(path, text)
-    if (slides[0]?.frontmatter.slidevRoot === true) roots.add(folder)
-
+    const { slides } = parseSync(text, path)
+    const keepsFrontmatter =
+      roots.size > 0 ||
+      mayReadAnyKey(
+        slides.filter(slide => !isHidden(slide)),
+        dirname(deck),
+      )
     if (!folders.includes(folder)) folders.push(folder)
     const segments = ['own', ...(folders.indexOf(folder) > 0 ? [`${folders.indexOf(folder) + 1}`] : [])]
     const ownPrefix = segments.length > 1 ? '../' : './'
     const slideFiles = createSiteResolver(path)
-    const copy = removePrivateContent(text, slides, dirname(deck)).replace(
+    const copy = removePrivateContent(text, slides, keepsFrontmatter).replace(
       RE_FILE_REFERENCE,
       (
         all,
@@ -99,6 +104,7 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
         const found = slideFiles.findInProject(decodeUrl(snippet ?? module ?? media ?? ''))
         if (!found || (media && !RE_MEDIA.test(media))) return all
         if (module && RE_IMAGE.test(module)) return `${script}${ownPrefix}${addFile(found)}`
+        if (module && RE_MODULE.test(module)) return `${script}${ownPrefix}${addImportStub(found)}`
         if (module) return `${script}${relative(join(dirname(deck), ...segments), found).replaceAll(sep, '/')}`
         return before && RE_KEY.test(before)
           ? `${before}/own/${addFile(found, 'public/own')}`
@@ -106,10 +112,31 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
       },
     )
     files.set(join(dirname(deck), ...segments, basename(path)), Buffer.from(copy))
+    return `./${[...segments, basename(path)].join('/')}`
+  }
+
+  const find: SlideLookup = url => {
+    if (!url.endsWith('.slide.md')) return { problem: 'is not a custom slide. Its name must end in .slide.md' }
+    const path = site.findInProject(url)
+    if (!path) return { problem: 'not found. Put the file next to the article, or fix the path' }
+    dependencies.add(path)
+    const text = readSlideFile(path, warnings)
+    if (typeof text !== 'string') return text
+    const slides = parseSync(text, path).slides
+    if (slides.some(({ frontmatter }) => frontmatter.src))
+      return { problem: 'imports another file with src:, which is not supported. Reference that file from the article' }
+    if (slides.every(isHidden)) return { problem: 'has no visible slides' }
+
+    sources.set(path, text)
+    if (slides[0]!.frontmatter.slidevRoot === true && !isHidden(slides[0]!)) {
+      roots.add(dirname(path))
+      // The root's code may also read the front matter of the slides that were copied before.
+      for (const [source, sourceText] of sources) copySlides(source, sourceText)
+    }
+
+    const copy = copySlides(path, text)
     const visible = slides.flatMap(({ frontmatter, title }, i) =>
-      frontmatter.hide || frontmatter.disabled
-        ? []
-        : [{ src: `./${[...segments, basename(path)].join('/')}#${i + 1}`, title }],
+      frontmatter.hide || frontmatter.disabled ? [] : [{ src: `${copy}#${i + 1}`, title }],
     )
     return { slides: visible }
   }
@@ -120,10 +147,8 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
  * Removes unused frontmatter and empties hidden slides, so that their images aren't copied to the site. Hidden slides
  * themselves remain, because the deck imports the others by number.
  */
-function removePrivateContent(text: string, slides: SourceSlideInfo[], deckFolder: string): string {
+function removePrivateContent(text: string, slides: SourceSlideInfo[], keepsFrontmatter: boolean): string {
   const lines = text.split('\n')
-  const visible = slides.filter(slide => !isHidden(slide))
-  const keepsFrontmatter = mayReadAnyKey(visible, deckFolder)
   for (const slide of slides.toReversed()) {
     const { start, end } = slide
     if (isHidden(slide)) lines.splice(start, end - start, '---', 'hide: true', '---', '')

@@ -11,6 +11,11 @@ export function listRootFiles(folder: string): string[] {
   return names.filter(name => statSync(join(folder, name), { throwIfNoEntry: false })?.isFile())
 }
 
+/** Lists the paths to watch for new and deleted files of a root. They need not exist. */
+export function listRootPaths(folder: string): string[] {
+  return [...ROOT_FOLDERS, ...ROOT_FILES].map(name => join(folder, name))
+}
+
 function listVueFiles(root: string, folder: string): string[] {
   if (!statSync(join(root, folder), { throwIfNoEntry: false })?.isDirectory()) return []
 

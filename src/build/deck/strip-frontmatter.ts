@@ -1,8 +1,10 @@
 /** Slidev publishes a slide's whole frontmatter, so keys that nothing reads are removed from hand-written slides. */
 import type { SourceSlideInfo } from '@slidev/types'
 import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
 import { stringify } from 'yaml'
 import { LAYOUT_NAMES } from '#compiler'
+import { listStubs } from '../../slidev/node/stubs.ts'
 import { SLIDEV_LAYOUTS } from '../../slidev/shared/slidev-layouts.ts'
 
 const toSet = (names: string) => new Set(names.split(/\s+/))
@@ -34,9 +36,16 @@ const RE_READS_FRONTMATTER = /frontmatter|\bimport\s*\(|\{monaco-run/i
 /** Slidev loads these from the deck's folder, and they can read any key. */
 const RE_CUSTOM_CODE = /^(?:layouts|(?:global|slide)-(?:top|bottom)\.vue|global\.vue)$/
 
+/** Stubs don't count, because they may be left from a root that the deck no longer has. */
+function isCustomCode(deckFolder: string, name: string): boolean {
+  if (!RE_CUSTOM_CODE.test(name)) return false
+  const stubs = listStubs(deckFolder, [name])
+  return stubs.length === 0 || stubs.length < readdirSync(join(deckFolder, name)).length
+}
+
 /** Whether code that Podium can't inspect might read the frontmatter of these slides. */
 export function mayReadAnyKey(slides: SourceSlideInfo[], deckFolder: string): boolean {
-  if (existsSync(deckFolder) && readdirSync(deckFolder).some(name => RE_CUSTOM_CODE.test(name))) return true
+  if (existsSync(deckFolder) && readdirSync(deckFolder).some(name => isCustomCode(deckFolder, name))) return true
   return slides.some(({ content, frontmatter: { layout = 'default' } }) => {
     const tags = [...content.replace(RE_CODE, '').matchAll(RE_TAG)].map(match => match[1] ?? match[2] ?? match[3]!)
     return (

@@ -27,6 +27,8 @@ export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkT
   citedArticle?: ArticleSource
   /** Files it uses besides the article: images (even missing ones), custom slides, and the files those refer to. */
   dependencies: string[]
+  /** The folders whose components, layouts and CSS apply. */
+  slidevRoots: string[]
 }
 
 export interface ArticleOptions extends Pick<CompileOptions, 'defaults' | 'findLink'> {

@@ -16,6 +16,7 @@ import {
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath, statEntry } from '../safe-write/real-path.ts'
 import { addDeckChecksum, hasDeckChecksum, isEditedDeck } from './deck-checksum.ts'
+import { listStubChanges, removeStub } from './stub-changes.ts'
 
 export interface DeckFiles {
   /** Path of the deck's Markdown file. */
@@ -23,6 +24,8 @@ export interface DeckFiles {
   text: string
   /** Images, fonts and copies of custom slides, by path. */
   assets: ReadonlyMap<string, Uint8Array>
+  /** The stubs of the deck's Slidev roots, by path. */
+  stubs?: ReadonlyMap<string, string>
   /** The article and the files that it refers to. */
   inputs: readonly string[]
 }
@@ -75,23 +78,28 @@ function listAssetChanges({ path: deck, assets, inputs }: DeckFiles): Changes {
   }
 }
 
-function listChanges(deck: DeckFiles): Changes {
-  const { path, inputs } = deck
+function listChanges(deck: DeckFiles): Changes & { stale: string[] } {
+  const { path, inputs, stubs = new Map<string, string>() } = deck
   assertCanOverwrite(path, DECK_FORMAT, { inputs })
   const changes = listAssetChanges(deck)
+  const { changed, stale } = listStubChanges(path, stubs, DECK_FORMAT)
+  // A slide is transformed as soon as it is written, so its components come first.
+  for (const [stub, code] of changed) changes.files.unshift([stub, Buffer.from(code)])
+
   const text = addDeckChecksum(deck.text)
   const previous = readIfFile(path)?.toString()
   if (previous !== text) changes.files.push([path, Buffer.from(text)])
   // Earlier releases wrote the talk's decks without a checksum, so those may have been edited.
   const isUnknown = (content: string) => isCompactDeck(text) && !hasDeckChecksum(content)
   if (previous && (isEditedDeck(previous) || isUnknown(previous))) changes.edited.push(path)
-  return changes
+  return { ...changes, stale }
 }
 
 /** Checks all files before it writes one. Each deck is written after its assets, and unchanged files aren't touched. */
 export async function writeDecks(decks: readonly DeckFiles[]): Promise<void> {
-  for (const { files, edited } of decks.map(listChanges)) {
+  for (const { files, edited, stale } of decks.map(listChanges)) {
     for (const path of edited) backUpFile(path)
     for (const [path, content] of files) await writeAtomically(path, draft => writeFile(draft, content))
+    stale.forEach(removeStub)
   }
 }

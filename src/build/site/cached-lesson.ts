@@ -7,6 +7,7 @@ import process from 'node:process'
 import { isDeepStrictEqual } from 'node:util'
 import { hashContent, hashFiles, listFilesRecursively } from '../../cache.ts'
 import { rethrowUnlessSystemError } from '../../errors.ts'
+import { isStub } from '../../slidev/node/stubs.ts'
 import { getCachedBuild, removeCachedBuild } from '../cached-build.ts'
 import { getFontStamp, getPathStamp } from '../environment-stamp.ts'
 import { countLoggedWarnings } from '../log.ts'
@@ -34,10 +35,10 @@ async function removeUnusedLessons(parent: string): Promise<void> {
   }
 }
 
-/** A lesson whose custom slides import modules isn't cached, because those may import any other file. */
+/** A lesson that loads the author's modules isn't cached, because those may import any other file. */
 export function canCacheLesson({ entry }: SiteDeck): boolean {
   return !listFilesRecursively([dirname(entry)]).some(
-    file => file.endsWith('.slide.md') && RE_MODULE_IMPORT.test(readFileSync(file, 'utf8')),
+    file => isStub(file) || (file.endsWith('.slide.md') && RE_MODULE_IMPORT.test(readFileSync(file, 'utf8'))),
   )
 }
 

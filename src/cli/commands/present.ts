@@ -5,6 +5,7 @@ import extension from '#extension'
 import { parseMinutes } from '../../build/deck/parse-options.ts'
 import { createPartialSaveGuard } from '../../build/deck/partial-save-guard.ts'
 import { findProjectConfig, getOutputFolder, loadProject, selectDecks } from '../../build/deck/project-config.ts'
+import { listRootPaths } from '../../build/deck/slidev-root.ts'
 import { createWarmCompiler } from '../../build/deck/warm-compiler.ts'
 import { reportNotices, reportWarnings } from '../../build/deck/with-decks.ts'
 import { serveEditor } from '../../build/site/editor-server.ts'
@@ -98,7 +99,8 @@ export default defineSubcommand({
             options: { outDir, short, language: lang, minutes: parseMinutes(minutes), warnIfNoLanguage: true },
           })
           files = deck.dependencies
-          watched.push(...deck.dependencies.filter(path => !watched.includes(path)))
+          const inputs = [...files, ...deck.slidevRoots.flatMap(listRootPaths)]
+          watched.push(...inputs.filter(path => !watched.includes(path)))
           reportNotices([deck])
           return strict ? reportWarnings([deck], true)[0]!.warnings : deck.warnings
         },

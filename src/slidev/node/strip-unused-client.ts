@@ -2,6 +2,7 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
 import { createRequire } from 'node:module'
 import { resolveProjectPath, toViteFsUrl } from '../../paths.ts'
+import { listStubs } from './stubs.ts'
 
 const require = createRequire(import.meta.url)
 
@@ -25,10 +26,12 @@ export default defineAsyncComponent(() => waitForIdle().then(() => import(${spec
 }
 
 /** Lists the Slidev modules that this deck never uses, or doesn't need at startup. */
-function listReplacements({ data }: Pick<ResolvedSlidevOptions, 'data'>): ModuleReplacement[] {
+function listReplacements({ data, userRoot }: Pick<ResolvedSlidevOptions, 'data' | 'userRoot'>): ModuleReplacement[] {
   const markdown = data.slides.map(({ content }) => content).join('\n')
+  const hasUserCode = listStubs(userRoot).length > 0
+  const mayUseDirective = (name: string) => hasUserCode || new RegExp(`v-?${name}`, 'i').test(markdown)
   const stubUnusedDirective = (name: string, create: string): ModuleReplacement[] =>
-    new RegExp(`v-?${name}`, 'i').test(markdown)
+    mayUseDirective(name)
       ? []
       : [{ module: new RegExp(`/modules/v-${name}$`), text: `export const ${create} = () => ({ install() {} })` }]
   const hasDrawings = [true, 'build'].includes(data.config.drawings.enabled as string | boolean)
@@ -41,7 +44,7 @@ function listReplacements({ data }: Pick<ResolvedSlidevOptions, 'data'>): Module
     ...stubUnusedDirective('mark', 'createVMarkDirective'),
     ...stubUnusedDirective('motion', 'createVMotionDirectives'),
     ...stubUnusedDirective('drag', 'createVDragDirective'),
-    ...(/v-?drag/i.test(markdown) ? [] : [{ module: /\/DragControl\.vue$/, text: 'export default {}' }]),
+    ...(mayUseDirective('drag') ? [] : [{ module: /\/DragControl\.vue$/, text: 'export default {}' }]),
     ...(hasDrawings
       ? []
       : [
@@ -80,7 +83,7 @@ function listReplacements({ data }: Pick<ResolvedSlidevOptions, 'data'>): Module
 export const LICENSES_FILE = 'licenses.txt'
 
 /** Removes unused parts of Slidev's client from a built site, and defers those the first slide doesn't need. */
-export function createStripUnusedClientPlugin(options: Pick<ResolvedSlidevOptions, 'data'>): Plugin {
+export function createStripUnusedClientPlugin(options: Pick<ResolvedSlidevOptions, 'data' | 'userRoot'>): Plugin {
   const replacements = listReplacements(options)
   const prefix = '\0podium:lean:'
   return {

@@ -10,6 +10,7 @@ const NOT_PROSE_SELECTOR = ':not(:where([class~="not-prose"],[class~="not-prose"
 /**
  * Slides contain article text, not UnoCSS markup: text such as `bg-[url(…)]` or `a:(b c)` must not generate styles or
  * be rewritten. The same goes for Podium's sources, where `(?:(a b)` would parse as a variant group.
+ * scan-edited-deck.ts adds the markup of a hand-edited deck.
  */
 export default defineUnoSetup(() => ({
   // Limits UnoCSS's preflight (about 50 variables) to elements with a class. Otherwise every SVG shape gets them all.
@@ -17,8 +18,12 @@ export default defineUnoSetup(() => ({
   content: { pipeline: { exclude: [RE_COMPILED_SLIDE_MODULE, RE_NON_SLIDEV_PACKAGE] } },
   configResolved: ({ transformers = [] }) =>
     transformers.forEach(transformer => {
+      // Directives such as `@apply` work in all of the user's CSS. Only the branding has values from the article.
+      const isDirectives = transformer.name === '@unocss/transformer-directives'
+      const isIncluded = (id: string) =>
+        isDirectives ? !id.includes('/src/styles/branding.css') : RE_UNOCSS_MODULE.test(id)
       const { idFilter = () => true } = transformer
-      transformer.idFilter = id => RE_UNOCSS_MODULE.test(id) && idFilter(id)
+      transformer.idFilter = id => isIncluded(id) && idFilter(id)
     }),
   postprocess: ({ entries }) =>
     entries.forEach(entry => {

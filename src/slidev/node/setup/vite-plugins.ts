@@ -17,11 +17,14 @@ import { createMessageCatalogsPlugin } from '../message-catalogs-plugin.ts'
 import { createOptimizeDepsPlugin, createStripSourceMapsPlugin } from '../optimize-deps.ts'
 import { createDeckMessagePlugin } from '../presenter-message-plugin.ts'
 import { createReconnectPlugin } from '../reconnect.ts'
+import { createScanEditedDeckPlugin } from '../scan-edited-deck.ts'
 import { createSkipUnocssPlugin } from '../skip-unocss.ts'
 import { createSourceLinesPlugin } from '../source-lines.ts'
 import { createStripLocalPathsPlugin } from '../strip-local-paths.ts'
 import { createStripPrismStylesPlugin } from '../strip-prism-styles.ts'
 import { createStripUnusedClientPlugin } from '../strip-unused-client.ts'
+import { createStubsPlugin } from '../stubs-plugin.ts'
+import { readStubTargets } from '../stubs.ts'
 import { createSubsetFontsPlugin } from '../subset-fonts.ts'
 import { createTitleFontPlugin } from '../title-font-plugin.ts'
 import { createWarmUpPlugin } from '../warm-up.ts'
@@ -48,6 +51,8 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createReconnectPlugin(options),
     createDebounceUnocssPlugin(),
     createSkipUnocssPlugin(),
+    createScanEditedDeckPlugin(options),
+    createStubsPlugin(options),
     createWindowSyncPlugin(options, hooks?.createRelayedState),
     createYamlMessagesPlugin(),
     createMessageCatalogsPlugin(),
@@ -64,7 +69,10 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createStripLocalPathsPlugin(options),
     createBrandingPlugin(options),
     createTitleFontPlugin(),
-    createSubsetFontsPlugin(() => options.data.slides.map(({ source }) => source.raw)),
+    createSubsetFontsPlugin(() => [
+      ...options.data.slides.map(({ source }) => source.raw),
+      ...readStubTargets(options.userRoot),
+    ]),
     createHoldExportPlugin(options),
   ]
 }

@@ -3,6 +3,7 @@ import type { Article } from './article.ts'
 import { ArticleError } from '../diagnostics.ts'
 import { restoreEmbeddedImages } from '../images/embedded-images.ts'
 import { getStartLine, setPosition } from '../markdown/nodes.ts'
+import { collapseForeignElements } from './collapse-foreign-elements.ts'
 import { isNestedTooDeeply, MAX_HTML_DEPTH } from './html-depth.ts'
 import { toBlocks } from './html-to-blocks.ts'
 import { RE_NON_RENDERED, RE_TAG, sanitizeHtml } from './sanitize-html.ts'
@@ -29,7 +30,10 @@ export function convertHtml(article: Article): Article {
       [...value.matchAll(RE_CLOSING)].map(([, name]) => name!.toLowerCase()),
     ),
   )
-  const children = article.tree.children.flatMap(block => convertBlock(block, article, closed))
+  // Less text can move a slide break, and `slide: this, hide` must hide what it hid in earlier releases.
+  const canCollapse = (closed.has('svg') || closed.has('math')) && !article.slideDirectives.some(({ hide }) => hide)
+  const tree = canCollapse ? collapseForeignElements(article.tree) : article.tree
+  const children = tree.children.flatMap(block => convertBlock(block, article, closed))
   return { ...article, tree: restoreEmbeddedImages({ ...article.tree, children }, article.embeddedImages) }
 }
 

@@ -262,6 +262,7 @@ function parseBody(body: string, context: ReadContext, privateIds: PrivateIds): 
   for (const { line, message, code, isNotice } of warnings)
     report[isNotice ? 'notify' : 'warn'](depth === 0 ? line + bodyLine : bodyLine, message, code)
   for (const { line, message } of findUnsupportedMarkup(publicText)) warn(line, message, 'unsupported-markup')
+  for (const { line, message } of gathered.componentProblems) warn(line, message, 'component-omitted')
   for (const { line, message, isNotice } of gathered.citationProblems)
     report[isNotice ? 'notify' : 'warn'](depth === 0 ? line + bodyLine : bodyLine, message, 'unknown-citation')
   if (depth > 0 && /<!--\s*slide:\s*this\W[^>]*\bhide\b/.test(publicText))

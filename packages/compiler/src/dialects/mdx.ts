@@ -6,6 +6,7 @@ import { parseCached } from '../markdown/parse.ts'
 import { collectInclude, createLineLookup } from './shared/collected-content.ts'
 import { outdentComponentContent, RE_INDENTED_COMPONENT } from './shared/indented-components.ts'
 import { formatBoldTitle, formatPaneStart, PANES_END } from './shared/pane-markers.ts'
+import { describePodiumTag } from './shared/podium-tags.ts'
 import {
   getTabNames,
   getTagImage,
@@ -74,6 +75,10 @@ function findStartWithIndent(text: string, start: number): number {
     : start
 }
 
+function isInComment(text: string, offset: number): boolean {
+  return text.lastIndexOf('<!--', offset) > text.lastIndexOf('-->', offset)
+}
+
 /**
  * Removes component tags, keeping their children and any title or text prop. `Vec<String>` and `<your-token>` stay
  * text, because they have no closing tag and no props.
@@ -113,6 +118,8 @@ function getComponentEdits(
     if (file !== undefined && isSelfClosing && alone)
       return replaceWith(collectInclude(collected, { address: file, tag: match[0], line: lineAt(start) }))
     const args = parseTagArguments(attributes)
+    const message = describePodiumTag(name, args)
+    if (message && !isInComment(text, index)) collected.componentProblems.push({ line: lineAt(start), message })
     const named = { ...args, bare: [] }
     const image = getTagImage(args)
     if (image !== undefined) return replaceWith(image)

@@ -10,13 +10,15 @@ export interface CollectedContent {
   inclusions: Include[]
   /** Tags that only the site can render. */
   omittedTags: { tag: string; line: number }[]
+  /** Warnings about Podium's own components. */
+  componentProblems: { line: number; message: string }[]
   /** Shared by the article and its included files. Undefined without a bibliography. */
   citations?: Citations
   citationProblems: { line: number; message: string; isNotice: boolean }[]
 }
 
 export function createCollectedContent(citations?: Citations): CollectedContent {
-  return { footnotes: [], inclusions: [], omittedTags: [], citations, citationProblems: [] }
+  return { footnotes: [], inclusions: [], omittedTags: [], componentProblems: [], citations, citationProblems: [] }
 }
 
 /** Stores a footnote and returns its reference. */

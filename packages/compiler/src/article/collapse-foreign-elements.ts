@@ -1,0 +1,79 @@
+import type { Nodes } from 'mdast'
+
+const RE_FOREIGN_TAG = /<(\/?)(svg|math)(?=[\s>])[^<>]*(?<!\/)>/gi
+
+/**
+ * Markdown splits an `<svg>` or a `<math>` into several nodes, within a line or at a blank one. This replaces them with
+ * one empty element, which the sanitizer reports. Otherwise the tags inside it would become text.
+ */
+export function collapseForeignElements<T extends Nodes>(node: T): T {
+  if (!('children' in node)) return node
+  const siblings = (node.children as Nodes[]).map(collapseForeignElements)
+  const children: Nodes[] = []
+
+  for (let index = 0; index < siblings.length; index++) {
+    const first = siblings[index]!
+    const end = startsWithTag(first) ? findElementEnd(siblings, index) : index
+    if (end === index) {
+      children.push(first)
+      continue
+    }
+
+    const value = emptyElements(
+      siblings
+        .slice(index, end + 1)
+        .map(joinValues)
+        .join(''),
+    )
+    children.push({ type: 'html', value, position: first.position, data: first.data } as Nodes)
+    index = end
+  }
+
+  return { ...node, children }
+}
+
+function joinValues(node: Nodes): string {
+  if ('children' in node) return node.children.map(joinValues).join('')
+  return 'value' in node ? node.value : ''
+}
+
+function startsWithTag(node: Nodes): boolean {
+  return (node.type === 'paragraph' ? node.children[0] : node)?.type === 'html'
+}
+
+function countOpenElements(node: Nodes): number {
+  return [...joinValues(node).matchAll(RE_FOREIGN_TAG)].reduce((count, [, slash]) => count + (slash ? -1 : 1), 0)
+}
+
+/** Returns `start` unless that node opens an element. Prose between two tags means that it only mentions them. */
+function findElementEnd(siblings: Nodes[], start: number): number {
+  let depth = countOpenElements(siblings[start]!)
+  let hasChild = false
+
+  for (let index = start + 1; depth > 0 && index < siblings.length; index++) {
+    const node = siblings[index]!
+    const text = joinValues(node).trim()
+    if (text === '') continue
+
+    const mayBeText = hasChild && node.type !== 'paragraph' && node.type !== 'heading'
+    if (!text.startsWith('<') && !mayBeText) break
+
+    hasChild = true
+    depth += countOpenElements(node)
+    if (depth <= 0) return index
+  }
+  return start
+}
+
+function emptyElements(html: string): string {
+  let result = ''
+  let offset = 0
+  let depth = 0
+
+  for (const { 0: tag, 1: slash, 2: name, index } of html.matchAll(RE_FOREIGN_TAG)) {
+    if (depth === 0) result += `${html.slice(offset, index)}<${name}></${name}>`
+    depth = Math.max(0, depth + (slash ? -1 : 1))
+    offset = index + tag.length
+  }
+  return result + html.slice(offset)
+}

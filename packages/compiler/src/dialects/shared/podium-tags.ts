@@ -1,0 +1,49 @@
+import type { TagArguments } from './tag-arguments.ts'
+
+/** The components without a directive, except those whose names other sites use too, such as `Diagram`. */
+const OTHER_COMPONENTS = new Set([
+  'CloudControllers',
+  'ClusterInfo',
+  'ClusterMap',
+  'ClusterStrand',
+  'ControlLoop',
+  'ControlPlaneOutage',
+  'EtcdKeys',
+  'EtcdQuorum',
+  'ExamOverview',
+  'FirstCard',
+  'FiveChecks',
+  'FourWords',
+  'LandscapeLayers',
+  'MarkedFile',
+  'NodeJars',
+  'OrderOrGoal',
+  'SameDoor',
+  'SixPictures',
+  'StaticPods',
+  'TerminalSession',
+  'UsageOrRequests',
+  'WhoRunsWhat',
+  'WorkerNode',
+  'WrongChain',
+])
+
+const CUSTOM_SLIDE_FIX = 'put the tag in a custom slide: <!-- slide: file NAME.slide.md -->'
+
+/** Other sites have a `<Scene>` too, so a tag counts only with the prop that Podium's requires. */
+function findDirective(name: string, { named }: TagArguments): string | undefined {
+  if (name === 'EtcdWatch' || name === 'etcd-watch') return 'scene etcd-watch'
+  if (name === 'SchedulerDecision' || name === 'scheduler-decision') return 'scene scheduler-decision'
+  if (name === 'Scene' && named.has('name')) return `scene ${named.get('name')}`
+  if (name === 'PracticeTask' && named.has('id')) return `exercise ${named.get('id')}`
+  return undefined
+}
+
+/** Returns the warning for one of Podium's components in an article, or undefined for any other tag. */
+export function describePodiumTag(name: string, args: TagArguments): string | undefined {
+  const problem = `<${name}> is left out: an article can't use components`
+  const directive = findDirective(name, args)
+  if (directive) return `${problem}. Write <!-- slide: ${directive} -->, or ${CUSTOM_SLIDE_FIX}`
+
+  return OTHER_COMPONENTS.has(name) ? `${problem}. To show it, ${CUSTOM_SLIDE_FIX}` : undefined
+}

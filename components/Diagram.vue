@@ -113,7 +113,7 @@ const classes = computed(() => ({
 <template>
   <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- a drawing of our own -->
   <svg v-if="drawing" ref="root" v-bind="attributes" :class="classes" v-html="content" />
-  <p v-else role="alert">No drawing named {{ name }}: run <code>npm run diagrams</code></p>
+  <p v-else role="alert" data-slide-error>No drawing named {{ name }}: run <code>npm run diagrams</code></p>
   <Teleport v-if="caption" to="body" :disabled="!isBelow">
     <p class="diagram-caption step-caption" :class="{ 'below view-caption': isBelow }" aria-live="polite">
       <DiagramCaption :caption="caption" />

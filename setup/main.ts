@@ -6,10 +6,19 @@ import { findMissingFont, formatMissingFontWarning } from '../src/slidev/client/
 import { setDefaultNotesSize } from '../src/slidev/client/notes-panel-size.ts'
 import { blockCrossOriginMessages, stripPasswordFromUrl } from '../src/slidev/client/page-guard.ts'
 import { createPresenterNotifier } from '../src/slidev/client/presenter-message.ts'
+import { markSlideError } from '../src/slidev/shared/mark-slide-error.ts'
 import { SLIDEV_SELECTORS } from '../src/slidev/shared/slidev-internals.ts'
 
 export default defineAppSetup(({ app, router }) => {
   app.provide(SLIDEV_ELEMENTS_KEY, SLIDEV_SELECTORS)
+  if (new URLSearchParams(location.search).has('print')) {
+    app.config.errorHandler = (error, instance) => {
+      void markSlideError(error, instance)
+      // As Vue does without a handler.
+      if (__DEV__) reportError(error)
+      else console.error(error)
+    }
+  }
   if (__DEV__) {
     blockCrossOriginMessages(window)
     stripPasswordFromUrl(router)

@@ -8,6 +8,7 @@ import type { Component } from 'vue'
 import type { Illustration, IllustrationRequest, ReadingPassage, ReadingView, TextLookup } from '#compiler'
 import type { DeckEntry } from '#compiler/config'
 import type { Exercise } from '#compiler/exercises'
+import type { Tag } from './build/deck/tags/parse-tags.ts'
 import type { PageContext } from './build/reading-view/page.ts'
 import type { Site, SiteDeck } from './build/site/site.ts'
 import type { Command } from './cli/define-subcommand.ts'
@@ -21,6 +22,7 @@ export interface Extension {
   /** Imports the config of the project in Podium's own folder, which commands use if they have no other. */
   importDefaultConfig?: () => Promise<unknown>
   loadIllustrations?: () => Promise<IllustrationHooks>
+  loadTags?: () => Promise<TagHooks>
   loadPresent?: () => Promise<PresentHooks>
   loadSlidev?: () => Promise<SlidevHooks>
   loadPrint?: () => Promise<PrintHooks>
@@ -52,6 +54,11 @@ export interface ResolvedIllustrations {
 
 export interface IllustrationHooks {
   resolveIllustrations: (context: IllustrationContext) => Promise<ResolvedIllustrations>
+}
+
+export interface TagHooks {
+  /** Returns the error that a hand-written tag would show on its slide. */
+  findTagProblem: (tag: Tag, language: string) => Promise<string | undefined>
 }
 
 /** The options of `podium present` that select a cluster. */

@@ -3,6 +3,7 @@ import type { CompileFunction, PresentOptions } from './present.ts'
 import { statSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import content from '#extension/content'
+import { findCommittedDeck } from '../build/deck/committed-deck.ts'
 import { createPartialSaveGuard } from '../build/deck/partial-save-guard.ts'
 import { getDeckOutputPath, selectDecks } from '../build/deck/project-config.ts'
 import { createWarmCompiler } from '../build/deck/warm-compiler.ts'
@@ -74,9 +75,14 @@ export function createProjectCompiler(
       return outcome
     })
 
+  const entry = getOutputPath(shown)
   let isFirst = true
   let isWarm = false
-  const compile: CompileFunction = async (changed, again) => {
+  const compile: CompileFunction = async (paths, again) => {
+    // The deck is watched only to check the tags that are written in it by hand.
+    if (paths.includes(entry) && findCommittedDeck(shown)?.isEdited) stale.add(shown)
+    const changed = paths.filter(path => path !== entry)
+
     if (changed.some(path => !folders.has(dirname(path)))) compiler.restart()
     for (const deck of decks) {
       if (changed.some(path => path === deck.path || !articles.includes(path))) stale.add(deck)
@@ -96,5 +102,5 @@ export function createProjectCompiler(
     if (stale.size > 0) again()
     return warnings
   }
-  return { entry: getOutputPath(shown), compile, watch: [...folders, ...SOURCES], articles }
+  return { entry, compile, watch: [...folders, ...SOURCES, entry], articles }
 }

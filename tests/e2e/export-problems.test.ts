@@ -64,6 +64,29 @@ it('writes the PDF and warns if text is missing from it or runs over the edge', 
   expect(text).toContain('Debt')
 })
 
+it('reports each error on a slide with its number', async () => {
+  const out = join(folder, 'errors.pdf')
+  const slides = [
+    '<Scene name="missing" />',
+    '<Diagram name="missing" />',
+    '<script setup>\nconst Broken = () => { throw new Error("No data") }\n</script>\n\n<Broken />',
+    '<p role="alert">Not an error</p>',
+  ]
+  await writeFile(join(folder, 'errors.slide.md'), slides.join('\n\n---\n\n'))
+  await writeFile(join(folder, 'errors.md'), '# Errors\n\n## A\n\nText.\n\n<!-- slide: file errors.slide.md -->\n')
+  const deck = await compileArticle(join(folder, 'errors.md'), { outDir: join(folder, 'errors') })
+
+  const warnings: string[] = []
+  const exporting = exportPdf({ entry: deck.entry, out, onWarning: warning => warnings.push(warning) })
+
+  await expect(exporting).rejects.toThrow('No data')
+  expect(warnings).toEqual([
+    expect.stringMatching(/^errors\.md:\d+: slide 3 has an error: .*missing/),
+    expect.stringContaining('slide 4 has an error: No drawing named missing'),
+    expect.stringContaining('slide 5 has an error: Error: No data'),
+  ])
+})
+
 it("keeps other slides' images and edited images when it exports a range", async () => {
   const out = join(folder, 'images')
   await exportPng({ entry, out, range: '1-2' })

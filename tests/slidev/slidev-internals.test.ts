@@ -26,6 +26,7 @@ const INTERNALS: [user: string, source: string, text: string | RegExp][] = [
   ['slidev-internals.ts', read(client, 'internals/SlideLoading.vue'), 'slidev-slide-loading'],
   ['slidev-internals.ts', read(client, 'setup/main.ts'), '#twoslash-container'],
   ['slidev-internals.ts', read(client, 'builtin/CodeBlockWrapper.vue'), 'slidev-code-copy'],
+  ['slidev-internals.ts', read(client, 'builtin/Mermaid.vue'), '<pre v-if="error" border="1 red rounded"'],
   ['preferences.ts', read(client, 'logic/dark.ts'), 'slidev-color-schema'],
   ['root.ts', read(client, 'internals/PrintSlideClick.vue'), "GlobalTop } from '#slidev/global-layers'"],
   ['stubs-plugin.ts', cliSource, 'now - _layouts_cache_time < 2e3'],

@@ -97,7 +97,7 @@ routeAlias: borrowed
 
 ::picture::
 
-<EtcdKeys />
+<EtcdKeys att="1" />
 `
   writeFileSync(join(clone, 'slides.md'), edited)
 
@@ -106,6 +106,7 @@ routeAlias: borrowed
   expect(text).toContain('large wins')
   expect(text).toContain(CAPTION)
   expect(stderr).toContain('slides.md: edited by hand')
+  expect(stderr).toMatch(/slides\.md:\d+: warning: <EtcdKeys> has no prop "att"/)
   expect(readText(clone, 'slides.md')).toBe(edited)
   expect(existsSync(join(clone, 'slides.backup.md'))).toBe(false)
 

@@ -1,10 +1,12 @@
 import type { Deck } from '#compiler'
 import type { Json } from '#compiler/config'
 import type { IllustrationContext, ResolvedIllustrations } from '../../extension.ts'
+import type { Problem } from '../format-problems.ts'
 import type { DeckLookups } from './create-lookups.ts'
 import type { DeckSources } from './load-deck-sources.ts'
 import type { ArticleSource } from './project-config.ts'
 import type { ArticleDiagrams } from './render-diagrams.ts'
+import type { CheckedDeck } from './tags/check-tags.ts'
 import type { ArticleOptions, CompiledDeck } from './types.ts'
 import { readFileSync } from 'node:fs'
 import { basename, dirname, extname, join, resolve } from 'node:path'
@@ -57,12 +59,23 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   })
   const dependencies = lookups.listDependencies()
   const assets = new Map([...lookups.listAssets(), ...drawn.files])
-  const { stubs, warnings: stubWarnings } = createRootStubs(lookups.slidevRoots, dirname(output))
+  const { stubs, warnings: stubWarnings } = createRootStubs(lookups.customSlides.roots, dirname(output))
   const text = isCommittedOutput ? await compactDeck(deck, sources.config!, resolved.comments) : deck.text
   if (isWritten) await writeDecks([{ path: output, text, assets, stubs, inputs: [path, ...dependencies] }])
   else if (check && options.isCommitted) assertFresh(output, text)
 
+  const handWritten = new Map(lookups.customSlides.sources)
+  if (isCommittedOutput && hasEdits) handWritten.set(output, readFileSync(output, 'utf8'))
+  const tagWarnings = await checkHandWrittenFiles(handWritten, {
+    entry: output,
+    text,
+    language: deck.language,
+    assets,
+    slidevRoots: [...lookups.customSlides.roots],
+  })
+
   const assetWarnings = [
+    ...tagWarnings,
     ...parseProblems('warning', 'deck-edited', hasEdits ? [describeEdits(committed, output)] : []),
     ...parseProblems('warning', 'custom-slide', lookups.listSlideWarnings()),
     ...parseProblems('warning', 'illustration', resolved.problems),
@@ -85,7 +98,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     links: deck.links,
     linkTargets: deck.linkTargets,
     dependencies,
-    slidevRoots: [...lookups.slidevRoots],
+    slidevRoots: [...lookups.customSlides.roots],
     citedArticle: sources.citedArticle,
     slideList: check ? listSlides(deck) : undefined,
     text: check ? deck.text : undefined,
@@ -134,6 +147,13 @@ async function compileSources(
       : compile(source, { ...compileOptions, parsed }),
   )
   return { deck, drawn, resolved }
+}
+
+/** Vue's parser is loaded only for a deck that has such files. */
+async function checkHandWrittenFiles(files: ReadonlyMap<string, string>, deck: CheckedDeck): Promise<Problem[]> {
+  if (files.size === 0) return []
+  const { checkTags } = await import('./tags/check-tags.ts')
+  return checkTags(files, deck)
 }
 
 /** The extension is loaded only for a deck that needs it. */

@@ -1,4 +1,5 @@
 import type { CompileOptions } from '#compiler'
+import type { CustomSlides } from './custom-slide-lookup.ts'
 import type { DeckSources } from './load-deck-sources.ts'
 import { createSlideLookup } from './custom-slide-lookup.ts'
 import { createFontLookup } from './font-lookup.ts'
@@ -9,8 +10,7 @@ import { createSiteResolver } from './resolve-site-generator-paths.ts'
 /** How the compiler finds the files that an article names, and what it has asked for so far. */
 export interface DeckLookups {
   finders: Required<Pick<CompileOptions, 'findImage' | 'findFont' | 'findText' | 'findSlide'>>
-  /** The folders that `slidevRoot` turns on. */
-  slidevRoots: ReadonlySet<string>
+  customSlides: Pick<CustomSlides, 'sources' | 'roots'>
   listDependencies: () => string[]
   /** The files to write beside the deck. */
   listAssets: () => [path: string, content: Uint8Array][]
@@ -32,7 +32,7 @@ export function createLookups({ path, embedded, extended, cited }: DeckSources, 
       findText: extended?.extendLookup(findOwnText) ?? findOwnText,
       findSlide: customSlides.find,
     },
-    slidevRoots: customSlides.roots,
+    customSlides,
     listDependencies: () => [
       ...textFiles.requestedPaths,
       ...(cited?.dependencies ?? []),

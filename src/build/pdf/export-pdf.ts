@@ -16,6 +16,7 @@ import { formatCount, logWarning } from '../log.ts'
 import { withPage } from '../shared-browser.ts'
 import { gotoWithRetry } from '../survive-network-change.ts'
 import { withIsolatedTmpdir } from '../temporary-folder.ts'
+import { findRenderedErrors } from './find-rendered-errors.ts'
 import { findBrokenSlideNumbers, prepareForPrint } from './prepare-for-print.ts'
 import { getPrintPageOptions } from './print-page-options.ts'
 import { startPrintSource } from './print-source.ts'
@@ -154,6 +155,7 @@ export async function withPrintView<T>(
       if (!keepsVideos) await replaceVideosWithStills(page)
       await prepareForPrint(page, { aliases: source.aliases, slides })
       const pages = await readPrintedSlides(page)
+      for (const warning of await findRenderedErrors(page, source.sources)) onWarning(warning)
       for (const warning of formatCutOffWarnings(pages, source.sources)) onWarning(warning)
       const assertNoFailures = () => {
         if (failures.length > 0) throw new UserError(`${basename(out)}: ${failures.join('; ')}`)

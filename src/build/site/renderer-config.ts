@@ -1,13 +1,8 @@
 import type { InlineConfig, PluginOption } from 'vite'
-import { createRequire } from 'node:module'
-import { pathToFileURL } from 'node:url'
 import { mergeConfig } from 'vite'
 import { createTitleFontPlugin } from '../../slidev/node/title-font-plugin.ts'
+import { importSlidevDependency } from '../import-slidev-dependency.ts'
 import { createPageConfig } from './page-config.ts'
-
-/** Resolves the packages that Slidev's styles need from Slidev's own dependencies. */
-const slidevRequire = createRequire(createRequire(import.meta.url).resolve('@slidev/cli/package.json'))
-const importSlidevDependency = (name: string) => import(pathToFileURL(slidevRequire.resolve(name)).href)
 
 /** Slidev's styles need UnoCSS and nesting. Ours use no utility classes, so no source is scanned. */
 async function loadSlidevStylePlugins(): Promise<{ plugins: PluginOption[]; nested: unknown }> {

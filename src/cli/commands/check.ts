@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { reviewLines } from '#compiler/outline'
 import extension from '#extension'
+import { findCommittedDeck } from '../../build/deck/committed-deck.ts'
 import { compileArticle, compileProjectDeck } from '../../build/deck/compile.ts'
 import { listMessages } from '../../build/deck/deck-problems.ts'
 import { parseMinutes } from '../../build/deck/parse-options.ts'
@@ -68,6 +69,9 @@ async function compileAll(paths: string[], { lang: language, minutes }: CheckOpt
         deck => decks.push(deck),
         error => errors.push(error),
       )
+      // An edited deck fails above as out of date, before its tags are checked.
+      if (isCommitted && typeof source !== 'string' && findCommittedDeck(source)?.isEdited)
+        decks.push(await compileProjectDeck(source, { ...options, isCommitted: false }))
     }
   } catch (error) {
     errors.push(error)

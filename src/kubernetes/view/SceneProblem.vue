@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** Shows the author an error in place of a scene. */
+/** Shows the author an error in place of a scene. Exports report it as a warning. */
 defineProps<{ title: string; problem: string }>()
 </script>
 
 <template>
-  <div class="problem" role="alert">
+  <div class="problem" role="alert" :data-slide-error="`${title}: ${problem}`">
     <div class="what">
       {{ title }}
     </div>

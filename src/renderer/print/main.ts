@@ -5,6 +5,7 @@ import { createApp, h, ref } from 'vue'
 import extension from '#extension/print'
 import { addDrawing } from '../../components/drawing-registry.ts'
 import { SLIDEV_ELEMENTS_KEY } from '../../components/slide/useSlidevElements.ts'
+import { markSlideError } from '../../slidev/shared/mark-slide-error.ts'
 import { SLIDEV_SELECTORS } from '../../slidev/shared/slidev-internals.ts'
 import { providePrintClient } from './print-client.ts'
 import { PROGRESS_MESSAGE, STATE_ATTRIBUTE } from './protocol.ts'
@@ -71,7 +72,10 @@ async function renderDeck(): Promise<void> {
     deck.slides.slice(0, count.value).map((slide, i) => h(PrintSlide, { slide, no: i + 1, components, withClicks }))
   const app = createApp(() => h('div', { id: 'page-root' }, h('div', { id: 'print-content' }, renderSlides())))
   // A production build of Vue would only log the error, and the slide would be printed incomplete.
-  app.config.errorHandler = error => reportError(error)
+  app.config.errorHandler = (error, instance) => {
+    void markSlideError(error, instance)
+    reportError(error)
+  }
   app.provide(SLIDEV_ELEMENTS_KEY, SLIDEV_SELECTORS).mount('#app')
   for (; count.value < deck.slides.length; count.value += BATCH_SIZE) {
     await waitForPaint()

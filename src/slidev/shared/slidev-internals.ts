@@ -17,6 +17,8 @@ export const SLIDEV_SELECTORS = {
   copyButton: '.slidev-code-copy',
   /** The placeholder of a slide that is loading. */
   loading: '.slidev-slide-loading',
+  /** The error that replaces a Mermaid diagram in a hand-written slide. */
+  mermaidError: 'pre[border="1 red rounded"]',
 } as const
 
 /** Selects a slide by number, wherever it is mounted. */

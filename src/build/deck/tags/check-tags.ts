@@ -1,0 +1,155 @@
+import type { SourceSlideInfo } from '@slidev/types'
+import type { Diagnostic } from '#compiler'
+import type { Problem } from '../../format-problems.ts'
+import type { DeckComponents } from './known-names.ts'
+import type { Tag } from './parse-tags.ts'
+import { dirname, join, relative } from 'node:path'
+import { parseSync } from '@slidev/parser'
+import { closestMatch } from 'leven'
+import { camelize } from 'vue'
+import extension from '#extension'
+import { resolveProjectPath } from '../../../paths.ts'
+import { findDrawingFiles } from '../../../slidev/node/drawing-imports.ts'
+import { extractTemplate } from './extract-template.ts'
+import {
+  findDeckComponents,
+  getComponentName,
+  isElement,
+  isElementAttribute,
+  isIcon,
+  listRootComponents,
+  toPascalCase,
+} from './known-names.ts'
+import { parseTags } from './parse-tags.ts'
+import { readProps } from './read-props.ts'
+
+export interface CheckedDeck {
+  /** Absolute path of the deck. */
+  entry: string
+  text: string
+  language: string
+  /** The files beside the deck, by path. `podium check` doesn't write them. */
+  assets: ReadonlyMap<string, unknown>
+  slidevRoots: string[]
+}
+
+interface FileContext extends CheckedDeck {
+  path: string
+  components: DeckComponents
+}
+
+type TagProblem = Omit<Diagnostic, 'file'>
+
+const RE_WORD = /[\w$-]+/g
+const RE_NEWLINE = /\r?\n/
+const RE_BOM = /^\uFEFF/
+
+/**
+ * Reports unknown tags, and the unknown or invalid props of Podium's components.
+ * @param sources the hand-written files (absolute path → text)
+ * @param deck the deck that shows them
+ */
+export async function checkTags(sources: ReadonlyMap<string, string>, deck: CheckedDeck): Promise<Problem[]> {
+  const [first] = parseSlides(sources.get(deck.entry) ?? deck.text, deck.entry)
+  const components = findDeckComponents(deck.entry, first?.frontmatter ?? {}, deck.slidevRoots)
+  const problems: Problem[] = []
+
+  for (const [path, text] of sources) {
+    const file = relative('.', path)
+    const lines = text.split(RE_NEWLINE)
+
+    for (const { frontmatter, contentStart, end, note } of parseSlides(text, path)) {
+      if (frontmatter.hide || frontmatter.disabled) continue
+
+      const body = lines.slice(contentStart, end).join('\n')
+      const markdown = note ? body.slice(0, body.lastIndexOf('<!--')) : body
+      const found = await checkSlide(markdown, { ...deck, path, components })
+      for (const { code, line = 1, message } of found)
+        problems.push({ severity: 'warning', code, file, line: contentStart + line, message })
+    }
+  }
+  return problems
+}
+
+function parseSlides(text: string, path: string): SourceSlideInfo[] {
+  return parseSync(text.replace(RE_BOM, ''), path).slides
+}
+
+async function checkSlide(markdown: string, context: FileContext): Promise<TagProblem[]> {
+  const { files, setupCode } = context.components
+  const tags = parseTags(extractTemplate(markdown))
+  const code = tags.filter(({ name }) => name === 'script' || name === 'style').map(({ source }) => source)
+  const words = new Set([setupCode, ...code].join('\n').match(RE_WORD))
+  const problems: TagProblem[] = []
+
+  for (const tag of tags) {
+    if (!tag.isComponent || isDeclared(tag, words)) continue
+
+    const name = toPascalCase(tag.name)
+    const file = files.get(name)
+    const props = file?.startsWith(resolveProjectPath('components')) ? readProps(file) : undefined
+    if (props) problems.push(...(await checkPropNames(tag, props)), ...(await checkPropValues(tag, context)))
+    else if (!files.has(name)) problems.push(...(await checkUnknownTag(tag, context)))
+  }
+  return problems
+}
+
+/** Code can import, define, register or style a tag in many ways, so any mention counts. */
+function isDeclared({ name }: Tag, words: ReadonlySet<string>): boolean {
+  const [binding = name] = name.split('.')
+  return [binding, camelize(binding), toPascalCase(binding)].some(word => words.has(word))
+}
+
+function findClosest(name: string, candidates: string[]): string | undefined {
+  return (
+    candidates.find(candidate => candidate.toLowerCase() === name.toLowerCase()) ??
+    closestMatch(name, candidates, { maxDistance: Math.ceil(name.length / 3) })
+  )
+}
+
+async function checkUnknownTag(tag: Tag, { path, components }: FileContext): Promise<TagProblem[]> {
+  const name = toPascalCase(tag.name)
+  const report = (fix: string): TagProblem[] => [
+    { code: 'unknown-tag', line: tag.line, message: `unknown tag <${tag.name}>. ${fix}` },
+  ]
+
+  const ownFiles = listRootComponents(dirname(path))
+  const ownFile = ownFiles.find(file => getComponentName(file) === name)
+  if (ownFile) return report(`To use ${ownFile}, add "slidevRoot: true" to this file's first front matter`)
+  if (isElement(tag.name) || (await isIcon(tag.name))) return []
+
+  const closest = findClosest(name, [...components.files.keys(), ...ownFiles.map(getComponentName)])
+  return report(closest ? `Did you mean <${closest}>?` : 'Import the component, or put the tag in backticks to show it')
+}
+
+async function checkPropNames(tag: Tag, props: string[]): Promise<TagProblem[]> {
+  const problems: TagProblem[] = []
+
+  for (const attribute of tag.attributes) {
+    const { name, line } = attribute
+    if (props.includes(camelize(name)) || (await isElementAttribute(attribute))) continue
+
+    const closest = findClosest(camelize(name), props)
+    const choices = props.length > 0 ? `Valid props: ${props.join(', ')}` : 'Remove it'
+    const fix = closest ? `Did you mean "${closest}"?` : choices
+    problems.push({ code: 'unknown-prop', line, message: `<${tag.name}> has no prop "${name}". ${fix}` })
+  }
+  return problems
+}
+
+/** Reports the error that the slide would show. Only the browser can check props that aren't literals. */
+async function checkPropValues(tag: Tag, context: FileContext): Promise<TagProblem[]> {
+  const hooks = await extension.loadTags?.()
+  const problem =
+    tag.name === 'Diagram' ? findDiagramProblem(tag, context) : await hooks?.findTagProblem(tag, context.language)
+
+  return problem ? [{ code: 'invalid-prop', line: tag.line, message: `<${tag.name}>: ${problem}` }] : []
+}
+
+function findDiagramProblem({ attributes }: Tag, { entry, assets, language }: FileContext): string | undefined {
+  const name = attributes.find(attribute => attribute.name === 'name')?.value
+  if (name === undefined || assets.has(join(dirname(entry), 'images', `${name}.svg`))) return undefined
+
+  const isDrawn = findDrawingFiles(`<Diagram name="${name}" />`, dirname(entry), language).length > 0
+  return isDrawn ? undefined : `unknown diagram "${name}". Fix the name, or write a mermaid code block`
+}

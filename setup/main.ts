@@ -15,7 +15,7 @@ export default defineAppSetup(({ app, router }) => {
     app.config.errorHandler = (error, instance) => {
       void markSlideError(error, instance)
       // As Vue does without a handler.
-      if (__DEV__) reportError(error)
+      if (import.meta.env.DEV) reportError(error)
       else console.error(error)
     }
   }

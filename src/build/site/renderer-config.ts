@@ -1,7 +1,7 @@
 import type { InlineConfig, PluginOption } from 'vite'
 import { mergeConfig } from 'vite'
+import { importSlidevDependency } from '../../slidev/node/slidev-packages.ts'
 import { createTitleFontPlugin } from '../../slidev/node/title-font-plugin.ts'
-import { importSlidevDependency } from '../import-slidev-dependency.ts'
 import { createPageConfig } from './page-config.ts'
 
 /** Slidev's styles need UnoCSS and nesting. Ours use no utility classes, so no source is scanned. */

@@ -5,7 +5,12 @@ import { createRequire } from 'node:module'
 import { basename, dirname, extname, join, resolve } from 'node:path'
 import { camelize, capitalize } from 'vue'
 import { projectRoot } from '../../../paths.ts'
-import { importSlidevDependency, slidevRequire } from '../../import-slidev-dependency.ts'
+import {
+  BUILT_IN_COMPONENTS_FOLDER,
+  importSlidevDependency,
+  slidevRequire,
+  UNO_CONFIG_FILE,
+} from '../../../slidev/node/slidev-packages.ts'
 import { isFolder } from '../../safe-write/real-path.ts'
 import { listRootFiles } from '../slidev-root.ts'
 import { parseTags } from './parse-tags.ts'
@@ -21,7 +26,6 @@ interface UnoGenerator {
   generate: (html: string, options: { safelist: boolean }) => Promise<{ matched: Set<string> }>
 }
 
-const CLIENT_FOLDER = dirname(slidevRequire.resolve('@slidev/client/package.json'))
 const VUE_COMPONENTS = [
   'Component',
   'KeepAlive',
@@ -87,7 +91,7 @@ export function findDeckComponents(
     dirname(entry),
   ]
   const paths = [
-    ...listComponentFiles(join(CLIENT_FOLDER, 'builtin')),
+    ...listComponentFiles(BUILT_IN_COMPONENTS_FOLDER),
     ...roots.flatMap(root => listComponentFiles(join(root, 'components'))),
     ...slidevRoots.flatMap(root => listRootComponents(root).map(file => join(root, file))),
   ]
@@ -115,8 +119,9 @@ export async function isIcon(name: string): Promise<boolean> {
 async function createUnoGenerator(): Promise<UnoGenerator> {
   const { createJiti } = await import('jiti')
   const { createGenerator } = await importSlidevDependency('unocss')
-  const config = join(CLIENT_FOLDER, 'uno.config.ts')
-  return createGenerator(await createJiti(config, { fsCache: false }).import(config, { default: true }))
+  return createGenerator(
+    await createJiti(UNO_CONFIG_FILE, { fsCache: false }).import(UNO_CONFIG_FILE, { default: true }),
+  )
 }
 
 /** Whether an attribute is meant for a component's root element: `class`, or a UnoCSS utility such as `mt-4`. */

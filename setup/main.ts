@@ -1,3 +1,4 @@
+import type { ComponentPublicInstance } from 'vue'
 import { defineAppSetup } from '@slidev/types'
 import { enableOfflineCache } from '../src/components/slide-viewer/offline-cache.ts'
 import { useMessages } from '../src/components/slide/useMessages.ts'
@@ -12,9 +13,14 @@ import { SLIDEV_SELECTORS } from '../src/slidev/shared/slidev-internals.ts'
 export default defineAppSetup(({ app, router }) => {
   app.provide(SLIDEV_ELEMENTS_KEY, SLIDEV_SELECTORS)
   if (new URLSearchParams(location.search).has('print')) {
-    app.config.errorHandler = (error, instance) => {
-      void markSlideError(error, instance)
-      // As Vue does without a handler.
+    // The error handler gets no instance for a functional component, so its ancestors find the page.
+    app.mixin({
+      errorCaptured(this: ComponentPublicInstance, error: unknown) {
+        void markSlideError(error, this)
+      },
+    })
+    app.config.errorHandler = error => {
+      // As Vue does without a handler, except that the other slides still render.
       if (import.meta.env.DEV) reportError(error)
       else console.error(error)
     }

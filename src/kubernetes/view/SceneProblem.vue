@@ -4,7 +4,7 @@ defineProps<{ title: string; problem: string }>()
 </script>
 
 <template>
-  <div class="problem" role="alert" :data-slide-error="`${title}: ${problem}`">
+  <div class="problem" role="alert" :data-slide-error="`${title} ${problem}`">
     <div class="what">
       {{ title }}
     </div>

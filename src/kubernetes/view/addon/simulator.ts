@@ -1,5 +1,4 @@
 /** The addon's lazy chunk. Its build replaces `readMessages` with the scenes' messages. */
-import type { SceneScript } from '#compiler'
 import type { SceneData } from '../played-scene.ts'
 import type { SimulationRequest } from '../useSimulatedScene.ts'
 import { readMessages } from '../../../locales/read.ts'
@@ -15,7 +14,7 @@ async function drawBlock({ name, input, language }: SimulationRequest): Promise<
     import('../../scene-block/play-scene-block.ts'),
     import('../../scene-block/create-frames.ts'),
   ])
-  const script = input as SceneScript
+  const script = input as Parameters<typeof playSceneBlock>[0]
   const { frames } = createFrames(await playSceneBlock(script), script, language)
   return drawStory([{ name, frames, isOwn: false }], name, createTranslator(language, readMessages(language)))
 }

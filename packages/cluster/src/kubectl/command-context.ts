@@ -71,10 +71,11 @@ export async function* listAndWatch(
   context: CommandContext,
   path: string,
   fieldSelector: string,
-  timeoutSubject = '',
+  { timeoutSubject = '', endsIfEmpty = false } = {},
 ): AsyncGenerator<WatchEvent> {
   const selected = `${path}?fieldSelector=${encodeURIComponent(fieldSelector)}`
   const listed = await callApi(context, 'GET', selected)
+  if (endsIfEmpty && listed.items.length === 0) return
   for (const object of listed.items) yield { type: 'ADDED', object }
   const { api, deadline } = context
   const timeout =

@@ -64,11 +64,10 @@ export async function waitForDeletion(
     if (isNotFound(error)) return
     throw error
   }
-  for await (const { type, object } of listAndWatch(
-    context,
-    buildApiPath(resource, namespace),
-    `metadata.name=${name}`,
-  )) {
+
+  // The object can disappear between the GET and the list, and then no event would come.
+  const path = buildApiPath(resource, namespace)
+  for await (const { type, object } of listAndWatch(context, path, `metadata.name=${name}`, { endsIfEmpty: true })) {
     if (type === 'DELETED' || !isSame(object)) return
   }
 }

@@ -43,7 +43,9 @@ async function waitUntil(context: CommandContext, target: TargetObject, isMet: P
   const { resource } = target
   const { name, namespace } = target.object.metadata
   const path = buildApiPath(resource, namespace)
-  const events = listAndWatch(context, path, `metadata.name=${name}`, `${resource.resource}/${name}`)
+  const events = listAndWatch(context, path, `metadata.name=${name}`, {
+    timeoutSubject: `${resource.resource}/${name}`,
+  })
   for await (const { type, object } of events) {
     if (type === 'DELETED') throw new UsageError(`${resource.resource} ${JSON.stringify(name)} was deleted`)
     if (isMet(object)) return

@@ -85,6 +85,13 @@ function listChanges(cluster: Simulation, resource: WatchedResource, since: numb
     .map(toObjectEvent)
 }
 
+/** A CronJob or the pod garbage collector reacts only after about a minute. */
+function waitForChange(cluster: Simulation, resource: WatchedResource, since: number): void {
+  const deadline = cluster.now + SETTLE_LIMIT_MS
+  do settle(cluster, resource)
+  while (listChanges(cluster, resource, since).length === 0 && cluster.now < deadline)
+}
+
 /** @throws SceneInputError if a command fails, a write changes nothing or a selector is refused */
 export async function recordWrites(input: WatchInput): Promise<RecordedWrite[]> {
   const { resource } = input
@@ -99,7 +106,8 @@ export async function recordWrites(input: WatchInput): Promise<RecordedWrite[]> 
   for (const [index, text] of input.writes.entries()) {
     const { revision } = getCache(cluster, resource)
     const written = await runCommand(cluster, text, `writes[${index}]`)
-    settle(cluster, resource)
+    if (written.includes(resource)) settle(cluster, resource)
+    else waitForChange(cluster, resource, revision)
 
     // Any further lines are the command's standard input.
     const command = text.trim().split('\n')[0]!.trim()

@@ -92,7 +92,8 @@ const PLUGIN_ORDER = [FIT, 'NodeResourcesBalancedAllocation', TAINTS, SPREAD]
 /** `web-1` is followed by `web-2`, and `api` by `api-2`. */
 function nameNextReplica(name: string): string {
   if (name === FIRST_POD) return SECOND_POD
-  return RE_ORDINAL.test(name) ? name.replace(RE_ORDINAL, (_, ordinal) => `-${Number(ordinal) + 1}`) : `${name}-2`
+  if (!RE_ORDINAL.test(name)) return `${name}-2`
+  return name.replace(RE_ORDINAL, (_, ordinal) => `-${String(Number(ordinal) + 1).padStart(ordinal.length, '0')}`)
 }
 
 /** Keeps a caption within its two lines. */

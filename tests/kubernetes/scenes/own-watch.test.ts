@@ -48,7 +48,7 @@ it('gives each watcher its own revision: the first, or the last of a deletion', 
 
 it('counts the objects of a write, and credits kubectl only with its own', async () => {
   const drawings = drawInEnglish(await prepareAndPlay(scene, OWN_WATCHES.replicas))
-  expect(drawings[0]!.caption).toContain('In response, the cluster creates pod/shop-')
+  expect(drawings[0]!.caption).toContain('Then the cluster creates pod/shop-')
   expect(drawings[2]!.caption).toContain('kubectl changes pod/shop-')
   expect(drawings[2]!.caption).toContain('3 revisions change 3 objects')
   expect(drawings.filter(({ isPrinted }) => isPrinted).map(({ index }) => index)).toEqual([1, 3, 5])
@@ -63,6 +63,19 @@ it.each([
 ])('watches %s', async (resource, command) => {
   const [chart] = await playDeliveries({ resource, watchers: [{ name: 'all' }], writes: [command] })
   expect(chart!.watchers[0]!.event).toMatchObject({ type: 'ADDED', name: 'a' })
+})
+
+it.each([
+  ['kubectl delete pod -l app=web', 'DELETED'],
+  ['kubectl delete node node-1', 'DELETED'],
+  ['kubectl create cronjob c --image=busybox --schedule="* * * * *" -- date', 'ADDED'],
+])('waits for the effect of %s', async (command, type) => {
+  const [chart] = await playDeliveries({
+    watchers: [{ name: 'audit' }, { name: 'scheduler', fieldSelector: 'spec.nodeName=' }],
+    setup: ['kubectl create deployment web --image=nginx --replicas=3'],
+    writes: [command],
+  })
+  expect(listTypes(chart!)).toEqual([type, 'ADDED'])
 })
 
 it.each([undefined, null, {}, { part: true }, { deployment: 'shop' }])(

@@ -98,6 +98,7 @@ describe('preferred labels', () => {
 it.each([
   ['api', 'api-2'],
   ['db-0', 'db-1'],
+  ['web-01', 'web-02'],
 ])('calls the pod %s and the next replica %s', (name, next) => {
   expect(drawInEnglish(play({ name }))[0]!.caption).toContain(`Pod ${name} is Pending`)
   expect(getChart({ name }, 'next').pod.name).toBe(next)

@@ -6,8 +6,8 @@ import type { RecordedWrite } from './record-writes.ts'
 /** The most surprising come first, because a caption may not have room for all. */
 const REASONS = ['left', 'entered', 'deleted', 'added', 'modified', 'unmatched']
 
-/** In characters: a caption's two lines, a reason without its names, and a name. */
-const MAX_LENGTH = { caption: 140, reason: 40, name: 32 }
+/** In characters: a caption's two lines, a reason without its names, a name, and "the object". */
+const MAX_LENGTH = { caption: 140, reason: 40, name: 32, sameObject: 10 }
 
 function shorten(name: string): string {
   const half = MAX_LENGTH.name / 2
@@ -59,13 +59,14 @@ export function explainDelivery({ changes }: RecordedWrite, watchers: readonly C
     const isRepeated = object === groups[index - 1]?.object
     const count = names.length
     const namesLength = names.join(' and ').length
-    length += MAX_LENGTH.reason + (isRepeated ? 0 : object.length) + Math.min(namesLength, MAX_LENGTH.name)
+    length +=
+      MAX_LENGTH.reason + (isRepeated ? MAX_LENGTH.sameObject : object.length) + Math.min(namesLength, MAX_LENGTH.name)
     if (length > MAX_LENGTH.caption) break
 
     const subject = namesLength > MAX_LENGTH.name ? { key: 'watchers', params: { count } } : formatNames(names)
     sentences.push({
       key: `reasons.${reason}`,
-      params: { subject, count, object: isRepeated ? { key: 'it' } : object },
+      params: { subject, count, object: isRepeated ? { key: 'same-object' } : object },
     })
   }
   return sentences.reduce((first, last) => ({ key: 'sentences', params: { first, last } }))

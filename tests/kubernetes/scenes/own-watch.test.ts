@@ -31,7 +31,7 @@ it('stores a removed label as a PUT, and says why one watcher gets DELETED', asy
 
   const captions = await getSceneCaptions('etcd-watch', OWN_WATCHES.label, 'en')
   expect(captions[1]).toBe(
-    'frontend gets DELETED: pod/a no longer matches the selector. audit gets MODIFIED: it has changed.',
+    'frontend gets DELETED: pod/a no longer matches the selector. audit gets MODIFIED: the object has changed.',
   )
 })
 

@@ -100,8 +100,8 @@ export function createSceneComponent(scenes: SceneCatalogue) {
         if (scene && 'problem' in scene) return renderProblem(scene)
         return h('figure', { 'ref': 'box', 'class': 'podium-scene', 'data-step': step.value }, [
           scene && h('div', { style: { zoom: scale.value } }, renderStep(scene, step.value, isLive.value)),
-          // Slidev's export waits until this class is gone.
-          isPending.value && h('span', { class: 'slidev-slide-loading' }),
+          // Slidev's export waits until this class is gone, unless the slide mounts late. It then prints this text.
+          isPending.value && h('span', { class: 'slidev-slide-loading' }, isPrintMode.value ? 'Loading slide...' : ''),
         ])
       }
     },

@@ -44,9 +44,10 @@ const spoken = computed(() => resolveLanguage(language.value))
 const { result, isPending } = useSimulatedScene<PlayedScene>(
   () => ({ name: props.name, input: props.input, language: spoken.value }),
   {
-    find({ name, input }) {
-      const canSimulate = isReactiveScene(name) && browserSimulator.simulate
-      return findScene(name, input) ?? (canSimulate ? undefined : { title: name, problem: LITERALS_ONLY })
+    find(request) {
+      const { name, input } = request
+      if (isReactiveScene(name) && browserSimulator.simulate) return findScene(request)
+      return findScene(request) ?? findScene({ name, input }) ?? { title: name, problem: LITERALS_ONLY }
     },
     simulate: request => browserSimulator.simulate!(request),
   },

@@ -7,7 +7,7 @@ const extension: PrintExtension = {
   async registerScenes(scenes) {
     if (scenes.length === 0) return
     const { registerScene } = await import('../view/played-scene.ts')
-    for (const { name, input, data } of scenes) registerScene(name, input, data as SceneData)
+    for (const { name, input, data } of scenes) registerScene({ name, input }, data as SceneData)
   },
 }
 

@@ -1,6 +1,6 @@
 import type { RenderedPart, StepDrawing } from './draw/drawing-pieces.ts'
 import type { PlayerLabels } from './player-labels.ts'
-import type { LiveSceneLoader, PlayedScene, SceneProblem } from './scene-registry.ts'
+import type { LiveSceneLoader, PlayedScene, SceneId, SceneProblem } from './scene-registry.ts'
 import { markRaw } from 'vue'
 import { SCENE_SIZE } from './draw/view-size.ts'
 import { addScene, liveSceneLoaders } from './scene-registry.ts'
@@ -32,7 +32,7 @@ export function createPlayedScene({ parts, steps, labels: words, running }: Seri
 }
 
 /** Makes a scene that was drawn at build time available to `<Scene>`. */
-export function registerScene(name: string, input: unknown, data: SceneData, loadClusters?: LiveSceneLoader): void {
-  if (loadClusters) liveSceneLoaders.set(name, loadClusters)
-  addScene(name, input, 'problem' in data ? data : createPlayedScene(data))
+export function registerScene(id: SceneId, data: SceneData, loadClusters?: LiveSceneLoader): void {
+  if (loadClusters) liveSceneLoaders.set(id.name, loadClusters)
+  addScene(id, 'problem' in data ? data : createPlayedScene(data))
 }

@@ -40,15 +40,23 @@ export const browserSimulator: { simulate?: (request: SimulationRequest) => Prom
 
 const scenes = new Map<string, PlayedScene | SceneProblem>()
 
-function getSceneKey(name: string, input: unknown): string {
-  return `${name} ${JSON.stringify(input) ?? ''}`
+export interface SceneId {
+  name: string
+  input?: unknown
+  /** Omit it to match any language. */
+  language?: string
+}
+
+function getSceneKey({ name, input, language }: SceneId): string {
+  return JSON.stringify({ name, input, language })
 }
 
 /** Each slide registers its own scenes, so that it loads no others. */
-export function addScene(name: string, input: unknown, scene: PlayedScene | SceneProblem): void {
-  scenes.set(getSceneKey(name, input), scene)
+export function addScene(id: SceneId, scene: PlayedScene | SceneProblem): void {
+  scenes.set(getSceneKey(id), scene)
+  scenes.set(getSceneKey({ ...id, language: undefined }), scene)
 }
 
-export function findScene(name: string, input: unknown): PlayedScene | SceneProblem | undefined {
-  return scenes.get(getSceneKey(name, input))
+export function findScene(id: SceneId): PlayedScene | SceneProblem | undefined {
+  return scenes.get(getSceneKey(id))
 }

@@ -36,7 +36,8 @@ function evaluate(node: ValueNode | null): unknown {
     case 'TemplateLiteral':
       return node.expressions.length === 0 ? node.quasis[0]!.value.cooked : DYNAMIC
     case 'UnaryExpression':
-      return node.operator === '-' && node.argument.type === 'NumericLiteral' ? -node.argument.value : DYNAMIC
+      if (node.argument.type !== 'NumericLiteral' || !['+', '-'].includes(node.operator)) return DYNAMIC
+      return node.operator === '-' ? -node.argument.value : node.argument.value
     case 'ArrayExpression': {
       const items = node.elements.map(evaluate)
       return items.includes(DYNAMIC) ? DYNAMIC : items

@@ -59,7 +59,7 @@ function parseSceneTag(component: string, values: Record<string, unknown>, deckL
   const language = typeof values.lang === 'string' ? values.lang : deckLanguage
   return {
     request: { name, input: JSON.stringify(input), language },
-    isReactive: hasUnknownProps && isReactiveScene(name),
+    isReactive: (hasUnknownProps || values.lang === DYNAMIC) && isReactiveScene(name),
   }
 }
 

@@ -31,11 +31,12 @@ function parseSceneModuleId(id: string): SceneRequest | undefined {
 }
 
 /** Generates the module that registers a scene. A browser parses JSON faster than an object literal. */
-function generateSceneModule(data: SceneData, { name, input }: SceneRequest): string {
+function generateSceneModule(data: SceneData, { name, input, language }: SceneRequest): string {
   const registry = toViteFsUrl(resolveProjectPath('src/kubernetes/view/played-scene.ts'))
   const loadClusters = isBlockName(name) ? `() => import(${JSON.stringify(getLiveSceneModuleId(name))})` : 'undefined'
+  const id = `{ name: ${JSON.stringify(name)}, input: ${input || 'undefined'}, language: ${JSON.stringify(language)} }`
   return `import { registerScene } from ${JSON.stringify(registry)}
-registerScene(${JSON.stringify(name)}, ${input || 'undefined'}, JSON.parse(${JSON.stringify(JSON.stringify(data))}), ${loadClusters})`
+registerScene(${id}, JSON.parse(${JSON.stringify(JSON.stringify(data))}), ${loadClusters})`
 }
 
 /**

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { build, normalizePath } from 'vite'
 import { expect, it } from 'vitest'
 import { usesCluster } from '../../../src/kubernetes/site/uses-cluster.ts'
+import { addScene, findScene } from '../../../src/kubernetes/view/scene-registry.ts'
 import { parseLiteral } from '../../../src/kubernetes/vite/parse-literal.ts'
 import { findSceneRequests, needsSimulator } from '../../../src/kubernetes/vite/scene-imports.ts'
 import { createSceneWrappersPlugin } from '../../../src/kubernetes/vite/scene-wrappers-plugin.ts'
@@ -17,8 +18,19 @@ it('reads any JSON value that is written as JavaScript', () => {
   fc.assert(roundTrip, { seed: 1 })
 })
 
+it('keeps each language of a precomputed scene', () => {
+  const name = 'bilingual'
+  for (const language of ['en', 'fr']) addScene({ name, language }, { title: name, problem: language })
+
+  expect(findScene({ name, language: 'en' })).toMatchObject({ problem: 'en' })
+  expect(findScene({ name, language: 'fr' })).toMatchObject({ problem: 'fr' })
+  expect(findScene({ name, language: 'de' })).toBeUndefined()
+  expect(findScene({ name })).toBeDefined()
+})
+
 it.each([
   '<scheduler-decision :pod="{ cpu: 4 }" />',
+  '<SchedulerDecision :pod="{cpu:+4,}" />',
   '<SchedulerDecision v-if="count > 1" v-bind:pod="{ cpu: 4 /* cores */ }" :at="start" />',
   '<scene :name="`scheduler-decision`" :input="{ pod: { cpu: 4, memory: undefined } }" />',
 ])('precomputes %s', tag => {
@@ -45,6 +57,7 @@ it.each([
 it.each([
   ['<etcd-watch v-bind="props" />', true],
   ['<Scene :name="name" />', true],
+  ['<EtcdWatch :lang="language" />', true],
   ['<Scene name="node-lost" :input="input" />', false],
   ['```vue\n<SchedulerDecision :nodes />\n```', false],
 ])('%j needs the simulator: %s', (markup, expected) => {

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { basename, dirname, extname, join, relative } from 'node:path'
 import { resolveProjectPath } from '../../paths.ts'
-import { resolveBuiltinFolder } from '../../slidev/node/builtin-folder.ts'
+import { BUILT_IN_COMPONENTS_FOLDER } from '../../slidev/node/slidev-packages.ts'
 import { formatSpecifier, formatStub } from '../../slidev/node/stubs.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 import { listRootFiles } from './slidev-root.ts'
@@ -26,7 +26,7 @@ function getStubName(name: string): string {
 
 /** Lists the stub names that Slidev's and Podium's components take. */
 function listReservedNames(): string[] {
-  return [resolveBuiltinFolder(), resolveProjectPath('components')]
+  return [BUILT_IN_COMPONENTS_FOLDER, resolveProjectPath('components')]
     .flatMap(folder => readdirSync(folder, { recursive: true, encoding: 'utf8' }))
     .filter(name => extname(name) !== '')
     .map(name => getStubName(`components/${basename(name)}`))

@@ -19,6 +19,8 @@ it.each([
   '{/* <EtcdWatch /> */}',
   '%% <EtcdWatch /> %%',
   '<!-- <EtcdWatch /> -->',
+  '## B\n\n<!-- slide: hide -->\n\nDraft.\n\n<EtcdWatch />',
+  '<!-- slide: skip -->\n\nTry <EtcdWatch /> here.',
   '<!-- slide: hide start -->\n\n<EtcdWatch />\n\n<!-- slide: hide end -->',
 ])('has no warning for %j', markdown => {
   expect(getSectionWarnings(`Text.\n\n${markdown}`)).toEqual([])

@@ -4,6 +4,7 @@ import type { DeckEntry } from '../deck-config.ts'
 import type { Reporter } from '../diagnostics.ts'
 import type { PrivateIds } from '../dialects/dialect.ts'
 import type { HasSlideConfig } from '../dialects/rewrite-lines.ts'
+import type { ComponentProblem } from '../dialects/shared/podium-tags.ts'
 import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
 import type { TextLookup } from '../includes/parse-include.ts'
 import type { ExtractedFormulas, SourceFormula } from '../math/extract-formulas.ts'
@@ -21,6 +22,7 @@ import { rewriteLines } from '../dialects/rewrite-lines.ts'
 import { assignPanes } from '../dialects/shared/assign-panes.ts'
 import { createCollectedContent } from '../dialects/shared/collected-content.ts'
 import { inferHeadings } from '../dialects/shared/infer-headings.ts'
+import { filterPublicProblems } from '../dialects/shared/podium-tags.ts'
 import { preserveVerse } from '../dialects/shared/preserve-verse.ts'
 import { markTableCaptions } from '../dialects/shared/table-captions.ts'
 import { unwrapBlockTables } from '../dialects/shared/unwrap-block-tables.ts'
@@ -186,6 +188,7 @@ interface Body {
   text: string
   tree: Root
   classified: ClassifiedSource
+  componentProblems: ComponentProblem[]
 }
 
 /** Stops circular includes. */
@@ -201,7 +204,12 @@ function readBody(body: string, context: ReadContext): Body {
     report.notify(depth === 0 ? line + bodyLine : bodyLine, message, 'private-reference')
   }
 
-  return parseBody(body, context, new Set(targets.keys()))
+  const parsed = parseBody(body, context, new Set(targets.keys()))
+  const problems = filterPublicProblems(parsed.componentProblems, body, markdown => readPublicLines(markdown, context))
+  for (const { line, message } of problems)
+    report.warn(depth === 0 ? line + bodyLine : bodyLine, message, 'component-omitted')
+
+  return parsed
 }
 
 /** Parses Markdown without its includes, and without effects on the article. */
@@ -262,7 +270,6 @@ function parseBody(body: string, context: ReadContext, privateIds: PrivateIds): 
   for (const { line, message, code, isNotice } of warnings)
     report[isNotice ? 'notify' : 'warn'](depth === 0 ? line + bodyLine : bodyLine, message, code)
   for (const { line, message } of findUnsupportedMarkup(publicText)) warn(line, message, 'unsupported-markup')
-  for (const { line, message } of gathered.componentProblems) warn(line, message, 'component-omitted')
   for (const { line, message, isNotice } of gathered.citationProblems)
     report[isNotice ? 'notify' : 'warn'](depth === 0 ? line + bodyLine : bodyLine, message, 'unknown-citation')
   if (depth > 0 && /<!--\s*slide:\s*this\W[^>]*\bhide\b/.test(publicText))
@@ -311,6 +318,7 @@ function parseBody(body: string, context: ReadContext, privateIds: PrivateIds): 
   return {
     text,
     classified,
+    componentProblems: gathered.componentProblems,
     tree: { ...tree, children: insertNoteNodes(markSolutions(visibleBlocks, publicText), noteNodes) },
   }
 }

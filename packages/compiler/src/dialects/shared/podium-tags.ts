@@ -1,5 +1,13 @@
 import type { TagArguments } from './tag-arguments.ts'
 
+export interface ComponentProblem {
+  /** Zero-based. */
+  line: number
+  message: string
+}
+
+const RE_TAG_START = /<(?=[a-z])/gi
+
 /** The components without a directive, except those whose names other sites use too, such as `Diagram`. */
 const OTHER_COMPONENTS = new Set([
   'CloudControllers',
@@ -46,4 +54,20 @@ export function describePodiumTag(name: string, args: TagArguments): string | un
   if (directive) return `${problem}. Write <!-- slide: ${directive} -->, or ${CUSTOM_SLIDE_FIX}`
 
   return OTHER_COMPONENTS.has(name) ? `${problem}. To show it, ${CUSTOM_SLIDE_FIX}` : undefined
+}
+
+/** Drops the problems of tags in private text, which no slide would show anyway. */
+export function filterPublicProblems(
+  problems: ComponentProblem[],
+  body: string,
+  readPublicLines: (markdown: string) => string[],
+): ComponentProblem[] {
+  if (problems.length === 0) return problems
+
+  // A removed tag belongs to no block, so it is read as text.
+  const tagLines = new Set(problems.map(({ line }) => line))
+  const lines = body.split('\n').map((text, line) => (tagLines.has(line) ? text.replace(RE_TAG_START, '') : text))
+  const publicLines = readPublicLines(lines.join('\n'))
+
+  return problems.filter(({ line }) => publicLines[line] !== '')
 }

@@ -24,7 +24,10 @@ async function checkSlide(source: string, headmatter: Record<string, string | st
 
   const options = { outDir: join(folder, 'deck'), check: true, headmatter }
   const { problems } = await compileArticle(join(folder, 'talk.md'), options)
-  return problems.map(({ file = '', line, message }) => `${basename(file)}:${line}: ${message}`)
+  return problems.map(
+    ({ severity, file = '', line, message }) =>
+      `${basename(file)}:${line}: ${severity === 'notice' ? 'note: ' : ''}${message}`,
+  )
 }
 
 it.each(['\n', '\r\n'])('reports the file, the line and the closest name (%j)', async newline => {
@@ -61,6 +64,17 @@ it('names slidevRoot for a component beside the slide', async () => {
   writeFile('components/ui/my-badge.vue')
   expect(await checkSlide('<MyBadge />')).toEqual([expect.stringContaining('my-badge.vue, add "slidevRoot: true"')])
   expect(await checkSlide('---\nslidevRoot: true\n---\n\n<MyBadge any="prop" />')).toEqual([])
+})
+
+it.each(['<note>Text</note>', '<script setup>\nimport "./elements.js"\n</script>\n\n---\n\n<my-gauge />'])(
+  'has only a notice for %j, which works as an element',
+  async source => {
+    expect(await checkSlide(source)).toEqual([expect.stringContaining('note: unknown tag')])
+  },
+)
+
+it.each(['<my-gauge />', '<Warning title="A">Text</Warning>', '<late>Text</late>'])('warns about %j', async source => {
+  expect(await checkSlide(source)).toEqual([expect.stringContaining(':1: unknown tag')])
 })
 
 it('knows the components of themes and addons', async () => {

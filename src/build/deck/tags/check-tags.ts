@@ -1,5 +1,4 @@
 import type { SourceSlideInfo } from '@slidev/types'
-import type { Diagnostic } from '#compiler'
 import type { Problem } from '../../format-problems.ts'
 import type { DeckComponents } from './known-names.ts'
 import type { Tag } from './parse-tags.ts'
@@ -36,9 +35,11 @@ export interface CheckedDeck {
 interface FileContext extends CheckedDeck {
   path: string
   components: DeckComponents
+  /** The author's code may register custom elements. */
+  hasScript: boolean
 }
 
-type TagProblem = Omit<Diagnostic, 'file'>
+type TagProblem = Pick<Problem, 'code' | 'line' | 'message'> & Partial<Pick<Problem, 'severity'>>
 
 const RE_WORD = /[\w$-]+/g
 const RE_NEWLINE = /\r?\n/
@@ -52,6 +53,7 @@ const RE_BOM = /^\uFEFF/
 export async function checkTags(sources: ReadonlyMap<string, string>, deck: CheckedDeck): Promise<Problem[]> {
   const [first] = parseSlides(sources.get(deck.entry) ?? deck.text, deck.entry)
   const components = findDeckComponents(deck.entry, first?.frontmatter ?? {}, deck.slidevRoots)
+  const hasScript = [...sources.values()].some(text => text.includes('<script'))
   const problems: Problem[] = []
 
   for (const [path, text] of sources) {
@@ -63,9 +65,9 @@ export async function checkTags(sources: ReadonlyMap<string, string>, deck: Chec
 
       const body = lines.slice(contentStart, end).join('\n')
       const markdown = note ? body.slice(0, body.lastIndexOf('<!--')) : body
-      const found = await checkSlide(markdown, { ...deck, path, components })
-      for (const { code, line = 1, message } of found)
-        problems.push({ severity: 'warning', code, file, line: contentStart + line, message })
+      const found = await checkSlide(markdown, { ...deck, path, components, hasScript })
+      for (const { severity = 'warning', code, line = 1, message } of found)
+        problems.push({ severity, code, file, line: contentStart + line, message })
     }
   }
   return problems
@@ -107,10 +109,16 @@ function findClosest(name: string, candidates: string[]): string | undefined {
   )
 }
 
-async function checkUnknownTag(tag: Tag, { path, components }: FileContext): Promise<TagProblem[]> {
+/** Vue renders an unknown tag as an element, which loses nothing if it is a wrapper or a custom element. */
+async function mayWorkAsElement({ name, hasChildren }: Tag, hasScript: boolean): Promise<boolean> {
+  if (name !== name.toLowerCase() || (await isIcon(name, { strict: false }))) return false
+  return hasChildren || (hasScript && name.includes('-'))
+}
+
+async function checkUnknownTag(tag: Tag, { path, components, hasScript }: FileContext): Promise<TagProblem[]> {
   const name = toPascalCase(tag.name)
-  const report = (fix: string): TagProblem[] => [
-    { code: 'unknown-tag', line: tag.line, message: `unknown tag <${tag.name}>. ${fix}` },
+  const report = (fix: string, severity: Problem['severity'] = 'warning'): TagProblem[] => [
+    { severity, code: 'unknown-tag', line: tag.line, message: `unknown tag <${tag.name}>. ${fix}` },
   ]
 
   const ownFiles = listRootComponents(dirname(path))
@@ -119,7 +127,10 @@ async function checkUnknownTag(tag: Tag, { path, components }: FileContext): Pro
   if (isElement(tag.name) || (await isIcon(tag.name))) return []
 
   const closest = findClosest(name, [...components.files.keys(), ...ownFiles.map(getComponentName)])
-  return report(closest ? `Did you mean <${closest}>?` : 'Import the component, or put the tag in backticks to show it')
+  if (closest) return report(`Did you mean <${closest}>?`)
+  if (await mayWorkAsElement(tag, hasScript)) return report('It is rendered as an HTML element', 'notice')
+
+  return report('Import the component, or put the tag in backticks to show it')
 }
 
 async function checkPropNames(tag: Tag, props: string[]): Promise<TagProblem[]> {

@@ -110,10 +110,10 @@ export function isElement(name: string): boolean {
   return OTHER_ELEMENTS.includes(lowercase) || !parseTags(`<${lowercase} />`)[0]?.isComponent
 }
 
-export async function isIcon(name: string): Promise<boolean> {
+/** Slidev isn't `strict`: it takes <EtcdWach> for an icon of the collection "et", and fails to load it. */
+export async function isIcon(name: string, { strict = true } = {}): Promise<boolean> {
   const { default: createResolver } = await importSlidevDependency('unplugin-icons/resolver')
-  // Without `strict`, <EtcdWach> would be an icon of the collection "et".
-  return createResolver({ prefix: '', strict: true })(name) !== undefined
+  return createResolver({ prefix: '', strict })(name) !== undefined
 }
 
 async function createUnoGenerator(): Promise<UnoGenerator> {

@@ -16,6 +16,7 @@ export interface Tag {
   name: string
   /** False for HTML, SVG and MathML, and inside `v-pre`. */
   isComponent: boolean
+  hasChildren: boolean
   /** Plain and bound attributes, without the other directives. */
   attributes: TagAttribute[]
   /** Up to its first child element. */
@@ -40,6 +41,7 @@ function listTags(node: TemplateNode): Tag[] {
   const tag: Tag = {
     name: node.tag,
     isComponent: node.tagType === COMPONENT_TYPE,
+    hasChildren: node.children.length > 0,
     attributes: node.props.flatMap(readAttribute),
     source: child ? source.slice(0, child.loc.start.offset - start.offset) : source,
     line: start.line,

@@ -10,6 +10,7 @@ const ARTICLE = '# Talk\n\n## One\n\nText.\n\n'
 const INCLUDE = '<!-- slide: file a.slide.md -->\n'
 const ROOT_SLIDE = '---\nslidevRoot: true\n---\n\n# Mine\n'
 const STUBS = ['components/MyBadge.ts', 'layouts/boxed.ts', 'style.ts', 'global-top.ts']
+const RE_COPY_PATH = /own\/[^#]+/
 
 let folder: string
 
@@ -105,6 +106,20 @@ it('lets decks with the same root share a folder', async () => {
   write({ 'components/card/index.vue': 'card' })
   await compile('talk.fr.md')
   expect(listStubNames()).toEqual(['components/Card.ts', ...STUBS])
+})
+
+it('keeps apart the custom slides of two translations that have the same name', async () => {
+  const languages = ['en', 'fr']
+  for (const language of languages) {
+    write({
+      [`${language}.md`]: `${ARTICLE}<!-- slide: file ${language}/lab.slide.md -->\n`,
+      [`${language}/lab.slide.md`]: language,
+    })
+    await compile(`${language}.md`)
+  }
+
+  const copies = languages.map(language => RE_COPY_PATH.exec(read(`decks/${language}.md`))![0])
+  expect(copies.map(copy => read(`decks/${copy}`))).toEqual(languages)
 })
 
 it('applies the styles of every root, and warns about a name that is taken', async () => {

@@ -2,7 +2,7 @@ import type { SourceSlideInfo } from '@slidev/types'
 import type { SlideLookup } from '#compiler'
 import { Buffer } from 'node:buffer'
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
+import { readFileSync, realpathSync } from 'node:fs'
 import { basename, dirname, extname, join, relative, sep } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { ArticleError, decodeArticle } from '#compiler'
@@ -54,7 +54,6 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
   const sources = new Map<string, string>()
   const roots = new Set<string>()
   const warnings = new Set<string>()
-  const folders: string[] = []
   const addFile = (path: string, folder = 'own', isCode = false): string => {
     const bytes = isCode ? readFileSync(path) : stripMediaMetadata(readFileSync(path))
     const name = `${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}${extname(path).toLowerCase()}`
@@ -76,7 +75,6 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
 
   /** Returns the path of the copy, relative to the deck. */
   const copySlides = (path: string, text: string): string => {
-    const folder = dirname(path)
     const { slides } = parseSync(text, path)
     const keepsFrontmatter =
       roots.size > 0 ||
@@ -84,8 +82,9 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
         slides.filter(slide => !isHidden(slide)),
         dirname(deck),
       )
-    if (!folders.includes(folder)) folders.push(folder)
-    const segments = ['own', ...(folders.indexOf(folder) > 0 ? [`${folders.indexOf(folder) + 1}`] : [])]
+    // Translations share own/, so a subfolder is named after the slide's folder, whichever article includes it.
+    const folder = relative(realpathSync(dirname(article)), dirname(path)).replaceAll(sep, '/')
+    const segments = folder === '' ? ['own'] : ['own', hashContent(folder.normalize()).slice(0, 8)]
     const ownPrefix = segments.length > 1 ? '../' : './'
     const slideFiles = createSiteResolver(path)
     const copy = removePrivateContent(text, slides, keepsFrontmatter).replace(

@@ -158,7 +158,7 @@ export async function withPrintView<T>(
       for (const warning of await findRenderedErrors(page, source.sources)) onWarning(warning)
       for (const warning of formatCutOffWarnings(pages, source.sources)) onWarning(warning)
       const assertNoFailures = () => {
-        if (failures.length > 0) throw new UserError(`${basename(out)}: ${failures.join('; ')}`)
+        if (failures.length > 0) throw new UserError(`${basename(out)}: ${[...new Set(failures)].join('; ')}`)
       }
       const { facts, renderer, readersUrl } = source
       const loadReaders = () => page.evaluateHandle<typeof Readers>(`import(${JSON.stringify(readersUrl)})`)

@@ -45,6 +45,12 @@ it.each([
   expect(copySlide(`---\nlayout: ${layout}\nremark: kept\n---\n\n${body}\n`).text).toContain('remark: kept')
 })
 
+it('removes comments even if it keeps every key', () => {
+  const { text, frontmatters } = copySlide('---\nslidevRoot: true\n# SECRET\ncolor: "#f00" # SECRET\n---\n\n# A\n')
+  expect(text).not.toContain('SECRET')
+  expect(frontmatters).toEqual([{ slidevRoot: true, color: '#f00' }])
+})
+
 it('keeps the frontmatter if the deck has its own layouts', () => {
   mkdirSync(join(folder, 'deck', 'layouts'), { recursive: true })
   expect(copySlide('---\nlayout: center\nremark: kept\n---\n\n# A\n').text).toContain('remark: kept')

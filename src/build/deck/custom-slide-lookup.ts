@@ -151,8 +151,12 @@ function removePrivateContent(text: string, slides: SourceSlideInfo[], keepsFron
   for (const slide of slides.toReversed()) {
     const { start, end } = slide
     if (isHidden(slide)) lines.splice(start, end - start, '---', 'hide: true', '---', '')
-    else if (!keepsFrontmatter && slide.frontmatterRaw)
-      lines.splice(start, end - start, stripUnusedFrontmatter(lines.slice(start, end).join('\n'), slide))
+    else if (slide.frontmatterRaw)
+      lines.splice(
+        start,
+        end - start,
+        stripUnusedFrontmatter(lines.slice(start, end).join('\n'), slide, keepsFrontmatter),
+      )
   }
   return lines.join('\n')
 }

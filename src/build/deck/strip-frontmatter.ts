@@ -61,8 +61,12 @@ function isUsedKey(key: string): boolean {
 }
 
 /** Returns the source of a slide without unused frontmatter keys and YAML comments. */
-export function stripUnusedFrontmatter(source: string, { frontmatter, frontmatterRaw }: SourceSlideInfo): string {
-  const used = Object.entries(frontmatter).filter(([key]) => isUsedKey(key))
+export function stripUnusedFrontmatter(
+  source: string,
+  { frontmatter, frontmatterRaw }: SourceSlideInfo,
+  keepsAllKeys: boolean,
+): string {
+  const used = Object.entries(frontmatter).filter(([key]) => keepsAllKeys || isUsedKey(key))
   const isClean = used.length === Object.keys(frontmatter).length && !frontmatterRaw?.includes('#')
   if (!frontmatterRaw || isClean) return source
   const yaml = stringify(Object.fromEntries(used), { lineWidth: 0, aliasDuplicateObjects: false })

@@ -18,6 +18,7 @@ import { useFitScale } from '../src/kubernetes/view/useFitScale.ts'
 import { useSceneSteps } from '../src/kubernetes/view/useSceneSteps.ts'
 import { useSimulatedScene } from '../src/kubernetes/view/useSimulatedScene.ts'
 import { getMessages, resolveLanguage } from '../src/locales/messages.ts'
+import { LOADING_CLASS } from '../src/slidev/shared/slidev-internals.ts'
 
 /**
  * Shows a scene on a slide: `<Scene name="scheduler-decision" />`. Literal props are simulated at build time. Other
@@ -149,7 +150,7 @@ const { activeSession, isStarting, take, leave, show, showShell } = useInteracti
       </p>
     </div>
     <!-- Exports wait until this class is gone. -->
-    <div v-if="isPending" class="slidev-slide-loading" />
+    <div v-if="isPending" :class="LOADING_CLASS" />
     <component :is="scene.story" v-else-if="scene && isSinglePagePrint" v-bind="scene.props" :language="language" />
   </div>
 </template>

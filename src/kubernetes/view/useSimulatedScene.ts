@@ -21,7 +21,7 @@ interface SceneSources<T> {
 interface SimulatedScene<T> {
   /** Keeps its value until the next one is ready. */
   result: Readonly<Ref<T | SceneProblem | undefined>>
-  /** Render `.slidev-slide-loading` while this is true, so that exports wait. */
+  /** Render `LOADING_CLASS` while this is true, so that exports wait. */
   isPending: Readonly<Ref<boolean>>
 }
 

@@ -32,3 +32,6 @@ export const RE_UNOCSS_MODULE = /\/node_modules\/@slidev\/|\.slide\.md__slidev_/
 
 /** Matches dependencies that UnoCSS can skip: all except Slidev's, which may be in a nested node_modules. */
 export const RE_NON_SLIDEV_PACKAGE = /\/node_modules\/(?!@slidev\/|.*\/node_modules\/)/
+
+/** Exports wait while a slide has an element of this class. */
+export const LOADING_CLASS = 'slidev-slide-loading'

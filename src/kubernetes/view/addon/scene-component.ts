@@ -8,6 +8,7 @@ import { CaptionText } from '../../../components/slide/CaptionText.ts'
 import { provideSlidevClient } from '../../../components/slide/client.ts'
 import { getDeckLanguage as deckLanguage } from '../../../components/slide/deck-language.ts'
 import { resolveLanguage } from '../../../locales/messages.ts'
+import { LOADING_CLASS } from '../../../slidev/shared/slidev-internals.ts'
 import { MAX_CLICKS } from '../../scene-block/max-clicks.ts'
 import { getMaxSteps } from '../../scenes/reactive-scenes.ts'
 import { ClusterView } from '../ClusterView.ts'
@@ -101,7 +102,7 @@ export function createSceneComponent(scenes: SceneCatalogue) {
         return h('figure', { 'ref': 'box', 'class': 'podium-scene', 'data-step': step.value }, [
           scene && h('div', { style: { zoom: scale.value } }, renderStep(scene, step.value, isLive.value)),
           // Slidev's export waits until this class is gone, unless the slide mounts late. It then prints this text.
-          isPending.value && h('span', { class: 'slidev-slide-loading' }, isPrintMode.value ? 'Loading slide...' : ''),
+          isPending.value && h('span', { class: LOADING_CLASS }, isPrintMode.value ? 'Loading slide...' : ''),
         ])
       }
     },

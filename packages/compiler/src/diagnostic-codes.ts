@@ -22,6 +22,7 @@ export const DIAGNOSTIC_CODES = {
   'directive-not-applied': 'A valid directive has no effect where it is',
   'draft-included': 'A lesson of a course includes a draft or a held-back lesson, and so publishes its text',
   'draft-marker': 'A lesson’s front matter looks like `draft: true`, but the lesson is published',
+  'drawing': 'A `.drawing.svg` is malformed, loses a part, or has text that is hard to read',
   'duplicate-id': 'Two headings have the same id',
   'figure-not-in-source': 'Outline: an image isn’t within two blocks of the cited passage',
   'figure-unused': 'Outline: no slide shows one of the article’s images',

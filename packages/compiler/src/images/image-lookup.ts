@@ -24,6 +24,8 @@ export interface FoundDrawing {
   lineOffset?: number
   labels: DrawingLabel[]
   clicks: number
+  /** Its size as an ordinary image. */
+  statedSize?: { width: number; height: number }
   problems: DrawingProblem[]
 }
 

@@ -68,7 +68,9 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
     }
     if (found.warning) article.report.warn(line, `image ${truncateUrl(image.url)} ${found.warning}`, 'image-not-loaded')
     if (RE_CROP.test(image.url) && !found.wholeUrl) {
-      const fix = 'Name a region inside an image file, such as #xywh=percent:50,0,50,100'
+      const fix = found.drawing
+        ? 'Change the drawing instead'
+        : 'Name a region inside an image file, such as #xywh=percent:50,0,50,100'
       article.report.notify(line, `${truncateUrl(image.url)} isn't cropped. ${fix}`, 'image-not-cropped')
     }
     return withFile({ ...image, alt: image.alt && getAltText(image) }, found)

@@ -17,7 +17,7 @@ import { getDiagramFileName, renderReadingPage } from './page.ts'
 import { getStandaloneColourCss, renderStillSvg } from './scene-svg.ts'
 import { findReadingScript, writeClient } from './write-client.ts'
 
-export interface ReadingViewOptions extends Omit<ReadingOptions, 'highlight' | 'drawing'> {
+export interface ReadingViewOptions extends Omit<ReadingOptions, 'highlight'> {
   source: string
   links: PageContext['links']
   slideOf: PageContext['getSlideRoute']

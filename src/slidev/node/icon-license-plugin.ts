@@ -1,0 +1,17 @@
+import type { Plugin } from 'vite'
+import { appendFile, readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { resolveProjectPath } from '../../paths.ts'
+import { LICENSES_FILE } from './strip-unused-client.ts'
+
+/** Drawings have their icons inlined, so Vite doesn't list that package's licence. */
+export function createIconLicensePlugin(): Plugin {
+  return {
+    name: 'podium:icon-license',
+    apply: 'build',
+    async writeBundle({ dir }) {
+      const license = await readFile(resolveProjectPath('src/slidev/node/icon-license.txt'), 'utf8')
+      await appendFile(join(dir!, LICENSES_FILE), `\n## Phosphor Icons (MIT)\n\n${license}`)
+    },
+  }
+}

@@ -1,0 +1,33 @@
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import process from 'node:process'
+import { expect, it } from 'vitest'
+import { readPdfText } from '../../src/build/pdf/read-pdf.ts'
+import { resolveProjectPath } from '../../src/paths.ts'
+import { createProject, readProject } from '../cli/run-podium.ts'
+
+const RE_DIAGRAM_RENDERER = /node_modules\/(?:mermaid|elkjs)\/|src\/diagrams\/(?:render|prepare-page)\.ts/
+const RE_LABEL = /Stale|Fresh|Reload|\{\{6\*7\}\}\{id\}|Done/g
+const RE_WHITESPACE = /\s/g
+
+it('prints each state that a click removes and the last, as text, without Mermaid or ELK', async () => {
+  const folder = createProject({
+    'talk.md': '---\nlang: en\n---\n\n# Caches\n\n## Entries\n\n![An entry](a.drawing.svg)\n\nDone in a second.\n',
+    'a.drawing.svg': readFileSync(resolveProjectPath('tests/fixtures/renderers/states.drawing.svg'), 'utf8'),
+  })
+  // The coverage report names every module that was loaded.
+  const env = { ...process.env, NODE_V8_COVERAGE: join(folder, 'coverage') }
+  const args = [resolveProjectPath('bin/podium.js'), 'export', 'talk.md', '--strict', '-o', 'talk.pdf']
+  execFileSync(process.execPath, args, { cwd: folder, env })
+
+  const pages = await readPdfText(readFileSync(join(folder, 'talk.pdf')))
+  expect(pages.slice(1, -1).map(page => page.replace(RE_WHITESPACE, '').match(RE_LABEL)?.sort())).toEqual([
+    ['Done', 'Reload', 'Stale', '{{6*7}}{id}'],
+    ['Done', 'Fresh', 'Reload', '{{6*7}}{id}'],
+  ])
+
+  const modules = Object.values(readProject(env.NODE_V8_COVERAGE)).join()
+  expect(modules.includes('src/drawings/compile-drawing.ts')).toBe(true)
+  expect(RE_DIAGRAM_RENDERER.exec(modules)?.[0]).toBeUndefined()
+})

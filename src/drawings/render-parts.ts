@@ -1,0 +1,94 @@
+import type { Surface } from './find-surfaces.ts'
+import type { ClickRange, DrawingPart, IconPart, PartStyle, ShapePart, TextPart, TextSpan } from './types.ts'
+import { findSurfaces } from './find-surfaces.ts'
+import { getFont } from './layout-text.ts'
+
+type Attributes = Record<string, string | number | undefined>
+
+/** Includes braces, which Vue would evaluate. */
+const RE_SPECIAL = /[&<>"{}]/g
+
+function round(value: number): number {
+  return Number(value.toFixed(4))
+}
+
+/** Values are numbers and known names, so they need no escaping. */
+export function renderTag(name: string, attributes: Attributes, content = ''): string {
+  const defined = Object.entries(attributes).filter(([, value]) => value !== undefined)
+  return `<${name}${defined.map(([key, value]) => ` ${key}="${value}"`).join('')}>${content}</${name}>`
+}
+
+function formatClasses(...names: (string | false | undefined)[]): string {
+  return names.flatMap(name => (name ? `dr-${name}` : [])).join(' ')
+}
+
+function getClickAttributes({ from, to }: ClickRange, clicks: number): Attributes {
+  if (to < clicks) return { 'data-from': from, 'data-to': to }
+  return { 'data-from': from || undefined }
+}
+
+function renderShape({ kind, path, style, arrowheads }: ShapePart, clicks: number): string {
+  const attributes = getClickAttributes(style, clicks)
+  const body = renderTag('path', { class: formatClasses(kind, style.hue, ...style.modifiers), d: path, ...attributes })
+  const headClass = formatClasses('head', style.hue, ...style.modifiers)
+  const heads = arrowheads.map(head =>
+    renderTag('path', { class: headClass, d: `M${head.flat().map(round).join(' ')}Z`, ...attributes }),
+  )
+  return body + heads.join('')
+}
+
+function chooseInk({ hue, size, modifiers }: PartStyle, shape?: ShapePart): (string | undefined)[] {
+  if (shape?.kind === 'solid') return ['on-solid', shape.style.hue]
+  if (shape?.kind === 'code') return ['on-code', hue]
+
+  const isNote = size === 'small' && !modifiers.includes('bold') && !modifiers.includes('mono')
+  return ['ink', hue ?? (isNote ? 'muted' : shape?.style.hue)]
+}
+
+function renderSpan({ text, style, dx, dy }: TextSpan, surface: Surface, clicks: number): string {
+  const { size, weight, isMono } = getFont(style)
+  const hasOwnClicks = style.from > surface.from || style.to < surface.to
+  const shared = { from: Math.max(style.from, surface.from), to: Math.min(style.to, surface.to) }
+  const attributes = {
+    'class': formatClasses(...chooseInk(style, surface.shape), isMono && 'mono'),
+    'font-size': `${round(size)}px`,
+    'font-weight': weight,
+    'dx': round(dx) || undefined,
+    'dy': round(dy) || undefined,
+    ...(hasOwnClicks && getClickAttributes(shared, clicks)),
+  }
+  const escaped = text.replace(RE_SPECIAL, char => `&#${char.charCodeAt(0)};`)
+  return renderTag('tspan', attributes, escaped)
+}
+
+function renderLabel(part: TextPart | IconPart, surface: Surface, clicks: number): string {
+  const { style } = part
+  const attributes = {
+    transform: `matrix(${style.matrix.map(round).join(' ')})`,
+    ...getClickAttributes(surface, clicks),
+  }
+  if (part.type === 'icon')
+    return renderTag(
+      'g',
+      { class: formatClasses('icon', ...chooseInk(style, surface.shape)), ...attributes },
+      part.markup,
+    )
+
+  const [x, y] = part.origin.map(round)
+  const spans = part.spans.map(span => renderSpan(span, surface, clicks))
+  return renderTag('text', { x, y, 'text-anchor': style.anchor ?? 'middle', ...attributes }, spans.join(''))
+}
+
+/** A label is repeated for each surface only if no single ink is readable on all of them. */
+function mergeSurfaces(surfaces: Surface[]): Surface[] {
+  const inks = new Set(surfaces.map(({ shape }) => (shape?.kind === 'solid' ? shape : shape?.kind === 'code')))
+  return inks.size > 1 ? surfaces : [{ ...surfaces[0]!, to: surfaces.at(-1)!.to }]
+}
+
+export function renderParts(parts: DrawingPart[], clicks: number): string {
+  const tags = parts.flatMap(part => {
+    if (part.type === 'shape') return renderShape(part, clicks)
+    return mergeSurfaces(findSurfaces(part, parts, clicks)).map(surface => renderLabel(part, surface, clicks))
+  })
+  return tags.join('\n')
+}

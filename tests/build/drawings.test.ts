@@ -56,9 +56,9 @@ it.each([UNKNOWN_CLASS, MALFORMED])('neither reports nor writes a hidden drawing
 })
 
 it('keeps hidden what shared a slide with the file when it was an ordinary image', async () => {
-  const square = '<svg viewBox="0 0 300 300"><rect class="box" width="99" height="99"/></svg>'
-  const body = `Text.\n\n## Exam\n\n<!-- slide: this, hide only -->\n\n${IMAGE}\n\n![Secret](a.drawing.svg)`
-  expect((await compileWith(body, square)).output).not.toContain('Secret')
+  const svg = '<svg viewBox="0 0 600 400"><rect class="box" width="99" height="99"/></svg>'
+  const body = `Text.\n\n## Exam\n\n<!-- slide: this, hide only -->\n\n${IMAGE}\n\nIt has parts.\n\n- Secret\n- Two`
+  expect((await compileWith(body, svg)).output).not.toContain('Secret')
 })
 
 it('warns if other content shrinks the text', async () => {

@@ -19,7 +19,7 @@ export function checkMarkup(element: Element): DrawingProblem[] {
   const line = getLine(element)
   const problems: DrawingProblem[] = []
 
-  for (const name of splitClasses(readAttribute(element, 'class'))) {
+  for (const name of new Set(splitClasses(readAttribute(element, 'class')))) {
     if (CLASSES.includes(name)) continue
     const closest = closestMatch(name, CLASSES, { maxDistance: name.length > 4 ? 2 : 1 })
     const fix = closest ? `Did you mean "${closest}"?` : `Valid classes: ${CLASSES.join(', ')}`

@@ -13,7 +13,7 @@ const ARROWHEAD: Point[] = [
   [-3.6, 1.9],
 ]
 
-function traceRect(element: Element, kind: string): string {
+function traceRect(element: Element, kind?: string): string {
   const x = readLength(element, 'x')
   const y = readLength(element, 'y')
   const width = readLength(element, 'width', Number.NaN)
@@ -37,7 +37,7 @@ function traceEllipse(element: Element): string {
   return `M${readLength(element, 'cx') - rx} ${readLength(element, 'cy')} ${arc} ${2 * rx} 0 ${arc} ${-2 * rx} 0Z`
 }
 
-function traceShape(element: Element, kind: string): string {
+function traceShape(element: Element, kind?: string): string {
   switch (element.localName) {
     case 'rect':
       return traceRect(element, kind)
@@ -70,20 +70,29 @@ function createArrowheads(outlines: Point[][], { modifiers }: PartStyle): Point[
   })
 }
 
+/** A group's kind may not suit each shape in it: a rectangle has no head, and a filled straight line is invisible. */
+function chooseKind(element: Element, { kind }: PartStyle, outlines: Point[][]): string {
+  const isOpen = OPEN_SHAPES.includes(element.localName)
+  if (kind === 'arrow') return isOpen ? kind : 'box'
+  if (outlines.every(outline => outline.length <= 2)) return 'line'
+  return kind ?? (isOpen || readAttribute(element, 'fill') === 'none' ? 'line' : 'box')
+}
+
 /** Converts any shape to a path, which is written anew from its parsed numbers. */
 export function readShape(element: Element, style: PartStyle): ShapePart {
   const name = element.localName
   const line = getLine(element)
-  const kind = style.kind ?? (OPEN_SHAPES.includes(name) || readAttribute(element, 'fill') === 'none' ? 'line' : 'box')
-  const path = svgpath(traceShape(element, kind)).matrix(style.matrix).abs().round(2).toString()
+  const parsed = svgpath(traceShape(element, style.kind))
+  const path = parsed.matrix(style.matrix).abs().round(2).toString()
   const outlines = flattenPath(svgpath(path))
   const bounds = getBounds(outlines.flat())
-  if (!Object.values(bounds).every(isInRange))
+  if (parsed.err || !Object.values(bounds).every(isInRange))
     throw new DrawingError(
       line,
       `the geometry of <${name}> is missing or not valid. Check its size, points or path data`,
     )
 
+  const kind = chooseKind(element, style, outlines)
   const isFilled = kind !== 'line' && kind !== 'arrow'
   const arrowheads = kind === 'arrow' ? createArrowheads(outlines, style) : []
   return { type: 'shape', name, line, style, bounds, kind, isFilled, path, outlines, arrowheads }

@@ -4,7 +4,7 @@ import { isInRange, readAttribute, rejectAttribute } from './parse-svg.ts'
 
 export const HUES = 'blue teal purple orange pink gold yellow red green focus good bad muted'.split(' ')
 /** Of several kinds on one element, the first in this list applies. */
-const KINDS = ['code', 'group', 'tint', 'solid', 'box', 'arrow', 'line']
+const KINDS = ['arrow', 'line', 'code', 'group', 'tint', 'solid', 'box']
 const SIZES = ['large', 'small']
 const ANCHORS = ['start', 'end']
 const SCRIPTS = ['sub', 'super']

@@ -45,12 +45,12 @@ function chooseInk({ hue, size, modifiers }: PartStyle, shape?: ShapePart): (str
   return ['ink', hue ?? (isNote ? 'muted' : shape?.style.hue)]
 }
 
-function renderSpan({ text, style, dx, dy }: TextSpan, surface: Surface, clicks: number): string {
+function renderSpan({ text, style, dx, dy }: TextSpan, lineStyle: PartStyle, surface: Surface, clicks: number): string {
   const { size, weight, isMono } = getFont(style)
   const hasOwnClicks = style.from > surface.from || style.to < surface.to
   const shared = { from: Math.max(style.from, surface.from), to: Math.min(style.to, surface.to) }
   const attributes = {
-    'class': formatClasses(...chooseInk(style, surface.shape), isMono && 'mono'),
+    'class': formatClasses(...chooseInk({ ...lineStyle, hue: style.hue }, surface.shape), isMono && 'mono'),
     'font-size': `${round(size)}px`,
     'font-weight': weight,
     'dx': round(dx) || undefined,
@@ -75,7 +75,7 @@ function renderLabel(part: TextPart | IconPart, surface: Surface, clicks: number
     )
 
   const [x, y] = part.origin.map(round)
-  const spans = part.spans.map(span => renderSpan(span, surface, clicks))
+  const spans = part.spans.map(span => renderSpan(span, style, surface, clicks))
   return renderTag('text', { x, y, 'text-anchor': style.anchor ?? 'middle', ...attributes }, spans.join(''))
 }
 

@@ -13,10 +13,13 @@ function readClickRange(attributes: string): { first: number; last: number } {
 
 /** Returns a drawing's markup at a click. Hidden parts keep their space, so that the rest of a label doesn't move. */
 export function renderDrawingState(markup: string, click: number): string {
-  return markup.replace(RE_OPENING_TAG, (tag, name: string, attributes: string) => {
+  return markup.replace(RE_OPENING_TAG, (_, name: string, attributes: string) => {
     const { first, last } = readClickRange(attributes)
     if (click < first || click > last) return `<${name} visibility="hidden" ${attributes}>`
-    return click > 0 && click === first ? `<${name} data-entering="" ${attributes}>` : tag
+
+    const entering = click > 0 && click === first ? ' data-entering=""' : ''
+    const leaving = click === last ? ' data-leaving=""' : ''
+    return `<${name}${entering}${leaving} ${attributes}>`
   })
 }
 

@@ -7,14 +7,14 @@ interface IconSet {
   aliases: Record<string, { parent: string }>
 }
 
+const require = createRequire(import.meta.url)
+
 const RE_WEIGHT = /-(?:bold|duotone|fill|light|thin)$/
 
 let iconSet: IconSet | undefined
 
 function loadIconSet(): IconSet {
-  iconSet ??= JSON.parse(
-    readFileSync(createRequire(import.meta.url).resolve('@iconify-json/ph/icons.json'), 'utf8'),
-  ) as IconSet
+  iconSet ??= JSON.parse(readFileSync(require.resolve('@iconify-json/ph/icons.json'), 'utf8')) as IconSet
   return iconSet
 }
 

@@ -14,6 +14,7 @@ const SCRIPT_SHIFTS: Record<string, number> = { sub: 0.3, super: -0.3, none: 0 }
 const HALF_HEIGHT = 0.4
 const ANCHOR_RATIOS: Record<string, number> = { start: 0, middle: 0.5, end: 1 }
 
+const RE_LEADING_DIGIT = /^\d/
 const RE_SPACES = /[ \t\r\n]+/g
 const RE_CONTROL = /[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu
 
@@ -67,8 +68,9 @@ function collapseSpaces(text: string, style: PartStyle, previous = ' '): string 
   return collapsed.replace(RE_CONTROL, '').normalize()
 }
 
+/** Marks an exponent, so that 10³ doesn't read as 103. */
 export function joinSpans({ spans }: TextLine): string {
-  return spans.map(span => span.text).join('')
+  return spans.map(({ text, dy }) => (dy < 0 && RE_LEADING_DIGIT.test(text) ? `^${text}` : text)).join('')
 }
 
 /** Splits a `<text>` into measured lines. A `<tspan>` with an `x` starts a new one. */

@@ -9,7 +9,7 @@ import { createProject } from '../cli/run-podium.ts'
 
 const ARTICLE = `# Keys
 
-Run \`ssh-keygen -t rsa\` on 4 hosts, and remember to copy your public key to each.
+Run \`ssh-keygen -t rsa\` on 4 hosts for 10³ users, and remember to copy your public key to each.
 
 <!-- note: The master password is under the doormat. -->
 `
@@ -47,6 +47,7 @@ describe("a drawing's labels", () => {
 
   it.each([
     ['4', '5', 'box', 'number-not-in-source'],
+    ['10<tspan dy="-8">3</tspan>', '103', 'box', 'number-not-in-source'],
     ['RSA', 'ECDSA', 'box', 'name-not-in-source'],
     ['$ ssh-keygen -t rsa', '$ ssh-keygen -t dsa', 'code', 'code-not-in-source'],
   ])('accepts %s, and reports %s unless it is declared', (right, wrong, panel, code) => {
@@ -117,10 +118,13 @@ describe("a chat's answer", () => {
     expect(deck.text).not.toContain('files')
   })
 
-  it.each(['<rect class="shiny" width="9" height="9"/>', '</g>'])("reports %s at the outline's line", markup => {
-    const text = outline + fence('svg a.drawing.svg', draw(['key']).replace('</svg>', `${markup}\n</svg>`))
-    expect(compileTalk(text).warnings).toMatchObject([{ file: 'post.outline.md', line: findLine(text, markup) }])
-  })
+  it.each(['<rect class="shiny" width="9" height="9"/>', '<rect width=9/>'])(
+    "reports %s at the outline's line",
+    markup => {
+      const text = outline + fence('svg a.drawing.svg', draw(['key']).replace('</svg>', `${markup}\n</svg>`))
+      expect(compileTalk(text).warnings).toMatchObject([{ file: 'post.outline.md', line: findLine(text, markup) }])
+    },
+  )
 
   it('notes a block that no slide shows', () => {
     const { text, notices } = compileTalk(outline + block + fence('svg b.drawing.svg', draw(['spare'])))

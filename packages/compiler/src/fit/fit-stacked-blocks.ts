@@ -3,7 +3,7 @@ import type { InlineMath } from '../math/restore-formulas.ts'
 import type { SizeName } from '../measure/heights.ts'
 import type { Slide } from '../slide.ts'
 import type { FitContext, Refitter } from './context.ts'
-import { isLabel, isLeadIn, isUnfinishedSentence } from '../markdown/blocks.ts'
+import { isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { body, code, columns, gaps } from '../measure/geometry.ts'
 import { countCodeRows, getCodeLineLength, getFontSize, measureBlocks } from '../measure/heights.ts'
@@ -49,6 +49,21 @@ export function tryFitStack(slide: Slide, from: SizeName = isShortCode(slide) ? 
       return setSlideSize(applyFormulaScale({ ...slide, body: blocks }, scale), size)
   }
   return undefined
+}
+
+/** Stacks one diagram, at its drawn size, with other blocks. Undefined if they don't fit, or for any other image. */
+export function tryFitDiagramStack(slide: Slide): Slide | undefined {
+  const [image, ...moreImages] = slide.body.filter(isImageBlock)
+  const data = image?.children[0].data
+  if (slide.layout !== 'stack' || moreImages.length > 0 || !data?.drawing || !data.height) return undefined
+
+  const others = slide.body.filter(block => block !== image)
+  const room = getAvailableHeight(slide) - data.height - gaps.block
+  const size = sizes
+    .slice(sizes.indexOf('large'))
+    .filter(name => getFormulaScale(others, columns.full / getFontSize(body, name)) === 1)
+    .find(name => measureBlocks(others, columns.full, body, name) <= room)
+  return size && setSlideSize(slide, size)
 }
 
 /** Stacks blocks that belong on one slide, with less space around them if necessary. Undefined if they don't fit. */

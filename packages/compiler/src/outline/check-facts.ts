@@ -33,7 +33,7 @@ const RE_CUT = /\[?(?:…|\.\.\.)\]?/
 /** Such as `HTTP/2` or `GPT-4`. */
 const RE_NUMBERED_NAME = /(?<!\p{L})\p{Lu}\p{L}*[/-]\d+(?:\.\d+)*/gu
 /** Such as `DB-4`, `node-2` or `GPT-4o`, but also `mid-2024`. */
-const RE_HYPHENATED_NUMBER = /(?<![\p{sc=Latin}\d_])([A-Za-z][A-Za-z\d_]*)-(\d+(?:\.\d+)*[A-Za-z]*)/gu
+const RE_HYPHENATED_NUMBER = /(?<![\p{sc=Latin}\d_])([A-Za-z]\w*)-(\d+(?:\.\d+)*[A-Za-z]*)/gu
 const RE_NUMBER_SUFFIX = /-\d+$/
 /** A URL without its scheme. */
 const RE_BARE_URL = /(?<![\w.-])[\w-]+(?:\.[\w-]+)+(?:\/[\w./#?=&%~-]*\w)?/g

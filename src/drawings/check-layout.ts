@@ -56,6 +56,9 @@ function checkText(text: TextPart, parts: DrawingPart[], clicks: number): Confli
     conflicts.push({ problem, fix: 'Use viewBox="0 0 868 330", and don\'t scale text down' })
   }
 
+  if (joinSpans(text).includes('\uFFFD'))
+    conflicts.push({ problem: 'has an unreadable character', fix: 'Save the file as UTF-8' })
+
   const textIndex = parts.indexOf(text)
   const surfaces = findSurfaces(text, parts, clicks).map(surface => ({
     ...surface,

@@ -1,6 +1,7 @@
 import { CLASSES, HUES, splitClasses } from './read-style.ts'
 
 const RE_COMMENT = /<!--[\s\S]*?(?:-->|$)/g
+const RE_TEXT = />[^<>]+(?=<\/?(?:text|tspan))/g
 const RE_CLASS = /\sclass\s*=\s*["']([^"']*)/g
 const RE_ICON_OR_CLICK = /["']#ph-|\sdata-click\s*=/
 const RE_OWN_COLOURS = /<(?:style|image)\b|\b(?:fill|stroke|color)\s*[=:][\s"']*(?!none)[#\w]/
@@ -13,7 +14,7 @@ export function isDrawing(source: string): boolean {
   const markup = source.replaceAll('\0', '').replace(RE_COMMENT, '')
   const classes = new Set([...markup.matchAll(RE_CLASS)].flatMap(match => splitClasses(match[1])))
   const usesFormat = RE_ICON_OR_CLICK.test(markup) || CLASSES.some(name => classes.has(name))
-  const hasOwnColours = RE_OWN_COLOURS.test(markup)
+  const hasOwnColours = RE_OWN_COLOURS.test(markup.replace(RE_TEXT, '>'))
 
   // Browsers don't show an image that lacks the namespace.
   if (RE_CANVAS.test(markup) || !RE_NAMESPACE.test(markup)) return usesFormat || !hasOwnColours

@@ -12,9 +12,14 @@ const FONT_SIZES: Record<string, number> = { small: 18, normal: 22, large: 44 }
 /** In em. */
 const SCRIPT_SHIFTS: Record<string, number> = { sub: 0.3, super: -0.3, none: 0 }
 const HALF_HEIGHT = 0.4
+/** The font tables lack Arabic and Hebrew, and their fallback is far wider. */
+const NARROW_WIDTH = 0.5
+/** In pixels. */
+const MIN_WORD_GAP = 5
 const ANCHOR_RATIOS: Record<string, number> = { start: 0, middle: 0.5, end: 1 }
 
-const RE_LEADING_DIGIT = /^\d/
+const RE_LEADING_NUMBER = /^[-−]?\d/
+const RE_NARROW_SCRIPT = /[\p{Script=Arabic}\p{Script=Hebrew}]/u
 const RE_SPACES = /[ \t\r\n]+/g
 const RE_CONTROL = /[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu
 
@@ -33,7 +38,10 @@ export function getFont(style: PartStyle): { size: number; weight: number; isMon
 function measureSpan({ text, style }: TextSpan): number {
   const { size, weight, isMono } = getFont(style)
   const face = isMono ? getFontVariant('mono', weights.code, size) : getFontVariant('sans', weight, size)
-  return [...text].reduce((width, char) => width + getCharWidth(face, char.codePointAt(0)!) * size, 0)
+  const widths = Array.from(text, char =>
+    RE_NARROW_SCRIPT.test(char) ? NARROW_WIDTH : getCharWidth(face, char.codePointAt(0)!),
+  )
+  return widths.reduce((sum, width) => sum + width * size, 0)
 }
 
 function measureLine(textLine: TextLine): TextPart {
@@ -68,9 +76,17 @@ function collapseSpaces(text: string, style: PartStyle, previous = ' '): string 
   return collapsed.replace(RE_CONTROL, '').normalize()
 }
 
-/** Marks an exponent, so that 10³ doesn't read as 103. */
+/** Marks exponents and gaps, so that neither 10³ nor two columns read as 103. */
 export function joinSpans({ spans }: TextLine): string {
-  return spans.map(({ text, dy }) => (dy < 0 && RE_LEADING_DIGIT.test(text) ? `^${text}` : text)).join('')
+  let joined = ''
+  let shift = 0
+  for (const { text, dx, dy } of spans) {
+    shift += dy
+    if (dy < 0 && shift < -1 && RE_LEADING_NUMBER.test(text)) joined += '^'
+    else if (dx >= MIN_WORD_GAP) joined += ' '
+    joined += text
+  }
+  return joined
 }
 
 /** Splits a `<text>` into measured lines. A `<tspan>` with an `x` starts a new one. */

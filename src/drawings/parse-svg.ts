@@ -40,8 +40,16 @@ export function readAttribute(element: Element, name: string): string | undefine
   return element.getAttribute(name)?.trim() || undefined
 }
 
+/** Reads a presentation attribute, which editors write in `style`. */
+export function readProperty(element: Element, name: string): string | undefined {
+  const declarations = readAttribute(element, 'style')
+    ?.split(';')
+    .map(declaration => declaration.split(':'))
+  return declarations?.findLast(([key]) => key!.trim() === name)?.[1]?.trim() ?? readAttribute(element, name)
+}
+
 export function rejectAttribute(element: Element, name: string, fix: string): never {
-  throw new DrawingError(getLine(element), `${name}=${quote(readAttribute(element, name) ?? '')} is not valid. ${fix}`)
+  throw new DrawingError(getLine(element), `${name}=${quote(readProperty(element, name) ?? '')} is not valid. ${fix}`)
 }
 
 export function readLength(element: Element, name: string, fallback = 0, fontSize = 22): number {

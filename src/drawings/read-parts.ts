@@ -22,7 +22,7 @@ const INLINE_ELEMENTS = ['tspan', 'a']
 /** Leaving these out loses nothing visible. Prefixed elements are an editor's metadata. */
 const RE_UNRENDERED =
   /^(?:defs|symbol|title|desc|metadata|marker|clipPath|mask|filter|pattern|\w+Gradient)$|^(?!svg:)\w+:/
-const RE_HIDDEN = /(?:^|[;\s])(?:display\s*:\s*none|visibility\s*:\s*hidden|opacity\s*:\s*0(?![.\d]))/
+const RE_HIDDEN = /(?:^|[;\s])(?:display\s*:\s*none|visibility\s*:\s*hidden|opacity\s*:\s*0(?:\.0+)?(?![.\d]))/
 
 const ICON_GRID = 256
 /** Icons leave the edge of their grid empty. */
@@ -84,10 +84,10 @@ function enterNode(
     return undefined
   }
 
-  if (!context.checked.has(node)) context.problems.push(...checkMarkup(node))
+  const style = readStyle(node, parent)
+  if (!context.checked.has(node)) context.problems.push(...checkMarkup(node, style))
   context.checked.add(node)
 
-  const style = readStyle(node, parent)
   if (style.from > style.to) {
     report(context, node, `<${node.tagName}> never appears. Give it a data-click within that of its group`)
     return undefined

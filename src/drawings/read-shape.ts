@@ -1,7 +1,7 @@
 import type { PartStyle, Point, ShapePart } from './types.ts'
 import svgpath from 'svgpath'
 import { flattenPath, getBounds, getDistance, transformPoint } from './geometry.ts'
-import { DrawingError, getLine, isInRange, readAttribute, readLength } from './parse-svg.ts'
+import { DrawingError, getLine, isInRange, readAttribute, readLength, readProperty } from './parse-svg.ts'
 
 const OPEN_SHAPES = ['line', 'polyline', 'path']
 export const SHAPES = ['rect', 'circle', 'ellipse', 'polygon', ...OPEN_SHAPES]
@@ -75,7 +75,11 @@ function chooseKind(element: Element, { kind }: PartStyle, outlines: Point[][]):
   const isOpen = OPEN_SHAPES.includes(element.localName)
   if (kind === 'arrow') return isOpen ? kind : 'box'
   if (outlines.every(outline => outline.length <= 2)) return 'line'
-  return kind ?? (isOpen || readAttribute(element, 'fill') === 'none' ? 'line' : 'box')
+  if (readProperty(element, 'fill') === 'none') return 'line'
+
+  const isConnector = outlines.every(outline => getDistance(outline[0]!, outline.at(-1)!) > 1)
+  if (isConnector && !element.hasAttribute('class')) return 'line'
+  return kind ?? (isOpen ? 'line' : 'box')
 }
 
 /** Converts any shape to a path, which is written anew from its parsed numbers. */

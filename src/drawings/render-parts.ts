@@ -1,6 +1,7 @@
 import type { Surface } from './find-surfaces.ts'
 import type { ClickRange, DrawingPart, IconPart, PartStyle, ShapePart, TextPart, TextSpan } from './types.ts'
 import { findSurfaces } from './find-surfaces.ts'
+import { containsPoint } from './geometry.ts'
 import { getFont } from './layout-text.ts'
 
 type Attributes = Record<string, string | number | undefined>
@@ -27,10 +28,23 @@ function getClickAttributes({ from, to }: ClickRange, clicks: number): Attribute
   return { 'data-from': from || undefined }
 }
 
-function renderShape({ kind, path, style, arrowheads }: ShapePart, clicks: number): string {
+/** A line takes the ink of text if it starts and ends on one panel. Elsewhere, that ink would be invisible. */
+function chooseStroke(line: ShapePart, parts: DrawingPart[], clicks: number): (string | undefined)[] {
+  const surfaces = findSurfaces(line, parts, clicks)
+  const shape = surfaces.length === 1 ? surfaces[0]!.shape : undefined
+  const isPanel = shape?.kind === 'code' || (shape?.kind === 'solid' && shape.style.hue !== 'muted')
+  const ends = [line.outlines[0]![0]!, line.outlines.at(-1)!.at(-1)!]
+
+  if (!shape || !isPanel || !ends.every(point => containsPoint(shape.outlines, point))) return [line.style.hue]
+  return chooseInk(line.style, shape)
+}
+
+function renderShape(shape: ShapePart, parts: DrawingPart[], clicks: number): string {
+  const { kind, path, style, arrowheads } = shape
+  const colours = shape.isFilled ? [style.hue] : chooseStroke(shape, parts, clicks)
   const attributes = getClickAttributes(style, clicks)
-  const body = renderTag('path', { class: formatClasses(kind, style.hue, ...style.modifiers), d: path, ...attributes })
-  const headClass = formatClasses('head', style.hue, ...style.modifiers)
+  const body = renderTag('path', { class: formatClasses(kind, ...colours, ...style.modifiers), d: path, ...attributes })
+  const headClass = formatClasses('head', ...colours, ...style.modifiers)
   const heads = arrowheads.map(head =>
     renderTag('path', { class: headClass, d: `M${head.flat().map(round).join(' ')}Z`, ...attributes }),
   )
@@ -87,7 +101,7 @@ function mergeSurfaces(surfaces: Surface[]): Surface[] {
 
 export function renderParts(parts: DrawingPart[], clicks: number): string {
   const tags = parts.flatMap(part => {
-    if (part.type === 'shape') return renderShape(part, clicks)
+    if (part.type === 'shape') return renderShape(part, parts, clicks)
     return mergeSurfaces(findSurfaces(part, parts, clicks)).map(surface => renderLabel(part, surface, clicks))
   })
   return tags.join('\n')

@@ -37,6 +37,8 @@ describe('reading', () => {
     ['data-click="2-1"', '<g data-click="2-1"/>'],
     ['data-click="999"', '<g data-click="999"/>'],
     ['without units', '<g transform="rotate(9deg)"/>'],
+    ['without units', '<g style="transform: translate(9px)"/>'],
+    ['rotate(45 100)', '<g transform="rotate(45 100)"/>'],
     ['circular', '<g id="a"><use href="#a"/></g>'],
     ['nest over', `${'<g>'.repeat(20_000)}${'</g>'.repeat(20_000)}`],
     [
@@ -80,6 +82,42 @@ describe('reading', () => {
     expect(draw('<g class="solid yellow"><path d="M0 0H9"/></g>').svg).toContain('class="dr-line dr-gold"')
   })
 
+  it.each([
+    ['10^3', '10<tspan baseline-shift="30%">3</tspan>'],
+    ['10^3', '10<tspan style="font-size:65%; baseline-shift: super">3</tspan>'],
+    ['10^-3', '10<tspan dy="-8">-3</tspan>'],
+    ['logb8', 'log<tspan dy="6">b</tspan><tspan dy="-6">8</tspan>'],
+    ['10 20', '10<tspan dx="20">20</tspan>'],
+    ['shown', 'shown<tspan opacity="0.0">secret</tspan>'],
+  ])('reads %s from %s', (text, content) => {
+    expect(draw(`<text>${content}</text>`).labels).toMatchObject([{ text }])
+  })
+
+  it.each([
+    ['dr-line', '<g class="box"><path d="M9 9H99V99"/></g>'],
+    ['dr-box', '<g class="box"><path d="m9 9h90v90z"/></g>'],
+    ['dr-line', `<rect class="box" fill="none" ${AREA}/>`],
+    ['dr-head dr-on-code', `<rect class="code" ${AREA}/><path class="arrow" d="M120 150H280"/>`],
+    ['dr-line dr-on-solid dr-blue', `<rect class="solid blue" ${AREA}/><path d="M120 150H280"/>`],
+    ['dr-line', `<rect class="solid blue" ${AREA}/><path d="M0 150H400"/>`],
+  ])('paints "%s" for %s', (classes, body) => {
+    expect(draw(body).svg).toContain(`class="${classes}"`)
+  })
+
+  it('does not take a label for a colour of its own', () => {
+    expect(compileDrawing(`<svg ${XMLNS} viewBox="0 0 800 300">${BOX}<text>color: red</text></svg>`)).toBeDefined()
+  })
+
+  it('warns about a hole that would be filled', () => {
+    const { problems } = draw('<path class="solid" fill-rule="evenodd" d="M0 0H99V99H0ZM20 20H70V70H20Z"/>')
+    expect(problems).toContainEqual({ line: 2, message: expect.stringContaining('hole') })
+  })
+
+  it('warns about a marker in a style', () => {
+    const { problems } = draw('<path class="line" d="M9 9H99" style="marker-end:url(#m)"/>')
+    expect(problems).toContainEqual({ line: 2, message: expect.stringContaining('marker-end') })
+  })
+
   it('gives one notice without icons', () => {
     expect(compileDrawing(wrapSvg('<use href="#ph-key"/><use href="#ph-x"/>'))).toMatchObject({
       problems: [{ isNotice: true }],
@@ -107,6 +145,9 @@ describe('checks', () => {
     ['unknown icon', '<use href="#ph-constructor"/>'],
     ['<foreignObject> is left out', '<foreignObject/>'],
     ["can't find", '<use href="other.svg#a"/>'],
+    ['Did you mean "data-click"?', '<g data-clicks="1"/>'],
+    ['text-decoration', '<g text-decoration="line-through"/>'],
+    ['UTF-8', TEXT.replace('Cache', 'caf\uFFFD')],
     ['never appears', '<g data-click="0-1"><g data-click="2"/></g>'],
   ])('reports "%s"', (message, body) => {
     expect(draw(body).problems).toEqual([{ line: 2, message: expect.stringContaining(message) }])
@@ -117,6 +158,8 @@ describe('checks', () => {
     `<path d="M0 150H800"/>${BOX}${TEXT}`,
     `<path class="arrow" d="M0 150H100"/>${BOX}`,
     `<g transform="rotate(45 200 150)"><path d="M150 165H250"/>${TEXT}</g>`,
+    '<path class="arrow" d="M9 9H99" marker-end="url(#m)"/>',
+    BOX + TEXT.replace('Cache', 'مرحبا بالعالم!'),
     '<use href="#ph-activity"/><use href="#ph-key-fill"/>',
   ])('accepts %s', body => {
     expect(draw(body).problems).toEqual([])

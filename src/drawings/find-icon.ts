@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { closestMatch } from 'leven'
 
 interface IconSet {
   icons: Record<string, { body: string }>
@@ -8,8 +7,6 @@ interface IconSet {
 }
 
 const require = createRequire(import.meta.url)
-
-const RE_WEIGHT = /-(?:bold|duotone|fill|light|thin)$/
 
 let iconSet: IconSet | undefined
 
@@ -22,10 +19,4 @@ function loadIconSet(): IconSet {
 export function findIcon(name: string): string | undefined {
   const { icons, aliases } = loadIconSet()
   return icons[aliases[name]?.parent ?? name]?.body
-}
-
-findIcon.suggest = (name: string): string | undefined => {
-  const names = Object.keys(loadIconSet().icons).filter(known => !RE_WEIGHT.test(known))
-  const [firstWord] = name.split('-')
-  return closestMatch(name, names, { maxDistance: 2 }) ?? names.find(known => known.split('-')[0] === firstWord)
 }

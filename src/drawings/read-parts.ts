@@ -13,7 +13,6 @@ const LIMITS = {
   'characters': 1_000_000,
   'path points': 60_000,
   'lines of text': 300,
-  'unknown icons': 50,
 }
 const MAX_DEPTH = 32
 
@@ -102,25 +101,12 @@ function addIcon(context: ReadContext, element: Element, name: string, style: Pa
 
   const size = readLength(element, 'width', readLength(element, 'height', 40))
   const markup = findIcon(`${name}-${size < 30 || RE_GLYPH_ICON.test(name) ? 'bold' : 'duotone'}`) ?? findIcon(name)
-  if (!markup) return reportUnknownIcon(context, element, name)
+  if (!markup) return report(context, element, `unknown icon ${quote(name)}. Use a name from phosphoricons.com`)
 
   spend(context, element, 'characters', markup.length)
   const matrix = appendTransform(style.matrix, `scale(${size / ICON_GRID})`)
   const bounds = getBounds(ICON_CORNERS.map(point => transformPoint(point, matrix)))
   context.parts.push({ type: 'icon', name, markup, line: getLine(element), style: { ...style, matrix }, bounds })
-}
-
-function reportUnknownIcon(context: ReadContext, element: Element, name: string): void {
-  const problem = `unknown icon ${quote(name)}`
-  if (context.problems.some(({ message }) => message.startsWith(problem))) return
-
-  spend(context, element, 'unknown icons', 1)
-  const closest = context.findIcon?.suggest?.(name)
-  report(
-    context,
-    element,
-    `${problem}. ${closest ? `Did you mean "${closest}"?` : 'Use a name from phosphoricons.com'}`,
-  )
 }
 
 function expandUse(context: ReadContext, element: Element, style: PartStyle, depth: number): void {

@@ -69,7 +69,4 @@ export interface IconPart extends BasePart {
 export type DrawingPart = ShapePart | TextPart | IconPart
 
 /** Looks up Phosphor icons. */
-export interface IconLookup {
-  (name: string): string | undefined
-  suggest?: (name: string) => string | undefined
-}
+export type IconLookup = (name: string) => string | undefined

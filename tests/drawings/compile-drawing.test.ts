@@ -141,7 +141,7 @@ describe('checks', () => {
     ['is covered by', TEXT + BOX],
     ['arrowhead covered', `<path class="arrow" d="M0 150H150"/>${BOX}`],
     ['Did you mean "purple"?', '<g class="purpel"/>'],
-    ['Did you mean "database"?', '<use href="#ph-databse"/>'],
+    ['unknown icon "databse"', '<use href="#ph-databse"/>'],
     ['unknown icon', '<use href="#ph-constructor"/>'],
     ['<foreignObject> is left out', '<foreignObject/>'],
     ["can't find", '<use href="other.svg#a"/>'],

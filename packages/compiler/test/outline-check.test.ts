@@ -277,6 +277,30 @@ PUMP-7, tank-1 and LLM-3.5 failed for 4 hours, in 2030. See [the log](https://ex
     expect(listCodes(body, '"Night"', article)).toEqual([])
   })
 
+  it.each([
+    ['top-10', 'the top ten and the top-3'],
+    ['top-1000', 'the top-1,000'],
+    ['mid-2024', 'mid-2023 to June 2024'],
+    ['HTTP-2', 'HTTP/2'],
+    ['UTF-8', 'utf8'],
+    ['GPT-4', 'GPT-3 and GPT\u20114'],
+    ['TLS-1.3', 'TLS v1.3'],
+    ['AES-256', 'AES with 256-bit keys'],
+    ['node-3', 'node-1, then nodes 2 and 3'],
+    ['Llama-3', 'Llama-3.0'],
+  ])('accepts %s for "%s"', (name, source) => {
+    expect(listCodes(name, '"Night"', `# Farm\n\n## Night\n\nWe saw ${source}.`)).toEqual([])
+  })
+
+  it.each([
+    ['sub-100 seconds', 'sub-100 ms'],
+    ['top-5%', 'top-5,000'],
+    ['40 fish, in [log 40](https://example.org/40)', '[a log](https://example.org/40)'],
+    ['40 fish: <https://example.org/40>', '[a log](https://example.org/40)'],
+  ])('reports "%s" for "%s"', (claim, source) => {
+    expect(listCodes(claim, '"Night"', `# Farm\n\n## Night\n\nWe saw ${source}.`)).toEqual(['number-not-in-source'])
+  })
+
   it.each(['PUMP-4', 'tank-4', 'VALVE-9', 'LLM-3'])('reports %s as one name, once', name => {
     const slide = `## A title\n<!-- from: "Night" -->\n\n${name} failed\n\n`
     expect(compileSlides(slide.repeat(2), article).warnings).toMatchObject([

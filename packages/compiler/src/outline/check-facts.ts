@@ -34,7 +34,11 @@ const RE_CUT = /\[?(?:…|\.\.\.)\]?/
 const RE_NUMBERED_NAME = /(?<!\p{L})\p{Lu}\p{L}*[/-]\d+(?:\.\d+)*/gu
 /** Such as `DB-4`, `node-2` or `GPT-4o`, but also `mid-2024`. */
 const RE_HYPHENATED_NUMBER = /(?<![\p{sc=Latin}\d_])([A-Za-z]\w*)-(\d+(?:\.\d+)*[A-Za-z]*)/gu
+/** The number after one of these is a quantity or a date. */
+const RE_MODIFIER = /^(?:top|bottom|sub|under|over|pre|post|early|mid|late|mi)$/i
+const RE_SUBSCRIPT_MARKUP = /[_{}]/g
 const RE_NUMBER_SUFFIX = /-\d+$/
+const RE_WEB_URL = /https?:\/\/\S+/g
 /** A URL without its scheme. */
 const RE_BARE_URL = /(?<![\w.-])[\w-]+(?:\.[\w-]+)+(?:\/[\w./#?=&%~-]*\w)?/g
 const RE_URL_NUMBER = /\d+(?:\.\d+)*/g
@@ -130,9 +134,21 @@ function normalizeUrl(url: string): string {
 /** The numbers that the text of a link repeats from its URL, as in "PR 1234". The URL has a check of its own. */
 function listLinkNumbers(node: Nodes): string[] {
   return findNodes(node, 'link').flatMap(link => {
-    const shown = new Set(getLeafText(link).match(RE_URL_NUMBER))
-    return link.url.match(RE_URL_NUMBER)?.filter(number => shown.has(number)) ?? []
+    const inUrl = new Set(link.url.match(RE_URL_NUMBER))
+    const shown = getLeafText(link).replace(RE_WEB_URL, '').match(RE_URL_NUMBER)
+    return shown?.filter(number => inUrl.has(number)) ?? []
   })
+}
+
+/** Lists what may number a word in a text, as in "HTTP/2", "phase two" or "nodes 2 and 3". */
+function listSuffixes(word: string, text: string): string[] {
+  const pattern = new RegExp(String.raw`\b${word}(?:[\s/\p{Pd}]([\w.]+)|s (\d.{0,15}\S*))`, 'giu')
+  return Array.from(text.matchAll(pattern), ([, single, list]) => single ?? list!)
+}
+
+/** A picture's label has `k1` for the article's `k_1` or `k₁`. */
+function flattenSubscripts(text: string): string {
+  return text.normalize('NFKC').replace(RE_SUBSCRIPT_MARKUP, '')
 }
 
 function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
@@ -217,12 +233,25 @@ export function createFactChecker(
       (number.unit === undefined && counts.includes(Number(number.value))) ||
       isAdded(number)
 
-    /** A number is part of a name after an identifier, or after a word that the article numbers too. */
+    /** A number that the passage doesn't give is part of a name after an identifier, or a word that the article numbers. */
+    function isNumberedName(prefix: string, suffix: string): boolean {
+      const [number] = findNumbers(suffix, language)
+      if (!number || isAdded(number) || RE_MODIFIER.test(prefix)) return false
+
+      const hasNumber = (text: string) => getNumbers(text).some(known => isSameNumber(number, known))
+      // Beside DB-7, an unrelated 4 doesn't confirm DB-4.
+      if (numberedPrefixes.has(prefix.toLowerCase()))
+        return !texts.flatMap(text => listSuffixes(prefix, text)).some(hasNumber)
+
+      const hasBothParts =
+        createNamePattern(prefix).test(`${wholeText}\n${additions}`) && (isExempt(number) || texts.some(hasNumber))
+      return findIdentifiers(prefix).length > 0 && !hasBothParts
+    }
+
     function splitNumberedNames(text: string): { prose: string; names: string[] } {
       const names: string[] = []
       const prose = text.replace(RE_HYPHENATED_NUMBER, (name, prefix: string, suffix: string) => {
-        const isName = findIdentifiers(prefix).length > 0 || numberedPrefixes.has(prefix.toLowerCase())
-        if (!isName || findNumbers(suffix, language).some(isAdded)) return name
+        if (!isNumberedName(prefix, suffix)) return name
         names.push(name)
         return ''
       })
@@ -231,14 +260,19 @@ export function createFactChecker(
 
     function checkProse(text: string, line: SlideLine): void {
       const withoutUrls = text
-        .replace(/https?:\/\/\S+/g, '')
+        .replace(RE_WEB_URL, '')
         .replace(RE_BARE_URL, url => (isLinked(normalizeUrl(url)) ? '' : url))
       const { prose, names } = splitNumberedNames(withoutUrls.replace(RE_PART_COUNTER, ''))
       const linkNumbers = listLinkNumbers(line.node)
 
       const withoutNames = prose.replace(RE_NUMBERED_NAME, name => (isUsedThroughout(name) ? '' : name))
       for (const number of findNumbers(withoutNames, language)) {
-        if (linkNumbers.includes(number.text)) continue
+        if (linkNumbers.includes(number.text)) {
+          // The same number outside the link is a claim.
+          linkNumbers.splice(linkNumbers.indexOf(number.text), 1)
+          continue
+        }
+
         const isIn = (other: string) => getNumbers(other).some(known => isSameNumber(number, known))
         if (isExempt(number) || texts.some(isIn) || countsNamedItems(number, prose, passage, article.language)) continue
         // A small number without its unit is in many passages.
@@ -253,7 +287,8 @@ export function createFactChecker(
       const identifiers = [...inlineCode, ...names, ...findIdentifiers(prose)]
       for (const name of identifiers.map(name => name.trim()).filter(foldText)) {
         const pattern = createNamePattern(name)
-        const isIn = (other: string) => pattern.test(other)
+        const isIn = (other: string) =>
+          pattern.test(other) || (line.isDiagram && pattern.test(flattenSubscripts(other)))
         if (!texts.some(isIn) && !isUsedThroughout(name)) requireFact('name-not-in-source', `"${name}"`, line, isIn)
       }
       // A slide may name who or what the whole article is about.

@@ -8,6 +8,9 @@ it.each([
   ['[root@box ~]# a \\\n b', [1]],
   ['$ echo \\\\\nout', []],
   ['$ cat script\na \\\n b', []],
+  ['$ cat script\n# a \\\n b', []],
+  ['$ a \\\n> b \\\n> c', [1, 2]],
+  ['> dir C:\\Users\\\nout', []],
 ])('finds the continued lines of %j', (code, expected) => {
   expect([...findContinuedLines(code.split('\n'))]).toEqual(expected)
 })

@@ -31,3 +31,14 @@ it('prints each state that a click removes and the last, as text, without Mermai
   expect(modules.includes('src/drawings/compile-drawing.ts')).toBe(true)
   expect(RE_DIAGRAM_RENDERER.exec(modules)?.[0]).toBeUndefined()
 })
+
+it("puts the icons' licence in an HTML file that has icons", () => {
+  const folder = createProject({
+    'talk.md': '---\nlang: en\n---\n\n# Keys\n\n## Locks\n\n![A lock](a.drawing.svg)\n',
+    'a.drawing.svg': '<svg viewBox="0 0 868 330"><use href="#ph-lock" width="40"/></svg>',
+  })
+  const args = [resolveProjectPath('bin/podium.js'), 'export', 'talk.md', '--format', 'html', '-o', 'talk.html']
+  execFileSync(process.execPath, args, { cwd: folder })
+
+  expect(readFileSync(join(folder, 'talk.html'), 'utf8').includes('Phosphor Icons')).toBe(true)
+})

@@ -62,6 +62,28 @@ describe("a drawing's labels", () => {
     expect(JSON.stringify(warnings)).not.toContain('doormat')
   })
 
+  it.each([
+    '## Secret\n<!-- slide: hide -->\n\n![Plan](a.drawing.svg)',
+    '<!-- slide: hide start -->\n\n<img src="a.drawing.svg">\n\n<!-- slide: hide end -->',
+    '<!-- note: ![Plan](a.drawing.svg) -->',
+  ])('are private in %j, also in an edited copy', hidden => {
+    const labels = ['we close the office', 'in spring']
+    const files = { 'a.drawing.svg': draw(labels), 'b.drawing.svg': draw([...labels, 'soon']) }
+    const text = FRONTMATTER + createSlide('a') + createSlide('b')
+    const article = `${ARTICLE}\n${hidden}\n`
+
+    expect(compileTalk(text, files, article).warnings.map(({ code }) => code)).toEqual(['private-text', 'private-text'])
+    expect(compileTalk(text, files, `${article}\n## Public\n\n![Plan](a.drawing.svg)`).warnings).toEqual([])
+  })
+
+  it("match the article's subscripts", () => {
+    const svg = draw(['k<tspan dy="6">1</tspan>', 'CO<tspan dy="6">2</tspan>', 'k<tspan dy="6">7</tspan>'])
+    const article = ARTICLE.replace('Run', () => 'With $k_1$ and CO₂, run')
+    expect(compileTalk(FRONTMATTER + createSlide(), { 'a.drawing.svg': svg }, article).warnings).toMatchObject([
+      { message: expect.stringContaining('"k7"') },
+    ])
+  })
+
   it('are in the review', () => {
     expect(check(draw(['4 hosts', 'key'])).citations[1]?.lines).toEqual(['Copy it', '4 hosts | key'])
   })
@@ -106,6 +128,8 @@ describe("a chat's answer", () => {
       'a longer fence around everything': `\`${FENCE}md\n${outline}${block}\`${FENCE}`,
       'no closing fence': `${outline}${FENCE}svg a.drawing.svg\n${svg}`,
       'a later version in a comment': `${outline}${block}\n<!--\n${fence('svg a.drawing.svg', draw(['66 hosts']))}-->`,
+      'a folder': outline + fence('svg talk/a.drawing.svg', svg),
+      'a hidden version': `${outline}${block}\n## Old\n<!-- slide: hide -->\n\n${fence('svg a.drawing.svg', draw(['66']))}`,
       'a correction': outline + fence('svg a.drawing.svg', draw(['66 hosts'])) + block,
     }),
   )('supplies the file with %s', (_, text) => {
@@ -125,6 +149,24 @@ describe("a chat's answer", () => {
       expect(compileTalk(text).warnings).toMatchObject([{ file: 'post.outline.md', line: findLine(text, markup) }])
     },
   )
+
+  it('tells drawings with one name in two folders apart', () => {
+    const blocks = ['old', 'new'].map(folder => fence(`svg ${folder}/a.drawing.svg`, draw([folder])))
+    const { citations } = compileTalk(FRONTMATTER + createSlide('old/a') + createSlide('new/a') + blocks.join(''))
+    expect(citations.slice(1, 3).map(({ lines }) => lines[1])).toEqual(['old', 'new'])
+  })
+
+  it('keeps a last slide that has only a title, without the closing remark', () => {
+    const { text, notices } = compileTalk(`${outline}## Over to you\n\n${block}\nLet me know!`)
+    expect(text).toContain('Over to you')
+    expect(text).not.toContain('Let me know')
+    expect(notices).toMatchObject([{ code: 'text-around-outline' }])
+    expect(compileTalk(`${outline}## Over to you\n\n${block}`).text).toContain('Over to you')
+  })
+
+  it("keeps the closing line below the last slide's own block", () => {
+    expect(compileTalk(`${outline}${block}\nEach gets one.`).text).toContain('Each gets one')
+  })
 
   it('notes a block that no slide shows', () => {
     const { text, notices } = compileTalk(outline + block + fence('svg b.drawing.svg', draw(['spare'])))

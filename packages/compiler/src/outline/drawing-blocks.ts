@@ -17,16 +17,30 @@ interface Fence {
 }
 
 export const RE_FENCE = /^ {0,3}(`{3,}|~{3,}(?!~))([^`]*)$/
-const RE_FILE_NAME = /(?<![\p{L}\p{M}\p{N}_.-])[\p{L}\p{M}\p{N}_.-]+\.drawing\.svg/iu
+const RE_FILE_NAME = /(?<![\p{L}\p{M}\p{N}_./-])[\p{L}\p{M}\p{N}_./-]+\.drawing\.svg/iu
+const RE_CURRENT_FOLDER = /^\.\//
+const RE_HEADING = /^ {0,3}##?\s/
+const RE_HIDE_DIRECTIVE = /<!--\s*slide\s*:[^<>]*\bhide\b(?! start| end)/i
 const RE_SVG_TAG = /<svg[\s>]/
 /** A line with an image or a directive belongs to a slide. */
 const RE_SLIDE_MARKUP = /!\[|<(?!!-- \S+ -->$)/
 /** A blank line, a rule, "## Drawings" or "Here are the files:". */
-const RE_LEAD_IN = /^(?:-{3,}|\*{3,}|#+ .*|\**\p{L}[^<]*:\**)?$/u
+const RE_LEAD_IN = /^(?:-{3,}|\*{3,}|#+ (?:\S+ )?(?:drawing|svg|file|dessin|fichier)s?:?|\**\p{L}[^<]*:\**)$/iu
 
 /** Returns the key of a drawing's block, for a URL or a line that has its file name. */
 function findDrawingName(text: string): string | undefined {
-  return RE_FILE_NAME.exec(decodeUrl(text).normalize())?.[0]
+  return RE_FILE_NAME.exec(decodeUrl(text).normalize())?.[0].replace(RE_CURRENT_FOLDER, '')
+}
+
+function getBaseName(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1)
+}
+
+/** Returns the text of the slide that a 0-based line is in. */
+function getSlideText(lines: readonly string[], position: number): string {
+  const start = lines.slice(0, position).findLastIndex(line => RE_HEADING.test(line))
+  const end = lines.findIndex((line, index) => index > position && RE_HEADING.test(line))
+  return lines.slice(Math.max(0, start), end < 0 ? undefined : end).join('\n')
 }
 
 function listFences(lines: readonly string[], start: number): Fence[] {
@@ -72,9 +86,12 @@ export function extractDrawingBlocks(
     const name = findDrawingName([fence.info, source.split(RE_SVG_TAG)[0], caption].join('\n'))
     if (!name) continue
 
-    const hasCaption = findDrawingName(caption) === name && !RE_SLIDE_MARKUP.test(caption)
+    const hasCaption =
+      getBaseName(findDrawingName(caption) ?? '') === getBaseName(name) && !RE_SLIDE_MARKUP.test(caption)
     rest.fill('', hasCaption ? above : fence.index, end + 1)
-    drawings.set(name, { source, line: fence.index + 1 })
+
+    const isHiddenVersion = drawings.has(name) && RE_HIDE_DIRECTIVE.test(getSlideText(rest, fence.index))
+    if (!isHiddenVersion) drawings.set(name, { source, line: fence.index + 1 })
   }
 
   // What introduces the drawings after the last slide isn't part of that slide.
@@ -85,6 +102,25 @@ export function extractDrawingBlocks(
   return { rest, drawings }
 }
 
+/**
+ * Finds the 0-based line of a chat's remark after its drawings. Text after the last slide's own drawing may be its
+ * closing line, so it counts only if another slide's drawing precedes it too.
+ */
+export function findClosingRemark(
+  lines: readonly string[],
+  drawings: ReadonlyMap<string, DrawingBlock>,
+): number | undefined {
+  const lastMarkup = lines.findLastIndex(line => RE_HEADING.test(line) || line.includes('<!--') || line.includes('!['))
+  const lastSlide = decodeUrl(getSlideText(lines, lines.length)).normalize()
+  const appended = [...drawings].filter(
+    ([name, { line }]) => line > lastMarkup && !lastSlide.includes(getBaseName(name)),
+  )
+
+  const first = Math.min(...appended.map(([, { line }]) => line))
+  const remark = lines.findIndex((line, index) => index >= first && line.trim() !== '')
+  return remark < 0 ? undefined : remark
+}
+
 /** Creates a lookup that prefers an outline's blocks to files, and locates their problems in the outline. */
 export function createBlockLookup(
   drawings: ReadonlyMap<string, DrawingBlock>,
@@ -93,7 +129,10 @@ export function createBlockLookup(
   const unused = new Map(drawings)
 
   const find: ImageLookup = url => {
-    const name = findDrawingName(url) ?? ''
+    const path = findDrawingName(url) ?? ''
+    // Either the image or its block may omit the folder.
+    const similar = [...drawings.keys()].find(key => key === getBaseName(path) || getBaseName(key) === path)
+    const name = drawings.has(path) ? path : (similar ?? path)
     const block = drawings.get(name)
     unused.delete(name)
 

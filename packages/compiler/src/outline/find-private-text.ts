@@ -1,6 +1,6 @@
 import type { CitedArticle } from './cited-article.ts'
 import type { SlideLine } from './slide-lines.ts'
-import { listLabelLines } from './slide-lines.ts'
+import { listDrawingLines, listLabelLines } from './slide-lines.ts'
 import { findRunEnd, foldText, getLeafText, splitWords } from './words.ts'
 
 const RUN_WORDS = 5
@@ -25,14 +25,21 @@ function listRuns(text: string): string[] {
 
 /**
  * Returns a function that finds where a line repeats five consecutive words which the article has, but not in its public
- * text: in the line itself, or from one of its drawing's labels on.
+ * text: in the line itself, or from one of its drawing's labels on. A private drawing counts whatever its labels.
  */
 export function createPrivateTextFinder(article: CitedArticle): (line: SlideLine) => SlideLine | undefined {
-  const { title, meta, blocks, unfilteredText } = article
-  const publicText = [title, meta.subtitle, meta.description, ...meta.authors, ...blocks.map(({ text }) => text)].join(
-    '\n',
-  )
+  const { title, meta, blocks, unfilteredText, privateDrawings } = article
+  const publicLines = [...blocks, ...blocks.flatMap(({ node, first }) => listDrawingLines(node, first))]
+  const publicText = [
+    title,
+    meta.subtitle,
+    meta.description,
+    ...meta.authors,
+    ...publicLines.map(({ text }) => text),
+  ].join('\n')
   const privateRuns = new Set(listRuns(unfilteredText.replace(/https?:\/\/[^\s)>"]+/g, '')))
+  const privateLabels = privateDrawings.map(({ labels }) => labels.map(({ text }) => text).join('\n'))
+  for (const run of privateLabels.flatMap(listRuns)) privateRuns.add(run)
   for (const run of listRuns(publicText)) privateRuns.delete(run)
   // Markup inside a word splits it in the file, but not in the public text.
   const publicKey = foldText(publicText)
@@ -40,6 +47,8 @@ export function createPrivateTextFinder(article: CitedArticle): (line: SlideLine
 
   return line => {
     const { node, text, drawing } = line
+    if (privateDrawings.some(({ name }) => name === drawing?.name)) return line
+
     const start = listRuns(node.type === 'code' ? node.value : text).findIndex(isPrivate)
     if (!drawing) return start < 0 ? undefined : line
     if (start < 0) return node.type === 'image' && listRuns(node.alt ?? '').some(isPrivate) ? line : undefined

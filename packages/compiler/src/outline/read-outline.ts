@@ -4,7 +4,7 @@ import { ArticleError } from '../diagnostics.ts'
 import { findCodeSpans } from '../privacy/code-spans.ts'
 import { createHiddenLineTest } from '../privacy/hidden-ranges.ts'
 import { maskSpans } from '../privacy/source-ranges.ts'
-import { extractDrawingBlocks, RE_FENCE } from './drawing-blocks.ts'
+import { extractDrawingBlocks, findClosingRemark, RE_FENCE } from './drawing-blocks.ts'
 
 /** A `<!-- from: … -->` or `<!-- adds: … -->` comment. */
 export interface OutlineComment {
@@ -132,10 +132,12 @@ export function readOutline(rawText: string, file: string): Outline | undefined 
   const { kept, isEndKnown } = removeWrapper(rest, frontmatter.open, frontmatter.close)
   if (!kept.slice(frontmatter.close).some(line => /^ {0,3}##\s/.test(line)))
     throw new ArticleError(file, frontmatter.close + 1, 'the outline has no slides. Start each slide with a ## heading')
+
+  const remark = isEndKnown ? undefined : findClosingRemark(kept, drawings)
   const outline: Outline = {
     source: source.value,
     sourceLine: source.line,
-    ...extractComments(kept.join('\n')),
+    ...extractComments(kept.slice(0, remark).join('\n')),
     drawings,
     warnings: [],
     notices: [],
@@ -146,6 +148,11 @@ export function readOutline(rawText: string, file: string): Outline | undefined 
       : 'the text above the front matter is ignored. Remove it, and any remarks after the last slide'
     outline[isEndKnown ? 'notices' : 'warnings'].push({ code: 'text-around-outline', file, line: 1, message })
   }
+  if (remark !== undefined) {
+    const message = 'the text after the drawings is ignored. To show it on the last slide, move it above them'
+    outline.notices.push({ code: 'text-around-outline', file, line: remark + 1, message })
+  }
+
   const minutes = readKey(keys, 'minutes')
   if (minutes && Number(minutes.value) > 0) {
     outline.minutes = { value: Number(minutes.value), line: minutes.line }

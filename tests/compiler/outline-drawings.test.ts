@@ -84,6 +84,17 @@ describe("a drawing's labels", () => {
     ])
   })
 
+  it('shrink above a code block, as long as they are readable', () => {
+    const checkAboveCode = (lines: number) => check(draw(['key']), fence('sh', 'ssh-keygen\n'.repeat(lines).trim()))
+    expect(checkAboveCode(2).warnings).toEqual([])
+    expect(checkAboveCode(8).warnings.map(({ code }) => code)).toContain('drawing')
+  })
+
+  it("can't be read in a file with its own colours, and the warning says so", () => {
+    const svg = '<svg viewBox="0 0 868 330"><text fill="red">99</text></svg>'
+    expect(check(svg).warnings).toMatchObject([{ message: expect.stringContaining('instead of colours') }])
+  })
+
   it('are in the review', () => {
     expect(check(draw(['4 hosts', 'key'])).citations[1]?.lines).toEqual(['Copy it', '4 hosts | key'])
   })

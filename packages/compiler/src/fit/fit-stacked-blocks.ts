@@ -5,7 +5,7 @@ import type { Slide } from '../slide.ts'
 import type { FitContext, Refitter } from './context.ts'
 import { isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
-import { body, code, columns, gaps } from '../measure/geometry.ts'
+import { body, code, columns, gaps, MIN_DRAWING_SCALE } from '../measure/geometry.ts'
 import { countCodeRows, getCodeLineLength, getFontSize, measureBlocks } from '../measure/heights.ts'
 import { excludeExcerpts } from '../prose/excerpts.ts'
 import { createParagraph, isParagraph, sortByOrder, splitSlide } from '../slide.ts'
@@ -51,14 +51,15 @@ export function tryFitStack(slide: Slide, from: SizeName = isShortCode(slide) ? 
   return undefined
 }
 
-/** Stacks one diagram, at its drawn size, with other blocks. Undefined if they don't fit, or for any other image. */
+/** Stacks one diagram or drawing with other blocks. Undefined if they don't fit, or for any other image. */
 export function tryFitDiagramStack(slide: Slide): Slide | undefined {
   const [image, ...moreImages] = slide.body.filter(isImageBlock)
   const data = image?.children[0].data
   if (slide.layout !== 'stack' || moreImages.length > 0 || !data?.drawing || !data.height) return undefined
 
   const others = slide.body.filter(block => block !== image)
-  const room = getAvailableHeight(slide) - data.height - gaps.block
+  const minHeight = data.svgDrawing ? data.height * MIN_DRAWING_SCALE : data.height
+  const room = getAvailableHeight(slide) - minHeight - gaps.block
   const size = sizes
     .slice(sizes.indexOf('large'))
     .filter(name => getFormulaScale(others, columns.full / getFontSize(body, name)) === 1)

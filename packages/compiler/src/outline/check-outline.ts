@@ -77,10 +77,12 @@ export function createSlideChecker(
         const name = imagePaths.get(url) ?? 'this image'
         const beside = first === undefined ? undefined : blocks.findLast(({ key }, at) => at <= first && key !== '')
         if (additions.includes(name.replace(/^.*\//, ''))) return []
+
+        const fix = name.endsWith('.drawing.svg') ? "Use a drawing's classes instead of colours, or declare" : 'Declare'
         const message = beside
           ? `${name} is not beside the cited passage, but ${beside.place}. ` +
             `If you mean that one, add "${takeWords(beside.text, CITATION_WORDS)}" to from:`
-          : `${name} is not in the article. Declare it with <!-- adds: ${name} -->`
+          : `${name} is not in the article. ${fix} it with <!-- adds: ${name} -->`
         report.warn(line, message, 'figure-not-in-source')
         return []
       }),

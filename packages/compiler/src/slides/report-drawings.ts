@@ -6,12 +6,10 @@ import { getSlideBlocks } from '../fit/merge-slides.ts'
 import { getAvailableHeight } from '../fit/title.ts'
 import { getRole } from '../layouts.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
-import { body, columns } from '../measure/geometry.ts'
+import { body, columns, MIN_DRAWING_SCALE } from '../measure/geometry.ts'
 import { measureBlocks } from '../measure/heights.ts'
 import { findNodes } from '../outline/words.ts'
 
-/** Below this, a `small` label of 18 px has less than 14 px. */
-const MIN_SCALE = 14 / 18
 /** The picture layout gives a drawing this much of its margins, in px. */
 const EXTRA_HEIGHT = 22
 
@@ -33,7 +31,7 @@ function estimateScale({ data }: Image, slide: Slide): number {
 
 function reportShrunkDrawings(slide: Slide, report: Reporter): void {
   for (const image of findImages(getSlideBlocks(slide))) {
-    if (!image.data?.svgDrawing?.labels.length || estimateScale(image, slide) >= MIN_SCALE) continue
+    if (!image.data?.svgDrawing?.labels.length || estimateScale(image, slide) >= MIN_DRAWING_SCALE) continue
 
     const message = "the slide's other content makes this drawing's text too small. Keep only a title and one line"
     report.warn(image.position?.start.line ?? slide.source.first, message, 'drawing')

@@ -65,6 +65,3 @@ export const columns = {
 export function getBodyHeight(titleLines: number): number {
   return bodyBottom - (title.top + titleLines * title.size * title.lineHeight + bodyGap)
 }
-
-/** Below this, a drawing's `small` label of 18 px has less than 14 px. */
-export const MIN_DRAWING_SCALE = 14 / 18

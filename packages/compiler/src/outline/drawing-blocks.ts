@@ -25,7 +25,7 @@ const RE_SVG_TAG = /<svg[\s>]/
 /** A line with an image or a directive belongs to a slide. */
 const RE_SLIDE_MARKUP = /!\[|<(?!!-- \S+ -->$)/
 /** A blank line, a rule, "## Drawings" or "Here are the files:". */
-const RE_LEAD_IN = /^(?:-{3,}|\*{3,}|#+ (?:\S+ )?(?:drawing|svg|file|dessin|fichier)s?:?|\**\p{L}[^<]*:\**)$/iu
+const RE_LEAD_IN = /^(?:-{3,}|\*{3,}|#+ (?:\S+ )?(?:drawing|svg|file|dessin|fichier)s?:?|\**\p{L}[^<]*:\**)?$/iu
 
 /** Returns the key of a drawing's block, for a URL or a line that has its file name. */
 function findDrawingName(text: string): string | undefined {

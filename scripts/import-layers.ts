@@ -15,7 +15,6 @@ export const LAYERS: readonly string[] = [
   'setup',
   'src/slidev',
   'src/diagrams',
-  'src/drawings',
   'src/components',
   'src/site-client',
   'src/converters',

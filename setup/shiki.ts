@@ -5,7 +5,6 @@ import {
   hangingIndentTransformer,
   nowrapOptionsTransformer,
 } from '../src/slidev/shared/code-wrapping.ts'
-import { continuedCommandsTransformer } from '../src/slidev/shared/continued-commands.ts'
 
 /** The TextMate scopes that each token of the theme colours. */
 const SCOPES_BY_TOKEN = {
@@ -63,13 +62,7 @@ const outputTransformer: ShikiTransformer = {
 }
 
 export default defineShikiSetup(() => ({
-  transformers: [
-    outputTransformer,
-    continuedCommandsTransformer,
-    breakPathsTransformer,
-    nowrapOptionsTransformer,
-    hangingIndentTransformer,
-  ],
+  transformers: [outputTransformer, breakPathsTransformer, nowrapOptionsTransformer, hangingIndentTransformer],
   // On a busy machine, Shiki would time out mid-line and leave the rest of the line unhighlighted.
   tokenizeTimeLimit: 0,
   themes: { light: createTheme('light'), dark: createTheme('dark') },

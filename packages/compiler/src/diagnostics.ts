@@ -35,19 +35,18 @@ export interface Reporter {
   readonly warnings: Diagnostic[]
   /** About valid input whose effect may surprise. They never fail `--strict`. */
   readonly notices: Diagnostic[]
-  /** `file` is for a line outside the article, such as in a drawing. */
-  warn: (line: number, message: string, code: DiagnosticCode, file?: string) => void
+  warn: (line: number, message: string, code: DiagnosticCode) => void
   notify: (line: number, message: string, code: DiagnosticCode) => void
 }
 
-export function createReporter(articleFile: string): Reporter {
+export function createReporter(file: string): Reporter {
   const warnings: Diagnostic[] = []
   const notices: Diagnostic[] = []
   const seen = new Set<string>()
   const addTo =
     (list: Diagnostic[]): Reporter['warn'] =>
-    (line, message, code, file = articleFile) => {
-      const key = `${file}:${line} ${message}`
+    (line, message, code) => {
+      const key = `${line} ${message}`
       if (seen.has(key)) return
       seen.add(key)
       list.push({ code, file, line, message })

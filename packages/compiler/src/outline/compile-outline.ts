@@ -19,7 +19,6 @@ import { attachPassage } from './attach-passage.ts'
 import { buildOutlineSlides, isClosingSlide } from './build-outline-slides.ts'
 import { createSlideChecker } from './check-outline.ts'
 import { countMinutes } from './count-minutes.ts'
-import { createBlockLookup } from './drawing-blocks.ts'
 import { reportCoverage } from './report-coverage.ts'
 import { reportNearMisses } from './report-near-misses.ts'
 import { findNodes, getFigureUrl } from './words.ts'
@@ -105,12 +104,6 @@ function summarizeArticleWarnings({ warnings }: CitedArticle): { warnings: Diagn
   return { warnings: summaries.filter(isLeak), notices: summaries.filter(summary => !isLeak(summary)) }
 }
 
-/** A drawing's own warnings quote its labels, so they wait until its file has no private text. */
-function omitQuotedLeaks(warnings: Diagnostic[]): Diagnostic[] {
-  const leaking = new Set(warnings.filter(({ code }) => code === 'private-text').map(({ file }) => file))
-  return warnings.filter(({ code, file }) => code !== 'drawing' || !leaking.has(file))
-}
-
 /**
  * Compiles an outline: one slide for each heading, with the cited passage as its article text. What the article doesn't
  * support is a warning. `options.minutes` replaces the outline's limit, and never removes slides.
@@ -120,9 +113,8 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
   const images = cited.blocks.flatMap(({ node }) => findNodes(node, 'image'))
   const altTexts = new Map(images.flatMap(({ url, alt }) => (alt ? [[url, alt] as const] : [])))
   const imagePaths = new Map(cited.imagePaths)
-  const lookup = createBlockLookup(outline.drawings, options)
   const findImage: ImageLookup = url => {
-    const found = lookup.find(url)
+    const found = options.findImage?.(url) ?? { problem: "can't be found" }
     if ('url' in found && !url.startsWith('data:'))
       imagePaths.set(found.wholeUrl ?? found.url, url.replace(RE_CROP, ''))
     return found
@@ -194,10 +186,10 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     citations: checked.map(slide => toCitation(slide, cited.blocks)),
     warnings: [
       ...outline.warnings,
-      ...omitQuotedLeaks(deck.warnings),
+      ...deck.warnings,
       ...(deck.minutes > limit ? [overTime] : []),
       ...fromArticle.warnings,
     ],
-    notices: [...outline.notices, ...deck.notices, ...lookup.reportUnused(), ...coverage, ...fromArticle.notices],
+    notices: [...outline.notices, ...deck.notices, ...coverage, ...fromArticle.notices],
   }
 }

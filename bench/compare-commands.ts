@@ -16,6 +16,7 @@ export const ARTICLES = {
   prose: resolveProjectPath('bench/articles/prose.md'),
   math: resolveProjectPath('bench/articles/math.md'),
   diagrams: resolveProjectPath('bench/articles/diagrams.md'),
+  drawings: resolveProjectPath('bench/articles/drawings.md'),
   example: resolveProjectPath('src/editor/example/sky.en.md'),
 }
 

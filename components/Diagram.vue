@@ -7,6 +7,7 @@ import DiagramCaptionsPage from '../src/components/diagram/DiagramCaptionsPage.v
 import { highlightNodes } from '../src/components/diagram/highlight-nodes.ts'
 import { selectLabels } from '../src/components/diagram/quiz-labels.ts'
 import { replaceCaptions } from '../src/components/diagram/replace-captions.ts'
+import SvgDrawing from '../src/components/diagram/SvgDrawing.vue'
 import { useUnfolding } from '../src/components/diagram/useUnfolding.ts'
 import { findDrawing } from '../src/components/drawing-registry.ts'
 import { useIsSlideActive, useNav, useSlideContext } from '../src/components/slide/client.ts'
@@ -28,6 +29,8 @@ const props = defineProps<{
   at?: string | number
   /** Shows numbers instead of component names until the next click. */
   numbered?: boolean
+  /** The alt text of a `.drawing.svg`. */
+  alt?: string
 }>()
 
 const id = `${useId()}-`
@@ -111,8 +114,9 @@ const classes = computed(() => ({
 </script>
 
 <template>
+  <SvgDrawing v-if="drawing?.attributes['data-clicks']" :drawing :alt />
   <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- a drawing of our own -->
-  <svg v-if="drawing" ref="root" v-bind="attributes" :class="classes" v-html="content" />
+  <svg v-else-if="drawing" ref="root" v-bind="attributes" :class="classes" v-html="content" />
   <p v-else role="alert" data-slide-error>No drawing named {{ name }}: run <code>npm run diagrams</code></p>
   <Teleport v-if="caption" to="body" :disabled="!isBelow">
     <p class="diagram-caption step-caption" :class="{ 'below view-caption': isBelow }" aria-live="polite">

@@ -7,6 +7,7 @@ import { capturePages } from '../src/build/slide-export/export-png.ts'
 import { resolveProjectPath } from '../src/paths.ts'
 
 const OUTLINE = resolveProjectPath('scripts/outline-example/builds.outline.md')
+const DRAWING_SLIDE = 3
 
 /** Draws the README's picture of an outline beside its slides. */
 export async function captureOutline(browser: Browser): Promise<Buffer> {
@@ -25,9 +26,10 @@ export async function captureOutline(browser: Browser): Promise<Buffer> {
   await page.setContent(`<!doctype html><style>
     body { margin: 0; padding: 20px; display: grid; grid-template-columns: auto auto 1fr; gap: 14px; background: #e6e8eb }
     b { align-self: center; font: 28px system-ui; color: #555 } i { font-style: normal; color: #8fd3b6 }
-    pre { margin: 0; padding: 16px; background: #1a1f26; color: #e8eaed; font: 12px/15px monospace }
-    div { display: grid; grid-template-columns: 1fr 1fr; gap: 10px; align-content: center }
+    pre { margin: 0; padding: 16px; background: #1a1f26; color: #e8eaed; font: 13px/20px monospace }
+    div { display: grid; grid-template-columns: repeat(3, 1fr); gap: 10px; align-content: center }
     pre, img { border-radius: 8px } img { width: 100% }
+    img:nth-child(${DRAWING_SLIDE}) { grid-area: 1 / 1 / 2 / -1 }
   </style><pre>${source}</pre><b>→</b><div>${slides.join('')}</div>`)
   const picture = await page.screenshot({ fullPage: true })
   await page.close()

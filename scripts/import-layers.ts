@@ -15,6 +15,7 @@ export const LAYERS: readonly string[] = [
   'setup',
   'src/slidev',
   'src/diagrams',
+  'src/drawings',
   'src/components',
   'src/site-client',
   'src/converters',

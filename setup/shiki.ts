@@ -5,6 +5,7 @@ import {
   hangingIndentTransformer,
   nowrapOptionsTransformer,
 } from '../src/slidev/shared/code-wrapping.ts'
+import { continuedCommandsTransformer } from '../src/slidev/shared/continued-commands.ts'
 
 /** The TextMate scopes that each token of the theme colours. */
 const SCOPES_BY_TOKEN = {
@@ -62,7 +63,13 @@ const outputTransformer: ShikiTransformer = {
 }
 
 export default defineShikiSetup(() => ({
-  transformers: [outputTransformer, breakPathsTransformer, nowrapOptionsTransformer, hangingIndentTransformer],
+  transformers: [
+    outputTransformer,
+    continuedCommandsTransformer,
+    breakPathsTransformer,
+    nowrapOptionsTransformer,
+    hangingIndentTransformer,
+  ],
   // On a busy machine, Shiki would time out mid-line and leave the rest of the line unhighlighted.
   tokenizeTimeLimit: 0,
   themes: { light: createTheme('light'), dark: createTheme('dark') },

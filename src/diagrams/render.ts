@@ -65,7 +65,7 @@ function curlApostrophes(source: string, isOutline?: boolean): string {
  * @throws Error with Mermaid's message if the source is invalid, or with the size limit that it exceeds
  */
 export async function renderDiagram(page: Page, text: string, hash: string): Promise<RenderedDiagram[]> {
-  const { source: original, isOutline, isNearHiddenSlide, series = [original] } = splitDiagramContext(text)
+  const { source: original, isOutline, isNearHiddenSlide, maxHeight, series = [original] } = splitDiagramContext(text)
   await checkSize(page, original)
 
   const { renderer, warnings } = chooseRenderer(text)
@@ -73,7 +73,7 @@ export async function renderDiagram(page: Page, text: string, hash: string): Pro
   const source = curlApostrophes(original, isOutline)
   if (isSequence(source)) {
     const sequence = await parseSequence(page, source, isOutline && hasFocusBlock(source))
-    const pages = drawStagedSequence(sequence, hash, parseSteps(source))
+    const pages = drawStagedSequence(sequence, hash, parseSteps(source), maxHeight)
     return addUnfoldAnimation(
       page,
       source,
@@ -90,7 +90,7 @@ export async function renderDiagram(page: Page, text: string, hash: string): Pro
   const canStage = warnings.length === 0 && !RE_OWN_LAYOUT.test(source)
   const canTurn = !hasFixedDirection(source)
   const parsed = canStage ? await readSeries(page, chart, charts, isOutline) : undefined
-  const staged = parsed && (await drawOnStage(parsed, hash, canTurn))
+  const staged = parsed && (await drawOnStage(parsed, hash, canTurn, maxHeight))
 
   const drawAtReleasedWidth = async (): Promise<RenderedDiagram> => {
     const compact = await drawCompact()

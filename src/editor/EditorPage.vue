@@ -73,6 +73,8 @@ async function printDeck(isLesson: boolean) {
   isPrinting.value = true
   await nextTick()
   await document.fonts.ready
+  // A drawing adds pages after it is mounted.
+  await nextTick()
   window.print()
   isPrinting.value = false
 }

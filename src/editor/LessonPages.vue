@@ -32,7 +32,9 @@ const printedSlides = computed(() =>
       @page { size: portrait; margin: 14mm } html, body { background: #fff !important }
     </component>
     <section v-for="{ slide, i } of printedSlides" :key="i">
-      <SlideCanvas :slide :no="i + 1" as="print" />
+      <div>
+        <SlideCanvas :slide :no="i + 1" as="print" />
+      </div>
       <div>
         <template v-for="(block, index) of texts[i]" :key="index">
           <ul v-if="block.kind === 'list'">

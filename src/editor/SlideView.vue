@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import type { RenderContext } from '../renderer/slide-context.ts'
 import type { EditorSlide } from './worker/types.ts'
-import { toRef, watch } from 'vue'
+import { provide, toRef, watch } from 'vue'
 import Diagram from '../../components/Diagram.vue'
+import { SLIDEV_ELEMENTS_KEY } from '../components/slide/useSlidevElements.ts'
 import { renderSlide } from '../renderer/render-slide.ts'
 import { provideSlideContext } from '../renderer/slide-context.ts'
 import SlideTop from '../slidev/client/slide-top.vue'
@@ -25,6 +26,8 @@ watch(
   total => emit('clicks', total),
   { immediate: true, flush: 'post' },
 )
+
+provide(SLIDEV_ELEMENTS_KEY, { canvas: 'none', around: 'none', printed: '.print .canvas' })
 
 const components = {
   'podium-diagram': Diagram,

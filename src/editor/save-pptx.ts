@@ -83,7 +83,7 @@ export async function savePptx({ withNotes }: { withNotes: boolean }): Promise<n
   const name = article.name.replace(/\.\w+$/, '') + (withNotes ? '-notes' : '')
   const theme = readTheme()
   const converted = await withPrintedSlides(async (container, css) => {
-    const slideIds = Array.from(container.children, (page, index) => (page.id = `${index + 1}-page`))
+    const slideIds = sources.map((_, index) => `${index + 1}-page`)
     linkPages(container, slideIds)
     addAnswerPages([...container.children])
     const pages = [...container.children]

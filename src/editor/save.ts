@@ -53,14 +53,19 @@ export function saveArticle(): Promise<void> {
 /** Selectors of the editor's own UI, which slides don't need. */
 const RE_EDITOR_SELECTOR = /^\.(?:web-editor|bar|opened|thumb|sheet|empty|stage|notes-window)\b/
 
-/** Renders all slides off screen, with images inlined. `read` also receives their CSS, with fonts inlined. */
+/**
+ * Renders all slides off screen, with images inlined. `read` also receives their CSS, with fonts inlined. A page's ID
+ * starts with the number of its slide.
+ */
 export async function withPrintedSlides<T>(read: (container: HTMLElement, css: string) => Promise<T>): Promise<T> {
   const { slides } = deck.value!
   isPrinting.value = true
   const container = document.createElement('div')
   container.className = 'print is-being-read'
   document.body.append(container)
-  const app = createApp({ render: () => slides.map((slide, i) => h(SlideCanvas, { slide, no: i + 1, as: 'print' })) })
+  const app = createApp({
+    render: () => slides.map((slide, i) => h(SlideCanvas, { id: `${i + 1}-page`, slide, no: i + 1, as: 'print' })),
+  })
   try {
     app.mount(container)
     await nextTick()

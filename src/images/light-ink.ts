@@ -1,4 +1,4 @@
-/** Recognizes an image that was made for a dark page: light text or lines on a transparent background. */
+/** Recognizes an image that was made for a dark page: light text or lines on a transparent or dark background. */
 import type { Png } from './png-pixels.ts'
 import type { SvgShape } from './svg-shapes.ts'
 import { readLatin1 } from './bytes.ts'
@@ -15,6 +15,8 @@ const MIN_ALPHA = 128
 const STROKE_WIDTH = 4
 /** Bounds the time for a plot of many thousands of shapes. */
 const MAX_BACKDROPS = 500
+/** A screenshot's window spans this share of the image's width. The rest may be its shadow. */
+const MIN_WINDOW_WIDTH = 0.7
 
 const getBrightness = (red: number, green: number, blue: number) => 0.299 * red + 0.587 * green + 0.114 * blue
 
@@ -42,6 +44,37 @@ function sampleCorners(png: Png): number[] {
     above = row
   }
   return samples
+}
+
+/** Counts a row's opaque pixels, the dark ones among them, and the runs that they form. */
+function countPixels(row: Uint8Array): { opaque: number; dark: number; runs: number } {
+  const counts = { opaque: 0, dark: 0, runs: 0 }
+  for (let offset = 0; offset < row.length; offset += 4) {
+    if (row[offset + 3]! < MIN_ALPHA) continue
+
+    counts.opaque++
+    if (offset === 0 || row[offset - 1]! < MIN_ALPHA) counts.runs++
+    if (getBrightness(row[offset]!, row[offset + 1]!, row[offset + 2]!) < DARK) counts.dark++
+  }
+  return counts
+}
+
+/** Whether the image is one dark window with something lighter on it. Any other dark shape needs a light background. */
+function isDarkScreenshot(png: Png): boolean {
+  let darkPixels = 0
+  let otherPixels = 0
+
+  for (const row of readPixelRows(png)) {
+    const { opaque, dark, runs } = countPixels(row)
+    if (runs === 0) continue
+    if (runs > 1 || opaque < MIN_WINDOW_WIDTH * png.width) return false
+
+    darkPixels += dark
+    otherPixels += opaque - dark
+    // Spares decoding a light screenshot, but reads past a light border.
+    if (otherPixels > darkPixels + STROKE_WIDTH * png.width) return false
+  }
+  return otherPixels > 0 && darkPixels > MAJORITY * otherPixels
 }
 
 function isOnTopOf({ box }: SvgShape, { box: { left, right, top, bottom } }: SvgShape): boolean {
@@ -72,6 +105,6 @@ function sampleShapes(svg: string): number[] {
 /** Reads PNG and SVG. Other formats are rarely transparent, and count as made for a light page. */
 export function hasLightInk(bytes: Uint8Array): boolean {
   const png = parsePng(bytes)
-  if (png) return isMostlyLight(sampleCorners(png))
+  if (png) return isDarkScreenshot(png) || isMostlyLight(sampleCorners(png))
   return /^(?:\xEF\xBB\xBF)?\s*</.test(readLatin1(bytes, 0, 1024)) && isMostlyLight(sampleShapes(readLatin1(bytes)))
 }

@@ -20,6 +20,7 @@ import {
   INLINE_MARKERS,
 } from '../../packages/compiler/test/private-content.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
+import { isDrawingFile, resolveDrawing } from '../../src/drawings/resolve-drawing.ts'
 import { buildLesson } from '../../src/editor/worker/lesson.ts'
 
 /** The slides as a site without `--notes` has them: with only the public lines of their notes. */
@@ -68,7 +69,9 @@ function render(source: string, includes: Record<string, string> = {}) {
   const images: string[] = []
   const findImage = (url: string) => {
     images.push(url)
-    return { url, width: 400, height: 300 }
+    const svg = `<svg viewBox="0 0 868 330"><text class="blue" x="400" y="99">${url}</text></svg>`
+    const drawing = isDrawingFile(url) ? resolveDrawing(svg, { file: url, hash: () => url }) : undefined
+    return drawing?.image ?? { url, width: 400, height: 300 }
   }
   const findText = (address: string) => ({ ...INCLUDES, ...includes })[address]
   const requests = collectAssetRequests(source, 'ponds.md', findText)
@@ -199,7 +202,7 @@ it.each([
   expectPrivate(createArticle(fragment))
 })
 
-it.each(['paragraph', 'list', 'table', 'code', 'quiz', 'exercise', 'footnote'] as const)(
+it.each(['paragraph', 'list', 'table', 'code', 'quiz', 'exercise', 'footnote', 'drawing'] as const)(
   'slide: this, hide keeps a slide with a %s out of every output',
   name => {
     const block = fill(BLOCKS[name], 'ZQ')

@@ -1,6 +1,6 @@
 import type { Sequence, SequenceRow } from '../../src/diagrams/sequence/parse.ts'
 import { expect, it } from 'vitest'
-import { drawSequence } from '../../src/diagrams/sequence/draw.ts'
+import { drawSequence, drawStagedSequence } from '../../src/diagrams/sequence/draw.ts'
 import { DIAGRAM_BOX } from '../../src/diagrams/svg-utils.ts'
 
 const participants = ['Browser', 'Shop', 'Bank'].map(text => ({ id: text, text }))
@@ -53,4 +53,27 @@ it('keeps a note on the same page as its message', () => {
     const listNumbers = (kind: string) => labels.filter(text => text!.startsWith(kind)).map(text => text!.split(' ')[1])
     expect(listNumbers('about')).toEqual(listNumbers('ask'))
   }
+})
+
+const LONG_MESSAGE = 'Order a basket of seeds, two spades and a hose'
+
+function drawPair(rows: SequenceRow[]): string[] {
+  const sequence = { ...createSequence(rows), participants: participants.slice(0, 2) }
+  return drawStagedSequence(sequence, 'hash', []).map(({ svg }) => svg)
+}
+
+it('moves two lifelines apart instead of wrapping a message', () => {
+  expect(drawPair([createMessage(LONG_MESSAGE)]).flatMap(readTexts)).toContain(LONG_MESSAGE)
+})
+
+it.each(['left', 'over'] as const)('keeps a note %s the first lifeline inside the drawing', side => {
+  const note: SequenceRow = { kind: 'note', side, from: 0, to: 0, text: 'Remembers the whole basket' }
+
+  expect(drawPair([createMessage(LONG_MESSAGE), note]).join()).not.toContain(' x="-')
+})
+
+it('keeps the page breaks of even columns, which hidden slides depend on', () => {
+  const rows = Array.from({ length: 9 }, () => createMessage(`${LONG_MESSAGE} for the new garden`))
+
+  expect(drawPair(rows)).toHaveLength(2)
 })

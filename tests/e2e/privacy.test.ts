@@ -69,6 +69,8 @@ const ARTICLE = `---\nlang: en\n---\n\n${createArticle(
     fill(BLOCKS.exercise, 'ZQhiddenexercise'),
     '## Diagram\n\nText.\n\n<!-- slide: break -->\n\n<!-- slide: this, hide -->',
     fill(BLOCKS.diagram, 'ZQhiddendiagram'),
+    '## Drawing\n\n![A pond](shown.drawing.svg)\n\n[Its file](shown.drawing.svg)',
+    '<!-- slide: break -->\n\n<!-- slide: this, hide -->\n\n![](secret.drawing.svg)',
     ...fragments,
   ].join('\n\n'),
 ).replaceAll(/ZQ(?= )/g, 'ZQnote')}`
@@ -77,6 +79,9 @@ const FILES = {
   'extra.slide.md':
     '# Your turn\n\n<!-- ZQhiddencomment -->\n\nCount.\n\n<!-- ZQnote -->\n\n' +
     '---\nhide: true\nimage: secret.svg\n---\n\n# ZQhiddenslide\n',
+  'shown.drawing.svg':
+    '<svg viewBox="0 0 868 330"><desc>ZQhiddendesc</desc><text id="ZQhiddenid" class="blue" x="99" y="99">Pond</text></svg>',
+  'secret.drawing.svg': '<svg viewBox="0 0 868 330"><text class="blue" x="400" y="99">ZQhiddendrawing</text></svg>',
   'secret.svg': '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><text>ZQhiddenimage</text></svg>',
 }
 

@@ -76,6 +76,10 @@ describe('a PNG', () => {
   it.each([
     ['white axes and a coloured line', '..... .w..r .w.r. .www.', true],
     ['black axes', '..... .k..r .k.r. .kkk.', false],
+    ['a dark window', 'kkkk kwkk kkkk', true],
+    ['a dark window with a shadow', '........ .kkkkkk. .kwwkkk. .kkkkkk.', true],
+    ['a dark box above a black caption', 'kkkkk kwkkk kkkkk ..... kk.kk', false],
+    ['only black', 'kkkk .... kkkk', false],
     ['a white page', 'wwww wkkw wwww', false],
     ['a white box with an outline', '....... .kkkkk. .kwwwk. .kkkkk.', false],
     ['a light grid with dark labels', '........ wwwwwwww ........ wwwwwwww ........ .k.k.k..', false],

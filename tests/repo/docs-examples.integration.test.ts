@@ -24,6 +24,7 @@ it.each(examples)('compiles $name without a warning, and shows its content', asy
     // A directive needs a heading to apply to.
     'a.md': /^<!--[^>]*-->$/.test(source) ? `## Example\n\n${source}` : source,
     'refs.bib': '@misc{ongaro2014, author = {Diego Ongaro}, title = {Consensus}, year = 2014}',
+    'upload.drawing.svg': '<svg viewBox="0 0 868 330"><rect class="box" width="90" height="90"/></svg>',
     'try.slide.md': '# Your turn',
   })
   copyFileSync(resolveProjectPath('tests/fixtures/articles/red.png'), join(folder, 'logo.png'))

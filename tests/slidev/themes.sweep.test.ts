@@ -66,6 +66,15 @@ describe('theme colours', () => {
     )
   })
 
+  it.each(['#ffd23f', '#ffff00', '#f5a623'])('gives %s a neutral cover instead of a brown one', brand => {
+    const { light, dark } = resolveTheme('night', [brand])
+
+    for (const tokens of [light, dark]) {
+      expect(toOklch(tokens.field!).c).toBeLessThan(0.02)
+      expect(tokens['cover-stripe']).toBe(brand)
+    }
+  })
+
   it('has the default theme in tokens.css', () => {
     const [light, dark] = readFileSync(resolveProjectPath('src/styles/tokens.css'), 'utf8')
       .split('html.dark {')

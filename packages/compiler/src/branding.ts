@@ -52,7 +52,9 @@ export function resolveBranding(
   { findImage, findFont }: { findImage?: ImageLookup; findFont?: FontLookup },
   warn: Reporter['warn'],
 ): { look?: Look; faces: FontFace[] } {
-  const found = logo && findImage?.(logo.address)
+  const image = logo && findImage?.(logo.address)
+  const isDrawing = image && 'url' in image && image.drawing
+  const found = isDrawing ? { problem: 'is a drawing. Remove ".drawing" from its name' } : image
   const problem = found && ('problem' in found ? found.problem : found.warning)
   if (logo && problem) warn(logo.line, `front matter: logo ${logo.address} ${problem}`, 'image-not-loaded')
   const face = font && (isFontFile(font.name) ? findFont?.(font.name) : font.name)

@@ -39,6 +39,7 @@ import { overlaps } from './slide.ts'
 import { buildSlides } from './slides/build-slides.ts'
 import { createClosingSlide, createCoverSlide } from './slides/cover-and-closing.ts'
 import { listRelativeLinks, mapAnchorsToPassages, mapLinkTargets } from './slides/link-targets.ts'
+import { reportDrawings } from './slides/report-drawings.ts'
 import { reportOmittedContent } from './slides/report-omitted-content.ts'
 import { createAnchorResolver, findMovedSections } from './slides/route-aliases.ts'
 import { isMarked, isMostlyProse } from './slides/select-text.ts'
@@ -168,6 +169,11 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     .map(block => ({ block, first: getStartLine(block, article), last: getEndLine(block, article) }))
   assertPublicSceneFiles(article, hidden, filter.isVisible)
   reportExposedContent(article, filter)
+  reportDrawings(
+    slides,
+    publicBlocks.map(({ block }) => block),
+    article.report,
+  )
   return {
     text,
     title: structure.title,

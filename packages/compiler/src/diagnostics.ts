@@ -35,18 +35,19 @@ export interface Reporter {
   readonly warnings: Diagnostic[]
   /** About valid input whose effect may surprise. They never fail `--strict`. */
   readonly notices: Diagnostic[]
-  warn: (line: number, message: string, code: DiagnosticCode) => void
+  /** `file` is for a line outside the article, such as in a drawing. */
+  warn: (line: number, message: string, code: DiagnosticCode, file?: string) => void
   notify: (line: number, message: string, code: DiagnosticCode) => void
 }
 
-export function createReporter(file: string): Reporter {
+export function createReporter(articleFile: string): Reporter {
   const warnings: Diagnostic[] = []
   const notices: Diagnostic[] = []
   const seen = new Set<string>()
   const addTo =
     (list: Diagnostic[]): Reporter['warn'] =>
-    (line, message, code) => {
-      const key = `${line} ${message}`
+    (line, message, code, file = articleFile) => {
+      const key = `${file}:${line} ${message}`
       if (seen.has(key)) return
       seen.add(key)
       list.push({ code, file, line, message })

@@ -224,8 +224,9 @@ export function placeBlocks(slide: Slide, blocks: RootContent[]): Slide {
   if (images.length === content.figures.length && canShareSlide(images.map(({ children }) => children[0])))
     return { ...slide, ...arrangeGallery(captionWithAltText(images)), body: [...content.lead, ...content.closing] }
   if (!slot) return { ...slide, layout, body: blocks, slots: [] }
-  // In an article, the sentence after an image is its caption. A verbatim slide keeps it below.
-  const closing = slide.isVerbatim && content.closing.length > 0 ? { closing: content.closing.length } : undefined
+  // In an article, the sentence after an image is its caption. A verbatim slide or a drawing keeps it below.
+  const keepsOrder = slide.isVerbatim || images.some(({ children }) => children[0].data?.svgDrawing)
+  const closing = keepsOrder && content.closing.length > 0 ? { closing: content.closing.length } : undefined
   return {
     ...slide,
     layout,

@@ -102,3 +102,14 @@ describe('mermaid diagrams in an article', () => {
     expect(text).toContain('%%{init: {"a": 1}}%%\nflowchart LR\n  a["100%%"] -->')
   })
 })
+
+it.each([
+  ['a.outline.md', '```sh\nbake\n```', true],
+  ['a.outline.md', '| A |\n| - |\n| b |', true],
+  ['a.outline.md', 'A closing line.\n\n## Next\n\n```sh\nbake\n```', false],
+  ['a.md', '```sh\nbake\n```', false],
+])('limits the height of a diagram in %s above %j: %s', (file, below, isLimited) => {
+  const { diagrams } = collectAssetRequests(`## One\n\n\`\`\`mermaid\n${source}\n\`\`\`\n\n${below}\n`, file)
+
+  expect('maxHeight' in splitDiagramContext(diagrams[0]!.source)).toBe(isLimited)
+})

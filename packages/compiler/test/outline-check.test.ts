@@ -119,7 +119,6 @@ describe('facts', () => {
     ['It costs €40', 'number-not-in-source'],
     ['Use version 1.2', 'number-not-in-source'],
     ['| A | B |\n| - | - |\n| Build | 81 |', 'number-not-in-source'],
-    ['```mermaid\ngraph LR\n  A1[Build] -->|12 ms| B2[Cache]\n```', 'number-not-in-source'],
     ['Set `min_age`', 'name-not-in-source'],
     ['We use BuildBox', 'name-not-in-source'],
     ['Thanks to Marta', 'name-not-in-source'],
@@ -239,6 +238,78 @@ OTLP and HTTP/2 are open.
       compileSlides(`## How long?\n<!-- from: "Measurements" -->\n\n${choices}`).warnings.map(({ line }) => line)
     expect(listLines('- [ ] 81 minutes\n- [x] 18 minutes')).toEqual([])
     expect(listLines('- [x] 81 minutes\n- [ ] 18 minutes')).toEqual([8])
+  })
+})
+
+describe('redrawn figures', () => {
+  const diagram = '```mermaid\ngraph LR\n  A1[DB-4] -->|12 ms| B2[Cache]\n```'
+
+  it("lists a picture's unknown labels in one notice, and still warns about the text", () => {
+    const { warnings, notices } = check(`${diagram}\n\nIt took 19 minutes`, '"A clean build took"')
+    expect(warnings).toMatchObject([{ message: expect.stringContaining('"19 minutes"') }])
+    expect(notices.filter(({ code }) => code === 'labels-not-checked')).toMatchObject([
+      { line: 5, message: expect.stringContaining('"12 ms", "DB-4".') },
+    ])
+  })
+
+  it('warns if the passage has no figure, or the slide shows it', () => {
+    expect(listCodes(diagram, '"Lessons"')).toEqual(['number-not-in-source', 'name-not-in-source'])
+    expect(listCodes(`${diagram}\n\n![](times.png)`)).toContain('number-not-in-source')
+  })
+})
+
+describe('digits in names and links', () => {
+  const article = `# Farm
+
+## Night
+
+PUMP-7, tank-1 and LLM-3.5 failed for 4 hours, in 2030. See [the log](https://example.org/logs/night-815/).
+`
+
+  it.each([
+    'PUMP-7 and Tank-1 failed in mid-2030',
+    '<!-- adds: PUMP-9 -->\nPUMP-9 failed',
+    '<!-- adds: 9 -->\nPUMP-9 failed',
+    '[Log: example.org/logs/night-815](https://example.org/logs/night-815/)',
+    '[Log 815](https://example.org/logs/night-815/)',
+    'See example.org/logs/night-815.',
+  ])('accepts %j', body => {
+    expect(listCodes(body, '"Night"', article)).toEqual([])
+  })
+
+  it.each([
+    ['top-10', 'the top ten and the top-3'],
+    ['top-1000', 'the top-1,000'],
+    ['mid-2024', 'mid-2023 to June 2024'],
+    ['HTTP-2', 'HTTP/2'],
+    ['UTF-8', 'utf8'],
+    ['GPT-4', 'GPT-3 and GPT\u20114'],
+    ['TLS-1.3', 'TLS v1.3'],
+    ['AES-256', 'AES with 256-bit keys'],
+    ['node-3', 'node-1, then nodes 2 and 3'],
+    ['Llama-3', 'Llama-3.0'],
+  ])('accepts %s for "%s"', (name, source) => {
+    expect(listCodes(name, '"Night"', `# Farm\n\n## Night\n\nWe saw ${source}.`)).toEqual([])
+  })
+
+  it.each([
+    ['sub-100 seconds', 'sub-100 ms'],
+    ['top-5%', 'top-5,000'],
+    ['40 fish, in [log 40](https://example.org/40)', '[a log](https://example.org/40)'],
+    ['40 fish: <https://example.org/40>', '[a log](https://example.org/40)'],
+  ])('reports "%s" for "%s"', (claim, source) => {
+    expect(listCodes(claim, '"Night"', `# Farm\n\n## Night\n\nWe saw ${source}.`)).toEqual(['number-not-in-source'])
+  })
+
+  it.each(['PUMP-4', 'tank-4', 'VALVE-9', 'LLM-3'])('reports %s as one name, once', name => {
+    const slide = `## A title\n<!-- from: "Night" -->\n\n${name} failed\n\n`
+    expect(compileSlides(slide.repeat(2), article).warnings).toMatchObject([
+      { code: 'name-not-in-source', line: 8, message: expect.stringContaining(`"${name}"`) },
+    ])
+  })
+
+  it.each(['See example.org/logs/night-81', 'We lost 815 fish'])('still reports %j', body => {
+    expect(listCodes(body, '"Night"', article)).toEqual(['number-not-in-source'])
   })
 })
 

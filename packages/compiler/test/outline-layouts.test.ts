@@ -92,3 +92,32 @@ it('measures a hyphenated word of code as unbreakable, except by the rules of 8b
   expect(current.min).toBe(current.max)
   expect(released.min).toBeLessThan(current.max)
 })
+
+it('keeps a last quiz a quiz', () => {
+  const { slides } = compileSlides(toSlide('One.') + toSlide('Two.') + toSlide('- [ ] Yes\n- [x] No', 'Is it kept?'))
+
+  expect(slides.slice(-2)).toMatchObject([{ layout: 'question', props: { revealsAnswer: true } }, { layout: 'end' }])
+})
+
+it.each([
+  [1, 25],
+  [5, undefined],
+])('sizes the explanation below %i wrong choices as %s', (count, size) => {
+  const { props } = compileSlide(`${'- [ ] Yes\n'.repeat(count)}- [x] No\n\nIt expires.`, 'Is it kept?')
+
+  expect(props.revealsAnswer).toBe(true)
+  expect(props.closingSize).toBe(size)
+})
+
+it.each([
+  [2, 3, 3, []],
+  [1, 3, 3, ['at least 2 slides']],
+  [2, 5, 3, ['2 to 4 short items']],
+  [2, 3, 20, ['shorten its last paragraph']],
+])('explains the ending after %i slides, with %i items and %i words before its link', (slides, items, words, fixes) => {
+  const ending = `${'- Pin it\n'.repeat(items)}\n${'more '.repeat(words)}<https://example.org>`
+  const { notices } = compileSlides(toSlide('One.').repeat(slides) + toSlide(ending))
+  const messages = notices.filter(({ code }) => code === 'layout-missed').map(({ message }) => message)
+
+  expect(messages).toEqual(fixes.map(fix => expect.stringContaining(fix)))
+})

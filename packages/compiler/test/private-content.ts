@@ -10,6 +10,7 @@ export const BLOCKS = {
   'code': '```js\nconst X = 1\n\nX++\n```',
   'formula': '$$\n\\text{X}\n$$',
   'image': '![X](X.png)',
+  'drawing': '![X](X.drawing.svg)',
   'HTML': '<div><b>X</b> <img src="X.png" alt="X"></div>',
   'link': 'See [X](https://example.org/X).',
   'footnote': 'X has a footnote.[^private]',

@@ -58,7 +58,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     language,
   })
   const dependencies = lookups.listDependencies()
-  const assets = new Map([...lookups.listAssets(), ...drawn.files])
+  const assets = new Map([...lookups.listAssets(), ...lookups.listDrawings(deck.text), ...drawn.files])
   const { stubs, warnings: stubWarnings } = createRootStubs(lookups.customSlides.roots, dirname(output))
   const text = isCommittedOutput ? await compactDeck(deck, sources.config!, resolved.comments) : deck.text
   if (isWritten) await writeDecks([{ path: output, text, assets, stubs, inputs: [path, ...dependencies] }])

@@ -1,6 +1,8 @@
 import type { CompileOptions } from '#compiler'
 import type { CustomSlides } from './custom-slide-lookup.ts'
 import type { DeckSources } from './load-deck-sources.ts'
+import { Buffer } from 'node:buffer'
+import { dirname, join } from 'node:path'
 import { createSlideLookup } from './custom-slide-lookup.ts'
 import { createFontLookup } from './font-lookup.ts'
 import { createImageLookup } from './image-lookup.ts'
@@ -14,6 +16,8 @@ export interface DeckLookups {
   listDependencies: () => string[]
   /** The files to write beside the deck. */
   listAssets: () => [path: string, content: Uint8Array][]
+  /** The files of the drawings that a deck shows. The lookup also finds those of hidden slides. */
+  listDrawings: (deckText: string) => [path: string, content: Uint8Array][]
   listSlideWarnings: () => string[]
 }
 
@@ -41,16 +45,23 @@ export function createLookups({ path, embedded, extended, cited }: DeckSources, 
       ...images.flatMap(({ requestedPaths }) => [...requestedPaths]),
     ],
     listAssets: () => [...images, customSlides, ...fonts].flatMap(lookup => [...lookup.files]),
+    listDrawings: deckText =>
+      images
+        .flatMap(({ drawings }) => [...drawings])
+        .filter(([name]) => deckText.includes(name))
+        .map(([name, svg]) => [join(dirname(output), 'images', `${name}.svg`), Buffer.from(svg)]),
     listSlideWarnings: () => [...customSlides.warnings],
   }
 }
 
 /** Returns the first result that isn't a problem, or else the last problem. */
-function chainLookups<Result extends object>(lookups: { find: (url: string) => Result }[]): (url: string) => Result {
+function chainLookups<Result extends object>(
+  lookups: { find: (url: string, source?: string) => Result }[],
+): (url: string, source?: string) => Result {
   return lookups
     .map(({ find }) => find)
-    .reduce((first, second) => url => {
-      const result = first(url)
-      return 'problem' in result ? second(url) : result
+    .reduce((first, second) => (url, source) => {
+      const result = first(url, source)
+      return 'problem' in result ? second(url, source) : result
     })
 }

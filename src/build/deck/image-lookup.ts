@@ -2,9 +2,12 @@ import type { FoundImage, ImageLookup } from '#compiler'
 import { Buffer } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
-import { dirname, extname, join, sep } from 'node:path'
+import { dirname, extname, join, relative, sep } from 'node:path'
 import { imageSize } from 'image-size'
-import { decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
+import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
+import { hashContent } from '../../cache.ts'
+import { findIcon } from '../../drawings/find-icon.ts'
+import { isDrawingFile, resolveDrawing } from '../../drawings/resolve-drawing.ts'
 import { rethrowUnlessSystemError } from '../../errors.ts'
 import { cropImage } from '../../images/crop-image.ts'
 import { hasLightInk } from '../../images/light-ink.ts'
@@ -15,6 +18,8 @@ import { createSiteResolver } from './resolve-site-generator-paths.ts'
 export interface ImageFiles {
   find: ImageLookup
   files: Map<string, Uint8Array>
+  /** The SVG of each compiled drawing, by name. */
+  drawings: Map<string, string>
   /** Absolute paths of the images that the article refers to, including missing ones. */
   requestedPaths: Set<string>
 }
@@ -43,6 +48,7 @@ export function createImageLookup(
 ): ImageFiles {
   const site = createSiteResolver(article)
   const files = new Map<string, Uint8Array>()
+  const drawings = new Map<string, string>()
   const results = new Map<string, ReturnType<ImageLookup>>()
   const addFile = (original: Uint8Array, name: string, extension: string): FoundImage | { problem: string } => {
     let size: { width: number; height: number }
@@ -66,6 +72,11 @@ export function createImageLookup(
     if (!lightInkByFile.has(file)) lightInkByFile.set(file, hasLightInk(bytes))
     const ink = lightInkByFile.get(file) ? { hasLightInk: true } : {}
     return { url: `./images/${file}`, width: size.width, height: size.height, ...ink }
+  }
+  const addDrawing = (source: string, file: string): FoundImage | undefined => {
+    const drawing = resolveDrawing(source, { file, hash: hashContent, findIcon })
+    if (drawing) drawings.set(drawing.name, drawing.svg)
+    return drawing?.image
   }
   const lookup: ImageLookup = url => {
     const data = RE_DATA.exec(url)
@@ -91,7 +102,8 @@ export function createImageLookup(
       const maxBytes = isMediaFile(extension) ? MAX_VIDEO_BYTES : MAX_BYTES
       if (statSync(path).size > maxBytes) return { problem: `is larger than ${maxBytes / 1e6} MB. Reduce its size` }
       const bytes = readFileSync(path)
-      return { ...addFile(bytes, toSlug(path, extension), extension), warning }
+      const drawing = isDrawingFile(requestedPath) && addDrawing(decodeIncludedText(bytes), relative('.', path))
+      return { ...(drawing || addFile(bytes, toSlug(path, extension), extension)), warning }
     } catch (error) {
       rethrowUnlessSystemError(error)
       return { problem: "can't be read. Check its permissions" }
@@ -99,7 +111,7 @@ export function createImageLookup(
   }
   const lookupRegion: ImageLookup = url => {
     const whole = lookup(url)
-    if ('problem' in whole) return whole
+    if ('problem' in whole || whole.drawing) return whole
     const crop = cropImage(url, files.get(join(dirname(output), whole.url))!, whole)
     if (!crop) return whole
     const detail = addFile(Buffer.from(crop.svg), 'detail', '.svg')
@@ -107,8 +119,10 @@ export function createImageLookup(
   }
   return {
     files,
+    drawings,
     requestedPaths: site.requestedPaths,
-    find: url => {
+    find: (url, source) => {
+      if (source !== undefined) return addDrawing(source, url) ?? addFile(Buffer.from(source), 'image', '.svg')
       if (!results.has(url)) results.set(url, lookupRegion(url))
       return results.get(url)!
     },

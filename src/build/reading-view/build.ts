@@ -17,10 +17,8 @@ import { getDiagramFileName, renderReadingPage } from './page.ts'
 import { getStandaloneColourCss, renderStillSvg } from './scene-svg.ts'
 import { findReadingScript, writeClient } from './write-client.ts'
 
-export interface ReadingViewOptions extends Omit<ReadingOptions, 'highlight' | 'drawing'> {
+export interface ReadingViewOptions extends Omit<ReadingOptions, 'highlight'> {
   source: string
-  /** Markup of the article's diagrams, by name. */
-  drawings?: ReadonlyMap<string, string>
   links: PageContext['links']
   slideOf: PageContext['getSlideRoute']
   /** Starts in dark mode, whatever the system's setting. */
@@ -52,7 +50,6 @@ function getClientMessages(language: Language): Record<string, string> {
  */
 export async function prepareReading({
   source,
-  drawings,
   links,
   slideOf,
   address,
@@ -63,7 +60,7 @@ export async function prepareReading({
     match[1]!.toLowerCase(),
   )
   const highlight = await createCodeHighlighter(fences)
-  const article = buildReadingView(source, { ...options, highlight, drawing: name => drawings?.get(name) })
+  const article = buildReadingView(source, { ...options, highlight })
   highlight.dispose()
   const passages = article.passages.map(passage => legacy.upgradePassage?.(passage, article.language) ?? passage)
   const { reading, drawings: configured } = await loadConfigDiagrams({ ...article, passages })

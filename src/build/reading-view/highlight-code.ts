@@ -1,5 +1,6 @@
 import { bundledLanguages, createOnigurumaEngine } from 'shiki'
 import { createHighlighter } from '../../renderer/create-highlighter.ts'
+import { findContinuedLines } from '../../slidev/shared/continued-commands.ts'
 
 /** Shell sessions are rendered separately, to distinguish commands from output. */
 const SESSION_LANGUAGES = ['console', 'shell-session', 'shellsession', 'terminal']
@@ -41,10 +42,14 @@ function wrapOptions(text: string) {
 
 /** Lines that start with `$ ` are commands. */
 function renderSession(code: string): string {
-  const lines = compactTables(code.split('\n')).map(line =>
-    line.startsWith('$ ') ? `<b>${wrapOptions(line.slice(2))}</b>` : `<span>${escapeText(line)}</span>`,
-  )
-  return `<pre class="session" tabindex="0"><code>${lines.join('\n')}</code></pre>`
+  const lines = compactTables(code.split('\n'))
+  const continued = findContinuedLines(lines)
+
+  const rendered = lines.map((line, index) => {
+    if (line.startsWith('$ ')) return `<b>${wrapOptions(line.slice(2))}</b>`
+    return continued.has(index) ? `<b class="continued">${wrapOptions(line)}</b>` : `<span>${escapeText(line)}</span>`
+  })
+  return `<pre class="session" tabindex="0"><code>${rendered.join('\n')}</code></pre>`
 }
 
 /** Code with line drawings must not wrap. */

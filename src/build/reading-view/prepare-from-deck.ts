@@ -5,6 +5,7 @@ import type { PreparedReading, ReadingViewOptions } from './build.ts'
 import type { SlideIndex } from './index-slides.ts'
 import { basename, dirname, join } from 'node:path'
 import { collectAssetRequests } from '#compiler'
+import { renderStaticStates } from '../../components/diagram/drawing-states.ts'
 import { readSlides } from '../../slidev/node/restore-deck.ts'
 import { loadBaseArticle } from '../deck/base-article.ts'
 import { createFontLookup } from '../deck/font-lookup.ts'
@@ -44,7 +45,7 @@ export async function prepareDeckReading(
     (located.path === undefined ? await resolveArticle(located.article) : { ...located, path: located.path })
   const { source, embedded } = await readSource(path, article)
   const page = join(dirname(entry), 'index.html')
-  const { find, files } = createImageLookup(path, page, embedded)
+  const { find, files, drawings } = createImageLookup(path, page, embedded)
   const extended = await loadBaseArticle(source, { article, config }, language)
   const findText = extended?.extendLookup(createTextLookup(path)) ?? createTextLookup(path)
   const drawn = await renderArticleDiagrams(collectAssetRequests(source, article, findText).diagrams, article, page)
@@ -55,6 +56,7 @@ export async function prepareDeckReading(
   const branding = createBrandingAssets(look, dirname(entry), !siteOptions)
   // The font decides what a hidden slide holds. The deck has a copy of it, even if a course chose it.
   const fontFile = !citedArticle && Array.isArray(look.font) ? look.font[0]?.file : undefined
+  const diagrams = await renderInlineDiagrams(drawn, article, siteOptions !== undefined)
   const prepared = await prepareReading({
     source,
     file: article,
@@ -67,7 +69,7 @@ export async function prepareDeckReading(
     findText,
     lessonLinks: lesson?.links,
     diagrams: drawn.diagrams,
-    drawings: await renderInlineDiagrams(drawn, article, siteOptions !== undefined),
+    drawing: name => (drawings.has(name) ? renderStaticStates(drawings.get(name)!) : diagrams.get(name)),
     isDark: deck[0]?.colorSchema === 'dark',
     slideOf: id => slides.findOwn(id)?.route,
     ...(siteOptions ?? { links: {} }),

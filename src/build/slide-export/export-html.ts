@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { GENERATOR_TAG } from '../../renderer/standalone/create-standalone-html.ts'
+import { readIconLicense } from '../../slidev/node/icon-license-plugin.ts'
 import { SLIDEV_SELECTORS } from '../../slidev/shared/slidev-internals.ts'
 import { writeAtomically } from '../atomic-write.ts'
 import { withPrintView } from '../pdf/export-pdf.ts'
@@ -55,7 +56,8 @@ export async function exportHtml(options: HtmlOptions): Promise<number> {
   let count = 0
   await writeAtomically(resolve(options.out), async draft => {
     const { html, slides } = await withIsolatedTmpdir(() => renderHtml(options))
-    await writeFile(draft, addChecksum(html.replaceAll('\r\n', '\n')))
+    const license = html.includes('class="dr-icon') ? `<!--\n${await readIconLicense()}-->\n` : ''
+    await writeFile(draft, addChecksum((html + license).replaceAll('\r\n', '\n')))
     count = slides
   })
   return count

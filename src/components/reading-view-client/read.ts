@@ -11,6 +11,7 @@ import '@fontsource-variable/inter/opsz.css'
 import '@fontsource-variable/jetbrains-mono'
 import '../../styles/tokens.css'
 import '../../styles/diagram.css'
+import '../../styles/drawing.css'
 import './shared.css'
 import './read.css'
 

@@ -80,6 +80,14 @@ export function layOutColumns(
   }
 }
 
+/** The width of the participants' boxes on the stage, unless a column is narrower. */
+export function measureStagedHeader({
+  headerLines,
+  fontSize,
+}: Pick<SequenceColumns, 'headerLines' | 'fontSize'>): number {
+  return Math.max(220, ...headerLines.flat().map(line => measureLabel(line, fontSize, FONT_WEIGHTS.bold) + 32))
+}
+
 /** Wraps a row's text. A message wraps at its arrow's length, and may overhang a short arrow. */
 export function wrapRowText(
   row: SequenceRow,

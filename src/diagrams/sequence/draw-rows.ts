@@ -4,7 +4,7 @@ import type { Participant, SequenceRow } from './parse.ts'
 import { isActor } from '../../components/symbols/symbols.ts'
 import { createNodeGroup, drawHead, drawLines, drawSymbol, escapeXml, formatNumber, radius } from '../svg-utils.ts'
 import { FONT_WEIGHTS, measureLabel } from '../text-metrics.ts'
-import { head, isSymbol } from './column-layout.ts'
+import { head, isSymbol, measureStagedHeader } from './column-layout.ts'
 
 /** Draws a participant's box and its lifeline down to `bottom`. */
 export function drawParticipant(
@@ -23,9 +23,9 @@ export function drawParticipant(
 ): string {
   const shown = isSymbol(symbol) ? symbol : undefined
   const x = middles[index]!
-  const textWidth = Math.max(...heads.flat().map(line => measureLabel(line, type, FONT_WEIGHTS.bold)))
+  const stagedWidth = measureStagedHeader({ headerLines: heads, fontSize: type })
   const isStaged = spacing !== undefined
-  const width = Math.min(edges[index + 1]! - edges[index]! - 8, isStaged ? Math.max(220, textWidth + 32) : Infinity)
+  const width = Math.min(edges[index + 1]! - edges[index]! - 8, isStaged ? stagedWidth : Infinity)
   return createNodeGroup(
     ['node', 'participant', ...(shown ? [shown] : [])],
     id,

@@ -8,6 +8,7 @@ import { getRowHeight, head, layOutColumns, wrapRowText } from './column-layout.
 import { drawMessage, drawNote, drawParticipant } from './draw-rows.ts'
 import { paginateRows } from './paginate.ts'
 import { listBoxes } from './parse.ts'
+import { spreadLifelines } from './spread-lifelines.ts'
 
 /** Separates neighbouring boxes, within the 4 px that a column leaves beside its participant. */
 const BOX_INSET = 2
@@ -36,8 +37,8 @@ export function drawSequence(
   )
   const fewest = Math.min(...paginations.map(parts => parts.length))
   const at = paginations.findIndex(parts => parts.length === fewest)
-  const [columns, parts] = [candidates[at]!, paginations[at]!]
-  return parts.map(rows => drawSequencePage({ ...sequence, rows }, columns, hash, steps))
+  const columns = spreadLifelines(sequence.rows, candidates[at]!)
+  return paginations[at]!.map(rows => drawSequencePage({ ...sequence, rows }, columns, hash, steps))
 }
 
 /** Space in px between the highlight and the messages inside and outside it. */
@@ -71,20 +72,43 @@ function fitsColumns({ rows }: Pick<Sequence, 'rows'>, columns: SequenceColumns)
   )
 }
 
-/** Draws a sequence diagram across the stage, with the largest text that fits and its rows spread out. */
-export function drawStagedSequence(sequence: Sequence, hash: string, steps: DiagramSteps): RenderedDiagram[] {
-  const { rows } = sequence
+/** Finds the first size that fits, and gives the spare height to the messages. */
+function fitOnStage(
+  { rows }: Sequence,
+  sizes: [number, number][],
+  createColumns: (size: number) => SequenceColumns,
+): SequenceColumns | undefined {
   const messages = rows.filter(row => row.kind === 'message')
-  const createColumns = (size: number) => ({ ...layOutColumns(sequence, size, STAGE.width, Infinity), spacing: 0 })
-  for (const [size, height] of STAGE_SIZES) {
+
+  for (const [size, height] of sizes) {
     const columns = createColumns(size)
     const padding = BOTTOM_PADDING + size * 0.2 + (messages.some(row => row.isFocused) ? 2 * FOCUS_PADDING : 0)
     const used = rows.reduce((sum, row) => sum + getRowHeight(row, columns), columns.top + columns.headerHeight)
     const spacing = Math.min((height - used - padding) / (messages.length || 1), MAX_ROW_HEIGHT - size * 1.8)
-    if (spacing >= 0 && fitsColumns(sequence, columns))
-      return [drawSequencePage(sequence, { ...columns, spacing }, hash, steps)]
+    if (spacing >= 0 && fitsColumns({ rows }, columns)) return { ...columns, spacing }
   }
-  return drawSequence(sequence, hash, steps, createColumns)
+  return undefined
+}
+
+/** Draws a sequence diagram across the stage, with the largest text that fits, and within `maxHeight` if it can. */
+export function drawStagedSequence(
+  sequence: Sequence,
+  hash: string,
+  steps: DiagramSteps,
+  maxHeight?: number,
+): RenderedDiagram[] {
+  const createColumns = (size: number) => ({ ...layOutColumns(sequence, size, STAGE.width, Infinity), spacing: 0 })
+
+  // Even columns decide the page breaks, because those decide what `slide: this, hide` covers.
+  const pages = drawSequence(sequence, hash, steps, createColumns)
+  const even = fitOnStage(sequence, STAGE_SIZES, createColumns)
+  if (pages.length > 1 && !even) return pages
+
+  const lower = maxHeight ? STAGE_SIZES.map(([size]): [number, number] => [size, maxHeight]) : []
+  const columns =
+    fitOnStage(sequence, [...lower, ...STAGE_SIZES], size => spreadLifelines(sequence.rows, createColumns(size))) ??
+    even
+  return columns ? [drawSequencePage(sequence, columns, hash, steps)] : pages
 }
 
 /** Draws one page of a sequence diagram. */

@@ -5,10 +5,8 @@ import { STAGE } from '../svg-utils.ts'
 import { mergeEdges, placeFlowcharts } from './place-flowchart.ts'
 import { placeGrids } from './place-grid.ts'
 
-/** Font sizes and the heights that they may take, best first. Each is tried in both directions before the next. */
-const ATTEMPTS = [[30, 28, 26, 24, 22, 20], [18], [16]].flatMap(sizes =>
-  [STAGE.height, STAGE.fullHeight].map(height => ({ sizes, room: { width: STAGE.width, height } })),
-)
+/** Best first. Each group is tried in both directions before the next. */
+const FONT_SIZES = [[30, 28, 26, 24, 22, 20], [18], [16]]
 const ROTATED = { TB: 'LR', BT: 'RL', LR: 'TB', RL: 'BT' } as const
 /** More than the stage can hold. Trying would only take time. */
 const MAX_PARTS = 70
@@ -23,6 +21,10 @@ const GROWTH = [
 
 export function isTooLargeForStage({ direction, nodes, edges }: Graph): boolean {
   return direction !== undefined && nodes.length + edges.length > MAX_PARTS
+}
+
+function listAttempts(heights: number[]): { sizes: number[]; room: Size }[] {
+  return FONT_SIZES.flatMap(sizes => heights.map(height => ({ sizes, room: { width: STAGE.width, height } })))
 }
 
 function fitsInto(room: Size, placements: Placement[] | undefined): placements is Placement[] {
@@ -90,8 +92,13 @@ async function fillRoom(
  * Finds the largest text at which every graph of a series fits the stage, with each node at one position.
  * @param series flowcharts with the same nodes, or grids
  * @param canTurn whether a flowchart may be rotated or folded
+ * @param maxHeight a height in px to try before the stage's
  */
-export async function fitGraphs(series: Graph[], canTurn: boolean): Promise<Placement[] | undefined> {
+export async function fitGraphs(
+  series: Graph[],
+  canTurn: boolean,
+  maxHeight?: number,
+): Promise<Placement[] | undefined> {
   if (isTooLargeForStage(series[0]!)) return undefined
 
   const wanted = series[0]!.direction
@@ -107,7 +114,9 @@ export async function fitGraphs(series: Graph[], canTurn: boolean): Promise<Plac
     }
     return undefined
   }
-  for (const { sizes, room } of ATTEMPTS) {
+
+  const attempts = [...listAttempts(maxHeight ? [maxHeight] : []), ...listAttempts([STAGE.height, STAGE.fullHeight])]
+  for (const { sizes, room } of attempts) {
     for (const fontSize of grids ? sizes : []) {
       const placed = placeGrids(grids!, fontSize, room)
       if (fitsInto(room, placed)) return placed

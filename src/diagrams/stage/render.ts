@@ -52,10 +52,11 @@ export async function drawOnStage(
   { source, graph, series }: GraphInSeries,
   hash: string,
   canTurn: boolean,
+  maxHeight?: number,
 ): Promise<RenderedDiagram | undefined> {
   const graphs = (await groupByLayout(series)).find(group => group.includes(graph)) ?? []
-  const shared = graphs.length > 1 ? (await fitGraphs(graphs, canTurn))?.[graphs.indexOf(graph)] : undefined
-  const placement = shared ?? (await fitGraphs([graph], canTurn))?.[0]
+  const shared = graphs.length > 1 ? (await fitGraphs(graphs, canTurn, maxHeight))?.[graphs.indexOf(graph)] : undefined
+  const placement = shared ?? (await fitGraphs([graph], canTurn, maxHeight))?.[0]
   if (!placement) return undefined
 
   const names = graph.nodes.map(({ id, classes, lines }) => ({ id, classes, label: { lines } }))

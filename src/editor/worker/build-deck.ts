@@ -73,12 +73,14 @@ export async function buildEditorDeck(
   const omissions = assetRequests.diagrams.flatMap(({ source, line }) =>
     findOmissions(source).map(warning => ({ ...warning, line: line + warning.line })),
   )
+  // They explain what a slide lacks here, such as icons.
+  const drawingNotices = deck.notices.filter(({ code }) => code === 'drawing')
   return {
     title: deck.title,
     language: deck.language,
     minutes: deck.minutes,
     slides,
-    warnings: [...deck.warnings, ...omissions.map(omission => ({ ...omission, file }))].map(
+    warnings: [...deck.warnings, ...drawingNotices, ...omissions.map(omission => ({ ...omission, file }))].map(
       ({ line, message, ...warning }): EditorDiagnostic =>
         warning.file === file
           ? { ...warning, line, message }
@@ -92,6 +94,9 @@ export async function buildEditorDeck(
     pendingDiagrams: assetRequests.diagrams.filter(({ source }) => !diagrams.has(source)),
     text: deck.text,
     assets,
-    drawings: Object.fromEntries(drawn.map(({ name, svg }) => [name, svg])),
+    drawings: Object.fromEntries([
+      ...drawn.map(({ name, svg }) => [name, svg] as const),
+      ...[...files.drawings].filter(([name]) => deck.text.includes(name)),
+    ]),
   }
 }

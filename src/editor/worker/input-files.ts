@@ -9,6 +9,7 @@ import { imageSize } from 'image-size'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
 import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
+import { isDrawingFile, resolveDrawing } from '../../drawings/resolve-drawing.ts'
 import { cropImage } from '../../images/crop-image.ts'
 import { hasLightInk } from '../../images/light-ink.ts'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
@@ -17,6 +18,8 @@ const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i
 
 /** Resolves the article's references against the files that the user opened. */
 export class InputFiles {
+  /** The SVG of each compiled drawing, by name. */
+  readonly drawings = new Map<string, string>()
   readonly #bytes: Map<string, Uint8Array>
   /** By path. Stripping and hashing a video on every keystroke would be slow. */
   readonly #images = new Map<string, FoundImage>()
@@ -82,21 +85,38 @@ export class InputFiles {
     return path && decodeIncludedText(this.#bytes.get(path)!)
   }
 
+  #addDrawing(source: string, file: string): FoundImage | undefined {
+    const drawing = resolveDrawing(source, { file, hash: text => bytesToHex(sha256(strToU8(text))) })
+    if (drawing) this.drawings.set(drawing.name, drawing.svg)
+    return drawing?.image
+  }
+
+  #readImage(path: string): FoundImage {
+    const bytes = this.#bytes.get(path)!
+    const drawing = isDrawingFile(path) && this.#addDrawing(decodeIncludedText(bytes), path)
+    return drawing || describeImage(path, bytes)
+  }
+
   /**
    * Creates the compiler's image lookup.
    * @param found receives each image's path, by its name in the deck
    * @param missing the message for a missing file
    */
   createImageLookup(found: Record<string, string>, missing: string): ImageLookup {
-    return url => {
+    return (url, source) => {
+      if (source !== undefined)
+        return this.#addDrawing(source, url) ?? { problem: 'has its own colours. Save its code block as a file' }
+
       const [, type, data] = RE_DATA_URL.exec(url) ?? []
       const path = data ? '' : this.#resolvePath(url)
       if (path === undefined) return { problem: missing }
       try {
         // It has no file, so the deck keeps the URL. The asset store removes its metadata.
         if (data) return { url, ...describeMedia(strToU8(atob(data), true), `.${type}`) }
-        const image = this.#images.get(path) ?? describeImage(path, this.#bytes.get(path)!)
+        const image = this.#images.get(path) ?? this.#readImage(path)
         this.#images.set(path, image)
+        if (image.drawing) return image
+
         found[image.url] = path
         const crop = url.includes('#') && cropImage(url, stripMediaMetadata(this.#bytes.get(path)!), image)
         if (!crop) return image

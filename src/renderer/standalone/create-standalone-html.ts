@@ -55,7 +55,9 @@ export function createStandaloneHtml(
 ): string {
   shareMedia(pages)
   const sections = pages.map(({ element, slide }, index) => {
-    const classes = `podium-page${pages[index + 1]?.slide === slide ? ' is-partial' : ''}`
+    // Print skips a partial page, so one whose drawing is about to lose a part doesn't count as such.
+    const isPartial = pages[index + 1]?.slide === slide && !element.querySelector('.svg-drawing [data-leaving]')
+    const classes = `podium-page${isPartial ? ' is-partial' : ''}`
     return `<section class="${classes}" data-slide="${slide}">${serialize(element)}</section>`
   })
   const direction = document.dir === 'rtl' ? ' dir="rtl"' : ''

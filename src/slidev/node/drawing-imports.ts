@@ -1,5 +1,6 @@
+import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { SlideScriptGenerator } from './slide-script-generator.ts'
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { findNamedDiagram } from '../../named-diagrams.ts'
 import { resolveProjectPath, toViteFsUrl } from '../../paths.ts'
@@ -21,6 +22,12 @@ export function findDrawingFiles(
     const file = existsSync(own) ? own : findNamedDiagram(name, language)
     return file ? [{ name, file }] : []
   })
+}
+
+/** Reads the SVGs that a deck shows. Their text isn't in its Markdown. */
+export function readDeckDrawings({ data, userRoot }: ResolvedSlidevOptions): string[] {
+  const markup = data.slides.map(({ content }) => content).join('\n')
+  return findDrawingFiles(markup, userRoot).map(({ file }) => readFileSync(file, 'utf8'))
 }
 
 /** Imports a slide's diagrams into its own chunk. */

@@ -20,6 +20,9 @@ interface Theme {
 /** WCAG 2.2, 1.4.3: for text of any size. */
 const MIN_CONTRAST = 4.5
 
+/** Oklch hues in degrees. Dark shades from orange to lime are brown or olive. */
+const HUES = { orange: 40, amber: 65, lime: 125 }
+
 const SYNTAX_ON_DARK = {
   keyword: '#ff9ac1',
   function: '#8ec9ff',
@@ -55,6 +58,28 @@ function createDarkAccent(brand: string): string {
   return l <= 0.48 ? brand : toHex({ l: 0.48, c: (c * 0.48) / l, h })
 }
 
+/** Whether the brand is a bright colour between `minHue` and lime. A brand that is brown already stays so. */
+function darkensToBrown(brand: string, minHue: number): boolean {
+  const { l, c, h } = toOklch(brand)
+  const hue = (h * 180) / Math.PI
+  return l > 0.62 && c > 0.04 && hue >= minHue && hue <= HUES.lime
+}
+
+function createLightAccent(brand: string): string {
+  return createShade(brand, Math.max(toOklch(brand).l, 0.78), 0.15)
+}
+
+function createNeutralField(brand: string): Tokens {
+  const accent = createLightAccent(brand)
+  return {
+    'field': '#1f2229',
+    'field-soft': '#b0b5c0',
+    'field-accent': accent,
+    'field-display': accent,
+    'cover-stripe': brand,
+  }
+}
+
 /** Diagram colours: the accent first, in place of the closest default. */
 function createPartColours(scheme: 'light' | 'dark', accent: string, paper: string): Tokens {
   return Object.fromEntries(applyAccent(schemes[scheme].hues, accent, paper).map((hue, i) => [`part-${i}`, hue]))
@@ -85,12 +110,13 @@ function createPaperColours(brand: string): Tokens {
     'good': '#11683f',
     'bad': '#a82a20',
     ...createPartColours('light', accent, '#faf8f3'),
+    ...(darkensToBrown(brand, HUES.amber) && createNeutralField(brand)),
   }
 }
 
 function createNightColours(brand: string): Tokens {
-  const { l, c } = toOklch(brand)
-  const accent = createShade(brand, Math.max(l, 0.78), 0.15)
+  const { c } = toOklch(brand)
+  const accent = createLightAccent(brand)
   return {
     'paper': '#0c0e12',
     'raised': '#1a1e25',
@@ -114,6 +140,7 @@ function createNightColours(brand: string): Tokens {
     'good': '#74e0a0',
     'bad': '#ff9a90',
     ...createPartColours('dark', accent, '#0c0e12'),
+    ...(darkensToBrown(brand, HUES.orange) && createNeutralField(brand)),
   }
 }
 

@@ -6,6 +6,7 @@ const RELEASES = ['8beba6ae', '9d3ebe8a'] as const
 /** Every rule that has moved slide breaks, and the last release without it. */
 const ADDED_AFTER = {
   captionsLeadingImages: '8beba6ae',
+  compilesDrawings: '9d3ebe8a',
   ignoresCommentsInEmptySections: '8beba6ae',
   joinsMarpPages: '8beba6ae',
   keepsCodeWordsWhole: '8beba6ae',

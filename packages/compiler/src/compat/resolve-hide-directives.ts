@@ -13,6 +13,7 @@ import { findHiddenExtents } from './find-hidden-extents.ts'
 import { hideSlides } from './hide-slides.ts'
 import { attachRules, RELEASED_RULES } from './layout-rules.ts'
 import { reportHiddenSlides } from './report-hidden-slides.ts'
+import { restoreDrawingImages } from './restore-drawing-images.ts'
 
 export interface HideDirectives {
   /** Hidden in any layout. Slides break where these lines start and end. */
@@ -24,7 +25,8 @@ export interface HideDirectives {
 /** Returns a copy whose diagnostics are discarded. */
 function applyRules(article: Article, rules: LayoutRules): Article {
   const { tree } = rules.numbersFigures ? article : removeFigureNumbers(article)
-  return { ...article, tree: attachRules(tree, rules), report: createReporter(article.file) }
+  const restored = rules.compilesDrawings ? tree : restoreDrawingImages(tree)
+  return { ...article, tree: attachRules(restored, rules), report: createReporter(article.file) }
 }
 
 /**

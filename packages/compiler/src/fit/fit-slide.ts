@@ -11,7 +11,7 @@ import { arrangeSlide, hasFixedLayout } from './arrange-slide.ts'
 import { fitCode, hasPartDirective } from './fit-code.ts'
 import { fitComparison } from './fit-comparison.ts'
 import { fitQuote } from './fit-quote.ts'
-import { fitStack, tryFitStack } from './fit-stacked-blocks.ts'
+import { fitStack, tryFitDiagramStack, tryFitStack } from './fit-stacked-blocks.ts'
 import { fitTable } from './fit-table.ts'
 import { fitList } from './list.ts'
 import { fitText, setSlideSize } from './text.ts'
@@ -62,8 +62,7 @@ function toFallbackLayout(input: Slide): Slide {
 }
 
 function fitWhole(slide: Slide, language: string, canStack = slide.isVerbatim): Slide | undefined {
-  // A stack doesn't measure images.
-  if (slide.body.some(isImageBlock)) return undefined
+  if (slide.body.some(isImageBlock)) return slide.isVerbatim ? tryFitDiagramStack(slide) : undefined
   const [only, ...others] = fitContent(slide, { language, report: createReporter('') })
   const getText = (some: Slide) => toPlainText(getPlacedBlocks(some)).replaceAll(/\s/g, '')
   if (only && others.length === 0 && getText(only) === getText(slide)) return only

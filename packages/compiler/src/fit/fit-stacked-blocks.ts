@@ -3,8 +3,9 @@ import type { InlineMath } from '../math/restore-formulas.ts'
 import type { SizeName } from '../measure/heights.ts'
 import type { Slide } from '../slide.ts'
 import type { FitContext, Refitter } from './context.ts'
-import { isLabel, isLeadIn, isUnfinishedSentence } from '../markdown/blocks.ts'
+import { isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
+import { MIN_DRAWING_SCALE } from '../measure/drawing-scale.ts'
 import { body, code, columns, gaps } from '../measure/geometry.ts'
 import { countCodeRows, getCodeLineLength, getFontSize, measureBlocks } from '../measure/heights.ts'
 import { excludeExcerpts } from '../prose/excerpts.ts'
@@ -49,6 +50,22 @@ export function tryFitStack(slide: Slide, from: SizeName = isShortCode(slide) ? 
       return setSlideSize(applyFormulaScale({ ...slide, body: blocks }, scale), size)
   }
   return undefined
+}
+
+/** Stacks one diagram or drawing with other blocks. Undefined if they don't fit, or for any other image. */
+export function tryFitDiagramStack(slide: Slide): Slide | undefined {
+  const [image, ...moreImages] = slide.body.filter(isImageBlock)
+  const data = image?.children[0].data
+  if (slide.layout !== 'stack' || moreImages.length > 0 || !data?.drawing || !data.height) return undefined
+
+  const others = slide.body.filter(block => block !== image)
+  const minHeight = data.svgDrawing ? data.height * MIN_DRAWING_SCALE : data.height
+  const room = getAvailableHeight(slide) - minHeight - gaps.block
+  const size = sizes
+    .slice(sizes.indexOf('large'))
+    .filter(name => getFormulaScale(others, columns.full / getFontSize(body, name)) === 1)
+    .find(name => measureBlocks(others, columns.full, body, name) <= room)
+  return size && setSlideSize(slide, size)
 }
 
 /** Stacks blocks that belong on one slide, with less space around them if necessary. Undefined if they don't fit. */

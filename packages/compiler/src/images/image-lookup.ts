@@ -1,3 +1,34 @@
+/** The content of one `<text>` element. */
+export interface DrawingLabel {
+  text: string
+  /** 1-based, in the SVG. */
+  line: number
+  /** It is `mono` text on a `code` panel. */
+  isCode: boolean
+}
+
+export interface DrawingProblem {
+  /** 1-based, in the SVG. */
+  line: number
+  message: string
+  isNotice?: boolean
+}
+
+/** A compiled `.drawing.svg`. */
+export interface FoundDrawing {
+  /** The key under which the deck looks it up. */
+  name: string
+  /** The file to name in diagnostics. */
+  file: string
+  /** How many lines of that file precede the SVG. */
+  lineOffset?: number
+  labels: DrawingLabel[]
+  clicks: number
+  /** Its size as an ordinary image. */
+  statedSize?: { width: number; height: number }
+  problems: DrawingProblem[]
+}
+
 /** An image that can be included in the deck. */
 export interface FoundImage {
   /** URL relative to the compiled file. */
@@ -11,7 +42,8 @@ export interface FoundImage {
   wholeUrl?: string
   /** Why another machine may not find it. */
   warning?: string
+  drawing?: FoundDrawing
 }
 
-/** Resolves an article's image, or returns why it can't be used. */
-export type ImageLookup = (url: string) => FoundImage | { problem: string }
+/** Resolves an article's image, or returns why it can't be used. `source` is a drawing's SVG, to use instead of its file. */
+export type ImageLookup = (url: string, source?: string) => FoundImage | { problem: string }

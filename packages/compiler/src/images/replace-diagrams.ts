@@ -1,6 +1,7 @@
 import type { Code, Image, Nodes, Paragraph, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
 import { getStartLine } from '../markdown/nodes.ts'
+import { measureDiagramRoom } from '../outline/diagram-room.ts'
 import { hasOutlineName } from '../outline/read-outline.ts'
 import { appendDiagramContext, findDiagramSeries, splitDiagramContext } from './diagram-context.ts'
 
@@ -46,8 +47,11 @@ function listDiagrams(article: Article): Map<Nodes, string> {
   const hiding = new Set(article.slideDirectives.flatMap(({ hide, line }) => (hide ? findSection(line) : [])))
   return new Map(
     nodes.map((node, i) => {
-      const isNearHiddenSlide = (!isOutline && hiding.has(findSection(getStartLine(node, article)))) || undefined
-      return [node, appendDiagramContext(sources[i]!, { isOutline, isNearHiddenSlide, series: series[i] })]
+      const hidesSlide = hiding.has(findSection(getStartLine(node, article)))
+      const isNearHiddenSlide = (!isOutline && hidesSlide) || undefined
+      const blocks = article.tree.children.filter(block => block === node || !isDiagram(block))
+      const maxHeight = isOutline && !hidesSlide ? measureDiagramRoom(node, blocks) : undefined
+      return [node, appendDiagramContext(sources[i]!, { isOutline, isNearHiddenSlide, maxHeight, series: series[i] })]
     }),
   )
 }

@@ -1,7 +1,7 @@
 import type { Heading, Image, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
 import type { ImageBlock } from '../markdown/blocks.ts'
-import type { FoundImage, ImageLookup } from './image-lookup.ts'
+import type { FoundDrawing, FoundImage, ImageLookup } from './image-lookup.ts'
 import { decodeUrl } from '../article/decode-url.ts'
 import { LOCAL_PATH } from '../dialects/local-images.ts'
 import { formatLabel } from '../generated-labels.ts'
@@ -16,6 +16,7 @@ declare module 'mdast' {
     hasLightInk?: boolean
     /** Set on a detail of an image: the URL of the whole one. */
     wholeUrl?: string
+    svgDrawing?: FoundDrawing
   }
   interface Data {
     /** Set on the placeholder for a missing image, which is shown only if the slide has no other text. */
@@ -67,7 +68,9 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
     }
     if (found.warning) article.report.warn(line, `image ${truncateUrl(image.url)} ${found.warning}`, 'image-not-loaded')
     if (RE_CROP.test(image.url) && !found.wholeUrl) {
-      const fix = 'Name a region inside an image file, such as #xywh=percent:50,0,50,100'
+      const fix = found.drawing
+        ? 'Change the drawing instead'
+        : 'Name a region inside an image file, such as #xywh=percent:50,0,50,100'
       article.report.notify(line, `${truncateUrl(image.url)} isn't cropped. ${fix}`, 'image-not-cropped')
     }
     return withFile({ ...image, alt: image.alt && getAltText(image) }, found)
@@ -98,8 +101,12 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
   return { ...article, tree: { ...article.tree, children } }
 }
 
-function withFile(image: Image, { url, ...data }: FoundImage): Image {
-  return { ...image, url, data: { ...image.data, ...data } }
+function withFile(image: Image, { url, drawing, ...data }: FoundImage): Image {
+  return {
+    ...image,
+    url,
+    data: { ...image.data, ...data, ...(drawing && { drawing: drawing.name, svgDrawing: drawing }) },
+  }
 }
 
 /** Trailing URL segments that must match to identify a local file. */

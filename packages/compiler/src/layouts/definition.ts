@@ -33,7 +33,7 @@ export interface SlideSpace {
 /** How a layout shows the whole content on one slide. */
 export interface Arrangement {
   /** Font sizes in px. They become the frontmatter keys `titleSize`, `nameSize` and so on. */
-  sizes: { title?: number; name?: number; text?: number; code?: number }
+  sizes: { title?: number; name?: number; text?: number; closing?: number; code?: number }
   /** Replaces the slide's body. */
   body?: RootContent[]
   /** Extra frontmatter for the layout's component. */

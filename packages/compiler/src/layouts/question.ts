@@ -1,5 +1,5 @@
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
-import { columns } from '../measure/geometry.ts'
+import { closingLine, columns } from '../measure/geometry.ts'
 import { measureInlineHeight } from '../measure/heights.ts'
 import { isParagraph } from '../slide.ts'
 import { getFigureHeight, measureText, sum } from './measure.ts'
@@ -8,18 +8,17 @@ import { getFigureHeight, measureText, sum } from './measure.ts'
 const BUTTON = { x: 120, padding: 0.8, gap: 0.45, border: 6, leading: 1.25 }
 const PROMPT = { size: 28, leading: 1.25, gap: 18 }
 
-/** Sizes the buttons of a question's choices. */
-export function arrangeQuestion(content: SlideContent, space: SlideSpace): Arrangement | undefined {
-  const { figure, lead, closing } = content
+function findChoiceSize(content: SlideContent, space: SlideSpace): number | undefined {
+  const { figure, lead } = content
   if (figure?.type !== 'list') return undefined
   const prompts = lead.filter(({ data }) => data?.isPrompt)
-  const others = [...lead, ...closing].filter(block => !prompts.includes(block))
+  const others = lead.filter(block => !prompts.includes(block))
   const height =
-    getFigureHeight({ ...content, lead: others, closing: [] }, space) -
+    getFigureHeight({ ...content, lead: others }, space) -
     sum(
       prompts.map(({ children }) => measureText(children, PROMPT.size, columns.full, PROMPT.leading, 560) + PROMPT.gap),
     )
-  const text = [...(prompts.length > 0 ? [] : [32, 28]), 25, 22, 20].find(size => {
+  return [...(prompts.length > 0 ? [] : [32, 28]), 25, 22, 20].find(size => {
     const measureChoice = ({ children }: (typeof figure.children)[number]) =>
       sum(
         children
@@ -29,5 +28,15 @@ export function arrangeQuestion(content: SlideContent, space: SlideSpace): Arran
     const spacing = (BUTTON.padding + BUTTON.gap) * size + BUTTON.border
     return sum(figure.children.map(item => measureChoice(item) + spacing)) - BUTTON.gap * size <= height
   })
+}
+
+/** Sizes the buttons of a question's choices. An outline's explanation is a closing line, or a caption if room is short. */
+export function arrangeQuestion(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const { lead, closing } = content
+  const aboveClosing = space.isVerbatim && closing.length > 0 ? findChoiceSize(content, space) : undefined
+  if (aboveClosing && aboveClosing >= closingLine.size)
+    return { sizes: { text: aboveClosing, closing: closingLine.size } }
+
+  const text = findChoiceSize({ ...content, lead: [...lead, ...closing], closing: [] }, space)
   return text ? { sizes: { text } } : undefined
 }

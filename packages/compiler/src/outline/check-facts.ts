@@ -8,8 +8,8 @@ import type { SlideLine } from './slide-lines.ts'
 import { CITATION_WORDS } from './citations.ts'
 import { countsNamedItems, createStepRemover } from './counting.ts'
 import { findNumbers, isSameNumber, isUnit } from './numbers.ts'
-import { RE_PART_COUNTER } from './slide-lines.ts'
-import { findNodes, foldText, listStems, splitWords, takeWords } from './words.ts'
+import { isDiagram, listDrawingLines, RE_PART_COUNTER } from './slide-lines.ts'
+import { findNodes, foldText, getLeafText, listStems, splitWords, takeWords } from './words.ts'
 
 /** A slide's content, and the sources to check it against. */
 export interface SlideClaims {
@@ -19,6 +19,8 @@ export interface SlideClaims {
   additions: string
   /** Numbers that the slide may state because they count its items. */
   counts: number[]
+  /** Its picture may take its labels from a figure, which can't be read. */
+  mayRedrawFigure?: boolean
 }
 
 /** Such as `kubeProxy`, `OTLP`, `sha256` or `max_age`, and not cut short by an ellipsis. */
@@ -30,6 +32,17 @@ const RE_CUT = /\[?(?:…|\.\.\.)\]?/
 
 /** Such as `HTTP/2` or `GPT-4`. */
 const RE_NUMBERED_NAME = /(?<!\p{L})\p{Lu}\p{L}*[/-]\d+(?:\.\d+)*/gu
+/** Such as `DB-4`, `node-2` or `GPT-4o`, but also `mid-2024`. */
+const RE_HYPHENATED_NUMBER = /(?<![\p{sc=Latin}\d_])([A-Za-z]\w*)-(\d+(?:\.\d+)*[A-Za-z]*)/gu
+/** The number after one of these is a quantity or a date. */
+const RE_MODIFIER = /^(?:top|bottom|sub|under|over|pre|post|early|mid|late|mi)$/i
+const RE_SUBSCRIPT_MARKUP = /[_{}]/g
+const RE_NUMBER_SUFFIX = /-\d+$/
+const RE_WEB_URL = /https?:\/\/\S+/g
+/** A URL without its scheme. */
+const RE_BARE_URL = /(?<![\w.-])[\w-]+(?:\.[\w-]+)+(?:\/[\w./#?=&%~-]*\w)?/g
+const RE_URL_NUMBER = /\d+(?:\.\d+)*/g
+const RE_URL_BOUNDARY = /^(?:[/?#]|$)/
 /** A name that this many blocks use is known throughout the article. */
 const MIN_NAME_USES = 3
 
@@ -57,7 +70,9 @@ function createNamePattern(name: string): RegExp {
     /^-*\w/.test(name) ? '(?<![a-z\\d])' : '',
     /\w(?:\(\))?$/.test(name) ? '(?:e?s)?(?![a-z\\d])' : '',
   ]
-  return new RegExp(before + parts.map(escapePattern).join('[\\s-]*') + after, 'i')
+  // GPT-4 isn't GPT-4.5.
+  const version = RE_NUMBER_SUFFIX.test(name) ? '(?!\\.\\d)' : ''
+  return new RegExp(before + parts.map(escapePattern).join('[\\s-]*') + after + version, 'i')
 }
 
 /** Ignores indentation, line continuations and typographic quotes. */
@@ -116,6 +131,26 @@ function normalizeUrl(url: string): string {
   return url.toLowerCase().replace(/^https?:\/\/(?:www\.)?|\/$/g, '')
 }
 
+/** The numbers that the text of a link repeats from its URL, as in "PR 1234". The URL has a check of its own. */
+function listLinkNumbers(node: Nodes): string[] {
+  return findNodes(node, 'link').flatMap(link => {
+    const inUrl = new Set(link.url.match(RE_URL_NUMBER))
+    const shown = getLeafText(link).replace(RE_WEB_URL, '').match(RE_URL_NUMBER)
+    return shown?.filter(number => inUrl.has(number)) ?? []
+  })
+}
+
+/** Lists what may number a word in a text, as in "HTTP/2", "phase two" or "nodes 2 and 3". */
+function listSuffixes(word: string, text: string): string[] {
+  const pattern = new RegExp(String.raw`\b${word}(?:[\s/\p{Pd}]([\w.]+)|s (\d.{0,15}\S*))`, 'giu')
+  return Array.from(text.matchAll(pattern), ([, single, list]) => single ?? list!)
+}
+
+/** A picture's label has `k1` for the article's `k_1` or `k₁`. */
+function flattenSubscripts(text: string): string {
+  return text.normalize('NFKC').replace(RE_SUBSCRIPT_MARKUP, '')
+}
+
 function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
   const cache = new Map<Key, Value>()
   return key => {
@@ -127,12 +162,13 @@ function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value 
 
 /**
  * Creates the check for the slides of one outline. `language` is the outline's, which may differ from the article's.
+ * The check returns the unknown labels of a picture that may redraw a figure, and warns about everything else.
  */
 export function createFactChecker(
   article: CitedArticle,
   language: string,
   report: Reporter,
-): (slide: SlideClaims) => void {
+): (slide: SlideClaims) => string[] {
   const { title, meta, blocks } = article
   const byline = [title, meta.subtitle, meta.description, meta.date, meta.site, ...meta.authors].join('\n')
   const wholeText = [byline, ...blocks.map(({ text }) => text)].join('\n')
@@ -150,9 +186,17 @@ export function createFactChecker(
     return blocks.filter(({ text }) => pattern.test(text)).length >= MIN_NAME_USES
   })
   const urls = new Set(blocks.flatMap(({ node }) => listWebLinks(node)).map(normalizeUrl))
+  const isLinked = (address: string) =>
+    [...urls].some(url => url.startsWith(address) && RE_URL_BOUNDARY.test(url.slice(address.length)))
+  const numberedPrefixes = new Set([...wholeText.matchAll(RE_HYPHENATED_NUMBER)].map(match => match[1]!.toLowerCase()))
+  const reportedNames = new Set<string>()
 
-  return ({ lines, passage, additions, counts }) => {
-    const texts = [...new Set([byline, additions, ...passage.flatMap(({ text, headings }) => [text, ...headings])])]
+  return ({ lines, passage, additions, counts, mayRedrawFigure }) => {
+    const drawn = passage.flatMap(({ node, first }) => listDrawingLines(node, first)).map(({ text }) => text)
+    const texts = [
+      ...new Set([byline, additions, ...drawn, ...passage.flatMap(({ text, headings }) => [text, ...headings])]),
+    ]
+    const unchecked = new Set<string>()
     const joinPassage = () => passage.map(({ text }) => text).join('\n')
     const removeSteps = createStepRemover(lines, texts)
 
@@ -160,29 +204,75 @@ export function createFactChecker(
     const requireFact = (
       code: DiagnosticCode,
       label: string,
-      line: number,
+      place: SlideLine,
       isIn: (text: string) => boolean,
       isLikely = isIn,
     ) => {
       if (texts.some(isIn) || (code === 'quote-not-in-source' && isIn(joinPassage()))) return
+      if (mayRedrawFigure && place.isDiagram) {
+        unchecked.add(label)
+        return
+      }
+      if (code === 'name-not-in-source') {
+        if (reportedNames.has(label)) return
+        reportedNames.add(label)
+      }
+
       const others = blocks.filter(({ text }) => isIn(text))
       const other = others.find(({ text }) => isLikely(text))
       const message = other
         ? `${label} is not in the cited passage, but ${other.place}. ` +
           `If you mean that one, add "${takeWords(other.text, CITATION_WORDS)}" to from:`
         : `${label} is not in the ${others.length > 0 ? 'cited passage' : 'article'}. Correct it, or declare it with <!-- adds: … -->`
-      report.warn(line, message, code)
+      report.warn(place.line, message, code, place.file)
     }
+    const isAdded = (number: FoundNumber) => findNumbers(additions, language).some(added => isSameNumber(number, added))
     const isExempt = (number: FoundNumber) =>
       // "One" is usually an article or a pronoun.
       (number.isSpelled && Number(number.value) < 2) ||
       (number.unit === undefined && counts.includes(Number(number.value))) ||
-      findNumbers(additions, language).some(added => isSameNumber(number, added))
+      isAdded(number)
 
-    function checkProse(text: string, line: number, inlineCode: string[] = []): void {
-      const prose = text.replace(/https?:\/\/\S+/g, '').replace(RE_PART_COUNTER, '')
+    /** A number that the passage doesn't give is part of a name after an identifier, or a word that the article numbers. */
+    function isNumberedName(prefix: string, suffix: string): boolean {
+      const [number] = findNumbers(suffix, language)
+      if (!number || isAdded(number) || RE_MODIFIER.test(prefix)) return false
+
+      const hasNumber = (text: string) => getNumbers(text).some(known => isSameNumber(number, known))
+      // Beside DB-7, an unrelated 4 doesn't confirm DB-4.
+      if (numberedPrefixes.has(prefix.toLowerCase()))
+        return !texts.flatMap(text => listSuffixes(prefix, text)).some(hasNumber)
+
+      const hasBothParts =
+        createNamePattern(prefix).test(`${wholeText}\n${additions}`) && (isExempt(number) || texts.some(hasNumber))
+      return findIdentifiers(prefix).length > 0 && !hasBothParts
+    }
+
+    function splitNumberedNames(text: string): { prose: string; names: string[] } {
+      const names: string[] = []
+      const prose = text.replace(RE_HYPHENATED_NUMBER, (name, prefix: string, suffix: string) => {
+        if (!isNumberedName(prefix, suffix)) return name
+        names.push(name)
+        return ''
+      })
+      return { prose, names }
+    }
+
+    function checkProse(text: string, line: SlideLine): void {
+      const withoutUrls = text
+        .replace(RE_WEB_URL, '')
+        .replace(RE_BARE_URL, url => (isLinked(normalizeUrl(url)) ? '' : url))
+      const { prose, names } = splitNumberedNames(withoutUrls.replace(RE_PART_COUNTER, ''))
+      const linkNumbers = listLinkNumbers(line.node)
+
       const withoutNames = prose.replace(RE_NUMBERED_NAME, name => (isUsedThroughout(name) ? '' : name))
       for (const number of findNumbers(withoutNames, language)) {
+        if (linkNumbers.includes(number.text)) {
+          // The same number outside the link is a claim.
+          linkNumbers.splice(linkNumbers.indexOf(number.text), 1)
+          continue
+        }
+
         const isIn = (other: string) => getNumbers(other).some(known => isSameNumber(number, known))
         if (isExempt(number) || texts.some(isIn) || countsNamedItems(number, prose, passage, article.language)) continue
         // A small number without its unit is in many passages.
@@ -192,10 +282,13 @@ export function createFactChecker(
           areRelated(prose.replace(number.text, ''), other)
         requireFact('number-not-in-source', `"${number.text}"`, line, isIn, isLikely)
       }
-      const identifiers = [...inlineCode.flatMap(code => code.split(RE_CUT)), ...findIdentifiers(prose)]
+
+      const inlineCode = findNodes(line.node, 'inlineCode').flatMap(({ value }) => value.split(RE_CUT))
+      const identifiers = [...inlineCode, ...names, ...findIdentifiers(prose)]
       for (const name of identifiers.map(name => name.trim()).filter(foldText)) {
         const pattern = createNamePattern(name)
-        const isIn = (other: string) => pattern.test(other)
+        const isIn = (other: string) =>
+          pattern.test(other) || (line.isDiagram && pattern.test(flattenSubscripts(other)))
         if (!texts.some(isIn) && !isUsedThroughout(name)) requireFact('name-not-in-source', `"${name}"`, line, isIn)
       }
       // A slide may name who or what the whole article is about.
@@ -206,37 +299,38 @@ export function createFactChecker(
       }
     }
 
-    function checkCode({ value, lang }: Code, line: number): void {
+    function checkCode({ value, lang }: Code, place: SlideLine): void {
+      // A code block starts below its fence.
+      const firstLine = place.isDiagram ? place.line : place.line + 1
+      const locate = (offset: number): SlideLine => ({ ...place, line: firstLine + offset })
+
       const rows = (lang === 'diff' ? value.replace(/^[+-]/gm, '') : value).split('\n')
       const parts = rows.map(row => splitLabel(row, lang?.toLowerCase() ?? ''))
       parts.forEach(
-        ({ label }, offset) => label && checkProse(label.replace(/^(?:step )?\d\d?[.):] /i, ''), line + 1 + offset),
+        ({ label }, offset) => label && checkProse(label.replace(/^(?:step )?\d\d?[.):] /i, ''), locate(offset)),
       )
       for (const { text, offset, pattern } of splitCode(parts.map(({ code }) => code).join('\n')))
-        requireFact('code-not-in-source', `\`${text}\``, line + 1 + offset, other => pattern.test(getCode(other)))
+        requireFact('code-not-in-source', `\`${text}\``, locate(offset), other => pattern.test(getCode(other)))
     }
 
-    for (const slideLine of lines) {
-      const { node, line } = slideLine
-      if (node.type === 'code' && !slideLine.isDiagram) {
+    for (const line of lines) {
+      const { node } = line
+      if (node.type === 'code' && !isDiagram(node)) {
         checkCode(node, line)
         continue
       }
-      checkProse(
-        removeSteps(slideLine),
-        line,
-        findNodes(node, 'inlineCode').map(({ value }) => value),
-      )
+      checkProse(removeSteps(line), line)
       for (const url of listWebLinks(node).filter(url => !urls.has(normalizeUrl(url)))) {
         const isIn = (other: string) => other.toLowerCase().includes(normalizeUrl(url))
         if (!isIn(wholeText)) requireFact('name-not-in-source', `the link ${url}`, line, isIn)
       }
-      for (const quotation of slideLine.isDiagram ? [] : findQuotations(slideLine)) {
+      for (const quotation of line.isDiagram ? [] : findQuotations(line)) {
         const key = foldText(quotation)
         requireFact('quote-not-in-source', `the quotation "${quotation.trim()}"`, line, other =>
           getKey(other).includes(key),
         )
       }
     }
+    return [...unchecked]
   }
 }

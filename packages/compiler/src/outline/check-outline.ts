@@ -10,7 +10,7 @@ import { isClosingSlide } from './build-outline-slides.ts'
 import { createFactChecker } from './check-facts.ts'
 import { CITATION_WORDS, resolveCitations } from './citations.ts'
 import { createPrivateTextFinder } from './find-private-text.ts'
-import { countSlideWords, listSlideLines } from './slide-lines.ts'
+import { countSlideWords, listLabelLines, listSlideLines } from './slide-lines.ts'
 import { findNodes, getFigureUrl, listLeaves, takeWords } from './words.ts'
 
 /** What a slide shows, and the article's blocks that it cites. */
@@ -56,7 +56,11 @@ export function createSlideChecker(
   const checkFacts = createFactChecker(cited, language, report)
   const findPrivateText = createPrivateTextFinder(cited)
   const figures = blocks.flatMap(({ node }, at) =>
-    findNodes(node, 'image').map(image => ({ url: getFigureUrl(image), at })),
+    findNodes(node, 'image').map(image => ({
+      url: getFigureUrl(image),
+      at,
+      isDrawing: Boolean(image.data?.svgDrawing),
+    })),
   )
   let dividers = 0
 
@@ -73,14 +77,34 @@ export function createSlideChecker(
         const name = imagePaths.get(url) ?? 'this image'
         const beside = first === undefined ? undefined : blocks.findLast(({ key }, at) => at <= first && key !== '')
         if (additions.includes(name.replace(/^.*\//, ''))) return []
+
+        const fix = name.endsWith('.drawing.svg') ? "Use a drawing's classes instead of colours, or declare" : 'Declare'
         const message = beside
           ? `${name} is not beside the cited passage, but ${beside.place}. ` +
             `If you mean that one, add "${takeWords(beside.text, CITATION_WORDS)}" to from:`
-          : `${name} is not in the article. Declare it with <!-- adds: ${name} -->`
+          : `${name} is not in the article. ${fix} it with <!-- adds: ${name} -->`
         report.warn(line, message, 'figure-not-in-source')
         return []
       }),
     )
+  }
+
+  /** Whether the passage has a figure whose labels can't be read, and which the slide doesn't show. */
+  function hasUnshownFigure(lines: SlideLine[], passage: CitableBlock[]): boolean {
+    const shown = lines.flatMap(({ node }) => findNodes(node, 'image')).map(getFigureUrl)
+    const isInPassage = (position: number) =>
+      passage.some(
+        ({ index, sectionId }) =>
+          Math.abs(index - position) <= MAX_FIGURE_DISTANCE && sectionId === blocks[position]?.sectionId,
+      )
+    return figures.some(figure => !figure.isDrawing && !shown.includes(figure.url) && isInPassage(figure.at))
+  }
+
+  /** A drawing's claims are its labels, unless it is the article's own. */
+  function listClaims(line: SlideLine): SlideLine[] {
+    const { node, drawing } = line
+    if (!drawing || node.type !== 'image') return [line]
+    return figures.some(({ url }) => url === getFigureUrl(node)) ? [] : listLabelLines(drawing)
   }
 
   return (slide, comments) => {
@@ -101,15 +125,16 @@ export function createSlideChecker(
     const additions = added.map(({ value }) => value).join('\n')
 
     // Every other warning quotes the slide, and so would print the private text.
-    const leaks = findPrivateText(lines)
-    for (const leak of leaks)
+    const leaks = lines.map(findPrivateText)
+    for (const leak of leaks.filter(leak => leak !== undefined))
       report.warn(
         leak.line,
         'this repeats private text of the article. Remove it, or make it public there',
         'private-text',
+        leak.file,
       )
     const wrongChoices = listWrongChoices(shown)
-    const claims = lines.filter(one => !leaks.includes(one) && !wrongChoices.includes(one.node))
+    const claims = lines.filter(({ node }, index) => !leaks[index] && !wrongChoices.includes(node)).flatMap(listClaims)
     const words = countSlideWords(lines)
     if (words > MAX_WORDS && role !== 'cover')
       report.warn(line, `this slide has ${words} words, more than ${MAX_WORDS}. Aim for 25`, 'too-many-words')
@@ -138,7 +163,12 @@ export function createSlideChecker(
     if (indexes.size > 0) {
       const passage = getPassage(checkFigures(lines, indexes, additions))
       const counts = countItems([...shown, ...passage.map(({ node }) => node)])
-      checkFacts({ lines: claims, passage, additions, counts })
+      const mayRedrawFigure = hasUnshownFigure(lines, passage)
+      const unchecked = checkFacts({ lines: claims, passage, additions, counts, mayRedrawFigure })
+      if (unchecked.length > 0) {
+        const message = `not checked: ${unchecked.join(', ')}. The cited text lacks these labels, so compare them with its figure`
+        report.notify(line, message, 'labels-not-checked')
+      }
       return { lines, passage }
     }
     // These need no citation, so the whole article is their source.

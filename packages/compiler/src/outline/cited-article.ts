@@ -2,7 +2,7 @@ import type { RootContent } from 'mdast'
 import type { CompileOptions } from '../compile-options.ts'
 import type { Diagnostic } from '../diagnostics.ts'
 import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
-import type { ImageLookup } from '../images/image-lookup.ts'
+import type { FoundDrawing, ImageLookup } from '../images/image-lookup.ts'
 import type { TextLookup } from '../includes/parse-include.ts'
 import { normalizeArticle } from '../article/normalize-article.ts'
 import { removeFigureNumbers } from '../article/number-figures.ts'
@@ -16,7 +16,7 @@ import { guessLanguage } from '../prose/guess-language.ts'
 import { splitIntoSections } from '../sections/build-structure.ts'
 import { mapAnchorsToPassages } from '../slides/link-targets.ts'
 import { skipBoilerplate } from '../slides/skip-boilerplate.ts'
-import { foldText, getLeafText, listLeaves } from './words.ts'
+import { findNodes, foldText, getLeafText, listLeaves } from './words.ts'
 
 /** A public block of the article. */
 export interface CitableBlock {
@@ -52,6 +52,8 @@ export interface CitedArticle {
   imagePaths: Map<string, string>
   /** The article and its included files, private text included. Only for detecting leaks: never print it. */
   unfilteredText: string
+  /** The drawings that only its private text refers to. Never print their labels. */
+  privateDrawings: FoundDrawing[]
   /** Problems in reading the article, which affect its reading view. */
   warnings: Diagnostic[]
 }
@@ -63,6 +65,22 @@ export interface CitedArticleOptions extends CompileOptions {
 
 /** The title stands for the introduction, which ends at a heading of any depth. */
 export const TITLE_DEPTH = 7
+
+/** The target of an image, a definition, an embed or a `src` attribute. */
+const RE_DRAWING_URL = /(?<=\]\(<?|\]: |\[\[|src=["'])[^\n"<>()[\]]{1,300}?\.drawing\.svg/gi
+
+/** Searches the source, because private images are removed before they are resolved. */
+function findPrivateDrawings(text: string, blocks: CitableBlock[], findImage?: ImageLookup): FoundDrawing[] {
+  const shown = new Set(blocks.flatMap(({ node }) => findNodes(node, 'image')).map(({ data }) => data?.drawing))
+  const urls = Array.from(text.matchAll(RE_DRAWING_URL), ([url]) => url)
+
+  return urls
+    .filter(url => !blocks.some(block => block.text.includes(url)))
+    .flatMap(url => {
+      const found = findImage?.(url)
+      return found && 'url' in found && found.drawing && !shown.has(found.drawing.name) ? [found.drawing] : []
+    })
+}
 
 /**
  * Reads the public text of an article, as the reading view shows it. `findImage` is called for every public image, so
@@ -136,6 +154,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     passages: mapAnchorsToPassages({ sections, coverAnchors }, { filterBlocks, isVisible }),
     imagePaths,
     unfilteredText: texts.join('\n'),
+    privateDrawings: findPrivateDrawings(texts.join('\n'), blocks, options.findImage),
     warnings: report.warnings,
   }
 }

@@ -19,6 +19,7 @@ import { attachPassage } from './attach-passage.ts'
 import { buildOutlineSlides, isClosingSlide } from './build-outline-slides.ts'
 import { createSlideChecker } from './check-outline.ts'
 import { countMinutes } from './count-minutes.ts'
+import { createBlockLookup } from './drawing-blocks.ts'
 import { reportCoverage } from './report-coverage.ts'
 import { reportNearMisses } from './report-near-misses.ts'
 import { findNodes, getFigureUrl } from './words.ts'
@@ -104,6 +105,12 @@ function summarizeArticleWarnings({ warnings }: CitedArticle): { warnings: Diagn
   return { warnings: summaries.filter(isLeak), notices: summaries.filter(summary => !isLeak(summary)) }
 }
 
+/** A drawing's own warnings quote its labels, so they wait until its file has no private text. */
+function omitQuotedLeaks(warnings: Diagnostic[]): Diagnostic[] {
+  const leaking = new Set(warnings.filter(({ code }) => code === 'private-text').map(({ file }) => file))
+  return warnings.filter(({ code, file }) => code !== 'drawing' || !leaking.has(file))
+}
+
 /**
  * Compiles an outline: one slide for each heading, with the cited passage as its article text. What the article doesn't
  * support is a warning. `options.minutes` replaces the outline's limit, and never removes slides.
@@ -113,8 +120,9 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
   const images = cited.blocks.flatMap(({ node }) => findNodes(node, 'image'))
   const altTexts = new Map(images.flatMap(({ url, alt }) => (alt ? [[url, alt] as const] : [])))
   const imagePaths = new Map(cited.imagePaths)
+  const lookup = createBlockLookup(outline.drawings, options)
   const findImage: ImageLookup = url => {
-    const found = options.findImage?.(url) ?? { problem: "can't be found" }
+    const found = lookup.find(url)
     if ('url' in found && !url.startsWith('data:'))
       imagePaths.set(found.wholeUrl ?? found.url, url.replace(RE_CROP, ''))
     return found
@@ -186,10 +194,10 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     citations: checked.map(slide => toCitation(slide, cited.blocks)),
     warnings: [
       ...outline.warnings,
-      ...deck.warnings,
+      ...omitQuotedLeaks(deck.warnings),
       ...(deck.minutes > limit ? [overTime] : []),
       ...fromArticle.warnings,
     ],
-    notices: [...outline.notices, ...deck.notices, ...coverage, ...fromArticle.notices],
+    notices: [...outline.notices, ...deck.notices, ...lookup.reportUnused(), ...coverage, ...fromArticle.notices],
   }
 }

@@ -1,19 +1,27 @@
+import type { Image } from 'mdast'
 import type { Slide } from '../slide.ts'
 import { getPlacedBlocks, getRole } from '../layouts.ts'
 import { getTotalMinutes } from '../slides/timing.ts'
 import { isClosingSlide } from './build-outline-slides.ts'
 import { isDiagram } from './slide-lines.ts'
-import { findNodes, getFigureUrl } from './words.ts'
+import { findNodes, getFigureUrl, splitWords } from './words.ts'
 
 /** Mermaid's own words, which unrelated diagrams share. */
 const RE_SYNTAX =
   /^\s*(?:%%|class|style|linkStyle|rect|direction).*|:::\w+|<br\s*\/?>|\b(?:participant|actor|as|space|subgraph|block|end|note|over)\b/gim
 
-/** Returns the files of a slide's images, or the words of its diagram, each with the diagram's type. */
+/** A drawing is repeated as an edited copy, so its words identify it. */
+function listImageParts(image: Image): string[] {
+  const words = image.data?.svgDrawing?.labels.flatMap(({ text }) => splitWords(text)) ?? []
+  return words.length > 0 ? words : [getFigureUrl(image)]
+}
+
+/** Returns the parts of a slide's images, or the words of its diagram, each with the diagram's type. */
 function listPictureParts(slide: Slide): Set<string> {
   const blocks = getPlacedBlocks(slide)
   const diagram = [...blocks, ...slide.notes.filter(note => note.type === 'code' && note.data?.drawn)].find(isDiagram)
-  if (diagram?.type !== 'code') return new Set(blocks.flatMap(block => findNodes(block, 'image')).map(getFigureUrl))
+  if (diagram?.type !== 'code')
+    return new Set(blocks.flatMap(block => findNodes(block, 'image')).flatMap(listImageParts))
   const [type = '', ...rows] = diagram.value.replace(RE_SYNTAX, '').trim().split('\n')
   // A grid is repeated with other labels, so its columns and cells identify it.
   const columns = /\bcolumns \d+/.exec(diagram.value)?.[0] ?? ''

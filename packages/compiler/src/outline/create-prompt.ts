@@ -1,6 +1,7 @@
 import type { CitedArticle } from './cited-article.ts'
 import { TITLE_DEPTH } from './cited-article.ts'
 import { formatOutlineFrontmatter } from './create-starter.ts'
+import { DRAWING_PROMPT } from './drawing-prompt.ts'
 import { printMarkdown } from './print-markdown.ts'
 
 const DEFAULT_MINUTES = 10
@@ -34,16 +35,17 @@ const SHAPES = `- Cards: 2–4 items like \`- **Name** – text\`, about 10 word
 - A statement: one sentence, with its key words in bold
 - A question: a title that ends with \`?\`, and 2–4 choices like \`- [ ] wrong\` and \`- [x] right\`. A click shows the answer`
 
-const PICTURES = `- A \`mermaid\` picture. Labels have 1–3 words, and \`<br>\` adds a subtitle of up to 4.
-  - \`flowchart LR\`: up to 7 nodes. \`==>\` is the main path and \`--x\` a failure. A \`subgraph\` encloses its parts.
+const PICTURES = `Ask what the audience must *see* to believe the title, and show exactly that.
+
+- **Draw** when position, size, number or identity carries the meaning: things inside things, things that return on
+  later slides, a limit, a proportion, time, many small things, before and after, or a command beside its effect. That
+  is true of most slides that explain, so about half of a talk is usually drawings.
+- **Mermaid** suffices for a one-off chain of steps or exchange of messages, between things that you draw nowhere else.
+  Labels have 1–3 words, and \`<br>\` adds a subtitle of up to 4. Never set colours.
+  - \`flowchart LR\`: up to 7 nodes. \`==>\` is the main path and \`--x\` a failure. \`class a focus\` marks what the title is
+    about, and \`good\`, \`bad\` and \`muted\` work as in a drawing.
   - \`sequenceDiagram\`: up to 4 participants and 6 messages. Put one or two key messages between
     \`rect rgba(0,0,255,0.1)\` and \`end\`. \`--x\` is a lost message.
-  - \`block-beta\`: a grid of up to 10 columns and 4 rows, for slots, layers, or before and after. Write \`columns 3\`, then
-    cells such as \`a["Name"]\`, \`b["Wide"]:2\` and \`space\`. \`block:name:2\` … \`end\` encloses cells. Don't draw an arrow
-    across another cell.
-  - \`class a focus\` marks what the title is about. \`good\` is what works, \`bad\` what fails, and \`muted\` what is empty or
-    gone. \`plain\` is a label, or a bracket if it spans columns. Never set colours.
-  - To show a change, repeat the grid on the next slide with other labels, classes and arrows.
 - Bars: a two-column table of 2–6 plain numbers with the same unit of measure, currency or %, as in \`240 ms\`. Make one
   row bold. For counts, put \`<!-- slide: layout bars -->\` above the table. Never chart versions, years, IDs, ranges or powers.
 - A detail of a figure that you have seen: \`![](a.png#xywh=percent:50,0,50,100)\` is its right half.`
@@ -51,13 +53,13 @@ const PICTURES = `- A \`mermaid\` picture. Labels have 1–3 words, and \`<br>\`
 function listRules(minutes: number): string {
   const count = Math.max(1, Math.floor(minutes))
   return `1. First decide on the article's three main points, and on the one idea that is hardest to understand. Open with the
-   problem or the result, stated plainly.
+   problem or the result, stated plainly. Show the concept before any code, and define the terms of the talk's title early.
 2. Write at most ${count} \`##\` slides. One that repeats the previous picture counts as half. Drop biographies and
    link lists. Reorder freely, but show each problem before its answer.
 3. **Show how it works and why, not only the outcome.** Give the hardest idea two to four slides that carry one example
    through every step, with the article's own values, commands or queries. Keep the same picture, and change only what
    changes.
-4. Define a term on the slide that first needs it, as a subtitle or in the closing line. Never write a slide of
+4. Define a term on the slide that first needs it, as a label or in the closing line. Never write a slide of
    definitions. Use cards only for real alternatives.
 5. A picture must be true as a picture: what is inside something is drawn inside it, a larger part is wider, and many
    things are several boxes. Label arrows with verbs. Draw nothing only to fill a slide, and chart only measured values.
@@ -130,9 +132,13 @@ The shape of the Markdown picks the slide's layout.
 
 ${SHAPES}
 
-# Shapes for pictures
+# Pictures
 
 ${PICTURES}
+
+# Drawings
+
+${DRAWING_PROMPT}
 
 # Article
 
@@ -140,6 +146,7 @@ ${PICTURES}
 ${printArticle(article)}
 </article>
 
-Answer with only the outline, starting with its front matter.
+If you can write files, save the outline and its drawings beside the article. Otherwise answer with only the outline, and
+then each drawing in a code block with its file name, as in the example. Start with the outline's front matter.
 `
 }

@@ -1,8 +1,10 @@
 import type { Diagnostic } from '../diagnostics.ts'
+import type { DrawingBlock } from './drawing-blocks.ts'
 import { ArticleError } from '../diagnostics.ts'
 import { findCodeSpans } from '../privacy/code-spans.ts'
 import { createHiddenLineTest } from '../privacy/hidden-ranges.ts'
 import { maskSpans } from '../privacy/source-ranges.ts'
+import { extractDrawingBlocks, findClosingRemark, RE_FENCE } from './drawing-blocks.ts'
 
 /** A `<!-- from: … -->` or `<!-- adds: … -->` comment. */
 export interface OutlineComment {
@@ -18,9 +20,11 @@ export interface Outline {
   sourceLine: number
   /** The speaking time that the slides must not exceed. */
   minutes?: { value: number; line: number }
-  /** The file without its citations and without text around the outline. Line numbers are preserved. */
+  /** The file without its citations, its drawings and the text around the outline. Line numbers are preserved. */
   markdown: string
   comments: OutlineComment[]
+  /** The drawings that its code blocks supply, by file name. */
+  drawings: Map<string, DrawingBlock>
   warnings: Diagnostic[]
   notices: Diagnostic[]
 }
@@ -30,7 +34,6 @@ export const OUTLINE_SUFFIX = '.outline.md'
 const RE_COMMENT = /<!--\s*(from|adds)\s*:((?:(?!<!--)[\s\S])*?)-->/gi
 const RE_CITATION = /^<!--\s*from\s*:\s*["“]/m
 const RE_DELIMITER = /^(?:---|\+\+\+)\s*$/
-const RE_FENCE = /^ {0,3}(`{3,}|~{3,}(?!~))([^`]*)$/
 
 export function hasOutlineName(file: string): boolean {
   return file.toLowerCase().endsWith(OUTLINE_SUFFIX)
@@ -125,22 +128,31 @@ export function readOutline(rawText: string, file: string): Outline | undefined 
     throw new ArticleError(file, source?.line ?? 1, message, 'source-not-found')
   }
 
-  const { kept, isEndKnown } = removeWrapper(lines, frontmatter.open, frontmatter.close)
+  const { rest, drawings } = extractDrawingBlocks(lines, frontmatter.close)
+  const { kept, isEndKnown } = removeWrapper(rest, frontmatter.open, frontmatter.close)
   if (!kept.slice(frontmatter.close).some(line => /^ {0,3}##\s/.test(line)))
     throw new ArticleError(file, frontmatter.close + 1, 'the outline has no slides. Start each slide with a ## heading')
+
+  const remark = isEndKnown ? undefined : findClosingRemark(kept, drawings)
   const outline: Outline = {
     source: source.value,
     sourceLine: source.line,
-    ...extractComments(kept.join('\n')),
+    ...extractComments(kept.slice(0, remark).join('\n')),
+    drawings,
     warnings: [],
     notices: [],
   }
   if (lines.slice(0, frontmatter.open).some(line => line.trim() !== '')) {
     const message = isEndKnown
-      ? 'only the code block is read as the outline. You can remove the text around it'
+      ? `only the code block is read as the outline. You can remove the text around it${drawings.size > 0 ? ', except the drawings' : ''}`
       : 'the text above the front matter is ignored. Remove it, and any remarks after the last slide'
     outline[isEndKnown ? 'notices' : 'warnings'].push({ code: 'text-around-outline', file, line: 1, message })
   }
+  if (remark !== undefined) {
+    const message = 'the text after the drawings is ignored. To show it on the last slide, move it above them'
+    outline.notices.push({ code: 'text-around-outline', file, line: remark + 1, message })
+  }
+
   const minutes = readKey(keys, 'minutes')
   if (minutes && Number(minutes.value) > 0) {
     outline.minutes = { value: Number(minutes.value), line: minutes.line }

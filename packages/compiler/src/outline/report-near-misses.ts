@@ -9,6 +9,7 @@ import { parseContent } from '../layouts/content.ts'
 import { isDate } from '../layouts/timeline.ts'
 import { isImageBlock, isLabel, parseNamedItems } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
+import { listEndingFixes } from '../title-slides/ending.ts'
 import { findNodes } from './words.ts'
 
 const RE_NUMERIC_CELL = /^(?:v|[^\p{L}\d]{0,3})\d.{0,20}$/u
@@ -64,6 +65,14 @@ export function reportNearMisses(slides: Slide[], sections: Section[], { article
     if (!section || !slide.isVerbatim) continue
     for (const problem of listIdleDirectives(section, slide))
       article.report.notify(line, `slide: ${problem}. Remove the directive`, 'directive-not-applied')
+
+    const fixes = section === sections.at(-1) ? listEndingFixes(slide, section.blocks, sections.length - 1) : []
+    if (fixes.length > 0) {
+      const message = `to end the talk with this slide and a QR code, ${fixes.join(', and ')}`
+      article.report.notify(line, message, 'layout-missed')
+      continue
+    }
+
     const meant = getRole(slide) === 'content' && !slide.config.layout ? guessLayout(slide, language) : undefined
     if (!meant || meant === slide.layout || ['timeline', 'figure', 'figures'].includes(slide.layout)) continue
     const request = meant === 'bars' ? '<!-- slide: layout bars --> above ' : ''

@@ -1,8 +1,9 @@
 import type { Nodes, RootContent } from 'mdast'
-import { getStartLine } from '../markdown/nodes.ts'
+import type { FoundDrawing } from '../images/image-lookup.ts'
+import { createText, getStartLine } from '../markdown/nodes.ts'
 import { countWords, findNodes, getLeafText, listLeaves } from './words.ts'
 
-/** A title, paragraph, list item, table row, code block or diagram of a slide. */
+/** A title, paragraph, list item, table row, code block, diagram or drawing of a slide. */
 export interface SlideLine {
   node: Nodes
   /** The words that the audience reads: a diagram's labels, and nothing for code and images. */
@@ -10,7 +11,11 @@ export interface SlideLine {
   line: number
   /** It is in a block quote, and isn't the attribution. */
   isQuoted: boolean
+  /** It is a Mermaid diagram, a drawing or a drawing's label. */
   isDiagram: boolean
+  drawing?: FoundDrawing
+  /** The file that `line` refers to, for a drawing's label. */
+  file?: string
 }
 
 /** Front matter, directives, comments, colours and classes. */
@@ -57,6 +62,28 @@ function getShownText(node: Nodes): string {
     : getLeafText(node)
 }
 
+/** Returns a line with the labels of each drawing in a node. */
+export function listDrawingLines(node: Nodes, line: number): SlideLine[] {
+  return findNodes(node, 'image').flatMap(image => {
+    const drawing = image.data?.svgDrawing
+    if (!drawing) return []
+    const text = drawing.labels.map(label => label.text).join(' | ')
+    return [{ node: image, text, line, isQuoted: false, isDiagram: true, drawing }]
+  })
+}
+
+/** Returns a line for each label, located in the drawing's source. */
+export function listLabelLines({ labels, file, lineOffset = 0 }: FoundDrawing): SlideLine[] {
+  return labels.map(({ text, line, isCode }): SlideLine => ({
+    node: isCode ? { type: 'code', value: text } : createText(text),
+    text: isCode ? '' : text,
+    line: line + lineOffset,
+    file,
+    isQuoted: false,
+    isDiagram: true,
+  }))
+}
+
 /**
  * Lists what blocks show, in order.
  * @param blocks a slide's
@@ -72,17 +99,19 @@ export function listSlideLines(
   return [...blocks, ...sources].flatMap(block =>
     listLeaves(block).flatMap(node => {
       const text = getShownText(node)
+      const line = getStartLine(node.position ? node : block, { bodyLine })
+      const drawings = listDrawingLines(node, line)
       const createLine = (part: string, isQuoted: boolean): SlideLine => ({
         node,
         text: part.replace(/[ \n]+/g, ' ').trim(),
-        line: getStartLine(node.position ? node : block, { bodyLine }),
+        line,
         isQuoted,
         isDiagram: isDiagram(node),
       })
-      if (block.type !== 'blockquote') return [createLine(text, false)]
+      if (block.type !== 'blockquote') return [...drawings, createLine(text, false)]
       const [attribution = ''] = RE_ATTRIBUTION.exec(text) ?? []
       const parts = [createLine(text.slice(0, text.length - attribution.length), true), createLine(attribution, false)]
-      return parts.filter(part => part.text !== '')
+      return [...drawings, ...parts].filter(part => part.text !== '')
     }),
   )
 }

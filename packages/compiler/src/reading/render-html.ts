@@ -7,6 +7,7 @@ import type { InlineMath, Math } from '../math/restore-formulas.ts'
 import { toHtml } from 'hast-util-to-html'
 import katex from 'katex'
 import { defaultHandlers, toHast } from 'mdast-util-to-hast'
+import { describeDrawing } from '../images/describe-drawing.ts'
 import { isMediaFile } from '../images/media.ts'
 import { hasOwnMarkers } from '../markdown/list-markers.ts'
 import { hasMergedCells, joinMergedCells } from '../markdown/merged-cells.ts'
@@ -15,8 +16,8 @@ import { toExternalUrl } from '../slides/resolve-links.ts'
 export interface HtmlRenderOptions {
   /** Returns a complete highlighted HTML element. Without it, code is plain. */
   highlight?: (code: string, language: string) => string
-  /** Returns the SVG of a rendered diagram by name. */
-  drawing?: (name: string) => string | undefined
+  /** Returns the SVG of a rendered diagram by name, or one for each state of a drawing. */
+  drawing?: (name: string) => string | string[] | undefined
   /** The URL of each link to another lesson, relative to the deck. */
   lessonLinks?: Record<string, string>
   /** Returns the page id for an anchor of the article, if there is one. */
@@ -64,8 +65,17 @@ function renderMergedTable(state: State, table: Table): ElementContent {
   ])
 }
 
-function renderImage(node: Image, { drawing }: HtmlRenderOptions): ElementContent {
+function renderDrawingStates(states: string[], alt: string): ElementContent[] {
+  return states.map((svg, index) => {
+    const ariaLabel = states.length > 1 ? `${alt} (${index + 1}/${states.length})` : alt
+    const image = createElement('span', { role: 'img', ariaLabel }, [createRawNode(svg)])
+    return createElement('span', { className: ['drawing'], tabIndex: 0 }, [image])
+  })
+}
+
+function renderImage(node: Image, { drawing }: HtmlRenderOptions): ElementContent | ElementContent[] {
   const drawn = node.data?.drawing && drawing?.(node.data.drawing)
+  if (Array.isArray(drawn)) return renderDrawingStates(drawn, describeDrawing(node))
   if (drawn) return createElement('span', { className: ['drawing'], tabIndex: 0 }, [createRawNode(drawn)])
   const size = {
     width: node.data?.width && Math.round(node.data.width),

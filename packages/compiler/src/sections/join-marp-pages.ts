@@ -116,7 +116,10 @@ function readCover([heading, ...blocks]: RootContent[], { meta }: Article): Arti
   return {
     ...meta,
     subtitle: subtitle || meta.subtitle,
-    ...(image && { image: image.url, coverImage: { width: 0, height: 0, ...image.data, url: image.url } }),
+    ...(image && {
+      image: image.url,
+      coverImage: { width: 0, height: 0, ...image.data, url: image.url, drawing: undefined },
+    }),
   }
 }
 

@@ -21,6 +21,7 @@ import type { InlineMath, Math } from '../math/restore-formulas.ts'
 import type { TextTarget } from './escape.ts'
 import { defaultHandlers, toMarkdown } from 'mdast-util-to-markdown'
 import { resolveCodeLanguage } from '../code/resolve-language.ts'
+import { describeDrawing } from '../images/describe-drawing.ts'
 import { isAudioFile, isMediaFile } from '../images/media.ts'
 import { getItemMarker, hasOwnMarkers, separateNestedList } from '../markdown/list-markers.ts'
 import { hasMergedCells, joinMergedCells } from '../markdown/merged-cells.ts'
@@ -191,6 +192,7 @@ function serializeLink(node: Link, _: Parents | undefined, state: State, info: I
 }
 
 function serializeImage(node: Image): string {
+  if (node.data?.svgDrawing) return `<Diagram name="${node.data.drawing}" alt="${escapeHtml(describeDrawing(node))}" />`
   if (node.data?.drawing) return `<Diagram name="${node.data.drawing}" />`
   const size =
     node.data?.width && node.data.height

@@ -80,7 +80,7 @@ function addImage(cover: Slide, article: Article, findImage?: ImageLookup): Slid
   const sizes = image && !isMediaFile(image) && !image.startsWith('//') && fitCover(cover, article, BESIDE_IMAGE)
   const found = sizes ? (article.meta.coverImage ?? findImage?.(image)) : undefined
   if (!sizes || !found || 'problem' in found) return undefined
-  const data = { hasLightInk: found.hasLightInk }
+  const data = { hasLightInk: found.hasLightInk, drawing: found.drawing?.name, svgDrawing: found.drawing }
   return {
     ...withProps(cover, { ...sizes, coverImage: RE_PHOTO.test(found.url) ? 'cropped' : 'whole' }),
     slots: [{ name: 'picture', nodes: [createParagraph([{ type: 'image', url: found.url, alt: '', data }])] }],

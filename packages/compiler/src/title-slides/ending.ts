@@ -48,6 +48,7 @@ const MIN_SECTIONS_BEFORE = 2
 /** A longer URL makes a QR code that can't be scanned from a seat. */
 const MAX_URL_LENGTH = 200
 
+const RE_WEB_URL = /^https?:\/\//
 const RE_DATA_LAYOUT = /^(?:timeline|figures|bars)$/
 
 /** Options that don't choose a slide's content or layout. */
@@ -58,7 +59,7 @@ function extractLink(slide: Slide): Slide {
   const last = slide.body.at(-1)
   const [link, ...others] = last && isText(last) ? findLinks(last) : []
   if (!last || !isText(last) || !link || others.length > 0) return slide
-  if (!/^https?:\/\//.test(link.url) || link.url.length > MAX_URL_LENGTH) return slide
+  if (!RE_WEB_URL.test(link.url) || link.url.length > MAX_URL_LENGTH) return slide
   const bare = { ...link, children: [createText(link.url.replace(/^https?:\/\/|\/$/g, ''))] }
   const children = last.children.map(node => (node === link && toPlainText(link) === link.url ? bare : node))
   if (countLines(toTextRuns(children, 20, 600), WIDTHS.link) > 3) return slide
@@ -164,6 +165,7 @@ export function endWithTakeaways(
   if (isOptionalSection(toPlainText(section.title)) || own.some(({ slots }) => slots.some(({ markup }) => markup)))
     return slides
   if (section.blocks.some(({ data }) => data?.footnote)) return slides
+  if (own.some(slide => getRole(slide) === 'question')) return slides
   // Dates and big figures lose more than they gain as takeaways.
   if (own.some(slide => RE_DATA_LAYOUT.test(arrangeSlide(slide, language)?.layout ?? ''))) return slides
 
@@ -187,6 +189,34 @@ export function endWithTakeaways(
   })
   const takeaways = fitTakeaways(ending) ?? fitTable(ending)
   return takeaways ? [...body.slice(0, start), takeaways] : slides
+}
+
+/**
+ * Lists what keeps an outline's last slide from being the takeaways with a QR code, if it is a list or table above a link.
+ * @param slide the final slide
+ * @param blocks its section's blocks
+ * @param slidesBefore the number of slides between it and the cover
+ */
+export function listEndingFixes(slide: Slide, blocks: RootContent[], slidesBefore: number): string[] {
+  const body = normalizeBlocks(blocks).filter(block => !isNotesOnly(block) && block.type !== 'html')
+  const { figure, closing } = parseContent(body)
+  const link = closing
+    .slice(-1)
+    .flatMap(block => findLinks(block))
+    .find(({ url }) => RE_WEB_URL.test(url))
+  if (!link || (figure?.type !== 'list' && figure?.type !== 'table') || slide.props.qrCode) return []
+  if (slide.config.layout || getRole(slide) === 'question' || RE_DATA_LAYOUT.test(slide.layout)) return []
+
+  const ending = extractLink({ ...slide, body })
+  const fixes: string[] = []
+  if (slidesBefore < MIN_SECTIONS_BEFORE) fixes.push(`put at least ${MIN_SECTIONS_BEFORE} slides before it`)
+
+  if (link.url.length > MAX_URL_LENGTH) fixes.push(`use a URL of up to ${MAX_URL_LENGTH} characters`)
+  else if (!ending.props.qrCode) fixes.push('shorten its last paragraph to about 8 words with one link')
+  else if (!fitTakeaways(ending) && !fitTable(ending))
+    fixes.push(figure.type === 'table' ? 'shorten the table' : `write ${ITEMS.min} to ${ITEMS.max} short items`)
+
+  return fixes
 }
 
 /** Sizes a closing title, and repeats the cover's authors and date. */

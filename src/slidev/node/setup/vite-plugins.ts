@@ -9,8 +9,10 @@ import { createAccessibleControlsPlugin } from '../accessible-controls.ts'
 import { createBrandingPlugin } from '../branding-plugin.ts'
 import { createClientDepsPlugin } from '../client-deps.ts'
 import { createDebounceUnocssPlugin } from '../debounce-unocss.ts'
+import { readDeckDrawings } from '../drawing-imports.ts'
 import { createGuardPlugin } from '../guard/plugin.ts'
 import { createHoldExportPlugin } from '../hold-export.ts'
+import { createIconLicensePlugin } from '../icon-license-plugin.ts'
 import { createInvalidateSlidesPlugin } from '../invalidate-slides.ts'
 import { createLinkComponentPlugin } from '../link-component.ts'
 import { createMessageCatalogsPlugin } from '../message-catalogs-plugin.ts'
@@ -72,7 +74,9 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createSubsetFontsPlugin(() => [
       ...options.data.slides.map(({ source }) => source.raw),
       ...readStubTargets(options.userRoot),
+      ...readDeckDrawings(options),
     ]),
+    createIconLicensePlugin(),
     createHoldExportPlugin(options),
   ]
 }

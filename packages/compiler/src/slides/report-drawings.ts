@@ -1,0 +1,59 @@
+import type { Image, RootContent } from 'mdast'
+import type { Reporter } from '../diagnostics.ts'
+import type { FoundDrawing } from '../images/image-lookup.ts'
+import type { Slide } from '../slide.ts'
+import { getSlideBlocks } from '../fit/merge-slides.ts'
+import { getAvailableHeight } from '../fit/title.ts'
+import { getRole } from '../layouts.ts'
+import { isImageBlock } from '../markdown/blocks.ts'
+import { MIN_DRAWING_SCALE } from '../measure/drawing-scale.ts'
+import { body, columns } from '../measure/geometry.ts'
+import { measureBlocks } from '../measure/heights.ts'
+import { findNodes } from '../outline/words.ts'
+
+/** The picture layout gives a drawing this much of its margins, in px. */
+const EXTRA_HEIGHT = 22
+
+function findImages(blocks: RootContent[]): Image[] {
+  return blocks.flatMap(block => findNodes(block, 'image'))
+}
+
+/** Estimates the scale at which a drawing fits beside or between the slide's other content. */
+function estimateScale({ data }: Image, slide: Slide): number {
+  const { width = 1, height = 1 } = data ?? {}
+  if (slide.layout === 'picture-text') return columns.picture / width
+  if (slide.layout === 'comparison') return columns.half / width
+
+  const blocks = getSlideBlocks(slide)
+  const text = blocks.filter(block => !isImageBlock(block))
+  const space = getAvailableHeight(slide) + EXTRA_HEIGHT - measureBlocks(text, columns.full, body, 'normal')
+  return space / findImages(blocks).length / height
+}
+
+function reportShrunkDrawings(slide: Slide, report: Reporter): void {
+  for (const image of findImages(getSlideBlocks(slide))) {
+    if (!image.data?.svgDrawing?.labels.length || estimateScale(image, slide) >= MIN_DRAWING_SCALE) continue
+
+    const message = "the slide's other content makes this drawing's text too small. Keep only a title and one line"
+    report.warn(image.position?.start.line ?? slide.source.first, message, 'drawing')
+  }
+}
+
+function reportProblems({ file, lineOffset = 0, problems }: FoundDrawing, report: Reporter): void {
+  for (const { line, message, isNotice } of problems) {
+    const diagnostics = isNotice ? report.notices : report.warnings
+    diagnostics.push({ code: 'drawing', file, line: line + lineOffset, message })
+  }
+}
+
+/** Reports the problems of the drawings that some output shows, once for each. */
+export function reportDrawings(slides: Slide[], publicBlocks: RootContent[], report: Reporter): void {
+  const images = findImages([...slides.flatMap(getSlideBlocks), ...publicBlocks])
+  const drawings = images.flatMap(({ data }) => data?.svgDrawing ?? [])
+  const byLocation = new Map(drawings.map(drawing => [`${drawing.file}:${drawing.lineOffset}`, drawing]))
+
+  for (const drawing of byLocation.values()) reportProblems(drawing, report)
+  for (const slide of slides) {
+    if (getRole(slide) !== 'cover') reportShrunkDrawings(slide, report)
+  }
+}

@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import type { ParsedDrawing } from '../drawing-registry.ts'
+import { computed, nextTick, onBeforeUnmount, onMounted, shallowRef, useTemplateRef } from 'vue'
+import { useNav, useSlideContext } from '../slide/client.ts'
+import { printClicksBySlide } from '../slide/print-clicks.ts'
+import SlideFooter from '../slide/SlideFooter.vue'
+import { useSinglePagePrint } from '../slide/useSinglePagePrint.ts'
+import { useSlidevElements } from '../slide/useSlidevElements.ts'
+import { useSteps } from '../slide/useSteps.ts'
+import { listStaticClicks, renderDrawingState } from './drawing-states.ts'
+
+/** A compiled `.drawing.svg`, revealed click by click. */
+const props = defineProps<{ drawing: ParsedDrawing; alt?: string }>()
+
+const { $page, $renderContext } = useSlideContext()
+const { isPrintMode } = useNav()
+const { printed } = useSlidevElements()
+const isSinglePagePrint = useSinglePagePrint()
+const root = useTemplateRef<SVGSVGElement>('root')
+
+const { attributes, content } = props.drawing
+const clickCount = Number(attributes['data-clicks'])
+const staticClicks = listStaticClicks(content, clickCount)
+const step = useSteps(clickCount)
+
+const isLive = computed(() => !isPrintMode.value && $renderContext.value === 'slide')
+const markup = computed(() => {
+  if (isSinglePagePrint.value) return renderDrawingState(content, staticClicks[0]!)
+  return renderDrawingState(content, $renderContext.value === 'overview' ? clickCount : step.value)
+})
+
+const extraPages = shallowRef<Element[]>([])
+
+/** Copies the printed page, whatever its layout, with the drawing at another click and without the footer. */
+function copyPage(page: Element, click: number): Element {
+  const index = [...page.querySelectorAll('svg')].indexOf(root.value!)
+  const copy = page.cloneNode(true) as Element
+
+  copy.id = `${page.id}-drawing-${index}-${click}`
+  copy.querySelectorAll('svg')[index]!.innerHTML = renderDrawingState(content, click)
+  copy.querySelector('.slide-footer')?.remove()
+  return copy
+}
+
+onMounted(async () => {
+  // The slide shows the blocks after a pause once its clicks are registered.
+  await nextTick()
+  const page = root.value?.closest(printed)
+  if (!page || !isSinglePagePrint.value || staticClicks.length === 1) return
+
+  printClicksBySlide.set($page.value, staticClicks)
+  extraPages.value = staticClicks.slice(1).map(click => copyPage(page, click))
+  page.after(...extraPages.value)
+})
+
+onBeforeUnmount(() => {
+  if (extraPages.value.length > 0) printClicksBySlide.delete($page.value)
+  extraPages.value.forEach(page => page.remove())
+})
+</script>
+
+<template>
+  <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- rebuilt from an allowlist -->
+  <svg ref="root" v-bind="attributes" :class="{ 'is-live': isLive }" role="group" :aria-label="alt" v-html="markup" />
+  <Teleport v-for="(page, index) of extraPages" :key="page.id" :to="page.querySelector('.slidev-page')">
+    <SlideFooter :clicks="staticClicks[index + 1]" />
+  </Teleport>
+</template>

@@ -1,0 +1,120 @@
+import type { DrawingProblem } from '#compiler'
+import type { Bounds, DrawingPart, ShapePart, TextPart } from './types.ts'
+import { findSurfaces, isOpaque, listShapesAt, sharesClick } from './find-surfaces.ts'
+import { containsPoint, entersPolygon, getBounds, getCenter, getCorners, intersects } from './geometry.ts'
+import { joinSpans } from './layout-text.ts'
+import { quote } from './parse-svg.ts'
+
+const MIN_FONT_SIZE = 18
+const CANVAS_TOLERANCE = 3
+
+function formatBounds({ left, top, right, bottom }: Bounds): string {
+  return `x ${Math.round(left)} to ${Math.round(right)}, y ${Math.round(top)} to ${Math.round(bottom)}`
+}
+
+function getName(part: DrawingPart): string {
+  if (part.type === 'text') return quote(joinSpans(part).trim())
+  return part.type === 'icon' ? `the icon ${quote(part.name)}` : `the <${part.name}>`
+}
+
+/** A problem of one part, or between two. */
+interface Conflict {
+  problem: string
+  fix: string
+  other?: DrawingPart
+  click?: number
+}
+
+function findTextConflict(text: TextPart, other: DrawingPart, isAbove: boolean): Conflict | undefined {
+  const center = getCenter(text.bounds)
+  const isReplaced = other.style.from !== text.style.from
+  const fix = isReplaced
+    ? 'Move one, or end the earlier one with a range, such as data-click="0-1"'
+    : 'Move one of them'
+
+  if (other.type !== 'shape') {
+    // The earlier of two texts reports their overlap.
+    if (other.type === 'text' && !isAbove) return undefined
+    const corners = other.type === 'text' ? other.corners : getCorners(other.bounds)
+    const overlaps = containsPoint([corners], center) || entersPolygon([...corners, corners[0]!], text.corners)
+    return overlaps ? { problem: 'overlaps', fix } : undefined
+  }
+
+  const isCrossed = [...other.outlines, ...other.arrowheads].some(outline => entersPolygon(outline, text.corners))
+  const isInside = other.isFilled && containsPoint(other.outlines, center)
+  if (isAbove && isOpaque(other) && (isCrossed || isInside)) return { problem: 'is covered by', fix }
+  if (!isCrossed) return undefined
+  if (isInside) return { problem: 'leaves its box,', fix: 'Shorten or move the text, or enlarge the box' }
+  return { problem: other.isFilled ? 'runs into' : 'is crossed by', fix }
+}
+
+/** Returns the first conflict of each kind. */
+function checkText(text: TextPart, parts: DrawingPart[], clicks: number): Conflict[] {
+  const conflicts: Conflict[] = []
+  if (text.fontSize < MIN_FONT_SIZE - 0.1) {
+    const problem = `is too small: ${Math.floor(text.fontSize)} px on the slide, under ${MIN_FONT_SIZE}`
+    conflicts.push({ problem, fix: 'Use viewBox="0 0 868 330", and don\'t scale text down' })
+  }
+
+  if (joinSpans(text).includes('\uFFFD'))
+    conflicts.push({ problem: 'has an unreadable character', fix: 'Save the file as UTF-8' })
+
+  const textIndex = parts.indexOf(text)
+  const surfaces = findSurfaces(text, parts, clicks).map(surface => ({
+    ...surface,
+    index: surface.shape ? parts.indexOf(surface.shape) : 0,
+  }))
+  for (const [index, other] of parts.entries()) {
+    if (other === text || !intersects(text.bounds, other.bounds)) continue
+    // The shape below the text hides whatever was painted before it.
+    const shared = surfaces.find(surface => index >= surface.index && sharesClick(surface, other.style))
+    if (!shared) continue
+
+    const conflict = findTextConflict(text, other, index > textIndex)
+    if (conflict && !conflicts.some(({ problem }) => problem === conflict.problem))
+      conflicts.push({ ...conflict, other, click: Math.max(shared.from, other.style.from) })
+  }
+  return conflicts
+}
+
+function checkArrowheads(arrow: ShapePart, parts: DrawingPart[]): Conflict[] {
+  return arrow.arrowheads.flatMap(head => {
+    const above = listShapesAt(parts.slice(parts.indexOf(arrow) + 1), getCenter(getBounds(head)))
+    const other = above.find(({ style }) => sharesClick(style, arrow.style))
+    if (!other) return []
+
+    const click = Math.max(arrow.style.from, other.style.from)
+    return [
+      {
+        problem: 'has its arrowhead covered by',
+        fix: 'End the arrow before that shape, or draw it later',
+        other,
+        click,
+      },
+    ]
+  })
+}
+
+/** Checks the parts at every click. `toViewBox` converts pixels to the coordinates that the author wrote. */
+export function checkLayout(
+  parts: DrawingPart[],
+  clicks: number,
+  canvas: Bounds,
+  toViewBox: (bounds: Bounds) => Bounds,
+): DrawingProblem[] {
+  const describe = (part: DrawingPart): string => `${getName(part)} (${formatBounds(toViewBox(part.bounds))})`
+
+  return parts.flatMap(part => {
+    const conflicts: Conflict[] = []
+    const { left, top, right, bottom } = part.bounds
+    if (Math.max(-left, -top, right - canvas.right, bottom - canvas.bottom) > CANVAS_TOLERANCE)
+      conflicts.push({ problem: 'leaves the canvas', fix: `Keep it within ${formatBounds(toViewBox(canvas))}` })
+    if (part.type === 'text') conflicts.push(...checkText(part, parts, clicks))
+    if (part.type === 'shape') conflicts.push(...checkArrowheads(part, parts))
+
+    return conflicts.map(({ problem, fix, other, click }) => {
+      const words = [describe(part), problem, other && describe(other), click && `at click ${click}`]
+      return { line: part.line, message: `${words.filter(Boolean).join(' ')}. ${fix}` }
+    })
+  })
+}

@@ -1,0 +1,83 @@
+import type { DrawingLabel, DrawingProblem } from '#compiler'
+import type { Bounds, DrawingPart, IconLookup, TextPart } from './types.ts'
+import { checkLayout } from './check-layout.ts'
+import { findSurfaces } from './find-surfaces.ts'
+import { getBounds, getCorners, transformPoint } from './geometry.ts'
+import { isDrawing } from './is-drawing.ts'
+import { getFont, joinSpans } from './layout-text.ts'
+import { DrawingError, isInRange, parseSvg, readAttribute, readLength, rejectAttribute } from './parse-svg.ts'
+import { readParts } from './read-parts.ts'
+import { renderParts, renderTag } from './render-parts.ts'
+
+export interface CompiledDrawing {
+  svg: string
+  width: number
+  height: number
+  labels: DrawingLabel[]
+  clicks: number
+  problems: DrawingProblem[]
+}
+
+type ViewBox = [x: number, y: number, width: number, height: number]
+
+const CANVAS = { width: 868, height: 330 }
+const RE_SEPARATOR = /[\s,]+/
+
+function readViewBox(root: Element): ViewBox {
+  const declared = readAttribute(root, 'viewBox')?.split(RE_SEPARATOR).map(Number)
+  const values = declared ?? [0, 0, readLength(root, 'width', CANVAS.width), readLength(root, 'height', CANVAS.height)]
+  const isValid = values.length === 4 && values.every(isInRange) && values.slice(2).every(size => size >= 1)
+  return isValid ? (values as ViewBox) : rejectAttribute(root, 'viewBox', 'Write viewBox="0 0 868 330"')
+}
+
+function createLabel(lines: TextPart[], parts: DrawingPart[], clicks: number): DrawingLabel {
+  const first = lines[0]!
+  const isMono = first.spans.every(span => getFont(span.style).isMono)
+  const isCode = isMono && findSurfaces(first, parts, clicks).some(({ shape }) => shape?.kind === 'code')
+  return { text: lines.map(joinSpans).join(' ').trim(), line: first.line, isCode }
+}
+
+/** Keeps the first problem with each message, and sorts them by line. */
+function dedupeProblems(problems: DrawingProblem[]): DrawingProblem[] {
+  const byMessage = new Map(problems.toReversed().map(problem => [problem.message, problem]))
+  return [...byMessage.values()].reverse().sort((a, b) => a.line - b.line)
+}
+
+function compileRoot(root: Element, findIcon?: IconLookup): CompiledDrawing {
+  const [x, y, viewWidth, viewHeight] = readViewBox(root)
+  const scale = Math.min(CANVAS.width / viewWidth, CANVAS.height / viewHeight)
+  const width = Math.round(viewWidth * scale) || 1
+  const height = Math.round(viewHeight * scale) || 1
+  const toViewBox = (bounds: Bounds): Bounds =>
+    getBounds(getCorners(bounds).map(point => transformPoint(point, [1 / scale, 0, 0, 1 / scale, x, y])))
+
+  const { parts, texts, clicks, problems } = readParts(root, [scale, 0, 0, scale, -x * scale, -y * scale], findIcon)
+  const layoutProblems = checkLayout(parts, clicks, { left: 0, top: 0, right: width, bottom: height }, toViewBox)
+  const labels = texts.map(lines => createLabel(lines, parts, clicks))
+
+  const attributes = {
+    'class': 'svg-drawing',
+    'viewBox': `0 0 ${width} ${height}`,
+    width,
+    height,
+    'data-clicks': clicks,
+  }
+  const svg = renderTag('svg', attributes, renderParts(parts, clicks))
+  return { svg, width, height, labels, clicks, problems: dedupeProblems([...problems, ...layoutProblems]) }
+}
+
+/** Rebuilds a `.drawing.svg` for drawing.css, and checks it. Returns undefined for an ordinary image. */
+export function compileDrawing(
+  source: string,
+  options: { findIcon?: IconLookup } = {},
+): CompiledDrawing | { error: DrawingProblem } | undefined {
+  if (!isDrawing(source)) return undefined
+  if (source.includes('\0')) return { error: { line: 1, message: 'the drawing is not UTF-8 text. Save it as UTF-8' } }
+
+  try {
+    return compileRoot(parseSvg(source), options.findIcon)
+  } catch (error) {
+    if (!(error instanceof DrawingError)) throw error
+    return { error: { line: error.line, message: error.message } }
+  }
+}

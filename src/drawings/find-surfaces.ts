@@ -1,0 +1,38 @@
+import type { ClickRange, DrawingPart, Point, ShapePart } from './types.ts'
+import { containsPoint, getCenter, intersects } from './geometry.ts'
+
+/** The shape below a part during some clicks. Without one, the part is on the page. */
+export interface Surface extends ClickRange {
+  shape?: ShapePart
+}
+
+export function sharesClick(a: ClickRange, b: ClickRange): boolean {
+  return a.from <= b.to && b.from <= a.to
+}
+
+/** A muted shape is hollow, unless it is solid or a code panel. */
+export function isOpaque({ isFilled, kind, style }: ShapePart): boolean {
+  return isFilled && (style.hue !== 'muted' || kind === 'solid' || kind === 'code')
+}
+
+export function listShapesAt(parts: DrawingPart[], point: Point): ShapePart[] {
+  const bounds = { left: point[0], top: point[1], right: point[0], bottom: point[1] }
+  return parts.filter(
+    (part): part is ShapePart =>
+      part.type === 'shape' && intersects(part.bounds, bounds) && isOpaque(part) && containsPoint(part.outlines, point),
+  )
+}
+
+/** Splits a part's clicks by the shape that is below its centre. */
+export function findSurfaces(part: DrawingPart, parts: DrawingPart[], clicks: number): Surface[] {
+  const below = listShapesAt(parts.slice(0, parts.indexOf(part)), getCenter(part.bounds))
+  const surfaces: Surface[] = []
+
+  for (let click = part.style.from; click <= Math.min(part.style.to, clicks); click++) {
+    const shape = below.findLast(({ style }) => style.from <= click && click <= style.to)
+    const last = surfaces.at(-1)
+    if (last && last.shape === shape) last.to = click
+    else surfaces.push({ shape, from: click, to: click })
+  }
+  return surfaces
+}

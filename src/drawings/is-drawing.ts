@@ -1,0 +1,25 @@
+import { CLASSES, HUES, splitClasses } from './read-style.ts'
+
+const RE_COMMENT = /<!--[\s\S]*?(?:-->|$)/g
+const RE_TEXT = />[^<>]+(?=<\/?(?:text|tspan))/g
+const RE_CLASS = /\sclass\s*=\s*["']([^"']*)/g
+const RE_ICON_OR_CLICK = /["']#ph-|\sdata-click\s*=/
+const RE_OWN_COLOURS = /<(?:style|image)\b|\b(?:fill|stroke|color)\s*[=:][\s"']*(?!none)[#\w]/
+const RE_CANVAS = /viewBox\s*=\s*["']0[ ,]+0[ ,]+868[ ,]+330["']/
+const RE_NAMESPACE = /\sxmlns(?::svg)?\s*=/
+
+/** Tells a drawing from an ordinary image. It doesn't parse, because an image is free of a drawing's limits. */
+export function isDrawing(source: string): boolean {
+  // UTF-16 that was read as UTF-8 has a NUL beside each character.
+  const markup = source.replaceAll('\0', '').replace(RE_COMMENT, '')
+  const classes = new Set([...markup.matchAll(RE_CLASS)].flatMap(match => splitClasses(match[1])))
+  const usesFormat = RE_ICON_OR_CLICK.test(markup) || CLASSES.some(name => classes.has(name))
+  const hasOwnColours = RE_OWN_COLOURS.test(markup.replace(RE_TEXT, '>'))
+
+  // Browsers don't show an image that lacks the namespace.
+  if (RE_CANVAS.test(markup) || !RE_NAMESPACE.test(markup)) return usesFormat || !hasOwnColours
+  if (!hasOwnColours) return usesFormat
+
+  // Other tools name their classes `box` or `line` too.
+  return !markup.includes('<style') && (RE_ICON_OR_CLICK.test(markup) || HUES.some(name => classes.has(name)))
+}

@@ -1,0 +1,143 @@
+import type { PartStyle, Point, TextPart, TextSpan } from './types.ts'
+import { getCharWidth, getFontVariant, weights } from '#compiler/measure'
+import { getBounds, getCorners, transformPoint } from './geometry.ts'
+import { getLine, isElement, isText, readLength } from './parse-svg.ts'
+
+type TextLine = Pick<TextPart, 'line' | 'style' | 'origin' | 'spans'>
+
+/** Returns a node's style, or undefined if the node is left out. */
+type EnterNode = (node: Node, parent: PartStyle, depth: number) => PartStyle | undefined
+
+const FONT_SIZES: Record<string, number> = { small: 18, normal: 22, large: 44 }
+/** In em. */
+const SCRIPT_SHIFTS: Record<string, number> = { sub: 0.3, super: -0.3, none: 0 }
+const HALF_HEIGHT = 0.4
+/** The font tables lack Arabic and Hebrew, and their fallback is far wider. */
+const NARROW_WIDTH = 0.5
+/** In pixels. */
+const MIN_WORD_GAP = 5
+const ANCHOR_RATIOS: Record<string, number> = { start: 0, middle: 0.5, end: 1 }
+
+const RE_LEADING_NUMBER = /^[-−]?\d/
+const RE_NARROW_SCRIPT = /[\p{Script=Arabic}\p{Script=Hebrew}]/u
+const RE_SPACES = /[ \t\r\n]+/g
+const RE_CONTROL = /[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu
+
+function getBaseSize({ size = 'normal' }: PartStyle): number {
+  return FONT_SIZES[size]!
+}
+
+export function getFont(style: PartStyle): { size: number; weight: number; isMono: boolean } {
+  const isMono = style.modifiers.includes('mono')
+  const isLight = isMono || style.size === 'small'
+  const regularWeight = isLight ? 500 : weights.strong
+  const weight = style.modifiers.includes('bold') ? weights.title : regularWeight
+  return { size: getBaseSize(style) * (style.script ? 0.8 : 1), weight, isMono }
+}
+
+function measureSpan({ text, style }: TextSpan): number {
+  const { size, weight, isMono } = getFont(style)
+  const face = isMono ? getFontVariant('mono', weights.code, size) : getFontVariant('sans', weight, size)
+  const widths = Array.from(text, char =>
+    RE_NARROW_SCRIPT.test(char) ? NARROW_WIDTH : getCharWidth(face, char.codePointAt(0)!),
+  )
+  return widths.reduce((sum, width) => sum + width * size, 0)
+}
+
+function measureLine(textLine: TextLine): TextPart {
+  const { origin, spans, style } = textLine
+  let width = 0
+  let y = origin[1]
+  let top = Infinity
+  let bottom = -Infinity
+  for (const span of spans) {
+    width += span.dx + measureSpan(span)
+    y += span.dy
+    top = Math.min(top, y - getFont(span.style).size * HALF_HEIGHT)
+    bottom = Math.max(bottom, y + getFont(span.style).size * HALF_HEIGHT)
+  }
+
+  const left = origin[0] - width * ANCHOR_RATIOS[style.anchor ?? 'middle']!
+  const corners = getCorners({ left, top, right: left + width, bottom }).map(point =>
+    transformPoint(point, style.matrix),
+  )
+  const [a, b, c, d] = style.matrix
+  const scale = Math.min(Math.hypot(a, b), Math.hypot(c, d))
+  const fontSize = Math.min(...spans.map(span => getBaseSize(span.style))) * scale
+  return { ...textLine, type: 'text', corners, bounds: getBounds(corners), fontSize }
+}
+
+/** Collapses white space as SVG does, except that code keeps its spaces within a line. */
+function collapseSpaces(text: string, style: PartStyle, previous = ' '): string {
+  const collapsed = text.replace(RE_SPACES, (spaces: string, offset: number) => {
+    if (getFont(style).isMono && !spaces.includes('\n')) return spaces.replaceAll('\t', '  ')
+    return offset === 0 && previous.endsWith(' ') ? '' : ' '
+  })
+  return collapsed.replace(RE_CONTROL, '').normalize()
+}
+
+/** Marks exponents and gaps, so that neither 10³ nor two columns read as 103. */
+export function joinSpans({ spans }: TextLine): string {
+  let joined = ''
+  let shift = 0
+  for (const { text, dx, dy } of spans) {
+    shift += dy
+    if (dy < 0 && shift < -1 && RE_LEADING_NUMBER.test(text)) joined += '^'
+    else if (dx >= MIN_WORD_GAP) joined += ' '
+    joined += text
+  }
+  return joined
+}
+
+/** Splits a `<text>` into measured lines. A `<tspan>` with an `x` starts a new one. */
+export function layoutText(root: Element, rootStyle: PartStyle, enter: EnterNode): TextPart[] {
+  const lines: TextLine[] = []
+  let dx = 0
+  let y = 0
+  let previousY = 0
+
+  function addSpan(content: string, style: PartStyle): void {
+    const { spans } = lines.at(-1)!
+    const text = collapseSpaces(content, style, spans.at(-1)?.text)
+    if (!text) return
+
+    const shiftedY = y + SCRIPT_SHIFTS[style.script ?? 'none']! * getBaseSize(style)
+    spans.push({ text, style, dx, dy: shiftedY - previousY })
+    previousY = shiftedY
+    dx = 0
+  }
+
+  function visit(element: Element, style: PartStyle, depth: number): void {
+    dx += readLength(element, 'dx', 0, getBaseSize(style))
+    y = readLength(element, 'y', y) + readLength(element, 'dy', 0, getBaseSize(style))
+    if (element === root || element.hasAttribute('x')) {
+      const origin: Point = [readLength(element, 'x') + dx, y]
+      lines.push({ line: getLine(element), style: { ...rootStyle, anchor: style.anchor }, origin, spans: [] })
+      previousY = y
+      dx = 0
+    }
+
+    for (const child of Array.from(element.childNodes)) {
+      const childStyle = enter(child, style, depth + 1)
+      if (isText(child)) addSpan(child.data, style)
+      else if (childStyle && isElement(child)) visit(child, childStyle, depth + 1)
+    }
+  }
+
+  visit(root, rootStyle, 0)
+  return lines
+    .filter(line => joinSpans(line).trim())
+    .map(finishLine)
+    .map(measureLine)
+}
+
+/** Trims the line's end, and limits its clicks to those at which it has text. */
+function finishLine(line: TextLine): TextLine {
+  const spans = line.spans.slice(0, line.spans.findLastIndex(span => span.text.trim()) + 1)
+  const last = spans.at(-1)!
+  last.text = last.text.trimEnd()
+
+  const from = Math.min(...spans.map(span => span.style.from))
+  const to = Math.max(...spans.map(span => span.style.to))
+  return { ...line, spans, style: { ...line.style, from, to } }
+}

@@ -1,0 +1,175 @@
+import type { DrawingProblem } from '#compiler'
+import type { DrawingPart, IconLookup, Matrix, PartStyle, TextPart } from './types.ts'
+import { checkMarkup } from './check-markup.ts'
+import { appendTransform, getBounds, getCorners, transformPoint } from './geometry.ts'
+import { layoutText } from './layout-text.ts'
+import { DrawingError, getLine, isElement, isText, quote, readAttribute, readLength } from './parse-svg.ts'
+import { readShape, SHAPES } from './read-shape.ts'
+import { readStyle } from './read-style.ts'
+
+/** Each copy that `<use>` makes counts. Together they bound the time of the checks, which compare pairs of parts. */
+const LIMITS = {
+  'elements': 4000,
+  'characters': 1_000_000,
+  'path points': 60_000,
+  'lines of text': 300,
+}
+const MAX_DEPTH = 32
+
+const GRAPHIC_ELEMENTS = [...SHAPES, 'g', 'a', 'use', 'text']
+const INLINE_ELEMENTS = ['tspan', 'a']
+/** Leaving these out loses nothing visible. Prefixed elements are an editor's metadata. */
+const RE_UNRENDERED =
+  /^(?:defs|symbol|title|desc|metadata|marker|clipPath|mask|filter|pattern|\w+Gradient)$|^(?!svg:)\w+:/
+const RE_HIDDEN = /(?:^|[;\s])(?:display\s*:\s*none|visibility\s*:\s*hidden|opacity\s*:\s*0(?:\.0+)?(?![.\d]))/
+
+const ICON_GRID = 256
+/** Icons leave the edge of their grid empty. */
+const ICON_CORNERS = getCorners({ left: 32, top: 32, right: 224, bottom: 224 })
+/** The duotone weight would put a tile behind these. */
+const RE_GLYPH_ICON = /^(?:x|check|plus|minus|dots|arrows?|caret|equals)(?:-(?!circle|square)|$)/
+
+interface DrawingContent {
+  /** In painting order. */
+  parts: DrawingPart[]
+  /** The lines of each `<text>`. */
+  texts: TextPart[][]
+  clicks: number
+  problems: DrawingProblem[]
+}
+
+interface ReadContext extends DrawingContent {
+  findIcon?: IconLookup
+  elementsById: Map<string, Element>
+  checked: Set<Element>
+  budget: typeof LIMITS
+}
+
+function spend(context: ReadContext, node: Node, unit: keyof typeof LIMITS, amount: number): void {
+  context.budget[unit] -= amount
+  if (context.budget[unit] < 0)
+    throw new DrawingError(getLine(node), `the drawing has over ${LIMITS[unit]} ${unit}, with its copies. Simplify it`)
+}
+
+function report(context: ReadContext, node: Node, message: string, isNotice?: boolean): void {
+  context.problems.push({ line: getLine(node), message, isNotice })
+}
+
+/** Returns the style of an element to draw. Other nodes only count towards the limits. */
+function enterNode(
+  context: ReadContext,
+  node: Node,
+  parent: PartStyle,
+  depth: number,
+  allowed: string[],
+): PartStyle | undefined {
+  spend(context, node, 'characters', node.nodeValue?.length || 1)
+  if (!isElement(node)) return undefined
+
+  const attributes = Array.from(node.attributes, ({ name, value }) => `${name}: ${value}`).join(';')
+  spend(context, node, 'elements', 1)
+  spend(context, node, 'characters', node.tagName.length + attributes.length)
+  if (depth > MAX_DEPTH)
+    throw new DrawingError(
+      getLine(node),
+      `elements nest over ${MAX_DEPTH} deep. Ungroup them, or remove a circular <use>`,
+    )
+
+  // Ignoring these attributes like the others would publish a hidden layer.
+  if (RE_HIDDEN.test(attributes)) return undefined
+  if (!allowed.includes(node.localName)) {
+    if (!RE_UNRENDERED.test(node.tagName))
+      report(context, node, `<${node.tagName}> is left out. Use ${allowed.filter(name => name !== 'a').join(', ')}`)
+    return undefined
+  }
+
+  const style = readStyle(node, parent)
+  if (!context.checked.has(node)) context.problems.push(...checkMarkup(node, style))
+  context.checked.add(node)
+
+  if (style.from > style.to) {
+    report(context, node, `<${node.tagName}> never appears. Give it a data-click within that of its group`)
+    return undefined
+  }
+  context.clicks = Math.max(context.clicks, style.to === Infinity ? style.from : style.to)
+  return style
+}
+
+function addIcon(context: ReadContext, element: Element, name: string, style: PartStyle): void {
+  const { findIcon } = context
+  if (!findIcon) return report(context, element, 'icons are not shown here. They appear with the podium command', true)
+
+  const size = readLength(element, 'width', readLength(element, 'height', 40))
+  const markup = findIcon(`${name}-${size < 30 || RE_GLYPH_ICON.test(name) ? 'bold' : 'duotone'}`) ?? findIcon(name)
+  if (!markup) return report(context, element, `unknown icon ${quote(name)}. Use a name from phosphoricons.com`)
+
+  spend(context, element, 'characters', markup.length)
+  const matrix = appendTransform(style.matrix, `scale(${size / ICON_GRID})`)
+  const bounds = getBounds(ICON_CORNERS.map(point => transformPoint(point, matrix)))
+  context.parts.push({ type: 'icon', name, markup, line: getLine(element), style: { ...style, matrix }, bounds })
+}
+
+function expandUse(context: ReadContext, element: Element, style: PartStyle, depth: number): void {
+  const href = readAttribute(element, 'href') ?? readAttribute(element, 'xlink:href') ?? ''
+  const offset = `translate(${readLength(element, 'x')} ${readLength(element, 'y')})`
+  const moved = { ...style, matrix: appendTransform(style.matrix, offset) }
+  const target = context.elementsById.get(href)
+
+  if (target?.hasAttribute('viewBox'))
+    report(context, target, `the viewBox of ${quote(href)} is ignored. Use a transform`)
+  if (target) visitNode(context, target, moved, depth + 1, [...GRAPHIC_ELEMENTS, 'symbol'])
+  else if (href.startsWith('#ph-')) addIcon(context, element, href.slice('#ph-'.length), moved)
+  else
+    report(context, element, `<use> can't find ${quote(href)}. Name an id in this file, or an icon such as "#ph-lock"`)
+}
+
+function visitNode(
+  context: ReadContext,
+  node: Node,
+  parent: PartStyle,
+  depth: number,
+  allowed = GRAPHIC_ELEMENTS,
+): void {
+  const style = enterNode(context, node, parent, depth, allowed)
+  if (isText(node) && node.data.trim())
+    report(context, node, `${quote(node.data.trim())} is left out. Put it in <text>`)
+  if (!style || !isElement(node)) return
+
+  if (node.localName === 'text') {
+    const lines = layoutText(node, style, (...position) => enterNode(context, ...position, INLINE_ELEMENTS))
+    spend(context, node, 'lines of text', lines.length)
+    context.parts.push(...lines)
+    if (lines.length > 0) context.texts.push(lines)
+    return
+  }
+
+  if (node.localName === 'use') expandUse(context, node, style, depth)
+  if (SHAPES.includes(node.localName)) {
+    const shape = readShape(node, style)
+    spend(context, node, 'path points', shape.outlines.flat().length)
+    context.parts.push(shape)
+  }
+  for (const child of Array.from(node.childNodes)) visitNode(context, child, style, depth + 1)
+}
+
+function indexElements(root: Element): Map<string, Element> {
+  const elements = Array.from(root.getElementsByTagName('*')).filter(element => element.hasAttribute('id'))
+  // The first of several elements with one id wins.
+  return new Map(elements.toReversed().map(element => [`#${element.getAttribute('id')}`, element]))
+}
+
+/** Flattens the tree to shapes, text and icons. They hold numbers, known names and text, and none of its markup. */
+export function readParts(root: Element, matrix: Matrix, findIcon?: IconLookup): DrawingContent {
+  const context: ReadContext = {
+    parts: [],
+    texts: [],
+    clicks: 0,
+    problems: [],
+    findIcon,
+    elementsById: indexElements(root),
+    checked: new Set(),
+    budget: { ...LIMITS },
+  }
+  visitNode(context, root, { matrix, from: 0, to: Infinity, modifiers: [] }, 0, ['svg'])
+  return context
+}

@@ -1,0 +1,77 @@
+import type { ClickRange, Matrix, PartStyle } from './types.ts'
+import { appendTransform } from './geometry.ts'
+import { isInRange, readAttribute, readProperty, rejectAttribute } from './parse-svg.ts'
+
+export const HUES = 'blue teal purple orange pink gold yellow red green focus good bad muted'.split(' ')
+/** Of several kinds on one element, the first in this list applies. */
+const KINDS = ['arrow', 'line', 'code', 'group', 'tint', 'solid', 'box']
+const SIZES = ['large', 'small']
+const ANCHORS = ['start', 'end']
+const SCRIPTS = ['sub', 'super']
+const MODIFIERS = ['thick', 'dashed', 'both', 'mono', 'bold']
+export const CLASSES = [...HUES, ...KINDS, ...SIZES, ...ANCHORS, ...MODIFIERS]
+
+const MAX_CLICKS = 30
+const ARGUMENT_COUNTS: Record<string, number[]> = { matrix: [6], translate: [1, 2], scale: [1, 2], rotate: [1, 3] }
+const RE_FUNCTION = /\b(\w+)\s*\(([^()]*)\)/g
+const RE_ARGUMENT = /[^\s,]+/g
+const RE_SPACE = /\s+/
+const RE_CLICKS = /^(\d+)(?: ?[-–] ?(\d+))?$/
+const RE_TRANSFORM = /^(?:(?:matrix|translate|scale|rotate|skewX|skewY)\s*\([-+\d.eE\s,]+\)[\s,]*)+$/
+
+export function splitClasses(value = ''): string[] {
+  return value.split(RE_SPACE).filter(Boolean)
+}
+
+function readClicks(element: Element, parent: ClickRange): ClickRange {
+  const [, first, last] = RE_CLICKS.exec(readAttribute(element, 'data-click') ?? '0') ?? []
+  const from = Number(first)
+  const to = Number(last ?? Infinity)
+  if (!first || from > to || Number(last ?? first) > MAX_CLICKS)
+    rejectAttribute(element, 'data-click', `Write a click up to ${MAX_CLICKS}, such as "1", or a range, such as "1-2"`)
+
+  return { from: Math.max(from, parent.from), to: Math.min(to, parent.to) }
+}
+
+/** svgpath silently skips a function with a wrong number of arguments. */
+function hasValidArguments(transform: string): boolean {
+  return [...transform.matchAll(RE_FUNCTION)].every(([, name, values]) =>
+    (ARGUMENT_COUNTS[name!] ?? [1]).includes(values!.match(RE_ARGUMENT)?.length ?? 0),
+  )
+}
+
+function readMatrix(element: Element, parent: Matrix): Matrix {
+  const transform = readProperty(element, 'transform')
+  if (!transform || transform === 'none') return parent
+
+  const matrix =
+    RE_TRANSFORM.test(transform) && hasValidArguments(transform) ? appendTransform(parent, transform) : undefined
+  if (matrix?.every(isInRange)) return matrix
+  return rejectAttribute(element, 'transform', 'Write numbers without units, as in "translate(20 40) rotate(90)"')
+}
+
+function readNumericShift(element: Element): string | undefined {
+  const shift = Number.parseFloat(readProperty(element, 'baseline-shift') ?? '')
+  if (!shift) return undefined
+  return shift > 0 ? 'super' : 'sub'
+}
+
+/** Every string in the result comes from the lists above, never from the file. */
+export function readStyle(element: Element, parent: PartStyle): PartStyle {
+  const classes = splitClasses(readAttribute(element, 'class'))
+  const findClass = (names: string[]): string | undefined => names.find(name => classes.includes(name))
+  const findValue = (attribute: string, values: string[]): string | undefined =>
+    values.find(value => value === readProperty(element, attribute))
+
+  return {
+    ...readClicks(element, parent),
+    matrix: readMatrix(element, parent.matrix),
+    // A state, such as `bad`, overrides a colour.
+    hue: findClass(HUES.toReversed())?.replace('yellow', 'gold') ?? parent.hue,
+    kind: findClass(KINDS) ?? parent.kind,
+    size: findClass(SIZES) ?? parent.size,
+    anchor: findClass(ANCHORS) ?? findValue('text-anchor', [...ANCHORS, 'middle']) ?? parent.anchor,
+    script: findValue('baseline-shift', SCRIPTS) ?? readNumericShift(element) ?? parent.script,
+    modifiers: MODIFIERS.filter(name => classes.includes(name) || parent.modifiers.includes(name)),
+  }
+}

@@ -1,0 +1,72 @@
+export type Point = [x: number, y: number]
+export type Matrix = [a: number, b: number, c: number, d: number, e: number, f: number]
+
+export interface Bounds {
+  left: number
+  top: number
+  right: number
+  bottom: number
+}
+
+/** The first and the last click at which a part is visible. */
+export interface ClickRange {
+  from: number
+  to: number
+}
+
+/** What an element's classes, transform and clicks amount to, with those of its ancestors. */
+export interface PartStyle extends ClickRange {
+  matrix: Matrix
+  hue?: string
+  kind?: string
+  size?: string
+  anchor?: string
+  script?: string
+  modifiers: string[]
+}
+
+/** Bounds, paths and points are in pixels of the slide. */
+interface BasePart {
+  line: number
+  style: PartStyle
+  bounds: Bounds
+}
+
+export interface ShapePart extends BasePart {
+  type: 'shape'
+  name: string
+  kind: string
+  isFilled: boolean
+  path: string
+  outlines: Point[][]
+  /** Triangles, tip first. */
+  arrowheads: Point[][]
+}
+
+export interface TextSpan {
+  text: string
+  style: PartStyle
+  dx: number
+  dy: number
+}
+
+/** One line of text. */
+export interface TextPart extends BasePart {
+  type: 'text'
+  origin: Point
+  spans: TextSpan[]
+  /** Clockwise from the top left. Unlike the bounds, they rotate with the text. */
+  corners: Point[]
+  fontSize: number
+}
+
+export interface IconPart extends BasePart {
+  type: 'icon'
+  name: string
+  markup: string
+}
+
+export type DrawingPart = ShapePart | TextPart | IconPart
+
+/** Looks up Phosphor icons. */
+export type IconLookup = (name: string) => string | undefined

@@ -1,0 +1,83 @@
+import { Buffer } from 'node:buffer'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { compileArticle } from '../../src/build/deck/compile.ts'
+import { prepareDeckReading } from '../../src/build/reading-view/prepare-from-deck.ts'
+import { buildEditorDeck } from '../../src/editor/worker/build-deck.ts'
+import { InputFiles } from '../../src/editor/worker/input-files.ts'
+import { resolveProjectPath } from '../../src/paths.ts'
+import { createProject, readProject } from '../cli/run-podium.ts'
+
+const STATES = readFileSync(resolveProjectPath('tests/fixtures/renderers/states.drawing.svg'), 'utf8')
+const UNKNOWN_CLASS = '<svg viewBox="0 0 868 330">\n<text class="blue shiny" x="99" y="99">Secret</text></svg>'
+const MALFORMED = '<svg viewBox="0 0 868 330">\n<text class="blue">Secret</g></svg>'
+const IMAGE = '![An entry](a.drawing.svg)'
+
+async function compileWith(body: string, svg = STATES, frontmatter = '') {
+  const article = `---\nlang: en\n${frontmatter}\n---\n\n# Caches\n\n## Entries\n\n${body}\n`
+  const folder = createProject({ 'talk.md': article, 'a.drawing.svg': svg })
+  const deck = await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'out') })
+  return { deck, output: Object.values(readProject(join(folder, 'out'))).join() }
+}
+
+it('keeps the closing line below a drawing, and watches its file', async () => {
+  const { deck, output } = await compileWith(`${IMAGE}\n\nA reload replaces it.`)
+  expect(deck.problems).toEqual([])
+  expect(deck.dependencies).toContainEqual(expect.stringContaining('a.drawing.svg'))
+  expect(output).toContain('closing: 1')
+})
+
+it.each([
+  [`- One ${IMAGE}\n- Two`, ''],
+  [`| A | B |\n| - | - |\n| ${IMAGE} | Two |`, ''],
+  [`[${IMAGE}](a.drawing.svg)`, ''],
+  ['![An entry](a.drawing.svg#xywh=0,0,99,99)', ''],
+  ['<img src="a.drawing.svg">', ''],
+  ['Text.', 'image: a.drawing.svg'],
+  [IMAGE, 'logo: a.drawing.svg'],
+])('publishes only the compiled drawing for %j %j', async (body, frontmatter) => {
+  const { deck, output } = await compileWith(body, STATES, frontmatter)
+  expect(output).toContain('<Diagram name="drawing-')
+  expect(output).not.toContain('data-click=')
+  expect(output).not.toContain('./images/')
+  expect((await prepareDeckReading(deck)).files.size).toBe(0)
+})
+
+it.each([UNKNOWN_CLASS, MALFORMED])('reports a problem once, at its line in the SVG: %#', async svg => {
+  const { deck } = await compileWith(`${IMAGE}\n\n## Again\n\n${IMAGE}`, svg)
+  expect(deck.problems).toMatchObject([{ code: 'drawing', file: expect.stringContaining('a.drawing.svg'), line: 2 }])
+})
+
+it.each([UNKNOWN_CLASS, MALFORMED])('neither reports nor writes a hidden drawing: %#', async svg => {
+  const { deck, output } = await compileWith(`Text.\n\n## Exam\n\n<!-- slide: this, hide -->\n\n${IMAGE}`, svg)
+  expect(deck.warnings).toEqual([])
+  expect(output).not.toContain('svg-drawing')
+})
+
+it('keeps hidden what shared a slide with the file when it was an ordinary image', async () => {
+  const svg = '<svg viewBox="0 0 600 400"><rect class="box" width="99" height="99"/></svg>'
+  const body = `Text.\n\n## Exam\n\n<!-- slide: this, hide only -->\n\n${IMAGE}\n\nIt has parts.\n\n- Secret\n- Two`
+  expect((await compileWith(body, svg)).output).not.toContain('Secret')
+})
+
+it('warns if other content shrinks the text', async () => {
+  const { deck } = await compileWith(`<!-- slide: layout picture-text -->\n\n${IMAGE}\n\nA reload replaces it.`)
+  expect(deck.warnings).toEqual([expect.stringContaining("makes this drawing's text too small")])
+})
+
+it('shows each static state in the reading view, with the alt text', async () => {
+  const { reading } = await prepareDeckReading((await compileWith(IMAGE)).deck)
+  const html = JSON.stringify(reading.passages)
+  for (const text of ['An entry (1/2)', 'An entry (2/2)', 'visibility=']) expect(html).toContain(text)
+})
+
+it('gives the web editor the compiled drawing, and a notice for its icons', async () => {
+  const files = new InputFiles([{ path: 'a.drawing.svg', bytes: Buffer.from(STATES) }])
+  const request = { source: `# Caches\n\n## Entries\n\n${IMAGE}`, file: 'talk.md', missing: '', notHere: '' }
+  const deck = await buildEditorDeck(request, files, new Map())
+
+  expect(deck.assets).toEqual({})
+  expect(Object.values(deck.drawings)).toEqual([expect.stringContaining('Fresh')])
+  expect(deck.warnings).toEqual([{ message: expect.stringContaining('icon') }])
+})

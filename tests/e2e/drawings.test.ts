@@ -1,0 +1,44 @@
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import process from 'node:process'
+import { expect, it } from 'vitest'
+import { readPdfText } from '../../src/build/pdf/read-pdf.ts'
+import { resolveProjectPath } from '../../src/paths.ts'
+import { createProject, readProject } from '../cli/run-podium.ts'
+
+const RE_DIAGRAM_RENDERER = /node_modules\/(?:mermaid|elkjs)\/|src\/diagrams\/(?:render|prepare-page)\.ts/
+const RE_LABEL = /Stale|Fresh|Reload|\{\{6\*7\}\}\{id\}|Done/g
+const RE_WHITESPACE = /\s/g
+
+it('prints each state that a click removes and the last, as text, without Mermaid or ELK', async () => {
+  const folder = createProject({
+    'talk.md': '---\nlang: en\n---\n\n# Caches\n\n## Entries\n\n![An entry](a.drawing.svg)\n\nDone in a second.\n',
+    'a.drawing.svg': readFileSync(resolveProjectPath('tests/fixtures/renderers/states.drawing.svg'), 'utf8'),
+  })
+  // The coverage report names every module that was loaded.
+  const env = { ...process.env, NODE_V8_COVERAGE: join(folder, 'coverage') }
+  const args = [resolveProjectPath('bin/podium.js'), 'export', 'talk.md', '--strict', '-o', 'talk.pdf']
+  execFileSync(process.execPath, args, { cwd: folder, env })
+
+  const pages = await readPdfText(readFileSync(join(folder, 'talk.pdf')))
+  expect(pages.slice(1, -1).map(page => page.replace(RE_WHITESPACE, '').match(RE_LABEL)?.sort())).toEqual([
+    ['Done', 'Reload', 'Stale', '{{6*7}}{id}'],
+    ['Done', 'Fresh', 'Reload', '{{6*7}}{id}'],
+  ])
+
+  const modules = Object.values(readProject(env.NODE_V8_COVERAGE)).join()
+  expect(modules.includes('src/drawings/compile-drawing.ts')).toBe(true)
+  expect(RE_DIAGRAM_RENDERER.exec(modules)?.[0]).toBeUndefined()
+})
+
+it("puts the icons' licence in an HTML file that has icons", () => {
+  const folder = createProject({
+    'talk.md': '---\nlang: en\n---\n\n# Keys\n\n## Locks\n\n![A lock](a.drawing.svg)\n',
+    'a.drawing.svg': '<svg viewBox="0 0 868 330"><use href="#ph-lock" width="40"/></svg>',
+  })
+  const args = [resolveProjectPath('bin/podium.js'), 'export', 'talk.md', '--format', 'html', '-o', 'talk.html']
+  execFileSync(process.execPath, args, { cwd: folder })
+
+  expect(readFileSync(join(folder, 'talk.html'), 'utf8').includes('Phosphor Icons')).toBe(true)
+})

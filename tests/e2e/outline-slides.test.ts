@@ -1,0 +1,66 @@
+import type { Locator } from 'playwright-chromium'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { compileArticle } from '../../src/build/deck/compile.ts'
+import { withPrintView } from '../../src/build/pdf/export-pdf.ts'
+import { listPageIds, showPage } from '../../src/build/slide-export/screenshot.ts'
+import { findLowContrast } from './contrast.ts'
+import { checkSlideGeometry } from './geometry.ts'
+
+const GRID = '```mermaid\nblock-beta\n  columns 2\n  a["Seed"] b["Soil"] c["Sun"] d["Rain"] e["Leaf"] f["Root"]\n```'
+const SLIDES = {
+  'A grid and its command': `${GRID}\n\n\`\`\`console\n$ water \\\n  roses\nfinished\n\`\`\``,
+  'Is it dry?': '- [ ] Yes\n- [x] No\n\nIt rained.',
+  'A choice': '| Plant | Verdict |\n| - | - |\n| Fern | Slow |\n| **Mint** | **Fast** |',
+  'A dark image': '<!-- slide: night -->\n\n![A label](label.svg)\n\nIt is white.',
+  'Remember': '- **Sow** early\n- **Water** often',
+}
+const LABEL = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 200 50"><text y="30" fill="#fff">Mint</text></svg>'
+
+function readStyle(locator: Locator, property: string, pseudo?: string): Promise<string> {
+  return locator
+    .first()
+    .evaluate((element, query) => getComputedStyle(element, query.pseudo).getPropertyValue(query.property), {
+      property,
+      pseudo,
+    })
+}
+
+async function writeOutline(folder: string): Promise<string> {
+  const slides = Object.entries(SLIDES).map(([title, body]) => `## ${title}\n<!-- from: none -->\n\n${body}\n`)
+  const outline = join(folder, 'garden.outline.md')
+
+  await writeFile(join(folder, 'label.svg'), LABEL)
+  await writeFile(join(folder, 'garden.md'), '---\nlang: en\n---\n\n# Garden\n\n![A label](label.svg)\n')
+  await writeFile(outline, ['---\nsource: garden.md\n---\n', ...slides].join('\n'))
+  return outline
+}
+
+it('fits and styles the slides of an outline', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'outline-slides-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  const { entry, warnings } = await compileArticle(await writeOutline(folder), { outDir: join(folder, 'deck') })
+  expect(warnings).toEqual([])
+
+  await withPrintView({ entry, out: 'garden' }, async ({ page }) => {
+    const readCodeColour = (text: string) => readStyle(page.locator('.stack pre').getByText(text), 'color')
+    expect(await readCodeColour('roses')).not.toBe(await readCodeColour('finished'))
+
+    expect(await readStyle(page.locator('.quiz-answer p'), 'font-size')).toBe('25px')
+    expect(await readStyle(page.locator('.picture .slide-aside'), 'background-color')).toBe('rgba(0, 0, 0, 0)')
+    expect(await readStyle(page.locator('.takeaways strong'), 'color')).toBe('rgb(255, 255, 255)')
+    expect(await readStyle(page.locator('.takeaways li'), 'color')).not.toBe('rgb(255, 255, 255)')
+
+    const cell = page.locator('.highlighted-row td + td')
+    expect(await readStyle(cell, 'background-color', '::before')).toBe(await readStyle(cell, 'background-color'))
+
+    for (const id of await listPageIds(page)) {
+      const root = `[id="${id}"]`
+      await showPage(page, id)
+      expect(await checkSlideGeometry(page, { root }), id).toEqual([])
+      expect(await findLowContrast(page, root, ['light', 'dark']), id).toEqual([])
+    }
+  })
+})

@@ -27,7 +27,7 @@ watch(
   { immediate: true, flush: 'post' },
 )
 
-provide(SLIDEV_ELEMENTS_KEY, { canvas: 'none', around: 'none', printed: '.print .canvas' })
+provide(SLIDEV_ELEMENTS_KEY, { canvas: 'none', around: 'none', printed: '.print .canvas', slide: '.slidev-page' })
 
 const components = {
   'podium-diagram': Diagram,

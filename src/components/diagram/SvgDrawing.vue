@@ -14,7 +14,7 @@ const props = defineProps<{ drawing: ParsedDrawing; alt?: string }>()
 
 const { $page, $renderContext } = useSlideContext()
 const { isPrintMode } = useNav()
-const { printed } = useSlidevElements()
+const { printed, slide } = useSlidevElements()
 const isSinglePagePrint = useSinglePagePrint()
 const root = useTemplateRef<SVGSVGElement>('root')
 
@@ -62,7 +62,7 @@ onBeforeUnmount(() => {
 <template>
   <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- rebuilt from an allowlist -->
   <svg ref="root" v-bind="attributes" :class="{ 'is-live': isLive }" role="group" :aria-label="alt" v-html="markup" />
-  <Teleport v-for="(page, index) of extraPages" :key="page.id" :to="page.querySelector('.slidev-page')">
+  <Teleport v-for="(page, index) of extraPages" :key="page.id" :to="page.querySelector(slide)">
     <SlideFooter :clicks="staticClicks[index + 1]" />
   </Teleport>
 </template>

@@ -11,11 +11,13 @@ export interface SlidevElements {
   around: string
   /** A page of the print view. */
   printed: string
+  /** The slide inside a page. */
+  slide: string
 }
 
 export const SLIDEV_ELEMENTS_KEY: InjectionKey<SlidevElements> = Symbol('elements of Slidev')
 
 /** Without a provider, the selectors match nothing. */
 export function useSlidevElements(): SlidevElements {
-  return inject(SLIDEV_ELEMENTS_KEY, { canvas: 'none', around: 'none', printed: 'none' })
+  return inject(SLIDEV_ELEMENTS_KEY, { canvas: 'none', around: 'none', printed: 'none', slide: 'none' })
 }

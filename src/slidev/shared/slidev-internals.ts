@@ -11,6 +11,8 @@ export const SLIDEV_SELECTORS = {
   page: '#slide-content .slidev-page',
   /** A page of the print view. Its ID starts with the slide number. */
   printed: '.print-slide-container',
+  /** The slide inside a page. */
+  slide: '.slidev-page',
   /** The Twoslash popup container, which follows the last page. */
   popups: '#twoslash-container',
   /** A code block's copy button. */

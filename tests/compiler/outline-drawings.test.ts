@@ -38,7 +38,8 @@ function compileTalk(text: string, files: Record<string, string> = {}, article =
     file,
     findImage: createImageLookup(join(folder, file), join(folder, 'slides.md')).find,
   })
-  const cited = readCitedArticle(article, createOptions('post.md'))
+  const findPrivateImage = createOptions('post.md').findImage
+  const cited = readCitedArticle(article, { ...createOptions('post.md'), findPrivateImage })
   return compileOutline(readOutline(text, 'post.outline.md')!, cited, createOptions('post.outline.md'))
 }
 

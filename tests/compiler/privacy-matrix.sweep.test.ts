@@ -52,9 +52,15 @@ Text.
 It "is quoted"
 `
 
+function createImage(url: string) {
+  const svg = `<svg viewBox="0 0 868 330"><text class="blue" x="400" y="99">${url}</text></svg>`
+  const drawing = isDrawingFile(url) ? resolveDrawing(svg, { file: url, hash: () => url }) : undefined
+  return drawing?.image ?? { url, width: 400, height: 300 }
+}
+
 /** What an outline makes of the article. Its presenter gets no private notes of the article either. */
 function renderOutline(source: string, options: CitedArticleOptions) {
-  const cited = readCitedArticle(source, options)
+  const cited = readCitedArticle(source, { ...options, findPrivateImage: createImage })
   const { text, citations, warnings, notices } = compileOutline(readOutline(OUTLINE, 'ponds.outline.md')!, cited, {
     file: 'ponds.outline.md',
   })
@@ -69,9 +75,7 @@ function render(source: string, includes: Record<string, string> = {}) {
   const images: string[] = []
   const findImage = (url: string) => {
     images.push(url)
-    const svg = `<svg viewBox="0 0 868 330"><text class="blue" x="400" y="99">${url}</text></svg>`
-    const drawing = isDrawingFile(url) ? resolveDrawing(svg, { file: url, hash: () => url }) : undefined
-    return drawing?.image ?? { url, width: 400, height: 300 }
+    return createImage(url)
   }
   const findText = (address: string) => ({ ...INCLUDES, ...includes })[address]
   const requests = collectAssetRequests(source, 'ponds.md', findText)

@@ -81,7 +81,8 @@ export async function loadCitedArticle(
   const { find: findImage, requestedPaths } = createImageLookup(path, unwritten, embedded)
   const { find: findFont } = createFontLookup(path, unwritten)
   const options = { file, deckConfig, language, findImage, findFont, findText, diagrams, isImported: isImported(file) }
-  const cited = readCitedArticle(text, options)
-  const dependencies = [path, ...textFiles.requestedPaths, ...requestedPaths]
+  const privateImages = createImageLookup(path, unwritten, embedded)
+  const cited = readCitedArticle(text, { ...options, findPrivateImage: privateImages.find })
+  const dependencies = [path, ...textFiles.requestedPaths, ...requestedPaths, ...privateImages.requestedPaths]
   return { ...source, text, cited, dependencies, options, embedded, sourceWarnings }
 }

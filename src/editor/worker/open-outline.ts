@@ -19,6 +19,7 @@ function readCited({ source, sourceLine }: Outline, file: string, files: InputFi
       isImported: isDocument(source),
       findText: url => files.readText(url),
       findImage: files.createImageLookup({}, missing),
+      findPrivateImage: files.createImageLookup({}, missing),
       findFont: files.createFontLookup({}, missing),
     })
     citedByFiles.set(files, cited)

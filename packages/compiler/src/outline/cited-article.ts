@@ -61,6 +61,8 @@ export interface CitedArticle {
 export interface CitedArticleOptions extends CompileOptions {
   /** It was converted from another format, so its line numbers mean nothing to its author. */
   isImported?: boolean
+  /** Reads the drawings of private text, to detect them on a slide. Its files must never be published. */
+  findPrivateImage?: ImageLookup
 }
 
 /** The title stands for the introduction, which ends at a heading of any depth. */
@@ -154,7 +156,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     passages: mapAnchorsToPassages({ sections, coverAnchors }, { filterBlocks, isVisible }),
     imagePaths,
     unfilteredText: texts.join('\n'),
-    privateDrawings: findPrivateDrawings(texts.join('\n'), blocks, options.findImage),
+    privateDrawings: findPrivateDrawings(texts.join('\n'), blocks, options.findPrivateImage),
     warnings: report.warnings,
   }
 }

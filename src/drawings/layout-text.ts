@@ -2,6 +2,7 @@ import type { PartStyle, Point, TextPart, TextSpan } from './types.ts'
 import { getCharWidth, getFontVariant, weights } from '#compiler/measure'
 import { getBounds, getCorners, transformPoint } from './geometry.ts'
 import { getLine, isElement, isText, readLength } from './parse-svg.ts'
+import { isTextVisible } from './visibility.ts'
 
 type TextLine = Pick<TextPart, 'line' | 'style' | 'origin' | 'spans'>
 
@@ -99,7 +100,7 @@ export function layoutText(root: Element, rootStyle: PartStyle, enter: EnterNode
   function addSpan(content: string, style: PartStyle): void {
     const { spans } = lines.at(-1)!
     const text = collapseSpaces(content, style, spans.at(-1)?.text)
-    if (!text) return
+    if (!text || !isTextVisible(style.paint)) return
 
     const shiftedY = y + SCRIPT_SHIFTS[style.script ?? 'none']! * getBaseSize(style)
     spans.push({ text, style, dx, dy: shiftedY - previousY })

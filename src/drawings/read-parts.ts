@@ -6,6 +6,7 @@ import { layoutText } from './layout-text.ts'
 import { DrawingError, getLine, isElement, isText, quote, readAttribute, readLength } from './parse-svg.ts'
 import { readShape, SHAPES } from './read-shape.ts'
 import { readStyle } from './read-style.ts'
+import { isHidden } from './visibility.ts'
 
 /** Each copy that `<use>` makes counts. Together they bound the time of the checks, which compare pairs of parts. */
 const LIMITS = {
@@ -21,7 +22,6 @@ const INLINE_ELEMENTS = ['tspan', 'a']
 /** Leaving these out loses nothing visible. Prefixed elements are an editor's metadata. */
 const RE_UNRENDERED =
   /^(?:defs|symbol|title|desc|metadata|marker|clipPath|mask|filter|pattern|\w+Gradient)$|^(?!svg:)\w+:/
-const RE_HIDDEN = /(?:^|[;\s])(?:display\s*:\s*none|visibility\s*:\s*hidden|opacity\s*:\s*0(?:\.0+)?(?![.\d]))/
 
 const ICON_GRID = 256
 /** Icons leave the edge of their grid empty. */
@@ -76,7 +76,7 @@ function enterNode(
     )
 
   // Ignoring these attributes like the others would publish a hidden layer.
-  if (RE_HIDDEN.test(attributes)) return undefined
+  if (isHidden(attributes)) return undefined
   if (!allowed.includes(node.localName)) {
     if (!RE_UNRENDERED.test(node.tagName))
       report(context, node, `<${node.tagName}> is left out. Use ${allowed.filter(name => name !== 'a').join(', ')}`)

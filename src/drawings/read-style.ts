@@ -1,6 +1,7 @@
 import type { ClickRange, Matrix, PartStyle } from './types.ts'
 import { appendTransform } from './geometry.ts'
 import { isInRange, readAttribute, readProperty, rejectAttribute } from './parse-svg.ts'
+import { readTextPaint } from './visibility.ts'
 
 export const HUES = 'blue teal purple orange pink gold yellow red green focus good bad muted'.split(' ')
 /** Of several kinds on one element, the first in this list applies. */
@@ -72,6 +73,7 @@ export function readStyle(element: Element, parent: PartStyle): PartStyle {
     size: findClass(SIZES) ?? parent.size,
     anchor: findClass(ANCHORS) ?? findValue('text-anchor', [...ANCHORS, 'middle']) ?? parent.anchor,
     script: findValue('baseline-shift', SCRIPTS) ?? readNumericShift(element) ?? parent.script,
+    paint: readTextPaint(element, parent.paint),
     modifiers: MODIFIERS.filter(name => classes.includes(name) || parent.modifiers.includes(name)),
   }
 }

@@ -14,6 +14,16 @@ export interface ClickRange {
   to: number
 }
 
+/** The inherited properties that can make text invisible. A child can override each of them. */
+export interface TextPaint {
+  lacksFill?: boolean
+  lacksFillOpacity?: boolean
+  lacksStroke?: boolean
+  lacksStrokeOpacity?: boolean
+  lacksStrokeWidth?: boolean
+  lacksSize?: boolean
+}
+
 /** What an element's classes, transform and clicks amount to, with those of its ancestors. */
 export interface PartStyle extends ClickRange {
   matrix: Matrix
@@ -22,6 +32,7 @@ export interface PartStyle extends ClickRange {
   size?: string
   anchor?: string
   script?: string
+  paint?: TextPaint
   modifiers: string[]
 }
 

@@ -94,6 +94,33 @@ describe('reading', () => {
   })
 
   it.each([
+    'fill-opacity="0"',
+    'style="fill-opacity: 0%"',
+    'fill="transparent"',
+    'fill="#1230"',
+    'fill="rgba(1, 2, 3, 0)"',
+    'fill="rgb(1 2 3 / 0)"',
+    'font-size="0px"',
+    'opacity=".0"',
+    'visibility="collapse"',
+  ])('leaves out text with %s', attribute => {
+    const { svg, labels } = draw(
+      `<g ${attribute}><text>secret</text></g><text class="blue">shown<tspan ${attribute}>secret</tspan></text>`,
+    )
+    expect(svg).not.toContain('secret')
+    expect(labels).toMatchObject([{ text: 'shown' }])
+  })
+
+  it.each([
+    '<text fill="none">secret<tspan fill="rgb(0, 0, 0)">shown</tspan></text>',
+    '<g fill-opacity="0"><text fill-opacity="0.5">shown</text></g>',
+    '<text fill="none" stroke="red">shown</text>',
+    '<g fill="none"><text>shown</text></g>',
+  ])('keeps the visible text of %s', body => {
+    expect(draw(`<g class="blue">${body}</g>`).labels).toMatchObject([{ text: 'shown' }])
+  })
+
+  it.each([
     ['dr-line', '<g class="box"><path d="M9 9H99V99"/></g>'],
     ['dr-box', '<g class="box"><path d="m9 9h90v90z"/></g>'],
     ['dr-line', `<rect class="box" fill="none" ${AREA}/>`],

@@ -113,11 +113,17 @@ it.each([
   [2, 3, 3, []],
   [1, 3, 3, ['at least 2 slides']],
   [2, 5, 3, ['2 to 4 short items']],
-  [2, 3, 20, ['shorten its last paragraph']],
+  [2, 3, 20, ['has no QR code. To get one, shorten the last paragraph']],
 ])('explains the ending after %i slides, with %i items and %i words before its link', (slides, items, words, fixes) => {
   const ending = `${'- Pin it\n'.repeat(items)}\n${'more '.repeat(words)}<https://example.org>`
   const { notices } = compileSlides(toSlide('One.').repeat(slides) + toSlide(ending))
   const messages = notices.filter(({ code }) => code === 'layout-missed').map(({ message }) => message)
 
   expect(messages).toEqual(fixes.map(fix => expect.stringContaining(fix)))
+})
+
+it('says that a second link prevents the QR code', () => {
+  const ending = '- Pin it\n- Test it\n\n[A](https://example.org/a), [B](https://example.org/b)'
+  const { notices } = compileSlides(toSlide('One.').repeat(2) + toSlide(ending))
+  expect(notices.find(({ code }) => code === 'layout-missed')?.message).toContain('keep only one link')
 })

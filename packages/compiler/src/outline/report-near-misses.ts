@@ -68,7 +68,7 @@ export function reportNearMisses(slides: Slide[], sections: Section[], { article
 
     const fixes = section === sections.at(-1) ? listEndingFixes(slide, section.blocks, sections.length - 1) : []
     if (fixes.length > 0) {
-      const message = `to end the talk with this slide and a QR code, ${fixes.join(', and ')}`
+      const message = `the link on this last slide has no QR code. To get one, ${fixes.join(', and ')}`
       article.report.notify(line, message, 'layout-missed')
       continue
     }

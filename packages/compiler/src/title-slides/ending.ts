@@ -209,10 +209,12 @@ export function listEndingFixes(slide: Slide, blocks: RootContent[], slidesBefor
 
   const ending = extractLink({ ...slide, body })
   const fixes: string[] = []
-  if (slidesBefore < MIN_SECTIONS_BEFORE) fixes.push(`put at least ${MIN_SECTIONS_BEFORE} slides before it`)
+  if (slidesBefore < MIN_SECTIONS_BEFORE) fixes.push(`put at least ${MIN_SECTIONS_BEFORE} slides before this one`)
 
   if (link.url.length > MAX_URL_LENGTH) fixes.push(`use a URL of up to ${MAX_URL_LENGTH} characters`)
-  else if (!ending.props.qrCode) fixes.push('shorten its last paragraph to about 8 words with one link')
+  else if (findLinks(closing.at(-1)!).length > 1) fixes.push('keep only one link in the last paragraph')
+  else if (!ending.props.qrCode)
+    fixes.push('shorten the last paragraph to fit three lines below the code, as in "[Read the article](URL)"')
   else if (!fitTakeaways(ending) && !fitTable(ending))
     fixes.push(figure.type === 'table' ? 'shorten the table' : `write ${ITEMS.min} to ${ITEMS.max} short items`)
 

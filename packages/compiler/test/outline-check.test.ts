@@ -241,8 +241,42 @@ OTLP and HTTP/2 are open.
   })
 })
 
+describe('suggested citations', () => {
+  const opening = 'In the middle of the long night'
+  const article = [
+    '# Farm',
+    'Welcome here.',
+    '## Night',
+    `${opening} we slept.`,
+    `${opening} 815 fish left.`,
+    '![](fish.png)',
+    'It cost 920 euros.',
+    'It cost 920 euros.',
+  ].join('\n\n')
+
+  it.each([
+    ['815 fish', '"Welcome here"'],
+    ['920 euros', '"Welcome here"'],
+    ['![](fish.png)', '"Welcome here"'],
+    ['Text', '"In the middle of a"'],
+  ])('accepts the one for %s from %s', (body, from) => {
+    const { message } = check(body, from, article).warnings[0]!
+    const suggestion = message.match(/(?:add|text is) (".+")/)![1]!
+    expect(listCodes(body, suggestion, article)).toEqual([])
+  })
+})
+
 describe('redrawn figures', () => {
   const diagram = '```mermaid\ngraph LR\n  A1[DB-4] -->|12 ms| B2[Cache]\n```'
+
+  it('lists each label once per outline', () => {
+    const slide = `## A title\n<!-- from: "A clean build took" -->\n\n${diagram}\n\n`
+    const { notices } = compileSlides(slide.repeat(2) + slide.replace('DB-4', 'DB-5'))
+    expect(notices.filter(({ code }) => code === 'labels-not-checked')).toMatchObject([
+      { message: expect.stringContaining(': "12 ms", "DB-4".') },
+      { message: expect.stringContaining(': "DB-5".') },
+    ])
+  })
 
   it("lists a picture's unknown labels in one notice, and still warns about the text", () => {
     const { warnings, notices } = check(`${diagram}\n\nIt took 19 minutes`, '"A clean build took"')
@@ -284,6 +318,10 @@ PUMP-7, tank-1 and LLM-3.5 failed for 4 hours, in 2030. See [the log](https://ex
     ['HTTP-2', 'HTTP/2'],
     ['UTF-8', 'utf8'],
     ['GPT-4', 'GPT-3 and GPT\u20114'],
+    ['GPT-4', 'GPT-3 and 4'],
+    ['GPT-4', 'GPT-3, 3.5, or 4'],
+    ['GPT-4', 'GPT-3 et -4'],
+    ['GPT-4', 'GPT-3/4'],
     ['TLS-1.3', 'TLS v1.3'],
     ['AES-256', 'AES with 256-bit keys'],
     ['node-3', 'node-1, then nodes 2 and 3'],
@@ -300,6 +338,13 @@ PUMP-7, tank-1 and LLM-3.5 failed for 4 hours, in 2030. See [the log](https://ex
   ])('reports "%s" for "%s"', (claim, source) => {
     expect(listCodes(claim, '"Night"', `# Farm\n\n## Night\n\nWe saw ${source}.`)).toEqual(['number-not-in-source'])
   })
+
+  it.each(['PUMP-7 broke, and we lost 4 trays', 'After PUMP-7, 4 trays broke', 'PUMP-3 and 4.5'])(
+    'reports PUMP-4 for "%s"',
+    source => {
+      expect(listCodes('PUMP-4', '"Night"', `# Farm\n\n## Night\n\n${source}.`)).toEqual(['name-not-in-source'])
+    },
+  )
 
   it.each(['PUMP-4', 'tank-4', 'VALVE-9', 'LLM-3'])('reports %s as one name, once', name => {
     const slide = `## A title\n<!-- from: "Night" -->\n\n${name} failed\n\n`

@@ -5,11 +5,11 @@ import type { Reporter } from '../diagnostics.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { FoundNumber } from './numbers.ts'
 import type { SlideLine } from './slide-lines.ts'
-import { CITATION_WORDS } from './citations.ts'
+import { describeOtherBlock } from './citations.ts'
 import { countsNamedItems, createStepRemover } from './counting.ts'
 import { findNumbers, isSameNumber, isUnit } from './numbers.ts'
 import { isDiagram, listDrawingLines, RE_PART_COUNTER } from './slide-lines.ts'
-import { findNodes, foldText, getLeafText, listStems, splitWords, takeWords } from './words.ts'
+import { findNodes, foldText, getLeafText, listStems, splitWords } from './words.ts'
 
 /** A slide's content, and the sources to check it against. */
 export interface SlideClaims {
@@ -36,6 +36,11 @@ const RE_NUMBERED_NAME = /(?<!\p{L})\p{Lu}\p{L}*[/-]\d+(?:\.\d+)*/gu
 const RE_HYPHENATED_NUMBER = /(?<![\p{sc=Latin}\d_])([A-Za-z]\w*)-(\d+(?:\.\d+)*[A-Za-z]*)/gu
 /** The number after one of these is a quantity or a date. */
 const RE_MODIFIER = /^(?:top|bottom|sub|under|over|pre|post|early|mid|late|mi)$/i
+const LIST_ITEM = String.raw`\p{Pd}?\d+(?:\.\d+)*[a-z]*`
+const CONJUNCTION = String.raw`(?:\s(?:and|or|and/or|to|vs\.?|et|ou|und|oder|[eoy&])\s|\s?[/、和与或とや]\s?)`
+/** Such as "3 and 4" or "3, 4, or 5". A single comma is more likely to start a clause. */
+const NUMBER_LIST = String.raw`${LIST_ITEM}(?:(?:,\s${LIST_ITEM})+(?:,?${CONJUNCTION}|,\s)${LIST_ITEM}|(?:${CONJUNCTION}${LIST_ITEM})+)`
+const RE_LISTED_NUMBER = /\d+(?:\.\d+)*[a-z]*/gi
 const RE_SUBSCRIPT_MARKUP = /[_{}]/g
 const RE_NUMBER_SUFFIX = /-\d+$/
 const RE_WEB_URL = /https?:\/\/\S+/g
@@ -140,10 +145,14 @@ function listLinkNumbers(node: Nodes): string[] {
   })
 }
 
-/** Lists what may number a word in a text, as in "HTTP/2", "phase two" or "nodes 2 and 3". */
+/** Lists what may number a word in a text, as in "HTTP/2", "phase two", "GPT-3 and 4" or "nodes 2 and 3". */
 function listSuffixes(word: string, text: string): string[] {
   const pattern = new RegExp(String.raw`\b${word}(?:[\s/\p{Pd}]([\w.]+)|s (\d.{0,15}\S*))`, 'giu')
-  return Array.from(text.matchAll(pattern), ([, single, list]) => single ?? list!)
+  const lists = text.matchAll(new RegExp(String.raw`\b${word}[\s/]?(${NUMBER_LIST})`, 'giu'))
+  return [
+    ...Array.from(text.matchAll(pattern), ([, single, list]) => single ?? list!),
+    ...[...lists].flatMap(([, list]) => list!.match(RE_LISTED_NUMBER) ?? []),
+  ]
 }
 
 /** A picture's label has `k1` for the article's `k_1` or `k₁`. */
@@ -162,7 +171,7 @@ function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value 
 
 /**
  * Creates the check for the slides of one outline. `language` is the outline's, which may differ from the article's.
- * The check returns the unknown labels of a picture that may redraw a figure, and warns about everything else.
+ * The check returns the unknown labels of a picture that may redraw a figure, once per outline, and warns about everything else.
  */
 export function createFactChecker(
   article: CitedArticle,
@@ -189,6 +198,7 @@ export function createFactChecker(
   const isLinked = (address: string) =>
     [...urls].some(url => url.startsWith(address) && RE_URL_BOUNDARY.test(url.slice(address.length)))
   const numberedPrefixes = new Set([...wholeText.matchAll(RE_HYPHENATED_NUMBER)].map(match => match[1]!.toLowerCase()))
+  const listedLabels = new Set<string>()
   const reportedNames = new Set<string>()
 
   return ({ lines, passage, additions, counts, mayRedrawFigure }) => {
@@ -210,7 +220,8 @@ export function createFactChecker(
     ) => {
       if (texts.some(isIn) || (code === 'quote-not-in-source' && isIn(joinPassage()))) return
       if (mayRedrawFigure && place.isDiagram) {
-        unchecked.add(label)
+        if (!listedLabels.has(label)) unchecked.add(label)
+        listedLabels.add(label)
         return
       }
       if (code === 'name-not-in-source') {
@@ -221,8 +232,7 @@ export function createFactChecker(
       const others = blocks.filter(({ text }) => isIn(text))
       const other = others.find(({ text }) => isLikely(text))
       const message = other
-        ? `${label} is not in the cited passage, but ${other.place}. ` +
-          `If you mean that one, add "${takeWords(other.text, CITATION_WORDS)}" to from:`
+        ? `${label} is not in the cited passage, but ${describeOtherBlock(other, blocks)}`
         : `${label} is not in the ${others.length > 0 ? 'cited passage' : 'article'}. Correct it, or declare it with <!-- adds: … -->`
       report.warn(place.line, message, code, place.file)
     }

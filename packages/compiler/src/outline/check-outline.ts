@@ -8,10 +8,10 @@ import { getPlacedBlocks, getRole } from '../layouts.ts'
 import { createText } from '../markdown/nodes.ts'
 import { isClosingSlide } from './build-outline-slides.ts'
 import { createFactChecker } from './check-facts.ts'
-import { CITATION_WORDS, resolveCitations } from './citations.ts'
+import { describeOtherBlock, resolveCitations } from './citations.ts'
 import { createPrivateTextFinder } from './find-private-text.ts'
 import { countSlideWords, listLabelLines, listSlideLines } from './slide-lines.ts'
-import { findNodes, getFigureUrl, listLeaves, takeWords } from './words.ts'
+import { findNodes, getFigureUrl, listLeaves } from './words.ts'
 
 /** What a slide shows, and the article's blocks that it cites. */
 export interface CheckedSlide {
@@ -75,13 +75,16 @@ export function createSlideChecker(
         if (near !== undefined || image.data?.drawing) return near ?? []
         const [first] = places
         const name = imagePaths.get(url) ?? 'this image'
-        const beside = first === undefined ? undefined : blocks.findLast(({ key }, at) => at <= first && key !== '')
+        const beside =
+          first === undefined
+            ? undefined
+            : (blocks.findLast(({ key }, at) => at <= first && first - at <= MAX_FIGURE_DISTANCE && key !== '') ??
+              blocks[first])
         if (additions.includes(name.replace(/^.*\//, ''))) return []
 
         const fix = name.endsWith('.drawing.svg') ? "Use a drawing's classes instead of colours, or declare" : 'Declare'
         const message = beside
-          ? `${name} is not beside the cited passage, but ${beside.place}. ` +
-            `If you mean that one, add "${takeWords(beside.text, CITATION_WORDS)}" to from:`
+          ? `${name} is not beside the cited passage, but ${describeOtherBlock(beside, blocks)}`
           : `${name} is not in the article. ${fix} it with <!-- adds: ${name} -->`
         report.warn(line, message, 'figure-not-in-source')
         return []

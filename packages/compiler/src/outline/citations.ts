@@ -1,7 +1,7 @@
 import type { Reporter } from '../diagnostics.ts'
 import type { CitableBlock } from './cited-article.ts'
 import type { OutlineComment } from './read-outline.ts'
-import { findRunEnd, foldText, joinWords, splitWords } from './words.ts'
+import { findRunEnd, foldText, joinWords, splitWords, takeWords } from './words.ts'
 
 /** A phrase, or a range from one phrase to another. */
 interface Citation {
@@ -10,7 +10,7 @@ interface Citation {
 }
 
 /** Enough to identify a block, and few enough to survive most edits. */
-export const CITATION_WORDS = 6
+const CITATION_WORDS = 6
 const MAX_LISTED_PLACES = 3
 
 const QUOTE = `["“”«»]`
@@ -68,13 +68,54 @@ export function findPhrase(phrase: string, blocks: readonly CitableBlock[], from
   return [headings, texts].find(({ length }) => length > 0) ?? partial
 }
 
+/** Where in a block a unique phrase is looked for, in words. */
+const MAX_PHRASE_START = 60
+
+/** Finds words that cite this block and no other. */
+export function findUniquePhrase(block: CitableBlock, blocks: readonly CitableBlock[]): string | undefined {
+  const words = splitWords(block.text)
+  const candidates = block.depth === undefined ? words.slice(0, MAX_PHRASE_START).keys() : [0]
+  for (const from of candidates) {
+    const end = block.depth === undefined ? findRunEnd(words, from, CITATION_WORDS) : undefined
+    const phrase = joinWords(words.slice(from, end))
+    if (phrase !== '' && findPhrase(phrase, blocks).join() === String(block.index)) return phrase
+    if (end === undefined) break
+  }
+  return undefined
+}
+
+/** Returns a quoted, unambiguous citation that includes a block. One without words of its own needs a range or a heading. */
+function suggestCitation(block: CitableBlock, blocks: readonly CitableBlock[]): string | undefined {
+  const last = takeWords(block.text, CITATION_WORDS)
+  for (let start = block.index; start >= 0; start--) {
+    const first = findUniquePhrase(blocks[start]!, blocks)
+    if (!first) continue
+
+    if (start < block.index && last && findPhrase(last, blocks, start)[0] === block.index)
+      return `"${first}" .. "${last}"`
+    if (extendToEnd(start, blocks) >= block.index) return `"${first}"`
+  }
+  return undefined
+}
+
+/** Says where a block is, and how to cite it. */
+export function describeOtherBlock(block: CitableBlock, blocks: readonly CitableBlock[]): string {
+  const citation = suggestCitation(block, blocks)
+  const fix = citation ? `add ${citation} to from:` : 'declare it with <!-- adds: … -->'
+  return `${block.place}. If you mean that one, ${fix}`
+}
+
 /** Finds the run of words that has most in common with a phrase, if that is at least half of it. */
-function findClosestText(phrase: string, blocks: readonly CitableBlock[]): { text: string; place: string } | undefined {
+function findClosestText(
+  phrase: string,
+  blocks: readonly CitableBlock[],
+): { text: string; block: CitableBlock } | undefined {
   const wanted = new Set(splitWords(phrase).map(foldText))
   const total = [...wanted].join('').length
-  let best: { text: string; place: string } | undefined
+  let best: { text: string; block: CitableBlock } | undefined
   let bestScore = total / 2 - 0.5
-  for (const { text, key, place } of blocks) {
+  for (const block of blocks) {
+    const { text, key } = block
     if ([...wanted].filter(word => key.includes(word)).join('').length <= bestScore) continue
     const words = splitWords(text)
     const keys = words.map(foldText)
@@ -82,7 +123,7 @@ function findClosestText(phrase: string, blocks: readonly CitableBlock[]): { tex
       if (!wanted.has(word)) return
       const end = Math.max(at + wanted.size + 1, findRunEnd(words, at, CITATION_WORDS) ?? 0)
       const score = [...new Set(keys.slice(at, end))].filter(other => wanted.has(other)).join('').length
-      if (score > bestScore) [bestScore, best] = [score, { text: joinWords(words.slice(at, end)), place }]
+      if (score > bestScore) [bestScore, best] = [score, { text: joinWords(words.slice(at, end)), block }]
     })
   }
   return best
@@ -92,8 +133,12 @@ function describeMissingPhrase(phrase: string, blocks: readonly CitableBlock[], 
   if (from > 0 && findPhrase(phrase, blocks).length > 0)
     return `"${phrase}" comes before the start of its range. Swap the two phrases`
   const closest = findClosestText(phrase, blocks)
+  const isUnique = closest && findPhrase(closest.text, blocks).join() === String(closest.block.index)
+  const citation = closest && (isUnique ? `"${closest.text}"` : suggestCitation(closest.block, blocks))
   return `"${phrase}" is not in the article's public text. ${
-    closest ? `The closest text is "${closest.text}", ${closest.place}` : 'Copy about six words of one paragraph'
+    closest && citation
+      ? `The closest text is ${citation}, ${closest.block.place}`
+      : 'Copy about six words of one paragraph'
   }`
 }
 

@@ -6,30 +6,14 @@ import { stringify } from 'yaml'
 import { compile } from '../compile.ts'
 import { getPlacedBlocks, getRole } from '../layouts.ts'
 import { toPlainText } from '../markdown/nodes.ts'
-import { CITATION_WORDS, findPhrase } from './citations.ts'
+import { findUniquePhrase } from './citations.ts'
 import { printMarkdown } from './print-markdown.ts'
 import { isDiagram, RE_PART_COUNTER } from './slide-lines.ts'
-import { findNodes, findRunEnd, joinWords, splitWords } from './words.ts'
+import { findNodes } from './words.ts'
 
 /** Hugo and Jekyll would otherwise publish the outline as a page. */
 export function formatOutlineFrontmatter(source: string, minutes?: number, lang?: string): string {
   return `---\n${stringify({ source, minutes, lang, draft: true, published: false }, { lineWidth: 0 })}---`
-}
-
-/** Where in a block a unique phrase is looked for, in words. */
-const MAX_PHRASE_START = 60
-
-/** Finds words that cite this block and no other. */
-function findUniquePhrase(block: CitableBlock, blocks: readonly CitableBlock[]): string | undefined {
-  const words = splitWords(block.text)
-  const candidates = block.depth === undefined ? words.slice(0, MAX_PHRASE_START).keys() : [0]
-  for (const from of candidates) {
-    const end = block.depth === undefined ? findRunEnd(words, from, CITATION_WORDS) : undefined
-    const phrase = joinWords(words.slice(from, end))
-    if (phrase !== '' && findPhrase(phrase, blocks).join() === String(block.index)) return phrase
-    if (end === undefined) break
-  }
-  return undefined
 }
 
 /** Cites the blocks on a slide's lines. A block without words of its own is reached through its neighbours. */

@@ -98,7 +98,7 @@ export interface PrintHooks {
   loadScenes: (markup: string, language?: string) => Promise<PrintDeck['scenes']>
 }
 
-export type ReadingViewParts = Pick<PageContext, 'cover' | 'drawings' | 'exercises' | 'scenes'>
+export type ReadingViewParts = Pick<PageContext, 'cover' | 'exercises' | 'pictures'>
 
 export interface ReadingViewHooks {
   renderForReadingView: (

@@ -152,10 +152,10 @@ async function renderPortrait(
   component: string,
   props: Record<string, unknown>,
   frames: readonly IllustrationFrame[],
+  shown: IllustrationFrame,
   language: Language,
   isNight: boolean,
 ): Promise<string | undefined> {
-  const shown = frames.findLast(({ isPrinted }) => isPrinted) ?? frames.at(-1)!
   const description = shown.altText ?? shown.caption ?? ''
   const renderNested = async (frame: IllustrationFrame, place: string) =>
     (await renderToString(h(IllustrationSvg, { frame }))).replace(/^<svg[^>]*>/, () => `<svg ${place}>`)
@@ -200,30 +200,20 @@ async function renderIllustration(
       renderStreet(view, language, false, captions),
       renderStreet(view, language, true, captions),
     ])
-    return { wide, portrait }
+    return [{ frame: { wide, portrait } }]
   }
   const steps = getIllustrationFrames(component, props as Record<string, unknown>, language, captions)
   if (!steps) return undefined
-  const portrait = await renderPortrait(
-    component,
-    props as Record<string, unknown>,
-    steps,
-    language,
-    night !== undefined,
+
+  const isNight = night !== undefined
+  return Promise.all(
+    steps.map(async step => {
+      const { caption, altText, isPrinted } = step
+      const wide = await renderFrame(step, isNight, FULL_BLEED_COMPONENTS.has(component))
+      const portrait = await renderPortrait(component, props as Record<string, unknown>, steps, step, language, isNight)
+      return { frame: { wide, portrait }, caption, altText, isPrinted }
+    }),
   )
-  const marked = steps.filter(({ isPrinted }) => isPrinted)
-  const printed = await Promise.all(
-    (marked.length > 0 ? marked : steps.slice(-1)).map(async frame => ({
-      svg: await renderFrame(frame, night !== undefined, FULL_BLEED_COMPONENTS.has(component)),
-      caption: frame.caption,
-    })),
-  )
-  return {
-    // The last step shows the most.
-    wide: printed.at(-1)!.svg,
-    steps: printed,
-    ...(portrait && { portrait }),
-  }
 }
 
 export default { renderCover, render: renderIllustration } satisfies StaticIllustrations

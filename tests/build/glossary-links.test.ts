@@ -6,9 +6,8 @@ import { renderReadingPage } from '../../src/build/reading-view/page.ts'
 function listLinks(source: string, glossary?: [string, string][]): string[] {
   const html = renderReadingPage(buildReadingView(`# Title\n\n${source}`, { file: 'a.md' }), {
     translate: () => 'Label',
-    scenes: new Map(),
+    pictures: new Map(),
     exercises: new Map(),
-    drawings: new Map(),
     getSlideRoute: () => undefined,
     links: {},
     glossary,

@@ -13,8 +13,7 @@ import { createTranslator } from '../../src/locales/translate.ts'
 
 const around: PageContext = {
   translate: createTranslator('en', readMessages('en')),
-  scenes: new Map(),
-  drawings: new Map(),
+  pictures: new Map(),
   getSlideRoute: () => undefined,
   links: {},
   exercises: new Map(),
@@ -87,15 +86,13 @@ it("shows the text above a scene, its commands, the PDF's steps and the text bel
   const reading = buildReadingView(source, { file: 'a.md' })
   const steps = ['First', 'Between', 'Last'].map((caption, at) => ({
     caption,
+    frame: { wide: '<svg width="9" height="9"></svg>' },
     altText: 'A pod',
     isPrinted: at === 1 ? undefined : (true as const),
   }))
-  const images = { size: [9, 9] as [number, number], all: [], steps: steps.map(() => ({ parts: [], lines: [] })) }
-  const scenes = new Map([
-    ['scale', { file: 'a', isQuestion: false, scene: { steps, wide: images, portrait: images } }],
-  ])
-  const handout = renderHandout(reading, { ...around, scenes }, 'a4')
-  for (const html of [handout, renderReadingPage(reading, { ...around, scenes })])
+  const pictures = new Map([['scale', { steps }]])
+  const handout = renderHandout(reading, { ...around, pictures }, 'a4')
+  for (const html of [handout, renderReadingPage(reading, { ...around, pictures })])
     expect(html).toMatch(/Above\..*kubectl run a.*kubectl get pods.*First.*Last.*Below\./s)
   expect(handout).not.toContain('Between')
 })

@@ -16,7 +16,10 @@ async function buildFiles(label: string): Promise<Map<string, string>> {
   })
   const wide = `<svg width="100" height="50"><title>${label}</title></svg>`
   await writeReadingView(
-    { ...prepared, context: { ...prepared.context, drawings: new Map([['second', { wide }]]) } },
+    {
+      ...prepared,
+      context: { ...prepared.context, pictures: new Map([['second', { steps: [{ frame: { wide } }] }]]) },
+    },
     out,
   )
   const entries = await readdir(out, { recursive: true, withFileTypes: true })

@@ -25,6 +25,6 @@ const outputs = {
   slides: JSON.stringify(captioned.map(({ frontmatter }) => frontmatter.captions ?? frontmatter.borrowedCaptions)),
   notes: slides.map(({ note }) => note).join('\n'),
   reading: reading.passages.map(({ bodyHtml }) => bodyHtml).join('\n'),
-  handout: [...context.drawings.values()].flatMap(({ steps = [] }) => steps.map(({ caption }) => caption)).join('\n'),
+  handout: [...context.pictures.values()].flatMap(({ steps }) => steps.map(({ caption }) => caption)).join('\n'),
 }
 process.stdout.write(JSON.stringify(outputs))

@@ -4,7 +4,6 @@ import { expect, it } from 'vitest'
 import { buildReadingView, parseSceneBlock } from '#compiler'
 import config from '../../deck.config.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
-import { renderStepSvg } from '../../src/build/reading-view/scene-svg.ts'
 import { renderForReadingView } from '../../src/kubernetes/reading-view/render-for-reading-view.ts'
 import { loadBlockFrames } from '../../src/kubernetes/scene-block/load-scene-block.ts'
 import { projectRoot } from '../../src/paths.ts'
@@ -24,13 +23,13 @@ it.each(decks)('shows the commands of each scene block in the reading view in $l
   const reading = buildReadingView(readFileSync(join(projectRoot, article), 'utf8'), { file: article, deckConfig })
   const ids = ['rolling-update', 'bad-rollout']
   const passages = reading.passages.filter(({ id }) => ids.includes(id))
-  const { scenes } = await renderForReadingView({ ...reading, passages }, { hasPlayground: false })
+  const { pictures } = await renderForReadingView({ ...reading, passages }, { hasPlayground: false })
   const blocks = readBlocks(article)
   expect(blocks).toHaveLength(ids.length)
   for (const [index, id] of ids.entries()) {
-    const { steps, wide, portrait } = scenes.get(id)!.scene
+    const { steps } = pictures.get(id)!
     const altTexts = steps.map(({ altText }) => altText).join(' ')
-    const drawings = [wide, portrait].map(images => steps.map((_, step) => renderStepSvg(images, step)).join(''))
+    const drawings = (['wide', 'portrait'] as const).map(shape => steps.map(({ frame }) => frame[shape]).join(''))
     for (const { text } of parseSceneBlock(blocks[index]!).commands)
       for (const shown of [altTexts, ...drawings]) expect(compact(shown)).toContain(compact(text))
   }

@@ -12,12 +12,11 @@ it('exercises start from the same step in Node and in the browser', async () => 
 
 it('finds illustrations by component name', async () => {
   const { render, renderCover } = await loadIllustrations()
-  expect(await render({ component: 'FourWords' }, 'fr')).toEqual({
-    wide: expect.stringContaining('conteneur'),
-    portrait: expect.stringContaining('conteneur'),
-    steps: [{ caption: expect.stringContaining('Les pods'), svg: expect.stringContaining('conteneur') }],
+  expect((await render({ component: 'FourWords' }, 'fr'))!.at(-1)).toMatchObject({
+    frame: { wide: expect.stringContaining('conteneur'), portrait: expect.stringContaining('conteneur') },
+    caption: expect.stringContaining('Les pods'),
   })
-  expect((await render({ component: 'FourWords' }, 'en'))!.wide).toContain('<title>container, ')
+  expect((await render({ component: 'FourWords' }, 'en'))!.at(-1)!.frame.wide).toContain('<title>container, ')
   expect(await renderCover({ component: 'ClusterStrand' }, 'en')).toContain('class="strand night"')
   expect(await render({ component: 'Unknown' }, 'en')).toBeUndefined()
   expect(await renderCover({ component: 'FourWords' }, 'en')).toBeUndefined()

@@ -1,7 +1,7 @@
 import type { ReadingOptions, ReadingView } from '#compiler'
 import type { Language } from '../../locales/translate.ts'
 import type { PageContext } from './page.ts'
-import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { copyFile, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { buildReadingView } from '#compiler'
 import extension from '#extension'
@@ -13,9 +13,9 @@ import { projectRoot } from '../run-command.ts'
 import { buildGlossary } from './build-glossary.ts'
 import { loadConfigDiagrams } from './config-diagrams.ts'
 import { createCodeHighlighter } from './highlight-code.ts'
-import { getDiagramFileName, renderReadingPage } from './page.ts'
-import { getStandaloneColourCss, renderStillSvg } from './scene-svg.ts'
+import { renderReadingPage } from './page.ts'
 import { findReadingScript, writeClient } from './write-client.ts'
+import { writePictures } from './write-pictures.ts'
 
 export interface ReadingViewOptions extends Omit<ReadingOptions, 'highlight'> {
   source: string
@@ -63,7 +63,7 @@ export async function prepareReading({
   const article = buildReadingView(source, { ...options, highlight })
   highlight.dispose()
   const passages = article.passages.map(passage => legacy.upgradePassage?.(passage, article.language) ?? passage)
-  const { reading, drawings: configured } = await loadConfigDiagrams({ ...article, passages })
+  const { reading, pictures: configured } = await loadConfigDiagrams({ ...article, passages })
   const language = resolveLanguage(reading.language)
   const { deckConfig: config, findText } = options
   const hasPlayground = links.cluster !== undefined
@@ -77,8 +77,7 @@ export async function prepareReading({
     context: {
       translate: createTranslator(language, readMessages(language)),
       exercises: parts?.exercises ?? new Map(),
-      scenes: parts?.scenes ?? new Map(),
-      drawings: new Map([...configured, ...(parts?.drawings ?? [])]),
+      pictures: new Map([...configured, ...(parts?.pictures ?? [])]),
       cover: parts?.cover,
       isDark,
       links,
@@ -94,27 +93,7 @@ export async function writeReadingView(
   { reading, context: around, language }: PreparedReading,
   out: string,
 ): Promise<void> {
-  await mkdir(join(out, 'scenes'), { recursive: true })
-  for (const { file, scene, links } of around.scenes.values()) {
-    for (const shape of ['wide', 'portrait'] as const) {
-      await writeFile(join(out, 'scenes', `${file}.${shape}.json`), JSON.stringify({ ...scene[shape], links }))
-      await writeFile(join(out, 'scenes', `${file}.${shape}.svg`), await renderStillSvg(scene[shape]))
-    }
-  }
-  const diagramCss = await readFile(join(projectRoot, 'src/styles/diagram.css'), 'utf8')
-  const styleTag =
-    `<style>${await getStandaloneColourCss()}:root{--line-weight:1.5px;--font-sans:Inter,system-ui,sans-serif}${diagramCss}` +
-    '</style>'
-  for (const [id, drawing] of around.drawings) {
-    for (const shape of ['wide', 'portrait'] as const) {
-      if (drawing[shape]) {
-        await writeFile(
-          join(out, 'scenes', getDiagramFileName(id, drawing, shape)),
-          drawing[shape].replace('</title>', () => `</title>${styleTag}`),
-        )
-      }
-    }
-  }
+  await writePictures(around.pictures, join(out, 'scenes'))
   const html = renderReadingPage(reading, around).replace(
     '<html ',
     () => `<html data-words="${JSON.stringify(getClientMessages(language)).replaceAll('"', '&quot;')}" `,

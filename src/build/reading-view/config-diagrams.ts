@@ -1,4 +1,5 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
+import type { PagePicture } from './page-picture.ts'
 import { readFile } from 'node:fs/promises'
 import { selectLabels } from '../../components/diagram/quiz-labels.ts'
 import { parseDrawing } from '../../components/drawing-registry.ts'
@@ -22,22 +23,14 @@ function getLabelQuiz(svg: string): Pick<ReadingPassage, 'question' | 'answerHtm
   return items.length > 0 ? { question, answerHtml: `<ol>${items.join('')}</ol>` } : { answerHtml: '' }
 }
 
-/** An SVG in landscape, and optionally in portrait for phones. */
-export interface ResponsiveSvg {
-  wide: string
-  portrait?: string
-  /** The steps that the slides' PDF prints. */
-  steps?: { svg: string; caption?: string }[]
-}
-
 /**
  * Loads the deck config's diagrams by passage ID, with element IDs that are unique on the page. For a numbered diagram,
  * the passage also gets the question and answer.
  */
 export async function loadConfigDiagrams(
   reading: ReadingView,
-): Promise<{ reading: ReadingView; drawings: Map<string, ResponsiveSvg> }> {
-  const drawings = new Map<string, ResponsiveSvg>()
+): Promise<{ reading: ReadingView; pictures: Map<string, PagePicture> }> {
+  const pictures = new Map<string, PagePicture>()
   const passages: ReadingPassage[] = []
   for (const passage of reading.passages) {
     const {
@@ -56,11 +49,17 @@ export async function loadConfigDiagrams(
     const [svg, portrait] =
       diagram === undefined || highlight ? [] : await Promise.all([diagram, `${diagram}.upright`].map(readSvg))
     if (svg)
-      drawings.set(id, {
-        wide: prepareSvg(svg, `${id}-`),
-        ...(portrait && { portrait: prepareSvg(portrait, `${id}-portrait-`) }),
+      pictures.set(id, {
+        steps: [
+          {
+            frame: {
+              wide: prepareSvg(svg, `${id}-`),
+              ...(portrait && { portrait: prepareSvg(portrait, `${id}-portrait-`) }),
+            },
+          },
+        ],
       })
     passages.push(svg && numbered ? { ...passage, ...getLabelQuiz(svg) } : passage)
   }
-  return { reading: { ...reading, passages }, drawings }
+  return { reading: { ...reading, passages }, pictures }
 }

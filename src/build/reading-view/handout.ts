@@ -1,17 +1,15 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { Translate } from '../../locales/translate.ts'
-import type { ResponsiveSvg } from './config-diagrams.ts'
-import type { PageContext, PageScene } from './page.ts'
+import type { PagePicture, PageStep, SvgFrame } from './page-picture.ts'
+import type { PageContext } from './page.ts'
+import { listPrintedSteps } from '../../components/picture-steps.ts'
 import { escapeHtml } from '../meta-tags.ts'
-import { getPagePassages, insertPicture, renderChoices } from './passages.ts'
+import { getPagePassages, insertPictures, renderChoices } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
-import { renderStepSvg } from './scene-svg.ts'
 
 /** In mm. */
 export const PAPER_SIZES = { a4: { width: 210, height: 297 }, letter: { width: 215.9, height: 279.4 } } as const
 export type PaperSize = keyof typeof PAPER_SIZES
-
-type PrintedStep = NonNullable<ResponsiveSvg['steps']>[number]
 
 interface NumberedQuestion {
   id: string
@@ -40,12 +38,12 @@ function splitTerminalQuestion({
 }
 
 /** The questions that have an answer, in document order. */
-function collectQuestions(passages: readonly ReadingPassage[], scenes: PageContext['scenes']): NumberedQuestion[] {
+function collectQuestions(passages: readonly ReadingPassage[], pictures: PageContext['pictures']): NumberedQuestion[] {
   return passages
     .flatMap(passage => {
       const lab = splitTerminalQuestion(passage)
       if (lab) return [{ id: passage.id, question: passage.title, answerHtml: lab.answer }]
-      const sceneAnswer = scenes.get(passage.id)?.scene.answer
+      const sceneAnswer = pictures.get(passage.id)?.scene?.answer
       const answerHtml = passage.answerHtml || (sceneAnswer ? `<p>${escapeHtml(sceneAnswer)}</p>` : '')
       return answerHtml ? [{ id: passage.id, question: passage.question ?? passage.title, answerHtml }] : []
     })
@@ -56,28 +54,20 @@ function collectQuestions(passages: readonly ReadingPassage[], scenes: PageConte
 const LONG_ARTICLE_WORDS = 1000
 const WRITING_LINES = 4
 
-/** A question shows only the step that asks it. */
-function listSceneSteps({ scene: { steps, portrait }, isQuestion }: PageScene): PrintedStep[] {
-  return steps.flatMap(({ caption, altText, isPrinted }, index) =>
-    (isQuestion ? index === 0 : isPrinted)
-      ? { svg: renderStepSvg(portrait, index, escapeHtml(altText || caption)), caption: isQuestion ? '' : caption }
-      : [],
-  )
-}
-
 /** The browser divides the steps into rows, once it knows the size of their text. */
-function renderSteps(steps: readonly PrintedStep[]): string {
-  const figures = steps.map(({ svg, caption }, at) => {
+function renderSteps(steps: readonly PageStep[], shape: keyof SvgFrame): string {
+  const figures = steps.map(({ frame, caption }, at) => {
+    const svg = flattenSvgLabel(frame[shape] ?? frame.wide)
     const number = steps.length > 1 ? `<b>${at + 1}</b> ` : ''
     return `<figure>${svg}${caption ? `<figcaption>${number}<span>${escapeHtml(caption)}</span></figcaption>` : ''}</figure>`
   })
   return `<div class="steps">${figures.join('')}</div>`
 }
 
-function renderPicture(scene: PageScene | undefined, drawing: ResponsiveSvg | undefined): string {
-  if (scene) return renderSteps(listSceneSteps(scene))
-  if (drawing?.steps) return renderSteps(drawing.steps)
-  return drawing ? `<div class="drawing">${flattenSvgLabel(drawing.wide)}</div>` : ''
+function renderPicture({ steps, isQuestion, scene }: PagePicture): string {
+  const { frame, caption } = steps[0]!
+  if (!scene && steps.length === 1 && !caption) return `<div class="drawing">${flattenSvgLabel(frame.wide)}</div>`
+  return renderSteps(isQuestion ? [{ frame }] : listPrintedSteps(steps), scene ? 'portrait' : 'wide')
 }
 
 /** Merges an SVG's title and description into one label, which is all that a PDF keeps. */
@@ -109,24 +99,22 @@ function renderAnswerSpace(passage: ReadingPassage, asked: NumberedQuestion | un
 /** Renders the handout: text and pictures, space to write, and answers and the glossary at the end. */
 export function renderHandout(
   reading: ReadingView,
-  { translate, scenes, drawings, cover, brandingCss: look = '', glossary = [] }: PageContext,
+  { translate, pictures, cover, brandingCss: look = '', glossary = [] }: PageContext,
   paper: PaperSize,
 ): string {
   const { title, meta, language } = reading
   const passages = getPagePassages(reading)
   const formatMessage = (key: string) => escapeHtml(translate({ key: `reading.${key}` }))
-  const asked = collectQuestions(passages, scenes)
+  const asked = collectQuestions(passages, pictures)
   const body = passages
     .map(passage => {
       const { id, kind, level, titleHtml, isUntitled } = passage
-      const scene = scenes.get(id)
       const heading = isUntitled
         ? `<span id="${escapeHtml(id)}"></span>`
         : `<h${level} id="${escapeHtml(id)}" class="${kind}">${titleHtml}</h${level}>`
       if (kind === 'name') return heading
-      const picture = renderPicture(scene, drawings.get(id))
       const typed = splitTerminalQuestion(passage)?.typed
-      const content = typed ? picture + typed : insertPicture(passage, picture, scene?.isQuestion)
+      const content = typed ?? insertPictures(passage, pictures, renderPicture)
       const space = renderAnswerSpace(
         passage,
         asked.find(one => one.id === id),

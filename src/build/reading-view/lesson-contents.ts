@@ -29,10 +29,10 @@ interface ChapterDraft {
 }
 
 /** Answers are left out, so that a search doesn't give them away. */
-function getPassageText(passage: ReadingPassage, { scenes }: PageContext): string {
+function getPassageText(passage: ReadingPassage, { pictures }: PageContext): string {
   const { id, leadHtml, bodyHtml, question, choices } = passage
-  const scene = scenes.get(id)
-  const captions = scene && !scene.isQuestion ? scene.scene.steps.map(({ caption }) => caption) : []
+  const picture = pictures.get(id)
+  const captions = picture && !picture.isQuestion ? picture.steps.map(({ caption }) => caption) : []
   return [extractHtmlText(leadHtml), ...captions, extractHtmlText(bodyHtml), question, ...choices]
     .filter(Boolean)
     .join('\n')

@@ -1,16 +1,15 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { Translate } from '../../locales/translate.ts'
 import type { SiteHeader } from '../site/render-site-header.ts'
-import type { ResponsiveSvg } from './config-diagrams.ts'
+import type { PagePicture } from './page-picture.ts'
 import type { PagePassage } from './passages.ts'
-import type { ReadableScene } from './scene-svg.ts'
-import { hashContent } from '../../cache.ts'
 import { renderInlineCode } from '../../components/inline-code.ts'
 import { escapeHtml, renderMetaTags } from '../meta-tags.ts'
 import { extractAnnotatedCode } from './annotated-code.ts'
 import { getTermId, linkGlossaryTerms } from './link-glossary.ts'
-import { getPagePassages, groupByChapter, insertPicture, renderChoices } from './passages.ts'
+import { getPagePassages, groupByChapter, insertPictures, renderChoices } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
+import { renderPicture } from './render-picture.ts'
 import { getExerciseUrl, renderSidebar } from './render-sidebar.ts'
 
 /** File name of the link preview image, next to the page. */
@@ -32,12 +31,10 @@ export interface PageContext {
   cover?: string
   /** Starts in dark mode, whatever the system's setting. */
   isDark?: boolean
-  /** By passage ID. */
-  scenes: ReadonlyMap<string, PageScene>
+  /** A passage's own picture has the passage's ID. One in its text has the ID of its position marker. */
+  pictures: ReadonlyMap<string, PagePicture>
   /** By passage ID. */
   exercises: ReadonlyMap<string, readonly OfferedExercise[]>
-  /** The deck config's diagrams, by passage ID. */
-  drawings: ReadonlyMap<string, ResponsiveSvg>
   /** The route of the slide that shows a passage. */
   getSlideRoute: (id: string) => string | undefined
   /** Relative to the page. Omitted ones get no link. */
@@ -56,16 +53,6 @@ export interface PageContext {
   glossary?: readonly (readonly [word: string, meaning: string])[]
 }
 
-/** A scene and the base name of its files. */
-export interface PageScene {
-  file: string
-  scene: ReadableScene
-  /** A question shows only its first step. */
-  isQuestion: boolean
-  /** Replaces each step's `runs`. They are too long for the page, so they load with the drawing. */
-  links?: readonly (string | null)[]
-}
-
 function getContentSecurityPolicy(header?: SiteHeader): string {
   return [
     "default-src 'self'",
@@ -82,65 +69,6 @@ const WORDS_PER_MINUTE = 180
 
 export function getReadingMinutes({ words }: Pick<ReadingView, 'words'>): number {
   return Math.max(1, Math.round(words / WORDS_PER_MINUTE))
-}
-
-/** Renders a scene with its captions as a list, which works without JavaScript. */
-function renderScene(
-  { file, scene: { steps, wide, portrait, simplified }, isQuestion, links: stepLinks }: PageScene,
-  { translate, links }: PageContext,
-): string {
-  const formatMessage = (key: string, params = {}) => escapeHtml(translate({ key: `reading.${key}`, params }))
-  const [first] = steps
-  const stills =
-    `<noscript><picture><source media="(max-width: 640px)" srcset="scenes/${file}.portrait.svg">` +
-    `<img src="scenes/${file}.wide.svg" alt="${escapeHtml(first!.altText || first!.caption)}" ` +
-    `width="${wide.size[0]}" height="${wide.size[1]}"></picture></noscript>`
-  const size = `--wide:${wide.size.join('/')};--portrait:${portrait.size.join('/')}`
-  const view = `<div class="view" style="${size}"><div class="picture" data-file="${file}">${stills}</div></div>`
-  if (isQuestion) return `<figure class="scene still">${view}</figure>`
-  const items = steps
-    .map(({ caption, runs }) => `<li${runs ? ` data-runs="${runs}"` : ''}><p>${escapeHtml(caption)}</p></li>`)
-    .join('')
-  const tryLink =
-    links.cluster && (stepLinks || steps.some(({ runs }) => runs))
-      ? ` <a class="try" href="${links.cluster}" hidden>${formatMessage('try')}</a>`
-      : ''
-  const bar =
-    `<p class="place"><span class="bar">${'<i></i>'.repeat(steps.length)}` +
-    `</span> <span class="position">${formatMessage('steps', { count: steps.length })}</span>${tryLink}</p>`
-  return (
-    `<figure class="scene"><div class="stage">${view}${bar}</div><ol ` +
-    `class="sentences">${items}</ol>${simplified ? `<figcaption>${escapeHtml(simplified)}</figcaption>` : ''}</figure>`
-  )
-}
-
-function getSvgSize(svg: string) {
-  return /width="([\d.]+)" height="([\d.]+)"/.exec(svg)!.slice(1) as [width: string, height: string]
-}
-
-/** Reserves space for a diagram, which loads lazily. On a phone, it scrolls unless it has a portrait version. */
-function renderDiagram(diagram: ResponsiveSvg, id: string): string {
-  const { wide, portrait } = diagram
-  const [width, height] = getSvgSize(wide)
-  const files = {
-    wide: `scenes/${getDiagramFileName(id, diagram, 'wide')}`,
-    portrait: `scenes/${getDiagramFileName(id, diagram, 'portrait')}`,
-  }
-  const still =
-    `<noscript><picture>${portrait ? `<source media="(max-width: 640px)" srcset="${files.portrait}">` : ''}<img ` +
-    `src="${files.wide}" alt="${/<desc[^>]*>([^<]*)</.exec(wide)?.[1] ?? ''}" width="${width}" height="${height}">` +
-    '</picture></noscript>'
-  const portraitFile = portrait ? ` data-portrait="${files.portrait}"` : ''
-  const portraitSize = portrait ? `;--portrait:${getSvgSize(portrait).join('/')}` : ''
-  return (
-    `<figure class="drawing" tabindex="0" data-wide="${files.wide}"${portraitFile} ` +
-    `style="--wide:${width}/${height};--height:${height}px${portraitSize}">${still}</figure>`
-  )
-}
-
-/** File name, with a content hash, of a diagram. */
-export function getDiagramFileName(id: string, diagram: ResponsiveSvg, shape: 'wide' | 'portrait'): string {
-  return `diagram-${id}-${hashContent(diagram[shape] ?? '').slice(0, 8)}.${shape}.svg`
 }
 
 function renderHeading(
@@ -171,9 +99,9 @@ function renderExerciseCards(id: string, context: PageContext): string {
 
 function renderQuestion(
   { id, question, choices, answerKey, answerHtml }: ReadingPassage,
-  { scenes, translate }: PageContext,
+  { pictures, translate }: PageContext,
 ): string {
-  const sceneAnswer = scenes.get(id)?.scene.answer
+  const sceneAnswer = pictures.get(id)?.scene?.answer
   const answer = answerHtml || (sceneAnswer ? `<p>${escapeHtml(sceneAnswer)}</p>` : '')
   const label = escapeHtml(translate({ key: 'reading.answer' }))
   const revealed = answer ? `<div class="answer"><p class="label">${label}</p>${answer}</div>` : ''
@@ -202,9 +130,6 @@ function renderPassage(item: PagePassage, context: PageContext, language: string
   const { id, kind, leadHtml, bodyHtml, config } = item
   const heading = renderHeading(item, context)
   if (kind === 'name') return heading
-  const scene = context.scenes.get(id)
-  const drawing = context.drawings.get(id)
-  const picture = scene ? renderScene(scene, context) : drawing ? renderDiagram(drawing, id) : ''
   const lead = leadHtml && `<div class="lead">${leadHtml}</div>`
   const marked = extractAnnotatedCode(bodyHtml, config, language)
   // The implicit question is "which line?", and tapping a line answers it.
@@ -217,7 +142,7 @@ function renderPassage(item: PagePassage, context: PageContext, language: string
     config.component === 'TerminalSession' ? (/<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? []) : []
   const content = session
     ? `<div class="lab">${session}${lead}${bodyHtml.replace(session, '')}</div>`
-    : insertPicture(item, picture, scene?.isQuestion)
+    : insertPictures(item, context.pictures, (picture, pictureId) => renderPicture(picture, pictureId, context))
   return `${heading}\n${content}\n${renderQuestion(item, context)}\n${renderExerciseCards(id, context)}`
 }
 

@@ -1,4 +1,5 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
+import type { PagePicture } from './page-picture.ts'
 import type { OfferedExercise, PageContext } from './page.ts'
 import { SCENE_POSITION } from '#compiler'
 import { escapeHtml } from '../meta-tags.ts'
@@ -56,11 +57,17 @@ export function listFirstOffers(
   )
 }
 
-/** Puts a passage's picture where its `scene` block was, or else between its lead and its text. */
-export function insertPicture({ leadHtml, bodyHtml }: ReadingPassage, picture: string, isLast = false): string {
+/** Returns a passage's text with its pictures, each rendered by `render`. */
+export function insertPictures(
+  { id, leadHtml, bodyHtml }: ReadingPassage,
+  pictures: PageContext['pictures'],
+  render: (picture: PagePicture, id: string) => string,
+): string {
+  const own = pictures.get(id)
+  const picture = own ? render(own, id) : ''
   const lead = leadHtml && `<div class="lead">${leadHtml}</div>`
   if (bodyHtml.includes(SCENE_POSITION)) return lead + bodyHtml.replace(SCENE_POSITION, () => picture)
-  return isLast ? lead + bodyHtml + picture : lead + picture + bodyHtml
+  return own?.isQuestion ? lead + bodyHtml + picture : lead + picture + bodyHtml
 }
 
 /** Labels choices with letters as the slides do, in place of the article's own. Returns HTML. */

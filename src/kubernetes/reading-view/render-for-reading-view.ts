@@ -1,13 +1,15 @@
 import type { ReadingView, SceneScript, TextLookup } from '#compiler'
 import type { DeckEntry, SlideConfig } from '#compiler/config'
-import type { ResponsiveSvg } from '../../build/reading-view/config-diagrams.ts'
-import type { OfferedExercise, PageScene } from '../../build/reading-view/page.ts'
+import type { PagePicture, PageStep } from '../../build/reading-view/page-picture.ts'
+import type { OfferedExercise } from '../../build/reading-view/page.ts'
 import type { ReadableScene } from '../../build/reading-view/scene-svg.ts'
 import type { ReadingViewHooks } from '../../extension.ts'
 import type { Language } from '../../locales/translate.ts'
 import { join } from 'node:path'
 import { SCENE_BLOCK } from '#compiler'
 import { load } from '../../../bin/load.js'
+import { escapeHtml } from '../../build/meta-tags.ts'
+import { renderStepSvg } from '../../build/reading-view/scene-svg.ts'
 import { hashContent } from '../../cache.ts'
 import { UserError } from '../../errors.ts'
 import { resolveLanguage } from '../../locales/messages.ts'
@@ -29,7 +31,7 @@ export interface StaticIllustrations {
   /** Returns undefined if the slide's component is not one of the talk's covers. */
   renderCover: (slide: SlideConfig, language: Language) => Promise<string | undefined>
   /** Returns undefined if the slide's component has no static version. */
-  render: (slide: SlideConfig, language: Language, captions?: string[]) => Promise<ResponsiveSvg | undefined>
+  render: (slide: SlideConfig, language: Language, captions?: string[]) => Promise<PageStep[] | undefined>
 }
 
 export async function loadIllustrations(): Promise<StaticIllustrations> {
@@ -62,14 +64,22 @@ export default story => toReadableScene(story, ${JSON.stringify(language)})`
   return (await evaluateModule<ReadableScene>(code, story)).value
 }
 
+function listSceneSteps({ steps, wide, portrait }: ReadableScene): PageStep[] {
+  return steps.map(({ caption, altText, isPrinted }, index) => {
+    const label = escapeHtml(altText || caption)
+    const frame = { wide: renderStepSvg(wide, index, label), portrait: renderStepSvg(portrait, index, label) }
+    return { frame, caption, altText, isPrinted }
+  })
+}
+
 /** Returns the scenes by passage ID. */
 async function renderScenes(
   { passages, language }: ReadingView,
   { config: deck, findText, hasPlayground }: { config?: DeckEntry; findText?: TextLookup; hasPlayground: boolean },
-): Promise<Map<string, PageScene>> {
+): Promise<Map<string, PagePicture>> {
   // A hidden slide's part of a sequence must not return in another scene.
   const configs = [...passages.map(({ config }) => config), ...Object.values(deck?.slides ?? {})]
-  const shown = new Map<string, PageScene>()
+  const shown = new Map<string, PagePicture>()
   for (const { id, config } of passages) {
     const { scene, input, layout } = embedBlock(tryEmbedRecording(limitToOwnPart(config, configs), findText), findText)
     if (scene === undefined || !(isBlockName(scene) || resolveSceneFile(scene))) continue
@@ -78,7 +88,9 @@ async function renderScenes(
     const links =
       hasPlayground && !isQuestion && isBlockName(scene) ? await loadBlockLinks(input as SceneScript) : undefined
     const file = `${scene}-${hashContent(JSON.stringify([drawn, links])).slice(0, 8)}`
-    shown.set(id, { file, isQuestion, scene: drawn, links })
+    const { steps, ...extras } = drawn
+    const runs = steps.map(step => step.runs)
+    shown.set(id, { steps: listSceneSteps(drawn), isQuestion, scene: { ...extras, file, runs, links } })
   }
   return shown
 }
@@ -112,15 +124,14 @@ export const renderForReadingView: ReadingViewHooks['renderForReadingView'] = as
   const reading = { ...view, passages: view.passages.map(each => ({ ...each, config: withTagScene(each.config) })) }
   const language = resolveLanguage(reading.language)
   const cover = context.config?.slides?.cover
-  const drawings = new Map<string, ResponsiveSvg>()
+  const illustrations = new Map<string, PagePicture>()
   for (const { id, config, captions } of reading.passages) {
-    const svg = config.component && (await (await loadIllustrations()).render(config, language, captions))
-    if (svg) drawings.set(id, svg)
+    const steps = config.component && (await (await loadIllustrations()).render(config, language, captions))
+    if (steps) illustrations.set(id, { steps })
   }
   return {
-    drawings,
     cover: cover?.component ? await (await loadIllustrations()).renderCover(cover, language) : undefined,
     exercises: context.hasPlayground ? getOfferedExercises(reading, language, context.config) : new Map(),
-    scenes: await renderScenes(reading, context),
+    pictures: new Map([...illustrations, ...(await renderScenes(reading, context))]),
   }
 }

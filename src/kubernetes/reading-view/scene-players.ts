@@ -1,4 +1,4 @@
-import type { PageScene } from '../../build/reading-view/page.ts'
+import type { SceneExtras } from '../../build/reading-view/page-picture.ts'
 import type { StepDrawing } from '../view/draw/drawing-pieces.ts'
 import type { MountedDrawing } from '../view/mounted-drawing.ts'
 import type { PackedAnimation } from './scene-animation.ts'
@@ -12,13 +12,13 @@ const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
 /** A mounted scene that shows one step at a time. */
 interface StepView {
   go: (step: number) => void
-  links?: PageScene['links']
+  links?: SceneExtras['links']
 }
 
 async function mountStepView(container: HTMLElement): Promise<StepView> {
   const animation = (await fetch(
     `scenes/${container.dataset.file}.${narrowScreen.matches ? 'portrait' : 'wide'}.json`,
-  ).then(response => response.json())) as PackedAnimation & Pick<PageScene, 'links'>
+  ).then(response => response.json())) as PackedAnimation & Pick<SceneExtras, 'links'>
   const drawings = unpackDrawings(animation)
   const [width, height] = animation.size
   const root = document.createElement('div')

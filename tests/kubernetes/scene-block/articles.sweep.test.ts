@@ -132,17 +132,18 @@ it('lists captions that can be pasted back', async () => {
 
 it("has every click in the reading view, and each command's first and last in print", async () => {
   const reading = buildReadingView(createArticle(`${CREATE}\nkubectl get pods`), { file: 'a.md' })
-  const { scenes } = await renderForReadingView(reading, { hasPlayground: true })
-  const { steps } = scenes.get('demo')!.scene
+  const { pictures } = await renderForReadingView(reading, { hasPlayground: true })
+  const { steps } = pictures.get('demo')!
   expect(steps.at(-1)).toMatchObject({ caption: 'kubectl get pods', altText: expect.stringContaining('Running') })
   expect(steps.slice(0, -1).map(({ isPrinted }) => Boolean(isPrinted))).toEqual([true, true, false, false, true])
 })
 
 it('links each click in the reading view to its cluster, with the files', async () => {
   const reading = buildReadingView(createArticle(`${CREATE}\nkubectl apply -f pod.yaml`), { file: 'a.md' })
-  const { scenes } = await renderForReadingView(reading, { hasPlayground: true, findText: () => POD })
-  const { scene, links = [] } = scenes.get('demo')!
-  expect(links).toHaveLength(scene.steps.length)
+  const { pictures } = await renderForReadingView(reading, { hasPlayground: true, findText: () => POD })
+  const { scene, steps } = pictures.get('demo')!
+  const { links = [] } = scene!
+  expect(links).toHaveLength(steps.length)
   const opened = await openLink(links.at(-1)!)
   if (typeof opened === 'string') expect.fail(opened)
   expect(list(opened.run.cluster, 'pods')).toHaveLength(3)

@@ -1,0 +1,29 @@
+import type { PictureStep } from '../../components/picture-steps.ts'
+import type { ReadableScene } from './scene-svg.ts'
+
+/** SVG in landscape, and optionally in portrait for phones. Each has a `width` and a `height`. */
+export interface SvgFrame {
+  wide: string
+  portrait?: string
+}
+
+export type PageStep = PictureStep<SvgFrame>
+
+/** What a scene has besides its steps. */
+export interface SceneExtras extends Omit<ReadableScene, 'steps'> {
+  /** The base name of its files. */
+  file: string
+  /** For each step, the live cluster that interactive mode starts from. */
+  runs: readonly (string | undefined)[]
+  /** Replaces `runs`. They are too long for the page, so they load with the animation. */
+  links?: readonly (string | null)[]
+}
+
+/** A picture in the reading view and the handout. */
+export interface PagePicture {
+  /** At least one. */
+  steps: PageStep[]
+  /** The first step asks the passage's question, and the others give its answer away. */
+  isQuestion?: boolean
+  scene?: SceneExtras
+}

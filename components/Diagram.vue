@@ -1,12 +1,11 @@
 <script setup lang="ts">
-import type { DiagramStepCaption } from '../src/components/drawing-registry.ts'
 import type { ActorName } from '../src/components/symbols/symbols.ts'
 import { computed, onMounted, useId, useTemplateRef, watch } from 'vue'
+import { listDiagramSteps } from '../src/components/diagram/diagram-steps.ts'
 import DiagramCaption from '../src/components/diagram/DiagramCaption.vue'
 import DiagramCaptionsPage from '../src/components/diagram/DiagramCaptionsPage.vue'
 import { highlightNodes } from '../src/components/diagram/highlight-nodes.ts'
 import { selectLabels } from '../src/components/diagram/quiz-labels.ts'
-import { replaceCaptions } from '../src/components/diagram/replace-captions.ts'
 import SvgDrawing from '../src/components/diagram/SvgDrawing.vue'
 import { useUnfolding } from '../src/components/diagram/useUnfolding.ts'
 import { findDrawing } from '../src/components/drawing-registry.ts'
@@ -31,44 +30,39 @@ const props = defineProps<{
   numbered?: boolean
   /** The alt text of a `.drawing.svg`. */
   alt?: string
+  /** The captions of a `.drawing.svg`, one on each line. */
+  captions?: string
 }>()
 
 const id = `${useId()}-`
 const drawing = findDrawing(props.name)
-const steps = props.numbered || props.highlight ? [] : (props.steps ?? drawing?.steps ?? [])
 const written = useCaptions(`Diagram/${props.name}`)
-const captions = computed(() =>
-  props.steps || props.highlight ? undefined : drawing?.captions && replaceCaptions(drawing.captions, written.value),
-)
-const step = useSteps(props.numbered ? 1 : steps.length, props.at)
+const picture = computed(() => listDiagramSteps(drawing, props, written.value))
+const step = useSteps(picture.value.steps.length - 1, props.at)
 const findActorLink = useSlideLinks()
 const root = useTemplateRef<SVGSVGElement>('root')
 const animation = props.steps || props.highlight || props.numbered ? undefined : drawing?.animation
 useUnfolding(animation, root, props.at)
 
 const isSinglePagePrint = useSinglePagePrint()
-const showsNumbers = computed(() => props.numbered && step.value === 0 && !isSinglePagePrint.value)
-const highlightedIds = computed(
-  () => new Set(props.highlight ?? (isSinglePagePrint.value ? [] : steps[step.value - 1])),
-)
+const shown = computed(() => {
+  const { steps, summary } = picture.value
+  return (isSinglePagePrint.value ? summary : steps[step.value]) ?? steps[0]!
+})
+const showsNumbers = computed(() => shown.value.frame.labels === 'numbers')
+const highlightedIds = computed(() => new Set(shown.value.frame.highlighted))
 
 const content = computed(
-  () => drawing && selectLabels(showsNumbers.value ? 'numbers' : 'names', drawing.content).replaceAll('{id}', id),
+  () => drawing && selectLabels(shown.value.frame.labels, drawing.content).replaceAll('{id}', id),
 )
 const attributes = computed(() =>
   Object.fromEntries(
     Object.entries(drawing?.attributes ?? {}).map(([key, value]) => [key, value.replaceAll('{id}', id)]),
   ),
 )
-/** An answer without a question sums up the steps, so print needs no page for their captions. */
-const summary = computed(() => (captions.value?.question ? undefined : captions.value?.answer))
-const caption = computed((): DiagramStepCaption | undefined => {
-  if (!captions.value) return undefined
-  const { first = '', steps, question, answer } = captions.value
-  if (props.numbered) return { words: (showsNumbers.value ? question : answer) ?? '' }
-  if (isSinglePagePrint.value) return { words: summary.value ?? first }
-  return step.value === 0 ? { words: first } : steps[step.value - 1]
-})
+const caption = computed(() => shown.value.captionParts)
+const hasCaptions = computed(() => picture.value.steps[0]!.captionParts !== undefined)
+const clickCaptions = computed(() => picture.value.steps.slice(1).flatMap(({ captionParts }) => captionParts ?? []))
 
 const { $renderContext } = useSlideContext()
 const { isPrintMode } = useNav()
@@ -92,8 +86,9 @@ function linkActors() {
 function applyHighlight() {
   if (!root.value) return
   highlightNodes(root.value, highlightedIds.value)
-  const introduced = props.highlight ?? steps.slice(0, step.value).flat()
-  const isComplete = !props.highlight && (isSinglePagePrint.value || steps.length === 0)
+  const { steps } = picture.value
+  const introduced = steps.slice(0, step.value + 1).flatMap(({ frame }) => frame.highlighted)
+  const isComplete = !props.highlight && (isSinglePagePrint.value || props.numbered || steps.length === 1)
   for (const node of root.value.querySelectorAll<SVGElement>('.subtitled'))
     node.classList.toggle('upcoming', !isComplete && !introduced.includes(node.dataset.node!))
 }
@@ -107,14 +102,14 @@ watch(content, linkActors, { flush: 'post' })
 
 const classes = computed(() => ({
   'numbered': showsNumbers.value,
-  'takes-height': captions.value,
+  'takes-height': hasCaptions.value,
   'unfolds': animation,
   'opener': props.highlight,
 }))
 </script>
 
 <template>
-  <SvgDrawing v-if="drawing?.attributes['data-clicks']" :drawing :alt />
+  <SvgDrawing v-if="drawing?.attributes['data-clicks']" :drawing :alt :captions="captions?.split('\n')" />
   <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- a drawing of our own -->
   <svg v-else-if="drawing" ref="root" v-bind="attributes" :class="classes" v-html="content" />
   <p v-else role="alert" data-slide-error>No drawing named {{ name }}: run <code>npm run diagrams</code></p>
@@ -123,5 +118,5 @@ const classes = computed(() => ({
       <DiagramCaption :caption="caption" />
     </p>
   </Teleport>
-  <DiagramCaptionsPage v-if="captions && isSinglePagePrint && !numbered && !summary" :captions="captions.steps" />
+  <DiagramCaptionsPage v-if="hasCaptions && isSinglePagePrint && !picture.summary" :captions="clickCaptions" />
 </template>

@@ -1,5 +1,6 @@
 /** Renders the illustrations to static SVG for the reading view. */
 import type { SlideConfig } from '#compiler/config'
+import type { PageStep } from '../../src/build/reading-view/page-picture.ts'
 import type { StaticIllustrations } from '../../src/kubernetes/reading-view/render-for-reading-view.ts'
 import type { Language } from '../../src/locales/translate.ts'
 import type { LoopPods } from './illustrations/control-loop.ts'
@@ -47,19 +48,13 @@ async function renderCover({ component }: SlideConfig, language: Language): Prom
     .replace('viewBox="0 0 980 552"', 'viewBox="32 16 916 456" width="916" height="456"')
 }
 
-/** The street in its slide's final state: the question, the answer, or the morning. */
 async function renderStreet(
   view: StreetView,
+  step: number,
   language: Language,
   isPortrait: boolean,
-  captions?: string[],
+  description: string,
 ): Promise<string> {
-  const step = STREET_STEPS[view].length - 1
-  const { names, actions } = getStreetLabels(language)
-  const description = [
-    getStreetCaption(view, step, captions),
-    ...(view === 'answer' ? names.map((name, at) => `${name.replace('\n', ' ')}: ${actions[at]}.`) : []),
-  ].join(' ')
   const svg = await renderToString(h(StreetPicture, { view, step, language, isPortrait }))
   return svg
     .replace(
@@ -73,6 +68,24 @@ async function renderStreet(
         : 'viewBox="36 8 1208 604" width="868" height="434" role="img"',
     )
     .replace('>', () => `><title>${escapeHtml(description)}</title>`)
+}
+
+function renderStreetSteps(view: StreetView, language: Language, captions?: string[]): Promise<PageStep[]> {
+  const { names, actions } = getStreetLabels(language)
+  const windows = actions.map((action, index) => `${names[index]!.replace('\n', ' ')} – ${action}.`)
+
+  return Promise.all(
+    STREET_STEPS[view].map(async ({ lit = 0 }, step) => {
+      // The slide keeps its question while the windows light up, but a page shows a caption only once.
+      const written = getStreetCaption(view, step, captions)
+      const caption = lit > 0 && written === getStreetCaption(view, step - 1, captions) ? windows[lit - 1] : written
+      const altText = [written, ...windows.slice(0, lit)].join(' ')
+
+      const wide = await renderStreet(view, step, language, false, altText)
+      const portrait = await renderStreet(view, step, language, true, altText)
+      return { frame: { wide, portrait }, caption, altText }
+    }),
+  )
 }
 
 type FrameFactories = Readonly<
@@ -194,14 +207,8 @@ async function renderIllustration(
   language: Language,
   captions = findTalkCaptions(component, props, language),
 ): ReturnType<StaticIllustrations['render']> {
-  if (component === 'Street') {
-    const { view } = props as { view: StreetView }
-    const [wide, portrait] = await Promise.all([
-      renderStreet(view, language, false, captions),
-      renderStreet(view, language, true, captions),
-    ])
-    return [{ frame: { wide, portrait } }]
-  }
+  if (component === 'Street') return renderStreetSteps((props as { view: StreetView }).view, language, captions)
+
   const steps = getIllustrationFrames(component, props as Record<string, unknown>, language, captions)
   if (!steps) return undefined
 

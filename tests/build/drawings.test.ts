@@ -13,6 +13,7 @@ const STATES = readFileSync(resolveProjectPath('tests/fixtures/renderers/states.
 const UNKNOWN_CLASS = '<svg viewBox="0 0 868 330">\n<text class="blue shiny" x="99" y="99">Secret</text></svg>'
 const MALFORMED = '<svg viewBox="0 0 868 330">\n<text class="blue">Secret</g></svg>'
 const IMAGE = '![An entry](a.drawing.svg)'
+const CAPTIONS = '<!-- slide: captions -->\n\n1. Stored\n2. Aged\n   - Ask why\n3. Dropped\n4. Reloaded'
 
 async function compileWith(body: string, svg = STATES, frontmatter = '') {
   const article = `---\nlang: en\n${frontmatter}\n---\n\n# Caches\n\n## Entries\n\n${body}\n`
@@ -66,10 +67,36 @@ it('warns if other content shrinks the text', async () => {
   expect(deck.warnings).toEqual([expect.stringContaining("makes this drawing's text too small")])
 })
 
-it('shows each static state in the reading view, with the alt text', async () => {
-  const { reading } = await prepareDeckReading((await compileWith(IMAGE)).deck)
+it('shows each static state of a drawing in a list, with the alt text', async () => {
+  const { reading } = await prepareDeckReading((await compileWith(`- One ${IMAGE}`)).deck)
   const html = JSON.stringify(reading.passages)
   for (const text of ['An entry (1/2)', 'An entry (2/2)', 'visibility=']) expect(html).toContain(text)
+})
+
+it('captions each click on the slide and in the reading view, and gives the cues to the presenter', async () => {
+  const { deck, output } = await compileWith(`${IMAGE}\n\n${CAPTIONS}`)
+  expect(deck.problems).toEqual([])
+  expect(output).toContain('captions="Stored&#10;Aged&#10;Dropped&#10;Reloaded"')
+  expect(output).toContain('[click] Ask why')
+
+  const { reading, context } = await prepareDeckReading(deck)
+  const { steps } = [...context.pictures.values()][0]!
+  expect(steps.map(({ caption }) => caption)).toEqual(['Stored', 'Aged', 'Dropped', 'Reloaded'])
+  expect(new Set(steps.map(({ frame }) => frame.wide)).size).toBe(4)
+  expect(reading.passages.at(-1)!.bodyHtml).not.toMatch(/Aged|Ask why/)
+})
+
+it.each([
+  `<!-- slide: this, hide -->\n\n${IMAGE}\n\n${CAPTIONS}`,
+  `<!-- slide: this, hide only -->\n\n${IMAGE}\n\n${CAPTIONS}`,
+  `${IMAGE}\n\n<!-- slide: this, hide -->\n\n${CAPTIONS}`,
+  `${IMAGE}\n\n<!-- slide: this, hide only -->\n\n${CAPTIONS}`,
+  `${IMAGE}\n\n<!-- slide: skip -->\n\n${CAPTIONS}`,
+])('publishes no private caption: %j', async body => {
+  const { deck, output } = await compileWith(`Text.\n\n## Exam\n\n${body}`)
+  const { reading, context } = await prepareDeckReading(deck)
+  expect(output).not.toContain('captions=')
+  expect(JSON.stringify([reading, ...context.pictures])).not.toContain('Aged')
 })
 
 it('gives the web editor the compiled drawing, and a notice for its icons', async () => {

@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs'
 import process from 'node:process'
 import talk from '../../deck.config.ts'
 import { prepareReading } from '../../src/build/reading-view/build.ts'
+import { listShownCaptions } from '../../src/build/reading-view/shown-captions.ts'
+import { listPrintedSteps } from '../../src/components/picture-steps.ts'
 import { borrowCaptions } from '../../src/slidev/node/borrow-captions.ts'
 import { readSlides } from '../../src/slidev/node/restore-deck.ts'
 
@@ -24,7 +26,11 @@ const { reading, context } = await prepareReading({
 const outputs = {
   slides: JSON.stringify(captioned.map(({ frontmatter }) => frontmatter.captions ?? frontmatter.borrowedCaptions)),
   notes: slides.map(({ note }) => note).join('\n'),
-  reading: reading.passages.map(({ bodyHtml }) => bodyHtml).join('\n'),
-  handout: [...context.pictures.values()].flatMap(({ steps }) => steps.map(({ caption }) => caption)).join('\n'),
+  reading: reading.passages
+    .flatMap(passage => [passage.bodyHtml, ...listShownCaptions(passage, context.pictures)])
+    .join('\n'),
+  handout: [...context.pictures.values()]
+    .flatMap(({ steps }) => listPrintedSteps(steps).map(({ caption }) => caption))
+    .join('\n'),
 }
 process.stdout.write(JSON.stringify(outputs))

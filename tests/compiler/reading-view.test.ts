@@ -41,6 +41,11 @@ function getArticleWords(source: string): string[] {
   )
 }
 
+/** A caption list's nested items are for the presenter. */
+function removeCues(source: string): string {
+  return source.replace(/<!-- slide: captions -->\n\n(?:.+\n)+/g, list => list.replace(/^ +- .*\n/gm, ''))
+}
+
 function stripTags(html: string): string {
   return html
     .replace(/<\/?(?:strong|em|a|code|del|sup|sub)\b[^>]*>/g, '')
@@ -92,7 +97,7 @@ describe('the reading view', () => {
     const expanded = source.replace(/^<<< (.*)/gm, (_, file) => `\`\`\`\n${findText(file)}\`\`\``)
     expect(
       findMissingWords(
-        getArticleWords(expanded),
+        getArticleWords(removeCues(expanded)),
         getPageWords(source, { file: deckConfig.article, deckConfig, findText }),
       ),
     ).toEqual([])

@@ -118,7 +118,7 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
     await open(`${language}/read/#the-thread`, phone, async page => {
       const which = page.locator('.passage:has(#the-thread) .which')
       expect(await which.locator('.answer').isVisible()).toBe(false)
-      expect(await page.locator('.passage:has(#the-thread) .captions').count()).toBe(0)
+      expect(await page.locator('.passage:has(#the-thread) .captions:not(.answer *)').count()).toBe(0)
       await which.locator('.line').nth(6).tap()
       await which.locator('.answer').waitFor()
       expect(await which.locator('.answered, .tapped').count()).toBe(1)

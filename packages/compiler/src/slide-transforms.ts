@@ -6,6 +6,7 @@ import { applyLayouts } from './fit/apply-layouts.ts'
 import { finalizeSlides, splitToFit } from './fit/fit-slides.ts'
 import { addFootnotes, reserveFootnoteSpace } from './fit/footnotes.ts'
 import { insertCustomSlides } from './slides/custom-slides.ts'
+import { addDrawingCues } from './slides/drawing-captions.ts'
 import { addItemClicks } from './slides/incremental-list-clicks.ts'
 import { addBlockClicks } from './slides/pauses.ts'
 import { resolveLinks } from './slides/resolve-links.ts'
@@ -34,6 +35,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   addFootnotes,
   addItemClicks,
   addBlockClicks,
+  addDrawingCues,
   inheritClocks,
   selectShortVersion,
   insertCustomSlides,

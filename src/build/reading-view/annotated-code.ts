@@ -1,6 +1,8 @@
 import type { SlideConfig } from '#compiler/config'
 import { escapeHtml } from '../meta-tags.ts'
 
+const RE_CAPTION_LIST = /<([ou]l) class="captions".*?<\/\1>/s
+
 interface LineAnnotation {
   line: string
   label?: Record<string, string>
@@ -9,14 +11,14 @@ interface LineAnnotation {
 }
 
 /**
- * Splits a passage into its code, with line annotations, and the remaining HTML. Returns undefined if it has no
+ * Splits a passage into its annotated code, its captions and the remaining HTML. Returns undefined if it has no
  * annotations. `--indent` is the hanging indent of wrapped lines.
  */
 export function extractAnnotatedCode(
   bodyHtml: string,
   { component, props }: SlideConfig,
   language: string,
-): { code: string; rest: string } | undefined {
+): { code: string; captions: string; rest: string } | undefined {
   const annotations =
     component === 'MarkedFile' ? (props as { marks?: LineAnnotation[] } | undefined)?.marks : undefined
   const [code] = /<pre class="code"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? []
@@ -28,6 +30,6 @@ export function extractAnnotatedCode(
     const attribute = label ? ` data-label="${escapeHtml(label[language] ?? label.en ?? '')}"` : ''
     return `<span class="line" style="--indent:${indent.length + 2}ch"${attribute}>${content}`
   })
-  // The slide's captions would give the answer away.
-  return { code: annotated, rest: bodyHtml.replace(code, '').replace(/<ol class="captions"[\s\S]*?<\/ol>/, '') }
+  const [captions = ''] = RE_CAPTION_LIST.exec(bodyHtml) ?? []
+  return { code: annotated, captions, rest: bodyHtml.replace(code, '').replace(captions, '') }
 }

@@ -1,4 +1,5 @@
 import type { ArticleDiagrams } from '../deck/render-diagrams.ts'
+import type { SvgFrame } from './page-picture.ts'
 import { renderWithCache } from '../diagram-cache.ts'
 import { logWarning } from '../log.ts'
 
@@ -17,19 +18,19 @@ async function renderPortraitVariants(sources: readonly string[], article: strin
 }
 
 /**
- * Returns the markup of an article's diagrams by name, in landscape and portrait. In portrait, a sequence diagram that
- * spans several slides is one image.
+ * Returns an article's diagrams by name, in landscape and portrait. In portrait, a sequence diagram that
+ * spans several slides is one image, so its other parts are empty.
  * @param drawn the diagrams of the slides
  * @param drawn.diagrams their names, by source
  * @param drawn.files their SVG files
  * @param article its name in messages
  * @param includePortrait false for print
  */
-export async function renderInlineDiagrams(
+export async function loadArticleDiagrams(
   { diagrams, files }: ArticleDiagrams,
   article: string,
   includePortrait: boolean,
-): Promise<Map<string, string>> {
+): Promise<Map<string, SvgFrame>> {
   const wide = new Map(
     [...files].map(([name, bytes]) => [name.replace(/^.*[\\/]|\.svg$/g, ''), new TextDecoder().decode(bytes)]),
   )
@@ -38,14 +39,7 @@ export async function renderInlineDiagrams(
     [...diagrams.values()].flatMap((parts, diagramIndex) =>
       parts.map(({ name }, partIndex) => {
         const portrait = portraits[diagramIndex]
-        const landscape = `<span class="wide">${wide.get(name)!.replaceAll('{id}', `${name}-`)}</span>`
-        return [
-          name,
-          landscape +
-            (portrait
-              ? `<span class="portrait">${partIndex === 0 ? portrait.replaceAll('{id}', `${name}-portrait-`) : ''}</span>`
-              : ''),
-        ] as const
+        return [name, { wide: wide.get(name)!, portrait: portrait && partIndex > 0 ? '' : portrait }] as const
       }),
     ),
   )

@@ -1,5 +1,6 @@
 import type { ReadingOptions, ReadingView } from '#compiler'
 import type { Language } from '../../locales/translate.ts'
+import type { ArticleSvgs } from './article-pictures.ts'
 import type { PageContext } from './page.ts'
 import { copyFile, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -10,15 +11,18 @@ import { resolveLanguage } from '../../locales/messages.ts'
 import { readMessages } from '../../locales/read.ts'
 import { createTranslator } from '../../locales/translate.ts'
 import { projectRoot } from '../run-command.ts'
+import { createPictureLookup, renderFigures } from './article-pictures.ts'
 import { buildGlossary } from './build-glossary.ts'
 import { loadConfigDiagrams } from './config-diagrams.ts'
 import { createCodeHighlighter } from './highlight-code.ts'
 import { renderReadingPage } from './page.ts'
+import { removeShownCaptions } from './shown-captions.ts'
 import { findReadingScript, writeClient } from './write-client.ts'
 import { writePictures } from './write-pictures.ts'
 
-export interface ReadingViewOptions extends Omit<ReadingOptions, 'highlight'> {
+export interface ReadingViewOptions extends Omit<ReadingOptions, 'highlight' | 'drawing' | 'hasSteps'> {
   source: string
+  svgs?: ArticleSvgs
   links: PageContext['links']
   slideOf: PageContext['getSlideRoute']
   /** Starts in dark mode, whatever the system's setting. */
@@ -50,6 +54,7 @@ function getClientMessages(language: Language): Record<string, string> {
  */
 export async function prepareReading({
   source,
+  svgs = {},
   links,
   slideOf,
   address,
@@ -60,7 +65,7 @@ export async function prepareReading({
     match[1]!.toLowerCase(),
   )
   const highlight = await createCodeHighlighter(fences)
-  const article = buildReadingView(source, { ...options, highlight })
+  const article = buildReadingView(source, { ...options, ...createPictureLookup(svgs), highlight })
   highlight.dispose()
   const passages = article.passages.map(passage => legacy.upgradePassage?.(passage, article.language) ?? passage)
   const { reading, pictures: configured } = await loadConfigDiagrams({ ...article, passages })
@@ -71,13 +76,15 @@ export async function prepareReading({
     config !== undefined || reading.passages.some(({ config: slideConfig }) => slideConfig.scene !== undefined)
   const hooks = isIllustrated || hasPlayground ? await extension.loadReadingView?.() : undefined
   const parts = await hooks?.renderForReadingView(reading, { config, findText, hasPlayground })
+  const pictures = new Map([...renderFigures(reading, svgs), ...configured, ...(parts?.pictures ?? [])])
+
   return {
-    reading,
+    reading: { ...reading, passages: reading.passages.map(passage => removeShownCaptions(passage, pictures)) },
     language,
     context: {
       translate: createTranslator(language, readMessages(language)),
       exercises: parts?.exercises ?? new Map(),
-      pictures: new Map([...configured, ...(parts?.pictures ?? [])]),
+      pictures,
       cover: parts?.cover,
       isDark,
       links,

@@ -1,10 +1,11 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
-import type { PagePicture } from './page-picture.ts'
+import type { PagePicture, SvgFrame } from './page-picture.ts'
 import { readFile } from 'node:fs/promises'
-import { selectLabels } from '../../components/diagram/quiz-labels.ts'
 import { parseDrawing } from '../../components/drawing-registry.ts'
 import { findNamedDiagram } from '../../named-diagrams.ts'
+import { findTalkCaptions } from '../../slidev/node/borrow-captions.ts'
 import { escapeHtml } from '../meta-tags.ts'
+import { renderDiagramSteps } from './render-diagram-steps.ts'
 
 /** The question and answer for a diagram whose labels are replaced with numbers. */
 function getLabelQuiz(svg: string): Pick<ReadingPassage, 'question' | 'answerHtml'> {
@@ -23,43 +24,30 @@ function getLabelQuiz(svg: string): Pick<ReadingPassage, 'question' | 'answerHtm
   return items.length > 0 ? { question, answerHtml: `<ol>${items.join('')}</ol>` } : { answerHtml: '' }
 }
 
-/**
- * Loads the deck config's diagrams by passage ID, with element IDs that are unique on the page. For a numbered diagram,
- * the passage also gets the question and answer.
- */
+async function readDiagram(name: string, language: string): Promise<SvgFrame | undefined> {
+  const paths = [name, `${name}.upright`].map(variant => findNamedDiagram(variant, language))
+  const [wide, portrait] = await Promise.all(paths.map(path => path && readFile(path, 'utf8')))
+  return wide ? { wide, portrait } : undefined
+}
+
+/** Loads the deck config's diagrams by passage ID. For a numbered one, the passage also gets the question and answer. */
 export async function loadConfigDiagrams(
   reading: ReadingView,
 ): Promise<{ reading: ReadingView; pictures: Map<string, PagePicture> }> {
+  const { language } = reading
   const pictures = new Map<string, PagePicture>()
   const passages: ReadingPassage[] = []
+
   for (const passage of reading.passages) {
-    const {
-      id,
-      config: { diagram, numbered, highlight },
-    } = passage
-    const readSvg = async (name: string) => {
-      const path = findNamedDiagram(name, reading.language)
-      return path && readFile(path, 'utf8')
-    }
-    const prepareSvg = (svg: string, ids: string) =>
-      selectLabels(numbered ? 'numbers' : 'names', svg)
-        .replace(/ data-(?:steps|tellings)="[^"]*"/g, '')
-        .replaceAll('{id}', ids)
+    const { id, config, captions } = passage
     // A chapter opener repeats a diagram that the reader has already seen.
-    const [svg, portrait] =
-      diagram === undefined || highlight ? [] : await Promise.all([diagram, `${diagram}.upright`].map(readSvg))
-    if (svg)
-      pictures.set(id, {
-        steps: [
-          {
-            frame: {
-              wide: prepareSvg(svg, `${id}-`),
-              ...(portrait && { portrait: prepareSvg(portrait, `${id}-portrait-`) }),
-            },
-          },
-        ],
-      })
-    passages.push(svg && numbered ? { ...passage, ...getLabelQuiz(svg) } : passage)
+    const name = config.highlight ? undefined : config.diagram
+    const svg = name && (await readDiagram(name, language))
+    if (svg) {
+      const written = captions ?? (config.steps ? undefined : findTalkCaptions('Diagram', { name }, language))
+      pictures.set(id, { steps: renderDiagramSteps(svg, id, config, written) })
+    }
+    passages.push(svg && config.numbered ? { ...passage, ...getLabelQuiz(svg.wide) } : passage)
   }
   return { reading: { ...reading, passages }, pictures }
 }

@@ -8,6 +8,7 @@ import { extractHtmlText } from './html-text.ts'
 import { findGlossary, getTermId } from './link-glossary.ts'
 import { getReadingMinutes, GLOSSARY_ID } from './page.ts'
 import { getPagePassages, groupByChapter, listFirstOffers } from './passages.ts'
+import { listShownCaptions } from './shown-captions.ts'
 
 const MIN_CHAPTER_WORDS = 50
 const MAX_SUMMARY_LENGTH = 66
@@ -30,9 +31,8 @@ interface ChapterDraft {
 
 /** Answers are left out, so that a search doesn't give them away. */
 function getPassageText(passage: ReadingPassage, { pictures }: PageContext): string {
-  const { id, leadHtml, bodyHtml, question, choices } = passage
-  const picture = pictures.get(id)
-  const captions = picture && !picture.isQuestion ? picture.steps.map(({ caption }) => caption) : []
+  const { leadHtml, bodyHtml, question, choices } = passage
+  const captions = listShownCaptions(passage, pictures)
   return [extractHtmlText(leadHtml), ...captions, extractHtmlText(bodyHtml), question, ...choices]
     .filter(Boolean)
     .join('\n')

@@ -134,7 +134,9 @@ function renderPassage(item: PagePassage, context: PageContext, language: string
   const marked = extractAnnotatedCode(bodyHtml, config, language)
   // The implicit question is "which line?", and tapping a line answers it.
   if (marked && item.answerHtml && item.question === undefined) {
-    const asked = renderQuestion({ ...item, question: context.translate({ key: 'reading.tap' }) }, context)
+    // The slide's captions would give the answer away.
+    const answerHtml = item.answerHtml + marked.captions
+    const asked = renderQuestion({ ...item, answerHtml, question: context.translate({ key: 'reading.tap' }) }, context)
     return `${heading}\n${lead}<div class="which">${marked.code}${asked}</div>${marked.rest}\n${renderExerciseCards(id, context)}`
   }
   // The command's output answers the title, so it comes before the explanation.

@@ -1,7 +1,7 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { PagePicture } from './page-picture.ts'
 import type { OfferedExercise, PageContext } from './page.ts'
-import { SCENE_POSITION } from '#compiler'
+import { PICTURE_POSITION } from '#compiler'
 import { escapeHtml } from '../meta-tags.ts'
 
 /** A bold lead that is only the start of a sentence is merged back into its paragraph. */
@@ -59,15 +59,22 @@ export function listFirstOffers(
 
 /** Returns a passage's text with its pictures, each rendered by `render`. */
 export function insertPictures(
-  { id, leadHtml, bodyHtml }: ReadingPassage,
+  { id, leadHtml, bodyHtml, figures = [] }: ReadingPassage,
   pictures: PageContext['pictures'],
   render: (picture: PagePicture, id: string) => string,
 ): string {
-  const own = pictures.get(id)
-  const picture = own ? render(own, id) : ''
-  const lead = leadHtml && `<div class="lead">${leadHtml}</div>`
-  if (bodyHtml.includes(SCENE_POSITION)) return lead + bodyHtml.replace(SCENE_POSITION, () => picture)
-  return own?.isQuestion ? lead + bodyHtml + picture : lead + picture + bodyHtml
+  const renderById = (pictureId: string) => {
+    const picture = pictures.get(pictureId)
+    return picture ? render(picture, pictureId) : ''
+  }
+
+  let html = (leadHtml && `<div class="lead">${leadHtml}</div>`) + bodyHtml
+  if (!html.includes(PICTURE_POSITION))
+    html = pictures.get(id)?.isQuestion ? html + PICTURE_POSITION : PICTURE_POSITION + html
+
+  for (const figure of [{ id, position: PICTURE_POSITION }, ...figures])
+    html = html.replace(figure.position, () => renderById(figure.id))
+  return html
 }
 
 /** Labels choices with letters as the slides do, in place of the article's own. Returns HTML. */

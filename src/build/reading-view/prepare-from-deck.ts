@@ -5,7 +5,6 @@ import type { PreparedReading, ReadingViewOptions } from './build.ts'
 import type { SlideIndex } from './index-slides.ts'
 import { basename, dirname, join } from 'node:path'
 import { collectAssetRequests } from '#compiler'
-import { renderStaticStates } from '../../components/diagram/drawing-states.ts'
 import { readSlides } from '../../slidev/node/restore-deck.ts'
 import { loadBaseArticle } from '../deck/base-article.ts'
 import { createFontLookup } from '../deck/font-lookup.ts'
@@ -14,7 +13,7 @@ import { createTextLookup } from '../deck/include-lookup.ts'
 import { resolveArticle } from '../deck/project-config.ts'
 import { readSource } from '../deck/read-source.ts'
 import { renderArticleDiagrams } from '../deck/render-diagrams.ts'
-import { renderInlineDiagrams } from './article-diagrams.ts'
+import { loadArticleDiagrams } from './article-diagrams.ts'
 import { createBrandingAssets, createTitleFontAssets } from './branding-assets.ts'
 import { prepareReading } from './build.ts'
 import { indexSlides } from './index-slides.ts'
@@ -56,7 +55,7 @@ export async function prepareDeckReading(
   const branding = createBrandingAssets(look, dirname(entry), !siteOptions)
   // The font decides what a hidden slide holds. The deck has a copy of it, even if a course chose it.
   const fontFile = !citedArticle && Array.isArray(look.font) ? look.font[0]?.file : undefined
-  const diagrams = await renderInlineDiagrams(drawn, article, siteOptions !== undefined)
+  const diagrams = await loadArticleDiagrams(drawn, article, siteOptions !== undefined)
   const prepared = await prepareReading({
     source,
     file: article,
@@ -69,7 +68,7 @@ export async function prepareDeckReading(
     findText,
     lessonLinks: lesson?.links,
     diagrams: drawn.diagrams,
-    drawing: name => (drawings.has(name) ? renderStaticStates(drawings.get(name)!) : diagrams.get(name)),
+    svgs: { diagrams, drawings },
     isDark: deck[0]?.colorSchema === 'dark',
     slideOf: id => slides.findOwn(id)?.route,
     ...(siteOptions ?? { links: {} }),

@@ -1,16 +1,17 @@
 <script setup lang="ts">
 import type { ParsedDrawing } from '../drawing-registry.ts'
 import { computed, nextTick, onBeforeUnmount, onMounted, shallowRef, useTemplateRef } from 'vue'
+import { listPrintedSteps } from '../picture-steps.ts'
 import { useNav, useSlideContext } from '../slide/client.ts'
 import { printClicksBySlide } from '../slide/print-clicks.ts'
 import SlideFooter from '../slide/SlideFooter.vue'
 import { useSinglePagePrint } from '../slide/useSinglePagePrint.ts'
 import { useSlidevElements } from '../slide/useSlidevElements.ts'
 import { useSteps } from '../slide/useSteps.ts'
-import { listStaticClicks, renderDrawingState } from './drawing-states.ts'
+import { listDrawingSteps, renderDrawingState } from './drawing-states.ts'
 
 /** A compiled `.drawing.svg`, revealed click by click. */
-const props = defineProps<{ drawing: ParsedDrawing; alt?: string }>()
+const props = defineProps<{ drawing: ParsedDrawing; alt?: string; captions?: string[] }>()
 
 const { $page, $renderContext } = useSlideContext()
 const { isPrintMode } = useNav()
@@ -19,15 +20,16 @@ const isSinglePagePrint = useSinglePagePrint()
 const root = useTemplateRef<SVGSVGElement>('root')
 
 const { attributes, content } = props.drawing
-const clickCount = Number(attributes['data-clicks'])
-const staticClicks = listStaticClicks(content, clickCount)
-const step = useSteps(clickCount)
+const steps = computed(() => listDrawingSteps(props.drawing, props.captions))
+const staticClicks = listPrintedSteps(steps.value).map(({ frame }) => frame)
+const step = useSteps(steps.value.length - 1)
 
 const isLive = computed(() => !isPrintMode.value && $renderContext.value === 'slide')
-const markup = computed(() => {
-  if (isSinglePagePrint.value) return renderDrawingState(content, staticClicks[0]!)
-  return renderDrawingState(content, $renderContext.value === 'overview' ? clickCount : step.value)
+const shown = computed(() => {
+  if (isSinglePagePrint.value) return steps.value[staticClicks[0]!]!
+  return steps.value.at($renderContext.value === 'overview' ? -1 : step.value)!
 })
+const markup = computed(() => renderDrawingState(content, shown.value.frame))
 
 const extraPages = shallowRef<Element[]>([])
 
@@ -35,9 +37,11 @@ const extraPages = shallowRef<Element[]>([])
 function copyPage(page: Element, click: number): Element {
   const index = [...page.querySelectorAll('svg')].indexOf(root.value!)
   const copy = page.cloneNode(true) as Element
+  const svg = copy.querySelectorAll('svg')[index]!
 
   copy.id = `${page.id}-drawing-${index}-${click}`
-  copy.querySelectorAll('svg')[index]!.innerHTML = renderDrawingState(content, click)
+  svg.innerHTML = renderDrawingState(content, click)
+  if (props.captions) svg.nextElementSibling!.textContent = steps.value[click]!.caption ?? ''
   copy.querySelector('.slide-footer')?.remove()
   return copy
 }
@@ -62,6 +66,7 @@ onBeforeUnmount(() => {
 <template>
   <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- rebuilt from an allowlist -->
   <svg ref="root" v-bind="attributes" :class="{ 'is-live': isLive }" role="group" :aria-label="alt" v-html="markup" />
+  <p v-if="captions" class="diagram-caption step-caption" aria-live="polite">{{ shown.caption }}</p>
   <Teleport v-for="(page, index) of extraPages" :key="page.id" :to="page.querySelector(slide)">
     <SlideFooter :clicks="staticClicks[index + 1]" />
   </Teleport>

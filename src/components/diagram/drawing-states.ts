@@ -1,8 +1,10 @@
+import type { ParsedDrawing } from '../drawing-registry.ts'
+import type { PictureStep } from '../picture-steps.ts'
+
 /** A compiled drawing marks each part with the first and the last click at which it is visible. */
 const RE_OPENING_TAG = /<([a-z]+) ([^<>]*)>/g
 const RE_FIRST_CLICK = /\bdata-from="(\d+)"/
 const RE_LAST_CLICK = /\bdata-to="(\d+)"/
-const RE_CLICK_COUNT = /\bdata-clicks="(\d+)"/
 
 function readClickRange(attributes: string): { first: number; last: number } {
   return {
@@ -23,14 +25,20 @@ export function renderDrawingState(markup: string, click: number): string {
   })
 }
 
-/** Lists the clicks that together show every part: each one after which something disappears, and the last. */
-export function listStaticClicks(markup: string, clickCount: number): number[] {
-  const ends = Array.from(markup.matchAll(RE_OPENING_TAG), ([tag]) => Math.min(readClickRange(tag).last, clickCount))
-  return [...new Set([...ends, clickCount])].sort((a, b) => a - b)
-}
+/**
+ * Lists a drawing's steps, whose frames are clicks for {@link renderDrawingState}. The printed ones together show every
+ * part: each one after which something disappears, and the last.
+ */
+export function listDrawingSteps(
+  { attributes, content }: ParsedDrawing,
+  captions?: readonly string[],
+): PictureStep<number>[] {
+  const clickCount = Number(attributes['data-clicks'])
+  const ends = new Set(Array.from(content.matchAll(RE_OPENING_TAG), ([tag]) => readClickRange(tag).last))
 
-/** Returns the SVGs that stand for a drawing in an output without clicks. */
-export function renderStaticStates(svg: string): string[] {
-  const clickCount = Number(RE_CLICK_COUNT.exec(svg)?.[1] ?? 0)
-  return listStaticClicks(svg, clickCount).map(click => renderDrawingState(svg, click))
+  return Array.from({ length: clickCount + 1 }, (_, click) => ({
+    frame: click,
+    caption: captions?.[click],
+    isPrinted: click === clickCount || ends.has(click),
+  }))
 }

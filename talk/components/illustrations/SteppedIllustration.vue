@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { IllustrationFrame } from './frame-parts.ts'
 import { computed, shallowRef, useTemplateRef, watch } from 'vue'
+import { listPrintedSteps } from '../../../src/components/picture-steps.ts'
 import { CaptionText } from '../../../src/components/slide/CaptionText.ts'
 import { useIsSlideActive, useNav, useSlideContext } from '../../../src/components/slide/client.ts'
 import { printClicksBySlide } from '../../../src/components/slide/print-clicks.ts'
@@ -35,8 +36,9 @@ const captions = useCaptions(props.name)
 const steps = computed(() => addCaptions(props.frames, captions.value))
 
 /** When a slide prints as one page, it shows the first of these steps, and the others follow on extra pages. */
-const printedFrames = steps.value.filter(({ isPrinted }) => isPrinted)
-const [first = steps.value.at(-1)!, ...others] = printedFrames
+const printedFrames = listPrintedSteps(steps.value)
+const first = printedFrames[0]!
+const others = printedFrames.slice(1)
 if (isWhole.value && others.length)
   printClicksBySlide.set(
     $page.value,

@@ -1,3 +1,4 @@
+import type { PictureStep } from '../../../src/components/picture-steps.ts'
 import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 
 /** A group of shapes that appears, moves and disappears as a unit. The id identifies it across steps. */
@@ -18,14 +19,9 @@ export interface IllustrationPart {
   turn?: number
 }
 
-/** One step of an illustration. */
-export interface IllustrationFrame {
+/** One step of an illustration. Its caption comes from the slide, except in the variants that the talk doesn't use. */
+export interface IllustrationFrame extends Omit<PictureStep<unknown>, 'frame'> {
   parts: readonly IllustrationPart[]
-  /** The visible caption. It comes from the slide, except in the variants that the talk doesn't use. */
-  caption?: string
-  altText?: string
-  /** Whether the step gets its own printed page. If no step does, the last one is printed. */
-  isPrinted?: boolean
 }
 
 /** In px of the slide canvas. An illustration without captions also uses their space. */

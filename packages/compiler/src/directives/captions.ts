@@ -1,6 +1,7 @@
 import type { List, ListItem, RootContent } from 'mdast'
 import type { Reporter } from '../diagnostics.ts'
 import type { SourceBlock } from '../privacy/source-block.ts'
+import { isImageBlock } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 
 declare module 'mdast' {
@@ -25,6 +26,21 @@ export function markCaptionLists(blocks: SourceBlock[], report: Reporter): void 
 /** A list that is a speaker note stays one. */
 export function isCaptionList(block: RootContent): block is List {
   return block.type === 'list' && block.data?.isCaptions === true && !block.data.skipped
+}
+
+/** Returns the caption list right below a block, if the block is a drawing. */
+export function findDrawingCaptions(block: RootContent, next: RootContent | undefined): List | undefined {
+  const isDrawing = isImageBlock(block) && block.children[0].data?.svgDrawing && !block.data?.skipped
+  return isDrawing && next && isCaptionList(next) && !next.data?.follows ? next : undefined
+}
+
+/** Returns a caption list without the presenter's cues. */
+export function removeCues(list: List): List {
+  const children = list.children.map(item => ({
+    ...item,
+    children: item.children.filter(({ type }) => type !== 'list'),
+  }))
+  return { ...list, children }
 }
 
 function joinText({ children }: ListItem, isNested: boolean): string {

@@ -1,5 +1,6 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { FoundDrawing } from '../images/image-lookup.ts'
+import { removeCues } from '../directives/captions.ts'
 import { createText, getStartLine } from '../markdown/nodes.ts'
 import { countWords, findNodes, getLeafText, listLeaves } from './words.ts'
 
@@ -96,7 +97,8 @@ export function listSlideLines(
   notes: readonly RootContent[] = [],
 ): SlideLine[] {
   const sources = notes.filter(note => note.type === 'code' && note.data?.drawn)
-  return [...blocks, ...sources].flatMap(block =>
+  const captions = blocks.flatMap(block => findNodes(block, 'image')).flatMap(({ data }) => data?.captionList ?? [])
+  return [...blocks, ...captions.map(removeCues), ...sources].flatMap(block =>
     listLeaves(block).flatMap(node => {
       const text = getShownText(node)
       const line = getStartLine(node.position ? node : block, { bodyLine })

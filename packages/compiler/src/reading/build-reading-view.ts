@@ -11,23 +11,27 @@ import type { TextLookup } from '../includes/parse-include.ts'
 import type { PublicFilter } from '../privacy/public-content.ts'
 import type { SceneScript } from '../scene-blocks/parse-scene-block.ts'
 import type { Section } from '../sections/section.ts'
+import type { ReadingFigure } from './find-pictures.ts'
 import type { HtmlRenderOptions } from './render-html.ts'
 import { adaptArticle } from '../adaptation/adapt-article.ts'
 import { decodeUrl } from '../article/decode-url.ts'
 import { normalizeArticle } from '../article/normalize-article.ts'
 import { readArticle } from '../article/read-article.ts'
 import { compile } from '../compile.ts'
-import { isCaptionList, readCaptions } from '../directives/captions.ts'
 import { getRole } from '../layouts.ts'
 import { isChoiceList } from '../layouts/conditions.ts'
+import { isLeadIn } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { createPublicFilter } from '../privacy/public-content.ts'
 import { SCENE_BLOCK } from '../scene-blocks/parse-scene-block.ts'
 import { splitIntoSections } from '../sections/build-structure.ts'
 import { getTranslation } from '../serialize/speaker-notes.ts'
+import { findFigures, findOwnCaptions, hasOwnPicture } from './find-pictures.ts'
 import { renderHtml } from './render-html.ts'
 
-export const SCENE_POSITION = '<!-- scene -->'
+export const PICTURE_POSITION = '<!-- picture -->'
+
+const RE_QUESTION_MARK = /[?？؟]/
 
 /** One section of the reading view. Fields that end in `Html` contain markup with escaped article text. */
 export interface ReadingPassage {
@@ -41,10 +45,11 @@ export interface ReadingPassage {
   titleHtml: string
   /** The first sentence, if it is bold. */
   leadHtml: string
-  /** Has {@link SCENE_POSITION} where a `scene` block was, after its commands. */
+  /** Has {@link PICTURE_POSITION} if its own picture belongs inside the text. */
   bodyHtml: string
   /** The captions of its illustration. */
   captions?: string[]
+  figures?: ReadingFigure[]
   /** A question to think about. */
   question?: string
   /** Answers to choose from. */
@@ -185,13 +190,17 @@ function buildPassage(
     getRole(config) === 'question'
       ? blocks.find((block): block is List => block.type === 'list' && isChoiceList(block))
       : undefined
-  const text = blocks.filter(block => block !== choices)
+  const { blocks: captioned, captions } = findOwnCaptions(
+    blocks.filter(block => block !== choices),
+    config,
+  )
+  const { blocks: text, figures } = findFigures(captioned, id, config, means.hasSteps)
+
   const scene = directives.findLast(directive => directive.config.scene === SCENE_BLOCK)
-  const split = scene
-    ? text.findIndex(({ position, data }) => !data?.footnote && (position?.start.offset ?? 0) > scene.offset)
-    : -1
-  const { lead, rest } = splitLead(split < 0 ? text : text.slice(0, split))
-  const below = split < 0 ? [] : text.slice(split)
+  const split = scene ? countBlocksBefore(text, scene.offset) : countOpeningBlocks(text, toPlainText(title), config)
+  const { lead, rest } = splitLead(text.slice(0, split))
+  const above = renderHtml(scene ? [...rest, listCommands(scene.config)] : rest, means)
+
   const answer = directives.flatMap(({ notes = [] }) => notes).filter(({ data }) => data?.answer)
   return {
     id,
@@ -200,17 +209,27 @@ function buildPassage(
     title: toPlainText(title),
     titleHtml: renderInlineHtml(title, means),
     leadHtml: lead ? renderHtml([lead], means) : '',
-    bodyHtml: scene
-      ? renderHtml([...rest, listCommands(scene.config)], means) + SCENE_POSITION + renderHtml(below, means)
-      : renderHtml(rest, means),
+    bodyHtml: split === undefined ? above : above + PICTURE_POSITION + renderHtml(text.slice(split), means),
     question:
       directives.findLast(({ question }) => question !== undefined)?.question ?? getTranslation(config.ask, language),
-    captions: blocks.filter(isCaptionList).map(readCaptions)[0],
+    captions,
+    figures,
     choices: choices?.children.map(item => toPlainText(item)) ?? [],
     answerKey: choices?.data?.answerKey,
     answerHtml: renderHtml(answer, means),
     config,
   }
+}
+
+function countBlocksBefore(blocks: RootContent[], offset: number): number {
+  const index = blocks.findIndex(({ position, data }) => !data?.footnote && (position?.start.offset ?? 0) > offset)
+  return index < 0 ? blocks.length : index
+}
+
+/** A picture follows the opening paragraph, unless that answers the title or introduces the next block. */
+function countOpeningBlocks([first]: RootContent[], title: string, config: SlideConfig): number | undefined {
+  const isAsking = getRole(config) === 'question' || RE_QUESTION_MARK.test(title)
+  return hasOwnPicture(config) && !isAsking && first?.type === 'paragraph' && !isLeadIn(first) ? 1 : undefined
 }
 
 /** A scene's commands as a terminal session, starting with those that prepare its cluster. */

@@ -1,5 +1,5 @@
 import type { ElementContent, Properties } from 'hast'
-import type { Code, Image, List, Nodes, RootContent, Table } from 'mdast'
+import type { Code, Image, List, Nodes, Paragraph, RootContent, Table } from 'mdast'
 import type { State } from 'mdast-util-to-hast'
 import type { SpanningCell } from '../markdown/merged-cells.ts'
 import type { RubyNode, ScriptNode } from '../markdown/nodes.ts'
@@ -18,6 +18,8 @@ export interface HtmlRenderOptions {
   highlight?: (code: string, language: string) => string
   /** Returns the SVG of a rendered diagram by name, or one for each state of a drawing. */
   drawing?: (name: string) => string | string[] | undefined
+  /** Whether a diagram or a drawing has steps. The caller then shows it: see `ReadingPassage.figures`. */
+  hasSteps?: (name: string) => boolean
   /** The URL of each link to another lesson, relative to the deck. */
   lessonLinks?: Record<string, string>
   /** Returns the page id for an anchor of the article, if there is one. */
@@ -100,6 +102,8 @@ export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOp
     superscript: (state: State, node: ScriptNode) => createElement('sup', {}, state.all(node)),
     subscript: (state: State, node: ScriptNode) => createElement('sub', {}, state.all(node)),
     ruby: renderRuby,
+    paragraph: (state: State, node: Paragraph) =>
+      node.data?.marker ? createRawNode(node.data.marker) : defaultHandlers.paragraph(state, node),
     image: (_: State, node: Image) => renderImage(node, options),
     code: (_: State, { value, lang, data }: Code) =>
       data?.drawn

@@ -21,6 +21,7 @@ import type { InlineMath, Math } from '../math/restore-formulas.ts'
 import type { TextTarget } from './escape.ts'
 import { defaultHandlers, toMarkdown } from 'mdast-util-to-markdown'
 import { resolveCodeLanguage } from '../code/resolve-language.ts'
+import { readCaptions } from '../directives/captions.ts'
 import { describeDrawing } from '../images/describe-drawing.ts'
 import { isAudioFile, isMediaFile } from '../images/media.ts'
 import { getItemMarker, hasOwnMarkers, separateNestedList } from '../markdown/list-markers.ts'
@@ -191,8 +192,14 @@ function serializeLink(node: Link, _: Parents | undefined, state: State, info: I
   return url.startsWith('../') ? `<a href="${url}">${inner}</a>` : `[${inner}](${url})`
 }
 
+function serializeDrawing(node: Image): string {
+  const { drawing, captionList } = node.data!
+  const captions = captionList ? ` captions="${readCaptions(captionList).map(escapeHtml).join('&#10;')}"` : ''
+  return `<Diagram name="${drawing}" alt="${escapeHtml(describeDrawing(node))}"${captions} />`
+}
+
 function serializeImage(node: Image): string {
-  if (node.data?.svgDrawing) return `<Diagram name="${node.data.drawing}" alt="${escapeHtml(describeDrawing(node))}" />`
+  if (node.data?.svgDrawing) return serializeDrawing(node)
   if (node.data?.drawing) return `<Diagram name="${node.data.drawing}" />`
   const size =
     node.data?.width && node.data.height

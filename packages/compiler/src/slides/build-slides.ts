@@ -36,6 +36,7 @@ import { applyActivityTitles, markActivityHeadings } from './activity-headings.t
 import { breakAtHiddenText } from './break-at-hidden-text.ts'
 import { createSlide, findIllustration, getLineSpan, getSlideConfig, resolveSectionConfig } from './create-slide.ts'
 import { hasExercise } from './detect-exercise.ts'
+import { attachDrawingCaptions } from './drawing-captions.ts'
 import { findCaptionList } from './find-captions.ts'
 import { arrangeGallery, captionWithAltText, parseGallery } from './gallery.ts'
 import { countIllustratedBlocks, groupBlocks } from './group-blocks.ts'
@@ -120,7 +121,10 @@ function buildSlidesFromBlocks(
   context: SlideContext,
 ): Slide[] {
   const illustration = findIllustration(section, context)
-  if (!illustration) findCaptionList(blocks, undefined, context.article)
+  if (!illustration) {
+    blocks = attachDrawingCaptions(blocks, context)
+    findCaptionList(blocks, undefined, context.article)
+  }
   // The text after an open question would give away the answer, so it goes to the notes.
   if (
     !illustration &&

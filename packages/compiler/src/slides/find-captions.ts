@@ -16,17 +16,23 @@ export function findCaptionList(
   for (const list of lists) {
     const reason = used
       ? 'this slide already has captions. Merge the lists'
-      : 'only a component or a diagram with "%% captions" in deck.config.ts shows them. Remove the directive'
+      : 'only a drawing right above, or a component or a diagram with "%% captions" in deck.config.ts, shows them. Remove the directive'
     article.report.warn(
       getStartLine(list, article),
       `slide: captions has no effect: ${reason}`,
       'directive-not-applied',
     )
   }
-  if (used && counts.length > 0 && !counts.includes(used.children.length)) {
-    const fix = used.children.length < counts[0]! ? 'Add' : 'Remove'
-    const message = `this slide needs ${counts[0]} caption${counts[0] === 1 ? '' : 's'}, but the list has ${used.children.length}. ${fix} an item`
-    article.report.warn(getStartLine(used, article), message, 'caption-count')
-  }
+  if (used) checkCaptionCount(used, counts, article)
   return used
+}
+
+/** Warns unless the list has one of the valid lengths, if there are any. */
+export function checkCaptionCount(list: List, counts: number[], article: Pick<Article, 'bodyLine' | 'report'>): void {
+  const { length } = list.children
+  if (counts.length === 0 || counts.includes(length)) return
+
+  const fix = length < counts[0]! ? 'Add' : 'Remove'
+  const message = `this slide needs ${counts[0]} caption${counts[0] === 1 ? '' : 's'}, but the list has ${length}. ${fix} an item`
+  article.report.warn(getStartLine(list, article), message, 'caption-count')
 }

@@ -13,6 +13,7 @@ import { findNodes } from '../outline/words.ts'
 
 /** The picture layout gives a drawing this much of its margins, in px. */
 const EXTRA_HEIGHT = 22
+const CAPTION_HEIGHT = 40
 
 function findImages(blocks: RootContent[]): Image[] {
   return blocks.flatMap(block => findNodes(block, 'image'))
@@ -27,7 +28,7 @@ function estimateScale({ data }: Image, slide: Slide): number {
   const blocks = getSlideBlocks(slide)
   const text = blocks.filter(block => !isImageBlock(block))
   const space = getAvailableHeight(slide) + EXTRA_HEIGHT - measureBlocks(text, columns.full, body, 'normal')
-  return space / findImages(blocks).length / height
+  return (space / findImages(blocks).length - (data?.captionList ? CAPTION_HEIGHT : 0)) / height
 }
 
 function reportShrunkDrawings(slide: Slide, report: Reporter): void {

@@ -1,0 +1,34 @@
+import type { ReadingPassage } from '#compiler'
+import type { PageContext } from './page.ts'
+import { extractHtmlText } from './html-text.ts'
+
+/** A list that still has nested items captions no picture. */
+const RE_CAPTION_LIST = /<([ou]l)(?: start="\d+")? class="captions">((?:(?!<\/?[ou]l\b).)*)<\/\1>/gs
+const RE_ITEM = /<li\b.*?<\/li>/gs
+/** What a picture's caption, which is plain text, can't show. */
+const RE_RICH_CONTENT = /<(?:a|img|video|svg|pre|table)\b/
+const RE_WHITESPACE = /\s/g
+
+const compact = (text: string) => text.replace(RE_WHITESPACE, '')
+
+/** The captions that a passage's pictures show. */
+export function listShownCaptions({ id, figures = [] }: ReadingPassage, pictures: PageContext['pictures']): string[] {
+  return [id, ...figures.map(figure => figure.id)]
+    .flatMap(pictureId => pictures.get(pictureId) ?? [])
+    .filter(({ isQuestion }) => !isQuestion)
+    .flatMap(({ steps }) => steps.flatMap(({ caption }) => caption || []))
+}
+
+/** Removes from a passage's caption lists the items that its pictures show. Any other item stays. */
+export function removeShownCaptions(passage: ReadingPassage, pictures: PageContext['pictures']): ReadingPassage {
+  const shown = new Set(['', ...listShownCaptions(passage, pictures).map(compact)])
+  const isKept = (item: string) => RE_RICH_CONTENT.test(item) || !shown.has(compact(extractHtmlText(item)))
+
+  const bodyHtml = passage.bodyHtml.replace(RE_CAPTION_LIST, (list, _, content: string) => {
+    const items: string[] = content.match(RE_ITEM) ?? []
+    const kept = items.filter(isKept)
+    if (kept.length === items.length) return list
+    return kept.length > 0 ? `<ul class="captions">${kept.join('')}</ul>` : ''
+  })
+  return { ...passage, bodyHtml }
+}

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
+import { measurePageFill } from '../../src/build/pdf/measure-page-fill.ts'
 import { normalizePdfText, readPdf } from '../../src/build/pdf/read-pdf.ts'
 import { getBuiltSite } from './built-site.ts'
 import { decksToTest, readSourceSlides } from './source-slides.ts'
@@ -23,4 +24,11 @@ it.each(handouts)('$file in $language lists every slide and isn’t scaled down'
     (await readSourceSlides(entry)).map(({ title }) => title).filter(title => !named.includes(normalizePdfText(title))),
   ).toEqual([])
   expect(smallestType).toBeGreaterThanOrEqual(MIN_FONT_SIZE)
+})
+
+it.each(handouts)('$file in $language fills its pages', async ({ language, file }) => {
+  const fills = await measurePageFill(await readFile(join(site, language, file)), { top: 45, bottom: 62 })
+  // The text and the back matter may each end anywhere.
+  expect(fills.filter(fill => fill < 0.5).length).toBeLessThanOrEqual(2)
+  expect(fills.reduce((sum, fill) => sum + fill) / fills.length).toBeGreaterThan(0.85)
 })

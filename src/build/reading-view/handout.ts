@@ -1,7 +1,9 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { Translate } from '../../locales/translate.ts'
-import type { PagePicture, PageStep, SvgFrame } from './page-picture.ts'
+import type { PagePicture, PageStep } from './page-picture.ts'
 import type { PageContext } from './page.ts'
+import type { PagePassage } from './passages.ts'
+import { SCENE_BLOCK } from '#compiler'
 import { listPrintedSteps } from '../../components/picture-steps.ts'
 import { escapeHtml } from '../meta-tags.ts'
 import { getPagePassages, insertPictures, renderChoices } from './passages.ts'
@@ -52,22 +54,20 @@ function collectQuestions(passages: readonly ReadingPassage[], pictures: PageCon
 
 /** Longer articles get a title page and a table of contents. */
 const LONG_ARTICLE_WORDS = 1000
-const WRITING_LINES = 4
+const WRITING_LINES = 2
 
-/** The browser divides the steps into rows, once it knows the size of their text. */
-function renderSteps(steps: readonly PageStep[], shape: keyof SvgFrame): string {
-  const figures = steps.map(({ frame, caption }, at) => {
-    const svg = flattenSvgLabel(frame[shape] ?? frame.wide)
-    const number = steps.length > 1 ? `<b>${at + 1}</b> ` : ''
-    return `<figure>${svg}${caption ? `<figcaption>${number}<span>${escapeHtml(caption)}</span></figcaption>` : ''}</figure>`
+/** The browser sizes the frames, once it knows the size of their text. */
+function renderSteps(steps: readonly PageStep[]): string {
+  const figures = steps.map(({ frame, caption }, index) => {
+    const number = steps.length > 1 ? `<b>${index + 1}</b> ` : ''
+    const text = caption ? `<figcaption>${number}<span>${escapeHtml(caption)}</span></figcaption>` : ''
+    return `<figure>${flattenSvgLabel(frame.wide)}${text}</figure>`
   })
-  return `<div class="steps">${figures.join('')}</div>`
+  return steps.length > 0 ? `<div class="steps">${figures.join('')}</div>` : ''
 }
 
-function renderPicture({ steps, isQuestion, scene }: PagePicture): string {
-  const { frame, caption } = steps[0]!
-  if (!scene && steps.length === 1 && !caption) return `<div class="drawing">${flattenSvgLabel(frame.wide)}</div>`
-  return renderSteps(isQuestion ? [{ frame }] : listPrintedSteps(steps), scene ? 'portrait' : 'wide')
+function renderPicture({ steps, isQuestion }: PagePicture): string {
+  return renderSteps(isQuestion ? [{ frame: steps[0]!.frame }] : listPrintedSteps(steps))
 }
 
 /** Merges an SVG's title and description into one label, which is all that a PDF keeps. */
@@ -96,6 +96,35 @@ function renderAnswerSpace(passage: ReadingPassage, asked: NumberedQuestion | un
   )
 }
 
+/** Asks with the picture's first step, as the presenter does. The text and the later steps give the answer away. */
+function askBeforeAnswer(passage: ReadingPassage, pictures: PageContext['pictures'], answerSpace: string): string {
+  const { steps } = pictures.get(passage.id)!
+  const question = `<div class="asking">${renderSteps(steps.slice(0, 1))}${answerSpace}</div>`
+  const answer = renderSteps(listPrintedSteps(steps.slice(1)))
+  const renderText = (own: string) =>
+    insertPictures(passage, pictures, (picture, id) => (id === passage.id ? own : renderPicture(picture)))
+
+  // The text above a `scene` block introduces it.
+  return passage.config.scene === SCENE_BLOCK ? renderText(question + answer) : question + renderText(answer)
+}
+
+function renderPassage(passage: PagePassage, pictures: PageContext['pictures'], answerSpace: string): string {
+  const { id, kind, level, titleHtml, isUntitled, question } = passage
+  const heading = isUntitled
+    ? `<span id="${escapeHtml(id)}"></span>`
+    : `<h${level} id="${escapeHtml(id)}" class="${kind}">${titleHtml}</h${level}>`
+  if (kind === 'name') return heading
+
+  const picture = pictures.get(id)
+  if (answerSpace && picture && !picture.isQuestion && (question || picture.steps.length > 1))
+    return `<section class="${kind}-passage">${heading}${askBeforeAnswer(passage, pictures, answerSpace)}</section>`
+
+  const content = splitTerminalQuestion(passage)?.typed ?? insertPictures(passage, pictures, renderPicture)
+  // If the heading asks, the space for the answer must be on its page.
+  const isAsking = answerSpace !== '' && !question
+  return `<section class="${kind}-passage${isAsking ? ' asking' : ''}">${heading}${content}${answerSpace}</section>`
+}
+
 /** Renders the handout: text and pictures, space to write, and answers and the glossary at the end. */
 export function renderHandout(
   reading: ReadingView,
@@ -108,21 +137,8 @@ export function renderHandout(
   const asked = collectQuestions(passages, pictures)
   const body = passages
     .map(passage => {
-      const { id, kind, level, titleHtml, isUntitled } = passage
-      const heading = isUntitled
-        ? `<span id="${escapeHtml(id)}"></span>`
-        : `<h${level} id="${escapeHtml(id)}" class="${kind}">${titleHtml}</h${level}>`
-      if (kind === 'name') return heading
-      const typed = splitTerminalQuestion(passage)?.typed
-      const content = typed ?? insertPictures(passage, pictures, renderPicture)
-      const space = renderAnswerSpace(
-        passage,
-        asked.find(one => one.id === id),
-        translate,
-      )
-      // If the heading asks, the space for the answer must be on its page.
-      const asks = space !== '' && !passage.question
-      return `<section class="${kind}-passage${asks ? ' asking-passage' : ''}">${heading}${content}${space}</section>`
+      const question = asked.find(({ id }) => id === passage.id)
+      return renderPassage(passage, pictures, renderAnswerSpace(passage, question, translate))
     })
     .join('\n')
   const answers = asked

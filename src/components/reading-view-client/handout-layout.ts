@@ -1,21 +1,18 @@
-/** In px: the smallest text of a picture is at least 7 pt, and pictures grow until it is 7.5 pt. */
-const TEXT_SIZE = { min: 7.05 * (4 / 3), max: 7.5 * (4 / 3) }
-/** In px, as in handout.css. */
-const COLUMN_GAP = 20
-/** A picture without text, in px of the slide canvas. */
+/** In px: a picture is as small as leaves its smallest text at 7 pt. */
+const MIN_TEXT_SIZE = 7.05 * (4 / 3)
+/** In px of the slide canvas. Larger text doesn't make a picture smaller, so most pictures have one width. */
 const DEFAULT_TEXT_SIZE = 18
 const MARGIN = 4
 
-/** Removes the empty bands that all steps have. */
-function cropToContent(svgs: SVGSVGElement[]): void {
-  const boxes = svgs.map(svg => svg.getBBox())
-  const top = Math.min(...boxes.map(({ y }) => y)) - MARGIN
-  const height = Math.max(...boxes.map(({ y, height }) => y + height)) + MARGIN - top
-  for (const svg of svgs) {
-    const { x, width } = svg.viewBox.baseVal
-    svg.setAttribute('viewBox', `${x} ${top} ${width} ${height}`)
-    svg.setAttribute('height', String(height))
-  }
+/** Removes the empty bands above and below a frame's content. */
+function cropToContent(svg: SVGSVGElement): void {
+  const content = svg.getBBox()
+  const { x, width } = svg.viewBox.baseVal
+  const height = content.height + 2 * MARGIN
+
+  svg.setAttribute('viewBox', `${x} ${content.y - MARGIN} ${width} ${height}`)
+  svg.setAttribute('width', String(width))
+  svg.setAttribute('height', String(height))
 }
 
 /** Returns the size of the smallest text as a share of its picture's width. */
@@ -27,22 +24,12 @@ function measureSmallestText(svg: SVGSVGElement): number {
   return Math.min(DEFAULT_TEXT_SIZE / svg.viewBox.baseVal.width, ...sizes.filter(size => size > 0))
 }
 
-/** Puts a picture's steps in even rows, with as many in each as leaves their text readable. A row stays on one page. */
-export function arrangeSteps(steps: HTMLElement): void {
-  const figures = [...steps.children]
-  const svgs = [...steps.querySelectorAll<SVGSVGElement>(':scope > figure > svg')]
+/** Gives all frames of a picture one width. A caption goes beside its frame if that leaves room for it. */
+export function sizeFrames(steps: HTMLElement): void {
+  const frames = [...steps.querySelectorAll<SVGSVGElement>(':scope > figure > svg')]
+  const share = Math.min(...frames.map(measureSmallestText))
+  steps.style.setProperty('--width', `${MIN_TEXT_SIZE / share}px`)
+
   // A night picture's background fills its box.
-  cropToContent(svgs.filter(svg => !svg.matches('.night')))
-  const share = Math.min(...svgs.map(measureSmallestText))
-  const getWidth = (count: number) => (steps.clientWidth + COLUMN_GAP) / count - COLUMN_GAP
-  // Four steps are two rows of two.
-  const counts = figures.length === 4 ? [2] : [3, 2].filter(count => count <= figures.length)
-  const columns = counts.find(count => getWidth(count) * share >= TEXT_SIZE.min) ?? 1
-  steps.style.setProperty('--columns', String(columns))
-  steps.style.setProperty('--width', `${Math.min(getWidth(columns), TEXT_SIZE.max / share)}px`)
-  for (let at = 0; at < figures.length; at += columns) {
-    const row = Object.assign(document.createElement('div'), { className: 'row' })
-    row.append(...figures.slice(at, at + columns))
-    steps.append(row)
-  }
+  frames.filter(svg => !svg.matches('.night')).forEach(cropToContent)
 }

@@ -1,5 +1,5 @@
 /** Entry point of the handout. Layout runs in the browser, because it needs measured text. */
-import { arrangeSteps } from './handout-layout.ts'
+import { sizeFrames } from './handout-layout.ts'
 import '@fontsource-variable/inter/opsz.css'
 import '@fontsource-variable/jetbrains-mono'
 import '../../styles/tokens.css'
@@ -9,6 +9,6 @@ import './shared.css'
 import './handout.css'
 
 void document.fonts.ready.then(() => {
-  document.querySelectorAll<HTMLElement>('.steps').forEach(arrangeSteps)
+  document.querySelectorAll<HTMLElement>('.steps').forEach(sizeFrames)
   document.documentElement.classList.add('arranged')
 })

@@ -29,6 +29,8 @@ const LINE_HEIGHT_FACTORS = [1, 0.985, 0.97, 0.955]
 
 /** In px. Less than the height of a page's content on either paper size. */
 const ONE_PAGE_HEIGHT = 800
+/** In px. Each line height costs a full print, which one page saved out of more than ten isn't worth. */
+const MAX_TIGHTENED_HEIGHT = 12 * ONE_PAGE_HEIGHT
 
 /** Whether the back matter, which is the answers and the glossary, fits on one page. */
 function hasOneBackPage(page: Page): Promise<boolean> {
@@ -62,7 +64,11 @@ async function printPage(page: Page): Promise<Uint8Array> {
   await replaceVariableFonts(page)
   const print = () => page.pdf({ tagged: true, outline: true, preferCSSPageSize: true, printBackground: true })
   const names = await page.$$eval('[data-page]', links => links.map(link => (link as HTMLElement).dataset.page!))
-  const printed = await printWithFewestShortPages(page, print)
+  const isLong = (await page.evaluate(() => document.body.scrollHeight)) > MAX_TIGHTENED_HEIGHT
+  if (isLong && names.length === 0) return print()
+
+  // A draft that only gives the page numbers needs no tags.
+  const printed = isLong ? await page.pdf({ preferCSSPageSize: true }) : await printWithFewestShortPages(page, print)
   if (names.length === 0) return printed
   await page.evaluate(
     numbers =>

@@ -36,6 +36,11 @@ it('keeps the captions that no picture shows, without the cues', async () => {
   expect((await readSection(`${CAPTIONS}\n4. Four.`, ILLUSTRATION)).lines).toEqual(['PICTURE', 'Four.'])
 })
 
+it("doesn't take a component's unmarked list for captions", async () => {
+  const { lines } = await readSection('- One\n- Two', { ...ILLUSTRATION, steps: [[], []] })
+  expect(lines).toEqual(['PICTURE', 'One', 'Two'])
+})
+
 it("gives each window of the street's answer a caption of its own", async () => {
   const { captions } = await readSection('Text.', { component: 'Street', props: { view: 'answer' } })
   expect(new Set(captions).size).toBe(8)

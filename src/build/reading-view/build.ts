@@ -106,7 +106,9 @@ export async function writeReadingView(
     () => `<html data-words="${JSON.stringify(getClientMessages(language)).replaceAll('"', '&quot;')}" `,
   )
   await copyFile(join(projectRoot, 'public/favicon.svg'), join(out, 'favicon.svg'))
-  await writeClient(out, 'read', html)
+  // The fonts must also cover the pictures, which load later.
+  const frames = [...around.pictures.values()].flatMap(({ steps }) => steps.map(({ frame }) => frame.wide))
+  await writeClient(out, 'read', html + frames.join(''))
   const script = await findReadingScript(out)
   // The CSS is inlined to save a render-blocking request.
   const style = (await readFile(join(out, 'read.css'), 'utf8')).trim()

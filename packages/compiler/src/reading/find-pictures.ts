@@ -27,9 +27,9 @@ export function hasOwnPicture({ component, diagram, scene }: SlideConfig): boole
   return (component ?? diagram ?? scene) !== undefined
 }
 
-/** A flat list with an item for each of the deck config's `steps` describes them. */
-function isStepList(block: RootContent, { steps }: SlideConfig): block is List {
-  if (block.type !== 'list' || block.children.length !== steps?.length) return false
+/** A flat list with an item for each of a diagram's `steps` describes them. */
+function isStepList(block: RootContent, { diagram, steps }: SlideConfig): block is List {
+  if (!diagram || block.type !== 'list' || block.children.length !== steps?.length) return false
   return block.children.every(item => item.children.length === 1)
 }
 

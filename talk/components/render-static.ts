@@ -14,7 +14,7 @@ import { readDefaultNodes, readDefaultPod } from '../scenes/read-snippets.ts'
 import { drawCloudControllers } from './illustrations/cloud-controllers.ts'
 import { drawClusterInfo } from './illustrations/cluster-info.ts'
 import { drawCncfLandscape } from './illustrations/cncf-landscape.ts'
-import { drawControlLoop, PORTRAIT_WIDTH as loopWidth } from './illustrations/control-loop.ts'
+import { drawControlLoop } from './illustrations/control-loop.ts'
 import { drawControlPlaneOutage } from './illustrations/control-plane-outage.ts'
 import { drawEtcdKeys } from './illustrations/etcd-keys.ts'
 import { drawEtcdQuorum } from './illustrations/etcd-quorum.ts'
@@ -22,18 +22,18 @@ import { drawExamOverview } from './illustrations/exam-overview.ts'
 import { drawFirstCard } from './illustrations/first-card.ts'
 import { drawFiveChecks } from './illustrations/five-checks.ts'
 import { drawFourWords } from './illustrations/four-words.ts'
-import { addCaptions, height as pictureHeight } from './illustrations/frame-parts.ts'
+import { addCaptions } from './illustrations/frame-parts.ts'
 import { IllustrationSvg } from './illustrations/IllustrationSvg.ts'
 import { drawNodeChoice, drawNodeQuestion, drawNoRoom, drawRoomAtNight } from './illustrations/node-jars.ts'
 import { drawOrderOrGoal } from './illustrations/order-or-goal.ts'
-import { cropToSlice, PORTRAIT_SLICES } from './illustrations/portrait-slices.ts'
 import { drawSameDoor } from './illustrations/same-door.ts'
-import { drawSixPictures, PORTRAIT_SIZE as sixSize } from './illustrations/six-pictures.ts'
+import { drawSixPictures } from './illustrations/six-pictures.ts'
 import { drawStaticPods } from './illustrations/static-pods.ts'
 import { drawUsageOrRequests } from './illustrations/usage-or-requests.ts'
 import { drawWhoRunsWhat } from './illustrations/who-runs-what.ts'
 import { drawWorkerNode } from './illustrations/worker-node.ts'
 import { drawWrongChain } from './illustrations/wrong-chain.ts'
+import { renderPortrait } from './render-portrait.ts'
 import { StrandPicture } from './strand/StrandPicture.ts'
 import { getStreetLabels } from './street/labels.ts'
 import { getStreetCaption, STREET_STEPS } from './street/steps.ts'
@@ -89,13 +89,14 @@ function renderStreetSteps(view: StreetView, language: Language, captions?: stri
 }
 
 type FrameFactories = Readonly<
-  Record<string, (language: Language, props: Record<string, unknown>) => IllustrationFrame[]>
+  Record<string, (language: Language, props: Record<string, unknown>, isPortrait?: boolean) => IllustrationFrame[]>
 >
 
 const toLoop = ({ there = [], writes = ['A', 'B', 'C'] }: Record<string, unknown>) => ({ there, writes }) as LoopPods
 
 const jars = {
-  'question': (language: Language) => drawNodeQuestion(language, readDefaultNodes(), readDefaultPod()),
+  'question': (language: Language, isPortrait?: boolean) =>
+    drawNodeQuestion(language, readDefaultNodes(), readDefaultPod(), isPortrait),
   'choice': drawNodeChoice,
   'no-room': drawNoRoom,
   'night': drawRoomAtNight,
@@ -103,26 +104,26 @@ const jars = {
 
 /** The talk's stepped illustrations, by component name. */
 const FRAME_FACTORIES: FrameFactories = {
-  ControlLoop: (language, props) => drawControlLoop(language, toLoop(props)),
-  ClusterInfo: language => drawClusterInfo(language),
-  EtcdKeys: language => drawEtcdKeys(language),
-  UsageOrRequests: language => drawUsageOrRequests(language),
-  WorkerNode: language => drawWorkerNode(language),
-  CloudControllers: language => drawCloudControllers(language),
-  ControlPlaneOutage: language => drawControlPlaneOutage(language),
-  EtcdQuorum: language => drawEtcdQuorum(language),
-  StaticPods: language => drawStaticPods(language),
-  ExamOverview: language => drawExamOverview(language),
-  FirstCard: language => drawFirstCard(language),
-  FiveChecks: language => drawFiveChecks(language),
-  FourWords: language => drawFourWords(language),
-  LandscapeLayers: language => drawCncfLandscape(language),
-  NodeJars: (language, { tells }) => jars[tells as keyof typeof jars](language),
-  OrderOrGoal: language => drawOrderOrGoal(language),
-  SameDoor: language => drawSameDoor(language),
-  SixPictures: language => drawSixPictures(language),
-  WhoRunsWhat: language => drawWhoRunsWhat(language),
-  WrongChain: language => drawWrongChain(language),
+  ControlLoop: (language, props, isPortrait) => drawControlLoop(language, toLoop(props), isPortrait),
+  ClusterInfo: (language, _, isPortrait) => drawClusterInfo(language, isPortrait),
+  EtcdKeys: (language, _, isPortrait) => drawEtcdKeys(language, isPortrait),
+  UsageOrRequests: (language, _, isPortrait) => drawUsageOrRequests(language, isPortrait),
+  WorkerNode: (language, _, isPortrait) => drawWorkerNode(language, isPortrait),
+  CloudControllers: (language, _, isPortrait) => drawCloudControllers(language, isPortrait),
+  ControlPlaneOutage: (language, _, isPortrait) => drawControlPlaneOutage(language, isPortrait),
+  EtcdQuorum: (language, _, isPortrait) => drawEtcdQuorum(language, isPortrait),
+  StaticPods: (language, _, isPortrait) => drawStaticPods(language, isPortrait),
+  ExamOverview: (language, _, isPortrait) => drawExamOverview(language, isPortrait),
+  FirstCard: (language, _, isPortrait) => drawFirstCard(language, isPortrait),
+  FiveChecks: (language, _, isPortrait) => drawFiveChecks(language, isPortrait),
+  FourWords: (language, _, isPortrait) => drawFourWords(language, undefined, isPortrait),
+  LandscapeLayers: (language, _, isPortrait) => drawCncfLandscape(language, isPortrait),
+  NodeJars: (language, { tells }, isPortrait) => jars[tells as keyof typeof jars](language, isPortrait),
+  OrderOrGoal: (language, _, isPortrait) => drawOrderOrGoal(language, isPortrait),
+  SameDoor: (language, _, isPortrait) => drawSameDoor(language, isPortrait),
+  SixPictures: (language, _, isPortrait) => drawSixPictures(language, isPortrait),
+  WhoRunsWhat: (language, _, isPortrait) => drawWhoRunsWhat(language, isPortrait),
+  WrongChain: (language, _, isPortrait) => drawWrongChain(language, isPortrait),
 }
 
 /** Returns undefined if the component has no steps. */
@@ -153,55 +154,6 @@ async function renderFrame(frame: IllustrationFrame, isNight: boolean, isWide: b
     .replace('>', () => `><title>${escapeHtml(frame.altText ?? frame.caption ?? '')}</title>`)
 }
 
-function wrapSvg(width: number, height: number, isNight: boolean, description: string, content: string) {
-  return `<svg xmlns="http://www.w3.org/2000/svg" class="picture-step${isNight ? ' night' : ''}" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" aria-label="${escapeHtml(description)}"><title>${escapeHtml(description)}</title>${content}</svg>`
-}
-
-/** In px. */
-const SEGMENT_GAP = 20
-
-/** Renders the portrait version: a compact layout, or segments stacked vertically. */
-async function renderPortrait(
-  component: string,
-  props: Record<string, unknown>,
-  frames: readonly IllustrationFrame[],
-  shown: IllustrationFrame,
-  language: Language,
-  isNight: boolean,
-): Promise<string | undefined> {
-  const description = shown.altText ?? shown.caption ?? ''
-  const renderNested = async (frame: IllustrationFrame, place: string) =>
-    (await renderToString(h(IllustrationSvg, { frame }))).replace(/^<svg[^>]*>/, () => `<svg ${place}>`)
-  if (component === 'ControlLoop' || component === 'SixPictures') {
-    const [width, height] = component === 'ControlLoop' ? [loopWidth, 372] : sixSize
-    const portraitFrames =
-      component === 'ControlLoop'
-        ? addCaptions(
-            drawControlLoop(language, toLoop(props), true),
-            frames.map(({ caption = '' }) => caption),
-          )
-        : drawSixPictures(language, true)
-    return wrapSvg(
-      width,
-      height,
-      isNight,
-      description,
-      await renderNested(portraitFrames[frames.indexOf(shown)]!, `width="${width}" height="${height}"`),
-    )
-  }
-  const all = PORTRAIT_SLICES[component] ?? PORTRAIT_SLICES[`${component} ${String(props.tells)}`]
-  if (!all) return undefined
-  const width = Math.max(...all.map(({ w }) => w))
-  let y = 0
-  const rows = all.map(stretch => {
-    const { x, y: top = 0, w, h: high = shown.caption ? pictureHeight.picture : pictureHeight.alone } = stretch
-    const place = `x="${(width - w) / 2}" y="${y}" width="${w}" height="${high}" viewBox="${x} ${top} ${w} ${high}"`
-    y += high + SEGMENT_GAP
-    return renderNested(cropToSlice(shown, stretch), place)
-  })
-  return wrapSvg(width, y - SEGMENT_GAP, isNight, description, (await Promise.all(rows)).join(''))
-}
-
 async function renderIllustration(
   { component = '', props = {}, night }: SlideConfig,
   language: Language,
@@ -213,11 +165,12 @@ async function renderIllustration(
   if (!steps) return undefined
 
   const isNight = night !== undefined
+  const portraitFrames = FRAME_FACTORIES[component]!(language, props as Record<string, unknown>, true)
   return Promise.all(
-    steps.map(async step => {
+    steps.map(async (step, index) => {
       const { caption, altText, isPrinted } = step
       const wide = await renderFrame(step, isNight, FULL_BLEED_COMPONENTS.has(component))
-      const portrait = await renderPortrait(component, props as Record<string, unknown>, steps, step, language, isNight)
+      const portrait = await renderPortrait(component, { ...step, parts: portraitFrames[index]!.parts }, isNight)
       return { frame: { wide, portrait }, caption, altText, isPrinted }
     }),
   )

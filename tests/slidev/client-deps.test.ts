@@ -31,8 +31,8 @@ it('pre-bundles every package that slides and live clusters import', () => {
     .flatMap(folder => readdirSync(resolveProjectPath(folder), { recursive: true, withFileTypes: true }))
     // Slidev doesn't serve the standalone pages.
     .filter(({ parentPath }) => !parentPath.endsWith(join('live', 'ui', 'page')))
-    // The static renderer runs only in Node.
-    .filter(({ name }) => name !== 'render-static.ts')
+    // The static renderers run only in Node.
+    .filter(({ name }) => name !== 'render-static.ts' && name !== 'render-portrait.ts')
     .filter(
       ({ name, parentPath }) => /\.(?:ts|vue)$/.test(name) && !/live[\\/](?:server|your-cluster)/.test(parentPath),
     )

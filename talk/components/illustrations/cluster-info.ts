@@ -5,53 +5,76 @@ import { createRect, createText, getColour, raised, round, soft } from '../../..
 import { getMessages } from '../../../src/locales/messages.ts'
 import { drawComponent, drawRoute } from './component-shapes.ts'
 import { createPart } from './frame-parts.ts'
-import { middle, MONO_ADVANCE } from './shapes.ts'
+import { drawLines, middle, MONO_ADVANCE } from './shapes.ts'
 
 const SERVER_URL = 'https://127.0.0.1:6443'
 const PREFIX = 'Kubernetes control plane is running at '
 const SIZE = 22
 
+const LANDSCAPE_LAYOUT = {
+  width: 868,
+  serverX: 623,
+  labels: { x: 396, request: 57, response: 128 },
+  terminalHeight: 196,
+  url: { x: round(24 + PREFIX.length * SIZE * MONO_ADVANCE + 4), y: 279 },
+} as const
+const PORTRAIT_LAYOUT = {
+  width: 560,
+  serverX: 385,
+  labels: { x: 280, request: 22, response: 160 },
+  terminalHeight: 256,
+  url: { x: 31, y: 319 },
+} as const
+
 /** kubectl's first request, above its output. */
-export function drawClusterInfo(language: Language): IllustrationFrame[] {
+export function drawClusterInfo(language: Language, isPortrait = false): IllustrationFrame[] {
+  const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.cluster-info', language)
   const [client, server] = [getColour('kubectl'), getColour('kube-apiserver')]
   const label = { ...middle, size: 21, weight: 620 }
-  const urlLeft = round(24 + PREFIX.length * SIZE * MONO_ADVANCE + 4)
+  const { serverX, url, labels } = layout
+  const dns = `CoreDNS is running at${isPortrait ? '\n' : ' '}${SERVER_URL}/api/v1/…`
   const parts = [
     createPart('request', [
       drawComponent('kubectl', { x: 1, y: 34, w: 168, h: 100 }, 'kubectl', 'active', { size: 24 }),
-      drawComponent('kube-apiserver', { x: 623, y: 34, w: 244, h: 100 }, t('api-server'), 'idle', { size: 24 }),
+      drawComponent(
+        'kube-apiserver',
+        { x: serverX, y: 34, w: layout.width - serverX - 1, h: 100 },
+        t('api-server'),
+        'idle',
+        { size: 24 },
+      ),
       drawRoute(
         [
           [169, 70],
-          [621, 70],
+          [serverX - 2, 70],
         ],
         client,
         { width: 4 },
       ),
-      createText(396, 57, t('request'), { ...label, fill: client }),
+      createText(labels.x, labels.request, t('request'), { ...label, fill: client }),
       drawRoute(
         [
-          [623, 100],
+          [serverX, 100],
           [171, 100],
         ],
         server,
         { width: 4 },
       ),
-      createText(396, 128, t('response'), { ...label, fill: server }),
+      createText(labels.x, labels.response, t('response'), { ...label, fill: server }),
     ]),
     createPart(
       'terminal',
       [
-        createRect(0, 172, 868, 196, { fill: raised }),
+        createRect(0, 172, layout.width, layout.terminalHeight, { fill: raised }),
         createText(24, 220, '$ kubectl cluster-info', { size: 25, weight: 700 }),
         createText(24, 279, PREFIX.trimEnd(), { size: SIZE }),
-        createRect(urlLeft - 7, 253, round(SERVER_URL.length * SIZE * MONO_ADVANCE + 14), 37, {
+        createRect(url.x - 7, url.y - 26, round(SERVER_URL.length * SIZE * MONO_ADVANCE + 14), 37, {
           r: 6,
           fill: HIGHLIGHT.fill,
         }),
-        createText(urlLeft, 279, SERVER_URL, { size: SIZE, weight: 700, fill: HIGHLIGHT.text }),
-        createText(24, 331, `CoreDNS is running at ${SERVER_URL}/api/v1/…`, { size: SIZE, fill: soft }),
+        createText(url.x, url.y, SERVER_URL, { size: SIZE, weight: 700, fill: HIGHLIGHT.text }),
+        drawLines(24, url.y + 52, dns, { size: SIZE, fill: soft }),
       ],
       { typed: true },
     ),

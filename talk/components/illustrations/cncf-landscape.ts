@@ -42,8 +42,9 @@ const LEVELS = [
   { level: 'graduated', x: 542, fill: highlight },
 ] as const
 const LARGE = { size: 17.5, pitch: 20.5, rows: 10, bottom: 272 }
-const SMALL = { size: 7.5, pitch: 9.2, rows: 5, x: 182, y: 60, rowPitch: 54 }
+const SMALL = { size: 7.5, pitch: 9.2, rows: 5 }
 
+type Layout = typeof LANDSCAPE_LAYOUT | typeof PORTRAIT_LAYOUT
 type Position = [x: number, y: number]
 
 const range = (length: number) => Array.from({ length }, (_, index) => index)
@@ -52,8 +53,8 @@ function getLevelPosition(left: number, index: number): Position {
   return [left + Math.floor(index / LARGE.rows) * LARGE.pitch, LARGE.bottom - (index % LARGE.rows) * LARGE.pitch]
 }
 
-function getCategoryPosition(row: number, index: number): Position {
-  const { x, y, rows, pitch, rowPitch } = SMALL
+function getCategoryPosition({ squares: { x, y, rowPitch } }: Layout, row: number, index: number): Position {
+  const { rows, pitch } = SMALL
   return [round(x + Math.floor(index / rows) * pitch), round(y + row * rowPitch + (index % rows) * pitch)]
 }
 
@@ -70,7 +71,7 @@ function drawGraduated(positions: readonly Position[], scale: number): Illustrat
 }
 
 /** The four graduated projects in the talk's cluster. */
-function drawOwnProjects(): Shape[][] {
+function drawOwnProjects(isPortrait: boolean): Shape[][] {
   const projects = [
     ['ink', 'Kubernetes'],
     ['etcd', 'etcd'],
@@ -79,10 +80,11 @@ function drawOwnProjects(): Shape[][] {
   ] as const
   return projects.map(([hue, name], at) => {
     const [x, y] = getLevelPosition(LEVELS[2].x, 37 - 2 * at).map(value => value + LARGE.size / 2) as Position
-    const box = { x: 693, y: 62 + at * 74, w: 174, h: 55 }
+    const box = isPortrait ? { x: 430, y: 390 + at * 62, w: 174, h: 55 } : { x: 693, y: 62 + at * 74, w: 174, h: 55 }
     const end = box.y + box.h / 2
+    const link = isPortrait ? `H646V${end}H${box.x + box.w}` : `H632C672 ${y} 654 ${end} ${box.x} ${end}`
     return [
-      createPath(`M${x} ${y}H632C672 ${y} 654 ${end} ${box.x} ${end}`, { stroke: ink, width: 2 }),
+      createPath(`M${x} ${y}${link}`, { stroke: ink, width: 2 }),
       drawDisc([x, y], 3.5, paper),
       ...(at
         ? drawComponent(hue, box, name, 'idle', { size: 22 })
@@ -94,8 +96,20 @@ function drawOwnProjects(): Shape[][] {
   })
 }
 
+const LANDSCAPE_LAYOUT = {
+  legend: { x: width, y: 42 },
+  squares: { x: 182, y: 60, rowPitch: 54 },
+  firstBaseline: 90,
+} as const
+const PORTRAIT_LAYOUT = {
+  legend: { x: 646, y: 72 },
+  squares: { x: 0, y: 118, rowPitch: 92 },
+  firstBaseline: 108,
+} as const
+
 /** The CNCF's projects by maturity level, and then the landscape's main categories. A square is one entry. */
-export function drawCncfLandscape(language: Language): IllustrationFrame[] {
+export function drawCncfLandscape(language: Language, isPortrait = false): IllustrationFrame[] {
+  const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.landscape-layers', language)
   const { categoryCount, projects, categories } = LANDSCAPE
   const getLevelPositions = ({ level, x }: (typeof LEVELS)[number]) =>
@@ -118,32 +132,38 @@ export function drawCncfLandscape(language: Language): IllustrationFrame[] {
     'categories',
     [
       createText(0, 42, t('heading', { shown: categories.length, all: categoryCount }), { size: 20, fill: soft }),
-      drawSquares([[width - measureText(t('legend'), 20) - 26, 27]], LARGE.size, highlight),
-      createText(width, 42, t('legend'), { size: 20, weight: 650, fill: highlight, anchor: 'end' }),
+      drawSquares([[layout.legend.x - measureText(t('legend'), 20) - 26, layout.legend.y - 15]], LARGE.size, highlight),
+      createText(layout.legend.x, layout.legend.y, t('legend'), {
+        size: 20,
+        weight: 650,
+        fill: highlight,
+        anchor: 'end',
+      }),
       ...categories.map(({ key, entries, graduated, examples }, row) => {
-        const baseline = SMALL.y + row * SMALL.rowPitch + 30
+        const baseline = layout.firstBaseline + row * layout.squares.rowPitch
+        const examplesX = isPortrait ? 200 : getCategoryPosition(layout, row, entries - 1)[0] + 22
         const others = range(entries)
           .slice(graduated)
-          .map(index => getCategoryPosition(row, index))
+          .map(index => getCategoryPosition(layout, row, index))
         const style = { size: 21, weight: graduated ? 650 : 500, fill: graduated ? highlight : soft }
         return [
           createText(0, baseline, t(`categories.${key}`), { size: 21, weight: 620 }),
           drawSquares(others, SMALL.size, faint),
-          createText(getCategoryPosition(row, entries - 1)[0] + 22, baseline, examples, style),
+          createText(examplesX, baseline, examples, style),
         ]
       }),
     ],
     { turn: 1 },
   )
   const inCategories = categories.flatMap(({ graduated }, row) =>
-    range(graduated).map(index => getCategoryPosition(row, index)),
+    range(graduated).map(index => getCategoryPosition(layout, row, index)),
   )
   return [
     {
       parts: [
         maturity,
         ...drawGraduated(getLevelPositions(LEVELS[2]), 1),
-        createPart('own-projects', drawOwnProjects()),
+        createPart('own-projects', drawOwnProjects(isPortrait)),
       ],
       altText: `${LEVELS.map(({ level }) => `${projects[level]} ${level}`).join(', ')}. Kubernetes, etcd, containerd, CoreDNS.`,
       isPrinted: true,

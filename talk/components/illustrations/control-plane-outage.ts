@@ -32,8 +32,7 @@ const NODES = [
   { name: 'node-4', pod: 'C' },
   { name: 'node-5', pod: '' },
 ]
-const JAR = { x: 268, pitch: 155, w: 132, y: 128, h: 80 }
-const STRIP = { x: 0, y: 310, w: 868, h: 33 }
+
 /** Each step's event, and how far time has come, as fractions of the strip. */
 const STEPS = [
   { until: 0.18 },
@@ -46,20 +45,51 @@ const OUTAGES = [
   { from: STEPS[3].at, to: 1, rate: 1 / 3 },
 ]
 
+const LANDSCAPE_LAYOUT = {
+  planeX: 266,
+  kubectlY: 32,
+  request: [
+    [125, 55],
+    [273, 55],
+  ],
+  refusal: { path: 'M125 55H256', x: 264, y: 55 },
+  noAnswer: { x: 187, y: 44 },
+  figure: { x: 0, y: 126, w: 236, h: 62 },
+  jar: { x: 268, pitch: 155, w: 132, y: 128, h: 80 },
+  strip: { x: 0, y: 310, w: 868, h: 33 },
+  eventBaselines: [371, 371, 371, 371],
+} as const
+const PORTRAIT_LAYOUT = {
+  planeX: 4,
+  kubectlY: -84,
+  request: [
+    [63, -38],
+    [63, 31],
+  ],
+  refusal: { path: 'M63 -38V14', x: 63, y: 22 },
+  noAnswer: { x: 140, y: -4 },
+  figure: { x: 360, y: -80, w: 236, h: 62 },
+  jar: { x: 134, pitch: 120, w: 112, y: 128, h: 80 },
+  strip: { x: 0, y: 310, w: 608, h: 33 },
+  eventBaselines: [371, 423, 397, 371],
+} as const
+
 /** Without a control plane, pods keep serving and are restarted, but a lost one is never replaced. */
-export function drawControlPlaneOutage(language: Language): IllustrationFrame[] {
+export function drawControlPlaneOutage(language: Language, isPortrait = false): IllustrationFrame[] {
+  const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.control-plane-outage', language)
+  const { jar, strip, planeX, refusal } = layout
   const components = [
-    ['kube-apiserver', 274, 166, t('api-server')],
-    ['etcd', 446, 98, 'etcd'],
-    ['kube-scheduler', 550, 146, 'scheduler'],
-    ['kube-controller-manager', 702, 157, t('controllers')],
+    ['kube-apiserver', planeX + 8, 166, t('api-server')],
+    ['etcd', planeX + 180, 98, 'etcd'],
+    ['kube-scheduler', planeX + 284, 146, 'scheduler'],
+    ['kube-controller-manager', planeX + 436, 157, t('controllers')],
   ] as const
 
   function drawControlPlane(isDown: boolean): IllustrationPart {
-    const box = { x: 266, y: 24, w: 601, h: 62 }
+    const box = { x: planeX, y: 24, w: 601, h: 62 }
     return createPart('control-plane', [
-      drawComponent('kubectl', { x: 1, y: 32, w: 124, h: 46 }, 'kubectl', 'idle'),
+      drawComponent('kubectl', { x: 1, y: layout.kubectlY, w: 124, h: 46 }, 'kubectl', 'idle'),
       isDown
         ? drawBox('failure', box, 'failed').shape
         : createRect(box.x, box.y, box.w, box.h, { fill: raised, stroke: edge, width: 1.5 }),
@@ -70,23 +100,22 @@ export function drawControlPlaneOutage(language: Language): IllustrationFrame[] 
       ),
       isDown
         ? [
-            createPath('M125 55H256', { stroke: red, width: 3.5, cap: 'butt' }),
-            ...createCross(264, 55, 16),
-            createText(187, 44, t('no-answer'), { ...middle, size: 18, weight: 650, fill: red }),
+            createPath(refusal.path, { stroke: red, width: 3.5, cap: 'butt' }),
+            ...createCross(refusal.x, refusal.y, 16),
+            createText(layout.noAnswer.x, layout.noAnswer.y, t('no-answer'), {
+              ...middle,
+              size: 18,
+              weight: 650,
+              fill: red,
+            }),
           ]
-        : drawRoute(
-            [
-              [125, 55],
-              [273, 55],
-            ],
-            getColour('kubectl'),
-          ),
+        : drawRoute(layout.request, getColour('kubectl')),
     ])
   }
 
   function drawNode({ name, pod }: (typeof NODES)[number], index: number, hasLostNode: boolean): IllustrationPart {
-    const x = JAR.x + index * JAR.pitch
-    const [centre, bottom] = [x + JAR.w / 2, JAR.y + JAR.h]
+    const x = jar.x + index * jar.pitch
+    const [centre, bottom] = [x + jar.w / 2, jar.y + jar.h]
     const isLost = hasLostNode && pod === 'C'
     const spare = hasLostNode ? red : getColour('kube-scheduler')
     const lane = {
@@ -96,13 +125,13 @@ export function drawControlPlaneOutage(language: Language): IllustrationFrame[] 
       phase: index / 3,
     } satisfies Parameters<typeof drawVisitorLane>[0]
     return createPart(name, [
-      createText(centre, JAR.y - 9, name, { ...middle, size: 19, weight: 620, fill: isLost ? red : ink }),
-      drawMachine(x, JAR.y, JAR.w, JAR.h, { lost: isLost, width: 3.5 }),
+      createText(centre, jar.y - 9, name, { ...middle, size: 19, weight: 620, fill: isLost ? red : ink }),
+      drawMachine(x, jar.y, jar.w, jar.h, { lost: isLost, width: 3.5 }),
       pod
-        ? [...drawPod(centre, JAR.y + 39, 33, pod, isLost ? 'lost' : 'runs'), ...drawVisitorLane(lane).shapes]
+        ? [...drawPod(centre, jar.y + 39, 33, pod, isLost ? 'lost' : 'runs'), ...drawVisitorLane(lane).shapes]
         : [
-            createRect(x + 8, JAR.y + 6, JAR.w - 16, JAR.h - 14, { stroke: spare, width: 2, dash: DASH }),
-            ...drawLines(centre, JAR.y + 34, t(hasLostNode ? 'no-new-pod' : 'free'), {
+            createRect(x + 8, jar.y + 6, jar.w - 16, jar.h - 14, { stroke: spare, width: 2, dash: DASH }),
+            ...drawLines(centre, jar.y + 34, t(hasLostNode ? 'no-new-pod' : 'free'), {
               ...middle,
               size: 20,
               weight: 680,
@@ -113,24 +142,25 @@ export function drawControlPlaneOutage(language: Language): IllustrationFrame[] 
   }
 
   const restart = createPart('restart', [
-    drawDisc([JAR.x + 103, JAR.y + 20], 19, HIGHLIGHT.fill),
-    createPath(`M${JAR.x + 112} ${JAR.y + 20}a9 9 0 1 1 -2.8 -6.5l2.8 2.6m0 -6v6h-6`, {
+    drawDisc([jar.x + 103, jar.y + 20], 19, HIGHLIGHT.fill),
+    createPath(`M${jar.x + 112} ${jar.y + 20}a9 9 0 1 1 -2.8 -6.5l2.8 2.6m0 -6v6h-6`, {
       stroke: HIGHLIGHT.text,
       width: 2.4,
     }),
   ])
   const history = STEPS.map((step, at) => {
-    const x = 'at' in step ? round(step.at * STRIP.w) : 0
+    const x = 'at' in step ? round(step.at * strip.w) : 0
+    const baseline = layout.eventBaselines[at]!
     return createPart(
       `history-${at}`,
       [
-        drawTimeStrip(STRIP, [STEPS[at - 1]?.until ?? 0, step.until], OUTAGES)?.shapes ?? [],
+        drawTimeStrip(strip, [STEPS[at - 1]?.until ?? 0, step.until], OUTAGES)?.shapes ?? [],
         'event' in step
           ? [
-              createPath(`M${x} ${STRIP.y - 3}V374`, { stroke: ink, width: 1.5 }),
-              createText(x + 7, 371, t(`events.${step.event}`), { size: 19 }),
+              createPath(`M${x} ${strip.y - 3}V${baseline + 3}`, { stroke: ink, width: 1.5 }),
+              createText(x + 7, baseline, t(`events.${step.event}`), { size: 19 }),
             ]
-          : drawStripLabel(0, 371, t('time')).shapes,
+          : drawStripLabel(0, baseline, t('time')).shapes,
       ],
       { comes: 'right' },
     )
@@ -147,10 +177,10 @@ export function drawControlPlaneOutage(language: Language): IllustrationFrame[] 
         drawControlPlane(step > 0),
         ...NODES.map((node, index) => drawNode(node, index, hasLostNode)),
         createPart('visitors', [
-          drawVisitorFigure({ x: 0, y: 126, w: 236, h: 62 }, figure),
+          drawVisitorFigure(layout.figure, figure),
           drawServiceBox({ x: 1, y: 220, w: 177, h: 64 }, t('rules'), 'A · B · C'),
         ]),
-        createPart('future', [drawTimeStrip(STRIP, [0, 1])?.shapes ?? []]),
+        createPart('future', [drawTimeStrip(strip, [0, 1])?.shapes ?? []]),
         ...history.slice(0, step + 1),
         ...(step === 2 ? [restart] : []),
       ],

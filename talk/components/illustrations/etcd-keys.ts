@@ -14,15 +14,42 @@ import {
 import { getMessages } from '../../../src/locales/messages.ts'
 import { drawBox, drawComponent, drawName, drawPill, drawRoute } from './component-shapes.ts'
 import { facts } from './five-checks.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart, moveParts } from './frame-parts.ts'
 import { drawPod, middle, MONO_ADVANCE } from './shapes.ts'
 
 const KEYS = ['/registry/deployments/default/web', '/registry/replicasets/default/web-5cc9cc9585']
 const POD_KEY = '/registry/pods/default/web-5cc9cc9585-fvqk5'
 const KEY = { x: 316, size: 20.5 }
 
+const LANDSCAPE_LAYOUT = {
+  clients: [0, 0],
+  toStore: [
+    [248, 175],
+    [289, 175],
+  ],
+  backup: [0, 0],
+  toBackup: [
+    [290, 328],
+    [258, 328],
+  ],
+} as const
+const PORTRAIT_LAYOUT = {
+  clients: [290, -240],
+  toStore: [
+    [248, 175],
+    [284, 175],
+    [284, 266],
+  ],
+  backup: [610, -396],
+  toBackup: [
+    [128, 423],
+    [128, 375],
+  ],
+} as const
+
 /** Where pod B is stored, and why etcd is the component to back up. */
-export function drawEtcdKeys(language: Language): IllustrationFrame[] {
+export function drawEtcdKeys(language: Language, isPortrait = false): IllustrationFrame[] {
+  const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.etcd-keys', language)
   const [hue, api] = [getColour('etcd'), getColour('kube-apiserver')]
   const drawClients = (isActive: boolean) =>
@@ -46,14 +73,7 @@ export function drawEtcdKeys(language: Language): IllustrationFrame[] {
       drawComponent('kube-apiserver', { x: 9, y: 146, w: 239, h: 58 }, t('api-server'), isActive ? 'active' : 'idle', {
         size: 22,
       }),
-      drawRoute(
-        [
-          [248, 175],
-          [289, 175],
-        ],
-        api,
-        { width: 5 },
-      ),
+      drawRoute(layout.toStore, api, { width: 5 }),
     ])
   const store = createPart('store', [
     drawBox('etcd', { x: 290, y: 27, w: 577, h: 346 }, 'idle').shape,
@@ -113,16 +133,9 @@ export function drawEtcdKeys(language: Language): IllustrationFrame[] {
         createPath('M230 272v26h26', { stroke: paper, width: 2 }),
         createText(12, 313, 'backup.db', { size: 24, weight: 750, fill: HIGHLIGHT.text }),
         createText(12, 352, 'etcdctl snapshot save', { size: 19, weight: 600, fill: HIGHLIGHT.text, mono: true }),
-        drawRoute(
-          [
-            [290, 328],
-            [258, 328],
-          ],
-          hue,
-          { width: 4 },
-        ),
+        drawRoute(layout.toBackup, hue, { width: 4 }),
       ],
-      { comes: 'left', turn: 1 },
+      { at: layout.backup, comes: 'left', turn: 1 },
     ),
     createPart('stateful', [drawPill([796, 55], t('stateful'), HIGHLIGHT)]),
   ]
@@ -132,8 +145,8 @@ export function drawEtcdKeys(language: Language): IllustrationFrame[] {
   ])
   const onlyClient = createPart('only-client', [createText(128, 234, t('only-client'), { ...note, fill: api })])
   return [
-    [onlyClient, drawClients(true), store, keys, segments],
-    [stateless, drawClients(false), store, keys, segments, ...backup],
+    [...moveParts([onlyClient, drawClients(true)], layout.clients), store, keys, segments],
+    [...moveParts([stateless, drawClients(false)], layout.clients), store, keys, segments, ...backup],
   ].map(parts => ({
     parts,
     altText: t('description'),

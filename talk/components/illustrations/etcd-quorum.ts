@@ -17,7 +17,7 @@ import {
 } from '../../../src/kubernetes/view/draw/shapes.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 import { DASH, drawBox, drawComponent, drawName, drawRoute, drawTickBadge } from './component-shapes.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart, moveParts } from './frame-parts.ts'
 import { drawLines, middle } from './shapes.ts'
 
 /** The leader comes first. They fail from the end. */
@@ -35,7 +35,7 @@ const QUORUM = 2
 const PANEL_X = 662
 
 /** Three etcd members that fail one after the other, until there is no quorum. */
-export function drawEtcdQuorum(language: Language): IllustrationFrame[] {
+export function drawEtcdQuorum(language: Language, isPortrait = false): IllustrationFrame[] {
   const t = getMessages('illustrations.etcd-quorum', language)
   const [hue, onHue] = [getColour('etcd'), getColour('etcd', 'on')]
   const drawEntry = (x: number, y: number, text: string, colours: { fill: string; text: string; stroke?: string }) => [
@@ -139,7 +139,7 @@ export function drawEtcdQuorum(language: Language): IllustrationFrame[] {
           ]),
           { comes: 'down', turn: 2 },
         ),
-        drawCount(alive),
+        ...moveParts([drawCount(alive)], isPortrait ? [-420, 360] : [0, 0]),
       ],
       isPrinted: step > 0,
     }

@@ -11,13 +11,15 @@ import {
   createText as write,
 } from '../../../src/kubernetes/view/draw/shapes.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart, moveParts } from './frame-parts.ts'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 
 const run = getColour('container-runtime')
 const kubelet = getColour('kubelet')
 /** Moves the drawing up to make room for the caption. */
 const OFFSET_Y = -36
+/** In portrait, the node and the cluster move below the container and the pod. */
+const SECOND_ROW = [-420, 340] as const
 
 function drawContainer(x: number, y: number, w: number, h: number, size: number, rim = true) {
   return [
@@ -31,7 +33,7 @@ function drawContainer(x: number, y: number, w: number, h: number, size: number,
 }
 
 /** Container, pod, node and cluster, each nested in the next. */
-export function drawFourWords(language: Language, address = '10.244.2.2'): IllustrationFrame[] {
+export function drawFourWords(language: Language, address = '10.244.2.2', isPortrait = false): IllustrationFrame[] {
   const t = getMessages('illustrations.four-words', language)
   const drawLabel = (x: number, which: string) => [
     write(x, 350, t(`${which}.name`), { ...middle, size: 36, weight: 720 }),
@@ -89,8 +91,7 @@ export function drawFourWords(language: Language, address = '10.244.2.2'): Illus
   return parts.map((_, at) => ({
     parts: parts
       .slice(0, at + 1)
-      .flat()
-      .map(part => ({ ...part, at: [0, OFFSET_Y] })),
+      .flatMap((group, index) => moveParts(group, isPortrait && index >= 2 ? SECOND_ROW : [0, OFFSET_Y])),
     altText: descriptions.slice(0, at + 1).join('; '),
   }))
 }

@@ -37,3 +37,7 @@ export const createPart = (
 export function addCaptions(frames: readonly IllustrationFrame[], captions?: readonly string[]): IllustrationFrame[] {
   return frames.map((frame, step) => ({ ...frame, caption: captions?.[step] ?? frame.caption }))
 }
+
+export function moveParts(parts: readonly IllustrationPart[], [x, y]: readonly [number, number]): IllustrationPart[] {
+  return parts.map(({ at = [0, 0], ...part }) => ({ ...part, at: [at[0] + x, at[1] + y] }))
+}

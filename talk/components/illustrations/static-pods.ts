@@ -21,9 +21,30 @@ import { drawLines, drawMachine, middle } from './shapes.ts'
 const POD_X = 672
 const getY = (index: number) => 62 + index * 78
 
+const LANDSCAPE_LAYOUT = {
+  machine: { x: 2, y: 16, w: 864, h: 328 },
+  getsPods: { x: 334, y: 100 },
+  files: [0, 0],
+  toKubelet: [
+    [384, 179],
+    [434, 179],
+  ],
+} as const
+const PORTRAIT_LAYOUT = {
+  machine: { x: 306, y: -250, w: 560, h: 594 },
+  getsPods: { x: 600, y: -20 },
+  files: [304, -296],
+  toKubelet: [
+    [189, 306],
+    [189, 425],
+  ],
+} as const
+
 /** The kubelet starts the control plane from files, so it needs no API server to do so. */
-export function drawStaticPods(language: Language): IllustrationFrame[] {
+export function drawStaticPods(language: Language, isPortrait = false): IllustrationFrame[] {
+  const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.static-pods', language)
+  const { machine, getsPods } = layout
   const kubelet = getColour('kubelet')
   const components = [
     ['kube-apiserver', t('api-server')],
@@ -32,7 +53,7 @@ export function drawStaticPods(language: Language): IllustrationFrame[] {
     ['kube-controller-manager', t('controllers')],
   ] as const
   const node = createPart('node', [
-    drawMachine(2, 16, 864, 328, { name: t('node'), width: 3.5 }),
+    drawMachine(machine.x, machine.y, machine.w, machine.h, { name: t('node'), width: 3.5 }),
     drawComponent('kubelet', { x: 436, y: 131, w: 114, h: 96 }, 'kubelet', 'active', { size: 22 }),
   ])
   const drawPods = (isRunning: boolean) =>
@@ -50,7 +71,12 @@ export function drawStaticPods(language: Language): IllustrationFrame[] {
     )
   const circle = createPart('circle', [
     drawWatch([POD_X - 36, 46], [350, 46], [350, 179], [434, 179]),
-    drawLines(334, 100, t('gets-pods'), { size: 22, weight: 620, anchor: 'end', fill: getColour('kube-apiserver') }),
+    drawLines(getsPods.x, getsPods.y, t('gets-pods'), {
+      size: 22,
+      weight: 620,
+      anchor: 'end',
+      fill: getColour('kube-apiserver'),
+    }),
     drawRoute(
       [
         [550, 179],
@@ -73,16 +99,9 @@ export function drawStaticPods(language: Language): IllustrationFrame[] {
         drawBox(id, { x: 33, y: 106 + at * 48, w: 340, h: 41 }, 'idle').shape,
         createText(42, 133 + at * 48, `${id}.yaml`, { size: 19.5, weight: 600, fill: getColour(id) }),
       ]),
-      drawRoute(
-        [
-          [384, 179],
-          [434, 179],
-        ],
-        ink,
-        { width: 4 },
-      ),
+      drawRoute(layout.toKubelet, ink, { width: 4 }),
     ],
-    { typed: true },
+    { at: layout.files, typed: true },
   )
   const starts = createPart(
     'starts',

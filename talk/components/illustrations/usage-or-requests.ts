@@ -13,7 +13,7 @@ import {
 } from '../../../src/kubernetes/view/draw/shapes.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 import { DASH, drawTickBadge } from './component-shapes.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart, moveParts } from './frame-parts.ts'
 import { drawMachine, drawPod, middle } from './shapes.ts'
 
 /** The usage is an example. */
@@ -28,7 +28,7 @@ const REQUESTS_LEFT = 482
 const getTop = (cpu: number) => JAR.floor - cpu * JAR.cpuHeight
 
 /** A busy node that has room next to an idle one that is full: the scheduler counts requests, not usage. */
-export function drawUsageOrRequests(language: Language): IllustrationFrame[] {
+export function drawUsageOrRequests(language: Language, isPortrait = false): IllustrationFrame[] {
   const t = getMessages('illustrations.usage-or-requests', language)
   const hue = getColour('kube-scheduler')
   const mapNodes = (left: number, draw: (node: (typeof NODES)[number], x: number, centre: number) => Shape[]) =>
@@ -64,7 +64,7 @@ export function drawUsageOrRequests(language: Language): IllustrationFrame[] {
       ]
     }),
     ...drawJars(2),
-    createPath('M432 28V378', { stroke: faint, width: 1.5 }),
+    isPortrait ? [] : createPath('M432 28V378', { stroke: faint, width: 1.5 }),
   ])
   const pod = createPart('pod', [
     drawPod(668, 176, 84, 'B', 'coming'),
@@ -127,12 +127,8 @@ export function drawUsageOrRequests(language: Language): IllustrationFrame[] {
     }),
     { comes: { from: 'translateY(-50px)' } },
   )
-  return [
-    [usage, pod],
-    [usage, ...requests, free],
-    [usage, ...requests, trials],
-  ].map((parts, step) => ({
-    parts,
+  return [[pod], [...requests, free], [...requests, trials]].map((parts, step) => ({
+    parts: [usage, ...moveParts(parts, isPortrait ? [2 - REQUESTS_LEFT, 368] : [0, 0])],
     altText: t(step ? 'descriptions.requests' : 'descriptions.usage'),
   }))
 }

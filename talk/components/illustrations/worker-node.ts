@@ -40,27 +40,85 @@ function drawInterface(from: number, to: number, colour: string, short: string, 
   ]
 }
 
+const LANDSCAPE_LAYOUT = {
+  machine: { x: 156, w: 710 },
+  apiServer: { x: 1, y: ROW.y, w: 110, h: ROW.h },
+  kubeletX: 170,
+  runtimeX: 446,
+  podX: 788,
+  startsX: 630,
+  proxyX: 342,
+  rulesX: 352,
+  clientX: 256,
+  dnsY: 242,
+  question: { x: 188, y: 279 },
+  kubeletWatch: [
+    [116, ROW.arrow],
+    [169, ROW.arrow],
+  ],
+  proxyWatch: [
+    [56, 133],
+    [56, 190],
+    [341, 190],
+  ],
+  lookup: [
+    [216, TRAFFIC_Y],
+    [144, TRAFFIC_Y],
+  ],
+} as const
+const PORTRAIT_LAYOUT = {
+  machine: { x: 2, w: 608 },
+  apiServer: { x: 12, y: -110, w: 130, h: ROW.h },
+  kubeletX: 48,
+  runtimeX: 256,
+  podX: 534,
+  startsX: 408,
+  proxyX: 140,
+  rulesX: 138,
+  clientX: 54,
+  dnsY: 400,
+  question: { x: 96, y: 382 },
+  kubeletWatch: [
+    [95, -13],
+    [95, 35],
+  ],
+  proxyWatch: [
+    [28, -13],
+    [28, 190],
+    [139, 190],
+  ],
+  lookup: [
+    [54, 336],
+    [54, 399],
+  ],
+} as const
+
 /** What starts a pod on a node, and what brings a connection to it. */
-export function drawWorkerNode(language: Language): IllustrationFrame[] {
+export function drawWorkerNode(language: Language, isPortrait = false): IllustrationFrame[] {
+  const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.worker-node', language)
   const [runtime, proxy, kubelet] = [getColour('container-runtime'), getColour('kube-proxy'), getColour('kubelet')]
   const small = { size: 19 }
   const label = { size: 19, weight: 620 }
+  const { machine, kubeletX, runtimeX, podX, proxyX, rulesX, clientX, dnsY } = layout
+  const separator = isPortrait ? '\n' : ' '
   const node = createPart('node', [
-    drawMachine(156, 28, 710, 322, { name: 'node-2', width: 3.5 }),
-    drawComponent('kube-apiserver', { x: 1, y: ROW.y, w: 110, h: ROW.h }, t('api-server'), 'idle', small),
-    drawWatch([116, ROW.arrow], [169, ROW.arrow]),
-    drawInterface(264, 446, kubelet, 'CRI', 'Container Runtime'),
+    drawMachine(machine.x, 28, machine.w, 322, { name: 'node-2', width: 3.5 }),
+    drawComponent('kube-apiserver', layout.apiServer, t('api-server'), 'idle', small),
+    drawWatch(...layout.kubeletWatch),
+    drawInterface(kubeletX + 94, runtimeX, kubelet, 'CRI', `Container${separator}Runtime`),
   ])
   const started = [
-    createPart('cni-call', [drawInterface(562, 748, runtime, 'CNI', 'Container Network')], { comes: 'right' }),
+    createPart('cni-call', [drawInterface(runtimeX + 116, podX - 40, runtime, 'CNI', `Container${separator}Network`)], {
+      comes: 'right',
+    }),
     createPart(
       'ip',
       [
         drawRoute(
           [
-            [788, 128],
-            [788, 168],
+            [podX, 128],
+            [podX, 168],
           ],
           ink,
         ),
@@ -72,13 +130,13 @@ export function drawWorkerNode(language: Language): IllustrationFrame[] {
       [
         drawRoute(
           [
-            [534, 128],
-            [534, 236],
-            [722, 236],
+            [runtimeX + 88, 128],
+            [runtimeX + 88, 236],
+            [podX - 66, 236],
           ],
           runtime,
         ),
-        createText(630, 226, t('starts'), { ...middle, ...label, fill: runtime }),
+        createText(layout.startsX, 226, t('starts'), { ...middle, ...label, fill: runtime }),
       ],
       { comes: 'right', turn: 2 },
     ),
@@ -87,40 +145,31 @@ export function drawWorkerNode(language: Language): IllustrationFrame[] {
     createPart(
       'running-pod',
       [
-        drawPod(788, 262, 74, ''),
-        createText(788, 254, 'B', { ...middle, size: 38, weight: 750, fill: getColour('kubelet', 'on') }),
-        drawBox('container-runtime', { x: 748, y: 266, w: 80, h: 34 }, 'idle').shape,
-        createText(788, 290, 'nginx', { ...middle, size: 20, weight: 650, fill: runtime }),
+        drawPod(podX, 262, 74, ''),
+        createText(podX, 254, 'B', { ...middle, size: 38, weight: 750, fill: getColour('kubelet', 'on') }),
+        drawBox('container-runtime', { x: podX - 40, y: 266, w: 80, h: 34 }, 'idle').shape,
+        createText(podX, 290, 'nginx', { ...middle, size: 20, weight: 650, fill: runtime }),
       ],
       { turn: 3 },
     ),
     createPart(
       'address',
-      [drawPill([788, 185], POD_IP, isNew ? HIGHLIGHT : { fill: paper, text: kubelet, stroke: kubelet })],
+      [drawPill([podX, 185], POD_IP, isNew ? HIGHLIGHT : { fill: paper, text: kubelet, stroke: kubelet })],
       { turn: 1 },
     ),
   ]
   const lookup = createPart(
     'lookup',
     [
-      drawRoute(
-        [
-          [216, TRAFFIC_Y],
-          [144, TRAFFIC_Y],
-        ],
-        ink,
-      ),
-      createText(188, TRAFFIC_Y - 13, t('question'), { ...middle, ...label }),
+      drawRoute(layout.lookup, ink),
+      createText(layout.question.x, layout.question.y, t('question'), { ...middle, ...label }),
     ],
     { comes: 'left' },
   )
   const forwarding = [
     createPart(
       'watch',
-      [
-        drawWatch([56, 133], [56, 190], [341, 190]),
-        createText(68, 178, 'watch', { ...label, fill: getColour('kube-apiserver') }),
-      ],
+      [drawWatch(...layout.proxyWatch), createText(68, 178, 'watch', { ...label, fill: getColour('kube-apiserver') })],
       { comes: 'right' },
     ),
     createPart(
@@ -128,19 +177,19 @@ export function drawWorkerNode(language: Language): IllustrationFrame[] {
       [
         drawRoute(
           [
-            [422, 214],
-            [422, 261],
+            [proxyX + 80, 214],
+            [proxyX + 80, 261],
           ],
           proxy,
         ),
-        createText(434, 243, t('writes'), { ...label, fill: proxy }),
+        createText(proxyX + 92, 243, t('writes'), { ...label, fill: proxy }),
       ],
       { comes: 'down', turn: 1 },
     ),
     createPart(
       'traffic',
       [
-        createPath(`M308 ${TRAFFIC_Y}H346M650 ${TRAFFIC_Y}H722`, {
+        createPath(`M${clientX + 52} ${TRAFFIC_Y}H${rulesX - 6}M${rulesX + 298} ${TRAFFIC_Y}H${podX - 66}`, {
           stroke: served,
           width: 11,
           dash: '0.01 23.99',
@@ -152,33 +201,33 @@ export function drawWorkerNode(language: Language): IllustrationFrame[] {
   ]
 
   function drawParts(step: number): IllustrationPart[] {
-    const dns = drawBox('ink', { x: 1, y: 242, w: 142, h: 100 }, getStateAt(step, 2))
-    const rules = drawBox('kube-proxy', { x: 352, y: 262, w: 288, h: 68 }, step < 3 ? 'upcoming' : 'idle')
+    const dns = drawBox('ink', { x: 1, y: dnsY, w: 142, h: 100 }, getStateAt(step, 2))
+    const rules = drawBox('kube-proxy', { x: rulesX, y: 262, w: 288, h: 68 }, step < 3 ? 'upcoming' : 'idle')
     const isAsking = step >= 2
     return [
       node,
       // The running pod fades in over this outline.
-      createPart('pending-pod', [drawPod(788, 262, 72, step ? '' : 'B', 'coming')]),
+      createPart('pending-pod', [drawPod(podX, 262, 72, step ? '' : 'B', 'coming')]),
       createPart('programs', [
-        drawComponent('kubelet', { x: 170, y: ROW.y, w: 94, h: ROW.h }, 'kubelet', getStateAt(step, 0), small),
+        drawComponent('kubelet', { x: kubeletX, y: ROW.y, w: 94, h: ROW.h }, 'kubelet', getStateAt(step, 0), small),
         drawComponent(
           'container-runtime',
-          { x: 446, y: ROW.y, w: 116, h: ROW.h },
+          { x: runtimeX, y: ROW.y, w: 116, h: ROW.h },
           t('runtime'),
           getStateAt(step, 0, 1),
           small,
         ),
-        drawComponent('ink', { x: 748, y: ROW.y, w: 104, h: ROW.h }, t('plugin'), getStateAt(step, 1), {
+        drawComponent('ink', { x: podX - 40, y: ROW.y, w: 104, h: ROW.h }, t('plugin'), getStateAt(step, 1), {
           ...small,
           symbol: 'internet',
         }),
-        drawComponent('kube-proxy', { x: 342, y: 166, w: 160, h: 48 }, 'kube-proxy', getStateAt(step, 3)),
+        drawComponent('kube-proxy', { x: proxyX, y: 166, w: 160, h: 48 }, 'kube-proxy', getStateAt(step, 3)),
       ]),
       createPart('dns', [
         dns.shape,
-        drawName('pod', [72, isAsking ? 266 : 292], 'CoreDNS', dns.colour),
+        drawName('pod', [72, isAsking ? dnsY + 24 : dnsY + 50], 'CoreDNS', dns.colour),
         isAsking
-          ? drawLines(72, 302, `${t('answer')}\n${facts.clusterIp}`, {
+          ? drawLines(72, dnsY + 60, `${t('answer')}\n${facts.clusterIp}`, {
               ...middle,
               size: 19,
               weight: 600,
@@ -187,25 +236,35 @@ export function drawWorkerNode(language: Language): IllustrationFrame[] {
           : [],
       ]),
       createPart('client', [
-        createPath(getHexagonPathData(256, TRAFFIC_Y, 45), isAsking ? { fill: soft } : { stroke: edge, width: 2 }),
-        createText(256, TRAFFIC_Y + 7, 'client', { ...middle, size: 20, weight: 650, fill: isAsking ? paper : soft }),
+        createPath(getHexagonPathData(clientX, TRAFFIC_Y, 45), isAsking ? { fill: soft } : { stroke: edge, width: 2 }),
+        createText(clientX, TRAFFIC_Y + 7, 'client', {
+          ...middle,
+          size: 20,
+          weight: 650,
+          fill: isAsking ? paper : soft,
+        }),
       ]),
       createPart('rules', [
         rules.shape,
-        createText(496, step < 3 ? 303 : 288, t('rules'), { ...middle, size: 19, weight: 650, fill: rules.colour }),
+        createText(rulesX + 144, step < 3 ? 303 : 288, t('rules'), {
+          ...middle,
+          size: 19,
+          weight: 650,
+          fill: rules.colour,
+        }),
         step < 3
           ? []
           : [
-              createText(364, 316, facts.clusterIp, label),
+              createText(rulesX + 12, 316, facts.clusterIp, label),
               ...drawRoute(
                 [
-                  [496, 309],
-                  [524, 309],
+                  [rulesX + 144, 309],
+                  [rulesX + 172, 309],
                 ],
                 ink,
                 { width: 2 },
               ),
-              createText(628, 316, POD_IP, { ...label, anchor: 'end' }),
+              createText(rulesX + 276, 316, POD_IP, { ...label, anchor: 'end' }),
             ],
       ]),
       ...(step >= 1 ? [...started, ...drawRunningPod(step === 1)] : []),

@@ -27,25 +27,52 @@ const programs: readonly [hue: Hue, sign: SymbolName][] = [
   ['kube-scheduler', 'kube-scheduler'],
   ['kubelet', 'kubelet'],
 ]
-const [wide, high, gap, top] = [130, 148, 54.5, 118]
+const [high, top] = [148, 118]
 /** How far the boxes move up when the API server appears. */
 const rise = -114
-const apiServer = { y: 274, h: 104 }
-const getLeft = (at: number) => at * (wide + gap)
+const API_SERVER_TOP = 274
+
+const LANDSCAPE_LAYOUT = {
+  wide: 130,
+  gap: 54.5,
+  symbol: { y: 24, size: 60 },
+  order: { along: 0, across: 94 },
+  serverDepth: 104,
+  serverName: { x: 460, y: 339 },
+  writes: { x: 383, y: 218 },
+  notifies: { x: 485, y: 218 },
+} as const
+const PORTRAIT_LAYOUT = {
+  wide: 104,
+  gap: 46,
+  symbol: { y: 10, size: 38 },
+  order: { along: 9, across: 364 },
+  serverDepth: 236,
+  serverName: { x: 392, y: 384 },
+  writes: { x: 240, y: 314 },
+  notifies: { x: 172, y: 406 },
+} as const
 
 /** Corrects the idea that components call each other in a chain: they all write to the API server and watch it. */
-export function drawWrongChain(language: Language): IllustrationFrame[] {
+export function drawWrongChain(language: Language, isPortrait = false): IllustrationFrame[] {
+  const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.wrong-chain', language)
+  const { wide, gap, symbol } = layout
+  const getLeft = (index: number) => index * (wide + gap)
+  /** In portrait, the chain runs downwards, so the axes are swapped. */
+  const orient = (x: number, y: number): [number, number] => (isPortrait ? [y, x] : [x, y])
+  const [boxWidth, boxHeight] = orient(wide, high)
+
   const boxes = programs.map(([hue, sign], at) => {
-    const x = getLeft(at)
+    const [x, y] = orient(getLeft(at), top)
     const name = t(`components.${sign}`)
-    const size = Math.min(22, Math.floor((22 * (wide - 15)) / measureText(name, 22, 700)))
+    const size = Math.min(22, Math.floor((22 * (boxWidth - 15)) / measureText(name, 22, 700)))
     const lines = size < 19 ? splitInTwoLines(name) : [name]
     return createPart(sign, [
-      createRect(x, top, wide, high, { r: 10, fill: getColour(hue) }),
-      createSymbol(sign, x + wide / 2 - 30, top + 24, 60, getColour(hue, 'on')),
+      createRect(x, y, boxWidth, boxHeight, { r: 10, fill: getColour(hue) }),
+      createSymbol(sign, x + (boxWidth - symbol.size) / 2, y + symbol.y, symbol.size, getColour(hue, 'on')),
       ...lines.map((line, nth) =>
-        write(x + wide / 2, top + 120 + (nth - (lines.length - 1) / 2) * 23, line, {
+        write(x + boxWidth / 2, y + boxHeight - 28 + (nth - (lines.length - 1) / 2) * 23, line, {
           ...middle,
           size: lines.length > 1 ? 21 : size,
           weight: 700,
@@ -60,25 +87,29 @@ export function drawWrongChain(language: Language): IllustrationFrame[] {
       (state: 'said' | 'true' | 'wrong'): IllustrationPart =>
         createPart(`order-${at}`, [
           drawArrow(
-            [getLeft(at) + wide + 3, top + 74],
-            [getLeft(at + 1) - 3, top + 74],
+            orient(getLeft(at) + wide + 3, top + 74),
+            orient(getLeft(at + 1) - 3, top + 74),
             state === 'wrong' ? edge : ink,
             {
               width: 11,
               head: 16,
             },
           ),
-          write(getGapCenter(at), top - 24, state === 'true' ? t('desired') : t('order'), {
-            ...middle,
-            size: 27,
-            weight: 650,
-            fill: state === 'wrong' ? edge : ink,
-            struck: state === 'wrong',
-          }),
+          write(
+            ...orient(getGapCenter(at) + layout.order.along, layout.order.across),
+            state === 'true' ? t('desired') : t('order'),
+            {
+              ...middle,
+              size: 27,
+              weight: 650,
+              fill: state === 'wrong' ? edge : ink,
+              struck: state === 'wrong',
+            },
+          ),
         ]),
   )
   const strokes = [1, 2, 3].map(at => {
-    const d = `M${getGapCenter(at) - 17} ${top + 110}L${getGapCenter(at) + 17} ${top + 38}`
+    const d = `M${orient(getGapCenter(at) - 17, top + 110).join(' ')}L${orient(getGapCenter(at) + 17, top + 38).join(' ')}`
     return createPart(
       `stroke-${at}`,
       [createPath(d, { stroke: paper, width: 21 }), createPath(d, { stroke: red, width: 11 })],
@@ -89,24 +120,20 @@ export function drawWrongChain(language: Language): IllustrationFrame[] {
     )
   })
 
+  const nameWidth = measureText(t('components.kube-apiserver'), 36, 720)
+  const [symbolX, symbolY] = isPortrait ? [371, 300] : [406 - nameWidth / 2, 306]
   const server = [
     createPart(
       'apiServer',
       [
-        createRect(0, apiServer.y, 868, apiServer.h, {
+        createRect(...orient(0, API_SERVER_TOP), ...orient(getLeft(4) + wide, layout.serverDepth), {
           r: 11,
           fill: apiServerFill,
           stroke: getColour('kube-apiserver'),
           width: 4,
         }),
-        createSymbol(
-          'kube-apiserver',
-          434 - measureText(t('components.kube-apiserver'), 36, 720) / 2 - 28,
-          apiServer.y + 32,
-          42,
-          getColour('kube-apiserver'),
-        ),
-        write(434 + 26, apiServer.y + 65, t('components.kube-apiserver'), {
+        createSymbol('kube-apiserver', symbolX, symbolY, 42, getColour('kube-apiserver')),
+        write(layout.serverName.x, layout.serverName.y, t('components.kube-apiserver'), {
           ...middle,
           size: 36,
           weight: 720,
@@ -123,23 +150,38 @@ export function drawWrongChain(language: Language): IllustrationFrame[] {
     return createPart(
       `lines-${at}`,
       [
-        drawArrow([at ? x + 34 : middleOf, bottom + 5], [at ? x + 34 : middleOf, apiServer.y - 4], getColour(hue), {
-          width: 11,
-          head: 16,
-        }),
+        drawArrow(
+          orient(at ? x + 34 : middleOf, bottom + 5),
+          orient(at ? x + 34 : middleOf, API_SERVER_TOP - 4),
+          getColour(hue),
+          {
+            width: 11,
+            head: 16,
+          },
+        ),
         ...(at
           ? [
-              drawArrow([x + wide - 34, apiServer.y - 10], [x + wide - 34, bottom + 6], getColour('kube-apiserver'), {
-                width: 9,
-                head: 14,
-                dotted: true,
-              }),
+              drawArrow(
+                orient(x + wide - 34, API_SERVER_TOP - 10),
+                orient(x + wide - 34, bottom + 6),
+                getColour('kube-apiserver'),
+                {
+                  width: 9,
+                  head: 14,
+                  dotted: true,
+                },
+              ),
             ]
           : []),
         ...(at === 2
           ? [
-              write(x + 14, bottom + 66, t('writes'), { anchor: 'end', size: 22, weight: 700, fill: getColour(hue) }),
-              write(x + wide - 14, bottom + 66, t('notifies'), {
+              write(layout.writes.x, layout.writes.y, t('writes'), {
+                anchor: 'end',
+                size: 22,
+                weight: 700,
+                fill: getColour(hue),
+              }),
+              write(layout.notifies.x, layout.notifies.y, t('notifies'), {
                 size: 22,
                 weight: 700,
                 fill: getColour('kube-apiserver'),
@@ -159,7 +201,7 @@ export function drawWrongChain(language: Language): IllustrationFrame[] {
     {
       parts: [
         ...server,
-        ...boxes.filter(({ id }) => id !== 'kube-apiserver').map(one => ({ ...one, at: [0, rise] as const })),
+        ...boxes.filter(({ id }) => id !== 'kube-apiserver').map(one => ({ ...one, at: orient(0, rise) })),
         ...talks,
       ],
       isPrinted: true,

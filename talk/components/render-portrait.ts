@@ -1,0 +1,56 @@
+/** Renders the illustrations' portrait layouts, for phones. */
+import type { IllustrationFrame } from './illustrations/frame-parts.ts'
+import { h } from 'vue'
+import { renderToString } from 'vue/server-renderer'
+import { escapeHtml } from '../../src/build/meta-tags.ts'
+import { PORTRAIT_WIDTH as LOOP_WIDTH } from './illustrations/control-loop.ts'
+import { IllustrationSvg } from './illustrations/IllustrationSvg.ts'
+import { PORTRAIT_SIZE as SIX_PICTURES_SIZE } from './illustrations/six-pictures.ts'
+
+type ViewBox = readonly [x: number, y: number, width: number, height: number]
+
+/** The area that contains all steps, by component. Up to 612 × 704, a phone shows 18 px text at 11 px. */
+export const PORTRAIT_VIEW_BOXES: Readonly<Record<string, ViewBox>> = {
+  CloudControllers: [0, -12, 610, 522],
+  ClusterInfo: [0, 0, 560, 430],
+  ControlLoop: [0, 0, LOOP_WIDTH, 372],
+  ControlPlaneOutage: [0, -90, 612, 522],
+  EtcdKeys: [288, -216, 582, 592],
+  EtcdQuorum: [0, 16, 632, 684],
+  ExamOverview: [-2, 0, 540, 692],
+  FirstCard: [-2, 0, 520, 540],
+  FiveChecks: [0, 0, 560, 740],
+  FourWords: [-48, 38, 506, 722],
+  LandscapeLayers: [0, 22, 652, 614],
+  NodeJars: [0, -4, 640, 420],
+  OrderOrGoal: [-8, 0, 424, 780],
+  SameDoor: [-4, 0, 628, 386],
+  SixPictures: [0, 0, ...SIX_PICTURES_SIZE],
+  StaticPods: [302, -254, 568, 634],
+  UsageOrRequests: [-10, 26, 410, 724],
+  WhoRunsWhat: [0, -14, 624, 512],
+  WorkerNode: [0, -112, 612, 614],
+  WrongChain: [0, -4, 514, 712],
+}
+
+export async function renderPortrait(
+  component: string,
+  frame: IllustrationFrame,
+  isNight: boolean,
+): Promise<string | undefined> {
+  const viewBox = PORTRAIT_VIEW_BOXES[component]
+  if (!viewBox) return undefined
+
+  const [, , width, height] = viewBox
+  const svg = await renderToString(
+    h(IllustrationSvg, {
+      frame,
+      xmlns: 'http://www.w3.org/2000/svg',
+      class: { night: isNight },
+      viewBox: viewBox.join(' '),
+      width,
+      height,
+    }),
+  )
+  return svg.replace('>', () => `><title>${escapeHtml(frame.altText ?? frame.caption ?? '')}</title>`)
+}

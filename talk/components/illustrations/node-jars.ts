@@ -353,7 +353,7 @@ export function drawNoRoom(language: Language): IllustrationFrame[] {
       ],
       isPrinted: true,
     },
-    { parts: [...nodes, added, ...ours, old, b(2), moved, spare] },
+    { parts: [...nodes, added, ...ours, old, b(2), moved, spare], isPrinted: true },
     { parts: [...nodes, added, ...ours, b(0), moved, spare], isPrinted: true },
   ]
 }

@@ -6,6 +6,7 @@ import {
   getColour,
   ink,
   paper,
+  soft,
   createText as write,
 } from '../../../src/kubernetes/view/draw/shapes.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
@@ -19,7 +20,7 @@ export const facts = {
     ['B', '10.244.2.2'],
     ['C', '10.244.4.2'],
   ],
-  /** A replacement for C, as an example. What happens to B is the talk's ending. */
+  /** Hypothetical, so only an outline: C runs until the end of the talk. */
   replacement: ['D', '10.244.4.3'],
   clusterIp: '10.96.142.207',
   port: 30080,
@@ -43,14 +44,16 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
         }),
       ),
     )
-  const drawPods = (aside: number, pods: readonly (readonly [string, string])[] = facts.pods) =>
-    pods.map(([letter], at) => {
-      const position = [getLeft(at) + wide / 2 + aside, 74] as const
+  const drawPods = (offsets: readonly number[]) =>
+    facts.pods.map(([letter], at) => {
+      const position = [getLeft(at) + wide / 2 + offsets[at]!, 74] as const
       const comes = { from: `translate(${position[0]}px, 20px)` }
       return createPart(`pod-${letter}`, [drawPod(0, 0, 58, letter)], { at: position, comes })
     })
-  const replaced = [facts.pods[0], facts.pods[1], facts.replacement]
-  const oldPod = createPart('old-pod', [drawPod(getLeft(2) + 36, 52, 26, facts.pods[2][0], 'gone')])
+  const replacement = createPart('replacement', [
+    drawPod(getLeft(2) + 188, 60, 40, facts.replacement[0], 'gone'),
+    write(getLeft(2) + 188, 126, facts.replacement[1], { ...middle, size: 21, weight: 650, fill: soft }),
+  ])
   const getCenterX = (at: number) => getLeft(at) + wide / 2
   /** Draws a tag below each pod. */
   const drawTags = (id: string, texts: readonly string[], colour: string, width = 152) =>
@@ -68,7 +71,7 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
   )
   const labels = drawTags(
     'labels',
-    replaced.map(([, address]) => `app: web · ${address}`),
+    facts.pods.map(([, address]) => `app: web · ${address}`),
     proxy,
     236,
   )
@@ -127,7 +130,7 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
     {
       parts: [
         drawMachines(208),
-        ...drawPods(0),
+        ...drawPods([0, 0, 0]),
         addresses,
         createPart('asks', [
           drawPerson(160, 236, 142),
@@ -139,14 +142,14 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
       ],
     },
     {
-      parts: [drawMachines(208), ...drawPods(0, replaced), oldPod, labels, service, targets],
+      parts: [drawMachines(208), ...drawPods([0, 0, -58]), replacement, labels, service, targets],
       isPrinted: true,
     },
     {
       parts: [
         ground,
         drawMachines(floor),
-        ...drawPods(38, replaced),
+        ...drawPods([38, 38, 38]),
         doors,
         route,
         createPart('visitor-2', [drawPerson(getLeft(2) + 25, 288, 92)]),

@@ -85,10 +85,15 @@ export function drawWhoRunsWhat(language: Language): IllustrationFrame[] {
   const ovhcloudWidth = measureText(ovhcloud, 19, 700) + 14
   const ovhcloudX = getLeft(0) + COLUMN.w - ovhcloudWidth
   const remark = t.has('cases.ovhcloud.text') && t('cases.ovhcloud.text')
-  const withOvhcloud = createPart('with-ovhcloud', [
+  const highlighted = createPart('with-ovhcloud', [
     createText(ovhcloudX - 4, 63, `${examples},`, { ...note, anchor: 'end' }),
     createRect(ovhcloudX, 45, ovhcloudWidth, 26, { fill: ink }),
     createText(ovhcloudX + ovhcloudWidth / 2, 64, ovhcloud, { ...note, weight: 700, fill: paper }),
+  ])
+  const listed = createPart('all-managed', [
+    createText(getLeft(0) + COLUMN.w, 63, `${examples}, ${ovhcloud}`, { ...note, anchor: 'end' }),
+  ])
+  const ovhcloudRemark = createPart('ovhcloud-remark', [
     remark ? [createText(getLeft(0) + COLUMN.w / 2, 369, `${ovhcloud} ${remark}`, { ...note, size: 18 })] : [],
   ])
   const provider = createPart('provider', [
@@ -117,8 +122,8 @@ export function drawWhoRunsWhat(language: Language): IllustrationFrame[] {
   )
   return [
     [areas, columns, managed, provider, anyHardware],
-    [areas, columns, withOvhcloud, provider, anyHardware],
-    [areas, ownHardware, columns, withOvhcloud, provider, bareMetal],
+    [areas, columns, highlighted, ovhcloudRemark, provider, anyHardware],
+    [areas, ownHardware, columns, listed, ovhcloudRemark, provider, bareMetal],
   ].map((parts, step) => ({
     parts,
     altText: t('description'),

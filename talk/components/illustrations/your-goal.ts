@@ -48,6 +48,16 @@ function drawPlacedReplicas(count: number, y: number): Shape[][] {
   ])
 }
 
+function drawAmounts(amounts: readonly string[], centreY: number): Shape[] {
+  return amounts.flatMap((amount, row) => {
+    const y = centreY + (row - (amounts.length - 1) / 2) * 42
+    return [
+      createRect(512, y - 19, 190, 38, { r: 4, fill: faint }),
+      write(607, y + 8, amount, { ...middle, size: 23, weight: 700 }),
+    ]
+  })
+}
+
 /** A Deployment manifest with four key lines, grey bars for the rest, and the question it leaves open: where. */
 export function drawYourGoal(language: Language, file: string): IllustrationFrame[] {
   const t = getMessages('illustrations.your-goal', language)
@@ -59,6 +69,9 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
     findValue(/cpu: ["']?([\w.]+)/),
   ]
   const kind = findValue(/kind: (\w+)/)
+  const memory = findValue(/memory: ["']?([\w.]+)/)
+  const requests = memory ? [`requests: { cpu: "${cpu}",`, `memory: ${memory} }`] : [`requests: { cpu: "${cpu}" }`]
+  const amounts = [t('cpus', { count: parseCpu(cpu) }), ...(memory ? [t('memory', { quantity: memory })] : [])]
   const marks = [
     [/^kind:/, `kind: ${kind}`],
     [/replicas:/, `replicas: ${replicas}`],
@@ -69,7 +82,7 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
   const getIndent = (line: string) => line.length - line.trimStart().length
 
   // Key lines get a readable height, and the grey bars share the rest.
-  const heights = [40, 40, 40, 66]
+  const heights = [40, 40, 40, 39 + requests.length * 27]
   const low = (FILE_HEIGHT - 12 - heights.reduce((sum, height) => sum + height)) / (lines.length - marks.length)
   let y = 6
   const tops = marked.map(mark => {
@@ -112,7 +125,9 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
       const style = { size: 24, weight: 600 }
       return [
         write(x, y, text, style),
-        ...(text === 'resources:' ? [write(x + 14, y + 27, `requests: { cpu: "${cpu}" }`, style)] : []),
+        ...(text === 'resources:'
+          ? requests.map((line, row) => write(x + 14 * (row + 1), y + 27 * (row + 1), line, style))
+          : []),
       ]
     }),
     { typed: true },
@@ -127,8 +142,7 @@ export function drawYourGoal(language: Language, file: string): IllustrationFram
       width: 3,
     }),
     write(577, what + 8, image, { ...middle, size: 25, weight: 700, fill: getColour('container-runtime') }),
-    createRect(512, much - 19, 130, 38, { r: 4, fill: faint }),
-    write(577, much + 8, t('cpus', { count: parseCpu(cpu) }), { ...middle, size: 23, weight: 700 }),
+    ...drawAmounts(amounts, much),
     drawLabel(type, t('kind')),
     drawLabel(many, t('replicas')),
     drawLabel(what, t('image')),

@@ -12,7 +12,7 @@ type ViewBox = readonly [x: number, y: number, width: number, height: number]
 /** The area that contains all steps, by component. Up to 612 × 704, a phone shows 18 px text at 11 px. */
 export const PORTRAIT_VIEW_BOXES: Readonly<Record<string, ViewBox>> = {
   CloudControllers: [0, -12, 610, 522],
-  ClusterInfo: [0, 0, 560, 430],
+  ClusterInfo: [0, 30, 560, 400],
   ControlLoop: [0, 0, LOOP_WIDTH, 372],
   ControlPlaneOutage: [0, -90, 612, 522],
   EtcdKeys: [288, -216, 582, 592],
@@ -22,15 +22,15 @@ export const PORTRAIT_VIEW_BOXES: Readonly<Record<string, ViewBox>> = {
   FiveChecks: [0, 0, 560, 740],
   FourWords: [-48, 38, 506, 722],
   LandscapeLayers: [0, 22, 652, 614],
-  NodeJars: [0, -4, 640, 420],
-  OrderOrGoal: [-8, 0, 424, 780],
-  SameDoor: [-4, 0, 628, 386],
+  NodeJars: [0, -4, 610, 420],
+  OrderOrGoal: [-8, 0, 424, 786],
+  SameDoor: [-3, 0, 650, 386],
   SixPictures: [0, 0, ...SIX_PICTURES_SIZE],
   StaticPods: [302, -254, 568, 634],
   UsageOrRequests: [-10, 26, 410, 724],
-  WhoRunsWhat: [0, -14, 624, 512],
+  WhoRunsWhat: [0, -10, 646, 412],
   WorkerNode: [0, -112, 612, 614],
-  WrongChain: [0, -4, 514, 712],
+  WrongChain: [0, -4, 554, 712],
 }
 
 export async function renderPortrait(

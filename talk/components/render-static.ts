@@ -64,7 +64,7 @@ async function renderStreet(
     .replace(
       /viewBox="[^"]*" aria-hidden="true"/,
       isPortrait
-        ? 'viewBox="46 70 611 1046" width="611" height="1046" role="img"'
+        ? 'viewBox="34 80 636 902" width="636" height="902" role="img"'
         : 'viewBox="36 8 1208 604" width="868" height="434" role="img"',
     )
     .replace('>', () => `><title>${escapeHtml(description)}</title>`)

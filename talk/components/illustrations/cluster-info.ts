@@ -14,14 +14,14 @@ const SIZE = 22
 const LANDSCAPE_LAYOUT = {
   width: 868,
   serverX: 623,
-  labels: { x: 396, request: 57, response: 128 },
+
   terminalHeight: 196,
   url: { x: round(24 + PREFIX.length * SIZE * MONO_ADVANCE + 4), y: 279 },
 } as const
 const PORTRAIT_LAYOUT = {
   width: 560,
   serverX: 385,
-  labels: { x: 280, request: 22, response: 160 },
+
   terminalHeight: 256,
   url: { x: 31, y: 319 },
 } as const
@@ -32,7 +32,8 @@ export function drawClusterInfo(language: Language, isPortrait = false): Illustr
   const t = getMessages('illustrations.cluster-info', language)
   const [client, server] = [getColour('kubectl'), getColour('kube-apiserver')]
   const label = { ...middle, size: 21, weight: 620 }
-  const { serverX, url, labels } = layout
+  const { serverX, url } = layout
+  const labelX = (169 + serverX) / 2
   const dns = `CoreDNS is running at${isPortrait ? '\n' : ' '}${SERVER_URL}/api/v1/…`
   const parts = [
     createPart('request', [
@@ -52,7 +53,7 @@ export function drawClusterInfo(language: Language, isPortrait = false): Illustr
         client,
         { width: 4 },
       ),
-      createText(labels.x, labels.request, t('request'), { ...label, fill: client }),
+      createText(labelX, 57, t('request'), { ...label, fill: client }),
       drawRoute(
         [
           [serverX, 100],
@@ -61,7 +62,7 @@ export function drawClusterInfo(language: Language, isPortrait = false): Illustr
         server,
         { width: 4 },
       ),
-      createText(labels.x, labels.response, t('response'), { ...label, fill: server }),
+      createText(labelX, 128, t('response'), { ...label, fill: server }),
     ]),
     createPart(
       'terminal',

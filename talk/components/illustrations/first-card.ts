@@ -27,16 +27,26 @@ const SECTIONS: { key: string; top: number; writer: Hue; yaml: [string, string] 
 ]
 const api = getColour('kube-apiserver')
 
+const LANDSCAPE_LAYOUT = {
+  width: 868,
+  legend: [0, 0],
+} as const
+const PORTRAIT_LAYOUT = {
+  width: 516,
+  legend: [-380, 228],
+} as const
+
 /** A Deployment as a card in the API server. The card then flips to show its spec and status. */
-export function drawFirstCard(language: Language): IllustrationFrame[] {
+export function drawFirstCard(language: Language, isPortrait = false): IllustrationFrame[] {
+  const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.first-card', language)
   const left = -CARD.w / 2
   const bottom = BAND.top + BAND.h
   const server = createPart('server', [
-    createRect(0, BAND.top, 868, BAND.h, { r: 10, fill: apiServerFill, stroke: api, width: 3 }),
+    createRect(0, BAND.top, layout.width, BAND.h, { r: 10, fill: apiServerFill, stroke: api, width: 3 }),
     createSymbol('kube-apiserver', 20, BAND.top + 64, 40, api),
     drawLines(20, BAND.top + 136, t('api-server'), { size: 26, weight: 700, fill: api }),
-    createRect(0, bottom + 6, 868, 48, { fill: getColour('etcd') }),
+    createRect(0, bottom + 6, layout.width, 48, { fill: getColour('etcd') }),
     createSymbol('etcd', 22, bottom + 15, 30, getColour('etcd', 'on')),
     createText(66, bottom + 39, t('etcd'), { size: 26, weight: 700, fill: getColour('etcd', 'on') }),
   ])
@@ -50,10 +60,14 @@ export function drawFirstCard(language: Language): IllustrationFrame[] {
     createPart('front', [
       drawCard(CARD.x + left, CARD.top, CARD.w, CARD.h, 'Deployment web', 'replicas: 3', { size: 36, by: 'kubectl' }),
     ]),
-    createPart('term', [
-      createText(524, 196, t('object.name'), { size: 36, weight: 720 }),
-      drawLines(524, 232, t('object.description'), { size: 22, fill: soft }),
-    ]),
+    createPart(
+      'term',
+      [
+        createText(524, 196, t('object.name'), { size: 36, weight: 720 }),
+        drawLines(524, 232, t('object.description'), { size: 22, fill: soft }),
+      ],
+      { at: layout.legend },
+    ),
   ]
   const code = { size: 22, weight: 600, fill: ink }
   const back = createPart(
@@ -76,7 +90,7 @@ export function drawFirstCard(language: Language): IllustrationFrame[] {
       createText(524, top + 28, t(`${key}.name`), { size: 28, weight: 720, fill: getColour(writer) }),
       createText(524, top + 55, t(`${key}.writer`), { size: 22, fill: soft }),
     ]),
-    { turn: 1 },
+    { at: layout.legend, turn: 1 },
   )
   return [
     { parts: [server, kubectl, ...front], isPrinted: true },

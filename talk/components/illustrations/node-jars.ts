@@ -15,12 +15,13 @@ import {
   paper,
   red,
   soft,
+  splitInTwoLines,
   createText as write,
 } from '../../../src/kubernetes/view/draw/shapes.ts'
 import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
 import { createPart } from './frame-parts.ts'
-import { middle } from './shapes.ts'
+import { drawLines, middle } from './shapes.ts'
 
 /** A node drawn as a jar. Its height is its CPUs and its fill is the requested CPUs. `lid`: it is tainted. */
 export interface Jar {
@@ -52,13 +53,19 @@ export const shop = {
 const kubelet = getColour('kubelet')
 const scheduler = getColour('kube-scheduler')
 
+/** `fill` is the share of the width that the jars take. */
+const LANDSCAPE_LAYOUT = { width: 868, fill: 0.74 }
+const PORTRAIT_LAYOUT = { width: 606, fill: 0.9 }
+
 /** Lays out jars side by side, at `cpu` px per CPU. */
-function createJarLayout(count: number, floor: number, cpu: number) {
-  const pitch = 868 / count
-  const w = Math.round(pitch * 0.74)
+function createJarLayout(count: number, floor: number, cpu: number, isPortrait: boolean) {
+  const { width, fill } = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
+  const pitch = width / count
+  const w = Math.round(pitch * fill)
   const leftOf = (at: number) => Math.round(at * pitch + (pitch - w) / 2)
   const middleOf = (at: number) => leftOf(at) + w / 2
   return {
+    width,
     w,
     floor,
     getLeft: leftOf,
@@ -122,7 +129,7 @@ const onMine = getColour('kubelet', 'on')
 
 const hasRoom = ({ cpu, promised, lid }: Jar) => !lid && cpu - promised >= asks
 
-function createChoiceParts(language: Language) {
+function createChoiceParts(language: Language, isPortrait: boolean) {
   const t = getMessages('illustrations.node-jars', language)
   const {
     block,
@@ -132,14 +139,19 @@ function createChoiceParts(language: Language) {
     getTop: topOf,
     w,
     floor,
-  } = createJarLayout(jars.length, 344, 39.5)
+  } = createJarLayout(jars.length, 344, 39.5, isPortrait)
   const isChosen = ({ name }: Jar) => name === chosen
   const lidWords = jars.flatMap((one, at) =>
     one.lid
       ? t('gpu-only')
           .split('\n')
           .map((line, nth) =>
-            write(middleOf(at), floor - 70 + nth * 25, line, { ...middle, size: 21, weight: 600, fill: soft }),
+            write(middleOf(at), floor - 70 + nth * 25, line, {
+              ...middle,
+              size: isPortrait ? 19 : 21,
+              weight: 600,
+              fill: soft,
+            }),
           )
       : [],
   )
@@ -156,7 +168,12 @@ function createChoiceParts(language: Language) {
 const toCpus = (quantity: number | string = 0) => toMilliValue(parseQuantity(quantity)) / 1000
 
 /** The question: which of these nodes should B run on? */
-export function drawNodeQuestion(language: Language, nodes: readonly NodeInput[], pod: PodInput): IllustrationFrame[] {
+export function drawNodeQuestion(
+  language: Language,
+  nodes: readonly NodeInput[],
+  pod: PodInput,
+  isPortrait = false,
+): IllustrationFrame[] {
   const t = getMessages('illustrations.node-jars', language)
   const shown = nodes.map(({ name, cpu, used, taints = [] }) => ({
     name,
@@ -168,8 +185,8 @@ export function drawNodeQuestion(language: Language, nodes: readonly NodeInput[]
   // The pod is drawn above the jars on the right.
   const getRoom = ({ lid }: Jar, at: number) => ((at + 0.87) / shown.length > 560 / 868 ? 220 : 316) - (lid ? 27 : 0)
   const scale = Math.min(39.5, ...shown.map((jar, at) => getRoom(jar, at) / jar.cpu))
-  const { jar: drawJar, getCenterX, getTop, floor } = createJarLayout(shown.length, 344, scale)
-  const note = { ...middle, size: 21, weight: 600, fill: soft }
+  const { jar: drawJar, getCenterX, getTop, floor, width } = createJarLayout(shown.length, 344, scale, isPortrait)
+  const note = { ...middle, size: isPortrait ? 19 : 21, weight: 600, fill: soft }
   const parts = shown.map((jar, at) => {
     const x = getCenterX(at)
     const requested = jar.promised * scale
@@ -189,14 +206,19 @@ export function drawNodeQuestion(language: Language, nodes: readonly NodeInput[]
   const count = toCpus(pod.cpu)
   const height = Math.min(73, Math.max(40, count * scale - 6))
   const request = createPart('pod', [
-    createRect(560, 14, 286, height, { r: 3, ...mine }),
-    write(703, 23.5 + height / 2, t('pod-request', { count }), { ...middle, size: 26, weight: 720, fill: onMine }),
+    createRect(width - 308, 14, 286, height, { r: 3, ...mine }),
+    write(width - 165, 23.5 + height / 2, t('pod-request', { count }), {
+      ...middle,
+      size: 26,
+      weight: 720,
+      fill: onMine,
+    }),
   ])
   return [{ parts: [...parts, request] }]
 }
 
 /** Filter, score and bind: which nodes are excluded, which keeps the most room, and the node name on the pod. */
-export function drawNodeChoice(language: Language): IllustrationFrame[] {
+export function drawNodeChoice(language: Language, isPortrait = false): IllustrationFrame[] {
   const {
     t,
     block,
@@ -207,7 +229,7 @@ export function drawNodeChoice(language: Language): IllustrationFrame[] {
     getTop: topOf,
     w,
     floor,
-  } = createChoiceParts(language)
+  } = createChoiceParts(language, isPortrait)
   const at = jars.findIndex(isChosen)
   const attempts = jars.map((one, nth): IllustrationPart => {
     if (hasRoom(one)) {
@@ -272,7 +294,7 @@ export function drawNodeChoice(language: Language): IllustrationFrame[] {
             createSymbol('kube-scheduler', 622, 46, 36, getColour('kube-scheduler', 'on')),
             write(674, 76, chosen, { size: 36, weight: 750, fill: getColour('kube-scheduler', 'on') }),
           ],
-          { comes: 'right' },
+          { comes: 'right', ...(isPortrait && { at: [-26, 0], scale: 0.72 }) },
         ),
       ],
       caption: t('captions.choice.step-3'),
@@ -282,9 +304,9 @@ export function drawNodeChoice(language: Language): IllustrationFrame[] {
 }
 
 /** The state in the evening: the example's pods on three nodes, and the old shop next to B. */
-function createEveningParts(language: Language, floor: number, cpu: number) {
+function createEveningParts(language: Language, floor: number, cpu: number, isPortrait: boolean) {
   const t = getMessages('illustrations.node-jars', language)
-  const place = createJarLayout(jars.length + 1, floor, cpu)
+  const place = createJarLayout(jars.length + 1, floor, cpu, isPortrait)
   const fifth: Jar = { name: shop.node, cpu: shop.cpu, promised: 0 }
   const at = jars.length
   return {
@@ -307,8 +329,18 @@ function createEveningParts(language: Language, floor: number, cpu: number) {
 }
 
 /** The new shop is unschedulable, a node is added, and the old shop is removed. */
-export function drawNoRoom(language: Language): IllustrationFrame[] {
-  const { t, block, ours, jar, added, moved, at, getLeft: leftOf, w } = createEveningParts(language, 300, 35)
+export function drawNoRoom(language: Language, isPortrait = false): IllustrationFrame[] {
+  const {
+    t,
+    block,
+    ours,
+    jar,
+    added,
+    moved,
+    at,
+    getLeft: leftOf,
+    w,
+  } = createEveningParts(language, 300, 35, isPortrait)
   const nodes = jars.map((_, nth) => jar(nth))
   const b = (from: number) => createPart('pod-B', [block(1, 2, asks, mine, 'B', onMine)], { at: [0, (2 - from) * 35] })
   const old = createPart('old', [block(1, 0, 2, { fill: edge }, t('old-shop'), paper)])
@@ -346,7 +378,11 @@ export function drawNoRoom(language: Language): IllustrationFrame[] {
           'refusal',
           [
             write(0, 358, 'FailedScheduling', { size: 20, weight: 750, fill: red }),
-            write(0, 381, shop.refusal, { size: 18, weight: 600, fill: red }),
+            drawLines(0, 381, isPortrait ? splitInTwoLines(shop.refusal).join('\n') : shop.refusal, {
+              size: 18,
+              weight: 600,
+              fill: red,
+            }),
           ],
           { typed: true },
         ),
@@ -359,8 +395,8 @@ export function drawNoRoom(language: Language): IllustrationFrame[] {
 }
 
 /** At night, the two spare CPUs are the only room for the replacement pod. */
-export function drawRoomAtNight(language: Language): IllustrationFrame[] {
-  const { t, block, ours, jar, added, moved, at } = createEveningParts(language, 330, 38)
+export function drawRoomAtNight(language: Language, isPortrait = false): IllustrationFrame[] {
+  const { t, block, ours, jar, added, moved, at } = createEveningParts(language, 330, 38, isPortrait)
   const nodes = jars.map(({ name }, nth) => jar(nth, name === chosen))
   return [
     { parts: [...nodes, added, ...ours, moved], caption: t('captions.night') },

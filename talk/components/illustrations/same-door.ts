@@ -26,12 +26,31 @@ export const facts = {
   port: 30080,
 } as const
 
-const [wide, pitch, top, lobby, floor] = [254, 307, 10, 176, 272]
+const [top, lobby, floor] = [10, 176, 272]
 const proxy = getColour('kube-proxy')
 
+const LANDSCAPE_LAYOUT = {
+  wide: 254,
+  pitch: 307,
+  centre: 434,
+  askerX: 160,
+  label: { w: 236, size: 21.5 },
+  oldPod: { dx: 36, y: 52 },
+} as const
+const PORTRAIT_LAYOUT = {
+  wide: 208,
+  pitch: 218,
+  centre: 322,
+  askerX: 0,
+  label: { w: 202, size: 19 },
+  oldPod: { dx: 28, y: 30 },
+} as const
+
 /** Pod IP addresses disappear with their pods, while a Service's ClusterIP and NodePort stay. */
-export function drawSameDoor(language: Language): IllustrationFrame[] {
+export function drawSameDoor(language: Language, isPortrait = false): IllustrationFrame[] {
+  const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.same-door', language)
+  const { wide, pitch, centre, askerX } = layout
   const getLeft = (at: number) => at * pitch
   const drawMachines = (ground: number) =>
     createPart(
@@ -56,12 +75,12 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
   ])
   const getCenterX = (at: number) => getLeft(at) + wide / 2
   /** Draws a tag below each pod. */
-  const drawTags = (id: string, texts: readonly string[], colour: string, width = 152) =>
+  const drawTags = (id: string, texts: readonly string[], colour: string, width = 152, size = 21.5) =>
     createPart(
       id,
       texts.flatMap((text, at) => [
         createRect(getCenterX(at) - width / 2, 142, width, 36, { r: 18, fill: paper, stroke: colour, width: 2.5 }),
-        write(getCenterX(at), 167, text, { ...middle, size: 21.5, weight: 650, fill: colour }),
+        write(getCenterX(at), 167, text, { ...middle, size, weight: 650, fill: colour }),
       ]),
     )
   const addresses = drawTags(
@@ -73,19 +92,20 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
     'labels',
     facts.pods.map(([, address]) => `app: web · ${address}`),
     proxy,
-    236,
+    layout.label.w,
+    layout.label.size,
   )
   const onProxy = { ...middle, fill: getColour('kube-proxy', 'on') }
   const service = createPart('service', [
-    createRect(234, 268, 400, 110, { r: 10, fill: proxy }),
-    write(434, 301, 'Service web', { ...onProxy, size: 24, weight: 650 }),
-    write(434, 335, `ClusterIP ${facts.clusterIp}`, { ...onProxy, size: 28, weight: 750 }),
-    write(434, 365, t('selector'), { ...onProxy, size: 22 }),
+    createRect(centre - 200, 268, 400, 110, { r: 10, fill: proxy }),
+    write(centre, 301, 'Service web', { ...onProxy, size: 24, weight: 650 }),
+    write(centre, 335, `ClusterIP ${facts.clusterIp}`, { ...onProxy, size: 28, weight: 750 }),
+    write(centre, 365, t('selector'), { ...onProxy, size: 22 }),
   ])
   const targets = createPart(
     'targets',
     [
-      createPath(`M${getCenterX(0)} 230V242H${getCenterX(2)}V230M434 242V268`, {
+      createPath(`M${getCenterX(0)} 230V242H${getCenterX(2)}V230M${centre} 242V268`, {
         stroke: proxy,
         width: 7,
         cap: 'butt',
@@ -133,11 +153,11 @@ export function drawSameDoor(language: Language): IllustrationFrame[] {
         ...drawPods([0, 0, 0]),
         addresses,
         createPart('asks', [
-          drawPerson(160, 236, 142),
-          write(312, 344, '?', { size: 115, weight: 750 }),
+          drawPerson(askerX, 236, 142),
+          write(askerX + 152, 344, '?', { size: 115, weight: 750 }),
           ...t('pod-addresses')
             .split('\n')
-            .map((line, nth) => write(420, 296 + nth * 36, line, { size: 27, weight: 600 })),
+            .map((line, nth) => write(askerX + 260, 296 + nth * 36, line, { size: 27, weight: 600 })),
         ]),
       ],
     },

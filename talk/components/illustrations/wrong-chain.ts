@@ -47,8 +47,8 @@ const PORTRAIT_LAYOUT = {
   gap: 46,
   symbol: { y: 10, size: 38 },
   order: { along: 9, across: 364 },
-  serverDepth: 236,
-  serverName: { x: 392, y: 384 },
+  serverDepth: 276,
+  serverName: { x: 412, y: 384 },
   writes: { x: 240, y: 314 },
   notifies: { x: 172, y: 406 },
 } as const
@@ -121,7 +121,7 @@ export function drawWrongChain(language: Language, isPortrait = false): Illustra
   })
 
   const nameWidth = measureText(t('components.kube-apiserver'), 36, 720)
-  const [symbolX, symbolY] = isPortrait ? [371, 300] : [406 - nameWidth / 2, 306]
+  const [symbolX, symbolY] = isPortrait ? [391, 300] : [406 - nameWidth / 2, 306]
   const server = [
     createPart(
       'apiServer',

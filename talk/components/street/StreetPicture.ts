@@ -38,6 +38,7 @@ interface StreetLayout {
   right: number
   floor: number
   clock: number
+  clockSize: number
   moon: [x: number, y: number]
   machines: MachineLayout
 }
@@ -50,17 +51,19 @@ const LAYOUTS: Record<'wide' | 'portrait', StreetLayout> = {
     right: 1234,
     floor: 448,
     clock: 588,
+    clockSize: 150,
     moon: [1170, 22],
     machines: { x: 478, y: 492, w: 154, h: 84, gap: 37, r: 36 },
   },
   portrait: {
-    box: '46 70 611 1058',
+    box: '34 80 636 902',
     columns: 2,
     right: 657,
     floor: 752,
-    clock: 914,
-    moon: [560, 824],
-    machines: { x: 73, y: 964, w: 118, h: 112, gap: 28, r: 42 },
+    clock: 818,
+    clockSize: 66,
+    moon: [590, 776],
+    machines: { x: 73, y: 870, w: 118, h: 76, gap: 28, r: 32 },
   },
 }
 
@@ -215,24 +218,35 @@ function drawMachineNames(view: StreetView, { x, y, w, h, gap }: MachineLayout, 
   )
 }
 
-const digits = { weight: 750, size: 150, fill: ink } as const
-
 /** Renders a time with tight letter spacing. */
-function renderTime(name: string, shape: Shape, attributes: Record<string, unknown> = {}): VNode {
-  return h('g', { 'key': name, 'class': name, 'letter-spacing': -8, ...attributes, 'innerHTML': renderShape(shape) })
+function renderTime(
+  name: string,
+  time: string,
+  baseline: number,
+  size: number,
+  attributes: Record<string, unknown> = {},
+): VNode {
+  const shape = createText(67, baseline, time, { weight: 750, size, fill: ink })
+  return h('g', {
+    'key': name,
+    'class': name,
+    'letter-spacing': -Math.floor(size / 18),
+    ...attributes,
+    'innerHTML': renderShape(shape),
+  })
 }
 
 /** Renders the clock, including the times that it runs through. */
-function renderClock({ clock, passing = [] }: StreetStep, baseline: number): VNode {
+function renderClock({ clock, passing = [] }: StreetStep, baseline: number, size: number): VNode {
   return h('g', { key: clock, class: { runs: passing.length > 0 } }, [
     ...passing.map((each, at) =>
-      renderTime('passing', createText(67, baseline, each, digits), {
+      renderTime('passing', each, baseline, size, {
         key: each,
         visibility: 'hidden',
         style: { '--at': at },
       }),
     ),
-    renderTime('now', createText(67, baseline, clock, digits)),
+    renderTime('now', clock, baseline, size),
   ])
 }
 
@@ -263,7 +277,7 @@ export const StreetPicture: FunctionalComponent<StreetProps> = ({ view, step, la
     isDay && renderGroup('sun', [createPath(`M22 ${ground}a210 210 0 0 1 420 0z`, { fill: 'var(--sun)' })]),
     !isDay && renderGroup('moon', [drawMoon(layout.moon)]),
     ...renderHouse(now, isDay, layout, language),
-    renderClock(now, isDay && !isPortrait ? layout.clock - 16 : layout.clock),
+    renderClock(now, isDay && !isPortrait ? layout.clock - 16 : layout.clock, layout.clockSize),
     renderGroup('copies', [
       createText(layout.machines.x, layout.machines.y - 14, getStreetLabels(language).copies, {
         ...bold,

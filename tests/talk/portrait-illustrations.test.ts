@@ -1,0 +1,42 @@
+import type { SlideConfig } from '#compiler/config'
+import { describe, expect, it } from 'vitest'
+import { PORTRAIT_VIEW_BOXES } from '../../talk/components/render-portrait.ts'
+import illustrations from '../../talk/components/render-static.ts'
+
+const RE_TEXT = /<text[^>]*>([^<]*)</g
+const RE_FONT_SIZE = /font-size="([\d.]+)"/g
+const RE_VIEW_BOX = /viewBox="([^"]*)"/
+
+/** The room for a picture on a 390 × 664 phone, in px. */
+const PHONE = { width: 374, height: 430 }
+const MIN_FONT_SIZE = 11
+
+const slides: SlideConfig[] = [
+  ...Object.keys(PORTRAIT_VIEW_BOXES)
+    .filter(component => component !== 'NodeJars')
+    .map(component => ({ component })),
+  ...['question', 'choice', 'no-room', 'night'].map(tells => ({ component: 'NodeJars', props: { tells } })),
+  ...['question', 'answer', 'morning'].map(view => ({ component: 'Street', props: { view } })),
+]
+
+/** Joins the labels, because a portrait layout breaks its lines elsewhere. */
+function readLabels(svg: string): string {
+  return Array.from(svg.matchAll(RE_TEXT), ([, text]) => text).join(' ')
+}
+
+function getSmallestFontSize(svg: string): number {
+  const [, , width, height] = RE_VIEW_BOX.exec(svg)![1]!.split(' ').map(Number)
+  const scale = Math.min(PHONE.width / width!, PHONE.height / height!)
+  return scale * Math.min(...Array.from(svg.matchAll(RE_FONT_SIZE), ([, size]) => Number(size)))
+}
+
+describe.each(['en', 'fr'] as const)('on a phone, in %s', language => {
+  it.each(slides)('every step of %j has all its labels, at a readable size', async slide => {
+    const steps = await illustrations.render(slide, language)
+
+    for (const { frame } of steps!) {
+      expect(readLabels(frame.portrait!)).toBe(readLabels(frame.wide))
+      expect(getSmallestFontSize(frame.portrait!)).toBeGreaterThanOrEqual(MIN_FONT_SIZE)
+    }
+  })
+})

@@ -238,6 +238,19 @@ describe('a recording on a slide', async () => {
     expect(play('A step.').filter(({ isPrinted }) => isPrinted)).toHaveLength(6)
   })
 
+  it('shows an evicted pod as Terminating', () => {
+    expect(play('A step.')[3]!.cards!.find(({ state }) => state === 'deleting')!.field).toBe('Terminating')
+  })
+
+  it('crosses out a node only while its kubelet is silent', () => {
+    const recording = buildRecordingSteps(night)
+    const getNode = (line: number) => recording.at(line).content.nodes!.find(({ id }) => id === 'node-2')!
+
+    expect(getNode(120).refuses).toBe(true)
+    expect(getNode(140).refuses).toBeUndefined()
+    expect(getNode(140).note).toBe('NotReady')
+  })
+
   it('hides the hash of the only ReplicaSet, unless a caption mentions it', () => {
     expect(getReplicaSetName('A step.')).toBe('web-…')
     expect(getReplicaSetName('Look at 5c9cc6b484.')).toBe('5c9cc6b484')

@@ -34,6 +34,15 @@ export function hasReadyCondition(status: Unstructured | undefined): boolean {
   return status?.conditions?.some(({ type, status }: Unstructured) => type === 'Ready' && status === 'True') ?? false
 }
 
+/** Only a silent node gets a cross. It isn't drawn as off, because its pods may still be running. */
+function describeReadiness(status: Unstructured | undefined): Partial<Node> {
+  const ready = status?.conditions?.find(({ type }: Unstructured) => type === 'Ready')?.status
+  if (ready === 'True') return {}
+
+  // A running kubelet reports False, whereas the node controller sets Unknown.
+  return ready === 'False' ? { note: 'NotReady' } : { refuses: true }
+}
+
 /** A pod is drawn inside its node once the kubelet has started on it. */
 export function isPodStarted({ kind, spec, status }: Unstructured): boolean {
   return Boolean(
@@ -108,8 +117,7 @@ export function createViewMapper(home: string, isMetadataOnly: boolean) {
     return known.map(({ metadata: { name }, status }) => ({
       id: name,
       pods: (pods.get(name) ?? []).map(toPod),
-      // A NotReady node isn't drawn as off, because its pods may still be running.
-      ...(!isMetadataOnly && !hasReadyCondition(status) && { refuses: true }),
+      ...(!isMetadataOnly && describeReadiness(status)),
     }))
   }
 

@@ -19,9 +19,11 @@ function edit(clone: string, file: string, from: string, to: string): void {
   writeFileSync(join(clone, file), readText(clone, file).replace(from, to))
 }
 
-/** Undoes any rewording since 9d3ebe8a, because a reworded caption takes precedence over the catalogue. */
-function createCloneWithReleasedCaptions(): string {
+/** Restores Podium's wording, because a caption that the user reworded takes precedence over the catalogue. */
+function createCloneWithReleasedCaptions(version: '9d3ebe8a' | 'latest' = 'latest'): string {
   const clone = createClone()
+  const reworded: Record<string, string[]> =
+    version === 'latest' ? JSON.parse(readText(clone, 'src/kubernetes/compat/talk/reworded-captions.json')) : {}
   const released: Record<string, Record<string, string>[]> = JSON.parse(
     readText(clone, 'src/kubernetes/compat/talk/moved-captions.json'),
   )
@@ -30,8 +32,10 @@ function createCloneWithReleasedCaptions(): string {
     let article = readText(clone, getArticle(language))
     for (const [id, captions] of Object.entries(released)) {
       const current = findTalkCaptions(id, {}, language)!
-      for (const [step, caption] of captions.entries())
-        article = article.replace(`. ${current[step]}\n`, `. ${caption[language]}\n`)
+      for (const [step, caption] of captions.entries()) {
+        const wording = reworded[caption[language]!]?.at(-1) ?? caption[language]
+        article = article.replace(`. ${current[step]}\n`, `. ${wording}\n`)
+      }
     }
     writeFileSync(join(clone, getArticle(language)), article)
   }
@@ -64,8 +68,12 @@ function inspect(clone: string, language: string): Outputs {
   return JSON.parse(stdout)
 }
 
-it.each(['en', 'fr'])('shows every edited caption in every output (%s)', language => {
-  const clone = createCloneWithReleasedCaptions()
+it.each([
+  ['en', 'latest'],
+  ['fr', 'latest'],
+  ['en', '9d3ebe8a'],
+] as const)('shows every edited caption in every output (%s, %s wording)', (language, version) => {
+  const clone = createCloneWithReleasedCaptions(version)
   const keys = writeMovedMessages(clone, `locales/${language}.yaml`)
   const { slides, notes, reading, handout } = inspect(clone, language)
 

@@ -212,3 +212,33 @@ it.each([
   expect(shapes.filter(shape => shape.is === 'path' && shape.fill === getColour('kubelet'))).toHaveLength(pods)
   expect(shapes.map(shape => shape.is === 'text' && shape.text)).toEqual(expect.arrayContaining(labels))
 })
+
+function listTexts({ parts }: IllustrationFrame) {
+  return parts.flatMap(({ shapes }) => shapes.flat()).filter(shape => shape.is === 'text')
+}
+
+it('draws a memory request only if the manifest has one', () => {
+  const listMemoryLabels = (request: string) =>
+    listTexts(drawYourGoal('en', file.replace(/requests: .*/, `requests: { cpu: 1${request} } }`))[0]!)
+      .map(({ text }) => text)
+      .filter(text => text.includes('memory'))
+
+  expect(listMemoryLabels(', memory: "512Mi"')).toEqual(['memory: 512Mi }', '512Mi memory'])
+  expect(listMemoryLabels('')).toEqual([])
+})
+
+it('keeps C behind the Service, because later slides show it', () => {
+  const frames = illustrations.sameDoor!('en')
+  expect(frames.map(({ parts }) => parts.some(({ id }) => id === 'pod-C'))).toEqual([true, true, true])
+})
+
+it('prints the steps before and after the old shop is removed', () => {
+  expect(illustrations.noRoom!('en').map(({ isPrinted }) => Boolean(isPrinted))).toEqual([false, true, true, true])
+})
+
+it('highlights OVHcloud only in its own step', () => {
+  const labels = illustrations.whoRunsWhat!('en').map(frame =>
+    listTexts(frame).find(({ text }) => text.includes('OVHcloud')),
+  )
+  expect(labels.map(label => label?.weight === 700)).toEqual([false, true, false])
+})

@@ -57,3 +57,7 @@ it('also points to the handout in print', () => {
   expect(getExercisesLabel('en', 'a.org/play', true)).toBe('Handout, exercises: a.org/play')
   expect(getExercisesLabel('en', undefined, true)).toBe('Handout and exercises on the site')
 })
+
+it('still shows the lost B in the question’s last step, which the PDF prints', () => {
+  expect(STREET_STEPS.question.map(({ pods }) => pods[1]?.state)).toEqual(['runs', 'lost', 'lost'])
+})

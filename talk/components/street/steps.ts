@@ -21,12 +21,10 @@ export interface StreetStep {
 }
 
 const createPod = (letter: string, state: StreetPod['state'] = 'runs'): StreetPod => ({ letter, state })
-function createRecoveredStep(letter: string): StreetStep {
-  return {
-    clock: '3:13',
-    pods: [createPod('A'), undefined, createPod('C'), createPod(letter, 'new')],
-    isOff: true,
-  }
+const RECOVERED: StreetStep = {
+  clock: '3:13',
+  pods: [createPod('A'), undefined, createPod('C'), createPod('N', 'new')],
+  isOff: true,
 }
 
 /** The component behind each window and when it acted, in order, as recorded on a real cluster. */
@@ -47,9 +45,15 @@ export const STREET_STEPS: Record<StreetView, StreetStep[]> = {
   question: [
     { clock: '3:06', pods: [createPod('A'), createPod('B'), createPod('C')] },
     { clock: '3:07', pods: [createPod('A'), createPod('B', 'lost'), createPod('C')], isOff: true },
-    { ...createRecoveredStep('?'), passing: ['3:07', '3:08', '3:09', '3:10', '3:11', '3:12'] },
+    {
+      clock: '3:13',
+      // B stays, so that this step tells the whole story in a PDF.
+      pods: [createPod('A'), createPod('B', 'lost'), createPod('C'), createPod('?', 'new')],
+      isOff: true,
+      passing: ['3:07', '3:08', '3:09', '3:10', '3:11', '3:12'],
+    },
   ],
-  answer: Array.from({ length: neighbours.length + 1 }, (_, lit) => ({ ...createRecoveredStep('N'), lit })),
+  answer: Array.from({ length: neighbours.length + 1 }, (_, lit) => ({ ...RECOVERED, lit })),
   morning: [
     { clock: '8:00', pods: [createPod('A'), undefined, createPod('C'), createPod('N')], isOff: true },
     { clock: '8:00', pods: [createPod('A'), createPod('B', 'gone'), createPod('C'), createPod('N')], isOff: true },

@@ -27,6 +27,11 @@ const MOVED_CAPTIONS = new Map<string, MovedCaption[]>(
   ),
 )
 
+/** Podium's later wordings of a moved caption, oldest first. They aren't the user's, so the user's still replace them. */
+const REWORDED_CAPTIONS: Record<string, string[] | undefined> = JSON.parse(
+  readFileSync(resolveProjectPath('src/kubernetes/compat/talk/reworded-captions.json'), 'utf8'),
+)
+
 /** The placeholders of the former messages. The articles spell out their values. */
 const PARAMS = { count: 138, entries: 2413, graduated: 38, revision: 74, total: 227 }
 
@@ -35,7 +40,7 @@ const RE_ITEM_TEXT = /(?<=<li>(?:\n<p>)?)[^\n<]+/g
 export const MOVED_CAPTION_IDS = [...MOVED_CAPTIONS.keys()]
 
 function listWordings({ key, ...wordings }: MovedCaption): string[] {
-  return Object.values(wordings)
+  return Object.values(wordings).flatMap(wording => [wording, ...(REWORDED_CAPTIONS[wording] ?? [])])
 }
 
 function readCatalogCaption(key: string, language: Language): string | undefined {

@@ -15,7 +15,18 @@ async function writeScene(scene: SceneExtras, folder: string): Promise<void> {
   }
 }
 
-async function writeFrames({ steps }: PagePicture, id: string, folder: string, styleTag: string): Promise<void> {
+/** Styles a file that is shown as an image, without JavaScript. Nested CSS has `&`, which XML allows only in CDATA. */
+async function createStyleTag(svg: string): Promise<string> {
+  const readStyles = (name: string) => readFile(join(projectRoot, `src/styles/${name}.css`), 'utf8')
+  const css = svg.includes('class="svg-drawing"')
+    ? `${await readStyles('tokens')}${await readStyles('drawing')}:root{background:var(--paper)}`
+    : `${await getStandaloneColourCss()}${await readStyles('diagram')}`
+
+  return `<style><![CDATA[${css}:root{--line-weight:1.5px;--font-sans:Inter,system-ui,sans-serif}]]></style>`
+}
+
+async function writeFrames({ steps }: PagePicture, id: string, folder: string): Promise<void> {
+  const styleTag = await createStyleTag(steps[0]!.frame.wide)
   for (const { frame } of steps) {
     for (const shape of SHAPES) {
       const svg = frame[shape]?.replace('</title>', () => `</title>${styleTag}`)
@@ -26,14 +37,9 @@ async function writeFrames({ steps }: PagePicture, id: string, folder: string, s
 
 /** Writes the files that the page loads when a picture comes into view. */
 export async function writePictures(pictures: ReadonlyMap<string, PagePicture>, folder: string): Promise<void> {
-  const diagramCss = await readFile(join(projectRoot, 'src/styles/diagram.css'), 'utf8')
-  const styleTag =
-    `<style>${await getStandaloneColourCss()}:root{--line-weight:1.5px;--font-sans:Inter,system-ui,sans-serif}${diagramCss}` +
-    '</style>'
-
   await mkdir(folder, { recursive: true })
   for (const [id, picture] of pictures) {
     if (picture.scene) await writeScene(picture.scene, folder)
-    else await writeFrames(picture, id, folder, styleTag)
+    else await writeFrames(picture, id, folder)
   }
 }

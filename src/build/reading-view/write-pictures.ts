@@ -20,7 +20,7 @@ async function createStyleTag(svg: string): Promise<string> {
   const readStyles = (name: string) => readFile(join(projectRoot, `src/styles/${name}.css`), 'utf8')
   const css = svg.includes('class="svg-drawing"')
     ? `${await readStyles('tokens')}${await readStyles('drawing')}:root{background:var(--paper)}`
-    : `${await getStandaloneColourCss()}${await readStyles('diagram')}`
+    : `${await getStandaloneColourCss()}:root{--accent:var(--text-blue);--card:var(--raised)}${await readStyles('diagram')}`
 
   return `<style><![CDATA[${css}:root{--line-weight:1.5px;--font-sans:Inter,system-ui,sans-serif}]]></style>`
 }

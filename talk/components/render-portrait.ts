@@ -13,7 +13,7 @@ type ViewBox = readonly [x: number, y: number, width: number, height: number]
 export const PORTRAIT_VIEW_BOXES: Readonly<Record<string, ViewBox>> = {
   CloudControllers: [0, -12, 610, 522],
   ClusterInfo: [0, 30, 560, 400],
-  ControlLoop: [0, 0, LOOP_WIDTH, 372],
+  ControlLoop: [0, 0, LOOP_WIDTH, 408],
   ControlPlaneOutage: [0, -90, 612, 522],
   EtcdKeys: [288, -216, 582, 592],
   EtcdQuorum: [0, 16, 632, 684],
@@ -24,7 +24,7 @@ export const PORTRAIT_VIEW_BOXES: Readonly<Record<string, ViewBox>> = {
   LandscapeLayers: [0, 22, 652, 614],
   NodeJars: [0, -4, 610, 420],
   OrderOrGoal: [-8, 0, 424, 786],
-  SameDoor: [-3, 0, 650, 386],
+  SameDoor: [-3, 0, 646, 386],
   SixPictures: [0, 0, ...SIX_PICTURES_SIZE],
   StaticPods: [302, -254, 568, 634],
   UsageOrRequests: [-10, 26, 410, 724],

@@ -117,7 +117,7 @@ export function drawCncfLandscape(language: Language, isPortrait = false): Illus
   const maturity = createPart('maturity', [
     createRect(0, 26, 652, 350, { r: 10, fill: raised }),
     createText(18, 62, 'Cloud Native Computing Foundation', { size: 23, weight: 680 }),
-    createText(634, 62, t('date'), { size: 19, fill: soft, anchor: 'end' }),
+    createText(634, 62, t('date'), { size: isPortrait ? 20 : 19, fill: soft, anchor: 'end' }),
     LEVELS.slice(0, -1).map(level => drawSquares(getLevelPositions(level), LARGE.size, level.fill)),
     createPath('M366 176l13 13l-13 13M505 176l13 13l-13 13', { stroke: edge, width: 5 }),
     ...LEVELS.map(({ level, x }) => {

@@ -55,7 +55,7 @@ export function drawControlLoop(
   const wanted = there.length + writes.length
   const all = [...there, ...writes]
   const ground = createPart('apiServer', [
-    createRect(-80, apiServer.y, 1040, apiServer.h, {
+    createRect(-80, apiServer.y, 1040, apiServer.h + (isPortrait ? 36 : 0), {
       r: 0,
       fill: apiServerFill,
       stroke: getColour('kube-apiserver'),
@@ -68,9 +68,12 @@ export function drawControlLoop(
       size: isPortrait ? 22 : 24,
       weight: 700,
     }),
-    isPortrait
-      ? []
-      : drawLines(0, apiServer.y + 50, t('api-server'), { size: 22, weight: 700, fill: getColour('kube-apiserver') }),
+    drawLines(
+      isPortrait ? 12 : 0,
+      apiServer.y + (isPortrait ? apiServer.h + 22 : 50),
+      t('api-server').replace('\n', isPortrait ? ' ' : '\n'),
+      { size: 22, weight: 700, fill: getColour('kube-apiserver') },
+    ),
   ])
   const name = createPart('name', [
     createSymbol('kube-controller-manager', crown - 15, 30, 30, hue),

@@ -198,7 +198,7 @@ export function drawNodeQuestion(
       requested >= 28 ? [write(x, floor - requested / 2 + 7.5, t('requested'), note)] : [],
       write(x, getTop(jar) - (jar.lid ? 37 : 10), t('allocatable', { count: jar.cpu }), {
         ...middle,
-        size: 20,
+        size: isPortrait ? 18 : 20,
         weight: 650,
       }),
     ])

@@ -35,15 +35,17 @@ const LANDSCAPE_LAYOUT = {
   centre: 434,
   askerX: 160,
   label: { w: 236, size: 21.5 },
-  oldPod: { dx: 36, y: 52 },
+  podRadius: 58,
+  replacement: { dx: 188, size: 21 },
 } as const
 const PORTRAIT_LAYOUT = {
   wide: 208,
-  pitch: 218,
-  centre: 322,
-  askerX: 0,
+  pitch: 216,
+  centre: 320,
+  askerX: -10,
   label: { w: 202, size: 19 },
-  oldPod: { dx: 28, y: 30 },
+  podRadius: 44,
+  replacement: { dx: 148, size: 19 },
 } as const
 
 /** Pod IP addresses disappear with their pods, while a Service's ClusterIP and NodePort stay. */
@@ -67,11 +69,16 @@ export function drawSameDoor(language: Language, isPortrait = false): Illustrati
     facts.pods.map(([letter], at) => {
       const position = [getLeft(at) + wide / 2 + offsets[at]!, 74] as const
       const comes = { from: `translate(${position[0]}px, 20px)` }
-      return createPart(`pod-${letter}`, [drawPod(0, 0, 58, letter)], { at: position, comes })
+      return createPart(`pod-${letter}`, [drawPod(0, 0, layout.podRadius, letter)], { at: position, comes })
     })
   const replacement = createPart('replacement', [
-    drawPod(getLeft(2) + 188, 60, 40, facts.replacement[0], 'gone'),
-    write(getLeft(2) + 188, 126, facts.replacement[1], { ...middle, size: 21, weight: 650, fill: soft }),
+    drawPod(getLeft(2) + layout.replacement.dx, 60, 40, facts.replacement[0], 'gone'),
+    write(getLeft(2) + layout.replacement.dx, 126, facts.replacement[1], {
+      ...middle,
+      size: layout.replacement.size,
+      weight: 650,
+      fill: soft,
+    }),
   ])
   const getCenterX = (at: number) => getLeft(at) + wide / 2
   /** Draws a tag below each pod. */

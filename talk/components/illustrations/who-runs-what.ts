@@ -35,7 +35,7 @@ const LANDSCAPE_LAYOUT = {
   headingY: 38,
   examplesY: 63,
   bottom: 375,
-  operatorSize: 20,
+  header: { baseline: 104, bottom: 116 },
   providerSize: 22,
 } as const
 const PORTRAIT_LAYOUT = {
@@ -45,7 +45,7 @@ const PORTRAIT_LAYOUT = {
   headingY: 14,
   examplesY: 39,
   bottom: 398,
-  operatorSize: 19,
+  header: { baseline: 98, bottom: 130 },
   providerSize: 19,
 } as const
 
@@ -53,7 +53,7 @@ const PORTRAIT_LAYOUT = {
 export function drawWhoRunsWhat(language: Language, isPortrait = false): IllustrationFrame[] {
   const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.who-runs-what', language)
-  const { grid, machine, operatorSize, headingY, examplesY } = layout
+  const { grid, machine, header, headingY, examplesY } = layout
   const getLeft = (column: number) => grid.x + column * grid.pitch
   const wrap = (text: string) => (isPortrait ? splitInTwoLines(text).join('\n') : text)
 
@@ -78,15 +78,18 @@ export function drawWhoRunsWhat(language: Language, isPortrait = false): Illustr
     'columns',
     Object.keys(CERTIFIED_OFFERINGS).map((kind, column) => {
       const [x, centre] = [getLeft(column), getLeft(column) + grid.w / 2]
-      const operator = t(`offers.${kind}.operator`)
-      const phoneX = round(centre - measureText(operator, operatorSize, 650) / 2 - 12)
+      const operator = wrap(t(`offers.${kind}.operator`))
+      const operatorWidth = Math.max(...operator.split('\n').map(line => measureText(line, 20, 650)))
+      const phoneX = round(centre - operatorWidth / 2 - 12)
       return [
         createText(centre, headingY, t(`offers.${kind}.name`), { ...middle, size: 25, weight: 720 }),
         ...(column ? drawLines(centre, examplesY, wrap(t(`offers.${kind}.examples`)), note) : []),
-        createPath(`M${x} 116V86q0 -9 9 -9h${grid.w - 18}q9 0 9 9V116z`, { fill: HIGHLIGHT.fill }),
+        createPath(`M${x} ${header.bottom}V86q0 -9 9 -9h${grid.w - 18}q9 0 9 9V${header.bottom}z`, {
+          fill: HIGHLIGHT.fill,
+        }),
         createRect(phoneX, 87, 11, 20, { r: 2, stroke: HIGHLIGHT.text, width: 2 }),
         createPath(`M${phoneX - 5} 92q-3 5 0 10m21 -10q3 5 0 10`, { stroke: HIGHLIGHT.text, width: 2 }),
-        createText(phoneX + 27, 104, operator, { size: operatorSize, weight: 650, fill: HIGHLIGHT.text }),
+        ...drawLines(phoneX + 27, header.baseline, operator, { size: 20, weight: 650, fill: HIGHLIGHT.text }),
         ...[...'ABC'].flatMap((letter, at) => [
           ...drawMachine(x + 18 + at * machine.pitch, 144, machine.w, 70, { width: 3 }),
           ...drawPod(x + 18 + machine.w / 2 + at * machine.pitch, 155, machine.podRadius, letter),

@@ -42,13 +42,15 @@ export async function startExercise(
   const grade = createGrader(exercise)
   // Report an invalid `show` now rather than later.
   summarizeObjects(cluster, exercise.show)
-  const before = new Set(findCardObjects(from, SUPPORTING_PATTERNS).map(getCardId))
+  const before = new Set(findCardObjects(from, [...SUPPORTING_PATTERNS, 'Pod/*']).map(getCardId))
   const cards = [
     ...findCardObjects(cluster, WORKLOAD_PATTERNS).filter(
       ({ kind, metadata }) => kind !== 'ReplicaSet' || !metadata.ownerReferences?.length,
     ),
     ...findCardObjects(cluster, SUPPORTING_PATTERNS).filter(object => !before.has(getCardId(object))),
   ].map(getCardId)
+  // The last pods are stacked first, so the exercise's own go before them.
+  cards.sort((a, b) => Number(before.has(a)) - Number(before.has(b)))
   const inspection = hidesCauses && isDiagnostic(exercise) ? createInspection() : undefined
   return {
     cluster,

@@ -39,6 +39,12 @@ async function open(task: Exercise, hidesCauses = true) {
   }
 }
 
+it.each([false, true])('draws the Service that an exercise is about (portrait: %s)', async isTall => {
+  const { ask, getView } = await open(getExercise('nobody-answers'))
+  await ask('setLayout', { isTall })
+  expect(getView().drawing.parts.map(({ id }) => id)).toContainEqual(expect.stringContaining('Service/shop'))
+})
+
 /** What would give each diagnostic exercise away. */
 const CAUSES: Record<string, RegExp> = {
   'comes-back': /ReplicaSet\/old-\w+"\]/,

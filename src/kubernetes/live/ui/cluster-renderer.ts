@@ -43,17 +43,21 @@ function renderApiServerOutage({ apiServer: { x, y, w, h } }: SceneLayout): Rend
   )
 }
 
-/** Creates a renderer that keeps elements where the original scene drew them. `isTall` selects the portrait layout. */
+/**
+ * Creates a renderer that keeps elements where the original scene drew them. `isTall` selects the portrait layout.
+ * `keepsServices` draws Services even if other cards must be stacked, because an exercise may be about one.
+ */
 export function createClusterRenderer(
   sceneFrames: readonly SceneFrame[],
   translate: Translate,
   isTall: boolean,
+  keepsServices = false,
 ): ClusterRenderer {
   let sceneLayout: SceneLayout | undefined
   let lastLayout: SceneLayout | undefined
   const layOut = (localized: LocalizedFrame): { frame: LocalizedFrame; layout: SceneLayout; height: number } => {
     if (isTall) {
-      const frame = toPortraitFrame(localized)
+      const frame = toPortraitFrame(localized, keepsServices)
       return { frame, ...layOutPortrait(frame, translate) }
     }
     sceneLayout ??= getInitialLayout(sceneFrames, gatherCards([localized])[0]!, translate)
@@ -65,7 +69,7 @@ export function createClusterRenderer(
     const known = new Set([...before.cards.keys(), ...before.nodes.keys()])
     const laid = layOutWithStacking(
       gatherNodes([localized], MAX_NODES, known),
-      ([frame]) => extendLayout(before, frame!, translate),
+      ([frame]) => extendLayout(before, frame!, translate, keepsServices),
       known,
     )
     return { ...laid, height: VIEW_SIZE.height }

@@ -60,7 +60,7 @@ export function createClusterHost(
   function setUpRenderer(frames: readonly SceneFrame[], language: Language, messages: Messages, isTall: boolean): void {
     setLayout = isPortrait => {
       t = getInteractiveMessages(language, isPortrait)
-      render = createClusterRenderer(frames, createTranslator(language, messages), isPortrait)
+      render = createClusterRenderer(frames, createTranslator(language, messages), isPortrait, exercise !== undefined)
     }
     setLayout(isTall)
   }

@@ -122,13 +122,14 @@ function placeBadges(
 function placeCards(
   layout: SceneLayout,
   { cards = [], nodes = [] }: LocalizedFrame,
+  keepsServices: boolean,
 ): { cards: SceneLayout['cards']; hasRoom: boolean } {
   const { isFlat } = layout.stage
   const placed = new Map<string, Box>()
   const start = Math.min(...[...layout.cards.values()].map(({ x }) => x), 110)
   const { y, h } = [...layout.cards.values()][0] ?? { y: layout.apiServer.y + 6, h: layout.apiServer.h - 12 }
   const room = { x: start, w: VIEW_SIZE.width - 6 - start }
-  const getPriority = (id: string) => Number(!RE_LOW_PRIORITY.test(id))
+  const getPriority = (id: string) => Number(!RE_LOW_PRIORITY.test(id) || (keepsServices && id.startsWith('Service/')))
   // Important cards are placed first, and among equals those that already have a position.
   const hasPosition = ({ id }: { id: string }) => Number(layout.cards.has(id))
   const getPreferredWidth = (card: (typeof cards)[number]) =>
@@ -206,9 +207,10 @@ export function extendLayout(
   layout: SceneLayout,
   frame: LocalizedFrame,
   translate: Translate,
+  keepsServices = false,
 ): { layout: SceneLayout; frame: LocalizedFrame; hasRoom: boolean } {
   const nodes = placeNodes(layout, frame)
-  const { cards, hasRoom } = placeCards({ ...layout, nodes }, frame)
+  const { cards, hasRoom } = placeCards({ ...layout, nodes }, frame, keepsServices)
   const badges = placeBadges(layout, frame, translate)
   const isDrawn = (id: string) => cards.has(id) || badges.has(id as Writer) || nodes.has(id)
   return {

@@ -50,8 +50,9 @@ function hasClearPath(card: string, other: string, cards: readonly { id: string 
 }
 
 /** Adapts a frame to portrait. From top to bottom: components, three cards per row, four nodes per row. */
-export function toPortraitFrame(frame: LocalizedFrame): LocalizedFrame {
-  const cards = frame.cards?.filter(({ kind }) => !RE_HIDDEN_KINDS.test(kind)) ?? []
+export function toPortraitFrame(frame: LocalizedFrame, keepsServices = false): LocalizedFrame {
+  const cards =
+    frame.cards?.filter(({ kind }) => !RE_HIDDEN_KINDS.test(kind) || (keepsServices && kind === 'Service')) ?? []
   const nodes = frame.nodes ?? []
   const isCard = (id: string) => cards.some(card => card.id === id)
   const isDrawn = (id: string) =>

@@ -60,10 +60,16 @@ function describeError(error: SerializedError, isDebug: boolean): Problem {
   }
 }
 
-export function toProblem(error: unknown): Problem {
+function toProblem(error: unknown): Problem {
   const serialized = serializeError(error)
   const code = error instanceof ArticleError ? error.code : serialized.isUserError ? 'invalid-input' : 'internal-error'
   return { ...describeError(serialized, false), code }
+}
+
+export function toProblems(error: unknown): Problem[] {
+  if (!(error instanceof ArticleError)) return [toProblem(error)]
+  const others = error.others.map(({ line, message, code }) => new ArticleError(error.file, line, message, code))
+  return [error, ...others].map(toProblem)
 }
 
 /** Formats an error as `[file:line: ]error: message`. In debug mode, its stack and its `cause` chain follow. */

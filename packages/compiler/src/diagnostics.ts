@@ -15,6 +15,8 @@ export class ArticleError extends Error {
   readonly code: DiagnosticCode
   readonly file: string
   readonly line: number
+  /** Independent errors further down in the same file, which `podium check` reports too. */
+  readonly others: ArticleError[] = []
 
   constructor(file: string, line: number, message: string, code: DiagnosticCode = 'invalid-article') {
     super(message)

@@ -168,7 +168,10 @@ function withArticlePath<T>(article: string, runCompiler: () => T): T {
     return runCompiler()
   } catch (error) {
     if (!(error instanceof ArticleError)) throw error
-    throw Object.assign(new ArticleError(article, error.line, error.message, error.code), { cause: error })
+    throw Object.assign(new ArticleError(article, error.line, error.message, error.code), {
+      cause: error,
+      others: error.others,
+    })
   }
 }
 

@@ -12,7 +12,7 @@ import { listMessages } from '../../build/deck/deck-problems.ts'
 import { parseMinutes } from '../../build/deck/parse-options.ts'
 import { loadProject, selectDecks } from '../../build/deck/project-config.ts'
 import { reportNotices } from '../../build/deck/with-decks.ts'
-import { formatError, toProblem } from '../../build/format-error.ts'
+import { formatError, toProblems } from '../../build/format-error.ts'
 import { compareLocations, formatProblem } from '../../build/format-problems.ts'
 import { formatCount, logSummary } from '../../build/log.ts'
 import { isFolder } from '../../build/safe-write/real-path.ts'
@@ -148,7 +148,7 @@ export default defineSubcommand({
     if (review && outlines.length === 0 && errors.length === 0)
       errors.push(new UserError('--review needs an outline. Start one with "podium outline"'))
     const found = removeDuplicates([
-      ...errors.map(toProblem),
+      ...errors.flatMap(toProblems),
       ...courseProblems,
       ...decks.flatMap(deck => deck.problems),
     ]).sort(compareLocations)

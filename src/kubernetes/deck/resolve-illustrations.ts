@@ -6,7 +6,7 @@ import type { Language } from '../../locales/translate.ts'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { closestMatch } from 'leven'
-import { SCENE_BLOCK } from '#compiler'
+import { ArticleError, SCENE_BLOCK } from '#compiler'
 import content from '#extension/content'
 import { load } from '../../../bin/load.js'
 import { findComponentFile } from '../../component-files.ts'
@@ -128,10 +128,16 @@ export async function resolveArticleIllustrations(
   const problems: string[] = []
   const scenes = [...listSceneNames(), 'cluster-story']
   const deck = [...(context.planned ?? []), ...requests.map(({ config }) => config)]
+  const errors: ArticleError[] = []
   for (const { key, line, config } of requests) {
     if (config.scene === SCENE_BLOCK) {
-      const block = await resolveSceneBlock({ key, line, config }, { article, language, findText: context.findText })
-      illustrations.set(key, block.illustration)
+      try {
+        const block = await resolveSceneBlock({ key, line, config }, { article, language, findText: context.findText })
+        illustrations.set(key, block.illustration)
+      } catch (error) {
+        if (!(error instanceof ArticleError)) throw error
+        errors.push(error)
+      }
       continue
     }
     if (config.task !== undefined) {
@@ -165,6 +171,8 @@ export async function resolveArticleIllustrations(
       )
     }
   }
+
+  if (errors[0]) throw Object.assign(errors[0], { others: errors.slice(1) })
   return { illustrations, problems }
 }
 

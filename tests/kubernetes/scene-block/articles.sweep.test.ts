@@ -10,6 +10,7 @@ import { list } from '#cluster/simulation'
 import { buildReadingView, collectAssetRequests, parseSceneBlock } from '#compiler'
 import { isSampling } from '../../../packages/compiler/test/sweep.ts'
 import { compileArticle } from '../../../src/build/deck/compile.ts'
+import { toProblems } from '../../../src/build/format-error.ts'
 import { openLink } from '../../../src/kubernetes/live/open-link.ts'
 import { getTerminalState } from '../../../src/kubernetes/live/terminal-state.ts'
 import { createViewState, getPodShortNames } from '../../../src/kubernetes/live/view-state.ts'
@@ -35,6 +36,13 @@ async function compileBlock(block: string, files: Record<string, string> = {}, l
   const deck = await compileArticle(join(folder, 'a.md'), { outDir: join(root, 'out') })
   return { ...deck, text: readFileSync(deck.entry, 'utf8') }
 }
+
+it.each(['kubectl delete pod nobody', '# 3/2 kubectl'])('reports "%s" in every block', async block => {
+  const problems = await compileBlock([block, '```', '', '```scene', block].join('\n')).catch(toProblems)
+  expect(problems).toMatchObject(
+    [8, 12].map(line => ({ line, code: 'invalid-scene', file: expect.stringMatching(/post.a\.md$/) })),
+  )
+})
 
 it('embeds a file beside the article, and puts the captions in the notes', async () => {
   const { text, warnings } = await compileBlock(

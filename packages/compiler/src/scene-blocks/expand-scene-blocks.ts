@@ -34,6 +34,7 @@ export function expandSceneBlocks(article: Article): Article {
   if (!blocks.flatMap(findCodeBlocks).some(isSceneBlock)) return article
   const directives = [...article.directives]
   const titledCode = new Map<string, { text: string; isPrivate: boolean }>()
+  const errors: ArticleError[] = []
   let heading: Heading | undefined
   let section = { offset: -1, hasFigure: false, hasScene: false }
   const findDirectives = (block: RootContent): PositionedDirective[] =>
@@ -48,7 +49,13 @@ export function expandSceneBlocks(article: Article): Article {
 
   function expandBlock(block: Code): RootContent[] {
     const line = getStartLine(block, article)
-    const input = readScript(block, titledCode, article) as unknown as Json
+    const script = readScript(block, titledCode, article)
+    if (script instanceof ArticleError) {
+      errors.push(script)
+      return []
+    }
+
+    const input = script as unknown as Json
     const above = findDirectives(block)
     const title = readCodeTitle(block) ?? above.findLast(directive => directive.break)?.title
     const isAlone =
@@ -84,6 +91,8 @@ export function expandSceneBlocks(article: Article): Article {
     section.hasFigure = true
     return [...opening, block]
   })
+  if (errors[0]) throw Object.assign(errors[0], { others: errors.slice(1) })
+
   directives.sort((a, b) => a.offset - b.offset)
   return { ...article, directives, tree: { ...article.tree, children } }
 }
@@ -99,7 +108,7 @@ function readScript(
   block: Code,
   titledCode: ReadonlyMap<string, { text: string; isPrivate: boolean }>,
   article: Article,
-): SceneScript {
+): SceneScript | ArticleError {
   try {
     const script = parseSceneBlock(block.value)
     for (const { text, line } of [...script.begin, ...script.commands]) {
@@ -114,6 +123,6 @@ function readScript(
   } catch (error) {
     if (!(error instanceof SceneBlockError)) throw error
     const line = getStartLine(block, article) + error.line
-    throw new ArticleError(article.file, line, `scene: ${error.message}`, 'invalid-scene')
+    return new ArticleError(article.file, line, `scene: ${error.message}`, 'invalid-scene')
   }
 }

@@ -272,6 +272,8 @@ scene-block:
     fail-code: '{pods} {count, plural, one {fails} other {fail}} with exit code {code}.'
     fail-reason: '{pods} {count, plural, one {fails} other {fail}}: {reason}.'
     complete: '{pods} {count, plural, one {completes} other {complete}}.'
+    object-gone: '{kind} {name} is gone.'
+    orphan: '{actor} leaves its {total, plural, one {{kind}} other {# {kind}s}} in place, without an owner.'
     released: '{pods} no longer {count, plural, one {has} other {have}} an owner.'
     delete: '{actor} deletes {pods}.'
     deleted: '{pods} {count, plural, one {is} other {are}} deleted.'

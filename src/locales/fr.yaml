@@ -272,6 +272,8 @@ scene-block:
     fail-code: '{pods} {count, plural, one {échoue} other {échouent}} avec le code de sortie {code}.'
     fail-reason: '{pods} {count, plural, one {échoue} other {échouent}} : {reason}.'
     complete: '{pods} {count, plural, one {se termine} other {se terminent}} avec succès.'
+    object-gone: 'L’objet {kind} {name} a disparu.'
+    orphan: '{actor} laisse {total, plural, one {son {kind}} other {ses # {kind}s}} en place, sans propriétaire.'
     released: '{pods} {count, plural, one {n’a} other {n’ont}} plus de propriétaire.'
     delete: '{actor} supprime {pods}.'
     deleted: '{pods} {count, plural, one {est supprimé} other {sont supprimés}}.'

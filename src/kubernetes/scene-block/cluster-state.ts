@@ -19,6 +19,7 @@ export type PodStatus =
 
 export interface PodState {
   name: string
+  namespace?: string
   /** The prefix of a generated name. */
   generateName?: string
   /** UID of its controller. */
@@ -42,6 +43,7 @@ export interface PodState {
 export interface WorkloadState {
   kind: string
   name: string
+  namespace?: string
   /** UID of its controller. */
   owner?: string
   image: string

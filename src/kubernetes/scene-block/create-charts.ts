@@ -16,6 +16,8 @@ type Format = (key: string, params?: Record<string, string | number>) => string
 interface ChartContext {
   played: PlayedBlock
   groups: PodGroups
+  /** The scene's pods and workloads are in several namespaces. */
+  showsNamespaces: boolean
   t: Format
   translate: Translate
 }
@@ -47,6 +49,18 @@ const isDown = ({ node = '' }: PodState, { switches }: ClusterState) => switches
 
 const listEndpoints = ({ services }: ClusterState, name: string) =>
   Object.hasOwn(services, name) ? services[name]! : []
+
+function countNamespaces({ steps }: PlayedBlock): number {
+  const objects = steps.flatMap(({ state }) => [...Object.values(state.pods), ...Object.values(state.workloads)])
+  return new Set(objects.map(({ namespace }) => namespace)).size
+}
+
+function formatName(
+  { name, namespace }: Pick<PodState, 'name' | 'namespace'>,
+  { showsNamespaces }: ChartContext,
+): string {
+  return showsNamespaces ? `${namespace}/${name}` : name
+}
 
 function createPods({ state, service = '' }: SceneStep, { played, groups }: ChartContext): ChartPod[] {
   return Object.entries(played.labels).flatMap(([id, { label, short }]): ChartPod[] => {
@@ -103,7 +117,7 @@ function createCards({ state, changed }: SceneStep, context: ChartContext, shows
   return listCards(state, context, showsSets).flatMap((id): ChartCard[] => {
     const workload = state.workloads[id]
     if (!workload) return []
-    const { kind, name, owner, image, desired, schedule, result, succeeded = 0 } = workload
+    const { kind, owner, image, desired, schedule, result, succeeded = 0 } = workload
     const hasSetCards = showsSets && groups.listSets(id).length > 1
     const isFailed = result !== undefined && result !== 'Complete'
     const status = hasSetCards
@@ -116,7 +130,7 @@ function createCards({ state, changed }: SceneStep, context: ChartContext, shows
     const group = hasSetCards ? undefined : groups.ofWorkload(source, image)
     const longTag = (group?.tag?.length ?? 0) > MAX_SWATCH_TAG_LENGTH ? group?.tag : undefined
     const swatch = group && { colour: group.colour, tag: longTag ? undefined : group.tag }
-    const title = owner ? (longTag ?? kind) : `${kind} ${name}`
+    const title = owner ? (longTag ?? kind) : `${kind} ${formatName(workload, context)}`
     return [
       {
         id,
@@ -146,7 +160,7 @@ function createPodCards({ state, changed }: SceneStep, context: ChartContext, ro
     return [
       {
         id,
-        title: `Pod ${label}`,
+        title: `Pod ${formatName(pod, context)}`,
         status: pod.restarts ? context.t('card.restarts', { status, count: pod.restarts }) : status,
         swatch: { colour: undefined, ...(short !== label && { tag: short }) },
         isChanged: changed.includes(id),
@@ -259,13 +273,37 @@ function listWrittenObjects(
   })
 }
 
+/** Lists the pods of each namespace. Those that share a name are told apart by their node. */
+function listNamespaces(
+  state: ClusterState,
+  pods: readonly ChartPod[],
+  { showsNamespaces, t }: ChartContext,
+): WorkloadChart['legend'] {
+  if (!showsNamespaces) return []
+
+  const getNamespace = ({ id }: ChartPod) => state.pods[id]?.namespace
+  const formatPod = ({ id, label, node }: ChartPod) =>
+    node && pods.some(other => other.id !== id && other.label === label) ? `${label} (${node})` : label
+
+  return [...new Set(pods.map(getNamespace))].map(namespace => {
+    const members = pods.filter(pod => getNamespace(pod) === namespace)
+    return { text: t('named', { name: `Namespace ${namespace}`, details: members.map(formatPod).join(' ') }) }
+  })
+}
+
 function getProgram(actor: string): Writer {
   return actor === 'kubectl' || actor === 'kubelet' || actor === 'kube-scheduler' ? actor : 'kube-controller-manager'
 }
 
 export function createCharts(played: PlayedBlock, commands: readonly string[], translate: Translate): WorkloadChart[] {
   const t: Format = (key, params = {}) => translate({ key: `scene-block.${key}`, params })
-  const context: ChartContext = { played, groups: findPodGroups(played), t, translate }
+  const context: ChartContext = {
+    played,
+    groups: findPodGroups(played),
+    showsNamespaces: countNamespaces(played) > 1,
+    t,
+    translate,
+  }
   const showsSets = played.steps.every(
     ({ state }) => listCards(state, context, true).filter(id => !isEmptySet(state, id)).length <= MAX_FULL_CARDS,
   )
@@ -309,6 +347,7 @@ export function createCharts(played: PlayedBlock, commands: readonly string[], t
           context,
         ),
         ...listWrittenObjects(step, pods, context),
+        ...listNamespaces(state, pods, context),
       ],
     }
   })

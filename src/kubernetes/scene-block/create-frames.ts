@@ -5,9 +5,11 @@ import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
 import { resolveLanguage } from '../../locales/messages.ts'
 import { readMessages } from '../../locales/read.ts'
 import { createTranslator } from '../../locales/translate.ts'
+import { fitsCommand } from '../view/draw/charts/workload-layout.ts'
 import { createCharts } from './create-charts.ts'
-import { fitsCaption, formatCaption } from './format-caption.ts'
+import { fitsCaption, fitStatements, formatCaption } from './format-caption.ts'
 import { formatOutput, MAX_OUTPUT_LINES } from './format-output.ts'
+import { selectActor } from './statement.ts'
 
 /** `line` counts from the block's opening fence. */
 type BlockDiagnostic = NonNullable<Illustration['diagnostics']>[number]
@@ -27,10 +29,16 @@ export function formatCommand({ text }: SceneCommand): string {
 }
 
 /** A numbered caption applies only while the command has as many clicks as when it was written. */
+function matchesClickCount(total: number | undefined, command: SceneStep['command']): boolean {
+  if (total === undefined || total === command?.total) return true
+  // Earlier releases had no click for a late end.
+  return command?.hasLateEnd === true && total === command.total - 1
+}
+
 function findAuthorCaption({ command }: SceneStep, { commands }: SceneScript) {
-  const { index = -1, click, total } = command ?? {}
+  const { index = -1, click } = command ?? {}
   return commands[index]?.captions?.findLast(
-    caption => (caption.click ?? 1) === click && (caption.total ?? total) === total,
+    caption => (caption.click ?? 1) === click && matchesClickCount(caption.total, command),
   )
 }
 
@@ -42,7 +50,8 @@ function isPrinted(step: SceneStep, script: SceneScript): boolean {
   const { click = 1, total } = step.command ?? {}
   const hasCause = step.statements.some(({ key }) => RE_CAUSE.test(key))
   const isHalfway = total !== undefined && total >= 5 && click === Math.ceil(total / 2)
-  return click === 1 || click === total || isHalfway || hasCause || findAuthorCaption(step, script) !== undefined
+  const isResult = matchesClickCount(click, step.command)
+  return click === 1 || isResult || isHalfway || hasCause || findAuthorCaption(step, script) !== undefined
 }
 
 function findProblems({ steps, labels, unmodelled }: PlayedBlock, script: SceneScript): BlockDiagnostic[] {
@@ -58,19 +67,29 @@ function findProblems({ steps, labels, unmodelled }: PlayedBlock, script: SceneS
     const message = `${subject} run: in a block with a "$" prompt, other lines are output. Start every command with "$ ", or none`
     diagnostics.push({ line: unprompted, message, code: 'scene-prompt-missing' })
   }
-  script.commands.forEach(({ line, captions = [] }, index) => {
+  script.commands.forEach((written, index) => {
+    const { line, captions = [] } = written
     const clicks = steps.filter(({ command }) => command?.index === index)
     const output = clicks[0]?.output
-    const { isCut, droppedColumns = [] } = output && !output.isError ? formatOutput(output, labels) : {}
-    if (isCut) {
+    const formatted = output && formatOutput(output, labels)
+    if (clicks.length > 0 && !fitsCommand(formatCommand(written), formatted?.lines.length ?? 0)) {
+      const message = 'the command is too long for the slide. Split it, or apply a manifest'
+      diagnostics.push({ line, message, code: 'scene-text-cut' })
+    }
+
+    const { isCut, droppedColumns = [] } = formatted && !output?.isError ? formatted : {}
+    if (isCut && output?.isWarning) {
+      const message = "the slide shows only the start of kubectl's warnings"
+      diagnostics.push({ line, message, code: 'scene-text-cut', isNotice: true })
+    } else if (isCut) {
       const message = `the output is cut: ${MAX_OUTPUT_LINES} short lines fit. Name one object, or pipe it to grep or head`
       diagnostics.push({ line, message, code: 'scene-text-cut' })
     } else if (droppedColumns.length > 0) {
       const message = `the output is too wide, so the slide leaves out ${droppedColumns.join(', ')}`
       diagnostics.push({ line, message, code: 'scene-text-cut', isNotice: true })
     }
-    for (const { line, text, total = clicks.length } of captions) {
-      if (total !== clicks.length) {
+    for (const { line, text, total } of captions) {
+      if (!matchesClickCount(total, clicks[0]?.command)) {
         const message = `the command now has ${clicks.length} ${clicks.length === 1 ? 'click' : 'clicks'}, not ${total}, so this caption isn't shown. Run "podium scenes FILE" to list them`
         diagnostics.push({ line, message, code: 'scene-clicks-changed', isNotice: true })
       } else if (!fitsCaption(text)) {
@@ -84,10 +103,16 @@ function findProblems({ steps, labels, unmodelled }: PlayedBlock, script: SceneS
 export function createFrames(played: PlayedBlock, script: SceneScript, languageTag: string): BlockFrames {
   const language = resolveLanguage(languageTag)
   const translate = createTranslator(language, readMessages(language))
-  const charts = createCharts(played, script.commands.map(formatCommand), translate)
-  const captions = played.steps.map(
-    step => findAuthorCaption(step, script)?.text ?? formatCaption(step.statements, language, translate),
-  )
+
+  const steps = played.steps.map(step => {
+    const statements = fitStatements(step.statements, language, translate)
+    const generated = formatCaption(statements, language, translate)
+    const caption = findAuthorCaption(step, script)?.text ?? generated
+    return { ...step, caption, actor: caption === generated ? selectActor(statements, step.actor) : step.actor }
+  })
+  const captions = steps.map(({ caption }) => caption)
+  const charts = createCharts({ ...played, steps }, script.commands.map(formatCommand), translate)
+
   const simplified = script.visitors && translate({ key: 'scene-block.simplified' })
   const toPhrase = (text: string) => ({ key: 'scene-block.text', params: { text } })
   const frames = played.steps.map((step, index): SceneFrame => ({

@@ -11,6 +11,7 @@ import {
   describeScheduling,
 } from './describe-pods.ts'
 import {
+  describeFinalizedWorkloads,
   describeOutcome,
   describeReplicaSets,
   describeResults,
@@ -50,7 +51,13 @@ function describeNodes({ before, after, changes }: ClickContext): Statement[] {
 /** kubectl's writes that change nothing in the picture, such as a new Service or a label. */
 function describeOtherWrites({ before, after, changes, record, getLabel }: ClickContext): Statement[] {
   const isPictured = ({ name, resource }: ApiWrite) =>
-    record.facts.some(({ write }) => write?.by === 'kubectl' && write.name === name && write.resource === resource)
+    record.facts.some(
+      ({ type, time, write }) =>
+        (type !== 'workload-deleted' || time <= after.time) &&
+        write?.by === 'kubectl' &&
+        write.name === name &&
+        write.resource === resource,
+    )
   // Only kubectl's output says whether a patch changed anything, and what.
   const isNoOp = /\b(?:unchanged|not labeled|no change|serverside-applied|dry run)\b/.test(record.output)
   const update = /^\S+ (?:un)?labeled$/.test(record.output)
@@ -81,7 +88,7 @@ function describeWarnings({ after, changes, getLabel }: ClickContext): Statement
   const onePerReason = new Map(warnings.map(warning => [warning.reason, warning]))
   return [...onePerReason.values()].map(({ kind, uid, name, reason, message }) => {
     const refusal = reason === 'FailedCreate' && /is forbidden: (.*?)(?:, requested:.*)?$/.exec(message)?.[1]
-    if (refusal) return createStatement(0, 'refused', { message: refusal })
+    if (refusal) return createStatement(0, 'refused', { actor: `${kind.toLowerCase()}-controller`, message: refusal })
     const object = after.pods[uid] ? getLabel(uid) : after.workloads[uid]?.owner ? kind : `${kind} ${name}`
     return createStatement(0, 'warning', { object, reason, message })
   })
@@ -156,6 +163,7 @@ export function describeClick(context: ClickContext): Statement[] {
     ...describePodReports(context),
     ...(isOnlyCleanup && !isRollout && gone.length > 0 ? [createStatement(0, 'gone', { pods: getLabels(gone) })] : []),
     ...decisions.filter(statement => !isByUser(statement)),
+    ...describeFinalizedWorkloads(context),
     ...describeScheduling(context).filter(({ priority }) => !(isRound || context.isMerged) || priority === 0),
     ...describeWarnings(context),
     ...describeResults(context),
@@ -164,18 +172,20 @@ export function describeClick(context: ClickContext): Statement[] {
   ]
 }
 
-/** Describes the cluster before the first command. */
-export function describeStart(state: ClusterState): Statement[] {
+/** Describes the cluster as it is, where there is no change to describe. */
+export function describeState(state: ClusterState): Statement[] {
   const tallies = Object.entries(state.workloads)
     .filter(([, { owner, kind }]) => !owner && !kind.endsWith('Job'))
     .map(([id, { kind, name, desired }]) =>
       createStatement(1, 'tally', { kind, name, ready: countReadyPods(state, id), desired }),
     )
   const size = { nodes: Object.keys(state.nodes).length, total: Object.keys(state.pods).length }
-  return [
-    ...(tallies.length > 0 ? tallies : [createStatement(0, 'cluster', size)]),
-    ...(state.endpoints ? [createStatement(1, 'dots')] : []),
-  ]
+  return tallies.length > 0 ? tallies : [createStatement(0, 'cluster', size)]
+}
+
+/** Describes the cluster before the first command. */
+export function describeStart(state: ClusterState): Statement[] {
+  return [...describeState(state), ...(state.endpoints ? [createStatement(1, 'dots')] : [])]
 }
 
 /** Changes in order of importance. The first that a click contains decides who is shown to act. */

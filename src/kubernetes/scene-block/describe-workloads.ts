@@ -57,6 +57,24 @@ export function describeWorkloadChanges({ before, after, changes, record }: Clic
   })
 }
 
+/** With `--cascade=orphan` or `foreground`, a workload outlasts the request that deletes it. */
+export function describeFinalizedWorkloads({ before, after, changes, record }: ClickContext): Statement[] {
+  return changes.flatMap(({ type, id, write }) => {
+    const workload = before.workloads[id]
+    if (type !== 'workload-deleted' || !workload || workload.owner) return []
+
+    const { kind, name } = workload
+    const statements = write ? [] : [createStatement(0, 'object-gone', { kind, name })]
+    const orphans = Object.entries(after.workloads)
+      .filter(([child, { owner }]) => !owner && record.states[0].workloads[child]?.owner === id)
+      .map(([, orphan]) => orphan)
+    if (!orphans[0]) return statements
+
+    const params = { actor: 'garbage-collector', kind: orphans[0].kind, total: orphans.length }
+    return [...statements, createStatement(0, 'orphan', params)]
+  })
+}
+
 /** Lists the Deployments whose ReplicaSets the Deployment controller created or scaled in this click. */
 function findScaledDeployments({ after, changes }: ClickContext): string[] {
   const ids = changes.filter(isByDeploymentController).map(({ id }) => getRootId(after, id))

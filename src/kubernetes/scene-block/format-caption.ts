@@ -62,8 +62,8 @@ function shortenMessage({ key, params, priority }: Statement): Statement {
   return { key: message ? key : `${key}-short`, params: { ...params, message }, priority }
 }
 
-/** Joins whole sentences into a caption of at most two lines, leaving out the least important. */
-export function formatCaption(statements: readonly Statement[], language: Language, translate: Translate): string {
+/** Keeps the sentences that fit in two lines, leaving out the least important. */
+export function fitStatements(statements: readonly Statement[], language: Language, translate: Translate): Statement[] {
   let kept = [...statements]
   const join = () => kept.map(statement => formatStatement(statement, language, translate)).join(' ')
   while (kept.length > 0) {
@@ -74,5 +74,12 @@ export function formatCaption(statements: readonly Statement[], language: Langua
     const spare = candidates.findLast(({ params }) => !params.message) ?? candidates.at(-1)!
     kept = kept.length === 1 && spare.params.message ? [shortenMessage(spare)] : kept.filter(each => each !== spare)
   }
-  return join()
+  return kept
+}
+
+/** Joins whole sentences into a caption of at most two lines. */
+export function formatCaption(statements: readonly Statement[], language: Language, translate: Translate): string {
+  return fitStatements(statements, language, translate)
+    .map(statement => formatStatement(statement, language, translate))
+    .join(' ')
 }

@@ -19,6 +19,7 @@ type Table = string[][]
 /** Columns that differ in every row without saying anything about its state. */
 const RE_IDENTIFYING_COLUMN = /^(?:NAME|AGE|IP|NODE|LAST SEEN)$/
 const RE_ESSENTIAL_COLUMN = /^(?:NAME|READY|STATUS|NODE|LABELS)$/
+const RE_PARENTHESES = /\([^()]+\)/g
 
 /** Returns undefined unless the lines are one table with kubectl's header. */
 function parseTable(lines: readonly string[]): Table | undefined {
@@ -100,6 +101,12 @@ function fitTable(whole: Table, width: number, changed: readonly string[]): Form
   }
 }
 
+/** Pod Security explains each violation in parentheses, which would push the later ones out of view. */
+function shortenWarning(line: string, columns: number): string {
+  const isLong = line.startsWith('Warning: ') && wrapColumns(line, columns).length > MAX_OUTPUT_LINES
+  return isLong ? line.replace(RE_PARENTHESES, '(…)') : line
+}
+
 /** Fits a command's output into the command bar. In a table, each pod's row starts with its letter. */
 export function formatOutput(
   { text, isError, changed = [] }: NonNullable<SceneStep['output']>,
@@ -110,6 +117,7 @@ export function formatOutput(
     .replaceAll('\t', '  ')
     .split('\n')
     .filter(line => line.trim() !== '')
+    .map(line => shortenWarning(line, columns))
   const pods = Object.values(labels).filter(hasLetter)
   const findLetter = (line: string) =>
     pods.findLast(({ name }) => line.replace(/^pod\//, '').startsWith(`${name}  `))?.short ?? ''

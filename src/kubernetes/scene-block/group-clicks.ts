@@ -8,6 +8,8 @@ export interface Click {
   state: ClusterState
   /** Several rounds of the same thing. */
   isMerged: boolean
+  /** The end of pods that stop long after everything else. */
+  isLateEnd: boolean
 }
 
 /** What earlier commands of the scene have explained. */
@@ -21,6 +23,8 @@ const PAUSE_MS = 500
 const ROUND_TRIP_MS = 200
 /** A click also shows what directly follows its last fact. */
 const LINGER_MS = 1_000
+/** A pod that outlasts the last fact by more than this doesn't share its click. */
+const LATE_END_MS = 3_000
 
 /** Consecutive waves that contain only one of these sets are one click. */
 const SIMILAR_TYPES: readonly (readonly ChangeType[])[] = [
@@ -98,8 +102,8 @@ function separateScheduling([first = [], ...rest]: readonly Fact[][]): Fact[][] 
   return isSeparable ? [creation, binding, ...rest] : [first, ...rest]
 }
 
-/** Returns one to six clicks. The first shows the command's own changes, and the last the settled state. */
-export function groupClicks(record: CommandRecord, explained: Set<Topic>): Click[] {
+/** Returns one to six clicks, and any late end. The first shows the command's changes, the last the settled state. */
+export function groupClicks(record: CommandRecord, explained: Set<Topic>, showsLateEnds: boolean): Click[] {
   const { states, hasActed } = record
   const facts = record.facts.filter(fact => isNotable(fact, record))
   const firstReaction = facts.find(fact => !isOwn(fact) && !facts.some(own => isOwn(own) && own.time === fact.time))
@@ -115,13 +119,18 @@ export function groupClicks(record: CommandRecord, explained: Set<Topic>): Click
 
   // Terminating pods get a last click, in which they are gone.
   const last = waves.at(-1) ?? own
-  const isGoneLater = record.facts.some(({ type, time }) => type === 'pod-gone' && time > getEnd(last))
-  if (isGoneLater && (has(last, 'pod-terminating') || hasOnly(last, ['endpoint-removed']))) waves.push([])
+  const goneAt = getEnd(record.facts.filter(({ type }) => type === 'pod-gone'))
+  const endsWithDeletion = has(last, 'pod-terminating') || hasOnly(last, ['endpoint-removed'])
+  if (endsWithDeletion && goneAt > getEnd(last)) waves.push([])
 
   const room = (isRollout && explained.has('rollout') ? MAX_REPEATED_ROLLOUT_CLICKS : MAX_CLICKS) - 1
   if (isRollout) explained.add('rollout')
   const merged = waves.length > room ? waves.splice(room - 2, waves.length - room + 1).flat() : undefined
   if (merged) waves.splice(room - 2, 0, merged)
+
+  // Added after merging, so that the other clicks keep the numbers that authors' captions use.
+  const hasLateEnd = showsLateEnds && !endsWithDeletion && goneAt > getEnd(last) + LATE_END_MS
+  if (hasLateEnd) waves.push([])
 
   return [own, ...waves].map((group, index, groups) => {
     const next = groups[index + 1]
@@ -130,6 +139,6 @@ export function groupClicks(record: CommandRecord, explained: Set<Topic>): Click
     const ownEnd = index === 0 ? Math.max(states[0].time, ...record.writes.map(({ time }) => time)) : 0
     const until = Math.max(getEnd(group), ownEnd) + (hasActed || index > 0 ? LINGER_MS : 0)
     const state = states.findLast(({ time }) => !next || (time <= until && time < (nextStart ?? Infinity)))
-    return { state: state ?? states[0], isMerged: group === merged }
+    return { state: state ?? states[0], isMerged: group === merged, isLateEnd: hasLateEnd && !next }
   })
 }

@@ -8,7 +8,7 @@ import type { ExecutedCommand, UnmodelledFeature } from './find-unmodelled.ts'
 import type { Topic } from './group-clicks.ts'
 import type { PodLabel } from './pod-labels.ts'
 import type { CommandRecord } from './record-command.ts'
-import type { Statement } from './statement.ts'
+import type { ClickContext, Statement } from './statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { list } from '#cluster/simulation'
 import { createTerminalState, diffTerminalStates } from '#cluster/terminal'
@@ -16,7 +16,7 @@ import { SceneBlockError } from '#compiler'
 import { performAction } from '../live/cluster-run.ts'
 import { INITIAL_TERMINAL_STATE } from '../live/terminal-state.ts'
 import { getErrorRate } from './cluster-state.ts'
-import { describeClick, describeStart, findActor } from './describe-click.ts'
+import { describeClick, describeStart, describeState, findActor } from './describe-click.ts'
 import { diffStates } from './diff-states.ts'
 import { explainUnreadFile } from './embed-files.ts'
 import { findUnmodelledFeatures, listObjects, RE_NOT_MODELLED_WARNING } from './find-unmodelled.ts'
@@ -32,8 +32,8 @@ import { createStatement } from './statement.ts'
 export interface SceneStep {
   state: ClusterState
   statements: Statement[]
-  /** Undefined at the start. `click` counts from 1 to `total`, and `elapsed` is in ms since the command. */
-  command?: { index: number; click: number; total: number; elapsed: number }
+  /** Undefined at the start. `click` counts from 1 to `total`, and `elapsed` is in ms from the command to the event. */
+  command?: { index: number; click: number; total: number; elapsed: number; hasLateEnd: boolean }
   /** Who acts, by its name in the trace. */
   actor?: string
   /** The workloads and pods that the click changes. */
@@ -42,6 +42,8 @@ export interface SceneStep {
   output?: {
     text: string
     isError: boolean
+    /** Only the warnings of a command whose effect is in the picture. */
+    isWarning?: boolean
     /** The names of the objects that the latest change affected. */
     changed?: string[]
   }
@@ -65,6 +67,8 @@ export interface PlayedBlock {
 
 const MAX_PODS_PER_NODE = 6
 const MAX_WORKLOADS = 3
+/** Leaves out kubectl's remarks on its own annotation, and on the pods of a drain, which the caption covers. */
+const RE_NOTABLE_WARNING = /^Warning: (?!resource \S+ (?:is missing|was previously)|ignoring DaemonSet|deleting Pods)/
 
 function quoteCommand({ text }: SceneCommand): string {
   const [line = ''] = text.split('\n')
@@ -133,8 +137,16 @@ function checkSize({ pods, nodes, workloads }: ClusterState, line: number): void
     throw new SceneBlockError(line, `there are ${count} workloads, and ${MAX_WORKLOADS} fit. Split the scene`)
 }
 
+/** @throws {SceneBlockError} if there are too many steps, or one doesn't fit on a slide */
+function checkLimits(steps: readonly SceneStep[], line: number): void {
+  steps.forEach(({ state }) => checkSize(state, line))
+  if (steps.length - 1 > MAX_CLICKS)
+    throw new SceneBlockError(line, `the scene has more than ${MAX_CLICKS} clicks. Split it, or move commands to begin`)
+}
+
 interface SceneContext {
   service?: string
+  showsLateEnds: boolean
   explained: Set<Topic>
   labels: Map<string, PodLabel>
   /** The Service that kubectl wrote last. */
@@ -161,21 +173,34 @@ function listChangedNames({ facts, writes, states }: CommandRecord): string[] {
   ]
 }
 
+/** When the last thing that a caption describes happened. The click's state can be much later, as after `sleep`. */
+function getEventTime({ before, after, changes, record }: ClickContext, statements: readonly Statement[]): number {
+  const others = changes.filter(({ type }) => type !== 'pod-gone')
+  const described =
+    others.length === 0 || statements.some(({ key }) => key === 'gone' || key === 'rollout-complete') ? changes : others
+  const writes = record.writes.filter(({ time }) => time <= after.time)
+
+  return Math.max(before.time, ...[...described, ...writes].map(({ time }) => time))
+}
+
 function createSteps(command: SceneCommand, index: number, record: CommandRecord, scene: SceneContext): SceneStep[] {
   const { states, facts, hasActed, output, isError } = record
   const [start] = states
   const getLabel = (id: string) => scene.labels.get(id)?.label ?? ''
-  const clicks = groupClicks(record, scene.explained)
-  const steps = clicks.map(({ state: after, isMerged }, click): SceneStep => {
+  const clicks = groupClicks(record, scene.explained, scene.showsLateEnds)
+  const hasLateEnd = clicks.some(({ isLateEnd }) => isLateEnd)
+  const steps = clicks.map(({ state: after, isMerged }, click): SceneStep & { eventTime: number } => {
     assignPodLabels(after, scene.labels)
     const before = clicks[click - 1]?.state ?? start
     const changes = diffStates(before, after).flatMap(change => {
       const fact = facts.findLast(
         ({ type, id, time }) => type === change.type && id === change.id && time <= after.time,
       )
+      // A finalizer can keep a workload beyond the click that deleted it.
+      const isFinalized = change.type === 'workload-deleted' && (fact?.write?.time ?? Infinity) <= before.time
       return fact?.isRepeat && command.seconds === undefined
         ? []
-        : [{ ...change, write: fact?.write, time: fact?.time ?? after.time }]
+        : [{ ...change, write: isFinalized ? undefined : fact?.write, time: fact?.time ?? after.time }]
     })
     const context = {
       ...scene,
@@ -187,9 +212,11 @@ function createSteps(command: SceneCommand, index: number, record: CommandRecord
       isLast: click === clicks.length - 1,
       getLabel,
     }
+    const statements = describeClick(context)
     return {
       state: after,
-      statements: describeClick(context),
+      eventTime: getEventTime(context, statements),
+      statements,
       actor: click === 0 && record.writes.length > 0 ? 'kubectl' : findActor(context),
       service: scene.service ?? scene.lastService,
       changed: changes.filter(({ type }) => /^(?:workload|pod)-/.test(type)).map(({ id }) => id),
@@ -212,20 +239,25 @@ function createSteps(command: SceneCommand, index: number, record: CommandRecord
   const isExplained = hasActed && !program && facts.some(({ write }) => write?.by === 'kubectl')
   if (first && text && (isError || !isExplained)) first.output = { text, isError, changed: scene.changed }
   if (!first?.output) steps.forEach(step => (step.written = listUnpicturedWrites(record, step.service)))
+  const warnings = text.split('\n').filter(line => RE_NOTABLE_WARNING.test(line))
+  if (first && warnings.length > 0) first.output ??= { text: warnings.join('\n'), isError: false, isWarning: true }
   if (isError) first?.statements.push(createStatement(0, first.statements.length > 0 ? 'then-fails' : 'fails'))
   const isIdle = !hasActed && !program && !isError && !command.captions && first?.statements.length === 0
   if (isIdle && (isWait || !text)) steps.shift()
-  return steps.map((step, click) => ({
+
+  return steps.map(({ eventTime, ...step }, click) => ({
     ...step,
-    command: { index, click: click + 1, total: steps.length, elapsed: step.state.time - start.time },
+    statements: step.statements.length > 0 || step.output ? step.statements : describeState(step.state),
+    command: { index, click: click + 1, total: steps.length, elapsed: eventTime - start.time, hasLateEnd },
   }))
 }
 
 /** @throws {SceneBlockError} if a command fails, isn't modelled, or the result doesn't fit on a slide */
-export async function playSceneBlock(script: SceneScript): Promise<PlayedBlock> {
+export async function playSceneBlock(script: SceneScript, showsLateEnds = true): Promise<PlayedBlock> {
   const run = startSceneRun(script.nodes)
   const scene: SceneContext = {
     service: script.visitors?.service,
+    showsLateEnds,
     explained: new Set(),
     labels: new Map(),
     changed: [],
@@ -258,14 +290,15 @@ export async function playSceneBlock(script: SceneScript): Promise<PlayedBlock> 
   for (const [index, command] of script.commands.entries()) {
     const record = await execute(command)
     const added = createSteps(command, index, record, scene)
-    added.forEach(({ state }) => checkSize(state, command.line))
     steps.push(...added)
     states.push(...record.states)
-    if (steps.length - 1 > MAX_CLICKS)
-      throw new SceneBlockError(
-        command.line,
-        `the scene has more than ${MAX_CLICKS} clicks. Split it, or move commands to begin`,
-      )
+    try {
+      checkLimits(steps, command.line)
+    } catch (error) {
+      // A scene at its limits does without the optional clicks.
+      if (steps.some(step => step.command?.hasLateEnd)) return playSceneBlock(script, false)
+      throw error
+    }
   }
   if (script.visitors && !states.some(({ endpoints }) => endpoints))
     throw new SceneBlockError(script.visitors.line, `there is no Service "${scene.service}". Create it in begin`)

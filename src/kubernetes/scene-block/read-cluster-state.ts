@@ -79,6 +79,7 @@ function readWorkload(kind: string, workload: Workload): WorkloadState {
   return {
     kind,
     name: metadata.name ?? '',
+    namespace: metadata.namespace,
     owner: getController(workload)?.uid,
     image: template?.spec.containers[0]?.image ?? '',
     desired: spec.replicas ?? spec.completions ?? status?.desiredNumberScheduled ?? Number(kind === 'Job'),
@@ -133,6 +134,7 @@ function readPod(pod: Pod, events: readonly CoreEvent[]): PodState {
   const kill = own.find(({ reason, message = '' }) => reason === 'Killing' && message.includes(' probe, '))
   return {
     name: metadata.name ?? '',
+    namespace: metadata.namespace,
     generateName: metadata.generateName,
     owner: getController(pod)?.uid,
     ownerKind: getController(pod)?.kind,

@@ -23,6 +23,25 @@ export function createStatement(priority: number, key: string, params: Statement
   return { key, params, priority }
 }
 
+/** Who acts in the messages that have no `actor` parameter. */
+const IMPLIED_ACTORS: readonly [key: RegExp, actor: string][] = [
+  [/^(?:(?:create|scale)-replicaset|rollout-(?:both|up|down|share))$/, 'deployment-controller'],
+  [/^(?:bind|preempt|unschedulable)/, 'kube-scheduler'],
+  [/^(?:toleration|taint-evict)$/, 'taint-eviction-controller'],
+  [/^node-lost$/, 'node-controller'],
+  [/^job-/, 'job-controller'],
+  [/restart$/, 'kubelet'],
+  [/^exec$/, 'kubectl'],
+]
+
+/** Returns the click's main actor, unless its caption speaks only of others. */
+export function selectActor(statements: readonly Statement[], mainActor?: string): string | undefined {
+  const actors = statements.flatMap(
+    ({ key, params }) => params.actor ?? IMPLIED_ACTORS.find(([pattern]) => pattern.test(key))?.[1] ?? [],
+  )
+  return actors.find(actor => actor === mainActor) ?? actors[0] ?? mainActor
+}
+
 /** A difference between the previous click and this one. */
 export interface ClickChange {
   type: ChangeType

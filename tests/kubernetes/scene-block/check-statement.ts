@@ -77,6 +77,7 @@ export function isStatementTrue({ key, params }: Statement, clusters: ClickClust
     'create-workload': () => !oldObject && object.spec.replicas === p.desired,
     'update-object label-object': () => object.metadata.resourceVersion !== oldObject.metadata.resourceVersion,
     'delete-object': () => oldObject && (!object || object.metadata.deletionTimestamp),
+    'object-gone': () => oldObject && !object,
     'scale': () => oldObject.spec.replicas === p.from && object.spec.replicas === p.desired,
     'image undo': () => getImage(object) === p.image && getImage(oldObject) !== p.image,
     'pause resume': () => Boolean(object.spec.paused) === (key === 'pause'),

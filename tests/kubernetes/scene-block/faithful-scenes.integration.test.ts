@@ -42,7 +42,80 @@ const createWorkload = (kind: string, container?: object) =>
 const createService = (name: string) =>
   createObject('v1', 'Service', name, { selector: { app: 'web' }, ports: [{ port: 80 }] })
 
+describe('clicks', () => {
+  const SLOW_TO_STOP = 'begin: kubectl create deployment web --image=busybox -- sleep 3600\n---'
+
+  it("have their event's time, and a pod's late end is one of them", async () => {
+    const { captions, charts } = await play(SLOW_TO_STOP, 'kubectl delete pod A', 'sleep 300')
+    expect(captions.slice(4)).toEqual(['B is Ready.', expect.stringContaining('A is gone.')])
+    expect(charts.slice(4).map(({ command }) => command!.elapsed)).toEqual([
+      undefined,
+      expect.stringMatching(/^after 3\d\ss$/),
+    ])
+  })
+
+  it.each([4, 5])('keep captions that are numbered out of %i', async total => {
+    const { captions, diagnostics } = await play(
+      SLOW_TO_STOP,
+      `# 2/${total} New.`,
+      `# 4/${total} Up.`,
+      'kubectl delete pod A',
+    )
+    expect([captions[2], captions[4], captions.length]).toEqual(['New.', 'Up.', 6])
+    expect(diagnostics).toEqual([])
+  })
+
+  it('leave out a late end rather than exceed the limit', async () => {
+    const { charts } = await play(SLOW_TO_STOP, 'kubectl delete pod A', 'kubectl get nodes\n'.repeat(16))
+    expect(charts).toHaveLength(21)
+    expect(charts[4]!.command!.elapsed).toBeUndefined()
+  })
+
+  it('show the actor that their caption names', async () => {
+    const { captions, charts } = await play(
+      'begin: kubectl create quota small --hard=pods=1\n---',
+      'kubectl create deployment web --image=nginx --replicas=2',
+    )
+    expect(captions[2]).toContain(`The ${charts[2]!.actor!.name} creates A.`)
+  })
+
+  it.each([
+    ['Deployment', 'leaves its ReplicaSet in place'],
+    ['Job', 'A no longer has an owner'],
+  ])('describe a %s that leaves orphans', async (kind, sentence) => {
+    const target = `${kind.toLowerCase()} web`
+    const { captions } = await play(
+      `begin: kubectl create ${target} --image=nginx\n---`,
+      `kubectl delete ${target} --cascade=orphan`,
+    )
+    expect(captions[1]).toBe(`kubectl deletes ${kind} web.`)
+    expect(captions[2]).toContain(`${kind} web is gone.`)
+    expect(captions[2]).toContain(sentence)
+  })
+})
+
 describe('the picture', () => {
+  it("shows a long command, the API server's warning and the namespaces", async () => {
+    const labels = ['audit=restricted', 'enforce=baseline', 'warn=restricted'].map(
+      label => `pod-security.kubernetes.io/${label}`,
+    )
+    const { texts, diagnostics } = await play(
+      'begin: kubectl create namespace strict\n---',
+      `kubectl label namespace strict ${labels.join(' ')}`,
+      'kubectl run web --image=nginx -n strict',
+      'kubectl run web --image=nginx',
+    )
+    expect(texts[1]!.join(' ')).toContain('warn=restricted')
+    expect(texts[2]!.join(' ')).toMatch(/would violate PodSecurity.*seccompProfile/)
+    expect(texts.at(-1)).toEqual(expect.arrayContaining(['Pod strict/web', 'Pod default/web']))
+    expect(diagnostics).toEqual([])
+  })
+
+  it('warns about a command that is cut', async () => {
+    const { diagnostics } = await play(`kubectl annotate node node-1 note=${'x'.repeat(300)}`)
+    expect(diagnostics).toEqual([{ line: 1, code: 'scene-text-cut', message: expect.stringContaining('too long') }])
+  })
+
   it('gives the share of a version that never starts, and keeps its rows', async () => {
     const { charts, texts } = await play(
       'visitors: web\nbegin:',

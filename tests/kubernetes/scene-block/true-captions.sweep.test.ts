@@ -111,7 +111,7 @@ it('says only what is true of the cluster at each click', async () => {
           const wrong = statements.filter(each => !isStatementTrue(each, { before, now, labels: played.labels }))
           expect(wrong, context).toEqual([])
           statements.forEach(({ key }) => checked.add(key))
-          expect(command?.total ?? 1).toBeLessThanOrEqual(6)
+          expect(command?.total ?? 1).toBeLessThanOrEqual(command?.hasLateEnd ? 7 : 6)
           for (const { captions } of [english!, french!]) expect(fitsCaption(captions[index]!), context).toBe(true)
           if (command && command.click > 1) expect(english!.captions[index] || output, context).toBeTruthy()
 

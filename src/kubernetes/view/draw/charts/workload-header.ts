@@ -23,7 +23,7 @@ import {
   getCommandColumns,
   getCommandHeight,
   PORTRAIT_CARD_HEIGHT,
-  wrapColumns,
+  wrapCommand,
   wrapOutput,
 } from './workload-layout.ts'
 import { getGroupStyle } from './workload-pods.ts'
@@ -31,11 +31,11 @@ import { getGroupStyle } from './workload-pods.ts'
 const CARD_GAP = 5
 const TITLE = { size: 18, weight: 600 }
 
-function drawCommand({ command }: WorkloadChart, { width, commandLines }: WorkloadLayout): StagedPiece[] {
+function drawCommand({ command }: WorkloadChart, { width, isPortrait }: WorkloadLayout): StagedPiece[] {
   if (!command) return []
-  const { text, isNew, elapsed, output, isError } = command
+  const { isNew, elapsed, output, isError } = command
   const columns = getCommandColumns(width)
-  const typed = wrapColumns(`$ ${text}`, columns, commandLines)
+  const typed = wrapCommand(command, width, isPortrait)
   const printed = wrapOutput(output, width)
   const box = createBox(0, 0, width, getCommandHeight(typed.length + printed.length))
   const fill = isNew ? getColour('kubectl', 'on') : ink

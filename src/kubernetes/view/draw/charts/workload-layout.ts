@@ -13,6 +13,8 @@ export const PORTRAIT_CARD_HEIGHT = 40
 /** The actor, the figure and the Service are in a column left of the API server and the nodes. */
 const COLUMN_WIDTH = 173
 const MAIN_X = 198
+/** A phone needs more lines for the same text. */
+const MAX_COMMAND_LINES = { wide: 3, withOutput: 7, portrait: 9 }
 const SERVICE_HEIGHT = 56
 const POD_RADIUS = { min: 20, max: 40 }
 /** A hexagon's width and height, with a gap, in radii. */
@@ -21,8 +23,7 @@ const POD_PITCH = { x: 1.82, y: 2.04 }
 export interface WorkloadLayout {
   isPortrait: boolean
   width: number
-  /** The most lines that a command may take, and the height that it shares with its output. */
-  commandLines: number
+  /** The height that a command shares with its output. */
   headerHeight: number
   actor: Box
   apiServer: Box
@@ -54,6 +55,19 @@ export function wrapColumns(text: string, columns: number, maxLines = Infinity):
     rest = `  ${rest.slice(end).trimStart()}`
   }
   return lines
+}
+
+const getMaxCommandLines = (outputLines: number) =>
+  Math.min(MAX_COMMAND_LINES.wide, MAX_COMMAND_LINES.withOutput - outputLines)
+
+/** Whether a slide shows the whole command above its output. */
+export function fitsCommand(text: string, outputLines: number): boolean {
+  return wrapColumns(`$ ${text}`, getCommandColumns(VIEW_SIZE.width)).length <= getMaxCommandLines(outputLines)
+}
+
+export function wrapCommand(command: WorkloadChart['command'], width: number, isPortrait: boolean): string[] {
+  const maxLines = isPortrait ? MAX_COMMAND_LINES.portrait : getMaxCommandLines(command?.output.length ?? 0)
+  return wrapColumns(`$ ${command?.text ?? ''}`, getCommandColumns(width), maxLines)
 }
 
 /** Output is laid out for a slide. A phone wraps it, after removing the padding of its columns. */
@@ -98,8 +112,7 @@ const getMax = (charts: readonly WorkloadChart[], read: (chart: WorkloadChart) =
   Math.max(0, ...charts.map(read))
 
 export function layOutWorkloads(charts: readonly WorkloadChart[], width: number, isPortrait: boolean): WorkloadLayout {
-  const countCommandLines = ({ command }: WorkloadChart) =>
-    wrapColumns(`$ ${command?.text ?? ''}`, getCommandColumns(width), isPortrait ? 4 : 2).length
+  const countCommandLines = ({ command }: WorkloadChart) => wrapCommand(command, width, isPortrait).length
   const commandLines = getMax(charts, countCommandLines)
   const commandBottom = getCommandHeight(commandLines) + 8
   const cardCount = getMax(charts, ({ cards }) => cards.length)
@@ -139,7 +152,6 @@ export function layOutWorkloads(charts: readonly WorkloadChart[], width: number,
   return {
     isPortrait,
     width,
-    commandLines,
     headerHeight,
     actor: isPortrait ? createBox(0, commandBottom, width, 36) : createBox(0, commandBottom + 6, COLUMN_WIDTH, 54),
     apiServer,

@@ -12,6 +12,7 @@ import type { Tag } from './build/deck/tags/parse-tags.ts'
 import type { PageContext } from './build/reading-view/page.ts'
 import type { Site, SiteDeck } from './build/site/site.ts'
 import type { Command } from './cli/define-subcommand.ts'
+import type { StepView } from './components/picture-steps.ts'
 import type { PrintDeck } from './renderer/print/protocol.ts'
 import type { SlideScriptGenerator } from './slidev/node/slide-script-generator.ts'
 
@@ -188,5 +189,5 @@ export interface PrintExtension {
 
 /** `#extension/reading`, for the reading view's script. */
 export interface ReadingExtension {
-  setupScenes?: (messages: Record<string, string>) => void
+  mountScene?: (container: HTMLElement, file: unknown) => StepView
 }

@@ -12,3 +12,10 @@ export function listPrintedSteps<Step extends { isPrinted?: boolean }>(steps: re
   const marked = steps.filter(({ isPrinted }) => isPrinted)
   return marked.length > 0 ? marked : steps.slice(-1)
 }
+
+/** A picture that is mounted in a page, and shows one step at a time. */
+export interface StepView {
+  show: (step: number) => void
+  /** For each step, the URL fragment of its live cluster. */
+  links?: readonly (string | null)[]
+}

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { findAxeViolations } from './axe.ts'
 import { launchBrowser } from './browser.ts'
 import { getBuiltSite } from './built-site.ts'
+import { measureSteps } from './measure-steps.ts'
 import { serveFolder } from './serve.ts'
 import { decksToTest } from './source-slides.ts'
 import { collectPageErrors } from './walk-deck.ts'
@@ -76,7 +77,7 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
 
   it('fits every diagram on the smallest phone, with text of at least 12 px', async () => {
     await open(`${language}/read/`, { ...phone, viewport: { width: 360, height: 640 } }, async page => {
-      const figures = page.locator('figure.drawing:visible')
+      const figures = page.locator('.player:not(.scene) .view:visible')
       expect(await figures.count()).toBeGreaterThan(8)
       for (const figure of await figures.all()) {
         await figure.scrollIntoViewIfNeeded()
@@ -96,6 +97,28 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
         expect(sideways, id).toBe(0)
         expect(type, id).toBeGreaterThanOrEqual(12)
       }
+    })
+  })
+
+  it('shows every step’s whole picture with its caption at 390 × 664', async () => {
+    await open(`${language}/read/`, { ...phone, viewport: { width: 390, height: 664 } }, async page => {
+      const players = await page.locator('.player:visible').all()
+      expect(players.length).toBeGreaterThan(40)
+
+      for (const player of players) {
+        await player.scrollIntoViewIfNeeded()
+        await player.locator('.picture > *').waitFor()
+        const steps = await player.evaluate(measureSteps)
+        for (const { name, ...step } of steps) expect.soft(step, name).toEqual({ outside: [], isOwnCaption: true })
+      }
+    })
+  })
+
+  it('shows each caption below its own frame without JavaScript', async () => {
+    await open(`${language}/read/#hub`, { javaScriptEnabled: false }, async page => {
+      const images = page.locator('.passage:has(#hub) li:has(p) img:visible')
+      const readWidths = () => images.evaluateAll(all => all.map(image => (image as HTMLImageElement).naturalWidth))
+      await expect.poll(readWidths).toEqual([868, 868, 868])
     })
   })
 

@@ -6,6 +6,7 @@ import type { PagePassage } from './passages.ts'
 import { SCENE_BLOCK } from '#compiler'
 import { listPrintedSteps } from '../../components/picture-steps.ts'
 import { escapeHtml } from '../meta-tags.ts'
+import { listShownSteps } from './page-picture.ts'
 import { getPagePassages, insertPictures, renderChoices } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
 
@@ -66,8 +67,8 @@ function renderSteps(steps: readonly PageStep[]): string {
   return steps.length > 0 ? `<div class="steps">${figures.join('')}</div>` : ''
 }
 
-function renderPicture({ steps, isQuestion }: PagePicture): string {
-  return renderSteps(isQuestion ? [{ frame: steps[0]!.frame }] : listPrintedSteps(steps))
+function renderPicture(picture: PagePicture): string {
+  return renderSteps(listPrintedSteps(listShownSteps(picture)))
 }
 
 /** Merges an SVG's title and description into one label, which is all that a PDF keeps. */

@@ -27,3 +27,8 @@ export interface PagePicture {
   isQuestion?: boolean
   scene?: SceneExtras
 }
+
+/** A question shows only its first frame. */
+export function listShownSteps({ steps, isQuestion }: PagePicture): PageStep[] {
+  return isQuestion ? [{ ...steps[0]!, caption: undefined }] : steps
+}

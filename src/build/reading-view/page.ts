@@ -144,7 +144,7 @@ function renderPassage(item: PagePassage, context: PageContext, language: string
     config.component === 'TerminalSession' ? (/<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? []) : []
   const content = session
     ? `<div class="lab">${session}${lead}${bodyHtml.replace(session, '')}</div>`
-    : insertPictures(item, context.pictures, (picture, pictureId) => renderPicture(picture, pictureId, context))
+    : insertPictures(item, context.pictures, picture => renderPicture(picture, context))
   return `${heading}\n${content}\n${renderQuestion(item, context)}\n${renderExerciseCards(id, context)}`
 }
 

@@ -1,74 +1,64 @@
-import type { PagePicture, SceneExtras, SvgFrame } from './page-picture.ts'
+import type { PagePicture, PageStep } from './page-picture.ts'
 import type { PageContext } from './page.ts'
 import { hashContent } from '../../cache.ts'
 import { escapeHtml } from '../meta-tags.ts'
+import { listShownSteps } from './page-picture.ts'
 
-/** Renders a scene with its captions as a list, which works without JavaScript. */
-function renderScene(
-  { steps, isQuestion }: PagePicture,
-  { file, wide, portrait, simplified, runs, links: stepLinks }: SceneExtras,
-  { translate, links }: PageContext,
-): string {
-  const formatMessage = (key: string, params = {}) => escapeHtml(translate({ key: `reading.${key}`, params }))
-  const [first] = steps
-  const stills =
-    `<noscript><picture><source media="(max-width: 640px)" srcset="scenes/${file}.portrait.svg">` +
-    `<img src="scenes/${file}.wide.svg" alt="${escapeHtml(first!.altText || first!.caption || '')}" ` +
-    `width="${wide.size[0]}" height="${wide.size[1]}"></picture></noscript>`
-  const size = `--wide:${wide.size.join('/')};--portrait:${portrait.size.join('/')}`
-  const view = `<div class="view" style="${size}"><div class="picture" data-file="${file}">${stills}</div></div>`
-  if (isQuestion) return `<figure class="scene still">${view}</figure>`
-  const items = steps
-    .map(
-      ({ caption = '' }, index) =>
-        `<li${runs[index] ? ` data-runs="${runs[index]}"` : ''}><p>${escapeHtml(caption)}</p></li>`,
-    )
-    .join('')
-  const tryLink =
-    links.cluster && (stepLinks || runs.some(Boolean))
-      ? ` <a class="try" href="${links.cluster}" hidden>${formatMessage('try')}</a>`
-      : ''
-  const bar =
-    `<p class="place"><span class="bar">${'<i></i>'.repeat(steps.length)}` +
-    `</span> <span class="position">${formatMessage('steps', { count: steps.length })}</span>${tryLink}</p>`
+const RE_SIZE = /width="([\d.]+)" height="([\d.]+)"/
+const RE_DESCRIPTION = /<desc[^>]*>([^<]*)</
+
+/** The base name of a picture's files, with a content hash. */
+export function getPictureFile({ steps, scene }: PagePicture): string {
+  return scene?.file ?? `picture-${hashContent(JSON.stringify(steps)).slice(0, 8)}`
+}
+
+/** Reserves the picture's space, so that the text doesn't move when it loads. */
+function renderView({ frame }: PageStep): string {
+  const wide = RE_SIZE.exec(frame.wide)!.slice(1)
+  const portrait = RE_SIZE.exec(frame.portrait ?? '')?.slice(1)
+  const style = `--width:${wide[0]}px;--wide:${wide.join('/')}${portrait ? `;--portrait:${portrait.join('/')}` : ''}`
+
+  return `<div class="view" style="${style}"${portrait ? ' data-portrait' : ''}><div class="picture"></div></div>`
+}
+
+function renderAltText({ frame, altText }: PageStep): string {
+  return altText ? escapeHtml(altText) : (RE_DESCRIPTION.exec(frame.wide)?.[1] ?? '')
+}
+
+/** Each caption has an image of its frame, which is displayed only in print and without JavaScript. */
+function renderStepList(picture: PagePicture, file: string): string {
+  const items = listShownSteps(picture).map((step, index) => {
+    const cluster = picture.scene?.runs[index]
+    const image = `<img loading="lazy" src="scenes/${file}.${index}.svg" alt="${index === 0 ? renderAltText(step) : ''}">`
+    const caption = step.caption ? `<p>${escapeHtml(step.caption)}</p>` : ''
+    return `<li${cluster ? ` data-runs="${cluster}"` : ''}>${image}${caption}</li>`
+  })
+  return `<ol class="step-list">${items.join('')}</ol>`
+}
+
+function renderControls({ scene }: PagePicture, { translate, links }: PageContext): string {
+  const formatMessage = (key: string) => escapeHtml(translate({ key }))
+  const canTry = links.cluster && (scene?.links || scene?.runs.some(Boolean))
+  const tryLink = canTry ? `<a class="try" href="${links.cluster}" hidden>${formatMessage('reading.try')}</a>` : ''
+
   return (
-    `<figure class="scene"><div class="stage">${view}${bar}</div><ol ` +
-    `class="sentences">${items}</ol>${simplified ? `<figcaption>${escapeHtml(simplified)}</figcaption>` : ''}</figure>`
+    '<div class="step-controls">' +
+    `<button type="button" class="previous-step" aria-label="${formatMessage('scene.controls.previous')}"></button>` +
+    `<button type="button" class="next-step">${formatMessage('scene.controls.next')}</button>` +
+    `<span class="position"></span>${tryLink}</div>`
   )
 }
 
-function getSvgSize(svg: string) {
-  return /width="([\d.]+)" height="([\d.]+)"/.exec(svg)!.slice(1) as [width: string, height: string]
-}
+/** Renders a picture for step-player.ts. */
+export function renderPicture(picture: PagePicture, context: PageContext): string {
+  const steps = listShownSteps(picture)
+  const file = getPictureFile(picture)
+  const controls = steps.length > 1 ? renderControls(picture, context) : ''
+  const note = picture.isQuestion ? undefined : picture.scene?.simplified
 
-/** Reserves space for a diagram, which loads lazily. On a phone, it scrolls unless it has a portrait version. */
-function renderDiagram(diagram: SvgFrame, id: string): string {
-  const { wide, portrait } = diagram
-  const [width, height] = getSvgSize(wide)
-  const files = {
-    wide: `scenes/${getDiagramFileName(id, diagram, 'wide')}`,
-    portrait: `scenes/${getDiagramFileName(id, diagram, 'portrait')}`,
-  }
-  const still =
-    `<noscript><picture>${portrait ? `<source media="(max-width: 640px)" srcset="${files.portrait}">` : ''}<img ` +
-    `src="${files.wide}" alt="${/<desc[^>]*>([^<]*)</.exec(wide)?.[1] ?? ''}" width="${width}" height="${height}">` +
-    '</picture></noscript>'
-  const portraitFile = portrait ? ` data-portrait="${files.portrait}"` : ''
-  const portraitSize = portrait ? `;--portrait:${getSvgSize(portrait).join('/')}` : ''
   return (
-    `<figure class="drawing" tabindex="0" data-wide="${files.wide}"${portraitFile} ` +
-    `style="--wide:${width}/${height};--height:${height}px${portraitSize}">${still}</figure>`
+    `<figure class="player${picture.scene ? ' scene' : ''}" data-file="${file}">` +
+    `<div class="stage">${renderView(steps[0]!)}${renderStepList(picture, file)}${controls}</div>` +
+    `${note ? `<figcaption>${escapeHtml(note)}</figcaption>` : ''}</figure>`
   )
-}
-
-/** File name, with a content hash, of a diagram. */
-export function getDiagramFileName(id: string, diagram: SvgFrame, shape: 'wide' | 'portrait'): string {
-  return `diagram-${id}-${hashContent(diagram[shape] ?? '').slice(0, 8)}.${shape}.svg`
-}
-
-export function renderPicture(picture: PagePicture, id: string, context: PageContext): string {
-  if (picture.scene) return renderScene(picture, picture.scene, context)
-  return picture.steps
-    .map(({ frame, caption }) => renderDiagram(frame, id) + (caption ? `<p>${escapeHtml(caption)}</p>` : ''))
-    .join('')
 }

@@ -41,7 +41,7 @@ export async function readColourTokens(): Promise<Record<'light' | 'dark', strin
   const extractTokens = (block: RegExp) =>
     [
       ...(block.exec(css)?.[1] ?? '').matchAll(
-        /--(?:paper|raised|line|ink|failure|actor|moon|sun|score|text)[\w-]*:[^;]+;/g,
+        /--(?:paper|raised|line|ink|failure|actor|moon|sun|score|text|part)[\w-]*:[^;]+;/g,
       ),
     ]
       .map(([line]) => line)
@@ -56,24 +56,8 @@ export async function getStandaloneColourCss(): Promise<string> {
 }
 
 /** Renders one step as SVG, for a page that defines the colour variables. */
-export function renderStepSvg(
-  { size: [width, height], all, steps }: SceneImages,
-  step: number,
-  label = '',
-  style = '',
-): string {
+export function renderStepSvg({ size: [width, height], all, steps }: SceneImages, step: number, label = ''): string {
   const { parts, lines } = steps[step]!
   const marks = [...parts.map(at => all[at]!.marks), ...lines.map(line => line.marks)].join('')
-  return `<svg xmlns="http://www.w3.org/2000/svg" class="view-still" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img"${label && ` aria-label="${label}"`}>${style}${marks}</svg>`
-}
-
-/** Renders the first step as a standalone SVG, for readers without JavaScript. */
-export async function renderStillSvg(animation: SceneImages): Promise<string> {
-  return renderStepSvg(
-    animation,
-    0,
-    '',
-    `<style>${await getStandaloneColourCss()}svg{font:500 18px ` +
-      'Inter,system-ui,sans-serif;fill:var(--ink);letter-spacing:-.01em}</style>',
-  )
+  return `<svg xmlns="http://www.w3.org/2000/svg" class="view-still" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img"${label && ` aria-label="${label}"`}>${marks}</svg>`
 }

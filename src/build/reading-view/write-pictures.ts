@@ -1,19 +1,13 @@
-import type { PagePicture, SceneExtras } from './page-picture.ts'
+import type { PagePicture, SvgFrame } from './page-picture.ts'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { projectRoot } from '../run-command.ts'
-import { getDiagramFileName } from './render-picture.ts'
-import { getStandaloneColourCss, renderStillSvg } from './scene-svg.ts'
+import { listShownSteps } from './page-picture.ts'
+import { getPictureFile } from './render-picture.ts'
+import { getStandaloneColourCss } from './scene-svg.ts'
 
-const SHAPES = ['wide', 'portrait'] as const
-
-async function writeScene(scene: SceneExtras, folder: string): Promise<void> {
-  const { file, links } = scene
-  for (const shape of SHAPES) {
-    await writeFile(join(folder, `${file}.${shape}.json`), JSON.stringify({ ...scene[shape], links }))
-    await writeFile(join(folder, `${file}.${shape}.svg`), await renderStillSvg(scene[shape]))
-  }
-}
+const TEXT_CSS =
+  ':is(.view-still,.picture-step,.street-picture){font:500 18px var(--font-sans);fill:var(--ink)}.night{background:var(--paper)}'
 
 /** Styles a file that is shown as an image, without JavaScript. Nested CSS has `&`, which XML allows only in CDATA. */
 async function createStyleTag(svg: string): Promise<string> {
@@ -22,24 +16,33 @@ async function createStyleTag(svg: string): Promise<string> {
     ? `${await readStyles('tokens')}${await readStyles('drawing')}:root{background:var(--paper)}`
     : `${await getStandaloneColourCss()}:root{--accent:var(--text-blue);--card:var(--raised)}${await readStyles('diagram')}`
 
-  return `<style><![CDATA[${css}:root{--line-weight:1.5px;--font-sans:Inter,system-ui,sans-serif}]]></style>`
+  return `<style><![CDATA[${css}${TEXT_CSS}:root{--line-weight:1.5px;--font-sans:Inter,system-ui,sans-serif}]]></style>`
 }
 
-async function writeFrames({ steps }: PagePicture, id: string, folder: string): Promise<void> {
-  const styleTag = await createStyleTag(steps[0]!.frame.wide)
-  for (const { frame } of steps) {
-    for (const shape of SHAPES) {
-      const svg = frame[shape]?.replace('</title>', () => `</title>${styleTag}`)
-      if (svg) await writeFile(join(folder, getDiagramFileName(id, frame, shape)), svg)
-    }
+/** What the player loads: a scene's animation, or else each step's SVG. */
+function serializeFrames({ steps, scene }: PagePicture, shape: keyof SvgFrame): string {
+  if (!scene) return JSON.stringify(steps.map(({ frame }) => frame[shape]))
+
+  const altTexts = steps.map(({ altText, caption }) => altText || caption)
+  return JSON.stringify({ ...scene[shape], links: scene.links, altTexts })
+}
+
+async function writePicture(picture: PagePicture, folder: string): Promise<void> {
+  const path = join(folder, getPictureFile(picture))
+  const { wide, portrait } = picture.steps[0]!.frame
+
+  await writeFile(`${path}.wide.json`, serializeFrames(picture, 'wide'))
+  if (portrait) await writeFile(`${path}.portrait.json`, serializeFrames(picture, 'portrait'))
+
+  const styleTag = await createStyleTag(wide)
+  for (const [index, { frame }] of listShownSteps(picture).entries()) {
+    const end = frame.wide.lastIndexOf('</svg>')
+    await writeFile(`${path}.${index}.svg`, `${frame.wide.slice(0, end)}${styleTag}</svg>`)
   }
 }
 
 /** Writes the files that the page loads when a picture comes into view. */
 export async function writePictures(pictures: ReadonlyMap<string, PagePicture>, folder: string): Promise<void> {
   await mkdir(folder, { recursive: true })
-  for (const [id, picture] of pictures) {
-    if (picture.scene) await writeScene(picture.scene, folder)
-    else await writeFrames(picture, id, folder)
-  }
+  for (const picture of pictures.values()) await writePicture(picture, folder)
 }

@@ -1,8 +1,12 @@
 import { createButton } from './create-button.ts'
 
+const LANDSCAPE_ONLY = 'span.drawing:not(:has(.portrait)), .player:not(:has([data-portrait]))'
+
 const narrowScreen = matchMedia('(max-width: 640px)')
 
-function openLightbox(image: Element, words: Record<string, string>): void {
+function openLightbox(image: Element | null | undefined, words: Record<string, string>): void {
+  if (!image) return
+
   const dialog = document.createElement('dialog')
   dialog.className = 'large'
   dialog.append(
@@ -14,23 +18,22 @@ function openLightbox(image: Element, words: Record<string, string>): void {
   dialog.showModal()
 }
 
-/** On a phone, tapping an image, or a diagram without a portrait variant, opens it at full size. */
+/** On a phone, tapping a reduced image, or a picture without a portrait variant, opens it at full size. */
+export function findEnlargeableImage(target: EventTarget | null): Element | undefined {
+  if (!narrowScreen.matches || !(target instanceof Element)) return undefined
+
+  const image = target.closest('img, svg')?.closest(LANDSCAPE_ONLY)?.querySelector('svg') ?? target.closest('img')
+  if (!image || image.closest('a')) return undefined
+  return image instanceof HTMLImageElement && image.naturalWidth <= image.clientWidth ? undefined : image
+}
+
 export function setupLightbox(words: Record<string, string>): void {
-  for (const drawing of document.querySelectorAll<HTMLElement>('span.drawing:not(:has(.portrait))')) {
-    const image = drawing.querySelector('svg')!
-    const opener = createButton(words.large!, () => openLightbox(image, words))
+  for (const picture of document.querySelectorAll(LANDSCAPE_ONLY)) {
+    const opener = createButton(words.large!, () => openLightbox(picture.querySelector('svg'), words))
     opener.className = 'enlarge'
-    drawing.append(opener)
+    picture.append(opener)
   }
-  document.querySelector('main')!.addEventListener('click', ({ target }) => {
-    const image = target instanceof Element ? target.closest('img, span.drawing:not(:has(.portrait)) svg') : null
-    if (
-      narrowScreen.matches &&
-      image &&
-      !image.closest('a') &&
-      (!(image instanceof HTMLImageElement) || image.naturalWidth > image.clientWidth)
-    ) {
-      openLightbox(image, words)
-    }
-  })
+  document
+    .querySelector('main')!
+    .addEventListener('click', ({ target }) => openLightbox(findEnlargeableImage(target), words))
 }

@@ -1,12 +1,11 @@
-import extension from '#extension/reading'
 import { enableOfflineCache } from '../slide-viewer/offline-cache.ts'
 import { setupGlossaryTooltips } from './glossary-tooltips.ts'
-import { lazyLoadDiagrams } from './lazy-diagrams.ts'
 import { setupLightbox } from './lightbox.ts'
 import { setupQuestions } from './reveal-answers.ts'
 import { showExerciseProgress, showSiteContents } from './show-progress.ts'
+import { setupStepPlayers } from './step-player.ts'
 import { setupTableOfContents } from './table-of-contents.ts'
-/** Entry point of the reading view: contents, progress, questions and scenes. */
+/** Entry point of the reading view: contents, progress, questions and pictures. */
 import '@fontsource-variable/inter/opsz.css'
 import '@fontsource-variable/jetbrains-mono'
 import '../../styles/tokens.css'
@@ -21,7 +20,6 @@ showExerciseProgress(words)
 void showSiteContents(words)
 setupGlossaryTooltips()
 setupQuestions(words)
-extension.setupScenes?.(words)
-lazyLoadDiagrams()
+setupStepPlayers(words)
 setupLightbox(words)
 void enableOfflineCache()

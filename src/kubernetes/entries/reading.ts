@@ -1,7 +1,7 @@
 import type { ReadingExtension } from '../../extension.ts'
-import { setupScenes } from '../reading-view/scene-players.ts'
+import { mountScene } from '../reading-view/mount-scene.ts'
 import '../view/cluster-view.css'
 
-const extension: ReadingExtension = { setupScenes }
+const extension: ReadingExtension = { mountScene }
 
 export default extension

@@ -1,0 +1,45 @@
+import type { StepView } from '../picture-steps.ts'
+import extension from '#extension/reading'
+
+/** Pictures load this long before they scroll into view. */
+const PRELOAD_MARGIN = '1200px'
+
+const narrowScreen = matchMedia('(max-width: 640px)')
+
+function mountFrames(container: HTMLElement, frames: string[]): StepView {
+  return {
+    show(step) {
+      container.innerHTML = frames[step]!
+    },
+  }
+}
+
+function getUrl(figure: HTMLElement): string {
+  const isPortrait = narrowScreen.matches && figure.querySelector('[data-portrait]')
+  return `scenes/${figure.dataset.file}.${isPortrait ? 'portrait' : 'wide'}.json`
+}
+
+/** Mounts a picture when it approaches the viewport, and again when the screen rotates. */
+export function loadPicture(figure: HTMLElement, onMounted: (view: StepView) => void): void {
+  const container = figure.querySelector<HTMLElement>('.picture')!
+  let loadedUrl: string | undefined
+
+  async function load(): Promise<void> {
+    const url = getUrl(figure)
+    if (url === loadedUrl) return
+
+    const data: unknown = await (await fetch(url)).json()
+    if (url !== getUrl(figure) || url === loadedUrl) return
+
+    loadedUrl = url
+    onMounted(Array.isArray(data) ? mountFrames(container, data) : extension.mountScene!(container, data))
+  }
+
+  const observer = new IntersectionObserver(entries => entries.at(-1)!.isIntersecting && void load(), {
+    rootMargin: PRELOAD_MARGIN,
+  })
+  observer.observe(figure)
+  narrowScreen.addEventListener('change', () => loadedUrl && void load())
+  // Retries a request that failed.
+  figure.addEventListener('click', () => void load())
+}

@@ -1,11 +1,17 @@
 /** Compiles an article to a Slidev deck or a reading view. */
 export type { BaseArticle } from './src/adaptation/adapt-article.ts'
-export { decodeArticle, MAX_ARTICLE_BYTES, readArticle, readArticleMeta } from './src/article/read-article.ts'
+export {
+  decodeArticle,
+  hasPrivateText,
+  MAX_ARTICLE_BYTES,
+  readArticle,
+  readArticleMeta,
+} from './src/article/read-article.ts'
 export type { IllustrationRequest } from './src/asset-requests.ts'
 export { collectAssetRequests, listAssetRequests } from './src/asset-requests.ts'
 export { checkSlideOptions } from './src/check-slide-options.ts'
 export { loadBibtexParser } from './src/citations/bibliography.ts'
-export type { CompileOptions } from './src/compile-options.ts'
+export type { CompileOptions, DownloadLink, DownloadLookup } from './src/compile-options.ts'
 export type { SlideLookup } from './src/compile-options.ts'
 export type { Deck } from './src/compile.ts'
 export { compile } from './src/compile.ts'
@@ -40,6 +46,7 @@ export { parseSceneBlock, SCENE_BLOCK, SceneBlockError } from './src/scene-block
 export { listFileArguments } from './src/scene-blocks/scene-files.ts'
 export { serializeDeck } from './src/serialize/serialize-deck.ts'
 export type { Slide } from './src/slide.ts'
+export { toLinkedPath } from './src/slides/download-links.ts'
 export type { LinkTargets } from './src/slides/link-targets.ts'
 export { toRouteAlias } from './src/slides/route-aliases.ts'
 export { getSlideMinutes } from './src/slides/timing.ts'

@@ -118,6 +118,15 @@ describe.each(Object.entries(BLOCK_MARKERS))('%s', (marker, { template, isNote =
     }
   })
 
+  it('publishes no download that only it links to', () => {
+    const published: string[] = []
+    const findDownload = (url: string, isPublic: boolean) => void (isPublic && published.push(url))
+    const body = createArticle(fill(template, 'Get [it](ZQ.yaml).'))
+    const source = `---\ndownloads: [ZQ.yaml, lab.yaml]\n---\n\n${body}\nGet [the lab](lab.yaml).\n`
+    const { links } = compile(source, { file: 'ponds.md', language: 'en', findDownload })
+    expect(new Set([...published, ...links])).toEqual(new Set(['lab.yaml']))
+  })
+
   it('works with CRLF line endings and in an included file', () => {
     const fragment = fill(template, 'ZQ is private.')
     const source = createArticle(fragment)

@@ -14,6 +14,16 @@ export type SlideLookup = (path: string) => { slides: { src: string; title?: str
 /** Resolves a link to another lesson. Returns undefined if it isn't one, and no `href` if its heading is missing. */
 export type LinkLookup = (url: string) => { href?: string } | undefined
 
+export interface DownloadLink {
+  /** Relative to the deck. */
+  href: string
+  /** The name under which a browser saves the file. */
+  name: string
+}
+
+/** Resolves a link to a file. Returns undefined if `downloads` doesn't list it, and no `link` if it isn't published. */
+export type DownloadLookup = (url: string, isPublic: boolean) => { link?: DownloadLink } | undefined
+
 export interface CompileOptions {
   /** The article's name in diagnostics and in each slide's `source`. */
   file: string
@@ -38,6 +48,8 @@ export interface CompileOptions {
   findSlide?: SlideLookup
   /** Resolves links to other lessons of a course. Without it, only their text is kept. */
   findLink?: LinkLookup
+  /** Publishes the files that `downloads` lists. Without it, only the text of their links is kept. */
+  findDownload?: DownloadLookup
   /** What the front matter leaves out. The first that has a value wins. */
   defaults?: readonly ArticleDefaults[]
   /** Rendered Mermaid diagrams. Without them, the source is shown as code. */

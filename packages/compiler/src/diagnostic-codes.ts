@@ -20,6 +20,7 @@ export const DIAGNOSTIC_CODES = {
   'deck-edited': 'A generated deck of the Kubernetes talk was edited by hand',
   'diagram': 'A Mermaid diagram can’t be rendered, or loses a part',
   'directive-not-applied': 'A valid directive has no effect where it is',
+  'download': 'A file that `downloads` lists isn’t published',
   'draft-included': 'A lesson of a course includes a draft or a held-back lesson, and so publishes its text',
   'draft-marker': 'A lesson’s front matter looks like `draft: true`, but the lesson is published',
   'drawing': 'A `.drawing.svg` is malformed, loses a part, or has text that is hard to read',

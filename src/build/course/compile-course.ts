@@ -13,6 +13,7 @@ import { checkTranslations } from './check-translations.ts'
 import { compileIndex, getLessonDefaults } from './course-index.ts'
 import { createLinkResolver } from './lesson-links.ts'
 import { listLessons } from './list-lessons.ts'
+import { addDownloads } from './summarize-documents.ts'
 
 export interface CompiledLesson extends CompiledDeck {
   lesson: SiteLesson
@@ -90,6 +91,7 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
         name: `${lesson.name}.md`,
         language: lesson.language ?? options.language ?? main?.language,
         defaults: getDefaults(lesson),
+        heldBack: files.heldBack,
         findLink(url) {
           const link = resolveLink(lesson, url)
           if (link) links.set(url, link.slides)
@@ -132,5 +134,11 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
   const [first = '.'] = paths
   const course = describeCourse(decks, indexes, resolve(isFolder(first) ? first : dirname(first)))
   const problems = [...indexes.flatMap(index => index.problems), ...files.problems, ...checkTranslations(targets)]
-  return { decks, course, problems, summary: files.summary, errors: [...errors, ...findDuplicateLanguages(decks)] }
+  return {
+    decks,
+    course,
+    problems,
+    summary: addDownloads(files.summary, decks),
+    errors: [...errors, ...findDuplicateLanguages(decks)],
+  }
 }

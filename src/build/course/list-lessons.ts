@@ -17,7 +17,7 @@ import { listDocuments, listFolders, listNestedDocuments } from './list-document
 import { findMainIndex, readLessonLists } from './read-lesson-lists.ts'
 import { resolveLessonList } from './resolve-lesson-list.ts'
 import { selectPublished } from './select-published.ts'
-import { summarizeDocuments } from './summarize-documents.ts'
+import { listHeldBack, summarizeDocuments } from './summarize-documents.ts'
 
 export interface Lesson extends CourseFile {
   /** Relative to the site's root, with a trailing slash. */
@@ -32,6 +32,8 @@ export interface CourseFiles {
   problems: Problem[]
   /** A line for each document that a lesson includes, and for each one that isn't published. */
   summary: string[]
+  /** Real paths of the documents next to the lessons that aren't published. */
+  heldBack: string[]
 }
 
 type Documents = Pick<CourseFolder, 'documents' | 'nested'>
@@ -181,5 +183,6 @@ export async function listLessons(paths: readonly string[]): Promise<CourseFiles
   if (!hasList) problems.push(await suggestList(lessons, doubtful, paths))
 
   const documents = [...folder.documents.filter(({ path }) => !isIndex(path)), ...folder.nested]
-  return { lessons, indexes, problems, summary: await summarizeDocuments(published, documents, includes) }
+  const heldBack = listHeldBack(published, folder.documents)
+  return { lessons, indexes, problems, heldBack, summary: await summarizeDocuments(published, documents, includes) }
 }

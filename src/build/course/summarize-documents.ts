@@ -1,14 +1,18 @@
+import type { CompiledDeck } from '../deck/types.ts'
 import type { CourseFile } from './course-file.ts'
 import type { TracedInclude } from './trace-includes.ts'
 import { basename } from 'node:path'
 import { findPublicIncludes } from '#compiler'
 import { createTextLookup, findIncludedFile } from '../deck/include-lookup.ts'
+import { summarizeDownloads } from '../deck/summarize-downloads.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 import { ignoreInvalid, listWithArticle } from './course-file.ts'
 import { hasDocumentExtension } from './list-documents.ts'
 
 /** Lock files, and what a lesson can use without an include: custom slides and plain text. */
 const RE_NOT_A_DOCUMENT = /^(?:~\$|\.[~#_])|\.(?:slide\.md|txt)$/i
+
+const formatUnpublished = (article: string) => `Not published: ${article}`
 
 interface IncludedDocuments {
   inText: CourseFile[]
@@ -55,5 +59,20 @@ export async function summarizeDocuments(
   const unpublished = documents.filter(
     ({ path }) => !publicPaths.has(resolveRealPath(path)) && !RE_NOT_A_DOCUMENT.test(basename(path)),
   )
-  return [...lines, ...unpublished.map(({ article }) => `Not published: ${article}`)]
+  return [...lines, ...unpublished.map(({ article }) => formatUnpublished(article))]
+}
+
+/** Returns the real paths of the documents that could be lessons, but aren't. */
+export function listHeldBack(lessons: CourseFile[], documents: CourseFile[]): string[] {
+  const publicPaths = new Set(lessons.flatMap(listWithArticle).map(({ path }) => resolveRealPath(path)))
+  return documents
+    .map(({ path }) => resolveRealPath(path))
+    .filter(path => !publicPaths.has(path) && !RE_NOT_A_DOCUMENT.test(basename(path)))
+}
+
+/** Completes the summary once the lessons are compiled. A document that is a download is published after all. */
+export function addDownloads(summary: string[], decks: CompiledDeck[]): string[] {
+  const files = decks.flatMap(({ downloads = {} }) => Object.values(downloads))
+  const outdated = new Set(files.map(({ source }) => formatUnpublished(source)))
+  return [...decks.flatMap(summarizeDownloads), ...summary.filter(line => !outdated.has(line))]
 }

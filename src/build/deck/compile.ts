@@ -3,6 +3,7 @@ import type { Json } from '#compiler/config'
 import type { IllustrationContext, ResolvedIllustrations } from '../../extension.ts'
 import type { Problem } from '../format-problems.ts'
 import type { DeckLookups } from './create-lookups.ts'
+import type { DownloadFiles } from './download-lookup.ts'
 import type { DeckSources } from './load-deck-sources.ts'
 import type { ArticleSource } from './project-config.ts'
 import type { ArticleDiagrams } from './render-diagrams.ts'
@@ -22,6 +23,7 @@ import { compactDeck } from './compact-deck.ts'
 import { createLookups } from './create-lookups.ts'
 import { createRootStubs } from './create-stubs.ts'
 import { collectProblems, listMessages, parseProblems } from './deck-problems.ts'
+import { createDownloadLookup } from './download-lookup.ts'
 import { loadDeckSources } from './load-deck-sources.ts'
 import { parseLanguage } from './parse-options.ts'
 import { getDeckOutputPath, resolveArticle } from './project-config.ts'
@@ -53,12 +55,17 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const isCheckout = isCommittedOutput || !process.env.PODIUM_CACHE
   const redrawn = committed && isCheckout && !check ? await redrawChangedDiagrams() : { problems: [], notices: [] }
   const lookups = createLookups(sources, output)
-  const { deck, drawn, resolved } = await compileSources(sources, lookups, output, {
+  const { deck, drawn, resolved, downloads } = await compileSources(sources, lookups, output, {
     ...options,
     language,
   })
-  const dependencies = lookups.listDependencies()
-  const assets = new Map([...lookups.listAssets(), ...lookups.listDrawings(deck.text), ...drawn.files])
+  const dependencies = [...lookups.listDependencies(), ...downloads.dependencies]
+  const assets = new Map([
+    ...lookups.listAssets(),
+    ...lookups.listDrawings(deck.text),
+    ...drawn.files,
+    ...downloads.files,
+  ])
   const { stubs, warnings: stubWarnings } = createRootStubs(lookups.customSlides.roots, dirname(output))
   const text = isCommittedOutput ? await compactDeck(deck, sources.config!, resolved.comments) : deck.text
   if (isWritten) await writeDecks([{ path: output, text, assets, stubs, inputs: [path, ...dependencies] }])
@@ -76,6 +83,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
 
   const assetWarnings = [
     ...tagWarnings,
+    ...downloads.listProblems(),
     ...parseProblems('warning', 'deck-edited', hasEdits ? [describeEdits(committed, output)] : []),
     ...parseProblems('warning', 'custom-slide', lookups.listSlideWarnings()),
     ...parseProblems('warning', 'illustration', resolved.problems),
@@ -98,6 +106,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     links: deck.links,
     linkTargets: deck.linkTargets,
     dependencies,
+    downloads: Object.fromEntries(downloads.published),
     slidevRoots: [...lookups.customSlides.roots],
     citedArticle: sources.citedArticle,
     slideList: check ? listSlides(deck) : undefined,
@@ -110,11 +119,11 @@ export async function compileArticle(input: string | ArticleSource, options: Art
 
 /** Simulates the scenes and renders the diagrams, then runs the compiler. */
 async function compileSources(
-  { article, source, config, outline, extended, cited }: DeckSources,
+  { article, path, source, config, outline, extended, cited }: DeckSources,
   { finders }: DeckLookups,
   output: string,
   options: ArticleOptions,
-): Promise<{ deck: Deck; drawn: ArticleDiagrams; resolved: ResolvedIllustrations }> {
+): Promise<{ deck: Deck; drawn: ArticleDiagrams; resolved: ResolvedIllustrations; downloads: DownloadFiles }> {
   const file = basename(article)
   const parsed = withArticlePath(article, () => readArticle(source, file, finders.findText, config?.slides))
   const assets = withArticlePath(article, () => listAssetRequests(parsed, source))
@@ -127,6 +136,8 @@ async function compileSources(
     site: assets.site ?? options.defaults?.find(({ site }) => site)?.site,
   })
   const drawn = await renderArticleDiagrams(assets.diagrams, article, output)
+  const owners = [...(cited ? [{ ...cited, meta: cited.cited.meta }] : []), { article, path, meta: parsed.meta }]
+  const downloads = createDownloadLookup(owners, output, options.heldBack)
   const compileOptions = {
     ...finders,
     file,
@@ -138,6 +149,7 @@ async function compileSources(
     illustrations: resolved.illustrations,
     diagrams: drawn.diagrams,
     findLink: options.findLink,
+    findDownload: downloads.find,
     defaults: options.defaults,
     headmatter: { ...getAddonHeadmatter(output), ...options.headmatter },
   }
@@ -146,7 +158,12 @@ async function compileSources(
       ? compileOutline(outline, cited.cited, compileOptions)
       : compile(source, { ...compileOptions, parsed }),
   )
-  return { deck, drawn, resolved }
+
+  // The reading view also has the public links that are on no slide.
+  for (const url of deck.links) {
+    if (!options.findLink?.(url)) downloads.find(url, true)
+  }
+  return { deck, drawn, resolved, downloads }
 }
 
 /** Vue's parser is loaded only for a deck that has such files. */

@@ -129,7 +129,7 @@ export function createImageLookup(
   }
 }
 
-function toSlug(path: string, extension: string): string {
+export function toSlug(path: string, extension: string): string {
   const name = path.split(sep).at(-1)!.slice(0, -extension.length)
   return (
     name

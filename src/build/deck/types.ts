@@ -1,8 +1,13 @@
-import type { CompileOptions, Deck } from '#compiler'
+import type { CompileOptions, Deck, DownloadLink } from '#compiler'
 import type { Json } from '#compiler/config'
 import type { SlideSummary } from '#compiler/outline'
 import type { Problem } from '../format-problems.ts'
 import type { ArticleSource } from './project-config.ts'
+
+export interface PublishedDownload extends DownloadLink {
+  /** The author's file, as messages name it. */
+  source: string
+}
 
 export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkTargets'> {
   /** Absolute path of the deck. */
@@ -27,6 +32,8 @@ export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkT
   citedArticle?: ArticleSource
   /** Files it uses besides the article: images (even missing ones), custom slides, and the files those refer to. */
   dependencies: string[]
+  /** The files that it offers, by the URL in the article. */
+  downloads?: Record<string, PublishedDownload>
   /** The folders whose components, layouts and CSS apply. */
   slidevRoots: string[]
 }
@@ -49,6 +56,8 @@ export interface ArticleOptions extends Pick<CompileOptions, 'defaults' | 'findL
   isCommitted?: boolean
   /** Regenerates a committed deck that was edited by hand, after a backup. Otherwise it is used as it is. */
   replacesEdits?: boolean
+  /** Real paths of the lessons that the course doesn't publish. */
+  heldBack?: string[]
   /** Extra Slidev headmatter. */
   headmatter?: { [key: string]: Json }
 }

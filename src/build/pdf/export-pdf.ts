@@ -133,6 +133,7 @@ export async function withPrintView<T>(
     range,
     scale,
     keepsVideos,
+    address,
     onWarning = logWarning,
     onStatus,
     onRendering,
@@ -162,6 +163,7 @@ export async function withPrintView<T>(
       }
       const { facts, renderer, readersUrl } = source
       const loadReaders = () => page.evaluateHandle<typeof Readers>(`import(${JSON.stringify(readersUrl)})`)
+      await resolveLessonLinks(page, address)
       return work({ page, pages, facts, renderer, loadReaders, assertNoFailures })
     })
   } finally {
@@ -187,7 +189,6 @@ function printSlides(path: string, options: PrintViewOptions): Promise<number> {
   return withPrintView({ ...options, onRendering }, async ({ page, pages: expected, facts, assertNoFailures }) => {
     // Chromium prints all pages in one call, and doesn't report its progress.
     onStatus?.(`printing ${formatCount(expected.length, 'page')}`)
-    await resolveLessonLinks(page, options.address)
     await replaceVariableFonts(page)
     const printing = page.pdf({ tagged: true, preferCSSPageSize: true, printBackground: true })
     // The pause lets Playwright send the command before the imports block the thread.

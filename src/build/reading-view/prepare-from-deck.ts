@@ -19,7 +19,7 @@ import { prepareReading } from './build.ts'
 import { indexSlides } from './index-slides.ts'
 
 /** A compiled deck and its article. */
-export interface ReadableDeck extends Partial<ArticleSource> {
+export interface ReadableDeck extends Partial<ArticleSource>, Pick<ReadingViewOptions, 'downloads'> {
   entry: string
   article: string
   language: string
@@ -67,6 +67,7 @@ export async function prepareDeckReading(
     defaults: fontFile ? [{ look: { font: { name: fontFile, line: 1 } } }] : [],
     findText,
     lessonLinks: lesson?.links,
+    downloads: located.downloads,
     diagrams: drawn.diagrams,
     svgs: { diagrams, drawings },
     isDark: deck[0]?.colorSchema === 'dark',

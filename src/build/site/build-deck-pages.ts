@@ -1,6 +1,7 @@
 import type { LessonContents } from '../../site-client/table-of-contents.ts'
 import type { Site, SiteDeck } from './site.ts'
-import { join, resolve } from 'node:path'
+import { cp } from 'node:fs/promises'
+import { dirname, join, resolve } from 'node:path'
 import { exportPdf } from '../pdf/export-pdf.ts'
 import { withProgress } from '../progress.ts'
 import { resolvePdfPages } from '../reading-view/resolve-pdf-pages.ts'
@@ -31,6 +32,10 @@ async function finishSlides(deck: SiteDeck, site: Site, out: string, slidevBuild
   await writeFirstPage(await slidevBuild, resolve(entry), { page, pdf: pdf ? SLIDES_PDF : undefined, address })
 }
 
+async function copyDownloads({ entry, downloads = {} }: SiteDeck, out: string): Promise<void> {
+  for (const { href } of Object.values(downloads)) await cp(join(dirname(entry), href), join(out, href))
+}
+
 async function buildDeckReading(deck: SiteDeck, site: Site, out: string) {
   const { article, title } = deck
   if (article === undefined) return undefined
@@ -54,7 +59,7 @@ export async function buildDeckPages(
 ): Promise<BuiltDeck> {
   await preloadBrowser()
   const reading = buildDeckReading(deck, site, out)
-  await waitForAll([finishSlides(deck, site, out, slidevBuild), reading])
+  await waitForAll([finishSlides(deck, site, out, slidevBuild), reading, copyDownloads(deck, out)])
   const built = await reading
   if (!built) return {}
   const contents = deck.pdf === false ? built.contents : await resolvePdfPages(built.contents, join(out, SLIDES_PDF))

@@ -230,9 +230,9 @@ export function generateServiceWorker(files: string[], onDemand: string[], conte
   return `const version = ${JSON.stringify(version)}\n${script}`
 }
 
-/** Link preview images, PDFs, no-JavaScript fallbacks, the downloadable editor and the worker itself. */
+/** Link preview images, PDFs, downloads, no-JavaScript fallbacks, the downloadable editor and the worker itself. */
 const RE_NEVER_CACHED =
-  /(?:^|\/)(?:cover\.png|desk\.html|share(?:\.\w+)?\.png|(?:slides|handout(?:-letter)?)\.pdf|sw\.js|scenes\/.*\.svg)$/
+  /(?:^|\/)(?:cover\.png|desk\.html|share(?:\.\w+)?\.png|(?:slides|handout(?:-letter)?)\.pdf|sw\.js|downloads\/[^/]+|scenes\/.*\.svg)$/
 /**
  * Cluster states total several megabytes, and a reader uses only one or two. The initial states for links are needed
  * only to open a link.

@@ -1,3 +1,4 @@
+import type { DownloadLink } from '#compiler'
 import type { DeckPlayground } from '../../extension.ts'
 import type { ArticleSource } from '../deck/project-config.ts'
 import type { SitePage } from './render-site-header.ts'
@@ -22,6 +23,7 @@ export interface SiteDeck extends DeckListing, Partial<ArticleSource> {
   pdf?: boolean
   /** The files that it was compiled from, besides its article. */
   dependencies?: string[]
+  downloads?: Record<string, DownloadLink>
   lesson?: SiteLesson
 }
 

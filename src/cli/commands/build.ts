@@ -2,6 +2,7 @@ import type { CompiledDeck } from '../../build/deck/types.ts'
 import type { CourseIndex, SiteDeck } from '../../build/site/site.ts'
 import { relative, resolve } from 'node:path'
 import process from 'node:process'
+import { summarizeDownloads } from '../../build/deck/summarize-downloads.ts'
 import { listArticles, withDecks } from '../../build/deck/with-decks.ts'
 import { formatCount, logSummary } from '../../build/log.ts'
 import { withOutputWarnings } from '../../build/output-warnings.ts'
@@ -51,6 +52,7 @@ export default defineSubcommand({
           logSummary(
             `${folder}/  ${deck.title}, ${formatCount(deck.slides, 'slide')}${course ? `, from ${deck.article}` : ''}`,
           )
+          if (!course) summarizeDownloads(deck).forEach(logSummary)
         }
       })
     assertCanWriteSite(out, paths.length > 0 ? paths : await listArticles(source))

@@ -90,6 +90,8 @@ export default defineSubcommand({
           return exporter.write(deck, path, { ...options, onWarning, onProgress, onStatus: setStatus, onPrinted })
         })
         logSummary(`${path}  ${summary}`)
+        if (Object.keys(deck.downloads ?? {}).length > 0)
+          logSummary('An export has no downloads, so their links are text. To offer the files, run "podium build"')
         if (article !== undefined && !deck.config && deck.isMostlyProse)
           logProgress(
             'This article is mostly prose, so its slides are excerpts. To write your own, run "podium outline"',

@@ -35,6 +35,7 @@ import { reportInlineLimits } from '../markdown/inline-limits.ts'
 import { parseCached, parseMarkdown } from '../markdown/parse.ts'
 import { extractFormulas } from '../math/extract-formulas.ts'
 import { classifySource, restoreCommentLines } from '../privacy/classify.ts'
+import { findInlineComments } from '../privacy/find-comments.ts'
 import { findPrivateTargets } from '../privacy/find-private-targets.ts'
 import { hidesChunksByDefault } from '../privacy/private-code-chunks.ts'
 import { listPublicLines } from '../privacy/public-lines.ts'
@@ -219,6 +220,28 @@ function readPublicLines(markdown: string, context: ReadContext): string[] {
   const { text, tree, classified } = parseBody(markdown, isolated, new Set())
 
   return listPublicLines(classified, { text, tree, report, bodyLine: 1 })
+}
+
+/** Whether Markdown has a comment, a note or hidden text, which a copy of its file would publish. */
+export function hasPrivateText(rawSource: string, file: string): boolean {
+  const source = normalizeSource(rawSource)
+  if (findInlineComments(source).length > 0) return true
+
+  const { meta, body, bodyLine, raw = '' } = splitFrontMatter(source, file)
+  const publicLines = readPublicLines(body, {
+    file,
+    report: createReporter(file),
+    bodyLine,
+    findText: () => undefined,
+    isPlanned: () => false,
+    formulas: [],
+    depth: 0,
+    tool: meta.tool,
+    hidesChunks: hidesChunksByDefault(raw, body),
+  })
+  return normalizeMarkerSpaces(body)
+    .split('\n')
+    .some((line, index) => line.trim() !== (publicLines[index] ?? '').trim())
 }
 
 /** Reads included files, each once, however many of its parts an article includes. */

@@ -52,6 +52,8 @@ export interface ArticleMeta {
   site?: string
   /** BibTeX files, the works in the front matter, the key's line, and whether the cited works are listed. */
   bibliography?: { files: string[]; items: CslItem[]; line: number; isListed: boolean }
+  /** The files that links may offer, and the key's line. */
+  downloads?: { files: string[]; line: number }
   /** Reveals the items of all lists one click at a time. */
   incremental?: true
   /** The text in the footer of every slide. */
@@ -321,6 +323,7 @@ function readMeta(written: Record<string, unknown>, fence: FrontmatterBlock, fil
     .filter(file => typeof file === 'string' && file !== '') as string[]
   const items = readInlineReferences(getOwn(data, 'references'))
   const isListed = getOwn(data, 'suppress-bibliography') !== true
+  const downloads = getOwn(data, 'downloads')
   const taxonomies = getOwn(data, 'taxonomies')
   // These keys may be meant for another tool.
   const renamedLines = renamed.map(key => findKeyLine(fence, key))
@@ -341,6 +344,7 @@ function readMeta(written: Record<string, unknown>, fence: FrontmatterBlock, fil
     ...(files.length + items.length > 0 && {
       bibliography: { files, items, line: findKeyLine(fence, 'bibliography'), isListed },
     }),
+    ...(isPathList(downloads) && { downloads: { files: downloads, line: findKeyLine(fence, 'downloads') } }),
     ...(incremental === true && { incremental }),
     ...((density === 'reading' || density === 'slides') && { density }),
     ...(isSite && { site: site!.replace(/\/*$/, '/') }),
@@ -354,6 +358,11 @@ function readMeta(written: Record<string, unknown>, fence: FrontmatterBlock, fil
     ...(renamed.length > 0 && { hasNormalizedKeys: true }),
     refused,
   }
+}
+
+/** MyST's `downloads` is a list of objects. */
+function isPathList(value: unknown): value is string[] {
+  return Array.isArray(value) && value.length > 0 && value.every(item => typeof item === 'string')
 }
 
 /** An author is a string or an object with a `name`. */

@@ -1,6 +1,7 @@
 import type { ElementContent, Properties } from 'hast'
 import type { Code, Image, List, Nodes, Paragraph, RootContent, Table } from 'mdast'
 import type { State } from 'mdast-util-to-hast'
+import type { DownloadLink } from '../compile-options.ts'
 import type { SpanningCell } from '../markdown/merged-cells.ts'
 import type { RubyNode, ScriptNode } from '../markdown/nodes.ts'
 import type { InlineMath, Math } from '../math/restore-formulas.ts'
@@ -11,6 +12,7 @@ import { describeDrawing } from '../images/describe-drawing.ts'
 import { isMediaFile } from '../images/media.ts'
 import { hasOwnMarkers } from '../markdown/list-markers.ts'
 import { hasMergedCells, joinMergedCells } from '../markdown/merged-cells.ts'
+import { toDownloadNode } from '../slides/download-links.ts'
 import { toExternalUrl } from '../slides/resolve-links.ts'
 
 export interface HtmlRenderOptions {
@@ -22,6 +24,8 @@ export interface HtmlRenderOptions {
   hasSteps?: (name: string) => boolean
   /** The URL of each link to another lesson, relative to the deck. */
   lessonLinks?: Record<string, string>
+  /** The published files, by the URL in the article. */
+  downloads?: Record<string, DownloadLink>
   /** Returns the page id for an anchor of the article, if there is one. */
   resolveAnchor: (anchor: string) => string | undefined
 }
@@ -137,7 +141,9 @@ function resolveLinks(node: Nodes, options: HtmlRenderOptions): Nodes[] {
   const children = (node.children as Nodes[]).flatMap(child => resolveLinks(child, options))
   if (node.type !== 'link') return [{ ...node, children } as Nodes]
   const id = node.url.startsWith('#') ? options.resolveAnchor(node.url.slice(1)) : undefined
-  const { lessonLinks = {} } = options
+  const { lessonLinks = {}, downloads = {} } = options
+  const download = Object.hasOwn(downloads, node.url) ? downloads[node.url] : undefined
+  if (download) return [{ ...toDownloadNode(node, download), url: `../${download.href}`, children } as Nodes]
   const lesson = Object.hasOwn(lessonLinks, node.url) ? `../${lessonLinks[node.url]}` : undefined
   const url = id === undefined ? (lesson ?? toExternalUrl(node.url)) : `#${id}`
   return url ? [{ ...node, url, children } as Nodes] : children

@@ -188,6 +188,8 @@ function serializeLink(node: Link, _: Parents | undefined, state: State, info: I
   const url = node.url.replace(/[\s<>"'`\\(){}[\]|*_$~@]/g, char =>
     encodeURIComponent(char).replace(/[*'()~_]/g, c => `%${c.charCodeAt(0).toString(16).toUpperCase()}`),
   )
+  const download = node.data?.hProperties?.download
+  if (download) return `<a href="${url}" download="${escapeHtml(String(download))}">${inner}</a>`
   // Slidev would take a link to another lesson for a route of this deck.
   return url.startsWith('../') ? `<a href="${url}">${inner}</a>` : `[${inner}](${url})`
 }

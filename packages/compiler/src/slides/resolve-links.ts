@@ -4,16 +4,21 @@ import type { Slide } from '../slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { decodeUrl } from '../article/decode-url.ts'
 import { getStartLine } from '../markdown/nodes.ts'
+import { createDownloadResolver, toDownloadNode, toLinkedPath } from './download-links.ts'
 import { createAnchorResolver } from './route-aliases.ts'
 
 const RE_WEB = /^(?:https?:\/\/|mailto:|tel:)/i
+/** Any extension but a page's. */
+const RE_FILE = /\.(?!(?:mdx?|markdown|html?|php|aspx?)$)[a-z][a-z\d]*$/i
 const RE_ANY_SCHEME = /^[a-z][a-z0-9+.-]*:/i
 
 /**
- * Points `#anchor` links at their slide and keeps links to lessons and the web. Any other link (a dead anchor, a relative file, a script)
+ * Points `#anchor` links at their slide and keeps links to lessons, downloads and the web. Any other link
  * is replaced by its text, with a warning.
  */
-export function resolveLinks(slides: Slide[], { article, structure, options }: TransformContext): Slide[] {
+export function resolveLinks(slides: Slide[], context: TransformContext): Slide[] {
+  const { article, structure, options } = context
+  const resolveDownload = createDownloadResolver(context)
   const resolveAnchor = createAnchorResolver(slides, structure)
   const broken: Record<'to a missing heading' | 'outside the deck', BrokenLink[]> = {
     'to a missing heading': [],
@@ -28,6 +33,13 @@ export function resolveLinks(slides: Slide[], { article, structure, options }: T
     const lesson = options.findLink?.(node.url)
     const url = lesson ? lesson.href : resolveUrl(node.url, resolveAnchor)
     if (url) return [{ ...node, url, children } as Nodes]
+
+    const download = lesson ? undefined : resolveDownload(node.url)
+    if (download)
+      return download.link
+        ? [toDownloadNode({ ...node, children: children as PhrasingContent[] }, download.link)]
+        : children
+
     broken[lesson || node.url.startsWith('#') ? 'to a missing heading' : 'outside the deck'].push({
       url: node.url,
       line: getStartLine(node, article),
@@ -60,13 +72,18 @@ function reportBrokenLinks(links: BrokenLink[], where: string, { report }: Artic
   const urls = [...new Set(sorted.map(({ url }) => truncateUrl(url)))]
   const others = urls.length - MAX_LISTED_URLS
   const named = urls.slice(0, others > 1 ? MAX_LISTED_URLS : undefined).join(', ')
+  const file = sorted.map(({ url }) => toLinkedPath(url)).find(path => RE_FILE.test(path))
+  const fileFix =
+    file && where === 'outside the deck'
+      ? `To publish a file, add it to the front matter: downloads: [${file}]`
+      : undefined
   if (sorted.length > 0) {
     report.warn(
       sorted[0]!.line,
       urls.length === 1
-        ? `link to ${named} leads ${where}, so only its text is kept. Fix the anchor or use a full URL`
+        ? `link to ${named} leads ${where}, so only its text is kept. ${fileFix ?? 'Fix the anchor or use a full URL'}`
         : `links to ${named}${others > 1 ? ` and ${others} others` : ''} lead ${where}, ` +
-            'so only their text is kept. Fix the anchors or use full URLs',
+            `so only their text is kept. ${fileFix ?? 'Fix the anchors or use full URLs'}`,
       'broken-link',
     )
   }

@@ -9,6 +9,7 @@ import { createAccessibleControlsPlugin } from '../accessible-controls.ts'
 import { createBrandingPlugin } from '../branding-plugin.ts'
 import { createClientDepsPlugin } from '../client-deps.ts'
 import { createDebounceUnocssPlugin } from '../debounce-unocss.ts'
+import { createDownloadsPlugin } from '../downloads-plugin.ts'
 import { readDeckDrawings } from '../drawing-imports.ts'
 import { createGuardPlugin } from '../guard/plugin.ts'
 import { createHoldExportPlugin } from '../hold-export.ts'
@@ -50,6 +51,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createWarmUpPlugin(options, hooks),
     createAccessibleControlsPlugin(options),
     createGuardPlugin(options),
+    createDownloadsPlugin(options),
     createReconnectPlugin(options),
     createDebounceUnocssPlugin(),
     createSkipUnocssPlugin(),

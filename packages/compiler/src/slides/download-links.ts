@@ -1,0 +1,42 @@
+import type { Link } from 'mdast'
+import type { DownloadLink } from '../compile-options.ts'
+import type { TransformContext } from '../transform-context.ts'
+import { decodeUrl } from '../article/decode-url.ts'
+import { findNodes } from '../outline/words.ts'
+import { createPublicFilter } from '../privacy/public-content.ts'
+
+const RE_SUFFIX = /[?#]/
+const RE_CURRENT_FOLDER = /^\.\//
+const RE_NOT_LOCAL = /^(?:[a-z][a-z\d+.-]*:|\/\/)/i
+
+/** Returns the path that a link names, or an empty string for an anchor or a full URL. */
+export function toLinkedPath(url: string): string {
+  return RE_NOT_LOCAL.test(url) ? '' : decodeUrl(url.split(RE_SUFFIX)[0]!).replace(RE_CURRENT_FOLDER, '')
+}
+
+export function toDownloadNode(link: Link, { href, name }: DownloadLink): Link {
+  return { ...link, url: href, data: { ...link.data, hProperties: { download: name } } }
+}
+
+/** Returns a function that resolves a link to a listed file. Only a link in public text publishes the file. */
+export function createDownloadResolver(
+  context: TransformContext,
+): (url: string) => { link?: DownloadLink } | undefined {
+  const { article, hidden, options, report } = context
+  const { downloads } = article.meta
+  if (!downloads) return () => undefined
+
+  const { filterBlocks, isVisible } = createPublicFilter(article, hidden)
+  const notes = article.directives.flatMap(directive => (isVisible(directive.line) ? (directive.notes ?? []) : []))
+  const blocks = [...filterBlocks(article.tree.children), ...notes.filter(({ data }) => data?.answer)]
+  const publicUrls = new Set(blocks.flatMap(block => findNodes(block, 'link')).map(({ url }) => url))
+
+  return url => {
+    if (options.findDownload) return options.findDownload(url, publicUrls.has(url))
+    if (!downloads.files.map(toLinkedPath).includes(toLinkedPath(url))) return undefined
+
+    const message = 'links to downloads are text here. To offer the files, use "podium build" or "podium present"'
+    report.warn(downloads.line, message, 'download')
+    return {}
+  }
+}

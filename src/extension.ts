@@ -189,5 +189,5 @@ export interface PrintExtension {
 
 /** `#extension/reading`, for the reading view's script. */
 export interface ReadingExtension {
-  mountScene?: (container: HTMLElement, file: unknown) => StepView
+  loadSceneView?: () => Promise<{ mountScene: (container: HTMLElement, file: unknown) => StepView }>
 }

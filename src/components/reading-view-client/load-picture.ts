@@ -28,11 +28,14 @@ export function loadPicture(figure: HTMLElement, onMounted: (view: StepView) => 
     const url = getUrl(figure)
     if (url === loadedUrl) return
 
-    const data: unknown = await (await fetch(url)).json()
+    const [file, sceneView] = await Promise.all([
+      fetch(url).then((response): Promise<unknown> => response.json()),
+      figure.matches('.scene') ? extension.loadSceneView?.() : undefined,
+    ])
     if (url !== getUrl(figure) || url === loadedUrl) return
 
     loadedUrl = url
-    onMounted(Array.isArray(data) ? mountFrames(container, data) : extension.mountScene!(container, data))
+    onMounted(sceneView?.mountScene(container, file) ?? mountFrames(container, file as string[]))
   }
 
   const observer = new IntersectionObserver(entries => entries.at(-1)!.isIntersecting && void load(), {

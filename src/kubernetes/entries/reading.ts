@@ -1,7 +1,9 @@
 import type { ReadingExtension } from '../../extension.ts'
-import { mountScene } from '../reading-view/mount-scene.ts'
 import '../view/cluster-view.css'
 
-const extension: ReadingExtension = { mountScene }
+const extension: ReadingExtension = {
+  // The first screen doesn't wait for the animation code.
+  loadSceneView: () => import('../reading-view/mount-scene.ts'),
+}
 
 export default extension

@@ -66,7 +66,6 @@ const FIELD_FORMATTERS: Readonly<Record<string, (object: any) => Text | undefine
       : createFieldText('wants', { count })
   },
   Pod: (pod: Pod) => {
-    if (pod.metadata.deletionTimestamp) return 'Terminating'
     if (!pod.spec.nodeName) return createFieldText('no-node')
     if (getConditionStatus(pod, 'Ready') === 'True') return 'Ready'
     // Once the pod has started, readiness matters more than its node.

@@ -3,6 +3,7 @@ import type { FrameContent } from '../../scenes/frame.ts'
 import type { Writer } from '../../scenes/program-by-writer.ts'
 import type { RecordingStep, RecordingSteps } from './build-steps.ts'
 import { defineScene } from '../../scenes/define-scene.ts'
+import { createFieldText } from '../../scenes/object-cards.ts'
 import { writers } from '../../scenes/program-by-writer.ts'
 import { SceneInputError } from '../../scenes/scene.ts'
 import { buildRecordingSteps, removeMessages } from './build-steps.ts'
@@ -45,6 +46,12 @@ function shortenName({ kind, name }: Card, captions: readonly string[], cards: r
   }
   const match = kind === 'EndpointSlice' || (kind === 'Pod' && name.includes(' ')) ? RE_RANDOM_SUFFIX.exec(name) : null
   return match && !captions.some(caption => caption.includes(match[1]!)) ? name.slice(0, match.index) : name
+}
+
+/** Whether a pod is being deleted but still exists. A recording of metadata has no fields. */
+function isTerminating({ kind, state, field }: Card): boolean {
+  const isGone = JSON.stringify(field) === JSON.stringify(createFieldText('deleted'))
+  return kind === 'Pod' && state === 'deleting' && field !== undefined && !isGone
 }
 
 function selectSteps(
@@ -94,6 +101,7 @@ export default defineScene<Input>({
       step.content.cards!.map(({ also, ...card }) => ({
         ...card,
         ...(images.size > 1 && also && { also }),
+        ...(isTerminating(card) && { field: 'Terminating' }),
         name: shortenName(card, captions, allCards),
       }))
     const shownLines = new Set(selected.map(({ step }) => step.line))

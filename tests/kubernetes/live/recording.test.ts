@@ -248,7 +248,6 @@ describe('a recording on a slide', async () => {
 
     expect(getNode(120).refuses).toBe(true)
     expect(getNode(140).refuses).toBeUndefined()
-    expect(getNode(140).note).toBe('NotReady')
   })
 
   it('hides the hash of the only ReplicaSet, unless a caption mentions it', () => {

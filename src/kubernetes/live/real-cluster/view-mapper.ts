@@ -34,13 +34,9 @@ export function hasReadyCondition(status: Unstructured | undefined): boolean {
   return status?.conditions?.some(({ type, status }: Unstructured) => type === 'Ready' && status === 'True') ?? false
 }
 
-/** Only a silent node gets a cross. It isn't drawn as off, because its pods may still be running. */
-function describeReadiness(status: Unstructured | undefined): Partial<Node> {
-  const ready = status?.conditions?.find(({ type }: Unstructured) => type === 'Ready')?.status
-  if (ready === 'True') return {}
-
-  // A running kubelet reports False, whereas the node controller sets Unknown.
-  return ready === 'False' ? { note: 'NotReady' } : { refuses: true }
+/** A running kubelet reports Ready as True or False. Once it stops, the node controller sets Unknown. */
+function isNodeSilent(status: Unstructured | undefined): boolean {
+  return !status?.conditions?.some(({ type, status }: Unstructured) => type === 'Ready' && status !== 'Unknown')
 }
 
 /** A pod is drawn inside its node once the kubelet has started on it. */
@@ -117,7 +113,8 @@ export function createViewMapper(home: string, isMetadataOnly: boolean) {
     return known.map(({ metadata: { name }, status }) => ({
       id: name,
       pods: (pods.get(name) ?? []).map(toPod),
-      ...(!isMetadataOnly && describeReadiness(status)),
+      // A silent node isn't drawn as off, because its pods may still be running.
+      ...(!isMetadataOnly && isNodeSilent(status) && { refuses: true }),
     }))
   }
 

@@ -33,6 +33,7 @@ it.each([
   [`${ANSWER}**LEAD.**`, ['FIRST', 'LAST'], 'FIRST LINES LEAD LAST'],
   [`${ANSWER}**LEAD.**`, ['ONLY'], 'LEAD ONLY LINES'],
   [`${QUESTION}ABOVE\n\n${SCENE}BELOW`, ['FIRST', 'LAST'], 'ABOVE FIRST QUESTION LINES LAST BELOW'],
+  [`${QUESTION}TEXT`, ['QUESTION?'], 'QUESTION LINES TEXT'],
   [`${QUESTION}TEXT`, [], 'TEXT QUESTION LINES'],
 ])('asks before it answers: %j with the steps %j', (body, captions, order) => {
   expect(listParts(body, captions)).toBe(order)

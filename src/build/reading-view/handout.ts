@@ -99,9 +99,10 @@ function renderAnswerSpace(passage: ReadingPassage, asked: NumberedQuestion | un
 
 /** Asks with the picture's first step, as the presenter does. The text and the later steps give the answer away. */
 function askBeforeAnswer(passage: ReadingPassage, pictures: PageContext['pictures'], answerSpace: string): string {
-  const { steps } = pictures.get(passage.id)!
-  const question = `<div class="asking">${renderSteps(steps.slice(0, 1))}${answerSpace}</div>`
-  const answer = renderSteps(listPrintedSteps(steps.slice(1)))
+  const [first, ...later] = pictures.get(passage.id)!.steps
+  const asking = first!.caption === (passage.question ?? passage.title) ? { frame: first!.frame } : first!
+  const question = `<div class="asking">${renderSteps([asking])}${answerSpace}</div>`
+  const answer = renderSteps(listPrintedSteps(later))
   const renderText = (own: string) =>
     insertPictures(passage, pictures, (picture, id) => (id === passage.id ? own : renderPicture(picture)))
 

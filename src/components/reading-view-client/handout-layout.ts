@@ -1,16 +1,18 @@
 /** In px: a picture is as small as leaves its smallest text at 7 pt. */
 const MIN_TEXT_SIZE = 7.05 * (4 / 3)
 /** In px of the slide canvas. Larger text doesn't make a picture smaller, so most pictures have one width. */
-const DEFAULT_TEXT_SIZE = 18
-const MARGIN = 4
+const DEFAULT_TEXT_SIZE = 20
+/** In px. A bounding box excludes strokes. */
+const MARGIN = 12
 
 /** Removes the empty bands above and below a frame's content. */
 function cropToContent(svg: SVGSVGElement): void {
   const content = svg.getBBox()
-  const { x, width } = svg.viewBox.baseVal
-  const height = content.height + 2 * MARGIN
+  const { x, y, width, height: fullHeight } = svg.viewBox.baseVal
+  const top = Math.max(y, content.y - MARGIN)
+  const height = Math.min(y + fullHeight, content.y + content.height + MARGIN) - top
 
-  svg.setAttribute('viewBox', `${x} ${content.y - MARGIN} ${width} ${height}`)
+  svg.setAttribute('viewBox', `${x} ${top} ${width} ${height}`)
   svg.setAttribute('width', String(width))
   svg.setAttribute('height', String(height))
 }
@@ -21,7 +23,7 @@ function measureSmallestText(svg: SVGSVGElement): number {
     const { a = 1, b = 0 } = text.getScreenCTM() ?? {}
     return (Number.parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b)) / svg.getBoundingClientRect().width
   })
-  return Math.min(DEFAULT_TEXT_SIZE / svg.viewBox.baseVal.width, ...sizes.filter(size => size > 0))
+  return Math.min(DEFAULT_TEXT_SIZE / Number(svg.getAttribute('width')), ...sizes.filter(size => size > 0))
 }
 
 /** Gives all frames of a picture one width. A caption goes beside its frame if that leaves room for it. */

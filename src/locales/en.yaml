@@ -312,7 +312,8 @@ reading:
   contents: Contents
   close: Close
   skip: Skip to the text
-  minutes: '{count, plural, one {# minute} other {# minutes}}'
+  minutes: '{count, plural, one {# minute} other {# minutes}} to read'
+  extra-minutes: ', plus {count, number} for further study'
   slide: Slide
   paper: Handout
   question: Question

@@ -312,7 +312,8 @@ reading:
   contents: Sommaire
   close: Fermer
   skip: Aller au texte
-  minutes: '{count, plural, one {# minute} other {# minutes}}'
+  minutes: '{count, plural, one {# minute} other {# minutes}} de lecture'
+  extra-minutes: ', et {count, number} pour aller plus loin'
   slide: Diapositive
   paper: Polycopié
   question: Question

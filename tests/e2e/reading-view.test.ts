@@ -191,6 +191,20 @@ it('gives each page its own title, description and preview image, in its languag
   expect(metadata.map(({ language }) => language)).toEqual(['en', 'en', 'en', 'en', 'fr', 'fr', 'fr'])
 })
 
+it('gives the reading time of the home page', async () => {
+  const [minutes] = /\d+ minutes/.exec(await open('', {}, page => page.locator('.cover:visible').innerHTML()))!
+  const byline = await open('en/read/', {}, page => page.locator('.byline').textContent())
+  expect(byline).toContain(`${minutes} to read, plus`)
+})
+
+it('numbers the slides alike in the footer and in a phone’s toolbar', async () => {
+  await open('en/#/api-conflict', phone, async page => {
+    const footer = await page.locator('#slide-content .footer-page:visible').textContent()
+    expect(footer).toMatch(/^A\d+ \/ A\d+$/)
+    expect(await page.locator('.reader-place > span').textContent()).toBe(footer)
+  })
+})
+
 it('has no axe violations on the home page', async () => {
   expect(await open('', {}, page => findAxeViolations(page, true))).toEqual([])
 })

@@ -1,5 +1,6 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { Translate } from '../../locales/translate.ts'
+import type { Chapter } from '../../site-client/table-of-contents.ts'
 import type { SiteHeader } from '../site/render-site-header.ts'
 import type { PagePicture } from './page-picture.ts'
 import type { PagePassage } from './passages.ts'
@@ -46,6 +47,8 @@ export interface PageContext {
   header?: SiteHeader
   /** The first passage of each chapter in the site's table of contents. */
   chapterIds?: readonly string[]
+  /** The chapters whose durations the home page adds up. In a course, it lists whole lessons instead. */
+  listedChapters?: readonly Chapter[]
   brandingCss?: string
   /** The page's public URL, needed for the link preview image. */
   address?: string
@@ -69,6 +72,10 @@ const WORDS_PER_MINUTE = 180
 
 export function getReadingMinutes({ words }: Pick<ReadingView, 'words'>): number {
   return Math.max(1, Math.round(words / WORDS_PER_MINUTE))
+}
+
+function sumMinutes(chapters: readonly Chapter[]): number {
+  return chapters.reduce((sum, { minutes }) => sum + minutes, 0)
 }
 
 function renderHeading(
@@ -201,14 +208,16 @@ export function renderReadingPage(reading: ReadingView, context: PageContext): s
     ...(glossary.length > 0 ? [[`#${GLOSSARY_ID}`, translate({ key: 'reading.words' })] as const] : []),
     ...(links.paper ? [[links.paper, translate({ key: 'reading.paper' })] as const] : []),
   ])
-  const minutes = formatMessage('minutes', { count: getReadingMinutes(reading) })
+  const chapters = context.listedChapters ?? []
+  const minutes = sumMinutes(chapters.filter(({ isExtra }) => !isExtra)) || getReadingMinutes(reading)
+  const extraMinutes = sumMinutes(chapters.filter(({ isExtra }) => isExtra))
+  const duration =
+    formatMessage('minutes', { count: minutes }) +
+    (extraMinutes > 0 ? formatMessage('extra-minutes', { count: extraMinutes }) : '')
   const tags = renderMetaTags({
     type: 'article',
     title: translate({ key: 'reading.title', params: { title } }),
-    description: [
-      meta.description,
-      translate({ key: 'start.read-what', params: { minutes: getReadingMinutes(reading) } }),
-    ]
+    description: [meta.description, translate({ key: 'start.read-what', params: { minutes } })]
       .filter(Boolean)
       .join('. '),
     author: meta.authors.join(', '),
@@ -238,7 +247,7 @@ ${sidebar}
 ${context.cover ?? ''}
 <h1>${escapeHtml(title)}</h1>
 ${meta.subtitle ? `<p class="subtitle">${escapeHtml(meta.subtitle)}</p>` : ''}
-<p class="byline">${byline ? `<bdi>${escapeHtml(byline)}</bdi><br>` : ''}<bdi>${minutes}</bdi></p>
+<p class="byline">${byline ? `<bdi>${escapeHtml(byline)}</bdi><br>` : ''}<bdi>${duration}</bdi></p>
 </header>
 ${preventHyphenBreaks(renderChapters(passages, language, context) + renderGlossary(context, ownIds))}
 </main>

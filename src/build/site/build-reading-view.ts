@@ -38,7 +38,10 @@ export async function buildReadingView(
   })
   const folder = resolve(out, READING_FOLDER)
   const header = renderSiteHeader(getDeckPage(deck, site, 'read'))
-  const context = { ...reading.context, header, chapterIds: listChapterIds(reading) }
+  const location = { lesson: deck.lesson?.name ?? '', folder: getDeckFolder(deck, site) }
+  const contents = createLessonContents(reading, location)
+  const listedChapters = site.course ? undefined : contents.chapters
+  const context = { ...reading.context, header, chapterIds: listChapterIds(reading), listedChapters }
   await writeReadingView({ ...reading, context }, folder)
   for (const [name, bytes] of reading.files) {
     await mkdir(dirname(join(folder, name)), { recursive: true })
@@ -48,6 +51,5 @@ export async function buildReadingView(
     pdf && printHandout(reading, { a4: join(out, HANDOUT_FILES.a4), letter: join(out, HANDOUT_FILES.letter) }),
     writePreviewImage(folder, { path: '', image: SHARE_IMAGE, language: deck.language }),
   ])
-  const location = { lesson: deck.lesson?.name ?? '', folder: getDeckFolder(deck, site) }
-  return { ...reading, contents: createLessonContents(reading, location) }
+  return { ...reading, contents }
 }

@@ -4,6 +4,7 @@ import { computed, onMounted, onUnmounted, ref } from 'vue'
 import { activePlayer } from '../slide/active-player.ts'
 import { getDeckLanguage } from '../slide/deck-language.ts'
 import { getFrontmatter } from '../slide/frontmatter.ts'
+import { getPageCounter } from '../slide/page-counter.ts'
 import { useMessages } from '../slide/useMessages.ts'
 import { useOtherLanguages } from './useOtherLanguages.ts'
 import { useSwipes } from './useSwipes.ts'
@@ -21,6 +22,9 @@ const touchQuery = matchMedia('(hover: none) and (pointer: coarse)')
 const isTouchScreen = ref(touchQuery.matches)
 const isVisible = computed(() => isTouchScreen.value && !isPresenter.value && !isPrintMode.value)
 const steps = computed(() => (clicksTotal.value > 0 ? clicks.value / clicksTotal.value : 0))
+
+const layouts = computed(() => slides.value.map(slide => getFrontmatter(slide).layout))
+const counter = computed(() => getPageCounter(layouts.value, currentSlideNo.value))
 
 /** Slides grouped by section, for the slide picker. */
 const sections = computed(() => {
@@ -51,7 +55,7 @@ onUnmounted(() => touchQuery.removeEventListener('change', updateTouchScreen))
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5l-7 7 7 7" /></svg>
       </button>
       <label class="reader-place">
-        <span>{{ currentSlideNo }} / {{ slides.length }}</span>
+        <span>{{ counter.number }} / {{ counter.total }}</span>
         <select
           :value="currentSlideNo"
           :aria-label="t('slide')"
@@ -59,7 +63,7 @@ onUnmounted(() => touchQuery.removeEventListener('change', updateTouchScreen))
         >
           <optgroup v-for="part of sections" :key="part.slides[0]!.no" :label="part.title">
             <option v-for="slide of part.slides" :key="slide.no" :value="slide.no">
-              {{ slide.no }} · {{ slide.title }}
+              {{ getPageCounter(layouts, slide.no).number }} · {{ slide.title }}
             </option>
           </optgroup>
         </select>

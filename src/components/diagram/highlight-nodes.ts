@@ -3,7 +3,7 @@ import { isActor } from '../symbols/symbols.ts'
 /** Reads an attribute of a node or an edge, in the DOM or in markup. */
 type AttributeReader = (name: string) => string | null | undefined
 
-const RE_PART_TAG = /<[a-z]+ (?=[^<>]*\bdata-(?:node|from)=")[^<>]*>/g
+const RE_PART_TAG = /<[a-z]+ (?=[^<>]*\bdata-(?:node|from)=")[^<>]+>/g
 const RE_ATTRIBUTE = / ([\w-]+)="([^"]*)"/g
 const RE_CLASSES = / class="[^"]*/
 

@@ -1,4 +1,6 @@
+import type { Table } from '../view/draw/charts/output-table.ts'
 import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
+import { formatTable } from '../view/draw/charts/output-table.ts'
 import { getCommandColumns, wrapColumns } from '../view/draw/charts/workload-layout.ts'
 import { VIEW_SIZE } from '../view/draw/view-size.ts'
 import { hasLetter } from './pod-labels.ts'
@@ -13,9 +15,6 @@ export interface FormattedOutput {
   droppedColumns: string[]
 }
 
-/** Rows of cells. The first is the header. */
-type Table = string[][]
-
 /** Columns that differ in every row without saying anything about its state. */
 const RE_IDENTIFYING_COLUMN = /^(?:NAME|AGE|IP|NODE|LAST SEEN)$/
 const RE_ESSENTIAL_COLUMN = /^(?:NAME|READY|STATUS|NODE|LABELS)$/
@@ -29,16 +28,6 @@ function parseTable(lines: readonly string[]): Table | undefined {
   const isAligned = (line: string) => starts.slice(1).every(start => line.slice(start - 2, start).trim() === '')
   if (!lines.every(isAligned) || lines.slice(1).some(line => line.startsWith('NAME '))) return undefined
   return lines.map(line => starts.map((start, column) => line.slice(start, starts[column + 1]).trim()))
-}
-
-function formatTable(table: Table, gap: number): string[] {
-  const widths = table[0]!.map((_, column) => Math.max(...table.map(row => row[column]!.length)))
-  return table.map(row =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column]! + gap))
-      .join('')
-      .trimEnd(),
-  )
 }
 
 /** Keeps the rows in the rarest state, then those of changed objects, in kubectl's order. Each state gets one first. */

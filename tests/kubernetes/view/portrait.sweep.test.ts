@@ -3,34 +3,12 @@ import { describe, expect, it } from 'vitest'
 import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { playScene } from '../../../src/kubernetes/scenes/play.ts'
 import { drawPortraitScene } from '../../../src/kubernetes/view/draw/portrait/scene.ts'
-import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
 import { readMessages } from '../../../src/locales/read.ts'
 import { createTranslator } from '../../../src/locales/translate.ts'
 import { allScenes, sceneVariants } from '../scenes/all-scenes.ts'
+import { listSegments, listTextBounds } from './measure-marks.ts'
 
 const scenes = allScenes.map((scene): [string, Scene] => [scene.name, scene])
-
-/** The horizontal extent and baseline of each text, in px. */
-function listTextBounds(marks: string) {
-  return [...marks.matchAll(/<text ([^>]*)>([^<]*)</g)].map(([, attributes = '', escaped = '']) => {
-    const getAttribute = (name: string) => new RegExp(`(?:^| )${name}="([^"]*)"`).exec(attributes)?.[1]
-    const text = escaped.replaceAll('&lt;', '<').replaceAll('&quot;', '"').replaceAll('&amp;', '&')
-    const width = measureText(text, Number(getAttribute('font-size') ?? 18), Number(getAttribute('font-weight') ?? 500))
-    const left = Number(getAttribute('x')) - width * ({ middle: 0.5, end: 1 }[getAttribute('text-anchor') ?? ''] ?? 0)
-    return { text, left, right: left + width, base: Number(getAttribute('y')) }
-  })
-}
-
-/** The straight segments of the lines in px, excluding crosses. */
-function listSegments(marks: string) {
-  return [...marks.matchAll(/<path [^>]*d="(M[^a-z"]*)"[^>]*stroke=/g)].flatMap(([, pathData = '']) => {
-    const points = [...pathData.matchAll(/(-?[\d.]+) (-?[\d.]+)/g)].map(([, x, y]) => [Number(x), Number(y)] as const)
-    return points.slice(1).map(([x, y], at) => {
-      const [px, py] = points[at]!
-      return { left: Math.min(x, px), right: Math.max(x, px), top: Math.min(y, py), bottom: Math.max(y, py) }
-    })
-  })
-}
 
 describe('the portrait cluster view', () => {
   it("finds the talk's scenes", () => {
@@ -46,7 +24,9 @@ describe('the portrait cluster view', () => {
         size: [width, height],
       } = drawPortraitScene(frames, createTranslator(language, readMessages(language)))
       // 18 px labels scale to 16 px on a 390 px phone.
-      expect(width).toBe(frames.some(({ inside }) => inside?.program === 'members') ? 456 : 430)
+      expect(width).toBe(
+        frames.some(({ inside }) => inside?.program === 'members' || inside?.program === 'tape') ? 456 : 430,
+      )
       expect(drawings.map(({ index }) => index)).toEqual(frames.map(({ index }) => index))
       for (const { index, parts, lines } of drawings) {
         const where = `${language} ${index + 1}`

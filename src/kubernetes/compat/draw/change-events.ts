@@ -135,7 +135,7 @@ export function drawChangeEvents(
     canvas.ends.set(`api/${id}`, { x: x - 15, y: api.y, w: 30, h: api.h })
     if (at >= 0) {
       const machine = { x: left, y: node.y, w: node.w, h: node.h }
-      canvas.add(drawNodeOutline({ id }, machine, { acts: false, isOpen: true }))
+      canvas.add(drawNodeOutline({ id }, machine, { acts: false, hasBareName: true }))
       for (const { id: pod, name: letter, state } of nodes[at]!.pods ?? []) {
         const [middle, y, look] = [left + 27, node.y + 34, POD_STYLES[state]]
         canvas.add(

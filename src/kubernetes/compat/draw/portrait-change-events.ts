@@ -119,7 +119,9 @@ export function drawPortraitChangeEvents(
     )
     canvas.ends.set(`api/${id}`, { x: x - 15, y: api.y, w: 30, h: api.h })
     if (at >= 0) {
-      canvas.add(drawNodeOutline({ id }, { x: left, y: nodeTop, w: nodeWidth, h: 64 }, { acts: false, isOpen: true }))
+      canvas.add(
+        drawNodeOutline({ id }, { x: left, y: nodeTop, w: nodeWidth, h: 64 }, { acts: false, hasBareName: true }),
+      )
       for (const { id: pod, name: letter, state } of nodes[at]!.pods ?? []) {
         const [middle, y, look] = [left + 27, nodeTop + 33, POD_STYLES[state]]
         canvas.add(

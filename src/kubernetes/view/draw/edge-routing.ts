@@ -111,7 +111,7 @@ function routeThroughGaps(
 ): BareRoute[] {
   const isDown = Math.max(...from.map(getBottom)) <= Math.min(...to.map(end => end.y)) + 1
   const [above, below] = isDown ? [from, to] : [to, from]
-  const [top, bottom] = [Math.max(...above.map(getBottom)), Math.min(...below.map(getTop))]
+  const [top, bottom] = [Math.max(...above.map(getBottom)), Math.min(...below.map(({ y }) => y))]
   const row = obstacles.filter(({ y, h }) => y >= top && y + h <= bottom).sort((a, b) => a.x - b.x)
   if (!row.length) return []
   const [rowTop, rowBottom] = [Math.min(...row.map(({ y }) => y)), Math.max(...row.map(({ y, h }) => y + h))]

@@ -13,6 +13,7 @@ import { VIEW_SIZE } from './view-size.ts'
 
 /** Positions for all steps of a scene, in px. An element that a step omits leaves a gap. */
 export interface SceneLayout {
+  isPortrait?: true
   stage: LayoutPreset
   apiServer: Box
   /** The API server's name, in two lines. */

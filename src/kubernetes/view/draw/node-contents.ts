@@ -30,7 +30,7 @@ interface NodeContext {
 export function drawNodeWithContents(
   node: Localized<Node>,
   place: Box,
-  { acting, sent, layout: { stage, unit }, translate, put, ends, obstacles }: NodeContext,
+  { acting, sent, layout: { stage, unit, isPortrait }, translate, put, ends, obstacles }: NodeContext,
 ): void {
   const kubelet = `${node.id}/kubelet`
   const acts = acting.includes(node.id) || acting.includes(kubelet)
@@ -80,10 +80,12 @@ export function drawNodeWithContents(
       )
     }
   }
+  // On a phone, visitors reach the kernel beside the name, which leaves no room for an idle kubelet's symbol.
+  const hasBareName = Boolean(isPortrait && node.kernel) && !acts && node.state !== 'stopped'
   // A line enters through the open top and ends at the contents.
   const filled =
     (node.capacity?.used?.cpu ?? 0) + (node.pods ?? []).reduce((sum, { asks }) => sum + (asks?.cpu ?? 0), 0)
-  put(drawNodeOutline(node, place, { acts, ...(unit && { unit }), nameLeft: stage.hasProxies !== undefined }), {
+  put(drawNodeOutline(node, place, { acts, unit, hasBareName, nameLeft: stage.hasProxies !== undefined }), {
     // The kubelet's lines start above the pods, so that they don't seem to come from kube-proxy.
     ...(stage.hasProxies === 'beside' ? getPodArea(place) : place),
     depth: node.taint ? 0 : unit ? Math.max(0, h - filled * unit) : 5,

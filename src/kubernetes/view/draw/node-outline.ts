@@ -33,8 +33,8 @@ export interface NodeStyle {
   unit?: number
   /** Left-aligns the name instead of centring it. */
   nameLeft?: boolean
-  /** The kubelet is drawn inside, so the name has no symbol. */
-  isOpen?: boolean
+  /** Omits the kubelet's symbol before the name. */
+  hasBareName?: boolean
 }
 
 /** Room below a node for its name and a note. */
@@ -62,14 +62,14 @@ function drawTaintLabel({ x, y, w }: Box): Shape[] {
 export function drawNodeOutline(
   node: Localized<Node>,
   place: Box,
-  { acts, unit, nameLeft, isOpen = false }: NodeStyle,
+  { acts, unit, nameLeft, hasBareName = false }: NodeStyle,
 ): Piece {
   const { x, y, w, h } = place
   const floor = y + h
   const isStopped = node.state === 'stopped'
   const isOut = node.state === 'out'
   const hue = isStopped ? red : acts ? getColour('kubelet') : isOut ? edge : ink
-  const { name, size, width, left, base } = layOutNodeName(node, place, nameLeft, isOpen ? 2 : undefined)
+  const { name, size, width, left, base } = layOutNodeName(node, place, nameLeft, hasBareName ? 2 : undefined)
   const nameHue = acts ? getColour('kubelet', 'on') : isOut ? soft : hue
   const marks: Shape[] = []
   for (let at = unit ?? h; at < h - 1; at += unit ?? h)
@@ -93,10 +93,10 @@ export function drawNodeOutline(
     ...(acts ? [createRect(left - 8, base - 18, width + 16, 25, { r: 6, fill: getColour('kubelet') })] : []),
     ...(isStopped
       ? createCross(left + 8, base - 6)
-      : isOpen
+      : hasBareName
         ? []
         : [createSymbol('kubelet', left, base - 14, 17, acts ? nameHue : soft)]),
-    createText(isOpen ? left : left + 23, base, name, { size, weight: isOut ? 500 : 650, fill: nameHue }),
+    createText(hasBareName ? left : left + 23, base, name, { size, weight: isOut ? 500 : 650, fill: nameHue }),
   ])
 }
 

@@ -17,7 +17,7 @@ const MAX_CPU_LINES = 16
 const MIN_LABELLED_HEIGHT = 24
 
 export const getNodeArea = ({ isPortrait }: ChartCanvas): NodeArea =>
-  isPortrait ? { top: 200, floor: 430 } : { top: 106, floor: 336 }
+  isPortrait ? { top: 166, floor: 294 } : { top: 106, floor: 336 }
 
 /** The height of one CPU in px, such that every node fits with its taint. */
 export function getCpuHeight(nodes: readonly CandidateNode[], { top, floor }: NodeArea): number {
@@ -170,28 +170,41 @@ function drawCallout({ layout, box, lines, style }: Callout): Shape[] {
   ]
 }
 
-/** On a phone, the rejections are listed below the nodes. */
+const LIST = { lineHeight: 21, namesWidth: 240 }
+
+/** On a phone, the rejections are listed below the nodes. Nodes with the same reasons share an entry. */
 function drawRejectionList(canvas: ChartCanvas, nodes: readonly CandidateNode[], start: number): void {
-  let y = getNodeArea(canvas).floor + 44
+  const nameStyle = { size: 18, weight: 700, maxWidth: LIST.namesWidth }
+  const reasonStyle = { size: 18, mono: true, weight: 700, fill: red, maxWidth: canvas.width - 22 }
+  let y = getNodeArea(canvas).floor + 38
+
   for (const { name, rejection } of nodes) {
     if (!rejection) continue
-    const lines = rejection.reasons.flatMap(reason => wrapText(reason, canvas.width - 22, { mono: true }))
-    const box = createBox(1, y, canvas.width - 2, 34 + lines.length * LINE_HEIGHT)
+    const names = nodes
+      .filter(node => node.rejection?.reasons.join() === rejection.reasons.join())
+      .map(node => node.name)
+    if (names[0] !== name) continue
+
+    const nameLines = wrapText(names.join(', '), nameStyle.maxWidth, nameStyle)
+    const lines = [
+      ...nameLines,
+      ...rejection.reasons.flatMap(reason => wrapText(reason, reasonStyle.maxWidth, reasonStyle)),
+    ]
+    const box = createBox(1, y, canvas.width - 2, 10 + lines.length * LIST.lineHeight)
     const shapes = [
       fillBox(box, { fill: getColour('failure', 'soft'), stroke: red, width: 2 }),
-      createLabel(12, y + 24, name, { weight: 700, maxWidth: 190 }),
-      createLabel(box.w - 10, y + 24, rejection.plugin, { anchor: 'end', fill: soft, maxWidth: 210 }),
-      ...lines.map((reason, row) =>
-        createLabel(12, y + 48 + row * LINE_HEIGHT, reason, {
-          mono: true,
-          weight: 700,
-          fill: red,
-          maxWidth: box.w - 20,
-        }),
+      createLabel(box.w - 8, box.y + 22, rejection.plugin, {
+        size: 18,
+        anchor: 'end',
+        fill: soft,
+        maxWidth: box.w - LIST.namesWidth - 24,
+      }),
+      ...lines.map((line, row) =>
+        createLabel(12, box.y + 22 + row * LIST.lineHeight, line, row < nameLines.length ? nameStyle : reasonStyle),
       ),
     ]
     canvas.add(`${name}/rejection`, box, shapes, fadeIn(start))
-    y += box.h + 8
+    y += box.h + 6
   }
 }
 
@@ -280,7 +293,7 @@ function drawTrial(canvas: ChartCanvas, { pod }: SchedulingChart, layout: NodeLa
     )
   const [x, y] = [
     round(marked.x + marked.w - (canvas.isPortrait ? 10 : 4)),
-    marked.y - (canvas.isPortrait && marked === lid ? 10 : 0),
+    canvas.isPortrait ? Math.max(marked.y - 10, getNodeArea(canvas).top - 2) : marked.y,
   ]
   const tick = [
     fillBox(createBox(x - 14, y - 14, 28, 28), { r: 14, fill: getColour('kube-scheduler'), stroke: paper, width: 2 }),

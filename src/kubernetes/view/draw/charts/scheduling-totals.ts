@@ -41,13 +41,17 @@ function layOutRows({ isPortrait, width }: ChartCanvas, chart: SchedulingChart):
   const { nodes, plugins } = chart
   const stretch = getPodStretch(chart)
   const feasible = nodes.filter(({ score }) => score)
-  const [top, bottom, left] = isPortrait ? [228, 640, 1] : [138, 324, 146 + stretch]
-  const pitch = Math.min(isPortrait ? 104 : 62, (bottom - top) / feasible.length)
+  const [top, bottom, left] = isPortrait ? [184, 554, 1] : [138, 324, 146 + stretch]
+  const pitch = Math.min(isPortrait ? 84 : 62, (bottom - top) / feasible.length)
   const nameHeight = isPortrait ? 38 : 0
   const barWidth = width - left - TOTAL_WIDTH - 6
-  // A name or a further plugin leaves small scores no room for their numbers. Equal padding keeps the bars' order.
-  const padding = stretch > 0 || plugins.some(({ name }) => name === AFFINITY) ? NUMBER_WIDTH : 0
-  const pointWidth = (barWidth - padding * plugins.length) / plugins.reduce((sum, { weight }) => sum + 100 * weight, 0)
+  const maxPoints = plugins.reduce((sum, { weight }) => sum + 100 * weight, 0)
+  const scores = feasible.flatMap(node => plugins.map(({ name }) => getPoints(node, name)))
+  const isCrowded = isPortrait || stretch > 0 || plugins.some(({ name }) => name === AFFINITY)
+  // Small scores need room for their numbers. Equal padding keeps the bars' order.
+  const padding =
+    isCrowded || scores.some(points => points > 0 && (points * barWidth) / maxPoints < NUMBER_WIDTH) ? NUMBER_WIDTH : 0
+  const pointWidth = (barWidth - padding * plugins.length) / maxPoints
 
   return feasible.map((node, index) => {
     const y = top + index * pitch
@@ -107,7 +111,6 @@ function drawSegments(
     const resizing = stage === 'next' ? morph(RESCORED_AT, CHANGE) : getMotion(chart, 0)
     canvas.add(`${node.name}/${name}`, box, [shape], stage === 'total' ? growing : resizing)
     const style = { weight: isActive ? 700 : 500, fill: isActive ? getColour(SCHEDULER, 'on') : isFaded ? soft : ink }
-    if (measureLabel(String(points), style) + 6 > box.w) return
     const motion = stage === 'next' ? resizing : getMotion(chart, getAddedTime(index))
     canvas.add(`${node.name}/${name}/points`, box, [centreLabel(box, String(points), style)], motion)
   })
@@ -162,7 +165,8 @@ function drawBoundPod(canvas: ChartCanvas, chart: SchedulingChart, { node, name,
 }
 
 function drawTotal(canvas: ChartCanvas, chart: SchedulingChart, { node, bar }: Row): void {
-  const box = createBox(canvas.width - TOTAL_WIDTH - 1, bar.y + bar.h / 2 - 19, TOTAL_WIDTH, Math.min(38, bar.h + 4))
+  const height = Math.min(38, bar.h + 4)
+  const box = createBox(canvas.width - TOTAL_WIDTH - 1, bar.y + (bar.h - height) / 2, TOTAL_WIDTH, height)
   const isWinner = node.name === chart.chosen
   const shapes = [
     isWinner ? fillBox(box, { r: 9, fill: ink }) : [],
@@ -175,7 +179,7 @@ function drawTotal(canvas: ChartCanvas, chart: SchedulingChart, { node, bar }: R
 /** Centres each plugin's name above its widest segment, as far as its neighbours allow. */
 function drawHeadings(canvas: ChartCanvas, chart: SchedulingChart, rows: readonly Row[], deciding: string): void {
   const size = canvas.isPortrait ? 18 : 20
-  const y = canvas.isPortrait ? 200 : 108
+  const y = canvas.isPortrait ? 158 : 108
   const right = canvas.width - (canvas.isPortrait ? 0 : TOTAL_WIDTH)
   const headings = chart.plugins.map(({ name, weight }, index) => {
     const label = canvas.t('plugin-heading', { name })

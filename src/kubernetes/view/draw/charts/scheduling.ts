@@ -34,9 +34,9 @@ function layOutHeader({ isPortrait }: ChartCanvas): Record<'api' | 'card' | 'sch
     ? {
         api: createBox(1, 1, 428, 88),
         card: createBox(6, 26, 418, 58),
-        scheduler: createBox(1, 122, 166, 64),
-        stages: createBox(172, 139, 257, 30),
-        panel: createBox(8, 476, 414, 228),
+        scheduler: createBox(1, 118, 166, 32),
+        stages: createBox(172, 119, 257, 30),
+        panel: createBox(8, 326, 414, 228),
       }
     : {
         api: createBox(1, 1, 638, 66),
@@ -154,7 +154,7 @@ function drawFitTable(canvas: ChartCanvas, { plugins, nodes }: SchedulingChart, 
   canvas.add(`legend/${FIT}`, heading, drawLegendEntry(canvas, plugins[0]!, heading), fadeIn(LEAD + CHANGE))
   const right = panel.x + panel.w - 8
   const columns = [right - 170, right - 72, right]
-  const head = createBox(panel.x, panel.y + 60, panel.w, 32)
+  const head = createBox(panel.x, panel.y + (canvas.isPortrait ? 44 : 60), panel.w, 32)
   const titles = ['CPU', canvas.t('memory'), 'score'].map((title, at) =>
     createLabel(columns[at]!, head.y + 22, title, { anchor: 'end', fill: soft }),
   )
@@ -165,7 +165,7 @@ function drawFitTable(canvas: ChartCanvas, { plugins, nodes }: SchedulingChart, 
     fadeIn(LEAD + CHANGE),
   )
   const rows = nodes.flatMap(({ name, score }) => (score ? [{ name, ...score, points: score.plugins[FIT] ?? 0 }] : []))
-  const pitch = Math.min(42, 150 / rows.length)
+  const pitch = Math.min(canvas.isPortrait ? 30 : 42, 150 / rows.length)
   rows.forEach(({ name, freeCpu, freeMemory, points }, index) => {
     const box = createBox(panel.x - 6, head.y + 37 + index * pitch, panel.w + 6, pitch - 2)
     const baseline = box.y + box.h / 2 + 8
@@ -251,7 +251,10 @@ export function drawScheduling(canvas: ChartCanvas, chart: SchedulingChart): voi
   ])
   drawPodCard(canvas, chart, card)
   const { shape, colour } = drawComponentBox(SCHEDULER, scheduler, true)
-  canvas.add(SCHEDULER, scheduler, [shape, drawStackedName(SCHEDULER, scheduler, colour)])
+  const name = canvas.isPortrait
+    ? centreLabel(scheduler, SCHEDULER, { weight: 700, fill: colour })
+    : drawStackedName(SCHEDULER, scheduler, colour)
+  canvas.add(SCHEDULER, scheduler, [shape, name])
   drawStages(canvas, chart, stages)
   drawMessage(canvas, api, scheduler)
 

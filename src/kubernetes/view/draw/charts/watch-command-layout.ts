@@ -27,7 +27,7 @@ const GAP = 5
 const ARROW_LENGTH = 26
 const MAX_SLOT_PITCH = 62
 const MAX_ROW_HEIGHT = 104
-const PORTRAIT_SLOT_PITCH = 50
+const PORTRAIT_SLOT_PITCH = 48
 /** Leaves a margin above a caption of two lines. */
 const BOTTOM = VIEW_SIZE.height - 6
 const STREAM = { w: 218, h: 32 }
@@ -42,9 +42,9 @@ function layOutCommand({ width, isPortrait }: ChartCanvas, charts: readonly View
 }
 
 /** A watcher with much text needs a higher row. */
-function measureRows({ watchers }: View, width: number): number[] {
+function measureRows({ watchers }: View, watcherWidth: number): number[] {
   return watchers.map(({ name, selectors }) => {
-    const textHeight = measureMinHeight([name, ...selectors], width - STREAM.w - 12)
+    const textHeight = measureMinHeight([name, ...selectors], watcherWidth - 12)
     return Math.min(Math.max(textHeight + 5, TOKEN.h), MAX_ROW_HEIGHT) + GAP
   })
 }
@@ -60,15 +60,15 @@ function fitPitches(needed: readonly number[], height: number): number[] {
   return pitches.map(pitch => pitch + spare)
 }
 
-function layOutRows(area: Box, chart: View): WatcherRow[] {
-  const pitches = fitPitches(measureRows(chart, area.w), area.h + GAP)
-  const streamEnd = area.x + STREAM.w
+function layOutRows(area: Box, chart: View, streamWidth: number): WatcherRow[] {
+  const pitches = fitPitches(measureRows(chart, area.w - streamWidth), area.h + GAP)
+  const streamEnd = area.x + streamWidth
   return pitches.map((pitch, index) => {
     const height = Math.min(pitch - GAP, MAX_ROW_HEIGHT)
     const middle = area.y + sum(pitches.slice(0, index)) + (pitch - GAP) / 2
     return {
-      watcher: createBox(streamEnd, middle - height / 2, area.w - STREAM.w, height),
-      stream: createBox(area.x, middle - STREAM.h / 2, STREAM.w, STREAM.h),
+      watcher: createBox(streamEnd, middle - height / 2, area.w - streamWidth, height),
+      stream: createBox(area.x, middle - STREAM.h / 2, streamWidth, STREAM.h),
       token: createBox(streamEnd - 4 - TOKEN.w, middle - TOKEN.h / 2, TOKEN.w, TOKEN.h),
     }
   })
@@ -93,9 +93,12 @@ export function layOutCommandWatch(canvas: ChartCanvas, charts: readonly View[])
     cached: getSlot(apiServer, index),
   }))
 
+  // On a phone, the watchers take the room for the number of further events if no step needs it.
+  const hasMoreEvents = charts.some(({ watchers }) => watchers.some(({ eventCount = 0 }) => eventCount > 1))
+  const streamWidth = isPortrait && !hasMoreEvents ? TOKEN.w + 10 : STREAM.w
   const wall = apiServer.x + apiServer.w
   const area = isPortrait
-    ? createBox(8, top + height + 30, width - 9, sum(measureRows(charts[0]!, width - 9)))
+    ? createBox(8, top + height + 20, width - 9, Math.ceil(sum(measureRows(charts[0]!, width - 9 - streamWidth))) - GAP)
     : createBox(wall, top, width - 1 - wall, height)
-  return { command, etcd, apiServer, slots, rows: layOutRows(area, charts[0]!) }
+  return { command, etcd, apiServer, slots, rows: layOutRows(area, charts[0]!, streamWidth) }
 }

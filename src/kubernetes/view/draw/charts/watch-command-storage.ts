@@ -42,7 +42,8 @@ function drawCard(box: Box, text: CardText, program: Writer, isNew: boolean): Sh
   ]
 }
 
-function drawColumn(program: Writer, box: Box, heading: string): Shape[] {
+/** A column with its name on one line, above a heading. */
+export function drawCompactColumn(program: Writer, box: Box, heading: string): Shape[] {
   const { x, y, w } = box
   const hue = getColour(program)
   const style = { size: 19, weight: 700, fill: getColour(program, 'on') }
@@ -141,8 +142,8 @@ export function drawCommandStorage(canvas: ChartCanvas, chart: CommandWatchChart
 
   drawCommand(canvas, chart.command, layout.command, isWriting)
   drawEtcdWatch(canvas, stream)
-  canvas.add('etcd', etcd, drawColumn('etcd', etcd, canvas.t('revisions')))
-  canvas.add('api', apiServer, drawColumn('kube-apiserver', apiServer, canvas.t('watch-cache')))
+  canvas.add('etcd', etcd, drawCompactColumn('etcd', etcd, canvas.t('revisions')))
+  canvas.add('api', apiServer, drawCompactColumn('kube-apiserver', apiServer, canvas.t('watch-cache')))
   if (isWriting) drawWriteMessages(canvas, layout, stream)
 
   const firstNew = chart.revisions.findIndex(({ isNew }) => isNew)

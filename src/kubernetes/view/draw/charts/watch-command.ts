@@ -119,7 +119,7 @@ function drawWall(canvas: ChartCanvas, { apiServer, rows }: CommandWatchLayout):
   const { stream } = rows.at(-1)!
   const top = apiServer.y + apiServer.h
   const bottom = stream.y + stream.h + 4
-  const outline = `M${apiServer.x + apiServer.w / 2} ${top}v16H4V${bottom}`
+  const outline = `M${apiServer.x + apiServer.w / 2} ${top}v11H4V${bottom}`
   const wall = createPath(outline, { stroke: getColour('kube-apiserver'), width: 8, cap: 'butt' })
   canvas.add('api/wall', createBox(0, top, canvas.width, bottom - top), [wall])
 }

@@ -19,13 +19,21 @@ import {
   measureLabel,
 } from './chart-builder.ts'
 import { CHANGE, count, createOverlay, fadeIn, LEAD, popIn, slideIn, TRIP, wipe } from './motion-presets.ts'
-import { API_SERVER, drawEtcd, drawWatchCache, ETCD, getCacheSlot } from './watch-storage.ts'
+import {
+  API_SERVER,
+  drawEtcd,
+  drawStorageColumns,
+  drawWatchCache,
+  ETCD,
+  getCacheSlot,
+  PORTRAIT_STORAGE_HEIGHT,
+} from './watch-storage.ts'
 import { drawEventToken, drawStream, TOKEN } from './watch-tokens.ts'
 
 type View = Localized<WatchChart>
 type Watcher = Localized<PodWatcher>
 
-const ROW = { pitch: 93, height: 84 }
+const ROW = { pitch: 93, portraitPitch: 88, height: 84 }
 const WATCHER_WIDTH = 168
 /** When the API server passes a write on, and when etcd has it. */
 const WRITE_FORWARDED = LEAD + TRIP + 100
@@ -34,12 +42,12 @@ const WRITE_DONE = WRITE_FORWARDED + 400
 /** The area of the streams. Its left edge is the API server's wall. On a phone it is below the API server. */
 function getStreamArea({ width, isPortrait }: ChartCanvas): Box {
   const wall = isPortrait ? 8 : API_SERVER.x + API_SERVER.w
-  return createBox(wall, isPortrait ? 398 : 1, width - 1 - wall, 364)
+  return createBox(wall, isPortrait ? PORTRAIT_STORAGE_HEIGHT + 24 : 1, width - 1 - wall, isPortrait ? 349 : 364)
 }
 
 function layOutRow(canvas: ChartCanvas, index: number): Record<'watcher' | 'stream' | 'token' | 'start', Box> {
   const area = getStreamArea(canvas)
-  const y = area.y + index * ROW.pitch
+  const y = area.y + index * (canvas.isPortrait ? ROW.portraitPitch : ROW.pitch)
   const watcher = createBox(area.x + area.w - WATCHER_WIDTH, y, WATCHER_WIDTH, ROW.height)
   const token = createBox(watcher.x - 6 - TOKEN.w, y + 28, TOKEN.w, TOKEN.h)
   return {
@@ -171,7 +179,7 @@ function createCopies(
   if (!message || !event) return []
   const cached = cache.at(-1)!
   const shapes = drawEventToken(start, pod, cached)
-  const travel = planTravel(canvas, getCacheSlot(cache.length - 1), start)
+  const travel = planTravel(canvas, getCacheSlot(canvas, cache.length - 1), start)
   const departure = getDepartureTime(message)
   if (event.type === cached.type) return [createOverlay(start, shapes, [LEAD, departure + 100], travel)]
   const flipAt = departure - CHANGE
@@ -316,11 +324,13 @@ export function drawWatchStreams(canvas: ChartCanvas, chart: View): void {
   const writes = canvas.messages.filter(({ kind }) => kind === 'writes')
   const isCaching = canvas.messages.some(({ from }) => from === 'etcd')
   const storedAt = writes.length ? WRITE_DONE : undefined
+  drawStorageColumns(canvas)
   drawEtcd(canvas, chart, storedAt)
   if (canvas.isPortrait) {
     const area = getStreamArea(canvas)
-    const wall = `M${API_SERVER.x + API_SERVER.w / 2} ${API_SERVER.y + API_SERVER.h}V382H4V${area.y + area.h}`
-    canvas.add('api/wall', createBox(0, 365, canvas.width, area.y + area.h - 365), [
+    const top = API_SERVER.y + PORTRAIT_STORAGE_HEIGHT
+    const wall = `M${API_SERVER.x + API_SERVER.w / 2} ${top}v12H4V${area.y + area.h}`
+    canvas.add('api/wall', createBox(0, top, canvas.width, area.y + area.h - top), [
       createPath(wall, { stroke: getColour('kube-apiserver'), width: 8, cap: 'butt' }),
     ])
   }

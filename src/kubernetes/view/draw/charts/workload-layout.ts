@@ -4,17 +4,19 @@ import type { Box } from '../shapes.ts'
 import { round } from '../shapes.ts'
 import { VIEW_SIZE } from '../view-size.ts'
 import { createBox, measureLabel } from './chart-builder.ts'
+import { foldTable, splitAtHeaders } from './output-table.ts'
 import { FIGURE_HEIGHT, STRIP_HEIGHT } from './visitors.ts'
 
 export const COMMAND = { padding: 12, lineHeight: 21, style: { size: 18, mono: true } }
 export const LEGEND_LINE_HEIGHT = 24
-export const PORTRAIT_CARD_HEIGHT = 40
+export const PORTRAIT_CARD_HEIGHT = 36
 
 /** The actor, the figure and the Service are in a column left of the API server and the nodes. */
 const COLUMN_WIDTH = 173
 const MAIN_X = 198
 /** A phone needs more lines for the same text. */
 const MAX_COMMAND_LINES = { wide: 3, withOutput: 7, portrait: 9 }
+const RE_PADDING = / {2,}/g
 const SERVICE_HEIGHT = 56
 const POD_RADIUS = { min: 20, max: 40 }
 /** A hexagon's width and height, with a gap, in radii. */
@@ -70,11 +72,14 @@ export function wrapCommand(command: WorkloadChart['command'], width: number, is
   return wrapColumns(`$ ${command?.text ?? ''}`, getCommandColumns(width), maxLines)
 }
 
-/** Output is laid out for a slide. A phone wraps it, after removing the padding of its columns. */
+/** Output is laid out for a slide. A phone folds its tables, and wraps other text without its padding. */
 export function wrapOutput(output: readonly string[], width: number): string[] {
   const columns = getCommandColumns(width)
-  const fits = output.every(line => line.length <= columns)
-  return fits ? [...output] : output.flatMap(line => wrapColumns(line.replace(/ {2,}/g, ' '), columns))
+  if (output.every(line => line.length <= columns)) return [...output]
+
+  return splitAtHeaders(output)
+    .flatMap(lines => foldTable(lines, columns) ?? lines.map(line => line.replace(RE_PADDING, ' ')))
+    .flatMap(line => (line === '' ? [line] : wrapColumns(line, columns)))
 }
 
 export const getCommandHeight = (lines: number): number => 13 + lines * COMMAND.lineHeight
@@ -113,7 +118,10 @@ const getMax = (charts: readonly WorkloadChart[], read: (chart: WorkloadChart) =
 
 export function layOutWorkloads(charts: readonly WorkloadChart[], width: number, isPortrait: boolean): WorkloadLayout {
   const countCommandLines = ({ command }: WorkloadChart) => wrapCommand(command, width, isPortrait).length
-  const commandLines = getMax(charts, countCommandLines)
+  // A command with output replaces the API server, so a phone keeps no room for it above.
+  const commandLines = getMax(charts, chart =>
+    isPortrait && chart.command?.output.length ? 1 : countCommandLines(chart),
+  )
   const commandBottom = getCommandHeight(commandLines) + 8
   const cardCount = getMax(charts, ({ cards }) => cards.length)
   const apiServer = isPortrait

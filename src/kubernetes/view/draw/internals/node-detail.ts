@@ -68,7 +68,7 @@ export function drawNodeDetail(
     {},
     true,
   )
-  canvas.add({ ...drawNodeOutline({ id: node }, walls, { acts: false, isOpen: true }), id: 'walls' })
+  canvas.add({ ...drawNodeOutline({ id: node }, walls, { acts: false, hasBareName: true }), id: 'walls' })
 
   const name = translate({ key: 'scene.writer.kubelet' })
   canvas.add(

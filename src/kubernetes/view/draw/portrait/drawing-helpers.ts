@@ -6,6 +6,8 @@ import { measureText } from '../text-metrics.ts'
 
 /** The view's width in px. On a 390 px phone its text is 14 px high. */
 export const width = 430
+/** etcd's logs need more width than other scenes. */
+export const logWidth = 456
 
 const lineHeight = 22
 

@@ -79,6 +79,7 @@ export function layOutPortraitScene(
     hasRoom,
     places,
     layout: {
+      isPortrait: true,
       stage: {
         badge: { top: badgeTop, height: badgeHeight },
         apiServer,

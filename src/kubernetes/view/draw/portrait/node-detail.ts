@@ -53,7 +53,7 @@ export function drawPortraitNodeDetail(
     {},
     true,
   )
-  canvas.add({ ...drawNodeOutline({ id: node }, walls, { acts: false, isOpen: true }), id: 'walls' })
+  canvas.add({ ...drawNodeOutline({ id: node }, walls, { acts: false, hasBareName: true }), id: 'walls' })
 
   const name = translate({ key: 'scene.writer.kubelet' })
   const kubeletW = getBadgeWidth([name])

@@ -102,9 +102,9 @@ export function layOutExtras(
     bottom += isThere ? height : 0
     return top
   }
-  const balancer = reserve(hasCloud, 100)
+  const balancer = reserve(hasCloud, 84)
   // Visitor traffic to a kernel and on to a pod runs below the nodes.
-  const visitorHeight = has(({ nodes }) => nodes?.some(({ kernel }) => kernel)) ? 156 : 84
+  const visitorHeight = has(({ nodes }) => nodes?.some(({ kernel }) => kernel)) ? 140 : 84
   const visitorTop = reserve(has(({ visitor }) => visitor) && !hasCloud, visitorHeight)
   const programs = reserve(
     has(({ programs }) => programs),
@@ -124,9 +124,9 @@ export function layOutExtras(
     places: {
       tag: { ...tagAt, y: apiServer.y + apiServer.h, h: tag.h },
       cloud: { x: cloudX, y: 0, w: width - cloudX - 4, h: 40 },
-      balancer: { x: 112, y: balancer + 54, w: 190, h: 40 },
+      balancer: { x: 112, y: balancer + 36, w: 190, h: 40 },
       visitor: hasCloud
-        ? { x: 0, y: balancer + 48 }
+        ? { x: 0, y: balancer + 30 }
         : { x: first.x + first.w * 0.72 - 16, y: visitorTop + visitorHeight - 36 },
       memory: { x: width - 10, y: apiServer.y + apiServer.h },
       points: pointsTop,

@@ -20,11 +20,11 @@ import {
   soft,
 } from '../shapes.ts'
 import { measureText } from '../text-metrics.ts'
-import { drawWrappedStatusError, width } from './drawing-helpers.ts'
+import { drawWrappedStatusError, logWidth } from './drawing-helpers.ts'
 
 const [head, row] = [76, 51]
 const etcd = { x: 0, w: 130 }
-const apiServer = { x: 222, w: width - 222 }
+const apiServer = { x: 254, w: logWidth - 254 }
 
 /** Each change has a row, so a message with several receivers becomes one message per row. */
 export function splitMessagesByRow(frame: LocalizedFrame): LocalizedFrame {
@@ -85,7 +85,7 @@ export function drawPortraitRevisionLog(
   inside.changes.forEach(each => canvas.add(drawChange(each, getY(each.number)), {}, true))
   // The busiest watch goes next to etcd, which keeps the path to the other clear.
   const watches = inside.watches.toReversed()
-  const needed = watches.map(({ on }) => Math.max(92, measureText(on)))
+  const needed = watches.map(({ on }) => Math.max(76, measureText(on) + 14))
   const spacing = (apiServer.w - needed.reduce((sum, w) => sum + w, 0)) / watches.length
   watches.forEach(({ id, on, has, got = [], broken }, at) => {
     const x = apiServer.x + needed.slice(0, at).reduce((sum, w) => sum + w + spacing, 0)

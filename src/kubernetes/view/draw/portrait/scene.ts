@@ -9,8 +9,8 @@ import { drawInternals } from '../internals/index.ts'
 import { localize } from '../localize.ts'
 import { describeMessages } from '../scene.ts'
 import { drawPortraitCluster } from './cluster.ts'
-import { width } from './drawing-helpers.ts'
-import { membersWidth, PORTRAIT_MEMBERS_LAYOUT } from './etcd-members.ts'
+import { logWidth, width } from './drawing-helpers.ts'
+import { PORTRAIT_MEMBERS_LAYOUT } from './etcd-members.ts'
 import { drawPortraitNodeDetail } from './node-detail.ts'
 import { drawPortraitObjectCopies } from './object-copies.ts'
 import { drawPortraitRequestStages } from './request-stages.ts'
@@ -26,7 +26,9 @@ export interface PortraitScene {
 /** Draws a scene for a portrait phone, stacking what a slide shows side by side. */
 export function drawPortraitScene(frames: readonly SceneFrame[], translate: Translate): PortraitScene {
   const localized = frames.map((frame): LocalizedFrame => localize(frame, translate))
-  const viewWidth = frames.some(({ inside }) => inside?.program === 'members') ? membersWidth : width
+  const viewWidth = frames.some(({ inside }) => inside?.program === 'members' || inside?.program === 'tape')
+    ? logWidth
+    : width
   const cluster = drawPortraitCluster(
     frames.filter(({ inside, chart }) => !inside && !chart),
     translate,

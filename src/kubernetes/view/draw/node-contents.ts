@@ -66,12 +66,14 @@ export function drawNodeWithContents(
     )
     if (stage.hasProxies) {
       const state = node.stopped?.includes('kube-proxy') ? 'stopped' : proxyWrites ? 'writes' : 'pale'
+      // The cross on a stopped badge's corner must stay clear of the node's wall.
+      const badgeWidth = isNarrow && state === 'stopped' ? w - 16 : 136
       put(
         {
           ...drawBadge(
             'kube-proxy',
             ['kube-proxy'],
-            { x: x + (isNarrow ? 2 : 12), y: y + 7, w: 136, h: 30 },
+            { x: x + (isNarrow ? 2 : 12), y: y + 7, w: badgeWidth, h: 30 },
             { state },
           ),
           id: `${node.id}/kube-proxy`,

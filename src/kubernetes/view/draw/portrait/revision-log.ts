@@ -99,8 +99,7 @@ export function drawPortraitRevisionLog(
         ...(broken
           ? [
               ...createCross(middle, end + 12),
-              createText(middle, end + 42, translate({ key: 'scene.board.broken' }), {
-                anchor: 'middle',
+              createText(x + 10, end + 42, translate({ key: 'scene.board.broken' }), {
                 fill: red,
                 weight: 650,
               }),

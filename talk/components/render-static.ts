@@ -141,16 +141,21 @@ export function getIllustrationFrames(
 const FULL_BLEED_COMPONENTS = new Set(['FiveChecks'])
 
 async function renderFrame(frame: IllustrationFrame, isNight: boolean, isWide: boolean): Promise<string> {
+  // A night picture has a visible edge.
+  const marginY = isNight ? 20 : 0
+  const marginX = isWide ? 56 : marginY
+
   const svg = await renderToString(h(IllustrationSvg, { frame }))
   return svg
     .replace(
       'class="picture-step"',
       `xmlns="http://www.w3.org/2000/svg" class="picture-step${isNight ? ' night' : ''}"`,
     )
-    .replace(
-      /viewBox="0 0 (\d+) (\d+)"/,
-      isWide ? 'viewBox="-56 0 980 $2" width="980" height="$2"' : 'viewBox="0 0 $1 $2" width="$1" height="$2"',
-    )
+    .replace(/viewBox="0 0 (\d+) (\d+)"/, (_, innerWidth: string, innerHeight: string) => {
+      const width = Number(innerWidth) + 2 * marginX
+      const height = Number(innerHeight) + 2 * marginY
+      return `viewBox="${-marginX} ${-marginY} ${width} ${height}" width="${width}" height="${height}"`
+    })
     .replace('>', () => `><title>${escapeHtml(frame.altText ?? frame.caption ?? '')}</title>`)
 }
 

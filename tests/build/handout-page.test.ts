@@ -96,3 +96,12 @@ it("shows the text above a scene, its commands, the PDF's steps and the text bel
     expect(html).toMatch(/Above\..*kubectl run a.*kubectl get pods.*First.*Last.*Below\./s)
   expect(handout).not.toContain('Between')
 })
+
+it('asks once in the reading view if a caption is the question', () => {
+  const source =
+    '# Pods\n\n## Where? {#where}\n\n<!-- slide: question Which node? -->\n\n<!-- answer: The first. -->\n\nText.\n'
+  const steps = [{ caption: 'Which node?', frame: { wide: '<svg width="9" height="9"></svg>' } }]
+  const pictures = new Map([['where', { steps }]])
+  const html = renderReadingPage(buildReadingView(source, { file: 'a.md' }), { ...around, pictures })
+  expect(html.match(/Which node\?|The first\.|Text\./g)).toEqual(['Which node?', 'The first.', 'Text.'])
+})

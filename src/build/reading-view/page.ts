@@ -8,6 +8,7 @@ import { renderInlineCode } from '../../components/inline-code.ts'
 import { escapeHtml, renderMetaTags } from '../meta-tags.ts'
 import { extractAnnotatedCode } from './annotated-code.ts'
 import { getTermId, linkGlossaryTerms } from './link-glossary.ts'
+import { listShownSteps } from './page-picture.ts'
 import { getPagePassages, groupByChapter, insertPictures, renderChoices } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
 import { renderPicture } from './render-picture.ts'
@@ -145,6 +146,17 @@ function renderPassage(item: PagePassage, context: PageContext, language: string
     const answerHtml = item.answerHtml + marked.captions
     const asked = renderQuestion({ ...item, answerHtml, question: context.translate({ key: 'reading.tap' }) }, context)
     return `${heading}\n${lead}<div class="which">${marked.code}${asked}</div>${marked.rest}\n${renderExerciseCards(id, context)}`
+  }
+  // The picture's first caption asks the question, so the answer belongs there, before the text gives it away.
+  const picture = context.pictures.get(id)
+  if (picture && item.question && listShownSteps(picture)[0]!.caption === item.question) {
+    const answer = renderQuestion({ ...item, question: undefined }, context)
+    const text = insertPictures(
+      item,
+      context.pictures,
+      shown => renderPicture(shown, context) + (shown === picture ? answer : ''),
+    )
+    return `${heading}\n${text}\n${renderExerciseCards(id, context)}`
   }
   // The command's output answers the title, so it comes before the explanation.
   const [session] =

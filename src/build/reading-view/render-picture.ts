@@ -42,10 +42,9 @@ function renderControls({ scene }: PagePicture, { translate, links }: PageContex
   const tryLink = canTry ? `<a class="try" href="${links.cluster}" hidden>${formatMessage('reading.try')}</a>` : ''
 
   return (
-    '<div class="step-controls">' +
+    `<div class="step-controls"><span class="position"></span>${tryLink}` +
     `<button type="button" class="previous-step" aria-label="${formatMessage('scene.controls.previous')}"></button>` +
-    `<button type="button" class="next-step">${formatMessage('scene.controls.next')}</button>` +
-    `<span class="position"></span>${tryLink}</div>`
+    `<button type="button" class="next-step">${formatMessage('scene.controls.next')}</button></div>`
   )
 }
 
@@ -58,7 +57,8 @@ export function renderPicture(picture: PagePicture, context: PageContext): strin
 
   return (
     `<figure class="player${picture.scene ? ' scene' : ''}" data-file="${file}">` +
-    `<div class="stage">${renderView(steps[0]!)}${renderStepList(picture, file)}${controls}</div>` +
+    `<div class="stage">${renderView(steps[0]!)}` +
+    `<div class="step-bar">${renderStepList(picture, file)}${controls}</div></div>` +
     `${note ? `<figcaption>${escapeHtml(note)}</figcaption>` : ''}</figure>`
   )
 }

@@ -27,7 +27,7 @@ it.each(handouts)('$file in $language lists every slide and isn’t scaled down'
 })
 
 it.each(handouts)('$file in $language fills its pages', async ({ language, file }) => {
-  const fills = await measurePageFill(await readFile(join(site, language, file)), { top: 45, bottom: 62 })
+  const fills = await measurePageFill(await readFile(join(site, language, file)), { top: 34, bottom: 45 })
   // The text and the back matter may each end anywhere.
   expect(fills.filter(fill => fill < 0.5).length).toBeLessThanOrEqual(2)
   expect(fills.reduce((sum, fill) => sum + fill) / fills.length).toBeGreaterThan(0.85)

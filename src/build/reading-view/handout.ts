@@ -168,7 +168,7 @@ export function renderHandout(
 <script type="module" src="paper.js"></script>
 <style>
 body { width: ${width - 36}mm }
-@page { size: ${width}mm ${height}mm; margin: 16mm 18mm 22mm; @bottom-left { content: counter(page); font: 8.5pt 'Inter Variable', sans-serif } @bottom-right { content: ${JSON.stringify(title)}; font: 8.5pt 'Inter Variable', sans-serif } }
+@page { size: ${width}mm ${height}mm; margin: 12mm 18mm 16mm; @bottom-left { content: counter(page); font: 8.5pt 'Inter Variable', sans-serif } @bottom-right { content: ${JSON.stringify(title)}; font: 8.5pt 'Inter Variable', sans-serif } }
 @page :first { @bottom-left { content: '' } @bottom-right { content: '' } }
 ${look}
 </style>

@@ -20,7 +20,7 @@ import { renderHandout } from './handout.ts'
 import { writeClient } from './write-client.ts'
 
 /** In points. Must match `@page` in handout.ts. */
-const MARGINS = { top: 45, bottom: 62 }
+const MARGINS = { top: 34, bottom: 45 }
 /**
  * A page that is less full than this holds only a few leftover lines. The line height is reduced in steps to avoid it.
  */

@@ -1,4 +1,13 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -10,6 +19,10 @@ import { prepareDeckReading } from '../../src/build/reading-view/prepare-from-de
 
 function createLesson(file: string, list = `[${file}]`, body = `## Start\n\nDownload [it](<./${file}>) now.`): string {
   return `---\ntitle: Lab\nlang: en\ndownloads: ${list}\n---\n\n${body}\n`
+}
+
+function createNotebook(source: string, metadata = {}, notebookMetadata = {}): string {
+  return JSON.stringify({ cells: [{ cell_type: 'code', source, metadata }], metadata: notebookMetadata })
 }
 
 function writeFiles(files: Record<string, string>): string {
@@ -35,7 +48,8 @@ it.each([
   ['page.html', '<p>Hi<svg></svg>', 'bin'],
   ['Dockerfile', 'FROM a', 'bin'],
   ['steps.md', '# Steps\n\n- One\n', 'bin'],
-  ['a.ipynb', '{"cells":[{"source":["Hi"]}]}', 'ipynb'],
+  ['a.ipynb', createNotebook('#| label: a\nx = 1', { jupyter: { outputs_hidden: false } }), 'ipynb'],
+  ['student.ipynb', createNotebook('# YOUR CODE HERE', { nbgrader: { solution: true } }), 'ipynb'],
 ])('publishes %s unchanged', async (name, content, extension) => {
   const { deck, text, published } = await compileFiles({ 'lab.md': createLesson(name), [name]: content })
   expect(deck.problems).toEqual([])
@@ -57,12 +71,57 @@ it.each([
   ['draft.md', 'draft', '---\r\ndraft: true\r\n---\r\nText'],
   ['a.docx', 'PDF', 'a'],
   ['a.csv', '20 MB', 'a'.repeat(20_000_001)],
-  ['a.ipynb', 'hidden', '{"cells":[{"metadata":{"tags":["remove-cell"]}}]}'],
+  ['a.ipynb', 'hidden', createNotebook('x', { tags: ['remove-cell'] })],
+  ['teacher.ipynb', 'hidden', createNotebook('x', { tags: ['instructor-only'] })],
+  ['otter.ipynb', 'hidden', createNotebook('x = 1 # SOLUTION')],
+  ['watson.ipynb', 'hidden', createNotebook('# @hidden_cell\nx')],
+  ['report.ipynb', 'hidden', createNotebook('x', {}, { hide_input: true })],
+  ['notes.ipynb', 'notes', createNotebook('x', { slideshow: { slide_type: 'notes' } })],
+  ['exercise.md', 'hidden', '```exercise\ngoal: Go\nsolved: [pod/a ready]\nsolution: [kubectl run a]\n```\n'],
+  ['comment.md', 'comments', '---\ntitle: A\n# The answer is 42\n---\nText'],
+  ['a.md.bak', 'notes', '<!-- note: 42 -->'],
+  ['a.mdown', 'notes', '<!-- note: 42 -->'],
+  ['deck.html', 'notes', '<aside class="notes">42</aside>'],
+  ['a.org', 'PDF', '* Answers :noexport:'],
+  ['a.ppsx', 'PDF', 'a'],
+  ['a.tiff', 'metadata', 'a'],
+  ['a.ppk', 'private key', 'PuTTY-User-Key-File-3: ssh-rsa'],
 ])('refuses %s: %s', async (name, reason, content) => {
   const { deck, published } = await compileFiles({ 'lab.md': createLesson(name), [name]: content })
   expect(deck.warnings).toEqual([expect.stringContaining(reason)])
   expect(published).toEqual([])
 })
+
+it.each(['.env', 'tls.key', '_exam.yaml', 'notes.md'])('refuses %s at either end of a symlink', async name => {
+  for (const [link, target] of [
+    [name, 'data'],
+    ['data', name],
+  ] as const) {
+    const folder = writeFiles({ 'lab.md': createLesson(link), [target]: 'Text %% 42 %%' })
+    symlinkSync(target, join(folder, link))
+    const { downloads } = await compileArticle(join(folder, 'lab.md'), { outDir: join(folder, '../out') })
+    expect(downloads).toEqual({})
+  }
+})
+
+it.each([
+  ['a.yaml', 'examples/a.yaml', 'fix the path'],
+  ['files', 'files/a.yaml', 'it is a folder'],
+])('does not take %s for %s', async (listed, existing, reason) => {
+  const { deck, published } = await compileFiles({ 'lab.md': createLesson(listed), [existing]: 'a' })
+  expect(deck.warnings).toEqual([expect.stringContaining(reason)])
+  expect(published).toEqual([])
+})
+
+it.each(['Dockerfile', 'page.html', 'a, b.yaml', 'app/__init__.py', 'é.yaml'.normalize('NFD')])(
+  'suggests a list that publishes %s',
+  async name => {
+    const { deck } = await compileFiles({ 'lab.md': createLesson(name, '[]'), [name]: 'a' })
+    const [, list = '[]'] = deck.problems[0]!.message.split('downloads: ')
+    const { published } = await compileFiles({ 'lab.md': createLesson(name, list), [name]: 'a' })
+    expect(published).toEqual(['a'])
+  },
+)
 
 it.each(Object.entries(BLOCK_MARKERS))('publishes nothing that is private by %s', async (_, { template }) => {
   const body = createArticle(fill(template, 'Get [it](a.yaml).'))

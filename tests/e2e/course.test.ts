@@ -16,12 +16,16 @@ import { waitForSlide } from './geometry.ts'
 import { serveFolder } from './serve.ts'
 
 const BASE = 'https://example.org/ponds/'
+const FORM = '<p>Count the newts'
+const FORM_PATH = `newts/downloads/count-html-${hashContent(FORM).slice(0, 8)}.bin`
 const FILES = {
   'index.md': '---\ntitle: Pond life\nauthor: Biology\nlang: en\n---\n',
   '2-frogs.md':
     '# Frogs\n\n## Eggs\n\nFrogs lay eggs, like [newts](10-newts.md#tails).\n\n<!-- note: Secret-note -->\n\n## Call\n\n![A call](clip.wav)\n\n## Jump\n\n![A jump](clip.webm)\n',
-  '10-newts.md': '# Newts\n\n## Skin\n\nNewts are smooth.\n\n## Tails\n\n{{#include _tails.md}}\n',
+  '10-newts.md':
+    '---\ndownloads: [count.html]\n---\n\n# Newts\n\n## Skin\n\nNewts are smooth. Fill in [the form](count.html).\n\n## Tails\n\n{{#include _tails.md}}\n',
   '_tails.md': 'Newts keep their tails.\n',
+  'count.html': FORM,
 }
 
 let folder: string
@@ -56,6 +60,8 @@ afterAll(async () => {
 it('prints what it publishes, and publishes no speaker note', async () => {
   expect(summary).toMatch(/frogs\/ +Frogs, \d+ slides, from .*2-frogs\.md\n.*newts\/ +Newts, \d+ slides/)
   expect(summary).toMatch(/Included: .*_tails\.md, in .*10-newts\.md/)
+  expect(summary).toMatch(/Download: .*count\.html, in .*10-newts\.md/)
+  expect(await readFile(join(site, 'newts/sw.js'), 'utf8')).not.toContain('count-html')
   for (const file of listFilesRecursively([site]))
     expect(await readFile(file, 'utf8'), file).not.toContain('Secret-note')
 })
@@ -79,12 +85,24 @@ it('leads from the home page to a lesson, and from there to the slide or passage
   await page.close()
 })
 
+it.each(['newts/#/skin', 'newts/read/'])('saves a download under its own name from %s', async path => {
+  const page = await browser.newPage()
+  await page.goto(server.url + path)
+  const link = page.getByRole('link', { name: 'the form' })
+  const [download] = await Promise.all([page.waitForEvent('download'), link.click()])
+  expect(download.suggestedFilename()).toBe('count.html')
+  expect(await readFile(await download.path(), 'utf8')).toBe(FORM)
+  await page.close()
+})
+
 it.each([
-  ['slides.pdf', 'newts/#/tails'],
-  ['handout.pdf', 'newts/read/#tails'],
+  ['frogs/slides.pdf', 'newts/#/tails'],
+  ['frogs/handout.pdf', 'newts/read/#tails'],
+  ['newts/slides.pdf', FORM_PATH],
+  ['newts/handout.pdf', FORM_PATH],
 ])('links from %s to the public site', async (name, path) => {
   const { getDocument } = await import('pdfjs-dist/legacy/build/pdf.mjs')
-  const pdf = await getDocument({ data: new Uint8Array(await readFile(join(site, 'frogs', name))) }).promise
+  const pdf = await getDocument({ data: new Uint8Array(await readFile(join(site, name))) }).promise
   const urls: string[] = []
   for (let number = 1; number <= pdf.numPages; number++)
     urls.push(...(await (await pdf.getPage(number)).getAnnotations()).flatMap(({ url }) => url ?? []))

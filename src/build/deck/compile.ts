@@ -137,7 +137,7 @@ async function compileSources(
   })
   const drawn = await renderArticleDiagrams(assets.diagrams, article, output)
   const owners = [...(cited ? [{ ...cited, meta: cited.cited.meta }] : []), { article, path, meta: parsed.meta }]
-  const downloads = createDownloadLookup(owners, output, options.heldBack)
+  const downloads = await createDownloadLookup(owners, output, options.heldBack)
   const compileOptions = {
     ...finders,
     file,

@@ -1,14 +1,13 @@
 import type { ArticleMeta, DownloadLink, DownloadLookup } from '#compiler'
 import type { Problem } from '../format-problems.ts'
 import type { PublishedDownload } from './types.ts'
-import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path'
+import { basename, dirname, extname, join, normalize, relative, resolve, sep } from 'node:path'
 import { findSecrets, isSecretFile, SECRET_WARNING, toLinkedPath } from '#compiler'
 import { hashContent } from '../../cache.ts'
 import { isWithdrawn } from '../course/lesson-name.ts'
 import { isFolder, resolveRealPath } from '../safe-write/real-path.ts'
 import { toSlug } from './image-lookup.ts'
 import { findIncludedFile } from './include-lookup.ts'
-import { readDownload } from './read-download.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
 /** An article or an outline, which may list downloads. */
@@ -36,6 +35,26 @@ export interface DownloadFiles {
 
 /** Any other file is stored as `.bin`, so that no host serves it as a page or runs it. Its link restores its name. */
 const RE_INERT_EXTENSION = /^\.(?:ya?ml|json|toml|txt|csv|tsv|ipynb|pdf|zip|png|jpe?g|gif|webp|mp[34])$/
+/** Python, Helm, Jekyll and Sphinx require these names, so their underscore holds nothing back. */
+const RE_REQUIRED_NAME = /^(?:__[a-z]+__\.py|_helpers\.tpl|_config\.yml|_static)$/
+
+function hasSecretName(address: string): boolean {
+  return isSecretFile(address) || basename(address).startsWith('.')
+}
+
+function hasHeldBackName(path: string): boolean {
+  return normalize(path)
+    .split(sep)
+    .some(name => isWithdrawn(name) && !RE_REQUIRED_NAME.test(name))
+}
+
+/** Includes are also searched in other folders, where a file of the same name may be the lab's solution. */
+function isListedPath({ owner, address }: ListedFile, found: string): boolean {
+  if (address.startsWith('/')) return true
+
+  const folder = resolveRealPath(dirname(owner.path))
+  return [address, address.normalize('NFD')].some(name => resolveRealPath(resolve(folder, name)) === found)
+}
 
 function isSamePath({ owner, address }: ListedFile, linked: string): boolean {
   return resolve(dirname(owner.path), address) === resolve(dirname(owner.path), linked)
@@ -43,8 +62,7 @@ function isSamePath({ owner, address }: ListedFile, linked: string): boolean {
 
 function explainMissing({ owner, address }: ListedFile): string {
   if (isFolder(resolve(dirname(owner.path), address))) return 'it is a folder. List its files'
-  if (isSecretFile(address) || basename(address).startsWith('.'))
-    return 'it is named like a key file or a dotfile. If it is public, rename it'
+  if (hasSecretName(address)) return 'it is named like a key file or a dotfile. If it is public, rename it'
   return "it isn't in a visible folder of the article's project. Add the file, or fix the path"
 }
 
@@ -55,13 +73,21 @@ function explainMissing({ owner, address }: ListedFile): string {
  * @param output the deck's path
  * @param heldBack real paths of the lessons that the course doesn't publish
  */
-export function createDownloadLookup(owners: DownloadOwner[], output: string, heldBack: string[] = []): DownloadFiles {
+export async function createDownloadLookup(
+  owners: DownloadOwner[],
+  output: string,
+  heldBack: string[] = [],
+): Promise<DownloadFiles> {
   const listed = owners.flatMap(owner => owner.meta.downloads?.files.map(address => ({ owner, address })) ?? [])
   const results = new Map<ListedFile, PublishedDownload | undefined>()
   const published = new Map<string, PublishedDownload>()
   const files = new Map<string, Uint8Array>()
   const dependencies = new Set<string>()
   const problems: Problem[] = []
+  if (listed.length === 0) return { find: () => undefined, files, published, dependencies, listProblems }
+
+  // It loads Zod, which other decks don't need.
+  const { readDownload } = await import('./read-download.ts')
 
   function createProblem({ owner, address }: ListedFile, severity: Problem['severity'], reason: string): Problem {
     const message = `${address} is not published: ${reason}`
@@ -77,13 +103,13 @@ export function createDownloadLookup(owners: DownloadOwner[], output: string, he
     const site = createSiteResolver(owner.path)
     const path = findIncludedFile(owner.path, address, site)
     site.requestedPaths.forEach(requested => dependencies.add(requested))
-    if (!path) return refuse(file, explainMissing(file))
+    if (!path || hasSecretName(address) || !isListedPath(file, path)) return refuse(file, explainMissing(file))
 
     const fromArticle = relative(resolveRealPath(dirname(owner.path)), path)
-    if (fromArticle.split(sep).some(isWithdrawn)) return refuse(file, 'its name or folder holds it back. Rename it')
+    if ([address, fromArticle].some(hasHeldBackName)) return refuse(file, 'its name or folder holds it back. Rename it')
     if (heldBack.includes(path)) return refuse(file, "it is a held-back lesson. If it isn't, move it to a subfolder")
 
-    const content = readDownload(path)
+    const content = readDownload(path, address)
     if ('problem' in content) return refuse(file, content.problem)
 
     const source = join(dirname(owner.article), fromArticle)

@@ -232,7 +232,7 @@ export function generateServiceWorker(files: string[], onDemand: string[], conte
 
 /** Link preview images, PDFs, downloads, no-JavaScript fallbacks, the downloadable editor and the worker itself. */
 const RE_NEVER_CACHED =
-  /(?:^|\/)(?:cover\.png|desk\.html|share(?:\.\w+)?\.png|(?:slides|handout(?:-letter)?)\.pdf|sw\.js|downloads\/[^/]+|scenes\/.*\.svg)$/
+  /(?:^|\/)(?:cover\.png|desk\.html|share(?:\.\w+)?\.png|(?:slides|handout(?:-letter)?)\.pdf|sw\.js|downloads\/[^/]+-[\da-f]{8}\.\w+|scenes\/.*\.svg)$/
 /**
  * Cluster states total several megabytes, and a reader uses only one or two. The initial states for links are needed
  * only to open a link.

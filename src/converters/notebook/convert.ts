@@ -12,7 +12,7 @@ import { serializeImported } from '../serialize-markdown.ts'
 import { createWarningLog } from '../warnings.ts'
 import { demoteHeadings, extractMacros, hoistTitle, separateTagsFromText } from './markdown-cells.ts'
 import { convertOutputs, storeImage } from './outputs.ts'
-import { notebookSchema } from './schema.ts'
+import { parseNotebook } from './parse-notebook.ts'
 import { removeHiddenContent } from './visibility.ts'
 
 interface NotebookContext {
@@ -22,7 +22,6 @@ interface NotebookContext {
 }
 
 const RE_SLIDE = /^(?:sub)?slide$/
-const RE_FRONTMATTER = /^---\n[\s\S]*\n---\s*$/
 
 /** In Jupyter, a code fence or a comment ends with its cell. */
 function closeOpenBlock(markdown: string): string {
@@ -83,17 +82,8 @@ function convertCell(cell: NotebookCell, { language, images, warnings }: Noteboo
 
 /** @throws {Error} if the file isn't a notebook in format 4 */
 export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
-  const parsed = notebookSchema.safeParse(JSON.parse(decodeText(bytes, path).text))
-  if (!parsed.success) throw new Error('not a notebook in format 4', { cause: parsed.error })
-  const { metadata } = parsed.data
-  const cells = parsed.data.cells.map(cell => ({ ...cell, source: cell.source.replaceAll(/\r\n?/g, '\n') }))
-  const frontmatter = cells[0] && RE_FRONTMATTER.test(cells[0].source) ? cells.shift()?.source : undefined
-  const context: NotebookContext = {
-    language: (metadata.language_info?.name ?? metadata.kernelspec?.language ?? 'python').toLowerCase(),
-    images: createImageFiles(path),
-    warnings: createWarningLog(),
-  }
-  const execute = (frontmatter ?? '').replaceAll(/^\S.*/gm, '') + (metadata.hide_input === true ? '\necho: false' : '')
+  const { cells, frontmatter, language, execute } = parseNotebook(decodeText(bytes, path).text)
+  const context: NotebookContext = { language, images: createImageFiles(path), warnings: createWarningLog() }
   const blocks: string[] = []
   const isSlideshow = cells.filter(cell => RE_SLIDE.test(cell.metadata.slideshow?.slide_type ?? '')).length > 1
   const macros: string[] = []

@@ -11,6 +11,8 @@ const RE_HIDING_TAG =
 /** Classic Jupyter's extensions, Kaggle and Deepnote. */
 const INPUT_KEYS = ['hide_input', 'hideCode', '_kg_hide-input', 'is_code_hidden', 'deepnote_app_is_code_hidden']
 const OUTPUT_KEYS = ['collapsed', 'hideOutput', '_kg_hide-output', 'is_output_hidden', 'deepnote_app_is_output_hidden']
+/** The badge that Colab adds when it saves to GitHub, and doesn't show itself. */
+const COLAB_BADGE_ID = 'view-in-github'
 
 /** nbgrader's and Otter's delimiters, in a comment of any language. */
 const REGION = 'SOLUTION|HIDDEN TESTS|MARK SCHEME|TESTS'
@@ -46,8 +48,7 @@ function getVisibility({ metadata, source, cell_type: type }: NotebookCell, defa
   const isHidden =
     metadata.slideshow?.slide_type === 'skip' ||
     metadata.nbsphinx === 'hidden' ||
-    // The badge that Colab adds when it saves to GitHub, and doesn't show itself.
-    metadata.id === 'view-in-github' ||
+    metadata.id === COLAB_BADGE_ID ||
     isFoldedSolution ||
     tags.some(tag => RE_HIDING_TAG.test(tag)) ||
     isOff('include')
@@ -89,6 +90,16 @@ function removeSolutions({ source, cell_type: type, metadata }: NotebookCell, is
   const isAnswer = metadata.nbgrader?.solution === true && !isChanged && !RE_STUB.test(source)
   const text = isAnswer || kept.every(line => /^\W*…$|^\s*$/.test(line)) ? '' : kept.join('\n')
   return { source: text, isChanged: isChanged || isAnswer, isOpen: isOpen && (type === 'raw' || kept.length === 0) }
+}
+
+/** Whether a cell is a speaker note, or has hidden source or output. */
+export function isPrivateCell(cell: NotebookCell, defaults: string): boolean {
+  if (cell.metadata.id === COLAB_BADGE_ID) return false
+
+  const { showsInput, showsOutput, showsStdout } = getVisibility(cell, defaults)
+  const hidesOutput = cell.outputs.length > 0 && !(showsOutput && showsStdout)
+  const isNote = cell.metadata.slideshow?.slide_type === 'notes'
+  return isNote || !showsInput || hidesOutput || removeSolutions(cell, false).isChanged
 }
 
 /**

@@ -222,12 +222,19 @@ function readPublicLines(markdown: string, context: ReadContext): string[] {
   return listPublicLines(classified, { text, tree, report, bodyLine: 1 })
 }
 
-/** Whether Markdown has a comment, a note or hidden text, which a copy of its file would publish. */
+const RE_FRONTMATTER_COMMENT = /^[ \t]*#|\s#\s/m
+const RE_EXERCISE_FENCE = /(?:```|~~~)[ \t{.]*(?:exercise|task)\b/i
+const RE_SOLUTION_FIELD = /\bsolution["' ]*:/
+
+/** Whether Markdown has a comment, a note, a solution or hidden text, which a copy of its file would publish. */
 export function hasPrivateText(rawSource: string, file: string): boolean {
   const source = normalizeSource(rawSource)
   if (findInlineComments(source).length > 0) return true
+  if (RE_EXERCISE_FENCE.test(source) && RE_SOLUTION_FIELD.test(source)) return true
 
   const { meta, body, bodyLine, raw = '' } = splitFrontMatter(source, file)
+  if (RE_FRONTMATTER_COMMENT.test(raw)) return true
+
   const publicLines = readPublicLines(body, {
     file,
     report: createReporter(file),

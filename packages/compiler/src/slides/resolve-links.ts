@@ -4,12 +4,10 @@ import type { Slide } from '../slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { decodeUrl } from '../article/decode-url.ts'
 import { getStartLine } from '../markdown/nodes.ts'
-import { createDownloadResolver, toDownloadNode, toLinkedPath } from './download-links.ts'
+import { createDownloadResolver, suggestDownload, toDownloadNode } from './download-links.ts'
 import { createAnchorResolver } from './route-aliases.ts'
 
 const RE_WEB = /^(?:https?:\/\/|mailto:|tel:)/i
-/** Any extension but a page's. */
-const RE_FILE = /\.(?!(?:mdx?|markdown|html?|php|aspx?)$)[a-z][a-z\d]*$/i
 const RE_ANY_SCHEME = /^[a-z][a-z0-9+.-]*:/i
 
 /**
@@ -72,18 +70,14 @@ function reportBrokenLinks(links: BrokenLink[], where: string, { report }: Artic
   const urls = [...new Set(sorted.map(({ url }) => truncateUrl(url)))]
   const others = urls.length - MAX_LISTED_URLS
   const named = urls.slice(0, others > 1 ? MAX_LISTED_URLS : undefined).join(', ')
-  const file = sorted.map(({ url }) => toLinkedPath(url)).find(path => RE_FILE.test(path))
-  const fileFix =
-    file && where === 'outside the deck'
-      ? `To publish a file, add it to the front matter: downloads: [${file}]`
-      : undefined
+  const fileFix = where === 'outside the deck' ? suggestDownload(sorted.map(({ url }) => url)) : ''
   if (sorted.length > 0) {
     report.warn(
       sorted[0]!.line,
       urls.length === 1
-        ? `link to ${named} leads ${where}, so only its text is kept. ${fileFix ?? 'Fix the anchor or use a full URL'}`
+        ? `link to ${named} leads ${where}, so only its text is kept. Fix the anchor or use a full URL${fileFix}`
         : `links to ${named}${others > 1 ? ` and ${others} others` : ''} lead ${where}, ` +
-            `so only their text is kept. ${fileFix ?? 'Fix the anchors or use full URLs'}`,
+            `so only their text is kept. Fix the anchors or use full URLs${fileFix}`,
       'broken-link',
     )
   }

@@ -55,7 +55,7 @@ it('exports one HTML file that plays its clicks from disk, without a request', a
   await copyFile(resolveProjectPath('tests/fixtures/red-rectangle.webm'), join(folder, 'clip.webm'))
   await copyFile(resolveProjectPath('tests/fixtures/media-metadata/clip.wav'), join(folder, 'clip.wav'))
   await exportCommand.execute([join(folder, 'ponds.md'), '--format', 'html'])
-  expect((await readFile(out, 'utf8')).match(/data:image\/jpeg/g)).toHaveLength(1)
+  expect((await readFile(out, 'utf8')).match(/data:image\/jpeg;base64,/g)).toHaveLength(1)
 
   const page = await browser.newPage({ hasTouch: true })
   const requests: string[] = []

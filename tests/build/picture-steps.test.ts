@@ -1,8 +1,15 @@
 import type { SlideConfig } from '#compiler/config'
-import { expect, it } from 'vitest'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { renderFigures } from '../../src/build/reading-view/article-pictures.ts'
 import { prepareReading } from '../../src/build/reading-view/build.ts'
 import { extractHtmlText } from '../../src/build/reading-view/html-text.ts'
 import { insertPictures } from '../../src/build/reading-view/passages.ts'
+import { renderDiagramSteps } from '../../src/build/reading-view/render-diagram-steps.ts'
+import { getPictureFile } from '../../src/build/reading-view/render-picture.ts'
+import { writePictures } from '../../src/build/reading-view/write-pictures.ts'
 import { listPrintedSteps } from '../../src/components/picture-steps.ts'
 
 const OPTIONS = { file: 'a.md', links: {}, slideOf: () => undefined }
@@ -78,4 +85,39 @@ it("shows an article's captioned diagram in its place, and prints its summary", 
   const html = insertPictures(reading.passages.at(-1)!, context.pictures, ({ steps }) => `<p>${steps[0]!.caption}</p>`)
   expect(extractHtmlText(html)).toBe('Above.\nA starts.\nBelow.')
   expect(listPrintedSteps([...context.pictures.values()][0]!.steps)).toMatchObject([{ caption: 'Done.' }])
+})
+
+it('repeats a caption in the text only if plain text changes its meaning', async () => {
+  const list = '<!-- slide: captions -->\n\n1. 10<sup>3</sup> pods.\n2. H<sub>2</sub>O.\n3. ~~Three~~ two.'
+  expect((await readSection(list, ILLUSTRATION)).lines).toEqual(['PICTURE', 'Three two.'])
+})
+
+it('prints every step of a drawing that has a caption', async () => {
+  const { reading } = await prepareReading({ ...OPTIONS, source: '# T\n\n## A\n\nText.\n' })
+  const figures = [{ id: 'a~1', name: 'a', position: '', altText: '', captions: ['One.', '', 'Three.'] }]
+  const pictures = renderFigures(
+    { ...reading, passages: [{ ...reading.passages[0]!, figures }] },
+    { drawings: new Map([['a', '<svg data-clicks="2"><g/></svg>']]) },
+  )
+  expect(listPrintedSteps(pictures.get('a~1')!.steps).map(({ caption }) => caption)).toEqual(['One.', 'Three.'])
+})
+
+it('uses a portrait diagram only if it has a node of each step', () => {
+  const portrait = '<svg class="diagram"><g class="node" data-node="a"/></svg>'
+  const wide = portrait.replace('</svg>', '<g class="node" data-node="b"/></svg>')
+  const renderPortrait = (steps: string[][]) =>
+    renderDiagramSteps({ wide, portrait }, 'id', { steps })[0]!.frame.portrait
+
+  expect(renderPortrait([['a', 'b']])).toBe(portrait)
+  expect(renderPortrait([['a'], ['b']])).toBeUndefined()
+})
+
+it("defines the colours of a diagram's marks in its image", async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'pictures-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  const picture = { steps: [{ frame: { wide: '<svg class="diagram"></svg>' } }] }
+  await writePictures(new Map([['a', picture]]), folder)
+
+  const svg = await readFile(join(folder, `${getPictureFile(picture)}.0.svg`), 'utf8')
+  for (const name of ['good', 'bad', 'accent-ink']) expect(svg).toContain(`--${name}:`)
 })

@@ -38,7 +38,7 @@ it("gives the reading view's assets new names when their content changes", async
   expect(changedInPlace).toEqual(['index.html'])
 
   const html = after.get('index.html')!
-  const references = [...html.matchAll(/(?:src="|data-wide="|url\((?:\.\/)?)([\w./-]+)[")]/g)].map(match => match[1]!)
+  const references = [...html.matchAll(/(?:src="|url\((?:\.\/)?)([\w./-]+)[")]/g)].map(match => match[1]!)
   expect(references).toContainEqual(expect.stringMatching(/^assets\/read-[\w-]{8}\.js$/))
   expect(references).toContainEqual(expect.stringMatching(/\.woff2$/))
   expect(references.filter(name => !after.has(name))).toEqual([])

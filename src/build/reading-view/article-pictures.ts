@@ -21,6 +21,8 @@ function renderDrawingSteps(svg: string, captions?: readonly string[], altText?:
     ...step,
     frame: { wide: renderDrawingState(labelled, step.frame) },
     altText,
+    // The captions are the article's text, which the handout has nowhere else.
+    isPrinted: step.isPrinted || Boolean(step.caption),
   }))
 }
 

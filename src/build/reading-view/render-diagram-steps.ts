@@ -25,6 +25,11 @@ function listPageSteps(svg: string, options: DiagramStepOptions, written?: reado
   return summary ? [...shown, summary] : shown.map(step => ({ ...step, isPrinted: Boolean(step.caption) }))
 }
 
+/** `%% portrait` may leave out every node that a step is about. */
+function showsStep(svg: string, { frame: { highlighted } }: DiagramStep): boolean {
+  return highlighted.some(id => svg.includes(`data-node="${id}"`))
+}
+
 /** Renders each step of a diagram, with element IDs that start with `id`. */
 export function renderDiagramSteps(
   { wide, portrait }: SvgFrame,
@@ -32,10 +37,13 @@ export function renderDiagramSteps(
   options: DiagramStepOptions = {},
   written?: readonly string[],
 ): PageStep[] {
-  return listPageSteps(wide, options, written).map(({ frame, caption, isPrinted }, index) => ({
+  const steps = listPageSteps(wide, options, written)
+  const hasPortrait = !!portrait && steps.every(step => showsStep(portrait, step) || !showsStep(wide, step))
+
+  return steps.map(({ frame, caption, isPrinted }, index) => ({
     frame: {
       wide: renderFrame(wide, frame, `${id}-${index}-`),
-      portrait: portrait ? renderFrame(portrait, frame, `${id}-${index}-portrait-`) : undefined,
+      portrait: hasPortrait ? renderFrame(portrait, frame, `${id}-${index}-portrait-`) : undefined,
     },
     caption,
     isPrinted,

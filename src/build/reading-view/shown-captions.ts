@@ -6,10 +6,11 @@ import { extractHtmlText } from './html-text.ts'
 const RE_CAPTION_LIST = /<([ou]l)(?: start="\d+")? class="captions">((?:(?!<\/?[ou]l\b).)*)<\/\1>/gs
 const RE_ITEM = /<li\b.*?<\/li>/gs
 /** What a picture's caption, which is plain text, can't show. */
-const RE_RICH_CONTENT = /<(?:a|img|video|svg|pre|table)\b/
+const RE_RICH_CONTENT = /<(?:a|del|math|img|video|svg|pre|table)\b/
 const RE_WHITESPACE = /\s/g
 
-const compact = (text: string) => text.replace(RE_WHITESPACE, '')
+/** Plain text has `10³` where the markup has `10<sup>3</sup>`. */
+const compact = (text: string) => text.normalize('NFKC').replace(RE_WHITESPACE, '')
 
 /** The captions that a passage's pictures show. */
 export function listShownCaptions({ id, figures = [] }: ReadingPassage, pictures: PageContext['pictures']): string[] {

@@ -6,17 +6,20 @@ import { listShownSteps } from './page-picture.ts'
 import { getPictureFile } from './render-picture.ts'
 import { getStandaloneColourCss } from './scene-svg.ts'
 
+/** These style sheets need all tokens, and their dark colours apply only in a page. */
+const RE_STYLE_SHEET = /^<svg[^>]* class="(?:svg-)?(drawing|diagram)\b/
 const TEXT_CSS =
   ':is(.view-still,.picture-step,.street-picture){font:500 18px var(--font-sans);fill:var(--ink)}.night{background:var(--paper)}'
 
 /** Styles a file that is shown as an image, without JavaScript. Nested CSS has `&`, which XML allows only in CDATA. */
 async function createStyleTag(svg: string): Promise<string> {
   const readStyles = (name: string) => readFile(join(projectRoot, `src/styles/${name}.css`), 'utf8')
-  const css = svg.includes('class="svg-drawing"')
-    ? `${await readStyles('tokens')}${await readStyles('drawing')}:root{background:var(--paper)}`
+  const sheet = RE_STYLE_SHEET.exec(svg)?.[1]
+  const css = sheet
+    ? `${await readStyles('tokens')}${await readStyles(sheet)}:root{background:var(--paper)}`
     : `${await getStandaloneColourCss()}:root{--accent:var(--text-blue);--card:var(--raised)}${await readStyles('diagram')}`
 
-  return `<style><![CDATA[${css}${TEXT_CSS}:root{--line-weight:1.5px;--font-sans:Inter,system-ui,sans-serif}]]></style>`
+  return `<style><![CDATA[${css}${TEXT_CSS}:root{--line-weight:1.5px;--font-sans:Inter,Arial,sans-serif}]]></style>`
 }
 
 /** What the player loads: a scene's animation, or else each step's SVG. */

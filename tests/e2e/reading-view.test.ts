@@ -114,6 +114,18 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
     })
   })
 
+  it('gives a picture the height of a phone in landscape, and wraps a long word in its caption', async () => {
+    await open(`${language}/read/#hub`, { ...phone, viewport: { width: 750, height: 340 } }, async page => {
+      const player = page.locator('.passage:has(#hub) .player')
+      await player.locator('.picture > *').waitFor()
+      expect((await player.evaluate(measureSteps)).flatMap(({ outside }) => outside)).toEqual([])
+      expect((await player.locator('.picture').boundingBox())!.height).toBeGreaterThan(200)
+
+      await player.locator('.now p').evaluate(caption => caption.append('x'.repeat(150)))
+      expect(await player.locator('.step-list').evaluate(list => list.scrollWidth - list.clientWidth)).toBe(0)
+    })
+  })
+
   it('shows each caption below its own frame without JavaScript', async () => {
     await open(`${language}/read/#hub`, { javaScriptEnabled: false }, async page => {
       const images = page.locator('.passage:has(#hub) li:has(p) img:visible')

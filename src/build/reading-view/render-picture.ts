@@ -42,7 +42,7 @@ function renderControls({ scene }: PagePicture, { translate, links }: PageContex
   const tryLink = canTry ? `<a class="try" href="${links.cluster}" hidden>${formatMessage('reading.try')}</a>` : ''
 
   return (
-    `<div class="step-controls"><span class="position"></span>${tryLink}` +
+    `<div class="step-controls"><span class="position"><bdi></bdi></span>${tryLink}` +
     `<button type="button" class="previous-step" aria-label="${formatMessage('scene.controls.previous')}"></button>` +
     `<button type="button" class="next-step">${formatMessage('scene.controls.next')}</button></div>`
   )

@@ -7,7 +7,7 @@ function setupPlayer(figure: HTMLElement, messages: Record<string, string>): voi
   const stage = figure.querySelector<HTMLElement>('.stage')!
   const list = figure.querySelector('.step-list')!
   const items = [...list.querySelectorAll('li')]
-  const position = figure.querySelector('.position')
+  const position = figure.querySelector('.position bdi')
   const previous = figure.querySelector('.previous-step')
   const next = figure.querySelector('.next-step')
   const tryLink = figure.querySelector<HTMLAnchorElement>('.try')
@@ -38,6 +38,7 @@ function setupPlayer(figure: HTMLElement, messages: Record<string, string>): voi
 
     step += offset
     render()
+    list.scrollTop = 0
     stage.scrollIntoView({ block: 'nearest' })
   }
 

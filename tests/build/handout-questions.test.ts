@@ -1,24 +1,31 @@
 import { expect, it } from 'vitest'
 import { buildReadingView } from '#compiler'
 import { renderHandout } from '../../src/build/reading-view/handout.ts'
+import { resolveDrawing } from '../../src/drawings/resolve-drawing.ts'
 import { readMessages } from '../../src/locales/read.ts'
 import { createTranslator } from '../../src/locales/translate.ts'
 
 const QUESTION = '<!-- slide: question QUESTION? -->\n\n'
 const ANSWER = '<!-- answer: KEY -->\n\n'
+const DRAWING = '<svg viewBox="0 0 868 330"><text class="blue" x="99" y="99" data-click="1">a</text></svg>'
 const SCENE = '```scene\nkubectl get pods\n```\n\n'
 
 /** Lists the upper-case words of a passage, in the handout's order. */
 function listParts(body: string, captions: string[]): string {
   const steps = captions.map(caption => ({ caption, frame: { wide: '<svg></svg>' }, isPrinted: true }))
+  const reading = buildReadingView(`# Pods\n\n## Why? {#topic}\n\n${body}`, {
+    file: 'a.md',
+    findImage: file => resolveDrawing(DRAWING, { file, hash: () => '0' })!.image,
+    hasSteps: () => true,
+  })
+  const id = reading.passages.at(-1)!.figures?.[0]?.id ?? 'topic'
   const context = {
     translate: createTranslator('en', readMessages('en')),
-    pictures: new Map(steps.length > 0 ? [['topic', { steps }]] : []),
+    pictures: new Map(steps.length > 0 ? [[id, { steps }]] : []),
     getSlideRoute: () => undefined,
     links: {},
     exercises: new Map(),
   }
-  const reading = buildReadingView(`# Pods\n\n## Why? {#topic}\n\n${body}`, { file: 'a.md' })
   const [, text] = renderHandout(reading, context, 'a4').split(/<\/header>|class="answers"/)
 
   return text!
@@ -37,4 +44,9 @@ it.each([
   [`${QUESTION}TEXT`, [], 'TEXT QUESTION LINES'],
 ])('asks before it answers: %j with the steps %j', (body, captions, order) => {
   expect(listParts(body, captions)).toBe(order)
+})
+
+it('asks with the first step of a drawing in the text', () => {
+  const parts = listParts(`${QUESTION}ABOVE\n\n![a](a.drawing.svg)\n\nBELOW`, ['FIRST', 'LAST'])
+  expect(parts).toBe('ABOVE FIRST QUESTION LINES LAST BELOW')
 })

@@ -98,28 +98,35 @@ function renderAnswerSpace(passage: ReadingPassage, asked: NumberedQuestion | un
 }
 
 /** Asks with the picture's first step, as the presenter does. The text and the later steps give the answer away. */
-function askBeforeAnswer(passage: ReadingPassage, pictures: PageContext['pictures'], answerSpace: string): string {
-  const [first, ...later] = pictures.get(passage.id)!.steps
+function askBeforeAnswer(
+  passage: ReadingPassage,
+  pictureId: string,
+  pictures: PageContext['pictures'],
+  answerSpace: string,
+): string {
+  const [first, ...later] = pictures.get(pictureId)!.steps
   const asking = first!.caption === (passage.question ?? passage.title) ? { frame: first!.frame } : first!
   const question = `<div class="asking">${renderSteps([asking])}${answerSpace}</div>`
   const answer = renderSteps(listPrintedSteps(later))
   const renderText = (own: string) =>
-    insertPictures(passage, pictures, (picture, id) => (id === passage.id ? own : renderPicture(picture)))
+    insertPictures(passage, pictures, (picture, id) => (id === pictureId ? own : renderPicture(picture)))
 
-  // The text above a `scene` block introduces it.
-  return passage.config.scene === SCENE_BLOCK ? renderText(question + answer) : question + renderText(answer)
+  // A picture that the author placed is introduced by the text above it.
+  const isPlaced = passage.config.scene === SCENE_BLOCK || pictureId !== passage.id
+  return isPlaced ? renderText(question + answer) : question + renderText(answer)
 }
 
 function renderPassage(passage: PagePassage, pictures: PageContext['pictures'], answerSpace: string): string {
-  const { id, kind, level, titleHtml, isUntitled, question } = passage
+  const { id, kind, level, titleHtml, isUntitled, question, figures = [] } = passage
   const heading = isUntitled
     ? `<span id="${escapeHtml(id)}"></span>`
     : `<h${level} id="${escapeHtml(id)}" class="${kind}">${titleHtml}</h${level}>`
   if (kind === 'name') return heading
 
-  const picture = pictures.get(id)
+  const pictureId = !pictures.has(id) && figures.length === 1 ? figures[0]!.id : id
+  const picture = pictures.get(pictureId)
   if (answerSpace && picture && !picture.isQuestion && (question || picture.steps.length > 1))
-    return `<section class="${kind}-passage">${heading}${askBeforeAnswer(passage, pictures, answerSpace)}</section>`
+    return `<section class="${kind}-passage">${heading}${askBeforeAnswer(passage, pictureId, pictures, answerSpace)}</section>`
 
   const content = splitTerminalQuestion(passage)?.typed ?? insertPictures(passage, pictures, renderPicture)
   // If the heading asks, the space for the answer must be on its page.

@@ -9,7 +9,12 @@ import { PORTRAIT_SIZE as SIX_PICTURES_SIZE } from './illustrations/six-pictures
 
 type ViewBox = readonly [x: number, y: number, width: number, height: number]
 
-/** The area that contains all steps, by component. Up to 612 × 704, a phone shows 18 px text at 11 px. */
+const RE_FONT_SIZE = /(?<= font-size=")[\d.]+/g
+
+/** The room for a picture on a 360 × 640 phone, and the smallest text there, in px. */
+const PHONE = { width: 352, height: 410, fontSize: 12 }
+
+/** The area that contains all steps, by component. */
 export const PORTRAIT_VIEW_BOXES: Readonly<Record<string, ViewBox>> = {
   CloudControllers: [0, -12, 610, 522],
   ClusterInfo: [0, 30, 560, 400],
@@ -22,15 +27,27 @@ export const PORTRAIT_VIEW_BOXES: Readonly<Record<string, ViewBox>> = {
   FiveChecks: [0, 0, 560, 740],
   FourWords: [-48, 38, 506, 722],
   LandscapeLayers: [0, 22, 652, 614],
-  NodeJars: [0, -4, 610, 420],
-  OrderOrGoal: [-8, 0, 424, 786],
-  SameDoor: [-3, 0, 646, 386],
+  NodeJars: [-2, -32, 610, 452],
+  OrderOrGoal: [-28, -24, 464, 838],
+  SameDoor: [-8, 0, 624, 420],
   SixPictures: [0, 0, ...SIX_PICTURES_SIZE],
   StaticPods: [302, -254, 568, 634],
   UsageOrRequests: [-10, 26, 410, 724],
-  WhoRunsWhat: [0, -10, 646, 412],
+  WhoRunsWhat: [-8, -10, 654, 412],
   WorkerNode: [0, -112, 612, 614],
   WrongChain: [0, -4, 554, 712],
+}
+
+/** Raises the labels that a small phone would show too small. The portrait layouts leave room for that. */
+export function enlargeSmallText(svg: string, width: number, height: number): string {
+  const scale = Math.min(PHONE.width / width, PHONE.height / height)
+  const minSize = Math.ceil((10 * PHONE.fontSize) / scale) / 10
+  // Hinting would widen small labels beyond their boxes.
+  const style = `font-size:${minSize}px;text-rendering:geometricPrecision`
+
+  return svg
+    .replace(RE_FONT_SIZE, size => String(Math.max(Number(size), minSize)))
+    .replace(' viewBox=', ` style="${style}" viewBox=`)
 }
 
 export async function renderPortrait(
@@ -52,5 +69,8 @@ export async function renderPortrait(
       height,
     }),
   )
-  return svg.replace('>', () => `><title>${escapeHtml(frame.altText ?? frame.caption ?? '')}</title>`)
+  return enlargeSmallText(svg, width, height).replace(
+    '>',
+    () => `><title>${escapeHtml(frame.altText ?? frame.caption ?? '')}</title>`,
+  )
 }

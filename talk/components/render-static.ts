@@ -33,7 +33,7 @@ import { drawUsageOrRequests } from './illustrations/usage-or-requests.ts'
 import { drawWhoRunsWhat } from './illustrations/who-runs-what.ts'
 import { drawWorkerNode } from './illustrations/worker-node.ts'
 import { drawWrongChain } from './illustrations/wrong-chain.ts'
-import { renderPortrait } from './render-portrait.ts'
+import { enlargeSmallText, renderPortrait } from './render-portrait.ts'
 import { StrandPicture } from './strand/StrandPicture.ts'
 import { getStreetLabels } from './street/labels.ts'
 import { getStreetCaption, STREET_STEPS } from './street/steps.ts'
@@ -56,7 +56,7 @@ async function renderStreet(
   description: string,
 ): Promise<string> {
   const svg = await renderToString(h(StreetPicture, { view, step, language, isPortrait }))
-  return svg
+  return (isPortrait ? enlargeSmallText(svg, 664, 930) : svg)
     .replace(
       'class="street-picture"',
       `xmlns="http://www.w3.org/2000/svg" class="street-picture${view === 'morning' ? '' : ' night'}"`,
@@ -64,7 +64,7 @@ async function renderStreet(
     .replace(
       /viewBox="[^"]*" aria-hidden="true"/,
       isPortrait
-        ? 'viewBox="34 80 636 902" width="636" height="902" role="img"'
+        ? 'viewBox="20 66 664 930" width="664" height="930" role="img"'
         : 'viewBox="36 8 1208 604" width="868" height="434" role="img"',
     )
     .replace('>', () => `><title>${escapeHtml(description)}</title>`)

@@ -1,4 +1,5 @@
 import type { SlideConfig } from '#compiler/config'
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { PORTRAIT_VIEW_BOXES } from '../../talk/components/render-portrait.ts'
 import illustrations from '../../talk/components/render-static.ts'
@@ -7,9 +8,11 @@ const RE_TEXT = /<text[^>]*>([^<]*)</g
 const RE_FONT_SIZE = /font-size="([\d.]+)"/g
 const RE_VIEW_BOX = /viewBox="([^"]*)"/
 
-/** The room for a picture on a 390 × 664 phone, in px. */
-const PHONE = { width: 374, height: 430 }
-const MIN_FONT_SIZE = 11
+/** The room for a picture on a 360 × 640 phone, above a three-line caption, in px. */
+const PHONE = { width: 352, height: 410 }
+const MIN_FONT_SIZE = 12
+
+const DIAGRAMS = ['apply-to-ready', 'control-plane', 'core-components', 'macro-architecture', 'ovh-kaas', 'own-nodes']
 
 const slides: SlideConfig[] = [
   ...Object.keys(PORTRAIT_VIEW_BOXES)
@@ -38,5 +41,14 @@ describe.each(['en', 'fr'] as const)('on a phone, in %s', language => {
       expect(readLabels(frame.portrait!)).toBe(readLabels(frame.wide))
       expect(getSmallestFontSize(frame.portrait!)).toBeGreaterThanOrEqual(MIN_FONT_SIZE)
     }
+  })
+
+  it.each(DIAGRAMS)('the diagram %s has a readable size', name => {
+    const svg = readFileSync(
+      new URL(`../../talk/diagrams/drawn/${name}.upright.${language}.svg`, import.meta.url),
+      'utf8',
+    )
+
+    expect(getSmallestFontSize(svg)).toBeGreaterThanOrEqual(MIN_FONT_SIZE)
   })
 })

@@ -3,10 +3,11 @@ import type { RenderedDiagram } from '../svg-utils.ts'
 import { drawRowLayout } from '../rows/draw.ts'
 import { parseRows, validateRows } from '../rows/parse.ts'
 import { placeWithLanes } from './place-with-lanes.ts'
-import { PORTRAIT_WIDTH } from './size.ts'
+import { MIN_PORTRAIT_FONT_SIZE, PORTRAIT_WIDTH } from './size.ts'
 
-/** Maximum height in px. */
-const height = 700
+/** In px: what a small phone shows at full width, and the limit for rows that don't fit in it. */
+const SCREEN_HEIGHT = 416
+const MAX_HEIGHT = 700
 
 /** Draws a flowchart in its `%% portrait …` rows. Unlisted nodes are omitted, so one node can represent several. */
 export function drawPortraitRows(layout: DiagramLayout, source: string, hash: string): RenderedDiagram {
@@ -19,10 +20,14 @@ export function drawPortraitRows(layout: DiagramLayout, source: string, hash: st
   const edges = layout.edges.filter(({ from, to }) => named.has(from) && named.has(to))
   const shown = { ...layout, nodes, groups, edges }
   validateRows(rows, shown)
-  return drawRowLayout(
-    shown,
-    rows,
-    { hash, steps: [] },
-    { ...placeWithLanes(shown, rows, { width: PORTRAIT_WIDTH, height }), height },
-  )
+
+  function draw(height: number): RenderedDiagram {
+    const placement = placeWithLanes(shown, rows, { width: PORTRAIT_WIDTH, height })
+    const drawing = drawRowLayout(shown, rows, { hash, steps: [] }, { ...placement, height })
+    // Hinting would widen small labels beyond their boxes.
+    return { ...drawing, svg: drawing.svg.replace(' viewBox=', ' text-rendering="geometricPrecision" viewBox=') }
+  }
+
+  const compact = draw(SCREEN_HEIGHT)
+  return compact.minFontSize >= MIN_PORTRAIT_FONT_SIZE ? compact : draw(MAX_HEIGHT)
 }

@@ -18,7 +18,7 @@ import { listBoxes } from './parse.ts'
 const FONT_SIZE = 15
 const LINE_HEIGHT = FONT_SIZE * 1.2
 /** Spacing in px: box padding, gap between messages, arrow length and frame indent. */
-const space = { inBox: 8, apart: 16, arrow: 44, frame: 10 } as const
+const space = { inBox: 6, apart: 13, arrow: 44, frame: 10 } as const
 
 type Message = SequenceRow & { kind: 'message' }
 
@@ -117,7 +117,7 @@ export function drawSequenceList(
       other?.draw(middle) ?? '',
       `<g class="edge${dashed ? ' dashed' : ''}" data-from="${ids[0]}" data-to="${ids[1]}">${arrow}</g>`,
     )
-    y += height + 6
+    y += height + 2
     for (const text of texts.filter(Boolean)) {
       const lines = wrapText(text, FONT_SIZE, FONT_WEIGHTS.words, right - left)
       parts.push(`<g class="edge">${drawTextBlock(lines, left, y)}</g>`)

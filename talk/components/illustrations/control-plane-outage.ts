@@ -47,6 +47,7 @@ const OUTAGES = [
 
 const LANDSCAPE_LAYOUT = {
   planeX: 266,
+  rulesWidth: 177,
   kubectlY: 32,
   request: [
     [125, 55],
@@ -55,12 +56,13 @@ const LANDSCAPE_LAYOUT = {
   refusal: { path: 'M125 55H256', x: 264, y: 55 },
   noAnswer: { x: 187, y: 44 },
   figure: { x: 0, y: 126, w: 236, h: 62 },
-  jar: { x: 268, pitch: 155, w: 132, y: 128, h: 80 },
+  jar: { x: 268, pitch: 155, w: 132, y: 128, h: 80, inset: 8 },
   strip: { x: 0, y: 310, w: 868, h: 33 },
   eventBaselines: [371, 371, 371, 371],
 } as const
 const PORTRAIT_LAYOUT = {
   planeX: 4,
+  rulesWidth: 186,
   kubectlY: -84,
   request: [
     [63, -38],
@@ -69,7 +71,7 @@ const PORTRAIT_LAYOUT = {
   refusal: { path: 'M63 -38V14', x: 63, y: 22 },
   noAnswer: { x: 140, y: -4 },
   figure: { x: 360, y: -80, w: 236, h: 62 },
-  jar: { x: 134, pitch: 120, w: 112, y: 128, h: 80 },
+  jar: { x: 146, pitch: 117, w: 110, y: 128, h: 80, inset: 4 },
   strip: { x: 0, y: 310, w: 608, h: 33 },
   eventBaselines: [371, 423, 397, 371],
 } as const
@@ -119,7 +121,7 @@ export function drawControlPlaneOutage(language: Language, isPortrait = false): 
     const isLost = hasLostNode && pod === 'C'
     const spare = hasLostNode ? red : getColour('kube-scheduler')
     const lane = {
-      from: [178, 236 + index * 16],
+      from: [layout.rulesWidth + 1, 236 + index * 16],
       to: [centre, bottom + 2],
       isFailing: isLost,
       phase: index / 3,
@@ -130,11 +132,15 @@ export function drawControlPlaneOutage(language: Language, isPortrait = false): 
       pod
         ? [...drawPod(centre, jar.y + 39, 33, pod, isLost ? 'lost' : 'runs'), ...drawVisitorLane(lane).shapes]
         : [
-            createRect(x + 8, jar.y + 6, jar.w - 16, jar.h - 14, { stroke: spare, width: 2, dash: DASH }),
+            createRect(x + jar.inset, jar.y + 6, jar.w - 2 * jar.inset, jar.h - 14, {
+              stroke: spare,
+              width: 2,
+              dash: DASH,
+            }),
             ...drawLines(centre, jar.y + 34, t(hasLostNode ? 'no-new-pod' : 'free'), {
               ...middle,
               size: 20,
-              weight: 680,
+              weight: isPortrait ? 500 : 680,
               fill: spare,
             }),
           ],
@@ -178,7 +184,7 @@ export function drawControlPlaneOutage(language: Language, isPortrait = false): 
         ...NODES.map((node, index) => drawNode(node, index, hasLostNode)),
         createPart('visitors', [
           drawVisitorFigure(layout.figure, figure),
-          drawServiceBox({ x: 1, y: 220, w: 177, h: 64 }, t('rules'), 'A · B · C'),
+          drawServiceBox({ x: 1, y: 220, w: layout.rulesWidth, h: 64 }, t('rules'), 'A · B · C'),
         ]),
         createPart('future', [drawTimeStrip(strip, [0, 1])?.shapes ?? []]),
         ...history.slice(0, step + 1),

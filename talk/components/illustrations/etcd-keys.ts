@@ -132,7 +132,12 @@ export function drawEtcdKeys(language: Language, isPortrait = false): Illustrati
         createPath('M0 272H230l26 26V373H0z', { fill: HIGHLIGHT.fill }),
         createPath('M230 272v26h26', { stroke: paper, width: 2 }),
         createText(12, 313, 'backup.db', { size: 24, weight: 750, fill: HIGHLIGHT.text }),
-        createText(12, 352, 'etcdctl snapshot save', { size: 19, weight: 600, fill: HIGHLIGHT.text, mono: true }),
+        createText(isPortrait ? 6 : 12, 352, 'etcdctl snapshot save', {
+          size: 19,
+          weight: 600,
+          fill: HIGHLIGHT.text,
+          mono: true,
+        }),
         drawRoute(layout.toBackup, hue, { width: 4 }),
       ],
       { at: layout.backup, comes: 'left', turn: 1 },

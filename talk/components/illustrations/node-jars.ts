@@ -53,13 +53,13 @@ export const shop = {
 const kubelet = getColour('kubelet')
 const scheduler = getColour('kube-scheduler')
 
-/** `fill` is the share of the width that the jars take. */
-const LANDSCAPE_LAYOUT = { width: 868, fill: 0.74 }
-const PORTRAIT_LAYOUT = { width: 606, fill: 0.9 }
+/** `fill` is the share of the width that the jars take, and `inset` the gap beside a block. */
+const LANDSCAPE_LAYOUT = { width: 868, fill: 0.74, inset: 6 }
+const PORTRAIT_LAYOUT = { width: 606, fill: 0.92, inset: 3 }
 
 /** Lays out jars side by side, at `cpu` px per CPU. */
 function createJarLayout(count: number, floor: number, cpu: number, isPortrait: boolean) {
-  const { width, fill } = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
+  const { width, fill, inset } = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const pitch = width / count
   const w = Math.round(pitch * fill)
   const leftOf = (at: number) => Math.round(at * pitch + (pitch - w) / 2)
@@ -88,7 +88,7 @@ function createJarLayout(count: number, floor: number, cpu: number, isPortrait: 
         (wished * (w - 20)) / Math.max(...lines.map(line => measureText(line, wished, 720))),
       )
       return [
-        createRect(leftOf(at) + 6, floor - (from + high) * cpu + 3, w - 12, high * cpu - 6, {
+        createRect(leftOf(at) + inset, floor - (from + high) * cpu + 3, w - 2 * inset, high * cpu - 6, {
           r: 3,
           ...style,
           ...(style.stroke && { width: 3 }),
@@ -148,8 +148,8 @@ function createChoiceParts(language: Language, isPortrait: boolean) {
           .map((line, nth) =>
             write(middleOf(at), floor - 70 + nth * 25, line, {
               ...middle,
-              size: isPortrait ? 19 : 21,
-              weight: 600,
+              size: 21,
+              weight: isPortrait ? 450 : 600,
               fill: soft,
             }),
           )
@@ -186,19 +186,20 @@ export function drawNodeQuestion(
   const getRoom = ({ lid }: Jar, at: number) => ((at + 0.87) / shown.length > 560 / 868 ? 220 : 316) - (lid ? 27 : 0)
   const scale = Math.min(39.5, ...shown.map((jar, at) => getRoom(jar, at) / jar.cpu))
   const { jar: drawJar, getCenterX, getTop, floor, width } = createJarLayout(shown.length, 344, scale, isPortrait)
-  const note = { ...middle, size: isPortrait ? 19 : 21, weight: 600, fill: soft }
+  const note = { ...middle, size: 21, weight: isPortrait ? 450 : 600, fill: soft }
   const parts = shown.map((jar, at) => {
     const x = getCenterX(at)
     const requested = jar.promised * scale
     const free = (jar.cpu - jar.promised) * scale
     const taint = jar.taint && free >= 70 ? (jar.taint === 'gpu' ? t('gpu-only') : jar.taint).split('\n') : []
+    const allocatable = t('allocatable', { count: jar.cpu }).replace(': ', isPortrait ? ':\n' : ': ')
     return createPart(jar.name, [
       drawJar(at, jar),
       taint.map((line, nth) => write(x, floor - requested - Math.min(70, free - 28) + nth * 25, line, note)),
       requested >= 28 ? [write(x, floor - requested / 2 + 7.5, t('requested'), note)] : [],
-      write(x, getTop(jar) - (jar.lid ? 37 : 10), t('allocatable', { count: jar.cpu }), {
+      drawLines(x, getTop(jar) - (jar.lid ? 37 : 10) - (isPortrait ? 24 : 0), allocatable, {
         ...middle,
-        size: isPortrait ? 18 : 20,
+        size: 20,
         weight: 650,
       }),
     ])

@@ -10,8 +10,8 @@ import {
   createText as write,
 } from '../../../src/kubernetes/view/draw/shapes.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
-import { createPart } from './frame-parts.ts'
-import { drawArrow, drawPerson, drawPod, middle } from './shapes.ts'
+import { createPart, moveParts } from './frame-parts.ts'
+import { drawArrow, drawLines, drawPerson, drawPod, middle } from './shapes.ts'
 
 /** The pods' IP addresses, and the Service's ClusterIP and NodePort. */
 export const facts = {
@@ -34,25 +34,27 @@ const LANDSCAPE_LAYOUT = {
   pitch: 307,
   centre: 434,
   askerX: 160,
-  label: { w: 236, size: 21.5 },
+  label: { w: 236, separator: ' · ', extraHeight: 0 },
+  door: { dx: 16, podDx: 38 },
   podRadius: 58,
   replacement: { dx: 188, size: 21 },
 } as const
 const PORTRAIT_LAYOUT = {
-  wide: 208,
-  pitch: 216,
-  centre: 320,
-  askerX: -10,
-  label: { w: 202, size: 19 },
-  podRadius: 44,
-  replacement: { dx: 148, size: 19 },
+  wide: 192,
+  pitch: 208,
+  centre: 304,
+  askerX: -22,
+  label: { w: 152, separator: ' ·\n', extraHeight: 26 },
+  door: { dx: 8, podDx: 48 },
+  podRadius: 38,
+  replacement: { dx: 132, size: 21 },
 } as const
 
 /** Pod IP addresses disappear with their pods, while a Service's ClusterIP and NodePort stay. */
 export function drawSameDoor(language: Language, isPortrait = false): IllustrationFrame[] {
   const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.same-door', language)
-  const { wide, pitch, centre, askerX } = layout
+  const { wide, pitch, centre, askerX, label, door } = layout
   const getLeft = (at: number) => at * pitch
   const drawMachines = (ground: number) =>
     createPart(
@@ -82,12 +84,17 @@ export function drawSameDoor(language: Language, isPortrait = false): Illustrati
   ])
   const getCenterX = (at: number) => getLeft(at) + wide / 2
   /** Draws a tag below each pod. */
-  const drawTags = (id: string, texts: readonly string[], colour: string, width = 152, size = 21.5) =>
+  const drawTags = (id: string, texts: readonly string[], colour: string, width = 152, extraHeight = 0) =>
     createPart(
       id,
       texts.flatMap((text, at) => [
-        createRect(getCenterX(at) - width / 2, 142, width, 36, { r: 18, fill: paper, stroke: colour, width: 2.5 }),
-        write(getCenterX(at), 167, text, { ...middle, size, weight: 650, fill: colour }),
+        createRect(getCenterX(at) - width / 2, 142, width, 36 + extraHeight, {
+          r: 18,
+          fill: paper,
+          stroke: colour,
+          width: 2.5,
+        }),
+        ...drawLines(getCenterX(at), 167, text, { ...middle, size: 21.5, weight: 650, fill: colour }),
       ]),
     )
   const addresses = drawTags(
@@ -97,10 +104,10 @@ export function drawSameDoor(language: Language, isPortrait = false): Illustrati
   )
   const labels = drawTags(
     'labels',
-    facts.pods.map(([, address]) => `app: web · ${address}`),
+    facts.pods.map(([, address]) => `app: web${label.separator}${address}`),
     proxy,
-    layout.label.w,
-    layout.label.size,
+    label.w,
+    label.extraHeight,
   )
   const onProxy = { ...middle, fill: getColour('kube-proxy', 'on') }
   const service = createPart('service', [
@@ -133,18 +140,18 @@ export function drawSameDoor(language: Language, isPortrait = false): Illustrati
   const doors = createPart(
     'doors',
     facts.pods.flatMap((_, at) => [
-      createRect(getLeft(at) + 16, lobby + 12, 110, floor - lobby - 14, { r: 0, fill: proxy }),
-      write(getLeft(at) + 71, lobby + 44, 'NodePort', { ...onProxy, size: 22, weight: 650 }),
-      write(getLeft(at) + 71, lobby + 76, String(facts.port), { ...onProxy, size: 27, weight: 750 }),
+      createRect(getLeft(at) + door.dx, lobby + 12, 110, floor - lobby - 14, { r: 0, fill: proxy }),
+      write(getLeft(at) + door.dx + 55, lobby + 44, 'NodePort', { ...onProxy, size: 22, weight: 650 }),
+      write(getLeft(at) + door.dx + 55, lobby + 76, String(facts.port), { ...onProxy, size: 27, weight: 750 }),
     ]),
     { comes: 'up', turn: 1 },
   )
-  const up = getLeft(1) + wide / 2 + 38
+  const up = getLeft(1) + wide / 2 + door.podDx
   const route = createPart(
     'way',
     [
-      createPath(`M${getLeft(2) + 71} 296V${floor - 2}`, { stroke: ink, width: 11, cap: 'butt' }),
-      createPath(`M${getLeft(2) + 16} ${lobby + 52}H${up + 14}a14 14 0 0 1 -14 -14V156`, {
+      createPath(`M${getLeft(2) + door.dx + 55} 296V${floor - 2}`, { stroke: ink, width: 11, cap: 'butt' }),
+      createPath(`M${getLeft(2) + door.dx} ${lobby + 52}H${up + 14}a14 14 0 0 1 -14 -14V156`, {
         stroke: ink,
         width: 11,
         cap: 'butt',
@@ -169,17 +176,23 @@ export function drawSameDoor(language: Language, isPortrait = false): Illustrati
       ],
     },
     {
-      parts: [drawMachines(208), ...drawPods([0, 0, -58]), replacement, labels, service, targets],
+      parts: [
+        drawMachines(208 + label.extraHeight),
+        ...drawPods([0, 0, isPortrait ? -50 : -58]),
+        replacement,
+        labels,
+        ...moveParts([service, targets], [0, label.extraHeight]),
+      ],
       isPrinted: true,
     },
     {
       parts: [
         ground,
         drawMachines(floor),
-        ...drawPods([38, 38, 38]),
+        ...drawPods(facts.pods.map(() => door.podDx)),
         doors,
         route,
-        createPart('visitor-2', [drawPerson(getLeft(2) + 25, 288, 92)]),
+        createPart('visitor-2', [drawPerson(getLeft(2) + door.dx + 9, 288, 92)]),
       ],
       isPrinted: true,
     },

@@ -119,7 +119,7 @@ export function drawUsageOrRequests(language: Language, isPortrait = false): Ill
         createText(centre, top + 116, fits ? t('fits') : 'Insufficient cpu', {
           ...middle,
           size: 19,
-          weight: 680,
+          weight: isPortrait ? 450 : 680,
           fill: colour,
         }),
         ...(fits ? drawTickBadge([x + JAR.w - 9, top + 3], owner) : createCross(x + JAR.w - 9, top + 3, 16)),

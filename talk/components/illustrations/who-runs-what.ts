@@ -36,7 +36,6 @@ const LANDSCAPE_LAYOUT = {
   examplesY: 63,
   bottom: 375,
   header: { baseline: 104, bottom: 116 },
-  providerSize: 22,
 } as const
 const PORTRAIT_LAYOUT = {
   grid: { x: 116, pitch: 178, w: 174 },
@@ -46,7 +45,6 @@ const PORTRAIT_LAYOUT = {
   examplesY: 39,
   bottom: 398,
   header: { baseline: 98, bottom: 130 },
-  providerSize: 19,
 } as const
 
 /** Who runs each layer of a cluster, by kind of offering, followed by the article's two examples. */
@@ -67,7 +65,7 @@ export function drawWhoRunsWhat(language: Language, isPortrait = false): Illustr
   const note = { ...middle, size: 19, fill: soft }
   const areas = createPart('areas', [
     Object.entries(ROWS).flatMap(([key, y]) =>
-      drawLines(0, y, wrap(t(`parts.${key}`)), { size: 19, weight: 600, fill: soft }),
+      drawLines(isPortrait ? -8 : 0, y, wrap(t(`parts.${key}`)), { size: 19, weight: 600, fill: soft }),
     ),
     createRect(getLeft(0), 130, grid.w, layout.bottom - 129, { fill: faint }),
     drawOwnArea(0, 190),
@@ -118,7 +116,7 @@ export function drawWhoRunsWhat(language: Language, isPortrait = false): Illustr
   const managed = createPart('managed', [createText(getLeft(0) + grid.w / 2, examplesY, examples, note)])
   // OVHcloud joins the managed offerings. The column's left is free, so the longer list extends there.
   const ovhcloud = t('cases.ovhcloud.name')
-  const ovhcloudWidth = measureText(ovhcloud, 19, 700) + 14
+  const ovhcloudWidth = measureText(ovhcloud, isPortrait ? 22 : 19, 700) + 14
   const ovhcloudX = getLeft(0) + (grid.w - ovhcloudWidth) / (isPortrait ? 2 : 1)
   const remark = t.has('cases.ovhcloud.text') && t('cases.ovhcloud.text')
   const highlighted = createPart('with-ovhcloud', [
@@ -133,7 +131,12 @@ export function drawWhoRunsWhat(language: Language, isPortrait = false): Illustr
     remark ? [createText(getLeft(0) + grid.w / 2, 369, `${ovhcloud} ${remark}`, { ...note, size: 18 })] : [],
   ])
   const provider = createPart('provider', [
-    drawName('cloud-provider', [getLeft(0) + grid.w / 2, 336], t('provider'), ink, layout.providerSize),
+    isPortrait
+      ? [
+          createSymbol('cloud-provider', getLeft(0) + grid.w / 2 - 13, 296, 26, ink),
+          createText(getLeft(0) + grid.w / 2, 344, t('provider'), { ...middle, size: 22, weight: 650 }),
+        ]
+      : drawName('cloud-provider', [getLeft(0) + grid.w / 2, 336], t('provider'), ink, 22),
   ])
   const anyHardware = createPart('any-hardware', [
     createRect(wide.x + 1, 304, wide.w - 2, layout.bottom - 304, { stroke: edge, width: 1.5, dash: DASH }),

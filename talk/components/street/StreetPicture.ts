@@ -56,7 +56,7 @@ const LAYOUTS: Record<'wide' | 'portrait', StreetLayout> = {
     machines: { x: 478, y: 492, w: 154, h: 84, gap: 37, r: 36 },
   },
   portrait: {
-    box: '34 80 636 902',
+    box: '20 66 664 930',
     columns: 2,
     right: 657,
     floor: 752,

@@ -33,7 +33,7 @@ export const PORTRAIT_VIEW_BOXES: Readonly<Record<string, ViewBox>> = {
   SixPictures: [0, 0, ...SIX_PICTURES_SIZE],
   StaticPods: [302, -254, 568, 634],
   UsageOrRequests: [-10, 26, 410, 724],
-  WhoRunsWhat: [-8, -10, 654, 412],
+  WhoRunsWhat: [-14, -10, 660, 412],
   WorkerNode: [0, -112, 612, 614],
   WrongChain: [0, -4, 554, 712],
 }

@@ -123,8 +123,8 @@ export function drawCncfLandscape(language: Language, isPortrait = false): Illus
     ...LEVELS.map(({ level, x }) => {
       const fill = level === 'graduated' ? highlight : ink
       return [
-        createText(x, 331, String(projects[level]), { size: 34, weight: 780, fill }),
-        createText(x, 358, level, { size: 20, weight: 550, fill }),
+        createText(isPortrait ? x - 8 : x, 331, String(projects[level]), { size: 34, weight: 780, fill }),
+        createText(isPortrait ? x - 8 : x, 358, level, { size: 20, weight: 550, fill }),
       ]
     }),
   ])
@@ -132,7 +132,11 @@ export function drawCncfLandscape(language: Language, isPortrait = false): Illus
     'categories',
     [
       createText(0, 42, t('heading', { shown: categories.length, all: categoryCount }), { size: 20, fill: soft }),
-      drawSquares([[layout.legend.x - measureText(t('legend'), 20) - 26, layout.legend.y - 15]], LARGE.size, highlight),
+      drawSquares(
+        [[layout.legend.x - measureText(t('legend'), isPortrait ? 23 : 20) - 26, layout.legend.y - 15]],
+        LARGE.size,
+        highlight,
+      ),
       createText(layout.legend.x, layout.legend.y, t('legend'), {
         size: 20,
         weight: 650,

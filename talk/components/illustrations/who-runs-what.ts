@@ -65,7 +65,11 @@ export function drawWhoRunsWhat(language: Language, isPortrait = false): Illustr
   const note = { ...middle, size: 19, fill: soft }
   const areas = createPart('areas', [
     Object.entries(ROWS).flatMap(([key, y]) =>
-      drawLines(isPortrait ? -8 : 0, y, wrap(t(`parts.${key}`)), { size: 19, weight: 600, fill: soft }),
+      drawLines(isPortrait ? -14 : 0, y, wrap(t(`parts.${key}`)), {
+        size: 19,
+        weight: isPortrait ? 500 : 600,
+        fill: soft,
+      }),
     ),
     createRect(getLeft(0), 130, grid.w, layout.bottom - 129, { fill: faint }),
     drawOwnArea(0, 190),

@@ -54,7 +54,8 @@ export async function findAlteredLiterals(url: string): Promise<string[]> {
   for (const file of files) {
     const code = readFileSync(join(projectRoot, file), 'utf8')
     // Skip modules that only Node loads.
-    if (/from '(?:node:|selfsigned)/.test(code) || /(?:render-static|locales.catalogs)\.ts$/.test(file)) continue
+    if (/from '(?:node:|selfsigned)/.test(code) || /(?:render-static|render-portrait|locales.catalogs)\.ts$/.test(file))
+      continue
     const original = file.endsWith('.vue') ? (/<script setup[^>]*>([\s\S]*?)<\/script>/.exec(code)?.[1] ?? '') : code
     const served = new Set(
       collectLiterals('served.js', await (await fetch(`${url}${file}`, { headers: { accept: '*/*' } })).text()),

@@ -209,6 +209,7 @@ it.runIf(hasKubectl)(
     await page.getByText('One word changes.').first().waitFor(WAIT_OPTIONS)
     await waitForObjectText(page, 'Deployment/web', 'nginx:1.26')
     await page.goto(`${site.url}read/`)
+    await page.getByRole('button', { name: 'Next step' }).click({ clickCount: 3 })
     await page.getByText('Its first pod.').first().waitFor(WAIT_OPTIONS)
     await site.close()
     const { pages } = await readPdf(await readFile(join(home, 'monday-site', 'slides.pdf')))

@@ -88,7 +88,11 @@ function findProblems({ steps, labels, unmodelled }: PlayedBlock, script: SceneS
       const message = `the output is too wide, so the slide leaves out ${droppedColumns.join(', ')}`
       diagnostics.push({ line, message, code: 'scene-text-cut', isNotice: true })
     }
-    for (const { line, text, total } of captions) {
+    for (const { line, text, click, total } of captions) {
+      if (clicks[0]?.command?.hasLateEnd && click === total && total === clicks.length - 1) {
+        const message = `the old pods are now gone one click later. If this caption says so, number it ${clicks.length}/${clicks.length}`
+        diagnostics.push({ line, message, code: 'scene-clicks-changed', isNotice: true })
+      }
       if (!matchesClickCount(total, clicks[0]?.command)) {
         const message = `the command now has ${clicks.length} ${clicks.length === 1 ? 'click' : 'clicks'}, not ${total}, so this caption isn't shown. Run "podium scenes FILE" to list them`
         diagnostics.push({ line, message, code: 'scene-clicks-changed', isNotice: true })

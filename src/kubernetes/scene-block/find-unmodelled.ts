@@ -15,6 +15,7 @@ export interface ExecutedCommand {
   pods: Pod[]
   claims: (KubernetesObject & { spec?: { storageClassName?: string }; status?: { phase?: string } })[]
   autoscalers: KubernetesObject[]
+  services: KubernetesObject[]
 }
 
 /** `isVisible`: a slide shows its effect. */
@@ -31,11 +32,14 @@ const RE_INTERNAL_FIELD =
   /\b(?:securityContext|dns\w+|host(?:Aliases|IPC|PID|Port|Users|nameOverride)|setHostnameAsFQDN|shareProcessNamespace|terminationMessage\w+|volumeMounts|volumeDevices|readOnly|imagePullSecrets|allocateLoadBalancerNodePorts|trafficDistribution)\b/
 const RE_INSPECTION = /\b(?:exec|logs|curl)\b/
 
-export function listObjects(cluster: Simulation): Pick<ExecutedCommand, 'pods' | 'claims' | 'autoscalers'> {
+export function listObjects(
+  cluster: Simulation,
+): Pick<ExecutedCommand, 'pods' | 'claims' | 'autoscalers' | 'services'> {
   return structuredClone({
     pods: list<Pod>(cluster, 'pods'),
     claims: list(cluster, 'persistentvolumeclaims'),
     autoscalers: list(cluster, 'horizontalpodautoscalers'),
+    services: list(cluster, 'services'),
   })
 }
 
@@ -113,7 +117,27 @@ const findAutoscalers: Rule = ({ autoscalers, isSetup }, later) =>
     !isSetup || later.some(({ command, isSetup }) => !isSetup && /\bhpa\b|autoscal/i.test(command.text)),
   ])
 
-const RULES = [findIgnoredFields, findUnboundClaims, findUnknownProbes, findStaleVolumes, findAutoscalers]
+/** A scene finds its Service by name alone, and draws the one that kubectl wrote last. */
+const findAmbiguousServices: Rule = ({ services }, later) => {
+  const names = services.map(({ metadata }) => metadata.name)
+  const written = later.flatMap(({ record }) => record.writes).findLast(({ resource }) => resource === 'services')
+
+  return names
+    .filter((name, index) => names.indexOf(name) !== index)
+    .map(name => [
+      `two Services named "${name}": the scene can show the other one's pods. Rename one`,
+      written?.name === name,
+    ])
+}
+
+const RULES = [
+  findIgnoredFields,
+  findUnboundClaims,
+  findUnknownProbes,
+  findStaleVolumes,
+  findAutoscalers,
+  findAmbiguousServices,
+]
 
 /** Reports each feature once, at the first command that uses it. */
 export function findUnmodelledFeatures(commands: readonly ExecutedCommand[]): UnmodelledFeature[] {

@@ -62,7 +62,7 @@ describe('clicks', () => {
       'kubectl delete pod A',
     )
     expect([captions[2], captions[4], captions.length]).toEqual(['New.', 'Up.', 6])
-    expect(diagnostics).toEqual([])
+    expect(diagnostics).toMatchObject(total === 4 ? [{ isNotice: true, message: expect.stringContaining('5/5') }] : [])
   })
 
   it('leave out a late end rather than exceed the limit', async () => {
@@ -261,4 +261,12 @@ it.each([
   ['for i in $(seq 1 100000); do kubectl create configmap c$i; done', 'Shorten its loop'],
 ])('says what to write instead of %j', async (command, advice) => {
   await expect(play(command)).rejects.toThrow(advice)
+})
+
+it('warns that it confuses two Services with one name', async () => {
+  const create = 'kubectl create service clusterip web --tcp=80'
+  const { diagnostics } = await play('kubectl create namespace b', create, `${create} -n b`)
+  expect(diagnostics).toEqual([
+    { line: 3, code: 'scene-not-modelled', message: expect.stringContaining('two Services') },
+  ])
 })

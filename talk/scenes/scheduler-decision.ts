@@ -203,6 +203,7 @@ export default defineScene<Input>({
     'free-tied',
     'preferred',
     'total',
+    'weighted',
     'tied',
     'bound',
     'spread',
@@ -269,7 +270,11 @@ export default defineScene<Input>({
     if (showsTotals) {
       if (preferred) showLabels('preferred', preferred)
       const params = { node: chosen, total: getWinner(first).score!.total }
-      showStep(decision.best.length > 1 ? 'tied' : 'total', params, deciding, { ...first.chart, stage: 'total' })
+      // The usual caption explains Balance, which would mislead if it has no column or an affinity decides.
+      const explainsBalance =
+        !preferred && first.chart.plugins.some(({ name }) => name === 'NodeResourcesBalancedAllocation')
+      const winning = explainsBalance ? 'total' : 'weighted'
+      showStep(decision.best.length > 1 ? 'tied' : winning, params, deciding, { ...first.chart, stage: 'total' })
     }
     const bound = step([`kube-scheduler writes ${card}`])
     showStep('bound', { node: chosen }, bound, {

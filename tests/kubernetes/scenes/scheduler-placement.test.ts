@@ -130,3 +130,13 @@ it.each([{ name: 'Big' }, { labels: { disk: 'very fast' } }])('reports a node wi
   const nodes = [{ ...LABELLED_NODES[1], ...fields }]
   expect(() => playScene(scene, { nodes })).toThrow('nodes[0]: the API server refuses this node')
 })
+
+it('explains Balance only where no preference decides', () => {
+  const listCaptions = (pod: object) =>
+    JSON.stringify(playScene(scene, { nodes: LABELLED_NODES, pod, points: true }).map(({ caption }) => caption))
+  const preference = { weight: 100, preference: createTerm('disk', 'In', 'ssd') }
+  const affinity = { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [preference] } }
+
+  expect(listCaptions({})).toContain('captions.total')
+  expect(listCaptions({ affinity })).toContain('captions.weighted')
+})

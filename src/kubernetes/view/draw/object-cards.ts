@@ -114,7 +114,7 @@ function fitFontSize(text: string, weight: number, width: number, maxSize: numbe
   return Math.max(18, Math.min(maxSize, Math.floor((18 * (width - 2 * pad)) / measureText(text, 18, weight))))
 }
 
-/** Offset and font size of a flat card's field, in px. On a phone, a long word may fill the whole card. */
+/** Offset and font size of a card's field, in px. On a phone, a long word may fill the whole card. */
 function fitField(field: string, weight: number, width: number, size: number): [left: number, size: number] {
   const length = measureText(field, size, weight)
   return length > width - 2 * pad + 1
@@ -147,10 +147,8 @@ export function drawCard(
   const nameX = isOneLine ? x + pad + measureText(kind, flatSize, 500) + 7 : x + pad
   const colour = by ? getColour(by, 'on') : soft
   const weight = by ? 700 : 500
-  const [left, size] =
-    isFlat && !also
-      ? fitField(field ?? '', weight, w, flatSize)
-      : [pad, also ? 18 : fitFontSize(field ?? '', weight, w, 21)]
+  const preferredSize = isFlat ? flatSize : fitFontSize(field ?? '', weight, w, 21)
+  const [left, size] = also ? [pad, 18] : fitField(field ?? '', weight, w, preferredSize)
   const border = by
     ? { stroke: getColour(by), width: 3 }
     : isEventSource

@@ -140,3 +140,13 @@ it('explains Balance only where no preference decides', () => {
   expect(listCaptions({})).toContain('captions.total')
   expect(listCaptions({ affinity })).toContain('captions.weighted')
 })
+
+it('does not credit Balance for a node that wins despite it', () => {
+  const nodes = [
+    { name: 'even', cpu: 2, memory: '2Gi' },
+    { name: 'roomy', cpu: 2, memory: '64Gi' },
+  ]
+  const frames = playScene(scene, { nodes, pod: { cpu: 2, memory: '2Gi' }, points: true })
+
+  expect(JSON.stringify(frames.map(({ caption }) => caption))).toContain('captions.weighted')
+})

@@ -213,7 +213,8 @@ it('numbers the slides alike in the footer and in a phone’s toolbar', async ()
   await open('en/#/api-conflict', phone, async page => {
     const footer = await page.locator('#slide-content .footer-page:visible').textContent()
     expect(footer).toMatch(/^A\d+ \/ A\d+$/)
-    expect(await page.locator('.reader-place > span').textContent()).toBe(footer)
+    // The prerendered first slide has a toolbar too, until it is removed.
+    await expect.poll(() => page.locator('.reader-place > span').allTextContents()).toEqual([footer])
   })
 })
 

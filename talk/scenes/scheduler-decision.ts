@@ -86,9 +86,8 @@ const toGiB = (bytes = 0) => bytes / 2 ** 30
 const toAmounts = ({ cpu = 0, memory }: Record<string, number>) => ({ cpu: cpu / 1000, memory: toGiB(memory) })
 
 const [TAINTS, FIT, SPREAD] = ['TaintToleration', 'NodeResourcesFit', 'PodTopologySpread']
-const BALANCE = 'NodeResourcesBalancedAllocation'
 /** From the left of a bar to its right. Any other plugin comes after these. */
-const PLUGIN_ORDER = [FIT, BALANCE, TAINTS, SPREAD]
+const PLUGIN_ORDER = [FIT, 'NodeResourcesBalancedAllocation', TAINTS, SPREAD]
 
 /** `web-1` is followed by `web-2`, and `api` by `api-2`. */
 function nameNextReplica(name: string): string {
@@ -179,12 +178,6 @@ function getNodeObjects(cluster: Simulation, nodes: readonly CandidateNode[]): K
 type Placement = ReturnType<typeof waitForDecision>
 
 const getWinner = ({ chart, feasible }: Placement) => feasible.find(({ name }) => name === chart.chosen)!
-
-/** Whether the winner has points for Balance, and no node has more. */
-function hasBestBalance(placement: Placement): boolean {
-  const points = getWinner(placement).score!.plugins[BALANCE] ?? 0
-  return points > 0 && placement.feasible.every(({ score }) => (score!.plugins[BALANCE] ?? 0) <= points)
-}
 
 /** Whether the first replica's node would have won again, but for its lower spreading score. */
 function isDecidedBySpreading(next: Placement, firstNode: string): boolean {
@@ -277,8 +270,8 @@ export default defineScene<Input>({
     if (showsTotals) {
       if (preferred) showLabels('preferred', preferred)
       const params = { node: chosen, total: getWinner(first).score!.total }
-      // The usual caption explains Balance, which would mislead if it favours another node or an affinity decides.
-      const winning = !preferred && hasBestBalance(first) ? 'total' : 'weighted'
+      // The usual caption explains Balance, which would mislead where an affinity decides.
+      const winning = preferred ? 'weighted' : 'total'
       showStep(decision.best.length > 1 ? 'tied' : winning, params, deciding, { ...first.chart, stage: 'total' })
     }
     const bound = step([`kube-scheduler writes ${card}`])

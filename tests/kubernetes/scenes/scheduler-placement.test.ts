@@ -134,20 +134,9 @@ it.each([{ name: 'Big' }, { labels: { disk: 'very fast' } }])('reports a node wi
 it('explains Balance only where no preference decides', () => {
   const listCaptions = (pod: object) =>
     JSON.stringify(playScene(scene, { nodes: LABELLED_NODES, pod, points: true }).map(({ caption }) => caption))
-  const preference = { weight: 100, preference: createTerm('disk', 'In', 'hdd') }
+  const preference = { weight: 100, preference: createTerm('disk', 'In', 'ssd') }
   const affinity = { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [preference] } }
 
-  // node-3 wins both times, and has the best Balance for this pod.
-  expect(listCaptions({ memory: '8Gi' })).toContain('captions.total')
-  expect(listCaptions({ memory: '8Gi', affinity })).toContain('captions.weighted')
-})
-
-it('does not credit Balance for a node that wins despite it', () => {
-  const nodes = [
-    { name: 'even', cpu: 2, memory: '2Gi' },
-    { name: 'roomy', cpu: 2, memory: '64Gi' },
-  ]
-  const frames = playScene(scene, { nodes, pod: { cpu: 2, memory: '2Gi' }, points: true })
-
-  expect(JSON.stringify(frames.map(({ caption }) => caption))).toContain('captions.weighted')
+  expect(listCaptions({})).toContain('captions.total')
+  expect(listCaptions({ affinity })).toContain('captions.weighted')
 })

@@ -69,8 +69,6 @@ export function createBundleConfig(outDir: string): InlineConfig {
       outDir,
       ssr: true,
       target: 'node20',
-      // Keeps stack traces readable.
-      minify: false,
       license: { fileName: LICENSES_FILE },
       rolldownOptions: {
         input: Object.fromEntries(
@@ -78,7 +76,17 @@ export function createBundleConfig(outDir: string): InlineConfig {
         ),
         external: RE_EXTERNAL,
         makeAbsoluteExternalsRelative: false,
-        output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js', comments: false },
+        output: {
+          entryFileNames: '[name].js',
+          chunkFileNames: '[name]-[hash].js',
+          comments: false,
+          // Shortens only local variables. Function names and line breaks keep stack traces readable.
+          minify: {
+            mangle: { toplevel: false, keepNames: true },
+            compress: false,
+            codegen: { removeWhitespace: false },
+          },
+        },
       },
     },
   }

@@ -36,6 +36,29 @@ describe('the cover', () => {
     expect(getAgenda(['A', 'B', 'C', 'D', 'Wiederholungsversuchsbegrenzung'])).toBeUndefined()
   })
 
+  it.each([
+    ['a long introduction', '## Jitter\n\n- One\n- Two\n\n### Full\n\nText.'],
+    ['no subsections', '## Jitter\n\nText.'],
+    ['several parts', `## Jitter\n\n${'- An item that takes a good part of one line on the slide\n'.repeat(20)}`],
+    ['a hidden first slide', '## Jitter\n\n<!-- slide: this, hide -->\n\n- One\n- Two\n\n### Full\n\nText.'],
+  ])('lists a chapter with %s, as the dividers do', (_, chapter) => {
+    const { slides } = compileDeck(
+      'title: T',
+      `Intro.\n\n${createParts(['A'])}\n\n${chapter}\n\n${createParts(['B', 'C'])}`,
+    )
+    const sections = { items: ['A', 'Jitter', 'B', 'C'].map((title, index) => ({ title, number: index + 1 })) }
+    expect(slides.flatMap(({ props }) => props.sections ?? [])).toMatchObject([sections, sections, sections, sections])
+  })
+
+  it("doesn't list the slides between dividers of their own level, or a hidden chapter", () => {
+    const flat = ['A', 'B', 'C'].map(title => `## ${title}\n\n## In ${title}\n\nText.`).join('\n\n')
+    const hidden = `${createParts(['A', 'B', 'C'])}\n\n## Secret\n\n<!-- slide: this, hide -->\n\nText.`
+    for (const body of [flat, hidden])
+      expect(getCover('title: T', body).props.sections).toMatchObject({
+        items: [{ title: 'A' }, { title: 'B' }, { title: 'C' }],
+      })
+  })
+
   it('prefers the image to the agenda, and crops only photographs', () => {
     const findImage = (url: string) => ({ url, width: 1200, height: 800 })
     const photo = getCover('title: T\nimage: sea.jpg', THREE_PARTS, { findImage })
@@ -78,6 +101,8 @@ describe('a divider', () => {
   it("doesn't number headings that have numbers", () => {
     expect(listDividers(THREE_PARTS)[0]).toMatchObject({ isNumbered: true })
     expect(listDividers(createParts(['1. Storms', '2. Backoff']))[0]).toMatchObject({ isNumbered: false })
+    const framed = `## Why\n\nText.\n\n${createParts(['1. Storms', '2. Backoff'])}\n\n## Next\n\nText.`
+    expect(listDividers(framed)[0]).toMatchObject({ isNumbered: false })
     expect(listDividers(createParts(['Part I: Storms', 'Part II: Backoff']))[0]).toMatchObject({ isNumbered: false })
   })
 

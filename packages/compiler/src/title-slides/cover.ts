@@ -2,7 +2,7 @@
 import type { Article } from '../article/article.ts'
 import type { ImageLookup } from '../images/image-lookup.ts'
 import type { Slide } from '../slide.ts'
-import type { SectionList } from './dividers.ts'
+import type { SectionList } from './list-sections.ts'
 import { isMediaFile } from '../images/media.ts'
 import { createText } from '../markdown/nodes.ts'
 import { columns } from '../measure/geometry.ts'

@@ -21,8 +21,13 @@ describe('a slide in the web editor', () => {
 
   it('has the corner map only where the body leaves the corner free', async () => {
     const hasMap = async (layout: string) =>
-      (await mountSlide('# etcd\n\n- One', { layout, title: 'etcd' })).find('.has-map').exists()
+      (await mountSlide('# etcd\n\n- One', { layout, actor: 'etcd' })).find('.has-map').exists()
     expect([await hasMap('bullets'), await hasMap('long-list')]).toEqual([true, false])
+  })
+
+  it('has no corner map just because its title names a component', async () => {
+    const view = await mountSlide('# etcd\n\n- One', { layout: 'bullets', title: 'etcd' })
+    expect(view.find('.has-map').exists()).toBe(false)
   })
 
   it('highlights lines of code click by click', async () => {

@@ -47,8 +47,8 @@ const slots = defineSlots<{
 
 const { $frontmatter } = useSlideContext()
 const actor = useActor()
-/** Beside a side column, the body fills the map's corner. */
-const mapActor = computed(() => (side ? undefined : actor.value))
+/** A title alone doesn't ask for the map. Beside a side column, the body fills its corner. */
+const mapActor = computed(() => (side || !($frontmatter.actor ?? $frontmatter.name) ? undefined : actor.value))
 const { hidePendingItems: withClicks } = useItemClicks(revealsItems)
 const hidePendingBlocks = useBlockClicks()
 

@@ -57,6 +57,8 @@ export interface Slide {
   directives?: PositionedDirective[]
   /** One of several slides under its heading, so its title gets a part number. */
   isPart?: boolean
+  /** Shared by the slides that each show one item of the same list. */
+  listKey?: string
   /** Shown as written: never split or shortened, even if it doesn't fit. */
   isVerbatim?: boolean
   /** A layout can show its content whole, which `applyLayouts` does once its title is final. */

@@ -185,6 +185,18 @@ describe('long code', () => {
     ])
   })
 
+  it.each([['steps:'], ['steps: # in order'], ['steps: &steps'], ['steps:', '# The first', '']])(
+    'keeps %s with its first item',
+    (...key) => {
+      for (let count = 1; count < 16; count++) {
+        const above = ['env:', ...Array.from({ length: count }, (_, index) => `  key${index}: 1`)]
+        const lines = [...above, ...key, '- name: build', ...Array.from<string>({ length: 7 }).fill('  run: make')]
+        const [, end] = splitCode(lines, getCost).parts.find(([, to]) => to > above.length)!
+        expect(end).toBeGreaterThan(above.length + key.length)
+      }
+    },
+  )
+
   it('produces parts that fit for any content', () => {
     for (const line of ['x', '  x', '}', '# x', 'x \\']) {
       const parts = splitCode(Array.from<string>({ length: 50 }).fill(line), getCost).parts

@@ -7,6 +7,7 @@ import { readBarValues } from '../layouts/bar-values.ts'
 import { parseContent, restoreListItem } from '../layouts/content.ts'
 import { getDiagramProps, getImageProps } from '../layouts/images.ts'
 import { escapeHtml } from '../serialize/escape.ts'
+import { arrangeListItems } from './arrange-list-items.ts'
 import { arrangeSlide } from './arrange-slide.ts'
 import { fitInFallbackLayout } from './fit-slide.ts'
 import { reuseFit } from './reuse-fit.ts'
@@ -18,8 +19,11 @@ function arrangeOrFit(slide: Slide, context: FitContext): Slide | Slide[] {
 /** Gives fitted slides their final layouts, and reports the requests that their content didn't suit. */
 export function applyLayouts(fitted: Slide[], { language, report }: FitContext): Slide[] {
   const context = { language, report }
+  const items = arrangeListItems(fitted, language)
   const slides = fitted
-    .flatMap(slide => (slide.isArranged ? reuseFit('arrange', arrangeOrFit, slide, context) : slide))
+    .flatMap(
+      slide => items.get(slide) ?? (slide.isArranged ? reuseFit('arrange', arrangeOrFit, slide, context) : slide),
+    )
     .map(addFrameProps)
     .map(addCodeTitles)
     .map(addRightChoices)

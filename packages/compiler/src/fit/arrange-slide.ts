@@ -47,6 +47,12 @@ export function arrangeSlide(slide: Slide, language: string): Slide | undefined 
   return undefined
 }
 
+/** Returns undefined if the layout can't show all of the slide's content. */
+export function arrangeInLayout(slide: Slide, layout: LayoutName, space: SlideSpace): Slide | undefined {
+  const arrangement = LAYOUTS[layout].arrange?.(parseContent(getPlacedBlocks(slide)), space)
+  return arrangement && applyArrangement({ ...slide, layout }, arrangement)
+}
+
 function applyArrangement(slide: Slide, { sizes, body = slide.body, props }: Arrangement): Slide {
   const { size, columns, formulaScale, ...kept } = slide.props
   const lengths = Object.entries(sizes).map(([name, px]): [string, Json] => [`${name}Size`, px])

@@ -1,3 +1,4 @@
+import type { LayoutRules } from '../compat/layout-rules.ts'
 import type { Slide } from '../slide.ts'
 import type { CodeLines } from './shorten-code-comments.ts'
 import type { LineRange } from './split-code.ts'
@@ -39,7 +40,12 @@ export interface CodeLayout {
 }
 
 /** Keeps the code on one slide, or splits it if the font would otherwise be too small. */
-export function planCodeLayout(text: CodeLines, lead: CodeLead, availableHeight: number): CodeLayout {
+export function planCodeLayout(
+  text: CodeLines,
+  lead: CodeLead,
+  availableHeight: number,
+  rules: LayoutRules,
+): CodeLayout {
   const size = findCodeFontSize(text.lines, availableHeight - lead.height, false)
   const cost = size === undefined ? Infinity : PART_COST + getFontSizeCost(size)
   const whole: CodeLayout = { text, isTruncated: false, lead, parts: [[0, text.lines.length]], cost }
@@ -48,13 +54,14 @@ export function planCodeLayout(text: CodeLines, lead: CodeLead, availableHeight:
   const maxRows = getMaxRows(lines, true)
   const sizes = CODE_COSTS.sizes.map(([size, price]) => ({ size, price, rows: countWrappedRows(lines, size, true) }))
   const first = lines.findIndex(line => line.trim() !== '')
-  const split = splitCode(lines, (from, to) => {
+  const getPartCost = (from: number, to: number): number => {
     const left = availableHeight - (from <= first ? lead.height : 0)
     const sliceRange = <T>(lines: T[]) => lines.slice(from, to)
     return (
       sizes.find(({ size, rows }) => fitsAtSize(sliceRange(rows), sliceRange(maxRows), size, left))?.price ?? Infinity
     )
-  })
+  }
+  const split = splitCode(lines, getPartCost, rules)
   const isTruncated = lines.some((line, i) => line !== text.lines[i])
   return cost <= split.cost ? whole : { text: { ...text, lines }, isTruncated, lead, ...split }
 }

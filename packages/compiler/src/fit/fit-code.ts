@@ -6,6 +6,7 @@ import type { CodeLines } from './shorten-code-comments.ts'
 import type { LineRange } from './split-code.ts'
 import { getCodeFileName } from '../code/file-name.ts'
 import { getCodePartTitle } from '../code/title.ts'
+import { getRules } from '../compat/layout-rules.ts'
 import { measureFileBar, RE_BLANK_RUN } from '../layouts/code.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { code as codeType, padding } from '../measure/geometry.ts'
@@ -78,7 +79,7 @@ function fitCodeBlock(slide: Slide, code: Code, context: FitContext): Slide[] {
   const texts = [getCodeLines(code), shortenComments(getCodeLines(code).lines, code.lang ?? '')]
   const layouts = texts.flatMap((text, isShort) =>
     leads.map((lead, canMoveLead): CodeLayout => {
-      const layout = planCodeLayout(text, lead, availableHeight)
+      const layout = planCodeLayout(text, lead, availableHeight, getRules(code))
       return { ...layout, cost: layout.cost + isShort * CODE_COSTS.comments + canMoveLead * CODE_COSTS.lead }
     }),
   )
@@ -149,13 +150,14 @@ function fitTerminalTable(
   )
   const short: Code = { ...code, value: cut.join('\n'), data: { ...code.data, excerpt: true } }
   const notes = sortByOrder([...slide.notes, ...lead.moved, code])
-  const { parts } = splitCode(cut, (from, to) => {
+  const getPartCost = (from: number, to: number): number => {
     const height = getWrappedCodeHeight(
       cut.slice(from, to).map(() => 1),
       codeType.small,
     )
     return height + (from === 0 ? lead.height : 0) <= availableHeight ? 0 : Infinity
-  })
+  }
+  const { parts } = splitCode(cut, getPartCost, getRules(code))
   return parts.map(([from, to], i) => {
     const part: Code = { ...short, value: cut.slice(from, to).join('\n') }
     return setCodeFontSize(

@@ -26,6 +26,8 @@ export interface SlideSpace {
   language: string
   /** The author asked for this layout, so it may take content that it wouldn't choose. */
   isRequested: boolean
+  /** The fewest sentences that make a long list. Default: 2. */
+  minRows?: number
   /** The content was written for this slide, in an outline. */
   isVerbatim?: boolean
 }

@@ -99,7 +99,7 @@ function arrangeProse({ lead }: SlideContent, space: SlideSpace): Arrangement | 
   const isVerse = only.children.some(({ type }) => type === 'break')
   if (isOneParagraph && !space.isRequested && (isVerse || isShortStatement(only, space))) return undefined
   const body = isOneParagraph ? splitIntoSentences(only, space.language) : lead
-  if (body.length < 2 || body.length > MAX_ROWS) return undefined
+  if (body.length < (space.minRows ?? 2) || body.length > MAX_ROWS) return undefined
   const arrangement = arrangeRows({ lead: [], figures: [], closing: [] }, space, {
     rows: body.map(row => row.children),
   })

@@ -5,7 +5,7 @@ import type { TermWeights } from './terms.ts'
 import { getRules } from '../compat/layout-rules.ts'
 import { findLinks } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
-import { backPhrases, backReferences, dependentOpenings } from '../word-lists/sentences.ts'
+import { backPhrases, backReferences, dependentOpenings, linkingAdverbs } from '../word-lists/sentences.ts'
 import { buildWordPattern } from '../word-lists/word-pattern.ts'
 import { flattenInline, sliceInline, splitSentences } from './split-sentences.ts'
 import { countWords, getTerms, scoreTerms } from './terms.ts'
@@ -22,6 +22,11 @@ const RE_REFERS_BACK = new RegExp(
   'iu',
 )
 const RE_BACK_PHRASE = new RegExp(`(?<!\\p{L})${buildWordPattern(backPhrases)}(?!\\p{L})`, 'iu')
+/** "In addition to…" and "De plus en plus" point to nothing earlier. */
+const RE_LINKING_ADVERB = new RegExp(
+  `^${buildWordPattern(linkingAdverbs)}(?!\\p{L}| (?:to|of|with|as|de|que|en) )`,
+  'iu',
+)
 const RE_FULL_STOP = /(?![?？؟])\p{Sentence_Terminal}[\s"”»'’)）」]*$/u
 
 interface ParagraphSentence extends Sentence {
@@ -71,13 +76,19 @@ export function continuesSentence({ children: [first] }: Paragraph): boolean {
   return first?.type === 'text' && /^\s*\p{Ll}+[\s,]/u.test(first.value)
 }
 
+function opensWithLinkingAdverb({ text, block }: ParagraphSentence): boolean {
+  return getRules(block).readsLinkingAdverbs && RE_LINKING_ADVERB.test(text)
+}
+
 /** Whether a sentence misleads without the one before it. With a final colon, "this way" points ahead instead. */
-export function needsPrevious({ text, block }: ParagraphSentence): boolean {
-  return getRules(block).keepsDependentSentences && RE_BACK_PHRASE.test(text) && !/[:：]$/.test(text)
+export function needsPrevious(sentence: ParagraphSentence): boolean {
+  const { text, block, opensParagraph } = sentence
+  const pointsBack = RE_BACK_PHRASE.test(text) || (!opensParagraph && opensWithLinkingAdverb(sentence))
+  return getRules(block).keepsDependentSentences && pointsBack && !/[:：]$/.test(text)
 }
 
 function refersBack({ first }: Passage): boolean {
-  return RE_REFERS_BACK.test(first.text) || needsPrevious(first)
+  return RE_REFERS_BACK.test(first.text) || opensWithLinkingAdverb(first) || needsPrevious(first)
 }
 
 /** Whether a passage points back to something that it doesn't include, directly or through its first sentence. */

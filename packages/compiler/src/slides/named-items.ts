@@ -117,6 +117,7 @@ export function createNamedItemSlides(
       {
         layout: config.layout ?? (illustration ? 'picture-text' : 'name'),
         id,
+        listKey: `${section.id}/${slugifyName(items[0]!)}`,
         title: stripNameMarkup(item.name),
         body: [...shown, ...rest],
         notes,

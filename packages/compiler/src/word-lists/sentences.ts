@@ -25,6 +25,17 @@ export const dependentOpenings = {
   es: 'pero',
 }
 
+/** Openings that compare a sentence with the previous one, or add to it. */
+export const linkingAdverbs = {
+  en: `similarly, likewise, conversely, analogously, in the same way, in contrast, by contrast, on the other hand,
+    on the contrary, alternatively, moreover, furthermore, additionally, in addition, consequently, as a result, hence,
+    nevertheless, nonetheless, in other words, for instance`,
+  fr: `de même, de la même façon, de la même manière, inversement, à l'inverse, en revanche, au contraire, par contre,
+    de plus, en outre, par ailleurs, par conséquent, cependant, toutefois, néanmoins, autrement dit, par exemple`,
+  de: 'ebenso, umgekehrt, dagegen, andererseits, außerdem, zudem, folglich, deshalb, trotzdem',
+  es: 'del mismo modo, de igual manera, igualmente, asimismo, en cambio, por otro lado, además, por lo tanto, sin embargo',
+}
+
 /** Openings that the audience can't follow without the previous sentence. The web editor flags such slides. */
 export const contextDependentOpenings = {
   en: 'but, however, therefore, instead, furthermore, moreover, second, third, finally, thus, these',

@@ -39,6 +39,14 @@ const ENTRIES = [
 const RE_EXTERNAL =
   /^(?:@(?:citation-js|napi-rs|vitejs)|@slidev\/(?:cli|client)|chokidar|elkjs|fontkit|jiti|katex|mermaid|pdfjs-dist|playwright-core|postcss|pptxgenjs|rolldown|selfsigned|shiki|subset-font|vite|vue|ws)(?:\/|$)/
 
+/** The largest data files, which would otherwise be in the package twice. */
+const RE_DATA_FILE = /\/(?:src\/descriptions|live\/link-baselines|measure\/widths)\.json$/
+
+/** Returns a source file's path from the bundle's folder, as a string literal. */
+function quoteSourcePath(id: string): string {
+  return JSON.stringify(`../../${normalizePath(relative(projectRoot, id))}`)
+}
+
 /** The sources ship too, for Slidev and Vite to compile, so the bundle finds its files as they do. */
 const sourcePathsPlugin: Plugin = {
   name: 'podium:source-paths',
@@ -47,11 +55,18 @@ const sourcePathsPlugin: Plugin = {
     filter: { id: /\/bin\/(?:cache-folder|load)\.js$/ },
     handler: id => ({ id: `../../bin/${basename(id)}`, external: true }),
   },
+  load: {
+    filter: { id: RE_DATA_FILE },
+    handler: id => ({
+      moduleType: 'js',
+      code: `import { createRequire } from 'node:module'
+export default createRequire(import.meta.url)(${quoteSourcePath(id)})`,
+    }),
+  },
   transform: {
     filter: { id: /\.ts$/, code: 'import.meta.url' },
     handler(code, id) {
-      const path = JSON.stringify(`../../${normalizePath(relative(projectRoot, id))}`)
-      return code.replaceAll('import.meta.url', () => `new URL(${path}, import.meta.url).href`)
+      return code.replaceAll('import.meta.url', () => `new URL(${quoteSourcePath(id)}, import.meta.url).href`)
     },
   },
 }

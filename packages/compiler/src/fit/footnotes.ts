@@ -5,6 +5,7 @@ import type { TransformContext } from '../transform-context.ts'
 import { createReporter } from '../diagnostics.ts'
 import { replaceImagesWithAlt } from '../images/resolve-images.ts'
 import { getRole } from '../layouts.ts'
+import { flattenToLine } from '../markdown/flatten-to-line.ts'
 import { createText, toPlainText } from '../markdown/nodes.ts'
 import { columns } from '../measure/geometry.ts'
 import { measureInlineHeight } from '../measure/heights.ts'
@@ -28,14 +29,14 @@ const LENGTH_CAPS = [Infinity, 500, 340, 220, 160, 105, 70, 40]
 
 type FootnoteTexts = ReadonlyMap<number, PhrasingContent[]>
 
-/** Returns each public footnote as one paragraph that starts with its number. An ellipsis stands for any other block. */
+/** Returns each public footnote as one paragraph that starts with its number. */
 function collectTexts({ article, hidden }: TransformContext): FootnoteTexts {
   const texts = new Map<number, PhrasingContent[]>()
   if (!article.tree.children.some(({ data }) => data?.footnote)) return texts
   for (const block of createPublicFilter(article, hidden).filterBlocks(article.tree.children)) {
     const number = block.data?.footnote
     if (number === undefined || block.data?.isUnreferenced) continue
-    const content = block.type === 'paragraph' ? replaceImagesWithAlt(block).children : [createText('…')]
+    const content = flattenToLine(replaceImagesWithAlt(block))
     const start = texts.get(number)
     const label: PhrasingContent = { type: 'strong', children: [createText(String(number))] }
     const prefixLength = `[${number}] `.length

@@ -70,8 +70,7 @@ function createOptions(target: TextTarget) {
       heading: serializeHeading,
       link: serializeLink,
       image: serializeImage,
-      inlineMath: ({ value }: InlineMath, _: Parents | undefined, __: State, { after }: Info) =>
-        `$${escapeTex(value)}$${/^[\p{L}\p{N}$]/u.test(after) ? '<span></span>' : ''}`,
+      inlineMath: serializeInlineMath,
       math: ({ value }: Math) => `$$ ${escapeTex(value)} $$`,
       code: createCodeHandler(target),
       table: (node: Table, parent: Parents | undefined, state: State, info: Info) =>
@@ -131,6 +130,17 @@ function escapeTex(tex: string): string {
       return isOpen ? '\\(' : '\\)'
     })
     .replace(/-(?=->|-{2})|<(?=!--)/g, '$&{}')
+}
+
+const RE_UNESCAPED_BAR = /(?<!\\)\|/
+const RE_JOINS_FORMULA = /^[\p{L}\p{N}$]/u
+
+function serializeInlineMath({ value }: InlineMath, _: Parents | undefined, { stack }: State, { after }: Info): string {
+  // The table parser removes one backslash before each bar, so a formula whose author escaped them needs no more.
+  const splitsCell = stack.includes('tableCell') && RE_UNESCAPED_BAR.test(value)
+  const tex = escapeTex(splitsCell ? value.replaceAll('|', '\\|') : value)
+
+  return `$${tex}$${RE_JOINS_FORMULA.test(after) ? '<span></span>' : ''}`
 }
 
 const RE_WORD_EDGE = /^[\p{L}\p{N}](?:.*[\p{L}\p{N}])?$/su
@@ -277,6 +287,7 @@ function serializeMergedTable(table: Table): string {
 
 function serializeTable(node: Table, _: Parents | undefined, state: State, info: Info): string {
   const width = Math.max(...node.children.map(row => row.children.length))
+  const exit = state.enter('tableCell')
   const lines = node.children.map(row => {
     const cells = Array.from({ length: width }, (_, i) => {
       const cell = row.children[i]
@@ -284,6 +295,8 @@ function serializeTable(node: Table, _: Parents | undefined, state: State, info:
     })
     return `| ${cells.join(' | ')} |`
   })
+  exit()
+
   const delimiters = Array.from({ length: width }, (_, i) => {
     const align = node.align?.[i]
     return align === 'center' ? ':---:' : align === 'right' ? '---:' : align === 'left' ? ':---' : '---'

@@ -1,6 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { Article } from './article/article.ts'
 import type { FontFace } from './branding.ts'
+import type { LayoutRules } from './compat/layout-rules.ts'
 import type { CompileOptions } from './compile-options.ts'
 import type { DeckEntry } from './deck-config.ts'
 import type { Diagnostic } from './diagnostics.ts'
@@ -30,7 +31,7 @@ import { guessLanguage } from './prose/guess-language.ts'
 import { assertPublicSceneFiles } from './scene-blocks/scene-files.ts'
 import { rotateSectionCache } from './section-cache.ts'
 import { buildStructure } from './sections/build-structure.ts'
-import { joinMarpPages } from './sections/join-marp-pages.ts'
+import { joinDeckPages } from './sections/join-deck-pages.ts'
 import { createHeadmatter } from './serialize/headmatter.ts'
 import { serializeDeck, serializeSlide } from './serialize/serialize-deck.ts'
 import { assertChangesReadBack } from './serialize/verify-round-trip.ts'
@@ -128,8 +129,10 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const { article: adapted, deckConfig, hiddenIds } = adaptArticle(normalized, language, options)
   const illustrations = adaptIllustrations(options.illustrations ?? new Map(), adapted, hiddenIds)
   const deck: DeckContext = { article: adapted, language, deckConfig, illustrations, rules: CURRENT_RULES }
+  const readWithRules = (rules: LayoutRules) =>
+    hooks.createSlides ? adapted : rereadArticle(source, options, language, rules)
   // The slides of an outline break only at its headings, under any rules.
-  const hideDirectives = resolveHideDirectives(deck, other =>
+  const hideDirectives = resolveHideDirectives(deck, readWithRules, other =>
     hooks.createSlides ? [] : splitIntoSlides(other, options, hooks),
   )
 
@@ -192,6 +195,15 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   }
 }
 
+/** Reads and normalizes an article by the rules of a release. */
+function rereadArticle(source: string, options: CompileOptions, language: string, rules: LayoutRules): Article {
+  const { file, findImage, findText, deckConfig, diagrams = new Map() } = options
+  const parsed = readArticle(source, file, findText, deckConfig?.slides, rules)
+  const normalized = normalizeArticle(parsed, { language, findImage, diagrams, rules })
+
+  return adaptArticle(normalized, language, options).article
+}
+
 /** Gives a slide of an adapted talk the lines of its own file. */
 function restoreSourceLines(slide: Slide, article: Article): Slide {
   if (!article.locateLine) return slide
@@ -214,7 +226,7 @@ function createDraft(deck: DeckContext, options: CompileOptions, hooks: CompileH
   const { createSlides = createDraftSlides } = hooks
 
   const joinsPages = rules.joinsMarpPages && !hooks.createSlides
-  const paged = joinsPages ? joinMarpPages(deck.article, hiddenLines, deckConfig?.slides) : deck.article
+  const paged = joinsPages ? joinDeckPages(deck.article, hiddenLines, deckConfig?.slides) : deck.article
   const keepsBoilerplate = hooks.keepsBoilerplate ?? paged !== deck.article
   const { article, structure } = prepareSections(paged, hiddenLines, keepsBoilerplate, options.defaults)
   const { report } = article

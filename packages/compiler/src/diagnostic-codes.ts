@@ -25,6 +25,7 @@ export const DIAGNOSTIC_CODES = {
   'draft-marker': 'A lesson’s front matter looks like `draft: true`, but the lesson is published',
   'drawing': 'A `.drawing.svg` is malformed, loses a part, or has text that is hard to read',
   'duplicate-id': 'Two headings have the same id',
+  'excess-cells': 'A table row has more cells than the header, usually because of a bar in its text',
   'figure-not-in-source': 'Outline: an image isn’t within two blocks of the cited passage',
   'figure-unused': 'Outline: no slide shows one of the article’s images, or a drawing in a code block',
   'font-not-loaded': 'The font file is missing or unusable',

@@ -1,12 +1,15 @@
 import type { RootContent } from 'mdast'
+import type { LayoutRules } from '../compat/layout-rules.ts'
 import type { ImageLookup } from '../images/image-lookup.ts'
 import type { RenderedDiagrams } from '../images/replace-diagrams.ts'
 import type { Article } from './article.ts'
 import { resolveCitations } from '../citations/resolve-citations.ts'
+import { CURRENT_RULES } from '../compat/layout-rules.ts'
 import { extractDirectives } from '../directives/extract-directives.ts'
 import { finalizeDirectives } from '../directives/finalize-directives.ts'
 import { replaceDiagrams } from '../images/replace-diagrams.ts'
 import { replaceImagesWithAlt, resolveImages } from '../images/resolve-images.ts'
+import { keepExcessCells } from '../markdown/keep-excess-cells.ts'
 import { restoreFormulas } from '../math/restore-formulas.ts'
 import { convertHtml } from './convert-html.ts'
 import { numberFigures } from './number-figures.ts'
@@ -16,14 +19,19 @@ interface NormalizeOptions {
   language: string
   findImage?: ImageLookup
   diagrams: RenderedDiagrams
+  rules?: LayoutRules
 }
 
 /**
  * Prepares an article for slides and the reading view: extracts directives, and resolves references, HTML, images and
  * formulas. Speaker notes are processed separately, so no pass can merge them into public text.
  */
-export function normalizeArticle(original: Article, { language, findImage, diagrams }: NormalizeOptions): Article {
-  const article = numberFigures(resolveCitations(extractDirectives(original), language), language)
+export function normalizeArticle(original: Article, options: NormalizeOptions): Article {
+  const { language, findImage, diagrams, rules = CURRENT_RULES } = options
+  const extracted = extractDirectives(original)
+  const widened = rules.keepsExcessCells ? keepExcessCells(extracted) : extracted
+
+  const article = numberFigures(resolveCitations(widened, language), language)
   const createSubArticle = (children: RootContent[]): Article => ({ ...article, tree: { type: 'root', children } })
   const resolveHtmlAndImages = (input: Article) => resolveImages(convertHtml(input), language, findImage)
   const visible = restoreFormulas(replaceDiagrams(resolveHtmlAndImages(resolveReferences(article)), diagrams))

@@ -1,5 +1,6 @@
 import type { Nodes as Node, Root } from 'mdast'
 import type { Citations } from '../citations/citations.ts'
+import type { LayoutRules } from '../compat/layout-rules.ts'
 import type { DeckEntry } from '../deck-config.ts'
 import type { Reporter } from '../diagnostics.ts'
 import type { PrivateIds } from '../dialects/dialect.ts'
@@ -15,6 +16,7 @@ import { createCitations } from '../citations/citations.ts'
 import { unwrapIndentedFences } from '../code/fences-in-html.ts'
 import { createCodeLookup } from '../code/find-code-regions.ts'
 import { stripCodeAnnotations } from '../code/strip-annotations.ts'
+import { CURRENT_RULES } from '../compat/layout-rules.ts'
 import { ArticleError, createReporter } from '../diagnostics.ts'
 import { rewriteInline, rewriteTags } from '../dialects/apply-dialect-rules.ts'
 import { removeLinePlaceholders } from '../dialects/pdf/line-placeholders.ts'
@@ -26,11 +28,13 @@ import { filterPublicProblems } from '../dialects/shared/podium-tags.ts'
 import { preserveVerse } from '../dialects/shared/preserve-verse.ts'
 import { markTableCaptions } from '../dialects/shared/table-captions.ts'
 import { unwrapBlockTables } from '../dialects/shared/unwrap-block-tables.ts'
+import { convertSlidevPages } from '../dialects/slidev-pages.ts'
 import { guardInlineDirectives, replaceSentinels, stripPlaceholders } from '../directives/sentinel-characters.ts'
 import { splitFrontMatter } from '../frontmatter/frontmatter.ts'
 import { normalizeMarkerSpaces } from '../frontmatter/normalize-spaces.ts'
 import { extractEmbeddedImages, restoreEmbeddedImages } from '../images/embedded-images.ts'
 import { resolveIncludes } from '../includes/resolve-includes.ts'
+import { escapePlaceholders } from '../markdown/escape-placeholders.ts'
 import { reportInlineLimits } from '../markdown/inline-limits.ts'
 import { parseCached, parseMarkdown } from '../markdown/parse.ts'
 import { extractFormulas } from '../math/extract-formulas.ts'
@@ -91,6 +95,7 @@ export function readArticleMeta(source: string, file: string): ArticleMeta {
  * @param file the name to use in diagnostics
  * @param findText loads included files; without it, nothing is included
  * @param config slide options by heading id
+ * @param rules those of a release, to read the article as it did
  * @throws {ArticleError} for invalid frontmatter
  */
 export function readArticle(
@@ -98,6 +103,7 @@ export function readArticle(
   file: string,
   findText: TextLookup = () => undefined,
   config: DeckEntry['slides'] = {},
+  rules: LayoutRules = CURRENT_RULES,
 ): Article {
   const { text: rawText, urls: embeddedImages } = extractEmbeddedImages(rawSource)
   const source = normalizeSource(rawText)
@@ -123,6 +129,7 @@ export function readArticle(
       citations,
       depth: 0,
       tool: meta.tool,
+      rules,
       hidesChunks: hidesChunksByDefault(raw, body),
     }),
   )
@@ -183,6 +190,7 @@ interface ReadContext {
   /** The whole text is a speaker note. */
   isNote?: boolean
   tool?: ArticleMeta['tool']
+  rules?: LayoutRules
 }
 
 interface Body {
@@ -263,15 +271,19 @@ function createPublicLinesReader(context: ReadContext): PublicLinesReader {
 }
 
 function parseBody(body: string, context: ReadContext, privateIds: PrivateIds): Body {
-  const { file, report, bodyLine, findText, formulas, depth } = context
+  const { file, report, bodyLine, findText, formulas, depth, rules = CURRENT_RULES } = context
+  const isArticle = depth === 0 && !context.isNote
   const gathered = createCollectedContent(context.citations)
   const classified = classifySource(
     normalizeMarkerSpaces(replaceSentinels(body)),
     privateIds,
     context.isNote,
-    depth === 0 && !context.isNote ? context.tool : undefined,
+    isArticle ? context.tool : undefined,
+    rules,
   )
-  const { text: publicText, notes, doubtful, privateFootnotes, warnings } = classified
+  const paged =
+    isArticle && rules.readsSlidevPages ? convertSlidevPages(classified, context.tool === 'slidev') : classified
+  const { text: publicText, notes, doubtful, privateFootnotes, warnings } = paged
   const rewritten = rewriteLines(rewriteTags(publicText, gathered), gathered, context.isPlanned)
   const { text: hidden, formulas: found } = maskFormulas(
     guardInlineDirectives(restoreCommentLines(rewritten, classified)),
@@ -289,9 +301,10 @@ function parseBody(body: string, context: ReadContext, privateIds: PrivateIds): 
   // Inline footnotes can contain dialect syntax too.
   for (let i = 0; i < gathered.footnotes.length; i++)
     gathered.footnotes[i] = convertInlineSyntax(gathered.footnotes[i]!)
-  const text = guardInlineDirectives(
+  const guarded = guardInlineDirectives(
     converted + gathered.footnotes.map((note, i) => `\n\n[^note-${i + 1}]: ${note}`).join(''),
   )
+  const text = rules.keepsPlaceholders ? escapePlaceholders(guarded, body) : guarded
   const tree = removeLinePlaceholders(
     stripCodeAnnotations(unwrapIndentedFences(parseMarkdown(text), text), context.hidesChunks),
   )

@@ -75,6 +75,11 @@ const RE_BARE = /^<[a-z]+>$/i
 /** A PascalCase tag such as `<Link to="1">` is a component, not an HTML element. */
 const RE_COMPONENT = /^[A-Z][a-z]/
 
+/** Whether a lowercase tag name is read as HTML. Any other tag becomes text. */
+export function isElementName(name: string): boolean {
+  return ALLOWED_ELEMENTS.has(name) || DROPPED_ELEMENTS.has(name) || name === 'textarea'
+}
+
 /** Returns an attribute's value, escaped for double quotes, or an empty string. */
 function getAttribute(attributes: string, name: string): string {
   const [, double, single] = new RegExp(`\\s${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`, 'i').exec(attributes) ?? []

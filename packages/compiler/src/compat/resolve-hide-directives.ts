@@ -32,15 +32,17 @@ function applyRules(article: Article, rules: LayoutRules): Article {
 /**
  * Returns undefined if the article has none of these directives.
  * @param deck the normalized article and its context
+ * @param readWithRules returns the normalized article as a release read it
  * @param splitIntoSlides returns the fitted slides, with the directives that target them
  */
 export function resolveHideDirectives(
   deck: DeckContext,
+  readWithRules: (rules: LayoutRules) => Article,
   splitIntoSlides: (deck: DeckContext) => Slide[],
 ): HideDirectives | undefined {
   if (!deck.article.slideDirectives.some(({ hide }) => hide)) return undefined
 
-  const releases = RELEASED_RULES.map(rules => ({ ...deck, rules, article: applyRules(deck.article, rules) }))
+  const releases = RELEASED_RULES.map(rules => ({ ...deck, rules, article: applyRules(readWithRules(rules), rules) }))
   const hiddenLines = findHiddenExtents(releases[0]!.article, deck.language)
 
   let previous: HidingResult = { slides: [], extents: hiddenLines }

@@ -1,3 +1,4 @@
+import type { LayoutRules } from '../compat/layout-rules.ts'
 import type { CodeLineTest, CodeLookup, InlineMatch, PrivateIds } from './dialect.ts'
 import type { CollectedContent, TextEdit } from './shared/collected-content.ts'
 import { createCodeLookup, createNonTextLookup } from '../code/find-code-regions.ts'
@@ -9,12 +10,12 @@ import { applyEdits, createLineLookup } from './shared/collected-content.ts'
 /**
  * Converts whole documents in other formats, and blocks that Markdown would misparse: tables, admonitions and slides.
  */
-export function rewriteBlocks(text: string, privateIds: PrivateIds): string {
+export function rewriteBlocks(text: string, privateIds: PrivateIds, rules: LayoutRules): string {
   return dialects
     .flatMap(({ blocks = [] }) => blocks)
     .reduce((text, { detect, rewrite }) => {
       const isDetected = typeof detect === 'function' ? detect(text) : detect.test(text)
-      return isDetected ? rewrite(text, createCodeLineTest(text), privateIds) : text
+      return isDetected ? rewrite(text, createCodeLineTest(text), privateIds, rules) : text
     }, text)
 }
 

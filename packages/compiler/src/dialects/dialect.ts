@@ -1,3 +1,4 @@
+import type { LayoutRules } from '../compat/layout-rules.ts'
 import type { CollectedContent, TextEdit } from './shared/collected-content.ts'
 
 /** Returns the end of the code containing an offset, or undefined outside code. */
@@ -12,7 +13,7 @@ export interface Dialect {
   /** Rewrites for whole documents and multi-line blocks. Each runs only if `detect` matches. */
   blocks?: {
     detect: RegExp | ((text: string) => boolean)
-    rewrite: (text: string, isCode: CodeLineTest, privateIds: PrivateIds) => string
+    rewrite: (text: string, isCode: CodeLineTest, privateIds: PrivateIds, rules: LayoutRules) => string
   }[]
   /** Edits for tags that wrap content, over any number of lines. */
   tags?: (text: string, codeAt: CodeLookup, collected: CollectedContent) => TextEdit[]

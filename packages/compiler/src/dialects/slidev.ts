@@ -1,11 +1,11 @@
 import type { Dialect } from './dialect.ts'
 /** Keys of Slidev's per-slide front matter. */
-const RE_FRONTMATTER_KEY =
+export const RE_FRONTMATTER_KEY =
   /^(?:layout|title|class|clicks|transition|background|backgroundSize|image|src|level|hideInToc|routeAlias|zoom|disabled|hide|preload|dragPos)[ \t]*:/
 
 /**
  * Converts per-slide front matter, which Markdown would parse as a heading, to directives on the same lines.
- * Unsupported keys are reported later as unknown directives.
+ * `convertSlidevPages` then replaces those that Podium doesn't have.
  */
 function convertSlideFrontmatter(text: string, isCode: (line: number) => boolean): string {
   const lines = text.split('\n')

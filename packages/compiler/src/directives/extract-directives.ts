@@ -5,6 +5,7 @@ import type { PositionedDirective } from './types.ts'
 import { resolveReferences } from '../article/resolve-references.ts'
 import { expandExercises } from '../exercises/expand-exercises.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
+import { escapePlaceholders } from '../markdown/escape-placeholders.ts'
 import { createText, getStartLine, setPosition } from '../markdown/nodes.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import { splitAtSkip } from '../privacy/split-at-skip.ts'
@@ -84,7 +85,7 @@ export function createSourceBlocks(article: ParsedBody): SourceBlock[] {
       if (!kind) return comment
       const line = getStartLine(node, article) + node.value.slice(0, at).split('\n').length - 1
       if (kind !== 'slide') {
-        const blocks = resolveNoteBlocks(parseMarkdown(content.trim()).children, node)
+        const blocks = resolveNoteBlocks(parseMarkdown(escapePlaceholders(content.trim())).children, node)
         speakerNotes.push(...(kind === 'answer' && !isIncludedInNote ? markAsAnswer(blocks) : blocks))
         return ''
       }

@@ -4,12 +4,14 @@ import type { Nodes } from 'mdast'
  * drops hidden content. Markers that need the section structure are applied to the parsed blocks, in `visibility.ts`.
  * The rules are in docs/guide/private-content.md.
  */
+import type { LayoutRules } from '../compat/layout-rules.ts'
 import type { DiagnosticCode } from '../diagnostic-codes.ts'
 import type { PrivateIds } from '../dialects/dialect.ts'
 import type { DeckTool } from '../frontmatter/slidev-headmatter.ts'
 import type { ExtractedNotes } from '../speaker-notes/extract-notes.ts'
 import type { SourceWarning } from './near-misses.ts'
 import type { HiddenSpan, Span } from './source-ranges.ts'
+import { CURRENT_RULES } from '../compat/layout-rules.ts'
 import { rewriteBlocks } from '../dialects/apply-dialect-rules.ts'
 import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
@@ -48,15 +50,17 @@ export interface ClassifiedSource extends ExtractedNotes {
  * @param privateIds of the headings that are known to be private
  * @param isNote all of the text is a speaker note already
  * @param tool the presentation tool that the frontmatter suggests
+ * @param rules those of a release, to read the text as it did
  */
 export function classifySource(
   source: string,
   privateIds: PrivateIds,
   isNote = false,
   tool?: DeckTool,
+  rules: LayoutRules = CURRENT_RULES,
 ): ClassifiedSource {
   const { text: visibleLines, removed } = removeHiddenLines(repairComments(source))
-  const markdown = markDeckComments(rewriteBlocks(visibleLines, privateIds), tool)
+  const markdown = markDeckComments(rewriteBlocks(visibleLines, privateIds, rules), tool)
   const { spans, htmlComments, nearMisses } = findHiddenSpans(markdown)
   const withRanges = spans.length > 0 ? removeSpans(markdown, spans) : markdown
   const { text: visible, ...ranges } = removeHiddenRanges(withRanges)

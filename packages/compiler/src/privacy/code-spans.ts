@@ -35,7 +35,8 @@ export function createCodeLookup(text: string): (offset: number) => number | und
   return createRegionLookup(mergeSpans([...blocks, ...inline]).map(({ start, end }) => [start, end]))
 }
 
-function findParsedCode(text: string): CodeSpans {
+/** Only Markdown's own code, without the content of `<code>` and `<pre>`. */
+export function findParsedCode(text: string): CodeSpans {
   const spans: CodeSpans = { blocks: [], inline: [] }
   const locate = ({ position }: Nodes): Span => ({ start: position?.start.offset ?? 0, end: position?.end.offset ?? 0 })
   const read = (node?: Nodes) => (node ? text.slice(locate(node).start, locate(node).end) : '')

@@ -58,6 +58,15 @@ function hasContent(markdown: string, heading: Heading): boolean {
   return own.replace(RE_NO_CONTENT, '').trim() !== ''
 }
 
+/** On a deck's page, an image can be written above the heading. */
+function findStartOffset(section: RawSection | undefined): number | undefined {
+  if (!section?.heading) return undefined
+
+  const { heading, blocks } = section
+  const images = getRules(heading).readsSlidevPages ? blocks.slice(0, 1).filter(isImageBlock) : []
+  return Math.min(...[heading, ...images].map(({ position }) => position?.start.offset ?? Infinity))
+}
+
 /** Splits an article at its headings, keeping all content in source order. */
 export function splitIntoSections(article: Article): RawStructure {
   const slugger = new GithubSlugger()
@@ -124,7 +133,7 @@ export function splitIntoSections(article: Article): RawStructure {
         hasChildren: !asTitle && next !== undefined && next.depth > level,
         ...(blocks.length === 0 &&
           heading &&
-          hasContent(article.text.slice(heading.position!.end.offset, next?.position?.start.offset), heading) && {
+          hasContent(article.text.slice(heading.position!.end.offset, findStartOffset(raw[i + 1])), heading) && {
             isEmptied: true,
           }),
         ...(heading?.data?.isActivity && { isActivity: true }),

@@ -1,4 +1,4 @@
-/** In Marp, a slide is everything between two rules, however many headings it has. */
+/** In Marp and Slidev, a slide is everything between two rules, however many headings it has. */
 import type { Heading, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
 import type { DeckEntry } from '../deck-config.ts'
@@ -6,12 +6,15 @@ import type { PositionedDirective } from '../directives/types.ts'
 import type { Slide } from '../slide.ts'
 import { slug } from 'github-slugger'
 import { getRules } from '../compat/layout-rules.ts'
+import { SLOT_MARKER } from '../dialects/slidev-pages.ts'
 import { getIllustrationKey } from '../illustration-types.ts'
 import { isMediaFile } from '../images/media.ts'
 import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 import { createText, getEndLine, getStartLine, toPlainText } from '../markdown/nodes.ts'
+import { countWords } from '../prose/terms.ts'
 import { overlaps } from '../slide.ts'
 import { parseHeading } from './build-structure.ts'
+import { assignColumns } from './slidev-columns.ts'
 
 declare module 'mdast' {
   interface Data {
@@ -29,21 +32,56 @@ interface Page {
 
 /** In characters. */
 const MAX_SUBTITLE_LENGTH = 160
+/** A page with more than this is a part of an article. */
+const PAGE_LIMITS = { headings: 4, proseWords: 150 }
 const RE_FINAL_RULE = /\n {0,3}([-*_])\1{2,}\s*$/
 
 const getOffset = (block: RootContent | undefined) => block?.position?.start.offset
 
-function splitIntoPages({ tree, text }: Article): Page[] {
+function splitIntoPages({ meta, tree, text }: Article): Page[] {
   const pages: Page[] = [{ blocks: [] }]
-  for (const block of tree.children) {
-    const offset = getOffset(block) ?? 0
+  for (const [index, block] of tree.children.entries()) {
+    // A page's image is written above its heading.
+    const next = tree.children[index + 1]
+    const image = next && isImageBlock(next) && getRules(tree).readsSlidevPages ? next : undefined
+    const offset = Math.min(getOffset(block) ?? 0, getOffset(image) ?? Infinity)
     // A hidden section takes the rule at its end with it.
     const lostRule = block.type === 'heading' && RE_FINAL_RULE.test(text.slice(Math.max(0, offset - 40), offset))
-    if (block.type === 'thematicBreak') pages.push({ rule: block, blocks: [] })
+    const isSeparator =
+      block.type === 'thematicBreak' && (meta.tool === 'marp' || text.startsWith('---', getOffset(block)))
+    if (isSeparator) pages.push({ rule: block, blocks: [] })
     else if (lostRule && pages.at(-1)!.blocks.length > 0) pages.push({ blocks: [block] })
     else pages.at(-1)!.blocks.push(block)
   }
   return pages
+}
+
+function looksLikeSlide({ blocks }: Page): boolean {
+  const [title, ...others] = blocks.filter(block => block.type === 'heading')
+  const hasOneTitle = others.every(({ depth, data }) => depth > title!.depth || data?.side)
+  const prose = toPlainText(blocks.filter(({ type }) => type === 'paragraph'))
+
+  return hasOneTitle && others.length < PAGE_LIMITS.headings && countWords(prose) <= PAGE_LIMITS.proseWords
+}
+
+function listStarts(pages: Page[]): number[] {
+  return pages.map(({ rule, blocks }, index) => (index === 0 ? 0 : (getOffset(rule ?? blocks[0]) ?? 0)))
+}
+
+/** Returns no pages for an article, which can have Slidev's settings and a few rules too. */
+function listSlidevPages(article: Article): Page[] {
+  const { meta, text, tree } = article
+  const hasSyntax = meta.tool === 'slidev' || text.includes(SLOT_MARKER)
+  if (!hasSyntax || meta.extends || !getRules(tree).readsSlidevPages) return []
+
+  const plainPages = splitIntoPages(article)
+  const starts = listStarts(plainPages)
+  const pages = plainPages.map(({ rule, blocks }, index) => ({
+    rule,
+    blocks: assignColumns(blocks, text.slice(starts[index], starts[index + 1]), starts[index]!),
+  }))
+
+  return pages.filter(looksLikeSlide).length > pages.length / 2 ? pages : []
 }
 
 /** Whether a directive needs the heading above it, or the next one, to stay a heading. */
@@ -75,6 +113,18 @@ function keepLineBreaks(block: RootContent): RootContent {
       : [node],
   )
   return { ...block, children }
+}
+
+/** Two columns under equal headings have no title above them, so both headings make it. */
+function addColumnsTitle(blocks: RootContent[]): RootContent[] {
+  const [left] = blocks
+  const right = blocks.find(({ data }) => data?.side?.at === 1)
+  if (left?.type !== 'heading' || right?.type !== 'heading') return blocks
+  if (left.data?.side?.at !== 0 || left.depth !== right.depth) return blocks
+
+  const id = createText(` {#${getId(left)}}`)
+  const children = [...parseHeading(left).title, createText(' · '), ...parseHeading(right).title, id]
+  return [{ ...left, children }, { ...toLabel(left), data: left.data }, ...blocks.slice(1)]
 }
 
 /** Puts the first heading first, and turns the others into labels. */
@@ -124,15 +174,16 @@ function readCover([heading, ...blocks]: RootContent[], { meta }: Article): Arti
 }
 
 /**
- * Makes one section of each page of a Marp deck, and the cover of its first page.
+ * Makes one section of each page of a Marp or Slidev deck, and the cover of its first page.
  * @param article any normalized article
  * @param hidden the lines that `slide: this, hide` covers
  * @param config slide options by heading ID
  */
-export function joinMarpPages(article: Article, hidden: Slide['source'][], config: DeckEntry['slides'] = {}): Article {
-  const pages = article.meta.tool === 'marp' ? splitIntoPages(article) : []
+export function joinDeckPages(article: Article, hidden: Slide['source'][], config: DeckEntry['slides'] = {}): Article {
+  const isMarp = article.meta.tool === 'marp'
+  const pages = isMarp ? splitIntoPages(article) : listSlidevPages(article)
   if (pages.length < 2) return article
-  const starts = pages.map(({ rule, blocks }, at) => (at === 0 ? 0 : (getOffset(rule ?? blocks[0]) ?? 0)))
+  const starts = listStarts(pages)
   const directives = [...article.directives]
   const isHidden = (block: RootContent) =>
     hidden.some(range => overlaps(range, { first: getStartLine(block, article), last: getEndLine(block, article) }))
@@ -141,16 +192,20 @@ export function joinMarpPages(article: Article, hidden: Slide['source'][], confi
     const start = starts[at]!
     const isInside = ({ offset }: PositionedDirective) => offset >= start && offset < (starts[at + 1] ?? Infinity)
     const own = article.directives.filter(isInside)
-    const lines = blocks.map(keepLineBreaks)
+    const lines = isMarp ? blocks.map(keepLineBreaks) : blocks
     // The first heading would name the rest of the page, even if its own slide is hidden.
     const hasHiddenSlide =
       blocks.some(isHidden) || article.slideDirectives.some(directive => directive.hide && isInside(directive))
     const keepsHeadings =
       own.some(needsHeadings) || (hasHiddenSlide && getRules(article.tree).keepsHeadingsOfHiddenPages)
-    const joined = keepsHeadings ? lines : joinHeadings(lines, id => Object.hasOwn(config, id))
+    const joined = keepsHeadings
+      ? lines
+      : joinHeadings(isMarp ? lines : addColumnsTitle(lines), id => Object.hasOwn(config, id))
     if (rule && joined[0]?.type !== 'heading' && !own.some(({ offset }) => offset === start))
       directives.push({ break: true, config: {}, line: getStartLine(rule, article), offset: start })
     if (at > 0 || own.some(needsHeadings) || article.slideDirectives.some(isInside)) return joined
+    // The next page continues this one's section.
+    if (!isMarp && !pages[1]!.blocks.some(({ type }) => type === 'heading')) return joined
     const last = Math.max(...blocks.map(block => getEndLine(block, article)))
     const cover = hidden.some(range => overlaps(range, { first: 1, last })) ? undefined : readCover(joined, article)
     if (!cover) return joined

@@ -1,0 +1,43 @@
+import type { Nodes, Table, TableCell, TableRow } from 'mdast'
+import type { Article } from '../article/article.ts'
+import { getStartLine, toPlainText } from './nodes.ts'
+
+function hasContent({ children }: TableCell): boolean {
+  return children.some(node =>
+    node.type === 'html' ? !node.value.startsWith('<!--') : node.type !== 'text' || toPlainText(node) !== '',
+  )
+}
+
+function countCells(row: TableRow): number {
+  return row.children.findLastIndex(hasContent) + 1
+}
+
+function widenTable(table: Table, article: Article): Table {
+  const columns = table.children[0]?.children.length ?? 0
+  const longRows = table.children.filter(row => countCells(row) > columns)
+  if (longRows.length === 0) return table
+
+  for (const row of longRows) {
+    const problem = `this table row has ${countCells(row)} cells, but the header has ${columns}`
+    const fix = 'Write a | inside a cell as \\|, or add a column to the header'
+    article.report.warn(getStartLine(row, article), `${problem}. ${fix}`, 'excess-cells')
+  }
+
+  const length = Math.max(...longRows.map(countCells))
+  const align = Array.from({ length }, (_, index) => table.align?.[index] ?? null)
+  const children = table.children.map(row => ({
+    ...row,
+    children: align.map((_, index): TableCell => row.children[index] ?? { type: 'tableCell', children: [] }),
+  }))
+  return { ...table, align, children }
+}
+
+/** GFM drops the cells that have no header. This adds columns for them, and reports their rows. */
+export function keepExcessCells(article: Article): Article {
+  function visit<T extends Nodes>(node: T): T {
+    if (node.type === 'table') return widenTable(node, article) as T
+    return 'children' in node ? { ...node, children: node.children.map(child => visit(child)) } : node
+  }
+
+  return { ...article, tree: visit(article.tree) }
+}

@@ -1,7 +1,7 @@
 /** Reads a diagram with Mermaid's parser, and prepares Mermaid's own drawing for unfolding. */
 export type { ThemeColours } from './src/colours.ts'
 export { getDiagramType } from './src/diagram-type.ts'
-export { fixContrast } from './src/fix-contrast.ts'
+export { chooseLineColour, chooseTextColour, fixContrast, parsePaint } from './src/fix-contrast.ts'
 export type { MermaidSettings } from './src/mermaid-config.ts'
 export { createLayoutConfig, createNativeTheme, mergeSettings, NATIVE_FONT_SIZE } from './src/mermaid-config.ts'
 export { prepareNativeDiagram } from './src/prepare-native-diagram.ts'

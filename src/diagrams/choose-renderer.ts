@@ -3,6 +3,8 @@ import { splitDiagramContext } from '#compiler/utils'
 import { findUnrecognisedLine } from '#unfold/mermaid'
 import { convertStateDiagram } from './convert-state-diagram.ts'
 import { findOmissions, findReservedId } from './find-omissions.ts'
+import { maskStyles } from './styles/syntax.ts'
+import { splitTitle } from './title.ts'
 
 /** Comments that only our renderer understands. IDs follow those that could also begin a sentence. */
 const RE_DIRECTIVE = /^[ \t]*%% (?:rows|portrait|upright|step|row|left|below|reverse|symbol) ([^:\n]+)/gm
@@ -13,7 +15,7 @@ export interface RendererChoice {
 }
 
 /** Tells `%% step api db` from a remark such as `%% step two is slow` by looking for the IDs in the diagram. */
-function hasDirectives(source: string): boolean {
+export function hasDirectives(source: string): boolean {
   const words = new Set(source.replace(/^[ \t]*%%.*/gm, '').split(/[^\p{L}\p{N}_]+/u))
   return [...source.matchAll(RE_DIRECTIVE)].some(([directive, ids]) => {
     const names = ids!.match(/[\p{L}\p{N}_]+/gu) ?? []
@@ -40,13 +42,16 @@ function maskOwnSyntax(source: string, isOutline?: boolean): string {
 
 /** Our renderer draws only the syntax that it recognises, unless a comment directive asks for it. */
 export function chooseRenderer(text: string): RendererChoice {
-  const { source, isOutline } = splitDiagramContext(text)
+  const { source, isOutline, keepsReleasedRenderer } = splitDiagramContext(text)
+  const { body } = splitTitle(source)
+  const plain = keepsReleasedRenderer ? source : maskStyles(body)
+
   const reserved = findReservedId(source)
   if (reserved.length > 0) return { renderer: 'mermaid', warnings: [...reserved, ...findOmissions(source)] }
   const hasTables = /^\s*(?:class|er|requirement)Diagram\b/m.test(source)
-  const line = hasTables ? 0 : findUnrecognisedLine(maskOwnSyntax(source, isOutline))
+  const line = hasTables ? 0 : findUnrecognisedLine(maskOwnSyntax(plain, isOutline))
   if (line === undefined) {
-    const isUnconvertible = /^\s*stateDiagram/m.test(source) && convertStateDiagram(source) === undefined
+    const isUnconvertible = /^\s*stateDiagram/m.test(source) && convertStateDiagram(body) === undefined
     return { renderer: isUnconvertible ? 'mermaid' : 'podium', warnings: [] }
   }
   if (hasDirectives(source) && /^\s*(?:flowchart|graph|sequenceDiagram)\b/m.test(source)) {

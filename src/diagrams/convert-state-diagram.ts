@@ -15,6 +15,7 @@ const RE_PSEUDOSTATE = new RegExp(`^state (${name}) (?:<<|\\[\\[)(choice|fork|jo
 const RE_COMPOSITE = new RegExp(`^state (?:"([^"]+)" as )?(${name}) ?\\{$`, 'u')
 const RE_NOTE = new RegExp(`^note (?:left|right) of (${name})(?: ?: ?(.+))?$`, 'u')
 const RE_CLASS = new RegExp(`^class (${name}(?: ?, ?${name})*) ([\\w-]+)$`, 'u')
+const RE_STYLE = new RegExp(`^style (${name}) (.+)$`, 'u')
 
 /**
  * IDs for start and end markers, notes and fork or join bars. They can't collide with an author's states. Styled in
@@ -130,6 +131,11 @@ export function convertStateDiagram(source: string): string | undefined {
     }
     const [, styled, style] = RE_CLASS.exec(line) ?? []
     if (styled) return `class ${styled.split(/ ?, ?/).map(toNodeId).join(',')} ${style}`
+    const [, painted, declarations] = RE_STYLE.exec(line) ?? []
+    if (painted)
+      return shapes.has(painted)
+        ? undefined
+        : `${formatNode(painted, 'start')}; style ${toNodeId(painted)} ${declarations}`
     const [, from, fromStyle, to, toStyle, words] = RE_TRANSITION.exec(line) ?? []
     if (from && to)
       return `${formatNode(from, 'start', fromStyle)} -->${words ? `|${quoteLabel(words)}|` : ''} ${formatNode(to, 'end', toStyle)}`

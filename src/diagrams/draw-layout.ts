@@ -61,7 +61,6 @@ export function drawNode(node: LayoutNode, scale: number, number?: number): stri
     isActor(symbol) ? symbol : undefined,
     `${drawNodeShape(node, node.x - node.width / 2, node.y - node.height / 2)}` +
       `${numberLabel ? `<g class="named">${labelMarkup}</g>${numberLabel}` : labelMarkup}${drawBadge(node, 9)}`,
-    node.colour,
   )
 }
 

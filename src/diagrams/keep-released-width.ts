@@ -21,7 +21,11 @@ export async function wasNarrowOnStage(graph: Graph, series: Graph[], canTurn: b
   const sameNodes = series.filter(other => describeNodes(other) === describeNodes(graph))
 
   for (const graphs of [sameNodes, [graph]]) {
-    const released = graphs.map(member => ({ ...member, joinsTwoWayLinks: true }))
+    const released = graphs.map(member => ({
+      ...member,
+      edges: member.edges.map(edge => ({ ...edge, style: undefined })),
+      joinsTwoWayLinks: true,
+    }))
     const [placement] = (await fitGraphs(released, canTurn)) ?? []
     if (placement) return Number(formatNumber(placement.width)) <= columns.picture
   }

@@ -47,8 +47,6 @@ export interface LayoutNode extends Shape {
   /** The source's classes (`:::etcd`). */
   classes: string[]
   label: Label
-  /** Colour set in the source, as #rrggbb. */
-  colour?: string
   /** A round box in a diagram that also has square ones. */
   isRounded?: boolean
   /** The start or end of a state diagram, which has the same size at any scale. */

@@ -95,18 +95,6 @@ export async function layOutFlowchart(page: Page, source: string, widest?: numbe
       const links = new Map<string, { start: string; end: string; type: string; stroke: string }>(
         db.getEdges().map((edge: any) => [edge.id, edge]),
       )
-      /** Returns the fill set in the source. Greys are ignored in favour of the theme's. */
-      function readFillColour(outline: Element) {
-        const fill = /(?:^|;)\s*fill:\s*([^;!]+)/.exec(
-          (outline.querySelector('[style*=fill]') ?? outline).getAttribute('style') ?? '',
-        )?.[1]
-        context.fillStyle = '#000000'
-        context.fillStyle = fill?.trim() ?? '#000000'
-        const parts = String(context.fillStyle)
-          .match(/[\da-f]{2}/gi)
-          ?.map(part => Number.parseInt(part, 16)) ?? [0]
-        return Math.max(...parts) - Math.min(...parts) > 24 ? String(context.fillStyle).slice(0, 7) : undefined
-      }
       // Our boxes have slightly round corners, so the difference only matters next to square ones.
       const hasSquares = [...vertices.values()].some(({ type }) => type === 'square')
       /** Unsupported shapes become boxes or ellipses. Images and icons are left to Mermaid. */
@@ -119,7 +107,6 @@ export async function layOutFlowchart(page: Page, source: string, widest?: numbe
         const outline = node.querySelector<SVGGraphicsElement>('.label-container') ?? (node as SVGGraphicsElement)
         const { width, height } = outline.getBBox()
         const id = node.id.replace(/^d-flowchart-/, '').replace(/-\d+$/, '')
-        const colour = readFillColour(outline)
         return {
           id,
           classes: getCustomClasses(node),
@@ -129,7 +116,6 @@ export async function layOutFlowchart(page: Page, source: string, widest?: numbe
           shape: toNodeShape(vertices.get(id)?.type ?? 'square'),
           label: label(node, 560),
           ...(hasSquares && vertices.get(id)?.type === 'round' ? { isRounded: true } : {}),
-          ...(colour ? { colour } : {}),
         }
       })
       const groups = [...svg.querySelectorAll('g.cluster')].map(group => {

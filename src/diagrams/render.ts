@@ -5,7 +5,7 @@ import { splitDiagramContext } from '#compiler/utils'
 import { getDiagramType, hasFixedDirection } from '#unfold/mermaid'
 import { addUnfoldAnimation } from './add-animation.ts'
 import { checkSize } from './check-size.ts'
-import { chooseRenderer, hasFocusBlock } from './choose-renderer.ts'
+import { chooseRenderer, hasDirectives, hasFocusBlock } from './choose-renderer.ts'
 import { convertStateDiagram, resizeForkBars } from './convert-state-diagram.ts'
 import { drawFlowchart } from './draw-flowchart.ts'
 import { escapeLabels } from './escape-labels.ts'
@@ -17,8 +17,11 @@ import { drawStagedSequence } from './sequence/draw.ts'
 import { isSequence, parseSequence } from './sequence/parse.ts'
 import { isKnownClass } from './shapes.ts'
 import { drawOnStage, readSeries } from './stage/render.ts'
-import { addClasses, MIN_FONT_SIZE } from './svg-utils.ts'
+import { applyStyles, canApplyStyles } from './styles/apply-styles.ts'
+import { renameDefinedClasses } from './styles/syntax.ts'
+import { addClasses, isMermaidDrawing, MIN_FONT_SIZE } from './svg-utils.ts'
 import { FONT_WEIGHTS, measureLabel, wrapText } from './text-metrics.ts'
+import { addTitle, layOutTitle, splitTitle } from './title.ts'
 
 export const RE_FLOWCHART = /^(\s*(?:flowchart|graph)(?:-elk)?[ \t]+)(TB|TD|BT|LR|RL)\b/m
 /** Comments that place nodes relative to Mermaid's layout. */
@@ -35,7 +38,9 @@ const RE_TAGS = /<\/?(?:[biu]|big|code|em|small|strong)>/g
  * Converts a flowchart or state diagram to a flowchart that Mermaid can lay out without HTML labels. Escapes `<` and
  * `>`, which Mermaid would drop.
  */
-export function normalizeChartSource(source: string): string {
+export function normalizeChartSource(original: string): string {
+  // A diagram with our comments is written for Podium, and its classes keep their symbols.
+  const source = hasDirectives(original) ? original : renameDefinedClasses(original)
   return escapeLabels(
     convertStateDiagram(source) ??
       (RE_FLOWCHART.test(source) || getDiagramType(source) === 'block'
@@ -65,19 +70,25 @@ function curlApostrophes(source: string, isOutline?: boolean): string {
  * @throws Error with Mermaid's message if the source is invalid, or with the size limit that it exceeds
  */
 export async function renderDiagram(page: Page, text: string, hash: string): Promise<RenderedDiagram[]> {
-  const { source: original, isOutline, isNearHiddenSlide, maxHeight, series = [original] } = splitDiagramContext(text)
+  const context = splitDiagramContext(text)
+  const { source: original, isOutline, isNearHiddenSlide, series = [original] } = context
   await checkSize(page, original)
 
   const { renderer, warnings } = chooseRenderer(text)
-  if (renderer === 'mermaid') return [await drawWithMermaid(page, original, hash)]
-  const source = curlApostrophes(original, isOutline)
+  const { title, body } = splitTitle(original)
+  if (renderer === 'mermaid' || !(await canApplyStyles(page, body)))
+    return [await drawWithMermaid(page, original, hash)]
+
+  const source = curlApostrophes(body, isOutline)
+  const heading = layOutTitle(context.keepsReleasedRenderer ? '' : curlApostrophes(title, isOutline))
+  const maxHeight = context.maxHeight && context.maxHeight - heading.height
   if (isSequence(source)) {
     const sequence = await parseSequence(page, source, isOutline && hasFocusBlock(source))
     const pages = drawStagedSequence(sequence, hash, parseSteps(source), maxHeight)
     return addUnfoldAnimation(
       page,
       source,
-      pages.map(drawing => addClasses(drawing, 'inked staged')),
+      pages.map(drawing => addTitle(addClasses(drawing, 'inked staged'), heading)),
     )
   }
   const chart = normalizeChartSource(source)
@@ -86,7 +97,7 @@ export async function renderDiagram(page: Page, text: string, hash: string): Pro
     return drawing ? addClasses(drawing, 'inked') : drawWithMermaid(page, original, hash)
   }
 
-  const charts = series.map(other => normalizeChartSource(curlApostrophes(other, isOutline)))
+  const charts = series.map(other => normalizeChartSource(curlApostrophes(splitTitle(other).body, isOutline)))
   const canStage = warnings.length === 0 && !RE_OWN_LAYOUT.test(source)
   const canTurn = !hasFixedDirection(source)
   const parsed = canStage ? await readSeries(page, chart, charts, isOutline) : undefined
@@ -102,7 +113,9 @@ export async function renderDiagram(page: Page, text: string, hash: string): Pro
   }
 
   const drawing = isNearHiddenSlide ? await drawAtReleasedWidth() : (staged ?? (await drawCompact()))
-  return drawing.svg.includes('class="foreign-diagram"') ? [drawing] : addUnfoldAnimation(page, chart, [drawing])
+  if (isMermaidDrawing(drawing)) return [drawing]
+
+  return addUnfoldAnimation(page, chart, [addTitle(await applyStyles(page, source, drawing), heading)])
 }
 
 /** Scales Mermaid's layout, which needs less room than the stage's. Returns the first layout whose font is large enough, or else the one with the largest font. */

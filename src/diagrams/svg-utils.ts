@@ -111,17 +111,14 @@ ${parts.join('\n')}
 `
 }
 
-/** Wraps a node in a group, and an actor also in a link whose target the page fills in. `colour` is #rrggbb. */
-export function createNodeGroup(
-  classes: string[],
-  id: string,
-  actor: string | undefined,
-  content: string,
-  colour?: string,
-): string {
-  const style = colour ? ` style="--hue:${colour};--tint:color-mix(in oklab,${colour} 18%,var(--paper))"` : ''
-  const group = `<g class="${classes.join(' ')}"${style} data-node="${escapeXml(id)}">${content}</g>`
+/** Wraps a node in a group, and an actor also in a link whose target the page fills in. */
+export function createNodeGroup(classes: string[], id: string, actor: string | undefined, content: string): string {
+  const group = `<g class="${classes.join(' ')}" data-node="${escapeXml(id)}">${content}</g>`
   return actor ? `<a data-actor="${escapeXml(actor)}">${group}</a>` : group
+}
+
+export function isMermaidDrawing({ svg }: RenderedDiagram): boolean {
+  return svg.includes('class="foreign-diagram"')
 }
 
 /** Adds classes to one of our SVGs. src/styles/diagram.css explains them. */

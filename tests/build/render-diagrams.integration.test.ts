@@ -66,14 +66,14 @@ it('renders diagrams, reports the line of a broken one, and removes external lin
 })
 
 it("uses Mermaid's drawing for unrecognised syntax, and warns about what it leaves out", async () => {
-  const styled = `${flowchart}\n  style mend fill:#f96\n  click mend "https://elsewhere.example/"`
+  const styled = `${flowchart}\n  style mend opacity:0.5\n  click mend "https://elsewhere.example/"`
   const withImage = `flowchart LR\n  a["<img src='https://elsewhere.example/a.png'> Logo"]`
   const requests = [styled, `${styled}\n  %% step ask`, withImage].map(source => ({ source, line: 10 }))
   const { files, problems } = await renderArticleDiagrams(requests, 'a.md', '/deck/a.md')
   const svgs = [...files.values()].map(String)
   expect(svgs.map(svg => parseDrawing(svg)!.attributes.class)).toEqual([
     'foreign-diagram',
-    'diagram inked',
+    'diagram painted inked',
     'foreign-diagram',
   ])
   expect(parseDrawing(svgs[0]!)!.animation!.steps).toEqual([[], [0], [1, 2]])
@@ -116,6 +116,17 @@ it('keeps a narrow diagram narrow if the text beside it may be hidden', async ()
   const diagram = fence('flowchart TB\n  a --> b --> c --> d --> e')
   const svgs = await renderArticle('a.md', diagram, `<!-- slide: this, hide only -->\n\n${diagram}\n\n- A secret`)
   expect(svgs.map(svg => Number(parseDrawing(svg)!.attributes.width) > 460)).toEqual([true, false])
+})
+
+it('leaves styles and titles to Mermaid if their size may decide what is hidden', async () => {
+  const sources = [
+    `${flowchart}\n  style mend fill:#f96`,
+    `---\ntitle: Doors\n---\n${states}`,
+    'sequenceDiagram\n  title Talk\n  a->>b: hello',
+  ]
+  const svgs = await renderArticle('a.md', ...sources.map(fence), '<!-- slide: this, hide only -->\n\nA secret')
+
+  expect(svgs.map(svg => svg.includes('foreign-diagram'))).toEqual([true, true, true])
 })
 
 it('shares a layout only between diagrams whose nodes keep their order', async () => {

@@ -49,7 +49,8 @@ const anyLabel = fc
 it.each([
   ["Podium's layout", ''],
   ["Mermaid's layout", 'subgraph group\ndirection LR\na\nb\nend'],
-  ["Mermaid's drawing", 'style a fill:#eee'],
+  ["Podium's layout with styles", 'style a fill:#eee'],
+  ["Mermaid's drawing", 'style a opacity:0.9'],
 ])('keeps the labels of a flowchart, character for character, in %s', async (_, ending) => {
   const property = fc.asyncProperty(anyLabel, anyLabel, anyLabel, async (arrow, start, end) => {
     const labels = [arrow, start, end].map(label => label.replace('<br>', ''))

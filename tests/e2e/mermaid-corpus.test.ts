@@ -118,11 +118,12 @@ it.each(examples)('draws $id as stock Mermaid does', async ({ id, code }) => {
     ({ id, code, slides }) => (globalThis as unknown as Viewer).compare(id, code, slides),
     { id, code, slides },
   )
-  const { stock, fills, clickLines, views } = comparison
+  const { stock, title, fills, clickLines, views } = comparison
   const problems = Object.entries(views).flatMap(([name, { steps, faint, colours }]) => {
     const found = {
       'missing': findMissingWords(stock, steps.at(-1)!),
       'not in the source': findMissingWords(steps.at(-1)!, stock),
+      'title missing at a click': steps.flatMap(labels => findMissingWords(title, labels)),
       'too early': findEarlyWords(code, comparison, steps),
       'too faint': faint,
       'lost colours': fills.filter(fill => !colours.includes(fill)),

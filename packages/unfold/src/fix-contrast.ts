@@ -17,7 +17,7 @@ interface Surface extends Paint {
 let context: CanvasRenderingContext2D | undefined
 
 /** Resolves any CSS colour through a canvas. `none` and gradients are transparent. */
-function parsePaint(colour: string): Paint {
+export function parsePaint(colour: string): Paint {
   context ??= document.createElement('canvas').getContext('2d', { willReadFrequently: true })!
   context.clearRect(0, 0, 1, 1)
   context.fillStyle = 'transparent'
@@ -72,6 +72,10 @@ function isReadable(colour: string, background: string): boolean {
   return getContrastRatio(colour, background) >= minimum
 }
 
+export function chooseTextColour(colour: string, background: string): string {
+  return isReadable(colour, background) ? colour : adjustColour(colour, background, MIN_TEXT_CONTRAST)
+}
+
 function fixLabels(svg: SVGSVGElement, surfaces: Surface[], paper: string): void {
   const walker = document.createTreeWalker(svg, NodeFilter.SHOW_TEXT)
   const range = document.createRange()
@@ -89,7 +93,7 @@ function fixLabels(svg: SVGSVGElement, surfaces: Surface[], paper: string): void
     const { hex, alpha } = parsePaint(getComputedStyle(element)[property])
     // Transparent text is hidden on purpose.
     if (alpha === 0) continue
-    const colour = isReadable(hex, background) ? hex : adjustColour(hex, background, MIN_TEXT_CONTRAST)
+    const colour = chooseTextColour(hex, background)
     if (colour !== hex) fixes.push([element, { [property]: colour }])
     // A label that crosses from one background to another gets an outline.
     if (property === 'fill' && ends.some(end => getContrastRatio(colour, end) < MIN_LINE_CONTRAST))
@@ -103,7 +107,7 @@ function fixLabels(svg: SVGSVGElement, surfaces: Surface[], paper: string): void
 }
 
 /** The nearest lighter or darker colour that shows on all backgrounds, or else the best compromise. */
-function chooseLineColour(colour: string, backgrounds: string[]): string {
+export function chooseLineColour(colour: string, backgrounds: string[]): string {
   const getScore = (candidate: string): number =>
     Math.min(MIN_LINE_CONTRAST, ...backgrounds.map(background => getContrastRatio(candidate, background)))
   const candidates = Array.from({ length: 21 }, (_, i) =>

@@ -12,7 +12,7 @@ import { renderPortraitDiagram } from '../../diagrams/portrait/render.ts'
 import { preparePage } from '../../diagrams/prepare-page.ts'
 import { drawSequence } from '../../diagrams/sequence/draw.ts'
 import { isSequence, parseSequence } from '../../diagrams/sequence/parse.ts'
-
+import { applyStyles } from '../../diagrams/styles/apply-styles.ts'
 import { MIN_FONT_SIZE } from '../../diagrams/svg-utils.ts'
 import { UserError } from '../../errors.ts'
 import { projectRoot } from '../../paths.ts'
@@ -52,7 +52,7 @@ async function renderSource(page: Page, source: DiagramSource): Promise<Rendered
   }
   if (!/<title[^>]*>[^<]/.test(drawing.svg) || !/<desc[^>]*>[^<]/.test(drawing.svg))
     throw new UserError(`accTitle or accDescr is missing. Screen readers need both`)
-  return drawing
+  return applyStyles(page, text, drawing)
 }
 
 /** Each message starts with its file. */

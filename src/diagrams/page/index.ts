@@ -1,5 +1,7 @@
 /** The code that runs next to Mermaid in a browser: bundled by `preparePage`, and imported by the web editor. */
 import { assertDiagramSize, readDiagram } from '#unfold/mermaid'
+import { paintStyles } from './paint-styles.ts'
+import { readStyles } from './read-styles.ts'
 import { renderNative } from './render-native.ts'
 
 const RE_ENTITY = /&#?\w+;/g
@@ -35,7 +37,9 @@ const globals = {
   assertDiagramSize,
   decodeSplitEntities,
   decodeText,
+  paintStyles,
   readDiagram,
+  readStyles,
   renderNative,
   measured: SVGTextContentElement.prototype.getComputedTextLength,
 }

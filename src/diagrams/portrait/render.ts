@@ -14,7 +14,9 @@ import { isSequence, parseSequence } from '../sequence/parse.ts'
 import { drawPlacement } from '../stage/draw.ts'
 import { placeGrids } from '../stage/place-grid.ts'
 import { readGraph } from '../stage/read-graph.ts'
+import { applyStyles, canApplyStyles } from '../styles/apply-styles.ts'
 import { addClasses, formatNumber } from '../svg-utils.ts'
+import { addTitle, layOutTitle, splitTitle } from '../title.ts'
 import { drawPortraitRows } from './draw-rows.ts'
 import { drawPortraitSequence } from './draw-sequence.ts'
 import { drawFlowchartList } from './flowchart-list.ts'
@@ -41,7 +43,11 @@ export async function renderPortraitDiagram(
   isBuiltIn = false,
 ): Promise<RenderedDiagram | undefined> {
   const drawing = await drawPortrait(page, text, hash, isBuiltIn)
-  return drawing && !isBuiltIn ? addClasses(drawing, 'inked') : drawing
+  if (!drawing) return undefined
+
+  const { title, body } = splitTitle(splitDiagramContext(text).source)
+  const styled = await applyStyles(page, body, isBuiltIn ? drawing : addClasses(drawing, 'inked'))
+  return addTitle(styled, layOutTitle(title, room.type, PORTRAIT_WIDTH))
 }
 
 async function drawPortrait(
@@ -51,8 +57,9 @@ async function drawPortrait(
   isBuiltIn: boolean,
 ): Promise<RenderedDiagram | undefined> {
   const { source: original } = splitDiagramContext(text)
-  const source = normalizeChartSource(original)
-  const isRecognised = isBuiltIn || chooseRenderer(text).renderer === 'podium'
+  const { body } = splitTitle(original)
+  const source = normalizeChartSource(body)
+  const isRecognised = isBuiltIn || (chooseRenderer(text).renderer === 'podium' && (await canApplyStyles(page, body)))
   if (isRecognised && isSequence(source)) return drawPortraitSequence(await parseSequence(page, source), hash)
   const grid = isRecognised && getDiagramType(source) === 'block' && (await readGraph(page, source, false))
   if (grid) {

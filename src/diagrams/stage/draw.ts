@@ -86,8 +86,11 @@ export function drawPlacement(graph: Graph, placement: Placement, metadata: Diag
     return heads.includes('cross') ? 'bad' : thick ? 'thick' : isMuted ? 'muted' : ''
   }
   // Clicks tell parallel arrows apart by their order, so those stay together.
-  const getLayer = ({ from, to }: PlacedEdge): number =>
-    LOOKS.indexOf(getLook(edges.find(edge => edge.from === from && edge.to === to)!))
+  const getLayer = ({ from, to }: PlacedEdge): number => {
+    const first = edges.find(edge => edge.from === from && edge.to === to)!
+    // An arrow's own style extends the default one, and goes on top.
+    return LOOKS.indexOf(getLook(first)) + LOOKS.length * (first.style?.length ?? 0)
+  }
   const getDepth = ({ parent }: PlacedNode): number =>
     parent ? getDepth(nodes.find(({ id }) => id === parent)!) + 1 : 0
   const groups = nodes.filter(node => node.isGroup).sort((a, b) => getDepth(a) - getDepth(b))

@@ -142,7 +142,9 @@ function createElkGraph(
       const others = edge ? forward.filter(other => other !== link && other.versions[at]) : []
       return !others.some(other => other.from === from) || !others.some(other => other.to === to)
     })
-    const looks = new Set(versions.flatMap(edge => (edge ? [edge.heads, edge.dashed, edge.thick].join() : [])))
+    const looks = new Set(
+      versions.flatMap(edge => (edge ? [edge.heads, edge.dashed, edge.thick, edge.style].join() : [])),
+    )
     const look = canShare && looks.size === 1 ? [...looks].join() : `${i}`
     const isTrunk = canShare && versions.every(edge => !edge || edge.heads[0] === 'none')
     return {

@@ -27,6 +27,7 @@ interface MermaidEdge {
   label?: string[]
   thickness?: string
   pattern?: string
+  style?: string[]
   arrowTypeStart?: string
   arrowTypeEnd?: string
 }
@@ -41,6 +42,7 @@ function toEdge(edge: MermaidEdge): GraphEdge {
     heads: [HEADS[edge.arrowTypeStart!] ?? 'none', HEADS[edge.arrowTypeEnd!] ?? 'none'],
     dashed: edge.pattern === 'dotted',
     thick: edge.thickness === 'thick',
+    style: edge.style?.join(),
     isInvisible: edge.thickness === 'invisible',
   }
 }

@@ -20,6 +20,8 @@ export interface GraphEdge {
   heads: [ArrowHead, ArrowHead]
   dashed: boolean
   thick: boolean
+  /** Its `linkStyle`, only to tell arrows apart. */
+  style?: string
   /** `~~~` only affects the layout. */
   isInvisible: boolean
 }

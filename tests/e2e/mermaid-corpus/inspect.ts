@@ -71,6 +71,29 @@ export function readShapeColours(svg: Element): string[] {
   return [...new Set(colours)].map(colour => toHex(readChannels(colour)))
 }
 
+const PAINTS = ['fill', 'stroke'] as const
+
+function describePaint(shape: Element, property: (typeof PAINTS)[number]): string {
+  const label = shape.closest('.node')?.textContent.replace(/\s/g, '') ?? 'group'
+  return `${label} ${property} ${toHex(readChannels(getComputedStyle(shape)[property]))}`
+}
+
+/** What the source sets on each node and group of stock Mermaid's drawing. */
+export function readAuthorPaints(svg: Element): string[] {
+  const shapes = svg.querySelectorAll<SVGElement>(':is(.node, .cluster) > :is(rect, path, polygon, circle)')
+  return [...shapes].flatMap(shape => {
+    // Without a fill, an outline may be adjusted for contrast.
+    const properties = readChannels(shape.style.fill)[3] ? PAINTS.filter(name => shape.style[name]) : []
+    return properties.map(name => describePaint(shape, name))
+  })
+}
+
+/** The fill and stroke of each node and group, with its label. */
+export function readPaints(svg: Element): string[] {
+  const shapes = svg.querySelectorAll(':is(.node, .cluster, .group) :is(rect, path, polygon, circle, ellipse)')
+  return [...shapes].flatMap(shape => PAINTS.map(name => describePaint(shape, name)))
+}
+
 /** The fills that the source sets, as #rrggbb. */
 export function readAuthorFills(code: string): string[] {
   return [...code.matchAll(/(?:\bfill:|^\s*rect )(rgb\(.*?\)|#?\w+)/gm)].map(match => toHex(readChannels(match[1]!)))

@@ -6,7 +6,14 @@ import { readDiagram } from '#unfold/mermaid'
 import { renderUnfoldingDiagram } from '#unfold/render'
 import { collectDiagramElements } from '../../../src/components/diagram/collect-elements.ts'
 import { parseDrawing } from '../../../src/components/drawing-registry.ts'
-import { findFaintLabels, readAuthorFills, readLabels, readShapeColours } from './inspect.ts'
+import {
+  findFaintLabels,
+  readAuthorFills,
+  readAuthorPaints,
+  readLabels,
+  readPaints,
+  readShapeColours,
+} from './inspect.ts'
 
 export interface View {
   /** The labels before the first click and after each. */
@@ -18,7 +25,9 @@ export interface View {
 
 export interface Comparison {
   stock: string[]
-  /** The author's fills that stock Mermaid shows. */
+  /** The title that stock Mermaid shows. */
+  title: string[]
+  /** The author's colours that stock Mermaid shows: anywhere, and on each node. */
   fills: string[]
   /** The zero-based source line of each click. */
   clickLines: number[]
@@ -45,7 +54,7 @@ function inspect(svg: Element, drawings: DiagramElements[], paper: string): View
     view.steps.push(readLabels(svg))
     view.faint.push(...findFaintLabels(svg, paper))
   }
-  return { ...view, faint: [...new Set(view.faint)], colours: readShapeColours(svg) }
+  return { ...view, faint: [...new Set(view.faint)], colours: [...readShapeColours(svg), ...readPaints(svg)] }
 }
 
 /** A long sequence has several slides. Their steps are joined as if earlier slides stayed visible. */
@@ -75,7 +84,11 @@ async function compare(name: string, code: string, slides: string[]): Promise<Co
   const byLine = parsed ? await groupMovesByLine(code.split('\n'), parsed, read) : []
   const result: Comparison = {
     stock: readLabels(stockSvg),
-    fills: readAuthorFills(code).filter(fill => readShapeColours(stockSvg).includes(fill)),
+    title: readLabels(stockSvg).filter(label => code.includes(`title: ${label}`) || code.includes(`title ${label}`)),
+    fills: [
+      ...readAuthorFills(code).filter(fill => readShapeColours(stockSvg).includes(fill)),
+      ...readAuthorPaints(stockSvg),
+    ],
     clickLines: byLine.flatMap((moves, line) => (moves.length > 0 ? [line] : [])),
     views: {},
   }

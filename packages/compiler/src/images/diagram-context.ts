@@ -3,6 +3,8 @@ export interface DiagramContext {
   isOutline?: true
   /** A `slide: this, hide` is in its section. */
   isNearHiddenSlide?: true
+  /** It has a style or a title, which releases left to Mermaid, and its size may decide what a `slide: this, hide` covers. */
+  keepsReleasedRenderer?: true
   /** The height in px that other blocks leave on its slide. */
   maxHeight?: number
   /** The sources of the consecutive diagrams that repeat one picture, including this one. */

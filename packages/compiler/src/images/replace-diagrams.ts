@@ -32,6 +32,8 @@ declare module 'mdast' {
   }
 }
 
+const RE_STYLE_OR_TITLE = /^[ \t]*(?:---|(?:style|classDef|linkStyle|title)\b)/m
+
 /** Returns each Mermaid block's source, with its context. */
 function listDiagrams(article: Article): Map<Nodes, string> {
   const find = (node: Nodes): Code[] => {
@@ -51,7 +53,10 @@ function listDiagrams(article: Article): Map<Nodes, string> {
       const isNearHiddenSlide = (!isOutline && hidesSlide) || undefined
       const blocks = article.tree.children.filter(block => block === node || !isDiagram(block))
       const maxHeight = isOutline && !hidesSlide ? measureDiagramRoom(node, blocks) : undefined
-      return [node, appendDiagramContext(sources[i]!, { isOutline, isNearHiddenSlide, maxHeight, series: series[i] })]
+      // A hidden slide can span headings, so a directive in any section counts.
+      const keepsReleasedRenderer = (hiding.size > 0 && RE_STYLE_OR_TITLE.test(node.value)) || undefined
+      const context = { isOutline, isNearHiddenSlide, keepsReleasedRenderer, maxHeight, series: series[i] }
+      return [node, appendDiagramContext(sources[i]!, context)]
     }),
   )
 }

@@ -81,6 +81,13 @@ it('changes a text colour only where it would be unreadable', async () => {
   expect(await readStyle(svg, 'text', 'fill', 'dark')).toEqual(['rgb(255, 255, 255)'])
 })
 
+it("keeps labels light in the dark reading view, whose --text isn't a colour", async () => {
+  const svg = await draw(CHAIN)
+  const inPage = `<main style="--text: 40rem">${svg}</main>`
+
+  expect(await readStyle(inPage, 'text', 'fill', 'dark')).toEqual(await readStyle(svg, 'text', 'fill', 'dark'))
+})
+
 it('shows a highlight step on styled nodes', async () => {
   const svg = await draw(`${CHAIN}\nclassDef default fill:blue,stroke:red,stroke-width:2px\n%% step b`)
   const step = highlightMarkup(svg, new Set(['b']))

@@ -1,7 +1,7 @@
-import type { PDFDocument } from 'pdf-lib'
-import { Buffer } from 'node:buffer'
-import { decodePDFRawStream, PDFDict, PDFHexString, PDFName, PDFRawStream, PDFRef, PDFString } from 'pdf-lib'
+import type { PDFDocument, PDFRef } from 'pdf-lib'
+import { PDFDict, PDFHexString, PDFName, PDFString } from 'pdf-lib'
 import { loadPdf, saveGeneratedPdf } from './creator-metadata.ts'
+import { fixUnicodeMaps } from './fix-unicode-maps.ts'
 
 export interface PdfPageInfo {
   /** One-based. Several pages may show the same slide. */
@@ -92,20 +92,6 @@ function describeLinks(pdf: PDFDocument, pages: PdfPageInfo[]): void {
 }
 
 /**
- * If a font uses one glyph for the apostrophe ’ and the letter ʼ, Chromium maps it to the letter in ToUnicode, and a
- * search for "l’API" fails. Articles use the apostrophe.
- */
-function fixApostropheMapping(pdf: PDFDocument): void {
-  for (const [, font] of pdf.context.enumerateIndirectObjects()) {
-    const ref = font instanceof PDFDict ? font.get(PDFName.of('ToUnicode')) : undefined
-    const table = pdf.context.lookup(ref)
-    if (!(ref instanceof PDFRef) || !(table instanceof PDFRawStream)) continue
-    const text = Buffer.from(decodePDFRawStream(table).decode()).toString('latin1')
-    if (text.includes('<02BC>')) pdf.context.assign(ref, pdf.context.flateStream(text.replaceAll('<02BC>', '<2019>')))
-  }
-}
-
-/**
  * Adds what Chromium's PDF lacks: an outline by chapter (Chromium's joins the lines of a title without spaces), page
  * labels, link descriptions, author, subject, and a role map for PDF 2.0 tags.
  * @param bytes the PDF; its pages, text and tags are unchanged
@@ -122,7 +108,7 @@ export async function finishPdf(
   pdf.catalog.set(PDFName.of('Outlines'), outline)
   pdf.catalog.set(PDFName.of('PageLabels'), pdf.context.obj({ Nums: buildPageLabels(pages) }))
   describeLinks(pdf, pages)
-  fixApostropheMapping(pdf)
+  fixUnicodeMaps(pdf)
   pdf.catalog
     .lookupMaybe(PDFName.of('StructTreeRoot'), PDFDict)
     ?.set(PDFName.of('RoleMap'), pdf.context.obj({ Strong: 'Span', Em: 'Span' }))

@@ -36,6 +36,7 @@ it('adds an adaptation of the talk that has no problems, and publishes it', () =
   const { run } = steps.find((step: { run?: string }) => step.run?.includes('podium build'))
   const printed = spawnSync('sh', ['-c', run.replace('npx', 'echo')], { cwd: folder, encoding: 'utf8' }).stdout
   expect(printed).toContain('podium build lessons --output dist')
+  expect(JSON.stringify(steps)).toMatch(/fonts-noto-cjk.*podium build/)
   expect(runPodium('check lessons --strict', folder)).toMatchObject({ status: 0, stderr: '' })
 }, 180_000)
 

@@ -27,6 +27,10 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v6
       - run: npm ci
+      - name: Install fonts for the PDFs, such as Chinese, Japanese and Korean
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes --no-install-recommends fonts-noto-core fonts-noto-cjk
       - name: Build the course in lessons/, or else talk.md
         run: |
           if [ -d lessons ]; then source=lessons; else source=talk.md; fi

@@ -20,7 +20,7 @@ import { drawOnStage, readSeries } from './stage/render.ts'
 import { applyStyles, canApplyStyles } from './styles/apply-styles.ts'
 import { renameDefinedClasses } from './styles/syntax.ts'
 import { addClasses, isMermaidDrawing, MIN_FONT_SIZE } from './svg-utils.ts'
-import { FONT_WEIGHTS, measureLabel, wrapText } from './text-metrics.ts'
+import { FONT_WEIGHTS, measureLabel, splitAtSeparators, wrapText } from './text-metrics.ts'
 import { addTitle, layOutTitle, splitTitle } from './title.ts'
 
 export const RE_FLOWCHART = /^(\s*(?:flowchart|graph)(?:-elk)?[ \t]+)(TB|TD|BT|LR|RL)\b/m
@@ -84,7 +84,8 @@ export async function renderDiagram(page: Page, text: string, hash: string): Pro
   const maxHeight = context.maxHeight && context.maxHeight - heading.height
   if (isSequence(source)) {
     const sequence = await parseSequence(page, source, isOutline && hasFocusBlock(source))
-    const pages = drawStagedSequence(sequence, hash, parseSteps(source), maxHeight)
+    const splitText = isNearHiddenSlide && splitAtSeparators
+    const pages = drawStagedSequence({ ...sequence, splitText }, hash, parseSteps(source), maxHeight)
     return addUnfoldAnimation(
       page,
       source,
@@ -148,6 +149,8 @@ export function normalizeLayout(layout: DiagramLayout): DiagramLayout {
       LAYOUT_FONT_SIZE,
       FONT_WEIGHTS.box,
       Math.sqrt(3 * LAYOUT_FONT_SIZE * measureLabel(text, LAYOUT_FONT_SIZE, FONT_WEIGHTS.box)),
+      // This layout's width decides what `slide: this, hide` hides.
+      splitAtSeparators,
     )
     return {
       lines,

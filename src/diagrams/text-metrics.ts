@@ -12,12 +12,41 @@ export function measureLabel(line: string, size: number, weight: number): number
 /** Break opportunities: after spaces and separators, and inside `camelCase` names. */
 const RE_PIECES = /\s+|[^\s\-/._:]+?(?=\p{Lu}\p{Ll})|[^\s\-/._:]*[\-/._:]+|[^\s\-/._:]+/gu
 
+const RE_UNSPACED_SCRIPT =
+  /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/u
+const RE_HANGUL = /\p{sc=Hangul}/u
+/** No line starts with closing punctuation, a small kana or a mark such as ー, and none ends with opening punctuation. */
+const RE_NO_LINE_START = /^(?![\p{Ps}\p{Pi}])[\p{P}\p{Lm}ぁぃぅぇぉっゃゅょァィゥェォッャュョ]/u
+const RE_NO_LINE_END = /[\p{Ps}\p{Pi}\p{Sc}]$/u
+const wordSegmenter = new Intl.Segmenter('en', { granularity: 'word' })
+
+/** Releases up to 9d3ebe8a broke lines only here. */
+export function splitAtSeparators(text: string): string[] {
+  return text.match(RE_PIECES) ?? []
+}
+
+/** Splits text that is written without spaces, such as Chinese, Japanese or Thai, into words. */
+function splitUnspacedWords(text: string): string[] {
+  if (!RE_UNSPACED_SCRIPT.test(text) || RE_HANGUL.test(text)) return [text]
+
+  const words: string[] = []
+  for (const { segment } of wordSegmenter.segment(text)) {
+    const isAttached = RE_NO_LINE_START.test(segment) || RE_NO_LINE_END.test(words.at(-1) ?? '')
+    words.push(isAttached ? (words.pop() ?? '') + segment : segment)
+  }
+  return words
+}
+
+function splitAtWords(text: string): string[] {
+  return splitAtSeparators(text).flatMap(splitUnspacedWords)
+}
+
 /** Wraps text to `width` px, keeping `<br>` and newlines. An unbreakable piece that is wider gets its own line. */
-export function wrapText(text: string, size: number, weight: number, width: number): string[] {
+export function wrapText(text: string, size: number, weight: number, width: number, split = splitAtWords): string[] {
   return text.split(/<br[ \t]*\/?>|\n/i).flatMap(part => {
     const lines: string[] = []
     let line = ''
-    for (const [piece] of part.trim().matchAll(RE_PIECES)) {
+    for (const piece of split(part.trim())) {
       if (line !== '' && measureLabel((line + piece).trimEnd(), size, weight) > width) {
         lines.push(line.trimEnd())
         line = piece.trimStart()

@@ -2,6 +2,7 @@ import type { Sequence, SequenceRow } from '../../src/diagrams/sequence/parse.ts
 import { expect, it } from 'vitest'
 import { drawSequence, drawStagedSequence } from '../../src/diagrams/sequence/draw.ts'
 import { DIAGRAM_BOX } from '../../src/diagrams/svg-utils.ts'
+import { measureLabel, splitAtSeparators, wrapText } from '../../src/diagrams/text-metrics.ts'
 
 const participants = ['Browser', 'Shop', 'Bank'].map(text => ({ id: text, text }))
 function createMessage(text: string, from = 0, to = 1): SequenceRow {
@@ -76,4 +77,28 @@ it('keeps the page breaks of even columns, which hidden slides depend on', () =>
   const rows = Array.from({ length: 9 }, () => createMessage(`${LONG_MESSAGE} for the new garden`))
 
   expect(drawPair(rows)).toHaveLength(2)
+})
+
+it.each([
+  '厨房检查所有的食材（米、面），以及骑手是否能够按时送到。',
+  'サーバーは「注文」を受け取って、在庫をチェックします。',
+  'ร้านอาหารตรวจสอบว่ามีวัตถุดิบเพียงพอหรือไม่',
+])('wraps text without spaces, and keeps punctuation with its word: %s', text => {
+  for (let width = 140; width < 300; width += 10) {
+    const lines = wrapText(text, 20, 500, width)
+    expect(lines.join('')).toBe(text)
+    expect(lines.filter(line => measureLabel(line, 20, 500) > width || /^[、。，）」ー]|[（「]$/.test(line))).toEqual(
+      [],
+    )
+  }
+})
+
+it('wraps Korean at its spaces', () => {
+  expect(wrapText('주방에서 재료를 확인합니다', 20, 500, 0)).toEqual(['주방에서', '재료를', '확인합니다'])
+})
+
+it('keeps the released pages of a sequence with the released line breaks', () => {
+  const sequence = createSequence(Array.from({ length: 8 }, () => createMessage('检查食材'.repeat(10))))
+  expect(drawStagedSequence(sequence, 'hash', []).length).toBeGreaterThan(1)
+  expect(drawStagedSequence({ ...sequence, splitText: splitAtSeparators }, 'hash', [])).toHaveLength(1)
 })

@@ -2,6 +2,7 @@
 import { sizeFrames } from './handout-layout.ts'
 import '@fontsource-variable/inter/opsz.css'
 import '@fontsource-variable/jetbrains-mono'
+import '../../styles/fonts/code-symbols.css'
 import '../../styles/tokens.css'
 import '../../styles/diagram.css'
 import '../../styles/drawing.css'

@@ -8,6 +8,7 @@ import { setupTableOfContents } from './table-of-contents.ts'
 /** Entry point of the reading view: contents, progress, questions and pictures. */
 import '@fontsource-variable/inter/opsz.css'
 import '@fontsource-variable/jetbrains-mono'
+import '../../styles/fonts/code-symbols.css'
 import '../../styles/tokens.css'
 import '../../styles/diagram.css'
 import '../../styles/drawing.css'

@@ -6,6 +6,9 @@ declare module 'subset-font' {
     targetFormat: 'truetype' | 'woff2'
     /** OpenType features to keep; all by default */
     keepFeatures?: string[]
+    /** Entries of the name table to keep, besides the essential ones. */
+    preserveNameIds?: number[]
+    noHinting?: boolean
     /** Variable font axes to restrict, by tag. */
     variationAxes?: Record<string, number | { min: number; max: number }>
   }

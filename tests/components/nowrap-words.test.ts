@@ -1,6 +1,7 @@
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { h } from 'vue'
+import { preventHyphenBreaks as formatHtml } from '../../src/build/reading-view/prevent-hyphen-breaks.ts'
 import { preventHyphenBreaks } from '../../src/components/slide-viewer/prevent-hyphen-breaks.ts'
 
 function renderParagraph(...children: Parameters<typeof h>[2][]) {
@@ -26,4 +27,18 @@ it('inline code breaks only at spaces, unless a word may be longer than a line',
   expect(renderParagraph(h('code', `apply --dry-run=client ${long}`))).toBe(
     `<p class="text"><code>apply <span class="whole">--dry-run=client</span> ${long}</code></p>`,
   )
+})
+
+it.each([
+  'greenhouse.<wbr>example.<wbr>org/<wbr><span class="whole">quiet-period</span>',
+  'https://<wbr>example.<wbr>org/<wbr>v1.25/<wbr>docs',
+  'required<wbr>During<wbr>Scheduling<wbr>Ignored',
+  'metadata.name',
+])('breaks code in a table alike on slides and in the reading view: %s', expected => {
+  const code = expected.replace(/<[^<>]+>/g, '')
+  const slide = mount({ render: () => preventHyphenBreaks(h('table', h('tr', h('td', h('code', code))))) })
+
+  expect(slide.get('code').element.innerHTML).toBe(expected)
+  expect(formatHtml(`<table><tr><td><code>${code}</code></td></tr></table>`)).toContain(`<code>${expected}</code>`)
+  expect(renderParagraph(h('code', code))).not.toContain('<wbr>')
 })

@@ -28,6 +28,7 @@ import { withAuthorFont } from './measure/author-font.ts'
 import { createPublicFilter } from './privacy/public-content.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
 import { guessLanguage } from './prose/guess-language.ts'
+import { joinCjkLines } from './prose/join-cjk-lines.ts'
 import { assertPublicSceneFiles } from './scene-blocks/scene-files.ts'
 import { rotateSectionCache } from './section-cache.ts'
 import { buildStructure } from './sections/build-structure.ts'
@@ -228,7 +229,8 @@ function createDraft(deck: DeckContext, options: CompileOptions, hooks: CompileH
   const joinsPages = rules.joinsMarpPages && !hooks.createSlides
   const paged = joinsPages ? joinDeckPages(deck.article, hiddenLines, deckConfig?.slides) : deck.article
   const keepsBoilerplate = hooks.keepsBoilerplate ?? paged !== deck.article
-  const { article, structure } = prepareSections(paged, hiddenLines, keepsBoilerplate, options.defaults)
+  const joined = rules.joinsCjkLines ? joinCjkLines(paged, language) : paged
+  const { article, structure } = prepareSections(joined, hiddenLines, keepsBoilerplate, options.defaults)
   const { report } = article
 
   const { faces: authorFaces, ...branding } = resolveBranding(article.meta.look, options, report.warn)

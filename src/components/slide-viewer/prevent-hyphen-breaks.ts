@@ -1,5 +1,6 @@
 import type { VNode, VNodeArrayChildren } from 'vue'
 import { h, isVNode, Text } from 'vue'
+import { splitLongWords } from '#compiler/typography'
 
 /** Matches hyphenated words of up to six characters. The compiler measures with the same rule. */
 export const RE_SHORT_HYPHENATED =
@@ -21,18 +22,27 @@ function wrapMatches(text: string, pattern: RegExp): VNodeArrayChildren {
   return [...parts, text.slice(from)]
 }
 
-function transformChildren(nodes: unknown, pattern: RegExp): VNodeArrayChildren {
+function transformText(text: string, pattern: RegExp, isInTable: boolean): VNodeArrayChildren {
+  const pieces = isInTable ? splitLongWords(text) : [text]
+  return pieces.flatMap((piece, i) => [...(i > 0 ? [h('wbr')] : []), ...wrapMatches(piece, pattern)])
+}
+
+function transformChildren(nodes: unknown, pattern: RegExp, isInTable: boolean): VNodeArrayChildren {
   return (Array.isArray(nodes) ? nodes : [nodes]).flatMap((node): VNodeArrayChildren => {
-    if (typeof node === 'string') return wrapMatches(node, pattern)
-    if (isVNode(node) && node.type === Text) return wrapMatches(String(node.children), pattern)
-    return [isVNode(node) ? preventHyphenBreaks(node) : node]
+    if (typeof node === 'string') return transformText(node, pattern, isInTable)
+    if (isVNode(node) && node.type === Text) return transformText(String(node.children), pattern, isInTable)
+    return [isVNode(node) ? transformElement(node, isInTable) : node]
   })
 }
 
-/** Keeps short hyphenated words such as "CRI-O", and those of code, on one line. Other nodes are returned unchanged. */
+/** Keeps short hyphenated words such as "CRI-O", and those of code, on one line. Lets long words in tables break. */
 export function preventHyphenBreaks(node: VNode): VNode {
+  return transformElement(node, false)
+}
+
+function transformElement(node: VNode, isInTable: boolean): VNode {
   if (typeof node.type !== 'string' || VERBATIM_TAGS.has(node.type) || !hasMatch(node)) return node
-  const children = transformChildren(node.children, getPattern(node))
+  const children = transformChildren(node.children, getPattern(node), isInTable || node.type === 'table')
   const copy = h(node.type, { ...node.props, key: node.key ?? undefined }, children)
   copy.dirs = node.dirs
   return copy
@@ -43,7 +53,7 @@ function getPattern({ type }: VNode): RegExp {
 }
 
 function hasMatch(node: unknown, pattern = RE_SHORT_HYPHENATED): boolean {
-  if (typeof node === 'string') return node.search(pattern) >= 0
+  if (typeof node === 'string') return node.search(pattern) >= 0 || splitLongWords(node).length > 1
   if (Array.isArray(node)) return node.some(child => hasMatch(child, pattern))
   return isVNode(node) && hasMatch(node.children, node.type === Text ? pattern : getPattern(node))
 }

@@ -105,6 +105,7 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
         'split': side,
         'has-map': mapActor,
         'opens-chapter': $frontmatter.opensChapter,
+        'crowded-table': $frontmatter.crowdedTable,
         'dense-code': $frontmatter.denseCode,
         'has-footnotes': $frontmatter.footnoteHeight,
       },

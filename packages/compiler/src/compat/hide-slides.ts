@@ -14,9 +14,9 @@ export interface HidingResult {
   extents: HiddenExtent[]
 }
 
-/** Several slides can have the same lines, such as the columns of a wide table. */
+/** Several slides can have the same lines, such as the columns of a wide table. Releases differ in CJK spaces. */
 function getFingerprint(slide: Slide): string {
-  return `${slide.source.first} ${slide.source.last} ${toPlainText(getSlideBlocks(slide))}`
+  return `${slide.source.first} ${slide.source.last} ${toPlainText(getSlideBlocks(slide)).replaceAll(' ', '')}`
 }
 
 function isInExtent(slide: Slide, extent: HiddenExtent): boolean {

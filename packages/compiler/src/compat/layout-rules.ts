@@ -5,9 +5,11 @@ const RELEASES = ['8beba6ae', '9d3ebe8a'] as const
 
 /** Every rule that has moved slide breaks, and the last release without it. */
 const ADDED_AFTER = {
+  breaksLongTableWords: '9d3ebe8a',
   captionsLeadingImages: '8beba6ae',
   compilesDrawings: '9d3ebe8a',
   ignoresCommentsInEmptySections: '8beba6ae',
+  joinsCjkLines: '9d3ebe8a',
   joinsMarpPages: '8beba6ae',
   keepsCodeWordsWhole: '8beba6ae',
   keepsDependentSentences: '8beba6ae',
@@ -16,6 +18,7 @@ const ADDED_AFTER = {
   keepsPlaceholders: '9d3ebe8a',
   labelsCodeBlocks: '8beba6ae',
   measuresAuthorFont: '8beba6ae',
+  measuresCodeSymbols: '9d3ebe8a',
   numbersFigures: '8beba6ae',
   readsGridCells: '9d3ebe8a',
   readsHedgedFigures: '8beba6ae',

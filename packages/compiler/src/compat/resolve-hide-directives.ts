@@ -9,6 +9,7 @@ import type { HidingResult } from './hide-slides.ts'
 import type { LayoutRules } from './layout-rules.ts'
 import { removeFigureNumbers } from '../article/number-figures.ts'
 import { createReporter } from '../diagnostics.ts'
+import { withCodeRules } from '../measure/code-symbols.ts'
 import { findHiddenExtents } from './find-hidden-extents.ts'
 import { hideSlides } from './hide-slides.ts'
 import { attachRules, RELEASED_RULES } from './layout-rules.ts'
@@ -43,11 +44,13 @@ export function resolveHideDirectives(
   if (!deck.article.slideDirectives.some(({ hide }) => hide)) return undefined
 
   const releases = RELEASED_RULES.map(rules => ({ ...deck, rules, article: applyRules(readWithRules(rules), rules) }))
-  const hiddenLines = findHiddenExtents(releases[0]!.article, deck.language)
+  const hiddenLines = withCodeRules(releases[0]!.rules, () => findHiddenExtents(releases[0]!.article, deck.language))
 
   let previous: HidingResult = { slides: [], extents: hiddenLines }
-  for (const release of releases)
-    previous = hideSlides(splitIntoSlides({ ...release, hiddenLines }), previous, release.article)
+  for (const release of releases) {
+    const slides = withCodeRules(release.rules, () => splitIntoSlides({ ...release, hiddenLines }))
+    previous = hideSlides(slides, previous, release.article)
+  }
 
   function apply(slides: Slide[], article: Article): HidingResult {
     const result = hideSlides(slides, previous, article)

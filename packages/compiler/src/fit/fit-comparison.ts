@@ -5,7 +5,7 @@ import type { FitContext, Refitter } from './context.ts'
 import { measureCaption } from '../layouts/measure.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
 import { code, columns, comparison } from '../measure/geometry.ts'
-import { countCodeRows, getCodeLineLength, getFontSize, measureBlocks } from '../measure/heights.ts'
+import { countCodeRows, getCodeLineLength, getFontSize, hasCrowdedTable, measureBlocks } from '../measure/heights.ts'
 import { measureContentWidths, toTextRuns } from '../measure/text-metrics.ts'
 import { isParagraph, sortByOrder } from '../slide.ts'
 import { fitStack } from './fit-stacked-blocks.ts'
@@ -62,6 +62,8 @@ export function fitComparison(slide: Slide, context: FitContext, refit: Refitter
 
 /** Whether the longest word of a side, usually an identifier, fits on one line. */
 function hasWholeWords(slot: Slot, size: SizeName): boolean {
+  if (hasCrowdedTable(slot.nodes, columns.half, size)) return false
+
   const font = getFontSize(comparison, size)
   const getWidestWord = (content: PhrasingContent[]) => measureContentWidths(toTextRuns(content, font)).min
   return slot.nodes.every(node => node.type !== 'paragraph' || getWidestWord(node.children) <= columns.half)

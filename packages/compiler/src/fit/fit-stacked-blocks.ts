@@ -7,7 +7,7 @@ import { isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../markdo
 import { toPlainText } from '../markdown/nodes.ts'
 import { MIN_DRAWING_SCALE } from '../measure/drawing-scale.ts'
 import { body, code, columns, gaps } from '../measure/geometry.ts'
-import { countCodeRows, getCodeLineLength, getFontSize, measureBlocks } from '../measure/heights.ts'
+import { countCodeRows, getCodeLineLength, getFontSize, hasCrowdedTable, measureBlocks } from '../measure/heights.ts'
 import { excludeExcerpts } from '../prose/excerpts.ts'
 import { createParagraph, isParagraph, sortByOrder, splitSlide } from '../slide.ts'
 import { condense, isAuthorsChoice } from './shorten-text.ts'
@@ -39,6 +39,7 @@ export function tryFitStack(slide: Slide, from: SizeName = isShortCode(slide) ? 
     ...tried.slice(-2).map(size => [size, true] as const),
     ...(slide.props.size === 'dense' ? [['dense', false] as const] : []),
   ]) {
+    if (size !== 'small' && size !== 'dense' && hasCrowdedTable(slide.body, columns.full, size)) continue
     const width = columns.full / getFontSize(body, size)
     const blocks = breaks ? slide.body.map(block => wrapWideFormula(block, width)) : slide.body
     const scale = getFormulaScale(blocks, width)

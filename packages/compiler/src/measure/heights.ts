@@ -5,6 +5,7 @@ import type { TextRun } from './text-metrics.ts'
 import { findCodeLabel } from '../code/file-name.ts'
 import { getHangingIndent } from '../code/hanging-indent.ts'
 import { getRules } from '../compat/layout-rules.ts'
+import { splitLongWords } from '../split-long-words.ts'
 import { countDisplayLines } from './display-text.ts'
 import {
   code as codeType,
@@ -16,7 +17,15 @@ import {
   padding,
   table as tableType,
 } from './geometry.ts'
-import { countCodeColumns, countLines, measureContentWidths, RUBY_SCALE, toTextRuns, weights } from './text-metrics.ts'
+import {
+  countCodeColumns,
+  countLines,
+  measureContentWidths,
+  measureLongestPhrase,
+  RUBY_SCALE,
+  toTextRuns,
+  weights,
+} from './text-metrics.ts'
 
 /** A step of a type scale. */
 export type SizeName = 'huge' | 'large' | 'medium' | 'normal' | 'small' | 'dense'
@@ -188,9 +197,40 @@ function getHeaderSize(header: Nodes, font: number): number {
 /** The header and the first column use a heavier weight. */
 function getCellRuns(cell: Nodes | undefined, font: number, head: boolean, first: boolean): TextRun[] {
   if (!cell || cell.type !== 'tableCell') return []
-  return head
+  const runs = head
     ? toTextRuns(cell.children, getHeaderSize(cell, font), 500)
     : toTextRuns(cell.children, font, first ? 560 : weights.text)
+  return getRules(cell).breaksLongTableWords ? runs.flatMap(splitRun) : runs
+}
+
+function splitRun(run: TextRun): TextRun[] {
+  return splitLongWords(run.text).map((text, i) =>
+    i === 0 ? { ...run, text } : { ...run, text, pad: 0, startsWord: true },
+  )
+}
+
+/** The width in px that a table needs to keep its words and Japanese phrases whole. */
+function measureMinTableWidth(table: Table, size: SizeName): number {
+  const font = getFontSize(tableType, size)
+  const widths: number[] = []
+
+  for (const [i, row] of table.children.entries()) {
+    for (const [column, cell] of row.children.entries())
+      widths[column] = Math.max(
+        widths[column] ?? 0,
+        measureLongestPhrase(getCellRuns(cell, font, i === 0, column === 0)),
+      )
+  }
+  // The outer cells have no outer padding.
+  return widths.reduce((sum, width) => sum + width, 0) + (widths.length - 1) * 2 * padding.cell.x
+}
+
+/** Whether the blocks contain a table that fits `width` px only if words break. */
+export function hasCrowdedTable(blocks: RootContent[], width: number, size: SizeName): boolean {
+  return blocks.some(block => {
+    if (block.type === 'table') return getRules(block).breaksLongTableWords && measureMinTableWidth(block, size) > width
+    return 'children' in block && hasCrowdedTable(block.children, width - indents.quote, size)
+  })
 }
 
 /**

@@ -2,6 +2,7 @@ import type { Nodes, PhrasingContent } from 'mdast'
 import type { FontVariant } from './font-metrics.ts'
 import { getRules } from '../compat/layout-rules.ts'
 import { getAuthorFont, measureInAuthorFont } from './author-font.ts'
+import { isCodeSymbol } from './code-symbols.ts'
 import { getAdvanceWidth, getFontVariant } from './font-metrics.ts'
 import { inlineCodeScale, padding } from './geometry.ts'
 
@@ -70,6 +71,8 @@ export interface TextRun {
   size: number
   pad: number
   breaks?: boolean
+  /** It follows a `<wbr>`. */
+  startsWord?: boolean
   /** Letter spacing, in em. */
   tracking?: number
   /** Japanese text, which breaks only between phrases. */
@@ -198,7 +201,8 @@ function wrap(runs: TextRun[], width: number, byPhrase: boolean): { lines: numbe
     line += word
     word = 0
   }
-  for (const { text, face, size, pad, breaks, tracking = 0, hasCodeWords = false } of runs) {
+  for (const { text, face, size, pad, breaks, startsWord, tracking = 0, hasCodeWords = false } of runs) {
+    if (startsWord) endWord()
     if (breaks) {
       endWord()
       lines++
@@ -250,6 +254,7 @@ const mono = getFontVariant('mono', 400, 16)
 
 function getFallbackColumns(codePoint: number, char: string): number {
   if (RE_ZERO_WIDTH.test(char)) return 0
+  if (isCodeSymbol(char)) return 1
   const advance = getAdvanceWidth(mono, codePoint)
   return advance === undefined ? Math.max(1, getFallbackWidth(codePoint) / 0.6) : advance / 0.6
 }

@@ -23,6 +23,7 @@ import { isChoiceList } from '../layouts/conditions.ts'
 import { isLeadIn } from '../markdown/blocks.ts'
 import { toPlainText } from '../markdown/nodes.ts'
 import { createPublicFilter } from '../privacy/public-content.ts'
+import { joinCjkLines } from '../prose/join-cjk-lines.ts'
 import { SCENE_BLOCK } from '../scene-blocks/parse-scene-block.ts'
 import { splitIntoSections } from '../sections/build-structure.ts'
 import { getTranslation } from '../serialize/speaker-notes.ts'
@@ -102,7 +103,7 @@ export function buildReadingView(source: string, options: ReadingOptions): Readi
   const original = readArticle(source, file, findText, deckConfig?.slides)
   const language = deckConfig?.language ?? original.meta.language ?? fallbackLanguage ?? 'en'
   const adapted = adaptArticle(normalizeArticle(original, { language, findImage, diagrams }), language, options)
-  const { article } = adapted
+  const article = joinCjkLines(adapted.article, language)
   const { title, sections, coverAnchors } = splitIntoSections(article)
   const ids = new Map([
     ...coverAnchors.map(anchor => [anchor, 'top'] as const),

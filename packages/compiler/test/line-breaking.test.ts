@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest'
+import { compile } from '../src/compile.ts'
+import { toPlainText } from '../src/markdown/nodes.ts'
+import { buildReadingView } from '../src/reading/build-reading-view.ts'
+
+function compileSection(markdown: string, language = 'zh') {
+  return compile(`# T\n\n## A\n\n${markdown}\n`, { file: 'a.md', language })
+}
+
+function readSlide(markdown: string, language?: string): string {
+  return toPlainText(compileSection(markdown, language).slides[1]!.body)
+}
+
+describe('a line break in a paragraph', () => {
+  it.each([
+    ['zh', '游客\n可以进入。', '游客可以进入。'],
+    ['zh', '游客\r\n可以进入。', '游客可以进入。'],
+    ['zh', '让**游客**\n[可以](https://example.org)进入。', '让游客可以进入。'],
+    ['zh', '然后，\n`ls` 显示\n“文件”。', '然后，ls 显示“文件”。'],
+    ['zh', '请使用\nLinux\n系统。', '请使用 Linux 系统。'],
+    ['ja', '- サーバー\n  を使う\n  𠮷田さん', 'サーバーを使う𠮷田さん'],
+    ['ko', '大韓\n民國의\n공원', '大韓 民國의 공원'],
+    ['en', '공원은\n「매일」\n엽니다', '공원은 「매일」 엽니다'],
+    ['en', '“One”\n“two”', '“One” “two”'],
+  ])('is a space only where %s has one: %j', (language, markdown, expected) => {
+    expect(readSlide(markdown, language)).toBe(expected)
+  })
+
+  it('is removed from notes and the reading view, but not from code', () => {
+    expect(compileSection('好。\n\n::: notes\n游客\n可以\n:::').text).toContain('游客可以')
+    expect(JSON.stringify(buildReadingView('# T\n\n## A\n\n游客\n可以', { file: 'a.md' }))).toContain('游客可以')
+    expect(compileSection('```\n游客\n可以\n```').text).toContain('游客\n可以')
+  })
+
+  it('does not move the key sentence', () => {
+    expect(readSlide(`${'公园很大，\n'.repeat(9)}很美。<!-- slide: key -->门票免费。欢迎大家周末来参观。`)).toBe(
+      '门票免费。',
+    )
+  })
+
+  it('still starts an attribution', () => {
+    expect(compileSection('> 学而时\n> 习之。\n> — 孔子').text).toMatch(/学而时习之。\n/)
+  })
+})
+
+describe('a table', () => {
+  it('keeps long identifiers in full, since they break at punctuation', () => {
+    const name = 'greenhouse.watering.example.org/schedule/quiet'
+    const { text, warnings } = compileSection(`| A | B |\n|-|-|\n| \`${name}\` | \`${name}\` |`)
+    expect(warnings).toEqual([])
+    expect(text).not.toContain('crowdedTable')
+  })
+
+  it.each([
+    [4, undefined],
+    [7, true],
+  ])('in a stack breaks words only if no size fits: %i columns', (count, crowdedTable) => {
+    const table = ['|A', '|-', '|Internationalizations'].map(cell => cell.repeat(count)).join('\n')
+    const [, slide] = compileSection(`<!-- slide: together -->\n\n${table}\n\n\`\`\`\nls\n\`\`\``).slides
+    expect(slide!.layout).toBe('stack')
+    expect(slide!.props.crowdedTable).toBe(crowdedTable)
+  })
+})
+
+it('keeps a wide box drawing whole', () => {
+  const drawing = ['┌', '└'].map(corner => `${corner}${'─'.repeat(24)}┤  `.repeat(3).trim()).join('\n')
+  const { text, warnings } = compileSection(`\`\`\`text\n${drawing}\n\`\`\``)
+  expect(warnings).toEqual([])
+  expect(text).toContain(drawing)
+})
+
+it('hides the part of a box drawing that 9d3ebe8a put on the second slide', () => {
+  const lines = Array.from({ length: 16 }, (_, index) => `row${index} ${'─'.repeat(80)}`)
+  const { text } = compileSection(`<!-- slide: this 2, hide only -->\n\n\`\`\`\n${lines.join('\n')}\n\`\`\``)
+  expect(text).not.toMatch(/row(?:[6-9]|10) /)
+})

@@ -28,8 +28,16 @@ export type { ArticleDefaults } from './src/frontmatter/apply-defaults.ts'
 export { splitFrontMatter } from './src/frontmatter/frontmatter.ts'
 export type { ArticleMeta } from './src/frontmatter/frontmatter.ts'
 export type { Illustration } from './src/illustration-types.ts'
-export type { DrawingLabel, DrawingProblem, FoundDrawing, FoundImage, ImageLookup } from './src/images/image-lookup.ts'
+export type {
+  DrawingLabel,
+  DrawingProblem,
+  FoundDrawing,
+  FoundImage,
+  ImageLookup,
+  RemoteImage,
+} from './src/images/image-lookup.ts'
 export type { DrawnDiagram } from './src/images/replace-diagrams.ts'
+export { truncateUrl } from './src/images/resolve-images.ts'
 export { findPublicIncludes } from './src/includes/find-public-includes.ts'
 export type { NamedFile } from './src/includes/list-named-files.ts'
 export { listNamedFiles } from './src/includes/list-named-files.ts'

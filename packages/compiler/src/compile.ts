@@ -6,6 +6,7 @@ import type { CompileOptions } from './compile-options.ts'
 import type { DeckEntry } from './deck-config.ts'
 import type { Diagnostic } from './diagnostics.ts'
 import type { ArticleDefaults } from './frontmatter/apply-defaults.ts'
+import type { RemoteImage } from './images/image-lookup.ts'
 import type { ArticleStructure } from './sections/build-structure.ts'
 import type { Slide } from './slide.ts'
 import type { DeckContext } from './slides/create-slide.ts'
@@ -18,10 +19,12 @@ import { readArticle } from './article/read-article.ts'
 import { mergeBranding, resolveBranding } from './branding.ts'
 import { checkSlideOptions } from './check-slide-options.ts'
 import { CURRENT_RULES } from './compat/layout-rules.ts'
+import { rereadArticle } from './compat/reread-article.ts'
 import { resolveHideDirectives } from './compat/resolve-hide-directives.ts'
 import { ArticleError } from './diagnostics.ts'
 import { attachSpeakerNotes } from './directives/attach-speaker-notes.ts'
 import { applyDefaults } from './frontmatter/apply-defaults.ts'
+import { reportRemoteImages, trackFrontMatterImages } from './images/report-remote-images.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
 import { getEndLine, getStartLine, toPlainText } from './markdown/nodes.ts'
 import { withAuthorFont } from './measure/author-font.ts'
@@ -66,6 +69,8 @@ export interface Deck {
   linkTargets: LinkTargets
   /** The URLs of its public links to other files. */
   links: string[]
+  /** Its public images on other sites that have no copy. */
+  remoteImages: RemoteImage[]
   /** Source ranges of the slides removed by `slide: this, hide`. */
   hidden: Slide['source'][]
   /** Most of the article is prose that its slides leave out, so an outline would make a better talk. */
@@ -137,7 +142,9 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     hooks.createSlides ? [] : splitIntoSlides(other, options, hooks),
   )
 
-  const draft = createDraft({ ...deck, hiddenLines: hideDirectives?.hiddenLines }, options, hooks)
+  const frontMatterImages = trackFrontMatterImages(file, findImage)
+  const draftOptions = { ...options, findImage: frontMatterImages.find }
+  const draft = createDraft({ ...deck, hiddenLines: hideDirectives?.hiddenLines }, draftOptions, hooks)
   const { slides: draftSlides, faces, branding } = draft
   const context: TransformContext = { ...draft.context, hideDirectives }
   const { article, structure, hidden } = context
@@ -173,6 +180,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     .map(block => ({ block, first: getStartLine(block, article), last: getEndLine(block, article) }))
   assertPublicSceneFiles(article, hidden, filter.isVisible)
   reportExposedContent(article, filter)
+  const remoteImages = [...frontMatterImages.missing, ...reportRemoteImages(adapted, filter)]
   reportDrawings(
     slides,
     publicBlocks.map(({ block }) => block),
@@ -188,21 +196,13 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     publicBlocks,
     linkTargets: mapLinkTargets(mapAnchorsToPassages(structure, filter), createAnchorResolver(slides, structure)),
     links: publicBlocks.flatMap(({ block }) => listRelativeLinks(block)),
+    remoteImages,
     hidden,
     isMostlyProse: isMostlyProse(slides),
     minutes,
     warnings: [...findUnmatchedEntries(deckConfig, structure, draftSlides), ...article.report.warnings],
     notices: article.report.notices,
   }
-}
-
-/** Reads and normalizes an article by the rules of a release. */
-function rereadArticle(source: string, options: CompileOptions, language: string, rules: LayoutRules): Article {
-  const { file, findImage, findText, deckConfig, diagrams = new Map() } = options
-  const parsed = readArticle(source, file, findText, deckConfig?.slides, rules)
-  const normalized = normalizeArticle(parsed, { language, findImage, diagrams, rules })
-
-  return adaptArticle(normalized, language, options).article
 }
 
 /** Gives a slide of an adapted talk the lines of its own file. */

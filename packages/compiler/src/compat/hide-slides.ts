@@ -46,6 +46,19 @@ function findMovedExtents(slides: Slide[], previous: HidingResult): HiddenExtent
   })
 }
 
+/** A placeholder is only in the notes, so its image can get a new slide inside the lines of one that is still hidden. */
+export function coverNewSlides(slides: Slide[], previous: HidingResult): HidingResult {
+  const known = new Set(previous.slides.map(getFingerprint))
+  const added = slides.filter(slide => !known.has(getFingerprint(slide)) && !findHideDirective(slide))
+
+  const extents = previous.slides.flatMap(slide => {
+    const directive = findHideDirective(slide)
+    const extent = directive && { ...slide.source, directive, isUncertain: false }
+    return extent && added.some(other => isInExtent(other, extent)) ? [extent] : []
+  })
+  return { ...previous, extents: [...previous.extents, ...extents] }
+}
+
 /** Hides the slides with any text that the previous layout hid. */
 export function hideSlides(slides: Slide[], previous: HidingResult, article: Article): HidingResult {
   const moved = findMovedExtents(hideExtents(slides, previous.extents, article), previous)

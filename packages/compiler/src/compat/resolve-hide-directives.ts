@@ -2,6 +2,7 @@
  * `slide: this, hide` and `hide only` name a slide, so what they hide depends on where slides break. To keep private what
  * any release hid, the article is laid out by each release's rules, and each layout hides what the one before it hid.
  */
+import type { Nodes } from 'mdast'
 import type { Article } from '../article/article.ts'
 import type { Slide } from '../slide.ts'
 import type { DeckContext } from '../slides/create-slide.ts'
@@ -11,8 +12,8 @@ import { removeFigureNumbers } from '../article/number-figures.ts'
 import { createReporter } from '../diagnostics.ts'
 import { withCodeRules } from '../measure/code-symbols.ts'
 import { findHiddenExtents } from './find-hidden-extents.ts'
-import { hideSlides } from './hide-slides.ts'
-import { attachRules, RELEASED_RULES } from './layout-rules.ts'
+import { coverNewSlides, hideSlides } from './hide-slides.ts'
+import { attachRules, CURRENT_RULES, RELEASED_RULES } from './layout-rules.ts'
 import { reportHiddenSlides } from './report-hidden-slides.ts'
 import { restoreDrawingImages } from './restore-drawing-images.ts'
 
@@ -30,6 +31,11 @@ function applyRules(article: Article, rules: LayoutRules): Article {
   return { ...article, tree: attachRules(restored, rules), report: createReporter(article.file) }
 }
 
+function hasDownloadedImage(node: Nodes): boolean {
+  if (node.type === 'image') return node.data?.isDownloaded === true
+  return 'children' in node && node.children.some(hasDownloadedImage)
+}
+
 /**
  * Returns undefined if the article has none of these directives.
  * @param deck the normalized article and its context
@@ -43,7 +49,10 @@ export function resolveHideDirectives(
 ): HideDirectives | undefined {
   if (!deck.article.slideDirectives.some(({ hide }) => hide)) return undefined
 
-  const releases = RELEASED_RULES.map(rules => ({ ...deck, rules, article: applyRules(readWithRules(rules), rules) }))
+  // Downloading an image moves slide breaks too, so today's layout without it counts as one more release.
+  const hasDownloads = hasDownloadedImage(deck.article.tree)
+  const ruleSets = hasDownloads ? [...RELEASED_RULES, CURRENT_RULES] : RELEASED_RULES
+  const releases = ruleSets.map(rules => ({ ...deck, rules, article: applyRules(readWithRules(rules), rules) }))
   const hiddenLines = withCodeRules(releases[0]!.rules, () => findHiddenExtents(releases[0]!.article, deck.language))
 
   let previous: HidingResult = { slides: [], extents: hiddenLines }
@@ -53,7 +62,7 @@ export function resolveHideDirectives(
   }
 
   function apply(slides: Slide[], article: Article): HidingResult {
-    const result = hideSlides(slides, previous, article)
+    const result = hideSlides(slides, hasDownloads ? coverNewSlides(slides, previous) : previous, article)
     reportHiddenSlides(result, article)
     return result
   }

@@ -43,6 +43,16 @@ export interface FoundImage {
   /** Why another machine may not find it. */
   warning?: string
   drawing?: FoundDrawing
+  /** It is the saved copy of a remote image. Any other result for a remote URL in the text is ignored. */
+  isDownloaded?: boolean
+}
+
+/** An image on another site that would be shown if it had a copy. */
+export interface RemoteImage {
+  /** With a protocol, and without credentials. */
+  url: string
+  file: string
+  line: number
 }
 
 /** Resolves an article's image, or returns why it can't be used. `source` is a drawing's SVG, to use instead of its file. */

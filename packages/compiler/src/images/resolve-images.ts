@@ -1,4 +1,4 @@
-import type { Heading, Image, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Heading, Image, Link, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
 import type { ImageBlock } from '../markdown/blocks.ts'
 import type { FoundDrawing, FoundImage, ImageLookup } from './image-lookup.ts'
@@ -7,7 +7,10 @@ import { LOCAL_PATH } from '../dialects/local-images.ts'
 import { formatLabel } from '../generated-labels.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
 import { createText, getStartLine, toPlainText } from '../markdown/nodes.ts'
+import { restoreFormulaSource } from '../math/restore-formulas.ts'
 import { isShort } from '../prose/key-sentence.ts'
+import { isMediaFile } from './media.ts'
+import { isRemoteUrl, normalizeRemoteUrl } from './remote-url.ts'
 
 declare module 'mdast' {
   interface ImageData {
@@ -17,47 +20,61 @@ declare module 'mdast' {
     /** Set on a detail of an image: the URL of the whole one. */
     wholeUrl?: string
     svgDrawing?: FoundDrawing
+    isDownloaded?: boolean
   }
   interface Data {
     /** Set on the placeholder for a missing image, which is shown only if the slide has no other text. */
     missing?: boolean
+    /** The URLs of the images that this link stands for until they are downloaded. */
+    remoteImages?: string[]
   }
 }
 
 export const RE_CROP = /#xywh=.*/
-const RE_REMOTE = /^(?:https?:)?\/\//i
 /** README status badges, such as build status or version. */
 const RE_BADGE = /shields\.io|badge|travis-ci|codecov|coveralls|appveyor|\/actions\/workflows\//i
 
 /**
- * Rewrites the URLs of local images for the deck and turns remote images into links. A missing image becomes its alt
- * text, below a "missing" label if it was alone in its paragraph.
+ * Rewrites the URLs of local images for the deck and turns remote images without a copy into links. A missing image
+ * becomes its alt text, below a "missing" label if it was alone in its paragraph.
  */
 export function resolveImages(article: Article, language: string, find?: ImageLookup): Article {
   const locate: ImageLookup = find ?? (() => ({ problem: "can't be found" }))
+  const badgeRowImages = new Set(article.tree.children.filter(hasOnlyBadges).flatMap(findImages))
+  const isDropped = (image: Image) => isBadge(image) || badgeRowImages.has(image)
+  const getRemoteUrl = ({ url }: Image) => normalizeRemoteUrl(restoreFormulaSource(url, article.formulas))
+
+  const findDownloaded = (image: Image): FoundImage | undefined => {
+    const found = isDropped(image) ? undefined : locate(getRemoteUrl(image))
+    return found && 'url' in found && found.isDownloaded ? found : undefined
+  }
+  const isOnWeb = (image: Image) =>
+    isRemoteUrl(image.url) && !findLocalCopy(image.url, locate) && !findDownloaded(image)
+  const markLink = (link: Link, images: Image[]): Link => {
+    const remoteImages = images
+      .filter(image => isOnWeb(image) && !isDropped(image) && !isMedia(image))
+      .map(getRemoteUrl)
+    return remoteImages.length > 0 ? { ...link, data: { ...link.data, remoteImages } } : link
+  }
+
+  const linkRemoteImage = (image: Image, label: string, linked: boolean): PhrasingContent => {
+    const url = getRemoteUrl(image)
+    if (isMedia(image) && !isDropped(image)) {
+      const message = `remote image ${truncateUrl(url)} becomes a link: save it beside the article to show it`
+      article.report.warn(getStartLine(image, article), message, 'remote-image')
+    }
+
+    const text = createText(label)
+    return linked ? text : markLink({ type: 'link', url, children: [text], position: image.position }, [image])
+  }
   const replaceImage = (image: Image, linked: boolean): PhrasingContent => {
     const line = getStartLine(image, article)
     const label = getAltText(image).trim() || getFileName(image.url)
-    const localCopy = RE_REMOTE.test(image.url) && !isBadge(image) ? findLocalCopy(image.url, locate) : undefined
+    const localCopy = isRemoteUrl(image.url) && !isBadge(image) ? findLocalCopy(image.url, locate) : undefined
     if (localCopy) return withFile(image, localCopy)
-    if (RE_REMOTE.test(image.url)) {
-      if (!isBadge(image)) {
-        article.report.warn(
-          line,
-          `remote image ${truncateUrl(image.url)} becomes a link: save it beside the article to show it`,
-          'remote-image',
-        )
-      }
-      return linked
-        ? createText(label)
-        : {
-            type: 'link',
-            url: image.url.replace(/^\/\//, 'https://'),
-            children: [createText(label)],
-            position: image.position,
-          }
-    }
-    const found = locate(image.url)
+
+    const found = isRemoteUrl(image.url) ? findDownloaded(image) : locate(image.url)
+    if (!found) return linkRemoteImage(image, label, linked)
     if ('problem' in found) {
       article.report.warn(
         line,
@@ -75,7 +92,6 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
     }
     return withFile({ ...image, alt: image.alt && getAltText(image) }, found)
   }
-  const isOnWeb = ({ url }: Image) => RE_REMOTE.test(url) && !findLocalCopy(url, locate)
   const resolve = (node: Nodes, linked: boolean): Nodes[] => {
     if (node.data?.private) return [replaceImagesWithAlt(node)]
     if (find && isMissingImage(node, find))
@@ -86,7 +102,8 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
     if (node.type === 'image') return [replaceImage(node, linked)]
     if (!('children' in node)) return [node]
     const children = (node.children as Nodes[]).flatMap(child => resolve(child, linked || node.type === 'link'))
-    return [{ ...node, children } as Nodes]
+    const parent = node.type === 'link' ? markLink(node, findImages(node)) : node
+    return [{ ...parent, children } as Nodes]
   }
   const children = article.tree.children.flatMap(block =>
     resolve(
@@ -142,20 +159,27 @@ function removeBadges(heading: Heading): Heading {
   return toPlainText(children) === '' ? heading : { ...heading, children }
 }
 
+function isMedia({ url }: Image): boolean {
+  return isMediaFile(getFileName(url))
+}
+
 function isBadge({ url }: Image): boolean {
-  return RE_REMOTE.test(url) && RE_BADGE.test(url)
+  return isRemoteUrl(url) && RE_BADGE.test(url)
+}
+
+function findImages(node: Nodes): Image[] {
+  if (node.type === 'image') return [node]
+  return 'children' in node ? (node.children as Nodes[]).flatMap(findImages) : []
 }
 
 /** One known badge identifies a row of remote images, since many badge services are not listed. */
 function hasOnlyBadges(block: RootContent): boolean {
-  const findImages = (node: Nodes): Image[] =>
-    node.type === 'image' ? [node] : 'children' in node ? (node.children as Nodes[]).flatMap(findImages) : []
   const images = block.type === 'paragraph' || block.type === 'blockquote' ? findImages(block) : []
   const textLength = images.reduce(
     (length, { alt }) => length - (alt ?? '').replace(/\s/g, '').length,
     toPlainText(block).replace(/\s/g, '').length,
   )
-  return textLength === 0 && images.some(isBadge) && images.every(({ url }) => RE_REMOTE.test(url))
+  return textLength === 0 && images.some(isBadge) && images.every(({ url }) => isRemoteUrl(url))
 }
 
 /** Whether a block consists of one local image that can't be found. */
@@ -163,7 +187,7 @@ function isMissingImage(node: Nodes, find: ImageLookup): node is ImageBlock {
   return (
     node.type === 'paragraph' &&
     isImageBlock(node) &&
-    !RE_REMOTE.test(node.children[0].url) &&
+    !isRemoteUrl(node.children[0].url) &&
     'problem' in find(node.children[0].url)
   )
 }
@@ -205,7 +229,7 @@ function getFileName(url: string): string {
   )
 }
 
-function truncateUrl(url: string): string {
+export function truncateUrl(url: string): string {
   const line = url.replace(RE_CROP, '').replace(/\s+/g, ' ')
   return line.length > 80 ? `${line.slice(0, 79)}…` : line
 }

@@ -96,10 +96,14 @@ function convertHtmlToText<T extends Nodes>(node: T): T {
   return 'children' in node ? { ...node, children: (node.children as Nodes[]).map(convertHtmlToText) } : node
 }
 
+export function restoreFormulaSource(text: string, formulas: SourceFormula[]): string {
+  return text.replace(RE_PLACEHOLDER, (placeholder, index) => formulas[Number(index)]?.source ?? placeholder)
+}
+
 /** Restores the original text in code, URLs and alt text, which can't contain formulas. */
 function restoreSourceText(node: Nodes, formulas: SourceFormula[], macros: Macros): Nodes {
   const toSource = <T>(value: T): T =>
-    typeof value === 'string' ? (value.replace(RE_PLACEHOLDER, (_, i) => formulas[Number(i)]!.source) as T) : value
+    typeof value === 'string' ? (restoreFormulaSource(value, formulas) as T) : value
   const toPlainText = (value: string | null | undefined) =>
     value?.replace(
       RE_PLACEHOLDER,

@@ -2,12 +2,13 @@ import type { RootContent } from 'mdast'
 import type { CompileOptions } from '../compile-options.ts'
 import type { Diagnostic } from '../diagnostics.ts'
 import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
-import type { FoundDrawing, ImageLookup } from '../images/image-lookup.ts'
+import type { FoundDrawing, ImageLookup, RemoteImage } from '../images/image-lookup.ts'
 import type { TextLookup } from '../includes/parse-include.ts'
 import { normalizeArticle } from '../article/normalize-article.ts'
 import { removeFigureNumbers } from '../article/number-figures.ts'
 import { readArticle } from '../article/read-article.ts'
 import { compile } from '../compile.ts'
+import { reportRemoteImages } from '../images/report-remote-images.ts'
 import { reportInlineLimits } from '../markdown/inline-limits.ts'
 import { getEndLine, getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { createPublicFilter } from '../privacy/public-content.ts'
@@ -54,6 +55,8 @@ export interface CitedArticle {
   unfilteredText: string
   /** The drawings that only its private text refers to. Never print their labels. */
   privateDrawings: FoundDrawing[]
+  /** Its public images on other sites that have no copy. */
+  remoteImages: RemoteImage[]
   /** Problems in reading the article, which affect its reading view. */
   warnings: Diagnostic[]
 }
@@ -144,6 +147,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
       addBlock(node, getStartLine(node, article), getEndLine(node, article))
   }
   reportExposedContent(article, { filterBlocks, isVisible })
+  const remoteImages = reportRemoteImages(article, { filterBlocks, isVisible })
   const { report } = article
   const publicSections = sections.map(section => ({ ...section, blocks: filterBlocks(section.blocks) }))
   const meta = { ...article.meta, authors: skipBoilerplate(publicSections, article.meta.authors, () => false).authors }
@@ -157,6 +161,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     imagePaths,
     unfilteredText: texts.join('\n'),
     privateDrawings: findPrivateDrawings(texts.join('\n'), blocks, options.findPrivateImage),
+    remoteImages,
     warnings: report.warnings,
   }
 }

@@ -191,6 +191,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     isMostlyProse: false,
     linkTargets: mapLinkTargets(cited.passages, findCitingSlide),
     links: cited.blocks.flatMap(({ node }) => listRelativeLinks(node)),
+    remoteImages: [...deck.remoteImages, ...cited.remoteImages],
     citations: checked.map(slide => toCitation(slide, cited.blocks)),
     warnings: [
       ...outline.warnings,

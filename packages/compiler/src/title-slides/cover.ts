@@ -74,10 +74,10 @@ function withProps(slide: Slide, props: Slide['props']): Slide {
   return { ...slide, props: { ...slide.props, ...props } }
 }
 
-/** A remote or missing image is ignored without a warning, because site generators have this key too. */
+/** An image that is missing or not downloaded is ignored without a warning, because site generators have this key too. */
 function addImage(cover: Slide, article: Article, findImage?: ImageLookup): Slide | undefined {
   const { image } = article.meta
-  const sizes = image && !isMediaFile(image) && !image.startsWith('//') && fitCover(cover, article, BESIDE_IMAGE)
+  const sizes = image && !isMediaFile(image) && fitCover(cover, article, BESIDE_IMAGE)
   const found = sizes ? (article.meta.coverImage ?? findImage?.(image)) : undefined
   if (!sizes || !found || 'problem' in found) return undefined
   const data = { hasLightInk: found.hasLightInk, drawing: found.drawing?.name, svgDrawing: found.drawing }

@@ -1,0 +1,43 @@
+import type { Nodes } from 'mdast'
+import type { Article } from '../article/article.ts'
+import type { PublicFilter } from '../privacy/public-content.ts'
+import type { ImageLookup, RemoteImage } from './image-lookup.ts'
+import { locateLine } from '../article/article.ts'
+import { getStartLine } from '../markdown/nodes.ts'
+import { isRemoteUrl, normalizeRemoteUrl } from './remote-url.ts'
+import { truncateUrl } from './resolve-images.ts'
+
+function findPlaceholders(node: Nodes): { node: Nodes; url: string }[] {
+  if (node.data?.remoteImages) return node.data.remoteImages.map(url => ({ node, url }))
+  return 'children' in node ? node.children.flatMap(findPlaceholders) : []
+}
+
+/** Warns about the public remote images that have no copy, and returns them. */
+export function reportRemoteImages(article: Article, { filterBlocks, isVisible }: PublicFilter): RemoteImage[] {
+  const answers = article.directives
+    .filter(({ line }) => isVisible(line))
+    .flatMap(({ notes = [] }) => notes.filter(({ data }) => data?.answer))
+
+  return [...filterBlocks(article.tree.children), ...answers].flatMap(findPlaceholders).map(({ node, url }) => {
+    const line = getStartLine(node, article)
+    const fix = 'run with --download-images, or save it beside the article'
+    article.report.warn(line, `remote image ${truncateUrl(url)} becomes a link: ${fix}`, 'remote-image')
+    return { url, ...locateLine(article, line) }
+  })
+}
+
+/** Wraps the lookup of the cover's image and the logo, to collect those that are remote and have no copy. */
+export function trackFrontMatterImages(
+  file: string,
+  findImage?: ImageLookup,
+): { find?: ImageLookup; missing: RemoteImage[] } {
+  const missing: RemoteImage[] = []
+  if (!findImage) return { missing }
+
+  const find: ImageLookup = url => {
+    const found = findImage(url)
+    if ('problem' in found && isRemoteUrl(url)) missing.push({ url: normalizeRemoteUrl(url), file, line: 1 })
+    return found
+  }
+  return { find, missing }
+}

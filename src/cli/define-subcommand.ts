@@ -138,23 +138,24 @@ export function defineSubcommand<const T extends ArgsDef>({ run, ...definition }
 
 /** Options of the commands that compile a deck. */
 export const deckArgs = {
-  article: {
+  'article': {
     type: 'positional',
     required: false,
     description: 'Path of the article (default: the decks of your deck.config.ts, or the Kubernetes talk)',
   },
-  lang: {
+  'lang': {
     type: 'string',
     valueHint: 'code',
     description: "Language, such as fr. Selects a deck, or sets the language of an article that doesn't declare one",
   },
-  short: { type: 'boolean', description: 'Use only the slides that the deck config marks as short' },
-  minutes: {
+  'short': { type: 'boolean', description: 'Use only the slides that the deck config marks as short' },
+  'minutes': {
     type: 'string',
     valueHint: 'number',
     description: 'Shorten an article to this speaking time by taking details off the slides',
   },
-  strict: { type: 'boolean', description: 'Treat warnings as errors' },
+  'download-images': { type: 'boolean', description: 'Save remote images in downloaded-images/ next to the article' },
+  'strict': { type: 'boolean', description: 'Treat warnings as errors' },
 } as const satisfies ArgsDef
 
 /** Options that select a real cluster and its namespaces. */

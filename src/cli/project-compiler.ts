@@ -35,7 +35,7 @@ function isFreshCheckout(files: string[]): boolean {
 export function createProjectCompiler(
   project: Project,
   shown: ProjectDeck,
-  options: { outDir: string; short?: boolean; minutes?: number },
+  options: { outDir: string; short?: boolean; minutes?: number; downloadImages?: boolean },
 ): Pick<PresentOptions, 'entry' | 'compile' | 'watch' | 'articles'> {
   const compiler = createWarmCompiler()
   const waitForCompleteSave = createPartialSaveGuard()

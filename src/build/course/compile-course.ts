@@ -71,8 +71,10 @@ function findDuplicateLanguages(decks: CompiledLesson[]): ArticleError[] {
 export async function compileCourse(paths: readonly string[], options: ArticleOptions): Promise<CompiledCourse> {
   const files = await listLessons(paths)
   const indexes: CompiledIndex[] = []
-  for (const [at, file] of files.indexes.entries())
-    indexes.push(await compileIndex(file, options.check ? undefined : join(options.outDir, `index.${at}`)))
+  for (const [at, file] of files.indexes.entries()) {
+    const outDir = options.check ? undefined : join(options.outDir, `index.${at}`)
+    indexes.push(await compileIndex(file, outDir, options.downloadImages))
+  }
   const main = indexes.find(({ file }) => !file.language) ?? indexes[0]
 
   const targets = new Map<Lesson, LinkTargets>()

@@ -4,11 +4,13 @@ import type { CourseIndex } from '../site/site.ts'
 import type { CourseFile } from './course-file.ts'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { compile, splitFrontMatter } from '#compiler'
+import { normalizeRemoteUrl } from '#compiler/utils'
 import { toProblems } from '../deck/deck-problems.ts'
 import { createFontLookup } from '../deck/font-lookup.ts'
 import { createImageLookup } from '../deck/image-lookup.ts'
 import { readSource } from '../deck/read-source.ts'
 import { writeDecks } from '../deck/write-decks.ts'
+import { compileWithDownloads } from '../remote-images/compile-with-downloads.ts'
 
 export interface CompiledIndex extends Partial<CourseIndex> {
   file: CourseFile
@@ -22,17 +24,29 @@ const RE_TITLE = /^\s*# .+/
  * Compiles the front matter of a course's index.md as a deck, which resolves its logo and font.
  * @param file index.md or a translation
  * @param outDir the deck's folder. Without it, nothing is written
+ * @param downloadImages whether to save a remote logo
  * @throws {ArticleError} if the front matter is invalid
  */
-export async function compileIndex(file: CourseFile, outDir?: string): Promise<CompiledIndex> {
+export async function compileIndex(file: CourseFile, outDir?: string, downloadImages = false): Promise<CompiledIndex> {
   const { article, path } = file
   const text = file.text ?? (await readSource(path, article)).source
   const { meta, body, bodyLine } = splitFrontMatter(text, article)
   const entry = join(outDir ?? dirname(path), 'index.md')
-  const [images, fonts] = [createImageLookup(path, entry), createFontLookup(path, entry)]
+  const fonts = createFontLookup(path, entry)
   const heading = RE_TITLE.exec(body)
   const source = `${text.slice(0, text.length - body.length)}\n${heading?.[0] ?? '# Index'}\n`
-  const deck = compile(source, { file: article, findImage: images.find, findFont: fonts.find })
+
+  const compileDeck = () => {
+    const images = createImageLookup(path, entry)
+    const deck = compile(source, { file: article, findImage: images.find, findFont: fonts.find })
+    // No page shows this deck's cover.
+    const remoteImages = deck.remoteImages.filter(
+      ({ url }) => url === normalizeRemoteUrl(meta.look?.logo?.address ?? ''),
+    )
+    return { images, deck: { ...deck, remoteImages } }
+  }
+  const draft = compileDeck()
+  const { images, deck } = downloadImages ? await compileWithDownloads(path, draft, compileDeck) : draft
   if (outDir)
     await writeDecks([
       { path: entry, text: deck.text, assets: new Map([...images.files, ...fonts.files]), inputs: [path] },

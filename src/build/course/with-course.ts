@@ -20,8 +20,8 @@ export async function withCourse(
   source: DeckSourceOptions,
   work: (course: CompiledCourse) => Promise<void>,
 ): Promise<void> {
-  const { lang: language, short, strict } = source
-  const options = { language, short, minutes: parseMinutes(source.minutes), warnIfNoLanguage: true }
+  const { lang: language, short, strict, downloadImages } = source
+  const options = { language, short, minutes: parseMinutes(source.minutes), downloadImages, warnIfNoLanguage: true }
   await withTemporaryFolder(createDeckTmpdir(), async folder => {
     const compiled = await compileCourse(paths, { ...options, outDir: join(folder, 'lessons') })
     const { decks, errors, problems } = compiled

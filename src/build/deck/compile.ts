@@ -16,6 +16,7 @@ import { ArticleError, compile, listAssetRequests, readArticle } from '#compiler
 import { compileOutline, listSlides } from '#compiler/outline'
 import extension from '#extension'
 import { getAddonPath, projectRoot } from '../../paths.ts'
+import { compileWithDownloads } from '../remote-images/compile-with-downloads.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 import { assertFresh, describeEdits, findCommittedDeck } from './committed-deck.ts'
@@ -45,7 +46,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const output = join(resolve(outDir), name ?? `${basename(article, extname(article))}.md`)
   if (resolveRealPath(output) === resolveRealPath(path))
     throw new ArticleError(article, 1, 'the deck would overwrite its article. Choose another folder with --output')
-  const sources = await loadDeckSources(requested, language)
+  const loaded = await loadDeckSources(requested, language)
   const committed = findCommittedDeck(requested)
   const isCommittedOutput = output === committed?.path
   const hasEdits = committed?.isEdited && !options.replacesEdits
@@ -54,14 +55,17 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   // An installed package is read-only.
   const isCheckout = isCommittedOutput || !process.env.PODIUM_CACHE
   const redrawn = committed && isCheckout && !check ? await redrawChangedDiagrams() : { problems: [], notices: [] }
-  const lookups = createLookups(sources, output)
-  const { deck, drawn, resolved, downloads } = await compileSources(sources, lookups, output, {
-    ...options,
-    language,
-  })
+
+  const draft = await compileSources(loaded, output, { ...options, language })
+  const recompile = async () =>
+    compileSources(await loadDeckSources(requested, language), output, { ...options, language })
+  const { sources, lookups, deck, drawn, resolved, downloads } = options.downloadImages
+    ? await compileWithDownloads(loaded.cited?.path ?? path, draft, recompile)
+    : draft
+
   const dependencies = [...lookups.listDependencies(), ...downloads.dependencies]
   const assets = new Map([
-    ...lookups.listAssets(),
+    ...lookups.listAssets(deck.text),
     ...lookups.listDrawings(deck.text),
     ...drawn.files,
     ...downloads.files,
@@ -117,13 +121,20 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   }
 }
 
+interface CompiledSources {
+  sources: DeckSources
+  lookups: DeckLookups
+  deck: Deck
+  drawn: ArticleDiagrams
+  resolved: ResolvedIllustrations
+  downloads: DownloadFiles
+}
+
 /** Simulates the scenes and renders the diagrams, then runs the compiler. */
-async function compileSources(
-  { article, path, source, config, outline, extended, cited }: DeckSources,
-  { finders }: DeckLookups,
-  output: string,
-  options: ArticleOptions,
-): Promise<{ deck: Deck; drawn: ArticleDiagrams; resolved: ResolvedIllustrations; downloads: DownloadFiles }> {
+async function compileSources(sources: DeckSources, output: string, options: ArticleOptions): Promise<CompiledSources> {
+  const { article, path, source, config, outline, extended, cited } = sources
+  const lookups = createLookups(sources, output)
+  const { finders } = lookups
   const file = basename(article)
   const parsed = withArticlePath(article, () => readArticle(source, file, finders.findText, config?.slides))
   const assets = withArticlePath(article, () => listAssetRequests(parsed, source))
@@ -163,7 +174,7 @@ async function compileSources(
   for (const url of deck.links) {
     if (!options.findLink?.(url)) downloads.find(url, true)
   }
-  return { deck, drawn, resolved, downloads }
+  return { sources, lookups, deck, drawn, resolved, downloads }
 }
 
 /** Vue's parser is loaded only for a deck that has such files. */

@@ -2,7 +2,7 @@ import type { CompileOptions } from '#compiler'
 import type { CustomSlides } from './custom-slide-lookup.ts'
 import type { DeckSources } from './load-deck-sources.ts'
 import { Buffer } from 'node:buffer'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { createSlideLookup } from './custom-slide-lookup.ts'
 import { createFontLookup } from './font-lookup.ts'
 import { createImageLookup } from './image-lookup.ts'
@@ -14,8 +14,8 @@ export interface DeckLookups {
   finders: Required<Pick<CompileOptions, 'findImage' | 'findFont' | 'findText' | 'findSlide'>>
   customSlides: Pick<CustomSlides, 'sources' | 'roots'>
   listDependencies: () => string[]
-  /** The files to write beside the deck. */
-  listAssets: () => [path: string, content: Uint8Array][]
+  /** The files to write beside the deck, without the images of hidden slides. */
+  listAssets: (deckText: string) => [path: string, content: Uint8Array][]
   /** The files of the drawings that a deck shows. The lookup also finds those of hidden slides. */
   listDrawings: (deckText: string) => [path: string, content: Uint8Array][]
   listSlideWarnings: () => string[]
@@ -44,7 +44,10 @@ export function createLookups({ path, embedded, extended, cited }: DeckSources, 
       ...[customSlides, ...fonts].flatMap(lookup => [...lookup.dependencies]),
       ...images.flatMap(({ requestedPaths }) => [...requestedPaths]),
     ],
-    listAssets: () => [...images, customSlides, ...fonts].flatMap(lookup => [...lookup.files]),
+    listAssets: deckText => [
+      ...images.flatMap(({ files }) => [...files]).filter(([path]) => deckText.includes(basename(path))),
+      ...[customSlides, ...fonts].flatMap(lookup => [...lookup.files]),
+    ],
     listDrawings: deckText =>
       images
         .flatMap(({ drawings }) => [...drawings])

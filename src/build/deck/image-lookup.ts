@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, extname, join, relative, sep } from 'node:path'
 import { imageSize } from 'image-size'
-import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
+import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile, isRemoteUrl } from '#compiler/utils'
 import { hashContent } from '../../cache.ts'
 import { findIcon } from '../../drawings/find-icon.ts'
 import { isDrawingFile, resolveDrawing } from '../../drawings/resolve-drawing.ts'
@@ -12,6 +12,7 @@ import { rethrowUnlessSystemError } from '../../errors.ts'
 import { cropImage } from '../../images/crop-image.ts'
 import { hasLightInk } from '../../images/light-ink.ts'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
+import { isCopy, resolveCopyPaths } from '../remote-images/copies.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
 /** An image lookup, and the files to write next to the deck (absolute path → bytes). */
@@ -28,15 +29,15 @@ const EXTENSIONS = new Set(['.png', '.jpg', '.jpeg', '.gif', '.svg', '.webp', '.
 /** Formats that phones and cameras record but browsers don't play. */
 const RE_UNSUPPORTED_VIDEO = /^\.(?:mov|avi|mkv|wmv|mpe?g|3gp|flv|mts)$/
 const RE_DATA = /^data:image\/(png|jpe?g|gif|webp);base64,([\w+/=\s]+)$/i
-const MAX_BYTES = 20_000_000
+export const MAX_IMAGE_BYTES = 20_000_000
 const MAX_VIDEO_BYTES = 300_000_000
 
 /** `podium present` would otherwise decode each image on every save. The names contain a content hash. */
 const lightInkByFile = new Map<string, boolean>()
 
 /**
- * Resolves an article's images: files of its site, and data URLs. They are copied without metadata to images/ next to
- * the deck, with a content hash in their name, so that the site and the PDF include them.
+ * Resolves an article's images: files of its site, downloaded copies and data URLs. They are copied without metadata to
+ * images/ next to the deck, with a content hash in their name, so that the site and the PDF include them.
  * @param article the article's path
  * @param output the deck's path
  * @param embedded the images inside an imported document, by name
@@ -78,7 +79,28 @@ export function createImageLookup(
     if (drawing) drawings.set(drawing.name, drawing.svg)
     return drawing?.image
   }
+  const readImage = (path: string, requestedPath = path): ReturnType<ImageLookup> => {
+    const extension = extname(requestedPath).toLowerCase()
+    try {
+      const maxBytes = isMediaFile(extension) ? MAX_VIDEO_BYTES : MAX_IMAGE_BYTES
+      if (statSync(path).size > maxBytes) return { problem: `is larger than ${maxBytes / 1e6} MB. Reduce its size` }
+      const bytes = readFileSync(path)
+      const drawing = isDrawingFile(requestedPath) && addDrawing(decodeIncludedText(bytes), relative('.', path))
+      return drawing || addFile(bytes, toSlug(path, extension), extension)
+    } catch (error) {
+      rethrowUnlessSystemError(error)
+      return { problem: "can't be read. Check its permissions" }
+    }
+  }
+  const lookupCopy: ImageLookup = url => {
+    const paths = resolveCopyPaths(article, url)
+    const copy = paths.find(isCopy)
+    for (const path of copy ? [copy] : paths) site.requestedPaths.add(path)
+    if (!copy) return { problem: 'is remote. Run with --download-images, or save the file next to the article' }
+    return { ...readImage(copy), isDownloaded: true }
+  }
   const lookup: ImageLookup = url => {
+    if (isRemoteUrl(url)) return lookupCopy(url)
     const data = RE_DATA.exec(url)
     if (data) return addFile(Buffer.from(data[2]!, 'base64'), 'image', `.${data[1]!.toLowerCase()}`)
     if (/^[a-z][a-z0-9+.-]*:/i.test(url))
@@ -98,16 +120,7 @@ export function createImageLookup(
     const spelling = site.correctLetterCase(requestedPath)
     const warning = spelling && `has the wrong letter case, so Linux doesn't find it. Write ${spelling}`
     if (!path) return { problem: warning ?? 'not found. Add the file, or fix the path' }
-    try {
-      const maxBytes = isMediaFile(extension) ? MAX_VIDEO_BYTES : MAX_BYTES
-      if (statSync(path).size > maxBytes) return { problem: `is larger than ${maxBytes / 1e6} MB. Reduce its size` }
-      const bytes = readFileSync(path)
-      const drawing = isDrawingFile(requestedPath) && addDrawing(decodeIncludedText(bytes), relative('.', path))
-      return { ...(drawing || addFile(bytes, toSlug(path, extension), extension)), warning }
-    } catch (error) {
-      rethrowUnlessSystemError(error)
-      return { problem: "can't be read. Check its permissions" }
-    }
+    return { ...readImage(path, requestedPath), warning }
   }
   const lookupRegion: ImageLookup = url => {
     const whole = lookup(url)
@@ -115,7 +128,7 @@ export function createImageLookup(
     const crop = cropImage(url, files.get(join(dirname(output), whole.url))!, whole)
     if (!crop) return whole
     const detail = addFile(Buffer.from(crop.svg), 'detail', '.svg')
-    return { ...detail, hasLightInk: whole.hasLightInk, wholeUrl: whole.url }
+    return { ...detail, hasLightInk: whole.hasLightInk, isDownloaded: whole.isDownloaded, wholeUrl: whole.url }
   }
   return {
     files,

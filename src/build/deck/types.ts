@@ -50,6 +50,8 @@ export interface ArticleOptions extends Pick<CompileOptions, 'defaults' | 'findL
   warnIfNoLanguage?: boolean
   /** Target length of the talk. */
   minutes?: number
+  /** Save the public remote images beside the article. */
+  downloadImages?: boolean
   /** Compile without writing anything. */
   check?: boolean
   /** With `check`, fails unless the deck on disk is up to date. */

@@ -1,8 +1,11 @@
 import type { Buffer } from 'node:buffer'
-import { readFileSync, statSync } from 'node:fs'
+import type { Stats } from 'node:fs'
+import { readFileSync, statSync, unwatchFile, watchFile } from 'node:fs'
+import { basename, dirname } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { watch } from 'chokidar'
 import { rethrowUnlessSystemError } from '../../errors.ts'
+import { COPY_FOLDER } from '../../images/downloaded-copy.ts'
 import { keepsEnding } from './partial-save-guard.ts'
 
 export interface InputWatcher {
@@ -31,6 +34,29 @@ export function isSaveComplete(before: Buffer, after: Buffer): boolean {
   return after.length !== before.length && keepsEnding(before.toString(), after.toString())
 }
 
+const POLL_INTERVAL_MS = 500
+
+/** chokidar misses a file whose folder is created later, as that of the downloaded images is. */
+function needsPolling(path: string): boolean {
+  return basename(dirname(path)) === COPY_FOLDER
+}
+
+function createPoller(onChange: (path: string) => void): { add: (path: string) => void; close: () => void } {
+  const listeners = new Map<string, (current: Stats, previous: Stats) => void>()
+
+  function add(path: string): void {
+    if (listeners.has(path)) return
+    // Node also calls it once for a file that is missing from the start.
+    const listener = (current: Stats, previous: Stats) => {
+      if (current.isFile() || previous.isFile()) onChange(path)
+    }
+    listeners.set(path, listener)
+    watchFile(path, { interval: POLL_INTERVAL_MS }, listener)
+  }
+
+  return { add, close: () => listeners.forEach((listener, path) => unwatchFile(path, listener)) }
+}
+
 /**
  * Reports each changed file once its size has stopped changing. An article is reported without that delay if its save
  * has certainly finished.
@@ -41,7 +67,13 @@ export function isSaveComplete(before: Buffer, after: Buffer): boolean {
 export function watchInputs(paths: string[], articles: string[], onChange: (path: string) => void): InputWatcher {
   const reported = new Map(articles.map(path => [path, readVersion(path)]))
   const reportedEarly = new Set<string>()
-  const watcher = watch(paths, { ignoreInitial: true, awaitWriteFinish: { stabilityThreshold: 40, pollInterval: 10 } })
+  const poller = createPoller(onChange)
+  paths.filter(needsPolling).forEach(poller.add)
+
+  const watcher = watch(
+    paths.filter(path => !needsPolling(path)),
+    { ignoreInitial: true, awaitWriteFinish: { stabilityThreshold: 40, pollInterval: 10 } },
+  )
   // The path in a raw event depends on the platform, so check every article.
   watcher.on('raw', () => {
     for (const [path, before] of reported) {
@@ -61,8 +93,15 @@ export function watchInputs(paths: string[], articles: string[], onChange: (path
     onChange(path)
   })
   return {
-    // Adding paths would reopen a closed watcher and keep the process alive.
-    add: more => void (watcher.closed || watcher.add(more)),
-    close: () => watcher.close(),
+    add(more) {
+      // Adding paths would reopen a closed watcher and keep the process alive.
+      if (watcher.closed) return
+      more.filter(needsPolling).forEach(poller.add)
+      watcher.add(more.filter(path => !needsPolling(path)))
+    },
+    close() {
+      poller.close()
+      return watcher.close()
+    },
   }
 }

@@ -15,6 +15,7 @@ export interface DeckSourceOptions {
   short?: boolean
   strict?: boolean
   minutes?: string
+  downloadImages?: boolean
   /** Overrides the `colorSchema` of an article. */
   dark?: boolean
 }
@@ -81,12 +82,13 @@ export async function withDecks(
 ): Promise<void> {
   // Imported lazily because `present` compiles in a worker and doesn't need it here.
   const { compileArticle, compileProjectDeck } = await import('./compile.ts')
-  const { article, lang: language, short, strict, dark } = source
+  const { article, lang: language, short, strict, dark, downloadImages } = source
   const minutes = parseMinutes(source.minutes)
   const options = {
     language,
     short,
     minutes,
+    downloadImages,
     warnIfNoLanguage: true,
     headmatter: dark ? { colorSchema: 'dark' } : undefined,
   }

@@ -43,7 +43,8 @@ export default defineSubcommand({
     notes: { type: 'boolean', description: 'Publish the speaker notes' },
     playground: { type: 'boolean', description: 'Include the simulated cluster even if no slide uses it' },
   },
-  async run({ _: paths, output: out = getDefaultSitePath(paths), base, notes, playground, ...source }) {
+  async run({ _: paths, output: out = getDefaultSitePath(paths), base, notes, playground, ...args }) {
+    const source = { ...args, downloadImages: args['download-images'] }
     const build = (decks: (CompiledDeck & SiteDeck)[], course?: CourseIndex[]) =>
       withOutputWarnings(source.strict, async onWarning => {
         await buildSite({ decks, course, out, base, notes, playground, onWarning })

@@ -65,7 +65,7 @@ async function chooseOutputFolder(article: string, all: string[], out: string | 
   return folder
 }
 
-type SharedOptions = Pick<ArticleOptions, 'language' | 'minutes' | 'short' | 'check'>
+type SharedOptions = Pick<ArticleOptions, 'language' | 'minutes' | 'short' | 'check' | 'downloadImages'>
 
 /** Compiles in sequence. An invalid article is reported, and the others are still written. */
 async function compileAll<T>(inputs: T[], compile: (input: T) => Promise<CompiledDeck>): Promise<CompiledDeck[]> {
@@ -125,12 +125,16 @@ export default defineSubcommand({
       description: 'Write nothing. Fail on any warning, or if a compiled deck of the Kubernetes talk is out of date',
     },
   },
-  async run({ _: articles, output: out, lang, minutes, short, strict, check }) {
+  async run({ '_': articles, 'output': out, lang, minutes, short, strict, check, 'download-images': downloadImages }) {
+    if (check && downloadImages)
+      throw new UserError("--check writes nothing, so it can't download images. Remove --check or --download-images")
+
     const decks = await compileSelection(articles, out, {
       language: lang,
       minutes: parseMinutes(minutes),
       short,
       check,
+      downloadImages,
     })
     for (const { entry, slides, minutes } of decks)
       logSummary(`${relative('.', entry)}: ${formatCount(slides, 'slide')}, ${formatCount(minutes, 'minute')}`)

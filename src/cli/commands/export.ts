@@ -69,7 +69,7 @@ export default defineSubcommand({
     'range': { type: 'string', valueHint: 'slides', description: 'Slide numbers to export, such as 3,5-8,20-' },
   },
   async run(args) {
-    const { article, output: out, lang, short, strict, minutes } = args
+    const { article, 'output': out, lang, short, strict, minutes, 'download-images': downloadImages } = args
     const { 'with-clicks': withClicks = false, dark = false, letter = false, notes = false, range } = args
     const options = { withClicks, dark, letter, notes, range }
     const format = selectFormat(getFormatName(args.format, out), args)
@@ -108,7 +108,7 @@ export default defineSubcommand({
       // The browser starts while the compiler loads, and opens its page while the compiler runs.
       await import('../../build/deck/compile.ts')
       await exporter.preload?.(options)
-      await withDecks({ article, lang, short, strict, minutes, dark: isDark }, decks =>
+      await withDecks({ article, lang, short, strict, minutes, downloadImages, dark: isDark }, decks =>
         withOutputWarnings(strict, onWarning => writeDecks(decks, onWarning)),
       )
     }

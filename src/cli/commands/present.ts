@@ -54,6 +54,7 @@ export default defineSubcommand({
     minutes,
     short = false,
     strict,
+    'download-images': downloadImages,
     port,
     remote,
     cluster = false,
@@ -76,6 +77,7 @@ export default defineSubcommand({
         const variant = { short, minutes: parseMinutes(minutes) }
         const compiler = createProjectCompiler(project, shown!, {
           ...variant,
+          downloadImages,
           outDir: getOutputFolder(project, variant, outDir),
         })
         process.exitCode = await present({ ...compiler, ...options })
@@ -96,7 +98,14 @@ export default defineSubcommand({
           if (!isImported(article)) await assertWhole(article)
           const deck = await compiler.compile({
             article,
-            options: { outDir, short, language: lang, minutes: parseMinutes(minutes), warnIfNoLanguage: true },
+            options: {
+              outDir,
+              short,
+              language: lang,
+              minutes: parseMinutes(minutes),
+              downloadImages,
+              warnIfNoLanguage: true,
+            },
           })
           files = deck.dependencies
           const inputs = [...files, ...deck.slidevRoots.flatMap(listRootPaths)]

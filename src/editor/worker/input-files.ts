@@ -8,9 +8,10 @@ import { strToU8 } from 'fflate'
 import { imageSize } from 'image-size'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
-import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile } from '#compiler/utils'
+import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile, isRemoteUrl } from '#compiler/utils'
 import { isDrawingFile, resolveDrawing } from '../../drawings/resolve-drawing.ts'
 import { cropImage } from '../../images/crop-image.ts'
+import { listCopyPaths } from '../../images/downloaded-copy.ts'
 import { hasLightInk } from '../../images/light-ink.ts'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
 
@@ -43,6 +44,11 @@ export class InputFiles {
       if (nearest) return nearest
     }
     return undefined
+  }
+
+  #resolveImagePath(url: string): string | undefined {
+    const candidates = isRemoteUrl(url) ? listCopyPaths(url) : [url]
+    return candidates.map(candidate => this.#resolvePath(candidate)).find(Boolean)
   }
 
   /** Loads fontkit, but only if there is a font file. */
@@ -108,7 +114,7 @@ export class InputFiles {
         return this.#addDrawing(source, url) ?? { problem: 'has its own colours. Save its code block as a file' }
 
       const [, type, data] = RE_DATA_URL.exec(url) ?? []
-      const path = data ? '' : this.#resolvePath(url)
+      const path = data ? '' : this.#resolveImagePath(url)
       if (path === undefined) return { problem: missing }
       try {
         // It has no file, so the deck keeps the URL. The asset store removes its metadata.
@@ -119,9 +125,10 @@ export class InputFiles {
 
         found[image.url] = path
         const crop = url.includes('#') && cropImage(url, stripMediaMetadata(this.#bytes.get(path)!), image)
-        if (!crop) return image
+        const whole = isRemoteUrl(url) ? { ...image, isDownloaded: true } : image
+        if (!crop) return whole
         const { svg, ...size } = crop
-        return { ...image, ...size, url: `data:image/svg+xml;base64,${btoa(svg)}`, wholeUrl: image.url }
+        return { ...whole, ...size, url: `data:image/svg+xml;base64,${btoa(svg)}`, wholeUrl: image.url }
       } catch {
         // The image parsers have no common error type for a damaged file.
         return { problem: 'is not a readable image. Convert it to PNG or SVG' }

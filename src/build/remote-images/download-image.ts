@@ -1,0 +1,34 @@
+import { Buffer } from 'node:buffer'
+import { imageSize } from 'image-size'
+import { getSvgSize } from '#compiler/utils'
+import { UserError } from '../../errors.ts'
+import { COPY_TYPES } from '../../images/downloaded-copy.ts'
+import { stripImageMetadata } from '../../images/strip-metadata.ts'
+import { saveCopy } from './copies.ts'
+import { fetchImage } from './fetch-image.ts'
+import { sanitizeSvg } from './sanitize-svg.ts'
+
+function detectBitmapType(bytes: Uint8Array): string | undefined {
+  try {
+    const { type = '', width, height } = imageSize(stripImageMetadata(bytes))
+    return type !== 'svg' && COPY_TYPES.includes(type) && width > 0 && height > 0 ? type : undefined
+  } catch {
+    // The image parsers have no common error type.
+    return undefined
+  }
+}
+
+/**
+ * Saves a remote image beside an article. Only its bytes decide what it is, not its URL or its Content-Type.
+ * @throws UserError with the reason for a failure
+ */
+export async function downloadImage(article: string, url: string): Promise<void> {
+  const bytes = await fetchImage(url)
+  const type = detectBitmapType(bytes)
+  if (type) return saveCopy(article, url, type, bytes)
+
+  const svg = sanitizeSvg(bytes)
+  if (!svg) throw new UserError("it is not a PNG, JPEG, GIF, SVG, WebP or AVIF image. Use the URL of the image's file")
+  if (!getSvgSize(svg)) throw new UserError('the SVG has no size. Save it beside the article, and add a viewBox')
+  return saveCopy(article, url, 'svg', Buffer.from(svg))
+}

@@ -170,6 +170,9 @@ describe('an image that is not shown', () => {
     '## Newts\n\nX\n\n<!-- slide: this, hide -->',
     '## Newts\n\nX\n\n<!-- slide: this, hide only -->',
     '## Newts\n\nWhich one?\n\n<!-- slide: this, hide -->\n\n<!-- answer: X -->',
+    '## Newts X\n\n<!-- slide: hide -->\n\nText.',
+    '## Newts X\n\nText.\n\n<!-- slide: this, hide -->',
+    '## Newts\n\nText.[^a]\n\n<!-- slide: this, hide -->\n\n## Eels\n\nText.\n\n[^a]: X',
     '![Build](ORIGIN/badge.svg) X',
   ])('is neither requested nor published in %j', async template => {
     const { origin, listPaths } = await serveImages()

@@ -70,6 +70,10 @@ export async function compileWithDownloads<T extends { deck: Deck }>(
 
   const result = await recompile()
   const { deck } = result
+  // The article may have been saved in the meantime.
+  if (listPendingUrls(article, deck.remoteImages).some(url => !urls.includes(url)))
+    return compileWithDownloads(article, result, recompile)
+
   const warnings = [
     ...deck.warnings.filter(({ code, message }) => code !== 'remote-image' || !message.includes('--download-images')),
     ...deck.remoteImages.map(image => describeFailure(article, image)),

@@ -1,5 +1,5 @@
 import { constants, realpathSync } from 'node:fs'
-import { copyFile, link, writeFile } from 'node:fs/promises'
+import { copyFile, link, mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { getErrorCode, rethrowUnlessSystemError, UserError } from '../../errors.ts'
 import { COPY_FOLDER, getCopyStem, listCopyPaths } from '../../images/downloaded-copy.ts'
@@ -29,6 +29,7 @@ export async function saveCopy(article: string, url: string, type: string, bytes
     if (statEntry(dirname(path))?.isDirectory() === false)
       throw new UserError(`${COPY_FOLDER} is a file or a symlink. Replace it with a folder`)
 
+    await mkdir(dirname(path), { recursive: true })
     await withTemporaryFolder(dirname(path), async folder => {
       const draft = join(folder, 'image')
       await writeFile(draft, bytes)

@@ -1,4 +1,4 @@
-import type { Nodes } from 'mdast'
+import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
 import type { PublicFilter } from '../privacy/public-content.ts'
 import type { ImageLookup, RemoteImage } from './image-lookup.ts'
@@ -12,13 +12,26 @@ function findPlaceholders(node: Nodes): { node: Nodes; url: string }[] {
   return 'children' in node ? node.children.flatMap(findPlaceholders) : []
 }
 
+function listBlocksBelow(heading: RootContent, blocks: RootContent[]): RootContent[] {
+  if (heading.type !== 'heading') return []
+  const rest = blocks.slice(blocks.indexOf(heading) + 1)
+  const end = rest.findIndex(block => block.type === 'heading' && block.depth <= heading.depth)
+  return end < 0 ? rest : rest.slice(0, end)
+}
+
 /** Warns about the public remote images that have no copy, and returns them. */
 export function reportRemoteImages(article: Article, { filterBlocks, isVisible }: PublicFilter): RemoteImage[] {
+  const { children } = article.tree
+  // The filter keeps the heading of a section whose slides are all hidden, but no output shows it.
+  const blocks = children.filter(block => {
+    const content = findPlaceholders(block).length > 0 ? listBlocksBelow(block, children) : []
+    return content.length === 0 || filterBlocks(content).length > 0
+  })
   const answers = article.directives
     .filter(({ line }) => isVisible(line))
     .flatMap(({ notes = [] }) => notes.filter(({ data }) => data?.answer))
 
-  return [...filterBlocks(article.tree.children), ...answers].flatMap(findPlaceholders).map(({ node, url }) => {
+  return [...filterBlocks(blocks), ...answers].flatMap(findPlaceholders).map(({ node, url }) => {
     const line = getStartLine(node, article)
     const fix = 'run with --download-images, or save it beside the article'
     article.report.warn(line, `remote image ${truncateUrl(url)} becomes a link: ${fix}`, 'remote-image')

@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core'
 import type { PageGlobals } from './page/index.ts'
 import type { NativeDrawing, NativeRequest } from './page/render-native.ts'
 import type { RenderedDiagram } from './svg-utils.ts'
+import { splitDiagramContext } from '#compiler/utils'
 import { rotateDiagram } from '#unfold/mermaid'
 import { readAnimation } from './add-animation.ts'
 import { escapeLabels } from './escape-labels.ts'
@@ -10,27 +11,29 @@ import { DIAGRAM_BOX, escapeXml, formatNumber, MIN_FONT_SIZE } from './svg-utils
 /**
  * Uses Mermaid's own drawing, once per colour scheme; CSS shows one of them. External references are removed.
  * @param page prepared by `preparePage`
- * @param source Mermaid source
+ * @param text Mermaid source, with or without the compiler's context
  * @param hash identifies the result
  * @param width maximum width in px of a static drawing; by default the result fits a slide and unfolds
  * @throws Error with Mermaid's message if the source is invalid
  */
 export async function drawWithMermaid(
   page: Page,
-  source: string,
+  text: string,
   hash: string,
   width?: number,
 ): Promise<RenderedDiagram> {
+  const { source, isNearHiddenSlide } = splitDiagramContext(text)
   const isNarrow = width !== undefined
   const room = isNarrow ? { width, height: Infinity, type: 16 } : DIAGRAM_BOX
   const animation = isNarrow ? undefined : await readAnimation(page, source)
-  const render = (text: string, scheme: NativeRequest['scheme']): Promise<NativeDrawing> =>
+  const render = (code: string, scheme: NativeRequest['scheme']): Promise<NativeDrawing> =>
     page.evaluate(request => (globalThis as unknown as PageGlobals).renderNative(request), {
-      source: escapeLabels(text),
+      source: escapeLabels(code),
       id: `podium-${scheme}`,
       scheme,
       animation,
       isNarrow,
+      isNearHiddenSlide,
     })
   const getScale = (drawing: NativeDrawing): number =>
     Math.min(room.width / drawing.width, room.height / drawing.height, room.type / Math.max(drawing.minFontSize, 1))

@@ -12,6 +12,7 @@ import {
   prepareNativeDiagram,
   readDiagram,
 } from '#unfold/mermaid'
+import { fitGanttSettings, separateGanttLabels } from './gantt.ts'
 import { filterThemeVariables, FORBIDDEN_ATTRIBUTES, FORBIDDEN_TAGS, sanitizeSvg } from './sanitize.ts'
 import { createChartSettings, createClassStyles, getThemeColours } from './theme.ts'
 
@@ -39,6 +40,8 @@ export interface NativeRequest {
   animation?: UnfoldAnimation
   /** Packs the diagram for a phone. */
   isNarrow: boolean
+  /** Keeps the released size, which decided what the slide hid. */
+  isNearHiddenSlide?: boolean
 }
 
 export interface NativeDrawing {
@@ -52,7 +55,8 @@ export interface NativeDrawing {
 }
 
 /** Renders a diagram with Mermaid in one colour scheme, as a self-contained SVG. */
-export async function renderNative({ source, id, scheme, animation, isNarrow }: NativeRequest): Promise<NativeDrawing> {
+export async function renderNative(request: NativeRequest): Promise<NativeDrawing> {
+  const { source, id, scheme, animation, isNarrow, isNearHiddenSlide } = request
   const { mermaid, measured } = globalThis as unknown as PageGlobals
   SVGTextContentElement.prototype.getComputedTextLength = measured
   const colours = getThemeColours(scheme)
@@ -69,13 +73,12 @@ export async function renderNative({ source, id, scheme, animation, isNarrow }: 
   // Mermaid fixes the size of cardinalities and relationship labels, whatever the font size.
   const small = `.edgeTerminals${diagramType === 'er' ? ', .edgeLabel .label' : ''} { font-size: 20px }`
   const themeCSS = [settings.themeCSS, small, createClassStyles(source, scheme)].join('\n')
-  mermaid.initialize(mergeSettings(BASE_SETTINGS, settings, { themeVariables, themeCSS }))
+  const allSettings = mergeSettings(BASE_SETTINGS, settings, { themeVariables, themeCSS })
 
   // Mermaid measures a sequence's formulas in the body's font.
   document.body.style.font = source.includes('$$') ? `${NATIVE_FONT_SIZE}px ${FONT}` : ''
-  const main = document.querySelector('main')!
-  main.innerHTML = (await mermaid.render(id, source)).svg
-  const svg = main.querySelector('svg')!
+  const mount = diagramType === 'gantt' && !isNearHiddenSlide ? mountGanttChart : mountDiagram
+  const svg = await mount(id, source, allSettings)
   const [title, description] = ['title', 'desc'].map(name => svg.querySelector(`:scope > ${name}`)?.textContent ?? '')
   svg.querySelectorAll(':scope > :is(title, desc)').forEach(element => element.remove())
   sanitizeSvg(svg)
@@ -90,6 +93,23 @@ export async function renderNative({ source, id, scheme, animation, isNarrow }: 
   svg.setAttribute('viewBox', `${x} ${y} ${width} ${height}`)
   const markup = serializeWithUniqueIds(svg)
   return { svg: markup, width, height, minFontSize, title: title!, description: description! }
+}
+
+async function mountDiagram(id: string, source: string, settings: MermaidSettings): Promise<SVGSVGElement> {
+  const { mermaid } = globalThis as unknown as PageGlobals
+  const main = document.querySelector('main')!
+
+  mermaid.initialize(settings)
+  main.innerHTML = (await mermaid.render(id, source)).svg
+  return main.querySelector('svg')!
+}
+
+async function mountGanttChart(id: string, source: string, settings: MermaidSettings): Promise<SVGSVGElement> {
+  const gantt = fitGanttSettings(await mountDiagram(id, source, settings))
+  const svg = await mountDiagram(id, source, mergeSettings(settings, { gantt }))
+
+  separateGanttLabels(svg)
+  return svg
 }
 
 /** Chromium prints filtered text as an image, which can't be searched or read aloud. */

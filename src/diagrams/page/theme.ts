@@ -52,7 +52,10 @@ export function createChartSettings(scheme: Scheme, type: string, isNarrow: bool
   })
   return {
     // Multiplying hides a shape on a dark slide.
-    themeCSS: '.tick text { font-size: 14px } .link { mix-blend-mode: normal !important }',
+    themeCSS: `.link { mix-blend-mode: normal !important }
+      .tick text { font-size: 14px }
+      .grid .tick line { opacity: 0.3 }
+      .node-icon-text { justify-content: center; overflow-wrap: anywhere }`,
     xyChart: { width, height },
     quadrantChart: { chartWidth: width, chartHeight: height },
     gantt: { useWidth: 868, fontSize: 15, sectionFontSize: 15, barHeight: 28, barGap: 6, leftPadding: 120 },

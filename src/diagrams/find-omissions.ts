@@ -1,4 +1,5 @@
 import { getDiagramType } from '#unfold/mermaid'
+import { RE_TYPE_WITH_ICONS } from './remove-icons.ts'
 
 /** What a drawing will lack, with a zero-based source line. */
 export interface DiagramWarning {
@@ -6,8 +7,6 @@ export interface DiagramWarning {
   message: string
 }
 
-/** Other types, such as sequence diagrams and pie charts, show `fa:fa-user` as text. */
-const RE_TYPE_WITH_ICONS = /^(?:flowchart|graph|stateDiagram|classDiagram|erDiagram|block|mindmap|kanban|architecture)$/
 /** In a label, a mindmap node, a shape, and an architecture diagram. Mermaid's built-in icons have no prefix. */
 const RE_ICON =
   /\bfa[bklrs]?:fa-[\w-]+|(?<=::icon\()[^)]+|(?<=\bicon:\s*["'])[\w-]+:[\w-]+|(?<=^\s*(?:service|group) [\w-]+\()[\w-]+:[\w-]+/

@@ -13,9 +13,11 @@ import { isNarrow, shrinkToColumn, wasNarrowOnStage } from './keep-released-widt
 import { LAYOUT_FONT_SIZE, layOutFlowchart } from './layout.ts'
 import { drawWithMermaid } from './mermaid-fallback.ts'
 import { parseSteps } from './parse-highlight-steps.ts'
+import { removeIcons } from './remove-icons.ts'
 import { drawStagedSequence } from './sequence/draw.ts'
 import { isSequence, parseSequence } from './sequence/parse.ts'
 import { isKnownClass } from './shapes.ts'
+import { fitGraphs, fitIntoRows } from './stage/fit-graphs.ts'
 import { drawOnStage, readSeries } from './stage/render.ts'
 import { applyStyles, canApplyStyles } from './styles/apply-styles.ts'
 import { renameDefinedClasses } from './styles/syntax.ts'
@@ -70,14 +72,20 @@ function curlApostrophes(source: string, isOutline?: boolean): string {
  * @throws Error with Mermaid's message if the source is invalid, or with the size limit that it exceeds
  */
 export async function renderDiagram(page: Page, text: string, hash: string): Promise<RenderedDiagram[]> {
+  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
+  await checkSize(page, source)
+
+  // Icons take room, and the drawing's size decided what a release hid.
+  return drawDiagram(page, keepsReleasedRenderer ? text : removeIcons(text), hash)
+}
+
+async function drawDiagram(page: Page, text: string, hash: string): Promise<RenderedDiagram[]> {
   const context = splitDiagramContext(text)
   const { source: original, isOutline, isNearHiddenSlide, series = [original] } = context
-  await checkSize(page, original)
 
   const { renderer, warnings } = chooseRenderer(text)
   const { title, body } = splitTitle(original)
-  if (renderer === 'mermaid' || !(await canApplyStyles(page, body)))
-    return [await drawWithMermaid(page, original, hash)]
+  if (renderer === 'mermaid' || !(await canApplyStyles(page, body))) return [await drawWithMermaid(page, text, hash)]
 
   const source = curlApostrophes(body, isOutline)
   const heading = layOutTitle(context.keepsReleasedRenderer ? '' : curlApostrophes(title, isOutline))
@@ -102,7 +110,7 @@ export async function renderDiagram(page: Page, text: string, hash: string): Pro
   const canStage = warnings.length === 0 && !RE_OWN_LAYOUT.test(source)
   const canTurn = !hasFixedDirection(source)
   const parsed = canStage ? await readSeries(page, chart, charts, isOutline) : undefined
-  const staged = parsed && (await drawOnStage(parsed, hash, canTurn, maxHeight))
+  const staged = parsed && (await drawOnStage(parsed, hash, graphs => fitGraphs(graphs, canTurn, maxHeight)))
 
   const drawAtReleasedWidth = async (): Promise<RenderedDiagram> => {
     const compact = await drawCompact()
@@ -113,7 +121,14 @@ export async function renderDiagram(page: Page, text: string, hash: string): Pro
     return staged && !isNarrow(staged) ? staged : compact
   }
 
-  const drawing = isNearHiddenSlide ? await drawAtReleasedWidth() : (staged ?? (await drawCompact()))
+  const drawOversized = async (): Promise<RenderedDiagram> => {
+    const compact = await drawCompact()
+    const canWrap = canTurn && !context.keepsReleasedRenderer
+    if (!parsed?.graph.direction || !canWrap || compact.minFontSize >= MIN_FONT_SIZE) return compact
+    return (await drawOnStage(parsed, hash, graphs => fitIntoRows(graphs, compact.minFontSize, maxHeight))) ?? compact
+  }
+
+  const drawing = isNearHiddenSlide ? await drawAtReleasedWidth() : (staged ?? (await drawOversized()))
   if (isMermaidDrawing(drawing)) return [drawing]
 
   return addUnfoldAnimation(page, chart, [addTitle(await applyStyles(page, source, drawing), heading)])

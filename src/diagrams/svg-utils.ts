@@ -121,6 +121,15 @@ export function isMermaidDrawing({ svg }: RenderedDiagram): boolean {
   return svg.includes('class="foreign-diagram"')
 }
 
+const RE_SIZE = / width="([\d.]+)" height="([\d.]+)"/
+
+export function scaleDrawing({ svg, minFontSize }: RenderedDiagram, scale: number): RenderedDiagram {
+  const resize = (_: string, width: string, height: string): string =>
+    ` width="${formatNumber(Number(width) * scale)}" height="${formatNumber(Number(height) * scale)}"`
+
+  return { svg: svg.replace(RE_SIZE, resize), minFontSize: minFontSize * scale }
+}
+
 /** Adds classes to one of our SVGs. src/styles/diagram.css explains them. */
 export function addClasses(drawing: RenderedDiagram, names: string): RenderedDiagram {
   return { ...drawing, svg: drawing.svg.replace('class="diagram', `$& ${names}`) }

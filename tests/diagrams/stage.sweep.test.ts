@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
 import { fitGraphs } from '../../src/diagrams/stage/fit-graphs.ts'
 import { crosses, overlaps } from '../../src/diagrams/stage/geometry.ts'
+import { placeFlowcharts } from '../../src/diagrams/stage/place-flowchart.ts'
 import { STAGE } from '../../src/diagrams/svg-utils.ts'
 
 function createNode(id: string, more: Partial<GraphNode> = {}): GraphNode {
@@ -32,9 +33,9 @@ function createGrid(rows: string[], edges: GraphEdge[] = [], labels: Record<stri
 
 const listBoxes = ({ nodes }: Placement) => nodes.map(({ x, y, width, height }) => [x, y, width, height])
 
-function expectReadable({ nodes, edges, width, height }: Placement): void {
+function expectReadable({ nodes, edges, width, height }: Placement, maxHeight: number = STAGE.fullHeight): void {
   expect(width).toBeLessThanOrEqual(STAGE.width + 1)
-  expect(height).toBeLessThanOrEqual(STAGE.fullHeight + 1)
+  expect(height).toBeLessThanOrEqual(maxHeight + 1)
   const boxes = nodes.filter(node => !node.isGroup)
   const all = [...boxes, ...edges.flatMap(({ text }) => text ?? [])]
   for (const box of all) expect(all.filter(other => overlaps(box, other))).toEqual([box])
@@ -69,6 +70,34 @@ it('joins exactly the nodes of each arrow, and keeps boxes and labels apart', as
     }),
     { numRuns: sampleRuns(12) },
   )
+})
+
+it('wraps a long flowchart with any branches and loops, and keeps its arrows clear and inside', async () => {
+  const steps = Array.from({ length: 12 }, (_, i) => `step ${i}`)
+  const chain = steps.slice(1).map((id, i) => createEdge(steps[i]!, id))
+  const anyStep = fc.constantFrom(...steps, 'aside')
+  const anyBranches = fc.array(fc.tuple(anyStep, anyStep, fc.constantFrom('', 'no', 'try again')), { maxLength: 4 })
+
+  const property = fc.asyncProperty(fc.constantFrom('LR', 'RL'), anyBranches, async (direction, branches) => {
+    const nodes = [...steps, 'aside'].map(id => createNode(id))
+    const graph = createGraph(direction, nodes, [...chain, ...branches.map(branch => createEdge(...branch))])
+    const options = { direction, fontSize: 20, textWidth: 200, rowWidth: STAGE.width }
+    const placement = (await placeFlowcharts([graph], options))![0]!
+    const { edges, width, height } = placement
+    const frame = { x: width / 2, y: height / 2, width, height }
+
+    expectReadable(placement, Infinity)
+    for (const { points } of edges) {
+      const slanted = points
+        .slice(1)
+        .filter(({ x, y }, i) => Math.abs(x - points[i]!.x) > 1 && Math.abs(y - points[i]!.y) > 1)
+      expect(slanted).toEqual([])
+      expect(points.filter(point => !overlaps(frame, { ...point, width: 2, height: 2 }))).toEqual([])
+      expect(edges.filter(({ text }) => text && crosses(points, text, 0))).toEqual([])
+    }
+  })
+
+  await fc.assert(property, { seed: 1, numRuns: sampleRuns(80) })
 })
 
 it('draws a grid only if no arrow crosses a cell', async () => {

@@ -82,6 +82,11 @@ function findMissingWords(labels: string[], others: string[]): string[] {
   return [...new Set(splitWords(labels).filter(word => !text.includes(word)))]
 }
 
+/** A node with nothing but an icon is empty in stock Mermaid, and shows the icon's name in an article. */
+function listLoneIcons(code: string): string[] {
+  return code.match(/(?<=[[(]fa:fa-)[\w-]+(?=[\])])/g) ?? []
+}
+
 const listNames = (text: string): string[] => text.match(/[\p{L}\p{N}_]+/gu) ?? []
 
 /** The visible words that the source introduces only for a later click. */
@@ -122,7 +127,7 @@ it.each(examples)('draws $id as stock Mermaid does', async ({ id, code }) => {
   const problems = Object.entries(views).flatMap(([name, { steps, faint, colours }]) => {
     const found = {
       'missing': findMissingWords(stock, steps.at(-1)!),
-      'not in the source': findMissingWords(steps.at(-1)!, stock),
+      'not in the source': findMissingWords(steps.at(-1)!, [...stock, ...listLoneIcons(code)]),
       'title missing at a click': steps.flatMap(labels => findMissingWords(title, labels)),
       'too early': findEarlyWords(code, comparison, steps),
       'too faint': faint,

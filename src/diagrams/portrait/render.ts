@@ -7,6 +7,7 @@ import { chooseRenderer } from '../choose-renderer.ts'
 import { drawLayout } from '../draw-layout.ts'
 import { EDGE_FONT_SCALE, LAYOUT_FONT_SIZE, layOutFlowchart } from '../layout.ts'
 import { drawWithMermaid } from '../mermaid-fallback.ts'
+import { removeIcons } from '../remove-icons.ts'
 import { normalizeChartSource, normalizeLayout, RE_FLOWCHART } from '../render.ts'
 import { parseRows } from '../rows/parse.ts'
 import { margin } from '../scale.ts'
@@ -42,7 +43,7 @@ export async function renderPortraitDiagram(
   hash: string,
   isBuiltIn = false,
 ): Promise<RenderedDiagram | undefined> {
-  const drawing = await drawPortrait(page, text, hash, isBuiltIn)
+  const drawing = await drawPortrait(page, removeIcons(text), hash, isBuiltIn)
   if (!drawing) return undefined
 
   const { title, body } = splitTitle(splitDiagramContext(text).source)

@@ -8,6 +8,11 @@ import { placeGrids } from './place-grid.ts'
 /** Best first. Each group is tried in both directions before the next. */
 const FONT_SIZES = [[30, 28, 26, 24, 22, 20], [18], [16]]
 const ROTATED = { TB: 'LR', BT: 'RL', LR: 'TB', RL: 'BT' } as const
+/** Best first. Below 16 px, the gaps and arrowheads shrink with the text. */
+const WRAPPED_SIZES = [
+  ...[24, 22, 20, 18, 16].map(fontSize => ({ fontSize, scale: 1 })),
+  ...[15, 14, 13, 12, 11, 10].map(size => ({ fontSize: 16, scale: size / 16 })),
+]
 /** More than the stage can hold. Trying would only take time. */
 const MAX_PARTS = 70
 
@@ -74,7 +79,9 @@ async function fillRoom(
     return first
   }
   await tryOptions({ isEven: true })
-  for (const [part, most] of GROWTH) {
+  for (const [part, growth] of GROWTH) {
+    // Wider parts would move to the next row.
+    const most = options.rowWidth ? { ...growth, width: 0 } : growth
     const full = await tryOptions({ [part]: most })
     if (!full || full === placed[0]) continue
     // The drawing grows almost linearly with each length.
@@ -127,6 +134,33 @@ export async function fitGraphs(
         const found = await findFlowchart(direction, fontSize, room)
         if (found) return fillRoom(series, found.options, found.placed, room)
       }
+    }
+  }
+  return undefined
+}
+
+/** Like `fitGraphs`, but wraps the flowcharts into rows. Returns undefined unless their text exceeds `minFontSize`. */
+export async function fitIntoRows(
+  series: Graph[],
+  minFontSize: number,
+  maxHeight?: number,
+): Promise<Placement[] | undefined> {
+  if (isTooLargeForStage(series[0]!)) return undefined
+
+  const direction = series[0]!.direction === 'RL' ? 'RL' : 'LR'
+  for (const { fontSize, scale } of WRAPPED_SIZES.filter(size => size.fontSize * size.scale > minFontSize)) {
+    const height = maxHeight ?? (fontSize > 20 ? STAGE.height : STAGE.fullHeight)
+    const room = { width: STAGE.width / scale, height: height / scale }
+
+    for (const ems of [10, 6.5, 4.5]) {
+      const options: FlowchartOptions = { direction, fontSize, textWidth: ems * fontSize, rowWidth: room.width }
+      const placed = await placeFlowcharts(series, options)
+      if (!fitsInto(room, placed)) continue
+
+      // Growing into the room of a closing line would shrink the text on a slide that has one.
+      const filledHeight = Math.max(placed[0]!.height, Math.min(height, STAGE.height) / scale)
+      const filled = await fillRoom(series, options, placed, { ...room, height: filledHeight })
+      return filled.map(placement => ({ ...placement, scale }))
     }
   }
   return undefined

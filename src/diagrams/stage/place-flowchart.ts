@@ -4,6 +4,7 @@ import type { Graph, GraphEdge, GraphNode, PlacedEdge, PlacedNode, Placement, Si
 import { getMarkerSize } from '../convert-state-diagram.ts'
 import { attachEnds, crosses, GROUP_PADDING, placeGroupName, placeLabel } from './geometry.ts'
 import { isPlain, measureBox, measureNodeText, measureSmallText } from './measure.ts'
+import { wrapRows } from './wrap-rows.ts'
 
 /** Loaded with the first flowchart: it has 1.6 MB. */
 let engine: Promise<ELK> | undefined
@@ -26,6 +27,8 @@ export interface FlowchartOptions {
   /** What is added to the smallest boxes and gaps. */
   box?: Size
   gap?: Size
+  /** A horizontal chart wraps into rows of this width. */
+  rowWidth?: number
 }
 
 /** An arrow, with its version in each graph of the series that has it. */
@@ -258,6 +261,14 @@ function readPlacement(
   return placement
 }
 
+function applyRowWidth(
+  placements: Placement[],
+  { rowWidth, gap, direction }: FlowchartOptions,
+): Placement[] | undefined {
+  if (rowWidth === undefined) return placements
+  return wrapRows(placements, { maxWidth: rowWidth, extraGap: gap?.height ?? 0, isRightToLeft: direction === 'RL' })
+}
+
 /**
  * Lays out a series of flowcharts with the same nodes, each node at one position.
  * @returns undefined if ELK can't route the arrows
@@ -290,7 +301,7 @@ export async function placeFlowcharts(series: Graph[], options: FlowchartOptions
         isDone &&= name !== undefined
       }
     }
-    if (isDone) return placements
+    if (isDone) return applyRowWidth(placements, options)
   }
   return undefined
 }

@@ -1,11 +1,10 @@
 import type { Page } from 'playwright-core'
 import type { RenderedDiagram } from '../svg-utils.ts'
-import type { Graph } from './types.ts'
+import type { Graph, Placement } from './types.ts'
 import { checkSize } from '../check-size.ts'
 import { parseCaptions, parseSteps } from '../parse-highlight-steps.ts'
-import { addClasses } from '../svg-utils.ts'
+import { addClasses, scaleDrawing } from '../svg-utils.ts'
 import { drawPlacement } from './draw.ts'
-import { fitGraphs } from './fit-graphs.ts'
 import { groupByLayout } from './group-by-layout.ts'
 import { readGraph } from './read-graph.ts'
 
@@ -51,12 +50,11 @@ export async function readSeries(
 export async function drawOnStage(
   { source, graph, series }: GraphInSeries,
   hash: string,
-  canTurn: boolean,
-  maxHeight?: number,
+  fit: (graphs: Graph[]) => Promise<Placement[] | undefined>,
 ): Promise<RenderedDiagram | undefined> {
   const graphs = (await groupByLayout(series)).find(group => group.includes(graph)) ?? []
-  const shared = graphs.length > 1 ? (await fitGraphs(graphs, canTurn, maxHeight))?.[graphs.indexOf(graph)] : undefined
-  const placement = shared ?? (await fitGraphs([graph], canTurn, maxHeight))?.[0]
+  const shared = graphs.length > 1 ? (await fit(graphs))?.[graphs.indexOf(graph)] : undefined
+  const placement = shared ?? (await fit([graph]))?.[0]
   if (!placement) return undefined
 
   const names = graph.nodes.map(({ id, classes, lines }) => ({ id, classes, label: { lines } }))
@@ -65,5 +63,5 @@ export async function drawOnStage(
     steps: parseSteps(source),
     captions: parseCaptions(source, names),
   })
-  return addClasses(drawing, shared ? 'inked staged repeated' : 'inked staged')
+  return addClasses(scaleDrawing(drawing, placement.scale ?? 1), shared ? 'inked staged repeated' : 'inked staged')
 }

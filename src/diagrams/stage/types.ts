@@ -69,6 +69,8 @@ export interface PlacedEdge extends GraphEdge {
 /** A graph at its final size, in px. */
 export interface Placement extends Size {
   fontSize: number
+  /** Shrinks the whole drawing. */
+  scale?: number
   nodes: PlacedNode[]
   edges: PlacedEdge[]
 }

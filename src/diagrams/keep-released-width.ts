@@ -8,9 +8,7 @@ import { columns } from '#compiler/measure'
 import { getSvgSize } from '#compiler/utils'
 import { fitGraphs } from './stage/fit-graphs.ts'
 import { describeNodes } from './stage/group-by-layout.ts'
-import { formatNumber } from './svg-utils.ts'
-
-const RE_SIZE = / width="[\d.]+" height="[\d.]+"/
+import { formatNumber, scaleDrawing } from './svg-utils.ts'
 
 export function isNarrow({ svg }: RenderedDiagram): boolean {
   return getSvgSize(svg)!.width <= columns.picture
@@ -32,10 +30,6 @@ export async function wasNarrowOnStage(graph: Graph, series: Graph[], canTurn: b
   return false
 }
 
-export function shrinkToColumn({ svg, minFontSize }: RenderedDiagram): RenderedDiagram {
-  const { width, height } = getSvgSize(svg)!
-  const scale = Math.min(1, columns.picture / width)
-  const size = ` width="${formatNumber(width * scale)}" height="${formatNumber(height * scale)}"`
-
-  return { svg: svg.replace(RE_SIZE, size), minFontSize: minFontSize * scale }
+export function shrinkToColumn(drawing: RenderedDiagram): RenderedDiagram {
+  return scaleDrawing(drawing, Math.min(1, columns.picture / getSvgSize(drawing.svg)!.width))
 }

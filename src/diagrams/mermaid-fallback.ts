@@ -22,7 +22,7 @@ export async function drawWithMermaid(
   hash: string,
   width?: number,
 ): Promise<RenderedDiagram> {
-  const { source, isNearHiddenSlide } = splitDiagramContext(text)
+  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
   const isNarrow = width !== undefined
   const room = isNarrow ? { width, height: Infinity, type: 16 } : DIAGRAM_BOX
   const animation = isNarrow ? undefined : await readAnimation(page, source)
@@ -33,7 +33,7 @@ export async function drawWithMermaid(
       scheme,
       animation,
       isNarrow,
-      isNearHiddenSlide,
+      keepsReleasedRenderer,
     })
   const getScale = (drawing: NativeDrawing): number =>
     Math.min(room.width / drawing.width, room.height / drawing.height, room.type / Math.max(drawing.minFontSize, 1))

@@ -1,5 +1,6 @@
 import type { RenderedDiagram } from './svg-utils.ts'
 import { isMap, parseDocument } from 'yaml'
+import { getSvgSize } from '#compiler/utils'
 import { getDiagramType } from '#unfold/mermaid'
 import { drawLines, escapeXml, formatNumber, isMermaidDrawing, STAGE } from './svg-utils.ts'
 import { FONT_WEIGHTS, measureLabel, wrapText } from './text-metrics.ts'
@@ -53,10 +54,12 @@ export function addTitle(drawing: RenderedDiagram, title: TitleLayout): Rendered
   const centre = left + width / 2
   const fullWidth = Math.max(width, title.width)
   const frame = [centre - fullWidth / 2, -title.height, fullWidth, height + title.height].map(formatNumber)
+  const scale = getSvgSize(drawing.svg)!.width / width
+  const size = [fullWidth, height + title.height].map(length => formatNumber(length * scale))
   const text = drawLines(lines, centre, lines.length * fontSize * 0.6 - title.height, fontSize, 'middle')
 
   const svg = drawing.svg
-    .replace(RE_FRAME, `viewBox="${frame.join(' ')}" width="${frame[2]}" height="${frame[3]}"`)
+    .replace(RE_FRAME, `viewBox="${frame.join(' ')}" width="${size[0]}" height="${size[1]}"`)
     .replace(RE_EMPTY_TITLE, () => `<title id="{id}t">${escapeXml(lines.join(' '))}</title>`)
     .replace('</svg>', () => `<g class="diagram-title" font-size="${fontSize}">${text}</g>\n</svg>`)
   return { ...drawing, svg }

@@ -89,8 +89,8 @@ it.each([
   ['a long flowchart', `flowchart TD\n${Array.from({ length: 9 }, (_, i) => `Measurement_number_${i}`).join(' --> ')}`],
   ['icons', 'flowchart LR\na[fa:fa-user] --> b[fa:fa-envelope]'],
   ['a Gantt chart', `gantt\ntickInterval 1month\n${'Task :2020-03-01, 80d\n'.repeat(17)}`],
-])('keeps the released width of %s near a hidden slide', async (_, source) => {
-  const article = `## Title\n\n<!-- slide: this, hide only -->\n\n~~~mermaid\n${source}\n~~~\n\n- A secret`
+])('keeps the released width of %s if another section may hide its slide', async (_, source) => {
+  const article = `## Title\n\n- A secret\n\n~~~mermaid\n${source}\n~~~\n\n## Empty\n\n<!-- slide: this, hide only -->`
   const [request] = collectAssetRequests(article, 'a.md').diagrams
 
   expect(isNarrow(await draw(request!.source))).toBe(true)

@@ -41,7 +41,7 @@ export interface NativeRequest {
   /** Packs the diagram for a phone. */
   isNarrow: boolean
   /** Keeps the released size, which decided what the slide hid. */
-  isNearHiddenSlide?: boolean
+  keepsReleasedRenderer?: boolean
 }
 
 export interface NativeDrawing {
@@ -56,7 +56,7 @@ export interface NativeDrawing {
 
 /** Renders a diagram with Mermaid in one colour scheme, as a self-contained SVG. */
 export async function renderNative(request: NativeRequest): Promise<NativeDrawing> {
-  const { source, id, scheme, animation, isNarrow, isNearHiddenSlide } = request
+  const { source, id, scheme, animation, isNarrow, keepsReleasedRenderer } = request
   const { mermaid, measured } = globalThis as unknown as PageGlobals
   SVGTextContentElement.prototype.getComputedTextLength = measured
   const colours = getThemeColours(scheme)
@@ -77,7 +77,7 @@ export async function renderNative(request: NativeRequest): Promise<NativeDrawin
 
   // Mermaid measures a sequence's formulas in the body's font.
   document.body.style.font = source.includes('$$') ? `${NATIVE_FONT_SIZE}px ${FONT}` : ''
-  const mount = diagramType === 'gantt' && !isNearHiddenSlide ? mountGanttChart : mountDiagram
+  const mount = diagramType === 'gantt' && !keepsReleasedRenderer ? mountGanttChart : mountDiagram
   const svg = await mount(id, source, allSettings)
   const [title, description] = ['title', 'desc'].map(name => svg.querySelector(`:scope > ${name}`)?.textContent ?? '')
   svg.querySelectorAll(':scope > :is(title, desc)').forEach(element => element.remove())

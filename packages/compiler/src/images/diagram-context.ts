@@ -3,7 +3,7 @@ export interface DiagramContext {
   isOutline?: true
   /** A `slide: this, hide` is in its section. */
   isNearHiddenSlide?: true
-  /** It has a style or a title, which releases left to Mermaid, and its size may decide what a `slide: this, hide` covers. */
+  /** Its size may decide what a `slide: this, hide` covers, so it is drawn as release 9d3ebe8a drew it. */
   keepsReleasedRenderer?: true
   /** The height in px that other blocks leave on its slide. */
   maxHeight?: number

@@ -32,8 +32,6 @@ declare module 'mdast' {
   }
 }
 
-const RE_STYLE_OR_TITLE = /^[ \t]*(?:---|(?:style|classDef|linkStyle|title)\b)/m
-
 /** Returns each Mermaid block's source, with its context. */
 function listDiagrams(article: Article): Map<Nodes, string> {
   const find = (node: Nodes): Code[] => {
@@ -54,7 +52,7 @@ function listDiagrams(article: Article): Map<Nodes, string> {
       const blocks = article.tree.children.filter(block => block === node || !isDiagram(block))
       const maxHeight = isOutline && !hidesSlide ? measureDiagramRoom(node, blocks) : undefined
       // A hidden slide can span headings, so a directive in any section counts.
-      const keepsReleasedRenderer = (hiding.size > 0 && RE_STYLE_OR_TITLE.test(node.value)) || undefined
+      const keepsReleasedRenderer = hiding.size > 0 || undefined
       const context = { isOutline, isNearHiddenSlide, keepsReleasedRenderer, maxHeight, series: series[i] }
       return [node, appendDiagramContext(sources[i]!, context)]
     }),

@@ -4,7 +4,7 @@ import type { MermaidSettings } from '#unfold/mermaid'
 /** In px. */
 const TEXT_GAP = 10
 const DATE_LINE_HEIGHT = 17
-const MAX_NAME_WIDTH = 130
+const MAX_NAME_WIDTH = 220
 
 /** Up to this many tasks fit a slide with higher bars. */
 const MAX_ROOMY_TASKS = 4

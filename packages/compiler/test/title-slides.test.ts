@@ -38,6 +38,11 @@ describe('the cover', () => {
 
   it.each([
     ['a long introduction', '## Jitter\n\n- One\n- Two\n\n### Full\n\nText.'],
+    [
+      'only a badge of its own',
+      '## Jitter\n\n![CI](https://example.org/badge.svg)\n\n### Full\n\nText.\n\n### Half\n\nText.',
+    ],
+    ['a break before its subsections', '## Jitter\n\n- One\n\n<!-- slide: break -->\n\n- Two\n\n### Full\n\nText.'],
     ['no subsections', '## Jitter\n\nText.'],
     ['several parts', `## Jitter\n\n${'- An item that takes a good part of one line on the slide\n'.repeat(20)}`],
     ['a hidden first slide', '## Jitter\n\n<!-- slide: this, hide -->\n\n- One\n- Two\n\n### Full\n\nText.'],

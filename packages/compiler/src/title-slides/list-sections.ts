@@ -14,14 +14,27 @@ export type SectionList = {
 /** `2. Caching`, `Part 2: Caching` or `第2章`. */
 const RE_OWN_NUMBER = /^(?:\p{L}+\s|第)?(?:\d{1,2}|[IVX]+)(?:[.):：、章\s]|$)/u
 
-/** Maps each section's id to its chapter: itself or its ancestor, whichever has `depth` headings above it. */
-function mapToChapters(sections: Section[], depth: number): Map<string, Section> {
-  const chapters = new Map<string, Section>()
-  let chapter: Section | undefined
+interface Chapter {
+  /** Undefined if all its own text is skipped, so that only its subsections remain. */
+  level?: number
+  hasChildren: boolean
+}
 
-  for (const section of sections) {
-    if (section.above.length === depth && !section.isContinued && !section.isActivity) chapter = section
-    if (chapter && section.above.length >= depth) chapters.set(section.id, chapter)
+/** Whether a subsection belongs to the same chapter as the section before it. */
+function continuesChapter(section: Section, previous: Section | undefined, depth: number): boolean {
+  return previous?.above.length === depth ? previous.hasChildren : previous?.above[depth] === section.above[depth]
+}
+
+/** Maps each section's id to its chapter: itself or its ancestor, whichever has `depth` headings above it. */
+function mapToChapters(sections: Section[], depth: number): Map<string, Chapter> {
+  const chapters = new Map<string, Chapter>()
+  let chapter: Chapter | undefined
+
+  for (const [index, section] of sections.entries()) {
+    const { above, isContinued, isActivity } = section
+    if (above.length === depth && !isContinued && !isActivity) chapter = section
+    if (above.length > depth && !continuesChapter(section, sections[index - 1], depth)) chapter = { hasChildren: true }
+    if (chapter && above.length >= depth) chapters.set(section.id, chapter)
   }
 
   return chapters
@@ -34,11 +47,12 @@ function findOpeningSlides(slides: Slide[], sections: Section[], depth: number):
   const opened = new Set(dividers.flatMap(({ id }) => chapters.get(id) ?? []))
   // The headings beside a divider without subsections are its slides, not chapters.
   const levels = new Set([...opened].filter(({ hasChildren }) => hasChildren).map(({ level }) => level))
+  if (levels.size === 0) return dividers
 
   const openings = new Set(dividers)
   for (const slide of slides) {
     const chapter = chapters.get(slide.id)
-    if (!chapter || opened.has(chapter) || !levels.has(chapter.level)) continue
+    if (!chapter || opened.has(chapter) || (chapter.level !== undefined && !levels.has(chapter.level))) continue
     // In an outline, a heading without subsections is one slide.
     if (slide.isVerbatim && !chapter.hasChildren) continue
 

@@ -30,7 +30,7 @@ jobs:
       - name: Install fonts for the PDFs, such as Chinese, Japanese and Korean
         run: |
           sudo apt-get update
-          sudo apt-get install --yes --no-install-recommends fonts-noto-core fonts-noto-cjk
+          sudo apt-get install --yes --no-install-recommends fonts-noto-core fonts-noto-cjk fonts-noto-color-emoji
       - name: Build the course in lessons/, or else talk.md
         run: |
           if [ -d lessons ]; then source=lessons; else source=talk.md; fi

@@ -1,6 +1,6 @@
 import type { DelimiterReplacement, Dialect, InlineMatch } from './dialect.ts'
 import { wrapInElement } from './dialect.ts'
-import { escapePipesInCode, RE_PIPE_IN_CODE } from './shared/escape-table-pipes.ts'
+import { escapeTablePipes, mayHaveLiteralPipes } from './shared/escape-table-pipes.ts'
 import { convertLetteredLists, RE_LETTERED_ITEM } from './shared/lettered-lists.ts'
 import { preserveLineBreaks, RE_SIGNIFICANT_LINES } from './shared/preserve-line-breaks.ts'
 
@@ -14,7 +14,7 @@ const NOT_EMPHASIZED_SYMBOL = '(?!(\\*{1,2})\\p{L}[\\p{L}\\p{N}]{0,8}\\1(?![\\p{
  */
 export const plainTextConventions: Dialect = {
   blocks: [
-    { detect: RE_PIPE_IN_CODE, rewrite: escapePipesInCode },
+    { detect: mayHaveLiteralPipes, rewrite: escapeTablePipes },
     { detect: RE_LETTERED_ITEM, rewrite: convertLetteredLists },
     { detect: RE_SIGNIFICANT_LINES, rewrite: preserveLineBreaks },
   ],

@@ -1,10 +1,12 @@
 import type { Nodes, Table, TableCell, TableRow } from 'mdast'
 import type { Article } from '../article/article.ts'
-import { getStartLine, toPlainText } from './nodes.ts'
+import { getStartLine, hasVisibleText } from './nodes.ts'
+
+const RE_INVISIBLE_HTML = /^<(?:!--|\/|(?:a|br|span)[\s/>])/i
 
 function hasContent({ children }: TableCell): boolean {
   return children.some(node =>
-    node.type === 'html' ? !node.value.startsWith('<!--') : node.type !== 'text' || toPlainText(node) !== '',
+    node.type === 'html' ? !RE_INVISIBLE_HTML.test(node.value) : node.type !== 'text' || hasVisibleText(node.value),
   )
 }
 
@@ -20,7 +22,7 @@ function widenTable(table: Table, article: Article): Table {
   for (const row of longRows) {
     const problem = `this table row has ${countCells(row)} cells, but the header has ${columns}`
     const fix = 'Write a | inside a cell as \\|, or add a column to the header'
-    article.report.warn(getStartLine(row, article), `${problem}. ${fix}`, 'excess-cells')
+    article.report.notify(getStartLine(row, article), `${problem}. ${fix}`, 'excess-cells')
   }
 
   const length = Math.max(...longRows.map(countCells))

@@ -8,6 +8,12 @@ const RE_OUTER_BARS = /^\||\|$/g
 const RE_FORMULA_OR_BAR = /\$[^\s$][^$]*(?<!\s)\$|\\?\|/g
 const RE_ITEM = /^(?:[-*+]|\(?(?:\d{1,3}|[a-z#])[.)]) +\S/
 const RE_BULLET = /^[-*+] +/
+const RE_FENCE = /`{3,}/
+
+/** Whether text ends in a comment or in fenced code, where `<br>` and bullets would be literal. */
+function endsInLiteral(text: string): boolean {
+  return text.lastIndexOf('<!--') > text.lastIndexOf('-->') || text.split(RE_FENCE).length % 2 === 0
+}
 
 /** Joins wrapped lines. Each list item and each paragraph starts a line. */
 function joinCellLines(lines: string[]): string {
@@ -23,7 +29,9 @@ function joinCellLines(lines: string[]): string {
 
     const above = lines[index - 1]?.trim() ?? ''
     const indent = line.indexOf(text)
-    if (RE_ITEM.test(text) && (listIndent !== undefined || above === '' || above.endsWith(':'))) {
+    if (endsInLiteral(blocks.at(-1) ?? '')) {
+      blocks.push(`${blocks.pop()} ${text}`)
+    } else if (RE_ITEM.test(text) && (listIndent !== undefined || above === '' || above.endsWith(':'))) {
       listIndent ??= indent
       blocks.push(text.replace(RE_BULLET, indent > listIndent ? '\u2003– ' : '• '))
     } else {

@@ -18,18 +18,24 @@ const RE_TAG_START = /<[a-z]/i
 const RE_COMMENT_OR_TAG = /<!--[\s\S]*?(?:-->|$)|<\/?([a-z][\w-]*)(?=[\s/>])(?:"[^"]*"|'[^']*'|[^<>"'])*>/gi
 /** `<table>` or `<table name>`. */
 const RE_PLACEHOLDER = /^<[a-z][\w -]*>$/i
-const RE_ALWAYS_MARKUP = /^<(?:br|hr|wbr|input (?:checked|disabled|readonly|required))\b/i
+const RE_ALWAYS_MARKUP =
+  /^<(?:br|hr|wbr|input (?:checked|disabled|readonly|required)|(?:audio|video) (?:autoplay|controls|loop|muted))\b/i
 
 /** Elements whose end tag HTML makes optional, or that authors often leave open. */
 const OFTEN_UNCLOSED = new Set(
-  `a article aside b blockquote body caption center code col colgroup dd details div dl dt em figure font h1 h2 h3 h4 h5
-  h6 head html i kbd li main ol option p pre rb rp rt section small span strong sub sup table tbody td tfoot th thead
-  tr u ul`.split(/\s+/),
+  `a article aside b blockquote body caption center code col colgroup dd details div dl dt em figcaption figure font footer
+  h1 h2 h3 h4 h5 h6 head header html i kbd li main mark ol option p pre rb rp rt section small span strong sub summary
+  sup table tbody td tfoot th thead tr u ul`.split(/\s+/),
 )
 /** Lists and paragraphs are written inline in table cells, so they are text only between words. */
 const RE_STRUCTURE = /^(?:p|div|li|[uod]l|d[dt]|t[rdh]|r[bpt])$/
+/** Unlike `<table>` or `<code>`, these are unlikely to be the first word of a line. */
+const RE_LINE_STYLE = /^(?:center|figcaption|h[1-6]|small)$/
+const RE_TEXT_STYLE = /^(?:[biu]|em|mark|strong)$/
+const RE_TEMPLATE_PART = /^(?:footer|header|summary)$/
+const RE_WORD_START = /^[*_]*\p{L}/u
 const RE_AFTER_WORD = /[\p{L}\p{N},] $/u
-const RE_CONTENT_START = /^(?:<[a-z\d]+>)*(?:[\p{Script=Latin}\d[]|!\[|<[a-z]+ )|^(?:<[a-z\d]+>){4}/u
+const RE_CONTENT_START = /^(?:<[a-z\d]+>)*(?:[\p{Cased_Letter}\d[]|!\[|<[a-z]+ )|^(?:<[a-z\d]+>){4}/u
 const RE_ONLY_TAGS = /^(?:\s|<[^<>]*>)*$/
 const RE_END_TAG = /<\/([a-z\d]+)/gi
 /** How much of a tag's line is read on either side, in characters. */
@@ -74,8 +80,12 @@ function opensContent(tag: Tag, previous: Tag | undefined, text: string, closedN
   if (RE_CONTENT_START.test(after) || (isInHtmlBlock && !followsWord)) return true
   if (RE_STRUCTURE.test(name)) return isInHtmlBlock || isOnSameLine || !followsWord
   if (name === 'option') return previous?.source.startsWith('<select') || previous?.source === source
-  if (RE_ONLY_TAGS.test(before + after)) return true
-  if (before.trim() === '') return closedNames.has(name)
+  // A commit message's template has these alone on a line.
+  if (RE_ONLY_TAGS.test(before + after)) return !RE_TEMPLATE_PART.test(name) || closedNames.has(name)
+  if (before.trim() === '') {
+    const stylesText = RE_LINE_STYLE.test(name) || (RE_TEXT_STYLE.test(name) && RE_WORD_START.test(after))
+    return stylesText || closedNames.has(name)
+  }
 
   // `<b>bold<b>` lacks a slash.
   return isOnSameLine && previous.name === name && !previous.source.startsWith('</')

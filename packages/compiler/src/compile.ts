@@ -155,7 +155,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   reportOmittedContent(slides, draftSlides, illustrations, context)
 
   const minutes = getMinutes(slides)
-  const moved = options.short ? {} : findMovedSections(structure.sections, slides, hidden)
+  const moved = options.short ? {} : findMovedSections(structure, slides, hidden)
   const headmatter = {
     ...createHeadmatter(article.meta, language),
     ...branding,

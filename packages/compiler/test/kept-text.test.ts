@@ -8,6 +8,7 @@ import { getSectionMarkdown, getSectionText, getSectionWarnings } from './compil
 import { renderSlideContent } from './render-slide.ts'
 
 const OPTIONS = { file: 'a.md', language: 'en', findImage: (url: string) => ({ url, width: 640, height: 400 }) }
+const DECK = { article: 'a.md', language: 'en', output: 'slides.md' }
 const HEADER = '| A | B |\n|---|---|\n'
 
 function renderReadingView(source: string): string {
@@ -31,7 +32,20 @@ describe('table cells', () => {
     const table = `${HEADER}| ${first} | c | last |`
     expect(getSectionText(table)).toContain('last')
     expect(renderReadingView(table)).toContain('<td>last</td>')
-    expect(compile(table, OPTIONS).warnings).toMatchObject([{ line: 3, code: 'excess-cells' }])
+    expect(compile(table, OPTIONS)).toMatchObject({ warnings: [], notices: [{ line: 3, code: 'excess-cells' }] })
+  })
+
+  it.each(['<!-- ZQ | ZQ -->', '<!-- note: ZQ | ZQ -->', '<br>', '&nbsp;'])('adds no column for %s', extra => {
+    const table = `${HEADER}| a | b | ${extra}`
+    const { slides, notices } = compile(table, OPTIONS)
+    expect(toPlainText(slides.flatMap(({ body }) => body)) + renderReadingView(table)).not.toContain('ZQ')
+    expect(notices).toEqual([])
+  })
+
+  it('reads a directive that spans paragraphs of a grid cell', () => {
+    const rule = '+-------------+'
+    const cell = ['<!-- slide:', '', 'hide --> ZQ'].map(line => `| ${line.padEnd(12)}|`)
+    expect(getSectionMarkdown([rule, ...cell, rule].join('\n'))).not.toContain('ZQ')
   })
 
   it('accepts empty cells and comments after a row', () => {
@@ -42,6 +56,7 @@ describe('table cells', () => {
     [['- a big', '  stove', '- a sink'], '• a big stove<br>• a sink'],
     [['Steps:', '1. wash', '2. dry'], 'Steps:<br>1. wash<br>2. dry'],
     [['One', '', 'Two'], 'One<br>Two'],
+    [['```', 'a:', '- b', '```'], '<code>a: - b</code>'],
     [['five', '- three'], 'five - three'],
     [['yes|no', 'or both'], 'yes|no or both'],
   ])('reads the grid cell %j', (lines, expected) => {
@@ -72,8 +87,37 @@ describe('placeholders', () => {
   })
 
   it.each([
+    ['cp <source>', 'cp'],
+    ['mv **<source>** <target>', 'mv-target'],
+    ['The <table> of $x$', 'the-of-x'],
+    ['rm \\<source> <input>', 'rm-source'],
+    ['cp <source> {#copy}', 'copy'],
+    ['<input>', 'slide'],
+  ])('keeps the released ID of the heading %s', (heading, id) => {
+    const deckConfig = { ...DECK, slides: { [id]: { minutes: 2 } } }
+    const { slides, warnings } = compile(`# T\n\n## ${heading}\n\nSee [this](#${id}).`, { ...OPTIONS, deckConfig })
+    expect(slides[1]!.alias).toBe(id)
+    expect(toPlainText(slides[1]!.title)).toMatch(/<(?:source|table|input)>/)
+    expect(warnings).toEqual([])
+  })
+
+  it("accepts a list item's released config key", () => {
+    const source = '# T\n\n## A\n\n- **cp <source>**: copies\n- **mv**: moves\n- **rm**: removes'
+    const deckConfig = { ...DECK, slides: { 'a/cp': { minutes: 2 } } }
+    expect(compile(source, { ...OPTIONS, deckConfig }).slides.map(({ id }) => id)).toContain('a/cp')
+  })
+
+  it.each([
     'A <b>bold<b> word.',
     'One. <p> Two.',
+    'A <mark>marked<mark> word.',
+    '<details><summary>More<summary>\n\nText.\n</details>',
+    '<figure>\n<figcaption>A map\n</figure>',
+    '<center>图 1 架构<center>',
+    '<b>注意：这是重点',
+    'Это <b>важно',
+    '<h3> Title\n\nText.',
+    'Text.\n\n<video controls>\n<source src="a.mp4">',
     '<center>\n\nText.',
     '<div> Text\n</div>\n\nMore.',
     '<ul>\n<li> one\n<li> two\n</ul>',
@@ -125,6 +169,25 @@ describe('a Slidev page', () => {
   it('keeps a lone title before a page with an image', () => {
     const slides = compilePages(`\n# Part\n\n---\n${IMAGE}Text.`)
     expect(slides.map(({ title }) => toPlainText(title))).toEqual(['Part', 'Sun'])
+  })
+
+  const REPEATED =
+    '\n# A\n\nOne.\n\n## Été\n\nTwo.\n\n---\n\n# B\n\n## Use\n\nThree.\n\n## Use\n\nFour.\n\n---\n\n# Use\n\n'
+
+  it('keeps the URLs and anchors of its headings', () => {
+    const { slides, text, warnings } = compile(createDeck(`${REPEATED}See [a](#use-1) and [b](#ete).`), OPTIONS)
+    const { moved } = parseSync(text, 'a.md').slides[0]!.frontmatter
+    expect(moved).toEqual({ 'talk': 'cover', 'ete': 'a', 'use': 'b', 'use-1': 'b' })
+    expect(slides.at(-2)!.alias).toBe('use-2')
+    expect(warnings).toEqual([])
+  })
+
+  it.each(['talk', 'use-1', 'use-2/sun'])('keeps the slide of the config key %s', key => {
+    const source = createDeck(`${REPEATED}- **Sun**: hot\n- **Rain**: wet\n- **Snow**: cold\n\n---\n\n# C\n\nText.`)
+    const deckConfig = { ...DECK, slides: { [key]: { minutes: 2 } } }
+    const { slides, warnings } = compile(source.replace('# Talk', '# Talk\n\nHello.'), { ...OPTIONS, deckConfig })
+    expect(slides.map(({ id }) => id)).toContain(key)
+    expect(warnings).toEqual([])
   })
 
   it('shows its last paragraph', () => {

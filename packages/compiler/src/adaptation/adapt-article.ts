@@ -14,8 +14,8 @@ import { closestMatch } from 'leven'
 import { normalizeArticle } from '../article/normalize-article.ts'
 import { readArticle } from '../article/read-article.ts'
 import { getIllustrationKey } from '../illustration-types.ts'
-import { createText, getStartLine, toPlainText } from '../markdown/nodes.ts'
-import { createUniqueSlug, parseHeading } from '../sections/build-structure.ts'
+import { createText, getStartLine } from '../markdown/nodes.ts'
+import { createUniqueSlug, getSlugText, parseHeading } from '../sections/build-structure.ts'
 import { joinParts, splitIntoParts } from './split-into-parts.ts'
 
 /** The article that `extends:` names. It has no images, and its slide options are those of the deck config. */
@@ -55,9 +55,9 @@ function readParts(article: Article): [preamble: Part, sections: NamedPart[]] {
   const slugger = new GithubSlugger()
   const [preamble, ...parts] = splitIntoParts(article)
   const sections = parts.map((part, at) => {
-    const { title, id } = parseHeading(part.heading!)
+    const { id } = parseHeading(part.heading!)
     const hadChildren = (parts[at + 1]?.depth ?? 0) > part.depth
-    return { ...part, id: createUniqueSlug(slugger, id ?? toPlainText(title), id), hadChildren }
+    return { ...part, id: createUniqueSlug(slugger, getSlugText(part.heading!), id), hadChildren }
   })
   return [preamble!, sections]
 }

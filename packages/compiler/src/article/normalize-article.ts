@@ -4,6 +4,7 @@ import type { ImageLookup } from '../images/image-lookup.ts'
 import type { RenderedDiagrams } from '../images/replace-diagrams.ts'
 import type { Article } from './article.ts'
 import { resolveCitations } from '../citations/resolve-citations.ts'
+import { keepHeadingIds } from '../compat/keep-heading-ids.ts'
 import { CURRENT_RULES } from '../compat/layout-rules.ts'
 import { extractDirectives } from '../directives/extract-directives.ts'
 import { finalizeDirectives } from '../directives/finalize-directives.ts'
@@ -34,7 +35,9 @@ export function normalizeArticle(original: Article, options: NormalizeOptions): 
   const article = numberFigures(resolveCitations(widened, language), language)
   const createSubArticle = (children: RootContent[]): Article => ({ ...article, tree: { type: 'root', children } })
   const resolveHtmlAndImages = (input: Article) => resolveImages(convertHtml(input), language, findImage)
-  const visible = restoreFormulas(replaceDiagrams(resolveHtmlAndImages(resolveReferences(article)), diagrams))
+  const resolve = (input: Article) =>
+    restoreFormulas(replaceDiagrams(resolveHtmlAndImages(resolveReferences(input)), diagrams))
+  const visible = resolve(keepHeadingIds(article, resolve))
 
   // Resolving an image publishes its file, so images in notes are not resolved.
   const notes = convertHtml(createSubArticle(article.speakerNotes.filter(({ data }) => !data?.answer))).tree.children

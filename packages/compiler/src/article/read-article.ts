@@ -16,6 +16,7 @@ import { createCitations } from '../citations/citations.ts'
 import { unwrapIndentedFences } from '../code/fences-in-html.ts'
 import { createCodeLookup } from '../code/find-code-regions.ts'
 import { stripCodeAnnotations } from '../code/strip-annotations.ts'
+import { markEscapedHeadings } from '../compat/keep-heading-ids.ts'
 import { CURRENT_RULES } from '../compat/layout-rules.ts'
 import { ArticleError, createReporter } from '../diagnostics.ts'
 import { rewriteInline, rewriteTags } from '../dialects/apply-dialect-rules.ts'
@@ -305,9 +306,8 @@ function parseBody(body: string, context: ReadContext, privateIds: PrivateIds): 
     converted + gathered.footnotes.map((note, i) => `\n\n[^note-${i + 1}]: ${note}`).join(''),
   )
   const text = rules.keepsPlaceholders ? escapePlaceholders(guarded, body) : guarded
-  const tree = removeLinePlaceholders(
-    stripCodeAnnotations(unwrapIndentedFences(parseMarkdown(text), text), context.hidesChunks),
-  )
+  const parsed = text === guarded ? parseMarkdown(text) : markEscapedHeadings(parseMarkdown(text), guarded)
+  const tree = removeLinePlaceholders(stripCodeAnnotations(unwrapIndentedFences(parsed, text), context.hidesChunks))
   const warn: Reporter['warn'] = (line, message, code) =>
     report.warn(depth === 0 ? line + bodyLine : bodyLine, message, code)
   for (const { line, message, code, isNotice } of warnings)

@@ -68,7 +68,7 @@ function reportIgnoredHide(blocks: RootContent[], article: Article): void {
   const names = new Set(ignoredHide.names.map(name => slug(name)))
   for (const heading of blocks.filter(block => block.type === 'heading')) {
     const { title, id } = parseHeading(heading)
-    if (![toPlainText(title), id].some(name => name && names.has(slug(name)))) continue
+    if (![toPlainText(title), id, heading.data?.slugText].some(name => name && names.has(slug(name)))) continue
 
     article.report.warn(
       ignoredHide.line,

@@ -17,6 +17,13 @@ import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 import { createText, getEndLine, getStartLine, hasVisibleText, toPlainText } from '../markdown/nodes.ts'
 import { isParagraph } from '../slide.ts'
 
+declare module 'mdast' {
+  interface Data {
+    /** Replaces a heading's text as the source of its ID. */
+    slugText?: string
+  }
+}
+
 /** An article as its sections, in reading order. */
 export interface ArticleStructure {
   title: string
@@ -27,6 +34,8 @@ export interface ArticleStructure {
   sections: Section[]
   /** Anchors of the title heading, which lead to the cover. */
   coverAnchors: string[]
+  /** The IDs of the headings on a deck's page that became the cover. */
+  coverIds: string[]
   /** Directives for the cover and the closing slide. */
   ends: Record<'cover' | 'end', SectionOptions & { title?: string }>
   /** The content between `slide: end` and the next heading. */
@@ -87,7 +96,8 @@ export function splitIntoSections(article: Article): RawStructure {
       .filter(section => section.heading && !isTitle(section) && section.blocks.length > 0)
       .map(section => section.heading!.depth),
   )
-  const coverAnchors: string[] = []
+  const coverIds = titleSection?.heading?.data?.coverIds ?? []
+  const coverAnchors = [...coverIds]
   const sections: Section[] = []
   const path: { level: number; text: string }[] = []
   raw.forEach((section, i) => {
@@ -97,7 +107,7 @@ export function splitIntoSections(article: Article): RawStructure {
     const { title: headingTitle, id } = heading ? parseHeading(heading) : { title: [], id: undefined }
     const level = heading?.depth ?? 0
     while (path.length > 0 && path.at(-1)!.level >= level) path.pop()
-    const slug = createUniqueSlug(slugger, id ?? toPlainText(headingTitle), id)
+    const slug = createUniqueSlug(slugger, heading ? getSlugText(heading) : '', id)
     if (id !== undefined && slug !== id) {
       article.report.warn(
         firstLine,
@@ -111,6 +121,7 @@ export function splitIntoSections(article: Article): RawStructure {
       ...new Set([
         slug,
         ...(heading ? getAlternativeSlugs(toPlainText(headingTitle)) : []),
+        ...getAlternativeSlugs(heading?.data?.slugText ?? ''),
         ...blocks.flatMap(block => block.data?.anchors ?? []),
       ]),
     ]
@@ -147,7 +158,7 @@ export function splitIntoSections(article: Article): RawStructure {
   })
   const heading =
     titleSection && content === title && content !== '' ? parseHeading(titleSection.heading!).title : undefined
-  return { title, heading, slideLevel, coverAnchors, sections }
+  return { title, heading, slideLevel, coverAnchors, coverIds, sections }
 }
 
 /** Applies to each section the directives between its heading and the next. Earlier directives apply to the cover. */
@@ -276,6 +287,12 @@ export function parseHeading(heading: Heading): { title: PhrasingContent[]; id?:
   return { title: hasVisibleText(toPlainText(title)) ? title : [], id }
 }
 
+/** Returns the text from which a heading's ID is made. */
+export function getSlugText(heading: Heading): string {
+  const { title, id } = parseHeading(heading)
+  return id ?? heading.data?.slugText ?? toPlainText(title)
+}
+
 /** Removes a missing logo's alt text when the next line repeats it. */
 function removeRepeatedAltText(title: PhrasingContent[]): PhrasingContent[] {
   const at = title.findLastIndex(({ type }) => type === 'break')
@@ -306,7 +323,7 @@ export function createUniqueSlug(slugger: GithubSlugger, text: string, id?: stri
 }
 
 /** The slugs that other site generators would give: without accents, and with the case kept. */
-function getAlternativeSlugs(text: string): string[] {
+export function getAlternativeSlugs(text: string): string[] {
   const plain = text.normalize('NFD').replace(/\p{M}/gu, '')
   return [
     plain

@@ -4,7 +4,7 @@ import type { Article } from '../article/article.ts'
 import type { DeckEntry } from '../deck-config.ts'
 import type { PositionedDirective } from '../directives/types.ts'
 import type { Slide } from '../slide.ts'
-import { slug } from 'github-slugger'
+import GithubSlugger, { slug } from 'github-slugger'
 import { getRules } from '../compat/layout-rules.ts'
 import { SLOT_MARKER } from '../dialects/slidev-pages.ts'
 import { getIllustrationKey } from '../illustration-types.ts'
@@ -13,13 +13,15 @@ import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 import { createText, getEndLine, getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { countWords } from '../prose/terms.ts'
 import { overlaps } from '../slide.ts'
-import { parseHeading } from './build-structure.ts'
+import { createUniqueSlug, getAlternativeSlugs, getSlugText, parseHeading } from './build-structure.ts'
 import { assignColumns } from './slidev-columns.ts'
 
 declare module 'mdast' {
   interface Data {
     /** The heading is the cover's title. */
     isTitle?: boolean
+    /** The IDs of the headings on the page that became the cover. */
+    coverIds?: string[]
     /** The ID of the heading that this label was. */
     formerId?: string
   }
@@ -68,13 +70,25 @@ function listStarts(pages: Page[]): number[] {
   return pages.map(({ rule, blocks }, index) => (index === 0 ? 0 : (getOffset(rule ?? blocks[0]) ?? 0)))
 }
 
+/** Numbers repeated headings as the reading view does, before some of them become labels. */
+function pinHeadingIds(article: Article): Article {
+  const slugger = new GithubSlugger()
+  const children = article.tree.children.map((block): RootContent => {
+    if (block.type !== 'heading' || getId(block) === '') return block
+
+    const slugText = createUniqueSlug(slugger, getSlugText(block), parseHeading(block).id)
+    return slugText === getId(block) ? block : { ...block, data: { ...block.data, slugText } }
+  })
+  return { ...article, tree: { ...article.tree, children } }
+}
+
 /** Returns no pages for an article, which can have Slidev's settings and a few rules too. */
 function listSlidevPages(article: Article): Page[] {
   const { meta, text, tree } = article
   const hasSyntax = meta.tool === 'slidev' || text.includes(SLOT_MARKER)
   if (!hasSyntax || meta.extends || !getRules(tree).readsSlidevPages) return []
 
-  const plainPages = splitIntoPages(article)
+  const plainPages = splitIntoPages(pinHeadingIds(article))
   const starts = listStarts(plainPages)
   const pages = plainPages.map(({ rule, blocks }, index) => ({
     rule,
@@ -90,17 +104,19 @@ function needsHeadings({ skip, text, end, together, title, config }: PositionedD
 }
 
 function getId(heading: Heading): string {
-  const { title, id } = parseHeading(heading)
-  return id ?? slug(toPlainText(title))
+  return parseHeading(heading).id ?? slug(getSlugText(heading))
 }
 
 function toLabel(heading: Heading): Paragraph {
   const id = getId(heading)
+  const { title } = parseHeading(heading)
+  const alternatives = getAlternativeSlugs(toPlainText(title))
+
   return {
     type: 'paragraph',
-    children: [{ type: 'strong', children: parseHeading(heading).title }],
+    children: [{ type: 'strong', children: title }],
     position: heading.position,
-    data: { ...heading.data, formerId: id, anchors: [id, ...(heading.data?.anchors ?? [])] },
+    data: { ...heading.data, formerId: id, anchors: [id, ...alternatives, ...(heading.data?.anchors ?? [])] },
   }
 }
 
@@ -116,11 +132,11 @@ function keepLineBreaks(block: RootContent): RootContent {
 }
 
 /** Two columns under equal headings have no title above them, so both headings make it. */
-function addColumnsTitle(blocks: RootContent[]): RootContent[] {
+function addColumnsTitle(blocks: RootContent[], isConfigured: (id: string) => boolean): RootContent[] {
   const [left] = blocks
   const right = blocks.find(({ data }) => data?.side?.at === 1)
   if (left?.type !== 'heading' || right?.type !== 'heading') return blocks
-  if (left.data?.side?.at !== 0 || left.depth !== right.depth) return blocks
+  if (left.data?.side?.at !== 0 || left.depth !== right.depth || isConfigured(getId(right))) return blocks
 
   const id = createText(` {#${getId(left)}}`)
   const children = [...parseHeading(left).title, createText(' · '), ...parseHeading(right).title, id]
@@ -187,6 +203,11 @@ export function joinDeckPages(article: Article, hidden: Slide['source'][], confi
   const directives = [...article.directives]
   const isHidden = (block: RootContent) =>
     hidden.some(range => overlaps(range, { first: getStartLine(block, article), last: getEndLine(block, article) }))
+  // A list item that has a config entry keeps its own slide.
+  const itemKeys = isMarp ? [] : Object.keys(config).filter(key => key.includes('/'))
+  const density = itemKeys.length > 0 ? 'reading' : 'slides'
+  const isConfigured = (id: string) => Object.hasOwn(config, id) || itemKeys.some(key => key.startsWith(`${id}/`))
+
   let meta = article.meta
   const children = pages.flatMap(({ rule, blocks }, at): RootContent[] => {
     const start = starts[at]!
@@ -200,21 +221,23 @@ export function joinDeckPages(article: Article, hidden: Slide['source'][], confi
       own.some(needsHeadings) || (hasHiddenSlide && getRules(article.tree).keepsHeadingsOfHiddenPages)
     const joined = keepsHeadings
       ? lines
-      : joinHeadings(isMarp ? lines : addColumnsTitle(lines), id => Object.hasOwn(config, id))
+      : joinHeadings(isMarp ? lines : addColumnsTitle(lines, isConfigured), isConfigured)
     if (rule && joined[0]?.type !== 'heading' && !own.some(({ offset }) => offset === start))
       directives.push({ break: true, config: {}, line: getStartLine(rule, article), offset: start })
     if (at > 0 || own.some(needsHeadings) || article.slideDirectives.some(isInside)) return joined
     // The next page continues this one's section.
     if (!isMarp && !pages[1]!.blocks.some(({ type }) => type === 'heading')) return joined
+    const ids = blocks.filter(block => block.type === 'heading').map(getId)
+    if (!isMarp && ids.some(isConfigured)) return joined
     const last = Math.max(...blocks.map(block => getEndLine(block, article)))
     const cover = hidden.some(range => overlaps(range, { first: 1, last })) ? undefined : readCover(joined, article)
     if (!cover) return joined
     meta = cover
-    return [{ ...joined[0], data: { ...joined[0]?.data, isTitle: true } } as Heading]
+    return [{ ...joined[0], data: { ...joined[0]?.data, isTitle: true, coverIds: ids } } as Heading]
   })
   return {
     ...article,
-    meta: { ...meta, density: meta.density ?? 'slides' },
+    meta: { ...meta, density: meta.density ?? density },
     directives: directives.sort((a, b) => a.offset - b.offset),
     tree: { ...article.tree, children },
   }

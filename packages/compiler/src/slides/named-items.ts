@@ -5,6 +5,7 @@ import type { ContentSplit } from '../prose/excerpts.ts'
 import type { Section } from '../sections/section.ts'
 import type { Slide, Slot } from '../slide.ts'
 import type { SlideContext } from './create-slide.ts'
+import { removePlaceholders } from '../compat/keep-heading-ids.ts'
 import { placeBlocks } from '../layouts.ts'
 import { stripNameMarkup } from '../markdown/blocks.ts'
 import { createText, mergeTextNodes, toPlainText } from '../markdown/nodes.ts'
@@ -105,7 +106,7 @@ export function createNamedItemSlides(
   }
   const inner = { ...section, above: [...section.above, toPlainText(section.title)], level: section.level + 1 }
   const slides = items.map((item): Slide => {
-    const id = `${section.id}/${slugifyName(item)}`
+    const id = getItemId(section, item, context)
     const config = getSlideConfig(context, id)
     const illustration = context.illustrations.get(id)
     const rest = item.rest.map(block => ({ ...block, data: { ...block.data, order: 1 } }) as RootContent)
@@ -117,7 +118,7 @@ export function createNamedItemSlides(
       {
         layout: config.layout ?? (illustration ? 'picture-text' : 'name'),
         id,
-        listKey: `${section.id}/${slugifyName(items[0]!)}`,
+        listKey: getItemId(section, items[0]!, context),
         title: stripNameMarkup(item.name),
         body: [...shown, ...rest],
         notes,
@@ -132,10 +133,17 @@ export function createNamedItemSlides(
   return [createSlideWith({ layout: 'names', body: [...lead.shown, overview], notes: lead.notes }), ...slides]
 }
 
+/** A released deck config names the item `cp <source>` without its placeholder. */
+function getItemId(section: Section, { name }: NamedItem, { deckConfig }: SlideContext): string {
+  const text = toPlainText(stripNameMarkup(name))
+  const releasedId = `${section.id}/${slugifyName(removePlaceholders(text))}`
+  return deckConfig?.slides?.[releasedId] ? releasedId : `${section.id}/${slugifyName(text)}`
+}
+
 /** "cluster etcd" → "cluster-etcd": the part of a slide key after the heading id. */
-function slugifyName({ name }: NamedItem): string {
+function slugifyName(name: string): string {
   return (
-    toPlainText(stripNameMarkup(name))
+    name
       .toLowerCase()
       .replace(/[^\p{L}\p{N}]+/gu, '-')
       .replace(/^-|-$/g, '') || 'item'

@@ -1,5 +1,4 @@
 import type { ArticleStructure } from '../sections/build-structure.ts'
-import type { Section } from '../sections/section.ts'
 import type { Slide } from '../slide.ts'
 import GithubSlugger, { slug } from 'github-slugger'
 
@@ -26,7 +25,7 @@ function toRouteName(id: string): string {
 
 /** Maps each section that has text but no slide to the closest slide, so that its URL keeps working. */
 export function findMovedSections(
-  sections: Section[],
+  { sections, coverIds }: ArticleStructure,
   slides: Slide[],
   hidden: Slide['source'][],
 ): Record<string, string> {
@@ -44,7 +43,10 @@ export function findMovedSections(
       data?.formerId && !taken.has(toRouteAlias(data.formerId)) ? [[toRouteAlias(data.formerId), alias] as const] : [],
     ),
   )
-  return Object.fromEntries([...entries, ...labels])
+  const covers = coverIds
+    .map(toRouteAlias)
+    .flatMap(name => (name && slides[0] && !taken.has(name) ? [[name, slides[0].alias] as const] : []))
+  return Object.fromEntries([...covers, ...entries, ...labels])
 }
 
 /** Returns a function that maps an anchor (a heading id, an alternative slug or an item key) to a route alias. */

@@ -34,7 +34,7 @@ export function normalizeArticle(original: Article, options: NormalizeOptions): 
 
   const article = numberFigures(resolveCitations(widened, language), language)
   const createSubArticle = (children: RootContent[]): Article => ({ ...article, tree: { type: 'root', children } })
-  const resolveHtmlAndImages = (input: Article) => resolveImages(convertHtml(input), language, findImage)
+  const resolveHtmlAndImages = (input: Article) => resolveImages(convertHtml(input), language, rules, findImage)
   const resolve = (input: Article) =>
     restoreFormulas(replaceDiagrams(resolveHtmlAndImages(resolveReferences(input)), diagrams))
   const visible = resolve(keepHeadingIds(article, resolve))

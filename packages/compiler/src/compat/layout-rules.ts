@@ -20,6 +20,7 @@ const ADDED_AFTER = {
   measuresAuthorFont: '8beba6ae',
   measuresCodeSymbols: '9d3ebe8a',
   numbersFigures: '8beba6ae',
+  parsesBadgeUrls: '9d3ebe8a',
   readsGridCells: '9d3ebe8a',
   readsHedgedFigures: '8beba6ae',
   readsLinkingAdverbs: '9d3ebe8a',

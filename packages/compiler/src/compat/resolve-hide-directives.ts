@@ -31,9 +31,10 @@ function applyRules(article: Article, rules: LayoutRules): Article {
   return { ...article, tree: attachRules(restored, rules), report: createReporter(article.file) }
 }
 
-function hasDownloadedImage(node: Nodes): boolean {
+function hasRemoteImage(node: Nodes): boolean {
+  if (node.data?.remoteImages) return true
   if (node.type === 'image') return node.data?.isDownloaded === true
-  return 'children' in node && node.children.some(hasDownloadedImage)
+  return 'children' in node && node.children.some(hasRemoteImage)
 }
 
 /**
@@ -50,19 +51,21 @@ export function resolveHideDirectives(
   if (!deck.article.slideDirectives.some(({ hide }) => hide)) return undefined
 
   // Downloading an image moves slide breaks too, so today's layout without it counts as one more release.
-  const hasDownloads = hasDownloadedImage(deck.article.tree)
-  const ruleSets = hasDownloads ? [...RELEASED_RULES, CURRENT_RULES] : RELEASED_RULES
+  const hasRemoteImages = hasRemoteImage(deck.article.tree)
+  const ruleSets = hasRemoteImages ? [...RELEASED_RULES, CURRENT_RULES] : RELEASED_RULES
   const releases = ruleSets.map(rules => ({ ...deck, rules, article: applyRules(readWithRules(rules), rules) }))
   const hiddenLines = withCodeRules(releases[0]!.rules, () => findHiddenExtents(releases[0]!.article, deck.language))
 
   let previous: HidingResult = { slides: [], extents: hiddenLines }
   for (const release of releases) {
     const slides = withCodeRules(release.rules, () => splitIntoSlides({ ...release, hiddenLines }))
-    previous = hideSlides(slides, previous, release.article)
+    // An image that a release took for a badge can get a new slide too.
+    const covered = release.rules === CURRENT_RULES ? coverNewSlides(slides, previous) : previous
+    previous = hideSlides(slides, covered, release.article)
   }
 
   function apply(slides: Slide[], article: Article): HidingResult {
-    const result = hideSlides(slides, hasDownloads ? coverNewSlides(slides, previous) : previous, article)
+    const result = hideSlides(slides, hasRemoteImages ? coverNewSlides(slides, previous) : previous, article)
     reportHiddenSlides(result, article)
     return result
   }

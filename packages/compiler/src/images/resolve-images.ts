@@ -1,5 +1,6 @@
 import type { Heading, Image, Link, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
+import type { LayoutRules } from '../compat/layout-rules.ts'
 import type { ImageBlock } from '../markdown/blocks.ts'
 import type { FoundDrawing, FoundImage, ImageLookup } from './image-lookup.ts'
 import { decodeUrl } from '../article/decode-url.ts'
@@ -9,6 +10,7 @@ import { isImageBlock } from '../markdown/blocks.ts'
 import { createText, getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { restoreFormulaSource } from '../math/restore-formulas.ts'
 import { isShort } from '../prose/key-sentence.ts'
+import { isBadge } from './badges.ts'
 import { isMediaFile } from './media.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from './remote-url.ts'
 
@@ -31,17 +33,15 @@ declare module 'mdast' {
 }
 
 export const RE_CROP = /#xywh=.*/
-/** README status badges, such as build status or version. */
-const RE_BADGE = /shields\.io|badge|travis-ci|codecov|coveralls|appveyor|\/actions\/workflows\//i
 
 /**
  * Rewrites the URLs of local images for the deck and turns remote images without a copy into links. A missing image
  * becomes its alt text, below a "missing" label if it was alone in its paragraph.
  */
-export function resolveImages(article: Article, language: string, find?: ImageLookup): Article {
+export function resolveImages(article: Article, language: string, rules: LayoutRules, find?: ImageLookup): Article {
   const locate: ImageLookup = find ?? (() => ({ problem: "can't be found" }))
-  const badgeRowImages = new Set(article.tree.children.filter(hasOnlyBadges).flatMap(findImages))
-  const isDropped = (image: Image) => isBadge(image) || badgeRowImages.has(image)
+  const badgeRowImages = new Set(article.tree.children.filter(block => hasOnlyBadges(block, rules)).flatMap(findImages))
+  const isDropped = (image: Image) => isBadge(image, rules) || badgeRowImages.has(image)
   const getRemoteUrl = ({ url }: Image) => normalizeRemoteUrl(restoreFormulaSource(url, article.formulas))
 
   const findDownloaded = (image: Image): FoundImage | undefined => {
@@ -70,7 +70,7 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
   const replaceImage = (image: Image, linked: boolean): PhrasingContent => {
     const line = getStartLine(image, article)
     const label = getAltText(image).trim() || getFileName(image.url)
-    const localCopy = isRemoteUrl(image.url) && !isBadge(image) ? findLocalCopy(image.url, locate) : undefined
+    const localCopy = isRemoteUrl(image.url) && !isBadge(image, rules) ? findLocalCopy(image.url, locate) : undefined
     if (localCopy) return withFile(image, localCopy)
 
     const found = isRemoteUrl(image.url) ? findDownloaded(image) : locate(image.url)
@@ -108,8 +108,8 @@ export function resolveImages(article: Article, language: string, find?: ImageLo
   const children = article.tree.children.flatMap(block =>
     resolve(
       block.type === 'heading'
-        ? removeBadges(block)
-        : hasOnlyBadges(block)
+        ? removeBadges(block, rules)
+        : hasOnlyBadges(block, rules)
           ? ({ ...block, data: { ...block.data, skipped: true } } as RootContent)
           : block,
       false,
@@ -148,10 +148,10 @@ function findLocalCopy(url: string, locate: ImageLookup): FoundImage | undefined
   return undefined
 }
 
-function removeBadges(heading: Heading): Heading {
+function removeBadges(heading: Heading, rules: LayoutRules): Heading {
   const filterNodes = (nodes: PhrasingContent[]): PhrasingContent[] =>
     nodes.flatMap(node => {
-      if (node.type !== 'link') return node.type === 'image' && isBadge(node) ? [] : [node]
+      if (node.type !== 'link') return node.type === 'image' && isBadge(node, rules) ? [] : [node]
       const children = filterNodes(node.children)
       return children.length === 0 && node.children.length > 0 ? [] : [{ ...node, children } as PhrasingContent]
     })
@@ -163,23 +163,19 @@ function isMedia({ url }: Image): boolean {
   return isMediaFile(getFileName(url))
 }
 
-function isBadge({ url }: Image): boolean {
-  return isRemoteUrl(url) && RE_BADGE.test(url)
-}
-
 function findImages(node: Nodes): Image[] {
   if (node.type === 'image') return [node]
   return 'children' in node ? (node.children as Nodes[]).flatMap(findImages) : []
 }
 
 /** One known badge identifies a row of remote images, since many badge services are not listed. */
-function hasOnlyBadges(block: RootContent): boolean {
+function hasOnlyBadges(block: RootContent, rules: LayoutRules): boolean {
   const images = block.type === 'paragraph' || block.type === 'blockquote' ? findImages(block) : []
   const textLength = images.reduce(
     (length, { alt }) => length - (alt ?? '').replace(/\s/g, '').length,
     toPlainText(block).replace(/\s/g, '').length,
   )
-  return textLength === 0 && images.some(isBadge) && images.every(({ url }) => isRemoteUrl(url))
+  return textLength === 0 && images.some(image => isBadge(image, rules)) && images.every(({ url }) => isRemoteUrl(url))
 }
 
 /** Whether a block consists of one local image that can't be found. */

@@ -1,0 +1,40 @@
+import type { Deck } from '../src/compile.ts'
+import { expect, it } from 'vitest'
+import { compile } from '../src/compile.ts'
+
+function compileSection(markdown: string): Deck {
+  return compile(`# Woods\n\n## Animals\n\n${markdown}`, { file: 'a.md', language: 'en' })
+}
+
+it.each([
+  'https://example.org/badger.jpg',
+  'https://example.org/badgers/map.svg',
+  'https://badger.example.org/a',
+  'https://example.org/badges/scout.jpg',
+  'https://example.org/conference-badge.png',
+  'https://example.org/codecov-dashboard.png',
+  'https://example.org/a.png?utm_source=badge',
+])('takes %s for an image', url => {
+  expect(compileSection(`![A](${url})`).remoteImages).toMatchObject([{ url }])
+})
+
+it.each([
+  '//img.shields.io/npm/v/a',
+  'https://secure.travis-ci.org/a/b.png',
+  'https://flat.badgen.net/npm/v/a',
+  'https://example.org/a/actions/workflows/ci.yml/badge.svg?branch=main',
+  'https://example.org/badges/score.png',
+  'https://example.org/badge_logo.svg',
+  'https://example.org/a?style=for-the-badge',
+])('takes %s for a badge', url => {
+  expect(compileSection(`![A](${url})\n\nText.`)).toMatchObject({ remoteImages: [], warnings: [] })
+})
+
+it.each([
+  'Secret one.\n\nIMAGE\n\nIMAGE\n\nSecret two.\n\n<!-- slide: this, hide -->',
+  'Text.\n\n## Setts\n\n<!-- slide: this, hide only -->\n\n---\n\nIMAGE',
+])('keeps hidden what %j hid when its image was taken for a badge', markdown => {
+  const deck = compileSection(markdown.replaceAll('IMAGE', '![Secret](https://example.org/badger.jpg)'))
+  expect(deck.text + JSON.stringify(deck.publicBlocks)).not.toContain('Secret')
+  expect(deck.remoteImages).toEqual([])
+})

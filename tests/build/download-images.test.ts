@@ -1,10 +1,14 @@
 import type { ServerResponse } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import type { CompiledDeck } from '../../src/build/deck/types.ts'
 import type { Responder } from './image-server.ts'
 import { Buffer } from 'node:buffer'
+import { once } from 'node:events'
 import { readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:https'
 import { join } from 'node:path'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
+import { generate } from 'selfsigned'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { BLOCK_MARKERS, createArticle, fill } from '../../packages/compiler/test/private-content.ts'
 import { compileCourse } from '../../src/build/course/compile-course.ts'
@@ -214,6 +218,10 @@ describe('a request', () => {
       response => response.writeHead(200, { 'content-type': 'image/png' }).end(`<html>${createSvg('')}</html>`),
     ],
     ['not a PNG', response => response.end()],
+    ['answered 403. Save the image', response => response.writeHead(403).end()],
+    ['answered 429. Try again', response => response.writeHead(429).end()],
+    ['answered 503. Try again', response => response.writeHead(503).end()],
+    ['incomplete', response => response.end(PNG.subarray(0, 58))],
     ['no size', response => response.end('<svg/>')],
     ['more than 5 times', response => response.writeHead(302, { location: '/again' }).end()],
     ['not http', response => response.writeHead(302, { location: 'data:,a' }).end()],
@@ -242,6 +250,35 @@ describe('a request', () => {
     const folder = createProject({ 'a.md': createPost(url) })
     await compileIn(folder)
     expect(readFileSync(join(folder, `${getCopyStem(url)}.png`))).toEqual(PNG)
+  })
+
+  it('that fails for the logo is reported once, at its line', async () => {
+    const { origin } = await serveImages(response => response.writeHead(404).end())
+    const folder = createProject({ 'a.md': `---\ntitle: Ponds\nlogo: ${origin}/logo\n---\n\nText.` })
+    expect((await compileIn(folder)).warnings).toEqual([expect.stringMatching(/a\.md:3: .*answered 404/)])
+  })
+
+  it('follows a redirect to a name in UTF-8', async () => {
+    const location = Buffer.from('/café').toString('latin1')
+    const { origin, listPaths } = await serveImages((response, path) =>
+      response.writeHead(path === '/' ? 302 : 200, { location }).end(PNG),
+    )
+    await fetchImage(origin)
+    expect(listPaths()).toEqual(['/', '/caf%C3%A9'])
+  })
+
+  it('explains a certificate that is not trusted', async () => {
+    const { cert, private: key } = await generate()
+    const server = createServer({ cert, key })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    vi.stubEnv('PODIUM_ALLOW_PRIVATE_HOSTS', '1')
+    onTestFinished(() => {
+      vi.unstubAllEnvs()
+      server.close()
+    })
+
+    const { port } = server.address() as AddressInfo
+    await expect(fetchImage(`https://127.0.0.1:${port}`)).rejects.toThrow('NODE_EXTRA_CA_CERTS')
   })
 
   it('neither sends nor shows credentials', async () => {

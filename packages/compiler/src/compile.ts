@@ -142,7 +142,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     hooks.createSlides ? [] : splitIntoSlides(other, options, hooks),
   )
 
-  const frontMatterImages = trackFrontMatterImages(file, findImage)
+  const frontMatterImages = trackFrontMatterImages(adapted, findImage)
   const draftOptions = { ...options, findImage: frontMatterImages.find }
   const draft = createDraft({ ...deck, hiddenLines: hideDirectives?.hiddenLines }, draftOptions, hooks)
   const { slides: draftSlides, faces, branding } = draft

@@ -46,6 +46,10 @@ async function downloadAll(article: string, urls: string[], setStatus: (status: 
   if (saved > 0) logProgress(`Saved ${formatCount(saved, 'image')} in ${folder}/. Commit it with the article`)
 }
 
+function suggestsDownload({ code, message }: Diagnostic): boolean {
+  return (code === 'remote-image' || code === 'image-not-loaded') && message.includes('--download-images')
+}
+
 function describeFailure(article: string, { url, file, line }: RemoteImage): Diagnostic {
   const reason =
     failures.get(getCopyKey(article, url)) ?? `${getCopyStem(url)}.* is not a readable image. Delete it, and try again`
@@ -75,7 +79,7 @@ export async function compileWithDownloads<T extends { deck: Deck }>(
     return compileWithDownloads(article, result, recompile)
 
   const warnings = [
-    ...deck.warnings.filter(({ code, message }) => code !== 'remote-image' || !message.includes('--download-images')),
+    ...deck.warnings.filter(warning => !suggestsDownload(warning)),
     ...deck.remoteImages.map(image => describeFailure(article, image)),
   ]
   return { ...result, deck: { ...deck, warnings } }

@@ -8,6 +8,15 @@ import { saveCopy } from './copies.ts'
 import { fetchImage } from './fetch-image.ts'
 import { sanitizeSvg } from './sanitize-svg.ts'
 
+/** The bytes that end each format, in hex. Other data may follow them. */
+const END_MARKERS: Partial<Record<string, string>> = { png: '49454e44', jpg: 'ffd9', gif: '003b' }
+
+/** An image's type and size come from its header alone. */
+function isTruncated(bytes: Buffer, type: string): boolean {
+  const marker = END_MARKERS[type]
+  return marker !== undefined && !bytes.includes(marker, 0, 'hex')
+}
+
 function detectBitmapType(bytes: Uint8Array): string | undefined {
   try {
     const { type = '', width, height } = imageSize(stripImageMetadata(bytes))
@@ -25,6 +34,7 @@ function detectBitmapType(bytes: Uint8Array): string | undefined {
 export async function downloadImage(article: string, url: string): Promise<void> {
   const bytes = await fetchImage(url)
   const type = detectBitmapType(bytes)
+  if (type && isTruncated(bytes, type)) throw new UserError('the image is incomplete. Check the URL, and try again')
   if (type) return saveCopy(article, url, type, bytes)
 
   const svg = sanitizeSvg(bytes)

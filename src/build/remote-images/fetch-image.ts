@@ -13,6 +13,7 @@ const TIMEOUT_SECONDS = 30
 const MAX_REDIRECTS = 5
 const REDIRECT_STATUSES = new Set([301, 302, 303, 307, 308])
 const HEADERS = { 'accept': 'image/*', 'accept-encoding': 'gzip', 'user-agent': 'podium-slides' }
+const RE_UNKNOWN_ISSUER = /SELF_SIGNED_CERT|UNABLE_TO_(?:GET_ISSUER|VERIFY_LEAF)/
 const TOO_LARGE = `it is larger than ${MAX_IMAGE_BYTES / 1e6} MB. Save a smaller version beside the article`
 
 /** The agent checks the address that it connects to, so a DNS answer can't change after the check. */
@@ -24,6 +25,11 @@ function sendRequest(url: string, signal: AbortSignal): Promise<IncomingMessage>
   })
 }
 
+function suggestFix(status: number): string {
+  if (status === 401 || status === 403) return 'Save the image from your browser, beside the article'
+  return status === 429 || status >= 500 ? 'Try again later' : 'Check the URL'
+}
+
 async function followRedirects(url: string, signal: AbortSignal, remaining = MAX_REDIRECTS): Promise<IncomingMessage> {
   const response = await sendRequest(url, signal)
   const { statusCode = 0, headers } = response
@@ -31,10 +37,11 @@ async function followRedirects(url: string, signal: AbortSignal, remaining = MAX
 
   response.destroy()
   if (!REDIRECT_STATUSES.has(statusCode) || !headers.location)
-    throw new UserError(`the server answered ${statusCode}. Check the URL`)
+    throw new UserError(`the server answered ${statusCode}. ${suggestFix(statusCode)}`)
   if (remaining === 0) throw new UserError(`it redirects more than ${MAX_REDIRECTS} times. Use its final URL`)
 
-  const target = new URL(headers.location, url).href
+  // Node reads headers as Latin-1, but servers send file names in UTF-8.
+  const target = new URL(Buffer.from(headers.location, 'latin1').toString(), url).href
   if (!isRemoteUrl(target)) throw new UserError('it redirects to a URL that is not http or https. Check the URL')
   return followRedirects(target, signal, remaining - 1)
 }
@@ -62,6 +69,8 @@ function explainFailure(error: unknown): string {
 
   const code = getErrorCode(error)
   if (code === 'ERR_BUFFER_TOO_LARGE') return TOO_LARGE
+  if (RE_UNKNOWN_ISSUER.test(code))
+    return "its certificate has an unknown issuer. If you trust it, set NODE_EXTRA_CA_CERTS to the issuer's PEM file"
   // The agent's errors have no code.
   if (String(error).includes('private IP address'))
     return 'its host has a private address. If you trust it, set PODIUM_ALLOW_PRIVATE_HOSTS=1'
@@ -72,7 +81,7 @@ function explainFailure(error: unknown): string {
  * Requests a URL without credentials. The time limit covers all redirects and the body.
  * @throws UserError with the reason for any failure
  */
-export async function fetchImage(url: string): Promise<Uint8Array> {
+export async function fetchImage(url: string): Promise<Buffer> {
   const controller = new AbortController()
   const { signal } = controller
   const timer = setTimeout(() => controller.abort(), TIMEOUT_SECONDS * 1000)

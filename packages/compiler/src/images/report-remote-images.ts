@@ -41,15 +41,17 @@ export function reportRemoteImages(article: Article, { filterBlocks, isVisible }
 
 /** Wraps the lookup of the cover's image and the logo, to collect those that are remote and have no copy. */
 export function trackFrontMatterImages(
-  file: string,
+  { file, meta }: Article,
   findImage?: ImageLookup,
 ): { find?: ImageLookup; missing: RemoteImage[] } {
   const missing: RemoteImage[] = []
   if (!findImage) return { missing }
 
+  const logo = meta.look?.logo
   const find: ImageLookup = url => {
     const found = findImage(url)
-    if ('problem' in found && isRemoteUrl(url)) missing.push({ url: normalizeRemoteUrl(url), file, line: 1 })
+    const line = url === logo?.address ? logo.line : 1
+    if ('problem' in found && isRemoteUrl(url)) missing.push({ url: normalizeRemoteUrl(url), file, line })
     return found
   }
   return { find, missing }

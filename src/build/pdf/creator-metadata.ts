@@ -28,8 +28,11 @@ const RE_RELEASED_PRODUCER = /^Skia\/PDF/
 const RE_CHECKSUM_TRAILER = /%podium:([\da-f]+)\nstartxref\s+\d+\s+%%EOF\s*$/
 const MAX_TRAILER_BYTES = 100
 
-/** Serializes a PDF, marked as Podium's and with its checksum. */
+/** Serializes a PDF with searchable text, marked as Podium's and with its checksum. */
 export async function saveGeneratedPdf(pdf: PDFDocument): Promise<Uint8Array> {
+  const { fixUnicodeMaps } = await import('./fix-unicode-maps.ts')
+  fixUnicodeMaps(pdf)
+
   pdf.setCreator(PDF_CREATOR)
   pdf.setProducer(PDF_CREATOR)
   const bytes = Buffer.from(await pdf.save({ objectsPerTick: OBJECTS_PER_TICK }))

@@ -1,7 +1,6 @@
 import type { PDFDocument, PDFRef } from 'pdf-lib'
 import { PDFDict, PDFHexString, PDFName, PDFString } from 'pdf-lib'
 import { loadPdf, saveGeneratedPdf } from './creator-metadata.ts'
-import { fixUnicodeMaps } from './fix-unicode-maps.ts'
 
 export interface PdfPageInfo {
   /** One-based. Several pages may show the same slide. */
@@ -108,7 +107,6 @@ export async function finishPdf(
   pdf.catalog.set(PDFName.of('Outlines'), outline)
   pdf.catalog.set(PDFName.of('PageLabels'), pdf.context.obj({ Nums: buildPageLabels(pages) }))
   describeLinks(pdf, pages)
-  fixUnicodeMaps(pdf)
   pdf.catalog
     .lookupMaybe(PDFName.of('StructTreeRoot'), PDFDict)
     ?.set(PDFName.of('RoleMap'), pdf.context.obj({ Strong: 'Span', Em: 'Span' }))

@@ -1,3 +1,4 @@
+import type { FunctionalComponent } from 'vue'
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { h } from 'vue'
@@ -33,6 +34,8 @@ it.each([
   'greenhouse.<wbr>example.<wbr>org/<wbr><span class="whole">quiet-period</span>',
   'https://<wbr>example.<wbr>org/<wbr>v1.25/<wbr>docs',
   'required<wbr>During<wbr>Scheduling<wbr>Ignored',
+  '9f86d081<wbr>884c7d65<wbr>9a2feaa0<wbr>c55ad015',
+  'Kraftfahrzeughaftpflichtversicherung',
   'metadata.name',
 ])('breaks code in a table alike on slides and in the reading view: %s', expected => {
   const code = expected.replace(/<[^<>]+>/g, '')
@@ -41,4 +44,12 @@ it.each([
   expect(slide.get('code').element.innerHTML).toBe(expected)
   expect(formatHtml(`<table><tr><td><code>${code}</code></td></tr></table>`)).toContain(`<code>${expected}</code>`)
   expect(renderParagraph(h('code', code))).not.toContain('<wbr>')
+})
+
+it('breaks a link to a slide in a table', () => {
+  const Link: FunctionalComponent<{ to: string }> = (_, { slots }) => h('a', slots.default?.())
+  const link = h(Link, { to: 'pods' }, () => [h('code', 'template.containers.resources')])
+  const slide = mount({ render: () => preventHyphenBreaks(h('table', h('tr', h('td', link)))) })
+
+  expect(slide.get('a code').element.innerHTML).toBe('template.<wbr>containers.<wbr>resources')
 })

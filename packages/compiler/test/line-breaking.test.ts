@@ -1,6 +1,9 @@
+import type { SizeName } from '../src/measure/heights.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/markdown/nodes.ts'
+import { columns } from '../src/measure/geometry.ts'
+import { hasCrowdedTable } from '../src/measure/heights.ts'
 import { buildReadingView } from '../src/reading/build-reading-view.ts'
 
 function compileSection(markdown: string, language = 'zh') {
@@ -19,6 +22,9 @@ describe('a line break in a paragraph', () => {
     ['zh', '然后，\n`ls` 显示\n“文件”。', '然后，ls 显示“文件”。'],
     ['zh', '请使用\nLinux\n系统。', '请使用 Linux 系统。'],
     ['ja', '- サーバー\n  を使う\n  𠮷田さん', 'サーバーを使う𠮷田さん'],
+    ['ja', '図１\n２つの例', '図１ ２つの例'],
+    ['zh', '姓名：张三\n**电话**：没有', '姓名：张三 电话：没有'],
+    ['zh', '注意：天黑后，请遵守\n以下规则：慢行。', '注意：天黑后，请遵守以下规则：慢行。'],
     ['ko', '大韓\n民國의\n공원', '大韓 民國의 공원'],
     ['en', '공원은\n「매일」\n엽니다', '공원은 「매일」 엽니다'],
     ['en', '“One”\n“two”', '“One” “two”'],
@@ -48,17 +54,22 @@ describe('a table', () => {
     const name = 'greenhouse.watering.example.org/schedule/quiet'
     const { text, warnings } = compileSection(`| A | B |\n|-|-|\n| \`${name}\` | \`${name}\` |`)
     expect(warnings).toEqual([])
-    expect(text).not.toContain('crowdedTable')
+    expect(text).not.toContain('…')
   })
 
-  it.each([
-    [4, undefined],
-    [7, true],
-  ])('in a stack breaks words only if no size fits: %i columns', (count, crowdedTable) => {
-    const table = ['|A', '|-', '|Internationalizations'].map(cell => cell.repeat(count)).join('\n')
+  it('keeps the cells beside a hash in full', () => {
+    const row = `| web | \`sha256:${'9f86d081'.repeat(8)}\` | Greenhouse production image |`
+    const { text, warnings } = compileSection(`| A | B | C |\n|-|-|-|\n${row}`)
+    expect(warnings).toEqual([])
+    expect(text).not.toContain('…')
+  })
+
+  it('shrinks in a stack to keep its words whole', () => {
+    const table = ['|A', '|-', '|Internationalizations'].map(cell => cell.repeat(4)).join('\n')
     const [, slide] = compileSection(`<!-- slide: together -->\n\n${table}\n\n\`\`\`\nls\n\`\`\``).slides
     expect(slide!.layout).toBe('stack')
-    expect(slide!.props.crowdedTable).toBe(crowdedTable)
+    expect(hasCrowdedTable(slide!.body, columns.full, 'large')).toBe(true)
+    expect(hasCrowdedTable(slide!.body, columns.full, (slide!.props.size ?? 'normal') as SizeName)).toBe(false)
   })
 })
 

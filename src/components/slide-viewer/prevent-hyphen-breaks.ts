@@ -1,4 +1,4 @@
-import type { VNode, VNodeArrayChildren } from 'vue'
+import type { Component, Slots, VNode, VNodeArrayChildren } from 'vue'
 import { h, isVNode, Text } from 'vue'
 import { splitLongWords } from '#compiler/typography'
 
@@ -40,7 +40,22 @@ export function preventHyphenBreaks(node: VNode): VNode {
   return transformElement(node, false)
 }
 
+function isLink({ type, props }: VNode): boolean {
+  return typeof type !== 'string' && props?.to !== undefined
+}
+
+/** A link to a slide is a component, so its text is in a slot. */
+function getLinkSlot(node: VNode): Slots['default'] {
+  return isLink(node) ? (node.children as Slots | null)?.default : undefined
+}
+
 function transformElement(node: VNode, isInTable: boolean): VNode {
+  const linkSlot = isInTable && !node.dirs && getLinkSlot(node)
+  if (linkSlot)
+    return h(node.type as Component, node.props, (slotProps: unknown) =>
+      transformChildren(linkSlot(slotProps), RE_SHORT_HYPHENATED, true),
+    )
+
   if (typeof node.type !== 'string' || VERBATIM_TAGS.has(node.type) || !hasMatch(node)) return node
   const children = transformChildren(node.children, getPattern(node), isInTable || node.type === 'table')
   const copy = h(node.type, { ...node.props, key: node.key ?? undefined }, children)
@@ -55,5 +70,6 @@ function getPattern({ type }: VNode): RegExp {
 function hasMatch(node: unknown, pattern = RE_SHORT_HYPHENATED): boolean {
   if (typeof node === 'string') return node.search(pattern) >= 0 || splitLongWords(node).length > 1
   if (Array.isArray(node)) return node.some(child => hasMatch(child, pattern))
+  if (isVNode(node) && getLinkSlot(node)) return true
   return isVNode(node) && hasMatch(node.children, node.type === Text ? pattern : getPattern(node))
 }

@@ -9,6 +9,10 @@ const RE_UNSPACED_PAIR = new RegExp(
   `^(?:${LETTER}{2}|${LETTER}[“”‘’…]|[“”‘’…—]${LETTER}|${PUNCTUATION}[^\\s—–―-]|.${PUNCTUATION})$`,
   'u',
 )
+/** Two numbers or Latin words, also in their full-width forms. */
+const RE_ALPHANUMERIC_PAIR = /^[\p{Nd}\p{sc=Latin}]{2}$/u
+/** A line break between two fields, such as 姓名：张三 and 电话：123. */
+const RE_BETWEEN_FIELDS = /(?<=^[\p{L}\p{N}]{1,8}[:：][^\n，。]*)\n[\p{L}\p{N}]{1,8}[:：]/muy
 const RE_HANGUL = /\p{sc=Hangul}/u
 const RE_KOREAN = /^ko\b/i
 const RE_LINE_BREAK = /\n/g
@@ -22,7 +26,11 @@ function getText(node: PhrasingContent): string {
 function isUnspaced(text: string, index: number): boolean {
   const before = [...text.slice(Math.max(0, index - 2), index)].at(-1) ?? ''
   const [after = ''] = text.slice(index + 1, index + 3)
-  return RE_UNSPACED_PAIR.test(before + after) && !RE_HANGUL.test(before + after)
+  const pair = before + after
+  if (!RE_UNSPACED_PAIR.test(pair) || RE_HANGUL.test(pair) || RE_ALPHANUMERIC_PAIR.test(pair)) return false
+
+  RE_BETWEEN_FIELDS.lastIndex = index
+  return !RE_BETWEEN_FIELDS.test(text)
 }
 
 /** A line may end or start inside emphasis or a link, so its neighbours come from the whole block. */

@@ -1,6 +1,7 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { launchChromium } from '../../src/build/chromium.ts'
+import { fitTableWords } from '../../src/components/slide/fit-table-words.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 
 let browser: Browser
@@ -20,6 +21,7 @@ async function openSlide(html: string): Promise<Page> {
   })
   await page.goto('http://localhost/')
   await page.evaluate(() => document.fonts.ready)
+  await page.locator('.podium').evaluate(fitTableWords)
   return page
 }
 
@@ -29,6 +31,12 @@ it('keeps the words of a table whole beside a long cell', async () => {
   )
   const lines = await page.locator('b, code').evaluateAll(words => words.map(word => word.getClientRects().length))
   expect(lines).toEqual([1, 1])
+})
+
+it('breaks the words of a hand-written table that is too wide', async () => {
+  const page = await openSlide(`<table><tr>${'<td>Internationalizations'.repeat(7)}</table>`)
+  const { x, width } = (await page.locator('table').boundingBox())!
+  expect(x + width).toBeLessThanOrEqual(868)
 })
 
 it('draws boxes and arrows exactly one cell wide', async () => {

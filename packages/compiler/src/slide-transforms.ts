@@ -5,7 +5,6 @@ import { attachSlideDirectives, markHiddenSlides, mergeWithNextSlide } from './d
 import { applyLayouts } from './fit/apply-layouts.ts'
 import { finalizeSlides, splitToFit } from './fit/fit-slides.ts'
 import { addFootnotes, reserveFootnoteSpace } from './fit/footnotes.ts'
-import { markCrowdedTables } from './fit/mark-crowded-tables.ts'
 import { insertCustomSlides } from './slides/custom-slides.ts'
 import { addDrawingCues } from './slides/drawing-captions.ts'
 import { addItemClicks } from './slides/incremental-list-clicks.ts'
@@ -33,7 +32,6 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   reserveFootnoteSpace,
   finalizeSlides,
   applyLayouts,
-  markCrowdedTables,
   addFootnotes,
   addItemClicks,
   addBlockClicks,

@@ -13,7 +13,7 @@ const SLIDEV_KEYS = toSet(`clickAnimation clicks clicksStart disabled dragPos hi
   preload routeAlias timesplit title transition zoom`)
 const LAYOUT_PROPS = toSet('background backgroundSize image layoutClass scale url')
 const PODIUM_KEYS = toSet(`actor articleNotes authors bars blockClicks borrowedCaptions caption captioned captions
-  cellOutput chapter clock clockSays closing closingSize codeFile codeSize columns coverImage credit date crowdedTable
+  cellOutput chapter clock clockSays closing closingSize codeFile codeSize columns coverImage credit date
   denseCode description footnoteHeight formulaScale framed gallery grid itemClicks kicker kind missing nameSize night
   opensChapter pictureWidth prompt qrCode revealsAnswer rightChoices section sections size source subtitle textSize
   titleSize updated`)

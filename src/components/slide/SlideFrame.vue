@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { FunctionalComponent, VNode } from 'vue'
-import { computed, Text } from 'vue'
+import { computed, Text, useTemplateRef } from 'vue'
 import decorations from '#extension/decorations'
 import { preventHyphenBreaks } from '../slide-viewer/prevent-hyphen-breaks.ts'
 import { useSlideContext } from './client.ts'
@@ -9,6 +9,7 @@ import { splitTitle } from './split-title.ts'
 import { useActor } from './useActor.ts'
 import { useBlockClicks } from './useBlockClicks.ts'
 import { useItemClicks } from './useItemClicks.ts'
+import { useTableWords } from './useTableWords.ts'
 
 /** See src/styles/surfaces.css. */
 type Surface = 'paper' | 'tint' | 'field' | 'panel'
@@ -51,6 +52,7 @@ const actor = useActor()
 const mapActor = computed(() => (side || !($frontmatter.actor ?? $frontmatter.name) ? undefined : actor.value))
 const { hidePendingItems: withClicks } = useItemClicks(revealsItems)
 const hidePendingBlocks = useBlockClicks()
+useTableWords(useTemplateRef<HTMLElement>('frame'))
 
 /** The CSS variable for each length in px that the compiler fits. */
 const LENGTHS = {
@@ -96,6 +98,7 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
 
 <template>
   <div
+    ref="frame"
     class="slidev-layout podium framed"
     :class="[
       layout,
@@ -105,7 +108,6 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
         'split': side,
         'has-map': mapActor,
         'opens-chapter': $frontmatter.opensChapter,
-        'crowded-table': $frontmatter.crowdedTable,
         'dense-code': $frontmatter.denseCode,
         'has-footnotes': $frontmatter.footnoteHeight,
       },

@@ -8,7 +8,7 @@ type GlyphTexts = Map<string, string>
 
 /** A change of font, the start of a span with its real text, or the glyph that ends a span. */
 const RE_TEXT_OPERATOR = /\/(\w+) [\d.]+ Tf|\/ActualText <FEFF([\dA-F]+)>|<([\dA-F]+)> Tj(\s+EMC)?/g
-const RE_CJK_CHARACTER = /^[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Hangul}\uFF01-\uFF65]$/u
+const RE_CJK_CHARACTER = /^[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Hangul}\uFF01-\uFF60]$/u
 /** The placeholder box, which must keep counting as missing text. */
 const RE_NOTDEF = /^0+$/
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { FunctionalComponent, VNode } from 'vue'
 import { h } from 'vue'
-import { preventHyphenBreaks } from '../slide-viewer/prevent-hyphen-breaks.ts'
+import { preventHyphenBreaks } from '../../locales/prevent-hyphen-breaks.ts'
 import { useSlideContext } from './client.ts'
 import QrCode from './QrCode.vue'
 import SlideByline from './SlideByline.vue'

@@ -2,7 +2,7 @@
 import type { FunctionalComponent, VNode } from 'vue'
 import { computed, Text, useTemplateRef } from 'vue'
 import decorations from '#extension/decorations'
-import { preventHyphenBreaks } from '../slide-viewer/prevent-hyphen-breaks.ts'
+import { preventHyphenBreaks } from '../../locales/prevent-hyphen-breaks.ts'
 import { useSlideContext } from './client.ts'
 import { formatTable } from './format-table.ts'
 import { splitTitle } from './split-title.ts'

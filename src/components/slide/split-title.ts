@@ -1,6 +1,6 @@
 import type { VNode } from 'vue'
 import { Comment, Fragment, isVNode } from 'vue'
-import { preventHyphenBreaks } from '../slide-viewer/prevent-hyphen-breaks.ts'
+import { preventHyphenBreaks } from '../../locales/prevent-hyphen-breaks.ts'
 
 /** A slide's heading and its remaining content. */
 export interface SlideContent {

@@ -2,7 +2,7 @@
 import type { FunctionalComponent, VNode, VNodeArrayChildren } from 'vue'
 import { computed, h, isVNode, Teleport } from 'vue'
 import { correctAnswers, getChoiceLetter, readerAnswers } from '../../../components/slide-viewer/answer-store.ts'
-import { preventHyphenBreaks } from '../../../components/slide-viewer/prevent-hyphen-breaks.ts'
+import { preventHyphenBreaks } from '../../../locales/prevent-hyphen-breaks.ts'
 import { useIsSlideActive, useNav, useSlideContext } from '../../../components/slide/client.ts'
 import SlideFrame from '../../../components/slide/SlideFrame.vue'
 import { splitTitle } from '../../../components/slide/split-title.ts'

@@ -21,7 +21,8 @@ import { showFooterBanner } from '../src/slidev/client/status-banner.ts'
 import { replacePrerenderedSlide } from '../src/slidev/client/wait-for-first-slide.ts'
 import { createAudienceScreen } from '../src/slidev/client/window-sync/audience-screen.ts'
 import { createBrowserChannel, createServerChannel } from '../src/slidev/client/window-sync/position-channel.ts'
-import { canFollow, canLead, syncPosition } from '../src/slidev/client/window-sync/position-sync.ts'
+import { syncPosition } from '../src/slidev/client/window-sync/position-sync.ts'
+import { canFollow, canLead } from '../src/slidev/client/window-sync/sync-settings.ts'
 import { syncVideos } from '../src/slidev/client/window-sync/video-sync.ts'
 
 /**

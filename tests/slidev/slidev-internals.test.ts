@@ -47,7 +47,7 @@ const INTERNALS: [user: string, source: string, text: string | RegExp][] = [
     read(client, 'pages/presenter.vue'),
     /slidev-presenter-notes-width', 360[\s\S]*slidev-presenter-notes-row-size', 280/,
   ],
-  ['position-sync.ts', read(client, 'state/storage.ts'), 'export const syncDirections'],
+  ['sync-settings.ts', read(client, 'state/storage.ts'), 'export const syncDirections'],
   [
     'window-sync.ts',
     read(client, 'setup/root.ts'),

@@ -51,7 +51,7 @@ export interface SharedState {
 export const sharedState: SharedState
 export const slidesTitle: string
 /** Whether a window broadcasts and follows navigation. From `state/storage.ts`. */
-export type SyncDirections = Record<'viewerSend' | 'viewerReceive' | 'presenterSend' | 'presenterReceive', boolean>
+type SyncDirections = Record<'viewerSend' | 'viewerReceive' | 'presenterSend' | 'presenterReceive', boolean>
 export const syncDirections: Ref<SyncDirections>
 export const configs: SlidevConfig & { htmlAttrs?: Record<string, string> }
 export function useSlideContext(): SlideContext

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { dirname, join } from 'node:path'
+import { dirname, join, relative, sep } from 'node:path'
 import { expect, it } from 'vitest'
 import { projectRoot } from '../../src/paths.ts'
 import { CLIENT_PATCHES } from '../../src/slidev/node/accessible-controls.ts'
@@ -28,6 +28,11 @@ const INTERNALS: [user: string, source: string, text: string | RegExp][] = [
   ['slidev-internals.ts', read(client, 'setup/main.ts'), '#twoslash-container'],
   ['slidev-internals.ts', read(client, 'builtin/CodeBlockWrapper.vue'), 'slidev-code-copy'],
   ['slidev-internals.ts', read(client, 'builtin/Mermaid.vue'), '<pre v-if="error" border="1 red rounded"'],
+  ['CodeBlock.vue', read(client, 'builtin/CodeBlockWrapper.vue'), /slidev-code-wrapper[\s\S]*slidev-code-line-numbers/],
+  ['code.css', read(client, 'logic/utils.ts'), /slidev-code-highlighted[\s\S]*slidev-code-dishonored/],
+  ['render-markdown.ts', read(client, 'builtin/KaTexBlockWrapper.vue'), 'slidev-katex-wrapper'],
+  ['slidev-base.css', read(client, 'styles/code.css'), '.slidev-code'],
+  ['UnfoldingDiagram.vue', read(client, 'setup/mermaid.ts'), '#slidev/setups/mermaid'],
   ['preferences.ts', read(client, 'logic/dark.ts'), 'slidev-color-schema'],
   ['root.ts', read(client, 'internals/PrintSlideClick.vue'), "GlobalTop } from '#slidev/global-layers'"],
   ['stubs-plugin.ts', cliSource, 'now - _layouts_cache_time < 2e3'],
@@ -97,33 +102,32 @@ it.each(INTERNALS)('the installed Slidev has what %s relies on', (_, source, tex
   expect(typeof text === 'string' ? source.includes(text) : text.test(source)).toBe(true)
 })
 
-it('no other folder refers to Slidev internals', () => {
-  const names =
-    /#(?:slide-content|slide-container|page-root|twoslash)|print-slide-container|(?<!--)slidev-(?:page|slide|note|presenter|color)|__slidev_|@slidev\/(?:client\/|slides)|data-slidev-no|slidevNo/
-  const folders = [
-    'components',
-    'setup',
-    'src/build',
-    'src/cli',
-    'src/kubernetes/exercises',
-    'src/kubernetes/view',
-    'packages/compiler/src',
-    'src/components',
-    'src/diagrams',
-    'src/kubernetes/live',
-    'src/locales',
-    'src/kubernetes/scenes',
-    'src/slidev/client/layouts',
-    'src/styles',
-    'packages/cluster/src',
-    'talk/components',
-    'talk/scenes',
-  ]
-  const files = folders
+const RE_INTERNAL_NAME =
+  /#(?:slide-content|slide-container|page-root|twoslash)|print-slide-container|(?<!--)slidev-(?:page(?!s)|slide|note|presenter|color|code|katex)|__slidev_|@slidev\/(?:client\/\w+|slides|theme-default\/\w+)|#slidev\/[\w-]+|data-slidev-no|slidevNo|maxMap/g
+/** Tests and src/slidev/ may use any of them, except for the layouts, which the renderer shares. */
+const RE_UNRESTRICTED = /\/(?:test|node_modules)\/|^src\/slidev\/(?!client\/layouts\/)/
+
+/** Reads the README's table of exceptions, with one entry for each name. */
+function readExceptions() {
+  const table = read(projectRoot, 'src/slidev/README.md').split('## Internals in other folders')[1]!
+  return [...table.matchAll(/^\| `([^`]+)` \| `([^|]+)` \|/gm)].flatMap(([, path, names]) =>
+    names!.split('`, `').map(name => ({ path: path!, name })),
+  )
+}
+
+it('other folders use exactly the internals that the README lists', () => {
+  const exceptions = readExceptions()
+  const files = ['bin', 'components', 'packages', 'setup', 'src', 'talk']
     .flatMap(folder => readdirSync(join(projectRoot, folder), { recursive: true, withFileTypes: true }))
-    .filter(entry => /\.(?:ts|vue|css)$/.test(entry.name))
-    .map(entry => join(entry.parentPath, entry.name))
-  expect(
-    files.filter(file => names.test(readFileSync(file, 'utf8'))).map(file => file.slice(projectRoot.length + 1)),
-  ).toEqual([])
+    .map(entry => relative(projectRoot, join(entry.parentPath, entry.name)).replaceAll(sep, '/'))
+    .filter(file => /\.(?:[jt]s|vue|css)$/.test(file) && !RE_UNRESTRICTED.test(file))
+
+  const uses = files.flatMap(file =>
+    (read(projectRoot, file).match(RE_INTERNAL_NAME) ?? []).map(name => {
+      const exception = exceptions.find(listed => listed.name === name && file.startsWith(listed.path))
+      return `${exception?.path ?? file}: ${name}`
+    }),
+  )
+
+  expect(new Set(uses)).toEqual(new Set(exceptions.map(({ path, name }) => `${path}: ${name}`)))
 })

@@ -247,7 +247,7 @@ describe.each(isFullRun ? installMethods : installMethods.slice(0, 1))('installe
 
   it('creates a project that contains the bundle', async () => {
     await runPodium('init', 'new')
-    const { stdout } = await run('tar', ['-tf', 'new/vendor/podium-slides-0.1.0.tgz'], { cwd: directory })
+    const { stdout } = await run('tar', ['-tf', 'new/vendor/podium-slides-0.8.0.tgz'], { cwd: directory })
     expect(stdout).toContain('package/dist/node/src.cli.podium.js')
     expect(stdout).toContain('package/dist/renderer/index.html')
   })

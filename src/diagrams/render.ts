@@ -13,10 +13,10 @@ import { isNarrow, shrinkToColumn, wasNarrowOnStage } from './keep-released-widt
 import { LAYOUT_FONT_SIZE, layOutFlowchart } from './layout.ts'
 import { drawWithMermaid } from './mermaid-fallback.ts'
 import { parseSteps } from './parse-highlight-steps.ts'
-import { removeIcons } from './remove-icons.ts'
 import { drawStagedSequence } from './sequence/draw.ts'
 import { isSequence, parseSequence } from './sequence/parse.ts'
 import { isKnownClass } from './shapes.ts'
+import { simplifySource } from './simplify-source.ts'
 import { fitGraphs, fitIntoRows } from './stage/fit-graphs.ts'
 import { drawOnStage, readSeries } from './stage/render.ts'
 import { applyStyles, canApplyStyles } from './styles/apply-styles.ts'
@@ -28,6 +28,9 @@ import { addTitle, layOutTitle, splitTitle } from './title.ts'
 export const RE_FLOWCHART = /^(\s*(?:flowchart|graph)(?:-elk)?[ \t]+)(TB|TD|BT|LR|RL)\b/m
 /** Comments that place nodes relative to Mermaid's layout. */
 const RE_OWN_LAYOUT = /^\s*%% (?:rows|row|left|below|reverse) /m
+const RE_KEEP_DIRECTION = /^[ \t]*%% keep direction[ \t]*$/m
+/** Scripts without case, such as Chinese, may have no other place to break. */
+const RE_CASED_LETTER = /\p{Cased}/u
 /** Direction to try when a chart is too long on one axis. */
 const ROTATED_DIRECTIONS: Record<string, string> = { TB: 'LR', TD: 'LR', BT: 'RL', LR: 'TD', RL: 'BT' }
 /** Label wrap widths to try, in em. */
@@ -72,27 +75,34 @@ function curlApostrophes(source: string, isOutline?: boolean): string {
  * @throws Error with Mermaid's message if the source is invalid, or with the size limit that it exceeds
  */
 export async function renderDiagram(page: Page, text: string, hash: string): Promise<RenderedDiagram[]> {
-  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
+  const { source, keepsReleasedRenderer, series = [source] } = splitDiagramContext(text)
   await checkSize(page, source)
 
   // Icons take room, and the drawing's size decided what a release hid.
-  return drawDiagram(page, keepsReleasedRenderer ? text : removeIcons(text), hash)
+  if (keepsReleasedRenderer) return drawDiagram(page, text, series, hash)
+
+  // Mermaid may be able to parse, and so measure, only the simplified source.
+  const simplified = await simplifySource(page, text)
+  if (simplified !== text) await checkSize(page, splitDiagramContext(simplified).source)
+
+  const simplifiedSeries = await Promise.all(series.map(member => simplifySource(page, member)))
+  return drawDiagram(page, simplified, simplifiedSeries, hash)
 }
 
-async function drawDiagram(page: Page, text: string, hash: string): Promise<RenderedDiagram[]> {
+async function drawDiagram(page: Page, text: string, series: string[], hash: string): Promise<RenderedDiagram[]> {
   const context = splitDiagramContext(text)
-  const { source: original, isOutline, isNearHiddenSlide, series = [original] } = context
+  const { source: original, isOutline, isNearHiddenSlide, keepsReleasedRenderer } = context
 
   const { renderer, warnings } = chooseRenderer(text)
   const { title, body } = splitTitle(original)
   if (renderer === 'mermaid' || !(await canApplyStyles(page, body))) return [await drawWithMermaid(page, text, hash)]
 
   const source = curlApostrophes(body, isOutline)
-  const heading = layOutTitle(context.keepsReleasedRenderer ? '' : curlApostrophes(title, isOutline))
+  const heading = layOutTitle(keepsReleasedRenderer ? '' : curlApostrophes(title, isOutline))
   const maxHeight = context.maxHeight && context.maxHeight - heading.height
   if (isSequence(source)) {
     const sequence = await parseSequence(page, source, isOutline && hasFocusBlock(source))
-    const splitText = isNearHiddenSlide && splitAtSeparators
+    const splitText = keepsReleasedRenderer && splitAtSeparators
     const pages = drawStagedSequence({ ...sequence, splitText }, hash, parseSteps(source), maxHeight)
     return addUnfoldAnimation(
       page,
@@ -102,7 +112,7 @@ async function drawDiagram(page: Page, text: string, hash: string): Promise<Rend
   }
   const chart = normalizeChartSource(source)
   const drawCompact = async (): Promise<RenderedDiagram> => {
-    const drawing = RE_FLOWCHART.test(chart) ? await layOutAndDraw(page, chart, hash) : undefined
+    const drawing = RE_FLOWCHART.test(chart) ? await layOutAndDraw(page, chart, hash, keepsReleasedRenderer) : undefined
     return drawing ? addClasses(drawing, 'inked') : drawWithMermaid(page, original, hash)
   }
 
@@ -123,7 +133,9 @@ async function drawDiagram(page: Page, text: string, hash: string): Promise<Rend
 
   const drawOversized = async (): Promise<RenderedDiagram> => {
     const compact = await drawCompact()
-    const canWrap = canTurn && !context.keepsReleasedRenderer
+    // A state diagram needs a `direction` statement to be horizontal, and rows keep that direction.
+    const isHorizontal = parsed?.graph.direction === 'LR' || parsed?.graph.direction === 'RL'
+    const canWrap = !keepsReleasedRenderer && (canTurn || (isHorizontal && !RE_KEEP_DIRECTION.test(source)))
     if (!parsed?.graph.direction || !canWrap || compact.minFontSize >= MIN_FONT_SIZE) return compact
     return (await drawOnStage(parsed, hash, graphs => fitIntoRows(graphs, compact.minFontSize, maxHeight))) ?? compact
   }
@@ -135,7 +147,12 @@ async function drawDiagram(page: Page, text: string, hash: string): Promise<Rend
 }
 
 /** Scales Mermaid's layout, which needs less room than the stage's. Returns the first layout whose font is large enough, or else the one with the largest font. */
-async function layOutAndDraw(page: Page, source: string, hash: string): Promise<RenderedDiagram | undefined> {
+async function layOutAndDraw(
+  page: Page,
+  source: string,
+  hash: string,
+  keepsReleasedRenderer?: boolean,
+): Promise<RenderedDiagram | undefined> {
   let best: RenderedDiagram | undefined
   const rotated = source.replace(
     RE_FLOWCHART,
@@ -145,12 +162,26 @@ async function layOutAndDraw(page: Page, source: string, hash: string): Promise<
     for (const width of WRAP_WIDTHS) {
       const layout = await layOutFlowchart(page, text, width)
       if (!layout) return undefined
-      const drawing = drawFlowchart(normalizeLayout(layout), source, hash, true)
+      const joined = keepsReleasedRenderer ? layout : joinBrokenWords(layout, source)
+      const drawing = drawFlowchart(normalizeLayout(joined), source, hash, true)
       if (drawing.minFontSize >= MIN_FONT_SIZE) return drawing
       if (!best || drawing.minFontSize > best.minFontSize) best = drawing
     }
   }
   return best
+}
+
+/** Mermaid breaks a long word anywhere. A diamond's lines are wrapped again, which would put a space there. */
+function joinBrokenWords(layout: DiagramLayout, source: string): DiagramLayout {
+  const isBroken = (before: string, after: string): boolean =>
+    RE_CASED_LETTER.test(before.slice(-2)) && source.includes(before + after)
+  const joinLines = ({ lines }: Label): string =>
+    lines.map((line, i) => (i === 0 || isBroken(lines[i - 1]!, line) ? line : ` ${line}`)).join('')
+  const nodes = layout.nodes.map(node =>
+    node.shape === 'diamond' ? { ...node, label: { ...node.label, lines: [joinLines(node.label)] } } : node,
+  )
+
+  return { ...layout, nodes }
 }
 
 /** Wraps labels and drops unknown classes. */

@@ -58,6 +58,37 @@ it.each([
   expect(last!.y).toBeGreaterThan(first!.y + first!.height)
 })
 
+it('wraps a long state diagram that runs from left to right', async () => {
+  const transitions = Array.from({ length: 10 }, (_, i) => `Station${i} --> Station${i + 1}: depart`)
+  const { minFontSize } = await draw(`stateDiagram-v2\ndirection LR\n${transitions.join('\n')}`)
+
+  expect(minFontSize).toBeGreaterThanOrEqual(MIN_FONT_SIZE)
+})
+
+it('keeps a long word in a diamond whole', async () => {
+  const word = 'Donaudampfschifffahrtsgesellschaftskapitän'
+  const { svg } = await draw(`flowchart LR\nsubgraph Crew\ndirection TB\na{${word}} --> b\nend`)
+
+  expect(svg).toContain(`>${word}<`)
+})
+
+it('shares a layout between repeated diagrams with icons', async () => {
+  const fences = ['-->', '-.->'].map(arrow => `~~~mermaid\nflowchart LR\na[fa:fa-user Sender] ${arrow} b[Post]\n~~~`)
+  const [request] = collectAssetRequests(fences.join('\n\n'), 'a.md').diagrams
+
+  expect((await draw(request!.source)).svg).toContain('staged repeated')
+})
+
+it('keeps the released lines of a sequence if another section may hide its slide', async () => {
+  const note = '手紙を書いて切手を貼ります'.repeat(3)
+  const source = `sequenceDiagram\na->>b: Post\nNote over a: ${note}`
+  const article = `## Title\n\n~~~mermaid\n${source}\n~~~\n\n## Empty\n\n<!-- slide: this, hide only -->`
+  const [request] = collectAssetRequests(article, 'a.md').diagrams
+
+  expect((await draw(request!.source)).svg).toContain(`>${note}</text>`)
+  expect((await draw(source)).svg).not.toContain(`>${note}</text>`)
+})
+
 it('keeps a long flowchart in one row if its direction is fixed', async () => {
   await draw(`flowchart LR\n${chain}\n%% keep direction`)
   expect(new Set((await listBoxes('.node')).map(({ y }) => Math.round(y))).size).toBe(1)

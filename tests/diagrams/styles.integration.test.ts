@@ -102,6 +102,54 @@ it('gives no badge or symbol to a class that the author defines', async () => {
   expect(await readStyle(svg, '.box, .badge, .symbol', 'fill')).toEqual([RED, RED])
 })
 
+it('keeps a label that reads like a class statement', async () => {
+  const svg = await draw('flowchart LR\na[Storage class for db] --> b\nclass b db\nclassDef db fill:red')
+
+  expect(svg).not.toContain('db_')
+  expect((await readStyle(svg, '.box', 'fill'))[1]).toBe(RED)
+})
+
+it.each(['flowchart LR\na --> b', 'stateDiagram-v2\na --> b', 'block-beta\na b'])(
+  'draws colour functions in %j',
+  async body => {
+    const source = `${body}\nstyle a fill:rgba(255, 0, 0, .2)\nclassDef cold fill:hsl(240,100%,50%);\nclass b cold`
+    const portrait = await renderPortraitDiagram(page, source, 'hash')
+
+    for (const svg of [await draw(source), portrait!.svg])
+      expect(await readStyle(svg, '.box', 'fill')).toEqual(['rgba(255, 0, 0, 0.2)', BLUE])
+  },
+)
+
+it.each(['14px', '10pt', '1.2em', '90%'])('fits text to the slide despite font-size:%s', async size => {
+  const svg = await draw(`${CHAIN}\nstyle a font-size:${size},fill:red`)
+
+  expect(getSvgSize(svg)).toEqual(getSvgSize(await draw(CHAIN)))
+  expect((await readStyle(svg, '.box', 'fill'))[0]).toBe(RED)
+})
+
+it('keeps the style of a reversed arrow', async () => {
+  const source = `${CHAIN}\n%% reverse a b\nlinkStyle 0 stroke:red\nlinkStyle 1 stroke:blue`
+  const portrait = await renderPortraitDiagram(page, source, 'hash')
+
+  for (const svg of [await draw(source), portrait!.svg])
+    expect(await readStyle(svg, '[data-from=b] .head', 'fill')).toEqual([RED, BLUE])
+})
+
+it('limits the size of a flowchart that parses only once its colours are converted', async () => {
+  const source = `flowchart LR\n${Array.from({ length: 400 }, (_, i) => `n${i}`).join('\n')}`
+  const error: unknown = await draw(source).catch((reason: Error) => reason.message.split('\n')[0])
+
+  await expect(draw(`${source}\nstyle n0 fill:rgb(0,0,0)`)).rejects.toThrow(String(error))
+})
+
+it("adjusts an arrow to a group's fill if only its head is on it", async () => {
+  const source = 'flowchart LR\nsubgraph group\nb\nend\na -->|a label that makes the arrow long| b\na --> c & d'
+  const readHead = async (text: string): Promise<string[]> =>
+    readStyle(await draw(text), '[data-to=b] .head', 'fill', 'dark')
+
+  expect(await readHead(`${source}\nstyle group fill:#bdf`)).not.toEqual(await readHead(source))
+})
+
 it('ignores a misspelt colour', async () => {
   const svg = await draw('flowchart LR\na --> b\nstyle a fill:gren,color:blakc')
   const [first, second] = await readStyle(svg, '.box', 'fill')

@@ -1,7 +1,7 @@
 /** The code that runs next to Mermaid in a browser: bundled by `preparePage`, and imported by the web editor. */
 import { assertDiagramSize, readDiagram } from '#unfold/mermaid'
 import { paintStyles } from './paint-styles.ts'
-import { readStyles } from './read-styles.ts'
+import { convertColours, readStyles } from './read-styles.ts'
 import { renderNative } from './render-native.ts'
 
 const RE_ENTITY = /&#?\w+;/g
@@ -35,6 +35,7 @@ function decodeSplitEntities(lines: string[]): string[] {
 
 const globals = {
   assertDiagramSize,
+  convertColours,
   decodeSplitEntities,
   decodeText,
   paintStyles,

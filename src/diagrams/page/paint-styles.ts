@@ -18,7 +18,7 @@ type Fills = string[]
 /** Below this ratio, a shape blends into its background. */
 const MIN_SHAPE_CONTRAST = 1.6
 /** Where an edge's background is sampled, as shares of its length. */
-const EDGE_SAMPLES = [0.05, 0.25, 0.5, 0.75, 0.95]
+const EDGE_SAMPLES = [0, 0.25, 0.5, 0.75, 1]
 /** Our labels are semibold by default. */
 const BOLD_WEIGHT = '780'
 

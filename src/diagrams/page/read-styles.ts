@@ -1,6 +1,8 @@
 import type { PartStyle } from '../styles/syntax.ts'
 import type { PageGlobals } from './index.ts'
-import { parseStyle } from '../styles/syntax.ts'
+import { parsePaint } from '#unfold/mermaid'
+import { parseLayoutOverrides } from '../layout-overrides.ts'
+import { parseStyle, replaceColourFunctions } from '../styles/syntax.ts'
 
 export interface DiagramStyles {
   /** Nodes and groups, by ID. */
@@ -19,6 +21,17 @@ interface FlowchartData {
 interface BlockDatabase {
   getBlocksFlat: () => { id: string; classes?: string[]; styles?: string[] }[]
   getClasses: () => Map<string, { styles: string[] }>
+}
+
+/** Rewrites `rgb()` and `hsl()` as hex, because Mermaid splits a style at every comma. */
+export function convertColours(source: string): string {
+  return replaceColourFunctions(source, colour => {
+    if (!CSS.supports('color', colour)) return colour
+
+    const { hex, alpha } = parsePaint(colour)
+    const opacity = Math.round(alpha * 255)
+    return hex + opacity.toString(16).padStart(2, '0')
+  })
 }
 
 /** Drops a misspelt colour, which has no effect in Mermaid either. */
@@ -45,10 +58,14 @@ export async function readStyles(source: string): Promise<DiagramStyles> {
   if (type === 'block') return readGridStyles(db)
 
   const { nodes, edges }: FlowchartData = db.getData?.() ?? { nodes: [], edges: [] }
+  const { reversed } = parseLayoutOverrides(source)
+  const getEnds = (from: string, to: string): { from: string; to: string } =>
+    reversed.some(([start, end]) => start === from && end === to) ? { from: to, to: from } : { from, to }
+
   return {
     nodes: new Map(nodes.map(node => [node.id, resolveStyle(node.cssCompiledStyles, node.cssStyles)])),
     edges: edges
       .filter(edge => edge.thickness !== 'invisible')
-      .map(edge => ({ from: edge.start, to: edge.end, style: resolveStyle(edge.style) })),
+      .map(edge => ({ ...getEnds(edge.start, edge.end), style: resolveStyle(edge.style) })),
   }
 }

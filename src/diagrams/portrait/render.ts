@@ -7,11 +7,11 @@ import { chooseRenderer } from '../choose-renderer.ts'
 import { drawLayout } from '../draw-layout.ts'
 import { EDGE_FONT_SCALE, LAYOUT_FONT_SIZE, layOutFlowchart } from '../layout.ts'
 import { drawWithMermaid } from '../mermaid-fallback.ts'
-import { removeIcons } from '../remove-icons.ts'
 import { normalizeChartSource, normalizeLayout, RE_FLOWCHART } from '../render.ts'
 import { parseRows } from '../rows/parse.ts'
 import { margin } from '../scale.ts'
 import { isSequence, parseSequence } from '../sequence/parse.ts'
+import { simplifySource } from '../simplify-source.ts'
 import { drawPlacement } from '../stage/draw.ts'
 import { placeGrids } from '../stage/place-grid.ts'
 import { readGraph } from '../stage/read-graph.ts'
@@ -43,10 +43,11 @@ export async function renderPortraitDiagram(
   hash: string,
   isBuiltIn = false,
 ): Promise<RenderedDiagram | undefined> {
-  const drawing = await drawPortrait(page, removeIcons(text), hash, isBuiltIn)
+  const simplified = await simplifySource(page, text)
+  const drawing = await drawPortrait(page, simplified, hash, isBuiltIn)
   if (!drawing) return undefined
 
-  const { title, body } = splitTitle(splitDiagramContext(text).source)
+  const { title, body } = splitTitle(splitDiagramContext(simplified).source)
   const styled = await applyStyles(page, body, isBuiltIn ? drawing : addClasses(drawing, 'inked'))
   return addTitle(styled, layOutTitle(title, room.type, PORTRAIT_WIDTH))
 }

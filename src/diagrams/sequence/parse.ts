@@ -36,7 +36,7 @@ export interface Sequence {
   description: string
   participants: Participant[]
   rows: SequenceRow[]
-  /** Where lines may break. Near `slide: this, hide`, they break as released, so that no row moves to a public page. */
+  /** Where lines may break. With `slide: this, hide`, they break as released, so that no row moves to a public page. */
   splitText?: (text: string) => string[]
 }
 

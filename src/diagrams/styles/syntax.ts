@@ -1,8 +1,9 @@
 /** The part of Mermaid's `style`, `classDef` and `linkStyle` that Podium draws. */
 
-/** Mermaid's flowcharts don't accept functions such as `rgb()`. */
 const RE_COLOUR = /^(?:#[\da-f]{3,8}|(?!currentcolor|inherit)[a-z]+)$/
 const RE_RADIUS = /^\d{1,2}(?:px)?$/
+/** Ordinary sizes are accepted but not applied, because text is as large as the slide allows. */
+const RE_FONT_SIZE = /^(?:(?:[89]|1\d|2[0-4])(?:\.\d+)?(?:p[tx])?|(?:1|[01]?\.\d+)r?em|(?:[5-9]|1\d)\d%)$/
 
 const VALUE_PATTERNS = {
   'fill': RE_COLOUR,
@@ -10,6 +11,7 @@ const VALUE_PATTERNS = {
   'color': RE_COLOUR,
   'stroke-width': /^(?:\d(?:\.\d+)?|\.\d+|10)(?:px)?$/,
   'stroke-dasharray': /^(?:none|\d+(?:\.\d+)?(?:px)?(?:[ ,]+\d+(?:\.\d+)?(?:px)?)*)$/,
+  'font-size': RE_FONT_SIZE,
   'font-weight': /^(?:normal|bold|[1-9]00)$/,
   'font-style': /^(?:normal|italic)$/,
   'rx': RE_RADIUS,
@@ -23,8 +25,9 @@ const RE_STATEMENT = /^[ \t]*(?:style|classDef|linkStyle)[ \t]+[\p{L}\p{N}_.,-]+
 /** A comma before a number belongs to a list of dashes. */
 const RE_SEPARATOR = /,(?! *\d)/
 const RE_IGNORED = /!important|;\s*$|\\(?=,)/g
+const RE_COLOUR_FUNCTION = /\b(?:rgb|hsl)a?\([^()]*\)/gi
 const RE_CLASS_DEFINITION = /^[ \t]*classDef[ \t]+(\S+)/gm
-const RE_CLASS_USE = /"[^"\n]*"|(?::::|\bclass[ \t]+[^\s,]+(?: ?, ?[^\s,]+)*[ \t]+)(\w+(?:-\w+)*)/g
+const RE_CLASS_USE = /"[^"\n]*"|(?::::|^[ \t]*class[ \t]+[^\s,]+(?: ?, ?[^\s,]+)*[ \t]+)(\w+(?:-\w+)*)/gm
 
 function splitDeclarations(text: string): string[][] {
   return text
@@ -45,6 +48,10 @@ export function parseStyle(declarations: string[]): PartStyle {
 
 export function hasStyles(source: string): boolean {
   return source.search(RE_STATEMENT) >= 0
+}
+
+export function replaceColourFunctions(source: string, replace: (colour: string) => string): string {
+  return source.replace(RE_STATEMENT, line => line.replace(RE_COLOUR_FUNCTION, replace))
 }
 
 /** Blanks out the statements that Podium can draw in full. */

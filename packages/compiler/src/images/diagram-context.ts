@@ -1,9 +1,9 @@
 /** What a diagram's drawing depends on besides its source. It travels as a last comment, so caches include it. */
 export interface DiagramContext {
   isOutline?: true
-  /** A `slide: this, hide` is in its section. */
+  /** A `slide: this, hide` is in its section, so it stays as narrow or as wide as in all releases. */
   isNearHiddenSlide?: true
-  /** Its size may decide what a `slide: this, hide` covers, so it is drawn as release 9d3ebe8a drew it. */
+  /** One is anywhere in its article, so it is drawn as in release 9d3ebe8a, which read only the flag above. */
   keepsReleasedRenderer?: true
   /** The height in px that other blocks leave on its slide. */
   maxHeight?: number

@@ -1,21 +1,21 @@
 import type { DiagramLayout } from './layout-types.ts'
-
-const name = String.raw`[\p{L}\p{N}_]+`
-/** Lines that mean the same in a flowchart. */
-const RE_PASSTHROUGH = /^(?:%%(?!\{).*|acc(?:Title|Descr) ?:.*)?$/
-const RE_HEAD = /^stateDiagram(?:-v2)?$/
-const RE_DIRECTION = /^direction (TB|TD|BT|LR|RL)$/
-const end = String.raw`(\[\*\]|${name})(:::[\w-]+)?`
-const RE_TRANSITION = new RegExp(String.raw`^${end} ?--> ?${end}(?: ?: ?(.*))?$`, 'u')
-const RE_ALIAS = new RegExp(`^state "([^"]+)" as (${name})$`, 'u')
-const RE_DESCRIPTION = new RegExp(`^(${name}) ?:(?!::) ?(.+)$`, 'u')
-const RE_DECLARATION = new RegExp(`^(?:state )?(${name})(:::[\\w-]+)?$`, 'u')
-const RE_PSEUDOSTATE = new RegExp(`^state (${name}) (?:<<|\\[\\[)(choice|fork|join)(?:>>|\\]\\])$`, 'u')
-/** Opens a composite state. */
-const RE_COMPOSITE = new RegExp(`^state (?:"([^"]+)" as )?(${name}) ?\\{$`, 'u')
-const RE_NOTE = new RegExp(`^note (?:left|right) of (${name})(?: ?: ?(.+))?$`, 'u')
-const RE_CLASS = new RegExp(`^class (${name}(?: ?, ?${name})*) ([\\w-]+)$`, 'u')
-const RE_STYLE = new RegExp(`^style (${name}) (.+)$`, 'u')
+import type { StateDeclarations, StateLine, StateNote, StateRegion } from './parse-state-diagram.ts'
+import {
+  parseStateDiagram,
+  RE_ALIAS,
+  RE_CLASS,
+  RE_CLASS_DEF,
+  RE_COMPOSITE,
+  RE_COMPOSITE_END,
+  RE_DECLARATION,
+  RE_DESCRIPTION,
+  RE_DIRECTION,
+  RE_PASSTHROUGH,
+  RE_PSEUDOSTATE,
+  RE_REGION_DIVIDER,
+  RE_STYLE,
+  RE_TRANSITION,
+} from './parse-state-diagram.ts'
 
 /**
  * IDs for start and end markers, notes and fork or join bars. They can't collide with an author's states. Styled in
@@ -29,39 +29,97 @@ const quoteLabel = (words: string) => `"${words.replace(/<br ?\/?>|["<>]|\\n/g, 
 /** Adds a prefix, since names such as `end` are flowchart keywords. */
 const toNodeId = (state: string) => `s_${state}`
 
-/** Collects the shapes, labels and groups declared anywhere in the diagram. */
-function readStates(lines: readonly string[]) {
-  const found = {
-    shapes: new Map<string, string>(),
-    labels: new Map<string, string>(),
-    groups: new Set<string>(),
-    hasSeveralLabels: false,
-  }
-  for (const line of lines.filter(line => !RE_PASSTHROUGH.test(line))) {
-    const [, shaped, shape] = RE_PSEUDOSTATE.exec(line) ?? []
-    const [, title, group] = RE_COMPOSITE.exec(line) ?? []
-    const [, described, as] = RE_ALIAS.exec(line) ?? []
-    const [, state, words] = RE_DESCRIPTION.exec(line) ?? []
-    if (shaped) found.shapes.set(shaped, shape!)
-    if (group) found.groups.add(group)
-    const labelled = as ?? (title && group) ?? state
-    if (!labelled) continue
-    found.hasSeveralLabels ||= found.labels.has(labelled)
-    found.labels.set(labelled, (described ?? title ?? words)!)
-  }
-  return found
+interface LineContext {
+  states: StateDeclarations
+  region?: StateRegion
 }
 
-/** Returns the opening lines of composite states that have concurrent regions. */
-function findConcurrentStates(lines: readonly string[]): Set<number> {
-  const open: number[] = []
-  const concurrent = new Set<number>()
-  for (const [i, line] of lines.entries()) {
-    if (RE_COMPOSITE.test(line)) open.push(i)
-    else if (line === '}') open.pop()
-    else if (line === '--' && open.length > 0) concurrent.add(open.at(-1)!)
+/** Returns a line of the flowchart, or undefined if a flowchart can't express the statement. */
+type ConvertStatement = (match: RegExpExecArray, context: LineContext) => string | undefined
+
+/** The first pattern that matches a line converts it. */
+const STATEMENTS: readonly (readonly [RegExp, ConvertStatement])[] = [
+  [RE_PASSTHROUGH, ([line]) => line],
+  [RE_CLASS_DEF, ([line]) => line],
+  [RE_DIRECTION, ([line], { region }) => (region ? line : '')],
+  [RE_PSEUDOSTATE, () => ''],
+  [RE_COMPOSITE, convertComposite],
+  [RE_COMPOSITE_END, (_, { region }) => (region?.isConcurrent ? 'end; end' : 'end')],
+  [RE_REGION_DIVIDER, (_, { region }) => region && `end; ${formatRegion(region)}`],
+  [RE_CLASS, convertClass],
+  [RE_STYLE, convertStyle],
+  [RE_TRANSITION, convertTransition],
+  [RE_ALIAS, ([, , state], { states }) => formatDeclaration(state!, states)],
+  [RE_DESCRIPTION, ([, state], { states }) => formatDeclaration(state!, states)],
+  [RE_DECLARATION, ([, state, classSuffix], { states }) => formatDeclaration(state!, states, classSuffix)],
+]
+
+function formatLabel(state: string, { labels }: StateDeclarations): string {
+  return quoteLabel(labels.get(state) ?? state)
+}
+
+/** `classSuffix` has the form `:::name`. */
+function formatState(state: string, states: StateDeclarations, classSuffix = ''): string {
+  const kind = states.pseudostates.get(state)
+  if (kind === 'fork' || kind === 'join') return `${ids.bar}-${state}[" "]`
+  if (states.composites.has(state)) return `${toNodeId(state)}${classSuffix}`
+
+  const shape = kind === 'choice' ? '{" "}' : `(${formatLabel(state, states)})`
+  return `${toNodeId(state)}${shape}${classSuffix}`
+}
+
+/** A composite state is declared by its subgraph instead. */
+function formatDeclaration(state: string, states: StateDeclarations, classSuffix?: string): string {
+  return states.composites.has(state) ? '' : formatState(state, states, classSuffix)
+}
+
+/** Each region has its own start and end. */
+function formatDot(kind: 'start' | 'end', region: StateRegion | undefined): string {
+  const id = region ? `${ids[kind]}-${region.id}` : ids[kind]
+  return `${id}((" "))`
+}
+
+function formatRegion({ id }: StateRegion): string {
+  return `subgraph state-part-${id}[" "]`
+}
+
+function formatNote({ id, state, text }: StateNote, states: StateDeclarations): string {
+  return `${formatState(state, states)} -.- ${ids.note}-${id}[${quoteLabel(text)}]:::remark`
+}
+
+function convertComposite([, , state]: RegExpExecArray, { states, region }: LineContext): string {
+  const subgraph = `subgraph ${toNodeId(state!)}[${formatLabel(state!, states)}]`
+  return region?.isConcurrent ? `${subgraph}; ${formatRegion(region)}` : subgraph
+}
+
+function convertClass([, names, className]: RegExpExecArray): string {
+  const nodeIds = names!.split(',').map(state => toNodeId(state.trim()))
+  return `class ${nodeIds.join(',')} ${className}`
+}
+
+function convertStyle([, state, css]: RegExpExecArray, { states }: LineContext): string | undefined {
+  if (states.pseudostates.has(state!)) return undefined
+  return `${formatState(state!, states)}; style ${toNodeId(state!)} ${css}`
+}
+
+function convertTransition(match: RegExpExecArray, { states, region }: LineContext): string {
+  const [, from, fromClass, to, toClass, label] = match
+  const source = from === '[*]' ? formatDot('start', region) : formatState(from!, states, fromClass)
+  const target = to === '[*]' ? formatDot('end', region) : formatState(to!, states, toClass)
+  const arrow = label ? `-->|${quoteLabel(label)}|` : '-->'
+
+  return `${source} ${arrow} ${target}`
+}
+
+function convertLine({ text, note, region }: StateLine, states: StateDeclarations): string | undefined {
+  if (note) return formatNote(note, states)
+
+  for (const [pattern, convert] of STATEMENTS) {
+    const match = pattern.exec(text)
+    if (match) return convert(match, { states, region })
   }
-  return concurrent
+
+  return undefined
 }
 
 /**
@@ -70,80 +128,15 @@ function findConcurrentStates(lines: readonly string[]): Set<number> {
  * @returns undefined if it uses syntax that a flowchart can't express
  */
 export function convertStateDiagram(source: string): string | undefined {
-  const lines = source.split('\n').map(line => line.trim().replace(/\s+/g, ' ').replace(/ ?;$/, ''))
-  const head = lines.findIndex(line => RE_HEAD.test(line))
-  if (head < 0 || lines.slice(0, head).some(line => !RE_PASSTHROUGH.test(line))) return undefined
-  const { shapes, labels, groups, hasSeveralLabels } = readStates(lines)
-  // Mermaid draws further descriptions in a second compartment.
-  if (hasSeveralLabels) return undefined
-  const concurrent = findConcurrentStates(lines)
-  const direction =
-    lines
-      .slice(0, lines.findIndex(line => RE_COMPOSITE.test(line)) >>> 0)
-      .map(line => RE_DIRECTION.exec(line)?.[1])
-      .find(Boolean) ?? 'TB'
-  /** Stack of open composite states: the current region's number, and whether there are several. */
-  const open: { part: number; isParted: boolean }[] = []
-  let parts = 0
-  let notes = 0
-  let note: { of: string; words: string[] } | undefined
+  const diagram = parseStateDiagram(source)
+  if (!diagram) return undefined
 
-  const formatNode = (state: string, end: 'start' | 'end', style = '') => {
-    if (state === '[*]') return `${ids[end]}${open.length ? `-${open.at(-1)!.part}` : ''}((" "))`
-    const label = quoteLabel(labels.get(state) ?? state)
-    const shape = shapes.get(state)
-    if (shape && shape !== 'choice') return `${ids.bar}-${state}[" "]`
-    const own = groups.has(state) ? '' : shape ? '{" "}' : `(${label})`
-    return `${toNodeId(state)}${own}${style}`
-  }
-  const formatNote = (state: string, words: string) =>
-    `${formatNode(state, 'start')} -.- ${ids.note}-${notes++}[${quoteLabel(words)}]:::remark`
-  const formatRegion = () => `subgraph state-part-${parts}[" "]`
+  const { lines, headIndex, direction, states } = diagram
+  const converted = lines.map((line, index) =>
+    index === headIndex ? `flowchart ${direction}` : convertLine(line, states),
+  )
 
-  const converted = lines.map((line, i): string | undefined => {
-    if (note) {
-      const { of, words } = note
-      if (!/^end ?note$/.test(line)) {
-        words.push(line)
-        return ''
-      }
-      note = undefined
-      return formatNote(of, words.join('<br>'))
-    }
-    if (i === head) return `flowchart ${direction}`
-    if (RE_PASSTHROUGH.test(line) || line.startsWith('classDef ')) return line
-    if (RE_DIRECTION.test(line)) return open.length > 0 ? line : ''
-    if (RE_PSEUDOSTATE.test(line)) return ''
-    const [, , group] = RE_COMPOSITE.exec(line) ?? []
-    if (group) {
-      open.push({ part: ++parts, isParted: concurrent.has(i) })
-      return `subgraph ${toNodeId(group)}[${quoteLabel(labels.get(group) ?? group)}]${concurrent.has(i) ? `; ${formatRegion()}` : ''}`
-    }
-    if (line === '}') return open.pop()?.isParted ? 'end; end' : 'end'
-    if (line === '--' && open.length > 0) {
-      open.at(-1)!.part = ++parts
-      return `end; ${formatRegion()}`
-    }
-    const [, noted, noteText] = RE_NOTE.exec(line) ?? []
-    if (noted) {
-      note = noteText ? undefined : { of: noted, words: [] }
-      return noteText ? formatNote(noted, noteText) : ''
-    }
-    const [, styled, style] = RE_CLASS.exec(line) ?? []
-    if (styled) return `class ${styled.split(/ ?, ?/).map(toNodeId).join(',')} ${style}`
-    const [, painted, declarations] = RE_STYLE.exec(line) ?? []
-    if (painted)
-      return shapes.has(painted)
-        ? undefined
-        : `${formatNode(painted, 'start')}; style ${toNodeId(painted)} ${declarations}`
-    const [, from, fromStyle, to, toStyle, words] = RE_TRANSITION.exec(line) ?? []
-    if (from && to)
-      return `${formatNode(from, 'start', fromStyle)} -->${words ? `|${quoteLabel(words)}|` : ''} ${formatNode(to, 'end', toStyle)}`
-    const [, alone, aloneStyle] = RE_DECLARATION.exec(line) ?? []
-    const declared = RE_ALIAS.exec(line)?.[2] ?? RE_DESCRIPTION.exec(line)?.[1] ?? alone
-    return declared && (groups.has(declared) ? '' : formatNode(declared, 'start', aloneStyle))
-  })
-  return converted.every(line => line !== undefined) ? converted.join('\n') : undefined
+  return converted.includes(undefined) ? undefined : converted.join('\n')
 }
 
 /** Turns fork and join nodes into bars across their edges, and start and end nodes into dots. */

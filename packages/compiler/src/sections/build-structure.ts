@@ -1,21 +1,15 @@
 import type { Heading, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
-import type { PositionedDirective } from '../directives/types.ts'
-import type { Section, SectionOptions } from './section.ts'
+import type { AppliedDirectives } from './apply-directives.ts'
+import type { Section } from './section.ts'
 import GithubSlugger from 'github-slugger'
 import { locateLine } from '../article/article.ts'
 import { getRules } from '../compat/layout-rules.ts'
-import {
-  findDirectiveTitle,
-  markIfSkipped,
-  mergeDirectives,
-  removeSkippedSections,
-  splitSection,
-} from '../directives/split-sections.ts'
 import { getIllustrationKey } from '../illustration-types.ts'
 import { isImageBlock, isNotesOnly } from '../markdown/blocks.ts'
 import { createText, getEndLine, getStartLine, hasVisibleText, toPlainText } from '../markdown/nodes.ts'
 import { isParagraph } from '../slide.ts'
+import { applyDirectives } from './apply-directives.ts'
 
 declare module 'mdast' {
   interface Data {
@@ -24,8 +18,8 @@ declare module 'mdast' {
   }
 }
 
-/** An article as its sections, in reading order. */
-export interface ArticleStructure {
+/** An article as its sections, in reading order, before directives are applied. */
+export interface RawStructure {
   title: string
   /** The heading used as the article's title, if any. */
   heading?: PhrasingContent[]
@@ -36,18 +30,11 @@ export interface ArticleStructure {
   coverAnchors: string[]
   /** The IDs of the headings on a deck's page that became the cover. */
   coverIds: string[]
-  /** Directives for the cover and the closing slide. */
-  ends: Record<'cover' | 'end', SectionOptions & { title?: string }>
-  /** The content between `slide: end` and the next heading. */
-  closingBlocks: RootContent[]
-  /** The line of the first heading after `slide: end`, where the appendix starts. */
-  appendix?: number
 }
 
-const RE_HEADING_ID = /\{ ?#([^\s{}]+)(?: [^{}]*)?\}$/
+export type ArticleStructure = RawStructure & AppliedDirectives
 
-/** A structure before directives are applied. */
-export type RawStructure = Omit<ArticleStructure, 'ends' | 'closingBlocks' | 'appendix'>
+const RE_HEADING_ID = /\{ ?#([^\s{}]+)(?: [^{}]*)?\}$/
 
 /** Splits an article at its headings and applies the directives. */
 export function buildStructure(article: Article): ArticleStructure {
@@ -78,144 +65,146 @@ function findStartOffset(section: RawSection | undefined): number | undefined {
 
 /** Splits an article at its headings, keeping all content in source order. */
 export function splitIntoSections(article: Article): RawStructure {
-  const slugger = new GithubSlugger()
-  const takenBy = new Map<string, number>()
-  const raw = groupByHeading(article)
-  const titleSection = findTitleHeading(raw)
-  const content = titleSection && toPlainText(parseHeading(titleSection.heading!).title)
+  const groups = groupByHeading(article)
+  const titleCandidate = findTitleHeading(groups)
+  const { title, heading } = resolveTitle(article, groups, titleCandidate?.heading)
+  const titleGroup = heading ? titleCandidate : undefined
+
+  const outline = buildOutline(groups, titleGroup, article)
+  const sections = outline
+    .filter(entry => !entry.isTitle || entry.blocks.length > 0 || hasIllustration(entry, article))
+    .map(entry => createSection(entry, title, article))
+
+  const coverIds = titleCandidate?.heading?.data?.coverIds ?? []
+  const coverAnchors = [...coverIds, ...outline.filter(entry => entry.isTitle).flatMap(listAnchors)]
+
+  return { title, heading, slideLevel: findSlideLevel(outline), coverAnchors, coverIds, sections }
+}
+
+/** Chooses the article's title. `heading` is set only if the candidate has the same text. */
+function resolveTitle(
+  { meta, file }: Article,
+  groups: RawSection[],
+  candidate: Heading | undefined,
+): Pick<RawStructure, 'title' | 'heading'> {
+  const heading = candidate && parseHeading(candidate).title
+  const headingText = heading && toPlainText(heading)
+  const declared = hasVisibleText(meta.title ?? '') ? meta.title : undefined
   const title =
-    (hasVisibleText(article.meta.title ?? '') && article.meta.title) ||
-    content ||
-    getTitleFromFileName(article.file) ||
-    findFirstHeadingText(raw, article.file) ||
-    humanizeFileName(article.file)
-  const isTitle = (section: RawSection) => section === titleSection && content === title
-  const slideLevel = Math.min(
-    6,
-    ...raw
-      .filter(section => section.heading && !isTitle(section) && section.blocks.length > 0)
-      .map(section => section.heading!.depth),
-  )
-  const coverIds = titleSection?.heading?.data?.coverIds ?? []
-  const coverAnchors = [...coverIds]
-  const sections: Section[] = []
-  const path: { level: number; text: string }[] = []
-  raw.forEach((section, i) => {
-    const { heading, blocks } = section
-    if (!heading && blocks.length === 0) return
-    const firstLine = getStartLine(heading ?? blocks[0]!, article)
-    const { title: headingTitle, id } = heading ? parseHeading(heading) : { title: [], id: undefined }
+    declared ||
+    headingText ||
+    getTitleFromFileName(file) ||
+    findFirstHeadingText(groups, file) ||
+    humanizeFileName(file)
+
+  return { title, heading: headingText === title ? heading : undefined }
+}
+
+/** A heading and its blocks, with everything that depends on the other headings. */
+interface OutlineEntry extends RawSection, Pick<Section, 'id' | 'level' | 'above' | 'firstLine'> {
+  /** Empty if the heading is missing or has no visible text. */
+  title: PhrasingContent[]
+  /** Its heading is the article's title. */
+  isTitle: boolean
+  next: RawSection | undefined
+}
+
+function buildOutline(groups: RawSection[], titleGroup: RawSection | undefined, article: Article): OutlineEntry[] {
+  const assignId = createIdAssigner(article)
+  const outline: OutlineEntry[] = []
+  let ancestors: { level: number; text: string }[] = []
+
+  for (const [index, group] of groups.entries()) {
+    const { heading, blocks } = group
+    const firstNode = heading ?? blocks[0]
+    if (!firstNode) continue
+
+    const firstLine = getStartLine(firstNode, article)
+    const id = assignId(heading, firstLine)
+    const title = heading ? parseHeading(heading).title : []
     const level = heading?.depth ?? 0
-    while (path.length > 0 && path.at(-1)!.level >= level) path.pop()
-    const slug = createUniqueSlug(slugger, heading ? getSlugText(heading) : '', id)
-    if (id !== undefined && slug !== id) {
-      article.report.warn(
-        firstLine,
-        `id ${id} is already used on line ${locateLine(article, takenBy.get(id) ?? 1).line}, so this heading gets ${slug}. Rename one of them`,
-        'duplicate-id',
-      )
-    }
-    takenBy.set(slug, firstLine)
-    const next = raw[i + 1]?.heading
-    const anchors = [
-      ...new Set([
-        slug,
-        ...(heading ? getAlternativeSlugs(toPlainText(headingTitle)) : []),
-        ...getAlternativeSlugs(heading?.data?.slugText ?? ''),
-        ...blocks.flatMap(block => block.data?.anchors ?? []),
-      ]),
-    ]
-    const asTitle = isTitle(section)
-    if (asTitle) coverAnchors.push(...anchors)
-    const end = next ? getStartLine(next, article) : Infinity
-    const isIllustrated = ({ line, config }: PositionedDirective) =>
-      line >= firstLine && line < end && getIllustrationKey(config) !== undefined
-    if (!asTitle || blocks.length > 0 || article.directives.some(isIllustrated)) {
-      sections.push({
-        title:
-          headingTitle.length > 0 && toPlainText(headingTitle) !== ''
-            ? headingTitle
-            : [createText(path.at(-1)?.text ?? title, article.tree)],
-        level: asTitle ? 0 : level,
-        id: slug,
-        anchors,
-        blocks,
-        above: path.map(({ text }) => text),
-        hasChildren: !asTitle && next !== undefined && next.depth > level,
-        ...(blocks.length === 0 &&
-          heading &&
-          hasContent(article.text.slice(heading.position!.end.offset, findStartOffset(raw[i + 1])), heading) && {
-            isEmptied: true,
-          }),
-        ...(heading?.data?.isActivity && { isActivity: true }),
-        firstLine,
-        lastLine: getEndLine(blocks.at(-1) ?? heading!, article),
-        config: {},
-        annotations: [],
-      })
-    }
-    if (heading && !asTitle && toPlainText(headingTitle) !== '') path.push({ level, text: toPlainText(headingTitle) })
-  })
-  const heading =
-    titleSection && content === title && content !== '' ? parseHeading(titleSection.heading!).title : undefined
-  return { title, heading, slideLevel, coverAnchors, coverIds, sections }
+    const isTitle = group === titleGroup
+
+    ancestors = ancestors.filter(ancestor => ancestor.level < level)
+    const above = ancestors.map(({ text }) => text)
+    if (!isTitle && title.length > 0) ancestors.push({ level, text: toPlainText(title) })
+
+    outline.push({ heading, blocks, id, title, level, above, firstLine, isTitle, next: groups[index + 1] })
+  }
+
+  return outline
 }
 
-/** Applies to each section the directives between its heading and the next. Earlier directives apply to the cover. */
-function applyDirectives(
-  all: Section[],
-  { directives }: Article,
-): Pick<ArticleStructure, 'sections' | 'ends' | 'closingBlocks' | 'appendix'> {
-  const closing = directives.findIndex(({ end }) => end)
-  const appendix =
-    closing < 0 ? undefined : all.find(({ firstLine }) => firstLine > directives[closing]!.line)?.firstLine
-  const { sections, words: content } =
-    closing < 0 ? { sections: all, words: [] } : extractClosingContent(all, directives[closing]!, directives)
-  const belongsToClosing = ({ line }: PositionedDirective, at: number) =>
-    closing >= 0 && at >= closing && line < (appendix ?? Infinity)
-  const bodyDirectives = directives.filter((mark, at) => !belongsToClosing(mark, at))
-  const ends = {
-    cover: bodyDirectives.filter(({ line }) => line < (sections[0]?.firstLine ?? Infinity)),
-    end: directives.filter(belongsToClosing),
+/** Returns a function that gives each heading a unique ID, and warns if its explicit `{#id}` is taken. */
+function createIdAssigner(article: Article): (heading: Heading | undefined, line: number) => string {
+  const slugger = new GithubSlugger()
+  const linesById = new Map<string, number>()
+
+  return (heading, line) => {
+    const explicitId = heading && splitHeadingId(heading).id
+    const id = createUniqueSlug(slugger, heading ? getSlugText(heading) : '', explicitId)
+
+    if (explicitId !== undefined && id !== explicitId) {
+      const firstUse = locateLine(article, linesById.get(explicitId) ?? 1)
+      const message = `id ${explicitId} is already used on line ${firstUse.line}, so this heading gets ${id}. Rename one of them`
+      article.report.warn(line, message, 'duplicate-id')
+    }
+
+    linesById.set(id, line)
+    return id
   }
-  const options = {
-    cover: { ...mergeDirectives(ends.cover), title: findDirectiveTitle(ends.cover) },
-    end: { ...mergeDirectives(ends.end), title: findDirectiveTitle(ends.end) },
-  }
-  const parts = sections.flatMap((section, i) =>
-    splitSection(
-      section,
-      bodyDirectives.filter(({ line }) => line >= section.firstLine && line < (sections[i + 1]?.firstLine ?? Infinity)),
-    ),
-  )
-  const closingBlocks = content.map(block => markIfSkipped(block, ends.end))
-  return { sections: removeSkippedSections(parts, options.cover), ends: options, closingBlocks, appendix }
 }
 
-/**
- * Extracts the content between `slide: end` and the next heading, for the closing slide. A heading with no
- * content before the directive gets no slide.
- */
-function extractClosingContent(
-  sections: Section[],
-  mark: PositionedDirective,
-  directives: PositionedDirective[],
-): { sections: Section[]; words: RootContent[] } {
-  const owner = sections.findLast(({ firstLine }) => firstLine <= mark.line)
-  const isBelow = (block: RootContent) => !block.data?.footnote && (block.position?.start.offset ?? 0) > mark.offset
-  const content = owner?.blocks.filter(isBelow) ?? []
-  if (!owner || content.length === 0) return { sections, words: content }
-  const left = { ...owner, blocks: owner.blocks.filter(block => !isBelow(block)) }
-  const isIllustrated = directives.some(
-    ({ line, offset, config }) =>
-      line >= owner.firstLine && offset < mark.offset && (config.task ?? config.scene) !== undefined,
+function hasIllustration({ firstLine, next }: OutlineEntry, article: Article): boolean {
+  const endLine = next?.heading ? getStartLine(next.heading, article) : Infinity
+  return article.directives.some(
+    ({ line, config }) => line >= firstLine && line < endLine && getIllustrationKey(config) !== undefined,
   )
+}
+
+function createSection(entry: OutlineEntry, articleTitle: string, article: Article): Section {
+  const { heading, blocks, title, above } = entry
+
   return {
-    sections: sections.flatMap(section =>
-      section !== owner ? [section] : left.blocks.length > 0 || left.hasChildren || isIllustrated ? [left] : [],
-    ),
-    words: content,
+    title: title.length > 0 ? title : [createText(above.at(-1) ?? articleTitle, article.tree)],
+    level: entry.isTitle ? 0 : entry.level,
+    id: entry.id,
+    anchors: listAnchors(entry),
+    blocks,
+    above,
+    hasChildren: hasSubsections(entry),
+    ...(isEmptied(entry, article) && { isEmptied: true }),
+    ...(heading?.data?.isActivity && { isActivity: true }),
+    firstLine: entry.firstLine,
+    lastLine: getEndLine(blocks.at(-1) ?? heading!, article),
+    config: {},
+    annotations: [],
   }
+}
+
+function listAnchors({ id, title, heading, blocks }: OutlineEntry): string[] {
+  const anchors = new Set([
+    id,
+    ...getAlternativeSlugs(toPlainText(title)),
+    ...getAlternativeSlugs(heading?.data?.slugText ?? ''),
+    ...blocks.flatMap(block => block.data?.anchors ?? []),
+  ])
+  return [...anchors]
+}
+
+function hasSubsections({ isTitle, level, next }: OutlineEntry): boolean {
+  return !isTitle && next?.heading !== undefined && next.heading.depth > level
+}
+
+/** Whether the source has content below the heading, none of which is rendered. */
+function isEmptied({ heading, blocks, next }: OutlineEntry, article: Article): boolean {
+  if (!heading || blocks.length > 0) return false
+  return hasContent(article.text.slice(heading.position!.end.offset, findStartOffset(next)), heading)
+}
+
+function findSlideLevel(outline: OutlineEntry[]): number {
+  const withContent = outline.filter(({ heading, isTitle, blocks }) => heading && !isTitle && blocks.length > 0)
+  return Math.min(6, ...withContent.map(({ level }) => level))
 }
 
 interface RawSection {

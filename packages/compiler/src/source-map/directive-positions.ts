@@ -20,6 +20,16 @@ export interface DirectivePosition {
   nth: number
 }
 
+interface DeckSource {
+  source: string
+  passages: SourcePassage[]
+  slides: Slide[]
+  headingLines: Set<number>
+  /** The first lines of all other blocks. */
+  contentLines: Set<number>
+}
+
+const RE_END_DIRECTIVE = /<!--\s*slide:\s*end\b/
 const RE_CONTAINER_START = /^\s*(?:<[A-Z]|:::|\{[{%])/i
 
 /** Returns the line of a slide's first visible block, if it begins with a paragraph that is only in its notes. */
@@ -42,58 +52,121 @@ export function findDirectivePositions(
   deck: Pick<Deck, 'slides' | 'blocks'>,
 ): (DirectivePosition | undefined)[] {
   const { slides, blocks } = deck
-  const getBlockLines = (isHeading: boolean) =>
-    new Set(blocks.filter(block => block.isHeading === isHeading).map(({ line }) => line))
-  const [headings, others] = [getBlockLines(true), getBlockLines(false)]
-  const end = /<!--\s*slide:\s*end\b/.exec(source)?.index ?? source.trimEnd().length
-  return slides.map(({ split, source }, i) => {
-    const place = findPosition(i, source.first)
-    if (place || !split || split.nth === 1) return place
-    const first = findPosition(i, split.line, true)
-    return first && { ...first, of: 'one', nth: split.nth }
-  })
+  const headingLines = new Set(blocks.filter(block => block.isHeading).map(block => block.line))
+  const contentLines = new Set(blocks.filter(block => !block.isHeading).map(block => block.line))
+  const context: DeckSource = { source, passages, slides, headingLines, contentLines }
 
-  /**
-   * Finds the position for a slide that starts on line `first`. With `isLater`, the slide only continues that block.
-   */
-  function findPosition(i: number, first: number, isLater = false): DirectivePosition | undefined {
-    const { layout, id, mergedIds, split } = slides[i]!
-    if (getRole({ layout }) === 'cover') return { at: getBodyOffset(source), side: 'above', of: 'cover', nth: 1 }
-    if (getRole({ layout }) === 'ending') return { at: end, side: 'below', of: 'end', nth: 1 }
-    const before = slides[i - 1]
-    if (
-      !isLater &&
-      ((split && split.nth > 1 && split.line === first) ||
-        (before && getRole(before) !== 'cover' && before.source.first === first))
-    ) {
-      return undefined
-    }
-    const heading = passages.findLast(passage => headings.has(passage.first) && passage.first <= first)
-    const isFirstUnderHeading =
-      heading !== undefined &&
-      !slides.some(({ source }, at) => at !== i && source.first >= heading.first && source.first < first)
-    const isAlone =
-      !mergedIds &&
-      !isLater &&
-      split?.nth === 1 &&
-      slides.every((slide, at) => at === i || (slide.id !== id && !slide.id.startsWith(`${id}/`)))
-    if (isFirstUnderHeading && (isAlone || heading.first === first))
-      return { at: heading.end, side: 'below', of: isAlone ? 'heading' : 'one', nth: 1 }
-    // A directive puts the paragraph below it on a slide, so it goes above one that is already there.
-    const opener = isLater ? slides[i + 1 - (split?.nth ?? 1)] : slides[i]
-    const shown = findFirstVisibleLine(opener) ?? first
-    if (shown > first && others.has(shown))
-      return { at: getLineOffset(source, shown), side: 'above', of: 'one', nth: 1 }
-    const passage = passages.find(({ last }) => last >= first)
-    if (passage?.first === first && others.has(first))
-      return { at: getLineOffset(source, first), side: 'above', of: 'one', nth: 1 }
-    // Code between template tags is parsed as ordinary text.
-    const isInCode = !isLater && split && split.nth > 1 && LAYOUTS[layout].fit === 'code'
-    if (!passage || passage.kind === 'code' || isInCode) return undefined
-    const start = getLineOffset(source, first)
-    const line = source.slice(start, getLineOffset(source, first + 1)).trimEnd()
-    // Nothing may be appended to a line that opens a tab, an admonition or code.
-    if (RE_CONTAINER_START.test(line)) return { at: start, side: 'above', of: 'one', nth: 1 }
-    return { at: start + line.length, side: 'behind', of: 'one', nth: 1 }
-  }
+  return slides.map(
+    (slide, index) =>
+      findCoverOrEndPosition(slide, source) ??
+      findOwnPosition(index, context) ??
+      findContinuationPosition(index, context),
+  )
+}
+
+function findCoverOrEndPosition(slide: Slide, source: string): DirectivePosition | undefined {
+  const role = getRole(slide)
+  if (role === 'cover') return { at: getBodyOffset(source), side: 'above', of: 'cover', nth: 1 }
+  if (role !== 'ending') return undefined
+
+  const offset = RE_END_DIRECTIVE.exec(source)?.index ?? source.trimEnd().length
+  return { at: offset, side: 'below', of: 'end', nth: 1 }
+}
+
+/** Finds a position where the slide itself starts. */
+function findOwnPosition(index: number, context: DeckSource): DirectivePosition | undefined {
+  const { slides } = context
+  const slide = slides[index]!
+  const line = slide.source.first
+  if (sharesFirstLine(slide, slides[index - 1])) return undefined
+
+  const heading = findOpeningHeading(line, slide, context)
+  if (heading && isWholeSection(slide, slides)) return { at: heading.end, side: 'below', of: 'heading', nth: 1 }
+  if (heading?.first === line) return createPosition(heading.end, 'below')
+
+  const aboveBlock = findPositionAboveBlock(line, slide, context)
+  if (aboveBlock) return aboveBlock
+
+  // Code between template tags is parsed as ordinary text.
+  const isInCode = isContinuation(slide) && LAYOUTS[slide.layout].fit === 'code'
+  return isInCode ? undefined : findPositionInBlock(line, context)
+}
+
+/** Targets a later part of a split slide by its number, from where the first part starts. */
+function findContinuationPosition(index: number, context: DeckSource): DirectivePosition | undefined {
+  const slide = context.slides[index]!
+  if (!isContinuation(slide)) return undefined
+
+  const { line, nth } = slide.split!
+  const heading = findOpeningHeading(line, slide, context)
+  if (heading?.first === line) return { ...createPosition(heading.end, 'below'), nth }
+
+  const firstPart = context.slides[index + 1 - nth]
+  const position = findPositionAboveBlock(line, firstPart, context) ?? findPositionInBlock(line, context)
+  return position && { ...position, nth }
+}
+
+function isContinuation({ split }: Slide): boolean {
+  return split !== undefined && split.nth > 1
+}
+
+/** Whether an earlier slide starts on the same line, and so would get a directive there. */
+function sharesFirstLine(slide: Slide, previous: Slide | undefined): boolean {
+  const line = slide.source.first
+  if (isContinuation(slide) && slide.split?.line === line) return true
+  return previous !== undefined && getRole(previous) !== 'cover' && previous.source.first === line
+}
+
+function isWholeSection(slide: Slide, slides: Slide[]): boolean {
+  const { id, mergedIds, split } = slide
+  if (mergedIds || split?.nth !== 1) return false
+  return !slides.some(other => other !== slide && (other.id === id || other.id.startsWith(`${id}/`)))
+}
+
+/** Returns the nearest heading on or above a line, unless another slide starts between them. */
+function findOpeningHeading(line: number, slide: Slide, context: DeckSource): SourcePassage | undefined {
+  const { passages, slides, headingLines } = context
+  const heading = passages.findLast(({ first }) => headingLines.has(first) && first <= line)
+  if (!heading) return undefined
+
+  const isTaken = slides.some(
+    other => other !== slide && other.source.first >= heading.first && other.source.first < line,
+  )
+  return isTaken ? undefined : heading
+}
+
+function findPositionAboveBlock(
+  line: number,
+  slide: Slide | undefined,
+  context: DeckSource,
+): DirectivePosition | undefined {
+  const { source, passages, contentLines } = context
+
+  // A directive puts the paragraph below it on a slide, so it goes above one that is already there.
+  const visibleLine = findFirstVisibleLine(slide) ?? line
+  if (visibleLine > line && contentLines.has(visibleLine))
+    return createPosition(getLineOffset(source, visibleLine), 'above')
+
+  const startsBlock = contentLines.has(line) && findPassage(line, passages)?.first === line
+  return startsBlock ? createPosition(getLineOffset(source, line), 'above') : undefined
+}
+
+function findPositionInBlock(line: number, { source, passages }: DeckSource): DirectivePosition | undefined {
+  const passage = findPassage(line, passages)
+  if (!passage || passage.kind === 'code') return undefined
+
+  const start = getLineOffset(source, line)
+  const text = source.slice(start, getLineOffset(source, line + 1)).trimEnd()
+
+  // Nothing may be appended to a line that opens a tab, an admonition or code.
+  return RE_CONTAINER_START.test(text) ? createPosition(start, 'above') : createPosition(start + text.length, 'behind')
+}
+
+/** Returns the passage that contains a line, or else the next one. */
+function findPassage(line: number, passages: SourcePassage[]): SourcePassage | undefined {
+  return passages.find(({ last }) => last >= line)
+}
+
+function createPosition(offset: number, side: DirectivePosition['side']): DirectivePosition {
+  return { at: offset, side, of: 'one', nth: 1 }
 }

@@ -96,93 +96,134 @@ function isPartOpener(
   return isPlaced && blocks.length <= 2 && blocks.every(block => getBlockKind(block) === 'prose')
 }
 
+/** What a section's slides are built from, besides its blocks. */
+interface SectionInput {
+  section: Section
+  config: SlideConfig
+  illustration: Illustration | undefined
+  structure: PartStructure
+  context: SlideContext
+}
+
 function buildSectionSlides(section: Section, structure: PartStructure, context: SlideContext): Slide[] {
   const config = resolveSectionConfig(section, context)
+  const illustration = findIllustration(section, context)
+  const input: SectionInput = { section, config, illustration, structure, context }
+
   const all = mergeShellSessions(skipEmptyBlocks(normalizeBlocks(section.blocks)))
   const reading = all.find(isFurtherReading)
-  if (!reading) return buildSlidesFromBlocks(section, config, all, structure, context)
-  const [first, ...rest] = buildSlidesFromBlocks(
-    section,
-    config,
-    all.filter(block => block !== reading),
-    structure,
-    context,
-  )
+  if (!reading) return buildSlidesFromBlocks(all, input)
+
+  const content = all.filter(block => block !== reading)
+  const [first, ...rest] = buildSlidesFromBlocks(content, input)
+  if (!first) return buildSlidesFromBlocks(all, input)
+
   const read = findLinks(reading).map(link => ({ text: toPlainText(link), href: link.url }))
-  if (!first) return buildSlidesFromBlocks(section, config, all, structure, context)
   return [{ ...first, props: { ...first.props, read }, notes: sortByOrder([...first.notes, reading]) }, ...rest]
 }
 
-function buildSlidesFromBlocks(
-  section: Section,
-  config: SlideConfig,
-  blocks: RootContent[],
-  structure: PartStructure,
-  context: SlideContext,
-): Slide[] {
-  const illustration = findIllustration(section, context)
-  if (!illustration) {
-    blocks = attachDrawingCaptions(blocks, context)
-    findCaptionList(blocks, undefined, context.article)
-  }
-  // The text after an open question would give away the answer, so it goes to the notes.
-  if (
-    !illustration &&
-    getRole(config) === 'question' &&
-    blocks.every(block => ['prose', 'aside'].includes(getBlockKind(block)))
+/** The first builder that applies wins. One that doesn't apply returns undefined, whereas `[]` omits the section. */
+function buildSlidesFromBlocks(blocks: RootContent[], input: SectionInput): Slide[] {
+  const { illustration, context } = input
+  if (illustration) return buildContentSlides(blocks, input)
+
+  const captioned = attachDrawingCaptions(blocks, context)
+  // Warns about the captions that belong to no drawing.
+  findCaptionList(captioned, undefined, context.article)
+
+  return (
+    buildOpenQuestion(captioned, input) ??
+    buildBareHeading(captioned, input) ??
+    buildDivider(captioned, input) ??
+    buildAutomaticSlides(captioned, input) ??
+    buildContentSlides(captioned, input)
   )
-    return [createSlide(section, config, { layout: 'question', notes: blocks }, section)]
-  if (blocks.length === 0 && !illustration) {
-    return section.activityIds || isLabelOnly(section, config, context) || isEmptySection(section, config)
-      ? []
-      : [createSlide(section, config, { layout: 'section' }, section)]
-  }
-  // A divider can't reveal text on a click.
-  const hasPause = blocks.slice(1).some(({ data }) => data?.follows === 'pause')
-  if (
-    !illustration &&
-    (getRole(config) === 'divider' || (structure.hasParts && !hasPause && isPartOpener(section, blocks, structure)))
-  )
-    return [createSectionSlide(section, config, blocks, context)]
-  const isIntroduction = section.level === 0 && structure.hasHeadings
-  const isAutomatic = !illustration && Object.keys(config).length === 0 && !hasDirectives(section)
-  if (isAutomatic && (section.hasChildren || isIntroduction)) blocks = skipFinalLeadIn(blocks, context)
-  if (isAutomatic && blocks.every(isNotesOnly)) return []
-  const requested = illustration ? undefined : createRequestedSlide(section, config, blocks, context)
-  if (requested) return [requested]
-  const pair = config.columns === undefined ? undefined : createCodePairSlide(section, config, blocks, context)
-  if (pair) return [pair]
-  const buildStep = (step: RootContent[]) => {
-    const build = (showsAll: boolean) =>
-      mergeSlides(buildUnmergedSlides(section, config, step, illustration, context, showsAll))
-    if (isReading(context)) return build(true)
-    const prose = step.filter(isProse)
-    const whole = countBlockWords(prose) <= MAX_SLIDE_WORDS && !prose.some(hasKeySentences) ? build(true) : []
-    return whole.length === 1 ? whole : build(false)
-  }
-  const buildSteps = () => {
-    const steps = breakAtHiddenText(blocks, context.hiddenLines ?? [], context.article)
-    const parts = buildSlidesWithPauses(steps, context.article.slideDirectives, buildStep)
-    const isSplit = () => parts.length > 1 || parts.some(part => !fitsOnOneSlide(part, context.language))
-    if (context.article.meta.density !== 'slides' || !isSplit()) return parts
-    const empty = createSlide(section, config, {}, getLineSpan(blocks, section, context))
-    const whole = keepSectionWhole(empty, steps, context)
-    return whole ? [whole] : parts
-  }
-  const drafts = illustration || config.layout ? buildStep(blocks) : buildSteps()
-  const slides = isReading(context) ? drafts.map(pinFigures) : drafts
-  // The introduction would otherwise repeat the cover's title.
-  return assignContinuationTitles(slides, context.language, (section.isContinued || isIntroduction) && !section.isNamed)
 }
 
-function buildUnmergedSlides(
-  section: Section,
-  config: SlideConfig,
-  blocks: RootContent[],
-  illustration: Illustration | undefined,
-  context: SlideContext,
-  showsAll: boolean,
-): Slide[] {
+/** The text after an open question would give away the answer, so it goes to the notes. */
+function buildOpenQuestion(blocks: RootContent[], { section, config }: SectionInput): Slide[] | undefined {
+  if (getRole(config) !== 'question') return undefined
+
+  const isTextOnly = blocks.every(block => ['prose', 'aside'].includes(getBlockKind(block)))
+  return isTextOnly ? [createSlide(section, config, { layout: 'question', notes: blocks }, section)] : undefined
+}
+
+function buildBareHeading(blocks: RootContent[], { section, config, context }: SectionInput): Slide[] | undefined {
+  if (blocks.length > 0) return undefined
+  if (section.activityIds || isLabelOnly(section, config, context) || isEmptySection(section, config)) return []
+
+  return [createSlide(section, config, { layout: 'section' }, section)]
+}
+
+function buildDivider(blocks: RootContent[], input: SectionInput): Slide[] | undefined {
+  const { section, config, structure, context } = input
+  // A divider can't reveal text on a click.
+  const hasPause = blocks.slice(1).some(({ data }) => data?.follows === 'pause')
+  const opensPart = structure.hasParts && !hasPause && isPartOpener(section, blocks, structure)
+
+  return opensPart || getRole(config) === 'divider' ? [createSectionSlide(section, config, blocks, context)] : undefined
+}
+
+/** A section without options or directives is omitted if it has nothing to show. */
+function buildAutomaticSlides(blocks: RootContent[], input: SectionInput): Slide[] | undefined {
+  const { section, config, context } = input
+  if (Object.keys(config).length > 0 || hasDirectives(section)) return undefined
+
+  const content = section.hasChildren || isIntroduction(input) ? skipFinalLeadIn(blocks, context) : blocks
+  return content.every(isNotesOnly) ? [] : buildContentSlides(content, input)
+}
+
+function buildContentSlides(blocks: RootContent[], input: SectionInput): Slide[] {
+  const { section, config, illustration, context } = input
+
+  const requested = illustration ? undefined : createRequestedSlide(section, config, blocks, context)
+  if (requested) return [requested]
+
+  const pair = config.columns === undefined ? undefined : createCodePairSlide(section, config, blocks, context)
+  if (pair) return [pair]
+
+  const drafts = illustration || config.layout ? buildMergedSlides(blocks, input) : buildSlidesInSteps(blocks, input)
+  const slides = isReading(context) ? drafts.map(pinFigures) : drafts
+
+  // The introduction would otherwise repeat the cover's title.
+  const needsTitle = (section.isContinued || isIntroduction(input)) && !section.isNamed
+  return assignContinuationTitles(slides, context.language, needsTitle)
+}
+
+function isIntroduction({ section, structure }: SectionInput): boolean {
+  return section.level === 0 && structure.hasHeadings
+}
+
+/** Breaks at pauses and hidden text. With `density: slides`, tries to keep the section on one slide. */
+function buildSlidesInSteps(blocks: RootContent[], input: SectionInput): Slide[] {
+  const { section, config, context } = input
+  const { article, language, hiddenLines = [] } = context
+
+  const steps = breakAtHiddenText(blocks, hiddenLines, article)
+  const slides = buildSlidesWithPauses(steps, article.slideDirectives, step => buildMergedSlides(step, input))
+  if (article.meta.density !== 'slides') return slides
+
+  const isSplit = slides.length > 1 || slides.some(slide => !fitsOnOneSlide(slide, language))
+  if (!isSplit) return slides
+
+  const empty = createSlide(section, config, {}, getLineSpan(blocks, section, context))
+  const whole = keepSectionWhole(empty, steps, context)
+  return whole ? [whole] : slides
+}
+
+/** Shows all prose at reading density, or if it is brief and makes one slide. Otherwise, selects passages. */
+function buildMergedSlides(blocks: RootContent[], input: SectionInput): Slide[] {
+  const build = (showsAll: boolean) => mergeSlides(buildUnmergedSlides(blocks, input, showsAll))
+  if (isReading(input.context)) return build(true)
+
+  const prose = blocks.filter(isProse)
+  const isBrief = countBlockWords(prose) <= MAX_SLIDE_WORDS && !prose.some(hasKeySentences)
+  const unabridged = isBrief ? build(true) : []
+  return unabridged.length === 1 ? unabridged : build(false)
+}
+
+function buildUnmergedSlides(blocks: RootContent[], input: SectionInput, showsAll: boolean): Slide[] {
+  const { section, config, illustration, context } = input
   const count = illustration ? countIllustratedBlocks(blocks, config) : 0
   const illustrated = blocks.filter((block, at) => at < count || (illustration && isCaptionList(block)))
   const rest = blocks.slice(count).filter(block => !illustrated.includes(block))

@@ -13,6 +13,12 @@ function getErrorMessage(source: string): string {
 }
 
 describe('front matter', () => {
+  it('keeps an unknown entity as typed', () => {
+    expect(splitFrontMatter('---\ntitle: "&constructor; &amp; co"\n---\n', 'a.md').meta.title).toBe(
+      '&constructor; & co',
+    )
+  })
+
   it('is read from TOML, YAML, TOML after white space and TOML without its opening fence', () => {
     const sources = [
       '+++\ntitle = "T"\ndate = 2021-12-09T13:49:54+00:00\n[taxonomies]\nauthors = ["A"]\n+++\nBody',

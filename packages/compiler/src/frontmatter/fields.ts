@@ -59,14 +59,14 @@ function parseName(item: unknown): string | undefined {
   return typeof parts === 'string' ? cleanText(parts) : undefined
 }
 
-const ENTITIES: Record<string, string> = { amp: '&', quot: '"', apos: "'", lt: '<', gt: '>', nbsp: ' ' }
+const ENTITIES = new Map(Object.entries({ amp: '&', quot: '"', apos: "'", lt: '<', gt: '>', nbsp: ' ' }))
 
 /** Returns one line of well-formed Unicode, without comments or control characters, and with entities decoded. */
 export function cleanText(text: string): string {
   const plain = removeSpans(text, findInlineComments(text)).replace(
     /&(?:#(\d{2,6})|([a-z]+));/g,
     (all, code?: string, name = '') =>
-      code ? String.fromCodePoint(Math.min(Number(code), 0x10ffff)) : (ENTITIES[name] ?? all),
+      code ? String.fromCodePoint(Math.min(Number(code), 0x10ffff)) : (ENTITIES.get(name) ?? all),
   )
   // eslint-disable-next-line no-control-regex -- control characters become spaces
   const spacing = /[ \u0000-\u001F\u007F]+/g

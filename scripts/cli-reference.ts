@@ -14,8 +14,7 @@ const INTRODUCTION = `<!-- Generated from src/cli/commands by "npm run docs:cli"
 
 # CLI reference
 
-Run \`podium <command>\`, or \`npx podium <command>\` in a project that depends on Podium. \`podium help <command>\` prints
-the same information as this page.`
+In a project, run \`npx podium <command>\`. \`podium help <command>\` has more examples.`
 
 const CONVENTIONS = `\`--out\` and \`--out-dir\` are aliases of \`--output\`, and \`--language\` is an alias of \`--lang\`.
 
@@ -32,16 +31,8 @@ The exit code is 1 after an error, and 0 otherwise. With \`--strict\`, a warning
 
 ## Project config
 
-If the working directory has a \`deck.config.ts\`, commands without an article use its decks instead of the Kubernetes
+If the working directory has a [\`deck.config.ts\`](config.md), commands without an article use its decks instead of the Kubernetes
 talk. An article that the config lists also gets its settings when you name it on the command line.
-
-\`\`\`ts
-import { defineDecks } from 'podium-slides'
-
-export default defineDecks({
-  decks: [{ article: 'talk.md', language: 'en', output: 'decks/talk.md', slides: { 'why-cache': { minutes: 3 } } }],
-})
-\`\`\`
 
 \`present\` shows the first deck, or the one that \`--lang\` selects. \`build\` and \`export\` take one deck per language.
 Only \`deck\` writes to \`output\`.`
@@ -60,29 +51,60 @@ function formatOptions(rows: readonly HelpRow[]): string {
   )
 }
 
-function formatCommand(command: Command): string[] {
-  const { usage, aliases, positionals, options } = describeCommand(command)
-  const examples = command.examples.map(([line, purpose]) => `# ${purpose}\n${line}`).join('\n\n')
+function listArguments(command: Command): HelpRow[] {
+  const { positionals, options } = describeCommand(command)
+  return [...positionals, ...options]
+}
+
+function isSameRow(first: HelpRow, second: HelpRow): boolean {
+  return first[0] === second[0] && first[1] === second[1]
+}
+
+/** Finds the options that several commands describe in the same words. */
+function findSharedOptions(commands: readonly Command[]): HelpRow[] {
+  const options = commands.flatMap(command => describeCommand(command).options)
+
+  return options.filter(option => {
+    const copies = options.filter(other => isSameRow(option, other))
+    return copies.length > 1 && copies[0] === option
+  })
+}
+
+function formatSharedOptionNames(rows: readonly HelpRow[]): string {
+  const names = rows.map(([term]) => `\`${term.split(' ').find(word => word.startsWith('--'))}\``)
+  return names.length > 0 ? `[Shared options](#shared-options): ${names.join(', ')}.` : ''
+}
+
+function formatCommand(command: Command, sharedOptions: readonly HelpRow[]): string[] {
+  const { aliases } = describeCommand(command)
+  const rows = listArguments(command)
+  const sharedRows = rows.filter(row => sharedOptions.some(option => isSameRow(row, option)))
+  const ownRows = rows.filter(row => !sharedRows.includes(row))
+
   return [
     `## podium ${command.name}`,
     `${command.description}.${aliases.map(alias => ` Alias: \`podium ${alias}\`.`).join('')}`,
-    `\`\`\`text\n${usage}\n\`\`\``,
+    ...command.examples.slice(0, 1).map(([line]) => `\`\`\`sh\n${line}\n\`\`\``),
     ...command.notes,
-    formatOptions([...positionals, ...options]),
-    `\`\`\`sh\n${examples}\n\`\`\``,
+    formatOptions(ownRows),
+    formatSharedOptionNames(sharedRows),
   ]
 }
 
 export async function renderCliReference(): Promise<string> {
   const commands = await loadAllCommands()
-  const overview = commands.map(({ name, description }): HelpRow => [`[\`${name}\`](#podium-${name})`, description])
+  const sharedOptions = findSharedOptions(commands)
+  const links = commands.map(({ name }) => `[\`${name}\`](#podium-${name})`)
+
   const blocks = [
     INTRODUCTION,
-    formatTable(['Command', 'Description'], overview),
+    `Commands: ${links.join(', ')}.`,
+    ...commands.flatMap(command => formatCommand(command, sharedOptions)),
+    '## Shared options',
+    formatOptions(sharedOptions),
     '## Global options',
     formatOptions(GLOBAL_OPTIONS),
     CONVENTIONS,
-    ...commands.flatMap(formatCommand),
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`
 }

@@ -82,23 +82,26 @@ export function renderPiece({ shapes, ...piece }: Piece, turn: number): Rendered
   return { ...piece, turn, marks: shapes.map(renderShape).join('') }
 }
 
-/** Whether a box crosses a piece's border or lies within 2 px of it. */
-function isOnEdge({ x, y, w, h }: Box, { shapes }: Piece): boolean {
-  return shapes.some(shape => {
-    if (shape.is !== 'box' || !shape.stroke) return false
-    const near = 2 + (shape.width ?? 1) / 2
-    const isOutside =
-      x + w + near <= shape.x ||
-      x - near >= shape.x + shape.w ||
-      y + h + near <= shape.y ||
-      y - near >= shape.y + shape.h
-    const isInside =
-      x - near >= shape.x &&
-      x + w + near <= shape.x + shape.w &&
-      y - near >= shape.y &&
-      y + h + near <= shape.y + shape.h
-    return !isOutside && !isInside
-  })
+/** How far a piece's background colour extends past its box, in px. */
+const BACKGROUND_MARGIN = 2
+
+/** Whether the background of a box would overlap a shape's border. */
+function touchesBorder({ x, y, w, h }: Box, shape: Shape): boolean {
+  if (shape.is !== 'box' || !shape.stroke) return false
+
+  const margin = BACKGROUND_MARGIN + (shape.width ?? 1) / 2
+  const left = x - margin
+  const right = x + w + margin
+  const top = y - margin
+  const bottom = y + h + margin
+
+  const isOutside = right <= shape.x || left >= shape.x + shape.w || bottom <= shape.y || top >= shape.y + shape.h
+  const isInside = left >= shape.x && right <= shape.x + shape.w && top >= shape.y && bottom <= shape.y + shape.h
+  return !isOutside && !isInside
+}
+
+function touchesAnyBorder(box: Box, pieces: readonly Piece[]): boolean {
+  return pieces.some(piece => piece.shapes.some(shape => touchesBorder(box, shape)))
 }
 
 /**
@@ -106,8 +109,10 @@ function isOnEdge({ x, y, w, h }: Box, { shapes }: Piece): boolean {
  * that border.
  */
 export function renderPieces(pieces: readonly Piece[], getTurn: (id: string) => number): RenderedPart[] {
-  return pieces.map((one, at) => {
-    const { ground, ...bare } = one
-    return renderPiece(ground && pieces.slice(0, at).some(below => isOnEdge(one, below)) ? bare : one, getTurn(one.id))
+  return pieces.map((piece, index) => {
+    const { ground, ...transparentPiece } = piece
+    const wouldEraseBorder = ground && touchesAnyBorder(piece, pieces.slice(0, index))
+
+    return renderPiece(wouldEraseBorder ? transparentPiece : piece, getTurn(piece.id))
   })
 }

@@ -15,10 +15,12 @@ export function localize<T>(input: T, translate: Translate): Localized<T> {
   if (Array.isArray(input)) return input.map(item => localize(item, translate)) as Localized<T>
   if (typeof input !== 'object' || input === null) return input as Localized<T>
   if ('key' in input && typeof input.key === 'string') return translate(input as object as Phrase) as Localized<T>
+
   // A real cluster has thousands of cards, whose fields are nearly all strings.
   const copy = { ...input } as Record<string, unknown>
   for (const name in copy) {
     if (typeof copy[name] === 'object') copy[name] = localize(copy[name], translate)
   }
+
   return copy as Localized<T>
 }

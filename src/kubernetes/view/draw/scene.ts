@@ -1,17 +1,27 @@
 import type { Translate } from '../../../locales/translate.ts'
 import type { SceneFrame } from '../../scenes/frame.ts'
 import type { LocalizedFrame, StepDrawing } from './drawing-pieces.ts'
+import type { SceneLayout } from './layout.ts'
 import { drawChart } from './charts/index.ts'
 import { drawCluster } from './cluster.ts'
 import { drawInternals } from './internals/index.ts'
 import { layOutScene, MAX_NODES } from './layout.ts'
 import { localize } from './localize.ts'
-import { assignTurns, toIdList } from './message-order.ts'
+import { toIdList } from './message-order.ts'
 import { gatherNodes, layOutWithStacking } from './stack-overflowing-items.ts'
 
 type Message = NonNullable<LocalizedFrame['messages']>[number]
 
+interface LaidOutScene {
+  /** Nodes and cards that don't fit are merged in these frames. */
+  frames: readonly LocalizedFrame[]
+  /** Missing if every frame is a chart, since charts lay themselves out. */
+  layout?: SceneLayout
+}
+
+/** How many steps the PDF shows of a scene that marks too few. */
 const PRINTED_STEPS = 4
+const MIN_MARKED_STEPS = 3
 
 /**
  * Lays out and translates a scene.
@@ -20,64 +30,86 @@ const PRINTED_STEPS = 4
  * @returns plain data with everything that a slide needs
  */
 export function drawScene(frames: readonly SceneFrame[], translate: Translate): StepDrawing[] {
-  const all = gatherNodes(
-    dedupeVerbLabels(frames.map((frame): LocalizedFrame => localize(frame, translate))),
-    MAX_NODES,
-  )
-  const layout = all.every(({ chart }) => chart)
-    ? undefined
-    : layOutWithStacking(all, frames => layOutScene(frames, translate))
-  const localized = layout?.frames ?? all
-  // With other inputs, a scene may end before its key steps.
-  const marked = localized.filter(frame => frame.isPrinted)
-  const chosen = marked.length < PRINTED_STEPS - 1 ? pickEvenly(localized) : marked
-  const drawFrame = (frame: LocalizedFrame) => {
-    if (frame.chart) return drawChart(frame, localized, translate)
-    return frame.inside ? drawInternals(frame, localized, translate) : drawCluster(frame, layout!, translate)
-  }
-  return localized.map(frame => ({
+  const localized = frames.map((frame): LocalizedFrame => localize(frame, translate))
+  const scene = layOutFrames(dedupeVerbLabels(localized), translate)
+  const printedFrames = selectPrintedFrames(scene.frames)
+
+  return scene.frames.map(frame => ({
     index: frame.index,
     caption: frame.caption,
     ...(frame.simplified && { simplified: frame.simplified }),
     ...(frame.answer && { answer: frame.answer }),
     altText: describeCommand(frame) ?? describeMessages(frame, translate),
-    isPrinted: chosen.includes(frame),
-    ...drawFrame(frame),
+    isPrinted: printedFrames.includes(frame),
+    ...drawFrame(frame, scene, translate),
   }))
+}
+
+function layOutFrames(frames: readonly LocalizedFrame[], translate: Translate): LaidOutScene {
+  const merged = gatherNodes(frames, MAX_NODES)
+  if (merged.every(frame => frame.chart)) return { frames: merged }
+
+  const layout = layOutWithStacking(merged, stacked => layOutScene(stacked, translate))
+  return { frames: layout.frames, layout }
+}
+
+/** A frame shows a chart, the internals of one component, or the whole cluster. */
+function drawFrame(
+  frame: LocalizedFrame,
+  scene: LaidOutScene,
+  translate: Translate,
+): Pick<StepDrawing, 'parts' | 'lines'> {
+  if (frame.chart) return drawChart(frame, scene.frames, translate)
+  if (frame.inside) return drawInternals(frame, scene.frames, translate)
+  return drawCluster(frame, scene.layout!, translate)
 }
 
 /** A line's style shows its kind, so only the first of each kind in a step gets the default label. */
 export function dedupeVerbLabels(frames: readonly LocalizedFrame[]): LocalizedFrame[] {
-  const dedupe = (message: Message, at: number, all: readonly Message[]): Message =>
-    message.word === undefined && all.findIndex(({ kind }) => kind === message.kind) < at
-      ? { ...message, word: '' }
-      : message
-  return frames.map(frame => (frame.messages ? { ...frame, messages: frame.messages.map(dedupe) } : frame))
+  return frames.map(frame => (frame.messages ? { ...frame, messages: frame.messages.map(hideRepeatedLabel) } : frame))
 }
 
-/** Picks the first step, which sets up the scene, the last one, and evenly spaced steps in between. */
-function pickEvenly(frames: readonly LocalizedFrame[]): LocalizedFrame[] {
-  if (frames.length <= PRINTED_STEPS) return [...frames]
-  const stride = (frames.length - 1) / (PRINTED_STEPS - 1)
-  return Array.from({ length: PRINTED_STEPS }, (_, at) => frames[Math.round(at * stride)]!)
+function hideRepeatedLabel(message: Message, index: number, messages: readonly Message[]): Message {
+  if (message.word !== undefined) return message
+
+  const isFirstOfKind = messages.findIndex(({ kind }) => kind === message.kind) === index
+  return isFirstOfKind ? message : { ...message, word: '' }
+}
+
+function selectPrintedFrames(frames: readonly LocalizedFrame[]): readonly LocalizedFrame[] {
+  const marked = frames.filter(frame => frame.isPrinted)
+
+  // With an author's own input, a scene may end before the steps that its script marks.
+  return marked.length >= MIN_MARKED_STEPS ? marked : pickEvenly(frames, PRINTED_STEPS)
+}
+
+/** Picks the first frame, which sets up the scene, the last one, and evenly spaced frames in between. */
+function pickEvenly(frames: readonly LocalizedFrame[], count: number): readonly LocalizedFrame[] {
+  if (frames.length <= count) return frames
+
+  const stride = (frames.length - 1) / (count - 1)
+  return Array.from({ length: count }, (_, index) => frames[Math.round(index * stride)]!)
 }
 
 /** A scene block's new command and what it printed, one per line. */
 function describeCommand({ chart }: LocalizedFrame): string | undefined {
-  const command = chart?.type === 'workloads' ? chart.command : undefined
-  return command?.isNew || command?.output.length ? [command.text, ...command.output].join('\n') : undefined
+  if (chart?.type !== 'workloads' || !chart.command) return undefined
+
+  const { text, output, isNew } = chart.command
+  return isNew || output.length > 0 ? [text, ...output].join('\n') : undefined
 }
 
 /** Lists a step's messages as text, in order. */
-export function describeMessages({ messages }: Pick<LocalizedFrame, 'messages'>, translate: Translate): string {
-  const formatIds = (ids: string | readonly string[]) =>
-    toIdList(ids)
-      .map(id => id.replace('/', ' '))
-      .join(', ')
-  return assignTurns(messages)
-    .map(
-      ({ kind, from, to, word }) =>
-        `${formatIds(from)} ${word || translate({ key: `scene.verb.${kind}` })} → ${formatIds(to)}.`,
-    )
-    .join(' ')
+export function describeMessages({ messages = [] }: Pick<LocalizedFrame, 'messages'>, translate: Translate): string {
+  return messages.map(message => describeMessage(message, translate)).join(' ')
+}
+
+function describeMessage({ kind, from, to, word }: Message, translate: Translate): string {
+  const label = word || translate({ key: `scene.verb.${kind}` })
+  return `${formatIds(from)} ${label} → ${formatIds(to)}.`
+}
+
+function formatIds(ids: string | readonly string[]): string {
+  const names = toIdList(ids).map(id => id.replace('/', ' '))
+  return names.join(', ')
 }

@@ -1,5 +1,5 @@
 /** Inter's character widths at 18 px and weight 650, in thousandths of an em, measured in a browser. */
-const widths = new Map(
+const CHARACTER_WIDTHS = new Map(
   Object.entries({
     ' \u00A0\u202F': 239,
     'ijlîI': 262,
@@ -24,13 +24,27 @@ const widths = new Map(
     'mM…': 905,
     '%→—œ': 990,
     'W': 1041,
-  }).flatMap(([letters, width]) => [...letters].map(letter => [letter, width / 1000] as const)),
+  }).flatMap(([characters, width]) => [...characters].map(character => [character, width / 1000] as const)),
 )
+
+// In em.
+const DEFAULT_CHARACTER_WIDTH = 0.62
+const LETTER_SPACING = -0.01
 
 /** Estimates a line's width in px, to about 2%. `weight` is a CSS font weight. */
 export function measureText(text: string, size = 18, weight = 650): number {
-  const letters = [...text].reduce((sum, letter) => sum + (widths.get(letter) ?? 0.62) - 0.01, 0)
-  return letters * size * (weight < 600 ? 0.975 : weight > 680 ? 1.01 : 1)
+  const widthInEm = [...text].reduce((sum, character) => sum + getCharacterWidth(character) + LETTER_SPACING, 0)
+  return widthInEm * size * getWeightScale(weight)
+}
+
+function getCharacterWidth(character: string): number {
+  return CHARACTER_WIDTHS.get(character) ?? DEFAULT_CHARACTER_WIDTH
+}
+
+/** The width of text at a font weight, relative to the weight that was measured. */
+function getWeightScale(weight: number): number {
+  if (weight < 600) return 0.975
+  return weight > 680 ? 1.01 : 1
 }
 
 /** Font sizes of labels, in px: large where there is room, and never below small. */
@@ -43,7 +57,11 @@ export function fitLabelSize(text: string, maxWidth: number, weight = 650): numb
 
 /** Truncates with an ellipsis, since pod names can be long. */
 export function truncateToWidth(name: string, maxWidth: number): string {
-  let [length, text] = [name.length, name]
-  while (length > 1 && measureText(text) > maxWidth) text = `${name.slice(0, (length -= 1))}…`
-  return text
+  let truncated = name
+
+  for (let length = name.length - 1; length > 0 && measureText(truncated) > maxWidth; length--) {
+    truncated = `${name.slice(0, length)}…`
+  }
+
+  return truncated
 }

@@ -1,5 +1,6 @@
 import type { Translate } from '../../../../locales/translate.ts'
 import type { LocalizedFrame, StepDrawing } from '../drawing-pieces.ts'
+import type { ChartCanvas } from './chart-builder.ts'
 import { drawPanels } from '../../../compat/index.ts'
 import { VIEW_SIZE } from '../view-size.ts'
 import { createCanvas } from './chart-builder.ts'
@@ -16,13 +17,31 @@ export function drawChart(
   translate: Translate,
   portraitWidth?: number,
 ): Pick<StepDrawing, 'parts' | 'lines'> {
-  const canvas = createCanvas(frame, translate, portraitWidth ?? VIEW_SIZE.width, portraitWidth !== undefined)
-  const chart = frame.chart!
-  if (chart.type === 'watch') drawWatchStreams(canvas, chart)
-  else if (chart.type === 'command-watch') drawCommandWatch(canvas, chart, frames)
-  else if (chart.type === 'scheduling') drawScheduling(canvas, chart)
-  else if (chart.type === 'workloads') drawWorkloads(canvas, frames)
-  else if (chart.type === 'panels') drawPanels(canvas, chart)
-  else drawNodeTimeline(canvas, chart)
+  const isPortrait = portraitWidth !== undefined
+  const canvas = createCanvas(frame, translate, portraitWidth ?? VIEW_SIZE.width, isPortrait)
+
+  drawByType(canvas, frames)
+
   return { parts: canvas.parts, lines: canvas.lines }
+}
+
+/** Some charts read all of the scene's frames, to keep their elements in place from step to step. */
+function drawByType(canvas: ChartCanvas, frames: readonly LocalizedFrame[]): void {
+  const chart = canvas.frame.chart!
+
+  switch (chart.type) {
+    case 'watch':
+      return drawWatchStreams(canvas, chart)
+    case 'command-watch':
+      return drawCommandWatch(canvas, chart, frames)
+    case 'scheduling':
+      return drawScheduling(canvas, chart)
+    case 'workloads':
+      return drawWorkloads(canvas, frames)
+    case 'panels':
+      return drawPanels(canvas, chart)
+    case 'node-failure':
+    default:
+      return drawNodeTimeline(canvas, chart)
+  }
 }

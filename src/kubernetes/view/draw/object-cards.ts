@@ -3,191 +3,305 @@ import type { Piece } from './drawing-pieces.ts'
 import type { Localized } from './localize.ts'
 import type { Box, Shape } from './shapes.ts'
 import { createPiece } from './drawing-pieces.ts'
-import { createPath, createRect, createText, edge, getColour, ink, paper, raised, soft } from './shapes.ts'
+import {
+  CORNER_RADIUS,
+  createPath,
+  createRect,
+  createText,
+  edge,
+  getColour,
+  ink,
+  paper,
+  raised,
+  soft,
+} from './shapes.ts'
 import { measureText } from './text-metrics.ts'
 
-const pad = 10
-const tagPad = 13
-/** Width of the ≠ sign before a value. */
-const unequalWidth = 20
-/** Horizontal offset of each card in a stack, in px. */
-const STACK_OFFSET = 4
+interface CardOptions {
+  /** px per CPU, for a pod's resource requests. */
+  unit?: number
+  /** Whether a watch event starts at the card. */
+  isEventSource?: boolean
+  /** Font size of a flat card, in px. */
+  flatSize?: number
+}
 
+interface CardLayout {
+  /** Without the resource requests beside the card. */
+  box: Box
+  isFlat: boolean
+  /** The tag (`Card.also`) doesn't fit beside the field, so it takes the name's line and the name moves up. */
+  isTagAboveField: boolean
+  fontSize: number
+}
+
+// Lengths are in px.
 /** A tall card has kind, name and field on separate lines. A flat one has kind and name on one. */
 export const cardHeight = { tall: 82, flat: 54 } as const
-
-/** In px. */
-export function getCardWidth({ kind, name, field, also, label }: Localized<Card>, isFlat: boolean): number {
-  if (label) {
-    return (
-      Math.ceil(
-        Math.max(
-          measureText(`${kind} ${name}`, 18, 700),
-          ...selectStackLines(label, isFlat).map(text => measureText(text, 18, 700)),
-        ),
-      ) +
-      2 * pad +
-      2 * STACK_OFFSET
-    )
-  }
-  const head = isFlat
-    ? [measureText(kind, 18, 500) + 7 + measureText(name, 18, 700)]
-    : [measureText(kind, 18, 500), measureText(name, 19, 700)]
-  // A second value sits closer to the card's edge.
-  const foot =
-    (field ? measureText(field, 18, 700) : 0) +
-    (also ? measureText(also.text) + tagPad + (field ? 7 : -10) + (also.differs ? unequalWidth : 0) : 0)
-  return Math.ceil(Math.max(...head, foot)) + 2 * pad
-}
-
-/** How far a flat card's text may shrink when room is short. */
-const MIN_TEXT_SCALE = 0.89
-
-/** Minimum width of a flat card, in px. */
-export function getMinCardWidth(width: number): number {
-  return Math.ceil((width - 2 * pad) * MIN_TEXT_SCALE) + pad
-}
-
-/** A stack shows its most common value, then the one that changed. */
-function selectStackLines(label: readonly string[], isFlat: boolean): string[] {
-  return isFlat || label.length < 2 ? label.slice(-1) : [label[0]!, label.at(-1)!]
-}
-
-/** Draws objects of one kind that don't fit side by side, as a count and a summary. */
-function drawStack({ id, kind, name, label = [], by }: Localized<Card>, { x, y, w, h }: Box, isFlat: boolean): Piece {
-  const top = { x, y, w: w - 2 * STACK_OFFSET, h }
-  const edges = [2, 1].map(at =>
-    createRect(x + at * STACK_OFFSET, y + at * 3, top.w, h - at * 6, { fill: paper, stroke: edge, width: 1 }),
-  )
-  const lines = selectStackLines(label, isFlat)
-  const base = y + h - (isFlat ? 7.5 : 9)
-  return createPiece(id, { x, y, w, h }, [
-    ...edges,
-    createRect(x, y, top.w, h, { fill: paper, stroke: by ? getColour(by) : edge, width: by ? 3 : 1 }),
-    ...(by ? [drawBand(top, isFlat ? 26 : 30, getColour(by))] : []),
-    createText(x + pad, y + 21, kind, { fill: soft }),
-    createText(x + pad + measureText(`${kind} `, 18, 500), y + 21, name, { weight: 700 }),
-    ...lines.map((line, at) => {
-      const isLast = at === lines.length - 1
-      return createText(x + pad, isLast ? base : base - 27, line, {
-        fill: by && isLast ? getColour(by, 'on') : soft,
-        weight: by && isLast ? 700 : 500,
-      })
-    }),
-  ])
-}
-
-/** The highlighted band behind a changed field, with rounded bottom corners. */
-function drawBand({ x, y, w, h }: Box, height: number, fill: string): Shape {
-  const r = 8
-  const top = y + h - height
-  return createPath(
-    `M${x} ${top}h${w}v${height - r}a${r} ${r} 0 0 1 ${-r} ${r}h${2 * r - w}a${r} ${r} 0 0 1 ${-r} ${-r}z`,
-    {
-      fill,
-    },
-  )
-}
-
 /** Room beside a pod's card for its resource requests. */
 export const REQUESTS_WIDTH = 220
 
-/** Draws a pod's requests as blocks on the nodes' scale. */
-function drawRequests({ cpu, memory = 0 }: Amounts, { x, y, h }: Box, unit: number): Shape[] {
-  const middle = y + h / 2
-  const bar = Math.max(8, (memory * unit) / 2)
+const PADDING = 10
+/** Between two texts on one line. */
+const TEXT_GAP = 7
+/** From the card's top. */
+const TITLE_BASELINE = { oneLine: 21, kind: 20, name: 45 }
+/** The row at the card's bottom that holds the field. */
+const FOOTER = {
+  tall: { height: 30, belowBaseline: 9 },
+  flat: { height: 26, belowBaseline: 7.5 },
+}
+/** `padding` is the sum of both sides. */
+const TAG = { padding: 13, margin: 5, minGap: 4, height: 24, aboveBaseline: 18.5, lineHeight: 28 }
+const NOT_EQUAL_WIDTH = 20
+const STACK = { offsetX: 4, insetY: 3, lineHeight: 27 }
+
+const FONT_SIZE = { min: 16, normal: 18, name: 19, maxField: 21, maxName: 24 }
+const WEIGHT = { normal: 500, semibold: 650, bold: 700 }
+/** How far a flat card's text may shrink when room is short. */
+const MIN_TEXT_SCALE = 0.89
+
+/** Draws an API object: its kind, its name and one key field, highlighted in the writer's colour if it just changed. */
+export function drawCard(card: Localized<Card>, bounds: Box, isFlat: boolean, options: CardOptions = {}): Piece {
+  if (card.label) return drawStack(card, bounds, isFlat)
+
+  const { unit = 0, isEventSource = false, flatSize = FONT_SIZE.normal } = options
+  const box = card.asks ? { ...bounds, w: bounds.w - REQUESTS_WIDTH } : bounds
+  const layout: CardLayout = {
+    box,
+    isFlat,
+    isTagAboveField: !isFlat && isFooterTooWide(card, box.w),
+    fontSize: flatSize,
+  }
+  const fill = card.state === 'deleting' ? raised : paper
+
+  return createPiece(card.id, bounds, [
+    card.asks ? drawRequests(card.asks, box, unit) : [],
+    createRect(box.x, box.y, box.w, box.h, { fill, ...getBorder(card, isEventSource) }),
+    drawFooterHighlight(card, box, isFlat),
+    drawTitle(card, layout),
+    drawField(card, layout),
+    drawTag(card, layout),
+  ])
+}
+
+function isFooterTooWide({ field, also: tag }: Localized<Card>, cardWidth: number): boolean {
+  if (!field || !tag) return false
+
+  const textWidth = measureBold(field) + measureText(tag.text)
+  const tagMargins = TAG.minGap + TAG.margin
+  return textWidth + TAG.padding + PADDING + tagMargins > cardWidth
+}
+
+function getBorder({ by: writer }: Localized<Card>, isEventSource = false): { stroke: string; width: number } {
+  if (writer) return { stroke: getColour(writer), width: 3 }
+  if (isEventSource) return { stroke: getColour('kube-apiserver'), width: 2.5 }
+  return { stroke: edge, width: 1 }
+}
+
+/** Fills the row behind a changed field with the writer's colour. */
+function drawFooterHighlight({ by: writer }: Localized<Card>, { x, y, w, h }: Box, isFlat: boolean): Shape[] {
+  if (!writer) return []
+
+  const { height } = isFlat ? FOOTER.flat : FOOTER.tall
+  const radius = CORNER_RADIUS
+  const rightCorner = `a${radius} ${radius} 0 0 1 ${-radius} ${radius}`
+  const leftCorner = `a${radius} ${radius} 0 0 1 ${-radius} ${-radius}`
+  const outline = `M${x} ${y + h - height}h${w}v${height - radius}${rightCorner}h${2 * radius - w}${leftCorner}z`
+
+  return [createPath(outline, { fill: getColour(writer) })]
+}
+
+function drawTitle({ kind, name, state }: Localized<Card>, layout: CardLayout): Shape[] {
+  const { box, fontSize } = layout
+  const left = box.x + PADDING
+  const isDeleting = state === 'deleting'
+  const kindStyle = { fill: soft, size: omitDefaultSize(fontSize) }
+  const nameStyle = { fill: isDeleting ? soft : ink, weight: WEIGHT.bold, struck: isDeleting && name.length > 1 }
+
+  if (layout.isFlat || layout.isTagAboveField) {
+    const baseline = box.y + TITLE_BASELINE.oneLine
+    const nameLeft = left + measureText(kind, fontSize, WEIGHT.normal) + TEXT_GAP
+    return [
+      createText(left, baseline, kind, kindStyle),
+      createText(nameLeft, baseline, name, { ...nameStyle, size: fontSize }),
+    ]
+  }
+
+  const nameSize = fitFontSize(name, WEIGHT.bold, box.w, FONT_SIZE.maxName)
   return [
-    createRect(x - 12, y + 4, REQUESTS_WIDTH + 12, h - 8, { fill: paper, stroke: edge, width: 1 }),
-    createRect(x + 9, middle - (cpu * unit) / 2 + 1, 138, cpu * unit - 2, { r: 3, fill: paper, stroke: ink, width: 2 }),
-    createText(x + 78, middle + 6.5, `${cpu} CPU`, { anchor: 'middle', weight: 650 }),
-    ...(memory
-      ? [
-          createRect(x + 158, y + h - 10 - bar, 50, bar, { r: 2, fill: paper, stroke: ink, width: 2 }),
-          createText(x + 183, y + h - 16 - bar, `${memory} GiB`, { anchor: 'middle', weight: 650 }),
-        ]
-      : []),
+    createText(left, box.y + TITLE_BASELINE.kind, kind, kindStyle),
+    createText(left, box.y + TITLE_BASELINE.name, name, { ...nameStyle, size: nameSize }),
   ]
+}
+
+function drawField({ field, also: tag, by: writer }: Localized<Card>, layout: CardLayout): Shape[] {
+  if (!field) return []
+
+  const style = getFooterStyle(writer)
+  const baseline = getFooterBaseline(layout.box, layout.isFlat)
+  const { indent, size } = tag ? { indent: PADDING, size: FONT_SIZE.normal } : fitField(field, style.weight, layout)
+
+  return [createText(layout.box.x + indent, baseline, field, { ...style, size: omitDefaultSize(size) })]
+}
+
+/** Sizes a field that has the footer to itself. */
+function fitField(field: string, weight: number, layout: CardLayout): { indent: number; size: number } {
+  const cardWidth = layout.box.w
+  const size = layout.isFlat ? layout.fontSize : fitFontSize(field, weight, cardWidth, FONT_SIZE.maxField)
+  const textWidth = measureText(field, size, weight)
+  if (textWidth <= cardWidth - 2 * PADDING + 1) return { indent: PADDING, size }
+
+  // On a phone, a long word may fill the whole card.
+  const smallerSize = Math.floor((size * (cardWidth - PADDING)) / textWidth)
+  return { indent: PADDING / 2, size: Math.max(FONT_SIZE.min, smallerSize) }
 }
 
 /** The largest font size at which the text fits, so that the back row can read short text. */
-function fitFontSize(text: string, weight: number, width: number, maxSize: number): number {
-  return Math.max(18, Math.min(maxSize, Math.floor((18 * (width - 2 * pad)) / measureText(text, 18, weight))))
+function fitFontSize(text: string, weight: number, cardWidth: number, maxSize: number): number {
+  const textWidth = measureText(text, FONT_SIZE.normal, weight)
+  const fillingSize = Math.floor((FONT_SIZE.normal * (cardWidth - 2 * PADDING)) / textWidth)
+
+  return Math.max(FONT_SIZE.normal, Math.min(maxSize, fillingSize))
 }
 
-/** Offset and font size of a card's field, in px. On a phone, a long word may fill the whole card. */
-function fitField(field: string, weight: number, width: number, size: number): [left: number, size: number] {
-  const length = measureText(field, size, weight)
-  return length > width - 2 * pad + 1
-    ? [pad / 2, Math.max(16, Math.floor((size * (width - pad)) / length))]
-    : [pad, size]
+/** Text inherits the default size from the view, which keeps the markup short. */
+function omitDefaultSize(size: number): number | undefined {
+  return size === FONT_SIZE.normal ? undefined : size
 }
 
-/** Draws an API object: its kind, its name and one key field, highlighted in the writer's colour if it just changed. */
-export function drawCard(
-  card: Localized<Card>,
-  bounds: Box,
-  isFlat: boolean,
-  { unit = 0, isEventSource = false, flatSize = 18 } = {},
-): Piece {
-  if (card.label) return drawStack(card, bounds, isFlat)
-  const place = card.asks ? { ...bounds, w: bounds.w - REQUESTS_WIDTH } : bounds
-  const { x, y, w, h } = place
-  const { kind, name, field, also, state, by } = card
-  const isLeaving = state === 'deleting'
-  const bandHeight = isFlat ? 26 : 30
-  const base = y + h - (isFlat ? 7.5 : 9)
-  // If the field and the second value don't fit side by side, stack them and move the name up.
-  const isStacked =
-    !isFlat &&
-    field !== undefined &&
-    field !== '' &&
-    also !== undefined &&
-    measureText(field, 18, 700) + measureText(also.text) + tagPad + pad + 9 > w
-  const isOneLine = isFlat || isStacked
-  const nameX = isOneLine ? x + pad + measureText(kind, flatSize, 500) + 7 : x + pad
-  const colour = by ? getColour(by, 'on') : soft
-  const weight = by ? 700 : 500
-  const preferredSize = isFlat ? flatSize : fitFontSize(field ?? '', weight, w, 21)
-  const [left, size] = also ? [pad, 18] : fitField(field ?? '', weight, w, preferredSize)
-  const border = by
-    ? { stroke: getColour(by), width: 3 }
-    : isEventSource
-      ? { stroke: getColour('kube-apiserver'), width: 2.5 }
-      : { stroke: edge, width: 1 }
-  const shapes: Shape[] = [
-    ...(card.asks ? drawRequests(card.asks, { ...place, x: x + w }, unit) : []),
-    createRect(x, y, w, h, { fill: isLeaving ? raised : paper, ...border }),
-    ...(by ? [drawBand(place, bandHeight, getColour(by))] : []),
-    createText(x + pad, y + (isOneLine ? 21 : 20), kind, { fill: soft, ...(flatSize !== 18 && { size: flatSize }) }),
-    createText(nameX, y + (isOneLine ? 21 : 45), name, {
-      weight: 700,
-      size: isOneLine ? flatSize : fitFontSize(name, 700, w, 24),
-      fill: isLeaving ? soft : ink,
-      ...(isLeaving && name.length > 1 && { struck: true }),
-    }),
-    ...(field ? [createText(x + left, base, field, { fill: colour, weight, ...(size !== 18 && { size }) })] : []),
-  ]
-  if (also) {
-    const tag = measureText(also.text) + tagPad
-    // Alone in its row, it is left-aligned like a field.
-    const left = field && !isStacked ? x + w - tag - 5 : x + 5
-    const line = isStacked ? base - 28 : base
-    const fill = also.named || also.differs ? ink : isStacked ? soft : colour
-    if (also.named) {
-      shapes.push(
-        createRect(left, line - 18.5, tag, 24, { r: 6, fill: paper, stroke: by && !isStacked ? paper : ink, width: 2 }),
-      )
-    }
-    // Our fonts have no ≠ glyph.
-    if (also.differs)
-      shapes.push(createPath(`M${left - 15} ${line - 9}h13m0 6h-13m3 6l7 -18`, { stroke: ink, width: 2.5 }))
-    shapes.push(
-      createText(left + tag / 2, line, also.text, {
-        anchor: 'middle',
-        fill,
-        weight: also.named || also.differs ? 650 : 500,
-      }),
-    )
-  }
-  return createPiece(card.id, bounds, shapes)
+function getFooterStyle(writer: Card['by']): { fill: string; weight: number } {
+  return writer ? { fill: getColour(writer, 'on'), weight: WEIGHT.bold } : { fill: soft, weight: WEIGHT.normal }
+}
+
+function getFooterBaseline({ y, h }: Box, isFlat: boolean): number {
+  return y + h - (isFlat ? FOOTER.flat : FOOTER.tall).belowBaseline
+}
+
+/** Draws a card's second value, such as an image. */
+function drawTag({ field, also: tag, by }: Localized<Card>, { box, isFlat, isTagAboveField }: CardLayout): Shape[] {
+  if (!tag) return []
+
+  const width = measureTag(tag.text)
+  const isBesideField = Boolean(field) && !isTagAboveField
+  const left = isBesideField ? box.x + box.w - width - TAG.margin : box.x + TAG.margin
+  const baseline = getFooterBaseline(box, isFlat) - (isTagAboveField ? TAG.lineHeight : 0)
+
+  const highlight = isTagAboveField ? undefined : by
+  const frameStyle = { r: 6, fill: paper, stroke: highlight ? paper : ink, width: 2 }
+  const plainStyle = { fill: getFooterStyle(highlight).fill, weight: WEIGHT.normal }
+  const textStyle = tag.named || tag.differs ? { fill: ink, weight: WEIGHT.semibold } : plainStyle
+
+  const shapes: Shape[] = []
+  if (tag.named) shapes.push(createRect(left, baseline - TAG.aboveBaseline, width, TAG.height, frameStyle))
+  if (tag.differs) shapes.push(drawNotEqualSign(left, baseline))
+
+  return [...shapes, createText(left + width / 2, baseline, tag.text, { anchor: 'middle', ...textStyle })]
+}
+
+/** Our fonts have no ≠ glyph. */
+function drawNotEqualSign(right: number, baseline: number): Shape {
+  return createPath(`M${right - 15} ${baseline - 9}h13m0 6h-13m3 6l7 -18`, { stroke: ink, width: 2.5 })
+}
+
+/** Draws a pod's requests beside its card, as blocks on the nodes' scale. */
+function drawRequests({ cpu, memory }: Amounts, { x, y, w, h }: Box, pxPerCpu: number): Shape[] {
+  const left = x + w
+  const blockStyle = { fill: paper, stroke: ink, width: 2 }
+  const labelStyle = { anchor: 'middle', weight: WEIGHT.semibold } as const
+  const panel = createRect(left - 12, y + 4, REQUESTS_WIDTH + 12, h - 8, { fill: paper, stroke: edge, width: 1 })
+
+  const centreY = y + h / 2
+  const cpuHeight = cpu * pxPerCpu
+  const cpuBlock = createRect(left + 9, centreY - cpuHeight / 2 + 1, 138, cpuHeight - 2, { r: 3, ...blockStyle })
+  const cpuLabel = createText(left + 78, centreY + 6.5, `${cpu} CPU`, labelStyle)
+  if (!memory) return [panel, cpuBlock, cpuLabel]
+
+  const memoryHeight = Math.max(8, (memory * pxPerCpu) / 2)
+  const memoryBlock = createRect(left + 158, y + h - PADDING - memoryHeight, 50, memoryHeight, { r: 2, ...blockStyle })
+  const memoryLabel = createText(left + 183, y + h - 16 - memoryHeight, `${memory} GiB`, labelStyle)
+  return [panel, cpuBlock, cpuLabel, memoryBlock, memoryLabel]
+}
+
+/** Draws objects of one kind that don't fit side by side, as a count and a summary. */
+function drawStack(card: Localized<Card>, bounds: Box, isFlat: boolean): Piece {
+  const front = { ...bounds, w: bounds.w - 2 * STACK.offsetX }
+  const kindLeft = front.x + PADDING
+  const nameLeft = kindLeft + measureText(`${card.kind} `, FONT_SIZE.normal, WEIGHT.normal)
+  const baseline = front.y + TITLE_BASELINE.oneLine
+
+  return createPiece(card.id, bounds, [
+    drawCardBehind(front, 2),
+    drawCardBehind(front, 1),
+    createRect(front.x, front.y, front.w, front.h, { fill: paper, ...getBorder(card) }),
+    drawFooterHighlight(card, front, isFlat),
+    createText(kindLeft, baseline, card.kind, { fill: soft }),
+    createText(nameLeft, baseline, card.name, { weight: WEIGHT.bold }),
+    drawStackSummary(card, front, isFlat),
+  ])
+}
+
+function drawCardBehind({ x, y, w, h }: Box, depth: number): Shape {
+  const inset = depth * STACK.insetY
+  return createRect(x + depth * STACK.offsetX, y + inset, w, h - 2 * inset, { fill: paper, stroke: edge, width: 1 })
+}
+
+function drawStackSummary(card: Localized<Card>, box: Box, isFlat: boolean): Shape[] {
+  const lines = selectSummaryLines(card, isFlat)
+  const left = box.x + PADDING
+  const baseline = getFooterBaseline(box, isFlat)
+
+  return lines.map((line, index) =>
+    index === lines.length - 1
+      ? createText(left, baseline, line, getFooterStyle(card.by))
+      : createText(left, baseline - STACK.lineHeight, line, { fill: soft, weight: WEIGHT.normal }),
+  )
+}
+
+/** A stack shows its most common value, then the one that changed. */
+function selectSummaryLines({ label: values = [] }: Localized<Card>, isFlat: boolean): string[] {
+  return isFlat || values.length < 2 ? values.slice(-1) : [values[0]!, values.at(-1)!]
+}
+
+/** The width that a card's text needs, in px. */
+export function getCardWidth(card: Localized<Card>, isFlat: boolean): number {
+  if (card.label) return getStackWidth(card, isFlat)
+
+  const textWidth = Math.max(measureTitle(card, isFlat), measureFooter(card))
+  return Math.ceil(textWidth) + 2 * PADDING
+}
+
+/** Minimum width of a flat card, in px. */
+export function getMinCardWidth(preferredWidth: number): number {
+  return Math.ceil((preferredWidth - 2 * PADDING) * MIN_TEXT_SCALE) + PADDING
+}
+
+function getStackWidth(card: Localized<Card>, isFlat: boolean): number {
+  const lines = [`${card.kind} ${card.name}`, ...selectSummaryLines(card, isFlat)]
+  return Math.ceil(Math.max(...lines.map(measureBold))) + 2 * PADDING + 2 * STACK.offsetX
+}
+
+function measureTitle({ kind, name }: Localized<Card>, isFlat: boolean): number {
+  const kindWidth = measureText(kind, FONT_SIZE.normal, WEIGHT.normal)
+  if (isFlat) return kindWidth + TEXT_GAP + measureBold(name)
+
+  return Math.max(kindWidth, measureText(name, FONT_SIZE.name, WEIGHT.bold))
+}
+
+function measureFooter({ field, also: tag }: Localized<Card>): number {
+  const fieldWidth = field ? measureBold(field) : 0
+  if (!tag) return fieldWidth
+
+  // Alone in its row, a tag extends into the card's padding.
+  const spacing = field ? TEXT_GAP : 2 * (TAG.margin - PADDING)
+  const tagWidth = measureTag(tag.text) + spacing + (tag.differs ? NOT_EQUAL_WIDTH : 0)
+  return fieldWidth + tagWidth
+}
+
+function measureTag(text: string): number {
+  return measureText(text) + TAG.padding
+}
+
+function measureBold(text: string): number {
+  return measureText(text, FONT_SIZE.normal, WEIGHT.bold)
 }

@@ -22,17 +22,19 @@ import {
 } from '../shapes.ts'
 import { fitLabelSize, LABEL_SIZES, measureText } from '../text-metrics.ts'
 
-/** Collects the pieces, endpoints and obstacles of an internals view. */
+/** Collects a step's pieces, and the endpoints and obstacles for its lines. */
 export class PieceCanvas {
   readonly pieces: Piece[] = []
   readonly ends = new Map<string, Endpoint>()
   readonly obstacles: Box[] = []
 
   /** Adds a piece. `end` configures it as an endpoint, and `isSolid` makes it an obstacle. */
-  add(one: Piece, end: Partial<Endpoint> = {}, isSolid = false): void {
-    this.pieces.push(one)
-    this.ends.set(one.id, { x: one.x, y: one.y, w: one.w, h: one.h, ...end })
-    if (isSolid) this.obstacles.push({ x: one.x, y: one.y, w: one.w, h: one.h })
+  add(piece: Piece, end: Partial<Endpoint> = {}, isSolid = false): void {
+    const { id, x, y, w, h } = piece
+
+    this.pieces.push(piece)
+    this.ends.set(id, { x, y, w, h, ...end })
+    if (isSolid) this.obstacles.push({ x, y, w, h })
   }
 }
 

@@ -35,7 +35,9 @@ const props = defineProps<{
 }>()
 
 const EXAMPLE_STEPS = 6
-const maxSteps = computed(() => (props.writes?.length ? 2 * props.writes.length : EXAMPLE_STEPS))
+const STEPS_PER_WRITE = 2
+
+const maxSteps = computed(() => (props.writes?.length ? STEPS_PER_WRITE * props.writes.length : EXAMPLE_STEPS))
 </script>
 
 <template>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import type { StepDrawing } from '../src/kubernetes/view/draw/drawing-pieces.ts'
-import type { PlayedScene } from '../src/kubernetes/view/scene-registry.ts'
+import type { PlayedScene, SceneId } from '../src/kubernetes/view/scene-registry.ts'
 import { computed, useTemplateRef, watchEffect } from 'vue'
 import { correctAnswers } from '../src/components/slide-viewer/answer-store.ts'
 import ReaderAnswer from '../src/components/slide-viewer/ReaderAnswer.vue'
 import { useIsSlideActive, useNav, useSlideContext } from '../src/components/slide/client.ts'
-import { getDeckLanguage as deckLanguage } from '../src/components/slide/deck-language.ts'
+import { getDeckLanguage } from '../src/components/slide/deck-language.ts'
 import { printClicksBySlide } from '../src/components/slide/print-clicks.ts'
 import { usePortrait } from '../src/components/slide/usePortrait.ts'
 import { LiveCluster, PortraitCluster } from '../src/kubernetes/live/ui/lazy-components.ts'
@@ -40,48 +40,55 @@ const props = defineProps<{
 const LITERALS_ONLY =
   'Write this <Scene> on the slide itself, with a literal name and input. Only scheduler-decision and etcd-watch accept variables.'
 
-const language = computed(() => props.lang ?? deckLanguage())
-const spoken = computed(() => resolveLanguage(language.value))
+const { $frontmatter, $page, $renderContext } = useSlideContext()
+const { isPrintMode, isPrintWithClicks } = useNav()
+const isSlideActive = useIsSlideActive()
+
+const language = computed(() => props.lang ?? getDeckLanguage())
+const supportedLanguage = computed(() => resolveLanguage(language.value))
+
+/** Looks for a scene that the build simulated. Returns undefined if the browser has to simulate it. */
+function findPrebuiltScene(request: SceneId): ReturnType<typeof findScene> {
+  const { name, input } = request
+  if (isReactiveScene(name) && browserSimulator.simulate) return findScene(request)
+
+  return findScene(request) ?? findScene({ name, input }) ?? { title: name, problem: LITERALS_ONLY }
+}
+
 const { result, isPending } = useSimulatedScene<PlayedScene>(
-  () => ({ name: props.name, input: props.input, language: spoken.value }),
-  {
-    find(request) {
-      const { name, input } = request
-      if (isReactiveScene(name) && browserSimulator.simulate) return findScene(request)
-      return findScene(request) ?? findScene({ name, input }) ?? { title: name, problem: LITERALS_ONLY }
-    },
-    simulate: request => browserSimulator.simulate!(request),
-  },
+  () => ({ name: props.name, input: props.input, language: supportedLanguage.value }),
+  { find: findPrebuiltScene, simulate: request => browserSimulator.simulate!(request) },
 )
 const scene = computed(() => (result.value && 'player' in result.value ? result.value : undefined))
 const problem = computed(() => (result.value && 'problem' in result.value ? result.value : undefined))
+const drawings = computed(() => (scene.value?.props.drawings ?? []) as StepDrawing[])
 
-const { $frontmatter, $page, $renderContext } = useSlideContext()
 /**
  * A question slide shows only the first step, with the choices instead of the caption. That step provides the correct
  * answer.
  */
 const isQuestion = $frontmatter.layout === 'question'
 watchEffect(() => {
-  const [first] = (scene.value?.props.drawings ?? []) as StepDrawing[]
-  if (isQuestion && first?.answer) correctAnswers.set($page.value, first.answer)
+  const answer = drawings.value[0]?.answer
+  if (isQuestion && answer) correctAnswers.set($page.value, answer)
 })
 
 const size = isQuestion ? VIEW_SIZE : (scene.value?.size ?? SCENE_SIZE)
 const box = useTemplateRef('box')
 const scale = useFitScale(box, size)
 
-const { isPrintMode, isPrintWithClicks } = useNav()
-const isActive = useIsSlideActive()
-
-const stepCount = computed(() =>
-  isQuestion || problem.value ? 1 : (scene.value?.count ?? props.maxSteps ?? getMaxSteps(props.name)),
-)
+const stepCount = computed(() => {
+  if (isQuestion || problem.value) return 1
+  return scene.value?.count ?? props.maxSteps ?? getMaxSteps(props.name)
+})
 const { step, go } = useSceneSteps(stepCount, props.at)
-const live = computed(
-  () => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value),
+
+/** False in the overview, in the preview of the next slide and in exports. */
+const isPresented = computed(
+  () => !isPrintMode.value && isSlideActive.value && ['slide', 'presenter'].includes($renderContext.value),
 )
-const controls = computed(() => live.value && $renderContext.value === 'slide' && !isQuestion)
+const hasControls = computed(() => isPresented.value && $renderContext.value === 'slide' && !isQuestion)
+
 /** When printing one page per slide, a few key steps summarize the scene. The slide's own page shows the first. */
 const isSinglePagePrint = computed(() => isPrintMode.value && !isPrintWithClicks.value && !isQuestion)
 const printedSteps = computed(() => (isSinglePagePrint.value ? scene.value?.printedSteps : undefined))
@@ -89,14 +96,15 @@ const visibleStep = computed(() => printedSteps.value?.[0] ?? step.value)
 watchEffect(() => {
   if (printedSteps.value) printClicksBySlide.set($page.value, printedSteps.value)
 })
+
 /** On a portrait phone, the live cluster doesn't fit the slide and takes the whole screen. */
-const isPortrait = usePortrait(controls)
+const isPortrait = usePortrait(hasControls)
 const loadingText = computed(() => getMessages('loading', language.value)('cluster'))
 const { activeSession, isStarting, take, leave, show, showShell } = useInteractiveMode(
-  live,
+  isPresented,
   props.name,
   () => scene.value?.running?.[step.value] ?? undefined,
-  () => ({ language: spoken.value, isTall: isPortrait.value }),
+  () => ({ language: supportedLanguage.value, isTall: isPortrait.value }),
 )
 </script>
 
@@ -123,7 +131,7 @@ const { activeSession, isStarting, take, leave, show, showShell } = useInteracti
         v-else-if="activeSession"
         :key="activeSession.beginning"
         v-bind="activeSession"
-        :drawing="(scene.props.drawings as StepDrawing[])[step]"
+        :drawing="drawings[step]"
         :language="language"
         @back="leave"
         @show="show"
@@ -135,8 +143,8 @@ const { activeSession, isStarting, take, leave, show, showShell } = useInteracti
         v-bind="scene.props"
         :step="visibleStep"
         :language="language"
-        :live="live"
-        :controls="controls"
+        :live="isPresented"
+        :controls="hasControls"
         :paper="isPrintMode"
         :summary="isSinglePagePrint"
         @go="go"
